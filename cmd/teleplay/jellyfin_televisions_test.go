@@ -15,27 +15,10 @@ const (
 	tracksExternal = "Subtitle External, Video, Audio, Subtitle External"
 )
 
-// androidProfile is that of a box without HEVC.
-const androidProfile = `{"Name": "AndroidTV-Default", "MaxStreamingBitrate": 100000000, "MaxStaticBitrate": 100000000,
-"DirectPlayProfiles": [
-	{"Type": "Video", "Container": "hls,m4v,mkv,mov,mp4,ts,webm", "VideoCodec": "av1,h264,hevc,vp9", "AudioCodec": "aac,ac3,dts,eac3,flac,mp3,opus"},
-	{"Type": "Audio", "Container": "", "AudioCodec": "aac,flac,mp3,opus"}],
-"TranscodingProfiles": [
-	{"Type": "Video", "Context": "Streaming", "Protocol": "hls", "Container": "ts", "VideoCodec": "h264", "AudioCodec": "aac,mp3", "Conditions": []},
-	{"Type": "Audio", "Context": "Streaming", "Protocol": "hls", "Container": "ts", "VideoCodec": "", "AudioCodec": "aac", "Conditions": []}],
-"ContainerProfiles": [],
-"CodecProfiles": [
-	{"Type": "Video", "Codec": "h264", "ApplyConditions": [],
-		"Conditions": [{"Condition": "EqualsAny", "Property": "VideoProfile", "Value": "high|main|baseline|constrained baseline", "IsRequired": false}]},
-	{"Type": "Video", "Codec": "h264", "ApplyConditions": [{"Condition": "GreaterThanEqual", "Property": "Width", "Value": "1900", "IsRequired": false}],
-		"Conditions": [{"Condition": "LessThanEqual", "Property": "RefFrames", "Value": "4", "IsRequired": false}]},
-	{"Type": "Video", "Codec": "hevc", "ApplyConditions": [], "Conditions": [{"Condition": "Equals", "Property": "VideoProfile", "Value": "none", "IsRequired": false}]},
-	{"Type": "Video", "Codec": "hevc", "ApplyConditions": [], "Conditions": [{"Condition": "LessThanEqual", "Property": "Width", "Value": "0", "IsRequired": false}]},
-	{"Type": "VideoAudio", "ApplyConditions": [], "Conditions": [{"Condition": "LessThanEqual", "Property": "AudioChannels", "Value": "8", "IsRequired": false}]}],
-"SubtitleProfiles": [
-	{"Format": "vtt", "Method": "Embed"}, {"Format": "vtt", "Method": "External"}, {"Format": "vtt", "Method": "Hls"},
-	{"Format": "srt", "Method": "Embed"}, {"Format": "srt", "Method": "External"},
-	{"Format": "subrip", "Method": "Embed"}, {"Format": "subrip", "Method": "External"}, {"Format": "ass", "Method": "Encode"}]}`
+var (
+	androidProfile, rokuProfile   = androidDevice().String(), rokuDevice().String()
+	swiftfinProfile, appleProfile = swiftfinDevice().String(), appleDevice().String()
+)
 
 // dashed writes an id as the Kotlin SDK does.
 func dashed(id string) string {
@@ -95,32 +78,10 @@ func testAndroidTV(f *fixture) {
 
 	source, session = open(false) // the app asks so after its player has failed
 	a.wantTracks(source, tracksExternal)
-	a.wantCodecs(a.player().playConverted(source.TranscodingURL), "mpegts h264 aac")
+	a.wantCodecs(a.player().playConverted(source.TranscodingURL), "mpegts h264 eac3")
 	a.wantSubtitles(source.MediaStreams[3].DeliveryURL, "Inside the film")
 	a.askAll("DELETE /Videos/ActiveEncodings?deviceId=" + a.deviceID + "&playSessionId=" + session)
 }
-
-// Swiftfin plays with VLC, or with Apple's player if the user chooses it.
-const (
-	swiftfinProfile = `{"MaxStreamingBitrate": 360000000,
-"DirectPlayProfiles": [{"Type": "Video", "VideoCodec": "h263,h264,hevc,mpeg2video,mpeg4,vc1,vp9", "AudioCodec": "aac,ac3,alac,dts,eac3,flac,mp3,opus"}],
-"TranscodingProfiles": [{"Type": "Video", "Context": "Streaming", "Protocol": "hls", "Container": "mp4", "VideoCodec": "h264,hevc,vp9",
-	"AudioCodec": "aac,ac3,eac3,flac,mp3,opus", "MaxAudioChannels": "8", "MinSegments": 2, "BreakOnNonKeyFrames": true}],
-"CodecProfiles": [{"Type": "Video", "Codec": "h264", "Conditions": [
-	{"Condition": "NotEquals", "Property": "IsAnamorphic", "Value": "true", "IsRequired": false},
-	{"Condition": "EqualsAny", "Property": "VideoProfile", "Value": "high|main|baseline|constrained baseline", "IsRequired": false},
-	{"Condition": "LessThanEqual", "Property": "VideoLevel", "Value": "80", "IsRequired": false},
-	{"Condition": "EqualsAny", "Property": "VideoRangeType", "Value": "SDR|DOVIWithSDR", "IsRequired": true}]}],
-"SubtitleProfiles": [{"Format": "ass", "Method": "Embed"}, {"Format": "subrip", "Method": "Embed"}, {"Format": "vtt", "Method": "Embed"},
-	{"Format": "subrip", "Method": "External"}, {"Format": "ass", "Method": "External"}, {"Format": "vtt", "Method": "Encode"}]}`
-	appleProfile = `{"MaxStreamingBitrate": 360000000,
-"DirectPlayProfiles": [
-	{"Type": "Video", "Container": "mp4,m4v", "VideoCodec": "h264,mpeg4,hevc", "AudioCodec": "aac,ac3,alac,eac3,flac"},
-	{"Type": "Video", "Container": "mpegts", "VideoCodec": "h264,hevc", "AudioCodec": "aac,ac3,eac3,mp3"}],
-"TranscodingProfiles": [{"Type": "Video", "Context": "Streaming", "Protocol": "hls", "Container": "mp4", "VideoCodec": "hevc,h264,mpeg4",
-	"AudioCodec": "aac,ac3,alac,eac3,flac", "MaxAudioChannels": "8", "MinSegments": 2, "EnableSubtitlesInManifest": true}],
-"SubtitleProfiles": [{"Format": "ttml", "Method": "Embed"}, {"Format": "pgssub", "Method": "Encode"}, {"Format": "vtt", "Method": "Hls"}]}`
-)
 
 func testSwiftfin(f *fixture) {
 	a := newJellyfinApp(f, f.url, "Swiftfin tvOS", bareHeader)
@@ -182,28 +143,6 @@ func testSwiftfin(f *fixture) {
 	source, _ = open(appleProfile, false)
 	a.wantCodecs(a.player().playConverted(source.TranscodingURL), "mov h264 eac3")
 }
-
-// rokuProfile is that of a Roku at a television with two speakers. The app names AC3 for converted films even then,
-// and never AAC.
-const rokuProfile = `{"Name": "Official Roku Client", "Id": "a1b2", "Identification": {"FriendlyName": "Roku", "SerialNumber": "string"},
-"MaxStreamingBitrate": 120000000, "MaxStaticBitrate": 100000000,
-"DirectPlayProfiles": [
-	{"Type": "Video", "Container": "mp4,mov,m4v", "VideoCodec": "h264,mpeg4 avc,hevc,h265", "AudioCodec": "mp3,pcm,lpcm,flac,alac,aac"},
-	{"Type": "Video", "Container": "mkv,webm", "VideoCodec": "h264,mpeg4 avc,vp9,hevc,h265", "AudioCodec": "mp3,pcm,lpcm,flac,alac,aac,opus,vorbis"},
-	{"Type": "Audio", "Container": "mp3,wav,flac,aac"}],
-"TranscodingProfiles": [
-	{"Type": "Audio", "Context": "Streaming", "Protocol": "http", "Container": "aac", "AudioCodec": "aac", "MaxAudioChannels": "2"},
-	{"Type": "Video", "Context": "Streaming", "Protocol": "hls", "Container": "ts", "VideoCodec": "hevc,h265,h264,h264,mpeg4 avc", "AudioCodec": "AC3,mp3",
-		"MaxAudioChannels": "2", "MinSegments": 1, "SegmentLength": 6, "BreakOnNonKeyFrames": false},
-	{"Type": "Video", "Context": "Streaming", "Protocol": "hls", "Container": "mp4", "VideoCodec": "hevc,h265,h264,h264,mpeg4 avc", "AudioCodec": "AC3,mp3,flac",
-		"MaxAudioChannels": "2", "MinSegments": 1, "SegmentLength": 6, "BreakOnNonKeyFrames": false}],
-"ContainerProfiles": [],
-"CodecProfiles": [
-	{"Type": "VideoAudio", "Codec": "aac", "Conditions": [{"Condition": "LessThanEqual", "Property": "AudioChannels", "Value": 2, "IsRequired": true}]},
-	{"Type": "Video", "Codec": "h264", "Conditions": [
-		{"Condition": "EqualsAny", "Property": "VideoRangeType", "Value": "SDR|DOVIWithSDR", "IsRequired": false},
-		{"Condition": "LessThanEqual", "Property": "VideoLevel", "Value": "42", "IsRequired": false}]}],
-"SubtitleProfiles": [{"Format": "vtt", "Method": "External"}, {"Format": "srt", "Method": "External"}, {"Format": "ttml", "Method": "External"}]}`
 
 func testRoku(f *fixture) {
 	a := newJellyfinApp(f, f.joinWithSecret(":", f.seed), "Jellyfin Roku", quotedHeader)

@@ -61,14 +61,15 @@ const (
 	ticksPerSecond  = 10_000_000
 )
 
-func newJellyfinFixture(t *testing.T) *fixture {
+// newJellyfinNode returns a node that has these files, and can convert.
+func newJellyfinNode(t *testing.T, library fs.FS) *fixture {
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
 	f := newFixtureUnder(t, ":", []string{
 		"JELLYFIN_APPS=on", "FFMPEG_PATH=", "AUTH_USERS=777000001", "CLUSTER_SECRET=" + testClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1",
 	}, "--bots=1")
 	f.seed = seed
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, jellyfinLibrary(t)); err != nil {
+	if err := os.CopyFS(dir, library); err != nil {
 		t.Fatal(err)
 	}
 	files, err := findMedia(os.DirFS(dir), ".", io.Discard, func(name string) (map[string]any, error) {
@@ -93,6 +94,11 @@ func newJellyfinFixture(t *testing.T) *fixture {
 		f.call(http.MethodGet, "/api/admin/status", nil, &status)
 		return len(status.Nodes) > 0 && status.Nodes[0].Converter != nil
 	})
+	return f
+}
+
+func newJellyfinFixture(t *testing.T) *fixture {
+	f := newJellyfinNode(t, jellyfinLibrary(t))
 	app := newJellyfinApp(f, f.url, "Fixture", quotedHeader)
 	app.quickConnect()
 	wait.Until(t, "the works have their lengths, texts and pictures", func() bool {
