@@ -73,6 +73,9 @@ func TestJellyfinPeopleAndCollections(t *testing.T) {
 	if got := app.wantRaw(200, withoutToken("/Items/"+ids["Seas"]+"/Images/Primary")); string(got) != "Zone 10 (2005).mkv" {
 		t.Errorf("the collection has the poster of %s", got)
 	}
+	for _, name := range []string{"Seas", "Maker Two", "The Owls", "Holiday"} {
+		app.wantRaw(422, app.request("POST", "/UserFavoriteItems/"+ids[name], nil))
+	}
 	app.wantRaw(200, app.request("POST", "/UserPlayedItems/"+ids["Seas"], nil))
 	app.wantLists(ids, map[string]string{
 		"/UserViews":                        "Films|Series|Music|Folders|Collections",
@@ -215,6 +218,8 @@ func TestJellyfinPlaylists(t *testing.T) {
 		{400, "POST /Playlists/{Mix}/Items?Ids={Wind}&Position=first", "", "Tide|Calm"},
 		{422, "POST /Playlists/{Mix}/Items?Ids={Wind},{IMG_1}", "", "Tide|Calm"},
 		{422, "POST /Playlists", `{"Name":" "}`, "Tide|Calm"},
+		{422, "POST /UserFavoriteItems/{Mix}", "", "Tide|Calm"},
+		{422, "POST /UserPlayedItems/{Mix}", "", "Tide|Calm"},
 		{403, "DELETE /Items/{Tide}", "", "Tide|Calm"},
 		{403, "DELETE /Items/{Watch later}", "", "Tide|Calm"},
 	} {
@@ -232,4 +237,22 @@ func TestJellyfinPlaylists(t *testing.T) {
 	app.wantFields(ids, "/Playlists/{Watch later}/Users/me", "CanEdit", "false")
 	send(403, "DELETE /Playlists/{Watch later}/Items?EntryIds={Sunrise}", "")
 	send(403, "POST /Playlists/{Watch later}/Items?Ids={Tide}", "")
+}
+
+func TestJellyfinSplitEntryKeepsTrashedEpisodes(t *testing.T) {
+	app, _, files := newJellyfinLibrary(t)
+	app.add(app.ada, teleplay.File{Name: "Kite S02E02 Fog.mkv"})
+	other := app.add(app.ada, teleplay.File{Name: "Kite S02E02 Fog.mp4"})
+	ids := app.ids()
+	trashed := []int32{files["Kite S01E01 Wind.mkv"], files["Kite S02E01 Calm.mkv"], other.ID}
+	for _, id := range trashed {
+		must(t, app.db.TrashFile(t.Context(), app.ada.ID, id))
+	}
+	app.wantRaw(200, app.request("POST", fillIDs("/Playlists?Name=Mix&Ids={Kite},{Tide}", ids), nil))
+	ids = app.idsWithSets()
+	app.wantRaw(204, app.request("DELETE", fillIDs("/Playlists/{Mix}/Items?EntryIds={Fog}", ids), nil))
+	app.wantLists(ids, map[string]string{"/Playlists/{Mix}/Items": "Rain|Tide"})
+	_, _, err := app.db.Restore(t.Context(), app.ada.ID, trashed, nil)
+	must(t, err)
+	app.wantLists(ids, map[string]string{"/Playlists/{Mix}/Items": "Wind|Rain|Calm|Tide"})
 }

@@ -109,7 +109,7 @@ func (ls Lists) Arrange(ctx context.Context, user, id int32, change func(files [
 		if slices.Equal(files, f.Files) {
 			return nil
 		}
-		if err := t.setEntries(id, lists.Fold(f.entries, files)); err != nil {
+		if err := t.setEntries(id, f.entries, lists.Fold(f.entries, files)); err != nil {
 			return err
 		}
 		return t.announce(id, nil)
@@ -117,14 +117,14 @@ func (ls Lists) Arrange(ctx context.Context, user, id int32, change func(files [
 }
 
 // setEntries removes, adds and moves rows until the user sees these entries.
-func (t userTx) setEntries(id int32, refs []lists.Ref) error {
+func (t userTx) setEntries(id int32, old []lists.Unfolded, refs []lists.Ref) error {
 	c, err := t.contents(id)
 	if err != nil {
 		return err
 	}
 	ranks, has := map[lists.Ref]int{}, map[lists.Ref]bool{}
 	for i, ref := range refs {
-		ranks[ref] = i + 1
+		ranks[ref] = i + 2 // 0 is no rank, and keepHiddenSteps needs one before the first
 	}
 	var removed []int32
 	for _, r := range c.rows {
@@ -138,6 +138,13 @@ func (t userTx) setEntries(id int32, refs []lists.Ref) error {
 	}
 	if err := t.add(id, slices.DeleteFunc(slices.Clone(refs), func(ref lists.Ref) bool { return has[ref] })); err != nil {
 		return err
+	}
+	for _, e := range old {
+		if e.Work != 0 && ranks[e.Ref] == 0 {
+			if err := t.keepHiddenSteps(id, e, ranks); err != nil {
+				return err
+			}
+		}
 	}
 	if c, err = t.readContents(id); err != nil {
 		return err
@@ -156,7 +163,7 @@ func (t userTx) deleteRows(id int32, positions []int32) error {
 	return nil
 }
 
-// sortRows puts the rows of a list in the order of their ranks. A hidden row stays behind the row before it.
+// sortRows puts the rows of a list in the order of their ranks. A hidden row without one stays behind the row before it.
 func (t userTx) sortRows(id int32, rows []row, ranks map[lists.Ref]int) error {
 	type ranked struct {
 		position int32
@@ -164,7 +171,7 @@ func (t userTx) sortRows(id int32, rows []row, ranks map[lists.Ref]int) error {
 	}
 	sorted, rank := make([]ranked, len(rows)), 0
 	for i, r := range rows {
-		rank = cmp.Or(ranks[r.shown], rank)
+		rank = cmp.Or(ranks[r.shown], ranks[r.stored], rank)
 		sorted[i] = ranked{r.position, rank}
 	}
 	byRank := func(a, b ranked) int { return cmp.Compare(a.rank, b.rank) }

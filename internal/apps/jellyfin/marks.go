@@ -94,9 +94,14 @@ func markFavorite(ctx context.Context, q *request) (any, error) {
 	return q.mark(ctx, teleplay.Marks{Favorite: new(q.IsPost())})
 }
 
+var errNoSuchMark = teleplay.Fail(teleplay.ErrInvalid, "", "This kind of item cannot have this mark. Mark its films, series, albums or files instead.")
+
 // mark marks the files of the item in the path, and returns its marks.
 func (q *request) mark(ctx context.Context, m teleplay.Marks) (any, error) {
 	it, err := q.describeItem(ctx, false)
+	if err == nil && (m.Watched != nil && len(it.watched) == 0 || m.Favorite != nil && *m.Favorite && len(it.favorite) == 0) {
+		err = errNoSuchMark
+	}
 	if err == nil && m.Watched != nil {
 		err = q.Editor.MarkFiles(ctx, it.watched, teleplay.Marks{Watched: m.Watched})
 	}
