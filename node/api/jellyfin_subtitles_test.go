@@ -1,13 +1,17 @@
 package api_test
 
 import (
+	"context"
 	"fmt"
+	"io"
 	"net/url"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/facts"
 )
 
 const (
@@ -165,4 +169,33 @@ func (s sharedSubtitles) checkAccess() {
 	for _, address := range []string{given, rendition, segment, s.builtAddress(s.token)} {
 		s.wantRaw(404, withoutToken(address))
 	}
+}
+
+func TestJellyfinSubtitlesByAnIndexFromOutdatedFacts(t *testing.T) {
+	var streams atomic.Int32
+	srv := newTestServer(t, withJellyfin, func(o *options) {
+		o.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
+			return facts.Facts{
+				Container: "mkv", Duration: 20, Streams: int(streams.Load()), Video: []facts.Track{{Codec: "h264"}},
+				Subtitles: []facts.Track{{Codec: "srt", Position: 1}, {Codec: "ass", Position: 2}}, Audio: []facts.Track{{Codec: "flac", Position: 3}},
+			}, nil
+		}
+		o.Parts.Services.CompleteFacts = func(context.Context, int32, teleplay.File, io.ReaderAt) error {
+			streams.Store(4)
+			return nil
+		}
+	})
+	srv.addContent("Tide (2001).mkv", teleplay.Video, subtitledFilm(t, "ass"))
+	s := sharedSubtitles{jellyfinApp: srv.quickConnect(srv.ada, 0, "tv")}
+	s.id = s.item(s.ids()["Tide"]).ID
+	const first, second = "Arial,18,", "Arial,16," // the styles tell the tracks apart
+	want := func(index int, style string) {
+		s.load(fmt.Sprintf("/Videos/%s/%[1]s/Subtitles/%d/Stream.ass", s.id, index), style)
+	}
+	want(3, second)
+	want(2, first)
+	s.source("", hlsWithMP4) // completes the facts
+	want(1, first)
+	want(2, second)
+	want(3, second)
 }

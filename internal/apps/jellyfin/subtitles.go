@@ -37,8 +37,16 @@ func subtitlesInPath(ctx context.Context, q *request) (s source, index int, err 
 	if err != nil {
 		return s, 0, err
 	}
-	if s, err = q.reader.source(ctx, film, facts.Facts{}); err == nil && index >= len(s.beside) {
+	if s, err = q.reader.source(ctx, film, facts.Facts{}); err != nil || index < len(s.beside) {
+		return s, index, err
+	}
+	// Outdated facts are not completed here, because the app has the indexes of its further requests from them.
+	if s.facts = q.Library().StoredFacts(ctx, q.Viewer, film); s.facts.Container == "" {
 		s.facts, err = q.Library().Facts(ctx, q.Viewer, id)
+	}
+	if track := s.find(subtitleKind, int64(index), false); track != playback.None {
+		_, indexes := s.indexes()
+		index = indexes[track]
 	}
 	return s, index, err
 }
