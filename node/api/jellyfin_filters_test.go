@@ -148,6 +148,28 @@ func TestJellyfinFilterOfSubtitlesFollowsChanges(t *testing.T) {
 	want("Birch|VID_20240712_183000")
 }
 
+func TestJellyfinPeopleAndCollectionsFollowChanges(t *testing.T) {
+	l := newRatedLibrary(t)
+	l.id["Trees"] = l.items("/Items?IncludeItemTypes=BoxSet")[0].ID
+	want := func(named, films string) {
+		t.Helper()
+		l.wantLists(l.id, map[string]string{"/Items?IncludeItemTypes=BoxSet,Person": named, "/Items?ParentId={Trees}": films, filmWall + "Person=Lead": films})
+	}
+	describeCedar := func(collection, actor string) {
+		d := details.Details{Collection: collection, People: []works.Person{{Name: actor, Job: works.Actor}}}
+		must(t, l.db.Works().Details().Store(t.Context(), details.Task{Work: l.workOf(l.file["Cedar (2003) CD1.mkv"])}, details.Result{Details: d}))
+	}
+	want("Trees|Lead", "Ash|Birch")
+	describeCedar("Woods", "Guest")
+	want("Trees|Woods|Guest|Lead", "Ash|Birch")
+	describeCedar("Trees", "Lead")
+	want("Trees|Lead", "Ash|Birch|Cedar")
+	must(t, l.db.TrashFile(t.Context(), l.ada.ID, l.file["Birch (2002).mkv"].ID))
+	want("Trees|Lead", "Ash|Cedar")
+	describeCedar("", "Guest")
+	want("Trees|Guest|Lead", "Ash")
+}
+
 func TestJellyfinSumsUpTheLibrary(t *testing.T) {
 	l := newRatedLibrary(t)
 	l.id["2002"] = l.items("/Years")[1].ID

@@ -19,8 +19,14 @@ type peopleIndex struct {
 	used   time.Time
 	source videoWorks
 	stamps map[int32]int64 // by owner; see changedWorks
-	ofWork map[*indexedWork][]*indexedPerson
+	ofWork map[int32]creditedWork
 	byID   map[items.PersonID]*indexedPerson
+	all    []*indexedPerson // a list is faster to walk than byID; it may still have people who have lost all credits
+}
+
+type creditedWork struct {
+	*indexedWork
+	people []*indexedPerson
 }
 
 type indexedPerson struct {
@@ -37,7 +43,7 @@ func (n *peopleIndex) DropIdle(before time.Time, hasRoom bool) {
 	}
 	defer n.mu.Unlock()
 	if n.used.Before(before) {
-		n.source, n.ofWork, n.byID = nil, nil, nil
+		n.source, n.ofWork, n.byID, n.all = nil, nil, nil, nil
 	}
 }
 
@@ -66,7 +72,7 @@ func (r *itemReader) addPeople() error {
 	}
 	add, search := r.page.NextRun(items.ByPlace), works.Key(r.source.Search)
 	return r.withPeople(func(n *peopleIndex) {
-		for _, p := range n.byID {
+		for _, p := range n.all {
 			if !strings.Contains(p.key, search) || !slices.ContainsFunc(p.Credits, counts) {
 				continue
 			}
@@ -100,11 +106,16 @@ func (r workReader) withPeople(use func(*peopleIndex)) error {
 }
 
 func (n *peopleIndex) update(r workReader, source videoWorks) error {
-	if n.byID == nil {
-		n.ofWork, n.byID = map[*indexedWork][]*indexedPerson{}, map[items.PersonID]*indexedPerson{}
+	if n.source == nil {
+		n.ofWork, n.byID, n.all = map[int32]creditedWork{}, map[items.PersonID]*indexedPerson{}, nil
+	}
+	gone, added := source.changesSince(n.source)
+	n.source = nil // until the index is complete
+	for _, w := range gone {
+		n.remove(w.id)
 	}
 	// The source can be newer than the transaction that has read its people, so a pointer does not show each change.
-	changed, stamps := map[int32]bool{}, map[int32]int64{}
+	unread, stamps := map[int32]*indexedWork{}, map[int32]int64{}
 	for _, owner := range r.view.Owners() {
 		ids, newest, err := changedWorks(r.t, owner, n.stamps[owner])
 		if err != nil {
@@ -112,20 +123,19 @@ func (n *peopleIndex) update(r workReader, source videoWorks) error {
 		}
 		stamps[owner] = newest
 		for _, id := range ids {
-			changed[id] = true
+			if w, known := n.ofWork[id]; known {
+				unread[id] = w.indexedWork
+				n.remove(id)
+			}
 		}
 	}
-	n.source = nil // until the index is complete
-	gone, unread := maps.Clone(n.ofWork), map[int32]*indexedWork{}
-	for _, w := range slices.Concat(source...) {
-		if _, known := gone[w]; known && !changed[w.id] {
-			delete(gone, w)
-		} else if strings.Contains(w.names, beforePerson) { // a work with private details has no names
+	for _, w := range added {
+		if strings.Contains(w.names, beforePerson) { // a work with private details has no names
 			unread[w.id] = w
 		}
 	}
-	for w := range gone {
-		n.remove(w)
+	if len(n.all) > 2*len(n.byID) {
+		n.all = slices.DeleteFunc(n.all, func(p *indexedPerson) bool { return len(p.Credits) == 0 })
 	}
 	for some := range slices.Chunk(slices.Sorted(maps.Keys(unread)), outlinesPerRead) {
 		people, err := peopleOf(r.t, some...)
@@ -141,25 +151,27 @@ func (n *peopleIndex) update(r workReader, source videoWorks) error {
 	return nil
 }
 
-func (n *peopleIndex) remove(w *indexedWork) {
-	for _, p := range n.ofWork[w] {
-		p.Credits = slices.DeleteFunc(p.Credits, func(c items.Credit) bool { return c.Work == w.id })
+func (n *peopleIndex) remove(work int32) {
+	for _, p := range n.ofWork[work].people {
+		p.Credits = slices.DeleteFunc(p.Credits, func(c items.Credit) bool { return c.Work == work })
 		if len(p.Credits) == 0 {
 			delete(n.byID, p.id)
 		}
 	}
-	delete(n.ofWork, w)
+	delete(n.ofWork, work)
 }
 
 func (n *peopleIndex) add(w *indexedWork, people []works.Person) {
+	credited := creditedWork{indexedWork: w}
 	for _, named := range people {
 		id := items.PersonNamed(named.Name)
 		p := n.byID[id]
 		if p == nil {
 			p = &indexedPerson{Credited: items.Credited{Name: named.Name}, id: id, key: works.Key(named.Name)}
-			n.byID[id] = p
+			n.byID[id], n.all = p, append(n.all, p)
 		}
 		p.Credits = append(p.Credits, items.Credit{Work: w.id, InSeries: w.kind == teleplay.WorkSeries, IsDirector: named.Job == works.Director})
-		n.ofWork[w] = append(n.ofWork[w], p)
+		credited.people = append(credited.people, p)
 	}
+	n.ofWork[w.id] = credited
 }
