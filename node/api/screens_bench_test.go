@@ -57,6 +57,9 @@ func BenchmarkScreens(b *testing.B) {
 	for _, database := range []string{"sqlite", "postgres"} {
 		b.Run(database, func(b *testing.B) {
 			libraries := openLibraries(b, database)
+			for _, l := range libraries {
+				writeFilmCollections(b, l.benchDatabase)
+			}
 			results.database = database
 			compareFirstRequests(b, results, libraries[1])
 			small, large := newScreenServer(b, libraries[0]), newScreenServer(b, libraries[1])

@@ -34,9 +34,25 @@ var jellyfinScreens = []screen{
 	{name: "jellyfin-films-folder", requests: []screenRequest{{jellyfinFolder + "ParentId={folder-Films}", 50}}},
 	{name: "jellyfin-flat-folder", requests: []screenRequest{{jellyfinFolder + "ParentId={folder-Inbox}", 50}},
 		web: []screenRequest{{webFolder + "folder_id={flat-folder}&sort=name&order=asc&per_page=50", 50}}},
+	{name: "jellyfin-filtered-films", requests: []screenRequest{
+		{jellyfinItems + "ParentId={view-Films}&IncludeItemTypes=Movie&HasSubtitles=true&MinCommunityRating=3&SortBy=CommunityRating,SortName", 50},
+		{"/jellyfin/Items/Filters?ParentId={view-Films}&IncludeItemTypes=Movie", 20},
+	}},
+	{name: "jellyfin-similar", requests: []screenRequest{{"/jellyfin/Items/{first-Movie}/Similar?Limit=20", 20}}},
+	{name: "jellyfin-people", requests: []screenRequest{{"/jellyfin/Persons?Limit=100", 100}}},
+	{name: "jellyfin-person", requests: []screenRequest{{"/jellyfin/Items?Limit=10&Recursive=true&IncludeItemTypes=Movie&Person=Star", 10}}},
+	{name: "jellyfin-collections", requests: []screenRequest{{"/jellyfin/Items?Limit=30&ParentId={view-Collections}&SortBy=SortName", 30}}},
+	{name: "jellyfin-playlist", requests: []screenRequest{{"/jellyfin/Playlists/{first-Playlist}/Items?Limit=50", 50}}},
+	{name: "jellyfin-counts", requests: []screenRequest{{"/jellyfin/Items/Counts", 0}}},
 }
 
-// findJellyfinItems returns pairs of a name in braces and an id, for the views and the top folders.
+// writeFilmCollections puts a quarter of the films into collections of two.
+func writeFilmCollections(b *testing.B, d benchDatabase) {
+	d.run(b, `INSERT INTO work_details (work_id, collection, collection_id)
+		SELECT id, 'Set ' || (id / 8), -1 - id / 8 FROM works WHERE kind = 'film' AND id % 8 < 2 ON CONFLICT DO NOTHING`)
+}
+
+// findJellyfinItems returns pairs of a name in braces and an id, for the views, the top folders, a film and a playlist.
 func findJellyfinItems(b *testing.B, c *screenClient) (values []string) {
 	for _, view := range decodeAnswer[jellyfinPage](b, c.read(b, "/jellyfin/UserViews")).Items {
 		values = append(values, "{view-"+view.Name+"}", view.ID)
@@ -44,6 +60,11 @@ func findJellyfinItems(b *testing.B, c *screenClient) (values []string) {
 			for _, folder := range decodeAnswer[jellyfinPage](b, c.read(b, "/jellyfin/Items?ParentId="+view.ID)).Items {
 				values = append(values, "{folder-"+folder.Name+"}", folder.ID)
 			}
+		}
+	}
+	for name, filter := range map[string]string{"Movie": "&Person=Star", "Playlist": ""} {
+		for _, it := range decodeAnswer[jellyfinPage](b, c.read(b, "/jellyfin/Items?Limit=1&IncludeItemTypes="+name+filter)).Items {
+			values = append(values, "{first-"+name+"}", it.ID)
 		}
 	}
 	return values
