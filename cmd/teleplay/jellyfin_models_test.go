@@ -116,6 +116,7 @@ func testKotlinModels(f *fixture) {
 	c.ask("POST /Devices/Options", `{"CustomName": "Kitchen"}`, nil)
 	c.ask("POST /DisplayPreferences/usersettings", `{"ViewType": "Poster", "CustomPrefs": {"skipBackLength": 5000}}`, nil)
 	c.ask("POST /Users/Configuration", fmt.Sprintf(`{"CastReceiverId": "none", "OrderedViews": [%q]}`, c.list("/UserViews")[0].ID), nil)
+	c.ask("POST /UserFavoriteItems/"+film, "", nil) // for the recommendations; a later route removes the mark
 	c.checkItems(all)
 
 	routes, logOut := jellyfin.Protocol(0).Mounts, "POST /sessions/logout"
@@ -164,6 +165,8 @@ func testKotlinModels(f *fixture) {
 	for route, want := range map[string]string{
 		"/localtrailers": `"Trailer"`, "/specialfeatures": `"Interview"`, "/thememedia": `"ThemeVideo"`, "/ancestors": `"UserRootFolder"`,
 		"/persons": `"Maker"`, "/playlists/": `"PlaylistItemId"`, "/items/" + film: `"Keeper"`,
+		"/similar": `"Storm"`, "/recommendations": `"Storm"`, "/suggestions": `"Storm"`, "/search/hints": `"Storm"`,
+		"/years": `"2021"`, "/musicgenres": `"Folk"`, "/items/filters": `"G"`, "/items/counts": `"MovieCount":2`,
 	} {
 		if !slices.ContainsFunc(c.responses, func(r modelResponse) bool {
 			return strings.Contains(r.request, route) && strings.Contains(r.body, want)

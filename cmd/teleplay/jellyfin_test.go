@@ -112,7 +112,7 @@ func newJellyfinFixture(t *testing.T) *fixture {
 			}) == 2 &&
 			count(func(it jellyfinItem) bool {
 				return it.ImageTags["Primary"] != "" && (it.Name == "Harbour" || it.Type == "Series" || it.Type == "MusicAlbum")
-			}) == 3
+			}) == 3 && len(app.list("/Items?includeItemTypes=Movie,MusicAlbum&genres=Drama&genres=Folk")) == 3
 	})
 	return f
 }
@@ -156,6 +156,8 @@ func jellyfinLibrary(t *testing.T) fstest.MapFS {
 		"Films/Harbour (2019)/Interviews/Crew.mp4": mp4,
 		"Films/Harbour (2019)/Backdrops/Waves.mp4": mp4,
 
+		"Films/Storm (2021)/movie.nfo": text("<movie><title>Storm</title><genre>Drama</genre></movie>"),
+
 		series + "tvshow.nfo":                       text("<tvshow><title>Coast</title><plot>A boat sails north.</plot><genre>Adventure</genre></tvshow>"),
 		series + "poster.jpg":                       poster,
 		series + "fanart.jpg":                       backdrop,
@@ -164,6 +166,7 @@ func jellyfinLibrary(t *testing.T) fstest.MapFS {
 		series + "Season 01/Coast - S01E02.en.srt":  cue("Beside the film"),
 		series + "Season 02/Coast - S02E01-E03.mp4": mp4,
 
+		album + "album.nfo":              text("<album><title>Small Steps</title><genre>Folk</genre></album>"),
 		album + "cover.jpg":              sample(album + "cover.jpg"),
 		album + "02 - Up the Stairs.mp3": sample(album + "02 - Up the Stairs.mp3"),
 		album + "03 - Home Again.mp3":    sample(album + "03 - Home Again.mp3"),

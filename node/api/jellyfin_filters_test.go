@@ -62,7 +62,7 @@ func (l ratedLibrary) addPaths(paths ...string) {
 		}
 		kind, _ := teleplay.KindByName(name)
 		f := teleplay.File{Name: name, Folder: l.folders[folder], Kind: cmp.Or(kind, teleplay.Document), Size: 1000, Duration: 6000}
-		if strings.ContainsAny(name, "-_") {
+		if kind == teleplay.Audio || strings.ContainsAny(name, "-_") { // songs, extras and clips
 			f.Duration = 100
 		}
 		l.file[name] = l.add(l.ada, f)
@@ -182,6 +182,7 @@ func TestJellyfinSumsUpTheLibrary(t *testing.T) {
 		"/Items?ParentId={2002}":         "Birch",
 		"/MusicGenres":                   "Folk",
 		"/Items/{Ash}/Similar":           "Birch",
+		"/Items/{Dawn}/Similar":          "Dawn",
 		"/Items/{Cedar}/Similar":         "",
 		"/Items/Suggestions?Type=Series": "Kite",
 	})

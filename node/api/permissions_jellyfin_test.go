@@ -62,6 +62,11 @@ func TestPermissionsOfJellyfinApps(t *testing.T) {
 			}
 			child.wantRaw(404, child.request("GET", "/Items/"+ids[name], nil))
 		}
+		for _, path := range []string{"/Search/Hints?SearchTerm=secr", "/Items/Filters", "/Items/Filters2", "/Items/Suggestions"} {
+			if !secret.MatchString(srv.answerTo(parent.request("GET", path, nil))) || secret.MatchString(srv.answerTo(child.request("GET", path, nil))) {
+				t.Errorf("%s must show the secret works to Ada, and not to the child", path)
+			}
+		}
 		unknown, before := strings.Repeat("0", 32), h.rows(h.child)
 		for _, m := range jellyfin.Protocol(channel).Mounts {
 			if m.Login == api.AnyNode || m.Login == api.Anonymous || m.Path == "/sessions/logout" {

@@ -43,7 +43,6 @@ var jellyfinScreens = []screen{
 	{name: "jellyfin-person", requests: []screenRequest{{"/jellyfin/Items?Limit=10&Recursive=true&IncludeItemTypes=Movie&Person=Star", 10}}},
 	{name: "jellyfin-collections", requests: []screenRequest{{"/jellyfin/Items?Limit=30&ParentId={view-Collections}&SortBy=SortName", 30}}},
 	{name: "jellyfin-playlist", requests: []screenRequest{{"/jellyfin/Playlists/{first-Playlist}/Items?Limit=50", 50}}},
-	{name: "jellyfin-counts", requests: []screenRequest{{"/jellyfin/Items/Counts", 0}}},
 }
 
 // writeFilmCollections puts a quarter of the films into collections of two.

@@ -192,7 +192,7 @@ func listMusicGenres(ctx context.Context, q *request) (any, error) {
 func listLatest(ctx context.Context, q *request) (any, error) {
 	s, err := q.selection()
 	if err != nil || s.parent != nil && s.parent.Kind == kindCollection && collections[s.parent.Object].kind == "" {
-		return []any{}, err
+		return []any{}, err // not []item, for which logUnsupported would report the unread filters
 	}
 	s.recursive = false
 	hasWorks := s.parent == nil || !slices.Contains([]access.ItemKind{kindWork, kindSeason, kindFolder}, s.parent.Kind)

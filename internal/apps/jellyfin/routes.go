@@ -78,7 +78,7 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/years", listYears)
 	read("GET", "/items/counts", countItems)
 	read("GET", "/search/hints", listSearchHints)
-	read("GET", "/items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar /artists/{id}/similar", listSimilar)
+	read("GET", "/items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar", listSimilar)
 	read("GET", "/items/suggestions /users/{user}/suggestions", listSuggestions)
 	read("GET", "/movies/recommendations", listRecommendations)
 	read("GET", "/videos/{id}/additionalparts", listParts)
@@ -131,7 +131,7 @@ func (s *server) routes() (all []api.Mount) {
 	write("POST", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata", setUserData)
 
 	// docs/DEVICES.md has the reason for each route whose result is always empty.
-	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /shows/upcoming /studios
+	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /shows/upcoming /studios /artists/{id}/similar
 		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
 		constant(object{"Items": []any{}, "TotalRecordCount": 0, "StartIndex": 0}))
 	read("GET", "/userviews/groupingoptions /users/{user}/groupingoptions /plugins", constant([]any{}))

@@ -73,7 +73,7 @@ func (s *Selector) add(r row) {
 	if !q.Types.Has(r.Type) || q.Favorite != nil && *q.Favorite != r.Favorite || q.Watched != nil && *q.Watched != r.Watched {
 		return
 	}
-	if !s.Takes(r.Work) && !r.Type.Has(Artist|Genre) {
+	if len(q.WorkConditions) > 0 && !s.Takes(r.Work) && !r.Type.Has(Artist|Genre) {
 		return
 	}
 	for _, holds := range q.Conditions {
