@@ -40,14 +40,15 @@ func TestMeta(t *testing.T) {
 func TestMetaSaysWhatANodeConverts(t *testing.T) {
 	m := someMeta()
 	released := m.encode()
-	for _, m.converts = range []Converts{{Sound: true}, {Sound: true, Picture: true, Speed: 90}, {true, true, true, 65535}} {
+	for _, m.converts = range []Converts{{Sound: true}, {Sound: true, Picture: true, Speed: 90}, {Sound: true, Songs: true}, {true, true, true, 65535, true, true}} {
 		m.scalesPhotos = !m.scalesPhotos
 		m.programs = Programs{FFmpeg: uint32(m.converts.Speed) << 16, Vips: uint32(m.converts.Speed)}
 		b, flags := m.encode(), len(released)-1
 		if got, ok := decodeMeta(m.fingerprint.ID(), b); !ok || got != m {
 			t.Errorf("%+v was decoded as %+v, valid: %v", m, got, ok)
 		}
-		if !slices.Equal(b[:flags], released[:flags]) || b[flags]&0x83 != released[flags] {
+		rest := decoder{rest: b[flags:]} // all releases read the flags as a number of any length
+		if !slices.Equal(b[:flags], released[:flags]) || rest.number()&0x83 != uint64(released[flags]) {
 			t.Errorf("%x does not begin like %x", b, released)
 		}
 	}

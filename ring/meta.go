@@ -29,6 +29,7 @@ type meta struct {
 type Converts struct {
 	Sound, Picture, ToneMap bool   // each needs the one before
 	Speed                   uint16 // of its encoder, in percent of the speed at which a film plays
+	Songs, MP3              bool   // it converts songs; it encodes MP3. Both need Sound
 }
 
 // Programs has ids for the ffmpeg and the vips of a node, which change when the program does. 0 means that the node
@@ -55,7 +56,8 @@ func (r *Ring) KnowsAddresses(node string) bool {
 
 func (m *meta) encode() []byte {
 	flags, hasPrograms := uint64(0), m.programs != Programs{}
-	for bit, set := range []bool{m.mayLead, m.draining, m.converts.Sound, m.converts.Picture, m.converts.ToneMap, m.scalesPhotos, hasPrograms, m.addresses} {
+	c := m.converts
+	for bit, set := range []bool{m.mayLead, m.draining, c.Sound, c.Picture, c.ToneMap, m.scalesPhotos, hasPrograms, m.addresses, c.Songs, c.MP3} {
 		if set {
 			flags |= 1 << bit
 		}
@@ -89,6 +91,7 @@ func decodeMeta(id NodeID, b []byte) (m meta, ok bool) {
 	m.mayLead, m.draining, m.scalesPhotos, m.addresses = flags&1 != 0, flags&2 != 0, flags&32 != 0, flags&128 != 0
 	if flags&4 != 0 {
 		m.converts = Converts{Sound: true, Picture: flags&8 != 0, ToneMap: flags&16 != 0, Speed: uint16(r.number())}
+		m.converts.Songs, m.converts.MP3 = flags&256 != 0, flags&512 != 0
 	}
 	if flags&64 != 0 {
 		m.programs = Programs{FFmpeg: uint32(r.number()), Vips: uint32(r.number())}

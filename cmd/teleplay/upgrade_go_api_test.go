@@ -27,6 +27,9 @@ var addedNames = map[string]string{
 	"teleplay.Tags.Genre":           "tells a book from music",
 	"teleplay.FileWork.LastEpisode": "the label of a file with several episodes names them all",
 
+	"ring.Converts.Songs": "older nodes have ffmpeg, but convert no songs",
+	"ring.Converts.MP3":   "not each ffmpeg has this encoder",
+
 	"node/api.Call.LogUnsupported": "a protocol reaches the log only through its calls",
 
 	"teleplay.FileWork.Book":  "players and the rules of progress treat a book differently",

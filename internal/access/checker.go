@@ -155,6 +155,7 @@ type Viewer struct {
 	expires    time.Time // when the access token expires
 	failover   bool      // whether the access token is a failover token
 	byItemID   bool      // whether the viewer has sent only the id of an item
+	openUntil  time.Time // when that id stops opening its file; zero for other viewers
 }
 
 // tokenID returns the ID that is added to the list of ended sessions when the viewer's access ends.

@@ -122,6 +122,7 @@ func (a *Apps) ByFileID(ctx context.Context, id string, others ...string) (Viewe
 	if !c.o.Now().Before(until) {
 		return Viewer{}, errNotOpened
 	}
+	v.openUntil = until
 	return v, nil
 }
 

@@ -159,6 +159,9 @@ func (c *Checker) NewTicket(v Viewer, f teleplay.File, until float64) (sealed st
 	}
 	life := min(max(minTicketLife, time.Duration(2*min(until, MaxTicketLife.Seconds())*float64(time.Second))), MaxTicketLife)
 	expires = c.o.Now().Add(life)
+	if !v.openUntil.IsZero() && v.openUntil.Before(expires) {
+		expires = v.openUntil
+	}
 	prefix := ticketPrefix
 	if v.Child {
 		prefix = childTicketPrefix

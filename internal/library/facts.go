@@ -22,7 +22,7 @@ func (l *Library) Facts(ctx context.Context, v access.Viewer, id int32) (facts.F
 		return facts.Facts{}, err
 	}
 	if file.Kind == teleplay.Audio {
-		return l.SongFacts(ctx, v, file)
+		return l.SongFacts(ctx, v, file), nil
 	}
 	if f := l.StoredFacts(ctx, v, file); f.Outdated() {
 		return l.completed(ctx, v, file, f), nil

@@ -9,24 +9,37 @@ import (
 	"github.com/teleplay/teleplay/internal/media/chapters"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/length"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
 
-// songWait limits the reads for the facts of a song that is about to play, and songPageWait those for its page.
-const songWait, songPageWait = 15 * time.Second, 3 * time.Second
+// songPageWait limits the reads for the page of a song. A song whose facts could not be read is not read again for songRetry.
+const songPageWait, songRetry = 3 * time.Second, time.Minute
 
 // SongFacts is Facts for an audio file from FileToSend. Earlier releases have stored none, so it stores those that it reads.
-func (l *Library) SongFacts(ctx context.Context, v access.Viewer, file teleplay.File) (facts.Facts, error) {
-	ctx, cancel := context.WithTimeout(ctx, songWait)
-	defer cancel()
+// They are empty if they cannot be read now.
+func (l *Library) SongFacts(ctx context.Context, v access.Viewer, file teleplay.File) facts.Facts {
+	streams, key := l.o.Streams, seekable.KeyOf(file)
 	f := l.StoredFacts(ctx, v, file)
-	if f.Container == "" {
-		f = l.completed(ctx, v, file, f)
+	if _, failed := streams.unreadSongs.get(key, songRetry); failed || f.Container != "" {
+		return f
 	}
-	if f.Container != "" {
-		return f, nil
+	f = l.probed(ctx, file, func(reading context.Context) (facts.Facts, error) {
+		r := streams.Seekable(reading, file)
+		_ = l.o.CompleteFacts(reading, v.Watcher(), file, r) // the song also plays if its facts are not stored
+		if stored := l.StoredFacts(ctx, v, file); stored.Container != "" {
+			return stored, nil
+		}
+		read, err := length.ReadSong(reading, r, file, l.o.Prober, false)
+		if read.Container == "" && ctx.Err() == nil {
+			streams.unreadSongs.put(key, struct{}{})
+		}
+		return read, err
+	})
+	if len(f.Audio) == 0 {
+		return facts.Facts{}
 	}
-	return length.ReadSong(ctx, l.o.Streams.Seekable(ctx, file), file, l.o.Prober, false)
+	return f
 }
 
 // SongDetails returns the facts for the page of one audio file that the viewer sees, with the chapters from all sources.
@@ -39,7 +52,7 @@ func (l *Library) SongDetails(ctx context.Context, v access.Viewer, file telepla
 	ctx, cancel := context.WithTimeout(ctx, songPageWait)
 	defer cancel()
 	if f.Container == "" {
-		f, _ = l.SongFacts(ctx, v, file)
+		f = l.SongFacts(ctx, v, file)
 	}
 	if len(f.Chapters) < 2 && (max(f.Duration, file.Duration) >= chapters.LongAudio || file.Work != nil && file.Work.Book) {
 		if list, _ := l.audioChapters(ctx, v, file); len(list) > 0 {

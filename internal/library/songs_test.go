@@ -3,6 +3,8 @@ package library_test
 import (
 	"io"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
@@ -23,4 +25,24 @@ func TestPageOfASongReadsNoAttachedFile(t *testing.T) {
 			t.Errorf("attached: %v, read: %v", attached, read)
 		}
 	}
+}
+
+func TestUnreadableSongIsTriedOnceAMinute(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		read, cutOff := false, true
+		streams := library.NewStreams(func(string, teleplay.File, teleplay.Range) library.Stream {
+			read = true
+			return failingStream{err: io.ErrClosedPipe}
+		}, nil, nil)
+		streams.CutOff = func(teleplay.File) bool { return cutOff }
+		lib := library.New(library.Options{Catalog: ownersCatalog{}, Streams: streams})
+		for i, want := range []bool{false, true, false, true} {
+			lib.SongFacts(t.Context(), access.Viewer{Session: 1}, teleplay.File{ID: 1, Kind: teleplay.Audio, Size: 1000})
+			if read != want {
+				t.Errorf("request %d has read the file: %v", i, read)
+			}
+			read, cutOff = false, false
+			time.Sleep(40 * time.Second)
+		}
+	})
 }

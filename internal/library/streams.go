@@ -45,6 +45,7 @@ type Streams struct {
 	tracks                    openTracks
 	probed                    recent[seekable.Key, facts.Facts] // see Library.probed
 	uncompleted               recent[seekable.Key, struct{}]    // see Library.completed
+	unreadSongs               recent[seekable.Key, struct{}]    // see Library.SongFacts
 	beside                    recent[BesideQuestion, playback.Beside]
 }
 

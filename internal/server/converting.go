@@ -101,7 +101,8 @@ func (k *convertCalls) programID(fingerprint string) uint32 {
 
 func (k *convertCalls) announce(c convert.Can) {
 	if r := k.cluster.ring; r != nil {
-		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: uint16(min(math.Ceil(100*c.Speed), math.MaxUint16))})
+		speed := uint16(min(math.Ceil(100*c.Speed), math.MaxUint16))
+		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: speed, Songs: c.Sound, MP3: c.MP3})
 	}
 }
 
@@ -111,7 +112,7 @@ func (k *convertCalls) Others() (list []convert.Node) {
 		c := m.Converts
 		if m.State != ring.Gone && string(m.ID) != k.cluster.self {
 			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100, Photos: m.ScalesPhotos}
-			can.Programs = convert.ProgramIDs(m.Programs)
+			can.Programs, can.NoSongs, can.MP3 = convert.ProgramIDs(m.Programs), c.Sound && !c.Songs, c.MP3
 			older := !k.cluster.ring.KnowsAddresses(string(m.ID))
 			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, NoAddresses: older, Can: can})
 		}

@@ -163,6 +163,7 @@ func (a *API) forwardToLeader(ctx context.Context, q *request) error {
 	}
 	client := scheme + " " + a.clientAddress(q).String() + " " + a.o.Members()[0].URL
 	q.Request.Header.Set(headerOrigin, a.clientOrigin(q))
+	q.Request.Header.Set(headerVersions, "1")
 	if writes {
 		q.Request.Header.Set(headerWrites, "1")
 	}

@@ -36,6 +36,8 @@ const (
 	headerClient = "Tp-Client"
 	headerWrites = "Tp-Writes" // header of a forwarded request that must not be repeated, whatever its method is
 	headerOrigin = "Tp-Origin" // header of a forwarded request: the origin at which the client reaches the node that it asked
+	// headerVersions is on the requests that a follower forwards, unless it is a playback.Converters.OlderFollower.
+	headerVersions = "Tp-Versions"
 )
 
 // forwardedBody is the body of a response from another node, which this node passes on to the

@@ -43,11 +43,13 @@ func (p player) setAddress(out *mediaSource, c course, first bool) error {
 	switch {
 	case !p.device.TakesHLS():
 		part, out.TranscodingSubProtocol = wholePart, "http"
+	case p.q.Converters().OlderFollower:
+		part = mediaPart
 	case hasRenditions:
 		query.Set("MediaSourceId", c.id)
 		query.Set("SubtitleMethod", deliverInPlaylist)
 	case isKodi(p.device): // it adds the chosen tracks to the address
-	default: // older followers know only this part; see sendConverted for the parameter
+	default: // each node answers this part; see sendConverted for the parameter
 		part = mediaPart
 		query.Set("as", multivariantPart)
 	}

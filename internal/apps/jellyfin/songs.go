@@ -56,7 +56,7 @@ func (p player) planSong(ctx context.Context, id int32, _ bool) (mediaSource, er
 	}
 	q.Library().Prepare(f, new(q.seconds("starttimeticks")))
 	r := q.songRequest()
-	r.Song, _ = q.Library().SongFacts(ctx, q.Viewer, f) // the app can still try the file
+	r.Song = q.Library().SongFacts(ctx, q.Viewer, f)
 	r.NoDirect = !q.flag("enabledirectplay", true)
 	r.Limits.Bitrate = cmp.Or(r.Limits.Bitrate, int64(p.device.MaxStreamingBitrate.Number()))
 	r.Wish.Bitrate = int64(p.device.MusicStreamingTranscodingBitrate.Number())
@@ -82,6 +82,7 @@ func (p player) planSong(ctx context.Context, id int32, _ bool) (mediaSource, er
 // songRequest returns the limits in the parameters.
 func (q *request) songRequest() device.SongRequest {
 	return device.SongRequest{
+		MP3: q.Converters().MP3,
 		Limits: playback.SongLimits{
 			Bitrate:    int64(q.count("maxstreamingbitrate", 0)),
 			SampleRate: q.count("maxaudiosamplerate", 0),
@@ -178,15 +179,22 @@ func (q *request) sendSong(ctx context.Context, p *device.Profile, r device.Song
 	if err != nil || q.invalid != nil {
 		return nil, err
 	}
-	if p == nil || !q.Converters().Sound {
+	if p == nil || !q.Converters().Songs() {
 		return sent{}, q.ServeFile(ctx, id, false)
 	}
-	f, err := q.Library().FileToSend(ctx, q.Viewer, id)
-	if err != nil {
-		return nil, err
+	find := q.Library().FileToSend
+	if q.IsHead() {
+		find = q.Library().FileForHeaders
 	}
-	if f.Kind == teleplay.Audio {
-		r.Song, _ = q.Library().SongFacts(ctx, q.Viewer, f) // the app can still try the file
+	f, err := find(ctx, q.Viewer, id)
+	switch {
+	case err != nil:
+		return nil, err
+	case f.Kind != teleplay.Audio:
+	case q.IsHead() && f.Address.Attached:
+		r.Song = q.Library().StoredFacts(ctx, q.Viewer, f)
+	default:
+		r.Song = q.Library().SongFacts(ctx, q.Viewer, f)
 	}
 	var d device.SongDecision
 	if q.Converters().CanConvertSong(r.Song) {

@@ -183,6 +183,7 @@ func (n *testNode) Others() (list []Node) {
 	for _, other := range n.site.nodes {
 		if other != n {
 			list = append(list, Node{ID: other.o.Name, Site: other.o.Site, NoAddresses: other.older, Can: other.Can()})
+			list[len(list)-1].NoSongs = other.older
 		}
 	}
 	return list

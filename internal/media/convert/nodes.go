@@ -30,6 +30,7 @@ type Node struct {
 // Can lists the abilities that a node announces. The zero value is a node without ffmpeg and vips, or with an older version.
 type Can struct {
 	Sound, Picture, ToneMap bool    // see playback.Converters
+	NoSongs, MP3            bool    // likewise
 	Speed                   float64 // see ffmpeg.Abilities
 	Photos                  bool    // whether the node has vips
 	Programs                ProgramIDs
@@ -44,7 +45,7 @@ func (s *Service) Can() Can {
 		return Can{Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
 	}
 	a, picture := s.o.Abilities(), s.pictureLimit() > 0
-	return Can{Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, Speed: a.Speed, Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
+	return Can{Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, MP3: a.MP3, Speed: a.Speed, Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
 }
 
 func (c Can) does(r Request) bool { return c.Sound && (c.Picture || r.Version.Height == 0) }
@@ -109,11 +110,10 @@ func trueFirst(a, b bool) int {
 
 // Converters says what is converted for the players of a site; "" = this node's site. It does not wait.
 func (s *Service) Converters(site string) (c playback.Converters) {
-	for _, n := range s.converters(cmp.Or(site, s.o.Site)) {
-		if n.Draining {
-			continue
-		}
-		c.Sound, c.MP3 = true, s.o.Start != nil && s.o.Abilities().MP3
+	nodes := slices.DeleteFunc(s.converters(cmp.Or(site, s.o.Site)), func(n Node) bool { return n.Draining })
+	c.Sound, c.MP3 = len(nodes) > 0, slices.ContainsFunc(nodes, func(n Node) bool { return n.MP3 })
+	c.NoSongs = c.Sound && !slices.ContainsFunc(nodes, func(n Node) bool { return !n.NoSongs })
+	for _, n := range nodes {
 		if n.Picture { // this node gets the pictures while it has room
 			c.Picture, c.ToneMap, c.MaxHeight = true, n.ToneMap, maxHeight(n.Speed)
 			break

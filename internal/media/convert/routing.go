@@ -7,6 +7,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 const (
@@ -65,6 +67,9 @@ func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
 	nodes, err := readersOf(r.File, nodes)
 	if err != nil {
 		return nil, err
+	}
+	if needsMP3 := r.Version.Song.Codec == "mp3" || r.Version.Sound == playback.MP3; needsMP3 {
+		slices.SortStableFunc(nodes, func(a, b Node) int { return trueFirst(a.MP3, b.MP3) })
 	}
 	var claims map[string]claim
 	if r.Kind.hasJob() && len(nodes) > 1 {

@@ -29,6 +29,7 @@ type SongRequest struct {
 	Limits      playback.SongLimits // for the file and for a version
 	Wish        playback.SongLimits // only for a version. FLAC ignores its bit rate
 	NoDirect    bool
+	MP3         bool // see playback.Converters
 	WishForFile bool // true = the file must meet Wish too
 }
 
@@ -90,7 +91,7 @@ func (p *Profile) songIn(f Formats, r SongRequest) (SongDecision, bool) {
 	hls := f.Protocol == "hls"
 	for _, codec := range append(strings.Split(string(f.AudioCodec), ","), "aac", "mp3", "opus", "flac") {
 		for _, container := range []string{"ts", codec, "ogg", "mp4"} {
-			if !(playback.Song{Codec: codec}).FitsInto(container, hls) || !f.AudioCodec.Allows(codec) ||
+			if !(playback.Song{Codec: codec}).FitsInto(container, hls) || !f.AudioCodec.Allows(codec) || codec == "mp3" && !r.MP3 ||
 				!slices.ContainsFunc(SongContainers(container, codec), f.Container.Allows) {
 				continue
 			}

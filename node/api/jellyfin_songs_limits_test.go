@@ -1,0 +1,93 @@
+package api_test
+
+import (
+	"context"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/valyala/fasthttp"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/node/api"
+)
+
+func TestJellyfinSongsAndFilmsThroughAnOlderFollower(t *testing.T) {
+	change := func(o *options) {
+		withJellyfin(o)
+		o.StoredFacts = func(_ context.Context, _ int32, f teleplay.File) (found facts.Facts, _ error) {
+			if f.Kind == teleplay.Video {
+				found = facts.Facts{Container: "avi", Duration: 60, Streams: 1, Video: []facts.Track{{Codec: "mpeg4", Width: 640, Height: 360, FrameRate: 25}}}
+			}
+			return found, nil
+		}
+	}
+	srv := newTestServer(t, change)
+	srv.addMusic(0, "Ash/Night/Owls/Folk")
+	srv.add(srv.ada, teleplay.File{Name: "Tide (2001).avi", Kind: teleplay.Video, Size: 1000})
+	older := srv.anotherNode(change, func(o *options) {
+		leader, _, _ := srv.run(*o)
+		o.Library, o.Peers = nil, connectToLeader(t, leader)
+		forward := o.Peers.Forward
+		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
+			req.Header.Del("Tp-Versions")
+			return forward(ctx, node, client, req, resp)
+		}
+	})
+	app := srv.quickConnect(srv.ada, 0, "tv")
+	ids := app.ids()
+	const kodi = `{"DeviceProfile": {"Name": "Kodi", "DirectPlayProfiles": [{"Type": "Video", "Container": "mp4"}],
+		"TranscodingProfiles": [{"Type": "Video", "Protocol": "hls", "Container": "ts", "VideoCodec": "h264"}]}}`
+	for node, want := range map[*testServer][2]string{older: {"200 fLaC", "/index.m3u8"}, srv.followerOverNetwork(change): {"302", "/master.m3u8"}} {
+		song := node.answerTo(app.request("GET", "/Audio/"+ids["Ash"]+"/universal?Container=aac", nil))
+		film := decodeRaw[jellyfinItem](node, app.request("POST", "/Items/"+ids["Tide"]+"/PlaybackInfo", kodi)).MediaSources[0].TranscodingURL
+		if !strings.HasPrefix(song, want[0]) || !strings.Contains(film, want[1]) {
+			t.Errorf("got %.20q and %.60q, want %q", song, film, want)
+		}
+	}
+}
+
+func TestJellyfinSongTicketEndsWithTheID(t *testing.T) {
+	srv := newTestServer(t, withJellyfin)
+	srv.addMusic(0, "Ash/Night/Owls/Folk")
+	app := srv.quickConnect(srv.ada, 0, "tv")
+	id := app.item(app.ids()["Ash"]).ID
+	srv.clock.advance(23 * time.Hour)
+	_, path, _ := strings.Cut(string(srv.wantRaw(200, withoutToken("/Audio/"+id+"/main.m3u8?audioCodec=mp3"))), "../..")
+	if !strings.Contains(path, "/song-aac-") {
+		t.Errorf("without an encoder for MP3, the address is %.60s", path)
+	}
+	srv.wantRaw(200, withoutToken(strings.TrimSpace(path)))
+	srv.clock.advance(2 * time.Hour)
+	srv.wantRaw(401, withoutToken(strings.TrimSpace(path)))
+}
+
+func TestJellyfinSongThatIsAttachedIsReadOnceAndNotForHEAD(t *testing.T) {
+	var reads, opens atomic.Int32
+	first := newTestServer(t)
+	srv := first.anotherNode(withJellyfin, func(o *options) {
+		open := o.Open
+		o.Library = &attachedFiles{DB: first.db}
+		o.Parts.Services.Opened = func(context.Context, teleplay.File) { opens.Add(1) }
+		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
+			reads.Add(1)
+			f.Address = teleplay.File{}.Address
+			return open(client, f, r)
+		}
+	})
+	srv.addMusic(0, "Ash/Night/Owls/Folk")
+	app := srv.quickConnect(srv.ada, 0, "tv")
+	path := "/Audio/" + app.ids()["Ash"] + "/universal?Container=aac"
+	srv.wantRaw(200, app.request("HEAD", path, nil))
+	if reads.Load() != 0 || opens.Load() != 0 {
+		t.Errorf("HEAD has caused %d reads and %d openings", reads.Load(), opens.Load())
+	}
+	for _, wantReads := range []bool{true, false} {
+		srv.wantRaw(302, app.request("GET", path, nil))
+		if n := reads.Swap(0); n > 0 != wantReads || opens.Load() == 0 {
+			t.Errorf("GET has caused %d reads and %d openings", n, opens.Load())
+		}
+	}
+}
