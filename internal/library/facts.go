@@ -10,8 +10,12 @@ import (
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
-// completionWait is how long a plan waits for a film whose facts are outdated. A wait of probeWait can follow.
-const completionWait = 5 * time.Second
+const (
+	// completionWait is how long a plan waits for a film whose facts are outdated. A wait of probeWait can follow.
+	completionWait = 5 * time.Second
+	// completionPause is the time after a failed read in which no further plan waits for that film.
+	completionPause = time.Minute
+)
 
 // Facts returns what a film that the viewer may open contains. It reads them from the film if the ingest
 // job has not stored them yet. Their Container is empty if only ffprobe could tell them, and no node has
@@ -24,24 +28,21 @@ func (l *Library) Facts(ctx context.Context, v access.Viewer, id int32) (facts.F
 	if file.Kind == teleplay.Audio {
 		return l.SongFacts(ctx, v, file), nil
 	}
-	if f := l.StoredFacts(ctx, v, file); f.Outdated() {
-		return l.completed(ctx, v, file, f), nil
-	} else if f.Container != "" {
+	if f := l.StoredFacts(ctx, v, file); f.Container != "" {
 		return f, nil
 	}
 	return facts.ReadOrProbe(ctx, l.o.Streams.Seekable(ctx, file), file, l.o.Prober, false)
 }
 
-// completed reads a film whose stored facts are outdated. If that fails, they serve for probeLife, so that a player
-// waits only once, and the positions of the tracks do not change while it plays.
+// completed reads a file whose stored facts are outdated or missing, and stores the new ones. If that fails, it returns old.
 func (l *Library) completed(ctx context.Context, v access.Viewer, file teleplay.File, old facts.Facts) facts.Facts {
 	streams, key := l.o.Streams, seekable.KeyOf(file)
-	if _, failed := streams.uncompleted.get(key, probeLife); failed {
+	if _, failed := streams.uncompleted.get(key, completionPause); failed || streams.CutOff(file) {
 		return old
 	}
 	reading, cancel := context.WithTimeout(ctx, completionWait)
 	defer cancel()
-	if !streams.CutOff(file) && l.o.CompleteFacts(reading, v.Watcher(), file, streams.Seekable(reading, file)) == nil {
+	if l.o.CompleteFacts(reading, v.Watcher(), file, streams.Seekable(reading, file)) == nil {
 		if f := l.StoredFacts(ctx, v, file); f.Streams > 0 {
 			return f
 		}

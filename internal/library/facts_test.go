@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
@@ -21,6 +22,7 @@ func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
 		streams.CutOff = func(teleplay.File) bool { return state == "outage" }
 		lib := library.New(library.Options{Catalog: ownersCatalog{}, Streams: streams, Services: library.Services{
 			StoredFacts: func(context.Context, int32, teleplay.File) (facts.Facts, error) { return stored, nil },
+			TrackFiles:  func(context.Context, int32, int32) ([]teleplay.File, error) { return nil, nil },
 			CompleteFacts: func(ctx context.Context, _ int32, _ teleplay.File, _ io.ReaderAt) error {
 				reads++
 				switch state {
@@ -42,14 +44,17 @@ func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
 			reads, state = 0, c.state
 			start := time.Now()
 			for range 3 {
-				if f, err := lib.Facts(t.Context(), viewer, 1); err != nil || len(f.Video) != 1 || f.Outdated() != c.outdated {
+				plan, err := lib.Plan(t.Context(), viewer, 1, nil, library.Choice{Subtitle: playback.None}, playback.Converters{})
+				if f := plan.Facts; err != nil || len(f.Video) != 1 || f.Outdated() != c.outdated {
 					t.Errorf("%s: the facts are %+v (%v)", state, f, err)
 				}
 			}
 			if took := time.Since(start); reads != c.reads || took > 5*time.Second {
 				t.Errorf("%s: %d reads in %v, want %d in at most 5 s", state, reads, took, c.reads)
 			}
-			time.Sleep(24 * time.Hour)
+			if state != "outage" { // the first play after an outage reads at once
+				time.Sleep(time.Minute)
+			}
 		}
 	})
 }
