@@ -50,9 +50,9 @@ func (f *judgedFilm) tracks(kind string) []judgedTrack {
 	return slices.DeleteFunc(slices.Clone(f.Streams), func(t judgedTrack) bool { return t["codec_type"] != kind })
 }
 
-// containers returns the names under which a profile may list the film. Jellyfin also takes MP4, MOV and 3GP for one.
+// containers returns the names under which a profile may list the film. Jellyfin also takes MP4 and MOV for one.
 func (f *judgedFilm) containers() []string {
-	names := cmp.Or(map[string]string{"matroska,webm": "mkv", "mpegts": "ts,mpegts"}[f.Format.Names], f.Format.Names)
+	names := cmp.Or(map[string]string{"mov,mp4,m4a,3gp,3g2,mj2": "mov,mp4", "matroska,webm": "mkv", "mpegts": "ts,mpegts"}[f.Format.Names], f.Format.Names)
 	return append(strings.Split(names, ","), strings.TrimPrefix(filepath.Ext(f.path), "."))
 }
 
@@ -104,8 +104,12 @@ func (p deviceProfile) objection(formats []profileEntry, f *judgedFilm, n int) s
 	if sounds := f.tracks("audio"); len(sounds) > 0 {
 		sound = sounds[n]
 	}
+	codecs := []string{sound.text("codec_name")}
+	if codecs[0] == "pcm_s16le" || codecs[0] == "pcm_s24le" {
+		codecs = append(codecs, "lpcm") // Roku's name
+	}
 	if !slices.ContainsFunc(formats, func(e profileEntry) bool {
-		hears := listsAny(e.AudioCodec, sound.text("codec_name")) && ratioOf(sound.text("channels")) <= ratioOf(cmp.Or(e.MaxAudioChannels, "99"))
+		hears := listsAny(e.AudioCodec, codecs...) && ratioOf(sound.text("channels")) <= ratioOf(cmp.Or(e.MaxAudioChannels, "99"))
 		return listsAny(e.Container, f.containers()...) && listsAny(e.VideoCodec, picture.text("codec_name")) && (sound == nil || hears) &&
 			unmet(e.Conditions, f.properties(picture)) == ""
 	}) {

@@ -50,7 +50,7 @@ func matrixFilms() []clips.Clip {
 	for i := range films {
 		films[i].Size, films[i].Rate, films[i].Seconds = "160x90", "25", 3
 	}
-	usual := regexp.MustCompile(`download-(h264-aac|h264-eac3|high10|av1|mpeg4)|hdr|interlaced`)
+	usual := regexp.MustCompile(`download-(h264-aac|h264-eac3|mpeg4)|hdr`)
 	for _, c := range append(clips.All(), clips.Rare()...) {
 		if needs.LongVariant() || usual.MatchString(c.File) {
 			c.Seconds = 5

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"path"
 	"slices"
 	"strings"
 
@@ -148,7 +149,7 @@ func (c *course) chooseNamedTracks(q *parameters, outdated bool) {
 func (p player) deviceRequest(c course) device.Request {
 	q := p.q
 	r := device.Request{
-		Film: c.facts, Audio: c.wish.Audio, Burn: playback.None,
+		Film: c.facts, Extension: strings.ToLower(path.Ext(c.file.Name)), Audio: c.wish.Audio, Burn: playback.None,
 		MaxBitrate:  q.number("maxstreamingbitrate", int64(p.device.MaxStreamingBitrate.Number())),
 		MaxChannels: q.count("maxaudiochannels", 0),
 		NoDirect:    !q.flag("enabledirectplay", true),

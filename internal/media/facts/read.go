@@ -165,7 +165,8 @@ func (f Facts) cleaned(size int64) Facts {
 			if !slices.Contains([]string{"pcm", "flac", "alac", "ape", "wavpack", "tta", "wmalossless"}, t.Codec) {
 				t.SampleBits = 0
 			}
-			if t.Bitrate < 0 || (f.Container == "mkv" || f.Container == "webm") && t.Bitrate > f.Bitrate { // ffmpeg keeps the old tags of a film that it makes smaller
+			// ffmpeg keeps the old tags of a film that it makes smaller.
+			if t.Bitrate < 0 || (f.Container == "mkv" || f.Container == "webm") && t.Bitrate > f.Bitrate {
 				t.Bitrate = 0
 			}
 			if list == &f.Video {

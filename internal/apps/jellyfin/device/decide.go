@@ -13,6 +13,7 @@ import (
 // Request is a film that a device wants to play.
 type Request struct {
 	Film       facts.Facts
+	Extension  string // of its file, in lower case
 	Converters playback.Converters
 	Audio      int // the chosen track, or playback.None
 	Burn       int // the subtitle track that a version must draw, or playback.None
@@ -43,7 +44,11 @@ func (p *Profile) Decide(r Request) Decision {
 	if len(r.Film.Video) == 0 {
 		return Decision{}
 	}
-	why := p.fileProblems(r.Film, r.Audio)
+	file := r.Film
+	if file.Container == "mp4" && (r.Extension == ".3gp" || r.Extension == ".3g2") { // profiles list further codecs for these
+		file.Container = "3gp"
+	}
+	why := p.fileProblems(file, r.Audio)
 	why.addIf(r.NoDirect, "DirectPlayError")
 	filePlays := len(why) == 0
 	why.addIf(r.SubtitlesNeedVersion, "SubtitleCodecNotSupported")

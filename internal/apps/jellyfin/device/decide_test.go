@@ -315,3 +315,9 @@ func FuzzProfile(f *testing.F) {
 	f.Add(surroundBox)
 	f.Fuzz(checkProfile)
 }
+
+func TestNamesOfOldFormats(t *testing.T) {
+	const formats = `"DirectPlayProfiles":[{"Type":"Video","Container":"3gp"},{"Type":"Video","Container":"mp4","VideoCodec":"mpeg"}]`
+	wantDecision(t, formats, "direct", func(r *Request) { r.Extension, r.Film.Video[0].Codec = ".3gp", "h263" })
+	wantDecision(t, formats, "1080-stereo0 VideoCodec", func(r *Request) { r.Film.Video[0].Codec = "mpeg1" })
+}

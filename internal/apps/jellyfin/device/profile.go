@@ -92,8 +92,8 @@ func (v Value) number() (float64, bool) {
 // otherNames has the names that apps use for a container or a codec of package facts, the usual one first.
 var otherNames = map[string]string{
 	"mp4": "mp4 m4v mov", "mkv": "mkv matroska", "webm": "webm mkv", "ts": "ts mpegts m2ts", "ps": "mpg mpeg vob", "asf": "asf wmv", "ogg": "ogg ogv",
-	"hevc": "hevc h265", "mpeg2": "mpeg2video mpeg2", "mpeg1": "mpeg1video mpeg1 mpeg", "dts": "dts dca", "pcm": "pcm_s16le pcm lpcm",
-	"pcm_s16le": "pcm_s16le pcm lpcm", "pcm_s24le": "pcm_s24le pcm lpcm",
+	"hevc": "hevc h265", "mpeg2": "mpeg2video mpeg2", "mpeg1": "mpeg1video mpeg1", "dts": "dts dca", "pcm": "pcm_s16le pcm lpcm",
+	"pcm_s16le": "pcm_s16le pcm lpcm", "pcm_s24le": "pcm_s24le pcm lpcm", "3gp": "3gp 3g2 mp4 m4v mov",
 	"srt": "subrip srt", "ass": "ass ssa", "webvtt": "webvtt vtt", "pgs": "pgssub pgs", "vobsub": "dvdsub vobsub",
 }
 

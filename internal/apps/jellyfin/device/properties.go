@@ -101,7 +101,7 @@ func pictureOf(f facts.Facts) track {
 		"videorotation":   valueOf(Rotation(t)),
 		"isanamorphic":    valueOf(IsAnamorphic(t)),
 		"isinterlaced":    valueOf(t.Interlaced),
-		"isavc":           valueOf(t.Codec == "h264" && slices.Contains([]string{"mp4", "mkv", "flv"}, f.Container)),
+		"isavc":           valueOf(t.Codec == "h264" && slices.Contains([]string{"mp4", "3gp", "mkv", "flv"}, f.Container)),
 		"numstreams":      valueOf(countInside(f.Video) + countInside(f.Audio) + countInside(f.Subtitles)), // Jellyfin counts no attached fonts
 		"numaudiostreams": valueOf(countInside(f.Audio)),
 		"numvideostreams": valueOf(len(f.Video)),
