@@ -146,6 +146,37 @@ func TestJellyfinFilterOfSubtitlesFollowsChanges(t *testing.T) {
 	want("Birch")
 	l.addPaths("Holiday/VID_20240712_183000.srt")
 	want("Birch|VID_20240712_183000")
+	must(t, l.db.PurgeFile(t.Context(), l.ada.ID, l.file["VID_20240712_183000.srt"].ID))
+	want("Birch")
+}
+
+func TestJellyfinAlbumsHaveTheGenresOfLateTags(t *testing.T) {
+	l := newRatedLibrary(t)
+	l.addPaths("2.mp3", "3.mp3")
+	tag := func(file, album, genre string) {
+		song := teleplay.Tags{Title: album + " song", Artist: "Owls, The", Album: album, Genre: genre}
+		must(t, l.db.SetTags(t.Context(), l.file[file].ID, teleplay.FileTags{Song: song}))
+	}
+	const jazz = "/Items?ParentId={Music}&Genres=Jazz"
+	tag("2.mp3", "Day", "")
+	l.wantLists(l.id, map[string]string{jazz: "", "/Items/{Dawn}/Similar": "Day song"})
+	tag("2.mp3", "Day", "Jazz")
+	l.wantParts(l.id, map[string]string{jazz: `"Genres":["Jazz"]`})
+	tag("3.mp3", "Noon", "jazz")
+	l.wantLists(l.id, map[string]string{jazz: "Day|Noon"})
+	menu, err := l.db.Parts().WorkLists.Filters(t.Context(), l.ada.ID, teleplay.WorkAlbum)
+	must(t, err)
+	found, err := l.db.Parts().WorkLists.List(t.Context(), l.ada.ID, works.Query{Genre: "Jazz"})
+	if !slices.Equal(menu.Genres, []string{"Folk", "Jazz"}) || len(found.Works) != 2 {
+		t.Errorf("our own apps get the genres %q and %d albums (%v), want Jazz once with both albums", menu.Genres, len(found.Works), err)
+	}
+}
+
+func TestJellyfinFindsIDsInTheirViews(t *testing.T) {
+	l := newFullLibrary(t)
+	ids := l.ids()
+	all := "/Items?Ids={Ash},{Owls, The}," + l.id["Evening"] + "," + l.items("/Items?IncludeItemTypes=BoxSet")[0].ID + "&ParentId="
+	l.wantLists(ids, map[string]string{all + "{Films}": "Ash", all + "{Music}": "Owls, The", all + "{Collections}": "Trees", all + "{Playlists}": "Evening"})
 }
 
 func TestJellyfinPeopleAndCollectionsFollowChanges(t *testing.T) {
@@ -182,7 +213,6 @@ func TestJellyfinSumsUpTheLibrary(t *testing.T) {
 		"/Items?ParentId={2002}":         "Birch",
 		"/MusicGenres":                   "Folk",
 		"/Items/{Ash}/Similar":           "Birch",
-		"/Items/{Dawn}/Similar":          "Dawn",
 		"/Items/{Cedar}/Similar":         "",
 		"/Items/Suggestions?Type=Series": "Kite",
 	})

@@ -37,6 +37,11 @@ func (ts Tasks) SetTags(ctx context.Context, file int32, found teleplay.FileTags
 				return err
 			}
 		}
+		if kind == teleplay.Audio { // the triggers must note the album, because lists keep the genres of its songs in memory
+			if _, err := t.Exec(`UPDATE works SET is_release = is_release WHERE id = (SELECT work_id FROM files WHERE id = $1)`, file); err != nil {
+				return err
+			}
+		}
 		hasThumb, err := t.Exists(`SELECT 1 FROM thumbs WHERE file_id = $1 AND bytes IS NOT NULL`, file)
 		switch {
 		case err != nil:

@@ -1,6 +1,7 @@
 package works
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"unique"
@@ -8,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // readAlbumGenres gives albums the genres in the tags of their songs. It reads one song of each folder and disc. These must
@@ -38,10 +40,44 @@ func readAlbumGenres(t *store.Tx, all []*indexedWork) error {
 			continue
 		}
 		for name := range strings.SplitSeq(strings.ReplaceAll(genres, ",", ";"), ";") {
-			if name = strings.TrimSpace(name); name != "" && !slices.Contains(w.genres, name) {
+			if name = strings.TrimSpace(name); name != "" && !w.hasGenre(name) {
 				w.genres = append(w.genres, unique.Make(name).Value())
 			}
 		}
 	}
 	return err
+}
+
+// hasGenre ignores case, in which the tags of songs often differ.
+func (w *indexedWork) hasGenre(name string) bool {
+	return slices.ContainsFunc(w.genres, func(own string) bool { return strings.EqualFold(own, name) })
+}
+
+// addAlbumGenres gives listed albums the genres by which filters find them.
+func addAlbumGenres(t *store.Tx, byID map[int32]*works.Work, private map[int32]bool) error {
+	byOwner := map[int32][]int32{}
+	for id, w := range byID {
+		if w.Kind == teleplay.WorkAlbum && len(w.Genres) == 0 && !private[id] {
+			byOwner[w.User] = append(byOwner[w.User], id)
+		}
+	}
+	for owner, ids := range byOwner {
+		albums, err := fewIndexedWorks(t, owner, ids)
+		if err != nil {
+			return err
+		}
+		for _, w := range albums {
+			byID[w.id].Genres = slices.Clone(w.genres)
+		}
+	}
+	return nil
+}
+
+// fewIndexedWorks avoids the index in a write transaction, which would have to read all of it.
+func fewIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, error) {
+	if t.Writes {
+		return readIndexedWorks(t, owner, ids)
+	}
+	found, err := indexedWorks(t, owner, ids)
+	return slices.Collect(maps.Values(found)), err
 }

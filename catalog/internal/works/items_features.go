@@ -125,6 +125,23 @@ func (c featureCheck) readMissing() error {
 	return nil
 }
 
+// dropClipFeatures forgets the clips that some changed files are or accompany. It also forgets the few clips with subtitles,
+// because a moved or deleted subtitle file no longer names its video.
+func (r *itemReader) dropClipFeatures(changed []int32) error {
+	known, d := r.index.clipFeatures, r.t.DB.Dialect
+	if len(known) == 0 || len(changed) == 0 {
+		return nil
+	}
+	maps.DeleteFunc(known, func(_ int32, f items.Features) bool { return f.Has(items.Subtitles) })
+	accompanied, err := store.List(r.t, store.ScanID, `SELECT o.id FROM files c CROSS JOIN files v CROSS JOIN files o`+d.IndexedBy("files_films")+`
+		WHERE `+d.InList("c.id", "$1")+` AND v.id = c.companion_of AND o.user_id = v.user_id
+		AND coalesce(o.folder_id, 0) = coalesce(v.folder_id, 0) AND o.film_key = v.film_key AND o.deleted_at IS NULL`, sqldb.JSONList(changed...))
+	for _, id := range append(accompanied, changed...) {
+		delete(known, id)
+	}
+	return err
+}
+
 var extraFeatures = map[works.ExtraKind]items.Features{works.Trailer: items.Trailer, works.ThemeSong: items.ThemeSong, works.ThemeVideo: items.ThemeVideo}
 
 // resolutions has the feature for each teleplay.FilmSummary.Resolution.

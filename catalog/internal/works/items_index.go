@@ -131,8 +131,8 @@ func (r *itemReader) applyChanges(c libraryChanges) error {
 		delete(n.works, id)
 		delete(n.workFeatures, id)
 	}
-	if len(c.files) > 0 { // one of them may have been the subtitle file of any clip
-		clear(n.clipFeatures)
+	if err == nil {
+		err = r.dropClipFeatures(c.files)
 	}
 	if err != nil || len(n.files)+len(n.sets) == 0 {
 		return err

@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -33,6 +34,12 @@ func (l Lists) Filters(ctx context.Context, user int32, kind teleplay.WorkKind) 
 	})
 	delete(years, 0)
 	f.Genres = slices.SortedFunc(maps.Keys(genres), func(a, b string) int { return bytes.Compare(genres[a], genres[b]) })
+	listed := map[string]bool{}
+	f.Genres = slices.DeleteFunc(f.Genres, func(name string) (isRepeated bool) {
+		name = strings.ToLower(name)
+		isRepeated, listed[name] = listed[name], true
+		return isRepeated
+	})
 	f.Years = slices.SortedFunc(maps.Keys(years), func(a, b int) int { return b - a })
 	return f, err
 }

@@ -174,5 +174,8 @@ func (r workReader) addDetails(rows []works.Work, private map[int32]bool) error 
 		UNION ALL SELECT id, 'rating', '', audience_rating FROM works WHERE audience_rating > 0 AND `+r.t.DB.Dialect.InList("id", "$1")+`
 		UNION ALL SELECT work_id, name, etag, 0 FROM work_pictures WHERE `+listed+` AND name IN ('poster', 'backdrop') ORDER BY 4`,
 		sqldb.JSONList(workIDs(rows)...))
-	return err
+	if err != nil {
+		return err
+	}
+	return addAlbumGenres(r.t, byID, private)
 }

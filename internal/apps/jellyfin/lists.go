@@ -267,9 +267,10 @@ func (q *request) below(all []entry) ([]entry, error) {
 		q.noteUnsupported("parentid")
 		return all, nil
 	}
+	views := map[itemType]access.Item{typeArtist: collectionItem(teleplay.WorkAlbum), typeBoxSet: boxSetsView, typePlaylist: playlistsView}
 	return slices.DeleteFunc(all, func(e entry) bool {
 		if e.work == nil {
-			return e.kind != typeArtist || *parent != collectionItem(teleplay.WorkAlbum)
+			return views[e.kind] != *parent
 		}
 		season := access.Item{Kind: kindSeason, Object: e.work.ID, Part: uint16(e.season)}
 		return !slices.Contains([]access.Item{collectionItem(e.work.Kind), workItem(e.work.ID), season}, *parent)

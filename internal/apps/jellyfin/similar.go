@@ -25,11 +25,15 @@ func (q *request) describeWorks(ctx context.Context, all []works.Work) ([]item, 
 	return q.reader.describe(ctx, q.wantsSources(), mapped(all, func(w works.Work) access.Item { return workItem(w.ID) })...)
 }
 
-// listSimilar has results for a film, a series or an album. A song gets its mix, from which Music Assistant makes a radio.
+// listSimilar has results for a film, a series or an album. A song gets the others in its mix, from which Music Assistant makes a radio.
 func listSimilar(ctx context.Context, q *request) (any, error) {
 	it, err := q.describeItem(ctx, false)
 	if err == nil && it.Type == typeAudio {
-		return listMix(ctx, q)
+		limit := min(q.count("limit", maxSimilar), maxSimilar)
+		mix, err := q.View.Mix(ctx, it.entry.files, limit+1)
+		mix = slices.DeleteFunc(mix, func(e *items.Entry) bool { return slices.Contains(it.entry.files, e.ID) })
+		mix = mix[:min(len(mix), limit)]
+		return q.send(ctx, items.Page{Entries: mix, Total: len(mix)}, err)
 	}
 	limit, excluded := q.count("limit", maxSimilar), q.reader.parseAll(q.words("excludeartistids"))
 	if w := it.entry.work; err != nil || w == nil || it.Type != workTypes[w.Kind].work {
