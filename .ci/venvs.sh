@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Makes .venv/NAME of each venvs/NAME.txt: other people's Telegram clients, each
-# alone, as two of them are one module, schemathesis, tuspy, jellyfin-mpv-shim and Chromium 77.
+# alone, as two of them are one module, schemathesis, tuspy, clients of Jellyfin and Chromium 77.
 # What is there already costs an import: made of the same list by the same Python, and whole.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 module() {
   case $1 in
-    telethon | schemathesis) echo "$1" ;;
+    telethon | schemathesis | aiojellyfin) echo "$1" ;;
     chromium77) echo PyQt5.QtWebEngineWidgets ;;
     tdlib) echo tdjson ;;
     mpv-shim) echo jellyfin_mpv_shim.constants, jellyfin_apiclient_python ;;

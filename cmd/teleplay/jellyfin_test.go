@@ -33,6 +33,8 @@ func TestJellyfin(t *testing.T) {
 		{"Kotlin models", testKotlinModels},
 		{"TypeScript SDK", testTypeScriptSDK},
 		{"mpv-shim", testMpvShim},
+		{"Music Assistant", testMusicAssistant},
+		{"Home Assistant", testHomeAssistant},
 		{"Android TV", testAndroidTV},
 		{"Swiftfin", testSwiftfin},
 		{"Jellyfin for Kodi", testJellyfinForKodi},
