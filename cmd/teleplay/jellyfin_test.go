@@ -41,6 +41,7 @@ func TestJellyfin(t *testing.T) {
 		{"JellyCon", testJellyCon},
 		{"converted times", testConvertedTimes},
 		{"Roku through a follower", testRoku},
+		{"Samsung", testSamsung},
 	} {
 		t.Run(part.name, func(t *testing.T) { part.test(shared.in(t)) })
 	}
