@@ -43,6 +43,9 @@ func TestJellyfinSavesTheProfilesLanguages(t *testing.T) {
 	app.wantSettings("/System/Info", `"CastReceiverApplications":[]`)
 	app.wantSettings("/Localization/Cultures", `"DisplayName":"German","TwoLetterISOLanguageName":"de","ThreeLetterISOLanguageName":"deu"`)
 	saveUnchanged()
+	app.wantSettings("/Users/Me", `"PlayDefaultAudioTrack":true`)
+	app.saveSettings(204, "/Users/Configuration", `{"AudioLanguagePreference":"deu","PlayDefaultAudioTrack":true}`)
+	app.wantSettings("/Users/Me", `"PlayDefaultAudioTrack":false`) // or else Roku would ignore the language
 	must(t, stored.Set(t.Context(), srv.ada.ID, playback.Languages{Audio: []string{"pt-BR", "ja"}, Subtitles: []string{"en", "fr"}, Mode: playback.Always}))
 	app.wantSettings("/Users/Me", `"AudioLanguagePreference":"por"`, `"SubtitleLanguagePreference":"eng"`, `"PlayDefaultAudioTrack":false`)
 	saveUnchanged()

@@ -29,6 +29,8 @@ type configuration struct {
 	EnableNextEpisodeAutoPlay, PlayDefaultAudioTrack                   bool
 	OrderedViews, MyMediaExcludes, LatestItemsExcludes, GroupedFolders []string
 	appOptions
+
+	chosenDefaultTrack *bool // the stored DefaultTrack
 }
 
 // appOptions are stored as an app sends them.
@@ -90,6 +92,7 @@ func (r reader) configuration(ctx context.Context) (configuration, playback.Lang
 		LatestItemsExcludes:        r.viewIDs(stored.NotInLatest),
 		GroupedFolders:             r.viewIDs(stored.Grouped),
 		appOptions:                 stored.appOptions,
+		chosenDefaultTrack:         stored.DefaultTrack,
 	}
 	if stored.NoSubtitles && languages.Mode == playback.OnlyForced {
 		c.SubtitleMode = modeNone
@@ -102,6 +105,7 @@ func (r reader) configuration(ctx context.Context) (configuration, playback.Lang
 func saveConfiguration(ctx context.Context, q *request) (any, error) {
 	r := q.reader
 	c, old, err := r.configuration(ctx)
+	served := c
 	if err = cmp.Or(err, q.decodeBody(&c)); err != nil {
 		return nil, err
 	}
@@ -119,7 +123,9 @@ func saveConfiguration(ctx context.Context, q *request) (any, error) {
 		Grouped:     r.viewNumbers(c.GroupedFolders),
 		NoSubtitles: c.SubtitleMode == modeNone,
 	}
-	if c.PlayDefaultAudioTrack != (len(audio) == 0) {
+	// An app also sends the value that it was served, which is no choice and must not override a new language.
+	stored.DefaultTrack = served.chosenDefaultTrack
+	if c.PlayDefaultAudioTrack != served.PlayDefaultAudioTrack {
 		stored.DefaultTrack = &c.PlayDefaultAudioTrack
 	}
 	err = r.library.SaveAppSetting(ctx, r.viewer, settingsOfUser, "", stored)
