@@ -265,7 +265,8 @@ func (c *modelCheck) checkBeyondModels(request string, value any) {
 			c.checkBeyondModels(request, v)
 		}
 	case map[string]any:
-		if value["IsFolder"] != nil && (value["UserData"] == nil || value["ImageTags"] == nil || value["Name"] == nil) {
+		isItem := value["IsFolder"] != nil && value["MatchedTerm"] == nil // a search hint has IsFolder too
+		if isItem && (value["UserData"] == nil || value["ImageTags"] == nil || value["Name"] == nil) {
 			c.t.Errorf("%s: an item lacks UserData, ImageTags or Name: %v", request, value)
 		}
 		if _, has := value["IsOriginal"].(bool); value["IsInterlaced"] != nil && !has {

@@ -73,7 +73,7 @@ func addDubbedEpisode(f *fixture) string {
 	return f.files[fold(name)]
 }
 
-// browse opens the home screen, a film, a person, a collection, the favourites and a series. It returns the dubbed episode.
+// browse opens the home screen, a film, a person, a collection, an artist, the favourites and a series. It returns the dubbed episode.
 func (a samsungApp) browse() jellyfinItem {
 	items := a.user + "/Items"
 	for _, view := range a.list("/UserViews?userId=" + a.owner) {
@@ -94,6 +94,9 @@ func (a samsungApp) browse() jellyfinItem {
 	a.want(items+"?IncludeItemTypes=Movie&Recursive=true&CollapseBoxSetItems=false&SortBy=PremiereDate,ProductionYear,SortName"+
 		"&SortOrder=Descending,Descending,Ascending&PersonIds="+actor, "Movie Harbour")
 	a.want(items+"?ParentId="+a.want(search+"seas", "BoxSet Seas")[0].ID, "Movie Harbour")
+	artist := a.want("/Artists?limit=100&searchTerm=oscillators", "MusicArtist The Oscillators")[0].ID
+	a.wantParts(items+"/"+artist, `"AlbumCount":1`)
+	a.want(items+"?IncludeItemTypes=MusicAlbum&Recursive=true&AlbumArtistIds="+artist, "MusicAlbum Small Steps")
 
 	const favourites = "?SortBy=SeriesSortName,SortName&Filters=IsFavorite&Recursive=true&ExcludeLocationTypes=Virtual&Limit=20"
 	a.askAll("POST " + a.user + "/FavoriteItems/" + film)

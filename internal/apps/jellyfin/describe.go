@@ -143,6 +143,7 @@ func (d *describer) describeOne(ctx context.Context, it access.Item, sources boo
 			first := d.outlines[artist.ID]
 			out := d.newItem(entry{item: it, kind: typeArtist, name: first.Artist})
 			out.ParentID, out.ChildCount = d.id(collectionItem(teleplay.WorkAlbum)), int(artist.Albums)
+			out.AlbumCount = out.ChildCount // without it, Samsung's app does not ask for the albums
 			out.setPictures(posterOf(first), picture{})
 			return out, nil
 		}

@@ -35,7 +35,7 @@ type item struct {
 
 	CommunityRating                        float64 `json:",omitempty"`
 	LocalTrailerCount, SpecialFeatureCount int     `json:",omitempty"`
-	MovieCount, SeriesCount                int     `json:",omitempty"`
+	MovieCount, SeriesCount, AlbumCount    int     `json:",omitempty"`
 	ExtraType                              string  `json:",omitempty"`
 	PlaylistItemID                         string  `json:"PlaylistItemId,omitempty"`
 
