@@ -18,6 +18,7 @@ import (
 
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
@@ -101,6 +102,7 @@ func newJellyfinNode(t *testing.T, library fs.FS) *fixture {
 }
 
 func newJellyfinFixture(t *testing.T) *fixture {
+	needs.Program(t, "ffmpeg")
 	f := newJellyfinNode(t, jellyfinLibrary(t))
 	app := newJellyfinApp(f, f.url, "Fixture", quotedHeader)
 	app.quickConnect()
