@@ -14,9 +14,6 @@ import (
 // maxQualities is how many files of the same numbered video Next compares.
 const maxQualities = 20
 
-// nearFiles is how many files of a series Next looks at before it reads all of them.
-const nearFiles = 20
-
 // Next returns the file to play after the file id, or nil if there is none. After an episode or a part of
 // a film, it is the next one of its work that the user sees. After a song, it is the next song of its
 // album or, in a folder with several albums, the next song by name. Other videos with a number in their
@@ -42,50 +39,17 @@ func (r workReader) next(f teleplay.File) (*teleplay.File, error) {
 		}
 		return next, err
 	}
-	near, err := r.filesNear(f)
-	if err != nil {
+	files, err := r.filesOf(f.Work.ID)
+	all, at := stepsAround(f.ID, f.Work.Role, files[f.Work.ID])
+	if err != nil || at < 0 {
 		return nil, err
 	}
-	played, rest := stepsAfter(f, near)
-	if !slices.ContainsFunc(rest, func(s step) bool { return s[0].Role == teleplay.RoleEpisode }) {
-		all, err := r.filesOf(f.Work.ID)
-		if err != nil {
-			return nil, err
-		}
-		played, rest = stepsAfter(f, all[f.Work.ID])
-	}
-	if len(rest) == 0 {
+	played := all[at][slices.IndexFunc(all[at], func(v store.Playable) bool { return v.ID == f.ID })]
+	if at = all.after(at, played.LastEpisode); at == len(all) {
 		return nil, nil
 	}
-	next, err := r.t.File(r.view.User, rest[0].choose(played).ID)
+	next, err := r.t.File(r.view.User, all[at].choose(played).ID)
 	return &next, err
-}
-
-// stepsAfter returns the entry of f among some files of its work, and the steps that follow it.
-func stepsAfter(f teleplay.File, files []store.Playable) (played store.Playable, rest steps) {
-	all, at := stepsAround(f.ID, f.Work.Role, files)
-	if at < 0 {
-		return played, nil
-	}
-	played = all[at][slices.IndexFunc(all[at], func(v store.Playable) bool { return v.ID == f.ID })]
-	return played, all[all.after(at, played.LastEpisode):]
-}
-
-// filesNear returns the files of an episode, of the next few episodes and of all specials, because a series can have
-// thousands. For another file it returns nothing.
-func (r workReader) filesNear(f teleplay.File) ([]store.Playable, error) {
-	if f.Work.Role != teleplay.RoleEpisode {
-		return nil, nil
-	}
-	const ofWork = ` FROM files WHERE work_id = $2 AND `
-	places := `SELECT work_order` + ofWork + `work_order >= (SELECT work_order FROM files WHERE id = $3) ORDER BY work_order` + store.Limit(0, nearFiles)
-	files, err := r.t.PlayableFiles(r.view, store.Selection{
-		Where: `WHERE f.deleted_at IS NULL AND f.id IN (SELECT id` + ofWork + `work_order IN (` + places + `)
-			UNION ALL SELECT id` + ofWork + `role = 'special' AND deleted_at IS NULL)`,
-		Args: []any{r.view.User, f.Work.ID, f.ID},
-	})
-	sortVersions(files[f.Work.ID])
-	return files[f.Work.ID], err
 }
 
 // continuesInWork reports whether the work of a file decides what comes after it.
