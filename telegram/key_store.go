@@ -15,7 +15,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/atomicfile"
-	"github.com/teleplay/teleplay/internal/sealed"
+	"github.com/teleplay/teleplay/internal/config/sealed"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )

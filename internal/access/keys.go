@@ -8,7 +8,7 @@ import (
 	"encoding/binary"
 	"encoding/json"
 
-	"github.com/teleplay/teleplay/internal/sealed"
+	"github.com/teleplay/teleplay/internal/config/sealed"
 )
 
 // keySet contains the keys that are derived from one JWT_SECRET. Each kind of token has its own

@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/teleplay/teleplay/internal/sealed"
+	"github.com/teleplay/teleplay/internal/config/sealed"
 	"github.com/teleplay/teleplay/ring"
 )
 

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/sealed"
+	"github.com/teleplay/teleplay/internal/config/sealed"
 )
 
 func TestFileOpensOnlyWithItsKeyAndKind(t *testing.T) {
