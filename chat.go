@@ -8,6 +8,8 @@ type Person struct {
 	Username  string
 	FirstName string
 	LastName  string
+	// Language is that of the person's Telegram app, such as "ru" or "pt-br". It is "" if Telegram has left it out.
+	Language string `json:",omitempty"`
 }
 
 // Mark is a position in the stream of updates that Telegram sends to the main bot. After a restart
