@@ -6,13 +6,22 @@ export interface Schemas {
   Error: {
     /** A sentence for people. */
     detail: string
+    detail_text?: Schemas['Text']
     /** A fixed code for programs, for example not_found. */
     code: string
     request_id: string
     errors?: Array<{
       field: string
       message: string
+      message_text?: Schemas['Text']
     }>
+  }
+  /** The translatable form of the English field beside it. Show the English field if this one is absent, or if one of its keys has no translation. */
+  Text: {
+    /** The msgid in the gettext files. With a context, it is the msgctxt, U+0004 and the msgid. */
+    key: string
+    /** The values of the placeholders, such as {name}. The number count chooses the plural form. */
+    values?: Record<string, string | number | Schemas['Text']>
   }
   Message: {
     message: string
@@ -481,6 +490,7 @@ export interface Schemas {
     seconds_left: number | null
     /** A sentence for people that says why the rest does not arrive. */
     problem: string | null
+    problem_text?: Schemas['Text']
   }
   KeepList: {
     keeps: Array<Schemas['Keep']>
@@ -681,6 +691,8 @@ export interface Schemas {
   Session: {
     id: number
     device_name: string
+    /** Only if the server has named the device. */
+    device_name_text?: Schemas['Text']
     /** Name of the app, as the app has sent it; may be empty. */
     client: string
     /** The address at login: an IPv4 address, or the /64 network of an IPv6 address. */
@@ -842,6 +854,8 @@ export interface Schemas {
     source: Schemas['WorkSource'] | null
     /** Problems with the NFO files and the artwork. Only the owner gets them. */
     notes: Array<string>
+    /** One for each of the notes. */
+    notes_text?: Array<Schemas['Text']>
     /** The user owns the work. */
     can_change: boolean
     /** For /api/keeps; null = the work is no series. */
@@ -879,6 +893,8 @@ export interface Schemas {
     part: number | null
     /** The name of a version or an extra, or the title of an episode. */
     label: string | null
+    /** Only for an extra that is named after its kind, such as Trailer. */
+    label_text?: Schemas['Text']
     backdrop_url: string | null
   }
   Album: {
@@ -938,12 +954,14 @@ export interface Schemas {
     steps: Array<Schemas['PlaybackStep']>
     /** Why no step converts the picture, and what to do about it. Show it with a flawed step, and when no step plays. */
     advice: string | null
+    advice_text?: Schemas['Text']
   }
   PlaybackStep: {
     /** What the server changes. */
     kind: 'direct' | 'container' | 'sound' | 'picture' | 'external'
     /** A sentence for people. */
     reason: string
+    reason_text?: Schemas['Text']
     /** null for direct and external. */
     version: string | null
     /** The film plays with the fault that `reason` names. */
@@ -1119,6 +1137,8 @@ export interface Schemas {
     label: string
     /** A code such as de or pt-BR. */
     language: string | null
+    /** In English; the label begins with it. Absent without a language. */
+    language_name?: string
     forced: boolean
     /** The path of the WebVTT. */
     url: string
