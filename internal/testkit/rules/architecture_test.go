@@ -102,6 +102,13 @@ var allowedImports = map[string][]string{
 
 	"internal/apps/jellyfin/device": {"", "internal/media/facts", "internal/media/hls", "internal/media/playback"},
 
+	"internal/texts":           {},
+	"internal/texts/po":        {},
+	"internal/texts/languages": {"internal/texts/po"},
+	"internal/texts/extract":   {"internal/texts/po"},
+	"internal/texts/maketexts": {"internal/texts/po", "internal/texts/extract"},
+	"internal/texts/textstest": {"internal/texts/po", "internal/texts/languages"},
+
 	// The upload command needs nothing of a node, so that it compiles for Windows.
 	"cmd/teleplay-upload":         {"internal/uploader"},
 	"internal/uploader":           {"", "internal/uploader/client", "internal/uploader/originals", "internal/uploader/progress", "internal/uploader/transfer"},
@@ -134,7 +141,7 @@ var allowedImports = map[string][]string{
 }
 
 // Each package may also import these small packages, which import no other package of this module.
-var importableByAll = []string{"internal/media/filetype", "internal/ingest/fingerprint", "internal/posts", "internal/sleep", "internal/works/title"}
+var importableByAll = []string{"internal/media/filetype", "internal/ingest/fingerprint", "internal/posts", "internal/sleep", "internal/texts", "internal/works/title"}
 
 // For each large dependency, dependencyUsers lists the packages of this module that may import it.
 // The list does not apply to test files.
@@ -189,6 +196,9 @@ func TestPackagesImportOnlyAllowedPackages(t *testing.T) {
 			pkg = strings.TrimPrefix(pkg, "/")
 			if ours && owner(pkg) != owner(s.pkg) && !slices.Contains(allowed, pkg) && !slices.Contains(importableByAll, pkg) {
 				t.Errorf("%s imports %s, which allowedImports in architecture_test.go forbids, because each package must be readable and testable alone: declare an interface in the package that imports, and connect both packages in cmd", s.name, i)
+			}
+			if s.pkg == "internal/texts" && strings.HasPrefix(i, "golang.org/x/text/") {
+				continue // the standard library has no rules for plurals and numbers
 			}
 			if (s.pkg == "" || slices.Contains(importableByAll, s.pkg)) && !ours && strings.Contains(i, ".") {
 				t.Errorf("%s imports %s: a package that all others use must not depend on other modules", s.name, i)
