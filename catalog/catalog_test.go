@@ -76,6 +76,8 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"languages":              testLanguages,
 	"autoplay":               testPlaybackSettings,
 	"app settings":           testAppSettings,
+	"text languages":         testTextLanguages,
+	"Telegram's languages":   testTelegramLanguages,
 	"search follows changes": testSearchFollowsChanges, "search by tags": testSearchByTags, "search with a wrong letter": testSearchWithWrongLetter, "search for works": testSearchForWorks, "search with each mistake": testSearchWithEachMistake,
 	"import SQLite": testImportSQLite, "import PostgreSQL": testImportPostgres, "import repairs": testImportRepairs, "import nested too deep": testImportDeep, "import continues": testImportContinues, "import known files": testImportKnownFiles, "complete": testComplete,
 	"caches match tables": testCachesMatchTables, "search after changes while loading": testSearchAfterChangesWhileLoading, "search parts of words": testSearchPartsOfWords, "search after folder swap": testSearchAfterFolderSwap, "search after many changes": testSearchAfterManyChanges,

@@ -22,7 +22,7 @@ var lifeActions = []lifeAction{
 	{2, sendToBot}, {2, forwardToBot}, {1, deleteMessage},
 	{5, renameFile}, {8, moveFile}, {1, takeFromChild}, {1, addFolder}, {3, moveFolder}, {1, share}, {2, endShare},
 	{3, trashFile}, {2, trashNFO}, {1, trashFolder}, {3, rescueFile}, {2, rescueFolder}, {2, deleteForGood},
-	{4, correct}, {4, rate}, {2, keepFile},
+	{4, correct}, {4, rate}, {2, keepFile}, {4, chooseLanguage},
 	{6, watchFilm}, {7, addBetterVersion}, {4, deleteVersion}, {4, lookShortly}, {2, dismiss},
 	{8, attachChannel}, {3, detachChannel}, {3, postFilm}, {4, editCaption}, {5, replacePostsFile}, {2, deletePeoplesPost},
 	{3, deletePost}, {1, restart}, {1, backUp}, {1, loseMachine}, {1, letTrashExpire}, {2, leaveChannel}, {2, loseChannel},

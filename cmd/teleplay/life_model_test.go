@@ -26,7 +26,8 @@ type lifeModel struct {
 	bySize        map[int64]*content // the newest content of each size
 	byDocument    map[int64]*content
 	places        map[lifePlaceKey]lifePlace
-	lists         []*lifeList // of the adults and the child
+	lists         []*lifeList       // of the adults and the child
+	languages     [3][]lifeLanguage // all their choices, the oldest first
 
 	db       *sql.DB
 	observed time.Time

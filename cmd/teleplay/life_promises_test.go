@@ -17,6 +17,7 @@ var lifePromises = []func(*household){
 	peoplesPostsStayUntouched,
 	eachPostIsOneFile,
 	leftChannelsStayUntouched,
+	eachViewerKeepsItsLanguage,
 }
 
 // noFileIsLost: each file that a person has added and not deleted is in the library, and its posts are in the channel.

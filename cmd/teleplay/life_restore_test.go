@@ -149,6 +149,7 @@ func (h *household) adoptRestored(quiet bool) {
 	}
 	h.doubtPlaces(func(p lifePlace) bool { return p.step >= h.backupAt })
 	h.forgetEntries(h.backupAt)
+	h.forgetLanguages(h.backupAt)
 	clear(h.opened)
 	clear(h.shared)
 	h.folders = nil

@@ -200,11 +200,12 @@ func (l *Logins) parseInitData(data string) (p teleplay.Person, signature []byte
 		Username  string `json:"username"`
 		FirstName string `json:"first_name"`
 		LastName  string `json:"last_name"`
+		Language  string `json:"language_code"`
 	}
 	if err := json.Unmarshal([]byte(fields.Get("user")), &account); err != nil || account.ID <= 0 {
 		return p, nil, false
 	}
-	return teleplay.Person{ID: account.ID, Username: account.Username, FirstName: account.FirstName, LastName: account.LastName}, signature, true
+	return teleplay.Person(account), signature, true
 }
 
 func hmacSHA256(key, data []byte) []byte {

@@ -108,6 +108,7 @@ func (s *Services) setDefaults(catalog Catalog) {
 	s.Languages = cmp.Or[LanguageStore](s.Languages, noLanguages{})
 	s.PlaybackSettings = cmp.Or[PlaybackSettingsStore](s.PlaybackSettings, noPlaybackSettings{})
 	s.AppSettings = cmp.Or[AppSettingsStore](s.AppSettings, noAppSettings{})
+	s.TextLanguages = cmp.Or[TextLanguageStore](s.TextLanguages, noTextLanguages{})
 	s.WorkLists = cmp.Or[WorkLists](s.WorkLists, noWorks{})
 	s.ItemLists = cmp.Or[ItemLists](s.ItemLists, noWorks{})
 	s.WorkDetails = cmp.Or[WorkDetails](s.WorkDetails, noWorks{})
@@ -143,6 +144,15 @@ func (noLanguages) OfSeries(context.Context, int32, int32) (playback.SeriesChoic
 
 func (noLanguages) ChangeSeries(context.Context, int32, int32, func(*playback.SeriesChoice)) error {
 	return nil
+}
+
+// noTextLanguages leaves everybody with the language of their device.
+type noTextLanguages struct{}
+
+func (noTextLanguages) Of(context.Context, int32) (string, error) { return "", nil }
+
+func (noTextLanguages) Set(context.Context, int32, string) error {
+	return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot store languages.")
 }
 
 // noWorks finds no film, series or album.

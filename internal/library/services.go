@@ -71,6 +71,8 @@ type Services struct {
 	PlaybackSettings PlaybackSettingsStore
 	// AppSettings stores the settings of other projects' apps.
 	AppSettings AppSettingsStore
+	// TextLanguages stores the language of the screens. Languages stores those of sound and subtitles.
+	TextLanguages TextLanguageStore
 
 	Languages    LanguageStore
 	WorkLists    WorkLists

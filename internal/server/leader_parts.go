@@ -334,6 +334,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Languages:        db.Languages,
 		PlaybackSettings: db.PlaybackSettings,
 		AppSettings:      db.AppSettings,
+		TextLanguages:    db.TextLanguages,
 		ItemLists:        db.WorkLists,
 		WorkLists:        db.WorkLists,
 		Lists:            db.Lists,

@@ -63,6 +63,9 @@ func New(text string, values ...Values) Message {
 	return m
 }
 
+// FromKey is New for a text that is not a literal here, but is collected in another place, such as the detail of an error.
+func FromKey(key string) Message { return Message{key: key} }
+
 // NewIn is New for a text with several meanings. The context tells translators which one is meant.
 func NewIn(context, text string, values ...Values) Message {
 	return New(context+contextEnd+text, values...)

@@ -86,7 +86,12 @@ func (rt accountRoutes) currentUser(ctx context.Context, q *request) error {
 	}
 	me := rt.ownUserJSON(q.viewer.User, q.viewer.Scope, profile)
 	me.Admin = me.Admin && q.viewer.Has(access.Manage)
-	if needs, err := q.accounts().NeedsStart(ctx, q.viewer); needs && err == nil { // without a profile, the rest of the response needs no database
+	language, err := q.view().TextLanguage(ctx)
+	if err != nil { // without a profile, the rest of the response needs no database
+		return q.respond(200, me, nil)
+	}
+	me.Language = &language
+	if needs, err := q.accounts().NeedsStart(ctx, q.viewer); needs && err == nil {
 		bot, _ := q.leader.parts.Bot()
 		me.StartBot = bot.Username
 	}

@@ -41,6 +41,7 @@ var withoutIdempotencyKey = map[string]string{
 	"PUT /api/keeps/limit":                  "setting the current limit changes nothing",
 	"PATCH /api/files/{id}/tracks":          "choosing the chosen tracks changes nothing",
 	"PATCH /api/playback-settings":          "setting the current values changes nothing",
+	"PUT /api/language":                     "choosing the current language changes nothing",
 	"PUT /api/languages":                    "setting the current languages changes nothing",
 	"PUT /api/works/{id}/age":               "setting the current age changes nothing",
 	"POST /api/works/{id}/candidates":       "it changes nothing in the library",

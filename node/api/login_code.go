@@ -149,7 +149,7 @@ func (rt loginRoutes) waitForCode(ctx context.Context, q *request, p codePoll, w
 			return err
 		}
 		if undecided == nil {
-			return rt.writeLogin(q, login)
+			return rt.writeLogin(ctx, q, login)
 		}
 		select {
 		case <-undecided:

@@ -25,8 +25,8 @@ type loginRoutes struct {
 
 // writeLogin responds to a successful login with the tokens, the user, and the ID and the scope of
 // the login session.
-func (rt loginRoutes) writeLogin(q *request, login access.Login) error {
-	tokens, err := rt.issueTokens(q, login)
+func (rt loginRoutes) writeLogin(ctx context.Context, q *request, login access.Login) error {
+	tokens, err := rt.issueTokens(ctx, q, login)
 	return q.respond(200, loginJSON{tokens, login.Session.ID, tokens.User.Scope}, err)
 }
 
@@ -38,12 +38,15 @@ func (rt loginRoutes) writeLogin(q *request, login access.Login) error {
 // the old web app gets the session's first access token again at each refresh, made with the
 // previous JWT_SECRET if there is one. When this token has expired, it opens only media: for other
 // requests, authByHeader accepts the new token in the cookie.
-func (rt loginRoutes) issueTokens(q *request, login access.Login) (_ tokensJSON, err error) {
+func (rt loginRoutes) issueTokens(ctx context.Context, q *request, login access.Login) (_ tokensJSON, err error) {
 	rt.setCookies(q, login)
 	if rt.urlTokens && !rt.noBareCodes && login.Session.Kind == teleplay.BareCode && rt.isOwnOrigin(q) {
 		login.AccessToken, err = q.logins().FirstAccessToken(login)
 	}
 	user := rt.ownUserJSON(login.User, access.ScopeOf(login.Session), login.Profile)
+	if language, err := q.library().TextLanguageOfLogin(ctx, login); err == nil { // the client needs its new tokens in any case
+		user.Language = &language
+	}
 	return tokensJSON{login.AccessToken, login.RefreshToken, "bearer", int(login.AccessLife / time.Second), user}, err
 }
 
@@ -82,7 +85,7 @@ func (rt loginRoutes) refreshLogin(ctx context.Context, q *request) error {
 		rt.log.Warn("token refresh failed, closing the connection without a response", slog.String("request", q.id), slog.Any("err", err))
 		return errClientGone
 	}
-	tokens, err := rt.issueTokens(q, login)
+	tokens, err := rt.issueTokens(ctx, q, login)
 	return q.respond(200, tokens, err)
 }
 
@@ -109,7 +112,7 @@ func (rt loginRoutes) loginByLink(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	return rt.writeLogin(q, login)
+	return rt.writeLogin(ctx, q, login)
 }
 
 // loginByMiniApp handles POST /api/auth/telegram. When a user opens the web app inside Telegram, as
@@ -129,7 +132,7 @@ func (rt loginRoutes) loginByMiniApp(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	return rt.writeLogin(q, login)
+	return rt.writeLogin(ctx, q, login)
 }
 
 type failoverTokenJSON struct {

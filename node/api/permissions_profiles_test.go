@@ -134,7 +134,7 @@ func (h *household) rows(except int32) (all []string) {
 		case "plays", "watch_progress", "favorites", "playlists", "list_entries", "languages", "series_choices", "playback_settings", "app_settings", "events":
 			query += fmt.Sprint(" WHERE user_id <> ", except)
 		case "users": // the other columns count events
-			query = "SELECT id, telegram_id, first_name, auth_version, pin_hash FROM users"
+			query = fmt.Sprintf("SELECT id, telegram_id, first_name, auth_version, pin_hash, CASE WHEN id <> %d THEN text_language END FROM users", except)
 		}
 		for _, row := range read(query) {
 			all = append(all, table+": "+row)

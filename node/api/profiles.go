@@ -52,6 +52,7 @@ type ownUserJSON struct {
 	Scope    teleplay.Scope `json:"scope"`
 	Profile  *profileJSON   `json:"profile"`
 	HasPIN   bool           `json:"has_pin"`
+	Language *string        `json:"language,omitempty"` // nil = the catalog has not answered
 }
 
 func (c converter) ownUserJSON(u teleplay.User, scope teleplay.Scope, p *teleplay.Profile) ownUserJSON {
@@ -176,7 +177,7 @@ func (rt profileRoutes) switchProfile(ctx context.Context, q *request, p *access
 	if err != nil {
 		return err
 	}
-	return rt.logins.writeLogin(q, login)
+	return rt.logins.writeLogin(ctx, q, login)
 }
 
 // setPIN handles PUT /api/auth/pin.

@@ -191,6 +191,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/files/{id}/playlist.m3u8", "/api/files/{id}/playlist.m3u"), authAppPassword, access.Playlists, Reads, withID(tickets.filePlaylist)),
 		r("GET", p("/api/folders/{id}/playlist.m3u8", "/api/folders/{id}/playlist.m3u"), authAppPassword, access.Playlists, Reads, tickets.folderPlaylist),
 
+		r("PUT", p("/api/language"), authUser, access.Watch, Writes, setTextLanguage).isRecent(),
 		r("GET", p("/api/languages"), authUser, access.Watch, Reads, languages.getLanguages).isRecent(),
 		r("PUT", p("/api/languages"), authUser, access.SetLanguages, Writes, languages.setLanguages).isRecent(),
 		r("GET", p("/api/playback-settings"), authUser, access.Watch, Reads, getPlaybackSettings).isRecent(),

@@ -125,6 +125,8 @@ func (srv *testServer) newHints(path string) schemaHints {
 		known["series_key"] = []any{srv.newSeries(srv.ada)}
 	case strings.Contains(path, "/pictures/"):
 		known["name"] = []any{"poster"}
+	case path == "/api/language":
+		known["body"] = []any{map[string]any{"language": "ru"}, map[string]any{"language": ""}}
 	case path == "/api/languages":
 		known["audio"], known["subtitles"] = []any{"ja", "deu"}, []any{"pt-BR"}
 	case strings.HasSuffix(path, "/candidates"), strings.HasSuffix(path, "/match"):

@@ -140,6 +140,7 @@ func (srv *testServer) start(change []func(*options)) {
 	o.Parts.Services.Lists = srv.db.Parts().Lists
 	o.Parts.Services.PlaybackSettings = srv.db.Parts().PlaybackSettings
 	o.Parts.Services.AppSettings = srv.db.Parts().AppSettings
+	o.Parts.Services.TextLanguages = srv.db.Parts().TextLanguages
 	o.Parts.Services.Mover, o.Parts.Services.Safety = &memoryMover{}, fixedSafety
 	o.Lookups, o.Leader.Apps = srv.lookups(), srv.db.Apps()
 	o.BotFolders, o.Leader.Strangers = forgottenChoice{srv.db.BotFolders()}, srv.db

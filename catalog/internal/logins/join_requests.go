@@ -36,10 +36,13 @@ func readJoinRequest(t *store.Tx, id int32) (teleplay.JoinRequest, error) {
 // AddJoinRequest stores that the sender of a message asks to use the library. The request, the
 // reply to the sender, a notice to each administrator and the position in Telegram's updates are
 // stored in one commit. If the sender already has a request, or the message was handled before,
-// only the position is stored.
+// only the position and the sender's language are stored.
 func (ls Logins) AddJoinRequest(ctx context.Context, u teleplay.Update, admins []int64) error {
 	return ls.DB.Write(ctx, "add join request", func(t *store.Tx) error {
 		if err := t.AdvanceMark(u.Mark); err != nil {
+			return err
+		}
+		if err := t.SaveTelegramLanguage(u.From); err != nil {
 			return err
 		}
 		if known, err := t.Exists(`SELECT 1 FROM join_requests WHERE telegram_id = $1`, u.From.ID); known || err != nil {

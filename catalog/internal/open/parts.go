@@ -58,6 +58,7 @@ type Parts struct {
 	Sounds             sounds.Sounds
 	Sources            uploads.Sources
 	Summaries          chat.Summaries
+	TextLanguages      logins.TextLanguages
 	Unopened           tasks.Unopened
 	WorkDetails        works.Details
 	WorkLists          works.Lists
@@ -102,6 +103,7 @@ func partsOf(db *store.DB) *Parts {
 		Sounds:             sounds.Sounds{DB: db},
 		Sources:            uploads.Sources{DB: db},
 		Summaries:          chat.Summaries{DB: db},
+		TextLanguages:      logins.TextLanguages{DB: db},
 		Unopened:           tasks.Unopened{DB: db},
 		WorkDetails:        works.Details{DB: db},
 		WorkLists:          works.Lists{DB: db},

@@ -28,13 +28,15 @@ func ScanUser(s Scanner) (u teleplay.User, err error) {
 }
 
 // SaveUser returns the user with this Telegram account, and creates the user if there is none. It
-// stores new names of the user. It updates LastActive if that is at least a minute old or a name
-// has changed.
+// stores the user's new names and language. It updates LastActive if that is at least a minute old or
+// one of them has changed.
 func (d *DB) SaveUser(ctx context.Context, p teleplay.Person) (u teleplay.User, err error) {
 	u, err = d.UserByTelegram(ctx, p.ID)
 	now := d.Now()
-	if err == nil && personOf(u) == p && now.Sub(u.LastActive) < activeInterval {
-		return u, nil
+	if err == nil && hasNames(u, p) && now.Sub(u.LastActive) < activeInterval {
+		if isNew, err := d.hasNewLanguage(ctx, p); !isNew || err != nil {
+			return u, err
+		}
 	}
 	if err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 		return u, err
@@ -51,6 +53,9 @@ func (d *DB) SaveUser(ctx context.Context, p teleplay.Person) (u teleplay.User, 
 			return err
 		}
 		u.Username, u.FirstName, u.LastName, u.LastActive = p.Username, p.FirstName, p.LastName, t.Now
+		if err := t.SaveTelegramLanguage(p); err != nil {
+			return err
+		}
 		return t.UpsertUser(u)
 	})
 	return u, err
@@ -67,8 +72,8 @@ func (t *Tx) UpsertUser(u teleplay.User) error {
 	return err
 }
 
-func personOf(u teleplay.User) teleplay.Person {
-	return teleplay.Person{ID: u.TelegramID, Username: u.Username, FirstName: u.FirstName, LastName: u.LastName}
+func hasNames(u teleplay.User, p teleplay.Person) bool {
+	return u.Username == p.Username && u.FirstName == p.FirstName && u.LastName == p.LastName
 }
 
 func (d *DB) User(ctx context.Context, id int32) (teleplay.User, error) {

@@ -43,6 +43,12 @@ export interface Schemas {
     profile?: Schemas['Profile'] | null
     /** Only for the logged-in user: true = leaving a child's profile needs a PIN. */
     has_pin?: boolean
+    /** Only for the logged-in user: the language that the login's profile has chosen, as in TextLanguage. It is missing while the database does not answer. */
+    language?: string
+  }
+  TextLanguage: {
+    /** A tag such as en or ru. Empty = the language of the browser, the device or Telegram. */
+    language: string
   }
   Person: {
     id: number
@@ -2219,6 +2225,13 @@ export interface Operations {
     query: undefined
     body: Schemas['ChangePlaybackSettings']
     answer: Schemas['PlaybackSettings']
+  }
+  /** Choose the language in which the login's profile reads the apps. */
+  'PUT /api/language': {
+    path: undefined
+    query: undefined
+    body: Schemas['TextLanguage']
+    answer: Schemas['TextLanguage']
   }
   /** Get the languages that the user prefers for sound and subtitles. */
   'GET /api/languages': {
