@@ -2,6 +2,7 @@ package teleplay
 
 import (
 	"errors"
+	"fmt"
 	"time"
 )
 
@@ -29,6 +30,8 @@ type Error struct {
 	Hint   string        // what the operator can do about the error; for the log and the terminal, never for clients
 	// FloodWait is true if Telegram has told the bots to wait. Retry then says how long.
 	FloodWait bool
+	// Message is Detail in a form that TelePlay can translate; nil = Detail has no values, and is its own key.
+	Message fmt.Stringer
 }
 
 // Fail returns an Error of the given kind. code is for programs, detail for people.

@@ -24,6 +24,8 @@ var addedNames = map[string]string{
 	"node/api.Leader.Parts": "the last field, which grows instead of Leader",
 	"bot.Options.Parts":     "the last field, which grows instead of Options",
 
+	"teleplay.Error.Message": "a detail with values must reach the viewer as a key and its values",
+
 	"teleplay.Tags.Genre":           "tells a book from music",
 	"teleplay.FileWork.LastEpisode": "the label of a file with several episodes names them all",
 

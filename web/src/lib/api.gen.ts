@@ -20,6 +20,8 @@ export interface Schemas {
   Text: {
     /** The msgid in the gettext files. With a context, it is the msgctxt, U+0004 and the msgid. */
     key: string
+    /** The msgid_plural, if the text has one. */
+    plural?: string
     /** The values of the placeholders, such as {name}. The number count chooses the plural form. */
     values?: Record<string, string | number | Schemas['Text']>
   }
