@@ -31,7 +31,7 @@ var allowedImports = map[string][]string{
 	"thumbnail":     {""},
 	"bot":           {"", "internal/attach", "internal/access", "internal/keep/athome", "internal/ingest", "internal/ingest/pieces", "internal/ingest/words", "internal/server/botparts", "internal/works", "internal/works/details"},
 	"backup":        {"", "internal/ingest", "internal/move/homecopy"},
-	"node/api":      {"", "internal/move", "internal/attach", "internal/access", "internal/apps/apk", "internal/keep/athome", "internal/media/convert", "internal/works/details", "internal/works/lookup", "internal/media/facts", "internal/media/hls", "internal/keep", "internal/library", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/ingest/sources", "node", "node/media", "subtitle", "thumbnail", "internal/works", "internal/server/apiparts", "internal/media/skips", "internal/works/lists"},
+	"node/api":      {"", "internal/texts/languages", "internal/move", "internal/attach", "internal/access", "internal/apps/apk", "internal/keep/athome", "internal/media/convert", "internal/works/details", "internal/works/lookup", "internal/media/facts", "internal/media/hls", "internal/keep", "internal/library", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/ingest/sources", "node", "node/media", "subtitle", "thumbnail", "internal/works", "internal/server/apiparts", "internal/media/skips", "internal/works/lists"},
 	"subtitle":      {"internal/media/charset"},
 	"tags":          {"", "internal/ingest/photodate", "internal/media/charset", "internal/media/container", "internal/ingest", "internal/media/seekable", "thumbnail"},
 	"upload":        {"", "internal/ingest/receiver"},
@@ -103,6 +103,7 @@ var allowedImports = map[string][]string{
 	"internal/apps/jellyfin/device": {"", "internal/media/facts", "internal/media/hls", "internal/media/playback"},
 
 	"internal/texts":           {},
+	"internal/texts/wording":   {""},
 	"internal/texts/po":        {},
 	"internal/texts/languages": {"internal/texts/po"},
 	"internal/texts/extract":   {"internal/texts/po"},
@@ -140,8 +141,8 @@ var allowedImports = map[string][]string{
 	"internal/works/lookup/lookuptest": {},
 }
 
-// Each package may also import these small packages, which import no other package of this module.
-var importableByAll = []string{"internal/media/filetype", "internal/ingest/fingerprint", "internal/posts", "internal/sleep", "internal/texts", "internal/works/title"}
+// Each package may also import these small packages, which import at most the root and each other.
+var importableByAll = []string{"internal/media/filetype", "internal/ingest/fingerprint", "internal/posts", "internal/sleep", "internal/texts", "internal/texts/wording", "internal/works/title"}
 
 // For each large dependency, dependencyUsers lists the packages of this module that may import it.
 // The list does not apply to test files.
