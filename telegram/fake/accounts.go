@@ -42,6 +42,9 @@ type bot struct {
 	Name        string    `json:"name,omitempty"`        // the name that users see for the bot; "" = its username
 	About       string    `json:"about,omitempty"`       // short text in the bot's profile
 	Description string    `json:"description,omitempty"` // text that users see in an empty chat with the bot
+
+	// Menus has the commands for the users of one language, by its two letters. Other users see Commands.
+	Menus map[string][]command `json:"menus,omitempty"`
 }
 
 // inStorage returns the bot's role and rights in the storage channel.
@@ -86,6 +89,29 @@ func (w *world) addUser(u user) (user, error) {
 			return errIDTaken(u.ID)
 		}
 		u = w.newUser(u)
+		return nil
+	})
+	return u, err
+}
+
+// userPatch has the fields of a user that PATCH /users/{id} can change.
+type userPatch struct {
+	Language string `json:"language"`
+}
+
+// changeUser changes a user by a JSON object. Bots see the change with the user's next update.
+func (w *world) changeUser(id int64, patch []byte) (user, error) {
+	var u user
+	err := w.change(func() error {
+		if u = w.db.users.rows[id]; u.ID == 0 {
+			return notFound("user")
+		}
+		p, err := merge(userPatch{u.Language}, userPatch{}, patch)
+		if err != nil {
+			return err
+		}
+		u.Language = p.Language
+		w.db.users.put(id, u)
 		return nil
 	})
 	return u, err

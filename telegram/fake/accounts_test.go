@@ -130,3 +130,29 @@ func TestUnknownUsers(t *testing.T) {
 		t.Error("a bot without an access hash does not find a user who has written to it, want that it does")
 	}
 }
+
+func TestBotCommandsByLanguage(t *testing.T) {
+	b, scope := newTestWorld(t, Options{}), &tg.BotCommandScopeDefault{}
+	set := func(lang, description string) (bin.Encoder, error) {
+		return do[bin.Encoder](b, mainBot, 2, &tg.BotsSetBotCommandsRequest{
+			Scope: scope, LangCode: lang, Commands: []tg.BotCommand{{Command: "start", Description: description}},
+		})
+	}
+	for _, lang := range []string{"r", "RU", "rus", "pt-br"} {
+		_, err := set(lang, "x")
+		refused(t, err, 400, "LANG_CODE_INVALID")
+	}
+	for lang, description := range map[string]string{"": "Begin", "ru": "Начать", "es": "Empezar"} {
+		must(set(lang, description))(t)
+	}
+	must(do[bin.Encoder](b, mainBot, 2, &tg.BotsResetBotCommandsRequest{Scope: scope, LangCode: "es"}))(t)
+	for lang, want := range map[string]string{"": "Begin", "ru": "Начать", "es": "", "de": ""} {
+		got := ""
+		for _, c := range must(do[*tg.BotCommandVector](b, mainBot, 2, &tg.BotsGetBotCommandsRequest{Scope: scope, LangCode: lang}))(t).Elems {
+			got += c.Description
+		}
+		if got != want {
+			t.Errorf("the menu for the language %q says %q, want %q", lang, got, want)
+		}
+	}
+}

@@ -25,6 +25,17 @@ func (s *Server) accountRoutes(mux *http.ServeMux) {
 		}
 		return s.world.addUser(u)
 	}))
+	mux.Handle("PATCH /v1/users/{user}", s.ok(func(r *http.Request) (any, error) {
+		id, err := pathID(r, "user")
+		if err != nil {
+			return nil, err
+		}
+		patch, err := readBody(r)
+		if err != nil {
+			return nil, err
+		}
+		return s.world.changeUser(id, patch)
+	}))
 	mux.Handle("POST /v1/bots", s.created(func(r *http.Request) (any, error) {
 		b, err := decodeBody[struct {
 			Username    string   `json:"username"`

@@ -42,6 +42,9 @@ func TestAccounts(t *testing.T) {
 	p := newPort(t)
 	p.want("POST", "/v1/users", `{"first_name":"Ada","last_name":"L","username":"ada","id":42,"language":"de"}`, 201,
 		`{"id":42,"first_name":"Ada","last_name":"L","username":"ada","language":"de"}`)
+	p.want("PATCH", "/v1/users/42", `{"language":"ru"}`, 200, `{"id":42,"first_name":"Ada","last_name":"L","username":"ada","language":"ru"}`)
+	p.want("PATCH", "/v1/users/42", `{"language":null}`, 200, `{"id":42,"first_name":"Ada","last_name":"L","username":"ada"}`)
+	p.refused("PATCH", "/v1/users/43", `{"language":"ru"}`, 404, "not_found")
 	b := p.want("GET", "/v1/users", "", 200, `{"users":"*"}`)
 	if n := len(field[[]any](t, b, "users")); n != 2 {
 		t.Errorf("GET /users returned %d users, want the one from the start and the new one", n)

@@ -1,6 +1,7 @@
 package fake
 
 import (
+	"maps"
 	"unicode/utf8"
 
 	"github.com/gotd/td/bin"
@@ -15,11 +16,14 @@ func tlCommands(list []command) []tg.BotCommand {
 	return out
 }
 
-// checkScope returns an error unless a call is about the command menu for all users and all
-// languages. The fake Telegram has no other command menus.
+// checkScope returns an error unless a call is about a command menu for all users, because the fake Telegram has no
+// other scopes. A language has the two letters of ISO 639-1; "" stands for all languages without a menu of their own.
 func checkScope(s tg.BotCommandScopeClass, lang string) error {
-	if _, ok := s.(*tg.BotCommandScopeDefault); !ok || lang != "" {
+	if _, ok := s.(*tg.BotCommandScopeDefault); !ok {
 		return errNotImplemented
+	}
+	if lang != "" && (len(lang) != 2 || !consistsOf(lang, 2, "abcdefghijklmnopqrstuvwxyz")) {
+		return refuse(400, "LANG_CODE_INVALID")
 	}
 	return nil
 }
@@ -41,13 +45,23 @@ func (w *world) setBotCommands(c *call, r *tg.BotsSetBotCommandsRequest) (bin.En
 		}
 		list = append(list, command{m.Command, m.Description})
 	}
-	return w.setMenu(c, list)
+	return w.setMenu(c, r.LangCode, list)
 }
 
-func (w *world) setMenu(c *call, list []command) (bin.Encoder, error) {
+func (w *world) setMenu(c *call, lang string, list []command) (bin.Encoder, error) {
 	err := w.change(func() error {
 		b := w.db.bots.rows[c.account]
-		b.Commands = list
+		menus := map[string][]command{} // readers may still use the old map
+		maps.Copy(menus, b.Menus)
+		switch {
+		case lang == "":
+			b.Commands = list
+		case len(list) == 0:
+			delete(menus, lang)
+		default:
+			menus[lang] = list
+		}
+		b.Menus = menus
 		w.db.bots.put(b.ID, b)
 		return nil
 	})
@@ -61,7 +75,7 @@ func (w *world) resetBotCommands(c *call, r *tg.BotsResetBotCommandsRequest) (bi
 	if err := checkScope(r.Scope, r.LangCode); err != nil {
 		return nil, err
 	}
-	return w.setMenu(c, []command{})
+	return w.setMenu(c, r.LangCode, []command{})
 }
 
 func (w *world) getBotCommands(c *call, r *tg.BotsGetBotCommandsRequest) (bin.Encoder, error) {
@@ -70,5 +84,9 @@ func (w *world) getBotCommands(c *call, r *tg.BotsGetBotCommandsRequest) (bin.En
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return &tg.BotCommandVector{Elems: tlCommands(w.db.bots.rows[c.account].Commands)}, nil
+	b := w.db.bots.rows[c.account]
+	if r.LangCode != "" {
+		return &tg.BotCommandVector{Elems: tlCommands(b.Menus[r.LangCode])}, nil
+	}
+	return &tg.BotCommandVector{Elems: tlCommands(b.Commands)}, nil
 }

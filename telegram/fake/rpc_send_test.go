@@ -49,7 +49,7 @@ func TestUnsupportedFieldsAreRefused(t *testing.T) {
 		"spoiler":              media(&tg.InputMediaUploadedDocument{File: &tg.InputFile{ID: 1, Parts: 1}, MimeType: "a/b", Spoiler: true}),
 		"video_cover":          media(&tg.InputMediaDocument{ID: &tg.InputDocument{ID: 1}, VideoCover: &tg.InputPhotoEmpty{}}),
 		"other media":          media(&tg.InputMediaDice{Emoticon: "x"}),
-		"commands in German": &tg.BotsSetBotCommandsRequest{Scope: &tg.BotCommandScopeDefault{}, LangCode: "de",
+		"commands for groups": &tg.BotsSetBotCommandsRequest{Scope: &tg.BotCommandScopeChats{},
 			Commands: []tg.BotCommand{{Command: "anfang", Description: "x"}}},
 		"filter": &tg.UpdatesGetChannelDifferenceRequest{Channel: channel, Pts: 1, Limit: 10,
 			Filter: &tg.ChannelMessagesFilter{Ranges: []tg.MessageRange{{MinID: 1, MaxID: 2}}}},

@@ -10,12 +10,12 @@ export const summary = (m) => m.text || m.media?.file_name || { photo: 'Photo', 
 /** drawMessage returns the element for the message m. how says whether m is the first or last of several messages in a row from the same sender, and whether it is new: {first, last, fresh}. actions has a function for each thing that the user can do: {reply, edit, forward, remove, press, command, goTo}. */
 export function drawMessage(m, how, actions) {
   const mine = m.from === state.user, quoted = m.reply_to && state.messages.get(m.reply_to);
-  const bubble = el('div', { className: 'bubble' },
-    m.forwarded_from !== undefined && el('div', { className: 'fwd' }, `Forwarded from ${nameOf(m.forwarded_from)}`),
-    m.reply_to && el('button', { type: 'button', className: 'quote', title: 'Go to that message', onclick: () => actions.goTo(m.reply_to) }, quoted ? summary(quoted) : 'Deleted message'),
-    m.media && media(m.media),
+  const bubble = el('div', { className: 'bubble', dir: 'auto' },
+    m.forwarded_from !== undefined && el('div', { className: 'fwd', dir: 'ltr' }, `Forwarded from ${nameOf(m.forwarded_from)}`),
+    m.reply_to && el('button', { type: 'button', className: 'quote', dir: 'auto', title: 'Go to that message', onclick: () => actions.goTo(m.reply_to) }, quoted ? summary(quoted) : 'Deleted message'),
+    m.media && el('div', { dir: 'ltr' }, media(m.media)),
     m.text && el('span', { className: 'body' }, ...format(m.text, m.entities, actions.command)),
-    el('span', { className: 'meta' }, m.protected && el('span', { title: 'Protected: it cannot be forwarded' }, icon('lock')),
+    el('span', { className: 'meta', dir: 'ltr' }, m.protected && el('span', { title: 'Protected: it cannot be forwarded' }, icon('lock')),
       m.edited && el('span', { className: 'edited', title: `Edited ${moment(m.edited)}` }, 'edited '), el('time', { dateTime: m.date, title: moment(m.date) }, clock(m.date))));
   const node = el('article', {
     id: `m${m.id}`, tabIndex: -1, 'aria-label': `${mine ? 'You' : nameOf(m.from)}, ${clock(m.date)}`,
@@ -35,14 +35,14 @@ export function drawMessage(m, how, actions) {
 
 function key(m, b, row, column, actions) {
   const url = safe(b.url ?? b.web_app);
-  if (url) return el('a', { className: 'key', href: url, target: '_blank', rel: 'noopener', title: url }, el('span', {}, b.text), icon(b.web_app ? 'app' : 'out'));
+  if (url) return el('a', { className: 'key', href: url, target: '_blank', rel: 'noopener', title: url }, el('span', { dir: 'auto' }, b.text), icon(b.web_app ? 'app' : 'out'));
   return el('button', { type: 'button', className: 'key', onclick: async (e) => {
     const pressed = e.currentTarget;
     if (pressed.ariaBusy === 'true') return;
     pressed.ariaBusy = 'true';
     await actions.press(m, row, column);
     pressed.ariaBusy = null;
-  } }, el('span', {}, b.text));
+  } }, el('span', { dir: 'auto' }, b.text));
 }
 
 /** flash scrolls to a message and highlights it. It returns false if the message is not drawn. */

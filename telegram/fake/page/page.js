@@ -6,7 +6,7 @@ import { followChannel, switchBots } from './channel.js';
 import { editLast, followChat, openChat } from './chat.js';
 import { forgetThumbs } from './media.js';
 import { $, api, count, el, showError, sleep } from './parts.js';
-import { botOf, channelOf, loadInfo, nameOf, state, userName } from './state.js';
+import { botOf, channelOf, loadInfo, nameOf, reportLanguage, state, userName } from './state.js';
 import { block, keys, openDraft } from './write.js';
 
 let stop = new AbortController(); // stops the updates of the open chat or channel
@@ -91,6 +91,8 @@ async function follow(once, pause, signal) {
   for (let first = true, lost = false; !signal.aborted; first = false) {
     try {
       if (lost) return await begin();
+      if (first && state.current.kind === 'bot') await reportLanguage();
+      if (signal.aborted) return;
       lost = await once(signal, first) === 'reset';
       if (!lost) await sleep(pause, signal);
     } catch (err) {

@@ -29,3 +29,11 @@ export async function loadInfo() {
   state.info = await api('GET', '/info');
   if (!state.info.users.some((u) => u.id === state.user)) state.user = state.info.users[0]?.id ?? 0;
 }
+
+const language = navigator.language.toLowerCase();
+
+/** reportLanguage gives the current user the language of the browser, as a Telegram app does with its own. */
+export const reportLanguage = () => api('PATCH', `/users/${state.user}`, { language });
+
+/** menuOf returns the commands of a bot in the language of the browser, or else those for all languages. */
+export const menuOf = (id) => botOf(id)?.menus?.[language.split('-')[0]] ?? botOf(id)?.commands ?? [];

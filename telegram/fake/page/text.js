@@ -17,7 +17,7 @@ export function format(text, entities, oncommand) {
 }
 
 function found(text) {
-  return [...text.matchAll(/https?:\/\/[^\s<>"]*[^\s<>".,:;!?)]|(?<![^\s(])\/[a-z]\w*/gi)].map((m) => ({ type: m[0][0] === '/' ? 'bot_command' : 'url', offset: m.index, length: m[0].length }));
+  return [...text.matchAll(/https?:\/\/[^\s<>"]*[^\s<>".,:;!?)]|(?<![\p{L}\p{N}_\/<>])\/[a-z]\w*/giu)].map((m) => ({ type: m[0][0] === '/' ? 'bot_command' : 'url', offset: m.index, length: m[0].length }));
 }
 
 const tags = { bold: 'b', italic: 'i', underline: 'u', strikethrough: 's', strike: 's', code: 'code', pre: 'pre', blockquote: 'blockquote' };
@@ -25,7 +25,7 @@ const tags = { bold: 'b', italic: 'i', underline: 'u', strikethrough: 's', strik
 function wrap(e, node, text, oncommand) {
   if (tags[e.type]) return el(tags[e.type], {}, node);
   if (e.type === 'spoiler') return el('span', { className: 'spoiler', tabIndex: 0 }, node);
-  if (e.type === 'bot_command') return el('button', { type: 'button', className: 'command', title: `Send ${text}`, onclick: () => oncommand(text) }, node);
+  if (e.type === 'bot_command') return el('button', { type: 'button', className: 'command', dir: 'ltr', title: `Send ${text}`, onclick: () => oncommand(text) }, node);
   const url = safe(e.type === 'text_link' || e.type === 'text_url' ? e.url : e.type === 'url' ? text : '');
   return url ? el('a', { href: url, target: '_blank', rel: 'noopener' }, node) : node;
 }

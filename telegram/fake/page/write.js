@@ -3,7 +3,7 @@
 
 import { toEnd } from './log.js';
 import { $, api, el, showError, toast } from './parts.js';
-import { botOf, chatPath, nameOf, state } from './state.js';
+import { chatPath, menuOf, nameOf, state } from './state.js';
 
 let about = null; // {edit | reply: Message}
 let chat = ''; // the chat whose draft is in the text field
@@ -106,10 +106,10 @@ async function offerCommands(prefix) {
   const mine = ++asked;
   if ($('commands').hidden) try { state.info.bots = (await api('GET', '/info')).bots; } catch { /* use the commands that were loaded before */ }
   if (mine !== asked) return; // the text has changed meanwhile
-  offered = (botOf(state.current?.id)?.commands ?? []).filter((c) => c.command.startsWith(prefix));
+  offered = menuOf(state.current?.id).filter((c) => c.command.startsWith(prefix));
   $('commands').hidden = !offered.length;
   textField.setAttribute('aria-expanded', String(offered.length > 0));
-  $('commands').replaceChildren(...offered.map((c, i) => el('li', { id: `command${i}`, role: 'option', onclick: () => take(i, true) }, el('b', {}, `/${c.command}`), el('span', {}, c.description))));
+  $('commands').replaceChildren(...offered.map((c, i) => el('li', { id: `command${i}`, role: 'option', onclick: () => take(i, true) }, el('b', {}, `/${c.command}`), el('span', { dir: 'auto' }, c.description))));
   choose(offered.length ? 0 : -1);
   if (!offered.length && !prefix && textField.value !== '/') toast('This bot has no commands yet. TelePlay sets them when it starts.');
 }
