@@ -97,7 +97,10 @@ demo: ## starts a sample library with a fake Telegram; stop it with ctrl-c
 	@$(COMPILE) ./cmd/teleplay
 	@bin/teleplay demo
 
-gen: web/node_modules/.package-lock.json ## writes all generated files
+texts: ## collects all texts for the translations, lists the missing translations, and checks the others
+	@$(GO) run ./internal/texts/maketexts
+
+gen: texts web/node_modules/.package-lock.json ## writes all generated files
 	@cd web && $(NPM) run --silent gen
 	@TELEPLAY_GEN=1 $(GO_TEST) -count=1 -run Generated -v ./internal/config ./internal/media/filetype | $(PASSED)
 
@@ -283,4 +286,4 @@ clean: ## removes all build output
 
 .PHONY: check-android format-android apk apk-test android-preview web-archive package package-test image-test
 .PHONY: goflags web test-android soak-contract soak-race soak-long soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
-.PHONY: help toolchain deps programs venvs build demo gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean
+.PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean

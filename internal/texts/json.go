@@ -49,7 +49,7 @@ func messageOf(object map[string]any) (m Message, err error) {
 			return m, fmt.Errorf("read the value %q: %w", name, err)
 		}
 	}
-	m = New(key, values)
+	m = FromKey(key, values)
 	m.plural, _ = object["plural"].(string)
 	return m, nil
 }

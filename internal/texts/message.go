@@ -51,20 +51,20 @@ const contextEnd = "\x04"
 var Placeholder = regexp.MustCompile(`\{[A-Za-z]\w*\}`)
 
 // New returns the message for an English text.
-func New(text string, values ...Values) Message {
+func New(text string, values ...Values) Message { return FromKey(text, values...) }
+
+// FromKey is New for a text that is not a literal here, but is collected in another place, such as the detail of an error.
+func FromKey(key string, values ...Values) Message {
 	all := Values{}
 	for _, v := range values {
 		maps.Copy(all, v)
 	}
-	m := Message{key: text}
+	m := Message{key: key}
 	for _, name := range slices.Backward(slices.Sorted(maps.Keys(all))) {
 		m.values = valueList{name, plainValue(all[name]), m.values}
 	}
 	return m
 }
-
-// FromKey is New for a text that is not a literal here, but is collected in another place, such as the detail of an error.
-func FromKey(key string) Message { return Message{key: key} }
 
 // NewIn is New for a text with several meanings. The context tells translators which one is meant.
 func NewIn(context, text string, values ...Values) Message {
