@@ -108,8 +108,8 @@ func progressText(p athome.Progress) (text string) {
 			text += " Less than a minute left."
 		}
 	}
-	if p.Problem != "" {
-		text += " " + oneLine(p.Problem)
+	if !p.Problem.IsZero() {
+		text += " " + oneLine(p.Problem.String())
 	}
 	return text
 }

@@ -60,7 +60,7 @@ func testAgeAfterRenames(n *childLibrary) {
 	n.renameTo(n.t, n.files[film], "Bambi (1942) - 720p.mp4")
 	n.work()
 	n.sees("Kids/Bambi (1942).mkv")
-	equal(n.t, n.view(film).Notes, []string{"“Bambi (1942) - 720p.mp4” has a minimum age of its own: 18. Set the minimum age to decide for all files."})
+	equal(n.t, fmt.Sprint(n.view(film).Notes), "[“Bambi (1942) - 720p.mp4” has a minimum age of its own: 18. Set the minimum age to decide for all files.]")
 	n.setAge(film, nil)
 	n.sees("Kids/Bambi (1942).mkv", film, "Kids/Set (2007).en.srt", "Kids/Set (2007).de.srt")
 }
@@ -97,7 +97,7 @@ func testAgeAfterLostNFO(n *childLibrary) {
 		n.add(nfo + next)
 		n.sees()
 	}
-	equal(n.t, n.view(film).Notes, []string{"“Grim (2019).mkv” keeps the minimum age that it had before: 17. Set the minimum age to decide for all files."})
+	equal(n.t, fmt.Sprint(n.view(film).Notes), "[“Grim (2019).mkv” keeps the minimum age that it had before: 17. Set the minimum age to decide for all files.]")
 	n.setAge(film, nil)
 	n.sees(film)
 }
@@ -143,7 +143,7 @@ func testDoubtfulNFOs(n *childLibrary) {
 	n.add("Kids/Ash (2001).mkv", "Kids/Ash (2001).rar", "Kids/Ash (2001).nfo=<movie><mpaa>R", "Kids/Bay (2002).mkv", "Kids/Bay (2002).nfo=Elbonia:Q", "Kids/Cod (2003).mkv", "Kids/Cod (2003).nfo=Not Rated",
 		"Kids/Kite/tvshow.nfo=TV-Y", "Kids/Kite/Kite S01E01.mkv", "Kids/Kite/Kite S01E02.mkv", "Kids/Kite/Kite S01E02.nfo=<episodede", "Films/Up (2009)/Up.mkv", "Films/Up (2009)/Up.nfo=G")
 	n.sees("Kids/Cod (2003).mkv", "Kids/Kite/Kite S01E01.mkv", "Films/Up (2009)/Up.mkv")
-	equal(n.t, n.view("Kids/Bay (2002).mkv").Notes[0], "“Bay (2002).nfo” has the unknown age rating “Elbonia:Q”. Correct it, or set the minimum age.")
+	equal(n.t, n.view("Kids/Bay (2002).mkv").Notes[0].String(), "“Bay (2002).nfo” has the unknown age rating “Elbonia:Q”. Correct it, or set the minimum age.")
 
 	// A new NFO file hides a rated film at once, and an episode waits for the NFO file that came before it.
 	n.add("Kids/Kite/Kite S01E03.nfo=TV-MA")

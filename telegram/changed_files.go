@@ -90,11 +90,11 @@ func isConvertedGIF(u teleplay.ResumableUpload, made tg.MessageMediaClass) bool 
 // uploadChanged returns the error for an upload from which Telegram has made a file with other bytes.
 // The library stores only exact copies, so that nobody deletes an original for a worse copy.
 func uploadChanged(u teleplay.ResumableUpload) error {
-	what := "Telegram has changed the file"
 	if u.MIME == "image/gif" {
-		what = "Telegram has turned this GIF into a video"
+		return teleplay.Fail(teleplay.ErrInvalid, "refused",
+			"Telegram has turned this GIF into a video, so it was not stored. Put it into a ZIP archive, and upload that.")
 	}
-	return teleplay.Fail(teleplay.ErrInvalid, "refused", what+", so it was not stored. Put it into a ZIP archive, and upload that.")
+	return teleplay.Fail(teleplay.ErrInvalid, "refused", "Telegram has changed the file, so it was not stored. Put it into a ZIP archive, and upload that.")
 }
 
 // missingTime is how long a post that was not found, or had no file, counts as missing.

@@ -2,12 +2,13 @@ package access
 
 import (
 	"context"
-	"fmt"
 	"math"
 	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // A PIN has few digits, so only the limit on guesses protects it. The catalog counts the guesses for each user,
@@ -50,8 +51,8 @@ func (p *Profiles) checkPIN(ctx context.Context, user int32, pin string) error {
 	case err != nil:
 		return err
 	case left > 0:
-		detail := fmt.Sprintf("Too many wrong PINs were entered. Try again in %d min.", int(math.Ceil(left.Minutes())))
-		return teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", detail).After(left)
+		detail := texts.New("Too many wrong PINs were entered. Try again in {minutes} min.", texts.Values{"minutes": int(math.Ceil(left.Minutes()))})
+		return wording.Fail(teleplay.ErrUnavailable, "rate_limited", detail).After(left)
 	case hash == "":
 		return nil
 	}

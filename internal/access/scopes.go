@@ -1,10 +1,11 @@
 package access
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Right is a permission that an operation requires. The scope of a login or an app password decides which rights it has.
@@ -68,18 +69,29 @@ func (v Viewer) Check(r Right) error {
 	case len(scopes) == 0 || !v.IsLoggedIn() || v.Scope.Allows() == "":
 		return teleplay.ErrDenied
 	case v.Child:
-		return forbidden("A child's profile can only watch. To do this, switch to an adult's profile.")
+		return forbidden(texts.New("A child's profile can only watch. To do this, switch to an adult's profile."))
 	case v.HasSession():
-		return forbidden(fmt.Sprintf("This login may %s. To do this, log in again with the scope %q.", v.Scope.Allows(), scopes[0]))
+		return forbidden(wording.Sentences(loginAllows[v.Scope],
+			texts.New(`To do this, log in again with the scope "{scope}".`, texts.Values{"scope": scopes[0]})))
 	case r.NeedsSession():
 		return errNeedsSession
 	default:
-		return forbidden(fmt.Sprintf(
+		return teleplay.Fail(teleplay.ErrDenied, "forbidden", wording.Untranslated(
 			"This app password may %s. To do this, create one with the scope %q in the web app, under Settings, Account.",
 			v.Scope.Allows(), scopes[0]))
 	}
 }
 
-var errNeedsSession = forbidden("An app password works only for the library, not for logins, app passwords or the server. To do this, log in.")
+// loginAllows has the scopes whose logins lack a right.
+var loginAllows = map[teleplay.Scope]texts.Message{
+	teleplay.ScopeUpload:    texts.New("This login may only upload files."),
+	teleplay.ScopeWatch:     texts.New("This login may only browse, play and download files."),
+	teleplay.ScopePlaylists: texts.New("This login may only open playlists and play their files."),
+}
 
-func forbidden(detail string) error { return teleplay.Fail(teleplay.ErrDenied, "forbidden", detail) }
+var errNeedsSession = forbidden(texts.New(
+	"An app password works only for the library, not for logins, app passwords or the server. To do this, log in."))
+
+func forbidden(detail texts.Message) error {
+	return wording.Fail(teleplay.ErrDenied, "forbidden", detail)
+}

@@ -41,7 +41,7 @@ func TestKeptFilesArriveInOrderWithTheirProgress(t *testing.T) {
 		s.start()
 		s.wait(40 * time.Second)
 		first, last := s.planner.Progress("", files[:1]), s.planner.Progress("", files[2:])
-		if first.Stored < 140*mib || first.Stored > 160*mib || (first.Left-35*time.Second).Abs() > 8*time.Second || first.Problem != "" {
+		if first.Stored < 140*mib || first.Stored > 160*mib || (first.Left-35*time.Second).Abs() > 8*time.Second || !first.Problem.IsZero() {
 			t.Errorf("the progress of the first file is %+v, want about 150 MiB and 35 s", first)
 		}
 		if last.Stored != 0 || (last.Left-60*time.Second).Abs() > 8*time.Second {

@@ -2,11 +2,12 @@ package keep
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Limit says how many bytes of files a site may keep.
@@ -57,19 +58,18 @@ func (p *Planner) Fit(ctx context.Context, files []teleplay.File) error {
 	if need <= free {
 		return nil
 	}
-	size := teleplay.FormatSize
-	advice := "Stop keeping other files, or add disk space or a node."
+	advice := texts.New("Stop keeping other files, or add disk space or a node.")
 	switch {
 	case l.Max == 0:
-		advice = "The disks are full, or the settings CACHE_DISK_SIZE and KEEP_SIZE allow no kept files."
+		advice = texts.New("The disks are full, or the settings CACHE_DISK_SIZE and KEEP_SIZE allow no kept files.")
 	case l.Used+need <= l.Max:
-		advice = fmt.Sprintf("An administrator can raise the limit up to %s.", size(l.Max))
+		advice = texts.New("An administrator can raise the limit up to {size}.", texts.Values{"size": texts.Size(l.Max)})
 	case l.Used == 0:
-		advice = "Keep a smaller part, or add disk space or a node."
+		advice = texts.New("Keep a smaller part, or add disk space or a node.")
 	}
-	return teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(
-		"There is no room to keep this at home: it needs %s, and %s of %s are free. %s",
-		size(need), size(free), size(l.Bytes), advice))
+	noRoom := texts.New("There is no room to keep this at home: it needs {size}, and {free} of {total} are free.",
+		texts.Values{"size": texts.Size(need), "free": texts.Size(free), "total": texts.Size(l.Bytes)})
+	return wording.Fail(teleplay.ErrConflict, "no_room", wording.Sentences(noRoom, advice))
 }
 
 // limit returns the site's limit without Used, and how many bytes each node may keep. The parameter set is the

@@ -2,19 +2,20 @@ package keep
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"github.com/bits-and-blooms/bitset"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Progress says how far a site is with keeping some files.
 type Progress struct {
 	Size, Stored int64         // Stored counts the kept bytes on present nodes; the last one counts when the spares are made
 	Left         time.Duration // until all is stored; 0 = it is, or the time is unknown
-	Problem      string        // why the rest does not arrive, as sentences for people; "" = nothing is wrong
+	Problem      texts.Message // why the rest does not arrive, as sentences for people; zero = nothing is wrong
 }
 
 // shortfall says how many bytes of some files a site lacks, and why.
@@ -58,7 +59,7 @@ func (p *Planner) Progress(site string, files []teleplay.File) (progress Progres
 		return progress
 	}
 	lack.download = max(lack.download, own)
-	if progress.Problem = p.problem(s, lack); progress.Problem == "" {
+	if progress.Problem = p.problem(s, lack); progress.Problem.IsZero() {
 		progress.Left = s.throttle.timeFor(lack.download)
 		if over := p.day.today(s.name) + lack.download - p.o.PerDay; p.o.PerDay > 0 && over > 0 {
 			now := time.Now()
@@ -95,8 +96,8 @@ func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing 
 }
 
 // problem returns a message for people that says why the site does not have all of the kept files yet. If lack holds
-// several reasons, the first case below decides. It returns "" if nothing hinders the download.
-func (p *Planner) problem(s *site, lack shortfall) string {
+// several reasons, the first case below decides. It is zero if nothing hinders the download.
+func (p *Planner) problem(s *site, lack shortfall) texts.Message {
 	var full, away, older *node
 	for _, n := range s.nodes {
 		switch {
@@ -110,39 +111,47 @@ func (p *Planner) problem(s *site, lack shortfall) string {
 	}
 	switch downloads := lack.download > 0; {
 	case full != nil && lack.unplaced && full.noKeeping.active() && full.diskFailure == DiskFailed:
-		return fmt.Sprintf("The disk of %s cannot be written. Check the log of that node.", full.Name)
+		return texts.New("The disk of {node} cannot be written. Check the log of that node.", texts.Values{"node": full.Name})
 	case full != nil && (lack.unplaced || lack.noRoom > 0):
-		return fmt.Sprintf("The disk of %s is full. Free some space there, or stop keeping other files.", full.Name)
+		return texts.New("The disk of {node} is full. Free some space there, or stop keeping other files.", texts.Values{"node": full.Name})
 	case lack.unplaced && away != nil:
-		return fmt.Sprintf("Only %s has room for the rest, and it does not answer. Check that it is running.", away.Name)
+		return texts.New("Only {node} has room for the rest, and it does not answer. Check that it is running.", texts.Values{"node": away.Name})
 	case lack.unplaced && lack.addresses && older != nil:
-		return fmt.Sprintf("%s has an earlier version of TelePlay, which cannot keep these files, and no other node has room. Upgrade it.", older.Name)
+		return texts.New("{node} has an earlier version of TelePlay, which cannot keep these files, and no other node has room. Upgrade it.",
+			texts.Values{"node": older.Name})
 	case lack.unplaced:
-		return "The disks are too full for the rest. Free some space, or stop keeping other files."
+		return texts.New("The disks are too full for the rest. Free some space, or stop keeping other files.")
 	case lack.lost:
-		return "No bot can download from the channel of a file. The download continues when a bot has access again."
+		return texts.New("No bot can download from the channel of a file. The download continues when a bot has access again.")
 	case lack.failed || downloads && s.throttle.pause.length > minPause:
-		return "The download from Telegram fails at the moment. It continues by itself."
+		return texts.New("The download from Telegram fails at the moment. It continues by itself.")
 	case downloads && s.runningChunks(false) == 0 && !p.dayAllows(s, &s.keeping.downloads, min(lack.download, teleplay.ExtentChunks*teleplay.ChunkSize)):
-		return fmt.Sprintf("The limit of %s a day is reached. The download continues tomorrow.", teleplay.FormatSize(p.o.PerDay))
+		return texts.New("The limit of {size} a day is reached. The download continues tomorrow.", texts.Values{"size": texts.Size(p.o.PerDay)})
 	case lack.gone:
-		return "A file was deleted from the storage channel, so it cannot be kept."
+		return texts.New("A file was deleted from the storage channel, so it cannot be kept.")
 	case lack.absent != nil:
-		return fmt.Sprintf(
-			"A part is on %s, which does not answer. If it stays away, the other nodes download that part again in %s.",
-			lack.absent.Name, roughly(p.o.Wait-lack.absent.Absent))
+		return wording.Sentences(
+			texts.New("A part is on {node}, which does not answer.", texts.Values{"node": lack.absent.Name}),
+			downloadsAgainIn(p.o.Wait-lack.absent.Absent))
 	case lack.noRoom == 1:
-		return fmt.Sprintf("There is no room for 1 file of %s. Stop keeping other files, or raise the limit.", teleplay.FormatSize(lack.noRoomBytes))
+		return texts.New("There is no room for 1 file of {size}. Stop keeping other files, or raise the limit.",
+			texts.Values{"size": texts.Size(lack.noRoomBytes)})
 	case lack.noRoom > 1:
-		return fmt.Sprintf("There is no room for %d files with %s together. Stop keeping other files, or raise the limit.",
-			lack.noRoom, teleplay.FormatSize(lack.noRoomBytes))
+		return texts.Plural(lack.noRoom,
+			"There is no room for {count} file with {size} together. Stop keeping other files, or raise the limit.",
+			"There is no room for {count} files with {size} together. Stop keeping other files, or raise the limit.",
+			texts.Values{"size": texts.Size(lack.noRoomBytes)})
 	}
-	return ""
+	return texts.Message{}
 }
 
-func roughly(d time.Duration) string {
+func downloadsAgainIn(d time.Duration) texts.Message {
 	if d > 90*time.Minute {
-		return fmt.Sprintf("%d hours", d.Round(time.Hour)/time.Hour)
+		return texts.Plural(d.Round(time.Hour)/time.Hour,
+			"If it stays away, the other nodes download that part again in {count} hour.",
+			"If it stays away, the other nodes download that part again in {count} hours.")
 	}
-	return fmt.Sprintf("%d minutes", max(d.Round(time.Minute)/time.Minute, 2))
+	return texts.Plural(max(d.Round(time.Minute)/time.Minute, 2),
+		"If it stays away, the other nodes download that part again in {count} minute.",
+		"If it stays away, the other nodes download that part again in {count} minutes.")
 }

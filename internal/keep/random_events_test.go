@@ -78,7 +78,7 @@ func (s *simulation) wantSettled() {
 	seen := map[int32]bool{}
 	for _, f := range s.files {
 		p := s.planner.Progress("", []teleplay.File{f})
-		if p.Stored < p.Size && p.Problem == "" {
+		if p.Stored < p.Size && p.Problem.IsZero() {
 			s.t.Errorf("file %d has the progress %+v", f.Message, p)
 		}
 		if !seen[f.Message] {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // JoinRequests stores the requests of strangers to use the library; catalog/internal/logins describes the methods.
@@ -40,7 +41,8 @@ func (l *Library) AnswerJoinRequest(ctx context.Context, v access.Viewer, id int
 		Request: id, From: teleplay.JoinWaiting, To: answer, By: v.User.Name(), Owner: v.User.ID, Shares: shares, Notify: l.o.Access.OtherAdmins(v.User),
 	})
 	if err == nil && r.State != answer {
-		return teleplay.Fail(teleplay.ErrConflict, "already_answered", "This person is already "+string(r.State)+". To change that, send /people to the bot.")
+		return teleplay.Fail(teleplay.ErrConflict, "already_answered",
+			wording.Untranslated("This person is already %s. To change that, send /people to the bot.", r.State))
 	}
 	if err == nil {
 		_ = l.o.Access.Refresh(ctx) // the next list of people has the person; after an error that takes a second longer

@@ -17,6 +17,8 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
@@ -182,7 +184,7 @@ func (c *cluster) run(ctx context.Context) error {
 	}
 }
 
-var errStarting = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node is starting.").After(time.Second)
+var errStarting = wording.Fail(teleplay.ErrUnavailable, "busy", texts.New("This node is starting.")).After(time.Second)
 
 // leader returns the id of the node that leads according to gossip. It returns false if no node
 // leads.
@@ -299,8 +301,8 @@ func (c *cluster) shareChunk(w teleplay.Want) (*teleplay.Chunk, peer.PendingChun
 type noBots struct{}
 
 func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {
-	return teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy",
-		"No other node has sent this part of the file in time, and this node has no bots to download it from Telegram.").After(time.Second)
+	return wording.Fail(teleplay.ErrUnavailable, "upstream_busy",
+		texts.New("No other node has sent this part of the file in time, and this node has no bots to download it from Telegram.")).After(time.Second)
 }
 
 // openSource returns a source that gets each chunk from other nodes or from Telegram. The parameter

@@ -11,6 +11,8 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/postcheck"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
@@ -29,8 +31,8 @@ type postCalls struct {
 const postCallTimeout, postCallRetry = 2 * time.Second, 200 * time.Millisecond
 
 var (
-	errNotLeading = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "This node does not lead.")
-	errNoSuchPost = teleplay.Fail(teleplay.ErrNotFound, "no_such_post", "No file of the library has this post.")
+	errNotLeading = wording.Fail(teleplay.ErrUnavailable, "no_leader", texts.New("This node does not lead."))
+	errNoSuchPost = wording.Fail(teleplay.ErrNotFound, "no_such_post", texts.New("No file of the library has this post."))
 )
 
 // streamOpener returns the function that opens streams for the API. The node remembers the posts of

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works/title"
 	"github.com/teleplay/teleplay/subtitle"
 )
@@ -247,8 +249,14 @@ func (e *entry) placeSubtitle() {
 // LargestTextSub is the size above which a .sub file has the pictures of a DVD's subtitles.
 const LargestTextSub = 1 << 20
 
+// NotUsed returns the note that tells the owner of a work why one of its files is not used.
+func NotUsed(name string, reason texts.Message) texts.Message {
+	// Translators: {name} is a file. The sentences that follow call it "it".
+	return wording.Sentences(texts.New("“{name}” is not used.", texts.Values{"name": name}), reason)
+}
+
 // SubtitleNotes tells the owner of a work which of its subtitle files cannot be shown.
-func SubtitleNotes(files []ViewFile) (notes []string) {
+func SubtitleNotes(files []ViewFile) (notes []texts.Message) {
 	names := map[string]bool{}
 	for _, f := range files {
 		names[strings.ToLower(f.Name)] = true
@@ -256,12 +264,12 @@ func SubtitleNotes(files []ViewFile) (notes []string) {
 	for _, f := range files {
 		switch stem, extension := splitExtension(f.Name); {
 		case extension == ".idx" && !names[strings.ToLower(stem)+".sub"]:
-			notes = append(notes, "“"+f.Name+"” is not used. Add “"+stem+".sub”, which has its pictures.")
+			notes = append(notes, NotUsed(f.Name, texts.New("Add “{name}”, which has its pictures.", texts.Values{"name": stem + ".sub"})))
 		case extension == ".sub" && f.Size > LargestTextSub && !names[strings.ToLower(stem)+".idx"]:
-			notes = append(notes, "“"+f.Name+"” is not used. Add “"+stem+".idx”, which has its times.")
+			notes = append(notes, NotUsed(f.Name, texts.New("Add “{name}”, which has its times.", texts.Values{"name": stem + ".idx"})))
 		}
 		if _, extension := splitExtension(f.Name); subtitle.IsText(f.Name) && extension != ".sub" && f.Size > subtitle.MaxSize {
-			notes = append(notes, "“"+f.Name+"” is not used. It is larger than 8 MiB. Replace it with a smaller file.")
+			notes = append(notes, NotUsed(f.Name, texts.New("It is larger than 8 MiB. Replace it with a smaller file.")))
 		}
 	}
 	return notes

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Work is a film, a series or an album as one user sees it. Its numbers count only the files that this
@@ -86,7 +87,7 @@ type View struct {
 	People                      []Person // the directors, and then the actors
 	Collection                  Collection
 	Source                      Source
-	Notes                       []string // problems with NFO files and artwork; only the owner gets them
+	Notes                       []texts.Message // problems with NFO files and artwork; only the owner gets them
 	Files                       []ViewFile
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 
@@ -210,4 +211,31 @@ func (v *video) extraLabel(work Name) string {
 	kind := strings.ToLower(m[1] + m[2] + m[3])
 	number := v.stem[len(strings.TrimRight(v.stem, "0123456789")):]
 	return strings.TrimSpace(cmp.Or(extraKinds[kind], strings.ToUpper(kind[:1])+kind[1:]) + " " + number)
+}
+
+var extraKindTexts = map[string]texts.Message{
+	"Behind the scenes": texts.NewIn("extra of a film", "Behind the scenes"),
+	"Clip":              texts.NewIn("extra of a film", "Clip"),
+	"Deleted scene":     texts.NewIn("extra of a film", "Deleted scene"),
+	"Extra":             texts.NewIn("extra of a film", "Extra"),
+	"Featurette":        texts.NewIn("extra of a film", "Featurette"),
+	"Interview":         texts.NewIn("extra of a film", "Interview"),
+	"Other":             texts.NewIn("extra of a film", "Other"),
+	"Sample":            texts.NewIn("extra of a film", "Sample"),
+	"Scene":             texts.NewIn("extra of a film", "Scene"),
+	"Short":             texts.NewIn("extra of a film", "Short"),
+	"Teaser":            texts.NewIn("extra of a film", "Teaser"),
+	"Trailer":           texts.NewIn("extra of a film", "Trailer"),
+}
+
+// ExtraLabelText returns the message for a label that only names the kind of an extra, such as "Trailer 2". It is zero for other labels.
+func ExtraLabelText(label string) texts.Message {
+	words := strings.TrimRight(label, "0123456789")
+	name, numbered := strings.CutSuffix(words, " ")
+	kind := extraKindTexts[name]
+	if !numbered || kind.IsZero() {
+		return extraKindTexts[label]
+	}
+	// Translators: Such as "Trailer 2".
+	return texts.NewIn("extra of a film", "{title} {number}", texts.Values{"title": kind, "number": label[len(words):]})
 }

@@ -5,6 +5,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -51,7 +53,8 @@ type sessionJSON struct {
 	LastSeen   string `json:"last_seen"`
 	Current    bool   `json:"current"`
 
-	Scope teleplay.Scope `json:"scope"`
+	Scope      teleplay.Scope `json:"scope"`
+	DeviceText texts.Message  `json:"device_name_text,omitzero"`
 }
 
 // listSessions handles GET /api/auth/sessions: it lists the login sessions of the user.
@@ -59,9 +62,12 @@ func (accountRoutes) listSessions(ctx context.Context, q *request) error {
 	sessions, err := q.accounts().Sessions(ctx, q.viewer)
 	out := []sessionJSON{}
 	for _, s := range sessions {
+		device := teleplay.DeviceName(s.DeviceName)
+		text, _ := wording.DeviceName(device)
 		out = append(out, sessionJSON{
 			ID:         s.ID,
-			DeviceName: teleplay.DeviceName(s.DeviceName),
+			DeviceName: device,
+			DeviceText: text,
 			Client:     s.Client,
 			Address:    s.Address,
 			CreatedAt:  shapes.Timestamp(s.Created),
@@ -144,7 +150,7 @@ func (accountRoutes) addAppPassword(ctx context.Context, q *request) error {
 	}
 	name := cleanText(in.Name, maxDeviceName)
 	if name == "" {
-		return invalidField("name", "a name is required that says what the app password is for")
+		return invalidInput("name", texts.New("a name is required that says what the app password is for"))
 	}
 	scope, err := scopeField(in.Scope, teleplay.ScopePlaylists)
 	if err != nil {

@@ -12,6 +12,8 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
@@ -44,28 +46,34 @@ var statusOfCode = map[string]int{
 
 // defaultErrors contains the code and the message for errors that have no code or message of their
 // own, by the kind of the error.
-var defaultErrors = []struct {
-	kind         error
-	code, detail string
-}{
-	{teleplay.ErrNotFound, "not_found", "The requested page or object does not exist, or you have no access to it."},
-	{teleplay.ErrDenied, "forbidden", "You are not allowed to do this."},
-	{teleplay.ErrConflict, "bad_request", "The request conflicts with the current state of the library."},
-	{teleplay.ErrInvalid, "invalid", "The request is not valid."},
-	{teleplay.ErrUnavailable, "catalog_down", "The server cannot do this right now. Try again in a few seconds."},
+var defaultErrors = []*teleplay.Error{
+	errNotFound,
+	teleplay.Fail(teleplay.ErrDenied, "forbidden", "You are not allowed to do this."),
+	teleplay.Fail(teleplay.ErrConflict, "bad_request", "The request conflicts with the current state of the library."),
+	teleplay.Fail(teleplay.ErrInvalid, "invalid", "The request is not valid."),
+	teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "The server cannot do this right now. Try again in a few seconds."),
 }
 
 // fieldError says what is wrong with one field, parameter or header of a request.
 type fieldError struct {
-	Field   string `json:"field"`
-	Message string `json:"message"`
+	Field   string        `json:"field"`
+	Message string        `json:"message"`
+	Text    texts.Message `json:"message_text,omitzero"`
 }
 
 // invalidFields is the error for a request with invalid fields. The response has status 422 and
 // names the fields.
 type invalidFields struct{ fields []fieldError }
 
-func invalidField(name, message string) error { return &invalidFields{[]fieldError{{name, message}}} }
+// invalidField is for a value that only a faulty program sends, so its message stays English.
+func invalidField(name, message string) error {
+	return &invalidFields{[]fieldError{{Field: name, Message: message}}}
+}
+
+// invalidInput is for a value that a viewer may have typed or chosen.
+func invalidInput(name string, message texts.Message) error {
+	return &invalidFields{[]fieldError{{name, message.String(), message}}}
+}
 
 func (e *invalidFields) Error() string { return e.fields[0].Field + ": " + e.fields[0].Message }
 func (e *invalidFields) Unwrap() error { return teleplay.ErrInvalid }
@@ -78,6 +86,9 @@ var errClientGone = errors.New("the client has disconnected, or gets no response
 var (
 	errNotFound = teleplay.Fail(teleplay.ErrNotFound, "not_found", "The requested page or object does not exist, or you have no access to it.")
 	errDraining = teleplay.Fail(teleplay.ErrUnavailable, "draining", "This node is shutting down. Try again in a minute.")
+
+	textDeadline = texts.New("The library did not respond in time. Try again.")
+	textInternal = texts.New("An internal error has occurred. The server's log has details under the ID of this request.")
 )
 
 // writeError responds with an error as JSON: a message for people, a code for programs, the ID of
@@ -86,6 +97,9 @@ func (a *API) writeError(q *request, err error) {
 	code, detail, retry := describeError(err)
 	status := statusOfCode[code]
 	body := errorJSON{Detail: detail, Code: code, RequestID: q.id}
+	if q.route == nil || q.route.protocol == nil { // the apps of other protocols have none of our translations
+		body.DetailText = detailText(err)
+	}
 	var in *invalidFields
 	if errors.As(err, &in) {
 		body.Errors = in.fields
@@ -104,10 +118,11 @@ func (a *API) writeError(q *request, err error) {
 }
 
 type errorJSON struct {
-	Detail    string       `json:"detail"`
-	Code      string       `json:"code"`
-	RequestID string       `json:"request_id"`
-	Errors    []fieldError `json:"errors,omitempty"`
+	Detail     string        `json:"detail"`
+	DetailText texts.Message `json:"detail_text,omitzero"`
+	Code       string        `json:"code"`
+	RequestID  string        `json:"request_id"`
+	Errors     []fieldError  `json:"errors,omitempty"`
 }
 
 // describeError returns the code of an error, its message for people, and how long a client should
@@ -121,20 +136,29 @@ func describeError(err error) (code, detail string, retry time.Duration) {
 		retry = 2 * time.Second
 	}
 	for _, k := range defaultErrors {
-		if errors.Is(err, k.kind) {
+		if errors.Is(err, k.Kind) {
 			if statusOfCode[code] == 0 {
-				code = k.code
+				code = k.Code
 			}
 			if detail == "" {
-				detail = k.detail
+				detail = k.Detail
 			}
 			return code, detail, retry
 		}
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		return "catalog_down", "The library did not respond in time. Try again.", retry
+		return "catalog_down", textDeadline.String(), retry
 	}
-	return "internal", "An internal error has occurred. The server's log has details under the ID of this request.", retry
+	return "internal", textInternal.String(), retry
+}
+
+// detailText returns the detail of describeError as a message.
+func detailText(err error) texts.Message {
+	_, detail, _ := describeError(err)
+	if own := wording.OfError(err); own.String() == detail {
+		return own
+	}
+	return texts.FromKey(detail)
 }
 
 // writeUnreadableRequest responds with an error to a request that fasthttp could not read, because

@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -182,7 +183,7 @@ type searchJSON struct {
 func (rt fileRoutes) search(ctx context.Context, q *request) error {
 	part := q.querySearch("q")
 	if part == "" {
-		q.refuse(invalidField("q", "the search text must have at least one character"))
+		q.refuse(invalidInput("q", texts.New("the search text must have at least one character")))
 	}
 	limit := q.queryInt("limit", 30, 1, 100)
 	if q.invalid != nil {

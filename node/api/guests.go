@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -89,7 +90,7 @@ type publicFileJSON struct {
 
 const unlockCookie = "tpu"
 
-var errLongPassword = invalidField("password", "the password must have at most 256 bytes")
+var errLongPassword = invalidInput("password", texts.New("the password must have at most 256 bytes"))
 
 type unlockJSON struct {
 	Ticket    string `json:"ticket"`

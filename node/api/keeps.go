@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -13,21 +14,22 @@ import (
 type keepRoutes struct{}
 
 type keepJSON struct {
-	ID          int32       `json:"id"`
-	Kind        athome.Kind `json:"kind"`
-	Name        *string     `json:"name"`
-	FileID      *int32      `json:"file_id"`
-	FolderID    *int32      `json:"folder_id"`
-	SeriesKey   *string     `json:"series_key"`
-	Season      *int        `json:"season"`
-	ListID      int32       `json:"list_id,omitempty"`
-	UserID      int32       `json:"user_id"`
-	UserName    string      `json:"user_name"`
-	Files       int         `json:"files"`
-	Size        int64       `json:"size"`
-	Stored      int64       `json:"stored"`
-	SecondsLeft *int        `json:"seconds_left"`
-	Problem     *string     `json:"problem"`
+	ID          int32         `json:"id"`
+	Kind        athome.Kind   `json:"kind"`
+	Name        *string       `json:"name"`
+	FileID      *int32        `json:"file_id"`
+	FolderID    *int32        `json:"folder_id"`
+	SeriesKey   *string       `json:"series_key"`
+	Season      *int          `json:"season"`
+	ListID      int32         `json:"list_id,omitempty"`
+	UserID      int32         `json:"user_id"`
+	UserName    string        `json:"user_name"`
+	Files       int           `json:"files"`
+	Size        int64         `json:"size"`
+	Stored      int64         `json:"stored"`
+	SecondsLeft *int          `json:"seconds_left"`
+	Problem     *string       `json:"problem"`
+	ProblemText texts.Message `json:"problem_text,omitzero"`
 }
 
 func (q *request) keepJSON(s athome.Status) keepJSON {
@@ -50,7 +52,8 @@ func (q *request) keepJSON(s athome.Status) keepJSON {
 		Size:        s.Size,
 		Stored:      s.Stored,
 		SecondsLeft: shapes.NullIfZero(int(math.Ceil(s.Left.Seconds()))),
-		Problem:     shapes.NullIfEmpty(s.Problem),
+		Problem:     shapes.NullIfEmpty(s.Problem.String()),
+		ProblemText: s.Problem,
 	}
 }
 

@@ -144,6 +144,7 @@ func TestListsShowWhatIsKeptAndAtHome(t *testing.T) {
 
 	must(t, srv.db.MarkMissing(t.Context(), []int32{first.Message, other.Message}, nil))
 	srv.wantFields(ada, "/api/files?at_home=1", "total files.0.missing", "1 true")
+	srv.wantTexts(getWith(ada, "/api/keeps"), "problem")
 	srv.wantFields(ada, "/api/keeps", "keeps.0.files keeps.0.problem", `2 "Files that are missing in the storage channel and have their last copy at home: 1. `+
 		`Download them before you stop keeping them. Files that are missing in the storage channel cannot be kept: 1."`)
 }

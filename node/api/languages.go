@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -54,7 +55,7 @@ func (languageRoutes) setLanguages(ctx context.Context, q *request) error {
 		if codes == nil {
 			q.refuse(invalidField(field, field+" is required; the list may be empty"))
 		} else if err != nil {
-			q.refuse(invalidField(field, err.Error()))
+			q.refuse(invalidInput(field, wording.OfError(err)))
 		}
 		return clean
 	}

@@ -10,9 +10,12 @@ import (
 	"html/template"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/node/api/internal/pagewords"
 )
 
 //go:embed link_pages.html
@@ -25,8 +28,7 @@ var linkPagesCSS string
 var (
 	linkPages = template.Must(template.New("").Funcs(template.FuncMap{
 		"style": func() template.CSS { return template.CSS(linkPagesCSS) },
-		"size":  teleplay.FormatSize,
-	}).Parse(linkPagesHTML))
+	}).Funcs(pagewords.Funcs(nil)).Parse(linkPagesHTML))
 	linkStyleHash = sha256.Sum256([]byte(linkPagesCSS))
 	linkPagesCSP  = "default-src 'none'; img-src 'self' data:; media-src 'self'; style-src 'sha256-" + base64.StdEncoding.EncodeToString(linkStyleHash[:]) +
 		"'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
@@ -47,8 +49,13 @@ func wantsPage(q *request) bool {
 }
 
 func writeLinkPage(q *request, status int, name string, v any) error {
+	pages, err := linkPages.Clone()
+	if err != nil {
+		return err
+	}
+	language := pagewords.Language(string(q.Request.Header.Peek("Accept-Language")))
 	var b bytes.Buffer
-	if err := linkPages.ExecuteTemplate(&b, name, v); err != nil {
+	if err := pages.Funcs(pagewords.Funcs(language)).ExecuteTemplate(&b, name, v); err != nil {
 		return err
 	}
 	q.SetStatusCode(status)
@@ -60,7 +67,10 @@ func writeLinkPage(q *request, status int, name string, v any) error {
 func linkPath(q *request) string { return "/api/public/" + q.linkToken() }
 
 // passwordPage is the form for the password of a public link.
-type passwordPage struct{ Action, Problem string }
+type passwordPage struct {
+	Action  string
+	Problem texts.Message
+}
 
 // writeLinkError replaces the body of an error response by a page, if the client wants one.
 func writeLinkError(q *request, err error) {
@@ -70,12 +80,12 @@ func writeLinkError(q *request, err error) {
 	status := q.Response.StatusCode()
 	switch {
 	case errors.Is(err, access.ErrWrongPassword):
-		_ = writeLinkPage(q, status, "password", passwordPage{linkPath(q) + "/unlock", "This password is wrong. Try again."})
+		_ = writeLinkPage(q, status, "password", passwordPage{linkPath(q) + "/unlock", texts.New("This password is wrong. Try again.")})
 	case status == 404:
-		_ = writeLinkPage(q, status, "problem", "It has expired, or its owner has removed it. Ask for a new link.")
+		// Translators: "It" is a link.
+		_ = writeLinkPage(q, status, "problem", texts.New("It has expired, or its owner has removed it. Ask for a new link."))
 	default:
-		_, detail, _ := describeError(err)
-		_ = writeLinkPage(q, status, "problem", detail)
+		_ = writeLinkPage(q, status, "problem", detailText(err))
 	}
 }
 
@@ -85,7 +95,7 @@ type filePage struct {
 	URL, Poster string // paths without a query; Poster is "" if the file has no thumbnail
 	Proof       string // shows that the password is known, for a television that gets the URL by AirPlay
 	Subtitles   []subtitleJSON
-	Expires     string
+	Expires     time.Time
 	Folder      string // path of the page of its folder; "" = the link is for this file
 	Player      linkPlayer
 }
@@ -100,7 +110,7 @@ func (rt guestRoutes) serveLinkedFile(ctx context.Context, q *request, file int3
 		return err
 	}
 	base, id := linkPath(q), strconv.Itoa(int(f.ID))
-	page := filePage{File: f, URL: base + "/files/" + id, Proof: q.viewer.Proof, Expires: q.viewer.Link.Expires.UTC().Format("2 January 2006, 15:04 UTC")}
+	page := filePage{File: f, URL: base + "/files/" + id, Proof: q.viewer.Proof, Expires: q.viewer.Link.Expires}
 	if f.ThumbETag != "" {
 		page.Poster = base + "/thumbnail/" + id
 	}

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"fmt"
 	"net/url"
 	"slices"
 	"strconv"
@@ -13,13 +12,15 @@ import (
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // linkPlanTimeout is how long the page of a public link waits for the facts of its film. Then it offers the file as it is.
 const linkPlanTimeout = 30 * time.Second
 
 var errGuestHeight = teleplay.Fail(teleplay.ErrDenied, "forbidden",
-	fmt.Sprintf("Pictures are converted to at most %dp for a public link.", playback.GuestHeight))
+	wording.Untranslated("Pictures are converted to at most %dp for a public link.", playback.GuestHeight))
 
 // linkPlayer says how the page of a public link plays its film. Without scripts, the guest asks for the next step of the
 // plan with a link, and for a later start with a form. The zero value plays the file as it is.
@@ -27,9 +28,10 @@ type linkPlayer struct {
 	Converted string // the URL of the converted film; "" = the browser plays the file
 	Song      string // the URL of the converted song, which the browser takes if it cannot play the file
 	Audio     int    // the audio track, if the browser plays the file
-	Problem   string // what is wrong with the film
 	Step      int    // the number of the step in the plan
 	NextStep  string // the URL of the page with the next step; "" = there is none
+
+	Problem texts.Message // what is wrong with the film
 
 	// A browser cannot seek in a single stream.
 	Minute, LastMinute int     // where it starts; LastMinute is 0 if the page needs no form

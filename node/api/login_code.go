@@ -9,6 +9,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -41,7 +43,7 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 	}
 	d := q.device(in.Client)
 	if in.DeviceName != nil {
-		d.Name = cmp.Or(cleanText(*in.DeviceName, maxDeviceName), d.Name, "Unnamed device")
+		d.Name = cmp.Or(cleanText(*in.DeviceName, maxDeviceName), d.Name, wording.UnnamedDevice)
 	}
 	c, secret, err := q.logins().AddCode(ctx, d, scope, in.DeviceName != nil)
 	if err != nil {
@@ -120,7 +122,7 @@ func (rt loginRoutes) typeCode(ctx context.Context, q *request) error {
 		return err
 	}
 	if in.Code == "" {
-		return invalidField("code", "a login code is required")
+		return invalidInput("code", texts.New("a login code is required"))
 	}
 	claim, _, err := q.logins().ClaimTypedCode(ctx, q.device(""), in.Code)
 	if err != nil {

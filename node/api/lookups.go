@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -140,7 +141,7 @@ func (lookupRoutes) listCandidates(ctx context.Context, q *request, l *lookup.Se
 		return err
 	}
 	if utf8.RuneCountInString(in.Query) > 200 {
-		return invalidField("query", "the query must have at most 200 characters")
+		return invalidInput("query", texts.New("the query must have at most 200 characters"))
 	}
 	chosen, found, err := l.Candidates(ctx, q.viewer.User.ID, id, in.Query)
 	return q.respond(200, candidatesJSON{chosen, shapes.List(found, func(c lookup.Candidate) candidateJSON {

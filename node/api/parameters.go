@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // The methods in this file read the parameters in the URL of a request. Those without an error result
@@ -127,7 +128,7 @@ func (q *request) queryInt(name string, def, lo, hi int) int {
 func (q *request) querySearch(name string) string {
 	s := q.queryText(name)
 	if len(s) > 256 {
-		q.refuse(invalidField(name, "the search text must have at most 256 bytes"))
+		q.refuse(invalidInput(name, texts.New("the search text must have at most 256 bytes")))
 	}
 	return s
 }

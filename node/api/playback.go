@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -24,6 +25,7 @@ type playbackPlanJSON struct {
 	Qualities      []qualityJSON       `json:"qualities"`
 	Steps          []stepJSON          `json:"steps"`
 	Advice         *string             `json:"advice"`
+	AdviceText     texts.Message       `json:"advice_text,omitzero"`
 	Skips          []skips.Skip        `json:"skips"`
 }
 
@@ -57,11 +59,12 @@ type qualityJSON struct {
 }
 
 type stepJSON struct {
-	Kind    playback.Kind     `json:"kind"`
-	Reason  string            `json:"reason"`
-	Version *playback.Version `json:"version"`
-	Flawed  bool              `json:"flawed"`
-	Silent  bool              `json:"silent,omitempty"`
+	Kind       playback.Kind     `json:"kind"`
+	Reason     string            `json:"reason"`
+	ReasonText texts.Message     `json:"reason_text,omitzero"`
+	Version    *playback.Version `json:"version"`
+	Flawed     bool              `json:"flawed"`
+	Silent     bool              `json:"silent,omitempty"`
 }
 
 const (
@@ -116,7 +119,8 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 		ChosenSubtitle: number(p.Wish.Subtitle),
 		ChosenFile:     shapes.NullIfZero(p.SubtitleFile),
 		Qualities:      []qualityJSON{},
-		Advice:         shapes.NullIfEmpty(p.Advice),
+		Advice:         shapes.NullIfEmpty(p.Advice.String()),
+		AdviceText:     p.Advice,
 		Skips:          append([]skips.Skip{}, p.Skips...),
 	}
 	if p.Damaged {
@@ -141,7 +145,7 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 		out.Qualities = append(out.Qualities, qualityJSON(quality))
 	}
 	for _, s := range p.Steps {
-		out.Steps = append(out.Steps, stepJSON(s))
+		out.Steps = append(out.Steps, stepJSON{s.Kind, s.Reason.String(), s.Reason, s.Version, s.Flawed, s.Silent})
 	}
 	return out
 }

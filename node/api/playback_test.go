@@ -46,6 +46,8 @@ func TestPlaybackPlan(t *testing.T) {
 	}
 
 	plain := srv.anotherNode(func(o *options) { o.Converter = nil })
+	plain.wantTexts(getWith(token, "%s&audio=0", path), "advice", "reason")
+	srv.followerWith(forwardDirectly).wantTexts(getWith(token, "%s&audio=0", path), "reason")
 	plain.wantFields(token, path+"&audio=0", "steps.# steps.0.kind steps.0.flawed qualities.# advice", `2 "direct" true 0 "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."`)
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // profileRoutes are about profiles and the PIN.
@@ -204,7 +205,7 @@ func pinField(pin *string) (string, error) {
 		return "", nil
 	}
 	if !access.IsPIN(*pin) {
-		return "", invalidField("pin", "a PIN must have 4 to 8 digits")
+		return "", invalidInput("pin", texts.New("a PIN must have 4 to 8 digits"))
 	}
 	return *pin, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/thumbnail"
 )
@@ -108,7 +109,7 @@ func (rt thumbnailRoutes) thumbnailOf(ctx context.Context, encoded string) (tele
 	defer release()
 	th, err := thumbnail.FromFrame(ctx, frame)
 	if errors.Is(err, teleplay.ErrInvalid) {
-		err = invalidField("jpeg", err.Error())
+		err = invalidInput("jpeg", wording.OfError(err))
 	}
 	return th, err
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -22,6 +23,8 @@ type subtitleJSON struct {
 	Language *string `json:"language"`
 	Forced   bool    `json:"forced"`
 	URL      string  `json:"url"`
+
+	LanguageName string `json:"language_name,omitempty"`
 }
 
 // trackRoutes give the tracks, chapters and subtitles of films.
@@ -35,7 +38,8 @@ func subtitlesOf(ctx context.Context, q *request, film teleplay.File, base strin
 	list, err := q.library().Subtitles(ctx, q.viewer, film)
 	out := []subtitleJSON{}
 	for _, s := range list {
-		out = append(out, subtitleJSON{s.ID, s.Label, shapes.NullIfEmpty(s.Language), s.Forced, base + "/subtitles/" + strconv.Itoa(int(s.ID))})
+		_, language := subtitle.Language(s.Language)
+		out = append(out, subtitleJSON{s.ID, s.Label, shapes.NullIfEmpty(s.Language), s.Forced, base + "/subtitles/" + strconv.Itoa(int(s.ID)), language})
 	}
 	return out, err
 }
@@ -69,7 +73,7 @@ func (rt trackRoutes) serveSubtitle(ctx context.Context, q *request, id int32) e
 		text, err = rt.streams.WebVTT(ctx, f, start)
 	}
 	if errors.Is(err, library.ErrLargeSubtitle) {
-		return invalidField("id", err.Error())
+		return invalidInput("id", wording.OfError(err))
 	} else if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -156,7 +157,7 @@ func (r uploadRoutes) addUpload(ctx context.Context, q *request) error {
 	case err != nil:
 		return err
 	case size == 0:
-		return invalidField("Upload-Length", "the file is empty, and Telegram stores no empty files")
+		return invalidInput("Upload-Length", texts.New("the file is empty, and Telegram stores no empty files"))
 	}
 	about, err := uploadMetadata(q)
 	if err != nil {

@@ -3,8 +3,8 @@ package api
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
@@ -37,7 +37,7 @@ func (workDetailRoutes) setWorkAge(ctx context.Context, q *request, id int32) er
 	}
 	var age *int
 	if err := json.Unmarshal(in.MinAge, &age); err != nil || age != nil && (*age < 0 || *age > details.MaxAge) {
-		return invalidField("min_age", fmt.Sprintf("the age must be a whole number from 0 to %d, or null", details.MaxAge))
+		return invalidInput("min_age", texts.New("the age must be a whole number from 0 to {number}, or null", texts.Values{"number": details.MaxAge}))
 	}
 	return q.respondEmpty(q.editor().SetWorkAge(ctx, id, age))
 }

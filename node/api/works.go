@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -100,6 +101,7 @@ type workViewJSON struct {
 	Collection    *collectionJSON `json:"collection"`
 	Source        *workSourceJSON `json:"source"`
 	Notes         []string        `json:"notes"`
+	NotesText     []texts.Message `json:"notes_text,omitempty"`
 	CanChange     bool            `json:"can_change"`
 	SeriesKey     *string         `json:"series_key"`
 	Files         []workFileJSON  `json:"files"`
@@ -136,7 +138,8 @@ func (rt workRoutes) getWork(ctx context.Context, q *request, id int32) error {
 	c := rt.forViewer(ctx, q)
 	out := workViewJSON{
 		Work: c.Work(w.Work), OriginalTitle: shapes.NullIfEmpty(w.OriginalTitle), Plot: shapes.NullIfEmpty(w.Plot), Rating: shapes.NullIfEmpty(w.Rating),
-		Notes: append([]string{}, w.Notes...), CanChange: w.User == q.viewer.User.ID && q.viewer.Has(access.Change), SeriesKey: shapes.NullIfEmpty(w.SeriesKey),
+		Notes: shapes.List(w.Notes, texts.Message.String), NotesText: w.Notes,
+		CanChange: w.User == q.viewer.User.ID && q.viewer.Has(access.Change), SeriesKey: shapes.NullIfEmpty(w.SeriesKey),
 		Tagline: shapes.NullIfEmpty(w.Tagline),
 		People:  shapes.List(w.People, func(p works.Person) creditJSON { return creditJSON{p.Name, p.Job, shapes.NullIfEmpty(p.Role)} }),
 		Files: shapes.List(w.Files, func(f works.ViewFile) workFileJSON {

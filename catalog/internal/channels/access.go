@@ -8,6 +8,8 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // SetAccess stores the fields Title, Refusal and CheckedScan of a channel. It changes no file.
@@ -19,10 +21,12 @@ func (cs *Channels) SetAccess(ctx context.Context, c attach.Followed) error {
 	})
 }
 
-var refusalTexts = map[attach.State]string{
-	attach.NoAccess: "This file is in a Telegram channel that TelePlay can no longer read. " +
-		"The bot and the person who has attached the channel must be administrators there.",
-	attach.Protected: "This file is in a Telegram channel that forbids saving its content. The channel's owner can turn off \"Restrict Saving Content\".",
+var refusalTexts = map[attach.State]texts.Message{
+	attach.NoAccess: texts.New(
+		"This file is in a Telegram channel that TelePlay can no longer read. " +
+			"The bot and the person who has attached the channel must be administrators there."),
+	attach.Protected: texts.New(
+		"This file is in a Telegram channel that forbids saving its content. The channel's owner can turn off \"Restrict Saving Content\"."),
 }
 
 // Available fails with ErrUnavailable channel_unavailable while the channel of an attached file is lost or protected.
@@ -44,7 +48,7 @@ func (cs *Channels) AvailableOr(ctx context.Context, f teleplay.File, playsFromH
 	if err != nil || refusal == "" || refusal == attach.NoAccess && playsFromHome() {
 		return err
 	}
-	return teleplay.Fail(teleplay.ErrUnavailable, attach.ErrUnavailable.Code, refusalTexts[refusal]).After(time.Minute)
+	return wording.Fail(teleplay.ErrUnavailable, attach.ErrUnavailable.Code, refusalTexts[refusal]).After(time.Minute)
 }
 
 // FloodWait returns what SetFloodWait has stored last; zero = nothing.

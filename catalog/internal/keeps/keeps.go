@@ -4,19 +4,28 @@ package keeps
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // maxKeeps is how many keeps one user can have.
 const maxKeeps = 1000
 
 var errNoKeep = teleplay.Fail(teleplay.ErrNotFound, "", "This is not kept at home.")
+
+var noSuchTarget = map[athome.Kind]texts.Message{
+	athome.File:   texts.New("There is no such file."),
+	athome.Folder: texts.New("There is no such folder."),
+	athome.List:   texts.New("There is no such list."),
+	athome.Season: texts.New("There is no such season."),
+	athome.Series: texts.New("There is no such series."),
+}
 
 // Keeps is the part of the catalog that knows what people keep at home.
 //
@@ -229,15 +238,16 @@ func findKeep(t *store.Tx, user int32, target athome.Target) (*activeKeep, error
 	case err != nil:
 		return nil, err
 	case len(found) == 0:
-		return nil, teleplay.Fail(teleplay.ErrNotFound, "", "There is no such "+string(target.Kind())+".")
+		return nil, wording.Fail(teleplay.ErrNotFound, "", noSuchTarget[target.Kind()])
 	case len(own.keeps) >= maxKeeps:
-		return nil, teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(
-			"Your list of what is kept at home has %d entries. Keep whole folders instead, or stop keeping something.",
-			maxKeeps))
+		return nil, wording.Fail(teleplay.ErrConflict, "no_room", texts.Plural(maxKeeps,
+			"Your list of what is kept at home has {count} entry. Keep whole folders instead, or stop keeping something.",
+			"Your list of what is kept at home has {count} entries. Keep whole folders instead, or stop keeping something."))
 	case found[0].inFolders > maxKeptFiles:
-		return nil, teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(
-			"This folder has %d files, but a kept folder can have at most %d. Keep smaller folders.",
-			found[0].inFolders, maxKeptFiles))
+		return nil, wording.Fail(teleplay.ErrConflict, "no_room", texts.Plural(found[0].inFolders,
+			"This folder has {count} file, but a kept folder can have at most {number}. Keep smaller folders.",
+			"This folder has {count} files, but a kept folder can have at most {number}. Keep smaller folders.",
+			texts.Values{"number": maxKeptFiles}))
 	}
 	return found[0], nil
 }

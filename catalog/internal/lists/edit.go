@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/entries"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
@@ -120,9 +121,13 @@ func (t userTx) refusal(id int32, n int) (refusal, err error) {
 	var all, own int
 	err = t.Row(`SELECT count(*), count(*) FILTER (WHERE list_id = $2) FROM list_entries WHERE user_id = $1`, t.view.User, id).Scan(&all, &own)
 	if own+n > maxEntries {
-		refusal = noRoom("A list can have %d entries. Remove some, or add whole albums instead of their songs.", maxEntries)
+		refusal = noRoom(texts.Plural(maxEntries,
+			"A list can have {count} entry. Remove some, or add whole albums instead of their songs.",
+			"A list can have {count} entries. Remove some, or add whole albums instead of their songs."))
 	} else if all+n > maxOfUser {
-		refusal = noRoom("Your lists can have %d entries together. Delete a playlist first.", maxOfUser)
+		refusal = noRoom(texts.Plural(maxOfUser,
+			"Your lists can have {count} entry together. Delete a playlist first.",
+			"Your lists can have {count} entries together. Delete a playlist first."))
 	}
 	return refusal, err
 }

@@ -3,10 +3,11 @@ package lists
 import (
 	"cmp"
 	"context"
-	"fmt"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
@@ -20,7 +21,9 @@ func (ls Lists) Create(ctx context.Context, user int32, name string, refs ...lis
 	}
 	err = ls.write(ctx, "add playlist", user, func(t userTx) error {
 		if full, err := t.Exists(`SELECT 1 FROM playlists WHERE user_id = $1 LIMIT 1 OFFSET $2`, user, maxPlaylists-1); err != nil || full {
-			return cmp.Or(err, noRoom("You have %d playlists. Delete one first.", maxPlaylists))
+			return cmp.Or(err, noRoom(texts.Plural(maxPlaylists,
+				"You have {count} playlist. Delete one first.",
+				"You have {count} playlists. Delete one first.")))
 		}
 		id, err := t.NewID("playlists")
 		if err != nil {
@@ -102,6 +105,6 @@ func (t userTx) requirePlaylist(id int32) error {
 	return t.requireOwn(id)
 }
 
-func noRoom(format string, limit int) error {
-	return teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(format, limit))
+func noRoom(detail texts.Message) error {
+	return wording.Fail(teleplay.ErrConflict, "no_room", detail)
 }

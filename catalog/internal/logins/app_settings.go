@@ -2,11 +2,11 @@ package logins
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -31,7 +31,7 @@ func (as AppSettings) Of(ctx context.Context, user int32, kind, name string) (co
 // Set stores a setting. If the profile then has too many of this kind, it deletes the one with the oldest change.
 func (as AppSettings) Set(ctx context.Context, user int32, kind, name, content string) error {
 	if len(content) > maxAppSettingSize {
-		return teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("An app's settings may have at most %d KiB.", maxAppSettingSize>>10))
+		return teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("An app's settings may have at most %d KiB.", maxAppSettingSize>>10))
 	}
 	return as.DB.Write(ctx, "store an app's setting", func(t *store.Tx) error {
 		if old, err := readAppSetting(t, user, kind, name); err != nil || old == content {

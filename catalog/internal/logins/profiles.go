@@ -3,7 +3,6 @@ package logins
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"unicode/utf8"
 
@@ -12,6 +11,8 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
@@ -55,7 +56,9 @@ func (ps Profiles) Add(ctx context.Context, p teleplay.Profile) (added teleplay.
 		if full, err := t.Exists(`SELECT 1 FROM profiles WHERE user_id = $1`+store.Limit(maxProfiles-1, 1), p.User); err != nil {
 			return err
 		} else if full {
-			return teleplay.Fail(teleplay.ErrConflict, "", fmt.Sprintf("You have %d profiles. Delete one before you add another.", maxProfiles))
+			return wording.Fail(teleplay.ErrConflict, "", texts.Plural(maxProfiles,
+				"You have {count} profile. Delete one before you add another.",
+				"You have {count} profiles. Delete one before you add another."))
 		}
 		if p.ID, err = t.NewID("users"); err != nil {
 			return err
@@ -111,13 +114,15 @@ func storeProfile(t *store.Tx, p teleplay.Profile, had []int32) (_ teleplay.Prof
 	p.Folders = slices.Compact(slices.Sorted(slices.Values(p.Folders)))
 	switch {
 	case utf8.RuneCountInString(p.Name) > maxProfileName:
-		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("The name of a profile can have at most %d characters.", maxProfileName))
+		return p, wording.Fail(teleplay.ErrInvalid, "", texts.Plural(maxProfileName,
+			"The name of a profile can have at most {count} character.",
+			"The name of a profile can have at most {count} characters."))
 	case p.MaxAge != nil && (*p.MaxAge < 0 || *p.MaxAge > details.MaxAge):
-		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("The age limit must be from 0 to %d.", details.MaxAge))
+		return p, wording.Fail(teleplay.ErrInvalid, "", texts.New("The age limit must be from 0 to {number}.", texts.Values{"number": details.MaxAge}))
 	case len(p.Folders) > maxProfileFolders:
-		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf(
-			"A profile can have at most %d folders. Choose a folder that contains several of them.",
-			maxProfileFolders))
+		return p, wording.Fail(teleplay.ErrInvalid, "", texts.Plural(maxProfileFolders,
+			"A profile can have at most {count} folder. Choose a folder that contains several of them.",
+			"A profile can have at most {count} folders. Choose a folder that contains several of them."))
 	case slices.Contains(p.Folders, 0):
 		return p, teleplay.Fail(teleplay.ErrInvalid, "", "A profile cannot have the whole library as its folder. Choose folders in it.")
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // MapNoRows turns sql.ErrNoRows into ErrNotFound with the given message. So a client gets the same
@@ -27,7 +28,7 @@ func Unavailable(hint string) *teleplay.Error {
 }
 
 func hinted(text, hint string) *teleplay.Error {
-	e := teleplay.Fail(teleplay.ErrInvalid, "", text)
+	e := teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("%s", text))
 	e.Hint = hint
 	return e
 }

@@ -5,13 +5,13 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
-	"fmt"
 	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -116,7 +116,7 @@ func (d *DB) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l tel
 	case q.Page < 1 || q.Page > maxPage:
 		return l, teleplay.Fail(teleplay.ErrInvalid, "", "This page does not exist. The first page has the number 1.")
 	case q.PerPage < 1 || q.PerPage > MaxPageSize:
-		return l, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A page can have from 1 to %d files.", MaxPageSize))
+		return l, teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("A page can have from 1 to %d files.", MaxPageSize))
 	case len(q.Search) > MaxName:
 		return l, teleplay.Fail(teleplay.ErrInvalid, "", "This search text is too long. Search for a part of the name.")
 	}

@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -30,7 +30,7 @@ func (d *DB) FolderView(ctx context.Context, user, id int32, q teleplay.FolderQu
 	case from.Sort != sortFolders && (from.Sort != "name" || !from.Asc):
 		return v, teleplay.Fail(teleplay.ErrInvalid, "", "This cursor belongs to another list. Use the cursor from the previous page.")
 	case q.PerPage < 0 || q.PerPage > maxViewSize:
-		return v, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A page can have from 1 to %d folders and files.", maxViewSize))
+		return v, teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("A page can have from 1 to %d folders and files.", maxViewSize))
 	case q.PerPage == 0:
 		q.PerPage = maxViewSize
 	}

@@ -9,6 +9,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const SelectFolder = `SELECT id, user_id, parent_id, name, created_at, updated_at FROM folders `
@@ -232,7 +234,9 @@ func (t *Tx) CheckParent(user, owner, parent int32, folders ...int32) error {
 		}
 	}
 	if len(ancestors)+depth > MaxDepth {
-		return teleplay.Fail(teleplay.ErrConflict, "", fmt.Sprintf("Folders can be nested at most %d levels deep. Choose a folder further up.", MaxDepth))
+		return wording.Fail(teleplay.ErrConflict, "", texts.Plural(MaxDepth,
+			"Folders can be nested at most {count} level deep. Choose a folder further up.",
+			"Folders can be nested at most {count} levels deep. Choose a folder further up."))
 	}
 	return nil
 }

@@ -2,12 +2,13 @@ package store
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -56,7 +57,9 @@ func (d *DB) SetShares(ctx context.Context, user, folder int32, shares []telepla
 // CheckShares fails unless each share is for everybody or for another user, and no two are for the same.
 func (t *Tx) CheckShares(user int32, shares []teleplay.Share) error {
 	if len(shares) > maxShares {
-		return teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A folder can be shared with at most %d people. Share it with everybody instead.", maxShares))
+		return wording.Fail(teleplay.ErrInvalid, "", texts.Plural(maxShares,
+			"A folder can be shared with at most {count} person. Share it with everybody instead.",
+			"A folder can be shared with at most {count} people. Share it with everybody instead."))
 	}
 	members := membersOf(shares)
 	others, err := List(t, ScanID, `SELECT id FROM `+People+`WHERE id <> $1 AND `+t.DB.Dialect.InList("id", "$2"), user, sqldb.JSONList(members...))

@@ -2,20 +2,23 @@ package uploads
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // maxSource is the length in bytes of the longest source that an upload may have. Linux has this limit for paths.
 const maxSource = 4096
 
-var errSourceTooDeep = teleplay.Fail(teleplay.ErrInvalid, "",
-	fmt.Sprintf("The path of this file is too long. It can have %d bytes, and folders can be nested %d levels deep.", maxSource, store.MaxDepth))
+var errSourceTooDeep = wording.Fail(teleplay.ErrInvalid, "", texts.Plural(store.MaxDepth,
+	"The path of this file is too long. It can have {size}, and folders can be nested {count} level deep.",
+	"The path of this file is too long. It can have {size}, and folders can be nested {count} levels deep.",
+	texts.Values{"size": texts.Plural(maxSource, "{count} byte", "{count} bytes")}))
 
 // Sources is the part of the catalog that knows from where files were uploaded.
 type Sources struct{ DB *store.DB }

@@ -12,6 +12,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
@@ -25,7 +27,7 @@ var rolesOf = map[teleplay.WorkKind][]teleplay.Role{
 	teleplay.WorkSeries: {teleplay.RoleEpisode, teleplay.RoleSpecial, teleplay.RoleExtra},
 }
 
-func invalidCorrection(text string) error { return teleplay.Fail(teleplay.ErrInvalid, "", text) }
+func invalidCorrection(text texts.Message) error { return wording.Fail(teleplay.ErrInvalid, "", text) }
 
 // Corrections stores what people say about the works of their files.
 type Corrections struct{ DB *store.DB }
@@ -36,11 +38,11 @@ type Corrections struct{ DB *store.DB }
 func (cs Corrections) Correct(ctx context.Context, user int32, c works.Correction) (work int32, err error) {
 	for _, n := range []*int{&c.Year, c.Season} {
 		if n != nil && (*n < 0 || *n > maxYear) {
-			return 0, invalidCorrection("A year and a season must be numbers from 0 to 9999.")
+			return 0, invalidCorrection(texts.New("A year and a season must be numbers from 0 to 9999."))
 		}
 	}
 	if n := c.Episode; n != nil && (*n < 0 || *n > title.MaxEpisode) {
-		return 0, invalidCorrection("An episode must be a number from 0 to 2099999999.")
+		return 0, invalidCorrection(texts.New("An episode must be a number from 0 to 2099999999."))
 	}
 	err = cs.DB.Write(ctx, "correct the grouping of files", func(t *store.Tx) error {
 		r := corrector{t, user}
@@ -54,7 +56,7 @@ func (cs Corrections) Correct(ctx context.Context, user int32, c works.Correctio
 		chosen := make([]store.Correction, len(videos))
 		switch {
 		case (c.NoWork || c.Automatic) && (c.Role != "" || c.Season != nil || c.Episode != nil):
-			return invalidCorrection("Only the videos of a film or a series can get a role, a season or an episode.")
+			return invalidCorrection(texts.New("Only the videos of a film or a series can get a role, a season or an episode."))
 		case c.NoWork:
 			chosen = slices.Repeat([]store.Correction{{Role: teleplay.RoleClip}}, len(videos))
 		case !c.Automatic:
@@ -98,7 +100,7 @@ func (r corrector) videos(ids []int32) (videos []correctedVideo, err error) {
 	}, `SELECT id, folder_id, work_id, role, season, episode_number, part, correction FROM files
 		WHERE file_type || '' = 'video' AND `+r.t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(own...))
 	if err == nil && len(videos) == 0 {
-		err = invalidCorrection("Only videos can belong to a film or a series. Choose at least one video.")
+		err = invalidCorrection(texts.New("Only videos can belong to a film or a series. Choose at least one video."))
 	}
 	slices.SortFunc(videos, func(a, b correctedVideo) int { return slices.Index(ids, a.File) - slices.Index(ids, b.File) })
 	return videos, err
@@ -109,16 +111,16 @@ func (r corrector) target(c works.Correction) (id int32, kind teleplay.WorkKind,
 	if c.Work != 0 {
 		err = r.t.Row(`SELECT kind FROM works WHERE id = $1 AND user_id = $2`, c.Work, r.owner).Scan(&kind)
 		if err == nil && rolesOf[kind] == nil {
-			return 0, "", invalidCorrection("A video cannot belong to an album. Choose a film or a series.")
+			return 0, "", invalidCorrection(texts.New("A video cannot belong to an album. Choose a film or a series."))
 		}
 		return c.Work, kind, sqldb.MapNoRows(err, "You have no such film or series.")
 	}
 	name := works.Name{Kind: c.Kind, Title: strings.TrimSpace(c.Title), Year: c.Year}
 	switch name.Key = works.Key(name.Title); {
 	case rolesOf[c.Kind] == nil:
-		return 0, "", invalidCorrection("The kind must be film or series.")
+		return 0, "", invalidCorrection(texts.New("The kind must be film or series."))
 	case name.Key == "" || len(name.Title) > store.MaxName || strings.ContainsFunc(name.Title, unicode.IsControl):
-		return 0, "", invalidCorrection("The title must be one line with a letter or a digit, and at most 255 bytes long.")
+		return 0, "", invalidCorrection(texts.New("The title must be one line with a letter or a digit, and at most 255 bytes long."))
 	}
 	err = r.t.Row(`SELECT id FROM works WHERE user_id = $1 AND kind = $2
 		AND (name_key = $3 AND name_year = $4 OR title = $5 AND year = $4) ORDER BY id LIMIT 1`,
@@ -136,9 +138,10 @@ func (r corrector) target(c works.Correction) (id int32, kind teleplay.WorkKind,
 func (r corrector) places(c works.Correction, work int32, videos []correctedVideo) ([]store.Correction, error) {
 	switch roles := rolesOf[c.Kind]; {
 	case c.Role != "" && !slices.Contains(roles, c.Role):
-		return nil, invalidCorrection("A film has versions, parts and extras. A series has episodes, specials and extras. Choose one of these roles.")
+		return nil, invalidCorrection(texts.New(
+			"A film has versions, parts and extras. A series has episodes, specials and extras. Choose one of these roles."))
 	case (c.Season != nil || c.Episode != nil) && (c.Kind != teleplay.WorkSeries || c.Role == teleplay.RoleExtra):
-		return nil, invalidCorrection("Only the episodes of a series have a season and a number.")
+		return nil, invalidCorrection(texts.New("Only the episodes of a series have a season and a number."))
 	}
 	chosen, ids := make([]store.Correction, len(videos)), make([]int32, len(videos))
 	for i, v := range videos {

@@ -8,7 +8,6 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
-	"fmt"
 	"iter"
 	"slices"
 	"sort"
@@ -16,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -87,7 +87,7 @@ func scanListedWork(s store.Scanner) (w works.Work, err error) {
 // List returns the page that q selects from the works that the user sees.
 func (l Lists) List(ctx context.Context, user int32, q works.Query) (page works.Page, err error) {
 	if q.Limit = cmp.Or(q.Limit, defaultWorksPage); q.Limit < 1 || q.Limit > store.MaxPageSize {
-		return page, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A page can have from 1 to %d works.", store.MaxPageSize))
+		return page, teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("A page can have from 1 to %d works.", store.MaxPageSize))
 	}
 	from, err := startOf(q)
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // maxWorkFiles is how many files of one work are listed.
@@ -63,15 +64,19 @@ func (r workReader) work(id int32) (w works.Work, files []store.Playable, err er
 }
 
 func (r workReader) addTexts(w *works.View) error {
+	var notes []string
 	err := r.t.Row(`SELECT original_title, plot, rating, provider, url, decided_by, notes, tagline, collection FROM work_details WHERE work_id = $1`, w.ID).
-		Scan(&w.OriginalTitle, &w.Plot, &w.Rating, &w.Source.Provider, &w.Source.URL, &w.Source.DecidedBy, sqldb.AsJSON(&w.Notes),
+		Scan(&w.OriginalTitle, &w.Plot, &w.Rating, &w.Source.Provider, &w.Source.URL, &w.Source.DecidedBy, sqldb.AsJSON(&notes),
 			&w.Tagline, &w.Collection.Name)
 	w.Collection = works.CollectionNamed(w.Collection.Name)
 	if w.Source.Provider == "" {
 		w.Source = works.Source{}
 	}
 	if !r.view.Owns(w.User) {
-		w.Notes = nil // they may name files that the user does not see
+		notes = nil // they may name files that the user does not see
+	}
+	for _, note := range notes {
+		w.Notes = append(w.Notes, details.ReadNote(note))
 	}
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil

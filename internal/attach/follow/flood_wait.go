@@ -7,6 +7,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 type waitStore interface {
@@ -20,10 +22,8 @@ const (
 	maxFloodWait = 7 * 24 * time.Hour
 )
 
-var errFloodWait = &teleplay.Error{
-	Kind: teleplay.ErrUnavailable, Code: "upstream_busy", FloodWait: true,
-	Detail: "Telegram has told the bot to wait. Try again later.",
-}
+var errFloodWait = wording.Reword(&teleplay.Error{Kind: teleplay.ErrUnavailable, Code: "upstream_busy", FloodWait: true},
+	texts.New("Telegram has told the bot to wait. Try again later."))
 
 // waitingTelegram stores each flood wait, so that the next leader obeys it too.
 type waitingTelegram struct {

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -32,7 +32,7 @@ var (
 	ErrTooLong     = teleplay.Fail(teleplay.ErrInvalid, "", "This piece ends after the end of the file.")
 	ErrDamaged     = teleplay.Fail(teleplay.ErrInvalid, "wrong_checksum", "The request was damaged on its way: it does not match its checksum. Send it again.")
 
-	errNotAligned = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf(
+	errNotAligned = teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated(
 		"A piece must begin at a multiple of %d bytes, and end at a later one or at the end of the file.",
 		partSize))
 	errIncomplete = teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The piece has ended before its length. Send it again.")

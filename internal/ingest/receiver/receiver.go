@@ -14,7 +14,6 @@ package receiver
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"log/slog"
 	"sync"
@@ -22,6 +21,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Channel is the storage channel. Each method gets one segment as an upload of its own.
@@ -161,16 +162,17 @@ func (s Sizes) Max() int64 { return max(s.Post, teleplay.MaxSegments*s.Segment) 
 func (s Sizes) SegmentSize(file int64) (int64, error) {
 	switch {
 	case file > s.Max():
-		return 0, teleplay.Fail(teleplay.ErrInvalid, "too_large", fmt.Sprintf("This file is too large. A file can have at most %s.", binarySize(s.Max())))
+		return 0, wording.Fail(teleplay.ErrInvalid, "too_large",
+			texts.New("This file is too large. A file can have at most {size}.", texts.Values{"size": binarySize(s.Max())}))
 	case file > s.Post:
 		return s.Segment, nil
 	}
 	return 0, nil
 }
 
-func binarySize(n int64) string {
+func binarySize(n int64) texts.Message {
 	if n%(1<<30) == 0 {
-		return fmt.Sprint(n>>30, " GiB")
+		return texts.New("{number} GiB", texts.Values{"number": n >> 30})
 	}
-	return fmt.Sprint(n>>20, " MiB")
+	return texts.New("{number} MiB", texts.Values{"number": n >> 20})
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Kind says what a keep is for.
@@ -75,7 +76,7 @@ type Covered struct {
 type Progress struct {
 	Size, Stored int64
 	Left         time.Duration // how long the rest will take; 0 = unknown, or nothing is left
-	Problem      string        // a sentence for people that says why the rest does not arrive; "" = none
+	Problem      texts.Message // a sentence for people that says why the rest does not arrive; zero = none
 }
 
 // Limit says how many bytes a site may keep.

@@ -2,13 +2,13 @@ package athome
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
 	"slices"
-	"strings"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Catalog stores the keeps; catalog/internal/keeps describes the methods.
@@ -82,14 +82,15 @@ func (k *Keeper) status(p Person, keep Keep) Status {
 	}
 	s := Status{keep, k.o.Planner.Progress(p.Site, keep.Files)}
 	if n := len(lastCopies); n > 0 {
-		s.Problem += fmt.Sprintf(
-			" Files that are missing in the storage channel and have their last copy at home: %d. Download them before you stop keeping them.",
-			n)
+		s.Problem = wording.Sentences(s.Problem, texts.New(
+			"Files that are missing in the storage channel and have their last copy at home: {number}. Download them before you stop keeping them.",
+			texts.Values{"number": n}))
 	}
 	if n := keep.Missing - len(lastCopies); n > 0 {
-		s.Problem += fmt.Sprintf(" Files that are missing in the storage channel cannot be kept: %d.", n)
+		s.Problem = wording.Sentences(s.Problem, texts.New(
+			"Files that are missing in the storage channel cannot be kept: {number}.",
+			texts.Values{"number": n}))
 	}
-	s.Problem = strings.TrimSpace(s.Problem)
 	return s
 }
 
@@ -145,8 +146,8 @@ func (k *Keeper) SetLimit(ctx context.Context, p Person, bytes int64) error {
 	case err != nil:
 		return err
 	case bytes > limit.Max:
-		return teleplay.Fail(teleplay.ErrConflict, "no_room",
-			fmt.Sprintf("The disks have room for at most %s of kept files. Choose a lower limit, or free some disk space.", teleplay.FormatSize(limit.Max)))
+		return teleplay.Fail(teleplay.ErrConflict, "no_room", wording.Untranslated(
+			"The disks have room for at most %s of kept files. Choose a lower limit, or free some disk space.", teleplay.FormatSize(limit.Max)))
 	}
 	return k.o.Catalog.SetLimit(ctx, bytes)
 }

@@ -10,9 +10,11 @@ import (
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/media/vobsub"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-var errNoTrackBeside = reworded(ErrFailed, "The file beside the film does not have this track. Choose another track.")
+var errNoTrackBeside = wording.Reword(ErrFailed, texts.New("The file beside the film does not have this track. Choose another track."))
 
 // besideKey identifies the bytes of the files beside the film, which can change while their ids stay; "" = there are none.
 func (r Request) besideKey() (key string) {

@@ -9,6 +9,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/hls"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Other errors have the same codes but more exact sentences, so compare with HasCode.
@@ -26,26 +28,26 @@ var (
 )
 
 var (
-	errNoEncoder = reworded(ErrNoConverter,
-		"The picture of this film must be converted, but no node does that. Install an ffmpeg that has libx264, and do not set CONVERT_PICTURES to 0.")
-	errNoReader = reworded(ErrNoConverter,
-		"The nodes that could convert this file have an earlier version of TelePlay, which cannot read it. Upgrade them.")
-	errOlderNode = reworded(ErrNoConverter,
-		"The nodes that convert films have an older version of TelePlay, which lacks songs, MPEG-TS or tracks in separate files. Update them.")
-	errPersonBusy = reworded(ErrBusy,
-		"You are playing as many converted films as one person may. Stop one of them.")
-	errGuestsBusy = reworded(ErrBusy,
-		"The server is converting as many films for public links as it may. Try again later, or download the film.")
-	errStopping = reworded(ErrBusy,
-		"The node that converts films is stopping. Try again in a minute.")
-	errSilent = reworded(ErrBusy,
-		"The node that converts films does not answer. Try again in a minute.")
-	errStalled = reworded(ErrFailed,
-		"Converting the film has made no progress for minutes. Try again, or choose a lower quality.")
-	errDiskFull = reworded(ErrFailed,
-		"The disk of the node that converts this film is full. Free some space in its data directory.")
-	errTooLarge = reworded(ErrFailed,
-		"The converted parts of this film do not fit into CONVERT_DISK_SIZE. Raise that setting, or choose a lower quality.")
+	errNoEncoder = wording.Reword(ErrNoConverter, texts.New(
+		"The picture of this film must be converted, but no node does that. Install an ffmpeg that has libx264, and do not set CONVERT_PICTURES to 0."))
+	errNoReader = wording.Reword(ErrNoConverter, texts.New(
+		"The nodes that could convert this file have an earlier version of TelePlay, which cannot read it. Upgrade them."))
+	errOlderNode = wording.Reword(ErrNoConverter, texts.New(
+		"The nodes that convert films have an older version of TelePlay, which lacks songs, MPEG-TS or tracks in separate files. Update them."))
+	errPersonBusy = wording.Reword(ErrBusy, texts.New(
+		"You are playing as many converted films as one person may. Stop one of them."))
+	errGuestsBusy = wording.Reword(ErrBusy, texts.New(
+		"The server is converting as many films for public links as it may. Try again later, or download the film."))
+	errStopping = wording.Reword(ErrBusy, texts.New(
+		"The node that converts films is stopping. Try again in a minute."))
+	errSilent = wording.Reword(ErrBusy, texts.New(
+		"The node that converts films does not answer. Try again in a minute."))
+	errStalled = wording.Reword(ErrFailed, texts.New(
+		"Converting the film has made no progress for minutes. Try again, or choose a lower quality."))
+	errDiskFull = wording.Reword(ErrFailed, texts.New(
+		"The disk of the node that converts this film is full. Free some space in its data directory."))
+	errTooLarge = wording.Reword(ErrFailed, texts.New(
+		"The converted parts of this film do not fit into CONVERT_DISK_SIZE. Raise that setting, or choose a lower quality."))
 	errNoFragment = teleplay.Fail(teleplay.ErrNotFound, "not_found",
 		"The film has no such segment. Load the film again.")
 	errLongQuery = teleplay.Fail(teleplay.ErrInvalid, "invalid",
@@ -54,12 +56,6 @@ var (
 	errAbandoned = teleplay.Fail(teleplay.ErrUnavailable, "abandoned",
 		"The player has moved to another position or has stopped. Ask again if you still need this part.")
 )
-
-func reworded(e *teleplay.Error, detail string) *teleplay.Error {
-	c := *e
-	c.Detail = detail
-	return &c
-}
 
 // HasCode reports whether err has the code of target.
 func HasCode(err error, target *teleplay.Error) bool {
@@ -77,15 +73,16 @@ func (s *Service) explain(ctx context.Context, r Request, err error) error {
 	if err != nil && ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if _, ok := errors.AsType[*teleplay.Error](err); ok || err == nil || errors.Is(err, teleplay.ErrNotFound) {
+	aboutFilm := errors.Is(err, hls.ErrNoVersion) || errors.Is(err, hls.ErrDamaged) // such an error has a sentence, but no code
+	if _, ok := errors.AsType[*teleplay.Error](err); ok && !aboutFilm || err == nil || errors.Is(err, teleplay.ErrNotFound) {
 		return err
 	}
 	s.o.Log.Warn("converting a film failed", "file", r.File.ID, "kind", r.Kind, "err", err)
 	switch {
 	case errors.Is(err, hls.ErrNoVersion):
-		return reworded(ErrFailed, err.Error()) // players take the next step; after not_found they would give up
+		return wording.Reword(ErrFailed, wording.OfError(err)) // players take the next step; after not_found they would give up
 	case errors.Is(err, hls.ErrDamaged):
-		return reworded(ErrDamaged, err.Error())
+		return wording.Reword(ErrDamaged, wording.OfError(err))
 	case errors.Is(err, ffmpeg.ErrDamaged), errors.Is(err, ffmpeg.ErrReadLimit):
 		return ErrDamaged
 	case errors.Is(err, ffmpeg.ErrNoOutput):

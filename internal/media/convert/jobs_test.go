@@ -14,6 +14,8 @@ import (
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/hls"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 func TestStartNeedsOneProcessAndOneFragment(t *testing.T) {
@@ -273,12 +275,13 @@ func TestViewersOfOnePersonAreBounded(t *testing.T) {
 
 func TestFailuresGetClearErrors(t *testing.T) {
 	flood := teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "Telegram has asked the bots to wait.")
+	gap := texts.New("The sound has a gap.")
 	for fault, want := range map[error]*teleplay.Error{
 		fmt.Errorf("%w: /secret/path", ffmpeg.ErrDamaged): ErrDamaged,
-		hls.ErrNoVersion:                   reworded(ErrFailed, hls.ErrNoVersion.Error()),
-		ffmpeg.ErrNoOutput:                 errStalled,
-		errors.New("signal: killed"):       ErrFailed,
-		fmt.Errorf("read file: %w", flood): flood,
+		wording.Fail(hls.ErrNoVersion, "", gap):           wording.Reword(ErrFailed, gap),
+		ffmpeg.ErrNoOutput:                                errStalled,
+		errors.New("signal: killed"):                      ErrFailed,
+		fmt.Errorf("read file: %w", flood):                flood,
 	} {
 		onOneNode(t, func(t *testing.T, n *testNode) {
 			n.failAt(3, fault)

@@ -11,6 +11,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/thumbnail"
 )
 
@@ -33,11 +35,14 @@ const (
 )
 
 var (
-	errNoVips      = reworded(ErrNoConverter, "This photo must be converted, but no node has vips. Install libvips-tools on a node, and restart that node.")
-	errPhotosBusy  = reworded(ErrBusy, "The server is converting other photos. Try again in a moment.")
-	errPhotoFailed = reworded(ErrFailed, "Converting the photo has failed. Try again, or download it. The server's log has details.")
-	errBadPhoto    = teleplay.Fail(teleplay.ErrInvalid, "damaged_photo", "This photo is damaged, or the server cannot read its format. Download it instead.")
-	errLargePhoto  = reworded(errBadPhoto, "This photo has more than 100 MiB or 300 megapixels, so the server does not convert it. Download it instead.")
+	errNoVips = wording.Reword(ErrNoConverter, texts.New(
+		"This photo must be converted, but no node has vips. Install libvips-tools on a node, and restart that node."))
+	errPhotosBusy  = wording.Reword(ErrBusy, texts.New("The server is converting other photos. Try again in a moment."))
+	errPhotoFailed = wording.Reword(ErrFailed, texts.New(
+		"Converting the photo has failed. Try again, or download it. The server's log has details."))
+	errBadPhoto   = teleplay.Fail(teleplay.ErrInvalid, "damaged_photo", "This photo is damaged, or the server cannot read its format. Download it instead.")
+	errLargePhoto = wording.Reword(errBadPhoto, texts.New(
+		"This photo has more than 100 MiB or 300 megapixels, so the server does not convert it. Download it instead."))
 )
 
 // ScalesPhotos reports whether a node has vips.

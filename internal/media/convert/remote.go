@@ -11,6 +11,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // message is the JSON request to a converting node. The answer is a reply as one line of JSON, followed
@@ -48,6 +50,7 @@ type remoteError struct {
 	Detail    string        `json:"detail"`
 	Retry     time.Duration `json:"retry_ns"`
 	FloodWait bool          `json:"flood_wait"`
+	Message   texts.Message `json:"detail_text,omitzero"` // older nodes send none
 }
 
 func newRemoteError(err error) *remoteError {
@@ -58,11 +61,11 @@ func newRemoteError(err error) *remoteError {
 			e = &teleplay.Error{Kind: teleplay.ErrNotFound}
 		}
 	}
-	return &remoteError{e.Kind.Error(), e.Code, e.Detail, e.Retry, e.FloodWait}
+	return &remoteError{e.Kind.Error(), e.Code, e.Detail, e.Retry, e.FloodWait, wording.OfError(e)}
 }
 
 func (r *remoteError) err() error {
-	e := &teleplay.Error{Kind: teleplay.ErrUnavailable, Code: r.Code, Detail: r.Detail, Retry: r.Retry, FloodWait: r.FloodWait}
+	e := &teleplay.Error{Kind: teleplay.ErrUnavailable, Code: r.Code, Detail: r.Detail, Retry: r.Retry, FloodWait: r.FloodWait, Message: r.Message}
 	for _, kind := range []error{teleplay.ErrNotFound, teleplay.ErrDenied, teleplay.ErrConflict, teleplay.ErrInvalid} {
 		if kind.Error() == r.Kind {
 			e.Kind = kind

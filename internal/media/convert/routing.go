@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -35,7 +36,7 @@ func (s *Service) Get(ctx context.Context, r Request) (_ Response, failure error
 		}
 		switch {
 		case HasCode(err, errAbandoned):
-			return Response{}, reworded(ErrBusy, errAbandoned.Detail).After(time.Second)
+			return Response{}, wording.Reword(ErrBusy, wording.OfError(errAbandoned)).After(time.Second)
 		case !isNodesFault(err):
 			return response, err
 		case (r.Version.TS || r.Version.NeedsFiles() || r.Version.IsSong()) && HasCode(err, ErrNoConverter): // an older node does not know the version's name

@@ -2,6 +2,7 @@ package convert
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"io"
 	"strings"
@@ -13,6 +14,8 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 func withoutFFmpeg(_ *testNode, o *Options) { o.Start, o.Abilities = nil, nil }
@@ -149,6 +152,21 @@ func TestOnlyFaultsOfANodeLeadToTheNextOne(t *testing.T) {
 		desktop.want(0, 0, 100, 200, 300)
 		laptop.want(1, 300)
 	})
+}
+
+func TestErrorsKeepTheirMessageBetweenNodes(t *testing.T) {
+	damaged := texts.New("It is damaged at {time}: {statement}.", texts.Values{"time": "0:01:02", "statement": texts.New("there is no picture")})
+	sent, err := json.Marshal(newRemoteError(wording.Reword(ErrDamaged, damaged)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const ofOlderNode = `{"kind":"unavailable","code":"converter_busy","detail":"Try again later."}`
+	for wire, want := range map[string]texts.Message{string(sent): damaged, ofOlderNode: texts.New("Try again later.")} {
+		var in remoteError
+		if err := json.Unmarshal([]byte(wire), &in); err != nil || wording.OfError(in.err()) != want || in.Detail != want.String() {
+			t.Errorf("%s: got %+v, %v", wire, in, err)
+		}
+	}
 }
 
 func TestTruncatedAnswerIsAnError(t *testing.T) {

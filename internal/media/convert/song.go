@@ -9,6 +9,8 @@ import (
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/hls"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -18,7 +20,7 @@ const (
 	songWait, songRetry = 30 * time.Second, 250 * time.Millisecond
 )
 
-var errSongsBusy = reworded(ErrBusy, "The server is converting as many songs as it may. Try again later.")
+var errSongsBusy = wording.Reword(ErrBusy, texts.New("The server is converting as many songs as it may. Try again later."))
 
 // hlsSong is the film of a job without a picture.
 type hlsSong struct {

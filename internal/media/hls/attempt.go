@@ -3,7 +3,10 @@ package hls
 import (
 	"fmt"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -33,19 +36,19 @@ type attempt struct {
 }
 
 // fault says what is wrong with a fragment.
-type fault string
+type fault struct{ texts.Message }
 
-const (
-	pictureIsLate fault = "the picture begins too late"
-	noPicture     fault = "there is no picture"
-	pictureEnds   fault = "the picture ends too early"
-	longMoof      fault = "a keyframe is missing for too long"
-	soundIsLate   fault = "the sound begins too late"
-	soundEnds     fault = "the sound ends too early"
-	soundRepeats  fault = "the sound begins again"
+var (
+	pictureIsLate = fault{texts.New("the picture begins too late")}
+	noPicture     = fault{texts.New("there is no picture")}
+	pictureEnds   = fault{texts.New("the picture ends too early")}
+	longMoof      = fault{texts.New("a keyframe is missing for too long")}
+	soundIsLate   = fault{texts.New("the sound begins too late")}
+	soundEnds     = fault{texts.New("the sound ends too early")}
+	soundRepeats  = fault{texts.New("the sound begins again")}
 )
 
-func (f fault) Error() string { return string(f) }
+func (f fault) Error() string { return f.String() }
 
 func (f *Film) firstAttempt(fragment int) attempt {
 	a := attempt{fragment: fragment, lead: soundLead}
@@ -87,7 +90,7 @@ func (f *Film) after(a attempt) attempt {
 func (f *Film) repair(failed attempt, fragment int, fault fault) (attempt, error) {
 	if f.copiesPicture() && (fault == longMoof || failed.soundLasts) {
 		if failed.soundLasts || fragment+1 < f.Fragments() {
-			return failed, filmError{ErrNoVersion, "The film has too few keyframes, so its picture must be converted. Choose a quality."}
+			return failed, teleplay.Fail(ErrNoVersion, "", "The film has too few keyframes, so its picture must be converted. Choose a quality.")
 		}
 		failed.fragment, failed.soundLasts = fragment, true
 		return failed, nil
@@ -114,7 +117,7 @@ func (f *Film) repair(failed attempt, fragment int, fault fault) (attempt, error
 		a.lead = min(4*a.lead, longestLead)
 	case soundEnds:
 		if !f.convertsSound() {
-			return a, filmError{ErrNoVersion, "The sound has a gap, so it must be converted. Load the film again."}
+			return a, teleplay.Fail(ErrNoVersion, "", "The sound has a gap, so it must be converted. Load the film again.")
 		}
 		a.padEnd, a.silent = true, a.padEnd
 	case soundRepeats:
@@ -137,6 +140,7 @@ func (f *Film) repair(failed attempt, fragment int, fault fault) (attempt, error
 
 func (f *Film) damagedAt(fragment int, fault fault) error {
 	at := int(f.Start(fragment))
-	return filmError{ErrDamaged, fmt.Sprintf("The film is damaged or incomplete at %d:%02d:%02d: %s. Try another position, or add the file again.",
-		at/3600, at/60%60, at%60, fault)}
+	return wording.Fail(ErrDamaged, "", texts.New(
+		"The film is damaged or incomplete at {time}: {statement}. Try another position, or add the file again.",
+		texts.Values{"time": fmt.Sprintf("%d:%02d:%02d", at/3600, at/60%60, at%60), "statement": fault.Message}))
 }

@@ -25,6 +25,7 @@ import (
 	"math"
 	"sort"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/playback"
@@ -53,14 +54,6 @@ var ErrDamaged = errors.New("the film is damaged")
 // ErrNoVersion means that this version cannot be made of the film. An error that wraps it is a sentence for the viewer.
 var ErrNoVersion = errors.New("the film has no such version")
 
-type filmError struct {
-	kind     error
-	sentence string
-}
-
-func (e filmError) Error() string { return e.sentence }
-func (e filmError) Unwrap() error { return e.kind }
-
 // Film is one version of a film with its cuts. It never changes, so goroutines can share it.
 type Film struct {
 	timeline
@@ -85,17 +78,17 @@ func NewFilm(f facts.Facts, keyframes []facts.Keyframe, v playback.Version, a ff
 	}
 	switch {
 	case len(f.Video) == 0 || v.AudioFile == 0 && v.Audio >= len(f.Audio) || v.BurnFile == 0 && v.Burn >= len(f.Subtitles):
-		return nil, filmError{ErrNoVersion, "The film does not have the tracks of this version. Load the film again."}
+		return nil, teleplay.Fail(ErrNoVersion, "", "The film does not have the tracks of this version. Load the film again.")
 	case !(film.duration > 0 && film.duration <= longestFilm):
-		return nil, filmError{ErrDamaged, "The file does not say how long the film is. Play it in another player."}
+		return nil, teleplay.Fail(ErrDamaged, "", "The file does not say how long the film is. Play it in another player.")
 	case film.copiesPicture():
 		if err := film.cutAtKeyframes(keyframes); err != nil {
 			return nil, err
 		}
 	case a.Encoder == "":
-		return nil, filmError{ErrNoVersion, "This ffmpeg cannot encode H.264. Install an ffmpeg that has libx264."}
+		return nil, teleplay.Fail(ErrNoVersion, "", "This ffmpeg cannot encode H.264. Install an ffmpeg that has libx264.")
 	case f.Video[0].Width <= 0 || f.Video[0].Height <= 0:
-		return nil, filmError{ErrDamaged, "The file does not say how large the picture is. Play it in another player."}
+		return nil, teleplay.Fail(ErrDamaged, "", "The file does not say how large the picture is. Play it in another player.")
 	default:
 		film.picture = newPicture(f.Video[0], v.Height)
 		film.cutOnGrid()
@@ -107,7 +100,7 @@ func (f *Film) copiesPicture() bool { return f.version.Height == 0 }
 
 func (f *Film) cutAtKeyframes(keyframes []facts.Keyframe) error {
 	if len(keyframes) == 0 {
-		return filmError{ErrNoVersion, "The film has no index, so its picture must be converted. Choose a quality."}
+		return teleplay.Fail(ErrNoVersion, "", "The film has no index, so its picture must be converted. Choose a quality.")
 	}
 	last := keyframes[0]
 	for _, k := range keyframes {
@@ -125,7 +118,7 @@ func (f *Film) cutAtKeyframes(keyframes []facts.Keyframe) error {
 	return nil
 }
 
-var errSparseIndex = filmError{ErrNoVersion, "The film's index lists too few keyframes, so its picture must be converted. Choose a quality."}
+var errSparseIndex = teleplay.Fail(ErrNoVersion, "", "The film's index lists too few keyframes, so its picture must be converted. Choose a quality.")
 
 func (f *Film) cutOnGrid() {
 	for n := 1; ; n++ {

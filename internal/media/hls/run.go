@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+
+	"github.com/teleplay/teleplay"
 )
 
 const (
@@ -43,7 +45,7 @@ type Starter func(before, after []string, from float64) (io.ReadCloser, error)
 // Errors of start, of a process and of out are returned unchanged. Errors about the film wrap ErrDamaged or ErrNoVersion.
 func (f *Film) Run(n int, start Starter, out Sink) error {
 	if n < 0 || n >= f.Fragments() {
-		return filmError{ErrNoVersion, "The film has no such segment. Load the film again."}
+		return teleplay.Fail(ErrNoVersion, "", "The film has no such segment. Load the film again.")
 	}
 	hasInit := false
 	for a := f.firstAttempt(n); a.fragment < f.Fragments(); {
@@ -130,7 +132,8 @@ func (r *run) begin() (init []byte, err error) {
 	case err == io.EOF:
 		return nil, noPicture
 	case err != nil && noDecoderMessages.MatchString(err.Error()):
-		return nil, filmError{ErrNoVersion, "The server's ffmpeg has no decoder for a track of this film. Choose another track, or install a newer ffmpeg."}
+		return nil, teleplay.Fail(ErrNoVersion, "",
+			"The server's ffmpeg has no decoder for a track of this film. Choose another track, or install a newer ffmpeg.")
 	case err != nil && noSoundMessages.MatchString(err.Error()):
 		return nil, soundEnds // ffmpeg has waited in vain for the first sound
 	case err != nil:

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
@@ -36,9 +37,9 @@ type Song struct {
 // NewSong places the cuts. The error wraps ErrDamaged or ErrNoVersion.
 func NewSong(f facts.Facts, format playback.Song, a ffmpeg.Abilities) (*Song, error) {
 	if len(f.Audio) == 0 {
-		return nil, filmError{ErrNoVersion, "The file has no sound."}
+		return nil, teleplay.Fail(ErrNoVersion, "", "The file has no sound.")
 	} else if !(f.Duration > 0 && f.Duration <= longestSong) {
-		return nil, filmError{ErrDamaged, "The file does not say how long the song is. Play it in another player."}
+		return nil, teleplay.Fail(ErrDamaged, "", "The file does not say how long the song is. Play it in another player.")
 	}
 	s := &Song{timeline{f.Duration, []float64{0}}, format, a.Version}
 	for n := 1; s.seconds(s.firstFrame(n)) <= f.Duration-shortestLast; n++ {
@@ -107,7 +108,7 @@ func (s *Song) Run(n int, start Starter, out Sink) error {
 	case err == io.EOF:
 		return errSongEnds
 	case err != nil && (noDecoderMessages.MatchString(err.Error()) || strings.Contains(err.Error(), "Unknown encoder")):
-		return filmError{ErrNoVersion, "The server's ffmpeg lacks a codec for this song. Install a complete ffmpeg."}
+		return teleplay.Fail(ErrNoVersion, "", "The server's ffmpeg lacks a codec for this song. Install a complete ffmpeg.")
 	case err == nil:
 		err = out.Init(init)
 	}
@@ -117,7 +118,7 @@ func (s *Song) Run(n int, start Starter, out Sink) error {
 	return err
 }
 
-var errSongEnds = filmError{ErrDamaged, "The song is damaged or incomplete. Add the file again from a good copy."}
+var errSongEnds = teleplay.Fail(ErrDamaged, "", "The song is damaged or incomplete. Add the file again from a good copy.")
 
 // songRun sorts the frames of one process into fragments.
 type songRun struct {

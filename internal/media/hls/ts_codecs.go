@@ -3,10 +3,11 @@ package hls
 import (
 	"slices"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
 )
 
-var errNotInTS = filmError{ErrNoVersion, "MPEG-TS cannot hold the film's own picture or sound, so they must be converted. Choose a lower quality."}
+var errNotInTS = teleplay.Fail(ErrNoVersion, "", "MPEG-TS cannot hold the film's own picture or sound, so they must be converted. Choose a lower quality.")
 
 // codec says how MPEG-TS holds the samples of a track.
 type codec struct {

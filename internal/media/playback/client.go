@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Client lists what a player can do, in the words of the parameter can in openapi.json. Unknown words mean nothing.
@@ -18,39 +19,42 @@ func ParseClient(can string) Client { return strings.Split(can, ",") }
 
 func (c Client) can(word string) bool { return slices.Contains(c, word) }
 
-// The methods that end in Problem say why a client cannot play something, as the first half of a sentence, or return "".
+// The methods that end in Problem say why a client cannot play something, as a statement without a full stop, or return zero.
 
-func (c Client) containerProblem(f facts.Facts) string {
+func (c Client) containerProblem(f facts.Facts) texts.Message {
 	if c.can(f.Container) {
-		return ""
+		return texts.Message{}
 	}
-	return fmt.Sprintf("This device cannot open %s files", displayName(f.Container))
+	return texts.New("This device cannot open {format} files", texts.Values{"format": displayName(f.Container)})
 }
 
-func (c Client) pictureProblem(t facts.Track) string {
+func (c Client) pictureProblem(t facts.Track) texts.Message {
 	switch {
 	case !c.can(t.Codec):
-		return fmt.Sprintf("This device cannot play %s video", displayName(t.Codec))
+		return texts.New("This device cannot play {format} video", texts.Values{"format": displayName(t.Codec)})
 	case t.BitDepth > 8 && !c.can(fmt.Sprintf("%s-%d", t.Codec, t.BitDepth)):
-		return fmt.Sprintf("This device cannot play %s video with %d bits", displayName(t.Codec), t.BitDepth)
+		return texts.Plural(t.BitDepth,
+			"This device cannot play {format} video with {count} bit",
+			"This device cannot play {format} video with {count} bits",
+			texts.Values{"format": displayName(t.Codec)})
 	case t.Chroma != "" && t.Chroma != "420":
-		return "This device cannot play the film's colour format"
+		return texts.New("This device cannot play the film's colour format")
 	case t.HDR == facts.DolbyVision && !c.can("dolby-vision"):
-		return "This device cannot show Dolby Vision"
+		return texts.New("This device cannot show Dolby Vision")
 	case heightClass(t) > c.maxHeight():
-		return fmt.Sprintf("This device cannot play pictures above %dp", c.maxHeight())
+		return texts.New("This device cannot play pictures above {height}p", texts.Values{"height": c.maxHeight()})
 	}
-	return ""
+	return texts.Message{}
 }
 
-func (c Client) soundProblem(t facts.Track) string {
+func (c Client) soundProblem(t facts.Track) texts.Message {
 	if t.File != 0 {
-		return "This track is in a separate file"
+		return texts.New("This track is in a separate file")
 	}
 	if c.can(t.Codec) {
-		return ""
+		return texts.Message{}
 	}
-	return fmt.Sprintf("This device cannot play %s sound", displayName(t.Codec))
+	return texts.New("This device cannot play {format} sound", texts.Values{"format": displayName(t.Codec)})
 }
 
 // Players accept these codecs in the fragments of a version.

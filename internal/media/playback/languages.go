@@ -2,7 +2,6 @@ package playback
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -12,6 +11,8 @@ import (
 	"golang.org/x/text/language/display"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/subtitle"
 )
 
@@ -44,13 +45,13 @@ const (
 // or if a code names no language.
 func CleanLanguages(codes []string) ([]string, error) {
 	if len(codes) > MaxLanguages {
-		return nil, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("choose at most %d languages", MaxLanguages))
+		return nil, wording.Fail(teleplay.ErrInvalid, "", texts.Plural(MaxLanguages, "choose at most {count} language", "choose at most {count} languages"))
 	}
 	clean := []string{}
 	for _, given := range codes {
 		code := LanguageCode(given)
 		if code == "" {
-			return nil, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("%.40q is no language; use a code such as en, deu or pt-BR", given))
+			return nil, teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("%.40q is no language; use a code such as en, deu or pt-BR", given))
 		}
 		if !slices.Contains(clean, code) {
 			clean = append(clean, code)

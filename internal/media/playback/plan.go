@@ -2,10 +2,11 @@ package playback
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Kind says how much a step changes.
@@ -22,10 +23,10 @@ const (
 // Step is one way to play a film.
 type Step struct {
 	Kind    Kind
-	Reason  string   // a sentence for people
-	Version *Version // nil for Direct and External
-	Flawed  bool     // true = the film plays with the fault that Reason names
-	Silent  bool     // true = that fault is that the version has no sound
+	Reason  texts.Message // a sentence for people
+	Version *Version      // nil for Direct and External
+	Flawed  bool          // true = the film plays with the fault that Reason names
+	Silent  bool          // true = that fault is that the version has no sound
 }
 
 // Wish has a person's choices for one film. Its tracks must exist in the film, or be None.
@@ -39,23 +40,13 @@ type Plan struct {
 	// Steps are in the order of their cost, and a client takes the next one when a step fails. A cheap step that
 	// shows the film with a flaw follows the converted picture. The last step is External.
 	Steps     []Step
-	Qualities []Quality // those that need less bandwidth than the film
-	Advice    string    // why no step converts the picture, and what to do about it; "" = one does
+	Qualities []Quality     // those that need less bandwidth than the film
+	Advice    texts.Message // why no step converts the picture, and what to do about it; zero = one does
 }
 
-// The values of Plan.Advice.
-const (
-	adviceFFmpeg  = "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."
-	adviceEncoder = "The server's ffmpeg cannot encode H.264. Install an ffmpeg with libx264, and restart that node."
-	adviceToneMap = "The server's ffmpeg cannot convert HDR. " +
-		"Install an ffmpeg with the filter zscale, such as Homebrew's ffmpeg-full, name it in FFMPEG_PATH, and restart that node."
-	adviceDolbyVision = "This film has only Dolby Vision, whose colours the server cannot convert. Play it on a device with Dolby Vision."
-	adviceDuration    = "The file does not say how long the film is, so the server cannot convert it. It may be incomplete."
-)
-
 var (
-	directStep   = Step{Kind: Direct, Reason: "This device plays the file as it is."}
-	externalStep = Step{Kind: External, Reason: "A player such as VLC opens almost every file."}
+	directStep   = Step{Kind: Direct, Reason: texts.New("This device plays the file as it is.")}
+	externalStep = Step{Kind: External, Reason: texts.New("A player such as VLC opens almost every file.")}
 )
 
 // NewPlan returns the plan for a film. If the facts have no picture, the client can only try the file.
@@ -65,8 +56,8 @@ func NewPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 		return plan
 	}
 	// The client may still decode the sound itself. After that, the picture alone is better than nothing.
-	reason := fmt.Sprintf("The server's ffmpeg cannot decode the sound (%s), so the film plays without sound. Install a newer ffmpeg, or use VLC.",
-		displayName(cmp.Or(f.Audio[w.Audio].Codec, "?")))
+	reason := texts.New("The server's ffmpeg cannot decode the sound ({format}), so the film plays without sound. Install a newer ffmpeg, or use VLC.",
+		texts.Values{"format": displayName(cmp.Or(f.Audio[w.Audio].Codec, "?"))})
 	steps := slices.DeleteFunc(plan.Steps, func(s Step) bool { return s.Kind == External || s.Version != nil && s.Version.Sound != Copy })
 	w.Audio = None
 	for _, s := range newPlan(f, c, w, converters).Steps {
@@ -105,32 +96,32 @@ func newPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 	}
 	obstacle := p.pictureObstacle()
 	var plan Plan
-	if obstacle == "" {
+	if obstacle.IsZero() {
 		plan.Qualities = p.qualities()
 		if w.Quality > 0 && p.exceeds(qualityAtMost(w.Quality)) {
-			plan.Steps = append(p.pictureSteps(fmt.Sprintf("The quality is limited to %dp", p.height())), externalStep)
+			plan.Steps = append(p.pictureSteps(texts.New("The quality is limited to {height}p", texts.Values{"height": p.height()})), externalStep)
 			return plan
 		}
 	}
 
 	var flawed []Step
-	problem := "" // why the steps so far are not enough
+	var problem texts.Message // why the steps so far are not enough
 	for _, s := range p.cheapSteps() {
 		switch problem = cmp.Or(s.problem, s.flaw); {
-		case problem == "":
+		case problem.IsZero():
 			plan.Steps = append(plan.Steps, s.Step)
-		case s.problem == "":
-			flawed = append(flawed, Step{Kind: s.Kind, Reason: s.flaw + ".", Version: s.Version, Flawed: true})
+		case s.problem.IsZero():
+			flawed = append(flawed, Step{Kind: s.Kind, Reason: flawedReason(s.flaw), Version: s.Version, Flawed: true})
 		}
 	}
-	if obstacle == "" {
-		plan.Steps = append(plan.Steps, p.pictureSteps(cmp.Or(problem, "The film did not play in another way"))...)
+	if obstacle.IsZero() {
+		plan.Steps = append(plan.Steps, p.pictureSteps(cmp.Or(problem, texts.New("The film did not play in another way")))...)
 	} else if takesVersions {
 		plan.Advice = obstacle
 	}
 	if plan.Steps = append(plan.Steps, flawed...); len(plan.Steps) == 0 {
 		// A film without its sound is better than none, and a client may play more than it says.
-		plan.Steps = []Step{{Kind: Direct, Reason: p.direct().problem + ".", Flawed: true}}
+		plan.Steps = []Step{{Kind: Direct, Reason: flawedReason(p.direct().problem), Flawed: true}}
 	}
 	if c.can("no-direct") && len(plan.Steps) > 1 {
 		plan.Steps = slices.DeleteFunc(plan.Steps, func(s Step) bool { return s.Kind == Direct })
@@ -141,7 +132,7 @@ func newPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 
 // DamagedPlan returns the plan for a film that the server cannot read. A player may still manage a part of it.
 func DamagedPlan() Plan {
-	return Plan{Steps: []Step{{Kind: Direct, Reason: facts.ErrDamaged.Detail, Flawed: true}, externalStep}}
+	return Plan{Steps: []Step{{Kind: Direct, Reason: wording.OfError(facts.ErrDamaged), Flawed: true}, externalStep}}
 }
 
 // planner has the inputs of one plan.
@@ -154,10 +145,10 @@ type planner struct {
 }
 
 // cheapStep is a step that does not convert the picture. With a problem it does not play, and with a flaw it plays
-// worse than a converted picture. Both are the first half of a sentence.
+// worse than a converted picture. Both are statements without a full stop.
 type cheapStep struct {
 	Step
-	problem, flaw string
+	problem, flaw texts.Message
 }
 
 // cheapSteps returns the steps that do not convert the picture, the cheapest first.
@@ -167,15 +158,15 @@ func (p planner) cheapSteps() []cheapStep {
 	if !p.converters.Sound || !p.film.Indexed || !p.client.takesInFragments(p.video) {
 		return steps
 	}
-	add := func(kind Kind, sound Sound, reason string) {
-		step := Step{Kind: kind, Reason: reason, Version: p.version(0, sound, None)}
+	add := func(kind Kind, sound Sound, problem texts.Message) {
+		step := Step{Kind: kind, Reason: reasonFor(kind, problem), Version: p.version(0, sound, None)}
 		steps = append(steps, cheapStep{step, p.client.pictureProblem(p.video), cmp.Or(p.subtitleFlaw(false), p.hdrFlaw())})
 	}
 	if p.wish.Audio == None || p.copiesSound() {
-		add(NewContainer, Copy, cmp.Or(direct.problem, direct.flaw, "The file did not play as it is")+", so the server changes the container.")
+		add(NewContainer, Copy, cmp.Or(direct.problem, direct.flaw, texts.New("The file did not play as it is")))
 	}
 	for _, sound := range p.convertedSounds() {
-		add(ConvertedSound, sound, cmp.Or(p.client.soundProblem(p.audio), "The film's own sound does not play here")+", so the server converts the sound.")
+		add(ConvertedSound, sound, cmp.Or(p.client.soundProblem(p.audio), texts.New("The film's own sound does not play here")))
 	}
 	return steps
 }
@@ -188,41 +179,41 @@ func (p planner) direct() cheapStep {
 	matroska := p.film.Container == "mkv" || p.film.Container == "webm"
 	switch usual := matroska || p.film.Container == "mp4"; {
 	case !usual && p.wish.Audio > 0 && !p.client.can("tracks"): // in MP4 and Matroska, the node can make any track the first one
-		c.problem = cmp.Or(c.problem, "This device cannot choose the audio track")
+		c.problem = cmp.Or(c.problem, texts.New("This device cannot choose the audio track"))
 	case matroska && !p.film.Indexed:
-		c.flaw = cmp.Or(c.flaw, "The film has no index for seeking")
+		c.flaw = cmp.Or(c.flaw, texts.New("The film has no index for seeking"))
 	case usual && p.film.Start >= 1: // players show the file's own clock, so positions and subtitles would not fit
-		c.flaw = cmp.Or(c.flaw, "The film's clock does not start at zero")
+		c.flaw = cmp.Or(c.flaw, texts.New("The film's clock does not start at zero"))
 	}
 	return c
 }
 
 // hdrFlaw is empty if the client shows HDR, and also if a converter would have to make the picture smaller: most
 // devices that decode HDR can show it somehow.
-func (p planner) hdrFlaw() string {
+func (p planner) hdrFlaw() texts.Message {
 	if p.video.HDR == "" || p.client.can("hdr") || p.converters.ToneMap && heightClass(p.video) > p.height() {
-		return ""
+		return texts.Message{}
 	}
-	return "This screen does not show HDR"
+	return texts.New("This screen does not show HDR")
 }
 
 // subtitleFlaw is empty if the chosen subtitles need not be drawn into the picture.
-func (p planner) subtitleFlaw(direct bool) string {
+func (p planner) subtitleFlaw(direct bool) texts.Message {
 	if p.wish.Subtitle == None {
-		return ""
+		return texts.Message{}
 	}
 	t := p.film.Subtitles[p.wish.Subtitle]
 	switch kind := SubtitleKind(p.film, t); {
 	case kind == TextSubtitle, kind == "", direct && t.File == 0 && p.client.can("tracks") && p.client.can(t.Codec):
-		return ""
+		return texts.Message{}
 	case kind == PGSSubtitle && p.client.can("pgs") && (direct || p.client.can("hls")): // a client of the single stream draws only what is in the stream
-		return ""
+		return texts.Message{}
 	}
-	return "This device cannot draw these subtitles"
+	return texts.New("This device cannot draw these subtitles")
 }
 
 func (p planner) copiesSound() bool {
-	return p.client.takesInFragments(p.audio) && p.client.soundProblem(p.audio) == ""
+	return p.client.takesInFragments(p.audio) && p.client.soundProblem(p.audio).IsZero()
 }
 
 // convertedSounds returns the best converted sound, and then stereo, which every client plays.
@@ -233,8 +224,8 @@ func (p planner) convertedSounds() []Sound {
 	return slices.Compact([]Sound{p.client.convertedSound(p.audio), Stereo})
 }
 
-// pictureObstacle returns the advice if no node can convert the picture, and otherwise "".
-func (p planner) pictureObstacle() string {
+// pictureObstacle returns the advice if no node can convert the picture, and otherwise zero.
+func (p planner) pictureObstacle() texts.Message {
 	switch {
 	case p.video.HDR == facts.DolbyVision:
 		return adviceDolbyVision
@@ -247,12 +238,12 @@ func (p planner) pictureObstacle() string {
 	case p.video.HDR != "" && !p.converters.ToneMap:
 		return adviceToneMap
 	}
-	return ""
+	return texts.Message{}
 }
 
 // pictureSteps returns the steps that convert the picture. Beside the picture, converting the sound costs
 // nothing, so only surround sound is copied.
-func (p planner) pictureSteps(problem string) (steps []Step) {
+func (p planner) pictureSteps(problem texts.Message) (steps []Step) {
 	const smallestWithSurround = 720 // below it, surround sound would take a large part of the bandwidth
 	sounds := p.convertedSounds()
 	switch {
@@ -264,12 +255,12 @@ func (p planner) pictureSteps(problem string) (steps []Step) {
 		sounds[0] = Copy
 	}
 	burn := None
-	if p.subtitleFlaw(false) != "" {
+	if !p.subtitleFlaw(false).IsZero() {
 		burn = p.wish.Subtitle
 	}
 	for _, sound := range sounds {
 		version := p.version(p.height(), sound, burn)
-		steps = append(steps, Step{Kind: ConvertedPicture, Reason: problem + ", so the server converts the picture.", Version: version})
+		steps = append(steps, Step{Kind: ConvertedPicture, Reason: reasonFor(ConvertedPicture, problem), Version: version})
 	}
 	return steps
 }

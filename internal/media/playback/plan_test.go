@@ -8,6 +8,8 @@ import (
 
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/textstest"
 )
 
 const (
@@ -218,7 +220,7 @@ func TestAPlanSaysWhatTheServerLacks(t *testing.T) {
 		{facts.Facts{}, able, "direct", "as it is", ""},
 	} {
 		p := playback.NewPlan(c.film, playback.ParseClient(chromium), plain(c.film), c.converters)
-		if steps(p) != c.want || !strings.Contains(p.Steps[0].Reason, c.reason) || !strings.Contains(p.Advice, c.advice) || (p.Advice == "") != (c.advice == "") {
+		if steps(p) != c.want || !strings.Contains(p.Steps[0].Reason.String(), c.reason) || !strings.Contains(p.Advice.String(), c.advice) || p.Advice.IsZero() != (c.advice == "") {
 			t.Errorf("got %q, %q, %q; want %q, %q, %q", steps(p), p.Steps[0].Reason, p.Advice, c.want, c.reason, c.advice)
 		}
 	}
@@ -228,6 +230,7 @@ func TestEachPlanAsksOnlyForWhatCanBeMade(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	pick := func(words string) string { all := strings.Split(words, ","); return all[r.IntN(len(all))] }
 	coin := func() bool { return r.IntN(2) == 0 }
+	sentences := map[texts.Message]bool{}
 	for range 5000 {
 		f := film(pick("mp4,mkv,ts,avi"), pick("h264,hevc,av1,mpeg2,"), pick("aac,ac3,dts,"), r.IntN(9), size(r.IntN(8000), r.IntN(5000)))
 		f.Indexed, f.Video[0].HDR = coin(), pick(",,hdr10,dolby-vision")
@@ -237,7 +240,8 @@ func TestEachPlanAsksOnlyForWhatCanBeMade(t *testing.T) {
 		p := playback.NewPlan(f, client, wish, converters)
 		ok := len(p.Steps) >= 2 && p.Steps[len(p.Steps)-1].Kind == playback.External
 		for _, s := range p.Steps {
-			ok = ok && strings.HasSuffix(s.Reason, ".") && len(s.Reason) > 10
+			sentences[s.Reason], sentences[p.Advice] = true, true
+			ok = ok && strings.HasSuffix(s.Reason.String(), ".") && len(s.Reason.String()) > 10
 			if v := s.Version; v != nil {
 				parsed, err := playback.ParseVersion(v.String())
 				ok = ok && err == nil && parsed == *v && converters.Sound && v.Audio == wish.Audio && (v.Height > 0) == (s.Kind == playback.ConvertedPicture)
@@ -247,6 +251,11 @@ func TestEachPlanAsksOnlyForWhatCanBeMade(t *testing.T) {
 		}
 		if !ok {
 			t.Fatalf("%+v, %v, %+v, %+v: got %+v", f, client, wish, converters, p)
+		}
+	}
+	for m := range sentences {
+		if err := textstest.Check(m, m.String()); err != nil {
+			t.Error(err)
 		}
 	}
 }

@@ -24,7 +24,7 @@ func Possible(f facts.Facts, audio, burn int, converters Converters) (versions [
 		versions = p.possibleAt(0, None)
 	}
 	for _, q := range Qualities {
-		if p.pictureObstacle() == "" && q.Height <= p.height() {
+		if p.pictureObstacle().IsZero() && q.Height <= p.height() {
 			versions = append(versions, p.possibleAt(q.Height, burn)...)
 		}
 	}

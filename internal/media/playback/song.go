@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Song says what a converter makes of the first sound track of an audio file.
@@ -143,11 +144,11 @@ func SongPlan(f facts.Facts, c Client, converters Converters) Plan {
 	switch {
 	case !c.can("hls") && !c.can("stream"):
 	case !converters.Sound:
-		plan.Advice = "Install ffmpeg on a node and restart that node. TelePlay then converts this song while it plays."
+		plan.Advice = texts.New("Install ffmpeg on a node and restart that node. TelePlay then converts this song while it plays.")
 	case converters.CanConvertSong(f):
 		version := CommonSong(f.Audio[0])
 		version.TS = c.takesTS()
-		converted := Step{Kind: ConvertedSound, Reason: "The file did not play as it is, so the server converts the sound.", Version: &version}
+		converted := Step{Kind: ConvertedSound, Reason: reasonFor(ConvertedSound, texts.New("The file did not play as it is")), Version: &version}
 		plan.Steps = slices.Insert(plan.Steps, 1, converted)
 		if c.can("no-direct") {
 			plan.Steps = plan.Steps[1:]

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -27,8 +28,6 @@ const (
 	maxDownloads = 20
 	// While a provider fails, the next pass may come after all works that wait for it. So a pass reads more files.
 	maxDownloadsWithoutProvider = 200
-	maxNotes                    = 20
-	reasonGone                  = "Telegram no longer has it. Add it again."
 )
 
 // errLater means that a later pass must do a download.
@@ -171,7 +170,7 @@ func download[T any](ctx context.Context, p *pass, origin string, get func(conte
 		case errors.Is(err, teleplay.ErrInvalid), !isFile && (errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied)):
 			reason = err.Error()
 		case errors.Is(err, teleplay.ErrNotFound):
-			reason = reasonGone
+			reason = reasonGone.String()
 		default:
 			p.failure, p.postponed, p.filesFail = err, true, isFile
 			return value, errLater
@@ -188,23 +187,12 @@ func download[T any](ctx context.Context, p *pass, origin string, get func(conte
 func limited[T any](ctx context.Context, f func(context.Context) (T, error)) (_ T, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("It is damaged (%v).", p))
+			err = wording.Fail(teleplay.ErrInvalid, "", reasonDamaged(fmt.Sprint(p)))
 		}
 	}()
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	return f(ctx)
-}
-
-// note tells the owner why a file is not used.
-func (p *pass) note(f File, reason string) {
-	p.addNote(fmt.Sprintf("“%s” is not used. %s", f.Name, reason))
-}
-
-func (p *pass) addNote(text string) {
-	if len(p.notes) < maxNotes && !slices.Contains(p.notes, text) {
-		p.notes = append(p.notes, text)
-	}
 }
 
 // companions returns the files with this role that belong to the whole work; those of one of its videos come first.

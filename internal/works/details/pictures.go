@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/thumbnail"
 )
@@ -109,7 +111,7 @@ func (p *pass) picture(ctx context.Context, w wantedPicture) (_ Picture, ok bool
 			}
 			if err == nil {
 				if data, err = thumbnail.Scaled(ctx, data, w.side, maxPictureBytes); err != nil {
-					err = teleplay.Fail(teleplay.ErrInvalid, "", err.Error()+" Replace it.")
+					err = wording.Fail(teleplay.ErrInvalid, "", wording.Sentences(texts.FromKey(err.Error()), adviceReplace))
 				}
 			}
 			if err != nil && ctx.Err() != nil { // the picture may be sound

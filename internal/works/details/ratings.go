@@ -3,7 +3,6 @@ package details
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/teleplay/teleplay"
@@ -80,7 +79,7 @@ func (r *rater) readNFOs(ctx context.Context) (nfos []ratedNFO, read map[int32]b
 			continue
 		}
 		entries, err := r.loadNFO(ctx, f)
-		if errors.Is(err, errLater) || r.memo.Broken[originOf(f)] == reasonGone {
+		if errors.Is(err, errLater) || r.memo.Broken[originOf(f)] == reasonGone.String() {
 			continue
 		}
 		n, known := ratedNFO{File: f, fits: true}, err == nil
@@ -92,7 +91,7 @@ func (r *rater) readNFOs(ctx context.Context) (nfos []ratedNFO, read map[int32]b
 				n.rating = n.orStricter(rating{text, age})
 				if doubtful {
 					known = false
-					r.addNote(fmt.Sprintf("“%s” has the unknown age rating “%s”. Correct it, or set the minimum age.", f.Name, plain(text, maxLabel)))
+					r.addNote(noteUnknownRating(f.Name, plain(text, maxLabel)))
 				}
 			}
 		}

@@ -74,7 +74,7 @@ func (p *pass) readNFO(ctx context.Context, f File, kind nfo.Kind) (matching []n
 		if e.Kind == kind || e.Kind == "" {
 			matching = append(matching, e)
 		} else if e.Title != "" {
-			p.note(f, "It has the element <"+string(e.Kind)+">, but needs <"+string(kind)+">.")
+			p.note(f, reasonElement(string(e.Kind), string(kind)).String())
 		}
 	}
 	return matching

@@ -19,6 +19,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts/textstest"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
@@ -234,6 +235,11 @@ func TestBrokenAndHugeFilesGetANote(t *testing.T) {
 				"“fanart.png” is not used. It is larger than 32 MiB. Replace it with a smaller picture.",
 				"“backdrop.gif” is not used. This picture has too many pixels for a thumbnail. Replace it.",
 			})
+			for _, note := range l.result.Notes {
+				if err := textstest.Check(details.ReadNote(note), note); err != nil {
+					l.t.Error(err)
+				}
+			}
 			l.want("result", fmt.Sprint(l.result.Title, l.task.Origins, l.reads), "map[poster:file:6] 5")
 		}
 	})

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"net/url"
@@ -17,6 +16,8 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 const (
@@ -50,7 +51,7 @@ func (c *client) getJSON(ctx context.Context, path string, query url.Values, tok
 	body, err := c.get(ctx, address, token)
 	switch {
 	case errors.Is(err, teleplay.ErrInvalid), errors.Is(err, teleplay.ErrDenied):
-		err = c.unavailable("cannot be used: " + err.Error())
+		err = unavailable(texts.New("{provider} cannot be used: {sentence}", texts.Values{"provider": c.name, "sentence": wording.OfError(err)}))
 	case err == nil && (json.Unmarshal(body, v) != nil || string(body) == "null"):
 		err = c.unreadable()
 	case err == nil:
@@ -97,13 +98,13 @@ func (c *client) get(ctx context.Context, address, token string) ([]byte, error)
 	case status == http.StatusNotFound && c.onlyJSON && strings.HasPrefix(resp.Header.Get("Content-Type"), "text/html"):
 		return nil, c.wrongAddress() // this page is from a proxy
 	case status == http.StatusNotFound:
-		return nil, teleplay.Fail(teleplay.ErrNotFound, "", c.name+" has no such entry.")
+		return nil, wording.Fail(teleplay.ErrNotFound, "", texts.New("{provider} has no such entry.", texts.Values{"provider": c.name}))
 	case status == http.StatusUnauthorized && (token != "" || req.URL.Query().Has("api_key")):
 		return nil, errKeyRefused
 	case status == http.StatusTooManyRequests:
 		return nil, c.pause(resp.Header.Get("Retry-After"))
 	default:
-		return nil, c.unavailable(fmt.Sprintf("has answered with status %d. Try again later.", status))
+		return nil, unavailable(texts.New("{provider} has answered with status {number}. Try again later.", texts.Values{"provider": c.name, "number": status}))
 	}
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswerBytes+1))
 	if err != nil {
@@ -146,26 +147,29 @@ func (c *client) pause(retryAfter string) error {
 }
 
 func (c *client) busy(pause time.Duration) error {
-	return c.unavailable("gets too many requests. Try again later.").After(pause)
+	return unavailable(texts.New("{provider} gets too many requests. Try again later.", texts.Values{"provider": c.name})).After(pause)
 }
 
 func (c *client) networkError(err error) error {
 	if e, ok := errors.AsType[*teleplay.Error](err); ok {
 		return e
 	}
-	return c.unavailable("cannot be reached. Check the node's connection to the internet, or set HTTPS_PROXY.")
+	return unavailable(texts.New("{provider} cannot be reached. Check the node's connection to the internet, or set HTTPS_PROXY.",
+		texts.Values{"provider": c.name}))
 }
 
 func (c *client) wrongAddress() error {
-	return c.unavailable("does not answer at this address. Check the settings TMDB_URL and TVMAZE_URL.")
+	return unavailable(texts.New("{provider} does not answer at this address. Check the settings TMDB_URL and TVMAZE_URL.",
+		texts.Values{"provider": c.name}))
 }
 
 func (c *client) unreadable() error {
-	return c.unavailable("has sent an answer that TelePlay cannot read. A proxy or a filter may have replaced it.")
+	return unavailable(texts.New("{provider} has sent an answer that TelePlay cannot read. A proxy or a filter may have replaced it.",
+		texts.Values{"provider": c.name}))
 }
 
-func (c *client) unavailable(text string) *teleplay.Error {
-	return teleplay.Fail(teleplay.ErrUnavailable, "provider_down", c.name+" "+text)
+func unavailable(detail texts.Message) *teleplay.Error {
+	return wording.Fail(teleplay.ErrUnavailable, "provider_down", detail)
 }
 
 func (c *client) setProblem(text string) {

@@ -3,7 +3,6 @@ package nfo
 import (
 	"cmp"
 	"encoding/xml"
-	"fmt"
 	"html"
 	"regexp"
 	"slices"
@@ -14,6 +13,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // maxElements is how many episodes a file may describe.
@@ -116,7 +117,13 @@ func nameOf(t xml.StartElement) string {
 
 func brokenAt(before string) error {
 	line := 1 + strings.Count(strings.TrimRight(before, "\n"), "\n")
-	return invalid(fmt.Sprintf("Its XML is damaged or cut off in line %d. Correct it, or export it again.", line))
+	return wording.Fail(teleplay.ErrInvalid, "", BrokenXML(strconv.Itoa(line)))
+}
+
+// BrokenXML returns the detail of the error for a file that cannot be parsed from a line on.
+func BrokenXML(line string) texts.Message {
+	// Translators: "It" is a file.
+	return texts.New("Its XML is damaged or cut off in line {number}. Correct it, or export it again.", texts.Values{"number": line})
 }
 
 // line returns the first of these children that has a text, as one line.

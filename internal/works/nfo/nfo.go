@@ -56,9 +56,7 @@ type Entry struct {
 type Airing struct{ Season, Episode int }
 
 // ErrTooLarge is the error for a file with more than MaxSize bytes.
-var ErrTooLarge = invalid("It is larger than 1 MiB. Replace it with a smaller file.")
-
-func invalid(reason string) error { return teleplay.Fail(teleplay.ErrInvalid, "", reason) }
+var ErrTooLarge = teleplay.Fail(teleplay.ErrInvalid, "", "It is larger than 1 MiB. Replace it with a smaller file.")
 
 var (
 	declaredEncoding = regexp.MustCompile(`(?i)^\s*<\?xml[^>]*encoding\s*=\s*["']([\w-]+)`)
@@ -97,7 +95,7 @@ func Parse(data []byte) (entries []Entry, err error) {
 		rest, elements = rest[at[0]+length:], elements+1
 	}
 	if elements == 0 && restOfXML.MatchString(text) {
-		return nil, invalid("It has no element <movie>, <tvshow> or <episodedetails>. Export it again.")
+		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "It has no element <movie>, <tvshow> or <episodedetails>. Export it again.")
 	}
 	return withStrayRatings(withLinks(entries, outside.String()+rest), text), nil
 }
@@ -121,9 +119,9 @@ func textOf(data []byte) (string, error) {
 	}, lineBreaks.Replace(colourCode.ReplaceAllString(text, "")))
 	switch {
 	case controls > 4+len(text)/50:
-		return "", invalid("It is not a text file. Export it again.")
+		return "", teleplay.Fail(teleplay.ErrInvalid, "", "It is not a text file. Export it again.")
 	case strings.TrimSpace(text) == "":
-		return "", invalid("It is empty. Export it again.")
+		return "", teleplay.Fail(teleplay.ErrInvalid, "", "It is empty. Export it again.")
 	}
 	return repairMarkup(text), nil
 }

@@ -6,6 +6,7 @@ import (
 	"net/url"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -92,6 +93,7 @@ type fileWork struct {
 	LastEpisode int               `json:"last_episode,omitempty"`
 	Part        *int              `json:"part"`
 	Label       *string           `json:"label"`
+	LabelText   *texts.Message    `json:"label_text,omitempty"`
 	BackdropURL *string           `json:"backdrop_url"`
 	CoverURL    *string           `json:"cover_url,omitempty"`
 	Book        bool              `json:"book,omitempty"`
@@ -119,6 +121,11 @@ func newFileWork(w *teleplay.FileWork) *fileWork {
 	}
 	if w.Role == teleplay.RoleSpecial {
 		out.Season = new(0)
+	}
+	if w.Role == teleplay.RoleExtra {
+		if kind := works.ExtraLabelText(w.Label); !kind.IsZero() {
+			out.LabelText = &kind
+		}
 	}
 	return out
 }
