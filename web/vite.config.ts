@@ -24,7 +24,7 @@ const page = {
 export default defineConfig({
   plugins: [react(), keepDist()],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
-  css: { postcss: { plugins: [flexGap()] } },
+  css: { postcss: { plugins: [flexGap(), inlineInset()] } },
   // With CORS, Vite would answer WebDAV's OPTIONS itself.
   server: { proxy, cors: false },
   preview: { proxy, cors: false },
@@ -82,6 +82,26 @@ function flexGap(): PostcssPlugin {
         // No query tells whether there is such a gap, but the value revert came with it.
         const params = 'not (color: revert)'
         rule.after(helpers.atRule({ name: 'supports', params, nodes, source }))
+      })
+    },
+  }
+}
+
+/**
+ * Chrome before 87 has no inset-inline-start and -end. Vite's replacement follows a list of languages
+ * and not `dir`. This one sets the opposite side to auto, so an element can use only one of the two.
+ */
+function inlineInset(): PostcssPlugin {
+  return {
+    postcssPlugin: 'inline-inset',
+    Once(root) {
+      root.walkDecls(/^inset-inline-(start|end)$/, (style) => {
+        const [left, right] = style.prop.endsWith('start') ? ['rtl', 'ltr'] : ['ltr', 'rtl']
+        if (style.value !== 'auto') {
+          style.cloneBefore({ prop: 'left', value: `var(--auto-if-${left}, ${style.value})` })
+          style.cloneBefore({ prop: 'right', value: `var(--auto-if-${right}, ${style.value})` })
+        }
+        style.remove()
       })
     },
   }

@@ -1,3 +1,4 @@
+import { isMirrored } from '@/lib/direction'
 import { boxOf, firstFocus, focusables, focusAndShow, isTextField } from '@/lib/focus'
 import { type Direction, nearest } from '@/lib/nearest'
 
@@ -104,7 +105,7 @@ function neighbour(direction: Direction): HTMLElement | undefined {
     return nearestOf(among('content', 'overlay')) ?? (railAtSide ? undefined : nearestOf(rail))
   }
   // A long list is left sideways: to the navigation, or to a toast or the bar of a selection.
-  const toRail = (direction === 'left') === (document.dir !== 'rtl')
+  const toRail = (direction === 'left') !== isMirrored()
   if (region === 'rail') return toRail ? undefined : (lastCard() ?? firstFocus() ?? among('bar')[0])
   if (region === 'overlay') return toRail ? (lastCard() ?? firstFocus()) : undefined
   if (!toRail) return among('overlay')[0]

@@ -10,6 +10,7 @@ import {
 } from 'react'
 import { createPortal } from 'react-dom'
 import { classes } from '@/lib/classes'
+import { arrowOf, isMirrored } from '@/lib/direction'
 import { keepFocus } from '@/lib/focus'
 import { commonTexts } from '@/lib/texts/common'
 import styles from './menu.module.css'
@@ -42,7 +43,7 @@ interface MenuPanelProps {
 
 /**
  * An open menu. Up, Down, Home and End move in it. Right opens a submenu, and Left or Escape leaves it.
- * Otherwise these keys and Tab close the menu.
+ * Otherwise these keys and Tab close the menu. In a mirrored page, Left and Right change places.
  */
 export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelProps) {
   const panel = useRef<HTMLDivElement>(null)
@@ -125,7 +126,9 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
             }}
           >
             {item.icon}
-            <span className={styles.label}>{item.label}</span>
+            <span className={styles.label} dir="auto">
+              {item.label}
+            </span>
             {item.checked && <Check size={18} />}
             {item.items && <ChevronRight size={18} />}
             {item.shortcut !== undefined && <Shortcut keys={item.shortcut} decorative />}
@@ -147,10 +150,15 @@ function place(panel: HTMLElement, anchor: Anchor, size: { width: number; height
     anchor instanceof HTMLElement
       ? anchor.getBoundingClientRect()
       : { left: anchor.x, right: anchor.x, top: anchor.y, bottom: anchor.y }
-  const left = box.left + width + margin > clientWidth ? box.right - width : box.left
+  // These distances count from the side at which lines begin.
+  const [from, to] = isMirrored()
+    ? [clientWidth - box.right, clientWidth - box.left]
+    : [box.left, box.right]
+  const start = from + width + margin > clientWidth ? to - width : from
   const below = box.bottom + height + margin <= innerHeight
   const top = below ? box.bottom + 4 : box.top - height - 4
-  panel.style.left = `${Math.max(margin, Math.min(left, clientWidth - panel.offsetWidth - margin))}px`
+  panel.style[isMirrored() ? 'right' : 'left'] =
+    `${Math.max(margin, Math.min(start, clientWidth - panel.offsetWidth - margin))}px`
   panel.style.top = `${Math.max(margin, Math.min(top, innerHeight - panel.offsetHeight - margin))}px`
 }
 
@@ -167,11 +175,12 @@ function onKey(event: KeyboardEvent<HTMLElement>, close: () => void, leave: () =
     Home: 0,
     End: -1,
   }
-  const target = targets[event.key]
+  const key = arrowOf(event.key)
+  const target = targets[key]
   if (target !== undefined) rows.at(target)?.focus()
-  else if (event.key === 'ArrowRight' && rows[at]?.hasAttribute('aria-haspopup')) rows[at].click()
-  else if (/^(Escape|ArrowLeft)$/.test(event.key)) leave()
-  else if (/^(Tab|ArrowRight)$/.test(event.key)) close()
+  else if (key === 'ArrowRight' && rows[at]?.hasAttribute('aria-haspopup')) rows[at].click()
+  else if (/^(Escape|ArrowLeft)$/.test(key)) leave()
+  else if (/^(Tab|ArrowRight)$/.test(key)) close()
   else return
   event.preventDefault()
 }

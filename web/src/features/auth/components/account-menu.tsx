@@ -35,7 +35,11 @@ export function AccountMenu({ user }: { user: Schemas['User'] }) {
           <p className={styles.name} dir="auto">
             {name}
           </p>
-          {profile ? <p>{authTexts.profileOf(nameOf(user))}</p> : username && <p>@{username}</p>}
+          {profile ? (
+            <p>{authTexts.profileOf(nameOf(user))}</p>
+          ) : (
+            username && <p dir="auto">@{username}</p>
+          )}
         </>
       }
       items={profile || hasProfiles ? [switchProfile, logOut] : [logOut]}

@@ -82,7 +82,7 @@ export function PinPad({ picture, purpose, check, profile, onCancel }: PinPadPro
           </div>
           <p role="alert">{tooShort ? texts.tooShort : problemOf(check.error)}</p>
         </div>
-        <div className={styles.pad}>
+        <div className={styles.pad} dir="ltr">
           {'123456789'.split('').map(digit)}
           <button type="button" aria-label={texts.erase} onClick={() => edit(pin.slice(0, -1))}>
             <Delete size={24} aria-hidden="true" />

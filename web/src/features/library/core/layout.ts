@@ -132,14 +132,6 @@ export function cardsIn(layout: Layout, count: number, box: Box): number[] {
   return touched
 }
 
-const mirrored: Partial<Record<string, string>> = {
-  ArrowLeft: 'ArrowRight',
-  ArrowRight: 'ArrowLeft',
-}
-
-/** Returns the key that does the same in a page that is written from left to right. */
-export const arrowOf = (key: string, dir: string) => (dir === 'rtl' ? (mirrored[key] ?? key) : key)
-
 /** Returns the card that a key leads to; undefined if it leads out of the list. */
 export function nextCard(
   key: string,

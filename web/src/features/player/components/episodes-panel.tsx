@@ -78,7 +78,9 @@ function Row(props: { file: MediaFile; playing: boolean; onClose: () => void }) 
         <div className={styles.name}>
           <bdi>{titleInWork(file)}</bdi>
           <p>{playing ? texts.nowPlaying : file.duration !== null && formatTime(file.duration)}</p>
-          {file.start_at > 0 && <Meter label={texts.watched} part={watchedPart(file) ?? 0} />}
+          {file.start_at > 0 && (
+            <Meter dir="ltr" label={texts.watched} part={watchedPart(file) ?? 0} />
+          )}
         </div>
         {file.completed && <Check size={18} role="img" aria-label={texts.watched} />}
       </button>

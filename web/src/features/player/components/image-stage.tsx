@@ -7,6 +7,7 @@ import { ErrorNotice } from '@/components/ui/notice'
 import { toastError } from '@/components/ui/toast'
 import { paths } from '@/config/paths'
 import { isNotConverted } from '@/lib/api-error'
+import { isMirrored } from '@/lib/direction'
 import { download } from '@/lib/download'
 import type { MediaFile } from '@/lib/media-file'
 import { listAround } from '@/lib/neighbours'
@@ -41,9 +42,10 @@ export function ImageStage({ id, file, gone }: { id: number; file: MediaFile; go
     const fileId = showing ? ids.at((at + by) % ids.length) : ids[at + by]
     if (fileId !== undefined) void navigate({ to: paths.watch, params: { fileId }, replace: true })
   }
-  const { zoom, zoomBy, handlers } = useZoom(file.id, go)
+  const goRight = (by: number) => go(isMirrored() ? -by : by)
+  const { zoom, zoomBy, handlers } = useZoom(file.id, goRight)
   useKeys((command) => {
-    if (command.do === 'skip') go(Math.sign(command.by))
+    if (command.do === 'skip') goRight(Math.sign(command.by))
     else if (command.do === 'next' || command.do === 'previous') go(command.do === 'next' ? 1 : -1)
     else if (command.do === 'toggle') setShowing(!showing)
     else if (command.do === 'volume') zoomBy(command.by > 0 ? 1.5 : 1 / 1.5) // the keys + and -
@@ -95,7 +97,7 @@ export function ImageStage({ id, file, gone }: { id: number; file: MediaFile; go
       ) : (
         <ErrorNotice error={why} onRetry={again} />
       )}
-      <div className={styles.controls} dir="ltr" data-bare={idle}>
+      <div className={styles.controls} data-bare={idle}>
         <div className={styles.sides} data-arrows-seek>
           <IconButton label={texts.previous} aria-disabled={at <= 0} onClick={() => go(-1)}>
             <ChevronLeft size={26} />

@@ -74,13 +74,15 @@ export function SubtitlePanel({ film, onClose }: { film: Film; onClose: () => vo
           onChange={(colour) => prefer({ subtitleColour: colour })}
         />
       </div>
-      <div className={styles.line} dir="ltr">
+      <div className={styles.line}>
         <span>{texts.delay}</span>
-        {step(-1, texts.secondEarlier, texts.second(-1))}
-        {step(-DELAY_STEP, keyTexts.earlier, <Minus size={18} />)}
-        <output aria-label={texts.delay}>{texts.delayed(delay)}</output>
-        {step(DELAY_STEP, keyTexts.later, <Plus size={18} />)}
-        {step(1, texts.secondLater, texts.second(1))}
+        <div className={styles.steps} dir="ltr">
+          {step(-1, texts.secondEarlier, texts.second(-1))}
+          {step(-DELAY_STEP, keyTexts.earlier, <Minus size={18} />)}
+          <output aria-label={texts.delay}>{texts.delayed(delay)}</output>
+          {step(DELAY_STEP, keyTexts.later, <Plus size={18} />)}
+          {step(1, texts.secondLater, texts.second(1))}
+        </div>
       </div>
     </Panel>
   )

@@ -63,9 +63,7 @@ function Offer({ skip, onDecline }: { skip: Skip; onDecline: () => void }) {
       }}
     >
       <p role="timer">{left === undefined ? label : texts.startsIn(left, film.listed)}</p>
-      <h2>
-        <bdi>{film.listed ? headingOf(next) : titleInWork(next)}</bdi>
-      </h2>
+      <h2 dir="auto">{film.listed ? headingOf(next) : titleInWork(next)}</h2>
       <Buttons>
         <Button {...(leaves ? first : {})} onClick={() => player.next()}>
           <Play size={18} fill="currentColor" aria-hidden="true" />

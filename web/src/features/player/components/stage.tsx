@@ -27,8 +27,8 @@ export function Stage({ file, children, bare, ...handlers }: StageProps) {
       <header className={styles.top} data-covers-each>
         <BackLink folder={file.folder_id ?? ROOT} />
         <div className={styles.name}>
-          <h1 className={styles.title}>
-            <bdi>{title}</bdi>
+          <h1 className={styles.title} dir="auto">
+            {title}
           </h1>
           <p className={styles.facts}>
             <bdi>{factsOf(file).join(' · ')}</bdi>

@@ -1,4 +1,5 @@
 import { useEffect, useEffectEvent } from 'react'
+import { latinKey } from '@/lib/keys'
 import { preferences } from '@/lib/preferences'
 import { type Command, commandOf } from '../core/keymap'
 
@@ -10,8 +11,9 @@ export function useKeys(
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.defaultPrevented) return
     if (event.target instanceof Element && takes(event.target, event.key)) return
-    if (/^\S$/.test(event.key) && preferences.get().singleKeys === 'off') return
-    const command = commandOf(event.key)
+    const key = latinKey(event)
+    if (/^\S$/.test(key) && preferences.get().singleKeys === 'off') return
+    const command = commandOf(key)
     if (command === undefined) return
     event.preventDefault()
     if (event.repeat && command.do === 'skip' && onSkipHeld) onSkipHeld(Math.sign(command.by))

@@ -118,6 +118,7 @@ export const Card = memo(function Card(props: CardProps) {
           href={addressOf(item)}
           className={styles.link}
           title={name}
+          dir="auto"
           tabIndex={tabIndex}
           draggable={false}
           data-card={props.name ?? entry.key}
@@ -126,9 +127,9 @@ export const Card = memo(function Card(props: CardProps) {
           onBlur={() => prepareSoon(undefined)}
           {...longPress.handlers}
         >
-          <bdi>
+          <span>
             <Title {...{ entry, words, row }} />
-          </bdi>
+          </span>
         </a>
         <p className={styles.facts}>
           {isKept(item) ? <KeptFacts item={item} facts={facts} /> : facts.join(' · ')}
@@ -194,7 +195,9 @@ function Title({
   return (
     <>
       <span className={styles.firstLine}>{series}</span> <span className="visually-hidden">·</span>{' '}
-      <span className={styles.secondLine}>{title.slice(`${series} · `.length)}</span>
+      <span className={styles.secondLine} dir="auto">
+        {title.slice(`${series} · `.length)}
+      </span>
     </>
   )
 }

@@ -9,9 +9,10 @@ import {
   useMemo,
   useRef,
 } from 'react'
+import { arrowOf } from '@/lib/direction'
 import { listTexts } from '@/lib/texts/library'
 import type { Entry } from '../../core/item'
-import { arrowOf, type Look, nextCard, placeInSight, placeOf } from '../../core/layout'
+import { type Look, nextCard, placeInSight, placeOf } from '../../core/layout'
 import { Card, LoadingCard } from '../cards/card'
 import { newMonth } from '../cards/card-facts'
 import styles from './card-list.module.css'
@@ -81,7 +82,7 @@ export function CardList({ entries, look, words, selection, onWanted, find, bar 
       return
     }
     if (event.altKey || event.ctrlKey || event.metaKey) return
-    const key = arrowOf(event.key, document.dir)
+    const key = arrowOf(event.key)
     const pageRows = Math.max(1, Math.floor(innerHeight / layout.stepY) - 1)
     const next = nextCard(key, active.index, { columns: layout.columns, count, pageRows })
     if (next === undefined) return

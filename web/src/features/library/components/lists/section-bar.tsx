@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
+import { arrowOf } from '@/lib/direction'
 import { sectionTexts as texts } from '@/lib/texts/sections'
-import { arrowOf } from '../../core/layout'
 import { type Section, sectionAt } from '../../core/sections'
 import { SectionDialog } from './section-dialog'
 import styles from './sections.module.css'
@@ -81,7 +81,7 @@ export function SectionBar({
 
   function onKeyDown(event: KeyboardEvent) {
     if (event.altKey || event.ctrlKey || event.metaKey) return
-    const key = arrowOf(event.key, document.dir)
+    const key = arrowOf(event.key)
     const to = { ArrowUp: current - 1, ArrowDown: current + 1, Home: 0, End: last }[key]
     if (to !== undefined) moveTo(to)
     else if (key === 'ArrowLeft') list.enter()

@@ -1,10 +1,10 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Dialog } from '@/components/ui/dialog'
+import { arrowOf } from '@/lib/direction'
 import { commonTexts } from '@/lib/texts/common'
 import { sectionTexts as texts } from '@/lib/texts/sections'
 import { wallTexts } from '@/lib/texts/works'
-import { arrowOf } from '../../core/layout'
 import { gridColumns, nextCell, type Section, sectionAt } from '../../core/sections'
 import styles from './sections.module.css'
 
@@ -35,7 +35,7 @@ export function SectionDialog({ sections, sort, place, onClose }: SectionDialogP
   useEffect(() => grid.current?.querySelectorAll('button')[first]?.focus(), [first, opened])
 
   function onKeyDown(event: KeyboardEvent, index: number) {
-    const next = nextCell(arrowOf(event.key, document.dir), index, columns, cells.length)
+    const next = nextCell(arrowOf(event.key), index, columns, cells.length)
     if (next === undefined || event.altKey || event.metaKey) return
     event.preventDefault()
     grid.current?.querySelectorAll('button')[next]?.focus()

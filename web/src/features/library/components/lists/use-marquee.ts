@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
+import { isMirrored } from '@/lib/direction'
 import type { Box } from '@/lib/nearest'
 import { cardsIn, type Layout } from '../../core/layout'
 import type { Selection } from './use-selection'
@@ -24,7 +25,7 @@ export function useMarquee(
   const clear = useEffectEvent(() => selection.none())
   const select = useEffectEvent((drawn: Box, width: number, before: Selection['selected']) => {
     const mirrored = { ...drawn, left: width - drawn.right, right: width - drawn.left }
-    selection.choose(cardsIn(layout, count, document.dir === 'rtl' ? mirrored : drawn), before)
+    selection.choose(cardsIn(layout, count, isMirrored() ? mirrored : drawn), before)
   })
 
   useEffect(() => {

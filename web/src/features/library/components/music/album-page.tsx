@@ -76,7 +76,7 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
         </p>
         {begun && duration !== null && (
           <div className={styles.heard}>
-            <Meter label={texts.heard} part={heard / duration} />
+            <Meter dir="ltr" label={texts.heard} part={heard / duration} />
           </div>
         )}
         <Buttons>

@@ -1,4 +1,5 @@
 import { toast } from '@/components/ui/toast'
+import { arrowOf } from '@/lib/direction'
 import { focusAndShow, keepFocus } from '@/lib/focus'
 import { listTexts } from '@/lib/texts/library'
 import { mayMoveTo, type Target } from '../../core/target'
@@ -62,7 +63,7 @@ export function dragByKeys(tools: Tools, target: Target): void {
     event.stopPropagation()
     if (/^(Tab|Arrow)/.test(event.key)) {
       const all = places()
-      const back = event.shiftKey || /Up|Left/.test(event.key)
+      const back = event.shiftKey || /Up|Left/.test(arrowOf(event.key))
       const at = place ? all.indexOf(place) : -1
       place = all.at(back ? Math.max(at, 0) - 1 : (at + 1) % all.length)
       highlight(place)

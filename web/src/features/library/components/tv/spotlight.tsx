@@ -62,8 +62,8 @@ function About({ entry: { item, title } }: { entry: Entry }) {
   const name = video?.title ?? title
   return (
     <section className={styles.about} aria-label={workTexts.focused}>
-      <p className={styles.title} data-long={name.length > 32 || undefined}>
-        <bdi>{name}</bdi>
+      <p className={styles.title} data-long={name.length > 32 || undefined} dir="auto">
+        {name}
       </p>
       {work ? <WorkFacts work={work} /> : <p>{facts.filter(Boolean).join(' · ')}</p>}
       <p className={styles.plot} dir="auto">

@@ -36,7 +36,7 @@ export function FilmPage({ work, source }: { work: WorkDetails; source: Source }
       <WorkHeader work={work} buttons={play && <FilmButtons work={work} file={play} />}>
         {play && left && (
           <div className={styles.progress}>
-            <Meter label={cardTexts.watched} part={watchedPart(play) ?? 0} />
+            <Meter dir="ltr" label={cardTexts.watched} part={watchedPart(play) ?? 0} />
             {left}
           </div>
         )}

@@ -160,7 +160,6 @@ function Existing({ kind, form, onPick }: ExistingProps) {
             key={id}
             look={id === form.id ? 'chosen' : 'quiet'}
             aria-pressed={id === form.id}
-            className={styles.offer}
             onClick={() => onPick({ id, title, year: String(year ?? '') })}
           >
             <bdi>{year ? `${title} (${year})` : title}</bdi>
