@@ -77,7 +77,8 @@ web/node_modules/.package-lock.json: web/package.json web/package-lock.json | to
 	@cd web && $(NPM) ci --no-audit --no-fund --loglevel=error
 	@touch $@
 
-web/dist/index.html: web/node_modules/.package-lock.json $(shell find web/src web/public web/*.html web/tsconfig.json web/vite.config.ts 2>/dev/null)
+web/dist/index.html: web/node_modules/.package-lock.json $(shell find web/src web/public web/*.html web/tsconfig.json web/vite.config.ts 2>/dev/null) \
+		$(wildcard web/scripts/*.ts internal/texts/languages internal/texts/languages/*.po)
 	@cd web && $(NPM) run --silent build
 
 web: web/dist/index.html
@@ -158,7 +159,7 @@ test-web: bin/test/web.passed
 
 # The file has the time at which the tests began, so that a change during the run counts.
 bin/test/web.passed: web/node_modules/.package-lock.json $(shell find web/src web/scripts web/tsconfig.json web/vite.config.ts) \
-		node/api/openapi.json internal/ingest/fingerprint/testdata/vectors.json
+		node/api/openapi.json internal/ingest/fingerprint/testdata/vectors.json $(wildcard internal/texts/languages/*.po)
 	@mkdir -p $(@D) && echo "The unit tests have passed with these sources of the web app." >$@.new
 	@cd web && $(NPM) run --silent test
 	@mv $@.new $@

@@ -19,7 +19,7 @@ import (
 // hash is the comment of the archive. With TELEPLAY_GEN=1, the test first writes the archive from
 // the folder dist.
 func TestArchiveIsCurrent(t *testing.T) {
-	want := hashSources(t, os.DirFS("."))
+	want := hashSources(t, os.DirFS("."), os.DirFS("../internal/texts/languages"))
 	if os.Getenv("TELEPLAY_GEN") != "" {
 		if err := os.WriteFile("dist.zip", pack(t, os.DirFS("dist"), want), 0o644); err != nil {
 			t.Fatal(err)
@@ -36,15 +36,21 @@ func TestArchiveIsCurrent(t *testing.T) {
 }
 
 func TestHashCoversOnlySources(t *testing.T) {
-	none := hashSources(t, fstest.MapFS{})
+	none := hashSources(t, fstest.MapFS{}, fstest.MapFS{})
 	for name, source := range map[string]bool{
 		"index.html": true, "setup.html": true, "package-lock.json": true, "vite.config.ts": true,
 		"src/app/main.tsx": true, "src/components/ui/mark.svg": true, "public/robots.txt": true,
 		"src/lib/http.test.ts": false, "src/testing/server.ts": false, "src/.DS_Store": false, "e2e/login.spec.ts": false,
 		"playwright.config.ts": false, "dist/index.html": false, "node_modules/react/package.json": false, "dist.zip": false,
+		"scripts/languages.ts": true, "scripts/check-size.mjs": false, "languages/ru.po": true, "languages/languages.go": false,
 	} {
-		one := hashSources(t, fstest.MapFS{name: {Data: []byte("one")}})
-		two := hashSources(t, fstest.MapFS{name: {Data: []byte("two")}})
+		hashWith := func(content string) string {
+			if file, ok := strings.CutPrefix(name, "languages/"); ok {
+				return hashSources(t, fstest.MapFS{}, fstest.MapFS{file: {Data: []byte(content)}})
+			}
+			return hashSources(t, fstest.MapFS{name: {Data: []byte(content)}}, fstest.MapFS{})
+		}
+		one, two := hashWith("one"), hashWith("two")
 		if (one != none) != source || (one != two) != source {
 			t.Errorf("%s: the file changes the hash: %t, its content does: %t, want %t", name, one != none, one != two, source)
 		}
@@ -70,17 +76,20 @@ func TestArchiveIsServedOnlyWithoutBuild(t *testing.T) {
 
 // hashSources returns a hash of the names and contents of all files from which the web app is
 // built. Tests are no sources.
-func hashSources(t *testing.T, web fs.FS) string {
-	top := []string{"src", "public", "package.json", "package-lock.json", "tsconfig.json", "vite.config.ts"}
+func hashSources(t *testing.T, web, languages fs.FS) string {
+	top := []string{"src", "public", "scripts", "package.json", "package-lock.json", "tsconfig.json", "vite.config.ts"}
 	hash := sha256.New()
+	add := func(name string, content []byte) { fmt.Fprintf(hash, "%x %s\n", sha256.Sum256(content), name) }
 	eachFile(t, web, func(name string) bool {
 		if path.Dir(name) == "." {
 			return slices.Contains(top, name) || path.Ext(name) == ".html"
 		}
+		if path.Dir(name) == "scripts" {
+			return path.Ext(name) == ".ts" // Vite's plugins; the other scripts take no part in the build
+		}
 		return name != "src/testing" && !strings.Contains(path.Base(name), ".test.")
-	}, func(name string, content []byte) {
-		fmt.Fprintf(hash, "%x %s\n", sha256.Sum256(content), name)
-	})
+	}, add)
+	eachFile(t, languages, func(name string) bool { return path.Ext(name) == ".po" }, add)
 	return fmt.Sprintf("sources sha256:%x", hash.Sum(nil))
 }
 

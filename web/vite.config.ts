@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import type { Plugin as PostcssPlugin } from 'postcss'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { languageFiles, preloadApp } from './scripts/language-plugins.ts'
 import { TEST_LIMIT, WAIT_LIMIT } from './src/testing/wait.ts'
 
 /** The node that `npm run dev` and `npm run preview` show: `teleplay demo` by default. */
@@ -15,14 +16,14 @@ const withPage = [
   'src/features/player/api/{ticket,converted}.test.ts',
 ]
 // In the pool vmThreads, a test cannot replace `location`.
-const withOwnLocation = ['src/app/use-fresh-page.test.tsx']
+const withOwnLocation = ['src/app/{use-fresh-page,language-change}.test.tsx']
 const page = {
   environment: 'jsdom',
   setupFiles: ['src/testing/streams.ts', 'src/testing/setup.ts'],
 }
 
 export default defineConfig({
-  plugins: [react(), keepDist()],
+  plugins: [react(), languageFiles(), preloadApp(), keepDist()],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   css: { postcss: { plugins: [flexGap(), inlineInset()] } },
   // With CORS, Vite would answer WebDAV's OPTIONS itself.

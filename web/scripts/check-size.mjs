@@ -10,6 +10,7 @@ const read = (name) => readFileSync(join(dist, 'assets', name))
 const kB = (names) => names.reduce((sum, name) => sum + gzipSync(read(name)).length, 0) / 1000
 
 const scripts = assets.filter((name) => name.endsWith('.js'))
+// The page lists the script that loads the language, and those of the app that it then imports.
 const entry = scripts.filter((name) => page.includes(name))
 
 /** Returns a script with all that it imports at once. */
@@ -32,6 +33,7 @@ function addedBy(screen) {
 const player = addedBy('watch-screen')
 const sizes = [
   ['the entry', kB(entry), 150, 'kB'],
+  ['scripts of the entry that the page does not list', addedBy('main-').length, 0, 'files'],
   ['the first view of the library', kB([...entry, ...addedBy('library-screens')]), 260, 'kB'],
   ['the player', kB(player), 50, 'kB'],
   [

@@ -6,9 +6,9 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { RouterProvider } from '@tanstack/react-router'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { applyPreferences } from '@/lib/preferences'
 import { keepChoice } from '@/lib/profiles'
 import { startFocusKeeper } from './focus-keeper'
+import { followLanguage } from './language-change'
 import { leadToLogin } from './lead-to-login'
 import { makeQueryClient } from './query-client'
 import { startRemoteControl } from './remote-control'
@@ -16,22 +16,15 @@ import { makeRouter } from './router'
 import { keepStoredCopy } from './stored-copy'
 import { followViewer } from './viewer-change'
 
-// AbortSignal.any is the newest function that the app needs: a browser that has it lacks nothing.
-if ('any' in AbortSignal) void start()
-else
-  void import('./older-browsers').then(({ addMissing }) => {
-    addMissing()
-    return start()
-  })
-
-async function start() {
-  applyPreferences()
+/** Starts the app. `language` is the one that the entry has tried to load. */
+export async function start(language: string) {
   const client = makeQueryClient()
   await keepStoredCopy(client)
   followViewer(client)
   keepChoice()
   const router = makeRouter()
   leadToLogin(router, client)
+  followLanguage(language, client, router)
   startFocusKeeper(() => router.history.location.state.__TSR_key ?? '')
   startRemoteControl(() => router.history.back())
 

@@ -1,6 +1,7 @@
 import { dehydrate, type DehydratedState, hydrate, type QueryClient } from '@tanstack/react-query'
 import { del, get, set } from 'idb-keyval'
 import { meQuery } from '@/features/auth/api/me'
+import { currentLanguage } from '@/lib/language/current'
 import { libraryKey } from '@/lib/library-key'
 import { preferences } from '@/lib/preferences'
 import { profilesQuery } from '@/lib/profiles'
@@ -13,8 +14,8 @@ import { viewOf } from './viewer-change'
 // viewer leaves.
 
 const KEY = 'teleplay-library'
-/** The address of this script changes with each build. */
-const BUILD = import.meta.url
+/** The address of this script changes with each build. The server's sentences are stored translated. */
+const BUILD = `${import.meta.url} ${currentLanguage().tag}`
 const MOST_QUERIES = 30
 /** In ms: the app starts without the copy after this time; changes are saved together. */
 const READ_WITHIN = 300

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { nodes } from '@/lib/nodes'
-import { running } from '@/lib/running'
+import { isBusy } from '@/lib/running'
 
 /**
  * Loads the page again when a node has joined that it may not ask yet. That happens while nobody
@@ -9,7 +9,7 @@ import { running } from '@/lib/running'
 export function useFreshPage() {
   useEffect(() => {
     const refresh = async () => {
-      if (!document.hidden || running.size > 0 || document.querySelector('dialog[open]')) return
+      if (!document.hidden || isBusy()) return
       if (nodes.outdated) await nodes.look()
       if (nodes.outdated && !nodes.away) location.reload()
     }

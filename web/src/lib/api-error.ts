@@ -7,7 +7,7 @@ export class ApiError extends Error {
     readonly status: number,
     /** The contract's machine word; `unreachable` with status 0. */
     readonly code: string,
-    /** One sentence of the server. */
+    /** One sentence of the server, in the page's language if it has a translation. */
     readonly detail: string,
     readonly requestId?: string,
     /** Seconds to wait before another try, where the server said so. */

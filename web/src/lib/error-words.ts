@@ -1,4 +1,5 @@
 import { ApiError } from './api-error'
+import { asSentence } from './language/sentences'
 import { errorTexts } from './texts/common'
 
 /** What a person reads: what happened, what comes next, and the id that finds it in the log. */
@@ -17,7 +18,7 @@ export function errorWords(error: unknown): ErrorWords {
 /** The same words on one line. */
 export function errorLine(error: unknown): string {
   const { title, next } = errorWords(error)
-  return `${title}. ${next}`
+  return `${asSentence(title)} ${next}`
 }
 
 function words(error: ApiError): ErrorWords {

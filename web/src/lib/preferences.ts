@@ -17,6 +17,7 @@ export const choices = {
 export interface TrackName {
   label: string
   language: string | null
+  forced?: boolean
 }
 
 export interface FolderTracks {
@@ -34,6 +35,8 @@ interface Own {
   searches: string[]
   /** The tracks that were chosen for films, the latest folder first. */
   tracks: FolderTracks[]
+  /** The language that the server has named last as the viewer's choice. */
+  language?: string
 }
 
 /** What people have chosen in this browser, with the own preferences of its present viewer. */
@@ -81,7 +84,7 @@ export function parsePreferences(text: string | null, userAgent: string): Prefer
 
 const listOf = (stored: unknown): unknown[] => (Array.isArray(stored) ? stored : [])
 
-function parseOwn({ viewer, searcher, searches, tracks }: Record<string, unknown>): Own {
+function parseOwn({ viewer, searcher, searches, tracks, language }: Record<string, unknown>): Own {
   // Before there were profiles, `searcher` had the id of the person.
   const person = typeof searcher === 'number' ? String(searcher) : undefined
   return {
@@ -90,6 +93,7 @@ function parseOwn({ viewer, searcher, searches, tracks }: Record<string, unknown
     tracks: listOf(tracks).filter(
       (one): one is FolderTracks => one instanceof Object && 'folder' in one,
     ),
+    language: typeof language === 'string' ? language : undefined,
   }
 }
 
@@ -130,23 +134,28 @@ export function prefer(change: Partial<Preferences>): void {
 }
 
 /**
- * Makes a viewer the browser's, with their searches and tracks, and tells the other tabs. undefined
+ * Makes a viewer the browser's, with their own preferences, and tells the other tabs. undefined
  * stands for a logout, which deletes the searches of all viewers.
  */
 export function preferViewer(next: string | undefined): void {
-  const { viewer, searches, tracks, others } = preferences.get()
+  const { viewer, searches, tracks, language, others } = preferences.get()
   if (next === viewer) return
-  const all = viewer === undefined ? others : [{ viewer, searches, tracks }, ...others]
+  const all = viewer === undefined ? others : [{ viewer, searches, tracks, language }, ...others]
   const rest = all.filter((one) => one.viewer !== next).slice(0, MOST_OTHERS)
   // Tracks that an earlier version has stored without a person go to the first viewer.
-  const fresh = { viewer: next, searches: [], tracks: viewer === undefined ? tracks : [] }
+  const fresh = {
+    viewer: next,
+    searches: [],
+    tracks: viewer === undefined ? tracks : [],
+    language: undefined,
+  }
   if (next !== undefined)
     prefer({ ...fresh, ...all.find((one) => one.viewer === next), others: rest })
   else prefer({ ...fresh, others: rest.map((one) => ({ ...one, searches: [] })), owner: undefined })
 }
 
 /** The values that one tab keeps, also when it is reloaded. */
-type TabKey = 'left' | 'history'
+type TabKey = 'left' | 'history' | 'language'
 
 export const readTab = (key: TabKey) =>
   withStorage((): unknown => JSON.parse(sessionStorage.getItem(`teleplay-${key}`) ?? 'null'))

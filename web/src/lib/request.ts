@@ -1,6 +1,8 @@
 import type { Operations } from './api.gen'
 import { ApiError, unreachable } from './api-error'
 import { heardTime } from './clock'
+import { translateAnswer } from './language/answers'
+import { t } from './language/translate'
 import { HOME, nodes } from './nodes'
 
 export type Operation = keyof Operations
@@ -104,9 +106,9 @@ async function parsed(response: Response): Promise<unknown> {
   })
   if (text === '') return undefined
   try {
-    return JSON.parse(text)
+    return translateAnswer<unknown>(JSON.parse(text))
   } catch {
-    throw new ApiError(response.status, 'unreadable', 'the answer is no JSON')
+    throw new ApiError(response.status, 'unreadable', t('the answer is no JSON'))
   }
 }
 
@@ -117,7 +119,7 @@ async function failure(response: Response): Promise<ApiError> {
   return new ApiError(
     response.status,
     said?.code ?? 'unknown',
-    said?.detail ?? `the server answered ${response.status}`,
+    said?.detail ?? t('the server answered {number}', { number: response.status }),
     said?.request_id,
     Number.isFinite(after) ? after : undefined,
   )

@@ -1,5 +1,6 @@
 import type { Schemas } from './api.gen'
 import { call } from './http'
+import { translatedName } from './language-name'
 import type { MediaFile } from './media-file'
 import type { Plan } from './plan'
 import type { TrackName } from './preferences'
@@ -21,17 +22,30 @@ export interface Subtitle extends TrackName {
 export const readSubtitles = ({ id }: MediaFile, signal: AbortSignal) =>
   call('GET /api/files/{id}/subtitles', { path: { id }, signal })
 
+/** Translates the server's words in a label such as "German (forced) 2". The rest is from the file's name. */
+function labelOf({ label, language, language_name }: Schemas['Subtitle']): string {
+  if (!language_name) return label.replace(/^Subtitles(?=( \d+)?$)/, trackTexts.subtitles)
+  const name = translatedName(language, language_name)
+  const forced = `${language_name} (forced)`
+  return label.startsWith(forced)
+    ? label.replace(forced, trackTexts.forced(name))
+    : label.replace(language_name, name)
+}
+
 /** Returns the files and the tracks that can be shown, each with a label of its own. */
 export function subtitlesOf(files: Schemas['Subtitle'][], plan: Plan | undefined): Subtitle[] {
   const all = files.map((file): Subtitle => ({
     ...file,
     id: `file ${file.id}`,
+    label: labelOf(file),
     file: file.id,
     kind: 'text',
   }))
   plan?.subtitles.forEach(({ kind, codec, language, language_name, title, forced }, track) => {
     if (kind === 'other') return
-    const names = title?.includes(language_name ?? '') ? [title] : [language_name, title]
+    const name = translatedName(language, language_name)
+    const own = title === language_name ? name : title
+    const names = own?.includes(name ?? '') ? [own] : [name, own]
     let words = names.filter(Boolean).join(' · ')
     if (forced && !/forced/i.test(words)) words = trackTexts.forced(words)
     const isTaken = words === '' || all.some(({ label }) => label === words)
@@ -59,7 +73,9 @@ export function plannedSubtitle(all: Subtitle[], plan: Plan | undefined): Subtit
 export function chosenSubtitle(file: MediaFile, all: Subtitle[], plan: Plan | undefined) {
   const choice = choiceFor(file).subtitle
   if (choice === null) return undefined
-  const alike = all.filter(({ forced }) => forced === /forced/i.test(choice?.label ?? ''))
+  // Earlier versions have stored only the English label.
+  const wasForced = choice?.forced ?? /forced/i.test(choice?.label ?? '')
+  const alike = all.filter(({ forced }) => forced === wasForced)
   const same = all.find(({ label }) => label === choice?.label)
   return same ?? findTrack(alike, choice) ?? plannedSubtitle(all, plan)
 }

@@ -2,6 +2,7 @@ import { ROOT } from '@/config/paths'
 import { plays } from './abilities'
 import type { Schemas } from './api.gen'
 import { call } from './http'
+import { translatedName } from './language-name'
 import type { MediaFile } from './media-file'
 import { converts, type Plan } from './plan'
 import { type FolderTracks, prefer, preferences, type TrackName } from './preferences'
@@ -26,7 +27,10 @@ export function audioTracksOf(tracks?: Schemas['Tracks'], plan?: Plan): AudioTra
   const all = (plan?.probe === 'done' ? plan : tracks)?.audio ?? []
   const labels: string[] = []
   return all.map(({ language, language_name, title, codec }, i) => {
-    const words = [...new Set([language_name, title])].filter(Boolean).join(' · ')
+    const name = translatedName(language, language_name)
+    const words = [...new Set([name, title === language_name ? name : title])]
+      .filter(Boolean)
+      .join(' · ')
     const label = words === '' || labels.includes(words) ? trackTexts.numbered(words, i + 1) : words
     labels.push(label)
     const rare = RARE.find((word) => word === codec)
@@ -63,7 +67,7 @@ export async function choose(
 
 function chooseForFolder(file: MediaFile, kind: 'audio' | 'subtitle', track?: TrackName | null) {
   const folder = file.folder_id ?? ROOT
-  const name = track && { language: track.language, label: track.label }
+  const name = track && { language: track.language, label: track.label, forced: track.forced }
   const others = preferences.get().tracks.filter((one) => one.folder !== folder)
   const tracks = [{ ...choiceFor(file), folder, [kind]: name }, ...others]
   prefer({ tracks: tracks.slice(0, REMEMBERED_FOLDERS) })

@@ -18,6 +18,8 @@ import { Shortcut } from './shortcut'
 
 export interface MenuItem {
   label: string
+  /** The language of the label, if it is not the page's. */
+  lang?: string
   icon?: ReactNode
   danger?: boolean
   /** Given: the items are a choice, and this one is taken or not. */
@@ -105,6 +107,7 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
             key={i}
             type="button"
             role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
+            lang={item.lang}
             aria-haspopup={item.items && 'menu'}
             aria-checked={item.checked}
             aria-keyshortcuts={item.shortcut?.includes(' ') ? undefined : item.shortcut}

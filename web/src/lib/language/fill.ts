@@ -22,16 +22,23 @@ export function lookUp(key: string, count = 1): string | undefined {
   return found[order.indexOf(rules.select(count))] ?? found[found.length - 1]
 }
 
-/** Puts the values into their placeholders. The result is an element if one of the values is. */
-export function fill(text: string, values?: Record<string, string | number>): string
+/**
+ * Puts the values into their placeholders. The result is an element if one of the values is.
+ * `translated` names the values that are in the text's own language, and so have its direction.
+ */
+export function fill(
+  text: string,
+  values?: Record<string, string | number>,
+  translated?: string[],
+): string
 export function fill(text: string, values?: Record<string, Value>): string | ReactElement
-export function fill(text: string, values?: Record<string, Value>): string | ReactElement {
+export function fill(text: string, values?: Record<string, Value>, translated?: string[]) {
   if (values === undefined) return text
   const pieces = text.split(/\{(\w+)\}/).map((piece, i) => {
     if (i % 2 === 0) return piece
     const value = values[piece] ?? `{${piece}}`
     if (typeof value === 'number') return (piece === 'count' ? formatCount : formatNumber)(value)
-    return typeof value === 'string' ? isolate(value) : value
+    return typeof value === 'string' && !translated?.includes(piece) ? isolate(value) : value
   })
   return pieces.every((piece) => typeof piece === 'string')
     ? pieces.join('')

@@ -4,6 +4,7 @@ import { Button } from '@/components/ui/button'
 import { ApiError } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
+import { isDigit, latinDigits } from '@/lib/language/digits'
 import { commonTexts } from '@/lib/texts/common'
 import { chooserTexts as texts } from '@/lib/texts/profiles'
 import { useSwitchProfile } from '../api/switch-profile'
@@ -45,8 +46,8 @@ export function PinPad({ picture, purpose, check, profile, onCancel }: PinPadPro
   }
 
   useKeys((key) => {
-    if (/^\d$/.test(key)) {
-      edit(pin + key)
+    if (isDigit(key)) {
+      edit(pin + latinDigits(key))
       ok.current?.focus() // so that Enter sends the PIN
     } else if (key === 'Backspace' && pin !== '') edit(pin.slice(0, -1))
     else if (key === 'Escape') onCancel()

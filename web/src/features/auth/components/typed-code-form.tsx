@@ -7,6 +7,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { ApiError } from '@/lib/api-error'
 import { errorWords } from '@/lib/error-words'
 import { isTextField } from '@/lib/focus'
+import { isDigit } from '@/lib/language/digits'
 import { authTexts } from '@/lib/texts/auth'
 import { useDelayed } from '@/lib/use-delayed'
 import { typeCode } from '../api/type-code'
@@ -56,7 +57,7 @@ export function TypedCodeForm({ onLogin, onBack }: TypedCodeFormProps) {
     // The digit keys of a remote control also work while the focus is on the keypad.
     const outside = !isTextField(event.target)
     if (event.key === 'Escape') onBack()
-    else if (outside && /^\d$/.test(event.key)) change(code + event.key)
+    else if (outside && isDigit(event.key)) change(code + event.key)
     else if (outside && event.key === 'Backspace' && code !== '') change(code.slice(0, -1))
     else return
     event.preventDefault()

@@ -1,17 +1,14 @@
 import { ApiError } from '@/lib/api-error'
+import { onlyDigits } from '@/lib/language/digits'
 
 export const CODE_LENGTH = 6
 
 /** The server holds the request for a right code for 25 s, and refuses a wrong one at once. */
 const HELD = 20_000
 
-/** Returns the first six digits of a text. It may have spaces, dashes, and Arabic or wide digits. */
+/** Returns the first six digits of a text. It may have spaces, dashes, and digits of any script. */
 export function digitsOf(text: string): string {
-  const digits = text.match(/[0-9\u0660-\u0669\u06f0-\u06f9\uff10-\uff19]/g) ?? []
-  return digits
-    .slice(0, CODE_LENGTH)
-    .map((digit) => digit.charCodeAt(0) % 16)
-    .join('')
+  return onlyDigits(text).slice(0, CODE_LENGTH)
 }
 
 /**

@@ -2,6 +2,7 @@ import { defaultStringifySearch } from '@tanstack/react-router'
 import { paths } from '@/config/paths'
 import type { Operations, Schemas } from '@/lib/api.gen'
 import { titleInWork } from '@/lib/episodes'
+import { artistName } from '@/lib/language/answers'
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import { oneOf } from '@/lib/one-of'
 import type { Answer } from '@/lib/request'
@@ -35,7 +36,7 @@ export function artistAddress({ artist }: Work): string {
 /** Only the songs that name no album have no title. */
 export const titleOfWork = (work: Work) => work.title || musicTexts.otherSongs
 
-export const artistOf = (album: Work) => album.artist ?? musicTexts.unknownArtist
+export const artistOf = (album: Work) => artistName(album.artist ?? musicTexts.unknownArtist)
 
 /** Returns a title that names the film, the series or the book of a file, whatever the file is called. */
 export function titleWithWork(file: MediaFile): string {

@@ -1,3 +1,4 @@
+import { isDigit, latinDigits } from '@/lib/language/digits'
 import { keyTexts as texts } from '@/lib/texts/player'
 
 /** What the player can be told to do. */
@@ -55,7 +56,7 @@ const otherNames: Partial<Record<string, string>> = {
 
 /** The command of a key, or undefined. */
 export function commandOf(key: string): Command | undefined {
-  if (/^\d$/.test(key)) return { do: 'jump', to: Number(key) / 10 }
+  if (isDigit(key)) return { do: 'jump', to: Number(latinDigits(key)) / 10 }
   const name = otherNames[key] ?? key.toLowerCase()
   return keymap.find(({ keys }) => keys.includes(name))?.command
 }

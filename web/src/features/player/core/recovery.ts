@@ -1,5 +1,6 @@
 import { ApiError } from '@/lib/api-error'
 import { errorWords } from '@/lib/error-words'
+import { asHeading, firstSentence } from '@/lib/language/sentences'
 
 type Unplayable = 'cannot-decode' | 'damaged' | 'not-converted'
 
@@ -49,8 +50,8 @@ export function isUpstream(failure: unknown): boolean {
 /** Returns why a film waits, without a full stop. Only the server knows who is busy: it or Telegram. */
 export function causeOf(failure: unknown): string {
   if (failure instanceof ApiError && failure.code === 'upstream_busy')
-    return failure.detail.replace(/\.( .*)?$/, '')
-  return lacksConverter(failure) ? failure.detail.replace(/\.$/, '') : errorWords(failure).title
+    return asHeading(firstSentence(failure.detail))
+  return lacksConverter(failure) ? asHeading(failure.detail) : errorWords(failure).title
 }
 
 /** About the byte that a film needs at a time, which is where to ask whether it is served. */

@@ -2,12 +2,22 @@ import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query
 import { toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
+import { translatedName } from '@/lib/language-name'
+import { currentLanguage, isEnglish } from '@/lib/language/current'
 
 export const languagesQuery = queryOptions({
   queryKey: ['settings', 'languages'],
-  queryFn: ({ signal }) => call('GET /api/languages', { signal }),
+  queryFn: ({ signal }) => call('GET /api/languages', { signal }).then(withTranslatedNames),
   gcTime: 0,
 })
+
+function withTranslatedNames(answer: Schemas['Languages']): Schemas['Languages'] {
+  if (isEnglish()) return answer
+  const offered = answer.offered
+    .map(({ code, name }) => ({ code, name: translatedName(code, name) }))
+    .sort((a, b) => a.name.localeCompare(b.name, currentLanguage().tag))
+  return { ...answer, offered }
+}
 
 /** Returns a function that shows a change at once and stores it. Changes are sent in their order. */
 export function useChangeLanguages(): (change: Partial<Schemas['SetLanguages']>) => void {

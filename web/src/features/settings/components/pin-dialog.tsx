@@ -4,6 +4,7 @@ import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
 import { errorLine } from '@/lib/error-words'
 import { call } from '@/lib/http'
+import { latinDigits } from '@/lib/language/digits'
 import { commonTexts } from '@/lib/texts/common'
 import { chooserTexts, profileTexts as texts } from '@/lib/texts/profiles'
 import { useProfileChange } from '../api/profiles'
@@ -31,7 +32,7 @@ export function PinDialog({ title, onClose }: { title: string; onClose: () => vo
       // A browser that saved it as a password would fill it in for anybody.
       autoComplete="one-time-code"
       error={tried ? error : undefined}
-      onChange={({ target }) => set(target.value)}
+      onChange={({ target }) => set(latinDigits(target.value))}
     />
   )
   return (

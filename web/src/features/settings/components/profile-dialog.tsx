@@ -9,6 +9,7 @@ import { Group, Row, Rows } from '@/components/ui/rows'
 import { errorLine } from '@/lib/error-words'
 import { foldersQuery } from '@/lib/folders'
 import { call } from '@/lib/http'
+import { onlyDigits } from '@/lib/language/digits'
 import type { Folder } from '@/lib/media-file'
 import type { Profile } from '@/lib/profiles'
 import { commonTexts } from '@/lib/texts/common'
@@ -111,7 +112,7 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
               maxLength={2}
               value={age}
               error={badAge ? texts.badAge(OLDEST) : undefined}
-              onChange={({ target }) => setAge(target.value.replace(/\D/g, ''))}
+              onChange={({ target }) => setAge(onlyDigits(target.value))}
             />
             <Group title={texts.folders}>
               <div className={styles.form}>

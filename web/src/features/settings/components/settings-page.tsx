@@ -8,6 +8,7 @@ import { prefer, type Preferences, preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { connectTexts, languageTexts, settingsTexts as texts } from '@/lib/texts/settings'
 import { isWatchOnly, useWatchOnly } from '@/lib/viewer'
+import { AppLanguage } from './app-language'
 import { Backup } from './backup'
 import { BotFolder } from './bot-folder'
 import { ConnectDevice } from './connect-device'
@@ -57,6 +58,7 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
         setting('layout', texts.layouts, tv && !isWatchOnly(me) ? texts.layoutHint : undefined)}
       {!tv && setting('theme', texts.themes)}
       {!tv && setting('textSize', texts.textSizes)}
+      <AppLanguage me={me} />
       <Opening me={me} />
       <Playback />
       {(!isWatchOnly(me) || me.profile) && (

@@ -2,6 +2,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Dialog } from '@/components/ui/dialog'
 import { arrowOf } from '@/lib/direction'
+import { artistName } from '@/lib/language/answers'
 import { commonTexts } from '@/lib/texts/common'
 import { sectionTexts as texts } from '@/lib/texts/sections'
 import { wallTexts } from '@/lib/texts/works'
@@ -29,7 +30,7 @@ export function SectionDialog({ sections, sort, place, onClose }: SectionDialogP
   const letters = !opened && (sort === 'title' || sort === 'artist')
   const columns = gridColumns(letters, innerWidth <= WIDEST_PHONE)
   const nameOf = (label: string) =>
-    letters ? texts.shortName(label, sort) : texts.name(label, opened ? 'title' : sort)
+    letters ? texts.shortName(label, sort) : texts.name(artistName(label), opened ? 'title' : sort)
 
   const first = sectionAt(cells, start)
   useEffect(() => grid.current?.querySelectorAll('button')[first]?.focus(), [first, opened])

@@ -2,6 +2,7 @@ import { Music } from 'lucide-react'
 import { Choice, optionsOf } from '@/components/ui/choice'
 import { Notice } from '@/components/ui/notice'
 import { PageHeader } from '@/components/ui/page'
+import { artistName } from '@/lib/language/answers'
 import { screenNames } from '@/lib/texts/common'
 import { musicTexts as texts } from '@/lib/texts/library'
 import { artistEntry, workEntry } from '../../core/item'
@@ -20,7 +21,7 @@ export function MusicPage() {
     { kind: 'album', sort: 'artist', artist, group: artists ? 'artist' : undefined },
     artists ? artistEntry : workEntry,
   )
-  const name = all ? screenNames.music : artist || texts.unknownArtist
+  const name = all ? screenNames.music : artistName(artist) || texts.unknownArtist
   return (
     <ListPage
       {...list}

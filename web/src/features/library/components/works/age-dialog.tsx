@@ -4,6 +4,7 @@ import { Button } from '@/components/ui/button'
 import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
 import { errorLine } from '@/lib/error-words'
+import { onlyDigits } from '@/lib/language/digits'
 import { commonTexts } from '@/lib/texts/common'
 import { dialogTexts } from '@/lib/texts/library'
 import { correctionTexts as texts } from '@/lib/texts/works'
@@ -40,7 +41,7 @@ export function AgeDialog({ work, onClose }: { work: Work; onClose: () => void }
           value={age}
           error={save.error ? errorLine(save.error) : undefined}
           onFocus={({ target }) => target.select()}
-          onChange={({ target }) => setAge(target.value.replace(/\D/g, ''))}
+          onChange={({ target }) => setAge(onlyDigits(target.value))}
         />
         <p className={styles.text}>{texts.ageHint}</p>
       </div>

@@ -9,6 +9,7 @@ import { Buttons } from '@/components/ui/page'
 import { toast } from '@/components/ui/toast'
 import { paths } from '@/config/paths'
 import { errorLine } from '@/lib/error-words'
+import { onlyDigits } from '@/lib/language/digits'
 import { refreshLibrary } from '@/lib/library-key'
 import type { MediaFile } from '@/lib/media-file'
 import { commonTexts } from '@/lib/texts/common'
@@ -52,7 +53,7 @@ export function RegroupDialog({ files, shown, onClose }: RegroupDialogProps) {
       value={form[name]}
       onChange={({ target }) =>
         change({
-          [name]: target.value.replace(/\D/g, ''),
+          [name]: onlyDigits(target.value),
           ...(name === 'year' && { id: undefined }),
         })
       }
