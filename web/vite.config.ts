@@ -35,6 +35,17 @@ export default defineConfig({
     // The Content-Security-Policy has no font-src data:, so nothing is inlined.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    rolldownOptions: {
+      output: {
+        // Each screen needs all that main.tsx imports, and one file compresses better than twenty.
+        codeSplitting: {
+          groups: [
+            { name: 'entry', tags: ['$initial'], priority: 1 },
+            { name: 'main', test: /src\/app\/main\.tsx$/ },
+          ],
+        },
+      },
+    },
   },
   test: {
     testTimeout: TEST_LIMIT,

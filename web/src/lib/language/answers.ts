@@ -1,5 +1,4 @@
 import type { Schemas } from '../api.gen'
-import { codeOf } from '../episodes'
 import { episodeTexts } from '../texts/episodes'
 import { isEnglish } from './current'
 import { isolate } from './isolate'
@@ -58,16 +57,15 @@ function translateNames(fields: Fields): void {
 }
 
 /** Translates the episode, the part or the kind of extra in a label such as "Dark · S1 E2 · Lies". */
-function labelOf(file: Schemas['File']): string {
-  const { label, work } = file
-  if (!work) return label
-  const pieces = label.split(' · ').map((piece, i) => {
-    if (i > 0 && /^(S\d+ )?E\d+(\W+E?\d+)?$/.test(piece)) return isolate(codeOf(file) || piece)
-    return piece === work.label ? (translateText(work.label_text) ?? piece) : piece
+function labelOf({ label, work }: Schemas['File']): string {
+  const pieces = label.split(' · ').map((piece) => {
+    const [, season, first, last = 0] = /^(?:S(\d+) )?E(\d+)(?:–(\d+))?$/.exec(piece) ?? []
+    if (first) return isolate(episodeTexts.code(season ? +season : null, +first, +last))
+    return piece === work?.label ? (translateText(work.label_text) ?? piece) : piece
   })
   const whole = pieces.join(' · ')
-  const part = `Part ${work.part ?? ''}`
-  return work.part && whole.endsWith(` ${part}`)
+  const part = `Part ${work?.part ?? ''}`
+  return work?.part && whole.endsWith(` ${part}`)
     ? whole.slice(0, -part.length) + episodeTexts.part(work.part)
     : whole
 }
