@@ -1,9 +1,12 @@
 package api_test
 
 import (
+	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/valyala/fasthttp"
 )
 
 func chooseLanguage(token string, tag any) call {
@@ -40,4 +43,27 @@ func TestTextLanguage(t *testing.T) {
 			t.Errorf("%s: got the language %q, want %q", c.path, got, want)
 		}
 	}
+}
+
+func TestTextLanguageOfOwnerIsNotForGuests(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.login(srv.ada).AccessToken
+	srv.wantStatus(200, chooseLanguage(token, "ru"))
+	_, path := srv.addLink(token, map[string]any{"file_id": srv.newObject(srv.ada, "file")})
+	page := srv.wantStatus(200, call{method: "GET", path: path, header: http.Header{"Accept": {browserAccept}}}).body
+	if !strings.Contains(string(page), `<html lang="en"`) {
+		t.Errorf("the page of the link is not English: %.200s", page)
+	}
+}
+
+func TestTextLanguageOnAFollower(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.login(srv.ada).AccessToken
+	srv.followerWith(forwardDirectly).wantStatus(200, chooseLanguage(token, "ru"))
+	ofOlderLeader := srv.followerWith(func(n int, leader fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error {
+		req.SetRequestURI(strings.Replace(string(req.RequestURI()), "/language", "/unknown", 1))
+		return forwardDirectly(n, leader, req, resp)
+	})
+	ofOlderLeader.wantError(404, "not_found", chooseLanguage(token, "es"))
+	srv.wantFields(token, "/api/auth/me", "language", `"ru"`)
 }
