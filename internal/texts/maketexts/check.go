@@ -35,12 +35,22 @@ func checkFile(name string, file, template po.File, out io.Writer) error {
 			fmt.Fprintf(out, "%s:%d: missing: %q\n", name, max(e.Line, 1), english.ID)
 		} else if err := checkEntry(english, e.Forms, rules); err != nil {
 			problems = append(problems, fmt.Errorf("%s:%d: %q: %w", name, e.Line, e.ID, err))
+		} else if lacksSources(e, english) {
+			problems = append(problems, fmt.Errorf(`%s:%d: %q: the apps find their texts by the lines with "#:": run "make texts"`, name, e.Line, e.ID))
 		} else {
 			translated++
 		}
 	}
 	fmt.Fprintf(out, "%s: %d of %d texts are translated\n", name, translated, len(template.Entries))
 	return errors.Join(problems...)
+}
+
+// lacksSources reports whether a part of TelePlay uses a text, and the translation names no file of this part.
+func lacksSources(translation, english po.Entry) bool {
+	return slices.ContainsFunc(english.Sources, func(source string) bool {
+		part, _, _ := strings.Cut(source, "/")
+		return !slices.ContainsFunc(translation.Sources, func(named string) bool { return strings.HasPrefix(named, part) })
+	})
 }
 
 func checkHeader(tag string, file po.File, rules pluralRules) error {
@@ -76,7 +86,7 @@ func checkEntry(english po.Entry, forms []string, rules pluralRules) error {
 		case otherBraces(form) != otherBraces(english.ID):
 			return fmt.Errorf("%q differs in braces that belong to no placeholder", form)
 		case !slices.Equal(commandsIn(form), commandsIn(english.ID)):
-			return fmt.Errorf("%q has the commands %v, and needs %v, with no letter directly before or after them", form, commandsIn(form), commandsIn(english.ID))
+			return fmt.Errorf("%q has the commands %v, and needs %v, which no letter may touch", form, commandsIn(form), commandsIn(english.ID))
 		case strings.HasPrefix(form, "\n") != strings.HasPrefix(english.ID, "\n"), strings.HasSuffix(form, "\n") != strings.HasSuffix(english.ID, "\n"):
 			return fmt.Errorf("%q differs in a line break at its beginning or end", form)
 		case limit > 0 && utf8.RuneCountInString(form) > limit:

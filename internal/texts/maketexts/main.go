@@ -19,6 +19,7 @@ import (
 const (
 	languagesFolder = "internal/texts/languages"
 	templateName    = "template.pot"
+	templateComment = `Written by "make texts". To add a language, copy this file and fill in its header.`
 )
 
 const templateHeader = `Project-Id-Version: TelePlay
@@ -73,7 +74,7 @@ func writeTemplate(root string) error {
 	if err != nil {
 		return err
 	}
-	header := po.Entry{Comments: []string{`Written by "make texts". To add a language, copy this file and fill in its header.`}, Forms: []string{templateHeader}}
+	header := po.Entry{Comments: []string{templateComment}, Forms: []string{templateHeader}}
 	return writeFile(filepath.Join(root, languagesFolder, templateName), po.File{Header: header, Entries: entries})
 }
 

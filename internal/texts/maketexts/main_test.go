@@ -181,6 +181,18 @@ func TestUpdate(t *testing.T) {
 	update("2 of 4", `missing: "Press /start."`, `missing: "{count} film"`, "#, fuzzy, python-brace-format", "фильмов", `no source has it: "Send /start."`)
 }
 
+func TestTranslationsNameTheAppsThatUseThem(t *testing.T) {
+	root, path := sample(t, "ru.po", russian)
+	must(t, run(root, nil, io.Discard))
+	merged := contentOf(t, path)
+	for sources, valid := range map[string]bool{"bot/a.go web/src/renamed.ts": true, "bot/a.go": false, "": false} {
+		must(t, os.WriteFile(path, []byte(strings.ReplaceAll(merged, "web/src/a.ts", sources)), 0o644))
+		if err := run(root, []string{path}, io.Discard); (err == nil) != valid {
+			t.Errorf("%q: got the error %v", sources, err)
+		}
+	}
+}
+
 func TestNewLanguageFromTemplate(t *testing.T) {
 	root, _ := sample(t, "ru.po", russian)
 	must(t, run(root, nil, io.Discard))

@@ -107,7 +107,10 @@ func (f *formula) operation(level int) int {
 			a %= max(b, 1)
 			continue
 		}
-		results := map[string]bool{"||": a != 0 || b != 0, "&&": a != 0 && b != 0, "==": a == b, "!=": a != b, "<": a < b, "<=": a <= b, ">": a > b, ">=": a >= b}
+		results := map[string]bool{
+			"||": a != 0 || b != 0, "&&": a != 0 && b != 0,
+			"==": a == b, "!=": a != b, "<": a < b, "<=": a <= b, ">": a > b, ">=": a >= b,
+		}
 		a = oneIf(results[operator])
 	}
 	return a

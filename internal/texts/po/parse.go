@@ -68,7 +68,8 @@ var knownEscapes = strings.NewReplacer(`\\`, "", `\"`, "", `\n`, "", `\r`, "", `
 
 func (p *parser) comment(line string) {
 	e, mark := &p.entry, line[:min(2, len(line))]
-	switch text := strings.TrimSpace(line[len(mark):]); mark {
+	text := strings.TrimSpace(line[len(mark):])
+	switch mark {
 	case "#.":
 		e.Notes = append(e.Notes, text)
 	case "#:":
