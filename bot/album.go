@@ -97,14 +97,14 @@ func (b *Bot) addsFile(u teleplay.Update) bool {
 func (b *Bot) albumForwards(ctx context.Context, album []teleplay.Update) (list []teleplay.Forward, err error) {
 	documents := map[int64]bool{}
 	for _, u := range album {
-		if !b.addsFile(u) || documents[u.Media.Document] || uploadProblem(u) != "" {
+		if !b.addsFile(u) || documents[u.Media.Document] || uploadProblem(nil, u) != "" {
 			continue
 		}
 		seen, err := b.o.Library.Received(ctx, u.From.ID, u.Message)
 		if err != nil {
 			return nil, err
 		}
-		user, err := b.o.Library.SaveUser(ctx, u.From)
+		user, err := b.saveViewer(ctx, u.From)
 		if err != nil {
 			return nil, err
 		}

@@ -23,7 +23,7 @@ func (b *Bot) isAllowed(p teleplay.Person) bool {
 	return access.IsAllowed(p.ID, b.o.Allowed, *cmp.Or(b.joined.ids.Load(), new([]int64)))
 }
 
-func (b *Bot) isAdmin(user teleplay.User) bool { return slices.Contains(b.o.Admins, user.TelegramID) }
+func (b *Bot) isAdmin(user viewer) bool { return slices.Contains(b.o.Admins, user.TelegramID) }
 
 // readJoinRequests returns all join requests in the catalog, and updates the list that isAllowed uses.
 func (b *Bot) readJoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error) {

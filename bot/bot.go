@@ -37,6 +37,7 @@ type Bot struct {
 	duplicates chan duplicateToKeep
 	groups     cardGroups
 	chatLimits chatLimits
+	languages  *chatLanguages
 	sender     *sender
 	summaries  *summaries
 	// partsSent counts the sent messages of each unfinished reply that has several. Only sendReplies uses this map.
@@ -77,7 +78,8 @@ func New(options Options) *Bot {
 		earlyAnswers:    map[messageKey]teleplay.Outgoing{},
 		stored:          map[int64]teleplay.Stored{},
 	}
-	b.sender = &sender{talk: o.Talk, now: o.Now, log: o.Log}
+	b.languages = newChatLanguages(o.ChatLanguage)
+	b.sender = &sender{talk: o.Talk, languages: b.languages, now: o.Now, log: o.Log}
 	b.summaries = &summaries{Bot: b, shown: map[int64]shownProgress{}}
 	b.strangerAnswers = limiter{limit: 1, length: strangerAnswerInterval, now: o.Now}
 	b.allStrangerAnswers = limiter{limit: maxStrangerAnswers, length: strangerAnswerInterval, now: o.Now}

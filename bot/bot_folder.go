@@ -5,24 +5,26 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // This file lets people choose the folder for the files that they send, and tells them where their files are.
 
 // askBotFolder answers /saveto with one page of the folders.
-func (b *Bot) askBotFolder(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
+func (b *Bot) askBotFolder(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
 	if b.lacks.botFolders {
-		return say(whereFilesGo(teleplay.BotFolder{})), nil
+		return say(whereFilesGo(user.Language, teleplay.BotFolder{})), nil
 	}
 	chosen, err := b.o.BotFolders.Get(ctx, user.ID)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	all, err := b.o.Library.Folders(ctx, user.ID, nil)
-	return folderChoice(all, whereFilesGo(chosen)+" Which folder should receive them from now on?", page, "saveto", "savelist", "back_folders"), err
+	question := whereFilesGo(user.Language, chosen) + " " + user.T("Which folder should receive them from now on?")
+	return folderChoice(user.Language, all, question, page, "saveto", "savelist", "back_folders"), err
 }
 
-func (b *Bot) chooseBotFolder(ctx context.Context, user teleplay.User, folder int32) (teleplay.Outgoing, error) {
+func (b *Bot) chooseBotFolder(ctx context.Context, user viewer, folder int32) (teleplay.Outgoing, error) {
 	if b.lacks.botFolders {
 		return teleplay.Outgoing{}, unknownButton
 	}
@@ -34,56 +36,51 @@ func (b *Bot) chooseBotFolder(ctx context.Context, user teleplay.User, folder in
 		return teleplay.Outgoing{}, err
 	}
 	chosen, err := b.o.BotFolders.Get(ctx, user.ID)
-	m := say(whereFilesGo(chosen))
+	m := say(whereFilesGo(user.Language, chosen))
 	if chosen.OwnerName != "" {
-		m.Text += " They will belong to that person, and everybody who sees the folder will see them."
+		m.Text += " " + user.T("They will belong to that person, and everybody who sees the folder will see them.")
 	}
-	m.Buttons = [][]teleplay.Button{{{Text: "Choose another folder", Data: "savelist:1"}}}
+	m.Buttons = [][]teleplay.Button{{{Text: user.T("Choose another folder"), Data: "savelist:1"}}}
 	return m, err
 }
 
-const folderUnavailable = "The folder that you chose is deleted, or you may no longer add to it."
-
-func whereFilesGo(chosen teleplay.BotFolder) string {
-	const toRoot = "The files that you send me go to the top of your library."
+func whereFilesGo(l *texts.Language, chosen teleplay.BotFolder) string {
+	toRoot := l.T("The files that you send me go to the top of your library.")
 	switch {
 	case chosen.Unavailable:
-		return folderUnavailable + " " + toRoot
+		return l.T("The folder that you chose is deleted, or you may no longer add to it.") + " " + toRoot
 	case chosen.ID == 0:
 		return toRoot
+	case chosen.OwnerName == "":
+		return l.T("The files that you send me go to the folder {name}.", texts.Values{"name": safeText(chosen.Name)})
 	}
-	return "The files that you send me go to " + botFolderName(chosen) + "."
-}
-
-func botFolderName(chosen teleplay.BotFolder) string {
-	if chosen.OwnerName == "" {
-		return "the folder " + safeText(chosen.Name)
-	}
-	return "the folder " + safeText(chosen.Name) + ", shared by " + oneLine(chosen.OwnerName)
+	return l.T("The files that you send me go to the folder {name}, shared by {person}.",
+		texts.Values{"name": safeText(chosen.Name), "person": userName(l, chosen.OwnerName)})
 }
 
 // savedReply returns the whole reply about one new file, or about several.
-func (b *Bot) savedReply(ctx context.Context, o teleplay.Owed) (teleplay.Outgoing, error) {
+func (b *Bot) savedReply(ctx context.Context, l *texts.Language, o teleplay.Owed) (teleplay.Outgoing, error) {
 	files := o.Files
 	if o.File != nil {
 		files = []teleplay.File{*o.File}
 	}
-	user, note, err := b.botFolderNote(ctx, o.Chat, files)
+	user, note, err := b.botFolderNote(ctx, l, o.Chat, files)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := savedCards(files, o.Message)
+	m := savedCards(l, files, o.Message)
 	if o.File != nil {
 		m = b.savedCard(user, *o.File, o.Message)
 	}
 	m.Text += note
-	return b.explainPieces(ctx, m, files...)
+	return b.explainPieces(ctx, l, m, files...)
 }
 
 // botFolderNote returns the user of a chat, and a paragraph that says where the user's new files are. It is "" if the user has
 // chosen no folder.
-func (b *Bot) botFolderNote(ctx context.Context, chat int64, files []teleplay.File) (user teleplay.User, text string, err error) {
-	if user, err = b.o.Library.UserByTelegram(ctx, chat); isRefusal(err) { // a program that uses the catalog may add files for any chat
+func (b *Bot) botFolderNote(ctx context.Context, l *texts.Language, chat int64, files []teleplay.File) (user viewer, text string, err error) {
+	user.Language = l
+	if user.User, err = b.o.Library.UserByTelegram(ctx, chat); isRefusal(err) { // a program that uses the catalog may add files for any chat
 		return user, "", nil
 	}
 	if err != nil {
@@ -93,9 +90,12 @@ func (b *Bot) botFolderNote(ctx context.Context, chat int64, files []teleplay.Fi
 	switch {
 	case !slices.ContainsFunc(files, func(f teleplay.File) bool { return f.Folder == chosen.ID }):
 	case chosen.Unavailable:
-		text = "\n\n" + whereFilesGo(chosen) + " Send /saveto to choose another folder."
+		text = "\n\n" + whereFilesGo(l, chosen) + " " + l.T("Send /saveto to choose another folder.")
+	case chosen.ID != 0 && chosen.OwnerName == "":
+		text = "\n\n" + l.T("In the folder {name}. /saveto changes this.", texts.Values{"name": safeText(chosen.Name)})
 	case chosen.ID != 0:
-		text = "\n\nIn " + botFolderName(chosen) + ". /saveto changes this."
+		text = "\n\n" + l.T("In the folder {name}, shared by {person}. /saveto changes this.",
+			texts.Values{"name": safeText(chosen.Name), "person": userName(l, chosen.OwnerName)})
 	}
 	return user, text, err
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 	"golang.org/x/sync/errgroup"
 )
 
@@ -16,6 +17,8 @@ const (
 	pressAnswerTimeout = 900 * time.Millisecond
 	// maxParallelPresses is how many pressed buttons the bot handles at the same time at most.
 	maxParallelPresses = 8
+	// maxToastLength is the longest text that Telegram accepts in the answer to a press, in UTF-16 code units.
+	maxToastLength = 200
 )
 
 // handlePresses handles pressed buttons in parallel with messages, because people wait for the
@@ -45,26 +48,28 @@ func (b *Bot) handlePress(ctx context.Context, p teleplay.Press) {
 		defer close(answeredLate)
 		b.answerPress(ctx, p, "", false)
 	})
-	m, err := b.runPress(ctx, p)
-	text := loginOutcome(p, m)
+	l := b.languages.of(ctx, p.From)
+	result, err := b.runPress(ctx, l, p)
+	m, text := result.Outgoing, result.toast
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && !errors.Is(err, teleplay.ErrUnavailable) && e.Detail != "" {
-		text = e.Detail
+		text = errorText(l, err)
 	} else if err != nil {
 		b.o.Log.Warn("handling a pressed button failed", "user", p.From.ID, "err", err)
-		text = "That didn't work. Try again in a moment."
+		text = l.T("That didn't work. Try again in a moment.")
 	}
-	if timer.Stop() {
-		b.answerPress(ctx, p, text, err != nil)
+	toast, inTime := withDirection(l, say(text)).Text, timer.Stop()
+	if inTime {
+		b.answerPress(ctx, p, truncateText(toast, maxToastLength), err != nil)
 	} else {
 		<-answeredLate
-		if err != nil {
-			b.sendLateError(ctx, p, text)
-		}
+	}
+	if err != nil && (!inTime || utf16Len(toast) > maxToastLength) {
+		b.sendLateError(ctx, p, text)
 	}
 	if err != nil || m.Text == "" {
 		return
 	}
-	if err := b.o.Talk.Edit(ctx, p.From.ID, p.Message, truncateMessage(m)); err != nil && ctx.Err() == nil {
+	if err := b.o.Talk.Edit(ctx, p.From.ID, p.Message, b.sender.prepare(p.From.ID, m)); err != nil && ctx.Err() == nil {
 		b.o.Log.Warn("changing the message with the pressed button failed", "user", p.From.ID, "err", err)
 	}
 }
@@ -75,46 +80,40 @@ func (b *Bot) answerPress(ctx context.Context, p teleplay.Press, text string, al
 	}
 }
 
-// loginOutcome returns "Logged in" or "Refused" if m tells the result of a login, and "" for other
-// messages. The bot shows these words at once in its answer to the press, because changing the
-// message may take longer.
-func loginOutcome(p teleplay.Press, m teleplay.Outgoing) string {
-	if !strings.HasPrefix(p.Data, "login") { // other messages may begin with the name of a person or a file, which can be any text
-		return ""
-	}
-	for _, word := range []string{loggedIn, refused} {
-		if strings.HasPrefix(m.Text, word+": ") {
-			return word
-		}
-	}
-	return ""
+// pressResult is what a person sees after a press.
+type pressResult struct {
+	teleplay.Outgoing        // replaces the message with the button, unless it has no text
+	toast             string // appears at once, while changing the message may take longer
 }
 
-// runPress does what a pressed button is for. It returns the message that replaces the message with
-// the button; if the returned message has no text, the old message stays.
-func (b *Bot) runPress(ctx context.Context, p teleplay.Press) (teleplay.Outgoing, error) {
+// runPress does what a pressed button is for.
+func (b *Bot) runPress(ctx context.Context, l *texts.Language, p teleplay.Press) (pressResult, error) {
 	word, n, ok := parseData(p.Data)
 	if !ok {
-		return teleplay.Outgoing{}, unknownButton
+		return pressResult{}, unknownButton
 	}
 	user, err := b.o.Library.SaveUser(ctx, p.From)
 	if err != nil {
-		return teleplay.Outgoing{}, err
+		return pressResult{}, err
 	}
 	b.summaries.bursts.interrupt(p.From.ID)
 	// A pressed button ends the bot's open question in the chat, so the person's next text is no
 	// answer to this question.
 	if q, err := b.o.Library.Asked(ctx, user.TelegramID); err != nil {
-		return teleplay.Outgoing{}, err
+		return pressResult{}, err
 	} else if q.Kind != "" {
 		if err := b.o.Library.Ask(ctx, user.TelegramID, teleplay.Question{}); err != nil {
-			return teleplay.Outgoing{}, err
+			return pressResult{}, err
 		}
 	}
-	return b.runButton(ctx, user, word, n)
+	if strings.HasPrefix(word, "login") {
+		return b.runLoginButton(ctx, viewer{user, l}, word, n)
+	}
+	m, err := b.runButton(ctx, viewer{user, l}, word, n)
+	return pressResult{Outgoing: m}, err
 }
 
-// sendLateError sends an error as a message, because Telegram accepts only one answer to each press.
+// sendLateError sends an error as a message, because Telegram accepts only one short answer to each press.
 func (b *Bot) sendLateError(ctx context.Context, p teleplay.Press, text string) {
 	err := retrySend(ctx, func(ctx context.Context) error {
 		return b.sendMessage(ctx, p.From.ID, say(text), randomID("late answer "+p.Data, p.From.ID, p.Message))

@@ -103,18 +103,18 @@ var buttons = map[string][]string{
 // runButton does what a pressed button is for. It returns the message that replaces the message
 // with the button; if the returned message has no text, the old message stays. word and n are the
 // results of parseData.
-func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n []int32) (teleplay.Outgoing, error) {
+func (b *Bot) runButton(ctx context.Context, user viewer, word string, n []int32) (teleplay.Outgoing, error) {
 	switch word {
 	case "show_files":
 		return b.newestFiles(ctx, user, 1)
 	case "get_web_link":
 		return b.webLink(ctx, user)
 	case "help":
-		return b.help(), nil
+		return b.help(user.Language), nil
 	case "help_commands":
-		return helpPage(allCommands()), nil
+		return helpPage(user.Language, allCommands(user.Language)), nil
 	case "help_app":
-		return helpPage(installSteps(b.o.WebBase)), nil
+		return helpPage(user.Language, installSteps(user.Language, b.o.WebBase)), nil
 	case "file":
 		return b.showFile(ctx, user, n[0])
 	case "renamefile":
@@ -148,7 +148,7 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 	case "confirmemptytrash":
 		return b.emptyTrash(ctx, user, int(n[0]))
 	case "canceldel":
-		return say("Nothing was deleted."), nil
+		return say(user.T("Nothing was deleted.")), nil
 	case "back_folders":
 		return b.showFolder(ctx, user, 0, 1)
 	case "folder":
@@ -177,12 +177,6 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.askBotFolder(ctx, user, int(n[0]))
 	case "saveto":
 		return b.chooseBotFolder(ctx, user, n[0])
-	case "login", "loginwatch":
-		return b.answerLogin(ctx, user, n[0], int(n[1]), word == "loginwatch")
-	case "loginapp":
-		return b.approveAppLogin(ctx, user, n[0], n[1])
-	case "loginno":
-		return b.answerLogin(ctx, user, n[0], -1, false)
 	case "endsession":
 		return b.endSession(ctx, user, n[0])
 	case "logout_all_confirm":
@@ -190,7 +184,7 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 	case "logout_all_passwords":
 		return b.logOutAllWithPasswords(ctx, user)
 	case "logout_all_cancel":
-		return say("You are still logged in."), nil
+		return say(user.T("You are still logged in.")), nil
 	case "people", "person", "joinyes", "joinno", "allowperson", "removeperson", "offer", "offerfolder", "offerview", "offeradd", "offerend":
 		return b.runPeopleButton(ctx, user, word, n)
 	}

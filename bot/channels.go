@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // A person gets at most maxChannelOffers in an hour. /channels also lists the other channels.
@@ -16,11 +17,11 @@ const maxChannelOffers = 10
 const channelsPerPage = 10
 
 // channelHint returns a sentence for the end of a text about adding files.
-func (b *Bot) channelHint() string {
+func (b *Bot) channelHint(l *texts.Language) string {
 	if b.lacks.channels {
 		return ""
 	}
-	return " If your films are in a Telegram channel already, add me to it as an administrator."
+	return " " + l.T("If your films are in a Telegram channel already, add me to it as an administrator.")
 }
 
 // offerChannel asks a person who has added the bot to a channel whether to attach it.
@@ -28,101 +29,110 @@ func (b *Bot) offerChannel(ctx context.Context, person teleplay.Person, c attach
 	if _, err := b.readJoinRequests(ctx); err != nil || !b.isAllowed(person) || !b.channelOffers.add(person.ID) {
 		return err
 	}
-	m := appendCode(say("You have added me to the channel "), safeText(c.Title))
-	m.Text += ". Attach it to your library? It becomes a folder with all its files, and follows new posts. " +
-		"Nothing is copied, and I never write or delete there."
-	m.Buttons = [][]teleplay.Button{{attachButton("Attach", c.TelegramID)}}
+	l := b.languages.of(ctx, person)
+	m := formatted(l.T("You have added me to the channel {title}. Attach it to your library? It becomes a folder with all its files, and follows new posts. "+
+		"Nothing is copied, and I never write or delete there.", texts.Values{"title": asCode(c.Title)}))
+	m.Buttons = [][]teleplay.Button{{attachButton(l, l.T("Attach"), c.TelegramID)}}
 	return b.o.AddNotice(ctx, person.ID, m)
 }
 
 // The arguments of a button have 32 bits, so the id of a channel takes two: its last nine digits, and those before.
 const nineDigits = 1_000_000_000
 
-func attachButton(text string, channel int64) teleplay.Button {
-	return teleplay.Button{Text: shortName(text), Data: fmt.Sprintf("attach:%d:%d", -channel/nineDigits, -channel%nineDigits)}
+func attachButton(l *texts.Language, text string, channel int64) teleplay.Button {
+	return teleplay.Button{Text: shortLabel(l, text), Data: fmt.Sprintf("attach:%d:%d", -channel/nineDigits, -channel%nineDigits)}
 }
 
 func channelOfButton(n []int32) int64 { return -(int64(n[0])*nineDigits + int64(n[1])) }
 
-func (b *Bot) attachChannel(ctx context.Context, user teleplay.User, channel int64) (teleplay.Outgoing, error) {
+func (b *Bot) attachChannel(ctx context.Context, user viewer, channel int64) (teleplay.Outgoing, error) {
 	if b.lacks.channels {
 		return teleplay.Outgoing{}, unknownButton
 	}
-	c, err := b.o.Channels.Attach(ctx, user, attach.Request{TelegramID: channel})
+	c, err := b.o.Channels.Attach(ctx, user.User, attach.Request{TelegramID: channel})
 	// The reason stays in the chat while the person changes the channel. A second tap must not replace the confirmation.
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Detail != "" && e.Code != "already_attached" && !errors.Is(err, teleplay.ErrUnavailable) {
-		m := say("Not attached. " + e.Detail)
-		m.Buttons = [][]teleplay.Button{{attachButton("Try again", channel)}}
+		m := say(user.T("Not attached.") + " " + errorText(user.Language, err))
+		m.Buttons = [][]teleplay.Button{{attachButton(user.Language, user.T("Try again"), channel)}}
 		return m, nil
 	}
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := appendCode(say("Attached: "), safeText(c.Title))
-	m.Text += "\nI'm reading its posts, and I'll tell you when I'm done. You can play each file as soon as it appears."
-	m.Buttons = [][]teleplay.Button{{{Text: "Open the folder", Data: "folder:" + id(c.Folder)}, {Text: "Progress", Data: "page:channels:1"}}}
+	m := formatted(user.T("Attached: {title}", texts.Values{"title": asCode(c.Title)}))
+	m.Text += "\n" + user.T("I'm reading its posts, and I'll tell you when I'm done. You can play each file as soon as it appears.")
+	m.Buttons = [][]teleplay.Button{{{Text: user.T("Open the folder"), Data: "folder:" + id(c.Folder)}, {Text: user.T("Progress"), Data: "page:channels:1"}}}
 	return m, nil
 }
 
 // channelSummary is the one message after the first scan of a channel.
-func (b *Bot) channelSummary(c attach.Channel) teleplay.Outgoing {
-	m := appendCode(say("I have read the channel "), safeText(c.Title))
-	m.Text += " and added " + countOf(c.Files, "file") + ". New posts appear in its folder by themselves."
-	m.Buttons = [][]teleplay.Button{{{Text: "Open the folder", Data: "folder:" + id(c.Folder)}}}
-	return b.withLink(m, "Open the library", "")
+func (b *Bot) channelSummary(l *texts.Language, c attach.Channel) teleplay.Outgoing {
+	m := formatted(l.Plural(c.Files,
+		"I have read the channel {title} and added {count} file. New posts appear in its folder by themselves.",
+		"I have read the channel {title} and added {count} files. New posts appear in its folder by themselves.",
+		texts.Values{"title": asCode(c.Title)}))
+	m.Buttons = [][]teleplay.Button{{{Text: l.T("Open the folder"), Data: "folder:" + id(c.Folder)}}}
+	return b.withLink(l, m, l.T("Open the library"), "")
 }
 
 // showChannels lists the channels that the user can attach, and then the attached ones.
-func (b *Bot) showChannels(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
+func (b *Bot) showChannels(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
 	if b.lacks.channels {
-		return say("This server cannot attach channels."), nil
+		return say(user.T("This server cannot attach channels.")), nil
 	}
-	channels, candidates, err := b.o.Channels.List(ctx, user)
+	channels, candidates, err := b.o.Channels.List(ctx, user.User)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := say("You have attached no channel.")
+	m := say(user.T("You have attached no channel."))
 	if len(channels) > 0 {
-		m = say("You have attached " + countOf(len(channels), "channel") + ". You can detach one in the web app, under Settings.")
+		m = say(user.Plural(len(channels), "You have attached {count} channel.", "You have attached {count} channels."))
+		m.Text += " " + user.T("You can detach one in the web app, under Settings.")
 	}
-	m.Text += " To attach a channel, add me to it as an administrator."
+	m.Text += " " + user.T("To attach a channel, add me to it as an administrator.")
 	all := len(candidates) + len(channels)
 	from := min(page-1, all) * channelsPerPage
 	for i := from; i < min(from+channelsPerPage, all); i++ {
 		if i < len(candidates) {
-			m.Buttons = append(m.Buttons, []teleplay.Button{candidateButton(candidates[i])})
+			m.Buttons = append(m.Buttons, []teleplay.Button{candidateButton(user.Language, candidates[i])})
 			continue
 		}
 		c := channels[i-len(candidates)]
 		name := shortName(safeText(c.Title))
-		m.Text += "\n\n"
-		m = appendCode(m, name)
-		m.Text += "\n" + channelState(c)
+		m = appendFormatted(m, "\n\n"+user.Isolate(asCode(name))+"\n"+channelState(user.Language, c))
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "📁 " + name, Data: "folder:" + id(c.Folder)}})
 	}
-	m.Buttons = append(m.Buttons, pageButtons("page:channels", page, from+channelsPerPage < all)...)
-	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Refresh", Data: "page:channels:" + id(int32(page))}})
+	m.Buttons = append(m.Buttons, pageButtons(user.Language, "page:channels", page, from+channelsPerPage < all)...)
+	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Refresh"), Data: "page:channels:" + id(int32(page))}})
 	return m, nil
 }
 
-func candidateButton(c attach.Candidate) teleplay.Button {
+func candidateButton(l *texts.Language, c attach.Candidate) teleplay.Button {
 	if c.Storage {
-		return attachButton("Attach your own posts in the storage channel", c.TelegramID)
+		return attachButton(l, l.T("Attach your own posts in the storage channel"), c.TelegramID)
 	}
-	return attachButton("Attach "+safeText(c.Title), c.TelegramID)
+	return attachButton(l, l.T("Attach {title}", texts.Values{"title": shortName(safeText(c.Title))}), c.TelegramID)
 }
 
-func channelState(c attach.Channel) string {
-	files := countOf(c.Files, "file")
-	switch {
-	case c.State == attach.Scanning:
-		return fmt.Sprintf("Reading its posts: %d %%, %s so far.", min(100*int64(c.Scanned)/int64(max(c.ScanEnd, 1)), 99), files)
-	case c.State == attach.NoAccess:
-		return "I'm no longer in this channel. Add me again to play its " + files + "."
-	case c.State == attach.Protected:
-		return "This channel now forbids saving its content. Turn off \"Restrict Saving Content\" to play its " + files + "."
-	case len(c.BotsWithoutAccess) > 0:
-		return files + ". The channel lacks " + countOf(len(c.BotsWithoutAccess), "helper bot") + ", so downloads may be slower."
+func channelState(l *texts.Language, c attach.Channel) string {
+	switch c.State {
+	case attach.Scanning:
+		return l.Plural(c.Files, "Reading its posts: {percent} %, {count} file so far.", "Reading its posts: {percent} %, {count} files so far.",
+			texts.Values{"percent": min(100*int64(c.Scanned)/int64(max(c.ScanEnd, 1)), 99)})
+	case attach.NoAccess:
+		return l.Plural(c.Files,
+			"I'm no longer in this channel. Add me again to play its {count} file.",
+			"I'm no longer in this channel. Add me again to play its {count} files.")
+	case attach.Protected:
+		return l.Plural(c.Files,
+			"This channel now forbids saving its content. Turn off \"Restrict Saving Content\" to play its {count} file.",
+			"This channel now forbids saving its content. Turn off \"Restrict Saving Content\" to play its {count} files.")
 	}
-	return files + "."
+	text := l.Plural(c.Files, "{count} file.", "{count} files.")
+	if n := len(c.BotsWithoutAccess); n > 0 {
+		text += " " + l.Plural(n,
+			"The channel lacks {count} helper bot, so downloads may be slower.",
+			"The channel lacks {count} helper bots, so downloads may be slower.")
+	}
+	return text
 }

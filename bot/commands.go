@@ -7,36 +7,14 @@ import (
 	"unicode"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
 )
-
-// menu is the list of the bot's commands that Telegram shows when a person types a slash.
-var menu = []teleplay.Command{
-	{Name: "start", Description: "welcome message and a link to the web app"},
-	{Name: "myfiles", Description: "your ten newest files"},
-	{Name: "folders", Description: "browse and share your folders"},
-	{Name: "search", Description: "find a title or a file: /search night"},
-	{Name: "file", Description: "show the file with this id: /file 4821903"},
-	{Name: "newfolder", Description: "create a folder: /newfolder Films"},
-	{Name: "deletefolder", Description: "delete a folder: /deletefolder Films"},
-	{Name: "saveto", Description: "choose the folder for the files that you send me"},
-	{Name: "channels", Description: "add the films of your Telegram channels"},
-	{Name: "kept", Description: "see what is kept at home"},
-	{Name: "trash", Description: "restore deleted files and folders"},
-	{Name: "login", Description: "log in on a device: /login 482913, or get a code to type there"},
-	{Name: "web", Description: "get a link that logs you in to the web app"},
-	{Name: "sessions", Description: "see where you are logged in"},
-	{Name: "logout_all", Description: "log out on all devices"},
-	{Name: "people", Description: "for administrators: allow and remove people"},
-	{Name: "cancel", Description: "cancel what I asked you"},
-	{Name: "help", Description: "what I can do"},
-}
 
 // answerText returns the bot's answer to a text message, which may be a command, a title or the person's
 // answer to the bot's last question. The result question is the bot's question that the person's
 // next text may answer; it is empty if there is none. For most mistakes of the person, answerText
 // returns a message that explains the mistake, and no error.
-func (b *Bot) answerText(ctx context.Context, user teleplay.User, text string) (m teleplay.Outgoing, question teleplay.Question, err error) {
+func (b *Bot) answerText(ctx context.Context, user viewer, text string) (m teleplay.Outgoing, question teleplay.Question, err error) {
 	q, err := b.o.Library.Asked(ctx, user.TelegramID)
 	if err != nil {
 		return m, question, err
@@ -55,8 +33,8 @@ func (b *Bot) answerText(ctx context.Context, user teleplay.User, text string) (
 	}
 	m, found, err := b.find(ctx, user, text)
 	if errors.Is(err, teleplay.ErrInvalid) || err == nil && !found { // the text was probably no title
-		return say("Send me a video, music, a photo or any other file, and I'll add it to your library. Or send a title to search for it. " +
-			"Your last message matches no file. Send /help to see what else I can do."), question, nil
+		return say(user.T("Send me a video, music, a photo or any other file, and I'll add it to your library. Or send a title to search for it. " +
+			"Your last message matches no file. Send /help to see what else I can do.")), question, nil
 	}
 	return m, question, err
 }
@@ -84,18 +62,18 @@ func isCommandOrCode(text string) bool {
 	return command || code
 }
 
-func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest string, asked bool) (teleplay.Outgoing, error) {
+func (b *Bot) runCommand(ctx context.Context, user viewer, word, rest string, asked bool) (teleplay.Outgoing, error) {
 	switch word {
 	case "/start":
 		switch {
 		case rest == "", strings.HasPrefix(rest, teleplay.SetupStart):
-			return b.withWaitingNote(ctx, user, b.welcome(user.FirstName))
+			return b.withWaitingNote(ctx, user, b.welcome(user.Language, user.FirstName))
 		case rest == "web":
 			return teleplay.Outgoing{WebLink: true}, nil
 		}
 		return b.askAboutCode(ctx, user, rest, true)
 	case "/help":
-		return b.help(), nil
+		return b.help(user.Language), nil
 	case "/login":
 		if rest == "" {
 			return b.newLoginCode(ctx, user)
@@ -108,11 +86,11 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 	case "/file":
 		n, ok := parseArgument("id", onlyNumber(rest))
 		if !ok {
-			return say("To see a file, send its id: /file 4821903"), nil
+			return say(user.T("To see a file, send its id: /file 4821903")), nil
 		}
 		m, err := b.showFile(ctx, user, n)
 		if errors.Is(err, teleplay.ErrNotFound) {
-			return say("You have no file with this id. Send /myfiles to see your newest files."), nil
+			return say(user.T("You have no file with this id. Send /myfiles to see your newest files.")), nil
 		}
 		return m, err
 	case "/search":
@@ -139,47 +117,30 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 		return b.peopleCommand(ctx, user)
 	case "/cancel":
 		if asked {
-			return say("Cancelled. Nothing was changed."), nil
+			return say(user.T("Cancelled. Nothing was changed.")), nil
 		}
-		return say("There is nothing to cancel."), nil
+		return say(user.T("There is nothing to cancel.")), nil
 	}
 	if _, ok := loginCode(rest); ok {
 		return b.askAboutCode(ctx, user, rest, false)
 	}
-	return say("I don't know this command. Send /help to see what I can do."), nil
+	return say(user.T("I don't know this command. Send /help to see what I can do.")), nil
 }
 
 // say returns a message that has only text.
 func say(text string) teleplay.Outgoing { return teleplay.Outgoing{Text: text} }
 
-func (b *Bot) welcome(firstName string) teleplay.Outgoing {
-	name := safeText(firstName)
-	if name == "" {
-		name = "there"
+func (b *Bot) welcome(l *texts.Language, firstName string) teleplay.Outgoing {
+	hello := l.T("Hello there!")
+	if name := safeText(firstName); name != "" {
+		hello = l.T("Hello {name}!", texts.Values{"name": name})
 	}
-	return b.withLink(teleplay.Outgoing{
-		Text: "Hello " + name + "!\n\nSend me a film, music, a photo or any other file. Seconds later you can open it in your browser or on your TV." +
-			b.channelHint(),
+	return b.withLink(l, teleplay.Outgoing{
+		Text: hello + "\n\n" + l.T("Send me a film, music, a photo or any other file. Seconds later you can open it in your browser or on your TV.") +
+			b.channelHint(l),
 		Buttons: [][]teleplay.Button{
-			{{Text: "My files", Data: "show_files"}, {Text: "Folders", Data: "back_folders"}},
-			{{Text: "Log in to the web app", Data: "get_web_link"}},
+			{{Text: l.T("My files"), Data: "show_files"}, {Text: l.T("Folders"), Data: "back_folders"}},
+			{{Text: l.T("Log in to the web app"), Data: "get_web_link"}},
 		},
-	}, "Open the library", "")
-}
-
-// setCommands sends the bot's menu of commands to Telegram after each start, and tries again until
-// that succeeds.
-func (b *Bot) setCommands(ctx context.Context) error {
-	var wait backoff
-	for {
-		err := b.o.Talk.SetCommands(ctx, menu)
-		if err == nil || ctx.Err() != nil {
-			return nil
-		}
-		pause := wait.next(err)
-		b.o.Log.Warn("sending the bot's menu of commands to Telegram failed, retrying", "retry_in", pause, "err", err)
-		if sleep.For(ctx, pause) != nil {
-			return nil
-		}
-	}
+	}, l.T("Open the library"), "")
 }

@@ -39,25 +39,25 @@ func postOf(f teleplay.File, document int64) teleplay.Segment {
 
 // answerDuplicate replies that the user's library already has the file in u, as f. If f is in the
 // trash, answerDuplicate restores it.
-func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u teleplay.Update, f teleplay.File) error {
-	line, skipped := "You already have this file:", teleplay.SkippedFile{Name: ingest.FileName(u), Reason: "Already in your library"}
+func (b *Bot) answerDuplicate(ctx context.Context, user viewer, u teleplay.Update, f teleplay.File) error {
+	line, skipped := user.T("You already have this file:"), teleplay.SkippedFile{Name: ingest.FileName(u), Reason: user.T("Already in your library")}
 	if f.Segments != nil {
-		line = "You already have this piece. It is in this file:"
+		line = user.T("You already have this piece. It is in this file:")
 	} else if f.User != user.ID {
-		line = "This file is already in a folder that is shared with you:"
+		line = user.T("This file is already in a folder that is shared with you:")
 	}
 	if !f.Deleted.IsZero() {
 		if err := b.restoreWithSubtitles(ctx, user, f.ID); err != nil {
 			return err
 		}
-		line, skipped.Reason = "This file was in your trash. I restored it:", "Restored from your trash"
+		line, skipped.Reason = user.T("This file was in your trash. I restored it:"), user.T("Restored from your trash")
 	}
-	m, err := b.explainPieces(ctx, withHeading(line, b.card(user, f)), f)
+	m, err := b.explainPieces(ctx, user.Language, withHeading(line, b.card(user, f)), f)
 	if err != nil {
 		return err
 	}
 	if f.Segments == nil && f.User == user.ID {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Keep a second copy", Data: "keepdup:" + id(u.Message)}})
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Keep a second copy"), Data: "keepdup:" + id(u.Message)}})
 	}
 	m.ReplyTo = u.Message
 	return b.o.Library.Reply(ctx, teleplay.Answer{
@@ -73,7 +73,7 @@ func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u telepla
 // keepDuplicate tells handleUpdates to store a file a second time, although the library already has
 // it. Only handleUpdates stores files, one after the other: after a lost response Storage.Store
 // looks for the copy only among the storage channel's messages after the newest stored file.
-func (b *Bot) keepDuplicate(ctx context.Context, user teleplay.User, message int32) (teleplay.Outgoing, error) {
+func (b *Bot) keepDuplicate(ctx context.Context, user viewer, message int32) (teleplay.Outgoing, error) {
 	if _, err := b.o.Library.DuplicateUpload(ctx, user.ID, user.TelegramID, message); errors.Is(err, teleplay.ErrNotFound) {
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrNotFound, "", "This copy is already saved, or the file is gone. If you need it, send it again.")
 	} else if err != nil {
@@ -81,8 +81,8 @@ func (b *Bot) keepDuplicate(ctx context.Context, user teleplay.User, message int
 	}
 	select {
 	case b.duplicates <- duplicateToKeep{user, message}:
-		m := say("I'm saving a second copy. If you don't see it within a minute, tap the button again.")
-		m.Buttons = [][]teleplay.Button{{{Text: "Keep a second copy", Data: "keepdup:" + id(message)}}}
+		m := say(user.T("I'm saving a second copy. If you don't see it within a minute, tap the button again."))
+		m.Buttons = [][]teleplay.Button{{{Text: user.T("Keep a second copy"), Data: "keepdup:" + id(message)}}}
 		return m, nil
 	default:
 		return teleplay.Outgoing{}, teleplay.ErrUnavailable
@@ -92,7 +92,7 @@ func (b *Bot) keepDuplicate(ctx context.Context, user teleplay.User, message int
 // duplicateToKeep is a file that the user's library already has and that the user wants to keep as
 // a second copy. The field message is the id of the message that contains the file.
 type duplicateToKeep struct {
-	user    teleplay.User
+	user    viewer
 	message int32
 }
 
@@ -114,9 +114,9 @@ func (b *Bot) storeDuplicate(ctx context.Context, w duplicateToKeep) (waiting []
 		b.o.Log.Warn("storing a second copy of a file for a user failed", "user", w.user.TelegramID, "message", w.message, "err", err)
 		flood := floodWait(err)
 		if try == maxTries || !isTemporary(err) || flood > maxFloodWait {
-			m := teleplay.Outgoing{Text: notStoredText(err), ReplyTo: w.message}
+			m := teleplay.Outgoing{Text: notStoredText(w.user.Language, err), ReplyTo: w.message}
 			if isTemporary(err) {
-				m.Text = "I couldn't save the second copy right now. Try again in a few minutes."
+				m.Text = w.user.T("I couldn't save the second copy right now. Try again in a few minutes.")
 			}
 			err := retrySend(ctx, func(ctx context.Context) error {
 				return b.sendMessage(ctx, w.user.TelegramID, m, randomID("not copied", w.user.TelegramID, w.message))

@@ -32,7 +32,7 @@ func (b *Bot) answerEarly(ctx context.Context, u teleplay.Update, before []telep
 	if seen, err := b.o.Library.Received(ctx, l.chat, l.message); seen || err != nil {
 		return
 	}
-	user, err := b.o.Library.SaveUser(ctx, u.From)
+	user, err := b.saveViewer(ctx, u.From)
 	if err != nil {
 		return
 	}

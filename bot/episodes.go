@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -14,7 +15,7 @@ import (
 const episodesPerPage, maxSeasonButtons, seasonsPerRow = 10, 15, 5
 
 // episodeButtons returns a row for each episode on a page, and the rows that lead to other pages.
-func (b *Bot) episodeButtons(ctx context.Context, user teleplay.User, w works.Outline, page int) (rows [][]teleplay.Button, err error) {
+func (b *Bot) episodeButtons(ctx context.Context, user viewer, w works.Outline, page int) (rows [][]teleplay.Button, err error) {
 	pages := episodePages(w.Steps)
 	if len(pages) == 0 {
 		return nil, nil
@@ -33,17 +34,17 @@ func (b *Bot) episodeButtons(ctx context.Context, user teleplay.User, w works.Ou
 	files, err := b.o.Works.Files(ctx, user.ID, ids)
 	for i, s := range pages[page-1] {
 		if f := files[ids[i]]; f.Work != nil {
-			rows = append(rows, []teleplay.Button{b.episodeButton(f.File, s.Watched)})
+			rows = append(rows, []teleplay.Button{b.episodeButton(user.Language, f.File, s.Watched)})
 		}
 	}
 	list := "episodes:" + id(w.ID)
-	return slices.Concat(rows, pageButtons(list, page, page < len(pages)), seasonButtons(list, pages, page)), err
+	return slices.Concat(rows, pageButtons(user.Language, list, page, page < len(pages)), seasonButtons(user.Language, list, pages, page)), err
 }
 
 // episodePages begins a new page with each season.
 func episodePages(steps []works.Step) (pages [][]works.Step) {
 	for _, s := range steps {
-		if n := len(pages) - 1; n >= 0 && len(pages[n]) < episodesPerPage && seasonName(pages[n][0]) == seasonName(s) {
+		if n := len(pages) - 1; n >= 0 && len(pages[n]) < episodesPerPage && seasonOf(pages[n][0]) == seasonOf(s) {
 			pages[n] = append(pages[n], s)
 		} else {
 			pages = append(pages, []works.Step{s})
@@ -52,8 +53,9 @@ func episodePages(steps []works.Step) (pages [][]works.Step) {
 	return pages
 }
 
-func (b *Bot) episodeButton(f teleplay.File, watched bool) teleplay.Button {
-	text := shortName(cmp.Or(joinFacts(episodeNumber(f.Work), f.Work.Label), safeText(f.Name)))
+func (b *Bot) episodeButton(l *texts.Language, f teleplay.File, watched bool) teleplay.Button {
+	title := l.Isolate(shortName(oneLine(f.Work.Label)))
+	text := shortLabel(l, cmp.Or(joinFacts(episodeNumber(l, f.Work), title), shortName(safeText(f.Name))))
 	if watched {
 		text = "✓ " + text
 	}
@@ -64,12 +66,12 @@ func (b *Bot) episodeButton(f teleplay.File, watched bool) teleplay.Button {
 }
 
 // seasonButtons returns buttons for the seasons around that of a page, or none if there is only one season.
-func seasonButtons(list string, pages [][]works.Step, page int) [][]teleplay.Button {
+func seasonButtons(l *texts.Language, list string, pages [][]works.Step, page int) [][]teleplay.Button {
 	var all []teleplay.Button
 	shown := 0
 	for i, p := range pages {
-		if i == 0 || seasonName(p[0]) != seasonName(pages[i-1][0]) {
-			all = append(all, teleplay.Button{Text: seasonName(p[0]), Data: list + ":" + id(int32(i+1))})
+		if i == 0 || seasonOf(p[0]) != seasonOf(pages[i-1][0]) {
+			all = append(all, teleplay.Button{Text: seasonName(l, p[0]), Data: list + ":" + id(int32(i+1))})
 		}
 		if i+1 == page {
 			shown = len(all) - 1
@@ -83,30 +85,42 @@ func seasonButtons(list string, pages [][]works.Step, page int) [][]teleplay.But
 	return slices.Collect(slices.Chunk(all[:min(len(all), maxSeasonButtons)], seasonsPerRow))
 }
 
-func seasonName(s works.Step) string {
+// seasonOf returns 0 for a special.
+func seasonOf(s works.Step) int {
 	if s.Role == teleplay.RoleSpecial {
-		return "Specials"
+		return 0
 	}
-	return fmt.Sprint("S", max(s.Season, 1))
+	return max(s.Season, 1)
+}
+
+func seasonName(l *texts.Language, s works.Step) string {
+	if seasonOf(s) == 0 {
+		return l.T("Specials")
+	}
+	// Translators: Short for "Season 2". Five such buttons stand in one row.
+	return l.T("S{season}", texts.Values{"season": seasonOf(s)})
 }
 
 // episodeNumber returns a text such as "S2 E3", or "" for a file without such a number.
-func episodeNumber(w *teleplay.FileWork) (text string) {
-	switch {
-	case w == nil || !w.IsEpisode() || w.Episode == 0:
+func episodeNumber(l *texts.Language, w *teleplay.FileWork) (text string) {
+	if w == nil || !w.IsEpisode() || w.Episode == 0 {
 		return ""
-	case w.Role == teleplay.RoleSpecial:
-		text = fmt.Sprint("Special ", w.Episode)
-	case w.Season == 0:
-		text = fmt.Sprint("E", w.Episode)
-	default:
-		text = fmt.Sprintf("S%d E%d", w.Season, w.Episode)
 	}
+	episode := fmt.Sprint(w.Episode)
 	if w.LastEpisode > w.Episode {
-		text += fmt.Sprint("–", w.LastEpisode)
+		episode += fmt.Sprint("–", w.LastEpisode)
+	}
+	switch {
+	case w.Role == teleplay.RoleSpecial:
+		text = l.T("Special {number}", texts.Values{"number": episode})
+	case w.Season == 0:
+		// Translators: Short for "Episode 3".
+		text = l.T("E{episode}", texts.Values{"episode": episode})
+	default:
+		text = l.T("S{season} E{episode}", texts.Values{"season": w.Season, "episode": episode})
 	}
 	if w.Part > 0 {
-		text += fmt.Sprint(", part ", w.Part)
+		text = commaList(l, text, l.T("part {number}", texts.Values{"number": w.Part}))
 	}
 	return text
 }

@@ -2,14 +2,14 @@ package bot
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // showFile returns a message that describes a file, with buttons for what the user can do with the
 // file.
-func (b *Bot) showFile(ctx context.Context, user teleplay.User, n int32) (teleplay.Outgoing, error) {
+func (b *Bot) showFile(ctx context.Context, user viewer, n int32) (teleplay.Outgoing, error) {
 	f, err := b.o.Library.File(ctx, user.ID, n)
 	if err != nil {
 		return teleplay.Outgoing{}, err
@@ -20,38 +20,41 @@ func (b *Bot) showFile(ctx context.Context, user teleplay.User, n int32) (telepl
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}
-		m.Text += "\nin " + safeText(d.Name)
-		if d.OwnerName != "" {
-			m.Text += ", shared by " + oneLine(d.OwnerName)
+		if d.OwnerName == "" {
+			m.Text += "\n" + user.TIn("the folder of a file", "in {name}", texts.Values{"name": safeText(d.Name)})
+		} else {
+			m.Text += "\n" + user.TIn("the folder of a file", "in {name}, shared by {person}",
+				texts.Values{"name": safeText(d.Name), "person": userName(user.Language, d.OwnerName)})
 		}
 	}
 	if f.User == user.ID {
-		if m, err = b.explainPieces(ctx, m, f); err != nil {
+		if m, err = b.explainPieces(ctx, user.Language, m, f); err != nil {
 			return m, err
 		}
 	}
 	m, err = b.addFileKeeps(ctx, user, m, f)
-	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
+	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("My files"), Data: "show_files"}})
 	return m, err
 }
 
 // savedCard returns the bot's reply to a user's message that has brought one new file.
-func (b *Bot) savedCard(user teleplay.User, f teleplay.File, message int32) teleplay.Outgoing {
-	m := withHeading("Saved", b.card(user, f))
-	m.ReplyTo, m.Buttons = message, append(m.Buttons, b.keepFileButtons(f)...)
+func (b *Bot) savedCard(user viewer, f teleplay.File, message int32) teleplay.Outgoing {
+	m := withHeading(oneFileSaved.mark(user.Language, user.T("Saved")), b.card(user, f))
+	m.ReplyTo, m.Buttons = message, append(m.Buttons, b.keepFileButtons(user.Language, f)...)
 	return m
 }
 
 // savedCards returns one message that tells a user that several new files are saved. It is a reply
 // to the user's message with the id message.
-func savedCards(files []teleplay.File, message int32) teleplay.Outgoing {
-	m := say("Saved " + countOf(len(files), "file"))
-	m.ReplyTo = message
+func savedCards(l *texts.Language, files []teleplay.File, message int32) teleplay.Outgoing {
+	m := say(l.Plural(len(files), "Saved {count} file", "Saved {count} files"))
 	if len(files) > itemsPerPage {
-		m.Text += fmt.Sprintf(". Here are the first %d files:", itemsPerPage)
+		m.Text = l.Plural(len(files), "Saved {count} file.", "Saved {count} files.") + " " +
+			l.Plural(itemsPerPage, "Here is the first {count} file:", "Here are the first {count} files:")
 	}
-	m.Text += joinedNames(files)
-	m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{{Text: "My files", Data: "show_files"}})
+	m.ReplyTo = message
+	m.Text += joinedNames(l, files)
+	m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{{Text: l.T("My files"), Data: "show_files"}})
 	return m
 }
 
@@ -66,58 +69,68 @@ func withHeading(line string, m teleplay.Outgoing) teleplay.Outgoing {
 
 // describe returns a message that describes a file: its name in bold, its kind, size, duration and id.
 // The message also has a link to open the file.
-func (b *Bot) describe(f teleplay.File) teleplay.Outgoing {
-	name := safeText(f.Name)
-	text := name + "\n" + string(f.Kind) + ", " + teleplay.FormatSize(f.Size)
+func (b *Bot) describe(l *texts.Language, f teleplay.File) teleplay.Outgoing {
+	facts := commaList(l, kindName(l, f.Kind), l.Text(texts.Size(f.Size)))
 	if f.Duration > 0 {
-		text += ", " + formatDuration(f.Duration)
+		facts = commaList(l, facts, formatDuration(f.Duration))
 	}
-	text += "\nid " + id(f.ID)
+	// Translators: The number by which /file finds a file.
+	text := facts + "\n" + l.T("id {number}", texts.Values{"number": f.ID})
 	if f.Address.Attached {
-		text += "\nFrom an attached channel"
+		text += "\n" + l.T("From an attached channel")
 	}
 	if f.Joined {
-		text += "\nJoined from " + countOf(len(f.Segments), "piece")
+		text += "\n" + l.Plural(len(f.Segments), "Joined from {count} piece", "Joined from {count} pieces")
 	}
-	return b.withLink(teleplay.Outgoing{
-		Text:     text,
-		Entities: []teleplay.Entity{{Kind: "bold", Offset: 0, Length: utf16Len(name)}},
-	}, "Open", "/watch/"+id(f.ID))
+	return b.withLink(l, formatted(l.Isolate(asBold(f.Name))+"\n"+text), l.TIn("verb", "Open"), "/watch/"+id(f.ID))
+}
+
+func kindName(l *texts.Language, kind teleplay.FileKind) string {
+	switch kind {
+	case teleplay.Video:
+		return l.TIn("kind of file", "video")
+	case teleplay.Audio:
+		return l.TIn("kind of file", "audio")
+	case teleplay.Image:
+		return l.TIn("kind of file", "image")
+	}
+	return l.TIn("kind of file", "document")
 }
 
 // card returns a message that describes a file to a user. Its owner gets buttons to rename, move, share and
 // delete it.
-func (b *Bot) card(user teleplay.User, f teleplay.File) teleplay.Outgoing {
-	m := b.describe(f)
+func (b *Bot) card(user viewer, f teleplay.File) teleplay.Outgoing {
+	m := b.describe(user.Language, f)
 	if f.User != user.ID {
 		return m
 	}
-	share := teleplay.Button{Text: "Share", Data: "sharefile:" + id(f.ID)}
+	share := teleplay.Button{Text: user.TIn("verb", "Share"), Data: "sharefile:" + id(f.ID)}
 	if f.Link != nil && f.Link.Expires.After(b.o.Now()) {
-		share = teleplay.Button{Text: "Stop sharing", Data: "unsharefile:" + id(f.ID)}
+		share = teleplay.Button{Text: user.T("Stop sharing"), Data: "unsharefile:" + id(f.ID)}
 	}
 	m.Buttons = append(m.Buttons,
-		[]teleplay.Button{{Text: "Rename", Data: "renamefile:" + id(f.ID)}, {Text: "Move", Data: "move:" + id(f.ID)}},
-		[]teleplay.Button{share, {Text: "Delete", Data: "delfile:" + id(f.ID)}})
+		[]teleplay.Button{{Text: user.T("Rename"), Data: "renamefile:" + id(f.ID)}, {Text: user.T("Move"), Data: "move:" + id(f.ID)}},
+		[]teleplay.Button{share, {Text: user.T("Delete"), Data: "delfile:" + id(f.ID)}})
 	if f.Joined {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Separate", Data: "separate:" + id(f.ID)}})
+		// Translators: A verb: split a joined file into its pieces again.
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Separate"), Data: "separate:" + id(f.ID)}})
 	}
 	return m
 }
 
 // shareFile returns a message that describes a file and contains its public link. It makes the link
 // if the file has none.
-func (b *Bot) shareFile(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
+func (b *Bot) shareFile(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
 	url, err := b.o.Share(ctx, user.ID, file)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	m, err := b.showFile(ctx, user, file)
-	m.Text += "\n\nAnyone with this link can open the file without logging in:\n" + url
+	m.Text += "\n\n" + user.T("Anyone with this link can open the file without logging in:") + "\n" + url
 	return m, err
 }
 
-func (b *Bot) unshareFile(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
+func (b *Bot) unshareFile(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
 	f, err := b.ownFile(ctx, user, file)
 	if err == nil && f.Link != nil {
 		err = b.o.Library.DropLink(ctx, user.ID, f.Link.ID)
@@ -128,7 +141,7 @@ func (b *Bot) unshareFile(ctx context.Context, user teleplay.User, file int32) (
 	return b.showFile(ctx, user, file)
 }
 
-func (b *Bot) deleteFile(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
+func (b *Bot) deleteFile(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
 	f, err := b.o.Library.File(ctx, user.ID, file)
 	if err == nil {
 		_, err = b.o.Library.TrashFiles(ctx, user.ID, []int32{file}, true)
@@ -138,7 +151,7 @@ func (b *Bot) deleteFile(ctx context.Context, user teleplay.User, file int32) (t
 	}
 	m, err := b.deletedMessage(ctx, user, teleplay.Trashed{ID: file, Name: f.Name})
 	if f.Address.Attached {
-		m.Text += " This only removes it from the library: its post stays in the channel."
+		m.Text += " " + user.T("This only removes it from the library: its post stays in the channel.")
 	}
 	return m, err
 }

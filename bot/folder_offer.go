@@ -12,7 +12,7 @@ import (
 // only opens a question, because a double tap on Allow may press it.
 
 // runOfferButton is runButton for an administrator's buttons that begin with "offer". The parameter n is a page or a folder.
-func (b *Bot) runOfferButton(ctx context.Context, admin teleplay.User, word string, request, n int32) (teleplay.Outgoing, error) {
+func (b *Bot) runOfferButton(ctx context.Context, admin viewer, word string, request, n int32) (teleplay.Outgoing, error) {
 	r, err := b.findRequest(ctx, request)
 	switch {
 	case err != nil:
@@ -34,7 +34,7 @@ func (b *Bot) runOfferButton(ctx context.Context, admin teleplay.User, word stri
 	var share *teleplay.Share
 	switch word {
 	case "offerfolder":
-		return accessQuestion(f, member, "offer", ":"+id(request)+":"+id(n), "offer:"+id(request)+":"+id(int32(page))), nil
+		return accessQuestion(nil, f, member, "offer", ":"+id(request)+":"+id(n), "offer:"+id(request)+":"+id(int32(page))), nil
 	case "offerview", "offeradd":
 		share = &teleplay.Share{Member: person.ID, CanAdd: word == "offeradd"}
 	}
@@ -45,7 +45,7 @@ func (b *Bot) runOfferButton(ctx context.Context, admin teleplay.User, word stri
 }
 
 // offeredFolders returns the allowed person as a user, and the administrator's own folders at the top of the library.
-func (b *Bot) offeredFolders(ctx context.Context, admin teleplay.User, r teleplay.JoinRequest) (person teleplay.User, folders []teleplay.Folder, err error) {
+func (b *Bot) offeredFolders(ctx context.Context, admin viewer, r teleplay.JoinRequest) (person teleplay.User, folders []teleplay.Folder, err error) {
 	if person, err = b.o.Library.UserByTelegram(ctx, r.Person.ID); errors.Is(err, teleplay.ErrNotFound) { // an earlier version has allowed the person
 		person, err = b.o.Library.SaveUser(ctx, r.Person)
 	}
@@ -56,7 +56,7 @@ func (b *Bot) offeredFolders(ctx context.Context, admin teleplay.User, r telepla
 }
 
 // showFolderOffer returns the decision with one page of the folders, each with what the person may do there.
-func (b *Bot) showFolderOffer(ctx context.Context, admin teleplay.User, r teleplay.JoinRequest, page int) (teleplay.Outgoing, error) {
+func (b *Bot) showFolderOffer(ctx context.Context, admin viewer, r teleplay.JoinRequest, page int) (teleplay.Outgoing, error) {
 	person, folders, err := b.offeredFolders(ctx, admin, r)
 	if err != nil {
 		return teleplay.Outgoing{}, err
@@ -76,7 +76,7 @@ func (b *Bot) showFolderOffer(ctx context.Context, admin teleplay.User, r telepl
 		}
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: offerLabel(f, shares, person.ID), Data: "offerfolder:" + id(r.ID) + ":" + id(f.ID)}})
 	}
-	m.Buttons = append(m.Buttons, pageButtons("offer:"+id(r.ID), page, more)...)
+	m.Buttons = append(m.Buttons, pageButtons(nil, "offer:"+id(r.ID), page, more)...)
 	m.Buttons = append(m.Buttons, allPeopleButton())
 	return m, nil
 }
@@ -88,7 +88,7 @@ func offerLabel(f teleplay.Folder, shares []teleplay.Share, person int32) string
 	if len(shares) == 0 {
 		return "📁 " + name
 	}
-	label := member{name: name, share: &teleplay.Share{CanAdd: shares[0].CanAdd || shares[len(shares)-1].CanAdd}}.String()
+	label := member{name: name, share: &teleplay.Share{CanAdd: shares[0].CanAdd || shares[len(shares)-1].CanAdd}}.label(nil)
 	if shares[0].Member == 0 {
 		label += " (shared with everybody)"
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // itemsPerPage is how many items one message lists at most, for example of a folder or the trash.
@@ -25,13 +26,14 @@ func pageBounds(n, page int) (from, to int, more bool) {
 
 // pageButtons returns the buttons that open the previous and the next page of a list. The parameter
 // list is the callback data of these buttons without the page number.
-func pageButtons(list string, page int, more bool) [][]teleplay.Button {
+func pageButtons(l *texts.Language, list string, page int, more bool) [][]teleplay.Button {
 	var row []teleplay.Button
 	if page > 1 {
-		row = append(row, teleplay.Button{Text: "◀ Back", Data: list + ":" + id(int32(page-1))})
+		// Translators: The left one of two buttons, also in right-to-left languages. Its arrow points left.
+		row = append(row, teleplay.Button{Text: l.T("◀ Back"), Data: list + ":" + id(int32(page-1))})
 	}
 	if more {
-		row = append(row, teleplay.Button{Text: "More ▶", Data: list + ":" + id(int32(max(page, 1)+1))})
+		row = append(row, teleplay.Button{Text: l.T("More ▶"), Data: list + ":" + id(int32(max(page, 1)+1))})
 	}
 	if row == nil {
 		return nil
@@ -51,7 +53,7 @@ const (
 
 var listIDs = map[string]int32{"files": fileList, "trash": trashList, "sessions": sessionList, "kept": keepList, "channels": channelList}
 
-func (b *Bot) showPage(ctx context.Context, user teleplay.User, list int32, page int) (teleplay.Outgoing, error) {
+func (b *Bot) showPage(ctx context.Context, user viewer, list int32, page int) (teleplay.Outgoing, error) {
 	switch list {
 	case fileList:
 		return b.newestFiles(ctx, user, page)
@@ -67,10 +69,10 @@ func (b *Bot) showPage(ctx context.Context, user teleplay.User, list int32, page
 	return b.showFolder(ctx, user, list, page)
 }
 
-func folderButtons(folders []teleplay.Folder) [][]teleplay.Button {
+func folderButtons(l *texts.Language, folders []teleplay.Folder) [][]teleplay.Button {
 	var rows [][]teleplay.Button
 	for _, f := range folders {
-		rows = append(rows, []teleplay.Button{{Text: "📁 " + shortName(folderName(f)), Data: "folder:" + id(f.ID)}})
+		rows = append(rows, []teleplay.Button{{Text: "📁 " + shortName(folderName(l, f)), Data: "folder:" + id(f.ID)}})
 	}
 	return rows
 }

@@ -163,23 +163,26 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed, part int) error {
 	if err := b.sender.floodWaits.check(o.Chat, b.o.Now()); err != nil { // the bot creates no login link while Telegram accepts no message to this chat
 		return err
 	}
+	l, err := b.languages.read(ctx, teleplay.Person{ID: o.Chat})
+	if err != nil {
+		return err
+	}
 	m, purpose := o.Reply, "reply"
-	var err error
 	switch {
 	case part > 0:
 		m, purpose = m.Following[part-1], "reply "+strconv.Itoa(part)
 	case o.File != nil:
 		purpose = "card"
-		m, err = b.savedReply(ctx, o)
+		m, err = b.savedReply(ctx, l, o)
 	case len(o.Files) > 0:
 		purpose = "cards"
-		m, err = b.savedReply(ctx, o)
+		m, err = b.savedReply(ctx, l, o)
 	case o.RestoredTrash:
-		m = restoredTrashNotice()
+		m = restoredTrashNotice(l)
 	case o.Stolen != nil:
-		m, purpose = stolenLoginNotice(*o.Stolen), "stolen"
+		m, purpose = stolenLoginNotice(l, *o.Stolen), "stolen"
 	case o.Join != nil:
-		m, err = b.joinNotice(ctx, o.Chat, *o.Join)
+		m, err = b.joinNotice(ctx, l, o.Chat, *o.Join)
 	}
 	if err != nil {
 		return err
@@ -189,7 +192,7 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed, part int) error {
 		if err != nil {
 			return err
 		}
-		if m, err = b.webLink(ctx, user); err != nil {
+		if m, err = b.webLink(ctx, viewer{user, l}); err != nil {
 			return err
 		}
 	}

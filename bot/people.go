@@ -9,33 +9,36 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
-const everybodyAllowed = "AUTH_USERS is empty, so everybody who finds me may use this library. " +
-	"To decide who may join, put your Telegram id into AUTH_USERS and restart TelePlay."
+// Only administrators see the lists and the requests of this file, so these are not translated.
+
+var everybodyAllowed = texts.New("AUTH_USERS is empty, so everybody who finds me may use this library. " +
+	"To decide who may join, put your Telegram id into AUTH_USERS and restart TelePlay.")
 
 var noSuchRequest = teleplay.Fail(teleplay.ErrNotFound, "", "This request no longer exists. Send /people to see the current list.")
 
 // peopleCommand answers /people.
-func (b *Bot) peopleCommand(ctx context.Context, user teleplay.User) (teleplay.Outgoing, error) {
+func (b *Bot) peopleCommand(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
 	switch {
 	case len(b.o.Allowed) == 0:
-		return say(everybodyAllowed), nil
+		return say(user.Text(everybodyAllowed)), nil
 	case !b.isAdmin(user):
-		return say("Only administrators can allow and remove people. To invite somebody, ask the person to send me /start."), nil
+		return say(user.T("Only administrators can allow and remove people. To invite somebody, ask the person to send me /start.")), nil
 	}
 	return b.showPeople(ctx, 1)
 }
 
 // runPeopleButton does what a button about people is for, if an administrator has pressed it. The
 // first argument is the id of a join request, or the number of a page for the button "people".
-func (b *Bot) runPeopleButton(ctx context.Context, user teleplay.User, word string, arguments []int32) (teleplay.Outgoing, error) {
+func (b *Bot) runPeopleButton(ctx context.Context, user viewer, word string, arguments []int32) (teleplay.Outgoing, error) {
 	n := arguments[0]
 	switch {
 	case !b.isAdmin(user):
 		return teleplay.Outgoing{}, unknownButton
 	case len(b.o.Allowed) == 0:
-		return say(everybodyAllowed), nil
+		return say(user.Text(everybodyAllowed)), nil
 	}
 	switch word {
 	case "person":
@@ -71,7 +74,7 @@ func (b *Bot) showPeople(ctx context.Context, page int) (teleplay.Outgoing, erro
 		m = appendAccount(appendCode(m, personName(r.Person)), r.Person, ", ")
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: fmt.Sprintf("%d. %s", from+i+1, personName(r.Person)), Data: "person:" + id(r.ID)}})
 	}
-	m.Buttons = append(m.Buttons, pageButtons("people", page, more)...)
+	m.Buttons = append(m.Buttons, pageButtons(nil, "people", page, more)...)
 	always := strings.ReplaceAll(strings.Trim(fmt.Sprint(b.o.Allowed), "[]"), " ", ", ")
 	m.Text += fullNote(requests) + "\n\nAlways allowed, because they are in AUTH_USERS: " + always
 	return m, nil
@@ -95,7 +98,7 @@ func (b *Bot) findRequest(ctx context.Context, request int32) (teleplay.JoinRequ
 
 // decide changes the state of a join request, unless somebody has changed it since the bot showed
 // the button. In both cases the returned message says what counts now.
-func (b *Bot) decide(ctx context.Context, admin teleplay.User, request int32, from, to teleplay.JoinState) (teleplay.Outgoing, error) {
+func (b *Bot) decide(ctx context.Context, admin viewer, request int32, from, to teleplay.JoinState) (teleplay.Outgoing, error) {
 	r, changed, err := b.o.Library.DecideJoinRequest(ctx, teleplay.JoinDecision{
 		Request: request, From: from, To: to,
 		By:     personName(teleplay.Person{FirstName: admin.FirstName, LastName: admin.LastName}),
@@ -121,13 +124,15 @@ func (b *Bot) decide(ctx context.Context, admin teleplay.User, request int32, fr
 // withWaitingNote adds to a message for an administrator how many people wait for an answer. The
 // bot cannot write to an administrator who has never written to it, so the administrator may have
 // missed their requests.
-func (b *Bot) withWaitingNote(ctx context.Context, user teleplay.User, m teleplay.Outgoing) (teleplay.Outgoing, error) {
+func (b *Bot) withWaitingNote(ctx context.Context, user viewer, m teleplay.Outgoing) (teleplay.Outgoing, error) {
 	if !b.isAdmin(user) || len(b.o.Allowed) == 0 {
 		return m, nil
 	}
 	requests, err := b.readJoinRequests(ctx)
-	if n := countWaiting(requests); n > 0 {
-		m.Text += "\n\nYou have " + countOf(n, "request") + " to join. Send /people to answer."
+	if n := countWaiting(requests); n == 1 {
+		m.Text += "\n\nYou have 1 request to join. Send /people to answer."
+	} else if n > 1 {
+		m.Text += fmt.Sprintf("\n\nYou have %d requests to join. Send /people to answer.", n)
 	}
 	return m, err
 }

@@ -29,9 +29,10 @@ func (b *Bot) postpone(ctx context.Context, u teleplay.Update, cause error) bool
 	}
 	b.o.Log.Warn("a file is postponed, because Telegram reports errors for it", "user", u.From.ID, "message", u.Message, "err", cause)
 	b.postponedDue = time.After(0)
+	l := b.languages.of(ctx, u.From)
 	m := teleplay.Outgoing{
-		Text: "Not saved yet: Telegram reports an error for this file. " +
-			"I'll keep trying for a day and tell you the result. You don't need to send it again.",
+		Text: notSavedYet.mark(l, l.T("Not saved yet: Telegram reports an error for this file. "+
+			"I'll keep trying for a day and tell you the result. You don't need to send it again.")),
 		ReplyTo: u.Message,
 	}
 	if err := retrySend(ctx, func(ctx context.Context) error {
@@ -64,6 +65,7 @@ func (b *Bot) retryPostponed(ctx context.Context) {
 // bot to wait.
 func (b *Bot) tryPostponed(ctx context.Context, p teleplay.PostponedFile) (time.Duration, error) {
 	u := p.Update
+	u.From.Language = "" // the person may have changed it since
 	if !b.isAllowed(u.From) {
 		return 0, b.saveReply(ctx, u, teleplay.Outgoing{})
 	}
@@ -78,10 +80,11 @@ func (b *Bot) tryPostponed(ctx context.Context, p teleplay.PostponedFile) (time.
 	waited := now.Sub(p.Since)
 	if waited >= postponeLimit && (isFileError(err) || !isTemporary(err)) {
 		b.o.Log.Error("file that a user sent was not stored", "user", u.From.ID, "message", u.Message, "err", err)
-		m := failureReply(u)
+		l := b.languages.of(ctx, u.From)
+		m := failureReply(l, u)
 		if isFileError(err) {
-			m.Text = "Not saved: Telegram has reported an error for this file for a whole day. " +
-				"Download the file and send it to me again, or upload it in the web app."
+			m.Text = l.T("Not saved: Telegram has reported an error for this file for a whole day. " +
+				"Download the file and send it to me again, or upload it in the web app.")
 		}
 		return 0, b.saveReply(ctx, u, m)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // These are the kinds of questions that the bot asks and that a person answers with a text. The
@@ -26,20 +27,21 @@ const questionLifetime = 5 * time.Minute
 // askForName returns a message that asks the user for the name of a file or folder. The user's next
 // text answers the question. The parameter back is the callback data of the message's Cancel
 // button.
-func (b *Bot) askForName(ctx context.Context, user teleplay.User, kind string, target int32, text, back string) (teleplay.Outgoing, error) {
+func (b *Bot) askForName(ctx context.Context, user viewer, kind string, target int32, text, back string) (teleplay.Outgoing, error) {
 	q := teleplay.Question{Kind: kind, Target: target, Expires: b.o.Now().Add(questionLifetime)}
-	return teleplay.Outgoing{Text: text, Buttons: [][]teleplay.Button{{{Text: "Cancel", Data: back}}}}, b.o.Library.Ask(ctx, user.TelegramID, q)
+	return teleplay.Outgoing{Text: text, Buttons: [][]teleplay.Button{{{Text: user.T("Cancel"), Data: back}}}}, b.o.Library.Ask(ctx, user.TelegramID, q)
 }
 
-func (b *Bot) askFileName(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
+func (b *Bot) askFileName(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
 	f, err := b.ownFile(ctx, user, file)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return b.askForName(ctx, user, fileNameQuestion, file, "Send me the new name for "+safeText(f.Name)+".", "file:"+id(file))
+	text := user.T("Send me the new name for {name}.", texts.Values{"name": safeText(f.Name)})
+	return b.askForName(ctx, user, fileNameQuestion, file, text, "file:"+id(file))
 }
 
-func (b *Bot) askFolderName(ctx context.Context, user teleplay.User, folder int32) (teleplay.Outgoing, error) {
+func (b *Bot) askFolderName(ctx context.Context, user viewer, folder int32) (teleplay.Outgoing, error) {
 	f, err := b.o.Library.Folder(ctx, user.ID, folder)
 	if err != nil {
 		return teleplay.Outgoing{}, err
@@ -47,11 +49,12 @@ func (b *Bot) askFolderName(ctx context.Context, user teleplay.User, folder int3
 	if f.Access != teleplay.AccessOwner {
 		return teleplay.Outgoing{}, teleplay.ErrOwnerOnly
 	}
-	return b.askForName(ctx, user, folderNameQuestion, folder, "Send me the new name for the folder "+safeText(f.Name)+".", "folder:"+id(folder))
+	text := user.T("Send me the new name for the folder {name}.", texts.Values{"name": safeText(f.Name)})
+	return b.askForName(ctx, user, folderNameQuestion, folder, text, "folder:"+id(folder))
 }
 
-func (b *Bot) askNewFolder(ctx context.Context, user teleplay.User, parent int32) (teleplay.Outgoing, error) {
-	where, back := "", "back_folders"
+func (b *Bot) askNewFolder(ctx context.Context, user viewer, parent int32) (teleplay.Outgoing, error) {
+	text, back := user.T("Send me a name for the new folder."), "back_folders"
 	if parent != 0 {
 		f, err := b.o.Library.Folder(ctx, user.ID, parent)
 		if err != nil {
@@ -60,15 +63,15 @@ func (b *Bot) askNewFolder(ctx context.Context, user teleplay.User, parent int32
 		if f.Access == teleplay.AccessView {
 			return teleplay.Outgoing{}, teleplay.ErrViewOnly
 		}
-		where, back = " in "+safeText(f.Name), "folder:"+id(parent)
+		text, back = user.T("Send me a name for the new folder in {name}.", texts.Values{"name": safeText(f.Name)}), "folder:"+id(parent)
 	}
-	return b.askForName(ctx, user, newFolderQuestion, parent, "Send me a name for the new folder"+where+".", back)
+	return b.askForName(ctx, user, newFolderQuestion, parent, text, back)
 }
 
 // answerQuestion uses the user's text as the answer to the bot's question q, which asks for a name.
 // If the name is not allowed, the question stays open so that the user can send another name.
 func (b *Bot) answerQuestion(
-	ctx context.Context, user teleplay.User, q teleplay.Question, text string,
+	ctx context.Context, user viewer, q teleplay.Question, text string,
 ) (m teleplay.Outgoing, question teleplay.Question, err error) {
 	name, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
 	name = ingest.CleanName(name)
@@ -85,10 +88,10 @@ func (b *Bot) answerQuestion(
 	}
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && !errors.Is(err, teleplay.ErrUnavailable) {
 		if errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied) {
-			return say(e.Detail), question, nil
+			return say(errorText(user.Language, err)), question, nil
 		}
 		q.Expires = b.o.Now().Add(questionLifetime)
-		return say(e.Detail + " Send me another name, or /cancel."), q, nil
+		return say(errorText(user.Language, err) + " " + user.T("Send me another name, or /cancel.")), q, nil
 	}
 	return m, question, err
 }
@@ -96,7 +99,7 @@ func (b *Bot) answerQuestion(
 // renameFile renames a file. It adds the old extension to the new name if the new name has none.
 // Players need an extension to recognize the format, so the name of a video, audio or image file
 // must end with the extension of such a file.
-func (b *Bot) renameFile(ctx context.Context, user teleplay.User, file int32, name string) (teleplay.Outgoing, error) {
+func (b *Bot) renameFile(ctx context.Context, user viewer, file int32, name string) (teleplay.Outgoing, error) {
 	f, err := b.o.Library.File(ctx, user.ID, file)
 	if err != nil {
 		return teleplay.Outgoing{}, err

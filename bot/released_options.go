@@ -167,6 +167,9 @@ func setDefaults(p *botparts.Parts) {
 	p.BotFolders = cmp.Or[botparts.BotFolders](p.BotFolders, noBotFolders{})
 	p.AppLogins = cmp.Or[botparts.AppLogins](p.AppLogins, noAppLogins{})
 	p.Keeper = cmp.Or[botparts.Keeper](p.Keeper, noKeeper{})
+	if p.ChatLanguage == nil {
+		p.ChatLanguage = func(context.Context, int64) (string, string, error) { return "", "", nil }
+	}
 	if p.SetReadsAs == nil {
 		p.SetReadsAs = func(context.Context, int32, string) error { return nil }
 	}

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -23,16 +24,16 @@ const (
 )
 
 // search answers the command /search.
-func (b *Bot) search(ctx context.Context, user teleplay.User, words string) (teleplay.Outgoing, error) {
+func (b *Bot) search(ctx context.Context, user viewer, words string) (teleplay.Outgoing, error) {
 	if words == "" {
-		return say("To search, send a part of the name: /search night"), nil
+		return say(user.T("To search, send a part of the name: /search night")), nil
 	}
 	m, found, err := b.find(ctx, user, words)
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && errors.Is(err, teleplay.ErrInvalid) { // Files returns ErrInvalid if the search text is too long
-		return say(e.Detail), nil
+		return say(errorText(user.Language, err)), nil
 	}
 	if err == nil && !found {
-		return say("No results for " + safeText(words) + "."), nil
+		return say(user.T("No results for {words}.", texts.Values{"words": safeText(words)})), nil
 	}
 	return m, err
 }
@@ -49,7 +50,7 @@ type searchResults struct {
 }
 
 // find returns a message for each of the first works that match a search text, and one with buttons for all other results.
-func (b *Bot) find(ctx context.Context, user teleplay.User, text string) (m teleplay.Outgoing, found bool, err error) {
+func (b *Bot) find(ctx context.Context, user viewer, text string) (m teleplay.Outgoing, found bool, err error) {
 	if text == "" { // as in a message with only a location
 		return m, false, nil
 	}
@@ -65,7 +66,7 @@ func (b *Bot) find(ctx context.Context, user teleplay.User, text string) (m tele
 			return m, false, err
 		}
 	}
-	if list := r.list(); len(list.Buttons) > 0 || r.moreFiles {
+	if list := r.list(user.Language); len(list.Buttons) > 0 || r.moreFiles {
 		all = append(all, list)
 	}
 	if len(all) == 0 {
@@ -76,7 +77,7 @@ func (b *Bot) find(ctx context.Context, user teleplay.User, text string) (m tele
 }
 
 // searchLibrary lists the subtitles, artwork and NFO files of works only if no title and no other file matches.
-func (b *Bot) searchLibrary(ctx context.Context, user teleplay.User, text string) (*searchResults, error) {
+func (b *Bot) searchLibrary(ctx context.Context, user viewer, text string) (*searchResults, error) {
 	r := &searchResults{text: text, workFolders: map[int32]bool{}}
 	q := teleplay.FileQuery{Search: text, PerPage: filesPerSearchPage, HideCompanions: true}
 	l, err := b.o.Library.Files(ctx, user.ID, q) // it comes first, because it refuses a text that is too long
@@ -108,7 +109,7 @@ func (b *Bot) searchLibrary(ctx context.Context, user teleplay.User, text string
 }
 
 // findWorks adds the works to r. files are the files that match its text.
-func (b *Bot) findWorks(ctx context.Context, user teleplay.User, r *searchResults, files []teleplay.File) error {
+func (b *Bot) findWorks(ctx context.Context, user viewer, r *searchResults, files []teleplay.File) error {
 	words := plainWords(r.text)
 	if b.lacks.works || words == "" {
 		return nil
@@ -180,7 +181,7 @@ func (r *searchResults) addFiles(files []teleplay.File) {
 func (r *searchResults) isFolderOfWork(d teleplay.Folder) bool {
 	name := plainWords(d.Name)
 	return r.workFolders[d.ID] || slices.ContainsFunc(r.works, func(w works.Work) bool {
-		return w.Kind == teleplay.WorkSeries && (name == plainWords(w.Title) || w.Year != 0 && strings.HasPrefix(name, plainWords(workName(w))))
+		return w.Kind == teleplay.WorkSeries && (name == plainWords(w.Title) || w.Year != 0 && strings.HasPrefix(name, plainWords(workName(nil, w))))
 	})
 }
 
@@ -193,19 +194,19 @@ func (r *searchResults) cards() int {
 }
 
 // list returns the message for the results that get none of their own.
-func (r *searchResults) list() teleplay.Outgoing {
-	m := say("Found:")
+func (r *searchResults) list(l *texts.Language) teleplay.Outgoing {
+	m := say(l.T("Found:"))
 	if r.cards() > 0 {
-		m.Text = "Also found:"
+		m.Text = l.T("Also found:")
 	}
 	further := r.works[r.cards():]
 	if r.moreFiles || len(further) > maxFurtherWorks || len(r.folders) > maxFoundFolders {
-		m.Text = "Found more than I can show. Add more words to narrow the search."
+		m.Text = l.T("Found more than I can show. Add more words to narrow the search.")
 	}
 	for _, w := range further[:min(len(further), maxFurtherWorks)] {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: workIcon[w.Kind] + " " + shortName(workName(w)), Data: "sendwork:" + id(w.ID)}})
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: workIcon[w.Kind] + " " + shortName(workName(l, w)), Data: "sendwork:" + id(w.ID)}})
 	}
-	m.Buttons = append(m.Buttons, folderButtons(r.folders[:min(len(r.folders), maxFoundFolders)])...)
+	m.Buttons = append(m.Buttons, folderButtons(l, r.folders[:min(len(r.folders), maxFoundFolders)])...)
 	m.Buttons = append(m.Buttons, fileButtons(r.files[:min(len(r.files), itemsPerPage)])...)
 	return m
 }

@@ -23,6 +23,7 @@ func (b *Bot) sendMessage(ctx context.Context, chat int64, m teleplay.Outgoing, 
 // sender sends and edits messages. It makes no call for a chat while Telegram asks it to wait.
 type sender struct {
 	talk       Talk
+	languages  *chatLanguages
 	now        func() time.Time
 	log        *slog.Logger
 	floodWaits floodWaits
@@ -34,7 +35,7 @@ func (s *sender) send(ctx context.Context, chat int64, m teleplay.Outgoing, rand
 	if err := s.floodWaits.check(chat, s.now()); err != nil {
 		return 0, err
 	}
-	m = truncateMessage(m)
+	m = s.prepare(chat, m)
 	message, err := s.talk.Send(ctx, chat, m, random)
 	if errors.Is(err, teleplay.ErrInvalid) {
 		s.log.Error("Telegram rejected a message, sending only its text", "user", chat, "err", err)
@@ -52,10 +53,15 @@ func (s *sender) edit(ctx context.Context, chat int64, message int32, m teleplay
 	if err := s.floodWaits.check(chat, s.now()); err != nil {
 		return false, err
 	}
-	if err = s.talk.Edit(ctx, chat, message, truncateMessage(m)); isRefusal(err) {
+	if err = s.talk.Edit(ctx, chat, message, s.prepare(chat, m)); isRefusal(err) {
 		return false, nil
 	}
 	return err == nil, s.noteWait(chat, err)
+}
+
+// prepare returns a message as Telegram gets it.
+func (s *sender) prepare(chat int64, m teleplay.Outgoing) teleplay.Outgoing {
+	return truncateMessage(withDirection(s.languages.lastKnown(chat), m))
 }
 
 // noteWait remembers the wait that err asks for, and returns err.
@@ -72,17 +78,20 @@ func isRefusal(err error) bool {
 	return errors.Is(err, teleplay.ErrDenied) || errors.Is(err, teleplay.ErrInvalid) || errors.Is(err, teleplay.ErrNotFound)
 }
 
-// maxTextLength is the length of the longest text that Telegram accepts in a message, in UTF-16
-// code units.
-const maxTextLength = 4096
+// These are the longest texts that Telegram accepts in a message and below a photo, in UTF-16 code units.
+const maxTextLength, maxCaptionLength = 4096, 1024
 
 // truncateMessage shortens the text of a message to the length that Telegram accepts. A formatted
 // part of the text that does not fit completely loses its formatting.
 func truncateMessage(m teleplay.Outgoing) teleplay.Outgoing {
-	if utf16Len(m.Text) <= maxTextLength {
+	limit := maxTextLength
+	if m.PosterOf != 0 {
+		limit = maxCaptionLength
+	}
+	if utf16Len(m.Text) <= limit {
 		return m
 	}
-	m.Text = truncateText(m.Text, maxTextLength)
+	m.Text = truncateText(m.Text, limit)
 	m.Entities = slices.DeleteFunc(slices.Clone(m.Entities), func(e teleplay.Entity) bool { return e.Offset+e.Length > utf16Len(m.Text) })
 	return m
 }

@@ -1,56 +1,44 @@
 package bot
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // showSessions returns a message that lists the devices on which the user is logged in. Each device
 // has a button that logs it out.
-func (b *Bot) showSessions(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
+func (b *Bot) showSessions(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
 	all, err := b.o.Library.Sessions(ctx, user.ID)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	if len(all) == 0 {
-		return say("You are not logged in on any device. Use /login or /web to log in."), nil
+		return say(user.T("You are not logged in on any device. Use /login or /web to log in.")), nil
 	}
 	profiles, err := b.profileNames(ctx, user)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := say("You are logged in on these devices. Tap one to log it out.\n")
+	m := say(user.T("You are logged in on these devices. Tap one to log it out.") + "\n")
 	from, to, more := pageBounds(len(all), page)
 	for i, s := range all[from:to] {
-		m.Text += fmt.Sprintf("\n%d. ", from+i+1)
-		m = appendCode(m, deviceName(s.DeviceName))
-		if s.Kind == teleplay.AppCode { // one device may have a login for each app and profile
-			m = appendApp(m, s.Client)
-			if name, has := profiles[s.Profile]; has {
-				m.Text += ", profile "
-				m = appendCode(m, name)
-			}
-		}
-		m.Text += fmt.Sprintf(", address %s, last seen %s", s.Address, timeAgo(b.o.Now().Sub(s.LastSeen)))
-		if s.Scope != teleplay.ScopeAll {
-			m.Text += ", may " + s.Scope.Allows()
-		}
-		label := fmt.Sprintf("Log out device %d: %s", from+i+1, shortName(deviceName(s.DeviceName)))
+		m = appendFormatted(m, fmt.Sprintf("\n%d. %s", from+i+1, sessionLine(user.Language, s, profiles, b.o.Now())))
+		label := user.T("Log out device {number}: {device}", texts.Values{"number": from + i + 1, "device": shortName(deviceName(user.Language, s.DeviceName))})
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: label, Data: "endsession:" + id(s.ID)}})
 	}
-	m.Buttons = append(m.Buttons, pageButtons("page:sessions", page, more)...)
+	m.Buttons = append(m.Buttons, pageButtons(user.Language, "page:sessions", page, more)...)
 	return m, nil
 }
 
 // endSession logs the user out on one device. If the user has confirmed a login code, but the
 // device has not logged in with it yet, endSession makes the code invalid. A session has the same
 // id as its login code.
-func (b *Bot) endSession(ctx context.Context, user teleplay.User, session int32) (teleplay.Outgoing, error) {
+func (b *Bot) endSession(ctx context.Context, user viewer, session int32) (teleplay.Outgoing, error) {
 	err := b.o.Library.EndSession(ctx, user.ID, session)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		c, answered := b.o.Library.AnswerCode(ctx, session, user.ID, -1)
@@ -70,7 +58,7 @@ func (b *Bot) endSession(ctx context.Context, user teleplay.User, session int32)
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrNotFound, "", "This device is already logged out.")
 	}
 	m, err := b.showSessions(ctx, user, 1)
-	return withHeading("Logged out.", m), err
+	return withHeading(user.T("Logged out."), m), err
 }
 
 // AppPasswords lists and deletes the app passwords of a user. If the Library has these methods too,
@@ -82,37 +70,39 @@ type AppPasswords interface {
 
 // withPasswordOffer adds to a message that the user has app passwords, if so, and a button that logs
 // out everywhere and deletes them.
-func (b *Bot) withPasswordOffer(ctx context.Context, user teleplay.User, m teleplay.Outgoing) (teleplay.Outgoing, error) {
+func (b *Bot) withPasswordOffer(ctx context.Context, user viewer, m teleplay.Outgoing) (teleplay.Outgoing, error) {
 	l, ok := b.o.Library.(AppPasswords)
 	if !ok {
 		return m, nil
 	}
 	passwords, err := l.AppPasswords(ctx, user.ID)
 	if len(passwords) > 0 {
-		m.Text += "\n\nYou have " + countOf(len(passwords), "app password") + " for players and other programs. An app password works until you delete it."
-		m.Buttons = slices.Insert(m.Buttons, 0, []teleplay.Button{{Text: "Log out and delete app passwords", Data: "logout_all_passwords"}})
+		m.Text += "\n\n" + user.Plural(len(passwords),
+			"You have {count} app password for players and other programs. An app password works until you delete it.",
+			"You have {count} app passwords for players and other programs. An app password works until you delete it.")
+		m.Buttons = slices.Insert(m.Buttons, 0, []teleplay.Button{{Text: user.T("Log out and delete app passwords"), Data: "logout_all_passwords"}})
 	}
 	return m, err
 }
 
 // askLogOutAll returns a message that asks the user to confirm /logout_all.
-func (b *Bot) askLogOutAll(ctx context.Context, user teleplay.User) (teleplay.Outgoing, error) {
+func (b *Bot) askLogOutAll(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
 	return b.withPasswordOffer(ctx, user, teleplay.Outgoing{
-		Text:    "Log out everywhere, in every browser and on every TV?",
-		Buttons: [][]teleplay.Button{{{Text: "Log out everywhere", Data: "logout_all_confirm"}, {Text: "Cancel", Data: "logout_all_cancel"}}},
+		Text:    user.T("Log out everywhere, in every browser and on every TV?"),
+		Buttons: [][]teleplay.Button{{{Text: user.T("Log out everywhere"), Data: "logout_all_confirm"}, {Text: user.T("Cancel"), Data: "logout_all_cancel"}}},
 	})
 }
 
-func (b *Bot) logOutAll(ctx context.Context, user teleplay.User) (teleplay.Outgoing, error) {
+func (b *Bot) logOutAll(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
 	if err := b.o.Library.EndSessions(ctx, user.ID); err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return b.withPasswordOffer(ctx, user, say("You are logged out everywhere. Use /login or /web to log in again."))
+	return b.withPasswordOffer(ctx, user, say(user.T("You are logged out everywhere. Use /login or /web to log in again.")))
 }
 
 // logOutAllWithPasswords also deletes the user's app passwords. The sessions end first, so that none
 // of them can make a new password.
-func (b *Bot) logOutAllWithPasswords(ctx context.Context, user teleplay.User) (teleplay.Outgoing, error) {
+func (b *Bot) logOutAllWithPasswords(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
 	l, ok := b.o.Library.(AppPasswords)
 	if !ok {
 		return teleplay.Outgoing{}, unknownButton
@@ -126,21 +116,15 @@ func (b *Bot) logOutAllWithPasswords(ctx context.Context, user teleplay.User) (t
 			return teleplay.Outgoing{}, err
 		}
 	}
-	return say("You are logged out everywhere, and your app passwords are deleted. Use /login or /web to log in again."), err
+	return say(user.T("You are logged out everywhere, and your app passwords are deleted. Use /login or /web to log in again.")), err
 }
 
 // stolenLoginNotice returns a message that tells a user that a login session has ended because two
 // clients used its refresh token.
-func stolenLoginNotice(s teleplay.Session) teleplay.Outgoing {
-	device := deviceName(s.DeviceName)
-	text := "I logged out " + device + " (" + s.Address + ") because someone used a copy of its login. " +
-		"This can happen when you restore a device from a backup, but also when the login was stolen. " +
-		"Log in on this device again. " +
-		"If you can't explain the copy, check your other logins with /sessions, or log out everywhere with /logout_all."
-	return withCode(say(text), 0, device)
-}
-
-// deviceName returns the name of a device as the bot shows it, or "a device" if it has none.
-func deviceName(name string) string {
-	return cmp.Or(teleplay.DeviceName(safeText(name)), "a device")
+func stolenLoginNotice(l *texts.Language, s teleplay.Session) teleplay.Outgoing {
+	return formatted(l.T("I logged out {device} ({address}) because someone used a copy of its login. "+
+		"This can happen when you restore a device from a backup, but also when the login was stolen. "+
+		"Log in on this device again. "+
+		"If you can't explain the copy, check your other logins with /sessions, or log out everywhere with /logout_all.",
+		texts.Values{"device": asCode(deviceName(l, s.DeviceName)), "address": s.Address}))
 }

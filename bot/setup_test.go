@@ -68,6 +68,7 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*bot.
 				}
 			},
 		}}
+		h.options.Parts.ChatLanguage = db.Parts().ChatLanguage
 		for _, f := range change {
 			f(&h.options)
 		}
@@ -82,6 +83,7 @@ func (h *testBot) run() {
 	ctx, cancel := context.WithCancel(h.t.Context())
 	done := make(chan error, 1)
 	b := bot.New(h.options)
+	b.AddLanguages(testLanguages)
 	h.running = b
 	go func() { done <- b.Run(ctx) }()
 	h.stop = func() {

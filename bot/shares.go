@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // member is a person who can get access to a shared folder.
@@ -16,7 +17,7 @@ type member struct {
 
 // members returns a folder of the user, and its present and possible members: first everybody,
 // then the other people by name. A person who is no longer allowed is listed while a share remains.
-func (b *Bot) members(ctx context.Context, user teleplay.User, folder int32) (f teleplay.Folder, list []member, err error) {
+func (b *Bot) members(ctx context.Context, user viewer, folder int32) (f teleplay.Folder, list []member, err error) {
 	shares, err := b.o.Library.Shares(ctx, user.ID, folder)
 	if err != nil {
 		return f, nil, err
@@ -29,48 +30,48 @@ func (b *Bot) members(ctx context.Context, user teleplay.User, folder int32) (f 
 	for _, s := range shares {
 		byMember[s.Member] = &s
 	}
-	list = []member{{0, "Everybody", byMember[0]}}
+	list = []member{{0, user.T("Everybody"), byMember[0]}}
 	for _, u := range others {
 		if byMember[u.ID] != nil || b.isAllowed(teleplay.Person{ID: u.TelegramID}) {
-			list = append(list, member{u.ID, shortName(oneLine(u.Name())), byMember[u.ID]})
+			list = append(list, member{u.ID, shortName(userName(user.Language, u.Name())), byMember[u.ID]})
 		}
 	}
 	f, err = b.o.Library.Folder(ctx, user.ID, folder)
 	return f, list, err
 }
 
-func (m member) String() string {
+func (m member) label(l *texts.Language) string {
 	switch {
 	case m.share == nil:
 		return m.name
 	case m.share.CanAdd:
-		return "✅ " + m.name + ": may view and add"
+		return "✅ " + l.Isolate(m.name) + ": " + l.TIn("a permission, after a name or Everybody", "may view and add")
 	}
-	return "✅ " + m.name + ": may view"
+	return "✅ " + l.Isolate(m.name) + ": " + l.TIn("a permission, after a name or Everybody", "may view")
 }
 
 // showShares returns a message that shows the members of a folder, with a button for each possible
 // member.
-func (b *Bot) showShares(ctx context.Context, user teleplay.User, folder int32, page int) (teleplay.Outgoing, error) {
+func (b *Bot) showShares(ctx context.Context, user viewer, folder int32, page int) (teleplay.Outgoing, error) {
 	f, members, err := b.members(ctx, user, folder)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := say("Who may see the folder " + safeText(f.Name) + " and everything in it? Tap a name to change this.")
+	m := say(user.T("Who may see the folder {name} and everything in it? Tap a name to change this.", texts.Values{"name": safeText(f.Name)}))
 	if len(members) == 1 {
-		m.Text += "\n\nOther people appear here after they have sent me /start and may use this library."
+		m.Text += "\n\n" + user.T("Other people appear here after they have sent me /start and may use this library.")
 	}
 	from, to, more := pageBounds(len(members), page)
 	for _, who := range members[from:to] {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: who.String(), Data: "sharewith:" + id(folder) + ":" + id(who.id)}})
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: who.label(user.Language), Data: "sharewith:" + id(folder) + ":" + id(who.id)}})
 	}
-	m.Buttons = append(m.Buttons, pageButtons("sharefolder:"+id(folder), page, more)...)
-	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Done", Data: "folder:" + id(folder)}})
+	m.Buttons = append(m.Buttons, pageButtons(user.Language, "sharefolder:"+id(folder), page, more)...)
+	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Done"), Data: "folder:" + id(folder)}})
 	return m, nil
 }
 
 // findMember returns a folder of the user and one of the results of members, with its index there.
-func (b *Bot) findMember(ctx context.Context, user teleplay.User, folder, who int32) (f teleplay.Folder, m member, at int, err error) {
+func (b *Bot) findMember(ctx context.Context, user viewer, folder, who int32) (f teleplay.Folder, m member, at int, err error) {
 	f, members, err := b.members(ctx, user, folder)
 	if err != nil {
 		return f, m, 0, err
@@ -82,33 +83,40 @@ func (b *Bot) findMember(ctx context.Context, user teleplay.User, folder, who in
 }
 
 // askAccess returns a message that asks the owner what one member may do in a folder.
-func (b *Bot) askAccess(ctx context.Context, user teleplay.User, folder, who int32) (teleplay.Outgoing, error) {
+func (b *Bot) askAccess(ctx context.Context, user viewer, folder, who int32) (teleplay.Outgoing, error) {
 	f, member, _, err := b.findMember(ctx, user, folder, who)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := accessQuestion(f, member, "share", ":"+id(folder)+":"+id(who), "sharefolder:"+id(folder))
+	m := accessQuestion(user.Language, f, member, "share", ":"+id(folder)+":"+id(who), "sharefolder:"+id(folder))
 	if who == 0 && len(b.o.Allowed) == 0 {
-		m.Text += "\n\nThis library is open: everybody who finds this bot will see the folder."
+		m.Text += "\n\n" + user.T("This library is open: everybody who finds this bot will see the folder.")
 	}
 	return m, nil
 }
 
 // accessQuestion asks what a member may do in a folder. The callback data of each answer begins with word, continues
 // with "view", "add" or "end", and ends with the arguments.
-func accessQuestion(f teleplay.Folder, member member, word, arguments, cancel string) teleplay.Outgoing {
-	m := appendCode(say("What may "), member.name)
-	m.Text += " do in the folder " + safeText(f.Name) + "? What others add will belong to you. Only you can rename, move or delete anything there."
-	m.Buttons = [][]teleplay.Button{{{Text: "View", Data: word + "view" + arguments}, {Text: "View and add", Data: word + "add" + arguments}}}
-	if member.share != nil {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Stop sharing", Data: word + "end" + arguments}})
+func accessQuestion(l *texts.Language, f teleplay.Folder, member member, word, arguments, cancel string) teleplay.Outgoing {
+	m := formatted(l.T("What may {person} do in the folder {name}?", texts.Values{"person": asCode(member.name), "name": safeText(f.Name)}))
+	// Translators: "Everybody" is no name here, but all people of the library.
+	if everybody := texts.New("What may Everybody do in the folder {name}?", texts.Values{"name": safeText(f.Name)}); member.id == 0 && l.Has(everybody) {
+		m = say(l.Text(everybody)) // only English can use this word like a name
 	}
-	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Cancel", Data: cancel}})
+	m.Text += " " + l.T("What others add will belong to you. Only you can rename, move or delete anything there.")
+	m.Buttons = [][]teleplay.Button{{
+		{Text: l.TIn("permission", "View"), Data: word + "view" + arguments},
+		{Text: l.T("View and add"), Data: word + "add" + arguments},
+	}}
+	if member.share != nil {
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: l.T("Stop sharing"), Data: word + "end" + arguments}})
+	}
+	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: l.T("Cancel"), Data: cancel}})
 	return m
 }
 
 // changeShare replaces the share of a folder for one member, and shows the members; nil ends the share.
-func (b *Bot) changeShare(ctx context.Context, user teleplay.User, folder, who int32, share *teleplay.Share) (teleplay.Outgoing, error) {
+func (b *Bot) changeShare(ctx context.Context, user viewer, folder, who int32, share *teleplay.Share) (teleplay.Outgoing, error) {
 	_, _, at, err := b.findMember(ctx, user, folder, who)
 	if err == nil {
 		err = b.setShare(ctx, user, folder, who, share)
@@ -119,7 +127,7 @@ func (b *Bot) changeShare(ctx context.Context, user teleplay.User, folder, who i
 	return b.showShares(ctx, user, folder, at/itemsPerPage+1)
 }
 
-func (b *Bot) setShare(ctx context.Context, user teleplay.User, folder, who int32, share *teleplay.Share) error {
+func (b *Bot) setShare(ctx context.Context, user viewer, folder, who int32, share *teleplay.Share) error {
 	b.sharing.Lock()
 	defer b.sharing.Unlock()
 	shares, err := b.o.Library.Shares(ctx, user.ID, folder)
@@ -135,16 +143,16 @@ func (b *Bot) setShare(ctx context.Context, user teleplay.User, folder, who int3
 
 // folderName returns the name of a folder for a list. The top folder of a share also has the name of its
 // owner, because the user may have an own folder with the same name.
-func folderName(f teleplay.Folder) string {
+func folderName(l *texts.Language, f teleplay.Folder) string {
 	if f.Shared && f.OwnerName != "" {
-		return safeText(f.Name) + " (" + oneLine(f.OwnerName) + ")"
+		return safeText(f.Name) + " (" + userName(l, f.OwnerName) + ")"
 	}
 	return safeText(f.Name)
 }
 
 // ownFile returns a file that the user may change. Old messages still have buttons for a file that the
 // user has since moved into a shared folder.
-func (b *Bot) ownFile(ctx context.Context, user teleplay.User, file int32) (teleplay.File, error) {
+func (b *Bot) ownFile(ctx context.Context, user viewer, file int32) (teleplay.File, error) {
 	f, err := b.o.Library.File(ctx, user.ID, file)
 	if err == nil && f.User != user.ID {
 		err = teleplay.ErrOwnerOnly

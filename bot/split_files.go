@@ -4,32 +4,29 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
-const (
-	archiveNotice = "Pieces of an archive can't be played, and I don't join them. Unpack the archive on your computer and add its files."
-	// maxExplainedSets is how many split files one message explains.
-	maxExplainedSets = 5
-)
+// maxExplainedSets is how many split files one message explains.
+const maxExplainedSets = 5
 
 // This file tells people what has become of the pieces that they have sent.
 
 // explainPieces adds to a message about files of one owner a paragraph for each set of pieces among them, and
 // the buttons that join sets.
-func (b *Bot) explainPieces(ctx context.Context, m teleplay.Outgoing, files ...teleplay.File) (teleplay.Outgoing, error) {
-	return b.explainPiecesWith(ctx, m, "join", files)
+func (b *Bot) explainPieces(ctx context.Context, l *texts.Language, m teleplay.Outgoing, files ...teleplay.File) (teleplay.Outgoing, error) {
+	return b.explainPiecesWith(ctx, l, m, "join", files)
 }
 
 // explainPiecesWith is explainPieces with another beginning of the buttons' callback data.
-func (b *Bot) explainPiecesWith(ctx context.Context, m teleplay.Outgoing, data string, files []teleplay.File) (teleplay.Outgoing, error) {
+func (b *Bot) explainPiecesWith(ctx context.Context, l *texts.Language, m teleplay.Outgoing, data string, files []teleplay.File) (teleplay.Outgoing, error) {
 	if slices.ContainsFunc(files, func(f teleplay.File) bool { return pieces.IsArchive(f.Name) }) {
-		m.Text += "\n\n" + archiveNotice
+		m.Text += "\n\n" + l.T("Pieces of an archive can't be played, and I don't join them. Unpack the archive on your computer and add its files.")
 	}
 	var seen []pieces.Name
 	for _, f := range files {
@@ -38,7 +35,7 @@ func (b *Bot) explainPiecesWith(ctx context.Context, m teleplay.Outgoing, data s
 			continue
 		}
 		if seen = append(seen, name); len(seen) > maxExplainedSets {
-			m.Text += "\n\nMore files are still in pieces. Open a piece in /myfiles to see why."
+			m.Text += "\n\n" + l.T("More files are still in pieces. Open a piece in /myfiles to see why.")
 			break
 		}
 		set, err := b.o.SegmentSets.Of(ctx, f.User, f.ID)
@@ -48,38 +45,40 @@ func (b *Bot) explainPiecesWith(ctx context.Context, m teleplay.Outgoing, data s
 		if err != nil {
 			return m, err
 		}
-		whole, count := safeText(set.Whole), countOf(len(set.Files), "piece")
+		whole, count := safeText(set.Whole), len(set.Files)
 		advice := setAdvice[set.State]
 		if f.Address.Attached {
 			advice = cmp.Or(attachedSetAdvice[set.State], advice)
 		}
-		m.Text += fmt.Sprintf("\n\n%s: I have %s. %s", whole, count, advice)
+		m.Text += "\n\n" + l.Plural(count, "{name}: I have {count} piece.", "{name}: I have {count} pieces.", texts.Values{"name": whole})
+		m.Text += " " + l.Text(advice)
 		if set.State.CanJoin() {
-			join := teleplay.Button{Text: shortName("Join " + count + ": " + whole), Data: data + ":" + id(f.ID) + ":" + id(int32(len(set.Files)))}
+			label := l.Plural(count, "Join {count} piece: {name}", "Join {count} pieces: {name}", texts.Values{"name": shortName(whole)})
+			join := teleplay.Button{Text: shortLabel(l, label), Data: data + ":" + id(f.ID) + ":" + id(int32(len(set.Files)))}
 			m.Buttons = append(m.Buttons, []teleplay.Button{join})
 		}
 	}
 	return m, nil
 }
 
-var setAdvice = map[pieces.State]string{
-	pieces.Incomplete: "The file can't be played yet. Send me the other pieces, in any order.",
-	pieces.Unsure:     "If there are more, send them. If these are all, and all of the same file, tap Join.",
-	pieces.Complete:   "Tap Join to make one file of them.",
-	pieces.Doubled: "I can't join them, because two have the same number. " +
-		"Delete the extra pieces, or move each file's pieces into a folder of their own. Then open a piece in /myfiles.",
-	pieces.Uneven:   "I can't join them, because their sizes differ. They may be from different files.",
-	pieces.TooLarge: "I can't join them, because a file can have at most 256 pieces and 128 GB.",
+var setAdvice = map[pieces.State]texts.Message{
+	pieces.Incomplete: texts.New("The file can't be played yet. Send me the other pieces, in any order."),
+	pieces.Unsure:     texts.New("If there are more, send them. If these are all, and all of the same file, tap Join."),
+	pieces.Complete:   texts.New("Tap Join to make one file of them."),
+	pieces.Doubled: texts.New("I can't join them, because two have the same number. " +
+		"Delete the extra pieces, or move each file's pieces into a folder of their own. Then open a piece in /myfiles."),
+	pieces.Uneven:   texts.New("I can't join them, because their sizes differ. They may be from different files."),
+	pieces.TooLarge: texts.New("I can't join them, because a file can have at most 256 pieces and 128 GB."),
 }
 
 // attachedSetAdvice differs because the pieces of one file must be in one channel.
-var attachedSetAdvice = map[pieces.State]string{
-	pieces.Incomplete: "The file can't be played yet. Post the other pieces in the same channel, in any order.",
-	pieces.Unsure:     "If there are more, post them in the same channel. If these are all, and all of the same file, tap Join.",
+var attachedSetAdvice = map[pieces.State]texts.Message{
+	pieces.Incomplete: texts.New("The file can't be played yet. Post the other pieces in the same channel, in any order."),
+	pieces.Unsure:     texts.New("If there are more, post them in the same channel. If these are all, and all of the same file, tap Join."),
 }
 
 // joinedNames returns a paragraph that names the joined files among files, or "".
-func joinedNames(files []teleplay.File) string {
+func joinedNames(l *texts.Language, files []teleplay.File) string {
 	var names []string
 	for _, f := range files {
 		if f.Joined {
@@ -89,12 +88,12 @@ func joinedNames(files []teleplay.File) string {
 	if names == nil {
 		return ""
 	}
-	return listNames("Joined from pieces", names, maxNamedOthers)
+	return listNames(l, l.T("Joined from pieces"), names, maxNamedOthers)
 }
 
 // isMetadata reports whether the file in u is the metadata file of pieces that the user has, or of pieces among
 // earlier, which the bot will store before it.
-func (b *Bot) isMetadata(ctx context.Context, user teleplay.User, u teleplay.Update, earlier []teleplay.Forward) (bool, error) {
+func (b *Bot) isMetadata(ctx context.Context, user viewer, u teleplay.Update, earlier []teleplay.Forward) (bool, error) {
 	if b.lacks.segmentSets || u.Media.Size > pieces.MaxMetadata {
 		return false, nil
 	}
@@ -107,24 +106,24 @@ func (b *Bot) isMetadata(ctx context.Context, user teleplay.User, u teleplay.Upd
 }
 
 // skipMetadata finishes the message u without storing its file, if that is the metadata file of pieces.
-func (b *Bot) skipMetadata(ctx context.Context, user teleplay.User, u teleplay.Update) (skipped bool, err error) {
+func (b *Bot) skipMetadata(ctx context.Context, user viewer, u teleplay.Update) (skipped bool, err error) {
 	if skipped, err = b.isMetadata(ctx, user, u, nil); !skipped || err != nil {
 		return false, err
 	}
-	const reason = "Skipped: rclone's metadata file isn't needed to join the pieces."
+	reason := user.T("Skipped: rclone's metadata file isn't needed to join the pieces.")
 	return true, b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Mark: u.Mark,
 		Reply: teleplay.Outgoing{Text: reason, ReplyTo: u.Message}, Skipped: &teleplay.SkippedFile{Name: ingest.FileName(u), Reason: reason}})
 }
 
 // runPiecesButton is runButton for the buttons "join" and "separate".
-func (b *Bot) runPiecesButton(ctx context.Context, user teleplay.User, word string, n []int32) (teleplay.Outgoing, error) {
+func (b *Bot) runPiecesButton(ctx context.Context, user viewer, word string, n []int32) (teleplay.Outgoing, error) {
 	if word == "separate" {
 		files, err := b.o.SegmentSets.Separate(ctx, user.ID, n[0])
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}
-		m := say("Separated into " + countOf(len(files), "piece") + ".")
-		join := teleplay.Button{Text: "Join them again", Data: "join:" + id(files[0].ID) + ":" + id(int32(len(files)))}
+		m := say(user.Plural(len(files), "Separated into {count} piece.", "Separated into {count} pieces."))
+		join := teleplay.Button{Text: user.T("Join them again"), Data: "join:" + id(files[0].ID) + ":" + id(int32(len(files)))}
 		m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{join})
 		return m, nil
 	}
@@ -137,7 +136,7 @@ func (b *Bot) runPiecesButton(ctx context.Context, user teleplay.User, word stri
 
 // joinPieces joins the set of a piece. It returns the zero File if the set has changed since the person has seen it. The
 // caller then shows the pieces as they are now.
-func (b *Bot) joinPieces(ctx context.Context, user teleplay.User, piece, seen int32) (teleplay.File, error) {
+func (b *Bot) joinPieces(ctx context.Context, user viewer, piece, seen int32) (teleplay.File, error) {
 	f, err := b.o.SegmentSets.Join(ctx, user.ID, piece, int(seen))
 	switch {
 	case errors.Is(err, teleplay.ErrConflict):

@@ -2,10 +2,10 @@ package bot
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // answerStranger handles a message from a person who may not use the bot. The person's first /start
@@ -15,6 +15,7 @@ func (b *Bot) answerStranger(ctx context.Context, u teleplay.Update, requests []
 	if word, _, _ := parseCommand(u.Text); word != "/start" {
 		return b.o.Library.Advance(ctx, u.Mark)
 	}
+	l := b.languages.of(ctx, u.From)
 	own := slices.IndexFunc(requests, func(r teleplay.JoinRequest) bool { return r.Person.ID == u.From.ID })
 	if own < 0 && countWaiting(requests) < maxWaitingRequests {
 		err := b.o.Library.AddJoinRequest(ctx, u, b.o.Admins)
@@ -28,11 +29,10 @@ func (b *Bot) answerStranger(ctx context.Context, u teleplay.Update, requests []
 	}
 	b.allStrangerAnswers.add(0)
 	if own < 0 {
-		return b.saveReply(ctx, u, say(fmt.Sprintf(
-			"This library is private, and too many people are waiting to join. Ask its owner to answer them, and then send /start again. Your Telegram id is %d.",
-			u.From.ID)))
+		return b.saveReply(ctx, u, say(l.T("This library is private, and too many people are waiting to join. "+
+			"Ask its owner to answer them, and then send /start again. Your Telegram id is {number}.", texts.Values{"number": u.From.ID})))
 	}
-	return b.saveReply(ctx, u, b.ownRequest(requests[own]))
+	return b.saveReply(ctx, u, b.ownRequest(l, requests[own]))
 }
 
 func countWaiting(requests []teleplay.JoinRequest) (n int) {
@@ -46,28 +46,27 @@ func countWaiting(requests []teleplay.JoinRequest) (n int) {
 
 // ownRequest returns a message that tells a person the state of the person's own join request. It
 // does not name the administrators.
-func (b *Bot) ownRequest(r teleplay.JoinRequest) teleplay.Outgoing {
+func (b *Bot) ownRequest(l *texts.Language, r teleplay.JoinRequest) teleplay.Outgoing {
 	switch r.State {
 	case teleplay.JoinAllowed:
-		m := withHeading("You may now use this library.\n", b.welcome(r.Person.FirstName))
+		m := withHeading(l.T("You may now use this library.")+"\n", b.welcome(l, r.Person.FirstName))
 		if !b.lacks.botFolders {
-			m.Text += "\n\nFolders that others share with you appear under Folders. Your own files are private. " +
-				"To send them into a shared folder instead, choose it with /saveto."
+			m.Text += "\n\n" + l.T("Folders that others share with you appear under Folders. Your own files are private. "+
+				"To send them into a shared folder instead, choose it with /saveto.")
 		}
 		return m
 	case teleplay.JoinRefused:
-		return say("An administrator has decided that you may not use this library. If this is a mistake, ask the owner of the library.")
+		return say(l.T("An administrator has decided that you may not use this library. If this is a mistake, ask the owner of the library."))
 	}
-	return say(fmt.Sprintf(
-		"This library is private. I have passed on your request to join, and I'll tell you the answer here. Your Telegram id is %d.",
-		r.Person.ID))
+	return say(l.T("This library is private. I have passed on your request to join, and I'll tell you the answer here. Your Telegram id is {number}.",
+		texts.Values{"number": r.Person.ID}))
 }
 
 // joinNotice returns the message about a join request for a chat. The chat belongs to the person
 // in the request, or to an administrator.
-func (b *Bot) joinNotice(ctx context.Context, chat int64, r teleplay.JoinRequest) (teleplay.Outgoing, error) {
+func (b *Bot) joinNotice(ctx context.Context, l *texts.Language, chat int64, r teleplay.JoinRequest) (teleplay.Outgoing, error) {
 	if chat == r.Person.ID {
-		return b.ownRequest(r), nil
+		return b.ownRequest(l, r), nil
 	}
 	if r.State != teleplay.JoinWaiting {
 		return decisionMessage(r), nil

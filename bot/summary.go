@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 const (
@@ -80,8 +81,12 @@ func (s *summaries) step(ctx context.Context, m teleplay.Summary) error {
 	if err := s.sender.floodWaits.check(m.Chat, now); err != nil {
 		return err
 	}
+	l, err := s.languages.read(ctx, teleplay.Person{ID: m.Chat})
+	if err != nil {
+		return err
+	}
 	if m.Ended {
-		return s.finish(ctx, m)
+		return s.finish(ctx, l, m)
 	}
 	if old := s.shown[m.Chat]; m.Last < m.First || m.Last == old.last || m.ShownIn == unknownMessage || now.Sub(old.at) < progressInterval {
 		return nil
@@ -90,7 +95,7 @@ func (s *summaries) step(ctx context.Context, m teleplay.Summary) error {
 	if err != nil {
 		return err
 	}
-	progress := progressMessage(m, saved+len(skipped))
+	progress := progressMessage(l, m, saved+len(skipped))
 	if m.ShownIn != 0 {
 		_, err = s.edit(ctx, m, progress)
 	} else if m.ShownIn, err = s.sender.send(ctx, m.Chat, progress, randomID("progress", m.Chat, m.First)); err == nil {
@@ -105,15 +110,15 @@ func (s *summaries) step(ctx context.Context, m teleplay.Summary) error {
 
 // finish puts the totals in the place of the progress. If files follow that message, nobody would see them there, so they
 // get a new message; Unanswered also needs them behind the last file. Each step can be repeated after a crash.
-func (s *summaries) finish(ctx context.Context, m teleplay.Summary) error {
-	totals, err := s.totals(ctx, m)
+func (s *summaries) finish(ctx context.Context, l *texts.Language, m teleplay.Summary) error {
+	totals, err := s.totals(ctx, l, m)
 	done := totals.Text == ""
 	if err == nil && !done && m.ShownIn > m.Last {
 		done, err = s.edit(ctx, m, totals)
 	}
 	if err == nil && !done {
 		if err = s.sendMessage(ctx, m.Chat, totals, randomID("totals", m.Chat, m.Last)); err == nil && m.ShownIn > 0 {
-			_, err = s.edit(ctx, m, say(totalsBelow))
+			_, err = s.edit(ctx, m, say(l.T("Done. The totals are below your last file.")))
 		}
 	}
 	if err != nil {

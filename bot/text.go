@@ -2,13 +2,14 @@ package bot
 
 import (
 	"fmt"
-	"strings"
 	"time"
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/ingest/words"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // The chat shows texts from other people by the rules for the names of files.
@@ -28,6 +29,15 @@ func shortName(s string) string {
 	return string(r[:maxButtonRunes-tail-1]) + "…" + string(r[len(r)-tail:])
 }
 
+// shortLabel shortens the English text of a button that contains a shortName. A translation stays whole, because its
+// words may stand where the cut would be.
+func shortLabel(l *texts.Language, text string) string {
+	if l != nil {
+		return text
+	}
+	return shortName(text)
+}
+
 // utf16Len returns the length of s in UTF-16 code units, which Telegram uses for the positions and
 // lengths of formatted text.
 func utf16Len(s string) int {
@@ -38,29 +48,25 @@ func utf16Len(s string) int {
 	return n
 }
 
-func countOf(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
+func fileCount(n int) texts.Message { return texts.Plural(n, "{count} file", "{count} files") }
+
+// errorText returns the detail of the teleplay.Error in err.
+func errorText(l *texts.Language, err error) string { return l.Text(wording.OfError(err)) }
+
+// commaList joins translated facts with the language's comma.
+func commaList(l *texts.Language, text string, others ...string) string {
+	for _, next := range others {
+		text = l.TIn("list", "{name}, {others}", texts.Values{"name": texts.Verbatim(text), "others": texts.Verbatim(next)})
 	}
-	return fmt.Sprintf("%d %ss", n, what)
+	return text
 }
 
-// withCode formats a part of a message's text as code: the first occurrence of words after the byte
-// with the index from. Telegram then makes no links, mentions or commands of this part. This
-// matters for the names of devices: an attacker who asks for a login can name the device "Open
-// https://…".
-func withCode(m teleplay.Outgoing, from int, words string) teleplay.Outgoing {
-	if i := strings.Index(m.Text[from:], words); i >= 0 && words != "" {
-		m.Entities = append(m.Entities, teleplay.Entity{Kind: "code", Offset: utf16Len(m.Text[:from+i]), Length: utf16Len(words)})
+// userName returns a result of User.Name for a message.
+func userName(l *texts.Language, name string) string {
+	if name == (teleplay.User{}).Name() {
+		return l.T("A person without a name")
 	}
-	return m
-}
-
-// appendCode adds words to the end of a message's text, formatted as withCode does.
-func appendCode(m teleplay.Outgoing, words string) teleplay.Outgoing {
-	from := len(m.Text)
-	m.Text += words
-	return withCode(m, from, words)
+	return oneLine(name)
 }
 
 // formatDuration returns a duration as players show it, for example 1:23:45.
@@ -72,22 +78,4 @@ func formatDuration(seconds float64) string {
 	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }
 
-// roughly returns a duration in its largest unit, such as "2 hours".
-func roughly(d time.Duration) string {
-	switch {
-	case d < time.Hour:
-		return countOf(int(d.Minutes()), "minute")
-	case d < 24*time.Hour:
-		return countOf(int(d.Hours()), "hour")
-	}
-	return countOf(int(d.Hours()/24), "day")
-}
-
-// timeAgo says how long ago something was, such as "2 hours ago". The bot does not know the time zone
-// of a user, so its messages have no times of the clock.
-func timeAgo(d time.Duration) string {
-	if d < 2*time.Minute {
-		return "just now"
-	}
-	return fmt.Sprintf("%s ago", roughly(d))
-}
+const day = 24 * time.Hour

@@ -3,46 +3,46 @@ package bot
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // showTrash returns a message that lists the user's deleted files and folders. Each one has a
 // button that restores it.
-func (b *Bot) showTrash(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
+func (b *Bot) showTrash(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
 	items, total, err := b.o.Library.Trash(ctx, user.ID, page, itemsPerPage)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	if total == 0 {
-		return say("The trash is empty."), nil
+		return say(user.T("The trash is empty.")), nil
 	}
-	m := say(fmt.Sprintf("%s in the trash. Tap one to restore it.", countOf(total, "item")))
+	m := say(user.Plural(total, "{count} item in the trash. Tap one to restore it.", "{count} items in the trash. Tap one to restore it."))
 	for _, i := range items {
 		icon := "📄 "
 		if i.Folder {
 			icon = "📁 "
 		}
-		text := icon + shortName(safeText(i.Name))
+		text := shortName(safeText(i.Name))
 		if i.Replaced {
-			text += " (replaced)"
+			text = user.T("{name} (replaced)", texts.Values{"name": text})
 		}
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: text, Data: undoData(i)}})
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: icon + text, Data: undoData(i)}})
 	}
-	m.Buttons = append(m.Buttons, pageButtons("page:trash", page, page*itemsPerPage < total)...)
+	m.Buttons = append(m.Buttons, pageButtons(user.Language, "page:trash", page, page*itemsPerPage < total)...)
 	restored, err := b.hasRestoredTrash(ctx, user, total)
 	if restored {
-		m.Text += " Some are from a restored backup, and stay until you empty the trash."
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Empty the trash", Data: "emptytrash"}})
+		m.Text += " " + user.T("Some are from a restored backup, and stay until you empty the trash.")
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Empty the trash"), Data: "emptytrash"}})
 	}
 	return m, err
 }
 
 // hasRestoredTrash reports whether some of the total items in a user's trash are from a restored backup. These are the
 // oldest of the user's own items, so they come last.
-func (b *Bot) hasRestoredTrash(ctx context.Context, user teleplay.User, total int) (bool, error) {
+func (b *Bot) hasRestoredTrash(ctx context.Context, user viewer, total int) (bool, error) {
 	for n := total; n > 0; n-- {
 		items, _, err := b.o.Library.Trash(ctx, user.ID, n, 1)
 		if err != nil || len(items) == 0 {
@@ -55,50 +55,66 @@ func (b *Bot) hasRestoredTrash(ctx context.Context, user teleplay.User, total in
 	return false, nil
 }
 
-func restoredTrashNotice() teleplay.Outgoing {
-	m := say("The library was restored from a backup, so your trash is as it was then. It may have files that you have taken out of it since. " +
-		"Nothing of it is deleted until you decide: restore what you need, then empty the trash.")
-	m.Buttons = [][]teleplay.Button{{{Text: "Show the trash", Data: "page:trash:1"}}}
+func restoredTrashNotice(l *texts.Language) teleplay.Outgoing {
+	m := say(l.T("The library was restored from a backup, so your trash is as it was then. It may have files that you have taken out of it since. " +
+		"Nothing of it is deleted until you decide: restore what you need, then empty the trash."))
+	m.Buttons = [][]teleplay.Button{{{Text: l.T("Show the trash"), Data: "page:trash:1"}}}
 	return m
 }
 
 // askEmptyTrash asks the user to confirm that everything in the trash is deleted for good.
-func (b *Bot) askEmptyTrash(ctx context.Context, user teleplay.User) (teleplay.Outgoing, error) {
+func (b *Bot) askEmptyTrash(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
 	_, total, err := b.o.Library.Trash(ctx, user.ID, 1, 1)
 	if err != nil || total == 0 {
-		return say("The trash is empty."), err
+		return say(user.T("The trash is empty.")), err
 	}
-	m := say(fmt.Sprintf("Delete %s in the trash for good? This cannot be undone.", countOf(total, "item")))
-	m.Buttons = [][]teleplay.Button{{{Text: "Delete for good", Data: "confirmemptytrash:" + id(int32(total))}, {Text: "Cancel", Data: "canceldel"}}}
+	m := say(user.Plural(total,
+		"Delete {count} item in the trash for good? This cannot be undone.",
+		"Delete {count} items in the trash for good? This cannot be undone."))
+	m.Buttons = [][]teleplay.Button{{
+		{Text: user.T("Delete for good"), Data: "confirmemptytrash:" + id(int32(total))},
+		{Text: user.T("Cancel"), Data: "canceldel"},
+	}}
 	return m, nil
 }
 
 // emptyTrash empties the user's trash. It asks again if the trash no longer has the number of items that the user has seen.
-func (b *Bot) emptyTrash(ctx context.Context, user teleplay.User, seen int) (teleplay.Outgoing, error) {
+func (b *Bot) emptyTrash(ctx context.Context, user viewer, seen int) (teleplay.Outgoing, error) {
 	if b.lacks.emptyTrash {
-		return say("Empty the trash in the web app. /web opens it."), nil
+		return say(user.T("Empty the trash in the web app. /web opens it.")), nil
 	}
 	_, total, err := b.o.Library.Trash(ctx, user.ID, 1, 1)
 	if err != nil || total != seen {
 		return b.askEmptyTrash(ctx, user)
 	}
-	return say("The trash is empty now."), b.o.EmptyTrash(ctx, user.ID)
+	return say(user.T("The trash is empty now.")), b.o.EmptyTrash(ctx, user.ID)
 }
 
 // deletedMessage returns a message that tells the user how long a deleted file or folder can be
 // restored, with a button that restores it.
-func (b *Bot) deletedMessage(ctx context.Context, user teleplay.User, what teleplay.Trashed) (teleplay.Outgoing, error) {
+func (b *Bot) deletedMessage(ctx context.Context, user viewer, what teleplay.Trashed) (teleplay.Outgoing, error) {
 	items, _, err := b.o.Library.Trash(ctx, user.ID, 1, itemsPerPage)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	text := safeText(what.Name) + " is deleted. You can undo this only for a moment."
+	text := user.T("{name} is deleted. You can undo this only for a moment.", texts.Values{"name": safeText(what.Name)})
 	for _, i := range items {
 		if left := i.Purge.Sub(b.o.Now()).Round(time.Hour); i.ID == what.ID && i.Folder == what.Folder && left > time.Hour {
-			text = fmt.Sprintf("%s stays in the trash for %s. After that it is deleted for good.", safeText(what.Name), roughly(left))
+			text = staysInTrash(user.Language, safeText(what.Name), left)
 		}
 	}
-	return teleplay.Outgoing{Text: text, Buttons: [][]teleplay.Button{{{Text: "Undo", Data: undoData(what)}}}}, nil
+	return teleplay.Outgoing{Text: text, Buttons: [][]teleplay.Button{{{Text: user.T("Undo"), Data: undoData(what)}}}}, nil
+}
+
+func staysInTrash(l *texts.Language, name string, left time.Duration) string {
+	if left < day {
+		return l.Plural(int(left/time.Hour),
+			"{name} stays in the trash for {count} hour. After that it is deleted for good.",
+			"{name} stays in the trash for {count} hours. After that it is deleted for good.", texts.Values{"name": name})
+	}
+	return l.Plural(int(left/day),
+		"{name} stays in the trash for {count} day. After that it is deleted for good.",
+		"{name} stays in the trash for {count} days. After that it is deleted for good.", texts.Values{"name": name})
 }
 
 // undoData returns the callback data of the button that restores a deleted file or folder.
@@ -111,7 +127,7 @@ func undoData(what teleplay.Trashed) string {
 
 // restoreFile takes a file out of the trash and returns a message that describes the file. If the
 // file is not in the trash, it only returns the message.
-func (b *Bot) restoreFile(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
+func (b *Bot) restoreFile(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
 	if err := b.restoreWithSubtitles(ctx, user, file); err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -119,7 +135,7 @@ func (b *Bot) restoreFile(ctx context.Context, user teleplay.User, file int32) (
 }
 
 // restoreWithSubtitles takes a file out of the trash, and the subtitles that were deleted with it.
-func (b *Bot) restoreWithSubtitles(ctx context.Context, user teleplay.User, file int32) error {
+func (b *Bot) restoreWithSubtitles(ctx context.Context, user viewer, file int32) error {
 	subtitles, err := b.o.Library.TrashedSubtitles(ctx, user.ID, file)
 	if err == nil {
 		_, _, err = b.o.Library.Restore(ctx, user.ID, append(subtitles, file), nil)
@@ -127,7 +143,7 @@ func (b *Bot) restoreWithSubtitles(ctx context.Context, user teleplay.User, file
 	return err
 }
 
-func (b *Bot) restoreFolder(ctx context.Context, user teleplay.User, folder int32) (teleplay.Outgoing, error) {
+func (b *Bot) restoreFolder(ctx context.Context, user viewer, folder int32) (teleplay.Outgoing, error) {
 	if _, _, err := b.o.Library.Restore(ctx, user.ID, nil, []int32{folder}); err != nil {
 		return teleplay.Outgoing{}, err
 	}

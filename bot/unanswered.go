@@ -5,7 +5,30 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
+
+// replyKind is a kind of reply that Unanswered recognizes in old messages, so its values must not change. An English reply
+// begins with fixed words. A translated one begins with a sign, because translations get corrected.
+type replyKind struct{ english, sign string }
+
+var (
+	stillSaving  = replyKind{"Saving your files", "📥 · "}
+	notSavedYet  = replyKind{"Not saved yet", "⏳ · "}
+	oneFileSaved = replyKind{"Saved\n", "💾 · "}
+)
+
+// mark returns the beginning of a reply in a form that matches recognizes.
+func (k replyKind) mark(l *texts.Language, text string) string {
+	if l == nil {
+		return text
+	}
+	return k.sign + text
+}
+
+func (k replyKind) matches(text string) bool {
+	return strings.HasPrefix(text, k.english) || strings.HasPrefix(strings.TrimPrefix(text, rightToLeftMark), k.sign)
+}
 
 // Unanswered finds the messages with files that no node has answered. Without a library, only the bot's
 // replies tell such a file from one that was stored and then deleted for good.
@@ -29,12 +52,12 @@ func (u *Unanswered) Add(m teleplay.ChatMessage) {
 	switch {
 	case !m.FromBot && m.Media != nil && u.Quoting:
 		u.waiting[chat] = append(u.waiting[chat], m.Message)
-	case !m.FromBot, m.ReplyTo == 0, strings.HasPrefix(m.Text, progressStart):
-	case strings.HasPrefix(m.Text, "Not saved yet"): // see sendDelayNotice and postpone
+	case !m.FromBot, m.ReplyTo == 0, stillSaving.matches(m.Text):
+	case notSavedYet.matches(m.Text):
 		u.final[m.ReplyTo] = false
 	default:
 		// A reply about several files quotes the first one. A button may have changed its text since.
-		single := strings.HasPrefix(m.Text, "Saved\n") // see savedCard
+		single := oneFileSaved.matches(m.Text)
 		u.waiting[chat] = slices.DeleteFunc(u.waiting[chat], func(id int32) bool { return id == m.ReplyTo || id > m.ReplyTo && !single })
 		u.final[m.ReplyTo], u.Quoting = true, true
 	}

@@ -5,19 +5,29 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/languages"
+	"github.com/teleplay/teleplay/internal/texts/textstest"
 )
 
 func TestUnanswered(t *testing.T) {
+	for _, l := range append(languages.All(), nil, textstest.Language()) {
+		t.Run(l.Tag(), func(t *testing.T) { testUnanswered(t, l) })
+	}
+}
+
+func testUnanswered(t *testing.T, l *texts.Language) {
+	later := notSavedYet.mark(l, l.T("Not saved yet: …"))
 	file := func(chat int64) teleplay.ChatMessage {
 		return teleplay.ChatMessage{Update: teleplay.Update{From: teleplay.Person{ID: chat}, Media: &teleplay.Media{}}}
 	}
 	reply := func(m teleplay.Outgoing) teleplay.ChatMessage {
-		return teleplay.ChatMessage{Update: teleplay.Update{From: teleplay.Person{ID: 1}, Text: m.Text, ReplyTo: m.ReplyTo}, FromBot: true}
+		return teleplay.ChatMessage{Update: teleplay.Update{From: teleplay.Person{ID: 1}, Text: withDirection(l, m).Text, ReplyTo: m.ReplyTo}, FromBot: true}
 	}
 	card := func(to int32) teleplay.ChatMessage {
-		return reply(New(Options{}).savedCard(teleplay.User{}, teleplay.File{Name: "a.zip"}, to))
+		return reply(New(Options{}).savedCard(viewer{Language: l}, teleplay.File{Name: "a.zip"}, to))
 	}
-	cards := func(to int32) teleplay.ChatMessage { return reply(savedCards(make([]teleplay.File, 2), to)) }
+	cards := func(to int32) teleplay.ChatMessage { return reply(savedCards(l, make([]teleplay.File, 2), to)) }
 	type chats = []teleplay.ChatMessage
 	for name, c := range map[string]struct {
 		quoting  bool
@@ -27,13 +37,13 @@ func TestUnanswered(t *testing.T) {
 		"a later file is answered":     {true, chats{file(1), file(1), card(2)}, []int32{1}},
 		"the node died between files":  {true, chats{file(1), file(1), card(1)}, []int32{2}},
 		"one reply for several files":  {true, chats{file(1), file(2), file(1), cards(1), file(1)}, []int32{2, 5}},
-		"a summary without totals":     {true, chats{file(1), file(1), reply(progressMessage(teleplay.Summary{First: 1}, 1)), file(1)}, []int32{1, 2, 4}},
-		"a refusal":                    {true, chats{file(1), reply(failureReply(teleplay.Update{Message: 1, Media: &teleplay.Media{}}))}, nil},
+		"a summary without totals":     {true, chats{file(1), file(1), reply(progressMessage(l, teleplay.Summary{First: 1}, 1)), file(1)}, []int32{1, 2, 4}},
+		"a refusal":                    {true, chats{file(1), reply(failureReply(l, teleplay.Update{Message: 1, Media: &teleplay.Media{}}))}, nil},
 		"a notice that quotes nothing": {true, chats{file(1), reply(say("Hello"))}, []int32{1}},
-		"a notice about a delay":       {true, chats{file(1), reply(teleplay.Outgoing{Text: "Not saved yet: …", ReplyTo: 1})}, []int32{1}},
-		"a postponed file":             {true, chats{file(1), file(1), file(1), cards(1), reply(teleplay.Outgoing{Text: "Not saved yet: …", ReplyTo: 2})}, []int32{2}},
-		"a later reply about others":   {true, chats{file(1), file(1), file(1), reply(teleplay.Outgoing{Text: "Not saved yet: …", ReplyTo: 2}), cards(1)}, []int32{2}},
-		"a postponed file is saved":    {true, chats{file(1), reply(teleplay.Outgoing{Text: "Not saved yet: …", ReplyTo: 1}), card(1)}, nil},
+		"a notice about a delay":       {true, chats{file(1), reply(teleplay.Outgoing{Text: later, ReplyTo: 1})}, []int32{1}},
+		"a postponed file":             {true, chats{file(1), file(1), file(1), cards(1), reply(teleplay.Outgoing{Text: later, ReplyTo: 2})}, []int32{2}},
+		"a later reply about others":   {true, chats{file(1), file(1), file(1), reply(teleplay.Outgoing{Text: later, ReplyTo: 2}), cards(1)}, []int32{2}},
+		"a postponed file is saved":    {true, chats{file(1), reply(teleplay.Outgoing{Text: later, ReplyTo: 1}), card(1)}, nil},
 		"an older program came first":  {false, chats{file(1), reply(say("Done")), file(1), card(3), file(2)}, []int32{5}},
 	} {
 		u := Unanswered{Quoting: c.quoting}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // handleUpdates handles the messages to the bot one after the other. It begins with the next
@@ -118,7 +119,7 @@ func (b *Bot) finishUpdate(ctx context.Context, u teleplay.Update, waiting []tel
 		}
 		if permanentErrors >= maxTries {
 			b.o.Log.Error("message to the bot not handled, giving up", "user", u.From.ID, "message", u.Message, "err", err)
-			if err = b.saveReply(ctx, u, failureReply(u)); err == nil {
+			if err = b.saveReply(ctx, u, failureReply(b.languages.of(ctx, u.From), u)); err == nil {
 				return waiting
 			}
 		}
@@ -141,11 +142,11 @@ func (b *Bot) finishUpdate(ctx context.Context, u teleplay.Update, waiting []tel
 }
 
 // failureReply returns the bot's reply to a message that it could not handle.
-func failureReply(u teleplay.Update) teleplay.Outgoing {
+func failureReply(l *texts.Language, u teleplay.Update) teleplay.Outgoing {
 	if u.Media == nil {
-		return teleplay.Outgoing{Text: "That didn't work. Try again in a few minutes.", ReplyTo: u.Message}
+		return teleplay.Outgoing{Text: l.T("That didn't work. Try again in a few minutes."), ReplyTo: u.Message}
 	}
-	return teleplay.Outgoing{Text: "Not saved: something went wrong, even after several tries. Please send the file again.", ReplyTo: u.Message}
+	return teleplay.Outgoing{Text: l.T("Not saved: something went wrong, even after several tries. Please send the file again."), ReplyTo: u.Message}
 }
 
 // handleUpdate does what a message to the bot asks for. The commit that stores the reply also marks
@@ -171,7 +172,7 @@ func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 	if seen {
 		return b.o.Library.Advance(ctx, u.Mark)
 	}
-	user, err := b.o.Library.SaveUser(ctx, u.From)
+	user, err := b.saveViewer(ctx, u.From)
 	if err != nil {
 		return err
 	}

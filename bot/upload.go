@@ -10,17 +10,18 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // handleUpload stores the file in u, unless the user's library already has it. It posts the
 // file in the storage channel; then one commit adds the file to the library and stores the
 // reply. If the library already has the file, but the storage channel has lost it or will lose it,
 // the file gets the new copy.
-func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.Update) error {
+func (b *Bot) handleUpload(ctx context.Context, user viewer, u teleplay.Update) error {
 	if err := b.summaries.count(ctx, u); err != nil {
 		return err
 	}
-	if why := uploadProblem(u); why != "" {
+	if why := uploadProblem(user.Language, u); why != "" {
 		return b.saveReply(ctx, u, teleplay.Outgoing{Text: why, ReplyTo: u.Message})
 	}
 	if skipped, err := b.skipMetadata(ctx, user, u); skipped || err != nil {
@@ -41,7 +42,7 @@ func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.U
 	switch {
 	case isRefusal(err):
 		b.o.Log.Error("file that a user sent was not stored", "user", u.From.ID, "message", u.Message, "err", err)
-		return b.saveReply(ctx, u, teleplay.Outgoing{Text: notStoredText(err), ReplyTo: u.Message})
+		return b.saveReply(ctx, u, teleplay.Outgoing{Text: notStoredText(user.Language, err), ReplyTo: u.Message})
 	case err != nil:
 		return err
 	}
@@ -58,13 +59,13 @@ func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.U
 		// Another file in the library already uses the copy that Storage.Store has found in the
 		// storage channel.
 		b.o.Log.Error("file that a user sent was not stored", "user", u.From.ID, "message", u.Message, "err", err)
-		return b.saveReply(ctx, u, teleplay.Outgoing{Text: notStoredText(err), ReplyTo: u.Message})
+		return b.saveReply(ctx, u, teleplay.Outgoing{Text: notStoredText(user.Language, err), ReplyTo: u.Message})
 	}
 	if err == nil {
 		b.o.Log.Info("file added to the library", "user", user.ID, "file", f.ID)
 		b.readEarlierFiles(ctx, u, f)
 		if b.o.Storage.OtherProgram() {
-			b.sendOtherProgramNotice(ctx, u)
+			b.sendOtherProgramNotice(ctx, user.Language, u)
 		}
 	}
 	return err
@@ -101,34 +102,34 @@ func (b *Bot) forwardOnce(ctx context.Context, chat int64, f teleplay.Forward) (
 
 // uploadProblem returns a text for the sender that says why the bot cannot accept the file in the
 // message u, or "" if the bot can accept it.
-func uploadProblem(u teleplay.Update) string {
+func uploadProblem(l *texts.Language, u teleplay.Update) string {
 	switch {
 	case u.Locked:
-		return "Not saved: this message is protected, so I can't forward it. Download the file and send it to me yourself."
+		return l.T("Not saved: this message is protected, so I can't forward it. Download the file and send it to me yourself.")
 	case u.Media.Size > teleplay.MaxFileSize:
-		return "Not saved: this file is too large. Telegram stores at most 4 GB in one file. Send a smaller version."
+		return l.T("Not saved: this file is too large. Telegram stores at most 4 GB in one file. Send a smaller version.")
 	}
 	return ""
 }
 
 // notStoredText returns a text for the sender that says why the bot could not store a file.
-func notStoredText(err error) string {
+func notStoredText(l *texts.Language, err error) string {
 	e := (*teleplay.Error)(nil)
 	if errors.As(err, &e) {
 		switch e.Code {
 		case "protected":
-			return "Not saved: this message is protected, so I can't forward it. Download the file and send it to me yourself."
+			return l.T("Not saved: this message is protected, so I can't forward it. Download the file and send it to me yourself.")
 		case "channel_full":
-			return "Not saved. " + e.Detail
+			return l.T("Not saved.") + " " + errorText(l, err)
 		case "channel_admin_required":
-			return "Not saved: I'm not allowed to post in the storage channel. " +
-				"Ask the owner of this library to make me an admin there. Then send the file again."
+			return l.T("Not saved: I'm not allowed to post in the storage channel. " +
+				"Ask the owner of this library to make me an admin there. Then send the file again.")
 		}
 	}
 	if errors.Is(err, teleplay.ErrNotFound) {
-		return "Not saved: the message was deleted or changed before I could save the file. Send the file again."
+		return l.T("Not saved: the message was deleted or changed before I could save the file. Send the file again.")
 	}
-	return "Not saved: Telegram rejected this file. Send it again, or try another format."
+	return l.T("Not saved: Telegram rejected this file. Send it again, or try another format.")
 }
 
 // randomID computes the random_id of a call to Telegram from the message that caused the call. If
@@ -155,9 +156,10 @@ func (b *Bot) sendDelayNotice(ctx context.Context, u teleplay.Update, nextNotice
 	if nextNotice == nil || u.Media == nil || u.Edited || b.o.Now().Before(nextNotice[u.From.ID]) || !b.isAllowed(u.From) {
 		return
 	}
+	l := b.languages.of(ctx, u.From)
 	m := teleplay.Outgoing{
-		Text: "Not saved yet: the library is not available right now. " +
-			"I'll keep trying and tell you when the file is saved. You don't need to send it again.",
+		Text: notSavedYet.mark(l, l.T("Not saved yet: the library is not available right now. "+
+			"I'll keep trying and tell you when the file is saved. You don't need to send it again.")),
 		ReplyTo: u.Message,
 	}
 	err := retrySend(ctx, func(ctx context.Context) error {

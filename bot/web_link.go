@@ -10,18 +10,23 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // withLink adds a button that opens a page of the web app to a message. If Telegram does not accept
 // such a button, withLink adds the page's address to the text. Telegram accepts only IP addresses
 // and host names with a dot, so it refuses localhost (BUTTON_URL_INVALID).
-func (b *Bot) withLink(m teleplay.Outgoing, text, page string) teleplay.Outgoing {
+func (b *Bot) withLink(l *texts.Language, m teleplay.Outgoing, text, page string) teleplay.Outgoing {
 	link := b.o.WebBase + page
 	if b.buttonLinks {
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: text, URL: link}})
 		return m
 	}
-	m.Text += "\n\n" + text + ": " + link
+	separator := ": "
+	if l.RightToLeft() { // on its own line, a link needs no marks for its direction, which people would copy with it
+		separator = ":\n"
+	}
+	m.Text += "\n\n" + text + separator + link
 	return m
 }
 
@@ -43,7 +48,7 @@ const webLinkLifetime = 60 * time.Second
 
 // webLink returns a message with a link that logs the user in to the web app. The link works once,
 // within webLinkLifetime. The catalog stores only a hash of the link's key.
-func (b *Bot) webLink(ctx context.Context, user teleplay.User) (teleplay.Outgoing, error) {
+func (b *Bot) webLink(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
 	raw := make([]byte, 32)
 	b.o.Rand(raw)
 	key := base64.RawURLEncoding.EncodeToString(raw)
@@ -51,9 +56,10 @@ func (b *Bot) webLink(ctx context.Context, user teleplay.User) (teleplay.Outgoin
 	if err := b.o.Library.AddKey(ctx, hash[:], user.ID, b.o.Now().Add(webLinkLifetime)); err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := b.withLink(say("This link logs you in. It works once, within a minute. Don't share it."), "Open the library", "/auth#k="+key)
+	m := say(user.T("This link logs you in. It works once, within a minute. Don't share it."))
+	m = b.withLink(user.Language, m, user.T("Open the library"), "/auth#k="+key)
 	if b.buttonLinks && strings.HasPrefix(b.o.WebBase, "https://") {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Open in Telegram", URL: b.o.WebBase + "/auth", App: true}})
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Open in Telegram"), URL: b.o.WebBase + "/auth", App: true}})
 	}
 	return m, nil
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
@@ -28,7 +29,7 @@ var (
 
 // runWorkButton handles the buttons of works. Those that begin with "send" answer with a new message, because
 // an edited message would keep its poster and the limit for a caption.
-func (b *Bot) runWorkButton(ctx context.Context, user teleplay.User, word string, n []int32) (m teleplay.Outgoing, err error) {
+func (b *Bot) runWorkButton(ctx context.Context, user viewer, word string, n []int32) (m teleplay.Outgoing, err error) {
 	if b.lacks.works {
 		return m, unknownButton
 	}
@@ -59,18 +60,15 @@ func (b *Bot) outline(ctx context.Context, user, work int32) (works.Outline, err
 }
 
 // workCard returns the message about a film, a series or an album. page selects the episodes; 0 = those around the next one.
-func (b *Bot) workCard(ctx context.Context, user teleplay.User, work int32, page int) (teleplay.Outgoing, error) {
+func (b *Bot) workCard(ctx context.Context, user viewer, work int32, page int) (teleplay.Outgoing, error) {
 	w, err := b.outline(ctx, user.ID, work)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	name := truncateText(workName(w.Work), maxCardLine)
-	m := teleplay.Outgoing{
-		Text:     name + "\n" + truncateText(workFacts(w.Work), maxCardLine),
-		Entities: []teleplay.Entity{{Kind: "bold", Length: utf16Len(name)}},
-		PosterOf: work,
-	}
-	m = b.withLink(m, playLabel(w.Play), "/watch/"+id(w.Play.ID))
+	name := truncateText(workName(user.Language, w.Work), maxCardLine)
+	m := formatted(user.Isolate(asBold(name)) + "\n" + truncateText(workFacts(user.Language, w.Work), maxCardLine))
+	m.PosterOf = work
+	m = b.withLink(user.Language, m, "▶ "+playLabel(user.Language, w.Play), "/watch/"+id(w.Play.ID))
 	if w.Kind == teleplay.WorkSeries {
 		rows, err := b.episodeButtons(ctx, user, w, page)
 		if err != nil {
@@ -80,14 +78,14 @@ func (b *Bot) workCard(ctx context.Context, user teleplay.User, work int32, page
 	}
 	var last []teleplay.Button
 	if b.buttonLinks {
-		last = append(last, teleplay.Button{Text: "Details", URL: b.o.WebBase + workPage[w.Kind] + id(work)})
+		last = append(last, teleplay.Button{Text: user.T("Details"), URL: b.o.WebBase + workPage[w.Kind] + id(work)})
 	}
-	m.Buttons = append(m.Buttons, append(last, teleplay.Button{Text: "Files", Data: "sendfiles:" + id(work)}))
+	m.Buttons = append(m.Buttons, append(last, teleplay.Button{Text: user.T("Files"), Data: "sendfiles:" + id(work)}))
 	return m, nil
 }
 
-func workName(w works.Work) string {
-	name := cmp.Or(oneLine(w.Title), "Untitled")
+func workName(l *texts.Language, w works.Work) string {
+	name := cmp.Or(oneLine(w.Title), l.T("Untitled"))
 	if w.Year != 0 {
 		name += fmt.Sprintf(" (%d)", w.Year)
 	}
@@ -95,55 +93,65 @@ func workName(w works.Work) string {
 }
 
 // workFacts returns a line such as "Film · 1:57:00 · Horror · Watched".
-func workFacts(w works.Work) string {
+func workFacts(l *texts.Language, w works.Work) string {
+	artist := l.Isolate(oneLine(w.Artist))
+	if w.Artist == teleplay.VariousArtists {
+		artist = l.T("Various artists")
+	}
 	var facts []string
 	switch {
 	case w.Kind == teleplay.WorkFilm:
-		facts = []string{"Film"}
+		facts = []string{l.T("Film")}
 	case w.Kind == teleplay.WorkSeries:
-		facts = []string{countOf(w.Seasons, "season"), countOf(w.Episodes, "episode")}
+		facts = []string{l.Plural(w.Seasons, "{count} season", "{count} seasons"), l.Plural(w.Episodes, "{count} episode", "{count} episodes")}
 	case w.Play.Work != nil && w.Play.Work.Book:
-		facts = []string{w.Artist, "Audiobook"}
+		facts = []string{artist, l.T("Audiobook")}
 	default:
-		facts = []string{w.Artist, countOf(w.Songs, "song")}
+		facts = []string{artist, l.Plural(w.Songs, "{count} song", "{count} songs")}
 	}
 	if w.Duration > 0 && w.Kind != teleplay.WorkSeries {
 		facts = append(facts, formatDuration(w.Duration))
 	}
-	facts = append(facts, strings.Join(w.Genres[:min(len(w.Genres), maxCardGenres)], ", "))
+	facts = append(facts, l.Isolate(oneLine(strings.Join(w.Genres[:min(len(w.Genres), maxCardGenres)], ", "))))
 	if w.Watched && w.Kind != teleplay.WorkAlbum {
-		facts = append(facts, "Watched")
+		facts = append(facts, l.T("Watched"))
 	}
 	return joinFacts(facts...)
 }
 
 func joinFacts(facts ...string) string {
-	return oneLine(strings.Join(slices.DeleteFunc(facts, func(s string) bool { return s == "" }), " · "))
+	return strings.Join(slices.DeleteFunc(facts, func(s string) bool { return s == "" }), " · ")
 }
 
-func playLabel(f teleplay.File) string {
-	label := "▶ Play "
-	if f.Progress != nil && f.Progress.Start > 0 {
-		label = "▶ Resume "
+func playLabel(l *texts.Language, f teleplay.File) string {
+	episode, begun := episodeNumber(l, f.Work), f.Progress != nil && f.Progress.Start > 0
+	switch {
+	case episode == "" && begun:
+		return l.T("Resume")
+	case episode == "":
+		return l.TIn("verb", "Play")
+	case begun:
+		return l.T("Resume {episode}", texts.Values{"episode": episode})
 	}
-	return strings.TrimSpace(label + episodeNumber(f.Work))
+	// Translators: The value is a short number, such as "S2 E3".
+	return l.T("Play {episode}", texts.Values{"episode": episode})
 }
 
 // workFiles returns one page of all files of a work, with its extras and subtitles, and a button for their folder.
-func (b *Bot) workFiles(ctx context.Context, user teleplay.User, work int32, page int) (teleplay.Outgoing, error) {
+func (b *Bot) workFiles(ctx context.Context, user viewer, work int32, page int) (teleplay.Outgoing, error) {
 	w, err := b.o.Works.View(ctx, user.ID, work)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := say(workName(w.Work) + " has " + countOf(len(w.Files), "file") + ":")
+	m := say(user.Plural(len(w.Files), "{title} has {count} file:", "{title} has {count} files:", texts.Values{"title": workName(user.Language, w.Work)}))
 	from, to, more := pageBounds(len(w.Files), page)
 	var files []teleplay.File
 	for _, f := range w.Files[from:to] {
 		files = append(files, f.File)
 	}
-	m.Buttons = append(fileButtons(files), pageButtons("workfiles:"+id(work), page, more)...)
+	m.Buttons = append(fileButtons(files), pageButtons(user.Language, "workfiles:"+id(work), page, more)...)
 	if w.Play.Folder != 0 {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "📁 Folder", Data: "folder:" + id(w.Play.Folder)}})
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "📁 " + user.T("Folder"), Data: "folder:" + id(w.Play.Folder)}})
 	}
 	return m, nil
 }

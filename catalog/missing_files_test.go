@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // A file is missing while its post is gone or has another document. Each change of that is an event.
@@ -83,7 +84,7 @@ func testMissingNotices(t *testing.T, tc *testCatalog) {
 	after := func(d time.Duration, want ...string) {
 		t.Helper()
 		tc.clock.advance(d)
-		ok(t, tc.DB.Parts().PostChecks.TellOwners(ctx, time.Hour, 2*time.Hour, 2, func(names []string, count int) string { return fmt.Sprint(count, names) }))
+		ok(t, tc.DB.Parts().PostChecks.TellOwners(ctx, time.Hour, 2*time.Hour, 2, func(_ *texts.Language, names []string, count int) string { return fmt.Sprint(count, names) }))
 		var got []string
 		for _, r := range must(tc.UnsentReplies(ctx, 100))(t) {
 			if ok(t, tc.ReplySent(ctx, r.Chat, r.Message)); r.File == nil {

@@ -36,7 +36,7 @@ func TestSeenChannels(t *testing.T) {
 		w.control("PATCH", bot, jsonObject{"channel_role": "none"}, nil)
 		want("its removal")
 		w.control("PATCH", bot, jsonObject{"channel_role": "admin"}, nil)
-		storage.AddedBy = teleplay.Person{ID: 777000001, Username: "user1", FirstName: "User 1"}
+		storage.AddedBy = teleplay.Person{ID: 777000001, Username: "user1", FirstName: "User 1", Language: "en"}
 		want("it became an administrator", storage)
 		w.control("PATCH", "/settings", jsonObject{"withhold_updates": true}, nil)
 		w.control("PATCH", bot, jsonObject{"channel_role": "none"}, nil)

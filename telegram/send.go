@@ -90,13 +90,18 @@ func (b *MainBot) Answer(ctx context.Context, query int64, text string, alert bo
 }
 
 func (b *MainBot) SetCommands(ctx context.Context, list []teleplay.Command) error {
+	return b.SetCommandsIn(ctx, "", list)
+}
+
+// SetCommandsIn sets the menu for the people whose Telegram app has this language, which is a code of ISO 639-1.
+func (b *MainBot) SetCommandsIn(ctx context.Context, language string, list []teleplay.Command) error {
 	commands := make([]tg.BotCommand, len(list))
 	for i, c := range list {
 		commands[i] = tg.BotCommand{Command: c.Name, Description: c.Description}
 	}
 	return b.callOnce(ctx, "set the commands in the bot's menu", func(ctx context.Context, api *tg.Client) error {
 		_, err := api.BotsSetBotCommands(ctx, &tg.BotsSetBotCommandsRequest{
-			Scope: &tg.BotCommandScopeDefault{}, Commands: commands,
+			Scope: &tg.BotCommandScopeDefault{}, LangCode: language, Commands: commands,
 		})
 		return err
 	})

@@ -1,12 +1,12 @@
 package telegram
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
 
 	"github.com/gotd/td/tg"
-
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
@@ -45,7 +45,9 @@ func (c *userCache) add(users []tg.UserClass) {
 				break
 			}
 		}
-		c.users[u.ID] = cachedUser{tgconv.PersonOf(u), u.AccessHash}
+		person := tgconv.PersonOf(u)
+		person.Language = cmp.Or(person.Language, c.users[u.ID].person.Language) // Telegram often leaves it out
+		c.users[u.ID] = cachedUser{person, u.AccessHash}
 	}
 }
 

@@ -43,7 +43,8 @@ var addedNames = map[string]string{
 	"teleplay.Outgoing.PosterOf":  "a stored reply names its picture, and does not contain it",
 	"teleplay.Outgoing.Following": "one commit stores all results of a search",
 
-	"teleplay.Person.Language": "released interfaces pass the sender of a message only as this type",
+	"telegram.MainBot.SetCommandsIn": "the released SetCommands takes no language",
+	"teleplay.Person.Language":       "released interfaces pass the sender of a message only as this type",
 
 	"ring.Ring.KnowsAddresses": "older nodes must get no work for posts in other channels",
 	"node/peer.Options.Posts":  "a request for chunks says where their post is, so that the download needs no leader",

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Followed is a channel with all that is needed to continue reading it. Its Files are not counted.
@@ -45,5 +46,5 @@ type Batch struct {
 
 	// A batch of a scan has the scan's number and its new position. They are ignored if another scan has been asked for.
 	Scan, Scanned, ScanEnd int32
-	Summary                func(Channel) teleplay.Outgoing // writes the message that follows the first scan; nil = none
+	Summary                func(*texts.Language, Channel) teleplay.Outgoing // writes the message that follows the first scan; nil = none
 }

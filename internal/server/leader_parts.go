@@ -24,6 +24,7 @@ import (
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node/api"
@@ -94,7 +95,9 @@ func (l *LeaderTasks) addChannels(ctx context.Context) error {
 		Offer: func(ctx context.Context, p teleplay.Person, c attach.Candidate) error {
 			return l.channelMessages.Offer(ctx, p, c)
 		},
-		Summary: func(c attach.Channel) teleplay.Outgoing { return l.channelMessages.Summary(c) },
+		Summary: func(language *texts.Language, c attach.Channel) teleplay.Outgoing {
+			return l.channelMessages.Summary(language, c)
+		},
 
 		Catalog:           db.Channels,
 		Changed:           db.Changed,
@@ -167,6 +170,8 @@ func (l *LeaderTasks) addChatBot() {
 		Thumbnail:         db.Thumb,
 		SetReadsAs:        db.SetReadsAs,
 		AddNotice:         db.AddNotice,
+		ChatLanguage:      db.ChatLanguage,
+		SetCommandsIn:     l.bot.SetCommandsIn,
 		Share:             l.o.API.Share,
 
 		Restored:      l.o.Telegram.Restored,

@@ -106,13 +106,14 @@ func (l *Language) category(count int64) plural.Form {
 
 // Isolate marks a name or a title, if its direction could disturb the text around it. English is never marked.
 func (l *Language) Isolate(text string) string {
-	if l == nil || text == "" || !l.o.RightToLeft && !strings.ContainsFunc(text, isRightToLeft) {
+	if l == nil || text == "" || !l.o.RightToLeft && !strings.ContainsFunc(text, IsRightToLeft) {
 		return text
 	}
 	return "\u2068" + text + "\u2069"
 }
 
-func isRightToLeft(r rune) bool {
+// IsRightToLeft reports whether a character makes its text run from right to left.
+func IsRightToLeft(r rune) bool {
 	properties, _ := bidi.LookupRune(r)
 	class := properties.Class()
 	return class == bidi.R || class == bidi.AL || class == bidi.RLO || class == bidi.RLE

@@ -3,9 +3,11 @@ package channels
 import (
 	"context"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Rescan asks for a new scan of a user's channel, which replaces one that has not ended.
@@ -49,5 +51,5 @@ func advance(t *store.Tx, c channel, b attach.Batch) error {
 	if err != nil {
 		return err
 	}
-	return t.AddNotice(c.Person, store.StoredReply{Reply: new(b.Summary(scanned))})
+	return t.NotifyViewer(c.Person, func(l *texts.Language) teleplay.Outgoing { return b.Summary(l, scanned) })
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
 	"github.com/teleplay/teleplay/internal/move/repost"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Finish gives a file all its new posts, which must be in order. The caller has seen that its other posts exist. Finish fails
@@ -143,7 +144,7 @@ func (m Moves) Lose(ctx context.Context, numbers []int32) error {
 }
 
 // GiveUp forgets that a file is to be sent again, and stores a notice for its owner.
-func (m Moves) GiveUp(ctx context.Context, f teleplay.File, text string) error {
+func (m Moves) GiveUp(ctx context.Context, f teleplay.File, text texts.Message) error {
 	return m.DB.Write(ctx, "give up sending a file again", func(t *store.Tx) error {
 		if _, err := t.Exec(`DELETE FROM moving_files WHERE file_id = $1`, f.ID); err != nil {
 			return err
@@ -152,6 +153,6 @@ func (m Moves) GiveUp(ctx context.Context, f teleplay.File, text string) error {
 		if err := t.Row(`SELECT telegram_id FROM users WHERE id = $1`, f.User).Scan(&chat); err != nil {
 			return err
 		}
-		return t.Notify([]int64{chat}, text)
+		return t.NotifyViewer(chat, func(l *texts.Language) teleplay.Outgoing { return teleplay.Outgoing{Text: l.Text(text)} })
 	})
 }

@@ -6,6 +6,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/languages"
 )
 
 // BotCanWrite is a condition for the user u. A new bot cannot write to a person before the person has written to it.
@@ -28,6 +30,15 @@ func (t *Tx) Notify(chats []int64, text string) error {
 		}
 	}
 	return nil
+}
+
+// NotifyViewer stores a notice that write words in the language of its chat.
+func (t *Tx) NotifyViewer(chat int64, write func(*texts.Language) teleplay.Outgoing) error {
+	chosen, telegram, err := t.ChatLanguage(chat)
+	if err != nil {
+		return err
+	}
+	return t.AddNotice(chat, StoredReply{Reply: new(write(languages.For(chosen, telegram)))})
 }
 
 // noticeIDTries is how many random ids AddNotice tries. A chat has about a million of them, so

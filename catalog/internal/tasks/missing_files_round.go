@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // PostChecks is the part of the catalog for the leader's search for posts that have lost their files.
@@ -106,7 +107,9 @@ const untoldFiles = `missing_at IS NOT NULL AND deleted_at IS NULL AND NOT attac
 // TellOwners stores one notice for each owner of missing files that no notice has counted yet. It waits until none of
 // an owner's files has been marked for the time quiet, but at most for the time longest. text gets the names of
 // the first maxNames files, and the number of all.
-func (c PostChecks) TellOwners(ctx context.Context, quiet, longest time.Duration, maxNames int, text func(names []string, count int) string) error {
+func (c PostChecks) TellOwners(
+	ctx context.Context, quiet, longest time.Duration, maxNames int, text func(l *texts.Language, names []string, count int) string,
+) error {
 	var owners []teleplay.User
 	tell := func(t *store.Tx) (err error) {
 		if err := t.RaiseTimeout(); err != nil {
@@ -134,7 +137,8 @@ func (c PostChecks) TellOwners(ctx context.Context, quiet, longest time.Duration
 			if err != nil {
 				return err
 			}
-			if err := t.Notify([]int64{u.TelegramID}, text(names, int(count))); err != nil {
+			notice := func(l *texts.Language) teleplay.Outgoing { return teleplay.Outgoing{Text: text(l, names, int(count))} }
+			if err := t.NotifyViewer(u.TelegramID, notice); err != nil {
 				return err
 			}
 		}

@@ -11,12 +11,12 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/attach/follow"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // fixture is a running service with a real catalog. Ann administers the channels, and Bob does not.
@@ -62,7 +62,7 @@ func (f *fixture) start() {
 	f.db = must(catalog.Open(f.ctx, f.options))(f)
 	f.Service = follow.New(follow.Options{
 		Catalog: f.db.Parts().Channels, Changed: f.db.Changed, Telegram: f.tg, Storage: f.storage.id,
-		Summary: func(c attach.Channel) teleplay.Outgoing {
+		Summary: func(_ *texts.Language, c attach.Channel) teleplay.Outgoing {
 			return teleplay.Outgoing{Text: fmt.Sprint(c.Title, ": ", c.Files)}
 		},
 		Offer: func(_ context.Context, _ teleplay.Person, c attach.Candidate) error {

@@ -20,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Catalog stores the channels; the catalog's part Channels implements it.
@@ -53,7 +54,7 @@ type Options struct {
 	// Offer asks a person who has added the bot to a channel whether to attach it.
 	Offer func(ctx context.Context, person teleplay.Person, c attach.Candidate) error
 	// Summary writes the one message that follows the first scan. It runs inside a transaction of the catalog.
-	Summary func(attach.Channel) teleplay.Outgoing
+	Summary func(*texts.Language, attach.Channel) teleplay.Outgoing
 	// BotsWithoutAccess asks Telegram which bots are not in a channel. Downloads follow its answers at once.
 	BotsWithoutAccess func(ctx context.Context, channel int64) []int64
 	Log               *slog.Logger

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 const (
@@ -15,19 +17,20 @@ const (
 )
 
 // noticeText tells an owner that count files are missing, and names some of them.
-func noticeText(names []string, count int) string {
+func noticeText(l *texts.Language, names []string, count int) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "The storage channel no longer has %d of your files. Somebody has deleted or changed their posts.\n\n", count)
+	b.WriteString(l.Plural(count, "The storage channel no longer has {count} of your files. Somebody has deleted or changed their posts.",
+		"The storage channel no longer has {count} of your files. Somebody has deleted or changed their posts.") + "\n\n")
 	for _, name := range names {
 		if letters := []rune(name); len(letters) > nameLength {
 			name = string(letters[:nameLength-1]) + "…"
 		}
-		fmt.Fprintf(&b, "• %s\n", name)
+		fmt.Fprintf(&b, "• %s\n", l.Isolate(name))
 	}
 	if count > len(names) {
-		fmt.Fprintf(&b, "… and %d more\n", count-len(names))
+		fmt.Fprintf(&b, "… %s\n", l.Plural(count-len(names), "and {count} more", "and {count} more"))
 	}
-	b.WriteString("\nTo get a file back, run \"teleplay upload\" again with its original, or send it to me again.\n" +
-		"A file that was stored with \"Keep at home\" still plays. That is its last copy, so download it if you have no original.")
+	b.WriteString("\n" + l.T("To get a file back, run \"teleplay upload\" again with its original, or send it to me again.") + "\n" +
+		l.T("A file that was stored with \"Keep at home\" still plays. That is its last copy, so download it if you have no original."))
 	return b.String()
 }

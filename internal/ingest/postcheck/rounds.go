@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 const (
@@ -31,7 +32,7 @@ type Library interface {
 	SetRound(ctx context.Context, began time.Time, next int32) error
 	PostsFrom(ctx context.Context, first int32, n int) ([]int32, error)
 	Suspects(ctx context.Context, ids []int32, posts []teleplay.Post) ([]int32, error)
-	TellOwners(ctx context.Context, quiet, longest time.Duration, maxNames int, text func(names []string, count int) string) error
+	TellOwners(ctx context.Context, quiet, longest time.Duration, maxNames int, text func(l *texts.Language, names []string, count int) string) error
 }
 
 // Rounds find the missing files that nobody plays. A round compares all files with their posts, and continues

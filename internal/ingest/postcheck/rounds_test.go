@@ -12,6 +12,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts/textstest"
 )
 
 const day = 24 * time.Hour
@@ -146,7 +147,7 @@ func TestConfirmFailsUntilALostPostIsMarked(t *testing.T) {
 }
 
 func TestNoticeFitsIntoOneMessage(t *testing.T) {
-	text := noticeText(slices.Repeat([]string{strings.Repeat("🎬", 255)}, namesInNotice), 100_000)
+	text := noticeText(textstest.Language(), slices.Repeat([]string{strings.Repeat("🎬", 255)}, namesInNotice), 100_000)
 	if n := len(utf16.Encode([]rune(text))); n > 4096 || !strings.Contains(text, "and 99990 more") || !strings.Contains(text, "teleplay upload") {
 		t.Errorf("the notice has %d characters: %s", n, text)
 	}

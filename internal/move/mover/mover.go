@@ -21,6 +21,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Catalog stores the state of the mover. The methods are described in catalog/internal/moves.
@@ -45,7 +46,7 @@ type Catalog interface {
 	Finish(ctx context.Context, f repost.File, made []repost.Posted) error
 	Rescue(ctx context.Context, f teleplay.File, made []repost.Posted) error
 	Lose(ctx context.Context, numbers []int32) error
-	GiveUp(ctx context.Context, f teleplay.File, text string) error
+	GiveUp(ctx context.Context, f teleplay.File, text texts.Message) error
 }
 
 // Uploads makes documents from bytes; see receiver.Channel.

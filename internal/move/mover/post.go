@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/move/repost"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 var (
@@ -93,15 +94,16 @@ func (w *worker) try(ctx context.Context, f repost.File, found sources, mayUploa
 
 // reportUnusable tells the owner who has asked for a file. A move only counts it as lost.
 func (w *worker) reportUnusable(ctx context.Context, f repost.File, cause error) error {
-	reason := "its copy at home is damaged. Upload the original again."
+	notice := texts.New("I have not sent “{name}” again, because its copy at home is damaged. Upload the original again.", texts.Values{"name": f.Name})
 	if errors.Is(cause, errNotTaken) {
-		reason = "Telegram does not store it unchanged. Download it, put it into a ZIP archive, and upload that."
+		notice = texts.New("I have not sent “{name}” again, because Telegram does not store it unchanged. "+
+			"Download it, put it into a ZIP archive, and upload that.", texts.Values{"name": f.Name})
 	}
-	w.o.Log.Error("a file cannot be sent from home", "file", f.ID, "reason", reason, "err", cause)
+	w.o.Log.Error("a file cannot be sent from home", "file", f.ID, "err", cause)
 	if f.Former {
 		return nil
 	}
-	return w.o.Catalog.GiveUp(ctx, f.File, fmt.Sprintf("I have not sent “%s” again, because %s", f.Name, reason))
+	return w.o.Catalog.GiveUp(ctx, f.File, notice)
 }
 
 // postAll returns the posts of all steps, and makes those that do not exist yet.

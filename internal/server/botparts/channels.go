@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // Channels lists and attaches a person's channels; follow.Service describes the methods.
@@ -16,5 +17,5 @@ type Channels interface {
 // ChannelMessages has the bot's functions for follow.Options. As methods of the bot they would be public names.
 type ChannelMessages struct {
 	Offer   func(ctx context.Context, person teleplay.Person, c attach.Candidate) error
-	Summary func(attach.Channel) teleplay.Outgoing
+	Summary func(*texts.Language, attach.Channel) teleplay.Outgoing
 }

@@ -48,6 +48,10 @@ type Parts struct {
 	SetReadsAs func(ctx context.Context, file int32, readsAs string) error
 	// AddNotice stores a message that the bot must send, and that replies to none.
 	AddNotice func(ctx context.Context, chat int64, m teleplay.Outgoing) error
+	// ChatLanguage returns the language that a person has chosen, and the last one that Telegram has named; "" = none.
+	ChatLanguage func(ctx context.Context, chat int64) (chosen, telegram string, err error)
+	// SetCommandsIn is Talk.SetCommands for one language; nil = everybody sees the English menu.
+	SetCommandsIn func(ctx context.Context, language string, list []teleplay.Command) error
 	// StorageChannels says in which channel Storage posts. It may be empty for a library that has never moved.
 	StorageChannels posts.Storage
 	// Restored is when the library was last restored or rebuilt; zero = never. The bot then gets older

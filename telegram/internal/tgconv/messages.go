@@ -31,7 +31,7 @@ func PersonOf(u *tg.User) teleplay.Person {
 			name = n.Username
 		}
 	}
-	return teleplay.Person{ID: u.ID, Username: name, FirstName: u.FirstName, LastName: u.LastName}
+	return teleplay.Person{ID: u.ID, Username: name, FirstName: u.FirstName, LastName: u.LastName, Language: u.LangCode}
 }
 
 // SortedMessages returns the messages of a list in the order of their ids, without deleted ones and

@@ -1,0 +1,185 @@
+package bot_test
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/texts/textstest"
+)
+
+// crawler presses the buttons of all messages that Ann gets, and collects what she reads.
+type crawler struct {
+	*testBot
+	messages int             // how many of the bot's messages it has looked at
+	pressed  map[string]bool // by callback data
+	words    map[string]int  // how many buttons it has pressed, by the first word of their data
+	read     []string
+}
+
+// maxPressesOfAKind keeps a crawl short.
+const maxPressesOfAKind = 4
+
+func (c *crawler) visit(m teleplay.Outgoing) {
+	c.read = append(c.read, m.Text)
+	for _, b := range slices.Concat(m.Buttons...) {
+		c.read = append(c.read, b.Text)
+		if word, _, _ := strings.Cut(b.Data, ":"); b.Data != "" && !c.pressed[b.Data] && c.words[word] < maxPressesOfAKind {
+			c.open(b.Data)
+		}
+	}
+}
+
+func (c *crawler) open(data string) {
+	word, _, _ := strings.Cut(data, ":")
+	c.pressed[data] = true
+	c.words[word]++
+	c.telegram.change(func() { clear(c.telegram.edits) })
+	toast, m := c.press(ann, data)
+	c.read = append(c.read, toast)
+	c.visit(m)
+}
+
+// visitNew visits the messages that the bot has sent since the last call. There must be one.
+func (c *crawler) visitNew() {
+	c.t.Helper()
+	c.waitIdle()
+	if c.messages == len(c.chat(ann)) {
+		c.t.Fatal("the bot has sent no message")
+	}
+	for ; c.messages < len(c.chat(ann)); c.messages++ {
+		c.visit(c.chat(ann)[c.messages])
+	}
+}
+
+func (c *crawler) write(texts ...string) {
+	c.t.Helper()
+	for _, text := range texts {
+		c.receive(teleplay.Update{From: person(ann), Message: int32(c.pts + 1), Text: text})
+		c.visitNew()
+	}
+}
+
+func (c *crawler) crawlLibrary() {
+	c.sendPiece("Тьма S01E02.mkv", "", 20<<20, 7000)
+	c.visitNew()
+	c.sendPiece("Тьма S01E02.mkv", "", 20<<20, 7000)
+	c.visitNew()
+	c.write("Тьма", "Кот", "Ничего", "/search Ничего", "/newfolder Кино", "/newfolder Кино", "/deletefolder Ничего", "/deletefolder Кино", "/file 1", "/nothing")
+	for _, command := range c.telegram.commands {
+		c.write("/" + command.Name)
+	}
+	c.sendPiece("Кит.mkv.001", "", 9, 0)
+	c.sendPiece("Кит.mkv.002", "", 9, 0)
+	c.visitNew()
+	c.sendAtOnce(func() {
+		for n := range 11 {
+			c.sendPiece(fmt.Sprintf("Дом.mkv.%03d", n+1), "", 9, 0)
+		}
+		c.sendPiece("Слон.mkv", "", teleplay.MaxFileSize+1, 0)
+	})
+	c.visitNew()
+	c.open("separate:" + id(c.files(ann)[0].ID))
+	c.press(ann, "confirmdelfile:"+id(c.files(ann)[0].ID))
+	c.write("/trash")
+	for _, data := range []string{"emptytrash", "confirmdelfile:1", "people:1"} {
+		c.open(data)
+	}
+}
+
+func (c *crawler) crawlLogins(user teleplay.User) {
+	ctx, expires := c.t.Context(), time.Now().Add(1000*time.Hour)
+	c.addProfile(ann, "Миша")
+	for _, code := range []teleplay.LoginCode{
+		{Kind: teleplay.BareCode},
+		{Kind: teleplay.DeviceCode, DeviceHash: []byte{1}, Match: 47, DeviceName: "Chrome on an unknown system"},
+		{Kind: teleplay.AppCode, DeviceHash: []byte{2}, DeviceName: "Телевизор", Client: "Плеер", Scope: teleplay.ScopeWatch},
+	} {
+		code.Address, code.Expires = "203.0.113.7", expires
+		code, err := c.db.AddCode(ctx, code)
+		c.noError(err)
+		c.write(code.Code)
+	}
+	for i, scope := range []teleplay.Scope{teleplay.ScopeWatch, teleplay.ScopeUpload} {
+		key := []byte(scope)
+		c.noError(c.db.AddKey(ctx, key, user.ID, expires))
+		s, err := c.db.SpendKey(ctx, key, teleplay.Session{Salt: key, Hash: key, Address: "203.0.113.7", Scope: scope, Expires: expires})
+		c.noError(err)
+		if i == 0 {
+			c.noError(c.db.EndStolen(ctx, s.ID))
+			c.visitNew()
+		}
+	}
+	c.write("/sessions", "/login 1")
+	c.write(slices.Repeat([]string{"000001"}, 6)...)
+	c.open("logout_all_passwords")
+}
+
+func (c *crawler) crawlChannels(channels *testChannels) {
+	c.noError(c.options.Parts.ChannelMessages.Offer(c.t.Context(), person(ann), cineBay))
+	c.visitNew()
+	channels.attached = []attach.Channel{{State: attach.Scanning}, {State: attach.NoAccess}, {State: attach.Protected}, {BotsWithoutAccess: []int64{1}}}
+	channels.refusal = attach.ErrNoAccess
+	c.write("/channels")
+	c.open("attach:1:1")
+}
+
+func (c *crawler) crawlFailures() {
+	for _, err := range []error{teleplay.ErrInvalid, teleplay.ErrUnavailable, teleplay.Fail(teleplay.ErrUnavailable, "upstream_error", "")} {
+		c.telegram.change(func() { c.telegram.fail["store"], c.telegram.otherProgram = []error{err, err, err}, true })
+		c.sendPiece("Сбой.mkv", "", 9, 0)
+		c.write("/help") // is answered early
+	}
+}
+
+// notOurs matches what has Latin letters in each language: links, commands, the names in the crawl, and the words for another program.
+var notOurs = regexp.MustCompile(`https?://\S+|/[a-z_]+|S0\dE0\d|\.m(kv|p3)|Ann|Bob|CineBay|Chrome|` + teleplay.OtherProgramNotice)
+
+func TestViewerReadsNoEnglish(t *testing.T) {
+	paths := []string{"Сериал/Тьма S01E01.mkv", "Сериал/Тьма S02E01.mkv"}
+	for n := range 6 {
+		paths = append(paths, fmt.Sprintf("Кот (200%d).mkv", n))
+	}
+	withWorks(t, paths, func(t *testing.T, h *testBot, files map[string]teleplay.File) {
+		c, channels := &crawler{testBot: h, pressed: map[string]bool{}, words: map[string]int{}}, &testChannels{}
+		h.stop()
+		o := &h.options
+		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps(), Planner: roomyPlanner{}})
+		o.Allowed, o.WebBase, o.Postponed, o.EmptyTrash = []int64{bob, ann}, "http://localhost", h.db, h.db.EmptyTrash
+		o.Parts.Channels, o.Parts.ChannelMessages = channels, &botparts.ChannelMessages{}
+		user := h.setTelegramLanguage(ann, textstest.Tag)
+		h.addFolder(bob, "Общая", teleplay.Share{Member: user.ID, CanAdd: true})
+		h.run()
+
+		c.crawlLibrary()
+		c.crawlLogins(user)
+		c.crawlChannels(channels)
+		c.crawlFailures()
+		c.visit(o.Parts.ChannelMessages.Summary(textstest.Language(), attach.Channel{}))
+		c.visit(bot.RestoredTrashNotice(textstest.Language()))
+		for word := range bot.Buttons() {
+			if c.words[word] == 0 && !slices.Contains(bot.Buttons()[word], "request") { // the other buttons are for administrators
+				t.Errorf("the crawl has not found the button %q", word)
+			}
+		}
+		slices.Sort(c.read)
+		for _, text := range slices.Compact(c.read) {
+			if english := regexp.MustCompile(`[A-Za-z\x01-\x03{}]+`).FindString(notOurs.ReplaceAllString(text, "")); english != "" {
+				t.Errorf("%q is not translated in %q", english, text)
+			}
+		}
+	})
+}
+
+type roomyPlanner struct{ halfPlanner }
+
+func (roomyPlanner) Fit(context.Context, []teleplay.File) error { return nil }

@@ -1,0 +1,153 @@
+package bot_test
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf8"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/languages"
+	"github.com/teleplay/teleplay/internal/texts/textstest"
+)
+
+// testLanguages have a few fixed texts, so that these tests do not depend on the real translations.
+var testLanguages = map[string]*texts.Language{
+	textstest.Tag: textstest.Language(),
+	"uk":          texts.NewLanguage(texts.Options{Tag: "uk", Translations: map[string][]string{"The trash is empty.": {"Кошик порожній."}}}),
+	"fa": texts.NewLanguage(texts.Options{Tag: "fa", RightToLeft: true, Translations: map[string][]string{
+		"{device} with the app {app} wants to log in to your library.": {"{app} 😀 /help ب {device}"},
+
+		"Send me a title, an artist or an album to search for it, or any file to add it to your library.": {"ب /login 482913."},
+		"This link logs you in. It works once, within a minute. Don't share it.":                          {"ب"},
+		"This button no longer works. Send /help to see what I can do.":                                   {strings.Repeat("ب", 5000)},
+	}}),
+}
+
+// setTelegramLanguage stores a language as an earlier message would have. Later messages leave it out.
+func (h *testBot) setTelegramLanguage(who int64, tag string) teleplay.User {
+	p := person(who)
+	p.Language = tag
+	user, err := h.db.SaveUser(h.t.Context(), p)
+	h.noError(err)
+	return user
+}
+
+func (h *testBot) sayIn(who int64, tag, text string) teleplay.Outgoing {
+	p := person(who)
+	p.Language = tag
+	h.receive(teleplay.Update{From: p, Message: int32(h.pts + 1), Text: text})
+	return h.telegram.last(h.t, who).m
+}
+
+func TestLanguageIsTheChosenOneOrTelegrams(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		const english, ukrainian = "The trash is empty.", "Кошик порожній."
+		h.wantText(h.sayIn(ann, "tlh", "/trash"), english)
+		h.wantText(h.sayIn(ann, "uk", "/trash"), ukrainian)
+		h.wantText(h.say(bob, "/trash"), english)
+		h.stop()
+		h.run()
+		h.wantText(h.say(ann, "/trash"), ukrainian)
+		user := h.setTelegramLanguage(ann, "uk")
+		h.noError(h.db.Parts().TextLanguages.Set(t.Context(), user.ID, "en"))
+		h.wantText(h.sayIn(ann, "uk", "/trash"), english)
+		h.noError(h.db.Parts().TextLanguages.Set(t.Context(), user.ID, ""))
+		h.wantText(h.say(ann, "/trash"), ukrainian)
+	})
+}
+
+func TestStrangerIsAnsweredInTheirLanguageAfterARestart(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.setTelegramLanguage(ann, "fa")
+		h.receive(teleplay.Update{From: teleplay.Person{ID: carol, FirstName: "ليلى", Language: textstest.Tag}, Message: 1, Text: "/start"})
+		question := h.telegram.last(t, ann).m
+		h.wantText(question, "ليلى wants to join.\nno username\n")
+		h.stop()
+		h.run()
+		h.tap(ann, question, "Allow")
+		h.press(ann, "removeperson:"+id(h.request(carol).ID))
+		if said := h.telegram.texts(carol); len(said) != 3 || strings.ContainsAny(strings.Join(said, ""), "aeiou") {
+			t.Errorf("the stranger has read %q, want three messages without English", said)
+		}
+	}, annAndBob)
+}
+
+func TestChosenLanguageIsKnownDuringAnOutage(t *testing.T) {
+	library := &unavailableLibrary{}
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.sayIn(ann, "uk", "/trash")
+		library.offline.Store(true)
+		h.sendDocument(ann, 1)
+		h.wantText(h.telegram.last(t, ann).m, "⏳ · Ñóţ šáṽéď ýéţ")
+	}, func(o *bot.Options) {
+		library.Library, o.Library = o.Library, library
+		o.Parts.ChatLanguage = func(context.Context, int64) (string, string, error) {
+			if err := library.err(); err != nil {
+				return "", "", err
+			}
+			return textstest.Tag, "", nil
+		}
+	})
+}
+
+func TestRightToLeftMessages(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		m := h.sayIn(ann, "fa", h.newAppCode().Code)
+		h.wantText(m, "\u200f\u2068see example.com\u2069 😀 \u2068/help\u2069 ب \u2068Living room\u2069\n")
+		h.wantParts(m, "see example.com", "Living room", "Yes, log in", "Not me")
+		h.wantText(h.say(ann, "/help"), "ب \u2068/login 482913\u2069.\n\n\u200f\u2068/myfiles\u2069 – ")
+		h.wantText(h.say(ann, "\u200f\u2068/trash\u2069"), "The trash is empty.")
+		if text := h.say(ann, "/web").Text; !regexp.MustCompile(`\nhttp://localhost/auth#k=[\w-]+$`).MatchString(text) {
+			t.Errorf("the link in %q is not alone on its line", text)
+		}
+	}, func(o *bot.Options) { o.WebBase = "http://localhost" })
+}
+
+func TestLongTranslationKeepsTelegramsLimits(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.setTelegramLanguage(ann, "fa")
+		toast, _ := h.press(ann, "unknown")
+		if short, long := utf8.RuneCountInString(toast), utf8.RuneCountInString(h.telegram.last(t, ann).m.Text); short != 200 || long != 4096 {
+			t.Errorf("the toast has %d characters and the message %d, want 200 and 4096", short, long)
+		}
+	})
+}
+
+func TestMenuIsSetForEachLanguage(t *testing.T) {
+	var tags []string
+	var times []time.Time
+	failures := map[string][]error{"menu": {floodError(3 * time.Minute), teleplay.ErrInvalid}}
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.waitIdle()
+		if want := slices.Concat(languages.Tags()[:1], languages.Tags()); !slices.Equal(tags, want) || times[1].Sub(times[0]) != 3*time.Minute {
+			t.Errorf("the bot has sent the menus %v at %v, want %v with a wait of 3 minutes after the first", tags, times, want)
+		}
+	}, func(o *bot.Options) {
+		o.Parts.SetCommandsIn = func(_ context.Context, tag string, _ []teleplay.Command) error {
+			tags, times = append(tags, tag), append(times, time.Now())
+			return nextError(failures, "menu")
+		}
+	})
+}
+
+func TestRussianCounts(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.setTelegramLanguage(ann, "ru")
+		for _, c := range []struct {
+			added int
+			want  string
+		}{{1, "1 файл"}, {1, "2 файла"}, {3, "5 файлов"}, {16, "21 файл"}} {
+			h.sendFiles(ann, c.added, 0)
+			h.waitIdle()
+			if text := h.say(ann, "/folders").Text; !regexp.MustCompile(`\b` + strings.Replace(c.want, " ", `\pZ`, 1) + `(\PL|$)`).MatchString(text) {
+				t.Errorf("the bot says %q, want %q in it", text, c.want)
+			}
+		}
+	})
+}
