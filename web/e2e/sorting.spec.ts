@@ -182,7 +182,9 @@ test('W5: changes show at once and roll back with a reason; delete has Undo or a
     await expect(heading(page, 'Delete “Out”?')).toBeVisible()
     await button(page, 'Move to trash').click()
     await press(page, 'Control+a', 'Delete')
-    await expect(page.getByRole('dialog')).toContainText('2 files go to the trash for 30 days.')
+    await expect(page.getByRole('dialog')).toContainText(
+      '2 files go to the trash. Deleted files stay there for 30 days.',
+    )
     await button(page, 'Move to trash').click()
     await expect(heading(page, 'Nothing in this folder yet')).toBeVisible()
   })

@@ -1,6 +1,5 @@
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import { call } from './http'
-import { commonTexts } from './texts/common'
 
 /** The bot that takes files and confirms logins. */
 export const botInfoQuery = queryOptions({
@@ -9,8 +8,8 @@ export const botInfoQuery = queryOptions({
   staleTime: Infinity,
 })
 
-/** Returns "@teleplay_bot", or "the bot" until its name is known. */
-export function useBotName(): string {
+/** Returns "@teleplay_bot", or undefined until its name is known. */
+export function useBotName(): string | undefined {
   const bot = useQuery(botInfoQuery).data
-  return bot ? `@${bot.username}` : commonTexts.theBot
+  return bot ? `@${bot.username}` : undefined
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { formatDay, formatSize, formatTime, spokenTime } from './format'
-import { count } from './texts/count'
+import { count } from './texts/admin/count'
 
 const files = { one: '# file', other: '# files' }
 

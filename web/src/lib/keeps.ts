@@ -36,7 +36,7 @@ export function keepState(keep: Keep): string {
   if (keep.files === 0) return texts.nothingYet
   if (isComplete(keep)) return texts.kept
   if (keep.problem) return texts.waiting
-  return keep.seconds_left ? texts.readyIn(roughTime(keep.seconds_left)) : texts.fetching
+  return keep.seconds_left ? texts.readyIn(Math.ceil(keep.seconds_left / 60)) : texts.fetching
 }
 
 /** Says how far a keep is, with its figures: "1.2 GB of 4.0 GB · Ready in 12 min". */
@@ -45,11 +45,4 @@ export function keepProgress(keep: Keep): string {
   const size = formatSize(keep.size)
   const stored = isComplete(keep) ? size : texts.stored(formatSize(keep.stored), size)
   return `${stored} · ${keepState(keep)}`
-}
-
-function roughTime(seconds: number): string {
-  const minutes = Math.ceil(seconds / 60)
-  if (minutes < 60) return texts.minutes(minutes)
-  if (minutes < 48 * 60) return texts.hours(Math.floor(minutes / 60), minutes % 60)
-  return texts.days(Math.round(minutes / (24 * 60)))
 }

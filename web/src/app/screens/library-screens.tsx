@@ -28,7 +28,6 @@ import { UploadPanel } from '@/features/upload/components/upload-panel'
 import { botInfoQuery } from '@/lib/bot-info'
 import { isTelevision, useTvLayout } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
-import { screenNames } from '@/lib/texts/common'
 import { useWatchOnly, WatchOnly } from '@/lib/viewer'
 import { NewBot } from '../new-bot'
 import { ShellFrame } from '../shell'
@@ -89,7 +88,7 @@ export function Shell() {
         <DropZone
           uploads={uploads}
           folder={folderId}
-          nameOf={(id) => folderById(knownFolders(client), id)?.name ?? screenNames.library}
+          nameOf={(id) => folderById(knownFolders(client), id)?.name}
         />
       )}
       <MiniPlayer />

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { lazy, type ReactNode, Suspense } from 'react'
+import { InEnglish } from '@/components/ui/in-english'
 import { meQuery } from '@/features/auth/api/me'
 import { useLoggedOut } from '@/features/auth/components/use-logged-out'
 import { KeepList } from '@/features/library/components/keeps/keep-list'
@@ -68,11 +69,15 @@ export const Keeps = () => (
 )
 export const People = () => (
   <Tab tab="people">
-    <PeopleSettings me={useQuery(meQuery).data?.id ?? 0} />
+    <InEnglish>
+      <PeopleSettings me={useQuery(meQuery).data?.id ?? 0} />
+    </InEnglish>
   </Tab>
 )
 export const Server = () => (
   <Tab tab="server">
-    <ServerSettings />
+    <InEnglish>
+      <ServerSettings />
+    </InEnglish>
   </Tab>
 )

@@ -66,7 +66,7 @@ export function ErrorNotice({ error, heading, onRetry }: ErrorNoticeProps) {
       {requestId && (
         <details className={styles.details}>
           <summary>{commonTexts.details}</summary>
-          {commonTexts.request} <code>{requestId}</code>
+          {commonTexts.request(<code>{requestId}</code>)}
         </details>
       )}
     </Notice>

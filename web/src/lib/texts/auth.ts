@@ -1,89 +1,112 @@
-/** Texts of the logins and of the account menu. `Backticks` mark what people type. */
+import type { ReactElement } from 'react'
+import { t, tIn } from '../language/translate'
+import { typed } from './values'
+
+/** Texts of the logins and of the account menu. */
 export const authTexts = {
-  motto: 'Your films and music, from your own Telegram channel.',
-  account: (name: string) => `Account, ${name}`,
-  nameless: 'you',
-  switchProfile: 'Switch profile',
-  profileOf: (name: string) => `A profile of ${name}`,
-  logOut: 'Log out',
-  logInWithCode: 'Log in with a code',
-  outage:
+  motto: t('Your films and music, from your own Telegram channel.'),
+  account: (name: string) => t('Account, {name}', { name }),
+  nameless: tIn('instead of a name', 'you'),
+  switchProfile: t('Switch profile'),
+  profileOf: (name: string) => t('A profile of {name}', { name }),
+  logOut: t('Log out'),
+  logInWithCode: t('Log in with a code'),
+  outage: t(
     'You can log in here when the connection is back. Devices that are logged in still play what is at home.',
+  ),
 
   shownCode: {
-    title: 'Log in with Telegram',
-    loading: 'Getting a code',
-    theBot: 'the bot',
-    send: (bot: string, code: string) =>
-      `Scan the QR code, open Telegram here, or send ${bot} \`/login ${code}\``,
-    spoken: (code: string) => `Code ${code.split('').join(' ')}`,
-    match: 'When the bot asks, tap',
-    qrCode: (bot: string) => `QR code that opens ${bot}`,
-    openTelegram: 'Open Telegram',
-    waiting: 'Waiting for you in Telegram',
-    reconnecting: 'Can’t reach TelePlay. Reconnecting…',
-    newCodeIn: 'New code in',
-    newCode: 'Show a new code',
-    typeInstead: 'Type a code from the bot',
-    linkInstead: 'Or send `/web` to the bot, and open its link on this device.',
-    refused: {
-      title: 'The login was refused',
-      text: 'Somebody tapped “Not me” or another number in Telegram. If that was a mistake, try again with a new code.',
+    title: t('Log in with Telegram'),
+    loading: t('Getting a code'),
+    send: (bot: string | undefined, code: string) => {
+      const command = typed(`/login ${code}`)
+      return bot
+        ? t('Scan the QR code, open Telegram here, or send {bot} {command}', { bot, command })
+        : t('Scan the QR code, open Telegram here, or send the bot {command}', { command })
     },
-    expired: { title: 'This code has expired', text: 'A new one is on its way.' },
+    spoken: (code: string) => t('Code {digits}', { digits: code.split('').join(' ') }),
+    // Translators: a large number stands beside this text, after it.
+    match: t('When the bot asks, tap'),
+    qrCode: (bot?: string) =>
+      bot ? t('QR code that opens {bot}', { bot }) : t('QR code that opens the bot'),
+    openTelegram: t('Open Telegram'),
+    waiting: t('Waiting for you in Telegram'),
+    reconnecting: t('Can’t reach TelePlay. Reconnecting…'),
+    // Translators: {time} is a countdown, such as 4:59.
+    newCodeIn: (time: ReactElement) => t('New code in {time}', { time }),
+    newCode: t('Show a new code'),
+    typeInstead: t('Type a code from the bot'),
+    linkInstead: t('Or send {command} to the bot, and open its link on this device.', {
+      command: typed('/web'),
+    }),
+    refused: {
+      title: t('The login was refused'),
+      // Translators: “Not me” is a button of the bot.
+      text: t(
+        'Somebody tapped “Not me” or another number in Telegram. If that was a mistake, try again with a new code.',
+      ),
+    },
+    expired: { title: t('This code has expired'), text: t('A new one is on its way.') },
     limited: {
-      title: 'Too many codes from here',
-      text: 'You can log in now in the ways below. Time until the next code:',
+      title: t('Too many codes from here'),
+      text: (time: ReactElement) =>
+        t('You can log in now in the ways below. Time until the next code: {time}', { time }),
     },
     away: {
-      title: 'Can’t reach TelePlay',
-      text: 'Is the server running, and are you on its network? The code appears as soon as it is back.',
+      title: t('Can’t reach TelePlay'),
+      text: t(
+        'Is the server running, and are you on its network? The code appears as soon as it is back.',
+      ),
     },
   },
 
   typedCode: {
-    title: 'Type a code from the bot',
-    text: 'Send `/login` to the bot in Telegram. It replies with a code of six digits.',
-    field: 'Code from the bot',
-    keypad: 'Digits',
-    erase: 'Delete the last digit',
-    submit: 'Log in',
-    back: 'Show the QR code',
-    confirm: 'Now tap “Yes, log in” in Telegram.',
-    short: 'The code has six digits.',
-    unknown: 'TelePlay does not accept this code. Check the digits, or get a new code with /login.',
-    expired: 'This code has expired. Get a new one with /login.',
-    refused:
-      'The login was refused in Telegram. If that was a mistake, get a new code with /login.',
+    title: t('Type a code from the bot'),
+    text: t('Send {command} to the bot in Telegram. It replies with a code of six digits.', {
+      command: typed('/login'),
+    }),
+    field: t('Code from the bot'),
+    keypad: t('Digits'),
+    erase: t('Delete the last digit'),
+    submit: t('Log in'),
+    back: t('Show the QR code'),
+    // Translators: “Yes, log in” is a button of the bot.
+    confirm: t('Now tap “Yes, log in” in Telegram.'),
+    short: t('The code has six digits.'),
+    unknown: t(
+      'TelePlay does not accept this code. Check the digits, or get a new code with {command}.',
+      { command: '/login' },
+    ),
+    expired: t('This code has expired. Get a new one with {command}.', { command: '/login' }),
+    refused: t(
+      'The login was refused in Telegram. If that was a mistake, get a new code with {command}.',
+      { command: '/login' },
+    ),
   },
 
   link: {
-    title: 'Welcome to TelePlay',
-    loading: 'Looking at the link …',
-    logInAs: (name: string) => `Log in as ${name}`,
-    stays: 'You’ll stay logged in on this browser.',
+    title: t('Welcome to TelePlay'),
+    loading: t('Looking at the link …'),
+    logInAs: (name: string) => t('Log in as {name}', { name }),
+    stays: t('You’ll stay logged in on this browser.'),
     dead: {
-      title: 'This link does not work any more',
-      text: 'A link works once and for a minute. Send `/web` to the bot for a new one.',
+      title: t('This link does not work any more'),
+      text: t('A link works once and for a minute. Send {command} to the bot for a new one.', {
+        command: typed('/web'),
+      }),
     },
   },
 
   inTelegram: {
-    loading: 'Logging in …',
+    loading: t('Logging in …'),
     failed: {
-      title: 'Telegram could not log you in',
-      text: 'Close this window and open it from the chat again.',
+      title: t('Telegram could not log you in'),
+      text: t('Close this window and open it from the chat again.'),
     },
     needsTab: {
-      title: 'TelePlay needs its own tab',
-      text: 'Telegram’s website shows apps in a small window, where TelePlay cannot log you in.',
+      title: t('TelePlay needs its own tab'),
+      text: t('Telegram’s website shows apps in a small window, where TelePlay cannot log you in.'),
     },
-    openTab: 'Open TelePlay',
-  },
-
-  afterSetup: {
-    title: 'The settings are saved',
-    starting: 'TelePlay is starting …',
-    failed: 'The automatic login has failed. If TelePlay has not started, its log says why.',
+    openTab: t('Open TelePlay'),
   },
 }

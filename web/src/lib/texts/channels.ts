@@ -1,51 +1,77 @@
-import { count } from './count'
+import { plural, t } from '../language/translate'
 
 /** Texts about attached channels. */
 export const channelTexts = {
-  attachTitle: 'Attach a channel',
-  attachHint:
+  attachTitle: t('Attach a channel'),
+  attachHint: t(
     'A Telegram channel that you administer becomes a folder, and new posts appear by themselves. Nothing is copied, and TelePlay never changes or deletes your posts.',
-  steps: (bot: string) => [
-    'In Telegram, tap the channel’s name, then Administrators and Add Admin.',
-    `Search for ${bot} and add it. It needs no right to post, edit or delete.`,
-    'The channel then appears here. Press “Attach”.',
+  ),
+  steps: (bot?: string) => [
+    // Translators: name the buttons as Telegram does in your language.
+    t('In Telegram, tap the channel’s name, then Administrators and Add Admin.'),
+    bot
+      ? t('Search for {bot} and add it. It needs no right to post, edit or delete.', { bot })
+      : t('Search for the bot and add it. It needs no right to post, edit or delete.'),
+    t('The channel then appears here. Press “Attach”.'),
   ],
-  attach: 'Attach',
-  attachNamed: (title: string) => `Attach ${title}`,
-  botIsThere: 'The bot is in this channel',
-  storage: 'The storage channel: adds the files that people have posted there themselves',
-  notListed: 'If it does not appear: its id, or the link of a post',
+  attach: t('Attach'),
+  attachNamed: (title: string) => t('Attach {title}', { title }),
+  botIsThere: t('The bot is in this channel'),
+  storage: t('The storage channel: adds the files that people have posted there themselves'),
+  notListed: t('If it does not appear: its id, or the link of a post'),
   example: 'https://t.me/c/1234567890/5',
-  noId: 'Paste a link that begins with https://t.me/c/, or an id that begins with -100. The links of a public channel have no id: remove the bot there, and add it again.',
+  noId: t(
+    'Paste a link that begins with {address}, or an id that begins with {number}. The links of a public channel have no id: remove the bot there, and add it again.',
+    { address: 'https://t.me/c/', number: '-100' },
+  ),
 
-  attachedTitle: 'Attached channels',
-  files: (n: number) => count(n, { one: '# file', other: '# files' }),
+  attachedTitle: t('Attached channels'),
+  files: (n: number) => plural(n, '{count} file', '{count} files'),
   states: {
-    scanning: 'Scanning',
-    ready: 'Up to date',
-    no_access: 'No access',
-    protected: 'Protected',
+    scanning: t('Scanning'),
+    // Translators: the state of a channel whose posts have all been read.
+    ready: t('Up to date'),
+    no_access: t('No access'),
+    // Translators: the state of a channel that forbids saving its files.
+    protected: t('Protected'),
   },
-  scanOf: (title: string) => `Scan of ${title}`,
+  scanOf: (title: string) => t('Scan of {title}', { title }),
   remedies: {
-    no_access: (bot: string) =>
-      `Its files do not play, because TelePlay can no longer read it. Check in Telegram that both ${bot} and you are its administrators.`,
+    no_access: (bot?: string) =>
+      bot
+        ? t(
+            'Its files do not play, because TelePlay can no longer read it. Check in Telegram that both {bot} and you are its administrators.',
+            { bot },
+          )
+        : t(
+            'Its files do not play, because TelePlay can no longer read it. Check in Telegram that both the bot and you are its administrators.',
+          ),
     protected: () =>
-      'Its files do not play, because the channel forbids saving them. In Telegram, switch off “Restrict saving content” under Channel Type.',
+      // Translators: name the setting as Telegram does in your language.
+      t(
+        'Its files do not play, because the channel forbids saving them. In Telegram, switch off “Restrict saving content” under Channel Type.',
+      ),
   },
   botsWithoutAccess: (ids: number[]) =>
-    `${count(ids.length, { one: '# helper bot is', other: '# helper bots are' })} not in this channel (id ${ids.join(', ')}). Its films load faster if you add all your bots.`,
-  open: 'Open folder',
-  openNamed: (title: string) => `Open folder of ${title}`,
-  scan: 'Scan again',
-  scanNamed: (title: string) => `Scan again: ${title}`,
-  detach: 'Detach',
-  detachNamed: (title: string) => `Detach ${title}`,
-  detachTitle: (title: string) => `Detach “${title}”?`,
-  detachText:
+    plural(
+      ids.length,
+      '{count} helper bot is not in this channel (id {ids}). Its films load faster if you add all your bots.',
+      '{count} helper bots are not in this channel (id {ids}). Its films load faster if you add all your bots.',
+      { ids: ids.join(', ') },
+    ),
+  open: t('Open folder'),
+  openNamed: (title: string) => t('Open folder of {title}', { title }),
+  scan: t('Scan again'),
+  scanNamed: (title: string) => t('Scan again: {title}', { title }),
+  detach: t('Detach'),
+  detachNamed: (title: string) => t('Detach {title}', { title }),
+  detachTitle: (title: string) => t('Detach “{title}”?', { title }),
+  detachText: t(
     'Its files leave the library, also those that you have moved to other folders. Their progress, favourites and public links are lost. All posts stay in Telegram, and you can attach the channel again.',
-  wasDetached: (title: string) => `Detached “${title}”.`,
+  ),
+  wasDetached: (title: string) => t('Detached “{title}”.', { title }),
 
-  postsStay:
+  postsStay: t(
     'Files from an attached channel only leave the library: their posts stay in Telegram. Deleting a channel’s folder for good detaches the channel, unless some of its files are in other folders.',
+  ),
 }

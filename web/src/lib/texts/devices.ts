@@ -1,56 +1,77 @@
+import { t, tIn } from '../language/translate'
+import { typed } from './values'
+
 // Only the dialog "Connect a device" loads these texts.
 
 export const deviceTexts = {
-  app: 'App',
-  address: 'Address',
-  password: 'App password',
-  passwordHint: 'It can only watch, and is listed in Settings, Account.',
-  shownOnce: (name: string) => `App password for ${name}. It is shown only now.`,
-  create: 'Create',
-  createPassword: 'Create an app password',
-  cannotCreate:
+  app: t('App'),
+  address: t('Address'),
+  password: t('App password'),
+  passwordHint: t('It can only watch, and is listed in Settings, Account.'),
+  shownOnce: (name: string) => t('App password for {name}. It is shown only now.', { name }),
+  create: t('Create'),
+  createPassword: t('Create an app password'),
+  cannotCreate: t(
     'This login can only watch. Create the app password on a device with full access, in Settings, Connect a device.',
-  copy: 'Copy',
-  copyAddress: 'Copy the address',
-  copyPassword: 'Copy the password',
-  copied: 'Copied.',
-  notCopied: 'This browser does not allow copying. Select the text.',
-  bot: 'The bot, for the six digits',
-  open: 'Open',
-  localAddress: (host: string) =>
-    `Other devices cannot reach ${host}. There, use the server’s address in your network instead.`,
+  ),
+  // Translators: a verb.
+  copy: t('Copy'),
+  copyAddress: t('Copy the address'),
+  copyPassword: t('Copy the password'),
+  copied: t('Copied.'),
+  notCopied: t('This browser does not allow copying. Select the text.'),
+  bot: t('The bot, for the six digits'),
+  open: tIn('verb', 'Open'),
+  localAddress: (address: string) =>
+    t(
+      'Other devices cannot reach {address}. There, use the server’s address in your network instead.',
+      { address },
+    ),
   jellyfin: {
-    off: 'This app cannot connect yet. The administrator must set `JELLYFIN_APPS=on` and restart TelePlay.',
-    unserved:
-      'This app cannot connect yet. The administrator must upgrade TelePlay, and let the proxy pass `/jellyfin` on to it.',
+    off: t(
+      'This app cannot connect yet. The administrator must set {setting} and restart TelePlay.',
+      { setting: typed('JELLYFIN_APPS=on') },
+    ),
+    unserved: t(
+      'This app cannot connect yet. The administrator must upgrade TelePlay, and let the proxy pass {path} on to it.',
+      { path: typed('/jellyfin') },
+    ),
   },
-  instead: (app: string) => `Until then, choose “${app}” above.`,
-  offered: (version: string) => `This server offers version ${version}.`,
-  missing: 'This node has no app to offer yet. The page at the address says how to supply it.',
-  download: 'Download',
-  whatToDo: 'Open the page',
+  instead: (app: string) => t('Until then, choose “{app}” above.', { app }),
+  offered: (version: string) => t('This server offers version {version}.', { version }),
+  missing: t('This node has no app to offer yet. The page at the address says how to supply it.'),
+  download: t('Download'),
+  whatToDo: t('Open the page'),
   findsServer: (address: string) =>
-    `At home the app finds this server by itself. Elsewhere, type \`${address}\` in the app.`,
-  scan: 'Or scan this code with the phone’s camera:',
-  androidCode: 'QR code with the address of this server',
-  openAndroid: 'Open in the app',
+    t('At home the app finds this server by itself. Elsewhere, type {address} in the app.', {
+      address: typed(address),
+    }),
+  scan: t('Or scan this code with the phone’s camera:'),
+  androidCode: t('QR code with the address of this server'),
+  openAndroid: t('Open in the app'),
 }
 
 export const wayTexts = {
-  browser: 'Browser',
-  adb: 'TelePlay with adb',
-  infuseDav: 'Infuse by WebDAV',
-  fileManager: 'File manager',
-  androidLimits: 'The app needs Android 6. Devices with Fire OS 5 or Vega OS cannot install it.',
-  otherApp:
+  browser: t('Browser'),
+  adb: t('TelePlay with adb'),
+  infuseDav: t('Infuse by WebDAV'),
+  fileManager: t('File manager'),
+  // Translators: the file manager of Windows, by its name in your language.
+  explorer: t('File Explorer'),
+  androidLimits: t('The app needs Android 6. Devices with Fire OS 5 or Vega OS cannot install it.'),
+  otherApp: t(
     'This app is not made by TelePlay, and is untested on real devices. It can only watch, and shares your progress.',
-  davLimits: 'Files can only be read, and your progress is not shared with other devices.',
-  noAppForLG:
+  ),
+  davLimits: t('Files can only be read, and your progress is not shared with other devices.'),
+  noAppForLG: t(
     'The browser must be from 2021 or newer. Jellyfin’s app for LG does not work with TelePlay.',
-  dlnaWarning:
+  ),
+  dlnaWarning: t(
     'DLNA has no login. Everybody in your network can see and play all files that the app password opens.',
-  explorerWarning:
+  ),
+  explorerWarning: t(
     'File Explorer needs an address with HTTPS, and opens no files over 50 MB. Use rclone for films.',
+  ),
 }
 
 interface Server {
@@ -61,77 +82,131 @@ interface Server {
   password: string
 }
 
-const logIn = 'Type any user name, and the app password.'
+const logIn = t('Type any user name, and the app password.')
 const protocol = ({ secure }: Server) => (secure ? 'HTTPS' : 'HTTP')
 const addToRclone = ({ origin, password }: Server) =>
-  `Run \`rclone config create teleplay webdav url=${origin}/dav/ user=me pass=${password} --obscure\`.`
+  t('Run {command}.', {
+    command: typed(
+      `rclone config create teleplay webdav url=${origin}/dav/ user=me pass=${password} --obscure`,
+    ),
+  })
 
 export const stepTexts = {
   androidTV: [
-    'Install Downloader from Google Play.',
-    'Open Settings, System, About, and press OK seven times on the build.',
-    'Open Settings, Apps, Security & restrictions, Unknown sources, and switch Downloader on.',
-    'Type the address into Downloader, and choose Install.',
+    t('Install {app} from Google Play.', { app: 'Downloader' }),
+    // Translators: name the menus as Android TV does in your language.
+    t('Open Settings, System, About, and press OK seven times on the build.'),
+    // Translators: name the menus as Android TV does in your language. Downloader is an app.
+    t('Open Settings, Apps, Security & restrictions, Unknown sources, and switch Downloader on.'),
+    // Translators: name the button Install as Android does in your language.
+    t('Type the address into Downloader, and choose Install.'),
   ],
   fireTV: [
-    'Install Downloader from the Appstore.',
-    'Open Settings, My Fire TV, About, and press OK seven times on the device’s name.',
-    'Go back to Developer options, Install unknown apps, and switch Downloader on.',
-    'Type the address into Downloader, and choose Install.',
+    t('Install {app} from the Appstore.', { app: 'Downloader' }),
+    // Translators: name the menus as Fire TV does in your language.
+    t('Open Settings, My Fire TV, About, and press OK seven times on the device’s name.'),
+    // Translators: name the menus as Fire TV does in your language. Downloader is an app.
+    t('Go back to Developer options, Install unknown apps, and switch Downloader on.'),
+    t('Type the address into Downloader, and choose Install.'),
   ],
   adb: [
-    'Switch on ADB debugging in the television’s developer options.',
-    'Download `teleplay.apk` from the address.',
-    'Run `adb connect` with the television’s IP address, and confirm on the television.',
-    'Run `adb install -r teleplay.apk`.',
+    // Translators: name the setting as Android TV does in your language.
+    t('Switch on ADB debugging in the television’s developer options.'),
+    t('Download {name} from the address.', { name: typed('teleplay.apk') }),
+    t('Run {command} with the television’s IP address, and confirm on the television.', {
+      command: typed('adb connect'),
+    }),
+    t('Run {command}.', { command: typed('adb install -r teleplay.apk') }),
   ],
   androidPhone: [
-    'Open the address in the phone’s browser.',
-    'Open the download, and allow the browser to install apps.',
+    t('Open the address in the phone’s browser.'),
+    t('Open the download, and allow the browser to install apps.'),
   ],
   browser: [
-    'Open the address in the device’s browser.',
-    'Send the code on the screen to the bot, and confirm in the chat.',
+    t('Open the address in the device’s browser.'),
+    t('Send the code on the screen to the bot, and confirm in the chat.'),
   ],
-  install: (app: string, store: string) => `Install ${app} from ${store}.`,
-  installOnSamsung: 'Install Jellyfin from Samsung’s Apps. Not every model and country has it.',
+  install: {
+    googlePlay: (app: string) => t('Install {app} from Google Play.', { app }),
+    apple: (app: string) => t('Install {app} from the App Store.', { app }),
+    // Translators: the Appstore is Amazon's.
+    amazon: (app: string) => t('Install {app} from the Appstore.', { app }),
+    roku: (app: string) => t('Install {app} from Roku’s store.', { app }),
+  },
+  // Translators: Apps is the store on Samsung's televisions.
+  installOnSamsung: t('Install Jellyfin from Samsung’s Apps. Not every model and country has it.'),
   quickConnect: [
-    'Add a server in the app, and type the address.',
-    'Choose Quick Connect. The app shows six digits.',
-    'Send the digits to the bot. It asks whether to allow the login, and for which profile.',
+    t('Add a server in the app, and type the address.'),
+    // Translators: name Quick Connect as Jellyfin does in your language.
+    t('Choose Quick Connect. The app shows six digits.'),
+    t('Send the digits to the bot. It asks whether to allow the login, and for which profile.'),
   ],
   infuse: (kind: string, path: string, server: Server) => [
-    'Install Infuse from the App Store.',
-    `In its settings, add a share of the kind ${kind} with the address \`${server.host}\`.`,
-    `Under Advanced, set the port \`${server.port}\` and the path \`${path}\`. The connection uses ${protocol(server)}.`,
+    t('Install {app} from the App Store.', { app: 'Infuse' }),
+    // Translators: a share is Infuse's word for a server. {kind} is Jellyfin or WebDAV.
+    t('In its settings, add a share of the kind {kind} with the address {address}.', {
+      kind,
+      address: typed(server.host),
+    }),
+    // Translators: name Advanced as Infuse does in your language.
+    t('Under Advanced, set the port {port} and the path {path}. The connection uses {protocol}.', {
+      port: typed(server.port),
+      path: typed(path),
+      protocol: protocol(server),
+    }),
     logIn,
   ],
   kodi: (server: Server) => [
-    'Open Videos, Files, Add videos, Browse, Add network location.',
-    `Choose the protocol “WebDAV server (${protocol(server)})”.`,
-    `Type the server address \`${server.host}\`, the remote path \`dav\` and the port \`${server.port}\`.`,
+    // Translators: name the menus as Kodi does in your language.
+    t('Open Videos, Files, Add videos, Browse, Add network location.'),
+    // Translators: name the choice as Kodi does in your language.
+    t('Choose the protocol “WebDAV server ({protocol})”.', { protocol: protocol(server) }),
+    t('Type the server address {address}, the remote path {path} and the port {port}.', {
+      address: typed(server.host),
+      path: typed('dav'),
+      port: typed(server.port),
+    }),
     logIn,
   ],
-  finder: ['In the Finder, choose Go, Connect to Server, and type the address.', logIn],
-  explorer: ['Right-click This PC, choose Map network drive, and type the address.', logIn],
+  finder: [
+    // Translators: name the menus as macOS does in your language.
+    t('In the Finder, choose Go, Connect to Server, and type the address.'),
+    logIn,
+  ],
+  explorer: [
+    // Translators: name the menus as Windows does in your language.
+    t('Right-click This PC, choose Map network drive, and type the address.'),
+    logIn,
+  ],
   linux: ({ origin }: Server) => [
-    `In GNOME’s Files, press Ctrl+L and type \`${origin.replace('http', 'dav')}/dav/\`. In Dolphin, type \`${origin.replace('http', 'webdav')}/dav/\`.`,
+    // Translators: Files and Dolphin are programs.
+    t('In GNOME’s Files, press Ctrl+L and type {address}. In Dolphin, type {other}.', {
+      address: typed(`${origin.replace('http', 'dav')}/dav/`),
+      other: typed(`${origin.replace('http', 'webdav')}/dav/`),
+    }),
     logIn,
   ],
   rclone: (server: Server) => [
-    'Install rclone.',
+    t('Install rclone.'),
     addToRclone(server),
-    '`rclone lsf teleplay:` lists your files, and `rclone copy teleplay: FOLDER` downloads them.',
+    t('{command} lists your files, and {other} downloads them.', {
+      command: typed('rclone lsf teleplay:'),
+      other: typed('rclone copy teleplay: FOLDER'),
+    }),
   ],
   rcloneOnWindows: (server: Server) => [
-    'Install rclone and WinFsp.',
+    t('Install rclone and WinFsp.'),
     addToRclone(server),
-    'Run `rclone mount teleplay: T: --read-only`. Your files are on the drive T: while it runs.',
+    t('Run {command}. Your files are on the drive T: while it runs.', {
+      command: typed('rclone mount teleplay: T: --read-only'),
+    }),
   ],
   dlna: (server: Server) => [
-    'Install rclone on a computer in the television’s network.',
+    t('Install rclone on a computer in the television’s network.'),
     addToRclone(server),
-    'Run `rclone serve dlna teleplay: --name TelePlay --read-only`, and leave it running.',
-    'On the television, choose TelePlay among the sources, or in its media player.',
+    t('Run {command}, and leave it running.', {
+      command: typed('rclone serve dlna teleplay: --name TelePlay --read-only'),
+    }),
+    t('On the television, choose TelePlay among the sources, or in its media player.'),
   ],
 }

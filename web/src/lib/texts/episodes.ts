@@ -1,8 +1,17 @@
+import { t } from '../language/translate'
+
 /** The names of seasons, episodes and parts, in the library and in the player. */
 export const episodeTexts = {
-  seasons: 'Seasons',
-  season: (n: number) => (n === 0 ? 'Specials' : `Season ${n}`),
-  code: (season: number | null, first: number, last: number) =>
-    `${season === null ? '' : `S${season} `}E${first}${last > first ? `–${last}` : ''}`,
-  part: (n: number) => `Part ${n}`,
+  seasons: t('Seasons'),
+  // Translators: episodes outside the seasons are Specials.
+  season: (number: number) => (number === 0 ? t('Specials') : t('Season {number}', { number })),
+  code: (season: number | null, first: number, last: number) => {
+    const episode = last > first ? `${first}–${last}` : first
+    // Translators: short for "episode 2". {episode} may be a range, such as 1–3.
+    if (season === null) return t('E{episode}', { episode })
+    // Translators: short for "season 1, episode 2".
+    return t('S{season} E{episode}', { season, episode })
+  },
+  // Translators: one of the files of a long film.
+  part: (number: number) => t('Part {number}', { number }),
 }

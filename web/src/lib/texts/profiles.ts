@@ -1,76 +1,156 @@
-import { commonTexts } from './common'
+import { formatList } from '../language/lists'
+import { plural, t, tIn } from '../language/translate'
 
 /** Texts of "Who is watching?" and of the PIN pad. */
 export const chooserTexts = {
-  title: 'Who is watching?',
-  child: (age: number | null) => (age === null ? 'Child' : `Up to age ${age}`),
-  needsPin: 'Needs the PIN',
-  ownDevice: 'Only I use this device. Don’t ask again.',
-  setPin:
+  title: t('Who is watching?'),
+  child: (age: number | null) =>
+    age === null ? t('Child') : plural(age, 'Up to age {count}', 'Up to age {count}'),
+  needsPin: t('Needs the PIN'),
+  ownDevice: t('Only I use this device. Don’t ask again.'),
+  setPin: t(
     'Anybody can choose any profile. To prevent that, set a PIN on a phone or computer, in Settings, Profiles.',
-  enterPin: 'Enter the PIN',
-  toWatchAs: (name: string) => `To watch as ${name}`,
-  toLogOut: 'To log out',
-  toLogIn: 'To log in as another person',
-  digits: (n: number) => `Digits entered: ${n}`,
-  erase: 'Delete the last digit',
-  submit: 'OK',
-  tooShort: 'A PIN has 4 to 8 digits.',
-  wrong: 'This PIN is wrong. Try again.',
+  ),
+  enterPin: t('Enter the PIN'),
+  // Translators: stands below "Enter the PIN".
+  toWatchAs: (name: string) => t('To watch as {name}', { name }),
+  // Translators: stands below "Enter the PIN".
+  toLogOut: t('To log out'),
+  // Translators: stands below "Enter the PIN".
+  toLogIn: t('To log in as another person'),
+  digits: (number: number) => t('Digits entered: {number}', { number }),
+  erase: t('Delete the last digit'),
+  submit: t('OK'),
+  tooShort: t('A PIN has 4 to 8 digits.'),
+  wrong: t('This PIN is wrong. Try again.'),
   wait: (seconds: number) =>
-    `Too many wrong PINs. Try again in ${seconds > 90 ? commonTexts.minutes(Math.ceil(seconds / 60)) : commonTexts.seconds(seconds)}.`,
-  forgotten:
-    'Forgot the PIN? Send /web to the bot, open its link on your own device, and set a new PIN in Settings.',
-}
-
-const quoted = (names: string[]) => {
-  const all = names.map((name) => `“${name}”`)
-  return all.length > 1 ? `${all.slice(0, -1).join(', ')} and ${all.at(-1)}` : all.join('')
+    seconds > 90
+      ? plural(
+          Math.ceil(seconds / 60),
+          'Too many wrong PINs. Try again in {count} minute.',
+          'Too many wrong PINs. Try again in {count} minutes.',
+        )
+      : plural(
+          seconds,
+          'Too many wrong PINs. Try again in {count} second.',
+          'Too many wrong PINs. Try again in {count} seconds.',
+        ),
+  forgotten: t(
+    'Forgot the PIN? Send {command} to the bot, open its link on your own device, and set a new PIN in Settings.',
+    { command: '/web' },
+  ),
 }
 
 /** Texts of the settings for profiles. */
 export const profileTexts = {
-  profiles: 'Profiles',
-  hint: 'Each profile has its own progress, favourites and languages, and needs no Telegram account. A child sees only what you choose, and can only watch.',
-  add: 'Add a profile',
-  edit: 'Edit',
-  editNamed: (name: string) => `Edit ${name}`,
-  remove: 'Remove',
-  removeNamed: (name: string) => `Remove ${name}`,
-  removeTitle: (name: string) => `Remove the profile “${name}”?`,
-  removeText: (child: boolean) =>
-    `Its progress, favourites and languages are deleted for good. Your files stay.${child ? ' Devices that use this profile are logged out.' : ''}`,
-  save: 'Save',
-  name: 'Name',
-  needsName: 'Enter a name.',
-  kind: 'Who is it for?',
-  kinds: { adult: 'Adult', child: 'Child' },
-  age: 'Age limit in years (optional)',
-  badAge: (most: number) => `Enter an age from 0 to ${most}.`,
-  folders: 'Folders for this child',
-  lostFolder: 'A folder that is no longer available',
-  needsLimit: 'Set an age limit, or choose at least one folder.',
-  adultSees: (name: string) =>
-    `${name || 'This adult'} sees your whole library, and may do everything that you may.`,
-  seesNothing: (name: string) => `${name || 'This child'} sees nothing yet.`,
-  childSees(name: string, folders: string[], age: number | null): string {
-    const who = name || 'This child'
-    const rated = `all films and series that are rated for age ${age}${age === 0 ? '' : ' or younger'}`
-    if (age === null) return `${who} sees only what is in ${quoted(folders)}, whatever its rating.`
-    if (folders.length === 0) return `${who} sees ${rated}. Anything without a rating stays hidden.`
-    return `${who} sees what is in ${quoted(folders)}, and ${rated}. Anything rated for an older age stays hidden, also in ${folders.length > 1 ? 'these folders' : 'this folder'}.`
+  profiles: t('Profiles'),
+  hint: t(
+    'Each profile has its own progress, favourites and languages, and needs no Telegram account. A child sees only what you choose, and can only watch.',
+  ),
+  add: t('Add a profile'),
+  edit: t('Edit'),
+  editNamed: (name: string) => t('Edit {name}', { name }),
+  remove: t('Remove'),
+  removeNamed: (name: string) => t('Remove {name}', { name }),
+  removeTitle: (name: string) => t('Remove the profile “{name}”?', { name }),
+  removeText: (child: boolean) => {
+    const text = t('Its progress, favourites and languages are deleted for good. Your files stay.')
+    return child ? `${text} ${t('Devices that use this profile are logged out.')}` : text
   },
-  pin: 'PIN',
-  pinHint:
+  save: t('Save'),
+  name: tIn('of a person', 'Name'),
+  needsName: t('Enter a name.'),
+  kind: t('Who is it for?'),
+  kinds: { adult: t('Adult'), child: t('Child') },
+  age: t('Age limit in years (optional)'),
+  badAge: (limit: number) => t('Enter an age from 0 to {limit}.', { limit }),
+  folders: t('Folders for this child'),
+  lostFolder: t('A folder that is no longer available'),
+  needsLimit: t('Set an age limit, or choose at least one folder.'),
+  adultSees: (name: string) =>
+    name
+      ? t('{name} sees your whole library, and may do everything that you may.', { name })
+      : t('This adult sees your whole library, and may do everything that you may.'),
+  seesNothing: (name: string) =>
+    name ? t('{name} sees nothing yet.', { name }) : t('This child sees nothing yet.'),
+  childSees: (name: string, names: string[], age: number | null) => {
+    const folders = formatList(names.map(quoted), 'and')
+    if (age === null) return seesFolders(name, folders)
+    if (names.length === 0)
+      return `${seesRated(name, age)} ${t('Anything without a rating stays hidden.')}`
+    const hidden =
+      names.length > 1
+        ? t('Anything rated for an older age stays hidden, also in these folders.')
+        : t('Anything rated for an older age stays hidden, also in this folder.')
+    return `${seesBoth(name, folders, age)} ${hidden}`
+  },
+  pin: t('PIN'),
+  pinHint: t(
     'With a PIN, children cannot leave their profiles. All adults of this account use the same PIN.',
-  hasPin: 'A PIN is set',
-  noPin: 'No PIN is set',
-  noPinAdvice: 'Anybody at your devices can choose any profile.',
-  withoutPin: 'Children can then choose any profile, and see and change your whole library.',
-  setPin: 'Set a PIN',
-  changePin: 'Change the PIN',
-  removePin: 'Remove the PIN',
-  newPin: 'New PIN (4 to 8 digits)',
-  repeatPin: 'Repeat the PIN',
-  pinsDiffer: 'The two PINs differ. Enter the same PIN in both fields.',
+  ),
+  hasPin: t('A PIN is set'),
+  noPin: t('No PIN is set'),
+  noPinAdvice: t('Anybody at your devices can choose any profile.'),
+  withoutPin: t('Children can then choose any profile, and see and change your whole library.'),
+  setPin: t('Set a PIN'),
+  changePin: t('Change the PIN'),
+  removePin: t('Remove the PIN'),
+  removePinTitle: t('Remove the PIN?'),
+  newPin: t('New PIN (4 to 8 digits)'),
+  repeatPin: t('Repeat the PIN'),
+  pinsDiffer: t('The two PINs differ. Enter the same PIN in both fields.'),
+}
+
+// Translators: the quotation marks of your language, around the name of a folder.
+const quoted = (name: string) => t('“{name}”', { name })
+
+function seesFolders(name: string, folders: string): string {
+  return name
+    ? t('{name} sees only what is in {folders}, whatever its rating.', { name, folders })
+    : t('This child sees only what is in {folders}, whatever its rating.', { folders })
+}
+
+function seesRated(name: string, age: number): string {
+  if (age === 0)
+    return name
+      ? t('{name} sees all films and series that are rated for age 0.', { name })
+      : t('This child sees all films and series that are rated for age 0.')
+  return name
+    ? plural(
+        age,
+        '{name} sees all films and series that are rated for age {count} or younger.',
+        '{name} sees all films and series that are rated for age {count} or younger.',
+        { name },
+      )
+    : plural(
+        age,
+        'This child sees all films and series that are rated for age {count} or younger.',
+        'This child sees all films and series that are rated for age {count} or younger.',
+      )
+}
+
+function seesBoth(name: string, folders: string, age: number): string {
+  if (age === 0)
+    return name
+      ? t('{name} sees what is in {folders}, and all films and series that are rated for age 0.', {
+          name,
+          folders,
+        })
+      : t(
+          'This child sees what is in {folders}, and all films and series that are rated for age 0.',
+          { folders },
+        )
+  return name
+    ? plural(
+        age,
+        '{name} sees what is in {folders}, and all films and series that are rated for age {count} or younger.',
+        '{name} sees what is in {folders}, and all films and series that are rated for age {count} or younger.',
+        { name, folders },
+      )
+    : plural(
+        age,
+        'This child sees what is in {folders}, and all films and series that are rated for age {count} or younger.',
+        'This child sees what is in {folders}, and all films and series that are rated for age {count} or younger.',
+        { folders },
+      )
 }

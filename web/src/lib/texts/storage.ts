@@ -1,85 +1,31 @@
-import { count } from './count'
-
-const files = (n: number) => count(n, { one: '# file', other: '# files' })
+import { plural, t } from '../language/translate'
 
 /** What Home says when Telegram refuses the storage channel. */
 export const lostChannelTexts = {
-  title: 'The storage channel is lost',
-  effect:
+  title: t('The storage channel is lost'),
+  effect: t(
     'Files that are at home still play. Its other files do not, and no new files can be added.',
-  removed: (bot: string) =>
-    `If ${bot} was removed from the channel, add it again as an administrator. Everything then works as before.`,
-  deleted:
-    'If the channel was deleted, move the library to a new one. The files that are at home are sent there.',
-  tellAdmin:
+  ),
+  tellAdmin: t(
     'The bot was removed from the channel, or the channel was deleted. Tell the administrator of this server, who can add the bot again or move the library.',
-}
-
-export const safetyTexts = {
-  title: 'Copies at home',
-  hint: 'Telegram can end a channel at any time. A file with a copy on your nodes’ disks outlives that.',
-  files,
-  atHome: (n: number, all: number) =>
-    `${count(n, { one: '#', other: '#' })} of ${files(all)} at home`,
-  bytes: (atHome: string, all: string) => `${atHome} of ${all}`,
-  roomNeeded: (size: string) => `The rest would need ${size}`,
-  backupOn: (nodes: string[]) => `The newest backup is also on ${nodes.join(', ')}`,
-  noBackup: 'No node has a copy of the newest backup yet',
-  backupHint: 'With the recovery key, such a copy restores the library without the channel.',
-  irreplaceable: 'Photos and home videos cannot be bought again',
-  keepNamed: (name: string) => `Keep at home: ${name}`,
-}
-
-export const moveTexts = {
-  title: 'Storage channel',
-  hint: 'The library can move to a new channel, also from a deleted one. Progress, shares and links stay.',
-  open: 'Move to a new channel',
-  steps: (bot: string) => [
-    'In Telegram, create a new private channel.',
-    `Add ${bot} as an administrator that may post, edit and delete messages. Add your helper bots too, if you have any.`,
-    'The channel then appears here. Press “Continue” to see what will happen.',
-  ],
-  choose: 'Continue',
-  chooseNamed: (title: string) => `Continue with ${title}`,
-
-  question: (title: string) => `Move the library to “${title}”?`,
-  promise:
-    'Films keep playing, your recovery key stays valid, and nothing is deleted in the old channel. The library cannot move back to it.',
-  fates: {
-    reposted: (n: number) => `${files(n)} will be posted again`,
-    from_home: (n: number) => `${files(n)} will be sent from home`,
-    lost: (n: number) => `${files(n)} will be missing`,
-  },
-  fateHints: {
-    reposted: 'Nothing has to be uploaded',
-    from_home: 'This takes as long as an upload',
-    lost: 'Until you upload the originals',
-  },
-  addBotFirst:
-    'If the old channel still exists, first add the bot to it again. Its files then move too.',
-  start: 'Move',
-
-  moving: 'The library is moving',
-  done: 'The library has moved',
-  moved: (n: number) => `${files(n)} moved`,
-  left: (n: number) => count(n, { one: '# left', other: '# left' }),
-  lost: (n: number) => count(n, { one: '# lost', other: '# lost' }),
-  mayLeave: 'You can close this page. The move also continues after a restart.',
-  backingUp: 'The move ends when the new channel has a backup.',
-  everybodysList:
-    'Each person finds their lost files under Settings, At home. On the server, `teleplay move` lists all.',
+  ),
 }
 
 export const lostFileTexts = {
-  title: 'Your lost files',
+  title: t('Your lost files'),
   hint: (n: number) =>
-    `${count(n, { one: '# file is', other: '# files are' })} neither in Telegram nor at home. Upload the originals, and they return to their places, with their progress and links. This command sends only what the library lacks:`,
+    plural(
+      n,
+      '{count} file is neither in Telegram nor at home. Upload the originals, and they return to their places, with their progress and links. This command sends only what the library lacks:',
+      '{count} files are neither in Telegram nor at home. Upload the originals, and they return to their places, with their progress and links. This command sends only what the library lacks:',
+    ),
   command: (server: string) => `teleplay upload FOLDER --server ${server}`,
-  source: (path: string) => `Uploaded from ${path}`,
-  more: 'Show more',
+  source: (path: string) => t('Uploaded from {path}', { path }),
+  more: t('Show more'),
 }
 
 export const sendAgainTexts = {
-  command: 'Send again from home',
-  started: (what: string) => `Sending ${what} to Telegram again. This takes as long as an upload.`,
+  command: t('Send again from home'),
+  started: (name: string) =>
+    t('Sending “{name}” to Telegram again. This takes as long as an upload.', { name }),
 }

@@ -1,108 +1,123 @@
-import { count } from './count'
+import { formatCount } from '../language/numbers'
+import { asSentence } from '../language/sentences'
+import { plural, t } from '../language/translate'
 
 type State = (sent: string, size: string) => string
 
 export const uploadTexts = {
-  add: 'Add files',
-  files: 'Upload files…',
-  folder: 'Upload a folder…',
-  sendToBot: 'Send to the bot',
-  dropInto: (folder: string) => `Drop to upload to ${folder}`,
-  uploads: 'Uploads',
-  allUploads: 'All uploads',
+  add: t('Add files'),
+  files: t('Upload files…'),
+  folder: t('Upload a folder…'),
+  sendToBot: t('Send to the bot'),
+  dropInto: (folder?: string) =>
+    folder === undefined
+      ? t('Drop to upload to Library')
+      : t('Drop to upload to {folder}', { folder }),
+  uploads: t('Uploads'),
+  allUploads: t('All uploads'),
   summary: (done: number, all: number) =>
     all === 0
-      ? 'Nothing to upload'
-      : `${count(done, { other: '#' })} of ${count(all, { one: '# file', other: '# files' })} uploaded`,
+      ? t('Nothing to upload')
+      : plural(all, '{number} of {count} file uploaded', '{number} of {count} files uploaded', {
+          number: formatCount(done),
+        }),
   checking: (n: number) =>
-    count(n, {
-      one: 'Comparing # file with your library…',
-      other: 'Comparing # files with your library…',
-    }),
+    plural(
+      n,
+      'Comparing {count} file with your library…',
+      'Comparing {count} files with your library…',
+    ),
   skipped: {
     present: (n: number) =>
-      count(n, {
-        one: '# file is already in your library.',
-        other: '# files are already in your library.',
-      }),
+      plural(
+        n,
+        '{count} file is already in your library.',
+        '{count} files are already in your library.',
+      ),
     deleted: (n: number) =>
-      count(n, {
-        one: '# file was skipped, because it was deleted from your library.',
-        other: '# files were skipped, because they were deleted from your library.',
-      }),
+      plural(
+        n,
+        '{count} file was skipped, because it was deleted from your library.',
+        '{count} files were skipped, because they were deleted from your library.',
+      ),
     skipped: (n: number) =>
-      count(n, { one: '# changed file was skipped.', other: '# changed files were skipped.' }),
+      plural(n, '{count} changed file was skipped.', '{count} changed files were skipped.'),
     elsewhere: (n: number) =>
-      count(n, {
-        one: 'Another tab is uploading # file.',
-        other: 'Another tab is uploading # files.',
-      }),
+      plural(
+        n,
+        'Another tab is uploading {count} file.',
+        'Another tab is uploading {count} files.',
+      ),
   },
-  uploadAnyway: 'Upload anyway',
+  uploadAnyway: t('Upload anyway'),
   changed: (n: number) =>
-    count(n, {
-      one: '# file differs from the one in your library. If you replace it, the old file goes to the trash.',
-      other:
-        '# files differ from those in your library. If you replace them, the old files go to the trash.',
-    }),
+    plural(
+      n,
+      '{count} file differs from the one in your library. If you replace it, the old file goes to the trash.',
+      '{count} files differ from those in your library. If you replace them, the old files go to the trash.',
+    ),
   stays: (n: number) =>
-    count(n, {
-      one: '# file has the same name as a file of another person. If you upload it, both are kept.',
-      other:
-        '# files have the same names as files of other people. If you upload them, all are kept.',
-    }),
+    plural(
+      n,
+      '{count} file has the same name as a file of another person. If you upload it, both are kept.',
+      '{count} files have the same names as files of other people. If you upload them, all are kept.',
+    ),
   doubtful: (n: number) =>
-    count(n, {
-      one: 'It is not safe to replace the old version of # file. Keep both, unless you are sure.',
-      other:
-        'It is not safe to replace the old versions of # files. Keep both, unless you are sure.',
-    }),
+    plural(
+      n,
+      'It is not safe to replace the old version of {count} file. Keep both, unless you are sure.',
+      'It is not safe to replace the old versions of {count} files. Keep both, unless you are sure.',
+    ),
   doubts: {
-    zeros: 'It is mostly zeros, so it may be damaged.',
-    smaller: 'It is much smaller than the old file, so it may be damaged.',
-    same_date: 'It differs although its date is the same, so it may be damaged.',
-    other_login: 'The old file came from another device or login, so it may be another file.',
-    last_copy: 'Telegram no longer has the old file, so its last copy may be at home.',
-    no_trash: 'This server has no trash, so the old file would be deleted for good.',
+    zeros: t('It is mostly zeros, so it may be damaged.'),
+    smaller: t('It is much smaller than the old file, so it may be damaged.'),
+    same_date: t('It differs although its date is the same, so it may be damaged.'),
+    other_login: t('The old file came from another device or login, so it may be another file.'),
+    last_copy: t('Telegram no longer has the old file, so its last copy may be at home.'),
+    no_trash: t('This server has no trash, so the old file would be deleted for good.'),
   },
-  replace: 'Replace',
-  replaceAnyway: 'Replace anyway',
-  keepBoth: 'Keep both',
-  skip: 'Skip',
-  speed: (size: string, time: string) => `${size}/s · ${time} left`,
-  more: (n: number) => count(n, { other: '# more' }),
+  replace: t('Replace'),
+  replaceAnyway: t('Replace anyway'),
+  keepBoth: t('Keep both'),
+  skip: t('Skip'),
+  speed: (size: string, time: string) => t('{size}/s · {time} left', { size, time }),
+  more: (n: number) => plural(n, '{count} more', '{count} more'),
   states: {
-    waiting: (_, size) => `Waiting · ${size}`,
-    sending: (sent, size) => `${sent} of ${size}`,
-    changed: (_, size) => `Changed · ${size}`,
-    deleted: (_, size) => `Deleted earlier · ${size}`,
-    paused: (sent, size) => `Paused at ${sent} of ${size}`,
-    interrupted: (sent, size) =>
-      `Stopped at ${sent} of ${size}. Choose this file again to continue.`,
-    done: (_, size) => `In your library · ${size}`,
-    failed: () => 'Failed',
-    refused: () => 'Not uploaded',
+    waiting: (_, size) => t('Waiting · {size}', { size }),
+    sending: (done, size) => t('{done} of {size}', { done, size }),
+    changed: (_, size) => t('Changed · {size}', { size }),
+    deleted: (_, size) => t('Deleted earlier · {size}', { size }),
+    paused: (done, size) => t('Paused at {done} of {size}', { done, size }),
+    interrupted: (done, size) =>
+      t('Stopped at {done} of {size}. Choose this file again to continue.', { done, size }),
+    done: (_, size) => t('In your library · {size}', { size }),
+    failed: () => t('Failed'),
+    refused: () => t('Not uploaded'),
   } satisfies Record<string, State>,
-  all: 'all uploads',
-  pause: (name: string) => `Pause ${name}`,
-  resume: (name: string) => `Continue ${name}`,
-  retry: (name: string) => `Retry ${name}`,
-  cancel: (name: string) => `Cancel ${name}`,
-  dismiss: (name: string) => `Remove ${name} from this list`,
-  chooseAgain: (name: string) => `Choose ${name} again`,
-  show: 'Show the files',
-  hide: 'Hide the files',
-  close: 'Close the list of uploads',
-  waits: (reason: string) => `${reason}. The upload continues automatically.`,
-  tooLarge: (size: string, most: string) =>
-    `This file is too large (${size}). The server takes files of up to ${most}.`,
-  lost: 'Telegram has lost a part of this file several times. Try again later.',
-  empty: 'This file is empty. Telegram stores no empty files.',
-  unreadable: 'This file cannot be read. It may have been moved or changed. Choose it again.',
-  noFiles: 'This folder has no files to upload.',
+  pause: (name?: string) =>
+    name === undefined ? t('Pause all uploads') : t('Pause {name}', { name }),
+  resume: (name?: string) =>
+    name === undefined ? t('Continue all uploads') : t('Continue {name}', { name }),
+  retry: (name?: string) =>
+    name === undefined ? t('Retry all uploads') : t('Retry {name}', { name }),
+  cancel: (name?: string) =>
+    name === undefined ? t('Cancel all uploads') : t('Cancel {name}', { name }),
+  dismiss: (name: string) => t('Remove {name} from this list', { name }),
+  chooseAgain: (name: string) => t('Choose {name} again', { name }),
+  show: t('Show the files'),
+  hide: t('Hide the files'),
+  close: t('Close the list of uploads'),
+  waits: (reason: string) => `${asSentence(reason)} ${t('The upload continues automatically.')}`,
+  tooLarge: (size: string, limit: string) =>
+    t('This file is too large ({size}). The server takes files of up to {limit}.', { size, limit }),
+  lost: t('Telegram has lost a part of this file several times. Try again later.'),
+  empty: t('This file is empty. Telegram stores no empty files.'),
+  unreadable: t('This file cannot be read. It may have been moved or changed. Choose it again.'),
+  noFiles: t('This folder has no files to upload.'),
   tooMany: (n: number) =>
-    count(n, {
-      other:
-        'You have chosen more than # files. Choose fewer at a time, or use the command teleplay upload.',
-    }),
+    plural(
+      n,
+      'You have chosen more than {count} file. Choose fewer at a time, or use the command teleplay upload.',
+      'You have chosen more than {count} files. Choose fewer at a time, or use the command teleplay upload.',
+    ),
 }

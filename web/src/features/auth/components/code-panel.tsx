@@ -18,7 +18,7 @@ interface CodePanelProps {
 
 /** The code, the ways to the bot, and the number that the bot will ask for. */
 export function CodePanel({ code, until, away }: CodePanelProps) {
-  const bot = code.bot_username ? `@${code.bot_username}` : texts.theBot
+  const bot = code.bot_username ? `@${code.bot_username}` : undefined
   return (
     <div className={styles.panel}>
       <div className={styles.words}>
@@ -47,9 +47,7 @@ export function CodePanel({ code, until, away }: CodePanelProps) {
             <span className={away ? styles.lost : styles.pulse} aria-hidden="true" />
             <span>{away ? texts.reconnecting : texts.waiting}</span>
           </p>
-          <p className={styles.time}>
-            {texts.newCodeIn} <Countdown until={until} />
-          </p>
+          <p className={styles.time}>{texts.newCodeIn(<Countdown until={until} />)}</p>
         </div>
       </div>
       {code.link && (

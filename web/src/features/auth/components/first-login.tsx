@@ -5,11 +5,10 @@ import { ButtonLink } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
 import { isTransient } from '@/lib/api-error'
+import { firstLoginTexts as texts } from '@/lib/texts/admin/setup'
 import { authTexts } from '@/lib/texts/auth'
 import { linkQuery, useLinkLogin } from '../api/web-link'
 import { useEnter } from './use-enter'
-
-const texts = authTexts.afterSetup
 
 /** The node has a minute to start. */
 const TRIES = 60

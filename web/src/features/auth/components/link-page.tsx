@@ -7,7 +7,7 @@ import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { WithCode } from '@/components/ui/with-code'
 import { paths } from '@/config/paths'
 import { ApiError } from '@/lib/api-error'
-import { errorWords } from '@/lib/error-words'
+import { errorLine } from '@/lib/error-words'
 import type { Schemas } from '@/lib/api.gen'
 import { authTexts } from '@/lib/texts/auth'
 import { linkQuery, useLinkLogin } from '../api/web-link'
@@ -79,7 +79,7 @@ function LinkLogin({ linkKey }: { linkKey: string }) {
       </Button>
       {login.isError && (
         <p role="alert" className={styles.error}>
-          {errorWords(login.error).title}. {errorWords(login.error).next}
+          {errorLine(login.error)}
         </p>
       )}
     </div>

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { WithCode } from '@/components/ui/with-code'
+import { asSentence } from '@/lib/language/sentences'
 import { authTexts } from '@/lib/texts/auth'
 import { errorTexts } from '@/lib/texts/common'
 import { outageQuery } from '../api/outage'
@@ -30,7 +31,7 @@ export function LoginPage({ next }: { next?: string }) {
         <div role="alert" className={styles.outage}>
           <CloudOff size={24} aria-hidden="true" />
           <p>
-            <b>{errorTexts.noTelegram.title}.</b> {authTexts.outage}
+            <b>{asSentence(errorTexts.noTelegram.title)}</b> {authTexts.outage}
           </p>
         </div>
       )}
@@ -94,7 +95,7 @@ function ShownCode({ state, onAgain }: { state: LoginState; onAgain: () => void 
           icon={<Smartphone size={30} />}
           title={texts.limited.title}
         >
-          {texts.limited.text} <Countdown until={state.until} />
+          {texts.limited.text(<Countdown until={state.until} />)}
         </Notice>
       )
     case 'away':

@@ -5,7 +5,7 @@ import { Field } from '@/components/ui/field'
 import { WithCode } from '@/components/ui/with-code'
 import type { Schemas } from '@/lib/api.gen'
 import { ApiError } from '@/lib/api-error'
-import { errorWords } from '@/lib/error-words'
+import { errorLine } from '@/lib/error-words'
 import { isTextField } from '@/lib/focus'
 import { isDigit } from '@/lib/language/digits'
 import { authTexts } from '@/lib/texts/auth'
@@ -125,6 +125,5 @@ function problemOf(error: unknown): string {
   if (code === 'authorization_pending') return texts.unknown
   if (code === 'code_expired') return texts.expired
   if (code === 'access_denied') return texts.refused
-  const { title, next } = errorWords(error)
-  return `${title}. ${next}`
+  return errorLine(error)
 }

@@ -1,7 +1,6 @@
 import { FolderPlus, Users } from 'lucide-react'
 import { paths } from '@/config/paths'
-import { screenNames } from '@/lib/texts/common'
-import { commandTexts as texts } from '@/lib/texts/library'
+import { commandTexts as texts } from '@/lib/texts/commands'
 import type { Command, InGroup, Situation } from './command'
 import { fileCommands } from './file-commands'
 import { watchCommands } from './watch-commands'
@@ -73,7 +72,7 @@ const appCommands: InGroup[] = [
   ...(Object.keys(screenKeys) as (keyof typeof screenKeys)[]).map((screen): InGroup => ({
     id: `go-${screen}`,
     changes: screen === 'trash' || screen === 'duplicates',
-    label: texts.goTo(screenNames[screen]),
+    label: texts.goTo[screen],
     keys: screenKeys[screen],
     when:
       ({ actions }) =>

@@ -18,7 +18,7 @@ import {
 } from 'lucide-react'
 import { folderPath, ROOT } from '@/config/paths'
 import { isPlayable } from '@/lib/media-file'
-import { commandTexts as texts } from '@/lib/texts/library'
+import { commandTexts as texts } from '@/lib/texts/commands'
 import { externalTexts } from '@/lib/texts/player'
 import { sendAgainTexts } from '@/lib/texts/storage'
 import { correctionTexts } from '@/lib/texts/works'

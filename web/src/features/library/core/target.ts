@@ -1,6 +1,6 @@
 import { ROOT } from '@/config/paths'
 import type { Folder, MediaFile } from '@/lib/media-file'
-import { dialogTexts } from '@/lib/texts/library'
+import type { What } from '@/lib/texts/values'
 import { type Item, nameOf, parentOf } from './item'
 import { pathTo } from './tree'
 
@@ -48,10 +48,10 @@ export function onlyFile(target: Target | undefined): MediaFile | undefined {
   return item?.type === 'file' ? item.file : undefined
 }
 
-/** Returns the words for a target in a sentence: its name in quotes, or "3 items". */
-export function describe(target: Target): string {
+/** Returns what a sentence says of a target: its name, or the number of its items. */
+export function describe(target: Target): What {
   const item = onlyItem(target)
-  return item ? dialogTexts.quoted(nameOf(item)) : dialogTexts.items(sizeOf(target))
+  return item ? nameOf(item) : sizeOf(target)
 }
 
 /** Returns the one folder that has all of the target; undefined if there are several. */

@@ -16,8 +16,8 @@ import {
 } from 'lucide-react'
 import { folderPath, paths } from '@/config/paths'
 import { songsOf } from '@/lib/media-file'
+import { commandTexts as texts } from '@/lib/texts/commands'
 import { keepTexts } from '@/lib/texts/keeps'
-import { commandTexts as texts } from '@/lib/texts/library'
 import { trackTexts } from '@/lib/texts/player'
 import { type Command, type InGroup, onFile, onItem, onTarget, type Situation } from './command'
 import {

@@ -6,7 +6,7 @@ import { artistName } from '@/lib/language/answers'
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import { oneOf } from '@/lib/one-of'
 import type { Answer } from '@/lib/request'
-import { musicTexts } from '@/lib/texts/library'
+import { musicTexts } from '@/lib/texts/music'
 import { workTexts } from '@/lib/texts/works'
 import type { View } from './view'
 

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { Button, IconButton } from '@/components/ui/button'
 import { classes } from '@/lib/classes'
 import { formatTime } from '@/lib/format'
+import { asSentence } from '@/lib/language/sentences'
 import { useStore } from '@/lib/store'
 import { externalTexts, playerTexts } from '@/lib/texts/player'
 import type { Step } from '../core/ladder'
@@ -28,8 +29,8 @@ export function StepNote({ step }: { step: Step }) {
   const [shown] = useBriefly()
   const cause = fault && playerTexts.fault[fault.cause]
   const text = step.flawed
-    ? [cause && `${cause}.`, step.reason, plan?.advice].filter(Boolean).join(' ')
-    : cause && playerTexts.nowConverted(cause)
+    ? [cause && asSentence(cause), step.reason, plan?.advice].filter(Boolean).join(' ')
+    : fault && playerTexts.nowConverted[fault.cause]
   if (!shown || !text) return null
   return (
     <Note>
@@ -89,7 +90,7 @@ export function VerdictNote({
   return (
     <Note>
       <p className={styles.text}>
-        <b>{title}.</b> {text} {plan?.advice}
+        <b>{asSentence(title)}</b> {text} {plan?.advice}
       </p>
       <Button onClick={() => leaveToVLC(loaded)}>{externalTexts.vlc}</Button>
       <IconButton label={playerTexts.close} onClick={onClose}>

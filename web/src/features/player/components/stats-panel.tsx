@@ -8,7 +8,8 @@ import { formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
 import { useNode } from '@/lib/nodes'
 import { useStore } from '@/lib/store'
-import { externalTexts, keyTexts, playerTexts, statsTexts as texts } from '@/lib/texts/player'
+import { externalTexts, keyTexts, playerTexts } from '@/lib/texts/player'
+import { statsTexts as texts } from '@/lib/texts/stats'
 import { DIRECT, stepsOf } from '../core/ladder'
 import { type Loaded, player } from '../engine/player'
 import { qualityOf } from '../engine/signs'
@@ -38,27 +39,27 @@ export function StatsPanel({ loaded, onClose }: { loaded: Loaded; onClose: () =>
   const failure = trouble ?? verdict
   const reason = fault ? playerTexts.fault[fault.cause] : (step.reason ?? texts.reasons.fine)
 
-  const facts = Object.entries({
-    [texts.method]:
+  const facts = [
+    [
+      texts.method,
       direct && film?.audioNumber !== undefined ? texts.otherAudio : texts.methods[step.kind],
-    [texts.reason]: failure ? texts.reasons[failure] : reason,
-    [texts.format]: [
-      formatSize(file.file_size),
-      file.mime_type,
-      ...codecs.map((track) => track?.codec),
-    ]
-      .filter(Boolean)
-      .join(', '),
-    [texts.picture]: video?.videoWidth ? `${video.videoWidth} × ${video.videoHeight}` : '',
-    [texts.node]: node ? texts.nodeAt(node.name, node.site) : '',
-    [texts.converter]: engine.converter ?? '',
-    [texts.bitrate]: texts.rate(bitrate),
-    [texts.throughput]:
-      loading > 0 ? texts.estimated(texts.rate(loading * bitrate)) : texts.notLoading,
-    [texts.buffer]: texts.seconds(Math.max(0, buffered - time)),
-    [texts.dropped]: frames ? texts.of(frames.droppedVideoFrames, frames.totalVideoFrames) : '',
-    [texts.moves]: String(engine.moves),
-  }).filter(([, value]) => value !== '')
+    ],
+    [texts.reason, failure ? texts.reasons[failure] : reason],
+    [
+      texts.format,
+      [formatSize(file.file_size), file.mime_type, ...codecs.map((track) => track?.codec)]
+        .filter(Boolean)
+        .join(', '),
+    ],
+    [texts.picture, video?.videoWidth ? `${video.videoWidth} × ${video.videoHeight}` : ''],
+    [texts.node, node ? texts.nodeAt(node.name, node.site) : ''],
+    [texts.converter, engine.converter ?? ''],
+    [texts.bitrate, texts.rate(bitrate)],
+    [texts.throughput, loading > 0 ? texts.estimated(loading * bitrate) : texts.notLoading],
+    [texts.buffer, texts.seconds(Math.max(0, buffered - time))],
+    [texts.dropped, frames ? texts.of(frames.droppedVideoFrames, frames.totalVideoFrames) : ''],
+    [texts.moves, String(engine.moves)],
+  ].filter(([, value]) => value !== '')
 
   return (
     <Panel title={keyTexts.stats} onClose={onClose}>

@@ -40,7 +40,7 @@ export function SleepMenu({ file }: { file: MediaFile }) {
   const choice = useStore(sleep.choice)
   const end = isBook(file) ? texts.endOfChapter : texts.endOfSong
   const nameOf = (after: typeof choice) =>
-    after === undefined ? trackTexts.off : after === 'chapter' ? end : texts.minutes(after)
+    after === undefined ? texts.off : after === 'chapter' ? end : texts.minutes(after)
   const left = typeof choice === 'number' ? sleep.minutesLeft : undefined
   return (
     <Menu

@@ -11,7 +11,6 @@ import { call } from '@/lib/http'
 import { addKeep } from '@/lib/keeps'
 import { libraryKey } from '@/lib/library-key'
 import { keepTexts } from '@/lib/texts/keeps'
-import { dialogTexts } from '@/lib/texts/library'
 
 /** In ms. No event reports a move or the copies at home, and the server counts all files for them. */
 const POLL_MOVING = 2_000
@@ -67,8 +66,7 @@ export function useKeepSuggested({ folder_id, name }: Schemas['SuggestedFolder']
   const client = useQueryClient()
   return useMutation({
     mutationFn: () => addKeep(client, { folder_id }),
-    onSuccess: ({ size }) =>
-      toast({ text: keepTexts.started(dialogTexts.quoted(name), formatSize(size)) }),
+    onSuccess: ({ size }) => toast({ text: keepTexts.started(name, formatSize(size)) }),
     onError: toastError,
     onSettled: () => client.invalidateQueries(safetyQuery),
   })

@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
+import { InEnglish } from '@/components/ui/in-english'
 import { Buttons } from '@/components/ui/page'
 import { toast, toastError } from '@/components/ui/toast'
 import { copyText } from '@/lib/copy-text'
 import { errorLine } from '@/lib/error-words'
 import { formatMoment } from '@/lib/format'
-import { changeKeyTexts } from '@/lib/texts/recovery-key'
-import { backupTexts as texts } from '@/lib/texts/settings'
+import { backupTexts as texts, changeKeyTexts } from '@/lib/texts/admin/backup'
 import { backupQuery, useBackUpNow } from '../api/backup'
 import { ChangeKeyDialog } from './change-key-dialog'
 import styles from './settings-page.module.css'
@@ -34,7 +34,7 @@ export function Backup() {
 
   return (
     <>
-      <section className={styles.setting}>
+      <section lang="en" dir="ltr" className={styles.setting}>
         <div className={styles.explanation}>
           <h3>{texts.backup}</h3>
           <p>{texts.backupHint}</p>
@@ -44,7 +44,7 @@ export function Backup() {
           {texts.now}
         </Button>
       </section>
-      <section className={styles.setting}>
+      <section lang="en" dir="ltr" className={styles.setting}>
         <div className={styles.explanation}>
           <h3>{texts.key}</h3>
           <p>{texts.keyHint}</p>
@@ -70,7 +70,9 @@ export function Backup() {
         )}
       </section>
       {change === 'asking' && (
-        <ChangeKeyDialog onChanged={() => setChange('begun')} onClose={() => setChange('none')} />
+        <InEnglish>
+          <ChangeKeyDialog onChanged={() => setChange('begun')} onClose={() => setChange('none')} />
+        </InEnglish>
       )}
     </>
   )

@@ -15,7 +15,7 @@ type Candidate = Schemas['ChannelCandidate']
 
 interface Choice {
   words: {
-    steps: (bot: string) => string[]
+    steps: (bot?: string) => string[]
     choose: string
     chooseNamed: (title: string) => string
   }

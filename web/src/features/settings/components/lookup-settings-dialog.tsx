@@ -5,8 +5,7 @@ import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
 import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
-import { commonTexts } from '@/lib/texts/common'
-import { lookupTexts as texts } from '@/lib/texts/lookups'
+import { lookupSetupTexts as texts } from '@/lib/texts/admin/lookups'
 import { useSetLookupSettings } from '../api/lookups'
 import styles from './settings-page.module.css'
 
@@ -45,7 +44,7 @@ export function LookupSettingsDialog({ settings, onClose }: Props) {
       onSubmit={submit}
       actions={
         <>
-          <Button onClick={onClose}>{commonTexts.cancel}</Button>
+          <Button onClick={onClose}>{texts.cancel}</Button>
           <Button look="primary" type="submit">
             {texts.save}
           </Button>

@@ -2,10 +2,12 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Answered } from '@/components/ui/answered'
 import { Button } from '@/components/ui/button'
+import { InEnglish } from '@/components/ui/in-english'
 import { Buttons } from '@/components/ui/page'
 import { TmdbNotice } from '@/components/ui/tmdb-notice'
 import type { Schemas } from '@/lib/api.gen'
 import { lookupsQuery } from '@/lib/lookups'
+import { lookupSetupTexts } from '@/lib/texts/admin/lookups'
 import { lookupTexts as texts } from '@/lib/texts/lookups'
 import { lookupSettingsQuery } from '../api/lookups'
 import { LookupFoldersDialog } from './lookup-folders-dialog'
@@ -33,7 +35,7 @@ export function Lookups({ admin }: { admin: boolean }) {
             </p>
           )}
           {settings?.problem && (
-            <p role="alert" className={styles.problem}>
+            <p role="alert" lang="en" dir="ltr" className={styles.problem}>
               {settings.problem}
             </p>
           )}
@@ -45,13 +47,21 @@ export function Lookups({ admin }: { admin: boolean }) {
             </Button>
           )}
           {settings && (
-            <Button autoFocus={linked && !settings.enabled} onClick={() => setOpen('settings')}>
-              {texts.setUp}
+            <Button
+              lang="en"
+              autoFocus={linked && !settings.enabled}
+              onClick={() => setOpen('settings')}
+            >
+              {lookupSetupTexts.setUp}
             </Button>
           )}
         </Buttons>
       </section>
-      {open === 'settings' && settings && <LookupSettingsDialog {...{ settings, onClose }} />}
+      {open === 'settings' && settings && (
+        <InEnglish>
+          <LookupSettingsDialog {...{ settings, onClose }} />
+        </InEnglish>
+      )}
       {open === 'folders' && lookups && <LookupFoldersDialog {...{ lookups, onClose }} />}
     </>
   )

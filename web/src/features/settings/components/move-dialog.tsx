@@ -3,7 +3,7 @@ import { ConfirmDialog } from '@/components/ui/confirm-dialog'
 import { Row, Rows } from '@/components/ui/rows'
 import { errorLine } from '@/lib/error-words'
 import { formatSize } from '@/lib/format'
-import { moveTexts as texts } from '@/lib/texts/storage'
+import { moveTexts as texts } from '@/lib/texts/admin/storage'
 import { type MovePlan, useStartMove } from '../api/storage'
 
 const FATES = [

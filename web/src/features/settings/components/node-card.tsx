@@ -7,7 +7,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { serverNow } from '@/lib/clock'
 import { formatSize, formatTime } from '@/lib/format'
 import { call } from '@/lib/http'
-import { serverTexts as texts } from '@/lib/texts/settings'
+import { serverTexts as texts } from '@/lib/texts/admin/server'
 import { useChange } from '../api/account'
 import styles from './server.module.css'
 

@@ -9,7 +9,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { formatDay, formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
 import { nameOf } from '@/lib/name-of'
-import { accountTexts, peopleTexts as texts } from '@/lib/texts/settings'
+import { peopleTexts as texts } from '@/lib/texts/admin/people'
 import { useChange } from '../api/account'
 import { peopleQuery } from '../api/admin'
 import { JoinRequests } from './join-requests'
@@ -42,10 +42,10 @@ export function People({ me }: { me: number }) {
                   >
                     {person.id !== me && (
                       <Button
-                        aria-label={accountTexts.logOutNamed(nameOf(person))}
+                        aria-label={texts.logOutNamed(nameOf(person))}
                         onClick={() => setAsked(person)}
                       >
-                        {accountTexts.logOut}
+                        {texts.logOut}
                       </Button>
                     )}
                   </Row>

@@ -119,7 +119,7 @@ function Pin({ hasPin }: { hasPin: boolean }) {
       {open === 'remove' && (
         <ConfirmDialog
           danger
-          title={`${texts.removePin}?`}
+          title={texts.removePinTitle}
           text={texts.withoutPin}
           confirm={texts.remove}
           onClose={onClose}

@@ -45,7 +45,7 @@ export function waysOf(device: Device, page: Page, password = 'PASSWORD'): [Way,
   const adb = own(texts.adb, steps.adb)
   const dlna = { ...dav('DLNA', steps.dlna(server)), warning: texts.dlnaWarning }
   const apple: [Way, ...Way[]] = [
-    jellyfin('Swiftfin', steps.install('Swiftfin', 'the App Store')),
+    jellyfin('Swiftfin', steps.install.apple('Swiftfin')),
     {
       app: 'Infuse',
       path: '/jellyfin',
@@ -61,26 +61,26 @@ export function waysOf(device: Device, page: Page, password = 'PASSWORD'): [Way,
     androidTV: [
       own('TelePlay', steps.androidTV),
       adb,
-      jellyfin('Jellyfin', steps.install('Jellyfin for Android TV', 'Google Play')),
+      jellyfin('Jellyfin', steps.install.googlePlay('Jellyfin for Android TV')),
     ],
     fireTV: [
       own('TelePlay', steps.fireTV),
       adb,
-      jellyfin('Jellyfin', steps.install('Jellyfin', 'the Appstore')),
+      jellyfin('Jellyfin', steps.install.amazon('Jellyfin')),
     ],
     androidPhone: [
       { ...own('TelePlay', steps.androidPhone), note: undefined },
-      jellyfin('Findroid', steps.install('Findroid', 'Google Play')),
+      jellyfin('Findroid', steps.install.googlePlay('Findroid')),
     ],
     appleTV: apple,
     iPhone: [...apple, browser],
-    roku: [jellyfin('Jellyfin', steps.install('Jellyfin', 'Roku’s store')), dlna],
+    roku: [jellyfin('Jellyfin', steps.install.roku('Jellyfin')), dlna],
     samsung: [jellyfin('Jellyfin', steps.installOnSamsung), browser, dlna],
     lg: [{ ...browser, note: texts.noAppForLG }, dlna],
     kodi: [dav('Kodi', steps.kodi(server))],
     windows: [
       dav('rclone', steps.rcloneOnWindows(server)),
-      { ...dav('File Explorer', steps.explorer), warning: texts.explorerWarning },
+      { ...dav(texts.explorer, steps.explorer), warning: texts.explorerWarning },
     ],
     mac: [dav('Finder', steps.finder), rclone],
     linux: [dav(texts.fileManager, steps.linux(server)), rclone],

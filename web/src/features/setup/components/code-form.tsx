@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Field } from '@/components/ui/field'
 import { WithCode } from '@/components/ui/with-code'
-import { setupTexts } from '@/lib/texts/setup'
+import { setupTexts } from '@/lib/texts/admin/setup'
 import { Problem } from './problem'
 import styles from './setup.module.css'
 

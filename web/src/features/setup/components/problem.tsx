@@ -1,5 +1,5 @@
 import { ApiError } from '@/lib/api-error'
-import { setupTexts } from '@/lib/texts/setup'
+import { setupTexts } from '@/lib/texts/admin/setup'
 import styles from './setup.module.css'
 
 /** What is wrong with an answer, in the server's words. */

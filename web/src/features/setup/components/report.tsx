@@ -1,4 +1,5 @@
-import { setupTexts } from '@/lib/texts/setup'
+import { setupTexts } from '@/lib/texts/admin/setup'
+
 import styles from './setup.module.css'
 
 /** What a restore has done, line by line. */

@@ -8,7 +8,8 @@ interface DropZoneProps {
   uploads: Uploads
   /** Files go here unless they are dropped on another folder. */
   folder: number
-  nameOf: (folder: number) => string
+  /** The top of the library has no name. */
+  nameOf: (folder: number) => string | undefined
 }
 
 /** Takes files and folders that are dropped anywhere on the page. */

@@ -61,7 +61,7 @@ export function UploadPanel({ uploads, folder }: UploadPanelProps) {
           )}
           {!finished && <Meter label={texts.allUploads} part={sent / size} />}
         </div>
-        <PauseButton uploads={uploads} these={all} name={texts.all} />
+        <PauseButton uploads={uploads} these={all} />
         {listed > 0 && (
           <IconButton
             label={open ? texts.hide : texts.show}
@@ -72,7 +72,7 @@ export function UploadPanel({ uploads, folder }: UploadPanelProps) {
           </IconButton>
         )}
         <IconButton
-          label={finished ? texts.close : texts.cancel(texts.all)}
+          label={finished ? texts.close : texts.cancel()}
           onClick={() => uploads.cancel(all)}
         >
           <X size={18} />
@@ -132,7 +132,8 @@ function UploadRow({ uploads, folder, upload, state }: UploadRowProps) {
 interface PauseButtonProps {
   uploads: Uploads
   these: Upload[]
-  name: string
+  /** Missing if the button is for all uploads. */
+  name?: string
 }
 
 /** Pauses uploads, continues them or tries them again. */

@@ -1,6 +1,7 @@
 import { formatDay, formatMonth, formatSize, formatTaken, formatTime } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
-import { cardTexts, musicTexts } from '@/lib/texts/library'
+import { cardTexts } from '@/lib/texts/library'
+import { musicTexts } from '@/lib/texts/music'
 import type { Entry, Item } from '../../core/item'
 import { artistOf, lengthOf, type Work } from '../../core/work'
 

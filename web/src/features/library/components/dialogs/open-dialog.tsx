@@ -1,7 +1,9 @@
 import { lazy, Suspense } from 'react'
 import { unreachable } from '@/lib/api-error'
 import { useStore } from '@/lib/store'
-import { commandTexts, dialogTexts as texts, toastTexts } from '@/lib/texts/library'
+import { commandTexts } from '@/lib/texts/commands'
+import { dialogTexts as texts } from '@/lib/texts/library'
+import { toastTexts } from '@/lib/texts/toasts'
 import { useAddFolder } from '../../api/add-folder'
 import { nameOf } from '../../core/item'
 import { describe } from '../../core/target'
@@ -63,7 +65,7 @@ export function OpenDialog() {
       )
     }
     case 'separate': {
-      const what = texts.quoted(question.file.file_name)
+      const what = question.file.file_name
       const files = [question.file.id]
       return (
         <ConfirmDialog

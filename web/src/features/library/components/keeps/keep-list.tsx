@@ -5,6 +5,7 @@ import { useState } from 'react'
 import { Answered } from '@/components/ui/answered'
 import { Button, buttonClass } from '@/components/ui/button'
 import { ConfirmDialog } from '@/components/ui/confirm-dialog'
+import { InEnglish } from '@/components/ui/in-english'
 import { Meter } from '@/components/ui/meter'
 import { Notice } from '@/components/ui/notice'
 import { Buttons } from '@/components/ui/page'
@@ -13,6 +14,7 @@ import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { formatSize } from '@/lib/format'
 import { type Keep, keepProgress, keepsQuery } from '@/lib/keeps'
+import { limitTexts } from '@/lib/texts/admin/keeps'
 import { keepTexts as texts } from '@/lib/texts/keeps'
 import { cardTexts } from '@/lib/texts/library'
 import { keepName } from '../../core/keeps'
@@ -70,10 +72,16 @@ function Room({ list, admin }: { list: Schemas['KeepList']; admin: boolean }) {
           {texts.showFiles}
         </Link>
         {admin && max_limit > 0 && (
-          <Button onClick={() => setChanging(true)}>{texts.changeLimit}</Button>
+          <Button lang="en" onClick={() => setChanging(true)}>
+            {limitTexts.changeLimit}
+          </Button>
         )}
       </Buttons>
-      {changing && <LimitDialog list={list} onClose={() => setChanging(false)} />}
+      {changing && (
+        <InEnglish>
+          <LimitDialog list={list} onClose={() => setChanging(false)} />
+        </InEnglish>
+      )}
     </Group>
   )
 }

@@ -7,9 +7,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
 import { formatSize } from '@/lib/format'
 import { parseSize } from '@/lib/parse-size'
-import { commonTexts } from '@/lib/texts/common'
-import { keepTexts as texts } from '@/lib/texts/keeps'
-import { dialogTexts } from '@/lib/texts/library'
+import { limitTexts as texts } from '@/lib/texts/admin/keeps'
 import { setKeepLimit } from '../../api/keeps'
 import styles from './keeps.module.css'
 
@@ -41,12 +39,12 @@ export function LimitDialog({ list, onClose }: { list: Schemas['KeepList']; onCl
       onSubmit={submit}
       actions={
         <>
-          <Button onClick={onClose}>{commonTexts.cancel}</Button>
+          <Button onClick={onClose}>{texts.cancel}</Button>
           {limit !== default_limit && (
             <Button onClick={() => save.mutate(0)}>{texts.useDefault}</Button>
           )}
           <Button look="primary" type="submit">
-            {dialogTexts.save}
+            {texts.save}
           </Button>
         </>
       }

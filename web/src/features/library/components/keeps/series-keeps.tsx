@@ -23,11 +23,11 @@ export function SeriesKeepMenu({ seriesKey: series_key, name, season = 1 }: Seri
   const keeps = useKeepsOf(tools.me)
   if (tools.watchOnly) return null
 
-  function itemFor(wanted: Keepable, words: string, name: string): MenuItem {
+  function itemFor(wanted: Keepable, labels: typeof texts.allSeasons, name: string): MenuItem {
     const keep = findKeep(keeps, wanted)
     return keep
-      ? { label: texts.stopNamed(words), onSelect: () => tools.stopKeeping(keep) }
-      : { label: texts.keepSeason(words), onSelect: () => tools.keep(wanted, name) }
+      ? { label: labels.stop, onSelect: () => tools.stopKeeping(keep) }
+      : { label: labels.keep, onSelect: () => tools.keep(wanted, name) }
   }
 
   const seasonName = `${name} · ${episodeTexts.season(season)}`

@@ -6,7 +6,7 @@ import { toast, toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { formatDay } from '@/lib/format'
 import { call } from '@/lib/http'
-import { linkTexts as texts } from '@/lib/texts/library'
+import { linkTexts as texts } from '@/lib/texts/links'
 import { useLinkChange } from '../../api/links'
 
 interface LinkRowProps {

@@ -52,7 +52,7 @@ export function EmptyFolder({ folder, ofChannel }: { folder?: Folder; ofChannel?
               rel="noreferrer"
             >
               <Send size={18} aria-hidden="true" />
-              <span>{texts.openBot(name)}</span>
+              <span>{texts.openBot(`@${bot.username}`)}</span>
             </ButtonLink>
           )}
         </>

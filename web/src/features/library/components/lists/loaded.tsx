@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { Button } from '@/components/ui/button'
 import { ErrorNotice } from '@/components/ui/notice'
 import { errorWords } from '@/lib/error-words'
+import { asSentence } from '@/lib/language/sentences'
 import { commonTexts } from '@/lib/texts/common'
 import { listTexts } from '@/lib/texts/library'
 import { useDelayed } from '@/lib/use-delayed'
@@ -41,7 +42,7 @@ export function Loaded({ sources, children }: { sources: Source[]; children: Rea
     <>
       {error && (
         <div role="status" className={styles.stale}>
-          <p>{`${errorWords(error).title}. ${listTexts.stale}`}</p>
+          <p>{`${asSentence(errorWords(error).title)} ${listTexts.stale}`}</p>
           <Button disabled={!rested} onClick={retry}>
             {commonTexts.tryAgain}
           </Button>

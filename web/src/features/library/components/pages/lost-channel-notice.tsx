@@ -3,7 +3,9 @@ import { TriangleAlert } from 'lucide-react'
 import { buttonClass } from '@/components/ui/button'
 import { paths } from '@/config/paths'
 import { useBotName } from '@/lib/bot-info'
-import { moveTexts, lostChannelTexts as texts } from '@/lib/texts/storage'
+import { asSentence } from '@/lib/language/sentences'
+import { remedyTexts } from '@/lib/texts/admin/lost-channel'
+import { lostChannelTexts as texts } from '@/lib/texts/storage'
 import { useWatchOnly } from '@/lib/viewer'
 import styles from './home-page.module.css'
 
@@ -16,16 +18,16 @@ export function LostChannelNotice({ admin }: { admin: boolean }) {
       <TriangleAlert size={24} aria-hidden="true" />
       <div>
         <p>
-          <b>{texts.title}.</b> {texts.effect}
+          <b>{asSentence(texts.title)}</b> {texts.effect}
         </p>
         {admin && !watchOnly ? (
           <>
-            <ul>
-              <li>{texts.removed(bot)}</li>
-              <li>{texts.deleted}</li>
+            <ul lang="en" dir="ltr">
+              <li>{remedyTexts.removed(bot)}</li>
+              <li>{remedyTexts.deleted}</li>
             </ul>
-            <Link to={paths.server} hash="move" className={buttonClass({})}>
-              {moveTexts.open}
+            <Link to={paths.server} hash="move" lang="en" className={buttonClass({})}>
+              {remedyTexts.move}
             </Link>
           </>
         ) : (

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { CloudOff } from 'lucide-react'
 import { paths } from '@/config/paths'
+import { asSentence } from '@/lib/language/sentences'
 import { errorTexts } from '@/lib/texts/common'
 import { keepTexts } from '@/lib/texts/keeps'
 import { homeTexts as texts } from '@/lib/texts/library'
@@ -38,7 +39,7 @@ export function OfflineNotice({ channelLost = false }) {
         <div role="status" className={styles.offline}>
           <CloudOff size={24} aria-hidden="true" />
           <p>
-            <b>{errorTexts.noTelegram.title}.</b>{' '}
+            <b>{asSentence(errorTexts.noTelegram.title)}</b>{' '}
             {files?.length === 0 ? texts.nothingAtHome : texts.atHomePlays}
           </p>
         </div>

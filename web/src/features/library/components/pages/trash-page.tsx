@@ -11,7 +11,9 @@ import { useChannels } from '@/lib/channels'
 import { formatDay, formatSize } from '@/lib/format'
 import { channelTexts } from '@/lib/texts/channels'
 import { screenNames } from '@/lib/texts/common'
-import { cardTexts, dialogTexts, toastTexts, trashTexts as texts } from '@/lib/texts/library'
+import { cardTexts, dialogTexts } from '@/lib/texts/library'
+import { toastTexts } from '@/lib/texts/toasts'
+import { trashTexts as texts } from '@/lib/texts/trash'
 import { usePendingChanges } from '../../api/changes'
 import { emptyTrash, trashQuery } from '../../api/trash'
 import type { Ids } from '../../core/target'
@@ -43,10 +45,7 @@ export function TrashPage() {
   )
 
   const restore = (one: Trashed) =>
-    tools.change(
-      { do: 'restore', ...idsOf(one) },
-      toastTexts.restored(dialogTexts.quoted(one.name)),
-    )
+    tools.change({ do: 'restore', ...idsOf(one) }, toastTexts.restored(one.name))
   const close = () => setAsked(undefined)
   const rule = days === undefined ? '' : days > 0 ? texts.kept(days) : texts.off
 
@@ -84,11 +83,7 @@ export function TrashPage() {
       </Loaded>
       {asked && (
         <ConfirmDialog
-          title={
-            asked === 'all'
-              ? texts.emptyTitle
-              : dialogTexts.deleteTitle(dialogTexts.quoted(asked.name))
-          }
+          title={asked === 'all' ? texts.emptyTitle : dialogTexts.deleteTitle(asked.name)}
           text={(asked === 'all' ? texts.emptyText : dialogTexts.goesForGood(asked.files)) + note}
           confirm={dialogTexts.forGood}
           danger

@@ -7,7 +7,7 @@ import { Dialog } from '@/components/ui/dialog'
 import { toast, toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { commonTexts } from '@/lib/texts/common'
-import { dialogTexts, listTexts } from '@/lib/texts/library'
+import { listTexts } from '@/lib/texts/library'
 import { playlistTexts as texts } from '@/lib/texts/playlists'
 import { addToList, changeLists, removeFromList } from '../../api/lists'
 import { addList, listChoicesQuery } from '../../api/playlists'
@@ -31,7 +31,7 @@ export function AddToListDialog({ target, onClose }: { target: Target; onClose: 
   ]
   const choices = useQuery(listChoicesQuery(entries.length === 1 ? entries[0] : undefined))
   const file = onlyFile(target)
-  const what = file ? dialogTexts.quoted(file.song?.title ?? titleWithWork(file)) : describe(target)
+  const what = file ? (file.song?.title ?? titleWithWork(file)) : describe(target)
   const rows = useRef<HTMLUListElement>(null)
   useEffect(() => rows.current?.querySelector('button')?.focus(), [choices.isSuccess])
 

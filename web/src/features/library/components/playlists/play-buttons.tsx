@@ -1,6 +1,6 @@
 import { Play, Shuffle } from 'lucide-react'
 import { Button } from '@/components/ui/button'
-import { musicTexts as texts } from '@/lib/texts/library'
+import { musicTexts as texts } from '@/lib/texts/music'
 
 export function PlayButtons({ onPlay }: { onPlay: (shuffle: boolean) => void }) {
   return (

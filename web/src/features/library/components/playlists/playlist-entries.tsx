@@ -6,8 +6,8 @@ import type { MenuItem } from '@/components/ui/menu-panel'
 import { toast, toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { isPlayable, type MediaFile } from '@/lib/media-file'
-import { dialogTexts, toastTexts } from '@/lib/texts/library'
 import { playlistTexts as texts } from '@/lib/texts/playlists'
+import { toastTexts } from '@/lib/texts/toasts'
 import { addToList, changeLists, removeFromList } from '../../api/lists'
 import { moveInList } from '../../api/playlists'
 import { addressOf } from '../../core/item'
@@ -73,7 +73,7 @@ export function PlaylistEntries({ list, items, playing }: PlaylistEntriesProps) 
     const id = idOf(entry)
     const restore = () => addToList(list.id, [id]).then(() => moveInList(list.id, id, place))
     const run = () => void changeLists(client, restore).catch(toastError)
-    const text = texts.removed(dialogTexts.quoted(titleOfEntry(entry)), list.name)
+    const text = texts.removed(titleOfEntry(entry), list.name)
     edit({ key: keyOf(entry) }, () => removeFromList(list.id, [id])).then(
       () => toast({ text, action: { label: toastTexts.undo, run } }),
       toastError,

@@ -8,8 +8,7 @@ import { useWatchOnly } from '@/lib/viewer'
 import { useKeepProgress } from '../../api/keeps'
 import { lacksListsQuery } from '../../api/lists'
 import { trashDaysQuery } from '../../api/trash'
-import { nameOf } from '../../core/item'
-import { describe, onlyItem } from '../../core/target'
+import { describe } from '../../core/target'
 import { OpenDialog } from '../dialogs/open-dialog'
 import { listenForDrops } from './drag-and-drop'
 import styles from './library-tools.module.css'
@@ -64,10 +63,9 @@ function OpenMenu() {
   const { menu } = useTools()
   const open = useStore(menu)
   if (open?.situation.target === undefined) return null
-  const item = onlyItem(open.situation.target)
   return (
     <MenuPanel
-      label={cardTexts.actions(item ? nameOf(item) : describe(open.situation.target))}
+      label={cardTexts.actions(describe(open.situation.target))}
       items={menuItemsOf(open.situation, open.added)}
       anchor={open.anchor}
       onClose={() => menu.set(undefined)}

@@ -1,7 +1,7 @@
 import { Ellipsis, Share2 } from 'lucide-react'
 import type { MenuItem } from '@/components/ui/menu-panel'
+import { commandTexts } from '@/lib/texts/commands'
 import { appTexts } from '@/lib/texts/common'
-import { commandTexts } from '@/lib/texts/library'
 import type { Situation } from '../../core/command'
 import { available, type Available } from '../../core/commands'
 import { plays } from '../../core/item'

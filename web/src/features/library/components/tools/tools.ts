@@ -13,11 +13,11 @@ import { formatSize } from '@/lib/format'
 import { addKeep, type Keep, type Keepable, keepsQuery } from '@/lib/keeps'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import { Store } from '@/lib/store'
-import { screenNames } from '@/lib/texts/common'
 import { keepTexts } from '@/lib/texts/keeps'
-import { dialogTexts, toastTexts } from '@/lib/texts/library'
 import { externalTexts } from '@/lib/texts/player'
 import { sendAgainTexts } from '@/lib/texts/storage'
+import { toastTexts } from '@/lib/texts/toasts'
+import type { What } from '@/lib/texts/values'
 import { applyChange } from '../../api/changes'
 import { downloadAll } from '../../api/download-all'
 import { knownFolders } from '../../api/folders'
@@ -160,7 +160,7 @@ export class Tools implements Actions {
       for (const work of works) {
         const own = itemsToMove(work, folders)
         if (own === undefined) {
-          toast({ text: toastTexts.needsItsFolders(dialogTexts.quoted(titleOfWork(work))) })
+          toast({ text: toastTexts.needsItsFolders(titleOfWork(work)) })
           return
         }
         items.push(...own)
@@ -179,7 +179,9 @@ export class Tools implements Actions {
     this.list.get()?.selectNone()
     this.change(
       { do: 'move', to, ...idsOf(target) },
-      toastTexts.moved(describe(target), folder?.name ?? screenNames.library),
+      folder
+        ? toastTexts.moved(describe(target), folder.name)
+        : toastTexts.movedToTop(describe(target)),
       origin === undefined ? undefined : (moved) => ({ do: 'move', to: origin, ...moved }),
     )
   }
@@ -201,7 +203,7 @@ export class Tools implements Actions {
     this.trash(target, trashDays > 0 ? toastTexts.trashed : toastTexts.deleted, trashDays > 0)
   }
 
-  private trash(target: Target, done: (what: string) => string, restorable: boolean): void {
+  private trash(target: Target, done: (what: What) => string, restorable: boolean): void {
     this.list.get()?.selectNone()
     this.change(
       { do: 'delete', keepSubtitles: target.keepSubtitles, ...idsOf(target) },
@@ -253,7 +255,7 @@ export class Tools implements Actions {
     const started = offer === 'started'
     this.change(
       { do: 'dismiss', started, files: [id], folders: [] },
-      toastTexts[started ? 'positionForgotten' : 'nextDismissed'](dialogTexts.quoted(label)),
+      toastTexts[started ? 'positionForgotten' : 'nextDismissed'](label),
       started ? (ids) => ({ do: 'set-position', position: last_pos ?? 0, ...ids }) : undefined,
     )
   }
@@ -273,18 +275,17 @@ export class Tools implements Actions {
 
   /** Keeps something at home. If it does not fit, a dialog says so with the figures. */
   keep(wanted: Keepable, name: string): void {
-    const what = dialogTexts.quoted(name)
     addKeep(this.client, wanted).then(
-      ({ size }) => toast({ text: keepTexts.started(what, formatSize(size)) }),
+      ({ size }) => toast({ text: keepTexts.started(name, formatSize(size)) }),
       (error: unknown) =>
         error instanceof ApiError && error.code === 'no_room'
-          ? this.ask({ ask: 'no-room', what, reason: error.detail })
+          ? this.ask({ ask: 'no-room', what: name, reason: error.detail })
           : toastError(error),
     )
   }
 
   sendAgain({ id, label }: MediaFile): void {
-    const text = sendAgainTexts.started(dialogTexts.quoted(label))
+    const text = sendAgainTexts.started(label)
     sendFileAgain(id).then(() => toast({ text }), toastError)
   }
 
@@ -296,7 +297,7 @@ export class Tools implements Actions {
     removeKeep(this.client, keep.id).then(
       () =>
         toast({
-          text: keepTexts.stopped(dialogTexts.quoted(name)),
+          text: keepTexts.stopped(name),
           action: own ? undo : undefined,
         }),
       toastError,

@@ -21,7 +21,7 @@ export function AgeDialog({ work, onClose }: { work: Work; onClose: () => void }
   })
   return (
     <Dialog
-      title={texts.ageTitle(dialogTexts.quoted(work.title))}
+      title={texts.ageTitle(work.title)}
       onClose={onClose}
       onSubmit={() => save.mutate(undefined, { onSuccess: onClose })}
       actions={

@@ -6,6 +6,7 @@ import { Poster } from '@/components/ui/poster'
 import { paths } from '@/config/paths'
 import { classes } from '@/lib/classes'
 import { codeOf } from '@/lib/episodes'
+import { formatNumber } from '@/lib/language/numbers'
 import { useTvLayout } from '@/lib/preferences'
 import { cardTexts, seriesTexts } from '@/lib/texts/library'
 import { workTexts as texts } from '@/lib/texts/works'
@@ -109,14 +110,18 @@ export function WorkFacts({ work, linked, onAge }: WorkFactsProps) {
           watched_episodes > 0 && seriesTexts.watched(watched_episodes),
         ]
   const facts = [year, ...size].filter(Boolean).join(' · ')
-  const rating = work.audience_rating ? work.audience_rating.toFixed(1) : undefined
+  const rating = work.audience_rating ? formatNumber(work.audience_rating, 1) : undefined
   const wall = kind === 'film' ? paths.films : paths.series
   return (
     <p className={styles.facts}>
       {onAge && (
-        <button type="button" className={styles.age} onClick={onAge}>
+        <button
+          type="button"
+          className={styles.age}
+          aria-label={min_age === null ? undefined : texts.changeAge(min_age)}
+          onClick={onAge}
+        >
           {min_age === null ? texts.setAge : texts.age(min_age)}
-          {min_age !== null && <span className="visually-hidden">{texts.changeAge}</span>}
         </button>
       )}
       {!onAge && min_age !== null && (
@@ -150,7 +155,9 @@ export function WorkFacts({ work, linked, onAge }: WorkFactsProps) {
 /** Starts or resumes a film, or the episode whose turn it is. */
 export function PlayLink({ work: { play, kind }, first }: { work: Work; first?: boolean }) {
   if (play === null) return null
-  const verb = play.start_at > 0 ? texts.resume : texts.play
+  const [plain, withEpisode] =
+    play.start_at > 0 ? [texts.resume, texts.resumeEpisode] : [texts.play, texts.playEpisode]
+  const episode = kind === 'series' && codeOf(play)
   return (
     <Link
       to={paths.watch}
@@ -159,7 +166,7 @@ export function PlayLink({ work: { play, kind }, first }: { work: Work; first?: 
       data-first-focus={first}
     >
       <Play size={18} fill="currentColor" aria-hidden="true" />
-      <span>{kind === 'series' ? `${verb} ${codeOf(play)}`.trim() : verb}</span>
+      <span>{episode ? withEpisode(episode) : plain}</span>
     </Link>
   )
 }

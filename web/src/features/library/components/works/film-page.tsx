@@ -6,6 +6,7 @@ import { Page } from '@/components/ui/page'
 import { paths } from '@/config/paths'
 import { titleInWork } from '@/lib/episodes'
 import { languageName } from '@/lib/language-name'
+import { formatList } from '@/lib/language/lists'
 import { type MediaFile, watchedPart } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import { trackTexts } from '@/lib/texts/player'
@@ -115,9 +116,9 @@ function Tracks({ work, file }: { work: WorkDetails; file: MediaFile }) {
     [texts.facts.picture, [media?.resolution, media?.hdr && 'HDR']],
     [
       texts.facts.sound,
-      [media?.languages.map(languageName).join(', '), texts.channels(media?.channels ?? 0)],
+      [formatList(media?.languages.map(languageName) ?? []), texts.channels(media?.channels ?? 0)],
     ],
-    [texts.facts.subtitles, [[...new Set(subtitles.map(languageName))].join(', ')]],
+    [texts.facts.subtitles, [formatList([...new Set(subtitles.map(languageName))])]],
   ]
   if (!facts.some(([, values]) => values.some(Boolean))) return null
   return (

@@ -62,11 +62,7 @@ export function RegroupDialog({ files, shown, onClose }: RegroupDialogProps) {
 
   return (
     <Dialog
-      title={
-        only
-          ? texts.regroupTitle(dialogTexts.quoted(only.file_name))
-          : texts.regroupTitleOfSeveral(files.length)
-      }
+      title={only ? texts.regroupTitle(only.file_name) : texts.regroupTitleOfSeveral(files.length)}
       onClose={onClose}
       onSubmit={() => {
         if (save.isPending) return

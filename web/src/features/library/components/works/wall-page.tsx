@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { ArrowDownUp, Clapperboard, ListFilter, Tv } from 'lucide-react'
 import { Button } from '@/components/ui/button'
+import { optionsOf } from '@/components/ui/choice'
 import { Menu } from '@/components/ui/menu'
 import { Notice } from '@/components/ui/notice'
 import { PageHeader } from '@/components/ui/page'
@@ -11,7 +12,6 @@ import { wallTexts } from '@/lib/texts/works'
 import { workFiltersQuery } from '../../api/works'
 import { isFiltered, noFilters, type View } from '../../core/view'
 import { spansOf, wallQueryOf, wallSortOf } from '../../core/work'
-import { choiceItems } from '../lists/list-header'
 import { HowToAdd } from '../lists/empty'
 import { ListPage } from '../lists/list-page'
 import { useView } from '../lists/use-view'
@@ -82,7 +82,9 @@ function WallButtons({ kind, olderServer }: { kind: Kind; olderServer: boolean }
   const { genres = [], years = [] } = useQuery(workFiltersQuery(kind)).data ?? {}
   const sort = wallSortOf(view)
   const unwatched = view.watched === 'no'
-  const lacking = olderServer ? [wallTexts.sorts.rating, wallTexts.sorts.length] : []
+  const sorts = optionsOf(wallTexts.sorts).filter(
+    ({ value }) => !olderServer || (value !== 'rating' && value !== 'length'),
+  )
   return (
     <>
       <Filter
@@ -108,9 +110,11 @@ function WallButtons({ kind, olderServer }: { kind: Kind; olderServer: boolean }
         className={styles.filter}
         look="quiet"
         label={listTexts.sort(wallTexts.sorts[sort])}
-        items={choiceItems(wallTexts.sorts, sort, (next) => changeView({ sort: next })).filter(
-          ({ label }) => !lacking.includes(label),
-        )}
+        items={sorts.map(({ value, text }) => ({
+          label: text,
+          checked: value === sort,
+          onSelect: () => changeView({ sort: value }),
+        }))}
       >
         <ArrowDownUp size={16} aria-hidden="true" />
         <span className="not-on-phones">{wallTexts.sorts[sort]}</span>

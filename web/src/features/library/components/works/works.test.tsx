@@ -108,7 +108,9 @@ test('deleting a poster asks first, and takes all files of its film', async () =
   )
   const { user } = renderApp('/films')
   await chooseAction(user, 'Work 1', 'Delete')
-  await screen.findByText(/every version.*in all folders\. 4 files go to the trash for 30 days/)
+  await screen.findByText(
+    /every version.*in all folders\. 4 files go to the trash\. .* there for 30 days/,
+  )
   await user.click(await button('Move to trash'))
   await waitFor(() =>
     expect(deleted).toHaveBeenCalledWith({ ids: [11, 12, 13, 14], with_subtitles: true }),

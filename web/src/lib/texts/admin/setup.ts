@@ -29,3 +29,9 @@ export const setupTexts = {
   },
   openLibrary: 'Open the library',
 }
+
+export const firstLoginTexts = {
+  title: 'The settings are saved',
+  starting: 'TelePlay is starting …',
+  failed: 'The automatic login has failed. If TelePlay has not started, its log says why.',
+}

@@ -1,0 +1,30 @@
+import { plural, t } from '../language/translate'
+
+export const trashTexts = {
+  kept: (days: number) =>
+    plural(
+      days,
+      'Deleted files stay here for {count} day.',
+      'Deleted files stay here for {count} days.',
+    ),
+  off: t('This library has no trash: deleted files are gone at once.'),
+  fromBackup: t(
+    'The library was restored from a backup, so the trash may have files that you had taken out of it. What came from the backup stays until you decide: restore what you need, then empty the trash.',
+  ),
+  staysUntilDecided: t('stays until you decide'),
+  empty: t('The trash is empty'),
+  emptyIt: t('Empty the trash'),
+  emptyTitle: t('Empty the trash?'),
+  emptyText: t('Everything in it is deleted for good. This cannot be undone.'),
+  // Translators: {date} is like "3 May", or "today" or "yesterday".
+  deletedOn: (date: string) => t('deleted {date}', { date }),
+  // Translators: {date} is like "3 May", or "today" or "yesterday".
+  replacedOn: (date: string) => t('replaced by an upload {date}', { date }),
+  // Translators: {date} is like "3 May", or "today" or "yesterday".
+  removedOn: (date: string) => t('removed from your library {date}', { date }),
+  restore: t('Restore'),
+  restoreNamed: (name: string) => t('Restore {name}', { name }),
+  deleteNamed: (name: string) => t('Delete {name} for good', { name }),
+  previous: t('Previous page'),
+  next: t('Next page'),
+}

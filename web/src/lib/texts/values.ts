@@ -1,0 +1,5 @@
+/** What a command acts on: the name of one item, or the number of several. Each has its own sentence. */
+export type What = string | number
+
+/** Marks a value that people type, for `WithCode`. As a value, no translation can change it. */
+export const typed = (text: string) => `\`${text}\``
