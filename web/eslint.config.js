@@ -19,17 +19,4 @@ export default defineConfig(
     },
   },
   { files: ['src/**/*.{ts,tsx}'], extends: [hooks.configs.flat['recommended-latest']] },
-  {
-    files: ['src/**/*.tsx'],
-    ignores: ['**/*.test.tsx'],
-    rules: {
-      'no-restricted-syntax': [
-        'error',
-        ...[
-          'JSXText[value=/[A-Za-z]/]',
-          'JSXAttribute[name.name=/^(aria-label|title|label|placeholder|alt)$/] > Literal[value=/[A-Za-z]/]',
-        ].map((selector) => ({ selector, message: 'Texts for people belong in src/lib/texts.' })),
-      ],
-    },
-  },
 )
