@@ -49,6 +49,7 @@
       <dependency><groupId>androidx.compose.runtime</groupId><artifactId>runtime-saveable-desktop</artifactId><version>${androidx.compose.version}</version></dependency>
       <dependency><groupId>androidx.annotation</groupId><artifactId>annotation</artifactId><version>1.11.0</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId><version>9999.0-empty-to-avoid-conflict-with-guava</version></dependency>
+      <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><version>77.1</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- Other libraries name these with version ranges, for which Maven would ask every repository, each day. -->
       <dependency><groupId>org.jetbrains.skiko</groupId><artifactId>skiko-awt</artifactId><version>${skiko.version}</version></dependency>

@@ -9,6 +9,7 @@ import android.provider.OpenableColumns
 import android.speech.RecognizerIntent
 import android.text.InputType
 import android.view.KeyEvent
+import android.view.View
 import android.view.WindowManager
 import android.view.inputmethod.EditorInfo
 import android.widget.EditText
@@ -19,12 +20,15 @@ import androidx.core.content.FileProvider
 import androidx.core.content.IntentCompat
 import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.DeviceEffect
 import app.teleplay.core.state.Event
 import app.teleplay.core.state.HandedOver
+import app.teleplay.core.text.currentLanguage
+import app.teleplay.core.text.t
 import kotlinx.coroutines.launch
 import java.io.File
 
@@ -86,8 +90,9 @@ internal class ActivityEffects(private val activity: ComponentActivity, private 
             is DeviceEffect.Listen -> {
                 val intent = Intent(RecognizerIntent.ACTION_RECOGNIZE_SPEECH)
                     .putExtra(RecognizerIntent.EXTRA_LANGUAGE_MODEL, RecognizerIntent.LANGUAGE_MODEL_WEB_SEARCH)
+                activity.teleplay.app.state.value.account?.language?.let { intent.putExtra(RecognizerIntent.EXTRA_LANGUAGE, it) }
                 onResult = { it.getStringArrayListExtra(RecognizerIntent.EXTRA_RESULTS)?.firstOrNull()?.let(effect.then) }
-                start(listOf(intent), "This device has no speech recognition.", launcher)
+                start(listOf(intent), t("This device has no speech recognition."), launcher)
             }
 
             is DeviceEffect.OpenLink -> start(listOf(Intent(Intent.ACTION_VIEW, Uri.parse(effect.link))), effect.otherwise)
@@ -98,7 +103,7 @@ internal class ActivityEffects(private val activity: ComponentActivity, private 
                 telegramApps.mapNotNull { name ->
                     shared?.let { Intent(it).setPackage(name) }
                 },
-                "Install Telegram, then share the file again.",
+                t("Install Telegram, then share the file again."),
             )
 
             is DeviceEffect.ChangeVolume -> changeVolume(effect.by)
@@ -132,11 +137,11 @@ internal class ActivityEffects(private val activity: ComponentActivity, private 
         val intent = Intent(Intent.ACTION_VIEW)
             .setDataAndType(uri, if (file.fileType == FileType.Video) "video/*" else file.mimeType ?: "*/*")
             .addFlags(Intent.FLAG_GRANT_READ_URI_PERMISSION)
-            .putExtra("title", file.label)
+            .putExtra("title", file.shownLabel)
             .putExtra("position", effect.positionMs.toInt())
             .putExtra("return_result", true)
         handedOver = HandedOver(profileKey, file)
-        start(listOf(intent), "No other app on this device opens this file. Install one, such as VLC.", otherPlayer)
+        start(listOf(intent), t("No other app on this device opens this file. Install one, such as VLC."), otherPlayer)
     }
 
     private fun playedElsewhere(file: MediaFile, result: Intent): Event? {
@@ -157,16 +162,18 @@ internal class ActivityEffects(private val activity: ComponentActivity, private 
     private fun askText(effect: DeviceEffect.AskText) {
         val field = EditText(activity).apply {
             inputType = InputType.TYPE_CLASS_TEXT or if (effect.isAddress) InputType.TYPE_TEXT_VARIATION_URI else 0
+            if (effect.isAddress) textDirection = View.TEXT_DIRECTION_LTR
             imeOptions = EditorInfo.IME_ACTION_DONE
             setText(effect.text)
             setSelection(effect.text.length)
         }
-        val dialog = AlertDialog.Builder(activity).setTitle(effect.title).setView(field).setNegativeButton("Cancel", null)
-            .setPositiveButton("OK") { _, _ -> send(effect.then(field.text.toString())) }
+        val dialog = AlertDialog.Builder(activity).setTitle(effect.title).setView(field).setNegativeButton(t("Cancel"), null)
+            .setPositiveButton(t("OK")) { _, _ -> send(effect.then(field.text.toString())) }
             .create()
         field.setOnEditorActionListener { _, _, key -> key?.action == KeyEvent.ACTION_UP || dialog.getButton(AlertDialog.BUTTON_POSITIVE).performClick() }
         dialog.window?.setSoftInputMode(WindowManager.LayoutParams.SOFT_INPUT_STATE_ALWAYS_VISIBLE)
         dialog.show()
+        dialog.window?.decorView?.layoutDirection = if (currentLanguage.isRightToLeft) View.LAYOUT_DIRECTION_RTL else View.LAYOUT_DIRECTION_LTR
         field.requestFocus()
     }
 }

@@ -31,6 +31,8 @@ class AndroidDevice(private val context: Context, override val secrets: SecretSt
     override val version = context.packageManager.getPackageInfo(context.packageName, 0).let {
         AppVersion(it.versionName.orEmpty(), PackageInfoCompat.getLongVersionCode(it))
     }
+    override val languages = androidLanguages(context)
+    override val languageTags get() = context.resources.configuration.languageTags
     override val filesDirectory: File = context.filesDir
     override val cacheDirectory: File = context.cacheDir
     override val watchNext: WatchNextRow? = if (isTv && Build.VERSION.SDK_INT >= 26) TvWatchNext(context) else null

@@ -6,13 +6,14 @@ import androidx.media3.extractor.text.SubtitleParser
 import androidx.media3.extractor.text.webvtt.WebvttParser
 import app.teleplay.core.api.Problem
 import app.teleplay.core.player.Timed
+import app.teleplay.core.text.inEnglish
 
 /** Parses a window of subtitles into cues that do not overlap. */
 internal fun parseCues(webVtt: ByteArray): List<Timed<List<Cue>>> = buildList {
     try {
         WebvttParser().parse(webVtt, SubtitleParser.OutputOptions.allCues()) { add(Timed(it.startTimeUs / 1_000, it.endTimeUs / 1_000, it.cues)) }
     } catch (_: RuntimeException) {
-        throw Problem(Problem.Kind.Refused, "These subtitles are damaged. Choose others.")
+        throw Problem(Problem.Kind.Refused, inEnglish { t("These subtitles are damaged. Choose others.") })
     }
 }
 

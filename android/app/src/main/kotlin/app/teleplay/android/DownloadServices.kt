@@ -18,6 +18,7 @@ import androidx.core.app.NotificationChannelCompat
 import androidx.core.app.NotificationCompat
 import androidx.core.app.NotificationManagerCompat
 import androidx.core.content.ContextCompat
+import app.teleplay.core.text.t
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.conflate
@@ -86,15 +87,16 @@ class DownloadService : Service() {
 
 /** Shows the progress until no download is left. */
 private fun Service.showDownloads(show: (Notification) -> Unit, onEnd: () -> Unit): Job {
-    val channel = NotificationChannelCompat.Builder(CHANNEL, NotificationManagerCompat.IMPORTANCE_LOW).setName("Downloads").build()
+    val app = teleplay.app // it sets the language
+    val channel = NotificationChannelCompat.Builder(CHANNEL, NotificationManagerCompat.IMPORTANCE_LOW).setName(t("Downloads")).build()
     NotificationManagerCompat.from(this).createNotificationChannel(channel)
     val notification = NotificationCompat.Builder(this, CHANNEL)
         .setSmallIcon(android.R.drawable.stat_sys_download)
         .setContentIntent(openAppIntent())
         .setOngoing(true)
-    show(notification.setContentTitle("Downloads").build())
+    show(notification.setContentTitle(t("Downloads")).build())
     return teleplay.scope.launch {
-        teleplay.app.runningDownload().conflate().takeWhile { it != null }.filterNotNull().collect { line ->
+        app.runningDownload().conflate().takeWhile { it != null }.filterNotNull().collect { line ->
             show(notification.setContentTitle(line.title).setContentText(line.detail).setProgress(100, ((line.progress ?: 0f) * 100).toInt(), false).build())
             delay(1_000) // Android drops notifications that change more often
         }

@@ -23,6 +23,7 @@ import androidx.media3.extractor.ExtractorsFactory
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Subtitle
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.logFailure
 import app.teleplay.core.player.EngineCommand
 import app.teleplay.core.player.FrameRateMeter
@@ -125,7 +126,7 @@ class Media3Engine(private val context: Context, isTv: Boolean, private val scop
         val item = MediaItem.Builder()
             .setMediaId(file.id.toString())
             .setUri(film)
-            .setMediaMetadata(MediaMetadata.Builder().setTitle(file.label).setArtist(file.song?.artist).setAlbumTitle(file.work?.title).build())
+            .setMediaMetadata(MediaMetadata.Builder().setTitle(file.shownLabel).setArtist(file.song?.artist).setAlbumTitle(file.work?.title).build())
             .setSubtitleConfigurations(subtitles.map { (uri, subtitle) -> configuration(uri, subtitle) })
             .build()
         val data = DataSource.Factory { CoreDataSource { uri -> subtitles[uri]?.let(media::open) ?: converted ?: media.open() } }
@@ -186,7 +187,7 @@ class Media3Engine(private val context: Context, isTv: Boolean, private val scop
                 windows.follow({ player.currentPosition - renderers.subtitleDelayMs }) { cues.value = it.orEmpty() }
             } catch (e: Problem) {
                 cues.value = emptyList()
-                send(AppEvent.Notify(e.message))
+                send(AppEvent.Notify(e.shownMessage))
             }
         }
     }

@@ -47,7 +47,7 @@ internal fun describe(tracks: Media3Tracks): Tracks {
     fun ofType(type: Int) = tracks.groups.withIndex().filter { it.value.type == type }.flatMap { (number, group) ->
         List(group.length) {
             val format = group.getTrackFormat(it)
-            val forced = "Forced".takeIf { format.selectionFlags and C.SELECTION_FLAG_FORCED != 0 }
+            val forced = TrackName.FORCED.takeIf { format.selectionFlags and C.SELECTION_FLAG_FORCED != 0 }
             val name = TrackName(format.language?.takeIf { code -> code != C.LANGUAGE_UNDETERMINED }, format.label ?: forced)
             val kind = if (type == C.TRACK_TYPE_TEXT) "" else nameOf(format)
             val isDefault = format.selectionFlags and C.SELECTION_FLAG_DEFAULT != 0

@@ -6,6 +6,7 @@ import android.content.Context
 import android.content.Intent
 import android.media.tv.TvContract.WatchNextPrograms
 import android.net.Uri
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.logFailure
 import app.teleplay.core.run.WatchNextRow
 import app.teleplay.core.state.StoredEntry
@@ -56,7 +57,7 @@ internal class TvWatchNext(private val context: Context) : WatchNextRow {
         val values = ContentValues().apply {
             put(WatchNextPrograms.COLUMN_INTERNAL_PROVIDER_ID, entry.link)
             put(WatchNextPrograms.COLUMN_INTENT_URI, intent.toUri(Intent.URI_INTENT_SCHEME))
-            put(WatchNextPrograms.COLUMN_TITLE, entry.file.label)
+            put(WatchNextPrograms.COLUMN_TITLE, entry.file.shownLabel)
             put(WatchNextPrograms.COLUMN_TYPE, if (entry.file.series == null) WatchNextPrograms.TYPE_MOVIE else WatchNextPrograms.TYPE_TV_EPISODE)
             put(
                 WatchNextPrograms.COLUMN_WATCH_NEXT_TYPE,

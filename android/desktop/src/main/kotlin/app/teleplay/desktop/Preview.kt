@@ -20,11 +20,13 @@ import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.DeviceEffect
 import app.teleplay.core.state.Event
 import app.teleplay.core.store.SecretStore
+import app.teleplay.core.text.icuLanguages
 import app.teleplay.ui.AppView
 import app.teleplay.ui.Platform
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.flow.flowOf
 import java.io.File
+import java.util.Locale
 import javax.swing.JOptionPane
 import org.jetbrains.skia.Image as SkiaImage
 
@@ -35,6 +37,8 @@ class Preview(override val isTv: Boolean, private val origin: String, directory:
     override val name = "Preview"
     override val filesDirectory = File(directory, "files")
     override val cacheDirectory = File(directory, "cache")
+    override val languages = icuLanguages(File("internal/texts/languages"))
+    override val languageTags = listOf(Locale.getDefault().toLanguageTag())
     override val watchNext = null
     override val secrets = object : SecretStore {
         override fun encrypt(plain: ByteArray) = plain

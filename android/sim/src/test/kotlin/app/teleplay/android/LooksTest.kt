@@ -23,6 +23,7 @@ import app.teleplay.core.api.Change
 import app.teleplay.core.api.KeepTarget
 import app.teleplay.core.api.Library
 import app.teleplay.core.api.LoginStep
+import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Report
 import app.teleplay.core.api.WorkFilter
@@ -42,6 +43,8 @@ import app.teleplay.core.state.focusedFile
 import app.teleplay.core.testing.Demo
 import app.teleplay.core.testing.find
 import app.teleplay.core.testing.landscape
+import app.teleplay.core.text.Language
+import app.teleplay.core.text.currentLanguage
 import kotlinx.coroutines.cancel
 import kotlinx.coroutines.runBlocking
 import org.junit.After
@@ -90,6 +93,7 @@ class LooksTest {
         shadowOf(Looper.getMainLooper()).idleFor(Duration.ofSeconds(1))
         application.scope.cancel()
         application.engine.player.release()
+        currentLanguage = Language.english
     }
 
     private fun logIn(server: Demo) {
@@ -239,8 +243,11 @@ class LooksTest {
         press(KeyEvent.KEYCODE_MENU)
         save("menu")
         press(KeyEvent.KEYCODE_ESCAPE, KeyEvent.KEYCODE_DPAD_UP)
+        openPlayer(checkNotNull(state.focusedFile))
+        save("player")
+    }
 
-        val film = checkNotNull(state.focusedFile)
+    private fun openPlayer(film: MediaFile) {
         checkNotNull(demo).run { signal(origin, "STOP") }
         listOf(
             PlayerEvent.Play(film, film.startAt * 1_000L),
@@ -254,8 +261,31 @@ class LooksTest {
         // Robolectric decodes no video, so the film's backdrop stands in for its picture.
         val frame = File(sample, "Films/Night Tram (2023)/fanart.jpg").readBytes().let { BitmapFactory.decodeByteArray(it, 0, it.size) }
         views().first { it is PlayerView }.foreground = BitmapDrawable(activity.resources, frame)
-        save("player")
     }
+
+    private fun inEachLanguage(draw: (tag: String) -> Unit) = state.languages.tags.drop(1).forEach {
+        application.app.send(AppEvent.DeviceLanguages(listOf(it)))
+        draw(it)
+    }
+
+    @Test
+    @Category(Pictures::class)
+    fun `languages on a television`() {
+        visit()
+        inEachLanguage {
+            show("home-$it", HomeScreen)
+            show("film-$it", work("Night Tram"))
+            show("settings-$it", SettingsScreen)
+            if (state.language.isRightToLeft) show("search-$it", SearchScreen("n"))
+        }
+        openPlayer(checkNotNull(work("Northern Waters").work.play))
+        inEachLanguage { save("player-$it") }
+    }
+
+    @Test
+    @Category(Pictures::class)
+    @Config(qualifiers = "w411dp-h891dp-xhdpi")
+    fun `languages on a phone`() = `languages on a television`()
 
     @Test
     @Category(Pictures::class)

@@ -143,5 +143,9 @@ class ShrunkAppCheck {
 
         press(KeyEvent.KEYCODE_MEDIA_PLAY)
         awaitText("5:0[0-9]")
+
+        RuntimeEnvironment.setQualifiers("+ru")
+        press(KeyEvent.KEYCODE_MEDIA_STOP)
+        awaitText("Главная")
     }
 }

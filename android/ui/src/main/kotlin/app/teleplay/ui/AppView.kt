@@ -17,6 +17,7 @@ import androidx.compose.runtime.Composable
 import androidx.compose.runtime.CompositionLocalProvider
 import androidx.compose.runtime.LaunchedEffect
 import androidx.compose.runtime.SideEffect
+import androidx.compose.runtime.key
 import androidx.compose.runtime.remember
 import androidx.compose.runtime.saveable.rememberSaveableStateHolder
 import androidx.compose.ui.Alignment
@@ -40,6 +41,7 @@ import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Entry
 import app.teleplay.core.state.Notice
+import app.teleplay.core.text.t
 
 /**
  * Draws the app. [video] draws the picture of a film, and [subtitles] draws them outside the edges that the controls cover. In picture in picture,
@@ -67,11 +69,10 @@ fun AppView(
         known.retainAll(ids)
         known += ids
     }
-    // The keys move the focus to the left and right of the screen, so the layout is never mirrored. Each text has its own direction.
     CompositionLocalProvider(
         LocalPlatform provides platform,
         LocalSizes provides sizes,
-        LocalLayoutDirection provides LayoutDirection.Ltr,
+        LocalLayoutDirection provides if (state.language.isRightToLeft) LayoutDirection.Rtl else LayoutDirection.Ltr,
         LocalBringIntoViewSpec provides NoScrollToFocus,
     ) {
         BoxWithConstraints(modifier.fillMaxSize().background(if (film) Color.Black else Colors.background)) {
@@ -81,10 +82,13 @@ fun AppView(
             val columns = if (state.isTv) state.columns else ((maxWidth - sizes.margin) / sizes.cardWidth).toInt().coerceAtLeast(2)
             LaunchedEffect(columns) { platform.send(AppEvent.Resized(columns)) }
             val covered = state.top.id != entry.id
-            Box(if (covered) Modifier.clearAndSetSemantics {} else Modifier) {
-                positions.SaveableStateProvider(entry.id) { ScreenView(state, entry, covered, subtitles) }
+            // Compose does not know that a text depends on the language.
+            key(state.language) {
+                Box(if (covered) Modifier.clearAndSetSemantics {} else Modifier) {
+                    positions.SaveableStateProvider(entry.id) { ScreenView(state, entry, covered, subtitles) }
+                }
+                DialogView(if (covered) PageView(state.page, state.top.focus, state.usesKeys) else null, state.top.id, positions)
             }
-            DialogView(if (covered) PageView(state.page, state.top.focus, state.usesKeys) else null, state.top.id, positions)
             // A film has its subtitles at the bottom.
             state.notice?.let { NoticeView(it, Modifier.align(if (state.playback?.isVideo == true) Alignment.TopCenter else Alignment.BottomCenter)) }
         }
@@ -117,7 +121,7 @@ private fun NoticeView(notice: Notice, modifier: Modifier) {
         Label(notice.text, Modifier.weight(1f, fill = false).padding(16.dp, 14.dp))
         notice.undo?.let {
             Label(
-                "Undo",
+                t("Undo"),
                 Modifier.clickable(null, PressFeedback) {
                     platform.send(AppEvent.Undo(it))
                 }.padding(16.dp, 14.dp),

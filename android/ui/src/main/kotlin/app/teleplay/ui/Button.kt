@@ -33,8 +33,8 @@ internal fun Button(control: Control, modifier: Modifier = Modifier, compact: Bo
         Alignment.CenterVertically,
     ) {
         item.icon?.let { Symbol(it, color = color, size = 20.dp) }
-        if (titled) Label(item.title, color = color, maxLines = 1)
-        if (titled) item.detail?.let { Label(it, size = LocalSizes.current.small, color = color.copy(alpha = 0.7f), maxLines = 1) }
+        if (titled) Label(item.title, color = color, maxLines = 1, shrinks = true)
+        if (titled) item.detail?.let { Label(it, size = LocalSizes.current.small, color = color.copy(alpha = 0.7f), maxLines = 1, shrinks = true) }
     }
 }
 

@@ -35,6 +35,7 @@ import app.teleplay.core.state.Header
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.RowStyle
+import app.teleplay.core.text.t
 
 /** A picture with its title below. A poster has no [caption] where a header says the title. In a strip, all captions have the same height. */
 @Composable
@@ -50,11 +51,19 @@ internal fun Card(control: Control, modifier: Modifier = Modifier, caption: Bool
             Column(Modifier.weight(1f)) {
                 val inStrip = control.row.style == RowStyle.Strip
                 Label(item.title, size = if (sizes.isTv) sizes.small else 14.sp, maxLines = if (inStrip) 1 else 2)
-                if (inStrip || item.detail != null) Label(item.detail.orEmpty(), size = if (sizes.isTv) 14.sp else 12.sp, color = Colors.muted, maxLines = 1)
+                if (inStrip || item.detail != null) CardDetail(item.detail.orEmpty())
             }
             if (item.work == null) MenuDots(control)
         }
     }
+}
+
+/** The empty label keeps the height of the line when the text shrinks. */
+@Composable
+private fun CardDetail(text: String) = Box(contentAlignment = Alignment.CenterStart) {
+    val size = if (LocalSizes.current.isTv) 14.sp else 12.sp
+    Label("", Modifier.clearAndSetSemantics {}, size)
+    Label(text, size = size, color = Colors.muted, maxLines = 1, shrinks = true)
 }
 
 /** An episode with its plot, or an entry of a list. */
@@ -81,7 +90,7 @@ private fun MenuDots(control: Control) {
     if (control.item.menu == null || LocalSizes.current.isTv) return
     val menu = Modifier.clickable(null, PressFeedback) { platform.send(control.touched(menu = true)) }
     // Compose extends the area for touches to 48 dp.
-    Box(menu.semantics { contentDescription = "Menu of ${control.item.title}" }.size(24.dp, 34.dp), Alignment.CenterEnd) {
+    Box(menu.semantics { contentDescription = t("Menu of {title}", "title" to control.item.title) }.size(24.dp, 34.dp), Alignment.CenterEnd) {
         Symbol(Icon.More, color = Colors.muted, size = 18.dp)
     }
 }

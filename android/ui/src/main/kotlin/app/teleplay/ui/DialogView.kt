@@ -53,8 +53,9 @@ internal fun DialogView(view: PageView?, id: Int, positions: SaveableStateHolder
     val open = view != null
     val state = remember { MutableTransitionState(false) }.apply { targetState = open }
     val slide = tween<IntOffset>(TRANSITION_MS)
-    val enter = if (sizes.isTv) slideInHorizontally(slide) { it } else slideInVertically(slide) { it }
-    val exit = if (sizes.isTv) slideOutHorizontally(slide) { it } else slideOutVertically(slide) { it }
+    val side = if (isMirrored) -1 else 1
+    val enter = if (sizes.isTv) slideInHorizontally(slide) { it * side } else slideInVertically(slide) { it }
+    val exit = if (sizes.isTv) slideOutHorizontally(slide) { it * side } else slideOutVertically(slide) { it }
     AnimatedVisibility(state, enter = EnterTransition.None, exit = ExitTransition.None) {
         val shade by transition.animateFloat({ tween(TRANSITION_MS) }) { if (it == EnterExitState.Visible) 0.6f else 0f }
         val outside = if (open) Modifier.pointerInput(Unit) { detectTapGestures { platform.send(AppEvent.Close) } } else Modifier.clearAndSetSemantics {}
@@ -82,7 +83,7 @@ private fun Panel(view: PageView) {
             .semantics { paneTitle = view.page.title.orEmpty() },
     ) {
         Column(Modifier.padding(start = 24.dp, top = 18.dp, end = 24.dp, bottom = 6.dp), Arrangement.spacedBy(4.dp)) {
-            Label(view.page.title.orEmpty(), size = sizes.heading, bold = true, maxLines = 2)
+            Label(view.page.title.orEmpty(), size = sizes.heading, bold = true, maxLines = 3)
             view.page.text?.let { Label(it, size = sizes.small, color = Colors.muted, maxLines = if (sizes.isTv) 16 else 10) }
         }
         PageList(view, view.page.rows, margin = if (places == null) 8.dp else 16.dp, bottom = 12.dp)

@@ -29,9 +29,11 @@ import androidx.compose.ui.semantics.contentDescription
 import androidx.compose.ui.semantics.heading
 import androidx.compose.ui.semantics.semantics
 import androidx.compose.ui.unit.IntSize
+import androidx.compose.ui.unit.LayoutDirection
 import androidx.compose.ui.unit.dp
 import app.teleplay.core.state.Header
 import app.teleplay.core.state.Icon
+import app.teleplay.core.text.t
 
 /** The title, the facts and at most [plotLines] lines of the plot. */
 @Composable
@@ -55,18 +57,19 @@ internal fun Facts(header: Header) = Row(horizontalArrangement = Arrangement.spa
     val sizes = LocalSizes.current
     val chip = Modifier.background(Colors.glass, RoundedCornerShape(4.dp)).padding(6.dp, 2.dp)
     header.rating?.let {
-        Row(Modifier.clearAndSetSemantics { contentDescription = "Rated $it of 10" }, Arrangement.spacedBy(3.dp), Alignment.CenterVertically) {
+        val description = t("Rated {rating} out of 10", "rating" to it)
+        Row(Modifier.clearAndSetSemantics { contentDescription = description }, Arrangement.spacedBy(3.dp), Alignment.CenterVertically) {
             Symbol(Icon.Star, color = Colors.accent, size = 16.dp)
             Label(it, size = sizes.small, bold = true, maxLines = 1)
         }
     }
     header.age?.let { Label(it, chip, sizes.badge, bold = true, maxLines = 1) }
-    Label(header.facts.joinToString("  ·  "), Modifier.weight(1f, fill = false), sizes.small, Colors.soft, maxLines = 1)
+    Label(header.facts.joinToString("  ·  "), Modifier.weight(1f, fill = false), sizes.small, Colors.soft, maxLines = if (sizes.isTv) 1 else 2)
     header.badges.forEach { Label(it, chip, sizes.badge, Colors.soft, bold = true, maxLines = 1) }
 }
 
 /**
- * The artwork of [header], or its colour. It fades into the background at the bottom, and on a television also at the left.
+ * The artwork of [header], or its colour. It fades into the background at the bottom, and on a television also at the side of the text.
  * It changes only when the focus rests, so a held key decodes nothing.
  */
 @Composable
@@ -85,11 +88,12 @@ internal fun Backdrop(header: Header, modifier: Modifier = Modifier, belowTabs: 
     val fades = Modifier.drawWithCache {
         val top = if (belowTabs) veil(0.76f, 0.62f, 0.3f, 0.09f) else veil(0.4f, 0.16f, 0.04f, 0f)
         val down = Brush.verticalGradient(top + veil(0.06f, 0.18f, 0.4f, 0.64f, 0.84f, 0.96f, 1f))
-        val left = Brush.horizontalGradient(veil(1f, 0.97f, 0.9f, 0.78f, 0.62f, 0.42f, 0.23f, 0.09f, 0.02f, 0f, 0f))
+        val fromText = veil(1f, 0.97f, 0.9f, 0.78f, 0.62f, 0.42f, 0.23f, 0.09f, 0.02f, 0f, 0f)
+        val sideways = Brush.horizontalGradient(if (layoutDirection == LayoutDirection.Rtl) fromText.asReversed() else fromText)
         onDrawWithContent {
             drawContent()
             drawRect(down)
-            if (sizes.isTv) drawRect(left)
+            if (sizes.isTv) drawRect(sideways)
         }
     }
     Crossfade(shown, modifier.then(fades), tween(2 * TRANSITION_MS)) { (image, color) ->

@@ -36,7 +36,7 @@ internal fun LibraryView(view: PageView, modifier: Modifier = Modifier) = WithTa
     if (page.title != null) {
         FlowRow(Modifier.padding(sizes.margin, 6.dp), Arrangement.spacedBy(16.dp), itemVerticalAlignment = Alignment.Bottom) {
             Label(page.title.orEmpty(), Modifier.semantics { heading() }, sizes.title, bold = true, maxLines = 1)
-            page.text?.let { Label(it, Modifier.padding(bottom = 3.dp), color = Colors.muted, maxLines = 1) }
+            page.text?.let { Label(it, Modifier.padding(bottom = 3.dp), color = Colors.muted, maxLines = 2) }
         }
     }
     PageList(view, rows, Modifier.weight(1f).fillMaxWidth())
@@ -54,25 +54,28 @@ internal fun WithTabs(view: PageView, modifier: Modifier = Modifier, content: @C
     }
 }
 
-/** The parts of the library are words at the left. From Search on, the tabs are icons at the right. */
+/** The parts of the library are words, which are smaller if they are long. From Search on, the tabs are icons at the other side. */
 @Composable
 private fun TopTabs(tabs: List<Control>) = Row(Modifier.padding(start = LocalSizes.current.margin - 14.dp, end = LocalSizes.current.margin, bottom = 4.dp)) {
     val words = tabs.takeWhile { it.item.icon != Icon.Search }
-    words.forEach { key(it.item.id) { WordTab(it) } }
+    val scale = (tabWordsWidth / widthOf(words.joinToString("") { it.item.title })).coerceIn(0.75f, 1f)
+    words.forEach { key(it.item.id) { WordTab(it, scale) } }
     Row(Modifier.weight(1f), Arrangement.spacedBy(4.dp, Alignment.End)) {
-        tabs.drop(words.size).forEach { key(it.item.id) { Button(it, compact = it.item.id != "account", background = Color.Transparent) } }
+        tabs.drop(words.size).forEach { key(it.item.id) { Button(it, compact = it.item.id != "account" || scale < 1, background = Color.Transparent) } }
     }
 }
 
+private val tabWordsWidth = 360.dp
+
 @Composable
-private fun WordTab(tab: Control) = Box(Modifier.buttonFace(tab, CircleShape, Color.Transparent).padding(horizontal = 14.dp), Alignment.Center) {
+private fun WordTab(tab: Control, scale: Float) = Box(Modifier.buttonFace(tab, CircleShape, Color.Transparent), Alignment.Center) {
     val open = tab.item.selected
     val color = when {
         tab.focused -> Colors.background
         open -> Colors.text
         else -> Colors.muted
     }
-    Label(tab.item.title, color = color, bold = open, maxLines = 1)
+    Label(tab.item.title, Modifier.padding(horizontal = 14.dp * scale), LocalSizes.current.body * scale, color, bold = open, maxLines = 1)
     if (open && !tab.focused) Box(Modifier.align(Alignment.BottomCenter).padding(bottom = 2.dp).size(18.dp, 3.dp).background(Colors.accent, CircleShape))
 }
 
@@ -88,7 +91,7 @@ private fun BottomTabs(tabs: List<Control>) = Row(Modifier.padding(top = 6.dp, b
             Box(Modifier.size(56.dp, 30.dp).background(ground, CircleShape), Alignment.Center) {
                 tab.item.icon?.let { Symbol(it, color = if (tab.focused || tab.item.selected) contentColor(tab, ground) else Colors.muted) }
             }
-            Label(tab.item.title, size = 12.sp, color = if (tab.item.selected) Colors.text else Colors.muted, maxLines = 1)
+            Label(tab.item.title, size = 12.sp, color = if (tab.item.selected) Colors.text else Colors.muted, maxLines = 1, shrinks = true)
         }
     }
 }

@@ -30,6 +30,7 @@ import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.formatTime
 import app.teleplay.core.screen.qrCode
 import app.teleplay.core.state.step
+import app.teleplay.core.text.t
 
 @Composable
 internal fun LoginView(view: PageView, screen: LoginScreen, now: Long, modifier: Modifier = Modifier) {
@@ -42,15 +43,18 @@ internal fun LoginView(view: PageView, screen: LoginScreen, now: Long, modifier:
         Alignment.CenterVertically,
     ) {
         if (sizes.isTv) code.link?.let { QrCode(it, Modifier.size(300.dp)) }
-        Column(Modifier.widthIn(max = 480.dp).verticalScroll(rememberScrollState()).padding(8.dp), Arrangement.spacedBy(8.dp)) {
-            Label("Log in with Telegram", size = sizes.title, bold = true)
+        Column(Modifier.widthIn(max = 516.dp).verticalScroll(rememberScrollState()).padding(8.dp), Arrangement.spacedBy(8.dp)) {
+            Label(t("Log in with Telegram"), size = sizes.title, bold = true)
             Label(screen.server.origin, color = Colors.muted)
-            val first = if (sizes.isTv) "Scan the QR code with your phone" else "Press Open Telegram"
-            Label("1. $first, or send this code to @${screen.server.bot}:", Modifier.padding(top = 8.dp))
+            val first = when {
+                sizes.isTv -> t("1. Scan the QR code with your phone, or send this code to {bot}:", "bot" to screen.server.botHandle)
+                else -> t("1. Press Open Telegram, or send this code to {bot}:", "bot" to screen.server.botHandle)
+            }
+            Label(first, Modifier.padding(top = 8.dp))
             Label(code.code, size = 40.sp, bold = true)
-            Label("2. In the chat, tap this number:")
+            Label(t("2. In the chat, tap this number:"))
             Label(code.match, size = 80.sp, color = Colors.accent, bold = true)
-            Label("A new code appears in ${formatTime(step.expiresAt - now)}.", size = sizes.small, color = Colors.muted)
+            Label(t("A new code appears in {time}.", "time" to formatTime(step.expiresAt - now)), size = sizes.small, color = Colors.muted)
             Row(Modifier.padding(top = 8.dp), Arrangement.spacedBy(sizes.gap)) { view.controls(view.page.rows.single()).forEach { Button(it) } }
         }
     }
@@ -59,7 +63,7 @@ internal fun LoginView(view: PageView, screen: LoginScreen, now: Long, modifier:
 @Composable
 private fun QrCode(text: String, modifier: Modifier) {
     val lines = remember(text) { qrCode(text) }
-    Canvas(modifier.background(Colors.text, corners).semantics { contentDescription = "QR code that opens the bot" }) {
+    Canvas(modifier.background(Colors.text, corners).semantics { contentDescription = t("QR code that opens the bot") }) {
         val square = (size.width / (lines.size + 8)).toInt().toFloat()
         val margin = ((size.width - square * lines.size) / 2).toInt()
         lines.forEachIndexed { y, line ->

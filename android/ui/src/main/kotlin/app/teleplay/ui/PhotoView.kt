@@ -37,6 +37,7 @@ import app.teleplay.core.api.thumbnail
 import app.teleplay.core.screen.PhotoEvent
 import app.teleplay.core.screen.PhotoScreen
 import app.teleplay.core.state.CardShape
+import app.teleplay.core.text.t
 import kotlin.math.abs
 
 /** On a touch screen, a swipe shows the next photo, and two fingers or a double tap zoom. */
@@ -51,11 +52,12 @@ internal fun PhotoView(view: PageView, screen: PhotoScreen, modifier: Modifier =
     var shift by remember(file.id) { mutableStateOf(Offset.Zero) }
     LaunchedEffect(file.id) {
         try {
-            platform.photo(file)?.let { image = it } ?: platform.send(PhotoEvent.Failed(file.id, "This device cannot show this kind of picture."))
+            platform.photo(file)?.let { image = it } ?: platform.send(PhotoEvent.Failed(file.id, t("This device cannot show this kind of picture.")))
         } catch (e: Problem) {
-            platform.send(PhotoEvent.Failed(file.id, e.message))
+            platform.send(PhotoEvent.Failed(file.id, e.shownMessage))
         }
     }
+    val toLeft = if (isMirrored) -1 else 1
     val gestures = Modifier
         .pointerInput(file.id) { detectTapGestures(onDoubleTap = { zoom = if (zoom > 1f) 1f else 3f }) }
         .pointerInput(file.id) {
@@ -75,7 +77,7 @@ internal fun PhotoView(view: PageView, screen: PhotoScreen, modifier: Modifier =
                     swipe = swipe && fingers.size == 1 && zoom == 1f
                     moved = fingers.first().position.x - start
                 } while (fingers.any { it.pressed })
-                if (swipe && abs(moved) > 64.dp.toPx()) platform.send(PhotoEvent.Turn(if (moved < 0) 1 else -1))
+                if (swipe && abs(moved) > 64.dp.toPx()) platform.send(PhotoEvent.Turn(if (moved < 0) toLeft else -toLeft))
             }
         }
     Box(modifier.fillMaxSize().background(Color.Black).clipToBounds().then(gestures), Alignment.Center) {
@@ -86,7 +88,7 @@ internal fun PhotoView(view: PageView, screen: PhotoScreen, modifier: Modifier =
             translationY = if (zoom > 1f) shift.y else 0f
         }
         image?.let { Image(it, file.label, Modifier.fillMaxSize().then(zoomed)) }
-        (screen.problem ?: "Loading…".takeIf { image == null })?.let {
+        (screen.problem ?: t("Loading…").takeIf { image == null })?.let {
             Label(it, Modifier.padding(sizes.margin).background(Colors.shade, corners).padding(16.dp), align = TextAlign.Center)
         }
         if (screen.nextAt != null) return@Box

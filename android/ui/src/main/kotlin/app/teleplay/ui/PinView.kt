@@ -32,6 +32,7 @@ import androidx.compose.ui.unit.sp
 import app.teleplay.core.screen.PinEvent
 import app.teleplay.core.screen.PinScreen
 import app.teleplay.core.state.Icon
+import app.teleplay.core.text.t
 
 /** The PIN as dots, and its keys: side by side on a wide screen. */
 @Composable
@@ -46,17 +47,24 @@ internal fun PinView(view: PageView, screen: PinScreen, modifier: Modifier = Mod
         Column(Modifier.width(if (sizes.isTv) 400.dp else 320.dp), Arrangement.spacedBy(20.dp), Alignment.CenterHorizontally) {
             Symbol(Icon.Lock, color = Colors.accent, size = 40.dp)
             Label(view.page.title.orEmpty(), Modifier.semantics { heading() }, sizes.title, bold = true)
-            Row(Modifier.semantics { contentDescription = "Digits typed: ${screen.digits.length}" }, Arrangement.spacedBy(14.dp)) {
-                repeat(maxOf(PinScreen.MIN_DIGITS, screen.digits.length)) {
-                    Box(Modifier.size(18.dp).background(if (it < screen.digits.length) Colors.text else Colors.muted.copy(alpha = 0.3f), CircleShape))
-                }
-            }
+            Dots(screen.digits.length)
             val color = if (screen.problem == null) Colors.muted else Colors.accent
             Label(view.page.text.orEmpty(), Modifier.semantics { liveRegion = LiveRegionMode.Polite }, color = color, minLines = 3, align = TextAlign.Center)
         }
         val pad = view.page.rows.single()
         Column(Modifier.padding(8.dp), Arrangement.spacedBy(12.dp)) {
-            for (line in view.controls(pad).chunked(pad.columns)) Row(horizontalArrangement = Arrangement.spacedBy(16.dp)) { line.forEach { PinKey(it) } }
+            for (line in view.controls(pad).chunked(pad.columns)) {
+                LeftToRight { Row(horizontalArrangement = Arrangement.spacedBy(16.dp)) { line.forEach { PinKey(it) } } }
+            }
+        }
+    }
+}
+
+@Composable
+private fun Dots(typed: Int) = LeftToRight {
+    Row(Modifier.semantics { contentDescription = t("Digits typed: {number}", "number" to typed) }, Arrangement.spacedBy(14.dp)) {
+        repeat(maxOf(PinScreen.MIN_DIGITS, typed)) {
+            Box(Modifier.size(18.dp).background(if (it < typed) Colors.text else Colors.muted.copy(alpha = 0.3f), CircleShape))
         }
     }
 }

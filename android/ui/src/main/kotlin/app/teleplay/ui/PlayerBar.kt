@@ -4,6 +4,7 @@ import androidx.compose.foundation.background
 import androidx.compose.foundation.clickable
 import androidx.compose.foundation.layout.Arrangement
 import androidx.compose.foundation.layout.Box
+import androidx.compose.foundation.layout.BoxWithConstraints
 import androidx.compose.foundation.layout.Column
 import androidx.compose.foundation.layout.Row
 import androidx.compose.foundation.layout.WindowInsets
@@ -31,32 +32,43 @@ import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Key
 import app.teleplay.core.state.PageRow
+import app.teleplay.core.text.t
 
 private val transport = setOf(Icon.Play, Icon.Pause, Icon.Previous, Icon.Next, Icon.Rewind, Icon.Forward)
 
 /** The timeline, and below it the buttons: those that play on the left, and those with choices on the right. */
 @Composable
-internal fun PlayerBar(view: PageView, controls: PageRow, playback: Playback, modifier: Modifier = Modifier) {
+internal fun PlayerBar(view: PageView, controls: PageRow, playback: Playback, modifier: Modifier = Modifier) = LeftToRight {
     val sizes = LocalSizes.current
     val (left, right) = view.controls(controls).partition { it.item.icon in transport }
     Column(modifier.playerEdge(WindowInsetsSides.Bottom).padding(bottom = sizes.topMargin), Arrangement.spacedBy(if (sizes.isTv) 8.dp else 0.dp)) {
         Timeline(playback, view.shown && view.focus.row == PlayerScreen.TIMELINE)
         Row(horizontalArrangement = Arrangement.spacedBy(if (sizes.isTv) 8.dp else 0.dp), verticalAlignment = Alignment.CenterVertically) {
             left.forEach { PlayerButton(it, titled = false) }
-            Row(Modifier.weight(1f), Arrangement.spacedBy(if (sizes.isTv) 4.dp else 0.dp, Alignment.End)) {
-                // On an upright phone they share the width that is left.
-                right.forEach { PlayerButton(it, titled = sizes.isTv, if (sizes.isTv) Modifier else Modifier.weight(1f, fill = false)) }
-            }
+            Choices(right, Modifier.weight(1f))
         }
     }
 }
+
+/** A television shows their titles, or only that of the focus if there is no room for all. On an upright phone they share the width that is left. */
+@Composable
+private fun Choices(controls: List<Control>, modifier: Modifier) = BoxWithConstraints(modifier, Alignment.CenterEnd) {
+    val isTv = LocalSizes.current.isTv
+    val hasRoom = widthOf(controls.joinToString("") { it.item.title }) + besideTitle * controls.size <= maxWidth
+    Row(horizontalArrangement = Arrangement.spacedBy(if (isTv) 4.dp else 0.dp)) {
+        controls.forEach { PlayerButton(it, titled = isTv && (hasRoom || it.focused), if (isTv) Modifier else Modifier.weight(1f, fill = false)) }
+    }
+}
+
+/** The icon and the spaces of a button with a title. */
+private val besideTitle = 69.dp
 
 /** The whole width at the top or the bottom of the screen, without its margins and the system's bars. */
 @Composable
 internal fun Modifier.playerEdge(side: WindowInsetsSides): Modifier =
     fillMaxWidth().windowInsetsPadding(WindowInsets.safeDrawing.only(side + WindowInsetsSides.Horizontal)).padding(horizontal = LocalSizes.current.margin)
 
-/** A button that leaves the picture visible until it has the focus. Its size never changes, so its neighbours do not move. */
+/** A button that leaves the picture visible until it has the focus. */
 @Composable
 private fun PlayerButton(control: Control, titled: Boolean, modifier: Modifier = Modifier) {
     val item = control.item
@@ -87,6 +99,6 @@ private fun PlayerButton(control: Control, titled: Boolean, modifier: Modifier =
 @Composable
 internal fun BackButton(modifier: Modifier = Modifier) {
     val platform = LocalPlatform.current
-    val touch = Modifier.clickable(role = Role.Button) { platform.send(AppEvent.Pressed(Key.Back)) }.semantics { contentDescription = "Back" }
+    val touch = Modifier.clickable(role = Role.Button) { platform.send(AppEvent.Pressed(Key.Back)) }.semantics { contentDescription = t("Back") }
     Box(modifier.size(LocalSizes.current.button).clip(CircleShape).then(touch), Alignment.Center) { Symbol(Icon.Back, size = 24.dp) }
 }

@@ -25,6 +25,7 @@ import androidx.compose.runtime.getValue
 import androidx.compose.runtime.mutableStateOf
 import androidx.compose.runtime.remember
 import androidx.compose.runtime.setValue
+import androidx.compose.ui.AbsoluteAlignment
 import androidx.compose.ui.Alignment
 import androidx.compose.ui.Modifier
 import androidx.compose.ui.draw.alpha
@@ -47,6 +48,7 @@ import app.teleplay.core.state.CardShape
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
+import app.teleplay.core.text.t
 
 /** The controls on the picture of a film, or below the cover of a song. [subtitles] is told which edges they cover. */
 @Composable
@@ -59,7 +61,7 @@ internal fun PlayerView(view: PageView, playback: Playback, now: Long, subtitles
             playback.isVideo -> FilmControls(view, playback, now, subtitles)
             else -> SongView(view, playback)
         }
-        (view.page.text ?: "Loading…".takeIf { playback.phase != Phase.Ready })?.takeIf { question == null }?.let { Note(it) }
+        (view.page.text ?: t("Loading…").takeIf { playback.phase != Phase.Ready })?.takeIf { question == null }?.let { Note(it) }
     }
 }
 
@@ -94,9 +96,11 @@ private fun FilmControls(view: PageView, playback: Playback, now: Long, subtitle
         // The preview of a seek takes their place.
         Box(Modifier.alpha(if (playback.seek?.pending == true) 0f else 1f)) { subtitles(covered) }
         if (prompt != null) {
-            val corner = Modifier.align(Alignment.BottomEnd).windowInsetsPadding(WindowInsets.safeDrawing)
-            Row(corner.padding(end = sizes.margin, bottom = belowPrompt), Arrangement.spacedBy(8.dp)) {
-                view.controls(prompt).forEach { Button(it, background = Colors.raised) }
+            val corner = Modifier.align(AbsoluteAlignment.BottomRight).windowInsetsPadding(WindowInsets.safeDrawing)
+            LeftToRight {
+                Row(corner.padding(end = sizes.margin, bottom = belowPrompt), Arrangement.spacedBy(8.dp)) {
+                    view.controls(prompt).forEach { Button(it, background = Colors.raised) }
+                }
             }
         }
         if (controls != null) {

@@ -30,6 +30,7 @@ import androidx.compose.ui.text.style.TextAlign
 import androidx.compose.ui.unit.dp
 import androidx.compose.ui.unit.sp
 import app.teleplay.core.state.Icon
+import app.teleplay.core.text.t
 
 /** "Who is watching?": a large avatar for the person and for each profile. */
 @Composable
@@ -46,7 +47,7 @@ internal fun ProfilesView(view: PageView, modifier: Modifier = Modifier) {
         Arrangement.spacedBy(16.dp, Alignment.CenterVertically),
         Alignment.CenterHorizontally,
     ) {
-        Label(view.page.title.orEmpty(), Modifier.semantics { heading() }, if (sizes.isTv) 40.sp else 28.sp, bold = true)
+        Label(view.page.title.orEmpty(), Modifier.semantics { heading() }, if (sizes.isTv) 40.sp else 28.sp, bold = true, align = TextAlign.Center)
         LazyColumn(Modifier.weight(1f, fill = false).fillMaxWidth(), list, horizontalAlignment = Alignment.CenterHorizontally) {
             items(lines.size) { line -> Row { lines[line].forEach { Avatar(it, avatarColors[it.index % avatarColors.size]) } } }
         }
@@ -78,7 +79,7 @@ private fun Avatar(control: Control, colors: List<Color>) {
             ) { Label(initial, Modifier.clearAndSetSemantics {}, (size.value * 0.42f).sp, Colors.onAccent, bold = true, maxLines = 1) }
             if (Icon.Lock in item.marks) {
                 val badge = Modifier.align(Alignment.BottomEnd).padding(4.dp).background(Colors.raised, CircleShape).padding(8.dp)
-                Symbol(Icon.Lock, badge.semantics { contentDescription = "Needs the PIN" }, size = 20.dp)
+                Symbol(Icon.Lock, badge.semantics { contentDescription = t("Needs the PIN") }, size = 20.dp)
             }
         }
         val color = if (control.focused || !sizes.isTv) Colors.text else Colors.muted

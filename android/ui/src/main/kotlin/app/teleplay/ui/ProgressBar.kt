@@ -10,7 +10,7 @@ import androidx.compose.ui.Modifier
 import androidx.compose.ui.unit.dp
 
 @Composable
-internal fun ProgressBar(progress: Float, modifier: Modifier = Modifier) {
+internal fun ProgressBar(progress: Float, modifier: Modifier = Modifier) = LeftToRight {
     Box(modifier.fillMaxWidth().height(4.dp).background(Colors.raised)) {
         Box(Modifier.fillMaxWidth(progress.coerceIn(0f, 1f)).fillMaxHeight().background(Colors.accent))
     }

@@ -28,10 +28,13 @@ import androidx.compose.ui.text.TextRange
 import androidx.compose.ui.text.TextStyle
 import androidx.compose.ui.text.input.ImeAction
 import androidx.compose.ui.text.input.TextFieldValue
+import androidx.compose.ui.text.style.TextDirection
 import androidx.compose.ui.unit.dp
 import app.teleplay.core.screen.SearchEvent
 import app.teleplay.core.screen.SearchScreen
 import app.teleplay.core.state.Icon
+import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 /** On a television the field only shows what was typed on the app's keyboard. */
 @Composable
@@ -47,7 +50,7 @@ internal fun SearchField(text: String, modifier: Modifier = Modifier) {
         if (sizes.isTv) {
             return@Row Label(
                 text.takeLast(SHOWN_LETTERS).ifEmpty {
-                    "Search"
+                    t("Search")
                 },
                 color = if (text.isEmpty()) Colors.muted else Colors.text,
                 maxLines = 1,
@@ -72,13 +75,14 @@ internal fun SearchField(text: String, modifier: Modifier = Modifier) {
                 if (it.text != typed.text) platform.send(SearchEvent.SetText(it.text.also(sent::addLast)))
                 typed = it
             },
-            Modifier.weight(1f).focusRequester(focus).padding(vertical = 12.dp).semantics { contentDescription = "Search" },
-            textStyle = TextStyle(Colors.text, sizes.heading),
+            Modifier.weight(1f).focusRequester(focus).padding(vertical = 12.dp).semantics { contentDescription = t("Search") },
+            textStyle = TextStyle(Colors.text, sizes.heading, textDirection = TextDirection.Content),
             keyboardOptions = KeyboardOptions(autoCorrectEnabled = false, imeAction = ImeAction.Done),
             singleLine = true,
             cursorBrush = SolidColor(Colors.accent),
         )
-        Symbol(Icon.Microphone, Modifier.clickable(null, PressFeedback) { platform.send(SearchScreen.listen) }.semantics { contentDescription = "Speak" })
+        val listens = Modifier.clickable(null, PressFeedback) { platform.send(SearchScreen.listen) }
+        Symbol(Icon.Microphone, listens.semantics { contentDescription = tIn("search by voice", "Speak") })
     }
 }
 

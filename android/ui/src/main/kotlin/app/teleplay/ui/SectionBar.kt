@@ -39,7 +39,7 @@ private val thumbHeight = 44.dp
 private val toolsHeight = 62.dp
 
 /**
- * The labels of the sections of [row], and a scrollbar for its whole length, at the right edge. A finger taps them or slides over them.
+ * The labels of the sections of [row], and a scrollbar for its whole length, at the edge where lines end. A finger taps them or slides over them.
  * [place] returns the index of the item that is shown. Keys and screen readers use the wall's dialog instead.
  */
 @Composable

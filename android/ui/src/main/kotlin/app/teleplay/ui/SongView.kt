@@ -15,8 +15,11 @@ import androidx.compose.ui.Modifier
 import androidx.compose.ui.graphics.Brush
 import androidx.compose.ui.unit.dp
 import app.teleplay.core.api.cover
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.player.Playback
 import app.teleplay.core.screen.PlayerScreen
+import app.teleplay.core.screen.formatPlace
+import app.teleplay.core.text.t
 
 /** The cover of a song with its name and the song after it, above the controls. */
 @Composable
@@ -50,11 +53,11 @@ private fun SongTitle(view: PageView, playback: Playback, modifier: Modifier = M
     val sizes = LocalSizes.current
     val songs = playback.queue?.songs.orEmpty()
     Column(modifier, Arrangement.spacedBy(6.dp)) {
-        if (songs.size > 1) Label("${songs.indexOfFirst { it.id == playback.file.id } + 1} of ${songs.size}", color = Colors.accent, bold = true)
+        if (songs.size > 1) Label(formatPlace(songs.indexOfFirst { it.id == playback.file.id }, songs.size), color = Colors.accent, bold = true)
         Label(playback.file.label, size = sizes.title, bold = true, maxLines = 3)
         playback.file.work?.takeIf { it.title != playback.file.label }?.let { Label(it.title, size = sizes.heading, color = Colors.soft, maxLines = 1) }
         playback.chapterAt(playback.positionMs)?.title?.let { Label(it, maxLines = 1) }
-        playback.following(1)?.let { Label("Next: ${it.label}", color = Colors.muted, maxLines = 1) }
-        view.page.row(PlayerScreen.TIMELINE)?.text?.let { Label(it, color = Colors.accent, maxLines = 1) }
+        playback.following(1)?.let { Label(t("Next: {title}", "title" to it.shownLabel), color = Colors.muted, maxLines = 1) }
+        view.page.row(PlayerScreen.TIMELINE)?.text?.let { Label(it, color = Colors.accent, maxLines = 2) }
     }
 }

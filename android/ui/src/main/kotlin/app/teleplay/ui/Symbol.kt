@@ -21,7 +21,7 @@ internal fun Symbol(icon: Icon, modifier: Modifier = Modifier, color: Color = Co
     val image = remember(icon) {
         val paint = SolidColor(Color.Black)
         val fill = paint.takeIf { icon in setOf(Icon.Play, Icon.Pause, Icon.Next, Icon.Previous, Icon.Star, Icon.Heart) }
-        ImageVector.Builder(defaultWidth = 24.dp, defaultHeight = 24.dp, viewportWidth = 24f, viewportHeight = 24f)
+        ImageVector.Builder(defaultWidth = 24.dp, defaultHeight = 24.dp, viewportWidth = 24f, viewportHeight = 24f, autoMirror = icon in mirroredIcons)
             .addPath(
                 addPathNodes(outline(icon)),
                 fill = fill,
@@ -34,6 +34,9 @@ internal fun Symbol(icon: Icon, modifier: Modifier = Modifier, color: Color = Co
     }
     Image(image, null, modifier.size(size), colorFilter = ColorFilter.tint(color))
 }
+
+/** These follow the direction of reading. The player's icons follow its timeline. */
+private val mirroredIcons = setOf(Icon.Back, Icon.Sort, Icon.Chapters)
 
 private fun circle(x: Double, y: Double, r: Double) = "M${x - r} ${y}a$r $r 0 1 0 ${2 * r} 0a$r $r 0 1 0 ${-2 * r} 0"
 
@@ -84,6 +87,7 @@ private fun outline(icon: Icon): String = when (icon) {
     Icon.Info -> circle(12.0, 12.0, 8.5) + "M12 11.5V16M12 8V8.1"
     Icon.Edit -> "M4 20L5 15L16 4L20 8L9 19Z"
     Icon.Delete -> "M4 7H20M9 7V4H15V7M6 7L7 20H17L18 7"
+    Icon.Language -> circle(12.0, 12.0, 8.5) + "M3.5 12H20.5M12 3.5Q5 12 12 20.5Q19 12 12 3.5"
     Icon.Up -> "M12 20V5M6 11L12 5L18 11"
     Icon.Down -> "M12 4V19M6 13L12 19L18 13"
 }

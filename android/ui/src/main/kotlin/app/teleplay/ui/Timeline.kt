@@ -43,6 +43,7 @@ import androidx.compose.ui.unit.dp
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.formatTime
+import app.teleplay.core.text.t
 import kotlin.math.abs
 import kotlin.math.roundToInt
 
@@ -114,7 +115,7 @@ private fun Modifier.seekable(playback: Playback, duration: Long): Modifier {
             }
         }
     }.semantics {
-        contentDescription = if (atHome > 0) "Position, ${(100 * atHome).roundToInt()} % at home" else "Position"
+        contentDescription = if (atHome > 0) t("Position, {percent} % at home", "percent" to (100 * atHome).roundToInt()) else t("Position")
         progressBarRangeInfo = ProgressBarRangeInfo(playback.shownMs / 1_000f, 0f..duration / 1_000f)
         setProgress {
             platform.send(PlayerEvent.SeekTo((it * 1_000).toLong()))

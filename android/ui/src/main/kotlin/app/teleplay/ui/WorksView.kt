@@ -6,6 +6,7 @@ import androidx.compose.foundation.layout.Arrangement
 import androidx.compose.foundation.layout.Box
 import androidx.compose.foundation.layout.BoxWithConstraints
 import androidx.compose.foundation.layout.Column
+import androidx.compose.foundation.layout.FlowRow
 import androidx.compose.foundation.layout.Row
 import androidx.compose.foundation.layout.WindowInsets
 import androidx.compose.foundation.layout.WindowInsetsSides
@@ -17,6 +18,7 @@ import androidx.compose.foundation.layout.heightIn
 import androidx.compose.foundation.layout.only
 import androidx.compose.foundation.layout.padding
 import androidx.compose.foundation.layout.safeDrawing
+import androidx.compose.foundation.layout.width
 import androidx.compose.foundation.layout.widthIn
 import androidx.compose.foundation.layout.windowInsetsPadding
 import androidx.compose.foundation.layout.windowInsetsTopHeight
@@ -132,17 +134,26 @@ internal fun Commands(controls: List<Control>, modifier: Modifier = Modifier) {
             controls.forEach { key(it.item.id) { Button(it, compact = it.index > 0) } }
         }
     }
-    val size = if (controls.size > 6) 10.sp else 12.sp
     Column(modifier.widthIn(max = 520.dp), Arrangement.spacedBy(10.dp)) {
         Button(controls.first(), Modifier.fillMaxWidth(), background = Colors.accent)
-        Row {
-            for (control in controls.drop(1)) {
-                val color = contentColor(control, Color.Transparent)
-                val face = Modifier.weight(1f).buttonFace(control, corners, Color.Transparent).padding(2.dp, 6.dp)
-                Column(face, Arrangement.spacedBy(4.dp), Alignment.CenterHorizontally) {
-                    control.item.icon?.let { Symbol(it, color = color) }
-                    Label(control.item.title, size = size, color = color.copy(alpha = 0.8f), maxLines = 3, align = TextAlign.Center)
-                }
+        if (controls.size > 1) IconCommands(controls.drop(1))
+    }
+}
+
+/** They take two lines if one has no room for their longest word. */
+@Composable
+private fun IconCommands(controls: List<Control>) = BoxWithConstraints {
+    val size = if (controls.size > 5) 10.sp else 12.sp
+    val longestWord = widthOf(controls.flatMap { it.item.title.split(' ') }.joinToString("\n"), size)
+    val columns = if ((longestWord + 5.dp) * controls.size <= maxWidth) controls.size else (controls.size + 1) / 2
+    val width = maxWidth / columns - 1.dp // rounding must not push the last one into the next line
+    FlowRow(Modifier.fillMaxWidth(), Arrangement.Center, maxItemsInEachRow = columns) {
+        for (control in controls) {
+            val color = contentColor(control, Color.Transparent)
+            val face = Modifier.width(width).buttonFace(control, corners, Color.Transparent).padding(2.dp, 6.dp)
+            Column(face, Arrangement.spacedBy(4.dp), Alignment.CenterHorizontally) {
+                control.item.icon?.let { Symbol(it, color = color) }
+                Label(control.item.title, size = size, color = color.copy(alpha = 0.8f), align = TextAlign.Center)
             }
         }
     }

@@ -18,6 +18,8 @@ import androidx.compose.ui.input.pointer.PointerEventType
 import androidx.compose.ui.input.pointer.PointerId
 import androidx.compose.ui.input.pointer.PointerType
 import androidx.compose.ui.scene.ComposeScenePointer
+import androidx.compose.ui.semantics.SemanticsNode
+import androidx.compose.ui.semantics.getAllSemanticsNodes
 import androidx.compose.ui.unit.Density
 import androidx.compose.ui.unit.IntSize
 import app.teleplay.core.api.MediaFile
@@ -33,15 +35,15 @@ import javax.swing.SwingUtilities
 import org.jetbrains.skia.Image as SkiaImage
 
 /** Draws the state of [driver] without a display: 1920 × 1080 pixels for a television, 411 × 891 dp for a phone. */
-class Scene(val driver: Driver, private val photoProblem: Boolean = false) :
+class Scene(val driver: Driver, private val photoProblem: Boolean = false, density: Float = 2f) :
     Platform,
     Closeable {
     private var state by mutableStateOf(driver.state)
     var subtitles: @Composable (PaddingValues) -> Unit by mutableStateOf({})
     private var nanos = 0L
-    private val width = if (driver.state.isTv) 1920 else 822
-    private val height = if (driver.state.isTv) 1080 else 1782
-    private val scene = ImageComposeScene(width, height, Density(2f)) {
+    private val width = (density * if (driver.state.isTv) 960 else 411).toInt()
+    private val height = (density * if (driver.state.isTv) 540 else 891).toInt()
+    private val scene = ImageComposeScene(width, height, Density(density)) {
         AppView(state, this, subtitles = { subtitles(it) }) { Image(picture(1), null, Modifier.fillMaxSize()) }
     }
 
@@ -66,6 +68,10 @@ class Scene(val driver: Driver, private val photoProblem: Boolean = false) :
             picture.close()
         }
     }
+
+    /** Returns what is drawn after all animations, as a screen reader finds it. */
+    @OptIn(ExperimentalComposeUiApi::class)
+    fun nodes(): List<SemanticsNode> = draw().use { scene.semanticsOwners.flatMap { it.getAllSemanticsNodes(mergingEnabled = false) } }
 
     /** Returns the picture 30 ms later. */
     fun frame(): SkiaImage {
@@ -101,8 +107,8 @@ class Scene(val driver: Driver, private val photoProblem: Boolean = false) :
 }
 
 /** Compose for the desktop works on Swing's thread. */
-fun <T> onScene(driver: Driver, photoProblem: Boolean = false, block: (Scene) -> T): T {
-    val task = FutureTask { Scene(driver, photoProblem).use(block) }
+fun <T> onScene(driver: Driver, photoProblem: Boolean = false, density: Float = 2f, block: (Scene) -> T): T {
+    val task = FutureTask { Scene(driver, photoProblem, density).use(block) }
     SwingUtilities.invokeAndWait(task)
     return task.get()
 }

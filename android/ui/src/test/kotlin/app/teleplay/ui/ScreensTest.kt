@@ -281,7 +281,7 @@ class ScreensTest {
     fun `the focus hides nothing of a progress bar`() = onScene(Driver()) { scene ->
         fun bars() = scene.draw().pixels().count { it == Colors.accent.toArgb() }
         val onFirstCard = bars()
-        scene.driver.send(AppEvent.Touched("none", 0, Item("", null)))
+        scene.driver.send(AppEvent.Touched("none", 0, Item("", null, "")))
         val without = bars()
         assertTrue(onFirstCard > without * 0.95 && without > 1_000, "$onFirstCard pixels with the focus, $without without")
     }

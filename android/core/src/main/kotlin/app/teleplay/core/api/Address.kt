@@ -1,11 +1,14 @@
 package app.teleplay.core.api
 
+import app.teleplay.core.text.inEnglish
 import kotlinx.serialization.Serializable
 import java.text.Normalizer
 
 /** A server that has responded. The name of its bot identifies it, because it may have several addresses. */
 @Serializable
-data class ServerAddress(val origin: String, val bot: String)
+data class ServerAddress(val origin: String, val bot: String) {
+    val botHandle: String get() = "@$bot"
+}
 
 @Serializable
 private class BotInfo(val username: String)
@@ -34,7 +37,7 @@ internal suspend fun Server.botName(): String = send(Call("GET", "/api/auth/bot/
 /** Finds the server at a typed address. */
 suspend fun findServer(http: Http, typed: String): ServerAddress {
     val origins = possibleOrigins(typed)
-    if (origins.isEmpty()) throw Problem(Problem.Kind.Refused, "This is not an address. Type one like 192.168.1.5 or films.example.org.")
+    if (origins.isEmpty()) throw Problem(Problem.Kind.Refused, inEnglish { t("This is not an address. Type one like 192.168.1.5 or films.example.org.") })
     var problem = Problem.unreachable()
     // The origins are tried in turn, so that plain HTTP never wins against a slow HTTPS.
     for (origin in origins) {

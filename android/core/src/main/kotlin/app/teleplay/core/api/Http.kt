@@ -1,6 +1,8 @@
 package app.teleplay.core.api
 
 import app.teleplay.core.logFailure
+import app.teleplay.core.text.inEnglish
+import app.teleplay.core.text.t
 import kotlinx.coroutines.CoroutineDispatcher
 import kotlinx.coroutines.CoroutineStart
 import kotlinx.coroutines.Dispatchers
@@ -72,10 +74,10 @@ class Http(private val dns: Dns = Dns.SYSTEM, private val io: CoroutineDispatche
     private fun explain(e: IOException): Problem = when (e) {
         is Problem -> e
 
-        is PublicHost -> Problem(Problem.Kind.Unavailable, "Outside the home network the app needs an address with https://.", "plain_http")
+        is PublicHost -> Problem(Problem.Kind.Unavailable, inEnglish { t("Outside the home network the app needs an address with https://.") }, "plain_http")
 
         is SSLPeerUnverifiedException, is SSLHandshakeException ->
-            Problem(Problem.Kind.Unavailable, NOT_TRUSTED)
+            Problem(Problem.Kind.Unavailable, notTrusted)
 
         else -> Problem.unreachable()
     }
@@ -84,8 +86,12 @@ class Http(private val dns: Dns = Dns.SYSTEM, private val io: CoroutineDispatche
     private fun isNumeric(host: String) = ':' in host || host.all { it.isDigit() || it == '.' }
 }
 
-private const val NOT_TRUSTED = "This device does not trust the server's certificate. Check the address and the device's date. " +
-    "If your own certificate authority has issued it, install the authority's certificate in the device's settings."
+private val notTrusted = inEnglish {
+    t(
+        "This device does not trust the server's certificate. Check the address and the device's date. " +
+            "If your own certificate authority has issued it, install the authority's certificate in the device's settings.",
+    )
+}
 
 /** Whether an address is in a private network. That includes 100.64.0.0/10, which VPNs such as Tailscale use. */
 internal fun isLocal(address: InetAddress): Boolean {

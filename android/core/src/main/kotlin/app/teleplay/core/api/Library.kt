@@ -1,6 +1,7 @@
 package app.teleplay.core.api
 
 import app.teleplay.core.player.Chapter
+import app.teleplay.core.text.inEnglish
 import kotlinx.coroutines.async
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.Flow
@@ -240,7 +241,9 @@ class Library(private val session: Session) {
 
     /** An older server can only forget a position, and it forgets the watched mark with it. */
     private suspend fun dismissOnOldServer(file: MediaFile): ByteArray {
-        if (file.completed || file.startAt == 0) throw Problem(Problem.Kind.Refused, "The server cannot remove this. Update TelePlay on your server.")
+        if (file.completed || file.startAt == 0) {
+            throw Problem(Problem.Kind.Refused, inEnglish { t("The server cannot remove this. Update TelePlay on your server.") })
+        }
         return session.send(Call("DELETE", "/api/files/${file.id}/progress"))
     }
 

@@ -50,7 +50,7 @@ class Login(
                     "access_denied" -> return@flow emit(LoginStep.Refused)
                     "code_expired" -> waiting = null
                     "slow_down" -> intervalMs += 5_000
-                    else -> emit(LoginStep.Failed(e.message))
+                    else -> emit(LoginStep.Failed(e.shownMessage))
                 }
                 delay(maxOf(e.retryAfterMs, if (waiting == null && e.code == "code_expired") 0 else backoffMs(failures++)))
             }

@@ -122,6 +122,8 @@ data class User(
     val hasPin: Boolean? = null,
     val scope: String = "all",
     val admin: Boolean = false,
+    /** The profile's choice, or "" for none. It is null if the server is too old for languages. */
+    val language: String? = null,
 )
 
 /** A profile has its own positions and favourites. A child's profile can only watch, and sees only a part of the library. */

@@ -1,5 +1,7 @@
 package app.teleplay.core.api
 
+import app.teleplay.core.text.Text
+import app.teleplay.core.text.translated
 import kotlinx.serialization.Serializable
 import kotlin.math.roundToLong
 
@@ -27,7 +29,9 @@ data class Plan(
     val video: PlanPicture? = null,
     /** It is null if the server is too old for skips. */
     val skips: List<Skippable>? = null,
+    val adviceText: Text? = null,
 ) {
+    val shownAdvice: String? get() = advice?.let { translated(it, adviceText) }
     val durationMs: Long get() = (duration * 1_000).toLong()
 
     /** Whether the server could read the film's tracks. */
@@ -38,7 +42,8 @@ data class Plan(
 
 /** [version] names what the server makes of the film. It is null if the device reads the file itself. [reason] names the fault of a [flawed] step. */
 @Serializable
-data class PlanStep(val kind: String, val reason: String = "", val version: String? = null, val flawed: Boolean = false) {
+data class PlanStep(val kind: String, val reason: String = "", val version: String? = null, val flawed: Boolean = false, val reasonText: Text? = null) {
+    val shownReason: String get() = translated(reason, reasonText)
     val convertsPicture: Boolean get() = kind == "picture"
 }
 

@@ -1,12 +1,23 @@
 package app.teleplay.core.api
 
+import app.teleplay.core.text.Text
+import app.teleplay.core.text.inEnglish
+import app.teleplay.core.text.translated
 import kotlinx.serialization.Serializable
 import okhttp3.Response
 import java.io.IOException
 
-/** A failure with a message for people. It is an IOException, so that a player passes it on. */
-class Problem(val kind: Kind, override val message: String, val code: String = "", val retryAfterMs: Long = 0, val requestId: String? = null) :
-    IOException(message) {
+/** A failure with an English [message] for logs, and a [shownMessage] for people. It is an IOException, so that a player passes it on. */
+class Problem(
+    val kind: Kind,
+    override val message: String,
+    val code: String = "",
+    val retryAfterMs: Long = 0,
+    val requestId: String? = null,
+    val text: Text? = null,
+) : IOException(message) {
+    val shownMessage: String get() = translated(message, text)
+
     enum class Kind {
         /** Another node, or the same one later, may succeed. */
         Unavailable,
@@ -25,11 +36,14 @@ class Problem(val kind: Kind, override val message: String, val code: String = "
     }
 
     companion object {
-        fun unreachable() = Problem(Kind.Unavailable, "The server does not respond. Check that it runs, and that this device is online.")
+        fun unreachable() = Problem(Kind.Unavailable, inEnglish { t("The server does not respond. Check that it runs, and that this device is online.") })
 
-        fun notTelePlay() = Problem(Kind.Unavailable, "Something other than TelePlay responds at this address. Check the address and the network.", "foreign")
+        fun notTelePlay(): Problem {
+            val message = inEnglish { t("Something other than TelePlay responds at this address. Check the address and the network.") }
+            return Problem(Kind.Unavailable, message, "foreign")
+        }
 
-        fun interrupted() = Problem(Kind.Unavailable, "The converted film has stopped arriving.", "interrupted")
+        fun interrupted() = Problem(Kind.Unavailable, inEnglish { t("The converted film has stopped arriving.") }, "interrupted")
 
         /** Reads the error in a response. */
         internal fun of(response: Response): Problem {
@@ -42,7 +56,8 @@ class Problem(val kind: Kind, override val message: String, val code: String = "
                 else -> Kind.Refused
             }
             val retryAfter = response.header("Retry-After")?.toLongOrNull()?.coerceIn(0, 3_600) ?: 0
-            return Problem(kind, body.errors.firstOrNull()?.message ?: body.detail, body.code, retryAfter * 1_000, body.requestId)
+            val error = body.errors.firstOrNull() ?: FieldError(body.detail, body.detailText)
+            return Problem(kind, error.message, body.code, retryAfter * 1_000, body.requestId, error.messageText)
         }
     }
 }
@@ -50,10 +65,16 @@ class Problem(val kind: Kind, override val message: String, val code: String = "
 private const val MAX_ERROR_BYTES = 16_384L
 
 @Serializable
-private class ErrorBody(val detail: String, val code: String, val requestId: String? = null, val errors: List<FieldError> = emptyList())
+private class ErrorBody(
+    val detail: String,
+    val code: String,
+    val requestId: String? = null,
+    val errors: List<FieldError> = emptyList(),
+    val detailText: Text? = null,
+)
 
 @Serializable
-private class FieldError(val message: String)
+private class FieldError(val message: String, val messageText: Text? = null)
 
 internal inline fun <reified T> decodeOrNull(text: String): T? = try {
     json.decodeFromString<T>(text)

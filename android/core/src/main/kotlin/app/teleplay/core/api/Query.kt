@@ -1,5 +1,6 @@
 package app.teleplay.core.api
 
+import app.teleplay.core.text.t
 import kotlinx.serialization.Serializable
 
 const val PAGE_SIZE = 100
@@ -7,20 +8,40 @@ const val PAGE_SIZE = 100
 /** The number of cards in a row that scrolls sideways. */
 internal const val ROW_LENGTH = 20
 
-enum class Order(val title: String, val parameter: String) {
-    Name("Name", "name"),
-    Newest("Newest", "created_at"),
-    Largest("Largest", "size"),
-    Longest("Longest", "duration"),
+enum class Order(val parameter: String) {
+    Name("name"),
+    Newest("created_at"),
+    Largest("size"),
+    Longest("duration"),
+    ;
+
+    val title: String
+        get() = when (this) {
+            Name -> t("Name")
+            Newest -> t("Newest")
+            Largest -> t("Largest")
+            Longest -> t("Longest")
+        }
 }
 
-enum class Filter(val title: String, val parameters: Map<String, Any>) {
-    All("All", emptyMap()),
-    Videos("Videos", mapOf("file_type" to "video")),
-    Music("Music", mapOf("file_type" to "audio")),
-    Photos("Photos", mapOf("file_type" to "image")),
-    Unwatched("Not watched", mapOf("file_type" to "video", "watched" to 0)),
-    Favourites("Favourites", mapOf("favorite" to 1)),
+enum class Filter(val parameters: Map<String, Any>) {
+    All(emptyMap()),
+    Videos(mapOf("file_type" to "video")),
+    Music(mapOf("file_type" to "audio")),
+    Photos(mapOf("file_type" to "image")),
+    Unwatched(mapOf("file_type" to "video", "watched" to 0)),
+    Favourites(mapOf("favorite" to 1)),
+    ;
+
+    val title: String
+        get() = when (this) {
+            All -> t("All")
+            Videos -> t("Videos")
+            Music -> t("Music")
+            Photos -> t("Photos")
+            Unwatched -> t("Not watched")
+            Favourites -> t("Favourites")
+        }
 }
 
 /** A part of the library that a screen shows. */

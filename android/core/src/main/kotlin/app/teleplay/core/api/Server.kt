@@ -1,5 +1,6 @@
 package app.teleplay.core.api
 
+import app.teleplay.core.text.inEnglish
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.withContext
 import kotlinx.serialization.json.JsonObject
@@ -40,11 +41,11 @@ class Server(val http: Http, val nodes: Nodes) {
             try {
                 http.send(request.build(), call.timeoutMs) { response ->
                     val source = response.body.source()
-                    if (source.request(MAX_RESPONSE_BYTES)) throw Problem(Problem.Kind.Refused, "The file is too large to show here.")
+                    if (source.request(MAX_RESPONSE_BYTES)) throw Problem(Problem.Kind.Refused, inEnglish { t("The file is too large to show here.") })
                     source.readByteArray()
                 }
             } catch (e: Problem) {
-                throw if (call.skipsOldNodes && e.kind == Problem.Kind.Gone) Problem(Problem.Kind.Unavailable, e.message, e.code) else e
+                throw if (call.skipsOldNodes && e.kind == Problem.Kind.Gone) Problem(Problem.Kind.Unavailable, e.message, e.code, text = e.text) else e
             }
         }
     }

@@ -1,6 +1,7 @@
 package app.teleplay.core.api
 
 import app.teleplay.core.backoffMs
+import app.teleplay.core.text.inEnglish
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.sync.Mutex
@@ -61,8 +62,10 @@ class Session(
 
     private fun isForOtherProfile(grant: Grant) = grant.user != null && grant.user.profile?.id != profile?.id
 
-    private fun tokenOf(grant: Grant): String =
-        if (isForOtherProfile(grant)) throw Problem(Problem.Kind.Unavailable, "The login has another profile now.", "other_profile") else grant.accessToken
+    private fun tokenOf(grant: Grant): String {
+        if (isForOtherProfile(grant)) throw Problem(Problem.Kind.Unavailable, inEnglish { t("The login has another profile now.") }, "other_profile")
+        return grant.accessToken
+    }
 
     private suspend fun keep(new: Grant) {
         grant = new
@@ -73,7 +76,9 @@ class Session(
     private suspend fun renew(expired: Grant): Grant = renewal.withLock {
         if (grant === expired || grant.accessToken.isEmpty()) {
             // On another network, another server may have the same address. It would refuse the refresh token, and so end the login.
-            if (server.botName() != bot) throw Problem(Problem.Kind.Unavailable, "Another TelePlay server has this address on this network.", "foreign")
+            if (server.botName() != bot) {
+                throw Problem(Problem.Kind.Unavailable, inEnglish { t("Another TelePlay server has this address on this network.") }, "foreign")
+            }
             withContext(NonCancellable) { keep(narrowed(refresh(grant.tokens))) }
         }
         grant

@@ -1,19 +1,29 @@
 package app.teleplay.core.api
 
+import app.teleplay.core.text.Text
+import app.teleplay.core.text.t
 import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
 import kotlinx.serialization.Transient
 
 @Serializable
-enum class WorkKind(val plural: String) {
+enum class WorkKind {
     @SerialName("film")
-    Film("Films"),
+    Film,
 
     @SerialName("series")
-    Series("Series"),
+    Series,
 
     @SerialName("album")
-    Album("Music"),
+    Album,
+    ;
+
+    val title: String
+        get() = when (this) {
+            Film -> t("Films")
+            Series -> t("Series")
+            Album -> t("Music")
+        }
 }
 
 /** A film, a series or an album. Only its details have texts, people, [seriesKey] and [files]. [play] is the file to start or to continue with. */
@@ -94,6 +104,7 @@ data class FileWork(
     val book: Boolean = false,
     /** The cover of a song's album. */
     val coverUrl: String? = null,
+    val labelText: Text? = null,
 ) {
     fun toWork() = Work(id, kind, title, year, posterUrl = coverUrl, backdropUrl = backdropUrl, book = book)
 }
@@ -102,7 +113,23 @@ data class FileWork(
 @Serializable
 data class Song(val title: String? = null, val artist: String? = null)
 
-enum class WorkOrder(val title: String) { Title("Title"), Added("Newest"), Year("Year"), Rating("Rating"), Length("Length") }
+enum class WorkOrder {
+    Title,
+    Added,
+    Year,
+    Rating,
+    Length,
+    ;
+
+    val title: String
+        get() = when (this) {
+            Title -> t("Title")
+            Added -> t("Newest")
+            Year -> t("Year")
+            Rating -> t("Rating")
+            Length -> t("Length")
+        }
+}
 
 /** Which works a wall shows, and in which order. Without a [kind], it shows all kinds. */
 @Serializable
@@ -131,6 +158,7 @@ data class Keep(
     val season: Int? = null,
     val problem: String? = null,
     val listId: Int? = null,
+    val problemText: Text? = null,
 ) {
     val isComplete: Boolean get() = stored >= size
 

@@ -2,6 +2,7 @@ package app.teleplay.core.download
 
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.stream.RangeReader
+import app.teleplay.core.text.Text
 import kotlinx.serialization.Serializable
 
 @Serializable
@@ -14,10 +15,11 @@ data class Download(
     /** The bytes at the start of the file that are safely on the disk. */
     val stored: Long = 0,
     val subtitles: List<MediaFile> = emptyList(),
-    /** Why the download has failed or waits. */
+    /** Why the download has failed or waits, in English. */
     val problem: String? = null,
     /** When the server stopped showing the file to this profile, or null if it shows it. */
     val hiddenAt: Long? = null,
+    val problemText: Text? = null,
 ) {
     val isHidden: Boolean get() = hiddenAt != null
 }

@@ -5,6 +5,7 @@ import app.teleplay.core.api.Problem
 import app.teleplay.core.backoffMs
 import app.teleplay.core.store.jsonFile
 import app.teleplay.core.stream.RANGE_BYTES
+import app.teleplay.core.text.inEnglish
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.MutableStateFlow
 import kotlinx.coroutines.flow.StateFlow
@@ -87,10 +88,10 @@ class Downloads(
         null
     } catch (e: Problem) {
         val final = e.kind == Problem.Kind.Gone || e.kind == Problem.Kind.Refused
-        update(id) { it.copy(state = if (final) DownloadState.Failed else it.state, problem = e.message) }
+        update(id) { it.copy(state = if (final) DownloadState.Failed else it.state, problem = e.message, problemText = e.text) }
         e.retryAfterMs.takeUnless { final }
     } catch (_: IOException) {
-        update(id) { it.copy(state = DownloadState.Failed, problem = NO_SPACE) }
+        update(id) { it.copy(state = DownloadState.Failed, problem = NO_SPACE, problemText = null) }
         null
     } finally {
         if (find(id) == null) remove(id)
@@ -110,7 +111,9 @@ class Downloads(
                 val end = minOf(file.fileSize, stored + RANGE_BYTES)
                 reader.read(stored, end) { out.write(it) }
                 out.fd.sync()
-                if (path(id).length() != end) throw Problem(Problem.Kind.Changed, "The downloaded part was deleted. The download starts again.")
+                if (path(id).length() != end) {
+                    throw Problem(Problem.Kind.Changed, inEnglish { t("The downloaded part was deleted. The download starts again.") })
+                }
                 stored = end
                 update(id) { it.copy(stored = end) }
             }
@@ -131,7 +134,7 @@ class Downloads(
     private fun checkSpace(file: MediaFile, missing: Long) {
         val others = all.value.filter { it.file.id != file.id && !it.isHidden }.sumOf { it.stored }
         if (others + file.fileSize > limits.value.maxBytes) {
-            throw Problem(Problem.Kind.Refused, "The limit for downloads is reached. Remove a download, or raise the limit in Settings.")
+            throw Problem(Problem.Kind.Refused, inEnglish { t("The limit for downloads is reached. Remove a download, or raise the limit in Settings.") })
         }
         if (missing + SPARE_BYTES > freeBytes()) throw Problem(Problem.Kind.Refused, NO_SPACE)
     }
@@ -155,7 +158,7 @@ class Downloads(
     }
 
     companion object {
-        const val NO_SPACE = "This device has too little free space. Free some, then continue the download."
+        val NO_SPACE = inEnglish { t("This device has too little free space. Free some, then continue the download.") }
 
         /** Downloads leave this much space for the system and other apps. */
         const val SPARE_BYTES = 200_000_000L

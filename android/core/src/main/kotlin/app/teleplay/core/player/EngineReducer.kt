@@ -5,6 +5,7 @@ import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Report
 import app.teleplay.core.api.Skippable
 import app.teleplay.core.api.after
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.screen.PlayerScreen
 import app.teleplay.core.state.AppState
@@ -15,6 +16,8 @@ import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.mapContent
 import app.teleplay.core.state.step
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
 import kotlin.time.Instant
 
 private const val REPORT_INTERVAL_MS = 10_000
@@ -140,9 +143,10 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
     if (sound != null) return fail(state, found, if (playback.isVideo) Failure.NoSound(sound.format) else Failure.Decoder(sound.format, false))
     val undrawn = planned?.undrawnSubtitle
     if (undrawn != null && undrawn != found.ladder.undrawn) return planAgain(state, found, found.ladder.copy(undrawn = undrawn))
-    val skipped = missing?.takeIf { tracks.audio.any { it.supported } }?.let { "This device cannot decode ${it.format}, so another sound track plays." }
-    val flaw = skipped ?: found.ladder.step?.takeIf { it.flawed && !playback.recovery.silent }?.reason
-    val note = flaw?.takeIf { playback.tracks == Tracks() }?.let { listOfNotNull(it, found.ladder.advice ?: state.updateAdvice(found)).joinToString(" ") }
+    val skipped = missing?.takeIf { tracks.audio.any { it.supported } }
+        ?.let { t("This device cannot decode {format}, so another sound track plays.", "format" to it.format) }
+    val flaw = skipped ?: found.ladder.step?.takeIf { it.flawed && !playback.recovery.silent }?.shownReason
+    val note = flaw?.takeIf { playback.tracks == Tracks() }?.let { sentences(it, found.ladder.advice ?: state.updateAdvice(found)) }
     val told = state.withPlayback(found).let { if (note == null) it else it.notify(note) }
     if (planned != null) return Step(told, planned.commands())
     // The remembered choice is applied when tracks appear, and not again after the user's next choice.
@@ -153,7 +157,7 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
 }
 
 /** The advice for a server that is too old to make plans, or null. */
-private fun AppState.updateAdvice(playback: Playback): String? = "Update the server, so that it converts such films."
+private fun AppState.updateAdvice(playback: Playback): String? = t("Update the server, so that it converts such films.")
     .takeIf { playback.ladder.plan == null && !playback.ladder.outdated && !isDownloaded(playback.file.id) }
 
 internal fun AppState.isDownloaded(fileId: Int) = downloads.any { it.file.id == fileId && it.state == DownloadState.Done }
@@ -161,7 +165,7 @@ internal fun AppState.isDownloaded(fileId: Int) = downloads.any { it.file.id == 
 private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     if (playback.recovery.stopped) return state.step()
     if (failure == Failure.Interrupted && playback.recovery.interruptions == MAX_INTERRUPTIONS) {
-        val message = "The server cannot convert the film beyond this point. The file may be damaged here."
+        val message = t("The server cannot convert the film beyond this point. The file may be damaged here.")
         return fail(state, playback.copy(recovery = playback.recovery.reset()), Failure.NotConverted(message))
     }
     // A film that has begun waits for its converter, so that its picture does not change.
@@ -178,7 +182,7 @@ private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     val next = steps?.after(failure)
     if (next != null) return planAgain(state.notify(noteFor(failure, next.step)), playback.copy(seek = null), next)
     val ladder = playback.ladder.run { if (failure == Failure.FileChanged) Ladder(quality = quality) else copy(outdated = outdated || decodesSoundNow) }
-    val advice = ladder.plan?.advice ?: state.updateAdvice(playback)
+    val advice = ladder.plan?.shownAdvice ?: state.updateAdvice(playback)
     val recovery = playback.recovery.run { if (mayPass) tryAgain(failure, state.now, playback.positionMs) else after(failure, state.now, advice) }
     val givesUp = !state.visible && recovery.retries > RETRIES_IN_BACKGROUND
     val playing = playback.playing && !recovery.stopped && !givesUp
@@ -186,7 +190,7 @@ private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     return when {
         !recovery.stopped -> tickPlayer(failed)
         state.stack.any { it.screen == PlayerScreen } -> failed.withPrompt().step(EngineCommand.SetPlaying(false))
-        else -> failed.notify("${playback.file.label} cannot be played.").step(EngineCommand.SetPlaying(false))
+        else -> failed.notify(t("{title} cannot be played.", "title" to playback.file.shownLabel)).step(EngineCommand.SetPlaying(false))
     }
 }
 

@@ -4,6 +4,8 @@ import app.teleplay.core.api.NO_TRACK
 import app.teleplay.core.api.Plan
 import app.teleplay.core.api.PlanStep
 import app.teleplay.core.api.Wish
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
 
 /** The server's plan for the open film, and the step of it that plays. Without a plan the device reads the file itself. */
 data class Ladder(
@@ -33,7 +35,7 @@ data class Ladder(
     val version: String? get() = step?.version
 
     /** Why a flawed step plays. */
-    val advice: String? get() = if (busy) "The server is too busy to convert the picture." else plan?.advice
+    val advice: String? get() = if (busy) t("The server is too busy to convert the picture.") else plan?.shownAdvice
 
     /** The server knows only the tracks that the plan lists. */
     val wish: Wish get() = Wish(audio, subtitle?.let { if (it < plan?.subtitles.orEmpty().size) it else NO_TRACK }, quality)
@@ -59,22 +61,22 @@ data class Ladder(
 
 /** Returns a sentence about a failure that another step may cure, and null for other failures. */
 private fun causeOf(failure: Failure): String? = when (failure) {
-    is Failure.Decoder -> "This device cannot decode ${failure.format}."
-    is Failure.NoSound -> "This device cannot decode ${failure.format}."
-    Failure.SoundOutput -> "This device cannot put out the sound."
-    Failure.Unreadable -> "The app cannot read the film in this form."
-    is Failure.Unknown -> "The player has failed with the error ${failure.name}."
-    is Failure.NotConverted -> "The film could not be converted in this way."
+    is Failure.Decoder -> t("This device cannot decode {format}.", "format" to failure.format)
+    is Failure.NoSound -> t("This device cannot decode {format}.", "format" to failure.format)
+    Failure.SoundOutput -> t("This device cannot put out the sound.")
+    Failure.Unreadable -> t("The app cannot read the film in this form.")
+    is Failure.Unknown -> t("The player has failed with the error {name}.", "name" to failure.name)
+    is Failure.NotConverted -> t("The film could not be converted in this way.")
     else -> null
 }
 
 /** Tells the user why the film continues with [step]. */
 internal fun noteFor(failure: Failure, step: PlanStep?): String {
     val remedy = when (step?.kind) {
-        "picture" -> "The server converts the picture."
-        "sound" -> "The server converts the sound."
-        "container" -> "The server adapts the film to this device."
-        else -> "The app tries the file as it is."
+        "picture" -> t("The server converts the picture.")
+        "sound" -> t("The server converts the sound.")
+        "container" -> t("The server adapts the film to this device.")
+        else -> t("The app tries the file as it is.")
     }
-    return "${causeOf(failure)} $remedy"
+    return sentences(causeOf(failure), remedy)
 }

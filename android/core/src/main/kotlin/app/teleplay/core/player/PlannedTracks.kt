@@ -93,7 +93,7 @@ private fun List<Track>.counterpart(all: List<PlanTrack>, number: Int): Track? {
 
 /** The name that the engine would give the track. */
 private val PlanTrack.name: TrackName
-    get() = TrackName(language?.takeIf { it.isNotEmpty() && it != "und" }?.let(::languageCode), title?.ifEmpty { null } ?: "Forced".takeIf { forced })
+    get() = TrackName(language?.takeIf { it.isNotEmpty() && it != "und" }?.let(::languageCode), title?.ifEmpty { null } ?: TrackName.FORCED.takeIf { forced })
 
 private val soundNames = mapOf("ac3" to "Dolby Digital", "eac3" to "Dolby Digital Plus", "truehd" to "Dolby TrueHD")
 

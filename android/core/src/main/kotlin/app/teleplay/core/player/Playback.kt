@@ -3,6 +3,7 @@ package app.teleplay.core.player
 import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Subtitle
+import app.teleplay.core.text.t
 import kotlin.random.Random
 
 enum class Phase {
@@ -14,7 +15,19 @@ enum class Phase {
 }
 
 /** How the picture fills a screen that has another format. */
-enum class Zoom(val title: String) { Fit("Whole picture"), Fill("Fill the screen"), Stretch("Stretch") }
+enum class Zoom {
+    Fit,
+    Fill,
+    Stretch,
+    ;
+
+    val title: String
+        get() = when (this) {
+            Fit -> t("Whole picture")
+            Fill -> t("Fill the screen")
+            Stretch -> t("Stretch")
+        }
+}
 
 /** The film or song that is open. */
 data class Playback(

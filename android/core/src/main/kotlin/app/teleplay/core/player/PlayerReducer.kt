@@ -15,6 +15,7 @@ import app.teleplay.core.state.handle
 import app.teleplay.core.state.isOpen
 import app.teleplay.core.state.step
 import app.teleplay.core.store.TrackChoice
+import app.teleplay.core.text.t
 import kotlin.random.Random
 
 private const val CONTROLS_MS = 5_000
@@ -74,7 +75,7 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         is PlayerEvent.Enqueue -> {
             val changed = playback.copy(queue = queue?.insertAfter(playback.file, event.song))
-            state.withPlayback(changed).notify("${event.song.label} plays next.").step()
+            state.withPlayback(changed).notify(t("{title} plays next.", "title" to event.song.label)).step()
         }
 
         PlayerEvent.ToggleShuffle -> state.withPlayback(playback.copy(queue = queue?.toggleShuffle(playback.file, Random(state.now)))).step()
@@ -167,7 +168,7 @@ private fun AppState.showPlayer() = copy(stack = closePlayer().stack.dropLastWhi
 private fun playAll(state: AppState, files: List<MediaFile>): Step {
     if (!state.isOpen) return state.step() // the server has answered after the app began to ask who is watching
     val queue = Queue(files.filter { it.playable && !it.missing }.distinctBy { it.id })
-    val first = queue.songs.firstOrNull() ?: return state.notify("This list has nothing to play.").step()
+    val first = queue.songs.firstOrNull() ?: return state.notify(t("This list has nothing to play.")).step()
     return openInPlayer(state.showPlayer(), first, first.startAt * 1_000L, queue)
 }
 

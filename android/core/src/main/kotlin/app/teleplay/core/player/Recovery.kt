@@ -2,6 +2,10 @@ package app.teleplay.core.player
 
 import app.teleplay.core.api.Problem
 import app.teleplay.core.backoffMs
+import app.teleplay.core.text.Language
+import app.teleplay.core.text.currentLanguage
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
 import kotlin.math.abs
 
 /** Why the engine has stopped. */
@@ -46,18 +50,18 @@ sealed interface Failure {
 
 fun Problem.toFailure(): Failure = when (code) {
     "interrupted", "output_changed" -> Failure.Interrupted
-    "no_version", "damaged_film", "convert_failed" -> Failure.NotConverted(message)
-    "converter_busy" -> Failure.Upstream(message, converterBusy = true)
-    "no_converter" -> Failure.NoConverter(message)
-    "channel_unavailable" -> Failure.Refused(message)
+    "no_version", "damaged_film", "convert_failed" -> Failure.NotConverted(shownMessage)
+    "converter_busy" -> Failure.Upstream(shownMessage, converterBusy = true)
+    "no_converter" -> Failure.NoConverter(shownMessage)
+    "channel_unavailable" -> Failure.Refused(shownMessage)
     else -> failureOfKind()
 }
 
 private fun Problem.failureOfKind(): Failure = when (kind) {
-    Problem.Kind.Unavailable if code.startsWith("upstream_") || code.startsWith("converter_") -> Failure.Upstream(message)
+    Problem.Kind.Unavailable if code.startsWith("upstream_") || code.startsWith("converter_") -> Failure.Upstream(shownMessage)
     Problem.Kind.Unavailable, Problem.Kind.Unauthorized -> Failure.Network
     Problem.Kind.Changed -> Failure.FileChanged
-    Problem.Kind.Gone, Problem.Kind.Refused -> Failure.Refused(message)
+    Problem.Kind.Gone, Problem.Kind.Refused -> Failure.Refused(shownMessage)
 }
 
 /**
@@ -86,7 +90,7 @@ data class Recovery(
 
     /** Loads the file again unchanged. A receiver first gets time to come back. */
     fun tryAgain(failure: Failure, now: Long, positionMs: Long) = copy(
-        note = "Loading the file again…",
+        note = t("Loading the file again…"),
         retryAt = now + if (failure == Failure.SoundOutput) RECEIVER_PAUSE_MS else 0,
         triedAgain = triedAgain + (failure to positionMs),
     )
@@ -95,30 +99,35 @@ data class Recovery(
     fun after(failure: Failure, now: Long, advice: String? = null): Recovery {
         fun retry(note: String, inMs: Long) = copy(note = note, retryAt = now + inMs, retries = retries + 1)
         fun stop(note: String, otherPlayer: Boolean = true) = copy(note = note, retryAt = null, stopped = true, otherPlayerMayHelp = otherPlayer)
-        fun suggestOtherPlayer(cause: String) = stop("$cause Another player, such as VLC, may be able to." + advice?.let { " $it" }.orEmpty())
+        fun suggestOtherPlayer(cause: String) = stop(sentences(cause, t("Another player, such as VLC, may be able to."), advice))
         val soon = if (retries == 0) 0 else backoffMs(retries)
         return when (failure) {
-            Failure.Network -> retry("The server does not respond. The player continues as soon as it does.", backoffMs(retries))
-            is Failure.Upstream -> retry("${failure.message.substringBefore(". ").removeSuffix(".")}. The player continues by itself.", backoffMs(retries))
-            Failure.Interrupted -> retry("Loading the film again…", soon).copy(interruptions = interruptions + 1)
-            Failure.FileChanged -> retry("The file has changed on the server. Loading it again…", soon)
-            Failure.DecoderTaken -> retry("Another app has used the decoder. Loading the file again…", soon)
-            Failure.SoundOutput if !decodesSound -> retry("The sound was not accepted. Decoding it on this device…", 0).copy(decodesSound = true)
-            Failure.SoundOutput -> suggestOtherPlayer("This device cannot put out the sound.")
+            Failure.Network -> retry(t("The server does not respond. The player continues as soon as it does."), backoffMs(retries))
+            is Failure.Upstream -> retry(sentences(withoutAdvice(failure.message), t("The player continues by itself.")), backoffMs(retries))
+            Failure.Interrupted -> retry(t("Loading the film again…"), soon).copy(interruptions = interruptions + 1)
+            Failure.FileChanged -> retry(t("The file has changed on the server. Loading it again…"), soon)
+            Failure.DecoderTaken -> retry(t("Another app has used the decoder. Loading the file again…"), soon)
+            Failure.SoundOutput if !decodesSound -> retry(t("The sound was not accepted. Decoding it on this device…"), 0).copy(decodesSound = true)
+            Failure.SoundOutput -> suggestOtherPlayer(t("This device cannot put out the sound."))
             is Failure.Refused -> stop(failure.message, otherPlayer = false)
             is Failure.NotConverted -> stop(failure.message)
             is Failure.NoConverter -> stop(failure.message)
-            is Failure.Decoder if failure.hasSoftwareDecoder && !software -> retry("Trying a software decoder for ${failure.format}…", 0).copy(software = true)
-            is Failure.Decoder -> suggestOtherPlayer("This device cannot decode ${failure.format}.")
-            is Failure.NoSound -> suggestOtherPlayer("This device cannot decode the sound, which is ${failure.format}.").copy(silent = true)
-            Failure.Unreadable -> suggestOtherPlayer("The app cannot read this file: it has an unknown format, or is damaged.")
-            is Failure.Unknown -> stop("The player has failed with the error ${failure.name}. Try again, or use another player.")
+            is Failure.Decoder if failure.hasSoftwareDecoder && !software ->
+                retry(t("Trying a software decoder for {format}…", "format" to failure.format), 0).copy(software = true)
+            is Failure.Decoder -> suggestOtherPlayer(t("This device cannot decode {format}.", "format" to failure.format))
+            is Failure.NoSound ->
+                suggestOtherPlayer(t("This device cannot decode the sound, which is {format}.", "format" to failure.format)).copy(silent = true)
+            Failure.Unreadable -> suggestOtherPlayer(t("The app cannot read this file: it has an unknown format, or is damaged."))
+            is Failure.Unknown -> stop(t("The player has failed with the error {name}. Try again, or use another player.", "name" to failure.name))
         }
     }
 
     /** The file plays again, or the user wants to try. */
     fun reset() = Recovery(software = software, decodesSound = decodesSound, silent = silent, triedAgain = triedAgain)
 }
+
+/** The server's first sentence names the cause. A translation may have another order, so it stays whole. */
+private fun withoutAdvice(message: String) = if (currentLanguage == Language.english) message.substringBefore(". ").removeSuffix(".") + "." else message
 
 private const val SAME_POSITION_MS = 30_000
 private const val RECEIVER_PAUSE_MS = 2_000

@@ -8,6 +8,7 @@ import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
+import app.teleplay.core.text.t
 
 /** The server finds skips within a minute after it has the bytes. So the player asks often for three minutes, and then rarely. */
 private const val EARLY_REQUESTS = 18
@@ -78,7 +79,7 @@ internal fun followSkips(state: AppState): Step {
     val skipsIntro = state.history.settings?.skipIntros == true && !skipping.skippedIntro && playback.playing && playback.seek == null
     if (part?.kind == Skippable.INTRO && skipsIntro) {
         val skipped = state.withPlayback(playback.copy(skipping = skipping.copy(skippedIntro = true)))
-        return handle(skipped.notify("The intro was skipped."), playback.seekPast(part))
+        return handle(skipped.notify(t("The intro was skipped.")), playback.seekPast(part))
     }
     if (part == skipping.entered) return state.step()
     val entered = state.withPlayback(playback.copy(skipping = skipping.copy(entered = part)))

@@ -77,7 +77,9 @@ class App(
     private val http = Http(io = threads.io)
     private val accounts = Accounts(File(device.filesDirectory, "logins"), device.secrets)
     private val preferences = device.preferencesFile()
-    private val current = MutableStateFlow(initialState(device.isTv, accounts.logins.map { it.account }, preferences.read() ?: Preferences()))
+    private val current = MutableStateFlow(
+        initialState(device.isTv, accounts.logins.map { it.account }, preferences.read() ?: Preferences(), device.languages, device.languageTags),
+    )
     private val services = Services(device, engine::decoders, threads, clock, http, accounts, current, ::dispatch)
 
     @Volatile
@@ -95,7 +97,7 @@ class App(
         try {
             dispatch(ServerEvent.Checked(findServer(http, typed)))
         } catch (e: Problem) {
-            dispatch(ServerEvent.NotFound(e.message))
+            dispatch(ServerEvent.NotFound(e.shownMessage))
         }
     }
     private val discovery = KeyedJobs<Int>(scope) { services.discover { dispatch(ServerEvent.Found(it)) } }

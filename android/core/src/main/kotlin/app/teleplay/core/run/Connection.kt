@@ -12,12 +12,12 @@ import app.teleplay.core.api.Query
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.after
 import app.teleplay.core.api.orNull
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.backoffMs
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.FolderEvent
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.WallEvent
-import app.teleplay.core.screen.countOf
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.Answer
 import app.teleplay.core.state.AppEvent
@@ -35,6 +35,8 @@ import app.teleplay.core.store.Outbox
 import app.teleplay.core.store.StoredLogin
 import app.teleplay.core.store.Thumbnails
 import app.teleplay.core.store.jsonFile
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.SupervisorJob
@@ -185,10 +187,11 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         dispatch(withContext(threads.disk) { AccountEvent.Restored(history.read() ?: History(), home.read()) })
         launch { services.state.map { it.history }.distinctUntilChanged().drop(1).collect { withContext(threads.disk) { history.write(it) } } }
         restored.complete(Unit)
-        // Home changes with each report of a position. It is stored when the film has stopped.
-        services.state.filter { it.playback?.playing != true }.mapNotNull { it.content(Query.Home) }.distinctUntilChanged().collect {
-            withContext(threads.disk) { home.write(it) }
-            withContext(threads.io) { services.watchNextLock.withLock { showInWatchNext(it) } }
+        // Home changes with each report of a position. It is stored when the film has stopped. The titles in Watch Next also follow the language.
+        val homes = services.state.filter { it.playback?.playing != true }.mapNotNull { it.content(Query.Home)?.to(it.language) }
+        homes.distinctUntilChanged().collect { (content, _) ->
+            withContext(threads.disk) { home.write(content) }
+            withContext(threads.io) { services.watchNextLock.withLock { showInWatchNext(content) } }
         }
     }
 
@@ -213,7 +216,8 @@ internal class Connection(login: StoredLogin, private val services: Services) {
 
             is ServerEffect.StartDownloads -> {
                 onDisk { effect.files.forEach(downloads::start) }
-                request { AppEvent.Notify("Downloading ${effect.files.singleOrNull()?.label ?: countOf(effect.files.size, "file")}.") }
+                val one = effect.files.singleOrNull()?.let { t("Downloading {title}.", "title" to it.shownLabel) }
+                request { AppEvent.Notify(one ?: plural(effect.files.size, "Downloading {count} file.", "Downloading {count} files.")) }
             }
 
             is ServerEffect.PauseDownload -> onDisk { downloads.pause(effect.id) }
@@ -223,6 +227,11 @@ internal class Connection(login: StoredLogin, private val services: Services) {
             is ServerEffect.UseAddress -> request { LibraryEvent.Refresh.also { keepNodes(server.nodes.order() + effect.origin) } }
 
             is ServerEffect.SwitchProfile -> current.switch(effect, outbox)
+
+            is ServerEffect.ChooseLanguage -> request {
+                current.chooseLanguage(effect.tag)
+                null
+            }
 
             is ServerEffect.Apply -> apply(effect.change)
 
@@ -267,7 +276,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
             try {
                 work()?.let(dispatch)
             } catch (e: Problem) {
-                dispatch(AppEvent.Notify(e.message))
+                dispatch(AppEvent.Notify(e.shownMessage))
             }
         }
     }
@@ -280,9 +289,9 @@ internal class Connection(login: StoredLogin, private val services: Services) {
             try {
                 val undo = library.change(change)?.let(LibraryEvent::Apply)
                 when (change) {
-                    is Change.Trash -> AppEvent.Notify("Moved to the trash.", undo.takeUnless { services.state.value.usesKeys })
-                    is ListChange.Create -> AppEvent.Notify("${change.name} is now among your lists.")
-                    Change.TakeOverNfoMarks -> AppEvent.Notify("The watched marks were taken over.")
+                    is Change.Trash -> AppEvent.Notify(t("Moved to the trash."), undo.takeUnless { services.state.value.usesKeys })
+                    is ListChange.Create -> AppEvent.Notify(t("{name} is now among your lists.", "name" to change.name))
+                    Change.TakeOverNfoMarks -> AppEvent.Notify(t("The watched marks were taken over."))
                     else -> null
                 }
             } catch (e: Problem) {

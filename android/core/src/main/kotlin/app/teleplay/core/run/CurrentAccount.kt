@@ -9,6 +9,8 @@ import app.teleplay.core.api.Session
 import app.teleplay.core.api.User
 import app.teleplay.core.api.decode
 import app.teleplay.core.api.orNull
+import app.teleplay.core.api.read
+import app.teleplay.core.api.unlessTooOld
 import app.teleplay.core.backoffMs
 import app.teleplay.core.screen.AccountsDialog
 import app.teleplay.core.screen.ProfilesScreen
@@ -27,6 +29,8 @@ import kotlinx.coroutines.sync.Mutex
 import kotlinx.coroutines.sync.withLock
 import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
+import kotlinx.serialization.json.buildJsonObject
+import kotlinx.serialization.json.put
 
 /** Keeps the stored login of a [Connection] current: its tokens, its profile, and the list of profiles. */
 internal class CurrentAccount(login: StoredLogin, server: Server, private val services: Services, private val scope: CoroutineScope) {
@@ -36,6 +40,9 @@ internal class CurrentAccount(login: StoredLogin, server: Server, private val se
 
     /** Is held during a switch, so that the state learns of the new profile from the switch's result. */
     private val switching = Mutex()
+
+    /** Is held while the language is read or chosen, so that an earlier response does not undo a choice. */
+    private val choosing = Mutex()
 
     val session = Session(server, account.server.bot, login.tokens, ::keep, { scope.launch { dispatch(AccountEvent.SessionEnded) } }, account.profile)
 
@@ -81,13 +88,22 @@ internal class CurrentAccount(login: StoredLogin, server: Server, private val se
         switching.withLock { stored?.takeIf { it != services.state.value.account }?.let { dispatch(AccountEvent.Updated(it)) } }
     }
 
+    private suspend fun storeFor(user: User, new: (Account) -> Account) =
+        change { if (it.account.profile?.id != user.profile?.id) it else it.copy(account = new(it.account)) }
+
+    /** If the server is too old to store a language, only this device remembers it. */
+    suspend fun chooseLanguage(tag: String) = choosing.withLock {
+        val user = session.read<User>("auth/me")
+        val body = buildJsonObject { put("language", tag) }
+        unlessTooOld { session.send(Call("PUT", "/api/language", body = body, skipsOldNodes = user.language != null)) }
+        storeFor(user) { it.withLanguage(tag) }
+    }
+
     private suspend fun update() {
-        val user = session.send(Call("GET", "/api/auth/me")).decode<User>()
-        suspend fun store(new: (Account) -> Account) = change { if (it.account.profile?.id != user.profile?.id) it else it.copy(account = new(it.account)) }
-        store { it.with(user) }
+        val user = choosing.withLock { session.read<User>("auth/me").also { user -> storeFor(user) { it.with(user) } } }
         // An older follower forwards the user from a newer leader, but does not know the route of the profiles.
         val profiles = if (user.hasPin == null) null else session.send(Call("GET", "/api/profiles", skipsOldNodes = true)).decode<List<Profile>>()
-        store { it.copy(profiles = profiles.orEmpty()) }
+        storeFor(user) { it.copy(profiles = profiles.orEmpty()) }
         val names = profiles?.map { "${it.id}" } ?: return
         withContext(services.threads.disk) {
             services.profilesDirectoryOf(account).listFiles().orEmpty().filter { it.name !in names }.forEach { it.deleteRecursively() }

@@ -6,6 +6,7 @@ import app.teleplay.core.state.WatchNextEntry
 import app.teleplay.core.store.Preferences
 import app.teleplay.core.store.SecretStore
 import app.teleplay.core.store.jsonFile
+import app.teleplay.core.text.Languages
 import kotlinx.coroutines.CoroutineDispatcher
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
@@ -25,6 +26,11 @@ interface Device {
 
     /** The installed app's version, if the system knows one. */
     val version: AppVersion? get() = null
+
+    val languages: Languages get() = Languages.onlyEnglish
+
+    /** The languages in the system's settings, the preferred one first. */
+    val languageTags: List<String> get() = emptyList()
     val filesDirectory: File
 
     /** The system may delete these files. */

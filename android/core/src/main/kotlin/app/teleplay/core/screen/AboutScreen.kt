@@ -10,6 +10,8 @@ import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
 import app.teleplay.core.store.Incident
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
 import kotlin.time.Instant
 
 /** Collects the facts for an [AboutScreen], and opens it. */
@@ -18,22 +20,22 @@ data object ShowAbout : Effect
 /** What a report of a fault needs. [error] is the last one since the start of the app. */
 data class AboutScreen(val version: String?, val device: String, val decoders: Decoders, val error: Incident?, val crash: Incident?) : Screen {
     override fun page(state: AppState): Page {
-        fun line(title: String, text: String) = Item(title, AppEvent.Tick, detail = text)
         fun names(types: Set<String>, kind: String) =
-            types.filter { it.startsWith(kind) }.map { it.removePrefix(kind) }.sorted().joinToString().ifEmpty { "None" }
-        fun describe(incident: Incident?) = incident?.let { "${Instant.fromEpochSeconds(it.at / 1_000)} ${it.text}" } ?: "None"
-        val items = listOf(
-            line("Version", version ?: "Unknown"),
-            line("Device", device),
-            line("Last error", describe(error)),
-            line("Last crash", describe(crash)),
-            line("Video decoders", names(decoders.decoded, "video/")),
-            line("Video decoders with 10 bits", names(decoders.decodedWith10Bits, "video/")),
-            line("Sound decoders", names(decoders.decoded, "audio/")),
-            line("Sound for the receiver", names(decoders.passedOn, "audio/")),
-            line("Licences", "TelePlay has the MIT licence. It uses AndroidX, Media3, Kotlin, OkHttp, Guava and ZXing under the Apache licence 2.0."),
-            line("Plots and artwork", "They may come from TVmaze (tvmaze.com, licence CC BY-SA) or TMDB. $TMDB_NOTICE"),
+            types.filter { it.startsWith(kind) }.map { it.removePrefix(kind) }.sorted().joinToString().ifEmpty { t("None") }
+        fun describe(incident: Incident?) = incident?.let { "${Instant.fromEpochSeconds(it.at / 1_000)} ${it.text}" } ?: t("None")
+        val lines = listOf(
+            t("Version") to (version ?: t("Unknown")),
+            t("Device") to device,
+            t("Last error") to describe(error),
+            t("Last crash") to describe(crash),
+            t("Video decoders") to names(decoders.decoded, "video/"),
+            t("Video decoders with 10 bits") to names(decoders.decodedWith10Bits, "video/"),
+            t("Sound decoders") to names(decoders.decoded, "audio/"),
+            t("Sound for the receiver") to names(decoders.passedOn, "audio/"),
+            t("Licences") to t("TelePlay has the MIT licence. It uses AndroidX, Media3, Kotlin, OkHttp, Guava and ZXing under the Apache licence 2.0."),
+            t("Plots and artwork") to sentences(t("They may come from TVmaze (tvmaze.com, licence CC BY-SA) or TMDB."), TMDB_NOTICE),
         )
-        return Page("About TelePlay", listOf(PageRow("about", RowStyle.Menu, items)))
+        val items = lines.mapIndexed { index, (title, text) -> Item(title, AppEvent.Tick, "$index", detail = text) }
+        return Page(t("About TelePlay"), listOf(PageRow("about", RowStyle.Menu, items)))
     }
 }

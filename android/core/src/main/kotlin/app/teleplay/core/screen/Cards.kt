@@ -14,6 +14,9 @@ import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkFilter
 import app.teleplay.core.api.WorkKind
 import app.teleplay.core.api.cover
+import app.teleplay.core.api.shownArtist
+import app.teleplay.core.api.shownLabel
+import app.teleplay.core.api.shownPerson
 import app.teleplay.core.api.thumbnail
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.player.PlayerEvent
@@ -27,6 +30,8 @@ import app.teleplay.core.state.LibraryEvent
 import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
 
 val FileType.icon: Icon
     get() = when (this) {
@@ -47,7 +52,7 @@ internal val WorkKind.shape: CardShape get() = if (this == WorkKind.Album) CardS
 
 internal val MediaFile.progress: Float? get() = if (startAt > 0 && duration > startAt) (startAt / duration).toFloat() else null
 
-internal val MediaFile.timeLeft: String? get() = progress?.let { "${formatLength(durationMs - startAt * 1_000L)} left" }
+internal val MediaFile.timeLeft: String? get() = progress?.let { formatTimeLeft(durationMs - startAt * 1_000L) }
 
 /** Short words for what is better than usual. */
 internal val MediaFile.badges: List<String>
@@ -55,15 +60,15 @@ internal val MediaFile.badges: List<String>
 
 internal fun resume(file: MediaFile) = PlayerEvent.Play(file, file.startAt * 1_000L)
 
-internal fun AppState.fileCard(file: MediaFile, title: String = file.label) = Item(
+internal fun AppState.fileCard(file: MediaFile, title: String = file.shownLabel) = Item(
     title = title,
     event = LibraryEvent.OpenFile(file),
     id = "file ${file.id}",
     icon = if (file.isPlaylist) Icon.Playlist else file.fileType.icon,
     detail = when {
-        file.missing -> "Missing"
+        file.missing -> t("Missing")
         file.playable && file.duration > 0 -> file.timeLeft ?: formatLength(file.durationMs)
-        file.isPlaylist -> "Playlist"
+        file.isPlaylist -> t("Playlist")
         else -> null
     },
     picture = file.cover ?: file.work?.backdropUrl?.takeIf { file.playable }?.let(::Picture),
@@ -92,7 +97,7 @@ internal fun workCard(work: Work) = Item(
     event = AppEvent.Open(WorkScreen(work)),
     id = "work ${work.id}",
     icon = work.kind.icon,
-    detail = work.artist ?: work.year?.toString(),
+    detail = work.shownArtist ?: work.year?.toString(),
     picture = work.posterUrl?.let(::Picture) ?: work.thumbnail.takeIf { work.kind == WorkKind.Album },
     file = work.play,
     work = work,
@@ -111,9 +116,12 @@ internal val List<ListEntry>.cardShape: CardShape
 
 internal fun AppState.entryCard(entry: ListEntry, shape: CardShape): Item {
     val (_, work, file) = entry
-    if (file != null) return playCard(file, file.song?.title ?: file.label).run { copy(detail = listOfNotNull(file.song?.artist, detail).joinToString(" · ")) }
-    if (work == null) return Item(entry.title, null, icon = Icon.Close, detail = "Not found")
-    val facts = listOfNotNull(work.artist) + (work.header().facts - work.genres.toSet())
+    if (file != null) {
+        val card = playCard(file, file.song?.title ?: file.shownLabel)
+        return card.copy(detail = listOfNotNull(file.song?.artist, card.detail).joinToString(" · "))
+    }
+    if (work == null) return Item(entry.title, null, "missing ${entry.title}", icon = Icon.Close, detail = t("Not found"))
+    val facts = listOfNotNull(work.shownArtist) + (work.header().facts - work.genres.toSet())
     val card = workCard(work).run { if (shape == CardShape.Wide) copy(detail = facts.take(2).joinToString(" · ")) else this }
     val needsWidePicture = shape == CardShape.Wide && work.kind != WorkKind.Album
     return if (needsWidePicture) card.copy(picture = work.backdropUrl?.let(::Picture) ?: work.thumbnail ?: card.picture) else card
@@ -122,15 +130,18 @@ internal fun AppState.entryCard(entry: ListEntry, shape: CardShape): Item {
 /** Two versions of a film have the same label. Their cards show the file names instead. */
 internal fun AppState.fileCards(files: List<MediaFile>): List<Item> {
     val labels = files.groupingBy { it.label }.eachCount()
-    return files.map { fileCard(it, if (labels[it.label] == 1) it.label else it.fileName.substringBeforeLast('.')) }
+    return files.map { fileCard(it, if (labels[it.label] == 1) it.shownLabel else it.fileName.substringBeforeLast('.')) }
 }
+
+// Translators: who has shared a folder.
+internal fun fromPerson(name: String) = t("From {person}", "person" to shownPerson(name))
 
 internal fun folderCard(folder: Folder) = Item(
     title = folder.name,
     event = AppEvent.Open(FolderScreen(folder)),
     id = "folder ${folder.id}",
     icon = Icon.Folder,
-    detail = folder.ownerName?.let { "From $it" } ?: countOf(folder.totalCount, "file"),
+    detail = folder.ownerName?.let(::fromPerson) ?: fileCount(folder.totalCount),
     picture = folder.previewFiles.firstNotNullOfOrNull { it.thumbnail },
     marks = listOf(Icon.Folder),
     menu = FolderMenu(folder),
@@ -141,7 +152,7 @@ internal fun seriesCard(series: Series) = Item(
     event = AppEvent.Open(series.workId?.let { WorkScreen(Work(it, WorkKind.Series, series.name)) } ?: SeriesScreen(series.key, series.name)),
     id = "series ${series.key}",
     icon = Icon.Series,
-    detail = countOf(series.episodes, "episode"),
+    detail = episodeCount(series.episodes),
     picture = series.cover.work?.backdropUrl?.let(::Picture) ?: series.cover.thumbnail,
     progress = (series.watched.toFloat() / series.episodes).takeIf { series.watched > 0 },
     marks = listOf(Icon.Series),
@@ -183,39 +194,42 @@ internal fun AppState.rowsOrMessage(queries: List<Query>, empty: PageRow, rows: 
     val filled = rows.filter { it.items.isNotEmpty() }
     val problem = queries.firstNotNullOfOrNull { answers[it]?.problem }
     return when {
-        filled.isNotEmpty() && problem != null -> listOf(PageRow("outdated", RowStyle.Tools, emptyList(), text = "This may be outdated. ${problem.message}")) +
-            filled
+        filled.isNotEmpty() && problem != null -> listOf(PageRow("outdated", RowStyle.Tools, emptyList(), text = outdated(problem))) + filled
 
         filled.isNotEmpty() -> filled
 
-        problem != null -> listOf(message("This cannot be shown", problem.message, retryButtons(problem)))
+        problem != null -> listOf(message(t("This cannot be shown"), problem.shownMessage, retryButtons(problem)))
 
-        queries.any { content(it) == null } -> listOf(message("Loading…"))
+        queries.any { content(it) == null } -> listOf(message(t("Loading…")))
 
         else -> listOf(empty)
     }
 }
 
+private fun outdated(problem: Problem) = sentences(t("This may be outdated."), problem.shownMessage)
+
 private fun AppState.retryButtons(problem: Problem) = listOfNotNull(
-    Item("Try again", LibraryEvent.Refresh),
-    Item("Open downloads", AppEvent.OpenTab(DownloadsScreen)).takeIf { downloads.isNotEmpty() },
-    problem.requestId?.let { Item("Details", AppEvent.Open(Information("Details", "The server's log has more about the request $it."))) },
+    Item(t("Try again"), LibraryEvent.Refresh, "try-again"),
+    Item(t("Open downloads"), AppEvent.OpenTab(DownloadsScreen), "open-downloads").takeIf { downloads.isNotEmpty() },
+    problem.requestId?.let { Information(t("Details"), t("The server's log has more about the request {id}.", "id" to it)) }
+        ?.let { Item(it.title, AppEvent.Open(it), "details") },
 )
 
 /** The row that leads to the main parts of the app. [current] is the icon of the part that is open. */
 internal fun AppState.tabs(current: Icon): PageRow {
-    fun tab(title: String, icon: Icon, screen: Screen) = Item(title, AppEvent.OpenTab(screen), icon = icon, selected = icon == current)
-    val walls = if (isTv) workKinds.map { tab(it.plural, it.icon, WallScreen(WorkFilter(it))) } else emptyList()
-    val items = listOf(tab("Home", Icon.Home, HomeScreen)) + walls + listOfNotNull(
-        tab("Lists", Icon.Playlist, ListsScreen).takeIf { isTv && hasLists },
-        tab("Library", Icon.Folder, FolderScreen(rootFolder)),
-        tab("Search", Icon.Search, SearchScreen()),
-        tab("Downloads", Icon.Download, DownloadsScreen).takeUnless { isTv },
-        tab("Settings", Icon.Settings, SettingsScreen),
-        playback?.let { Item("Playing", AppEvent.Open(PlayerScreen), icon = Icon.Play) },
+    fun tab(title: String, icon: Icon, screen: Screen) = Item(title, AppEvent.OpenTab(screen), icon.name, icon, selected = icon == current)
+    val walls = if (isTv) workKinds.map { tab(it.title, it.icon, WallScreen(WorkFilter(it))) } else emptyList()
+    val items = listOf(tab(t("Home"), Icon.Home, HomeScreen)) + walls + listOfNotNull(
+        tab(t("Lists"), Icon.Playlist, ListsScreen).takeIf { isTv && hasLists },
+        tab(t("Library"), Icon.Folder, FolderScreen(rootFolder)),
+        tab(t("Search"), Icon.Search, SearchScreen()),
+        tab(t("Downloads"), Icon.Download, DownloadsScreen).takeUnless { isTv },
+        tab(t("Settings"), Icon.Settings, SettingsScreen),
+        // Translators: a short word for what is playing now.
+        playback?.let { Item(t("Playing"), AppEvent.Open(PlayerScreen), "playing", Icon.Play) },
         account?.let { Item(it.shownName, AppEvent.Open(AccountsDialog), id = "account", icon = Icon.Person) }.takeIf { isTv },
     )
     return PageRow("tabs", RowStyle.Tabs, items, start = items.indexOfFirst { it.selected }.coerceAtLeast(0))
 }
 
-internal val rootFolder = Folder(ROOT, "Library")
+internal val rootFolder = Folder(ROOT, name = "")

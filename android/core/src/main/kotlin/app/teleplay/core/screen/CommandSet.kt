@@ -11,6 +11,7 @@ import app.teleplay.core.api.Query
 import app.teleplay.core.api.WATCH_LATER
 import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkKind
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.download.Download
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.state.AppEvent
@@ -19,6 +20,9 @@ import app.teleplay.core.state.Dialog
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.ServerEffect
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 /** What can be done with a work or a file. The [usual] commands stand before More, as far as they have room. */
 internal class CommandSet(usual: List<Item?>, rare: List<Item?>) {
@@ -30,11 +34,11 @@ internal class CommandSet(usual: List<Item?>, rare: List<Item?>) {
 
     fun menu(part: MenuPart, more: Dialog): List<Item> {
         val items = when (part) {
-            MenuPart.First -> if (all.size > first.size) first + Item("More", AppEvent.Open(more), icon = Icon.More) else first
+            MenuPart.First -> if (all.size > first.size) first + Item(t("More"), AppEvent.Open(more), "more", Icon.More) else first
             MenuPart.More -> all.drop(first.size)
             MenuPart.NotOnPage -> all.filter { it.id !in onPage }
         }
-        return items.map { it.copy(selected = false) }.ifEmpty { listOf(Item("Close", AppEvent.Close)) }
+        return items.map { it.copy(selected = false) }.ifEmpty { listOf(closeItem()) }
     }
 }
 
@@ -72,12 +76,12 @@ internal fun AppState.fileCommands(file: MediaFile, place: ListPlace?): CommandS
     val files = listOf(file)
     val listed = Listed(fileId = file.id)
     val favourite = favouriteItem(file.favorite, Change.Favourite(setOf(file.id), !file.favorite))
-    val ofAnyFile = listOf(elsewhereItem(file), lettersItem()) + ownerItems(files) + detailsItem(file.label, files)
+    val ofAnyFile = listOf(elsewhereItem(file), lettersItem()) + ownerItems(files) + detailsItem(file.shownLabel, files)
     if (!file.playable) return CommandSet(placeItems(place) + selectItem(file) + favourite + downloadItem(files) + ofAnyFile, emptyList())
     val isVideo = file.fileType == FileType.Video
     val usual = playItems(file, file, file.timeLeft) + placeItems(place) + listOf(
         selectItem(file),
-        Item("Add to the queue", PlayerEvent.Enqueue(file), icon = Icon.Next).takeIf { !isVideo && playback?.isVideo == false },
+        Item(t("Add to the queue"), PlayerEvent.Enqueue(file), "add-queue", Icon.Next).takeIf { !isVideo && playback?.isVideo == false },
         laterItem(listed, content(Query.AllLists(listed))?.lists.orEmpty().any { it.id == WATCH_LATER && it.contains }).takeIf { isVideo },
         favourite,
         watchedItem(files, file.completed).takeIf { isVideo },
@@ -86,40 +90,53 @@ internal fun AppState.fileCommands(file: MediaFile, place: ListPlace?): CommandS
         dismissItem(file),
         downloadItem(files),
     )
-    return CommandSet(usual, listOf(playFromItem(place), keepItem(KeepTarget(fileId = file.id), file.label, file.kept)) + ofAnyFile)
+    return CommandSet(usual, listOf(playFromItem(place), keepItem(KeepTarget(fileId = file.id), file.shownLabel, file.kept)) + ofAnyFile)
 }
 
 private fun playItems(file: MediaFile, first: MediaFile, left: String?): List<Item?> {
     val started = file.startAt > 0 || first.id != file.id
-    val title = listOfNotNull(if (started) "Resume" else "Play", file.placeInWork).joinToString(" ")
+    val title = playTitle(file, started)
     return listOf(
         Item(title, resume(file), "play", Icon.Play, left.takeIf { started }, file = file),
-        Item("From the start", PlayerEvent.Play(first, 0), "restart", Icon.Previous).takeIf { started },
+        Item(t("From the start"), PlayerEvent.Play(first, 0), "restart", Icon.Previous).takeIf { started },
     )
 }
 
+private fun playTitle(file: MediaFile, started: Boolean): String {
+    val part = file.work?.takeIf { it.role == "part" }?.part
+    val episode = file.placeInWork
+    return when {
+        part != null -> if (started) t("Resume Part {number}", "number" to part) else t("Play Part {number}", "number" to part)
+        // Translators: {episode} is like "S1 E2".
+        episode != null -> if (started) t("Resume {episode}", "episode" to episode) else t("Play {episode}", "episode" to episode)
+        else -> if (started) t("Resume") else tIn("verb", "Play")
+    }
+}
+
 /** The rest of a book, or null until its details have arrived. */
-private fun Work.timeLeftFrom(file: MediaFile) = lengthOf(mainFiles.dropWhile { it.id != file.id }.sumOf { it.duration } - file.startAt)?.let { "$it left" }
+private fun Work.timeLeftFrom(file: MediaFile) =
+    (mainFiles.dropWhile { it.id != file.id }.sumOf { it.durationMs } - file.startAt * 1_000L).takeIf { it > 0 }?.let(::formatTimeLeft)
 
 private fun placeItems(place: ListPlace?): List<Item?> {
     val list = place?.list?.takeUnless { it.isCollection } ?: return emptyList()
     return listOf(
-        Item("Remove from this list", change(ListChange.Include(list.id, place.item, false)), listCommandId(list.id), Icon.Close),
-        Item("Move in this list", AppEvent.Open(ReorderDialog(place)), icon = Icon.Sort).takeIf { list.count > 1 },
+        Item(t("Remove from this list"), change(ListChange.Include(list.id, place.item, false)), listCommandId(list.id), Icon.Close),
+        Item(t("Move in this list"), AppEvent.Open(ReorderDialog(place)), "move-list", Icon.Sort).takeIf { list.count > 1 },
     )
 }
 
-private fun playFromItem(place: ListPlace?) = place?.let { Item("Play the list from here", it.play, icon = Icon.Playlist) }
+private fun playFromItem(place: ListPlace?) = place?.let { Item(t("Play the list from here"), it.play, "play-list", Icon.Playlist) }
 
 private fun AppState.laterItem(item: Listed, isIn: Boolean): Item? {
-    val title = if (isIn) "Remove from Watch later" else "Watch later"
+    val title = if (isIn) t("Remove from Watch later") else t("Watch later")
     return Item(title, change(ListChange.Include(WATCH_LATER, item, !isIn)), listCommandId(WATCH_LATER), Icon.Later, selected = isIn).takeIf { hasLists }
 }
 
-private fun AppState.playlistItem(item: Listed) = Item("Add to a playlist", AppEvent.Open(PlaylistsDialog(item)), icon = Icon.Playlist).takeIf { hasLists }
+private fun AppState.playlistItem(item: Listed) =
+    Item(t("Add to a playlist"), AppEvent.Open(PlaylistsDialog(item)), "add-playlist", Icon.Playlist).takeIf { hasLists }
 
 private fun favouriteItem(isIn: Boolean, toggle: Change) =
-    Item(if (isIn) "Remove favourite" else "Favourite", change(toggle), listCommandId(FAVOURITES), Icon.Heart, selected = isIn)
+    Item(if (isIn) t("Remove favourite") else t("Favourite"), change(toggle), listCommandId(FAVOURITES), Icon.Heart, selected = isIn)
 
 /** On a server without lists, only files are favourites. */
 private fun AppState.favouriteItem(work: Work, file: MediaFile): Item? {
@@ -131,62 +148,68 @@ private fun AppState.favouriteItem(work: Work, file: MediaFile): Item? {
 
 /** A [series] asks first, because the marks of its episodes cannot be restored. */
 private fun watchedItem(files: List<MediaFile>, watched: Boolean, series: String? = null): Item {
-    val title = if (watched) "Mark not watched" else "Mark watched"
+    val title = if (watched) t("Mark not watched") else t("Mark watched")
     val mark = change(Change.Watched(files.map { it.id }.toSet(), !watched))
-    val event = series?.let { AppEvent.Open(Question(it, "This changes all its episodes.", title, mark)) } ?: mark
+    val event = series?.let { AppEvent.Open(Question(it, t("This changes all its episodes."), title, mark)) } ?: mark
     return Item(title, event, "watched", Icon.Check, selected = watched)
 }
 
 private fun watchedItem(work: Work) = watchedItem(work.mainFiles, work.watched, work.title.takeIf { work.kind == WorkKind.Series })
 
-private fun AppState.goToItem(work: Work) =
-    Item("Go to the ${if (work.book) "book" else work.kind.name.lowercase()}", AppEvent.Open(WorkScreen(work)), icon = work.kind.icon)
-        .takeIf { work.id != (fullScreen.screen as? WorkScreen)?.work?.id }
+private fun AppState.goToItem(work: Work): Item? {
+    val title = when (work.kind) {
+        WorkKind.Film -> t("Go to the film")
+        WorkKind.Series -> t("Go to the series")
+        WorkKind.Album -> if (work.book) t("Go to the book") else t("Go to the album")
+    }
+    return Item(title, AppEvent.Open(WorkScreen(work)), "work", work.kind.icon).takeIf { work.id != (fullScreen.screen as? WorkScreen)?.work?.id }
+}
 
 private fun AppState.dismissItem(file: MediaFile): Item? {
     val home = content(Query.Home).takeIf { fullScreen.screen == HomeScreen }
-    val row = when {
-        file.startAt > 0 || home?.continueWatching.orEmpty().any { it.id == file.id } -> "Continue watching"
-        home?.nextUp.orEmpty().any { it.id == file.id } -> "Next up"
+    val title = when {
+        file.startAt > 0 || home?.continueWatching.orEmpty().any { it.id == file.id } -> t("Remove from Continue watching")
+        home?.nextUp.orEmpty().any { it.id == file.id } -> t("Remove from Next up")
         else -> return null
     }
-    return Item("Remove from $row", change(Change.Dismiss(file)), icon = Icon.Close)
+    return Item(title, change(Change.Dismiss(file)), "dismiss", Icon.Close)
 }
 
 private fun AppState.downloadItem(files: List<MediaFile>): Item? {
     val missing = files.filter { one -> downloads.none { it.file.id == one.id } }
     if (isTv || missing.isEmpty()) return null
-    val space = "They need ${formatSize(missing.sumOf { it.fileSize })} on this device."
-    val question = Question("Download ${countOf(missing.size, "file")}?", space, "Download", startDownloads(missing), risky = false)
-    return Item("Download", if (missing.size > 1) AppEvent.Open(question) else question.event, "download", Icon.Download)
+    val space = t("They need {size} on this device.", "size" to formatSize(missing.sumOf { it.fileSize }))
+    val title = plural(missing.size, "Download {count} file?", "Download {count} files?")
+    val question = Question(title, space, t("Download"), startDownloads(missing), risky = false)
+    return Item(t("Download"), if (missing.size > 1) AppEvent.Open(question) else question.event, "download", Icon.Download)
 }
 
 private fun versionsItem(work: Work): Item? {
     val versions = work.filesAs("version").mapIndexed { index, file ->
-        val title = file.work?.label ?: "Version ${index + 1}"
+        val title = file.work?.label ?: t("Version {number}", "number" to index + 1)
         val quality = (listOfNotNull(file.media?.resolution) + file.badges).distinct() - title
         Item(title, resume(file), "file ${file.id}", detail = quality.joinToString(" · "))
     }
-    return Item("Versions", AppEvent.Open(Choice("Versions", versions)), "versions", Icon.Versions).takeIf { versions.size > 1 }
+    return Item(t("Versions"), AppEvent.Open(Choice(t("Versions"), versions)), "versions", Icon.Versions).takeIf { versions.size > 1 }
 }
 
 private fun AppState.selectItem(file: MediaFile) =
-    Item("Select", FolderEvent.Toggle(file), icon = Icon.Chapters).takeIf { fullScreen.screen is FolderScreen && !isTv }
+    Item(t("Select"), FolderEvent.Toggle(file), "select", Icon.Chapters).takeIf { fullScreen.screen is FolderScreen && !isTv }
 
 private fun AppState.lettersItem() =
-    Item("Jump to a letter", AppEvent.Open(LettersDialog), icon = Icon.Sort).takeIf { (fullScreen.screen as? FolderScreen)?.hasLetters(this) == true }
+    Item(t("Jump to a letter"), AppEvent.Open(LettersDialog), "letters", Icon.Sort).takeIf { (fullScreen.screen as? FolderScreen)?.hasLetters(this) == true }
 
 private fun elsewhereItem(file: MediaFile) =
-    Item("Open in another app", AppEvent.Run(ServerEffect.OpenElsewhere(file, file.startAt * 1_000L)), icon = Icon.Forward)
+    Item(t("Open in another app"), AppEvent.Run(ServerEffect.OpenElsewhere(file, file.startAt * 1_000L)), "open-app", Icon.Forward)
 
 private fun AppState.ownerItems(files: List<MediaFile>): List<Item?> {
     if (!canChange || files.isEmpty() || files.any { it.userId != account?.userId }) return emptyList()
     val ids = files.map { it.id }.toSet()
-    val rename = files.singleOrNull()?.let { file -> askText("Rename", file.fileName) { change(Change.Rename(file.id, withExtension(it, file.fileName))) } }
+    val rename = files.singleOrNull()?.let { file -> askText(t("Rename"), file.fileName) { change(Change.Rename(file.id, withExtension(it, file.fileName))) } }
     return listOf(
-        rename?.let { Item("Rename", it, icon = Icon.Edit) },
-        Item("Move to…", AppEvent.Open(MoveDialog(ids)), icon = Icon.Folder),
-        Item("Delete", trash(ids, ask = usesKeys || ids.size > 1), icon = Icon.Delete),
+        rename?.let { Item(t("Rename"), it, "rename", Icon.Edit) },
+        Item(t("Move to…"), AppEvent.Open(MoveDialog(ids)), "move", Icon.Folder),
+        Item(t("Delete"), trash(ids, ask = usesKeys || ids.size > 1), "delete", Icon.Delete),
     )
 }
 
@@ -194,9 +217,9 @@ private fun detailsItem(title: String, files: List<MediaFile>): Item? {
     val text = when (files.size) {
         0 -> return null
         in 1..MAX_NAMED_FILES -> files.joinToString("\n") { listOfNotNull(it.fileName, it.media?.resolution, formatSize(it.fileSize)).joinToString(" · ") }
-        else -> "${countOf(files.size, "file")} · ${formatSize(files.sumOf { it.fileSize })}"
+        else -> "${fileCount(files.size)} · ${formatSize(files.sumOf { it.fileSize })}"
     }
-    return Item("Details", AppEvent.Open(Information(title, text)), icon = Icon.Info)
+    return Item(t("Details"), AppEvent.Open(Information(title, text)), "details", Icon.Info)
 }
 
 private const val MAX_NAMED_FILES = 4

@@ -1,5 +1,6 @@
 package app.teleplay.core.screen
 
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.download.Download
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.state.AppEvent
@@ -12,6 +13,8 @@ import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
 import app.teleplay.core.state.ServerEffect
+import app.teleplay.core.text.t
+import app.teleplay.core.text.translated
 
 data object DownloadsScreen : Screen {
     override fun page(state: AppState): Page {
@@ -20,31 +23,32 @@ data object DownloadsScreen : Screen {
             PageRow("unfinished", RowStyle.Menu, unfinished.map { line(state, it) }),
             state.grid("done", done.map { state.fileCard(it.file).copy(menu = menu(it)) }),
         )
-        val empty = message("No downloads yet", "Choose Download in the menu of a film to watch it without a network.")
-        val text = "${formatSize(state.downloads.sumOf { it.stored })} on this device".takeIf { state.downloads.isNotEmpty() }
-        return Page("Downloads", listOf(state.tabs(Icon.Download)) + state.rowsOrMessage(emptyList(), empty, rows), text)
+        val empty = message(t("No downloads yet"), t("Choose Download in the menu of a film to watch it without a network."))
+        val text = t("{size} on this device", "size" to formatSize(state.downloads.sumOf { it.stored })).takeIf { state.downloads.isNotEmpty() }
+        return Page(t("Downloads"), listOf(state.tabs(Icon.Download)) + state.rowsOrMessage(emptyList(), empty, rows), text)
     }
 
     internal fun line(state: AppState, download: Download): Item {
-        val amount = "${formatSize(download.stored)} of ${formatSize(download.file.fileSize)}"
-        val network = if (state.preferences.wifiOnly) "Wi-Fi" else "a network"
+        val (stored, size) = formatSize(download.stored) to formatSize(download.file.fileSize)
+        val waiting = if (state.preferences.wifiOnly) t("Waiting for Wi-Fi") else t("Waiting for a network")
         val status = when {
-            download.state == DownloadState.Paused -> "Paused at $amount"
-            download.state == DownloadState.Queued && !state.downloadsAllowed -> "Waiting for $network"
-            else -> download.problem ?: amount
+            download.state == DownloadState.Paused -> t("Paused at {done} of {size}", "done" to stored, "size" to size)
+            download.state == DownloadState.Queued && !state.downloadsAllowed -> waiting
+            else -> download.problem?.let { translated(it, download.problemText) } ?: t("{done} of {size}", "done" to stored, "size" to size)
         }
         val icon = if (download.state == DownloadState.Queued) Icon.Download else Icon.Pause
         val progress = download.stored.toFloat() / download.file.fileSize.coerceAtLeast(1)
-        return Item(download.file.label, AppEvent.Open(menu(download)), "file ${download.file.id}", icon, status, progress = progress, menu = menu(download))
+        val menu = menu(download)
+        return Item(download.file.shownLabel, AppEvent.Open(menu), "file ${download.file.id}", icon, status, progress = progress, menu = menu)
     }
 
     private fun menu(download: Download): Dialog {
         val file = download.file
         val first = when (download.state) {
-            DownloadState.Queued -> Item("Pause", AppEvent.Run(ServerEffect.PauseDownload(file.id)))
-            DownloadState.Paused, DownloadState.Failed -> Item("Continue", startDownloads(listOf(file)))
-            DownloadState.Done -> Item("Open in another app", AppEvent.Run(ServerEffect.OpenElsewhere(file, file.startAt * 1_000L)))
+            DownloadState.Queued -> Item(t("Pause"), AppEvent.Run(ServerEffect.PauseDownload(file.id)), "pause")
+            DownloadState.Paused, DownloadState.Failed -> Item(t("Continue"), startDownloads(listOf(file)), "continue")
+            DownloadState.Done -> Item(t("Open in another app"), AppEvent.Run(ServerEffect.OpenElsewhere(file, file.startAt * 1_000L)), "open-app")
         }
-        return Choice(file.label, listOf(first, Item("Remove from this device", AppEvent.Run(ServerEffect.RemoveDownload(file.id)))))
+        return Choice(file.shownLabel, listOf(first, Item(t("Remove from this device"), AppEvent.Run(ServerEffect.RemoveDownload(file.id)), "remove-device")))
     }
 }

@@ -8,6 +8,7 @@ import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Order
 import app.teleplay.core.api.PAGE_SIZE
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.shownName
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Dialog
@@ -25,6 +26,8 @@ import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
 
 sealed interface FolderEvent : Event {
     data class Sort(val order: Order) : FolderEvent
@@ -96,12 +99,12 @@ data class FolderScreen(
         // Files appear together with the folders above them, so that the first focus does not jump.
         val ready = children in state.answers
         val rows = listOf(folderRow(state)) + state.grid(FILES, if (ready) PagedCards(total) { cards(state, it) } else emptyList())
-        val advice = "Send files to @${state.account?.server?.bot} in Telegram, or move some here."
-        val empty = message("This folder is empty", advice.takeIf { state.canChange })
+        val advice = t("Send files to {bot} in Telegram, or move some here.", "bot" to state.account?.server?.botHandle)
+        val empty = message(t("This folder is empty"), advice.takeIf { state.canChange })
         val tools = PageRow("tools", RowStyle.Tools, if (selection.isEmpty()) tools(state) else selectionTools(state))
-        val text = if (selection.isNotEmpty()) "${selection.size} selected" else countOf(total, "file").takeIf { total > 0 }
+        val text = if (selection.isNotEmpty()) plural(selection.size, "{count} selected", "{count} selected") else fileCount(total).takeIf { total > 0 }
         return Page(
-            folder.name,
+            folder.shownName,
             listOf(state.tabs(Icon.Folder), tools) + state.rowsOrMessage(listOf(children, files(scrolledTo / PAGE_SIZE)), empty, rows),
             text,
         )
@@ -118,11 +121,11 @@ data class FolderScreen(
     }
 
     private fun tools(state: AppState): List<Item> {
-        val orders = Order.entries.map { Item(it.title, FolderEvent.Sort(it), selected = it == order) }
+        val orders = Order.entries.map { Item(it.title, FolderEvent.Sort(it), it.name, selected = it == order) }
         return listOfNotNull(
-            Item(order.title, AppEvent.Open(Choice("Sort by", orders)), "order", Icon.Sort),
-            Item("A–Z", AppEvent.Open(LettersDialog)).takeIf { hasLetters(state) },
-            Item("New folder", askText("New folder", "") { change(Change.AddFolder(folder.id, it.trim())) }, icon = Icon.Add)
+            Item(order.title, AppEvent.Open(Choice(t("Sort by"), orders)), "order", Icon.Sort),
+            Item(t("A–Z"), AppEvent.Open(LettersDialog), "letters").takeIf { hasLetters(state) },
+            Item(t("New folder"), askText(t("New folder"), "") { change(Change.AddFolder(folder.id, it.trim())) }, "new-folder", Icon.Add)
                 .takeIf { folder.access != Access.View && !state.isTv && state.canChange },
         )
     }
@@ -131,12 +134,12 @@ data class FolderScreen(
         val ids = selection.map { it.id }.toSet()
         val owned = state.canChange && selection.all { it.userId == state.account?.userId }
         return listOfNotNull(
-            Item("Cancel", FolderEvent.SelectNone, icon = Icon.Close),
-            Item("Move to…", AppEvent.Open(MoveDialog(ids))).takeIf { owned },
-            Item("Download", startDownloads(selection)),
-            Item("Delete", trash(ids, ask = true)).takeIf { owned },
-            Item("Add to favourites", change(Change.Favourite(ids, true))),
-            Item("Mark as watched", change(Change.Watched(ids, true))),
+            Item(t("Cancel"), FolderEvent.SelectNone, "cancel", Icon.Close),
+            Item(t("Move to…"), AppEvent.Open(MoveDialog(ids)), "move").takeIf { owned },
+            Item(t("Download"), startDownloads(selection), "download"),
+            Item(t("Delete"), trash(ids, ask = true), "delete").takeIf { owned },
+            Item(t("Add to favourites"), change(Change.Favourite(ids, true)), "add-favourites"),
+            Item(t("Mark as watched"), change(Change.Watched(ids, true)), "mark-watched"),
         )
     }
 
@@ -157,7 +160,7 @@ data class FolderScreen(
 
 data object LettersDialog : Dialog {
     override fun page(state: AppState): Page {
-        val letters = (listOf('#') + ('A'..'Z')).map { Item("$it", FolderEvent.JumpTo(if (it == '#') ' ' else it)) }
-        return Page("Jump to a letter", listOf(PageRow("letters", RowStyle.Keys, letters, columns = 6)))
+        val letters = (listOf('#') + ('A'..'Z')).map { Item("$it", FolderEvent.JumpTo(if (it == '#') ' ' else it), "$it") }
+        return Page(t("Jump to a letter"), listOf(PageRow("letters", RowStyle.Keys, letters, columns = 6)))
     }
 }

@@ -6,6 +6,9 @@ import app.teleplay.core.api.Query
 import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkKind
 import app.teleplay.core.api.WorkSource
+import app.teleplay.core.api.episodeCode
+import app.teleplay.core.api.shownArtist
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.api.thumbnail
 import app.teleplay.core.player.Playback
 import app.teleplay.core.state.AppState
@@ -14,35 +17,37 @@ import app.teleplay.core.state.Focus
 import app.teleplay.core.state.Header
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.Page
-import java.util.Locale
+import app.teleplay.core.text.currentLanguage
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
 
 /** Only the songs that name no album have no title. */
-internal val Work.shownTitle: String get() = title.ifEmpty { "Other songs" }
+internal val Work.shownTitle: String get() = title.ifEmpty { t("Other songs") }
 
 /** Returns "S1 E2" for an episode, "S1 E1–3" for several, "Part 2" for a part of a film, and else null. */
 internal val MediaFile.placeInWork: String?
     get() = work?.run {
         val range = lastEpisode?.takeIf { it > (episode ?: 0) }?.let { "–$it" }.orEmpty()
         when {
-            kind == WorkKind.Series && episode != null -> listOfNotNull(season?.let { "S$it" }, "E$episode$range").joinToString(" ")
-            role == "part" && part != null -> "Part $part"
+            kind == WorkKind.Series && episode != null -> episodeCode(season, "$episode$range")
+            role == "part" && part != null -> t("Part {number}", "number" to part)
             else -> null
         }
     }
 
 /** What tells a file from the others of its work: "S1 E2 · The Ferry", "Part 2", "Director's Cut". */
-internal val MediaFile.titleInWork: String get() = song?.title ?: listOfNotNull(placeInWork, work?.label).joinToString(" · ").ifEmpty { label }
+internal val MediaFile.titleInWork: String get() = song?.title ?: listOfNotNull(placeInWork, work?.shownLabel).joinToString(" · ").ifEmpty { shownLabel }
 
 /** Specials are season 0. */
 internal val MediaFile.seasonInWork: Int get() = if (work?.role == "special") 0 else work?.season ?: 1
 
-internal fun seasonTitle(season: Int) = if (season == 0) "Specials" else "Season $season"
+internal fun seasonTitle(season: Int) = if (season == 0) t("Specials") else t("Season {number}", "number" to season)
 
 /** The name of the film or series, and the line below it with the episode and the chapter. */
 val Playback.titles: Pair<String, String>
     get() {
         val ofEpisode = file.work?.takeIf { file.isEpisode }?.let { listOfNotNull(it.title, file.placeInWork, episodeTitle) }
-        val parts = ofEpisode?.takeIf { it.size > 1 } ?: file.label.split(" · ")
+        val parts = ofEpisode?.takeIf { it.size > 1 } ?: file.shownLabel.split(" · ")
         return parts.first() to (parts.drop(1) + listOfNotNull(chapterAt(positionMs)?.title)).joinToString(" · ")
     }
 
@@ -69,15 +74,16 @@ fun AppState.header(page: Page, focus: Focus): Header? {
 }
 
 fun Work.header(): Header {
+    val seasonCount = plural(seasons, "{count} season", "{count} seasons")
     val amount = when (kind) {
         WorkKind.Film -> listOfNotNull(lengthOf(duration))
-        WorkKind.Series -> listOfNotNull(countOf(seasons, "season").takeIf { seasons > 1 }, countOf(episodes, "episode").takeIf { episodes > 0 })
-        WorkKind.Album -> listOfNotNull(if (book) "Audiobook" else countOf(songs, "song").takeIf { songs > 0 }, lengthOf(duration))
+        WorkKind.Series -> listOfNotNull(seasonCount.takeIf { seasons > 1 }, episodeCount(episodes).takeIf { episodes > 0 })
+        WorkKind.Album -> listOfNotNull(if (book) t("Audiobook") else plural(songs, "{count} song", "{count} songs").takeIf { songs > 0 }, lengthOf(duration))
     }
     val cover = (posterUrl?.let(::Picture) ?: thumbnail).takeIf { kind == WorkKind.Album }
     return Header(
         title = shownTitle,
-        subtitle = artist,
+        subtitle = shownArtist,
         age = minAge?.let { "$it+" },
         facts = (listOfNotNull(year?.toString()) + amount + genres.take(MAX_GENRES)).distinct(),
         badges = play?.badges.orEmpty(),
@@ -85,7 +91,7 @@ fun Work.header(): Header {
         backdrop = backdropUrl?.let(::Picture) ?: thumbnail.takeIf { cover == null },
         cover = cover,
         credit = source?.credit(),
-        rating = audienceRating.takeIf { it > 0 }?.let { "%.1f".format(Locale.ROOT, it) },
+        rating = audienceRating.takeIf { it > 0 }?.let { currentLanguage.number(it, decimals = 1) },
     )
 }
 
@@ -94,7 +100,7 @@ internal const val TMDB_NOTICE = "This product uses TMDB and the TMDB APIs but i
 
 private fun WorkSource.credit() = when (provider) {
     WorkSource.TMDB -> Credit(TMDB_NOTICE, logo)
-    WorkSource.TVMAZE -> Credit("Source: TVmaze, ${url?.substringAfter("://") ?: "tvmaze.com"}. Licence: CC BY-SA.")
+    WorkSource.TVMAZE -> Credit(t("Source: TVmaze, {address}. Licence: CC BY-SA.", "address" to (url?.substringAfter("://") ?: "tvmaze.com")))
     else -> null
 }
 

@@ -6,6 +6,7 @@ import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.WorkFilter
 import app.teleplay.core.api.WorkKind
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.CardShape
@@ -16,6 +17,7 @@ import app.teleplay.core.state.Page
 import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
+import app.teleplay.core.text.t
 
 data object HomeScreen : Screen {
     override fun queries(focus: Focus) = listOf(Query.Home)
@@ -24,39 +26,40 @@ data object HomeScreen : Screen {
         val home = state.content(Query.Home) ?: Content()
         val (own, shared) = home.folders.partition { it.ownerName == null }
         val works = home.works.map { it.id }.toSet()
-        fun strip(title: String, cards: List<Item>, shape: CardShape = CardShape.Wide) = PageRow(title, RowStyle.Strip, cards, title, shape = shape)
-        fun newest(title: String, kind: WorkKind) = strip(title, home.works.filter { it.kind == kind }.map(::workCard), kind.shape)
+        fun strip(id: String, title: String, cards: List<Item>, shape: CardShape = CardShape.Wide) = PageRow(id, RowStyle.Strip, cards, title, shape = shape)
+        fun newest(title: String, kind: WorkKind) = strip(kind.name, title, home.works.filter { it.kind == kind }.map(::workCard), kind.shape)
         val later = home.watchLater.orEmpty()
         val laterShape = later.cardShape
         val rows = listOf(
-            strip("Continue watching", home.continueWatching.map { card(state, it) }),
-            strip("Next up", home.nextUp.map { card(state, it) }),
-            strip("Watch later", later.map { state.entryCard(it, laterShape) }, laterShape),
-            newest("New films", WorkKind.Film),
-            newest("New series", WorkKind.Series),
-            newest("New albums", WorkKind.Album),
-            strip("Recently added", state.fileCards(home.recent.filter { it.work?.id !in works })),
-            strip("Shared with you", shared.map(::folderCard)),
-            strip("Folders", if (works.isEmpty()) own.map(::folderCard) else emptyList()),
-            strip("Favourites", home.entries.map { state.entryCard(it, CardShape.Wide) } + state.fileCards(home.files)),
+            strip("continue", t("Continue watching"), home.continueWatching.map { card(state, it) }),
+            strip("next", t("Next up"), home.nextUp.map { card(state, it) }),
+            strip("later", t("Watch later"), later.map { state.entryCard(it, laterShape) }, laterShape),
+            newest(t("New films"), WorkKind.Film),
+            newest(t("New series"), WorkKind.Series),
+            newest(t("New albums"), WorkKind.Album),
+            strip("recent", t("Recently added"), state.fileCards(home.recent.filter { it.work?.id !in works })),
+            strip("shared", t("Shared with you"), shared.map(::folderCard)),
+            strip("own", t("Folders"), if (works.isEmpty()) own.map(::folderCard) else emptyList()),
+            strip("favourites", t("Favourites"), home.entries.map { state.entryCard(it, CardShape.Wide) } + state.fileCards(home.files)),
         )
-        val advice = "Send a film to @${state.account?.server?.bot} in Telegram. It appears here within seconds."
-        val empty = message("The library is empty", if (state.canChange) advice else "Nothing can be watched with this login yet.")
-        val update = PageRow("update", RowStyle.Tools, emptyList(), text = UPDATE).takeIf { home.needsUpdate }
+        val advice = t("Send a film to {bot} in Telegram. It appears here within seconds.", "bot" to state.account?.server?.botHandle)
+        val empty = message(t("The library is empty"), if (state.canChange) advice else t("Nothing can be watched with this login yet."))
+        val update = PageRow("update", RowStyle.Tools, emptyList(), text = t("Update TelePlay on your server to get posters, profiles and converted sound."))
+            .takeIf { home.needsUpdate }
         val top = listOfNotNull(state.tabs(Icon.Home), update) + if (state.isTv) emptyList() else phoneRows(state, home)
         return Page(null, top + state.rowsOrMessage(listOf(Query.Home), empty, rows), describesFocus = state.isTv)
     }
 
     private fun card(state: AppState, file: MediaFile): Item {
-        val card = state.playCard(file, file.work?.title?.ifEmpty { null } ?: file.label)
+        val card = state.playCard(file, file.work?.title?.ifEmpty { null } ?: file.shownLabel)
         val place = if (file.isInBook) file.titleInWork.takeIf { it != card.title } else file.placeInWork
         return card.copy(detail = listOfNotNull(place, card.detail).joinToString(" · "))
     }
 
     /** A phone has no room for the walls among its tabs, and no focus that a header could describe. */
     private fun phoneRows(state: AppState, home: Content): List<PageRow> {
-        val walls = state.workKinds.map { Item(it.plural, AppEvent.Open(WallScreen(WorkFilter(it)))) } +
-            listOfNotNull(Item("Lists", AppEvent.Open(ListsScreen)).takeIf { state.hasLists })
+        val walls = state.workKinds.map { Item(it.title, AppEvent.Open(WallScreen(WorkFilter(it))), it.name) } +
+            listOfNotNull(Item(t("Lists"), AppEvent.Open(ListsScreen), "lists").takeIf { state.hasLists })
         val banners = home.works.filter { !it.watched }.mapNotNull { work -> work.backdropUrl?.let { workCard(work).copy(picture = Picture(it)) } }
         return listOf(PageRow("walls", RowStyle.Tools, walls), PageRow("banners", RowStyle.Strip, banners.take(MAX_BANNERS), shape = CardShape.Banner))
             .filter { it.items.isNotEmpty() }
@@ -64,4 +67,3 @@ data object HomeScreen : Screen {
 }
 
 private const val MAX_BANNERS = 5
-private const val UPDATE = "Update TelePlay on your server to get posters, profiles and converted sound."

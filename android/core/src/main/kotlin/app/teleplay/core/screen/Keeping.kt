@@ -7,6 +7,9 @@ import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
+import app.teleplay.core.text.translated
 
 /**
  * The command that keeps [target] at home, or the state of its keep. A file is [covered] if the keep of its folder, series or list includes it.
@@ -17,16 +20,16 @@ internal fun AppState.keepItem(target: KeepTarget, name: String, covered: Boolea
     // An administrator gets the keeps of everybody.
     val keep = keeps.find { it.userId == account?.userId && it.isOf(target) }
     if (keep == null) {
-        val event = if (covered) AppEvent.Notify("Its folder, its series or one of its lists is kept at home.") else change(Change.KeepAtHome(target))
-        return Item(if (covered) "Kept at home" else "Keep at home", event, "keep", Icon.Kept)
+        val event = if (covered) AppEvent.Notify(t("Its folder, its series or one of its lists is kept at home.")) else change(Change.KeepAtHome(target))
+        return Item(if (covered) t("Kept at home") else t("Keep at home"), event, "keep", Icon.Kept)
     }
     val percent = keep.stored * 100 / keep.size.coerceAtLeast(1)
     val title = when {
-        keep.isComplete -> "Kept at home"
-        keep.problem != null -> "Waiting at $percent %"
-        else -> "Fetching, $percent %"
+        keep.isComplete -> t("Kept at home")
+        keep.problem != null -> t("Waiting at {percent} %", "percent" to percent)
+        else -> t("Fetching, {percent} %", "percent" to percent)
     }
-    val text = listOfNotNull(keep.problem, "It stays in the library.")
-    val question = Question("Stop keeping $name?", text.joinToString(" "), "Stop keeping", change(Change.StopKeeping(keep.id)))
+    val text = sentences(keep.problem?.let { translated(it, keep.problemText) }, t("It stays in the library."))
+    val question = Question(t("Stop keeping {name}?", "name" to name), text, t("Stop keeping"), change(Change.StopKeeping(keep.id)))
     return Item(title, AppEvent.Open(question), "keep", Icon.Kept)
 }

@@ -5,6 +5,7 @@ import app.teleplay.core.api.ListChange
 import app.teleplay.core.api.Listed
 import app.teleplay.core.api.MediaList
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.shownName
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Dialog
@@ -19,6 +20,8 @@ import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.reduceLibrary
+import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 /** Where an [item] stands in a [list]. The first position is 0. */
 data class ListPlace(val list: MediaList, val item: Listed, val position: Int) {
@@ -28,24 +31,26 @@ data class ListPlace(val list: MediaList, val item: Listed, val position: Int) {
 data class ListMenu(val list: MediaList) : Dialog {
     override fun queries(focus: Focus) = listOf(Query.Keeps)
 
-    override fun page(state: AppState) = menuPage(list.name, state.listCommands(list).ifEmpty { listOf(Item("Close", AppEvent.Close)) })
+    override fun page(state: AppState) = menuPage(list.shownName, state.listCommands(list).ifEmpty { listOf(closeItem()) })
 }
 
 internal fun AppState.listCommands(list: MediaList): List<Item> {
-    val delete = Question("Delete ${list.name}?", "Its films and songs stay in the library.", "Delete", change(ListChange.Delete(list.id)))
+    val text = t("Its films and songs stay in the library.")
+    val delete = Question(t("Delete {name}?", "name" to list.shownName), text, t("Delete"), change(ListChange.Delete(list.id)))
     return listOfNotNull(
-        Item("Play", AppEvent.Run(ServerEffect.PlayList(list.id)), icon = Icon.Play).takeIf { list.count > 0 },
-        Item("Shuffle", AppEvent.Run(ServerEffect.PlayList(list.id, shuffle = true)), icon = Icon.Shuffle).takeIf { list.count > 0 },
-        keepItem(KeepTarget(listId = list.id), list.name),
-        Item("Rename", askListName("Rename", list.name) { ListChange.Rename(list.id, it) }, icon = Icon.Edit).takeIf { list.isPlaylist },
-        Item("Delete", AppEvent.Open(delete), icon = Icon.Delete).takeIf { list.isPlaylist },
+        Item(tIn("verb", "Play"), AppEvent.Run(ServerEffect.PlayList(list.id)), "play", Icon.Play).takeIf { list.count > 0 },
+        Item(t("Shuffle"), AppEvent.Run(ServerEffect.PlayList(list.id, shuffle = true)), "shuffle", Icon.Shuffle).takeIf { list.count > 0 },
+        keepItem(KeepTarget(listId = list.id), list.shownName),
+        Item(t("Rename"), askListName(t("Rename"), list.shownName) { ListChange.Rename(list.id, it) }, "rename", Icon.Edit).takeIf { list.isPlaylist },
+        Item(t("Delete"), AppEvent.Open(delete), "delete", Icon.Delete).takeIf { list.isPlaylist },
     )
 }
 
 internal fun askListName(title: String, name: String, then: (String) -> ListChange) =
-    askText(title, name) { if (it.isBlank()) AppEvent.Notify("A playlist needs a name.") else change(then(it.trim())) }
+    askText(title, name) { if (it.isBlank()) AppEvent.Notify(t("A playlist needs a name.")) else change(then(it.trim())) }
 
-internal fun newPlaylistItem(first: Listed?) = Item("New playlist", askListName("New playlist", "") { ListChange.Create(it, first) }, icon = Icon.Add)
+internal fun newPlaylistItem(first: Listed?) =
+    Item(t("New playlist"), askListName(t("New playlist"), "") { ListChange.Create(it, first) }, "new-playlist", Icon.Add)
 
 /** Shows which playlists have [item]. A choice adds it or removes it. */
 data class PlaylistsDialog(val item: Listed) : Dialog {
@@ -60,7 +65,7 @@ data class PlaylistsDialog(val item: Listed) : Dialog {
             Item(it.name, toggle, "list ${it.id}", Icon.Playlist, entryCount(it.count), selected = it.contains, keepsDialog = true)
         }
         val rows = listOf(PageRow("menu", RowStyle.Menu, listOf(newPlaylistItem(item)) + lists))
-        return Page("Add to a playlist", rows, if (answer == null) "Loading…" else answer.problem?.message)
+        return Page(t("Add to a playlist"), rows, if (answer == null) t("Loading…") else answer.problem?.shownMessage)
     }
 }
 
@@ -74,14 +79,14 @@ data class ReorderDialog(val place: ListPlace) : Dialog {
     override fun page(state: AppState): Page {
         val (list, item, position) = place
         fun move(title: String, icon: Icon, to: Int) =
-            Item(title, change(ListChange.Move(list.id, item, to)).takeIf { to != position && to in 0 until list.count }, icon = icon, keepsDialog = true)
+            Item(title, change(ListChange.Move(list.id, item, to)).takeIf { to != position && to in 0 until list.count }, icon.name, icon, keepsDialog = true)
         val items = listOf(
-            move("Earlier", Icon.Up, position - 1),
-            move("Later", Icon.Down, position + 1),
-            move("To the beginning", Icon.Previous, 0),
-            move("To the end", Icon.Next, list.count - 1),
-            Item("Done", AppEvent.Close, icon = Icon.Check),
+            move(tIn("move in a list", "Earlier"), Icon.Up, position - 1),
+            move(tIn("move in a list", "Later"), Icon.Down, position + 1),
+            move(t("To the beginning"), Icon.Previous, 0),
+            move(t("To the end"), Icon.Next, list.count - 1),
+            Item(t("Done"), AppEvent.Close, "done", Icon.Check),
         )
-        return menuPage("Move in ${list.name}", items, "Place ${position + 1} of ${list.count}")
+        return menuPage(t("Move in {name}", "name" to list.shownName), items, t("Place {number} of {total}", "number" to position + 1, "total" to list.count))
     }
 }

@@ -9,6 +9,7 @@ import app.teleplay.core.api.PAGE_SIZE
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.WATCH_LATER
+import app.teleplay.core.api.shownName
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.CardShape
@@ -23,6 +24,7 @@ import app.teleplay.core.state.Screen
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
+import app.teleplay.core.text.t
 
 /** The entries of a list in their order. Only the first page and those around the focus and around [scrolledTo] are loaded. */
 data class ListScreen(val list: MediaList, val scrolledTo: Int = 0) : Screen {
@@ -41,7 +43,8 @@ data class ListScreen(val list: MediaList, val scrolledTo: Int = 0) : Screen {
 
     override fun page(state: AppState): Page {
         if (state.answers[first]?.problem?.kind == Problem.Kind.Gone) {
-            return Page(list.name, listOf(state.listTabs(), message("This list no longer exists", buttons = listOf(Item("Back", AppEvent.Close)))))
+            val gone = message(t("This list no longer exists"), buttons = listOf(Item(t("Back"), AppEvent.Close, "back")))
+            return Page(list.shownName, listOf(state.listTabs(), gone))
         }
         val content = state.content(first) ?: Content()
         val shown = content.lists.firstOrNull() ?: list.copy(count = 0)
@@ -50,17 +53,21 @@ data class ListScreen(val list: MediaList, val scrolledTo: Int = 0) : Screen {
                 card(state, entry, ListPlace(shown, entry.listed, page * PAGE_SIZE + index), shape)
             }
         }
-        val command = mapOf(WATCH_LATER to "Watch later", FAVOURITES to "Favourite")[list.id] ?: "Add to a playlist"
-        val empty = message("This list is empty", "Choose $command in the menu of a film, a series or an album.")
+        val advice = when (list.id) {
+            WATCH_LATER -> t("Choose Watch later in the menu of a film, a series or an album.")
+            FAVOURITES -> t("Choose Favourite in the menu of a film, a series or an album.")
+            else -> t("Choose Add to a playlist in the menu of a film, a series or an album.")
+        }
+        val empty = message(t("This list is empty"), advice)
         val buttons = PageRow("buttons", RowStyle.Buttons, if (content.lists.isEmpty()) emptyList() else buttons(state, shown))
         val pages = listOf(first, Query.Entries(list.id, scrolledTo / PAGE_SIZE))
         val rows = listOf(state.listTabs(), buttons) + state.rowsOrMessage(pages, empty, listOf(entries))
-        return Page(shown.name, rows, entryCount(shown.count).takeIf { shown.count > 0 })
+        return Page(shown.shownName, rows, entryCount(shown.count).takeIf { shown.count > 0 })
     }
 
     /** A phone has room for three buttons. */
-    private fun buttons(state: AppState, shown: MediaList) =
-        state.listCommands(shown).let { if (state.isTv || it.size <= 3) it else it.take(2) + Item("More", AppEvent.Open(ListMenu(shown)), icon = Icon.More) }
+    private fun buttons(state: AppState, shown: MediaList) = state.listCommands(shown)
+        .let { if (state.isTv || it.size <= 3) it else it.take(2) + Item(t("More"), AppEvent.Open(ListMenu(shown)), "more", Icon.More) }
 
     /** A work opens its page. A song or a video plays, and the rest of the list follows. */
     private fun card(state: AppState, entry: ListEntry, place: ListPlace, shape: CardShape): Item {

@@ -4,6 +4,7 @@ import app.teleplay.core.api.FAVOURITES
 import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.WATCH_LATER
+import app.teleplay.core.api.shownName
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Focus
@@ -13,6 +14,8 @@ import app.teleplay.core.state.Page
 import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
 
 /** Watch later, the favourites and the playlists of the profile. */
 data object ListsScreen : Screen {
@@ -24,13 +27,14 @@ data object ListsScreen : Screen {
         val cards = state.content(query)?.lists.orEmpty().map {
             val icon = mapOf(WATCH_LATER to Icon.Later, FAVOURITES to Icon.Heart)[it.id] ?: Icon.Playlist
             val open = AppEvent.Open(ListScreen(it))
-            Item(it.name, open, "list ${it.id}", icon, entryCount(it.count), marks = listOf(icon), menu = ListMenu(it), mosaic = it.pictureUrls.map(::Picture))
+            val pictures = it.pictureUrls.map(::Picture)
+            Item(it.shownName, open, "list ${it.id}", icon, entryCount(it.count), marks = listOf(icon), menu = ListMenu(it), mosaic = pictures)
         }
-        val rows = state.rowsOrMessage(listOf(query), message("No lists yet"), listOf(state.grid("lists", cards)))
-        return Page("Lists", listOf(state.listTabs(), PageRow("tools", RowStyle.Tools, listOf(newPlaylistItem(null)))) + rows)
+        val rows = state.rowsOrMessage(listOf(query), message(t("No lists yet")), listOf(state.grid("lists", cards)))
+        return Page(t("Lists"), listOf(state.listTabs(), PageRow("tools", RowStyle.Tools, listOf(newPlaylistItem(null)))) + rows)
     }
 }
 
 internal fun AppState.listTabs() = tabs(if (isTv) Icon.Playlist else Icon.Home)
 
-internal fun entryCount(count: Int) = if (count == 0) "Empty" else countOf(count, "title")
+internal fun entryCount(count: Int) = if (count == 0) t("Empty") else plural(count, "{count} title", "{count} titles")

@@ -17,6 +17,8 @@ import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.StoredLogin
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
 
 data class LoginProgress(val step: LoginStep) : Event
 
@@ -31,7 +33,7 @@ data class LoginScreen(val server: ServerAddress, val step: LoginStep = LoginSte
 
         event.step is LoginStep.Done -> {
             val user = event.step.user
-            val account = Account(server, user.id, user.firstName ?: user.username ?: "User ${user.id}").with(user)
+            val account = Account(server, user.id, user.firstName ?: user.username ?: "#${user.id}").with(user)
             handle(state, AccountEvent.LoggedIn(StoredLogin(account, event.step.tokens)))
         }
 
@@ -41,16 +43,16 @@ data class LoginScreen(val server: ServerAddress, val step: LoginStep = LoginSte
     override fun page(state: AppState): Page {
         val link = (step as? LoginStep.Waiting)?.code?.link?.takeIf { !state.isTv && it.startsWith("https://t.me/") }
         val buttons = listOfNotNull(
-            link?.let { Item("Open Telegram", AppEvent.Run(DeviceEffect.OpenLink(it))) },
-            Item("Show a new code", Retry).takeIf { step == LoginStep.Refused },
-            Item("Back", AppEvent.Close),
+            link?.let { Item(t("Open Telegram"), AppEvent.Run(DeviceEffect.OpenLink(it)), "open-telegram") },
+            Item(t("Show a new code"), Retry, "show-new").takeIf { step == LoginStep.Refused },
+            Item(t("Back"), AppEvent.Close, "back"),
         )
         val row = when (step) {
             is LoginStep.Waiting -> PageRow("message", RowStyle.Buttons, buttons)
-            is LoginStep.Failed -> message("The login has to wait", "${step.message} The app tries again by itself.", buttons)
-            LoginStep.Refused -> message("The login was refused", "Somebody tapped Not me or another number in Telegram.", buttons)
-            else -> message("Getting a code…", null, buttons)
+            is LoginStep.Failed -> message(t("The login has to wait"), sentences(step.message, t("The app tries again by itself.")), buttons)
+            LoginStep.Refused -> message(t("The login was refused"), t("Somebody tapped Not me or another number in Telegram."), buttons)
+            else -> message(t("Getting a code…"), null, buttons)
         }
-        return Page("Log in", listOf(row), server.origin)
+        return Page(t("Log in"), listOf(row), server.origin)
     }
 }

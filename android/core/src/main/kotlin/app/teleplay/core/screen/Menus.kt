@@ -8,6 +8,7 @@ import app.teleplay.core.api.Listed
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Work
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Dialog
@@ -17,6 +18,9 @@ import app.teleplay.core.state.Item
 import app.teleplay.core.state.LibraryEvent
 import app.teleplay.core.state.Page
 import app.teleplay.core.state.ServerEffect
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 /** Which commands a menu shows: the first ones, those under More, or those that have no button on the work's page. */
 enum class MenuPart { First, More, NotOnPage }
@@ -41,7 +45,7 @@ data class FileMenu(val file: MediaFile, val place: ListPlace? = null, val part:
 
     override fun reduce(event: Event, state: AppState) = state.backTo(copy(part = MenuPart.First), event).takeIf { part == MenuPart.More }
 
-    override fun page(state: AppState) = menuPage(file.label, state.fileCommands(file, place).menu(part, copy(part = MenuPart.More)))
+    override fun page(state: AppState) = menuPage(file.shownLabel, state.fileCommands(file, place).menu(part, copy(part = MenuPart.More)))
 }
 
 internal fun menuOf(file: MediaFile, place: ListPlace? = null): Dialog {
@@ -53,12 +57,17 @@ data class FolderMenu(val folder: Folder) : Dialog {
     override fun queries(focus: Focus) = listOf(Query.Keeps)
 
     override fun page(state: AppState): Page {
-        val text = "The folder moves to the trash with ${countOf(folder.totalCount, "file")}. The web app can restore it."
-        val ownerItems = listOf(
-            Item("Rename", askText("Rename", folder.name) { change(Change.RenameFolder(folder.id, it.trim())) }),
-            Item("Delete", AppEvent.Open(Question("Delete ${folder.name}?", text, "Delete", change(Change.TrashFolder(folder.id))))),
+        val text = plural(
+            folder.totalCount,
+            "The folder moves to the trash with {count} file. The web app can restore it.",
+            "The folder moves to the trash with {count} files. The web app can restore it.",
         )
-        val open = Item("Open", AppEvent.Open(FolderScreen(folder)))
+        val delete = Question(t("Delete {name}?", "name" to folder.name), text, t("Delete"), change(Change.TrashFolder(folder.id)))
+        val ownerItems = listOf(
+            Item(t("Rename"), askText(t("Rename"), folder.name) { change(Change.RenameFolder(folder.id, it.trim())) }, "rename"),
+            Item(t("Delete"), AppEvent.Open(delete), "delete"),
+        )
+        val open = Item(tIn("verb", "Open"), AppEvent.Open(FolderScreen(folder)), "open")
         val keep = state.keepItem(KeepTarget(folderId = folder.id), folder.name)?.copy(icon = null)
         return menuPage(folder.name, listOf(open, keep) + ownerItems.filter { folder.access == Access.Owner && state.canChange })
     }
@@ -71,7 +80,8 @@ internal fun startDownloads(files: List<MediaFile>) = AppEvent.Run(ServerEffect.
 /** One file is deleted at once on a touch screen, where Undo is within reach. */
 internal fun trash(ids: Set<Int>, ask: Boolean): Event {
     val trash = change(Change.Trash(ids))
-    return if (ask) AppEvent.Open(Question("Delete ${countOf(ids.size, "file")}?", "The web app can restore files from the trash.", "Delete", trash)) else trash
+    val title = plural(ids.size, "Delete {count} file?", "Delete {count} files?")
+    return if (ask) AppEvent.Open(Question(title, t("The web app can restore files from the trash."), t("Delete"), trash)) else trash
 }
 
 /** A new name keeps the extension of the old one. */

@@ -13,6 +13,8 @@ import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.Page
 import app.teleplay.core.state.step
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
 
 /** Leads through the folders to the one that gets the files. [path] has the folders that were opened. */
 data class MoveDialog(val ids: Set<Int>, val path: List<Folder> = emptyList(), val search: String = "", val pageNumber: Int = 0) : Dialog {
@@ -32,14 +34,18 @@ data class MoveDialog(val ids: Set<Int>, val path: List<Folder> = emptyList(), v
 
     override fun page(state: AppState): Page {
         val answer = state.answers[query]
-        val here = Item("Move here", change(Change.Move(ids, folder.id)), icon = Icon.Check).takeIf { search.isEmpty() && folder.access != Access.View }
-        val find = Item("Find a folder", askText("Find a folder", search, ::Find), icon = Icon.Search, detail = search, keepsDialog = true)
+        val here = Item(t("Move here"), change(Change.Move(ids, folder.id)), "here", Icon.Check).takeIf { search.isEmpty() && folder.access != Access.View }
+        val find = Item(t("Find a folder"), askText(t("Find a folder"), search, ::Find), "find-folder", Icon.Search, detail = search, keepsDialog = true)
         val folders = answer?.content?.folders.orEmpty().map {
-            Item(it.name, AppEvent.Open(MoveDialog(ids, path + it)), "folder ${it.id}", Icon.Folder, it.ownerName?.let { name -> "From $name" })
+            Item(it.name, AppEvent.Open(MoveDialog(ids, path + it)), "folder ${it.id}", Icon.Folder, it.ownerName?.let(::fromPerson))
         }
-        val more = Item("More folders", AppEvent.Open(copy(pageNumber = pageNumber + 1)), icon = Icon.More).takeIf { answer?.content?.more == true }
-        val target = if (search.isEmpty()) " ${folder.name}" else ""
-        val note = if (answer == null) "Loading…" else answer.problem?.message
-        return menuPage("Move ${countOf(ids.size, "file")} to$target", listOf(here, find) + folders + more, note)
+        val more = Item(t("More folders"), AppEvent.Open(copy(pageNumber = pageNumber + 1)), "more-folders", Icon.More).takeIf { answer?.content?.more == true }
+        val title = when {
+            search.isNotEmpty() -> plural(ids.size, "Move {count} file to", "Move {count} files to")
+            path.isEmpty() -> plural(ids.size, "Move {count} file to Library", "Move {count} files to Library")
+            else -> plural(ids.size, "Move {count} file to {folder}", "Move {count} files to {folder}", "folder" to folder.name)
+        }
+        val note = if (answer == null) t("Loading…") else answer.problem?.shownMessage
+        return menuPage(title, listOf(here, find) + folders + more, note)
     }
 }

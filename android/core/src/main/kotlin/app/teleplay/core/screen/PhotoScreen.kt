@@ -4,6 +4,7 @@ import app.teleplay.core.api.Change
 import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Event
@@ -19,6 +20,7 @@ import app.teleplay.core.state.Screen
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.reduceLibrary
 import app.teleplay.core.state.step
+import app.teleplay.core.text.t
 
 sealed interface PhotoEvent : Event {
     /** Shows the photo that is [by] places further. */
@@ -58,10 +60,10 @@ data class PhotoScreen(val file: MediaFile, val nextAt: Long? = null, val proble
 
     override fun page(state: AppState): Page {
         val photos = photos(state)
-        val title = if (nextAt == null) "Slide show" else "Stop"
+        val title = if (nextAt == null) t("Slide show") else t("Stop")
         val index = photos.indexOfFirst { it.id == file.id }
-        val button = Item(title, PhotoEvent.ToggleSlideShow, "slide show", if (nextAt == null) Icon.Play else Icon.Pause, menu = FileMenu(photos[index]))
-        return Page(photos[index].label, listOf(PageRow("buttons", RowStyle.Buttons, listOf(button))), "${index + 1} of ${photos.size}")
+        val button = Item(title, PhotoEvent.ToggleSlideShow, "slides", if (nextAt == null) Icon.Play else Icon.Pause, menu = FileMenu(photos[index]))
+        return Page(photos[index].shownLabel, listOf(PageRow("buttons", RowStyle.Buttons, listOf(button))), formatPlace(index, photos.size))
     }
 }
 

@@ -15,6 +15,8 @@ import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
 import app.teleplay.core.state.updateAccount
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
 
 sealed interface PinEvent : Event {
     /** [byNumberKey] is true for the number keys of a remote control or keyboard. OK then sends the PIN. */
@@ -49,25 +51,29 @@ data class PinScreen(val profileId: Int?, val then: Event, val digits: String = 
 
         event == PinEvent.Delete -> state.withScreen(copy(digits = digits.dropLast(1), problem = null)).step()
 
-        digits.length < MIN_DIGITS -> state.withScreen(copy(problem = "The PIN has $MIN_DIGITS to $MAX_DIGITS digits.")).step()
+        digits.length < MIN_DIGITS -> state.withScreen(copy(problem = t("The PIN has 4 to 8 digits."))).step()
 
         else -> state.withScreen(copy(checking = true, problem = null)).step(request)
     }
 
     private fun explain(problem: Problem) = when {
-        problem.code == "wrong_pin" -> "The PIN is wrong. Try again."
+        problem.code == "wrong_pin" -> t("The PIN is wrong. Try again.")
 
-        problem.code in setOf("", "unanswered", "foreign") ->
-            "Only the server can check the PIN. ${problem.message} If the server is gone for good, clear the app's data in Android's settings."
+        problem.code in setOf("", "unanswered", "foreign") -> sentences(
+            t("Only the server can check the PIN."),
+            problem.shownMessage,
+            t("If the server is gone for good, clear the app's data in Android's settings."),
+        )
 
-        else -> problem.message
+        else -> problem.shownMessage
     }
 
     override fun page(state: AppState): Page {
-        fun key(digit: Int) = Item("$digit", PinEvent.Digit(digit))
-        val keys = (1..9).map(::key) + Item("Delete", PinEvent.Delete, icon = Icon.Backspace) + key(0) + Item("Done", PinEvent.Send, icon = Icon.Check)
-        val text = if (checking) "Checking…" else problem ?: "${state.account?.name} can change it in the web app's Settings."
-        return Page("Enter the PIN", listOf(PageRow("pad", RowStyle.Keys, keys, columns = 3, start = 4)), text)
+        fun key(digit: Int) = Item("$digit", PinEvent.Digit(digit), "$digit")
+        val keys = (1..9).map(::key) + Item(t("Delete"), PinEvent.Delete, "delete", Icon.Backspace) + key(0) +
+            Item(t("Done"), PinEvent.Send, "done", Icon.Check)
+        val text = if (checking) t("Checking…") else problem ?: t("{name} can change it in the web app's Settings.", "name" to state.account?.name)
+        return Page(t("Enter the PIN"), listOf(PageRow("pad", RowStyle.Keys, keys, columns = 3, start = 4)), text, keepsDirection = true)
     }
 
     companion object {

@@ -1,5 +1,7 @@
 package app.teleplay.core.screen
 
+import app.teleplay.core.api.Skippable
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.player.Phase
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
@@ -23,8 +25,9 @@ import app.teleplay.core.state.Screen
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
-import java.text.DateFormat
-import java.util.Date
+import app.teleplay.core.text.currentLanguage
+import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 /** The controls of [AppState.playback]. While they are hidden, only the timeline or a prompt has the focus. */
 data object PlayerScreen : Screen {
@@ -35,10 +38,11 @@ data object PlayerScreen : Screen {
     const val PROMPT = "prompt"
 
     override fun page(state: AppState): Page {
-        val playback = state.playback ?: return Page(null, listOf(PageRow(PROMPT, RowStyle.Buttons, listOf(Item("Back", AppEvent.Close)))))
+        val playback = state.playback ?: return Page(null, listOf(PageRow(PROMPT, RowStyle.Buttons, listOf(Item(t("Back"), AppEvent.Close, "back")))))
         val skip = skipButtons(state, playback).takeIf { it.isNotEmpty() }?.let { PageRow(PROMPT, RowStyle.Buttons, it) }
-        val timeline = PageRow(TIMELINE, RowStyle.Buttons, listOf(Item("Position", PlayerEvent.SetPlaying(!playback.playing))), text = endTime(state, playback))
-        val unlock = PageRow(PROMPT, RowStyle.Buttons, listOf(Item("Unlock", PlayerEvent.Lock(false), icon = Icon.Lock)))
+        val position = Item(t("Position"), PlayerEvent.SetPlaying(!playback.playing), "position")
+        val timeline = PageRow(TIMELINE, RowStyle.Buttons, listOf(position), text = endTime(state, playback))
+        val unlock = PageRow(PROMPT, RowStyle.Buttons, listOf(Item(t("Unlock"), PlayerEvent.Lock(false), "unlock", Icon.Lock)))
         val rows = when {
             playback.recovery.stopped -> listOf(failure(playback))
             playback.phase == Phase.Ended && playback.isVideo -> listOf(ending(state, playback))
@@ -46,64 +50,74 @@ data object PlayerScreen : Screen {
             playback.showsControls(state.now) -> listOfNotNull(skip, timeline, PageRow(CONTROLS, RowStyle.Buttons, controls(state, playback)))
             else -> listOf(skip ?: timeline)
         }
-        return Page(playback.file.label, rows, playback.recovery.note.takeUnless { playback.recovery.stopped })
+        val note = playback.recovery.note.takeUnless { playback.recovery.stopped }
+        return Page(playback.file.shownLabel, rows, note, keepsDirection = rows.first().style != RowStyle.Message)
     }
 
     /** Before a scene after the credits, the first button leads to that scene. */
     private fun skipButtons(state: AppState, playback: Playback): List<Item> {
         val part = playback.skippable ?: return emptyList()
-        val skip = Item("Skip ${part.kind}", playback.seekPast(part))
-        val seconds = playback.countdown(state.now)
-        val next = Item(seconds?.let { "Next in $it s" } ?: if (playback.queue == null) "Next episode" else "Next", PlayerEvent.Skip(1), "next", Icon.Next)
+        val skip = Item(skipTitle(part), playback.seekPast(part), "skip")
+        val next = Item(playback.countdown(state.now) ?: if (playback.queue == null) t("Next episode") else t("Next"), PlayerEvent.Skip(1), "next", Icon.Next)
         return when {
             !playback.hasNextEpisode || !(playback.reachedCredits || playback.inLastCredits) -> listOf(skip)
             !playback.inLastCredits -> listOf(skip, next)
             playback.skipping.watchesCredits -> emptyList()
-            else -> listOf(next, Item("Watch credits", PlayerEvent.WatchCredits))
+            else -> listOf(next, Item(t("Watch credits"), PlayerEvent.WatchCredits, "watch-credits"))
         }
     }
 
-    private fun Playback.countdown(now: Long): Long? = nextAt?.let { (it - now + 999) / 1_000 }
+    private fun skipTitle(part: Skippable) = when (part.kind) {
+        Skippable.INTRO -> t("Skip intro")
+        Skippable.RECAP -> t("Skip recap")
+        Skippable.CREDITS -> t("Skip credits")
+        else -> t("Skip")
+    }
+
+    private fun Playback.countdown(now: Long) = nextAt?.let { t("Next in {seconds} s", "seconds" to (it - now + 999) / 1_000) }
 
     private fun endTime(state: AppState, playback: Playback): String? {
-        if (!playback.isVideo) return state.sleepNote?.let { "Sleep timer: $it" }
+        if (!playback.isVideo) return state.sleepLine
         if (playback.durationMs <= 0 || !playback.showsControls(state.now)) return null
         val leftMs = (playback.durationMs - playback.shownMs) / state.speed
-        return "Ends at " + DateFormat.getTimeInstance(DateFormat.SHORT).format(Date(state.now + leftMs.toLong()))
+        return t("Ends at {time}", "time" to currentLanguage.timeOfDay(state.now + leftMs.toLong()))
     }
 
     private fun failure(playback: Playback): PageRow {
         val recovery = playback.recovery
         val buttons = listOfNotNull(
-            Item("Open in another player", PlayerEvent.OpenElsewhere).takeIf { recovery.otherPlayerMayHelp },
-            Item(if (recovery.silent) "Play without sound" else "Try again", PlayerEvent.Retry),
-            Item("Next", PlayerEvent.Skip(1)).takeIf { playback.following(1) != null },
-            Item("Close", PlayerEvent.Stop),
+            Item(t("Open in another player"), PlayerEvent.OpenElsewhere, "open-player").takeIf { recovery.otherPlayerMayHelp },
+            Item(if (recovery.silent) t("Play without sound") else t("Try again"), PlayerEvent.Retry, "retry"),
+            Item(t("Next"), PlayerEvent.Skip(1), "next").takeIf { playback.following(1) != null },
+            Item(t("Close"), PlayerEvent.Stop, "close"),
         )
-        return PageRow(PROMPT, RowStyle.Message, buttons, "This cannot be played", recovery.note)
+        return PageRow(PROMPT, RowStyle.Message, buttons, t("This cannot be played"), recovery.note)
     }
 
     private fun ending(state: AppState, playback: Playback): PageRow {
-        val title = if (playback.asksIfWatching) "Still watching?" else playback.countdown(state.now)?.let { "Next in $it s" } ?: "Next"
-        val play = Item(if (playback.asksIfWatching) "Keep watching" else "Play now", PlayerEvent.Skip(1), icon = Icon.Play)
-        return PageRow(PROMPT, RowStyle.Message, listOf(play, Item("Close", PlayerEvent.Stop)), title, playback.next?.label)
+        val title = if (playback.asksIfWatching) t("Still watching?") else playback.countdown(state.now) ?: t("Next")
+        val play = Item(if (playback.asksIfWatching) t("Keep watching") else t("Play now"), PlayerEvent.Skip(1), "play", Icon.Play)
+        return PageRow(PROMPT, RowStyle.Message, listOf(play, Item(t("Close"), PlayerEvent.Stop, "close")), title, playback.next?.shownLabel)
     }
 
-    private fun opens(title: String, icon: Icon, dialog: Dialog) = Item(title, AppEvent.Open(dialog), icon = icon)
+    private fun opens(title: String, icon: Icon, dialog: Dialog) = Item(title, AppEvent.Open(dialog), icon.name, icon)
 
-    private fun Playback.playButton() = Item(if (playing) "Pause" else "Play", PlayerEvent.SetPlaying(!playing), "play", if (playing) Icon.Pause else Icon.Play)
+    private fun Playback.playButton() =
+        Item(if (playing) t("Pause") else tIn("verb", "Play"), PlayerEvent.SetPlaying(!playing), "play", if (playing) Icon.Pause else Icon.Play)
 
-    private fun Playback.nextButton() = Item("Next", PlayerEvent.Skip(1), icon = Icon.Next).takeIf { following(1) != null || followingChapter(1) != null }
+    private fun previousButton() = Item(t("Previous"), PlayerEvent.Skip(-1), "previous", Icon.Previous)
+
+    private fun Playback.nextButton() = Item(t("Next"), PlayerEvent.Skip(1), "next", Icon.Next).takeIf { following(1) != null || followingChapter(1) != null }
 
     /** A finger cannot find a sentence on a timeline of ten hours, so a phone has buttons for short jumps. A remote control has its arrows. */
     private fun bookControls(state: AppState, playback: Playback) = listOfNotNull(
         playback.playButton(),
-        if (state.isTv) Item("Previous", PlayerEvent.Skip(-1), icon = Icon.Previous) else Item("30 s back", PlayerEvent.SeekBy(-30_000), icon = Icon.Rewind),
-        if (state.isTv) playback.nextButton() else Item("30 s forward", PlayerEvent.SeekBy(30_000), icon = Icon.Forward),
-        opens("Chapters", Icon.Chapters, ChaptersDialog).takeIf { playback.chapters.isNotEmpty() || playback.queue?.songs.orEmpty().size > 1 },
-        opens("Speed", Icon.Speed, SpeedDialog).copy(selected = state.speed != 1f),
-        opens("Sleep timer", Icon.Sleep, SleepDialog).copy(selected = state.sleepNote != null),
-        opens("More", Icon.More, PlayerMenu),
+        if (state.isTv) previousButton() else Item(t("30 s back"), PlayerEvent.SeekBy(-30_000), "rewind", Icon.Rewind),
+        if (state.isTv) playback.nextButton() else Item(t("30 s forward"), PlayerEvent.SeekBy(30_000), "forward", Icon.Forward),
+        opens(t("Chapters"), Icon.Chapters, ChaptersDialog).takeIf { playback.chapters.isNotEmpty() || playback.queue?.songs.orEmpty().size > 1 },
+        opens(t("Speed"), Icon.Speed, SpeedDialog).copy(selected = state.speed != 1f),
+        opens(t("Sleep timer"), Icon.Sleep, SleepDialog).copy(selected = state.sleepNote != null),
+        opens(t("More"), Icon.More, PlayerMenu),
     )
 
     private fun controls(state: AppState, playback: Playback): List<Item> {
@@ -111,17 +125,17 @@ data object PlayerScreen : Screen {
         val queue = playback.queue.takeUnless { playback.isVideo }
         return listOfNotNull(
             playback.playButton(),
-            queue?.let { Item("Previous", PlayerEvent.Skip(-1), icon = Icon.Previous) },
+            queue?.let { previousButton() },
             playback.nextButton(),
-            queue?.let { Item("Shuffle", PlayerEvent.ToggleShuffle, icon = Icon.Shuffle, selected = it.shuffled) },
-            queue?.let { Item("Repeat", PlayerEvent.ToggleRepeat, icon = Icon.Repeat, selected = it.repeats) },
-            playback.queue?.let { opens("Queue", Icon.Playlist, QueueDialog) },
-            playback.file.work?.takeIf { playback.file.isEpisode && playback.queue == null }?.let { opens("Episodes", Icon.Series, EpisodesDialog(it.id)) },
-            opens("Subtitles", Icon.Subtitles, SubtitlesDialog).takeIf { playback.isVideo },
-            opens("Sound", Icon.Sound, SoundDialog).takeIf { playback.audioTracks.size > 1 },
-            opens("Chapters", Icon.Chapters, ChaptersDialog).takeIf { playback.chapters.isNotEmpty() },
-            Item("Lock", PlayerEvent.Lock(true), icon = Icon.Lock).takeIf { playback.isVideo && !state.isTv },
-            opens("More", Icon.More, PlayerMenu),
+            queue?.let { Item(t("Shuffle"), PlayerEvent.ToggleShuffle, "shuffle", Icon.Shuffle, selected = it.shuffled) },
+            queue?.let { Item(t("Repeat"), PlayerEvent.ToggleRepeat, "repeat", Icon.Repeat, selected = it.repeats) },
+            playback.queue?.let { opens(t("Queue"), Icon.Playlist, QueueDialog) },
+            playback.file.work?.takeIf { playback.file.isEpisode && playback.queue == null }?.let { opens(t("Episodes"), Icon.Series, EpisodesDialog(it.id)) },
+            opens(t("Subtitles"), Icon.Subtitles, SubtitlesDialog).takeIf { playback.isVideo },
+            opens(t("Sound"), Icon.Sound, SoundDialog).takeIf { playback.audioTracks.size > 1 },
+            opens(t("Chapters"), Icon.Chapters, ChaptersDialog).takeIf { playback.chapters.isNotEmpty() },
+            Item(tIn("verb", "Lock"), PlayerEvent.Lock(true), "lock", Icon.Lock).takeIf { playback.isVideo && !state.isTv },
+            opens(t("More"), Icon.More, PlayerMenu),
         )
     }
 

@@ -17,6 +17,9 @@ import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 import kotlin.random.Random
 
 /** An .m3u file with the files that it names. It becomes a list only on request. */
@@ -24,7 +27,7 @@ data class PlaylistFileScreen(val file: MediaFile) : Screen {
     private data class PlayFrom(val position: Int, val shuffle: Boolean = false) : Event
 
     private val query = Query.PlaylistFile(file.id)
-    private val name = file.fileName.substringBeforeLast('.').ifBlank { "Playlist" }
+    private val name get() = file.fileName.substringBeforeLast('.').ifBlank { t("Playlist") }
 
     override fun queries(focus: Focus) = listOf(query)
 
@@ -45,13 +48,14 @@ data class PlaylistFileScreen(val file: MediaFile) : Screen {
             }
         }
         val buttons = listOf(
-            Item("Play", PlayFrom(0), icon = Icon.Play),
-            Item("Shuffle", PlayFrom(0, shuffle = true), icon = Icon.Shuffle),
-            Item("Save as list", askListName("Save as list", name) { ListChange.Create(it, fromFile = file.id) }, icon = Icon.Add),
+            Item(tIn("verb", "Play"), PlayFrom(0), "play", Icon.Play),
+            Item(t("Shuffle"), PlayFrom(0, shuffle = true), "shuffle", Icon.Shuffle),
+            Item(t("Save as list"), askListName(t("Save as list"), name) { ListChange.Create(it, fromFile = file.id) }, "save-list", Icon.Add),
         )
-        val count = (if (content.more) "The first " else "") + entryCount(entries.size) + if (missing.isEmpty()) "" else ", ${missing.size} not found"
+        val all = if (content.more) plural(entries.size, "The first {count} title", "The first {count} titles") else entryCount(entries.size)
+        val count = if (missing.isEmpty()) all else "$all · " + plural(missing.size, "{count} not found", "{count} not found")
         val rows = listOf(PageRow("buttons", RowStyle.Buttons, buttons.filter { found.isNotEmpty() }), cards)
-        val shown = state.rowsOrMessage(listOf(query), message("This playlist names no files"), rows)
+        val shown = state.rowsOrMessage(listOf(query), message(t("This playlist names no files")), rows)
         return Page(name, listOf(state.tabs(Icon.Folder)) + shown, count.takeIf { entries.isNotEmpty() })
     }
 }

@@ -18,6 +18,7 @@ import app.teleplay.core.state.askForPin
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
 import app.teleplay.core.state.updateAccount
+import app.teleplay.core.text.t
 
 /** "Who is watching?". While the server switches to a profile, [opening] is that choice. */
 data class ProfilesScreen(val opening: ProfileEvent.Choose? = null) : Screen {
@@ -32,7 +33,7 @@ data class ProfilesScreen(val opening: ProfileEvent.Choose? = null) : Screen {
             event is ProfileEvent.Switched && event.request == request -> updateAccount(state, event.account).then { handle(it, enter) }
 
             event is ProfileEvent.NotSwitched && event.request == request -> state.withScreen(ProfilesScreen()).run {
-                if (event.problem.code == "pin_required") askForPin(event.request.profileId, enter) else notify(event.problem.message)
+                if (event.problem.code == "pin_required") askForPin(event.request.profileId, enter) else notify(event.problem.shownMessage)
             }.step()
 
             else -> null
@@ -47,18 +48,21 @@ data class ProfilesScreen(val opening: ProfileEvent.Choose? = null) : Screen {
                 title = profile?.name ?: account?.name.orEmpty(),
                 event = ProfileEvent.Choose(profile?.id).takeIf { opening == null },
                 id = "profile ${profile?.id}",
-                detail = if (opening != null && opening.profileId == profile?.id) "Opening…" else "Child".takeIf { profile?.child == true },
+                detail = if (opening != null && opening.profileId == profile?.id) t("Opening…") else t("Child").takeIf { profile?.child == true },
                 marks = listOfNotNull(Icon.Lock.takeIf { account?.hasPin == true && profile?.child != true }),
             )
         }
         val last = profiles.indexOfFirst { it?.id == account?.profile?.id }.coerceAtLeast(0)
         val rows = listOf(
             PageRow("profiles", RowStyle.Grid, people, columns = if (state.isTv) TV_COLUMNS else state.columns, start = last),
-            PageRow("buttons", RowStyle.Buttons, listOf(Item("Accounts", AppEvent.Open(AccountsDialog), icon = Icon.Person))),
+            PageRow("buttons", RowStyle.Buttons, listOf(Item(t("Accounts"), AppEvent.Open(AccountsDialog), "accounts", Icon.Person))),
         )
         val isUnprotected = account != null && !account.hasPin && account.profiles.any { it.child }
-        val advice = if (isUnprotected) "Without a PIN, a child can choose any profile. Set one" else "Add profiles and set the PIN"
-        return Page("Who is watching?", rows, "$advice in the web app's Settings.")
+        val advice = when {
+            isUnprotected -> t("Without a PIN, a child can choose any profile. Set one in the web app's Settings.")
+            else -> t("Add profiles and set the PIN in the web app's Settings.")
+        }
+        return Page(t("Who is watching?"), rows, advice)
     }
 }
 

@@ -21,6 +21,9 @@ import app.teleplay.core.state.Screen
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 sealed interface SearchEvent : Event {
     data class SetText(val text: String) : SearchEvent
@@ -48,34 +51,37 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) 
     }
 
     override fun page(state: AppState): Page {
-        val filters = Filter.entries.map { Item(it.title, SearchEvent.SetFilter(it), selected = it == filter) }
-        val input = if (state.isTv) keyboard() else listOf(PageRow("filters", RowStyle.Tools, filters))
+        val filters = Filter.entries.map { Item(it.title, SearchEvent.SetFilter(it), it.name, selected = it == filter) }
+        val input = if (state.isTv) keyboard(state.language.isRightToLeft) else listOf(PageRow("filters", RowStyle.Tools, filters))
         val found = if (query.text.isEmpty()) recent(state) else results(state)
         return Page(null, listOf(state.tabs(Icon.Search)) + input + found.map { it.copy(beside = state.isTv) })
     }
 
-    private fun keyboard(): List<PageRow> {
+    private fun keyboard(mirrored: Boolean): List<PageRow> {
         val tools = listOf(
-            Item("Speak", listen, icon = Icon.Microphone),
-            Item("Space", SearchEvent.SetText("$text "), icon = Icon.Space),
-            Item("Delete", SearchEvent.SetText(text.dropLast(1)), icon = Icon.Backspace),
-            Item("Clear", SearchEvent.SetText(""), icon = Icon.Close),
-            Item("Other letters", askText("Search", text, SearchEvent::SetText), icon = Icon.Keyboard),
+            Item(tIn("search by voice", "Speak"), listen, "speak", Icon.Microphone),
+            Item(tIn("key", "Space"), SearchEvent.SetText("$text "), "space", Icon.Space),
+            Item(t("Delete"), SearchEvent.SetText(text.dropLast(1)), "delete", Icon.Backspace),
+            Item(t("Clear"), SearchEvent.SetText(""), "clear", Icon.Close),
+            // Translators: opens the system's keyboard.
+            Item(t("Other letters"), askText(t("Search"), text, SearchEvent::SetText), "other-letters", Icon.Keyboard),
         )
-        val keys = (('a'..'z') + ('0'..'9')).map { Item("$it", SearchEvent.SetText(text + it)) }
-        return listOf(PageRow("editing", RowStyle.Tools, tools), PageRow("keys", RowStyle.Keys, keys, columns = 6))
+        val keys = (('a'..'z') + ('0'..'9')).map { Item("$it", SearchEvent.SetText(text + it), "$it") }
+        // Latin letters run from the left, also on a mirrored page.
+        val shown = if (mirrored) keys.chunked(KEY_COLUMNS).flatMap { it.asReversed() } else keys
+        return listOf(PageRow("editing", RowStyle.Tools, tools), PageRow("keys", RowStyle.Keys, shown, columns = KEY_COLUMNS, start = shown.indexOf(keys[0])))
     }
 
     private fun recent(state: AppState): List<PageRow> {
-        val searches = state.history.searches.map { Item(it, SearchEvent.SetText(it), icon = Icon.Search) }
+        val searches = state.history.searches.map { Item(it, SearchEvent.SetText(it), it, Icon.Search) }
         return listOf(
             if (searches.isEmpty()) {
                 message(
-                    "Search the library",
-                    if (state.hasLists) "Type or say a title, a person or a genre." else "Type or say a title, or words from the name of a file.",
+                    t("Search the library"),
+                    if (state.hasLists) t("Type or say a title, a person or a genre.") else t("Type or say a title, or words from the name of a file."),
                 )
             } else {
-                PageRow("recent", RowStyle.Menu, searches, "Recent searches")
+                PageRow("recent", RowStyle.Menu, searches, t("Recent searches"))
             },
         )
     }
@@ -86,27 +92,27 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) 
         val content = shown?.let(state::content) ?: Content()
         val works = content.works.map { it.id }.toSet()
         val files = content.files.filter { it.work?.role != "version" || it.work.id !in works }
-        fun section(title: String, cards: List<Item>, shape: CardShape = CardShape.Wide) =
-            if (state.isTv) PageRow(title, RowStyle.Strip, cards, title, shape = shape) else state.grid(title, cards, title, shape)
+        fun section(id: String, title: String, cards: List<Item>, shape: CardShape = CardShape.Wide) =
+            if (state.isTv) PageRow(id, RowStyle.Strip, cards, title, shape = shape) else state.grid(id, cards, title, shape)
         fun cards(type: FileType) = state.fileCards(files.filter { it.fileType == type })
         val (albums, titles) = content.works.partition { it.kind == WorkKind.Album }
         val rows = listOf(
-            section("Films and series", titles.map(::workCard), CardShape.Poster),
-            section("Videos", cards(FileType.Video)),
-            section("Music", albums.map(::workCard) + cards(FileType.Audio), CardShape.Square),
-            section("Photos", cards(FileType.Image)),
-            section("Other files", cards(FileType.Document)),
-            section("Folders", content.folders.map(::folderCard)),
+            section("works", t("Films and series"), titles.map(::workCard), CardShape.Poster),
+            section("videos", t("Videos"), cards(FileType.Video)),
+            section("music", t("Music"), albums.map(::workCard) + cards(FileType.Audio), CardShape.Square),
+            section("photos", t("Photos"), cards(FileType.Image)),
+            section("documents", t("Other files"), cards(FileType.Document)),
+            section("found-folders", t("Folders"), content.folders.map(::folderCard)),
         )
-        val advice = if (filter == Filter.All) "Try fewer words, or only the beginning of a word." else "Try the filter All, or fewer words."
-        val more =
-            PageRow(
-                "more",
-                RowStyle.Tools,
-                emptyList(),
-                text = "These are ${content.files.size} of ${countOf(content.total, "file")}. Type more to find fewer.",
-            )
-        return state.rowsOrMessage(listOf(query), message("Nothing was found", advice), rows) +
+        val advice = if (filter == Filter.All) t("Try fewer words, or only the beginning of a word.") else t("Try the filter All, or fewer words.")
+        val note = plural(
+            content.total,
+            "These are {number} of {count} file. Type more to find fewer.",
+            "These are {number} of {count} files. Type more to find fewer.",
+            "number" to content.files.size,
+        )
+        val more = PageRow("more", RowStyle.Tools, emptyList(), text = note)
+        return state.rowsOrMessage(listOf(query), message(t("Nothing was found"), advice), rows) +
             listOfNotNull(more.takeIf { content.total > content.files.size })
     }
 
@@ -114,3 +120,5 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) 
         val listen = AppEvent.Run(DeviceEffect.Listen(SearchEvent::SetText))
     }
 }
+
+private const val KEY_COLUMNS = 6

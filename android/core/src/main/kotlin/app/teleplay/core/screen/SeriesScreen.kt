@@ -2,6 +2,7 @@ package app.teleplay.core.screen
 
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Focus
@@ -11,6 +12,8 @@ import app.teleplay.core.state.Page
 import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
 
 /** The episodes of a series on a server that is too old for works. */
 data class SeriesScreen(val key: String, val name: String) : Screen {
@@ -24,23 +27,21 @@ data class SeriesScreen(val key: String, val name: String) : Screen {
         val unwatched = content.files.filter { !it.completed }
         val buttons = listOfNotNull(
             next?.let {
-                val title = (if (it.startAt > 0) "Continue " else "Play ") + episodeTitle(it.label)
+                val episode = episodeTitle(it.shownLabel)
+                val title = if (it.startAt > 0) t("Continue {name}", "name" to episode) else t("Play {episode}", "episode" to episode)
                 Item(title, PlayerEvent.Play(it, it.startAt * 1_000L), "next", Icon.Play)
             },
-            Item("Download ${countOf(unwatched.size, "episode")}", startDownloads(unwatched), "download", Icon.Download)
+            Item(plural(unwatched.size, "Download {count} episode", "Download {count} episodes"), startDownloads(unwatched), "download", Icon.Download)
                 .takeIf { !state.isTv && unwatched.isNotEmpty() },
         )
         val seasons = content.files.groupBy { it.season }.map { (season, files) ->
-            val title = when (season) {
-                null -> "Episodes"
-                0 -> "Specials"
-                else -> "Season $season"
-            }
+            val title = season?.let(::seasonTitle) ?: t("Episodes")
             val cards = state.fileCards(files).map { it.copy(title = episodeTitle(it.title)) }
-            PageRow(title, RowStyle.Strip, cards, title, start = files.indexOfFirst { it.id == next?.id }.coerceAtLeast(0))
+            PageRow("season $season", RowStyle.Strip, cards, title, start = files.indexOfFirst { it.id == next?.id }.coerceAtLeast(0))
         }
-        val empty = message("This series has no episodes", "They were deleted or renamed.")
+        val empty = message(t("This series has no episodes"), t("They were deleted or renamed."))
         val rows = state.rowsOrMessage(listOf(Query.Episodes(key)), empty, listOf(PageRow("buttons", RowStyle.Buttons, buttons)) + seasons)
-        return Page(name, listOf(state.tabs(Icon.Folder)) + rows, series?.let { "${it.watched} of ${countOf(it.episodes, "episode")} watched" })
+        val text = series?.let { plural(it.episodes, "{number} of {count} episode watched", "{number} of {count} episodes watched", "number" to it.watched) }
+        return Page(name, listOf(state.tabs(Icon.Folder)) + rows, text)
     }
 }

@@ -13,6 +13,7 @@ import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.step
+import app.teleplay.core.text.t
 
 sealed interface ServerEvent : Event {
     /** A server on the home network has responded. */
@@ -37,17 +38,21 @@ data class ServerScreen(val found: List<ServerAddress> = emptyList(), val typed:
     }?.step()
 
     override fun page(state: AppState): Page {
-        val servers = found.map { Item("@${it.bot}", ServerEvent.Checked(it), icon = Icon.Server, detail = it.origin) }
-        val ask = DeviceEffect.AskText("Address of the server", typed, isAddress = true, ServerEvent::Typed)
-        val elsewhere = if (state.isTv) "type the address that the web app shows in Settings" else "scan the QR code in the web app's Settings"
+        val servers = found.map { Item(it.botHandle, ServerEvent.Checked(it), it.botHandle, Icon.Server, detail = it.origin) }
+        val ask = DeviceEffect.AskText(t("Address of the server"), typed, isAddress = true, ServerEvent::Typed)
+        val elsewhere = when {
+            state.isTv -> t("If the server is somewhere else, type the address that the web app shows in Settings.")
+            else -> t("If the server is somewhere else, scan the QR code in the web app's Settings.")
+        }
         val status = when {
-            checking -> message("Connecting to $typed…")
-            problem != null -> message("No server was found at $typed", problem)
-            found.isEmpty() -> message("Looking on this network…", "If the server is somewhere else, $elsewhere.")
+            checking -> message(t("Connecting to {address}…", "address" to typed))
+            problem != null -> message(t("No server was found at {address}", "address" to typed), problem)
+            found.isEmpty() -> message(t("Looking on this network…"), elsewhere)
             else -> null
         }
-        val items = servers + Item("Type an address", AppEvent.Run(ask), icon = Icon.Keyboard) + Item("About", AppEvent.Run(ShowAbout), icon = Icon.Document)
-        return Page("TelePlay", listOfNotNull(PageRow("servers", RowStyle.Menu, items, "Choose your server"), status))
+        val items = servers + Item(t("Type an address"), AppEvent.Run(ask), "type-address", Icon.Keyboard) +
+            Item(t("About"), AppEvent.Run(ShowAbout), "about", Icon.Document)
+        return Page("TelePlay", listOfNotNull(PageRow("servers", RowStyle.Menu, items, t("Choose your server")), status))
     }
 }
 

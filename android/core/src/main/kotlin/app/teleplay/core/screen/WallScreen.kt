@@ -21,6 +21,8 @@ import app.teleplay.core.state.Screen
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.step
+import app.teleplay.core.text.plural
+import app.teleplay.core.text.t
 import kotlin.random.Random
 
 sealed interface WallEvent : Event {
@@ -74,7 +76,7 @@ data class WallScreen(val filter: WorkFilter, val scrolledTo: Int = 0) : Screen 
     override fun page(state: AppState): Page {
         val cards = PagedCards(total(state)) { state.content(Query.Wall(filter, it))?.works.orEmpty().map(::card) }
         val filtered = filter.genre != null || filter.unwatched
-        val empty = message("Nothing was found", "Choose another genre, or switch off Not watched.".takeIf { filtered })
+        val empty = message(t("Nothing was found"), t("Choose another genre, or switch off Not watched.").takeIf { filtered })
         val bar = sections(state).map { it.copy(label = filter.order.shortName(it.label)) }
         val grid = state.grid(FolderScreen.FILES, cards, shape = filter.kind?.shape ?: CardShape.Poster).copy(sections = bar)
         val rows = state.rowsOrMessage(listOf(first, Query.Wall(filter, scrolledTo / PAGE_SIZE)), empty, listOf(grid))
@@ -82,12 +84,12 @@ data class WallScreen(val filter: WorkFilter, val scrolledTo: Int = 0) : Screen 
         val describesFocus = state.isTv && filter.person == null
         val count = count(state)
         val tools = PageRow("tools", RowStyle.Tools, tools(state), count.takeIf { describesFocus })
-        return Page(filter.person ?: filter.kind?.plural, listOf(tabs, tools) + rows, count, describesFocus = describesFocus)
+        return Page(filter.person ?: filter.kind?.title, listOf(tabs, tools) + rows, count, describesFocus = describesFocus)
     }
 
     /** A card shows the value by which the wall is sorted. */
     private fun card(work: Work) = when (filter.order) {
-        WorkOrder.Rating -> workCard(work).copy(detail = work.header().rating?.let { "Rated $it" })
+        WorkOrder.Rating -> workCard(work).copy(detail = work.header().rating?.let { t("Rated {rating}", "rating" to it) })
         WorkOrder.Length -> workCard(work).copy(detail = lengthOf(work.duration))
         else -> workCard(work)
     }
@@ -98,7 +100,12 @@ data class WallScreen(val filter: WorkFilter, val scrolledTo: Int = 0) : Screen 
     private fun total(state: AppState) = exactTotal(state) ?: state.knownLength { it is Query.Wall && it.filter == filter }
 
     private fun count(state: AppState) = exactTotal(state)?.takeIf { it > 0 }?.let {
-        if (filter.kind == WorkKind.Series) countOf(it, "series", "series") else countOf(it, filter.kind?.name?.lowercase() ?: "title")
+        when (filter.kind) {
+            WorkKind.Film -> plural(it, "{count} film", "{count} films")
+            WorkKind.Series -> plural(it, "{count} series", "{count} series")
+            WorkKind.Album -> plural(it, "{count} album", "{count} albums")
+            null -> entryCount(it)
+        }
     }
 
     /** A wall has none if it is short, or if they offer no choice. */
@@ -115,25 +122,30 @@ data class WallScreen(val filter: WorkFilter, val scrolledTo: Int = 0) : Screen 
 
     private fun tools(state: AppState): List<Item> {
         val orders = WorkOrder.entries.filter { it <= WorkOrder.Year || state.hasLists }.filter { it != WorkOrder.Rating || filter.kind != WorkKind.Album }
-            .map { Item(it.title, WallEvent.Show(filter.copy(order = it)), selected = it == filter.order) }
+            .map { Item(it.title, WallEvent.Show(filter.copy(order = it)), it.name, selected = it == filter.order) }
         val genres = (listOf(null) + genres?.let(state::content)?.genres.orEmpty()).map {
-            Item(it ?: "All genres", WallEvent.Show(filter.copy(genre = it)), "genre $it", selected = it == filter.genre)
+            Item(it ?: t("All genres"), WallEvent.Show(filter.copy(genre = it)), "genre $it", selected = it == filter.genre)
         }
         val unwatched = WallEvent.Show(filter.copy(unwatched = !filter.unwatched))
         return listOfNotNull(
-            Item(if (filter.order == WorkOrder.Title) "A–Z" else "Jump", AppEvent.Open(jumpDialog(state, 0)), "jump").takeIf { sections(state).isNotEmpty() },
-            Item(filter.order.title, AppEvent.Open(Choice("Sort by", orders)), "order", Icon.Sort),
-            Item("Not watched", unwatched, selected = filter.unwatched).takeIf { filter.kind != WorkKind.Album },
-            Item(filter.genre ?: "All genres", AppEvent.Open(Choice("Genre", genres)), "genre", selected = filter.genre != null)
+            Item(if (filter.order == WorkOrder.Title) t("A–Z") else t("Jump"), AppEvent.Open(jumpDialog(state, 0)), "jump")
+                .takeIf { sections(state).isNotEmpty() },
+            Item(filter.order.title, AppEvent.Open(Choice(t("Sort by"), orders)), "order", Icon.Sort),
+            Item(t("Not watched"), unwatched, "not-watched", selected = filter.unwatched).takeIf { filter.kind != WorkKind.Album },
+            Item(filter.genre ?: t("All genres"), AppEvent.Open(Choice(t("Genre"), genres)), "genre", selected = filter.genre != null)
                 .takeIf { genres.size > 1 || filter.genre != null },
-            Item("Surprise me", WallEvent.Surprise, icon = Icon.Shuffle).takeIf { total(state) > 1 },
-            Item("Get posters", AppEvent.Open(posterAdvice(state))).takeIf { state.content(Query.LookupOffer)?.offersLookups == true && lacksPosters(state) },
+            Item(t("Surprise me"), WallEvent.Surprise, "surprise", Icon.Shuffle).takeIf { total(state) > 1 },
+            Item(t("Get posters"), AppEvent.Open(posterAdvice(state)), "get-posters")
+                .takeIf { state.content(Query.LookupOffer)?.offersLookups == true && lacksPosters(state) },
         )
     }
 
     private fun posterAdvice(state: AppState) = Information(
-        "Get posters",
-        "The server can look up posters, plots and cast on the internet. Open ${state.account?.server?.origin}/settings in a browser to switch that on.",
+        t("Get posters"),
+        t(
+            "The server can look up posters, plots and cast on the internet. Open {address} in a browser to switch that on.",
+            "address" to "${state.account?.server?.origin}/settings",
+        ),
     )
 }
 

@@ -19,6 +19,7 @@ import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
 import app.teleplay.core.state.step
+import app.teleplay.core.text.t
 
 /** The page of a film, a series or an album. It shows [work], as a list has given it, until the details arrive. */
 data class WorkScreen(val work: Work, val season: Int? = null) : Screen {
@@ -46,18 +47,19 @@ data class WorkScreen(val work: Work, val season: Int? = null) : Screen {
         val collected = collection(state)?.let(state::content)?.entries.orEmpty().mapNotNull { it.work }.filter { it.id != work.id }
         val known = collected.map { it.id }.toSet() + work.id
         val similar = similar(state)?.let(state::content)?.works.orEmpty().filter { it.id !in known }.take(MAX_SIMILAR)
+        val moreFrom = t("More from {name}", "name" to shown.collection?.name)
         val content = listOf(PageRow(COMMANDS, RowStyle.Buttons, buttons(state, shown))) + files(state, shown) + listOf(
-            PageRow("people", RowStyle.People, people(shown), "Cast and crew"),
+            PageRow("people", RowStyle.People, people(shown), t("Cast and crew")),
             PageRow("links", if (state.isTv) RowStyle.Buttons else RowStyle.Tools, links(shown)),
-            PageRow("extras", RowStyle.Strip, cards(state, shown.filesAs("extra")), "Extras"),
-            PageRow("collection", RowStyle.Strip, collected.map(::workCard), "More from ${shown.collection?.name}", shape = CardShape.Poster),
-            PageRow("similar", RowStyle.Strip, similar.map(::workCard), "More like this", shape = shown.kind.shape),
+            PageRow("extras", RowStyle.Strip, cards(state, shown.filesAs("extra")), t("Extras")),
+            PageRow("collection", RowStyle.Strip, collected.map(::workCard), moreFrom, shape = CardShape.Poster),
+            PageRow("similar", RowStyle.Strip, similar.map(::workCard), t("More like this"), shape = shown.kind.shape),
         )
-        val empty = message("Nothing is left to play", "The files were deleted or moved.")
+        val empty = message(t("Nothing is left to play"), t("The files were deleted or moved."))
         val isGone = state.answers[query]?.problem?.kind == Problem.Kind.Gone
         val rows = if (isGone) listOf(empty) else state.rowsOrMessage(listOf(query), empty, content.filter { shown.play != null || shown.files.isNotEmpty() })
         val header = shown.header().copy(tagline = shown.tagline?.ifBlank { null })
-        val back = PageRow(BACK, RowStyle.Tools, listOf(Item("Back", AppEvent.Close, icon = Icon.Back)))
+        val back = PageRow(BACK, RowStyle.Tools, listOf(Item(t("Back"), AppEvent.Close, "back", Icon.Back)))
             .takeIf { !state.isTv || rows.all { it.items.isEmpty() } }
         return Page(shown.shownTitle, listOfNotNull(back) + rows, header = header, describesFocus = state.isTv)
     }
@@ -68,22 +70,22 @@ data class WorkScreen(val work: Work, val season: Int? = null) : Screen {
         if (shown.play == null) return emptyList()
         val plot = shown.plot?.takeIf { state.isTv && it.length > SHOWN_PLOT_LENGTH }
         return state.workCommands(shown).buttons + listOfNotNull(
-            plot?.let { Item("Plot", AppEvent.Open(Information(shown.title, it)), icon = Icon.Chapters) },
-            Item("More", AppEvent.Open(WorkMenu(shown, part = MenuPart.NotOnPage)), icon = Icon.More),
+            plot?.let { Item(t("Plot"), AppEvent.Open(Information(shown.title, it)), "plot", Icon.Chapters) },
+            Item(t("More"), AppEvent.Open(WorkMenu(shown, part = MenuPart.NotOnPage)), "more", Icon.More),
         )
     }
 
     /** A director who also acts has one card. */
     private fun people(shown: Work) = shown.people.filter { it.name.isNotBlank() }.groupBy { it.name }.entries.take(MAX_PEOPLE).map { (name, jobs) ->
-        val roles = jobs.mapNotNull { if (it.job == "director") "Director" else it.role?.ifBlank { null } }.distinct().joinToString(" · ")
-        Item(name, AppEvent.Open(WallScreen(WorkFilter(null, WorkOrder.Year, person = name))), detail = roles.ifEmpty { null })
+        val roles = jobs.mapNotNull { if (it.job == "director") t("Director") else it.role?.ifBlank { null } }.distinct().joinToString(" · ")
+        Item(name, AppEvent.Open(WallScreen(WorkFilter(null, WorkOrder.Year, person = name))), name, detail = roles.ifEmpty { null })
     }
 
     private fun links(shown: Work) = listOfNotNull(shown.collection?.let { Item(it.name, AppEvent.Open(ListScreen(it)), "collection", Icon.Playlist) }) +
         shown.genres.distinct().map { Item(it, AppEvent.Open(WallScreen(WorkFilter(shown.kind, genre = it))), "genre $it") }
 
     private fun files(state: AppState, shown: Work): List<PageRow> = when (shown.kind) {
-        WorkKind.Film -> listOf(PageRow("parts", RowStyle.Strip, cards(state, shown.filesAs("part")), "Parts"))
+        WorkKind.Film -> listOf(PageRow("parts", RowStyle.Strip, cards(state, shown.filesAs("part")), t("Parts")))
 
         WorkKind.Series -> episodes(state, shown)
 
@@ -99,7 +101,7 @@ data class WorkScreen(val work: Work, val season: Int? = null) : Screen {
         val numbers = seasons.keys.sortedBy { if (it == 0) Int.MAX_VALUE else it }
         val open = (listOfNotNull(season, series.play?.seasonInWork) + numbers).find { it in seasons } ?: return emptyList()
         val files = seasons.getValue(open)
-        val buttons = numbers.map { Item(seasonTitle(it), ShowSeason(it), selected = it == open) }
+        val buttons = numbers.map { Item(seasonTitle(it), ShowSeason(it), "$it", selected = it == open) }
         val next = files.indexOfFirst { it.id == series.play?.id }.coerceAtLeast(0)
         return listOf(
             PageRow("seasons", RowStyle.Tools, buttons, start = numbers.indexOf(open)),

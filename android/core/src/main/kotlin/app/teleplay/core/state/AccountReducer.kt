@@ -10,6 +10,8 @@ import app.teleplay.core.screen.ServerScreen
 import app.teleplay.core.screen.formatSize
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.History
+import app.teleplay.core.text.sentences
+import app.teleplay.core.text.t
 import okhttp3.HttpUrl.Companion.toHttpUrlOrNull
 
 /** The largest file that Telegram accepts, and only from people with Telegram Premium. */
@@ -24,7 +26,7 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
 
     is AccountEvent.AppOffered -> {
         val tells = event.version != null && event.version != state.newerApp && state.account?.isChild == false && state.playback == null
-        state.copy(newerApp = event.version).let { if (tells) it.notify("The server has a newer app. Settings says how to install it.") else it }.step()
+        state.copy(newerApp = event.version).let { if (tells) it.notify(t("The server has a newer app. Settings says how to install it.")) else it }.step()
     }
 
     is AccountEvent.Restored -> {
@@ -42,15 +44,19 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
     }
 
     is AccountEvent.Moved -> {
-        val text = "@${event.server.bot} responds at ${event.server.origin}. Agree only on your own network, because this address gets your login."
-        state.push(Question("Use a new address?", text, "Use it", AppEvent.Run(ServerEffect.UseAddress(event.server.origin)))).step()
+        val text = t(
+            "{bot} responds at {address}. Agree only on your own network, because this address gets your login.",
+            "bot" to event.server.botHandle,
+            "address" to event.server.origin,
+        )
+        state.push(Question(t("Use a new address?"), text, t("Use it"), AppEvent.Run(ServerEffect.UseAddress(event.server.origin)))).step()
     }
 
     AccountEvent.LogOut -> leave(state, everything = true)
 
     // A switch to another account would have needed the PIN, which nobody can check any more.
     AccountEvent.SessionEnded -> setLocked(state, state.account?.hasPin != false).then { leave(it, everything = false) }.then { left ->
-        (state.account?.let { left.push(LoginScreen(it.server)).notify("The login has ended. Log in again.") } ?: left).step()
+        (state.account?.let { left.push(LoginScreen(it.server)).notify(t("The login has ended. Log in again.")) } ?: left).step()
     }
 
     is AccountEvent.OpenLink -> openLink(state, event.link)
@@ -67,7 +73,7 @@ internal fun switchTo(state: AppState, account: Account?): Step = handle(state, 
         downloads = emptyList(),
         history = History(),
         notice = null,
-    ).run { showOnly(firstScreen) }.step(AccountEffect.Connect(account))
+    ).run { showOnly(firstScreen) }.followLanguage().step(AccountEffect.Connect(account))
 }
 
 private fun Account.behindPin() = copy(awaitsPin = needsPin)
@@ -107,21 +113,24 @@ private fun openLink(state: AppState, link: String): Step {
             if (account.key == state.account?.key) handle(state, play) else handle(state, PlayerEvent.Stop).then { handle(it, ProfileEvent.WithPin(play)) }
         }
 
-        else -> state.notify("This link does not work here. Log in, or open it again from its source.").step()
+        else -> state.notify(t("This link does not work here. Log in, or open it again from its source.")).step()
     }
 }
 
 private fun shareDialog(account: Account?, sizes: List<Long?>): Dialog {
     val tooLarge = sizes.filterNotNull().find { it > MAX_FILE_BYTES }
     return when {
-        account == null -> Information("Log in first", "Then share the file again.")
+        account == null -> Information(t("Log in first"), t("Then share the file again."))
 
-        tooLarge != null -> Information("The file is too large", "It has ${formatSize(tooLarge)}, and Telegram accepts 4 GB at most. Nothing was sent.")
+        tooLarge != null -> Information(
+            t("The file is too large"),
+            t("It has {size}, and Telegram accepts 4 GB at most. Nothing was sent.", "size" to formatSize(tooLarge)),
+        )
 
         else -> {
-            val premium = if (sizes.any { it != null && it > MAX_FILE_BYTES / 2 }) " A file above 2 GB needs Telegram Premium." else ""
-            val text = "Telegram opens next. Choose the chat @${account.server.bot} there.$premium"
-            Question("Add to the library", text, "Open Telegram", AppEvent.Run(DeviceEffect.SendToTelegram), risky = false)
+            val premium = if (sizes.any { it != null && it > MAX_FILE_BYTES / 2 }) t("A file above 2 GB needs Telegram Premium.") else null
+            val text = sentences(t("Telegram opens next. Choose the chat {bot} there.", "bot" to account.server.botHandle), premium)
+            Question(t("Add to the library"), text, t("Open Telegram"), AppEvent.Run(DeviceEffect.SendToTelegram), risky = false)
         }
     }
 }

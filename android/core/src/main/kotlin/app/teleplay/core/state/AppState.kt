@@ -10,6 +10,8 @@ import app.teleplay.core.screen.detailsQuery
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.History
 import app.teleplay.core.store.Preferences
+import app.teleplay.core.text.Language
+import app.teleplay.core.text.Languages
 
 /** A screen with its focus. [id] stays the same while the screen is in the stack. */
 data class Entry(val screen: Screen, val id: Int, val focus: Focus = Focus())
@@ -49,6 +51,10 @@ data class AppState(
     val seenAt: Long? = null,
     /** The version of the app that the server offers, if it is newer than this one. */
     val newerApp: String? = null,
+    val languages: Languages = Languages.onlyEnglish,
+    /** The tags of the device's languages, the preferred one first. */
+    val deviceLanguages: List<String> = emptyList(),
+    val language: Language = Language.english,
     val nextEntryId: Int = stack.size,
 ) {
     val top: Entry get() = stack.last()

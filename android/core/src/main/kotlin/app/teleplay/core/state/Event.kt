@@ -47,6 +47,8 @@ sealed interface AppEvent : Event {
 
     data class Network(val online: Boolean, val wifi: Boolean) : AppEvent
 
+    data class DeviceLanguages(val tags: List<String>) : AppEvent
+
     data class Resized(val columns: Int) : AppEvent
 
     /** Time has passed. */

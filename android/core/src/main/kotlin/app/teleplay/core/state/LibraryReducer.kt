@@ -5,12 +5,14 @@ import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.applyTo
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.Choice
 import app.teleplay.core.screen.FileMenu
 import app.teleplay.core.screen.PhotoScreen
 import app.teleplay.core.screen.PlaylistFileScreen
 import app.teleplay.core.screen.formatTime
+import app.teleplay.core.text.t
 
 private const val MAX_ANSWERS = 40
 
@@ -41,9 +43,9 @@ private fun openFile(state: AppState, file: MediaFile): Step = when {
 }
 
 private fun resumeQuestion(file: MediaFile) = Choice(
-    file.label,
+    file.shownLabel,
     listOf(
-        Item("Continue at ${formatTime(file.startAt * 1_000L)}", PlayerEvent.Play(file, file.startAt * 1_000L), icon = Icon.Play),
-        Item("Start from the beginning", PlayerEvent.Play(file, 0), icon = Icon.Previous),
+        Item(t("Continue at {time}", "time" to formatTime(file.startAt * 1_000L)), PlayerEvent.Play(file, file.startAt * 1_000L), "continue", Icon.Play),
+        Item(t("Start from the beginning"), PlayerEvent.Play(file, 0), "start-beginning", Icon.Previous),
     ),
 )

@@ -6,6 +6,7 @@ import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Section
 import app.teleplay.core.api.Work
+import app.teleplay.core.text.Language
 
 /** The state of a screen, with what it shows and how it changes. */
 interface Screen {
@@ -25,9 +26,16 @@ interface Dialog : Screen
 
 /**
  * What a screen shows: rows of items. Each page has at least one item, so that the focus always has a place.
- * If it [describesFocus], the card with the focus takes the place of [header].
+ * If it [describesFocus], the card with the focus takes the place of [header]. If it [keepsDirection], its buttons run from the left in every language.
  */
-data class Page(val title: String?, val rows: List<PageRow>, val text: String? = null, val header: Header? = null, val describesFocus: Boolean = false) {
+data class Page(
+    val title: String?,
+    val rows: List<PageRow>,
+    val text: String? = null,
+    val header: Header? = null,
+    val describesFocus: Boolean = false,
+    val keepsDirection: Boolean = false,
+) {
     fun row(id: String?): PageRow? = rows.find { it.id == id }
 
     /** The card that the header describes. While the focus is on a button of a page without its own header, that is a card of the first row. */
@@ -90,7 +98,7 @@ enum class RowStyle {
 
 /**
  * A row has one line of items, or several lines of [columns] items. [start] is the item that gets the focus first.
- * The rows that are [beside] stand to the right of the others, and come last in the page.
+ * The rows that are [beside] stand at the far side of the others, and come last in the page.
  */
 data class PageRow(
     val id: String,
@@ -154,13 +162,15 @@ enum class Icon {
     Delete,
     Up,
     Down,
+    Language,
 }
 
 /** A card or a button. */
 data class Item(
     val title: String,
     val event: Event?,
-    val id: String = title,
+    /** Tells the item from the others in its row. It is the same in every language. */
+    val id: String,
     val icon: Icon? = null,
     val detail: String? = null,
     val picture: Picture? = null,

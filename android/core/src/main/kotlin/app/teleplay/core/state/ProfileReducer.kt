@@ -70,7 +70,7 @@ internal fun reduceProfile(state: AppState, event: ProfileEvent): Step {
         // The screen that has asked for the switch is closed, or another one lies on it.
         is ProfileEvent.Switched -> updateAccount(state.stopWaitingFor(event.request), event.account)
 
-        is ProfileEvent.NotSwitched -> state.stopWaitingFor(event.request).notify(event.problem.message).step()
+        is ProfileEvent.NotSwitched -> state.stopWaitingFor(event.request).notify(event.problem.shownMessage).step()
 
         is ProfileEvent.Opened -> state.step()
     }
@@ -103,7 +103,7 @@ private fun choose(state: AppState, account: Account, event: ProfileEvent.Choose
 internal fun updateAccount(state: AppState, account: Account): Step {
     val before = state.account?.takeIf { it.key == account.key } ?: return state.step()
     if (account.viewKey != before.viewKey) return switchTo(state, account).then { it.showOnly(ProfilesScreen()).step() }
-    val updated = state.copy(account = account, accounts = state.accounts.map { if (it.key == account.key) account else it })
+    val updated = state.copy(account = account, accounts = state.accounts.map { if (it.key == account.key) account else it }).followLanguage()
     if (before.profiles.isEmpty() && account.profiles.isNotEmpty() && updated.asksWho && state.playback?.playing != true) return askWho(updated)
     val isIdle = state.stack.size == 1 && state.playback == null
     return (if (isIdle && before.profiles.isEmpty() != account.profiles.isEmpty()) updated.showOnly(updated.firstScreen) else updated).step()

@@ -12,15 +12,24 @@ import app.teleplay.core.screen.Question
 import app.teleplay.core.screen.SearchScreen
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.Preferences
+import app.teleplay.core.text.Languages
+import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 /** Returns what follows from an event. Before and afterwards the focus is on an item of the top page, which also depends on the time. */
 fun reduce(state: AppState, event: Event, now: Long): Step =
-    noteAbsence(state.copy(now = now), event).then { handle(it.noteInput(event).settled(), event) }.then { it.settled().step() }
+    noteAbsence(state.copy(now = now), event).then { it.noteInput(event).settled().run { handle(this, mirrored(event)) } }.then { it.settled().step() }
 
-fun initialState(isTv: Boolean, accounts: List<Account>, preferences: Preferences): AppState {
+fun initialState(
+    isTv: Boolean,
+    accounts: List<Account>,
+    preferences: Preferences,
+    languages: Languages = Languages.onlyEnglish,
+    deviceLanguages: List<String> = emptyList(),
+): AppState {
     val account = accounts.find { !it.locked }
     val state = AppState(preferences.television ?: isTv, emptyList(), accounts = accounts, account = account, preferences = preferences)
-    return state.showOnly(state.firstScreen).settled()
+    return state.copy(languages = languages, deviceLanguages = deviceLanguages).followLanguage().showOnly(state.firstScreen).settled()
 }
 
 private fun AppState.settled() = withFocus(top.focus.within(page))
@@ -67,6 +76,8 @@ private fun reduceApp(state: AppState, event: AppEvent): Step = when (event) {
 
     is AppEvent.Network -> state.copy(online = event.online, onWifi = event.wifi).step()
 
+    is AppEvent.DeviceLanguages -> state.copy(deviceLanguages = event.tags).followLanguage().step()
+
     is AppEvent.Resized -> state.copy(columns = event.columns).step()
 
     is AppEvent.Scrolled -> state.step()
@@ -91,7 +102,7 @@ private fun press(state: AppState, key: Key): Step {
 
         Key.Back -> when {
             state.stack.size > 1 -> state.pop().step()
-            state.isTv -> state.push(Question("Leave TelePlay?", null, "Leave", AppEvent.Run(DeviceEffect.Exit), risky = false)).step()
+            state.isTv -> state.push(Question(t("Leave TelePlay?"), null, tIn("the app", "Leave"), AppEvent.Run(DeviceEffect.Exit), risky = false)).step()
             else -> state.step(DeviceEffect.Exit)
         }
 

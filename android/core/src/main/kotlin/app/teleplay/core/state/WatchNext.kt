@@ -3,6 +3,7 @@ package app.teleplay.core.state
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.shownLabel
 import app.teleplay.core.store.Account
 
 /** An entry in the row "Watch Next" of the television's home screen. [link] identifies it. */
@@ -26,7 +27,7 @@ fun watchNextEntries(account: Account, home: Content): List<WatchNextEntry> {
 /** An entry that the user has removed returns only after its file was played again. */
 fun watchNextChanges(wanted: List<WatchNextEntry>, stored: List<StoredEntry>): WatchNextChanges {
     val kept = stored.distinctBy { it.link }.filter { row ->
-        wanted.any { it.link == row.link && it.positionMs == row.positionMs && (it.file.label == row.title || !row.browsable) }
+        wanted.any { it.link == row.link && it.positionMs == row.positionMs && (it.file.shownLabel == row.title || !row.browsable) }
     }
     return WatchNextChanges((stored - kept.toSet()).map { it.rowId }, wanted.filter { entry -> kept.none { it.link == entry.link } })
 }

@@ -22,6 +22,8 @@ data class Account(
     val locked: Boolean = false,
     /** The user has come from another account, and has not given this account's PIN yet. It is stored, so that a restart does not skip the PIN. */
     val awaitsPin: Boolean = false,
+    /** The tags of the languages that profiles have chosen, by their ids. The person has 0. */
+    val languages: Map<Int, String> = emptyMap(),
 ) {
     val key: String get() = hashName("$userId@${server.bot}")
 
@@ -38,8 +40,14 @@ data class Account(
     /** Whether the PIN protects the current profile. */
     val needsPin: Boolean get() = hasPin && !isChild
 
+    /** It is null if the current profile follows the device. */
+    val language: String? get() = languages[profile?.id ?: 0]
+
+    fun withLanguage(tag: String) = copy(languages = (languages + ((profile?.id ?: 0) to tag)).filterValues { it.isNotEmpty() })
+
     fun with(user: User) =
         copy(watchOnly = user.scope != "all", profile = user.profile, hasPin = user.hasPin == true, awaitsPin = awaitsPin && user.hasPin == true)
+            .run { user.language?.let(::withLanguage) ?: this }
 }
 
 @Serializable

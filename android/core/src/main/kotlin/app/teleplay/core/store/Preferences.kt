@@ -2,10 +2,25 @@ package app.teleplay.core.store
 
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.PlaybackSettings
+import app.teleplay.core.text.inEnglish
+import app.teleplay.core.text.t
+import app.teleplay.core.text.translated
 import kotlinx.serialization.Serializable
 
 @Serializable
-enum class SubtitleStyle(val title: String) { Outline("White with outline"), Box("White on black"), Yellow("Yellow with outline") }
+enum class SubtitleStyle {
+    Outline,
+    Box,
+    Yellow,
+    ;
+
+    val title: String
+        get() = when (this) {
+            Outline -> t("White with outline")
+            Box -> t("White on black")
+            Yellow -> t("Yellow with outline")
+        }
+}
 
 /** The settings of this device. */
 @Serializable
@@ -27,7 +42,14 @@ data class Preferences(
 
 /** A track as it can be recognised in the next episode. */
 @Serializable
-data class TrackName(val language: String? = null, val label: String? = null)
+data class TrackName(val language: String? = null, val label: String? = null) {
+    val shownLabel: String? get() = if (label == FORCED) translated(FORCED) else label
+
+    companion object {
+        // Translators: subtitles that appear only for speech in another language.
+        val FORCED = inEnglish { t("Forced") }
+    }
+}
 
 /** What the user has chosen for a series or folder. A track that is null was never chosen. */
 @Serializable

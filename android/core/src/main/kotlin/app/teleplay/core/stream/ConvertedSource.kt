@@ -39,7 +39,7 @@ class ConvertedSource(
             try {
                 film.stream(version, from, { start.complete(it) }, channel::send)
             } catch (e: Problem) {
-                start.completeExceptionally(if (e.kind == Problem.Kind.Gone) Problem(e.kind, e.message, "no_version") else e)
+                start.completeExceptionally(if (e.kind == Problem.Kind.Gone) Problem(e.kind, e.message, "no_version", text = e.text) else e)
                 channel.close(e)
             }
         }.apply {

@@ -6,6 +6,7 @@ import app.teleplay.core.api.Problem
 import app.teleplay.core.api.SILENCE_MS
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.Ticket
+import app.teleplay.core.text.inEnglish
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.ExperimentalCoroutinesApi
 import kotlinx.coroutines.cancelChildren
@@ -159,7 +160,9 @@ class RemoteFile(
 
     private fun checkRange(response: Response, from: Long, to: Long) {
         val etag = response.header("ETag")?.removePrefix("W/")
-        if (etag != null && file.etag.isNotEmpty() && etag != file.etag) throw Problem(Problem.Kind.Changed, "The file has changed on the server.")
+        if (etag != null && file.etag.isNotEmpty() && etag != file.etag) {
+            throw Problem(Problem.Kind.Changed, inEnglish { t("The file has changed on the server.") })
+        }
         if (response.header("Content-Range") != "bytes $from-${to - 1}/${file.fileSize}") throw Problem.notTelePlay()
     }
 

@@ -20,6 +20,7 @@ import app.teleplay.core.state.AppState
 import app.teleplay.core.state.ProfileEvent
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Accounts
+import app.teleplay.core.testing.BackToEnglish
 import app.teleplay.core.testing.Demo
 import app.teleplay.core.testing.FakeNode
 import app.teleplay.core.testing.find
@@ -34,10 +35,12 @@ import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertFalse
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.extension.ExtendWith
 import org.junit.jupiter.api.io.TempDir
 import java.io.File
 
 /** Profiles in the whole core, against the real program. */
+@ExtendWith(BackToEnglish::class)
 class FamilyTest {
     @TempDir
     lateinit var directory: File
@@ -75,6 +78,22 @@ class FamilyTest {
     }
 
     private suspend fun RunningApp.awaitDownloads() = await { state -> state.downloads.map { it.file.fileName }.takeIf { it.isNotEmpty() } }
+
+    @Test
+    fun `a child chooses its language, reads the server's errors in it, and has it at a start without the server`() = test {
+        val child = json.parseToJsonElement("""{"name":"Mia","max_age":6}""").jsonObject
+        val mia = demo.logIn().send(Call("POST", "/api/profiles", body = child)).decode<Profile>()
+        restart(demo.origin).logIn(demo).run {
+            await { it.top.screen as? ProfilesScreen }
+            assertFalse(choose(mia.id).canChange)
+            send(AppEvent.Run(ServerEffect.ChooseLanguage("ru")))
+            await { state -> state.language.takeIf { it.tag == "ru" } }
+            send(AppEvent.Run(ServerEffect.Play(999_999)))
+            assertEquals("", await { it.notice }.text.filter { it in 'a'..'z' })
+            assertEquals(listOf("en", "ru"), listOf(null, mia.id).map { choose(it).language.tag })
+        }
+        assertEquals("ru", restart(deadNode.origin).app.state.value.language.tag)
+    }
 
     @Test
     fun `a child has its own downloads, positions and Watch Next, and gets out neither with a wrong PIN nor offline`() = test {

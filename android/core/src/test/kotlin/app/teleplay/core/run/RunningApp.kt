@@ -27,6 +27,7 @@ import app.teleplay.core.testing.find
 import app.teleplay.core.testing.printTime
 import app.teleplay.core.testing.readAll
 import app.teleplay.core.testing.realClock
+import app.teleplay.core.testing.realLanguages
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.SupervisorJob
 import kotlinx.coroutines.asCoroutineDispatcher
@@ -52,6 +53,7 @@ class RunningApp(directory: File, override val isTv: Boolean, origin: String) :
 
     override val name = "Test device"
     override val version = AppVersion("1.0", 10)
+    override val languages = realLanguages
     override val filesDirectory = File(directory, "files")
     override val cacheDirectory = File(directory, "cache")
     override val secrets = object : SecretStore {

@@ -11,8 +11,10 @@ import app.teleplay.core.screen.ProfilesScreen
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.ProfileEvent
+import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.StoredLogin
+import app.teleplay.core.testing.BackToEnglish
 import app.teleplay.core.testing.FakeNode
 import app.teleplay.core.testing.errorResponse
 import app.teleplay.core.testing.test
@@ -25,11 +27,13 @@ import org.junit.jupiter.api.AfterEach
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.extension.ExtendWith
 import org.junit.jupiter.api.io.TempDir
 import java.io.File
 import java.util.concurrent.CountDownLatch
 
 /** The whole core against a node that only has fixed responses. */
+@ExtendWith(BackToEnglish::class)
 class StoredDataTest {
     @TempDir
     lateinit var directory: File
@@ -106,6 +110,15 @@ class StoredDataTest {
     fun `the app learns of the PIN through a node that does not know profiles`() = test {
         storeFirstRelease("/api/auth/me" to """{"id":1,"has_pin":true}""")
         tv.app.state.first { it.account?.hasPin == true }
+    }
+
+    @Test
+    fun `the device remembers a language that an older server cannot store`() = test {
+        storeFirstRelease()
+        tv.send(AppEvent.Run(ServerEffect.ChooseLanguage("es")))
+        tv.await { state -> state.language.takeIf { it.tag == "es" } }
+        tv.kill()
+        assertEquals("es", RunningApp(directory, isTv = true, node.origin).apply { kill() }.app.state.value.language.tag)
     }
 
     @Test

@@ -99,7 +99,7 @@ class LibraryTest {
     fun `a failure keeps what was shown, and says that it may be outdated`() {
         val page = Driver().send(LibraryEvent.Answered(Query.Home, Answer(null, Problem.unreachable(), 0))).state.page
         assertNotNull(page.row("outdated"))
-        assertNotNull(page.row("Continue watching"))
+        assertNotNull(page.row("continue"))
     }
 
     @Test

@@ -148,7 +148,7 @@ class ListsTest {
     @Test
     fun `an m3u file plays what was found, and becomes a list only on request`() {
         val driver = library.driver().send(LibraryEvent.OpenFile(library.m3u))
-        assertEquals("4 titles, 1 not found", driver.state.page.text)
+        assertEquals("4 titles · 1 not found", driver.state.page.text)
         assertNull(driver.tap("Lost song").state.playback)
         assertEquals(listOf(1, 2), driver.tap("Play").playback.queue?.songs?.map { it.id })
         assertEquals(listOf(ListChange.Create("Trip", fromFile = 90)), driver.press("Back").tap("Save as list").type("Trip").changes())

@@ -80,7 +80,7 @@ class WorksTest {
         val rows = driver.state.page.rows.drop(1).map { it.title to it.shape }
         val posters = listOf("New films" to CardShape.Poster, "New series" to CardShape.Poster, "New albums" to CardShape.Square)
         assertEquals(listOf("Continue watching" to CardShape.Wide) + posters + ("Recently added" to CardShape.Wide), rows)
-        assertEquals(listOf("Film 7"), driver.row("Recently added"))
+        assertEquals(listOf("Film 7"), driver.row("recent"))
     }
 
     @Test
@@ -182,6 +182,6 @@ class WorksTest {
     @Test
     fun `what is spoken is searched`() {
         val driver = driver().press("Search Up Ok")
-        assertEquals(listOf("Dune", "Harbour"), driver.send(driver.effectsOf<DeviceEffect.Listen>().single().then("dune")).row("Films and series"))
+        assertEquals(listOf("Dune", "Harbour"), driver.send(driver.effectsOf<DeviceEffect.Listen>().single().then("dune")).row("works"))
     }
 }

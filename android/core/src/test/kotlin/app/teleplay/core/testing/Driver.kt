@@ -17,16 +17,19 @@ import app.teleplay.core.state.initialState
 import app.teleplay.core.state.reduce
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.Preferences
+import app.teleplay.core.text.Languages
 import org.junit.jupiter.api.DynamicTest
 
 /** Runs the reducers with a clock of its own. After each event it checks that the focus is on an item. */
 class Driver(
     isTv: Boolean = true,
     accounts: List<Account> = listOf(sampleAccount),
+    languages: Languages = Languages.onlyEnglish,
+    language: String = "en",
     private val library: (Query) -> Content? = { if (it == Query.Home) sampleHome else null },
 ) {
     var now = 1_000_000L
-    var state = initialState(isTv, accounts, Preferences())
+    var state = initialState(isTv, accounts, Preferences(), languages, listOf(language))
     val effects = ArrayList<Effect>()
 
     init {

@@ -71,5 +71,5 @@ class LargeLibrary(alphabet: String = LATIN, crowded: Char = 'M') {
         files = listOfNotNull(work.play),
     )
 
-    fun driver(isTv: Boolean = true, account: Account = sampleAccount) = Driver(isTv, listOf(account), ::answer)
+    fun driver(isTv: Boolean = true, account: Account = sampleAccount) = Driver(isTv, listOf(account), library = ::answer)
 }
