@@ -167,6 +167,9 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 	if err := db.Works().Regroup(ctx); err != nil {
 		b.Fatal(err)
 	}
+	if strings.HasPrefix(p.url, "postgres:") {
+		execute(b, raw, `ANALYZE files, works`) // the earlier statistics say that there is no work at all
+	}
 	message := int32(5_000_000)
 	upload := func() error {
 		message++

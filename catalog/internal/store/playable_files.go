@@ -75,6 +75,10 @@ func (f Playable) Summary() (s teleplay.FilmSummary) {
 // PlayableFiles returns those playable files of a selection that the user sees, by their works and in
 // their order there. A work without an entry is not visible.
 func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
+	playable := IsPlayable
+	if s.ByID { // PostgreSQL would read a whole index of works, if its statistics are older than the works
+		playable = `coalesce(f.work_id, 0) <> 0 AND ` + hasPlayableRole
+	}
 	files, err := List(t, func(s Scanner) (f Playable, err error) {
 		var kind teleplay.FileKind
 		err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, &f.Work, &f.Role, &f.Order, &f.Season,
@@ -89,7 +93,7 @@ func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), `+IsBook+`, f.file_type, f.last_episode,
 		coalesce(CASE WHEN f.role = 'special' THEN (SELECT e.airs_before FROM work_episodes e WHERE e.file_id = f.id) END, 0),
 		f.file_name, f.work_order, f.height, f.missing_at IS NOT NULL, f.created_at, f.summary, `+selectState+`
-		FROM files f `+s.Index+joinProgress+s.Where+` AND `+IsPlayable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
+		FROM files f `+s.Index+joinProgress+s.Where+` AND `+playable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
 	byWork := map[int32][]Playable{}
 	for _, f := range files {
 		if v.SeesFile(f.FileRef) {

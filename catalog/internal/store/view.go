@@ -207,7 +207,9 @@ func (v *View) seenOf(t *Tx, ids []int32) (seen []int32, err error) {
 func (v *View) Owners() []int32 { return append(slices.Sorted(maps.Keys(v.Trees)), v.Person) }
 
 // IsPlayable is an SQL condition: the file f makes its work visible. Extras and companions do not.
-const IsPlayable = `f.work_id IS NOT NULL AND f.role IN ('version', 'part', 'episode', 'special', 'song')`
+const IsPlayable = `f.work_id IS NOT NULL AND ` + hasPlayableRole
+
+const hasPlayableRole = `f.role IN ('version', 'part', 'episode', 'special', 'song')`
 
 // SeesWork reports whether the user may see a work: that is so if the user sees one of its playable files.
 func (v *View) SeesWork(t *Tx, id int32) (bool, error) {

@@ -8,11 +8,15 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
 // maxQualities is how many files of the same numbered video Next compares.
 const maxQualities = 20
+
+// nearFiles is how many files of a series Next looks at before it reads all of them.
+const nearFiles = 8
 
 // Next returns the file to play after the file id, or nil if there is none. After an episode or a part of
 // a film, it is the next one of its work that the user sees. After a song, it is the next song of its
@@ -39,17 +43,60 @@ func (r workReader) next(f teleplay.File) (*teleplay.File, error) {
 		}
 		return next, err
 	}
-	files, err := r.filesOf(f.Work.ID)
-	all, at := stepsAround(f.ID, f.Work.Role, files[f.Work.ID])
-	if err != nil || at < 0 {
+	near, err := r.filesNear(f)
+	if err != nil {
 		return nil, err
 	}
-	played := all[at][slices.IndexFunc(all[at], func(v store.Playable) bool { return v.ID == f.ID })]
-	if at = all.after(at, played.LastEpisode); at == len(all) {
+	played, rest := stepsAfter(f, near)
+	if !slices.ContainsFunc(rest, func(s step) bool { return s[0].Role == teleplay.RoleEpisode }) {
+		all, err := r.filesOf(f.Work.ID)
+		if err != nil {
+			return nil, err
+		}
+		played, rest = stepsAfter(f, all[f.Work.ID])
+	}
+	if len(rest) == 0 {
 		return nil, nil
 	}
-	next, err := r.t.File(r.view.User, all[at].choose(played).ID)
+	next, err := r.t.File(r.view.User, rest[0].choose(played).ID)
 	return &next, err
+}
+
+// stepsAfter returns the entry of f among some files of its work, and the steps that follow it.
+func stepsAfter(f teleplay.File, files []store.Playable) (played store.Playable, rest steps) {
+	all, at := stepsAround(f.ID, f.Work.Role, files)
+	if at < 0 {
+		return played, nil
+	}
+	played = all[at][slices.IndexFunc(all[at], func(v store.Playable) bool { return v.ID == f.ID })]
+	return played, all[all.after(at, played.LastEpisode):]
+}
+
+// filesNear returns the files of an episode, of the next few episodes and of all specials, because a series can have
+// thousands. For another file it returns nothing.
+func (r workReader) filesNear(f teleplay.File) ([]store.Playable, error) {
+	if f.Work.Role != teleplay.RoleEpisode {
+		return nil, nil
+	}
+	ids, err := idsNear(r.t, f)
+	if err != nil {
+		return nil, err
+	}
+	files, err := r.t.PlayableFiles(r.view, store.Selection{
+		Where: `WHERE f.deleted_at IS NULL AND ` + r.t.DB.Dialect.InList("f.id", "$2"),
+		Args:  []any{r.view.User, sqldb.JSONList(ids...)},
+		ByID:  true,
+	})
+	sortVersions(files[f.Work.ID])
+	return files[f.Work.ID], err
+}
+
+func idsNear(t *store.Tx, f teleplay.File) ([]int32, error) {
+	const ofWork = ` FROM files WHERE work_id = $1 AND `
+	const fromHere = ofWork + `work_order >= (SELECT work_order FROM files WHERE id = $2)`
+	last := `SELECT max(work_order) FROM (SELECT work_order` + fromHere + ` ORDER BY work_order` + store.Limit(0, nearFiles) + `) near`
+	specials := `SELECT id` + ofWork + `role = 'special' AND deleted_at IS NULL`
+	return store.List(t, store.ScanID, `SELECT id`+fromHere+` AND work_order <= (`+last+`) UNION ALL `+specials, f.Work.ID, f.ID)
 }
 
 // continuesInWork reports whether the work of a file decides what comes after it.
