@@ -17,6 +17,7 @@ var (
 	LastSeen    = lastSeen
 
 	RestoredTrashNotice = restoredTrashNotice
+	KeepName            = keepName
 )
 
 // UseParts moves the options into the field Parts, where a test can add what only the server sets.

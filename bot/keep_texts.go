@@ -4,8 +4,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
 // keepLabels returns the texts of the buttons that keep a target and that stop it.
@@ -37,6 +39,7 @@ var privateKeeps = map[athome.Kind]texts.Message{
 	athome.Season: texts.New("A private season"),
 	athome.Series: texts.New("A private series"),
 	athome.Folder: texts.New("A private folder"),
+	athome.List:   texts.New("A private list"),
 }
 
 // keepName returns the name of a keep for people.
@@ -46,8 +49,14 @@ func keepName(l *texts.Language, k athome.Keep) string {
 		return l.Text(privateKeeps[k.Kind])
 	case k.Kind == athome.Season:
 		return l.T("{title}, season {number}", texts.Values{"title": safeText(k.Name), "number": k.Target.Season})
-	case l != nil && k.Kind == athome.File && len(k.Files) > 0 && episodeNumber(l, k.Files[0].Work) != "": // Name has an English number
-		return joinFacts(l.Isolate(shortName(oneLine(k.Files[0].Work.Title))), episodeNumber(l, k.Files[0].Work))
+	case k.Target.List == lists.WatchLater:
+		return l.T("Watch later")
+	case k.Target.List == lists.Favorites:
+		return l.T("Favourites")
+	case l != nil && k.Kind == athome.File && len(k.Files) > 0 && k.Files[0].Kind == teleplay.Video && k.Files[0].Title().IsEpisode():
+		t := k.Files[0].Title() // Name has the number in English
+		number := episodeNumber(l, &teleplay.FileWork{Role: teleplay.RoleEpisode, Season: t.Season, Episode: t.Episode})
+		return joinFacts(l.Isolate(shortName(oneLine(t.Series))), number, l.Isolate(shortName(oneLine(t.Title))))
 	}
 	return safeText(k.Name)
 }

@@ -117,3 +117,11 @@ func TestListOfKeepsInTheChat(t *testing.T) {
 		h.follow(bob, secret, "Show the file", "|Keep at home|")
 	}, withKeeper)
 }
+
+func TestNamesOfPrivateKeeps(t *testing.T) {
+	for _, kind := range []athome.Kind{athome.File, athome.Folder, athome.Season, athome.Series, athome.List} {
+		if name := bot.KeepName(nil, athome.Keep{Kind: kind}); name != "A private "+string(kind) {
+			t.Errorf("a private %s is called %q", kind, name)
+		}
+	}
+}

@@ -90,8 +90,9 @@ func (c *crawler) crawlLibrary() {
 	c.visitNew()
 	c.open("separate:" + id(c.files(ann)[0].ID))
 	c.press(ann, "confirmdelfile:"+id(c.files(ann)[0].ID))
-	c.write("/trash")
-	for _, data := range []string{"emptytrash", "confirmdelfile:1", "people:1"} {
+	c.say(ann, "/trash") // its buttons are pressed later, so that the trash is not empty now
+	shared := c.addFolder(ann, "Наша", teleplay.Share{})
+	for _, data := range []string{"emptytrash", "sharewith:" + id(shared.ID) + ":0", "workfiles:1:1", "confirmdelfile:1", "people:1"} {
 		c.open(data)
 	}
 }
@@ -142,14 +143,14 @@ func (c *crawler) crawlFailures() {
 }
 
 // notOurs matches what has Latin letters in each language: links, commands, the names in the crawl, and the words for another program.
-var notOurs = regexp.MustCompile(`https?://\S+|/[a-z_]+|S0\dE0\d|\.m(kv|p3)|Ann|Bob|CineBay|Chrome|` + teleplay.OtherProgramNotice)
+var notOurs = regexp.MustCompile(`https?://\S+|/[a-z_]+|S0\dE0\d|\.m(kv|p3)|localhost|Ann|Bob|CineBay|Chrome|` + teleplay.OtherProgramNotice)
 
 func TestViewerReadsNoEnglish(t *testing.T) {
 	paths := []string{"Сериал/Тьма S01E01.mkv", "Сериал/Тьма S02E01.mkv"}
 	for n := range 6 {
 		paths = append(paths, fmt.Sprintf("Кот (200%d).mkv", n))
 	}
-	withWorks(t, paths, func(t *testing.T, h *testBot, files map[string]teleplay.File) {
+	withWorks(t, paths, func(t *testing.T, h *testBot, _ map[string]teleplay.File) {
 		c, channels := &crawler{testBot: h, pressed: map[string]bool{}, words: map[string]int{}}, &testChannels{}
 		h.stop()
 		o := &h.options

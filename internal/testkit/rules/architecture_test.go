@@ -29,7 +29,7 @@ var allowedImports = map[string][]string{
 	"node/media":    {"", "internal/media/container", "internal/media/facts", "internal/media/length"},
 	"node/peer":     {"", "cache/sum"},
 	"thumbnail":     {""},
-	"bot":           {"", "internal/texts/languages", "internal/attach", "internal/access", "internal/keep/athome", "internal/ingest", "internal/ingest/pieces", "internal/ingest/words", "internal/server/botparts", "internal/works", "internal/works/details"},
+	"bot":           {"", "internal/works/lists", "internal/texts/languages", "internal/attach", "internal/access", "internal/keep/athome", "internal/ingest", "internal/ingest/pieces", "internal/ingest/words", "internal/server/botparts", "internal/works", "internal/works/details"},
 	"backup":        {"", "internal/ingest", "internal/move/homecopy"},
 	"node/api":      {"", "internal/texts/languages", "internal/move", "internal/attach", "internal/access", "internal/apps/apk", "internal/keep/athome", "internal/media/convert", "internal/works/details", "internal/works/lookup", "internal/media/facts", "internal/media/hls", "internal/keep", "internal/library", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/ingest/sources", "node", "node/media", "subtitle", "thumbnail", "internal/works", "internal/server/apiparts", "internal/media/skips", "internal/works/lists"},
 	"subtitle":      {"internal/media/charset"},
