@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/cryptotest"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -79,6 +80,7 @@ func (c *crawler) crawlLibrary() {
 		c.write("/" + command.Name)
 	}
 	c.sendPiece("Кит.mkv.001", "", 9, 0)
+	c.visitNew()
 	c.sendPiece("Кит.mkv.002", "", 9, 0)
 	c.visitNew()
 	c.sendAtOnce(func() {
@@ -88,13 +90,15 @@ func (c *crawler) crawlLibrary() {
 		c.sendPiece("Слон.mkv", "", teleplay.MaxFileSize+1, 0)
 	})
 	c.visitNew()
-	c.open("separate:" + id(c.files(ann)[0].ID))
 	c.press(ann, "confirmdelfile:"+id(c.files(ann)[0].ID))
 	c.say(ann, "/trash") // its buttons are pressed later, so that the trash is not empty now
 	shared := c.addFolder(ann, "Наша", teleplay.Share{})
 	for _, data := range []string{"emptytrash", "sharewith:" + id(shared.ID) + ":0", "workfiles:1:1", "confirmdelfile:1", "people:1"} {
 		c.open(data)
 	}
+	c.open("saveto:" + id(c.addFolder(bob, "Дары", teleplay.Share{CanAdd: true}).ID))
+	c.sendPiece("Дар.mkv", "", 9, 0)
+	c.visitNew()
 }
 
 func (c *crawler) crawlLogins(user teleplay.User) {
@@ -146,6 +150,7 @@ func (c *crawler) crawlFailures() {
 var notOurs = regexp.MustCompile(`https?://\S+|/[a-z_]+|S0\dE0\d|\.m(kv|p3)|localhost|Ann|Bob|CineBay|Chrome|` + teleplay.OtherProgramNotice)
 
 func TestViewerReadsNoEnglish(t *testing.T) {
+	cryptotest.SetGlobalRandom(t, 1) // files of the same moment are listed by their random ids
 	paths := []string{"Сериал/Тьма S01E01.mkv", "Сериал/Тьма S02E01.mkv"}
 	for n := range 6 {
 		paths = append(paths, fmt.Sprintf("Кот (200%d).mkv", n))
@@ -158,7 +163,7 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		o.Allowed, o.WebBase, o.Postponed, o.EmptyTrash = []int64{bob, ann}, "http://localhost", h.db, h.db.EmptyTrash
 		o.Parts.Channels, o.Parts.ChannelMessages = channels, &botparts.ChannelMessages{}
 		user := h.setTelegramLanguage(ann, textstest.Tag)
-		h.addFolder(bob, "Общая", teleplay.Share{Member: user.ID, CanAdd: true})
+		h.addFolder(bob, "Общая", teleplay.Share{Member: user.ID})
 		h.run()
 
 		c.crawlLibrary()

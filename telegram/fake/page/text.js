@@ -27,5 +27,5 @@ function wrap(e, node, text, oncommand) {
   if (e.type === 'spoiler') return el('span', { className: 'spoiler', tabIndex: 0 }, node);
   if (e.type === 'bot_command') return el('button', { type: 'button', className: 'command', dir: 'ltr', title: `Send ${text}`, onclick: () => oncommand(text) }, node);
   const url = safe(e.type === 'text_link' || e.type === 'text_url' ? e.url : e.type === 'url' ? text : '');
-  return url ? el('a', { href: url, target: '_blank', rel: 'noopener' }, node) : node;
+  return url ? el('a', { href: url, dir: 'auto', target: '_blank', rel: 'noopener' }, node) : node;
 }
