@@ -12,6 +12,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/textstest"
 )
 
@@ -56,7 +57,7 @@ func (l *library) Suspects(_ context.Context, ids []int32, posts []teleplay.Post
 	}), nil
 }
 
-func (l *library) TellOwners(context.Context, time.Duration, time.Duration, int, func([]string, int) string) error {
+func (l *library) TellOwners(context.Context, time.Duration, time.Duration, int, func(*texts.Language, []string, int) string) error {
 	l.told = append(l.told, len(l.missing))
 	return nil
 }

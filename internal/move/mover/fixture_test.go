@@ -23,6 +23,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 const (
@@ -297,7 +298,7 @@ func (w *world) wantPosted(files ...teleplay.File) {
 
 func (w *world) wantNotices(count int) {
 	w.t.Helper()
-	check(w.db.Parts().PostChecks.TellOwners(w.t.Context(), 0, 0, 1, func([]string, int) string { return "missing" }))
+	check(w.db.Parts().PostChecks.TellOwners(w.t.Context(), 0, 0, 1, func(*texts.Language, []string, int) string { return "missing" }))
 	notices := slices.DeleteFunc(must(w.db.Parts().UnsentReplies(w.t.Context(), 100)), func(o teleplay.Owed) bool { return o.Message > 0 })
 	if len(notices) != count {
 		w.t.Errorf("the bot has the notices %+v, want %d", notices, count)
