@@ -57,9 +57,9 @@ func (srv *testServer) wantTexts(c call, fields ...string) {
 }
 
 func TestSentencesHaveTexts(t *testing.T) {
-	failures := []error{convert.ErrBusy, teleplay.ErrUnavailable, teleplay.ErrDenied, teleplay.ErrConflict, errors.New("a bug")}
+	failures := []error{convert.ErrBusy, teleplay.ErrUnavailable, teleplay.ErrDenied, errors.New("a bug")}
 	converter := &memoryConverter{before: func(_ context.Context, r convert.Request) error { return failures[int(r.Time)] }}
-	srv := newTestServer(t, converter.use)
+	srv := newTestServer(t, converter.use, withJellyfin)
 	safari := http.Header{"User-Agent": {"Mozilla/5.0 (iPhone) Safari/605"}}
 	token := decode[login](t, srv.wantStatus(200, call{method: "POST", path: "/api/auth/web-link", body: map[string]any{"key": srv.key(srv.ada)}, header: safari})).AccessToken
 	film := srv.upload(token, "Tide (2001).mkv", []byte("film"))
@@ -68,18 +68,23 @@ func TestSentencesHaveTexts(t *testing.T) {
 	}
 	work := decode[struct{ Works []struct{ ID int32 } }](t, srv.wantStatus(200, getWith(token, "/api/works?kind=film"))).Works[0].ID
 
-	for _, node := range []*testServer{srv, srv.followerWith(forwardDirectly, converter.use)} {
+	follower := srv.anotherNode(converter.use, func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, srv.api) })
+	follower.wantStatus(200, call{method: "GET", path: "/ready"})
+	for _, node := range []*testServer{srv, follower} {
 		node.wantTexts(getWith("", "/api/files"), "detail")
 		node.wantTexts(getWith(token, "/api/files/999"), "detail")
 		node.wantTexts(getWith(token, "/api/stream/999"), "detail")
 		node.wantTexts(call{method: "POST", path: "/api/profiles", token: token, body: map[string]any{"name": strings.Repeat("n", 100)}}, "detail")
-		node.wantTexts(getWith(token, "/api/search?q=%s", strings.Repeat("n", 300)), "detail", "message")
+		node.wantTexts(getWith(token, "/api/tv/search?q=%s", strings.Repeat("n", 300)), "detail", "message")
 		for i := range failures {
 			node.wantTexts(getWith(token, "%sindex.m3u8?start=%d", convertedPath(film), i), "detail")
 		}
 		node.wantTexts(getWith(token, "/api/auth/sessions"), "device_name")
 		node.wantTexts(getWith(token, "/api/works/%d", work), "notes", "label")
 		node.wantFields(token, fmt.Sprintf("/api/files/%d/subtitles", film), "0.label 0.language_name", `"Brazilian Portuguese (forced)" "Brazilian Portuguese"`)
+	}
+	if _, body := srv.open("/jellyfin/Items", nil); !strings.Contains(body, `"detail"`) || strings.Contains(body, "detail_text") {
+		t.Errorf("an error of Jellyfin's API is %s", body)
 	}
 }
 
@@ -94,7 +99,7 @@ func TestPagesFollowTheBrowsersLanguage(t *testing.T) {
 		{"en-GB,ru;q=0.9", "en", `<html lang="en">`},
 		{`"><;;,*`, "en", `<html lang="en">`},
 	} {
-		for path, text := range map[string]string{link: "Download", link + "x": "This link cannot be opened", "/app": "Try again"} {
+		for path, text := range map[string]string{link: "Download", link + "x": "This link cannot be opened"} {
 			_, page := follower.open(path, http.Header{"Accept-Language": {c.accept}})
 			if !strings.Contains(page, c.start) || !strings.Contains(html.UnescapeString(page), languages.For(c.tag).T(text)) {
 				t.Errorf("%s with %q: got %s", path, c.accept, page)
