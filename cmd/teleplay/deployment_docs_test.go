@@ -80,7 +80,9 @@ func TestPathsAndSettingsInOperatorPagesExist(t *testing.T) {
 // TestSymptomsAreRealMessages checks that the code has each text that TROUBLESHOOTING.md quotes.
 func TestSymptomsAreRealMessages(t *testing.T) {
 	var code strings.Builder
-	code.WriteString(readRepoFile(t, "web/src/lib/texts/player.ts") + readRepoFile(t, "web/src/lib/texts/common.ts"))
+	for _, name := range []string{"common", "player", "stats"} {
+		code.WriteString(readRepoFile(t, "web/src/lib/texts/"+name+".ts"))
+	}
 	for _, dir := range []string{"backup", "catalog", "cmd/teleplay", "internal", "node/api", "ring", "telegram"} {
 		err := filepath.WalkDir(filepath.Join("../..", dir), func(file string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
