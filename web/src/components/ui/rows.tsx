@@ -1,5 +1,6 @@
 import type { LucideIcon } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { joinFacts } from '@/lib/language/lists'
 import styles from './rows.module.css'
 
 /** A list of rows in a frame. */
@@ -26,7 +27,7 @@ export function Row({ icon: Icon, picture, name, facts, below, children }: RowPr
       {Icon ? <Icon size={22} strokeWidth={1.6} aria-hidden="true" /> : picture}
       <div className={styles.text}>
         <bdi>{name}</bdi>
-        <p>{facts.filter(Boolean).join(' · ')}</p>
+        <p>{joinFacts(facts)}</p>
         {below}
       </div>
       {children}

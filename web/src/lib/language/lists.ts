@@ -13,3 +13,8 @@ export function formatList(names: readonly string[], word?: 'and' | 'or'): strin
     ? items.join(', ')
     : formats[word ?? 'and']().format(items)
 }
+
+/** Joins the facts that are not empty: "2019 · 1 h 52 min". Each keeps its place, whatever its direction. */
+export function joinFacts(facts: readonly (string | number | false | null | undefined)[]): string {
+  return facts.filter(Boolean).map(String).map(isolate).join(' · ')
+}

@@ -1,3 +1,4 @@
+import { isEnglish } from '@/lib/language/current'
 import type { Box } from '@/lib/nearest'
 import type { Preferences } from '@/lib/preferences'
 
@@ -28,6 +29,7 @@ export interface Look extends Pick<Preferences, 'view' | 'density'> {
 const CARD_WIDTH = { small: 9.5, medium: 13.5, large: 19 }
 const ROW_HEIGHT = { small: 3, medium: 4, large: 5.5 }
 const TEXT_HEIGHT = 4.5
+const SECOND_LINE_OF_FACTS = 0.75
 const PLOT_HEIGHT = 2.75
 const PHONE_COLUMNS = { small: 3, medium: 2, large: 1 }
 
@@ -79,7 +81,8 @@ export function layoutOf(listWidth: number, rem: number, { view, density, shape 
     ? card.phone[density]
     : Math.min(fitting, isWall(shape) ? MOST_POSTERS : MOST_COLUMNS)
   const stepX = (listWidth + gap) / columns
-  const height = (stepX - gap) * card.picture + card.text * rem
+  const text = card.text > 0 && !isEnglish() ? card.text + SECOND_LINE_OF_FACTS : card.text
+  const height = (stepX - gap) * card.picture + text * rem
   const stepY = height + (card.text > 0 ? 0.5 * rem : gap)
   return { columns, width: stepX - gap, height, stepX, stepY }
 }

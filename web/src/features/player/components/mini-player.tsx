@@ -5,6 +5,7 @@ import { IconButton } from '@/components/ui/button'
 import { SongCover } from '@/components/ui/song'
 import { paths } from '@/config/paths'
 import { formatTime } from '@/lib/format'
+import { joinFacts } from '@/lib/language/lists'
 import { titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts } from '@/lib/texts/player'
@@ -51,9 +52,7 @@ function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
     if (why !== undefined) return causeOf(why)
     if (ended && next && unattended.get()) return texts.stillWatching
     if (!film && next) return texts.upNext(headingOf(next))
-    return [file.song?.artist, `${formatTime(time)} / ${formatTime(duration)}`]
-      .filter(Boolean)
-      .join(' · ')
+    return joinFacts([file.song?.artist, `${formatTime(time)} / ${formatTime(duration)}`])
   }
 
   const link = { to: paths.watch, params: { fileId: file.id } }

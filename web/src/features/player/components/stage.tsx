@@ -2,6 +2,7 @@ import type { ComponentProps, ReactNode } from 'react'
 import { ROOT } from '@/config/paths'
 import { codeOf, namesInWork } from '@/lib/episodes'
 import { formatTaken } from '@/lib/format'
+import { joinFacts } from '@/lib/language/lists'
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import { playerTexts } from '@/lib/texts/player'
 import { headingOf } from '../core/episodes'
@@ -30,9 +31,7 @@ export function Stage({ file, children, bare, ...handlers }: StageProps) {
           <h1 className={styles.title} dir="auto">
             {title}
           </h1>
-          <p className={styles.facts}>
-            <bdi>{factsOf(file).join(' · ')}</bdi>
-          </p>
+          <p className={styles.facts}>{joinFacts(factsOf(file))}</p>
         </div>
       </header>
       {children}

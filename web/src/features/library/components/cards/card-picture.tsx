@@ -3,6 +3,7 @@ import { KindIcon } from '@/components/ui/kind-icon'
 import { Poster } from '@/components/ui/poster'
 import { classes } from '@/lib/classes'
 import { formatTime, spokenTime } from '@/lib/format'
+import { joinFacts } from '@/lib/language/lists'
 import { coverOf, type Folder, type MediaFile, watchedPart } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import type { Item } from '../../core/item'
@@ -87,7 +88,7 @@ export function CardPicture({ item, small = false, plain = false, label }: CardP
     )
   }
   const { file } = item
-  const tracks = small ? '' : (label ?? trackFactsOf(file).join(' · '))
+  const tracks = small ? '' : (label ?? joinFacts(trackFactsOf(file)))
   return (
     <div className={card.frame}>
       <FilePoster file={file} small={small} />

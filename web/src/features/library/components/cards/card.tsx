@@ -2,6 +2,7 @@ import { Check, GripVertical } from 'lucide-react'
 import { type CSSProperties, memo, type MouseEvent } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { classes } from '@/lib/classes'
+import { joinFacts } from '@/lib/language/lists'
 import { cardTexts } from '@/lib/texts/library'
 import { markWords } from '@/lib/words'
 import { prepareSoon } from '../../api/prepare'
@@ -132,7 +133,7 @@ export const Card = memo(function Card(props: CardProps) {
           </span>
         </a>
         <p className={styles.facts}>
-          {isKept(item) ? <KeptFacts item={item} facts={facts} /> : facts.join(' · ')}
+          {isKept(item) ? <KeptFacts item={item} facts={facts} /> : joinFacts(facts)}
         </p>
         {plot && !row && (
           <p className={styles.plot} dir="auto">

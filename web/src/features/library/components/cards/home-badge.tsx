@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { ArrowDownToLine, House } from 'lucide-react'
 import { classes } from '@/lib/classes'
 import { isComplete, type Keep, keepPercent, keepState } from '@/lib/keeps'
+import { joinFacts } from '@/lib/language/lists'
 import { keepTexts as texts } from '@/lib/texts/keeps'
 import { connectionQuery } from '../../api/connection'
 import { useKeepsOf } from '../../api/keeps'
@@ -68,7 +69,7 @@ function Badge({ label, fetching, text }: BadgeProps) {
 /** What the card of a kept item says below its title: the time left, until it is complete. */
 export function KeptFacts({ item, facts }: { item: Item; facts: string[] }) {
   const keep = useKeepOf(item)
-  return keep === undefined || isComplete(keep) ? facts.join(' · ') : keepState(keep)
+  return keep === undefined || isComplete(keep) ? joinFacts(facts) : keepState(keep)
 }
 
 function useKeepOf(item: Item): Keep | undefined {

@@ -5,6 +5,7 @@ import { Meter } from '@/components/ui/meter'
 import { Buttons, Page } from '@/components/ui/page'
 import { SongRow } from '@/components/ui/song'
 import { paths } from '@/config/paths'
+import { joinFacts } from '@/lib/language/lists'
 import { type MediaFile, songsOf, titleOf } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import { musicTexts as texts } from '@/lib/texts/music'
@@ -73,7 +74,7 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
           <Link to={paths.music} search={{ artist: album.artist ?? '' }} className={styles.artist}>
             <bdi>{artistOf(album)}</bdi>
           </Link>
-          {['', ...facts.filter(Boolean)].join(' · ')}
+          {` · ${joinFacts(facts)}`}
         </p>
         {begun && duration !== null && (
           <div className={styles.heard}>

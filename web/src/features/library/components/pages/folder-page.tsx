@@ -6,6 +6,7 @@ import { Button, buttonClass } from '@/components/ui/button'
 import { paths, ROOT } from '@/config/paths'
 import { useChannels } from '@/lib/channels'
 import { keepProgress } from '@/lib/keeps'
+import { joinFacts } from '@/lib/language/lists'
 import type { Folder } from '@/lib/media-file'
 import { commandTexts } from '@/lib/texts/commands'
 import { screenNames } from '@/lib/texts/common'
@@ -93,7 +94,7 @@ export function FolderPage({ id }: { id: number }) {
           <ListHeader
             title={name}
             above={path && folder && <Breadcrumb above={path.slice(0, -1)} />}
-            below={[count, owner, keep && keepProgress(keep)].filter(Boolean).join(' · ')}
+            below={joinFacts([count, owner, keep && keepProgress(keep)])}
             usualSort={usualSort}
           >
             {id === ROOT && (

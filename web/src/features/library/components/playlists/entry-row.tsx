@@ -5,6 +5,7 @@ import { KindIcon } from '@/components/ui/kind-icon'
 import { Buttons } from '@/components/ui/page'
 import { Poster } from '@/components/ui/poster'
 import { formatTime } from '@/lib/format'
+import { joinFacts } from '@/lib/language/lists'
 import type { MediaFile } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import { playlistTexts as texts } from '@/lib/texts/playlists'
@@ -92,7 +93,7 @@ export function EntryRow({ entry, place, playing, onPlay, held, children }: Entr
         </div>
         <div className={styles.name}>
           <bdi title={titleOfEntry(entry)}>{titleOfEntry(entry)}</bdi>{' '}
-          <small>{factsOfEntry(entry).filter(Boolean).join(' · ')}</small>
+          <small>{joinFacts(factsOfEntry(entry))}</small>
         </div>
       </button>
       {children}

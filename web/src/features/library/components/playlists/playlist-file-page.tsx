@@ -7,6 +7,7 @@ import { Page, PageHeader } from '@/components/ui/page'
 import { toastError } from '@/components/ui/toast'
 import { listPath } from '@/config/paths'
 import { download } from '@/lib/download'
+import { joinFacts } from '@/lib/language/lists'
 import type { MediaFile } from '@/lib/media-file'
 import { commandTexts } from '@/lib/texts/commands'
 import { listTexts } from '@/lib/texts/library'
@@ -37,7 +38,7 @@ export function PlaylistFilePage({ id, playing }: { id: number; playing?: MediaF
     playFiles(tools, found, entries.slice(0, place).filter((entry) => entry.file).length)
   return (
     <Page name={name} busy={query.isPending}>
-      <PageHeader title={name} below={facts.filter(Boolean).join(' · ')}>
+      <PageHeader title={name} below={joinFacts(facts)}>
         {found.length > 0 && (
           <>
             <PlayButtons

@@ -12,6 +12,7 @@ import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { isNotFound } from '@/lib/api-error'
 import { keepState } from '@/lib/keeps'
+import { joinFacts } from '@/lib/language/lists'
 import type { MediaFile } from '@/lib/media-file'
 import { keepTexts } from '@/lib/texts/keeps'
 import { cardTexts, dialogTexts, listTexts } from '@/lib/texts/library'
@@ -67,7 +68,7 @@ function Header({ list }: { list: Schemas['List'] }) {
   const play = (shuffle: boolean) =>
     void readQueue(id, { shuffle }).then((files) => playFiles(tools, files), toastError)
   return (
-    <PageHeader title={name} below={facts.filter(Boolean).join(' · ')}>
+    <PageHeader title={name} below={joinFacts(facts)}>
       {count > 0 && <PlayButtons onPlay={play} />}
       {!tools.watchOnly && kind !== 'collection' && (
         <Button

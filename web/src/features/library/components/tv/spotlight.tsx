@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { titleInWork } from '@/lib/episodes'
+import { joinFacts } from '@/lib/language/lists'
 import { workTexts } from '@/lib/texts/works'
 import { useDebounced } from '@/lib/use-debounced'
 import { workQuery } from '../../api/works'
@@ -65,7 +66,7 @@ function About({ entry: { item, title } }: { entry: Entry }) {
       <p className={styles.title} data-long={name.length > 32 || undefined} dir="auto">
         {name}
       </p>
-      {work ? <WorkFacts work={work} /> : <p>{facts.filter(Boolean).join(' · ')}</p>}
+      {work ? <WorkFacts work={work} /> : <p>{joinFacts(facts)}</p>}
       <p className={styles.plot} dir="auto">
         {episode?.plot ?? details?.plot}
       </p>

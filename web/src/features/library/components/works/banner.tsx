@@ -6,6 +6,8 @@ import { Poster } from '@/components/ui/poster'
 import { paths } from '@/config/paths'
 import { classes } from '@/lib/classes'
 import { codeOf } from '@/lib/episodes'
+import { isolate } from '@/lib/language/isolate'
+import { joinFacts } from '@/lib/language/lists'
 import { formatNumber } from '@/lib/language/numbers'
 import { useTvLayout } from '@/lib/preferences'
 import { cardTexts, seriesTexts } from '@/lib/texts/library'
@@ -109,7 +111,7 @@ export function WorkFacts({ work, linked, onAge }: WorkFactsProps) {
           cardTexts.episodes(episodes),
           watched_episodes > 0 && seriesTexts.watched(watched_episodes),
         ]
-  const facts = [year, ...size].filter(Boolean).join(' · ')
+  const facts = joinFacts([year, ...size])
   const rating = work.audience_rating ? formatNumber(work.audience_rating, 1) : undefined
   const wall = kind === 'film' ? paths.films : paths.series
   return (
@@ -140,11 +142,11 @@ export function WorkFacts({ work, linked, onAge }: WorkFactsProps) {
         <Fragment key={genre}>
           {i > 0 ? ', ' : facts && ' · '}
           {linked ? (
-            <Link to={wall} search={{ genre }}>
+            <Link to={wall} search={{ genre }} dir="auto">
               {genre}
             </Link>
           ) : (
-            genre
+            isolate(genre)
           )}
         </Fragment>
       ))}

@@ -6,7 +6,7 @@ import { Page } from '@/components/ui/page'
 import { paths } from '@/config/paths'
 import { titleInWork } from '@/lib/episodes'
 import { languageName } from '@/lib/language-name'
-import { formatList } from '@/lib/language/lists'
+import { formatList, joinFacts } from '@/lib/language/lists'
 import { type MediaFile, watchedPart } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import { trackTexts } from '@/lib/texts/player'
@@ -128,9 +128,7 @@ function Tracks({ work, file }: { work: WorkDetails; file: MediaFile }) {
           values.some(Boolean) && (
             <div key={name}>
               <dt>{name}</dt>
-              <dd>
-                <bdi>{values.filter(Boolean).join(' · ')}</bdi>
-              </dd>
+              <dd>{joinFacts(values)}</dd>
             </div>
           ),
       )}

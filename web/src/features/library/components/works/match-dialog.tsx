@@ -10,6 +10,7 @@ import { Rows } from '@/components/ui/rows'
 import { toast } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
+import { joinFacts } from '@/lib/language/lists'
 import { commonTexts } from '@/lib/texts/common'
 import { providerTexts, matchTexts as texts } from '@/lib/texts/lookups'
 import { candidatesQuery, useSetMatch } from '../../api/matches'
@@ -48,7 +49,7 @@ export function MatchDialog({ work, onClose }: { work: WorkDetails; onClose: () 
         </div>
         <div className={own.name}>
           <bdi>{name}</bdi>
-          <p>{facts.filter(Boolean).join(' · ')}</p>
+          <p>{joinFacts(facts)}</p>
         </div>
         <p className={own.plot} dir="auto">
           {plot}
