@@ -120,6 +120,7 @@ export const Card = memo(function Card(props: CardProps) {
           className={styles.link}
           title={name}
           dir="auto"
+          data-clamped
           tabIndex={tabIndex}
           draggable={false}
           data-card={props.name ?? entry.key}
@@ -136,7 +137,7 @@ export const Card = memo(function Card(props: CardProps) {
           {isKept(item) ? <KeptFacts item={item} facts={facts} /> : joinFacts(facts)}
         </p>
         {plot && !row && (
-          <p className={styles.plot} dir="auto">
+          <p className={styles.plot} dir="auto" data-clamped>
             {plot}
           </p>
         )}

@@ -67,7 +67,7 @@ function About({ entry: { item, title } }: { entry: Entry }) {
         {name}
       </p>
       {work ? <WorkFacts work={work} /> : <p>{joinFacts(facts)}</p>}
-      <p className={styles.plot} dir="auto">
+      <p className={styles.plot} dir="auto" data-clamped>
         {episode?.plot ?? details?.plot}
       </p>
     </section>

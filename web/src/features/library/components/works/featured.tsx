@@ -21,7 +21,7 @@ export function Featured({ work }: { work: Work }) {
         </h2>
         <WorkFacts work={work} />
         {plot && (
-          <p className={styles.plot} dir="auto">
+          <p className={styles.plot} dir="auto" data-clamped>
             {plot}
           </p>
         )}

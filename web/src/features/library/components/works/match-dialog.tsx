@@ -51,7 +51,7 @@ export function MatchDialog({ work, onClose }: { work: WorkDetails; onClose: () 
           <bdi>{name}</bdi>
           <p>{joinFacts(facts)}</p>
         </div>
-        <p className={own.plot} dir="auto">
+        <p className={own.plot} dir="auto" data-clamped>
           {plot}
         </p>
         <Button aria-label={texts.chooseOne(name)} onClick={() => choose(match)}>
