@@ -85,6 +85,23 @@ test('nothing of the library is read before the choice, and an adult needs the P
   ])
 })
 
+test('a PIN may be typed with Arabic or Hindi digits', async () => {
+  family({ pin: '2468' })
+  const { user } = renderApp('/')
+  await user.click(await button(/^Tom/))
+  await user.keyboard('٢٤६८{Enter}')
+  await button('Account, Tom')
+})
+
+test('an older server offers no choice of a language', async () => {
+  family({ profile: mia })
+  const { client } = renderChosen('/settings')
+  await heading('Settings')
+  expect(screen.queryByRole('heading', { name: 'Language' })).toBeNull()
+  act(() => void client.setQueryData<object>(['me'], (me) => ({ ...me, language: 'es' })))
+  await button('Language: Español')
+})
+
 test('the PIN pad says how long to wait after too many guesses', async () => {
   family({ pin: '2468' })
   server.use(failing('POST /api/auth/profile', 429, 'slow_down', { 'Retry-After': '300' }))
