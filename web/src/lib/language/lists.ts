@@ -14,7 +14,9 @@ export function formatList(names: readonly string[], word?: 'and' | 'or'): strin
     : formats[word ?? 'and']().format(items)
 }
 
+export type Fact = string | number | false | null | undefined
+
 /** Joins the facts that are not empty: "2019 · 1 h 52 min". Each keeps its place, whatever its direction. */
-export function joinFacts(facts: readonly (string | number | false | null | undefined)[]): string {
+export function joinFacts(facts: readonly Fact[]): string {
   return facts.filter(Boolean).map(String).map(isolate).join(' · ')
 }

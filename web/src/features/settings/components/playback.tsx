@@ -9,7 +9,8 @@ import styles from './settings-page.module.css'
 
 /** What the player does by itself for this profile, on all devices. */
 export function Playback() {
-  const query = useQuery(playbackQuery)
+  // While the entry is closed, nothing reads the data, so its arrival would not be noticed.
+  const query = useQuery({ ...playbackQuery, notifyOnChangeProps: 'all' })
   const change = useChangePlayback()
   if (isNotFound(query.error)) return null // an older leader
   return (

@@ -6,7 +6,7 @@ import { Page } from '@/components/ui/page'
 import { paths } from '@/config/paths'
 import { titleInWork } from '@/lib/episodes'
 import { languageName } from '@/lib/language-name'
-import { formatList, joinFacts } from '@/lib/language/lists'
+import { type Fact, formatList, joinFacts } from '@/lib/language/lists'
 import { type MediaFile, watchedPart } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import { trackTexts } from '@/lib/texts/player'
@@ -111,7 +111,7 @@ function Tracks({ work, file }: { work: WorkDetails; file: MediaFile }) {
   const subtitles = withRole(work.files, 'subtitle').map(
     (one) => one.work?.label?.split('.')[0] ?? one.file_name,
   )
-  const facts: [string, unknown[]][] = [
+  const facts: [string, Fact[]][] = [
     [texts.facts.original, [work.original_title !== work.title && work.original_title]],
     [texts.facts.picture, [media?.resolution, media?.hdr && 'HDR']],
     [
