@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { FakeNews } from '@/testing/fake-news'
+import { speak } from '@/testing/language'
 import { ApiError } from './api-error'
 import { openLive } from './events'
 
@@ -47,6 +48,13 @@ test('tells news by kind, however they are cut on their way', async () => {
     ['progress', { file_id: 5 }],
   ])
   expect(onConnected).toHaveBeenLastCalledWith(true)
+})
+
+test('the label of a changed file is translated', async () => {
+  speak('ru', { 'E{episode}': 'Серия {episode}' })
+  FakeNews.latest.say('file', { file: { file_name: '', label: 'Dark · E2' } })
+  await pass()
+  expect(onEvent).toHaveBeenCalledWith('file', { file: { file_name: '', label: 'Dark · Серия 2' } })
 })
 
 test('a stream that breaks is opened again, later each time, and then reads anew', async () => {

@@ -1,6 +1,7 @@
 import { createParser } from 'eventsource-parser'
 import type { Schemas } from './api.gen'
 import { ApiError, isSignedOut, restOf } from './api-error'
+import { translateAnswer } from './language/answers'
 import { retryPause } from './pause'
 import { poll, type PollOptions } from './polling'
 
@@ -84,7 +85,8 @@ export function openLive(options: LiveOptions): () => void {
     const texts = body.pipeThrough(new TextDecoderStream()).getReader()
     const parser = createParser({
       onEvent: ({ event = '', data }) => {
-        if (kinds.includes(event)) onEvent(event as keyof LiveEvents, JSON.parse(data) as never)
+        if (kinds.includes(event))
+          onEvent(event as keyof LiveEvents, translateAnswer(JSON.parse(data) as never))
       },
     })
     for (let first = true; ; first = false) {

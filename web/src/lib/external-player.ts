@@ -1,5 +1,6 @@
 import { saveFrom } from './download'
 import { call, read } from './http'
+import { withoutMarks } from './language/isolate'
 import type { MediaFile } from './media-file'
 
 /** Returns an address at which any player can read a file for some hours, without a login. */
@@ -32,6 +33,6 @@ export async function openInVLC(file: MediaFile): Promise<boolean> {
 /** Saves the playlist at a path of the API as a file. */
 export async function savePlaylist(path: string, name: string): Promise<void> {
   const url = URL.createObjectURL(await (await read(path, AbortSignal.timeout(30_000))).blob())
-  saveFrom(url, `${name}.m3u`)
+  saveFrom(url, `${withoutMarks(name)}.m3u`)
   setTimeout(() => URL.revokeObjectURL(url), 60_000)
 }

@@ -34,3 +34,9 @@ test('the names that the server makes up are translated, and those of users stay
   const files = [2, null].map((part) => ({ file_name: '', label: 'Dune Part 2', work: { part } }))
   expect(translateAnswer(files).map(({ label }) => label)).toEqual(['Dune Часть 2', 'Dune Part 2'])
 })
+
+test('the name of a kept episode is translated', () => {
+  speak('ru', { 'E{episode}': 'Серия {episode}' })
+  const keeps = ['file', 'folder'].map((kind) => ({ kind, name: 'Dark · E2', stored: 0 }))
+  expect(translateAnswer(keeps).map(({ name }) => name)).toEqual(['Dark · Серия 2', 'Dark · E2'])
+})

@@ -41,6 +41,8 @@ function translateField(fields: Fields, name: string, text: unknown): void {
 function translateNames(fields: Fields): void {
   const { kind, list_id } = fields
   if (typeof fields.name === 'string') {
+    // A kept file.
+    if (kind === 'file' && 'stored' in fields) fields.name = labelOf({ label: fields.name })
     if (kind === 'watch_later' || list_id === 1) fields.name = t('Watch later')
     if (kind === 'favorites' || list_id === 2) fields.name = t('Favourites')
   }
@@ -57,7 +59,7 @@ function translateNames(fields: Fields): void {
 }
 
 /** Translates the episode, the part or the kind of extra in a label such as "Dark · S1 E2 · Lies". */
-function labelOf({ label, work }: Schemas['File']): string {
+function labelOf({ label, work }: { label: string; work?: Schemas['File']['work'] }): string {
   const pieces = label.split(' · ').map((piece) => {
     const [, season, first, last = 0] = /^(?:S(\d+) )?E(\d+)(?:–(\d+))?$/.exec(piece) ?? []
     if (first) return isolate(episodeTexts.code(season ? +season : null, +first, +last))

@@ -6,5 +6,21 @@ const RIGHT_TO_LEFT =
 
 /** Keeps a name or a title from changing the order of the words around it. */
 export function isolate(text: string): string {
-  return text !== '' && (isRightToLeft() || RIGHT_TO_LEFT.test(text)) ? `\u2068${text}\u2069` : text
+  return text !== '' && (isRightToLeft() || RIGHT_TO_LEFT.test(text))
+    ? `\u2068${balanced(text)}\u2069`
+    : text
 }
+
+/** Removes the marks that end no isolate of this text, and ends those that it leaves open. */
+function balanced(text: string): string {
+  let open = 0
+  const kept = text.replace(/[\u2066-\u2069]/g, (mark) => {
+    if (mark === '\u2069' && open === 0) return ''
+    open += mark === '\u2069' ? -1 : 1
+    return mark
+  })
+  return kept + '\u2069'.repeat(open)
+}
+
+/** Returns a text for use outside the page, such as the name of a file. */
+export const withoutMarks = (text: string) => text.replace(/\p{Bidi_Control}/gu, '')
