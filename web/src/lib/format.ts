@@ -2,6 +2,7 @@ import { isEnglish, localised } from './language/current'
 import { formatNumber } from './language/numbers'
 import { plural, t } from './language/translate'
 import { commonTexts } from './texts/common'
+import type { DayTexts } from './texts/values'
 
 export const sizeUnits = {
   k: (number: string) => t('{number} KB', { number }),
@@ -55,11 +56,16 @@ const dateFormat = dates({ day: 'numeric', month: 'short', year: 'numeric' })
 
 /** When it was, as people say it: "today", "yesterday", "3 May", "3 May 2024". */
 export function formatDay(time: string, now: Date): string {
+  return sayDay({ today: t('today'), yesterday: t('yesterday'), on: (date) => date }, time, now)
+}
+
+/** Returns the text that fits a day: "Created today", "Created 3 May". */
+export function sayDay({ today, yesterday, on }: DayTexts, time: string, now: Date): string {
   const then = new Date(time)
   const days = Math.round((midnight(now) - midnight(then)) / 86_400_000)
-  if (days === 0) return t('today')
-  if (days === 1) return t('yesterday')
-  return (then.getFullYear() === now.getFullYear() ? dayFormat : dateFormat)().format(then)
+  if (days === 0) return today
+  if (days === 1 && yesterday) return yesterday
+  return on((then.getFullYear() === now.getFullYear() ? dayFormat : dateFormat)().format(then))
 }
 
 // In English, the browser's country decides between 12 and 24 hours.

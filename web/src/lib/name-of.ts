@@ -1,13 +1,16 @@
 import type { Schemas } from './api.gen'
 import { authTexts } from './texts/auth'
 
-type Named = Pick<Schemas['User'], 'first_name' | 'last_name' | 'username'>
+export type Named = Pick<Schemas['User'], 'first_name' | 'last_name' | 'username'>
 
-/** What to call a person: the name, else the Telegram name. */
-export function nameOf(user: Named): string {
+/** What to call a person: the name, else the Telegram name. A person may have neither. */
+export function knownName(user: Named): string | undefined {
   const name = [user.first_name, user.last_name].filter(Boolean).join(' ')
-  return name === '' ? (user.username ?? authTexts.nameless) : name
+  return name === '' ? (user.username ?? undefined) : name
 }
+
+/** The same for a name that stands alone. A sentence needs its own wording for a missing name. */
+export const nameOf = (user: Named) => knownName(user) ?? authTexts.nameless
 
 /** One or two letters for a picture that we do not have. */
 export function initialsOf(user: Named): string {

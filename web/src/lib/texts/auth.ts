@@ -5,10 +5,12 @@ import { typed } from './values'
 /** Texts of the logins and of the account menu. */
 export const authTexts = {
   motto: t('Your films and music, from your own Telegram channel.'),
-  account: (name: string) => t('Account, {name}', { name }),
+  account: (name?: string) => (name ? t('Account, {name}', { name }) : t('Account')),
+  // Translators: stands alone, never in a sentence.
   nameless: tIn('instead of a name', 'you'),
   switchProfile: t('Switch profile'),
-  profileOf: (name: string) => t('A profile of {name}', { name }),
+  profileOf: (name?: string) =>
+    name ? t('A profile of {name}', { name }) : t('One of your profiles'),
   logOut: t('Log out'),
   logInWithCode: t('Log in with a code'),
   outage: t(
@@ -87,7 +89,7 @@ export const authTexts = {
   link: {
     title: t('Welcome to TelePlay'),
     loading: t('Looking at the link …'),
-    logInAs: (name: string) => t('Log in as {name}', { name }),
+    logInAs: (name?: string) => (name ? t('Log in as {name}', { name }) : t('Log in')),
     stays: t('You’ll stay logged in on this browser.'),
     dead: {
       title: t('This link does not work any more'),

@@ -8,7 +8,10 @@ export const deviceTexts = {
   address: t('Address'),
   password: t('App password'),
   passwordHint: t('It can only watch, and is listed in Settings, Account.'),
-  shownOnce: (name: string) => t('App password for {name}. It is shown only now.', { name }),
+  shownOnce: (name?: string) =>
+    name
+      ? t('App password for {name}. It is shown only now.', { name })
+      : t('Your app password. It is shown only now.'),
   create: t('Create'),
   createPassword: t('Create an app password'),
   cannotCreate: t(

@@ -16,8 +16,11 @@ export const linkTexts = {
   create: t('Create link'),
   changeHint: t('The address stays the same. The time counts from now.'),
   hidden: t('The address cannot be shown any more, but it still works'),
-  // Translators: {date} is like "3 May", or "today" or "yesterday".
-  until: (date: string) => t('Works until {date}', { date }),
+  until: {
+    today: t('Works until today'),
+    // Translators: {date} is like "3 May".
+    on: (date: string) => t('Works until {date}', { date }),
+  },
   hasPassword: t('with password'),
   copy: (name: string) => t('Copy the link to {name}', { name }),
   change: (name: string) => t('Change the link to {name}', { name }),

@@ -75,14 +75,12 @@ export const profileTexts = {
     name ? t('{name} sees nothing yet.', { name }) : t('This child sees nothing yet.'),
   childSees: (name: string, names: string[], age: number | null) => {
     const folders = formatList(names.map(quoted), 'and')
-    if (age === null) return seesFolders(name, folders)
+    if (age === null) return (names.length > 1 ? seesFolders : seesFolder)(name, folders)
     if (names.length === 0)
       return `${seesRated(name, age)} ${t('Anything without a rating stays hidden.')}`
-    const hidden =
-      names.length > 1
-        ? t('Anything rated for an older age stays hidden, also in these folders.')
-        : t('Anything rated for an older age stays hidden, also in this folder.')
-    return `${seesBoth(name, folders, age)} ${hidden}`
+    return names.length > 1
+      ? `${seesFoldersAndRated(name, folders, age)} ${t('Anything rated for an older age stays hidden, also in these folders.')}`
+      : `${seesFolderAndRated(name, folders, age)} ${t('Anything rated for an older age stays hidden, also in this folder.')}`
   },
   pin: t('PIN'),
   pinHint: t(
@@ -104,9 +102,17 @@ export const profileTexts = {
 // Translators: the quotation marks of your language, around the name of a folder.
 const quoted = (name: string) => t('“{name}”', { name })
 
+function seesFolder(name: string, folder: string): string {
+  return name
+    ? // Translators: {folder} is the name of one folder, in quotes.
+      t('{name} sees only what is in {folder}, whatever its rating.', { name, folder })
+    : t('This child sees only what is in {folder}, whatever its rating.', { folder })
+}
+
 function seesFolders(name: string, folders: string): string {
   return name
-    ? t('{name} sees only what is in {folders}, whatever its rating.', { name, folders })
+    ? // Translators: {folders} lists the names of several folders, each in quotes.
+      t('{name} sees only what is in {folders}, whatever its rating.', { name, folders })
     : t('This child sees only what is in {folders}, whatever its rating.', { folders })
 }
 
@@ -129,7 +135,33 @@ function seesRated(name: string, age: number): string {
       )
 }
 
-function seesBoth(name: string, folders: string, age: number): string {
+function seesFolderAndRated(name: string, folder: string, age: number): string {
+  if (age === 0)
+    return name
+      ? t('{name} sees what is in {folder}, and all films and series that are rated for age 0.', {
+          name,
+          folder,
+        })
+      : t(
+          'This child sees what is in {folder}, and all films and series that are rated for age 0.',
+          { folder },
+        )
+  return name
+    ? plural(
+        age,
+        '{name} sees what is in {folder}, and all films and series that are rated for age {count} or younger.',
+        '{name} sees what is in {folder}, and all films and series that are rated for age {count} or younger.',
+        { name, folder },
+      )
+    : plural(
+        age,
+        'This child sees what is in {folder}, and all films and series that are rated for age {count} or younger.',
+        'This child sees what is in {folder}, and all films and series that are rated for age {count} or younger.',
+        { folder },
+      )
+}
+
+function seesFoldersAndRated(name: string, folders: string, age: number): string {
   if (age === 0)
     return name
       ? t('{name} sees what is in {folders}, and all films and series that are rated for age 0.', {

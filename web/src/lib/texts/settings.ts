@@ -14,8 +14,10 @@ export const settingsTexts = {
   },
   onlyAdmins: t('Only administrators can see this page.'),
   opening: t('Who is watching?'),
-  openingHint: (name: string) =>
-    t('TelePlay need not ask if only {name} uses this browser.', { name }),
+  openingHint: (name?: string) =>
+    name
+      ? t('TelePlay need not ask if only {name} uses this browser.', { name })
+      : t('TelePlay need not ask if only you use this browser.'),
   ask: t('Ask at the start'),
   dontAsk: t('Don’t ask'),
   theme: t('Theme'),
@@ -138,10 +140,18 @@ export const accountTexts = {
   ),
   unknownDevice: t('Unknown device'),
   thisBrowser: t('This browser'),
-  // Translators: {date} is like "3 May", or "today" or "yesterday".
-  lastSeen: (date: string) => t('Last seen {date}', { date }),
-  // Translators: {date} is like "3 May", or "today" or "yesterday".
-  loggedIn: (date: string) => t('logged in {date}', { date }),
+  lastSeen: {
+    today: t('Last seen today'),
+    yesterday: t('Last seen yesterday'),
+    // Translators: {date} is like "3 May".
+    on: (date: string) => t('Last seen {date}', { date }),
+  },
+  loggedIn: {
+    today: t('logged in today'),
+    yesterday: t('logged in yesterday'),
+    // Translators: {date} is like "3 May".
+    on: (date: string) => t('logged in {date}', { date }),
+  },
   logOut: t('Log out'),
   // Translators: {name} is a device that loses its login.
   logOutNamed: (name: string) => t('Log out {name}', { name }),
@@ -156,8 +166,12 @@ export const accountTexts = {
   passwordsHint: t(
     'With an app password, a player such as Kodi or VLC can play your files, or a program can upload files.',
   ),
-  // Translators: {date} is like "3 May", or "today" or "yesterday".
-  created: (date: string) => t('Created {date}', { date }),
+  created: {
+    today: t('Created today'),
+    yesterday: t('Created yesterday'),
+    // Translators: {date} is like "3 May".
+    on: (date: string) => t('Created {date}', { date }),
+  },
   deletePassword: (name: string) => t('Delete the app password {name}', { name }),
   newPassword: t('New app password'),
   passwordName: t('Which player or program is it for?'),

@@ -16,12 +16,24 @@ export const trashTexts = {
   emptyIt: t('Empty the trash'),
   emptyTitle: t('Empty the trash?'),
   emptyText: t('Everything in it is deleted for good. This cannot be undone.'),
-  // Translators: {date} is like "3 May", or "today" or "yesterday".
-  deletedOn: (date: string) => t('deleted {date}', { date }),
-  // Translators: {date} is like "3 May", or "today" or "yesterday".
-  replacedOn: (date: string) => t('replaced by an upload {date}', { date }),
-  // Translators: {date} is like "3 May", or "today" or "yesterday".
-  removedOn: (date: string) => t('removed from your library {date}', { date }),
+  deleted: {
+    today: t('deleted today'),
+    yesterday: t('deleted yesterday'),
+    // Translators: {date} is like "3 May".
+    on: (date: string) => t('deleted {date}', { date }),
+  },
+  replaced: {
+    today: t('replaced by an upload today'),
+    yesterday: t('replaced by an upload yesterday'),
+    // Translators: {date} is like "3 May".
+    on: (date: string) => t('replaced by an upload {date}', { date }),
+  },
+  removed: {
+    today: t('removed from your library today'),
+    yesterday: t('removed from your library yesterday'),
+    // Translators: {date} is like "3 May".
+    on: (date: string) => t('removed from your library {date}', { date }),
+  },
   restore: t('Restore'),
   restoreNamed: (name: string) => t('Restore {name}', { name }),
   deleteNamed: (name: string) => t('Delete {name} for good', { name }),

@@ -51,17 +51,23 @@ export const uploadTexts = {
   },
   uploadAnyway: t('Upload anyway'),
   changed: (n: number) =>
-    plural(
-      n,
-      '{count} file differs from the one in your library. If you replace it, the old file goes to the trash.',
-      '{count} files differ from those in your library. If you replace them, the old files go to the trash.',
-    ),
+    n === 1
+      ? t(
+          '1 file differs from the one in your library. If you replace it, the old file goes to the trash.',
+        ) // Translators: always several files. The singular is for numbers such as 21.
+      : plural(
+          n,
+          '{count} file differs from those in your library. If you replace them, the old files go to the trash.',
+          '{count} files differ from those in your library. If you replace them, the old files go to the trash.',
+        ),
   stays: (n: number) =>
-    plural(
-      n,
-      '{count} file has the same name as a file of another person. If you upload it, both are kept.',
-      '{count} files have the same names as files of other people. If you upload them, all are kept.',
-    ),
+    n === 1
+      ? t('1 file has the same name as a file of another person. If you upload it, both are kept.') // Translators: always several files. The singular is for numbers such as 21.
+      : plural(
+          n,
+          '{count} file has the same names as files of other people. If you upload them, all are kept.',
+          '{count} files have the same names as files of other people. If you upload them, all are kept.',
+        ),
   doubtful: (n: number) =>
     plural(
       n,

@@ -2,7 +2,7 @@ import { LogOut, UsersRound } from 'lucide-react'
 import { Menu } from '@/components/ui/menu'
 import { ProfilePicture } from '@/components/ui/profile-picture'
 import type { Schemas } from '@/lib/api.gen'
-import { nameOf } from '@/lib/name-of'
+import { knownName } from '@/lib/name-of'
 import { choosing, useProfiles } from '@/lib/profiles'
 import { authTexts } from '@/lib/texts/auth'
 import { isLocked } from '@/lib/viewer'
@@ -16,7 +16,7 @@ export function AccountMenu({ user }: { user: Schemas['User'] }) {
   const logout = useLogout(useLoggedOut())
   const hasProfiles = useProfiles().length > 0
   const { profile, username } = user
-  const name = profile?.name ?? nameOf(user)
+  const name = profile?.name ?? knownName(user)
   const switchProfile = {
     label: authTexts.switchProfile,
     icon: <UsersRound size={18} />,
@@ -33,10 +33,10 @@ export function AccountMenu({ user }: { user: Schemas['User'] }) {
       header={
         <>
           <p className={styles.name} dir="auto">
-            {name}
+            {name ?? authTexts.nameless}
           </p>
           {profile ? (
-            <p>{authTexts.profileOf(nameOf(user))}</p>
+            <p>{authTexts.profileOf(knownName(user))}</p>
           ) : (
             username && <p dir="auto">@{username}</p>
           )}

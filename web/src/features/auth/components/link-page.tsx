@@ -13,7 +13,7 @@ import { authTexts } from '@/lib/texts/auth'
 import { linkQuery, useLinkLogin } from '../api/web-link'
 import { initData } from '../core/init-data'
 import { linkKey } from '../core/link-key'
-import { nameOf } from '@/lib/name-of'
+import { knownName } from '@/lib/name-of'
 import { Avatar } from './avatar'
 import { Entrance } from './entrance'
 import styles from './link-page.module.css'
@@ -75,7 +75,7 @@ function LinkLogin({ linkKey }: { linkKey: string }) {
           if (login.isIdle || login.isError) login.mutate(linkKey)
         }}
       >
-        {link.data ? texts.logInAs(nameOf(link.data)) : texts.loading}
+        {link.data ? texts.logInAs(knownName(link.data)) : texts.loading}
       </Button>
       {login.isError && (
         <p role="alert" className={styles.error}>

@@ -6,7 +6,7 @@ import { Button, IconButton } from '@/components/ui/button'
 import { Buttons } from '@/components/ui/page'
 import { Group, Row, Rows } from '@/components/ui/rows'
 import type { Schemas } from '@/lib/api.gen'
-import { formatDay, formatSize } from '@/lib/format'
+import { formatSize, sayDay } from '@/lib/format'
 import { call } from '@/lib/http'
 import { useProfiles } from '@/lib/profiles'
 import { accountTexts as texts } from '@/lib/texts/settings'
@@ -14,8 +14,6 @@ import { appPasswordsQuery, sessionsQuery, storageQuery, useChange } from '../ap
 import { AppPasswordDialog } from './app-password-dialog'
 import { LogOutDialog } from './log-out-dialog'
 import { storageFacts } from './storage-facts'
-
-const day = (time: string) => formatDay(time, new Date())
 
 /** The person's logins, app passwords and space. */
 export function Account({ me, onLoggedOut }: { me: Schemas['User']; onLoggedOut: () => void }) {
@@ -39,8 +37,8 @@ export function Account({ me, onLoggedOut }: { me: Schemas['User']; onLoggedOut:
                       icon={MonitorSmartphone}
                       name={name}
                       facts={[
-                        current ? texts.thisBrowser : texts.lastSeen(day(last_seen)),
-                        texts.loggedIn(day(created_at)),
+                        current ? texts.thisBrowser : sayDay(texts.lastSeen, last_seen, new Date()),
+                        sayDay(texts.loggedIn, created_at, new Date()),
                         address,
                         scope && scope !== 'all' && texts.scopeFacts[scope],
                       ]}
@@ -80,7 +78,7 @@ export function Account({ me, onLoggedOut }: { me: Schemas['User']; onLoggedOut:
                   icon={KeyRound}
                   name={name}
                   facts={[
-                    texts.created(day(created_at)),
+                    sayDay(texts.created, created_at, new Date()),
                     texts.scopeFacts[scope],
                     !!profile_id &&
                       texts.ofProfile(profiles.find((one) => one.id === profile_id)?.name),

@@ -11,7 +11,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { botInfoQuery } from '@/lib/bot-info'
 import { copyText } from '@/lib/copy-text'
 import { errorLine } from '@/lib/error-words'
-import { nameOf } from '@/lib/name-of'
+import { knownName } from '@/lib/name-of'
 import { useProfiles } from '@/lib/profiles'
 import { appTexts, commonTexts } from '@/lib/texts/common'
 import { deviceTexts as texts } from '@/lib/texts/devices'
@@ -41,7 +41,7 @@ export function DeviceDialog({ device, me, onClose }: DeviceDialogProps) {
   const password = add.data?.password
   const ways = waysOf(device, location, password)
   const way = ways[chosen] ?? ways[0]
-  const owner = useProfiles().find(({ id }) => id === add.data?.profile_id)?.name ?? nameOf(me)
+  const owner = useProfiles().find(({ id }) => id === add.data?.profile_id)?.name ?? knownName(me)
   const needsPassword = way.login === 'password'
   const offersPassword = needsPassword && !isWatchOnly(me)
 

@@ -1,6 +1,6 @@
 import { Choice } from '@/components/ui/choice'
 import type { Schemas } from '@/lib/api.gen'
-import { nameOf } from '@/lib/name-of'
+import { knownName } from '@/lib/name-of'
 import { prefer, preferences } from '@/lib/preferences'
 import { useProfiles } from '@/lib/profiles'
 import { useStore } from '@/lib/store'
@@ -17,7 +17,7 @@ export function Opening({ me }: { me: Schemas['User'] }) {
     <section className={styles.setting}>
       <div>
         <h2>{texts.opening}</h2>
-        <p>{texts.openingHint(me.profile?.name ?? nameOf(me))}</p>
+        <p>{texts.openingHint(me.profile?.name ?? knownName(me))}</p>
       </div>
       <Choice
         label={texts.opening}

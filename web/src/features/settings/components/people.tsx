@@ -8,13 +8,15 @@ import { toast } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { formatDay, formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
-import { nameOf } from '@/lib/name-of'
+import { knownName, type Named } from '@/lib/name-of'
 import { peopleTexts as texts } from '@/lib/texts/admin/people'
 import { useChange } from '../api/account'
 import { peopleQuery } from '../api/admin'
 import { JoinRequests } from './join-requests'
 import { LogOutDialog } from './log-out-dialog'
 import { storageFacts } from './storage-facts'
+
+const nameOf = (person: Named) => knownName(person) ?? texts.nameless
 
 /** For administrators: everybody who uses the library, with the space that they take. */
 export function People({ me }: { me: number }) {

@@ -16,6 +16,7 @@ export const joinTexts = {
 }
 
 export const peopleTexts = {
+  nameless: 'A person without a name',
   people: 'People and their space',
   hint: 'A new person presses Start in the bot, and you allow them here or in your chat. Send /people to the bot to remove somebody.',
   admin: 'Administrator',

@@ -4,7 +4,7 @@ import { copyAndSay } from '@/components/ui/copy'
 import { Row } from '@/components/ui/rows'
 import { toast, toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
-import { formatDay } from '@/lib/format'
+import { sayDay } from '@/lib/format'
 import { call } from '@/lib/http'
 import { linkTexts as texts } from '@/lib/texts/links'
 import { useLinkChange } from '../../api/links'
@@ -28,7 +28,7 @@ export function LinkRow({ link, title, onChange }: LinkRowProps) {
     <Row
       icon={file_id === null ? Folder : File}
       name={title}
-      facts={[texts.until(formatDay(expires_at, new Date())), has_password && texts.hasPassword]}
+      facts={[sayDay(texts.until, expires_at, new Date()), has_password && texts.hasPassword]}
     >
       {url !== null && (
         <IconButton label={texts.copy(name)} onClick={() => void copyAndSay(url, texts.copied)}>

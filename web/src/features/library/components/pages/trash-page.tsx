@@ -8,7 +8,7 @@ import { Row, Rows } from '@/components/ui/rows'
 import { toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { useChannels } from '@/lib/channels'
-import { formatDay, formatSize } from '@/lib/format'
+import { formatSize, sayDay } from '@/lib/format'
 import { channelTexts } from '@/lib/texts/channels'
 import { screenNames } from '@/lib/texts/common'
 import { cardTexts, dialogTexts } from '@/lib/texts/library'
@@ -108,12 +108,12 @@ interface RowProps {
 function TrashRow({ trashed, onRestore, onDelete }: RowProps) {
   const { name, file_id, files, size, trashed_at, owner_name, from_backup, replaced } = trashed
   const Icon = file_id === null ? Folder : File
-  const day = formatDay(trashed_at, new Date())
+  const now = new Date()
   // A folder of another person was only taken off this person's list.
   const facts =
     owner_name === null
-      ? [formatSize(size), replaced ? texts.replacedOn(day) : texts.deletedOn(day)]
-      : [cardTexts.from(owner_name), texts.removedOn(day)]
+      ? [formatSize(size), sayDay(replaced ? texts.replaced : texts.deleted, trashed_at, now)]
+      : [cardTexts.from(owner_name), sayDay(texts.removed, trashed_at, now)]
   if (file_id === null) facts.unshift(cardTexts.files(files))
   if (from_backup) facts.push(texts.staysUntilDecided)
   return (
