@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Telegram returns the oldest posts of a very long channel as deleted; its users report this from about a million posts on.
@@ -12,8 +14,9 @@ import (
 // edit their posts.
 const longChannel, fullChannel = 500_000, 800_000
 
-var errChannelFull = teleplay.Fail(teleplay.ErrDenied, "channel_full",
-	"The storage channel is full: with more files, Telegram would hide the oldest ones. Ask the owner of this library to start a second library with a new channel.")
+var errChannelFull = wording.Fail(teleplay.ErrDenied, "channel_full", texts.New(
+	"The storage channel is full: with more files, Telegram would hide the oldest ones. "+
+		"Ask the owner of this library to start a second library with a new channel."))
 
 // CheckRoom fails with the code channel_full if the channel must get no more files.
 func (s *Scheduler) CheckRoom(ctx context.Context) error {

@@ -15,6 +15,8 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -131,7 +133,7 @@ type soleStorage struct {
 	backups *backup.Scheduler
 }
 
-var ErrYielding = teleplay.Fail(teleplay.ErrUnavailable, "other_leader", "Another machine runs this library, too.").After(30 * time.Second)
+var ErrYielding = wording.Fail(teleplay.ErrUnavailable, "other_leader", texts.New("Another machine runs this library, too.")).After(30 * time.Second)
 
 // mayPost fails if this leader must post no file: because it is the later of two, or because the channel is full.
 func mayPost(ctx context.Context, backups *backup.Scheduler) error {

@@ -10,6 +10,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // The parts that use the storage channel remember its message ids. So for a new channel the leader stops them, commits the
@@ -184,7 +186,7 @@ type uploadStates struct {
 	closed bool
 }
 
-var errSwitched = teleplay.Fail(teleplay.ErrUnavailable, "busy", "The library has just changed its storage channel. Try again.").After(time.Second)
+var errSwitched = wording.Fail(teleplay.ErrUnavailable, "busy", texts.New("The library has just changed its storage channel. Try again.")).After(time.Second)
 
 func (s *uploadStates) SaveUpload(ctx context.Context, u teleplay.ResumableUpload) (teleplay.ResumableUpload, error) {
 	s.mu.RLock()

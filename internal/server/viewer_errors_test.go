@@ -1,0 +1,17 @@
+package server
+
+import (
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/texts/textstest"
+	"github.com/teleplay/teleplay/internal/texts/wording"
+)
+
+// Most errors of this package stay English, but these reach a person who uploads or plays a file.
+func TestViewersErrorsAreTranslated(t *testing.T) {
+	for _, err := range []error{ErrYielding, errSwitched, errStarting, errNotLeading, errNoSuchPost} {
+		if !textstest.Language().Has(wording.OfError(err)) {
+			t.Errorf("the template lacks %q", err)
+		}
+	}
+}
