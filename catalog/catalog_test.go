@@ -77,6 +77,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"autoplay":               testPlaybackSettings,
 	"app settings":           testAppSettings,
 	"text languages":         testTextLanguages,
+	"languages of notices":   testNoticeLanguages,
 	"Telegram's languages":   testTelegramLanguages,
 	"search follows changes": testSearchFollowsChanges, "search by tags": testSearchByTags, "search with a wrong letter": testSearchWithWrongLetter, "search for works": testSearchForWorks, "search with each mistake": testSearchWithEachMistake,
 	"import SQLite": testImportSQLite, "import PostgreSQL": testImportPostgres, "import repairs": testImportRepairs, "import nested too deep": testImportDeep, "import continues": testImportContinues, "import known files": testImportKnownFiles, "complete": testComplete,

@@ -2,10 +2,13 @@ package catalog_test
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/languages"
 )
 
 func (tc *testCatalog) chatLanguage(t *testing.T, chat int64) string {
@@ -62,4 +65,28 @@ func testTelegramLanguages(t *testing.T, tc *testCatalog) {
 	person.Language = "pt-br"
 	must(tc.SaveUser(ctx, person))(t)
 	equal(t, tc.chatLanguage(t, person.ID), "/pt-br")
+}
+
+func testNoticeLanguages(t *testing.T, tc *testCatalog) {
+	ctx, notSent := t.Context(), texts.New("Not saved.")
+	want := map[int64][]string{}
+	for user, tag := range map[int32]string{tc.a: "ar", tc.b: "ru"} {
+		chat, f := must(tc.User(ctx, user))(t).TelegramID, tc.file(t, user, "film", 0)
+		must(tc.SaveUser(ctx, teleplay.Person{ID: chat, Language: "ru"}))(t)
+		if tag != "ru" {
+			ok(t, tc.Parts().TextLanguages.Set(ctx, user, tag))
+		}
+		ok(t, tc.MarkMissing(ctx, []int32{f.Message}, nil))
+		ok(t, tc.Parts().Moves.GiveUp(ctx, f, notSent))
+		want[chat] = []string{tag, languages.For(tag).Text(notSent)}
+	}
+	ok(t, tc.Parts().PostChecks.TellOwners(ctx, 0, 0, 1, func(l *texts.Language, _ []string, _ int) string { return l.Tag() }))
+	got := map[int64][]string{}
+	for _, r := range must(tc.UnsentReplies(ctx, 100))(t) {
+		if r.Reply.Text != "" {
+			got[r.Chat] = append(got[r.Chat], r.Reply.Text)
+			slices.Sort(got[r.Chat])
+		}
+	}
+	equal(t, got, want)
 }

@@ -62,8 +62,8 @@ func (f *fixture) start() {
 	f.db = must(catalog.Open(f.ctx, f.options))(f)
 	f.Service = follow.New(follow.Options{
 		Catalog: f.db.Parts().Channels, Changed: f.db.Changed, Telegram: f.tg, Storage: f.storage.id,
-		Summary: func(_ *texts.Language, c attach.Channel) teleplay.Outgoing {
-			return teleplay.Outgoing{Text: fmt.Sprint(c.Title, ": ", c.Files)}
+		Summary: func(l *texts.Language, c attach.Channel) teleplay.Outgoing {
+			return teleplay.Outgoing{Text: fmt.Sprint(c.Title, ": ", c.Files, " in ", l.Tag())}
 		},
 		Offer: func(_ context.Context, _ teleplay.Person, c attach.Candidate) error {
 			f.offers <- c.Title

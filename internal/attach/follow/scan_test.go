@@ -12,6 +12,7 @@ import (
 
 func TestScanContinuesAfterAFloodWaitAndARestart(t *testing.T) {
 	run(t, func(f *fixture) {
+		must(f.db.SaveUser(f.ctx, teleplay.Person{ID: f.ann.TelegramID, Language: "ru"}))(f)
 		animation := film("wave.mp4")
 		animation.Media.Kind = teleplay.MediaAnimation
 		f.films.post(film("first.mkv"), teleplay.Update{}, animation, file("empty.mkv", 0, ""))
@@ -40,7 +41,7 @@ func TestScanContinuesAfterAFloodWaitAndARestart(t *testing.T) {
 		pass(20 * time.Second)
 		replies := must(f.db.UnsentReplies(f.ctx, 9))(f)
 		f.equal(len(replies), 1)
-		f.equal(replies[0].Reply.Text, "Films: 3")
+		f.equal(replies[0].Reply.Text, "Films: 3 in ru")
 	})
 }
 

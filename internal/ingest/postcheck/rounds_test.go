@@ -13,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/internal/texts/textstest"
 )
 
@@ -148,8 +149,11 @@ func TestConfirmFailsUntilALostPostIsMarked(t *testing.T) {
 }
 
 func TestNoticeFitsIntoOneMessage(t *testing.T) {
-	text := noticeText(textstest.Language(), slices.Repeat([]string{strings.Repeat("🎬", 255)}, namesInNotice), 100_000)
-	if n := len(utf16.Encode([]rune(text))); n > 4096 || !strings.Contains(text, "and 99990 more") || !strings.Contains(text, "teleplay upload") {
-		t.Errorf("the notice has %d characters: %s", n, text)
+	for _, l := range append(languages.All(), nil, textstest.Language()) {
+		text := noticeText(l, slices.Repeat([]string{strings.Repeat("🎬", 255)}, namesInNotice), 100_000)
+		others := l.Plural(99_990, "and {count} more", "and {count} more")
+		if n := len(utf16.Encode([]rune(text))); n > 4096 || !strings.Contains(text, others) || l == nil && !strings.Contains(text, "teleplay upload") {
+			t.Errorf("the notice in %s has %d characters: %s", l.Tag(), n, text)
+		}
 	}
 }
