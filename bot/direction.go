@@ -5,28 +5,38 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
-const rightToLeftMark, isolateStart, isolateEnd = "\u200f", "\u2068", "\u2069"
+const leftToRightMark, rightToLeftMark, isolateStart, isolateEnd = "\u200e", "\u200f", "\u2068", "\u2069"
 
 // commandInText matches a command where Telegram makes it tappable, with the number of an example such as "/login 482913".
 var commandInText = regexp.MustCompile(`(?:^|[^\pL\pN_/])(/[a-z_]+(?: \d+)?)`)
 
-// withDirection adds the invisible marks that a message in a right-to-left language needs. Telegram's apps take the
-// direction of a line from its first letter, which may belong to a Latin name. They would also show the slash of a
-// command at its wrong end. No mark stands inside a command, a link or an entity.
+// withDirection adds the invisible marks that a translated message needs. Telegram's apps take the direction of a line or
+// a button from its first letter, which may belong to a name in another script. In a right-to-left line, they would also
+// show the slash of a command at its wrong end. No mark stands inside a command, a link or an entity.
 func withDirection(l *texts.Language, m teleplay.Outgoing) teleplay.Outgoing {
-	if !l.RightToLeft() || !hasOwnRightToLeftWords(m) {
+	if l == nil || l.RightToLeft() && !hasOwnRightToLeftWords(m) {
 		return m
+	}
+	m.Buttons = slices.Clone(m.Buttons)
+	for i, row := range m.Buttons {
+		m.Buttons[i] = slices.Clone(row)
+		for j, b := range row {
+			m.Buttons[i][j].Text = markBeforeName(l, b.Text) + b.Text
+		}
 	}
 	marks := map[int]string{} // by the index of the byte that follows them
 	at := 0
 	for line := range strings.Lines(m.Text) {
-		if needsLineMark(line) {
+		if !l.RightToLeft() {
+			marks[at] = markBeforeName(l, line)
+		} else if needsLineMark(line) {
 			marks[at] = rightToLeftMark
 		}
 		at += len(line)
@@ -34,11 +44,15 @@ func withDirection(l *texts.Language, m teleplay.Outgoing) teleplay.Outgoing {
 	for _, found := range commandInText.FindAllStringSubmatchIndex(m.Text, -1) {
 		before := m.Text[:found[2]]
 		word := before[strings.LastIndexAny(before, " \n")+1:]
-		if !strings.Contains(word, "://") && !isInValue(m, found[2]) {
+		if l.RightToLeft() && !strings.Contains(word, "://") && !isInValue(m, found[2]) {
 			marks[found[2]] += isolateStart
 			marks[found[3]] += isolateEnd
 		}
 	}
+	return insertMarks(m, marks)
+}
+
+func insertMarks(m teleplay.Outgoing, marks map[int]string) teleplay.Outgoing {
 	m.Entities = slices.Clone(m.Entities)
 	for _, at := range slices.Backward(slices.Sorted(maps.Keys(marks))) {
 		offset := utf16Len(m.Text[:at])
@@ -50,6 +64,17 @@ func withDirection(l *texts.Language, m teleplay.Outgoing) teleplay.Outgoing {
 		m.Text = m.Text[:at] + marks[at] + m.Text[at:]
 	}
 	return m
+}
+
+// markBeforeName returns the mark of the language's direction if the first letter of a line is isolated, and otherwise "".
+func markBeforeName(l *texts.Language, line string) string {
+	switch first := strings.IndexFunc(line, unicode.IsLetter); {
+	case first < 0 || !isInValue(say(line), first):
+		return ""
+	case l.RightToLeft():
+		return rightToLeftMark
+	}
+	return leftToRightMark
 }
 
 // hasOwnRightToLeftWords returns false for an English message to an administrator, also if it has an Arabic name.

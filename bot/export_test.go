@@ -17,6 +17,9 @@ var (
 	LastSeen    = lastSeen
 
 	RestoredTrashNotice = restoredTrashNotice
+	PageButtons         = pageButtons
+	WithDirection       = withDirection
+	TruncateMessage     = truncateMessage
 	KeepName            = keepName
 )
 

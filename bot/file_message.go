@@ -50,7 +50,7 @@ func savedCards(l *texts.Language, files []teleplay.File, message int32) telepla
 	m := say(l.Plural(len(files), "Saved {count} file", "Saved {count} files"))
 	if len(files) > itemsPerPage {
 		m.Text = l.Plural(len(files), "Saved {count} file.", "Saved {count} files.") + " " +
-			l.Plural(itemsPerPage, "Here is the first {count} file:", "Here are the first {count} files:")
+			l.Plural(itemsPerPage, "Here are the first {count} files:", "Here are the first {count} files:")
 	}
 	m.ReplyTo = message
 	m.Text += joinedNames(l, files)
@@ -104,9 +104,9 @@ func (b *Bot) card(user viewer, f teleplay.File) teleplay.Outgoing {
 	if f.User != user.ID {
 		return m
 	}
-	share := teleplay.Button{Text: user.TIn("verb", "Share"), Data: "sharefile:" + id(f.ID)}
+	share := teleplay.Button{Text: user.TIn("by a public link", "Share"), Data: "sharefile:" + id(f.ID)}
 	if f.Link != nil && f.Link.Expires.After(b.o.Now()) {
-		share = teleplay.Button{Text: user.T("Stop sharing"), Data: "unsharefile:" + id(f.ID)}
+		share = teleplay.Button{Text: user.TIn("by a public link", "Stop sharing"), Data: "unsharefile:" + id(f.ID)}
 	}
 	m.Buttons = append(m.Buttons,
 		[]teleplay.Button{{Text: user.T("Rename"), Data: "renamefile:" + id(f.ID)}, {Text: user.T("Move"), Data: "move:" + id(f.ID)}},

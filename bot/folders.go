@@ -69,7 +69,10 @@ func (b *Bot) deleteFolderCommand(ctx context.Context, user viewer, name string)
 	}
 	m := say(user.T("Which folder do you want to delete?"))
 	if len(found) > itemsPerPage {
-		m.Text += " " + user.T("These are the first {number}. To see all folders, send /folders.", texts.Values{"number": itemsPerPage})
+		// Translators: It counts folders.
+		m.Text += " " + user.Plural(itemsPerPage,
+			"These are the first {count}. To see all folders, send /folders.",
+			"These are the first {count}. To see all folders, send /folders.")
 		found = found[:itemsPerPage]
 	}
 	for _, p := range folderPaths(user.Language, all) {

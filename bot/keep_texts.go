@@ -1,12 +1,14 @@
 package bot
 
 import (
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
@@ -44,6 +46,7 @@ var privateKeeps = map[athome.Kind]texts.Message{
 
 // keepName returns the name of a keep for people.
 func keepName(l *texts.Language, k athome.Keep) string {
+	file := slices.IndexFunc(k.Files, func(f teleplay.File) bool { return f.ID == k.Target.File })
 	switch {
 	case k.Name == "":
 		return l.Text(privateKeeps[k.Kind])
@@ -53,10 +56,8 @@ func keepName(l *texts.Language, k athome.Keep) string {
 		return l.T("Watch later")
 	case k.Target.List == lists.Favorites:
 		return l.T("Favourites")
-	case l != nil && k.Kind == athome.File && len(k.Files) > 0 && k.Files[0].Kind == teleplay.Video && k.Files[0].Title().IsEpisode():
-		t := k.Files[0].Title() // Name has the number in English
-		number := episodeNumber(l, &teleplay.FileWork{Role: teleplay.RoleEpisode, Season: t.Season, Episode: t.Episode})
-		return joinFacts(l.Isolate(shortName(oneLine(t.Series))), number, l.Isolate(shortName(oneLine(t.Title))))
+	case l != nil && file >= 0: // Name is the English label
+		return wording.FileLabel(l, k.Files[file], func(title string) string { return shortName(safeText(title)) })
 	}
 	return safeText(k.Name)
 }

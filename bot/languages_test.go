@@ -7,10 +7,12 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/internal/texts/textstest"
@@ -129,7 +131,10 @@ func TestMenuIsSetForEachLanguage(t *testing.T) {
 			t.Errorf("the bot has sent the menus %v at %v, want %v with a wait of 3 minutes after the first", tags, times, want)
 		}
 	}, func(o *bot.Options) {
-		o.Parts.SetCommandsIn = func(_ context.Context, tag string, _ []teleplay.Command) error {
+		o.Parts.SetCommandsIn = func(_ context.Context, tag string, menu []teleplay.Command) error {
+			if got, want := menu[len(menu)-1].Description, languages.For(tag).TIn("bot command", "what I can do"); got != want {
+				t.Errorf("the menu in %s ends with %q, want %q", tag, got, want)
+			}
 			tags, times = append(tags, tag), append(times, time.Now())
 			return nextError(failures, "menu")
 		}
@@ -150,4 +155,61 @@ func TestRussianCounts(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestNameDoesNotTurnItsLineOrButton(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		for _, c := range []struct{ tag, name, word, mark string }{{"uk", "ليلى", "тут", "\u200e"}, {"fa", "Anna", "هنا", "\u200f"}} {
+			l := testLanguages[c.tag]
+			line := "1. " + l.Isolate(c.name) + " " + c.word
+			stored := teleplay.Outgoing{
+				Text:     line + "\n" + c.word,
+				Entities: []teleplay.Entity{{Kind: "code", Offset: 4, Length: 4}},
+				Buttons:  [][]teleplay.Button{{{Text: line}, {Text: c.name}}},
+			}
+			for range 2 { // a message is prepared again for each attempt
+				m := bot.WithDirection(l, stored)
+				h.wantText(m, c.mark+stored.Text)
+				h.wantParts(m, c.name, c.mark+line, c.name)
+			}
+		}
+	})
+}
+
+func TestCommandInArabicIsIsolatedOnce(t *testing.T) {
+	l := texts.NewLanguage(texts.Options{Tag: "ar", RightToLeft: true, Translations: map[string][]string{"Send {command}.": {"أرسل {command}."}}})
+	for _, command := range []any{"/help", texts.Verbatim("/help")} {
+		m := bot.WithDirection(l, teleplay.Outgoing{Text: l.T("Send {command}.", texts.Values{"command": command})})
+		if m.Text != "أرسل \u2068/help\u2069." {
+			t.Errorf("a command of the type %T gives %q", command, m.Text)
+		}
+	}
+}
+
+func TestPageButtonsFollowTheDirection(t *testing.T) {
+	for tag, want := range map[string]string{"en": "list:1", "uk": "list:1", "fa": "list:3"} {
+		if left := bot.PageButtons(testLanguages[tag], "list", 2, true)[0][0]; left.Data != want {
+			t.Errorf("%s: the left button opens %s, want %s", tag, left.Data, want)
+		}
+	}
+}
+
+func TestTextBelowAPosterIsCut(t *testing.T) {
+	m := teleplay.Outgoing{Text: strings.Repeat("🎬", 600), Entities: []teleplay.Entity{{Length: 4}, {Offset: 1020, Length: 8}}}
+	if bot.TruncateMessage(m).Text != m.Text {
+		t.Error("a message without a poster was cut")
+	}
+	m.PosterOf = 1
+	m = bot.TruncateMessage(m)
+	if n := len(utf16.Encode([]rune(m.Text))); n < 1020 || n > 1024 || !utf8.ValidString(m.Text) || len(m.Entities) != 1 {
+		t.Errorf("the caption has the length %d and the entities %v", n, m.Entities)
+	}
+}
+
+func TestNameOfAKeptPartIsTranslated(t *testing.T) {
+	f := teleplay.File{ID: 1, Kind: teleplay.Video, Name: "cd2.mkv", Work: &teleplay.FileWork{Role: teleplay.RolePart, Title: "Tide", Year: 2001, Part: 2}}
+	k := athome.Keep{Kind: athome.File, Target: athome.Target{File: f.ID}, Name: f.Label(), Files: []teleplay.File{f}}
+	if name := bot.KeepName(textstest.Language(), k); !strings.HasPrefix(name, "Tide (2001) · Þáŕţ 2") {
+		t.Errorf("the keep is called %q", name)
+	}
 }

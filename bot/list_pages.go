@@ -2,6 +2,7 @@ package bot
 
 import (
 	"context"
+	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
@@ -29,7 +30,7 @@ func pageBounds(n, page int) (from, to int, more bool) {
 func pageButtons(l *texts.Language, list string, page int, more bool) [][]teleplay.Button {
 	var row []teleplay.Button
 	if page > 1 {
-		// Translators: The left one of two buttons, also in right-to-left languages. Its arrow points left.
+		// Translators: In right-to-left languages this button stands on the right, so turn its arrow and that of "More".
 		row = append(row, teleplay.Button{Text: l.T("◀ Back"), Data: list + ":" + id(int32(page-1))})
 	}
 	if more {
@@ -37,6 +38,9 @@ func pageButtons(l *texts.Language, list string, page int, more bool) [][]telepl
 	}
 	if row == nil {
 		return nil
+	}
+	if l.RightToLeft() { // Telegram shows the first button on the left in each language
+		slices.Reverse(row)
 	}
 	return [][]teleplay.Button{row}
 }

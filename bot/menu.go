@@ -44,7 +44,7 @@ func (b *Bot) setCommands(ctx context.Context) error {
 	if b.o.SetCommandsIn == nil {
 		return nil
 	}
-	for _, l := range languages.All() {
+	for _, l := range languages.OfSource("bot/menu.go") {
 		list := menu(l)
 		for i, c := range list {
 			list[i].Description = truncateText(withDirection(l, say(c.Description)).Text, maxDescriptionLength)

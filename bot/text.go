@@ -56,7 +56,8 @@ func errorText(l *texts.Language, err error) string { return l.Text(wording.OfEr
 // commaList joins translated facts with the language's comma.
 func commaList(l *texts.Language, text string, others ...string) string {
 	for _, next := range others {
-		text = l.TIn("list", "{name}, {others}", texts.Values{"name": texts.Verbatim(text), "others": texts.Verbatim(next)})
+		// Translators: Only the comma between two facts or clauses, as in "video, 700 MB".
+		text = l.TIn("facts", "{first}, {second}", texts.Values{"first": texts.Verbatim(text), "second": texts.Verbatim(next)})
 	}
 	return text
 }

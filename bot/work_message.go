@@ -151,6 +151,7 @@ func (b *Bot) workFiles(ctx context.Context, user viewer, work int32, page int) 
 	}
 	m.Buttons = append(fileButtons(files), pageButtons(user.Language, "workfiles:"+id(work), page, more)...)
 	if w.Play.Folder != 0 {
+		// Translators: The folder in which a file is.
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "📁 " + user.T("Folder"), Data: "folder:" + id(w.Play.Folder)}})
 	}
 	return m, nil

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
 )
 
 // WithSubtitles returns the files with these IDs, each followed by its subtitles, and none twice. It is for
@@ -75,9 +76,9 @@ func (v *View) ArchivePaths(ctx context.Context, files []teleplay.File) (Archive
 }
 
 // Archive returns the transfer's files as one ZIP file, without compression. Files whose posts are gone are
-// left out, and a text file in the archive names them. The caller must end ctx when it stops reading.
-func (t *Transfer) Archive(ctx context.Context, paths ArchivePaths) io.Reader {
-	b := &archive{transfer: t, ctx: ctx, files: t.files, paths: paths, names: map[string]bool{}}
+// left out, and a text file in the archive names them, in the language l. The caller must end ctx when it stops reading.
+func (t *Transfer) Archive(ctx context.Context, paths ArchivePaths, l *texts.Language) io.Reader {
+	b := &archive{transfer: t, ctx: ctx, files: t.files, paths: paths, language: l, names: map[string]bool{}}
 	b.zip = zip.NewWriter(&b.ready)
 	return b
 }
@@ -88,6 +89,7 @@ type archive struct {
 	ctx      context.Context // ends when the client has disconnected or the body is closed
 	files    []teleplay.File // the files that are not complete yet
 	paths    ArchivePaths
+	language *texts.Language
 	names    map[string]bool // the names in the archive, in lower case
 	gone     []string        // the names of the files that were left out
 
@@ -139,11 +141,12 @@ func (b *archive) nextFile() error {
 		return nil
 	}
 	if len(b.gone) > 0 {
-		list, err := b.zip.CreateHeader(&zip.FileHeader{Name: b.uniqueName("", "Missing files.txt"), Modified: last.Created})
+		name := b.language.TIn("name of a text file", "Missing files") + ".txt"
+		list, err := b.zip.CreateHeader(&zip.FileHeader{Name: b.uniqueName("", name), Modified: last.Created})
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(list, "These files are no longer in Telegram:\n%s\n", strings.Join(b.gone, "\n"))
+		fmt.Fprintf(list, "%s\n%s\n", b.language.T("These files are no longer in Telegram:"), strings.Join(b.gone, "\n"))
 	}
 	return b.zip.Close()
 }

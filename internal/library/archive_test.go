@@ -60,7 +60,7 @@ func TestArchiveWithAFileAbove4GiB(t *testing.T) {
 	streams := &Streams{open: func(_ string, _ teleplay.File, r teleplay.Range) Stream { return &zeroStream{left: r.Length} }}
 	transfer := &Transfer{streams: streams, files: []teleplay.File{{Name: "Film.mkv", Size: 4<<30 + 5}, {Name: "Film.srt", Size: 7}}}
 	out := &sparseFile{writes: map[int64][]byte{}}
-	if _, err := io.Copy(out, transfer.Archive(t.Context(), nil)); err != nil {
+	if _, err := io.Copy(out, transfer.Archive(t.Context(), nil, nil)); err != nil {
 		t.Fatal(err)
 	}
 	archive, err := zip.NewReader(out, out.size)

@@ -55,17 +55,3 @@ func Size(bytes int64) Message {
 	}
 	return New("{number} TB", values)
 }
-
-// List returns a few names with the language's comma between them.
-func List(names []string) Message {
-	if len(names) == 0 {
-		return Message{}
-	}
-	// Translators: The last name in a list. Keep it as it is.
-	list := NewIn("list", "{name}", Values{"name": names[len(names)-1]})
-	for i := len(names) - 2; i >= 0; i-- {
-		// Translators: Only the separator between the names in a list, without "and".
-		list = NewIn("list", "{name}, {others}", Values{"name": names[i], "others": list})
-	}
-	return list
-}

@@ -3,6 +3,7 @@ package texts
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"golang.org/x/text/feature/plural"
 	"golang.org/x/text/language"
@@ -106,10 +107,27 @@ func (l *Language) category(count int64) plural.Form {
 
 // Isolate marks a name or a title, if its direction could disturb the text around it. English is never marked.
 func (l *Language) Isolate(text string) string {
-	if l == nil || text == "" || !l.o.RightToLeft && !strings.ContainsFunc(text, IsRightToLeft) {
+	disturbs := func(r rune) bool { return IsRightToLeft(r) || unicode.Is(unicode.Bidi_Control, r) }
+	if l == nil || text == "" || !l.o.RightToLeft && !strings.ContainsFunc(text, disturbs) {
 		return text
 	}
-	return "\u2068" + text + "\u2069"
+	// The text must neither end its isolate, as the end of a paragraph does too, nor leave another one open.
+	open := 0
+	text = strings.Map(func(r rune) rune {
+		switch properties, _ := bidi.LookupRune(r); properties.Class() {
+		case bidi.B:
+			return ' '
+		case bidi.LRI, bidi.RLI, bidi.FSI:
+			open++
+		case bidi.PDI:
+			if open == 0 {
+				return -1
+			}
+			open--
+		}
+		return r
+	}, text)
+	return "\u2068" + text + strings.Repeat("\u2069", open+1)
 }
 
 // IsRightToLeft reports whether a character makes its text run from right to left.

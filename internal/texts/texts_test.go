@@ -15,7 +15,6 @@ import (
 func language(tag string, plurals ...string) *texts.Language {
 	return texts.NewLanguage(texts.Options{Tag: tag, RightToLeft: tag == "ar", Translations: map[string][]string{
 		"{count} film": plurals, "{a} in {b}": {"{b}: {a}"}, "verb\x04Play": {"Смотреть"}, "{number} GB": {"{number} ГБ"},
-		"list\x04{name}": {"{name}"}, "list\x04{name}, {others}": {"{name}، {others}"},
 	}})
 }
 
@@ -45,17 +44,17 @@ func TestText(t *testing.T) {
 		{nil, films(1200), "1200 films"},
 		{nil, pair("{b}", "ليلى"), "{b} in ليلى"},
 		{nil, texts.NewIn("verb", "Play"), "Play"},
-		{nil, texts.List([]string{"a", "b", "c"}), "a, b, c"},
-		{ru, texts.List(nil), ""},
 		{ru, texts.NewIn("verb", "Play"), "Смотреть"},
 		{ru, texts.New("Play"), "Play"},
 		{ru, films(12021), "12\u00a0021 фильм"},
 		{ru, pair(uint16(2024), texts.Size(1<<30)), "1,0 ГБ: 2024"},
 		{ru, pair("Tide", "ليلى"), "\u2068ليلى\u2069: Tide"},
 		{ru, texts.New("Only {size}", texts.Values{"size": texts.Size(3 << 29)}), "Only 1.5 GB"},
+		{ru, pair("a\u2069\u202eb", "\u2067c"), "\u2068\u2067c\u2069\u2069: \u2068a\u202eb\u2069"},
+		{ar, pair("a\u2029\u202eb", "\u2068c\u2069 d"), "\u2068\u2068c\u2069 d\u2069: \u2068a \u202eb\u2069"},
+		{ar, pair("/help", 720), "720: \u2068/help\u2069"},
 		{ar, films(12345), "12,345"},
 		{ar, pair("Tide", texts.Verbatim("/start")), "/start: \u2068Tide\u2069"},
-		{ar, texts.List([]string{"a", "b"}), "\u2068a\u2069، \u2068b\u2069"},
 		{language("hi", "{count}"), films(1234567), "12,34,567"},
 		{language("zh"), films(1), "1 film"},
 		{textstest.Language(), texts.Size(2), "2 ƀýţéšøøøøøø"},

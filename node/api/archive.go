@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
+	"github.com/teleplay/teleplay/node/api/internal/pagewords"
 )
 
 // maxArchive is how many files a client may ask for in one archive. Their IDs fit into a URL that proxies accept.
@@ -33,13 +35,18 @@ func (rt *streamRoutes) downloadArchive(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
+	chosen, err := q.view().TextLanguage(ctx)
+	if err != nil {
+		return err
+	}
+	language := pagewords.Language(cmp.Or(chosen, string(q.Request.Header.Peek("Accept-Language"))))
 	transfer, err := rt.begin(q, files...)
 	if err != nil {
 		return err
 	}
 	reading, cancel := context.WithCancel(rt.whileRunning)
 	stopWatching := rt.disconnects.watch(q, cancel)
-	b := archiveBody{transfer.Archive(reading, paths), sync.OnceFunc(func() { stopWatching(); cancel(); transfer.End() })}
+	b := archiveBody{transfer.Archive(reading, paths, language), sync.OnceFunc(func() { stopWatching(); cancel(); transfer.End() })}
 	if c := clientconn.Find(q.Conn()); c != nil {
 		c.SetStallTimeout(clientconn.StreamStall)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -14,6 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -47,6 +50,16 @@ func TestArchive(t *testing.T) {
 	for name, f := range want {
 		if got, err := fs.ReadFile(archive, name); err != nil || !bytes.Equal(got, fileBytes(f.Message, 0, int(f.Size))) {
 			t.Errorf("%s is missing or has wrong bytes: %v", name, err)
+		}
+	}
+	for chosen, l := range map[string]*texts.Language{"": languages.For("ru"), "es": languages.For("es"), "en": nil} {
+		srv.wantStatus(200, call{method: "PUT", token: token, path: "/api/language", body: map[string]any{"language": chosen}})
+		a := srv.wantStatus(200, call{method: "GET", token: token, path: "/api/archive?file_ids=" + itoa(gone.ID), header: http.Header{"Accept-Language": {"ru"}}})
+		archive, err := zip.NewReader(bytes.NewReader(a.body), int64(len(a.body)))
+		must(t, err)
+		list, err := fs.ReadFile(archive, l.TIn("name of a text file", "Missing files")+".txt")
+		if string(list) != l.T("These files are no longer in Telegram:")+"\nGone.mp4\n" {
+			t.Errorf("with the choice %q, the list of missing files is %q: %v", chosen, list, err)
 		}
 	}
 	for _, ids := range []string{"", "0", ",2", strings.Repeat(itoa(want["Empty.txt"].ID)+",", 500) + "1"} {

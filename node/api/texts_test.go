@@ -107,3 +107,13 @@ func TestPagesFollowTheBrowsersLanguage(t *testing.T) {
 		}
 	}
 }
+
+func TestLinkPageTranslatesTheNumberOfAnEpisode(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.login(srv.ada).AccessToken
+	_, link := srv.addLink(token, map[string]any{"file_id": srv.upload(token, "Tom & Tide S01E02.mp4", []byte("film"))})
+	want := ">Tom &amp; Tide · " + languages.For("ru").T("S{season} E{episode}", texts.Values{"season": 1, "episode": 2}) + "</h1>"
+	if _, page := srv.open(link, http.Header{"Accept-Language": {"ru"}}); !strings.Contains(page, want) || strings.Contains(page, "S1 E2") {
+		t.Errorf("got %s, want %s in it", page, want)
+	}
+}

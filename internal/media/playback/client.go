@@ -42,6 +42,7 @@ func (c Client) pictureProblem(t facts.Track) texts.Message {
 	case t.HDR == facts.DolbyVision && !c.can("dolby-vision"):
 		return texts.New("This device cannot show Dolby Vision")
 	case heightClass(t) > c.maxHeight():
+		// Translators: {height} is a plain number, so "720p" stays one word in each direction.
 		return texts.New("This device cannot play pictures above {height}p", texts.Values{"height": c.maxHeight()})
 	}
 	return texts.Message{}

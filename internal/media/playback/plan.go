@@ -99,6 +99,7 @@ func newPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 	if obstacle.IsZero() {
 		plan.Qualities = p.qualities()
 		if w.Quality > 0 && p.exceeds(qualityAtMost(w.Quality)) {
+			// Translators: {height} is a plain number, so "720p" stays one word in each direction.
 			plan.Steps = append(p.pictureSteps(texts.New("The quality is limited to {height}p", texts.Values{"height": p.height()})), externalStep)
 			return plan
 		}

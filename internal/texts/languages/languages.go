@@ -31,21 +31,26 @@ func loaders(files fs.FS) map[string]func() *texts.Language {
 	names, _ := fs.Glob(files, "*.po") // the pattern is valid
 	for _, name := range names {
 		tag := strings.TrimSuffix(name, ".po")
-		all[tag] = sync.OnceValue(func() *texts.Language {
-			// A broken file fails the tests. In a program that was built nevertheless, its texts are English.
-			content, _ := fs.ReadFile(files, name)
-			file, _ := po.Parse(string(content))
-			return languageOf(tag, file)
-		})
+		all[tag] = sync.OnceValue(func() *texts.Language { return load(files, tag, ".go") })
 	}
 	return all
 }
 
-func languageOf(tag string, file po.File) *texts.Language {
+// load parses the texts of the source files whose paths contain source. It skips the others, which saves time and memory.
+func load(files fs.FS, tag, source string) *texts.Language {
+	// A broken file fails the tests. In a program that was built nevertheless, its texts are English.
+	content, _ := fs.ReadFile(files, tag+".po")
+	entries := slices.DeleteFunc(strings.Split(string(content), "\n\n"), func(entry string) bool {
+		return strings.Contains(entry, "#:") && !strings.Contains(entry, source)
+	})
+	file, _ := po.Parse(strings.Join(entries, "\n"))
 	translations := map[string][]string{}
 	for _, e := range file.Entries {
-		if e.Translated() {
-			translations[e.Key()] = e.Forms
+		if e.Translated() { // without copies, the whole content would stay in memory
+			for i, form := range e.Forms {
+				e.Forms[i] = strings.Clone(form)
+			}
+			translations[strings.Clone(e.Key())] = e.Forms
 		}
 	}
 	return texts.NewLanguage(texts.Options{
@@ -82,6 +87,14 @@ func Tags() []string { return slices.Sorted(maps.Keys(byTag)) }
 func All() (all []*texts.Language) {
 	for _, tag := range Tags() {
 		all = append(all, byTag[tag]())
+	}
+	return all
+}
+
+// OfSource is All with only the texts of one source file. It is fast, and keeps nothing in memory.
+func OfSource(path string) (all []*texts.Language) {
+	for _, tag := range Tags() {
+		all = append(all, load(files, tag, path))
 	}
 	return all
 }

@@ -40,3 +40,17 @@ msgstr[1] ""`)}})
 		}
 	}
 }
+
+func TestTextsOfTheAppsAreLeftOut(t *testing.T) {
+	l := loaders(fstest.MapFS{"de.po": {Data: []byte(`
+#: android/Login.kt bot/login.go
+msgid "Yes"
+msgstr "Ja"
+
+#: web/login.ts
+msgid "No"
+msgstr "Nein"`)}})["de"]()
+	if l.T("Yes") != "Ja" || l.T("No") != "No" {
+		t.Errorf("got %q and %q, want Ja and No", l.T("Yes"), l.T("No"))
+	}
+}

@@ -29,7 +29,7 @@ func OfError(err error) texts.Message {
 	if !ok {
 		return texts.Message{}
 	}
-	if m, ok := e.Message.(texts.Message); ok && !m.IsZero() {
+	if m, ok := e.Message.(texts.Message); ok && m.String() == e.Detail { // a copy of an error may have got another detail
 		return m
 	}
 	return texts.FromKey(e.Detail)

@@ -12,8 +12,10 @@ import (
 	"golang.org/x/text/language"
 	"golang.org/x/text/language/display"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // Language returns the first language of an Accept-Language header that TelePlay has. Browsers list the best one first.
@@ -35,6 +37,7 @@ func Funcs(l *texts.Language) template.FuncMap {
 		"language":   func() *texts.Language { return l },
 		"text":       l.Text,
 		"size":       func(bytes int64) string { return l.Text(texts.Size(bytes)) },
+		"label":      func(f teleplay.File) string { return wording.FileLabel(l, f, strings.TrimSpace) },
 		"say":        w.say,
 		"worksUntil": w.worksUntil,
 		"subtitles":  w.subtitles,
@@ -87,7 +90,11 @@ func (w words) subtitles(label, englishName string, code *string) string {
 	if w.l == nil || code == nil {
 		return label
 	}
-	return strings.Replace(label, englishName, cmp.Or(display.Self.Name(language.Make(*code)), englishName), 1)
+	name := cmp.Or(display.Self.Name(language.Make(*code)), englishName)
+	if rest, ok := strings.CutPrefix(label, englishName+" (forced)"); ok {
+		return w.l.T("{name} (forced)", texts.Values{"name": name}) + rest
+	}
+	return strings.Replace(label, englishName, name, 1)
 }
 
 // otherWays says what to do if a film does not play. nextStep and ticket may be "".

@@ -39,3 +39,9 @@ func TestTranslationsAreNoMarkup(t *testing.T) {
 		t.Errorf("the subtitles are called %q", got)
 	}
 }
+
+func TestForcedSubtitlesAreTranslated(t *testing.T) {
+	if got := (words{textstest.Language()}).subtitles("German (forced) 2", "German", new("de")); got != "Deutsch (ƒóŕçéď)øøøøøø 2" {
+		t.Errorf("the subtitles are called %q", got)
+	}
+}
