@@ -349,7 +349,8 @@ func (a *API) handler() fasthttp.RequestHandler {
 	other := func(h handler) fasthttp.RequestHandler {
 		return a.responses.count("", "", a.handleRequest(&route{auth: authUnlimited, effect: Reads, handle: h}))
 	}
-	r.NotFound = other(webApp{a.o.Web, a.o.StyleHashes, a.o.Members}.serveWebApp)
+	web := &webApp{files: a.o.Web, styleHashes: a.o.StyleHashes, members: a.o.Members}
+	r.NotFound = other(web.serveWebApp)
 	r.MethodNotAllowed = other(notAllowed)
 	r.GlobalOPTIONS = other(func(_ context.Context, q *request) error {
 		q.SetStatusCode(204)

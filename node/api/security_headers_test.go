@@ -50,7 +50,8 @@ func checkHeaders(t *testing.T, a response) {
 	if !link && !strings.Contains(a.Request.URL.RawQuery, "tpt") { // web pages of other nodes may load files by tickets and public links
 		want["Cross-Origin-Resource-Policy"] = "same-origin"
 	}
-	if h.Get("Content-Type") == "application/json" && path != "/openapi.json" {
+	static := path == "/openapi.json" || strings.HasPrefix(path, "/assets/") && a.StatusCode == 200
+	if h.Get("Content-Type") == "application/json" && !static {
 		want["Cache-Control"] = "no-store"
 	}
 	if a.StatusCode == 401 {

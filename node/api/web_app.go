@@ -1,11 +1,15 @@
 package api
 
 import (
+	"bytes"
+	"compress/gzip"
 	"context"
 	_ "embed"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
+	"sync"
 
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
@@ -16,12 +20,13 @@ type webApp struct {
 	files       fs.FS
 	styleHashes []string
 	members     func() []Member
+	compressed  sync.Map // for the name of an asset, a func() []byte that compresses it once
 }
 
 // serveWebApp handles requests for paths that belong to no route of the API. For a path below /api
 // it responds with status 404. For any other path it sends the file of the web app with that name
 // or, if there is none, index.html. It reads only files from Options.Web.
-func (w webApp) serveWebApp(_ context.Context, q *request) error {
+func (w *webApp) serveWebApp(_ context.Context, q *request) error {
 	if p := string(q.URI().PathOriginal()); p == "/api" || strings.HasPrefix(p, "/api/") {
 		return errNotFound
 	}
@@ -41,6 +46,7 @@ func (w webApp) serveWebApp(_ context.Context, q *request) error {
 			cache := "no-cache"
 			if strings.HasPrefix(name, "assets/") { // the names of the files in assets/ contain a hash of their content, so browsers may keep these files
 				cache = "public, max-age=31536000, immutable"
+				b = w.encodeAsset(q, name, b)
 			}
 			return writePage(q, b, webMIME(name), cache)
 		}
@@ -62,6 +68,24 @@ func (w webApp) serveWebApp(_ context.Context, q *request) error {
 	}
 	q.Response.Header.Set("Content-Security-Policy", headers.AppCSP(w.styleHashes, others, frames))
 	return writePage(q, b, "text/html; charset=utf-8", "no-cache")
+}
+
+// encodeAsset returns the body for an asset. It compresses scripts, styles and translations for a
+// client that accepts gzip, and sets the headers for that.
+func (w *webApp) encodeAsset(q *request, name string, content []byte) []byte {
+	if !slices.Contains([]string{".js", ".css", ".json"}, path.Ext(name)) || !q.Request.Header.HasAcceptEncoding("gzip") {
+		return content
+	}
+	compress, _ := w.compressed.LoadOrStore(name, sync.OnceValue(func() []byte {
+		var b bytes.Buffer
+		z := gzip.NewWriter(&b)
+		_, _ = z.Write(content) // writing to memory does not fail
+		_ = z.Close()
+		return b.Bytes()
+	}))
+	q.Response.Header.Set("Content-Encoding", "gzip")
+	q.Response.Header.Add("Vary", "Accept-Encoding")
+	return compress.(func() []byte)()
 }
 
 func writePage(q *request, b []byte, mime, cache string) error {

@@ -1,6 +1,11 @@
 package api_test
 
 import (
+	"bytes"
+	"compress/gzip"
+	"io"
+	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -11,6 +16,7 @@ var app = fstest.MapFS{
 	"favicon.svg":          {Data: []byte("<svg/>")},
 	"assets/app-1a2b3c.js": {Data: []byte("export {}")},
 	"assets/a-1a2b.css":    {Data: []byte("a{}")},
+	"assets/ru-1a2b.json":  {Data: []byte(`{"Back":"Назад"}`)},
 	"assets/i.woff2":       {Data: []byte("x")},
 }
 
@@ -26,6 +32,7 @@ func TestWebApp(t *testing.T) {
 		{"/favicon.svg", "image/svg+xml", "no-cache"},
 		{"/assets/app-1a2b3c.js", "text/javascript; charset=utf-8", forever},
 		{"/assets/a-1a2b.css", "text/css; charset=utf-8", forever},
+		{"/assets/ru-1a2b.json", "application/json", forever},
 		{"/assets/i.woff2", "font/woff2", forever},
 		{"/../../../etc/passwd", "text/html; charset=utf-8", "no-cache"},
 		{"/%2e%2e/%2e%2e/etc/passwd", "text/html; charset=utf-8", "no-cache"},
@@ -55,4 +62,28 @@ func TestWebApp(t *testing.T) {
 	srv.wantError(404, "not_found", call{method: "GET", path: "/%61pi/nope"})
 	none := srv.anotherNode()
 	none.wantError(404, "not_found", call{method: "GET", path: "/"})
+}
+
+func TestWebAppIsCompressed(t *testing.T) {
+	srv := newTestServer(t, func(o *options) { o.Web = app })
+	for _, row := range []struct{ name, accepted, encoding string }{
+		{"assets/app-1a2b3c.js", "gzip, br", "gzip"},
+		{"assets/ru-1a2b.json", "gzip", "gzip"},
+		{"assets/ru-1a2b.json", "identity", ""},
+		{"assets/ru-1a2b.json", "br, gzip", "gzip"},
+		{"assets/i.woff2", "gzip", ""},
+	} {
+		a := srv.wantStatus(200, call{method: "GET", path: "/" + row.name, header: http.Header{"Accept-Encoding": {row.accepted}}})
+		body := a.body
+		if row.encoding != "" {
+			r, err := gzip.NewReader(bytes.NewReader(body))
+			must(t, err)
+			body, err = io.ReadAll(r)
+			must(t, err)
+		}
+		varies := slices.Contains(a.Header.Values("Vary"), "Accept-Encoding")
+		if !bytes.Equal(body, app[row.name].Data) || a.Header.Get("Content-Encoding") != row.encoding || varies != (row.encoding != "") {
+			t.Errorf("%+v: got %q with the headers %v", row, body, a.Header)
+		}
+	}
 }
