@@ -21,7 +21,10 @@ export function translateAnswer<T>(answer: T): T {
 
 function visit(value: unknown): void {
   if (typeof value !== 'object' || value === null) return
-  if (Array.isArray(value)) return value.forEach(visit)
+  if (Array.isArray(value)) {
+    value.forEach(visit)
+    return
+  }
   const fields = value as Fields
   translateNames(fields)
   for (const [name, inner] of Object.entries(fields)) {
