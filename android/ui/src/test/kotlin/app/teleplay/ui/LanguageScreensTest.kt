@@ -6,6 +6,7 @@ import androidx.compose.ui.semantics.SemanticsProperties
 import androidx.compose.ui.semantics.getOrNull
 import androidx.compose.ui.text.TextLayoutResult
 import app.teleplay.core.api.Content
+import app.teleplay.core.api.Folder
 import app.teleplay.core.api.LoginCode
 import app.teleplay.core.api.LoginStep
 import app.teleplay.core.api.Problem
@@ -21,18 +22,22 @@ import app.teleplay.core.player.SleepTimer
 import app.teleplay.core.player.Tracks
 import app.teleplay.core.screen.Choice
 import app.teleplay.core.screen.DownloadsScreen
+import app.teleplay.core.screen.FolderScreen
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.PhotoScreen
 import app.teleplay.core.screen.PinScreen
+import app.teleplay.core.screen.PlayerScreen
 import app.teleplay.core.screen.SearchScreen
 import app.teleplay.core.screen.ServerScreen
 import app.teleplay.core.screen.WorkScreen
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.Answer
 import app.teleplay.core.state.AppEvent
+import app.teleplay.core.state.AppState
+import app.teleplay.core.state.Dialog
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.LibraryEvent
-import app.teleplay.core.state.RowStyle
+import app.teleplay.core.state.Screen
 import app.teleplay.core.testing.ACCENTED
 import app.teleplay.core.testing.BackToEnglish
 import app.teleplay.core.testing.Driver
@@ -63,13 +68,20 @@ class LanguageScreensTest {
             "\\.(mkv|flac|jpg)|http\\S+|teleplay_bot|TelePlay|English|This product uses TMDB.*|\\b(S[AD]|AAC|DTS|HDR|$TEST_LANGUAGE)\\b",
     )
 
+    private val englishWord = Regex("[A-Za-z]{2}")
+    private val word = Regex("\\p{L}{2,}")
+    private val knownWords = HashMap<String?, String>()
+
+    /** The words of a text without the [names]. */
+    private fun ours(text: String?) = knownWords.getOrPut(text) { word.findAll(text.orEmpty().replace(names, " ")).joinToString(" ") { it.value } }
+
     private val SemanticsNode.texts: List<String>
         get() = config.getOrNull(SemanticsProperties.Text).orEmpty().map { it.text } + config.getOrNull(SemanticsProperties.ContentDescription).orEmpty()
 
     private fun faultsOf(nodes: List<SemanticsNode>): List<String> {
         val layouts = ArrayList<TextLayoutResult>()
         nodes.forEach { it.config.getOrNull(SemanticsActions.GetTextLayoutResult)?.action?.invoke(layouts) }
-        val english = nodes.flatMap { it.texts }.filter { Regex("[A-Za-z]{2}") in it.replace(names, " ") }
+        val english = nodes.flatMap { it.texts }.filter { englishWord in ours(it) }
         return english.map { "English: $it" } + layouts.filter(::cutsOurText).map { "clipped: ${it.layoutInput.text}" }
     }
 
@@ -84,6 +96,17 @@ class LanguageScreensTest {
         }
         val breaks = (1 until lines.lineCount).map(lines::getLineStart).filter { it in 1 until text.length }
         return text.drop(shown).any { it in ACCENTED } || breaks.any { text[it - 1] in ACCENTED && text[it] in ACCENTED }
+    }
+
+    /** A page is drawn only if one of these is new. */
+    private fun textsOf(state: AppState): List<String> {
+        val page = state.page
+        val inRows = page.rows.flatMap { row ->
+            val texts = row.items.take(20).flatMap { listOf(it.title, it.detail) } + row.title + row.text
+            texts.map { "${row.style} ${state.top.screen is Dialog} ${ours(it)}" }
+        }
+        val ofPage = listOf(page.title, page.text, state.notice?.text) + page.header?.facts.orEmpty()
+        return inRows + ofPage.map { "${state.top.screen::class} ${ours(it)}" }
     }
 
     /** The states to which the server, the engine or another app leads. */
@@ -118,41 +141,43 @@ class LanguageScreensTest {
     @TestFactory
     fun `in the test language no screen has English or clipped text`() = table("tv" to true, "phone" to false) { _, isTv ->
         val tour = Tour(isTv, testLanguages, TEST_LANGUAGE).ofAllScreens().apply { addEvents() }
-        val driver = tour.driver()
         val faults = sortedSetOf<String>()
         val drawn = HashSet<String>()
-        for (states in tour.pages) {
-            driver.state = states.first()
-            onScene(driver, density = 1f) { scene ->
+        val ids = HashMap<Pair<Int, Screen>, Int>()
+        onScene(tour.driver(), paints = false) { scene ->
+            for (states in tour.pages.filter { drawn.addAll(textsOf(it.first())) }) {
                 val seen = HashSet<String>()
                 for (state in states) {
                     val row = checkNotNull(state.page.row(state.top.focus.row))
                     val title = checkNotNull(state.focusedItem).title
                     // Lists draw only what is near the focus, and some buttons of a television grow with it.
-                    val grows = isTv && (row.style == RowStyle.Tabs || row.style == RowStyle.Buttons)
-                    if (state !== states.first() && !((grows || title !in seen) && drawn.add("${row.id} ${row.items.size} $title"))) continue
-                    driver.state = state
+                    val grows = isTv && row.id in setOf("tabs", WorkScreen.COMMANDS, PlayerScreen.CONTROLS) && row.items.size > 5
+                    if (state !== states.first() && !((grows || title !in seen) && drawn.add("${row.id} ${row.items.size} ${ours(title)}"))) continue
+                    // The branches of the tour have given the same ids to different screens.
+                    scene.driver.state = state.copy(stack = state.stack.map { it.copy(id = ids.getOrPut(it.id to it.screen, ids::size)) })
                     val nodes = scene.nodes()
                     seen += nodes.flatMap { it.texts }
                     faults += faultsOf(nodes).map { "${state.top.screen.javaClass.simpleName}, $it" }
                 }
             }
         }
-        println("${tour.pages.size} pages")
         assertEquals("", faults.joinToString("\n"))
     }
 
     @Test
     fun `English, a cut text and a broken word are found`() {
         val texts = listOf("Not translated", "áé ".repeat(200), ACCENTED.repeat(2))
-        onScene(Driver(isTv = false).open(Choice("", texts.map { Item(it, null, it) }))) { scene ->
+        onScene(Driver(isTv = false).open(Choice("", texts.map { Item(it, null, it) })), paints = false) { scene ->
             val faults = faultsOf(scene.nodes())
             assertTrue(faults.containsAll(listOf("English: ${texts[0]}", "clipped: ${texts[1]}", "clipped: ${texts[2]}")), "$faults")
+            scene.driver.press("Back").open(FolderScreen(Folder(1, texts[1].take(50))))
+            assertTrue("clipped: ${texts[1].take(50)}" in faultsOf(scene.nodes()), "a title of one line")
         }
     }
 
     @Test
-    fun `a screen that is drawn follows a change of the language`() = onScene(Driver(isTv = false, languages = testLanguages).open(SearchScreen())) { scene ->
+    fun `a screen that is drawn follows a change of the language`() = onScene(Driver(isTv = false, languages = testLanguages), paints = false) { scene ->
+        scene.driver.open(SearchScreen())
         assertTrue("English: Speak" in faultsOf(scene.nodes()))
         scene.send(AppEvent.DeviceLanguages(listOf(TEST_LANGUAGE)))
         assertEquals(emptyList<String>(), faultsOf(scene.nodes()))
@@ -167,8 +192,8 @@ class LanguageScreensTest {
         "player" to { play(film(1)).press("Down") },
         "failure" to { play(film(1)).send(PlayerEvent.Failed(1, Failure.Unreadable)).press("Left") },
     ) { _, steps ->
-        onScene(Driver(languages = realLanguages, language = "ar").steps(), density = 1f) { scene ->
-            fun place() = scene.draw().run { pixels().withIndex().filter { it.value == -1 }.map { it.index % width }.average() }
+        onScene(Driver(languages = realLanguages, language = "ar").steps(), paints = false) { scene ->
+            fun place() = scene.nodes().last { scene.driver.focused in it.texts }.positionInRoot.x
             val before = place()
             scene.driver.press("Right")
             assertTrue(place() > before + 20)

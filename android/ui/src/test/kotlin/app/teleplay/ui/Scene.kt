@@ -3,6 +3,7 @@ package app.teleplay.ui
 import androidx.compose.foundation.Image
 import androidx.compose.foundation.layout.PaddingValues
 import androidx.compose.foundation.layout.fillMaxSize
+import androidx.compose.foundation.layout.requiredSize
 import androidx.compose.runtime.Composable
 import androidx.compose.runtime.getValue
 import androidx.compose.runtime.mutableStateOf
@@ -22,6 +23,7 @@ import androidx.compose.ui.semantics.SemanticsNode
 import androidx.compose.ui.semantics.getAllSemanticsNodes
 import androidx.compose.ui.unit.Density
 import androidx.compose.ui.unit.IntSize
+import androidx.compose.ui.unit.dp
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Problem
@@ -34,17 +36,18 @@ import java.util.concurrent.FutureTask
 import javax.swing.SwingUtilities
 import org.jetbrains.skia.Image as SkiaImage
 
-/** Draws the state of [driver] without a display: 1920 × 1080 pixels for a television, 411 × 891 dp for a phone. */
-class Scene(val driver: Driver, private val photoProblem: Boolean = false, density: Float = 2f) :
+/** Draws the state of [driver] without a display: 1920 × 1080 pixels for a television, 411 × 891 dp for a phone. Unless it [paints], it only lays out. */
+class Scene(val driver: Driver, private val photoProblem: Boolean = false, paints: Boolean = true) :
     Platform,
     Closeable {
     private var state by mutableStateOf(driver.state)
     var subtitles: @Composable (PaddingValues) -> Unit by mutableStateOf({})
     private var nanos = 0L
-    private val width = (density * if (driver.state.isTv) 960 else 411).toInt()
-    private val height = (density * if (driver.state.isTv) 540 else 891).toInt()
-    private val scene = ImageComposeScene(width, height, Density(density)) {
-        AppView(state, this, subtitles = { subtitles(it) }) { Image(picture(1), null, Modifier.fillMaxSize()) }
+    private val width = if (driver.state.isTv) 1920 else 822
+    private val height = if (driver.state.isTv) 1080 else 1782
+    private val scene = ImageComposeScene(if (paints) width else 1, if (paints) height else 1, Density(2f)) {
+        val size = Modifier.requiredSize(width.dp / 2, height.dp / 2)
+        AppView(state, this, size, subtitles = { subtitles(it) }) { Image(picture(1), null, Modifier.fillMaxSize()) }
     }
 
     override fun send(event: Event) {
@@ -107,8 +110,8 @@ class Scene(val driver: Driver, private val photoProblem: Boolean = false, densi
 }
 
 /** Compose for the desktop works on Swing's thread. */
-fun <T> onScene(driver: Driver, photoProblem: Boolean = false, density: Float = 2f, block: (Scene) -> T): T {
-    val task = FutureTask { Scene(driver, photoProblem, density).use(block) }
+fun <T> onScene(driver: Driver, photoProblem: Boolean = false, paints: Boolean = true, block: (Scene) -> T): T {
+    val task = FutureTask { Scene(driver, photoProblem, paints).use(block) }
     SwingUtilities.invokeAndWait(task)
     return task.get()
 }

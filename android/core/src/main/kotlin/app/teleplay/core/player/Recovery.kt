@@ -103,21 +103,35 @@ data class Recovery(
         val soon = if (retries == 0) 0 else backoffMs(retries)
         return when (failure) {
             Failure.Network -> retry(t("The server does not respond. The player continues as soon as it does."), backoffMs(retries))
+
             is Failure.Upstream -> retry(sentences(withoutAdvice(failure.message), t("The player continues by itself.")), backoffMs(retries))
+
             Failure.Interrupted -> retry(t("Loading the film again…"), soon).copy(interruptions = interruptions + 1)
+
             Failure.FileChanged -> retry(t("The file has changed on the server. Loading it again…"), soon)
+
             Failure.DecoderTaken -> retry(t("Another app has used the decoder. Loading the file again…"), soon)
+
             Failure.SoundOutput if !decodesSound -> retry(t("The sound was not accepted. Decoding it on this device…"), 0).copy(decodesSound = true)
+
             Failure.SoundOutput -> suggestOtherPlayer(t("This device cannot put out the sound."))
+
             is Failure.Refused -> stop(failure.message, otherPlayer = false)
+
             is Failure.NotConverted -> stop(failure.message)
+
             is Failure.NoConverter -> stop(failure.message)
+
             is Failure.Decoder if failure.hasSoftwareDecoder && !software ->
                 retry(t("Trying a software decoder for {format}…", "format" to failure.format), 0).copy(software = true)
+
             is Failure.Decoder -> suggestOtherPlayer(t("This device cannot decode {format}.", "format" to failure.format))
+
             is Failure.NoSound ->
                 suggestOtherPlayer(t("This device cannot decode the sound, which is {format}.", "format" to failure.format)).copy(silent = true)
+
             Failure.Unreadable -> suggestOtherPlayer(t("The app cannot read this file: it has an unknown format, or is damaged."))
+
             is Failure.Unknown -> stop(t("The player has failed with the error {name}. Try again, or use another player.", "name" to failure.name))
         }
     }

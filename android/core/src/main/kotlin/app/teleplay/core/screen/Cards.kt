@@ -195,13 +195,9 @@ internal fun AppState.rowsOrMessage(queries: List<Query>, empty: PageRow, rows: 
     val problem = queries.firstNotNullOfOrNull { answers[it]?.problem }
     return when {
         filled.isNotEmpty() && problem != null -> listOf(PageRow("outdated", RowStyle.Tools, emptyList(), text = outdated(problem))) + filled
-
         filled.isNotEmpty() -> filled
-
         problem != null -> listOf(message(t("This cannot be shown"), problem.shownMessage, retryButtons(problem)))
-
         queries.any { content(it) == null } -> listOf(message(t("Loading…")))
-
         else -> listOf(empty)
     }
 }

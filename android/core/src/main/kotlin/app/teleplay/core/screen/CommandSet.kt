@@ -107,8 +107,10 @@ private fun playTitle(file: MediaFile, started: Boolean): String {
     val episode = file.placeInWork
     return when {
         part != null -> if (started) t("Resume Part {number}", "number" to part) else t("Play Part {number}", "number" to part)
+
         // Translators: {episode} is like "S1 E2".
         episode != null -> if (started) t("Resume {episode}", "episode" to episode) else t("Play {episode}", "episode" to episode)
+
         else -> if (started) t("Resume") else tIn("verb", "Play")
     }
 }

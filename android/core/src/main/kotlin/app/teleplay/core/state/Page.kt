@@ -6,7 +6,6 @@ import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Section
 import app.teleplay.core.api.Work
-import app.teleplay.core.text.Language
 
 /** The state of a screen, with what it shows and how it changes. */
 interface Screen {

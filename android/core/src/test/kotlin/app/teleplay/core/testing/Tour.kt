@@ -61,7 +61,7 @@ class Tour(private val isTv: Boolean, private val languages: Languages, private 
 
         is Query.Search -> Content(listOf(film(1), song(2), photo(3)), total = 200, works = listOf(seriesWork))
 
-        else -> library.answer(query)
+        else -> library.answer(query).mapWorks { it.copy(people = it.people.take(5)) }
     }
 
     /** Visits the library, and the screens before it. */
