@@ -31,6 +31,7 @@ import androidx.compose.ui.semantics.semantics
 import androidx.compose.ui.unit.IntSize
 import androidx.compose.ui.unit.LayoutDirection
 import androidx.compose.ui.unit.dp
+import app.teleplay.core.screen.joinFacts
 import app.teleplay.core.state.Header
 import app.teleplay.core.state.Icon
 import app.teleplay.core.text.t
@@ -64,7 +65,7 @@ internal fun Facts(header: Header) = Row(horizontalArrangement = Arrangement.spa
         }
     }
     header.age?.let { Label(it, chip, sizes.badge, bold = true, maxLines = 1) }
-    Label(header.facts.joinToString("  ·  "), Modifier.weight(1f, fill = false), sizes.small, Colors.soft, maxLines = if (sizes.isTv) 1 else 2)
+    Label(header.facts.joinFacts("  ·  "), Modifier.weight(1f, fill = false), sizes.small, Colors.soft, maxLines = if (sizes.isTv) 1 else 2)
     header.badges.forEach { Label(it, chip, sizes.badge, Colors.soft, bold = true, maxLines = 1) }
 }
 

@@ -27,9 +27,10 @@ val FileWork.shownLabel: String? get() = label?.let { if (labelText == null) it 
 val MediaFile.shownLabel: String
     get() {
         if (work?.role == "part") return partInLabel.replace(label) { t("Part {number}", "number" to it.groupValues[1]) }
-        if (episode == null) return label
+        if (episode == null && work?.labelText == null) return label
         return label.split(" · ").joinToString(" · ") { part ->
-            episodeInLabel.matchEntire(part)?.destructured?.let { (season, episodes) -> episodeCode(season.toIntOrNull(), episodes) } ?: part
+            val code = episodeInLabel.matchEntire(part)?.destructured?.let { (season, episodes) -> episodeCode(season.toIntOrNull(), episodes) }
+            code ?: work?.takeIf { it.label == part }?.shownLabel ?: part
         }
     }
 

@@ -118,11 +118,11 @@ internal fun AppState.entryCard(entry: ListEntry, shape: CardShape): Item {
     val (_, work, file) = entry
     if (file != null) {
         val card = playCard(file, file.song?.title ?: file.shownLabel)
-        return card.copy(detail = listOfNotNull(file.song?.artist, card.detail).joinToString(" · "))
+        return card.copy(detail = listOfNotNull(file.song?.artist, card.detail).joinFacts())
     }
     if (work == null) return Item(entry.title, null, "missing ${entry.title}", icon = Icon.Close, detail = t("Not found"))
     val facts = listOfNotNull(work.shownArtist) + (work.header().facts - work.genres.toSet())
-    val card = workCard(work).run { if (shape == CardShape.Wide) copy(detail = facts.take(2).joinToString(" · ")) else this }
+    val card = workCard(work).run { if (shape == CardShape.Wide) copy(detail = facts.take(2).joinFacts()) else this }
     val needsWidePicture = shape == CardShape.Wide && work.kind != WorkKind.Album
     return if (needsWidePicture) card.copy(picture = work.backdropUrl?.let(::Picture) ?: work.thumbnail ?: card.picture) else card
 }

@@ -138,7 +138,7 @@ private fun AppState.playlistItem(item: Listed) =
     Item(t("Add to a playlist"), AppEvent.Open(PlaylistsDialog(item)), "add-playlist", Icon.Playlist).takeIf { hasLists }
 
 private fun favouriteItem(isIn: Boolean, toggle: Change) =
-    Item(if (isIn) t("Remove favourite") else t("Favourite"), change(toggle), listCommandId(FAVOURITES), Icon.Heart, selected = isIn)
+    Item(if (isIn) t("Remove favourite") else tIn("verb", "Favourite"), change(toggle), listCommandId(FAVOURITES), Icon.Heart, selected = isIn)
 
 /** On a server without lists, only files are favourites. */
 private fun AppState.favouriteItem(work: Work, file: MediaFile): Item? {
@@ -190,7 +190,7 @@ private fun versionsItem(work: Work): Item? {
     val versions = work.filesAs("version").mapIndexed { index, file ->
         val title = file.work?.label ?: t("Version {number}", "number" to index + 1)
         val quality = (listOfNotNull(file.media?.resolution) + file.badges).distinct() - title
-        Item(title, resume(file), "file ${file.id}", detail = quality.joinToString(" · "))
+        Item(title, resume(file), "file ${file.id}", detail = quality.joinFacts())
     }
     return Item(t("Versions"), AppEvent.Open(Choice(t("Versions"), versions)), "versions", Icon.Versions).takeIf { versions.size > 1 }
 }
@@ -218,7 +218,7 @@ private fun AppState.ownerItems(files: List<MediaFile>): List<Item?> {
 private fun detailsItem(title: String, files: List<MediaFile>): Item? {
     val text = when (files.size) {
         0 -> return null
-        in 1..MAX_NAMED_FILES -> files.joinToString("\n") { listOfNotNull(it.fileName, it.media?.resolution, formatSize(it.fileSize)).joinToString(" · ") }
+        in 1..MAX_NAMED_FILES -> files.joinToString("\n") { listOfNotNull(it.fileName, it.media?.resolution, formatSize(it.fileSize)).joinFacts() }
         else -> "${fileCount(files.size)} · ${formatSize(files.sumOf { it.fileSize })}"
     }
     return Item(t("Details"), AppEvent.Open(Information(title, text)), "details", Icon.Info)

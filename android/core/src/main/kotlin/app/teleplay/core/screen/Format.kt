@@ -45,6 +45,9 @@ fun formatSize(bytes: Long): String = when {
 /** The first [index] is 0. */
 fun formatPlace(index: Int, total: Int) = t("{number} of {total}", "number" to index + 1, "total" to total)
 
+/** Makes a line like "2020 · Drama", in which a name in another script does not move its neighbours. */
+fun List<String>.joinFacts(separator: String = " · ") = singleOrNull() ?: currentLanguage.join(this, separator)
+
 internal fun formatPercent(percent: Int) = t("{percent} %", "percent" to percent)
 
 internal fun fileCount(count: Int) = plural(count, "{count} file", "{count} files")

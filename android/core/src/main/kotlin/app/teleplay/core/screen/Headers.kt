@@ -36,7 +36,7 @@ internal val MediaFile.placeInWork: String?
     }
 
 /** What tells a file from the others of its work: "S1 E2 · The Ferry", "Part 2", "Director's Cut". */
-internal val MediaFile.titleInWork: String get() = song?.title ?: listOfNotNull(placeInWork, work?.shownLabel).joinToString(" · ").ifEmpty { shownLabel }
+internal val MediaFile.titleInWork: String get() = song?.title ?: listOfNotNull(placeInWork, work?.shownLabel).joinFacts().ifEmpty { shownLabel }
 
 /** Specials are season 0. */
 internal val MediaFile.seasonInWork: Int get() = if (work?.role == "special") 0 else work?.season ?: 1
@@ -48,7 +48,7 @@ val Playback.titles: Pair<String, String>
     get() {
         val ofEpisode = file.work?.takeIf { file.isEpisode }?.let { listOfNotNull(it.title, file.placeInWork, episodeTitle) }
         val parts = ofEpisode?.takeIf { it.size > 1 } ?: file.shownLabel.split(" · ")
-        return parts.first() to (parts.drop(1) + listOfNotNull(chapterAt(positionMs)?.title)).joinToString(" · ")
+        return parts.first() to (parts.drop(1) + listOfNotNull(chapterAt(positionMs)?.title)).joinFacts()
     }
 
 /** The query that has the plot of a card. */

@@ -53,7 +53,7 @@ data object HomeScreen : Screen {
     private fun card(state: AppState, file: MediaFile): Item {
         val card = state.playCard(file, file.work?.title?.ifEmpty { null } ?: file.shownLabel)
         val place = if (file.isInBook) file.titleInWork.takeIf { it != card.title } else file.placeInWork
-        return card.copy(detail = listOfNotNull(place, card.detail).joinToString(" · "))
+        return card.copy(detail = listOfNotNull(place, card.detail).joinFacts())
     }
 
     /** A phone has no room for the walls among its tabs, and no focus that a header could describe. */

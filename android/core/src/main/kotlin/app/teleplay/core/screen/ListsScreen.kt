@@ -16,6 +16,7 @@ import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
 import app.teleplay.core.text.plural
 import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 /** Watch later, the favourites and the playlists of the profile. */
 data object ListsScreen : Screen {
@@ -37,4 +38,4 @@ data object ListsScreen : Screen {
 
 internal fun AppState.listTabs() = tabs(if (isTv) Icon.Playlist else Icon.Home)
 
-internal fun entryCount(count: Int) = if (count == 0) t("Empty") else plural(count, "{count} title", "{count} titles")
+internal fun entryCount(count: Int) = if (count == 0) tIn("a list", "Empty") else plural(count, "{count} title", "{count} titles")

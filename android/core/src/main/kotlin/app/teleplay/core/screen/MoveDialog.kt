@@ -41,7 +41,7 @@ data class MoveDialog(val ids: Set<Int>, val path: List<Folder> = emptyList(), v
         }
         val more = Item(t("More folders"), AppEvent.Open(copy(pageNumber = pageNumber + 1)), "more-folders", Icon.More).takeIf { answer?.content?.more == true }
         val title = when {
-            search.isNotEmpty() -> plural(ids.size, "Move {count} file to", "Move {count} files to")
+            search.isNotEmpty() -> plural(ids.size, "Move {count} file to which folder?", "Move {count} files to which folder?")
             path.isEmpty() -> plural(ids.size, "Move {count} file to Library", "Move {count} files to Library")
             else -> plural(ids.size, "Move {count} file to {folder}", "Move {count} files to {folder}", "folder" to folder.name)
         }

@@ -17,6 +17,7 @@ import app.teleplay.core.state.step
 import app.teleplay.core.state.updateAccount
 import app.teleplay.core.text.sentences
 import app.teleplay.core.text.t
+import app.teleplay.core.text.tIn
 
 sealed interface PinEvent : Event {
     /** [byNumberKey] is true for the number keys of a remote control or keyboard. OK then sends the PIN. */
@@ -70,7 +71,7 @@ data class PinScreen(val profileId: Int?, val then: Event, val digits: String = 
 
     override fun page(state: AppState): Page {
         fun key(digit: Int) = Item("$digit", PinEvent.Digit(digit), "$digit")
-        val keys = (1..9).map(::key) + Item(t("Delete"), PinEvent.Delete, "delete", Icon.Backspace) + key(0) +
+        val keys = (1..9).map(::key) + Item(tIn("key", "Delete"), PinEvent.Delete, "delete", Icon.Backspace) + key(0) +
             Item(t("Done"), PinEvent.Send, "done", Icon.Check)
         val text = if (checking) t("Checking…") else problem ?: t("{name} can change it in the web app's Settings.", "name" to state.account?.name)
         return Page(t("Enter the PIN"), listOf(PageRow("pad", RowStyle.Keys, keys, columns = 3, start = 4)), text, keepsDirection = true)

@@ -25,7 +25,7 @@ import kotlin.math.abs
 
 private fun List<Track>.items(choose: (Track) -> Event) = mapIndexed { index, track ->
     val language = track.name.language?.let(currentLanguage::nameOf)
-    val title = listOfNotNull(language, track.name.shownLabel).filter { it.isNotBlank() }.distinctBy { it.lowercase() }.joinToString(" · ")
+    val title = listOfNotNull(language, track.name.shownLabel).filter { it.isNotBlank() }.distinctBy { it.lowercase() }.joinFacts()
     val detail = if (track.supported) track.format else t("{format}: not supported", "format" to track.format)
     val shown = title.ifEmpty { t("Track {number}", "number" to index + 1) }
     Item(shown, choose(track).takeIf { track.supported }, "track $index", detail = detail, selected = track.selected)

@@ -61,7 +61,7 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) 
         val tools = listOf(
             Item(tIn("search by voice", "Speak"), listen, "speak", Icon.Microphone),
             Item(tIn("key", "Space"), SearchEvent.SetText("$text "), "space", Icon.Space),
-            Item(t("Delete"), SearchEvent.SetText(text.dropLast(1)), "delete", Icon.Backspace),
+            Item(tIn("key", "Delete"), SearchEvent.SetText(text.dropLast(1)), "delete", Icon.Backspace),
             Item(t("Clear"), SearchEvent.SetText(""), "clear", Icon.Close),
             // Translators: opens the system's keyboard.
             Item(t("Other letters"), askText(t("Search"), text, SearchEvent::SetText), "other-letters", Icon.Keyboard),

@@ -28,7 +28,7 @@ data class SeriesScreen(val key: String, val name: String) : Screen {
         val buttons = listOfNotNull(
             next?.let {
                 val episode = episodeTitle(it.shownLabel)
-                val title = if (it.startAt > 0) t("Continue {name}", "name" to episode) else t("Play {episode}", "episode" to episode)
+                val title = if (it.startAt > 0) t("Continue {episode}", "episode" to episode) else t("Play {episode}", "episode" to episode)
                 Item(title, PlayerEvent.Play(it, it.startAt * 1_000L), "next", Icon.Play)
             },
             Item(plural(unwatched.size, "Download {count} episode", "Download {count} episodes"), startDownloads(unwatched), "download", Icon.Download)

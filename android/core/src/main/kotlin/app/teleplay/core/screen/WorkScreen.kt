@@ -77,7 +77,7 @@ data class WorkScreen(val work: Work, val season: Int? = null) : Screen {
 
     /** A director who also acts has one card. */
     private fun people(shown: Work) = shown.people.filter { it.name.isNotBlank() }.groupBy { it.name }.entries.take(MAX_PEOPLE).map { (name, jobs) ->
-        val roles = jobs.mapNotNull { if (it.job == "director") t("Director") else it.role?.ifBlank { null } }.distinct().joinToString(" · ")
+        val roles = jobs.mapNotNull { if (it.job == "director") t("Director") else it.role?.ifBlank { null } }.distinct().joinFacts()
         Item(name, AppEvent.Open(WallScreen(WorkFilter(null, WorkOrder.Year, person = name))), name, detail = roles.ifEmpty { null })
     }
 

@@ -29,21 +29,17 @@ class Language(val tag: String, val isRightToLeft: Boolean, private val texts: M
         return if (placeholder.findAll(form).all { it.groupValues[1] in values }) fill(form, values, isRightToLeft) else null
     }
 
-    /** The first letter decides in which direction a text is drawn. Where that may be a name or a foreign word, an invisible mark comes first. */
     private fun fill(form: String, values: Map<String, Any?>, rightToLeft: Boolean): String {
         val text = if (values.isEmpty()) form else placeholder.replace(form) { it.groupValues[1].let { name -> writeValue(name, values[name]) } }
-        return when {
-            rightToLeft && text.firstOrNull()?.isRightToLeft == false -> "\u200F$text"
-            !rightToLeft && text.startsWith('\u2068') -> "\u200E$text"
-            else -> text
-        }
+        return withDirection(text, rightToLeft)
     }
+
+    internal fun join(facts: List<String>, separator: String) = withDirection(facts.joinToString(separator) { isolated(it, isRightToLeft) }, isRightToLeft)
 
     private fun writeValue(name: String, value: Any?): String {
         if (value is Sentence) return value.text
         if (value is Number) return number(value, grouped = name == COUNT)
-        val text = value?.toString().orEmpty()
-        return if (isRightToLeft || text.any { it.isRightToLeft }) "\u2068$text\u2069" else text
+        return isolated(value?.toString().orEmpty(), always = isRightToLeft)
     }
 
     /** Without [decimals], a number has as many as it needs, up to two. */
@@ -75,9 +71,5 @@ class Language(val tag: String, val isRightToLeft: Boolean, private val texts: M
 
 private val pluralCategories = listOf("zero", "one", "two", "few", "many", "other")
 private val placeholder = Regex("""\{(\w+)\}""")
-
-/** Kotlin's own `directionality` throws for the characters that isolate a name. */
-private val Char.isRightToLeft get() = Character.getDirectionality(this) in rightToLeftLetters
-private val rightToLeftLetters = setOf(Character.DIRECTIONALITY_RIGHT_TO_LEFT, Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC)
 
 private fun String.withLatinDigits() = map { it.digitToIntOrNull()?.digitToChar() ?: it }.joinToString("")

@@ -2,6 +2,7 @@ package app.teleplay.core.text
 
 import app.teleplay.core.api.json
 import app.teleplay.core.screen.fileCount
+import app.teleplay.core.screen.joinFacts
 import app.teleplay.core.testing.BackToEnglish
 import app.teleplay.core.testing.languagesOf
 import app.teleplay.core.testing.realLanguages
@@ -108,6 +109,7 @@ class LanguageTest {
     @Test
     fun `a name does not turn a sentence around`() {
         assertEquals("\u200E\u2068سفر\u2069 plays next.", t("{title} plays next.", "title" to "سفر"))
+        assertEquals("\u200E\u2068ab\u202Ec\u2067d\u2069\u2069 · 5", listOf("a\u2069b\u202Ec\u2067d", "5").joinFacts())
         use("ar", "msgid \"\"\nmsgstr \"X-Direction: rtl\"\nmsgid \"{title} plays next.\"\nmsgstr \"{title} التالي\"")
         assertEquals("\u200F\u2068Dune\u2069 التالي", t("{title} plays next.", "title" to "Dune"))
     }

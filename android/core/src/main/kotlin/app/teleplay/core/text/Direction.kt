@@ -1,0 +1,33 @@
+package app.teleplay.core.text
+
+private const val START_ISOLATE = '\u2068'
+private const val END_ISOLATE = '\u2069'
+private val isolateStarts = '\u2066'..START_ISOLATE
+private val directionControls = ('\u202A'..'\u202E') + isolateStarts
+private val rightToLeftLetters = setOf(Character.DIRECTIONALITY_RIGHT_TO_LEFT, Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC)
+
+/** Kotlin's own `directionality` throws for the characters that isolate a name. */
+private val Char.isRightToLeft get() = Character.getDirectionality(this) in rightToLeftLetters
+
+/** Keeps a [name] from changing the order of the words around it, even if it has unbalanced isolates of its own. */
+internal fun isolated(name: String, always: Boolean): String {
+    if (!always && name.none { it.isRightToLeft || it in directionControls }) return name
+    var open = 0
+    return buildString {
+        append(START_ISOLATE)
+        for (char in name) {
+            if (char == END_ISOLATE && open == 0) continue
+            if (char == END_ISOLATE) open--
+            if (char in isolateStarts) open++
+            append(char)
+        }
+        repeat(open + 1) { append(END_ISOLATE) }
+    }
+}
+
+/** The first letter decides in which direction a text is drawn. Where that may be a name or a foreign word, an invisible mark comes first. */
+internal fun withDirection(text: String, rightToLeft: Boolean) = when {
+    rightToLeft && text.firstOrNull()?.isRightToLeft == false -> "\u200F$text"
+    !rightToLeft && START_ISOLATE in text && !text.first().isLetter() -> "\u200E$text"
+    else -> text
+}
