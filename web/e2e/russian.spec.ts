@@ -125,11 +125,11 @@ test('a Russian joins, logs in, watches, meets an outage, and her grandchild cho
     await button(page, /^Миша/).click()
     await page.locator('a[href="/settings"]').first().click()
     await button(page, ru('TV')).click()
-    await button(page, RegExp(`^${ru('Language')}:`)).click()
+    await button(page, RegExp(`^${ru('App language')}:`)).click()
     await check(page, 'the choice of a language')
     await page.getByRole('menuitemradio', { name: 'English' }).focus()
     await press(page, 'Enter')
-    await expect(button(page, 'Language: English')).toBeVisible()
+    await expect(button(page, 'App language: English')).toBeVisible()
     await expect(heading(page, 'Settings')).toBeVisible()
 
     await button(page, 'Account, Миша').click()

@@ -97,9 +97,9 @@ test('an older server offers no choice of a language', async () => {
   family({ profile: mia })
   const { client } = renderChosen('/settings')
   await heading('Settings')
-  expect(screen.queryByRole('heading', { name: 'Language' })).toBeNull()
+  expect(screen.queryByRole('heading', { name: 'App language' })).toBeNull()
   act(() => void client.setQueryData<object>(['me'], (me) => ({ ...me, language: 'es' })))
-  await button('Language: Español')
+  await button('App language: Español')
 })
 
 test('the PIN pad says how long to wait after too many guesses', async () => {
