@@ -1,5 +1,6 @@
 package app.teleplay.android
 
+import android.os.Looper
 import app.teleplay.core.text.Language
 import app.teleplay.core.text.currentLanguage
 import app.teleplay.core.text.plural
@@ -10,6 +11,7 @@ import org.junit.Test
 import org.junit.runner.RunWith
 import org.robolectric.RobolectricTestRunner
 import org.robolectric.RuntimeEnvironment
+import org.robolectric.Shadows.shadowOf
 import org.robolectric.annotation.Config
 
 @RunWith(RobolectricTestRunner::class)
@@ -33,7 +35,9 @@ class AndroidLanguagesTest {
         val russian = state.language
         assertEquals(listOf("1 файл", "2 файла", "5 файлов", "21 файл"), listOf(1, 2, 5, 21).map(::files))
         RuntimeEnvironment.setQualifiers("+ar-rEG")
-        val arabic = await("Arabic") { state.language.takeIf { it.isRightToLeft } }
+        application.onConfigurationChanged(application.resources.configuration) // Robolectric does not call it
+        shadowOf(Looper.getMainLooper()).idle()
+        val arabic = state.language
         assertEquals("1,234.5" to "مارس 2024", arabic.number(1234.5, grouped = true) to arabic.month(2024, 3))
         currentLanguage = russian
         assertEquals("a profile's language keeps its own rules", "21 файл", files(21))

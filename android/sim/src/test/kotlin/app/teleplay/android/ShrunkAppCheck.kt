@@ -145,6 +145,7 @@ class ShrunkAppCheck {
         awaitText("5:0[0-9]")
 
         RuntimeEnvironment.setQualifiers("+ru")
+        activity.application.run { onConfigurationChanged(resources.configuration) }
         press(KeyEvent.KEYCODE_MEDIA_STOP)
         awaitText("Главная")
     }

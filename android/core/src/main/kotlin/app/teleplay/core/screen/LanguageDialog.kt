@@ -16,10 +16,10 @@ data object LanguageDialog : Dialog {
         val items = (listOf("") + state.languages.tags).map {
             Item(state.languageName(it), AppEvent.Run(ServerEffect.ChooseLanguage(it)), "language $it", selected = it == state.account?.language.orEmpty())
         }
-        return menuPage(t("Language"), items)
+        return menuPage(t("App language"), items)
     }
 }
 
-internal fun AppState.languageItem() = Item(t("Language"), AppEvent.Open(LanguageDialog), "language", Icon.Language, languageName(account?.language))
+internal fun AppState.languageItem() = Item(t("App language"), AppEvent.Open(LanguageDialog), "language", Icon.Language, languageName(account?.language))
 
 private fun AppState.languageName(tag: String?) = languages.names[tag] ?: tIn("language", "Automatic")

@@ -9,7 +9,7 @@ private val rightToLeftLetters = setOf(Character.DIRECTIONALITY_RIGHT_TO_LEFT, C
 /** Kotlin's own `directionality` throws for the characters that isolate a name. */
 private val Char.isRightToLeft get() = Character.getDirectionality(this) in rightToLeftLetters
 
-/** Keeps a [name] from changing the order of the words around it, even if it has unbalanced isolates of its own. */
+/** Keeps a [name] from changing the order of the words around it, even if it has line breaks or unbalanced isolates. */
 internal fun isolated(name: String, always: Boolean): String {
     if (!always && name.none { it.isRightToLeft || it in directionControls }) return name
     var open = 0
@@ -19,7 +19,7 @@ internal fun isolated(name: String, always: Boolean): String {
             if (char == END_ISOLATE && open == 0) continue
             if (char == END_ISOLATE) open--
             if (char in isolateStarts) open++
-            append(char)
+            append(if (Character.getDirectionality(char) == Character.DIRECTIONALITY_PARAGRAPH_SEPARATOR) ' ' else char)
         }
         repeat(open + 1) { append(END_ISOLATE) }
     }

@@ -51,7 +51,7 @@ class LanguagesTest {
     @Test
     fun `a profile's choice comes before the device, unless the app lacks that language`() {
         val family = sampleFamily.withLanguage("es").with(User(1, profile = sampleChild, scope = "watch", language = "ru"))
-        val driver = driver("hi", family).tap("Mia").open(SettingsScreen).tap(t("Language"))
+        val driver = driver("hi", family).tap("Mia").open(SettingsScreen).tap(t("App language"))
         assertEquals("Русский", driver.focused)
         assertEquals(ServerEffect.ChooseLanguage("en"), driver.tap("English").effects.last())
         val accounts = listOf(family.with(User(1)), family.withLanguage(""), family, family.withLanguage("tlh"))

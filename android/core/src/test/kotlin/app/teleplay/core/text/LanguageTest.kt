@@ -109,7 +109,7 @@ class LanguageTest {
     @Test
     fun `a name does not turn a sentence around`() {
         assertEquals("\u200E\u2068سفر\u2069 plays next.", t("{title} plays next.", "title" to "سفر"))
-        assertEquals("\u200E\u2068ab\u202Ec\u2067d\u2069\u2069 · 5", listOf("a\u2069b\u202Ec\u2067d", "5").joinFacts())
+        assertEquals("\u200E\u2068ab \u202Ec\u2067d\u2069\u2069 · 5", listOf("a\u2069b\n\u202Ec\u2067d", "5").joinFacts())
         use("ar", "msgid \"\"\nmsgstr \"X-Direction: rtl\"\nmsgid \"{title} plays next.\"\nmsgstr \"{title} التالي\"")
         assertEquals("\u200F\u2068Dune\u2069 التالي", t("{title} plays next.", "title" to "Dune"))
     }
