@@ -30,16 +30,16 @@ class Language(val tag: String, val isRightToLeft: Boolean, private val texts: M
     }
 
     private fun fill(form: String, values: Map<String, Any?>, rightToLeft: Boolean): String {
-        val text = if (values.isEmpty()) form else placeholder.replace(form) { it.groupValues[1].let { name -> writeValue(name, values[name]) } }
+        val text = if (values.isEmpty()) form else placeholder.replace(form) { it.groupValues[1].let { name -> writeValue(name, values[name], rightToLeft) } }
         return withDirection(text, rightToLeft)
     }
 
     internal fun join(facts: List<String>, separator: String) = withDirection(facts.joinToString(separator) { isolated(it, isRightToLeft) }, isRightToLeft)
 
-    private fun writeValue(name: String, value: Any?): String {
+    private fun writeValue(name: String, value: Any?, rightToLeft: Boolean): String {
         if (value is Sentence) return value.text
         if (value is Number) return number(value, grouped = name == COUNT)
-        return isolated(value?.toString().orEmpty(), always = isRightToLeft)
+        return isolated(value?.toString().orEmpty(), rightToLeft)
     }
 
     /** Without [decimals], a number has as many as it needs, up to two. */

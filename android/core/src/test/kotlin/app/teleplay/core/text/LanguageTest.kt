@@ -112,6 +112,7 @@ class LanguageTest {
         assertEquals("\u200E\u2068ab \u202Ec\u2067d\u2069\u2069 · 5", listOf("a\u2069b\n\u202Ec\u2067d", "5").joinFacts())
         use("ar", "msgid \"\"\nmsgstr \"X-Direction: rtl\"\nmsgid \"{title} plays next.\"\nmsgstr \"{title} التالي\"")
         assertEquals("\u200F\u2068Dune\u2069 التالي", t("{title} plays next.", "title" to "Dune"))
+        assertEquals("\u200F1 س\u200F · \u2068Drama\u2069", listOf("1 س", "Drama").joinFacts())
     }
 
     @Test
