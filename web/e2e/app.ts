@@ -116,6 +116,18 @@ export async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key)
 }
 
+/** Waits until the page has been drawn again. */
+export const nextFrame = (page: Page) =>
+  page.evaluate(
+    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+  )
+
+/** Goes to an address as a link does, without loading the app again. */
+export async function go(page: Page, path: string): Promise<void> {
+  await page.evaluate((to) => history.pushState(null, '', to), path)
+  await nextFrame(page)
+}
+
 /** Holds back the requests that match until the returned function lets them go on, or fail. */
 export async function hold(page: Page, url: RegExp) {
   let release: (failing: boolean) => void = () => undefined

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import axe from 'axe-core'
+import { nextFrame } from './app'
 import { pictures } from './screen'
 
 /** With SCREENSHOTS=DIR, the tests save a picture of each screen, in three widths and both themes. */
@@ -9,27 +10,31 @@ export const SCREENSHOTS = process.env.SCREENSHOTS
 /** Runs axe on what is on the screen, dark and light. */
 export async function check(page: Page, name: string) {
   await expect(page.locator('main:not([aria-busy=true]) h1')).toBeAttached()
-  // The CSP refuses a script tag.
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
   const alwaysDark = await page.evaluate(
     () => !document.querySelector('#root main:not([data-cinema])'),
   )
   for (const colorScheme of alwaysDark ? (['dark'] as const) : (['dark', 'light'] as const)) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    const found = await page.evaluate(async (colorScheme) => {
-      // The themes differ only in their colours.
-      const runOnly = colorScheme === 'light' ? ['color-contrast', 'link-in-text-block'] : undefined
-      const rules = { 'target-size': { enabled: runOnly === undefined } }
-      const options = { runOnly, rules, resultTypes: ['violations' as const] }
-      const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(options)
-      return violations.flatMap(({ id, nodes }) =>
-        nodes.map((one) => `${id}: ${one.html} ${one.failureSummary ?? ''}`),
-      )
-    }, colorScheme)
-    expect.soft(found, `${name}, ${colorScheme}`).toEqual([])
+    // The themes differ only in their colours.
+    const runOnly = colorScheme === 'light' ? ['color-contrast', 'link-in-text-block'] : undefined
+    expect.soft(await axeFaults(page, runOnly), `${name}, ${colorScheme}`).toEqual([])
     if (SCREENSHOTS)
       await savePictures(page, join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}-${colorScheme}`))
   }
+}
+
+/** Returns what axe finds on the screen, by all rules or only by the given ones. */
+export async function axeFaults(page: Page, runOnly?: string[]): Promise<string[]> {
+  // The CSP refuses a script tag.
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
+  return page.evaluate(async (runOnly) => {
+    const rules = { 'target-size': { enabled: runOnly === undefined } }
+    const options = { runOnly, rules, resultTypes: ['violations' as const] }
+    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(options)
+    return violations.flatMap(({ id, nodes }) =>
+      nodes.map((one) => `${id}: ${one.html} ${one.failureSummary ?? ''}`),
+    )
+  }, runOnly)
 }
 
 async function savePictures(page: Page, name: string) {
@@ -39,9 +44,7 @@ async function savePictures(page: Page, name: string) {
     [1280, 800],
   ] as const) {
     await page.setViewportSize({ width, height })
-    await page.evaluate(
-      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
-    )
+    await nextFrame(page)
     await expect.poll(() => pictures(page)).toBe(true)
     await page.screenshot({ path: `${name}-${width}.png` })
   }

@@ -15,7 +15,7 @@ import {
 import { note } from './household'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
 import { fillLibrary, type SampleLibrary } from './sample-library'
-import { TELEVISION } from './television'
+import { exploreArrows, TELEVISION, WELL } from './television'
 
 let sample: SampleLibrary
 const home = household(async ({ owner }, browser) => {
@@ -51,44 +51,7 @@ async function holdOk(page: Page) {
   await page.keyboard.up('Enter')
 }
 
-/**
- * Tries each arrow key on each element that arrows reach from the first focus. Returns the names of
- * the controls that are not reached, and of those from which no way leads back.
- */
-const explore = (page: Page) =>
-  page.evaluate(async () => {
-    const start = document.activeElement as HTMLElement
-    const ways = new Map<Element, Element[]>([[start, []]])
-    for (const [from, targets] of ways)
-      for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
-        ;(from as HTMLElement).focus()
-        const caret = key === 'ArrowLeft' ? 0 : 999
-        if (from instanceof HTMLInputElement) from.setSelectionRange(caret, caret)
-        await Promise.resolve()
-        from.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
-        await Promise.resolve()
-        const to = document.activeElement ?? document.body
-        targets.push(to)
-        if (!ways.has(to)) ways.set(to, [])
-      }
-    const leadBack = new Set<Element>([start])
-    for (const to of leadBack)
-      for (const [from, targets] of ways) if (targets.includes(to)) leadBack.add(from)
-    start.focus()
-
-    // The buttons on cards and above the rows of Home do what the menu and the navigation do.
-    const root = document.querySelector('dialog') ?? document
-    const controls = [...root.querySelectorAll('a, button:enabled, input')].filter(
-      (one) => one.closest('[data-no-arrows]') === null && one.getClientRects().length > 0,
-    )
-    const nameOf = (one: Element) => one.getAttribute('aria-label') ?? one.textContent
-    return {
-      unreached: controls.filter((one) => !ways.has(one)).map(nameOf),
-      deadEnds: [...ways.keys()].filter((one) => !leadBack.has(one)).map(nameOf),
-    }
-  })
-
-const WELL = { unreached: [], deadEnds: [] }
+const explore = (page: Page) => page.evaluate(exploreArrows)
 
 test('TV browser, arrow keys: each screen has a first focus, and arrows reach all and lead back @long', async ({
   page,

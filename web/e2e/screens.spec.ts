@@ -1,10 +1,11 @@
 import { join } from 'node:path'
-import { expect, type Page } from '@playwright/test'
+import { expect } from '@playwright/test'
 import {
   button,
   card,
   command,
   forgiveFailedRequests,
+  go,
   household,
   press,
   rail,
@@ -37,14 +38,6 @@ const LISTS = [
   '/trash',
   '/duplicates',
 ]
-
-/** Goes to an address as a link does, without loading the app again. */
-async function go(page: Page, path: string) {
-  await page.evaluate((to) => history.pushState(null, '', to), path)
-  await page.evaluate(
-    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
-  )
-}
 
 test('W17: axe finds nothing on empty screens, on errors and on the logins @long', async ({
   page,

@@ -40,3 +40,43 @@ export function focusFault(): string {
       }
   return ''
 }
+
+/**
+ * Tries each arrow key on each element that arrows reach from the first focus. Returns the names of
+ * the controls that are not reached, and of those from which no way leads back.
+ * It runs in the page, also in Chromium 77.
+ */
+export async function exploreArrows() {
+  const start = document.activeElement as HTMLElement
+  const ways = new Map<Element, Element[]>([[start, []]])
+  for (const [from, targets] of ways)
+    for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
+      ;(from as HTMLElement).focus()
+      const caret = (key === 'ArrowLeft') === (getComputedStyle(from).direction === 'ltr') ? 0 : 999
+      if (from instanceof HTMLInputElement) from.setSelectionRange(caret, caret)
+      await Promise.resolve()
+      from.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
+      await Promise.resolve()
+      const to = document.activeElement as Element
+      targets.push(to)
+      if (!ways.has(to)) ways.set(to, [])
+    }
+  const leadBack = new Set<Element>([start])
+  for (const to of leadBack)
+    for (const [from, targets] of ways) if (targets.includes(to)) leadBack.add(from)
+  start.focus()
+
+  // The buttons on cards and above the rows of Home do what the menu and the navigation do.
+  const [root = document] = document.querySelectorAll('dialog')
+  const controls = [...root.querySelectorAll('a, button:enabled, input')].filter(
+    (one) => one.closest('[data-no-arrows]') === null && one.getClientRects().length > 0,
+  )
+  const nameOf = (one: Element) =>
+    one.hasAttribute('aria-label') ? one.getAttribute('aria-label') : one.textContent
+  return {
+    unreached: controls.filter((one) => !ways.has(one)).map(nameOf),
+    deadEnds: [...ways.keys()].filter((one) => !leadBack.has(one)).map(nameOf),
+  }
+}
+
+export const WELL = { unreached: [], deadEnds: [] }

@@ -1,0 +1,117 @@
+import { expect } from '@playwright/test'
+import type { Schemas } from '../../src/lib/api.gen'
+import { SAMPLES } from '../demo'
+import { film, type Household, note, sentFile } from '../household'
+import type { Media } from '../media'
+
+const PLOT = 'A caravan crosses the desert, and a child counts the stars.'
+
+/** All words that the people of the tour have written. None of them is a text of the app. */
+export const USERS_WORDS = [
+  PLOT,
+  ...[
+    'Salt Road',
+    'Harbour Lights',
+    'Fog',
+    'Ebb',
+    'Intro',
+    'The ferry',
+    'Credits',
+    'Drama',
+    'Zulu',
+    'Kilo',
+  ],
+  ...[
+    'Sample Actor',
+    'Sample Director',
+    'SA',
+    'SD',
+    'Small Steps',
+    'Up the Stairs',
+    'The Oscillators',
+    'Dunes',
+    'Dusk',
+  ],
+  ...['Cinema', 'Papers', 'Recipes', 'Weekend', 'Timetable', 'Draft', 'Mia', 'Attic'],
+]
+
+export type TourLibrary = Awaited<ReturnType<typeof fillForTour>>
+
+/** Gives the second person, who is no administrator, one of each thing. Returns the addresses of their screens. */
+export async function fillForTour(home: Household, media: Media) {
+  const { owner, demo } = home
+  const viewer = await home.member()
+  const cinema = await viewer.addFolder('Cinema')
+  const papers = await viewer.addFolder('Papers')
+  const [document = 0] = await viewer.sendTwice(note('Timetable.pdf'), papers)
+  const nfo = `<movie><title>Salt Road</title><year>2019</year><plot>${PLOT}</plot><genre>Drama</genre>
+    <mpaa>PG</mpaa><rating>7.4</rating><playcount>1</playcount><director>Sample Director</director>
+    <actor><name>Sample Actor</name></actor></movie>`
+  const album = `${SAMPLES}/Music/The Oscillators/Small Steps (2024)`
+  const [movie = 0, episode = 0, song = 0, photo = 0, playlist = 0, draft = 0] = await viewer.send(
+    [
+      film('Salt Road (2019).mkv', 112),
+      sentFile(media.episode('Harbour Lights S01E01 Fog.mkv')),
+      sentFile(`${album}/01 - Small Steps.mp3`),
+      sentFile(`${SAMPLES}/Pictures/Dunes.jpg`),
+      sentFile(media.write('Weekend.m3u', '01 - Small Steps.mp3\nZulu.mp3\n')),
+      note('Draft.pdf'),
+      film('Harbour Lights S02E01 Ebb.mkv', 44),
+      film('رحلة طويلة جدا عبر الصحراء الكبرى إلى البحر الأحمر (2021).mkv'),
+      sentFile(
+        media.write(
+          'Harbour Lights S01E01 Fog.en.srt',
+          `1\n00:00:00,000 --> 00:05:00,000\n${PLOT}\n`,
+        ),
+      ),
+      sentFile(`${album}/02 - Up the Stairs.mp3`),
+      sentFile(`${SAMPLES}/Pictures/Dusk.jpg`),
+      sentFile(media.write('Salt Road (2019).nfo', nfo)),
+      ...['poster', 'fanart'].map((art) =>
+        sentFile(`${SAMPLES}/Films/Salt Road (2019)/${art}.jpg`, `Salt Road (2019)-${art}.jpg`),
+      ),
+    ],
+    cinema,
+  )
+  const workOf = async (file: number) => (await viewer.file(file)).work?.id ?? 0
+  const details = async (file: number) =>
+    (await viewer.api.get(`/api/works/${await workOf(file)}`)).text()
+  await expect.poll(() => details(movie)).toContain('Sample Actor')
+  await expect.poll(() => details(song)).toContain('The Oscillators')
+  await expect.poll(async () => (await viewer.file(episode)).duration).not.toBeNull()
+
+  await viewer.call(`DELETE /api/files/${draft}`)
+  await viewer.watch(movie, 30 * 60)
+  await viewer.call('POST /api/files/batch-mark', { ids: [movie, song], favorite: true })
+  const list = await viewer.call<Schemas['List']>('POST /api/lists', { name: 'Weekend' })
+  for (const file of [movie, episode])
+    await viewer.call(`POST /api/lists/${list.id}/items`, { work_id: await workOf(file) })
+  const link = await viewer.call<{ url: string }>('POST /api/links', {
+    folder_id: papers,
+    password: 'open sesame',
+  })
+  await viewer.call('POST /api/keeps', { folder_id: papers })
+  const shares = [{ user_id: null, can_add: false }]
+  await owner.call(`PUT /api/folders/${await owner.addFolder('Recipes')}/shares`, { shares })
+  const channel = await demo.control<{ id: number }>('/channels', {
+    title: 'Attic',
+    owner: demo.ready.users[1],
+  })
+  await demo.control(`/channels/${channel.id}/members/${demo.ready.bot}`, { role: 'admin' }, 'PUT')
+
+  return {
+    folder: `/folder/${cinema}`,
+    papers: `/folder/${papers}`,
+    film: `/films/${await workOf(movie)}`,
+    series: `/series/work/${await workOf(episode)}`,
+    album: `/music/work/${await workOf(song)}`,
+    list: `/favourites/lists/${list.id}`,
+    playlist: `/playlist/${playlist}`,
+    episode: `/watch/${episode}`,
+    unplayable: `/watch/${movie}`,
+    song: `/watch/${song}`,
+    photo: `/watch/${photo}`,
+    document: `/watch/${document}`,
+    publicLink: link.url,
+  }
+}
