@@ -24,7 +24,8 @@ const UNTRANSLATED = [
   /https?:\S+|@\w+|\/[a-z]+\b/,
   /(-poster|-fanart|\.en)?\.(mkv|mp3|jpg|pdf|srt|nfo|m3u)\b|S\d\dE\d\d/,
   /video\/\S+|EN\/DE\/FR|h264|aac|node-1|default$|(Go-http-client|Playwright)\/.*/,
-  /TelePlay|(Android|Google|Apple|Fire) TV|iPhone|iPad|Windows|Mac|Linux|Roku|Kodi|Jellyfin|Downloader|Chrome/,
+  /TelePlay|(Android|Google|Apple|Fire) TV|iPhone|iPad|Windows|Mac|Linux|Roku/,
+  /Kodi|Jellyfin( for)?|Downloader|Chrome|DLNA|Finder|Findroid|Infuse|Swiftfin|WebDAV|HTTP|rclone/,
 ]
 
 const media = new Media()
@@ -117,7 +118,7 @@ function tourIn(language: string | undefined, inspect?: Inspect) {
   }
 
   const filled = () => (library ??= fillForTour(home(), media))
-  part('an empty library', emptyLibrary)
+  part('an empty library @long', emptyLibrary)
   part('one device', (tour) => devices(tour, 'first'))
   part('all devices @long', (tour) => devices(tour, 'all'))
   for (const [name, walk] of Object.entries(PARTS))

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { expect, type Locator } from '@playwright/test'
 import { forgiveFailedRequests, go, household, press, test } from './app'
 import { axeFaults, SCREENSHOTS } from './axe'
+import { film } from './household'
 import { Media } from './media'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
 import { plays, video } from './screen'
@@ -13,7 +14,13 @@ const media = new Media()
 let at: TourLibrary
 const home = household(async (home) => {
   at = await fillForTour(home, media)
-  await (await home.member()).call('PUT /api/language', { language: 'ar' })
+  const viewer = await home.member()
+  await viewer.send(
+    Array.from({ length: 7 }, (_, i) =>
+      film(`Kilo and the long way across the mountains (${2001 + i}).mkv`),
+    ),
+  )
+  await viewer.call('PUT /api/language', { language: 'ar' })
 })
 test.afterAll(() => media.remove())
 test.use({ locale: 'ar', viewport: { width: 1280, height: 720 } })
@@ -56,9 +63,18 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
       await tv.press(key)
     }
   }
+  /** Waits for the next screen's title, because the address changes earlier. */
+  async function leaveBy(key: Key) {
+    const title = () => tv.evaluate(() => document.title)
+    const before = await title()
+    await tv.press(key)
+    await expect.poll(title, OFTEN).not.toBe(before)
+  }
   async function look(path: string) {
     await isAt(path)
-    if (!path.startsWith('/watch')) {
+    if (await isInTabs()) await tv.press('ArrowDown')
+    // The focus is near the window's edge in a photo, and in the desktop layout's navigation.
+    if (!/^\/(watch|trash)/.test(path)) {
       await expect.poll(() => tv.evaluate(focusFault), { ...OFTEN, message: path }).toBe('')
       await expect.poll(() => tv.evaluate(exploreArrows), { ...OFTEN, message: path }).toEqual(WELL)
     }
@@ -67,17 +83,26 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
   async function open(key: Key, start: string) {
     await pressUntil(key, async () => (await focusedLink()).startsWith(start))
     const [path = ''] = (await focusedLink()).split('?')
-    await tv.press('Enter')
+    await leaveBy('Enter')
     await look(path)
   }
 
+  await isAt('/')
+  await expect
+    .poll(() => tv.evaluate(() => !!document.querySelector('[data-index="8"]')), OFTEN)
+    .toBe(true)
+  // The row of new films is wider than the screen.
+  await tv.press('ArrowDown')
+  await pressUntil('ArrowLeft', () =>
+    tv.evaluate(() => document.querySelector('[data-index="8"] :focus') !== null),
+  )
   await look('/')
   const tabs = {
     '/films': '/films/',
     '/series': '/series/',
     '/music': '/music/',
     '/photos': '/watch/',
-    '/favourites': at.list,
+    '/favourites': '/favourites/lists/',
     '/library': '/folder/',
     '/search': '',
     '/settings': '',
@@ -86,17 +111,30 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
     await pressUntil('ArrowUp', isInTabs)
     await open('ArrowLeft', tab)
     if (card === '') continue
-    if (card === at.list) {
-      await tv.press('ArrowDown')
-      await pressUntil('ArrowUp', async () => (await focusedLink()).startsWith(tab))
-    }
-    await open(card === at.list ? 'ArrowLeft' : 'ArrowDown', card)
-    await tv.press('Backspace')
+    await expect.poll(() => tv.evaluate(() => [...document.links].join()), OFTEN).toContain(card)
+    if (tab === '/favourites') {
+      // The lists stand above the files.
+      await pressUntil('ArrowDown', async () => (await focusedLink()).startsWith('/watch/'))
+      await open('ArrowUp', card)
+    } else await open('ArrowDown', card)
+    await leaveBy('Backspace')
     await isAt(tab)
   }
-  if (await isInTabs()) await tv.press('ArrowDown')
+
+  // Only the desktop layout has the other screens.
+  await tv.press('ArrowLeft', 'Enter')
+  await expect
+    .poll(() => tv.evaluate(() => [...document.links].join()), OFTEN)
+    .toContain('/settings/account')
+  await isAt('/settings')
+  await pressUntil('ArrowUp', async () => (await focusedLink()).startsWith('/settings'))
+  await pressUntil('ArrowRight', async () => (await focusedLink()) === '/settings')
   for (const page of ['profiles', 'account', 'channels', 'links', 'at-home'])
     await open('ArrowLeft', `/settings/${page}`)
+  await pressUntil('ArrowRight', () =>
+    tv.evaluate(() => !!document.querySelector('[data-region=rail] :focus')),
+  )
+  await open('ArrowUp', '/trash')
 }
 
 test.describe('on a television', () => {
@@ -114,7 +152,7 @@ test.describe('on a television', () => {
   })
 })
 
-test('a remote control reaches every screen in Arabic in Chromium 77', async () => {
+test('a remote control reaches every screen in Arabic in Chromium 77 @long', async () => {
   test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
   const tv = await OldBrowser.start()
   try {

@@ -174,6 +174,8 @@ async function settings(tour: Tour, at: TourLibrary) {
 /** Stops at the first app of the first device, or at all apps of all devices. */
 export async function devices(tour: Tour, which: 'first' | 'all') {
   const { page } = tour
+  if (which === 'all')
+    await page.route('**/jellyfin/System/Info/Public', (route) => route.fulfill({ json: {} }))
   await tour.visit('devices', '/settings#devices', 'Other television')
   const all = await page
     .locator('section:has(> h2 > [aria-expanded=true]) [role=group] button')
@@ -210,6 +212,8 @@ async function troubles(tour: Tour) {
   const failure = { status: 500, json: { code: 'internal', detail: 'x', request_id: '7' } }
   await page.route('**/api/trash*', (route) => route.fulfill(failure))
   await tour.visit('error', '/trash', 'Try again')
+  await page.locator('summary').click()
+  await tour.stop('details')
 }
 
 async function logins(tour: Tour, at: TourLibrary, viewer: Person) {
@@ -263,6 +267,6 @@ export const PARTS = {
   settings,
   troubles,
   logins,
-  longWall,
+  'a long wall @long': longWall,
   profiles,
 }

@@ -23,7 +23,8 @@ export function clippedTexts(): string[] {
     const parent = text.parentElement
     if (!ours || !parent?.checkVisibility({ visibilityProperty: true })) return undefined
     // The button that skips the navigation waits above the window.
-    if (parent.closest('.visually-hidden, [data-region=rail] > button')) return undefined
+    if (parent.closest('.visually-hidden, details:not([open]), [data-region=rail] > button'))
+      return undefined
     const range = new Range()
     range.setStart(text, ours.index)
     range.setEnd(text, ours.index + ours[0].length)
