@@ -152,6 +152,18 @@ test.describe('on a television', () => {
   })
 })
 
+/** Runs in the page. Reports whether the Latin name on the first album's card is drawn from left to right. */
+function artistRunsForwards(): boolean {
+  const text = (document.querySelector('[data-card] + p') as Element).firstChild as Text
+  const leftOf = (word: string) => {
+    const range = new Range()
+    range.setStart(text, text.data.indexOf(word))
+    range.setEnd(text, text.data.indexOf(word) + 1)
+    return range.getBoundingClientRect().left
+  }
+  return leftOf('The') < leftOf('Oscillators')
+}
+
 test('a remote control reaches every screen in Arabic in Chromium 77 @long', async () => {
   test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
   const tv = await OldBrowser.start()
@@ -166,6 +178,7 @@ test('a remote control reaches every screen in Arabic in Chromium 77 @long', asy
       OFTEN,
     )
     await reachEveryScreen(tv, async (path) => {
+      if (path === '/music') expect(await tv.evaluate(artistRunsForwards)).toBe(true)
       if (SCREENSHOTS)
         await tv.screenshot(join(SCREENSHOTS, `arabic-77${path.replaceAll('/', '-')}.png`))
     })

@@ -6,9 +6,18 @@ const RIGHT_TO_LEFT =
 
 /** Keeps a name or a title from changing the order of the words around it. */
 export function isolate(text: string): string {
-  return text !== '' && (isRightToLeft() || RIGHT_TO_LEFT.test(text))
-    ? `\u2068${balanced(text)}\u2069`
-    : text
+  if (text === '' || !(isRightToLeft() || RIGHT_TO_LEFT.test(text))) return text
+  return lacksIsolates() ? embed(text) : `\u2068${balanced(text)}\u2069`
+}
+
+/** The older layout engine of these versions draws Latin words backwards beside an isolate, for example on cards. */
+const lacksIsolates = () =>
+  typeof navigator === 'object' && /Chrome\/[78]\d\./.test(navigator.userAgent)
+
+/** Imitates an isolate by an embedding, and a mark of the page's direction after it. */
+function embed(text: string): string {
+  const start = RIGHT_TO_LEFT.test(text) ? '\u202b' : '\u202a'
+  return `${start}${text.replace(/[\u2066-\u2069]/g, '')}\u202c${isRightToLeft() ? '\u200f' : '\u200e'}`
 }
 
 /** Removes the marks that end no isolate of this text, and ends those that it leaves open. */
