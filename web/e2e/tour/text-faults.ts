@@ -14,6 +14,7 @@ export function englishTexts(names: RegExp): string[] {
 
 /**
  * Returns the translated texts that are cut off, or that stick out of their box or of the window.
+ * Buttons with only an icon must be inside the window too.
  * A text may lie in the part of a list that is scrolled out of sight.
  */
 export function clippedTexts(): string[] {
@@ -60,6 +61,12 @@ export function clippedTexts(): string[] {
     const text = texts.currentNode as Text
     const fault = faultOf(text)
     if (fault) faults.push(`${fault}: ${text.data}`)
+  }
+  for (const control of document.querySelectorAll(
+    '[aria-label]:is(button, input):not(ul *, [data-one-line] *)',
+  )) {
+    const { left, right } = control.getBoundingClientRect()
+    if (left < -1 || right > innerWidth + 1) faults.push(`outside the window: ${control.ariaLabel}`)
   }
   if (document.documentElement.scrollWidth > innerWidth) faults.push('the page scrolls sideways')
   return faults

@@ -129,9 +129,7 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
             }}
           >
             {item.icon}
-            <span className={styles.label} dir="auto">
-              {item.label}
-            </span>
+            <span className={styles.label}>{item.label}</span>
             {item.checked && <Check size={18} />}
             {item.items && <ChevronRight size={18} />}
             {item.shortcut !== undefined && <Shortcut keys={item.shortcut} decorative />}

@@ -1,4 +1,4 @@
-import { Delete, Lock } from 'lucide-react'
+import { Check, Delete, Lock } from 'lucide-react'
 import { type ReactNode, useRef, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { ApiError } from '@/lib/api-error'
@@ -89,8 +89,14 @@ export function PinPad({ picture, purpose, check, profile, onCancel }: PinPadPro
             <Delete size={24} aria-hidden="true" />
           </button>
           {digit('0')}
-          <button ref={ok} type="button" className={styles.ok} onClick={submit}>
-            {texts.submit}
+          <button
+            ref={ok}
+            type="button"
+            className={styles.ok}
+            aria-label={texts.submit}
+            onClick={submit}
+          >
+            <Check size={28} aria-hidden="true" />
           </button>
         </div>
         <div className={styles.screen}>

@@ -67,7 +67,7 @@ export function StatsPanel({ loaded, onClose }: { loaded: Loaded; onClose: () =>
         {facts.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
-            <dd dir="auto">{value}</dd>
+            <dd>{value}</dd>
           </div>
         ))}
       </dl>
