@@ -4,7 +4,14 @@ import { expect, type Page } from '@playwright/test'
 import { forgiveFailedRequests, household, nextFrame, test } from './app'
 import { axeFaults, SCREENSHOTS } from './axe'
 import { Media } from './media'
-import { fillForTour, type TourLibrary, USERS_WORDS } from './tour/library'
+import {
+  fillForRareStops,
+  fillForTour,
+  type RareLibrary,
+  type TourLibrary,
+  USERS_WORDS,
+} from './tour/library'
+import { RARE_PARTS } from './tour/rare-stops'
 import { devices, emptyLibrary, PARTS } from './tour/stops'
 import { clippedTexts, englishTexts } from './tour/text-faults'
 import { Tour } from './tour/tour'
@@ -22,10 +29,10 @@ const SIZES = [PHONE, LAPTOP, { width: 1920, height: 1080 }]
 /** What is the same in all languages: addresses, files' names and formats, nodes and products. */
 const UNTRANSLATED = [
   /https?:\S+|@\w+|\/[a-z]+\b/,
-  /(-poster|-fanart|\.en)?\.(mkv|mp3|jpg|pdf|srt|nfo|m3u)\b|S\d\dE\d\d/,
-  /video\/\S+|EN\/DE\/FR|h264|aac|node-1|default$|(Go-http-client|Playwright)\/.*/,
+  /(-poster|-fanart|\.en)?\.(mkv|mp3|jpg|pdf|srt|nfo|m3u)\b|S\d\dE\d\d|\d{3}p\b/,
+  /video\/\S+|EN\/DE\/FR|h264|aac|UTC|node-1|default$|(Go-http-client|Playwright)\/.*/,
   /TelePlay|(Android|Google|Apple|Fire) TV|iPhone|iPad|Windows|Mac|Linux|Roku/,
-  /Kodi|Jellyfin( for)?|Downloader|Chrome|DLNA|Finder|Findroid|Infuse|Swiftfin|WebDAV|HTTP|rclone/,
+  /VLC|Kodi|Jellyfin( for)?|Downloader|Chrome|DLNA|Finder|Findroid|Infuse|Swiftfin|WebDAV|HTTP|rclone/,
 ]
 
 const media = new Media()
@@ -36,13 +43,15 @@ type Inspect = (page: Page, stop: string, names: RegExp) => Promise<string[]>
 
 async function findTextFaults(page: Page, stop: string, names: RegExp) {
   const found = (await page.evaluate(englishTexts, names)).map((text) => `English: ${text}`)
+  // The server has no test language, so its own pages are Russian.
+  const isFromServer = stop.startsWith('public link')
   // A phone has no TV layout. Each stop begins with the size of the last one.
   const sizes = SIZES.slice(stop.startsWith('tv ') ? 1 : 0)
   if (page.viewportSize()?.width === 1920) sizes.reverse()
   for (const size of sizes) {
     await resize(page, size)
     found.push(
-      ...(await page.evaluate(clippedTexts)).map(
+      ...(await page.evaluate(clippedTexts, isFromServer)).map(
         (fault) => `${size.width} px: ${toEnglish(fault)}`,
       ),
     )
@@ -78,11 +87,10 @@ async function save(
   appendFileSync(join(folder, 'texts.txt'), `== ${name}\n${text.replace(/\s*\n\s*/g, ' | ')}\n\n`)
 }
 
-/** Declares the tests of one tour. Without a language, it has the test language. */
-function tourIn(language: string | undefined, inspect?: Inspect) {
+/** Gives a tour its server, and `part` to declare its tests. Without a language, it has the test language. */
+function setUpTour(language: string | undefined, inspect?: Inspect) {
   test.use({ locale: language ?? 'ru', viewport: LAPTOP })
   const home = household()
-  let library: Promise<TourLibrary> | undefined
 
   function part(
     title: string,
@@ -117,6 +125,24 @@ function tourIn(language: string | undefined, inspect?: Inspect) {
     })
   }
 
+  return { home, part }
+}
+
+/** Declares the rare stops. They have their own server, because they change its limits. */
+function rareStopsIn(language: string | undefined, inspect?: Inspect) {
+  const { home, part } = setUpTour(language, inspect)
+  const ownMedia = new Media()
+  test.afterAll(() => ownMedia.remove())
+  let library: Promise<RareLibrary> | undefined
+  const filled = () => (library ??= fillForRareStops(home(), ownMedia))
+  for (const [name, walk] of Object.entries(RARE_PARTS))
+    part(name, async (tour) => walk(tour, await filled(), await home().member()), filled)
+}
+
+/** Declares the tests of one tour. */
+function tourIn(language: string | undefined, inspect?: Inspect) {
+  const { home, part } = setUpTour(language, inspect)
+  let library: Promise<TourLibrary> | undefined
   const filled = () => (library ??= fillForTour(home(), media))
   part('an empty library @long', emptyLibrary)
   part('one device', (tour) => devices(tour, 'first'))
@@ -145,6 +171,8 @@ if (REAL) test.describe(`the tour in ${REAL}`, () => tourIn(REAL))
 else {
   test.describe('no text is English or clipped in the test language', () =>
     tourIn(undefined, findTextFaults))
+  test.describe('no text is English or clipped at the rare stops @long', () =>
+    rareStopsIn(undefined, findTextFaults))
   test.describe('axe finds nothing in Arabic @long', () => tourIn('ar', (page) => axeFaults(page)))
 }
 
@@ -154,11 +182,11 @@ test('the tour notices English and clipped texts', async ({ page }) => {
   await page.setContent(`<p>${text} Mia</p><p lang="en">Set-up</p><p>Play</p><input placeholder="Find" aria-label="Name">
     <p style="width: 40px; overflow: hidden; white-space: nowrap; text-overflow: ellipsis">${text}</p>
     <div style="width: 200px; height: 5px; overflow: hidden"><p>${text}</p></div>
-    <p style="position: fixed; left: -20px">${text}</p>`)
+    <p style="position: fixed; left: -20px">${text}</p><p style="width: 5px">Скачать</p>`)
   expect(await page.evaluate(englishTexts, /Mia/g)).toEqual(['Play', 'Name', 'Find'])
-  expect(await page.evaluate(clippedTexts)).toEqual(
-    ['too wide for p.', 'too tall for div.', 'outside the window'].map(
-      (fault) => `${fault}: ${text}`,
-    ),
+  expect(await page.evaluate(clippedTexts, true)).toEqual(
+    ['too wide for p.', 'too tall for div.', 'outside the window']
+      .map((fault) => `${fault}: ${text}`)
+      .concat('too wide for p.: Скачать'),
   )
 })

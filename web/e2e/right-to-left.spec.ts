@@ -1,5 +1,5 @@
-import { join } from 'node:path'
-import { expect, type Locator } from '@playwright/test'
+import { basename, join } from 'node:path'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { forgiveFailedRequests, go, household, press, test } from './app'
 import { axeFaults, SCREENSHOTS } from './axe'
 import { film } from './household'
@@ -137,6 +137,38 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
   await open('ArrowUp', '/trash')
 }
 
+/** Starts the episode that a series' page offers, and seeks in both directions. */
+async function playAndSeek(tv: Remote) {
+  const state = () =>
+    tv.evaluate(() => {
+      const media = document.querySelector('video')
+      return media && { time: media.currentTime, plays: media.played.length > 0 && !media.paused }
+    })
+  const time = async () => (await state())?.time ?? NaN
+  const focus = () =>
+    tv.evaluate(() => [...document.querySelectorAll(':focus')].map((one) => one.outerHTML).join())
+  await expect.poll(focus, OFTEN).toContain('lucide-play')
+  await tv.press('Enter')
+  await expect.poll(state, OFTEN).toMatchObject({ plays: true })
+  // OK first skips the intro, and then pauses. In a paused film, only a key changes the time.
+  await expect.poll(focus, OFTEN).toContain('data-resting-focus')
+  await tv.press('Enter')
+  await expect.poll(focus, OFTEN).toContain('lucide-pause')
+  await tv.press('Enter')
+  await expect.poll(state, OFTEN).toMatchObject({ plays: false })
+  const start = await time()
+  await tv.press('ArrowRight', 'ArrowRight')
+  await expect.poll(time, OFTEN).toBeGreaterThan(start + 9)
+  const later = await time()
+  await tv.press('ArrowLeft')
+  await expect.poll(time, OFTEN).toBeLessThan(later - 4)
+}
+
+const remoteOf = (page: Page): Remote => ({
+  press: (...keys) => press(page, ...keys),
+  evaluate: (run) => page.evaluate(run),
+})
+
 test.describe('on a television', () => {
   test.use({ userAgent: TELEVISION })
 
@@ -144,11 +176,9 @@ test.describe('on a television', () => {
     page,
   }) => {
     await (await home().member()).open(page, '/')
-    const tv: Remote = {
-      press: (...keys) => press(page, ...keys),
-      evaluate: (run) => page.evaluate(run),
-    }
-    await reachEveryScreen(tv, async (path) => expect.soft(await axeFaults(page), path).toEqual([]))
+    await reachEveryScreen(remoteOf(page), async (path) =>
+      expect.soft(await axeFaults(page), path).toEqual([]),
+    )
   })
 })
 
@@ -186,6 +216,17 @@ test('a remote control reaches every screen in Arabic in Chromium 77 @long', asy
   } finally {
     await tv.stop()
   }
+})
+
+test.describe('Right seeks forward in a film in Arabic @long', () => {
+  test.use({ userAgent: TELEVISION })
+  test.beforeEach(async () => (await home().member()).watch(Number(basename(at.episode)), 0))
+
+  test('on a television', async ({ page }) => {
+    await (await home().member()).open(page, at.series)
+    await playAndSeek(remoteOf(page))
+    expect(await axeFaults(page)).toEqual([])
+  })
 })
 
 const boxOf = (element: Locator) =>

@@ -1,6 +1,7 @@
+import { basename, join } from 'node:path'
 import { expect } from '@playwright/test'
 import type { Schemas } from '../../src/lib/api.gen'
-import { SAMPLES } from '../demo'
+import { encode, SAMPLES } from '../demo'
 import { film, type Household, note, sentFile } from '../household'
 import type { Media } from '../media'
 
@@ -113,5 +114,50 @@ export async function fillForTour(home: Household, media: Media) {
     photo: `/watch/${photo}`,
     document: `/watch/${document}`,
     publicLink: link.url,
+  }
+}
+
+export type RareLibrary = Awaited<ReturnType<typeof fillForRareStops>>
+
+/** Also adds an audiobook, a joined film that is too large to keep, and a folder of the owner that takes files. */
+export async function fillForRareStops(home: Household, media: Media) {
+  const at = await fillForTour(home, media)
+  const { owner } = home
+  const viewer = await home.member()
+  const tone = join(media.dir, 'tone.mp3')
+  encode(tone, '-v error -f lavfi -i sine=r=8000:d=240'.split(' '))
+  const chapters = await viewer.send(
+    ['Ebb', 'Fog'].map((title, i) => {
+      const tags = [`title=${title}`, 'album=Zulu', 'artist=Mia', 'genre=Audiobook']
+      const options = tags.flatMap((tag) => ['-metadata', tag])
+      return sentFile(media.remux(`${i + 1}.mp3`, ['-i', tone, ...options]))
+    }),
+    await viewer.addFolder('Zulu'),
+  )
+  for (const id of chapters)
+    await expect.poll(() => viewer.file(id)).toMatchObject({ work: { title: 'Zulu' } })
+
+  for (const [i, size] of [600e6, 400e6].entries())
+    await viewer.post({
+      media: { kind: 'document', file_name: `Kilo.mkv.00${i + 1}`, source: { seed: i + 1, size } },
+    })
+  await expect.poll(() => viewer.namesIn(0)).toEqual(['Kilo.mkv'])
+  const { ids } = await viewer.call<Schemas['FileList']>('GET /api/files?folder_id=0&fields=id')
+  const joined = await viewer.addFolder('Kilo')
+  await viewer.call('POST /api/files/batch-move', { ids, folder_id: joined })
+  await owner.call('PUT /api/keeps/limit', { bytes: 500e6 })
+  const shares = [{ user_id: null, can_add: true }]
+  await owner.call(`PUT /api/folders/${await owner.addFolder('Attic')}/shares`, { shares })
+  const link = await viewer.call<{ url: string }>('POST /api/links', {
+    folder_id: Number(basename(at.folder)),
+    password: 'open sesame',
+  })
+
+  return {
+    episode: at.episode,
+    chapters,
+    book: `/music/work/${(await viewer.file(chapters[0])).work?.id}`,
+    joined: `/folder/${joined}`,
+    cinemaLink: link.url,
   }
 }

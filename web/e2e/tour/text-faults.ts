@@ -17,10 +17,13 @@ export function englishTexts(names: RegExp): string[] {
  * Buttons with only an icon must be inside the window too.
  * A text may lie in the part of a list that is scrolled out of sight.
  */
-export function clippedTexts(): string[] {
+export function clippedTexts(alsoRussian: boolean): string[] {
+  const letter = alsoRussian ? '[À-ÖØ-ÿЁ-ё]' : '[À-ÖØ-ÿ]'
+  const translated = RegExp(`${letter}(.*${letter})?`, 's')
+
   function faultOf(text: Text): string | undefined {
     // A user's title before or after our words may be cut.
-    const ours = /[À-ÖØ-ÿ](.*[À-ÖØ-ÿ])?/s.exec(text.data)
+    const ours = translated.exec(text.data)
     const parent = text.parentElement
     if (!ours || !parent?.checkVisibility({ visibilityProperty: true })) return undefined
     // The button that skips the navigation waits above the window.

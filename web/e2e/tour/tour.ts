@@ -56,10 +56,10 @@ export class Tour {
   }
 
   /** Stops at the menu or dialog that is opening, and closes it. */
-  async opened(name: string): Promise<void> {
+  async opened(name: string, text?: string): Promise<void> {
     const popup = this.page.locator('dialog[open], [role=menu], main > aside')
     await expect(popup, name).toBeVisible()
-    await this.stop(name)
+    await this.stop(name, text)
     // The first Escape leaves only a submenu.
     await this.page.keyboard.press('Escape')
     if (await this.page.locator('[role=menu]').count()) await this.page.keyboard.press('Escape')
