@@ -126,7 +126,7 @@ class SystemTest {
 
         application.scope.coroutineContext.cancelChildren()
         val newApp = lazy { App(application.device, application.engine, Threads(application.scope)) }
-        ReflectionHelpers.setField(application, "app\$delegate", newApp)
+        ReflectionHelpers.setField(application, "lazyApp", newApp)
         assertEquals(HomeScreen, state.top.screen)
         start(saved = saved).activityResultRegistry.dispatchResult(request, Activity.RESULT_OK, Intent().putExtra("extra_position", 90_000L))
         val outbox = File(application.filesDir, "${sampleAccount.key}/outbox.json")
