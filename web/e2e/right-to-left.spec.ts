@@ -2,7 +2,8 @@ import { basename, join } from 'node:path'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { forgiveFailedRequests, go, household, press, test } from './app'
 import { axeFaults, SCREENSHOTS } from './axe'
-import { film } from './household'
+import { Films } from './demo'
+import { film, sentFile } from './household'
 import { Media } from './media'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
 import { plays, video } from './screen'
@@ -10,7 +11,7 @@ import { exploreArrows, focusFault, TELEVISION, WELL } from './television'
 import { fillForTour, type TourLibrary } from './tour/library'
 import { Words } from './tour/words'
 
-const media = new Media()
+const [films, media] = [new Films(), new Media()]
 let at: TourLibrary
 const home = household(async (home) => {
   at = await fillForTour(home, media)
@@ -22,7 +23,10 @@ const home = household(async (home) => {
   )
   await viewer.call('PUT /api/language', { language: 'ar' })
 })
-test.afterAll(() => media.remove())
+test.afterAll(() => {
+  films.remove()
+  media.remove()
+})
 test.use({ locale: 'ar', viewport: { width: 1280, height: 720 } })
 
 type Key = Parameters<OldBrowser['press']>[number]
@@ -37,7 +41,7 @@ const OFTEN = { intervals: [20] }
 /** Goes from Home to each tab, into its first card, and to each page of the settings, only by arrows, OK and Back. */
 async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<void>) {
   const focusedLink = () =>
-    tv.evaluate(() => String((document.activeElement as Element).getAttribute('href')))
+    tv.evaluate(() => String((document.activeElement as HTMLElement).getAttribute('href')))
   const isInTabs = () =>
     tv.evaluate(() => document.querySelector('[data-region=bar] :focus') !== null)
   const isAt = (path: string) =>
@@ -137,8 +141,8 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
   await open('ArrowUp', '/trash')
 }
 
-/** Starts the episode that a series' page offers, and seeks in both directions. */
-async function playAndSeek(tv: Remote) {
+/** Starts the film or episode that a work's page offers, and seeks in both directions. */
+async function playAndSeek(tv: Remote, { hasIntro = false } = {}) {
   const state = () =>
     tv.evaluate(() => {
       const media = document.querySelector('video')
@@ -150,9 +154,11 @@ async function playAndSeek(tv: Remote) {
   await expect.poll(focus, OFTEN).toContain('lucide-play')
   await tv.press('Enter')
   await expect.poll(state, OFTEN).toMatchObject({ plays: true })
-  // OK first skips the intro, and then pauses. In a paused film, only a key changes the time.
-  await expect.poll(focus, OFTEN).toContain('data-resting-focus')
-  await tv.press('Enter')
+  if (hasIntro) {
+    await expect.poll(focus, OFTEN).toContain('data-resting-focus')
+    await tv.press('Enter')
+  }
+  // In a paused film, only a key changes the time.
   await expect.poll(focus, OFTEN).toContain('lucide-pause')
   await tv.press('Enter')
   await expect.poll(state, OFTEN).toMatchObject({ plays: false })
@@ -184,7 +190,7 @@ test.describe('on a television', () => {
 
 /** Runs in the page. Reports whether the Latin name on the first album's card is drawn from left to right. */
 function artistRunsForwards(): boolean {
-  const text = (document.querySelector('[data-card] + p') as Element).firstChild as Text
+  const text = (document.querySelector('[data-card] + p') as HTMLElement).firstChild as Text
   const leftOf = (word: string) => {
     const range = new Range()
     range.setStart(text, text.data.indexOf(word))
@@ -212,6 +218,13 @@ test('a remote control reaches every screen in Arabic in Chromium 77 @long', asy
       if (SCREENSHOTS)
         await tv.screenshot(join(SCREENSHOTS, `arabic-77${path.replaceAll('/', '-')}.png`))
     })
+    // This build of Chromium has no H.264.
+    const viewer = await home().member()
+    const [id = 0] = await viewer.send([sentFile(films.vp9(), 'Bars (2020).webm')])
+    const work = async () => (await viewer.file(id)).work?.id ?? 0
+    await expect.poll(work).toBeGreaterThan(0)
+    await tv.goto(`${home().demo.ready.url}/films/${await work()}`)
+    await playAndSeek(tv)
     expect(tv.faults).toEqual([])
   } finally {
     await tv.stop()
@@ -224,7 +237,7 @@ test.describe('Right seeks forward in a film in Arabic @long', () => {
 
   test('on a television', async ({ page }) => {
     await (await home().member()).open(page, at.series)
-    await playAndSeek(remoteOf(page))
+    await playAndSeek(remoteOf(page), { hasIntro: true })
     expect(await axeFaults(page)).toEqual([])
   })
 })
