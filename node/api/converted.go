@@ -250,9 +250,7 @@ func (c *conversion) Read(p []byte) (int, error) { return c.Body.Read(p) }
 
 // WriteTo makes larger writes than fasthttp, whose buffer has 4 KiB.
 func (c *conversion) WriteTo(w io.Writer) (int64, error) {
-	const leastWrite, mostWrite = 32 << 10, 256 << 10
-	buffer := make([]byte, min(max(c.Size, leastWrite), mostWrite))
-	return io.CopyBuffer(struct{ io.Writer }{w}, struct{ io.Reader }{c.Body}, buffer)
+	return io.Copy(struct{ io.Writer }{w}, c.Body)
 }
 
 func (c *conversion) Close() error {

@@ -11,9 +11,6 @@ import (
 	"time"
 )
 
-// writeSize is the most bytes of one write to a fragment. Smaller writes cost more CPU time.
-const writeSize = 256 << 10
-
 // store is the directory with the fragments of all jobs. jobs.mu guards it.
 type store struct {
 	dir         string
@@ -60,7 +57,7 @@ func (all *jobs) write(ctx context.Context, r io.Reader) (*fragment, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = io.CopyBuffer(fragmentWriter{ctx, all, s, file}, r, make([]byte, writeSize))
+	_, err = io.CopyBuffer(fragmentWriter{ctx, all, s, file}, r, make([]byte, 64<<10)) // a pipe holds so much
 	closeErr := file.Close()
 	if err == nil {
 		err = closeErr

@@ -41,8 +41,6 @@ const (
 	sendBuffer = 128 << 10
 	// longRequest is the number of bytes after which a request counts as one that reads the film to its end.
 	longRequest = 16 << 20
-	// A long request has larger writes, which cost less CPU time. A dropped request would waste them.
-	shortWrite, longWrite = 64 << 10, 256 << 10
 )
 
 // inputServer serves the inputs of one process by HTTP, because ffmpeg cannot seek in a pipe. Other users of the machine
@@ -131,11 +129,8 @@ func (s *servedInput) answer(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Content-Length", strconv.FormatInt(want.Length, 10))
 	w.Header().Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", want.Start, want.End()-1, s.Size))
 	w.WriteHeader(http.StatusPartialContent)
-	buffer := make([]byte, shortWrite)
+	buffer := make([]byte, 64<<10)
 	for at := want.Start; at < want.End(); {
-		if at-want.Start >= longRequest {
-			buffer = make([]byte, longWrite)
-		}
 		piece := nextPiece(want, at)
 		if dropped, err := s.send(r.Context(), w, piece, buffer); dropped || err != nil {
 			return err

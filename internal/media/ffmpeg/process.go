@@ -57,7 +57,6 @@ func (l launch) start(ctx context.Context) (*Process, error) {
 		return nil, fmt.Errorf("start ffmpeg: %w", err)
 	}
 	defer childStdout.Close()
-	enlarge(childStdout)
 	ctx, kill := context.WithCancelCause(ctx)
 	var stderr lastLines
 	cmd := exec.CommandContext(ctx, l.program, l.args...)
