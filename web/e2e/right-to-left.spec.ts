@@ -190,7 +190,8 @@ test.describe('on a television', () => {
 
 /** Runs in the page. Reports whether the Latin name on the first album's card is drawn from left to right. */
 function artistRunsForwards(): boolean {
-  const text = (document.querySelector('[data-card] + p') as HTMLElement).firstChild as Text
+  const [text] = Array.from(document.querySelectorAll('[data-card] + p'), (one) => one.firstChild)
+  if (!(text instanceof Text)) return false
   const leftOf = (word: string) => {
     const range = new Range()
     range.setStart(text, text.data.indexOf(word))
