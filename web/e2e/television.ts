@@ -57,7 +57,8 @@ export async function exploreArrows() {
       await Promise.resolve()
       from.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
       await Promise.resolve()
-      const to = document.activeElement as Element
+      const to = document.activeElement
+      if (to === null) throw new Error(`Nothing has the focus after ${key}.`)
       targets.push(to)
       if (!ways.has(to)) ways.set(to, [])
     }
