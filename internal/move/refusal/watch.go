@@ -68,9 +68,10 @@ type Watch struct {
 
 type state struct {
 	Record
-	safe    bool    // whether each channel that files need admits a bot
-	unmoved []int64 // see Options.Unmoved
-	unsent  bool    // see Options.Unsent
+	safe     bool    // whether each channel that files need admits a bot
+	unmoved  []int64 // see Options.Unmoved
+	refusing []int64 // those of unmoved whose last clear answer was Refused
+	unsent   bool    // see Options.Unsent
 }
 
 // New returns a Watch that continues the record in the data directory.
@@ -101,6 +102,17 @@ func (w *Watch) IsSafe() bool {
 func (w *Watch) IsUnmoved(channel int64) bool {
 	s, _ := w.read()
 	return slices.Contains(s.unmoved, channel)
+}
+
+// Refusing returns the storage channels that refuse all bots, from the first refusal on: the current one, and the former
+// ones that files still need. It does not ask Telegram.
+func (w *Watch) Refusing() []int64 {
+	s, _ := w.read()
+	channels := slices.Clone(s.refusing)
+	if !s.Since.IsZero() {
+		channels = append(channels, s.Channel)
+	}
+	return channels
 }
 
 // Doubt says that the bots of a node were refused. IsSafe is false until a bot is admitted after this call.
@@ -152,7 +164,8 @@ func (w *Watch) check(ctx context.Context, suspect bool) {
 		unsent, err := w.o.Unsent(ctx)
 		s.unsent, w.readAt = unsent || err != nil, time.Now()
 	}
-	s.safe = current == Admitted && !slices.ContainsFunc(s.unmoved, func(channel int64) bool { return w.ask(ctx, channel) != Admitted })
+	s.safe = current == Admitted
+	w.askFormer(ctx, &s)
 	if ctx.Err() != nil {
 		return
 	}
@@ -160,6 +173,19 @@ func (w *Watch) check(ctx context.Context, suspect bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.state, w.doubts = s, w.doubts-doubts
+}
+
+// askFormer notes in s what the former channels answer. Silence neither begins nor ends a refusal.
+func (w *Watch) askFormer(ctx context.Context, s *state) {
+	var refusing []int64
+	for _, channel := range s.unmoved {
+		answer := w.ask(ctx, channel)
+		s.safe = s.safe && answer == Admitted
+		if answer == Refused || answer == Silent && slices.Contains(s.refusing, channel) {
+			refusing = append(refusing, channel)
+		}
+	}
+	s.refusing = refusing
 }
 
 func (w *Watch) ask(ctx context.Context, channel int64) Answer {
