@@ -19,7 +19,12 @@ func (rebuildCommand) Run(ctx context.Context, p *program) error {
 	if s.BotToken == "" {
 		return &exitError{2, "teleplay: rebuild needs TELEGRAM_BOT_TOKEN. Run it on the node that leads."}
 	}
-	return withLibraryAndBot(ctx, &s, commandLog(p, &s), "", func(db *catalog.DB, bot *recoveryBot) error { return rebuild(ctx, p, &s, db, bot) })
+	return rebuildWith(ctx, p, &s)
+}
+
+// rebuildWith is the command after it has read its settings.
+func rebuildWith(ctx context.Context, p *program, s *config.Settings) error {
+	return withLibraryAndBot(ctx, s, commandLog(p, s), "", func(db *catalog.DB, bot *recoveryBot) error { return rebuild(ctx, p, s, db, bot) })
 }
 
 func rebuild(ctx context.Context, p *program, s *config.Settings, db *catalog.DB, bot *recoveryBot) error {

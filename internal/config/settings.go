@@ -4,6 +4,7 @@ package config
 
 import (
 	"cmp"
+	"context"
 	"encoding/base64"
 	"errors"
 	"maps"
@@ -110,6 +111,9 @@ type Settings struct {
 	Vars         map[string]string // all variables from the environment and the file .env, by name; secrets from files are included
 	ForFollowers map[string]string // settings that nodes without TELEGRAM_BOT_TOKEN receive if this node leads: values by name
 	local        *Settings         // this node's own settings, if it has received others from the leader; otherwise nil
+
+	// Dial opens the connections of a command to Telegram; nil = the network.
+	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
 // A node without TELEGRAM_BOT_TOKEN cannot read the leader's file in TELEGRAM_PUBLIC_KEY_FILE. So

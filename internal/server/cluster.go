@@ -54,7 +54,7 @@ type cluster struct {
 
 // openCluster prepares the connection to the other nodes and opens the TCP port for their requests,
 // if CLUSTER_SECRET is set. The node joins the cluster only when run is called.
-func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster, error) {
+func openCluster(s *config.Settings, version string, network Network, log *slog.Logger) (*cluster, error) {
 	c := &cluster{version: version, log: log}
 	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster, c.converts.cluster = c, c, c, c, c
 	c.backups = &homecopy.Leader{Dir: homecopy.In(string(s.DataDir)), Node: s.Name(), State: c.backupState}
@@ -74,11 +74,11 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 	}
 	bind := netip.AddrPort(s.ClusterBind)
 	c.self, c.handover.newPins, c.posts.missing = string(identity.ID()), make(chan []node.Offer, 32), make(chan int32, 256)
-	c.listener, err = net.Listen("tcp", netip.AddrPortFrom(bind.Addr(), bind.Port()+1).String())
+	c.listener, err = network.listen(netip.AddrPortFrom(bind.Addr(), bind.Port()+1).String(), listenTCP)
 	if err != nil {
 		return nil, fmt.Errorf("cannot open the port for requests of other nodes, which is the port of CLUSTER_BIND plus 1: %w", err)
 	}
-	c.ring, err = ring.New(ring.Options{
+	c.ring, err = network.newRing(ring.Options{
 		Identity:  identity,
 		Secrets:   secrets,
 		Seeds:     s.ClusterSeeds,
@@ -134,7 +134,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			"missing":   c.posts.handleMissing,
 		},
 		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},
-		API:     api.ForwardedHandler(c.api), Grace: requestGrace, Log: log,
+		API:     api.ForwardedHandler(c.api), Grace: requestGrace, Dial: network.Dial, Log: log,
 	})
 	return c, nil
 }

@@ -72,7 +72,7 @@ func newTestMonitor(t *testing.T) *monitor {
 		Abilities: func() ffmpeg.Abilities { return ffmpeg.Abilities{Encoder: "libx264", Speed: 4} },
 	})
 	p.liveCheck = http.NotFoundHandler()
-	p.cluster, err = openCluster(joiningSettings(t, dir, "CLUSTER_SEEDS=127.0.0.1:1", fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t))), "", slog.New(slog.DiscardHandler))
+	p.cluster, err = openCluster(joiningSettings(t, dir, "CLUSTER_SEEDS=127.0.0.1:1", fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t))), "", Network{}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}

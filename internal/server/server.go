@@ -35,8 +35,9 @@ type Options struct {
 	// LiveCheck returns the handler of the metrics port for LiveCheckPath. pool has the node's bots.
 	LiveCheck func(pool *telegram.Pool) http.Handler
 	// Dial opens the connections to Telegram; nil = the network.
-	Dial func(ctx context.Context, network, address string) (net.Conn, error)
-	Log  *slog.Logger
+	Dial    func(ctx context.Context, network, address string) (net.Conn, error)
+	Network Network
+	Log     *slog.Logger
 }
 
 // Here the compiler checks that these types implement the interfaces of the packages that use them.
@@ -60,7 +61,7 @@ func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) err
 	}
 	s.UseFirstChannel()
 	ln.Close()
-	if ln, err = config.Listen(ln.Addr().String()); err != nil {
+	if ln, err = o.Network.listen(ln.Addr().String(), config.Listen); err != nil {
 		return err
 	}
 	defer ln.Close()
@@ -69,7 +70,7 @@ func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) err
 
 // runOnce is Run. It returns errOtherIdentity if the node has stopped in order to start with the library's first channel.
 func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Options) error {
-	clu, err := openCluster(&s, o.Version, o.Log)
+	clu, err := openCluster(&s, o.Version, o.Network, o.Log)
 	if err != nil {
 		return err
 	}

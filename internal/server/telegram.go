@@ -23,7 +23,7 @@ func OpenTelegram(s *config.Settings, log *slog.Logger) (telegram.Options, error
 func TelegramOptions(s *config.Settings, keys *telegram.KeyStore, log *slog.Logger) telegram.Options {
 	return telegram.Options{
 		APIID: int(s.APIID), APIHash: string(s.APIHash), Channel: s.Storage().Current(),
-		DC: string(s.DC), PublicKeys: s.PublicKey, Proxy: s.ProxyLink.Proxy, Keys: keys, Log: log,
+		DC: string(s.DC), PublicKeys: s.PublicKey, Proxy: s.ProxyLink.Proxy, Dial: s.Dial, Keys: keys, Log: log,
 		Lanes: min(2, int(s.Concurrency)), MaxLanes: int(s.Concurrency),
 	}
 }
