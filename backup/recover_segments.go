@@ -121,5 +121,6 @@ func (r Recovery) fileOfSet(ctx context.Context, s *segmentSet) (file teleplay.R
 		Sender: teleplay.Person{ID: note.Sender}, Owner: note.Owner, Folders: note.Folders, Shared: note.Shared, Hash: note.Hash,
 	}
 	file.File, file.Chat = file.File.WithSegments(segments), note.Sender
+	file.ReadsAs = ingest.ReadOwnPost(s.newest, nil)
 	return withOwner(file, s.replacedOwner), true, nil
 }

@@ -2,7 +2,6 @@ package ingest
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -32,7 +31,7 @@ func ReadMessage(u teleplay.Update, chat []teleplay.Update) (readsAs string) {
 func ReadOwnPost(p teleplay.Post, nearby []teleplay.Update) (readsAs string) {
 	u, sender := messageOf(p.Update)
 	if sender == 0 {
-		return ""
+		return readMovedPost(p)
 	}
 	var chat []teleplay.Update
 	for _, o := range nearby {
@@ -52,8 +51,6 @@ func messageOf(post teleplay.Update) (u teleplay.Update, sender int64) {
 	if !ok || note.Message == 0 {
 		return post, 0
 	}
-	text, _ := note.Caption("")
-	firstLine, _, _ := strings.Cut(text, "\n")
-	post.Text = strings.TrimSpace(post.Text[:max(strings.LastIndex(post.Text, firstLine), 0)])
+	post.Text = SendersCaption(teleplay.Post{Update: post})
 	return post, note.Sender
 }

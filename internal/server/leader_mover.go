@@ -23,6 +23,7 @@ func (l *LeaderTasks) addMover() {
 		Uploads:       soleUploads{l.bot, l.Backups},
 		Home:          homeDisks{l.o.Inventory, l.o.Engine, time.Now(), s.ClusterSecret != ""},
 		Watched:       func() bool { return l.o.API.Stats().Streams > 0 || l.Watchers.Any() },
+		Refusing:      l.refusals.Refusing,
 		BackUp:        l.backUp,
 		BackUpSoon:    l.Backups.CopyNow,
 		CheckChannel:  l.CheckChannel,

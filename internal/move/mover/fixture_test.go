@@ -45,6 +45,7 @@ type world struct {
 	current   int64
 	channels  map[int64][]teleplay.Post // a post's id is its index plus 1
 	refused   map[int64]bool
+	emptied   []int64
 	documents map[int64][]byte
 	parts     map[int64][]byte
 	disk      map[posts.Key][]byte
@@ -90,6 +91,7 @@ func (w *world) restart() {
 	w.stop()
 	m := mover.New(mover.Options{
 		Catalog: w.db.Parts().Moves, Telegram: w, Uploads: w, Home: w, Watched: func() bool { return false }, BackUpSoon: func() {},
+		Refusing:     func() []int64 { return w.emptied },
 		BackUp:       func(ctx context.Context) error { return w.request(ctx, "backup", func() {}) },
 		CheckChannel: func(context.Context, int64) (string, error) { return "New", nil },
 		SwitchChannel: func(ctx context.Context, channel int64) error {

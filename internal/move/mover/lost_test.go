@@ -94,3 +94,17 @@ func TestNewPostsRepeatTasksThatMayHaveFailed(t *testing.T) {
 		}
 	})
 }
+
+func TestPreviewOfAChannelThatAnswersWithoutItsFiles(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.add(5)
+		w.keep(w.add(7))
+		w.emptied = []int64{first}
+		w.mu.Unlock()
+		p := must(w.Preview(w.t.Context(), second))
+		w.mu.Lock()
+		if p.Reposted.Files != 0 || p.Lost.Bytes != 5 || p.FromHome.Bytes != 7 {
+			t.Errorf("the preview is %+v", p)
+		}
+	})
+}

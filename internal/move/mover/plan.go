@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/move/repost"
 )
 
@@ -76,9 +77,10 @@ type plan struct {
 // step is one new post. Its Message is 0 until it is posted, and its document has no id while its bytes must be uploaded.
 type step struct {
 	repost.Posted
-	old    teleplay.Segment
-	place  int   // 1 = the file's first post
-	offset int64 // of its bytes in the file
+	old     teleplay.Segment
+	place   int    // 1 = the file's first post
+	offset  int64  // of its bytes in the file
+	caption string // what a person has written under the old post
 }
 
 func (s step) needsUpload() bool { return s.Document.ID == 0 }
@@ -112,7 +114,7 @@ func (w *worker) plan(ctx context.Context, f repost.File, found sources) (p plan
 		for _, piece := range pieces {
 			p.count++
 			s := step{Posted: earlier[piece], old: old, place: p.count, offset: offset + piece.Start}
-			s.Piece = piece
+			s.Piece, s.caption = piece, ingest.SendersCaption(source.Post)
 			if len(pieces) == 1 {
 				s.Key = old.Key()
 			}

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -135,7 +136,7 @@ func (w *worker) post(ctx context.Context, p plan, s step, sums checksums) (made
 		}
 		note.Document, note.Key, note.Hash = s.Document.ID, s.Key, p.file.Hash
 		note.Name, note.Segment = p.label(s, note.Name)
-		caption, _ := note.Caption("")
+		caption := ingest.MovedCaption(note, s.caption, p.file.ReadsAs)
 		made.Message, err = w.o.Telegram.Post(ctx, made.Draft, caption)
 		return err
 	})

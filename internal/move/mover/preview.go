@@ -24,6 +24,7 @@ func (m *Mover) Preview(ctx context.Context, channel int64) (p move.Preview, err
 	if err != nil {
 		return p, err
 	}
+	refused = append(refused, m.o.Refusing()...)
 	ids, err := m.o.Catalog.Stored(ctx)
 	if err != nil {
 		return p, err

@@ -11,9 +11,10 @@ import (
 // File is a file that waits for new posts.
 type File struct {
 	teleplay.File
-	Hash   string // "" = it has none
-	Former bool   // it has a post in a former storage channel; false = somebody has asked to send it again
-	Lost   bool   // it was nowhere when the mover last looked
+	Hash    string // "" = it has none
+	ReadsAs string // see teleplay.Upload
+	Former  bool   // it has a post in a former storage channel; false = somebody has asked to send it again
+	Lost    bool   // it was nowhere when the mover last looked
 }
 
 // Document is a file in Telegram that the bot can post. The catalog stores it as JSON.
@@ -25,7 +26,8 @@ type Document struct {
 // Source is what an existing post has.
 type Source struct {
 	Document
-	Set int64 // from the SegmentPlace in its caption; 0 = none
+	Set  int64         // from the SegmentPlace in its caption; 0 = none
+	Post teleplay.Post // for its caption
 }
 
 // Piece names the bytes of a new post. They are all those of an old post, unless that is more than a bot can upload.

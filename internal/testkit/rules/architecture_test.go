@@ -82,7 +82,7 @@ var allowedImports = map[string][]string{
 	"internal/ingest/readback":    {"", "internal/media/seekable"},
 	"internal/ingest/receiver":    {"", "internal/ingest", "thumbnail"},
 	"internal/move/refusal":       {"atomicfile"},
-	"internal/move/mover":         {"", "internal/attach", "internal/move", "internal/move/repost"},
+	"internal/move/mover":         {"", "internal/attach", "internal/ingest", "internal/move", "internal/move/repost"},
 	"internal/move/repost":        {""},
 	"internal/move":               {},
 	"internal/config/sealed":      {"atomicfile"},

@@ -28,7 +28,7 @@ func (r *Reader) Sources(ctx context.Context, channel int64, ids []int32) (map[i
 			continue
 		}
 		note, _ := post.Note()
-		s := repost.Source{Set: note.Segment.Set}
+		s := repost.Source{Set: note.Segment.Set, Post: post}
 		s.ID, s.DC = f.ID, f.DC
 		switch at := f.Location.(type) {
 		case *tg.InputPhotoFileLocation:
