@@ -27,7 +27,8 @@ func (s *Scheduler) readPosts(ctx context.Context) (list, error) {
 	}
 	s.copies = slices.DeleteFunc(copiesIn(posts, KeyOf(s.state).library()), func(c Copy) bool { return c.Message == s.abandoned })
 	s.formerCopies = copiesIn(posts, s.state.FormerKeys...)
-	return l, nil
+	s.readings++
+	return l, s.checkMoved(ctx, l)
 }
 
 // checkList reads the list, and notices another leader. Then it makes sure that the list exists, is pinned, and has
@@ -50,6 +51,11 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 	if err := errors.Join(s.watchLeaders(ctx, l, now), s.noticeOlderKey(ctx, l)); err != nil {
 		return err
 	}
+	if l.Message != 0 {
+		s.newLists = unreadPosts{}
+	} else if s.newLists.count > 1 && now.Before(s.newLists.retryAt) { // a person may have deleted the first one
+		return errUnreadable
+	}
 	posts := teleplay.BackupPosts{List: l.Message, Copies: idsOf(slices.Concat(s.copies, s.formerCopies)), Made: s.state.Made}
 	if len(s.copies) == 0 || s.copies[0].Made.Before(posts.Made) { // somebody has deleted the newest copy, or changed the key
 		posts.Made = time.Time{}
@@ -57,6 +63,9 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 	if text := listText(s.state, posts.Copies, s.own) + movedLine(s.movingTo.Load()); text != l.Text {
 		if posts.List, err = s.replacePost(ctx, l.Message, func(id int32) (int32, error) { return s.o.Channel.WriteText(ctx, id, text) }); err != nil {
 			return err
+		}
+		if l.Message == 0 {
+			s.newLists.add(now)
 		}
 		if s.signedAt.IsZero() {
 			s.signedAt = now

@@ -19,15 +19,24 @@ func MayHaveOtherLibrary(s teleplay.BackupState) bool {
 // OtherLibrary returns the pinned list of a library that was in the channel before this one, and when its newest
 // copy was made; 0 = there is none. s is the zero value if this library does not exist yet.
 func OtherLibrary(ctx context.Context, channel Channel, s teleplay.BackupState) (listID int32, newest time.Time, err error) {
-	var l list
-	switch {
-	case s.OtherList != 0:
-		l, err = readList(ctx, channel, s.OtherList)
-	case MayHaveOtherLibrary(s):
-		l, err = readPinnedList(ctx, channel)
-	}
-	if err != nil || !l.Pinned || l.library == libraryName(s) {
+	l, err := readUnknownList(ctx, channel, s)
+	if err != nil {
 		return 0, newest, err
+	}
+	return otherLibraryOf(ctx, channel, s, l)
+}
+
+// readUnknownList returns a list that the catalog does not know as its own, or the zero value.
+func readUnknownList(ctx context.Context, channel Channel, s teleplay.BackupState) (list, error) {
+	if s.OtherList == 0 && MayHaveOtherLibrary(s) {
+		return readPinnedList(ctx, channel)
+	}
+	return readList(ctx, channel, s.OtherList)
+}
+
+func otherLibraryOf(ctx context.Context, channel Channel, s teleplay.BackupState, l list) (listID int32, newest time.Time, err error) {
+	if !l.Pinned || l.library == libraryName(s) {
+		return 0, newest, nil
 	}
 	if newest, err = newestCopyOf(ctx, channel, l); newest.IsZero() {
 		return 0, newest, err
@@ -48,7 +57,14 @@ func (s *Scheduler) watchOtherLibrary(ctx context.Context) error {
 	if s.o.Store == nil {
 		return nil
 	}
-	id, newest, err := OtherLibrary(ctx, s.o.Channel, s.state)
+	l, err := readUnknownList(ctx, s.o.Channel, s.state)
+	if err != nil {
+		return err
+	}
+	if l.library == libraryName(s.state) && l.movedTo() != 0 { // the catalog is older than its first list
+		s.state.List = l.Message
+	}
+	id, newest, err := otherLibraryOf(ctx, s.o.Channel, s.state, l)
 	if err != nil {
 		return err
 	}

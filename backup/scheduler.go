@@ -92,6 +92,10 @@ type Scheduler struct {
 	notified     bool      // the administrators know about the other leader
 	pinRefused   bool
 	toldOlderKey bool
+	outdated     error // see checkMoved
+	readings     int   // how often the channel has answered readPosts
+	newLists     unreadPosts
+	newCopies    unreadPosts
 }
 
 func NewScheduler(o Options) *Scheduler {
@@ -124,7 +128,7 @@ func (s *Scheduler) CopyNow() {
 // checkInterval is the time between two readings of the pinned post.
 const checkInterval = time.Minute
 
-// Run makes copies until ctx ends.
+// Run makes copies until ctx ends. It fails if the library has moved to a channel of which the catalog does not know.
 func (s *Scheduler) Run(ctx context.Context) error {
 	tick := time.NewTicker(checkInterval)
 	defer tick.Stop()
@@ -135,6 +139,9 @@ func (s *Scheduler) Run(ctx context.Context) error {
 	}
 	for refused := false; ctx.Err() == nil; {
 		s.step(ctx, asked, refused)
+		if s.outdated != nil {
+			return s.outdated
+		}
 		asked, refused = false, false
 		select {
 		case <-tick.C:
@@ -167,6 +174,9 @@ func (s *Scheduler) step(ctx context.Context, asked, refused bool) {
 		} else {
 			s.checkList(ctx)
 		}
+		if s.outdated != nil {
+			return
+		}
 		if due = due || s.state.ChangingKey && s.state.Made.IsZero() && !now.Before(s.retryAt); !due {
 			due, err = s.isDue(ctx, now)
 		}
@@ -186,7 +196,7 @@ func (s *Scheduler) step(ctx context.Context, asked, refused bool) {
 	if err != nil {
 		s.retryAt, s.wait = now.Add(retryPause), s.endOfWait(ctx, err)
 	}
-	s.warn(ctx, "the backup of the library failed, retrying in 15 minutes", err)
+	s.warn(ctx, "the backup of the library failed, retrying in 15 minutes or later", err)
 	s.update(func(status *Status) { status.Failed, status.Cause = err != nil, causeOf(err) })
 }
 
@@ -198,7 +208,7 @@ func (s *Scheduler) warn(ctx context.Context, message string, err error) {
 
 func (s *Scheduler) isDue(ctx context.Context, now time.Time) (bool, error) {
 	switch {
-	case now.Sub(s.own.since) < startPause, now.Before(s.retryAt):
+	case now.Sub(s.own.since) < startPause, now.Before(s.retryAt), now.Before(s.newCopies.retryAt):
 		return false, nil
 	case s.Status().Failed:
 		return true, nil
@@ -250,8 +260,7 @@ func (s *Scheduler) makeCopy(ctx context.Context, now time.Time) error {
 	if err := s.o.Catalog.SetBackupPosts(ctx, s.state.BackupPosts); err != nil {
 		return err
 	}
-	s.checkList(ctx)
-	return nil
+	return s.listNewCopy(ctx, id, now)
 }
 
 // writeCopy writes a backup file into the post of next, and returns the id of the post that has it.
