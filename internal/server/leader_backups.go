@@ -23,7 +23,7 @@ import (
 // NewScheduler returns the scheduler for the backups of a library.
 func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot, log *slog.Logger) *backup.Scheduler {
 	return backup.NewScheduler(backup.Options{
-		Channel: mainBot, Catalog: db, Store: db.Parts(),
+		Channel: backupChannel{mainBot}, Catalog: db, Store: db.Parts(),
 		Settings: s.ForBackup(), Secrets: s.SecretsInBackup(), DataDir: string(s.DataDir), Node: s.Name(),
 		Admins: teleplay.Administrators(s.AdminUsers, s.AuthUsers), Now: mainBot.WaitServerTime, Log: log,
 	})

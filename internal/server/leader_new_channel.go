@@ -43,7 +43,7 @@ func (l *LeaderTasks) CheckChannel(ctx context.Context, channel int64) (title st
 			"The helper bots whose tokens begin with these numbers are not in this channel: %s. Add them there as administrators, and try again.",
 			strings.ReplaceAll(strings.Trim(fmt.Sprint(bots), "[]"), " ", ", ")))
 	}
-	return found.Title, nil
+	return found.Title, l.Current().waitForPeoplesPosts(ctx, channel)
 }
 
 // NewChannelError says why the channel in which the main bot was checked cannot become the storage channel.
@@ -74,6 +74,9 @@ func unsuitableChannel(text string) error {
 // a new bot with another TELEGRAM_STORAGE_CHANNEL_ID may as well be the settings of another library.
 func (l *LeaderTasks) bind(ctx context.Context) error {
 	db, s, tg := l.DB.Parts(), l.o.Settings, l.o.Telegram
+	if err := CheckKnowsMoves(ctx, s, l.DB); err != nil {
+		return err
+	}
 	storage, err := l.readStorage(ctx)
 	if err != nil {
 		return err
@@ -88,6 +91,9 @@ func (l *LeaderTasks) bind(ctx context.Context) error {
 	tg.Channel = next
 	if err = db.CanSwitchChannel(ctx, next); err == nil {
 		err = NewChannelError(checkWithPool(ctx, l.o.Pool, tg, s.BotToken))
+	}
+	if err == nil {
+		err = l.checkScanAtStart(ctx, storage.Current())
 	}
 	if err != nil {
 		return fmt.Errorf("move to the channel in TELEGRAM_NEW_CHANNEL_ID: %w", err)
