@@ -39,3 +39,30 @@ func TestRecoveryAdoptsMovedPosts(t *testing.T) {
 		}
 	}
 }
+
+// The notes name the message ids of a first channel that this library has never had.
+func TestRecoveryTrustsDocumentsMoreThanMessageIDs(t *testing.T) {
+	l, ctx := newLibrary(t, &memoryChannel{}), t.Context()
+	for move := range int64(2) {
+		l.channel = &memoryChannel{posts: map[int32]teleplay.Post{}}
+		check(t, l.Parts().SwitchChannel(ctx, testKey.Channel-move))
+		for i, name := range []string{"a.zip", "b.zip", "c.zip"}[:2+move] {
+			_, err := l.channel.change(0, func(p *teleplay.Post) {
+				p.Date, p.Media = time.Now(), &teleplay.Media{Document: int64(100 + i), Size: 5, FileName: name}
+				key := posts.Key{Number: int32(i+1)%3 + 1}
+				p.Text, _ = teleplay.PostNote{Sender: admin, Owner: admin, Document: p.Media.Document, Name: name, Key: key}.Caption("")
+			})
+			check(t, err)
+		}
+		result, err := Recovery{Channel: l.channel, Library: l, Progress: func(_, _ int32) error { return nil }}.Run(ctx)
+		if check(t, err); result.WithSender != int(2-move) {
+			t.Errorf("after %d moves the result is %+v", move, result)
+		}
+	}
+	for number, document := range map[int32]int64{1: 100, 2: 101} {
+		s, err := l.Parts().Locate(ctx, posts.Key{Number: number})
+		if check(t, err); s.Document != document || s.Address.Channel != testKey.Channel-1 {
+			t.Errorf("post %d is %+v, want the document %d in the second channel", number, s, document)
+		}
+	}
+}

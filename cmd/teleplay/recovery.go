@@ -73,9 +73,9 @@ func startRecoveryBot(ctx context.Context, o telegram.Options, token config.BotT
 	return b, nil
 }
 
-// withLibraryAndBot calls f with the node's library and main bot, for a command that needs both for itself. If a node uses
-// the library, the error ends with whileRunning.
-func withLibraryAndBot(ctx context.Context, s *config.Settings, log *slog.Logger, whileRunning string, f func(*catalog.DB, *recoveryBot) error) (err error) {
+// withLibrary calls f with the node's library and the options for its bots, for a command that needs both for itself. If a
+// node uses the library, the error ends with whileRunning.
+func withLibrary(ctx context.Context, s *config.Settings, log *slog.Logger, whileRunning string, f func(*catalog.DB, telegram.Options) error) (err error) {
 	unlock, err := config.LockDataDir(string(s.DataDir))
 	if err != nil {
 		return fmt.Errorf("%w%s", err, whileRunning)
@@ -90,7 +90,8 @@ func withLibraryAndBot(ctx context.Context, s *config.Settings, log *slog.Logger
 	if err != nil {
 		return err
 	}
-	if len(storage.Later) > 0 && storage.Has(int64(s.Channel)) { // this node may have been off during the move
+	// This node may have been off during a move.
+	if len(storage.Later) > 0 && storage.Has(int64(s.Channel)) && len(server.ForgottenMoves(s.Storage(), storage)) == 0 {
 		if err := s.SaveStorage(storage); err != nil {
 			return err
 		}
@@ -100,15 +101,12 @@ func withLibraryAndBot(ctx context.Context, s *config.Settings, log *slog.Logger
 	if err != nil {
 		return err
 	}
-	bot, err := startRecoveryBot(ctx, o, s.BotToken)
-	if err != nil {
-		return err
-	}
-	defer bot.stop()
-	if err := db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { return nil }); err != nil { // startRecoveryBot has checked the bot
-		return err
-	}
-	return f(db, bot)
+	return f(db, o)
+}
+
+// bind binds a library to this bot, which startRecoveryBot has checked, and to its first channel.
+func (b *recoveryBot) bind(ctx context.Context, s *config.Settings, db *catalog.DB) error {
+	return db.Bind(ctx, b.token.Bot(), int64(s.Channel), func() error { return nil })
 }
 
 // maxPostsWait is how long Posts waits in all for one request.
@@ -146,6 +144,11 @@ func (b *recoveryBot) recoverPosts(ctx context.Context, s *config.Settings, db *
 	if admins := teleplay.Administrators(s.AdminUsers, s.AuthUsers); len(admins) > 0 {
 		r.Admin = admins[0]
 	}
+	if storage, err := db.Parts().Storage(ctx); err != nil {
+		return backup.Result{}, err
+	} else if storage.Current() != b.options.Channel { // its message ids would name other files
+		return backup.Result{}, fmt.Errorf("the database is for the storage channel %d, not for %d", storage.Current(), b.options.Channel)
+	}
 	r.Channel, r.Library = b, db
 	result, err := r.Run(ctx)
 	if err != nil {
@@ -156,10 +159,47 @@ func (b *recoveryBot) recoverPosts(ctx context.Context, s *config.Settings, db *
 	return result, err
 }
 
+// addResult adds what a further channel of the library has given.
+func addResult(all *backup.Result, r backup.Result) {
+	all.WithSender += r.WithSender
+	all.WithoutSender += r.WithoutSender
+	all.Repaired += r.Repaired
+	all.NotInChannel, all.Incomplete = append(all.NotInChannel, r.NotInChannel...), append(all.Incomplete, r.Incomplete...)
+}
+
+// withoutKnown leaves in a result only the losses for which the library has no file, each once. Another channel, or another
+// copy of the catalog, may have given it.
+func withoutKnown(ctx context.Context, db *catalog.DB, r backup.Result, missing []teleplay.File) (backup.Result, error) {
+	documents, names := map[int64]bool{}, map[string]bool{}
+	for _, f := range missing {
+		names[f.Name] = true
+		for _, s := range f.Posts() {
+			documents[s.Document] = true
+		}
+	}
+	r.Incomplete = slices.DeleteFunc(r.Incomplete, func(f backup.IncompleteFile) bool { return names[f.Name] })
+	var unknown []teleplay.Update
+	listed := map[int32]bool{}
+	for _, u := range r.NotInChannel {
+		_, has, err := db.HasDocument(ctx, u.From.ID, u.Media.Document)
+		if err != nil {
+			return r, err
+		}
+		if !has && !documents[u.Media.Document] && !listed[u.Message] {
+			unknown, listed[u.Message] = append(unknown, u), true
+		}
+	}
+	r.NotInChannel = unknown
+	return r, nil
+}
+
 // printRecovered prints which posts have become files, and everything that is missing.
 func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result backup.Result) error {
 	missing, err := db.MissingFiles(ctx)
 	if err != nil {
+		return err
+	}
+	if result, err = withoutKnown(ctx, db, result, missing); err != nil {
 		return err
 	}
 	all := len(missing)

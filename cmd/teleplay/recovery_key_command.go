@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram"
 )
 
 type recoveryKeyCommand struct {
@@ -38,7 +39,18 @@ func changeKey(ctx context.Context, p *program, s *config.Settings) error {
 	}
 	const useWebApp = "\nteleplay: while a node runs, an administrator changes the key in the web app under Settings"
 	log := commandLog(p, s)
-	return withLibraryAndBot(ctx, s, log, useWebApp, func(db *catalog.DB, bot *recoveryBot) error {
+	return withLibrary(ctx, s, log, useWebApp, func(db *catalog.DB, o telegram.Options) error {
+		if err := server.CheckKnowsMoves(ctx, s, db); err != nil {
+			return err
+		}
+		bot, err := startRecoveryBot(ctx, o, s.BotToken)
+		if err != nil {
+			return err
+		}
+		defer bot.stop()
+		if err := bot.bind(ctx, s, db); err != nil {
+			return err
+		}
 		return changeKeyOf(ctx, p, s, db, server.NewScheduler(s, db, bot.MainBot, log))
 	})
 }
@@ -91,7 +103,7 @@ func confirmKey(ctx context.Context, p *program, key backup.Key) error {
 
 // finishKeyChange runs the scheduler until the change is complete, or a step has failed.
 func finishKeyChange(ctx context.Context, db *catalog.DB, backups *backup.Scheduler) error {
-	defer background(ctx, backups.Run)() // Run returns only nil
+	defer background(ctx, backups.Run)() // the status has the cause of its error
 	for ; ; sleep.For(ctx, 100*time.Millisecond) {
 		state, err := db.BackupState(ctx)
 		switch status := backups.Status(); {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/server"
 )
 
@@ -35,6 +36,8 @@ func (r *restore) usableChannel() int64 {
 	return r.target().id
 }
 
+const movedText = "The library has moved from the channel %d to the channel %d.\n"
+
 var errNoBackup = errors.New("the channel has no whole backup for this recovery key")
 
 // errWrongChannel means that the operator has probably named the channel of another library.
@@ -44,14 +47,14 @@ var errWrongChannel = errors.New("the recovery key is for another channel")
 // fails with a botRefused if the bot cannot use the last channel; mayGoWithoutChannel then says whether finish can follow.
 func (r *restore) readChannel(ctx context.Context, before time.Time) error {
 	r.channels = nil
-	later := r.found.storage.Later
-	if saved := r.settings.settings.Storage(); saved.First == r.settings.key.Channel && (len(later) == 0 || saved.Has(r.found.storage.Current())) {
-		later = saved.Later
-	}
-	if present := r.replaced.LaterChannels; r.replaced.Channel == r.settings.key.Channel && len(present) > len(later) {
-		later = present
+	later, err := r.laterChannels(ctx, r.onlyFile || !before.IsZero())
+	if err != nil {
+		return err
 	}
 	if err := r.visitAll(ctx, append([]int64{r.settings.key.Channel}, later...), before); err != nil {
+		return err
+	}
+	if err := r.followOtherKey(ctx, before); err != nil {
 		return err
 	}
 	if named := r.settings.named; named != 0 && !r.hasVisited(named) {
@@ -83,6 +86,54 @@ func (r *restore) readChannel(ctx context.Context, before time.Time) error {
 	return errNoBackup
 }
 
+// laterChannels returns the moves of which this machine knows. isOlder says that it may have newer backups than the chosen one.
+func (r *restore) laterChannels(ctx context.Context, isOlder bool) ([]int64, error) {
+	later := r.found.storage.Later
+	saved, isSaved := r.settings.settings.SavedStorage()
+	if saved.First == r.settings.key.Channel && (len(later) == 0 || saved.Has(r.found.storage.Current())) {
+		later = saved.Later
+	}
+	if present := r.replaced.LaterChannels; r.replaced.Channel == r.settings.key.Channel && len(present) > len(later) {
+		later = present
+	}
+	if isSaved || !isOlder {
+		return later, nil
+	}
+	err := r.eachNewerBackup(ctx, r.found.made, func(newer *catalog.DB) error {
+		storage, err := newer.Parts().Storage(ctx)
+		if len(storage.Later) > len(later) {
+			later = storage.Later
+		}
+		return err
+	})
+	return later, err
+}
+
+// followOtherKey is for a key that is newer than a move, after a change of the key or a rebuild. The old channel then has
+// only the list of another key. The move that it names counts if it leads to a backup of this one.
+func (r *restore) followOtherKey(ctx context.Context, before time.Time) error {
+	known := len(r.channels)
+	for t := r.target(); r.found.made.IsZero() && t.refusal == nil && t.posts.Copies == nil; t = r.target() {
+		to, err := backup.MovedTo(ctx, r.bot, backup.Key{}, 0)
+		if err != nil {
+			return err
+		}
+		if to == 0 || r.hasVisited(to) {
+			break
+		}
+		fmt.Fprintf(r.program.stdout, movedText, t.id, to)
+		if err := r.visitAll(ctx, []int64{to}, before); err != nil {
+			return err
+		}
+	}
+	hasBackup := slices.ContainsFunc(r.channels[known:], func(c visitedChannel) bool { return c.posts.Copies != nil })
+	if hasBackup || len(r.channels) == known {
+		return nil
+	}
+	r.channels = r.channels[:known]
+	return r.connect(ctx, r.target().id)
+}
+
 // mayGoWithoutChannel reports whether there is a backup, and the library's last channel may have been deleted.
 func (r *restore) mayGoWithoutChannel() bool {
 	refused, _ := errors.AsType[botRefused](r.target().refusal)
@@ -102,7 +153,7 @@ func (r *restore) visitAll(ctx context.Context, ids []int64, before time.Time) e
 		}
 		r.channels, ids = append(r.channels, c), ids[1:]
 		if len(ids) == 0 && c.movedTo != 0 && !r.hasVisited(c.movedTo) {
-			fmt.Fprintf(r.program.stdout, "The library has moved from the channel %d to the channel %d.\n", c.id, c.movedTo)
+			fmt.Fprintf(r.program.stdout, movedText, c.id, c.movedTo)
 			ids = []int64{c.movedTo}
 		}
 	}
@@ -177,7 +228,7 @@ func (r *restore) channelWarning() string {
 	switch t := r.target(); {
 	case t.refusal != nil:
 		return fmt.Sprintf("The bot is not in the storage channel %d, or that channel was deleted. So only the files at home play, "+
-			"and files that were added after the backup are not in the library. "+
+			"and files that were added after the backup are in the library only if this machine knows them. "+
 			"If the channel exists, make the bot its administrator, and restore again. "+
 			"If the library has moved, restore again with the new channel. "+
 			"Otherwise create a new channel with the bot as its administrator, and move the library there on the Server page.", t.id)

@@ -128,7 +128,10 @@ func (r *restore) close() {
 
 // openCopy makes a temporary library from the copy, in place of that of an earlier call.
 func (r *restore) openCopy(ctx context.Context, path string) (*catalog.DB, teleplay.CopyInfo, error) {
-	dir := filepath.Join(r.dir, "library")
+	return openCopyIn(ctx, filepath.Join(r.dir, "library"), path)
+}
+
+func openCopyIn(ctx context.Context, dir, path string) (*catalog.DB, teleplay.CopyInfo, error) {
 	if err := errors.Join(os.RemoveAll(dir), os.Mkdir(dir, 0o700)); err != nil {
 		return nil, teleplay.CopyInfo{}, err
 	}
@@ -155,6 +158,9 @@ func (r *restore) finish(ctx context.Context) (err error) {
 		return err
 	}
 	result, err := r.compareChannels(ctx, db, info.Made, newBot)
+	if err == nil {
+		err = r.carryOver(ctx, db, info.Made)
+	}
 	if err != nil {
 		return fmt.Errorf("nothing was restored, so try again: %w", err)
 	}
@@ -212,12 +218,20 @@ func (r *restore) store(ctx context.Context, db *catalog.DB) error {
 	return errors.Join(replace(ctx, db), target.Close())
 }
 
-// compareChannels takes the library from the channel of its backup to the target. It leaves the files of a channel that
-// refuses the bot as they are.
+// compareChannels takes the library from the channel of its backup to the target. If the target refuses the bot, its
+// files stay as they are. Those in an earlier channel that does so are missing, unless a later one has them.
 func (r *restore) compareChannels(ctx context.Context, db *catalog.DB, made time.Time, newBot bool) (all backup.Result, err error) {
 	storage, err := db.Parts().Storage(ctx)
 	if err != nil {
 		return all, err
+	}
+	for _, c := range r.channels[:len(r.channels)-1] {
+		if c.refusal == nil {
+			continue
+		}
+		if err := db.Parts().MarkChannelMissing(ctx, c.id); err != nil {
+			return all, err
+		}
 	}
 	first := slices.IndexFunc(r.channels, func(c visitedChannel) bool { return c.id == storage.Current() })
 	for _, c := range r.channels[max(0, first):] {
@@ -234,10 +248,7 @@ func (r *restore) compareChannels(ctx context.Context, db *catalog.DB, made time
 		if err != nil {
 			return all, err
 		}
-		all.WithSender += result.WithSender
-		all.WithoutSender += result.WithoutSender
-		all.Repaired += result.Repaired
-		all.NotInChannel, all.Incomplete = append(all.NotInChannel, result.NotInChannel...), append(all.Incomplete, result.Incomplete...)
+		addResult(&all, result)
 	}
 	if t := r.target(); t.refusal == nil && !storage.Has(t.id) {
 		fmt.Fprintf(r.program.stdout, "The storage channel is now %d. Keep this id with the recovery key, and add the helper bots to the channel.\n"+

@@ -43,8 +43,7 @@ func (r *restore) takeCandidate(b foundBackup) error {
 	return os.Rename(r.candidatePath(), r.copyPath())
 }
 
-// readFile reads a backup file, and takes it if it is the best one so far.
-func (r *restore) readFile(ctx context.Context, path string, before time.Time) error {
+func (r *restore) readCandidateFile(path string) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err
@@ -52,6 +51,14 @@ func (r *restore) readFile(ctx context.Context, path string, before time.Time) e
 	defer f.Close()
 	if err := r.readCandidate(f); err != nil {
 		return fmt.Errorf("%s: %w", path, err)
+	}
+	return nil
+}
+
+// readFile reads a backup file, and takes it if it is the best one so far.
+func (r *restore) readFile(ctx context.Context, path string, before time.Time) error {
+	if err := r.readCandidateFile(path); err != nil {
+		return err
 	}
 	db, info, err := r.openCopy(ctx, r.candidatePath())
 	if err != nil {

@@ -1,0 +1,192 @@
+package backups
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/posts"
+)
+
+// OtherCatalog is the library that a restore replaces, or a newer backup. It must come from OpenCopy.
+type OtherCatalog struct {
+	DB   *store.DB
+	Kept map[int32]bool // the ids of the files that people keep at home there
+}
+
+// withOther runs f in a transaction of each catalog.
+func (bs Backups) withOther(ctx context.Context, what string, other OtherCatalog, f func(from, to *store.Tx) error) error {
+	return other.DB.Read(ctx, what, func(from *store.Tx) error {
+		return bs.DB.Write(ctx, what, func(to *store.Tx) error { return f(from, to) })
+	})
+}
+
+// fileSet has all files of a catalog, also those in the trash.
+type fileSet struct {
+	files   []teleplay.File
+	byID    map[int32]teleplay.File
+	byPost  map[int32]int32 // the ids of the files by the numbers of their posts
+	storage posts.Storage
+	library string
+}
+
+func readFileSet(t *store.Tx) (s fileSet, err error) {
+	if s.storage, err = t.Storage(); err != nil {
+		return s, err
+	}
+	if err := t.Row(`SELECT library FROM bound_to`).Scan(&s.library); err != nil {
+		return s, err
+	}
+	s.files, err = store.List(t, store.ScanFile, store.SelectFileAsOwner+`ORDER BY f.id`)
+	s.byID, s.byPost = map[int32]teleplay.File{}, map[int32]int32{}
+	for _, f := range s.files {
+		s.add(f)
+	}
+	return s, err
+}
+
+func (s fileSet) add(f teleplay.File) {
+	s.byID[f.ID] = f
+	for _, post := range f.Posts() {
+		s.byPost[post.Message] = f.ID
+	}
+}
+
+// carrier takes files from another catalog into a restored one.
+type carrier struct {
+	from, to        *store.Tx
+	other, restored fileSet
+	kept            map[int32]bool
+	made            time.Time
+	// recovered has the files that only the restored library has, by their sizes. Most have come from their posts.
+	recovered map[int64][]teleplay.File
+	added     int
+}
+
+// CarryFiles is for a restored library that has been compared with its channels. It adds the other catalog's files that no
+// post has brought back. They keep the keys of their posts, so the nodes find their chunks. made is the time of the backup.
+func (bs Backups) CarryFiles(ctx context.Context, other OtherCatalog, made time.Time) (added int, err error) {
+	err = bs.withOther(ctx, "keep the files that are newer than the backup", other, func(from, to *store.Tx) (err error) {
+		c := &carrier{from: from, to: to, kept: other.Kept, made: made, recovered: map[int64][]teleplay.File{}}
+		if c.other, err = readFileSet(from); err != nil {
+			return err
+		}
+		if c.restored, err = readFileSet(to); err != nil || c.restored.storage.First != c.other.storage.First {
+			return err
+		}
+		for _, f := range c.restored.files {
+			if c.other.byID[f.ID].ID == 0 && f.Missing.IsZero() && !f.Updated.Before(made) {
+				c.recovered[f.Size] = append(c.recovered[f.Size], f)
+			}
+		}
+		for _, f := range c.other.files {
+			from.ResetTimeout()
+			to.ResetTimeout()
+			if err := c.carry(f); err != nil {
+				return fmt.Errorf("the file %d: %w", f.ID, err)
+			}
+		}
+		added = c.added
+		return keepRestoredTrash(to)
+	})
+	return added, err
+}
+
+func (c *carrier) carry(f teleplay.File) error {
+	if f.Deleted.Equal(store.PurgeAtOnce) {
+		return nil
+	}
+	lacking := slices.DeleteFunc(slices.Clone(f.Posts()), func(s teleplay.Segment) bool { return c.restored.byPost[s.Message] != 0 })
+	if own := c.restored.byID[f.ID]; own.ID != 0 && own.Size == f.Size && !own.Address.Attached && !f.Address.Attached {
+		return c.updatePosts(own, f, lacking)
+	}
+	if len(lacking) == 0 {
+		return nil
+	}
+	if needed, err := c.mayBeLastCopy(f); err != nil || !needed {
+		return err
+	}
+	if len(lacking) == len(f.Posts()) {
+		return c.insert(f, f)
+	}
+	for _, s := range lacking { // the other pieces of this joined file are files of their own again
+		piece := teleplay.File{Name: fmt.Sprintf("%s.%03d", f.Name, slices.Index(f.Segments, s)+1), Kind: teleplay.Document}
+		piece.Date, piece.Created, piece.Updated = f.Date, f.Created, f.Updated
+		if err := c.insert(f, store.SanitizeFile(piece).WithSegments([]teleplay.Segment{s})); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// mayBeLastCopy is for a file whose posts the restored library lacks.
+func (c *carrier) mayBeLastCopy(f teleplay.File) (bool, error) {
+	if back, err := c.isRecovered(f); err != nil || back {
+		return false, err
+	}
+	switch storage := c.restored.storage; {
+	case c.kept[f.ID] || !f.Missing.IsZero():
+		return true, nil
+	case f.Updated.Before(c.made) && c.other.library == c.restored.library: // it was deleted before the backup
+		return false, nil
+	case !f.Address.Attached || storage.Has(f.Address.Channel) && f.Address.Channel != storage.Current():
+		return true, nil
+	}
+	return c.from.Exists(`SELECT 1 FROM attached_channels WHERE channel = $1 AND refusal <> '' AND NOT detached`, f.Address.Channel)
+}
+
+// isRecovered reports whether a file has come back to its owner from another post with the same content.
+func (c *carrier) isRecovered(f teleplay.File) (bool, error) {
+	const fromFile = ` FROM files f JOIN users u ON u.id = f.user_id WHERE f.id = $1`
+	var hash sql.NullString
+	var document, owner sql.NullInt64
+	if err := c.from.Row(`SELECT content_hash, document_id, telegram_id`+fromFile, f.ID).Scan(&hash, &document, &owner); err != nil {
+		return false, err
+	}
+	for _, r := range c.recovered[f.Size] {
+		const same = `SELECT 1` + fromFile + ` AND (content_hash = $2 OR document_id = $3) AND telegram_id = $4`
+		if found, err := c.to.Exists(same, r.ID, hash, document, owner); err != nil || found {
+			return found, err
+		}
+	}
+	return false, nil
+}
+
+// updatePosts is for a file that both catalogs have. If it was sent again after the backup, it gets these posts.
+func (c *carrier) updatePosts(own, f teleplay.File, lacking []teleplay.Segment) error {
+	sameKey := func(a, b teleplay.Segment) bool { return a.Key() == b.Key() }
+	if own.Missing.IsZero() || slices.EqualFunc(own.Posts(), f.Posts(), sameKey) || !f.Updated.After(own.Updated) {
+		return nil
+	}
+	// Without a hash, the new posts have become a second file.
+	if second := c.restored.byID[c.restored.byPost[f.Message]]; second.ID != 0 && slices.EqualFunc(second.Posts(), f.Posts(), sameKey) {
+		if err := c.to.DeleteFileRows(second.User, []int32{second.ID}); err != nil {
+			return err
+		}
+		if f = f.WithSegments(second.Posts()); !second.Missing.IsZero() {
+			lacking = f.Posts()
+		}
+	}
+	if used, err := c.to.PostsUsedByOther(f.ID, f.Posts()); err != nil || used {
+		return err
+	}
+	if ok, err := c.addAddresses(lacking); err != nil || !ok {
+		return err
+	}
+	if err := c.to.SetPosts(own.User, f.ID, f.Posts()); err != nil {
+		return err
+	}
+	c.restored.add(f)
+	return markMissing(c.to, numbersOf(lacking))
+}
+
+func numbersOf(segments []teleplay.Segment) (numbers []int32) {
+	for _, s := range segments {
+		numbers = append(numbers, s.Message)
+	}
+	return numbers
+}

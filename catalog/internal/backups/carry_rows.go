@@ -1,0 +1,223 @@
+package backups
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+)
+
+// insert adds f, which is the other catalog's file source or a piece of it.
+func (c *carrier) insert(source, f teleplay.File) (err error) {
+	if ok, err := c.addAddresses(f.Posts()); err != nil || !ok {
+		return err
+	}
+	folder := source.Folder
+	if !source.Deleted.IsZero() { // its folder may be in the trash too
+		folder = 0
+	}
+	if f.User, f.Folder, err = c.place(source.User, folder); err != nil {
+		return err
+	}
+	if f.ID == 0 || c.restored.byID[f.ID].ID != 0 {
+		if f.ID, err = c.to.NewID("files"); err != nil {
+			return err
+		}
+	}
+	u := teleplay.Upload{Document: f.Document}
+	var hash, age any
+	var released bool
+	if err := c.from.Row(`SELECT reads_as, CASE WHEN file_size = $2 THEN content_hash END, min_age, coalesce(released_missing_at = missing_at, false)
+		FROM files WHERE id = $1`, source.ID, f.Size).Scan(&u.ReadsAs, &hash, &age, &released); err != nil {
+		return err
+	}
+	if added, err := c.to.InsertFile(f, u); err != nil || !added {
+		return err
+	}
+	c.restored.add(f)
+	c.added++
+	if err := c.markLost(source, f); err != nil {
+		return err
+	}
+	const update = `UPDATE files SET content_hash = $2, min_age = $3, released_missing_at = CASE WHEN $4 THEN missing_at END WHERE id = $1`
+	if _, err := c.to.Exec(update, f.ID, hash, age, released); err != nil {
+		return err
+	}
+	if err := c.to.Announce(f.User, "file", "added", f.ID); err != nil || source.Deleted.IsZero() {
+		return err
+	}
+	return c.to.TrashFile(f.User, f.ID)
+}
+
+// place returns the user and the folder that stand for those of the other catalog.
+func (c *carrier) place(otherUser, otherFolder int32) (user, folder int32, err error) {
+	u, err := store.ScanUser(c.from.Row(store.SelectUser+`WHERE id = $1`, otherUser))
+	if err != nil {
+		return 0, 0, err
+	}
+	user, err = userOf(c.to, teleplay.Person{ID: u.TelegramID, Username: u.Username, FirstName: u.FirstName, LastName: u.LastName})
+	if err != nil {
+		return 0, 0, err
+	}
+	path, err := c.from.FolderPath(otherUser, otherFolder)
+	if err != nil {
+		return 0, 0, err
+	}
+	shared, err := c.from.IsOpen(otherUser, otherFolder)
+	if err == nil {
+		folder, err = recoverPath(c.to, user, path, shared)
+	}
+	return user, folder, err
+}
+
+// addAddresses returns false if the restored library has given one of these posts another key, or its number to another post.
+func (c *carrier) addAddresses(segments []teleplay.Segment) (bool, error) {
+	for _, s := range segments {
+		a := s.Address
+		if a.IsZero() {
+			continue
+		}
+		if _, err := c.to.Exec(`INSERT INTO post_addresses (number, tag, channel, message, document, attached)
+			VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`, s.Message, int32(a.Tag), a.Channel, a.Message, s.Document, a.Attached); err != nil {
+			return false, err
+		}
+		if ok, err := c.to.Exists(`SELECT 1 FROM post_addresses WHERE number = $1 AND tag = $2`, s.Message, int32(a.Tag)); err != nil || !ok {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// markLost marks a new file as missing. A restore reads no attached channel, so there the next scan decides.
+func (c *carrier) markLost(source, f teleplay.File) error {
+	if f.Address.Attached {
+		if err := c.attach(f); err != nil || source.Missing.IsZero() {
+			return err
+		}
+	}
+	return markMissing(c.to, numbersOf(f.Posts()))
+}
+
+// attach makes a new file one of its attached channel, as it is in the other catalog.
+func (c *carrier) attach(f teleplay.File) error {
+	channel, storage := f.Address.Channel, c.restored.storage
+	const followed = `SELECT 1 FROM attached_channels WHERE channel = $1 AND NOT detached AND folder_id IS NOT NULL`
+	if ok, err := c.from.Exists(followed, channel); err != nil || !ok || storage.Has(channel) && channel != storage.Current() {
+		return err
+	}
+	if err := c.addChannel(channel); err != nil {
+		return err
+	}
+	for _, s := range f.Posts() {
+		post := fmt.Sprintf(` FROM attached_posts WHERE channel = %d AND message = %d`, channel, s.Address.Message)
+		if known, err := c.to.Exists(`SELECT 1` + post); err != nil {
+			return err
+		} else if known {
+			continue
+		}
+		if err := c.copyRows("attached_posts", fmt.Sprint(`SELECT *`, post, ` AND number = `, s.Message)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addChannel attaches a channel that only the other catalog has. It keeps its refusal, and a new scan brings its other files.
+func (c *carrier) addChannel(channel int64) error {
+	if known, err := c.to.Exists(`SELECT 1 FROM attached_channels WHERE channel = $1`, channel); err != nil || known {
+		return err
+	}
+	var user, owner, folder int32
+	err := c.from.Row(`SELECT c.user_id, d.user_id, d.id FROM attached_channels c JOIN folders d ON d.id = c.folder_id WHERE channel = $1`, channel).
+		Scan(&user, &owner, &folder)
+	if err != nil {
+		return err
+	}
+	if user, _, err = c.place(user, 0); err != nil {
+		return err
+	}
+	if _, folder, err = c.place(owner, folder); err != nil {
+		return err
+	}
+	id, err := c.to.NewID("attached_channels")
+	if err != nil {
+		return err
+	}
+	columns, err := columnsOf(c.from.Ctx, c.from.Tx, "attached_channels")
+	if err != nil {
+		return err
+	}
+	changed := map[string]any{
+		"id": id, "user_id": user, "folder_id": fmt.Sprintf("nullif(%d, 0)", folder), "pts": 0, "scan": "scan + 1", "scanned": 0, "scan_end": 0,
+	}
+	values := make([]string, len(columns))
+	for i, column := range columns {
+		values[i] = Quoted(column.Name())
+		if value, ok := changed[column.Name()]; ok {
+			values[i] = fmt.Sprint(value, " AS ", values[i])
+		}
+	}
+	return c.copyRows("attached_channels", fmt.Sprintf(`SELECT %s FROM attached_channels WHERE channel = %d`, strings.Join(values, ", "), channel))
+}
+
+func (c *carrier) copyRows(table, query string) error {
+	return rowCopier{from: c.from.Tx, to: c.to.Tx, rowsPerInsert: 1}.copy(c.to.Ctx, table, query)
+}
+
+// CarryKeeps keeps for their owners the files that only the other catalog keeps, unless Telegram is known to have them.
+// kept has the ids of the files that this library keeps.
+func (bs Backups) CarryKeeps(ctx context.Context, other OtherCatalog, kept map[int32]bool) error {
+	return bs.withOther(ctx, "keep the last copies at home", other, func(from, to *store.Tx) error {
+		var numbers []int32
+		err := from.EachBareFile("f.id", slices.Sorted(maps.Keys(other.Kept)), func(f store.BareFile) { numbers = append(numbers, numbersOf(f.Posts())...) })
+		if err != nil {
+			return err
+		}
+		var files []teleplay.File
+		err = to.EachBareFile("f.channel_message_id", numbers, func(f store.BareFile) {
+			if !kept[f.ID] && (f.Address.Attached || !f.Missing.IsZero()) {
+				files = append(files, f.File)
+			}
+		})
+		for i := 0; i < len(files) && err == nil; i++ {
+			from.ResetTimeout()
+			to.ResetTimeout()
+			err = keepFile(from, to, files[i])
+		}
+		return err
+	})
+}
+
+// keepFile adds a keep for a file, or for a folder above it that the other catalog keeps.
+func keepFile(from, to *store.Tx, f teleplay.File) error {
+	path, err := to.FolderPath(f.User, f.Folder)
+	if err != nil {
+		return err
+	}
+	file, folder := f.ID, int32(0)
+	for _, above := range path {
+		if isKept, err := from.Exists(`SELECT 1 FROM keeps WHERE folder_id = $1`, above.ID); err != nil {
+			return err
+		} else if isKept {
+			file, folder = 0, above.ID
+			break
+		}
+	}
+	if _, err := to.Exec(`UPDATE files SET released_missing_at = NULL WHERE id = $1`, f.ID); err != nil {
+		return err
+	}
+	if has, err := to.Exists(`SELECT 1 FROM keeps WHERE user_id = $1 AND (file_id = $2 OR folder_id = $3)`, f.User, file, folder); err != nil || has {
+		return err
+	}
+	id, err := to.NewID("keeps")
+	if err == nil {
+		_, err = to.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, position)
+			VALUES ($1, $2, $3, $4, '', 0, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`, id, f.User, sqldb.NullID(file), sqldb.NullID(folder))
+	}
+	return err
+}

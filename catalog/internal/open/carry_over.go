@@ -1,0 +1,49 @@
+package open
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay/catalog/internal/backups"
+	"github.com/teleplay/teleplay/catalog/internal/keeps"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+)
+
+// CarryOver gives a restored library what another catalog with the same first channel knows about last copies, and returns
+// the number of added files. Both must come from Copy. made is the time of the restored backup.
+func (p *Parts) CarryOver(ctx context.Context, other *Parts, made time.Time) (added int, err error) {
+	from := backups.OtherCatalog{DB: other.DB}
+	if from.Kept, err = other.keptFiles(ctx); err != nil {
+		return 0, err
+	}
+	if added, err = p.CarryFiles(ctx, from, made); err != nil || len(from.Kept) == 0 {
+		return added, err
+	}
+	kept, err := p.keptFiles(ctx)
+	if err != nil {
+		return added, err
+	}
+	return added, p.CarryKeeps(ctx, from, kept)
+}
+
+// keptFiles returns the ids of the files of all active keeps.
+func (p *Parts) keptFiles(ctx context.Context) (map[int32]bool, error) {
+	var needsWorks bool // a copy does not say which files are the episodes of a series
+	err := p.DB.Read(ctx, "look for kept series and lists", func(t *store.Tx) (err error) {
+		needsWorks, err = t.Exists(`SELECT 1 FROM keeps WHERE series <> '' LIMIT 1`)
+		return err
+	})
+	if err == nil && needsWorks {
+		err = p.Regroup(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	files, err := p.Keeps.Files(ctx)
+	if err != nil {
+		return nil, err
+	}
+	gone, _, err := p.Keeps.Gone(ctx)
+	return keeps.SetOfFiles(slices.Concat(files, gone)), err
+}
