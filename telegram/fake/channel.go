@@ -26,6 +26,7 @@ type channel struct {
 	AutoDelete jsonDuration `json:"auto_delete,omitempty"`
 	Pinned     []int32      `json:"pinned,omitempty"`  // ids of the posts that are pinned or once were
 	Deleted    bool         `json:"deleted,omitempty"` // the channel has no members, and only its id stays known
+	Block      channelBlock `json:"block,omitzero"`
 }
 
 func (c channel) view(id int64) channelView {

@@ -51,6 +51,16 @@ func (s *Server) channelRoutes(mux *http.ServeMux) {
 	mux.Handle("DELETE "+channel, s.ok(changeInChannel(func(_ *http.Request, id int64, _ changeOption) (any, error) {
 		return empty{}, s.world.deleteChannel(id)
 	})))
+	mux.Handle("PUT "+channel+"/block", s.ok(changeInChannel(func(r *http.Request, id int64, _ changeOption) (any, error) {
+		b, err := decodeBody[channelBlock](r)
+		if err != nil {
+			return nil, err
+		}
+		return empty{}, s.world.blockChannel(id, b)
+	})))
+	mux.Handle("DELETE "+channel+"/block", s.ok(changeInChannel(func(_ *http.Request, id int64, _ changeOption) (any, error) {
+		return empty{}, s.world.setBlock(id, channelBlock{})
+	})))
 	mux.Handle("GET "+channel+"/messages", s.ok(func(r *http.Request) (any, error) {
 		id, err := pathID(r, "channel")
 		if err != nil {

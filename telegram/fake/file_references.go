@@ -92,6 +92,9 @@ func (w *world) checkReference(account, document int64, ref []byte) error {
 	if channel != 0 && w.membership(channel, account).Role == roleNone {
 		return refuse(400, "CHANNEL_PRIVATE")
 	}
+	if w.blocksDocument(account, channel, document) {
+		return refuse(400, "FILE_REFERENCE_EXPIRED")
+	}
 	return nil
 }
 

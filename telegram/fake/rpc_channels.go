@@ -24,6 +24,9 @@ func (w *world) checkChannelAccess(account, id, hash int64) error {
 	if w.membership(id, account).Role == roleNone {
 		return refuse(406, "CHANNEL_PRIVATE")
 	}
+	if block := w.blockOf(account, id, 0); block.hides() && block.Shows == showsFrozen {
+		return refuse(400, "FROZEN_PARTICIPANT_MISSING")
+	}
 	return nil
 }
 

@@ -73,7 +73,7 @@ func (w *world) forwardedCopies(c *call, from target, r *tg.MessagesForwardMessa
 	albums := map[int64]int64{}
 	for i, id := range r.ID {
 		old, ok := w.find(from.box, int32(id))
-		if !ok || old.Chat != from.user || old.PinOf != 0 {
+		if !ok || old.Chat != from.user || old.PinOf != 0 || w.blockOf(c.account, from.box, old.ID).hides() {
 			continue
 		}
 		if old.Protected || (from.user == 0 && w.db.channels.rows[from.box].Protected) {

@@ -13,6 +13,13 @@ func (w *world) tlMessage(viewer, boxID int64, m chatMessage) tg.MessageClass {
 	if m.PinOf != 0 {
 		return tlPinNotice(viewer, boxID, m)
 	}
+	block := w.blockOf(viewer, boxID, m.ID)
+	if block.hides() {
+		if block.Shows == showsEmpty {
+			return &tg.MessageEmpty{ID: int(m.ID)}
+		}
+		m.Text, m.Entities, m.Document = block.Reason, nil, 0
+	}
 	t := &tg.Message{ID: int(m.ID), Date: int(m.Date), Message: m.Text, Out: m.From == viewer, Silent: m.Silent, Pinned: m.Pinned}
 	t.Noforwards = m.Protected // the protection of a whole channel does not show in its posts
 	switch {
@@ -27,6 +34,9 @@ func (w *world) tlMessage(viewer, boxID int64, m chatMessage) tg.MessageClass {
 		if t.Out {
 			t.SetFromID(&tg.PeerUser{UserID: viewer})
 		}
+	}
+	if block.Shows == showsChannel || block.Shows == showsPosts {
+		t.SetRestrictionReason(block.tlReasons())
 	}
 	if m.Origin != nil {
 		h := tg.MessageFwdHeader{Date: int(m.OriginAt)}

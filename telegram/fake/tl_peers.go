@@ -50,6 +50,10 @@ func (w *world) tlChannel(viewer, id int64) tg.ChatClass {
 		Noforwards: c.Protected, Photo: &tg.ChatPhotoEmpty{}, Date: int(c.Date),
 	}
 	t.SetAccessHash(w.accessHash(viewer, "channel", id))
+	if block := w.blockOf(viewer, id, 0); block.Shows == showsChannel {
+		t.SetRestricted(true)
+		t.SetRestrictionReason(block.tlReasons())
+	}
 	if m.Role == roleAdmin {
 		t.SetAdminRights(rightsOf(m))
 	}
