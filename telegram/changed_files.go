@@ -2,6 +2,7 @@ package telegram
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -76,7 +77,7 @@ func (c *connector) keepsFile(ctx context.Context, found tg.MessageClass) (bool,
 		return false, nil
 	}
 	_, err := c.documentOf(ctx, storedPost(int32(m.ID)), m)
-	if err == errpolicy.ErrNoFile {
+	if errors.Is(err, errpolicy.ErrNoFile) {
 		return false, nil
 	}
 	return err == nil, err

@@ -16,8 +16,8 @@ import (
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
-// TestMissingMessage: Fetch of a file whose storage message was deleted fails within one round
-// trip. The pool tries to read the missing message at most once a minute, and other files are not
+// TestMissingMessage: Fetch of a file whose storage message was deleted fails within two round
+// trips. Each of two bots tries to read the missing message at most once a minute, and other files are not
 // affected.
 func TestMissingMessage(t *testing.T) {
 	const rtt = 50 * time.Millisecond
@@ -38,8 +38,8 @@ func TestMissingMessage(t *testing.T) {
 			if !errors.Is(err, teleplay.ErrNotFound) || errorCode(err) != "file_missing" {
 				t.Fatalf("Fetch of a deleted storage message returned error %v, want file_missing", err)
 			}
-			if took := time.Since(readStart); took > rtt {
-				t.Fatalf("Fetch of a deleted storage message returned its error after %v, want at most one round trip", took)
+			if took := time.Since(readStart); took > 2*rtt {
+				t.Fatalf("Fetch of a deleted storage message returned its error after %v, want at most two round trips", took)
 			}
 			if i%100 == 0 {
 				if err := readChunk(p, ids[1], 0, smallSize); err != nil {
@@ -50,9 +50,9 @@ func TestMissingMessage(t *testing.T) {
 		}
 		var at []time.Duration
 		for _, c := range w.callsSince("channels.getMessages", 0, start) {
-			at = append(at, c.Date.Sub(start).Round(time.Second))
+			at = append(at, c.Date.Sub(start).Truncate(time.Second))
 		}
-		if diff := cmp.Diff([]time.Duration{0, time.Minute, 2 * time.Minute, 3 * time.Minute}, at); diff != "" {
+		if diff := cmp.Diff([]time.Duration{0, 0, time.Minute, time.Minute, 2 * time.Minute, 2 * time.Minute, 3 * time.Minute, 3 * time.Minute}, at); diff != "" {
 			t.Errorf("channels.getMessages was called at wrong times (-want +got):\n%s", diff)
 		}
 		if n := w.callsSince("upload.getFile", 0, start); len(n) != 19 {

@@ -117,6 +117,9 @@ func (b *botClient) checkIn(ctx context.Context, apiChannelID int64, main bool) 
 		return b.explain(err)
 	}
 	c := b.checkRights(channel, main)
+	if !main && c.Problem == "" && b.missesPosts() {
+		c.Problem, c.Hint = "does not get posts that the other bots get", "remove the bot from the channel, and add it again as an administrator"
+	}
 	if main {
 		c.PublicChannel = channel.Username != "" || len(channel.Usernames) > 0
 		c.AutoDelete, err = readAutoDelete(ctx, api, channel.AsInput())

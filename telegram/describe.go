@@ -32,7 +32,7 @@ func (b *botClient) describe(ctx context.Context, post locatedPost) (teleplay.Me
 	}
 	msg, ok := messageOf(post, list).(*tg.Message)
 	if !ok {
-		return teleplay.Media{}, time.Time{}, errpolicy.ErrNoFile
+		return teleplay.Media{}, time.Time{}, errpolicy.ErrEmptyPost
 	}
 	d, err := b.connector.documentOf(ctx, post, msg)
 	if err != nil {

@@ -33,10 +33,14 @@ const maxDocuments = 100_000
 type documentCache struct {
 	mu      sync.Mutex
 	entries map[locatedPost]*documentEntry
+
+	unseenUntil atomic.Int64 // see unseenTime; in ns since 1970
 }
 
 type documentEntry struct {
 	lazy.Value[*document]
+	unseenUntil atomic.Int64 // until then the bot leaves the post to those that get its file; in ns since 1970
+
 	version      int       // how often the cache has replaced or removed the document of this message; guarded by documentCache.mu
 	failingUntil time.Time // a refused file reference is not renewed before this time; guarded by documentCache.mu
 }
@@ -139,6 +143,9 @@ func (b *botClient) resolve(ctx context.Context, post locatedPost) (*document, e
 		return d, nil
 	}
 	entry := b.documents.entry(post)
+	if time.Now().UnixNano() < entry.unseenUntil.Load() {
+		return nil, errpolicy.ErrUnseen
+	}
 	return entry.Get(ctx, func(ctx context.Context) (*document, error) {
 		b.documents.mu.Lock()
 		version := entry.version

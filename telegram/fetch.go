@@ -18,8 +18,8 @@ import (
 //
 // Its errors are ErrNotFound with code file_missing, ErrUnavailable with code upstream_timeout or
 // with code upstream_busy (all helper bots are paused; Retry says how long), and the error of ctx.
-// If Telegram rejects a request as invalid, Fetch returns Telegram's error. For a post with an address, ErrUnavailable has
-// the code channel_unavailable if no bot may download from its channel. An id that no chunk can have gives ErrInvalid.
+// If Telegram rejects a request as invalid, Fetch returns Telegram's error. ErrUnavailable has
+// the code channel_unavailable if no bot may download from the post's channel. An id that no chunk can have gives ErrInvalid.
 //
 // A chunk with the urgency Fill gets only what viewers leave (fill.go). It may wait for its turn as long
 // as Telegram responds to other requests.

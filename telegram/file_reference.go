@@ -96,9 +96,13 @@ func (p *Pool) startResolve(h *botClient, post locatedPost, d *document) {
 		if err != nil && ctx.Err() != nil {
 			err = errpolicy.ErrTimeout
 		}
-		if err != nil {
+		if err != nil && !errors.Is(err, errpolicy.ErrUnseen) {
 			h.applyError(methodGetMessages, h.lane(0), err)
 		}
+		p.mu.Lock()
+		p.resolving[key] = time.Now() // a second opinion gets its own time before a further bot is asked
+		p.mu.Unlock()
+		err = p.confirmEmpty(ctx, h, post, err)
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		delete(p.resolving, key)

@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -83,8 +84,8 @@ func (p *Pool) locateByChannel(ctx context.Context, numbers []int32) map[posts.A
 	return byChannel
 }
 
-// prefetchByAll lets all helper bots that are ready read posts of one channel. Only one reads them first, so that no
-// other bot reads those that do not exist.
+// prefetchByAll lets all helper bots that are ready read posts of one channel. Only one reads them first, so that at
+// most one other bot reads those that do not exist.
 func (p *Pool) prefetchByAll(ctx context.Context, list []locatedPost) {
 	var all sync.WaitGroup
 	first := true
@@ -151,6 +152,7 @@ func (p *Pool) prefetchPage(ctx context.Context, h *botClient, page []locatedPos
 		h.applyError(methodGetMessages, h.lane(0), err)
 		return
 	}
+	var empty, replaced []locatedPost
 	for _, post := range wanted {
 		m, before := messageOf(post, msgs), previous[post]
 		if m == nil {
@@ -159,15 +161,20 @@ func (p *Pool) prefetchPage(ctx context.Context, h *botClient, page []locatedPos
 		d, err := p.connector.documentOf(ctx, post, m)
 		switch {
 		case errors.Is(err, errUnchecked): // a download reads the message again
+		case errors.Is(err, errpolicy.ErrEmptyPost):
+			empty = append(empty, post)
 		case err != nil:
-			p.mu.Lock()
-			p.markMissing(post)
-			p.mu.Unlock()
+			replaced = append(replaced, post)
 		case before != nil:
 			h.documents.replace(post, before, d)
 		default:
 			h.documents.add(post, d)
 		}
+	}
+	for _, post := range append(replaced, p.emptyForOthers(ctx, h, empty...)...) {
+		p.mu.Lock()
+		p.markMissing(post)
+		p.mu.Unlock()
 	}
 	p.botChanged() // downloads that waited for these file references can continue now
 }

@@ -53,7 +53,7 @@ func TestSlowResolver(t *testing.T) {
 	}
 }
 
-// TestMissingMessageWithLongRoundTrip: only one of four helper bots tries to read a storage message
+// TestMissingMessageWithLongRoundTrip: only two of four helper bots try to read a storage message
 // that was deleted, even if the response takes 200 ms. This applies to Fetch and to
 // PrefetchReferences.
 func TestMissingMessageWithLongRoundTrip(t *testing.T) {
@@ -67,19 +67,19 @@ func TestMissingMessageWithLongRoundTrip(t *testing.T) {
 			t.Errorf("Fetch of a deleted storage message returned error %v, want file_missing", err)
 		}
 		time.Sleep(2 * time.Second)
-		if n := len(w.calls("channels.getMessages")); n != 1 {
-			t.Errorf("Fetch of a deleted storage message sent %d channels.getMessages requests, want 1", n)
+		if n := len(w.calls("channels.getMessages")); n != 2 {
+			t.Errorf("Fetch of a deleted storage message sent %d channels.getMessages requests, want 2", n)
 		}
 		p.PrefetchReferences(ids)
 		time.Sleep(5 * time.Second)
-		if n := len(w.calls("channels.getMessages")); n != 2 {
-			t.Errorf("PrefetchReferences for two deleted storage messages sent %d channels.getMessages requests, want 1", n-1)
+		if n := len(w.calls("channels.getMessages")); n != 4 {
+			t.Errorf("PrefetchReferences for two deleted storage messages sent %d channels.getMessages requests, want 2", n-2)
 		}
 		if err := readChunk(p, ids[1], 0, smallSize); errorCode(err) != "file_missing" {
 			t.Errorf("Fetch of a deleted storage message returned error %v, want file_missing", err)
 		}
-		if n := len(w.calls("channels.getMessages")); n != 2 {
-			t.Errorf("Fetch of a storage message that is known to be deleted sent %d channels.getMessages requests, want none", n-2)
+		if n := len(w.calls("channels.getMessages")); n != 4 {
+			t.Errorf("Fetch of a storage message that is known to be deleted sent %d channels.getMessages requests, want none", n-4)
 		}
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // methodWaits has the ends of the flood waits. It is a part of the KeyStore,
@@ -44,7 +45,7 @@ func (w *methodWaits) extend(m botMethod, end time.Time) {
 }
 
 // obeyingWaits returns a client that remembers each flood wait. Until the wait is over, requests with the same waitKey
-// fail with errpolicy.PausedError and are not sent.
+// fail with errpolicy.PausedError and are not sent. It also turns answers that only look like a success into errors.
 func (b *botClient) obeyingWaits(next tg.Invoker) *tg.Client {
 	return tg.NewClient(waitingInvoker{b, next})
 }
@@ -60,8 +61,11 @@ func (w waitingInvoker) Invoke(ctx context.Context, in bin.Encoder, out bin.Deco
 		return errpolicy.PausedError{Wait: wait}
 	}
 	err := w.next.Invoke(ctx, in, out)
+	if err == nil {
+		return tgconv.CheckBlock(in, out)
+	}
 	w.bot.rememberWait(method, err)
-	return err
+	return errpolicy.ForMethod(methodOf(in), err)
 }
 
 // rememberWait stores the flood wait in err, if it has one. It adds no jitter, so that a caller may try again after the
@@ -79,11 +83,15 @@ func (b *botClient) pausePosts(wait time.Duration) {
 // waitKey names the flood wait that holds for a request. That is its API method, and for a message to a person also
 // the chat, because such a wait may hold only for this chat.
 func waitKey(request bin.Encoder) string {
-	method := request.(interface{ TypeName() string }).TypeName() // each request of package tg has a name
+	method := methodOf(request)
 	if r, ok := request.(interface{ GetPeer() tg.InputPeerClass }); ok {
 		if person, ok := r.GetPeer().(*tg.InputPeerUser); ok {
 			return fmt.Sprintf("%s to %d", method, person.UserID)
 		}
 	}
 	return method
+}
+
+func methodOf(request bin.Encoder) string {
+	return request.(interface{ TypeName() string }).TypeName() // each request of package tg has a name
 }

@@ -65,7 +65,7 @@ func (p *Pool) withPost(ctx context.Context, key posts.Key, read func(locatedPos
 			post, err = present, read(present)
 		}
 	}
-	if !post.address.IsZero() && p.storageRefuses(post, err) { // the bots of other nodes may have been added to a new channel
+	if p.storageRefuses(post, err) { // this is no flood wait, and the bots of other nodes may have access
 		return p.fetchError(key, errpolicy.ErrChannelClosed)
 	}
 	return err

@@ -237,7 +237,7 @@ func TestClosedStorageChannel(t *testing.T) {
 		wantRead(t, p, w.storedSegment(), "")
 
 		storage.setRole(w.info.Bots[1].ID, "none")
-		wantRead(t, p, w.storedSegment(), "upstream_busy")
+		wantRead(t, p, w.storedSegment(), "channel_unavailable")
 		wantRead(t, p, l.add(w.newChannel(1), -2, 2), "")
 		if s := p.Status()[0]; !s.OnlyStorageLost || s.Lanes == 0 {
 			t.Errorf("the bot has the state %+v, want OnlyStorageLost and lanes", s)

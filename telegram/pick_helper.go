@@ -44,7 +44,7 @@ func (p *Pool) tryHelpers(ctx context.Context, post locatedPost, request func(co
 		case err != nil:
 			return p.fetchError(post.key, errors.Join(err, last))
 		}
-		err = request(ctx, h, post)
+		err = p.confirmEmpty(ctx, h, post, request(ctx, h, post))
 		switch {
 		case err == nil:
 			return nil

@@ -16,6 +16,9 @@ import (
 
 // storageChannel returns the storage channel with the access hash that is valid for the main bot.
 func (b *MainBot) storageChannel(ctx context.Context, api *tg.Client) (*tg.InputChannel, error) {
+	if err := b.reader.CheckStorage(); err != nil {
+		return nil, err
+	}
 	return b.channel.Get(ctx, func(ctx context.Context) (*tg.InputChannel, error) {
 		return inputChannel(ctx, api, b.connector.apiChannelID())
 	})

@@ -8,7 +8,7 @@ type State string
 const (
 	Scanning  State = "scanning"
 	Ready     State = "ready"
-	NoAccess  State = "no_access" // the main bot was removed, or the channel was deleted
+	NoAccess  State = "no_access" // the main bot was removed, or the channel was deleted or blocked
 	Protected State = "protected" // the channel's owner has forbidden saving its content
 )
 
@@ -24,6 +24,7 @@ type Channel struct {
 	// A scan has read the message ids up to Scanned, and ends at ScanEnd.
 	Scanned, ScanEnd  int32
 	BotsWithoutAccess []int64
+	Loss              Loss // only with NoAccess
 }
 
 // Candidate is a channel that a person can attach.

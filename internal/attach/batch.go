@@ -16,6 +16,7 @@ type Followed struct {
 	FolderName string // when the newest scan was asked for
 	Detached   bool   // true = its files must be removed
 	Refusal    State  // NoAccess, Protected or ""
+	LossTold   bool   // true = the person has got the alarm about NoAccess
 	PTS        int32  // the library has the changes up to this one; 0 = the newest scan has not stored it yet
 
 	// Scans have numbers. Scan is the newest that was asked for, CheckedScan the newest before which Refusal was

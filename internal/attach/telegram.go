@@ -24,6 +24,8 @@ type Telegram interface {
 	Changes(ctx context.Context, channel int64, pts int32) (Changes, error)
 	// PausePosts makes the bot read no posts of any channel for a time, also for other purposes.
 	PausePosts(time.Duration)
+	// SetStorageLoss makes the bot leave the storage channel alone while the cause is Blocked. The methods above still read it.
+	SetStorageLoss(Loss)
 	// Listen sets the function that gets Telegram's updates about channels. It must not block.
 	Listen(func(Event))
 }

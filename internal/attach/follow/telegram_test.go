@@ -79,6 +79,8 @@ func (tg *telegram) answer(ctx context.Context, method string, id int64, f func(
 
 func (tg *telegram) PausePosts(time.Duration) {}
 
+func (tg *telegram) SetStorageLoss(attach.Loss) {}
+
 func (tg *telegram) Listen(f func(attach.Event)) { tg.listener = f }
 
 func (tg *telegram) Describe(ctx context.Context, id int64) (d attach.Description, err error) {

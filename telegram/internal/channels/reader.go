@@ -3,7 +3,9 @@ package channels
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/gotd/td/tg"
@@ -27,8 +29,9 @@ type Reader struct {
 	// Pause begins a flood wait for all the bot's requests for posts.
 	Pause func(time.Duration)
 
-	table  membership.Table
-	events eventQueue
+	table       membership.Table
+	events      eventQueue
+	storageLoss atomic.Value // an attach.Loss
 }
 
 func (r *Reader) call(ctx context.Context, what string, channel int64, request func(context.Context, Client) error) error {
@@ -37,6 +40,9 @@ func (r *Reader) call(ctx context.Context, what string, channel int64, request f
 	}
 	return r.Call(ctx, what, func(ctx context.Context, api *tg.Client) error {
 		err := request(ctx, Client{API: api, Table: &r.table, Bot: r.Bot, Channel: channel})
+		if block, ok := errors.AsType[attach.BlockedError](err); ok {
+			return fmt.Errorf("%w (%w)", attach.ErrNoAccess, block)
+		}
 		if errors.Is(err, errpolicy.ErrChannelClosed) {
 			return attach.ErrNoAccess
 		}
@@ -45,6 +51,16 @@ func (r *Reader) call(ctx context.Context, what string, channel int64, request f
 }
 
 func (r *Reader) PausePosts(wait time.Duration) { r.Pause(wait) }
+
+func (r *Reader) SetStorageLoss(loss attach.Loss) { r.storageLoss.Store(loss) }
+
+// CheckStorage fails while SetStorageLoss says that the storage channel is blocked.
+func (r *Reader) CheckStorage() error {
+	if loss, _ := r.storageLoss.Load().(attach.Loss); loss.Cause == attach.Blocked {
+		return attach.BlockedError{Reason: loss.Reason}
+	}
+	return nil
+}
 
 func (r *Reader) Describe(ctx context.Context, channel int64) (d attach.Description, err error) {
 	err = r.call(ctx, "ask for a channel", channel, func(ctx context.Context, c Client) error {
@@ -102,9 +118,12 @@ func (r *Reader) Changes(ctx context.Context, channel int64, pts int32) (changes
 	return changes, err
 }
 
-// postOf is like tgconv.PostOf, but a sticker has neither text nor file.
+// postOf is like tgconv.PostOf, but a sticker has neither text nor file, and a blocked post has the reason as its text.
 func postOf(m *tg.Message) (post teleplay.Post, ok bool) {
 	post, ok = tgconv.PostOf(m)
+	if reason, blocked := tgconv.BlockReason(m.RestrictionReason); blocked && post.Media == nil {
+		post.Text = reason
+	}
 	if tgconv.IsSticker(m) {
 		post.Text, post.Media = "", nil
 	}

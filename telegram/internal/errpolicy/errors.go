@@ -26,6 +26,12 @@ var ErrStore = errors.New("auth keys cannot be written to the disk")
 // library has stored in it.
 var ErrNoFile = errors.New("the storage message does not exist or has lost its file")
 
+// ErrEmptyPost is the ErrNoFile of a bot that gets no file at all. Another bot may still get it.
+var ErrEmptyPost = fmt.Errorf("%w", ErrNoFile)
+
+// ErrUnseen replaces ErrEmptyPost if another bot has got the file.
+var ErrUnseen = errors.New("the bot does not get a post that another bot gets")
+
 // ErrChannelClosed has the kind KindChannelClosed.
 var ErrChannelClosed = errors.New("the bot is not in the channel, or the channel is protected")
 

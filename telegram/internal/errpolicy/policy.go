@@ -11,6 +11,8 @@ import (
 	"github.com/gotd/td/exchange"
 	"github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tgerr"
+
+	"github.com/teleplay/teleplay/internal/attach"
 )
 
 // Kind is one kind of error of Telegram or of a connection. The map actions says what to do
@@ -43,8 +45,8 @@ const (
 	// KindMigrate means that another data centre has the file or the bot's account. The request is
 	// repeated there, and the bot remembers the data centre.
 	KindMigrate Kind = "migrate"
-	// KindNotInChannel means that the bot is not in the storage channel. A helper bot is then
-	// paused for noChannelTime.
+	// KindNotInChannel means that the bot is not in the storage channel, or that Telegram has blocked it.
+	// A helper bot is then paused for noChannelTime.
 	KindNotInChannel Kind = "shut"
 	// KindNoRight means that the bot lacks a right in the storage channel. A helper bot is then
 	// paused for noChannelTime, and the log says which rights it needs.
@@ -101,7 +103,7 @@ const (
 	// account's updates. The bot continues from the current position. A channel with such a position is scanned again.
 	KindMark Kind = "mark"
 	// KindDone means that a request was already carried out, or that nobody waits for its result
-	// any more. It counts as successful.
+	// any more. It counts as successful; see ForMethod.
 	KindDone Kind = "done"
 	// KindProtected means that the sender of a file forbids forwarding it. The caller gets an error
 	// that says so.
@@ -195,6 +197,7 @@ var errorPrefixes = []struct {
 	{"CHANNEL_PRIVATE", KindNotInChannel},
 	{"CHANNEL_INVALID", KindNotInChannel},
 	{"CHANNEL_PUBLIC_GROUP_NA", KindNotInChannel},
+	{"FROZEN_PARTICIPANT_MISSING", KindNotInChannel},
 	{"USER_BANNED_IN_CHANNEL", KindNotInChannel},
 	// The function findChannel returns this error when Telegram shows no such channel to the bot, or only as
 	// forbidden.
@@ -255,6 +258,8 @@ func KindOf(err error) Kind {
 		return KindMissing
 	case errors.Is(err, ErrChannelClosed):
 		return KindChannelClosed
+	case errors.As(err, new(attach.BlockedError)):
+		return KindNotInChannel
 	case errors.Is(err, ErrZeroMark):
 		return KindMark
 	case errors.Is(err, ErrStore):
@@ -271,7 +276,7 @@ func KindOf(err error) Kind {
 		return KindWrongServer
 	case errors.As(err, &sent) && sent.Code == codec.CodeTransportFlood:
 		return KindTooManyLanes
-	case IsBadResponse(err), errors.Is(err, ErrSize):
+	case IsBadResponse(err), errors.Is(err, ErrSize), errors.Is(err, ErrUnseen):
 		return KindBadBytes
 	}
 	e, said := tgerr.As(err)

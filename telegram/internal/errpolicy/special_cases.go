@@ -2,6 +2,7 @@ package errpolicy
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/gotd/td/tgerr"
@@ -31,6 +32,24 @@ func isClockError(err error) bool {
 // it returns the message instead. For a message in a chat, this counts as sent. A caller that needs the post must repeat
 // its call, and also search for the post, in case the error lasts longer than the first call.
 func IsStillPosting(err error) bool { return tgerr.Is(err, "RANDOM_ID_DUPLICATE") }
+
+// doneMethods says for each error of KindDone how the names of the methods begin that it can complete.
+var doneMethods = map[string][]string{
+	"MESSAGE_NOT_MODIFIED": {"messages.editMessage", "messages.updatePinnedMessage"},
+	"CHAT_NOT_MODIFIED":    {"messages.updatePinnedMessage"},
+	"QUERY_ID_INVALID":     {"messages.setBotCallbackAnswer"},
+	"RANDOM_ID_DUPLICATE":  {"messages.send", "messages.forward"},
+}
+
+// ForMethod turns an error of KindDone into one of KindServerError unless the method expects it. Otherwise a read
+// would seem to have found nothing.
+func ForMethod(method string, err error) error {
+	e, said := tgerr.As(err)
+	if !said || KindOf(err) != KindDone || slices.ContainsFunc(doneMethods[e.Type], func(m string) bool { return strings.HasPrefix(method, m) }) {
+		return err
+	}
+	return &tgerr.Error{Code: 500, Type: "UNEXPECTED_" + e.Type, Message: e.Message}
+}
 
 // MayPass reports whether err leaves open if Telegram has carried out the request, or will do so next time.
 func MayPass(err error) bool {

@@ -1,12 +1,14 @@
 package errpolicy
 
 import (
+	"errors"
 	"fmt"
 	"time"
 
 	"github.com/gotd/td/tgerr"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 )
 
 // OperatorHint returns what the operator has to do about err. It returns an empty text if the
@@ -18,6 +20,9 @@ func OperatorHint(err error) string {
 	case KindWrongServer:
 		return "the server has an unexpected public key: check TELEGRAM_DC_ADDR and TELEGRAM_PUBLIC_KEY_FILE"
 	case KindNotInChannel:
+		if attach.LossOf(err).Cause == attach.Blocked {
+			return rightsHint(err)
+		}
 		return "make the bot an administrator of the storage channel, and check that TELEGRAM_STORAGE_CHANNEL_ID is the id of this channel; Telegram said " +
 			TelegramMessage(err)
 	case KindNoRight:
@@ -32,6 +37,9 @@ func OperatorHint(err error) string {
 }
 
 func rightsHint(err error) string {
+	if block, ok := errors.AsType[attach.BlockedError](err); ok {
+		return "move the library to a new channel, because " + block.Error()
+	}
 	return "make the bot an administrator of the storage channel, with the rights to post, edit and delete; Telegram said " + TelegramMessage(err)
 }
 

@@ -2,11 +2,14 @@
 package membership
 
 import (
+	"errors"
+	"fmt"
 	"sync"
 	"time"
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
@@ -126,6 +129,9 @@ func (t *Table) NoteResponse(bot, channel int64, chats []tg.ChatClass) error {
 func (t *Table) NoteError(bot, channel int64, err error) error {
 	if channel == 0 || !errpolicy.IsNoAccess(err) {
 		return err
+	}
+	if block, ok := errors.AsType[attach.BlockedError](err); ok {
+		return fmt.Errorf("%w (%w)", t.refuse(bot, channel), block)
 	}
 	return t.refuse(bot, channel)
 }

@@ -30,18 +30,18 @@ func (f File) Input() tg.InputMediaClass {
 	return &tg.InputMediaEmpty{}
 }
 
-// FileOf returns where Telegram keeps the file of a message. It returns errpolicy.ErrNoFile if the
+// FileOf returns where Telegram keeps the file of a message. It returns errpolicy.ErrEmptyPost if the
 // message does not exist or has no file.
 func FileOf(m tg.MessageClass) (File, error) {
 	msg, ok := m.(*tg.Message)
 	if !ok {
-		return File{}, errpolicy.ErrNoFile
+		return File{}, errpolicy.ErrEmptyPost
 	}
 	switch media := msg.Media.(type) {
 	case *tg.MessageMediaDocument:
 		d, ok := media.Document.(*tg.Document)
 		if !ok {
-			return File{}, errpolicy.ErrNoFile
+			return File{}, errpolicy.ErrEmptyPost
 		}
 		location := func(size string) tg.InputFileLocationClass {
 			return &tg.InputDocumentFileLocation{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.FileReference, ThumbSize: size}
@@ -50,18 +50,18 @@ func FileOf(m tg.MessageClass) (File, error) {
 	case *tg.MessageMediaPhoto:
 		p, ok := media.Photo.(*tg.Photo)
 		if !ok {
-			return File{}, errpolicy.ErrNoFile
+			return File{}, errpolicy.ErrEmptyPost
 		}
 		location := func(size string) tg.InputFileLocationClass {
 			return &tg.InputPhotoFileLocation{ID: p.ID, AccessHash: p.AccessHash, FileReference: p.FileReference, ThumbSize: size}
 		}
 		best, ok := largest(p.Sizes)
 		if !ok {
-			return File{}, errpolicy.ErrNoFile
+			return File{}, errpolicy.ErrEmptyPost
 		}
 		return File{ID: p.ID, DC: p.DCID, Size: int64(best.size), Location: location(best.kind), Thumb: bestThumb(p.Sizes, location)}, nil
 	}
-	return File{}, errpolicy.ErrNoFile
+	return File{}, errpolicy.ErrEmptyPost
 }
 
 // MediaOf describes the file of a message in the types of the root package. It returns nil if the
