@@ -41,7 +41,7 @@ func (o ownedObjects) idFor(t *testing.T, word string) int32 {
 		return o.file
 	case "folder", "create_folder", "renamefolder", "delfolder", "confirmdelfolder", "page", "sharefolder", "sharewith", "shareview", "shareadd", "shareend", "keepfolder", "saveto":
 		return o.folder
-	case "kept", "unkeep":
+	case "kept", "unkeep", "release":
 		return o.keep
 	case "undo":
 		return o.trashedFile

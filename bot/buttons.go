@@ -70,6 +70,7 @@ var buttons = map[string][]string{
 	"keepfolder": {"id"},
 	"kept":       {"id"},
 	"unkeep":     {"id"},
+	"release":    {"id"},
 
 	"sharefolder": {"id", "page?"},
 	"sharewith":   {"id", "member"},
@@ -137,7 +138,7 @@ func (b *Bot) runButton(ctx context.Context, user viewer, word string, n []int32
 		return b.runPiecesButton(ctx, user, word, n)
 	case "totals", "moveall", "moveallto", "joinin":
 		return b.summaries.runButton(ctx, user, word, n)
-	case "keepfile", "keepseason", "keepseries", "keepfolder", "kept", "unkeep":
+	case "keepfile", "keepseason", "keepseries", "keepfolder", "kept", "unkeep", "release":
 		return b.runKeepButton(ctx, user, word, n[0])
 	case "sendwork", "episodes", "sendfiles", "workfiles", "sendfile":
 		return b.runWorkButton(ctx, user, word, n)

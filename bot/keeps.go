@@ -74,8 +74,8 @@ func (b *Bot) runKeepButton(ctx context.Context, user viewer, word string, n int
 	case "kept":
 		s, err := b.findKeep(ctx, user, n)
 		return keepMessage(user, s), err
-	case "unkeep":
-		return b.stopKeeping(ctx, user, n)
+	case "unkeep", "release":
+		return b.stopKeeping(ctx, user, n, word == "release")
 	}
 	targets := []athome.Target{{Folder: n}}
 	if word != keepWords[athome.Folder] {
@@ -115,8 +115,15 @@ func keepMessage(user viewer, s athome.Status) teleplay.Outgoing {
 	return teleplay.Outgoing{Text: text, Buttons: append([][]teleplay.Button{row}, lastRow(user.Language, keepItem(user.Language, s.Keep))...)}
 }
 
-func (b *Bot) stopKeeping(ctx context.Context, user viewer, keep int32) (teleplay.Outgoing, error) {
+// stopKeeping ends a keep. If that has last copies, it first warns.
+func (b *Bot) stopKeeping(ctx context.Context, user viewer, keep int32, warned bool) (teleplay.Outgoing, error) {
 	s, err := b.findKeep(ctx, user, keep)
+	if s.LastCopies > 0 && !warned {
+		return teleplay.Outgoing{
+			Text:    keptText(user, s.Keep) + "\n" + user.T("This has last copies of files that Telegram no longer has. If nobody keeps them, they will be lost."),
+			Buttons: [][]teleplay.Button{{{Text: user.T("Stop keeping"), Data: "release:" + id(keep)}, {Text: user.T("Cancel"), Data: "kept:" + id(keep)}}},
+		}, nil
+	}
 	if err == nil {
 		err = b.o.Keeper.Remove(ctx, b.keepingPerson(user), keep)
 	}

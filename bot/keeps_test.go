@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 )
 
 // halfPlanner has room for two files, and has fetched the first 10 MB of each file.
@@ -35,7 +36,8 @@ func (halfPlanner) Progress(_ string, files []teleplay.File) (p athome.Progress)
 }
 
 func withKeeper(o *bot.Options) {
-	o.Allowed, o.Keeper = []int64{ann, bob}, athome.New(athome.Options{Catalog: o.Library.(*catalog.DB).Keeps(), Planner: halfPlanner{}})
+	db := o.Library.(*catalog.DB).Parts()
+	o.Allowed, o.Keeper = []int64{ann, bob}, athome.New(athome.Options{Catalog: db.Keeps, Whereabouts: db.Whereabouts, Planner: halfPlanner{}})
 }
 
 // follow presses the button of a message that has this text, and returns the new message. That must
@@ -124,4 +126,18 @@ func TestNamesOfPrivateKeeps(t *testing.T) {
 			t.Errorf("a private %s is called %q", kind, name)
 		}
 	}
+}
+
+type fullDisks struct{ whereabouts.Unobserved }
+
+func (fullDisks) CopyOf(teleplay.File) whereabouts.Copy { return whereabouts.Kept }
+
+func TestTheBotWarnsBeforeItReleasesALastCopy(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		kept := h.follow(bob, h.sendFilm(bob, "Alien.mkv", 10), "Keep at home")
+		h.noError(h.db.MarkMissing(t.Context(), []int32{h.files(bob)[0].Message}, nil))
+		warning := h.follow(bob, kept, "Stop keeping", "they will be lost.|Stop keeping|Cancel|")
+		h.follow(bob, warning, "Cancel", "is kept at home for you")
+		h.follow(bob, warning, "Stop keeping", "no longer kept at home")
+	}, withKeeper, func(o *bot.Options) { o.Library.(*catalog.DB).Parts().Disks = fullDisks{} })
 }

@@ -159,7 +159,7 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		c, channels := &crawler{testBot: h, pressed: map[string]bool{}, words: map[string]int{}}, &testChannels{}
 		h.stop()
 		o := &h.options
-		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps(), Planner: roomyPlanner{}})
+		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps(), Whereabouts: h.db.Parts().Whereabouts, Planner: roomyPlanner{}})
 		o.Allowed, o.WebBase, o.Postponed, o.EmptyTrash = []int64{bob, ann}, "http://localhost", h.db, h.db.EmptyTrash
 		o.Parts.Channels, o.Parts.ChannelMessages = channels, &botparts.ChannelMessages{}
 		user := h.setTelegramLanguage(ann, textstest.Tag)

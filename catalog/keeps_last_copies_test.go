@@ -60,5 +60,5 @@ func testLastCopiesOfADeletedProfile(t *testing.T, tc *testCatalog) {
 	ok(t, tc.Profiles().Delete(ctx, tc.a, profile))
 	kept, others, err := tc.Parts().Keeps.Gone(ctx)
 	ok(t, err)
-	equal(t, fmt.Sprint(fileNames(kept), fileNames(others)), "[Heat (1995).mkv] []")
+	equal(t, fmt.Sprint(fileNames(kept), fileNames(others)), "[Heat (1995).mkv] [Tide (2001).mkv]")
 }

@@ -67,8 +67,9 @@ func TestALostChannelHoldsUpNothingAndLosesNothing(t *testing.T) {
 			return nil
 		}
 		s.refuse = func(id teleplay.ChunkID) error { return refusal(id.Message) }
-		s.options.Confirm = func(_ context.Context, numbers []int32) error { return refusal(slices.Min(numbers)) }
-		s.options.InLostChannel = func(_ context.Context, post posts.Key) bool { return refusal(post.Number) != nil }
+		s.options.Releasable = func(_ context.Context, keys []posts.Key) ([]posts.Key, error) {
+			return slices.DeleteFunc(keys, func(post posts.Key) bool { return refusal(post.Number) != nil }), nil
+		}
 		files := []teleplay.File{attachedFile(-1, 1, 20*mib)}
 		s.keep(files[0], attachedFile(-2, 1, 20*mib), fileOf(1, 20*mib))
 		s.start()

@@ -235,7 +235,7 @@ func (p *Planner) protectAndRelease(ctx context.Context, s *site, n *node) {
 			sent = o.withoutTags()
 		}
 		var unconfirmed error
-		sent.Release, unconfirmed = p.withoutLastCopies(ctx, p.withholdLost(ctx, s, sent.Release))
+		sent.Release, unconfirmed = p.releasable(ctx, s, sent.Release)
 		_, err := p.o.Send(ctx, id, sent)
 		p.mu.Lock()
 		defer p.mu.Unlock()

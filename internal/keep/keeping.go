@@ -1,6 +1,7 @@
 package keep
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -60,6 +61,7 @@ type gap struct {
 // A new file needs room below the limit. A file that the site has begun to keep goes first, and stays when only
 // the free space of the disks shrinks: otherwise a temporary file of another program would cost a download.
 func (s *site) planKeeping(l *list) {
+	s.askAgain(cmp.Or(s.keeping.list, l), l)
 	newLimit := s.keeping.list != nil && s.keeping.list.limit != l.limit
 	s.keeping = keeping{
 		list: l, planned: time.Now(), strict: s.keeping.strict || newLimit,
@@ -91,7 +93,9 @@ func (s *site) planKeeping(l *list) {
 	k.choose(begun, true, held)
 	k.choose(begun, false, limit.Bytes)
 	gaps, surplus := s.findGaps(lastCopies)
-	gaps = append(s.rescueGaps(l), gaps...)
+	endangered := s.rescueGaps(l)
+	s.rescue(endangered)
+	gaps = append(endangered, gaps...)
 	pending := slices.ContainsFunc(s.nodes, func(n *node) bool { return n.Pending })
 	if pending { // it may keep what seems to be missing
 		gaps, surplus = nil, nil
@@ -228,7 +232,7 @@ func (s *site) leaveOnlyCopies(rest []copyOn, missing *bitset.BitSet) {
 // subtracts them from kept, and returns the surplus chunks that it could release too.
 func (s *site) planReleases(surplus []copyOn, kept []int64, need int64) (left []copyOn) {
 	k := &s.keeping
-	if len(k.list.posts) > 0 {
+	if len(k.list.posts)+len(k.list.keptGone) > 0 {
 		s.firstRelease = time.Time{}
 	}
 	for _, n := range s.nodes {

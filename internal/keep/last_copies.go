@@ -3,6 +3,7 @@ package keep
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
@@ -10,15 +11,15 @@ import (
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
-// The chunks of a file that the storage channel has lost cannot be downloaded again. So they take their room before
+// The chunks of a file that Telegram has lost cannot be downloaded again. So they take their room before
 // all other files, whatever the limits are, and no plan releases them. Because nobody may have noticed the loss yet,
-// the planner also asks for each post before it releases a chunk of it.
+// the planner also asks Options.Releasable for each post before it releases a chunk of it.
 
 const (
 	// confirmTimeout is short, because a node gets no new window meanwhile.
 	confirmTimeout = 5 * time.Second
 	confirmRetry   = time.Minute      // the shortest pause of a site's releases after a failure to confirm them
-	withholdTime   = 10 * time.Minute // until the planner asks again whether the channel of a post is lost
+	withholdTime   = 10 * time.Minute // until the planner asks again for a post that must stay
 )
 
 // countLastCopies returns how many bytes of missing files each node keeps. Their second copies stay too, but count
@@ -60,52 +61,57 @@ func (s *site) rescueGaps(l *list) (gaps []gap) {
 	return gaps
 }
 
-// withholdLost returns the spans without those whose channel is lost. They may be last copies, and nobody can confirm
-// that they are not. The next plans leave them out, so that they hold up no other release and no download.
-func (p *Planner) withholdLost(ctx context.Context, s *site, spans []Span) []Span {
-	if p.o.InLostChannel == nil {
-		return spans
+// rescue lets the nodes keep what their caches have of the gaps. Only the size of the disks limits that.
+func (s *site) rescue(gaps []gap) {
+	room := make([]int64, len(s.nodes))
+	for i, n := range s.nodes {
+		if n.keeps {
+			room[i] = fileBytes(n.Room.KeptLimit - n.Room.Kept)
+		}
 	}
+	for _, g := range gaps {
+		s.keepCached(g, room)
+	}
+}
+
+// releasable returns those of the spans that a node may release. It fails if that is not certain. The next plans leave
+// out the others, so that they hold up no other release and no download.
+func (p *Planner) releasable(ctx context.Context, s *site, spans []Span) ([]Span, error) {
+	if len(spans) == 0 || p.o.Releasable == nil {
+		return spans, nil
+	}
+	var keys []posts.Key
+	for _, span := range spans {
+		keys = append(keys, span.Post)
+	}
+	slices.SortFunc(keys, posts.Key.Compare)
 	ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
 	defer cancel()
+	free, err := p.o.Releasable(ctx, slices.Compact(keys))
+	if err != nil {
+		return nil, err
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	return slices.DeleteFunc(spans, func(span Span) bool {
-		if !p.o.InLostChannel(ctx, span.Post) {
+		if slices.Contains(free, span.Post) {
 			return false
 		}
-		p.mu.Lock()
-		defer p.mu.Unlock()
 		s.withheld[span.Post] = time.Now().Add(withholdTime)
 		s.outdate()
 		return true
-	})
+	}), nil
 }
 
 func (s *site) withholds(post posts.Key) bool { return !s.withheld[post].IsZero() }
 
-// withoutLastCopies returns those of the spans that a node may release. It fails if that is not certain.
-func (p *Planner) withoutLastCopies(ctx context.Context, spans []Span) ([]Span, error) {
-	if len(spans) == 0 {
-		return nil, nil
-	}
-	if p.o.Confirm != nil {
-		var numbers []int32
-		for _, s := range spans {
-			numbers = append(numbers, s.Post.Number)
-		}
-		ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
-		defer cancel()
-		if err := p.o.Confirm(ctx, slices.Compact(numbers)); err != nil {
-			return nil, err
-		}
-	}
-	l, err := p.list.read(ctx) // a file may have been marked since the plan was made
-	if err != nil {
-		return nil, err
-	}
-	return slices.DeleteFunc(spans, func(s Span) bool { return l.isLastCopy(s.Post) }), nil
+// askAgain ends the withholding of the posts that a new list no longer has, because a person may have released them.
+func (s *site) askAgain(old, now *list) {
+	has := func(l *list, post posts.Key) bool { return l.posts[post] || l.isLastCopy(post) }
+	maps.DeleteFunc(s.withheld, func(post posts.Key, _ time.Time) bool { return has(old, post) && !has(now, post) })
 }
 
-// postponeReleases pauses the releases of a site after withoutLastCopies has failed. The caller holds p.mu.
+// postponeReleases pauses the releases of a site after releasable has failed. The caller holds p.mu.
 func (p *Planner) postponeReleases(s *site, err error) {
 	pause := confirmRetry
 	if e, ok := errors.AsType[*teleplay.Error](err); ok {

@@ -8,13 +8,14 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // lossyChannel is a simulation whose channel loses posts.
 type lossyChannel struct {
 	*simulation
 	kept, others []teleplay.File // the files that the catalog has marked
-	unnoticed    []teleplay.File // Confirm finds them, and they then count as others
+	unnoticed    []teleplay.File // confirm finds them, and they then count as others
 	outage       error
 	confirms     int
 }
@@ -24,7 +25,7 @@ func withLastCopies(t *testing.T, test func(c *lossyChannel, files []teleplay.Fi
 	t.Helper()
 	simulate(t, equalNodes(2, 64, 40), func(s *simulation) {
 		c, files := &lossyChannel{simulation: s}, filesOf(4, 20*mib)
-		s.options.Wait, s.options.Confirm = 10*time.Minute, c.confirm
+		s.options.Wait, s.options.Releasable = 10*time.Minute, c.confirm
 		s.options.Gone = func(context.Context) (kept, others []teleplay.File, _ error) {
 			s.do(func() { kept, others = c.kept, c.others })
 			return kept, others, nil
@@ -43,14 +44,14 @@ func withLastCopies(t *testing.T, test func(c *lossyChannel, files []teleplay.Fi
 	})
 }
 
-func (c *lossyChannel) confirm(_ context.Context, posts []int32) (err error) {
+func (c *lossyChannel) confirm(_ context.Context, keys []posts.Key) (_ []posts.Key, err error) {
 	c.editCatalog(func() {
 		c.confirms++
-		if err = c.outage; err == nil && slices.ContainsFunc(c.unnoticed, func(f teleplay.File) bool { return slices.Contains(posts, f.Message) }) {
+		if err = c.outage; err == nil && slices.ContainsFunc(c.unnoticed, func(f teleplay.File) bool { return slices.Contains(keys, firstPost(f)) }) {
 			c.others, c.unnoticed, err = c.unnoticed, nil, teleplay.ErrUnavailable
 		}
 	})
-	return err
+	return keys, err
 }
 
 // wantChunks checks how many chunks of each post from 1 on the nodes keep after some time.
@@ -128,6 +129,7 @@ func TestNothingIsReleasedBeforeItsPostIsConfirmed(t *testing.T) {
 func TestKeepingAMissingFileRescuesItFromTheCache(t *testing.T) {
 	withLastCopies(t, func(c *lossyChannel, _ []teleplay.File) {
 		c.keep()
+		c.setLimit(mib) // no limit counts for a last copy
 		c.wantChunks(0, 0, 0, 0)
 		c.editCatalog(func() {
 			for id := range (Span{key(5), 0, 8}).ids() {

@@ -124,10 +124,3 @@ func sizeOf(file []teleplay.Segment) (n int64) {
 	}
 	return n
 }
-
-// Keeps reports whether somebody keeps a file. It is false if the list cannot be read.
-func (p *Planner) Keeps(ctx context.Context, f teleplay.File) bool {
-	l, err := p.list.read(ctx)
-	isFile := func(file []teleplay.Segment) bool { return file[0].Key() == firstPost(f) }
-	return err == nil && (l.posts[firstPost(f)] || slices.ContainsFunc(l.keptGone, isFile))
-}

@@ -5,7 +5,7 @@
 //
 //  1. window.go cuts the wishes to the room for filled chunks, and the nodes protect that window.
 //  2. keeping.go decides which kept files have room, and what the nodes release. last_copies.go protects the files
-//     that the storage channel has lost. spares.go copies the kept chunks of the leader to other nodes.
+//     that Telegram has lost. spares.go copies the kept chunks of the leader to other nodes.
 //  3. dispatch.go starts the jobs of both plans, as fast as throttle.go allows: first for viewers, then for kept
 //     files, then for the night.
 //
@@ -27,6 +27,7 @@
 //
 //   - athome has the rules of "Keep at home" for the API and the bot.
 //   - inventory knows which node has which chunks.
+//   - whereabouts says where a file is.
 package keep
 
 import (
@@ -63,10 +64,8 @@ type Options struct {
 	KeepsChanged func() <-chan struct{} // returns a channel that is closed when Keeps may return something else
 	// Gone returns the missing files of which nothing may be released: those that people keep, and the others.
 	Gone func(context.Context) (kept, others []teleplay.File, err error)
-	// Confirm returns nil if each of these posts can still be downloaded, or Gone knows about it. nil = no post is ever lost.
-	Confirm func(ctx context.Context, numbers []int32) error
-	// InLostChannel reports whether the channel of a post cannot be read now, so that Confirm would fail. nil = none is.
-	InLostChannel func(ctx context.Context, post posts.Key) bool
+	// Releasable returns those of the posts whose kept chunks may be released. It fails if that is not certain. nil = all may.
+	Releasable func(context.Context, []posts.Key) ([]posts.Key, error)
 	// Forbidden reports whether a post with an address must not be downloaded, even if a bot could. nil = none is.
 	Forbidden func(ctx context.Context, post posts.Key) bool
 	// Wishes returns what the viewers need, and Night what every site should have for the next day. The planner

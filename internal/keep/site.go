@@ -38,7 +38,7 @@ type site struct {
 	firstCut time.Time
 	// nextRelease is when the planner may ask again whether chunks can be released; see postponeReleases.
 	nextRelease time.Time
-	// withheld has the posts that are not released because their channel is lost, with the time to ask again.
+	// withheld has the posts that Options.Releasable has refused, with the time to ask again.
 	withheld  map[posts.Key]time.Time
 	arriving  map[posts.Key]bool // see awaitsSpares
 	nextSpare time.Time          // the end of the pause after a spare could not be copied; zero = there is none

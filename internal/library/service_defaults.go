@@ -12,11 +12,12 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/readback"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/move"
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
 	"github.com/teleplay/teleplay/internal/works/lists"
@@ -90,9 +91,14 @@ func (s *Services) setDefaults(catalog Catalog) {
 			return readback.Progress{}, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot read files back.")
 		}
 	}
-	if s.Storage == nil {
-		s.Storage = func(context.Context) (posts.Storage, error) {
-			return posts.Storage{}, nil
+	if s.Whereabouts == nil {
+		s.Whereabouts = func(context.Context) (whereabouts.Map, error) {
+			return whereabouts.Map{}, nil
+		}
+	}
+	if s.LastCopies == nil {
+		s.LastCopies = func(context.Context, int32, int32) (athome.LastCopies, error) {
+			return athome.LastCopies{}, nil
 		}
 	}
 	if s.ChannelRefused == nil {
@@ -353,6 +359,10 @@ func (noMover) Preview(context.Context, int64) (move.Preview, error) {
 }
 
 func (noMover) Start(context.Context, int64) error {
+	return errNoMover
+}
+
+func (noMover) SendAll(context.Context, []teleplay.File) error {
 	return errNoMover
 }
 

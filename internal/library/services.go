@@ -9,10 +9,11 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/readback"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/move"
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -61,8 +62,10 @@ type Services struct {
 	// Lists stores Watch later, the favourites and playlists.
 	Lists ListStore
 
-	// Storage says which channels are or were the storage channel.
-	Storage func(context.Context) (posts.Storage, error)
+	// Whereabouts says where files are.
+	Whereabouts func(context.Context) (whereabouts.Map, error)
+	// LastCopies returns the files of a user, in and below a folder, that only the disks at home have.
+	LastCopies func(ctx context.Context, user, folder int32) (athome.LastCopies, error)
 	// ChannelRefused says since when the storage channel refuses all bots, and whether it counts as lost. It returns immediately.
 	ChannelRefused func() (since time.Time, lost bool)
 	// Safety counts the files that have a copy at home, and suggests folders that a user should keep.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/move"
 )
 
@@ -15,14 +16,11 @@ type Mover interface {
 	Preview(ctx context.Context, channel int64) (move.Preview, error)
 	Start(ctx context.Context, channel int64) error
 	SendAgain(ctx context.Context, f teleplay.File) error
+	SendAll(ctx context.Context, files []teleplay.File) error
 	Lost(ctx context.Context, user int32, page, perPage int) (files []move.LostFile, total int, err error)
 }
 
-var (
-	errNotOwnerOfMissing = teleplay.Fail(teleplay.ErrDenied, "forbidden", "Only the owner of a file can send it again.")
-	errAttachedElsewhere = teleplay.Fail(teleplay.ErrConflict, "attached_file",
-		"This file belongs to an attached channel, in which TelePlay never posts. Post it there again, or upload it.")
-)
+var errNotOwnerOfMissing = teleplay.Fail(teleplay.ErrDenied, "forbidden", "Only the owner of a file can send it again.")
 
 // ChannelLost reports whether the storage channel was deleted or has removed the bots. Children are not told.
 func (l *Library) ChannelLost(v access.Viewer) bool {
@@ -30,8 +28,7 @@ func (l *Library) ChannelLost(v access.Viewer) bool {
 	return lost && !v.Child
 }
 
-// SendAgain starts to post one of the viewer's missing files from the disks at home. The file need not be marked as missing,
-// because no download notices that a kept file has lost its post. Posts that still exist stay as they are.
+// SendAgain starts to post one of the viewer's files from the disks at home. Posts that still exist stay as they are.
 func (l *Library) SendAgain(ctx context.Context, v access.Viewer, id int32) error {
 	if err := v.Check(access.Change); err != nil {
 		return err
@@ -40,16 +37,34 @@ func (l *Library) SendAgain(ctx context.Context, v access.Viewer, id int32) erro
 	if err != nil {
 		return err
 	}
-	storage, err := l.o.Storage(ctx)
-	switch {
-	case err != nil:
-		return err
-	case f.User != v.User.ID:
+	if f.User != v.User.ID {
 		return errNotOwnerOfMissing
-	case f.Address.Attached && !storage.Has(f.Address.Channel):
-		return errAttachedElsewhere
+	}
+	where, err := l.o.Whereabouts(ctx)
+	if err != nil {
+		return err
+	}
+	if err := where.CheckSending(f); err != nil {
+		return err
 	}
 	return l.o.Mover.SendAgain(ctx, f)
+}
+
+// LastCopies returns the last copies among the viewer's own files in and below a folder; 0 = anywhere.
+func (l *Library) LastCopies(ctx context.Context, v access.Viewer, folder int32) (athome.LastCopies, error) {
+	if err := v.Check(access.Change); err != nil {
+		return athome.LastCopies{}, err
+	}
+	return l.o.LastCopies(ctx, v.User.ID, folder)
+}
+
+// SendLastCopies does what SendAgain does for all the viewer's last copies outside the trash, and returns them.
+func (l *Library) SendLastCopies(ctx context.Context, v access.Viewer) (athome.LastCopies, error) {
+	copies, err := l.LastCopies(ctx, v, 0)
+	if err != nil || len(copies.Files) == 0 {
+		return copies, err
+	}
+	return copies, l.o.Mover.SendAll(ctx, copies.Files)
 }
 
 // LostFiles returns a page of the viewer's files that only their originals can bring back. Administrators also get

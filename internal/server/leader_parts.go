@@ -21,7 +21,6 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/skips/finder"
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/texts"
@@ -121,12 +120,11 @@ func (l *LeaderTasks) addPostChecks() {
 // addKeeping adds the parts that decide which files are on the disks at home.
 func (l *LeaderTasks) addKeeping() {
 	db := l.DB.Parts()
+	db.Disks, db.Telegram = l.o.Inventory, observedTelegram{l}
 	planning, log := l.o.Planning, l.o.Log
 	l.Watchers = keep.NewWatchers(watchedFilms{db, l.noteOpened}, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = db.Keeps, db.Changed, db.Epoch()
-	planning.Gone = db.Keeps.Gone
-	planning.Confirm = func(ctx context.Context, numbers []int32) error { return l.Current().rounds.Confirm(ctx, numbers) }
-	planning.InLostChannel = func(ctx context.Context, key posts.Key) bool { return l.Current().inLostChannel(ctx, key) }
+	planning.Gone, planning.Releasable = db.Keeps.Gone, db.Keeps.Releasable
 	planning.Forbidden = l.isForbidden
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, log).Wishes
 	l.Planner = keep.New(planning)
@@ -136,6 +134,8 @@ func (l *LeaderTasks) addKeeping() {
 		Inventory: l.o.Inventory,
 		Safety:    db.Keeps.Safety,
 		Log:       log,
+
+		Whereabouts: db.Whereabouts,
 	})
 }
 
@@ -321,7 +321,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		PrepareNext:      l.o.Pool.PrefetchReferences,
 		Opened:           l.noteOpened,
 		Watched:          l.Watchers.Progress,
-		Available:        l.available,
+		Available:        db.Channels.Available,
 		Safety:           l.keeper.Safety,
 		ChannelRefused:   l.ChannelRefused,
 		AddImportDetails: detailsLoader(l.DB, l.o.Pool, l.o.Log),
@@ -333,9 +333,10 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		FoundSkips:       l.skips.Skips,
 		Prober:           l.o.Converter,
 		Receiver:         l.Uploads,
-		CheckUploads:     db.Sources.Check,
+		CheckUploads:     l.checkUploads,
 		ReadBack:         l.readBack.Read,
-		Storage:          db.Storage,
+		Whereabouts:      db.Whereabouts,
+		LastCopies:       db.Keeps.LastCopies,
 		Languages:        db.Languages,
 		PlaybackSettings: db.PlaybackSettings,
 		AppSettings:      db.AppSettings,

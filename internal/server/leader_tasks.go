@@ -83,6 +83,8 @@ type LeaderOptions struct {
 	Planning   keep.Options // those options of the planner that need no catalog
 	Log        *slog.Logger
 
+	// Connection says how a site reaches Telegram; nil = all do.
+	Connection func(site string) api.Connection
 	// OnStorage gets the storage channels that the catalog has. It may be nil.
 	OnStorage func(posts.Storage) error
 	// OtherBotsWithoutAccess returns the bots of the other nodes that are not in a channel. It may be nil.
@@ -178,6 +180,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.skips.Run(ctx); return nil })
 	g.Go(func() error { l.headStarts.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })
+	g.Go(func() error { l.careForLastCopies(ctx); return nil })
 	g.Go(func() error { return l.runStorageChannels(ctx) })
 	return g.Wait()
 }

@@ -223,6 +223,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				Planning:   c.keeping.plannerOptions(&s, chunkIndex),
 				Log:        log,
 
+				Connection:             c.connection(pool),
 				OnStorage:              c.storage.announce,
 				OtherBotsWithoutAccess: c.otherBotsWithoutAccess,
 				AskOtherBots:           c.askOtherBots,

@@ -1,42 +1,85 @@
 package server
 
 import (
-	"cmp"
 	"context"
-	"errors"
+	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
-// inLostChannel implements keep.Options.InLostChannel. A post that has not moved yet counts too, as its channel may end any time.
-func (l *LeaderTasks) inLostChannel(ctx context.Context, key posts.Key) bool {
-	post, err := l.DB.Parts().Locate(ctx, key)
-	if err != nil { // the backup of a restored library may lack the file
-		return errors.Is(err, teleplay.ErrNotFound) && (!l.refusals.Record().Since.IsZero() || l.refusals.IsUnmoved(l.storage.First))
+// observedTelegram implements whereabouts.Telegram with the parts for the current storage channel.
+type observedTelegram struct{ leader *LeaderTasks }
+
+func (o observedTelegram) Trouble() (stored map[int64]whereabouts.Refusal, outage bool) {
+	l := o.leader.Current()
+	stored = map[int64]whereabouts.Refusal{}
+	for _, channel := range l.refusals.Refusing() {
+		stored[channel] = whereabouts.Refusal{Refuses: true}
 	}
-	channel := cmp.Or(post.Address.Channel, l.storage.First)
-	unreadable := l.mainBotAnswer() == refusal.Refused || !l.refusals.Record().Since.IsZero()
-	return channel == l.storage.Current() && unreadable || l.refusals.IsUnmoved(channel) || l.isForbidden(ctx, key)
+	if r := l.refusals.Record(); r.Lost {
+		stored[r.Channel] = whereabouts.Refusal{Refuses: true, LostAt: r.Since}
+	}
+	return stored, l.o.Connection != nil && !l.o.Connection("").Telegram
+}
+
+func (o observedTelegram) ReadPosts(ctx context.Context, numbers []int32) []teleplay.Post {
+	return o.leader.Current().posts.Existing(ctx, numbers)
+}
+
+func (o observedTelegram) Confirm(ctx context.Context, numbers []int32) error {
+	return o.leader.Current().rounds.Confirm(ctx, numbers)
 }
 
 // isForbidden implements keep.Options.Forbidden.
 func (l *LeaderTasks) isForbidden(ctx context.Context, key posts.Key) bool {
 	db := l.DB.Parts()
 	post, err := db.Locate(ctx, key)
-	return err == nil && attach.IsUnavailable(db.Channels.Available(ctx, teleplay.File{Address: post.Address}))
+	if err != nil || !post.Address.Attached {
+		return false
+	}
+	where, err := db.Whereabouts(ctx)
+	return err == nil && where.Of(teleplay.File{Message: post.Message, Address: post.Address}).Channel.Refuses
 }
 
-// available implements library.Services.Available. A file that is wholly at home plays without its channel if
-// somebody keeps it, or if that is a storage channel that is lost or was left.
-func (l *LeaderTasks) available(ctx context.Context, f teleplay.File) error {
-	return l.DB.Parts().Channels.AvailableOr(ctx, f, func() bool {
-		l, channel := l.Current(), f.Address.Channel
-		if !l.o.Inventory.HasAll("", f) {
-			return false
+var errStorageRefused = teleplay.Fail(teleplay.ErrConflict, "channel_refused",
+	"Telegram refuses the storage channel, so its files may be lost. Keep your originals, and tell the administrator.")
+
+// checkUploads implements library.Services.CheckUploads. It fails while no file can be stored, which older clients understand too.
+// A refusal counts even if the watch has not looked at it yet.
+func (l *LeaderTasks) checkUploads(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error) {
+	if l.mainBotAnswer() == refusal.Refused || haveLostStorage(l.o.Pool.Status()) {
+		l.refusals.IsRefusedNow(ctx)
+	}
+	if stored, _ := (observedTelegram{l}).Trouble(); stored[l.storage.Current()].Refuses {
+		return nil, errStorageRefused
+	}
+	return l.DB.Parts().Sources.Check(ctx, user, folder, files, dryRun)
+}
+
+// The leader looks at the last copies after each change, and then pauses. So that stays a small part of its work.
+const carePause, carePausePerFile = 2 * time.Second, time.Millisecond
+
+// careForLastCopies runs until ctx ends.
+func (l *LeaderTasks) careForLastCopies(ctx context.Context) {
+	db := l.DB.Parts()
+	for pause := carePause; sleep.For(ctx, pause) == nil; {
+		catalogChanged, disksChanged := db.Changed(), l.o.Inventory.Changed()
+		looked, err := db.Keeps.CareForLastCopies(ctx)
+		pause = carePause + time.Duration(looked)*carePausePerFile
+		if err != nil && ctx.Err() == nil {
+			pause = time.Minute
+			l.o.Log.Warn("taking care of last copies failed, retrying", "retry_in", pause, "err", err)
+			continue
 		}
-		return l.Planner.Keeps(ctx, f) || l.storage.Has(channel) && (channel != l.storage.Current() || l.refusals.IsRefusedNow(ctx))
-	})
+		select {
+		case <-catalogChanged:
+		case <-disksChanged:
+		case <-ctx.Done():
+		}
+	}
 }

@@ -93,10 +93,15 @@ func (r *run) check(ctx context.Context, files collection, todo *taskQueue) erro
 	return ctx.Err()
 }
 
+var errUnsafe = errors.New("the library lists it, but Telegram refuses its channel or no longer has it; " +
+	"keep this original, and run the command again when the channel is back or the library has moved")
+
 // plan ends a task that needs no upload, and puts any other into todo.
 func (r *run) plan(t *task, todo *taskQueue) {
 	switch {
 	case t.dropped:
+	case t.Unsafe:
+		r.giveUp(t.entry, errUnsafe)
 	case t.isUndecided() && !r.Replace && !r.KeepBoth:
 		r.giveUp(t.entry, doubt(t.Doubt))
 	case t.State == client.Present && !t.isUndecided():

@@ -25,6 +25,7 @@ type keepJSON struct {
 	UserID      int32         `json:"user_id"`
 	UserName    string        `json:"user_name"`
 	Files       int           `json:"files"`
+	LastCopies  int           `json:"last_copies,omitempty"`
 	Size        int64         `json:"size"`
 	Stored      int64         `json:"stored"`
 	SecondsLeft *int          `json:"seconds_left"`
@@ -49,6 +50,7 @@ func (q *request) keepJSON(s athome.Status) keepJSON {
 		UserID:      s.User.ID,
 		UserName:    s.User.Name(),
 		Files:       len(s.Files),
+		LastCopies:  s.LastCopies,
 		Size:        s.Size,
 		Stored:      s.Stored,
 		SecondsLeft: shapes.NullIfZero(int(math.Ceil(s.Left.Seconds()))),

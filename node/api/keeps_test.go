@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -24,8 +25,8 @@ type memoryDisks struct {
 	posts map[string][]int32 // by site
 }
 
-func (d *memoryDisks) keeper() *athome.Keeper {
-	return athome.New(athome.Options{Catalog: d.keeps, Planner: d, Inventory: d})
+func (d *memoryDisks) keeper(db *catalog.DB) *athome.Keeper {
+	return athome.New(athome.Options{Catalog: d.keeps, Planner: d, Inventory: d, Whereabouts: db.Parts().Whereabouts})
 }
 
 func (d *memoryDisks) put(site string, files ...teleplay.File) {
@@ -44,6 +45,16 @@ func (d *memoryDisks) Posts(site string) []int32 {
 
 func (d *memoryDisks) HasAll(site string, f teleplay.File) bool {
 	return slices.Contains(d.Posts(site), f.Message)
+}
+
+func (d *memoryDisks) HasAllAnywhere(f teleplay.File) bool { return d.HasAll("", f) }
+func (d *memoryDisks) PostsAnywhere() []int32              { return d.Posts("") }
+
+func (d *memoryDisks) CopyOf(f teleplay.File) whereabouts.Copy {
+	if d.HasAllAnywhere(f) {
+		return whereabouts.Kept
+	}
+	return whereabouts.Incomplete
 }
 
 func (d *memoryDisks) Limit(ctx context.Context) (l athome.Limit, err error) {
@@ -145,8 +156,8 @@ func TestListsShowWhatIsKeptAndAtHome(t *testing.T) {
 	must(t, srv.db.MarkMissing(t.Context(), []int32{first.Message, other.Message}, nil))
 	srv.wantFields(ada, "/api/files?at_home=1", "total files.0.missing", "1 true")
 	srv.wantTexts(getWith(ada, "/api/keeps"), "problem")
-	srv.wantFields(ada, "/api/keeps", "keeps.0.files keeps.0.problem", `2 "Files that are missing in the storage channel and have their last copy at home: 1. `+
-		`Download them before you stop keeping them. Files that are missing in the storage channel cannot be kept: 1."`)
+	srv.wantFields(ada, "/api/keeps", "keeps.0.files keeps.0.problem", `2 "Files that are gone from Telegram and have their last copy at home: 1. `+
+		`Send them again before you stop keeping them. Files that are missing in the storage channel cannot be kept: 1."`)
 }
 
 func TestAdministratorsManageKeeps(t *testing.T) {

@@ -90,7 +90,7 @@ func TestNarrowScopesStayNarrow(t *testing.T) {
 			teleplay.ScopeAll:       true,
 			teleplay.ScopeUpload:    own || under("/api/uploads"),
 			teleplay.ScopePlaylists: logout || strings.HasPrefix(last, "playlist."),
-			teleplay.ScopeWatch:     own || plays || under("/api/lists") || path == "/api/auth/profile" || path == "/api/playback-settings" || path == "/api/language" || reads && last != "shares" && !under("/api/auth", "/api/admin", "/api/uploads", "/api/links", "/api/trash", "/api/people", "/api/bot-folder", "/api/channels", "/api/lost-files"),
+			teleplay.ScopeWatch:     own || plays || under("/api/lists") || path == "/api/auth/profile" || path == "/api/playback-settings" || path == "/api/language" || reads && last != "shares" && !under("/api/auth", "/api/admin", "/api/uploads", "/api/links", "/api/trash", "/api/people", "/api/bot-folder", "/api/channels", "/api/lost-files", "/api/last-copies"),
 		}
 		for scope, want := range want {
 			if got := slices.Contains(scopesOf(op), scope); got != want {

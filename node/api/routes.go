@@ -272,6 +272,8 @@ func (a *API) routes() []route {
 		r("GET", p("/api/storage-channel"), authUser, access.Watch, Reads, storage.getChannelState).isRecent(),
 		r("GET", p("/api/lost-files"), authUser, access.Change, Reads, storage.listLostFiles).isRecent(),
 		r("POST", p("/api/files/{id}/send-again"), authUser, access.Change, Writes, withID(storage.sendAgain)).isRecent(),
+		r("GET", p("/api/last-copies"), authUser, access.Change, Reads, storage.countLastCopies).isRecent(),
+		r("POST", p("/api/last-copies/send"), authUser, access.Change, Writes, storage.sendLastCopies).isRecent(),
 		r("GET", p("/api/admin/safety"), authUser, access.Manage, Reads, a.adminOnly(storage.getSafety)).isRecent(),
 		r("GET", p("/api/admin/channel"), authUser, access.Manage, Reads, a.adminOnly(storage.getMove)).isRecent(),
 		r("POST", p("/api/admin/channel"), authUser, access.Manage, Writes, a.adminOnly(storage.startMove)).isRecent(),

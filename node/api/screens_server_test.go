@@ -65,7 +65,7 @@ func (s *screenServer) serve(b *testing.B) {
 		},
 		Profiles: db.Profiles,
 		Apps:     db.Apps,
-		Keeper:   disks.keeper(),
+		Keeper:   disks.keeper(s.db),
 		Bot:      func() (teleplay.Person, bool) { return teleplay.Person{Username: "screens_bot"}, true },
 	}})
 	noError(b, err)

@@ -75,6 +75,7 @@ func newTestServerWithDB(t *testing.T, database string, change ...func(*options)
 	must(t, err)
 
 	srv.disks = &memoryDisks{keeps: srv.db.Keeps(), posts: map[string][]int32{}}
+	srv.db.Parts().Disks = srv.disks
 	srv.channels = &memoryChannels{db: srv.db}
 	srv.chunks = cache.Open(cache.Options{Memory: 32 << 20})
 	srv.engine = node.New(node.Options{Source: srv.posts, Cache: srv.chunks})
@@ -125,11 +126,12 @@ func (srv *testServer) start(change []func(*options)) {
 			Grace:     2 * time.Second,
 			Drain:     func(context.Context, string) error { return nil },
 		},
-		api.Leader{Library: srv.db, Profiles: srv.db.Profiles(), Corrections: srv.db.Works(), Keeper: srv.disks.keeper(), SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, Languages: srv.db.Languages(), WorkLists: srv.db.WorkLists(), WorkDetails: srv.db.Works().Details(), Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
+		api.Leader{Library: srv.db, Profiles: srv.db.Profiles(), Corrections: srv.db.Works(), Keeper: srv.disks.keeper(srv.db), SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, Languages: srv.db.Languages(), WorkLists: srv.db.WorkLists(), WorkDetails: srv.db.Works().Details(), Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		}},
 	}
 	o.Parts.Services.Home = srv.db.Parts()
+	o.Parts.Services.LastCopies = srv.db.Parts().Keeps.LastCopies
 	o.Parts.Services.ReadBack = readAtOnce
 	o.Parts.Services.FolderPages = srv.db.Parts().FolderPages
 	o.Parts.Services.SeriesPages = srv.db.Parts().SeriesPages

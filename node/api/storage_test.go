@@ -42,6 +42,10 @@ func (m *memoryMover) SendAgain(_ context.Context, f teleplay.File) error {
 	return nil
 }
 
+func (m *memoryMover) SendAll(ctx context.Context, files []teleplay.File) error {
+	return m.SendAgain(ctx, files[0])
+}
+
 func (m *memoryMover) Lost(_ context.Context, user int32, page, perPage int) ([]move.LostFile, int, error) {
 	return []move.LostFile{{ID: 1, Path: fmt.Sprint(user, page, perPage), Source: "/films/a.mkv", Size: 9}}, 3, nil
 }

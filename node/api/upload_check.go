@@ -56,6 +56,7 @@ type checkedFileJSON struct {
 	Stays     bool          `json:"stays,omitempty"`
 	Doubt     sources.Doubt `json:"doubt,omitempty"`
 	Missing   bool          `json:"missing,omitempty"`
+	Unsafe    bool          `json:"unsafe,omitempty"`
 	Moved     bool          `json:"moved,omitempty"`
 	HasHash   bool          `json:"has_hash,omitempty"`
 	NeedsHash bool          `json:"needs_hash,omitempty"`
@@ -69,7 +70,7 @@ type earlierJSON struct {
 }
 
 func newCheckedFileJSON(r sources.Result) checkedFileJSON {
-	out := checkedFileJSON{r.State, r.File, r.Stays, r.Doubt, r.Missing, r.Moved, r.HasHash, r.NeedsHash, nil}
+	out := checkedFileJSON{r.State, r.File, r.Stays, r.Doubt, r.Missing, r.Unsafe, r.Moved, r.HasHash, r.NeedsHash, nil}
 	for _, e := range r.Earlier {
 		out.Earlier = append(out.Earlier, earlierJSON{e.Source, e.Path, e.File})
 	}

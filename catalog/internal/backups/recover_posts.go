@@ -209,18 +209,8 @@ func recoveredFolder(t *store.Tx, admin int64) (user, folder int32, err error) {
 	if err != nil {
 		return 0, 0, err
 	}
-	err = t.Row(`SELECT id FROM folders WHERE user_id = $1 AND coalesce(parent_id, 0) = 0
-		AND name_key = $2 AND deleted_at IS NULL`, user, store.NameKey(teleplay.RecoveredFolder)).Scan(&folder)
-	if !errors.Is(err, sql.ErrNoRows) {
-		return user, folder, err
-	}
-	if folder, err = t.NewID("folders"); err != nil {
-		return 0, 0, err
-	}
-	if err := t.InsertFolder(teleplay.Folder{ID: folder, User: user, Name: teleplay.RecoveredFolder, Created: t.Now, Updated: t.Now}); err != nil {
-		return 0, 0, err
-	}
-	return user, folder, t.Announce(user, "folder", "added", folder)
+	folder, err = t.RecoveredFolder(user)
+	return user, folder, err
 }
 
 // HasDocument reports whether a person has a file or a segment with this content that is not missing. It also reports

@@ -2,53 +2,43 @@ package channels
 
 import (
 	"context"
-	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/internal/texts"
-	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // SetAccess stores the fields Title, Refusal and CheckedScan of a channel. It changes no file.
 func (cs *Channels) SetAccess(ctx context.Context, c attach.Followed) error {
 	return cs.DB.Write(ctx, "store the state of an attached channel", func(t *store.Tx) error {
+		if err := noteRefusal(t, c); err != nil {
+			return err
+		}
 		_, err := t.Exec(`UPDATE attached_channels SET title = $2, refusal = $3, checked_scan = $4 WHERE id = $1`,
 			c.ID, c.Title, string(c.Refusal), c.CheckedScan)
 		return err
 	})
 }
 
-var refusalTexts = map[attach.State]texts.Message{
-	attach.NoAccess: texts.New(
-		"This file is in a Telegram channel that TelePlay can no longer read. " +
-			"The bot and the person who has attached the channel must be administrators there."),
-	attach.Protected: texts.New(
-		"This file is in a Telegram channel that forbids saving its content. The channel's owner can turn off \"Restrict Saving Content\"."),
+// noteRefusal remembers since when a channel is lost, and whether it has forbidden saving until then.
+func noteRefusal(t *store.Tx, c attach.Followed) error {
+	_, err := t.Exec(`UPDATE attached_channels SET lost_at = CASE WHEN $2 THEN coalesce(lost_at, $3) END,
+		forbids_saving = ($4 OR $2 AND forbids_saving) WHERE id = $1`, c.ID, c.Refusal == attach.NoAccess, sqldb.Time(t.Now), c.Refusal == attach.Protected)
+	return err
 }
 
-// Available fails with ErrUnavailable channel_unavailable while the channel of an attached file is lost or protected.
+// Available fails as whereabouts.Map.CheckPlaying does. It must be fast, because each request for a part of a film calls it.
+// Nothing forbids reading a stored file, so its download says whether its channel refuses it.
 func (cs *Channels) Available(ctx context.Context, f teleplay.File) error {
-	return cs.AvailableOr(ctx, f, func() bool { return false })
-}
-
-// AvailableOr is Available, but a lost channel is no obstacle if playsFromHome returns true.
-// It must be fast, because each request for a part of a film calls it.
-func (cs *Channels) AvailableOr(ctx context.Context, f teleplay.File, playsFromHome func() bool) error {
 	if !f.Address.Attached {
 		return nil
 	}
-	refusal, err := cs.refusals.Read(ctx, cs.DB, "read the state of a file's channel", f.Address, func(t *store.Tx) (s attach.State, err error) {
-		err = t.Row(`SELECT coalesce(max(c.refusal), '') FROM attached_channels c JOIN attached_posts p ON p.channel = c.channel
-			WHERE c.channel = $1 AND p.message = $2 AND p.number <> 0`, f.Address.Channel, f.Address.Message).Scan(&s)
-		return s, err
-	})
-	if err != nil || refusal == "" || refusal == attach.NoAccess && playsFromHome() {
+	m, err := cs.DB.Whereabouts(ctx)
+	if err != nil {
 		return err
 	}
-	return wording.Fail(teleplay.ErrUnavailable, attach.ErrUnavailable.Code, refusalTexts[refusal]).After(time.Minute)
+	return m.CheckPlaying(f)
 }
 
 // FloodWait returns what SetFloodWait has stored last; zero = nothing.

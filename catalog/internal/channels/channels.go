@@ -15,14 +15,10 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Channels is the part of the catalog for attached channels.
-type Channels struct {
-	DB       *store.DB
-	refusals store.RecentReads[posts.Address, attach.State]
-}
+type Channels struct{ DB *store.DB }
 
 var (
 	errNoChannel = teleplay.Fail(teleplay.ErrNotFound, "", "There is no such attached channel.")

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
@@ -75,9 +76,13 @@ func (cs *Channels) RemoveDetached(ctx context.Context, telegramID int64) (err e
 	return err
 }
 
-// RemoveSome removes some files of a detached channel, wherever they are. If none is left, it removes the channel, and
-// its folder if that is empty. It does nothing to a channel that is not detached.
+// RemoveSome removes some files of a detached channel, wherever they are, except last copies. If none is left, it removes the
+// channel, and its folder if that is empty. It does nothing to a channel that is not detached.
 func (cs *Channels) RemoveSome(ctx context.Context, telegramID int64) (more bool, err error) {
+	last, confirmed, err := cs.confirmKept(ctx, telegramID)
+	if err != nil {
+		return false, err
+	}
 	err = cs.DB.Write(ctx, "remove the files of a detached channel", func(t *store.Tx) error {
 		found, err := channelsWhere(t, `c.channel = $1`, telegramID)
 		if err != nil || len(found) == 0 || !found[0].Detached {
@@ -89,22 +94,43 @@ func (cs *Channels) RemoveSome(ctx context.Context, telegramID int64) (more bool
 		if more = found[0].folderless; more {
 			return keepOrDetach(t, found[0])
 		}
-		numbers, err := store.List(t, store.ScanID, `DELETE FROM attached_posts WHERE channel = $1 AND message IN (
-			SELECT message FROM attached_posts WHERE channel = $1 ORDER BY message LIMIT $2) RETURNING coalesce(number, 0)`, telegramID, postsPerRemoval)
+		if more, err = t.Exists(`SELECT 1 FROM attached_posts WHERE channel = $1 LIMIT 1`, telegramID); err != nil {
+			return err
+		}
+		if !more {
+			return removeChannel(t, found[0])
+		}
+		numbers, err := store.List(t, store.ScanID, `SELECT coalesce(number, 0) FROM attached_posts WHERE channel = $1 AND message <= $2
+			UNION `+editedAway, telegramID, last, found[0].User)
 		if err != nil {
 			return err
 		}
-		if more = len(numbers) > 0; more {
-			return removeFiles(t, numbers)
+		if _, err := t.Exec(`DELETE FROM attached_posts WHERE channel = $1 AND message <= $2`, telegramID, last); err != nil {
+			return err
 		}
-		return removeChannel(t, found[0])
+		return removeFiles(t, found[0], numbers, confirmed)
 	})
 	return more, err
 }
 
-func removeFiles(t *store.Tx, numbers []int32) error {
-	withPosts := `attached AND id IN (SELECT file_id FROM (` + store.PostsWhere(t.DB.Dialect.InList("channel_message_id", "$1")) + `) posts)`
-	return forEachOwner(t, withPosts, numbers, func(owner int32, files []int32) error {
+// editedAway selects the numbers of the user $3's files whose documents were in the posts of the channel $1 up to $2.
+const editedAway = `SELECT a.number FROM attached_posts p CROSS JOIN post_addresses a CROSS JOIN files f WHERE p.channel = $1 AND p.message <= $2
+	AND a.channel = $1 AND a.message = p.message AND f.channel_message_id = a.number AND f.user_id + 0 = $3 AND f.missing_at IS NOT NULL`
+
+// hasListedPost returns the condition for the attached files with a post in the list $1.
+func hasListedPost(t *store.Tx) string {
+	return `attached AND id IN (SELECT file_id FROM (` + store.PostsWhere(t.DB.Dialect.InList("channel_message_id", "$1")) + `) posts)`
+}
+
+func removeFiles(t *store.Tx, c channel, numbers []int32, confirmed []teleplay.Post) error {
+	staying, err := leaveLastCopies(t, c, numbers, confirmed)
+	if err != nil {
+		return err
+	}
+	return forEachOwner(t, hasListedPost(t), numbers, func(owner int32, files []int32) error {
+		if files = store.Without(files, staying); len(files) == 0 {
+			return nil
+		}
 		if err := t.Announce(owner, "file", "removed", files...); err != nil {
 			return err
 		}

@@ -185,6 +185,9 @@ func ReplaceCopy(t *store.Tx, f teleplay.File, document int64, id int32) (bool, 
 	if used, err := t.PostsUsedByOther(0, f.Posts()); err != nil || used {
 		return false, err
 	}
+	if err := t.NoteKnownPosts(id); err != nil {
+		return false, err
+	}
 	n, err := t.Exec(`UPDATE files SET channel_message_id = $3, message_date = $4, updated_at = $5, missing_at = NULL, addressed = $6
 		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT segmented AND NOT attached`,
 		f.User, id, f.Message, sqldb.Time(f.Date), sqldb.Time(f.Updated), !f.Address.IsZero())

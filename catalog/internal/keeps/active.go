@@ -2,6 +2,7 @@ package keeps
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sync/atomic"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 )
 
 // maxKeptFiles is how many files of a folder are kept at most, because they are all in memory.
@@ -30,7 +32,7 @@ type activeKeep struct {
 	position    int64
 	places      []teleplay.File // the owners and folders of the target; a person who sees one of them sees the target
 
-	ids       []int32    // the file, the episodes or the files of the list, and their subtitle files
+	ids       []int32    // the file, the episodes or the files of the list, and their companions
 	folders   store.Part // the folder and all folders below it
 	inFolders int        // number of files in them
 
@@ -47,8 +49,9 @@ type userKeeps struct {
 	grouped int64 // sum of the revisions of everybody's works at that time
 	keeps   []*activeKeep
 	covered athome.Covered
-	rows    int           // number of stored keeps; that of an empty list is added without an event about a file
-	lists   []lists.Stamp // of the kept lists
+	rows    int             // number of stored keeps; that of an empty list is added without an event about a file
+	lists   []lists.Stamp   // of the kept lists
+	where   whereabouts.Map // by which these lists have chosen their versions
 }
 
 // activeKeeps returns the active keeps of a user or of everybody, the oldest first.
@@ -65,24 +68,12 @@ func activeKeeps(t *store.Tx, user int32, everybody bool) ([]*activeKeep, error)
 
 // everybodysKeeps returns the active keeps of all users, the oldest first.
 func everybodysKeeps(t *store.Tx) (all []*activeKeep, err error) {
-	type keeper struct {
-		id      int32
-		account int64
-		joined  bool
-	}
-	users, err := store.List(t, func(s store.Scanner) (k keeper, err error) {
-		err = s.Scan(&k.id, &k.account, &k.joined)
-		return k, err
-	}, `SELECT id, telegram_id, EXISTS (SELECT 1 FROM join_requests j WHERE j.telegram_id = u.telegram_id AND j.state = 'allowed')
-		FROM users u WHERE id IN (SELECT user_id FROM keeps)`)
+	users, err := allowedUsers(t, `id IN (SELECT user_id FROM keeps)`)
 	if err != nil {
 		return nil, err
 	}
-	for _, u := range users {
-		if allowed := t.DB.Allowed; len(allowed) > 0 && !u.joined && !slices.Contains(allowed, u.account) {
-			continue
-		}
-		own, err := keepsOfUser(t, u.id)
+	for _, user := range users {
+		own, err := keepsOfUser(t, user)
 		if err != nil {
 			return nil, err
 		}
@@ -91,6 +82,21 @@ func everybodysKeeps(t *store.Tx) (all []*activeKeep, err error) {
 	}
 	slices.SortFunc(all, func(a, b *activeKeep) int { return cmp.Compare(a.position, b.position) })
 	return all, nil
+}
+
+// allowedUsers returns the users who meet a condition, and may use the library.
+func allowedUsers(t *store.Tx, condition string) (ids []int32, err error) {
+	_, err = store.List(t, func(s store.Scanner) (id int32, err error) {
+		var account int64
+		var joined bool
+		err = s.Scan(&id, &account, &joined)
+		if len(t.DB.Allowed) == 0 || joined || slices.Contains(t.DB.Allowed, account) {
+			ids = append(ids, id)
+		}
+		return id, err
+	}, `SELECT id, telegram_id, EXISTS (SELECT 1 FROM join_requests j WHERE j.telegram_id = u.telegram_id AND j.state = 'allowed')
+		FROM users u WHERE `+condition)
+	return ids, err
 }
 
 // keepsOfUser returns the keeps of an allowed user. It reads them again only after an event about a file or a folder,
@@ -123,19 +129,29 @@ func keepsOfUser(t *store.Tx, user int32) (*userKeeps, error) {
 	if err != nil {
 		return nil, err
 	}
+	where, err := t.LastingWhereabouts()
+	if err != nil {
+		return nil, err
+	}
 	keeps, stamps, err := activate(t, user, rows)
 	if err != nil {
 		return nil, err
 	}
-	own := &userKeeps{rev, grouped, keeps, coveredBy(keeps), stored, stamps}
+	own := &userKeeps{rev, grouped, keeps, coveredBy(keeps), stored, stamps, where}
 	if !t.Writes && (cached == nil || cached.rev <= rev || cached.grouped < grouped) {
 		cache.CompareAndSwap(cached, own)
 	}
 	return own, nil
 }
 
-// changed reports whether a file, a folder or a kept list has changed since the keeps were read.
+// changed reports whether a file, a folder, a kept list or the state of a channel has changed since the keeps were read.
 func (own *userKeeps) changed(t *store.Tx, user int32) (bool, error) {
+	if len(own.lists) > 0 {
+		now, err := t.LastingWhereabouts()
+		if err != nil || !maps.Equal(now.Stored, own.where.Stored) || !maps.Equal(now.Attached, own.where.Attached) {
+			return true, err
+		}
+	}
 	for _, stamp := range own.lists {
 		if holds, err := stamp.Holds(t); err != nil || !holds {
 			return true, err
@@ -199,9 +215,7 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, sta
 			series.addEpisodes(row, k)
 		}
 		if err == nil && len(k.ids) > 0 {
-			var tracks []int32
-			tracks, err = t.TrackFilesOf(k.ids)
-			k.ids = append(tracks, k.ids...)
+			k.ids, err = withCompanions(t, v, k.ids)
 		}
 		if err != nil {
 			return nil, nil, err

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
@@ -113,49 +114,69 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 		if whole, err = withFiles(t, keep); err != nil || keep.ID != 0 {
 			return err
 		}
-		if keep.ID, err = t.NewID("keeps"); err != nil {
+		if err := keep.insert(t); err != nil {
 			return err
 		}
 		whole.ID = keep.ID
-		if _, err := t.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, list_user, list_id, position)
-			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
-			keep.ID, user, sqldb.NullID(target.File), sqldb.NullID(target.Folder), keep.series, target.Season,
-			sqldb.NullID(target.ListUser), target.List); err != nil {
-			return err
-		}
-		if err := t.NoteUrgent(); err != nil { // without the channel, only a backup says which files the kept chunks are
-			return err
-		}
-		if err := setReleased(t, whole.Gone, false); err != nil {
-			return err
-		}
-		if err := keep.recordEpisodes(t); err != nil {
-			return err
-		}
-		return keep.announce(t)
+		return setReleased(t, idsOf(slices.Concat(whole.Files, whole.Gone)), time.Time{})
 	})
 	return whole, err
 }
 
-// Remove deletes an active keep of a user or, with everybody, of any user.
+// insert stores a new keep, and gives it its id.
+func (k *activeKeep) insert(t *store.Tx) (err error) {
+	if k.ID, err = t.NewID("keeps"); err != nil {
+		return err
+	}
+	if _, err := t.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, list_user, list_id, position)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
+		k.ID, k.User.ID, sqldb.NullID(k.Target.File), sqldb.NullID(k.Target.Folder), k.series, k.Target.Season,
+		sqldb.NullID(k.Target.ListUser), k.Target.List); err != nil {
+		return err
+	}
+	if err := t.NoteUrgent(); err != nil { // without the channel, only a backup says which files the kept chunks are
+		return err
+	}
+	if err := k.recordEpisodes(t); err != nil {
+		return err
+	}
+	return k.announce(t)
+}
+
+// Remove deletes an active keep of a user or, with everybody, of any user. It releases the last copies that no other keep covers.
 func (k Keeps) Remove(ctx context.Context, user, id int32, everybody bool) error {
 	k.DB.CatchUp(ctx)
 	return k.DB.Write(ctx, "remove keep", func(t *store.Tx) error {
-		return End(t, user, id, everybody)
+		keep, err := keepWithID(t, user, id, everybody)
+		if err != nil {
+			return err
+		}
+		if err := release(t, keep); err != nil {
+			return err
+		}
+		return keep.end(t)
 	})
 }
 
-// End does what Keeps.Remove does, in a transaction.
-func End(t *store.Tx, user, id int32, everybody bool) error {
+// End deletes a user's keep whose target is being deleted. It releases no last copy.
+func End(t *store.Tx, user, id int32) error {
+	keep, err := keepWithID(t, user, id, false)
+	if err != nil {
+		return err
+	}
+	return keep.end(t)
+}
+
+func keepWithID(t *store.Tx, user, id int32, everybody bool) (*activeKeep, error) {
 	keeps, err := activeKeeps(t, user, everybody)
 	i := slices.IndexFunc(keeps, func(keep *activeKeep) bool { return keep.ID == id })
 	if err != nil || i < 0 {
-		return cmp.Or[error](err, errNoKeep)
+		return nil, cmp.Or[error](err, errNoKeep)
 	}
-	return keeps[i].end(t)
+	return keeps[i], nil
 }
 
-// EndOfProfile ends a person's keeps of the lists of one profile.
+// EndOfProfile does what End does, for a person's keeps of the lists of one profile.
 func EndOfProfile(t *store.Tx, user, profile int32) error {
 	own, err := keepsOfUser(t, user)
 	if err != nil {
@@ -173,9 +194,6 @@ func EndOfProfile(t *store.Tx, user, profile int32) error {
 }
 
 func (k *activeKeep) end(t *store.Tx) error {
-	if err := releaseLastCopies(t, k); err != nil {
-		return err
-	}
 	if _, err := t.Exec(`DELETE FROM keeps WHERE id = $1`, k.ID); err != nil {
 		return err
 	}

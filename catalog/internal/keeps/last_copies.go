@@ -7,29 +7,29 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
-// What the nodes keep of a missing file is its last copy. It stays even if the keep no longer covers the file, for
-// example after a share has ended or in the trash. Only a person releases it: by ending the last keep that covers
-// the file, or by deleting the file for good.
+const isMissingOrNoted = `f.id IN (SELECT id FROM files WHERE missing_at IS NOT NULL UNION SELECT file_id FROM last_copies)`
 
-// Gone returns the missing files of which the nodes must release nothing: those of the active keeps, and the others.
+// Gone returns the files whose chunks take their room before all others, because they cannot be downloaded again. The
+// nodes also keep what their caches have of the first ones.
 func (k Keeps) Gone(ctx context.Context) (kept, others []teleplay.File, err error) {
 	k.DB.CatchUp(ctx)
-	err = k.DB.Read(ctx, "list the missing files that may have a last copy", func(t *store.Tx) error {
-		if err := t.RaiseTimeout(); err != nil {
+	err = k.readAtGate(ctx, "list the files that may have a last copy", func(g gate) error {
+		kept, others = nil, nil
+		files, err := g.judge(isMissingOrNoted)
+		if err != nil || len(files) == 0 {
 			return err
 		}
-		files, err := store.List(t, store.ScanBareFile, store.SelectBareFile+`WHERE f.missing_at IS NOT NULL AND (f.deleted_at IS NULL OR f.deleted_at > $1)
-			AND (f.released_missing_at IS NULL OR f.released_missing_at <> f.missing_at) ORDER BY f.missing_at, f.id`, sqldb.Time(store.PurgeAtOnce))
-		if err != nil {
-			return err
-		}
-		kept, err = GoneFiles(t, 0)
-		isKept := SetOfFiles(kept)
-		others = nil
+		keeps, err := everybodysKeeps(g.t)
+		covered := coveredBy(keeps)
 		for _, f := range files {
-			if !isKept[f.ID] {
+			switch {
+			case f.where.GoneAt.IsZero():
+			case covered.Has(f.File), f.rescued && !f.released:
+				kept = append(kept, f.File)
+			case !f.released:
 				others = append(others, f.File)
 			}
 		}
@@ -38,61 +38,70 @@ func (k Keeps) Gone(ctx context.Context) (kept, others []teleplay.File, err erro
 	return kept, others, err
 }
 
-// GoneFiles returns the missing files of all active keeps except one; 0 = none is left out.
-func GoneFiles(t *store.Tx, except int32) (files []teleplay.File, err error) {
-	keeps, err := everybodysKeeps(t)
-	if err != nil {
-		return nil, err
+func (k Keeps) readAtGate(ctx context.Context, what string, read func(gate) error) error {
+	return k.DB.Read(ctx, what, atGate(read))
+}
+
+func atGate(f func(gate) error) func(*store.Tx) error {
+	return func(t *store.Tx) error {
+		if err := t.RaiseTimeout(); err != nil {
+			return err
+		}
+		g, err := openGate(t)
+		if err != nil {
+			return err
+		}
+		return f(g)
 	}
-	seen := map[int32]bool{}
-	for _, k := range slices.DeleteFunc(keeps, func(k *activeKeep) bool { return k.ID == except }) {
-		whole, err := withFiles(t, k)
+}
+
+// candidates returns all last copies and all files of the table last_copies, among others. While a channel refuses, it
+// looks at the files on the disks, which are fewer than those of a large channel.
+func (g gate) candidates() ([]judgedFile, error) {
+	files, err := g.judge(isMissingOrNoted)
+	if err != nil || g.IsCalm() {
+		return files, err
+	}
+	numbers := g.t.DB.Disks.PostsAnywhere()
+	if len(g.Stored) == 0 { // attached posts have negative numbers
+		numbers = slices.DeleteFunc(numbers, func(number int32) bool { return number > 0 })
+	}
+	for batch := range slices.Chunk(numbers, store.FilesPerQuery) {
+		more, err := g.judge(g.t.DB.Dialect.InList("f.channel_message_id", "$1"), sqldb.JSONList(batch...))
 		if err != nil {
 			return nil, err
 		}
-		for _, f := range whole.Gone {
-			if !seen[f.ID] {
-				files, seen[f.ID] = append(files, f), true
-			}
-		}
+		files = append(files, slices.DeleteFunc(more, func(f judgedFile) bool { return !f.Missing.IsZero() || f.told || f.rescued })...)
+		g.t.ResetTimeout()
 	}
 	return files, nil
 }
 
-// releaseLastCopies is for a keep that a person ends. It releases its missing files, unless another keep covers them.
-func releaseLastCopies(t *store.Tx, k *activeKeep) error {
-	whole, err := withFiles(t, k)
-	if err != nil || len(whole.Gone) == 0 {
-		return err
-	}
-	elsewhere, err := GoneFiles(t, k.ID)
-	if err != nil {
-		return err
-	}
-	covered := SetOfFiles(elsewhere)
-	return setReleased(t, slices.DeleteFunc(slices.Clone(whole.Gone), func(f teleplay.File) bool { return covered[f.ID] }), true)
-}
-
-func setReleased(t *store.Tx, files []teleplay.File, released bool) error {
-	for batch := range slices.Chunk(files, store.FilesPerQuery) {
-		ids := make([]int32, len(batch))
-		for i, f := range batch {
-			ids[i] = f.ID
-		}
-		update := `UPDATE files SET released_missing_at = CASE WHEN $2 THEN missing_at END
-			WHERE ` + t.DB.Dialect.InList("id", "$1")
-		if _, err := t.Exec(update, sqldb.JSONList(ids...), released); err != nil {
+// LastCopies returns the last copies among a user's own files in and below a folder, which may be in the trash; 0 = anywhere.
+func (k Keeps) LastCopies(ctx context.Context, user, folder int32) (c athome.LastCopies, err error) {
+	err = k.readAtGate(ctx, "list last copies", func(g gate) error {
+		c = athome.LastCopies{}
+		folders, err := store.List(g.t, store.ScanID, `WITH RECURSIVE below (id) AS (SELECT id FROM folders WHERE user_id = $1 AND id = $2
+			UNION SELECT d.id FROM below b JOIN folders d ON d.user_id = $1 AND d.parent_id = b.id) SELECT id FROM below ORDER BY id`, user, folder)
+		if err != nil {
 			return err
 		}
-		t.ResetTimeout()
-	}
-	return nil
+		if folder != 0 && len(folders) == 0 {
+			return errNoFolder
+		}
+		files, err := g.candidates()
+		for _, f := range files {
+			switch _, inFolder := slices.BinarySearch(folders, f.Folder); {
+			case f.User != user, !f.where.IsLastCopy(), folder != 0 && !inFolder, f.Deleted.Equal(store.PurgeAtOnce):
+			case f.Deleted.IsZero():
+				c.Files, c.Bytes = append(c.Files, f.File), c.Bytes+f.Size
+			default:
+				c.InTrash = append(c.InTrash, f.ID)
+			}
+		}
+		return err
+	})
+	return c, err
 }
 
-func SetOfFiles(files []teleplay.File) map[int32]bool {
-	set := make(map[int32]bool, len(files))
-	for _, f := range files {
-		set[f.ID] = true
-	}
-	return set
-}
+var errNoFolder = teleplay.Fail(teleplay.ErrNotFound, "", "There is no such folder.")

@@ -25,7 +25,7 @@ var fixedNames = map[int32]string{lists.WatchLater: "Watch later", lists.Favorit
 // Lists is the part of the catalog that has the lists. Each user is a person or a profile.
 type Lists struct {
 	DB      *store.DB
-	EndKeep func(t *store.Tx, user, id int32, everybody bool) error // keeps.End; that package imports this one
+	EndKeep func(t *store.Tx, user, id int32) error // keeps.End; that package imports this one
 }
 
 // userTx is a transaction for one user.

@@ -73,7 +73,7 @@ func (ls Lists) Delete(ctx context.Context, user, id int32) error {
 		}
 		keep, err := t.keepOf(id)
 		if err == nil && keep != 0 {
-			err = ls.EndKeep(t.Tx, t.view.Person, keep, false)
+			err = ls.EndKeep(t.Tx, t.view.Person, keep)
 		}
 		if err != nil {
 			return err

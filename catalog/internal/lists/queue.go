@@ -29,7 +29,7 @@ func (ls Lists) Queue(ctx context.Context, user, id int32, o lists.Order) (queue
 		if o.Shuffle != nil {
 			enough = maxShuffled
 		}
-		runs, err := t.runs(refs, o.Shuffle == nil, enough, plays)
+		runs, err := t.runs(refs, works.RunOptions{Resume: o.Shuffle == nil}, enough, plays)
 		if err != nil {
 			return err
 		}
@@ -70,7 +70,7 @@ func ToKeep(tx *store.Tx, user, id int32, limit int) (k Kept, err error) {
 		if err != nil {
 			return err
 		}
-		runs, err := t.runs(c.refs, false, limit, func(teleplay.FileKind) bool { return true })
+		runs, err := t.runs(c.refs, works.RunOptions{ForKeeping: true}, limit, func(teleplay.FileKind) bool { return true })
 		k.Name, k.Files = c.name, filesOf(runs, limit)
 		return err
 	})(tx)
@@ -81,10 +81,10 @@ func ToKeep(tx *store.Tx, user, id int32, limit int) (k Kept, err error) {
 }
 
 // runs returns the runs of works and of wanted files, until it has enough; see works.Runs.
-func (t userTx) runs(refs []lists.Ref, resume bool, enough int, wanted func(teleplay.FileKind) bool) (all []works.Run, err error) {
+func (t userTx) runs(refs []lists.Ref, o works.RunOptions, enough int, wanted func(teleplay.FileKind) bool) (all []works.Run, err error) {
 	for some := range slices.Chunk(refs, refsPerQuery) {
 		workIDs, _ := idsOf(some)
-		ofWorks, err := works.Runs(t.Tx, t.view, workIDs, resume)
+		ofWorks, err := works.Runs(t.Tx, t.view, workIDs, o)
 		if err != nil {
 			return nil, err
 		}

@@ -67,11 +67,11 @@ func (m Moves) Refresh(ctx context.Context) error {
 	})
 }
 
-// Ask lets a file wait for new posts, also if it counts as lost.
-func (m Moves) Ask(ctx context.Context, file int32) error {
-	return m.DB.Write(ctx, "ask to send a file again", func(t *store.Tx) error {
-		_, err := t.Exec(`INSERT INTO moving_files (file_id, former) SELECT id, false FROM files WHERE id = $1
-			ON CONFLICT (file_id) DO UPDATE SET lost = false`, file)
+// Ask lets files wait for new posts, also if they count as lost.
+func (m Moves) Ask(ctx context.Context, files ...int32) error {
+	return m.DB.Write(ctx, "ask to send files again", func(t *store.Tx) error {
+		_, err := t.Exec(`INSERT INTO moving_files (file_id, former) SELECT id, false FROM files WHERE `+t.DB.Dialect.InList("id", "$1")+`
+			ON CONFLICT (file_id) DO UPDATE SET lost = false`, sqldb.JSONList(files...))
 		return err
 	})
 }
@@ -101,6 +101,10 @@ func (m Moves) ids(ctx context.Context, query string, args ...any) (ids []int32,
 // Files returns those of some hundred files that exist, the oldest first. They have what a store.BareFile has, and Deleted.
 func (m Moves) Files(ctx context.Context, ids []int32) (files []repost.File, err error) {
 	err = m.DB.Read(ctx, "read the files of a move", func(t *store.Tx) error {
+		where, err := t.Whereabouts()
+		if err != nil {
+			return err
+		}
 		bare := map[int32]teleplay.File{}
 		if err := t.EachBareFile("f.id", ids, func(f store.BareFile) { bare[f.ID] = f.File }); err != nil {
 			return err
@@ -110,6 +114,9 @@ func (m Moves) Files(ctx context.Context, ids []int32) (files []repost.File, err
 			err = s.Scan(&row.ID, (*sqldb.Time)(&row.Deleted), &f.Hash, &f.ReadsAs, &f.Former, &f.Lost)
 			f.File = bare[row.ID]
 			f.Deleted = row.Deleted
+			if where.IsOutsideStorage(f.File) {
+				f.Channel = where.Of(f.File).Channel
+			}
 			return f, err
 		}, `SELECT f.id, f.deleted_at, coalesce(f.content_hash, ''), f.reads_as, coalesce(q.former, false), coalesce(q.lost, false)
 			FROM files f LEFT JOIN moving_files q ON q.file_id = f.id

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/backups"
-	"github.com/teleplay/teleplay/catalog/internal/keeps"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
@@ -45,5 +44,9 @@ func (p *Parts) keptFiles(ctx context.Context) (map[int32]bool, error) {
 		return nil, err
 	}
 	gone, _, err := p.Keeps.Gone(ctx)
-	return keeps.SetOfFiles(slices.Concat(files, gone)), err
+	kept := map[int32]bool{}
+	for _, f := range slices.Concat(files, gone) {
+		kept[f.ID] = true
+	}
+	return kept, err
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/lease"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"golang.org/x/sync/semaphore"
 )
 
@@ -55,6 +56,10 @@ type DB struct {
 	regroup         regroupState
 	Recent          StreamReads
 	JobKinds        map[string][]teleplay.FileKind // the kinds of files that each ingest job gets; only write transactions use it
+
+	// Disks and Telegram are what a running leader observes. It sets them before its parts start.
+	Disks    whereabouts.Home
+	Telegram whereabouts.Telegram
 
 	mu         sync.Mutex
 	changed    chan struct{}        // this channel is closed and replaced after each commit of a write transaction; guarded by mu
@@ -96,6 +101,8 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 		Log:        o.Log,
 		TrashLife:  o.TrashLife,
 		Allowed:    o.Allowed,
+		Disks:      whereabouts.Unobserved{},
+		Telegram:   whereabouts.Unobserved{},
 		changed:    make(chan struct{}),
 		userCaches: map[int32]*userCache{},
 	}

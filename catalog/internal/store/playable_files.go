@@ -58,7 +58,7 @@ type Playable struct {
 	Name    string
 	Rank    int64 // the Order of works.Place, also for a film
 	Height  int
-	Missing bool
+	Where   int // see whereabouts.Answer.Rank
 	Added   time.Time
 	summary sqldb.NullText
 
@@ -83,7 +83,7 @@ func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 		var kind teleplay.FileKind
 		err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, &f.Work, &f.Role, &f.Order, &f.Season,
 			&f.Episode, &f.Part, &f.Size, &f.Duration, &f.HasThumb, &f.Book, &kind, &f.LastEpisode, &f.AirsBefore,
-			&f.Name, &f.Rank, &f.Height, &f.Missing, (*sqldb.Time)(&f.Added), &f.summary,
+			&f.Name, &f.Rank, &f.Height, (*sqldb.Time)(&f.Added), &f.summary,
 			&f.Position, &f.State.Duration, &f.Completed, &f.Again, (*sqldb.Time)(&f.Updated))
 		f.Start = f.State.Start(kind, f.Book, f.Duration)
 		return f, err
@@ -92,7 +92,7 @@ func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 		f.season, f.episode_number, f.part, f.file_size, f.duration,
 		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), `+IsBook+`, f.file_type, f.last_episode,
 		coalesce(CASE WHEN f.role = 'special' THEN (SELECT e.airs_before FROM work_episodes e WHERE e.file_id = f.id) END, 0),
-		f.file_name, f.work_order, f.height, f.missing_at IS NOT NULL, f.created_at, f.summary, `+selectState+`
+		f.file_name, f.work_order, f.height, f.created_at, f.summary, `+selectState+`
 		FROM files f `+s.Index+joinProgress+s.Where+` AND `+playable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
 	byWork := map[int32][]Playable{}
 	for _, f := range files {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/paths"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 )
 
 const (
@@ -25,6 +26,7 @@ type StreamReads struct {
 	Devices        RecentReads[int32, teleplay.Session]
 	Opened         RecentReads[OpenedKey, time.Time]
 	Unopened       RecentReads[[2]int32, bool] // by the id of a file and the number of its post
+	Whereabouts    RecentReads[struct{}, whereabouts.Map]
 }
 
 type FileKey struct{ User, Folder, ID int32 }

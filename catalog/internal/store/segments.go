@@ -113,6 +113,9 @@ func (t *Tx) SetPosts(user, file int32, segments []teleplay.Segment) error {
 	} else if used {
 		return teleplay.Fail(teleplay.ErrConflict, "already_stored", "A segment of this file belongs to another file of the library.")
 	}
+	if err := t.NoteKnownPosts(file); err != nil {
+		return err
+	}
 	f, content := teleplay.File{ID: file}.WithSegments(segments), ContentID(segments)
 	if n, err := t.Exec(`UPDATE files SET channel_message_id = $3, document_id = $4, file_size = $5, segmented = $6, missing_at = NULL, updated_at = $7,
 		addressed = $8, attached = $9 WHERE user_id = $1 AND id = $2`,
@@ -162,6 +165,9 @@ func (t *Tx) insertSegments(f teleplay.File) error {
 // bot has handled the messages.
 func (t *Tx) DeleteFileRows(user int32, ids []int32) error {
 	fromFiles := ` FROM files WHERE user_id = $1 AND ` + t.DB.Dialect.InList("id", "$2")
+	if err := t.NoteKnownPosts(ids...); err != nil {
+		return err
+	}
 	for _, query := range []string{
 		// The condition matches the JSON that StoredReply has for a single file.
 		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`,

@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
@@ -31,10 +32,11 @@ func (s Sources) Check(ctx context.Context, user, folder int32, files []sources.
 	var unrecorded bool
 	err = s.DB.Read(ctx, what, func(t *store.Tx) error {
 		l, err := lookUpSources(t, user, folder, files, anyMove)
-		if err == nil {
-			results, unrecorded = l.results(), !l.records().isEmpty() || slices.ContainsFunc(l.files, (*sourceFile).hasMoved)
+		if err != nil {
+			return err
 		}
-		return err
+		results, unrecorded = l.results(), !l.records().isEmpty() || slices.ContainsFunc(l.files, (*sourceFile).hasMoved)
+		return noteUnsafe(t, results)
 	})
 	if err != nil || !unrecorded || dryRun {
 		return results, err
@@ -58,11 +60,28 @@ func (s Sources) Check(ctx context.Context, user, folder int32, files []sources.
 		}
 		results = l.results()
 		for i := range results {
-			results[i].Moved = first[i].Moved
+			results[i].Moved, results[i].Unsafe = first[i].Moved, first[i].Unsafe
 		}
 		return l.records().store(t)
 	})
 	return results, err
+}
+
+// noteUnsafe sets Unsafe of the results.
+func noteUnsafe(t *store.Tx, results []sources.Result) error {
+	m, err := t.LastingWhereabouts()
+	if err != nil {
+		return err
+	}
+	var ids []int32
+	for _, r := range results {
+		ids = append(ids, r.File)
+	}
+	answers, err := t.WhereAre(m, ids)
+	for i, r := range results {
+		results[i].Unsafe = r.State == sources.Present && answers[r.File].Reach != whereabouts.InTelegram
+	}
+	return err
 }
 
 // sourceLookup finds the files in the library that may match the files of one request.

@@ -78,18 +78,18 @@ const needsOriginal = `f.missing_at IS NOT NULL AND NOT EXISTS (SELECT 1 FROM mo
 // noteKept sets Kept of the candidates.
 func (l *sourceLookup) noteKept() error {
 	var unproven []*sources.Candidate
+	var ids []int32
 	for _, f := range l.files {
 		for i, c := range f.candidates {
 			if c.Missing && c.Hash == "" {
-				unproven = append(unproven, &f.candidates[i])
+				unproven, ids = append(unproven, &f.candidates[i]), append(ids, c.File)
 			}
 		}
 	}
 	if len(unproven) == 0 {
 		return nil
 	}
-	files, err := keeps.GoneFiles(l.Tx, 0)
-	kept := keeps.SetOfFiles(files)
+	kept, err := keeps.Kept(l.Tx, ids)
 	for _, c := range unproven {
 		c.Kept = kept[c.File]
 	}

@@ -9,13 +9,9 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
-// openDoubts is the end of a query for the doubts d that a person can still decide: the earlier version o is in the
-// library, and has the owner of the doubtful file n.
-const openDoubts = ` FROM doubts d JOIN files n ON n.id = d.file_id JOIN files o ON o.id = d.old_id AND o.deleted_at IS NULL AND o.user_id = n.user_id`
-
 // selectDoubt returns the SQL for the open doubt about the file in a column. It is empty if there is none.
 func selectDoubt(column string) string {
-	return `coalesce((SELECT d.reason` + openDoubts + ` WHERE d.file_id = ` + column + `), '')`
+	return `coalesce((SELECT d.reason` + store.OpenDoubts + ` WHERE d.file_id = ` + column + `), '')`
 }
 
 // replacer lets a file of a user take the place of its earlier versions.
@@ -68,7 +64,7 @@ func (r replacer) decide(replace bool) error {
 
 // takeDoubt deletes the doubt about a file of the user, and returns it if it was open; otherwise old is 0.
 func takeDoubt(t *store.Tx, user, file int32) (old int32, reason sources.Doubt, err error) {
-	query := `SELECT coalesce(max(d.old_id), 0), coalesce(max(d.reason), '')` + openDoubts + `
+	query := `SELECT coalesce(max(d.old_id), 0), coalesce(max(d.reason), '')` + store.OpenDoubts + `
 		WHERE n.user_id = $1 AND d.file_id = $2`
 	if err := t.Row(query, user, file).Scan(&old, &reason); err != nil || old == 0 {
 		return 0, "", err

@@ -47,10 +47,15 @@ func (r workReader) addListMarks(byID map[int32]*works.Work) error {
 // Run has files that make sense only in their order: a song, an audiobook, or the parts of a film or an episode.
 type Run []int32
 
-// Runs returns what plays for each of the works, in the version that Play starts. With resume, it leaves out what is
-// before the user's place in a work.
-func Runs(t *store.Tx, v *store.View, ids []int32, resume bool) (map[int32][]Run, error) {
-	byWork, err := workReader{t: t, view: v}.filesOf(ids...)
+// RunOptions say what the runs are for.
+type RunOptions struct {
+	Resume     bool // leave out what is before the user's place in a work
+	ForKeeping bool // an outage of Telegram does not change the version
+}
+
+// Runs returns what plays for each of the works, in the version that Play starts.
+func Runs(t *store.Tx, v *store.View, ids []int32, o RunOptions) (map[int32][]Run, error) {
+	byWork, err := workReader{t: t, view: v, forKeeping: o.ForKeeping}.filesOf(ids...)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +67,7 @@ func Runs(t *store.Tx, v *store.View, ids []int32, resume bool) (map[int32][]Run
 			play = offerOf(files, latest[id]).play
 		}
 		rest := stepsFor(play.Role, files)
-		if resume {
+		if o.Resume {
 			rest = rest[max(0, rest.index(play.ID)):]
 		}
 		var runs []Run

@@ -29,6 +29,8 @@ type workReader struct {
 	t     *store.Tx
 	view  *store.View
 	sieve workSieve // of the search that this reader serves; sortedAfter applies it
+
+	forKeeping bool // see RunOptions
 }
 
 // read groups the latest changes, so that callers see their own, and then runs f in a read transaction.

@@ -21,10 +21,10 @@ func (r workReader) filesOf(ids ...int32) (map[int32][]store.Playable, error) {
 		Args:  []any{r.view.User, sqldb.JSONList(ids...)},
 		Index: d.IndexedBy("files_work"),
 	})
-	for _, ofWork := range files {
-		sortVersions(ofWork)
+	if err != nil {
+		return nil, err
 	}
-	return files, err
+	return files, r.sortVersions(files)
 }
 
 func workIDs(rows []works.Work) (ids []int32) {

@@ -87,8 +87,10 @@ func (r workReader) filesNear(f teleplay.File) ([]store.Playable, error) {
 		Args:  []any{r.view.User, sqldb.JSONList(ids...)},
 		ByID:  true,
 	})
-	sortVersions(files[f.Work.ID])
-	return files[f.Work.ID], err
+	if err != nil {
+		return nil, err
+	}
+	return files[f.Work.ID], r.sortVersions(files)
 }
 
 func idsNear(t *store.Tx, f teleplay.File) ([]int32, error) {

@@ -20,8 +20,8 @@ type Sequences struct{ DB *store.DB }
 func (sq Sequences) Series(ctx context.Context, user int32, folder *int32) (all []teleplay.Series, err error) {
 	err = Lists(sq).read(ctx, "list series", user, func(r workReader) error {
 		episodes, err := r.t.EpisodesIn(r.view, folder)
-		for _, files := range episodes {
-			sortVersions(files)
+		if err == nil {
+			err = r.sortVersions(episodes)
 		}
 		if err == nil {
 			all, err = r.series(episodes)

@@ -29,7 +29,9 @@ func (p SeriesPages) SeriesIn(ctx context.Context, user, folder int32, offset, l
 		episodes := map[int32][]store.Playable{}
 		for _, id := range ids {
 			episodes[id] = all[id]
-			sortVersions(episodes[id])
+		}
+		if err := r.sortVersions(episodes); err != nil {
+			return err
 		}
 		page, err = r.series(episodes)
 		return err

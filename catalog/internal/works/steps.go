@@ -8,7 +8,6 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/store"
-	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // step has the versions of a film, of an episode, or of one part of either, the best first. People watch one of them.
@@ -63,34 +62,6 @@ func allSteps(files []store.Playable) (all steps) {
 		all = append(all, stepsOf(role, files)...)
 	}
 	return all
-}
-
-func areVersions(a, b store.Playable) bool {
-	return a.Role == b.Role && a.Role != teleplay.RoleSong && a.Order == b.Order && a.Part == b.Part
-}
-
-// sortVersions puts the best version of each step first.
-func sortVersions(files []store.Playable) {
-	for len(files) > 0 {
-		n := 1
-		for n < len(files) && areVersions(files[0], files[n]) {
-			n++
-		}
-		slices.SortStableFunc(files[:n], func(a, b store.Playable) int { return slices.Compare(quality(b), quality(a)) })
-		files = files[n:]
-	}
-}
-
-var summaryLines = map[string]int{"4K": 2160, "1080p": 1080, "720p": 720, "SD": 480}
-
-// quality returns what makes a version better than another, the most important first.
-func quality(f store.Playable) []int64 {
-	plays := int64(1)
-	if f.Missing {
-		plays = 0
-	}
-	lines := cmp.Or(title.Read(title.WithoutExtension(f.Name)).Resolution, summaryLines[f.Summary().Resolution], f.Height)
-	return []int64{plays, -f.Rank, int64(lines), f.Size}
 }
 
 // index returns the position of the step with a file, or -1.
@@ -165,6 +136,9 @@ func (s step) played() time.Time {
 // choose returns the best version. A step that is begun continues in its cut, and in the very file that was played
 // last, unless a better one has arrived since. The parts of a film continue in about the size of that file.
 func (s step) choose(last store.Playable) store.Playable {
+	for s[len(s)-1].Where < s[0].Where { // it cannot play, or is doubtful
+		s = s[:len(s)-1]
+	}
 	if len(s) == 1 {
 		return s[0]
 	}
@@ -173,7 +147,7 @@ func (s step) choose(last store.Playable) store.Playable {
 	}
 	played := s.played()
 	begun := slices.DeleteFunc(slices.Clone(s), func(f store.Playable) bool { return f.Start == 0 || f.Updated.Before(played) })
-	own := slices.IndexFunc(begun, func(f store.Playable) bool { return f.ID == last.ID && !f.Missing })
+	own := slices.IndexFunc(begun, func(f store.Playable) bool { return f.ID == last.ID })
 	switch {
 	case own >= 0 && !begun[0].Added.After(played):
 		return begun[own]

@@ -44,6 +44,7 @@ type Result struct {
 	// Doubt says why a Changed file stays, or why a Present or Missing one has not replaced its earlier version. A person must decide.
 	Doubt   Doubt
 	Missing bool // true = the state is New because the file's post is gone. An upload puts the file back in its place
+	Unsafe  bool // true = the state is Present, but its channel refuses the bots, or the file still waits to be sent from home
 	Moved   bool // true = the file was found by File.MovedFrom
 	HasHash bool // true = the library has the hash of the file that makes the state Present or Deleted
 	// NeedsHash says that the state rests on the fingerprint, although the date is new. The client should ask again with the hash.

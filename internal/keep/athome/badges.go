@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 )
 
 // Badges says what a person keeps, and which files are at home: all their bytes are on the disks of the
@@ -12,6 +13,7 @@ type Badges struct {
 	keeper  *Keeper
 	site    string
 	covered Covered
+	where   whereabouts.Map
 }
 
 // Badges returns the badges for one response; k may be nil. If the catalog fails, nothing counts as
@@ -24,13 +26,23 @@ func (k *Keeper) Badges(ctx context.Context, p Person) Badges {
 	if err != nil && ctx.Err() == nil {
 		k.o.Log.Warn("reading a user's keeps failed, so one response does not show them", "user", p.User, "err", err)
 	}
-	return Badges{k, p.Site, covered}
+	return Badges{k, p.Site, covered, k.whereabouts(ctx)}
 }
 
-// KeepsFile reports whether one of the person's keeps covers a file.
-func (b Badges) KeepsFile(f teleplay.File) bool {
-	return f.Deleted.IsZero() && (b.covered.Files[f.ID] || b.covered.Folders[f.Folder])
+// whereabouts returns a map that knows of no refusal if the catalog fails, for the same reason.
+func (k *Keeper) whereabouts(ctx context.Context) whereabouts.Map {
+	m, err := k.o.Whereabouts(ctx)
+	if err != nil {
+		return whereabouts.Map{}
+	}
+	return m
 }
+
+// Where returns where a file is.
+func (b Badges) Where(f teleplay.File) whereabouts.Answer { return b.where.Of(f) }
+
+// KeepsFile reports whether one of the person's keeps covers a file.
+func (b Badges) KeepsFile(f teleplay.File) bool { return b.covered.Has(f) }
 
 // KeepsFolder reports whether the person keeps a folder or one above it.
 func (b Badges) KeepsFolder(id int32) bool { return b.covered.Folders[id] }

@@ -72,6 +72,11 @@ type Covered struct {
 	Series  map[string]bool // the keys of the series that are kept as a whole
 }
 
+// Has reports whether a file is covered.
+func (c Covered) Has(f teleplay.File) bool {
+	return f.Deleted.IsZero() && (c.Files[f.ID] || c.Folders[f.Folder])
+}
+
 // Progress says how much of some files a site has.
 type Progress struct {
 	Size, Stored int64

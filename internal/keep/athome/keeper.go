@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -44,6 +45,8 @@ type Options struct {
 	Inventory Inventory
 	Safety    func(ctx context.Context, user int32, atHome *teleplay.PostFilter) (move.Safety, error) // of the catalog
 	Log       *slog.Logger
+
+	Whereabouts func(context.Context) (whereabouts.Map, error)
 }
 
 // Keeper adds, lists and removes keeps. The leader has one Keeper.
@@ -73,20 +76,27 @@ type Person struct {
 type Status struct {
 	Keep
 	Progress
+	LastCopies int // how many of its files only the disks at home have, also those of a node that is switched off
 }
 
-func (k *Keeper) status(p Person, keep Keep) Status {
-	lastCopies := slices.DeleteFunc(slices.Clone(keep.Gone), func(f teleplay.File) bool { return !k.o.Inventory.HasAll(p.Site, f) })
-	if len(lastCopies) > 0 {
-		keep.Files = slices.Concat(keep.Files, lastCopies)
+func (k *Keeper) status(ctx context.Context, p Person, keep Keep) Status {
+	where := k.whereabouts(ctx).Lasting()
+	atHome := slices.DeleteFunc(slices.Clone(keep.Gone), func(f teleplay.File) bool { return !where.Of(f).AtHome })
+	if len(atHome) > 0 {
+		keep.Files = slices.Concat(keep.Files, atHome)
 	}
-	s := Status{keep, k.o.Planner.Progress(p.Site, keep.Files)}
-	if n := len(lastCopies); n > 0 {
+	s := Status{Keep: keep, Progress: k.o.Planner.Progress(p.Site, keep.Files)}
+	for _, f := range keep.Files {
+		if where.Of(f).IsLastCopy() {
+			s.LastCopies++
+		}
+	}
+	if s.LastCopies > 0 {
 		s.Problem = wording.Sentences(s.Problem, texts.New(
-			"Files that are missing in the storage channel and have their last copy at home: {number}. Download them before you stop keeping them.",
-			texts.Values{"number": n}))
+			"Files that are gone from Telegram and have their last copy at home: {number}. Send them again before you stop keeping them.",
+			texts.Values{"number": s.LastCopies}))
 	}
-	if n := keep.Missing - len(lastCopies); n > 0 {
+	if n := keep.Missing - len(atHome); n > 0 {
 		s.Problem = wording.Sentences(s.Problem, texts.New(
 			"Files that are missing in the storage channel cannot be kept: {number}.",
 			texts.Values{"number": n}))
@@ -98,7 +108,7 @@ func (k *Keeper) status(p Person, keep Keep) Status {
 func (k *Keeper) List(ctx context.Context, p Person) (list []Status, err error) {
 	keeps, err := k.o.Catalog.List(ctx, p.User, p.Admin)
 	for _, keep := range keeps {
-		list = append(list, k.status(p, keep))
+		list = append(list, k.status(ctx, p, keep))
 	}
 	return list, err
 }
@@ -121,7 +131,7 @@ func (k *Keeper) Add(ctx context.Context, p Person, t Target) (Status, error) {
 	if err != nil {
 		return Status{}, err
 	}
-	return k.status(p, keep), nil
+	return k.status(ctx, p, keep), nil
 }
 
 // Remove ends a keep of the person. An administrator may end anybody's.

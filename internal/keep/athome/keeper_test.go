@@ -49,7 +49,7 @@ func TestTwoKeepsAtOnceDoNotExceedTheLimit(t *testing.T) {
 		must(t, err)
 		defer db.Close()
 		planner := slowPlanner{keeps: db.Keeps(), answer: make(chan struct{})}
-		keeper, results := athome.New(athome.Options{Catalog: db.Keeps(), Planner: planner}), make(chan error)
+		keeper, results := athome.New(athome.Options{Catalog: db.Keeps(), Whereabouts: db.Parts().Whereabouts, Planner: planner}), make(chan error)
 		for n := int32(1); n <= 2; n++ {
 			user, err := db.SaveUser(ctx, teleplay.Person{ID: int64(n)})
 			must(t, err)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 )
 
 // HasAllAnywhere reports whether each chunk of a file is on the disk of a present node, at any site.
@@ -20,3 +21,38 @@ func (x *Index) HasAllAnywhere(f teleplay.File) bool {
 	}
 	return f.Size > 0
 }
+
+// CopyOf returns what the nodes of all sites have of a file.
+func (x *Index) CopyOf(f teleplay.File) whereabouts.Copy {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	if f.Size <= 0 {
+		return whereabouts.Incomplete
+	}
+	whole := whereabouts.Kept
+	for c := range f.Chunks(teleplay.Range{Length: f.Size}) {
+		best := whereabouts.Incomplete
+		for _, n := range x.nodes {
+			best = max(best, n.copyOf(c.ID))
+		}
+		if whole = min(whole, best); whole == whereabouts.Incomplete {
+			break
+		}
+	}
+	return whole
+}
+
+func (n *node) copyOf(id teleplay.ChunkID) whereabouts.Copy {
+	switch class, stored := n.chunks.post(id.Key()).Class(id.Index); {
+	case stored && class == teleplay.ClassKept:
+		return whereabouts.Kept
+	case stored && n.Present:
+		return whereabouts.Cached
+	case n.Pending:
+		return whereabouts.Unknown
+	}
+	return whereabouts.Incomplete
+}
+
+// PostsAnywhere is like Posts for the nodes of all sites, also the absent ones.
+func (x *Index) PostsAnywhere() []int32 { return x.postsOn(func(*node) bool { return true }) }

@@ -82,10 +82,14 @@ func (x *Index) eachChunk(site string, f teleplay.File, visit func(c teleplay.Fi
 }
 
 // Posts returns the numbers of the posts of which a present node of the site has any chunk, in order.
-func (x *Index) Posts(site string) (list []int32) {
+func (x *Index) Posts(site string) []int32 {
+	return x.postsOn(func(n *node) bool { return n.Present && x.inSite(n, site) })
+}
+
+func (x *Index) postsOn(counts func(*node) bool) (list []int32) {
 	x.mu.RLock()
 	for _, n := range x.nodes {
-		if n.Present && x.inSite(n, site) {
+		if counts(n) {
 			for key := range n.chunks.posts() {
 				list = append(list, key.Number)
 			}

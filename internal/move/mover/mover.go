@@ -32,7 +32,7 @@ type Catalog interface {
 	End(ctx context.Context, chats []int64, notice string) error
 
 	Refresh(ctx context.Context) error
-	Ask(ctx context.Context, file int32) error
+	Ask(ctx context.Context, files ...int32) error
 	Waiting(ctx context.Context, inTrash, alsoLost bool) ([]int32, error)
 	Stored(ctx context.Context) ([]int32, error)
 	Files(ctx context.Context, ids []int32) ([]repost.File, error)
@@ -138,7 +138,16 @@ func (m *Mover) SendAgain(ctx context.Context, f teleplay.File) error {
 	if !m.isAtHome(files[0], needed) {
 		return errNotAtHome
 	}
-	if err := m.o.Catalog.Ask(ctx, f.ID); err != nil {
+	return m.SendAll(ctx, []teleplay.File{f})
+}
+
+// SendAll is like SendAgain for last copies. A file on a node that is switched off waits for that node.
+func (m *Mover) SendAll(ctx context.Context, files []teleplay.File) error {
+	var ids []int32
+	for _, f := range files {
+		ids = append(ids, f.ID)
+	}
+	if err := m.o.Catalog.Ask(ctx, ids...); err != nil {
 		return err
 	}
 	select {

@@ -24,6 +24,9 @@ var errChannelRefused = teleplay.Fail(teleplay.ErrDenied, "channel_admin_require
 func (w *worker) readSources(ctx context.Context, files ...repost.File) (sources, error) {
 	byChannel := map[int64][]teleplay.Segment{}
 	for _, f := range files {
+		if f.Channel.Refuses { // the bot may still be in it, but has no right to copy from there
+			continue
+		}
 		for _, s := range f.Posts() {
 			s.Address = w.storage.Locate(s.Message, s.Address)
 			byChannel[s.Address.Channel] = append(byChannel[s.Address.Channel], s)

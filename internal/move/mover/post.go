@@ -36,6 +36,9 @@ func isRefusal(err error) bool {
 // moveFile gives a file its new posts. If Telegram refuses a document, its reference may be too old, so moveFile
 // reads the old posts again. After a second refusal only the copy at home helps.
 func (w *worker) moveFile(ctx context.Context, f repost.File, found sources, mayUpload bool) (err error) {
+	if f.Channel.ForbidsSaving {
+		return w.o.Catalog.GiveUp(ctx, f.File, texts.New("I have not sent “{name}” again, because its channel forbids saving.", texts.Values{"name": f.Name}))
+	}
 	if err := w.try(ctx, f, found, mayUpload); !isRefusal(err) {
 		return err
 	}

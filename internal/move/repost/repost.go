@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
@@ -15,6 +16,8 @@ type File struct {
 	ReadsAs string // see teleplay.Upload
 	Former  bool   // it has a post in a former storage channel; false = somebody has asked to send it again
 	Lost    bool   // it was nowhere when the mover last looked
+	// Channel is the refusal of its attached channel, if that has never been the storage channel.
+	Channel whereabouts.Refusal
 }
 
 // Document is a file in Telegram that the bot can post. The catalog stores it as JSON.

@@ -35,6 +35,7 @@ type Finding struct {
 	Stays     bool
 	Doubt     string
 	Missing   bool
+	Unsafe    bool
 	Moved     bool
 	HasHash   bool `json:"has_hash"`
 	NeedsHash bool `json:"needs_hash"`

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
@@ -57,6 +58,9 @@ type File struct {
 	Work              *fileWork `json:"work"`
 	PictureURL        *string   `json:"picture_url,omitempty"`
 	AtHome            bool      `json:"at_home"`
+	Where             string    `json:"where,omitempty"`
+	Unplayable        bool      `json:"unplayable,omitempty"`
+	LastCopy          bool      `json:"last_copy,omitempty"`
 	Kept              bool      `json:"kept"`
 	Attached          bool      `json:"attached"`
 	Encrypted         bool      `json:"encrypted"` // always false: TelePlay encrypts no files
@@ -69,9 +73,11 @@ type media struct {
 	Languages  []string `json:"languages"`
 }
 
+var reachNames = [...]string{whereabouts.OutOfReach: "out_of_reach", whereabouts.Gone: "gone"}
+
 // File returns the object for a file.
 func (m Maker) File(f teleplay.File) File {
-	id := strconv.Itoa(int(f.ID))
+	id, where := strconv.Itoa(int(f.ID)), m.Badges.Where(f)
 	out := File{
 		ID:           f.ID,
 		UserID:       f.User,
@@ -95,6 +101,9 @@ func (m Maker) File(f teleplay.File) File {
 		Song:         newSong(f.Tags),
 		Work:         newFileWork(f.Work),
 		AtHome:       m.Badges.AtHome(f),
+		Where:        reachNames[where.Reach],
+		Unplayable:   !where.Plays(),
+		LastCopy:     where.IsLastCopy(),
 		Kept:         m.Badges.KeepsFile(f),
 	}
 	if f.Address.Attached {

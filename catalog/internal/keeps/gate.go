@@ -1,0 +1,250 @@
+package keeps
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/posts"
+)
+
+// This file is the one gate through which kept bytes leave the disks. They pass if Telegram has just confirmed their post,
+// or if a person has released them: by stopping the last keep of a file that is gone, or by deleting the file for good.
+// Code that removes a file or replaces its posts as a side effect asks Kept first.
+
+// unknownPostLife is how long kept chunks stay if the catalog has never known their post. The library was then put back to
+// an earlier state, and a newer backup may still say which file they are.
+const unknownPostLife = 30 * 24 * time.Hour
+
+// gate has what one transaction needs to judge files.
+type gate struct {
+	t *store.Tx
+	whereabouts.Map
+}
+
+func openGate(t *store.Tx) (gate, error) {
+	m, err := t.LastingWhereabouts()
+	return gate{t, m}, err
+}
+
+// judgedFile is a file with all that decides about its kept bytes.
+type judgedFile struct {
+	teleplay.File
+	where    whereabouts.Answer
+	released bool // by a person
+	told     bool // see the table last_copies
+	rescued  bool // from the cache
+	waiting  bool // to be sent from home
+}
+
+// judge returns the files f that meet a condition, also those in the trash.
+func (g gate) judge(condition string, args ...any) ([]judgedFile, error) {
+	bare, err := store.List(g.t, store.ScanBareFile, store.SelectBareFile+`WHERE `+condition, args...)
+	if err != nil || len(bare) == 0 {
+		return nil, err
+	}
+	byID := make(map[int32]teleplay.File, len(bare))
+	for _, f := range bare {
+		byID[f.ID] = f.File
+	}
+	return store.List(g.t, func(s store.Scanner) (f judgedFile, err error) {
+		var deleted, releasedLoss time.Time
+		err = s.Scan(&f.ID, (*sqldb.Time)(&deleted), (*sqldb.Time)(&releasedLoss), &f.told, &f.rescued, &f.waiting)
+		f.File = byID[f.ID]
+		f.Deleted, f.where = deleted, g.Of(f.File)
+		f.released = deleted.Equal(store.PurgeAtOnce) || f.where.Reach == whereabouts.Gone && releasedLoss.UnixMilli() == f.where.GoneAt.UnixMilli()
+		return f, err
+	}, `SELECT f.id, f.deleted_at, f.released_missing_at, coalesce(c.told, false), coalesce(NOT c.told, false), coalesce(NOT q.lost, false)
+		FROM files f LEFT JOIN last_copies c ON c.file_id = f.id LEFT JOIN moving_files q ON q.file_id = f.id
+		WHERE `+condition+` ORDER BY f.missing_at, f.id`, args...)
+}
+
+// judgePosts returns the files that have one of these posts.
+func (g gate) judgePosts(numbers []int32) ([]judgedFile, error) {
+	listed := store.PostsWhere(g.t.DB.Dialect.InList("channel_message_id", "$1"))
+	return g.judge(`f.id IN (SELECT file_id FROM (`+listed+`) posts)`, sqldb.JSONList(numbers...))
+}
+
+// Releasable returns those of about a hundred posts whose kept chunks the nodes may release. It fails if it cannot ask Telegram.
+func (k Keeps) Releasable(ctx context.Context, keys []posts.Key) ([]posts.Key, error) {
+	v, err := k.verdictOn(ctx, keys)
+	if err == nil && len(v.unknown) > 0 {
+		err = k.holdUnknown(ctx, v.unknown)
+	}
+	if err != nil || len(v.ifConfirmed) == 0 {
+		return v.free, err
+	}
+	var confirmed []posts.Key
+	for _, inChannel := range v.ifConfirmed {
+		switch err := k.DB.Telegram.Confirm(ctx, numbersOf(inChannel)); {
+		case err == nil:
+			confirmed = append(confirmed, inChannel...)
+		case !errors.Is(err, attach.ErrNoAccess) && !errors.Is(err, teleplay.ErrDenied): // a refusal must not hold up other channels
+			return nil, err
+		}
+	}
+	after, err := k.verdictOn(ctx, confirmed) // a file may have been marked meanwhile
+	for _, inChannel := range after.ifConfirmed {
+		v.free = append(v.free, inChannel...)
+	}
+	return append(v.free, after.free...), err
+}
+
+// verdict sorts posts. The chunks of those that it does not name must stay.
+type verdict struct {
+	free        []posts.Key
+	ifConfirmed map[int64][]posts.Key // by their channels
+	unknown     []posts.Key           // the catalog hears of them for the first time
+}
+
+func (k Keeps) verdictOn(ctx context.Context, keys []posts.Key) (v verdict, err error) {
+	err = k.DB.Read(ctx, "decide which kept chunks may be released", func(t *store.Tx) error {
+		v = verdict{ifConfirmed: map[int64][]posts.Key{}}
+		g, err := openGate(t)
+		if err != nil {
+			return err
+		}
+		files, err := g.judgePosts(numbersOf(keys))
+		if err != nil {
+			return err
+		}
+		unused := slices.Clone(keys)
+		for _, f := range files {
+			for _, post := range f.Posts() {
+				if i := slices.Index(unused, post.Key()); i >= 0 {
+					unused = slices.Delete(unused, i, i+1)
+					g.addPost(&v, f, post)
+				}
+			}
+		}
+		for _, key := range unused {
+			if err := g.addUnused(&v, key); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return v, err
+}
+
+func (g gate) addPost(v *verdict, f judgedFile, post teleplay.Segment) {
+	switch channel := g.Storage.Locate(post.Message, post.Address).Channel; {
+	case f.released && !f.waiting:
+		v.free = append(v.free, post.Key())
+	case g.Storage.Has(channel) && channel != g.Storage.Current(): // it has not moved yet, and its channel may end at any time
+	case f.where.Reach == whereabouts.InTelegram:
+		v.ifConfirmed[channel] = append(v.ifConfirmed[channel], post.Key())
+	}
+}
+
+func (g gate) addUnused(v *verdict, key posts.Key) error {
+	var givenUp bool
+	var heldUntil time.Time
+	err := g.t.Row(`SELECT EXISTS (SELECT 1 FROM post_addresses WHERE number = $1 AND tag = $2)
+		OR EXISTS (SELECT 1 FROM unused_posts WHERE number = $1 AND held_until IS NULL),
+		(SELECT held_until FROM unused_posts WHERE number = $1)`, key.Number, int32(key.Tag)).Scan(&givenUp, (*sqldb.Time)(&heldUntil))
+	switch {
+	case !givenUp && heldUntil.IsZero():
+		v.unknown = append(v.unknown, key)
+	case givenUp, g.t.Now.After(heldUntil) && len(g.Stored) == 0:
+		v.free = append(v.free, key)
+	}
+	return err
+}
+
+func (k Keeps) holdUnknown(ctx context.Context, keys []posts.Key) error {
+	return k.DB.Write(ctx, "note kept chunks that belong to no file", func(t *store.Tx) error {
+		var rows [][]any
+		for _, key := range keys {
+			rows = append(rows, []any{key.Number, sqldb.Time(t.Now.Add(unknownPostLife))})
+		}
+		return t.InsertRows(`INSERT INTO unused_posts (number, held_until) VALUES `, rows, ` ON CONFLICT DO NOTHING`)
+	})
+}
+
+func numbersOf(keys []posts.Key) (numbers []int32) {
+	for _, key := range keys {
+		numbers = append(numbers, key.Number)
+	}
+	return numbers
+}
+
+// Kept returns those of the files that the nodes keep whole, or may do so. Only a person may take their posts from them,
+// unless Telegram confirms these.
+func Kept(t *store.Tx, ids []int32) (map[int32]bool, error) {
+	g, err := openGate(t)
+	if err != nil {
+		return nil, err
+	}
+	files, err := g.judge(t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(ids...))
+	files = slices.DeleteFunc(files, func(f judgedFile) bool {
+		return f.released || t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete
+	})
+	if err != nil || len(files) == 0 {
+		return nil, err
+	}
+	keeps, err := everybodysKeeps(t)
+	covered, kept := coveredBy(keeps), map[int32]bool{}
+	for _, f := range files {
+		if covered.Has(f.File) || f.told || f.waiting || g.needsRescue(f) || t.DB.Disks.CopyOf(f.File) == whereabouts.Kept {
+			kept[f.ID] = true
+		}
+	}
+	return kept, err
+}
+
+// needsRescue reports whether a file must stay on the disks even if nobody has kept it, because its attached channel is lost.
+// For a lost storage channel, the nodes stop all eviction instead.
+func (g gate) needsRescue(f judgedFile) bool {
+	return f.where.IsLastCopy() && !f.where.Channel.LostAt.IsZero() && g.IsOutsideStorage(f.File)
+}
+
+// release is for a keep that a person stops. It releases the files that are gone, unless another keep covers them.
+func release(t *store.Tx, k *activeKeep) error {
+	g, err := openGate(t)
+	if err != nil {
+		return err
+	}
+	whole, err := withFiles(t, k)
+	if err != nil {
+		return err
+	}
+	keeps, err := everybodysKeeps(t)
+	if err != nil {
+		return err
+	}
+	elsewhere := coveredBy(slices.DeleteFunc(keeps, func(other *activeKeep) bool { return other.ID == k.ID }))
+	byLoss := map[time.Time][]int32{}
+	for _, f := range slices.Concat(whole.Files, whole.Gone) {
+		if a := g.Of(f); a.Reach == whereabouts.Gone && !elsewhere.Has(f) {
+			byLoss[a.GoneAt] = append(byLoss[a.GoneAt], f.ID)
+		}
+	}
+	for loss, ids := range byLoss {
+		if err := setReleased(t, ids, loss); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// setReleased releases files for the loss with this time, so a file that is lost again starts afresh; zero = for none.
+func setReleased(t *store.Tx, ids []int32, loss time.Time) error {
+	update := `UPDATE files SET released_missing_at = $2 WHERE ` + t.DB.Dialect.InList("id", "$1")
+	if loss.IsZero() {
+		update += ` AND released_missing_at IS NOT NULL`
+	}
+	for batch := range slices.Chunk(ids, store.FilesPerQuery) {
+		if _, err := t.Exec(update, sqldb.JSONList(batch...), sqldb.Time(loss)); err != nil {
+			return err
+		}
+		t.ResetTimeout()
+	}
+	return nil
+}
