@@ -184,7 +184,7 @@ func (c *connector) documentOf(ctx context.Context, post locatedPost, m tg.Messa
 	file, err := tgconv.FileOf(m)
 	switch {
 	case err != nil:
-	case post.address.IsZero():
+	case post.address.IsZero() && post.document == 0:
 		err = c.checkOriginal(ctx, m, file.ID)
 	case file.ID != post.document:
 		err = errpolicy.ErrNoFile

@@ -17,7 +17,7 @@ type locatedPost struct {
 	key      posts.Key
 	address  posts.Address
 	channel  int64 // also of a post without an address; 0 = the current storage channel
-	document int64 // that a post with an address must have
+	document int64 // that the post must have; 0 = unknown, if the post has no address
 }
 
 // storedPost returns the post of the storage channel that needs no address.
@@ -61,7 +61,7 @@ func (p *Pool) locateWith(ctx context.Context, key posts.Key, ask func(context.C
 	}
 	post := locatedPost{key, s.Address, s.Address.Channel, s.Document}
 	if s.Address.IsZero() {
-		post.channel, post.document = p.connector.storage().First, 0
+		post.channel = p.connector.storage().First
 	}
 	if !key.Valid() || key.Tag != s.Address.Tag || post.message() <= 0 {
 		return locatedPost{}, errpolicy.FileMissing()

@@ -64,9 +64,9 @@ type Options struct {
 	// IsOriginal reports whether the document with this id is the file that the library has stored in
 	// a storage message. It is called only for messages that were edited, because an administrator of
 	// the channel may have replaced their file. Such a file counts as missing. It is not called for a
-	// document that was accepted before. nil accepts each file.
+	// document that was accepted before, nor if Locate has named the document. nil accepts each file.
 	IsOriginal func(ctx context.Context, message int32, document int64) (bool, error)
-	// Locate returns the Address of a post, and the Document that a post with an address must have. A Pool calls it for
+	// Locate returns the Address of a post, and the Document that it must have; without an address, 0 = unknown. A Pool calls it for
 	// each chunk, so it should answer from memory. A negative number with the tag 0 means the post that has this number now.
 	// ErrNotFound makes the file missing; other errors are temporary. nil = only positive numbers exist, without addresses.
 	Locate func(context.Context, posts.Key) (teleplay.Segment, error)

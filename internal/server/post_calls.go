@@ -18,8 +18,8 @@ import (
 	"github.com/teleplay/teleplay/node/peer"
 )
 
-// postCalls connects the downloads of a node with the leader, for posts that have an address, or that somebody has
-// deleted or edited. The body of each call between nodes is the key of a post, which may lack its tag.
+// postCalls connects the downloads of a node with the leader, which knows where each post is and which document it
+// must have. The body of each call between nodes is the key of a post, which may lack its tag.
 type postCalls struct {
 	cluster *cluster
 	book    postcheck.Book
@@ -52,6 +52,9 @@ func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment
 	s, err := p.book.Locate(ctx, key, p.locateIfLed)
 	if err != nil || !s.Address.IsZero() {
 		return s, err
+	}
+	if s.Document == 0 {
+		s.Document = p.book.Document(ctx, key.Number, p.documentIfLed)
 	}
 	return p.cluster.storage.inFirstChannel(ctx, s)
 }
@@ -109,19 +112,33 @@ func (p *postCalls) documentIn(ctx context.Context, post int32) (document int64,
 	return document, err
 }
 
-// callLeader makes a call about a post at the leader. If this node leads, it uses the call's own handler.
+// documentIfLed is documentIn for callers that can do without an answer. It asks only once.
+func (p *postCalls) documentIfLed(ctx context.Context, post int32) (document int64, err error) {
+	ctx, cancel := context.WithTimeout(ctx, postCallTimeout)
+	defer cancel()
+	err = p.callOnce(ctx, "document", p.handleDocument, posts.Key{Number: post}, &document)
+	return document, err
+}
+
+// callOnce makes a call about a post at the leader. If this node leads, it uses the call's own handler.
+func (p *postCalls) callOnce(ctx context.Context, name string, own peer.CallHandler, post posts.Key, response any) error {
+	body := post.Append(nil)
+	answer, err := own(ctx, [32]byte{}, body)
+	if leader, ok := p.cluster.leader(); ok && err == errNotLeading {
+		answer, err = p.cluster.wire.Call(ctx, leader, name, body)
+	}
+	if err != nil || response == nil {
+		return err
+	}
+	return json.Unmarshal(answer, response)
+}
+
+// callLeader repeats callOnce while the leader is unavailable.
 func (p *postCalls) callLeader(ctx context.Context, name string, own peer.CallHandler, post posts.Key, response any) error {
 	ctx, cancel := context.WithTimeout(ctx, postCallTimeout)
 	defer cancel()
 	for {
-		body := post.Append(nil)
-		answer, err := own(ctx, [32]byte{}, body)
-		if leader, ok := p.cluster.leader(); ok && err == errNotLeading {
-			answer, err = p.cluster.wire.Call(ctx, leader, name, body)
-		}
-		if err == nil && response != nil {
-			return json.Unmarshal(answer, response)
-		}
+		err := p.callOnce(ctx, name, own, post, response)
 		if !errors.Is(err, teleplay.ErrUnavailable) || sleep.For(ctx, postCallRetry) != nil {
 			return err
 		}

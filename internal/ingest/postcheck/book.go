@@ -18,7 +18,8 @@ const maxBookPosts = 10_000
 type Book struct {
 	mu       sync.Mutex
 	posts    map[posts.Key]teleplay.Segment
-	channels []int64 // the storage channels, the current one first
+	answers  map[int32]answer // apart from posts, so that thousands of thumbnails do not push out the films
+	channels []int64          // the storage channels, the current one first
 }
 
 // SetStorage tells the book in which order posts move through the channels.
@@ -55,18 +56,7 @@ func (b *Book) isFormer(a, known posts.Address) bool {
 }
 
 // set stores a post. The caller must hold b.mu.
-func (b *Book) set(s teleplay.Segment) {
-	if b.posts == nil {
-		b.posts = map[posts.Key]teleplay.Segment{}
-	}
-	if _, known := b.posts[s.Key()]; !known && len(b.posts) >= maxBookPosts {
-		for old := range b.posts {
-			delete(b.posts, old)
-			break
-		}
-	}
-	b.posts[s.Key()] = s
-}
+func (b *Book) set(s teleplay.Segment) { remember(&b.posts, s.Key(), s) }
 
 // Find returns what the book knows about a post, or the zero value. The size may be missing.
 func (b *Book) Find(key posts.Key) teleplay.Segment {
