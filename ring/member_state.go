@@ -53,6 +53,7 @@ type Member struct {
 	Converts       Converts
 	ScalesPhotos   bool // whether the node has vips
 	Programs       Programs
+	WrongLibrary   bool // see Ring.SetWrongLibrary
 }
 
 // list returns all present members of the cluster and those that left in the last 10 minutes,
@@ -90,13 +91,14 @@ func (r *memberTable) list(now time.Time) []Member {
 			Peer:         netip.AddrPortFrom(n.gossipAddress.Addr(), n.peerPort),
 			Fingerprint:  n.fingerprint,
 			MayLead:      n.mayLead,
-			Weight:       int(n.weight),
+			Weight:       int(n.usedWeight()),
 			RingHash:     n.ringHash,
 			RTT:          n.rtt,
 			Leadership:   n.report.lead,
 			Converts:     n.converts,
 			ScalesPhotos: n.scalesPhotos,
 			Programs:     n.programs,
+			WrongLibrary: n.wrongLibrary,
 		}
 		if now.Sub(n.report.measuredAt) <= telegramTTL {
 			m.TelegramAccess = n.report.telegram

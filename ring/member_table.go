@@ -134,7 +134,7 @@ func (r *memberTable) ringMembers(now time.Time) (sites map[string][]ringMember,
 			// one.
 			placement = bounded.id
 		}
-		if n.weight == 0 || n.draining {
+		if n.usedWeight() == 0 || n.draining {
 			n.ownsSince = time.Time{}
 			continue
 		}

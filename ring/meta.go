@@ -23,6 +23,7 @@ type meta struct {
 	scalesPhotos      bool
 	programs          Programs
 	addresses         bool // see Ring.KnowsAddresses
+	wrongLibrary      bool
 }
 
 // Converts says what a node can do with ffmpeg. The zero value means nothing; older nodes announce it.
@@ -45,6 +46,17 @@ func (r *Ring) SetConverts(c Converts) { r.editMeta(func(m *meta) { m.converts =
 // SetScalesPhotos tells the other nodes that this node has vips.
 func (r *Ring) SetScalesPhotos() { r.editMeta(func(m *meta) { m.scalesPhotos = true }) }
 
+// SetWrongLibrary tells the other nodes whether this node belongs to another library than the leader. Such a node owns no extents.
+func (r *Ring) SetWrongLibrary(wrong bool) { r.editMeta(func(m *meta) { m.wrongLibrary = wrong }) }
+
+// usedWeight returns the weight that counts now. It is also the one in gossip, so older nodes compute the same owners.
+func (m *meta) usedWeight() uint8 {
+	if m.wrongLibrary {
+		return 0
+	}
+	return m.weight
+}
+
 // KnowsAddresses reports whether a member's version can read posts outside the first storage channel. Other members
 // cannot even name a chunk that has a tag, and are never its owners or Downloaders.
 func (r *Ring) KnowsAddresses(node string) bool {
@@ -57,7 +69,8 @@ func (r *Ring) KnowsAddresses(node string) bool {
 func (m *meta) encode() []byte {
 	flags, hasPrograms := uint64(0), m.programs != Programs{}
 	c := m.converts
-	for bit, set := range []bool{m.mayLead, m.draining, c.Sound, c.Picture, c.ToneMap, m.scalesPhotos, hasPrograms, m.addresses, c.Songs, c.MP3} {
+	bits := []bool{m.mayLead, m.draining, c.Sound, c.Picture, c.ToneMap, m.scalesPhotos, hasPrograms, m.addresses, c.Songs, c.MP3, m.wrongLibrary}
+	for bit, set := range bits {
 		if set {
 			flags |= 1 << bit
 		}
@@ -66,7 +79,7 @@ func (m *meta) encode() []byte {
 	for _, s := range []string{m.site, m.name, m.url, m.build} {
 		b = appendText(b, s)
 	}
-	for _, v := range []uint64{uint64(m.peerPort), uint64(m.weight), uint64(m.placement), flags} {
+	for _, v := range []uint64{uint64(m.peerPort), uint64(m.usedWeight()), uint64(m.placement), flags} {
 		b = binary.AppendUvarint(b, v)
 	}
 	if m.converts.Sound { // it is set after the check of the length, and fits into the room above maxMeta
@@ -89,6 +102,7 @@ func decodeMeta(id NodeID, b []byte) (m meta, ok bool) {
 	m.peerPort, m.weight, m.placement = uint16(r.number()), uint8(min(r.number(), maxWeight)), uint8(r.number())
 	flags := r.number()
 	m.mayLead, m.draining, m.scalesPhotos, m.addresses = flags&1 != 0, flags&2 != 0, flags&32 != 0, flags&128 != 0
+	m.wrongLibrary = flags&1024 != 0
 	if flags&4 != 0 {
 		m.converts = Converts{Sound: true, Picture: flags&8 != 0, ToneMap: flags&16 != 0, Speed: uint16(r.number())}
 		m.converts.Songs, m.converts.MP3 = flags&256 != 0, flags&512 != 0

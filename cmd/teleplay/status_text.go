@@ -28,7 +28,7 @@ const maxNameLength = 14
 // a small terminal does not show the last ones.
 func statusText(s server.Status, now time.Time) string {
 	b := new(strings.Builder)
-	fmt.Fprintf(b, "Status from %s: %s %s\n\n", displayName(s.Nodes[0]), clusterSummary(s.Cluster), leaderSummary(s.Nodes))
+	fmt.Fprintf(b, "Status from %s: %s %s\n\n", displayName(s.Nodes[0]), clusterSummary(s.Cluster, s.Nodes), leaderSummary(s.Nodes))
 
 	t := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "NODE\tSTATE\tPLAYING\tMEMORY\tDISK\tBOTS\tSTORES")
@@ -158,8 +158,10 @@ func wrap(b *strings.Builder, text string) {
 // spacesAtEnd matches the spaces at the end of a line, which the tables leave there.
 var spacesAtEnd = regexp.MustCompile(`(?m) +$`)
 
-func clusterSummary(c api.ClusterStatus) string {
+func clusterSummary(c api.ClusterStatus, nodes []api.NodeStatus) string {
 	switch {
+	case !c.Agree && slices.ContainsFunc(nodes, hasWrongLibrary):
+		return "The nodes belong to different libraries."
 	case c.Known == 1:
 		return "This is the only node."
 	case c.Here < c.Known:
@@ -168,6 +170,10 @@ func clusterSummary(c api.ClusterStatus) string {
 		return fmt.Sprintf("The %d nodes do not agree about the cluster yet.", c.Known)
 	}
 	return fmt.Sprintf("All %d nodes agree about the cluster.", c.Known)
+}
+
+func hasWrongLibrary(n api.NodeStatus) bool {
+	return n.Node != nil && slices.ContainsFunc(n.Alarms, func(a api.Alarm) bool { return a.Kind == server.AlarmWrongLibrary })
 }
 
 func leaderSummary(nodes []api.NodeStatus) string {

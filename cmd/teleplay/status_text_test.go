@@ -150,7 +150,7 @@ func TestClusterSummary(t *testing.T) {
 		"All 3 nodes agree about the cluster.":            {Here: 3, Known: 3, Agree: true},
 		"The 3 nodes do not agree about the cluster yet.": {Here: 3, Known: 3},
 	} {
-		if got := clusterSummary(c); got != want {
+		if got := clusterSummary(c, nil); got != want {
 			t.Errorf("for %+v clusterSummary returned %s", c, got)
 		}
 	}

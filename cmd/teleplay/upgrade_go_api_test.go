@@ -49,6 +49,11 @@ var addedNames = map[string]string{
 	"ring.Ring.KnowsAddresses": "older nodes must get no work for posts in other channels",
 	"node/peer.Options.Posts":  "a request for chunks says where their post is, so that the download needs no leader",
 
+	"node/peer.Options.Library":   "the key of a chunk does not name its library",
+	"node/api.Peers.CheckLibrary": "a node of another library than its leader serves no client",
+	"ring.Ring.SetWrongLibrary":   "such a node must own no extents",
+	"ring.Member.WrongLibrary":    "the other nodes give it no work",
+
 	"catalog.Checkup.LaterChannels": "doctor must check the bots in the channel that is in use",
 	"telegram.MainBot.CheckIn":      "the leader checks a new storage channel on the connection that it has",
 

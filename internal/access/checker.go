@@ -21,9 +21,10 @@ import (
 	"github.com/teleplay/teleplay/internal/access/limits"
 )
 
-// Options configure the Checker of one node. Only BotToken, NoBareCodes and EndedSessionsFile may be missing.
+// Options configure the Checker of one node. Only Library, BotToken, NoBareCodes and EndedSessionsFile may be missing.
 type Options struct {
 	Settings
+	Library           int64         // the first storage channel; tickets that name another one are refused
 	BotToken          []byte        // checks the init data of Mini Apps
 	AccessLife        time.Duration // how long an access token is valid
 	NoBareCodes       bool          // true = nobody can log in with only the six digits of a login code

@@ -56,7 +56,7 @@ type RequestHash [sha256.Size]byte
 // may know only the previous keys, because it learns of a new JWT_SECRET later than the leader. For a
 // follower with an older version, which sends no valid ID, the current keys are used.
 func (g *Grants) New(v Viewer, f teleplay.File, keyID string) (Grant, error) {
-	t := newTicket(v, f, g.checker.o.Now().Add(2*grantLife))
+	t := g.checker.newTicket(v, f, g.checker.o.Now().Add(2*grantLife))
 	if v.Link != nil {
 		t.Link = v.Link.ID
 	}
@@ -90,6 +90,9 @@ func (g *Grants) Add(ctx context.Context, request RequestHash, grant Grant) (Gra
 	c, ok := g.checker, false
 	if grant.content, ok = c.Keys().openTicket(grant.Ticket); !ok {
 		return grant, errUnreadableGrant
+	}
+	if !c.isOwn(grant.content) {
+		return grant, ErrNoLeader
 	}
 	grant.until = c.o.Now().Add(grantLife)
 	g.mu.Lock()

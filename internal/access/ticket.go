@@ -65,6 +65,10 @@ type Ticket struct {
 	Profile int32 `json:"r,omitempty"`
 	Child   bool  `json:"c,omitempty"`
 
+	// Older nodes neither write nor read these.
+	Library   int64  `json:"b,omitempty"` // the first storage channel
+	Documents []byte `json:"g,omitempty"` // see packDocuments
+
 	// These are packed, after the JSON and a line break.
 	Address  posts.Address      `json:"-"`
 	Segments []teleplay.Segment `json:"-"`
@@ -97,6 +101,9 @@ func (t Ticket) viewer() Viewer {
 // sealTicket encrypts a ticket and returns "prefix.kid.ciphertext". kid is the ID of the keys in k. A ticket with
 // addresses or segments always gets the prefix for these.
 func (k keySet) sealTicket(prefix string, t Ticket) (string, error) {
+	if len(t.Segments) > 0 && !HasAddresses(t.file()) {
+		t.Documents = packDocuments(t.Segments[1:])
+	}
 	b, err := json.Marshal(t)
 	if err != nil {
 		return "", err
@@ -139,6 +146,7 @@ func (r Keyring) openTicket(s string) (t Ticket, ok bool) {
 			return t, false
 		}
 		t.Segments[0].Document = t.Document
+		unpackDocuments(t.Documents, t.Segments[1:])
 	case addressesTicketPrefix:
 		list, ok := unpackPosts(packed)
 		if !ok {
@@ -148,6 +156,12 @@ func (r Keyring) openTicket(s string) (t Ticket, ok bool) {
 		t.Address, t.Segments = f.Address, f.Segments
 	}
 	return t, true
+}
+
+// isOwn reports whether a ticket may be of this node's library. Another library has other files under the same keys,
+// and often the same JWT_SECRET.
+func (c *Checker) isOwn(t Ticket) bool {
+	return t.Library == c.o.Library || t.Library == 0 || c.o.Library == 0
 }
 
 // NewTicket creates a ticket for a file. until is how many seconds the client needs to play or
@@ -168,7 +182,7 @@ func (c *Checker) NewTicket(v Viewer, f teleplay.File, until float64) (sealed st
 	} else if f.Share != 0 {
 		prefix = sharedTicketPrefix
 	}
-	sealed, err = c.Keys()[0].sealTicket(prefix, newTicket(v, f, expires))
+	sealed, err = c.Keys()[0].sealTicket(prefix, c.newTicket(v, f, expires))
 	return sealed, expires, err
 }
 
@@ -181,8 +195,9 @@ func PlayingTime(f teleplay.File) float64 {
 	return f.Duration
 }
 
-func newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket {
+func (c *Checker) newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket {
 	t := Ticket{
+		Library:    c.o.Library,
 		User:       v.User.ID,
 		TelegramID: v.User.TelegramID,
 		TokenID:    v.tokenID(),
@@ -210,7 +225,7 @@ func newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket {
 // ByTicket returns the viewer who may read a file with this ticket. accounts is nil if this node does not lead.
 func (c *Checker) ByTicket(ctx context.Context, accounts *Accounts, sealed string, id int32) (Viewer, error) {
 	t, ok := c.Keys().openTicket(sealed)
-	if !ok || id != t.File || t.Link != 0 { // only nodes may use tickets that name a public link, not clients
+	if !ok || !c.isOwn(t) || id != t.File || t.Link != 0 { // only nodes may use tickets that name a public link, not clients
 		return Viewer{}, ErrUnauthenticated
 	}
 	if !c.o.Now().Before(time.Unix(t.Expires, 0)) {

@@ -15,7 +15,7 @@ import (
 func sealAndOpen(t rapid.TB, segments []teleplay.Segment) string {
 	keys := newKeyring([]byte("a secret of at least thirty-two bytes"))
 	f := teleplay.File{ID: math.MaxInt32, Name: strings.Repeat("\n", 9) + strings.Repeat("ä", 123), Share: 7}.WithSegments(segments)
-	sealed, err := keys[0].sealTicket(sharedTicketPrefix, newTicket(Viewer{}, f, f.Date))
+	sealed, err := keys[0].sealTicket(sharedTicketPrefix, New(Options{Library: -1001700000001}).newTicket(Viewer{}, f, f.Date))
 	opened, ok := keys.openTicket(sealed)
 	if err != nil || !ok || strings.HasPrefix(sealed, "tpt3.") != (len(segments) > 1 && !HasAddresses(f)) {
 		t.Fatalf("the ticket %q for %d segments: error %v, valid: %v", sealed, len(segments), err, ok)
@@ -36,7 +36,9 @@ func TestTicketsHaveTheirSegments(t *testing.T) {
 		for _, message := range rapid.SliceOfNDistinct(rapid.Int32Min(1), 1, 32, rapid.ID).Draw(t, "messages") {
 			segments = append(segments, teleplay.Segment{Message: message, Size: rapid.Int64Range(1, teleplay.MaxFileSize).Draw(t, "size")})
 		}
-		segments[0].Document = rapid.Int64().Draw(t, "document")
+		for i := range segments {
+			segments[i].Document = rapid.Int64().Draw(t, "document")
+		}
 		sealAndOpen(t, segments)
 	})
 	var usual, worst []teleplay.Segment

@@ -111,6 +111,7 @@ type Settings struct {
 	Vars         map[string]string // all variables from the environment and the file .env, by name; secrets from files are included
 	ForFollowers map[string]string // settings that nodes without TELEGRAM_BOT_TOKEN receive if this node leads: values by name
 	local        *Settings         // this node's own settings, if it has received others from the leader; otherwise nil
+	givenChannel int64             // what UseFirstChannel has replaced; 0 = nothing
 
 	// Dial opens the connections of a command to Telegram; nil = the network.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)

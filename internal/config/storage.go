@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -51,7 +52,19 @@ func (s *Settings) SaveStorage(storage posts.Storage) error {
 // operator may write either. Parse calls it. No other goroutine may be using s or a copy of it.
 func (s *Settings) UseFirstChannel() {
 	if first := s.Storage().First; first != int64(s.Channel) {
-		text := strconv.FormatInt(first, 10)
-		s.Channel, s.Vars[channelSetting], s.ForFollowers[channelSetting] = channelID(first), text, text
+		given := s.GivenChannel()
+		s.ReplaceChannel(first)
+		s.givenChannel = given
 	}
+}
+
+// GivenChannel returns the channel as the operator has written it. If a new library has begun there, StorageFile is
+// outdated, and s has the first channel of the former library.
+func (s *Settings) GivenChannel() int64 { return cmp.Or(s.givenChannel, int64(s.Channel)) }
+
+// ReplaceChannel changes s as if the operator had written this channel. No other goroutine may be using s or a copy of it.
+func (s *Settings) ReplaceChannel(channel int64) {
+	text := strconv.FormatInt(channel, 10)
+	s.Channel, s.givenChannel = channelID(channel), 0
+	s.Vars[channelSetting], s.ForFollowers[channelSetting] = text, text
 }

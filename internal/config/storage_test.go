@@ -26,7 +26,9 @@ func TestSettingNamesAnyStorageChannel(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, setting := range []int64{first, second, third} {
-		check(setting, first, third)
+		if given := check(setting, first, third).GivenChannel(); given != setting {
+			t.Errorf("the given channel is %d, want %d", given, setting)
+		}
 	}
 	if s, _ := check(other, other, other).Merge(fmt.Appendf(nil, `{%q:"%d"}`, channelSetting, third)); s.Channel != third || s.Storage().First != third {
 		t.Errorf("the leader's library has begun in %d, but the follower takes %d for its first channel", third, s.Channel)

@@ -113,6 +113,7 @@ var alarmRules = []alarmRule{
 		}
 		return ""
 	}},
+	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
 	{"sums", 0, func(now, previous observation) string {
 		struck := map[string]int64{}
 		for _, l := range previous.wireStats.Peers {

@@ -85,6 +85,12 @@ func TestAlarms(t *testing.T) {
 			g.rings[0].SetLeadership(ring.Leadership{Epoch: 1, Catalog: "a"})
 			g.rings[1].SetLeadership(ring.Leadership{Epoch: 2, Catalog: "b"})
 		}, 0, 5, "DATABASE_URL"},
+		"wrong_library": {func(g *gossipNodes, s *observation, _ int) {
+			library := libraryIdentity{cluster: &cluster{ring: g.rings[0]}}
+			library.open(&config.Settings{Channel: -1001})
+			library.noteLeader(-1002)
+			s.wrongLibrary = library.problem()
+		}, 0, 1, "TELEGRAM_STORAGE_CHANNEL_ID=-1002"},
 		"sums": {func(g *gossipNodes, s *observation, _ int) {
 			s.wireStats.Peers = []peer.PeerStats{{Node: string(g.ids[1].ID()), Blocks: 1}}
 		}, 0, 1, "damaged"},

@@ -44,6 +44,7 @@ type cluster struct {
 
 	handover handover
 	hold     evictionHold
+	library  libraryIdentity
 	posts    postCalls
 	settings sharedSettings
 	storage  storageChannels
@@ -59,7 +60,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster, c.converts.cluster = c, c, c, c, c
 	c.backups = &homecopy.Leader{Dir: homecopy.In(string(s.DataDir)), Node: s.Name(), State: c.backupState}
 	c.storage.cluster, c.storage.changed = c, make(chan struct{}, 1)
-	c.hold.cluster = c
+	c.hold.cluster, c.library.cluster = c, c
 	if s.ClusterSecret == "" {
 		c.announcer = newAnnouncer(s, version, log)
 		return c, nil
@@ -103,6 +104,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 		Trusted:     c.ring.Trusted, Find: c.ring.Find, RingAndEpoch: c.ring.RingAndEpoch, ComparePeer: c.ring.ComparePeer,
 		GetChunk: c.shareChunk,
 		Posts:    &c.posts.book,
+		Library:  &c.library,
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.ring.Snapshot().Owners(id)
@@ -200,7 +202,7 @@ func (c *cluster) leader() (string, bool) {
 // CLUSTER_SECRET, it returns o unchanged.
 func (c *cluster) addPeers(o api.Options) api.Options {
 	if c.ring != nil {
-		o.Peers = &api.Peers{Leader: c.leader, Forward: c.wire.Forward, Call: c.wire.Call, Others: c.otherNodes}
+		o.Peers = &api.Peers{Leader: c.leader, Forward: c.wire.Forward, Call: c.wire.Call, Others: c.otherNodes, CheckLibrary: c.library.check}
 		o.Grace, o.Drain = streamGrace, c.drain
 	}
 	return o
@@ -255,10 +257,10 @@ func (c *cluster) handleRefresh(ctx context.Context, _ [32]byte, _ []byte) ([]by
 	return nil, errStarting
 }
 
-// otherNodes returns the ids of the other nodes that are not gone.
+// otherNodes returns the ids of the other nodes that serve the library.
 func (c *cluster) otherNodes() (ids []string) {
 	for _, m := range c.ring.Members() {
-		if string(m.ID) != c.self && m.State != ring.Gone {
+		if string(m.ID) != c.self && servesLibrary(m) {
 			ids = append(ids, string(m.ID))
 		}
 	}

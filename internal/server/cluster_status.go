@@ -40,22 +40,25 @@ type nodeReport struct {
 	Heat  []node.ExtentReads `json:"heat"` // extents of files that viewers of this node have recently read most
 }
 
-// clusterView has two values that nodes compare to find out whether they know the same about the
-// cluster. Two nodes agree if they have the same Epoch and, if they are at the same site, also the
+// clusterView has the values that nodes compare to find out whether they know the same about the
+// cluster. Two nodes agree if they have the same Library and Epoch and, if they are at the same site, also the
 // same Ring.
 type clusterView struct {
 	Ring  uint64 `json:"ring,string"` // hash of the ring, which determines which chunks each node of a site must store
 	Epoch uint64 `json:"epoch"`       // highest epoch of a leader that the node knows
+	// Library is the first storage channel; 0 = the node has an older version.
+	Library int64 `json:"library,omitempty"`
 }
 
 func (v clusterView) matches(other clusterView, sameSite bool) bool {
-	return v.Epoch == other.Epoch && (!sameSite || v.Ring == other.Ring)
+	return (v.Library == 0 || v.Library == other.Library) && v.Epoch == other.Epoch && (!sameSite || v.Ring == other.Ring)
 }
 
 func (m *monitor) report(ctx context.Context) nodeReport {
 	r := nodeReport{Node: m.ownStatus(), Heat: m.engine.MostRead()}
 	if m.cluster.ring != nil {
 		r.Views.Ring, r.Views.Epoch = m.cluster.ring.RingAndEpoch()
+		r.Views.Library = m.cluster.library.ID()
 	}
 	if l := m.leaderTasks.Load(); l != nil {
 		r.Database, r.Jobs, r.Lease = l.database, l.jobs(ctx), l.DB.LeaseLeft()
@@ -95,7 +98,7 @@ func (m *monitor) clusterStatus(ctx context.Context) api.Status {
 	for i, member := range members {
 		n := apiNodeStatus(member, connections[string(member.ID)])
 		n.Leads = member.State != ring.Gone && (string(member.ID) == leader || m.cluster.ring == nil)
-		view := clusterView{cmp.Or(member.RingHash, own.Views.Ring), own.Views.Epoch}
+		view := clusterView{Ring: cmp.Or(member.RingHash, own.Views.Ring), Epoch: own.Views.Epoch}
 		if r := reports[i]; r != nil {
 			n.Node, view = &r.Node, r.Views
 			if n.Leads {
@@ -105,7 +108,7 @@ func (m *monitor) clusterStatus(ctx context.Context) api.Status {
 				}
 			}
 		}
-		n.Agrees = view.matches(own.Views, member.Site == members[0].Site)
+		n.Agrees = view.matches(own.Views, member.Site == members[0].Site) && member.WrongLibrary == members[0].WrongLibrary
 		if member.State != ring.Gone {
 			s.Cluster.Here++
 			s.Cluster.Agree = s.Cluster.Agree && n.Agrees
@@ -154,8 +157,10 @@ func (c *cluster) members(name, url string) []ring.Member {
 
 // clientNodes returns the nodes of the cluster in the form in which the API sends them to clients.
 func (m *monitor) clientNodes() (list []api.Member) {
-	for _, member := range m.cluster.members(m.name, m.url) {
-		list = append(list, apiMember(member))
+	for i, member := range m.cluster.members(m.name, m.url) {
+		if i == 0 || !member.WrongLibrary {
+			list = append(list, apiMember(member))
+		}
 	}
 	return list
 }

@@ -110,7 +110,7 @@ func (k *convertCalls) announce(c convert.Can) {
 func (k *convertCalls) Others() (list []convert.Node) {
 	for _, m := range k.cluster.ring.Members() {
 		c := m.Converts
-		if m.State != ring.Gone && string(m.ID) != k.cluster.self {
+		if servesLibrary(m) && string(m.ID) != k.cluster.self {
 			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100, Photos: m.ScalesPhotos}
 			can.Programs, can.NoSongs, can.MP3 = convert.ProgramIDs(m.Programs), c.Sound && !c.Songs, c.MP3
 			older := !k.cluster.ring.KnowsAddresses(string(m.ID))

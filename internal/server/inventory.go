@@ -32,7 +32,7 @@ func (c *cluster) openInventory(s *config.Settings, disk *cache.Disk) *inventory
 func (c *cluster) runningMembers() (list []inventory.Member, changed <-chan struct{}) {
 	changed = c.ring.Changed()
 	for _, m := range c.ring.Members() {
-		if m.State != ring.Gone {
+		if servesLibrary(m) || string(m.ID) == c.self {
 			list = append(list, inventory.Member{ID: string(m.ID), Name: m.Name, Site: m.Site, Draining: m.State == ring.Draining})
 		}
 	}

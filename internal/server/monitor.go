@@ -40,6 +40,7 @@ type observation struct {
 	// differentSettings says which of the settings AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node
 	// and the leader; empty = no difference is known.
 	differentSettings []string
+	wrongLibrary      string // see libraryIdentity.problem
 
 	members      []ring.Member
 	ringStats    ring.Stats
@@ -93,6 +94,7 @@ func (m *monitor) observe() (s observation) {
 		s = observation{members: m.cluster.ring.Members(), ringStats: m.cluster.ring.Stats(), wireStats: m.cluster.wire.Stats()}
 		id, lead, _ := m.cluster.ring.Leader()
 		s.leader = currentLeader{string(id), lead.Epoch}
+		s.wrongLibrary = m.cluster.library.problem()
 		if names := m.cluster.settings.different.Load(); names != nil {
 			s.differentSettings = *names
 		}

@@ -55,24 +55,26 @@ var (
 // has no TELEGRAM_BOT_TOKEN, and runs the node until ctx ends. The node stays connected to the
 // other nodes until its last stream to a client has ended.
 func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) error {
-	err := runOnce(ctx, s, ln, o)
-	if err != errOtherIdentity {
+	first, err := runOnce(ctx, s, ln, o)
+	if first == 0 {
 		return err
 	}
-	s.UseFirstChannel()
+	if !s.JoinsCluster() {
+		s.ReplaceChannel(first)
+	}
 	ln.Close()
 	if ln, err = o.Network.listen(ln.Addr().String(), config.Listen); err != nil {
 		return err
 	}
 	defer ln.Close()
-	return runOnce(ctx, s, ln, o)
+	return Run(ctx, s, ln, o)
 }
 
-// runOnce is Run. It returns errOtherIdentity if the node has stopped in order to start with the library's first channel.
-func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Options) error {
+// runOnce is Run. If the node has stopped in order to start with the library's first channel, it returns that channel.
+func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Options) (first int64, err error) {
 	clu, err := openCluster(&s, o.Version, o.Network, o.Log)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	life, leave := context.WithCancel(context.WithoutCancel(outer))
 	defer leave()
@@ -95,10 +97,10 @@ func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Option
 		err = runNode(ctx, own, s, clu, ln, o)
 	}
 	leave()
-	if err = errors.Join(err, <-ended); err == nil && outer.Err() == nil && clu.storage.restarts.Load() {
-		return errOtherIdentity
+	if err = errors.Join(err, <-ended); err == nil && outer.Err() == nil {
+		return clu.storage.restartWith.Load(), nil
 	}
-	return err
+	return 0, err
 }
 
 // runNode runs the node until ctx ends. It returns only when the streams to clients have also
@@ -120,6 +122,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	tg.Watched = func() bool { return c.ring != nil || apiServer.Stats().Streams > 0 } // a node does not know the viewers of other nodes
 	bots := s.BotTokens()
 	pool := telegram.NewPool(tg, bots)
+	c.library.open(&s)
 	c.storage.open(&s, pool)
 	chunks := cache.Open(cache.Options{Memory: s.MemoryCacheSize(), Log: log})
 	defer chunks.Close()

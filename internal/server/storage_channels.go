@@ -24,15 +24,15 @@ type storageChannels struct {
 	settings *config.Settings
 	pool     *telegram.Pool
 
-	mu        sync.Mutex // lets one call of follow run at a time
-	known     atomic.Pointer[posts.Storage]
-	confirmed atomic.Bool // false while only the setting says which channel is the first one
-	restarts  atomic.Bool // see errOtherIdentity
+	mu          sync.Mutex // lets one call of follow run at a time
+	known       atomic.Pointer[posts.Storage]
+	confirmed   atomic.Bool  // false while only the setting says which channel is the first one
+	restartWith atomic.Int64 // the first channel; see errOtherIdentity
 }
 
-// errOtherIdentity means that a node was given a later channel, and has only now learned the first one. Its cache's
-// folder and its ETags depend on that, so it starts again.
-var errOtherIdentity = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node starts again, because the library has had another storage channel before.")
+// errOtherIdentity means that a node was given a channel of the library, and has only now learned the first one. Its cache's
+// folder, its tickets and its ETags depend on that, so it starts again.
+var errOtherIdentity = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node starts again, because the library began in another storage channel.")
 
 // followStorage tells this node, and through it the others, which storage channels the catalog has.
 func (l *LeaderTasks) followStorage(storage posts.Storage) error {
@@ -71,28 +71,30 @@ func (sc *storageChannels) get() (storage posts.Storage, confirmed bool) {
 	return storage, confirmed
 }
 
-// follow makes this node use the library's channels. It ignores those of another library.
+// follow makes this node use the library's channels. With those of another library, the node stops serving.
 func (sc *storageChannels) follow(storage posts.Storage) error {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
 	own, log := int64(sc.settings.Channel), sc.cluster.log
 	before, confirmed := sc.get()
-	if !storage.Has(own) || confirmed && storage.First == own && slices.Equal(before.Later, storage.Later) {
+	sc.cluster.library.noteLeader(storage.First)
+	isGiven := storage.Has(own) || storage.Has(sc.settings.GivenChannel())
+	if !isGiven || confirmed && storage.First == own && slices.Equal(before.Later, storage.Later) {
 		return nil
+	}
+	if err := sc.settings.SaveStorage(storage); err != nil {
+		log.Warn("this node must learn the storage channel again at its next start", "err", err)
+	}
+	if storage.First != own { // the pool must not follow, because its downloads go into the cache of own
+		log.Info("this node starts again, because the library began in another storage channel", "channel", storage.First)
+		sc.restartWith.Store(storage.First)
+		sc.cluster.stop()
+		return errOtherIdentity
 	}
 	sc.use(storage)
 	sc.confirmed.Store(true)
 	if before.Current() != storage.Current() {
 		log.Info("this node uses the new storage channel", "channel", storage.Current())
-	}
-	switch err := sc.settings.SaveStorage(storage); {
-	case err != nil:
-		log.Warn("this node must learn the storage channel again at its next start", "err", err)
-	case storage.First != own:
-		log.Info("this node starts again, because the library has had another storage channel before", "channel", storage.First)
-		sc.restarts.Store(true)
-		sc.cluster.stop()
-		return errOtherIdentity
 	}
 	return nil
 }
@@ -144,6 +146,7 @@ func (sc *storageChannels) wakeOthers(ctx context.Context) {
 func (sc *storageChannels) askLeader(ctx context.Context) error {
 	leader, ok := sc.cluster.leader()
 	if sc.cluster.leading() != nil {
+		sc.cluster.library.noteLeader(sc.cluster.library.ID()) // another leader may have answered while this node took the lead
 		return nil
 	} else if !ok {
 		return errNotLeading

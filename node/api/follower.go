@@ -46,7 +46,7 @@ var (
 	errThisNodeLeads = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "This node has become the leader and handles the request itself.")
 )
 
-// Peers gives the API access to the other nodes of the cluster. All fields but Others are required.
+// Peers gives the API access to the other nodes of the cluster. All fields but the last two are required.
 type Peers struct {
 	// Leader returns the ID of the node that leads now; false = no node leads.
 	Leader func() (string, bool)
@@ -59,6 +59,16 @@ type Peers struct {
 	Call func(ctx context.Context, node, name string, body []byte) ([]byte, error)
 	// Others returns the IDs of the other running nodes. If it is nil, they learn of changed profiles up to 20 s later.
 	Others func() []string
+	// CheckLibrary fails while the leader has another library than this node. Clients then get its error.
+	CheckLibrary func() error
+}
+
+// checkLibrary calls CheckLibrary if it is set. p may be nil.
+func (p *Peers) checkLibrary() error {
+	if p == nil || p.CheckLibrary == nil {
+		return nil
+	}
+	return p.CheckLibrary()
 }
 
 // callOthers sends all other nodes a call without a body, and waits until they have answered or ctx ends. It ignores
@@ -83,6 +93,9 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 		if err != nil && q.route.auth == authRefresh && !errors.Is(err, errThisNodeLeads) {
 			return errClientGone // old apps log out at any error response to a token refresh, so the API closes the connection without a response
 		}
+		return err
+	}
+	if err := a.o.Peers.checkLibrary(); err != nil {
 		return err
 	}
 	if q.route.fileID != nil {
@@ -204,6 +217,9 @@ func (a *API) tryForward(ctx context.Context, q *request, client string) error {
 	if a.leader.Load() != nil {
 		return errThisNodeLeads
 	}
+	if err := a.o.Peers.checkLibrary(); err != nil {
+		return err
+	}
 	node, ok := a.currentLeader()
 	if !ok {
 		return errNoLeader
@@ -258,10 +274,10 @@ func (a *API) callLeader(ctx context.Context, name string, body []byte, response
 	return json.Unmarshal(b, response)
 }
 
-// checkLeader returns an error if no node of the cluster leads now.
+// checkLeader returns an error if no node of the cluster leads this node's library now.
 func (a *API) checkLeader(context.Context) error {
 	if _, ok := a.currentLeader(); ok || a.leader.Load() != nil {
-		return nil
+		return a.o.Peers.checkLibrary()
 	}
 	return errNoLeader
 }

@@ -62,7 +62,7 @@ type Options struct {
 	TLS            *tls.Config    // certificate for HTTPS on the port of the API; nil = the port uses plain HTTP
 	TrustedProxies []netip.Prefix // networks of the proxies whose X-Forwarded-For, X-Forwarded-Host and X-Forwarded-Proto headers are trusted
 	ClientIPHeader string         // header in which the trusted proxies send the client's IP address; "" = they add it to X-Forwarded-For
-	Channel        int64          // ID of the storage channel in Telegram; the ETag of each file depends on it
+	Channel        int64          // ID of the library's first storage channel; tickets and the ETag of each file depend on it
 
 	Protocols []Protocol // other protocols that the node serves besides the API
 
@@ -142,6 +142,7 @@ func New(o Options) *API {
 	a.whileServing, a.startDrain = context.WithCancel(a.whileRunning)
 	a.access = access.New(access.Options{
 		Settings:          o.accessSettings(),
+		Library:           o.Channel,
 		BotToken:          o.BotToken,
 		AccessLife:        o.AccessLife,
 		NoBareCodes:       o.NoBareCodes,

@@ -15,7 +15,7 @@ type postBook interface {
 	Add(...teleplay.Segment)
 }
 
-// setAddress says in a request for chunks where their post is, so that the other node need not ask the leader.
+// setAddress says in a request for chunks where their post is and which document it has, so that the other node need not ask the leader.
 func (w *Wire) setAddress(req *fasthttp.Request, key posts.Key) {
 	if w.o.Posts == nil {
 		return
@@ -23,13 +23,21 @@ func (w *Wire) setAddress(req *fasthttp.Request, key posts.Key) {
 	if post := w.o.Posts.Find(key); !post.Address.IsZero() {
 		text, _ := json.Marshal(post) // numbers cannot fail
 		req.Header.SetBytesV(headerPost, text)
+	} else if post.Document != 0 {
+		setID(req, headerDocument, post.Document)
 	}
 }
 
 // learnAddress remembers what setAddress has sent. It returns false if that is no address of the post with this key.
 func (w *Wire) learnAddress(req *fasthttp.Request, key posts.Key) bool {
+	if w.o.Posts == nil {
+		return true
+	}
 	text := req.Header.Peek(headerPost)
-	if len(text) == 0 || w.o.Posts == nil {
+	if len(text) == 0 {
+		if document := parseID(req, headerDocument); document != 0 && document != w.o.Posts.Find(key).Document {
+			w.o.Posts.Add(teleplay.Segment{Message: key.Number, Document: document})
+		}
 		return true
 	}
 	var post teleplay.Segment

@@ -84,6 +84,9 @@ func (p *peer) roundTrip(ctx context.Context, patient bool, readTimeout time.Dur
 	if patient {
 		timeout = dialTimeout
 	}
+	if err := p.wire.nameLibrary(req); err != nil {
+		return nil, err
+	}
 	req.Header.Set(headerHop, "1")
 	p.wire.addRingAndEpoch(req)
 	for fresh := false; ; fresh = true {

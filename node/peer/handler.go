@@ -76,11 +76,16 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 		rc.SetStatusCode(fasthttp.StatusLoopDetected)
 		return
 	}
+	forwarded := bytes.HasPrefix(path, []byte("api/")) || bytes.HasPrefix(path, []byte(otherPaths+"/"))
+	if !w.admitsLibrary(&rc.Request, path) {
+		refuseLibrary(rc, c, forwarded)
+		return
+	}
 	if rest, ok := bytes.CutPrefix(path, []byte("chunks/")); ok && (rc.IsGet() || rc.IsHead()) {
 		w.serveChunks(rc, c, rest)
 		return
 	}
-	if bytes.HasPrefix(path, []byte("api/")) || bytes.HasPrefix(path, []byte(otherPaths+"/")) {
+	if forwarded {
 		w.serveForwarded(rc)
 		c.lingers.Store(rc.Response.ConnectionClose())
 		return

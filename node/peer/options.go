@@ -37,6 +37,8 @@ type Options struct {
 	// Posts gives the addresses that this node sends with its requests for chunks, and gets those that other nodes
 	// send. It may be nil.
 	Posts postBook
+	// Library keeps the nodes of different libraries apart. nil = this node works with all nodes.
+	Library libraryBorder
 
 	// RingAndEpoch returns the hash of this node's ring and the highest leader epoch that this node
 	// knows. If the function is not set, both count as 0.

@@ -75,12 +75,14 @@ const (
 	headerRing     = "Tp-Ring"     // in requests and responses: hash of the sender's ring, in hex
 	headerEpoch    = "Tp-Epoch"    // in requests and responses: highest leader epoch that the sender knows
 	headerHop      = "Tp-Hop"      // in requests: always 1; nodes refuse other values
+	headerLibrary  = "Tp-Library"  // in requests: the first storage channel of the sender's library; 0 = it has none yet
 	headerUrgency  = "Tp-Urgency"  // in requests for chunks: how urgent the chunks are, as a teleplay.Urgency, at most HandOver
 	headerFill     = "Tp-Fill"     // in requests for chunks: 1 = the urgency is Fill, which older nodes would refuse in Tp-Urgency
 	headerDirect   = "Tp-Direct"   // in requests for chunks: 1 = the sender itself finds a node with a bot; older nodes do not
 	headerLast     = "Tp-Last"     // in requests for chunks: 1 = teleplay.Want.Last is set; older nodes ignore it
 	headerDeadline = "Tp-Deadline" // in requests for chunks: how many milliseconds the sender waits for the chunks
 	headerPost     = "Tp-Post"     // in requests for chunks: their post as a teleplay.Segment in JSON, if the sender knows an address for it
+	headerDocument = "Tp-Document" // in requests for chunks without Tp-Post: the document of their post, if the sender knows it
 	headerClient   = "Tp-Client"   // in forwarded client requests: information about the client, which only package api reads
 
 	// headerState is in responses with chunks: hit (all requested chunks are complete) or filling (some are still being
