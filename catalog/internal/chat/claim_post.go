@@ -49,8 +49,8 @@ func claimNumber(t *store.Tx, stored teleplay.File, number int32) error {
 		}
 	}
 	age, err := removeFiles(t, attached)
-	if err != nil || age == nil {
+	if err != nil || age.min == nil {
 		return err
 	}
-	return t.UpdateRows(stored.User, []int32{stored.ID}, `UPDATE files SET min_age = $3`, *age)
+	return t.UpdateRows(stored.User, []int32{stored.ID}, `UPDATE files SET min_age = $3`, *age.min)
 }

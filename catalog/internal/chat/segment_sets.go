@@ -79,10 +79,10 @@ func (s SegmentSets) IsMetadata(ctx context.Context, user int32, name string, si
 		if err != nil {
 			return err
 		}
-		files, err := store.List(t, store.ScanFile, selectSetFiles+`AND (f.user_id = $2 OR f.folder_id = $4) AND f.created_at > $3 AND NOT f.attached`,
+		files, err := store.List(t, store.ScanFile, SelectSetFiles+`AND (f.user_id = $2 OR f.folder_id = $4) AND f.created_at > $3 AND NOT f.attached`,
 			name, user, sqldb.Time(t.Now.Add(-metadataDelay)), to.folder)
 		for _, f := range files {
-			former, e := piecesOf(t, f)
+			former, e := PiecesOf(t, f)
 			hasMetadata := func(p teleplay.File) bool {
 				n, _ := pieces.Parse(p.Name)
 				return n.HasMetadata()

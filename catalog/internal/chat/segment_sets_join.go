@@ -24,8 +24,8 @@ type formerPiece struct {
 	Date   time.Time `json:"date,omitzero"`
 }
 
-// selectSetFiles selects the waiting pieces and the joined files with the whole name $1.
-var selectSetFiles = store.SelectFileAsOwner + `WHERE f.id IN (SELECT file_id FROM segment_sets WHERE whole = $1) AND f.deleted_at IS NULL `
+// SelectSetFiles selects the waiting pieces and the joined files with the whole name $1.
+var SelectSetFiles = store.SelectFileAsOwner + `WHERE f.id IN (SELECT file_id FROM segment_sets WHERE whole = $1) AND f.deleted_at IS NULL `
 
 // AddPiece is called for each new file. If the file was sent to the bot or is attached, and is the last missing piece of a set,
 // it joins the set and returns the joined file; otherwise it returns f. The caller announces the result.
@@ -37,7 +37,7 @@ func AddPiece(t *store.Tx, f teleplay.File, u teleplay.Upload) (teleplay.File, e
 	if err := awaitPieces(t, name.Whole, f); err != nil {
 		return f, err
 	}
-	found, err := store.List(t, store.ScanFile, selectSetFiles+`AND f.user_id = $2 AND coalesce(f.folder_id, 0) = $3 AND (f.source_chat = $4 OR f.attached)
+	found, err := store.List(t, store.ScanFile, SelectSetFiles+`AND f.user_id = $2 AND coalesce(f.folder_id, 0) = $3 AND (f.source_chat = $4 OR f.attached)
 		AND f.missing_at IS NULL ORDER BY f.source_message DESC, f.message_date DESC`, name.Whole, f.User, f.Folder, u.Chat)
 	if err != nil {
 		return f, err
@@ -73,7 +73,7 @@ func awaitPieces(t *store.Tx, whole string, files ...teleplay.File) error {
 // extendSet separates a joined file if the one piece in set shows that it is not whole, and returns the set with all pieces.
 // A piece of another file with the same name does not fit: its number is taken, or it follows a short piece.
 func extendSet(t *store.Tx, joined teleplay.File, name pieces.Name, set pieces.Set) (pieces.Set, error) {
-	former, err := piecesOf(t, joined)
+	former, err := PiecesOf(t, joined)
 	all := pieces.SetOf(name, append(former, set.Files...))
 	if err != nil || len(all.Files) <= len(former) || !all.State.CanJoin() && all.State != pieces.Incomplete {
 		return set, err
@@ -208,8 +208,8 @@ func (p formerPiece) file(f teleplay.File, i int) teleplay.File {
 	}.WithSegments(f.Segments[i : i+1])
 }
 
-// piecesOf returns the pieces of a joined file, without ids. For another file it returns this file.
-func piecesOf(t *store.Tx, f teleplay.File) (files []teleplay.File, err error) {
+// PiecesOf returns the pieces of a joined file, without ids. For another file it returns this file.
+func PiecesOf(t *store.Tx, f teleplay.File) (files []teleplay.File, err error) {
 	if !f.Joined {
 		return []teleplay.File{f}, nil
 	}
@@ -265,31 +265,39 @@ func originOf(t *store.Tx, id int32) (u teleplay.Upload, err error) {
 	return u, err
 }
 
-// removeFiles deletes files of one owner from the library, but not their posts. It returns their strictest age; nil = none.
-func removeFiles(t *store.Tx, files ...teleplay.File) (age *int, err error) {
+// fileAge has the columns of a file that hide it from children.
+type fileAge struct {
+	min                                *int // nil = none
+	inherited, unapproved, wasAttached bool
+}
+
+// removeFiles deletes files of one owner from the library, but not their posts. It returns their strictest age.
+func removeFiles(t *store.Tx, files ...teleplay.File) (age fileAge, err error) {
 	var ids []int32
 	for _, f := range files {
 		ids = append(ids, f.ID)
 	}
 	slices.Sort(ids)
 	user := files[0].User
-	if err := t.Row(`SELECT max(min_age) FROM files WHERE `+t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(ids...)).Scan(&age); err != nil {
-		return nil, err
+	if err := t.Row(`SELECT max(min_age), count(*) FILTER (WHERE age_inherited) > 0, count(*) FILTER (WHERE unapproved) > 0,
+		count(*) FILTER (WHERE was_attached) > 0 FROM files WHERE `+t.DB.Dialect.InList("id", "$1"),
+		sqldb.JSONList(ids...)).Scan(&age.min, &age.inherited, &age.unapproved, &age.wasAttached); err != nil {
+		return age, err
 	}
 	if err := t.NoteTrashed(user, ids, nil); err != nil {
-		return nil, err
+		return age, err
 	}
 	if err := t.Announce(user, "file", "removed", ids...); err != nil {
-		return nil, err
+		return age, err
 	}
 	if err := t.DeleteFileRows(user, ids); err != nil {
-		return nil, err
+		return age, err
 	}
 	return age, t.PruneDuplicates(user)
 }
 
 // insertInPlace adds a file with a new id and this minimum age.
-func insertInPlace(t *store.Tx, f teleplay.File, u teleplay.Upload, age *int) (_ teleplay.File, err error) {
+func insertInPlace(t *store.Tx, f teleplay.File, u teleplay.Upload, age fileAge) (_ teleplay.File, err error) {
 	t.ResetTimeout()
 	if f.ID, err = t.NewID("files"); err != nil {
 		return f, err
@@ -303,8 +311,9 @@ func insertInPlace(t *store.Tx, f teleplay.File, u teleplay.Upload, age *int) (_
 	if err == nil && !added {
 		err = fmt.Errorf("post %d belongs to another file", f.Message)
 	}
-	if err == nil && age != nil {
-		err = t.UpdateRows(f.User, []int32{f.ID}, `UPDATE files SET min_age = $3`, *age)
+	if err == nil && age != (fileAge{}) {
+		err = t.UpdateRows(f.User, []int32{f.ID}, `UPDATE files SET min_age = $3, age_inherited = $4, unapproved = $5, was_attached = $6`,
+			age.min, age.inherited, age.unapproved, age.wasAttached)
 	}
 	return f, err
 }

@@ -6,7 +6,7 @@
 //   - with its anchor, when nothing of its work plays any more;
 //   - by its name, when its work was deleted and is added again.
 //
-// So a list can have several rows for one work. Readers take the first.
+// So a list can have several rows for one work. Readers take the first. For the entry of a file, see versions.go.
 package entries
 
 import (
@@ -36,6 +36,9 @@ const (
 	workKey    = `w.kind || ' ' || w.name_key`
 	noteName   = `former_owner = w.user_id, former_key = ` + workKey + `, former_year = w.name_year`
 	forgetName = `former_owner = NULL, former_key = NULL, former_year = NULL`
+	// hasFormerName is an SQL condition: the work w has the name for which the entry e waits.
+	hasFormerName = `e.former_owner = w.user_id AND substr(e.former_key, 1, 100) = substr(` + workKey + `, 1, 100) AND e.former_key = ` + workKey + `
+		AND (e.former_year IN (0, w.name_year) OR w.name_year = 0)`
 )
 
 // Merge gives a work the entries of a work that is merged into it.
@@ -55,19 +58,24 @@ func (t Table) KeepNames(works []int32) error {
 
 // Regrouped updates the entries after these files and works were grouped.
 func (t Table) Regrouped(files, works []int32) error {
+	if err := t.followTrash(files); err != nil {
+		return err
+	}
 	if used, err := t.Exists(`SELECT 1 FROM list_entries WHERE file_id IS NULL LIMIT 1`); err != nil || !used {
+		return err
+	}
+	if err := t.findVersions(works); err != nil {
 		return err
 	}
 	in, ofWork := t.Dialect.InList, ` FROM files f WHERE f.work_id = e.work_id AND `+t.Playable
 	if _, err := t.Exec(`UPDATE list_entries AS e SET work_id = w.id, `+forgetName+` FROM files f JOIN works w ON w.id = f.work_id
-		WHERE `+in("f.id", "$1")+` AND f.id = e.anchor_id AND `+t.Playable+` AND w.id <> coalesce(e.work_id, 0)
+		WHERE `+in("f.id", "$1")+` AND f.id = e.anchor_id AND e.file_id + 0 IS NULL AND `+t.Playable+` AND w.id <> coalesce(e.work_id, 0)
 		AND (e.former_key = `+workKey+` AND e.former_year = w.name_year OR NOT EXISTS (SELECT 1`+ofWork+`))`, sqldb.JSONList(files...)); err != nil {
 		return err
 	}
 	if _, err := t.Exec(`UPDATE list_entries AS e SET work_id = w.id, `+forgetName+` FROM works w
-		WHERE `+in("w.id", "$1")+` AND coalesce(e.work_id, e.anchor_id) IS NULL AND e.former_owner = w.user_id
-		AND substr(e.former_key, 1, 100) = substr(`+workKey+`, 1, 100) AND e.former_key = `+workKey+`
-		AND (e.former_year IN (0, w.name_year) OR w.name_year = 0)`, sqldb.JSONList(works...)); err != nil {
+		WHERE `+in("w.id", "$1")+` AND coalesce(e.work_id, e.anchor_id) IS NULL AND e.former_item IS NULL
+		AND `+hasFormerName, sqldb.JSONList(works...)); err != nil {
 		return err
 	}
 	_, err := t.Exec(`UPDATE list_entries AS e SET anchor_id = coalesce((SELECT min(f.id)`+ofWork+`), anchor_id)

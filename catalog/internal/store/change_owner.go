@@ -17,6 +17,11 @@ import (
 // The parameter kind is "file" or "folder".
 func (t *Tx) move(user, owner int32, kind string, ids []int32, update func() error) error {
 	change := func() error {
+		if kind == "file" {
+			if err := t.AgesOf(user).approve(ids); err != nil {
+				return err
+			}
+		}
 		if owner == user {
 			return update()
 		}

@@ -164,6 +164,12 @@ func (t *Tx) insertSegments(f teleplay.File) error {
 // reply of the bot that is about only one of these files. The rows in bot_inbox stay, because they record that the
 // bot has handled the messages.
 func (t *Tx) DeleteFileRows(user int32, ids []int32) error {
+	if err := t.AgesOf(user).Remember(ids); err != nil {
+		return err
+	}
+	if err := t.Entries().Outlive(ids); err != nil {
+		return err
+	}
 	fromFiles := ` FROM files WHERE user_id = $1 AND ` + t.DB.Dialect.InList("id", "$2")
 	if err := t.NoteKnownPosts(ids...); err != nil {
 		return err

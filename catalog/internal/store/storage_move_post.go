@@ -42,13 +42,13 @@ func (t *Tx) readdress(old posts.Address, s teleplay.Segment) error {
 	} else if taken {
 		return teleplay.Fail(teleplay.ErrConflict, "already_stored", "This post belongs to another file of the library.")
 	}
-	for _, statement := range []string{
-		`INSERT INTO left_posts (channel, message) VALUES ($1, $2) ON CONFLICT DO NOTHING`,
-		`UPDATE attached_posts SET number = 0 WHERE channel = $1 AND message = $2`, // changes of the old message no longer reach the file
-	} {
-		if _, err := t.Exec(statement, old.Channel, old.Message); err != nil {
-			return err
-		}
+	if _, err := t.Exec(`INSERT INTO left_posts (channel, message) VALUES ($1, $2) ON CONFLICT DO NOTHING`, old.Channel, old.Message); err != nil {
+		return err
+	}
+	// Changes of the old message no longer reach the file. If it was edited, it has a second file, which still follows it.
+	const release = `UPDATE attached_posts SET number = 0 WHERE channel = $1 AND message = $2 AND number = $3`
+	if _, err := t.Exec(release, old.Channel, old.Message, s.Message); err != nil {
+		return err
 	}
 	if _, err := t.Exec(`INSERT INTO post_addresses (number, tag, channel, message, document, attached) VALUES ($1, $2, $3, $4, $5, false)
 		ON CONFLICT (number) DO UPDATE SET channel = excluded.channel, message = excluded.message, document = excluded.document, attached = false`,

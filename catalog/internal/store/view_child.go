@@ -69,6 +69,17 @@ func (c *child) conditionFor(p Part) string {
 	return c.condition
 }
 
+// Forbids returns an SQL condition: the file f is not for this view's child, wherever it lies.
+func (v *View) Forbids() string {
+	switch {
+	case v.Child == nil:
+		return `false`
+	case v.Child.maxAge == nil:
+		return `f.unapproved`
+	}
+	return fmt.Sprintf(`(f.unapproved OR f.min_age > %d)`, *v.Child.maxAge)
+}
+
 // isWithin returns an SQL condition: the folder in a column is one of tops, or below one.
 func isWithin(column string, tops []int32) string {
 	if len(tops) == 0 {
@@ -130,6 +141,7 @@ func (v *View) hideEvents(t *Tx, events []teleplay.Event) (complete bool, err er
 // inFolders is the condition for the chosen folders, and within does what isWithin does. fileTreeUpdate.affectedFiles must
 // know each row that the result reads.
 func (c *child) childCondition(inFolders string, within func(column string, tops []int32) string) string {
+	inFolders = `(NOT f.unapproved AND ` + inFolders + `)`
 	if c.maxAge == nil {
 		return inFolders
 	}
@@ -138,6 +150,6 @@ func (c *child) childCondition(inFolders string, within func(column string, tops
 		awaitsAnswer = awaitsLookup(within("g.folder_id", c.lookedUp))
 	}
 	return fmt.Sprintf(`(f.role <> '' AND (f.age_basis <> '' AND f.min_age <= %[1]d OR coalesce(f.min_age, 0) <= %[1]d AND %[2]s)
-		AND (f.age_basis = 'person' OR NOT %[3]s AND (f.min_age IS NOT NULL OR NOT %[4]s AND NOT %[5]s AND NOT %[6]s)))`,
+		AND (f.age_basis = 'person' OR NOT %[3]s AND (f.min_age IS NOT NULL AND NOT f.age_inherited OR NOT %[4]s AND NOT %[5]s AND NOT %[6]s)))`,
 		*c.maxAge, inFolders, awaitsNFO(c.dialect), isDiscImage, awaitsVideo, awaitsAnswer)
 }

@@ -162,12 +162,25 @@ func (a FileAges) raiseVideos(ages map[int32]int) (raised []int32, err error) {
 		WHERE f.id = CAST(j.value ->> 0 AS INTEGER) AND f.age_basis <> 'person'`, string(text))
 }
 
+// IsStrayArtwork is an SQL condition: the file f is a picture from a channel, and has a higher age than all videos of its work. So it
+// was the poster of another film, whose post is gone. It is no picture of this work, and keeps its age.
+const IsStrayArtwork = `(f.role = 'artwork' AND f.was_attached AND f.min_age IS NOT NULL AND NOT EXISTS (SELECT 1 FROM files v
+	WHERE v.work_id = f.work_id AND v.role NOT IN ('subtitle', 'artwork', 'nfo', 'sound') AND v.min_age >= f.min_age))`
+
 // Choose gives the files of a work the age that it has just got, also if that is lower. If byPerson is false, that is the
 // age of its rating, and the files wait until the NFO files have rated them again. Files in the trash keep a higher age.
 func (a FileAges) Choose(work int32, byPerson bool) error {
-	const age = `min_age = (SELECT min_age FROM works WHERE id = $1)`
+	if err := a.forget(work); err != nil {
+		return err
+	}
+	stray, err := List(a.t, ScanID, `SELECT f.id FROM files f WHERE f.work_id = $1 AND `+IsStrayArtwork+`
+		AND f.min_age > (SELECT coalesce(min_age, -1) FROM works WHERE id = $1)`, work)
+	if err != nil {
+		return err
+	}
+	const age = `min_age = (SELECT min_age FROM works WHERE id = $1), age_inherited = false, unapproved = false`
 	if _, err := a.t.Exec(`UPDATE files SET `+age+`, age_basis = CASE WHEN $2 THEN 'person' ELSE '' END, nfo_read = nfo_read AND $2
-		WHERE work_id = $1 AND deleted_at IS NULL`, work, byPerson); err != nil {
+		WHERE work_id = $1 AND deleted_at IS NULL AND NOT (`+a.t.DB.Dialect.InList("id", "$3")+`)`, work, byPerson, sqldb.JSONList(stray...)); err != nil {
 		return err
 	}
 	if _, err := a.t.Exec(`UPDATE files SET `+age+` WHERE id IN (SELECT c.id FROM files v CROSS JOIN files c

@@ -20,6 +20,7 @@ type workJoiner struct {
 
 	works map[int32]*StoredWork
 	files map[int32]*workFile
+	named []int32 // the works that are new, or have got other names
 }
 
 // workFile is a file that has a work or the name of one.
@@ -40,7 +41,7 @@ type nameGroup struct {
 }
 
 func newWorkJoiner(t *Tx, owner int32, due []int32) *workJoiner {
-	j := &workJoiner{t, owner, map[int32]bool{}, map[int32]bool{}, map[int32]*StoredWork{}, map[int32]*workFile{}}
+	j := &workJoiner{t, owner, map[int32]bool{}, map[int32]bool{}, map[int32]*StoredWork{}, map[int32]*workFile{}, nil}
 	for _, id := range due {
 		j.changedWorks[id] = true
 	}

@@ -286,6 +286,12 @@ func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 	if err := j.t.UpdateRows(j.owner, changed, `UPDATE works SET details_due = details_due + 1, regroup_due = false`); err != nil {
 		return err
 	}
+	if err := j.t.AgesOf(j.owner).recall(j.named, slices.Sorted(maps.Keys(j.changedFiles))); err != nil {
+		return err
+	}
+	if err := j.t.AgesOf(j.owner).remember(empty, nil); err != nil {
+		return err
+	}
 	if err := j.t.Entries().KeepNames(empty); err != nil {
 		return err
 	}
@@ -317,6 +323,9 @@ func (j *workJoiner) writeWork(w *StoredWork, names map[works.Name]bool) error {
 	}
 	addFoundNames(names, next.matched)
 	keys := j.keysOf(names)
+	if n != w.Name || !slices.Equal(keys, w.keys) {
+		j.named = append(j.named, w.ID)
+	}
 	if slices.Equal(keys, w.keys) {
 		return nil
 	}

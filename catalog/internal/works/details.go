@@ -84,12 +84,13 @@ func taskFiles(t *store.Tx, owner, work int32) ([]details.File, error) {
 		var name string
 		p := &f.Place
 		err = s.Scan(&p.File, sqldb.AsJSON(&p.Work), &p.Role, (*sqldb.NullID)(&p.Of), &p.Label,
-			&p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen, &name)
+			&p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen, &f.WasAttached, &name)
 		readsAs = append(readsAs, name)
 		return f, err
 	}, `SELECT f.id, f.work_name, f.role, CASE WHEN f.`+store.IsCompanionRole+` THEN f.companion_of END,
-		f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
-		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person', f.reads_as FROM files f JOIN users u ON u.id = f.user_id `+ofWork, work)
+		CASE WHEN `+store.IsStrayArtwork+` THEN 'other' ELSE f.label END, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
+		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person', f.was_attached, f.reads_as
+		FROM files f JOIN users u ON u.id = f.user_id `+ofWork, work)
 	if err != nil {
 		return nil, err
 	}
@@ -124,6 +125,7 @@ func taskFiles(t *store.Tx, owner, work int32) ([]details.File, error) {
 }
 
 // Picture returns a picture of a work that the user sees. For the picture of an episode, the user must see its file.
+// A picture from a file has the age of that file.
 func (d Details) Picture(ctx context.Context, user, work int32, name string) (picture teleplay.Thumb, err error) {
 	err = d.DB.Read(ctx, "read a picture of a work", func(t *store.Tx) error {
 		v, err := t.View(user)
@@ -145,7 +147,9 @@ func (d Details) Picture(ctx context.Context, user, work int32, name string) (pi
 		}
 		err = sql.ErrNoRows
 		if sees && !private[work] {
-			err = t.Row(`SELECT etag, bytes FROM work_pictures WHERE work_id = $1 AND name = $2`, work, name).Scan(&picture.ETag, &picture.Bytes)
+			err = t.Row(`SELECT etag, bytes FROM work_pictures p WHERE work_id = $1 AND name = $2 AND NOT EXISTS (
+				SELECT 1 FROM files f WHERE f.id = CAST(CASE WHEN p.origin LIKE 'file:%' THEN substr(p.origin, 6) END AS INTEGER)
+				AND `+v.Forbids()+`)`, work, name).Scan(&picture.ETag, &picture.Bytes)
 		}
 		return sqldb.MapNoRows(err, "There is no such picture.")
 	})

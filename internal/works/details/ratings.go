@@ -13,7 +13,7 @@ import (
 // Files join a work by their names, and two films can have the same name. So a rating has two ranges. It counts
 // against every video that it may be meant for. It describes only those that it is certainly meant for, and only
 // these are shown to a child outside the child's folders. It describes no attached file, because each administrator of
-// its channel can post any video under any title.
+// its channel can post any video under any title. That stays so when the file moves to the storage channel.
 
 // adultAge is the age of a provider's rating that no table knows.
 const adultAge = 18
@@ -219,7 +219,7 @@ func (r *rater) ages(read map[int32]bool) Ages {
 			r.own[v.ID] = stricter(r.own[v.ID], stricter(r.general[v.ID], r.whole.age))
 			ofUnit[v.Unit] = stricter(ofUnit[v.Unit], r.general[v.ID])
 		}
-		if v.Address.Attached && !v.AgeChosen {
+		if v.WasAttached && !v.AgeChosen {
 			delete(r.described, v.ID) // its companions follow it
 		}
 	}
@@ -236,7 +236,7 @@ func (r *rater) ages(read map[int32]bool) Ages {
 	}
 	r.describeCompanions()
 	for _, f := range r.task.Files {
-		if r.described[f.ID] && !f.Address.Attached {
+		if r.described[f.ID] && !f.WasAttached {
 			a.Described = append(a.Described, f.ID)
 		}
 	}

@@ -42,6 +42,8 @@ type File struct {
 	Guessed   bool    // true = it has the year of Place.Work only from a file beside it
 	MayLookUp bool    // true = the owner allows a look-up of this file's own name
 	AgeChosen bool    // true = a person has set its age
+
+	WasAttached bool // true = it came from a person's post, even if it is a stored file by now
 }
 
 // Memo has the worker's earlier results for a work, so that it downloads nothing twice. The catalog stores it as JSON.
