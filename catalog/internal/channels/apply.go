@@ -36,9 +36,9 @@ type writer struct {
 	t              *store.Tx
 	channel        channel
 	rows           map[int32]postRow // by message id
-	present        map[int32]int32   // see presentPosts
+	histories      map[int32]history // by message id, as they were before the batch
 	added, changed []int32           // ids of files
-	adopted        []int32           // message ids of the present posts that are new to the channel
+	adopted        []int32           // message ids of the posts whose files the library had before their first scan
 }
 
 func (w *writer) apply(b attach.Batch) error {
@@ -47,7 +47,10 @@ func (w *writer) apply(b attach.Batch) error {
 		return err
 	}
 	w.rows = maps.Clone(old)
-	if w.present, err = presentPosts(w.t, w.channel, idsOf(b.Posts)); err != nil {
+	if w.histories, err = readHistories(w.t, w.channel.TelegramID, slices.Concat(idsOf(b.Posts), b.Deleted)); err != nil {
+		return err
+	}
+	if err := w.markMissing(b.Deleted, nil); err != nil { // first, so that no new piece is joined with a deleted one
 		return err
 	}
 	for _, p := range b.Posts {
@@ -69,7 +72,10 @@ func (w *writer) apply(b attach.Batch) error {
 	if err := writeRows(w.t, w.channel.TelegramID, old, w.rows); err != nil {
 		return err
 	}
-	if err := w.markMissing(b); err != nil {
+	if err := w.markMissing(idsOf(b.Posts), b.Posts); err != nil {
+		return err
+	}
+	if err := w.fillGaps(); err != nil {
 		return err
 	}
 	if err := w.moveRecovered(); err != nil {
@@ -106,37 +112,47 @@ func idsOf(posts []attach.Post) (ids []int32) {
 
 // storePost adds or changes the file of a post, and returns the post's new row.
 func (w *writer) storePost(p attach.Post, row postRow) (_ postRow, err error) {
-	before := row.content
+	before, h := row, w.histories[p.Message]
 	if row.content, err = contentOf(p.Update); err != nil || p.File == nil {
 		return row, err
 	}
-	if !row.number.Valid {
-		number, isPresent := w.present[p.Message]
-		row.number, row.name = sql.NullInt32{Int32: number, Valid: true}, store.SanitizeName(p.File.File.Name)
-		if !isPresent {
-			row.readsAs = p.File.ReadsAs
-			row.number.Int32, err = w.addFile(p)
-			return row, err
+	now, isKnown := h.withDocument(p.File.Document)
+	if row.number.Int32 == 0 {
+		if row.number.Valid && before.document() == p.File.Document {
+			return row, nil
+		}
+		row.number.Valid, row.name = true, store.SanitizeName(p.File.File.Name)
+		hasMoved := h.left && !isKnown && before.document() == 0 // only an edit shows that the document is not the one that has moved
+		if h.stored || hasMoved || now.owner != 0 && now.owner != w.channel.User {
+			return row, nil // somebody else's file does not become the channel's, because detaching would remove it
+		}
+		if row.number.Int32 = h.adoptable(w.channel.User, now); row.number.Int32 == 0 {
+			return w.addFile(p, row)
 		}
 		w.adopted = append(w.adopted, p.Message)
 	}
-	if row.content != before {
-		if row.number.Int32, err = w.replaceFile(p, row.number.Int32); err != nil {
-			return row, err
-		}
+	if row.number.Int32 != now.number {
+		return w.edit(p, row, now)
 	}
 	return w.rename(p, row)
 }
 
-// markMissing marks the files whose posts are gone or have no file any more, and takes the mark from the others.
-func (w *writer) markMissing(b attach.Batch) error {
+// markMissing marks each file of the posts with these ids whose document is not among the posts, and takes the mark from the others.
+func (w *writer) markMissing(ids []int32, posts []attach.Post) error {
 	var numbers []int32
-	for _, id := range slices.Concat(idsOf(b.Posts), b.Deleted) {
-		numbers = append(numbers, w.rows[id].number.Int32)
+	for _, id := range ids {
+		for _, v := range w.histories[id].versions {
+			numbers = append(numbers, v.number)
+		}
+	}
+	if len(numbers) == 0 {
+		return nil
 	}
 	var found []teleplay.Post
-	for i, p := range b.Posts {
-		found = append(found, teleplay.Post{Update: teleplay.Update{Message: numbers[i], Media: p.Media}})
+	for _, p := range posts {
+		for _, v := range w.histories[p.Message].versions {
+			found = append(found, teleplay.Post{Update: teleplay.Update{Message: v.number, Media: p.Media}})
+		}
 	}
 	return tasks.MarkMissing(w.t, found, w.t.DB.Dialect.InList("channel_message_id", "$1"), sqldb.JSONList(numbers...))
 }

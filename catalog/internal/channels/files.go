@@ -3,14 +3,12 @@ package channels
 import (
 	"database/sql"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
-	"github.com/teleplay/teleplay/catalog/internal/tasks"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
 	"github.com/teleplay/teleplay/internal/posts"
@@ -22,26 +20,32 @@ func (w *writer) segmentOf(p attach.Post) (teleplay.Segment, error) {
 	return s, err
 }
 
-// addFile adds the file of a post to the channel's folder, and returns the post's number. The file counts as
-// sent by the person who has attached the channel, and as added when it was posted.
-func (w *writer) addFile(p attach.Post) (int32, error) {
+// addFile adds the file of a post to the channel's folder, and returns the post's new row. The file counts as sent by
+// the person who has attached the channel, and as added when it was posted. It has the age of the post's earlier files.
+func (w *writer) addFile(p attach.Post, row postRow) (postRow, error) {
+	row.number.Int32, row.name, row.readsAs = 0, store.SanitizeName(p.File.File.Name), p.File.ReadsAs
 	segment, err := w.segmentOf(p)
 	if err != nil {
-		return 0, err
+		return row, err
 	}
 	u := *p.File
 	u.Chat = w.channel.Person
 	f := store.SanitizeFile(u.File).WithSegments([]teleplay.Segment{segment})
 	f.User, f.Folder, f.Created, f.Updated = w.channel.owner, w.channel.Folder, f.Date, w.t.Now
 	if f.ID, err = w.t.NewID("files"); err != nil {
-		return 0, err
+		return row, err
 	}
 	if added, err := w.t.InsertFile(f, u); err != nil || !added {
-		return 0, err
+		return row, err
+	}
+	if age := w.histories[p.Message].age; age.Valid {
+		if _, err := w.t.Exec(`UPDATE files SET min_age = $2, age_inherited = true WHERE id = $1`, f.ID, age); err != nil {
+			return row, err
+		}
 	}
 	f, err = chat.AddPiece(w.t, f, u)
-	w.added = append(w.added, f.ID)
-	return segment.Message, err
+	w.added, row.number.Int32 = append(w.added, f.ID), segment.Message
+	return row, err
 }
 
 // fileWith returns the file that has a post, whoever owns it, also in the trash. Its ID is 0 if there is none.
@@ -53,8 +57,8 @@ func (w *writer) fileWith(number int32) (teleplay.File, error) {
 	return f, err
 }
 
-// rename gives a file what its post says now, unless a person has renamed it, and returns the post's new row.
-// A joined file keeps its name, and reads as its first piece.
+// rename gives a file what its post says now, and returns the post's new row. A file that a person has renamed, or that is
+// out of the channel's reach, stays as it is. A joined file keeps its name, and reads as its first piece.
 func (w *writer) rename(p attach.Post, row postRow) (postRow, error) {
 	name, readsAs := store.SanitizeName(p.File.File.Name), p.File.ReadsAs
 	if row.number.Int32 == 0 || name == row.name && readsAs == row.readsAs {
@@ -63,6 +67,9 @@ func (w *writer) rename(p attach.Post, row postRow) (postRow, error) {
 	row.name, row.readsAs = name, readsAs
 	f, err := w.fileWith(row.number.Int32)
 	if err != nil || f.Message != row.number.Int32 {
+		return row, err
+	}
+	if reaches, err := w.reaches(f); err != nil || !reaches {
 		return row, err
 	}
 	if f.Segments != nil {
@@ -82,46 +89,11 @@ func (w *writer) rename(p attach.Post, row postRow) (postRow, error) {
 	return row, err
 }
 
-// replaceFile gives the file with a number the document that its post has now, and returns the post's new number.
-func (w *writer) replaceFile(p attach.Post, number int32) (int32, error) {
-	f, err := w.fileWith(number)
-	if err != nil || f.ID == 0 {
-		return number, err
-	}
-	segment, err := w.segmentOf(p)
-	if err != nil || segment.Message == number {
-		return number, err
-	}
-	segments := slices.Clone(f.Posts())
-	segments[slices.IndexFunc(segments, func(s teleplay.Segment) bool { return s.Message == number })] = segment
-	missing, err := store.List(w.t, store.ScanID, `SELECT channel_message_id FROM segments WHERE file_id = $1 AND missing`, f.ID)
-	if err != nil {
-		return number, err
-	}
-	if err := w.t.SetPosts(f.User, f.ID, segments); errors.Is(err, teleplay.ErrInvalid) || errors.Is(err, teleplay.ErrConflict) {
-		return number, nil // the file cannot have this document, so it becomes missing
-	} else if err != nil {
-		return number, err
-	}
-	if err := tasks.MarkMissing(w.t, nil, w.t.DB.Dialect.InList("channel_message_id", "$1"), sqldb.JSONList(missing...)); err != nil {
-		return number, err
-	}
-	u := *p.File
-	if f.Segments != nil { // a piece says nothing about the whole
-		u = teleplay.Upload{File: teleplay.File{MIME: f.MIME, Kind: f.Kind}, DC: u.DC}
-	}
-	w.changed = append(w.changed, f.ID)
-	return segment.Message, replaceDetails(w.t, f, u)
-}
-
 // replaceDetails forgets all that was known about the former bytes of a file. Its date changes, because clients
 // use it to continue a download. Updated stays, because it decides which of two equal names has the plain path.
 func replaceDetails(t *store.Tx, f teleplay.File, u teleplay.Upload) error {
 	readsAs, err := t.ReadName(f)
 	if err != nil {
-		return err
-	}
-	if err := t.AgesOf(f.User).Close([]int32{f.ID}); err != nil {
 		return err
 	}
 	to := store.SanitizeFile(u.File)

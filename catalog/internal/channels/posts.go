@@ -103,24 +103,11 @@ func writeRows(t *store.Tx, channel int64, old, rows map[int32]postRow) error {
 		SET content = excluded.content, number = excluded.number, name = excluded.name, reads_as = excluded.reads_as`)
 }
 
-// presentPosts returns the value of attached_posts.number for those of the posts that the library has without a scan.
-// In a storage channel, these are stored files, queued deletions, moved posts, and attached files that a restore has made. The
-// last become the channel's files only if they belong to the person who has attached it, because detaching removes them.
-func presentPosts(t *store.Tx, c channel, ids []int32) (map[int32]int32, error) {
-	inList := func(column string) string { return t.DB.Dialect.InList(column, "$2") }
-	numbers := map[int32]int32{}
-	_, err := store.List(t, func(s store.Scanner) (id int32, err error) {
-		var number int32
-		err = s.Scan(&id, &number)
-		numbers[id] = number
-		return id, err
-	}, `SELECT message, CASE WHEN attached AND owner_id = $3 THEN number ELSE 0 END FROM (SELECT a.*, coalesce(
-				(SELECT user_id FROM files WHERE channel_message_id = a.number),
-				(SELECT f.user_id FROM segments s JOIN files f ON f.id = s.file_id WHERE s.channel_message_id = a.number)) AS owner_id
-			FROM post_addresses a WHERE a.channel = $1 AND `+inList("a.message")+`) addressed WHERE owner_id IS NOT NULL OR NOT attached
-		UNION ALL SELECT message, 0 FROM channel_deletes WHERE $1 = `+store.CurrentChannel+` AND `+inList("message")+`
-		UNION ALL SELECT message, 0 FROM left_posts WHERE channel = $1 AND `+inList("message")+`
-		UNION ALL SELECT channel_message_id, 0 FROM (`+store.PostsWhere(inList("channel_message_id"))+`) posts WHERE $1 = `+store.FirstChannel,
-		c.TelegramID, sqldb.JSONList(ids...), c.User)
-	return numbers, err
+// document returns the id of the post's document; 0 = it has none.
+func (r postRow) document() int64 {
+	var c content
+	if json.Unmarshal([]byte(r.content.String), &c) != nil || c.Media == nil {
+		return 0
+	}
+	return c.Media.Document
 }

@@ -1,0 +1,205 @@
+package catalog_test
+
+import (
+	"testing"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+)
+
+func TestEditsOfPosts(t *testing.T) {
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
+		"links": testEditEndsLinks, "kept": testEditOfKeptFile, "sent again": testEditOfSentFile, "ended share": testEditAfterShare,
+		"wrong pieces": testEditToWrongPiece, "pieces again": testPiecesPostedAgain, "kept pieces": testEditOfKeptPiece,
+		"attached again": testLastCopiesAreAdopted,
+	})
+}
+
+// postOfDocument is channelPost for another document with the same size.
+func postOfDocument(id int32, name string, size, document int64) attach.Post {
+	p := channelPost(id, name, size)
+	p.Media.Document, p.File.Document = document, document
+	return p
+}
+
+// wantSame checks that a file still has its name and its bytes.
+func (c testChannel) wantSame(f teleplay.File, missing bool) {
+	c.t.Helper()
+	got := must(c.tc.File(c.t.Context(), f.User, f.ID))(c.t)
+	equal(c.t, []any{got.Name, got.Posts(), !got.Missing.IsZero()}, []any{f.Name, f.Posts(), missing})
+}
+
+// moveToStorage gives a file a post of the bot.
+func (c testChannel) moveToStorage(f teleplay.File, message int32) {
+	ok(c.t, c.tc.Bind(c.t.Context(), 7, -1001700000001, nil))
+	ok(c.t, c.part.DB.Write(c.t.Context(), "move", func(t *store.Tx) error { return t.MovePost(f.Message, message, f.Document) }))
+}
+
+func testEditEndsLinks(t *testing.T, tc *testCatalog) {
+	ctx, c := t.Context(), tc.attachChannel(t)
+	c.post(channelPost(1, "Tide (2020).mkv", 5))
+	f := c.want("Tide (2020).mkv")[0]
+	must(tc.AddLink(ctx, tc.link("link", tc.a, f.ID, 0)))(t)
+	must(tc.ShareFile(ctx, tc.link("shared", tc.a, f.ID, 0), false))(t)
+	must(tc.SaveProgress(ctx, tc.a, f.ID, teleplay.ProgressUpdate{Position: 600, Duration: 6000}))(t)
+	c.post(channelPost(1, "Tide (2021).mkv", 5))
+	equal(t, len(must(tc.Links(ctx, tc.a))(t)), 2)
+
+	c.post(channelPost(1, "Gale (2006).mkv", 7))
+	equal(t, c.want("Gale (2006).mkv")[0].ID, f.ID)
+	equal(t, tc.viewOfWork(t, f).Title, "Gale")
+	equal(t, tc.storedNumber(t, `SELECT file_id FROM watch_progress WHERE position = 600`), f.ID)
+	equal(t, len(must(tc.Links(ctx, tc.a))(t)), 0)
+}
+
+func testEditOfKeptFile(t *testing.T, tc *testCatalog) {
+	ctx, c := t.Context(), tc.attachChannel(t)
+	film, tax := channelPost(1, "Wedding.mp4", 5), channelPost(1, "Tax.pdf", 7)
+	c.post(film)
+	f := c.want("Wedding.mp4")[0]
+	tc.keep(t, tc.a, athome.Target{File: f.ID})
+	must(tc.AddLink(ctx, tc.link("link", tc.a, f.ID, 0)))(t)
+	c.post(tax)
+	equal(t, must(tc.Link(ctx, []byte("link")))(t).File, f.ID)
+	for _, before := range []func(){
+		func() {},
+		func() { c.post(channelPost(1, "Tax.pdf", 8)) },
+		func() { tc.restoreItself(t); c.part = tc.Parts().Channels },
+		func() { c.detach(); c = tc.attachChannel(t) },
+	} {
+		before()
+		c.post(tax)
+		equal(t, c.want("Tax.pdf", "Wedding.mp4")[0].Size, int64(7))
+		c.wantSame(f, true)
+	}
+	c.post(film)
+	c.want("Wedding.mp4")
+	c.wantSame(f, false)
+}
+
+// The post of a file that was sent to the storage channel still has its second file, or gets one.
+func testEditOfSentFile(t *testing.T, tc *testCatalog) {
+	c := tc.attachChannel(t)
+	c.post(channelPost(1, "a", 5), channelPost(2, "b", 6), channelPost(3, "c", 7))
+	files := c.want("a", "b", "c")
+	tc.keep(t, tc.a, athome.Target{File: files[0].ID})
+	c.post(channelPost(1, "second", 8))
+	for i, f := range files {
+		c.moveToStorage(f, int32(i+1))
+	}
+	for range 2 {
+		c.post(channelPost(1, "x", 9), channelPost(2, "y", 10), channelPost(3, "c", 7))
+		c.want("a", "b", "c", "x", "y")
+		c.detach()
+		c.want("a", "b", "c")
+		c = tc.attachChannel(t)
+	}
+}
+
+func testEditAfterShare(t *testing.T, tc *testCatalog) {
+	c, shared := tc.attachChannel(t), tc.folder(t, tc.b, "Family", 0)
+	c.post(channelPost(1, "Toon.mkv", 5))
+	tc.share(t, tc.b, shared, teleplay.Share{CanAdd: true})
+	given := must(tc.ChangeFile(t.Context(), tc.a, c.want("Toon.mkv")[0].ID, teleplay.FileChange{Folder: &shared}))(t)
+	tc.share(t, tc.b, shared)
+	c.post(channelPost(1, "Rude.mkv", 5))
+	c.wantSame(given, false)
+	c.post(channelPost(1, "Gore.mkv", 6))
+	c.wantSame(given, true)
+	equal(t, c.want("Gore.mkv")[0].Folder, c.Folder)
+	c.post(channelPost(1, "Toon.mkv", 5))
+	c.wantSame(given, false)
+	c.want()
+}
+
+func (c testChannel) postPieces() teleplay.File {
+	c.t.Helper()
+	c.post(postOfDocument(1, "a.mkv.001", 9000, 1), postOfDocument(2, "a.mkv.002", 9000, 2), postOfDocument(3, "a.mkv.003", 500, 3))
+	return c.want("a.mkv")[0]
+}
+
+func testEditToWrongPiece(t *testing.T, tc *testCatalog) {
+	c := tc.attachChannel(t)
+	f := c.postPieces()
+	for _, p := range []attach.Post{
+		channelPost(2, "readme.txt", 7), channelPost(2, "b.mkv.002", 9000), channelPost(2, "a.mkv.002", 8000),
+		channelPost(1, "a.mkv.002", 9000), channelPost(3, "a.mkv.003", 9000), channelPost(3, "a.mkv.004", 500),
+	} {
+		c.post(p)
+		c.post(p)
+		c.want("a.mkv", p.Media.FileName)
+		c.wantSame(f, true)
+		c.postPieces()
+		c.wantSame(f, false)
+	}
+	c.post(channelPost(2, "readme.txt", 7))
+	c.post(postOfDocument(2, "a.mkv.002", 9000, 22))
+	got := c.want("a.mkv")[0]
+	equal(t, []any{got.ID, got.Segments[1].Document, got.Missing.IsZero()}, []any{f.ID, int64(22), true})
+}
+
+func testPiecesPostedAgain(t *testing.T, tc *testCatalog) {
+	ctx, c := t.Context(), tc.attachChannel(t)
+	f := c.postPieces()
+	must(tc.AddLink(ctx, tc.link("link", tc.a, f.ID, 0)))(t)
+	wantWhole := func(links int, messages ...int32) {
+		t.Helper()
+		f = must(tc.File(ctx, tc.a, f.ID))(t)
+		c.want("a.mkv")
+		equal(t, []any{f.Missing.IsZero(), len(must(tc.Links(ctx, tc.a))(t))}, []any{true, links})
+		for i, s := range f.Segments {
+			equal(t, s.Address.Message, messages[i])
+		}
+	}
+	c.post(postOfDocument(4, "a.mkv.002", 9000, 2))
+	c.apply(attach.Batch{Deleted: []int32{2}})
+	wantWhole(1, 1, 4, 3)
+
+	c.apply(attach.Batch{Deleted: []int32{1, 3}, Posts: []attach.Post{postOfDocument(5, "a.mkv.003", 500, 33)}})
+	c.wantSame(f, true)
+	c.post(postOfDocument(6, "a.mkv.001", 9000, 11))
+	wantWhole(0, 6, 4, 5)
+
+	// The pieces of another film with this name stay together.
+	c.apply(attach.Batch{Deleted: []int32{4}})
+	c.post(postOfDocument(7, "a.mkv.001", 9000, 7))
+	c.post(postOfDocument(8, "a.mkv.002", 9000, 8))
+	c.post(postOfDocument(9, "a.mkv.003", 400, 9))
+	c.want("a.mkv", "a.mkv")
+	c.wantSame(f, true)
+}
+
+func testEditOfKeptPiece(t *testing.T, tc *testCatalog) {
+	c := tc.attachChannel(t)
+	f := c.postPieces()
+	tc.keep(t, tc.a, athome.Target{File: f.ID})
+	c.post(postOfDocument(2, "a.mkv.002", 9000, 22))
+	c.want("a.mkv", "a.mkv.002")
+	c.wantSame(f, true)
+	c.postPieces()
+	c.wantSame(f, false)
+}
+
+// Telegram confirms no post here, so all kept files outlast the detaching. One post is edited before the channel is attached again.
+func testLastCopiesAreAdopted(t *testing.T, tc *testCatalog) {
+	c := tc.attachChannel(t)
+	c.postPieces()
+	c.post(channelPost(4, "edited", 5), channelPost(5, "same", 6))
+	files := c.want("a.mkv", "edited", "same")
+	for _, f := range files {
+		tc.keep(t, tc.a, athome.Target{File: f.ID})
+	}
+	c.detach()
+	for _, f := range files {
+		c.wantSame(f, true)
+	}
+	c = tc.attachChannel(t)
+	c.post(postOfDocument(1, "a.mkv.001", 9000, 1))
+	c.post(postOfDocument(2, "a.mkv.002", 9000, 2), postOfDocument(3, "a.mkv.003", 500, 3), channelPost(4, "new", 7), channelPost(5, "same", 6))
+	equal(t, c.want("a.mkv", "edited", "new", "same")[3].Folder, c.Folder)
+	for _, f := range files {
+		c.wantSame(f, f.Name == "edited")
+	}
+}
