@@ -5,10 +5,13 @@ import (
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
+	"fmt"
 	"io/fs"
 	"net/http"
 	"strings"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // testUpgradeWithAttachedFiles asks a follower that knows no addresses for attached files in each way. It has a bot and owns
@@ -70,4 +73,39 @@ func testUpgradeWithAttachedFiles(t *testing.T, old release) {
 	s.setTelegram(false)
 	s.playAt(older.url, stored)
 	s.playAt(older.url, syntheticFilm{s.files["single.mkv"], 101, episodeSize})
+}
+
+// testUpgradeWithALostChannel upgrades only the leader, after a kept film has lost its attached channel.
+func testUpgradeWithALostChannel(t *testing.T, old release) {
+	s := newHomeSite(t, old.instead(), 1)
+	older, current := s.join(old.instead()), s.join(":")
+	s.waitOwners(3)
+	channel := newScannedChannel(s.fixture, "Films")
+	channel.post(false, episodePost("Single.mkv", 101))
+	channel.attach()
+	channel.waitFor("ready", 1)
+	kept := syntheticFilm{channel.fileIDs()[0], 101, episodeSize}
+	s.call(http.MethodPost, "/api/keeps", map[string]any{"file_id": json.Number(kept.id)}, nil)
+	s.waitStored(episodeSize)
+	s.playAt(current.url, s.sendVideo("Before.mkv", episodeSize))
+	channel.setBot(map[string]any{"role": "none"})
+	channel.waitFor("no_access", 1)
+
+	s.node.stop()
+	s.before = ":"
+	s.startLeader()
+	s.waitOwners(3)
+	waitLastCopies := func(want int) {
+		wait.Until(t, fmt.Sprint("the library has ", want, " last copies"), func() bool {
+			var copies struct{ Files int }
+			s.call(http.MethodGet, "/api/last-copies", nil, &copies)
+			return copies.Files == want
+		})
+	}
+	s.waitStored(episodeSize)
+	waitLastCopies(1)
+	s.call(http.MethodPost, "/api/last-copies/send", nil, nil)
+	waitLastCopies(0)
+	s.playAt(older.url, kept)
+	s.playAt(older.url, s.sendVideo("After.mkv", episodeSize))
 }

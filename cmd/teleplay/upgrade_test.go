@@ -24,19 +24,20 @@ var (
 	firstRelease  = release{commit: "22dfa0131f3aad054ca8fa716e5b6f318b5952ea", schema: 9}
 	secondRelease = release{commit: "a36416a53332c65d7c46035c3bae849899ddcdb8", schema: 14}
 	thirdRelease  = release{commit: "19e464d5bc0225090c792d6ba95cea2b671e744d", schema: 36}
+	fourthRelease = release{commit: "60cee5311878a4b6675fa1f45baef2d792e7ea33", schema: 61}
 )
 
 // TestUpgrade builds the releases, and upgrades their nodes to the current version. Only "make soak" builds the first one.
 func TestUpgrade(t *testing.T) {
 	needs.Processes(t)
 	t.Parallel()
-	releases := []release{thirdRelease, secondRelease}
+	releases := []release{fourthRelease, thirdRelease, secondRelease}
 	if needs.LongVariant() {
 		releases = append(releases, firstRelease)
 	}
 	for _, old := range releases {
 		tests := map[string]func(*testing.T, release){"SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL}
-		if old != thirdRelease { // these tests are about nodes that lack its features
+		if old.schema < thirdRelease.schema { // these tests are about nodes that lack its features
 			tests["node by node"] = testUpgradeOfACluster
 			tests["changed posts"] = testUpgradeWithChangedPosts
 			tests["segments"] = testUpgradeWithSegments
@@ -45,6 +46,9 @@ func TestUpgrade(t *testing.T) {
 		}
 		if old != firstRelease { // it made no backups, and took no uploads
 			tests["backup"] = testRestoreOfAReleasedBackup
+		}
+		if old == fourthRelease {
+			tests["last copies"] = testUpgradeWithALostChannel
 		}
 		if old == thirdRelease {
 			tests["attached files"] = testUpgradeWithAttachedFiles

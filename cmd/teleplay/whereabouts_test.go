@@ -15,10 +15,8 @@ import (
 func TestLastCopiesOfADeletedChannelBecomeStoredFiles(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		const kept, cached, nowhere, other = 1<<20 + 1, 1<<20 + 2, 3, 12 << 20
+		const kept, cached, nowhere, other = 1<<20 + 1, 1<<20 + 2, 3, 70 << 20
 		n := newRepostingNode(t)
-		n.stop()
-		n.start("CACHE_DISK_SIZE=8MiB")
 		var channel struct {
 			ID   int64
 			Peer int64 `json:"peer_id"`
