@@ -50,6 +50,9 @@ func (c *lossyChannel) confirm(_ context.Context, keys []posts.Key) (_ []posts.K
 		if err = c.outage; err == nil && slices.ContainsFunc(c.unnoticed, func(f teleplay.File) bool { return slices.Contains(keys, firstPost(f)) }) {
 			c.others, c.unnoticed, err = c.unnoticed, nil, teleplay.ErrUnavailable
 		}
+		for _, f := range slices.Concat(c.kept, c.others) {
+			keys = slices.DeleteFunc(keys, func(post posts.Key) bool { return post == firstPost(f) })
+		}
 	})
 	return keys, err
 }
