@@ -25,7 +25,7 @@ const (
 
 // ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary,
 // TestSearchAnswersWithWorks, TestKeepEpisodesInTheChat and TestAppLoginButtons check who can use them. Package follow decides who may attach a channel.
-var ownTestButtons = []string{"attach", "totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries", "loginapp", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile"}
+var ownTestButtons = []string{"attach", "sendcopies", "totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries", "loginapp", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile"}
 
 type ownedObjects struct {
 	file, folder, message, code, session, trashedFile, trashedFolder, keep int32
@@ -155,7 +155,7 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 			return s
 		}
 		words := slices.DeleteFunc(slices.Sorted(maps.Keys(bot.Buttons())), func(word string) bool {
-			return slices.Contains(adminButtons, word) || slices.Contains(ownTestButtons, word)
+			return slices.Contains(adminButtons, word) || slices.Contains(moveButtons, word) || slices.Contains(ownTestButtons, word)
 		})
 		before := h.snapshot(ann)
 		for _, word := range words {

@@ -56,7 +56,8 @@ var buttons = map[string][]string{
 	"savelist":         {"page"},
 	"saveto":           {"folder"},
 
-	"attach": {"digits", "digits"}, // see attachButton
+	"attach":     {"digits", "digits"}, // see channelData
+	"sendcopies": nil,
 
 	"sendwork":  {"id"},
 	"episodes":  {"id", "page"},
@@ -88,6 +89,9 @@ var buttons = map[string][]string{
 	"logout_all_cancel":    nil,
 
 	// Only administrators can use these buttons.
+	"newchannels":  nil,
+	"previewmove":  {"digits", "digits"},
+	"movelibrary":  {"digits", "digits"},
 	"people":       {"page"},
 	"person":       {"request"},
 	"joinyes":      {"request"},
@@ -144,6 +148,10 @@ func (b *Bot) runButton(ctx context.Context, user viewer, word string, n []int32
 		return b.runWorkButton(ctx, user, word, n)
 	case "attach":
 		return b.attachChannel(ctx, user, channelOfButton(n))
+	case "sendcopies":
+		return b.sendLastCopies(ctx, user)
+	case "newchannels", "previewmove", "movelibrary":
+		return b.runMoveButton(ctx, user, word, n)
 	case "emptytrash":
 		return b.askEmptyTrash(ctx, user)
 	case "confirmemptytrash":

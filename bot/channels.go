@@ -29,6 +29,9 @@ func (b *Bot) offerChannel(ctx context.Context, person teleplay.Person, c attach
 	if _, err := b.readJoinRequests(ctx); err != nil || !b.isAllowed(person) || !b.channelOffers.add(person.ID) {
 		return err
 	}
+	if b.mayMove(ctx, person.ID) {
+		return b.o.AddNotice(ctx, person.ID, b.previewMove(ctx, person.ID, c.TelegramID))
+	}
 	l := b.languages.of(ctx, person)
 	m := formatted(l.T("You have added me to the channel {title}. Attach it to your library? It becomes a folder with all its files, and follows new posts. "+
 		"Nothing is copied, and I never write or delete there.", texts.Values{"title": asCode(c.Title)}))
@@ -40,7 +43,11 @@ func (b *Bot) offerChannel(ctx context.Context, person teleplay.Person, c attach
 const nineDigits = 1_000_000_000
 
 func attachButton(l *texts.Language, text string, channel int64) teleplay.Button {
-	return teleplay.Button{Text: shortLabel(l, text), Data: fmt.Sprintf("attach:%d:%d", -channel/nineDigits, -channel%nineDigits)}
+	return teleplay.Button{Text: shortLabel(l, text), Data: channelData("attach", channel)}
+}
+
+func channelData(word string, channel int64) string {
+	return word + fmt.Sprintf(":%d:%d", -channel/nineDigits, -channel%nineDigits)
 }
 
 func channelOfButton(n []int32) int64 { return -(int64(n[0])*nineDigits + int64(n[1])) }
@@ -120,6 +127,9 @@ func channelState(l *texts.Language, c attach.Channel) string {
 		return l.Plural(c.Files, "Reading its posts: {percent} %, {count} file so far.", "Reading its posts: {percent} %, {count} files so far.",
 			texts.Values{"percent": min(100*int64(c.Scanned)/int64(max(c.ScanEnd, 1)), 99)})
 	case attach.NoAccess:
+		if c.Loss.Cause == attach.Blocked {
+			return l.T("Telegram has blocked this channel.")
+		}
 		return l.Plural(c.Files,
 			"I'm no longer in this channel. Add me again to play its {count} file.",
 			"I'm no longer in this channel. Add me again to play its {count} files.")

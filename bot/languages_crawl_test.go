@@ -162,6 +162,7 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps(), Whereabouts: h.db.Parts().Whereabouts, Planner: roomyPlanner{}})
 		o.Allowed, o.WebBase, o.Postponed, o.EmptyTrash = []int64{bob, ann}, "http://localhost", h.db, h.db.EmptyTrash
 		o.Parts.Channels, o.Parts.ChannelMessages = channels, &botparts.ChannelMessages{}
+		o.Parts.Rescue = &testRescue{}
 		user := h.setTelegramLanguage(ann, textstest.Tag)
 		h.addFolder(bob, "Общая", teleplay.Share{Member: user.ID})
 		h.run()
@@ -171,9 +172,12 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		c.crawlChannels(channels)
 		c.crawlFailures()
 		c.visit(o.Parts.ChannelMessages.Summary(textstest.Language(), attach.Channel{}))
+		for _, loss := range []attach.Loss{{}, attach.BlockedFor("Спам")} {
+			c.visit(o.Parts.ChannelMessages.Alarm(textstest.Language(), attach.Channel{Loss: loss}))
+		}
 		c.visit(bot.RestoredTrashNotice(textstest.Language()))
 		for word := range bot.Buttons() {
-			if c.words[word] == 0 && !slices.Contains(bot.Buttons()[word], "request") { // the other buttons are for administrators
+			if c.words[word] == 0 && !slices.Contains(moveButtons, word) && !slices.Contains(bot.Buttons()[word], "request") { // the other buttons are for administrators
 				t.Errorf("the crawl has not found the button %q", word)
 			}
 		}

@@ -41,6 +41,8 @@ const (
 // node is running with the same data directory, doctor asks this node about its bots and does not
 // log them in itself.
 type doctor struct {
+	channelLost bool // whether the node's alarm about that has been reported, which explains why the bots are refused
+
 	settings config.Settings
 	report   func(finding)
 	log      *slog.Logger

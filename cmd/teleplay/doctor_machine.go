@@ -127,7 +127,14 @@ func (d *doctor) askNode(ctx context.Context) {
 		for _, a := range s.Nodes[0].Alarms {
 			// The doctor checks the storage channel and its Auto-Delete setting itself, so it does not repeat the
 			// node's alarms about them.
-			if a.Kind != server.AlarmChannel && a.Kind != server.AlarmAutoDelete {
+			switch a.Kind {
+			case server.AlarmChannel, server.AlarmAutoDelete:
+			case server.AlarmChannelLost:
+				d.channelLost = true
+				d.fault("channel", a.Text, "")
+			case server.AlarmAttachedLost:
+				d.warn("channel", a.Text, "")
+			default:
 				d.fault("cluster", a.Text, "")
 			}
 		}

@@ -45,9 +45,7 @@ func (d *doctor) checkTelegram(ctx context.Context) {
 		d.ok("telegram", "Telegram responds, and the clock of this machine is right")
 	}
 	if !d.dirInUse {
-		if allRefused := d.logInBots(ctx, o); allRefused && d.channel != 0 {
-			d.reportRefusal(time.Now().Add(skew))
-		}
+		d.reportRefusal(d.logInBots(ctx, o), time.Now().Add(skew))
 		return
 	}
 	var list []server.BotCheck
@@ -83,16 +81,23 @@ func (d *doctor) logInBots(ctx context.Context, o telegram.Options) (allRefused 
 	return allRefused
 }
 
-// reportRefusal is for a stopped node whose bots are all refused now. A running node raises an alarm.
-func (d *doctor) reportRefusal(now time.Time) {
-	if refusal.Load(string(d.settings.DataDir), d.channel).IsLostAt(now) {
-		d.fault("channel", refusal.Problem, refusal.Remedies)
-		return
+// reportRefusal is for a stopped node. A running node raises an alarm.
+func (d *doctor) reportRefusal(allRefused bool, now time.Time) {
+	switch r := refusal.Load(string(d.settings.DataDir), d.channel); {
+	case d.channel == 0:
+	case r.Loss.Cause != "":
+		d.fault("channel", "when the node last ran: "+r.Problem(), r.Remedies())
+	case allRefused && r.IsLostAt(now):
+		d.fault("channel", r.Problem(), r.Remedies())
+	case allRefused:
+		d.warn("channel", "Telegram refuses all bots in the storage channel", r.Remedies())
 	}
-	d.warn("channel", "Telegram refuses all bots in the storage channel", refusal.Remedies)
 }
 
 func (d *doctor) reportBot(b server.BotCheck) {
+	if d.channelLost && b.Problem == posts.NotInStorage {
+		return
+	}
 	if b.AutoDelete > 0 {
 		d.fault("channel", server.AutoDeleteProblem(b.AutoDelete), server.AutoDeleteCure)
 	} else if b.AutoDeleteUnchecked {

@@ -1,6 +1,9 @@
 package attach
 
-import "errors"
+import (
+	"errors"
+	"fmt"
+)
 
 // Cause says why a channel gives no files. "" = it was deleted or has removed the bot, or nothing is wrong.
 type Cause string
@@ -29,6 +32,14 @@ func BlockedFor(reason string) Loss {
 type BlockedError struct{ Reason string }
 
 func (e BlockedError) Error() string { return "Telegram has blocked the channel: " + e.Reason }
+
+// BlockError returns the error of a request to a channel that is Blocked, and otherwise nil.
+func (l Loss) BlockError() error {
+	if l.Cause != Blocked {
+		return nil
+	}
+	return fmt.Errorf("%w (%w)", ErrNoAccess, BlockedError{l.Reason})
+}
 
 // LossOf returns what an error says about the loss of a channel.
 func LossOf(err error) Loss {

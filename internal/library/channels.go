@@ -57,3 +57,21 @@ func (l *Library) DetachChannel(ctx context.Context, v access.Viewer, id int32) 
 	}
 	return l.o.Channels.Detach(ctx, v.User, id)
 }
+
+// Losses are the lost channels that a viewer is told about.
+type Losses struct {
+	Storage  bool
+	Loss     attach.Loss // of the storage channel
+	Attached []attach.Channel
+}
+
+// Losses has attached channels only for a viewer who may list them.
+func (l *Library) Losses(ctx context.Context, v access.Viewer) (losses Losses, err error) {
+	if l.ChannelLost(v) {
+		losses = Losses{Storage: true, Loss: l.o.StorageLoss()}
+	}
+	if v.Check(access.Change) == nil {
+		losses.Attached, err = l.o.LostChannels(ctx, v.User)
+	}
+	return losses, err
+}

@@ -101,6 +101,12 @@ func (s *Services) setDefaults(catalog Catalog) {
 			return athome.LastCopies{}, nil
 		}
 	}
+	if s.StorageLoss == nil {
+		s.StorageLoss = func() attach.Loss { return attach.Loss{} }
+	}
+	if s.LostChannels == nil {
+		s.LostChannels = func(context.Context, teleplay.User) ([]attach.Channel, error) { return nil, nil }
+	}
 	if s.ChannelRefused == nil {
 		s.ChannelRefused = func() (time.Time, bool) {
 			return time.Time{}, false

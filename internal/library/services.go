@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest/readback"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep"
@@ -68,6 +69,9 @@ type Services struct {
 	LastCopies func(ctx context.Context, user, folder int32) (athome.LastCopies, error)
 	// ChannelRefused says since when the storage channel refuses all bots, and whether it counts as lost. It returns immediately.
 	ChannelRefused func() (since time.Time, lost bool)
+	StorageLoss    func() attach.Loss // what is known about such a refusal
+	// LostChannels returns the user's attached channels that need an alarm.
+	LostChannels func(context.Context, teleplay.User) ([]attach.Channel, error)
 	// Safety counts the files that have a copy at home, and suggests folders that a user should keep.
 	Safety func(ctx context.Context, user int32) (move.Safety, error)
 

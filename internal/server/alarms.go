@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/move/refusal"
+	"github.com/teleplay/teleplay/internal/posts"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
 )
@@ -44,13 +44,38 @@ type alarmRule struct {
 // new files in the storage channel after some time.
 const AlarmChannel, AlarmAutoDelete = "channel", "auto_delete"
 
-// alarmChannelLost ends without alarmHold, because its advice would mislead after a move.
-const alarmChannelLost = "channel_lost"
+// These alarms are about a lost storage channel, and about lost attached channels.
+const AlarmChannelLost, AlarmAttachedLost = "channel_lost", "attached_lost"
+
+// isChannelLost needs no ten minutes if the cause is known.
+func (o observation) isChannelLost() bool { return o.refusal.Lost || o.refusal.Loss.Cause != "" }
+
+// isCovered reports whether an alarm would only name a consequence of another one.
+func (o observation) isCovered(kind string) bool {
+	switch kind {
+	case AlarmChannel:
+		return o.isChannelLost()
+	case "backup", "old_key", "channel_size", AlarmAutoDelete:
+		return o.isChannelLost() || o.channel.Problem == posts.NotInStorage
+	}
+	return false
+}
+
+// isHeld reports whether an alarm stays for alarmHold. The advice about a channel would mislead after a move.
+func isHeld(kind string) bool {
+	return kind != AlarmChannel && kind != AlarmChannelLost && kind != AlarmAttachedLost
+}
 
 var alarmRules = []alarmRule{
-	{alarmChannelLost, 0, func(now, _ observation) string { return textIf(now.channelLost, refusal.Alarm) }},
+	{AlarmChannelLost, 0, func(now, _ observation) string { return textIf(now.isChannelLost(), now.refusal.Alarm()) }},
 	{AlarmChannel, 0, func(now, _ observation) string {
-		return textIf(now.channel.Problem != "", fmt.Sprintf("The bot %s. To solve this, %s.", now.channel.Problem, now.channel.Hint))
+		hint, _, _ := strings.Cut(now.channel.Hint, "; Telegram said ") // the error's code is for the log
+		return textIf(now.channel.Problem != "", fmt.Sprintf("The bot %s. To solve this, %s.", now.channel.Problem, hint))
+	}},
+	{AlarmAttachedLost, 0, func(now, _ observation) string {
+		return textIf(now.lostChannels > 0, fmt.Sprintf(
+			"The bot can no longer read %d of the attached channels. The people who have attached them were told, and see on Home what to do.",
+			now.lostChannels))
 	}},
 	{"same_bot", 0, func(now, _ observation) string {
 		return textIf(now.otherProgram,
@@ -176,8 +201,10 @@ func (a *alarms) update(s observation, now time.Time, log *slog.Logger) {
 	for _, rule := range alarmRules {
 		active, text := a.active[rule.kind], rule.check(s, a.previous)
 		switch {
+		case s.isCovered(rule.kind):
+			delete(a.active, rule.kind)
 		case text == "" && active == nil:
-		case text == "" && (!active.raised || rule.kind == alarmChannelLost || now.Sub(active.last) > alarmHold):
+		case text == "" && (!active.raised || !isHeld(rule.kind) || now.Sub(active.last) > alarmHold):
 			delete(a.active, rule.kind)
 			if active.raised {
 				log.Info("alarm ended", "alarm", rule.kind)

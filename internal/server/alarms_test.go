@@ -95,8 +95,13 @@ func TestAlarms(t *testing.T) {
 			s.wireStats.Peers = []peer.PeerStats{{Node: string(g.ids[1].ID()), Blocks: 1}}
 		}, 0, 1, "damaged"},
 		"channel": {func(_ *gossipNodes, s *observation, _ int) {
-			s.channel = telegram.Checkup{Problem: "is not in the storage channel", Hint: "make it an administrator"}
-		}, 0, 1, "make it an administrator"},
+			s.channel = telegram.Checkup{Problem: "is not in the storage channel", Hint: "make it an administrator; Telegram said CHANNEL_PRIVATE"}
+			s.backups.Failed = true
+		}, 0, 1, "make it an administrator."},
+		"channel_lost": {func(_ *gossipNodes, s *observation, _ int) {
+			s.refusal.Lost, s.channel.Problem, s.backups.Failed = true, "is not in the storage channel", true
+		}, 0, 1, "teleplay move"},
+		"attached_lost": {func(_ *gossipNodes, s *observation, _ int) { s.lostChannels = 2 }, 0, 1, "2 of the attached"},
 		"same_bot":      {func(_ *gossipNodes, s *observation, _ int) { s.otherProgram = true }, 0, 1, "Stop TelePlay there"},
 		"other_leader":  {func(_ *gossipNodes, s *observation, _ int) { s.backups.OtherLeader = true }, 0, 1, "Two machines"},
 		"backup":        {func(_ *gossipNodes, s *observation, _ int) { s.backups.Failed = true }, 0, 1, "backup of the library has failed"},

@@ -59,22 +59,6 @@ func (p *postCalls) hasAddress(id teleplay.ChunkID) bool {
 	return id.Tag != 0 || !p.book.Find(id.Key()).Address.IsZero()
 }
 
-// ownBots downloads with the bots of this node. The pool reports a lost storage channel like an outage, which would
-// pause the fills of all channels. So a fill gets the error of any other lost channel.
-type ownBots struct {
-	*telegram.Pool
-	posts *postCalls
-}
-
-func (b ownBots) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
-	err := b.Pool.Fetch(ctx, w, s)
-	now, _ := w.Now()
-	if now.Urgency == teleplay.Fill && errors.Is(err, teleplay.ErrUnavailable) && !b.posts.hasAddress(w.ID) && haveLostStorage(b.Status()) {
-		return attach.ErrUnavailable
-	}
-	return err
-}
-
 // haveLostStorage reports whether all bots that can log in are refused in the storage channel.
 func haveLostStorage(bots []telegram.BotState) (lost bool) {
 	for _, b := range bots {

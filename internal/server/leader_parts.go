@@ -97,12 +97,16 @@ func (l *LeaderTasks) addChannels(ctx context.Context) error {
 		Summary: func(language *texts.Language, c attach.Channel) teleplay.Outgoing {
 			return l.channelMessages.Summary(language, c)
 		},
+		Alarm: func(language *texts.Language, c attach.Channel) teleplay.Outgoing {
+			return l.channelMessages.Alarm(language, c)
+		},
 
 		Catalog:           db.Channels,
 		Changed:           db.Changed,
 		Telegram:          l.bot.Channels(),
 		Storage:           l.storage.Current(),
 		StorageChannels:   l.storage,
+		Surveys:           l.surveys,
 		BotsWithoutAccess: l.botsWithoutAccess,
 		Log:               l.o.Log,
 	})
@@ -113,7 +117,9 @@ func (l *LeaderTasks) addChannels(ctx context.Context) error {
 func (l *LeaderTasks) addPostChecks() {
 	db := l.DB.Parts()
 	l.posts = postcheck.NewChecker(l.bot, db, l.o.Log)
-	l.posts.Addressed = postcheck.Addressed{Addresses: db.PostChecks.Addresses, Posts: l.channels.Telegram().Posts}
+	l.posts.Addressed = postcheck.Addressed{
+		Addresses: db.PostChecks.Addresses, Posts: l.channels.Telegram().Posts, Surveys: l.surveys, Storage: l.storage.Current(),
+	}
 	l.rounds = postcheck.NewRounds(l.posts, db.PostChecks)
 }
 
@@ -164,6 +170,7 @@ func (l *LeaderTasks) addChatBot() {
 		EmptyTrash:        db.EmptyTrash,
 		Keeper:            l.keeper,
 		Channels:          l.channels,
+		Rescue:            chatRescue{l},
 		ChannelMessages:   &l.channelMessages,
 		Works:             db.WorkLists,
 		WorkPicture:       db.WorkDetails.Picture,
@@ -324,6 +331,8 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Available:        db.Channels.Available,
 		Safety:           l.keeper.Safety,
 		ChannelRefused:   l.ChannelRefused,
+		StorageLoss:      func() attach.Loss { return l.Current().refusals.Record().Loss },
+		LostChannels:     l.channels.Lost,
 		AddImportDetails: detailsLoader(l.DB, l.o.Pool, l.o.Log),
 		SeparateFile:     db.SegmentSets.Separate,
 		StoredContents:   l.contents.Stored,

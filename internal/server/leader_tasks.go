@@ -59,6 +59,7 @@ type LeaderTasks struct {
 	mover           *mover.Mover
 	readBack        *readback.Reader
 	rounds          *postcheck.Rounds
+	surveys         *postcheck.Surveys
 	refusals        *refusal.Watch
 	database        string // name of the database that people see in the status; it contains no password
 
@@ -130,6 +131,7 @@ func (l *LeaderTasks) addChannelParts(ctx context.Context) error {
 		return err
 	}
 	l.addBackups()
+	l.addSurveys()
 	if err := l.addChannels(ctx); err != nil {
 		return err
 	}

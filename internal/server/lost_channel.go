@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/ingest/postcheck"
 	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram"
@@ -15,7 +18,7 @@ import (
 
 // addRefusals adds the part that notices the loss of a storage channel.
 func (l *LeaderTasks) addRefusals() {
-	db, s := l.DB.Parts(), l.o.Settings
+	db := l.DB.Parts()
 	l.refusals = refusal.New(refusal.Options{
 		Storage: l.storage,
 		MainBot: l.mainBotAnswer,
@@ -25,11 +28,44 @@ func (l *LeaderTasks) addRefusals() {
 		BackUp:  l.Backups.NoteRefusal,
 		Now:     func() time.Time { return cmp.Or(l.bot.ServerTime(), time.Now()) },
 		Tell: func(ctx context.Context, text string) error {
-			return db.Notify(ctx, teleplay.Administrators(s.AdminUsers, s.AuthUsers), text)
+			return l.channelMessages.StorageAlarm(ctx, text)
 		},
-		DataDir: string(s.DataDir),
+		Survey:  l.surveys.Loss,
+		Explain: l.explainRefusal,
+		DataDir: string(l.o.Settings.DataDir),
 		Log:     l.o.Log,
 	})
+}
+
+// addSurveys adds the part that notices when most posts of any channel have lost their files.
+func (l *LeaderTasks) addSurveys() {
+	l.surveys = &postcheck.Surveys{
+		Sample: l.DB.Parts().PostChecks.Sample,
+		Posts: func(ctx context.Context, channel int64, ids []int32) ([]teleplay.Post, int32, error) {
+			return l.channels.Telegram().Posts(ctx, channel, ids)
+		},
+		Changed: func(channel int64, loss attach.Loss) {
+			l.channels.LookAt(channel)
+			if channel == l.storage.Current() {
+				l.bot.Channels().SetStorageLoss(loss)
+				l.refusals.Doubt()
+				if loss.Cause != attach.Blocked {
+					l.rounds.Sweep()
+				}
+			}
+		},
+	}
+}
+
+// explainRefusal implements refusal.Options.Explain.
+func (l *LeaderTasks) explainRefusal(ctx context.Context, channel int64) (attach.Loss, error) {
+	ctx, cancel := context.WithTimeout(ctx, channelCallTimeout)
+	defer cancel()
+	_, err := l.bot.Channels().Describe(ctx, channel)
+	if errors.Is(err, attach.ErrNoAccess) {
+		return attach.LossOf(err), nil
+	}
+	return attach.Loss{}, err
 }
 
 // ChannelRefused returns since when the storage channel refuses all bots; zero = it does not. lost is true after ten minutes of that.

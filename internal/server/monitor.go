@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/move/refusal"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"
@@ -50,7 +51,8 @@ type observation struct {
 	disk         cache.Room       // the zero value if this node has no disk cache
 	unusable     map[int64]bool   // whether a bot cannot be used, by the bot's id
 	channel      telegram.Checkup // result of the main bot's last check of the storage channel; empty if this node does not lead or has not checked yet
-	channelLost  bool             // see LeaderTasks.ChannelRefused
+	refusal      refusal.Record   // of the storage channel
+	lostChannels int              // attached ones, of all people
 	otherProgram bool             // true if this node leads and has noticed that another program uses the main bot
 	backups      backup.Status    // the zero value if this node does not lead
 	name         string           // name of this node
@@ -106,7 +108,7 @@ func (m *monitor) observe() (s observation) {
 	if l := m.leaderTasks.Load(); l != nil {
 		s.leaseRenewal, s.autoDelete = l.DB.RenewalTime(), l.bot.AutoDelete()
 		s.channel, _ = l.bot.Channel()
-		_, s.channelLost = l.ChannelRefused()
+		s.refusal, s.lostChannels = l.refusals.Record(), l.channels.Alarms()
 		s.otherProgram = l.bot.OtherProgram()
 		s.backups, s.name = l.Backups.Status(), m.name
 		bots = append(bots, l.bot.Status())

@@ -135,7 +135,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		defer func() { err = errors.Join(err, disk.Close()) }()
 	}
 	chunkIndex := c.openInventory(&s, disk)
-	source := node.Source(ownBots{pool, &c.posts})
+	source := node.Source(pool)
 	if len(bots) == 0 {
 		source = noBots{}
 	}

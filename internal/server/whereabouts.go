@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/move/refusal"
@@ -21,7 +22,9 @@ func (o observedTelegram) Trouble() (stored map[int64]whereabouts.Refusal, outag
 	for _, channel := range l.refusals.Refusing() {
 		stored[channel] = whereabouts.Refusal{Refuses: true}
 	}
-	if r := l.refusals.Record(); r.Lost {
+	if r := l.refusals.Record(); r.Loss.Cause == attach.Emptied { // each file is marked by itself, and can be sent there again
+		delete(stored, r.Channel)
+	} else if r.Lost {
 		stored[r.Channel] = whereabouts.Refusal{Refuses: true, LostAt: r.Since}
 	}
 	return stored, l.o.Connection != nil && !l.o.Connection("").Telegram

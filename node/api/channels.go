@@ -20,6 +20,7 @@ type channelJSON struct {
 	BotsWithoutAccess []int64      `json:"bots_without_access"`
 	Scanned           int32        `json:"scanned"`
 	ScanEnd           int32        `json:"scan_end"`
+	attach.Loss
 }
 
 func newChannelJSON(c attach.Channel) channelJSON {
@@ -33,6 +34,7 @@ func newChannelJSON(c attach.Channel) channelJSON {
 		BotsWithoutAccess: append([]int64{}, c.BotsWithoutAccess...),
 		Scanned:           c.Scanned,
 		ScanEnd:           c.ScanEnd,
+		Loss:              c.Loss,
 	}
 }
 

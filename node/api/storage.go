@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -67,11 +68,13 @@ type lostFilesJSON struct {
 }
 
 // getChannelState handles GET /api/storage-channel.
-func (storageRoutes) getChannelState(_ context.Context, q *request) error {
-	q.writeJSON(200, struct {
+func (storageRoutes) getChannelState(ctx context.Context, q *request) error {
+	losses, err := q.library().Losses(ctx, q.viewer)
+	return q.respond(200, struct {
 		ChannelLost bool `json:"channel_lost"`
-	}{q.library().ChannelLost(q.viewer)})
-	return nil
+		attach.Loss
+		LostChannels []channelJSON `json:"lost_channels,omitempty"`
+	}{losses.Storage, losses.Loss, shapes.List(losses.Attached, newChannelJSON)}, err)
 }
 
 // listLostFiles handles GET /api/lost-files.

@@ -20,7 +20,7 @@ func (s *Service) batchOf(ctx context.Context, c attach.Followed, posts []telepl
 	var all []teleplay.Update
 	changed := slices.Clone(deleted)
 	for _, p := range posts {
-		if c.TelegramID != s.o.Storage && !s.o.StorageChannels.Has(c.TelegramID) || !ingest.IsOwnPost(p) {
+		if !s.isStorage(c.TelegramID) || !ingest.IsOwnPost(p) {
 			p.Edited = false // there is only one version of each post here
 			all, changed = append(all, p.Update), append(changed, p.Message)
 		}
@@ -31,6 +31,9 @@ func (s *Service) batchOf(ctx context.Context, c attach.Followed, posts []telepl
 		return found
 	}
 	stored, err := s.o.Catalog.Posts(ctx, c.TelegramID, spansAround(changed, 2*maxDistance)) // neighbours have neighbours
+	if err == nil {
+		err = s.checkNotices(ctx, c.TelegramID, stored, all)
+	}
 	if err != nil {
 		return b, err
 	}

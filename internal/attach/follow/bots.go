@@ -34,7 +34,13 @@ func (s *Service) botsOf(channel int64) botAccess {
 	return s.bots[channel]
 }
 
-func (s *Service) withBots(c attach.Channel) attach.Channel {
+// withAnswers adds what Telegram has said last about a channel.
+func (s *Service) withAnswers(c attach.Channel) attach.Channel {
 	c.BotsWithoutAccess = s.botsOf(c.TelegramID).without
+	if c.State == attach.NoAccess {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		c.Loss = s.losses[c.ID]
+	}
 	return c
 }

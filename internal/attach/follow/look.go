@@ -17,26 +17,36 @@ func (s *schedule) look(ctx context.Context, c attach.Followed, p *plan) error {
 	defer func() { s.nextLook = time.Now().Add(lookPause) }()
 
 	p.lookAgain = true // if this one fails
-	readable, err := s.checkAccess(ctx, c)
+	readable, err := s.checkAccess(ctx, c, p)
 	if err != nil {
 		return err
 	}
 	p.looked, p.allowed = time.Now(), c.Allowed
-	if !readable || c.PTS == 0 {
+	if !readable || c.PTS == 0 && c.IsScanning() {
 		p.lookAgain = false
 		return nil
 	}
 	more, err := s.readChanges(ctx, c)
 	p.lookAgain = more || err != nil && !errors.Is(err, attach.ErrNoAccess)
-	return err
+	switch {
+	case errors.Is(err, attach.ErrNoAccess):
+		c.Refusal = "" // checkAccess has stored that
+		return s.noteRefusal(ctx, c, p, err)
+	case err != nil:
+		return err
+	}
+	return s.endLoss(ctx, c, p)
 }
 
-func (s *Service) checkAccess(ctx context.Context, c attach.Followed) (readable bool, err error) {
+func (s *schedule) checkAccess(ctx context.Context, c attach.Followed, p *plan) (readable bool, err error) {
 	if !c.Allowed {
 		return false, s.setAccess(ctx, c, c.Title, attach.NoAccess)
 	}
 	var refusal attach.State
 	title, err := Inspect(ctx, s.telegram, c.TelegramID, c.Person)
+	if err == nil {
+		err = s.checkPosts(ctx, c)
+	}
 	switch {
 	case isRefusal(err):
 		refusal = attach.NoAccess
@@ -47,6 +57,9 @@ func (s *Service) checkAccess(ctx context.Context, c attach.Followed) (readable 
 	}
 	if refusal != c.Refusal || c.CheckedScan < c.Scan || time.Since(s.botsOf(c.TelegramID).asked) >= lookInterval {
 		s.askBots(ctx, c.TelegramID)
+	}
+	if refusal == attach.NoAccess {
+		return false, s.noteRefusal(ctx, c, p, err)
 	}
 	return refusal == "", s.setAccess(ctx, c, cmp.Or(title, c.Title), refusal)
 }
@@ -63,6 +76,9 @@ func (s *Service) setAccess(ctx context.Context, c attach.Followed, title string
 
 // readChanges also asks for the weekly scan, which finds the posts that have vanished without an event.
 func (s *Service) readChanges(ctx context.Context, c attach.Followed) (more bool, err error) {
+	if c.PTS == 0 { // older versions have lost the position after an error
+		return false, s.o.Catalog.Rescan(ctx, c.User, c.ID)
+	}
 	changes, err := s.telegram.Changes(ctx, c.TelegramID, c.PTS)
 	if err != nil {
 		return false, err

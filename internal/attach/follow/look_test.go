@@ -109,3 +109,13 @@ func TestPurgingTheFolderDetachesUnlessFilesAreLeft(t *testing.T) {
 		f.wantFiles("moved.mkv", "new.mkv", "stays.mkv")
 	})
 }
+
+func TestAChannelThatHasLostItsPositionIsScannedAgain(t *testing.T) {
+	run(t, func(f *fixture) {
+		c := f.attach(f.films)
+		f.ok(f.db.Parts().Channels.Apply(f.ctx, f.ann.ID, c.ID, attach.Batch{}))
+		f.films.post(film("New.mkv"))
+		pass(soon)
+		f.wantFiles("New.mkv")
+	})
+}

@@ -33,7 +33,8 @@ type schedule struct {
 // plan is what the schedule remembers about a channel. Without it, a look is due.
 type plan struct {
 	looked, scanned time.Time
-	allowed         bool // Followed.Allowed at the last look
+	allowed         bool      // Followed.Allowed at the last look
+	refused         time.Time // since when the channel refuses the bot; zero = it does not
 	lookAgain       bool
 	backoff         time.Duration
 	retry           time.Time
@@ -94,7 +95,11 @@ func (s *schedule) steps(channels []attach.Followed) (steps []step) {
 	woken, plans := maps.Clone(s.woken), maps.Clone(s.plans)
 	clear(s.woken)
 	clear(s.plans)
+	s.alarms = 0
 	for _, c := range channels {
+		if c.LossTold && s.isLost(c) {
+			s.alarms++
+		}
 		p := plans[c.ID]
 		if p == nil {
 			p = &plan{}
@@ -116,6 +121,7 @@ func (s *schedule) steps(channels []attach.Followed) (steps []step) {
 		}
 	}
 	maps.DeleteFunc(s.bots, func(_ int64, b botAccess) bool { return time.Since(b.asked) > checkMemory })
+	maps.DeleteFunc(s.losses, func(id int32, _ attach.Loss) bool { return s.plans[id] == nil })
 	return steps
 }
 
@@ -126,7 +132,7 @@ func (s *schedule) take(ctx context.Context, next step) {
 	c, p := next.channel, s.plans[next.channel.ID]
 	err := next.do(ctx, c, p)
 	if errors.Is(err, attach.ErrNoAccess) {
-		err = s.setAccess(ctx, c, c.Title, attach.NoAccess)
+		err = s.noteRefusal(ctx, c, p, err)
 	}
 	if err == nil || ctx.Err() != nil {
 		p.backoff = 0

@@ -40,6 +40,7 @@ type Catalog interface {
 
 	candidateStore
 	waitStore
+	lossStore
 }
 
 // Options configures New. Catalog, Changed and Telegram are required.
@@ -55,6 +56,9 @@ type Options struct {
 	Offer func(ctx context.Context, person teleplay.Person, c attach.Candidate) error
 	// Summary writes the one message that follows the first scan. It runs inside a transaction of the catalog.
 	Summary func(*texts.Language, attach.Channel) teleplay.Outgoing
+	// Alarm writes the one message about a lost channel, in the same way.
+	Alarm   func(*texts.Language, attach.Channel) teleplay.Outgoing
+	Surveys Surveys
 	// BotsWithoutAccess asks Telegram which bots are not in a channel. Downloads follow its answers at once.
 	BotsWithoutAccess func(ctx context.Context, channel int64) []int64
 	Log               *slog.Logger
@@ -71,7 +75,9 @@ type Service struct {
 	mu     sync.Mutex
 	woken  map[int64]bool // has each attached channel; true = there was an event since its last look began
 	checks map[membership]check
-	bots   map[int64]botAccess // by channel
+	bots   map[int64]botAccess   // by channel
+	losses map[int32]attach.Loss // by Channel.ID
+	alarms int
 }
 
 // maxJoins is how many events about the bot's own role can wait. People can still attach a channel whose event was dropped.
@@ -89,6 +95,7 @@ func New(o Options) *Service {
 		woken:    map[int64]bool{},
 		checks:   map[membership]check{},
 		bots:     map[int64]botAccess{},
+		losses:   map[int32]attach.Loss{},
 	}
 	o.Telegram.Listen(s.onEvent)
 	return s
@@ -177,7 +184,7 @@ func (s *Service) Attach(ctx context.Context, user teleplay.User, r attach.Reque
 	s.o.Log.Info("channel attached", "user", user.ID, "channel", c.TelegramID)
 	s.askBots(ctx, c.TelegramID)
 	s.wakeSchedule()
-	return s.withBots(c), nil
+	return s.withAnswers(c), nil
 }
 
 // List returns the channels that the user has attached, and those that the user can attach.
@@ -188,7 +195,7 @@ func (s *Service) List(ctx context.Context, user teleplay.User) ([]attach.Channe
 	}
 	channels, err := s.o.Catalog.List(ctx, user.ID)
 	for i, c := range channels {
-		channels[i] = s.withBots(c)
+		channels[i] = s.withAnswers(c)
 	}
 	return channels, candidates, err
 }
@@ -199,7 +206,7 @@ func (s *Service) Channel(ctx context.Context, user teleplay.User, id int32) (at
 	if err != nil {
 		return attach.Channel{}, err
 	}
-	return s.withBots(c), nil
+	return s.withAnswers(c), nil
 }
 
 // Scan asks to check the access to a user's channel, and to read all its posts again.

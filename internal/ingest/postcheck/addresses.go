@@ -1,6 +1,7 @@
 package postcheck
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -17,6 +18,23 @@ type Addressed struct {
 	Addresses func(ctx context.Context, numbers []int32) (map[int32]posts.Address, error)
 	// Posts is attach.Telegram.Posts.
 	Posts func(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error)
+	// Surveys may be nil. They know the Channel by the id Storage.
+	Surveys *Surveys
+	Storage int64
+}
+
+// checkChannel is called with the posts that a request for so many has found. If some lack their files, it has the channel
+// surveyed, and fails with attach.ErrNoAccess if that is blocked.
+func (a Addressed) checkChannel(ctx context.Context, channel int64, asked int, found []teleplay.Post) error {
+	switch {
+	case a.Surveys == nil:
+	case slices.ContainsFunc(found, func(p teleplay.Post) bool { return p.Media == nil }):
+		loss, err := a.Surveys.LossNow(ctx, channel)
+		return cmp.Or(loss.BlockError(), err)
+	case len(found) < asked && channel == a.Storage:
+		_, _ = a.Surveys.notOlder(ctx, channel, shortSurveyLife) // deleted posts are missing whatever the result is
+	}
+	return nil
 }
 
 // read asks for each post in its own channel, and returns those that exist with their numbers as Message. answered has
@@ -39,14 +57,20 @@ func (c *Checker) read(ctx context.Context, numbers []int32) (answered []int32, 
 			answered = append(answered, number)
 		}
 	}
+	var lost error
 	if len(answered) > 0 {
-		if found, err = c.channel.Posts(ctx, answered); err != nil {
+		if found, err = c.channel.Posts(ctx, answered); err == nil {
+			err = c.Addressed.checkChannel(ctx, c.Addressed.Storage, len(answered), found)
+		}
+		if err != nil {
 			return nil, nil, err
 		}
 	}
-	var lost error
 	for channel, numberOf := range channels {
 		there, _, err := c.Addressed.Posts(ctx, channel, slices.Sorted(maps.Keys(numberOf)))
+		if err == nil {
+			err = c.Addressed.checkChannel(ctx, channel, len(numberOf), there)
+		}
 		if errors.Is(err, attach.ErrNoAccess) {
 			lost = err
 			continue

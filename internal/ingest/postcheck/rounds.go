@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -40,14 +41,18 @@ type Library interface {
 type Rounds struct {
 	checker *Checker
 	library Library
+	hurry   chan struct{}
 }
 
 func NewRounds(checker *Checker, library Library) *Rounds {
-	return &Rounds{checker, library}
+	return &Rounds{checker, library, make(chan struct{}, 1)}
 }
 
 // Run works until ctx ends.
 func (r *Rounds) Run(ctx context.Context) {
+	var sweeps sync.WaitGroup
+	defer sweeps.Wait()
+	sweeps.Go(func() { r.runSweeps(ctx) })
 	for pause := idlePause; sleep.For(ctx, pause) == nil; {
 		pause = idlePause
 		if err := r.work(ctx); err != nil && ctx.Err() == nil {
@@ -70,6 +75,11 @@ func (r *Rounds) work(ctx context.Context) error {
 	}
 	if err != nil {
 		return err
+	}
+	if a := r.checker.Addressed; a.Surveys != nil {
+		if loss, _ := a.Surveys.Loss(ctx, a.Storage); loss.Cause != "" { // the alarm about the channel says it all
+			return nil
+		}
 	}
 	return r.library.TellOwners(ctx, noticeDelay, maxNoticeDelay, namesInNotice, noticeText)
 }

@@ -20,6 +20,9 @@ func TestMoveWithPostgres(t *testing.T) {
 		plain, mixed, lost := w.add(5), w.keep(w.add(6, maxPost+1)), w.add(7, 8)
 		w.deletePost(first, mixed.Segments[1].Message)
 		w.deletePost(first, lost.Message)
+		if sample := must(db.PostChecks.Sample(ctx, first, 10)); len(sample) != 3 {
+			t.Errorf("the sample of the channel is %v, want one post of each file", sample)
+		}
 		w.start(second)
 		func() {
 			w.mu.Unlock()

@@ -9,19 +9,11 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/attach"
 )
 
 // lostAfter is how long all bots must have been refused until the channel counts as lost.
 const lostAfter = 10 * time.Minute
-
-// These texts are for administrators.
-const (
-	Problem  = "Telegram has refused all bots in the storage channel for ten minutes or more."
-	Remedies = "Either the bot was removed from the channel, or the channel was deleted: Telegram gives the same error for both. " +
-		"If the channel still exists, add the bot to it again as an administrator. " +
-		"If it is gone, create a new channel and move the library there, on the Server page or with the command teleplay move."
-	Alarm = Problem + " " + Remedies + " Files that are wholly at home still play, and stay on the disks."
-)
 
 // recordFile is in the leader's data directory while the storage channel refuses the bots.
 const recordFile = "refused.json"
@@ -33,6 +25,7 @@ type Record struct {
 	Silent  time.Duration `json:"silent"` // the time since then in which a bot got no answer
 	Lost    bool          `json:"lost"`
 	Told    bool          `json:"told"` // whether the administrators have got their message
+	Loss    attach.Loss   `json:"loss,omitzero"`
 }
 
 // Load returns the record of a channel from a data directory. Without a readable one, the ten minutes begin again.

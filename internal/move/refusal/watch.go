@@ -1,5 +1,6 @@
 // Package refusal notices on the leader that a storage channel refuses all bots. It decides when the channel counts as
-// lost, and when the disks at home may have the last copies of its files.
+// lost, and when the disks at home may have the last copies of its files. A channel that is blocked or has lost most of its
+// files counts as refusing.
 package refusal
 
 import (
@@ -9,12 +10,16 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
-// askInterval is the time between two questions to Telegram while there is a doubt. Without one, a Watch asks nothing.
+// askInterval is the time between two questions to Telegram while there is a doubt. Without one, a Watch only surveys.
 const askInterval = 15 * time.Second
+
+// surveyInterval is the time between two calls of Options.Survey without a doubt.
+const surveyInterval = time.Minute
 
 // Answer is what Telegram has said to a bot about a channel. Nodes send the values to each other, so they must not change.
 type Answer int
@@ -50,16 +55,21 @@ type Options struct {
 	BackUp  func()                                           // asks for a backup, which the nodes get also without a channel
 	Now     func() time.Time                                 // Telegram's time
 	Tell    func(ctx context.Context, text string) error     // sends a message to the administrators
+	// Survey has a cause if most posts of a channel have lost their files. It reuses recent results.
+	Survey func(ctx context.Context, channel int64) (attach.Loss, error)
+	// Explain asks why a channel refuses the bots.
+	Explain func(ctx context.Context, channel int64) (attach.Loss, error)
 	DataDir string
 	Log     *slog.Logger
 }
 
 // Watch watches one current storage channel, and the former ones until all files have left them.
 type Watch struct {
-	o       Options
-	turn    chan struct{} // has a value during a check, and so guards the times and all changes of state
-	askedAt time.Time
-	readAt  time.Time // when Options.Unsent was last called
+	o        Options
+	turn     chan struct{} // has a value during a check, and so guards the times and all changes of state
+	askedAt  time.Time
+	readAt   time.Time // when Options.Unsent was last called
+	surveyAt time.Time // when a channel without a doubt is surveyed next
 
 	mu     sync.Mutex
 	state  state
@@ -77,7 +87,10 @@ type state struct {
 // New returns a Watch that continues the record in the data directory.
 func New(o Options) *Watch {
 	all := append([]int64{o.Storage.First}, o.Storage.Later...)
-	return &Watch{o: o, turn: make(chan struct{}, 1), state: state{Record: Load(o.DataDir, o.Storage.Current()), unmoved: all[:len(all)-1]}}
+	return &Watch{
+		o: o, turn: make(chan struct{}, 1), surveyAt: time.Now().Add(surveyInterval),
+		state: state{Record: Load(o.DataDir, o.Storage.Current()), unmoved: all[:len(all)-1]},
+	}
 }
 
 func (w *Watch) read() (s state, doubts int) {
@@ -96,12 +109,6 @@ func (w *Watch) Record() Record {
 func (w *Watch) IsSafe() bool {
 	s, doubts := w.read()
 	return s.safe && !s.unsent && doubts == 0
-}
-
-// IsUnmoved reports whether files may still have to leave this former storage channel.
-func (w *Watch) IsUnmoved(channel int64) bool {
-	s, _ := w.read()
-	return slices.Contains(s.unmoved, channel)
 }
 
 // Refusing returns the storage channels that refuse all bots, from the first refusal on: the current one, and the former
@@ -151,9 +158,9 @@ func (w *Watch) check(ctx context.Context, suspect bool) {
 		return
 	}
 	previous := w.askedAt
-	current := Admitted
-	if suspect || doubts > 0 || !s.Since.IsZero() || !s.safe && !previous.IsZero() {
-		current = w.ask(ctx, w.o.Storage.Current())
+	current, loss := Admitted, attach.Loss{}
+	if suspect || doubts > 0 || !s.Since.IsZero() || !s.safe && !previous.IsZero() || w.surveyFindsLoss(ctx) {
+		current, loss = w.askCurrent(ctx, s.Loss)
 	}
 	if len(s.unmoved) > 0 {
 		if unmoved, err := w.o.Unmoved(ctx); err == nil {
@@ -169,10 +176,38 @@ func (w *Watch) check(ctx context.Context, suspect bool) {
 	if ctx.Err() != nil {
 		return
 	}
-	s.Record = w.note(ctx, s.Record, current, previous)
+	s.Record = w.note(ctx, s.Record, current, loss, previous)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.state, w.doubts = s, w.doubts-doubts
+}
+
+func (w *Watch) surveyFindsLoss(ctx context.Context) bool {
+	if time.Now().Before(w.surveyAt) {
+		return false
+	}
+	w.surveyAt = time.Now().Add(surveyInterval)
+	loss, _ := w.o.Survey(ctx, w.o.Storage.Current())
+	return loss.Cause != ""
+}
+
+// askCurrent returns the answer of the current channel, with the details of a refusal. The known ones stay if Telegram tells none.
+func (w *Watch) askCurrent(ctx context.Context, known attach.Loss) (Answer, attach.Loss) {
+	answer, details := w.ask(ctx, w.o.Storage.Current()), w.o.Survey
+	switch answer {
+	case Silent:
+		return Silent, known
+	case Refused:
+		details = w.o.Explain
+	}
+	loss, err := details(ctx, w.o.Storage.Current())
+	if err != nil {
+		loss = known
+	}
+	if loss.Cause != "" {
+		return Refused, loss
+	}
+	return answer, loss
 }
 
 // askFormer notes in s what the former channels answer. Silence neither begins nor ends a refusal.
@@ -180,6 +215,11 @@ func (w *Watch) askFormer(ctx context.Context, s *state) {
 	var refusing []int64
 	for _, channel := range s.unmoved {
 		answer := w.ask(ctx, channel)
+		if answer == Admitted {
+			if loss, _ := w.o.Survey(ctx, channel); loss.Cause != "" {
+				answer = Refused
+			}
+		}
 		s.safe = s.safe && answer == Admitted
 		if answer == Refused || answer == Silent && slices.Contains(s.refusing, channel) {
 			refusing = append(refusing, channel)
@@ -195,8 +235,11 @@ func (w *Watch) ask(ctx context.Context, channel int64) Answer {
 }
 
 // note saves and returns the record after an answer. previous is the time of the answer before it.
-func (w *Watch) note(ctx context.Context, before Record, answer Answer, previous time.Time) Record {
+func (w *Watch) note(ctx context.Context, before Record, answer Answer, loss attach.Loss, previous time.Time) Record {
 	r := before
+	if answer == Refused {
+		r.Loss = loss
+	}
 	switch refused := !r.Since.IsZero(); {
 	case answer == Admitted && refused:
 		w.o.Log.Info("the storage channel admits a bot again")
@@ -204,11 +247,11 @@ func (w *Watch) note(ctx context.Context, before Record, answer Answer, previous
 	case answer == Silent && refused && !r.Lost && !previous.IsZero():
 		r.Silent += time.Since(previous)
 	case answer == Refused && !refused:
-		w.o.Log.Warn("the storage channel refuses all bots, so the disk caches give up nothing")
-		r = Record{Channel: w.o.Storage.Current(), Since: w.o.Now()}
+		w.o.Log.Warn("the storage channel refuses all bots, so the disk caches give up nothing", "cause", loss.Cause, "reason", loss.Reason)
+		r = Record{Channel: w.o.Storage.Current(), Since: w.o.Now(), Loss: loss}
 		w.o.BackUp()
 	case answer == Refused && r.IsLostAt(w.o.Now()):
-		r.Lost, r.Told = true, r.Told || w.o.Tell(ctx, Alarm) == nil
+		r.Lost, r.Told = true, r.Told || w.o.Tell(ctx, r.Alarm()) == nil
 	}
 	if r != before {
 		if err := r.save(w.o.DataDir); err != nil {

@@ -3,11 +3,13 @@ package refusal
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
@@ -23,6 +25,8 @@ type world struct {
 	unsent      bool
 	asked, told int
 	backups     int
+	loss        attach.Loss
+	surveyError error
 }
 
 func simulate(t *testing.T, storage posts.Storage, test func(*world)) {
@@ -34,6 +38,8 @@ func simulate(t *testing.T, storage posts.Storage, test func(*world)) {
 			Ask:     func(_ context.Context, channel int64) Answers { w.asked++; return w.answers[channel] },
 			Unmoved: func(context.Context) ([]int64, error) { return w.unmoved, nil },
 			Unsent:  func(context.Context) (bool, error) { return w.unsent, nil },
+			Survey:  func(context.Context, int64) (attach.Loss, error) { return w.loss, w.surveyError },
+			Explain: func(context.Context, int64) (attach.Loss, error) { return attach.Loss{}, nil },
 			BackUp:  func() { w.backups++ },
 			Tell:    func(context.Context, string) error { w.told++; return nil },
 		})
@@ -95,11 +101,15 @@ func TestAFormerChannelMattersUntilItsFilesHaveMoved(t *testing.T) {
 		w.unmoved = []int64{first}
 		w.wait(time.Minute, Admitted, Admitted, "safe")
 		w.wait(time.Hour, Refused, Refused, "held")
+		w.wait(time.Minute, Silent, Silent, "held")
+		if got := w.Refusing(); !slices.Equal(got, []int64{first}) {
+			t.Errorf("the channels %v refuse, want the former one", got)
+		}
 		w.unmoved = nil
 		w.wait(askInterval, Refused, Refused, "safe")
 		w.asked = 0
 		w.wait(time.Hour, Refused, Refused, "safe")
-		if w.asked != 0 || w.IsUnmoved(first) {
+		if w.asked != 0 || len(w.Refusing()) > 0 {
 			t.Errorf("after the move the former channel still counts, with %d requests", w.asked)
 		}
 	})
@@ -119,5 +129,20 @@ func TestTheFirstRefusalAsksForABackup(t *testing.T) {
 		if w.wait(time.Minute, Refused, Refused, "held"); w.backups != 1 {
 			t.Errorf("%d backups were asked for, want 1", w.backups)
 		}
+	})
+}
+
+func TestAChannelWithoutItsFilesRefusesUntilASurveyFindsThem(t *testing.T) {
+	simulate(t, posts.Storage{First: first}, func(w *world) {
+		w.wait(time.Hour, Admitted, Admitted, "safe")
+		w.loss = attach.BlockedFor("Spam.")
+		w.wait(surveyInterval, Admitted, Admitted, "held")
+		w.Watch, w.loss, w.surveyError = New(w.o), attach.Loss{}, context.DeadlineExceeded
+		w.wait(time.Hour, Admitted, Admitted, "lost")
+		if w.told != 1 || w.Record().Loss.Reason != "Spam." || !slices.Equal(w.Refusing(), []int64{first}) {
+			t.Errorf("after %d messages the record is %+v, and %v refuse", w.told, w.Record(), w.Refusing())
+		}
+		w.surveyError = nil
+		w.wait(askInterval, Admitted, Admitted, "safe")
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
@@ -18,4 +19,18 @@ type Channels interface {
 type ChannelMessages struct {
 	Offer   func(ctx context.Context, person teleplay.Person, c attach.Candidate) error
 	Summary func(*texts.Language, attach.Channel) teleplay.Outgoing
+	Alarm   func(*texts.Language, attach.Channel) teleplay.Outgoing
+	// StorageAlarm is for refusal.Options.Tell.
+	StorageAlarm func(ctx context.Context, text string) error
+}
+
+// Rescue is what people can do in the chat after the loss of a channel.
+type Rescue interface {
+	// IsStorageLost is true from the first refusal on.
+	IsStorageLost(ctx context.Context) bool
+	// PreviewMove and StartMove fail unless the person administers the channel. A move that starts ends the bot's context.
+	PreviewMove(ctx context.Context, person, channel int64) (move.Preview, error)
+	StartMove(ctx context.Context, person, channel int64) error
+	// SendLastCopies starts to send all of a user's last copies to the storage channel, and counts them.
+	SendLastCopies(ctx context.Context, user teleplay.User) (int, error)
 }

@@ -28,6 +28,7 @@ type Parts struct {
 	AppLogins   AppLogins
 	Keeper      Keeper
 	Channels    Channels
+	Rescue      Rescue // nil = the bot offers none
 	// ChannelMessages is filled by bot.New, unless it is nil.
 	ChannelMessages *ChannelMessages
 

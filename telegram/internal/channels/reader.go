@@ -1,9 +1,9 @@
 package channels
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -40,11 +40,8 @@ func (r *Reader) call(ctx context.Context, what string, channel int64, request f
 	}
 	return r.Call(ctx, what, func(ctx context.Context, api *tg.Client) error {
 		err := request(ctx, Client{API: api, Table: &r.table, Bot: r.Bot, Channel: channel})
-		if block, ok := errors.AsType[attach.BlockedError](err); ok {
-			return fmt.Errorf("%w (%w)", attach.ErrNoAccess, block)
-		}
 		if errors.Is(err, errpolicy.ErrChannelClosed) {
-			return attach.ErrNoAccess
+			return cmp.Or[error](attach.LossOf(err).BlockError(), attach.ErrNoAccess)
 		}
 		return err
 	})

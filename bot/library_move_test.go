@@ -1,0 +1,71 @@
+package bot_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/move"
+)
+
+// moveButtons are for administrators.
+var moveButtons = []string{"newchannels", "previewmove", "movelibrary"}
+
+type testRescue struct {
+	lost     bool
+	obstacle error
+	movedTo  int64
+}
+
+func (r *testRescue) IsStorageLost(context.Context) bool { return r.lost }
+
+func (r *testRescue) PreviewMove(context.Context, int64, int64) (move.Preview, error) {
+	return move.Preview{FromHome: move.Amount{Files: 2}}, r.obstacle
+}
+
+func (r *testRescue) StartMove(_ context.Context, _, channel int64) error {
+	r.movedTo = channel
+	return nil
+}
+
+func (r *testRescue) SendLastCopies(context.Context, teleplay.User) (int, error) { return 2, nil }
+
+func TestOnlyAnAdministratorMovesALostLibraryAfterItsPreview(t *testing.T) {
+	rescue := &testRescue{lost: true, obstacle: attach.ErrNoAccess}
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.waitIdle()
+		messages := h.options.Parts.ChannelMessages
+		h.noError(messages.StorageAlarm(t.Context(), "Lost."))
+		h.noError(messages.Offer(t.Context(), person(bob), cineBay))
+		h.waitIdle()
+		if m := h.telegram.last(t, bob).m; dataOf(m, "attach") == "" || len(h.telegram.texts(bob)) != 1 {
+			t.Errorf("a member got %q, want only the offer to attach", h.telegram.texts(bob))
+		}
+		_, list := h.press(ann, h.telegram.last(t, ann).m.Buttons[0][0].Data)
+		_, refused := h.press(ann, dataOf(list, "previewmove"))
+		rescue.obstacle = nil
+		_, preview := h.press(ann, dataOf(refused, "previewmove"))
+		if !strings.Contains(refused.Text, "not in this channel") || !strings.Contains(preview.Text, "from home: 2") {
+			t.Errorf("the obstacle is %q, and the preview %q", refused.Text, preview.Text)
+		}
+		start := dataOf(preview, "movelibrary")
+		for _, data := range []string{"newchannels", dataOf(list, "previewmove"), start} {
+			if answer, _ := h.press(bob, data); answer != unknownButtonText {
+				t.Errorf("a member's press of %s got %q", data, answer)
+			}
+		}
+		rescue.lost = false
+		h.press(ann, start)
+		if rescue.movedTo != 0 {
+			t.Fatal("a member or an old button has moved the library")
+		}
+		rescue.lost = true
+		h.press(ann, start)
+		if rescue.movedTo != cineBay.TelegramID {
+			t.Errorf("the library has moved to %d", rescue.movedTo)
+		}
+	}, withServerParts(&testChannels{}), func(o *bot.Options) { o.Parts.Rescue = rescue })
+}

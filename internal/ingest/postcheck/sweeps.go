@@ -1,0 +1,47 @@
+package postcheck
+
+import (
+	"context"
+	"math"
+
+	"github.com/teleplay/teleplay/internal/sleep"
+)
+
+// Sweep has all posts compared with their files now, because a survey has found that most have changed. It does not block.
+func (r *Rounds) Sweep() {
+	select {
+	case r.hurry <- struct{}{}:
+	default:
+	}
+}
+
+func (r *Rounds) runSweeps(ctx context.Context) {
+	for {
+		select {
+		case <-r.hurry:
+			r.sweep(ctx)
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// sweep waits for no second opinion, because the survey was the first one.
+func (r *Rounds) sweep(ctx context.Context) {
+	next := int32(math.MinInt32)
+	for pause := requestInterval; sleep.For(ctx, pause) == nil; {
+		ids, err := r.library.PostsFrom(ctx, next, postsPerRequest)
+		if err == nil {
+			err = r.checker.check(ctx, ids)
+		}
+		switch {
+		case err != nil:
+			pause = pauseAfter(err, minRecheck)
+			r.checker.log.Debug("comparing all posts failed, retrying", "retry_in", pause, "err", err)
+		case len(ids) < postsPerRequest:
+			return
+		default:
+			next, pause = ids[len(ids)-1]+1, roundPause
+		}
+	}
+}
