@@ -61,9 +61,9 @@ func (o observation) isCovered(kind string) bool {
 	return false
 }
 
-// isHeld reports whether an alarm stays for alarmHold. The advice about a channel would mislead after a move.
+// isHeld reports whether an alarm stays for alarmHold. The advice about a channel would mislead after a move or a restore.
 func isHeld(kind string) bool {
-	return kind != AlarmChannel && kind != AlarmChannelLost && kind != AlarmAttachedLost
+	return kind != AlarmChannel && kind != AlarmChannelLost && kind != AlarmAttachedLost && kind != AlarmWrongLibrary
 }
 
 var alarmRules = []alarmRule{
