@@ -153,7 +153,10 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 		}
 		files = append(files, file)
 	}
-	return add()
+	if err := add(); err != nil {
+		return err
+	}
+	return r.markOnceAttached(ctx, posts)
 }
 
 // fileOfPost decides whether a post becomes a stored file or an attached one.

@@ -44,3 +44,22 @@ func (pp *peoplesPosts) readNearby(ctx context.Context) error {
 	slices.SortFunc(pp.nearby, func(a, b teleplay.Update) int { return int(a.Message - b.Message) })
 	return err
 }
+
+// attachedMarker is a Library that remembers which stored files were attached. No rating opens these to a child.
+type attachedMarker interface {
+	MarkOnceAttached(ctx context.Context, messages []int32) error
+}
+
+// markOnceAttached is for posts that have got their files.
+func (r Recovery) markOnceAttached(ctx context.Context, page []teleplay.Post) error {
+	var messages []int32
+	for _, p := range page {
+		if ingest.OriginOf(p).WasAttached {
+			messages = append(messages, p.Message)
+		}
+	}
+	if library, ok := r.Library.(attachedMarker); ok && len(messages) > 0 {
+		return library.MarkOnceAttached(ctx, messages)
+	}
+	return nil
+}

@@ -149,7 +149,7 @@ func (b *recoveryBot) recoverPosts(ctx context.Context, s *config.Settings, db *
 	} else if storage.Current() != b.options.Channel { // its message ids would name other files
 		return backup.Result{}, fmt.Errorf("the database is for the storage channel %d, not for %d", storage.Current(), b.options.Channel)
 	}
-	r.Channel, r.Library = b, db
+	r.Channel, r.Library = b, db.Parts()
 	result, err := r.Run(ctx)
 	if err != nil {
 		return result, err

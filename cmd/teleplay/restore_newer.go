@@ -32,7 +32,8 @@ func (r *restore) carryOver(ctx context.Context, db *catalog.DB, made time.Time)
 	if since.Before(made) {
 		since = made
 	}
-	if err = r.eachNewerBackup(ctx, since, carry); added > 0 {
+	err = r.eachNewerBackup(ctx, since, carry)
+	if added > 0 {
 		fmt.Fprintf(r.program.stdout, "Newer files that stay in the library, because the disks at home may have their last copies: %d\n", added)
 	}
 	return err

@@ -31,7 +31,7 @@ func ReadMessage(u teleplay.Update, chat []teleplay.Update) (readsAs string) {
 func ReadOwnPost(p teleplay.Post, nearby []teleplay.Update) (readsAs string) {
 	u, sender := messageOf(p.Update)
 	if sender == 0 {
-		return readMovedPost(p)
+		return OriginOf(p).ReadsAs
 	}
 	var chat []teleplay.Update
 	for _, o := range nearby {

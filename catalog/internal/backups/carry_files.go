@@ -167,7 +167,8 @@ func (c *carrier) updatePosts(own, f teleplay.File, lacking []teleplay.Segment) 
 		if err := c.to.DeleteFileRows(second.User, []int32{second.ID}); err != nil {
 			return err
 		}
-		if f = f.WithSegments(second.Posts()); !second.Missing.IsZero() {
+		f = f.WithSegments(second.Posts())
+		if !second.Missing.IsZero() {
 			lacking = f.Posts()
 		}
 	}

@@ -30,10 +30,7 @@ func (c *carrier) insert(source, f teleplay.File) (err error) {
 		}
 	}
 	u := teleplay.Upload{Document: f.Document}
-	var hash, age any
-	var released bool
-	if err := c.from.Row(`SELECT reads_as, CASE WHEN file_size = $2 THEN content_hash END, min_age, coalesce(released_missing_at = missing_at, false)
-		FROM files WHERE id = $1`, source.ID, f.Size).Scan(&u.ReadsAs, &hash, &age, &released); err != nil {
+	if err := c.from.Row(`SELECT reads_as FROM files WHERE id = $1`, source.ID).Scan(&u.ReadsAs); err != nil {
 		return err
 	}
 	if added, err := c.to.InsertFile(f, u); err != nil || !added {
@@ -44,14 +41,29 @@ func (c *carrier) insert(source, f teleplay.File) (err error) {
 	if err := c.markLost(source, f); err != nil {
 		return err
 	}
-	const update = `UPDATE files SET content_hash = $2, min_age = $3, released_missing_at = CASE WHEN $4 THEN missing_at END WHERE id = $1`
-	if _, err := c.to.Exec(update, f.ID, hash, age, released); err != nil {
+	if err := c.copyMarks(source.ID, f); err != nil {
 		return err
 	}
 	if err := c.to.Announce(f.User, "file", "added", f.ID); err != nil || source.Deleted.IsZero() {
 		return err
 	}
 	return c.to.TrashFile(f.User, f.ID)
+}
+
+// copyMarks gives a new file what hides its source from children, and what decides about its last copy.
+func (c *carrier) copyMarks(source int32, f teleplay.File) error {
+	var hash, age any
+	var inherited, unapproved, wasAttached, released bool
+	if err := c.from.Row(`SELECT CASE WHEN file_size = $2 THEN content_hash END, min_age, age_inherited, unapproved, was_attached,
+		coalesce(released_missing_at = missing_at, false) FROM files WHERE id = $1`, source, f.Size).
+		Scan(&hash, &age, &inherited, &unapproved, &wasAttached, &released); err != nil {
+		return err
+	}
+	if _, err := c.to.Exec(`UPDATE files SET content_hash = $2, min_age = $3, age_inherited = $4, unapproved = $5, was_attached = $6,
+		released_missing_at = CASE WHEN $7 THEN missing_at END WHERE id = $1`, f.ID, hash, age, inherited, unapproved, wasAttached, released); err != nil {
+		return err
+	}
+	return c.copyRows("last_copies", fmt.Sprintf(`SELECT %d AS file_id, told FROM last_copies WHERE file_id = %d`, f.ID, source))
 }
 
 // place returns the user and the folder that stand for those of the other catalog.
@@ -106,6 +118,9 @@ func (c *carrier) markLost(source, f teleplay.File) error {
 // attach makes a new file one of its attached channel, as it is in the other catalog.
 func (c *carrier) attach(f teleplay.File) error {
 	channel, storage := f.Address.Channel, c.restored.storage
+	if err := c.copyLacking("detached_channels", fmt.Sprint(`channel = `, channel), `true`); err != nil {
+		return err
+	}
 	const followed = `SELECT 1 FROM attached_channels WHERE channel = $1 AND NOT detached AND folder_id IS NOT NULL`
 	if ok, err := c.from.Exists(followed, channel); err != nil || !ok || storage.Has(channel) && channel != storage.Current() {
 		return err
@@ -114,13 +129,8 @@ func (c *carrier) attach(f teleplay.File) error {
 		return err
 	}
 	for _, s := range f.Posts() {
-		post := fmt.Sprintf(` FROM attached_posts WHERE channel = %d AND message = %d`, channel, s.Address.Message)
-		if known, err := c.to.Exists(`SELECT 1` + post); err != nil {
-			return err
-		} else if known {
-			continue
-		}
-		if err := c.copyRows("attached_posts", fmt.Sprint(`SELECT *`, post, ` AND number = `, s.Message)); err != nil {
+		post := fmt.Sprintf(`channel = %d AND message = %d`, channel, s.Address.Message)
+		if err := c.copyLacking("attached_posts", post, fmt.Sprint(`number = `, s.Message)); err != nil {
 			return err
 		}
 	}
@@ -165,6 +175,15 @@ func (c *carrier) addChannel(channel int64) error {
 	return c.copyRows("attached_channels", fmt.Sprintf(`SELECT %s FROM attached_channels WHERE channel = %d`, strings.Join(values, ", "), channel))
 }
 
+// copyLacking copies the row with a key if it meets a condition, unless the restored library has one with that key.
+func (c *carrier) copyLacking(table, key, condition string) error {
+	from := ` FROM ` + table + ` WHERE ` + key
+	if known, err := c.to.Exists(`SELECT 1` + from); err != nil || known {
+		return err
+	}
+	return c.copyRows(table, `SELECT *`+from+` AND `+condition)
+}
+
 func (c *carrier) copyRows(table, query string) error {
 	return rowCopier{from: c.from.Tx, to: c.to.Tx, rowsPerInsert: 1}.copy(c.to.Ctx, table, query)
 }
@@ -193,6 +212,9 @@ func (bs Backups) CarryKeeps(ctx context.Context, other OtherCatalog, kept map[i
 	})
 }
 
+// maxCarriedKeeps leaves people room for keeps of their own. A last copy stays on the disks also without a keep.
+const maxCarriedKeeps = 500
+
 // keepFile adds a keep for a file, or for a folder above it that the other catalog keeps.
 func keepFile(from, to *store.Tx, f teleplay.File) error {
 	path, err := to.FolderPath(f.User, f.Folder)
@@ -211,7 +233,9 @@ func keepFile(from, to *store.Tx, f teleplay.File) error {
 	if _, err := to.Exec(`UPDATE files SET released_missing_at = NULL WHERE id = $1`, f.ID); err != nil {
 		return err
 	}
-	if has, err := to.Exists(`SELECT 1 FROM keeps WHERE user_id = $1 AND (file_id = $2 OR folder_id = $3)`, f.User, file, folder); err != nil || has {
+	const needless = `SELECT 1 FROM keeps WHERE user_id = $1 GROUP BY user_id
+		HAVING count(*) >= $4 OR count(*) FILTER (WHERE file_id = $2 OR folder_id = $3) > 0`
+	if skip, err := to.Exists(needless, f.User, file, folder, maxCarriedKeeps); err != nil || skip {
 		return err
 	}
 	id, err := to.NewID("keeps")

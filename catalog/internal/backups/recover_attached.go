@@ -2,9 +2,11 @@ package backups
 
 import (
 	"cmp"
+	"context"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
@@ -40,4 +42,14 @@ func addAttached(t *store.Tx, r teleplay.Recovered, admin int64) (added bool, er
 		return false, err
 	}
 	return true, t.Announce(f.User, "file", "added", f.ID)
+}
+
+// MarkOnceAttached records that the files with these posts in the current channel have come from people's own posts.
+func (bs Backups) MarkOnceAttached(ctx context.Context, messages []int32) error {
+	return bs.DB.Write(ctx, "mark the files that were attached", func(t *store.Tx) error {
+		listed := store.CurrentPosts(t.DB.Dialect.InList("message", "$1"))
+		_, err := t.Exec(`UPDATE files SET was_attached = true WHERE NOT was_attached AND id IN (SELECT file_id FROM (`+listed+`) posts)`,
+			sqldb.JSONList(messages...))
+		return err
+	})
 }

@@ -111,14 +111,14 @@ func (m Moves) Files(ctx context.Context, ids []int32) (files []repost.File, err
 		}
 		files, err = store.List(t, func(s store.Scanner) (f repost.File, err error) {
 			var row teleplay.File
-			err = s.Scan(&row.ID, (*sqldb.Time)(&row.Deleted), &f.Hash, &f.ReadsAs, &f.Former, &f.Lost)
+			err = s.Scan(&row.ID, (*sqldb.Time)(&row.Deleted), &f.Hash, &f.ReadsAs, &f.WasAttached, &f.Former, &f.Lost)
 			f.File = bare[row.ID]
 			f.Deleted = row.Deleted
 			if where.IsOutsideStorage(f.File) {
 				f.Channel = where.Of(f.File).Channel
 			}
 			return f, err
-		}, `SELECT f.id, f.deleted_at, coalesce(f.content_hash, ''), f.reads_as, coalesce(q.former, false), coalesce(q.lost, false)
+		}, `SELECT f.id, f.deleted_at, coalesce(f.content_hash, ''), f.reads_as, f.was_attached, coalesce(q.former, false), coalesce(q.lost, false)
 			FROM files f LEFT JOIN moving_files q ON q.file_id = f.id
 			WHERE `+t.DB.Dialect.InList("f.id", "$1")+` ORDER BY f.created_at, f.id`, sqldb.JSONList(ids...))
 		return err

@@ -139,7 +139,7 @@ func (w *worker) post(ctx context.Context, p plan, s step, sums checksums) (made
 		}
 		note.Document, note.Key, note.Hash = s.Document.ID, s.Key, p.file.Hash
 		note.Name, note.Segment = p.label(s, note.Name)
-		caption := ingest.MovedCaption(note, s.caption, p.file.ReadsAs)
+		caption := ingest.MovedCaption(note, s.caption, ingest.Origin{ReadsAs: p.file.ReadsAs, WasAttached: p.file.WasAttached})
 		made.Message, err = w.o.Telegram.Post(ctx, made.Draft, caption)
 		return err
 	})

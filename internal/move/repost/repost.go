@@ -16,6 +16,8 @@ type File struct {
 	ReadsAs string // see teleplay.Upload
 	Former  bool   // it has a post in a former storage channel; false = somebody has asked to send it again
 	Lost    bool   // it was nowhere when the mover last looked
+
+	WasAttached bool // it has come from a person's own post
 	// Channel is the refusal of its attached channel, if that has never been the storage channel.
 	Channel whereabouts.Refusal
 }
