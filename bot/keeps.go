@@ -119,8 +119,9 @@ func keepMessage(user viewer, s athome.Status) teleplay.Outgoing {
 func (b *Bot) stopKeeping(ctx context.Context, user viewer, keep int32, warned bool) (teleplay.Outgoing, error) {
 	s, err := b.findKeep(ctx, user, keep)
 	if s.LastCopies > 0 && !warned {
+		warning := user.T("This has last copies of files that Telegram no longer has. If nobody keeps them, they will be lost.")
 		return teleplay.Outgoing{
-			Text:    keptText(user, s.Keep) + "\n" + user.T("This has last copies of files that Telegram no longer has. If nobody keeps them, they will be lost."),
+			Text:    keptText(user, s.Keep) + "\n" + warning,
 			Buttons: [][]teleplay.Button{{{Text: user.T("Stop keeping"), Data: "release:" + id(keep)}, {Text: user.T("Cancel"), Data: "kept:" + id(keep)}}},
 		}, nil
 	}

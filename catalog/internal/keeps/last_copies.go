@@ -86,9 +86,6 @@ func (k Keeps) LastCopies(ctx context.Context, user, folder int32) (c athome.Las
 		if err != nil {
 			return err
 		}
-		if folder != 0 && len(folders) == 0 {
-			return errNoFolder
-		}
 		files, err := g.candidates()
 		for _, f := range files {
 			switch _, inFolder := slices.BinarySearch(folders, f.Folder); {
@@ -103,5 +100,3 @@ func (k Keeps) LastCopies(ctx context.Context, user, folder int32) (c athome.Las
 	})
 	return c, err
 }
-
-var errNoFolder = teleplay.Fail(teleplay.ErrNotFound, "", "There is no such folder.")
