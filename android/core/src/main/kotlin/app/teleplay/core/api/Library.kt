@@ -38,6 +38,9 @@ private class Deleted(val ids: Set<Int>)
 @Serializable
 private class Counted(val count: Int)
 
+@Serializable
+private class LastCopies(val files: Int = 0)
+
 /** The files come after the last subfolder. */
 @Serializable
 private class FolderView(val subfolders: List<Folder>, val files: List<MediaFile> = emptyList(), val nextCursor: String? = null, val folderCount: Int? = null)
@@ -97,6 +100,8 @@ class Library(private val session: Session) {
 
             Query.Keeps -> Content(keeps = works.keeps())
 
+            is Query.LastCopies -> Content(lastCopies = lastCopiesIn(query.folder))
+
             is Query.Similar -> Content(works = works.similar(query.work))
 
             is Query.AllLists -> lists.all(query.item)
@@ -110,6 +115,8 @@ class Library(private val session: Session) {
             Query.LookupOffer -> Content(offersLookups = works.offersLookups())
         }
     }
+
+    private suspend fun lastCopiesIn(folder: Int) = unlessTooOld { session.read<LastCopies>("last-copies", mapOf("folder_id" to folder)).files } ?: 0
 
     /** The series follow the last folder. They are only asked for if the folder may have an episode. */
     private suspend fun children(query: Query.Children): Content = subfolders.page(query.copy(page = 0), query.page) { cursor ->

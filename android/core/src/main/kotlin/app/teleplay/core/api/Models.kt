@@ -65,7 +65,14 @@ data class MediaFile(
     val atHome: Boolean = false,
     /** Whether one of the user's keeps covers the file. */
     val kept: Boolean = false,
+    /** "out_of_reach" or "gone". It is null if Telegram has the file. An older server only says [missing], from which the defaults follow. */
+    val where: String? = null,
+    /** Whether neither Telegram nor the disks at home can give the file now. */
+    val unplayable: Boolean = where == null && missing && !atHome,
+    /** Whether only the disks at home still have the file. */
+    val lastCopy: Boolean = where == null && missing && atHome,
 ) {
+    val isGone: Boolean get() = where == "gone" || missing
     val durationMs: Long get() = (duration * 1_000).toLong()
     val playable: Boolean get() = fileType == FileType.Video || fileType == FileType.Audio
     val isPlaylist: Boolean get() = fileName.substringAfterLast('.', "").lowercase() in setOf("m3u", "m3u8")

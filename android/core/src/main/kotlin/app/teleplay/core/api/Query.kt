@@ -73,6 +73,9 @@ sealed interface Query {
 
     data object Keeps : Query
 
+    /** Counts the user's last copies in a folder and below it. */
+    data class LastCopies(val folder: Int) : Query
+
     data class Similar(val work: Int) : Query
 
     /** The lists of the profile. Each says whether it contains [item]. */
@@ -115,6 +118,7 @@ data class Content(
     val watchLater: List<ListEntry>? = null,
     /** Whether look-ups are off, and this person can switch them on. */
     val offersLookups: Boolean = false,
+    val lastCopies: Int = 0,
 ) {
     val allFiles: List<MediaFile>
         get() = files + continueWatching + nextUp + recent + works.flatMap { it.files } + (entries + watchLater.orEmpty()).mapNotNull { it.file }

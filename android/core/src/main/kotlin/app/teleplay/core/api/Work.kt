@@ -159,6 +159,7 @@ data class Keep(
     val problem: String? = null,
     val listId: Int? = null,
     val problemText: Text? = null,
+    val lastCopies: Int = 0,
 ) {
     val isComplete: Boolean get() = stored >= size
 

@@ -167,7 +167,7 @@ private fun AppState.showPlayer() = copy(stack = closePlayer().stack.dropLastWhi
 
 private fun playAll(state: AppState, files: List<MediaFile>): Step {
     if (!state.isOpen) return state.step() // the server has answered after the app began to ask who is watching
-    val queue = Queue(files.filter { it.playable && !it.missing }.distinctBy { it.id })
+    val queue = Queue(files.filter { it.playable && (!it.unplayable || state.isDownloaded(it.id)) }.distinctBy { it.id })
     val first = queue.songs.firstOrNull() ?: return state.notify(t("This list has nothing to play.")).step()
     return openInPlayer(state.showPlayer(), first, first.startAt * 1_000L, queue)
 }

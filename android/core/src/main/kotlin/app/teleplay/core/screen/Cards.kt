@@ -66,7 +66,7 @@ internal fun AppState.fileCard(file: MediaFile, title: String = file.shownLabel)
     id = "file ${file.id}",
     icon = if (file.isPlaylist) Icon.Playlist else file.fileType.icon,
     detail = when {
-        file.missing -> t("Missing")
+        file.isGone -> file.lossMark
         file.playable && file.duration > 0 -> file.timeLeft ?: formatLength(file.durationMs)
         file.isPlaylist -> t("Playlist")
         else -> null
@@ -97,7 +97,7 @@ internal fun workCard(work: Work) = Item(
     event = AppEvent.Open(WorkScreen(work)),
     id = "work ${work.id}",
     icon = work.kind.icon,
-    detail = work.shownArtist ?: work.year?.toString(),
+    detail = work.play?.lossMark ?: work.shownArtist ?: work.year?.toString(),
     picture = work.posterUrl?.let(::Picture) ?: work.thumbnail.takeIf { work.kind == WorkKind.Album },
     file = work.play,
     work = work,
@@ -121,7 +121,7 @@ internal fun AppState.entryCard(entry: ListEntry, shape: CardShape): Item {
         return card.copy(detail = listOfNotNull(file.song?.artist, card.detail).joinFacts())
     }
     if (work == null) return Item(entry.title, null, "missing ${entry.title}", icon = Icon.Close, detail = t("Not found"))
-    val facts = listOfNotNull(work.shownArtist) + (work.header().facts - work.genres.toSet())
+    val facts = listOfNotNull(work.play?.lossMark, work.shownArtist) + (work.header().facts - work.genres.toSet())
     val card = workCard(work).run { if (shape == CardShape.Wide) copy(detail = facts.take(2).joinFacts()) else this }
     val needsWidePicture = shape == CardShape.Wide && work.kind != WorkKind.Album
     return if (needsWidePicture) card.copy(picture = work.backdropUrl?.let(::Picture) ?: work.thumbnail ?: card.picture) else card

@@ -189,7 +189,7 @@ private fun AppState.downloadItem(files: List<MediaFile>): Item? {
 private fun versionsItem(work: Work): Item? {
     val versions = work.filesAs("version").mapIndexed { index, file ->
         val title = file.work?.label ?: t("Version {number}", "number" to index + 1)
-        val quality = (listOfNotNull(file.media?.resolution) + file.badges).distinct() - title
+        val quality = (listOfNotNull(file.lossMark, file.media?.resolution) + file.badges).distinct() - title
         Item(title, resume(file), "file ${file.id}", detail = quality.joinFacts())
     }
     return Item(t("Versions"), AppEvent.Open(Choice(t("Versions"), versions)), "versions", Icon.Versions).takeIf { versions.size > 1 }
@@ -211,7 +211,7 @@ private fun AppState.ownerItems(files: List<MediaFile>): List<Item?> {
     return listOf(
         rename?.let { Item(t("Rename"), it, "rename", Icon.Edit) },
         Item(t("Move to…"), AppEvent.Open(MoveDialog(ids)), "move", Icon.Folder),
-        Item(t("Delete"), trash(ids, ask = usesKeys || ids.size > 1), "delete", Icon.Delete),
+        Item(t("Delete"), trash(files, ask = usesKeys || ids.size > 1), "delete", Icon.Delete),
     )
 }
 

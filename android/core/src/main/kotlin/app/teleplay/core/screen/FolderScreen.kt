@@ -137,7 +137,7 @@ data class FolderScreen(
             Item(t("Cancel"), FolderEvent.SelectNone, "cancel", Icon.Close),
             Item(t("Move to…"), AppEvent.Open(MoveDialog(ids)), "move").takeIf { owned },
             Item(t("Download"), startDownloads(selection), "download"),
-            Item(t("Delete"), trash(ids, ask = true), "delete").takeIf { owned },
+            Item(t("Delete"), trash(selection, ask = true), "delete").takeIf { owned },
             Item(t("Add to favourites"), change(Change.Favourite(ids, true)), "add-favourites"),
             Item(t("Mark as watched"), change(Change.Watched(ids, true)), "mark-watched"),
         )

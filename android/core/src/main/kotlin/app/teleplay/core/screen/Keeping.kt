@@ -29,7 +29,7 @@ internal fun AppState.keepItem(target: KeepTarget, name: String, covered: Boolea
         keep.problem != null -> t("Waiting at {percent} %", "percent" to percent)
         else -> t("Fetching, {percent} %", "percent" to percent)
     }
-    val text = sentences(keep.problem?.let { translated(it, keep.problemText) }, t("It stays in the library."))
+    val text = lastCopyWarning(keep.lastCopies) ?: sentences(keep.problem?.let { translated(it, keep.problemText) }, t("It stays in the library."))
     val question = Question(t("Stop keeping {name}?", "name" to name), text, t("Stop keeping"), change(Change.StopKeeping(keep.id)))
     return Item(title, AppEvent.Open(question), "keep", Icon.Kept)
 }

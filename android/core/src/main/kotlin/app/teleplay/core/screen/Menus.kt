@@ -19,6 +19,7 @@ import app.teleplay.core.state.LibraryEvent
 import app.teleplay.core.state.Page
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.text.plural
+import app.teleplay.core.text.sentences
 import app.teleplay.core.text.t
 import app.teleplay.core.text.tIn
 
@@ -56,20 +57,25 @@ internal fun menuOf(file: MediaFile, place: ListPlace? = null): Dialog {
 data class FolderMenu(val folder: Folder) : Dialog {
     override fun queries(focus: Focus) = listOf(Query.Keeps)
 
+    override fun furtherQueries(state: AppState) = listOfNotNull(Query.LastCopies(folder.id).takeIf { canChange(state) })
+
+    private fun canChange(state: AppState) = folder.access == Access.Owner && state.canChange
+
     override fun page(state: AppState): Page {
+        val warning = lastCopyWarning(state.content(Query.LastCopies(folder.id))?.lastCopies ?: 0)
         val text = plural(
             folder.totalCount,
             "The folder moves to the trash with {count} file. The web app can restore it.",
             "The folder moves to the trash with {count} files. The web app can restore it.",
         )
-        val delete = Question(t("Delete {name}?", "name" to folder.name), text, t("Delete"), change(Change.TrashFolder(folder.id)))
+        val delete = Question(t("Delete {name}?", "name" to folder.name), sentences(text, warning), t("Delete"), change(Change.TrashFolder(folder.id)))
         val ownerItems = listOf(
             Item(t("Rename"), askText(t("Rename"), folder.name) { change(Change.RenameFolder(folder.id, it.trim())) }, "rename"),
             Item(t("Delete"), AppEvent.Open(delete), "delete"),
         )
         val open = Item(tIn("verb", "Open"), AppEvent.Open(FolderScreen(folder)), "open")
         val keep = state.keepItem(KeepTarget(folderId = folder.id), folder.name)?.copy(icon = null)
-        return menuPage(folder.name, listOf(open, keep) + ownerItems.filter { folder.access == Access.Owner && state.canChange })
+        return menuPage(folder.name, listOf(open, keep) + ownerItems.filter { canChange(state) })
     }
 }
 
@@ -77,11 +83,14 @@ internal fun change(change: Change) = LibraryEvent.Apply(change)
 
 internal fun startDownloads(files: List<MediaFile>) = AppEvent.Run(ServerEffect.StartDownloads(files))
 
-/** One file is deleted at once on a touch screen, where Undo is within reach. */
-internal fun trash(ids: Set<Int>, ask: Boolean): Event {
+/** One file is deleted at once on a touch screen, where Undo is within reach. A last copy always needs an answer. */
+internal fun trash(files: List<MediaFile>, ask: Boolean): Event {
+    val ids = files.map { it.id }.toSet()
+    val warning = lastCopyWarning(files.count { it.lastCopy })
     val trash = change(Change.Trash(ids))
     val title = plural(ids.size, "Delete {count} file?", "Delete {count} files?")
-    return if (ask) AppEvent.Open(Question(title, t("The web app can restore files from the trash."), t("Delete"), trash)) else trash
+    val text = sentences(t("The web app can restore files from the trash."), warning)
+    return if (ask || warning != null) AppEvent.Open(Question(title, text, t("Delete"), trash)) else trash
 }
 
 /** A new name keeps the extension of the old one. */

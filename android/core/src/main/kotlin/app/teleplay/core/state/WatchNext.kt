@@ -20,7 +20,7 @@ private const val MAX_ENTRIES = 10
 
 fun watchNextEntries(account: Account, home: Content): List<WatchNextEntry> {
     fun entries(files: List<MediaFile>, isNext: Boolean) =
-        files.filter { it.fileType == FileType.Video && !it.missing }.map { WatchNextEntry(playLink(account, it.id), it, isNext) }
+        files.filter { it.fileType == FileType.Video && !(it.isGone && it.unplayable) }.map { WatchNextEntry(playLink(account, it.id), it, isNext) }
     return (entries(home.continueWatching, false) + entries(home.nextUp, true)).distinctBy { it.link }.take(MAX_ENTRIES)
 }
 
