@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect } from '@playwright/test'
 import type { Schemas } from '../src/lib/api.gen'
-import { button, forgiveFailedRequests, row, test, toasts } from './app'
+import { button, forgiveFailedRequests, row, test, tile, toasts } from './app'
 import { check } from './axe'
 import { Films } from './demo'
 import { film } from './household'
@@ -59,6 +59,10 @@ test('the channel is deleted: from the alarm through a move to a playing film', 
     await expect(page.getByRole('alert')).toContainText(/was removed.*was deleted/)
     await expect(row(page, 'At home')).toContainText('Harbour at night')
     await check(page, 'lost channel')
+    await owner.open(page, '/settings/server')
+    await expect(page.getByRole('alert')).toContainText('The storage channel is lost')
+    await expect(page.getByText(/CHANNEL_PRIVATE|No problems found/)).toBeHidden()
+    await check(page, 'lost channel on the Server page')
     await page.getByRole('link', { name: 'Move to a new channel' }).click()
   })
 
@@ -79,6 +83,42 @@ test('the channel is deleted: from the alarm through a move to a playing film', 
     await expect(row(page, 'Your lost files')).toContainText('Films/Epic.mp4')
     await check(page, 'finished move')
     expect(await text(node.launch(['move']).stdout)).toMatch(/2 moved, 1 lost.*Films\/Epic.mp4/s)
+  })
+
+  await test.step('an attached channel is lost, and its kept film is sent again', async () => {
+    const { id } = await inTelegram<{ id: number }>('POST', '/channels', { title: 'Cinema' })
+    const small = { ...films.describe(films.indexLast()), file_name: 'Iron.Orchard.2021.mp4' }
+    const items = [{ media: small }, { media: film('Salt.Meadow.2019.mp4') }]
+    await inTelegram('POST', `/channels/${id}/messages`, { items })
+    await inTelegram('PUT', `/channels/${id}/members/${fake.bots[0].id}`, { role: 'admin' })
+    await owner.open(page, '/settings/channels')
+    await button(page, 'Attach Cinema').click()
+    await expect(row(page, 'Attached channels')).toContainText('Up to date · 2 files')
+    const { files } = await owner.call<Schemas['FileList']>('GET /api/files?search=Orchard')
+    const file_id = files[0]?.id ?? 0
+    await owner.call('POST /api/keeps', { file_id })
+    await expect.poll(async () => (await owner.file(file_id)).at_home).toBe(true)
+
+    await inTelegram('DELETE', `/channels/${id}`)
+    await button(page, 'Scan again: Cinema').click()
+    await expect(page.getByText('No access')).toBeVisible()
+    await button(page, 'Detach Cinema').click()
+    await expect(page.getByRole('dialog')).toContainText('Last copies at home stay')
+    await expect(page.getByRole('dialog')).not.toContainText('attach the channel again')
+    await check(page, 'detaching a lost channel')
+    await owner.open(page, '/settings/at-home')
+    await button(page, /^Stop keeping Iron/).click()
+    await expect(page.getByRole('dialog')).toContainText('the last copy of 1 file')
+    await check(page, 'warning of a last copy')
+
+    await owner.open(page, '/')
+    await expect(page.getByRole('alert')).toContainText(/“Cinema” is lost.*1 file/)
+    await expect(tile(page, 'Iron Orchard')).toContainText('Last copy')
+    await expect(tile(page, 'Salt Meadow')).toContainText('Missing')
+    await check(page, 'lost attached channel')
+    await button(page, 'Send all again from home').click()
+    await expect(tile(page, 'Iron Orchard')).not.toContainText('Last copy')
+    expect(await owner.file(file_id)).toMatchObject({ attached: false, missing: false })
   })
 
   await test.step('the alarm is gone, and the film plays from the new channel', async () => {

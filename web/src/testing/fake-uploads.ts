@@ -38,6 +38,8 @@ export class FakeUploads {
   readonly states = new Map<string, Check['answer']['files'][number]['state']>()
   /** The sources whose files in the library cannot be replaced. */
   readonly staying = new Set<string>()
+  /** The sources whose files Telegram may not have. */
+  readonly unsafe = new Set<string>()
   /** The hashes of files that are present with another date, by source. */
   readonly hashes = new Map<string, string>()
   /** The doubts that the check knows, and those that only the upload shows, by source. */
@@ -145,6 +147,7 @@ export class FakeUploads {
     const [stored, doubt] = [this.hashes.get(source), this.doubts.get(source)]
     if (stored && !hash) return { state: 'present', needs_hash: true }
     if (stored) return { state: hash === stored ? 'present' : 'changed' }
+    if (this.unsafe.has(source)) return { state: 'present', unsafe: true }
     if (doubt) return { state: 'changed', stays: true, doubt }
     const state = this.states.get(source) ?? 'new'
     return { state, ...(this.staying.has(source) && { stays: true }) }

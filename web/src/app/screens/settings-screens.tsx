@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { lazy, type ReactNode, Suspense } from 'react'
+import { LastCopies } from '@/components/ui/last-copies'
 import { InEnglish } from '@/components/ui/in-english'
 import { meQuery } from '@/features/auth/api/me'
 import { useLoggedOut } from '@/features/auth/components/use-logged-out'
@@ -63,6 +64,7 @@ export const Links = () => (
 )
 export const Keeps = () => (
   <Tab tab="keeps">
+    <LastCopies />
     <KeepList admin={useQuery(meQuery).data?.admin === true} />
     <LostFiles />
   </Tab>

@@ -2,6 +2,7 @@ import { Megaphone, TriangleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useBotName } from '@/lib/bot-info'
 import type { Channel } from '@/lib/channels'
+import { causeOfLoss } from '@/lib/storage'
 import { channelTexts as texts } from '@/lib/texts/channels'
 import { Meter } from './meter'
 import { Row } from './rows'
@@ -20,7 +21,7 @@ export function ChannelRow({ channel, children }: { channel: Channel; children?:
         <>
           {state === 'scanning' && <Meter label={texts.scanOf(title)} part={scanned / scan_end} />}
           {state === 'ready' && bots.length > 0 && <p>{texts.botsWithoutAccess(bots)}</p>}
-          {broken && <p>{texts.remedies[state](bot)}</p>}
+          {broken && <p>{causeOfLoss(channel) ?? texts.remedies[state](bot)}</p>}
         </>
       }
     >

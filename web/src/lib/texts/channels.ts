@@ -67,7 +67,12 @@ export const channelTexts = {
   detachNamed: (title: string) => t('Detach {title}', { title }),
   detachTitle: (title: string) => t('Detach “{title}”?', { title }),
   detachText: t(
-    'Its files leave the library, also those that you have moved to other folders. Their progress, favourites and public links are lost. All posts stay in Telegram, and you can attach the channel again.',
+    'Its files leave the library, also those that you have moved to other folders. Their progress, favourites and public links are lost.',
+  ),
+  canAttachAgain: t('TelePlay deletes no posts, and you can attach the channel again.'),
+  lastCopiesStay: t(
+    'Last copies at home stay, with their progress. They move to your folder “{folder}”, and are no longer shared.',
+    { folder: 'Recovered' },
   ),
   wasDetached: (title: string) => t('Detached “{title}”.', { title }),
 

@@ -34,6 +34,12 @@ export const uploadTexts = {
         '{count} file is already in your library.',
         '{count} files are already in your library.',
       ),
+    unsafe: (n: number) =>
+      plural(
+        n,
+        '{count} file is in your library, but not safe in Telegram. Keep its original.',
+        '{count} files are in your library, but not safe in Telegram. Keep their originals.',
+      ),
     deleted: (n: number) =>
       plural(
         n,

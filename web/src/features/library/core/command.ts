@@ -37,7 +37,7 @@ export interface Actions {
   download: (target: Target) => void
   keep: (wanted: Keepable, name: string) => void
   stopKeeping: (keep: Keep) => void
-  sendAgain: (file: MediaFile) => void
+  sendAgain: (files: MediaFile[], name: string) => void
   queue: (songs: MediaFile[], where: 'next' | 'last') => void
   openInVLC: (item: Item) => void
   copyStreamLink: (file: MediaFile) => void

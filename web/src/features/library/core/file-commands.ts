@@ -17,7 +17,7 @@ import {
   Users,
 } from 'lucide-react'
 import { folderPath, ROOT } from '@/config/paths'
-import { isPlayable } from '@/lib/media-file'
+import { isLastCopy, isPlayable } from '@/lib/media-file'
 import { commandTexts as texts } from '@/lib/texts/commands'
 import { externalTexts } from '@/lib/texts/player'
 import { sendAgainTexts } from '@/lib/texts/storage'
@@ -181,8 +181,17 @@ export const fileCommands: InGroup[] = [
     label: sendAgainTexts.command,
     icon: CloudUpload,
     when: onItem((item, { actions, me }) => {
-      const file = isOwn(item, me) ? fileOf(item) : undefined
-      return file?.missing === true && file.at_home && (() => actions.sendAgain(file))
+      const file = isOwn(item, me) ? firstFileOf(item) : undefined
+      if (!file || !isLastCopy(file)) return false
+      const work = item.type === 'file' ? undefined : workOf(item)
+      if (!work) return () => actions.sendAgain([file], file.label)
+      return () =>
+        actions.withWork(work.id, ({ files, title }) =>
+          actions.sendAgain(
+            files.filter((one) => one.user_id === me && isLastCopy(one)),
+            title,
+          ),
+        )
     }),
   },
   {

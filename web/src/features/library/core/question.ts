@@ -1,3 +1,4 @@
+import type { Keep } from '@/lib/keeps'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import type { Situation } from './command'
 import type { Item } from './item'
@@ -17,6 +18,8 @@ export type Question =
   /** `shown` is the work whose page is open, if these are all its videos. */
   | { ask: 'regroup'; files: MediaFile[]; shown?: number }
   | { ask: 'age'; work: Work }
+  /** The keep has last copies. */
+  | { ask: 'stop-keeping'; keep: Keep }
   | { ask: 'no-room'; what: string; reason: string }
   | { ask: 'palette'; situation: Situation }
   | { ask: 'help' }

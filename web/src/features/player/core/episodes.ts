@@ -1,5 +1,5 @@
 import { codeOf, seasonOf } from '@/lib/episodes'
-import type { MediaFile } from '@/lib/media-file'
+import { isUnavailable, type MediaFile } from '@/lib/media-file'
 
 export const isEpisode = ({ work }: MediaFile) =>
   work?.kind === 'series' && ['episode', 'special', 'part', 'version'].includes(work.role)
@@ -10,13 +10,13 @@ export function headingOf(file: MediaFile): string {
   return file.work && code ? `${file.work.title} · ${code}` : file.label
 }
 
-/** Returns one file for each episode: the one that plays, or else its first version that is not lost. */
+/** Returns one file for each episode: the one that plays, or else its first version that can play. */
 export function episodesOf(files: MediaFile[], playing: number): MediaFile[] {
   const chosen = new Map<string, MediaFile>()
   for (const file of files.filter(isEpisode)) {
     const key = [seasonOf(file), codeOf(file) || file.id, file.work?.part].join()
     const other = chosen.get(key)
-    if (!other || file.id === playing || (other.missing && other.id !== playing))
+    if (!other || file.id === playing || (isUnavailable(other) && other.id !== playing))
       chosen.set(key, file)
   }
   return [...chosen.values()]

@@ -58,7 +58,8 @@ test('a lost channel has a remedy, is scanned again, and is detached after a que
 
   await user.click(await button('Detach Cinema'))
   const dialog = within(screen.getByRole('dialog'))
-  dialog.getByText(/All posts stay in Telegram/)
+  await dialog.findByText(/Last copies at home stay.*“Recovered”/)
+  dialog.getByText(/attach the channel again/)
   expect(channels).toHaveLength(1)
   await user.click(dialog.getByText('Detach'))
   await screen.findByText('Detached “Cinema”.')

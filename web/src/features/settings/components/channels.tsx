@@ -5,10 +5,12 @@ import { Answered } from '@/components/ui/answered'
 import { Button, buttonClass } from '@/components/ui/button'
 import { ChannelRow } from '@/components/ui/channel-row'
 import { ConfirmDialog } from '@/components/ui/confirm-dialog'
+import { LastCopies } from '@/components/ui/last-copies'
 import { Buttons } from '@/components/ui/page'
 import { Group, Rows } from '@/components/ui/rows'
 import { paths } from '@/config/paths'
 import { type Channel, channelsQuery, isScanning, POLL_CHANNELS } from '@/lib/channels'
+import { lastCopiesQuery } from '@/lib/storage'
 import { channelTexts as texts } from '@/lib/texts/channels'
 import { useDetachChannel, useScanChannel } from '../api/channels'
 import { AttachChannel } from './attach-channel'
@@ -30,6 +32,7 @@ export function Channels() {
               </Rows>
             </Group>
           )}
+          <LastCopies />
           <AttachChannel candidates={candidates} />
         </div>
       )}
@@ -41,6 +44,8 @@ function Attached({ channel }: { channel: Channel }) {
   const { title, folder_id } = channel
   const scan = useScanChannel(channel)
   const detach = useDetachChannel(channel)
+  // An older leader lacks this route, and its detach drops last copies.
+  const savesLastCopies = useQuery(lastCopiesQuery).isSuccess
   const [asking, setAsking] = useState(false)
   return (
     <ChannelRow channel={channel}>
@@ -71,7 +76,9 @@ function Attached({ channel }: { channel: Channel }) {
       {asking && (
         <ConfirmDialog
           title={texts.detachTitle(title)}
-          text={texts.detachText}
+          text={[texts.detachText, channel.state !== 'no_access' && texts.canAttachAgain]
+            .filter(Boolean)
+            .join(' ')}
           confirm={texts.detach}
           danger
           onClose={() => setAsking(false)}
@@ -79,7 +86,9 @@ function Attached({ channel }: { channel: Channel }) {
             setAsking(false)
             detach.mutate()
           }}
-        />
+        >
+          {savesLastCopies && <p>{texts.lastCopiesStay}</p>}
+        </ConfirmDialog>
       )}
     </ChannelRow>
   )

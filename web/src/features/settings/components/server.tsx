@@ -1,10 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { useLocation } from '@tanstack/react-router'
-import { CircleAlert, CircleCheck, History, ListTodo } from 'lucide-react'
+import { History, ListTodo } from 'lucide-react'
 import { Answered } from '@/components/ui/answered'
 import { Group, Row, Rows } from '@/components/ui/rows'
 import type { Schemas } from '@/lib/api.gen'
-import { errorLine } from '@/lib/error-words'
 import { formatMoment } from '@/lib/format'
 import { serverTexts as texts } from '@/lib/texts/admin/server'
 import { statusQuery } from '../api/admin'
@@ -12,6 +11,7 @@ import { SAMPLES } from '../core/history'
 import { Entry } from './entry'
 import { Move } from './move'
 import { NodeCard } from './node-card'
+import { Problems } from './problems'
 import { Safety } from './safety'
 import styles from './server.module.css'
 
@@ -35,41 +35,31 @@ function Status() {
   const query = useQuery(statusQuery)
   return (
     <Answered query={query}>
-      {({ status, history }) => {
-        const problems = query.error ? [errorLine(query.error)] : problemsOf(status)
-        return (
-          <>
-            <div role="status">
-              <Rows>
-                {problems.length === 0 && <Row icon={CircleCheck} name={texts.fine} facts={[]} />}
-                {problems.map((problem, i) => (
-                  <Row key={i} icon={CircleAlert} name={problem} facts={[]} />
-                ))}
-              </Rows>
-            </div>
-            <div className={styles.cards}>
-              <Chart
-                name={texts.streams}
-                values={history.map(({ streams }) => streams)}
-                words={String}
-              />
-              <Chart
-                name={texts.fromCache}
-                values={history.map(({ cache }) => cache)}
-                words={texts.rate}
-              />
-              <Chart
-                name={texts.fromTelegram}
-                values={history.map(({ telegram }) => telegram)}
-                words={texts.rate}
-              />
-            </div>
-            <Entry title={texts.details} hash="details" className={styles.details}>
-              <Details status={status} />
-            </Entry>
-          </>
-        )
-      }}
+      {({ status, history }) => (
+        <>
+          <Problems status={status} error={query.error} />
+          <div className={styles.cards}>
+            <Chart
+              name={texts.streams}
+              values={history.map(({ streams }) => streams)}
+              words={String}
+            />
+            <Chart
+              name={texts.fromCache}
+              values={history.map(({ cache }) => cache)}
+              words={texts.rate}
+            />
+            <Chart
+              name={texts.fromTelegram}
+              values={history.map(({ telegram }) => telegram)}
+              words={texts.rate}
+            />
+          </div>
+          <Entry title={texts.details} hash="details" className={styles.details}>
+            <Details status={status} />
+          </Entry>
+        </>
+      )}
     </Answered>
   )
 }
@@ -111,17 +101,6 @@ function Details({ status: { nodes, cluster, jobs, database } }: { status: Schem
       )}
     </>
   )
-}
-
-function problemsOf({ checks, nodes, cluster }: Schemas['Status']): string[] {
-  return [
-    ...Object.values(checks).flatMap(({ ok, detail }) => (ok ? [] : [detail])),
-    ...nodes.flatMap(({ name, alarms = [] }) => alarms.map(({ text }) => `${name}: ${text}`)),
-    ...nodes.flatMap(({ name, state }) =>
-      state === 'suspect' || state === 'gone' ? [`${name}: ${texts.states[state]}`] : [],
-    ),
-    ...cluster.missing.map(({ address, why }) => texts.missing(address, why)),
-  ]
 }
 
 /** A figure with its course over the last two minutes. */

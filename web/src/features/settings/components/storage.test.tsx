@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
-import { aFile, aKeep, aList, aUser } from '@/testing/fixtures'
+import { aChannel, aFile, aKeep, aList, aUser } from '@/testing/fixtures'
 import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, hanging, server } from '@/testing/server'
@@ -96,6 +96,41 @@ test('other people are asked to tell the administrator', async () => {
   renderApp('/')
   await screen.findByText(/Tell the administrator/)
   expect(screen.queryByText('Move to a new channel')).toBeNull()
+})
+
+test.each(['/', '/settings/at-home', '/settings/channels'])(
+  '%s sends all last copies of a lost attached channel',
+  async (address) => {
+    const copies = { files: 2, bytes: 200, in_trash: 0 }
+    const lost_channels = [aChannel({ state: 'no_access' })]
+    server.use(
+      answer('GET /api/storage-channel', { channel_lost: false, lost_channels }),
+      answer('GET /api/last-copies', copies),
+      answer('POST /api/last-copies/send', copies, 202),
+    )
+    const { user } = renderApp(address)
+    await screen.findByText(/2 files .* now exist only at home/)
+    await user.click(await button('Send all again from home'))
+    await screen.findByText(/Sending the last copies/)
+  },
+)
+
+test.each<[Schemas['StorageChannel'], RegExp]>([
+  [{ channel_lost: false }, /The node’s alarm/],
+  [{ channel_lost: true, cause: 'blocked', reason: 'Copyright.' }, /has blocked.*“Copyright.”/],
+  [{ channel_lost: true, cause: 'emptied' }, /Most posts/],
+])('with %o the Server page has one alarm with its button', async (losses, words) => {
+  const alarms = [{ kind: 'channel_lost', text: 'The node’s alarm', since: '' }]
+  const status = {
+    checks: { channel: { ok: false, detail: 'CHANNEL_PRIVATE' } },
+    nodes: [{ name: 'nas', alarms }],
+    cluster: { missing: [], events: [], here: 1 },
+  } as unknown as Schemas['Status']
+  server.use(answer('GET /api/storage-channel', losses), answer('GET /api/admin/status', status))
+  renderApp('/settings/server')
+  await screen.findByText(words)
+  expect(screen.getAllByText(/node’s alarm|CHANNEL_PRIVATE|is lost|No problems/)).toHaveLength(1)
+  screen.getByRole('link', { name: 'Move to a new channel' })
 })
 
 test('the Server page counts the copies at home, and keeps a suggested folder', async () => {

@@ -197,6 +197,7 @@ export class Checker {
 function changeFor(finding: Finding): Partial<Upload> {
   if (finding instanceof Error) return { state: 'refused', note: errorLine(finding) }
   if (finding === 'unknown' || finding.state === 'new') return {}
+  if (finding.state === 'present' && finding.unsafe) return { state: 'unsafe' }
   return finding.doubt ? doubted(finding.doubt) : { state: finding.state, stays: finding.stays }
 }
 

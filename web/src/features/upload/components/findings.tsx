@@ -6,7 +6,7 @@ import type { Uploads } from '../api/uploads'
 import type { State, Upload } from '../core/upload'
 import styles from './uploads.module.css'
 
-const SKIPPED = ['present', 'skipped', 'elsewhere', 'deleted'] as const
+const SKIPPED = ['unsafe', 'present', 'skipped', 'elsewhere', 'deleted'] as const
 
 /** Says which files are skipped, and asks once about the changed ones and once about the doubtful ones. */
 export function Findings({ uploads, all }: { uploads: Uploads; all: Upload[] }) {

@@ -40,6 +40,14 @@ test('present files are skipped, and deleted ones until the person wants them', 
   expect(fake.stored).toEqual(['A/deleted'])
 })
 
+test('a file that Telegram may not have is not counted among the present ones', async () => {
+  const tab = openTab()
+  fake.states.set('A/safe', 'present')
+  fake.unsafe.add('A/refused')
+  tab.add([chosen('A/safe'), chosen('A/refused')])
+  await tab.shows('not safe in Telegram. Keep its original.1 file is already in your library.')
+})
+
 test.each([
   ['Replace', '3 of 3 files uploaded', [undefined, '1', '1']],
   ['Keep both', '3 of 3 files uploaded', [undefined, undefined, undefined]],

@@ -38,6 +38,8 @@ export type State =
   | 'deleted'
   | 'skipped'
   | 'elsewhere'
+  /** It is skipped because the library has it, but Telegram may not. */
+  | 'unsafe'
 
 /** A row of the list of uploads. Only the list changes it. */
 export interface Upload {
@@ -67,7 +69,7 @@ const isOneOf =
     states.includes(state)
 
 export const isActive = isOneOf('waiting', 'sending')
-export const isSkipped = isOneOf('present', 'deleted', 'skipped', 'elsewhere')
+export const isSkipped = isOneOf('present', 'unsafe', 'deleted', 'skipped', 'elsewhere')
 /** Reports whether the file may still be sent without being chosen or asked for again. */
 export const isOpen = isOneOf('waiting', 'sending', 'paused', 'failed', 'changed')
 export const isUnfinished = (upload: Upload) => isOpen(upload) || upload.state === 'interrupted'

@@ -4,5 +4,6 @@ export const remedyTexts = {
     `If ${bot} was removed from the channel, add it again as an administrator. Everything then works as before.`,
   deleted:
     'If the channel was deleted, move the library to a new one. The files that are at home are sent there.',
+  moveAway: 'Move the library to a new channel. The files that are at home are sent there.',
   move: 'Move to a new channel',
 }

@@ -1,12 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
-import { ArrowDownToLine, House } from 'lucide-react'
+import { ArrowDownToLine, CloudOff, House, type LucideIcon, TriangleAlert } from 'lucide-react'
 import { classes } from '@/lib/classes'
 import { isComplete, type Keep, keepPercent, keepState } from '@/lib/keeps'
 import { joinFacts } from '@/lib/language/lists'
+import { isLastCopy } from '@/lib/media-file'
+import { lossesQuery, lossMarkOf } from '@/lib/storage'
 import { keepTexts as texts } from '@/lib/texts/keeps'
 import { connectionQuery } from '../../api/connection'
 import { useKeepsOf } from '../../api/keeps'
-import { storageQuery } from '../../api/storage'
 import { fileOf, firstFileOf, type Item, plays } from '../../core/item'
 import { findKeep, isKept, keepableOf } from '../../core/keeps'
 import { useTools } from '../tools/tools'
@@ -17,9 +18,15 @@ import styles from './card-picture.module.css'
 /** In ms: badges learn of an outage within this time. */
 const ASK_AGAIN = 30_000
 
-/** Says on a picture that the item is kept. During an outage it also marks what else plays. */
+/** Says on a picture that the item is kept, or that Telegram no longer has the file that it plays. During an outage it also marks what else plays. */
 export function HomeBadge({ item }: { item: Item }) {
-  if (isKept(item) ?? firstFileOf(item)?.kept) return <KeptBadge item={item} />
+  const file = firstFileOf(item)
+  const mark = lossMarkOf(file)
+  if (file && mark)
+    return (
+      <Badge label={mark} text={mark} icon={isLastCopy(file) ? TriangleAlert : CloudOff} gone />
+    )
+  if (isKept(item) ?? file?.kept) return <KeptBadge item={item} />
   if (plays(item) && isAtHome(item)) return <OutageBadge label={texts.atHome} />
   const episodes = item.type === 'series' ? item.series.at_home_episodes : 0
   return episodes > 0 && <OutageBadge label={texts.episodesAtHome(episodes)} partly />
@@ -32,7 +39,7 @@ function OutageBadge({ label, partly }: { label: string; partly?: boolean }) {
     refetchInterval: ASK_AGAIN,
     retryOnMount: false,
   }).data
-  const lost = useQuery({ ...storageQuery, enabled: false }).data?.channel_lost
+  const lost = useQuery({ ...lossesQuery, enabled: false }).data?.channel_lost
   return (
     (connection?.telegram === false || lost) && (
       <Badge label={label} text={partly ? label : undefined} />
@@ -47,19 +54,29 @@ function KeptBadge({ item }: { item: Item }) {
   if (keep ? isComplete(keep) : item.type === 'folder' || isAtHome(item))
     return <Badge label={texts.kept} />
   const percent = keep && keepPercent(keep)
-  return <Badge label={[texts.fetching, percent].join(' ').trim()} text={percent} fetching />
+  return (
+    <Badge
+      label={[texts.fetching, percent].join(' ').trim()}
+      text={percent}
+      icon={ArrowDownToLine}
+    />
+  )
 }
 
 interface BadgeProps {
   label: string
-  fetching?: boolean
+  icon?: LucideIcon
+  gone?: boolean
   text?: string
 }
 
-function Badge({ label, fetching, text }: BadgeProps) {
-  const Icon = fetching ? ArrowDownToLine : House
+function Badge({ label, icon: Icon = House, gone, text }: BadgeProps) {
   return (
-    <span role="img" aria-label={label} className={classes(styles.badge, styles.home)}>
+    <span
+      role="img"
+      aria-label={label}
+      className={classes(styles.badge, styles.home, gone && styles.gone)}
+    >
       <Icon size={15} aria-hidden="true" />
       {text && <span>{text}</span>}
     </span>

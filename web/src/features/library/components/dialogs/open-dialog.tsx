@@ -2,10 +2,13 @@ import { lazy, Suspense } from 'react'
 import { unreachable } from '@/lib/api-error'
 import { useStore } from '@/lib/store'
 import { commandTexts } from '@/lib/texts/commands'
+import { keepTexts } from '@/lib/texts/keeps'
 import { dialogTexts as texts } from '@/lib/texts/library'
+import { lastCopyTexts } from '@/lib/texts/storage'
 import { toastTexts } from '@/lib/texts/toasts'
 import { useAddFolder } from '../../api/add-folder'
 import { nameOf } from '../../core/item'
+import { keepName } from '../../core/keeps'
 import { describe } from '../../core/target'
 import { NoRoomDialog } from '../keeps/no-room-dialog'
 import { AddLinkDialog } from '../links/link-dialogs'
@@ -80,6 +83,20 @@ export function OpenDialog() {
         />
       )
     }
+    case 'stop-keeping':
+      return (
+        <ConfirmDialog
+          title={lastCopyTexts.stopTitle(keepName(question.keep))}
+          text={`${lastCopyTexts.warning(question.keep.last_copies ?? 0)} ${lastCopyTexts.sendFirst}`}
+          confirm={keepTexts.stop}
+          danger
+          onClose={onClose}
+          onConfirm={() => {
+            onClose()
+            tools.stopKeepingConfirmed(question.keep)
+          }}
+        />
+      )
     case 'move':
       return <MoveDialog target={question.target} onClose={onClose} />
     case 'list':

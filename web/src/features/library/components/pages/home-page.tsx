@@ -1,16 +1,17 @@
 import { useQuery } from '@tanstack/react-query'
+import { LostChannelNotice, LostStorageNotice } from '@/components/ui/lost-channel-notice'
 import { Page } from '@/components/ui/page'
 import { paths, ROOT } from '@/config/paths'
 import { isScanning, useChannels } from '@/lib/channels'
-import { isCueSheet } from '@/lib/media-file'
+import { isCueSheet, isUnavailable } from '@/lib/media-file'
 import { useTvLayout } from '@/lib/preferences'
+import { lossesQuery } from '@/lib/storage'
 import { screenNames } from '@/lib/texts/common'
 import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { filesQuery } from '../../api/files'
 import { homeQuery } from '../../api/home'
 import { lacksListsQuery, listRowQuery } from '../../api/lists'
-import { storageQuery } from '../../api/storage'
 import { newWorksQuery } from '../../api/works'
 import { filesAfter, foldersAfter, offersAfter } from '../../core/change'
 import { fileEntries, offerEntries, ROW_LENGTH } from '../../core/home-rows'
@@ -23,7 +24,6 @@ import { EmptyFolder } from '../lists/empty'
 import { isLoading, Loaded } from '../lists/loaded'
 import { Featured } from '../works/featured'
 import { ChannelNotice } from './channel-notice'
-import { LostChannelNotice } from './lost-channel-notice'
 import { OfflineNotice } from './offline-notice'
 
 const favouriteFilesQuery = filesQuery({
@@ -46,14 +46,16 @@ export function HomePage({ admin }: { admin: boolean }) {
   const tv = useTvLayout()
   const changes = usePendingChanges()
   const scanning = useChannels().filter(isScanning)
-  const lost = useQuery(storageQuery).data?.channel_lost
+  const losses = useQuery(lossesQuery).data
   const sources = [home, favourites, later, films, series, albums]
 
   const started = offersAfter(home.data?.continue_watching ?? [], changes)
   const nextUp = offersAfter(home.data?.next_up ?? [], changes)
   const liked = filesAfter(favouriteFiles.data?.files ?? [], changes)
   const newest = filesAfter(home.data?.recent ?? [], changes)
-  const pictured = [...(films.data ?? []), ...(series.data ?? [])].filter((one) => one.backdrop_url)
+  const pictured = [...(films.data ?? []), ...(series.data ?? [])].filter(
+    ({ backdrop_url, play }) => backdrop_url && !(play && isUnavailable(play)),
+  )
   const featured = pictured.find((one) => !one.watched) ?? pictured[0]
   const top = childrenOf(foldersAfter(home.data?.folders ?? [], changes), ROOT).map(folderEntry)
   const rows: Parameters<typeof CardRow>[0][] = [
@@ -96,8 +98,11 @@ export function HomePage({ admin }: { admin: boolean }) {
     <Page name={screenNames.home} busy={isLoading(sources)}>
       <h1 className="visually-hidden">{screenNames.home}</h1>
       <Loaded sources={sources}>
-        {lost && <LostChannelNotice admin={admin} />}
-        <OfflineNotice channelLost={lost} />
+        {losses?.channel_lost && <LostStorageNotice losses={losses} admin={admin} />}
+        {losses?.lost_channels?.map((channel) => (
+          <LostChannelNotice key={channel.id} channel={channel} />
+        ))}
+        <OfflineNotice channelLost={losses?.channel_lost} />
         <ChannelNotice channels={scanning} />
         {featured && !tv && <Featured work={featured} />}
         <ShortRows>{drawn.slice(0, 2)}</ShortRows>

@@ -7,9 +7,7 @@ import { Buttons, Page, PageHeader } from '@/components/ui/page'
 import { Row, Rows } from '@/components/ui/rows'
 import { toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
-import { useChannels } from '@/lib/channels'
 import { formatSize, sayDay } from '@/lib/format'
-import { channelTexts } from '@/lib/texts/channels'
 import { screenNames } from '@/lib/texts/common'
 import { cardTexts, dialogTexts } from '@/lib/texts/library'
 import { toastTexts } from '@/lib/texts/toasts'
@@ -17,7 +15,7 @@ import { trashTexts as texts } from '@/lib/texts/trash'
 import { usePendingChanges } from '../../api/changes'
 import { emptyTrash, trashQuery } from '../../api/trash'
 import type { Ids } from '../../core/target'
-import { ConfirmDialog } from '@/components/ui/confirm-dialog'
+import { ConfirmDeletion } from '../dialogs/confirm-deletion'
 import { isLoading, Loaded } from '../lists/loaded'
 import { useTools } from '../tools/tools'
 
@@ -33,7 +31,6 @@ export function TrashPage() {
   const [page, setPage] = useState(1)
   const trash = useQuery({ ...trashQuery(page), placeholderData: keepPreviousData })
   const [asked, setAsked] = useState<Trashed | 'all'>()
-  const note = useChannels().length > 0 ? ` ${channelTexts.postsStay}` : ''
   const leaving = usePendingChanges().filter((one) => one.do === 'restore' || one.do === 'purge')
   const { items: all = [], total = 0, per_page = 1, days } = trash.data ?? {}
   const pages = Math.max(1, Math.ceil(total / per_page))
@@ -82,11 +79,11 @@ export function TrashPage() {
         </Buttons>
       </Loaded>
       {asked && (
-        <ConfirmDialog
+        <ConfirmDeletion
           title={asked === 'all' ? texts.emptyTitle : dialogTexts.deleteTitle(asked.name)}
-          text={(asked === 'all' ? texts.emptyText : dialogTexts.goesForGood(asked.files)) + note}
-          confirm={dialogTexts.forGood}
-          danger
+          text={asked === 'all' ? texts.emptyText : dialogTexts.goesForGood(asked.files)}
+          deletion={{ ids: asked === 'all' ? undefined : idsOf(asked), inTrash: true }}
+          forGood
           onClose={close}
           onConfirm={() => {
             close()

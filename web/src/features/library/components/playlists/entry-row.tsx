@@ -7,6 +7,7 @@ import { Poster } from '@/components/ui/poster'
 import { formatTime } from '@/lib/format'
 import { joinFacts } from '@/lib/language/lists'
 import type { MediaFile } from '@/lib/media-file'
+import { lossMarkOf } from '@/lib/storage'
 import { cardTexts } from '@/lib/texts/library'
 import { playlistTexts as texts } from '@/lib/texts/playlists'
 import { fileEntry, workEntry } from '../../core/item'
@@ -93,7 +94,7 @@ export function EntryRow({ entry, place, playing, onPlay, held, children }: Entr
         </div>
         <div className={styles.name}>
           <bdi title={titleOfEntry(entry)}>{titleOfEntry(entry)}</bdi>{' '}
-          <small>{joinFacts(factsOfEntry(entry))}</small>
+          <small>{joinFacts([lossMarkOf(work?.play ?? file), ...factsOfEntry(entry)])}</small>
         </div>
       </button>
       {children}

@@ -11,7 +11,8 @@ import { savePlaylist } from '@/lib/external-player'
 import { foldersQuery } from '@/lib/folders'
 import { formatSize } from '@/lib/format'
 import { addKeep, type Keep, type Keepable, keepsQuery } from '@/lib/keeps'
-import type { Folder, MediaFile } from '@/lib/media-file'
+import { type Folder, isLastCopy, type MediaFile } from '@/lib/media-file'
+import { sendFilesAgain } from '@/lib/storage'
 import { Store } from '@/lib/store'
 import { keepTexts } from '@/lib/texts/keeps'
 import { externalTexts } from '@/lib/texts/player'
@@ -25,7 +26,6 @@ import { removeKeep } from '../../api/keeps'
 import { lacksListsQuery, markFavouriteWorks } from '../../api/lists'
 import { trashDaysQuery } from '../../api/trash'
 import { workQuery } from '../../api/works'
-import { sendFileAgain } from '../../api/storage'
 import type { Change } from '../../core/change'
 import type { Actions, List, Situation } from '../../core/command'
 import {
@@ -186,12 +186,13 @@ export class Tools implements Actions {
     )
   }
 
-  /** Deletes one file at once if it can be restored. For anything else it asks first. */
+  /** Deletes one file at once if it can be restored and is no last copy. For anything else it asks first. */
   remove(target: Target): void {
     const days = this.client.getQueryData(trashDaysQuery.queryKey) ?? 0
+    const file = onlyFile(target)
     if (target.unloaded.length === 0 && target.items.every(isReceived))
       this.trash(target, toastTexts.left, true)
-    else if (onlyFile(target) && days > 0) this.removeConfirmed(target, days)
+    else if (file && !isLastCopy(file) && days > 0) this.removeConfirmed(target, days)
     else
       this.withWorks(target, (works) => {
         const files = works.flatMap((work) => work.files.map(({ id }) => id))
@@ -284,12 +285,21 @@ export class Tools implements Actions {
     )
   }
 
-  sendAgain({ id, label }: MediaFile): void {
-    const text = sendAgainTexts.started(label)
-    sendFileAgain(id).then(() => toast({ text }), toastError)
+  sendAgain(files: MediaFile[], name: string): void {
+    const text = sendAgainTexts.started(name)
+    sendFilesAgain(files).then(() => toast({ text }), toastError)
   }
 
-  stopKeeping(keep: Keep): void {
+  /** Asks first if the keep has last copies. It reads the keep again, because the screen may be older than a loss. */
+  stopKeeping(shown: Keep): void {
+    this.client.query({ ...keepsQuery, staleTime: 0 }).then(({ keeps }) => {
+      const keep = keeps.find(({ id }) => id === shown.id) ?? shown
+      if (keep.last_copies) this.ask({ ask: 'stop-keeping', keep })
+      else this.stopKeepingConfirmed(keep)
+    }, toastError)
+  }
+
+  stopKeepingConfirmed(keep: Keep): void {
     const name = keepName(keep)
     // The list of another profile comes without its id.
     const own = keep.user_id === this.me && (keep.kind !== 'list' || keep.list_id !== undefined)

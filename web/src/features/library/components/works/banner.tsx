@@ -10,6 +10,7 @@ import { isolate } from '@/lib/language/isolate'
 import { joinFacts } from '@/lib/language/lists'
 import { formatNumber } from '@/lib/language/numbers'
 import { useTvLayout } from '@/lib/preferences'
+import { lossMarkOf } from '@/lib/storage'
 import { cardTexts, seriesTexts } from '@/lib/texts/library'
 import { workTexts as texts } from '@/lib/texts/works'
 import { workEntry } from '../../core/item'
@@ -111,7 +112,7 @@ export function WorkFacts({ work, linked, onAge }: WorkFactsProps) {
           cardTexts.episodes(episodes),
           watched_episodes > 0 && seriesTexts.watched(watched_episodes),
         ]
-  const facts = joinFacts([year, ...size])
+  const facts = joinFacts([lossMarkOf(work.play), year, ...size])
   const rating = work.audience_rating ? formatNumber(work.audience_rating, 1) : undefined
   const wall = kind === 'film' ? paths.films : paths.series
   return (
