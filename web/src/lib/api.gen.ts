@@ -118,6 +118,12 @@ export interface Schemas {
     can_separate?: boolean
     /** The post of the file was deleted from its channel or has another file. TelePlay checks this again at least once an hour. */
     missing: boolean
+    /** Absent while Telegram gives the file. out_of_reach: Telegram is down, the storage channel has begun to refuse the bots, or its channel forbids saving. gone: it is missing, or its channel is lost or blocked. */
+    where?: 'out_of_reach' | 'gone'
+    /** true = neither Telegram nor the disks at home can give the whole file now. */
+    unplayable?: boolean
+    /** true = it is gone, but wholly at home, and may be sent again. Warn before stopping its keep or deleting it. */
+    last_copy?: boolean
     /** When a photo was taken: the time that the camera showed, written as if it were UTC. */
     taken_at: string | null
     /** The tags of a song; null = it has none, or they have not been read yet. */
@@ -252,6 +258,10 @@ export interface Schemas {
     /** no_access: the bot was removed, the user is no administrator any more, or the channel was deleted. protected: the channel now forbids saving its content. In both states the files stay listed, and downloads give 503 channel_unavailable. */
     state: 'scanning' | 'ready' | 'no_access' | 'protected'
     files: number
+    /** Why the channel is lost. blocked: by Telegram. emptied: most posts of the storage channel are gone. Absent if it was deleted or the bot was removed. */
+    cause?: 'blocked' | 'emptied'
+    /** Telegram's own words about a block. */
+    reason?: string
     /** Telegram's IDs of the server's bots that are not in the channel, and so cannot download its files. */
     bots_without_access: Array<number>
     /** During a scan: the message ID up to which the posts have been read. */
@@ -279,7 +289,13 @@ export interface Schemas {
     name?: string | null
   }
   StorageChannel: {
-    /** Telegram has refused all bots for ten minutes: the channel was deleted, or the bots were removed from it. Always false for a child. */
+    /** Why the channel is lost. blocked: by Telegram. emptied: most posts of the storage channel are gone. Absent if it was deleted or the bot was removed. */
+    cause?: 'blocked' | 'emptied'
+    /** Telegram's own words about a block. */
+    reason?: string
+    /** The user's own attached channels that the bot can no longer read. Absent if there are none, or if the login may not list channels. */
+    lost_channels?: Array<Schemas['Channel']>
+    /** Telegram has refused all bots for ten minutes: the channel was deleted, blocked or emptied, or the bots were removed from it. Always false for a child. */
     channel_lost: boolean
   }
   Amount: {
@@ -331,6 +347,15 @@ export interface Schemas {
     /** The path from which the file was uploaded; null = not known. */
     source: string | null
     size: number
+  }
+  LastCopies: {
+    /** Outside the trash. */
+    files: number
+    /** The size of these files. */
+    bytes: number
+    in_trash: number
+    /** Of all of them, also those in the trash; absent = none. */
+    file_ids?: Array<number>
   }
   LostFileList: {
     files: Array<Schemas['LostFile']>
@@ -494,6 +519,8 @@ export interface Schemas {
     size: number
     /** The bytes that are on the disks of the site. */
     stored: number
+    /** How many of its files only the disks at home have; absent = none. Ending the last keep of such a file releases it. */
+    last_copies?: number
     /** null = unknown, or nothing is left. */
     seconds_left: number | null
     /** A sentence for people that says why the rest does not arrive. */
@@ -1228,6 +1255,8 @@ export interface Schemas {
     doubt?: Schemas['Doubt']
     /** true = the state is new because a post of the file is gone. An upload puts the file back in its place. */
     missing?: boolean
+    /** true = the state is present, but Telegram does not have the file until it has been sent from home. Keep the original. */
+    unsafe?: boolean
     /** true = the file was found by moved_from. */
     moved?: boolean
     /** true = the library has the hash of the file that is present or deleted. */
@@ -1522,6 +1551,7 @@ export interface Schemas {
         | 'views'
         | 'hops'
         | 'catalogs'
+        | 'wrong_library'
         | 'sums'
         | 'renewals'
         | 'one_way'
@@ -1535,6 +1565,7 @@ export interface Schemas {
         | 'channel_size'
         | 'disk_full'
         | 'channel_lost'
+        | 'attached_lost'
       /** What is wrong and what to do. */
       text: string
       since: string
@@ -3073,12 +3104,26 @@ export interface Operations {
     body: undefined
     answer: Schemas['LostFileList']
   }
-  /** Post a missing file again, from the disks at home. */
+  /** Post a file that is gone in the storage channel, from the disks at home. */
   'POST /api/files/{id}/send-again': {
     path: { id: number }
     query: undefined
     body: undefined
     answer: Record<string, unknown>
+  }
+  /** Count the user's own files that only the disks at home have. */
+  'GET /api/last-copies': {
+    path: undefined
+    query: { folder_id?: number; ids?: boolean }
+    body: undefined
+    answer: Schemas['LastCopies']
+  }
+  /** Send all the user's last copies outside the trash to the storage channel. */
+  'POST /api/last-copies/send': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['LastCopies']
   }
   /** Count the files that have a copy at home. */
   'GET /api/admin/safety': {

@@ -82,10 +82,7 @@ test('stopping a keep warns of last copies that the screen did not know yet', as
   let keeps = [aKeep(1, { name: 'Cinema' })]
   server.use(
     answer('GET /api/keeps', () => aKeepList(keeps)),
-    answer('DELETE /api/keeps/{id}', () => {
-      keeps = []
-      return { message: '' }
-    }),
+    answer('DELETE /api/keeps/{id}', () => void keeps.pop(), 204),
   )
   const { user } = renderApp('/settings/at-home')
   const stop = await button('Stop keeping Cinema')
