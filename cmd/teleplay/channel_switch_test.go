@@ -203,3 +203,18 @@ func TestMoveBySettingIsAnnouncedOnce(t *testing.T) {
 		}
 	})
 }
+
+func TestLeaderForgetsAMoveThatNeverBegan(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		l := newSimulatedLeader(t)
+		l.backUp()
+		l.must(l.Backups.AnnounceMove(t.Context(), makeNextChannel(l.control, l.info.Bots[0].ID).Peer))
+		l.stop()
+		wantText(t, l.textsIn(l.info.Channels[0].ID), "Moved to")
+		l.start()
+		if texts := l.textsIn(l.info.Channels[0].ID); strings.Contains(texts, "Moved to") {
+			t.Errorf("the channel has the posts %q", texts)
+		}
+	})
+}

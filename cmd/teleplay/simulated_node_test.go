@@ -10,12 +10,14 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
+	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/ring/ringtest"
 	"github.com/teleplay/teleplay/telegram"
@@ -29,10 +31,15 @@ type simulatedNode struct {
 	*simulatedTelegram
 	transport *http.Transport
 	stop      func()
+	cutPower  func()
+	network   *ringtest.Network
+	host      netip.Addr
+	env       []string // further settings for each start
+	follows   bool     // it has no bot, and gets its settings from the leader
 }
 
-func newSimulatedNode(t *testing.T) *simulatedNode {
-	n := &simulatedNode{simulatedTelegram: newSimulatedTelegram(t)}
+func newSimulatedNode(t *testing.T, env ...string) *simulatedNode {
+	n := &simulatedNode{simulatedTelegram: newSimulatedTelegram(t), network: ringtest.New(0), host: netip.MustParseAddrPort(simulatedAddress).Addr(), env: env}
 	_, err := sqlitetest.Create(n.data)
 	n.must(err)
 	n.start()
@@ -43,31 +50,57 @@ func newSimulatedNode(t *testing.T) *simulatedNode {
 	return n
 }
 
-// start starts the node in n.data, with further settings.
-func (n *simulatedNode) start(env ...string) {
-	s := n.settings(append([]string{"SERVER_HOST=127.0.0.1", "WEB_BASE_URL=http://" + simulatedAddress, "JWT_EXPIRY_MINUTES=600",
-		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=64MiB", "KEEP_SIZE=64MiB", "UPLOAD_SEGMENT_SIZE=512KiB", "JELLYFIN_APPS=on"}, env...)...)
-	s.PublicKey, s.MetricsBind = n.connection(&s, n.data).PublicKeys, ""
+// connectedSettings returns the settings with which the node and its commands reach the fake Telegram.
+func (n *simulatedNode) connectedSettings(env ...string) config.Settings {
+	s := n.settings(slices.Concat([]string{"SERVER_HOST=127.0.0.1", "WEB_BASE_URL=http://" + simulatedAddress, "JWT_EXPIRY_MINUTES=600",
+		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=64MiB", "KEEP_SIZE=64MiB", "UPLOAD_SEGMENT_SIZE=512KiB", "JELLYFIN_APPS=on"}, n.env, env)...)
+	if n.follows {
+		s.BotToken = ""
+		delete(s.Vars, "TELEGRAM_BOT_TOKEN")
+	}
+	s.PublicKey, s.MetricsBind, s.Dial = n.connection(&s, n.data).PublicKeys, "", n.fake.Dial
 	n.must(s.DC.UnmarshalText([]byte("2=" + n.fake.Addr(2))))
-	network, address := ringtest.New(0), netip.MustParseAddrPort(simulatedAddress)
-	ln, err := network.ListenStream(address)
+	return s
+}
+
+// start starts the node in n.data, with further settings.
+func (n *simulatedNode) start(env ...string) { n.must(n.tryStart(time.Second, env...)) }
+
+// tryStart returns the error of a node that ends within some time.
+func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
+	s, machine := n.connectedSettings(env...), simulatedMachine{network: n.network, host: n.host}
+	machine.power, n.cutPower = context.WithCancel(context.Background())
+	address := netip.AddrPortFrom(n.host, netip.MustParseAddrPort(simulatedAddress).Port())
+	ln, err := n.network.ListenStream(address)
 	n.must(err)
-	n.transport = &http.Transport{MaxIdleConnsPerHost: 8, DialContext: func(ctx context.Context, _, to string) (net.Conn, error) {
-		return network.Dial(ctx, address.Addr(), to)
+	n.transport = &http.Transport{MaxIdleConnsPerHost: 8, DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
+		return n.network.Dial(ctx, n.host, address.String())
 	}}
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() {
+		defer close(ended)
+		defer ln.Close()
 		ended <- server.Run(ctx, s, ln, server.Options{
-			NoLimits: true, Dial: n.fake.Dial, Log: n.log, LiveCheck: func(*telegram.Pool) http.Handler { return http.NotFoundHandler() },
+			NoLimits: true, Network: machine.serverNetwork(), Log: n.log, LiveCheck: func(*telegram.Pool) http.Handler { return http.NotFoundHandler() },
+			Dial: func(ctx context.Context, network, address string) (net.Conn, error) {
+				return machine.connect(func() (net.Conn, error) { return n.fake.Dial(ctx, network, address) })
+			},
 		})
 	}()
 	n.stop = sync.OnceFunc(func() {
 		n.transport.CloseIdleConnections()
 		cancel()
 		n.must(<-ended)
+		<-ended // the port is closed
 	})
-	n.wait(time.Second)
+	select {
+	case err := <-ended:
+		n.stop()
+		return err
+	case <-time.After(within):
+		return nil
+	}
 }
 
 // request returns the status and the body of a response. A body that breaks off has the status 0.
