@@ -9,29 +9,41 @@ import (
 	"time"
 )
 
-// lifeAction is something that people do. do says it, does it, and tells the model what people now expect. It returns false
-// if the adult has nothing to do it with.
-type lifeAction struct {
-	weight int // how often it is drawn
-	do     func(*household, *adult) bool
+// lifeActions returns what people do, by topics. An action may belong to several.
+func lifeActions() []lifeTopic {
+	return []lifeTopic{
+		{"machines", []lifeAction{
+			{1, restart, inAny}, {2, crash, inAny}, {3, switchFollower, inScan}, {1, evict, 0}, {2, backUp, 0},
+			{1, loseMachine, 0}, {3, restoreOlderBackup, 0}, {2, putBackDatabase, 0}, {2, rebuildLibrary, 0}, {2, startNewLibrary, 0},
+			{2, sendToBot, inMove}, {2, forwardToBot, 0}, {1, deleteMessage, inAny},
+		}},
+		{"moves", []lifeAction{
+			{3, leaveChannel, inScan}, {3, loseChannel, 0}, {4, uploadAgain, inLoss}, {2, uploadTitle, inMove}, {2, attachChannel, 0}, {1, crash, inAny},
+		}},
+		{"channels", []lifeAction{
+			{8, attachChannel, 0}, {4, detachChannel, inMove}, {3, loseAttachedChannel, 0}, {2, unblockChannel, 0}, {2, rate, inMove | inLoss},
+			{2, postFilm, 0}, {4, postVersion, 0}, {2, postPieces, 0}, {2, editCaption, 0}, {5, replacePostsFile, 0}, {3, deletePeoplesPost, 0},
+		}},
+		{"home", []lifeAction{
+			{8, keepFile, inMove}, {3, keepPlaylist, 0}, {1, stopKeeping, inAny}, {4, sendAgain, 0}, {4, addLink, inAny}, {4, deletePost, 0}, {1, endShare, inAny},
+		}},
+		{"originals", []lifeAction{
+			{6, uploadTitle, inMove}, {4, uploadNamesake, 0}, {1, uploadHomeVideo, inMove}, {2, uploadAgain, inLoss}, {4, addLateNFO, 0}, {3, damageNFO, 0},
+			{5, improveOriginal, 0}, {7, damageOriginal, 0}, {2, uploadFromOtherMachine, 0}, {5, decide, 0}, {3, renameOriginal, 0},
+			{6, watchFilm, inAny}, {7, addBetterVersion, 0}, {4, deleteVersion, inAny}, {4, lookShortly, inAny}, {2, dismiss, inAny},
+		}},
+		{"folders", []lifeAction{
+			{5, renameFile, inAny}, {8, moveFile, inAny}, {1, takeFromChild, inAny}, {1, addFolder, inAny}, {3, moveFolder, inMove | inLoss},
+			{1, share, inAny}, {2, endShare, inAny}, {3, trashFile, inAny}, {2, trashNFO, inAny}, {1, trashFolder, inMove | inLoss},
+			{3, rescueFile, inAny}, {2, rescueFolder, inAny}, {2, deleteForGood, inAny}, {1, letTrashExpire, 0},
+			{4, correct, inAny}, {4, rate, inMove | inLoss}, {3, chooseLanguage, 0}, {3, uploadTitle, inMove},
+		}},
+	}
 }
 
-var lifeActions = []lifeAction{
-	{8, uploadTitle}, {4, uploadNamesake}, {1, uploadHomeVideo}, {2, uploadAgain},
-	{4, addLateNFO}, {3, damageNFO}, {5, improveOriginal}, {4, damageOriginal}, {2, uploadFromOtherMachine}, {6, decide}, {3, renameOriginal},
-	{2, sendToBot}, {2, forwardToBot}, {1, deleteMessage},
-	{5, renameFile}, {8, moveFile}, {1, takeFromChild}, {1, addFolder}, {3, moveFolder}, {1, share}, {2, endShare},
-	{3, trashFile}, {2, trashNFO}, {1, trashFolder}, {3, rescueFile}, {2, rescueFolder}, {2, deleteForGood},
-	{4, correct}, {4, rate}, {2, keepFile}, {4, chooseLanguage},
-	{6, watchFilm}, {7, addBetterVersion}, {4, deleteVersion}, {4, lookShortly}, {2, dismiss},
-	{8, attachChannel}, {3, detachChannel}, {3, postFilm}, {4, editCaption}, {5, replacePostsFile}, {2, deletePeoplesPost},
-	{3, deletePost}, {1, restart}, {1, backUp}, {1, loseMachine}, {1, letTrashExpire}, {2, leaveChannel}, {2, loseChannel},
-}
-
-// ownFile picks one of the adult's files outside the trash. It prefers those that a fault would show to the child.
+// ownFile picks one of the adult's files outside the trash.
 func (h *household) ownFile(a *adult, wanted func(*lifeFile) bool) (*lifeFile, bool) {
-	files := where(h.liveFiles(), func(f *lifeFile) bool { return f.user == a.user && wanted(f) })
-	return pick(h.random, slices.Concat(files, slices.Repeat(where(files, h.isInChildsFolders), 3)))
+	return h.pickFile(func(f *lifeFile) bool { return f.user == a.user && wanted(f) })
 }
 
 func anyFile(*lifeFile) bool   { return true }
@@ -69,9 +81,12 @@ func (h *household) startSending(a *adult) *content {
 }
 
 func (h *household) wantStored(a *adult, c *content) {
+	if h.events != 0 {
+		h.wait(followTime)
+	}
 	h.settle()
 	if !slices.ContainsFunc(h.files, func(f *lifeFile) bool { return f.content == c && h.sees(a, f) }) {
-		h.t.Errorf("adult %d has no file with the %d bytes that the bot has got", a.person, len(c.bytes))
+		h.t.Errorf("adult %d has no file with the %d bytes that were sent", a.person, len(c.bytes))
 	}
 }
 
@@ -81,7 +96,7 @@ func sendToBot(h *household, a *adult) bool {
 }
 
 func forwardToBot(h *household, a *adult) bool {
-	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.exists && len(f.postIDs()) == 1 }))
+	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.exists && len(f.postIDs()) == 1 && f.poster == 0 }))
 	if ok {
 		h.say(a, "forwards the document of %v to the bot", f)
 		h.messages = append(h.messages, h.send(a.person, f.size, f.document))
@@ -116,7 +131,9 @@ func moveFile(h *household, a *adult) bool {
 	to := h.target(a)
 	if ok = ok && to.id != f.folder; ok {
 		h.say(a, "moves %v to %v", f, to)
-		h.try(a, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id})
+		if h.try(a, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id}) {
+			f.putIn = to.id
+		}
 	}
 	return ok
 }
@@ -126,6 +143,7 @@ func takeFromChild(h *household, a *adult) bool {
 	if ok {
 		h.say(a, "moves %v from the child's folders to the root folder", f)
 		h.call(a.token, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": 0}, nil)
+		f.putIn = 0
 	}
 	return ok
 }
@@ -147,6 +165,7 @@ func moveFolder(h *household, a *adult) bool {
 }
 
 func (h *household) setShared(a *adult, folder int32, shared bool) {
+	h.accessEndedAt = h.step
 	shares := []any{}
 	if h.shared[folder] = shared; shared {
 		shares = append(shares, map[string]any{"user_id": nil, "can_add": true})
@@ -260,43 +279,28 @@ func rate(h *household, a *adult) bool {
 		}
 	}
 	for _, f := range ofWork {
+		f.rated = !f.renamed && !f.corrected && f.isMain() && f.isLive()
 		if age <= childsLimit {
 			f.tooOldSince, f.byHand = 0, true
-		} else if f.doubtful = true; f.video && f.isLive() && f.tooOldSince == 0 {
+		} else if f.doubtful = true; (f.video || f.poster > 0) && f.isLive() && f.tooOldSince == 0 {
 			f.tooOldSince = h.step
 		}
 	}
 	return true
 }
 
-func keepFile(h *household, a *adult) bool {
-	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return h.sees(a, f) }))
-	if ok {
-		h.say(a, "keeps %v at home", f)
-		h.try(a, "POST", "/api/keeps", map[string]any{"file_id": f.id})
-	}
-	return ok
-}
-
 // deletePost is what an administrator of the channel can do by mistake. The node mostly loses its cache then, so that it notices.
 func deletePost(h *household, a *adult) bool {
-	f, ok := h.ownFile(a, func(f *lifeFile) bool { return !f.mayBeGone && f.post == nil })
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return !f.postLost && f.post == nil })
 	if !ok {
 		return false
 	}
 	post, _ := pick(h.random, f.postIDs())
 	h.say(a, "deletes the post %d of %v in the channel", post, f)
 	h.control("DELETE", fmt.Sprint(h.channels[0].messages(), "/", post), nil, nil)
-	if f.mayBeGone = true; !h.oneIn(4) {
-		h.deleteCache(a)
+	if h.losePosts(h.channels[0].peer, post); !h.oneIn(4) {
+		evict(h, a)
 	}
-	return true
-}
-
-func restart(h *household, a *adult) bool {
-	h.say(a, "restarts the node")
-	h.stop()
-	h.start()
 	return true
 }
 

@@ -23,6 +23,7 @@ type lifeAge struct {
 	unreadable  bool // a damaged NFO file describes it now
 	doubtful    bool // a rating above the limit or a damaged NFO file may have counted for it
 	byHand      bool // a person may have set its age, which counts instead of an NFO file
+	rated       bool // a person has set the age of its work, under the name that its post or original gives it
 	corrected   bool // a person has said to which work it belongs
 }
 
@@ -37,7 +38,7 @@ func (h *household) forChild(f *lifeFile) verdict {
 	switch inFolders := h.isInChildsFolders(f); {
 	case !h.sees(h.adults[childsParent], f), f.tooOldSince > 0, f.unreadable, !inFolders && !f.nearMild && !f.byHand:
 		return mustNotOpen
-	case !f.doubtful && !isDiscImage(f) && (inFolders && !mayAwaitItsFilm(f) || f.described && !f.attached):
+	case !f.doubtful && f.poster == 0 && !isDiscImage(f) && (inFolders && !mayAwaitItsFilm(f) || f.described && !f.attached):
 		return mustOpen
 	}
 	return mayOpen
@@ -46,7 +47,7 @@ func (h *household) forChild(f *lifeFile) verdict {
 // describes reports whether an NFO file certainly describes a video: both still lie as they did on the disk.
 func (m *lifeModel) describes(nfo, video *lifeFile) bool {
 	title := nfo.title
-	if !video.video || video.title != title || video.corrected || nfo.mayBeGone || m.folders[nfo.folder].name != title.name {
+	if !video.video || video.title != title || video.corrected || nfo.postLost || m.folders[nfo.folder].name != title.name {
 		return false
 	}
 	if title.series {
@@ -79,7 +80,7 @@ func (m *lifeModel) concludeAges() {
 		for _, f := range files {
 			tooOld := nfo.title.age > childsLimit
 			if f.user == nfo.user && (f.folder == nfo.folder || m.isIn(f.folder, nfo.folder)) {
-				f.nearMild, f.doubtful = f.nearMild || !tooOld, f.doubtful || tooOld || nfo.broken || nfo.mayBeGone
+				f.nearMild, f.doubtful = f.nearMild || !tooOld, f.doubtful || tooOld || nfo.broken || nfo.postLost
 			}
 			switch {
 			case f.byHand || !m.describes(nfo, f):

@@ -17,14 +17,17 @@ type lifeChannel struct {
 	attachment int32 // 0 = it is not attached
 	folder     int32
 	readable   bool // it is attached, and its owner may still add to its folder
-	detaching  bool // its owner has just detached it
+	deleted    bool
+	blocked    bool // by Telegram
+	long       bool // it has thousands of deleted posts, so a scan takes a while
 }
 
-// lifePost is a post with a film.
+// lifePost is a post with a film, a piece of one, or a poster.
 type lifePost struct {
 	sentMessage
 	channel *lifeChannel
 	content *content
+	whole   *content // the film of which it was posted as a piece, or nil
 	caption string
 	deleted bool
 	hadFile bool // since its channel was attached; people may have deleted that file
@@ -37,14 +40,21 @@ func (c *lifeChannel) messages() string { return fmt.Sprintf("/channels/%d/messa
 func (p *lifePost) path() string        { return fmt.Sprint(p.channel.messages(), "/", p.ID) }
 func (p *lifePost) String() string      { return fmt.Sprintf("post %d of channel %d", p.ID, p.channel.id) }
 
-// addChannels gives each adult a channel with the bot. The first adult also owns the storage channel.
+func (c *lifeChannel) isLost() bool { return c.deleted || c.blocked }
+
+// isClosed reports whether the node cannot or may not read the channel.
+func (c *lifeChannel) isClosed() bool { return c.isLost() || c.attachment != 0 && !c.readable }
+
+// scanTime is how long the node has to read all channels.
+func (h *household) scanTime() time.Duration {
+	return followTime + time.Duration(len(where(h.channels, func(c *lifeChannel) bool { return c.long })))*30*time.Second
+}
+
+// addChannels gives each adult a channel with the bot.
 func (h *household) addChannels() {
-	storage := h.info.Channels[0]
-	h.channels = []*lifeChannel{{id: storage.ID, peer: storage.Peer, owner: h.adults[0]}}
 	for _, a := range h.adults {
 		h.channels = append(h.channels, h.newChannel(a, fmt.Sprint("Cinema ", a.person)))
 	}
-	h.leftChannels = map[*lifeChannel]map[int32]sentMessage{}
 }
 
 func (h *household) newChannel(a *adult, title string) *lifeChannel {
@@ -67,20 +77,17 @@ func (h *household) readChannels() {
 			h.must(rows.Scan(&c.attachment, &c.folder))
 		})
 		folder := h.folders[c.folder]
-		c.readable = c.attachment != 0 && (folder.user == c.owner.user || !folder.trashed && h.seesFolder(c.owner, c.folder))
+		c.readable = c.attachment != 0 && !c.isLost() && (folder.user == c.owner.user || !folder.trashed && h.seesFolder(c.owner, c.folder))
 		if before != 0 && c.attachment == 0 {
 			h.forgetChannel(c)
 		}
 	}
 }
 
-// forgetChannel forgets what people have done with the files of a channel. A restore may bring it back.
+// forgetChannel lets the deleted files of a channel return, with their ages, when it is attached again.
 func (h *household) forgetChannel(c *lifeChannel) {
 	for _, p := range c.posts {
 		p.hadFile = false
-	}
-	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post != nil && f.post.channel == c && (c.detaching || f.deleted) }) {
-		f.deleted, f.lifeAge = true, lifeAge{doubtful: true, byHand: true}
 	}
 }
 
@@ -89,11 +96,16 @@ func (h *household) filesOf(p *lifePost) []*lifeFile {
 }
 
 func attachChannel(h *household, a *adult) bool {
-	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.attachment == 0 }))
+	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.attachment == 0 && !c.isLost() }))
 	if !ok {
 		return false
 	}
 	for len(c.posts) < 2 {
+		h.addPost(c)
+	}
+	if !c.long && h.oneIn(3) {
+		c.long = true
+		h.control("POST", fmt.Sprintf("/channels/%d/skip", c.id), map[string]any{"last_id": 2000}, nil)
 		h.addPost(c)
 	}
 	parent, _ := h.pickFolder(func(f lifeFolder) bool { return f.user == a.user && !f.trashed && f.parent == 0 })
@@ -102,7 +114,10 @@ func attachChannel(h *household, a *adult) bool {
 		h.t.Errorf("the other adult attaches it with the status %d, want 403", status)
 	}
 	h.call(a.token, "POST", "/api/channels", map[string]any{"channel_id": c.peer, "parent_id": parent.id}, nil)
-	h.wait(followTime)
+	if c.long {
+		h.meanwhile(inScan)
+	}
+	h.wait(h.scanTime())
 	return true
 }
 
@@ -112,12 +127,15 @@ func detachChannel(h *household, a *adult) bool {
 		return false
 	}
 	h.say(a, "detaches channel %d", c.id)
-	c.detaching = true
+	files := where(h.files, func(f *lifeFile) bool { return f.exists && f.post != nil && f.post.channel == c })
+	for _, f := range files {
+		f.deleted, f.putIn = f.deleted || !f.isLastCopy() && !(f.atHome && f.user != a.user), anyFolder
+	}
+	h.doubtLinks(func(l *lifeLink) bool { return slices.Contains(files, l.file) })
 	h.call(a.token, "DELETE", fmt.Sprint("/api/channels/", c.attachment), nil, nil)
 	h.settle()
-	c.detaching = false
-	for _, p := range where(c.posts, func(p *lifePost) bool { return len(h.filesOf(p)) > 0 }) {
-		h.t.Errorf("%v is still in the library", p)
+	for _, f := range where(files, func(f *lifeFile) bool { return f.exists && f.inTelegram() && (f.user == a.user || !h.hasKept) }) {
+		h.t.Errorf("%v is still in the library", f)
 	}
 	return true
 }
@@ -139,8 +157,7 @@ func (h *household) changeChannel(c *lifeChannel, method, path string, body, int
 func (h *household) newMedia(p *lifePost) map[string]any {
 	p.content = h.newVideo(nil, 30_000)
 	p.content.postedIn = p
-	size := len(p.content.bytes)
-	return map[string]any{"kind": "document", "file_name": fmt.Sprint(size, ".mkv"), "source": map[string]any{"seed": size, "size": size}}
+	return h.documentOf(p.content, fmt.Sprint(len(p.content.bytes), ".mkv"))
 }
 
 func (h *household) newCaption(p *lifePost) string {
@@ -150,17 +167,17 @@ func (h *household) newCaption(p *lifePost) string {
 }
 
 func (h *household) addPost(c *lifeChannel) {
+	if h.oneIn(3) {
+		h.addPoster(c)
+	}
 	p := &lifePost{channel: c}
-	var out struct{ Messages []sentMessage }
 	h.say(c.owner, "posts a film in channel %d", c.id)
-	item := map[string]any{"media": h.newMedia(p), "text": h.newCaption(p)}
-	h.changeChannel(c, "POST", c.messages(), map[string]any{"items": []any{item}}, &out)
-	p.sentMessage = out.Messages[0]
-	c.posts = append(c.posts, p)
+	h.newCaption(p)
+	h.post(p, h.newMedia(p))
 }
 
 func postFilm(h *household, a *adult) bool {
-	c, _ := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a }))
+	c, _ := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && !c.isLost() }))
 	h.addPost(c)
 	return true
 }
@@ -171,7 +188,7 @@ func (h *household) followedPost(a *adult) (*lifePost, bool) {
 	if !ok {
 		return nil, false
 	}
-	return pick(h.random, where(c.posts, func(p *lifePost) bool { return !p.deleted }))
+	return h.pickPost(where(c.posts, func(p *lifePost) bool { return !p.deleted && p.content.poster == 0 }))
 }
 
 func editCaption(h *household, a *adult) bool {
@@ -191,10 +208,14 @@ func replacePostsFile(h *household, a *adult) bool {
 	h.say(a, "replaces the file of %v", p)
 	h.losePostsBytes(p)
 	before := where(h.filesOf(p), (*lifeFile).isLive)
+	p.hadFile = p.hadFile && !slices.ContainsFunc(before, func(f *lifeFile) bool { return f.content == p.content })
 	h.changeChannel(p.channel, "PATCH", p.path(), map[string]any{"media": h.newMedia(p)}, &p.sentMessage)
 	h.settle()
 	for _, old := range before {
-		if p.channel.attachment != 0 && !slices.ContainsFunc(h.filesOf(p), func(f *lifeFile) bool { return f.id == old.id }) {
+		for _, f := range where(h.fresh, func(f *lifeFile) bool { return f.content == p.content }) {
+			f.doubtful, f.byHand = old.doubtful || f.folder != p.channel.folder, old.byHand
+		}
+		if p.channel.attachment != 0 && p.whole == nil && !slices.ContainsFunc(h.filesOf(p), func(f *lifeFile) bool { return f.id == old.id }) {
 			h.t.Errorf("%v has not kept its id", old)
 		}
 	}
@@ -213,30 +234,23 @@ func deletePeoplesPost(h *household, a *adult) bool {
 }
 
 func (h *household) losePostsBytes(p *lifePost) {
-	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post == p }) {
-		f.mayBeGone = true
+	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post != nil && (f.content == p.content || f.content == p.whole) }) {
+		f.postLost = true
 	}
 }
 
 // peoplesPostsStayUntouched: the node neither changes nor deletes them, and posts only in the storage channel.
 func peoplesPostsStayUntouched(h *household) {
 	for i, c := range h.channels {
-		var out struct {
-			Messages []struct {
-				sentMessage
-				Text string
-			}
+		if c.isLost() {
+			continue
 		}
-		h.control("GET", c.messages()+"?limit=1000", nil, &out)
-		captions := map[sentMessage]string{}
-		for _, m := range out.Messages {
-			captions[m.sentMessage] = m.Text
-		}
+		captions := h.textsOf(c)
 		posts := where(c.posts, func(p *lifePost) bool { return !p.deleted })
 		for _, p := range where(posts, func(p *lifePost) bool { return captions[p.sentMessage] != p.caption }) {
 			h.t.Errorf("the node has changed or deleted %v", p)
 		}
-		if i > 0 && len(out.Messages) > len(posts) {
+		if i > 0 && len(captions) > len(posts) {
 			h.t.Errorf("the node has posted in channel %d", c.id)
 		}
 	}
@@ -251,7 +265,8 @@ func eachPostIsOneFile(h *household) {
 	}
 	for _, c := range h.channels {
 		for _, p := range c.posts {
-			switch files := h.filesOf(p); {
+			switch files := where(h.filesOf(p), func(f *lifeFile) bool { return f.content == p.content || !h.hasKept }); { // kept bytes outlive an edit
+			case p.whole != nil:
 			case len(files) > 1:
 				h.t.Errorf("%v has the files %v", p, files)
 			case !c.readable:

@@ -16,9 +16,10 @@ type lifeList struct {
 }
 
 type lifeEntry struct {
-	id    int32 // of the file or the work
-	step  int   // of its last change
-	alone bool  // the work has only this video, so the entry must follow it
+	id       int32 // of the file or the work
+	step     int   // of its last change
+	anywhere bool  // a deleted version may have given the file its own place
+	alone    bool  // the work has only this video, so the entry must follow it
 }
 
 func (h *household) viewerTokens() []string {
@@ -41,9 +42,12 @@ func noEntryIsLost(h *household) {
 		seen := where(h.liveFiles(), func(f *lifeFile) bool { return f.video && slices.Contains(visible.IDs, f.id) })
 		l := h.lists[viewer]
 		files, works := h.readList(token, l, seen)
+		h.followVersions(l)
 		var want []int32
 		for _, e := range where(l.files, func(e lifeEntry) bool { return slices.Contains(visible.IDs, e.id) }) {
-			want = append(want, e.id)
+			if !e.anywhere || !slices.Contains(files, e.id) {
+				want = append(want, e.id)
+			}
 		}
 		if got := where(files, func(id int32) bool { return slices.Contains(want, id) }); !slices.Equal(got, want) {
 			h.t.Errorf("the list of viewer %d has the files %v, want %v", viewer, got, want)
@@ -57,6 +61,15 @@ func noEntryIsLost(h *household) {
 		}
 		h.checkListedWorks(token, l, where(seen, (*lifeFile).isMain), works)
 		h.checkFoundWorks(token, seen)
+	}
+}
+
+// followVersions notes the entries that may have changed their places, because that of a deleted file passes to another version.
+func (h *household) followVersions(l *lifeList) {
+	for _, deleted := range where(h.files, func(f *lifeFile) bool { return !f.isLive() && f.video }) {
+		for i, e := range l.files {
+			l.files[i].anywhere = e.anywhere || slices.ContainsFunc(h.liveFiles(), func(f *lifeFile) bool { return f.id == e.id && f.item == deleted.item })
+		}
 	}
 }
 
@@ -114,7 +127,7 @@ func (h *household) checkListedWorks(token string, l *lifeList, files []*lifeFil
 			h.call(token, "POST", l.path+"/items", map[string]any{"work_id": f.work}, nil)
 		}
 		if e.id != f.work {
-			l.works[f.id] = lifeEntry{f.work, h.step, true}
+			l.works[f.id] = lifeEntry{id: f.work, step: h.step, alone: true}
 		}
 	}
 	for id, e := range l.works {

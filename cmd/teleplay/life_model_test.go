@@ -4,18 +4,19 @@ import (
 	"cmp"
 	"database/sql"
 	"fmt"
-	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/internal/config"
 )
 
-// lifeModel knows what people have added, deleted, shared and rated, and concludes who may open what. From the tables of the
-// library it reads only where each file and folder is, and which files form a work.
+// lifeModel knows what people have added, deleted, kept, shared and rated, and concludes who may open what, and what must
+// play. The library's tables tell it only what the node may choose: ids, posts, the tree of folders, which files form a
+// work, and which changes an automatic backup had.
 type lifeModel struct {
 	step          int
 	files         []*lifeFile // each file that ever existed. A file that gets another post is a new one here
@@ -28,6 +29,14 @@ type lifeModel struct {
 	places        map[lifePlaceKey]lifePlace
 	lists         []*lifeList       // of the adults and the child
 	languages     [3][]lifeLanguage // all their choices, the oldest first
+	keeps         []lifeKeep
+	beganAt       int  // the step in which the library has begun
+	hasKept       bool // somebody has kept something in this library
+	accessEndedAt int  // the last step that may have ended a share or an app password
+	key           *backup.Key
+	backups       []lifeBackup         // those that people have made, the oldest first
+	opened        map[string]string    // see isDue
+	byAddress     map[string]*lifeFile // by each of their present and former addresses
 
 	db       *sql.DB
 	observed time.Time
@@ -35,7 +44,10 @@ type lifeModel struct {
 }
 
 func newLifeModel() *lifeModel {
-	return &lifeModel{shared: map[int32]bool{}, bySize: map[int64]*content{}, byDocument: map[int64]*content{}, places: map[lifePlaceKey]lifePlace{}}
+	return &lifeModel{
+		opened: map[string]string{}, byAddress: map[string]*lifeFile{},
+		shared: map[int32]bool{}, bySize: map[int64]*content{}, byDocument: map[int64]*content{}, places: map[lifePlaceKey]lifePlace{},
+	}
 }
 
 // content is one version of an original, or what somebody has sent to the bot.
@@ -46,6 +58,9 @@ type content struct {
 	video    bool
 	nfo      bool
 	broken   bool      // a damaged NFO file
+	damaged  bool      // a video that was cut, or filled with zeros
+	poster   int       // its number; 0 = it is none
+	original *original // nil = it was on no disk
 	postedIn *lifePost // nil = no person has posted it in a channel
 }
 
@@ -65,6 +80,8 @@ type lifeRow struct {
 	size, document         int64
 	posts                  string // their numbers
 	messages               string // their ids in the storage channel; 0 = the post is in another one
+	channel                int64  // of its first post
+	address                string // the channels, ids and documents of its posts
 	trashed, missing       bool
 	attached               bool
 }
@@ -72,14 +89,22 @@ type lifeRow struct {
 type lifeFile struct {
 	lifeRow
 	*content
-	post      *lifePost // nil = the node has stored it
-	exists    bool      // the library has the row
-	deleted   bool      // a person has deleted or replaced it
-	mayBeGone bool      // a person has deleted one of its posts, or a restore has brought it back without them
-	renamed   bool      // a person has renamed it in the library
-	owners    []int32   // everybody who has owned it
+	post     *lifePost // nil = the node has stored it
+	exists   bool      // the library has the row
+	deleted  bool      // a person has deleted or replaced it
+	postLost bool      // a person has deleted or edited one of its posts, or lost their channel, and it has no new ones
+	renamed  bool      // a person has renamed it in the library
+	atHome   bool      // somebody has kept it, the nodes have fetched it, and nobody has released it
+	failed   bool      // it did not play when somebody last tried
+	played   bool      // somebody has chosen this version
+	putIn    int32     // the folder in which it has arrived, or to which a person has moved it
+	first    *lifeFile // the file that it was before it got other posts, or itself
+	owners   []int     // each person who has owned it
 	lifeAge
 }
+
+// anyFolder says that the node may put a file somewhere else.
+const anyFolder = -1
 
 type lifeFolder struct {
 	id, user, parent int32
@@ -90,11 +115,14 @@ type lifeFolder struct {
 func (f *lifeFile) String() string {
 	return fmt.Sprintf("%q (file %d, post %s)", f.name, f.id, f.posts)
 }
-func (f *lifeFile) path() string { return fmt.Sprint("/api/files/", f.id) }
-func (f *lifeFile) isLive() bool { return f.exists && !f.trashed }
+func (f *lifeFile) path() string   { return fmt.Sprint("/api/files/", f.id) }
+func (f *lifeFile) stream() string { return fmt.Sprint("/api/stream/", f.id) }
+func (f *lifeFile) isLive() bool   { return f.exists && !f.trashed }
 
 // isMain reports whether the file is a film or an episode.
 func (f *lifeFile) isMain() bool { return strings.HasPrefix(f.item, "work") }
+
+func (f *lifeFile) isFilm() bool { return f.isMain() && strings.HasSuffix(f.item, " 0") }
 
 // postIDs returns the posts that the node has made for a file.
 func (f *lifeFile) postIDs() (ids []int32) {
@@ -158,6 +186,7 @@ func (h *household) observe() {
 	h.readFiles()
 	h.followPlaces(before)
 	h.concludeAges()
+	h.followKeeps()
 }
 
 func (h *household) readFolders() {
@@ -169,14 +198,22 @@ func (h *household) readFolders() {
 		h.folders[f.id] = f
 	})
 	// The share of a folder ends when the folder gets another owner.
-	maps.DeleteFunc(h.shared, func(id int32, _ bool) bool { return before[id].user != 0 && before[id].user != h.folders[id].user })
+	for id := range h.shared {
+		if before[id].user != 0 && before[id].user != h.folders[id].user {
+			delete(h.shared, id)
+			h.accessEndedAt = h.step
+		}
+	}
 }
 
 func (h *household) readFiles() {
 	byPosts, byID := map[string]*lifeFile{}, map[int32]*lifeFile{}
 	for _, f := range h.files {
-		if byPosts[f.posts] = f; f.exists {
+		if f.exists {
 			byID[f.id] = f
+		}
+		if f.exists || byPosts[f.posts] == nil {
+			byPosts[f.posts] = f
 		}
 		f.exists = false
 	}
@@ -185,29 +222,44 @@ func (h *household) readFiles() {
 		return fmt.Sprintf(`coalesce((SELECT message * (channel = %[1]d) FROM post_addresses a WHERE a.number = %[2]s.channel_message_id),
 			%[2]s.channel_message_id * (SELECT channel = %[1]d FROM bound_to))`, h.channels[0].peer, table)
 	}
+	addressOf := func(table string) string {
+		return fmt.Sprintf(`coalesce((SELECT concat_ws(' ', channel, message, document) FROM post_addresses a WHERE a.number = %[1]s.channel_message_id),
+			(SELECT concat_ws(' ', channel, %[1]s.channel_message_id, %[1]s.document_id) FROM bound_to))`, table)
+	}
 	h.eachRow(`SELECT id, user_id, coalesce(folder_id, 0), coalesce(work_id, 0), file_name, file_size, coalesce(document_id, 0), deleted_at IS NOT NULL, missing_at IS NOT NULL,
 		CASE WHEN role = 'version' OR role = 'episode' AND episode_number > 0
 			THEN 'work ' || work_id || ' ' || season || ' ' || episode_number ELSE 'file ' || id END,
 		attached, coalesce((SELECT group_concat(s.channel_message_id ORDER BY number) FROM segments s WHERE file_id = f.id), channel_message_id),
-		coalesce((SELECT group_concat(`+messageOf("s")+` ORDER BY number) FROM segments s WHERE file_id = f.id), `+messageOf("f")+`) FROM files f`, func(rows *sql.Rows) {
+		coalesce((SELECT group_concat(`+messageOf("s")+` ORDER BY number) FROM segments s WHERE file_id = f.id), `+messageOf("f")+`),
+		coalesce((SELECT channel FROM post_addresses WHERE number = f.channel_message_id), (SELECT channel FROM bound_to)),
+		coalesce((SELECT group_concat(`+addressOf("s")+` ORDER BY number) FROM segments s WHERE file_id = f.id), `+addressOf("f")+`) FROM files f`, func(rows *sql.Rows) {
 		var r lifeRow
-		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.item, &r.attached, &r.posts, &r.messages))
-		f := byPosts[r.posts]
+		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.item, &r.attached, &r.posts, &r.messages, &r.channel, &r.address))
+		f := cmp.Or(h.byAddress[r.address], byPosts[r.posts])
 		if f == nil {
 			f = h.newFile(r, byID[r.id])
 			h.fresh = append(h.fresh, f)
 		} else if f.exists {
-			h.t.Fatalf("the library has two files with the post %s", r.posts)
+			h.t.Fatalf("the library has two files for %v", f)
+		}
+		if h.byAddress[r.address] == nil { // noFileIsLost checks the new posts
+			h.byAddress[r.address], f.postLost, f.failed = f, h.isLostAddress(r.address), false
+		}
+		if byID[r.id] != f || f.trashed || f.putIn == anyFolder {
+			f.putIn = r.folder
 		}
 		if r.attached {
-			f.post.hadFile = true
+			f.post = f.postedIn
+			f.post.hadFile = f.post.hadFile || f.post.content == f.content
 		} else {
 			f.post = nil // a move gives an attached file a post of its own
 		}
-		if r.document != 0 {
+		if r.document != 0 && h.byDocument[r.document] == nil {
 			h.byDocument[r.document] = f.content
 		}
-		f.lifeRow, f.exists, f.deleted, f.owners = r, true, f.deleted && r.trashed, append(f.owners, r.user)
+		f.rated = f.rated && f.work == r.work
+		f.lifeRow, f.exists, f.deleted = r, true, f.deleted && r.trashed
+		f.owners = append(f.owners, h.ownerOf(f).person)
 	})
 	slices.SortFunc(h.fresh, func(a, b *lifeFile) int { return a.serial - b.serial }) // ids depend on which upload ends first
 	h.files = append(h.files, h.fresh...)
@@ -215,14 +267,32 @@ func (h *household) readFiles() {
 
 // newFile returns the file for a row with new posts. old is the file that had its id, or nil.
 func (h *household) newFile(r lifeRow, old *lifeFile) *lifeFile {
-	c := cmp.Or(h.byDocument[r.document], h.bySize[r.size])
+	c := h.byDocument[r.document]
+	if c == nil && old != nil && old.size == r.size {
+		c = old.content
+	} else if c == nil || int64(len(c.bytes)) != r.size { // a joined film has the document of its first piece
+		c = h.bySize[r.size]
+	}
 	if c == nil || r.attached && c.postedIn == nil {
 		h.t.Fatalf("the library has the file %+v, which nobody has added", r)
 	}
 	f := &lifeFile{}
+	f.first = f
 	if old != nil && (old.content == c || r.attached && old.post == c.postedIn) { // it was sent again, or replaced in its post
 		*f = *old
-		f.mayBeGone, f.owners, old.deleted = false, slices.Clone(old.owners), true
+		f.postLost, f.owners, old.deleted = false, slices.Clone(old.owners), true
+		if old.atHome && old.content != c {
+			h.t.Errorf("the last copy %v has been replaced by the new document of its post", old)
+		}
+		f.atHome, old.atHome = false, false
+		for _, l := range where(h.links, func(l *lifeLink) bool { return l.file == old && old.content == c }) {
+			l.file = f
+		}
+		for i, k := range h.keeps {
+			if k.file == old && old.content == c {
+				h.keeps[i].file = f
+			}
+		}
 		for _, o := range slices.Concat(h.adults[0].originals, h.adults[1].originals) {
 			if i := slices.Index(o.earlier, old); i >= 0 {
 				o.earlier = slices.Insert(o.earlier, i+1, f)
@@ -230,9 +300,6 @@ func (h *household) newFile(r lifeRow, old *lifeFile) *lifeFile {
 		}
 	}
 	f.content = c
-	if r.attached {
-		f.post = c.postedIn
-	}
 	return f
 }
 
@@ -259,14 +326,26 @@ func (h *household) closeDatabase() {
 }
 
 // channel returns the posts of the storage channel by their ids.
-func (h *household) channel() map[int32]sentMessage { return h.postsOf(h.channels[0]) }
-
-func (h *household) postsOf(c *lifeChannel) map[int32]sentMessage {
-	var out struct{ Messages []sentMessage }
-	h.control("GET", c.messages()+"?limit=1000", nil, &out)
+func (h *household) channel() map[int32]sentMessage {
 	posts := map[int32]sentMessage{}
-	for _, post := range out.Messages {
+	for post := range h.textsOf(h.channels[0]) {
 		posts[post.ID] = post
 	}
 	return posts
+}
+
+// textsOf returns the texts of a channel's posts.
+func (h *household) textsOf(c *lifeChannel) map[sentMessage]string {
+	var out struct {
+		Messages []struct {
+			sentMessage
+			Text string
+		}
+	}
+	h.control("GET", c.messages()+"?limit=1000", nil, &out)
+	texts := map[sentMessage]string{}
+	for _, m := range out.Messages {
+		texts[m.sentMessage] = m.Text
+	}
+	return texts
 }

@@ -2,83 +2,138 @@ package main
 
 import (
 	"fmt"
-	"maps"
-	"os"
-	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 )
 
-// These actions move the library to a new storage channel.
+// These actions lose channels, and move the library to a new storage channel.
 
 const movePath = "/api/admin/channel"
 
 // leaveChannel moves from a healthy channel, which must stay as it is from then on.
 func leaveChannel(h *household, _ *adult) bool {
 	old := h.channels[0]
-	h.startMove()
-	h.leftChannels[old] = h.postsOf(old)
-	h.finishMove()
+	awaited := where(old.posts, func(p *lifePost) bool { return old.readable && !p.deleted && !p.hadFile })
+	h.move()
+	h.leftChannels[old] = h.textsOf(old)
+	for _, p := range where(awaited, func(p *lifePost) bool {
+		return !slices.ContainsFunc(h.files, func(f *lifeFile) bool { return f.postedIn == p })
+	}) {
+		h.t.Errorf("the move has left %v behind", p)
+	}
 	return true
 }
 
-// loseChannel deletes the storage channel, and then moves. Only files that nobody keeps may get lost.
+// loseChannel loses the storage channel, and then moves. Only files that nobody keeps may get lost.
 func loseChannel(h *household, a *adult) bool {
-	h.deleteCache(a)
-	old, kept := h.channels[0], map[*lifeFile]bool{}
-	for _, f := range where(h.files, func(f *lifeFile) bool { return h.sees(a, f) && !f.mayBeGone && f.post == nil && h.oneIn(2) }) {
-		h.say(a, "keeps %v at home", f)
-		kept[f] = h.try(a, "POST", "/api/keeps", map[string]any{"file_id": f.id})
+	old := h.channels[0]
+	if h.followerOff { // the manual asks for all nodes
+		switchFollower(h, a)
 	}
-	h.wait(30 * time.Second)
-	h.say(a, "loses channel %d", old.id)
-	h.control("DELETE", fmt.Sprint("/channels/", old.id), nil, nil)
-	h.startMove()
-	h.finishMove()
-	for _, f := range where(h.files, func(f *lifeFile) bool { return !kept[f] && (f.post == nil || f.post.channel == old) }) {
-		f.mayBeGone = f.mayBeGone || f.missing
+	h.lose(old, h.oneIn(3))
+	h.losePosts(old.peer)
+	adultsOpenTheirOwnAndSharedFiles(h)
+	h.meanwhile(inLoss)
+	h.move()
+	for _, f := range where(h.liveFiles(), func(f *lifeFile) bool { return f.atHome && f.channel == old.peer }) {
+		h.t.Errorf("%v is at home, but the move has not sent it", f)
 	}
-	h.concludeAges()
 	return true
 }
 
-func (h *household) deleteCache(a *adult) {
-	h.say(a, "deletes the node's cache")
-	h.stop()
-	h.must(os.RemoveAll(filepath.Join(h.data, "cache")))
-	h.start()
+// lose deletes a channel, or lets Telegram block it. Mostly only kept files are at home then.
+func (h *household) lose(c *lifeChannel, blocked bool) {
+	if h.keepSome(c); !h.oneIn(4) {
+		evict(h, c.owner)
+	}
+	if c.blocked, c.deleted = blocked, !blocked; c.blocked {
+		h.say(c.owner, "finds channel %d blocked", c.id)
+		h.control("PUT", fmt.Sprintf("/channels/%d/block", c.id), map[string]any{}, nil)
+		return
+	}
+	h.say(c.owner, "deletes channel %d", c.id)
+	h.control("DELETE", fmt.Sprint("/channels/", c.id), nil, nil)
+	h.losePosts(c.peer)
 }
 
-func (h *household) startMove() {
+// losePosts notes the loss of the posts whose addresses begin with a channel's id, and perhaps a message id.
+func (h *household) losePosts(ids ...any) {
+	h.lostPosts = append(h.lostPosts, fmt.Sprint(ids...)+" ")
+	for _, f := range h.files {
+		f.postLost = f.postLost || h.isLostAddress(f.address)
+	}
+}
+
+func (h *household) isLostAddress(address string) bool {
+	return slices.ContainsFunc(h.lostPosts, func(lost string) bool { return strings.Contains(address, lost) })
+}
+
+func loseAttachedChannel(h *household, a *adult) bool {
+	c, ok := pick(h.random, where(h.channels[1:], func(c *lifeChannel) bool { return c.owner == a && c.readable }))
+	if !ok {
+		return false
+	}
+	if h.lose(c, h.oneIn(2)); h.oneIn(2) {
+		h.wait(silentTime)
+	}
+	h.channels = append(h.channels, h.newChannel(a, fmt.Sprint("Cinema ", h.next())))
+	return true
+}
+
+func unblockChannel(h *household, a *adult) bool {
+	c, ok := pick(h.random, where(h.channels[1:], func(c *lifeChannel) bool { return c.owner == a && c.blocked && c.attachment != 0 }))
+	if ok {
+		h.say(a, "gets channel %d back", c.id)
+		h.control("DELETE", fmt.Sprintf("/channels/%d/block", c.id), nil, nil)
+		c.blocked = false
+		h.wait(silentTime + h.scanTime())
+	}
+	return ok
+}
+
+// move leaves the settings as they are, as the manual demands. Telegram is slow at first, so that people act in the middle.
+func (h *household) move() {
 	admin := h.adults[0]
 	next := h.newChannel(admin, "Storage")
 	h.say(admin, "moves the library to channel %d", next.id)
-	h.call(admin.token, "POST", movePath, map[string]any{"channel_id": next.peer}, nil)
-	h.channels[0] = next
+	h.control("POST", "/faults", map[string]any{"method": "messages.sendMedia", "for": "5s", "do": map[string]any{"delay": "1s"}}, nil)
+	if to := map[string]any{"channel_id": next.peer}; h.events&inScan == 0 || !h.try(admin, "POST", movePath, to) {
+		if h.events&inScan != 0 {
+			h.wait(h.scanTime())
+		}
+		h.call(admin.token, "POST", movePath, to, nil)
+	}
+	h.channels[0].attachment = 0
+	h.formerChannels, h.channels[0] = append(h.formerChannels, h.channels[0]), next
+	h.meanwhile(inMove)
+	h.awaitMove()
 }
 
-// finishMove waits for the end, sometimes with a restart. The settings name the new channel only afterwards.
-func (h *household) finishMove() {
-	admin := h.adults[0]
-	if h.oneIn(2) {
-		h.wait(time.Duration(h.random.IntN(500)) * time.Millisecond)
-		restart(h, admin)
-	}
+// awaitMove waits until no move runs.
+func (h *household) awaitMove() {
 	var status struct{ State, Problem string }
-	for began := time.Now(); status.State != "done"; h.call(admin.token, "GET", movePath, nil, &status) {
+	for began := time.Now(); status.State == "" || status.State == "moving"; h.call(h.adults[0].token, "GET", movePath, nil, &status) {
 		if time.Since(began) > 10*time.Minute {
 			h.t.Fatalf("the move does not end: %+v", status)
 		}
 		h.wait(settleTime)
 	}
-	h.info.Channels[0].Peer = h.channels[0].peer
 	clear(h.opened)
 	h.settle()
 }
 
+// leftChannelsStayUntouched includes the notes that say where the library has moved.
 func leftChannelsStayUntouched(h *household) {
 	for c, posts := range h.leftChannels {
-		if now := h.postsOf(c); !maps.Equal(now, posts) {
-			h.t.Errorf("channel %d had the posts %v when the library left it, and now has %v", c.id, posts, now)
+		now := h.textsOf(c)
+		for post, text := range posts {
+			if now[post] != text {
+				h.t.Errorf("post %d of channel %d said %q when the library left, and now %q", post.ID, c.id, text, now[post])
+			}
+		}
+		if len(now) != len(posts) {
+			h.t.Errorf("channel %d had %d posts when the library left it, and now has %d", c.id, len(posts), len(now))
 		}
 	}
 }

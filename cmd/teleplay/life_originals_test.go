@@ -37,14 +37,16 @@ func (h *household) write(a *adult, o *original, c *content) {
 	} else {
 		o.earlier = append(o.earlier, o.file)
 	}
-	o.content, o.file = c, nil
+	o.content, o.file, c.original = c, nil, o
 }
 
 // largeVideo is the size of a video that has two segments, and bytes between the samples of its fingerprint.
 const largeVideo = 520 << 10
 
 func (h *household) newVideo(title *lifeTitle, size int) *content {
-	return h.newContent(content{bytes: contentOfSize(int64(size + h.next())), title: title, video: true})
+	b := make([]byte, size+h.next())
+	fillSynthetic(b, uint32(len(b)+h.libraries<<24), 0)
+	return h.newContent(content{bytes: b, title: title, video: true})
 }
 
 func (h *household) addVideo(a *adult, name string, title *lifeTitle) {
@@ -140,7 +142,7 @@ func uploadAgain(h *household, a *adult) bool {
 		h.say(a, "gives %q a new date", o.path)
 		h.must(os.Chtimes(filepath.Join(a.disk, o.path), date, date))
 	}
-	h.upload(a, lifeUpload{})
+	h.upload(a, lifeUpload{verify: h.oneIn(2)})
 	return true
 }
 
@@ -200,7 +202,7 @@ func improveOriginal(h *household, a *adult) bool {
 func damageOriginal(h *household, a *adult) bool {
 	return h.change(a, isGoodVideo, false, true, func(o *original) *content {
 		c := *o.content
-		if c.bytes = make([]byte, len(c.bytes)); h.oneIn(2) {
+		if c.bytes, c.damaged = make([]byte, len(c.bytes)), true; h.oneIn(3) {
 			c.bytes = o.bytes[:4096+h.next()]
 		}
 		return h.newContent(c)
@@ -223,7 +225,7 @@ func decide(h *household, a *adult) bool {
 
 func renameOriginal(h *household, a *adult) bool {
 	o, ok := pick(h.random, where(a.originals, func(o *original) bool {
-		return o.video && !o.undecided && h.isCertain(a, o, o.file) && !o.file.mayBeGone
+		return o.video && !o.undecided && h.isCertain(a, o, o.file) && !o.file.postLost
 	}))
 	if !ok {
 		return false

@@ -91,6 +91,7 @@ const lifeLength = 6000
 
 func (h *household) report(a *adult, f *lifeFile, position int) {
 	h.say(a, "watches %v up to second %d", f, position)
+	f.played = true
 	h.call(a.token, "PUT", f.path()+"/progress", map[string]any{"position": position, "duration": lifeLength}, nil)
 }
 
@@ -162,6 +163,9 @@ func addBetterVersion(h *household, a *adult) bool {
 	}
 	h.addVideo(a, fmt.Sprintf("%s - [WEBDL-1080p]-G%d.mkv", stem, h.next()), o.title)
 	h.upload(a, lifeUpload{})
+	if next := a.originals[len(a.originals)-1].file; next != nil && next.item == old.item && old.tooOldSince > 0 && old.rated {
+		next.tooOldSince = h.step
+	}
 	if when == 1 && old.isLive() {
 		h.removeVersion(a, old)
 	}
@@ -181,6 +185,13 @@ func deleteVersion(h *household, a *adult) bool {
 func (h *household) removeVersion(a *adult, f *lifeFile) {
 	forGood := h.oneIn(2)
 	h.say(a, "deletes the version %v; for good: %v", f, forGood)
+	list := fmt.Sprint("/api/lists/", h.newList(a, map[string]any{"file_id": f.id}))
 	f.deleted = h.try(a, "DELETE", fmt.Sprint(f.path(), "?permanent=", forGood), nil)
+	hasOther := slices.ContainsFunc(h.liveFiles(), func(other *lifeFile) bool { return other != f && other.item == f.item })
 	h.settle()
+	var page struct{ Count int }
+	if h.call(a.token, "GET", list, nil, &page); hasOther && page.Count != 1 {
+		h.t.Errorf("a list had %v, and now has %d entries instead of its other version", f, page.Count)
+	}
+	h.call(a.token, "DELETE", list, nil, nil)
 }

@@ -9,9 +9,15 @@ import (
 // lifePromises are checked after each step. What must hold only after one action is checked by that action.
 var lifePromises = []func(*household){
 	noFileIsLost,
+	noFileIsDoubled,
+	keptBytesStay,
 	noPlaceIsLost,
 	adultsOpenTheirOwnAndSharedFiles,
 	childOpensWhatItsLimitsAllow,
+	postersKeepTheirAges,
+	playGivesGoodBytes,
+	followerGivesTheSameBytes,
+	linksGiveOnlyTheirFiles,
 	noEntryIsLost,
 	flatListsShowNothingHidden,
 	peoplesPostsStayUntouched,
@@ -27,11 +33,23 @@ func noFileIsLost(h *household) {
 		switch {
 		case !f.isLive():
 			h.t.Errorf("nobody has deleted %v, but it has left the library", f)
-		case f.mayBeGone:
+		case f.folder != f.putIn:
+			h.t.Errorf("nobody has moved %v, but it is in %v instead of %v", f, h.folders[f.folder], h.folders[f.putIn])
+		case f.postLost, f.post != nil && f.post.channel.blocked:
 		case f.missing:
 			h.t.Errorf("%v is marked as missing, but nobody has deleted its post", f)
 		case slices.ContainsFunc(f.postIDs(), func(id int32) bool { return channel[id].ID == 0 }):
 			h.t.Errorf("%v is in the library, but the node has deleted its post", f)
+		}
+	}
+}
+
+// noFileIsDoubled: a file that has got new posts is not there with its old ones too.
+func noFileIsDoubled(h *household) {
+	files := h.liveFiles()
+	for i, f := range files {
+		for _, other := range where(files[:i], func(other *lifeFile) bool { return other.first == f.first && other.content == f.content }) {
+			h.t.Errorf("%v is in the library a second time, as %v", other, f)
 		}
 	}
 }
@@ -63,18 +81,21 @@ func (h *household) checkViewer(who, token string, allowed func(*lifeFile) verdi
 		if !h.isDue(who, f, listed) {
 			continue
 		}
-		status, body := h.request(token, "GET", fmt.Sprint("/api/stream/", f.id), nil)
+		status, body := h.request(token, "GET", f.stream(), nil)
+		if listed {
+			f.failed = status != 200
+		}
 		switch {
 		case !listed && status != 404:
 			h.t.Errorf("%s does not list %v, but its stream has the status %d", who, f, status)
 		case !listed, status == 200 && bytes.Equal(body, f.bytes):
-		case status == 503 && f.post != nil && f.post.channel.attachment != 0 && !f.post.channel.readable:
-		case !f.mayBeGone || status == 200 || status == 0 && !bytes.HasPrefix(f.bytes, body):
+		case h.mustPlay(f) || status == 200 || status == 0 && !bytes.HasPrefix(f.bytes, body):
 			h.t.Errorf("%s does not get the original's %d bytes of %v: status %d, %d bytes: %.100q", who, len(f.bytes), f, status, len(body), body)
+		case status == 503 && f.post != nil && f.post.channel.isClosed(), h.channels[0].isLost():
 		default:
 			h.wait(settleTime)
-			var report struct{ Missing bool }
-			if h.call(token, "GET", f.path(), nil, &report); !report.Missing {
+			var report struct{ Missing, Unplayable bool }
+			if h.call(token, "GET", f.path(), nil, &report); !report.Missing && !report.Unplayable {
 				h.t.Errorf("%v does not play for %s (status %d), but is not reported as missing", f, who, status)
 			}
 			h.observe()
@@ -85,7 +106,7 @@ func (h *household) checkViewer(who, token string, allowed func(*lifeFile) verdi
 // isDue reports whether a viewer should open a file: if something about it has changed, and after a restore.
 // Opening all files after all steps would take most of the test's time.
 func (h *household) isDue(who string, f *lifeFile, listed bool) bool {
-	key, state := who+f.posts, fmt.Sprint(f.lifeRow, f.mayBeGone, listed)
+	key, state := who+f.posts, fmt.Sprint(f.lifeRow, f.inTelegram(), listed)
 	due := h.opened[key] != state
 	h.opened[key] = state
 	return due

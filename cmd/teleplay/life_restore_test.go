@@ -3,16 +3,29 @@ package main
 import (
 	"database/sql"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/move/homecopy"
 )
 
 const backupPath = "/api/admin/backup"
 
+// lifeBackup is a backup that a person has made and saved, together with a copy of the database.
+type lifeBackup struct {
+	step           int
+	file, database string
+}
+
 func backUp(h *household, _ *adult) bool {
 	admin := h.adults[0]
+	if len(h.liveFiles()) == 0 {
+		return false
+	}
 	h.say(admin, "makes a backup")
 	var status struct {
 		Key     string `json:"recovery_key"`
@@ -26,7 +39,12 @@ func backUp(h *household, _ *adult) bool {
 	if h.must(err); status.Problem != "" {
 		h.t.Fatal(status.Problem)
 	}
-	h.key, h.backupAt = &key, h.step
+	dir, home := h.t.TempDir(), homecopy.In(h.data)
+	b := lifeBackup{h.step, filepath.Join(dir, "library.backup"), filepath.Join(dir, config.DefaultDatabase)}
+	newest := slices.MaxFunc(home.All(), func(a, b homecopy.Copy) int { return a.Made.Compare(b.Made) })
+	h.must(os.Link(home.Path(newest.Name), b.file))
+	h.eachRow(fmt.Sprintf(`VACUUM INTO '%s'`, b.database), nil)
+	h.key, h.backups = &key, append(h.backups, b)
 	return true
 }
 
@@ -47,7 +65,7 @@ func (h *household) changeAfterBackup() {
 		return
 	}
 	parent := h.adults[childsParent]
-	h.addVideo(parent, fmt.Sprintf("Kids/IMG_%04d.mp4", h.next()), nil)
+	h.addVideo(parent, fmt.Sprintf("%s/IMG_%04d.mp4", parent.tops[2], h.next()), nil)
 	h.upload(parent, lifeUpload{})
 	backUp(h, parent)
 	change, _ := pick(h.random, []func(*household, *adult) bool{takeFromChild, takeFromChild, takeFromChild, trashFile, moveFolder, endShare, rate})
@@ -76,36 +94,114 @@ func loseMachine(h *household, a *adult) bool {
 		h.wait(time.Duration(h.random.IntN(150)) * time.Millisecond) // the bot needs 40 ms for a file
 	}
 	h.say(a, "loses the machine, and restores")
+	h.crashLeader()
+	h.awaitCluster()
+	for _, f := range h.files {
+		f.atHome = false
+	}
+	h.goBack(h.backups[len(h.backups)-1], quiet, func() {
+		h.data = h.t.TempDir()
+		h.emptyDatabase()
+		h.restoreFile("")
+	})
+	return true
+}
+
+// restoreFile runs teleplay restore. The operator names the current channel only if nothing else can.
+func (h *household) restoreFile(file string) {
+	h.accessEndedAt = h.step
+	var env []string
+	if h.hasLostItsWay() {
+		env = []string{fmt.Sprint("TELEGRAM_STORAGE_CHANNEL_ID=", h.channels[0].peer)}
+	}
+	report, err := h.restoreHere(*h.key, file, env...)
+	fmt.Fprint(h.t.Output(), report)
+	h.must(err)
+}
+
+// olderBackup picks a backup from after a step. People use none of the later ones afterwards.
+func (h *household) olderBackup(after int) (lifeBackup, bool) {
+	b, ok := pick(h.random, where(h.backups, func(b lifeBackup) bool { return after < b.step && b.step < h.step }))
+	if ok {
+		h.backups = h.backups[:slices.Index(h.backups, b)+1]
+	}
+	return b, ok
+}
+
+func restoreOlderBackup(h *household, a *adult) bool {
+	b, ok := h.olderBackup(0)
+	if ok {
+		h.say(a, "restores the backup of step %d on the same machine", b.step)
+		h.stop()
+		h.goBack(b, false, func() { h.restoreFile(b.file) })
+		backUp(h, a)
+	}
+	return ok
+}
+
+// putBackDatabase starts the leader with an earlier database, and then lets teleplay rebuild add the newer files.
+func putBackDatabase(h *household, a *adult) bool {
+	b, ok := h.olderBackup(h.accessEndedAt) // the nodes refuse what has ended for a day, whatever the database says
+	if !ok {
+		return false
+	}
+	h.say(a, "puts back the database of step %d", b.step)
 	h.stop()
+	for _, f := range h.files { // nothing knows of the later keeps
+		f.atHome = false
+	}
+	h.goBack(b, false, func() {
+		h.removeDatabase()
+		database, err := os.ReadFile(b.database)
+		h.must(err)
+		h.must(os.WriteFile(filepath.Join(h.data, config.DefaultDatabase), database, 0o600))
+		if err := h.tryStart(joinTime); err != nil {
+			h.wantChannelNamed(err)
+			h.restoreFile(b.file)
+			return
+		}
+		h.stop()
+		report, err := h.rebuild()
+		fmt.Fprint(h.t.Output(), report)
+		h.must(err)
+	})
+	backUp(h, a)
+	return true
+}
+
+// goBack lets bringBack give the stopped leader a library that is at least as new as b, and checks it.
+func (h *household) goBack(b lifeBackup, quiet bool, bringBack func()) {
 	h.observe()
 	before := h.noteLoss()
 	h.closeDatabase()
-	fmt.Fprint(h.t.Output(), h.restore(*h.key))
-	h.start()
+	bringBack()
+	h.startLeader()
 	for _, a := range h.adults {
 		a.token, a.user = h.logIn(a.person)
 	}
-	h.wait(followTime)
-	h.adoptRestored(quiet)
+	h.wait(h.scanTime())
+	h.adoptRestored(b.step, quiet)
+	if len(h.formerChannels) > 0 {
+		h.awaitMove()
+	}
 	h.checkNoSecondFiles(before)
 	if quiet {
 		h.checkNoNewAccess(before)
 	}
 	h.checkFilesAreBack(before)
-	return true
 }
 
 // atLoss is what was true when a machine was lost.
 type atLoss struct {
 	files   []*lifeFile
-	owners  map[*lifeFile][]int32
+	owners  map[*lifeFile][]int
 	hidden  map[*lifeFile][3]bool // from each adult, and from the child
 	channel map[int32]sentMessage
 	allowed map[int64]int // how many files each document may have
 }
 
 func (h *household) noteLoss() atLoss {
-	l := atLoss{files: h.liveFiles(), owners: map[*lifeFile][]int32{}, hidden: map[*lifeFile][3]bool{}, channel: h.channel(), allowed: map[int64]int{}}
+	l := atLoss{files: h.liveFiles(), owners: map[*lifeFile][]int{}, hidden: map[*lifeFile][3]bool{}, channel: h.channel(), allowed: map[int64]int{}}
 	for _, f := range l.files {
 		l.owners[f] = slices.Clone(f.owners)
 	}
@@ -132,24 +228,28 @@ func (h *household) hiddenFrom(f *lifeFile) [3]bool {
 	return [3]bool{!h.sees(h.adults[0], f), !h.sees(h.adults[1], f), h.forChild(f) == mustNotOpen}
 }
 
-// adoptRestored takes back in the model what a restore may take back: all changes since the last backup. After quiet
+// adoptRestored takes back in the model what a restore may take back: all changes since a step. After quiet
 // minutes, those that hide a file from somebody are in a backup.
-func (h *household) adoptRestored(quiet bool) {
+func (h *household) adoptRestored(since int, quiet bool) {
 	for _, f := range h.files {
 		// Ids are given out again, and each file that is back counts as wanted.
-		f.mayBeGone, f.exists, f.deleted = f.mayBeGone || f.deleted, false, true
-		if !quiet && f.tooOldSince >= h.backupAt {
+		f.postLost = f.postLost || !f.exists && f.post == nil
+		f.atHome, f.failed, f.rated = f.isLastCopy() && f.isLive(), false, false
+		f.exists, f.deleted = false, !f.atHome
+		if !quiet && f.tooOldSince >= since {
 			f.tooOldSince = 0
 		}
 	}
 	for _, a := range h.adults {
 		for _, o := range a.originals {
-			o.forgotten = o.forgotten || o.sentAt >= h.backupAt
+			o.forgotten = o.forgotten || o.sentAt >= since
 		}
 	}
-	h.doubtPlaces(func(p lifePlace) bool { return p.step >= h.backupAt })
-	h.forgetEntries(h.backupAt)
-	h.forgetLanguages(h.backupAt)
+	h.doubtPlaces(func(p lifePlace) bool { return p.step >= since })
+	h.forgetEntries(since)
+	h.forgetLanguages(since)
+	h.keeps = nil
+	h.doubtLinks(func(l *lifeLink) bool { return l.step >= since })
 	clear(h.opened)
 	clear(h.shared)
 	h.folders = nil
@@ -195,14 +295,14 @@ func (h *household) checkFilesAreBack(before atLoss) {
 		if f.post != nil { // eachPostIsOneFile checks it, if the backup has its channel
 			continue
 		}
-		if !f.exists || !slices.Contains(before.owners[f], f.user) {
+		if !f.exists || !slices.Contains(before.owners[f], h.ownerOf(f).person) {
 			h.t.Fatalf("%v had the owners %v; after the restore it exists: %v, with the owner %d", f, slices.Compact(before.owners[f]), f.exists, f.user)
 		}
 		if f.trashed && h.oneIn(2) {
 			h.wait(simulatedTrashLife + 2*time.Minute) // a restored trash must not expire
 		}
 		if f.deleted = false; f.trashed {
-			owner := h.adults[slices.IndexFunc(h.adults[:], func(a *adult) bool { return a.user == f.user })]
+			owner := h.ownerOf(f)
 			h.say(owner, "takes %v out of the restored trash", f)
 			h.call(owner.token, "POST", "/api/trash/restore", map[string]any{"file_ids": []int32{f.id}}, nil)
 		}
@@ -211,6 +311,9 @@ func (h *household) checkFilesAreBack(before atLoss) {
 
 // endWithLoss loses the machine. Emptying the restored trash must then delete the posts of its files, and no others.
 func (h *household) endWithLoss() {
+	if h.key == nil {
+		backUp(h, h.adults[0])
+	}
 	loseMachine(h, h.adults[0])
 	h.settle()
 	h.checkPromises()

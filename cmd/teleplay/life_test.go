@@ -10,11 +10,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-// TestLifeOfAHousehold lets two adults and a child use a whole node at random, and checks each of lifePromises after
+// TestLifeOfAHousehold lets two adults and a child use one or two whole nodes at random, and checks each of lifePromises after
 // each of the lifeActions. At the end the machine is lost. "make soak" runs 1,000 seeds, and TELEPLAY_SEED runs one.
 func TestLifeOfAHousehold(t *testing.T) {
 	t.Parallel()
@@ -40,21 +39,31 @@ const (
 	settleTime = 2 * time.Second
 )
 
-// household is the people, their node, and the model of their library.
+// household is the people, their nodes, and the model of their library.
 type household struct {
 	*simulatedNode
 	*lifeModel
-	random   *rand.Rand
-	adults   [2]*adult
-	channels []*lifeChannel // the first is the storage channel
-	child    string         // its app password
-	serial   int            // makes names and sizes unique
-	messages []sentMessage
-	key      *backup.Key
-	backupAt int               // the step of the last backup that a person has made
-	opened   map[string]string // see isDue
+	source    *rand.PCG
+	beginning rand.PCG // the source before the first uploads
+	random    *rand.Rand
+	adults    [2]*adult
+	channels  []*lifeChannel // the first is the storage channel
+	child     string         // its app password
+	serial    int            // makes names and sizes unique
+	messages  []sentMessage
+	links     []*lifeLink
+	topics    []lifeTopic
+	events    lifeEvent // those that are going on
+	posters   int       // how many people have posted
+	libraries int       // how many have ended
 
-	leftChannels map[*lifeChannel]map[int32]sentMessage // the posts of the former storage channels that still exist
+	follower        *simulatedNode // nil = the leader is alone
+	followerOff     bool
+	followerIsStale bool // nobody has restarted it since the library began
+
+	lostPosts      []string                                // how the addresses begin that people have deleted or lost for good
+	formerChannels []*lifeChannel                          // the earlier storage channels, the first one first
+	leftChannels   map[*lifeChannel]map[sentMessage]string // the posts of those that still exist
 }
 
 type adult struct {
@@ -68,11 +77,27 @@ type adult struct {
 	originals []*original
 }
 
-// newHousehold gives each adult a private folder and a shared one. The child has a folder of its own, and the folder that
-// the other adult shares.
 func newHousehold(t *testing.T, seed uint64) *household {
-	h := &household{simulatedNode: newSimulatedNode(t), lifeModel: newLifeModel(), random: rand.New(rand.NewPCG(seed, 0)), opened: map[string]string{}}
+	h := &household{simulatedNode: newSimulatedNode(t, "KEEP_WAIT=1m"), lifeModel: newLifeModel(), source: rand.NewPCG(seed, 0), topics: topicsOf(seed)}
+	h.random = rand.New(h.source)
 	t.Cleanup(h.closeDatabase)
+	if seed%2 == 0 {
+		h.follower = h.addFollower()
+		h.awaitCluster()
+	}
+	fmt.Fprintf(t.Output(), "topics: %s and %s; nodes: %d\n", h.topics[0].name, h.topics[1].name, len(h.nodes()))
+	h.adults = [2]*adult{{person: 0}, {person: 1}}
+	h.channels = []*lifeChannel{{id: h.info.Channels[0].ID, peer: h.info.Channels[0].Peer, owner: h.adults[0]}}
+	h.leftChannels = map[*lifeChannel]map[sentMessage]string{}
+	h.addChannels()
+	h.setUp()
+	return h
+}
+
+// setUp gives each adult a private folder and a shared one. The child has a folder of its own, and the folder that
+// the other adult shares.
+func (h *household) setUp() {
+	name := func(kind string, person int) string { return fmt.Sprint(kind, " ", 2*h.libraries+person) } // a rebuild brings back the earlier folders
 	password := func(a *adult, body map[string]any) string {
 		var out struct{ Password string }
 		h.call(a.token, "POST", "/api/auth/app-passwords", body, &out)
@@ -84,8 +109,8 @@ func newHousehold(t *testing.T, seed uint64) *household {
 		return out.ID
 	}
 	var family int32
-	for i := range h.adults {
-		a := &adult{person: i, disk: t.TempDir(), home: t.TempDir(), tops: []string{fmt.Sprint("Private ", i), fmt.Sprint("Family ", i)}}
+	for i, a := range h.adults {
+		*a = adult{person: i, disk: h.t.TempDir(), home: h.t.TempDir(), tops: []string{name("Private", i), name("Family", i)}}
 		a.token, a.user = h.logIn(i)
 		for m := range a.machines {
 			a.machines[m] = password(a, map[string]any{"name": fmt.Sprint("machine ", m), "scope": "upload"})
@@ -93,38 +118,38 @@ func newHousehold(t *testing.T, seed uint64) *household {
 		add(a, "/api/folders", map[string]any{"name": a.tops[0]})
 		family = add(a, "/api/folders", map[string]any{"name": a.tops[1]})
 		h.setShared(a, family, true)
-		h.adults[i] = a
 	}
 	parent, other := h.adults[childsParent], h.adults[1-childsParent]
-	parent.tops, other.tops = append(parent.tops, "Kids", "Kids"), append(other.tops, other.tops[1], parent.tops[1])
-	h.childsFolders = []int32{add(parent, "/api/folders", map[string]any{"name": "Kids"}), family}
+	kids := name("Kids", childsParent)
+	parent.tops, other.tops = append(parent.tops, kids, kids), append(other.tops, other.tops[1], parent.tops[1])
+	h.childsFolders = []int32{add(parent, "/api/folders", map[string]any{"name": kids}), family}
 	profile := add(parent, "/api/profiles", map[string]any{"name": "Child", "folder_ids": h.childsFolders, "max_age": childsLimit})
 	h.child = password(parent, map[string]any{"name": "television", "scope": "watch", "profile_id": profile})
-	h.addChannels()
 	h.addLists()
 	h.observe()
-	return h
 }
 
 func (h *household) live() {
 	steps := 12 + h.random.IntN(12)
-	backupAt := h.random.IntN(steps)
-	var weighted []lifeAction
-	for _, action := range lifeActions {
-		weighted = append(weighted, slices.Repeat([]lifeAction{action}, action.weight)...)
-	}
+	backupAt := 3 + h.random.IntN(steps/2)
+	h.beginning = *h.source
 	for h.step = 1; h.step <= steps; h.step++ {
-		if h.step == backupAt+1 {
+		if h.step == backupAt {
 			backUp(h, h.adults[0])
 		}
-		for done := h.step <= 2 && uploadTitle(h, h.adults[h.step-1]); !done; { // most actions need a film
-			action, _ := pick(h.random, weighted)
-			done = action.do(h, h.adults[h.random.IntN(2)])
+		if h.step <= len(h.adults) { // most actions need a film
+			uploadTitle(h, h.adults[h.step-1])
+		} else {
+			h.act()
 		}
 		h.settle()
 		h.checkPromises()
 	}
 	h.endWithLoss()
+}
+
+func (h *household) ownerOf(f *lifeFile) *adult {
+	return h.adults[slices.IndexFunc(h.adults[:], func(a *adult) bool { return a.user == f.user })]
 }
 
 // settle lets the node finish its work, and updates the model.
@@ -137,6 +162,7 @@ func (h *household) settle() {
 
 // checkPromises ends the test after the first step that breaks a promise, because the model is wrong from then on.
 func (h *household) checkPromises() {
+	h.awaitKeeps()
 	for _, promise := range lifePromises {
 		promise(h)
 	}

@@ -19,6 +19,7 @@ import (
 // lifeUpload is one run of teleplay upload for all of an adult's originals.
 type lifeUpload struct {
 	machine      int
+	verify       bool
 	decision     string     // "--replace", "--keep-both" or ""
 	watchedTitle *lifeTitle // a new title, which the child looks for during the run
 }
@@ -32,11 +33,16 @@ func (h *household) isCertain(a *adult, o *original, f *lifeFile) bool {
 // upload runs the command, and checks what has become of each original.
 func (h *household) upload(a *adult, run lifeUpload) {
 	h.say(a, "runs teleplay upload %s on machine %d", run.decision, run.machine)
+	if h.channels[0].isLost() {
+		status, output := h.runUpload(a, run)
+		h.checkSuccess(a, status, output)
+		return
+	}
 	var checks []func(output string)
 	wantFailure, mayFail := false, false
 	for _, o := range a.originals {
 		check, fails := h.expect(a, o, run)
-		checks, wantFailure, mayFail = append(checks, check), wantFailure || fails, mayFail || o.undecided || o.forgotten
+		checks, wantFailure, mayFail = append(checks, check), wantFailure || fails, mayFail || o.undecided || o.forgotten || h.mayAwaitMove(o)
 	}
 	status, output := h.runUpload(a, run)
 	fmt.Fprint(h.t.Output(), "  ", strings.ReplaceAll(strings.TrimSpace(output), "\n", "\n  "), "\n")
@@ -48,6 +54,21 @@ func (h *household) upload(a *adult, run lifeUpload) {
 		check(output)
 	}
 	h.concludeAges()
+	h.checkSuccess(a, status, output)
+}
+
+// mayAwaitMove reports whether a running move may still send an original's file from home.
+func (h *household) mayAwaitMove(o *original) bool {
+	return h.events&inMove != 0 && o.file != nil && o.file.postLost
+}
+
+// checkSuccess: the status 0 means that Telegram has each file, unless the node cannot know better.
+func (h *household) checkSuccess(a *adult, status int, output string) {
+	for _, o := range a.originals {
+		if status == 0 && h.isCertain(a, o, o.file) && o.file.postLost && o.file.failed {
+			h.t.Errorf("the command ends with the status 0, but Telegram has refused %v: %s", o.file, output)
+		}
+	}
 }
 
 // expect tells the model what a run may do with an original. It returns the check for afterwards, and whether the run must fail.
@@ -61,7 +82,7 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 	}
 	isNew, certain := o.file == nil, h.isCertain(a, o, last) && (o.file == nil || h.isCertain(a, o, o.file))
 	replaces := isNew && !o.undecided || o.undecided && run.decision == "--replace"
-	sendsAgain := h.isCertain(a, o, o.file) && o.file.missing
+	sendsAgain := h.isCertain(a, o, o.file) && o.file.missing && !h.mayAwaitMove(o)
 	if replaces || o.forgotten && (!o.undecided || run.decision == "--replace") {
 		for _, f := range o.earlier {
 			f.deleted = f.deleted || f == last || o.forgotten
@@ -70,7 +91,7 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 	if o.undecided && run.decision != "" {
 		o.undecided, o.sentAt = false, h.step
 	}
-	fails = o.undecided && certain && !last.mayBeGone
+	fails = o.undecided && certain && !last.postLost
 	return func(output string) {
 		h.checkSent(a, o, run, sendsAgain)
 		if fails && !strings.Contains(output, path.Base(o.path)) {
@@ -101,7 +122,7 @@ func (h *household) checkSent(a *adult, o *original, run lifeUpload, sendsAgain 
 		h.t.Errorf("%q was not sent", o.path)
 	case sendsAgain && (len(sent) == 0 || sent[0].id != o.file.id):
 		h.t.Errorf("%v is missing and must be sent again into its place, but the new files are %v", o.file, sent)
-	case o.file != nil && len(sent) == 1 && !o.file.mayBeGone && !o.forgotten:
+	case o.file != nil && len(sent) == 1 && !o.file.postLost && !o.forgotten:
 		h.t.Errorf("%q was %v, and was sent again as %v", o.path, o.file, sent[0])
 	}
 	if len(sent) > 0 {
@@ -126,6 +147,9 @@ func (h *household) checkReplaced(old, next *lifeFile, atOnce bool) {
 
 func (h *household) runUpload(a *adult, run lifeUpload) (status int, output string) {
 	args := append([]string{"--server", "http://" + simulatedAddress}, strings.Fields(run.decision)...)
+	if run.verify {
+		args = append(args, "--verify")
+	}
 	tops, err := os.ReadDir(a.disk)
 	h.must(err)
 	for _, top := range tops {

@@ -76,7 +76,7 @@ func (n *simulatedNode) addFollower() *simulatedNode {
 	cluster := func(own, other netip.Addr) []string {
 		return []string{"CLUSTER_SECRET=" + testClusterSecret, fmt.Sprintf("CLUSTER_BIND=%v:7946", own), fmt.Sprintf("CLUSTER_SEEDS=%v:7946", other), fmt.Sprint("NODE_NAME=", own)}
 	}
-	f.env = slices.Concat(n.env, cluster(f.host, n.host), []string{"PRIVATE_BIND=off"})
+	f.env = slices.Concat(n.env, cluster(f.host, n.host))
 	n.env = append(n.env, cluster(n.host, f.host)...)
 	n.stop()
 	n.start()

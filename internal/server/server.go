@@ -249,7 +249,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	g.Go(func() error { c.hold.run(ctx); return nil })
 	g.Go(func() error { mon.run(ctx, log); return nil })
 	g.Go(func() error { return withName("api", apiServer.Run(ctx, ln)) })
-	if metrics := listenMetrics(string(s.MetricsBind), log); metrics != nil {
+	if metrics := listenMetrics(string(own.MetricsBind), log); metrics != nil {
 		streamTasks.Go(func() error { mon.serve(streamCtx, metrics, log); return nil })
 	}
 	streamTasks.Go(func() error { return withName("telegram pool", pool.Run(streamCtx)) })
