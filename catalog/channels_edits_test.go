@@ -2,8 +2,10 @@ package catalog_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/keep/athome"
@@ -13,7 +15,8 @@ func TestEditsOfPosts(t *testing.T) {
 	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"links": testEditEndsLinks, "kept": testEditOfKeptFile, "sent again": testEditOfSentFile, "ended share": testEditAfterShare,
 		"wrong pieces": testEditToWrongPiece, "pieces again": testPiecesPostedAgain, "kept pieces": testEditOfKeptPiece,
-		"attached again": testLastCopiesAreAdopted,
+		"attached again": testLastCopiesAreAdopted, "another version": testPiecesOfAnotherVersion, "linked folder": testEditInLinkedFolder,
+		"restored pieces": testRestoreKeepsJoinedFilesWhole, "hidden": testEditedFileStaysHidden,
 	})
 }
 
@@ -202,4 +205,72 @@ func testLastCopiesAreAdopted(t *testing.T, tc *testCatalog) {
 	for _, f := range files {
 		c.wantSame(f, f.Name == "edited")
 	}
+}
+
+func testPiecesOfAnotherVersion(t *testing.T, tc *testCatalog) {
+	c := tc.attachChannel(t)
+	c.postPieces()
+	c.apply(attach.Batch{Deleted: []int32{1}})
+	c.post(postOfDocument(4, "a.mkv.001", 9000, 4))
+	c.post(postOfDocument(5, "a.mkv.002", 9000, 5))
+	c.post(postOfDocument(6, "a.mkv.003", 500, 6))
+	for i, s := range c.want("a.mkv", "a.mkv.002", "a.mkv.003")[0].Segments {
+		equal(t, s.Document, int64(4+i))
+	}
+}
+
+func testEditInLinkedFolder(t *testing.T, tc *testCatalog) {
+	c, public := tc.attachChannel(t), tc.folder(t, tc.a, "Public", 0)
+	c.post(channelPost(1, "Wedding.mp4", 5))
+	f := must(tc.ChangeFile(t.Context(), tc.a, c.want("Wedding.mp4")[0].ID, teleplay.FileChange{Folder: &public}))(t)
+	must(tc.AddLink(t.Context(), tc.link("link", tc.a, 0, public)))(t)
+	c.post(channelPost(1, "Tax.pdf", 7))
+	c.wantSame(f, true)
+	equal(t, c.want("Tax.pdf", "Wedding.mp4")[0].Folder, c.Folder)
+}
+
+// One backup has only the first piece, and the other has the whole file with an earlier second piece.
+func testRestoreKeepsJoinedFilesWhole(t *testing.T, tc *testCatalog) {
+	ctx, c := t.Context(), tc.attachChannel(t)
+	ok(t, tc.Bind(ctx, 7, -1001700000001, nil))
+	c.post(postOfDocument(1, "a.mkv.001", 9000, 1))
+	backups := []*catalog.DB{tc.restoredCopy(t)}
+	c.postPieces()
+	backups = append(backups, tc.restoredCopy(t))
+	c.post(postOfDocument(2, "a.mkv.002", 9000, 22))
+	f := c.want("a.mkv")[0]
+	tc.keep(t, tc.a, athome.Target{File: f.ID})
+	present := tc.restoredCopy(t)
+	for _, restored := range backups {
+		must(restored.Parts().CarryOver(ctx, present.Parts(), time.Time{}))(t)
+		files := must(restored.Files(ctx, tc.a, teleplay.FileQuery{}))(t).Files
+		equal(t, []any{fileNames(files), files[0].Segments}, []any{[]string{"a.mkv"}, f.Segments})
+	}
+}
+
+// Neither a new name, nor a move to the same folder, nor a restore approves what an edit has put into a child's folder.
+func testEditedFileStaysHidden(t *testing.T, tc *testCatalog) {
+	ctx, c, kids := t.Context(), tc.attachChannel(t), tc.folder(t, tc.a, "Kids", 0)
+	ok(t, tc.Bind(ctx, 7, -1001700000001, nil))
+	child := tc.profile(t, tc.a, nil, kids)
+	seen := func(db *catalog.DB) int { return len(must(db.Files(ctx, child, teleplay.FileQuery{}))(t).Files) }
+	c.post(channelPost(1, "Toon.mkv", 5))
+	f := must(tc.ChangeFile(ctx, tc.a, c.want("Toon.mkv")[0].ID, teleplay.FileChange{Folder: &kids}))(t)
+	restored := tc.restoredCopy(t)
+	c.post(channelPost(1, "Gore.mkv", 6))
+	must(tc.ChangeFile(ctx, tc.a, f.ID, teleplay.FileChange{Name: new("Not for children.mkv")}))(t)
+	must(tc.MoveFiles(ctx, tc.a, []int32{f.ID}, kids, true))(t)
+	equal(t, seen(tc.DB), 0)
+
+	c.moveToStorage(c.want("Not for children.mkv")[0], 9)
+	ok(t, restored.Parts().Write(ctx, "recover the new post", func(t *store.Tx) error {
+		back := teleplay.File{ID: f.ID + 1, User: tc.a, Folder: kids, Message: 9, Document: 6, Size: 6, Name: "Gore.mkv", Kind: teleplay.Video}
+		back.Date, back.Created, back.Updated = t.Now, t.Now, t.Now
+		_, err := t.InsertFile(back, teleplay.Upload{Document: 6})
+		return err
+	}))
+	equal(t, seen(restored), 2)
+	must(restored.Parts().CarryOver(ctx, tc.restoredCopy(t).Parts(), time.Time{}))(t)
+	_, err := restored.File(ctx, child, f.ID+1)
+	wantErr(t, err, teleplay.ErrNotFound, "")
 }

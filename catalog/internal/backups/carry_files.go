@@ -90,6 +90,9 @@ func (bs Backups) CarryFiles(ctx context.Context, other OtherCatalog, made time.
 				return fmt.Errorf("the file %d: %w", f.ID, err)
 			}
 		}
+		if err := c.hideUnapproved(); err != nil {
+			return err
+		}
 		added = c.added
 		return keepRestoredTrash(to)
 	})
@@ -113,7 +116,48 @@ func (c *carrier) carry(f teleplay.File) error {
 	if len(lacking) == len(f.Posts()) {
 		return c.insert(f, f)
 	}
-	for _, s := range lacking { // the other pieces of this joined file are files of their own again
+	return c.carryJoined(f, lacking)
+}
+
+// carryJoined is for a file of which the restored library has some posts: in an earlier state of that file, or as loose pieces.
+func (c *carrier) carryJoined(f teleplay.File, lacking []teleplay.Segment) error {
+	var loose []teleplay.File
+	for _, s := range f.Segments {
+		switch holder := c.restored.byID[c.restored.byPost[s.Message]]; {
+		case holder.ID == 0, holder.ID == f.ID:
+		case holder.Segments != nil:
+			return c.insertPieces(f, lacking)
+		default:
+			loose = append(loose, holder)
+		}
+	}
+	if ok, err := c.addAddresses(lacking); err != nil || !ok {
+		return err
+	}
+	for _, piece := range loose {
+		if err := c.to.DeleteFileRows(piece.User, []int32{piece.ID}); err != nil {
+			return err
+		}
+	}
+	own := c.restored.byID[f.ID]
+	if own.ID == 0 {
+		return c.insert(f, f)
+	}
+	if err := c.to.SetPosts(own.User, f.ID, f.Segments); err != nil {
+		return err
+	}
+	if store.ContentID(own.Posts()) != store.ContentID(f.Segments) { // the edit has ended them
+		if _, err := c.to.Exec(`DELETE FROM links WHERE user_id = $1 AND file_id = $2`, own.User, f.ID); err != nil {
+			return err
+		}
+	}
+	c.restored.add(f)
+	return c.markLost(f, f)
+}
+
+// insertPieces adds segments as files of their own, because the other pieces of their file are joined in another way.
+func (c *carrier) insertPieces(f teleplay.File, segments []teleplay.Segment) error {
+	for _, s := range segments {
 		piece := teleplay.File{Name: fmt.Sprintf("%s.%03d", f.Name, slices.Index(f.Segments, s)+1), Kind: teleplay.Document}
 		piece.Date, piece.Created, piece.Updated = f.Date, f.Created, f.Updated
 		if err := c.insert(f, store.SanitizeFile(piece).WithSegments([]teleplay.Segment{s})); err != nil {
@@ -125,7 +169,7 @@ func (c *carrier) carry(f teleplay.File) error {
 
 // mayBeLastCopy is for a file whose posts the restored library lacks.
 func (c *carrier) mayBeLastCopy(f teleplay.File) (bool, error) {
-	if back, err := c.isRecovered(f); err != nil || back {
+	if back, err := c.recoveredAs(f); err != nil || back != 0 {
 		return false, err
 	}
 	switch storage := c.restored.storage; {
@@ -139,21 +183,34 @@ func (c *carrier) mayBeLastCopy(f teleplay.File) (bool, error) {
 	return c.from.Exists(`SELECT 1 FROM attached_channels WHERE channel = $1 AND refusal <> '' AND NOT detached`, f.Address.Channel)
 }
 
-// isRecovered reports whether a file has come back to its owner from another post with the same content.
-func (c *carrier) isRecovered(f teleplay.File) (bool, error) {
+// recoveredAs returns the id with which a file has come back to its owner from a post with the same content; 0 = it has not.
+func (c *carrier) recoveredAs(f teleplay.File) (int32, error) {
 	const fromFile = ` FROM files f JOIN users u ON u.id = f.user_id WHERE f.id = $1`
 	var hash sql.NullString
 	var document, owner sql.NullInt64
 	if err := c.from.Row(`SELECT content_hash, document_id, telegram_id`+fromFile, f.ID).Scan(&hash, &document, &owner); err != nil {
-		return false, err
+		return 0, err
 	}
 	for _, r := range c.recovered[f.Size] {
 		const same = `SELECT 1` + fromFile + ` AND (content_hash = $2 OR document_id = $3) AND telegram_id = $4`
 		if found, err := c.to.Exists(same, r.ID, hash, document, owner); err != nil || found {
-			return found, err
+			return r.ID, err
 		}
 	}
-	return false, nil
+	return 0, nil
+}
+
+// hideUnapproved hides from children the files that have come back from their posts, if the other catalog does. No caption says that.
+func (c *carrier) hideUnapproved() error {
+	hidden, err := store.List(c.from, store.ScanID, `SELECT id FROM files WHERE unapproved`)
+	for i := 0; i < len(hidden) && err == nil; i++ {
+		var id int32
+		f := c.other.byID[hidden[i]]
+		if id, err = c.recoveredAs(f); err == nil {
+			_, err = c.to.Exec(`UPDATE files SET unapproved = true WHERE id IN ($1, $2)`, id, c.restored.byPost[f.Message])
+		}
+	}
+	return err
 }
 
 // updatePosts is for a file that both catalogs have. If it was sent again after the backup, it gets these posts.

@@ -69,8 +69,25 @@ func (w *writer) mayReplace(f teleplay.File) (bool, error) {
 	if reaches, err := w.reaches(f); err != nil || !reaches {
 		return false, err
 	}
+	if published, err := w.isPublished(f); err != nil || published {
+		return false, err
+	}
 	kept, err := keeps.Kept(w.t, []int32{f.ID})
 	return !kept[f.ID], err
+}
+
+// isPublished reports whether the public link of a folder shows a file, but would not show a new post of its channel.
+func (w *writer) isPublished(f teleplay.File) (bool, error) {
+	aboveFile, err := w.t.Ancestors(f.User, f.Folder)
+	if err != nil {
+		return false, err
+	}
+	aboveChannel, err := w.t.Ancestors(w.channel.owner, w.channel.Folder)
+	if err != nil {
+		return false, err
+	}
+	aboveFile = slices.DeleteFunc(aboveFile, func(id int32) bool { return slices.Contains(aboveChannel, id) })
+	return w.t.Exists(`SELECT 1 FROM links WHERE user_id = $1 AND `+w.t.DB.Dialect.InList("folder_id", "$2"), f.User, sqldb.JSONList(aboveFile...))
 }
 
 // remove deletes a file whose post now belongs to another file.

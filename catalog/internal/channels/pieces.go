@@ -52,20 +52,27 @@ func (w *writer) fillGaps() error {
 		if err != nil {
 			return err
 		}
-		var damaged, waiting []teleplay.File
+		var damaged, complete, waiting []teleplay.File
 		for _, f := range files {
 			switch {
 			case f.Address.Channel != w.channel.TelegramID:
 			case f.Joined && !f.Missing.IsZero():
 				damaged = append(damaged, f)
-			case !f.Joined && f.Missing.IsZero() && f.User == w.channel.owner:
+			case f.Joined:
+				complete = append(complete, f)
+			case f.Missing.IsZero() && f.User == w.channel.owner:
 				waiting = append(waiting, f)
 			}
 		}
-		if len(damaged) > 0 && len(waiting) > 0 {
-			if err := w.fill(damaged[0], waiting); err != nil {
-				return err
-			}
+		switch {
+		case len(waiting) == 0:
+		case len(damaged) > 0:
+			err = w.fill(damaged[0], waiting)
+		case len(complete) > 0:
+			err = w.unmix(complete[0], waiting)
+		}
+		if err != nil {
+			return err
 		}
 		w.t.ResetTimeout()
 	}
@@ -104,4 +111,33 @@ func (w *writer) fill(f teleplay.File, waiting []teleplay.File) error {
 		}
 	}
 	return w.setPosts(f, segments, teleplay.Upload{})
+}
+
+// unmix separates a joined file whose first pieces were posted again, if a waiting piece continues them. They were then no
+// repair, but the beginning of another file with the same name.
+func (w *writer) unmix(f teleplay.File, waiting []teleplay.File) error {
+	firstOld := slices.IndexFunc(f.Segments, func(s teleplay.Segment) bool { return s.Address.Message < f.Address.Message })
+	former, err := chat.PiecesOf(w.t, f)
+	if err != nil || firstOld < 0 {
+		return err
+	}
+	begins := func(piece teleplay.File) bool { return piece.Name == former[0].Name }
+	continues := func(piece teleplay.File) bool {
+		return piece.Name == former[firstOld].Name && piece.Address.Message > f.Address.Message && piece.Document != f.Segments[firstOld].Document
+	}
+	if slices.ContainsFunc(waiting, begins) || !slices.ContainsFunc(waiting, continues) {
+		return nil
+	}
+	if may, err := w.mayReplace(f); err != nil || !may {
+		return err
+	}
+	if _, err := chat.SeparateFile(w.t, f); err != nil {
+		return err
+	}
+	for _, s := range f.Segments[:firstOld] {
+		if err := w.offerPiece(s.Message); err != nil {
+			return err
+		}
+	}
+	return nil
 }

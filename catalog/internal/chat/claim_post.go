@@ -32,7 +32,7 @@ func claimNumber(t *store.Tx, stored teleplay.File, number int32) error {
 	}
 	attached := files[0]
 	if attached.Joined && attached.Deleted.IsZero() { // its other pieces stay
-		if _, err := separateFile(t, attached); err != nil {
+		if _, err := SeparateFile(t, attached); err != nil {
 			return err
 		}
 		return claimNumber(t, stored, number)

@@ -60,7 +60,7 @@ func (s SegmentSets) Separate(ctx context.Context, user, id int32) (files []tele
 		if !f.Joined {
 			return teleplay.Fail(teleplay.ErrConflict, "not_joined", "This file was not joined from pieces, so it cannot be separated.")
 		}
-		files, err = separateFile(t, f)
+		files, err = SeparateFile(t, f)
 		return err
 	})
 	return files, err

@@ -78,7 +78,7 @@ func extendSet(t *store.Tx, joined teleplay.File, name pieces.Name, set pieces.S
 	if err != nil || len(all.Files) <= len(former) || !all.State.CanJoin() && all.State != pieces.Incomplete {
 		return set, err
 	}
-	if former, err = separateFile(t, joined); err != nil {
+	if former, err = SeparateFile(t, joined); err != nil {
 		return set, err
 	}
 	return pieces.SetOf(name, append(former, set.Files...)), awaitPieces(t, name.Whole, former...)
@@ -220,8 +220,8 @@ func PiecesOf(t *store.Tx, f teleplay.File) (files []teleplay.File, err error) {
 	return files, err
 }
 
-// separateFile replaces a joined file by its pieces, and announces them.
-func separateFile(t *store.Tx, f teleplay.File) (files []teleplay.File, err error) {
+// SeparateFile replaces a joined file by its pieces, and announces them.
+func SeparateFile(t *store.Tx, f teleplay.File) (files []teleplay.File, err error) {
 	former, err := formerPieces(t, f)
 	if err != nil {
 		return nil, err

@@ -16,12 +16,10 @@ import (
 // user, move then gives them to this user. It stores the events for everybody who saw or now sees them.
 // The parameter kind is "file" or "folder".
 func (t *Tx) move(user, owner int32, kind string, ids []int32, update func() error) error {
+	if kind == "file" {
+		update = t.AgesOf(user).approving(ids, update)
+	}
 	change := func() error {
-		if kind == "file" {
-			if err := t.AgesOf(user).approve(ids); err != nil {
-				return err
-			}
-		}
 		if owner == user {
 			return update()
 		}

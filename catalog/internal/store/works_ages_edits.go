@@ -1,8 +1,6 @@
 package store
 
 import (
-	"slices"
-
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
@@ -27,13 +25,25 @@ func (a FileAges) Edited(file, channelFolder int32) error {
 	return err
 }
 
-// approve lets the folders of children show files again, because their owner has chosen a place for them.
-func (a FileAges) approve(files []int32) error {
-	update := `UPDATE files SET unapproved = false WHERE unapproved AND ` + a.t.DB.Dialect.InList("id", "$1")
-	for batch := range slices.Chunk(files, BatchSize) {
-		if _, err := a.t.Exec(update, sqldb.JSONList(batch...)); err != nil {
+// approving adds to an update of files that the folders of children show those again which it puts into another folder,
+// because their owner has chosen a place for them.
+func (a FileAges) approving(files []int32, update func() error) func() error {
+	return func() error {
+		hidden, err := List(a.t, func(s Scanner) (f FileRef, err error) {
+			err = s.Scan(&f.ID, &f.Folder)
+			return f, err
+		}, `SELECT id, coalesce(folder_id, 0) FROM files WHERE unapproved AND `+a.t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(files...))
+		if err != nil {
 			return err
 		}
+		if err := update(); err != nil {
+			return err
+		}
+		for _, f := range hidden {
+			if _, err := a.t.Exec(`UPDATE files SET unapproved = false WHERE id = $1 AND coalesce(folder_id, 0) <> $2`, f.ID, f.Folder); err != nil {
+				return err
+			}
+		}
+		return nil
 	}
-	return nil
 }
