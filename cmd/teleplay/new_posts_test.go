@@ -84,19 +84,23 @@ func (n *repostingNode) etagOf(f repostedFile) string {
 // uploadFolder runs teleplay upload with a new login.
 func (n *repostingNode) uploadFolder(token, dir string) {
 	n.t.Helper()
-	if status, output := n.tryUpload(token, dir); status != 0 {
+	if status, output := n.tryUpload(n.uploadLogin(token), dir); status != 0 {
 		n.t.Fatalf("teleplay upload ends with %d: %s", status, output)
 	}
 }
 
-func (n *repostingNode) tryUpload(token string, args ...string) (status int, output string) {
+func (n *repostingNode) uploadLogin(token string) (password string) {
 	var login struct{ Password string }
 	n.call(token, "POST", "/api/auth/app-passwords", map[string]any{"name": "NAS", "scope": "upload"}, &login)
+	return login.Password
+}
+
+func (n *repostingNode) tryUpload(password string, args ...string) (status int, output string) {
 	var command uploader.Command
 	_, err := kong.Must(&command).Parse(append([]string{"--server", "http://" + simulatedAddress}, args...))
 	n.must(err)
 	var out strings.Builder
-	sys := uploader.System{Stdout: &out, Transport: n.transport, Env: []string{"TELEPLAY_TOKEN=" + login.Password, "HOME=" + n.t.TempDir()}}
+	sys := uploader.System{Stdout: &out, Transport: n.transport, Env: []string{"TELEPLAY_TOKEN=" + password, "HOME=" + n.t.TempDir()}}
 	status, problem := command.Execute(n.t.Context(), sys)
 	return status, out.String() + problem
 }

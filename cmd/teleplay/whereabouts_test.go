@@ -83,7 +83,7 @@ func TestUploadCallsNoFileOfADeletedChannelSafe(t *testing.T) {
 		n.uploadFolder(n.token, dir)
 		n.control("DELETE", strings.TrimSuffix(channelPosts, "/messages"), nil, nil)
 		n.request(n.token, "GET", fmt.Sprint("/api/stream/", n.bySize(n.token)[1000].ID), nil)
-		if status, output := n.tryUpload(n.token, "--verify", dir); status != 1 || !strings.Contains(output, "Keep your originals") {
+		if status, output := n.tryUpload(n.uploadLogin(n.token), "--verify", dir); status != 1 || !strings.Contains(output, "Keep your originals") {
 			t.Errorf("teleplay upload ends with %d: %s", status, output)
 		}
 	})
@@ -98,12 +98,30 @@ func TestPlayTakesADoubtfulVersionLast(t *testing.T) {
 			name, date := filepath.Join(dir, "Tide (2001).mkv"), time.Now().Add(time.Duration(i-2)*time.Hour)
 			n.must(os.WriteFile(name, content, 0o600))
 			n.must(os.Chtimes(name, date, date))
-			n.tryUpload(n.token, dir)
+			n.tryUpload(n.uploadLogin(n.token), dir)
 		}
 		var out struct{ Works []struct{ Play repostedFile } }
 		n.call(n.token, "GET", "/api/works?kind=film", nil, &out)
 		if files := n.bySize(n.token); len(files) != 2 || len(out.Works) != 1 || out.Works[0].Play.Size != good {
 			t.Errorf("the files %v form the works %v, want one that plays the good version", files, out.Works)
+		}
+	})
+}
+
+func TestUploadReplacesNoUnnoticedLastCopy(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		n := newRepostingNode(t)
+		dir, login := n.originals(1000), n.uploadLogin(n.token)
+		n.tryUpload(login, dir)
+		n.call(n.token, "POST", "/api/keeps", map[string]any{"file_id": n.bySize(n.token)[1000].ID}, nil)
+		n.wait(10 * time.Second)
+		n.control("DELETE", channelPosts+"/1?silent=true", nil, nil)
+		name, date := filepath.Join(dir, "1000.zip"), time.Now().Add(-30*time.Minute)
+		n.must(os.WriteFile(name, contentOfSize(1001), 0o600))
+		n.must(os.Chtimes(name, date, date))
+		if status, output := n.tryUpload(login, dir); status != 1 || !strings.Contains(output, "last copy") || len(n.bySize(n.token)) != 2 {
+			t.Errorf("teleplay upload ends with %d: %s", status, output)
 		}
 	})
 }

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -61,7 +62,41 @@ func (l *LeaderTasks) checkUploads(ctx context.Context, user, folder int32, file
 	if stored, _ := (observedTelegram{l}).Trouble(); stored[l.storage.Current()].Refuses {
 		return nil, errStorageRefused
 	}
-	return l.DB.Parts().Sources.Check(ctx, user, folder, files, dryRun)
+	results, err := l.DB.Parts().Sources.Check(ctx, user, folder, files, dryRun)
+	if err != nil {
+		return nil, err
+	}
+	return results, l.confirmReplaceable(ctx, results)
+}
+
+// confirmReplaceable asks Telegram for the posts of the kept files that uploads would replace, because no download notices
+// their loss. If one is gone, it fails until the file is marked. The client then asks again, and learns of the last copy.
+func (l *LeaderTasks) confirmReplaceable(ctx context.Context, results []sources.Result) error {
+	var ids, numbers []int32
+	for _, r := range results {
+		if r.State == sources.Changed && !r.Stays {
+			ids = append(ids, r.File)
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	files, err := l.DB.Parts().Moves.Files(ctx, ids)
+	if err != nil {
+		return err
+	}
+	for _, f := range files {
+		if l.o.Inventory.CopyOf(f.File) != whereabouts.Kept {
+			continue
+		}
+		for _, post := range f.Posts() {
+			numbers = append(numbers, post.Message)
+		}
+	}
+	if err := l.rounds.Confirm(ctx, numbers); !errors.Is(err, attach.ErrNoAccess) { // a move sends those files, also from the trash
+		return err
+	}
+	return nil
 }
 
 // The leader looks at the last copies after each change, and then pauses. So that stays a small part of its work.
