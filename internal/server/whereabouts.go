@@ -56,9 +56,7 @@ var errStorageRefused = teleplay.Fail(teleplay.ErrConflict, "channel_refused",
 // checkUploads implements library.Services.CheckUploads. It fails while no file can be stored, which older clients understand too.
 // A refusal counts even if the watch has not looked at it yet.
 func (l *LeaderTasks) checkUploads(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error) {
-	if l.mainBotAnswer() == refusal.Refused || haveLostStorage(l.o.Pool.Status()) {
-		l.refusals.IsRefusedNow(ctx)
-	}
+	l.refusals.CatchUp(ctx, l.mainBotAnswer() == refusal.Refused || haveLostStorage(l.o.Pool.Status()))
 	if stored, _ := (observedTelegram{l}).Trouble(); stored[l.storage.Current()].Refuses {
 		return nil, errStorageRefused
 	}

@@ -137,6 +137,15 @@ func (w *Watch) IsRefusedNow(ctx context.Context) bool {
 	return !w.Record().Since.IsZero()
 }
 
+// CatchUp makes Refusing current for a caller that cannot wait for the next check. refused says that a bot has been refused.
+// It asks Telegram only then, or while files are in a former channel.
+func (w *Watch) CatchUp(ctx context.Context, refused bool) {
+	if s, _ := w.read(); refused && s.Since.IsZero() || len(s.unmoved) > len(s.refusing) {
+		w.Doubt()
+		w.check(ctx, true)
+	}
+}
+
 // Run watches until ctx ends.
 func (w *Watch) Run(ctx context.Context) {
 	for began := time.Now(); sleep.For(ctx, time.Second) == nil; {

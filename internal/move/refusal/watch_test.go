@@ -146,3 +146,16 @@ func TestAChannelWithoutItsFilesRefusesUntilASurveyFindsThem(t *testing.T) {
 		w.wait(askInterval, Admitted, Admitted, "safe")
 	})
 }
+
+func TestCatchUpKnowsEachRefusalAtOnce(t *testing.T) {
+	simulate(t, posts.Storage{First: first, Later: []int64{second}}, func(w *world) {
+		w.unmoved = []int64{first}
+		for i, channel := range []int64{first, second} {
+			w.answers[channel] = Answers{1: Refused}
+			w.CatchUp(w.t.Context(), channel == second)
+			if got := w.Refusing(); len(got) != i+1 {
+				t.Errorf("after the refusal of %d, the refusing channels are %v", channel, got)
+			}
+		}
+	})
+}
