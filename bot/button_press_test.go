@@ -23,9 +23,9 @@ const (
 	unknownButtonText = "This button no longer works. Send /help to see what I can do."
 )
 
-// ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary,
+// ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary, TestTheBotWarnsBeforeItReleasesALastCopy,
 // TestSearchAnswersWithWorks, TestKeepEpisodesInTheChat and TestAppLoginButtons check who can use them. Package follow decides who may attach a channel.
-var ownTestButtons = []string{"attach", "sendcopies", "totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries", "loginapp", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile"}
+var ownTestButtons = []string{"attach", "sendcopies", "release", "totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries", "loginapp", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile"}
 
 type ownedObjects struct {
 	file, folder, message, code, session, trashedFile, trashedFolder, keep int32
@@ -41,7 +41,7 @@ func (o ownedObjects) idFor(t *testing.T, word string) int32 {
 		return o.file
 	case "folder", "create_folder", "renamefolder", "delfolder", "confirmdelfolder", "page", "sharefolder", "sharewith", "shareview", "shareadd", "shareend", "keepfolder", "saveto":
 		return o.folder
-	case "kept", "unkeep", "release":
+	case "kept", "unkeep":
 		return o.keep
 	case "undo":
 		return o.trashedFile

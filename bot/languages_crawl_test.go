@@ -101,6 +101,16 @@ func (c *crawler) crawlLibrary() {
 	c.visitNew()
 }
 
+func (c *crawler) crawlLastCopy(user teleplay.User) {
+	c.sendPiece("Копия.mkv", "", 9, 0)
+	f := c.files(ann)[0]
+	keep, err := c.db.Keeps().Add(c.t.Context(), user.ID, athome.Target{File: f.ID})
+	c.noError(err)
+	c.noError(c.db.MarkMissing(c.t.Context(), []int32{f.Message}, nil))
+	_, warning := c.press(ann, "unkeep:"+id(keep.ID))
+	c.visit(warning)
+}
+
 func (c *crawler) crawlLogins(user teleplay.User) {
 	ctx, expires := c.t.Context(), time.Now().Add(1000*time.Hour)
 	c.addProfile(ann, "Миша")
@@ -162,12 +172,13 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps(), Whereabouts: h.db.Parts().Whereabouts, Planner: roomyPlanner{}})
 		o.Allowed, o.WebBase, o.Postponed, o.EmptyTrash = []int64{bob, ann}, "http://localhost", h.db, h.db.EmptyTrash
 		o.Parts.Channels, o.Parts.ChannelMessages = channels, &botparts.ChannelMessages{}
-		o.Parts.Rescue = &testRescue{}
+		o.Parts.Rescue, h.db.Parts().Disks = &testRescue{}, fullDisks{}
 		user := h.setTelegramLanguage(ann, textstest.Tag)
 		h.addFolder(bob, "Общая", teleplay.Share{Member: user.ID})
 		h.run()
 
 		c.crawlLibrary()
+		c.crawlLastCopy(user)
 		c.crawlLogins(user)
 		c.crawlChannels(channels)
 		c.crawlFailures()
