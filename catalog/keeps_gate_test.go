@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep/athome"
@@ -23,6 +24,7 @@ func TestGateForKeptBytes(t *testing.T) {
 		"detach":        testDetachLeavesLastCopies,
 		"protected":     testProtectionOutlivesItsChannel,
 		"unknown posts": testUnknownPostsStay,
+		"earlier state": testGateInAnEarlierDatabase,
 		"versions":      testVersionsThatPlay,
 		"uploads":       testUnsentFilesAreUnsafe,
 		"companions":    testKeepsHaveCompanions,
@@ -252,4 +254,24 @@ func testUnsentFilesAreUnsafe(t *testing.T, tc *testCatalog) {
 	ok(t, tc.MarkMissing(t.Context(), []int32{f.Message}, nil))
 	ok(t, tc.Parts().Moves.Ask(t.Context(), f.ID))
 	tc.wantState(t, tc.a, 0, o.File, sources.Result{State: sources.Present, File: f.ID, HasHash: true, Unsafe: true})
+}
+
+// The node that keeps the files is switched off, and the restored leader has never met it.
+func testGateInAnEarlierDatabase(t *testing.T, tc *testCatalog) {
+	c := tc.attachChannel(t)
+	c.post(channelPost(1, "deleted", 5), channelPost(2, "edited", 6), channelPost(3, "given up", 7))
+	files := c.want("deleted", "edited", "given up")
+	ok(t, tc.PurgeFile(t.Context(), tc.a, files[2].ID))
+	tc.keep(t, tc.a, athome.Target{Folder: c.Folder})
+	ok(t, tc.Parts().Write(t.Context(), "make the recovery key", (*store.Tx).AddBackupState))
+	tc.restoreItself(t)
+	ok(t, tc.Parts().Keeps.ForgetGivenUpPosts(t.Context()))
+	s := tc.surround(t)
+	equal(t, s.releases(files[2]), false)
+
+	c.part, s.deleted = tc.Parts().Channels, []int32{files[0].Message}
+	c.post(channelPost(2, "other", 8))
+	c.detach()
+	c.wantSame(files[0], true)
+	c.wantSame(files[1], true)
 }

@@ -63,6 +63,9 @@ func (l *LeaderTasks) applySettings(ctx context.Context) error {
 	if err := db.DropJoinRequests(ctx, s.AuthUsers); err != nil {
 		return err
 	}
+	if err := db.Keeps.ForgetGivenUpPosts(ctx); err != nil {
+		return err
+	}
 	return db.NoteSettings(ctx, s.ForBackup())
 }
 

@@ -146,7 +146,7 @@ func (g gate) addPost(v *verdict, f judgedFile, post teleplay.Segment) {
 func (g gate) addUnused(v *verdict, key posts.Key) error {
 	var givenUp bool
 	var heldUntil time.Time
-	err := g.t.Row(`SELECT EXISTS (SELECT 1 FROM post_addresses WHERE number = $1 AND tag = $2)
+	err := g.t.Row(`SELECT EXISTS (SELECT 1 FROM post_addresses WHERE number = $1 AND tag = $2 AND NOT attached)
 		OR EXISTS (SELECT 1 FROM unused_posts WHERE number = $1 AND held_until IS NULL),
 		(SELECT held_until FROM unused_posts WHERE number = $1)`, key.Number, int32(key.Tag)).Scan(&givenUp, (*sqldb.Time)(&heldUntil))
 	switch {
@@ -168,6 +168,18 @@ func (k Keeps) holdUnknown(ctx context.Context, keys []posts.Key) error {
 	})
 }
 
+// ForgetGivenUpPosts must be called when a node begins to lead. Its database may be an earlier one, and an attached post
+// that a file had given up then may have got a kept file again since.
+func (k Keeps) ForgetGivenUpPosts(ctx context.Context) error {
+	return k.DB.Write(ctx, "forget which attached posts files have given up", func(t *store.Tx) error {
+		if err := t.RaiseTimeout(); err != nil {
+			return err
+		}
+		_, err := t.Exec(`DELETE FROM unused_posts WHERE number < 0 AND held_until IS NULL`)
+		return err
+	})
+}
+
 func numbersOf(keys []posts.Key) (numbers []int32) {
 	for _, key := range keys {
 		numbers = append(numbers, key.Number)
@@ -183,11 +195,19 @@ func Kept(t *store.Tx, ids []int32) (map[int32]bool, error) {
 		return nil, err
 	}
 	files, err := g.judge(t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(ids...))
-	files = slices.DeleteFunc(files, func(f judgedFile) bool {
-		return f.released || t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete
-	})
 	if err != nil || len(files) == 0 {
 		return nil, err
+	}
+	// A restored leader may not have met the node that has a file.
+	mayLackNodes, err := t.Exists(`SELECT 1 FROM backups WHERE restored_at > $1`, sqldb.Time(t.Now.Add(-unknownPostLife)))
+	if err != nil {
+		return nil, err
+	}
+	files = slices.DeleteFunc(files, func(f judgedFile) bool {
+		return f.released || !mayLackNodes && t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete
+	})
+	if len(files) == 0 {
+		return nil, nil
 	}
 	keeps, err := everybodysKeeps(t)
 	covered, kept := coveredBy(keeps), map[int32]bool{}

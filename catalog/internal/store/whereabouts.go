@@ -75,11 +75,11 @@ func (t *Tx) WhereAre(m whereabouts.Map, ids []int32) (map[int32]whereabouts.Ans
 }
 
 // NoteKnownPosts must be called before files give up posts. The kept chunks of a post that the catalog has never known are
-// not released. A negative number needs no note, because its address stays.
+// not released.
 func (t *Tx) NoteKnownPosts(files ...int32) error {
 	_, err := t.Exec(`INSERT INTO unused_posts (number) SELECT coalesce(s.channel_message_id, f.channel_message_id)
 		FROM files f LEFT JOIN segments s ON s.file_id = f.id
-		WHERE `+t.DB.Dialect.InList("f.id", "$1")+` AND coalesce(s.channel_message_id, f.channel_message_id) > 0
+		WHERE `+t.DB.Dialect.InList("f.id", "$1")+`
 		ON CONFLICT (number) DO UPDATE SET held_until = NULL`, sqldb.JSONList(files...))
 	return err
 }
