@@ -3,13 +3,14 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { literalTexts } from './testing/literal-texts'
 
-/** Literals that look like texts, but that no viewer reads. */
+/** Literals that look like texts, but that no viewer reads or that must stay as they are. */
 const NOT_SHOWN = [
   /^app\/router\.tsx:\d+: \w+$/, // the names of exported screens
   /^features\/player\/core\/subtitle-script\.ts:/, // the format ASS
   /^lib\/api-error\.ts:\d+: (nobody answered|no node reaches Telegram)$/, // errorWords replaces them
   /^lib\/focus\.ts:\d+: a\[href\]/, // a selector
   /^lib\/language\/\w+\.ts:\d+: (Part \{\}|English)$/, // a word of the server; a language's own name
+  /^lib\/texts\/channels\.ts:\d+: Recovered$/, // the server gives the folder this name in each language
 ]
 
 test('each text for viewers goes through t, tIn or plural', () => {
