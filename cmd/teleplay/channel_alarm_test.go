@@ -99,7 +99,7 @@ func TestAFollowerGivesUpNoCachedFilmOfALostChannel(t *testing.T) {
 	s.playAt(follower.url, cached)
 }
 
-func TestOnlyKeptFilmsPlayWithoutAccessToTheirChannel(t *testing.T) {
+func TestFilmsAtHomePlayWithoutAccessToTheirChannel(t *testing.T) {
 	t.Parallel()
 	s := newHomeSite(t, ":", 0)
 	channel := newScannedChannel(s.fixture, "Films")
@@ -111,7 +111,5 @@ func TestOnlyKeptFilmsPlayWithoutAccessToTheirChannel(t *testing.T) {
 	channel.waitFor("no_access", 1)
 	s.playAt(s.url, film)
 	s.call(http.MethodDelete, fmt.Sprint("/api/keeps/", keep.ID), nil, nil)
-	if status, _, _ := s.get(film.id, "", new(bytes.Buffer)); status != http.StatusServiceUnavailable {
-		t.Errorf("the film that nobody keeps has the status %d, want 503", status)
-	}
+	s.playAt(s.url, film) // the cache still has all of it
 }
