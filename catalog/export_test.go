@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"context"
+	"crypto/rand"
 	"database/sql"
 	"errors"
 	"math"
@@ -27,26 +28,6 @@ func (d *DB) LimitPages(n int) error {
 // Reader returns the pool of database connections that the catalog uses for reading.
 func (d *DB) Reader() *sql.DB { return d.parts.Reader }
 
-// BreakPrepared replaces the prepared queries of the catalog, so that every call that uses one of
-// them fails.
-func (d *DB) BreakPrepared(ctx context.Context) (err error) {
-	for query := range d.parts.PreparedReads {
-		if d.parts.PreparedReads[query], err = d.parts.Writer.PrepareContext(ctx, query); err != nil { // a statement of the pool for writing cannot run in a transaction of the pool for reading
-			return err
-		}
-	}
-	return nil
-}
-
-// UploadQueries are the queries that SQLite prepares for storing a file.
-var UploadQueries = store.UploadQueries
-
-// BreakPreparedWrite does what BreakPrepared does, for one query of write transactions.
-func (d *DB) BreakPreparedWrite(ctx context.Context, query string) (err error) {
-	d.parts.PreparedWrites[query], err = d.parts.Reader.PrepareContext(ctx, query)
-	return err
-}
-
 // ParseFile reads a file like DB.File, but the database parses and plans the query at each call.
 func ParseFile(ctx context.Context, d *DB, user, id int32) (f teleplay.File, err error) {
 	args := []any{user, id}
@@ -54,7 +35,7 @@ func ParseFile(ctx context.Context, d *DB, user, id int32) (f teleplay.File, err
 		args = []any{pgx.QueryExecModeExec, user, id}
 	}
 	err = d.parts.Read(ctx, "read file", func(t *store.Tx) error {
-		f, err = store.ScanFile(t.QueryRowContext(ctx, store.SelectUserFile, args...))
+		f, err = store.ScanFile(t.QueryRowContext(ctx, store.SelectUserFile+" -- "+rand.Text(), args...))
 		return err
 	})
 	return f, err

@@ -1,7 +1,6 @@
 package catalog_test
 
 import (
-	"errors"
 	"math"
 	"strings"
 	"testing"
@@ -93,44 +92,6 @@ func testNames(t *testing.T, tc *testCatalog) {
 	got := must(tc.AddFile(ctx, u))(t)
 	if got.MIME != "" || got.Duration != 0 || got.Width != 0 || got.Height != 0 || got.Placeholder != nil || got.Folder != 0 || got.Date != tc.clock.Now() {
 		t.Errorf("AddFile has stored invalid details of a file: %+v", got)
-	}
-}
-
-// TestStreamQueriesArePrepared checks that SQLite does not parse the queries again at each request
-// for a part of a film. The test breaks the prepared queries: a call that still works does not use
-// one.
-func TestStreamQueriesArePrepared(t *testing.T) {
-	tc := newTestCatalog(t, sqlite(t, true))
-	f := tc.file(t, tc.a, "x", 0)
-	link := must(tc.AddLink(t.Context(), teleplay.Link{User: tc.a, File: f.ID, Salt: []byte("s"), Hash: []byte("h"), Expires: tc.clock.Now().Add(time.Hour)}))(t)
-	calls := map[string]func() error{
-		"the file":    func() error { _, err := tc.File(t.Context(), tc.a, f.ID); return err },
-		"the link":    func() error { _, err := tc.Link(t.Context(), link.Hash); return err },
-		"the session": func() error { _, err := tc.Session(t.Context(), 1); return err },
-	}
-	for name, call := range calls {
-		if err := call(); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
-			t.Errorf("reading %s failed before the prepared queries were broken: %v", name, err)
-		}
-	}
-	ok(t, tc.BreakPrepared(t.Context()))
-	tc.clock.advance(time.Second) // the catalog would reuse its recent results
-	for name, call := range calls {
-		if err := call(); err == nil || errors.Is(err, teleplay.ErrNotFound) {
-			t.Errorf("reading %s still works after the prepared queries were broken, so its query is not prepared", name)
-		}
-	}
-}
-
-// TestUploadQueriesArePrepared breaks each prepared query of an upload, which must then fail.
-func TestUploadQueriesArePrepared(t *testing.T) {
-	for _, query := range catalog.UploadQueries {
-		tc := newTestCatalog(t, sqlite(t, true))
-		tc.file(t, tc.a, "x", 0)
-		ok(t, tc.BreakPreparedWrite(t.Context(), query))
-		if _, err := tc.AddFile(t.Context(), tc.upload(tc.a, "y")); err == nil {
-			t.Errorf("an upload does not use the prepared form of this query: %s", query)
-		}
 	}
 }
 

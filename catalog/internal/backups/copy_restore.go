@@ -10,7 +10,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/logins"
-	"github.com/teleplay/teleplay/catalog/internal/migrations"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
@@ -34,11 +33,14 @@ func OpenCopy(ctx context.Context, path string, o store.Options) (_ *store.DB, i
 		Scan(&schema, (*sqldb.Time)(&info.Made), sqldb.AsJSON(&info.Settings)); err != nil {
 		return nil, info, fmt.Errorf("read the copy of the catalog: %w", err)
 	}
+	if err := createTables(ctx, target, schema); err != nil {
+		return nil, info, fmt.Errorf("read the copy of the catalog: %w", err)
+	}
 	db, err := target.Open(true)
 	if err != nil {
 		return nil, info, err
 	}
-	err = loadCopy(ctx, source, db, target, schema, max(0, o.Now().Sub(info.Made)))
+	err = loadCopy(ctx, source, db, target, max(0, o.Now().Sub(info.Made)))
 	if err = errors.Join(err, db.Close()); err != nil {
 		return nil, info, fmt.Errorf("read the copy of the catalog: %w", err)
 	}
@@ -77,18 +79,8 @@ const revAfterRestore = 10_000_000
 // versionAfterRestore is added to the version of each user's logins, which ends all access tokens.
 const versionAfterRestore = 10_000
 
-// loadCopy creates the tables of a schema in the new database db, and fills them from a copy of this age.
-func loadCopy(ctx context.Context, source, db *sql.DB, target sqldb.Dialect, schema int64, age time.Duration) error {
-	provider, err := migrations.NewProvider(target.Goose(), db)
-	if err != nil {
-		return err
-	}
-	if all := provider.ListSources(); schema > all[len(all)-1].Version {
-		return teleplay.Fail(teleplay.ErrConflict, "", "A newer version of TelePlay has made this copy. Install that version, and try again.")
-	}
-	if _, err := provider.UpTo(ctx, schema); err != nil {
-		return err
-	}
+// loadCopy fills the tables of the new database db from a copy of this age.
+func loadCopy(ctx context.Context, source, db *sql.DB, target sqldb.Dialect, age time.Duration) error {
 	return InTransaction(ctx, source, func(from *sql.Tx) error {
 		return InTransaction(ctx, db, func(to *sql.Tx) error {
 			if err := replaceRows(ctx, rowCopier{from: from, to: to, rowsPerInsert: target.RowsPerInsert()}, target); err != nil {

@@ -14,11 +14,6 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-// StreamQueries may run for each request for a part of a film, so they are prepared.
-var StreamQueries = []string{
-	selectLinkByHash, selectLinkedFile, selectSessionByID, selectSessionByToken, selectSessionByDevice, selectOpened,
-}
-
 // Logins stores sessions, login codes, app passwords, public links and requests to join.
 type Logins struct{ DB *store.DB }
 

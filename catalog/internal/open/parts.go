@@ -3,7 +3,6 @@ package open
 
 import (
 	"context"
-	"slices"
 	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
@@ -110,12 +109,8 @@ func partsOf(db *store.DB) *Parts {
 	}
 }
 
-// frequentReads are the queries of the parts that SQLite parses only once.
-var frequentReads = slices.Concat(logins.StreamQueries, tasks.QueueQueries)
-
 // Catalog opens the catalog; see catalog.Open.
 func Catalog(ctx context.Context, o store.Options) (*Parts, error) {
-	o.FrequentReads = frequentReads
 	db, err := store.Open(ctx, o)
 	if err != nil {
 		return nil, err
@@ -125,7 +120,6 @@ func Catalog(ctx context.Context, o store.Options) (*Parts, error) {
 
 // Copy makes a library from a copy, and opens it; see backups.OpenCopy.
 func Copy(ctx context.Context, path string, o store.Options) (*Parts, teleplay.CopyInfo, error) {
-	o.FrequentReads = frequentReads
 	db, info, err := backups.OpenCopy(ctx, path, o)
 	if err != nil {
 		return nil, info, err

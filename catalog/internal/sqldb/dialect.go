@@ -36,9 +36,6 @@ type Dialect interface {
 	AfterWrite(ctx context.Context, writer *sql.DB) error
 	// BeforeClose runs before the connections to the database are closed.
 	BeforeClose() error
-	// Prepare returns a prepared query, which the database parses and plans only once for each
-	// connection. It returns nil if the driver prepares every query by itself.
-	Prepare(ctx context.Context, db *sql.DB, query string) (*sql.Stmt, error)
 	// TakeLease makes this process the leader and returns its lease. On PostgreSQL it fails with
 	// ErrInUse while another process holds the lease.
 	TakeLease(ctx context.Context, writer *sql.DB, o LeaseOptions) (*lease.Lease, error)

@@ -107,8 +107,6 @@ func (p Postgres) Open(write bool) (*sql.DB, error) {
 	return db, nil
 }
 
-func (Postgres) Prepare(context.Context, *sql.DB, string) (*sql.Stmt, error) { return nil, nil }
-
 func (Postgres) ServerVersion() string {
 	return "SELECT 'PostgreSQL ' || split_part(current_setting('server_version'), ' ', 1)"
 }

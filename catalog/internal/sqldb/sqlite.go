@@ -134,10 +134,11 @@ func (s SQLite) Open(write bool) (*sql.DB, error) {
 		q.Add("_pragma", "query_only(1)")
 	}
 	u := url.URL{Scheme: "file", Path: string(s), RawQuery: q.Encode()}
-	db, err := sql.Open("sqlite", u.String())
+	connector, err := driver.NewConnector(u.String())
 	if err != nil {
 		return nil, err
 	}
+	db := sql.OpenDB(reusingConnector{connector})
 	n := 1 // one connection for writing, so that writers wait for each other in Go and not in SQLite
 	if !write {
 		n = sqliteReaders
@@ -145,10 +146,6 @@ func (s SQLite) Open(write bool) (*sql.DB, error) {
 	db.SetMaxOpenConns(n)
 	db.SetMaxIdleConns(n)
 	return db, nil
-}
-
-func (SQLite) Prepare(ctx context.Context, db *sql.DB, query string) (*sql.Stmt, error) {
-	return db.PrepareContext(ctx, query)
 }
 
 func (SQLite) ServerVersion() string { return "SELECT 'SQLite ' || sqlite_version()" }

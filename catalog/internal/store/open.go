@@ -16,7 +16,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"slices"
 	"sync"
 	"time"
 
@@ -35,7 +34,6 @@ type Options struct {
 	TrashLife        time.Duration
 	Now, TrustedTime func() time.Time
 	Rand             io.Reader
-	FrequentReads    []string // queries of the parts that are prepared, too
 }
 
 // DB is an open catalog. Its methods are safe for concurrent use.
@@ -51,8 +49,6 @@ type DB struct {
 	Writer          *sql.DB // pool with the only connection for writing, so that writers wait for each other in Go and not in the database
 	Reader          *sql.DB
 	lockRetries     *semaphore.Weighted // limits the transactions that try a locked table again
-	PreparedReads   preparedQueries
-	PreparedWrites  preparedQueries
 	regroup         regroupState
 	Recent          StreamReads
 	JobKinds        map[string][]teleplay.FileKind // the kinds of files that each ingest job gets; only write transactions use it
@@ -139,12 +135,6 @@ func (d *DB) open(ctx context.Context, o Options) (err error) {
 		return err
 	}
 	if err := d.Reader.PingContext(ctx); err != nil {
-		return err
-	}
-	if d.PreparedReads, err = d.prepare(ctx, d.Reader, slices.Concat(streamQueries, o.FrequentReads)); err != nil {
-		return err
-	}
-	if d.PreparedWrites, err = d.prepare(ctx, d.Writer, UploadQueries); err != nil {
 		return err
 	}
 	if err := d.RefreshKeys(ctx); err != nil {

@@ -176,13 +176,8 @@ func begin(wait, ctx context.Context, pool *sql.DB) (*sql.Conn, *sql.Tx, error) 
 
 // Exec runs an SQL statement and returns the number of rows that it has inserted, changed or
 // deleted.
-func (t *Tx) Exec(query string, args ...any) (_ int64, err error) {
-	var r sql.Result
-	if prepared := t.prepared(query); prepared != nil {
-		r, err = prepared.ExecContext(t.Ctx, sqldb.ValidTexts(args)...)
-	} else {
-		r, err = t.ExecContext(t.Ctx, query, sqldb.ValidTexts(args)...)
-	}
+func (t *Tx) Exec(query string, args ...any) (int64, error) {
+	r, err := t.ExecContext(t.Ctx, query, sqldb.ValidTexts(args)...)
 	if err != nil {
 		return 0, err
 	}
@@ -190,9 +185,6 @@ func (t *Tx) Exec(query string, args ...any) (_ int64, err error) {
 }
 
 func (t *Tx) Row(query string, args ...any) *sql.Row {
-	if prepared := t.prepared(query); prepared != nil {
-		return prepared.QueryRowContext(t.Ctx, sqldb.ValidTexts(args)...)
-	}
 	return t.QueryRowContext(t.Ctx, query, sqldb.ValidTexts(args)...)
 }
 
@@ -218,9 +210,6 @@ func (t *Tx) Exists(query string, args ...any) (bool, error) {
 type Scanner interface{ Scan(dest ...any) error }
 
 func (t *Tx) Rows(query string, args ...any) (*sql.Rows, error) {
-	if prepared := t.prepared(query); prepared != nil {
-		return prepared.QueryContext(t.Ctx, sqldb.ValidTexts(args)...)
-	}
 	return t.QueryContext(t.Ctx, query, sqldb.ValidTexts(args)...)
 }
 

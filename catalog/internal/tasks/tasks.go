@@ -14,9 +14,6 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-// QueueQueries run for each ingest job after each commit, or for each request for an attached file, so they are prepared.
-var QueueQueries = []string{selectDueTask, selectNextDueTime, selectUnopened}
-
 // Tasks stores the tasks of ingest jobs, and their results. It implements ingest.Tasks.
 type Tasks struct{ DB *store.DB }
 
