@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
@@ -10,6 +11,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"net/http"
+	"slices"
 	"sync"
 	"testing"
 
@@ -210,11 +212,12 @@ func TestRangesOfTheLargestFile(t *testing.T) {
 	}
 }
 
-// TestEightReadersFetchOnce lets eight clients read one uncached file at the same time. No byte may
-// be downloaded twice.
+// TestEightReadersFetchOnce lets eight clients read one uncached file at the same time. Bytes may be
+// downloaded twice only because a response was late, as happens on a busy machine. TestEightReadersOnTestClock allows none.
 func TestEightReadersFetchOnce(t *testing.T) {
 	const size, seed, readers = 20_000_000, 9, 8
-	f := newFixture(t)
+	private := fmt.Sprint("127.0.0.1:", freeport.For(t))
+	f := newFixtureUnder(t, ":", []string{"PRIVATE_BIND=" + private})
 	id := f.sendSynthetic(seed, size, 0)
 	want := sha256Of(&syntheticReader{seed: seed, end: size}).Sum(nil)
 	var all sync.WaitGroup
@@ -228,19 +231,19 @@ func TestEightReadersFetchOnce(t *testing.T) {
 	}
 	all.Wait()
 	ranges := f.fetched(t.Context())
-	covered := make([]int, (size+4095)/4096)
-	for _, r := range ranges {
-		for o := r.Offset; o < min(r.Offset+r.Limit, size); o += 4096 {
-			covered[o/4096]++
+	slices.SortFunc(ranges, func(a, b fetchedRange) int { return cmp.Compare(a.Limit, b.Limit) }) // a second request may repeat two halves
+	repeated := 0
+	for i, r := range ranges {
+		if slices.ContainsFunc(ranges[:i], func(other fetchedRange) bool {
+			return r.Offset < other.Offset+other.Limit && other.Offset < r.Offset+r.Limit
+		}) {
+			repeated++
 		}
 	}
-	if needs.RaceEnabled {
-		return // with the race detector downloads are so slow that some are repeated; TestEightReadersOnTestClock checks the same
-	}
-	for i, n := range covered {
-		if n != 1 {
-			t.Fatalf("the bytes at %d were downloaded %d times, want once; the bots sent %d download requests", i*4096, n, len(ranges))
-		}
+	hedges, _ := metricAt(http.DefaultClient, private, "teleplay_telegram_hedges_total")
+	late, ok := metricAt(http.DefaultClient, private, "teleplay_telegram_late_total")
+	if !ok || len(ranges) < size>>20 || repeated > int(hedges+late) {
+		t.Errorf("%d of %d download requests repeat others, but only %v responses were late", repeated, len(ranges), hedges+late)
 	}
 }
 

@@ -206,8 +206,11 @@ func (n *testNode) teleplayMetric(name string) (v float64, ok bool) {
 }
 
 func (n *testNode) metric(name string) (v float64, ok bool) {
-	client := http.Client{Timeout: time.Second} // a frozen node has no value
-	res, err := client.Get("http://" + n.address + ":8001/metrics")
+	return metricAt(&http.Client{Timeout: time.Second}, n.address+":8001", name) // a frozen node has no value
+}
+
+func metricAt(client *http.Client, address, name string) (v float64, ok bool) {
+	res, err := client.Get("http://" + address + "/metrics")
 	if err != nil {
 		return 0, false
 	}
