@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
@@ -15,7 +16,8 @@ func TestAgesLast(t *testing.T) {
 	tests := map[string]func(*testing.T, *testCatalog){}
 	for name, test := range map[string]func(*childLibrary){
 		"purge": testAgeAfterPurge, "detach": testAgeAfterDetach, "poster": testAgeOfStrayPoster, "move": testRatingAfterMove,
-		"edit in a folder": testEditInChildsFolder, "edit to another film": testEditToAnotherFilm,
+		"edit in a folder": testEditInChildsFolder, "edit to another film": testEditToAnotherFilm, "rename": testAgeAfterRename,
+		"edited poster": testEditedPoster, "edit of a hidden film": testEditOfHiddenFilm,
 	} {
 		tests[name] = func(t *testing.T, tc *testCatalog) {
 			n := &childLibrary{testCatalog: tc, t: t, files: map[string]teleplay.File{}, texts: map[int32]string{}, fake: &lookuptest.Fake{}}
@@ -78,6 +80,12 @@ func testAgeAfterDetach(n *childLibrary) {
 	n.sees(names[0], names[2])
 }
 
+func (n *childLibrary) hasPoster(user int32, video string) bool {
+	n.describe(n.t, nil)
+	_, err := n.Works().Details().Picture(n.t.Context(), user, n.view(video).ID, details.Poster)
+	return err == nil
+}
+
 func testAgeOfStrayPoster(n *childLibrary) {
 	const film, cartoon = "Grim (2019).mkv", "Up (2009).mkv"
 	c := n.attachIn("Kids", film, cartoon, "photo.jpg")
@@ -86,25 +94,20 @@ func testAgeOfStrayPoster(n *childLibrary) {
 		p.File.ReadsAs = video + "-poster.jpg"
 		return []attach.Post{p}
 	}
-	hasPoster := func(user int32, video string) bool {
-		n.describe(n.t, nil)
-		_, err := n.Works().Details().Picture(n.t.Context(), user, n.view(video).ID, details.Poster)
-		return err == nil
-	}
 	c.apply(attach.Batch{Neighbours: posterOf("Grim (2019)")})
-	equal(n.t, hasPoster(n.child, film), true)
+	equal(n.t, n.hasPoster(n.child, film), true)
 	n.setAge(film, new(18))
 	c.apply(attach.Batch{Deleted: []int32{1}, Neighbours: posterOf("Up (2009)")})
-	equal(n.t, []bool{hasPoster(n.child, cartoon), hasPoster(n.a, cartoon)}, []bool{false, false})
+	equal(n.t, []bool{n.hasPoster(n.child, cartoon), n.hasPoster(n.a, cartoon)}, []bool{false, false})
 	n.setAge(cartoon, new(6))
-	equal(n.t, hasPoster(n.child, cartoon), false)
+	equal(n.t, n.hasPoster(n.child, cartoon), false)
 	n.sees(cartoon)
 
 	// A stored picture is the poster that its name says, but only for those who are old enough.
 	n.addFrom(n.a, n.a, "Kids/Ash (2001).mkv", "Kids/Ash (2001)-poster.jpg", "Kids/Bay (2002).mkv")
 	n.setAge("Kids/Ash (2001).mkv", new(18))
 	n.renameTo(n.t, n.files["Kids/Ash (2001)-poster.jpg"], "Bay (2002)-poster.jpg")
-	equal(n.t, []bool{hasPoster(n.child, "Kids/Bay (2002).mkv"), hasPoster(n.a, "Kids/Bay (2002).mkv")}, []bool{false, true})
+	equal(n.t, []bool{n.hasPoster(n.child, "Kids/Bay (2002).mkv"), n.hasPoster(n.a, "Kids/Bay (2002).mkv")}, []bool{false, true})
 }
 
 func testRatingAfterMove(n *childLibrary) {
@@ -153,4 +156,41 @@ func testEditToAnotherFilm(n *childLibrary) {
 	n.sees(film)
 	c.post(channelPost(1, "Fog (2005).mkv", 7))
 	n.sees()
+}
+
+func testAgeAfterRename(n *childLibrary) {
+	const film, better, cartoon = "Kids/Grim (2019).mkv", "Kids/Grim (2019) 1080p.mkv", "Kids/Up (2009).mkv"
+	n.add(film, cartoon)
+	n.setAge(film, new(18))
+	n.renameTo(n.t, n.files[film], "Gram (2019).mkv")
+	n.work()
+	n.add(better)
+	n.sees(cartoon)
+}
+
+func testEditedPoster(n *childLibrary) {
+	const film, poster = "Up (2009).mkv", "Up (2009)-poster.jpg"
+	c := n.attachIn("Adults", poster, film)
+	n.setAge(film, new(6))
+	equal(n.t, n.hasPoster(n.child, film), true)
+	c.post(channelPost(1, poster, 6))
+	equal(n.t, []bool{n.hasPoster(n.child, film), n.hasPoster(n.a, film)}, []bool{false, true})
+	n.setAge(film, new(6))
+	equal(n.t, n.hasPoster(n.child, film), true)
+}
+
+// Both films are kept, so their edits become second files in the child's folder.
+func testEditOfHiddenFilm(n *childLibrary) {
+	const film, cartoon = "Grim (2019).mkv", "Up (2009).mkv"
+	c := n.attachIn("Kids", film, cartoon)
+	n.keep(n.t, n.a, athome.Target{File: n.files[film].ID})
+	n.keep(n.t, n.a, athome.Target{File: n.files[cartoon].ID})
+	n.move(film, n.folderAt(n.a, "Adults"))
+	c.post(channelPost(1, "Gore.mkv", 6), channelPost(2, "Toon.mkv", 7))
+	for _, f := range c.want("Gore.mkv", film, "Toon.mkv", cartoon) {
+		n.files[f.Name] = f
+	}
+	n.sees(cartoon, "Toon.mkv")
+	c.post(channelPost(1, "Gore.mkv", 8))
+	n.sees(cartoon, "Toon.mkv")
 }

@@ -46,10 +46,18 @@ func (w *writer) edit(p attach.Post, row postRow, now version) (postRow, error) 
 	if replace {
 		return w.replaceFile(p, row, f, at)
 	}
+	return w.addSecondFile(p, row, f)
+}
+
+// addSecondFile makes the new document of a post a file of its own, and returns the post's new row.
+func (w *writer) addSecondFile(p attach.Post, row postRow, first teleplay.File) (_ postRow, err error) {
 	if err := w.markMissing([]int32{p.Message}, nil); err != nil {
 		return row, err
 	}
-	return w.addFile(p, row)
+	if row, err = w.addFile(p, row); err != nil || row.number.Int32 == 0 {
+		return row, err
+	}
+	return row, w.t.AgesOf(w.channel.owner).EditedBeside(first.ID, w.added[len(w.added)-1])
 }
 
 // reaches reports whether the person who has attached the channel owns a file, or may still add files beside it.

@@ -69,15 +69,17 @@ func (c *child) conditionFor(p Part) string {
 	return c.condition
 }
 
-// Forbids returns an SQL condition: the file f is not for this view's child, wherever it lies.
+// Forbids returns an SQL condition: the file f is not for this view's child, even as a picture of a work that it sees. Outside
+// its folders that includes what an edit has put into a post, until a person sets the work's age.
 func (v *View) Forbids() string {
-	switch {
-	case v.Child == nil:
+	if v.Child == nil {
 		return `false`
-	case v.Child.maxAge == nil:
-		return `f.unapproved`
 	}
-	return fmt.Sprintf(`(f.unapproved OR f.min_age > %d)`, *v.Child.maxAge)
+	unchecked := `f.unapproved OR f.was_attached AND f.age_inherited AND NOT ` + isWithin("f.folder_id", v.Child.chosen)
+	if v.Child.maxAge == nil {
+		return `(` + unchecked + `)`
+	}
+	return fmt.Sprintf(`(%s OR f.min_age > %d)`, unchecked, *v.Child.maxAge)
 }
 
 // isWithin returns an SQL condition: the folder in a column is one of tops, or below one.

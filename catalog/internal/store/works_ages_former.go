@@ -5,7 +5,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
-// An age outlives its file. It waits for the next work with the same name, until a person sets the age of such a work. The age of
+// An age outlives its file and its name. It waits for the next work with the same name, until a person sets the age of such a work. The age of
 // an attached file also waits for the next file of its post, whatever name that has.
 
 // withAgeKeys begins a statement with the table named: the keys and years under which the works $1 find former ages. An album
