@@ -26,6 +26,7 @@ func TestGateForKeptBytes(t *testing.T) {
 		"unknown posts": testUnknownPostsStay,
 		"earlier state": testGateInAnEarlierDatabase,
 		"versions":      testVersionsThatPlay,
+		"parts":         testPartsThatPlay,
 		"uploads":       testUnsentFilesAreUnsafe,
 		"companions":    testKeepsHaveCompanions,
 	})
@@ -235,6 +236,19 @@ func testVersionsThatPlay(t *testing.T, tc *testCatalog) {
 	s.copies[large.Message] = whereabouts.Kept
 	c.setRefusal(attach.NoAccess)
 	want(large, large)
+}
+
+func testPartsThatPlay(t *testing.T, tc *testCatalog) {
+	ctx, c := t.Context(), tc.attachChannel(t)
+	c.post(channelPost(1, "Tide (2001).mkv", 50))
+	whole, first, second := c.want("Tide (2001).mkv")[0], tc.addAt(t, tc.a, "Tide (2001) cd1.mkv"), tc.addAt(t, tc.a, "Tide (2001) cd2.mkv")
+	equal(t, tc.viewOfWork(t, first).Play.ID, whole.ID)
+	c.setRefusal(attach.NoAccess)
+	equal(t, tc.viewOfWork(t, first).Play.ID, first.ID)
+	c.setRefusal("")
+	must(tc.SaveProgress(ctx, tc.a, first.ID, teleplay.ProgressUpdate{Position: 600, Duration: 3000}))(t)
+	ok(t, tc.MarkMissing(ctx, []int32{second.Message}, nil))
+	equal(t, tc.viewOfWork(t, first).Play.ID, whole.ID)
 }
 
 func testKeepsHaveCompanions(t *testing.T, tc *testCatalog) {

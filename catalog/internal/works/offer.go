@@ -27,6 +27,7 @@ type offer struct {
 // offerOf decides for all apps which file of a work Play starts, and in which row of the home screen it stands.
 // last is the user's newest play in the work, if there is one.
 func offerOf(files []store.Playable, last progress.Play) offer {
+	files = inFormThatPlays(files)
 	if last.ID == 0 {
 		return offer{play: stepsFor(files[0].Role, files)[0][0]}
 	}
