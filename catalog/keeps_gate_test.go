@@ -22,6 +22,7 @@ func TestGateForKeptBytes(t *testing.T) {
 		"side effects":  testSideEffectsReleaseNoLastCopy,
 		"lost channel":  testLastCopiesOfALostChannel,
 		"detach":        testDetachLeavesLastCopies,
+		"cached":        testDetachLeavesCachedLastCopies,
 		"protected":     testProtectionOutlivesItsChannel,
 		"unknown posts": testUnknownPostsStay,
 		"earlier state": testGateInAnEarlierDatabase,
@@ -187,6 +188,18 @@ func testDetachLeavesLastCopies(t *testing.T, tc *testCatalog) {
 	keeps, notices := s.care()
 	equal(t, []any{len(keeps), notices, s.releases(files[0]), s.releases(files[1]), s.releases(files[3])}, []any{1, 2, false, false, true})
 	must(tc.restoredCopy(t).File(ctx, tc.a, files[0].ID))(t)
+}
+
+func testDetachLeavesCachedLastCopies(t *testing.T, tc *testCatalog) {
+	c, s := tc.attachChannel(t), tc.surround(t)
+	c.post(channelPost(1, "deleted", 5), channelPost(2, "safe", 6))
+	for _, f := range c.want("deleted", "safe") {
+		s.copies[f.Message] = whereabouts.Cached
+	}
+	c.apply(attach.Batch{Deleted: []int32{1}})
+	s.deleted = []int32{c.want("deleted", "safe")[0].Message}
+	c.detach()
+	c.want("deleted")
 }
 
 func testProtectionOutlivesItsChannel(t *testing.T, tc *testCatalog) {

@@ -21,7 +21,7 @@ func keptFiles(t *store.Tx, numbers []int32) (files, posts []int32, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	kept, err := keeps.Kept(t, all)
+	kept, err := keeps.KeptOrLast(t, all)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -189,7 +189,14 @@ func numbersOf(keys []posts.Key) (numbers []int32) {
 
 // Kept returns those of the files that the nodes keep whole, or may do so. Only a person may take their posts from them,
 // unless Telegram confirms these.
-func Kept(t *store.Tx, ids []int32) (map[int32]bool, error) {
+func Kept(t *store.Tx, ids []int32) (map[int32]bool, error) { return keptOr(t, ids, gate.needsRescue) }
+
+// KeptOrLast is Kept for code that removes files. It adds the last copies that are only cached.
+func KeptOrLast(t *store.Tx, ids []int32) (map[int32]bool, error) {
+	return keptOr(t, ids, func(_ gate, f judgedFile) bool { return f.where.IsLastCopy() })
+}
+
+func keptOr(t *store.Tx, ids []int32, counts func(gate, judgedFile) bool) (map[int32]bool, error) {
 	g, err := openGate(t)
 	if err != nil {
 		return nil, err
@@ -212,7 +219,7 @@ func Kept(t *store.Tx, ids []int32) (map[int32]bool, error) {
 	keeps, err := everybodysKeeps(t)
 	covered, kept := coveredBy(keeps), map[int32]bool{}
 	for _, f := range files {
-		if covered.Has(f.File) || f.told || f.waiting || g.needsRescue(f) || t.DB.Disks.CopyOf(f.File) == whereabouts.Kept {
+		if covered.Has(f.File) || f.told || f.waiting || counts(g, f) || t.DB.Disks.CopyOf(f.File) == whereabouts.Kept {
 			kept[f.ID] = true
 		}
 	}
