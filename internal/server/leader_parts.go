@@ -122,6 +122,7 @@ func (l *LeaderTasks) addPostChecks() {
 	l.posts = postcheck.NewChecker(l.bot, db, l.o.Log)
 	l.posts.Addressed = postcheck.Addressed{
 		Addresses: db.PostChecks.Addresses, Posts: l.channels.Telegram().Posts, Surveys: l.surveys, Storage: l.storage.Current(),
+		Refused: l.channels.LookAt,
 	}
 	l.rounds = postcheck.NewRounds(l.posts, db.PostChecks)
 }

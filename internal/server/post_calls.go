@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -24,6 +25,8 @@ type postCalls struct {
 	cluster *cluster
 	book    postcheck.Book
 	missing chan int32 // posts that have lost their files, and that this node must report to the leader
+
+	refusedAt atomic.Pointer[time.Time] // see noteRefused
 }
 
 // A node repeats a call about a post every postCallRetry for at most postCallTimeout, because the leader
@@ -63,6 +66,7 @@ func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment
 func (p *postCalls) relocate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
 	storage, _ := p.cluster.storage.get()
 	if s := p.book.Find(key); s.Address.Attached && !storage.Has(s.Address.Channel) {
+		p.noteRefused(key.Number)
 		return s, nil // only the posts of storage channels move
 	}
 	if s := p.book.Relocate(ctx, key, p.locateIfLed); !s.Address.IsZero() || key.Number < 0 {
@@ -174,6 +178,17 @@ func (p *postCalls) noteMissing(post int32) {
 	select {
 	case p.missing <- post:
 	default:
+	}
+}
+
+// refusalPause lies between two reports of noteRefused, because only the bots of this node may be outside the channel.
+const refusalPause = 10 * time.Second
+
+// noteRefused lets the leader find out at once whether the channel of an attached post is lost, so that Play takes another version.
+func (p *postCalls) noteRefused(post int32) {
+	if last := p.refusedAt.Load(); last == nil || time.Since(*last) >= refusalPause {
+		p.refusedAt.Store(new(time.Now()))
+		p.noteMissing(post)
 	}
 }
 

@@ -18,6 +18,8 @@ type Addressed struct {
 	Addresses func(ctx context.Context, numbers []int32) (map[int32]posts.Address, error)
 	// Posts is attach.Telegram.Posts.
 	Posts func(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error)
+	// Refused learns that a channel has refused a request. It may be nil, and must not block.
+	Refused func(channel int64)
 	// Surveys may be nil. They know the Channel by the id Storage.
 	Surveys *Surveys
 	Storage int64
@@ -73,6 +75,9 @@ func (c *Checker) read(ctx context.Context, numbers []int32) (answered []int32, 
 		}
 		if errors.Is(err, attach.ErrNoAccess) {
 			lost = err
+			if c.Addressed.Refused != nil {
+				c.Addressed.Refused(channel)
+			}
 			continue
 		} else if err != nil {
 			return nil, nil, err
