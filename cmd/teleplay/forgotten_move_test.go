@@ -105,6 +105,24 @@ func TestRebuildFollowsMoves(t *testing.T) {
 	}
 }
 
+func TestRebuildSkipsALostChannel(t *testing.T) {
+	withCollection(t, func(c *collection) {
+		c.send(0, 11, 0)
+		c.wait(2 * time.Second)
+		lost, last := c.moveAway(), c.moveAway()
+		c.send(0, 12, 0)
+		c.wait(2 * time.Second)
+		c.stop()
+		c.control("DELETE", fmt.Sprint("/channels/", lost.ID), nil, nil)
+		c.data = c.t.TempDir()
+		_, err := c.rebuild()
+		wantText(c.t, fmt.Sprint(err), fmt.Sprint(lost.Peer), "set TELEGRAM_STORAGE_CHANNEL_ID")
+		c.info.Channels[0].Peer = last.Peer
+		c.startAfter(c.rebuild())
+		c.wantContents(contentOfSize(11), contentOfSize(12))
+	})
+}
+
 func TestEarlierDatabaseDoesNotUndoAMove(t *testing.T) {
 	for _, mend := range []string{"restore", "rebuild"} {
 		t.Run(mend, func(t *testing.T) {

@@ -47,6 +47,9 @@ type rebuild struct {
 func (r *rebuild) run(ctx context.Context) error {
 	defer r.disconnect()
 	s, out := r.settings, r.program.stdout
+	if err := r.skipLostChannel(ctx); err != nil {
+		return err
+	}
 	if err := r.connect(ctx, s.Storage().Current()); err != nil {
 		return err
 	}
@@ -65,6 +68,35 @@ func (r *rebuild) run(ctx context.Context) error {
 	fmt.Fprintln(out, "A rebuild reads only the storage channel. If a lost library had attached other channels, attach them again under Settings.")
 	fmt.Fprintln(out, "The library has each file of the channel. Start the node with: teleplay serve")
 	return nil
+}
+
+// skipLostChannel is for settings with a channel that the catalog does not know. If the catalog's channel names that one, or a
+// lost one that can name no further one, the library continues there.
+func (r *rebuild) skipLostChannel(ctx context.Context) error {
+	given := int64(r.settings.Channel)
+	storage, err := r.db.Parts().Storage(ctx)
+	if err != nil || storage.First == 0 || storage.Has(given) {
+		return err
+	}
+	if err := r.connect(ctx, storage.Current()); lacksRights(err) {
+		return nil // bind says what to do
+	} else if err != nil {
+		return err
+	}
+	to, err := r.movedTo(ctx)
+	if err != nil || to == 0 || storage.Has(to) {
+		return err
+	}
+	if err := r.connect(ctx, to); to != given && !lacksRights(err) {
+		return err
+	}
+	if err := r.connect(ctx, given); err != nil {
+		return err
+	}
+	storage.Later = slices.Compact(slices.Concat(storage.Later, []int64{to, given}))
+	err = r.settings.SaveStorage(storage)
+	r.settings.UseFirstChannel()
+	return err
 }
 
 // connect makes r.bot the bot for a channel.
@@ -108,7 +140,9 @@ func (r *rebuild) step(ctx context.Context) (more bool, err error) {
 		if err != nil || to == 0 || storage.Has(to) {
 			return false, err
 		}
-		if err := r.connect(ctx, to); err != nil {
+		if err := r.connect(ctx, to); lacksRights(err) {
+			return false, fmt.Errorf("%w. If that channel is lost, set TELEGRAM_STORAGE_CHANNEL_ID to the library's last one", err)
+		} else if err != nil {
 			return false, err
 		}
 		ahead = []int64{to}
