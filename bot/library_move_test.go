@@ -33,6 +33,8 @@ func (r *testRescue) StartMove(_ context.Context, _, channel int64) error {
 
 func (r *testRescue) SendLastCopies(context.Context, teleplay.User) (int, error) { return 2, nil }
 
+func (r *testRescue) CountTrashedLastCopies(context.Context, int32) (int, error) { return 1, nil }
+
 func TestOnlyAnAdministratorMovesALostLibraryAfterItsPreview(t *testing.T) {
 	rescue := &testRescue{lost: true, obstacle: attach.ErrNoAccess}
 	withBot(t, func(t *testing.T, h *testBot) {
@@ -68,4 +70,15 @@ func TestOnlyAnAdministratorMovesALostLibraryAfterItsPreview(t *testing.T) {
 			t.Errorf("the library has moved to %d", rescue.movedTo)
 		}
 	}, withServerParts(&testChannels{}), func(o *bot.Options) { o.Parts.Rescue = rescue })
+}
+
+func TestDeletingWarnsOfLastCopies(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.sendDocument(ann, 1)
+		for _, data := range []string{"confirmdelfile:" + id(h.files(ann)[0].ID), "emptytrash"} {
+			if _, m := h.press(ann, data); !strings.Contains(m.Text, "has last copies") {
+				t.Errorf("%s answers %q", data, m.Text)
+			}
+		}
+	}, withServerParts(&testChannels{}), func(o *bot.Options) { o.Parts.Rescue = &testRescue{} })
 }

@@ -75,7 +75,19 @@ func (b *Bot) askEmptyTrash(ctx context.Context, user viewer) (teleplay.Outgoing
 		{Text: user.T("Delete for good"), Data: "confirmemptytrash:" + id(int32(total))},
 		{Text: user.T("Cancel"), Data: "canceldel"},
 	}}
-	return m, nil
+	return b.withTrashWarning(ctx, user, m)
+}
+
+// withTrashWarning adds to a message about the trash that it has last copies, if that is so.
+func (b *Bot) withTrashWarning(ctx context.Context, user viewer, m teleplay.Outgoing) (teleplay.Outgoing, error) {
+	if b.o.Rescue == nil {
+		return m, nil
+	}
+	n, err := b.o.Rescue.CountTrashedLastCopies(ctx, user.ID)
+	if n > 0 {
+		m.Text += "\n\n" + user.T("The trash has last copies of files that Telegram no longer has. Restore them, or they will be lost.")
+	}
+	return m, err
 }
 
 // emptyTrash empties the user's trash. It asks again if the trash no longer has the number of items that the user has seen.
@@ -103,7 +115,7 @@ func (b *Bot) deletedMessage(ctx context.Context, user viewer, what teleplay.Tra
 			text = staysInTrash(user.Language, safeText(what.Name), left)
 		}
 	}
-	return teleplay.Outgoing{Text: text, Buttons: [][]teleplay.Button{{{Text: user.T("Undo"), Data: undoData(what)}}}}, nil
+	return b.withTrashWarning(ctx, user, teleplay.Outgoing{Text: text, Buttons: [][]teleplay.Button{{{Text: user.T("Undo"), Data: undoData(what)}}}})
 }
 
 func staysInTrash(l *texts.Language, name string, left time.Duration) string {

@@ -45,3 +45,8 @@ func (r chatRescue) SendLastCopies(ctx context.Context, user teleplay.User) (int
 	}
 	return len(copies.Files), r.l.mover.SendAll(ctx, copies.Files)
 }
+
+func (r chatRescue) CountTrashedLastCopies(ctx context.Context, user int32) (int, error) {
+	copies, err := r.l.DB.Parts().Keeps.LastCopies(ctx, user, 0)
+	return len(copies.InTrash), err
+}

@@ -31,6 +31,8 @@ type Rescue interface {
 	// PreviewMove and StartMove fail unless the person administers the channel. A move that starts ends the bot's context.
 	PreviewMove(ctx context.Context, person, channel int64) (move.Preview, error)
 	StartMove(ctx context.Context, person, channel int64) error
+	// CountTrashedLastCopies counts the last copies in a user's trash.
+	CountTrashedLastCopies(ctx context.Context, user int32) (int, error)
 	// SendLastCopies starts to send all of a user's last copies to the storage channel, and counts them.
 	SendLastCopies(ctx context.Context, user teleplay.User) (int, error)
 }

@@ -40,11 +40,11 @@ export const channelTexts = {
     no_access: (bot?: string) =>
       bot
         ? t(
-            'Its files do not play, because TelePlay can no longer read it. Check in Telegram that both {bot} and you are its administrators.',
+            'Only its files at home play, because TelePlay can no longer read it. Check in Telegram that both {bot} and you are its administrators.',
             { bot },
           )
         : t(
-            'Its files do not play, because TelePlay can no longer read it. Check in Telegram that both the bot and you are its administrators.',
+            'Only its files at home play, because TelePlay can no longer read it. Check in Telegram that both the bot and you are its administrators.',
           ),
     protected: () =>
       // Translators: name the setting as Telegram does in your language.
