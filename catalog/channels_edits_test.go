@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 func TestEditsOfPosts(t *testing.T) {
@@ -16,7 +17,8 @@ func TestEditsOfPosts(t *testing.T) {
 		"links": testEditEndsLinks, "kept": testEditOfKeptFile, "sent again": testEditOfSentFile, "ended share": testEditAfterShare,
 		"wrong pieces": testEditToWrongPiece, "pieces again": testPiecesPostedAgain, "kept pieces": testEditOfKeptPiece,
 		"attached again": testLastCopiesAreAdopted, "another version": testPiecesOfAnotherVersion, "linked folder": testEditInLinkedFolder,
-		"restored pieces": testRestoreKeepsJoinedFilesWhole, "hidden": testEditedFileStaysHidden,
+		"restored pieces": testRestoreKeepsJoinedFilesWhole, "hidden": testEditedFileStaysHidden, "incomplete version": testPiecesOfAnIncompleteVersion,
+		"recovered versions": testRecoveredPiecesOfTwoVersions,
 	})
 }
 
@@ -217,6 +219,33 @@ func testPiecesOfAnotherVersion(t *testing.T, tc *testCatalog) {
 	for i, s := range c.want("a.mkv", "a.mkv.002", "a.mkv.003")[0].Segments {
 		equal(t, s.Document, int64(4+i))
 	}
+}
+
+// The second piece of the new version is gone, and that of the old one must not take its place.
+func testPiecesOfAnIncompleteVersion(t *testing.T, tc *testCatalog) {
+	c := tc.attachChannel(t)
+	f, next := c.postPieces(), []attach.Post{postOfDocument(4, "a.mkv.001", 9000, 4), postOfDocument(6, "a.mkv.003", 400, 6)}
+	c.apply(attach.Batch{Deleted: []int32{1, 3}, Posts: next})
+	c.wantSame(f, true)
+
+	c.detach()
+	c = tc.attachChannel(t)
+	c.post(postOfDocument(2, "a.mkv.002", 9000, 2), postOfDocument(3, "a.mkv.003", 500, 3), next[0], next[1])
+	c.want("a.mkv.001", "a.mkv.002", "a.mkv.003", "a.mkv.003")
+}
+
+func testRecoveredPiecesOfTwoVersions(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	ok(t, tc.Bind(ctx, 7, -1001700000001, nil))
+	for i, piece := range []struct {
+		name string
+		size int64
+	}{{"a.mkv.002", 9000}, {"a.mkv.003", 500}, {"a.mkv.001", 9000}, {"a.mkv.002", 9000}, {"a.mkv.003", 400}} {
+		u := *postOfDocument(int32(i+1), piece.name, piece.size, int64(i+1)).File
+		u.File.Address = posts.Address{Message: int32(i + 1), Attached: true}
+		must(tc.AddRecovered(ctx, []teleplay.Recovered{{Upload: u}}, 0))(t)
+	}
+	equal(t, tc.storedNumber(t, `SELECT CAST(sum(document_id) AS INTEGER) FROM segments`), int32(3+4+5))
 }
 
 func testEditInLinkedFolder(t *testing.T, tc *testCatalog) {

@@ -41,7 +41,10 @@ func addAttached(t *store.Tx, r teleplay.Recovered, admin int64) (added bool, er
 	if f, err = chat.AddPiece(t, f, r.Upload); err != nil {
 		return false, err
 	}
-	return true, t.Announce(f.User, "file", "added", f.ID)
+	if err := t.Announce(f.User, "file", "added", f.ID); err != nil {
+		return false, err
+	}
+	return true, chat.UnmixBeside(t, f)
 }
 
 // MarkOnceAttached records that the files with these posts in the current channel have come from people's own posts.

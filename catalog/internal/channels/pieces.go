@@ -100,6 +100,9 @@ func (w *writer) fill(f teleplay.File, waiting []teleplay.File) error {
 			segments[at], used = waiting[i].Posts()[0], append(used, waiting[i])
 		}
 	}
+	if last := len(segments) - 1; segments[last].Size != f.Segments[last].Size && 1 < len(used) && len(used) < len(segments) {
+		return nil // these are pieces of a version with another length
+	}
 	if !sameDocuments(f, segments) {
 		if may, err := w.mayReplace(f); err != nil || !may {
 			return err
@@ -113,31 +116,12 @@ func (w *writer) fill(f teleplay.File, waiting []teleplay.File) error {
 	return w.setPosts(f, segments, teleplay.Upload{})
 }
 
-// unmix separates a joined file whose first pieces were posted again, if a waiting piece continues them. They were then no
-// repair, but the beginning of another file with the same name.
 func (w *writer) unmix(f teleplay.File, waiting []teleplay.File) error {
-	firstOld := slices.IndexFunc(f.Segments, func(s teleplay.Segment) bool { return s.Address.Message < f.Address.Message })
-	former, err := chat.PiecesOf(w.t, f)
-	if err != nil || firstOld < 0 {
+	if mixed, err := chat.IsMixed(w.t, f, waiting); err != nil || !mixed {
 		return err
-	}
-	begins := func(piece teleplay.File) bool { return piece.Name == former[0].Name }
-	continues := func(piece teleplay.File) bool {
-		return piece.Name == former[firstOld].Name && piece.Address.Message > f.Address.Message && piece.Document != f.Segments[firstOld].Document
-	}
-	if slices.ContainsFunc(waiting, begins) || !slices.ContainsFunc(waiting, continues) {
-		return nil
 	}
 	if may, err := w.mayReplace(f); err != nil || !may {
 		return err
 	}
-	if _, err := chat.SeparateFile(w.t, f); err != nil {
-		return err
-	}
-	for _, s := range f.Segments[:firstOld] {
-		if err := w.offerPiece(s.Message); err != nil {
-			return err
-		}
-	}
-	return nil
+	return chat.Unmix(w.t, f)
 }
