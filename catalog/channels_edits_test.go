@@ -271,7 +271,7 @@ func testRestoreKeepsJoinedFilesWhole(t *testing.T, tc *testCatalog) {
 	tc.keep(t, tc.a, athome.Target{File: f.ID})
 	present := tc.restoredCopy(t)
 	for _, restored := range backups {
-		must(restored.Parts().CarryOver(ctx, present.Parts(), time.Time{}))(t)
+		must(restored.Parts().CarryOver(ctx, present.Parts(), time.Time{}, map[posts.Key]bool{}))(t)
 		files := must(restored.Files(ctx, tc.a, teleplay.FileQuery{}))(t).Files
 		equal(t, []any{fileNames(files), files[0].Segments}, []any{[]string{"a.mkv"}, f.Segments})
 	}
@@ -299,7 +299,7 @@ func testEditedFileStaysHidden(t *testing.T, tc *testCatalog) {
 		return err
 	}))
 	equal(t, seen(restored), 2)
-	must(restored.Parts().CarryOver(ctx, tc.restoredCopy(t).Parts(), time.Time{}))(t)
+	must(restored.Parts().CarryOver(ctx, tc.restoredCopy(t).Parts(), time.Time{}, map[posts.Key]bool{}))(t)
 	_, err := restored.File(ctx, child, f.ID+1)
 	wantErr(t, err, teleplay.ErrNotFound, "")
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // A file that is newer than the backup comes back from its post. If that is gone, the nodes may have its last copy, and
@@ -19,9 +20,9 @@ import (
 
 // carryOver gives the restored library db the files that only other catalogs of this machine know. made is the time of its backup.
 func (r *restore) carryOver(ctx context.Context, db *catalog.DB, made time.Time) error {
-	added := 0
+	added, back := 0, map[posts.Key]bool{}
 	carry := func(other *catalog.DB) error {
-		n, err := db.Parts().CarryOver(ctx, other.Parts(), made)
+		n, err := db.Parts().CarryOver(ctx, other.Parts(), made, back)
 		added += n
 		return err
 	}

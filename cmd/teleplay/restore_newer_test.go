@@ -57,6 +57,46 @@ func TestOlderBackupFindsRefilledFiles(t *testing.T) {
 	})
 }
 
+// The first channel still has the post that the backup knows.
+func TestOlderBackupFindsAFileThatWasRefilledAfterAMove(t *testing.T) {
+	withCollection(t, func(c *collection) {
+		content := c.write("Small.zip", 11)
+		c.upload("", 0)
+		ids := c.idsBySize()
+		key, file := c.saveBackup()
+		lost := c.moveAway()
+		c.stop()
+		c.must(os.RemoveAll(filepath.Join(c.data, "cache")))
+		c.control("DELETE", fmt.Sprint("/channels/", lost.ID), nil, nil)
+		c.start()
+		c.moveAway()
+		c.upload("", 0)
+		c.stop()
+		c.startAfter(c.restoreHere(key, file))
+		c.wantIDs(ids)
+		c.wantContents(content)
+	})
+}
+
+// One newer backup has the file in the lost channel, and the other has its new post.
+func TestRestoreBringsARescuedFileBackOnce(t *testing.T) {
+	withCollection(t, func(c *collection) {
+		c.send(0, 11, 0)
+		c.wait(2 * time.Second)
+		key, file := c.saveBackup()
+		c.send(0, 12, 0)
+		c.wait(2 * time.Second)
+		c.keepSizes(11, 12)
+		c.saveBackup()
+		c.control("DELETE", fmt.Sprint("/channels/", c.info.Channels[0].ID), nil, nil)
+		c.moveAway()
+		c.stop()
+		c.disk().deleteDatabase()
+		c.startAfter(c.restoreHere(key, file))
+		c.wantContents(contentOfSize(11), contentOfSize(12))
+	})
+}
+
 func TestRestoreKeepsNewerLastCopies(t *testing.T) {
 	for _, source := range []string{"database", "newer backup"} {
 		t.Run(source, func(t *testing.T) {

@@ -16,6 +16,8 @@ import (
 type OtherCatalog struct {
 	DB   *store.DB
 	Kept map[int32]bool // the ids of the files that people keep at home there
+	// Back gets the first posts of the files that have come back from other posts. An older catalog may not know these.
+	Back map[posts.Key]bool
 }
 
 // withOther runs f in a transaction of each catalog.
@@ -61,6 +63,7 @@ type carrier struct {
 	from, to        *store.Tx
 	other, restored fileSet
 	kept            map[int32]bool
+	back            map[posts.Key]bool
 	made            time.Time
 	// recovered has the files that only the restored library has, by their sizes. Most have come from their posts.
 	recovered map[int64][]teleplay.File
@@ -71,7 +74,7 @@ type carrier struct {
 // post has brought back. They keep the keys of their posts, so the nodes find their chunks. made is the time of the backup.
 func (bs Backups) CarryFiles(ctx context.Context, other OtherCatalog, made time.Time) (added int, err error) {
 	err = bs.withOther(ctx, "keep the files that are newer than the backup", other, func(from, to *store.Tx) (err error) {
-		c := &carrier{from: from, to: to, kept: other.Kept, made: made, recovered: map[int64][]teleplay.File{}}
+		c := &carrier{from: from, to: to, kept: other.Kept, back: other.Back, made: made, recovered: map[int64][]teleplay.File{}}
 		if c.other, err = readFileSet(from); err != nil {
 			return err
 		}
@@ -169,7 +172,9 @@ func (c *carrier) insertPieces(f teleplay.File, segments []teleplay.Segment) err
 
 // mayBeLastCopy is for a file whose posts the restored library lacks.
 func (c *carrier) mayBeLastCopy(f teleplay.File) (bool, error) {
-	if back, err := c.recoveredAs(f); err != nil || back != 0 {
+	key := f.Posts()[0].Key()
+	if id, err := c.recoveredAs(f); err != nil || id != 0 || c.back[key] {
+		c.back[key] = true
 		return false, err
 	}
 	switch storage := c.restored.storage; {

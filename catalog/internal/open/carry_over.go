@@ -7,12 +7,13 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/backups"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // CarryOver gives a restored library what another catalog with the same first channel knows about last copies, and returns
-// the number of added files. Both must come from Copy. made is the time of the restored backup.
-func (p *Parts) CarryOver(ctx context.Context, other *Parts, made time.Time) (added int, err error) {
-	from := backups.OtherCatalog{DB: other.DB}
+// the number of added files. Both must come from Copy. made is the time of the restored backup. back is OtherCatalog.Back.
+func (p *Parts) CarryOver(ctx context.Context, other *Parts, made time.Time, back map[posts.Key]bool) (added int, err error) {
+	from := backups.OtherCatalog{DB: other.DB, Back: back}
 	if from.Kept, err = other.keptFiles(ctx); err != nil {
 		return 0, err
 	}

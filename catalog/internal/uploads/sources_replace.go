@@ -143,8 +143,9 @@ func repair(t *store.Tx, id int32, posted teleplay.Upload) (teleplay.File, error
 	return store.ScanFile(t.Row(store.SelectFileAsOwner+`WHERE f.id = $1`, id))
 }
 
-// RepairRecovered is for an upload that a restore has found in the channel. If its owner has a missing file with its hash,
-// it was sent again after the backup. That file gets the posts, and so keeps its place and its age. Otherwise the result has no id.
+// RepairRecovered is for an upload that a restore has found in the channel. If its owner has a file with its hash that is
+// missing or has not moved, it was sent again after the backup. That file gets the posts, and so keeps its place and its age.
+// Otherwise the result has no id.
 func RepairRecovered(t *store.Tx, owner int32, r teleplay.Recovered) (f teleplay.File, err error) {
 	if r.Hash == "" {
 		return f, nil
@@ -153,6 +154,12 @@ func RepairRecovered(t *store.Tx, owner int32, r teleplay.Recovered) (f teleplay
 		FROM files`+t.DB.Dialect.IndexedBy("files_missing")+`WHERE missing_at IS NOT NULL
 		AND user_id = $1 AND content_hash = $2 AND deleted_at IS NULL AND NOT attached`,
 		owner, r.Hash).Scan(&f.ID)
+	if err == nil && f.ID == 0 && !r.File.Address.IsZero() {
+		err = t.Row(`SELECT coalesce(min(f.id), 0) FROM files f`+t.DB.Dialect.IndexedBy("files_kind_size")+`
+			WHERE f.user_id = $1 AND f.file_type = $3 AND f.file_size = $4 AND f.deleted_at IS NULL AND f.content_hash = $2 AND NOT f.attached
+			AND coalesce((SELECT channel FROM post_addresses WHERE number = f.channel_message_id), `+store.FirstChannel+`) <> `+store.CurrentChannel,
+			owner, r.Hash, store.SanitizeFile(r.File).Kind, r.File.Size).Scan(&f.ID)
+	}
 	if err != nil || f.ID == 0 {
 		return f, err
 	}
