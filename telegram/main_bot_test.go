@@ -1,6 +1,7 @@
 package telegram_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strconv"
@@ -352,6 +353,27 @@ func TestUpdatesAcrossLostConnections(t *testing.T) {
 			if u := in.next(t); u.Text != text {
 				t.Errorf("after the connection was reset, the user's message arrived as the update %+v", u)
 			}
+		}
+	})
+}
+
+// interruptedState ends a context while the bot reads its position.
+type interruptedState struct {
+	fixedState
+	stop func()
+}
+
+func (s interruptedState) Mark(ctx context.Context) (teleplay.Mark, bool, error) {
+	s.stop()
+	return teleplay.Mark{}, false, ctx.Err()
+}
+
+func TestStopDuringTheStartIsNoFailure(t *testing.T) {
+	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		if err := telegram.NewMainBot(w.options(w.keys(1)), w.info.Bots[0].Token, interruptedState{stop: stop}).Run(ctx); err != nil {
+			t.Error(err)
 		}
 	})
 }

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -69,7 +70,9 @@ func (l *LeaderTasks) SwitchChannel(ctx context.Context, channel int64) error {
 func (l *LeaderTasks) runStorageChannels(ctx context.Context) error {
 	for {
 		request, err := l.Current().runUntilSwitch(ctx)
-		if err != nil || ctx.Err() != nil {
+		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // a part was still starting
+			return nil
+		} else if err != nil || ctx.Err() != nil {
 			return err
 		}
 		l.Current().uploadStates.close()
