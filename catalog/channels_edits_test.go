@@ -18,7 +18,7 @@ func TestEditsOfPosts(t *testing.T) {
 		"wrong pieces": testEditToWrongPiece, "pieces again": testPiecesPostedAgain, "kept pieces": testEditOfKeptPiece,
 		"attached again": testLastCopiesAreAdopted, "another version": testPiecesOfAnotherVersion, "linked folder": testEditInLinkedFolder,
 		"restored pieces": testRestoreKeepsJoinedFilesWhole, "hidden": testEditedFileStaysHidden, "incomplete version": testPiecesOfAnIncompleteVersion,
-		"recovered versions": testRecoveredPiecesOfTwoVersions,
+		"recovered versions": testRecoveredPiecesOfTwoVersions, "beside a missing file": testPiecesBesideAMissingFile,
 	})
 }
 
@@ -232,6 +232,18 @@ func testPiecesOfAnIncompleteVersion(t *testing.T, tc *testCatalog) {
 	c = tc.attachChannel(t)
 	c.post(postOfDocument(2, "a.mkv.002", 9000, 2), postOfDocument(3, "a.mkv.003", 500, 3), next[0], next[1])
 	c.want("a.mkv.001", "a.mkv.002", "a.mkv.003", "a.mkv.003")
+}
+
+// One batch has an old piece again, and then another version whose second piece comes last.
+func testPiecesBesideAMissingFile(t *testing.T, tc *testCatalog) {
+	c := tc.attachChannel(t)
+	f := c.postPieces()
+	c.apply(attach.Batch{Deleted: []int32{1, 2}, Posts: []attach.Post{
+		postOfDocument(4, "a.mkv.002", 9000, 2), postOfDocument(5, "a.mkv.001", 9000, 50),
+		postOfDocument(6, "a.mkv.003", 400, 60), postOfDocument(7, "a.mkv.002", 9000, 70),
+	}})
+	c.wantSame(f, true)
+	equal(t, tc.storedNumber(t, `SELECT CAST(sum(document_id) AS INTEGER) FROM segments`), int32(1+2+3+50+60+70))
 }
 
 func testRecoveredPiecesOfTwoVersions(t *testing.T, tc *testCatalog) {

@@ -64,12 +64,12 @@ func (w *writer) fillGaps() error {
 				waiting = append(waiting, f)
 			}
 		}
-		switch {
-		case len(waiting) == 0:
-		case len(damaged) > 0:
+		unmixed := false
+		if len(waiting) > 0 && len(complete) > 0 {
+			unmixed, err = w.unmix(complete[0], waiting)
+		}
+		if len(waiting) > 0 && len(damaged) > 0 && !unmixed && err == nil {
 			err = w.fill(damaged[0], waiting)
-		case len(complete) > 0:
-			err = w.unmix(complete[0], waiting)
 		}
 		if err != nil {
 			return err
@@ -116,12 +116,12 @@ func (w *writer) fill(f teleplay.File, waiting []teleplay.File) error {
 	return w.setPosts(f, segments, teleplay.Upload{})
 }
 
-func (w *writer) unmix(f teleplay.File, waiting []teleplay.File) error {
+func (w *writer) unmix(f teleplay.File, waiting []teleplay.File) (done bool, _ error) {
 	if mixed, err := chat.IsMixed(w.t, f, waiting); err != nil || !mixed {
-		return err
+		return false, err
 	}
 	if may, err := w.mayReplace(f); err != nil || !may {
-		return err
+		return false, err
 	}
-	return chat.Unmix(w.t, f)
+	return true, chat.Unmix(w.t, f)
 }
