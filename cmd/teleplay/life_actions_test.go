@@ -21,11 +21,12 @@ func lifeActions() []lifeTopic {
 			{3, leaveChannel, inScan}, {3, loseChannel, 0}, {4, uploadAgain, inLoss}, {2, uploadTitle, inMove}, {2, attachChannel, 0}, {1, crash, inAny},
 		}},
 		{"channels", []lifeAction{
-			{8, attachChannel, 0}, {4, detachChannel, inMove}, {3, loseAttachedChannel, 0}, {2, unblockChannel, 0}, {2, rate, inMove | inLoss},
-			{2, postFilm, 0}, {4, postVersion, 0}, {2, postPieces, 0}, {2, editCaption, 0}, {5, replacePostsFile, 0}, {3, deletePeoplesPost, 0},
+			{2, attachChannel, 0}, {2, detachChannel, inMove}, {2, loseAttachedChannel, 0}, {2, unblockChannel, 0},
+			{4, rate, inMove | inLoss}, {3, giveToChild, 0}, {1, takeFromChild, inAny}, {2, keepFile, inMove},
+			{2, postFilm, 0}, {4, postVersion, 0}, {2, postPieces, 0}, {2, repostPiece, 0}, {2, editCaption, 0}, {8, replacePostsFile, 0}, {3, deletePeoplesPost, 0},
 		}},
 		{"home", []lifeAction{
-			{8, keepFile, inMove}, {3, keepPlaylist, 0}, {1, stopKeeping, inAny}, {4, sendAgain, 0}, {4, addLink, inAny}, {4, deletePost, 0}, {1, endShare, inAny},
+			{8, keepFile, inMove}, {3, keepPlaylist, 0}, {1, stopKeeping, inAny}, {4, sendAgain, 0}, {4, addLink, inAny}, {1, linkFolder, inAny}, {4, deletePost, 0}, {1, endShare, inAny},
 		}},
 		{"originals", []lifeAction{
 			{6, uploadTitle, inMove}, {4, uploadNamesake, 0}, {1, uploadHomeVideo, inMove}, {2, uploadAgain, inLoss}, {4, addLateNFO, 0}, {3, damageNFO, 0},
@@ -74,9 +75,10 @@ func (f lifeFolder) path() string   { return fmt.Sprint("/api/folders/", f.id) }
 
 // startSending lets an adult send a new file to the bot, and does not wait for the bot.
 func (h *household) startSending(a *adult) *content {
-	c := h.newContent(content{bytes: contentOfSize(int64(h.next()))})
+	c := h.newContent(content{bytes: contentOfSize(int64(h.next())), senders: []*adult{a}})
 	h.say(a, "sends %d.zip to the bot", len(c.bytes))
 	h.messages = append(h.messages, h.send(a.person, int64(len(c.bytes)), 0))
+	h.byDocument[h.messages[len(h.messages)-1].Media.Document] = c
 	return c
 }
 
@@ -99,6 +101,10 @@ func forwardToBot(h *household, a *adult) bool {
 	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.exists && len(f.postIDs()) == 1 && f.poster == 0 }))
 	if ok {
 		h.say(a, "forwards the document of %v to the bot", f)
+		f.senders = append(f.senders, a)
+		for _, deleted := range where(h.files, func(o *lifeFile) bool { return o.exists && o.trashed && o.content == f.content && o.user == a.user }) {
+			deleted.spot.allow(h.spotAfterTrash(a.user, deleted.folder))
+		}
 		h.messages = append(h.messages, h.send(a.person, f.size, f.document))
 		h.wantStored(a, f.content)
 	}
@@ -130,10 +136,33 @@ func moveFile(h *household, a *adult) bool {
 	f, ok := h.ownFile(a, anyFile)
 	to := h.target(a)
 	if ok = ok && to.id != f.folder; ok {
-		h.say(a, "moves %v to %v", f, to)
-		if h.try(a, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id}) {
-			f.putIn = to.id
-		}
+		h.moveTo(a, f, to)
+	}
+	return ok
+}
+
+// putInto makes a request that must fail if the adult does not see the folder. Otherwise only a conflict may stop it.
+func (h *household) putInto(a *adult, to lifeFolder, path string, body map[string]any) bool {
+	status, response := h.request(a.token, "POST", path, body)
+	if allowed := to.id == 0 || h.seesFolder(a, to.id); allowed != (status/100 == 2 || status == 400 || status == 409) || status >= 500 {
+		h.t.Fatalf("%s: status %d, %s", path, status, response)
+	}
+	return status/100 == 2
+}
+
+func (h *household) moveTo(a *adult, f *lifeFile, to lifeFolder) {
+	h.say(a, "moves %v to %v", f, to)
+	if h.putInto(a, to, "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id}) {
+		f.spot.set(h.inside(to.id, a.user))
+		f.unchecked = false
+	}
+}
+
+func giveToChild(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return f.post != nil && f.video && !h.isChildsFolder(f.folder) })
+	to := h.folders[h.childsFolders[a.person]]
+	if ok = ok && to.id != 0 && !to.trashed; ok {
+		h.moveTo(a, f, to)
 	}
 	return ok
 }
@@ -141,9 +170,7 @@ func moveFile(h *household, a *adult) bool {
 func takeFromChild(h *household, a *adult) bool {
 	f, ok := h.ownFile(a, func(f *lifeFile) bool { return h.isInChildsFolders(f) && h.forChild(f) == mustOpen })
 	if ok {
-		h.say(a, "moves %v from the child's folders to the root folder", f)
-		h.call(a.token, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": 0}, nil)
-		f.putIn = 0
+		h.moveTo(a, f, lifeFolder{})
 	}
 	return ok
 }
@@ -151,23 +178,39 @@ func takeFromChild(h *household, a *adult) bool {
 func addFolder(h *household, a *adult) bool {
 	to, name := h.target(a), fmt.Sprint("Folder ", h.next())
 	h.say(a, "adds %q to %v", name, to)
-	h.try(a, "POST", "/api/folders", map[string]any{"name": name, "parent_id": to.id})
+	h.putInto(a, to, "/api/folders", map[string]any{"name": name, "parent_id": to.id})
 	return true
 }
 
 func moveFolder(h *household, a *adult) bool {
 	f, ok := h.ownFolder(a)
-	if to := h.target(a); ok {
-		h.say(a, "moves %v to %v", f, to)
-		h.try(a, "POST", "/api/folders/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id})
+	if !ok {
+		return false
 	}
-	return ok
+	to := h.target(a)
+	h.say(a, "moves %v to %v", f, to)
+	if !h.putInto(a, to, "/api/folders/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id}) {
+		return true
+	}
+	next := h.inside(to.id, a.user)
+	h.expectBelow(f, func(folder int32) lifeSpot { return lifeSpot{user: next.user, folder: folder} })
+	h.wishFor(f.id).spot.set(next)
+	for id, below := range h.folders {
+		if next.user != a.user && !below.trashed && h.isIn(id, f.id) && h.isShared(id) { // a share ends with its owner
+			h.wishFor(id).shared.set(false)
+			h.accessEndedAt = h.step
+		}
+	}
+	for _, file := range h.files {
+		file.unchecked = file.unchecked && !h.isIn(file.folder, f.id)
+	}
+	return true
 }
 
 func (h *household) setShared(a *adult, folder int32, shared bool) {
 	h.accessEndedAt = h.step
 	shares := []any{}
-	if h.shared[folder] = shared; shared {
+	if h.wishFor(folder).shared.set(shared); shared {
 		shares = append(shares, map[string]any{"user_id": nil, "can_add": true})
 	}
 	h.call(a.token, "PUT", fmt.Sprintf("/api/folders/%d/shares", folder), map[string]any{"shares": shares}, nil)
@@ -183,7 +226,7 @@ func share(h *household, a *adult) bool {
 }
 
 func endShare(h *household, a *adult) bool {
-	f, ok := h.pickFolder(func(f lifeFolder) bool { return f.user == a.user && !f.trashed && h.shared[f.id] })
+	f, ok := h.pickFolder(func(f lifeFolder) bool { return f.user == a.user && !f.trashed && h.isShared(f.id) })
 	if ok {
 		h.say(a, "ends the share of %v", f)
 		h.setShared(a, f.id, false)
@@ -196,7 +239,7 @@ func (h *household) trash(a *adult, wanted func(*lifeFile) bool) bool {
 	if ok {
 		h.say(a, "moves %v to the trash", f)
 		h.call(a.token, "DELETE", f.path(), nil, nil)
-		f.deleted = true
+		f.spot.set(trashOf(a.user))
 	}
 	return ok
 }
@@ -211,36 +254,42 @@ func trashFolder(h *household, a *adult) bool {
 	if ok {
 		h.say(a, "moves %v to the trash", folder)
 		h.call(a.token, "DELETE", folder.path(), nil, nil)
-		for _, f := range h.liveFiles() {
-			f.deleted = h.isIn(f.folder, folder.id)
-		}
+		h.expectBelow(folder, func(int32) lifeSpot { return trashOf(a.user) })
 	}
 	return ok
 }
 
 func rescueFile(h *household, a *adult) bool {
-	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.exists && f.trashed && f.user == a.user }))
+	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.spot.value == trashOf(a.user) }))
 	if ok {
-		h.say(a, "takes %v out of the trash", f)
-		h.try(a, "POST", "/api/trash/restore", map[string]any{"file_ids": []int32{f.id}})
+		h.rescue(f)
 	}
 	return ok
 }
 
+func (h *household) rescue(f *lifeFile) {
+	h.say(h.ownerOf(f), "takes %v out of the trash", f)
+	h.call(h.ownerOf(f).token, "POST", "/api/trash/restore", map[string]any{"file_ids": []int32{f.id}}, nil)
+	f.spot.set(h.spotAfterTrash(f.user, f.folder))
+}
+
 func rescueFolder(h *household, a *adult) bool {
-	f, ok := h.pickFolder(func(f lifeFolder) bool { return f.trashed && f.user == a.user })
+	f, ok := h.pickFolder(func(f lifeFolder) bool { return h.wishFor(f.id).spot.value == trashOf(a.user) })
 	if ok {
 		h.say(a, "takes %v out of the trash", f)
-		h.try(a, "POST", "/api/trash/restore", map[string]any{"folder_ids": []int32{f.id}})
+		h.call(a.token, "POST", "/api/trash/restore", map[string]any{"folder_ids": []int32{f.id}}, nil)
+		h.expectBelow(f, func(folder int32) lifeSpot { return lifeSpot{user: a.user, folder: folder} })
+		h.wishFor(f.id).spot.set(h.spotAfterTrash(a.user, f.parent))
 	}
 	return ok
 }
 
 func deleteForGood(h *household, a *adult) bool {
-	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.exists && f.user == a.user }))
+	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.spot.value.user == a.user }))
 	if ok {
 		h.say(a, "deletes %v for good", f)
-		f.deleted = h.try(a, "DELETE", f.path()+"?permanent=1", nil) || f.deleted
+		h.call(a.token, "DELETE", f.path()+"?permanent=1", nil, nil)
+		f.spot.set(nowhere)
 	}
 	return ok
 }
@@ -264,7 +313,8 @@ func correct(h *household, a *adult) bool {
 }
 
 func rate(h *household, a *adult) bool {
-	one, ok := h.ownFile(a, func(f *lifeFile) bool { return f.video && f.work != 0 })
+	attached := h.oneIn(2)
+	one, ok := h.ownFile(a, func(f *lifeFile) bool { return f.video && f.work != 0 && attached == (f.post != nil) })
 	if !ok {
 		return false
 	}
@@ -279,6 +329,7 @@ func rate(h *household, a *adult) bool {
 		}
 	}
 	for _, f := range ofWork {
+		f.unchecked = false
 		f.rated = !f.renamed && !f.corrected && f.isMain() && f.isLive()
 		if age <= childsLimit {
 			f.tooOldSince, f.byHand = 0, true

@@ -24,7 +24,13 @@ type lifeAge struct {
 	doubtful    bool // a rating above the limit or a damaged NFO file may have counted for it
 	byHand      bool // a person may have set its age, which counts instead of an NFO file
 	rated       bool // a person has set the age of its work, under the name that its post or original gives it
+	unchecked   bool // an edit has brought it, and the child would see no new post there, or did not see the old one
 	corrected   bool // a person has said to which work it belongs
+}
+
+// isChildsFolder is also true for a folder whose share has ended.
+func (m *lifeModel) isChildsFolder(folder int32) bool {
+	return m.isBelow(folder, func(id int32) bool { return slices.Contains(m.childsFolders, id) })
 }
 
 func (h *household) isInChildsFolders(f *lifeFile) bool {
@@ -36,7 +42,7 @@ func (h *household) isInChildsFolders(f *lifeFile) bool {
 // forChild says whether the child may open a file.
 func (h *household) forChild(f *lifeFile) verdict {
 	switch inFolders := h.isInChildsFolders(f); {
-	case !h.sees(h.adults[childsParent], f), f.tooOldSince > 0, f.unreadable, !inFolders && !f.nearMild && !f.byHand:
+	case !h.sees(h.adults[childsParent], f), f.tooOldSince > 0, f.unreadable, f.unchecked, !inFolders && !f.nearMild && !f.byHand:
 		return mustNotOpen
 	case !f.doubtful && f.poster == 0 && !isDiscImage(f) && (inFolders && !mayAwaitItsFilm(f) || f.described && !f.attached):
 		return mustOpen
@@ -58,6 +64,10 @@ func (m *lifeModel) describes(nfo, video *lifeFile) bool {
 	})
 	ending, named := strings.CutPrefix(video.name, title.name)
 	return hasFilm && nfo.name == title.name+".nfo" && video.folder == nfo.folder && named && slices.Contains([]string{".mkv", "-trailer.mkv", ".iso"}, ending)
+}
+
+func (m *lifeModel) hasVersionsBeside(f *lifeFile) bool {
+	return len(where(m.liveFiles(), func(v *lifeFile) bool { return v.isMain() && v.folder == f.folder })) > 1
 }
 
 func isDiscImage(f *lifeFile) bool { return path.Ext(f.name) == ".iso" }
@@ -87,7 +97,7 @@ func (m *lifeModel) concludeAges() {
 			case nfo.broken:
 				f.unreadable = true
 			case !tooOld:
-				f.described = true
+				f.described = f.isMain() || !m.hasVersionsBeside(f) // a trailer needs a rating for each
 			case f.tooOldSince == 0:
 				f.tooOldSince = m.step
 			}

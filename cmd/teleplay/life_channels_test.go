@@ -14,6 +14,7 @@ type lifeChannel struct {
 	id, peer   int64 // its id for the fake's control API, and for the node
 	owner      *adult
 	posts      []*lifePost
+	attached   expected[bool]
 	attachment int32 // 0 = it is not attached
 	folder     int32
 	readable   bool // it is attached, and its owner may still add to its folder
@@ -67,15 +68,22 @@ func (h *household) newChannel(a *adult, title string) *lifeChannel {
 	return &lifeChannel{id: made.ID, peer: made.Peer, owner: a}
 }
 
-// readChannels notes which channels are attached. Of one that is no longer attached, only deleted files may leave the
-// library, unless its owner has detached it.
+// readChannels compares the attachments with what people expect. One may end with its folder.
 func (h *household) readChannels() {
 	for _, c := range h.channels {
 		before := c.attachment
 		c.attachment = 0
+		if h.inside(c.folder, 0) == nowhere && before != 0 {
+			c.attached.allow(false)
+			for _, f := range where(h.files, func(f *lifeFile) bool { return f.post != nil && f.post.channel == c && f.trashed && !f.atHome }) {
+				f.spot.allow(nowhere)
+			}
+		}
 		h.eachRow(fmt.Sprint(`SELECT id, coalesce(folder_id, 0) FROM attached_channels WHERE channel = `, c.peer), func(rows *sql.Rows) {
 			h.must(rows.Scan(&c.attachment, &c.folder))
 		})
+		c.attached.compare(h, fmt.Sprint("the attachment of channel ", c.id), c.attachment != 0)
+		h.wishFor(c.folder).ofChannel = c
 		folder := h.folders[c.folder]
 		c.readable = c.attachment != 0 && !c.isLost() && (folder.user == c.owner.user || !folder.trashed && h.seesFolder(c.owner, c.folder))
 		if before != 0 && c.attachment == 0 {
@@ -103,6 +111,9 @@ func attachChannel(h *household, a *adult) bool {
 	for len(c.posts) < 2 {
 		h.addPost(c)
 	}
+	if h.oneIn(4) {
+		h.addPieces(c, "")
+	}
 	if !c.long && h.oneIn(3) {
 		c.long = true
 		h.control("POST", fmt.Sprintf("/channels/%d/skip", c.id), map[string]any{"last_id": 2000}, nil)
@@ -114,7 +125,7 @@ func attachChannel(h *household, a *adult) bool {
 		h.t.Errorf("the other adult attaches it with the status %d, want 403", status)
 	}
 	h.call(a.token, "POST", "/api/channels", map[string]any{"channel_id": c.peer, "parent_id": parent.id}, nil)
-	if c.long {
+	if c.attached.set(true); c.long {
 		h.meanwhile(inScan)
 	}
 	h.wait(h.scanTime())
@@ -128,14 +139,23 @@ func detachChannel(h *household, a *adult) bool {
 	}
 	h.say(a, "detaches channel %d", c.id)
 	files := where(h.files, func(f *lifeFile) bool { return f.exists && f.post != nil && f.post.channel == c })
-	for _, f := range files {
-		f.deleted, f.putIn = f.deleted || !f.isLastCopy() && !(f.atHome && f.user != a.user), anyFolder
-	}
 	h.doubtLinks(func(l *lifeLink) bool { return slices.Contains(files, l.file) })
 	h.call(a.token, "DELETE", fmt.Sprint("/api/channels/", c.attachment), nil, nil)
-	h.settle()
-	for _, f := range where(files, func(f *lifeFile) bool { return f.exists && f.inTelegram() && (f.user == a.user || !h.hasKept) }) {
-		h.t.Errorf("%v is still in the library", f)
+	c.attached.set(false)
+	var recovered int32
+	h.eachRow(fmt.Sprint(`SELECT id FROM folders WHERE name = 'Recovered' AND parent_id IS NULL AND deleted_at IS NULL AND user_id = `, a.user),
+		func(rows *sql.Rows) { h.must(rows.Scan(&recovered)) })
+	for _, f := range files {
+		if f.user == a.user && !f.trashed {
+			f.spot.set(lifeSpot{user: a.user, folder: recovered})
+		}
+		switch f.unchecked = false; {
+		case f.isLastCopy(), f.atHome && f.user != a.user:
+		case f.inTelegram() && (f.user == a.user || !h.hasKept):
+			f.spot.set(nowhere)
+		default: // it stays if a cache has all of it
+			f.spot.allow(nowhere)
+		}
 	}
 	return true
 }
@@ -182,63 +202,6 @@ func postFilm(h *household, a *adult) bool {
 	return true
 }
 
-// followedPost picks a post in one of the adult's attached channels.
-func (h *household) followedPost(a *adult) (*lifePost, bool) {
-	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.readable }))
-	if !ok {
-		return nil, false
-	}
-	return h.pickPost(where(c.posts, func(p *lifePost) bool { return !p.deleted && p.content.poster == 0 }))
-}
-
-func editCaption(h *household, a *adult) bool {
-	p, ok := h.followedPost(a)
-	if ok {
-		h.say(a, "writes another title into %v", p)
-		h.changeChannel(p.channel, "PATCH", p.path(), map[string]any{"text": h.newCaption(p)}, nil)
-	}
-	return ok
-}
-
-func replacePostsFile(h *household, a *adult) bool {
-	p, ok := h.followedPost(a)
-	if !ok {
-		return false
-	}
-	h.say(a, "replaces the file of %v", p)
-	h.losePostsBytes(p)
-	before := where(h.filesOf(p), (*lifeFile).isLive)
-	p.hadFile = p.hadFile && !slices.ContainsFunc(before, func(f *lifeFile) bool { return f.content == p.content })
-	h.changeChannel(p.channel, "PATCH", p.path(), map[string]any{"media": h.newMedia(p)}, &p.sentMessage)
-	h.settle()
-	for _, old := range before {
-		for _, f := range where(h.fresh, func(f *lifeFile) bool { return f.content == p.content }) {
-			f.doubtful, f.byHand = old.doubtful || f.folder != p.channel.folder, old.byHand
-		}
-		if p.channel.attachment != 0 && p.whole == nil && !slices.ContainsFunc(h.filesOf(p), func(f *lifeFile) bool { return f.id == old.id }) {
-			h.t.Errorf("%v has not kept its id", old)
-		}
-	}
-	return true
-}
-
-func deletePeoplesPost(h *household, a *adult) bool {
-	p, ok := h.followedPost(a)
-	if ok {
-		h.say(a, "deletes %v", p)
-		p.deleted = true
-		h.losePostsBytes(p)
-		h.changeChannel(p.channel, "DELETE", p.path(), nil, nil)
-	}
-	return ok
-}
-
-func (h *household) losePostsBytes(p *lifePost) {
-	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post != nil && (f.content == p.content || f.content == p.whole) }) {
-		f.postLost = true
-	}
-}
-
 // peoplesPostsStayUntouched: the node neither changes nor deletes them, and posts only in the storage channel.
 func peoplesPostsStayUntouched(h *household) {
 	for i, c := range h.channels {
@@ -265,7 +228,7 @@ func eachPostIsOneFile(h *household) {
 	}
 	for _, c := range h.channels {
 		for _, p := range c.posts {
-			switch files := where(h.filesOf(p), func(f *lifeFile) bool { return f.content == p.content || !h.hasKept }); { // kept bytes outlive an edit
+			switch files := where(h.filesOf(p), func(f *lifeFile) bool { return f.content == p.content || !f.missing }); { // kept bytes outlive an edit
 			case p.whole != nil:
 			case len(files) > 1:
 				h.t.Errorf("%v has the files %v", p, files)

@@ -48,10 +48,10 @@ func (h *household) riskyActions() (all []func(*household, *adult) bool) {
 		all = append(all, rebuildLibrary, restoreOlderBackup, putBackDatabase, uploadAgain)
 	}
 	if has((*lifeFile).isLastCopy) {
-		all = append(all, detachChannel, sendAgain, endShare, restoreOlderBackup)
+		all = append(all, detachChannel, sendAgain, endShare, restoreOlderBackup, improveOriginal, putBackDatabase)
 	}
-	if has(func(f *lifeFile) bool { return f.post != nil && f.inTelegram() && (f.atHome || f.tooOldSince > 0) }) {
-		all = append(all, replacePostsFile, deletePeoplesPost, loseAttachedChannel, detachChannel)
+	if has(func(f *lifeFile) bool { return f.post != nil && f.inTelegram() && h.isCaredFor(f) }) {
+		all = append(all, replacePostsFile, replacePostsFile, deletePeoplesPost, loseAttachedChannel, detachChannel)
 	}
 	if has(func(f *lifeFile) bool {
 		return f.post != nil && f.inTelegram() && has(func(stored *lifeFile) bool { return stored.post == nil && stored.item == f.item })
@@ -61,7 +61,28 @@ func (h *household) riskyActions() (all []func(*household, *adult) bool) {
 	if has(func(f *lifeFile) bool { return f.damaged }) && len(h.keeps) == 0 {
 		all = append(all, keepPlaylist)
 	}
+	if has(func(f *lifeFile) bool { return f.post != nil && f.folder != f.post.channel.folder }) && len(h.folderLinks) == 0 {
+		all = append(all, linkFolder)
+	}
+	if has(func(f *lifeFile) bool { return f.isJoined() && f.inTelegram() }) {
+		all = append(all, repostPiece)
+	}
+	if has(func(f *lifeFile) bool { return f.unchecked && h.isChildsFolder(f.folder) }) {
+		all = append(all, renameFile, leaveChannel)
+	}
+	if has(func(f *lifeFile) bool { return f.rated && f.tooOldSince > 0 && f.original != nil }) {
+		all = append(all, renameFile, addBetterVersion)
+	}
+	if has(func(f *lifeFile) bool { return f.post != nil && f.post.channel.blocked }) {
+		all = append(all, unblockChannel)
+	}
 	return all
+}
+
+// needsChannel reports whether most actions of a topic could not be done, because no channel is attached.
+func (h *household) needsChannel() bool {
+	return slices.ContainsFunc(h.topics, func(t lifeTopic) bool { return t.name == "channels" }) &&
+		!slices.ContainsFunc(h.channels, func(c *lifeChannel) bool { return c.readable })
 }
 
 // act draws actions until an adult can do one.
@@ -107,12 +128,14 @@ func (h *household) pickFile(wanted func(*lifeFile) bool) (*lifeFile, bool) {
 	return pick(h.random, slices.Concat(files, slices.Repeat(where(files, h.isInChildsFolders), 3), slices.Repeat(where(files, isAtHome), 6)))
 }
 
-// pickPost prefers the posts whose files people keep, have linked or have rated.
+// isCaredFor reports whether people keep an attached file, or have linked, rated or moved it.
+func (h *household) isCaredFor(f *lifeFile) bool {
+	return f.atHome || f.tooOldSince > 0 || f.byHand || f.folder != f.post.channel.folder ||
+		slices.ContainsFunc(h.links, func(l *lifeLink) bool { return l.file == f })
+}
+
+// pickPost prefers the posts whose files people care for.
 func (h *household) pickPost(posts []*lifePost) (*lifePost, bool) {
-	used := where(posts, func(p *lifePost) bool {
-		return slices.ContainsFunc(h.filesOf(p), func(f *lifeFile) bool {
-			return f.atHome || f.tooOldSince > 0 || slices.ContainsFunc(h.links, func(l *lifeLink) bool { return l.file == f })
-		})
-	})
+	used := where(posts, func(p *lifePost) bool { return slices.ContainsFunc(h.filesOf(p), h.isCaredFor) })
 	return pick(h.random, slices.Concat(posts, slices.Repeat(used, 6)))
 }

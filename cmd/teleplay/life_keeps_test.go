@@ -14,6 +14,7 @@ import (
 // lifeKeep is a wish of an adult: for a file, or for a list with its film.
 type lifeKeep struct {
 	id    int32
+	step  int
 	adult *adult
 	file  *lifeFile
 	work  int32 // 0 = the file itself is kept
@@ -39,7 +40,7 @@ func (h *household) mustPlay(f *lifeFile) bool { return f.inTelegram() || f.atHo
 func (h *household) addKeep(k lifeKeep, target map[string]any) {
 	var out struct{ ID int32 }
 	h.call(k.adult.token, "POST", "/api/keeps", target, &out)
-	k.id = out.ID
+	k.id, k.step = out.ID, h.step
 	h.keeps, h.hasKept = append(h.keeps, k), true
 	h.awaitKeeps()
 }
@@ -115,7 +116,7 @@ func (h *household) followKeeps() {
 		return h.sees(k.adult, k.file) && (k.work == 0 || k.work == k.file.work && k.file.isFilm())
 	})
 	for _, f := range where(h.files, isAtHome) {
-		f.atHome = h.isWished(f) || f.isLastCopy() && (f.exists || !f.deleted)
+		f.atHome = h.isWished(f) || f.isLastCopy() && f.spot.value != nowhere
 	}
 }
 
@@ -127,15 +128,17 @@ func (h *household) awaitKeeps() {
 				h.t.Fatalf("somebody keeps %v, but the nodes do not", f)
 			}
 		}
-		f.atHome = true
+		f.atHome, f.keptAt = true, h.step
 	}
 }
 
 // disksKeep reports whether the nodes' disks have all bytes of a file, in chunks that nothing pushes out.
-func (h *household) disksKeep(f *lifeFile) bool {
+func (h *household) disksKeep(f *lifeFile) bool { return h.keepAllOf(f, h.nodes()) }
+
+func (h *household) keepAllOf(f *lifeFile, nodes []*simulatedNode) bool {
 	synctest.Wait()
 	var chunks [][]byte
-	for _, n := range h.nodes() {
+	for _, n := range nodes {
 		kept, _ := n.chunkFiles()
 		for _, name := range kept {
 			chunk, err := os.ReadFile(name)
@@ -153,7 +156,7 @@ func (h *household) disksKeep(f *lifeFile) bool {
 
 // keptBytesStay: they stay until a person releases them.
 func keptBytesStay(h *household) {
-	for _, f := range where(h.files, func(f *lifeFile) bool { return f.atHome && !h.disksKeep(f) }) {
+	for _, f := range where(h.files, func(f *lifeFile) bool { return (f.atHome || f.stranded) && !h.disksKeep(f) }) {
 		h.t.Errorf("nobody has released %v, but the nodes no longer keep it; it was a last copy: %v", f, f.isLastCopy())
 	}
 }
@@ -163,6 +166,9 @@ func sendAgain(h *household, a *adult) bool {
 	f, ok := h.ownFile(a, (*lifeFile).isLastCopy)
 	if !ok || h.followerOff {
 		return false
+	}
+	if f.post != nil && f.post.channel.isLost() {
+		h.wait(silentTime) // the apps offer it when the node knows
 	}
 	var shown struct {
 		LastCopy bool `json:"last_copy"`
@@ -198,6 +204,7 @@ func playGivesGoodBytes(h *household) {
 	if !slices.ContainsFunc(h.liveFiles(), func(f *lifeFile) bool { return f.damaged || f.failed }) {
 		return
 	}
+	h.wait(settleTime) // after a failure
 	for _, a := range h.adults {
 		var page struct {
 			Works []struct{ Play struct{ ID int32 } }

@@ -44,7 +44,7 @@ func (h *household) endLibrary() {
 	h.followerIsStale = true
 	h.doubtLinks(func(*lifeLink) bool { return true })
 	for _, c := range h.channels {
-		c.attachment = 0
+		c.attachment, c.folder, c.attached = 0, 0, expected[bool]{}
 		h.forgetChannel(c)
 	}
 }
@@ -109,8 +109,10 @@ func rebuildLibrary(h *household, a *adult) bool {
 	h.must(err)
 	fmt.Fprint(h.t.Output(), report)
 	h.startLeader()
+	h.restoring = h.step
 	h.setUp()
 	h.awaitMove()
+	h.restoring = 0
 	for _, f := range h.files { // replaced and deleted NFO files are back too
 		f.lifeAge = lifeAge{doubtful: true, byHand: true}
 	}

@@ -43,6 +43,17 @@ func addLink(h *household, a *adult) bool {
 	return true
 }
 
+func linkFolder(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return f.folder != 0 && f.post != nil })
+	if ok {
+		h.say(a, "gives away a public link to %v", h.folders[f.folder])
+		var out struct{ URL string }
+		h.call(a.token, "POST", "/api/links", map[string]any{"folder_id": f.folder}, &out)
+		h.folderLinks[f.folder] = h.pathIn(out.URL)
+	}
+	return ok
+}
+
 // linksGiveOnlyTheirFiles: on each node, a link gives the bytes for which a person has made it, or none.
 func linksGiveOnlyTheirFiles(h *household) {
 	for _, l := range h.links {

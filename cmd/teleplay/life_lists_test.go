@@ -42,7 +42,6 @@ func noEntryIsLost(h *household) {
 		seen := where(h.liveFiles(), func(f *lifeFile) bool { return f.video && slices.Contains(visible.IDs, f.id) })
 		l := h.lists[viewer]
 		files, works := h.readList(token, l, seen)
-		h.followVersions(l)
 		var want []int32
 		for _, e := range where(l.files, func(e lifeEntry) bool { return slices.Contains(visible.IDs, e.id) }) {
 			if !e.anywhere || !slices.Contains(files, e.id) {

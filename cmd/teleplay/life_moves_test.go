@@ -14,7 +14,7 @@ const movePath = "/api/admin/channel"
 // leaveChannel moves from a healthy channel, which must stay as it is from then on.
 func leaveChannel(h *household, _ *adult) bool {
 	old := h.channels[0]
-	awaited := where(old.posts, func(p *lifePost) bool { return old.readable && !p.deleted && !p.hadFile })
+	awaited := where(old.posts, func(p *lifePost) bool { return old.readable && !p.deleted && !p.hadFile && p.whole == nil })
 	h.move()
 	h.leftChannels[old] = h.textsOf(old)
 	for _, p := range where(awaited, func(p *lifePost) bool {
@@ -57,7 +57,7 @@ func (h *household) lose(c *lifeChannel, blocked bool) {
 	h.losePosts(c.peer)
 }
 
-// losePosts notes the loss of the posts whose addresses begin with a channel's id, and perhaps a message id.
+// losePosts notes the loss of the posts whose addresses begin with a channel's id, and perhaps those of a message and its document.
 func (h *household) losePosts(ids ...any) {
 	h.lostPosts = append(h.lostPosts, fmt.Sprint(ids...)+" ")
 	for _, f := range h.files {
@@ -66,7 +66,7 @@ func (h *household) losePosts(ids ...any) {
 }
 
 func (h *household) isLostAddress(address string) bool {
-	return slices.ContainsFunc(h.lostPosts, func(lost string) bool { return strings.Contains(address, lost) })
+	return slices.ContainsFunc(h.lostPosts, func(lost string) bool { return strings.Contains(strings.ReplaceAll(address, ",", " ")+" ", lost) })
 }
 
 func loseAttachedChannel(h *household, a *adult) bool {

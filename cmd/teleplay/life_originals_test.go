@@ -158,13 +158,13 @@ func addLateNFO(h *household, a *adult) bool {
 }
 
 // change gives an original a new content, and uploads from a machine. A content that is not doubtful replaces the old
-// file, unless another machine has sent that, or it is missing.
+// file, unless another machine has sent that, or its post is gone.
 func (h *household) change(a *adult, wanted func(*original) bool, otherMachine, doubtful bool, newContent func(*original) *content) bool {
 	o, ok := pick(h.random, where(a.originals, func(o *original) bool { return !o.undecided && wanted(o) }))
 	if !ok {
 		return false
 	}
-	doubtful = doubtful || o.file.missing
+	doubtful = doubtful || o.file.missing || o.file.isLastCopy()
 	h.write(a, o, newContent(o))
 	run := lifeUpload{machine: o.machine}
 	if o.undecided = doubtful || otherMachine; otherMachine {

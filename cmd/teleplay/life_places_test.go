@@ -163,8 +163,10 @@ func addBetterVersion(h *household, a *adult) bool {
 	}
 	h.addVideo(a, fmt.Sprintf("%s - [WEBDL-1080p]-G%d.mkv", stem, h.next()), o.title)
 	h.upload(a, lifeUpload{})
-	if next := a.originals[len(a.originals)-1].file; next != nil && next.item == old.item && old.tooOldSince > 0 && old.rated {
-		next.tooOldSince = h.step
+	if next := a.originals[len(a.originals)-1].file; next != nil && old.tooOldSince > 0 && old.rated {
+		if next.item == old.item || next.user == old.user && old.isFilm() && h.namedItem(next) != "" && !next.byHand {
+			next.tooOldSince = h.step
+		}
 	}
 	if when == 1 && old.isLive() {
 		h.removeVersion(a, old)
@@ -186,7 +188,10 @@ func (h *household) removeVersion(a *adult, f *lifeFile) {
 	forGood := h.oneIn(2)
 	h.say(a, "deletes the version %v; for good: %v", f, forGood)
 	list := fmt.Sprint("/api/lists/", h.newList(a, map[string]any{"file_id": f.id}))
-	f.deleted = h.try(a, "DELETE", fmt.Sprint(f.path(), "?permanent=", forGood), nil)
+	h.call(a.token, "DELETE", fmt.Sprint(f.path(), "?permanent=", forGood), nil, nil)
+	if f.spot.set(trashOf(a.user)); forGood {
+		f.spot.set(nowhere)
+	}
 	hasOther := slices.ContainsFunc(h.liveFiles(), func(other *lifeFile) bool { return other != f && other.item == f.item })
 	h.settle()
 	var page struct{ Count int }

@@ -48,40 +48,50 @@ func postVersion(h *household, a *adult) bool {
 	return ok
 }
 
-// postPieces posts a film in three pieces. The first post stands for the film.
 func postPieces(h *household, a *adult) bool {
-	c, ok := pick(h.random, where(h.channels[1:], func(c *lifeChannel) bool { return c.owner == a && c.readable }))
-	if !ok {
-		return false
+	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.readable }))
+	if ok = ok && !h.folders[c.folder].trashed; ok {
+		h.wantStored(a, h.addPieces(c, ""))
 	}
-	h.say(a, "posts a film in pieces in channel %d", c.id)
-	whole := h.newVideo(nil, 2*pieceSize+10_000)
-	for i, piece := range slices.Collect(slices.Chunk(whole.bytes, pieceSize)) {
-		p := &lifePost{channel: c, content: h.newContent(content{bytes: piece}), whole: whole}
-		h.post(p, h.documentOf(p.content, fmt.Sprintf("Quarry %d (1980).mkv.%03d", whole.serial, i+1)))
-		whole.postedIn = cmp.Or(whole.postedIn, p)
-	}
-	h.wantStored(a, whole)
-	return true
+	return ok
 }
 
-// addPoster posts a picture without a caption. Its shade of grey tells it from the others, also when it is scaled.
+// addPieces posts a film in three pieces, with a name; "" = a new one. The first post stands for the film.
+func (h *household) addPieces(c *lifeChannel, name string) *content {
+	whole := h.newVideo(nil, 2*pieceSize+10_000)
+	whole.piecesName = cmp.Or(name, fmt.Sprintf("Quarry %d (1980).mkv", whole.serial))
+	h.say(c.owner, "posts %q in pieces in channel %d", whole.piecesName, c.id)
+	for i, piece := range slices.Collect(slices.Chunk(whole.bytes, pieceSize)) {
+		p := &lifePost{channel: c, content: h.newContent(content{bytes: piece, piece: true}), whole: whole}
+		h.post(p, h.documentOf(p.content, fmt.Sprintf("%s.%03d", whole.piecesName, i+1)))
+		whole.postedIn = cmp.Or(whole.postedIn, p)
+	}
+	return whole
+}
+
+// addPoster posts a picture without a caption.
 func (h *household) addPoster(c *lifeChannel) {
 	h.say(c.owner, "posts a poster in channel %d", c.id)
+	p := &lifePost{channel: c}
+	h.post(p, h.newPoster(p))
+}
+
+// newPoster is newMedia for a picture. Its shade of grey tells it from the others, also when it is scaled.
+func (h *household) newPoster(p *lifePost) map[string]any {
 	h.posters++
 	picture, shade := image.NewGray(image.Rect(0, 0, 32, 48)), uint8(h.posters*shadeStep)
 	picture.Pix = bytes.Repeat([]byte{shade}, len(picture.Pix))
 	var encoded bytes.Buffer
 	h.must(jpeg.Encode(&encoded, picture, nil))
-	p := &lifePost{channel: c, content: h.newContent(content{bytes: append(encoded.Bytes(), make([]byte, h.posters*shadeStep)...), poster: h.posters})}
-	h.post(p, map[string]any{"kind": "photo", "source": h.sourceOf(p.content)})
+	p.content = h.newContent(content{bytes: append(encoded.Bytes(), make([]byte, h.posters*shadeStep)...), poster: h.posters, postedIn: p})
+	return map[string]any{"kind": "photo", "source": h.sourceOf(p.content)}
 }
 
 const shadeStep = 8
 
-// postersKeepTheirAges: no work shows the child the poster of a film that is too old for it.
+// postersKeepTheirAges: no work shows the child the poster of a film that is too old for it, or one that nobody has checked.
 func postersKeepTheirAges(h *household) {
-	hidden := where(h.files, func(f *lifeFile) bool { return f.poster > 0 && f.tooOldSince > 0 })
+	hidden := where(h.files, func(f *lifeFile) bool { return f.poster > 0 && (f.tooOldSince > 0 || f.unchecked) })
 	if len(hidden) == 0 {
 		return
 	}

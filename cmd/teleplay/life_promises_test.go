@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"regexp"
 	"slices"
 )
 
@@ -10,6 +11,7 @@ import (
 var lifePromises = []func(*household){
 	noFileIsLost,
 	noFileIsDoubled,
+	namesMakeWorks,
 	keptBytesStay,
 	noPlaceIsLost,
 	adultsOpenTheirOwnAndSharedFiles,
@@ -26,15 +28,11 @@ var lifePromises = []func(*household){
 	eachViewerKeepsItsLanguage,
 }
 
-// noFileIsLost: each file that a person has added and not deleted is in the library, and its posts are in the channel.
+// noFileIsLost: the posts of each file are in the channel, unless a person has deleted them.
 func noFileIsLost(h *household) {
 	channel := h.channel()
-	for _, f := range where(h.files, func(f *lifeFile) bool { return !f.deleted }) {
+	for _, f := range h.liveFiles() {
 		switch {
-		case !f.isLive():
-			h.t.Errorf("nobody has deleted %v, but it has left the library", f)
-		case f.folder != f.putIn:
-			h.t.Errorf("nobody has moved %v, but it is in %v instead of %v", f, h.folders[f.folder], h.folders[f.putIn])
 		case f.postLost, f.post != nil && f.post.channel.blocked:
 		case f.missing:
 			h.t.Errorf("%v is marked as missing, but nobody has deleted its post", f)
@@ -50,6 +48,34 @@ func noFileIsDoubled(h *household) {
 	for i, f := range files {
 		for _, other := range where(files[:i], func(other *lifeFile) bool { return other.first == f.first && other.content == f.content }) {
 			h.t.Errorf("%v is in the library a second time, as %v", other, f)
+		}
+	}
+}
+
+var filmOrEpisode = regexp.MustCompile(`^(Harbour.. (?:\(\d+\)|S01E\d+))(?: - \[.*| 1080p)?\.mkv$`)
+
+// namedItem returns the film or episode that the name of a file and its place leave no doubt about, or "".
+func (m *lifeModel) namedItem(f *lifeFile) string {
+	name, folder := filmOrEpisode.FindStringSubmatch(f.name), m.folders[f.folder]
+	if folder.name == "Season 1" {
+		folder = m.folders[folder.parent]
+	}
+	isUploaded := f.title != nil && folder.name == f.title.name && f.title.series == (folder.id != f.folder)
+	isPosted := f.post != nil && f.post.caption == "" && f.folder == f.post.channel.folder
+	if name == nil || f.corrected || !isUploaded && !isPosted {
+		return ""
+	}
+	return fmt.Sprint(f.user, name[1])
+}
+
+// namesMakeWorks: an owner's files are versions of each other exactly if they name the same film or episode.
+func namesMakeWorks(h *household) {
+	files := where(h.liveFiles(), func(f *lifeFile) bool { return h.namedItem(f) != "" })
+	for i, f := range files {
+		for _, other := range files[:i+1] {
+			if !f.isMain() || (f.item == other.item) != (h.namedItem(f) == h.namedItem(other)) {
+				h.t.Errorf("the node takes %v for %q, and %v for %q", f, f.item, other, other.item)
+			}
 		}
 	}
 }

@@ -96,15 +96,26 @@ func loseMachine(h *household, a *adult) bool {
 	h.say(a, "loses the machine, and restores")
 	h.crashLeader()
 	h.awaitCluster()
-	for _, f := range h.files {
-		f.atHome = false
+	for _, f := range where(h.files, func(f *lifeFile) bool { return (f.atHome || f.stranded) && !h.keepAllOf(f, h.nodes()[1:]) }) {
+		f.atHome, f.stranded = false, false
 	}
-	h.goBack(h.backups[len(h.backups)-1], quiet, func() {
+	b := h.backups[len(h.backups)-1]
+	h.loseDatabase(b)
+	h.goBack(b, quiet, func(atLoss) {
 		h.data = h.t.TempDir()
 		h.emptyDatabase()
 		h.restoreFile("")
 	})
 	return true
+}
+
+// loseDatabase says that nothing may know what has happened since a backup. Newer last copies must still stay on the disks.
+func (h *household) loseDatabase(b lifeBackup) {
+	for _, f := range h.files {
+		if f.unchecked = false; f.atHome && f.keptAt >= b.step {
+			f.atHome, f.stranded = false, f.isLastCopy()
+		}
+	}
 }
 
 // restoreFile runs teleplay restore. The operator names the current channel only if nothing else can.
@@ -133,7 +144,7 @@ func restoreOlderBackup(h *household, a *adult) bool {
 	if ok {
 		h.say(a, "restores the backup of step %d on the same machine", b.step)
 		h.stop()
-		h.goBack(b, false, func() { h.restoreFile(b.file) })
+		h.goBack(b, false, func(atLoss) { h.restoreFile(b.file) })
 		backUp(h, a)
 	}
 	return ok
@@ -147,10 +158,11 @@ func putBackDatabase(h *household, a *adult) bool {
 	}
 	h.say(a, "puts back the database of step %d", b.step)
 	h.stop()
-	for _, f := range h.files { // nothing knows of the later keeps
-		f.atHome = false
-	}
-	h.goBack(b, false, func() {
+	h.loseDatabase(b)
+	h.goBack(b, false, func(before atLoss) {
+		for _, f := range where(h.files, func(f *lifeFile) bool { return f.original != nil }) {
+			before.allowed[f.content] += len(f.senders) // until the rebuild, the bot cannot know that a forward is a duplicate
+		}
 		h.removeDatabase()
 		database, err := os.ReadFile(b.database)
 		h.must(err)
@@ -170,11 +182,11 @@ func putBackDatabase(h *household, a *adult) bool {
 }
 
 // goBack lets bringBack give the stopped leader a library that is at least as new as b, and checks it.
-func (h *household) goBack(b lifeBackup, quiet bool, bringBack func()) {
+func (h *household) goBack(b lifeBackup, quiet bool, bringBack func(atLoss)) {
 	h.observe()
 	before := h.noteLoss()
 	h.closeDatabase()
-	bringBack()
+	bringBack(before)
 	h.startLeader()
 	for _, a := range h.adults {
 		a.token, a.user = h.logIn(a.person)
@@ -184,6 +196,7 @@ func (h *household) goBack(b lifeBackup, quiet bool, bringBack func()) {
 	if len(h.formerChannels) > 0 {
 		h.awaitMove()
 	}
+	h.restoring = 0
 	h.checkNoSecondFiles(before)
 	if quiet {
 		h.checkNoNewAccess(before)
@@ -197,11 +210,11 @@ type atLoss struct {
 	owners  map[*lifeFile][]int
 	hidden  map[*lifeFile][3]bool // from each adult, and from the child
 	channel map[int32]sentMessage
-	allowed map[int64]int // how many files each document may have
+	allowed map[*content]int // how many files each content may have
 }
 
 func (h *household) noteLoss() atLoss {
-	l := atLoss{files: h.liveFiles(), owners: map[*lifeFile][]int{}, hidden: map[*lifeFile][3]bool{}, channel: h.channel(), allowed: map[int64]int{}}
+	l := atLoss{files: h.liveFiles(), owners: map[*lifeFile][]int{}, hidden: map[*lifeFile][3]bool{}, channel: h.channel(), allowed: map[*content]int{}}
 	for _, f := range l.files {
 		l.owners[f] = slices.Clone(f.owners)
 	}
@@ -210,7 +223,10 @@ func (h *household) noteLoss() atLoss {
 	}
 	// A document may have one file for each of its posts, and one for each message that the bot has not answered.
 	for _, post := range l.channel {
-		l.allowed[post.Media.Document]++
+		l.allowed[h.byDocument[post.Media.Document]]++
+	}
+	for _, f := range where(h.files, func(f *lifeFile) bool { return len(h.formerChannels) > 0 && !h.hasPostIn(l.channel, f) }) {
+		l.allowed[f.content]++ // it may move again from where the backup has it
 	}
 	handled := map[int32]bool{}
 	h.eachRow(`SELECT source_message FROM bot_inbox WHERE owed IS NULL`, func(rows *sql.Rows) {
@@ -219,9 +235,13 @@ func (h *household) noteLoss() atLoss {
 		handled[id] = true
 	})
 	for _, m := range where(h.messages, func(m sentMessage) bool { return !handled[m.ID] }) {
-		l.allowed[m.Media.Document]++
+		l.allowed[h.byDocument[m.Media.Document]]++
 	}
 	return l
+}
+
+func (h *household) hasPostIn(channel map[int32]sentMessage, f *lifeFile) bool {
+	return f.channel == h.channels[0].peer && len(f.postIDs()) > 0 && channel[f.postIDs()[0]].ID != 0
 }
 
 func (h *household) hiddenFrom(f *lifeFile) [3]bool {
@@ -231,11 +251,12 @@ func (h *household) hiddenFrom(f *lifeFile) [3]bool {
 // adoptRestored takes back in the model what a restore may take back: all changes since a step. After quiet
 // minutes, those that hide a file from somebody are in a backup.
 func (h *household) adoptRestored(since int, quiet bool) {
+	h.keeps = where(h.keeps, func(k lifeKeep) bool { return k.step < since })
 	for _, f := range h.files {
-		// Ids are given out again, and each file that is back counts as wanted.
 		f.postLost = f.postLost || !f.exists && f.post == nil
-		f.atHome, f.failed, f.rated = f.isLastCopy() && f.isLive(), false, false
-		f.exists, f.deleted = false, !f.atHome
+		f.atHome, f.failed, f.rated = f.isLive() && (f.isLastCopy() || f.atHome && f.keptAt < since), false, false
+		f.unchecked = f.unchecked && h.isChildsFolder(f.folder) && f.post == nil
+		f.exists = false // ids are given out again
 		if !quiet && f.tooOldSince >= since {
 			f.tooOldSince = 0
 		}
@@ -248,23 +269,16 @@ func (h *household) adoptRestored(since int, quiet bool) {
 	h.doubtPlaces(func(p lifePlace) bool { return p.step >= since })
 	h.forgetEntries(since)
 	h.forgetLanguages(since)
-	h.keeps = nil
 	h.doubtLinks(func(l *lifeLink) bool { return l.step >= since })
 	clear(h.opened)
-	clear(h.shared)
-	h.folders = nil
-	h.eachRow(`SELECT folder_id FROM shares`, func(rows *sql.Rows) {
-		var id int32
-		h.must(rows.Scan(&id))
-		h.shared[id] = true
-	})
+	h.goBackTo(since)
 	h.observe()
 }
 
 func (h *household) checkNoSecondFiles(before atLoss) {
 	channel := h.channel()
 	for _, f := range where(h.files, func(f *lifeFile) bool { return f.exists && len(f.postIDs()) == 1 && channel[f.postIDs()[0]].ID != 0 }) {
-		if before.allowed[f.document]--; before.allowed[f.document] < 0 {
+		if before.allowed[f.content]--; before.allowed[f.content] < 0 {
 			h.t.Errorf("the restore has added a second file with the content of %v", f)
 		}
 	}
@@ -301,10 +315,8 @@ func (h *household) checkFilesAreBack(before atLoss) {
 		if f.trashed && h.oneIn(2) {
 			h.wait(simulatedTrashLife + 2*time.Minute) // a restored trash must not expire
 		}
-		if f.deleted = false; f.trashed {
-			owner := h.ownerOf(f)
-			h.say(owner, "takes %v out of the restored trash", f)
-			h.call(owner.token, "POST", "/api/trash/restore", map[string]any{"file_ids": []int32{f.id}}, nil)
+		if f.trashed {
+			h.rescue(f)
 		}
 	}
 }
@@ -324,6 +336,14 @@ func (h *household) endWithLoss() {
 	for _, a := range h.adults {
 		h.say(a, "empties the trash")
 		h.call(a.token, "DELETE", "/api/trash", nil, nil)
+	}
+	for _, f := range trashed {
+		f.spot.set(nowhere)
+	}
+	for _, w := range h.folderWishes {
+		if w.spot.value.trashed {
+			w.spot.set(nowhere)
+		}
 	}
 	h.wait(3*time.Minute + 10*time.Second) // a leader deletes no posts in its first three minutes
 	h.settle()

@@ -139,7 +139,7 @@ func (h *household) live() {
 		}
 		if h.step <= len(h.adults) { // most actions need a film
 			uploadTitle(h, h.adults[h.step-1])
-		} else {
+		} else if !h.needsChannel() || !h.letOneDo(attachChannel) {
 			h.act()
 		}
 		h.settle()

@@ -84,8 +84,10 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 	replaces := isNew && !o.undecided || o.undecided && run.decision == "--replace"
 	sendsAgain := h.isCertain(a, o, o.file) && o.file.missing && !h.mayAwaitMove(o)
 	if replaces || o.forgotten && (!o.undecided || run.decision == "--replace") {
-		for _, f := range o.earlier {
-			f.deleted = f.deleted || f == last || o.forgotten
+		for _, f := range where(o.earlier, func(f *lifeFile) bool { return f == last || o.forgotten }) {
+			if f.spot.allow(trashOf(f.user)); o.file != nil {
+				o.file.spot.allow(f.spot.value) // it takes the place of the old file
+			}
 		}
 	}
 	if o.undecided && run.decision != "" {
