@@ -33,14 +33,13 @@ func OpenCopy(ctx context.Context, path string, o store.Options) (_ *store.DB, i
 		Scan(&schema, (*sqldb.Time)(&info.Made), sqldb.AsJSON(&info.Settings)); err != nil {
 		return nil, info, fmt.Errorf("read the copy of the catalog: %w", err)
 	}
-	if err := createTables(ctx, target, schema); err != nil {
-		return nil, info, fmt.Errorf("read the copy of the catalog: %w", err)
-	}
 	db, err := target.Open(true)
 	if err != nil {
 		return nil, info, err
 	}
-	err = loadCopy(ctx, source, db, target, max(0, o.Now().Sub(info.Made)))
+	if err = createTables(ctx, db, target, schema); err == nil {
+		err = loadCopy(ctx, source, db, target, max(0, o.Now().Sub(info.Made)))
+	}
 	if err = errors.Join(err, db.Close()); err != nil {
 		return nil, info, fmt.Errorf("read the copy of the catalog: %w", err)
 	}

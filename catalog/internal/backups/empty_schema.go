@@ -2,56 +2,65 @@ package backups
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"os"
-	"sync/atomic"
+	"sync"
+
+	"github.com/pressly/goose/v3"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
-// emptyDatabase is the file of a SQLite database without rows of a library.
-type emptyDatabase struct {
-	schema  int64
-	content []byte
-}
-
-// lastCreated saves time, because a restore opens several copies, and the migrations take longer than the rows of most.
-var lastCreated atomic.Pointer[emptyDatabase]
-
-// createTables creates a database with the tables of a schema.
-func createTables(ctx context.Context, target sqldb.Dialect, schema int64) error {
-	file, isFile := target.(sqldb.SQLite)
-	if _, err := os.Stat(string(file)); !isFile || err == nil {
-		return migrateTo(ctx, target, schema)
-	}
-	if last := lastCreated.Load(); last != nil && last.schema == schema {
-		return os.WriteFile(string(file), last.content, 0o600)
-	}
-	if err := migrateTo(ctx, target, schema); err != nil {
-		return err
-	}
-	content, err := os.ReadFile(string(file))
-	if err == nil {
-		lastCreated.Store(&emptyDatabase{schema, content})
-	}
-	return err
-}
-
-func migrateTo(ctx context.Context, target sqldb.Dialect, schema int64) (err error) {
-	db, err := target.Open(true)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, db.Close()) }()
+// createTables gives the new database db, which nothing has used yet, the tables of a schema.
+func createTables(ctx context.Context, db *sql.DB, target sqldb.Dialect, schema int64) error {
 	provider, err := migrations.NewProvider(target.Goose(), db)
 	if err != nil {
 		return err
 	}
-	if all := provider.ListSources(); schema > all[len(all)-1].Version {
+	all := provider.ListSources()
+	newest := all[len(all)-1].Version
+	if schema > newest {
 		return teleplay.Fail(teleplay.ErrConflict, "", "A newer version of TelePlay has made this copy. Install that version, and try again.")
 	}
-	_, err = provider.UpTo(ctx, schema)
-	return err
+	file, isFile := target.(sqldb.SQLite)
+	if _, absent := os.Stat(string(file)); !isFile || absent == nil || schema < newest {
+		_, err = provider.UpTo(ctx, schema)
+		return err
+	}
+	content, err := emptyDatabase()
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(string(file), content, 0o600)
 }
+
+// emptyDatabase returns a SQLite file with the newest schema. A restore opens several copies, and the migrations take
+// longer than the rows of most.
+var emptyDatabase = sync.OnceValues(func() (content []byte, err error) {
+	db, err := OpenCopyFile("empty", "mode=memory&_pragma=foreign_keys(1)")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	db.SetMaxOpenConns(1) // each connection has a database of its own
+	provider, err := migrations.NewProvider(goose.DialectSQLite3, db)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := provider.Up(context.Background()); err != nil {
+		return nil, err
+	}
+	conn, err := db.Conn(context.Background())
+	if err != nil {
+		return nil, err
+	}
+	defer conn.Close()
+	err = conn.Raw(func(c any) (err error) {
+		content, err = c.(interface{ Serialize() ([]byte, error) }).Serialize()
+		return err
+	})
+	return content, err
+})
