@@ -114,7 +114,7 @@ func (b *MainBot) Run(ctx context.Context) error {
 	if b.err != nil {
 		return fmt.Errorf("start main bot: %w", b.err)
 	}
-	if err := b.loadState(ctx); ctx.Err() != nil {
+	if err := b.loadState(ctx); err != nil && ctx.Err() != nil {
 		return nil
 	} else if err != nil {
 		return fmt.Errorf("start main bot: %w", err)
