@@ -171,6 +171,7 @@ func testAgeAfterRename(n *childLibrary) {
 func testEditedPoster(n *childLibrary) {
 	const film, poster = "Up (2009).mkv", "Up (2009)-poster.jpg"
 	c := n.attachIn("Adults", poster, film)
+	n.describe(n.t, nil)
 	n.setAge(film, new(6))
 	equal(n.t, n.hasPoster(n.child, film), true)
 	c.post(channelPost(1, poster, 6))
