@@ -20,7 +20,7 @@
 // This package has only the names that were released. The code is in its folder internal:
 //
 //	store       the core: files, folders, shares, the trash, progress, search, and who sees what
-//	works       lists and details of films, series and albums, and what plays next
+//	workstore   lists and details of films, series and albums, and what plays next
 //	logins      sessions, login codes, app passwords, profiles and public links
 //	chat        the bot's inbox and replies, and the files that it gets
 //	uploads     unfinished uploads, and the originals of files

@@ -10,7 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/telegram/internal/channels"
+	"github.com/teleplay/teleplay/telegram/internal/anychannel"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
@@ -58,7 +58,7 @@ type MainBot struct {
 	feed      *feed
 	users     userCache
 	channels  seenChannels
-	reader    channels.Reader
+	reader    anychannel.Reader
 
 	other   otherProgram
 	uploads Uploads
@@ -88,7 +88,7 @@ func NewMainBot(o Options, mainToken string, state StateStore) *MainBot {
 	}
 	b.client.onUpdates, b.client.onHomeConnected = b.feed.receive, b.feed.onReconnected
 	b.client.uploads, b.uploads.lanes.client = &b.uploads.lanes, b.client
-	b.reader = channels.Reader{
+	b.reader = anychannel.Reader{
 		Bot:        b.client.bot,
 		Call:       b.callOnce,
 		AccessHash: b.users.accessHash,

@@ -9,7 +9,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/telegram/internal/channels"
+	"github.com/teleplay/teleplay/telegram/internal/anychannel"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/membership"
 )
@@ -84,8 +84,8 @@ func (b *botClient) askChannel(ctx context.Context, channel int64) error {
 	return err
 }
 
-func (b *botClient) channelClient(channel int64) channels.Client {
-	return channels.Client{API: b.obeyingWaits(b), Table: &b.connector.members, Bot: b.bot, Channel: channel}
+func (b *botClient) channelClient(channel int64) anychannel.Client {
+	return anychannel.Client{API: b.obeyingWaits(b), Table: &b.connector.members, Bot: b.bot, Channel: channel}
 }
 
 func (b *botClient) accessTo(post locatedPost) membership.State {

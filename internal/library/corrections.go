@@ -6,7 +6,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// Corrections stores what owners say about the grouping of their videos; catalog/internal/works describes the method.
+// Corrections stores what owners say about the grouping of their videos; catalog/internal/workstore describes the method.
 type Corrections interface {
 	Correct(ctx context.Context, user int32, c works.Correction) (work int32, err error)
 }

@@ -2,7 +2,7 @@ package library
 
 import "context"
 
-// NFOMarks takes over watched marks from NFO files; catalog/internal/works describes the methods.
+// NFOMarks takes over watched marks from NFO files; catalog/internal/workstore describes the methods.
 type NFOMarks interface {
 	Count(ctx context.Context, user int32) (int, error)
 	TakeOver(ctx context.Context, user int32) (int, error)

@@ -14,7 +14,7 @@ type FolderPages interface {
 	WithParents(ctx context.Context, user int32, ids []int32) ([]teleplay.Folder, error)
 }
 
-// SeriesPages reads parts of the series that a user sees; catalog/internal/works describes the methods.
+// SeriesPages reads parts of the series that a user sees; catalog/internal/workstore describes the methods.
 type SeriesPages interface {
 	SeriesIn(ctx context.Context, user, folder int32, offset, limit int) ([]teleplay.Series, error)
 	SeriesWith(ctx context.Context, user int32, posts *teleplay.PostFilter, offset, limit int) ([]teleplay.Series, error)

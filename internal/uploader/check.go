@@ -10,8 +10,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/uploader/client"
+	"github.com/teleplay/teleplay/internal/uploader/console"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
-	"github.com/teleplay/teleplay/internal/uploader/progress"
 )
 
 const (
@@ -32,7 +32,7 @@ type task struct {
 	moved    bool // true = the server has found it by an earlier source
 	readBack bool // true = the server has read its posts again
 	dropped  bool // true = its check has failed
-	item     *progress.Item
+	item     *console.Item
 	// A file is sent after the NFO files that were found before it, so that a film is never in the library without its rating.
 	after <-chan struct{} // closed when the last of these has ended; nil = there is none
 	done  chan struct{}   // closed when this one has
@@ -60,7 +60,7 @@ func (r *run) check(ctx context.Context, files collection, todo *taskQueue) erro
 	var changed []*task
 	checked, moves := 0, false
 	for batch := range slices.Chunk(files, checkSize) {
-		r.queue.SetActivity(fmt.Sprintf("Comparing with the library: %d of %s", checked, progress.Files(len(files))))
+		r.queue.SetActivity(fmt.Sprintf("Comparing with the library: %d of %s", checked, console.Files(len(files))))
 		checked += len(batch)
 		tasks := r.fingerprint(ctx, batch)
 		if err := r.compare(ctx, tasks); err != nil {

@@ -5,7 +5,7 @@
 //  1. Package client checks the server and logs in.
 //  2. Package originals finds the files. A file that may still be written waits (collection.go).
 //  3. The server says which files it has, by their fingerprints and hashes (check.go, compare.go).
-//  4. Package transfer sends the others, while package progress shows how far they are (run.go).
+//  4. Package transfer sends the others, while package console shows how far they are (run.go).
 //  5. The summary names what is missing (results.go). With --watch, the steps 2 to 4 repeat until then.
 package uploader
 
@@ -26,8 +26,8 @@ import (
 	"golang.org/x/term"
 
 	"github.com/teleplay/teleplay/internal/uploader/client"
+	"github.com/teleplay/teleplay/internal/uploader/console"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
-	"github.com/teleplay/teleplay/internal/uploader/progress"
 )
 
 // Command is the command line, with tags for the library kong.
@@ -100,7 +100,7 @@ func (c Command) Execute(ctx context.Context, sys System) (status int, problem s
 	} else {
 		return 0, ""
 	}
-	return status, "teleplay: " + progress.Printable(err.Error())
+	return status, "teleplay: " + console.Printable(err.Error())
 }
 
 // settings are a checked command line and environment.

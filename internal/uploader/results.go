@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/uploader/console"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
-	"github.com/teleplay/teleplay/internal/uploader/progress"
 )
 
 const (
@@ -90,20 +90,20 @@ func (r *results) newSearch(found originals.Found) {
 
 // summarize prints the summary, and returns an error if a file is missing or needs a decision. open has the files that have
 // not ended, which it names unless a person has interrupted the run.
-func (r *results) summarize(d *progress.Display, open collection, dryRun, interrupted bool, took time.Duration) error {
+func (r *results) summarize(d *console.Display, open collection, dryRun, interrupted bool, took time.Duration) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	line := func(n int, format string) {
 		if n > 0 {
-			d.Printf(format, progress.Files(n))
+			d.Printf(format, console.Files(n))
 		}
 	}
 	d.Printf("")
 	n := r.files[sent] + r.files[replaced] + r.files[repaired]
 	if dryRun {
-		d.Printf("Would send: %s, %s", progress.Files(n), teleplay.FormatSize(r.bytes))
+		d.Printf("Would send: %s, %s", console.Files(n), teleplay.FormatSize(r.bytes))
 	} else {
-		d.Printf("Sent: %s, %s, in %s", progress.Files(n), teleplay.FormatSize(r.bytes), progress.Duration(took))
+		d.Printf("Sent: %s, %s, in %s", console.Files(n), teleplay.FormatSize(r.bytes), console.Duration(took))
 	}
 	line(r.files[replaced], "Of these, in place of an older file: %s (--keep-both keeps the older files out of the trash)")
 	line(r.files[repaired], "Of these, because a post was gone: %s")
@@ -138,14 +138,14 @@ func (r *results) summarize(d *progress.Display, open collection, dryRun, interr
 	line(len(undecided), "Both versions stay until you decide: %s (--replace removes the old one, --keep-both leaves both)")
 	printList(d, undecided, maxRepeated, ", which are named above")
 	if n := len(unfinished) + len(unsent); n > 0 {
-		return fmt.Errorf("%s could not be sent", progress.Files(n))
+		return fmt.Errorf("%s could not be sent", console.Files(n))
 	} else if len(undecided) > 0 {
-		return fmt.Errorf("decide about %s: look at both versions, then run the command with --replace or --keep-both", progress.Files(len(undecided)))
+		return fmt.Errorf("decide about %s: look at both versions, then run the command with --replace or --keep-both", console.Files(len(undecided)))
 	}
 	return nil
 }
 
-func printList(d *progress.Display, lines []string, most int, aboutRest string) {
+func printList(d *console.Display, lines []string, most int, aboutRest string) {
 	for _, line := range lines[:min(len(lines), most)] {
 		d.Printf("  %s", line)
 	}

@@ -13,8 +13,8 @@ import (
 
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/uploader/client"
+	"github.com/teleplay/teleplay/internal/uploader/console"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
-	"github.com/teleplay/teleplay/internal/uploader/progress"
 	"github.com/teleplay/teleplay/internal/uploader/transfer"
 )
 
@@ -35,8 +35,8 @@ type run struct {
 	client  *client.Client
 	sender  *transfer.Sender
 	retry   client.Retry
-	display *progress.Display
-	queue   progress.Queue
+	display *console.Display
+	queue   console.Queue
 	results results
 	waits   waits
 	limits  client.Limits
@@ -49,7 +49,7 @@ type run struct {
 }
 
 func newRun(s settings, sys System) *run {
-	r := &run{settings: s, display: progress.New(sys.Stdout, sys.isTerminal()), changed: changedFiles{}, readBacks: semaphore.NewWeighted(readersAtOnce)}
+	r := &run{settings: s, display: console.New(sys.Stdout, sys.isTerminal()), changed: changedFiles{}, readBacks: semaphore.NewWeighted(readersAtOnce)}
 	r.waits.display = r.display
 	r.retry = client.Retry{Forever: s.Watch, OnWait: r.waits.show}
 	r.client = client.New(client.Options{Server: s.server, Token: s.token, Logins: client.Logins{Dir: s.dir}, Transport: sys.Transport})
@@ -143,7 +143,7 @@ func (r *run) sendOnce(ctx context.Context) error {
 func (r *run) awaitWriters(ctx context.Context, deadline time.Time) error {
 	named := map[*entry]bool{}
 	for open := r.files.open(); len(open) > 0; open = open.open() {
-		r.queue.SetActivity("Waiting for " + progress.Files(len(open)) + " that may still be written")
+		r.queue.SetActivity("Waiting for " + console.Files(len(open)) + " that may still be written")
 		pause := time.Second
 		for _, e := range open {
 			if wait := e.untilReady(); wait > 0 { // otherwise it waits for an NFO file
@@ -190,7 +190,7 @@ func (r *run) watch(ctx context.Context) error {
 			r.display.Printf("Watching for new and changed files. Stop with Ctrl-C.")
 		}
 		r.queue.Reset()
-		r.queue.SetActivity("Watching " + progress.Files(len(r.files)))
+		r.queue.SetActivity("Watching " + console.Files(len(r.files)))
 		if err := sleep.For(ctx, pause); err != nil {
 			return err
 		}

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/uploader/client"
-	"github.com/teleplay/teleplay/internal/uploader/progress"
+	"github.com/teleplay/teleplay/internal/uploader/console"
 )
 
 // silentWait is how long the server may let a file wait before the command says so, because short waits for
@@ -14,7 +14,7 @@ const silentWait = 30 * time.Second
 
 // waits says why nothing is sent, once for each outage, however many files wait.
 type waits struct {
-	display *progress.Display
+	display *console.Display
 
 	mu      sync.Mutex
 	saidAt  time.Time
@@ -31,7 +31,7 @@ func (w *waits) show(err error, total time.Duration) {
 	}
 	w.saidAt, w.waiting = time.Now(), true
 	if wait >= silentWait {
-		w.display.Printf("Waiting for %s: %v", progress.Duration(wait), err)
+		w.display.Printf("Waiting for %s: %v", console.Duration(wait), err)
 	} else {
 		w.display.Printf("Waiting, and trying again: %v", err)
 	}

@@ -1,4 +1,4 @@
-// Package entries lets the entries of lists follow their files and works. Package store calls it; package lists reads
+// Package entries lets the entries of lists follow their files and works. Package store calls it; package liststore reads
 // and edits the lists.
 //
 // The entry of a work also stores one of the work's files, its anchor. The entry moves to another work:

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog/internal/lists"
+	"github.com/teleplay/teleplay/catalog/internal/liststore"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
@@ -49,9 +49,9 @@ type userKeeps struct {
 	grouped int64 // sum of the revisions of everybody's works at that time
 	keeps   []*activeKeep
 	covered athome.Covered
-	rows    int             // number of stored keeps; that of an empty list is added without an event about a file
-	lists   []lists.Stamp   // of the kept lists
-	where   whereabouts.Map // by which these lists have chosen their versions
+	rows    int               // number of stored keeps; that of an empty list is added without an event about a file
+	lists   []liststore.Stamp // of the kept lists
+	where   whereabouts.Map   // by which these lists have chosen their versions
 }
 
 // activeKeeps returns the active keeps of a user or of everybody, the oldest first.
@@ -177,7 +177,7 @@ func coveredBy(keeps []*activeKeep) athome.Covered {
 }
 
 // activate returns those of a user's keeps whose targets the user sees, and the stamps of all kept lists.
-func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, stamps []lists.Stamp, err error) {
+func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, stamps []liststore.Stamp, err error) {
 	v, err := t.PersonView(user)
 	if err != nil {
 		return nil, nil, err
@@ -206,8 +206,8 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, sta
 		case athome.Folder:
 			err = addKeptFolders(t, v, k)
 		case athome.List:
-			var l lists.Kept
-			if l, err = lists.ToKeep(t, row.target.ListUser, row.target.List, maxKeptFiles); l.Name != "" {
+			var l liststore.Kept
+			if l, err = liststore.ToKeep(t, row.target.ListUser, row.target.List, maxKeptFiles); l.Name != "" {
 				k.Name, k.series, k.ids, k.places = l.Name, l.Name, l.Files, []teleplay.File{{User: user}}
 			}
 			stamps = append(stamps, l.Stamp)

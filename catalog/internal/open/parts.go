@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/channels"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/keeps"
-	"github.com/teleplay/teleplay/catalog/internal/lists"
+	"github.com/teleplay/teleplay/catalog/internal/liststore"
 	"github.com/teleplay/teleplay/catalog/internal/logins"
 	"github.com/teleplay/teleplay/catalog/internal/moves"
 	"github.com/teleplay/teleplay/catalog/internal/oldimport"
@@ -18,7 +18,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
 	"github.com/teleplay/teleplay/catalog/internal/uploads"
-	"github.com/teleplay/teleplay/catalog/internal/works"
+	"github.com/teleplay/teleplay/catalog/internal/workstore"
 )
 
 // Parts is an open catalog. It embeds the core and the parts that the API and the bot use together, so it fits their interfaces.
@@ -31,8 +31,8 @@ type Parts struct {
 	oldimport.Importer
 	tasks.Tasks
 	uploads.Uploads
-	works.Corrections
-	works.Sequences
+	workstore.Corrections
+	workstore.Sequences
 
 	AbandonedDocuments uploads.AbandonedDocuments
 	Apps               logins.Apps
@@ -42,25 +42,25 @@ type Parts struct {
 	FolderPages        store.FolderPages
 	Frames             tasks.Frames
 	Keeps              keeps.Keeps
-	Languages          works.Languages
-	Lists              lists.Lists
-	Lookups            works.Lookups
+	Languages          workstore.Languages
+	Lists              liststore.Lists
+	Lookups            workstore.Lookups
 	Moves              moves.Moves
-	NFOMarks           works.NFOMarks
+	NFOMarks           workstore.NFOMarks
 	Paths              store.Paths
 	PostChecks         tasks.PostChecks
 	PlaybackSettings   logins.PlaybackSettings
 	AppSettings        logins.AppSettings
 	Profiles           logins.Profiles
 	SegmentSets        chat.SegmentSets
-	SeriesPages        works.SeriesPages
+	SeriesPages        workstore.SeriesPages
 	Sounds             sounds.Sounds
 	Sources            uploads.Sources
 	Summaries          chat.Summaries
 	TextLanguages      logins.TextLanguages
 	Unopened           tasks.Unopened
-	WorkDetails        works.Details
-	WorkLists          works.Lists
+	WorkDetails        workstore.Details
+	WorkLists          workstore.Lists
 
 	// ProcessMemory is how many bytes this process may use; 0 = 1 GiB. It limits preloading, and must be set before Run.
 	ProcessMemory int64
@@ -76,8 +76,8 @@ func partsOf(db *store.DB) *Parts {
 		Importer:    oldimport.Importer{DB: db},
 		Tasks:       tasks.Tasks{DB: db},
 		Uploads:     uploads.Uploads{DB: db},
-		Corrections: works.Corrections{DB: db},
-		Sequences:   works.Sequences{DB: db},
+		Corrections: workstore.Corrections{DB: db},
+		Sequences:   workstore.Sequences{DB: db},
 
 		AbandonedDocuments: uploads.AbandonedDocuments{DB: db},
 		Apps:               logins.Apps{DB: db},
@@ -87,25 +87,25 @@ func partsOf(db *store.DB) *Parts {
 		FolderPages:        store.FolderPages{DB: db},
 		Frames:             tasks.Frames{DB: db},
 		Keeps:              keeps.Keeps{DB: db},
-		Languages:          works.Languages{DB: db},
-		Lists:              lists.Lists{DB: db, EndKeep: keeps.End},
-		Lookups:            works.Lookups{DB: db},
+		Languages:          workstore.Languages{DB: db},
+		Lists:              liststore.Lists{DB: db, EndKeep: keeps.End},
+		Lookups:            workstore.Lookups{DB: db},
 		Moves:              moves.Moves{DB: db},
-		NFOMarks:           works.NFOMarks{DB: db},
+		NFOMarks:           workstore.NFOMarks{DB: db},
 		Paths:              store.Paths{DB: db},
 		PostChecks:         tasks.PostChecks{DB: db},
 		PlaybackSettings:   logins.PlaybackSettings{DB: db},
 		AppSettings:        logins.AppSettings{DB: db},
 		Profiles:           logins.Profiles{DB: db},
 		SegmentSets:        chat.SegmentSets{DB: db},
-		SeriesPages:        works.SeriesPages{DB: db},
+		SeriesPages:        workstore.SeriesPages{DB: db},
 		Sounds:             sounds.Sounds{DB: db},
 		Sources:            uploads.Sources{DB: db},
 		Summaries:          chat.Summaries{DB: db},
 		TextLanguages:      logins.TextLanguages{DB: db},
 		Unopened:           tasks.Unopened{DB: db},
-		WorkDetails:        works.Details{DB: db},
-		WorkLists:          works.Lists{DB: db},
+		WorkDetails:        workstore.Details{DB: db},
+		WorkLists:          workstore.Lists{DB: db},
 	}
 }
 

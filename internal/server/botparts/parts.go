@@ -126,7 +126,7 @@ type Keeper interface {
 	Targets(f teleplay.File) []athome.Target
 }
 
-// Works reads the films, series and albums that a user sees. catalog/internal/works describes the methods.
+// Works reads the films, series and albums that a user sees. catalog/internal/workstore describes the methods.
 type Works interface {
 	All(ctx context.Context, user int32, kind teleplay.WorkKind, search string) ([]works.Listed, error)
 	List(ctx context.Context, user int32, q works.Query) (works.Page, error)

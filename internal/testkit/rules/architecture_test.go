@@ -113,10 +113,10 @@ var allowedImports = map[string][]string{
 
 	// The upload command needs nothing of a node, so that it compiles for Windows.
 	"cmd/teleplay-upload":         {"internal/uploader"},
-	"internal/uploader":           {"", "internal/uploader/client", "internal/uploader/originals", "internal/uploader/progress", "internal/uploader/transfer"},
+	"internal/uploader":           {"", "internal/uploader/client", "internal/uploader/originals", "internal/uploader/console", "internal/uploader/transfer"},
 	"internal/uploader/client":    {"atomicfile"},
 	"internal/uploader/originals": {"internal/media/charset"},
-	"internal/uploader/progress":  {""},
+	"internal/uploader/console":   {""},
 	"internal/uploader/transfer":  {"", "internal/uploader/client", "internal/uploader/originals"},
 
 	"internal/config/envfile": {},
@@ -169,7 +169,7 @@ var dependencyUsers = map[string][]string{
 	"golang.org/x/image":                {"thumbnail"},
 	"github.com/caarlos0/env":           {"internal/config"},
 	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/teleplay-upload", "cmd/tpbench", "internal/uploader"},
-	"github.com/vbauerster":             {"internal/uploader/progress"},
+	"github.com/vbauerster":             {"internal/uploader/console"},
 	"github.com/gofrs/flock":            {"internal/uploader/client"},
 	// Only internal/server uses Prometheus: the other packages count events in their own Stats types.
 	"github.com/prometheus":         {"internal/server"},

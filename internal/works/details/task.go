@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works/nfo"
 )
 
-// Catalog stores the works and their details; catalog/internal/works implements it, and describes the methods.
+// Catalog stores the works and their details; catalog/internal/workstore implements it, and describes the methods.
 type Catalog interface {
 	Next(ctx context.Context, onlyChanged bool) (t Task, wait time.Duration, err error)
 	Store(ctx context.Context, t Task, r Result) error

@@ -19,7 +19,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
-// Catalog stores what people have decided; catalog/internal/works implements it, and describes the methods.
+// Catalog stores what people have decided; catalog/internal/workstore implements it, and describes the methods.
 type Catalog interface {
 	Settings(ctx context.Context) (Settings, error)
 	SetSettings(ctx context.Context, s Settings) error

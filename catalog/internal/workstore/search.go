@@ -1,0 +1,120 @@
+package workstore
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// workText has titles by which a work is found.
+type workText struct {
+	work   int32
+	titles []string
+}
+
+// selectWorkTitles is an SQL expression: the titles and the artist of the work w, whose details are d.
+const selectWorkTitles = `w.title, w.name, coalesce(d.original_title, ''), w.artist`
+
+// readWithIndex is read for functions that search.
+func (l Lists) readWithIndex(ctx context.Context, what string, user int32, f func(workReader) error) error {
+	l.DB.CatchUp(ctx)
+	return l.DB.ReadWithIndex(ctx, what, user, func(t *store.Tx) error {
+		v, err := t.View(user)
+		if err != nil {
+			return err
+		}
+		return f(workReader{t: t, view: v})
+	})
+}
+
+// needsForgiving reports whether a search must be repeated with one wrong letter in each word. It must not if the user
+// sees a matching work that only a filter has left out.
+func (r workReader) needsForgiving(search string) (bool, error) {
+	if !fulltext.MayHaveTypo(search) {
+		return false, nil
+	}
+	exact, err := r.page(works.Query{Search: search, Limit: 1}, workCursor{Sort: "title"})
+	return err == nil && len(exact.Works) == 0, err
+}
+
+// workSieve rules out most works that a search cannot find. Its loop is several times faster than a call for each work,
+// because the processor fetches many works from memory at once.
+type workSieve struct {
+	sketch    *fulltext.Sketch
+	byContent map[int32]bool // the works that the search finds by a song or an episode
+}
+
+// sift returns the works that may match, in the same order. The zero value keeps all.
+func (s workSieve) sift(all []*indexedWork) (left []*indexedWork) {
+	if s.sketch == nil {
+		return all
+	}
+	for _, w := range all {
+		if w.sketch.Covers(s.sketch) || len(s.byContent) > 0 && s.byContent[w.id] {
+			left = append(left, w)
+		}
+	}
+	return left
+}
+
+// searchMatcher returns a function that reports whether a work has all words of a search in its titles and artist, or
+// in these and the title or artist of one song or episode that the user sees. Unless the search is "", the transaction
+// must be one of ReadWithIndex. It also sets r.sieve.
+func (r *workReader) searchMatcher(search string, forgiving bool) (func(*indexedWork) bool, error) {
+	if search == "" {
+		return func(*indexedWork) bool { return true }, nil
+	}
+	files, err := r.t.SearchContents(r.view, search, forgiving)
+	if err != nil {
+		return nil, err
+	}
+	return r.contentMatcher(search, forgiving, files)
+}
+
+// contentMatcher is searchMatcher for a caller that has the result of SearchContents.
+func (r *workReader) contentMatcher(search string, forgiving bool, files []int32) (func(*indexedWork) bool, error) {
+	contents, err := r.contentTitles(files)
+	matches, byContent := fulltext.Matcher(search, forgiving), map[int32]bool{}
+	for _, w := range contents {
+		byContent[w.work] = byContent[w.work] || matches(fulltext.Texts(w.titles...))
+	}
+	r.sieve = workSieve{fulltext.SearchSketch(search, forgiving), byContent}
+	return func(w *indexedWork) bool { return matches(w.text) || byContent[w.id] }, err
+}
+
+// contentTitles returns the titles of each song and episode among some files. The search index also finds them by
+// extensions and folders such as "Music", which must not find their works.
+func (r workReader) contentTitles(files []int32) ([]workText, error) {
+	if len(files) == 0 {
+		return nil, nil
+	}
+	private, err := r.privateWorks()
+	if err != nil {
+		return nil, err
+	}
+	return store.List(r.t, func(s store.Scanner) (w workText, err error) {
+		var name, episode string
+		var tags teleplay.Tags
+		var role teleplay.Role
+		titles := make([]string, 4)
+		err = s.Scan(&w.work, &titles[0], &titles[1], &titles[2], &titles[3], &role, &name, sqldb.AsJSON(&tags), &episode)
+		if private[w.work] {
+			titles[2] = "" // the original title
+		}
+		if role == teleplay.RoleSong {
+			titles = append(titles, cmp.Or(tags.Title, strings.TrimSuffix(name, path.Ext(name))), tags.Artist)
+		}
+		w.titles = append(titles, episode)
+		return w, err
+	}, `SELECT w.id, `+selectWorkTitles+`, f.role, f.file_name, f.tags, coalesce(e.title || ' ', '') || `+store.ShownLabel+`
+		FROM files f JOIN works w ON w.id = f.work_id LEFT JOIN work_details d ON d.work_id = w.id
+		LEFT JOIN work_episodes e ON e.file_id = f.id AND e.work_id = w.id
+		WHERE `+r.t.DB.Dialect.InList("f.id", "$1")+` AND f.deleted_at IS NULL AND f.role IN ('episode', 'special', 'song')`, sqldb.JSONList(files...))
+}

@@ -1,0 +1,90 @@
+package workstore
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// Sequences reads series and albums as sequences of files, and finds the file that plays next.
+type Sequences struct{ DB *store.DB }
+
+// Series returns the series with at least two episodes directly in a folder, sorted by name. If folder is
+// nil, it reads the episodes in all folders that the user sees. SeriesPages has pages.
+func (sq Sequences) Series(ctx context.Context, user int32, folder *int32) (all []teleplay.Series, err error) {
+	err = Lists(sq).read(ctx, "list series", user, func(r workReader) error {
+		episodes, err := r.t.EpisodesIn(r.view, folder)
+		if err == nil {
+			err = r.sortVersions(episodes)
+		}
+		if err == nil {
+			all, err = r.series(episodes)
+		}
+		return err
+	})
+	return all, err
+}
+
+// SeriesFiles returns the series with this key, and its first maxWorkFiles episodes from all folders that
+// the user sees.
+func (sq Sequences) SeriesFiles(ctx context.Context, user int32, key string) (s teleplay.Series, files []teleplay.File, err error) {
+	err = Lists(sq).read(ctx, "read series", user, func(r workReader) error {
+		id, err := r.t.SeriesWorkOf(r.view, key)
+		if err != nil || id == 0 {
+			return cmp.Or[error](err, teleplay.Fail(teleplay.ErrNotFound, "", "There is no such series."))
+		}
+		episodes, err := r.filesOf(id)
+		if err != nil {
+			return err
+		}
+		found, err := r.series(episodes)
+		if err != nil {
+			return err
+		}
+		s = found[0]
+		files, err = r.filesInOrder(s.Files)
+		return err
+	})
+	return s, files, err
+}
+
+// rowsOf returns the works of some files in an order, summarized from only these files.
+func (r workReader) rowsOf(files map[int32][]store.Playable, order string) ([]works.Work, error) {
+	rows, err := store.List(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w
+		WHERE `+r.t.DB.Dialect.InList("w.id", "$1")+` ORDER BY `+order+`, w.id`,
+		sqldb.JSONList(slices.Collect(maps.Keys(files))...))
+	if err != nil {
+		return nil, err
+	}
+	return r.summarizeFrom(files, rows...)
+}
+
+const seriesOrder = `w.title_sort, w.year`
+
+// series describes the series that some episodes belong to, sorted by name.
+func (r workReader) series(episodes map[int32][]store.Playable) (all []teleplay.Series, err error) {
+	rows, err := r.rowsOf(episodes, seriesOrder)
+	if err != nil {
+		return nil, err
+	}
+	var shown []int32
+	for _, w := range rows {
+		shown = append(shown, cmp.Or(w.Cover, episodes[w.ID][0].ID), w.Play.ID)
+	}
+	files, err := r.view.FilesByID(r.t, shown)
+	for i, w := range rows {
+		s := teleplay.Series{Key: store.WorkSeriesKey(w.ID), Work: w.ID, Name: w.Title, Episodes: w.Episodes, Seasons: w.Seasons, Watched: w.WatchedEpisodes,
+			Cover: files[shown[2*i]], Files: store.PlayableIDs(episodes[w.ID])}
+		if !w.Watched || w.OnHome {
+			s.Next = new(files[w.Play.ID])
+		}
+		all = append(all, s)
+	}
+	return all, err
+}
