@@ -80,6 +80,11 @@ func parseSource(name, text string) (s sourceFile, err error) {
 	return s, err
 }
 
+// isFixture reports whether a package is only for tests.
+func isFixture(pkg string) bool {
+	return strings.HasPrefix(pkg, "internal/testkit/") || strings.Contains(pkg+"/", "test/")
+}
+
 func (s sourceFile) imports() []string {
 	var list []string
 	for _, i := range s.file.Imports {

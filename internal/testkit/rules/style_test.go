@@ -51,8 +51,8 @@ func TestNoInitFunctionsNorDirectOutput(t *testing.T) {
 			if i == "log" && !cmd {
 				t.Errorf("%s imports log: accept a *slog.Logger as an option instead", s.name)
 			}
-			if i == "testing" {
-				t.Errorf("%s imports testing: only test files may import it, so that the program does not contain package testing", s.name)
+			if i == "testing" && !isFixture(s.pkg) {
+				t.Errorf("%s imports testing: only tests and their fixtures may import it, so that the program does not contain package testing", s.name)
 			}
 		}
 		for _, d := range s.file.Decls {
@@ -60,7 +60,7 @@ func TestNoInitFunctionsNorDirectOutput(t *testing.T) {
 				t.Errorf("%s: Go runs an init function without any call in the code: move its code to New or Open", s.position(f))
 			}
 		}
-		if cmd {
+		if cmd || isFixture(s.pkg) { // a fixture may hold a TestMain, or move the clock of package synctest
 			continue
 		}
 		ast.Inspect(s.file, func(n ast.Node) bool {
