@@ -33,7 +33,7 @@ var dependencyUsers = map[string][]string{
 	"golang.org/x/image":                {"thumbnail"},
 	"github.com/caarlos0/env":           {"internal/config"},
 	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/teleplay-upload", "cmd/tpbench", "internal/uploader"},
-	"github.com/vbauerster":             {"internal/uploader/progress"},
+	"github.com/vbauerster":             {"internal/uploader/console"},
 	"github.com/gofrs/flock":            {"internal/uploader/client"},
 	// Only internal/server uses Prometheus: the other packages count events in their own Stats types.
 	"github.com/prometheus":         {"internal/server"},
