@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/backups"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -112,14 +113,14 @@ func (d *DB) CheckMigrator(ctx context.Context, epoch uint64) error {
 // LoadSearchIndex loads a user's search index two names at a time, and calls between after each of its
 // transactions.
 func LoadSearchIndex(ctx context.Context, d *DB, user int32, between func()) error {
-	return d.parts.CacheOf(user).Index.Load(user, 2, func(f func(*store.Tx) error) error {
+	return browse.LoadIndex(d.parts.DB, user, 2, func(f func(*store.Tx) error) error {
 		defer between()
 		return d.parts.Read(ctx, "load the search index", f)
 	})
 }
 
 // SearchEntries returns the ids of all entries of a user's search index, with the outdated ones.
-func (d *DB) SearchEntries(user int32) []int32 { return d.parts.CacheOf(user).Index.IDs }
+func (d *DB) SearchEntries(user int32) []int32 { return browse.IndexEntries(d.parts.DB, user) }
 
 // DropCaches makes the catalog read everything from the tables again.
 func (d *DB) DropCaches() { d.parts.DropCaches(math.MinInt64, nil) }

@@ -20,11 +20,8 @@ type releasedMethods interface {
 	Duplicates(ctx context.Context, user int32, page, perPage int) (groups [][]teleplay.File, err error)
 	Events(ctx context.Context, user int32, after int64, limit int) (events []teleplay.Event, complete bool, err error)
 	Rev(ctx context.Context, user int32) (rev int64, err error)
-	Files(ctx context.Context, user int32, q teleplay.FileQuery) (teleplay.FileList, error)
 	File(ctx context.Context, user, id int32) (teleplay.File, error)
 	ChangeFile(ctx context.Context, user, id int32, c teleplay.FileChange) (teleplay.File, error)
-	FolderView(ctx context.Context, user, id int32, q teleplay.FolderQuery) (teleplay.FolderView, error)
-	Folders(ctx context.Context, user int32, parent *int32) (folders []teleplay.Folder, err error)
 	Folder(ctx context.Context, user, id int32) (teleplay.Folder, error)
 	AddFolder(ctx context.Context, user int32, name string, parent int32) (teleplay.Folder, error)
 	ChangeFolder(ctx context.Context, user, id int32, c teleplay.FolderChange) (teleplay.Folder, error)
@@ -38,7 +35,6 @@ type releasedMethods interface {
 	MarkFiles(ctx context.Context, user int32, ids []int32, m teleplay.Marks) error
 	Name() string
 	Close() error
-	Playlist(ctx context.Context, user, folder int32, deep bool, most int) (name string, files []teleplay.File, err error)
 	Progress(ctx context.Context, user, file int32) (teleplay.Progress, error)
 	SaveProgress(ctx context.Context, user, file int32, u teleplay.ProgressUpdate) (teleplay.Progress, error)
 	ForgetProgress(ctx context.Context, user, file int32) error
@@ -47,8 +43,6 @@ type releasedMethods interface {
 	PurgeFolder(ctx context.Context, user, id int32, moveFilesTo *int32) error
 	ChannelDeletes(ctx context.Context, limit int) (messages []int32, err error)
 	ChannelDeleted(ctx context.Context, messages []int32) error
-	Revision(ctx context.Context, user int32) (teleplay.Revision, error)
-	FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error)
 	Shares(ctx context.Context, user, folder int32) (shares []teleplay.Share, err error)
 	SetShares(ctx context.Context, user, folder int32, shares []teleplay.Share) error
 	Subtitles(ctx context.Context, user, id int32) (files []teleplay.File, err error)
@@ -88,6 +82,15 @@ type releasedMethods interface {
 	NewestFilePost(ctx context.Context) (post int32, err error)
 	HasFiles(ctx context.Context) (has bool, err error)
 	ChangesSince(ctx context.Context, since time.Time, limit int) (changes int, err error)
+
+	// browse.Browser
+
+	Files(ctx context.Context, user int32, q teleplay.FileQuery) (teleplay.FileList, error)
+	FolderView(ctx context.Context, user, id int32, q teleplay.FolderQuery) (teleplay.FolderView, error)
+	Folders(ctx context.Context, user int32, parent *int32) (folders []teleplay.Folder, err error)
+	Playlist(ctx context.Context, user, folder int32, deep bool, most int) (name string, files []teleplay.File, err error)
+	Revision(ctx context.Context, user int32) (teleplay.Revision, error)
+	FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error)
 
 	// chat.Chat
 

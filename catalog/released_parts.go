@@ -115,7 +115,7 @@ type releasedLookups interface {
 	SetMatch(ctx context.Context, user, work int32, m lookup.Match) error
 }
 
-// Paths finds files and folders by their paths; see store.Paths.
+// Paths finds files and folders by their paths; see browse.Paths.
 type Paths struct{ releasedPaths }
 
 func (d *DB) Paths() Paths { return Paths{d.parts.Paths} }

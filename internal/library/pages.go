@@ -7,7 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// FolderPages reads parts of the folders that a user sees; catalog/internal/store describes the methods.
+// FolderPages reads parts of the folders that a user sees; catalog/internal/browse describes the methods.
 type FolderPages interface {
 	In(ctx context.Context, user, parent int32, name string, offset, limit int) ([]teleplay.Folder, error)
 	Highest(ctx context.Context, user int32, limit int) ([]teleplay.Folder, error)

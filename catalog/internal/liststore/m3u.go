@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/apps/paths"
 	"github.com/teleplay/teleplay/internal/works/m3u"
@@ -106,7 +107,7 @@ func (f *finder) below(folder store.FolderRef, keys []string, name string) int32
 
 func (f *finder) foldersIn(folder store.FolderRef) map[string][]store.FolderRef {
 	if f.folders[folder] == nil && f.err == nil {
-		all, err := f.t.view.Reader(f.t.Tx, folder).Folders(paths.Query{})
+		all, err := browse.PathReader(f.t.Tx, f.t.view, folder).Folders(paths.Query{})
 		byKey := map[string][]store.FolderRef{}
 		for _, d := range all {
 			key := paths.Key(d.Name)
@@ -119,7 +120,7 @@ func (f *finder) foldersIn(folder store.FolderRef) map[string][]store.FolderRef 
 
 func (f *finder) filesIn(folder store.FolderRef) map[string][]namedFile {
 	if f.files[folder] == nil && f.err == nil {
-		all, err := f.t.view.Reader(f.t.Tx, folder).Files(paths.Query{})
+		all, err := browse.PathReader(f.t.Tx, f.t.view, folder).Files(paths.Query{})
 		byKey := map[string][]namedFile{}
 		for _, file := range all {
 			if file.Deleted.IsZero() && plays(file.Kind) {

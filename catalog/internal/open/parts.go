@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/backups"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/channels"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/keeps"
@@ -26,6 +27,7 @@ import (
 type Parts struct {
 	*store.DB
 	backups.Backups
+	browse.Browser
 	chat.Chat
 	logins.Logins
 	oldimport.Importer
@@ -39,7 +41,7 @@ type Parts struct {
 	BotFolders         chat.BotFolders
 	Channels           *channels.Channels
 	Dates              tasks.Dates
-	FolderPages        store.FolderPages
+	FolderPages        browse.FolderPages
 	Frames             tasks.Frames
 	Keeps              keeps.Keeps
 	Languages          workstore.Languages
@@ -47,7 +49,7 @@ type Parts struct {
 	Lookups            workstore.Lookups
 	Moves              moves.Moves
 	NFOMarks           workstore.NFOMarks
-	Paths              store.Paths
+	Paths              browse.Paths
 	PostChecks         tasks.PostChecks
 	PlaybackSettings   logins.PlaybackSettings
 	AppSettings        logins.AppSettings
@@ -71,6 +73,7 @@ func partsOf(db *store.DB) *Parts {
 	return &Parts{
 		DB:          db,
 		Backups:     backups.Backups{DB: db},
+		Browser:     browse.Browser{DB: db},
 		Chat:        chat.Chat{DB: db},
 		Logins:      logins.Logins{DB: db},
 		Importer:    oldimport.Importer{DB: db},
@@ -84,7 +87,7 @@ func partsOf(db *store.DB) *Parts {
 		BotFolders:         chat.BotFolders{DB: db},
 		Channels:           &channels.Channels{DB: db},
 		Dates:              tasks.Dates{DB: db},
-		FolderPages:        store.FolderPages{DB: db},
+		FolderPages:        browse.FolderPages{DB: db},
 		Frames:             tasks.Frames{DB: db},
 		Keeps:              keeps.Keeps{DB: db},
 		Languages:          workstore.Languages{DB: db},
@@ -92,7 +95,7 @@ func partsOf(db *store.DB) *Parts {
 		Lookups:            workstore.Lookups{DB: db},
 		Moves:              moves.Moves{DB: db},
 		NFOMarks:           workstore.NFOMarks{DB: db},
-		Paths:              store.Paths{DB: db},
+		Paths:              browse.Paths{DB: db},
 		PostChecks:         tasks.PostChecks{DB: db},
 		PlaybackSettings:   logins.PlaybackSettings{DB: db},
 		AppSettings:        logins.AppSettings{DB: db},

@@ -16,11 +16,11 @@ type BareFile struct {
 }
 
 const SelectBareFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id,
-	f.file_size, f.message_date, coalesce(f.document_id, 0), ` + selectPosts + `,
+	f.file_size, f.message_date, coalesce(f.document_id, 0), ` + SelectPosts + `,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.missing_at, CASE WHEN ` + IsEpisode + ` THEN f.work_id END, f.season, f.work_order FROM files f `
 
 func ScanBareFile(s Scanner) (f BareFile, err error) {
-	err = s.Scan(&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), &f.Document, (*filePosts)(&f.File),
+	err = s.Scan(&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), &f.Document, (*FilePosts)(&f.File),
 		&f.Name, &f.MIME, &f.Kind, &f.Duration, (*sqldb.Time)(&f.Missing), (*sqldb.NullID)(&f.Series), &f.Season, &f.Order)
 	return f, err
 }
@@ -52,7 +52,7 @@ func (t *Tx) MatchingPosts(v *View, filter *teleplay.PostFilter) (ids []int32, e
 		}
 	})
 	if v.Child != nil && err == nil {
-		return v.seenOf(t, ids)
+		return v.SeenOf(t, ids)
 	}
 	slices.Sort(ids)
 	return slices.Compact(ids), err

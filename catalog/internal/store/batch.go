@@ -19,9 +19,9 @@ const BatchSize = 2000
 // fewRows is how many rows a small or busy machine can change within the usual time limit of a statement.
 const fewRows = 100
 
-// withoutIndex returns an SQL condition that only filters the rows that other conditions have found. Until PostgreSQL has
+// WithoutIndex returns an SQL condition that only filters the rows that other conditions have found. Until PostgreSQL has
 // new statistics, it may expect an owner to have one file outside the trash, and then reads all of them.
-func withoutIndex(condition string) string { return `coalesce(` + condition + `, false)` }
+func WithoutIndex(condition string) string { return `coalesce(` + condition + `, false)` }
 
 // raiseTimeoutFor calls RaiseTimeout if these rows are more than a few.
 func (t *Tx) raiseTimeoutFor(ids []int32) error {

@@ -22,13 +22,13 @@ type Changes struct {
 func (c Changes) Works() []int32 { return c.works }
 
 const (
-	selectLastChange     = `SELECT coalesce(max(number), 0) FROM library_changes WHERE user_id = $1`
+	SelectLastChange     = `SELECT coalesce(max(number), 0) FROM library_changes WHERE user_id = $1`
 	selectLastWorkChange = `SELECT coalesce(max(number), 0) FROM work_changes WHERE user_id = $1`
 )
 
 // LastChange returns the number of the newest change of an owner's files and folders.
 func (t *Tx) LastChange(owner int32) (n int64, err error) {
-	err = t.Row(selectLastChange, owner).Scan(&n)
+	err = t.Row(SelectLastChange, owner).Scan(&n)
 	return n, err
 }
 
@@ -38,10 +38,10 @@ func (t *Tx) ChangesSince(owner int32, number int64) (Changes, error) {
 	if err != nil {
 		return Changes{}, err
 	}
-	return t.changesBetween(owner, number, last)
+	return t.ChangesBetween(owner, number, last)
 }
 
-func (t *Tx) changesBetween(owner int32, known, last int64) (Changes, error) {
+func (t *Tx) ChangesBetween(owner int32, known, last int64) (Changes, error) {
 	c := Changes{Number: last, Complete: known <= last}
 	if known >= last {
 		return c, nil
@@ -59,12 +59,12 @@ func (t *Tx) changesBetween(owner int32, known, last int64) (Changes, error) {
 	if err != nil || int64(len(rows)) != last-known {
 		return Changes{Number: last}, err
 	}
-	c.Files, c.Folders, c.places, c.works = union(c.Files), union(c.Folders), union(c.places), union(c.works)
+	c.Files, c.Folders, c.places, c.works = Union(c.Files), Union(c.Folders), Union(c.places), Union(c.works)
 	return c, nil
 }
 
-// union returns each id of some lists once, in ascending order.
-func union(lists ...[]int32) []int32 {
+// Union returns each id of some lists once, in ascending order.
+func Union(lists ...[]int32) []int32 {
 	all := slices.Concat(lists...)
 	slices.Sort(all)
 	return slices.Compact(all)

@@ -22,7 +22,7 @@ const (
 // the public link of user $1. The table files has the alias f. SelectFile does not read the pictures of
 // the thumbnails.
 const SelectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size,
-	f.message_date, coalesce(f.document_id, 0), ` + selectPosts + `, ` + selectJoined + `,
+	f.message_date, coalesce(f.document_id, 0), ` + SelectPosts + `, ` + selectJoined + `,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.width, f.height, f.summary,
 	f.created_at, f.updated_at, f.deleted_at, f.missing_at, f.placeholder, t.etag, f.tags, f.taken_at,
 	p.id, p.user_id, ` + selectState + `,
@@ -32,7 +32,7 @@ const SelectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f
 	FROM files f
 	LEFT JOIN works wk ON wk.id = f.work_id
 	LEFT JOIN thumbs t ON t.file_id = f.id AND t.kind = 'thumbnail'
-	LEFT JOIN links l ON l.file_id = f.id AND l.shared AND l.user_id = $1 ` + joinProgress
+	LEFT JOIN links l ON l.file_id = f.id AND l.shared AND l.user_id = $1 ` + JoinProgress
 
 // IsBook is the condition that the file f is a part of an audiobook; see works.LabelBook. ShownLabel is the label of f without that mark.
 const (
@@ -50,14 +50,14 @@ const selectFileWork = `wk.id, wk.kind, wk.title, coalesce(wk.year, 0), f.role, 
 // selectState selects the columns of progress.State that lists need.
 const selectState = `coalesce(p.position, 0), coalesce(p.duration, 0), coalesce(p.completed, false), coalesce(p.again, false), p.updated_at`
 
-// joinProgress joins the files f with the playback positions p of user $1.
-const joinProgress = `LEFT JOIN watch_progress p ON p.user_id = $1 AND p.file_id = f.id `
+// JoinProgress joins the files f with the playback positions p of user $1.
+const JoinProgress = `LEFT JOIN watch_progress p ON p.user_id = $1 AND p.file_id = f.id `
 
 // SelectFileAsOwner is SelectFile for the bot's tasks, which have no user.
 var SelectFileAsOwner = strings.ReplaceAll(SelectFile, "$1", "f.user_id")
 
-// selectFile is the constant of this name, but an adult's profile gets the public links of its person.
-func (v *View) selectFile() string {
+// SelectFile is the constant of this name, but an adult's profile gets the public links of its person.
+func (v *View) SelectFile() string {
 	if v.User == v.Person || v.Child != nil {
 		return SelectFile
 	}
@@ -79,7 +79,7 @@ func FileScan() func(Scanner) (teleplay.File, error) {
 		p     teleplay.Progress
 		state progress.State
 	)
-	into := []any{&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), &f.Document, (*filePosts)(&f), &f.Joined,
+	into := []any{&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), &f.Document, (*FilePosts)(&f), &f.Joined,
 		&f.Name, &f.MIME, &f.Kind, &f.Duration, &f.Width, &f.Height, sqldb.AsJSON(&f.Summary),
 		(*sqldb.Time)(&f.Created), (*sqldb.Time)(&f.Updated), (*sqldb.Time)(&f.Deleted), (*sqldb.Time)(&f.Missing),
 		&f.Placeholder, (*sqldb.NullText)(&f.ThumbETag), sqldb.AsJSON(&f.Tags), (*sqldb.Time)(&f.Taken),
@@ -212,7 +212,7 @@ func (t *Tx) filesByID(user int32, ids []int32) (map[int32]teleplay.File, error)
 func (v *View) FilesByID(t *Tx, ids []int32) (map[int32]teleplay.File, error) {
 	files := map[int32]teleplay.File{}
 	err := t.inBatches(ids, func(in string, args []any) error {
-		found, err := List(t, ScanFile, v.selectFile()+`WHERE f.id IN `+in, args...)
+		found, err := List(t, ScanFile, v.SelectFile()+`WHERE f.id IN `+in, args...)
 		for _, f := range found {
 			files[f.ID] = f
 		}

@@ -50,7 +50,7 @@ func (t *Tx) FillFolders(v *View, folders []teleplay.Folder) error {
 				f.Access, f.Shared = teleplay.AccessOwner, v.ownShared[f.ID]
 			}
 			if f.ID == 0 {
-				_, files, err := v.sharedInRoot(t)
+				_, files, err := v.SharedInRoot(t)
 				f.Total += files
 				if err != nil {
 					return err
@@ -72,7 +72,7 @@ func (t *Tx) addPreviews(v *View, tr *FolderTree, folders []*teleplay.Folder, ea
 		top[i] = tr.Folder(f.ID).NewestFolders(each)
 		all = append(all, top[i]...)
 	}
-	newest, err := t.newestIn(v, tr, union(all), each)
+	newest, err := t.newestIn(v, tr, Union(all), each)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (t *Tx) newestIn(v *View, tr *FolderTree, folders []int32, n int) (map[int3
 	newest, d := map[int32][]tree.Position{}, t.DB.Dialect
 	if v.Child != nil || len(folders) == 0 {
 		for _, id := range folders {
-			newest[id] = tr.Newest(v.Part(tr.Owner, id).area(), tree.Page{Filter: tree.All, Size: n})
+			newest[id] = tr.Newest(v.Part(tr.Owner, id).Area(), tree.Page{Filter: tree.All, Size: n})
 		}
 		return newest, nil
 	}

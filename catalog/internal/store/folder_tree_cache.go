@@ -94,7 +94,7 @@ func (t *Tx) changesFor(owner int32, old, want treeVersion) (Changes, error) {
 	if old.tree == nil {
 		return Changes{}, nil
 	}
-	return t.changesBetween(owner, old.change, want.change)
+	return t.ChangesBetween(owner, old.change, want.change)
 }
 
 // Tree returns the tree of an owner's folders as this transaction sees it, with only the numbers of their files.
@@ -110,11 +110,11 @@ func (t *Tx) Tree(owner int32) (_ *FolderTree, err error) {
 		}
 		rows := map[int32]*tree.Row{}
 		if c.Complete {
-			ids := union(c.Folders, c.places)
+			ids := Union(c.Folders, c.places)
 			for _, id := range ids {
 				rows[id] = nil
 			}
-			err = t.readTreeRows(rows, withoutIndex(isFolderOfOwner)+` AND `+t.DB.Dialect.InList("d.id", "$2"), owner, sqldb.JSONList(ids...))
+			err = t.readTreeRows(rows, WithoutIndex(isFolderOfOwner)+` AND `+t.DB.Dialect.InList("d.id", "$2"), owner, sqldb.JSONList(ids...))
 		} else {
 			old.tree, err = tree.New(owner, nil), t.readTreeRows(rows, isFolderOfOwner, owner)
 		}

@@ -20,54 +20,6 @@ func ScanFolder(s Scanner) (f teleplay.Folder, err error) {
 	return f, err
 }
 
-// Folders returns the subfolders directly in the folder with the id parent, sorted by name. If
-// parent is nil, it returns all folders that the user sees. Folders in the trash are left out.
-func (d *DB) Folders(ctx context.Context, user int32, parent *int32) (folders []teleplay.Folder, err error) {
-	err = d.Read(ctx, "list folders", func(t *Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
-		if parent == nil {
-			folders, err = t.allFolders(v)
-		} else {
-			folders, err = v.foldersIn(t, *parent)
-		}
-		if err != nil {
-			return err
-		}
-		return t.FillFolders(v, folders)
-	})
-	return folders, err
-}
-
-// allFolders returns the rows of all folders that the user sees, sorted by name.
-func (t *Tx) allFolders(v *View) ([]teleplay.Folder, error) {
-	listed, err := v.listedFolders(t)
-	if err != nil {
-		return nil, err
-	}
-	owner := v.Person
-	if !v.Owns(owner) {
-		owner = 0
-	}
-	return List(t, ScanFolder, SelectFolder+`WHERE user_id = $1 AND deleted_at IS NULL
-		OR `+t.DB.Dialect.InList("id", "$2")+` ORDER BY name_sort, id`, owner, sqldb.JSONList(listed...))
-}
-
-// foldersIn returns the rows of the folders that the user finds directly in a folder, sorted by name.
-func (v *View) foldersIn(t *Tx, parent int32) ([]teleplay.Folder, error) {
-	p, err := t.Place(v, parent)
-	if err != nil {
-		return nil, err
-	}
-	inside, err := v.subfolders(t, p.Owner, parent)
-	if err != nil {
-		return nil, err
-	}
-	return inside.read(t, folderFilter{})
-}
-
 func (d *DB) Folder(ctx context.Context, user, id int32) (f teleplay.Folder, err error) {
 	err = d.Read(ctx, "read folder", func(t *Tx) error {
 		f, err = t.Folder(user, id)

@@ -68,3 +68,6 @@ func (d *DB) outerTx(ctx context.Context) *Tx {
 	}
 	return nil
 }
+
+// InOnce reports whether ctx belongs to a call of Once, whose transaction each read and write then uses.
+func (d *DB) InOnce(ctx context.Context) bool { return d.outerTx(ctx) != nil }

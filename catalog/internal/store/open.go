@@ -1,5 +1,5 @@
 // Package store is the core of the catalog: transactions, users, files, folders, shares, the trash, progress, events,
-// search, and the grouping of files into works. These call each other inside one transaction, so they are one package. The other
+// and the grouping of files into works. These call each other inside one transaction, so they are one package. The other
 // parts build on it. The rules in the comment of package catalog apply to all of them.
 //
 // tx.go runs transactions. view.go says what a person sees, and view_child.go what a child sees. user_cache.go,

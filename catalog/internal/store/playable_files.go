@@ -22,7 +22,7 @@ func (t *Tx) EpisodesIn(v *View, folder *int32) (map[int32][]Playable, error) {
 // PlayableIn returns the playable files that meet a condition, by their works. It reads those directly in a
 // folder or, if folder is nil, all that the user sees.
 func (t *Tx) PlayableIn(v *View, folder *int32, condition string) (map[int32][]Playable, error) {
-	parts, err := t.parts(v, folder, false)
+	parts, err := t.Parts(v, folder, false)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), `+IsBook+`, f.file_type, f.last_episode,
 		coalesce(CASE WHEN f.role = 'special' THEN (SELECT e.airs_before FROM work_episodes e WHERE e.file_id = f.id) END, 0),
 		f.file_name, f.work_order, f.height, f.created_at, f.summary, `+selectState+`
-		FROM files f `+s.Index+joinProgress+s.Where+` AND `+playable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
+		FROM files f `+s.Index+JoinProgress+s.Where+` AND `+playable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
 	byWork := map[int32][]Playable{}
 	for _, f := range files {
 		if v.SeesFile(f.FileRef) {

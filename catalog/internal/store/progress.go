@@ -28,7 +28,7 @@ func (t *Tx) AnnounceProgress(user int32, action string, files []int32) error {
 	if err != nil {
 		return err
 	}
-	seen, err := v.seenOf(t, files)
+	seen, err := v.SeenOf(t, files)
 	if err != nil {
 		return err
 	}

@@ -19,7 +19,7 @@ const (
 // StreamReads are the reads that a request for the bytes of a file may need.
 type StreamReads struct {
 	Files, FilesIn RecentReads[FileKey, teleplay.File]
-	Paths          RecentReads[pathKey, paths.Entry]
+	Paths          RecentReads[PathKey, paths.Entry]
 	Links          RecentReads[string, teleplay.Link]        // by the hash of the token
 	Passwords      RecentReads[string, teleplay.AppPassword] // by the hash of the password
 	Tokens         RecentReads[string, teleplay.Session]     // by the hash of an app's token
@@ -27,6 +27,11 @@ type StreamReads struct {
 	Opened         RecentReads[OpenedKey, time.Time]
 	Unopened       RecentReads[[2]int32, bool] // by the id of a file and the number of its post
 	Whereabouts    RecentReads[struct{}, whereabouts.Map]
+}
+
+type PathKey struct {
+	User int32
+	Path string
 }
 
 type FileKey struct{ User, Folder, ID int32 }

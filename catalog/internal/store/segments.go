@@ -15,8 +15,8 @@ import (
 // Each query for files returns their segments, so no caller can forget them. A post belongs to at most one file, so
 // deleting a file never takes bytes from another one.
 
-// selectPosts is the column of SelectFile that filePosts reads. It costs nothing for a file with one post and no address.
-const selectPosts = `CASE WHEN f.segmented THEN (SELECT string_agg(s.number || ' ' || s.channel_message_id || ' ' || s.document_id || ' ' || s.size
+// SelectPosts is the column of SelectFile that FilePosts reads. It costs nothing for a file with one post and no address.
+const SelectPosts = `CASE WHEN f.segmented THEN (SELECT string_agg(s.number || ' ' || s.channel_message_id || ' ' || s.document_id || ' ' || s.size
 		|| coalesce(` + addressText + `, ' 0 0 0 0'), ',')
 		FROM segments s LEFT JOIN post_addresses a ON a.number = s.channel_message_id WHERE s.file_id = f.id)
 	WHEN f.addressed THEN (SELECT '1 ' || a.number || ' ' || a.document || ' ' || f.file_size || ` + addressText + `
@@ -24,11 +24,11 @@ const selectPosts = `CASE WHEN f.segmented THEN (SELECT string_agg(s.number || '
 
 const addressText = `' ' || a.channel || ' ' || a.message || ' ' || a.tag || ' ' || CAST(a.attached AS INTEGER)`
 
-// filePosts reads the value of selectPosts, which has the posts in any order, into a file. It must follow the
+// FilePosts reads the value of SelectPosts, which has the posts in any order, into a file. It must follow the
 // column document_id, which it corrects.
-type filePosts teleplay.File
+type FilePosts teleplay.File
 
-func (f *filePosts) Scan(v any) error {
+func (f *FilePosts) Scan(v any) error {
 	f.Segments, f.Address = nil, posts.Address{}
 	text, ok := v.(string)
 	if !ok {
@@ -48,7 +48,7 @@ func (f *filePosts) Scan(v any) error {
 		address := posts.Address{Channel: n[4], Message: int32(n[5]), Tag: uint16(n[6]), Attached: n[7] != 0}
 		segments[n[0]-1] = teleplay.Segment{Message: int32(n[1]), Document: n[2], Size: n[3], Address: address}
 	}
-	*f = filePosts(teleplay.File(*f).WithSegments(segments))
+	*f = FilePosts(teleplay.File(*f).WithSegments(segments))
 	return nil
 }
 

@@ -53,7 +53,7 @@ func (t *Tx) selectCompanionCopies() string {
 	const beside = `o.user_id = v.user_id AND coalesce(o.folder_id, 0) = coalesce(v.folder_id, 0) AND o.deleted_at IS NULL`
 	return `WITH v AS MATERIALIZED (SELECT id, user_id, folder_id, film_key, role, work_id, work_order FROM files WHERE ` + d.InList("id", "$1") + `)
 		SELECT v.id AS video, o.id AS other FROM v CROSS JOIN files o` + d.IndexedBy("files_films") + `WHERE ` + beside + ` AND o.film_key = v.film_key
-		UNION SELECT v.id, o.id FROM v CROSS JOIN files o` + d.IndexedBy("files_work") + `WHERE ` + withoutIndex(beside) + `
+		UNION SELECT v.id, o.id FROM v CROSS JOIN files o` + d.IndexedBy("files_work") + `WHERE ` + WithoutIndex(beside) + `
 			AND v.role IN ('episode', 'special') AND o.work_id = v.work_id AND o.work_order = v.work_order AND o.role = v.role`
 }
 
@@ -63,7 +63,7 @@ func (t *Tx) companionsOf(ids []int32) (found []companion, err error) {
 	const columns = `SELECT c.id, coalesce(c.folder_id, 0), c.file_name, c.file_type, c.role,
 		c.label, c.companion_of IS NULL, v.id, v.file_name, v.user_id, coalesce(v.folder_id, 0),
 		c.work_order, v.work_name, c.reads_as `
-	usable := ` AND ` + withoutIndex(`c.user_id = v.user_id AND c.deleted_at IS NULL AND c.`+IsCompanionRole)
+	usable := ` AND ` + WithoutIndex(`c.user_id = v.user_id AND c.deleted_at IS NULL AND c.`+IsCompanionRole)
 	rows, err := List(t, func(s Scanner) (r companion, err error) {
 		err = s.Scan(&r.id, &r.folder, &r.name, &r.kind, &r.role, &r.label, &r.wholeFilm, &r.video, &r.videoName, &r.videoFolder.Owner, &r.videoFolder.ID,
 			&r.order, sqldb.AsJSON(&r.videoWork), &r.readsAs)
@@ -111,7 +111,7 @@ func (t *Tx) WithSubtitleFiles(v *View, videos []int32) (map[int32]bool, error) 
 	if err != nil || len(served) == 0 {
 		return nil, err
 	}
-	seen, err := v.seenOf(t, slices.Collect(maps.Keys(served)))
+	seen, err := v.SeenOf(t, slices.Collect(maps.Keys(served)))
 	has := map[int32]bool{}
 	for _, id := range seen {
 		for _, video := range served[id] {
@@ -132,7 +132,7 @@ func (t *Tx) followingCompanions(ids []int32) (map[int32]companion, error) {
 	videos, err := List(t, ScanID, `SELECT other FROM (`+t.selectCompanionCopies()+`) pair
 		UNION SELECT o.id FROM files v CROSS JOIN files o`+d.IndexedBy("files_work")+`
 		WHERE `+d.InList("v.id", "$1")+` AND v.`+isFilmRole+` AND o.work_id = v.work_id
-		AND `+withoutIndex(`o.deleted_at IS NULL AND o.`+isFilmRole), sqldb.JSONList(ids...))
+		AND `+WithoutIndex(`o.deleted_at IS NULL AND o.`+isFilmRole), sqldb.JSONList(ids...))
 	if err != nil {
 		return nil, err
 	}

@@ -215,12 +215,12 @@ func (t *Tx) Rows(query string, args ...any) (*sql.Rows, error) {
 
 // List runs an SQL query and returns all of its rows. The function scan converts each row.
 func List[T any](t *Tx, scan func(Scanner) (T, error), query string, args ...any) ([]T, error) {
-	return listSized(t, 0, scan, query, args...)
+	return ListSized(t, 0, scan, query, args...)
 }
 
-// listSized does what List does for a query that returns about n rows. It allocates the memory for
+// ListSized does what List does for a query that returns about n rows. It allocates the memory for
 // n rows at once.
-func listSized[T any](t *Tx, n int, scan func(Scanner) (T, error), query string, args ...any) ([]T, error) {
+func ListSized[T any](t *Tx, n int, scan func(Scanner) (T, error), query string, args ...any) ([]T, error) {
 	rows, err := t.Rows(query, args...)
 	if err != nil {
 		return nil, err

@@ -10,14 +10,13 @@ import (
 // the search index, the works and the keeps. The user's events show whether the data is out of date.
 type userCache struct {
 	lastUsed time.Time // when the cached data was last used; guarded by DB.mu
-	Index    searchIndex
-	ofParts  sync.Map // see Cached
+	ofParts  sync.Map  // see Cached
 }
 
 // Cached returns what a part of the catalog caches about a user. There is one value of each type T. It begins as the
 // zero value, and is dropped with the user's other cached data.
 func Cached[T any](d *DB, user int32) *T {
-	values, key := &d.CacheOf(user).ofParts, reflect.TypeFor[T]()
+	values, key := &d.cacheOf(user).ofParts, reflect.TypeFor[T]()
 	value, found := values.Load(key)
 	if !found {
 		value, _ = values.LoadOrStore(key, new(T))
@@ -25,7 +24,7 @@ func Cached[T any](d *DB, user int32) *T {
 	return value.(*T)
 }
 
-func (d *DB) CacheOf(user int32) *userCache {
+func (d *DB) cacheOf(user int32) *userCache {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	c := d.userCaches[user]

@@ -185,15 +185,15 @@ func (v *View) SeenFiles(t *Tx, files []teleplay.File) ([]teleplay.File, error) 
 	if v.Child == nil {
 		return slices.DeleteFunc(files, func(f teleplay.File) bool { return !v.Sees(f) }), nil
 	}
-	seen, err := v.seenOf(t, idsWhere(files, func(teleplay.File) bool { return true }))
+	seen, err := v.SeenOf(t, idsWhere(files, func(teleplay.File) bool { return true }))
 	return slices.DeleteFunc(files, func(f teleplay.File) bool { _, ok := slices.BinarySearch(seen, f.ID); return !ok }), err
 }
 
 // SeesAny reports whether the user may see a work with these playable files.
 func (v *View) SeesAny(files []FileRef) bool { return slices.ContainsFunc(files, v.SeesFile) }
 
-// seenOf returns the ids of those of the files that the user sees, in ascending order.
-func (v *View) seenOf(t *Tx, ids []int32) (seen []int32, err error) {
+// SeenOf returns the ids of those of the files that the user sees, in ascending order.
+func (v *View) SeenOf(t *Tx, ids []int32) (seen []int32, err error) {
 	files, err := List(t, ScanFileRef, v.SelectRefs()+`WHERE `+t.DB.Dialect.InList("id", "$1")+` AND deleted_at IS NULL ORDER BY id`, sqldb.JSONList(ids...))
 	for _, f := range files {
 		if v.SeesFile(f) {
@@ -231,36 +231,36 @@ func (v *View) Tops() (ids []int32) {
 // Part is a set of folders that have the same owner. Each query for files reads one part, because the
 // indexes of the database begin with the owner.
 type Part struct {
-	Owner   int32
-	folders []int32 // nil = those of tops, or else all folders of the owner with the root folder
-	tops    []int32 // the part has these folders, and all below them in tree
-	tree    *FolderTree
-	child   *child // nil = the user sees all files in these folders
-	whole   bool   // the part has all that the user sees of the owner
+	Owner  int32
+	Listed []int32 // nil = those of Tops, or else all folders of the owner with the root folder
+	Tops   []int32 // the part has these folders, and all below them in Tree
+	Tree   *FolderTree
+	Child  *child // nil = the user sees all files in these folders
+	Whole  bool   // the part has all that the user sees of the owner
 }
 
 // Folders returns the folders of a part; nil = all folders of the owner, with the root folder.
 func (p Part) Folders() []int32 {
-	if p.tops != nil {
-		return p.tree.Subtree(p.tops...)
+	if p.Tops != nil {
+		return p.Tree.Subtree(p.Tops...)
 	}
-	return p.folders
+	return p.Listed
 }
 
-// area returns where the part is in View.FileTree.
-func (p Part) area() tree.Area {
+// Area returns where the part is in View.FileTree.
+func (p Part) Area() tree.Area {
 	switch {
-	case p.folders != nil:
-		return tree.Area{Tops: p.folders, Flat: true}
-	case p.tops == nil, p.whole && p.child != nil:
+	case p.Listed != nil:
+		return tree.Area{Tops: p.Listed, Flat: true}
+	case p.Tops == nil, p.Whole && p.Child != nil:
 		return tree.Area{Tops: []int32{0}}
 	}
-	return tree.Area{Tops: p.tops}
+	return tree.Area{Tops: p.Tops}
 }
 
 // Part returns the part that consists of some folders of one owner, which the user sees.
 func (v *View) Part(owner int32, folders ...int32) Part {
-	return Part{Owner: owner, folders: folders, child: v.Child}
+	return Part{Owner: owner, Listed: folders, Child: v.Child}
 }
 
 // AllParts returns everything that the user sees.
@@ -269,20 +269,20 @@ func (v *View) AllParts() []Part { return append([]Part{v.Part(v.Person)}, v.sha
 // sharedParts returns all folders of other users that the person sees, with one part for each owner.
 func (v *View) sharedParts() (parts []Part) {
 	for _, owner := range slices.Sorted(maps.Keys(v.Trees)) {
-		if tops := v.topsOf(owner); len(tops) > 0 {
-			parts = append(parts, Part{Owner: owner, tops: tops, tree: v.Trees[owner], child: v.Child, whole: true})
+		if tops := v.TopsOf(owner); len(tops) > 0 {
+			parts = append(parts, Part{Owner: owner, Tops: tops, Tree: v.Trees[owner], Child: v.Child, Whole: true})
 		}
 	}
 	return parts
 }
 
-func (v *View) topsOf(owner int32) []int32 {
+func (v *View) TopsOf(owner int32) []int32 {
 	return slices.DeleteFunc(v.Tops(), func(id int32) bool { return v.shares[id].Owner != owner })
 }
 
-// parts returns the parts that consist of a folder and, if recursive is true, all folders below it.
+// Parts returns the parts that consist of a folder and, if recursive is true, all folders below it.
 // If folder is nil, they consist of everything that the user sees.
-func (t *Tx) parts(v *View, folder *int32, recursive bool) ([]Part, error) {
+func (t *Tx) Parts(v *View, folder *int32, recursive bool) ([]Part, error) {
 	if folder == nil || *folder == 0 && recursive {
 		return v.AllParts(), nil
 	}
@@ -294,7 +294,7 @@ func (t *Tx) parts(v *View, folder *int32, recursive bool) ([]Part, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []Part{{Owner: p.Owner, tops: []int32{*folder}, tree: tr, child: v.Child}}, nil
+	return []Part{{Owner: p.Owner, Tops: []int32{*folder}, Tree: tr, Child: v.Child}}, nil
 }
 
 // Place returns how the user sees a folder; 0 is the user's root folder. It fails with ErrNotFound if
@@ -354,7 +354,7 @@ func (t *Tx) VisibleFiles(user int32, ids []int32) ([]teleplay.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	files, err := List(t, FileScan(), v.selectFile()+`WHERE f.deleted_at IS NULL AND `+t.DB.Dialect.InList("f.id", "$2")+`
+	files, err := List(t, FileScan(), v.SelectFile()+`WHERE f.deleted_at IS NULL AND `+t.DB.Dialect.InList("f.id", "$2")+`
 		ORDER BY coalesce(f.series, ''), f.episode, f.name_sort, f.id`, user, sqldb.JSONList(ids...))
 	if err != nil {
 		return nil, err

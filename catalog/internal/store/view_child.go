@@ -13,7 +13,7 @@ import (
 
 // child has what narrows the view of a child's profile.
 type child struct {
-	chosen    []int32 // the chosen folders that the person sees, without those inside another one
+	Chosen    []int32 // the chosen folders that the person sees, without those inside another one
 	maxAge    *int
 	lookups   bool                  // a provider may be asked about works
 	lookedUp  []int32               // the folders in and below which their owners allow that
@@ -51,20 +51,20 @@ func newChild(t *Tx, v *View, p teleplay.Profile) (*child, error) {
 	c.trees[v.Person] = own
 	for _, id := range slices.Sorted(maps.Keys(treeOf)) {
 		if !slices.ContainsFunc(treeOf[id].ParentsOf(id), func(above int32) bool { return treeOf[above] != nil }) {
-			c.chosen = append(c.chosen, id)
+			c.Chosen = append(c.Chosen, id)
 		}
 	}
 	if p.MaxAge != nil {
 		err = c.readLookups(t)
 	}
-	c.condition = c.childCondition(isWithin("f.folder_id", c.chosen), isWithin)
+	c.condition = c.childCondition(isWithin("f.folder_id", c.Chosen), isWithin)
 	return c, err
 }
 
 // conditionFor returns childCondition for the files of a part. All files of a single folder have the same folders above them.
 func (c *child) conditionFor(p Part) string {
-	if tr := c.trees[p.Owner]; tr != nil && len(p.folders) == 1 {
-		return c.childCondition(fmt.Sprint(tr.IsWithin(p.folders[0], c.chosen)), isWithin)
+	if tr := c.trees[p.Owner]; tr != nil && len(p.Listed) == 1 {
+		return c.childCondition(fmt.Sprint(tr.IsWithin(p.Listed[0], c.Chosen)), isWithin)
 	}
 	return c.condition
 }
@@ -75,7 +75,7 @@ func (v *View) Forbids() string {
 	if v.Child == nil {
 		return `false`
 	}
-	unchecked := `f.unapproved OR f.was_attached AND f.age_inherited AND NOT ` + isWithin("f.folder_id", v.Child.chosen)
+	unchecked := `f.unapproved OR f.was_attached AND f.age_inherited AND NOT ` + isWithin("f.folder_id", v.Child.Chosen)
 	if v.Child.maxAge == nil {
 		return `(` + unchecked + `)`
 	}
@@ -111,7 +111,7 @@ func (v *View) hideEvents(t *Tx, events []teleplay.Event) (complete bool, err er
 		ids = append(ids, e.ID)
 	}
 	seen := map[string][]int32{}
-	if seen["file"], err = v.seenOf(t, ids); err != nil {
+	if seen["file"], err = v.SeenOf(t, ids); err != nil {
 		return false, err
 	}
 	seen["progress"] = seen["file"]

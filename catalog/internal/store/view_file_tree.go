@@ -29,7 +29,7 @@ func (v *View) FileTree(t *Tx, owner int32) (_ *FolderTree, err error) {
 	}
 	if c := v.Child; c != nil {
 		ofOwner, _ := Cached[childTrees](t.DB, v.User).LoadOrStore(owner, &treeCache{})
-		u.shape = &tree.Limits{Chosen: c.chosen, Shared: v.topsOf(owner)}
+		u.shape = &tree.Limits{Chosen: c.Chosen, Shared: v.TopsOf(owner)}
 		cache, u.limits = ofOwner.(*treeCache), fmt.Sprint(u.shape, c.condition)
 		if c.maxAge != nil {
 			if err := t.Row(selectLastWorkChange, owner).Scan(&u.workChange); err != nil {
@@ -72,7 +72,7 @@ func (u *fileTreeUpdate) run(old treeVersion) (_ treeVersion, err error) {
 		return treeVersion{}, err
 	}
 	rows := map[int32]*tree.Row{}
-	for _, id := range union(c.Folders, c.places, slices.Collect(maps.Keys(u.files))) {
+	for _, id := range Union(c.Folders, c.places, slices.Collect(maps.Keys(u.files))) {
 		rows[id] = nil
 		if f := u.folders.Folder(id); f != nil {
 			rows[id] = new(f.Row)
@@ -88,7 +88,7 @@ func (u *fileTreeUpdate) run(old treeVersion) (_ treeVersion, err error) {
 func (u *fileTreeUpdate) affectedFiles(old treeVersion, c Changes) ([]int32, error) {
 	files, works, d := c.Files, c.works, u.t.DB.Dialect
 	add := func(index, where string, ids []int32) error {
-		for some := range slices.Chunk(union(ids), BatchSize) {
+		for some := range slices.Chunk(Union(ids), BatchSize) {
 			found, err := List(u.t, func(s Scanner) (id int32, err error) {
 				works = append(works, 0)
 				err = s.Scan(&id, (*sqldb.NullID)(&works[len(works)-1]))
@@ -104,7 +104,7 @@ func (u *fileTreeUpdate) affectedFiles(old treeVersion, c Changes) ([]int32, err
 	}
 	moved := u.folders.Subtree(u.folders.MovedFolders(old.folders)...)
 	if err := add("files_folder", `user_id = $1 AND `+d.InList("folder_id", "$2"), moved); err != nil || u.view.Child.maxAge == nil {
-		return union(files), err
+		return Union(files), err
 	}
 	changed, err := List(u.t, ScanID, `SELECT work_id FROM work_changes WHERE user_id = $1 AND number > $2 AND number <= $3`,
 		u.owner, old.workChange, u.workChange)
@@ -114,11 +114,11 @@ func (u *fileTreeUpdate) affectedFiles(old treeVersion, c Changes) ([]int32, err
 	if err == nil {
 		err = add("files_companions", `user_id + 0 = $1 AND `+d.InList("companion_of", "$2"), files)
 	}
-	return union(files), err
+	return Union(files), err
 }
 
 func (u *fileTreeUpdate) readSome(ids []int32) error {
-	where := withoutIndex(`f.user_id = $1 AND f.deleted_at IS NULL`) + ` AND ` + u.t.DB.Dialect.InList("f.id", "$2")
+	where := WithoutIndex(`f.user_id = $1 AND f.deleted_at IS NULL`) + ` AND ` + u.t.DB.Dialect.InList("f.id", "$2")
 	for some := range slices.Chunk(ids, BatchSize) {
 		if _, err := u.read(u.view.forChild(), where, sqldb.JSONList(some...)); err != nil {
 			return err
@@ -131,9 +131,9 @@ func (u *fileTreeUpdate) readAll() error {
 	forChild := `false`
 	if c := u.view.Child; c != nil { // for so many files, lists of the folders are faster than isWithin
 		listed := func(column string, tops []int32) string { return isAmong(column, u.folders.Subtree(tops...)) }
-		forChild = c.childCondition(listed("f.folder_id", c.chosen), listed)
+		forChild = c.childCondition(listed("f.folder_id", c.Chosen), listed)
 	}
-	where := `f.user_id = $1 AND f.id > $2 AND ` + withoutIndex(`f.deleted_at IS NULL`) + ` ORDER BY f.id` + Limit(0, treeFilesPerQuery)
+	where := `f.user_id = $1 AND f.id > $2 AND ` + WithoutIndex(`f.deleted_at IS NULL`) + ` ORDER BY f.id` + Limit(0, treeFilesPerQuery)
 	for after := int32(0); ; {
 		ids, err := u.read(forChild, where, after)
 		if err != nil || len(ids) < treeFilesPerQuery {

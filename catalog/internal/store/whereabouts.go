@@ -55,7 +55,7 @@ func (t *Tx) LastingWhereabouts() (whereabouts.Map, error) {
 func (t *Tx) WhereAre(m whereabouts.Map, ids []int32) (map[int32]whereabouts.Answer, error) {
 	query, list := SelectBareFile+`WHERE `+t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(ids...)
 	if m.IsCalm() {
-		query += ` AND ` + withoutIndex(`f.missing_at IS NOT NULL`)
+		query += ` AND ` + WithoutIndex(`f.missing_at IS NOT NULL`)
 	}
 	files, err := List(t, ScanBareFile, query, list)
 	if err != nil {

@@ -57,8 +57,8 @@ func (a FileAges) Bring(files []int32) error {
 	}
 	_, err := a.t.Exec(`UPDATE works AS w SET min_age = brought.age FROM (SELECT f.work_id, max(f.min_age) AS age FROM files f
 		WHERE `+a.t.DB.Dialect.InList("f.id", "$1")+` AND f.min_age IS NOT NULL
-		AND `+withoutIndex(`f.deleted_at IS NULL`)+` AND f.role NOT IN ('subtitle', 'artwork', 'nfo', 'sound') GROUP BY 1) brought
-		WHERE w.id = brought.work_id AND `+withoutIndex(`w.min_age IS NULL`), sqldb.JSONList(files...))
+		AND `+WithoutIndex(`f.deleted_at IS NULL`)+` AND f.role NOT IN ('subtitle', 'artwork', 'nfo', 'sound') GROUP BY 1) brought
+		WHERE w.id = brought.work_id AND `+WithoutIndex(`w.min_age IS NULL`), sqldb.JSONList(files...))
 	return err
 }
 

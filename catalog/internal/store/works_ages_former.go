@@ -15,7 +15,7 @@ func (t *Tx) withAgeKeys() string {
 	return `WITH named (work_id, key, year, min_age) AS (
 		SELECT w.id, k.key, w.name_year, w.min_age FROM works w CROSS JOIN work_keys k WHERE k.work_id = w.id AND ` + listed + `
 		UNION ALL SELECT w.id, substr(w.user_id || ' ' || w.name || ' / ' || w.artist, 1, 200), w.name_year, w.min_age FROM works w
-		WHERE ` + withoutIndex(`w.kind = 'album' AND w.name <> ''`) + ` AND ` + listed + `) `
+		WHERE ` + WithoutIndex(`w.kind = 'album' AND w.name <> ''`) + ` AND ` + listed + `) `
 }
 
 // fitsName is an SQL condition: the former age o counts for the row n of named. In doubt it does.
@@ -45,11 +45,11 @@ func (a FileAges) Remember(files []int32) error {
 		WHERE number = gone.post AND former_age IS DISTINCT FROM gone.min_age`, list); err != nil {
 		return err
 	}
-	works, err := List(a.t, ScanID, `SELECT f.work_id FROM files f WHERE `+listed+` AND `+withoutIndex(`f.work_id IS NOT NULL AND f.min_age IS NOT NULL`), list)
+	works, err := List(a.t, ScanID, `SELECT f.work_id FROM files f WHERE `+listed+` AND `+WithoutIndex(`f.work_id IS NOT NULL AND f.min_age IS NOT NULL`), list)
 	if err != nil {
 		return err
 	}
-	return a.remember(union(works), files)
+	return a.remember(Union(works), files)
 }
 
 // recall gives former ages to works that have got new names, and to episodes that have got new places. The caller settles their files.

@@ -91,7 +91,7 @@ func (t *Tx) filesOfUnit(u unit) ([]storedFile, error) {
 		}
 	}
 	d := t.DB.Dialect
-	return listSized(t, u.files, u.scanFile, selectStoredFile+d.IndexedBy("files_shelf")+`
+	return ListSized(t, u.files, u.scanFile, selectStoredFile+d.IndexedBy("files_shelf")+`
 		WHERE f.user_id = $1 AND f.deleted_at IS NULL AND `+d.InList("coalesce(f.folder_id, 0)", "$2"), u.top.Owner, sqldb.JSONList(u.folders()...))
 }
 
@@ -238,7 +238,7 @@ func (t *Tx) UpdateGroupedFiles(owner int32, rows [][]any, set, condition string
 		d := t.DB.Dialect
 		listed := d.InList("CAST(f.id AS INTEGER)", "$3")
 		if _, err := t.Exec(`UPDATE files AS f SET `+set+` FROM `+d.JSONRows("$2")+` WHERE f.id = CAST(j.value ->> 0 AS INTEGER)
-			AND `+listed+` AND `+withoutIndex(`f.user_id = $1`+condition), owner, string(text), sqldb.AsJSON(&ids)); err != nil {
+			AND `+listed+` AND `+WithoutIndex(`f.user_id = $1`+condition), owner, string(text), sqldb.AsJSON(&ids)); err != nil {
 			return err
 		}
 		t.ResetTimeout()

@@ -25,7 +25,7 @@ func (t *Tx) changesOf(u unit) (s works.Summary, changed []int32, err error) {
 	if err != nil || len(u.paths) == 1 {
 		return s, changed, err
 	}
-	below, err := List(t, ScanID, `SELECT id FROM files`+t.DB.Dialect.IndexedBy("files_folder")+`WHERE user_id = $1 AND `+withoutIndex(`deleted_at IS NULL`)+`
+	below, err := List(t, ScanID, `SELECT id FROM files`+t.DB.Dialect.IndexedBy("files_folder")+`WHERE user_id = $1 AND `+WithoutIndex(`deleted_at IS NULL`)+`
 		AND `+t.DB.Dialect.InList("folder_id", "$2"), u.top.Owner, sqldb.JSONList(u.subfolders()...))
 	return s, append(changed, below...), err
 }

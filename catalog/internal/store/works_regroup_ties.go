@@ -44,7 +44,7 @@ func (r *unitReader) Files(ids []int32) ([]works.File, error) {
 	files, err := readBatches(r, ids, func(t *Tx, list string) ([]storedFile, error) {
 		in := t.DB.Dialect.InList
 		return List(t, r.scanFile, selectStoredFile+` WHERE `+in("f.id", "$3")+`
-			AND `+withoutIndex(`f.user_id = $1 AND f.deleted_at IS NULL AND `+in("coalesce(f.folder_id, 0)", "$2")),
+			AND `+WithoutIndex(`f.user_id = $1 AND f.deleted_at IS NULL AND `+in("coalesce(f.folder_id, 0)", "$2")),
 			r.top.Owner, sqldb.JSONList(r.folders()...), list)
 	})
 	r.stored = append(r.stored, files...)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -177,7 +178,7 @@ func (r *itemReader) searchFiles(types items.Type, offer func(*fileItem) bool) e
 // search fills r.found with all kinds of files that the query takes. For contents, see SearchAll.
 func (r *itemReader) search(forgiving, withContents bool) (contents []int32, err error) {
 	kinds := slices.DeleteFunc(slices.Collect(maps.Keys(typesOfKinds)), func(kind teleplay.FileKind) bool { return !r.query.Types.Has(typesOfKinds[kind]) })
-	hits, contents, err := r.t.SearchAll(r.view, r.source.Search, forgiving, withContents, kinds...)
+	hits, contents, err := browse.SearchAll(r.t, r.view, r.source.Search, forgiving, withContents, kinds...)
 	files := map[teleplay.FileKind][]*fileItem{}
 	for i := 0; i < len(kinds) && err == nil; i++ {
 		files[kinds[i]], err = r.itemsOfHits(hits[kinds[i]])
@@ -187,7 +188,7 @@ func (r *itemReader) search(forgiving, withContents bool) (contents []int32, err
 }
 
 // itemsOfHits does what fileItems does. One letter finds most files, and a list is several times faster for them than a map.
-func (r *itemReader) itemsOfHits(hits []store.Hit) ([]*fileItem, error) {
+func (r *itemReader) itemsOfHits(hits []browse.Hit) ([]*fileItem, error) {
 	n, all, unread := r.index, make([]*fileItem, 0, len(hits)), []int32(nil)
 	for _, hit := range hits {
 		for int(hit.Place) >= len(n.byPlace) {
@@ -230,7 +231,7 @@ func (r *itemReader) photosOf(owner int32) ([]*fileItem, error) {
 	if files, known := r.index.sets[set]; known {
 		return files, nil
 	}
-	ids, err := store.List(r.t, store.ScanID, `SELECT f.id FROM files f WHERE f.user_id = $1 AND f.deleted_at IS NULL AND `+store.IsPhoto, owner)
+	ids, err := store.List(r.t, store.ScanID, `SELECT f.id FROM files f WHERE f.user_id = $1 AND f.deleted_at IS NULL AND `+browse.IsPhoto, owner)
 	if err != nil {
 		return nil, err
 	}

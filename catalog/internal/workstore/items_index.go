@@ -21,7 +21,7 @@ type itemIndex struct {
 	works   map[int32]*workItems
 	folders map[int32]*items.Entry
 	files   map[int32]*fileItem     // nil = the user does not see the file
-	byPlace []*fileItem             // the file that a search has found last at each store.Hit.Place
+	byPlace []*fileItem             // the file that a search has found last at each browse.Hit.Place
 	sets    map[fileSet][]*fileItem // each is complete, and in no order
 
 	workFeatures map[int32]workFeatures

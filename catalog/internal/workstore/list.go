@@ -13,6 +13,7 @@ import (
 	"sort"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -74,7 +75,7 @@ func startOf(q works.Query) (c workCursor, err error) {
 	}
 	b, err := base64.RawURLEncoding.DecodeString(q.Cursor)
 	if err != nil || json.Unmarshal(b, &c) != nil || workOrders[c.Sort] == nil || c.ID < 1 || q.OnePerArtist && c.Sort != "artist" {
-		return c, store.ErrBadCursor
+		return c, browse.ErrBadCursor
 	}
 	return c, nil
 }
@@ -88,8 +89,8 @@ func scanListedWork(s store.Scanner) (w works.Work, err error) {
 
 // List returns the page that q selects from the works that the user sees.
 func (l Lists) List(ctx context.Context, user int32, q works.Query) (page works.Page, err error) {
-	if q.Limit = cmp.Or(q.Limit, defaultWorksPage); q.Limit < 1 || q.Limit > store.MaxPageSize {
-		return page, teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("A page can have from 1 to %d works.", store.MaxPageSize))
+	if q.Limit = cmp.Or(q.Limit, defaultWorksPage); q.Limit < 1 || q.Limit > browse.MaxPageSize {
+		return page, teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("A page can have from 1 to %d works.", browse.MaxPageSize))
 	}
 	from, err := startOf(q)
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
@@ -94,7 +95,7 @@ func (r workReader) onlyWorks(folders []teleplay.Folder) (map[int32]int32, error
 			workOf[listedAs[folder]] = work
 			return folder, err
 		}, `SELECT DISTINCT f.folder_id, f.work_id FROM files f`+r.t.DB.Dialect.IndexedBy("files_folder")+s.Where+`
-			AND (`+store.IsPlayable+` OR `+store.IsPhoto+`)`, s.Args...)
+			AND (`+store.IsPlayable+` OR `+browse.IsPhoto+`)`, s.Args...)
 		if err != nil {
 			return nil, err
 		}

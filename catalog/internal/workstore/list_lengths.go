@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 )
 
 // fileLengths sums up the known lengths of some files, in seconds.
@@ -18,7 +18,7 @@ func (r workReader) asSeen(all []*indexedWork, order string) (list []*indexedWor
 	if order != "length" {
 		return all, nil
 	}
-	for some := range slices.Chunk(all, store.MaxPageSize) {
+	for some := range slices.Chunk(all, browse.MaxPageSize) {
 		lengths, err := r.seenLengths(some)
 		if err != nil {
 			return nil, err

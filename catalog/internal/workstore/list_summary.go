@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -46,7 +47,7 @@ func (r workReader) summarize(rows []works.Work) ([]works.Work, error) {
 // summariesByID does what summarize does, for any number of works.
 func (r workReader) summariesByID(rows []works.Work) (map[int32]works.Work, error) {
 	all := map[int32]works.Work{}
-	for some := range slices.Chunk(rows, store.MaxPageSize) {
+	for some := range slices.Chunk(rows, browse.MaxPageSize) {
 		summarized, err := r.summarize(some)
 		if err != nil {
 			return nil, err

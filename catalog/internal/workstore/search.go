@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -25,7 +26,7 @@ const selectWorkTitles = `w.title, w.name, coalesce(d.original_title, ''), w.art
 // readWithIndex is read for functions that search.
 func (l Lists) readWithIndex(ctx context.Context, what string, user int32, f func(workReader) error) error {
 	l.DB.CatchUp(ctx)
-	return l.DB.ReadWithIndex(ctx, what, user, func(t *store.Tx) error {
+	return browse.ReadWithIndex(ctx, l.DB, what, user, func(t *store.Tx) error {
 		v, err := t.View(user)
 		if err != nil {
 			return err
@@ -71,7 +72,7 @@ func (r *workReader) searchMatcher(search string, forgiving bool) (func(*indexed
 	if search == "" {
 		return func(*indexedWork) bool { return true }, nil
 	}
-	files, err := r.t.SearchContents(r.view, search, forgiving)
+	files, err := browse.SearchContents(r.t, r.view, search, forgiving)
 	if err != nil {
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
 // searchFolders has the folders of a search index, also some that were deleted since. Each keeps its entry, because
@@ -42,8 +43,8 @@ func (x *searchFolders) entry(id int32) int32 {
 }
 
 // read adds or updates the folders that a condition selects, and returns their ids.
-func (x *searchFolders) read(t *Tx, where string, args ...any) ([]int32, error) {
-	return List(t, func(s Scanner) (id int32, err error) {
+func (x *searchFolders) read(t *store.Tx, where string, args ...any) ([]int32, error) {
+	return store.List(t, func(s store.Scanner) (id int32, err error) {
 		var parent int32
 		var name, sortKey string
 		if err := s.Scan(&id, &parent, &name, &sortKey); err != nil {

@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
@@ -96,7 +97,7 @@ func parseCursor(s string) (c cursor, err error) {
 }
 
 // Files returns the page that q selects from the files that the user sees.
-func (d *DB) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l teleplay.FileList, err error) {
+func (b Browser) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l teleplay.FileList, err error) {
 	q.Sort = cmp.Or(q.Sort, "created_at")
 	q.Page, q.PerPage = cmp.Or(q.Page, 1), cmp.Or(q.PerPage, defaultPageSize)
 	var from *cursor
@@ -117,35 +118,35 @@ func (d *DB) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l tel
 		return l, teleplay.Fail(teleplay.ErrInvalid, "", "This page does not exist. The first page has the number 1.")
 	case q.PerPage < 1 || q.PerPage > MaxPageSize:
 		return l, teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("A page can have from 1 to %d files.", MaxPageSize))
-	case len(q.Search) > MaxName:
+	case len(q.Search) > store.MaxName:
 		return l, teleplay.Fail(teleplay.ErrInvalid, "", "This search text is too long. Search for a part of the name.")
 	}
-	d.CatchUp(ctx)
-	read := func(t *Tx) error {
-		l, err = t.files(user, q, from)
+	b.DB.CatchUp(ctx)
+	read := func(t *store.Tx) error {
+		l, err = listFiles(t, user, q, from)
 		return err
 	}
 	if q.Search != "" {
-		err = d.ReadWithIndex(ctx, "list files", user, read)
+		err = ReadWithIndex(ctx, b.DB, "list files", user, read)
 	} else {
-		err = d.Read(ctx, "list files", read)
+		err = b.DB.Read(ctx, "list files", read)
 	}
 	return l, err
 }
 
-func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.FileList, err error) {
+func listFiles(t *store.Tx, user int32, q teleplay.FileQuery, from *cursor) (l teleplay.FileList, err error) {
 	l.Page, l.PerPage = q.Page, q.PerPage
 	v, err := t.View(user)
 	if err != nil {
 		return l, err
 	}
-	parts, err := t.parts(v, q.Folder, q.Recursive)
+	parts, err := t.Parts(v, q.Folder, q.Recursive)
 	if err != nil {
 		return l, err
 	}
 	// The query reads one file more than fits on the page. If it finds this file, another page
 	// follows.
-	r := FileRequest{FileQuery: q, View: v, from: from, skip: (q.Page - 1) * q.PerPage, take: q.PerPage + 1}
+	r := fileRequest{FileQuery: q, View: v, from: from, skip: (q.Page - 1) * q.PerPage, take: q.PerPage + 1}
 	if q.IDsOnly {
 		r.from, r.skip, r.take = nil, 0, maxIDs
 	} else if from != nil {
@@ -159,29 +160,29 @@ func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 		q.Watched = nil // only a search needs the ids of all finished files
 	}
 	r.roles = roleCondition(q)
-	if r.IDs, err = t.idFilter(v, q); err != nil {
+	if r.IDs, err = readIDFilter(t, v, q); err != nil {
 		return l, err
 	}
 	// The ids then stand for the long lists of shared folders, and for the condition of a child.
 	if everything := q.Folder == nil || *q.Folder == 0 && q.Recursive; everything && (len(parts) > 1 || v.Child != nil) && r.IDs.restricted && q.Search == "" {
-		if r.IDs.only, err = v.seenOf(t, r.IDs.only); err != nil {
+		if r.IDs.only, err = v.SeenOf(t, r.IDs.only); err != nil {
 			return l, err
 		}
 		for i := range parts {
-			parts[i] = Part{Owner: parts[i].Owner}
+			parts[i] = store.Part{Owner: parts[i].Owner}
 		}
 	}
-	var s Selection
+	var s store.Selection
 	if len(parts) == 1 && q.Search == "" && !r.usesTree(parts[0]) {
-		s = t.matching(r, parts[0], false)
-		l.Total, err = t.countFiles(r, parts[0])
+		s = matching(t, r, parts[0], false)
+		l.Total, err = countFiles(t, r, parts[0])
 	} else {
 		var ids []int32
-		ids, l.Total, err = t.candidates(r, parts)
+		ids, l.Total, err = candidates(t, r, parts)
 		if r.Forgiving = err == nil && l.Total == 0 && fulltext.MayHaveTypo(q.Search); r.Forgiving {
-			ids, l.Total, err = t.candidates(r, parts)
+			ids, l.Total, err = candidates(t, r, parts)
 		}
-		s = Selection{Where: `WHERE f.deleted_at IS NULL`, Args: []any{user}, ByID: true}.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...))
+		s = store.Selection{Where: `WHERE f.deleted_at IS NULL`, Args: []any{user}, ByID: true}.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...))
 		if len(parts) == 1 {
 			r.skip = 0
 		}
@@ -189,14 +190,14 @@ func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 	if err != nil {
 		return l, err
 	}
-	ids, args := t.selectIDs(r, s)
+	ids, args := selectIDs(t, r, s)
 	if q.IDsOnly {
-		l.IDs, err = List(t, ScanID, ids, args...)
+		l.IDs, err = store.List(t, store.ScanID, ids, args...)
 		return l, err
 	}
 	// The inner query finds the ids of the files on this page. The outer query reads the other columns
 	// only for these files.
-	l.Files, err = List(t, ScanFile, v.selectFile()+`WHERE f.id IN (`+ids+`)`+t.orderBy(q), args...)
+	l.Files, err = store.List(t, store.ScanFile, v.SelectFile()+`WHERE f.id IN (`+ids+`)`+orderBy(t, q), args...)
 	if err == nil && len(l.Files) > q.PerPage {
 		l.Files = l.Files[:q.PerPage]
 		l.NextCursor = cursorOf(l.Files[q.PerPage-1], q).String()
@@ -207,7 +208,7 @@ func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 // candidates returns the ids of the files that can be on the page, and the number of matching files on
 // all pages. For a single part, these are the files of the page. For several parts, they are the files
 // of each part up to the end of the page, which the caller must merge.
-func (t *Tx) candidates(r FileRequest, parts []Part) (ids []int32, total int, err error) {
+func candidates(t *store.Tx, r fileRequest, parts []store.Part) (ids []int32, total int, err error) {
 	if len(parts) > 1 {
 		r.skip, r.take = 0, r.skip+r.take
 	}
@@ -215,13 +216,13 @@ func (t *Tx) candidates(r FileRequest, parts []Part) (ids []int32, total int, er
 		var found []int32
 		var n int
 		if r.Search != "" {
-			found, n, err = t.search(r, p)
-		} else if n, err = t.countFiles(r, p); err != nil {
+			found, n, err = searchPart(t, r, p)
+		} else if n, err = countFiles(t, r, p); err != nil {
 			return nil, 0, err
 		} else if r.usesTree(p) {
-			found, err = t.newestFiles(r, p)
+			found, err = newestFiles(t, r, p)
 		} else {
-			found, err = t.listIDs(r, t.matching(r, p, false))
+			found, err = listIDs(t, r, matching(t, r, p, false))
 		}
 		if err != nil {
 			return nil, 0, err
@@ -233,45 +234,45 @@ func (t *Tx) candidates(r FileRequest, parts []Part) (ids []int32, total int, er
 
 // countFiles returns how many files of a part match a request without a search. It reads stored counts
 // where that is possible, because counting the rows of a large library takes long.
-func (t *Tx) countFiles(r FileRequest, p Part) (n int, err error) {
+func countFiles(t *store.Tx, r fileRequest, p store.Part) (n int, err error) {
 	if r.WithoutTotal {
 		return 0, nil
 	}
 	if !r.IDs.restricted && r.unwatched {
 		r.unwatched = false
-		if n, err = t.countFiles(r, p); err != nil {
+		if n, err = countFiles(t, r, p); err != nil {
 			return 0, err
 		}
-		s, finished := t.matching(r, p, true), 0
+		s, finished := matching(t, r, p, true), 0
 		err = t.Row(`SELECT count(*) FROM watch_progress p CROSS JOIN files f `+s.Where+`
 			AND p.user_id = $1 AND p.file_id = f.id AND p.completed`, s.Args...).Scan(&finished)
 		return n - finished, err
 	}
 	if !r.IDs.restricted && len(r.IDs.except) > 0 {
 		excepted := r
-		r.IDs, excepted.IDs = IDFilter{}, IDFilter{restricted: true, only: r.IDs.except}
-		if n, err = t.countFiles(r, p); err != nil {
+		r.IDs, excepted.IDs = idFilter{}, idFilter{restricted: true, only: r.IDs.except}
+		if n, err = countFiles(t, r, p); err != nil {
 			return 0, err
 		}
-		hidden, err := t.countFiles(excepted, p)
+		hidden, err := countFiles(t, excepted, p)
 		return n - hidden, err
 	}
 	if r.hasFilters() {
-		return t.countRows(t.matching(r, p, false))
+		return countRows(t, matching(t, r, p, false))
 	}
 	switch {
-	case p.child != nil || p.tops != nil:
-	case len(p.folders) == 1:
-		err = t.Row(`SELECT coalesce(max(files), 0) FROM shelves WHERE user_id = $1 AND folder_id = $2`, p.Owner, p.folders[0]).Scan(&n)
+	case p.Child != nil || p.Tops != nil:
+	case len(p.Listed) == 1:
+		err = t.Row(`SELECT coalesce(max(files), 0) FROM shelves WHERE user_id = $1 AND folder_id = $2`, p.Owner, p.Listed[0]).Scan(&n)
 		if err != nil || r.Kind == "" && r.roles == "" {
 			return n, err
 		}
 		if n <= maxCountedRows {
-			s := t.matching(r, p, false)
+			s := matching(t, r, p, false)
 			s.Index = t.DB.Dialect.IndexedBy("files_shelf")
-			return t.countRows(s)
+			return countRows(t, s)
 		}
-	case p.folders == nil && r.roles == "":
+	case p.Listed == nil && r.roles == "":
 		err = t.Row(`SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND $2 IN ('', file_type) AND NOT trashed`, p.Owner, string(r.Kind)).Scan(&n)
 		return n, err
 	}
@@ -279,10 +280,10 @@ func (t *Tx) countFiles(r FileRequest, p Part) (n int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	return tr.Count(p.area(), r.treeFilter()), nil
+	return tr.Count(p.Area(), r.treeFilter()), nil
 }
 
-func (t *Tx) countRows(s Selection) (n int, err error) {
+func countRows(t *store.Tx, s store.Selection) (n int, err error) {
 	err = t.Row(`SELECT count(*) FROM files f `+s.Index+s.Where, s.Args...).Scan(&n)
 	return n, err
 }
@@ -291,7 +292,7 @@ func cursorOf(f teleplay.File, q teleplay.FileQuery) cursor {
 	c := cursor{Sort: q.Sort, Asc: q.Asc, ID: f.ID}
 	switch q.Sort {
 	case "name":
-		c.Key = FileSortKey(f.Name)
+		c.Key = store.FileSortKey(f.Name)
 	case "size":
 		c.Num = f.Size
 	case "duration":

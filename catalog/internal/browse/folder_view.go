@@ -1,10 +1,11 @@
-package store
+package browse
 
 import (
 	"context"
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
@@ -19,7 +20,7 @@ const (
 )
 
 // FolderView returns one page of the subfolders and files in a folder. Folder 0 is the root folder.
-func (d *DB) FolderView(ctx context.Context, user, id int32, q teleplay.FolderQuery) (v teleplay.FolderView, err error) {
+func (b Browser) FolderView(ctx context.Context, user, id int32, q teleplay.FolderQuery) (v teleplay.FolderView, err error) {
 	from := cursor{Sort: sortFolders}
 	if q.Cursor != "" {
 		if from, err = parseCursor(q.Cursor); err != nil {
@@ -34,19 +35,19 @@ func (d *DB) FolderView(ctx context.Context, user, id int32, q teleplay.FolderQu
 	case q.PerPage == 0:
 		q.PerPage = maxViewSize
 	}
-	d.CatchUp(ctx)
-	err = d.Read(ctx, "read folder", func(t *Tx) error {
+	b.DB.CatchUp(ctx)
+	err = b.DB.Read(ctx, "read folder", func(t *store.Tx) error {
 		seen, err := t.View(user)
 		if err != nil {
 			return err
 		}
-		v, err = t.folderView(seen, id, from, q)
+		v, err = folderView(t, seen, id, from, q)
 		return err
 	})
 	return v, err
 }
 
-func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuery) (v teleplay.FolderView, err error) {
+func folderView(t *store.Tx, seen *store.View, id int32, from cursor, q teleplay.FolderQuery) (v teleplay.FolderView, err error) {
 	p, err := t.Place(seen, id)
 	if err != nil {
 		return v, err
@@ -55,12 +56,12 @@ func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuer
 	if err != nil {
 		return v, err
 	}
-	inside, err := seen.subfolders(t, p.Owner, id)
+	inside, err := subfoldersOf(t, seen, p.Owner, id)
 	if err != nil {
 		return v, err
 	}
 	v.Folders = len(tr.Folder(id).Children) + len(inside.shared)
-	all, err := t.foldersTo(tr, p.Top, id)
+	all, err := foldersTo(t, tr, p.Top, id)
 	if err != nil {
 		return v, err
 	}
@@ -79,7 +80,7 @@ func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuer
 		if len(subfolders) > most {
 			subfolders = subfolders[:most]
 			last := subfolders[most-1]
-			v.NextCursor = cursor{Sort: sortFolders, Key: SortKey(last.Name), ID: last.ID}.String()
+			v.NextCursor = cursor{Sort: sortFolders, Key: store.SortKey(last.Name), ID: last.ID}.String()
 		}
 		all, most, from = append(all, subfolders...), most-len(subfolders), cursor{Sort: "name", Asc: true}
 	}
@@ -91,8 +92,8 @@ func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuer
 		return v, nil
 	}
 	s := t.FilesIn(seen.User, seen.Part(tr.Owner, id), false).And(`(f.name_sort, f.id) > ($%d, $%d)`, from.key(), from.ID)
-	v.Files, err = listSized(t, min(most, tr.Folder(id).Count)+1, FileScan(), seen.selectFile()+s.Where+`
-		ORDER BY f.name_sort, f.id`+Limit(0, most+1), s.Args...)
+	v.Files, err = store.ListSized(t, min(most, tr.Folder(id).Count)+1, store.FileScan(), seen.SelectFile()+s.Where+`
+		ORDER BY f.name_sort, f.id`+store.Limit(0, most+1), s.Args...)
 	if err == nil && len(v.Files) > most {
 		v.Files = v.Files[:most]
 		if most > 0 {
@@ -105,19 +106,16 @@ func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuer
 
 // foldersTo returns all folders on the path from the folder top down to the folder id, which comes
 // last; top 0 = from the top level. For the root folder it returns a single folder without a name.
-func (t *Tx) foldersTo(tr *FolderTree, top, id int32) ([]teleplay.Folder, error) {
+func foldersTo(t *store.Tx, tr *store.FolderTree, top, id int32) ([]teleplay.Folder, error) {
 	if id == 0 {
 		return []teleplay.Folder{{User: tr.Owner}}, nil
 	}
 	path := append(tr.ParentsOf(id), id)
 	path = path[max(0, slices.Index(path, top)):]
 	all := make([]teleplay.Folder, len(path))
-	err := t.inBatches(path, func(in string, args []any) error {
-		found, err := List(t, ScanFolder, SelectFolder+`WHERE user_id = $1 AND id IN `+in, args...)
-		for _, f := range found {
-			all[slices.Index(path, f.ID)] = f
-		}
-		return err
-	}, tr.Owner)
+	found, err := foldersWithIDs(t, path)
+	for _, f := range found {
+		all[slices.Index(path, f.ID)] = f
+	}
 	return all, err
 }

@@ -1,20 +1,21 @@
-package store
+package browse
 
 import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 // usesTree reports whether newestFiles serves a request. The database would have to read all newer files that are not in
 // the part, or all files of the part.
-func (r FileRequest) usesTree(p Part) bool {
-	return (p.tops != nil || p.child != nil) && (r.Sort == "created_at" || r.Sort == "taken_at") && !r.Asc && !r.IDs.restricted
+func (r fileRequest) usesTree(p store.Part) bool {
+	return (p.Tops != nil || p.Child != nil) && (r.Sort == "created_at" || r.Sort == "taken_at") && !r.Asc && !r.IDs.restricted
 }
 
 // treeFilter selects the kinds and roles of a request.
-func (r FileRequest) treeFilter() tree.Filter {
+func (r fileRequest) treeFilter() tree.Filter {
 	filter := tree.OfKind(r.Kind)
 	switch {
 	case r.Photos:
@@ -28,7 +29,7 @@ func (r FileRequest) treeFilter() tree.Filter {
 }
 
 // newestFiles returns the ids of the files of a part that are on the page of a request.
-func (t *Tx) newestFiles(r FileRequest, p Part) ([]int32, error) {
+func newestFiles(t *store.Tx, r fileRequest, p store.Part) ([]int32, error) {
 	tr, err := r.View.FileTree(t, p.Owner)
 	if err != nil {
 		return nil, err
@@ -38,16 +39,16 @@ func (t *Tx) newestFiles(r FileRequest, p Part) ([]int32, error) {
 		page.Before = &tree.Position{Time: time.Time(r.from.Num.(sqldb.Time)).UnixMilli(), ID: r.from.ID}
 	}
 	if !r.hasFilters() {
-		ids := tree.IDs(tr.Newest(p.area(), page))
+		ids := tree.IDs(tr.Newest(p.Area(), page))
 		return ids[min(r.skip, len(ids)):], nil
 	}
 	for page.Size *= 2; page.Size <= maxIDs; page.Size *= 8 { // the database applies the other filters
 		some := r
-		some.IDs.restricted, some.IDs.only = true, tree.IDs(tr.Newest(p.area(), page))
-		ids, err := t.listIDs(some, t.matching(some, Part{Owner: p.Owner}, true))
+		some.IDs.restricted, some.IDs.only = true, tree.IDs(tr.Newest(p.Area(), page))
+		ids, err := listIDs(t, some, matching(t, some, store.Part{Owner: p.Owner}, true))
 		if err != nil || len(ids) == r.take || len(some.IDs.only) < page.Size {
 			return ids, err
 		}
 	}
-	return t.listIDs(r, t.matching(r, p, false))
+	return listIDs(t, r, matching(t, r, p, false))
 }

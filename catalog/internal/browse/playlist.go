@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
 // playlistNames is how many files of a folder Playlist looks at, in the order of their names, to
@@ -17,8 +18,8 @@ const playlistNames = 5000
 // name. Folder 0 is the root folder, which has the name "". If deep is true, the videos and music
 // tracks in all folders below it follow, folder by folder. The parameter most is the maximum number
 // of files, and also of folders to read.
-func (d *DB) Playlist(ctx context.Context, user, folder int32, deep bool, most int) (name string, files []teleplay.File, err error) {
-	err = d.Read(ctx, "read playlist", func(t *Tx) error {
+func (b Browser) Playlist(ctx context.Context, user, folder int32, deep bool, most int) (name string, files []teleplay.File, err error) {
+	err = b.DB.Read(ctx, "read playlist", func(t *store.Tx) error {
 		v, err := t.View(user)
 		if err != nil {
 			return err
@@ -35,15 +36,15 @@ func (d *DB) Playlist(ctx context.Context, user, folder int32, deep bool, most i
 		from := []int32{folder}
 		files = nil
 		if deep {
-			if from, err = t.foldersInOrder(v, folder); err != nil {
+			if from, err = foldersInOrder(t, v, folder); err != nil {
 				return err
 			}
 		}
 		for _, id := range from[:min(len(from), most)] {
 			p, _ := v.Shared(id)
 			s := t.FilesIn(user, v.Part(cmp.Or(p.Owner, v.Person), id), false)
-			more, err := List(t, ScanFile, v.selectFile()+`WHERE f.id IN (
-				SELECT id FROM (SELECT f.id, f.file_type, f.role FROM files f `+s.Where+` ORDER BY f.name_sort, f.id`+Limit(0, playlistNames)+`) names
+			more, err := store.List(t, store.ScanFile, v.SelectFile()+`WHERE f.id IN (
+				SELECT id FROM (SELECT f.id, f.file_type, f.role FROM files f `+s.Where+` ORDER BY f.name_sort, f.id`+store.Limit(0, playlistNames)+`) names
 				WHERE file_type IN ('video', 'audio') AND role <> 'sound')
 				ORDER BY f.name_sort, f.id LIMIT $`+strconv.Itoa(len(s.Args)+1), append(s.Args, most-len(files))...)
 			if err != nil {
@@ -63,12 +64,12 @@ func (d *DB) Playlist(ctx context.Context, user, folder int32, deep bool, most i
 
 // foldersInOrder returns those folders that contain files, among a folder and all folders below it.
 // Each folder is followed by its subfolders, sorted by name.
-func (t *Tx) foldersInOrder(v *View, folder int32) (all []int32, err error) {
+func foldersInOrder(t *store.Tx, v *store.View, folder int32) (all []int32, err error) {
 	own, err := v.Tree(t, v.Person)
 	if err != nil {
 		return nil, err
 	}
-	byName, err := t.allFolders(v)
+	byName, err := allFolders(t, v)
 	if err != nil {
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"cmp"
@@ -7,13 +7,15 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
 // FolderPages reads parts of the folders that a user sees.
-type FolderPages struct{ DB *DB }
+type FolderPages struct{ DB *store.DB }
 
-func (p FolderPages) read(ctx context.Context, user int32, rows func(*Tx, *View) ([]teleplay.Folder, error)) (folders []teleplay.Folder, err error) {
-	err = p.DB.Read(ctx, "list folders", func(t *Tx) error {
+func (p FolderPages) read(ctx context.Context, user int32, rows func(*store.Tx, *store.View) ([]teleplay.Folder, error)) ([]teleplay.Folder, error) {
+	var folders []teleplay.Folder
+	err := p.DB.Read(ctx, "list folders", func(t *store.Tx) error {
 		v, err := t.View(user)
 		if err != nil {
 			return err
@@ -28,17 +30,17 @@ func (p FolderPages) read(ctx context.Context, user int32, rows func(*Tx, *View)
 
 // In returns a page of the folders directly in a folder, sorted by name. If name is not "", their names must sort like it.
 func (p FolderPages) In(ctx context.Context, user, parent int32, name string, offset, limit int) ([]teleplay.Folder, error) {
-	return p.read(ctx, user, func(t *Tx, v *View) ([]teleplay.Folder, error) {
-		return v.folderPage(t, parent, name, offset, limit)
+	return p.read(ctx, user, func(t *store.Tx, v *store.View) ([]teleplay.Folder, error) {
+		return folderPage(t, v, parent, name, offset, limit)
 	})
 }
 
-func (v *View) folderPage(t *Tx, parent int32, name string, offset, limit int) ([]teleplay.Folder, error) {
+func folderPage(t *store.Tx, v *store.View, parent int32, name string, offset, limit int) ([]teleplay.Folder, error) {
 	place, err := t.Place(v, parent)
 	if err != nil {
 		return nil, err
 	}
-	inside, err := v.subfolders(t, place.Owner, parent)
+	inside, err := subfoldersOf(t, v, place.Owner, parent)
 	if err != nil {
 		return nil, err
 	}
@@ -46,16 +48,16 @@ func (v *View) folderPage(t *Tx, parent int32, name string, offset, limit int) (
 	filter := folderFilter{most: offset + limit}
 	switch onlyStored := len(inside.shared)+len(inside.lifted) == 0; {
 	case name != "":
-		filter.condition, filter.values = `name_sort = $%d`, []any{SortKey(name)}
+		filter.condition, filter.values = `name_sort = $%d`, []any{store.SortKey(name)}
 	case onlyStored && inside.seen == nil:
-		return List(t, ScanFolder, SelectFolder+sorted+` LIMIT $3 OFFSET $4`, place.Owner, parent, limit, offset)
+		return store.List(t, store.ScanFolder, store.SelectFolder+sorted+` LIMIT $3 OFFSET $4`, place.Owner, parent, limit, offset)
 	case onlyStored && offset > 0: // the database cannot count what a child sees, and ids are cheaper to skip than rows
-		ids, err := List(t, ScanID, `SELECT id FROM folders `+sorted, place.Owner, parent)
+		ids, err := store.List(t, store.ScanID, `SELECT id FROM folders `+sorted, place.Owner, parent)
 		if err != nil {
 			return nil, err
 		}
 		ids = slices.DeleteFunc(ids, func(id int32) bool { return inside.seen.Folder(id) == nil || inside.seen.Folder(id).Parent != parent })
-		return t.foldersWithIDs(ids[min(offset, len(ids)):min(offset+limit, len(ids))])
+		return foldersWithIDs(t, ids[min(offset, len(ids)):min(offset+limit, len(ids))])
 	}
 	list, err := inside.read(t, filter)
 	return list[min(offset, len(list)):min(offset+limit, len(list))], err
@@ -63,11 +65,11 @@ func (v *View) folderPage(t *Tx, parent int32, name string, offset, limit int) (
 
 // Highest returns the first folders level by level: those in the root folder, then those in them, and so on.
 func (p FolderPages) Highest(ctx context.Context, user int32, limit int) ([]teleplay.Folder, error) {
-	return p.read(ctx, user, func(t *Tx, v *View) ([]teleplay.Folder, error) {
-		list, err := v.folderPage(t, 0, "", 0, limit)
+	return p.read(ctx, user, func(t *store.Tx, v *store.View) ([]teleplay.Folder, error) {
+		list, err := folderPage(t, v, 0, "", 0, limit)
 		for i := 0; err == nil && i < len(list) && len(list) < limit; i++ {
 			var below []teleplay.Folder
-			below, err = v.folderPage(t, list[i].ID, "", 0, limit-len(list))
+			below, err = folderPage(t, v, list[i].ID, "", 0, limit-len(list))
 			list = append(list, below...)
 		}
 		return list, err
@@ -76,7 +78,7 @@ func (p FolderPages) Highest(ctx context.Context, user int32, limit int) ([]tele
 
 // WithParents returns some folders and all above them, sorted by name. It leaves out those that the user does not see.
 func (p FolderPages) WithParents(ctx context.Context, user int32, ids []int32) ([]teleplay.Folder, error) {
-	return p.read(ctx, user, func(t *Tx, v *View) ([]teleplay.Folder, error) {
+	return p.read(ctx, user, func(t *store.Tx, v *store.View) ([]teleplay.Folder, error) {
 		var seen []int32
 		for _, id := range ids {
 			place, _ := v.Shared(id)
@@ -88,10 +90,10 @@ func (p FolderPages) WithParents(ctx context.Context, user int32, ids []int32) (
 				seen = append(seen, id)
 			}
 		}
-		return t.foldersWithIDs(seen)
+		return foldersWithIDs(t, seen)
 	})
 }
 
-func (t *Tx) foldersWithIDs(ids []int32) ([]teleplay.Folder, error) {
+func foldersWithIDs(t *store.Tx, ids []int32) ([]teleplay.Folder, error) {
 	return folderFilter{}.read(t, t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(ids...))
 }

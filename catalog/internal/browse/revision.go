@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"context"
@@ -6,13 +6,14 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 // Revision returns the current revision of the user's library. Its number Rev grows with every
 // change of what the user sees. Its times ignore files and folders in the trash.
-func (d *DB) Revision(ctx context.Context, user int32) (r teleplay.Revision, err error) {
-	err = d.Read(ctx, "read revision of the user's library", func(t *Tx) error {
+func (b Browser) Revision(ctx context.Context, user int32) (r teleplay.Revision, err error) {
+	err = b.DB.Read(ctx, "read revision of the user's library", func(t *store.Tx) error {
 		if r.Rev, err = t.Rev(user); err != nil {
 			return err
 		}
@@ -21,7 +22,7 @@ func (d *DB) Revision(ctx context.Context, user int32) (r teleplay.Revision, err
 			return err
 		}
 		for _, p := range v.AllParts() {
-			if err := t.addNewestTimes(&r, v, p); err != nil {
+			if err := addNewestTimes(t, &r, v, p); err != nil {
 				return err
 			}
 		}
@@ -31,7 +32,7 @@ func (d *DB) Revision(ctx context.Context, user int32) (r teleplay.Revision, err
 }
 
 // addNewestTimes raises the times of a revision to those of the files and folders in a part.
-func (t *Tx) addNewestTimes(r *teleplay.Revision, v *View, p Part) error {
+func addNewestTimes(t *store.Tx, r *teleplay.Revision, v *store.View, p store.Part) error {
 	if v.Owns(p.Owner) { // this is the first part
 		newest := func(column, table string) string {
 			return `(SELECT ` + column + ` FROM ` + table + ` WHERE user_id = $1 AND deleted_at IS NULL ORDER BY ` + column + ` DESC LIMIT 1)`
@@ -48,7 +49,7 @@ func (t *Tx) addNewestTimes(r *teleplay.Revision, v *View, p Part) error {
 			*at = time.UnixMilli(ms).UTC()
 		}
 	}
-	for _, id := range p.area().Tops {
+	for _, id := range p.Area().Tops {
 		f := tr.Folder(id)
 		raise(&r.FilesCreated, f.LastAdded)
 		raise(&r.FilesUpdated, f.LastUpdated)

@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"hash/maphash"
@@ -6,37 +6,38 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 // Load reads all names of an owner, perQuery at a time. It follows the order of the ids, in which SQLite stores the rows.
 // It calls read for each query, which may use another transaction each time. Each of them notes what has changed
 // since the previous one, and the last one reads that again. If too much has changed at once, the index stays missing.
-func (n *searchIndex) Load(owner int32, perQuery int, read func(func(*Tx) error) error) error {
+func (n *searchIndex) Load(owner int32, perQuery int, read func(func(*store.Tx) error) error) error {
 	n.loaded.Store(false)
 	n.searchData = searchData{later: map[int32]uint{}, folders: newSearchFolders()}
-	due, begun := Changes{Complete: true}, false
-	step := func(f func(*Tx) error) error {
-		return read(func(t *Tx) error {
-			version, err := t.searchVersion(owner)
+	due, begun := store.Changes{Complete: true}, false
+	step := func(f func(*store.Tx) error) error {
+		return read(func(t *store.Tx) error {
+			version, err := readSearchVersion(t, owner)
 			if err != nil {
 				return err
 			}
 			if begun && version != n.version {
-				c, err := t.searchChanges(owner, n.version, version)
+				c, err := searchChanges(t, owner, n.version, version)
 				if err != nil {
 					return err
 				}
-				due = Changes{Complete: due.Complete && c.Complete, Files: union(due.Files, c.Files), Folders: union(due.Folders, c.Folders)}
+				due = store.Changes{Complete: due.Complete && c.Complete, Files: store.Union(due.Files, c.Files), Folders: store.Union(due.Folders, c.Folders)}
 			}
 			n.version, n.changed, begun = version, version, true
 			return f(t)
 		})
 	}
-	where := `user_id = $1 AND id > $2 AND ` + withoutIndex(`deleted_at IS NULL`) + ` ORDER BY id` + Limit(0, perQuery)
-	for _, readRows := range []func(*Tx, string, ...any) ([]int32, error){n.folders.read, n.readFiles} {
+	where := `user_id = $1 AND id > $2 AND ` + store.WithoutIndex(`deleted_at IS NULL`) + ` ORDER BY id` + store.Limit(0, perQuery)
+	for _, readRows := range []func(*store.Tx, string, ...any) ([]int32, error){n.folders.read, n.readFiles} {
 		for after, more := int32(0), true; more && due.Complete; {
-			if err := step(func(t *Tx) error {
+			if err := step(func(t *store.Tx) error {
 				ids, err := readRows(t, where, owner, after)
 				if more = len(ids) == perQuery; more {
 					after = ids[perQuery-1]
@@ -47,7 +48,7 @@ func (n *searchIndex) Load(owner int32, perQuery int, read func(func(*Tx) error)
 			}
 		}
 	}
-	if err := step(func(t *Tx) error { return n.readAgain(t, owner, due) }); err != nil {
+	if err := step(func(t *store.Tx) error { return n.readAgain(t, owner, due) }); err != nil {
 		return err
 	}
 	n.rankNames()
@@ -69,7 +70,7 @@ const selectNames = `SELECT id, folder_id, created_at, name_key, name_sort, file
 	FROM files WHERE `
 
 // readFiles adds or updates the files that a condition selects, and returns their ids.
-func (n *searchIndex) readFiles(t *Tx, where string, args ...any) ([]int32, error) {
+func (n *searchIndex) readFiles(t *store.Tx, where string, args ...any) ([]int32, error) {
 	var (
 		id, folder                     int32
 		created, watched, size         int64
@@ -79,7 +80,7 @@ func (n *searchIndex) readFiles(t *Tx, where string, args ...any) ([]int32, erro
 	)
 	into := []any{(*sqldb.NullID)(&id), (*sqldb.NullID)(&folder), (*sqldb.Millis)(&created), &text, &name, &size, &duration,
 		&kind, &role, sqldb.AsJSON(&tags), &titles, (*sqldb.Millis)(&watched)}
-	return List(t, func(s Scanner) (int32, error) {
+	return store.List(t, func(s store.Scanner) (int32, error) {
 		tags = teleplay.Tags{}
 		if err := s.Scan(into...); err != nil {
 			return 0, err

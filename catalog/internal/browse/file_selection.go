@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"fmt"
@@ -7,13 +7,14 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-// FileRequest is a valid FileQuery with what is needed to run it.
-type FileRequest struct {
+// fileRequest is a valid FileQuery with what is needed to run it.
+type fileRequest struct {
 	teleplay.FileQuery
-	View       *View
-	IDs        IDFilter
+	View       *store.View
+	IDs        idFilter
 	roles      string  // see roleCondition
 	unwatched  bool    // true = the database leaves out the files that the user has watched to the end
 	Forgiving  bool    // true = each search word may have one wrong letter
@@ -22,7 +23,7 @@ type FileRequest struct {
 }
 
 // hasFilters reports whether the request selects files by more than their folder, kind, role and name.
-func (r FileRequest) hasFilters() bool {
+func (r fileRequest) hasFilters() bool {
 	return r.IDs.restricted || len(r.IDs.except) > 0 || r.unwatched || r.MinSize > 0 || r.MaxSize != nil
 }
 
@@ -56,22 +57,22 @@ func roleCondition(q teleplay.FileQuery) string {
 	return ""
 }
 
-// IDFilter has the filters of a FileQuery that do not depend on the row of the file alone. They are read
+// idFilter has the filters of a FileQuery that do not depend on the row of the file alone. They are read
 // first, as ids, so that the database and the search index can use the same filter. Both lists are in
 // ascending order.
-type IDFilter struct {
+type idFilter struct {
 	restricted bool // true = only the files in only match
 	only       []int32
 	except     []int32 // files that do not match
 }
 
-func (f IDFilter) matches(id int32) bool {
+func (f idFilter) matches(id int32) bool {
 	_, listed := slices.BinarySearch(f.only, id)
 	_, excepted := slices.BinarySearch(f.except, id)
 	return (listed || !f.restricted) && !excepted
 }
 
-func (t *Tx) idFilter(v *View, q teleplay.FileQuery) (f IDFilter, err error) {
+func readIDFilter(t *store.Tx, v *store.View, q teleplay.FileQuery) (f idFilter, err error) {
 	if q.Posts != nil {
 		if f.only, err = t.MatchingPosts(v, q.Posts); err != nil {
 			return f, err
@@ -91,17 +92,17 @@ func (t *Tx) idFilter(v *View, q teleplay.FileQuery) (f IDFilter, err error) {
 		{begun, `SELECT file_id FROM (SELECT p.file_id FROM watch_progress p CROSS JOIN files f
 			WHERE p.user_id = $1 AND (p.again OR NOT p.completed) AND f.id = p.file_id AND f.deleted_at IS NULL
 			AND NOT (f.file_type = 'audio' AND coalesce(nullif(p.duration, 0), f.duration) < ` + fmt.Sprint(progress.ShortestResumedAudio) + `)
-			ORDER BY p.updated_at DESC, p.file_id DESC` + Limit(0, maxBegun) + `) begun ORDER BY 1`},
+			ORDER BY p.updated_at DESC, p.file_id DESC` + store.Limit(0, maxBegun) + `) begun ORDER BY 1`},
 	} {
 		if mark.wanted == nil {
 			continue
 		}
-		marked, err := List(t, ScanID, mark.query, v.User)
+		marked, err := store.List(t, store.ScanID, mark.query, v.User)
 		switch {
 		case err != nil:
 			return f, err
 		case *mark.wanted:
-			f.only, f.restricted = slices.DeleteFunc(marked, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
+			f.only, f.restricted = slices.DeleteFunc(marked, func(id int32) bool { return !idFilter{f.restricted, f.only, nil}.matches(id) }), true
 		default:
 			f.except = append(f.except, marked...)
 		}
@@ -112,57 +113,15 @@ func (t *Tx) idFilter(v *View, q teleplay.FileQuery) (f IDFilter, err error) {
 			return f, err
 		}
 		for _, episodes := range series {
-			f.except = append(f.except, PlayableIDs(episodes)...)
+			f.except = append(f.except, store.PlayableIDs(episodes)...)
 		}
 	}
 	slices.Sort(f.except)
 	return f, nil
 }
 
-// Selection is the WHERE clause of a query for files, which have the alias f. $1 is the user who asks.
-type Selection struct {
-	Where string
-	Args  []any
-	ByID  bool   // true = the clause has a list of ids, by which the database finds the files
-	Index string // from Dialect.IndexedBy; "" = the database chooses
-}
-
-// And returns s with a further condition, in which each $%d stands for one of the values.
-func (s Selection) And(condition string, values ...any) Selection {
-	numbers := make([]any, len(values))
-	for i := range values {
-		numbers[i] = len(s.Args) + i + 1
-	}
-	s.Where, s.Args = s.Where+" AND "+fmt.Sprintf(condition, numbers...), slices.Concat(s.Args, values)
-	return s
-}
-
-// FilesIn selects the files of a part that the user sees. If ByID is true, the caller adds a list of ids.
-func (t *Tx) FilesIn(user int32, p Part, byID bool) Selection {
-	s, owner := Selection{Where: `WHERE f.deleted_at IS NULL`, Args: []any{user}, ByID: byID}, `f.user_id`
-	if byID {
-		owner += ` + 0` // no index matches this sum, so the database cannot decide to read all files of the owner
-	}
-	if p.Owner == user {
-		s = s.And(owner + ` = $1`)
-	} else {
-		s = s.And(owner+` = $%d AND CAST($1 AS INTEGER) IS NOT NULL`, p.Owner) // PostgreSQL refuses a query that does not use $1
-	}
-	if p.child != nil {
-		s.Where += ` AND ` + p.child.conditionFor(p)
-	}
-	folders := p.Folders()
-	switch len(folders) {
-	case 0:
-		return s
-	case 1:
-		return s.And(`coalesce(f.folder_id, 0) = $%d`, folders[0])
-	}
-	return s.And(t.DB.Dialect.InList("f.folder_id", "$%d"), sqldb.JSONList(folders...))
-}
-
 // matching selects the files of a part that meet all conditions of a request, except its search.
-func (t *Tx) matching(r FileRequest, p Part, byID bool) Selection {
+func matching(t *store.Tx, r fileRequest, p store.Part, byID bool) store.Selection {
 	s := t.FilesIn(r.View.User, p, byID || r.IDs.restricted)
 	if r.Kind != "" {
 		s = s.And(`f.file_type = $%d`, string(r.Kind))
@@ -188,33 +147,33 @@ func (t *Tx) matching(r FileRequest, p Part, byID bool) Selection {
 	return s
 }
 
-func (t *Tx) listIDs(r FileRequest, s Selection) ([]int32, error) {
-	query, args := t.selectIDs(r, s)
-	return List(t, ScanID, query, args...)
+func listIDs(t *store.Tx, r fileRequest, s store.Selection) ([]int32, error) {
+	query, args := selectIDs(t, r, s)
+	return store.List(t, store.ScanID, query, args...)
 }
 
 // selectIDs returns a query for the ids of those files of a selection that are on the page of a request.
-func (t *Tx) selectIDs(r FileRequest, s Selection) (query string, args []any) {
+func selectIDs(t *store.Tx, r fileRequest, s store.Selection) (query string, args []any) {
 	if r.from != nil {
 		var value any = r.from.key()
 		if r.from.Num != nil {
 			value = r.from.Num
 		}
-		s = s.And("("+t.sortColumn(r.Sort)+", f.id) "+after(r.Asc)+" ($%d, $%d)", value, r.from.ID)
+		s = s.And("("+sortColumn(t, r.Sort)+", f.id) "+after(r.Asc)+" ($%d, $%d)", value, r.from.ID)
 	}
 	query = `SELECT f.id FROM files f `
 	switch {
 	case s.ByID:
-		query += joinProgress + s.Where
+		query += store.JoinProgress + s.Where
 	case r.Sort == "watched_at":
 		if r.unwatched {
 			s = s.And(`p.completed IS NOT TRUE`) // the database can then skip a finished file without reading its row
 		}
-		query += joinProgress + whereWatched(s.Where, direction(r.Asc), r.skip+r.take)
+		query += store.JoinProgress + whereWatched(s.Where, direction(r.Asc), r.skip+r.take)
 	default:
 		query += s.Where
 	}
-	return query + t.orderBy(r.FileQuery) + Limit(r.skip, r.take), s.Args
+	return query + orderBy(t, r.FileQuery) + store.Limit(r.skip, r.take), s.Args
 }
 
 // whereWatched returns conditions that leave only the files that can be among the first n in the
@@ -232,15 +191,15 @@ func whereWatched(where, direction string, n int) string {
 			ORDER BY f.id %[2]s LIMIT %[3]d) others)`, where, direction, n)
 }
 
-func (t *Tx) sortColumn(sort string) string {
+func sortColumn(t *store.Tx, sort string) string {
 	if sort == "watched_at" {
 		return "coalesce(" + sortColumns[sort] + ", " + t.DB.Dialect.ZeroTime() + ")"
 	}
 	return sortColumns[sort]
 }
 
-func (t *Tx) orderBy(q teleplay.FileQuery) string {
-	return fmt.Sprintf(" ORDER BY %s %s, f.id %[2]s", t.sortColumn(q.Sort), direction(q.Asc))
+func orderBy(t *store.Tx, q teleplay.FileQuery) string {
+	return fmt.Sprintf(" ORDER BY %s %s, f.id %[2]s", sortColumn(t, q.Sort), direction(q.Asc))
 }
 
 func direction(ascending bool) string {
@@ -257,5 +216,3 @@ func after(ascending bool) string {
 	}
 	return "<"
 }
-
-func Limit(skip, take int) string { return fmt.Sprintf(" LIMIT %d OFFSET %d", take, skip) }

@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"cmp"
@@ -82,7 +82,7 @@ func (n *searchIndex) nameRank(name string, id int32) float64 {
 }
 
 // page returns the ids of the search results on the page of a request.
-func (n *searchIndex) page(found []uint, r FileRequest) (ids []int32) {
+func (n *searchIndex) page(found []uint, r fileRequest) (ids []int32) {
 	var last *resultKey
 	if r.from != nil {
 		last = new(n.cursorKey(*r.from))

@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
@@ -16,35 +17,35 @@ import (
 type searcher struct {
 	*searchIndex
 	user    int32
-	part    Part
-	shared  folderSet   // nil = the user's person is the owner
-	child   *FolderTree // nil = the user is no child
-	isNewer bool        // the index has changes that the transaction does not see
+	part    store.Part
+	shared  folderSet         // nil = the user's person is the owner
+	child   *store.FolderTree // nil = the user is no child
+	isNewer bool              // the index has changes that the transaction does not see
 }
 
 // withSearcher runs f, which must not use the database. The transaction must be one of ReadWithIndex.
-func (t *Tx) withSearcher(v *View, p Part, f func(searcher)) (err error) {
+func withSearcher(t *store.Tx, v *store.View, p store.Part, f func(searcher)) (err error) {
 	s := searcher{user: v.User, part: p}
 	if v.Child != nil {
 		if s.child, err = v.FileTree(t, p.Owner); err != nil {
 			return err
 		}
 	}
-	if s.searchIndex, s.isNewer, err = t.lockSearchIndex(p.Owner); err != nil {
+	if s.searchIndex, s.isNewer, err = lockSearchIndex(t, p.Owner); err != nil {
 		return err
 	}
 	defer s.mu.Unlock()
 	if p.Owner != v.Person {
-		s.shared = s.folders.withAllBelow(s.folders.setOf(v.topsOf(p.Owner)))
+		s.shared = s.folders.withAllBelow(s.folders.setOf(v.TopsOf(p.Owner)))
 	}
 	f(s)
 	return nil
 }
 
-// search returns the ids of the files of a part that are on the page of a request with a search, and the number of all.
-func (t *Tx) search(r FileRequest, p Part) (ids []int32, total int, err error) {
+// searchPart returns the ids of the files of a part that are on the page of a request with a search, and the number of all.
+func searchPart(t *store.Tx, r fileRequest, p store.Part) (ids []int32, total int, err error) {
 	var isPage bool
-	err = t.withSearcher(r.View, p, func(s searcher) {
+	err = withSearcher(t, r.View, p, func(s searcher) {
 		found := s.find(r)
 		// The search index knows only when the owner has watched a file.
 		total, isPage = len(found), !s.isNewer && (r.Sort != "watched_at" || p.Owner == r.View.User)
@@ -55,7 +56,7 @@ func (t *Tx) search(r FileRequest, p Part) (ids []int32, total int, err error) {
 		}
 	})
 	if err == nil && !isPage {
-		ids, err = t.listIDs(r, t.matching(r, p, true).And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...)))
+		ids, err = listIDs(t, r, matching(t, r, p, true).And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...)))
 	}
 	return ids, total, err
 }
@@ -63,7 +64,7 @@ func (t *Tx) search(r FileRequest, p Part) (ids []int32, total int, err error) {
 // find returns the entries of the files that meet the conditions of a request, and for which each search word is in the name,
 // the tags or the titles of the file, or in the name of a folder above it that the user sees. Without words it finds
 // nothing. The next search overwrites the result.
-func (s searcher) find(r FileRequest) []uint {
+func (s searcher) find(r fileRequest) []uint {
 	words := fulltext.Words(r.Search)
 	if len(words) == 0 {
 		return nil
@@ -80,7 +81,7 @@ func (s searcher) find(r FileRequest) []uint {
 		}
 	}
 	within := s.shared
-	if !s.part.whole {
+	if !s.part.Whole {
 		if folders := s.part.Folders(); folders != nil {
 			within = s.folders.setOf(folders)
 		}
@@ -105,7 +106,7 @@ func (s searcher) find(r FileRequest) []uint {
 // child's tree for each of them is slow.
 type childEntries struct {
 	user          int32
-	tree          weak.Pointer[FolderTree]
+	tree          weak.Pointer[store.FolderTree]
 	checked, seen bitset.BitSet // seen is valid only for checked entries
 }
 
@@ -129,7 +130,7 @@ func (s searcher) dropHiddenMatches() {
 	s.matches.InPlaceIntersection(&c.seen)
 }
 
-func (r *FileRequest) accepts(id int32, size int64) bool {
+func (r *fileRequest) accepts(id int32, size int64) bool {
 	return size >= r.MinSize && (r.MaxSize == nil || size <= *r.MaxSize) && r.IDs.matches(id)
 }
 
@@ -164,9 +165,9 @@ func (n *searchIndex) appendIDs(ids []int32, entries []uint) []int32 {
 }
 
 // searchAllParts calls f for each owner whose files the user may see.
-func (t *Tx) searchAllParts(v *View, f func(searcher)) error {
+func searchAllParts(t *store.Tx, v *store.View, f func(searcher)) error {
 	for _, p := range v.AllParts() {
-		if err := t.withSearcher(v, p, f); err != nil {
+		if err := withSearcher(t, v, p, f); err != nil {
 			return err
 		}
 	}
@@ -175,8 +176,8 @@ func (t *Tx) searchAllParts(v *View, f func(searcher)) error {
 
 // FindFolders returns the folders that the user sees and whose names contain all words of a search text,
 // sorted by name. The parameter most is the maximum number of folders.
-func (d *DB) FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error) {
-	err = d.ReadWithIndex(ctx, "find folders", user, func(t *Tx) error {
+func (b Browser) FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error) {
+	err = ReadWithIndex(ctx, b.DB, "find folders", user, func(t *store.Tx) error {
 		v, err := t.View(user)
 		if err != nil {
 			return err
@@ -188,12 +189,13 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 				return err
 			}
 			// The index also has folders that are gone, and may be newer than the transaction.
-			isSeen := func(id int32) bool { return tr.Folder(id) != nil && (p.tops == nil || p.tree.IsWithin(id, p.tops)) }
-			if err := t.withSearcher(v, p, func(s searcher) { ids = append(ids, s.folders.firstByName(search, isSeen, most)...) }); err != nil {
+			isSeen := func(id int32) bool { return tr.Folder(id) != nil && (p.Tops == nil || p.Tree.IsWithin(id, p.Tops)) }
+			if err := withSearcher(t, v, p, func(s searcher) { ids = append(ids, s.folders.firstByName(search, isSeen, most)...) }); err != nil {
 				return err
 			}
 		}
-		folders, err = List(t, ScanFolder, SelectFolder+`WHERE `+d.Dialect.InList("id", "$1")+` ORDER BY name_sort, id LIMIT $2`, sqldb.JSONList(ids...), most)
+		folders, err = store.List(t, store.ScanFolder, store.SelectFolder+`WHERE `+b.DB.Dialect.InList("id", "$1")+`
+			ORDER BY name_sort, id LIMIT $2`, sqldb.JSONList(ids...), most)
 		if err != nil {
 			return err
 		}
@@ -206,10 +208,11 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 type Hit struct{ ID, Place int32 }
 
 // SearchAll returns all files of some kinds that the user finds, by kind and in any order. It can also return the result of SearchContents.
-func (t *Tx) SearchAll(v *View, search string, forgiving, withContents bool, kinds ...teleplay.FileKind) (map[teleplay.FileKind][]Hit, []int32, error) {
+func SearchAll(t *store.Tx, v *store.View, search string, forgiving, withContents bool,
+	kinds ...teleplay.FileKind) (map[teleplay.FileKind][]Hit, []int32, error) {
 	ids, contents := map[teleplay.FileKind][]Hit{}, []int32(nil)
-	err := t.searchAllParts(v, func(s searcher) {
-		found := s.find(FileRequest{FileQuery: teleplay.FileQuery{Search: search}, Forgiving: forgiving})
+	err := searchAllParts(t, v, func(s searcher) {
+		found := s.find(fileRequest{FileQuery: teleplay.FileQuery{Search: search}, Forgiving: forgiving})
 		if withContents {
 			contents = append(contents, s.newestContents(found)...)
 		}
@@ -230,8 +233,8 @@ func (t *Tx) SearchAll(v *View, search string, forgiving, withContents bool, kin
 const maxSearchedContents = 1000
 
 // SearchContents returns the ids of the newest songs and episodes that the user finds.
-func (t *Tx) SearchContents(v *View, search string, forgiving bool) (ids []int32, err error) {
-	_, ids, err = t.SearchAll(v, search, forgiving, true)
+func SearchContents(t *store.Tx, v *store.View, search string, forgiving bool) (ids []int32, err error) {
+	_, ids, err = SearchAll(t, v, search, forgiving, true)
 	return ids, err
 }
 
@@ -244,6 +247,6 @@ func (s searcher) newestContents(found []uint) []int32 {
 			episodes = append(episodes, at)
 		}
 	}
-	r := FileRequest{FileQuery: teleplay.FileQuery{Sort: "created_at"}, take: maxSearchedContents}
+	r := fileRequest{FileQuery: teleplay.FileQuery{Sort: "created_at"}, take: maxSearchedContents}
 	return append(s.page(songs, r), s.page(episodes, r)...)
 }

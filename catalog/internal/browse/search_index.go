@@ -1,4 +1,4 @@
-package store
+package browse
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
@@ -71,8 +72,8 @@ type searchVersion struct{ rev, change int64 }
 
 func (v searchVersion) isAfter(o searchVersion) bool { return v.rev > o.rev || v.change > o.change }
 
-func (t *Tx) searchVersion(owner int32) (v searchVersion, err error) {
-	err = t.Row(`SELECT rev, (`+selectLastChange+`) FROM users WHERE id = $1`, owner).Scan(&v.rev, &v.change)
+func readSearchVersion(t *store.Tx, owner int32) (v searchVersion, err error) {
+	err = t.Row(`SELECT rev, (`+store.SelectLastChange+`) FROM users WHERE id = $1`, owner).Scan(&v.rev, &v.change)
 	return v, sqldb.MapNoRows(err, "There is no such user.")
 }
 
@@ -84,32 +85,33 @@ func (outdatedIndex) Error() string { return "the search index is outdated" }
 // ReadWithIndex runs f as Read does. f may search the files of this user and of others. A search
 // index is loaded before the transaction, because a million names take longer than one transaction may.
 // Loading continues if ctx ends, so that the next search finds the index.
-func (d *DB) ReadWithIndex(ctx context.Context, what string, user int32, f func(*Tx) error) error {
-	if d.outerTx(ctx) != nil {
+func ReadWithIndex(ctx context.Context, d *store.DB, what string, user int32, f func(*store.Tx) error) error {
+	if d.InOnce(ctx) {
 		return d.Read(ctx, what, f)
 	}
-	return d.readWithIndex(ctx, context.WithoutCancel(ctx), what, user, f)
+	return readWithIndex(ctx, context.WithoutCancel(ctx), d, what, user, f)
 }
 
 // PreloadSearch loads or updates the search indexes that a user needs. Unlike a search, it stops when ctx ends.
-func (d *DB) PreloadSearch(ctx context.Context, user int32) error {
-	return d.readWithIndex(ctx, ctx, "load the search index", user, func(t *Tx) error {
+func (b Browser) PreloadSearch(ctx context.Context, user int32) error {
+	return readWithIndex(ctx, ctx, b.DB, "load the search index", user, func(t *store.Tx) error {
 		v, err := t.View(user)
 		if err != nil {
 			return err
 		}
-		return t.searchAllParts(v, func(searcher) {})
+		return searchAllParts(t, v, func(searcher) {})
 	})
 }
 
-func (d *DB) readWithIndex(ctx, loading context.Context, what string, owner int32, f func(*Tx) error) error {
+func readWithIndex(ctx, loading context.Context, d *store.DB, what string, owner int32, f func(*store.Tx) error) error {
 	for loads := map[int32]int{}; loads[owner] < maxIndexLoads; {
 		loads[owner]++
-		if err := d.CacheOf(owner).Index.loadIfMissing(owner, func(f func(*Tx) error) error { return d.Read(loading, what, f) }); err != nil {
+		index := store.Cached[searchIndex](d, owner)
+		if err := index.loadIfMissing(owner, func(f func(*store.Tx) error) error { return d.Read(loading, what, f) }); err != nil {
 			return err
 		}
 		var outdated outdatedIndex
-		err := d.Read(ctx, what, func(t *Tx) error {
+		err := d.Read(ctx, what, func(t *store.Tx) error {
 			if err := f(t); !errors.As(err, &outdated) {
 				return err
 			}
@@ -122,7 +124,7 @@ func (d *DB) readWithIndex(ctx, loading context.Context, what string, owner int3
 	return sqldb.Unavailable("large changes of the library keep outdating the search index")
 }
 
-func (n *searchIndex) loadIfMissing(owner int32, read func(func(*Tx) error) error) error {
+func (n *searchIndex) loadIfMissing(owner int32, read func(func(*store.Tx) error) error) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.loaded.Load() {
@@ -133,15 +135,15 @@ func (n *searchIndex) loadIfMissing(owner int32, read func(func(*Tx) error) erro
 
 // lockSearchIndex returns the owner's search index with all changes that the transaction sees, and reports whether it
 // has later ones. The caller must unlock it.
-func (t *Tx) lockSearchIndex(owner int32) (n *searchIndex, isNewer bool, err error) {
-	version, err := t.searchVersion(owner)
+func lockSearchIndex(t *store.Tx, owner int32) (n *searchIndex, isNewer bool, err error) {
+	version, err := readSearchVersion(t, owner)
 	if err != nil {
 		return nil, false, err
 	}
-	n = &t.DB.CacheOf(owner).Index
+	n = store.Cached[searchIndex](t.DB, owner)
 	if t.Writes { // a write transaction may be undone, so its names must not get into the shared index
 		n = &searchIndex{}
-		if err := n.loadIfMissing(owner, func(f func(*Tx) error) error { return f(t) }); err != nil {
+		if err := n.loadIfMissing(owner, func(f func(*store.Tx) error) error { return f(t) }); err != nil {
 			return nil, false, err
 		}
 	}
@@ -158,14 +160,14 @@ func (t *Tx) lockSearchIndex(owner int32) (n *searchIndex, isNewer bool, err err
 
 // update brings the search index to the version of a transaction. It fails with outdatedIndex if that is not possible.
 // After any other error, the next update repeats this one. So a cancelled search does not cost the index.
-func (n *searchIndex) update(t *Tx, owner int32, to searchVersion) error {
+func (n *searchIndex) update(t *store.Tx, owner int32, to searchVersion) error {
 	if !n.loaded.Load() {
 		return outdatedIndex{owner}
 	}
 	if !to.isAfter(n.version) {
 		return nil
 	}
-	c, err := t.searchChanges(owner, n.version, to)
+	c, err := searchChanges(t, owner, n.version, to)
 	if err != nil {
 		return err
 	}
@@ -184,29 +186,29 @@ func (n *searchIndex) update(t *Tx, owner int32, to searchVersion) error {
 }
 
 // searchChanges returns what has changed between a version and that of the transaction.
-func (t *Tx) searchChanges(owner int32, from, to searchVersion) (Changes, error) {
-	c, err := t.changesBetween(owner, from.change, to.change)
-	if err != nil || to.rev-from.rev > MaxEvents {
-		return Changes{}, err
+func searchChanges(t *store.Tx, owner int32, from, to searchVersion) (store.Changes, error) {
+	c, err := t.ChangesBetween(owner, from.change, to.change)
+	if err != nil || to.rev-from.rev > store.MaxEvents {
+		return store.Changes{}, err
 	}
-	files, err := List(t, ScanID, `SELECT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress')`, owner, from.rev)
-	c.Files = union(c.Files, files)
+	files, err := store.List(t, store.ScanID, `SELECT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress')`, owner, from.rev)
+	c.Files = store.Union(c.Files, files)
 	return c, err
 }
 
-func (n *searchIndex) readAgain(t *Tx, owner int32, c Changes) error {
-	where := withoutIndex(`user_id = $1 AND deleted_at IS NULL`) + ` AND ` + t.DB.Dialect.InList("id", "$2")
-	for ids := range slices.Chunk(c.Folders, BatchSize) {
+func (n *searchIndex) readAgain(t *store.Tx, owner int32, c store.Changes) error {
+	where := store.WithoutIndex(`user_id = $1 AND deleted_at IS NULL`) + ` AND ` + t.DB.Dialect.InList("id", "$2")
+	for ids := range slices.Chunk(c.Folders, store.BatchSize) {
 		if _, err := n.folders.read(t, where, owner, sqldb.JSONList(ids...)); err != nil {
 			return err
 		}
 	}
-	for ids := range slices.Chunk(c.Files, BatchSize) {
+	for ids := range slices.Chunk(c.Files, store.BatchSize) {
 		present, err := n.readFiles(t, where, owner, sqldb.JSONList(ids...))
 		if err != nil {
 			return err
 		}
-		for _, id := range Without(ids, union(present)) {
+		for _, id := range store.Without(ids, store.Union(present)) {
 			if at, known := n.entry(id); known {
 				n.current.Clear(at)
 			}
