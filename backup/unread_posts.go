@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // A channel that Telegram has blocked may take posts, and then hide them. They look deleted, so the Scheduler would
@@ -14,8 +15,8 @@ import (
 var errUnreadable = teleplay.Fail(teleplay.ErrUnavailable, "",
 	"The bot cannot read its new posts in the storage channel. Telegram may have blocked the channel, or another program deletes them.")
 
-// maxDoublings limits the pause after unread posts to four hours.
-const maxDoublings = 4
+// maxUnreadPause limits the pause after unread posts.
+const maxUnreadPause = 4 * time.Hour
 
 // unreadPosts counts the new posts in a row that the bot has not read again.
 type unreadPosts struct {
@@ -24,7 +25,7 @@ type unreadPosts struct {
 }
 
 func (u *unreadPosts) add(now time.Time) {
-	u.retryAt = now.Add(retryPause << min(u.count, maxDoublings))
+	u.retryAt = now.Add(sleep.Backoff(u.count, retryPause, maxUnreadPause))
 	u.count++
 }
 

@@ -3,6 +3,8 @@ package bot
 import (
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 const (
@@ -24,9 +26,6 @@ const (
 	maxStrangerAnswers     = 10
 )
 
-// limiterKeys is how many keys, such as users, a limiter remembers at most.
-const limiterKeys = 10_000
-
 // limiter counts events for each key, such as the wrong login codes of each user, in time windows
 // of a fixed length. Set limit, length and now before its first use.
 type limiter struct {
@@ -35,7 +34,7 @@ type limiter struct {
 	now    func() time.Time
 
 	mu      sync.Mutex
-	windows map[int64]*window
+	windows recent.Map[int64, *window]
 }
 
 type window struct {
@@ -63,35 +62,10 @@ func (l *limiter) full(key int64) (until time.Time, full bool) {
 }
 
 func (l *limiter) window(key int64) *window {
-	now := l.now()
-	if l.windows == nil {
-		l.windows = make(map[int64]*window)
+	w, now := l.windows.Get(key), l.now()
+	if w == nil || !now.Before(w.end) {
+		w = &window{end: now.Add(l.length)}
+		l.windows.Put(key, w)
 	}
-	w := l.windows[key]
-	if w != nil && now.Before(w.end) {
-		return w
-	}
-	if w == nil && len(l.windows) >= limiterKeys {
-		l.evict(now)
-	}
-	w = &window{end: now.Add(l.length)}
-	l.windows[key] = w
 	return w
-}
-
-// evict removes all time windows that have ended. If none has ended, it removes the one that ends
-// first.
-func (l *limiter) evict(now time.Time) {
-	var oldest int64
-	var ends time.Time
-	for k, w := range l.windows {
-		if !now.Before(w.end) {
-			delete(l.windows, k)
-		} else if ends.IsZero() || w.end.Before(ends) {
-			oldest, ends = k, w.end
-		}
-	}
-	if len(l.windows) >= limiterKeys {
-		delete(l.windows, oldest)
-	}
 }

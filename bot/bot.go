@@ -73,7 +73,6 @@ func New(options Options) *Bot {
 		buttonLinks:     buttonCanOpen(o.WebBase),
 		duplicates:      make(chan duplicateToKeep, maxParallelPresses),
 		recent:          recentMessages{},
-		chatLimits:      chatLimits{},
 		partsSent:       map[messageKey]int{},
 		earlyAnswers:    map[messageKey]teleplay.Outgoing{},
 		stored:          map[int64]teleplay.Stored{},

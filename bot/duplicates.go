@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // findDuplicate returns the file in the user's library that has this Telegram document id, or a
@@ -105,7 +106,6 @@ func (b *Bot) storeDuplicate(ctx context.Context, w duplicateToKeep) (waiting []
 	b.o.Rand(r[:])
 	random := int64(binary.BigEndian.Uint64(r[:]) | 1)
 	defer delete(b.stored, random)
-	pause := backoffMin
 	for try := 1; ; try++ {
 		err := b.tryStoreDuplicate(ctx, w, random)
 		if err == nil || ctx.Err() != nil {
@@ -126,8 +126,7 @@ func (b *Bot) storeDuplicate(ctx context.Context, w duplicateToKeep) (waiting []
 			}
 			return waiting
 		}
-		waiting = b.collectUpdates(ctx, max(pause, flood), waiting, nil)
-		pause = min(2*pause, backoffMax)
+		waiting = b.collectUpdates(ctx, max(sleep.Backoff(try-1, backoffMin, backoffMax), flood), waiting, nil)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
 )
@@ -25,12 +26,8 @@ func (b *Bot) saveViewer(ctx context.Context, p teleplay.Person) (v viewer, err 
 	return v, err
 }
 
-const (
-	// maxKnownLanguages limits the chats in memory. Beyond it, an arbitrary one is removed for each new one.
-	maxKnownLanguages = 10_000
-	// languageTimeout is how long a message about an outage waits for the catalog.
-	languageTimeout = 2 * time.Second
-)
+// languageTimeout is how long a message about an outage waits for the catalog.
+const languageTimeout = 2 * time.Second
 
 // chatLanguages finds the language of a chat: the person's own choice, or else the last one that Telegram has named.
 // It remembers both, because the bot also writes while the catalog is unavailable.
@@ -39,13 +36,13 @@ type chatLanguages struct {
 	match  func(tags ...string) *texts.Language
 
 	mu    sync.Mutex
-	known map[int64]languageTags
+	known recent.Map[int64, languageTags]
 }
 
 type languageTags struct{ chosen, telegram string }
 
 func newChatLanguages(stored func(context.Context, int64) (string, string, error)) *chatLanguages {
-	return &chatLanguages{stored: stored, match: languages.For, known: map[int64]languageTags{}}
+	return &chatLanguages{stored: stored, match: languages.For}
 }
 
 // read returns a person's language. With an error of the catalog, it returns the last known one.
@@ -53,18 +50,12 @@ func (c *chatLanguages) read(ctx context.Context, p teleplay.Person) (*texts.Lan
 	chosen, telegram, err := c.stored(ctx, p.ID)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	tags, known := c.known[p.ID]
-	if !known && len(c.known) >= maxKnownLanguages {
-		for chat := range c.known {
-			delete(c.known, chat)
-			break
-		}
-	}
+	tags := c.known.Get(p.ID)
 	if err == nil {
 		tags.chosen = chosen
 	}
 	tags.telegram = cmp.Or(p.Language, tags.telegram, telegram)
-	c.known[p.ID] = tags
+	c.known.Put(p.ID, tags)
 	return c.match(tags.chosen, tags.telegram), err
 }
 
@@ -78,7 +69,6 @@ func (c *chatLanguages) of(ctx context.Context, p teleplay.Person) *texts.Langua
 
 // lastKnown returns the last result of read.
 func (c *chatLanguages) lastKnown(chat int64) *texts.Language {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.match(c.known[chat].chosen, c.known[chat].telegram)
+	tags := c.known.Get(chat)
+	return c.match(tags.chosen, tags.telegram)
 }

@@ -1,10 +1,10 @@
 package bot
 
 import (
-	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 const (
@@ -16,7 +16,7 @@ const (
 )
 
 // chatLimits says for each chat when the bot may send the next message. Only sendReplies uses it.
-type chatLimits map[int64]chatLimit
+type chatLimits struct{ byChat recent.Map[int64, chatLimit] }
 
 type chatLimit struct {
 	nextMessage, nextCard time.Time
@@ -25,8 +25,8 @@ type chatLimit struct {
 }
 
 // nextAllowed returns the earliest time at which the bot may send the reply o.
-func (t chatLimits) nextAllowed(o teleplay.Owed) time.Time {
-	c := t[o.Chat]
+func (t *chatLimits) nextAllowed(o teleplay.Owed) time.Time {
+	c := t.byChat.Get(o.Chat)
 	if o.File != nil && c.nextCard.After(c.nextMessage) {
 		return c.nextCard
 	}
@@ -35,13 +35,8 @@ func (t chatLimits) nextAllowed(o teleplay.Owed) time.Time {
 
 // noteSent records that the bot has sent the reply o. The parameter pace is the shortest time
 // between two messages to a chat.
-func (t chatLimits) noteSent(o teleplay.Owed, now time.Time, pace time.Duration) {
-	for chat, c := range t {
-		if now.Sub(c.burstStart) > burstLength*pace && !c.nextMessage.After(now) {
-			delete(t, chat)
-		}
-	}
-	c := t[o.Chat]
+func (t *chatLimits) noteSent(o teleplay.Owed, now time.Time, pace time.Duration) {
+	c := t.byChat.Get(o.Chat)
 	c.nextMessage = now.Add(pace)
 	if o.File != nil {
 		if end := c.burstStart.Add(burstLength * pace); !end.After(now) {
@@ -51,33 +46,17 @@ func (t chatLimits) noteSent(o teleplay.Owed, now time.Time, pace time.Duration)
 			c.nextCard = c.burstStart.Add(burstLength * pace)
 		}
 	}
-	t[o.Chat] = c
+	t.byChat.Put(o.Chat, c)
 }
 
 // floodWaits holds the chats to which Telegram accepts no messages from the bot for some time.
-type floodWaits struct {
-	mu    sync.Mutex
-	until map[int64]time.Time
-}
+type floodWaits struct{ until recent.Map[int64, time.Time] }
 
 // check returns an error if Telegram has asked the bot to wait before its next message to this
 // chat, and the wait is not over. The error says how long the bot must still wait.
 func (f *floodWaits) check(chat int64, now time.Time) error {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if left := f.until[chat].Sub(now); left > 0 {
+	if left := f.until.Get(chat).Sub(now); left > 0 {
 		return teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "Telegram asks the bot to wait before its next message to this chat.").After(left)
 	}
-	delete(f.until, chat)
 	return nil
-}
-
-// note records that Telegram accepts no messages from the bot to a chat until the given time.
-func (f *floodWaits) note(chat int64, until time.Time) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.until == nil {
-		f.until = map[int64]time.Time{}
-	}
-	f.until[chat] = until
 }

@@ -40,7 +40,7 @@ func (p *backoff) next(err error) time.Duration {
 			most = outageBackoffMax
 		}
 	}
-	*p = backoff(min(max(2*time.Duration(*p), backoffMin), most))
+	*p = backoff(sleep.NextBackoff(time.Duration(*p), backoffMin, most))
 	return max(time.Duration(*p), least)
 }
 
@@ -67,9 +67,9 @@ const (
 func retrySend(ctx context.Context, send func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, directSendTimeout)
 	defer cancel()
-	for pause := 100 * time.Millisecond; ; pause = min(2*pause, backoffMin) {
+	for try := 0; ; try++ {
 		err := send(ctx)
-		flood := floodWait(err)
+		pause, flood := sleep.Backoff(try, 100*time.Millisecond, backoffMin), floodWait(err)
 		if err == nil || !isTemporary(err) || flood > directSendMaxFlood || sleep.For(ctx, max(pause, flood)) != nil {
 			return err
 		}

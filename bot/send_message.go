@@ -68,7 +68,7 @@ func (s *sender) prepare(chat int64, m teleplay.Outgoing) teleplay.Outgoing {
 func (s *sender) noteWait(chat int64, err error) error {
 	if flood := floodWait(err); flood > 0 {
 		s.log.Warn("Telegram makes the bot wait before its next message to a chat", "user", chat, "retry_in", flood)
-		s.floodWaits.note(chat, s.now().Add(flood))
+		s.floodWaits.until.Put(chat, s.now().Add(flood))
 	}
 	return err
 }

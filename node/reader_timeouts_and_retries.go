@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
@@ -53,7 +54,7 @@ func (r *readRetry) next(err error) (time.Duration, bool) {
 	if errors.Is(err, errBusy) {
 		return 0, !time.Now().After(r.deadline())
 	}
-	r.delay = min(max(2*r.delay, minRetryDelay), maxRetryDelay)
+	r.delay = sleep.NextBackoff(r.delay, minRetryDelay, maxRetryDelay)
 	delay := r.delay
 	var e *teleplay.Error
 	if errors.As(err, &e) {

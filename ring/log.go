@@ -5,6 +5,8 @@ import (
 	"context"
 	"log/slog"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 // Messages of memberlist of the same kind are logged above level debug at most once in
@@ -16,9 +18,8 @@ const repeatInterval = time.Minute
 // most of these problems by itself.
 type logWriter struct {
 	log *slog.Logger
-	// For each kind of message, last has the time when it was last logged above level debug. The
-	// kind is the beginning of the text.
-	last map[string]time.Time
+	// logged has the kinds of messages that were just logged above level debug. The kind is the beginning of the text.
+	logged recent.Map[string, bool]
 }
 
 func (w *logWriter) Write(line []byte) (int, error) {
@@ -37,14 +38,10 @@ func (w *logWriter) Write(line []byte) (int, error) {
 	text = text[:min(len(text), 300)] // some log messages of memberlist are very long, because they contain all data of a node
 	if level > slog.LevelDebug {
 		kind := string(text[:min(len(text), 20)])
-		now := time.Now()
-		if w.last == nil || len(w.last) > 100 {
-			w.last = map[string]time.Time{}
-		}
-		if now.Sub(w.last[kind]) < repeatInterval {
+		if w.logged.Get(kind) {
 			level = slog.LevelDebug
 		} else {
-			w.last[kind] = now
+			w.logged.PutFor(kind, true, repeatInterval)
 		}
 	}
 	w.log.Log(context.Background(), level, "message of the gossip library", "text", string(text))

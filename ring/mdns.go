@@ -72,7 +72,7 @@ func (r *Ring) runMDNS(ctx context.Context, at netip.AddrPort) {
 		// Continue without the announcement: the search for other nodes by mDNS may still work.
 		r.log.Warn("cannot announce this node by mDNS", "err", err)
 	}
-	for wait := mdnsFirstWait; ; wait = min(2*wait, mdnsMaxWait) {
+	for wait := mdnsFirstWait; ; wait = sleep.NextBackoff(wait, mdnsFirstWait, mdnsMaxWait) {
 		if len(tags) > 0 && r.members.count() == 1 {
 			found := make(chan *mdns.ServiceEntry, maxLearned)
 			err := mdns.QueryContext(ctx, &mdns.QueryParam{

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
+
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // memberlist calls NotifyJoin when another node joins the cluster.
@@ -54,12 +56,8 @@ func (r *memberTable) noteJoin(id NodeID, at netip.AddrPort, m meta, now time.Ti
 		r.byID[id] = n
 	case !n.present:
 		n.dropOldDepartures(now)
-		wait := rejoinWait
-		for i := 2; i < len(n.departures) && wait < maxRejoinWait; i++ {
-			wait *= 2
-		}
 		if len(n.departures) > 0 {
-			n.ownsAfter = now.Add(min(wait, maxRejoinWait))
+			n.ownsAfter = now.Add(sleep.Backoff(len(n.departures)-2, rejoinWait, maxRejoinWait))
 		}
 		n.changedAt = now
 	}

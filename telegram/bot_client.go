@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
@@ -70,6 +71,7 @@ func newBotClient(c *connector, t token, onChange func()) (*botClient, error) {
 		keepLanes:   1,
 		newLanes:    make(chan *lane, 256),
 		pausedUntil: map[string]time.Time{},
+		documents:   documentCache{entries: recent.Map[locatedPost, *documentEntry]{Max: maxDocuments}},
 	}, nil
 }
 

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/gotd/td/tg"
@@ -19,35 +18,6 @@ import (
 var errUnchecked = teleplay.Fail(teleplay.ErrUnavailable, "no_leader",
 	"The post of this file was edited, and the library cannot say now whether it still has the same file. Try again.").After(2 * time.Second)
 
-// acceptedDocuments remembers for up to maxDocuments storage messages which document checkOriginal
-// has accepted. When it is full, it forgets an arbitrary one. The zero value is ready.
-type acceptedDocuments struct {
-	mu        sync.Mutex
-	byMessage map[int32]int64
-}
-
-func (a *acceptedDocuments) has(message int32, document int64) bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	accepted, ok := a.byMessage[message]
-	return ok && accepted == document
-}
-
-func (a *acceptedDocuments) add(message int32, document int64) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.byMessage == nil {
-		a.byMessage = map[int32]int64{}
-	}
-	if _, ok := a.byMessage[message]; !ok && len(a.byMessage) >= maxDocuments {
-		for old := range a.byMessage {
-			delete(a.byMessage, old)
-			break
-		}
-	}
-	a.byMessage[message] = document
-}
-
 // checkOriginal returns errpolicy.ErrNoFile if somebody has put this document into a storage message in place
 // of the library's file. Only an edit can do that, so other messages need no library. Nor does a
 // message that still has the document that was accepted before.
@@ -58,7 +28,7 @@ func (c *connector) checkOriginal(ctx context.Context, found tg.MessageClass, do
 		return nil
 	}
 	message := int32(m.ID)
-	if m.EditDate != 0 && !c.accepted.has(message, document) {
+	if m.EditDate != 0 && c.accepted.Get(message) != document {
 		switch original, err := c.IsOriginal(ctx, message, document); {
 		case err != nil:
 			return fmt.Errorf("%w (cause: %v)", errUnchecked, err)
@@ -66,7 +36,7 @@ func (c *connector) checkOriginal(ctx context.Context, found tg.MessageClass, do
 			return errpolicy.ErrNoFile
 		}
 	}
-	c.accepted.add(message, document)
+	c.accepted.Put(message, document)
 	return nil
 }
 
@@ -102,27 +72,18 @@ func uploadChanged(u teleplay.ResumableUpload) error {
 const missingTime = time.Minute
 
 // isMissing reports whether a helper bot has found within the last minute that a post
-// does not exist or has no file. The caller must hold p.mu.
-func (p *Pool) isMissing(post locatedPost) bool {
-	at, ok := p.missingSince[post]
-	return ok && time.Since(at) < missingTime
-}
+// does not exist or has no file.
+func (p *Pool) isMissing(post locatedPost) bool { return p.missing.Get(post) }
 
 // markMissing remembers for a minute that a post does not exist or has no file, and ends
 // all downloads of this file. The caller must hold p.mu.
 func (p *Pool) markMissing(post locatedPost) {
-	now := time.Now()
-	for m, at := range p.missingSince {
-		if now.Sub(at) >= missingTime {
-			delete(p.missingSince, m)
-		}
-	}
-	p.missingSince[post] = now
+	p.missing.PutFor(post, true, missingTime)
 	p.failDownloads(post, errpolicy.FileMissing())
 	if p.connector.OnMissing != nil {
 		p.connector.OnMissing(post.key.Number)
 	}
-	p.wakeBy(now)
+	p.wakeBy(time.Now())
 }
 
 // failDownloads ends all downloads of the file in a post. The caller must hold p.mu.

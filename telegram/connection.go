@@ -148,7 +148,7 @@ func (l *lane) run(ctx context.Context) error {
 		if sleep.For(ctx, max(wait, 0)) != nil {
 			return nil
 		}
-		backoff = min(2*backoff, maxReconnectBackoff)
+		backoff = sleep.NextBackoff(backoff, minReconnectBackoff, maxReconnectBackoff)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 )
 
@@ -119,7 +120,7 @@ func (b *botClient) laneRefused(l *lane, now time.Time) {
 		return
 	}
 	if now.Sub(g.refusedAt) >= g.growPause {
-		g.growPause = min(max(2*g.growPause, dial.MinRefusalBackoff), dial.MaxRefusalBackoff)
+		g.growPause = sleep.NextBackoff(g.growPause, dial.MinRefusalBackoff, dial.MaxRefusalBackoff)
 		g.refusedAt = now
 	}
 	g.changedAt = now

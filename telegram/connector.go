@@ -5,6 +5,7 @@ import (
 
 	"github.com/gotd/td/exchange"
 
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
@@ -21,7 +22,7 @@ type connector struct {
 	serverKeys []exchange.PublicKey // public keys of Telegram's servers; nil = those in gotd
 	firstDC    int                  // data centre for a bot whose home data centre is not known yet
 	frames     wire.FramePool
-	accepted   acceptedDocuments
+	accepted   recent.Map[int32, int64]      // for each storage message, the document that checkOriginal has accepted
 	members    membership.Table              // for the posts that are elsewhere
 	moved      atomic.Pointer[posts.Storage] // from Pool.SetStorage; nil = Options.Channel is the only storage channel
 }
@@ -32,7 +33,7 @@ func newConnector(o Options) (*connector, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &connector{Options: o, clock: dial.NewClock(o.Now), firstDC: first}
+	c := &connector{Options: o, clock: dial.NewClock(o.Now), firstDC: first, accepted: recent.Map[int32, int64]{Max: maxDocuments}}
 	for _, k := range o.PublicKeys {
 		c.serverKeys = append(c.serverKeys, exchange.PublicKey{RSA: k})
 	}

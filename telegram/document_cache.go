@@ -9,6 +9,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
@@ -24,15 +25,14 @@ type document struct {
 	renewAfter *atomic.Int64 // the file reference is not renewed before this time, in ns since 1970
 }
 
-// maxDocuments limits the cache in which one bot remembers where Telegram keeps files. When the
-// cache is full, it forgets an arbitrary file for each new one.
+// maxDocuments limits the cache in which one bot remembers where Telegram keeps files.
 const maxDocuments = 100_000
 
 // documentCache remembers for each post where Telegram keeps its file, as one bot sees
 // it.
 type documentCache struct {
 	mu      sync.Mutex
-	entries map[locatedPost]*documentEntry
+	entries recent.Map[locatedPost, *documentEntry]
 
 	unseenUntil atomic.Int64 // see unseenTime; in ns since 1970
 }
@@ -48,29 +48,18 @@ type documentEntry struct {
 func (c *documentCache) entry(post locatedPost) *documentEntry {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.entries[post]; ok {
+	if entry, ok := c.entries.Lookup(post); ok {
 		return entry
 	}
-	if c.entries == nil {
-		c.entries = map[locatedPost]*documentEntry{}
-	}
-	if len(c.entries) >= maxDocuments {
-		for old := range c.entries {
-			delete(c.entries, old)
-			break
-		}
-	}
 	entry := &documentEntry{}
-	c.entries[post] = entry
+	c.entries.Put(post, entry)
 	return entry
 }
 
 // get returns where Telegram keeps the file of a post, from the cache. It returns nil if
 // the bot has not read the message yet or the entry was removed.
 func (c *documentCache) get(post locatedPost) *document {
-	c.mu.Lock()
-	entry, ok := c.entries[post]
-	c.mu.Unlock()
+	entry, ok := c.entries.Lookup(post)
 	if !ok {
 		return nil
 	}
@@ -82,7 +71,7 @@ func (c *documentCache) get(post locatedPost) *document {
 func (c *documentCache) setDC(post locatedPost, d *document, dc int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.entries[post]; ok && entry.version == d.version {
+	if entry, ok := c.entries.Lookup(post); ok && entry.version == d.version {
 		moved := *d
 		moved.DC = dc
 		entry.Set(&moved)
@@ -104,7 +93,7 @@ func (c *documentCache) add(post locatedPost, d *document) {
 func (c *documentCache) replace(post locatedPost, d, fresh *document) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	entry, ok := c.entries[post]
+	entry, ok := c.entries.Lookup(post)
 	fresh.version = d.version + 1
 	switch {
 	case ok && entry.version == d.version:
@@ -119,7 +108,7 @@ func (c *documentCache) replace(post locatedPost, d, fresh *document) {
 func (c *documentCache) remove(post locatedPost, d *document) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.entries[post]; ok && entry.version == d.version {
+	if entry, ok := c.entries.Lookup(post); ok && entry.version == d.version {
 		entry.version++
 		entry.Forget()
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
@@ -110,7 +111,7 @@ func (p *Pool) backOff(j *job, now time.Time) {
 		p.finishJob(j, p.fetchError(j.id, errors.Join(errTried, j.lastError)))
 		return
 	}
-	j.retryAt = now.Add(min(minRoundBackoff<<(2*min(j.rounds, maxRounds)), maxRoundBackoff))
+	j.retryAt = now.Add(sleep.Backoff(2*j.rounds, minRoundBackoff, maxRoundBackoff))
 	j.rounds++
 	clear(j.tried)
 	clear(j.avoidLanes)

@@ -46,7 +46,7 @@ type expiry struct{ fetched, refused time.Time }
 // refused as expired. Such a reference is renewed before it is used, because a request that fails
 // costs a round trip.
 func (p *Pool) likelyExpired(post locatedPost, d *document) bool {
-	e, ok := p.expired[post]
+	e, ok := p.expired.Lookup(post)
 	return ok && d.fetchedAt.Before(e.refused) && d.fetchedAt.Before(e.fetched.Add(sameAgeTime))
 }
 
@@ -56,13 +56,8 @@ func (p *Pool) learnExpiry(post locatedPost, d *document, err error, now time.Ti
 	if !errpolicy.IsReferenceExpired(err) {
 		return
 	}
-	for m, e := range p.expired {
-		if now.Sub(e.refused) > missingTime {
-			delete(p.expired, m)
-		}
-	}
-	if e, ok := p.expired[post]; !ok || d.fetchedAt.After(e.fetched.Add(sameAgeTime)) {
-		p.expired[post] = expiry{d.fetchedAt, now}
+	if e, ok := p.expired.Lookup(post); !ok || d.fetchedAt.After(e.fetched.Add(sameAgeTime)) {
+		p.expired.Put(post, expiry{d.fetchedAt, now})
 	}
 	if d.worked.Load() {
 		p.referenceLife, p.referenceLifeAt = max(now.Sub(d.fetchedAt)/10*7, minReferenceLife), now

@@ -57,7 +57,7 @@ func (b *botClient) run(ctx context.Context, use func(context.Context) error) {
 			action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
 			wait = jitter(maxReconnectBackoff)
 		default:
-			backoff = min(2*backoff, maxLoginBackoff)
+			backoff = sleep.NextBackoff(backoff, b.connector.LoginBackoff, maxLoginBackoff)
 		}
 		if failed != nil {
 			wait = max(wait, b.connector.Keys.newKeyWait(b.bot, failed.dc))

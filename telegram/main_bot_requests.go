@@ -78,9 +78,9 @@ var errNoResponse = teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "
 // error that may pass. It is for methods of MainBot whose callers do not repeat a failed call.
 func (b *MainBot) callUntilDone(ctx context.Context, what string, request func(context.Context, *tg.Client) error) error {
 	end := time.Now().Add(maxCallTime)
-	for backoff := 100 * time.Millisecond; ; backoff = min(4*backoff, 10*time.Second) {
+	for try := 0; ; try++ {
 		err := b.callOnce(ctx, what, request)
-		wait := backoff
+		wait := sleep.Backoff(2*try, 100*time.Millisecond, 10*time.Second) // four times as long each time
 		switch do := errpolicy.Decide(err); {
 		case err == nil:
 			return nil

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/hedge"
@@ -26,16 +27,16 @@ type Pool struct {
 	helpers   []*botClient
 	err       error // error in the options or the bot tokens; Run returns it
 
-	mu           sync.Mutex
-	changed      chan struct{} // botChanged closes and replaces this channel, to wake callers that wait for a helper bot
-	missingSince map[locatedPost]time.Time
-	ended        bool
-	background   sync.WaitGroup // goroutines that read storage messages or copy logins; call Go only while mu is held and ended is false
+	mu         sync.Mutex
+	changed    chan struct{} // botChanged closes and replaces this channel, to wake callers that wait for a helper bot
+	missing    recent.Map[locatedPost, bool]
+	ended      bool
+	background sync.WaitGroup // goroutines that read storage messages or copy logins; call Go only while mu is held and ended is false
 
 	jobs            []*job         // the running calls of Fetch, in the order in which they began
 	requests        []*partRequest // requests for parts of chunks without a response so far, in the order in which they were sent
 	resolving       map[resolveKey]time.Time
-	expired         map[locatedPost]expiry
+	expired         recent.Map[locatedPost, expiry]
 	prefetchQueue   []int32 // numbers of the posts whose file references prefetchLoop will fetch
 	prefetchSignal  chan struct{}
 	lastResponse    time.Time // since when the pool has been waiting for responses without getting one on any connection
@@ -113,9 +114,7 @@ func (p *Pool) LineRate() int64 {
 func NewPool(o Options, tokens []string) *Pool {
 	p := &Pool{
 		changed:        make(chan struct{}),
-		missingSince:   map[locatedPost]time.Time{},
 		resolving:      map[resolveKey]time.Time{},
-		expired:        map[locatedPost]expiry{},
 		prefetchSignal: make(chan struct{}, 1),
 		routes:         map[int]*flow.Route{},
 	}

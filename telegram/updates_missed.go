@@ -42,7 +42,7 @@ func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDi
 	if q.Date == 0 { // the zero Mark has no date, but Telegram demands one
 		q.Date = int(client.connector.clock.Now().Unix())
 	}
-	for backoff := minReconnectBackoff; ; backoff = min(2*backoff, maxReconnectBackoff) {
+	for backoff := minReconnectBackoff; ; backoff = sleep.NextBackoff(backoff, minReconnectBackoff, maxReconnectBackoff) {
 		l := client.lane(0)
 		err := errpolicy.ErrZeroMark
 		if q.Pts != 0 {

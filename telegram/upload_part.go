@@ -47,7 +47,7 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 		if confirmed = u.lanes.confirmed(); failures == 0 || do.Kind == errpolicy.KindFlood && confirmed > before {
 			failures, firstFailure = 0, time.Now()
 		}
-		wait := cmp.Or(do.Wait, 100*time.Millisecond<<min(failures, maxUploadTries))
+		wait := cmp.Or(do.Wait, sleep.Backoff(failures, 100*time.Millisecond, 6400*time.Millisecond))
 		failures++
 		exhausted := failures == maxUploadTries || wait > postqueue.MaxShortWait || l == nil
 		if f.urgent {

@@ -188,7 +188,7 @@ func (b *MainBot) PostDocument(ctx context.Context, u teleplay.ResumableUpload) 
 
 func (u *Uploads) postOrFind(ctx context.Context, d repost.Draft, caption string) (teleplay.Stored, error) {
 	end := time.Now().Add(maxPostingTime)
-	for wait := time.Second; ; wait = min(2*wait, maxPostingPause) {
+	for try := 0; ; try++ {
 		post, posting, err := u.post(ctx, d, caption)
 		if err == nil && post.Message == 0 {
 			post, err = u.findPost(ctx, d)
@@ -199,7 +199,7 @@ func (u *Uploads) postOrFind(ctx context.Context, d repost.Draft, caption string
 		case !posting || time.Now().After(end):
 			return teleplay.Stored{}, teleplay.ErrPartsLost
 		}
-		if err := sleep.For(ctx, wait); err != nil {
+		if err := sleep.For(ctx, sleep.Backoff(try, time.Second, maxPostingPause)); err != nil {
 			return teleplay.Stored{}, err
 		}
 	}

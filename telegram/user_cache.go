@@ -8,18 +8,15 @@ import (
 
 	"github.com/gotd/td/tg"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
-
-// maxUsers limits how many users the cache contains. Beyond the limit, an arbitrary user is removed
-// for each new one.
-const maxUsers = 10_000
 
 // userCache remembers the names and access hashes of users that Telegram has sent. The zero value
 // is ready.
 type userCache struct {
-	mu    sync.Mutex
-	users map[int64]cachedUser
+	mu    sync.Mutex // calls of add take turns
+	users recent.Map[int64, cachedUser]
 }
 
 type cachedUser struct {
@@ -36,47 +33,29 @@ func (c *userCache) add(users []tg.UserClass) {
 		if !ok || u.Min || u.AccessHash == 0 {
 			continue
 		}
-		if c.users == nil {
-			c.users = map[int64]cachedUser{}
-		}
-		if _, old := c.users[u.ID]; !old && len(c.users) >= maxUsers {
-			for id := range c.users {
-				delete(c.users, id)
-				break
-			}
-		}
 		person := tgconv.PersonOf(u)
-		person.Language = cmp.Or(person.Language, c.users[u.ID].person.Language) // Telegram often leaves it out
-		c.users[u.ID] = cachedUser{person, u.AccessHash}
+		person.Language = cmp.Or(person.Language, c.users.Get(u.ID).person.Language) // Telegram often leaves it out
+		c.users.Put(u.ID, cachedUser{person, u.AccessHash})
 	}
 }
 
 // person returns the names of a user from the cache. For an unknown user it returns only the id.
 func (c *userCache) person(id int64) teleplay.Person {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if k, ok := c.users[id]; ok {
+	if k, ok := c.users.Lookup(id); ok {
 		return k.person
 	}
 	return teleplay.Person{ID: id}
 }
 
 // accessHash returns 0 for an unknown user.
-func (c *userCache) accessHash(id int64) int64 {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.users[id].accessHash
-}
+func (c *userCache) accessHash(id int64) int64 { return c.users.Get(id).accessHash }
 
 // inputPeer returns a user's id and access hash, which requests for this user must contain. If the
 // user is not in the cache, it asks Telegram with access hash 0, which bots may do for users who
 // have written to them.
 func (c *userCache) inputPeer(ctx context.Context, api *tg.Client, id int64) (*tg.InputPeerUser, error) {
 	for asked := false; ; asked = true {
-		c.mu.Lock()
-		k, ok := c.users[id]
-		c.mu.Unlock()
-		if ok {
+		if k, ok := c.users.Lookup(id); ok {
 			return &tg.InputPeerUser{UserID: id, AccessHash: k.accessHash}, nil
 		}
 		if asked {

@@ -19,6 +19,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 // Options configure the Checker of one node. Only Library, BotToken, NoBareCodes and EndedSessionsFile may be missing.
@@ -65,7 +66,7 @@ type Checker struct {
 // New returns a Checker. It refuses everybody until Load, Run or Lead has read the access lists.
 func New(o Options) *Checker {
 	c := &Checker{o: o, leaderChanged: make(chan struct{}, 1)}
-	c.Grants.checker = c
+	c.Grants = Grants{checker: c, byRequest: recent.Map[RequestHash, Grant]{Max: maxGrants, Now: o.Now}}
 	c.ended = endedSessions{now: o.Now, log: o.Log, filePath: o.EndedSessionsFile, keys: c.Keys, endedAt: map[int32]time.Time{}}
 	c.Change(o.Settings)
 	return c
@@ -75,6 +76,7 @@ func New(o Options) *Checker {
 func (c *Checker) Change(s Settings) {
 	s.Admins, s.keys = teleplay.Administrators(s.Admins, s.Users), newKeyring(s.Secret, s.PreviousSecret)
 	s.valid = new(validTokens)
+	s.valid.tokens.Max = maxValidTokens
 	c.settings.Store(&s)
 	// The list of ended sessions must be saved again, encrypted with the new JWT_SECRET, because this node may not know
 	// the old one after a restart.

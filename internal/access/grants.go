@@ -3,12 +3,11 @@ package access
 import (
 	"context"
 	"crypto/sha256"
-	"maps"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 const (
@@ -27,7 +26,6 @@ type Grant struct {
 	Download, CrossOrigin bool
 
 	content Ticket
-	until   time.Time
 }
 
 // use returns what the follower must ask the leader about while it has the grant; "" = nothing.
@@ -43,10 +41,8 @@ func (g Grant) MayBeOutdated() bool { return g.content.Address.Attached }
 
 // Grants makes grants on the leader, and stores those that a follower has recently got.
 type Grants struct {
-	checker *Checker
-
-	mu        sync.Mutex
-	byRequest map[RequestHash]Grant
+	checker   *Checker
+	byRequest recent.Map[RequestHash, Grant]
 }
 
 // RequestHash is a hash of everything in a client's request that the leader's decision depends on.
@@ -71,19 +67,13 @@ func (g *Grants) New(v Viewer, f teleplay.File, keyID string) (Grant, error) {
 
 // Find returns the grant for a request, or false if the leader must be asked.
 func (g *Grants) Find(request RequestHash) (Grant, bool) {
-	g.mu.Lock()
-	found, ok := g.byRequest[request]
-	g.mu.Unlock()
+	found, ok := g.byRequest.Lookup(request)
 	// After the end of a share, the user may still see the file through another one.
-	return found, ok && g.checker.o.Now().Before(found.until) && !g.checker.ended.hasShare(found.content.Share)
+	return found, ok && !g.checker.ended.hasShare(found.content.Share)
 }
 
 // Forget removes the grant for a request that the leader has refused.
-func (g *Grants) Forget(request RequestHash) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	delete(g.byRequest, request)
-}
+func (g *Grants) Forget(request RequestHash) { g.byRequest.Delete(request) }
 
 // Add opens a grant from the leader, and stores it.
 func (g *Grants) Add(ctx context.Context, request RequestHash, grant Grant) (Grant, error) {
@@ -94,13 +84,7 @@ func (g *Grants) Add(ctx context.Context, request RequestHash, grant Grant) (Gra
 	if !c.isOwn(grant.content) {
 		return grant, ErrNoLeader
 	}
-	grant.until = c.o.Now().Add(grantLife)
-	g.mu.Lock()
-	if g.byRequest == nil || len(g.byRequest) >= maxGrants {
-		g.byRequest = map[RequestHash]Grant{} // the follower deletes all tickets from a full cache, and then asks the leader for new ones
-	}
-	g.byRequest[request] = grant
-	g.mu.Unlock()
+	g.byRequest.PutFor(request, grant, grantLife)
 	// The leader accepts the user, so an administrator may have allowed the user a moment ago.
 	if c.hasLostAccess(teleplay.User{TelegramID: grant.content.TelegramID}) {
 		c.refreshForRequest(ctx)
@@ -123,11 +107,8 @@ func (g *Grants) Viewer(grant Grant) (Viewer, error) {
 
 // linkUses returns the uses of public links for which the follower has valid grants.
 func (g *Grants) linkUses() (uses []linkUse) {
-	now := g.checker.o.Now()
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	for _, grant := range g.byRequest {
-		if use := grant.use(); use != "" && now.Before(grant.until) {
+	for _, grant := range g.byRequest.All() {
+		if use := grant.use(); use != "" {
 			uses = append(uses, use)
 		}
 	}
@@ -135,7 +116,9 @@ func (g *Grants) linkUses() (uses []linkUse) {
 }
 
 func (g *Grants) forgetLinks(ended []linkUse) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	maps.DeleteFunc(g.byRequest, func(_ RequestHash, grant Grant) bool { return slices.Contains(ended, grant.use()) })
+	for request, grant := range g.byRequest.All() {
+		if slices.Contains(ended, grant.use()) {
+			g.Forget(request)
+		}
+	}
 }

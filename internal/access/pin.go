@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
@@ -71,9 +72,5 @@ func pinWait(guesses int) time.Duration {
 	if guesses < freeGuesses {
 		return 0
 	}
-	wait := firstPINWait
-	for i := freeGuesses; i < guesses && wait < maxPINWait; i++ {
-		wait *= 2
-	}
-	return min(wait, maxPINWait)
+	return sleep.Backoff(guesses-freeGuesses, firstPINWait, maxPINWait)
 }

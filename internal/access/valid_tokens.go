@@ -2,8 +2,9 @@ package access
 
 import (
 	"strings"
-	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 const maxValidTokens = 1024
@@ -12,8 +13,7 @@ const maxValidTokens = 1024
 // token with each range, and parsing it takes a tenth of the CPU time for a cached MiB. Each set of keys has its own
 // validTokens. It says nothing about whether a token's login session has ended.
 type validTokens struct {
-	mu     sync.Mutex
-	tokens map[string]validToken
+	tokens recent.Map[string, validToken]
 }
 
 type validToken struct {
@@ -24,17 +24,10 @@ type validToken struct {
 
 // find returns a token that was valid before, and has not expired.
 func (v *validTokens) find(token string, now time.Time) (validToken, bool) {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	t, found := v.tokens[token]
+	t, found := v.tokens.Lookup(token)
 	return t, found && !now.Before(t.since) && now.Before(t.claims.ExpiresAt.Time)
 }
 
 func (v *validTokens) add(token string, t validToken) {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	if v.tokens == nil || len(v.tokens) >= maxValidTokens {
-		v.tokens = map[string]validToken{}
-	}
-	v.tokens[strings.Clone(token)] = t // the token may be a part of a long header
+	v.tokens.Put(strings.Clone(token), t) // the token may be a part of a long header
 }

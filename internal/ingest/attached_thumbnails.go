@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
@@ -38,24 +39,24 @@ type AttachedThumbnails struct {
 
 // Run works until ctx ends.
 func (a AttachedThumbnails) Run(ctx context.Context) {
-	restsUntil := map[int64]time.Time{}
+	var resting recent.Map[int64, bool]
 	sleep.Loop(ctx, a.Log, a.Changed, func(ctx context.Context) (worked bool, wait time.Duration, err error) {
-		maps.DeleteFunc(restsUntil, func(_ int64, end time.Time) bool { return !time.Now().Before(end) })
-		files, err := a.Catalog.ThumbsDue(ctx, slices.Collect(maps.Keys(restsUntil)), thumbsPerPage)
+		skipped := slices.Collect(maps.Keys(resting.All()))
+		files, err := a.Catalog.ThumbsDue(ctx, skipped, thumbsPerPage)
 		if err != nil {
 			return false, 0, err
 		}
 		if len(files) > 0 {
-			return true, 0, a.downloadPage(ctx, files, restsUntil)
+			return true, 0, a.downloadPage(ctx, files, &resting)
 		}
-		if len(restsUntil) > 0 {
+		if len(skipped) > 0 {
 			wait = channelRest
 		}
 		return false, wait, sleep.For(ctx, prefetchTime)
 	})
 }
 
-func (a AttachedThumbnails) downloadPage(ctx context.Context, files []teleplay.File, restsUntil map[int64]time.Time) error {
+func (a AttachedThumbnails) downloadPage(ctx context.Context, files []teleplay.File, resting *recent.Map[int64, bool]) error {
 	var posts []int32
 	for _, f := range files {
 		posts = append(posts, f.Message)
@@ -79,13 +80,13 @@ func (a AttachedThumbnails) downloadPage(ctx context.Context, files []teleplay.F
 		picture, err := downloadThumb(ctx, a.Download, f)
 		if errors.Is(err, teleplay.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
 			failures[channel]++
-			restsUntil[channel] = time.Now().Add(channelRest)
+			resting.PutFor(channel, true, channelRest)
 			continue
 		}
 		done, pictures = append(done, f), append(pictures, picture) // after other errors, Telegram would refuse again
 	}
 	for _, f := range done {
-		delete(restsUntil, f.Address.Channel)
+		resting.Delete(f.Address.Channel)
 	}
 	if len(done) == 0 {
 		return nil

@@ -108,7 +108,7 @@ func (w *worker) step(ctx context.Context) (worked bool, wait time.Duration, err
 // do tries a task, and fails only if the catalog does. The try is counted first, so that a file that
 // crashes the node runs out of tries, too.
 func (w *worker) do(ctx context.Context, f teleplay.File, tries int) error {
-	retryIn := firstRetry << min(tries, maxTries)
+	retryIn := sleep.Backoff(tries, firstRetry, firstRetry<<maxTries)
 	if err := w.tasks.StartTask(ctx, w.Name, f.ID, retryIn); err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
@@ -180,7 +181,7 @@ func (b *backoff) active() bool { return time.Since(b.failedAt) < b.length }
 // together count as one failure.
 func (b *backoff) fail(began time.Time, longest time.Duration) {
 	if b.length == 0 || began.After(b.failedAt) {
-		b.length = min(max(2*b.length, minPause), longest)
+		b.length = sleep.NextBackoff(b.length, minPause, longest)
 	}
 	b.failedAt = time.Now()
 }

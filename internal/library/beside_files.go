@@ -72,7 +72,7 @@ func (s *Streams) FilesBeside(
 		return playback.Beside{}, errNoFileBeside
 	}
 	q := BesideQuestion{v.Watcher(), film, version.AudioFile, version.BurnFile}
-	b, known := s.beside.get(q, access.MaxTicketLife)
+	b, known := s.beside.Lookup(q)
 	wait := time.Minute
 	if known {
 		wait = ticketCheckWait
@@ -81,7 +81,7 @@ func (s *Streams) FilesBeside(
 	defer cancel()
 	if answer, err := ask(ctx, q); err == nil {
 		b = answer
-		s.beside.put(q, b)
+		s.beside.PutFor(q, b, access.MaxTicketLife)
 	} else if !known {
 		return playback.Beside{}, err
 	}

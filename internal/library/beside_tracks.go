@@ -32,7 +32,7 @@ const (
 // A damaged file has no tracks.
 func (l *Library) probed(ctx context.Context, file teleplay.File, read func(context.Context) (facts.Facts, error)) facts.Facts {
 	known, key := &l.o.Streams.probed, seekable.KeyOf(file)
-	if f, ok := known.get(key, probeLife); ok {
+	if f, ok := known.Lookup(key); ok {
 		return f
 	}
 	if l.o.Streams.CutOff(file) {
@@ -46,7 +46,7 @@ func (l *Library) probed(ctx context.Context, file teleplay.File, read func(cont
 	} else if err != nil || f.Container == "" {
 		return facts.Facts{}
 	}
-	known.put(key, f)
+	known.PutFor(key, f, probeLife)
 	return f
 }
 

@@ -37,7 +37,7 @@ func (l *Library) Facts(ctx context.Context, v access.Viewer, id int32) (facts.F
 // completed reads a file whose stored facts are outdated or missing, and stores the new ones. If that fails, it returns old.
 func (l *Library) completed(ctx context.Context, v access.Viewer, file teleplay.File, old facts.Facts) facts.Facts {
 	streams, key := l.o.Streams, seekable.KeyOf(file)
-	if _, failed := streams.uncompleted.get(key, completionPause); failed || streams.CutOff(file) {
+	if streams.uncompleted.Get(key) || streams.CutOff(file) {
 		return old
 	}
 	reading, cancel := context.WithTimeout(ctx, completionWait)
@@ -48,7 +48,7 @@ func (l *Library) completed(ctx context.Context, v access.Viewer, file teleplay.
 		}
 	}
 	if ctx.Err() == nil {
-		streams.uncompleted.put(key, struct{}{})
+		streams.uncompleted.PutFor(key, true, completionPause)
 	}
 	return old
 }

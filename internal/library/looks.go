@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -13,7 +14,7 @@ import (
 // that begins with a seek for a second viewing. The zero value is ready.
 type looks struct {
 	mu      sync.Mutex
-	byLogin map[lookKey]look
+	byLogin recent.Map[lookKey, look]
 }
 
 type lookKey struct{ session, watcher int32 }
@@ -24,31 +25,24 @@ type look struct {
 	at               time.Time
 }
 
-const (
-	// maxLooks is the size at which looks forgets all. Positions alone then decide.
-	maxLooks = 1000
-	// lookMargin is how many seconds count as the beginning and as the very end of a file.
-	lookMargin = 5
-)
+// lookMargin is how many seconds count as the beginning and as the very end of a file.
+const lookMargin = 5
 
 // open notes that a player is open at a position of a file with the progress p.
 func (l *looks) open(key lookKey, p teleplay.Progress, position float64, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	k, atStart := l.byLogin[key], position < lookMargin
+	k, atStart := l.byLogin.Get(key), position < lookMargin
 	continues := k.file == p.File && k.played < works.ShortLook
 	switch {
 	case continues && position == k.position: // the player pauses
 		k.at = now
-		l.byLogin[key] = k
+		l.byLogin.Put(key, k)
 	case !p.Completed || p.Start > 0:
 	case !atStart && continues && now.Sub(k.at).Seconds() < works.ShortLook: // the next report counts what was played
 	case !atStart && math.Abs(position-p.Position) < lookMargin: // the viewing that set the mark pauses in the credits
 	default:
-		if l.byLogin == nil || len(l.byLogin) >= maxLooks {
-			l.byLogin = map[lookKey]look{}
-		}
-		l.byLogin[key] = look{file: p.File, position: position, at: now}
+		l.byLogin.Put(key, look{file: p.File, position: position, at: now})
 	}
 }
 
@@ -56,13 +50,13 @@ func (l *looks) open(key lookKey, p teleplay.Progress, position float64, now tim
 func (l *looks) isShort(key lookKey, file int32, u teleplay.ProgressUpdate, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	k := l.byLogin[key]
+	k := l.byLogin.Get(key)
 	if k.file != file {
 		return false
 	}
 	k.played += max(0, min(u.Position-k.position, now.Sub(k.at).Seconds()))
 	k.position, k.at = u.Position, now
-	l.byLogin[key] = k
+	l.byLogin.Put(key, k)
 	return k.played < works.ShortLook
 }
 

@@ -21,7 +21,7 @@ const songPageWait, songRetry = 3 * time.Second, time.Minute
 func (l *Library) SongFacts(ctx context.Context, v access.Viewer, file teleplay.File) facts.Facts {
 	streams, key := l.o.Streams, seekable.KeyOf(file)
 	f := l.StoredFacts(ctx, v, file)
-	if _, failed := streams.unreadSongs.get(key, songRetry); failed || f.Container != "" {
+	if streams.unreadSongs.Get(key) || f.Container != "" {
 		return f
 	}
 	f = l.probed(ctx, file, func(reading context.Context) (facts.Facts, error) {
@@ -32,7 +32,7 @@ func (l *Library) SongFacts(ctx context.Context, v access.Viewer, file teleplay.
 		}
 		read, err := length.ReadSong(reading, r, file, l.o.Prober, false)
 		if read.Container == "" && ctx.Err() == nil {
-			streams.unreadSongs.put(key, struct{}{})
+			streams.unreadSongs.PutFor(key, true, songRetry)
 		}
 		return read, err
 	})

@@ -11,6 +11,8 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/media/embedded"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/seekable"
@@ -42,12 +44,15 @@ type Streams struct {
 	subtitles, largeSubtitles limits.Slots // the subtitle files that are being converted
 	windows                   limits.Slots // the windows of subtitle tracks that are being read
 	chapters                  limits.Slots // the audio files whose chapters are being read
-	tracks                    openTracks
-	probed                    recent[seekable.Key, facts.Facts] // see Library.probed
-	uncompleted               recent[seekable.Key, struct{}]    // see Library.completed
-	unreadSongs               recent[seekable.Key, struct{}]    // see Library.SongFacts
-	beside                    recent[BesideQuestion, playback.Beside]
+	tracks                    recent.Map[trackKey, *embedded.Track]
+	probed                    recent.Map[seekable.Key, facts.Facts] // see Library.probed
+	uncompleted               recent.Map[seekable.Key, bool]        // see Library.completed
+	unreadSongs               recent.Map[seekable.Key, bool]        // see Library.SongFacts
+	beside                    recent.Map[BesideQuestion, playback.Beside]
 }
+
+// maxRemembered is for how many files Streams remembers the facts, and the files beside them.
+const maxRemembered = 512
 
 // NewStreams returns the Streams of a node. open is api.Options.Open.
 func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker *access.Checker, limit *limits.Set) *Streams {
@@ -60,6 +65,9 @@ func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker
 		largeSubtitles: make(limits.Slots, maxLargeSubtitles),
 		windows:        make(limits.Slots, maxWindows),
 		chapters:       make(limits.Slots, maxChapterReads),
+		tracks:         recent.Map[trackKey, *embedded.Track]{Max: maxOpenTracks},
+		probed:         recent.Map[seekable.Key, facts.Facts]{Max: maxRemembered},
+		beside:         recent.Map[BesideQuestion, playback.Beside]{Max: maxRemembered},
 	}
 }
 

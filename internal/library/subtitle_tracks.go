@@ -3,8 +3,6 @@ package library
 import (
 	"context"
 	"io"
-	"slices"
-	"sync"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/embedded"
@@ -52,13 +50,13 @@ func (s *Streams) readTrack(
 	}
 	defer release()
 	film, key := s.Seekable(ctx, f), trackKey{seekable.KeyOf(f), number}
-	track := s.tracks.find(key)
+	track := s.tracks.Get(key)
 	if track == nil {
 		if track, err = embedded.Open(film, f.Size, number); err != nil {
 			return SubtitleWindow{}, err
 		}
 	}
-	s.tracks.use(key, track)
+	s.tracks.Put(key, track)
 	body, end, err := read(track, film)
 	return SubtitleWindow{body, track.IsPGS(), end}, err
 }
@@ -67,30 +65,4 @@ func (s *Streams) readTrack(
 type trackKey struct {
 	file   seekable.Key
 	number int
-}
-
-// openTracks has the tracks that were used last. The zero value is ready, and any goroutine may use it.
-type openTracks struct {
-	mu     sync.Mutex
-	tracks map[trackKey]*embedded.Track
-	order  []trackKey // the one that was used last is at the end
-}
-
-func (o *openTracks) find(key trackKey) *embedded.Track {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.tracks[key]
-}
-
-func (o *openTracks) use(key trackKey, track *embedded.Track) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if o.tracks == nil {
-		o.tracks = map[trackKey]*embedded.Track{}
-	}
-	o.tracks[key] = track
-	if o.order = append(slices.DeleteFunc(o.order, func(k trackKey) bool { return k == key }), key); len(o.order) > maxOpenTracks {
-		delete(o.tracks, o.order[0])
-		o.order = o.order[1:]
-	}
 }

@@ -1,4 +1,4 @@
-// Package sleep waits in a way that can be cancelled.
+// Package sleep waits in a way that can be cancelled, and says how long to wait after failures.
 package sleep
 
 import (

@@ -52,3 +52,18 @@ func TestLoopSleepsUntilItsTimeOrAChange(t *testing.T) {
 		}
 	})
 }
+
+func TestBackoffDoublesUpToItsLimit(t *testing.T) {
+	var last time.Duration
+	for earlier, want := range []time.Duration{3, 6, 12, 24, 25, 25} {
+		last = sleep.NextBackoff(last, 3, 25)
+		if counted := sleep.Backoff(earlier, 3, 25); counted != want || last != want {
+			t.Errorf("after %d earlier failures the pauses are %v and %v, want %v", earlier, counted, last, want)
+		}
+	}
+	for earlier, want := range map[int]time.Duration{-1: time.Second, 34: time.Hour, 64: time.Hour, 1 << 30: time.Hour} {
+		if got := sleep.Backoff(earlier, time.Second, time.Hour); got != want {
+			t.Errorf("after %d earlier failures the pause is %v, want %v", earlier, got, want)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"path"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
 )
 
@@ -54,7 +55,7 @@ func (e *entry) untilReady() time.Duration {
 
 // failed lets a watch try the file again later.
 func (e *entry) failed() {
-	e.retryWait = min(max(2*e.retryWait, firstRetry), lastRetry)
+	e.retryWait = sleep.NextBackoff(e.retryWait, firstRetry, lastRetry)
 	e.ended, e.retryAt = true, time.Now().Add(e.retryWait)
 }
 

@@ -2,9 +2,9 @@ package uploader
 
 import (
 	"fmt"
-	"maps"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 )
 
@@ -49,18 +49,17 @@ func (t *task) heldBack() error {
 	return errManyChanged
 }
 
-// changedFiles remembers when each source was last found changed.
-type changedFiles map[string]time.Time
+// changedFiles has the sources that were found changed within changedMemory.
+type changedFiles struct{ sources recent.Map[string, bool] }
 
 // add counts the files that would replace others, and reports whether there are too many now.
-func (c changedFiles) add(tasks []*task) (tooMany bool) {
-	maps.DeleteFunc(c, func(_ string, found time.Time) bool { return time.Since(found) > changedMemory })
+func (c *changedFiles) add(tasks []*task) (tooMany bool) {
 	for _, t := range tasks {
 		if t.isReplaceable() {
-			c[t.Source] = time.Now()
+			c.sources.PutFor(t.Source, true, changedMemory)
 		}
 	}
-	return len(c) > maxChanged
+	return len(c.sources.All()) > maxChanged
 }
 
 func (t *task) isReplaceable() bool { return t.State == client.Changed && !t.IsTaken() }

@@ -49,7 +49,7 @@ type run struct {
 }
 
 func newRun(s settings, sys System) *run {
-	r := &run{settings: s, display: console.New(sys.Stdout, sys.isTerminal()), changed: changedFiles{}, readBacks: semaphore.NewWeighted(readersAtOnce)}
+	r := &run{settings: s, display: console.New(sys.Stdout, sys.isTerminal()), readBacks: semaphore.NewWeighted(readersAtOnce)}
 	r.waits.display = r.display
 	r.retry = client.Retry{Forever: s.Watch, OnWait: r.waits.show}
 	r.client = client.New(client.Options{Server: s.server, Token: s.token, Logins: client.Logins{Dir: s.dir}, Transport: sys.Transport})

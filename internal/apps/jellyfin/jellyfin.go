@@ -12,6 +12,7 @@ import (
 	"fmt"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -26,7 +27,7 @@ const (
 // server has what all requests share.
 type server struct {
 	id    string
-	saved savedPositions
+	saved recent.Map[int32, position] // the position that was saved last for each login session
 }
 
 // Protocol returns the routes for the library in this storage channel.

@@ -3,7 +3,6 @@ package jellyfin
 import (
 	"cmp"
 	"context"
-	"sync"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works/lists"
@@ -49,10 +48,10 @@ func (s *server) savePosition(ctx context.Context, q *request, paused bool) erro
 		return err
 	}
 	at := position{file, update.Position}
-	if update.Position == 0 || paused && s.saved.isAt(q.Viewer.Session, at) {
+	if update.Position == 0 || paused && s.saved.Get(q.Viewer.Session) == at {
 		_, err = q.Editor.KeepAlive(ctx, q.Site(), file, update)
 	} else if _, err = q.Editor.SaveProgress(ctx, q.Site(), file, update); err == nil {
-		s.saved.note(q.Viewer.Session, at)
+		s.saved.Put(q.Viewer.Session, at)
 	}
 	return err
 }
@@ -60,30 +59,6 @@ func (s *server) savePosition(ctx context.Context, q *request, paused bool) erro
 type position struct {
 	file    int32
 	seconds float64
-}
-
-// savedPositions has the position that was saved last for each login session. The zero value is ready.
-type savedPositions struct {
-	mu        sync.Mutex
-	bySession map[int32]position
-}
-
-// maxSavedPositions is the size at which savedPositions forgets all positions. Each of them is then saved once more.
-const maxSavedPositions = 1000
-
-func (p *savedPositions) isAt(session int32, at position) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.bySession[session] == at
-}
-
-func (p *savedPositions) note(session int32, at position) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.bySession == nil || len(p.bySession) >= maxSavedPositions {
-		p.bySession = map[int32]position{}
-	}
-	p.bySession[session] = at
 }
 
 func markPlayed(ctx context.Context, q *request) (any, error) {

@@ -23,20 +23,12 @@ func (s *Service) askBots(ctx context.Context, channel int64) {
 	ctx, cancel := context.WithTimeout(ctx, botsWait)
 	defer cancel()
 	without := s.o.BotsWithoutAccess(ctx, channel)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.bots[channel] = botAccess{without, time.Now()}
-}
-
-func (s *Service) botsOf(channel int64) botAccess {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.bots[channel]
+	s.bots.PutFor(channel, botAccess{without, time.Now()}, checkMemory)
 }
 
 // withAnswers adds what Telegram has said last about a channel.
 func (s *Service) withAnswers(c attach.Channel) attach.Channel {
-	c.BotsWithoutAccess = s.botsOf(c.TelegramID).without
+	c.BotsWithoutAccess = s.bots.Get(c.TelegramID).without
 	if c.State == attach.NoAccess {
 		s.mu.Lock()
 		defer s.mu.Unlock()

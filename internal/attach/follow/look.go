@@ -55,7 +55,7 @@ func (s *schedule) checkAccess(ctx context.Context, c attach.Followed, p *plan) 
 	case err != nil:
 		return false, err
 	}
-	if refusal != c.Refusal || c.CheckedScan < c.Scan || time.Since(s.botsOf(c.TelegramID).asked) >= lookInterval {
+	if refusal != c.Refusal || c.CheckedScan < c.Scan || time.Since(s.bots.Get(c.TelegramID).asked) >= lookInterval {
 		s.askBots(ctx, c.TelegramID)
 	}
 	if refusal == attach.NoAccess {
@@ -88,7 +88,7 @@ func (s *Service) readChanges(ctx context.Context, c attach.Followed) (more bool
 	}
 	rescan := !c.IsScanning() && time.Since(c.ScannedAt).Abs() >= rescanInterval
 	if changes.PTS == c.PTS && !rescan {
-		if time.Since(s.botsOf(c.TelegramID).asked) >= ownLookPause { // the event may have been about another bot
+		if time.Since(s.bots.Get(c.TelegramID).asked) >= ownLookPause { // the event may have been about another bot
 			s.askBots(ctx, c.TelegramID)
 		}
 		return false, nil

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
@@ -120,7 +121,6 @@ func (s *schedule) steps(channels []attach.Followed) (steps []step) {
 			steps = append(steps, step{c, s.scan, latest(s.nextScan, p.retry), p.scanned})
 		}
 	}
-	maps.DeleteFunc(s.bots, func(_ int64, b botAccess) bool { return time.Since(b.asked) > checkMemory })
 	maps.DeleteFunc(s.losses, func(id int32, _ attach.Loss) bool { return s.plans[id] == nil })
 	return steps
 }
@@ -138,7 +138,7 @@ func (s *schedule) take(ctx context.Context, next step) {
 		p.backoff = 0
 		return
 	}
-	p.backoff = min(max(2*p.backoff, minBackoff), lookInterval)
+	p.backoff = sleep.NextBackoff(p.backoff, minBackoff, lookInterval)
 	wait := max(p.backoff, retryAfter(err))
 	p.retry = time.Now().Add(wait)
 	if !errors.Is(err, teleplay.ErrNotFound) { // otherwise the channel was detached meanwhile

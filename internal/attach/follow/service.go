@@ -19,6 +19,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -75,8 +76,8 @@ type Service struct {
 	mu     sync.Mutex
 	woken  map[int64]bool // has each attached channel; true = there was an event since its last look began
 	checks map[membership]check
-	bots   map[int64]botAccess   // by channel
-	losses map[int32]attach.Loss // by Channel.ID
+	bots   recent.Map[int64, botAccess] // by channel
+	losses map[int32]attach.Loss        // by Channel.ID
 	alarms int
 }
 
@@ -94,7 +95,6 @@ func New(o Options) *Service {
 		checking: make(chan struct{}, 1),
 		woken:    map[int64]bool{},
 		checks:   map[membership]check{},
-		bots:     map[int64]botAccess{},
 		losses:   map[int32]attach.Loss{},
 	}
 	o.Telegram.Listen(s.onEvent)

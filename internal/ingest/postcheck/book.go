@@ -7,19 +7,17 @@ import (
 	"sync"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
 )
-
-// maxBookPosts is how many posts a Book remembers. When it is full, it forgets an arbitrary one.
-const maxBookPosts = 10_000
 
 // Book remembers on one node where posts are and which documents the library has in them, so that a download needs
 // no leader. The zero value is ready, and any goroutine may use it.
 type Book struct {
 	mu       sync.Mutex
-	posts    map[posts.Key]teleplay.Segment
-	answers  map[int32]answer // apart from posts, so that thousands of thumbnails do not push out the films
-	channels []int64          // the storage channels, the current one first
+	posts    recent.Map[posts.Key, teleplay.Segment]
+	answers  recent.Map[int32, answer] // apart from posts, so that thousands of thumbnails do not push out the films
+	channels []int64                   // the storage channels, the current one first
 }
 
 // SetStorage tells the book in which order posts move through the channels.
@@ -36,8 +34,8 @@ func (b *Book) Add(list ...teleplay.Segment) {
 	defer b.mu.Unlock()
 	for _, s := range list {
 		saysNothing := s.Address.IsZero() && (s.Document == 0 || s.Message < 0)
-		if !saysNothing && !b.isFormer(s.Address, b.posts[s.Key()].Address) {
-			b.set(s)
+		if !saysNothing && !b.isFormer(s.Address, b.posts.Get(s.Key()).Address) {
+			b.posts.Put(s.Key(), s)
 		}
 	}
 }
@@ -55,21 +53,14 @@ func (b *Book) isFormer(a, known posts.Address) bool {
 	return slices.Index(b.channels, a.Channel) > slices.Index(b.channels, known.Channel) // a channel that is not known yet is the newest
 }
 
-// set stores a post. The caller must hold b.mu.
-func (b *Book) set(s teleplay.Segment) { remember(&b.posts, s.Key(), s) }
-
 // Find returns what the book knows about a post, or the zero value. The size may be missing.
-func (b *Book) Find(key posts.Key) teleplay.Segment {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.posts[key]
-}
+func (b *Book) Find(key posts.Key) teleplay.Segment { return b.posts.Get(key) }
 
 // Locate works as telegram.Options.Locate. It calls ask only for a post that it does not remember, and for a positive
 // number only if the library has moved.
 func (b *Book) Locate(ctx context.Context, key posts.Key, ask func(context.Context, posts.Key) (teleplay.Segment, error)) (teleplay.Segment, error) {
 	b.mu.Lock()
-	s, known := b.posts[key]
+	s, known := b.posts.Lookup(key)
 	moved := len(b.channels) > 1
 	b.mu.Unlock()
 	if key.Number > 0 && !known && moved {
@@ -93,11 +84,11 @@ func (b *Book) Relocate(ctx context.Context, key posts.Key, ask func(context.Con
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if err != nil {
-		s = b.posts[key]
+		s = b.posts.Get(key)
 		s.Message = key.Number
 	}
 	if s.Key() == key { // also without an answer, so that not each chunk waits for a silent leader
-		b.set(s)
+		b.posts.Put(s.Key(), s)
 	}
 	return s
 }

@@ -19,9 +19,7 @@ type answer struct {
 // document no ticket and no other node has named. ask works like catalog.DB.DocumentIn. The result is 0 if ask fails, or
 // if the library does not know the document, as after an import.
 func (b *Book) Document(ctx context.Context, post int32, ask func(context.Context, int32) (int64, error)) int64 {
-	b.mu.Lock()
-	last, asked := b.answers[post]
-	b.mu.Unlock()
+	last, asked := b.answers.Lookup(post)
 	if last.document != 0 || asked && time.Since(last.at) < unknownTime {
 		return last.document
 	}
@@ -29,24 +27,10 @@ func (b *Book) Document(ctx context.Context, post int32, ask func(context.Contex
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if err != nil {
-		document = b.answers[post].document // another download may have got an answer
+		document = b.answers.Get(post).document // another download may have got an answer
 	}
 	if ctx.Err() == nil {
-		remember(&b.answers, post, answer{document, time.Now()})
+		b.answers.Put(post, answer{document, time.Now()})
 	}
 	return document
-}
-
-// remember stores a value in a map of at most maxBookPosts entries.
-func remember[K comparable, V any](m *map[K]V, key K, value V) {
-	if *m == nil {
-		*m = map[K]V{}
-	}
-	if _, known := (*m)[key]; !known && len(*m) >= maxBookPosts {
-		for old := range *m {
-			delete(*m, old)
-			break
-		}
-	}
-	(*m)[key] = value
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
@@ -29,11 +30,11 @@ func TestOriginals(t *testing.T) {
 			t.Errorf("got %t and the error %v after %d questions, want %+v", got, err, asked, c)
 		}
 	}
-	for post := range int32(2 * maxBookPosts) {
+	for post := range int32(2 * recent.DefaultMax) {
 		o.Add(teleplay.Segment{Message: post, Document: 1})
 	}
-	if len(o.posts) != maxBookPosts {
-		t.Errorf("%d posts are remembered, want %d", len(o.posts), maxBookPosts)
+	if len(o.posts.All()) != recent.DefaultMax {
+		t.Errorf("%d posts are remembered, want %d", len(o.posts.All()), recent.DefaultMax)
 	}
 }
 

@@ -77,7 +77,7 @@ func (c *Checker) Run(ctx context.Context) {
 			batch = append(batch, <-c.reports)
 		}
 		if len(recheck) == 0 && !time.Now().Before(recheckAt) {
-			wait = min(2*wait, maxRecheck)
+			wait = sleep.NextBackoff(wait, minRecheck, maxRecheck)
 			recheck, recheckAt = c.missingPosts(ctx), time.Now().Add(wait)
 		}
 		if len(batch) > 0 {

@@ -118,7 +118,7 @@ func (s *Service) exchange(ctx context.Context, node string, m message) (in repl
 	if err != nil && ctx.Err() != nil && context.Cause(ctx) != errSilent {
 		return in, ctx.Err()
 	}
-	s.silent.set(node, err != nil)
+	s.silent.PutFor(node, err != nil, silentTime)
 	if err != nil {
 		s.o.Log.Warn("a node that converts does not answer", "peer", node, "err", err)
 		return in, errSilent

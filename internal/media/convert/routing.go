@@ -3,7 +3,6 @@ package convert
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -76,9 +75,9 @@ func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
 	if r.Kind.hasJob() && len(nodes) > 1 {
 		claims = s.claims(ctx, r, nodes)
 	}
-	silent := s.silent.now()
+	silent := s.silent.All()
 	slices.SortStableFunc(nodes, func(a, b Node) int {
-		return cmp.Or(cmp.Compare(claims[b.ID], claims[a.ID]), trueFirst(silent[a.ID].IsZero(), silent[b.ID].IsZero()), trueFirst(!a.Draining, !b.Draining))
+		return cmp.Or(cmp.Compare(claims[b.ID], claims[a.ID]), trueFirst(!silent[a.ID], !silent[b.ID]), trueFirst(!a.Draining, !b.Draining))
 	})
 	return nodes, nil
 }
@@ -86,7 +85,7 @@ func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
 // claims asks the nodes at the site of the first one whether they have the job of a request. That takes one round
 // trip, and no node needs to remember where the jobs of others are.
 func (s *Service) claims(ctx context.Context, r Request, nodes []Node) map[string]claim {
-	claims, silent := map[string]claim{"": s.jobs.claim(r)}, s.silent.now()
+	claims, silent := map[string]claim{"": s.jobs.claim(r)}, s.silent.All()
 	if claims[""] == hasViewer {
 		return claims
 	}
@@ -96,7 +95,7 @@ func (s *Service) claims(ctx context.Context, r Request, nodes []Node) map[strin
 	var mu sync.Mutex
 	var calls sync.WaitGroup
 	for _, n := range nodes {
-		if n.ID == "" || n.Site != nodes[0].Site || !silent[n.ID].IsZero() {
+		if n.ID == "" || n.Site != nodes[0].Site || silent[n.ID] {
 			continue
 		}
 		calls.Go(func() {
@@ -126,29 +125,4 @@ func (s *Service) Leave(viewer string) {
 			}
 		})
 	}
-}
-
-// silentNodes remembers when nodes have failed to answer.
-type silentNodes struct {
-	mu    sync.Mutex
-	since map[string]time.Time
-}
-
-func (s *silentNodes) set(node string, silent bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.since == nil {
-		s.since = map[string]time.Time{}
-	}
-	delete(s.since, node)
-	if silent {
-		s.since[node] = time.Now()
-	}
-}
-
-func (s *silentNodes) now() map[string]time.Time {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	maps.DeleteFunc(s.since, func(_ string, t time.Time) bool { return time.Since(t) >= silentTime })
-	return maps.Clone(s.since)
 }

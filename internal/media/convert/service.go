@@ -21,6 +21,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
@@ -73,9 +74,9 @@ type Service struct {
 	jobs     *jobs
 	heads    heads
 	previews previews
-	tasks    chan struct{} // has an element for each running process that belongs to no job
-	photos   chan struct{} // has an element for each running vips
-	silent   silentNodes
+	tasks    chan struct{}            // has an element for each running process that belongs to no job
+	photos   chan struct{}            // has an element for each running vips
+	silent   recent.Map[string, bool] // whether a node has failed to answer its last request
 	// newFilm is source.newFilm, except in tests.
 	newFilm func(*source, context.Context) (film, error)
 }

@@ -40,7 +40,7 @@ func (f Follower) Run(ctx context.Context) {
 		switch err := f.fetch(ctx, c, o); {
 		case ctx.Err() != nil:
 		case err != nil:
-			pause = min(2*pause, maxPause)
+			pause = sleep.NextBackoff(pause, askInterval, maxPause)
 			if c.Name != failed {
 				pause = askInterval
 			}

@@ -4,13 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"io"
-	"maps"
 	"os"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 // request is what a follower sends. With Read the answer is a piece of that copy, and otherwise an offer.
@@ -34,19 +33,13 @@ const pieceSize = 512 << 10
 // reportLife is how long a silent follower still counts as having a copy.
 const reportLife = time.Minute
 
-type report struct {
-	request
-	at time.Time
-}
-
 // Leader offers the newest copy to the other nodes.
 type Leader struct {
 	Dir   Dir
 	Node  string                                              // the name of this node
 	State func(context.Context) (teleplay.BackupState, error) // fails while this node does not lead
 
-	mu      sync.Mutex
-	reports map[[32]byte]report
+	reports recent.Map[[32]byte, request] // the last request of each follower
 }
 
 var errRequest = teleplay.Fail(teleplay.ErrInvalid, "", "The body must be a request for a backup.")
@@ -64,7 +57,7 @@ func (l *Leader) Handle(ctx context.Context, from [32]byte, body []byte) ([]byte
 	if err != nil {
 		return nil, err
 	}
-	l.note(from, r)
+	l.reports.PutFor(from, r, reportLife)
 	o := offer{Name: l.Dir.Newest(KeyName(state.Secret)).Name, FormerKeys: state.FormerKeys}
 	if o.Name != "" {
 		info, err := os.Stat(l.Dir.Path(o.Name))
@@ -88,27 +81,15 @@ func (l *Leader) piece(name string, offset int64) ([]byte, error) {
 	return io.ReadAll(io.NewSectionReader(f, offset, pieceSize))
 }
 
-func (l *Leader) note(from [32]byte, r request) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.reports == nil {
-		l.reports = map[[32]byte]report{}
-	}
-	maps.DeleteFunc(l.reports, func(_ [32]byte, r report) bool { return time.Since(r.at) > reportLife })
-	l.reports[from] = report{r, time.Now()}
-}
-
 // Nodes returns the sorted names of the running nodes that have the library's newest backup.
 func (l *Leader) Nodes(state teleplay.BackupState) []string {
 	newest := l.Dir.Newest(KeyName(state.Secret))
 	if newest.Name == "" || newest.Made.Before(state.Made.Truncate(time.Millisecond)) {
 		return nil
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
 	nodes := []string{l.Node}
-	for _, r := range l.reports {
-		if r.Has == newest.Name && time.Since(r.at) <= reportLife {
+	for _, r := range l.reports.All() {
+		if r.Has == newest.Name {
 			nodes = append(nodes, r.Node)
 		}
 	}

@@ -140,7 +140,7 @@ func (w *worker) moveBatch(ctx context.Context, ids []int32, mayUpload bool) (fr
 // noteFailure puts a file off. It also pauses if the next file may fail for the same reason.
 func (w *worker) noteFailure(ctx context.Context, f repost.File, err error) {
 	count := w.failed[f.ID].count
-	pause, problem := backoff(count, maxFilePause), fmt.Sprintf("The file with the id %d has not moved yet. %s", f.ID, explain(err))
+	pause, problem := sleep.Backoff(count, firstPause, maxFilePause), fmt.Sprintf("The file with the id %d has not moved yet. %s", f.ID, explain(err))
 	w.failed[f.ID] = failure{count + 1, time.Now().Add(pause), problem}
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return // it was deleted or changed meanwhile
@@ -148,7 +148,7 @@ func (w *worker) noteFailure(ctx context.Context, f repost.File, err error) {
 	w.problem.Store(problem)
 	w.o.Log.Warn("giving a file new posts failed, retrying", "file", f.ID, "err", err, "retry_in", pause)
 	if errors.Is(err, teleplay.ErrUnavailable) || errors.Is(err, teleplay.ErrDenied) {
-		sleep.For(ctx, backoff(w.streak, maxPause))
+		sleep.For(ctx, sleep.Backoff(w.streak, firstPause, maxPause))
 		w.streak++
 	}
 }

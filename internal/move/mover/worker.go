@@ -18,7 +18,7 @@ const (
 	roundEvery  = 10 * time.Minute // a former channel that is attached can bring further files
 	reviewEvery = 6 * time.Hour    // lost files are also looked for when nothing seems to have changed
 	// The pause after a failure doubles up to maxPause. For one file it doubles up to maxFilePause, because each try may upload it.
-	maxPause, maxFilePause = time.Minute, time.Hour
+	firstPause, maxPause, maxFilePause = time.Second, time.Minute, time.Hour
 )
 
 // worker has the state of one call of Run. Nothing of it must survive a crash.
@@ -41,10 +41,6 @@ type failure struct {
 	problem string
 }
 
-func backoff(failures int, limit time.Duration) time.Duration {
-	return min(time.Second<<min(failures, 20), limit)
-}
-
 // Run gives files their new posts until ctx ends.
 func (m *Mover) Run(ctx context.Context) {
 	w := &worker{Mover: m, failed: map[int32]failure{}, strays: map[int64]time.Time{}}
@@ -58,7 +54,7 @@ func (m *Mover) Run(ctx context.Context) {
 			failures = 0
 			w.rest(ctx)
 		case ctx.Err() == nil && !errors.Is(err, errOutdated):
-			pause := backoff(failures, maxPause)
+			pause := sleep.Backoff(failures, firstPause, maxPause)
 			failures++
 			m.problem.Store(explain(err))
 			m.o.Log.Warn("giving files new posts failed, retrying", "err", err, "retry_in", pause)

@@ -61,7 +61,7 @@ func (r *Retry) Wait(ctx context.Context, err error) error {
 	case !r.Forever && time.Now().After(r.deadline):
 		return fmt.Errorf("%w: %w", ErrGaveUp, err)
 	}
-	r.pause = min(max(2*r.pause, firstPause), longestPause)
+	r.pause = sleep.NextBackoff(r.pause, firstPause, longestPause)
 	wait := RetryAfter(err)
 	r.deadline = r.deadline.Add(max(0, wait-countedWait))
 	if wait == 0 {

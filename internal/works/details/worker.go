@@ -61,7 +61,7 @@ func (w *Worker) Step(ctx context.Context) (worked bool, wait time.Duration, err
 	if ctx.Err() != nil {
 		return false, 0, ctx.Err()
 	}
-	retry := min(firstRetry<<min(t.Memo.Failures, 20), longestRetry)
+	retry := sleep.Backoff(t.Memo.Failures, firstRetry, longestRetry)
 	if p.failure != nil {
 		var asked time.Duration
 		if e, ok := errors.AsType[*teleplay.Error](p.failure); ok {

@@ -61,7 +61,7 @@ func (d *DataCentre) ConnectRefused() {
 	if now.Sub(d.refusedUntil) > d.refusalWait {
 		d.refusalWait = 0
 	}
-	d.refusalWait = min(max(2*d.refusalWait, MinRefusalBackoff), MaxRefusalBackoff)
+	d.refusalWait = sleep.NextBackoff(d.refusalWait, MinRefusalBackoff, MaxRefusalBackoff)
 	d.refusedUntil = now.Add(d.refusalWait)
 	d.nextConnect = later(d.nextConnect, d.refusedUntil)
 }

@@ -10,18 +10,15 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
-const (
-	// answerLife is how long Telegram's answer about a bot counts. Downloads do not renew it, because a file
-	// reference still works after the bot was removed or the channel was protected.
-	answerLife = time.Minute
-	// maxChannels limits a Table, because people can name any channel. A full Table forgets an arbitrary one.
-	maxChannels = 10_000
-)
+// answerLife is how long Telegram's answer about a bot counts. Downloads do not renew it, because a file
+// reference still works after the bot was removed or the channel was protected.
+const answerLife = time.Minute
 
 // State says whether a bot may download the file of a post.
 type State int
@@ -39,7 +36,7 @@ func (s State) MayDownload() bool { return s == Open || s == Outdated }
 // Table has Telegram's latest answers. Any goroutine may use it, and the zero value is ready.
 type Table struct {
 	mu       sync.Mutex
-	channels map[int64]*channel
+	channels recent.Map[int64, *channel] // limited, because people can name any channel
 }
 
 type channel struct {
@@ -145,18 +142,10 @@ func (t *Table) refuse(bot, channel int64) error {
 
 // channel returns the entry of a channel, which it adds if needed. The caller must hold t.mu.
 func (t *Table) channel(id int64) *channel {
-	if c, ok := t.channels[id]; ok {
-		return c
+	c := t.channels.Get(id)
+	if c == nil {
+		c = &channel{bots: map[int64]answer{}}
+		t.channels.Put(id, c)
 	}
-	if t.channels == nil {
-		t.channels = map[int64]*channel{}
-	}
-	if len(t.channels) >= maxChannels {
-		for old := range t.channels {
-			delete(t.channels, old)
-			break
-		}
-	}
-	t.channels[id] = &channel{bots: map[int64]answer{}}
-	return t.channels[id]
+	return c
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
@@ -66,7 +67,7 @@ func (f *Finder) pauseAfter(file int32, err error) time.Time {
 		delete(f.failures, file)
 		return time.Now().Add(rereadTime)
 	}
-	pause := rereadTime << min(f.failures[file], 12)
+	pause := sleep.Backoff(f.failures[file], rereadTime, rereadTime<<12)
 	f.failures[file]++
 	f.o.Log.Debug("cannot read the sound of an episode", "file", file, "retry_in", pause, "err", err)
 	return time.Now().Add(pause)
