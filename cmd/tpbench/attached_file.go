@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"slices"
 	"time"
 )
 
@@ -38,7 +37,8 @@ func (n *nodeProcess) attachChannel(ctx context.Context, posts ...jsonObject) (f
 	if err := n.call(ctx, http.MethodPost, "/api/channels", jsonObject{"channel_id": peer}, &channel); err != nil {
 		return 0, err
 	}
-	err = poll(ctx, 500*time.Millisecond, 10*waitTimeout, "the node did not find the files of the attached channel in time", func() bool {
+	limit := waitTimeout + time.Duration(len(posts))*time.Second/25 // a scan reads at most 100 posts in a second
+	err = poll(ctx, 500*time.Millisecond, limit, "the node did not find the files of the attached channel in time", func() bool {
 		return n.call(ctx, http.MethodGet, fmt.Sprint("/api/channels/", channel.ID), nil, &channel) == nil && channel.Files == len(posts)
 	})
 	return channel.Folder, err
@@ -59,10 +59,6 @@ func (t *fakeTelegram) addChannel(ctx context.Context, posts []jsonObject) (int6
 			return 0, err
 		}
 	}
-	for items := range slices.Chunk(posts, 1000) {
-		if err := t.call(ctx, http.MethodPost, path+"/messages", jsonObject{"items": items}, nil); err != nil {
-			return 0, err
-		}
-	}
-	return channel.Peer, nil
+	_, err := t.post(ctx, channel.ID, posts...)
+	return channel.Peer, err
 }

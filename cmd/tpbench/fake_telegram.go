@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 
 	"github.com/teleplay/teleplay/telegram"
@@ -160,16 +161,26 @@ func (t *fakeTelegram) addKey(ctx context.Context, b bot) error {
 // fake Telegram stores the file in the bots' home data centre.
 func (t *fakeTelegram) postFile(ctx context.Context, seed uint32, size int64) (message int32, err error) {
 	item := jsonObject{"media": jsonObject{"kind": "document", "source": jsonObject{"seed": seed, "size": size}, "dc": t.HomeDC}}
-	var out struct {
-		Messages []struct {
-			ID int32 `json:"id"`
-		} `json:"messages"`
-	}
-	if err := t.call(ctx, http.MethodPost, fmt.Sprintf("/channels/%d/messages", t.Channels[0].ID), jsonObject{"items": []any{item}}, &out); err != nil {
+	ids, err := t.post(ctx, t.Channels[0].ID, item)
+	if err != nil {
 		return 0, err
 	}
-	if len(out.Messages) != 1 {
-		return 0, fmt.Errorf("posting one file to the storage channel made %d messages instead of one", len(out.Messages))
+	return ids[0], nil
+}
+
+// post posts messages in a channel, and returns their ids.
+func (t *fakeTelegram) post(ctx context.Context, channel int64, posts ...jsonObject) (ids []int32, err error) {
+	for items := range slices.Chunk(posts, 1000) {
+		var out struct{ Messages []struct{ ID int32 } }
+		if err := t.call(ctx, http.MethodPost, fmt.Sprintf("/channels/%d/messages", channel), jsonObject{"items": items}, &out); err != nil {
+			return nil, err
+		}
+		for _, m := range out.Messages {
+			ids = append(ids, m.ID)
+		}
 	}
-	return out.Messages[0].ID, nil
+	if len(ids) != len(posts) {
+		return nil, fmt.Errorf("posting in a channel made %d messages instead of %d", len(ids), len(posts))
+	}
+	return ids, nil
 }

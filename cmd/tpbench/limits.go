@@ -26,6 +26,7 @@ const (
 	ofAPIStream   = "× /api/stream"
 	ofSliceCache  = "× nginx's slice cache"
 	ofRelease     = "× the last release"
+	ofTenth       = "× a tenth of the files"
 	ofFillOff     = "× FILL=off"
 )
 
@@ -104,6 +105,9 @@ var limits = map[string]figureLimit{
 	"evening_player_leaves":        {limit: 1.1, unit: ofFillOff},
 	"evening_player_stops":         {limit: 1.1, unit: ofFillOff},
 	"evening_last_call":            {limit: 10, unit: roundTrips},
+	"settle_import":                {limit: 12, unit: ofTenth},
+	"settle_restore":               {limit: 12, unit: ofTenth},
+	"settle_scan":                  {limit: 12, unit: ofTenth},
 	"small_wrong_bytes":            {limit: 0, unit: "B"},
 	"small_stalls":                 {limit: 0, unit: "stalls"},
 	"small_memory":                 {limit: smallMemory / 1e6 * 0.9, unit: "MB"},

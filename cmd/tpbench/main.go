@@ -3,7 +3,7 @@
 //
 // The benchmark policy only simulates reads of a cache. All other benchmarks start a fake Telegram
 // as a separate process. The benchmarks cold, sustained, cpu and trouble run TelePlay's download
-// code (telegram.Pool) in the process of tpbench. The benchmarks storm, memory, cluster, serve, evening, small and
+// code (telegram.Pool) in the process of tpbench. The benchmarks storm, memory, cluster, serve, evening, small, settle and
 // upload start complete nodes as processes. The benchmarks cold, sustained, cpu, fake and upload also use the
 // client of the Telegram library gotd.
 //
@@ -34,6 +34,7 @@ type commands struct {
 	Serve     serveCommand     `cmd:"" set:"limit=10m" help:"Measures a node's CPU time for each byte that it sends: from its caches beside nginx, and from Telegram, the disk and another node beside the last release."`
 	Upload    uploadCommand    `cmd:"" help:"Measures the command teleplay upload with a node: its rate and the node's memory on a fast line, and its bytes and the bot's replies on a slow one."`
 	Small     smallCommand     `cmd:"" set:"limit=10m" help:"Runs a node with one core, 512 MB and 20,000 files: three films, a backup and an upload at once. Needs root."`
+	Settle    settleCommand    `cmd:"" set:"limit=2h" help:"Measures the CPU time from an import, a restore and a scan until the node is quiet."`
 	Policy    policyCommand    `cmd:"" help:"Counts the chunks that a node fetches for simulated viewers if its cache uses TelePlay's eviction policy, S3-FIFO or LRU."`
 	Fake      fakeCommand      `cmd:"" help:"Checks that the fake Telegram responds at the computed times. If not, the times of the other benchmarks are wrong."`
 	Telegram  telegramCommand  `cmd:"" hidden:"" help:"Runs the fake Telegram that the benchmarks start."`
