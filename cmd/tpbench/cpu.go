@@ -105,7 +105,6 @@ func (c *cpuCommand) measure(ctx context.Context) (_ *report, err error) {
 		}, err
 	}
 	var poolCosts, gotdCosts costSamples
-	var ratios sample
 	for i := range 1 + c.Rounds { // the results of the first round are ignored, because it opens the connections and warms them up
 		poolCost, err := c.measureRound(ctx, tg, readWithPool)
 		if err != nil {
@@ -118,7 +117,6 @@ func (c *cpuCommand) measure(ctx context.Context) (_ *report, err error) {
 		if i > 0 {
 			poolCosts.add(poolCost)
 			gotdCosts.add(gotdCost)
-			ratios = append(ratios, poolCost.perGB(poolCost.cpu)/gotdCost.perGB(gotdCost.cpu))
 		}
 	}
 	r := newReport("cpu", profileNone.description())
@@ -126,12 +124,12 @@ func (c *cpuCommand) measure(ctx context.Context) (_ *report, err error) {
 	poolCosts.addTo(r, c.Setting.String(), notes)
 	gotdCosts.addTo(r, "gotd's client", notes+fmt.Sprintf("; getFile calls of 1 MiB over a pool of %d connections", c.Setting.totalLanes()))
 	r.addMeasurement("client CPU, relative to gotd's", c.Setting.String(),
-		"pool's CPU time divided by that of gotd's client, in each round; the goal is 0.55",
-		"× gotd's client", ratios)
+		"pool's CPU time divided by that of gotd's client, in each round",
+		"× gotd's client", ratios(poolCosts.cpu, gotdCosts.cpu))
 	if c.hasLimits() {
-		r.checkLimit("cpu_of_stock", poolCosts.cpu.median()/gotdCosts.cpu.median())
+		r.checkLimit("cpu_of_stock", ratios(poolCosts.cpu, gotdCosts.cpu).median())
 		r.checkLimit("cpu_allocated", poolCosts.allocated.median())
-		r.checkLimit("cpu_fake", max(poolCosts.fakeCPU.median(), gotdCosts.fakeCPU.median())/gotdCosts.cpu.median())
+		r.checkLimit("cpu_fake", max(ratios(poolCosts.fakeCPU, gotdCosts.cpu).median(), ratios(gotdCosts.fakeCPU, gotdCosts.cpu).median()))
 	}
 	return r, nil
 }

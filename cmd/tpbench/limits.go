@@ -1,16 +1,20 @@
 package main
 
+// figureLimit has the goal and the limit of a figure. The limit guards against getting worse, and a run fails if it is missed.
+// The goal is what TelePlay should reach, and a run only says if it is missed.
 type figureLimit struct {
 	isMinimum bool
+	goal      float64 // 0 = the limit
 	limit     float64
 	unit      string
 }
 
-func (l figureLimit) metBy(value float64) bool {
+// meets reports whether a value is at least as good as a goal or a limit.
+func (l figureLimit) meets(value, bound float64) bool {
 	if l.isMinimum {
-		return value >= l.limit
+		return value >= bound
 	}
-	return value <= l.limit
+	return value <= bound
 }
 
 // These are the baselines of times and rates. The first three are computed for the simulated network
@@ -50,7 +54,7 @@ var limits = map[string]figureLimit{
 	"sustained_2x4":                {isMinimum: true, limit: 95, unit: ofLanes},
 	"sustained_4x1":                {isMinimum: true, limit: 95, unit: ofLanes},
 	"sustained_main_and_3x1":       {isMinimum: true, limit: 95, unit: ofLanes},
-	"cpu_of_stock":                 {limit: 0.95, unit: ofGotd},
+	"cpu_of_stock":                 {goal: 0.55, limit: 0.95, unit: ofGotd},
 	"cpu_allocated":                {limit: 2.1, unit: "B/B"},
 	"cpu_fake":                     {limit: 0.95, unit: ofGotd},
 	"trouble_wrong_bytes":          {limit: 0, unit: "B"},
@@ -74,16 +78,16 @@ var limits = map[string]figureLimit{
 	"memory_stalled":               {limit: 1, unit: "MB"},
 	"cluster_wrong_bytes":          {limit: 0, unit: "B"},
 	"cluster_one_film":             {limit: 1, unit: "× the film"},
-	"cluster_one_film_worst":       {limit: 1.05, unit: "× the film"},
+	"cluster_one_film_worst":       {goal: 1, limit: 1.05, unit: "× the film"},
 	"cluster_second_node":          {limit: 2.9, unit: ofRelay},
 	"cluster_found":                {isMinimum: true, limit: 10, unit: "percentage points more"},
-	"serve_cached":                 {limit: 1.55, unit: ofSliceCache},
-	"serve_cached_reno":            {limit: 1.6, unit: ofSliceCache},
-	"serve_without_disk":           {limit: 2.7, unit: ofSliceCache},
-	"serve_first_byte_p99":         {limit: 2.15, unit: ofSliceCache},
-	"serve_first_byte_p99_reno":    {limit: 2.15, unit: ofSliceCache},
+	"serve_cached":                 {goal: 1.15, limit: 1.55, unit: ofSliceCache},
+	"serve_cached_reno":            {goal: 1.15, limit: 1.6, unit: ofSliceCache},
+	"serve_without_disk":           {goal: 2.2, limit: 2.7, unit: ofSliceCache},
+	"serve_first_byte_p99":         {goal: 1.25, limit: 2.15, unit: ofSliceCache},
+	"serve_first_byte_p99_reno":    {goal: 1.25, limit: 2.15, unit: ofSliceCache},
 	"serve_tls":                    {limit: 0.8, unit: "× nginx"},
-	"serve_uncached":               {limit: 1.05, unit: ofRelease},
+	"serve_uncached":               {goal: 0.6, limit: 1.05, unit: ofRelease},
 	"serve_first_from_disk":        {limit: 0.7, unit: ofRelease},
 	"serve_webdav":                 {limit: 1.1, unit: ofAPIStream},
 	"serve_jellyfin_token":         {limit: 1.1, unit: ofAPIStream},
@@ -112,7 +116,7 @@ var limits = map[string]figureLimit{
 	"small_stalls":                 {limit: 0, unit: "stalls"},
 	"small_memory":                 {limit: smallMemory / 1e6 * 0.9, unit: "MB"},
 	"upload_of_line":               {isMinimum: true, limit: 90, unit: "% of the uplink's rate"},
-	"upload_of_gotd":               {isMinimum: true, limit: 0.95, unit: ofGotd},
+	"upload_of_gotd":               {isMinimum: true, goal: 1, limit: 0.95, unit: ofGotd},
 	"upload_node_growth":           {limit: 64, unit: "MB"},
 	"upload_slow_bytes":            {limit: 1.1, unit: "× the file"},
 	"upload_slow_reply":            {limit: 10, unit: roundTrips},

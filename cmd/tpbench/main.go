@@ -8,7 +8,7 @@
 // client of the Telegram library gotd.
 //
 // A benchmark prints a table of its figures. A run with at least the default load also compares
-// figures with their limits (limits.go), and fails if a figure misses its limit.
+// figures with their goals and limits (limits.go), and fails if a figure misses its limit.
 //
 // The figures include neither a real network between viewer and node, nor Telegram's own speed and limits.
 package main
@@ -31,7 +31,7 @@ type commands struct {
 	Memory    memoryCommand    `cmd:"" help:"Measures a node's memory while viewers pause or stop reading and while its cache is full, and when the node stops downloading after a viewer has left."`
 	Cluster   clusterCommand   `cmd:"" help:"Measures several nodes: what they fetch from Telegram, how fast they read from each other, and how much their caches hold together."`
 	Evening   eveningCommand   `cmd:"" set:"limit=20m" help:"Measures filling ahead and keeping: what plays when Telegram is cut off, what the nodes fetch, how much they keep, and whether other viewers notice it."`
-	Serve     serveCommand     `cmd:"" set:"limit=10m" help:"Measures a node's CPU time for each byte that it sends: from its caches beside nginx, and from Telegram, the disk and another node beside the last release."`
+	Serve     serveCommand     `cmd:"" set:"limit=20m" help:"Measures a node's CPU time for each byte that it sends: from its caches beside nginx, and from Telegram, the disk and another node beside the last release."`
 	Upload    uploadCommand    `cmd:"" help:"Measures the command teleplay upload with a node: its rate and the node's memory on a fast line, and its bytes and the bot's replies on a slow one."`
 	Small     smallCommand     `cmd:"" set:"limit=10m" help:"Runs a node with one core, 512 MB and 20,000 files: three films, a backup and an upload at once. Needs root."`
 	Settle    settleCommand    `cmd:"" set:"limit=2h" help:"Measures the CPU time from an import, a restore and a scan until the node is quiet."`

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -69,13 +70,30 @@ type measurement struct {
 	Max        figure `json:"max"`
 }
 
-// limitCheck is the result of comparing a measured figure with its limit.
+// limitCheck is the result of comparing a measured figure with its limit and its goal.
 type limitCheck struct {
 	Name  string `json:"name"`
 	Value figure `json:"value"`
 	Limit figure `json:"limit"`
 	Unit  string `json:"unit"`
-	OK    bool   `json:"ok"`
+	OK    bool   `json:"ok"` // true = the limit is met
+
+	Goal    figure `json:"goal"`
+	GoalMet bool   `json:"goal_met"`
+}
+
+// String returns a row of a table. "make bench" repeats the rows with "goal missed" and "LIMIT MISSED" at its end.
+func (c limitCheck) String() string {
+	result, sign := "met", "≤"
+	if !c.OK {
+		result = "LIMIT MISSED"
+	} else if !c.GoalMet {
+		result = "goal missed"
+	}
+	if limits[c.Name].isMinimum {
+		sign = "≥"
+	}
+	return fmt.Sprintf("%s\t%s %s\tgoal %s %s\tlimit %s %s\t%s", c.Name, c.Value, c.Unit, sign, c.Goal, sign, c.Limit, result)
 }
 
 // figure is a measured number. In JSON, infinite values and NaN become null.
@@ -119,7 +137,12 @@ func (r *report) checkLimit(name string, value float64) {
 	if !ok {
 		l.limit = math.NaN()
 	}
-	r.LimitChecks = append(r.LimitChecks, limitCheck{name, figure(value), figure(l.limit), l.unit, l.metBy(value)})
+	goal := cmp.Or(l.goal, l.limit)
+	r.LimitChecks = append(r.LimitChecks, limitCheck{
+		Name: name, Value: figure(value), Unit: l.unit,
+		Limit: figure(l.limit), OK: l.meets(value, l.limit),
+		Goal: figure(goal), GoalMet: l.meets(value, goal),
+	})
 }
 
 // write prints the report as a table and writes it as JSON to the file given with --json. It
@@ -156,18 +179,9 @@ func (r *report) writeTable(out io.Writer) error {
 	for _, m := range r.Measurements {
 		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t%s\t%s\n", m.Name, m.Conditions, m.Unit, m.N, m.P50, m.P95, m.Max, m.Notes)
 	}
-	if len(r.LimitChecks) > 0 {
-		fmt.Fprintf(w, "\nlimit\tvalue\tallowed\tunit\n")
-	}
+	fmt.Fprintln(w)
 	for _, g := range r.LimitChecks {
-		result, sign := "missed", "≤"
-		if g.OK {
-			result = "met"
-		}
-		if limits[g.Name].isMinimum {
-			sign = "≥"
-		}
-		fmt.Fprintf(w, "%s\t%s\t%s %s\t%s\t%s\n", g.Name, g.Value, sign, g.Limit, g.Unit, result)
+		fmt.Fprintln(w, g)
 	}
 	fmt.Fprintln(w)
 	return w.Flush()

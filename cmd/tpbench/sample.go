@@ -25,6 +25,14 @@ func (s sample) percentile(p float64) float64 {
 
 func (s sample) median() float64 { return s.percentile(50) }
 
+// ratios returns the ratio of each pair of values that were measured in turn.
+func ratios(values, baseline sample) (s sample) {
+	for i, v := range values {
+		s = append(s, v/baseline[i])
+	}
+	return s
+}
+
 func ms(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 
 // mbPerSecond returns the rate, in MB/s, at which n bytes were transferred in the time d. 1 MB is

@@ -115,11 +115,3 @@ func cpuTimeWhenIdle(ctx context.Context, processes []*process) (float64, error)
 	}
 	return 0, errors.New("a server did not become idle")
 }
-
-// ratios returns the ratio of each pair of values that were measured in turn.
-func ratios(values, baseline sample) (s sample) {
-	for i, v := range values {
-		s = append(s, v/baseline[i])
-	}
-	return s
-}

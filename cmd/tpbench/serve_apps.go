@@ -39,7 +39,7 @@ func (r *serveRun) otherApps(ctx context.Context) error {
 			servers = append(servers, &cachedServer{name: way.name, process: node.process, target: t})
 		}
 		ranges := plainLoads[1:] // the ways differ only in the cost of a request, which whole files would hide
-		if err := r.measureInTurn(ctx, ranges, servers); err != nil {
+		if err := r.measureInTurn(ctx, closeRounds, ranges, servers); err != nil {
 			return err
 		}
 		for i, limit := range []string{"serve_webdav", "serve_jellyfin_token", "serve_jellyfin_id"} {

@@ -24,6 +24,9 @@ var (
 	tlsLoads = loads{{"10 MB × 64", filmSize / 10, 64, false}, plainLoads[1], plainLoads[2]} // whole files would take too long
 )
 
+// A load runs usualRounds times on each server, or closeRounds times if the limit allows only a small difference.
+const usualRounds, closeRounds = 5, 15
+
 // cachedServer is a server that has a film in its cache, with its figures for each load.
 type cachedServer struct {
 	name string
@@ -37,12 +40,12 @@ func (r *serveRun) cachedPlain(ctx context.Context) error {
 	return r.withCachedFilm(ctx, "TelePlay", nil, nil, func(node *cachedServer) error {
 		return r.withCachedFilm(ctx, "TelePlay without a disk", []string{"CACHE_DISK_SIZE=0"}, nil, func(diskless *cachedServer) error {
 			return withNginx(ctx, nil, []nginxForm{sliceCache, sliceCacheNoPush}, func(nginx []*cachedServer) error {
-				if err := r.measureInTurn(ctx, fastLoads, append([]*cachedServer{node}, nginx...)); err != nil {
+				if err := r.measureInTurn(ctx, usualRounds, fastLoads, append([]*cachedServer{node}, nginx...)); err != nil {
 					return err
 				}
 				r.compareCosts("serve_cached_reno", fastLoads, node, nginx)
 				r.compareFirstBytes("serve_first_byte_p99_reno", fastLoads, node, nginx)
-				if err := r.measureInTurn(ctx, plainLoads, append([]*cachedServer{node, diskless}, nginx...)); err != nil {
+				if err := r.measureInTurn(ctx, usualRounds, plainLoads, append([]*cachedServer{node, diskless}, nginx...)); err != nil {
 					return err
 				}
 				r.compareCosts("serve_cached", plainLoads, node, nginx)
@@ -63,7 +66,7 @@ func (r *serveRun) cachedTLS(ctx context.Context) error {
 	defer c.remove()
 	return r.withCachedFilm(ctx, "TelePlay, TLS", nil, c, func(node *cachedServer) error {
 		return withNginx(ctx, c, []nginxForm{sliceCache, staticFile}, func(nginx []*cachedServer) error {
-			err := r.measureInTurn(ctx, tlsLoads, append([]*cachedServer{node}, nginx...))
+			err := r.measureInTurn(ctx, usualRounds, tlsLoads, append([]*cachedServer{node}, nginx...))
 			if err == nil {
 				r.compareCosts("serve_tls", tlsLoads, node, nginx)
 			}
@@ -91,9 +94,9 @@ func (r *serveRun) withCachedFilm(ctx context.Context, name string, settings []s
 	})
 }
 
-// measureInTurn runs each load on one server after the other, several times. Viewers compare every byte
+// measureInTurn runs each load on one server after the other, in several rounds. Viewers compare every byte
 // of the film before and afterwards.
-func (r *serveRun) measureInTurn(ctx context.Context, loads loads, servers []*cachedServer) error {
+func (r *serveRun) measureInTurn(ctx context.Context, rounds int, loads loads, servers []*cachedServer) error {
 	compare := func(times int) error {
 		for _, s := range slices.Repeat(servers, times) {
 			if err := s.compareFile(ctx); err != nil {
@@ -109,7 +112,7 @@ func (r *serveRun) measureInTurn(ctx context.Context, loads loads, servers []*ca
 		for _, s := range servers {
 			s.cost[i], s.firstByte[i] = nil, nil
 		}
-		rounds := r.fullOrQuick(5, 1)
+		rounds := r.fullOrQuick(rounds, 1)
 		if l.length == teleplay.ChunkSize { // the speed of a machine changes within seconds, so many short runs are better than a few long ones
 			rounds *= 3
 		}

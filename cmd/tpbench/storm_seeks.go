@@ -34,9 +34,14 @@ func cachedSeeks(r *nodeRun, ctx context.Context) error {
 		return err
 	}
 	viewers, seeks := r.fullOrQuick(100, 3), r.fullOrQuick(10, 2)
-	first, baseline, err := r.seekRandomly(ctx, f, viewers, seeks)
-	if err != nil {
-		return err
+	var first, baseline, rounds sample
+	for range r.fullOrQuick(5, 1) { // one short stall of the machine can decide the percentile of a round
+		own, plain, err := r.seekRandomly(ctx, f, viewers, seeks)
+		if err != nil {
+			return err
+		}
+		first, baseline = append(first, own...), append(baseline, plain...)
+		rounds = append(rounds, own.percentile(95)/plain.percentile(95))
 	}
 	after, err := r.telegram.fetchedBytesWhenIdle(ctx)
 	if err != nil {
@@ -45,7 +50,7 @@ func cachedSeeks(r *nodeRun, ctx context.Context) error {
 	conditions := fmt.Sprintf("%d viewers, cached", viewers)
 	r.addMeasurement("first byte of a seek", conditions,
 		fmt.Sprintf(
-			"each viewer requests %d open-ended ranges at random offsets of a film of 100 MB, each over a new connection, up to 1 s apart",
+			"in each round, each viewer requests %d open-ended ranges at random offsets of a film of 100 MB, each over a new connection, up to 1 s apart",
 			seeks),
 		"ms", first)
 	r.addMeasurement("first byte of a seek", "plain server",
@@ -54,7 +59,7 @@ func cachedSeeks(r *nodeRun, ctx context.Context) error {
 	r.addMeasurement("fetched meanwhile", conditions,
 		"bytes that the node fetched from the fake Telegram during these seeks",
 		"B", sample{float64(after - before)})
-	r.checkLimit("storm_cached_first_byte_p95", first.percentile(95)/baseline.percentile(95))
+	r.checkLimit("storm_cached_first_byte_p95", rounds.median())
 	return nil
 }
 

@@ -106,7 +106,7 @@ func (r *nodeRun) uploadOnFastLine(ctx context.Context) (err error) {
 		"MB/s", baseline)
 	r.addMeasurement("growth of the node", line, "peak of the resident memory", "MB", sample{inMB(peak - before)})
 	r.checkLimit("upload_of_line", 100*own.percentile(0)/inMB(fastUplink))
-	r.checkLimit("upload_of_gotd", own.median()/baseline.median())
+	r.checkLimit("upload_of_gotd", ratios(own, baseline).median())
 	r.checkLimit("upload_node_growth", inMB(peak-before))
 	return nil
 }
