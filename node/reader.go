@@ -20,12 +20,11 @@ import (
 //
 // A Reader returns io.EOF only at the end of the range, never because a download has failed.
 type Reader struct {
-	engine    *Engine
-	file      teleplay.File
-	span      teleplay.Range
-	writeSize int   // maximum number of bytes that one Write sends to the client
-	err       error // why the range cannot be read: it is outside the file, or the file is too large; nil = it can be read
-	closed    chan struct{}
+	engine *Engine
+	file   teleplay.File
+	span   teleplay.Range
+	err    error // why the range cannot be read: it is outside the file, or the file is too large; nil = it can be read
+	closed chan struct{}
 
 	viewing *viewing // position of the client in the file, which this Reader continues; nil = it is not tracked
 
@@ -60,7 +59,7 @@ type piece struct {
 // Open returns a Reader for range r of file f. Nothing is fetched before the first call of Ready,
 // Read or WriteTo. The caller must close the Reader.
 func (e *Engine) Open(f teleplay.File, r teleplay.Range) *Reader {
-	reader := &Reader{engine: e, file: f, span: r, writeSize: bitrateWriteSize(f), pos: r.Start, closed: make(chan struct{})}
+	reader := &Reader{engine: e, file: f, span: r, pos: r.Start, closed: make(chan struct{})}
 	reader.window.maxSize = bitrateWindow(f)
 	reader.window.indexChunks = new(atomic.Int32)
 	if !f.Has(r) {
@@ -101,12 +100,13 @@ func (r *Reader) Read(p []byte) (int, error) {
 }
 
 // WriteTo writes the rest of the range to w. It writes a complete chunk with one Write, or with
-// several if the file has a low bitrate. It writes the parts of an incomplete chunk as they arrive.
+// several if the file has a low bitrate (writeLimit). It writes the parts of an incomplete chunk as they arrive.
 // It allocates no memory for chunks that are in the memory cache.
 func (r *Reader) WriteTo(w io.Writer) (int64, error) {
 	if _, ok := w.(FileSender); !ok {
 		r.useMemory()
 	}
+	limit := newWriteLimit(r.file)
 	for written := int64(0); ; {
 		p, err := r.next(context.Background())
 		if err == io.EOF {
@@ -115,7 +115,9 @@ func (r *Reader) WriteTo(w io.Writer) (int64, error) {
 		if err != nil {
 			return written, err
 		}
-		n, unsent, err := p.send(w, r.writeSize)
+		began := time.Now()
+		n, unsent, err := p.send(w, limit.size)
+		limit.update(n, time.Since(began))
 		written += int64(n)
 		paused := errors.Is(err, ErrPaused)
 		r.advance(n, !paused)
@@ -357,23 +359,4 @@ func (r *Reader) advance(n int, continues bool) {
 	if done && last.Size == teleplay.ChunkSize && r.window.chunkDone() && r.viewing != nil {
 		r.prefetchIndex()
 	}
-}
-
-const (
-	// writeTime is how many seconds of playing time one Write to a client may contain, but always
-	// at least minWrite bytes. So a player that takes bytes only as fast as it plays finishes a
-	// Write within pauseTimeout and does not count as paused.
-	writeTime = 5
-	// minWrite is the smallest limit in bytes for one Write to a client, whatever the bitrate of
-	// the file is; smaller Writes are inefficient.
-	minWrite = 64 << 10
-)
-
-// bitrateWriteSize returns how many bytes of a file contain writeTime seconds of playing time, from
-// minWrite to a whole chunk. It returns a whole chunk if the duration of the file is unknown.
-func bitrateWriteSize(f teleplay.File) int {
-	if !(f.Duration > 0) {
-		return teleplay.ChunkSize
-	}
-	return int(max(minWrite, min(float64(f.Size)/f.Duration*writeTime, teleplay.ChunkSize)))
 }

@@ -230,7 +230,7 @@ func TestCompleteChunkIsOneWrite(t *testing.T) {
 	}
 }
 
-// TestWriteSizes: one Write to a client has at most 5 s of playing time, but at least 64 KiB and at
+// TestWriteSizes: the first Write to a client has at most 5 s of playing time, but at least 64 KiB and at
 // most a chunk.
 func TestWriteSizes(t *testing.T) {
 	e := engine(t, new(source))
