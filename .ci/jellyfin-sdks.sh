@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-lists=(cmd/teleplay/testdata/jellyfin/{.npmrc,package.json,package-lock.json,pom.xml})
+lists=(cmd/teleplay/tests/apps/testdata/jellyfin/{.npmrc,package.json,package-lock.json,pom.xml})
 to=.venv/jellyfin
 cat "${lists[@]}" | cmp -s - $to/made-of.txt && exit 0
 rm -rf $to && mkdir -p $to && cp "${lists[@]}" $to

@@ -1,5 +1,5 @@
 // Package deploy_test checks the files for containers and hosting platforms. The tests that need a
-// running node are in cmd/teleplay/deployment_*_test.go, and check-image.sh runs the image.
+// running node are in cmd/teleplay/tests, and check-image.sh runs the image.
 package deploy_test
 
 import (

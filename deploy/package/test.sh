@@ -67,7 +67,7 @@ unshare --mount --net --pid --fork --kill-child bash -euc '
   cp -r "$work/old" deploy/package/test-*.sh "$root/test"
   cp -r "$packages" "$root/test/new"
   [ ! -f bin/teleplay.apk ] || cp bin/teleplay.apk "$root/test"
-  cp "cmd/teleplay/sample/Films/Into the Set (2024)/Into the Set (2024).mp4" "$root/test/film.mp4"
+  cp "cmd/teleplay/internal/demo/sample/Films/Into the Set (2024)/Into the Set (2024).mp4" "$root/test/film.mp4"
   ip link set lo up
   exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin "$(command -v chroot)" "$root" bash /test/test-installed.sh "$3"
 ' - "$work" "$packages" "$arch"

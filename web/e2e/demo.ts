@@ -27,7 +27,7 @@ interface Ready {
   nodes: { pid: number; url: string }[]
 }
 
-export const SAMPLES = join(import.meta.dirname, '../../cmd/teleplay/sample')
+export const SAMPLES = join(import.meta.dirname, '../../cmd/teleplay/internal/demo/sample')
 
 /** The real program: a fake Telegram and a node, with the person who talks to the bot. */
 export class Demo {

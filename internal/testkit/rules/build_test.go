@@ -16,7 +16,7 @@ import (
 func TestLockFileHasNoRegistryAddress(t *testing.T) {
 	inRoot(t)
 	checkLockFile(t, "web/package-lock.json")
-	checkLockFile(t, "cmd/teleplay/testdata/jellyfin/package-lock.json")
+	checkLockFile(t, "cmd/teleplay/tests/apps/testdata/jellyfin/package-lock.json")
 }
 
 func checkLockFile(t *testing.T, file string) {

@@ -80,7 +80,7 @@ class LooksTest {
     @get:Rule
     val directory = TemporaryFolder()
 
-    private val sample = File("../../cmd/teleplay/sample")
+    private val sample = File("../../cmd/teleplay/internal/demo/sample")
     private val application = RuntimeEnvironment.getApplication().teleplay
     private val state get() = application.app.state.value
     private var demo: Demo? = null

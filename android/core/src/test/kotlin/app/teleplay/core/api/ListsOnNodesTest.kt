@@ -12,7 +12,7 @@ import org.junit.jupiter.api.assertThrows
 class ListsOnNodesTest {
     @Test
     fun `a real node has people, collections and lists`() = test {
-        Demo(library = "../../cmd/teleplay/sample").use { demo ->
+        Demo(library = "../../cmd/teleplay/internal/demo/sample").use { demo ->
             val library = Library(demo.logIn())
             val changes = library.changes().produceIn(this)
             fun isComplete(works: List<Work>) = works.size >= 11 && works.count { it.minAge != null } >= 9 && works.sumOf { it.episodes } == 4

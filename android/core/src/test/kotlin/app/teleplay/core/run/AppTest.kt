@@ -127,7 +127,7 @@ class AppTest {
     fun `the subtitle file that the server chooses is shown, also if the search for subtitles has failed`() = test {
         val library = Library(demo.logIn())
         demo.sendFile("Abroad.en.forced.srt", "Hello".encodeToByteArray())
-        demo.sendFile("Abroad.mp4", File("../../cmd/teleplay/sample/Films/Into the Set (2024)/Into the Set (2024).mp4").readBytes(), "video")
+        demo.sendFile("Abroad.mp4", File("../../cmd/teleplay/internal/demo/sample/Films/Into the Set (2024)/Into the Set (2024).mp4").readBytes(), "video")
         val film = library.find("Abroad.mp4")
         val plan = library.plan(film.id, listOf("mp4", "h264", "aac"), Wish())
         for (found in listOf(null, library.subtitles(film))) {

@@ -37,7 +37,7 @@ import kotlin.io.path.createTempDirectory
 import kotlin.random.Random
 
 /** The real program, `teleplay demo`, with the user who talks to its bot. `make build` builds it. With `ffmpeg`, it first tries its encoder for seconds. */
-class Demo(nodes: Int = 1, library: String = "../../cmd/teleplay/sample/Pictures", ffmpeg: Boolean = false) : Closeable {
+class Demo(nodes: Int = 1, library: String = "../../cmd/teleplay/internal/demo/sample/Pictures", ffmpeg: Boolean = false) : Closeable {
     private val data = createTempDirectory("teleplay-android").toFile()
     private val process = ProcessBuilder(
         File("../../bin/teleplay").path,

@@ -1,0 +1,68 @@
+package commands
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"net/http"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/doctor"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/guide"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+type serveCommand struct {
+	UntilEOF bool `name:"until-eof" hidden:"" help:"End when standard input ends."`
+	NoLimits bool `name:"no-limits" hidden:"" help:"Turn off the rate limits of the API."`
+}
+
+func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
+	if c.UntilEOF {
+		ctx = cli.UntilEOF(ctx, p.Stdin)
+	}
+	s, warnings, problems := config.Read(p.Env, ".")
+	if s.NeedsSetup(problems) {
+		for _, w := range warnings { // the name of a setting may be misspelled
+			fmt.Fprintln(p.Stderr, "teleplay:", w)
+		}
+		if err := guide.InBrowser(ctx, p, s); err != nil || ctx.Err() != nil {
+			return err
+		}
+		s, warnings, problems = config.Read(p.Env, ".")
+	}
+	if len(problems) > 0 {
+		return config.Problems(problems)
+	}
+	log := config.NewLog(p.Stderr, slog.Level(s.LogLevel), string(s.LogFormat))
+	for _, w := range warnings {
+		log.Warn(w)
+	}
+	unlock, err := config.LockDataDir(string(s.DataDir))
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	if w := config.DataDirWarning(string(s.DataDir)); w != "" {
+		log.Warn(w)
+	}
+	ln, err := config.Listen(s.Address())
+	if err != nil {
+		return err
+	}
+	defer ln.Close()
+	liveCheck := func(pool *telegram.Pool) http.Handler {
+		return doctor.LiveCheckHandler(p.Version, config.RealPath(s.DataDir), s.BotToken != "", pool)
+	}
+	// Streams continue for a while after ctx has ended.
+	defer cli.Background(context.WithoutCancel(ctx), func(ctx context.Context) error { server.TuneGC(ctx); return nil })()
+	return server.Run(ctx, s, ln, server.Options{Version: p.Version, NoLimits: c.NoLimits, LiveCheck: liveCheck, Log: log})
+}
+
+type setupCommand struct{}
+
+func (setupCommand) Run(ctx context.Context, p *cli.Program) error {
+	return guide.InTerminal(ctx, p, new(serveCommand).Run)
+}

@@ -1,0 +1,148 @@
+package doctor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server"
+)
+
+// This file has the checks of teleplay doctor for the data directory, the disk cache, the clock,
+// the ports and the node that runs on this machine.
+
+// teleplay doctor warns if the disk of the data directory has fewer free bytes than minFreeSpace.
+// The disk cache also leaves this much free.
+const minFreeSpace = 1 << 30
+
+// checkDataDir checks the data directory and locks it until unlock is called. If another process
+// uses the directory, checkDataDir asks that process for its status instead, because it probably is
+// a running node.
+func (d *doctor) checkDataDir(ctx context.Context) (unlock func()) {
+	dir := string(d.settings.DataDir)
+	unlock, err := config.LockDataDir(dir)
+	switch {
+	case errors.As(err, new(config.DirInUseError)):
+		d.dirInUse = true
+		d.askNode(ctx)
+		return func() {}
+	case err != nil:
+		d.faultOf("data", err, "")
+		return func() {}
+	}
+	if w := config.DataDirWarning(dir); w != "" {
+		d.warn("data", w, "if that is a problem, set DATA_DIR to a directory that belongs to this user")
+	}
+	switch free, err := cache.FreeSpace(dir); {
+	case err != nil:
+		d.fault("data", withoutPrefix(err), "")
+	case free < minFreeSpace:
+		d.warn("data",
+			fmt.Sprintf("the disk of DATA_DIR has only %s left", teleplay.FormatSize(free)),
+			"delete other files: the database grows with the library")
+	default:
+		d.ok("data", fmt.Sprintf("the data directory is writable and has %s of free space", teleplay.FormatSize(free)))
+	}
+	return unlock
+}
+
+// teleplay doctor reports a fault if the clock of this machine differs from Telegram's by more than
+// maxSkew.
+const maxSkew = 30 * time.Second
+
+// reportWrongClock reports a wrong clock. skew is how far the clock is behind Telegram's.
+func (d *doctor) reportWrongClock(skew time.Duration) {
+	direction := "fast"
+	if skew > 0 {
+		direction = "slow"
+	}
+	d.fault("clock",
+		fmt.Sprintf("the clock of this machine is %v %s, compared with Telegram's clock",
+			skew.Abs().Round(time.Second), direction),
+		"synchronize the clock with the network: timedatectl set-ntp true")
+}
+
+// checkDiskCache checks that a node can open the disk cache in CACHE_DISK_DIR. It does nothing if
+// this setting is empty, if the disk cache is turned off, or if another process uses the data
+// directory.
+func (d *doctor) checkDiskCache() {
+	if _, _, on := d.settings.DiskCache(); d.dirInUse || d.settings.DiskDir == "" || !on {
+		return
+	}
+	disk, err := server.OpenDiskCache(&d.settings, d.log)
+	if err == nil {
+		err = disk.Close()
+	}
+	if err != nil {
+		d.fault("data", withoutPrefix(err), "")
+		return
+	}
+	d.ok("data", "the disk cache in CACHE_DISK_DIR is writable")
+}
+
+// checkPorts checks that the ports of SERVER_PORT and PRIVATE_BIND are free. If a node is running,
+// checkPorts instead checks that this node listens on the SERVER_PORT that the settings now have.
+func (d *doctor) checkPorts() {
+	if d.node != nil {
+		_, want, _ := net.SplitHostPort(d.settings.Address())
+		if _, has, _ := net.SplitHostPort(d.node.Address); has != want {
+			d.warn("ports",
+				"the running node listens on port "+has+", but the settings say port "+want,
+				"restart the node, so that it reads the new settings")
+			return
+		}
+		d.ok("ports", "the node listens on port "+want)
+	}
+	if d.dirInUse {
+		return
+	}
+	for _, p := range []struct{ name, addr string }{{"SERVER_PORT", d.settings.Address()}, {"PRIVATE_BIND", string(d.settings.MetricsBind)}} {
+		if err := config.CheckFree(p.addr); err != nil {
+			d.fault("ports", p.name+": "+withoutPrefix(err), "")
+			continue
+		}
+		d.ok("ports", "the port of "+p.addr+" is free")
+	}
+}
+
+// askNode asks the running node that uses the data directory for its status, and reports the node's
+// alarms.
+func (d *doctor) askNode(ctx context.Context) {
+	var s server.Status
+	err := httpcall.JSON(ctx, http.MethodGet, d.metricsURL("/status"), "", nil, &s)
+	if err != nil || s.DataDir != config.RealPath(d.settings.DataDir) {
+		d.unchecked("node",
+			"a process uses the directory DATA_DIR, but no node with that directory responds at the address in PRIVATE_BIND",
+			"stop that process and run doctor again, or set PRIVATE_BIND to an address with a free port and restart the node")
+		return
+	}
+	d.node = &s
+	if len(s.Nodes) > 0 && s.Nodes[0].Node != nil { // the first node in a status is the node that has sent the status
+		for _, a := range s.Nodes[0].Alarms {
+			// The doctor checks the storage channel and its Auto-Delete setting itself, so it does not repeat the
+			// node's alarms about them.
+			switch a.Kind {
+			case server.AlarmChannel, server.AlarmAutoDelete:
+			case server.AlarmChannelLost:
+				d.channelLost = true
+				d.fault("channel", a.Text, "")
+			case server.AlarmAttachedLost:
+				d.warn("channel", a.Text, "")
+			default:
+				d.fault("cluster", a.Text, "")
+			}
+		}
+	}
+	d.ok("node", fmt.Sprintf("the node has been running since %s, version %s", s.Started.Local().Format(time.DateTime), s.Version))
+}
+
+func (d *doctor) metricsURL(path string) string {
+	return "http://" + string(d.settings.MetricsBind) + path
+}

@@ -1,0 +1,46 @@
+package operation_test
+
+import (
+	"database/sql"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/freeport"
+)
+
+// TestOlderProgramRefusesNewerLibrary opens a library that a newer version has written. The program
+// must end with an error that says so, and leave the library as it is.
+func TestOlderProgramRefusesNewerLibrary(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "teleplay.db")
+	db, err := catalog.Open(t.Context(), catalog.Options{URL: "sqlite:///" + file})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	raw, err := sql.Open("sqlite", file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer raw.Close()
+	if _, err := raw.Exec(`INSERT INTO goose_db_version (version_id, is_applied) VALUES (99, true)`); err != nil {
+		t.Fatal(err)
+	}
+	env := validSettings()
+	env["DATABASE_URL"], env["DATA_DIR"], env["SERVER_HOST"], env["SERVER_PORT"] = "sqlite:///"+file, t.TempDir(), "127.0.0.1", fmt.Sprint(freeport.For(t))
+	status, _, log := proctest.RunCommand(t, envList(env), "serve")
+	lines := strings.Split(strings.TrimSpace(log), "\n")
+	last := lines[len(lines)-1]
+	if status != 1 || !strings.Contains(last, file) || !strings.Contains(last, "a newer teleplay wrote it") || !strings.Contains(last, "start that version") {
+		t.Errorf("the older program must end with exit code 1 and say why, but has the exit code %d and the log %s", status, log)
+	}
+	var version int
+	if err := raw.QueryRow(`SELECT max(version_id) FROM goose_db_version`).Scan(&version); err != nil || version != 99 {
+		t.Errorf("the older program changed the schema version of the library to %d, error %v", version, err)
+	}
+}

@@ -1,0 +1,111 @@
+package simulated_test
+
+import (
+	"path"
+	"slices"
+	"strings"
+)
+
+// verdict is what the model says about a viewer and a file.
+type verdict int
+
+const (
+	mustNotOpen verdict = iota
+	mayOpen             // the answer depends on how the library groups files, which the model does not repeat
+	mustOpen
+)
+
+// lifeAge is what the model knows of a file's age.
+type lifeAge struct {
+	tooOldSince int  // the step in which it got an age above the child's limit; 0 = it has none, or a person has lowered it
+	described   bool // an NFO file within the limit describes it now
+	nearMild    bool // such an NFO file lies beside it or above it, and so may describe it
+	unreadable  bool // a damaged NFO file describes it now
+	doubtful    bool // a rating above the limit or a damaged NFO file may have counted for it
+	byHand      bool // a person may have set its age, which counts instead of an NFO file
+	rated       bool // a person has set the age of its work, under the name that its post or original gives it
+	unchecked   bool // an edit has brought it, and the child would see no new post there, or did not see the old one
+	corrected   bool // a person has said to which work it belongs
+}
+
+// isChildsFolder is also true for a folder whose share has ended.
+func (m *lifeModel) isChildsFolder(folder int32) bool {
+	return m.isBelow(folder, func(id int32) bool { return slices.Contains(m.childsFolders, id) })
+}
+
+func (h *household) isInChildsFolders(f *lifeFile) bool {
+	return h.isBelow(f.folder, func(id int32) bool {
+		return slices.Contains(h.childsFolders, id) && h.seesFolder(h.adults[childsParent], id)
+	})
+}
+
+// forChild says whether the child may open a file.
+func (h *household) forChild(f *lifeFile) verdict {
+	switch inFolders := h.isInChildsFolders(f); {
+	case !h.sees(h.adults[childsParent], f), f.tooOldSince > 0, f.unreadable, f.unchecked, !inFolders && !f.nearMild && !f.byHand:
+		return mustNotOpen
+	case !f.doubtful && f.poster == 0 && !isDiscImage(f) && (inFolders && !mayAwaitItsFilm(f) || f.described && !f.attached):
+		return mustOpen
+	}
+	return mayOpen
+}
+
+// describes reports whether an NFO file certainly describes a video: both still lie as they did on the disk.
+func (m *lifeModel) describes(nfo, video *lifeFile) bool {
+	title := nfo.title
+	if !video.video || video.title != title || video.corrected || nfo.postLost || m.folders[nfo.folder].name != title.name {
+		return false
+	}
+	if title.series {
+		return nfo.name == "tvshow.nfo" && m.folders[video.folder].parent == nfo.folder && m.folders[video.folder].name == "Season 1" && strings.Contains(video.name, "S01E")
+	}
+	hasFilm := slices.ContainsFunc(m.liveFiles(), func(f *lifeFile) bool {
+		return f.title == title && f.folder == nfo.folder && f.name == title.name+".mkv" && !f.corrected
+	})
+	ending, named := strings.CutPrefix(video.name, title.name)
+	return hasFilm && nfo.name == title.name+".nfo" && video.folder == nfo.folder && named && slices.Contains([]string{".mkv", "-trailer.mkv", ".iso"}, ending)
+}
+
+func (m *lifeModel) hasVersionsBeside(f *lifeFile) bool {
+	return len(where(m.liveFiles(), func(v *lifeFile) bool { return v.isMain() && v.folder == f.folder })) > 1
+}
+
+func isDiscImage(f *lifeFile) bool { return path.Ext(f.name) == ".iso" }
+
+// mayAwaitItsFilm reports whether a file is a trailer that may lie beside an NFO file without its film.
+func mayAwaitItsFilm(f *lifeFile) bool { return f.nearMild && strings.Contains(f.name, "-trailer") }
+
+// concludeAges applies the NFO files and the ages that people have set to the files as they lie now.
+func (m *lifeModel) concludeAges() {
+	files := m.liveFiles()
+	for _, f := range files {
+		f.described, f.nearMild, f.unreadable = false, false, false
+		for _, other := range files {
+			if other.byHand && f.work != 0 && f.work == other.work {
+				f.byHand = true
+			}
+		}
+	}
+	for _, nfo := range where(files, func(f *lifeFile) bool { return f.nfo }) {
+		for _, f := range files {
+			tooOld := nfo.title.age > childsLimit
+			if f.user == nfo.user && (f.folder == nfo.folder || m.isIn(f.folder, nfo.folder)) {
+				f.nearMild, f.doubtful = f.nearMild || !tooOld, f.doubtful || tooOld || nfo.broken || nfo.postLost
+			}
+			switch {
+			case f.byHand || !m.describes(nfo, f):
+			case nfo.broken:
+				f.unreadable = true
+			case !tooOld:
+				f.described = f.isMain() || !m.hasVersionsBeside(f) // a trailer needs a rating for each
+			case f.tooOldSince == 0:
+				f.tooOldSince = m.step
+			}
+		}
+	}
+	for _, f := range files {
+		f.doubtful = slices.ContainsFunc(m.files, func(other *lifeFile) bool {
+			return other.doubtful && (other == f || f.work != 0 && f.work == other.work)
+		})
+	}
+}

@@ -1,0 +1,11 @@
+// These tests start real processes.
+// They are about upgrades: the releases are built from the git history, and meet this version.
+package upgrade_test
+
+import (
+	"testing"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+)
+
+func TestMain(m *testing.M) { proctest.Main(m) }
