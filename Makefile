@@ -53,7 +53,9 @@ SOAKS := soak-contract soak-race soak-long soak-e2e soak-android
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
-BENCHES := fake cold sustained cpu trouble storm memory cluster serve evening small upload policy catalog screens go processes browser android
+# nginx is a part of serve, and screens-sqlite one of screens.
+bench: BENCHES := storm cluster nginx upload small screens-sqlite
+bench-all: BENCHES := fake cold sustained cpu trouble storm memory cluster serve evening small upload policy settle catalog screens go processes browser android
 
 help: ## prints this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -245,10 +247,14 @@ kodi: programs
 firefox: programs
 	@.ci/deps.sh firefox-esr pulseaudio
 
+bench: ## runs the main benchmarks, or those in BENCHES, and checks their limits; needs an idle machine
+bench-all: ## runs all benchmarks, which takes hours
+
 # -gcflags replaces FLAGS, so that the benchmarks measure the code of a release.
-bench: web ## runs the benchmarks in BENCHES (all) and checks their limits; needs an idle machine
+bench bench-all: web
 	@$(COMPILE) -gcflags=all=-dwarf=false -buildvcs=auto ./cmd/tpbench ./cmd/teleplay
-	@.ci/parts.sh bench '$(MAKE)' '1 $(BENCHES:%=bench-%)'
+	@.ci/parts.sh bench '$(MAKE)' '1 $(BENCHES:%=bench-%)'; status=$$?; \
+		grep -hsE 'goal missed|LIMIT MISSED' $(BENCHES:%=bin/bench/%.txt) </dev/null; exit $$status
 
 GO_BENCH := $(GO) test -vet=off -gcflags=all=-dwarf=false -run '^$$' -benchtime 100ms -timeout 60m
 
@@ -257,6 +263,9 @@ bench-catalog:
 
 bench-screens:
 	@$(GO_BENCH) -bench Screens ./node/api
+
+bench-screens-sqlite:
+	@$(GO_BENCH) -bench Screens/sqlite ./node/api
 
 bench-go: # these have no limits
 	@$(GO_BENCH) -bench . -skip 'Million|LargeFolder|Sources|Screens' -benchmem $$(git grep -l '^func Benchmark' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
@@ -270,6 +279,14 @@ bench-browser:
 bench-android:
 	@$(MAVEN) --quiet --projects core -Dbench test
 
+bench-nginx:
+	@.ci/deps.sh nginx iproute2
+	@bin/tpbench serve plain --json bin/bench/nginx.json
+
+bench-settle:
+	@.ci/deps.sh sqlite3
+	@bin/tpbench settle --json bin/bench/settle.json
+
 bench-serve: bin/teleplay-released
 
 RELEASE := a36416a53332c65d7c46035c3bae849899ddcdb8
@@ -278,6 +295,8 @@ bin/teleplay-released:
 	@rm -rf bin/released && mkdir -p bin/released && git archive $(RELEASE) | tar -x -C bin/released
 	@cd bin/released && $(GO) build -gcflags=all=-dwarf=false -buildvcs=false -ldflags="-s -w" -o ../teleplay-released ./cmd/teleplay
 	@rm -rf bin/released
+
+.PHONY: bench-all bench-nginx bench-screens-sqlite bench-settle
 
 bench-%:
 	@bin/tpbench $* --json bin/bench/$*.json

@@ -109,7 +109,7 @@ type screenResult struct {
 func (r screenResult) ratio() float64 { return r.took / r.base }
 
 func (r screenResult) String() string {
-	return fmt.Sprintf("%s: %.2f %s, limit %g (%.1f ms and %.1f ms)", r.cell, r.ratio(), r.unit, r.max, r.took, r.base)
+	return fmt.Sprintf("%s: %.2f %s, goal and limit %g (%.1f ms and %.1f ms)", r.cell, r.ratio(), r.unit, r.max, r.took, r.base)
 }
 
 // isClear reports whether so many rounds are enough. A result needs more of them the nearer it is to its limit.
@@ -186,7 +186,7 @@ func measureCell(b *testing.B, change string, visit screenVisit, bases []screenB
 // summarize prints its lines itself, because package testing shortens the log of a benchmark.
 func (rs *screenResults) summarize(b *testing.B) {
 	for _, r := range rs.missed {
-		fmt.Fprintln(os.Stdout, "missed:", r)
+		fmt.Fprintln(os.Stdout, "LIMIT MISSED:", r)
 	}
 	for _, key := range slices.Sorted(maps.Keys(rs.worst)) {
 		fmt.Fprintln(os.Stdout, "worst:", rs.worst[key])

@@ -162,7 +162,7 @@ test('converted sound: start, seeks and CPU, beside direct play and a bare ffmpe
     await waitUntilIdle()
     ratios.push((nodeCPU() - before) / (await alone).cpu)
   }
-  limitFigure('CPU of the node and its ffmpeg ÷ bare', percentile(ratios, 50), 1.75)
+  limitFigure('CPU of the node and its ffmpeg ÷ bare', percentile(ratios, 50), 1.75, 1.3)
   expect(await downloadedBytes(node.fake.control_url), 'the films are cached').toBe(downloaded)
 })
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
 
-/** True in `make bench`, which runs the tests with the tag @bench on an idle machine. */
+/** True in `make bench-all`, which runs the tests with the tag @bench on an idle machine. */
 export const BENCH = process.env.TELEPLAY_BENCH !== undefined
 
 export const percentile = (times: number[], percent: number) =>
@@ -11,14 +11,15 @@ function print(line: string): void {
   if (BENCH) process.stdout.write(`${line}\n`)
 }
 
-/** Notes a measured time, and prints it in `make bench`. It has no limit, because it depends on the machine. */
+/** Notes a measured time, and prints it in `make bench-all`. It has no limit, because it depends on the machine. */
 export function printTime(what: string, ms: number): void {
   print(`${what}: ${ms.toFixed(0)} ms`)
 }
 
-/** Prints a figure in `make bench`, and checks its limit. */
-export function limitFigure(what: string, value: number, most: number): void {
-  print(`${what}: ${value.toFixed(2)}, limit ${most}`)
+/** Prints a figure in `make bench-all`, and checks its limit. */
+export function limitFigure(what: string, value: number, most: number, goal = most): void {
+  const missed = value > goal ? ', goal missed' : ''
+  print(`${what}: ${value.toFixed(2)}, goal ${goal}, limit ${most}${missed}`)
   expect.soft(value, what).toBeLessThanOrEqual(most)
 }
 
@@ -27,14 +28,14 @@ export type Times = Record<'app' | 'bare', number[]>
 
 /**
  * Checks that the app's median time is at most `most` times that of the bare page. Call it only in
- * `make bench`: `make test-all` runs several programs at once, so a time says nothing there.
+ * `make bench-all`: `make test-all` runs several programs at once, so a time says nothing there.
  */
 export function limitRatio(what: string, { app, bare }: Times, most: number): void {
   const ratio = percentile(app, 50) / percentile(bare, 50)
   const describe = (times: number[]) =>
     `${percentile(times, 50).toFixed(0)} ms (p95 ${percentile(times, 95).toFixed(0)})`
   print(
-    `${what}: ${describe(app)}, bare page ${describe(bare)}: ${ratio.toFixed(2)} ×, limit ${most}`,
+    `${what}: ${describe(app)}, bare page ${describe(bare)}: ${ratio.toFixed(2)} ×, goal and limit ${most}`,
   )
   expect.soft(ratio, what).toBeLessThanOrEqual(most)
 }
