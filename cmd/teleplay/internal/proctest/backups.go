@@ -75,8 +75,9 @@ func (f *BackupFixture) Must(err error) {
 
 // Machine returns the settings that belong to the machine, and not to the library.
 func (f *BackupFixture) Machine() []string {
+	own := []string{"TELEGRAM_DC_ADDR", "TELEGRAM_PUBLIC", "DATA_DIR", "SERVER_", "CACHE_", "PRIVATE_"}
 	return append(slices.DeleteFunc(f.Telegram.NodeSettings(f.Data, f.Port), func(s string) bool {
-		return !slices.ContainsFunc([]string{"TELEGRAM_DC_ADDR", "TELEGRAM_PUBLIC", "DATA_DIR", "SERVER_", "CACHE_", "PRIVATE_"}, func(p string) bool { return strings.HasPrefix(s, p) })
+		return !slices.ContainsFunc(own, func(p string) bool { return strings.HasPrefix(s, p) })
 	}), "DATABASE_URL="+f.Database, fmt.Sprintf("PRIVATE_BIND=127.0.0.1:%d", f.Port+1))
 }
 
@@ -127,7 +128,8 @@ func (f *BackupFixture) Run(status int, input string, args ...string) string {
 func (f *BackupFixture) RestoreOnNewMachine(args ...string) string {
 	f.T.Helper()
 	f.Data = f.T.TempDir()
-	return f.Run(0, fmt.Sprintf("%s\n%d\n%s\n%s\n", strings.ToLower(f.Key), f.Telegram.APIID, f.Telegram.APIHash, f.BotToken), append([]string{"restore"}, args...)...)
+	typed := fmt.Sprintf("%s\n%d\n%s\n%s\n", strings.ToLower(f.Key), f.Telegram.APIID, f.Telegram.APIHash, f.BotToken)
+	return f.Run(0, typed, append([]string{"restore"}, args...)...)
 }
 
 func (f *BackupFixture) InTelegram(method, path string, in, out any) {
@@ -192,7 +194,8 @@ func (f *BackupFixture) Rows(query string) (list []string) {
 func (f *BackupFixture) Contents() []string {
 	return slices.Sorted(slices.Values(f.Rows(`SELECT 'person ' || id || ' ' || telegram_id || first_name FROM users
 		UNION ALL SELECT 'folder ' || id || ' ' || user_id || ' ' || coalesce(parent_id, 0) || name FROM folders
-		UNION ALL SELECT 'file ' || id || ' ' || user_id || ' ' || coalesce(folder_id, 0) || ' ' || channel_message_id || ' ' || file_size || file_name || name_key FROM files
+		UNION ALL SELECT 'file ' || id || ' ' || user_id || ' ' || coalesce(folder_id, 0) || ' ' || channel_message_id
+			|| ' ' || file_size || file_name || name_key FROM files
 		UNION ALL SELECT 'progress ' || user_id || ' ' || file_id || ' ' || CAST(position AS INTEGER) FROM watch_progress
 		UNION ALL SELECT 'share ' || folder_id || ' ' || coalesce(member_id, 0) FROM shares
 		UNION ALL SELECT 'link ' || id || ' ' || file_id FROM links`)))
@@ -225,7 +228,8 @@ func (f *BackupFixture) Organize(folders int) (linkURL string) {
 		file := fmt.Sprintf("/api/files/%d", ids[0])
 		f.Call(p, "PATCH", file, map[string]any{"file_name": fmt.Sprintf("Renamed ‘%x’.zip", f.Random.Uint32())}, nil)
 		f.Call(p, "PUT", file+"/progress", map[string]any{"position": 1 + f.Random.IntN(999), "duration": 5000}, nil)
-		f.Call(p, "PUT", fmt.Sprintf("/api/folders/%d/shares", folder.ID), map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
+		f.Call(p, "PUT", fmt.Sprintf("/api/folders/%d/shares", folder.ID),
+			map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
 		var link struct{ URL string }
 		f.Call(p, "POST", "/api/links", map[string]any{"file_id": ids[0]}, &link)
 		linkURL = link.URL
@@ -279,7 +283,9 @@ func (f *BackupFixture) ReplaceBot() {
 		ID    int64
 		Token string
 	}
-	f.InTelegram("POST", "/bots", map[string]any{"username": fmt.Sprintf("new%d_bot", f.People[0].Bot), "channel_role": "admin", "rights": []string{"post", "edit", "delete"}}, &bot)
+	f.InTelegram("POST", "/bots", map[string]any{
+		"username": fmt.Sprintf("new%d_bot", f.People[0].Bot), "channel_role": "admin", "rights": []string{"post", "edit", "delete"},
+	}, &bot)
 	f.BotToken = bot.Token
 	for _, p := range f.People {
 		p.Bot = bot.ID
@@ -324,13 +330,15 @@ func (f *BackupFixture) Request(method, path string, body []byte, header ...stri
 
 // Upload continues the upload of a file until it is complete or a request fails, and returns the last status.
 func (f *BackupFixture) Upload(name string, data []byte) int {
-	res, _ := f.Request("POST", "/api/uploads", nil, "Upload-Length", strconv.Itoa(len(data)), "Upload-Metadata", "fingerprint MQ==,filename "+base64.StdEncoding.EncodeToString([]byte(name)))
+	res, _ := f.Request("POST", "/api/uploads", nil, "Upload-Length", strconv.Itoa(len(data)),
+		"Upload-Metadata", "fingerprint MQ==,filename "+base64.StdEncoding.EncodeToString([]byte(name)))
 	for path := res.Header.Get("Location"); res.StatusCode/100 == 2; {
 		offset, _ := strconv.Atoi(res.Header.Get("Upload-Offset"))
 		if offset == len(data) {
 			break
 		}
-		res, _ = f.Request("PATCH", path, data[offset:min(len(data), offset+1<<20)], "Upload-Offset", strconv.Itoa(offset), "Content-Type", "application/offset+octet-stream")
+		res, _ = f.Request("PATCH", path, data[offset:min(len(data), offset+1<<20)],
+			"Upload-Offset", strconv.Itoa(offset), "Content-Type", "application/offset+octet-stream")
 	}
 	return res.StatusCode
 }

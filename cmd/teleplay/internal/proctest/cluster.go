@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,6 +16,12 @@ import (
 
 const ClusterSecret = "a secret of at least thirty-two bytes"
 
+// ClusterSettings returns the settings of a node that other nodes reach at an address with a port, and then more.
+func ClusterSettings(address string, more ...string) []string {
+	host, _, _ := strings.Cut(address, ":")
+	return slices.Clip(append([]string{"CLUSTER_SECRET=" + ClusterSecret, "CLUSTER_BIND=" + address, "CLUSTER_ADVERTISE=" + host}, more...))
+}
+
 // JoinNode starts another node of the cluster. The parameter address is the node's IP address and
 // port for other nodes. Apart from settings for the test, the node gets only the cluster secret and
 // the address of the first node. JoinNode returns the process and the URL of the new node.
@@ -24,13 +31,8 @@ func (f *Fixture) JoinNode(address string) (p *Process, url string) {
 	if err := demo.StoreAuthKeys(f.T.Context(), f.Telegram.Control, f.Telegram.FakeReady, dir, cmp.Or(f.Secret, Secret)); err != nil {
 		f.T.Fatal(err)
 	}
-	p = StartProcess(f.T, []string{
-		"CLUSTER_SECRET=" + ClusterSecret, "CLUSTER_SEEDS=" + f.Seed,
-		"TELEGRAM_DC_ADDR=" + f.Telegram.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + f.Telegram.PublicKeyFile,
-		"CLUSTER_BIND=" + address, "CLUSTER_ADVERTISE=" + address[:strings.IndexByte(address, ':')],
-		"FFMPEG_PATH=off", "DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0",
-		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=256MiB",
-	}, "serve", "--no-limits")
+	cluster := ClusterSettings(address, "CLUSTER_SEEDS="+f.Seed, "CACHE_DISK_SIZE=256MiB")
+	p = StartProcess(f.T, append(f.Telegram.machineSettings(dir, port), cluster...), "serve", "--no-limits")
 	WaitNode(f.T, p, port)
 	return p, fmt.Sprintf("http://127.0.0.1:%d", port)
 }
@@ -38,7 +40,7 @@ func (f *Fixture) JoinNode(address string) (p *Process, url string) {
 // LeaderWithoutChunks returns the address and the settings of a first node that owns no chunks.
 func LeaderWithoutChunks(t *testing.T) (seed string, settings []string) {
 	seed = fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	return seed, []string{"CLUSTER_SECRET=" + ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1", "RING_WEIGHT=0", "CACHE_DISK_SIZE=256MiB", "ADMIN_USERS=777000001"}
+	return seed, ClusterSettings(seed, "RING_WEIGHT=0", "CACHE_DISK_SIZE=256MiB", "ADMIN_USERS=777000001")
 }
 
 // JoinOwner starts a follower, waits until it owns all chunks, and returns its URL.
@@ -74,9 +76,7 @@ func (f *Fixture) AddCandidate(dir string, more ...string) (p *Process, url stri
 func (f *Fixture) StartCandidate(dir string, more ...string) (p *Process, url string) {
 	f.T.Helper()
 	port := freeport.For(f.T)
-	if err := demo.StoreAuthKeys(f.T.Context(), f.Telegram.Control, f.Telegram.FakeReady, dir, Secret); err != nil {
-		f.T.Fatal(err)
-	}
+	f.Telegram.StoreKeys(f.T, dir)
 	p = StartProcess(f.T, append(f.Telegram.NodeSettings(dir, port), append(more, "CLUSTER_SECRET="+ClusterSecret,
 		fmt.Sprintf("CLUSTER_BIND=127.0.0.2:%d", freeport.For(f.T)), "CLUSTER_ADVERTISE=127.0.0.2")...), "serve", "--no-limits")
 	return p, fmt.Sprintf("http://127.0.0.1:%d", port)
@@ -108,11 +108,8 @@ func (f *Fixture) StatusNodes(url string) []NodeInStatus {
 func (f *Fixture) JoinWithSecret(before, seed string) (url string) {
 	f.T.Helper()
 	port := freeport.For(f.T)
-	p := StartProcessUnder(f.T, before, []string{
-		"CLUSTER_SECRET=" + ClusterSecret, "CLUSTER_SEEDS=" + seed, "RING_WEIGHT=0", fmt.Sprintf("CLUSTER_BIND=127.0.0.3:%d", freeport.For(f.T)), "CLUSTER_ADVERTISE=127.0.0.3",
-		"TELEGRAM_DC_ADDR=" + f.Telegram.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + f.Telegram.PublicKeyFile,
-		"FFMPEG_PATH=off", "DATA_DIR=" + f.T.TempDir(), "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=0",
-	}, "serve", "--no-limits")
+	cluster := ClusterSettings(fmt.Sprint("127.0.0.3:", freeport.For(f.T)), "CLUSTER_SEEDS="+seed, "RING_WEIGHT=0")
+	p := StartProcessUnder(f.T, before, append(f.Telegram.machineSettings(f.T.TempDir(), port), cluster...), "serve", "--no-limits")
 	WaitNode(f.T, p, port)
 	return fmt.Sprintf("http://127.0.0.1:%d", port)
 }

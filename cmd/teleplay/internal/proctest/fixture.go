@@ -39,9 +39,7 @@ func NewFixture(t *testing.T, telegramArgs ...string) *Fixture {
 func NewFixtureUnder(t *testing.T, before string, settings []string, telegramArgs ...string) *Fixture {
 	t.Helper()
 	f := &Fixture{T: t, Telegram: StartTelegram(t, telegramArgs...), Data: t.TempDir(), Port: freeport.For(t), Before: before}
-	if err := demo.StoreAuthKeys(t.Context(), f.Telegram.Control, f.Telegram.FakeReady, f.Data, Secret); err != nil {
-		t.Fatal(err)
-	}
+	f.Telegram.StoreKeys(t, f.Data)
 	f.StartAndLogIn(settings...)
 	return f
 }

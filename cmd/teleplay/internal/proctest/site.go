@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
@@ -51,15 +50,10 @@ func (s *HomeSite) LeaderSettings() []string {
 func (s *HomeSite) Join(before string) *HomeNode {
 	s.T.Helper()
 	host, port, dir := fmt.Sprint("127.0.0.", 2+len(s.Followers)), freeport.For(s.T), s.T.TempDir()
-	if err := demo.StoreAuthKeys(s.T.Context(), s.Telegram.Control, s.Telegram.FakeReady, dir, Secret); err != nil {
-		s.T.Fatal(err)
-	}
+	s.Telegram.StoreKeys(s.T, dir)
 	n := &HomeNode{Name: fmt.Sprint("follower", 1+len(s.Followers)), URL: fmt.Sprint("http://127.0.0.1:", port), before: before}
-	n.Env = append([]string{
-		"NODE_NAME=" + n.Name, "CLUSTER_SEEDS=" + s.LeaderAddress, fmt.Sprintf("CLUSTER_BIND=%s:%d", host, freeport.For(s.T)), "CLUSTER_ADVERTISE=" + host,
-		"TELEGRAM_DC_ADDR=" + s.Telegram.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + s.Telegram.PublicKeyFile,
-		"FFMPEG_PATH=off", "DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprint("SERVER_PORT=", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB",
-	}, s.Settings...)
+	cluster := ClusterSettings(fmt.Sprint(host, ":", freeport.For(s.T)), "NODE_NAME="+n.Name, "CLUSTER_SEEDS="+s.LeaderAddress)
+	n.Env = slices.Concat(s.Telegram.machineSettings(dir, port), cluster, s.Settings)
 	s.Followers = append(s.Followers, n)
 	s.StartFollower(n)
 	return n

@@ -56,7 +56,7 @@ func (f *Fixture) GetWith(url string, header ...string) (*http.Response, []byte)
 
 // StoredFilm is a file of the library with its post in the storage channel.
 type StoredFilm struct {
-	ID, Post, Document string // post is a path of the fake Telegram's control API
+	ID, Post, Document string // Post is a path of the fake Telegram's control API
 	Seed               uint32
 }
 
@@ -88,7 +88,8 @@ func (f *Fixture) StoreFilm(seed uint32) StoredFilm {
 // ReplaceFilm puts another file of the same size into the post of a film.
 func (f *Fixture) ReplaceFilm(film StoredFilm) {
 	f.T.Helper()
-	f.AsChannelOwner(http.MethodPatch, film.Post, map[string]any{"media": map[string]any{"kind": "document", "source": map[string]any{"seed": 999, "size": StoredFilmSize}}})
+	f.AsChannelOwner(http.MethodPatch, film.Post,
+		map[string]any{"media": map[string]any{"kind": "document", "source": map[string]any{"seed": 999, "size": StoredFilmSize}}})
 }
 
 // WantStatus reads a piece of each extent of a film but the first, which the node loads in advance.
@@ -108,7 +109,8 @@ func (f *Fixture) WantStatus(url string, film StoredFilm, status int) {
 			right = right && len(got) == 100 && got[i] == syntheticByte(film.Seed, from+int64(i))
 		}
 		if res.StatusCode != status || !right {
-			f.T.Fatalf("film %d at byte %d: status %d, want %d; right bytes: %t; body %q", film.Seed, from, res.StatusCode, status, right, bytes.ToValidUTF8(got, nil))
+			f.T.Fatalf("film %d at byte %d: status %d, want %d; right bytes: %t; body %q",
+				film.Seed, from, res.StatusCode, status, right, bytes.ToValidUTF8(got, nil))
 		}
 	}
 }
@@ -147,7 +149,8 @@ func (f *Fixture) StartStream(id string, from int64) (io.Reader, error) {
 			return nil, err
 		}
 		f.T.Cleanup(func() { _ = c.Close() })
-		if _, err := fmt.Fprintf(c, "GET /api/stream/%s HTTP/1.1\r\nHost: x\r\nRange: bytes=%d-\r\nAuthorization: Bearer %s\r\n\r\n", id, from, f.Token); err != nil {
+		const request = "GET /api/stream/%s HTTP/1.1\r\nHost: x\r\nRange: bytes=%d-\r\nAuthorization: Bearer %s\r\n\r\n"
+		if _, err := fmt.Fprintf(c, request, id, from, f.Token); err != nil {
 			return nil, err
 		}
 		res, err := http.ReadResponse(bufio.NewReader(c), nil)

@@ -40,7 +40,7 @@ func scramble(x uint32) uint32 {
 }
 
 // SyntheticReader reads the synthetic file that is computed from seed. The first byte that it
-// returns is at the offset at, and the last one is just before the offset end.
+// returns is at the offset At, and the last one is just before the offset End.
 type SyntheticReader struct {
 	Seed    uint32
 	At, End int64
@@ -74,20 +74,7 @@ func SHA256Of(r io.Reader) (f hash.Hash) {
 // FillSynthetic fills b with the bytes from offset on of the synthetic file that is computed from
 // seed. The README of the fake Telegram has the formula for this content.
 func FillSynthetic(b []byte, seed uint32, offset int64) {
-	mix := func(x uint32) uint32 {
-		x = (x ^ x>>16) * 0x7FEB352D
-		x = (x ^ x>>15) * 0x846CA68B
-		return x ^ x>>16
-	}
-	k := mix(seed+0x9E3779B9) | 1
-	var word [4]byte
-	for i := range b {
-		at := offset + int64(i)
-		if i == 0 || at%4 == 0 {
-			binary.LittleEndian.PutUint32(word[:], mix(uint32(at/4+1)*k))
-		}
-		b[i] = word[at%4]
-	}
+	_, _ = io.ReadFull(&SyntheticReader{seed, offset, offset + int64(len(b))}, b)
 }
 
 // SyntheticFilm is a film in the library whose content is computed from seed.

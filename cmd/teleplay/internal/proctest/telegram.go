@@ -22,7 +22,8 @@ type Telegram struct {
 func StartTelegram(t *testing.T, args ...string) *Telegram {
 	t.Helper()
 	key := filepath.Join(t.TempDir(), "telegram.pem")
-	p := StartProcess(t, nil, append([]string{"fake-telegram", "--json", "--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--public-key-out=" + key}, args...)...)
+	command := []string{"fake-telegram", "--json", "--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--public-key-out=" + key}
+	p := StartProcess(t, nil, append(command, args...)...)
 	f := &Telegram{Process: p}
 	p.ReadLine(&f.FakeReady)
 	f.Control = demo.ControlAPI{Base: f.ControlURL}
@@ -35,14 +36,26 @@ func (f *Telegram) NodeSettings(dir string, port int) []string {
 	for _, b := range f.Bots[1:] {
 		helpers = append(helpers, b.Token)
 	}
-	return []string{
-		fmt.Sprintf("TELEGRAM_API_ID=%d", f.APIID), "TELEGRAM_API_HASH=" + f.APIHash,
+	return slices.Clip(append(f.machineSettings(dir, port),
+		fmt.Sprintf("TELEGRAM_API_ID=%d", f.APIID), "TELEGRAM_API_HASH="+f.APIHash,
 		fmt.Sprintf("TELEGRAM_STORAGE_CHANNEL_ID=%d", f.ChannelID),
-		"TELEGRAM_BOT_TOKEN=" + f.Bots[0].Token, "TELEGRAM_HELPER_BOT_TOKENS=" + strings.Join(helpers, ","),
-		"TELEGRAM_DC_ADDR=" + f.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + f.PublicKeyFile,
-		"JWT_SECRET=0123456789abcdef0123456789abcdef", "FFMPEG_PATH=off", "DATA_DIR=" + dir,
-		"SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), fmt.Sprintf("WEB_BASE_URL=http://127.0.0.1:%d", port),
-		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=0", "PRIVATE_BIND=127.0.0.1:0",
+		"TELEGRAM_BOT_TOKEN="+f.Bots[0].Token, "TELEGRAM_HELPER_BOT_TOKENS="+strings.Join(helpers, ","),
+		"JWT_SECRET="+Secret, fmt.Sprintf("WEB_BASE_URL=http://127.0.0.1:%d", port)))
+}
+
+// machineSettings returns those of NodeSettings that a follower does not get from its leader.
+func (f *Telegram) machineSettings(dir string, port int) []string {
+	return []string{
+		"TELEGRAM_DC_ADDR=" + f.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + f.PublicKeyFile, "FFMPEG_PATH=off", "DATA_DIR=" + dir,
+		"SERVER_HOST=127.0.0.1", fmt.Sprint("SERVER_PORT=", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=0",
+	}
+}
+
+// StoreKeys gives a node's data directory the auth keys of all bots, so that the node need not log them in.
+func (f *Telegram) StoreKeys(t *testing.T, dir string) {
+	t.Helper()
+	if err := demo.StoreAuthKeys(t.Context(), f.Control, f.FakeReady, dir, Secret); err != nil {
+		t.Fatal(err)
 	}
 }
 

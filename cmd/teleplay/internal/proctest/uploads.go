@@ -63,7 +63,7 @@ func (f *Telegram) Replies(t *testing.T, users ...int64) map[int64][]string {
 	return list
 }
 
-// Uploads are files that were sent to the bot. The map sent has the size of each file, with the id
+// Uploads are files that were sent to the bot. Sent has the size of each file, with the id
 // of the file's message as key. All sizes are different.
 type Uploads struct {
 	*Fixture
@@ -83,7 +83,8 @@ func (u *Uploads) SendUpload(size int) (message int64) {
 func (u *Uploads) TrySendUpload(size int) (message int64, err error) {
 	var out struct{ Messages []demo.ChatMessage }
 	media := map[string]any{"kind": "document", "file_name": fmt.Sprintf("%d bytes.bin", size), "source": map[string]any{"seed": 1, "size": size}}
-	if err := u.Control.Do(u.T.Context(), http.MethodPost, fmt.Sprintf("/users/%d/chats/%d/messages", u.User, u.Bot), map[string]any{"media": media}, &out); err != nil {
+	chat := fmt.Sprintf("/users/%d/chats/%d/messages", u.User, u.Bot)
+	if err := u.Control.Do(u.T.Context(), http.MethodPost, chat, map[string]any{"media": media}, &out); err != nil {
 		return 0, err
 	}
 	message = out.Messages[0].ID
@@ -171,7 +172,8 @@ func (u *Uploads) CheckSavedOnce() {
 	}
 	for message, size := range u.Sent {
 		if rows[size] != 1 || copies[size] != 1 || saved(message) != 1 {
-			u.T.Errorf("the file of %d bytes is in the library %d times and in the channel %d times; the replies are %q", size, rows[size], copies[size], replies[message])
+			u.T.Errorf("the file of %d bytes is in the library %d times and in the channel %d times; the replies are %q",
+				size, rows[size], copies[size], replies[message])
 		}
 	}
 }

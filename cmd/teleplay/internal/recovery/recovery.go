@@ -243,7 +243,8 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 		fmt.Fprintf(w, "  %q %s. Run teleplay upload again, or send it to the bot again.\n", f.Name, state)
 	}
 	for _, u := range result.NotInChannel {
-		fmt.Fprintf(w, "  %q, sent on %s, is not in the library. Somebody has deleted it, or the bot has refused it.\n", u.Media.FileName, cli.LocalTime(u.Date))
+		fmt.Fprintf(w, "  %q, sent on %s, is not in the library. Somebody has deleted it, or the bot has refused it.\n",
+			u.Media.FileName, cli.LocalTime(u.Date))
 	}
 	for _, f := range result.Incomplete {
 		fmt.Fprintf(w,

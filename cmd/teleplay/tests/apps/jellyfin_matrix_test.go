@@ -99,7 +99,7 @@ func TestFivePlayersGetWhatTheirProfilesAllow(t *testing.T) {
 			} {
 				t.Run(d.name, func(t *testing.T) {
 					app := *login
-					app.Fixture, app.name = fixtureIn(f, t), d.app
+					app.Fixture, app.name = fixtureIn(t, f), d.app
 					p := matrixPlayer{&app, d.profile, film}
 					for n := range max(1, len(film.original.tracks("audio"))) {
 						counts[p.playSound(n)]++

@@ -39,7 +39,7 @@ func testMpvShim(f *proctest.Fixture) {
 		{"converted", "Storm", stormFilm, "Transcode", "hls"},
 	} {
 		f.T.Run(c.name, func(t *testing.T) {
-			f, file := fixtureIn(f, t), f.Files[demo.Fold(c.file)]
+			f, file := fixtureIn(t, f), f.Files[demo.Fold(c.file)]
 			remote := startRemoteControl(f)
 			socket := remote.startShim(f, c.method == "Transcode")
 

@@ -46,12 +46,12 @@ func TestJellyfin(t *testing.T) {
 		{"Roku through a follower", testRoku},
 		{"Samsung", testSamsung},
 	} {
-		t.Run(part.name, func(t *testing.T) { part.test(fixtureIn(shared, t)) })
+		t.Run(part.name, func(t *testing.T) { part.test(fixtureIn(t, shared)) })
 	}
 }
 
 // fixtureIn returns the fixture for a subtest.
-func fixtureIn(f *proctest.Fixture, t *testing.T) *proctest.Fixture {
+func fixtureIn(t *testing.T, f *proctest.Fixture) *proctest.Fixture {
 	sub := *f
 	sub.T = t
 	return &sub

@@ -9,6 +9,8 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"slices"
+	"strconv"
+	"strings"
 	"sync"
 	"testing"
 
@@ -107,5 +109,31 @@ func TestEightReadersFetchOnce(t *testing.T) {
 	late, ok := proctest.MetricAt(http.DefaultClient, private, "teleplay_telegram_late_total")
 	if !ok || len(ranges) < size>>20 || repeated > int(hedges+late) {
 		t.Errorf("%d of %d download requests repeat others, but only %v responses were late", repeated, len(ranges), hedges+late)
+	}
+}
+
+// TestFloodOverHTTP checks the node's HTTP responses while Telegram rate-limits all bots.
+func TestFloodOverHTTP(t *testing.T) {
+	f := proctest.NewFixture(t, "--bots=3")
+	cached, newFilm := f.SendSynthetic(1, 3<<20, 2), f.SendSynthetic(2, 3<<20, 2)
+	if status, _, err := f.Get(cached, "", io.Discard); status != http.StatusOK || err != nil {
+		t.Fatalf("before the rate limit, the film has the HTTP status %d and the error %v", status, err)
+	}
+	for _, b := range f.Telegram.Bots {
+		fault := map[string]any{"method": "upload.getFile", "account": b.ID, "do": map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_90"}}}
+		if err := f.Telegram.Control.Do(t.Context(), http.MethodPost, "/faults", fault, nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var b bytes.Buffer
+	status, header, err := f.Get(newFilm, "bytes=2097152-", &b) // after the upload the node has already downloaded the beginning of the film, so this range begins after it
+	wait, _ := strconv.Atoi(header.Get("Retry-After"))
+	if status != http.StatusServiceUnavailable || err != nil || wait < 80 || wait > 99 || !strings.Contains(b.String(), "upstream_busy") {
+		t.Errorf("while all bots are rate-limited, a new film returned HTTP status %d, Retry-After %d, %s, %v", status, wait, b.String(), err)
+	}
+	b.Reset()
+	want, _ := io.ReadAll(&proctest.SyntheticReader{Seed: 1, End: 3 << 20})
+	if status, _, err = f.Get(cached, "", &b); status != http.StatusOK || err != nil || !bytes.Equal(b.Bytes(), want) {
+		t.Errorf("while all bots are rate-limited, a cached film returned HTTP status %d, %d bytes, %v", status, b.Len(), err)
 	}
 }

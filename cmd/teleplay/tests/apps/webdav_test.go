@@ -89,7 +89,7 @@ func startInBackground(t *testing.T, cmd *exec.Cmd) {
 func TestRcloneChecksWebDAV(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	f := proctest.NewFixtureUnder(t, ":", []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}, "--bots=1")
+	f := proctest.NewFixtureUnder(t, ":", proctest.ClusterSettings(seed), "--bots=1")
 	follower, tree, files := f.JoinWithSecret(":", seed), t.TempDir(), uint32(0)
 	// add adds a file to the library, and to the tree under the path that WebDAV must show. ID stands for its id.
 	add := func(name string, folder int32, size int64, shown string) (id string) {

@@ -40,7 +40,7 @@ func TestJourney(t *testing.T) {
 	t.Log("a second node")
 	j.Node.Stop()
 	j.Seed = fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	cluster := []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + j.Seed, "CLUSTER_ADVERTISE=127.0.0.1"}
+	cluster := proctest.ClusterSettings(j.Seed)
 	j.startFirstNode(cluster...)
 	second, secondURL := j.JoinNode(fmt.Sprintf("127.0.0.1:%d", freeport.For(t)))
 	j.seek(secondURL, film, 1, 50)

@@ -15,7 +15,6 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -28,7 +27,7 @@ import (
 func TestNodesJoinBySecret(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	f := proctest.NewFixtureUnder(t, ":", []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1", "CACHE_DISK_SIZE=256MiB"}, "--bots=3")
+	f := proctest.NewFixtureUnder(t, ":", proctest.ClusterSettings(seed, "CACHE_DISK_SIZE=256MiB"), "--bots=3")
 	f.Seed = seed
 	victim, second := f.JoinNode(fmt.Sprintf("127.0.0.2:%d", freeport.For(t)))
 	last, third := f.JoinNode(fmt.Sprintf("127.0.0.3:%d", freeport.For(t)))
@@ -100,9 +99,7 @@ func newTwoNodes(t *testing.T) (f *proctest.Fixture, other string, start [2]func
 	first := append(shared, "CLUSTER_BIND="+seed, "CLUSTER_ADVERTISE=127.0.0.1")
 	f = proctest.NewFixtureUnder(t, ":", first, "--bots=3")
 	dir, port := t.TempDir(), freeport.For(t)
-	if err := demo.StoreAuthKeys(t.Context(), f.Telegram.Control, f.Telegram.FakeReady, dir, proctest.Secret); err != nil {
-		t.Fatal(err)
-	}
+	f.Telegram.StoreKeys(t, dir)
 	second := append(shared, "CLUSTER_SEEDS="+seed, fmt.Sprintf("CLUSTER_BIND=127.0.0.2:%d", freeport.For(t)), "CLUSTER_ADVERTISE=127.0.0.2")
 	start[0] = func() *proctest.Process { f.Start(first...); return f.Node }
 	start[1] = func() *proctest.Process {
@@ -216,12 +213,10 @@ func TestLeaseLost(t *testing.T) {
 func TestSecondNodeWithFileLibrary(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	f := proctest.NewFixtureUnder(t, ":", []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}, "--bots=3")
+	f := proctest.NewFixtureUnder(t, ":", proctest.ClusterSettings(seed), "--bots=3")
 	id := f.SendSynthetic(1, 1000, 0)
 	dir, port := t.TempDir(), freeport.For(t)
-	if err := demo.StoreAuthKeys(t.Context(), f.Telegram.Control, f.Telegram.FakeReady, dir, proctest.Secret); err != nil {
-		t.Fatal(err)
-	}
+	f.Telegram.StoreKeys(t, dir)
 	other := proctest.StartProcess(t, append(f.Telegram.NodeSettings(dir, port), "CLUSTER_SECRET="+proctest.ClusterSecret,
 		"CLUSTER_SEEDS="+seed, fmt.Sprintf("CLUSTER_BIND=127.0.0.2:%d", freeport.For(t)), "CLUSTER_ADVERTISE=127.0.0.2"), "serve", "--no-limits")
 	proctest.WaitNode(t, other, port)

@@ -11,7 +11,6 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
@@ -42,9 +41,7 @@ func TestLANDiscovery(t *testing.T) {
 	}
 
 	dir := t.TempDir()
-	if err := demo.StoreAuthKeys(t.Context(), f.Telegram.Control, f.Telegram.FakeReady, dir, proctest.Secret); err != nil {
-		t.Fatal(err)
-	}
+	f.Telegram.StoreKeys(t, dir)
 	copied := proctest.StartProcess(t, append(f.Telegram.NodeSettings(dir, freeport.For(t)), "CLUSTER_SECRET="+proctest.ClusterSecret, "CLUSTER_BIND=10.77.0.3:7946", "CLUSTER_ADVERTISE=10.77.0.3"), "serve", "--no-limits")
 	wait.Until(t, "the node with the settings of the first one finds the leader", func() bool {
 		return strings.Contains(copied.Log(), "another node already leads")

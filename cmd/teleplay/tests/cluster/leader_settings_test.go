@@ -19,7 +19,7 @@ import (
 func TestLeaderChangesSettings(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	settings := []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}
+	settings := proctest.ClusterSettings(seed)
 	f := proctest.NewFixtureUnder(t, ":", settings, "--bots=2")
 	f.Seed = seed
 	other, url := f.JoinNode(fmt.Sprintf("127.0.0.2:%d", freeport.For(t)))

@@ -18,7 +18,7 @@ import (
 func TestPersonJoinsAndIsRemoved(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	settings := []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1", "ADMIN_USERS=1,777000001"}
+	settings := proctest.ClusterSettings(seed, "ADMIN_USERS=1,777000001")
 	f := proctest.NewFixtureUnder(t, ":", append(settings, "AUTH_USERS=1,777000001"), "--bots=2")
 	f.Seed = seed
 	_, follower := f.JoinNode(fmt.Sprintf("127.0.0.2:%d", freeport.For(t)))

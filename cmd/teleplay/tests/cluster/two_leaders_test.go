@@ -23,7 +23,7 @@ import (
 func TestTwoLeadersMeet(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	cluster := []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}
+	cluster := proctest.ClusterSettings(seed)
 	f := proctest.NewFixtureUnder(t, ":", cluster, "--bots=3")
 	id := f.SendSynthetic(1, 1000, 0)
 	f.Node.Kill()
@@ -49,7 +49,7 @@ func TestTwoLeadersMeet(t *testing.T) {
 func TestFollowerStartsFirst(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	cluster := []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}
+	cluster := proctest.ClusterSettings(seed)
 	f := proctest.NewFixtureUnder(t, ":", cluster, "--bots=3")
 	id, dir := f.SendSynthetic(1, 1000, 0), t.TempDir()
 	other, _ := f.AddCandidate(dir, "CLUSTER_SEEDS="+seed)

@@ -34,9 +34,7 @@ func TestNodeOnHostingPlatform(t *testing.T) {
 	t.Parallel()
 	const base = "https://films.example.org"
 	f := &proctest.Fixture{T: t, Telegram: proctest.StartTelegram(t, "--bots=1"), Data: t.TempDir(), Port: freeport.For(t), Before: ":"}
-	if err := demo.StoreAuthKeys(t.Context(), f.Telegram.Control, f.Telegram.FakeReady, f.Data, proctest.Secret); err != nil {
-		t.Fatal(err)
-	}
+	f.Telegram.StoreKeys(t, f.Data)
 	dir := t.TempDir()
 	database := filepath.Join(dir, "films.db")
 	env := []string{"SERVER_PORT=", fmt.Sprintf("PORT=%d", f.Port), "WEB_BASE_URL=" + base, "DATABASE_URL=sqlite:///" + database, "TELEGRAM_HELPER_BOT_TOKENS="}

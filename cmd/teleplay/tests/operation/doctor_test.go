@@ -17,7 +17,6 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/doctor"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/freeport"
@@ -36,9 +35,7 @@ type doctorFixture struct {
 
 func newDoctorFixture(t *testing.T) doctorFixture {
 	f := doctorFixture{proctest.StartTelegram(t, "--bots=3"), t.TempDir(), freeport.For(t)}
-	if err := demo.StoreAuthKeys(t.Context(), f.Control, f.FakeReady, f.dir, "0123456789abcdef0123456789abcdef"); err != nil {
-		t.Fatal(err)
-	}
+	f.StoreKeys(t, f.dir)
 	return f
 }
 

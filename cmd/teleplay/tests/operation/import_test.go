@@ -34,9 +34,7 @@ func TestImport(t *testing.T) {
 	}
 	tg := proctest.StartTelegram(t)
 	f := &proctest.Fixture{T: t, Telegram: tg, Data: t.TempDir(), Port: freeport.For(t), Before: ":"}
-	if err := demo.StoreAuthKeys(t.Context(), tg.Control, tg.FakeReady, f.Data, proctest.Secret); err != nil {
-		t.Fatal(err)
-	}
+	tg.StoreKeys(t, f.Data)
 	runImport := func(status int, wants ...string) {
 		t.Helper()
 		p := proctest.StartProcess(t, append(tg.NodeSettings(f.Data, f.Port), "OLD_DATABASE_URL="+old), "import")
@@ -60,12 +58,12 @@ func TestImport(t *testing.T) {
 			}
 		}
 	}
-	fillChannel(f, t, 100)
+	fillChannel(t, f, 100)
 	runImport(1, "does not have the files of this library") // the storage channel does not have the messages with the old library's files yet
 	if _, err := os.Stat(filepath.Join(f.Data, "teleplay.db")); err == nil {
 		t.Error("teleplay import created a library although the storage channel does not have the files of the old library, want that it creates none")
 	}
-	sent := fillChannel(f, t, 901)
+	sent := fillChannel(t, f, 901)
 	runImport(0, "users     2 added", "folders   4 added", "files     11 added", "progress  2 added", "3 public links stay valid for 30 days")
 	runImport(0, "files     0 added, 11 already there, 0 skipped")
 
@@ -133,7 +131,7 @@ func TestImport(t *testing.T) {
 // fillChannel adds messages with files to the storage channel until it has the message id last. The
 // content of each file is computed from its message id. The result has, for each message id, the
 // time at which the message was sent.
-func fillChannel(f *proctest.Fixture, t *testing.T, last int32) map[int32]time.Time {
+func fillChannel(t *testing.T, f *proctest.Fixture, last int32) map[int32]time.Time {
 	t.Helper()
 	messages := fmt.Sprintf("/channels/%d/messages", -1_000_000_000_000-f.Telegram.ChannelID)
 	var channel struct {

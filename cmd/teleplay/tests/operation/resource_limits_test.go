@@ -85,7 +85,7 @@ func TestCacheReplacementMemory(t *testing.T) {
 		t.Fatal(err)
 	}
 	most := f.Node.MemoryBytes(t, "VmHWM")
-	t.Logf("the node used at most %d MB of memory, and %v of CPU time, to send a film of %d MB", most>>20, cpuTime(f.Node, t), size>>20)
+	t.Logf("the node used at most %d MB of memory, and %v of CPU time, to send a film of %d MB", most>>20, cpuTime(t, f.Node), size>>20)
 	if most > data/100*135+64<<20 {
 		t.Errorf("the node used too much memory: %d MB for %d MB of chunks", most>>20, data>>20)
 	}
@@ -119,9 +119,9 @@ func TestFileDescriptorLimit(t *testing.T) {
 	// The node may first finish other work. If it tried to accept connections in an endless loop,
 	// it would use much CPU time in each second.
 	wait.Until(t, "the node uses little CPU time", func() bool {
-		before := cpuTime(f.Node, t)
+		before := cpuTime(t, f.Node)
 		<-time.After(time.Second) // the test measures CPU time, so it must wait for a real second
-		return cpuTime(f.Node, t)-before <= 100*time.Millisecond
+		return cpuTime(t, f.Node)-before <= 100*time.Millisecond
 	})
 	for _, c := range crowd {
 		_ = c.Close()
@@ -134,7 +134,7 @@ func TestFileDescriptorLimit(t *testing.T) {
 }
 
 // cpuTime returns the CPU time that process p has used since its start.
-func cpuTime(p *proctest.Process, t *testing.T) time.Duration {
+func cpuTime(t *testing.T, p *proctest.Process) time.Duration {
 	t.Helper()
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", p.Cmd.Process.Pid))
 	if err != nil {

@@ -43,7 +43,7 @@ func postSegments(f *proctest.Fixture, sizes ...int64) (film []byte) {
 // no segments, and must pass on the leader's bytes instead of taking the first post for the whole film.
 func testUpgradeWithSegments(t *testing.T, old release) {
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	settings := []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}
+	settings := proctest.ClusterSettings(seed)
 	f := proctest.NewFixtureUnder(t, ":", settings, "--bots=2")
 	film := postSegments(f, 1<<20+5, 3<<20, 777)
 	f.Node.Stop()

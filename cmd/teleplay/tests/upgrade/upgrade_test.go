@@ -68,11 +68,12 @@ func TestUpgrade(t *testing.T) {
 	}
 }
 
-// built returns the release with its program.
+// built returns the release with its program. That stays beside the source, so Go links it again only for another compiler or other flags.
 func (r release) built(t *testing.T) release {
 	t.Helper()
-	r.program = filepath.Join(t.TempDir(), "teleplay")
-	proctest.Shell(t, fmt.Sprintf(`cd '%s' && go build -buildvcs=false -ldflags='-s -w' -o '%s' ./cmd/teleplay`, r.source(t), r.program))
+	source := r.source(t)
+	r.program = filepath.Join(source, "bin", "teleplay")
+	proctest.Shell(t, fmt.Sprintf(`cd '%s' && flock . go build -buildvcs=false -ldflags='-s -w' -o '%s' ./cmd/teleplay`, source, r.program))
 	return r
 }
 
