@@ -32,7 +32,7 @@
 //	migrations  the schema
 //	open        connects the parts, and deletes what has expired
 //
-// The tests in this folder use all parts together, on both databases.
+// Each part has its tests in its folder; see internal/catalogtest. This folder has those of opening, leases and upgrades, and benchmarks.
 package catalog
 
 import (

@@ -13,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 )
 
 var millionFiles = flag.Int("million-files", 1_000_000, "number of files of the largest user in BenchmarkMillion; at least 100,000")
@@ -21,9 +22,9 @@ var millionFiles = flag.Int("million-files", 1_000_000, "number of files of the 
 // One user has a million of them, in 5,000 folders. Each call runs in turn with the same call on a
 // library of a hundredth of that size, and the ratio of their median times has a limit.
 func BenchmarkMillion(b *testing.B) {
-	for name, open := range map[string]func() testDatabase{
-		"sqlite":   func() testDatabase { return sqlite(b, false) },
-		"postgres": func() testDatabase { return postgres(b, true) },
+	for name, open := range map[string]func() catalogtest.Database{
+		"sqlite":   func() catalogtest.Database { return catalogtest.SQLite(b, false) },
+		"postgres": func() catalogtest.Database { return catalogtest.Postgres(b, true) },
 	} {
 		b.Run(name, func(b *testing.B) {
 			compareLibraries(b, newBenchLibrary(b, open(), *millionFiles), newBenchLibrary(b, open(), 10_000))
@@ -99,9 +100,9 @@ func timeCall(b *testing.B, call func() error) float64 {
 }
 
 // newBenchLibrary gives one user this many files, 200 in each folder, and 19 other users half as many together.
-func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
+func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibrary {
 	ctx := b.Context()
-	db, err := catalog.Open(ctx, catalog.Options{URL: p.url})
+	db, err := catalog.Open(ctx, catalog.Options{URL: p.URL})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -118,28 +119,28 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 		users = append(users, u.ID)
 	}
 	folders, others := files/200, files/2
-	began, raw := time.Now(), p.openRaw(b)
+	began, raw := time.Now(), p.OpenRaw(b)
 	createIndexes := dropFileIndexes(b, p)
-	fillLibrary(b, p, users[0], folders, 1, files, shuffled)
+	catalogtest.FillLibrary(b, p, users[0], folders, 1, files, shuffled)
 	for i, user := range users[1:] {
-		fillLibrary(b, p, user, 0, files+1+i*others/19, files+(i+1)*others/19, shuffled)
+		catalogtest.FillLibrary(b, p, user, 0, files+1+i*others/19, files+(i+1)*others/19, shuffled)
 	}
-	if err := db.RefreshKeys(ctx); err != nil {
+	if err := catalogtest.RefreshKeys(ctx, db); err != nil {
 		b.Fatal(err)
 	}
 	createIndexes()
-	execute(b, raw, `DELETE FROM changed_folders`) // grouping so many files would take long; BenchmarkScreens measures works
-	execute(b, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 5, 100, false, created_at, created_at, false FROM files WHERE channel_message_id % 200 = 0`)
-	execute(b, raw, addMissingPlays)
-	execute(b, raw, `INSERT INTO bot_inbox (source_chat, source_message, random_id, channel_message_id, received_at) SELECT source_chat, source_message, id, channel_message_id, created_at FROM files`)
-	execute(b, raw, `UPDATE files SET document_id = document_id - 1 WHERE channel_message_id % 100 = 0`)
-	execute(b, raw, `INSERT INTO doubles SELECT user_id, document_id FROM files GROUP BY 1, 2 HAVING count(*) > 1`)
-	if strings.HasPrefix(p.url, "postgres:") {
-		execute(b, raw, `VACUUM ANALYZE`) // otherwise PostgreSQL updates its statistics only after about a minute
-		execute(b, raw, `CHECKPOINT`)     // otherwise it writes the test library to the disk during the measurements
+	catalogtest.Exec(b, raw, `DELETE FROM changed_folders`) // grouping so many files would take long; BenchmarkScreens measures works
+	catalogtest.Exec(b, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 5, 100, false, created_at, created_at, false FROM files WHERE channel_message_id % 200 = 0`)
+	catalogtest.Exec(b, raw, catalogtest.AddMissingPlays)
+	catalogtest.Exec(b, raw, `INSERT INTO bot_inbox (source_chat, source_message, random_id, channel_message_id, received_at) SELECT source_chat, source_message, id, channel_message_id, created_at FROM files`)
+	catalogtest.Exec(b, raw, `UPDATE files SET document_id = document_id - 1 WHERE channel_message_id % 100 = 0`)
+	catalogtest.Exec(b, raw, `INSERT INTO doubles SELECT user_id, document_id FROM files GROUP BY 1, 2 HAVING count(*) > 1`)
+	if strings.HasPrefix(p.URL, "postgres:") {
+		catalogtest.Exec(b, raw, `VACUUM ANALYZE`) // otherwise PostgreSQL updates its statistics only after about a minute
+		catalogtest.Exec(b, raw, `CHECKPOINT`)     // otherwise it writes the test library to the disk during the measurements
 	}
 	syscall.Sync() // the kernel, too, would write the test library to the disk during the measurements
-	b.Logf("%s: writing a library with %d files took %v", p.name, files+others, time.Since(began).Round(time.Second))
+	b.Logf("%s: writing a library with %d files took %v", p.Label, files+others, time.Since(began).Round(time.Second))
 
 	u, folder, parent := users[0], int32(1_000_000+folders), int32(1_000_000+folders/50)
 	tenth, rare := files/10, (files+49_999)/50_000 // the numbers of files with a usual title and with the last one
@@ -167,8 +168,8 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 	if err := db.Works().Regroup(ctx); err != nil {
 		b.Fatal(err)
 	}
-	if strings.HasPrefix(p.url, "postgres:") {
-		execute(b, raw, `ANALYZE files, works`) // the earlier statistics say that there is no work at all
+	if strings.HasPrefix(p.URL, "postgres:") {
+		catalogtest.Exec(b, raw, `ANALYZE files, works`) // the earlier statistics say that there is no work at all
 	}
 	message := int32(5_000_000)
 	upload := func() error {
@@ -248,7 +249,7 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 			}
 			return err
 		}},
-		{"file", 1.4, func() error { db.ForgetRecentReads(); _, err := db.File(ctx, u, file); return err }},
+		{"file", 1.4, func() error { db.Parts().SignalChange(); _, err := db.File(ctx, u, file); return err }},
 		{"upload", 1.5, upload},
 		{"upload-and-search", 4.4, func() error {
 			err := upload()
@@ -266,9 +267,9 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 
 // dropFileIndexes removes the indexes of the table of files that enforce nothing, and returns a function
 // that creates them again. That saves most of the time.
-func dropFileIndexes(b *testing.B, p testDatabase) (create func()) {
-	raw, query := p.openRaw(b), `SELECT name, sql FROM sqlite_master WHERE tbl_name = 'files' AND sql LIKE 'CREATE INDEX%'`
-	if strings.HasPrefix(p.url, "postgres:") {
+func dropFileIndexes(b *testing.B, p catalogtest.Database) (create func()) {
+	raw, query := p.OpenRaw(b), `SELECT name, sql FROM sqlite_master WHERE tbl_name = 'files' AND sql LIKE 'CREATE INDEX%'`
+	if strings.HasPrefix(p.URL, "postgres:") {
 		query = `SELECT indexname, indexdef FROM pg_indexes WHERE tablename = 'files' AND indexdef LIKE 'CREATE INDEX%'`
 	}
 	rows, err := raw.Query(query)
@@ -286,56 +287,15 @@ func dropFileIndexes(b *testing.B, p testDatabase) (create func()) {
 	}
 	delete(definitions, "files_shelf") // the triggers of the table need this index
 	for name := range definitions {
-		execute(b, raw, `DROP INDEX `+name)
+		catalogtest.Exec(b, raw, `DROP INDEX `+name)
 	}
 	return func() {
 		for _, definition := range definitions {
-			execute(b, raw, definition)
+			catalogtest.Exec(b, raw, definition)
 		}
 	}
-}
-
-// titles are the beginnings and ends of file names. A number stands between them.
-var titles = [][2]string{
-	{"Das Leben der Anderen (2006) ", ".1080p.BluRay.x264.mkv"}, {"Babylon Berlin S02E", " - Wie es weitergeht.mkv"}, {"Le Fabuleux Destin d'Amélie Poulain ", ".avi"},
-	{"千と千尋の神隠し ", ".mkv"}, {"The Wire S03E", ".720p.WEB-DL.mkv"}, {"Клиника — серия ", ".mp4"}, {"Manu Chao - Clandestino - ", ".flac"},
-	{"The.Lord.of.the.Rings.The.Two.Towers.2002.Extended.", ".2160p.UHD.mkv"}, {"Σταθμός ", ".mkv"}, {"Østerbro S01E", ".mkv"},
-	{"თბილისის ცა ", ".mp3"},
 }
 
 // shuffled is a value for the parameter order of fillLibrary. It gives the files ids in a seemingly
 // random order; the value 1 gives them ascending ids.
 const shuffled = 611_953
-
-// fillLibrary writes folders and files of a user directly into the database. The first folder has
-// the id 1000001, and each folder has up to twenty subfolders. The parameters from and to are the
-// ids of the files' first and last message in the storage channel. If folders is 0, the files are
-// in the root folder. The parameter order is 1 or shuffled. If it is 1, the id of a file is 2000000
-// plus the id of its message. One file in 50,000 has the last title. Each of the other ten titles
-// belongs to about one file in ten. The keys for searching and sorting are missing: call RefreshKeys
-// if the catalog is already open.
-func fillLibrary(t testing.TB, p testDatabase, user int32, folders, from, to, order int) {
-	t.Helper()
-	raw := p.openRaw(t)
-	if strings.HasPrefix(p.url, "sqlite:") {
-		execute(t, raw, `PRAGMA cache_size = -400000`) // SQLite gets a cache of 400,000 KiB, because files with random ids change every page of the database
-	}
-	execute(t, raw, `CREATE TABLE IF NOT EXISTS titles (n INTEGER PRIMARY KEY, name TEXT, name2 TEXT)`)
-	for i, title := range titles {
-		execute(t, raw, `INSERT INTO titles VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`, i, title[0], title[1])
-	}
-	if folders > 0 {
-		execute(t, raw, `INSERT INTO folders (id, user_id, parent_id, name, name_key, name_sort, created_at, updated_at)
-			WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < $2)
-			SELECT 1000000 + i, $1, CASE WHEN i > 20 THEN 1000000 + (i - 1) / 20 END, 'Folder ' || i, 'folder ' || i, '', `+p.sqlTime("0")+`, `+p.sqlTime("0")+` FROM n`, user, folders)
-	}
-	execute(t, raw, `INSERT INTO files (id, user_id, folder_id, channel_message_id, source_chat, source_message, document_id, dc, message_date, file_name, name_key, name_sort,
-			file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
-		WITH RECURSIVE n (i) AS (SELECT $3 + 0 UNION ALL SELECT i + 1 FROM n WHERE i < $4)
-		SELECT 2000000 + CAST(i AS BIGINT) * $5 % 1500007, $1, CASE WHEN $2 > 0 THEN 1000001 + i % $2 END, i, 1, i, i, 2, `+p.sqlTime("0")+`, name || i || name2, '', '',
-		i * 1000, 'video/mp4', 'video', 100, 1920, 1080, `+p.sqlTime("i")+`, `+p.sqlTime("i")+`
-		FROM n JOIN titles t ON t.n = CASE WHEN i % 50000 = 1 THEN 10 ELSE i % 10 END`, user, folders, from, to, order)
-	if strings.HasPrefix(p.url, "postgres:") {
-		execute(t, raw, `ANALYZE`) // otherwise PostgreSQL updates its statistics only after about a minute
-	}
-}

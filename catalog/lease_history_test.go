@@ -13,6 +13,8 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -99,11 +101,11 @@ func TestPostgresLeaseHistories(t *testing.T) {
 	if needs.LongVariant() {
 		runs = 100
 	}
-	tc := newLeader(t, postgres(t, true))
-	raw, written := tc.openRaw(t), 0
+	tc := newLeader(t, catalogtest.Postgres(t, true))
+	raw, written := tc.OpenRaw(t), 0
 	for seed := range runs {
 		start := leaseState{tc.Epoch(), true}
-		ok(t, tc.Close())
+		check.OK(t, tc.Close())
 		var mu sync.Mutex
 		var history []porcupine.Operation
 		var nodes sync.WaitGroup
@@ -111,7 +113,7 @@ func TestPostgresLeaseHistories(t *testing.T) {
 		for n := range 4 {
 			nodes.Go(func() {
 				random := rand.New(rand.NewPCG(seed, uint64(n)))
-				a := &leaseNode{options: tc.options, raw: raw, user: tc.a}
+				a := &leaseNode{options: tc.Options, raw: raw, user: tc.A}
 				a.options.Holder, a.options.Rand = fmt.Sprint("node", n), rand.NewChaCha8([32]byte{byte(seed), byte(n)})
 				for step := 0; step < 25 || a.db != nil; step++ {
 					d := leaseOperation{what: "take"}
@@ -139,8 +141,8 @@ func TestPostgresLeaseHistories(t *testing.T) {
 				written++
 			}
 		}
-		tc.open(t)
-		equal(t, len(must(tc.Folders(t.Context(), tc.a, nil))(t)), written)
+		tc.Open(t)
+		check.Equal(t, len(check.Must(tc.Folders(t.Context(), tc.A, nil))(t)), written)
 		if leaders := tc.Epoch() - start.epoch; leaders < 4 || written == 0 {
 			t.Errorf("seed %d: only %d leaders and %d folders, too few for a useful test", seed, leaders, written)
 		}

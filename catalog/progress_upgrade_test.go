@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"github.com/pressly/goose/v3"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // Before versions shared their progress, a person has left one file in the middle, and has then opened another for four seconds.
@@ -20,20 +22,20 @@ func TestProgressOfOldVersions(t *testing.T) {
 			UPDATE files SET deleted_at = created_at WHERE id = 2000001; UPDATE watch_progress SET completed = true WHERE file_id = 2000001`, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			onBothEmptyDatabases(t, func(t *testing.T, p testDatabase, dialect goose.Dialect) {
-				ctx, raw := t.Context(), p.openRaw(t)
+			catalogtest.RunWithoutTables(t, func(t *testing.T, p catalogtest.Database, dialect goose.Dialect) {
+				ctx, raw := t.Context(), p.OpenRaw(t)
 				createFirstSchema(t, p, dialect)
-				must(must(migrations.NewProvider(dialect, raw))(t).UpTo(ctx, 36))(t)
-				fillLibrary(t, p, user, 3, 1, 2, 1)
-				execute(t, raw, `DROP TABLE titles;`+rowsAboutFiles)
-				execute(t, raw, `UPDATE files SET work_id = $1, file_name = 'Tide (2001).mkv', file_type = 'video', duration = 1500,
+				check.Must(check.Must(migrations.NewProvider(dialect, raw))(t).UpTo(ctx, 36))(t)
+				catalogtest.FillLibrary(t, p, user, 3, 1, 2, 1)
+				catalogtest.Exec(t, raw, `DROP TABLE titles;`+rowsAboutFiles)
+				catalogtest.Exec(t, raw, `UPDATE files SET work_id = $1, file_name = 'Tide (2001).mkv', file_type = 'video', duration = 1500,
 			folder_id = NULL, deleted_at = NULL`, opened)
-				execute(t, raw, `UPDATE watch_progress SET duration = 1500, position = CASE WHEN file_id = $1 THEN 600 ELSE 4 END,
+				catalogtest.Exec(t, raw, `UPDATE watch_progress SET duration = 1500, position = CASE WHEN file_id = $1 THEN 600 ELSE 4 END,
 			updated_at = (SELECT max(created_at) FROM files)`, begun)
-				execute(t, raw, `UPDATE works SET kind = 'film';`+c.change)
-				got := must(newTestCatalog(t, p).Progress(ctx, user, opened))(t)
-				equal(t, got.Start, c.start)
-				equal(t, got.Completed, false)
+				catalogtest.Exec(t, raw, `UPDATE works SET kind = 'film';`+c.change)
+				got := check.Must(catalogtest.New(t, p).Progress(ctx, user, opened))(t)
+				check.Equal(t, got.Start, c.start)
+				check.Equal(t, got.Completed, false)
 			})
 		})
 	}

@@ -7,15 +7,16 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // BenchmarkSources checks 500 files in 500 folders, half of which are new. It compares a library of 100,000
 // files with one of 1,000 files in the same folders. Each file has a source.
 func BenchmarkSources(b *testing.B) {
-	for name, open := range map[string]func() testDatabase{
-		"sqlite":   func() testDatabase { return sqlite(b, false) },
-		"postgres": func() testDatabase { return postgres(b, true) },
+	for name, open := range map[string]func() catalogtest.Database{
+		"sqlite":   func() catalogtest.Database { return catalogtest.SQLite(b, false) },
+		"postgres": func() catalogtest.Database { return catalogtest.Postgres(b, true) },
 	} {
 		b.Run(name, func(b *testing.B) {
 			large, small := newCheck(b, open(), 100_000), newCheck(b, open(), 1000)
@@ -33,9 +34,9 @@ func BenchmarkSources(b *testing.B) {
 }
 
 // newCheck fills a library, records the sources of its files, and returns the check.
-func newCheck(b *testing.B, p testDatabase, size int) func() error {
+func newCheck(b *testing.B, p catalogtest.Database, size int) func() error {
 	const folders = 1000
-	db, err := catalog.Open(b.Context(), catalog.WithHourLease(catalog.Options{URL: p.url}))
+	db, err := catalog.Open(b.Context(), catalog.WithHourLease(catalog.Options{URL: p.URL}))
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -44,18 +45,18 @@ func newCheck(b *testing.B, p testDatabase, size int) func() error {
 	if err != nil {
 		b.Fatal(err)
 	}
-	fillLibrary(b, p, user.ID, folders, 2, size+1, 1)
-	if err := db.RefreshKeys(b.Context()); err != nil {
+	catalogtest.FillLibrary(b, p, user.ID, folders, 2, size+1, 1)
+	if err := catalogtest.RefreshKeys(b.Context(), db); err != nil {
 		b.Fatal(err)
 	}
 	check := func(from, everyNew int) error {
 		var files []sources.File
 		for i := from; i < from+500; i++ {
-			title := titles[i%10]
+			title := catalogtest.Titles[i%10]
 			if i%50_000 == 1 {
-				title = titles[10]
+				title = catalogtest.Titles[10]
 			}
-			f := local(fmt.Sprint(title[0], i, title[1]), "")
+			f := catalogtest.Original(fmt.Sprint(title[0], i, title[1]), "")
 			if f.Size = int64(i) * 1000; i%everyNew == 0 {
 				f.Source = "New " + f.Source
 			}
@@ -78,6 +79,6 @@ func newCheck(b *testing.B, p testDatabase, size int) func() error {
 			b.Fatal(err)
 		}
 	}
-	b.Logf("%s: the first run over %d files took %v", p.name, size, time.Since(began).Round(time.Millisecond))
+	b.Logf("%s: the first run over %d files took %v", p.Label, size, time.Since(began).Round(time.Millisecond))
 	return func() error { return check(2, 2) }
 }

@@ -11,8 +11,10 @@ import (
 	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // rowsAboutFiles has rows for each table of schema 36 that refers to files.
@@ -35,15 +37,15 @@ const rowsAboutFiles = `
 // The library has schema 36, as the release 19e464d5 has. Its rows, indexes and triggers outlast the later migrations,
 // also on the way through a backup.
 func TestNegativeNumbersLoseNothing(t *testing.T) {
-	onBothEmptyDatabases(t, func(t *testing.T, p testDatabase, dialect goose.Dialect) {
-		ctx, raw := t.Context(), p.openRaw(t)
+	catalogtest.RunWithoutTables(t, func(t *testing.T, p catalogtest.Database, dialect goose.Dialect) {
+		ctx, raw := t.Context(), p.OpenRaw(t)
 		createFirstSchema(t, p, dialect)
-		must(must(migrations.NewProvider(dialect, raw))(t).UpTo(ctx, 36))(t)
-		fillLibrary(t, p, 7, 3, 1, 50, 1)
-		execute(t, raw, `DROP TABLE titles;`+rowsAboutFiles)
-		path, reader := filepath.Join(t.TempDir(), "copy"), must(catalog.OpenReader(ctx, p.url))(t)
-		ok(t, reader.WriteCopy(ctx, path, teleplay.CopyInfo{}))
-		ok(t, reader.Close())
+		check.Must(check.Must(migrations.NewProvider(dialect, raw))(t).UpTo(ctx, 36))(t)
+		catalogtest.FillLibrary(t, p, 7, 3, 1, 50, 1)
+		catalogtest.Exec(t, raw, `DROP TABLE titles;`+rowsAboutFiles)
+		path, reader := filepath.Join(t.TempDir(), "copy"), check.Must(catalog.OpenReader(ctx, p.URL))(t)
+		check.OK(t, reader.WriteCopy(ctx, path, teleplay.CopyInfo{}))
+		check.OK(t, reader.Close())
 
 		objects := `SELECT type, name, tbl_name FROM sqlite_schema`
 		if dialect == goose.DialectPostgres {
@@ -53,7 +55,7 @@ func TestNegativeNumbersLoseNothing(t *testing.T) {
 		}
 		queries, before := map[string]string{"objects": objects}, map[string][]string{}
 		_, before["objects"] = rowsAsText(t, raw, objects)
-		_, tables := rowsAsText(t, raw, must(sqldb.DialectOf(p.url))(t).TableNames())
+		_, tables := rowsAsText(t, raw, check.Must(sqldb.DialectOf(p.URL))(t).TableNames())
 		for _, table := range tables {
 			columns, rows := rowsAsText(t, raw, `SELECT * FROM `+table)
 			queries[table], before[table] = `SELECT "`+strings.Join(columns, `", "`)+`" FROM `+table, rows
@@ -70,41 +72,41 @@ func TestNegativeNumbersLoseNothing(t *testing.T) {
 			}
 		}
 
-		must(must(migrations.NewProvider(dialect, p.openRaw(t)))(t).Up(ctx))(t)
+		check.Must(check.Must(migrations.NewProvider(dialect, p.OpenRaw(t)))(t).Up(ctx))(t)
 		checkKept(append(tables, "objects")...)
 		for _, table := range []string{"files", "segments"} { // this connection has read the old schema
-			execute(t, raw, `UPDATE `+table+` SET channel_message_id = -1 WHERE channel_message_id = 1`)
+			catalogtest.Exec(t, raw, `UPDATE `+table+` SET channel_message_id = -1 WHERE channel_message_id = 1`)
 			if _, err := raw.Exec(`UPDATE ` + table + ` SET channel_message_id = 0 WHERE channel_message_id = -1`); err == nil {
 				t.Errorf("%s accepts the number 0", table)
 			}
-			execute(t, raw, `UPDATE `+table+` SET channel_message_id = 1 WHERE channel_message_id = -1`)
+			catalogtest.Exec(t, raw, `UPDATE `+table+` SET channel_message_id = 1 WHERE channel_message_id = -1`)
 		}
 		if dialect == goose.DialectSQLite3 {
 			_, problems := rowsAsText(t, raw, `PRAGMA integrity_check`)
-			equal(t, problems, []string{"ok"})
+			check.Equal(t, problems, []string{"ok"})
 		}
 
 		queries["files"] = `SELECT id, user_id, folder_id, channel_message_id, document_id, file_name, file_size, segmented FROM files`
 		_, before["files"] = rowsAsText(t, raw, queries["files"]) // a restore computes keys and roles again
-		tc := newTestCatalog(t, p)
-		restored, _ := tc.restoreCopy(t, path)
-		ok(t, tc.Overwrite(ctx, restored))
+		tc := catalogtest.New(t, p)
+		restored, _ := tc.RestoreCopy(t, path)
+		check.OK(t, tc.Overwrite(ctx, restored))
 		checkKept("objects", "files", "segments", "segment_sets", "watch_progress", "favorites", "ingest_tasks", "keeps", "keep_episodes", "links", "sources")
-		equal(t, tc.storedNumber(t, `SELECT count(*) FROM favorites WHERE position = 0`), int32(0))
+		check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM favorites WHERE position = 0`), int32(0))
 	})
 }
 
 func rowsAsText(t *testing.T, db *sql.DB, query string) (columns, lines []string) {
 	t.Helper()
-	rows := must(db.Query(query))(t)
+	rows := check.Must(db.Query(query))(t)
 	defer rows.Close()
-	columns = must(rows.Columns())(t)
+	columns = check.Must(rows.Columns())(t)
 	values, into := make([]any, len(columns)), make([]any, len(columns))
 	for i := range into {
 		into[i] = &values[i]
 	}
 	for rows.Next() {
-		ok(t, rows.Scan(into...))
+		check.OK(t, rows.Scan(into...))
 		for i, v := range values {
 			if b, isBytes := v.([]byte); isBytes { // SQLite has stored the test's text as text, also in columns for bytes
 				values[i] = string(b)
@@ -112,6 +114,6 @@ func rowsAsText(t *testing.T, db *sql.DB, query string) (columns, lines []string
 		}
 		lines = append(lines, strings.TrimSpace(fmt.Sprintln(values...)))
 	}
-	ok(t, rows.Err())
+	check.OK(t, rows.Err())
 	return columns, lines
 }

@@ -6,6 +6,8 @@ import (
 
 	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -19,42 +21,42 @@ func TestSQLiteUpgradeKilled(t *testing.T) {
 	needs.NoRaceDetector(t)
 	t.Parallel()
 	const files = 10_000
-	p := sqlite(t, false)
+	p := catalogtest.SQLite(t, false)
 	createFirstSchema(t, p, goose.DialectSQLite3)
-	fillLibrary(t, p, 7, 2, 1, files, 1)
-	raw := p.openRaw(t)
+	catalogtest.FillLibrary(t, p, 7, 2, 1, files, 1)
+	raw := p.OpenRaw(t)
 	// This trigger runs after the last step of the first migration, and never ends. Its data does not
 	// fit into SQLite's cache, so the migration's changes reach the file without being committed.
-	execute(t, raw, `CREATE TABLE filler (data BLOB)`)
-	execute(t, raw, `CREATE TRIGGER endless AFTER INSERT ON goose_db_version BEGIN
+	catalogtest.Exec(t, raw, `CREATE TABLE filler (data BLOB)`)
+	catalogtest.Exec(t, raw, `CREATE TRIGGER endless AFTER INSERT ON goose_db_version BEGIN
 		INSERT INTO filler VALUES (randomblob(40 << 20));
 		SELECT count(*) FROM (WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i FROM n);
 	END`)
-	execute(t, raw, `PRAGMA journal_mode = WAL`)
-	execute(t, raw, `PRAGMA wal_checkpoint(TRUNCATE)`)
-	child := startChild(t, p.url)
+	catalogtest.Exec(t, raw, `PRAGMA journal_mode = WAL`)
+	catalogtest.Exec(t, raw, `PRAGMA wal_checkpoint(TRUNCATE)`)
+	child := catalogtest.StartChild(t, p.URL)
 	defer child.Process.Kill()
 	wait.Until(t, "a migration has written a part of its changes", func() bool {
-		st, err := os.Stat(p.name + "-wal")
+		st, err := os.Stat(p.Label + "-wal")
 		return err == nil && st.Size() > 1<<20
 	})
-	ok(t, child.Process.Kill())
+	check.OK(t, child.Process.Kill())
 	child.Wait()
 	var version int
-	ok(t, raw.QueryRow(`SELECT max(version_id) FROM goose_db_version`).Scan(&version))
+	check.OK(t, raw.QueryRow(`SELECT max(version_id) FROM goose_db_version`).Scan(&version))
 	if version != 1 {
 		t.Fatalf("the killed migration has left schema %d, want 1", version)
 	}
-	execute(t, raw, `DROP TRIGGER endless`)
-	execute(t, raw, `DROP TABLE filler`)
-	tc := newTestCatalog(t, p)
-	equal(t, must(tc.FolderView(t.Context(), tc.a, 0, teleplay.FolderQuery{}))(t).Folder.Total, files)
-	tc.folder(t, tc.a, "x", 0)
+	catalogtest.Exec(t, raw, `DROP TRIGGER endless`)
+	catalogtest.Exec(t, raw, `DROP TABLE filler`)
+	tc := catalogtest.New(t, p)
+	check.Equal(t, check.Must(tc.FolderView(t.Context(), tc.A, 0, teleplay.FolderQuery{}))(t).Folder.Total, files)
+	tc.NewFolder(t, tc.A, "x", 0)
 	var said string
-	ok(t, raw.QueryRow(`PRAGMA integrity_check`).Scan(&said))
-	equal(t, said, "ok")
-	fresh := sqlite(t, false)
-	ok(t, newTestCatalog(t, fresh).Close())
-	execute(t, raw, `DROP TABLE titles`)
-	equal(t, schema(t, p, sqliteSchema), schema(t, fresh, sqliteSchema))
+	check.OK(t, raw.QueryRow(`PRAGMA integrity_check`).Scan(&said))
+	check.Equal(t, said, "ok")
+	fresh := catalogtest.SQLite(t, false)
+	check.OK(t, catalogtest.New(t, fresh).Close())
+	catalogtest.Exec(t, raw, `DROP TABLE titles`)
+	check.Equal(t, schema(t, p, sqliteSchema), schema(t, fresh, sqliteSchema))
 }

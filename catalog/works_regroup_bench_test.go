@@ -6,20 +6,21 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 )
 
 // BenchmarkChangeAmongManyFolders measures what a change in a folder with 5,000 subfolders adds to the next request.
 func BenchmarkChangeAmongManyFolders(b *testing.B) {
-	p := sqlite(b, false)
+	p := catalogtest.SQLite(b, false)
 	check := func(err error) {
 		if err != nil {
 			b.Fatal(err)
 		}
 	}
-	db, err := catalog.Open(b.Context(), catalog.Options{URL: p.url})
+	db, err := catalog.Open(b.Context(), catalog.Options{URL: p.URL})
 	check(err)
 	defer db.Close()
-	raw := p.openRaw(b)
+	raw := p.OpenRaw(b)
 	user, err := db.SaveUser(b.Context(), teleplay.Person{ID: 1, FirstName: "A"})
 	check(err)
 	films, err := db.AddFolder(b.Context(), user.ID, "Films", 0)
@@ -30,7 +31,7 @@ func BenchmarkChangeAmongManyFolders(b *testing.B) {
 	}
 	check(db.Works().Regroup(b.Context()))
 	for b.Loop() {
-		execute(b, raw, `INSERT INTO changed_folders (user_id, folder_id, started) VALUES ($1, $2, false)`, user.ID, films.ID)
+		catalogtest.Exec(b, raw, `INSERT INTO changed_folders (user_id, folder_id, started) VALUES ($1, $2, false)`, user.ID, films.ID)
 		db.Works().CatchUp(b.Context())
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
@@ -82,12 +83,12 @@ type flatFolder struct {
 }
 
 func newFlatFolder(b *testing.B, database, folder string) *flatFolder {
-	f := &flatFolder{b: b, url: sqlite(b, false).url}
+	f := &flatFolder{b: b, url: catalogtest.SQLite(b, false).URL}
 	if database == "postgres" {
-		p := postgres(b, true)
-		f.url, f.postgres = p.url, p.openRaw(b)
+		p := catalogtest.Postgres(b, true)
+		f.url, f.postgres = p.URL, p.OpenRaw(b)
 		for _, table := range []string{"files", "works", "work_keys", "file_ties"} {
-			execute(b, f.postgres, `ALTER TABLE `+table+` SET (autovacuum_enabled = false)`)
+			catalogtest.Exec(b, f.postgres, `ALTER TABLE `+table+` SET (autovacuum_enabled = false)`)
 		}
 	}
 	f.open()
@@ -157,7 +158,7 @@ func (f *flatFolder) scan(files int) (took []float64) {
 		took = append(took, f.timed(func() { f.add(batch...) }, f.describe))
 	}
 	if f.postgres != nil {
-		execute(f.b, f.postgres, `ANALYZE`) // it would do that by itself within a minute
+		catalogtest.Exec(f.b, f.postgres, `ANALYZE`) // it would do that by itself within a minute
 	}
 	return took
 }

@@ -28,7 +28,7 @@ var oldFileSizes = map[int32]int64{
 // library. An imported film must play.
 func TestImport(t *testing.T) {
 	t.Parallel()
-	old, err := filepath.Abs(proctest.Root + "/catalog/testdata/old.db")
+	old, err := filepath.Abs(proctest.Root + "/catalog/internal/oldimport/testdata/old.db")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,27 @@
+package logins_test
+
+import (
+	"testing"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/testkit/check"
+)
+
+func TestPlaybackSettings(t *testing.T) { catalogtest.Run(t, testPlaybackSettings) }
+
+func testPlaybackSettings(t *testing.T, tc *catalogtest.Catalog) {
+	ctx, settings := t.Context(), tc.Parts().PlaybackSettings
+	child, adult := tc.NewProfile(t, tc.A, new(6)), tc.NewProfile(t, tc.A, nil)
+	check.Must(settings.Change(ctx, tc.A, playback.SettingsChange{SkipIntros: new(true)}))(t)
+	check.Must(settings.Change(ctx, tc.A, playback.SettingsChange{Autoplay: new(false)}))(t)
+	for user, want := range map[int32]playback.Settings{tc.A: {SkipIntros: true}, tc.B: {Autoplay: true}, child: {}, adult: {Autoplay: true}} {
+		check.Equal(t, check.Must(settings.Of(ctx, user))(t), want)
+	}
+	if err := tc.Parts().Profiles.Delete(ctx, tc.A, child); err != nil {
+		t.Fatal(err)
+	}
+	_, err := settings.Change(ctx, child, playback.SettingsChange{Autoplay: new(false)})
+	check.Error(t, err, teleplay.ErrNotFound, "")
+}
