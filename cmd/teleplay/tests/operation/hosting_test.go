@@ -63,7 +63,7 @@ func TestClientAddressOnPlatforms(t *testing.T) {
 
 // TestProgramHasTimeZones: the container image has no files with time zones.
 func TestProgramHasTimeZones(t *testing.T) {
-	out, err := exec.Command("go", "list", "-f", "{{.Deps}}", ".").Output()
+	out, err := exec.Command("go", "list", "-f", "{{.Deps}}", proctest.Root+"/cmd/teleplay").Output()
 	if err != nil || !strings.Contains(string(out), " time/tzdata") {
 		t.Errorf("the program does not import time/tzdata (error %v)", err)
 	}
