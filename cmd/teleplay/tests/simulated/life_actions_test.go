@@ -194,10 +194,10 @@ func moveFolder(h *household, a *adult) bool {
 	}
 	next := h.inside(to.id, a.user)
 	h.expectBelow(f, func(folder int32) lifeSpot { return lifeSpot{user: next.user, folder: folder} })
-	h.wishFor(f.id).spot.set(next)
+	h.expectedOf(f.id).spot.set(next)
 	for id, below := range h.folders {
 		if next.user != a.user && !below.trashed && h.isIn(id, f.id) && h.isShared(id) { // a share ends with its owner
-			h.wishFor(id).shared.set(false)
+			h.expectedOf(id).shared.set(false)
 			h.accessEndedAt = h.step
 		}
 	}
@@ -210,7 +210,7 @@ func moveFolder(h *household, a *adult) bool {
 func (h *household) setShared(a *adult, folder int32, shared bool) {
 	h.accessEndedAt = h.step
 	shares := []any{}
-	if h.wishFor(folder).shared.set(shared); shared {
+	if h.expectedOf(folder).shared.set(shared); shared {
 		shares = append(shares, map[string]any{"user_id": nil, "can_add": true})
 	}
 	h.call(a.token, "PUT", fmt.Sprintf("/api/folders/%d/shares", folder), map[string]any{"shares": shares}, nil)
@@ -274,12 +274,12 @@ func (h *household) rescue(f *lifeFile) {
 }
 
 func rescueFolder(h *household, a *adult) bool {
-	f, ok := h.pickFolder(func(f lifeFolder) bool { return h.wishFor(f.id).spot.value == trashOf(a.user) })
+	f, ok := h.pickFolder(func(f lifeFolder) bool { return h.expectedOf(f.id).spot.value == trashOf(a.user) })
 	if ok {
 		h.say(a, "takes %v out of the trash", f)
 		h.call(a.token, "POST", "/api/trash/restore", map[string]any{"folder_ids": []int32{f.id}}, nil)
 		h.expectBelow(f, func(folder int32) lifeSpot { return lifeSpot{user: a.user, folder: folder} })
-		h.wishFor(f.id).spot.set(h.spotAfterTrash(a.user, f.parent))
+		h.expectedOf(f.id).spot.set(h.spotAfterTrash(a.user, f.parent))
 	}
 	return ok
 }

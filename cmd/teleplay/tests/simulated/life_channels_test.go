@@ -83,7 +83,7 @@ func (h *household) readChannels() {
 			h.must(rows.Scan(&c.attachment, &c.folder))
 		})
 		c.attached.compare(h, fmt.Sprint("the attachment of channel ", c.id), c.attachment != 0)
-		h.wishFor(c.folder).ofChannel = c
+		h.expectedOf(c.folder).ofChannel = c
 		folder := h.folders[c.folder]
 		c.readable = c.attachment != 0 && !c.isLost() && (folder.user == c.owner.user || !folder.trashed && h.seesFolder(c.owner, c.folder))
 		if before != 0 && c.attachment == 0 {

@@ -126,7 +126,7 @@ func (h *household) meanwhile(event lifeEvent) {
 
 // pickFile prefers the files that a fault would lose, or show to the child.
 func (h *household) pickFile(wanted func(*lifeFile) bool) (*lifeFile, bool) {
-	files := where(h.liveFiles(), wanted)
+	files := where(where(h.liveFiles(), h.isInFocus), wanted)
 	return pick(h.random, slices.Concat(files, slices.Repeat(where(files, h.isInChildsFolders), 3), slices.Repeat(where(files, isAtHome), 6)))
 }
 
@@ -138,6 +138,7 @@ func (h *household) isCaredFor(f *lifeFile) bool {
 
 // pickPost prefers the posts whose files people care for.
 func (h *household) pickPost(posts []*lifePost) (*lifePost, bool) {
+	posts = where(posts, h.isPostInFocus)
 	used := where(posts, func(p *lifePost) bool { return slices.ContainsFunc(h.filesOf(p), h.isCaredFor) })
 	return pick(h.random, slices.Concat(posts, slices.Repeat(used, 6)))
 }

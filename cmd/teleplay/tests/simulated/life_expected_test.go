@@ -99,30 +99,30 @@ func (h *household) compareSpot(e *expected[lifeSpot], what any, got lifeSpot, d
 	e.compare(h, what, got)
 }
 
-// folderWish is what people expect of a folder.
-type folderWish struct {
+// expectedFolder is what people expect of a folder.
+type expectedFolder struct {
 	spot      expected[lifeSpot]
 	shared    expected[bool] // with everybody
 	ofChannel *lifeChannel
 }
 
-func (m *lifeModel) wishFor(folder int32) *folderWish {
-	if m.folderWishes[folder] == nil {
-		m.folderWishes[folder] = &folderWish{}
+func (m *lifeModel) expectedOf(folder int32) *expectedFolder {
+	if m.expectedFolders[folder] == nil {
+		m.expectedFolders[folder] = &expectedFolder{}
 	}
-	return m.folderWishes[folder]
+	return m.expectedFolders[folder]
 }
 
-func (m *lifeModel) isShared(folder int32) bool { return m.wishFor(folder).shared.value }
+func (m *lifeModel) isShared(folder int32) bool { return m.expectedOf(folder).shared.value }
 
 // compareFolders gets the folders as they were before.
 func (h *household) compareFolders(before map[int32]lifeFolder) {
 	for id, f := range h.folders {
-		if w := h.wishFor(id); w.spot.value == nowhere && before[id].id == 0 || h.isUnknownToBackup(&w.spot) {
+		if w := h.expectedOf(id); w.spot.value == nowhere && before[id].id == 0 || h.isUnknownToBackup(&w.spot) {
 			w.spot.allow(h.inside(f.parent, f.user)) // uploads, attaching and restores add folders, which nobody shares
 		}
 	}
-	for id, w := range h.folderWishes {
+	for id, w := range h.expectedFolders {
 		f := h.folders[id]
 		if w.ofChannel != nil && w.ofChannel.attachment == 0 {
 			w.spot.allow(nowhere) // if it is empty; its files have their own spots
@@ -180,7 +180,7 @@ func (h *household) isUploadedTo(o *original, folder int32) bool {
 func (m *lifeModel) expectBelow(top lifeFolder, spotIn func(folder int32) lifeSpot) {
 	for _, f := range m.folders {
 		if f.deletedAt == top.deletedAt && m.isIn(f.id, top.id) {
-			m.wishFor(f.id).spot.set(spotIn(f.parent))
+			m.expectedOf(f.id).spot.set(spotIn(f.parent))
 		}
 	}
 	for _, f := range where(m.files, func(f *lifeFile) bool { return f.exists && f.deletedAt == top.deletedAt && m.isIn(f.folder, top.id) }) {
@@ -204,7 +204,7 @@ func (h *household) goBackTo(step int) {
 			f.spot.others = where(f.spot.others, func(s lifeSpot) bool { return s != nowhere })
 		}
 	}
-	for _, w := range h.folderWishes {
+	for _, w := range h.expectedFolders {
 		w.spot.goBack(step)
 		w.shared.goBack(step)
 	}

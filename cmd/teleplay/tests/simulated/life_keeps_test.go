@@ -156,6 +156,9 @@ func (h *household) keepAllOf(f *lifeFile, nodes []*simulatedNode) bool {
 
 // keptBytesStay: they stay until a person releases them.
 func keptBytesStay(h *household) {
+	for _, f := range h.files {
+		f.stranded = f.stranded && !f.exists
+	}
 	for _, f := range where(h.files, func(f *lifeFile) bool { return (f.atHome || f.stranded) && !h.disksKeep(f) }) {
 		h.t.Errorf("nobody has released %v, but the nodes no longer keep it; it was a last copy: %v", f, f.isLastCopy())
 	}

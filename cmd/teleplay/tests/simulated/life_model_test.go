@@ -13,27 +13,27 @@ import (
 // lifeModel knows what people have added, deleted, kept, shared and rated, and concludes who may open what, and what must
 // play. From the node it learns only what the node may choose, such as ids, and which changes an automatic backup had.
 type lifeModel struct {
-	step          int
-	files         []*lifeFile // each file that ever existed. A file that gets another post is a new one here
-	fresh         []*lifeFile // those that the last observe has found
-	folders       map[int32]lifeFolder
-	folderWishes  map[int32]*folderWish
-	folderLinks   map[int32]string // the paths of their public links
-	restoring     int              // the step of the backup, while a restore or rebuild goes on
-	childsFolders []int32
-	bySize        map[int64]*content // the newest content of each size
-	byDocument    map[int64]*content
-	places        map[lifePlaceKey]lifePlace
-	lists         []*lifeList       // of the adults and the child
-	languages     [3][]lifeLanguage // all their choices, the oldest first
-	keeps         []lifeKeep
-	beganAt       int  // the step in which the library has begun
-	hasKept       bool // somebody has kept something in this library
-	accessEndedAt int  // the last step that may have ended a share or an app password
-	key           *backup.Key
-	backups       []lifeBackup         // those that people have made, the oldest first
-	opened        map[string]string    // see isDue
-	byAddress     map[string]*lifeFile // by each of their present and former addresses
+	step            int
+	files           []*lifeFile // each file that ever existed. A file that gets another post is a new one here
+	fresh           []*lifeFile // those that the last observe has found
+	folders         map[int32]lifeFolder
+	expectedFolders map[int32]*expectedFolder
+	folderLinks     map[int32]string // the paths of their public links
+	restoring       int              // during a restore or rebuild: the step to which it goes back; otherwise 0
+	childsFolders   []int32
+	bySize          map[int64]*content // the newest content of each size
+	byDocument      map[int64]*content
+	places          map[lifePlaceKey]lifePlace
+	lists           []*lifeList       // of the adults and the child
+	languages       [3][]lifeLanguage // all their choices, the oldest first
+	keeps           []lifeKeep
+	beganAt         int  // the step in which the library has begun
+	hasKept         bool // somebody has kept something in this library
+	accessEndedAt   int  // the last step that may have ended a share or an app password
+	key             *backup.Key
+	backups         []lifeBackup         // those that people have made, the oldest first
+	opened          map[string]string    // see isDue
+	byAddress       map[string]*lifeFile // by each of their present and former addresses
 
 	db         *sql.DB
 	statements map[string]*sql.Stmt
@@ -43,7 +43,7 @@ type lifeModel struct {
 
 func newLifeModel() *lifeModel {
 	return &lifeModel{
-		opened: map[string]string{}, byAddress: map[string]*lifeFile{}, folderWishes: map[int32]*folderWish{}, folderLinks: map[int32]string{},
+		opened: map[string]string{}, byAddress: map[string]*lifeFile{}, expectedFolders: map[int32]*expectedFolder{}, folderLinks: map[int32]string{},
 		bySize: map[int64]*content{}, byDocument: map[int64]*content{}, places: map[lifePlaceKey]lifePlace{},
 	}
 }

@@ -339,7 +339,7 @@ func (h *household) endWithLoss() {
 	for _, f := range trashed {
 		f.spot.set(nowhere)
 	}
-	for _, w := range h.folderWishes {
+	for _, w := range h.expectedFolders {
 		if w.spot.value.trashed {
 			w.spot.set(nowhere)
 		}

@@ -92,7 +92,7 @@ func (h *household) readFiles() {
 			h.byDocument[r.document] = f.content
 		}
 		f.rated = f.rated && f.work == r.work
-		f.lifeRow, f.exists, f.stranded = r, true, false
+		f.lifeRow, f.exists = r, true
 		f.owners = append(f.owners, h.ownerOf(f).person)
 	})
 	slices.SortFunc(h.fresh, func(a, b *lifeFile) int { return a.serial - b.serial }) // ids depend on which upload ends first

@@ -53,6 +53,7 @@ type household struct {
 	messages  []sentMessage
 	links     []*lifeLink
 	topics    []lifeTopic
+	focus     *lifeFile // see focusOn; nil = people pick any file
 	events    lifeEvent // those that are going on
 	posters   int       // how many people have posted
 	libraries int       // how many have ended
