@@ -27,6 +27,7 @@ import (
 type Bot struct {
 	o               botparts.Parts
 	lacks           missingParts
+	incomplete      error // Run returns it
 	storeThumbnails func(context.Context)
 
 	joined      joinedPeople
@@ -65,10 +66,11 @@ type Bot struct {
 
 // New makes a bot. The bot sends and reads nothing before Run is called.
 func New(options Options) *Bot {
-	o, missing := options.parts()
+	o, missing, err := options.parts()
 	b := &Bot{
 		o:               o,
 		lacks:           missing,
+		incomplete:      err,
 		storeThumbnails: options.thumbnailLoop(o),
 		buttonLinks:     buttonCanOpen(o.WebBase),
 		duplicates:      make(chan duplicateToKeep, maxParallelPresses),
@@ -94,6 +96,9 @@ func New(options Options) *Bot {
 // Run serves all chats with the bot until ctx ends. It returns nil when all its goroutines have
 // ended.
 func (b *Bot) Run(ctx context.Context) error {
+	if b.incomplete != nil {
+		return b.incomplete
+	}
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return b.handleUpdates(ctx) })
 	g.Go(func() error { return b.handlePresses(ctx) })

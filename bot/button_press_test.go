@@ -202,7 +202,7 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 				t.Errorf("button %s: the press of its owner got the answer %q and the new message text %q; want \"Logged in\" for login, \"Refused\" for loginno, an empty answer for the others, and always a new text", word, got, edit.Text)
 			}
 		}
-	}, withKeeper)
+	}, annAndBob)
 }
 
 // parseData rejects callback data that the bot never writes, such as a negative id.

@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
-	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 )
@@ -32,14 +30,8 @@ func (c *testChannels) Attach(_ context.Context, _ teleplay.User, r attach.Reque
 	return c.attached[0], nil
 }
 
-func withServerParts(channels botparts.Channels) func(*bot.Options) {
-	return func(o *bot.Options) {
-		o.Allowed = []int64{ann, bob}
-		o.UseParts()
-		db := o.Library.(*catalog.DB).Parts()
-		o.Parts.Channels, o.Parts.ChannelMessages = channels, &botparts.ChannelMessages{}
-		o.Parts.AddNotice, o.Parts.SetReadsAs = db.AddNotice, db.SetReadsAs
-	}
+func withChannels(channels botparts.Channels) func(*options) {
+	return func(o *options) { o.Allowed, o.Channels = []int64{ann, bob}, channels }
 }
 
 func TestOfferedChannelIsAttachedWithAButton(t *testing.T) {
@@ -47,8 +39,8 @@ func TestOfferedChannelIsAttachedWithAButton(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.waitIdle()
 		for range 15 {
-			h.noError(h.options.Parts.ChannelMessages.Offer(t.Context(), person(ann), cineBay))
-			h.noError(h.options.Parts.ChannelMessages.Offer(t.Context(), person(carol), cineBay))
+			h.noError(h.options.ChannelMessages.Offer(t.Context(), person(ann), cineBay))
+			h.noError(h.options.ChannelMessages.Offer(t.Context(), person(carol), cineBay))
 		}
 		h.waitIdle()
 		if own, strangers := len(h.telegram.texts(ann)), len(h.telegram.texts(carol)); own != 10 || strangers != 0 {
@@ -69,7 +61,7 @@ func TestOfferedChannelIsAttachedWithAButton(t *testing.T) {
 		if answer != "Attached already." || !strings.HasPrefix(m.Text, "Attached: CineBay") || channels.attached[0].TelegramID != cineBay.TelegramID {
 			t.Errorf("after two taps the answer is %q, the message %q, and the channels are %+v", answer, m.Text, channels.attached)
 		}
-	}, withServerParts(channels))
+	}, withChannels(channels))
 }
 
 func TestChannelsCommand(t *testing.T) {
@@ -94,5 +86,5 @@ func TestChannelsCommand(t *testing.T) {
 				t.Errorf("the answer to %s does not mention channels: %q", command, text)
 			}
 		}
-	}, withServerParts(channels))
+	}, withChannels(channels))
 }

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 )
 
 func TestCommands(t *testing.T) {
@@ -96,7 +95,7 @@ func TestHelpSaysHowToInstallTheApp(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		_, steps := h.press(ann, h.say(ann, "/help").Buttons[0][1].Data)
 		h.wantText(steps, "http://localhost:8000/app", "instead of localhost")
-	}, func(o *bot.Options) { o.WebBase = "http://localhost:8000" })
+	}, func(o *options) { o.WebBase = "http://localhost:8000" })
 }
 
 func TestHelpIsShortAndLeadsToAllCommands(t *testing.T) {

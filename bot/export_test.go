@@ -23,9 +23,6 @@ var (
 	KeepName            = keepName
 )
 
-// UseParts moves the options into the field Parts, where a test can add what only the server sets.
-func (o *Options) UseParts() { o.copyTo(&o.Parts) }
-
 // RememberedForwards may be called only while the bot is idle.
 func (b *Bot) RememberedForwards() int { return len(b.stored) }
 

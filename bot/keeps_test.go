@@ -35,11 +35,6 @@ func (halfPlanner) Progress(_ string, files []teleplay.File) (p athome.Progress)
 	return p
 }
 
-func withKeeper(o *bot.Options) {
-	db := o.Library.(*catalog.DB).Parts()
-	o.Allowed, o.Keeper = []int64{ann, bob}, athome.New(athome.Options{Catalog: db.Keeps, Whereabouts: db.Whereabouts, Planner: halfPlanner{}})
-}
-
 // follow presses the button of a message that has this text, and returns the new message. That must
 // contain each of the texts in want, in its text or in its buttons.
 func (h *testBot) follow(who int64, m teleplay.Outgoing, text string, want ...string) teleplay.Outgoing {
@@ -96,7 +91,7 @@ func TestKeepEpisodesInTheChat(t *testing.T) {
 		h.noError(err)
 		h.noError(h.db.Works().Regroup(t.Context()))
 		h.follow(bob, saved, "Keep season 2", "no longer named as an episode")
-	}, withKeeper)
+	}, annAndBob)
 }
 
 func TestListOfKeepsInTheChat(t *testing.T) {
@@ -117,7 +112,7 @@ func TestListOfKeepsInTheChat(t *testing.T) {
 		other := h.follow(ann, h.say(ann, "/kept"), "✅ A private file (Bob)", "A private file is kept at home for Bob.", "|Stop keeping|What is kept|")
 		h.follow(ann, other, "Stop keeping", "is no longer kept at home for Bob.")
 		h.follow(bob, secret, "Show the file", "|Keep at home|")
-	}, withKeeper)
+	}, annAndBob)
 }
 
 func TestNamesOfPrivateKeeps(t *testing.T) {
@@ -142,5 +137,5 @@ func TestTheBotWarnsBeforeItReleasesALastCopy(t *testing.T) {
 		h.follow(bob, h.follow(ann, anns, "Stop keeping", "they will be lost."), "Stop keeping", "This is no longer kept at home.")
 		h.follow(bob, warning, "Cancel", "is kept at home for you")
 		h.follow(bob, warning, "Stop keeping", "no longer kept at home")
-	}, withKeeper, func(o *bot.Options) { o.Library.(*catalog.DB).Parts().Disks = fullDisks{} })
+	}, annAndBob, func(o *options) { o.Library.(*catalog.DB).Parts().Disks = fullDisks{} })
 }

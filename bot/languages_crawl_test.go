@@ -140,7 +140,7 @@ func (c *crawler) crawlLogins(user teleplay.User) {
 }
 
 func (c *crawler) crawlChannels(channels *testChannels) {
-	c.noError(c.options.Parts.ChannelMessages.Offer(c.t.Context(), person(ann), cineBay))
+	c.noError(c.options.ChannelMessages.Offer(c.t.Context(), person(ann), cineBay))
 	c.visitNew()
 	channels.attached = []attach.Channel{{State: attach.Scanning}, {State: attach.NoAccess}, {State: attach.Protected}, {BotsWithoutAccess: []int64{1}}}
 	channels.refusal = attach.ErrNoAccess
@@ -170,9 +170,9 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		h.stop()
 		o := &h.options
 		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps(), Whereabouts: h.db.Parts().Whereabouts, Planner: roomyPlanner{}})
-		o.Allowed, o.WebBase, o.Postponed, o.EmptyTrash = []int64{bob, ann}, "http://localhost", h.db, h.db.EmptyTrash
-		o.Parts.Channels, o.Parts.ChannelMessages = channels, &botparts.ChannelMessages{}
-		o.Parts.Rescue, h.db.Parts().Disks = &testRescue{}, fullDisks{}
+		o.Allowed, o.WebBase = []int64{bob, ann}, "http://localhost"
+		o.Channels, o.ChannelMessages = channels, &botparts.ChannelMessages{}
+		o.Rescue, h.db.Parts().Disks = &testRescue{trashed: 1}, fullDisks{}
 		user := h.setTelegramLanguage(ann, textstest.Tag)
 		h.addFolder(bob, "Общая", teleplay.Share{Member: user.ID})
 		h.run()
@@ -182,9 +182,9 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		c.crawlLogins(user)
 		c.crawlChannels(channels)
 		c.crawlFailures()
-		c.visit(o.Parts.ChannelMessages.Summary(textstest.Language(), attach.Channel{}))
+		c.visit(o.ChannelMessages.Summary(textstest.Language(), attach.Channel{}))
 		for _, loss := range []attach.Loss{{}, attach.BlockedFor("Спам")} {
-			c.visit(o.Parts.ChannelMessages.Alarm(textstest.Language(), attach.Channel{Loss: loss}))
+			c.visit(o.ChannelMessages.Alarm(textstest.Language(), attach.Channel{Loss: loss}))
 		}
 		c.visit(bot.RestoredTrashNotice(textstest.Language()))
 		for word := range bot.Buttons() {

@@ -57,9 +57,9 @@ func TestLanguageIsTheChosenOneOrTelegrams(t *testing.T) {
 		h.run()
 		h.wantText(h.say(ann, "/trash"), ukrainian)
 		user := h.setTelegramLanguage(ann, "uk")
-		h.noError(h.db.Parts().TextLanguages.Set(t.Context(), user.ID, "en"))
+		h.noError(h.db.Parts().SetTextLanguage(t.Context(), user.ID, "en"))
 		h.wantText(h.sayIn(ann, "uk", "/trash"), english)
-		h.noError(h.db.Parts().TextLanguages.Set(t.Context(), user.ID, ""))
+		h.noError(h.db.Parts().SetTextLanguage(t.Context(), user.ID, ""))
 		h.wantText(h.say(ann, "/trash"), ukrainian)
 	})
 }
@@ -87,9 +87,9 @@ func TestChosenLanguageIsKnownDuringAnOutage(t *testing.T) {
 		library.offline.Store(true)
 		h.sendDocument(ann, 1)
 		h.wantText(h.telegram.last(t, ann).m, "⏳ · Ñóţ šáṽéď ýéţ")
-	}, func(o *bot.Options) {
+	}, func(o *options) {
 		library.Library, o.Library = o.Library, library
-		o.Parts.ChatLanguage = func(context.Context, int64) (string, string, error) {
+		o.ChatLanguage = func(context.Context, int64) (string, string, error) {
 			if err := library.err(); err != nil {
 				return "", "", err
 			}
@@ -108,7 +108,7 @@ func TestRightToLeftMessages(t *testing.T) {
 		if text := h.say(ann, "/web").Text; !regexp.MustCompile(`\nhttp://localhost/auth#k=[\w-]+$`).MatchString(text) {
 			t.Errorf("the link in %q is not alone on its line", text)
 		}
-	}, func(o *bot.Options) { o.WebBase = "http://localhost" })
+	}, func(o *options) { o.WebBase = "http://localhost" })
 }
 
 func TestLongTranslationKeepsTelegramsLimits(t *testing.T) {
@@ -130,8 +130,8 @@ func TestMenuIsSetForEachLanguage(t *testing.T) {
 		if want := slices.Concat(languages.Tags()[:1], languages.Tags()); !slices.Equal(tags, want) || times[1].Sub(times[0]) != 3*time.Minute {
 			t.Errorf("the bot has sent the menus %v at %v, want %v with a wait of 3 minutes after the first", tags, times, want)
 		}
-	}, func(o *bot.Options) {
-		o.Parts.SetCommandsIn = func(_ context.Context, tag string, menu []teleplay.Command) error {
+	}, func(o *options) {
+		o.SetCommandsIn = func(_ context.Context, tag string, menu []teleplay.Command) error {
 			if got, want := menu[len(menu)-1].Description, languages.For(tag).TIn("bot command", "what I can do"); got != want {
 				t.Errorf("the menu in %s ends with %q, want %q", tag, got, want)
 			}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/move"
 )
@@ -18,6 +17,7 @@ type testRescue struct {
 	lost     bool
 	obstacle error
 	movedTo  int64
+	trashed  int // last copies in the trash
 }
 
 func (r *testRescue) IsStorageLost(context.Context) bool { return r.lost }
@@ -33,13 +33,15 @@ func (r *testRescue) StartMove(_ context.Context, _, channel int64) error {
 
 func (r *testRescue) SendLastCopies(context.Context, teleplay.User) (int, error) { return 2, nil }
 
-func (r *testRescue) CountTrashedLastCopies(context.Context, int32) (int, error) { return 1, nil }
+func (r *testRescue) CountTrashedLastCopies(context.Context, int32) (int, error) {
+	return r.trashed, nil
+}
 
 func TestOnlyAnAdministratorMovesALostLibraryAfterItsPreview(t *testing.T) {
 	rescue := &testRescue{lost: true, obstacle: attach.ErrNoAccess}
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.waitIdle()
-		messages := h.options.Parts.ChannelMessages
+		messages := h.options.ChannelMessages
 		h.noError(messages.StorageAlarm(t.Context(), "Lost."))
 		h.noError(messages.Offer(t.Context(), person(bob), cineBay))
 		h.waitIdle()
@@ -69,7 +71,7 @@ func TestOnlyAnAdministratorMovesALostLibraryAfterItsPreview(t *testing.T) {
 		if rescue.movedTo != cineBay.TelegramID {
 			t.Errorf("the library has moved to %d", rescue.movedTo)
 		}
-	}, withServerParts(&testChannels{}), func(o *bot.Options) { o.Parts.Rescue = rescue })
+	}, annAndBob, func(o *options) { o.Rescue = rescue })
 }
 
 func TestDeletingWarnsOfLastCopies(t *testing.T) {
@@ -80,5 +82,5 @@ func TestDeletingWarnsOfLastCopies(t *testing.T) {
 				t.Errorf("%s answers %q", data, m.Text)
 			}
 		}
-	}, withServerParts(&testChannels{}), func(o *bot.Options) { o.Parts.Rescue = &testRescue{} })
+	}, annAndBob, func(o *options) { o.Rescue = &testRescue{trashed: 1} })
 }

@@ -7,8 +7,8 @@ import (
 	"unicode/utf16"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 )
 
 func (h *testBot) newAppCode() teleplay.LoginCode {
@@ -83,7 +83,7 @@ func TestAppLogin(t *testing.T) {
 		list := h.say(ann, "/sessions")
 		h.wantParts(list, "Living room", "see example.com", "Mia", "Log out device 1: Living room")
 		h.wantText(h.tap(ann, list, "Log out device 1: Living room"), "You are not logged in on any device.")
-	}, func(o *bot.Options) { o.NoCodes = true })
+	}, func(o *options) { o.NoCodes = true })
 }
 
 func TestAppLoginButtons(t *testing.T) {

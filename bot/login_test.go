@@ -11,7 +11,6 @@ import (
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 )
 
 // newDeviceCode adds a login code to the catalog, as the server does when a device asks for a code.
@@ -260,7 +259,7 @@ func TestNoCodesOption(t *testing.T) {
 		if m := h.say(ann, "/login "+code.Code); !strings.Contains(m.Text, "Which number") {
 			t.Errorf("a code from a device got the answer %q, want the question for the number", m.Text)
 		}
-	}, func(o *bot.Options) { o.NoCodes = true })
+	}, func(o *options) { o.NoCodes = true })
 }
 
 func TestQuestionAndListShowTheScope(t *testing.T) {

@@ -23,9 +23,9 @@ func adminData(word string, request int32) string {
 }
 
 // annAndBob allows Ann and Bob. Ann is the administrator, because she is the first.
-func annAndBob(o *bot.Options) { o.Allowed = []int64{ann, bob} }
+func annAndBob(o *options) { o.Allowed = []int64{ann, bob} }
 
-func twoAdmins(o *bot.Options) { o.Allowed, o.Admins = []int64{ann, bob}, []int64{ann, bob} }
+func twoAdmins(o *options) { o.Allowed, o.Admins = []int64{ann, bob}, []int64{ann, bob} }
 
 // request returns the stored join request of a person; its State is "" if there is none.
 func (h *testBot) request(of int64) teleplay.JoinRequest {
@@ -143,7 +143,7 @@ func TestAdministratorIsAskedOnce(t *testing.T) {
 		if texts := h.telegram.texts(ann); len(texts) != 1 {
 			t.Errorf("the administrator got the messages %q, want one question", texts)
 		}
-	}, annAndBob, func(o *bot.Options) { o.Library = &lostCommit{Library: o.Library} })
+	}, annAndBob, func(o *options) { o.Library = &lostCommit{Library: o.Library} })
 }
 
 func TestFirstAnswerCounts(t *testing.T) {
@@ -210,7 +210,7 @@ func TestFloodOfStrangers(t *testing.T) {
 		h.tap(ann, h.telegram.last(t, ann).m, "No")
 		h.wantText(h.say(carol, "/start"), "passed on your request")
 		h.wantText(h.telegram.last(t, ann).m, "Carol wants to join")
-	}, annAndBob, func(o *bot.Options) { o.ReplyInterval = time.Second })
+	}, annAndBob, func(o *options) { o.ReplyInterval = time.Second })
 }
 
 // Telegram lets the bot write only to people who have written to it. An administrator who has not

@@ -21,7 +21,6 @@ type failingFiles struct {
 func (h *testBot) restartWith(errors map[int64]error) *failingFiles {
 	f := &failingFiles{errors: errors}
 	h.stop()
-	h.options.Postponed, h.options.EmptyTrash = h.db, h.db.EmptyTrash
 	h.options.StoreFile = func(ctx context.Context, chat int64, forward teleplay.Forward) (teleplay.Stored, error) {
 		f.mu.Lock()
 		defer f.mu.Unlock()

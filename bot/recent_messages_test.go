@@ -39,5 +39,5 @@ func TestFilesAreReadWithTheMessagesAroundThem(t *testing.T) {
 		if !maps.Equal(got, want) {
 			t.Errorf("the files belong to %q, want %q", got, want)
 		}
-	}, withServerParts(nil))
+	}, annAndBob)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/server/required"
 )
 
 // This file has the released way to configure a bot, translates it into botparts.Parts, and supplies the
@@ -108,12 +109,14 @@ type Thumbs interface {
 	Thumb(ctx context.Context, message int32) ([]byte, error)
 }
 
-// parts returns what the bot uses of o, with a default for each optional part that is nil.
-func (o Options) parts() (botparts.Parts, missingParts) {
-	p := o.Parts
-	if p.Library == nil {
-		o.copyTo(&p)
+// parts returns what the bot uses of o. Only the released fields have defaults; it fails if o.Parts is incomplete.
+func (o Options) parts() (botparts.Parts, missingParts, error) {
+	if o.Library == nil {
+		p := withDefaultSettings(o.Parts)
+		return p, missingParts{}, required.Check(p)
 	}
+	var p botparts.Parts
+	o.copyTo(&p)
 	missing := missingParts{
 		postponed:   p.Postponed == nil,
 		summaries:   p.Summaries == nil,
@@ -121,13 +124,13 @@ func (o Options) parts() (botparts.Parts, missingParts) {
 		botFolders:  p.BotFolders == nil,
 		appLogins:   p.AppLogins == nil,
 		keeper:      p.Keeper == nil,
-		channels:    p.Channels == nil,
-		works:       p.Works == nil,
+		channels:    true,
+		works:       true,
 		watchLogins: p.AnswerCodeToWatch == nil,
 		emptyTrash:  p.EmptyTrash == nil,
 	}
 	setDefaults(&p)
-	return p, missing
+	return withDefaultSettings(p), missing, nil
 }
 
 // missingParts says which optional parts a program has left out, so that the bot does not offer their
@@ -167,12 +170,8 @@ func setDefaults(p *botparts.Parts) {
 	p.BotFolders = cmp.Or[botparts.BotFolders](p.BotFolders, noBotFolders{})
 	p.AppLogins = cmp.Or[botparts.AppLogins](p.AppLogins, noAppLogins{})
 	p.Keeper = cmp.Or[botparts.Keeper](p.Keeper, noKeeper{})
-	if p.ChatLanguage == nil {
-		p.ChatLanguage = func(context.Context, int64) (string, string, error) { return "", "", nil }
-	}
-	if p.SetReadsAs == nil {
-		p.SetReadsAs = func(context.Context, int32, string) error { return nil }
-	}
+	p.ChatLanguage = func(context.Context, int64) (string, string, error) { return "", "", nil }
+	p.SetReadsAs = func(context.Context, int32, string) error { return nil }
 	if p.StoreFile == nil {
 		p.StoreFile = func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
 			return p.Storage.Store(ctx, chat, f.Message, f.Document, f.Random)
@@ -188,6 +187,9 @@ func setDefaults(p *botparts.Parts) {
 			return unknownButton
 		}
 	}
+}
+
+func withDefaultSettings(p botparts.Parts) botparts.Parts {
 	if p.Now == nil {
 		p.Now = time.Now
 	}
@@ -199,6 +201,7 @@ func setDefaults(p *botparts.Parts) {
 	}
 	p.Admins = teleplay.Administrators(p.Admins, p.Allowed)
 	p.WebBase = strings.TrimSuffix(p.WebBase, "/")
+	return p
 }
 
 // noPostponed has no postponed file, and takes none.

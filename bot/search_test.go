@@ -19,8 +19,7 @@ import (
 func withWorks(t *testing.T, paths []string, test func(*testing.T, *testBot, map[string]teleplay.File)) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.stop()
-		ctx, db, p := t.Context(), h.db.Parts(), &h.options.Parts
-		p.Works, p.WorkPicture, p.Thumbnail, p.AddNotice = db.WorkLists, db.WorkDetails.Picture, db.Thumb, db.AddNotice
+		ctx, db := t.Context(), h.db.Parts()
 		h.options.ReplyInterval, h.idleTime, h.pts = time.Second, time.Minute, len(paths)
 		user, err := db.SaveUser(ctx, person(ann))
 		h.noError(err)

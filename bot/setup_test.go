@@ -9,11 +9,15 @@ import (
 	"testing/synctest"
 	"time"
 
+	"go.uber.org/goleak"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
-	"go.uber.org/goleak"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/server/catalogparts"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -30,16 +34,35 @@ type testBot struct {
 	t        *testing.T
 	telegram *fakeTelegram
 	db       *catalog.DB
-	options  bot.Options
+	options  options
 	running  *bot.Bot
 	pts      int
 	stop     func()
 	idleTime time.Duration // how much time of the fake clock waitIdle lets pass; 0 = 10 minutes
 }
 
+// options has the parts that the server gives the bot, and what only other programs give it.
+type options struct {
+	botparts.Parts
+	Thumbs   bot.Thumbs
+	ReadFile func(context.Context, teleplay.File) ([]byte, error)
+	released bool // true = the bot gets the released fields instead of Parts, so some may be nil
+}
+
+func (o options) forBot() bot.Options {
+	if !o.released {
+		return bot.Options{Parts: o.Parts, Thumbs: o.Thumbs, ReadFile: o.ReadFile}
+	}
+	return bot.Options{
+		Feed: o.Feed, Talk: o.Talk, Storage: o.Storage, Library: o.Library, Share: o.Share, WebBase: o.WebBase, Thumbs: o.Thumbs, ReadFile: o.ReadFile,
+		Postponed: o.Postponed, Summaries: o.Summaries, SegmentSets: o.SegmentSets, BotFolders: o.BotFolders, AppLogins: o.AppLogins, Keeper: o.Keeper,
+		AnswerCodeToWatch: o.AnswerCodeToWatch, EmptyTrash: o.EmptyTrash, Allowed: o.Allowed, ReplyInterval: o.ReplyInterval, Rand: o.Rand,
+	}
+}
+
 // withBot runs a test function with a running bot and an empty catalog. The change functions can
 // change the bot's options before the bot starts.
-func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*bot.Options)) {
+func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*options)) {
 	t.Helper()
 	database, err := sqlitetest.Create(t.TempDir())
 	if err != nil {
@@ -53,9 +76,16 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*bot.
 		defer db.Close()
 		c := newFakeTelegram()
 		seed := byte(0)
-		h := &testBot{t: t, telegram: c, db: db, options: bot.Options{
-			Feed: c, Talk: c, Storage: c, Thumbs: c, Library: db, Summaries: db.Summaries(), SegmentSets: db.SegmentSets(), WebBase: "https://tv.example",
-			BotFolders: db.BotFolders(), AnswerCodeToWatch: db.WatchLogins().AnswerCode, AppLogins: db.Apps(),
+		h := &testBot{t: t, telegram: c, db: db, options: options{Thumbs: c}}
+		parts := db.Parts()
+		h.options.Parts = catalogparts.ForBot(db, botparts.Parts{
+			Feed: c, Talk: c, Storage: c, Library: db, WebBase: "https://tv.example",
+			Channels: &testChannels{}, ChannelMessages: &botparts.ChannelMessages{}, Rescue: &testRescue{},
+			Keeper:        athome.New(athome.Options{Catalog: parts.Keeps, Whereabouts: parts.Whereabouts, Planner: halfPlanner{}}),
+			SetCommandsIn: func(context.Context, string, []teleplay.Command) error { return nil },
+			StoreFile: func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
+				return c.Store(ctx, chat, f.Message, f.Document, f.Random)
+			},
 			Share: func(ctx context.Context, user, file int32) (string, error) {
 				l := teleplay.Link{User: user, File: file, Salt: []byte(id(file)), Hash: []byte(id(file)), Expires: time.Now().Add(24 * time.Hour)}
 				_, err := db.ShareFile(ctx, l, false)
@@ -67,8 +97,7 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*bot.
 					b[i] = seed
 				}
 			},
-		}}
-		h.options.Parts.ChatLanguage = db.Parts().ChatLanguage
+		})
 		for _, f := range change {
 			f(&h.options)
 		}
@@ -82,7 +111,7 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*bot.
 func (h *testBot) run() {
 	ctx, cancel := context.WithCancel(h.t.Context())
 	done := make(chan error, 1)
-	b := bot.New(h.options)
+	b := bot.New(h.options.forBot())
 	b.AddLanguages(testLanguages)
 	h.running = b
 	go func() { done <- b.Run(ctx) }()

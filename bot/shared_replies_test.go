@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 )
 
 // sendFiles sends n files of one person to the bot without a pause. The parameter album is the id
@@ -81,7 +80,7 @@ func TestManyFilesShareReplies(t *testing.T) {
 		if d := sent[5].at.Sub(asked); !strings.Contains(sent[5].m.Text, "/myfiles") || d > time.Second {
 			t.Errorf("%v after /help the bot said %q, want the help within a second", d, sent[5].m.Text)
 		}
-	}, func(o *bot.Options) { o.ReplyInterval, o.Summaries = time.Second, nil })
+	}, func(o *options) { o.ReplyInterval, o.Summaries, o.released = time.Second, nil, true })
 }
 
 // Even if Telegram's responses are lost and the bot restarts, the bot's replies mention each saved
@@ -105,7 +104,7 @@ func TestSharedRepliesMentionEachFileOnce(t *testing.T) {
 				if owed, err := h.db.UnsentReplies(t.Context(), 10); err != nil || len(owed) != 0 {
 					t.Errorf("the catalog still has the unsent replies %v (error %v)", owed, err)
 				}
-			}, func(o *bot.Options) { o.ReplyInterval = time.Second })
+			}, func(o *options) { o.ReplyInterval = time.Second })
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 )
 
 // Ann shares a folder with Bob in the chat. Bob browses it, and moves a file there when he may add.
@@ -61,5 +60,5 @@ func TestShareFolderInTheChat(t *testing.T) {
 		press(bob, "undofolder:"+folder, []string{"film.mp4"})
 		press(ann, "shareend:"+target, []string{"Bob="})
 		press(bob, "back_folders", nil, "Films")
-	}, func(o *bot.Options) { o.Allowed = []int64{ann, bob} })
+	}, func(o *options) { o.Allowed = []int64{ann, bob} })
 }

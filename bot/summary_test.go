@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -49,7 +48,7 @@ func (c *fakeTelegram) change(f func()) {
 	f()
 }
 
-func paced(o *bot.Options) { o.ReplyInterval = time.Second }
+func paced(o *options) { o.ReplyInterval = time.Second }
 
 // sendAtOnce lets the updates that send makes arrive together.
 func (h *testBot) sendAtOnce(send func()) {

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -66,5 +65,5 @@ func TestPhotoGetsThumbnail(t *testing.T) {
 		if want := map[string]int{"slow.png": 18, "damaged.png": 1, "good.png": 1}; !maps.Equal(reads, want) {
 			t.Errorf("the bot has read the photos %v times, want %v", reads, want)
 		}
-	}, func(o *bot.Options) { o.Thumbs, o.ReadFile = noThumbnails{}, read })
+	}, func(o *options) { o.Thumbs, o.ReadFile = noThumbnails{}, read })
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/server/catalogparts"
 )
 
 func TestOwnerDecidesAboutTheRestoredTrash(t *testing.T) {
@@ -37,6 +38,7 @@ func TestOwnerDecidesAboutTheRestoredTrash(t *testing.T) {
 		defer restored.Close()
 		h.stop()
 		h.db, h.options.Library = restored, restored
+		h.options.Parts = catalogparts.ForBot(restored, h.options.Parts)
 		h.restartWith(nil)
 		defer h.stop()
 		h.noError(restored.SweepTrash(ctx))

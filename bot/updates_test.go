@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -93,7 +92,7 @@ func TestStrangersGetNoService(t *testing.T) {
 		if h.telegram.count("store") != 0 {
 			t.Error("the bot forwarded a file of a person who may not use the bot, want no forward")
 		}
-	}, func(o *bot.Options) { o.Allowed = []int64{ann} })
+	}, func(o *options) { o.Allowed = []int64{ann} })
 }
 
 // If five attempts to store a file fail with errors that are not temporary, the bot gives up, tells

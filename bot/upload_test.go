@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 )
 
 func TestFileNameAndKind(t *testing.T) {
@@ -109,8 +108,7 @@ func TestForwardsAreForgottenAfterAMove(t *testing.T) {
 		if n := h.running.RememberedForwards(); n != 0 {
 			t.Errorf("the bot still remembers %d forwards", n)
 		}
-	}, func(o *bot.Options) {
-		o.UseParts()
-		o.Parts.StorageChannels.Later = []int64{-1001000000002}
+	}, func(o *options) {
+		o.StorageChannels.Later = []int64{-1001000000002}
 	})
 }

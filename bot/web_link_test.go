@@ -67,6 +67,6 @@ func TestAddressWithoutButton(t *testing.T) {
 			if m := h.say(ann, "/web"); len(m.Buttons) > 1 || button && m.Buttons[0][0].App {
 				t.Errorf("with WEB_BASE_URL %s, the answer to /web has the buttons %+v, want none that opens the web app inside Telegram", base, m.Buttons)
 			}
-		}, func(o *bot.Options) { o.WebBase = base })
+		}, func(o *options) { o.WebBase = base })
 	}
 }

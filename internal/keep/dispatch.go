@@ -104,7 +104,7 @@ func (p *Planner) startJob(ctx context.Context, s *site, q *queue, i int) bool {
 	id := n.ID
 	p.calls.Go(func() {
 		result := Result{Failure: DownloadFailed, ChannelLost: true}
-		if j.local || j.address.IsZero() || p.o.Forbidden == nil || !p.o.Forbidden(ctx, j.Post) {
+		if j.local || j.address.IsZero() || !p.o.Forbidden(ctx, j.Post) {
 			result = p.fill(ctx, id, j.Fill)
 		}
 		p.mu.Lock()

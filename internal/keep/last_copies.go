@@ -77,7 +77,7 @@ func (s *site) rescue(gaps []gap) {
 // releasable returns those of the spans that a node may release. It fails if that is not certain. The next plans leave
 // out the others, so that they hold up no other release and no download.
 func (p *Planner) releasable(ctx context.Context, s *site, spans []Span) ([]Span, error) {
-	if len(spans) == 0 || p.o.Releasable == nil {
+	if len(spans) == 0 {
 		return spans, nil
 	}
 	var keys []posts.Key

@@ -148,3 +148,11 @@ func TestKeepingAMissingFileRescuesItFromTheCache(t *testing.T) {
 		}
 	})
 }
+
+// withoutLosses returns the options for a library whose posts are all in Telegram.
+func withoutLosses(o Options) Options {
+	o.Gone = func(context.Context) (kept, others []teleplay.File, err error) { return nil, nil, nil }
+	o.Releasable = func(_ context.Context, keys []posts.Key) ([]posts.Key, error) { return keys, nil }
+	o.Forbidden = func(context.Context, posts.Key) bool { return false }
+	return o
+}

@@ -35,7 +35,7 @@ type list struct {
 // listReader reads the list again after the catalog has changed.
 type listReader struct {
 	keeps   Keeps
-	gone    func(context.Context) (kept, others []teleplay.File, err error) // may be nil
+	gone    func(context.Context) (kept, others []teleplay.File, err error)
 	changed func() <-chan struct{}
 	// last is nil until a read has succeeded, and stays the same pointer while the content is the same.
 	last     atomic.Pointer[list]
@@ -87,13 +87,11 @@ func (r *listReader) read(ctx context.Context) (*list, error) {
 	if l.limit, err = r.keeps.Limit(ctx); err != nil {
 		return nil, fmt.Errorf("read the limit for kept files: %w", err)
 	}
-	if r.gone != nil {
-		kept, others, err := r.gone(ctx)
-		if err != nil {
-			return nil, fmt.Errorf("read the missing files: %w", err)
-		}
-		l.addGone(kept, others)
+	kept, others, err := r.gone(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("read the missing files: %w", err)
 	}
+	l.addGone(kept, others)
 	for _, f := range files {
 		if !l.posts[firstPost(f)] && !l.isLastCopy(firstPost(f)) && storable(f) {
 			l.files = append(l.files, f.Posts())

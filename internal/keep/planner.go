@@ -57,16 +57,16 @@ type Inventory interface {
 	Changed() <-chan struct{}
 }
 
-// Options are the options of a Planner. Inventory, Keeps, KeepsChanged and Send are required.
+// Options are the options of a Planner. Inventory, Keeps, KeepsChanged, Gone, Releasable, Forbidden and Send are required.
 type Options struct {
 	Inventory    Inventory
 	Keeps        Keeps
 	KeepsChanged func() <-chan struct{} // returns a channel that is closed when Keeps may return something else
 	// Gone returns the missing files of which nothing may be released: those that people keep, and the others.
 	Gone func(context.Context) (kept, others []teleplay.File, err error)
-	// Releasable returns those of the posts whose kept chunks may be released. It fails if that is not certain. nil = all may.
+	// Releasable returns those of the posts whose kept chunks may be released. It fails if that is not certain.
 	Releasable func(context.Context, []posts.Key) ([]posts.Key, error)
-	// Forbidden reports whether a post with an address must not be downloaded, even if a bot could. nil = none is.
+	// Forbidden reports whether a post with an address must not be downloaded, even if a bot could.
 	Forbidden func(ctx context.Context, post posts.Key) bool
 	// Wishes returns what the viewers need, and Night what every site should have for the next day. The planner
 	// calls both in each pass.

@@ -40,12 +40,12 @@ func TestThePlannerAgreesWithARealDisk(t *testing.T) {
 		worker := OpenWorker(WorkerOptions{Disk: disk, Fill: store, Epoch: func() uint64 { return 0 }})
 		defer worker.Close()
 		s := &simulation{t: t, listChange: make(chan struct{}), stop: func() {}}
-		s.options = Options{
+		s.options = withoutLosses(Options{
 			Inventory: inventory.New(inventory.Options{Disk: disk, KeepSize: new(int64(8 * mib))}), Keeps: s,
 			KeepsChanged: func() <-chan struct{} { return read(s, func() chan struct{} { return s.listChange }) },
 			Wishes:       func(context.Context) []Wish { return read(s, func() []Wish { return s.wishes }) },
 			Send:         func(ctx context.Context, _ string, o Order) (Result, error) { return worker.Do(ctx, o) },
-		}
+		})
 		film, kept := fileOf(1, 40*mib), []teleplay.File{fileOf(2, 5*mib+1), fileOf(3, 3*mib)}
 		s.keep(kept...)
 		s.start()

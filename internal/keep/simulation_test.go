@@ -99,7 +99,7 @@ func simulate(t *testing.T, nodes []inventory.Node, test func(*simulation)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		s := &simulation{t: t, index: inventory.NewMemory(nodes[0]), rate: 25 * mib, listChange: make(chan struct{}), stop: func() {}}
-		s.options = Options{
+		s.options = withoutLosses(Options{
 			Inventory: countingIndex{s.index.Index, &s.lookups}, Keeps: s, Owner: s.owner, Send: s.send, Epoch: 1,
 			KeepsChanged: func() <-chan struct{} { return read(s, func() chan struct{} { return s.listChange }) },
 			Wishes:       func(context.Context) []Wish { return read(s, func() []Wish { return s.wishes }) },
@@ -107,7 +107,7 @@ func simulate(t *testing.T, nodes []inventory.Node, test func(*simulation)) {
 				s.do(func() { wishes, fetch = s.night, s.fetchNight })
 				return wishes, fetch
 			},
-		}
+		})
 		for _, n := range nodes {
 			s.add(n)
 		}

@@ -4,20 +4,12 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 )
 
-// AppSettingsStore stores the settings of other projects' apps for each person and profile. It limits their size,
-// and their number within each kind.
-type AppSettingsStore interface {
-	Of(ctx context.Context, user int32, kind, name string) (string, error)
-	Set(ctx context.Context, user int32, kind, name, content string) error
-}
-
 // ReadAppSetting decodes a setting of the viewer's current profile into value. If none is stored, value does not change.
 func (l *Library) ReadAppSetting(ctx context.Context, v access.Viewer, kind, name string, value any) error {
-	content, err := l.o.AppSettings.Of(ctx, v.Watcher(), kind, name)
+	content, err := l.o.Queries.AppSetting(ctx, v.Watcher(), kind, name)
 	if err != nil || content == "" {
 		return err
 	}
@@ -30,14 +22,5 @@ func (l *Library) SaveAppSetting(ctx context.Context, v access.Viewer, kind, nam
 	if err != nil {
 		return err
 	}
-	return l.o.AppSettings.Set(ctx, v.Watcher(), kind, name, string(content))
-}
-
-// noAppSettings leaves all apps with their defaults.
-type noAppSettings struct{}
-
-func (noAppSettings) Of(context.Context, int32, string, string) (string, error) { return "", nil }
-
-func (noAppSettings) Set(context.Context, int32, string, string, string) error {
-	return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot store the settings of apps.")
+	return l.o.Queries.SetAppSetting(ctx, v.Watcher(), kind, name, string(content))
 }

@@ -22,7 +22,7 @@ func (subtitledCatalog) Subtitles(context.Context, int32, int32) ([]teleplay.Fil
 func TestFilesOfALostChannelAreListedButNotSent(t *testing.T) {
 	ctx, lost := t.Context(), teleplay.Fail(teleplay.ErrUnavailable, "channel_unavailable", "")
 	ticket := access.Viewer{Ticket: &teleplay.File{ID: 1, Date: time.Unix(1, 0), Address: posts.Address{Attached: true}}}
-	lib := library.New(library.Options{Catalog: subtitledCatalog{}, Services: library.Services{
+	lib := newLibrary(library.Options{Catalog: subtitledCatalog{}, Services: library.Services{
 		Available: func(context.Context, teleplay.File) error { return lost },
 		Opened:    func(context.Context, teleplay.File) { t.Error("a file that cannot be read counts as opened") },
 	}})

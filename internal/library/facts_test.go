@@ -20,9 +20,8 @@ func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
 		reads, state := 0, ""
 		streams := library.NewStreams(nil, nil, nil)
 		streams.CutOff = func(teleplay.File) bool { return state == "outage" }
-		lib := library.New(library.Options{Catalog: ownersCatalog{}, Streams: streams, Services: library.Services{
+		lib := newLibrary(library.Options{Catalog: ownersCatalog{}, Streams: streams, Services: library.Services{
 			StoredFacts: func(context.Context, int32, teleplay.File) (facts.Facts, error) { return stored, nil },
-			TrackFiles:  func(context.Context, int32, int32) ([]teleplay.File, error) { return nil, nil },
 			CompleteFacts: func(ctx context.Context, _ int32, _ teleplay.File, _ io.ReaderAt) error {
 				reads++
 				switch state {

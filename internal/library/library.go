@@ -38,7 +38,6 @@ type Library struct {
 
 // New returns a Library.
 func New(o Options) *Library {
-	o.setDefaults(o.Catalog)
 	if o.Now == nil {
 		o.Now = time.Now
 	}

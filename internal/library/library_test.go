@@ -32,7 +32,7 @@ func (ownersCatalog) Thumb(context.Context, int32, int32) (teleplay.Thumb, error
 
 // Whatever ID a protocol passes, a ticket or a public link opens nothing else of its user.
 func TestTicketsAndLinksOpenOnlyTheirFiles(t *testing.T) {
-	lib := library.New(library.Options{Catalog: ownersCatalog{}})
+	lib := newLibrary(library.Options{Catalog: ownersCatalog{}})
 	for name, v := range map[string]access.Viewer{
 		"ticket":           {Session: 7, Ticket: &teleplay.File{ID: 2}},
 		"link of a file":   {Link: &teleplay.Link{File: 2}},
@@ -54,7 +54,7 @@ func TestTicketsAndLinksOpenOnlyTheirFiles(t *testing.T) {
 
 func TestAppPasswordOnlyReads(t *testing.T) {
 	checker := access.New(access.Options{Settings: access.Settings{Admins: []int64{9}}})
-	lib := library.New(library.Options{Catalog: ownersCatalog{}, Access: checker})
+	lib := newLibrary(library.Options{Catalog: ownersCatalog{}, Access: checker})
 	player := access.Viewer{User: teleplay.User{ID: 1, TelegramID: 9}, Session: -3, Scope: teleplay.ScopePlaylists}
 	if _, _, _, err := lib.View(player).Users(t.Context(), 1, 10); !errors.Is(err, teleplay.ErrNotFound) || lib.Editor(player) != nil {
 		t.Errorf("an administrator's app password has an editor, or gets the error %v for the list of users", err)
@@ -67,7 +67,7 @@ func TestTracksAndSubtitlesOfImportedFiles(t *testing.T) {
 	var storedErr error
 	var opened []int64
 	viewer, errOpened := access.Viewer{Session: 1}, errors.New("the file was opened")
-	lib := library.New(library.Options{
+	lib := newLibrary(library.Options{
 		Catalog: ownersCatalog{},
 		Streams: library.NewStreams(func(_ string, f teleplay.File, _ teleplay.Range) library.Stream {
 			opened = append(opened, f.Size)
@@ -97,3 +97,9 @@ type failingStream struct {
 
 func (s failingStream) Ready(context.Context) error { return s.err }
 func (failingStream) Close() error                  { return nil }
+
+// newLibrary returns a library whose other services do nothing.
+func newLibrary(o library.Options) *library.Library {
+	o.Services = o.WithDefaults(o.Catalog)
+	return library.New(o)
+}

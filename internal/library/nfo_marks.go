@@ -17,9 +17,3 @@ func (v *View) CountNFOMarks(ctx context.Context) (int, error) {
 func (e *Editor) TakeOverNFOMarks(ctx context.Context) (int, error) {
 	return e.library.o.NFOMarks.TakeOver(ctx, e.viewer.Watcher())
 }
-
-// noNFOMarks finds no marks.
-type noNFOMarks struct{}
-
-func (noNFOMarks) Count(context.Context, int32) (int, error)    { return 0, nil }
-func (noNFOMarks) TakeOver(context.Context, int32) (int, error) { return 0, nil }

@@ -53,35 +53,3 @@ func (v *View) SeriesIn(ctx context.Context, folder int32, offset, limit int) ([
 func (v *View) SeriesWith(ctx context.Context, posts *teleplay.PostFilter, offset, limit int) ([]teleplay.Series, error) {
 	return v.library.o.SeriesPages.SeriesWith(ctx, v.user, posts, offset, limit)
 }
-
-// wholeLists cuts the pages of a folder from whole lists. It ignores all filters, as an older leader does.
-type wholeLists struct{ catalog Catalog }
-
-func pageOf[T any](all []T, offset, limit int) []T {
-	return all[min(offset, len(all)):min(offset+limit, len(all))]
-}
-
-func (w wholeLists) In(ctx context.Context, user, parent int32, name string, offset, limit int) ([]teleplay.Folder, error) {
-	all, err := w.catalog.Folders(ctx, user, &parent)
-	if name != "" {
-		return all, err
-	}
-	return pageOf(all, offset, limit), err
-}
-
-func (w wholeLists) Highest(ctx context.Context, user int32, _ int) ([]teleplay.Folder, error) {
-	return w.catalog.Folders(ctx, user, nil)
-}
-
-func (w wholeLists) WithParents(ctx context.Context, user int32, _ []int32) ([]teleplay.Folder, error) {
-	return w.catalog.Folders(ctx, user, nil)
-}
-
-func (w wholeLists) SeriesIn(ctx context.Context, user, folder int32, offset, limit int) ([]teleplay.Series, error) {
-	all, err := w.catalog.Series(ctx, user, &folder)
-	return pageOf(all, offset, limit), err
-}
-
-func (w wholeLists) SeriesWith(ctx context.Context, user int32, _ *teleplay.PostFilter, _, _ int) ([]teleplay.Series, error) {
-	return w.catalog.Series(ctx, user, nil)
-}

@@ -8,15 +8,9 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// PlaybackSettingsStore stores the playback settings of each person and profile.
-type PlaybackSettingsStore interface {
-	Of(ctx context.Context, user int32) (playback.Settings, error)
-	Change(ctx context.Context, user int32, c playback.SettingsChange) (playback.Settings, error)
-}
-
 // PlaybackSettings returns the settings of the viewer's current profile.
 func (l *Library) PlaybackSettings(ctx context.Context, v access.Viewer) (playback.Settings, error) {
-	return l.o.PlaybackSettings.Of(ctx, v.Watcher())
+	return l.o.Queries.PlaybackSettings(ctx, v.Watcher())
 }
 
 // CanChangeAutoplay reports whether a viewer may switch their own autoplay. An adult does so for a child.
@@ -28,28 +22,17 @@ func (l *Library) ChangePlaybackSettings(ctx context.Context, v access.Viewer, c
 		return playback.Settings{}, teleplay.Fail(teleplay.ErrDenied, "forbidden",
 			"A child cannot switch autoplay. An adult can do so in the web app, under Settings, Profiles.")
 	}
-	return l.o.PlaybackSettings.Change(ctx, v.Watcher(), c)
+	return l.o.Queries.ChangePlaybackSettings(ctx, v.Watcher(), c)
 }
 
 // Autoplay reports whether autoplay is on for a profile, which must come from access.Profiles.
 func (l *Library) Autoplay(ctx context.Context, p teleplay.Profile) (bool, error) {
-	s, err := l.o.PlaybackSettings.Of(ctx, p.ID)
+	s, err := l.o.Queries.PlaybackSettings(ctx, p.ID)
 	return s.Autoplay, err
 }
 
 // SetAutoplay switches autoplay for a profile that access.Profiles has just added or changed.
 func (l *Library) SetAutoplay(ctx context.Context, p teleplay.Profile, on bool) error {
-	_, err := l.o.PlaybackSettings.Change(ctx, p.ID, playback.SettingsChange{Autoplay: &on})
+	_, err := l.o.Queries.ChangePlaybackSettings(ctx, p.ID, playback.SettingsChange{Autoplay: &on})
 	return err
-}
-
-// noPlaybackSettings gives everybody the default settings.
-type noPlaybackSettings struct{}
-
-func (noPlaybackSettings) Of(context.Context, int32) (playback.Settings, error) {
-	return playback.DefaultSettings(), nil
-}
-
-func (noPlaybackSettings) Change(context.Context, int32, playback.SettingsChange) (playback.Settings, error) {
-	return playback.Settings{}, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot store playback settings.")
 }

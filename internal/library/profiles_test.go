@@ -36,7 +36,7 @@ func TestProfilesEdit(t *testing.T) {
 		ok(nil, err)
 		return access.Viewer{User: user, Session: 1, Scope: teleplay.ScopeAll, Profile: p.ID, Child: p.IsChild()}
 	}
-	lib := library.New(library.Options{Catalog: db, Access: access.New(access.Options{})})
+	lib := newLibrary(library.Options{Catalog: db, Access: access.New(access.Options{})})
 	adult, child := viewer(), viewer(folder.ID)
 
 	f, err := lib.Editor(adult).ChangeFile(ctx, file.ID, teleplay.FileChange{Name: new("b.mkv"), Favorite: new(true)})

@@ -18,8 +18,8 @@ import (
 	"github.com/teleplay/teleplay/node/media"
 )
 
-// Services are the parts of the leader that the Library calls, besides the catalog. A node has all of them.
-// service_defaults.go says what happens in a program that leaves some nil.
+// Services are the parts of the leader that the Library calls, besides the catalog. A node does not start to lead
+// without all of them. released_services.go has what other programs get.
 type Services struct {
 	// Prepare loads the beginning and the index of a film into the cache, in the background. at is the byte
 	// at which the player will start; if it is above 0, Prepare also loads the chunks around it.
@@ -48,12 +48,10 @@ type Services struct {
 	CompleteFacts func(ctx context.Context, user int32, f teleplay.File, r io.ReaderAt) error
 	// FoundSkips returns the intro and the credits that were found in the sound of an episode.
 	FoundSkips func(ctx context.Context, f teleplay.File) ([]skips.Skip, error)
-	// TrackFiles returns the subtitle and sound files that a user sees beside a film.
-	TrackFiles func(ctx context.Context, user, film int32) ([]teleplay.File, error)
 	// Prober finds the facts of films that are neither MP4 nor Matroska.
 	Prober facts.Prober
 
-	// Receiver takes the bytes of uploads. It has no default.
+	// Receiver takes the bytes of uploads.
 	Receiver Receiver
 	// CheckUploads tells which files of a client the library already has.
 	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
@@ -75,12 +73,7 @@ type Services struct {
 	// Safety counts the files that have a copy at home, and suggests folders that a user should keep.
 	Safety func(ctx context.Context, user int32) (move.Safety, error)
 
-	PlaybackSettings PlaybackSettingsStore
-	// AppSettings stores the settings of other projects' apps.
-	AppSettings AppSettingsStore
-	// TextLanguages stores the language of the screens. Languages stores those of sound and subtitles.
-	TextLanguages TextLanguageStore
-
+	Queries      Queries
 	Languages    LanguageStore
 	WorkLists    WorkLists
 	ItemLists    ItemLists
@@ -93,6 +86,5 @@ type Services struct {
 	BotFolders   BotFolders
 	JoinRequests JoinRequests
 	Channels     Channels
-	Home         Home
 	Mover        Mover
 }

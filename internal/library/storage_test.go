@@ -25,7 +25,7 @@ type willingMover struct{ library.Mover }
 func (willingMover) SendAgain(context.Context, teleplay.File) error { return nil }
 
 func TestWhichAttachedFilesAreSentAgain(t *testing.T) {
-	lib := library.New(library.Options{Catalog: attachedCatalog{}, Services: library.Services{
+	lib := newLibrary(library.Options{Catalog: attachedCatalog{}, Services: library.Services{
 		Mover: willingMover{},
 		Whereabouts: func(context.Context) (whereabouts.Map, error) {
 			return whereabouts.Map{Storage: posts.Storage{First: -1, Later: []int64{-2}}, Attached: map[int64]whereabouts.Refusal{
@@ -42,7 +42,7 @@ func TestWhichAttachedFilesAreSentAgain(t *testing.T) {
 }
 
 func TestChildrenAreNotToldOfALostChannel(t *testing.T) {
-	lib := library.New(library.Options{Services: library.Services{
+	lib := newLibrary(library.Options{Services: library.Services{
 		ChannelRefused: func() (time.Time, bool) { return time.Unix(1, 0), true },
 	}})
 	for _, child := range []bool{false, true} {

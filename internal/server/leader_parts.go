@@ -23,6 +23,8 @@ import (
 	"github.com/teleplay/teleplay/internal/media/skips/finder"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/server/catalogparts"
+	"github.com/teleplay/teleplay/internal/server/required"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
@@ -128,7 +130,7 @@ func (l *LeaderTasks) addPostChecks() {
 }
 
 // addKeeping adds the parts that decide which files are on the disks at home.
-func (l *LeaderTasks) addKeeping() {
+func (l *LeaderTasks) addKeeping() error {
 	db := l.DB.Parts()
 	db.Disks, db.Telegram = l.o.Inventory, observedTelegram{l}
 	planning, log := l.o.Planning, l.o.Log
@@ -147,43 +149,30 @@ func (l *LeaderTasks) addKeeping() {
 
 		Whereabouts: db.Whereabouts,
 	})
+	return required.Check(planning, "Owner", "Fills", "KnowsAddresses", "Send", "Log") // these come with the cluster
 }
 
 // addChatBot adds the part that answers people in their chats.
 func (l *LeaderTasks) addChatBot() {
-	db := l.DB.Parts()
 	s := l.o.Settings
 	replyInterval := time.Second // Telegram allows about one message a second in each chat
 	if s.DC != "" {
 		// The server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages.
 		replyInterval = 0
 	}
-	l.chatBot = bot.New(bot.Options{Parts: botparts.Parts{
-		Feed:              l.bot,
-		Talk:              l.bot,
-		Storage:           soleStorage{l.bot, l.Backups},
-		StorageChannels:   l.storage,
-		StoreFile:         soleStoreFile(l.bot, l.Backups),
-		Library:           preparingCatalog{l.DB, l.o.Engine},
-		Postponed:         db,
-		Summaries:         db.Summaries,
-		SegmentSets:       db.SegmentSets,
-		BotFolders:        db.BotFolders,
-		AppLogins:         db.Apps,
-		AnswerCodeToWatch: db.AnswerCodeToWatch,
-		EmptyTrash:        db.EmptyTrash,
-		Keeper:            l.keeper,
-		Channels:          l.channels,
-		Rescue:            chatRescue{l},
-		ChannelMessages:   &l.channelMessages,
-		Works:             db.WorkLists,
-		WorkPicture:       db.WorkDetails.Picture,
-		Thumbnail:         db.Thumb,
-		SetReadsAs:        db.SetReadsAs,
-		AddNotice:         db.AddNotice,
-		ChatLanguage:      db.ChatLanguage,
-		SetCommandsIn:     l.bot.SetCommandsIn,
-		Share:             l.o.API.Share,
+	l.chatBot = bot.New(bot.Options{Parts: catalogparts.ForBot(l.DB, botparts.Parts{
+		Feed:            l.bot,
+		Talk:            l.bot,
+		Storage:         soleStorage{l.bot, l.Backups},
+		StorageChannels: l.storage,
+		StoreFile:       soleStoreFile(l.bot, l.Backups),
+		Library:         preparingCatalog{l.DB, l.o.Engine},
+		Keeper:          l.keeper,
+		Channels:        l.channels,
+		Rescue:          chatRescue{l},
+		ChannelMessages: &l.channelMessages,
+		SetCommandsIn:   l.bot.SetCommandsIn,
+		Share:           l.o.API.Share,
 
 		Restored:      l.o.Telegram.Restored,
 		Node:          s.Name(),
@@ -193,7 +182,7 @@ func (l *LeaderTasks) addChatBot() {
 		NoCodes:       s.LegacyApps&config.AllowBareCode == 0,
 		ReplyInterval: replyInterval,
 		Log:           l.o.Log,
-	}})
+	})})
 }
 
 // addIngest adds the jobs that read each new file.
@@ -303,9 +292,7 @@ func (l *LeaderTasks) addUploads() {
 
 // serveAPI makes the API handle all requests with the parts of this leader.
 func (l *LeaderTasks) serveAPI(ctx context.Context) error {
-	db := l.DB.Parts()
-	end, err := l.o.API.Lead(ctx, api.Leader{Parts: apiparts.Parts{
-		Catalog:      db,
+	end, err := l.o.API.Lead(ctx, api.Leader{Parts: catalogparts.ForAPI(l.DB, apiparts.Parts{
 		Services:     l.libraryServices(),
 		Bot:          l.botAccount,
 		TrashLife:    time.Duration(l.o.Settings.TrashDays),
@@ -313,11 +300,9 @@ func (l *LeaderTasks) serveAPI(ctx context.Context) error {
 		Backup:       l.backupStatus,
 		BackUpNow:    l.Backups.CopyNow,
 		RecoveryKeys: keyChanger{l.o.Settings, l.Backups},
-		Profiles:     db.Profiles,
-		Apps:         db.Apps,
 		Lookups:      l.lookups,
 		Keeper:       l.keeper,
-	}})
+	})})
 	if err != nil {
 		return err
 	}
@@ -325,49 +310,27 @@ func (l *LeaderTasks) serveAPI(ctx context.Context) error {
 }
 
 func (l *LeaderTasks) libraryServices() library.Services {
-	db := l.DB.Parts()
 	return library.Services{
 		Prepare:          filePreparer(l.DB, l.o.Engine),
 		HeadStart:        l.headStarts.Start,
 		PrepareNext:      l.o.Pool.PrefetchReferences,
 		Opened:           l.noteOpened,
 		Watched:          l.Watchers.Progress,
-		Available:        db.Channels.Available,
 		Safety:           l.keeper.Safety,
 		ChannelRefused:   l.ChannelRefused,
 		StorageLoss:      func() attach.Loss { return l.Current().refusals.Record().Loss },
 		LostChannels:     l.channels.Lost,
 		AddImportDetails: detailsLoader(l.DB, l.o.Pool, l.o.Log),
-		SeparateFile:     db.SegmentSets.Separate,
 		StoredContents:   l.contents.Stored,
 		StoredFacts:      l.contents.StoredFacts,
 		CompleteFacts:    l.contents.CompleteFacts,
-		TrackFiles:       db.TrackFiles,
 		FoundSkips:       l.skips.Skips,
 		Prober:           l.o.Converter,
 		Receiver:         l.Uploads,
 		CheckUploads:     l.checkUploads,
 		ReadBack:         l.readBack.Read,
-		Whereabouts:      db.Whereabouts,
-		LastCopies:       db.Keeps.LastCopies,
-		Languages:        db.Languages,
-		PlaybackSettings: db.PlaybackSettings,
-		AppSettings:      db.AppSettings,
-		TextLanguages:    db.TextLanguages,
-		ItemLists:        db.WorkLists,
-		WorkLists:        db.WorkLists,
-		Lists:            db.Lists,
-		WorkDetails:      db.WorkDetails,
-		Corrections:      db.Corrections,
-		FolderPages:      db.FolderPages,
-		SeriesPages:      db.SeriesPages,
-		NFOMarks:         db.NFOMarks,
-		Paths:            db.Paths,
-		BotFolders:       db.BotFolders,
 		Channels:         l.channels,
 		Mover:            l.mover,
-		Home:             db,
-		JoinRequests:     db,
 	}
 }
 

@@ -114,7 +114,9 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 	if err := l.applySettings(ctx); err != nil {
 		return nil, err
 	}
-	l.addKeeping()
+	if err := l.addKeeping(); err != nil {
+		return nil, err
+	}
 	l.addIngest()
 	l.addWorkDetails()
 	l.addSkips()

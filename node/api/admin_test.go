@@ -53,7 +53,7 @@ func TestStatus(t *testing.T) {
 	at := api.Time{Time: time.Date(2026, 3, 1, 20, 41, 0, 0, time.UTC)}
 	var unavailable atomic.Bool
 	srv := newAdminServer(t, func(o *options) {
-		o.Leader.Checks = map[string]func(context.Context) error{"catalog": func(context.Context) error {
+		o.Parts.Checks = map[string]func(context.Context) error{"catalog": func(context.Context) error {
 			if unavailable.Load() {
 				return errOffline
 			}
@@ -120,7 +120,7 @@ func TestStatusWithoutALeader(t *testing.T) {
 	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: ended})
 	var disconnected atomic.Bool
 	other := srv.anotherNode(func(o *options) {
-		o.Library, o.Name, o.AuthUsers = nil, "attic", []int64{700000001, 700000002}
+		o.Catalog, o.Name, o.AuthUsers = nil, "attic", []int64{700000001, 700000002}
 		o.Peers = &api.Peers{Leader: func() (string, bool) { return "leader", !disconnected.Load() }, Call: srv.callLeader}
 	})
 	for other.do(call{method: "GET", path: "/ready"}).StatusCode != 200 { // wait until the node knows which login sessions have ended

@@ -12,12 +12,10 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/apk"
 )
 
-const sampleAPKDir = "../../internal/apps/apk/testdata"
-
 // A node without a library and without a leader offers the APK as soon as somebody has copied it there.
 func TestAndroidApp(t *testing.T) {
 	dir := t.TempDir()
-	srv := newTestServer(t, func(o *options) { o.Library, o.APKPlaces = nil, []apk.Place{{Dir: dir, Name: "in the data directory"}} })
+	srv := newTestServer(t, func(o *options) { o.Catalog, o.APKPlaces = nil, []apk.Place{{Dir: dir, Name: "in the data directory"}} })
 	get := func(status int, header http.Header) response {
 		t.Helper()
 		return srv.wantStatus(status, call{method: "GET", path: "/app", header: header})
@@ -38,7 +36,7 @@ func TestAndroidApp(t *testing.T) {
 	}
 	wantPage("<code>teleplay.apk</code>")
 
-	file, err := os.ReadFile(filepath.Join(sampleAPKDir, apk.FileName))
+	file, err := os.ReadFile(filepath.Join(sampleAPKDir(), apk.FileName))
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(dir, apk.FileName), file[:200], 0o644))
 	wantPage("The file teleplay.apk in the data directory is no APK, or was not copied completely.")

@@ -34,7 +34,7 @@ func TestTicketWithAddressesEndsWithItsRight(t *testing.T) {
 	f := newFamily(t)
 	close(f.rest)
 	folder := f.shareWithBob()
-	issuer := f.anotherNode(func(o *options) { o.Library = &attachedFiles{DB: f.db} })
+	issuer := f.anotherNode(func(o *options) { o.Catalog = &attachedFiles{DB: f.db} })
 	var streams []call
 	for token, file := range map[string]teleplay.File{
 		f.login(f.bob).AccessToken:                                      f.add(f.ada, teleplay.File{Folder: folder, Size: 10}),
@@ -70,7 +70,7 @@ func TestStoredGrantOfAnAttachedFile(t *testing.T) {
 			return teleplay.Fail(teleplay.ErrUnavailable, "unreachable", "")
 		}
 		return forwardDirectly(n, leader, req, resp)
-	}, func(o *options) { o.Library = library })
+	}, func(o *options) { o.Catalog = library })
 	api.ShortenWaits(follower.api)
 	follower.wantStatus(200, film)
 

@@ -7,7 +7,6 @@ import (
 	"image"
 	"io"
 	"os"
-	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -42,7 +41,7 @@ func (srv *testServer) addVobSub(stem string) (index, pictures teleplay.File) {
 }
 
 func TestPlanOffersTheTracksBesideAFilm(t *testing.T) {
-	srv := newTestServer(t, japaneseFilms, withJellyfin)
+	srv := newTestServer(t, japaneseFilms)
 	token := srv.login(srv.ada).AccessToken
 	add := func(name string, kind teleplay.FileKind) int32 {
 		return srv.addContent(name, kind, []byte("unknown bytes")).ID
@@ -69,17 +68,6 @@ func TestPlanOffersTheTracksBesideAFilm(t *testing.T) {
 	if len(plan.Audio) != 3 || plan.Audio[plan.Chosen].Title != "Fox" {
 		t.Errorf("the next episode has %+v", plan)
 	}
-
-	add("Tide (2001).mkv", teleplay.Video)
-	want := fmt.Sprintf("/copy-stereo0of%d-ts/", add("Tide (2001).de.ac3", teleplay.Audio))
-	app := srv.quickConnect(srv.ada, 0, "tv")
-	source := decodeRaw[struct{ MediaSources []jellyfinItem }](srv, app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo?AudioStreamIndex=3",
-		`{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}],
-		"TranscodingProfiles":[{"Type":"Video","Protocol":"hls","Container":"ts","VideoCodec":"h264","AudioCodec":"aac"}]}}`)).MediaSources[0]
-	if !strings.Contains(source.TranscodingURL, want) || source.DefaultAudioStreamIndex != 3 {
-		t.Fatalf("Jellyfin's app gets %+v", source)
-	}
-	srv.wantRaw(200, withoutToken(source.TranscodingURL))
 }
 
 func TestPlanInAnOutageTakesOnlySoundAtHome(t *testing.T) {
@@ -99,28 +87,6 @@ func TestPlanInAnOutageTakesOnlySoundAtHome(t *testing.T) {
 				return srv.engine.View(client, f, r)
 			}
 		}).wantFields(token, planPath(film), "audio.# chosen_audio", want)
-	}
-}
-
-func TestDefaultPictureSubtitlesNeedNoConverter(t *testing.T) {
-	srv := newTestServer(t, japaneseFilms, withJellyfin, func(o *options) {
-		stored := o.StoredFacts
-		o.Converter = nil
-		o.StoredFacts = func(ctx context.Context, user int32, file teleplay.File) (facts.Facts, error) {
-			f, err := stored(ctx, user, file)
-			f.Subtitles = []facts.Track{{Codec: "dvbsub", Language: "eng", Default: true}}
-			return f, err
-		}
-	})
-	film := srv.addContent("Tide (2001).mkv", teleplay.Video, []byte("film")).ID
-	srv.wantFields(srv.login(srv.ada).AccessToken, planPath(film), "steps.0.kind steps.0.reason", `"direct" "This device cannot draw these subtitles."`)
-	app := srv.quickConnect(srv.ada, 0, "tv")
-	info := decodeRaw[struct {
-		MediaSources []struct{ SupportsDirectPlay bool }
-	}](srv,
-		app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo", `{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}]}}`))
-	if len(info.MediaSources) != 1 || !info.MediaSources[0].SupportsDirectPlay {
-		t.Errorf("Jellyfin's app gets %+v", info)
 	}
 }
 
@@ -150,7 +116,7 @@ func TestEachNodeConvertsOnlySoundThatTheViewerSees(t *testing.T) {
 	srv := newTestServer(t, converter.use)
 	var cutOff atomic.Bool
 	follower := srv.anotherNode(converter.use, func(o *options) {
-		o.Library, o.Peers = nil, connectToLeader(t, srv.api)
+		o.Catalog, o.Peers = nil, connectToLeader(t, srv.api)
 		o.Peers.Leader = func() (string, bool) { return "leader", !cutOff.Load() }
 	})
 	follower.wantStatus(200, call{method: "GET", path: "/ready"})

@@ -116,7 +116,7 @@ func TestChannelCandidatesAndRefusals(t *testing.T) {
 	for i, r := range refusals {
 		channels.refusals[int64(i)] = teleplay.Fail(teleplay.ErrConflict, r.code, "No.")
 	}
-	srv := newTestServer(t, func(o *options) { o.Parts.Services.Channels = channels })
+	srv := newTestServer(t, func(o *options) { o.Channels = channels })
 	token := srv.login(srv.ada).AccessToken
 
 	const want = `{"channels":[],"candidates":[{"channel_id":-1002000000001,"title":"Films"},{"channel_id":-1001234567890,"title":"Storage","storage":true}]}`

@@ -102,7 +102,7 @@ func convertedPath(file int32) string {
 func TestEachNodeSendsConvertedFilms(t *testing.T) {
 	atLeader, atFollower := &memoryConverter{}, &memoryConverter{}
 	srv := newTestServer(t, atLeader.use)
-	follower := srv.anotherNode(atFollower.use, func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, srv.api) })
+	follower := srv.anotherNode(atFollower.use, func(o *options) { o.Catalog, o.Peers = nil, connectToLeader(t, srv.api) })
 	follower.wantStatus(200, call{method: "GET", path: "/ready"})
 	f, err := srv.db.ChangeFile(t.Context(), srv.ada.ID, srv.addJoined(srv.ada, "Film.mkv").ID, teleplay.FileChange{Folder: new(srv.shareWithBob())})
 	must(t, err)

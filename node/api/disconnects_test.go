@@ -128,7 +128,7 @@ func TestDisconnectDuringCodeRequest(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			polls := make(chan context.Context, 1)
-			srv := start(newTestServer(t), func(o *options) { o.Library = pollNotifyingLibrary{o.Library, polls} })
+			srv := start(newTestServer(t), func(o *options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
 			c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "x"}}))
 			conn, err := net.Dial("tcp", srv.addr)
 			must(t, err)

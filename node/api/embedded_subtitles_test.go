@@ -24,7 +24,8 @@ func subtitledFilm(t *testing.T, forcedCodec string) []byte {
 	needs.Program(t, "ffmpeg")
 	path := filepath.Join(t.TempDir(), "film.mkv")
 	command := exec.Command("ffmpeg", append(strings.Fields("-v error -copyts -f lavfi -i color=black:160x90:1:d=20 -f lavfi -i anullsrc=r=8000:d=20 -f srt -i - -fix_sub_duration "+
-		"-i ../../internal/testkit/clips/pgs/testdata/boxes.sup -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:3 dvdsub "+
+		"-i "+inRepository("internal/testkit/clips/pgs/testdata/boxes.sup")+
+		" -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:3 dvdsub "+
 		"-metadata:s:a language=eng -metadata:s:s language=eng -metadata:s:s:2 language=fre -disposition:s:1 forced -c:s:1 "+forcedCodec), path)...)
 	command.Stdin = strings.NewReader("1\n00:00:01,000 --> 00:00:12,000\nLong <b>&</b>\n\n2\n00:00:15,000 --> 00:00:16,000\nLate\n")
 	if out, err := command.CombinedOutput(); err != nil {
@@ -44,7 +45,7 @@ func TestSubtitlesInsideAFilm(t *testing.T) {
 	token, base := srv.login(srv.bob).AccessToken, fmt.Sprintf("/api/files/%d/", film.ID)
 
 	t.Run("each node sends windows", func(t *testing.T) {
-		follower := srv.anotherNode(func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, srv.api) })
+		follower := srv.anotherNode(func(o *options) { o.Catalog, o.Peers = nil, connectToLeader(t, srv.api) })
 		follower.t = t
 		follower.wantStatus(200, call{method: "GET", path: "/ready"})
 		for query, token := range map[string]string{"": token, "&ticket=" + srv.ticket(token, film.ID, "").Ticket: ""} {

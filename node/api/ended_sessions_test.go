@@ -25,7 +25,7 @@ func (libraryWithoutSessions) Revoked(context.Context, time.Time) ([]teleplay.Se
 func TestTicketsWithoutCatalog(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "ended")
 	keep := func(o *options) { o.EndedSessionsFile = file }
-	cut := func(o *options) { o.Library = libraryWithoutSessions{o.Library} }
+	cut := func(o *options) { o.Catalog = libraryWithoutSessions{o.Catalog} }
 	srv := newTestServer(t, keep)
 	f := srv.add(srv.ada, teleplay.File{Size: 10})
 	play := func(l login) call {
@@ -70,7 +70,7 @@ func (libraryWithUnreadableSessions) Revoked(context.Context, time.Time) ([]tele
 func TestEndedSessionsUnknown(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
-	v := srv.anotherNode(func(o *options) { o.Library = libraryWithUnreadableSessions{o.Library} })
+	v := srv.anotherNode(func(o *options) { o.Catalog = libraryWithUnreadableSessions{o.Catalog} })
 	api.ShortenWaits(v.api)
 	if a := v.wantStatus(503, call{method: "GET", path: "/ready"}); !strings.Contains(string(a.body), `"sessions":{"ok":false`) {
 		t.Errorf("/ready does not report that the ended login sessions are unknown: %s", a.body)

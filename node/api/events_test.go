@@ -256,7 +256,7 @@ func (libraryWithoutOldEvents) Events(context.Context, int32, int64, int) ([]tel
 // If the library has deleted events that a client has missed, the client gets a "resync" event.
 func TestEventsAfterDeletedOnes(t *testing.T) {
 	needs.RaceDetector(t)
-	srv := newTestServer(t, func(o *options) { o.Library = libraryWithoutOldEvents{o.Library} })
+	srv := newTestServer(t, func(o *options) { o.Catalog = libraryWithoutOldEvents{o.Catalog} })
 	srv.openEvents(srv.login(srv.ada).AccessToken, "0").want("resync", "{}")
 }
 

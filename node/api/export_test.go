@@ -29,6 +29,16 @@ func Routes() []string {
 	return out
 }
 
+// RoutesThatNeedAllParts lists those Routes that other programs do not get.
+func RoutesThatNeedAllParts() (out []string) {
+	for _, r := range New(Options{}).routes() {
+		if r.allParts {
+			out = append(out, r.method+" "+r.paths[0])
+		}
+	}
+	return out
+}
+
 // SetPauseAfter lets a test choose how long a client must accept no byte of a film until the API
 // counts it as paused.
 func SetPauseAfter(a *API, pause time.Duration) { a.streams.pauseAfter = pause }
@@ -52,7 +62,7 @@ func StallTimeouts(a *API) (list []time.Duration) {
 // after revision rev, without an HTTP request.
 func EventStream(lib Library, rev int64) io.Reader {
 	a, viewer := New(Options{}), access.Viewer{User: teleplay.User{ID: 1}, Session: 1}
-	view := library.New(library.Options{Catalog: lib, Access: a.access}).View(viewer)
+	view := library.New(library.Options{Catalog: lib, Access: a.access, Services: library.Services{}.WithDefaults(lib)}).View(viewer)
 	routes := eventRoutes{converter: converter{access: a.access}, lifetime: a.lifetime, heartbeat: &a.heartbeatInterval}
 	return &eventStream{eventRoutes: routes, view: view, viewer: viewer,
 		leader: &leaderState{whileLeading: context.Background()}, ctx: context.Background(), lastRevision: rev}

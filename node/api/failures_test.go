@@ -87,7 +87,7 @@ func TestShutdownWithHangingHandler(t *testing.T) {
 	started := make(chan context.Context, 1)
 	srv := newTestServer(t, func(o *options) {
 		o.Grace = 100 * time.Millisecond
-		o.Library = hangingLibrary{o.Library, started}
+		o.Catalog = hangingLibrary{o.Catalog, started}
 	})
 	token := srv.login(srv.ada).AccessToken
 	answered := make(chan struct{})
@@ -160,7 +160,7 @@ func TestRefreshWithoutCatalogIsNotAnswered(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var j logBuffer
-			srv := newTestServer(t, func(o *options) { o.Library = libraryWithoutSessionLookup{o.Library} }, logTo(&j))
+			srv := newTestServer(t, func(o *options) { o.Catalog = libraryWithoutSessionLookup{o.Catalog} }, logTo(&j))
 			body := fmt.Sprintf(`{"refresh_token":%q}`, srv.login(srv.ada).RefreshToken)
 			c, err := net.Dial("tcp", srv.addr)
 			must(t, err)

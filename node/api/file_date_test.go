@@ -29,7 +29,7 @@ func TestFileWithoutDate(t *testing.T) {
 	date := time.Date(2025, 2, 3, 4, 5, 6, 0, time.UTC)
 	known := false
 	srv := newTestServer(t, func(o *options) {
-		o.Library = undatedLibrary{o.Library}
+		o.Catalog = undatedLibrary{o.Catalog}
 		o.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File {
 			if known {
 				f.Date = date
@@ -56,7 +56,7 @@ func TestTicketOfFileWithoutDate(t *testing.T) {
 	date := time.Date(2025, 2, 3, 4, 5, 6, 0, time.UTC)
 	var requests atomic.Int32
 	srv := newTestServer(t, func(o *options) {
-		o.Library = undatedLibrary{o.Library}
+		o.Catalog = undatedLibrary{o.Catalog}
 		o.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File {
 			requests.Add(1)
 			f.Date = date
@@ -94,8 +94,8 @@ func TestPlaylistOfFileWithoutDate(t *testing.T) {
 	var requests atomic.Int32
 	var known atomic.Bool
 	srv := newTestServer(t, func(o *options) {
-		library := o.Library
-		o.Library = completingLibrary{library, &known}
+		library := o.Catalog
+		o.Catalog = completingLibrary{library, &known}
 		o.AddImportDetails = func(ctx context.Context, f teleplay.File) teleplay.File {
 			requests.Add(1)
 			known.Store(true)

@@ -17,14 +17,6 @@ import (
 	"github.com/teleplay/teleplay/node/api"
 )
 
-var nodeRole = singleNode
-
-const (
-	singleNode   = "a single node"
-	leaderNode   = "a leader"
-	followerNode = "a follower"
-)
-
 // A leader and a follower in a cluster respond to requests like a node that runs alone.
 func TestAllNodesRespondAlike(t *testing.T) {
 	defer func() { nodeRole = singleNode }()
@@ -50,7 +42,7 @@ func TestNoLeader(t *testing.T) {
 	f := srv.add(srv.ada, teleplay.File{Name: "a.mkv", Size: 100, Date: time.Unix(1_700_000_000, 0)})
 	ticket := decode[struct{ Ticket string }](t, srv.wantStatus(200, call{method: "POST", path: fmt.Sprintf("/api/files/%d/ticket", f.ID), token: token})).Ticket
 	other := srv.anotherNode(func(o *options) {
-		o.Library = nil
+		o.Catalog = nil
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) {
 				if leaderComes.Load() { // right after this question
@@ -115,7 +107,7 @@ func (srv *testServer) followerWith(forward func(n int, ask fasthttp.RequestHand
 			c(&there)
 		}
 		leader, _, _ := srv.run(there)
-		o.Library = nil
+		o.Catalog = nil
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
 			Call:   srv.callLeader,
@@ -198,7 +190,7 @@ func TestFrozenLeaderIsReplaced(t *testing.T) {
 	for method, status := range map[string]int{"GET": 200, "POST": 503} {
 		var leader atomic.Int32
 		other := srv.anotherNode(func(o *options) {
-			o.Library = nil
+			o.Catalog = nil
 			o.Peers = &api.Peers{
 				Leader: func() (string, bool) { return fmt.Sprint(leader.Load()), true },
 				Call:   func(context.Context, string, string, []byte) ([]byte, error) { return []byte("null"), nil },
@@ -228,7 +220,7 @@ func TestSilentLeader(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
 	other := srv.anotherNode(func(o *options) {
-		o.Library = nil
+		o.Catalog = nil
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
 			Call: func(ctx context.Context, _, name string, _ []byte) ([]byte, error) {

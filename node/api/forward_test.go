@@ -55,7 +55,7 @@ func (srv *testServer) followerOverNetwork(change func(*options)) *testServer {
 		o.Grace = 2 * wait.Limit // so long that the test notices if the shutdown of a node waits for open event streams
 		change(o)
 		leader, _, _ := srv.run(*o)
-		o.Library, o.Peers = nil, connectToLeader(srv.t, leader)
+		o.Catalog, o.Peers = nil, connectToLeader(srv.t, leader)
 	})
 }
 

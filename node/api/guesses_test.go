@@ -73,7 +73,7 @@ func TestParallelCodeGuessesAreLimited(t *testing.T) {
 	needs.RaceDetector(t)
 	slow := &slowCodes{}
 	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.WrongCodes, l.AllWrong = 3, 5 }), func(o *options) {
-		slow.Library, o.Library, o.Rand = o.Library, slow, slow
+		slow.Library, o.Catalog, o.Rand = o.Catalog, slow, slow
 	})
 	guess := func(i, address int) call {
 		return call{method: "POST", path: "/api/auth/code", body: map[string]any{"code": fmt.Sprintf("%06d", i)}, header: forwardedFor(fmt.Sprint("203.0.113.", address))}
@@ -107,7 +107,7 @@ func (l countedLinks) Link(ctx context.Context, hash []byte) (teleplay.Link, err
 func TestQueriesForLinksAreLimited(t *testing.T) {
 	needs.RaceDetector(t)
 	var queries atomic.Int32
-	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.LinkCalls = 10 }), func(o *options) { o.Library = countedLinks{o.Library, &queries} })
+	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.LinkCalls = 10 }), func(o *options) { o.Catalog = countedLinks{o.Catalog, &queries} })
 	_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{"file_id": srv.add(srv.ada, teleplay.File{Size: 10}).ID})
 	from := func(address, path string) call { return call{method: "GET", path: path, header: forwardedFor(address)} }
 	srv.wantTogether(60, map[int]int{404: 20, 429: 40}, func(i int) call { return from("203.0.113.1", fmt.Sprintf("/api/public/%032x", i)) })

@@ -19,7 +19,7 @@ import (
 
 // documentedEmptyRoutes returns the paths in the manual's table, in lower case.
 func documentedEmptyRoutes(t *testing.T) map[string]bool {
-	page, err := os.ReadFile("../../docs/DEVICES.md")
+	page, err := os.ReadFile(inRepository("docs/DEVICES.md"))
 	must(t, err)
 	_, table, _ := strings.Cut(string(page), "| always empty | reason |\n|---|---|\n")
 	table, _, _ = strings.Cut(table, "\n\n")

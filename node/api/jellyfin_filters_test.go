@@ -28,7 +28,7 @@ type ratedLibrary struct {
 }
 
 func newRatedLibrary(t *testing.T, change ...func(*options)) ratedLibrary {
-	srv := newTestServer(t, append(change, withJellyfin)...)
+	srv := newServer(t, append(change, withJellyfin)...)
 	l := ratedLibrary{jellyfinApp: srv.quickConnect(srv.ada, 0, "tv"), file: map[string]teleplay.File{}, folders: map[string]int32{".": 0}}
 	l.addPaths("Movies/Ash (2001).mkv", "Movies/Ash (2001).en.srt", "Movies/Ash (2001)-trailer.mkv", "Movies/Birch (2002).mkv",
 		"Movies/Birch (2002)-featurette.mkv", "Movies/Cedar (2003) CD1.mkv", "Movies/Cedar (2003) CD2.mkv",

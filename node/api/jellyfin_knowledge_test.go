@@ -107,7 +107,7 @@ func TestJellyfinPeopleAndCollections(t *testing.T) {
 
 func TestJellyfinExtrasAndAncestors(t *testing.T) {
 	app, _, _ := newJellyfinLibrary(t, func(o *options) {
-		o.Parts.Services.FoundSkips = func(context.Context, teleplay.File) ([]skips.Skip, error) {
+		o.FoundSkips = func(context.Context, teleplay.File) ([]skips.Skip, error) {
 			return []skips.Skip{{Kind: skips.Intro, Start: 1, End: 30}}, nil
 		}
 	})

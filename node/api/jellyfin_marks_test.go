@@ -58,7 +58,7 @@ func (c *countedOutlines) Details(ctx context.Context, user int32, files, works 
 
 func TestJellyfinPagesReadLittle(t *testing.T) {
 	lists := &countedOutlines{}
-	srv := newTestServer(t, withJellyfin, func(o *options) { lists.ItemLists, o.Parts.Services.ItemLists = o.Parts.Services.ItemLists, lists })
+	srv := newServer(t, withJellyfin, func(o *options) { lists.ItemLists, o.ItemLists = o.ItemLists, lists })
 	const films = 100
 	for i := range films {
 		srv.add(srv.ada, teleplay.File{Name: fmt.Sprintf("Tide (%d).mkv", 1920+i), Duration: 6000})
@@ -86,7 +86,7 @@ func TestJellyfinPagesReadLittle(t *testing.T) {
 }
 
 func TestJellyfinScansGetStoredTracksAndThePreferredSound(t *testing.T) {
-	srv := newTestServer(t, withJellyfin, func(o *options) {
+	srv := newServer(t, withJellyfin, func(o *options) {
 		o.StoredFacts = func(_ context.Context, _ int32, f teleplay.File) (facts.Facts, error) {
 			if f.Size == 1 {
 				return facts.Facts{}, nil
@@ -106,11 +106,11 @@ func TestJellyfinScansGetStoredTracksAndThePreferredSound(t *testing.T) {
 }
 
 func TestJellyfinMeasuresTheBitrateAtAFollower(t *testing.T) {
-	srv := newTestServer(t, withJellyfin)
+	srv := newServer(t, withJellyfin)
 	app := srv.quickConnect(srv.ada, 0, "tv")
 	var fromLeader atomic.Int32
 	app.testServer = srv.anotherNode(withJellyfin, func(o *options) {
-		o.Library, o.Peers = nil, connectToLeader(t, srv.leader)
+		o.Catalog, o.Peers = nil, connectToLeader(t, srv.leader)
 		forward := o.Peers.Forward
 		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
 			defer func() { fromLeader.Store(int32(resp.StatusCode())) }()
@@ -120,4 +120,23 @@ func TestJellyfinMeasuresTheBitrateAtAFollower(t *testing.T) {
 	if got := app.wantRaw(200, app.request("GET", "/Playback/BitrateTest?Size=5000", nil)); len(got) != 5000 || fromLeader.Load() != 204 {
 		t.Errorf("the app got %d bytes, and the follower status %d, want only a grant", len(got), fromLeader.Load())
 	}
+}
+
+func TestJellyfinOffersASecondViewing(t *testing.T) {
+	app, _, _ := newJellyfinLibrary(t)
+	var episodes []int32
+	for _, name := range []string{"Moss S01E01 - Rain.mkv", "Moss S01E02 - Snow.mkv"} {
+		episodes = append(episodes, app.add(app.ada, teleplay.File{Name: name, Duration: 1500}).ID)
+	}
+	watch := func(episode int, position float64) {
+		app.clock.advance(time.Second)
+		_, err := app.db.SaveProgress(t.Context(), app.ada.ID, episodes[episode-1], teleplay.ProgressUpdate{Position: position})
+		must(t, err)
+	}
+	for _, episode := range []int{1, 2, 1} {
+		watch(episode, 1500)
+	}
+	app.wantLists(nil, map[string]string{"/Shows/NextUp": "Snow", "/UserItems/Resume": ""})
+	watch(2, 600)
+	app.wantLists(nil, map[string]string{"/Shows/NextUp": "", "/UserItems/Resume": "Snow"})
 }

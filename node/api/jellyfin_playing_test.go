@@ -22,7 +22,7 @@ func (srv *testServer) addContent(name string, kind teleplay.FileKind, content [
 
 func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 	converter := &memoryConverter{left: make(chan string, 1)}
-	srv := newTestServer(t).followerOverNetwork(func(o *options) { withJellyfin(o); converter.use(o) })
+	srv := newServer(t).followerOverNetwork(func(o *options) { withJellyfin(o); converter.use(o) })
 	content := subtitledFilm(t, "copy")
 	srv.addContent("Tide (2001).mkv", teleplay.Video, content)
 	srv.addContent("Tide (2001).de.srt", teleplay.Document, []byte("1\n00:00:01,000 --> 00:00:02,500\nEbbe & <i>Flut</i>\n"))
@@ -84,7 +84,7 @@ func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 }
 
 func TestJellyfinSocket(t *testing.T) {
-	leader := newTestServer(t, withJellyfin)
+	leader := newServer(t, withJellyfin)
 	for _, srv := range []*testServer{leader.followerOverNetwork(withJellyfin), leader} {
 		app := srv.quickConnect(srv.ada, 0, "tv")
 		dial := func(token string) (*websocket.Conn, error) {
@@ -120,7 +120,7 @@ func TestJellyfinSocket(t *testing.T) {
 }
 
 func TestJellyfinAllowsEachOriginAndNoCookie(t *testing.T) {
-	srv := newTestServer(t, withJellyfin)
+	srv := newServer(t, withJellyfin)
 	preflight := srv.raw(call{method: "OPTIONS", path: "/jellyfin/Items", header: http.Header{"Origin": {"file://"}, "Access-Control-Request-Headers": {"authorization"}}})
 	_ = preflight.Body.Close()
 	if h := preflight.Header; preflight.StatusCode != 204 || h.Get("Access-Control-Allow-Origin") != "*" || h.Get("Access-Control-Allow-Headers") != "authorization" || h.Get("Access-Control-Allow-Credentials") != "" {

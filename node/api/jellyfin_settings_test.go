@@ -27,7 +27,7 @@ func (a jellyfinApp) wantSettings(path string, pieces ...string) {
 }
 
 func TestJellyfinSavesTheProfilesLanguages(t *testing.T) {
-	srv := newTestServer(t, withJellyfin)
+	srv := newServer(t, withJellyfin)
 	app, stored := srv.quickConnect(srv.ada, 0, "tv"), srv.db.Parts().Languages
 	want := func(want string) {
 		t.Helper()

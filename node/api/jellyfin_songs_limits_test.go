@@ -24,12 +24,12 @@ func TestJellyfinSongsAndFilmsThroughAnOlderFollower(t *testing.T) {
 			return found, nil
 		}
 	}
-	srv := newTestServer(t, change)
+	srv := newServer(t, change)
 	srv.addMusic(0, "Ash/Night/Owls/Folk")
 	srv.add(srv.ada, teleplay.File{Name: "Tide (2001).avi", Kind: teleplay.Video, Size: 1000})
 	older := srv.anotherNode(change, func(o *options) {
 		leader, _, _ := srv.run(*o)
-		o.Library, o.Peers = nil, connectToLeader(t, leader)
+		o.Catalog, o.Peers = nil, connectToLeader(t, leader)
 		forward := o.Peers.Forward
 		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
 			req.Header.Del("Tp-Versions")
@@ -50,7 +50,7 @@ func TestJellyfinSongsAndFilmsThroughAnOlderFollower(t *testing.T) {
 }
 
 func TestJellyfinSongTicketEndsWithTheID(t *testing.T) {
-	srv := newTestServer(t, withJellyfin)
+	srv := newServer(t, withJellyfin)
 	srv.addMusic(0, "Ash/Night/Owls/Folk")
 	app := srv.quickConnect(srv.ada, 0, "tv")
 	id := app.item(app.ids()["Ash"]).ID
@@ -66,11 +66,11 @@ func TestJellyfinSongTicketEndsWithTheID(t *testing.T) {
 
 func TestJellyfinSongThatIsAttachedIsReadOnceAndNotForHEAD(t *testing.T) {
 	var reads, opens atomic.Int32
-	first := newTestServer(t)
+	first := newServer(t)
 	srv := first.anotherNode(withJellyfin, func(o *options) {
 		open := o.Open
-		o.Library = &attachedFiles{DB: first.db}
-		o.Parts.Services.Opened = func(context.Context, teleplay.File) { opens.Add(1) }
+		o.Catalog = &attachedFiles{DB: first.db}
+		o.Opened = func(context.Context, teleplay.File) { opens.Add(1) }
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 			reads.Add(1)
 			f.Address = teleplay.File{}.Address

@@ -75,7 +75,7 @@ func TestJellyfinSongsArriveAsTheAppAsks(t *testing.T) {
 	needs.Program(t, "ffprobe")
 	programs, err := ffmpeg.Find(t.Context(), ffmpeg.Options{})
 	must(t, err)
-	plain := newTestServer(t, withJellyfin, func(o *options) { o.Converter = nil })
+	plain := newServer(t, withJellyfin, func(o *options) { o.Converter = nil })
 	converter := convert.Open(convert.Options{
 		Name: "home", Dir: t.TempDir(), DiskSize: 32 << 20, Abilities: programs.Abilities,
 		Start: func(ctx context.Context, c ffmpeg.Command) (io.ReadCloser, error) { return programs.Start(ctx, c) },
@@ -153,12 +153,12 @@ func (srv *testServer) storingFacts() *testServer {
 	job := contents.Job()
 	must(srv.t, tasks.RegisterJob(srv.t.Context(), job.Name, job.Version, job.Kinds))
 	return srv.anotherNode(withJellyfin, func(o *options) {
-		o.StoredFacts, o.StoredContents, o.Parts.Services.CompleteFacts = contents.StoredFacts, contents.Stored, contents.CompleteFacts
+		o.StoredFacts, o.StoredContents, o.CompleteFacts = contents.StoredFacts, contents.Stored, contents.CompleteFacts
 	})
 }
 
 func TestJellyfinSongsReportTheirRealTrack(t *testing.T) {
-	srv := newTestServer(t).storingFacts()
+	srv := newServer(t).storingFacts()
 	for _, name := range []string{"Apple.m4a", "Plain.mp3", "Studio.flac"} {
 		srv.addContent(name, teleplay.Audio, songClip(t, name))
 	}
@@ -193,7 +193,7 @@ func TestJellyfinSongsReportTheirRealTrack(t *testing.T) {
 var flacHeader = append([]byte("fLaC\x80\x00\x00\x22\x10\x00\x10\x00\x00\x00\x00\x00\x00\x00\x0a\xc4\x42\xf0\x12\xec\xf8\x80"), make([]byte, 99)...)
 
 func TestJellyfinBookHasItsChapters(t *testing.T) {
-	srv := newTestServer(t).storingFacts()
+	srv := newServer(t).storingFacts()
 	book := srv.addContent("Voyage.flac", teleplay.Audio, flacHeader)
 	srv.addContent("Voyage.cue", teleplay.Document,
 		[]byte("FILE \"Voyage.flac\" WAVE\nTRACK 01 AUDIO\nTITLE \"Out\"\nINDEX 01 00:00:00\nTRACK 02 AUDIO\nTITLE \"Home\"\nINDEX 01 01:40:00\n"))
@@ -232,7 +232,7 @@ func (a jellyfinApp) wantMix(path, first, want string) {
 }
 
 func TestJellyfinInstantMix(t *testing.T) {
-	srv := newTestServer(t, withJellyfin)
+	srv := newServer(t, withJellyfin)
 	srv.addMusic(0, "Ash/Night/Owls/Folk Bay/Night/Owls/Folk Cove/Day/Owls/Pop Dune/Sand/Larks/Folk Elm/Iron/Crows/Metal Fen/Mist/Wrens/ Tale/Voyage/Owls/Audiobook")
 	app := srv.quickConnect(srv.ada, 0, "phone")
 	ids := app.ids()

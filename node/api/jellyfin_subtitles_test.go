@@ -31,7 +31,7 @@ type sharedSubtitles struct {
 
 func TestJellyfinSubtitlesAndAddresses(t *testing.T) {
 	change := func(o *options) { withJellyfin(o); new(memoryConverter).use(o) }
-	s := sharedSubtitles{leader: newTestServer(t, change)}
+	s := sharedSubtitles{leader: newServer(t, change)}
 	srv, folder := s.leader.followerOverNetwork(change), s.leader.shareWithBob()
 	add := func(name string, kind teleplay.FileKind, content []byte) teleplay.File {
 		f := srv.add(srv.ada, teleplay.File{Name: name, Kind: kind, Folder: folder, Size: int64(len(content))})
@@ -173,14 +173,14 @@ func (s sharedSubtitles) checkAccess() {
 
 func TestJellyfinSubtitlesByAnIndexFromOutdatedFacts(t *testing.T) {
 	var streams atomic.Int32
-	srv := newTestServer(t, withJellyfin, func(o *options) {
+	srv := newServer(t, withJellyfin, func(o *options) {
 		o.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
 			return facts.Facts{
 				Container: "mkv", Duration: 20, Streams: int(streams.Load()), Video: []facts.Track{{Codec: "h264"}},
 				Subtitles: []facts.Track{{Codec: "srt", Position: 1}, {Codec: "ass", Position: 2}}, Audio: []facts.Track{{Codec: "flac", Position: 3}},
 			}, nil
 		}
-		o.Parts.Services.CompleteFacts = func(context.Context, int32, teleplay.File, io.ReaderAt) error {
+		o.CompleteFacts = func(context.Context, int32, teleplay.File, io.ReaderAt) error {
 			streams.Store(4)
 			return nil
 		}

@@ -100,7 +100,7 @@ func withoutToken(path string) call { return call{method: "GET", path: "/jellyfi
 
 // newJellyfinLibrary returns an app for a small library, its ids by their names, and its files by theirs.
 func newJellyfinLibrary(t *testing.T, change ...func(*options)) (jellyfinApp, map[string]string, map[string]int32) {
-	srv, files := newTestServer(t, append(change, withJellyfin)...), map[string]int32{}
+	srv, files := newServer(t, append(change, withJellyfin)...), map[string]int32{}
 	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Holiday", 0)
 	must(t, err)
 	for _, name := range []string{"Tide (2001) 1080p.mkv", "Tide (2001) 2160p.mkv", "Écho (1999).mp4", "Zone 9 (2010) CD1.avi", "Zone 9 (2010) CD2.avi", "Zone 10 (2005).mkv",
@@ -194,13 +194,13 @@ func TestJellyfinLists(t *testing.T) {
 	if got := app.wantRaw(200, withoutToken("/Items/"+ids["Écho"]+"/Images/Primary/0")); string(got) != "poster" {
 		t.Errorf("the poster is %q", got)
 	}
-	if fetched := app.engine.Stats(); prepared.Load() != 0 || fetched != (newTestServer(t).engine.Stats()) {
+	if fetched := app.engine.Stats(); prepared.Load() != 0 || fetched != (newServer(t).engine.Stats()) {
 		t.Errorf("lists have prepared files %d times, and the node has read %+v", prepared.Load(), fetched)
 	}
 }
 
 func TestJellyfinScanMeetsNoLimit(t *testing.T) {
-	srv := newTestServer(t, withJellyfin, func(o *options) { o.Limits.CallBurst, o.Limits.Misses = 2, 2 })
+	srv := newServer(t, withJellyfin, func(o *options) { o.Limits.CallBurst, o.Limits.Misses = 2, 2 })
 	const episodes = 260 // more than are described at once
 	for i := range episodes {
 		srv.add(srv.ada, teleplay.File{Name: fmt.Sprintf("Kite S01E%03d.mkv", i+1)})
@@ -309,7 +309,7 @@ func TestJellyfinRefusesBadRequests(t *testing.T) {
 }
 
 func TestJellyfinIsOffUntilItIsTurnedOn(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Protocols = append(o.Protocols, jellyfin.Off()) })
+	srv := newServer(t, func(o *options) { o.Protocols = append(o.Protocols, jellyfin.Off()) })
 	for _, path := range []string{"", "/System/Info/Public", "/QuickConnect/Initiate"} {
 		if body := srv.wantRaw(404, withoutToken(path)); !strings.Contains(string(body), "JELLYFIN_APPS=on") {
 			t.Errorf("%s does not name the setting: %s", path, body)

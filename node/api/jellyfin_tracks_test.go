@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -10,7 +11,7 @@ import (
 )
 
 func TestJellyfinSendsTheSecondSoundToADeviceThatCannotSwitch(t *testing.T) {
-	srv := newTestServer(t, withJellyfin, func(o *options) {
+	srv := newServer(t, withJellyfin, func(o *options) {
 		o.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
 			return facts.Facts{
 				Container: "mp4", Duration: 600, Indexed: true, Streams: 3, Video: []facts.Track{{Codec: "h264", Width: 640, Height: 360, Position: 2}},
@@ -36,4 +37,43 @@ func TestJellyfinSendsTheSecondSoundToADeviceThatCannotSwitch(t *testing.T) {
 		t.Fatalf("got %+v, want a version with German", s)
 	}
 	srv.wantRaw(200, withoutToken(s.TranscodingURL))
+}
+
+func TestJellyfinOffersTheSoundBesideAFilm(t *testing.T) {
+	srv := newServer(t, japaneseFilms, withJellyfin)
+	add := func(name string, kind teleplay.FileKind) int32 {
+		return srv.addContent(name, kind, []byte("unknown bytes")).ID
+	}
+	add("Tide (2001).mkv", teleplay.Video)
+	want := fmt.Sprintf("/copy-stereo0of%d-ts/", add("Tide (2001).de.ac3", teleplay.Audio))
+	app := srv.quickConnect(srv.ada, 0, "tv")
+	source := decodeRaw[struct{ MediaSources []jellyfinItem }](srv, app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo?AudioStreamIndex=3",
+		`{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}],
+		"TranscodingProfiles":[{"Type":"Video","Protocol":"hls","Container":"ts","VideoCodec":"h264","AudioCodec":"aac"}]}}`)).MediaSources[0]
+	if !strings.Contains(source.TranscodingURL, want) || source.DefaultAudioStreamIndex != 3 {
+		t.Fatalf("Jellyfin's app gets %+v", source)
+	}
+	srv.wantRaw(200, withoutToken(source.TranscodingURL))
+}
+
+func TestDefaultPictureSubtitlesNeedNoConverter(t *testing.T) {
+	srv := newServer(t, japaneseFilms, withJellyfin, func(o *options) {
+		stored := o.StoredFacts
+		o.Converter = nil
+		o.StoredFacts = func(ctx context.Context, user int32, file teleplay.File) (facts.Facts, error) {
+			f, err := stored(ctx, user, file)
+			f.Subtitles = []facts.Track{{Codec: "dvbsub", Language: "eng", Default: true}}
+			return f, err
+		}
+	})
+	film := srv.addContent("Tide (2001).mkv", teleplay.Video, []byte("film")).ID
+	srv.wantFields(srv.login(srv.ada).AccessToken, planPath(film), "steps.0.kind steps.0.reason", `"direct" "This device cannot draw these subtitles."`)
+	app := srv.quickConnect(srv.ada, 0, "tv")
+	info := decodeRaw[struct {
+		MediaSources []struct{ SupportsDirectPlay bool }
+	}](srv,
+		app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo", `{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}]}}`))
+	if len(info.MediaSources) != 1 || !info.MediaSources[0].SupportsDirectPlay {
+		t.Errorf("Jellyfin's app gets %+v", info)
+	}
 }

@@ -7,12 +7,12 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/library"
 )
 
 // forgottenChoice checks a folder for the bot's files, and forgets it. So tests that call all routes in any order
 // get their new files where they expect them.
-type forgottenChoice struct{ catalog.BotFolders }
+type forgottenChoice struct{ library.BotFolders }
 
 func (f forgottenChoice) Set(ctx context.Context, user, folder int32) error {
 	if err := f.BotFolders.Set(ctx, user, folder); err != nil {

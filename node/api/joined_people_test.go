@@ -81,7 +81,7 @@ type unannouncedLibrary struct{ api.Library }
 func (unannouncedLibrary) Changed() <-chan struct{} { return nil }
 
 func TestLoginRightAfterThePermission(t *testing.T) {
-	srv := newTestServer(t, onlyAda, func(o *options) { o.Library = unannouncedLibrary{o.Library} })
+	srv := newTestServer(t, onlyAda, func(o *options) { o.Catalog = unannouncedLibrary{o.Catalog} })
 	srv.login(srv.ada) // the node has started
 	srv.decideAboutBob(teleplay.JoinAllowed)
 	srv.wantStatus(200, call{method: "GET", path: "/api/files", token: srv.login(srv.bob).AccessToken})
@@ -92,7 +92,7 @@ func TestLoginRightAfterThePermission(t *testing.T) {
 func TestRemovedPersonLosesStreams(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t, onlyAda)
-	follower := srv.anotherNode(onlyAda, func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, srv.api) })
+	follower := srv.anotherNode(onlyAda, func(o *options) { o.Catalog, o.Peers = nil, connectToLeader(t, srv.api) })
 	follower.wantStatus(200, call{method: "GET", path: "/ready"}) // the follower has read its lists before Bob is allowed
 	srv.decideAboutBob(teleplay.JoinAllowed)
 	srv.refreshLists()
@@ -127,7 +127,7 @@ func TestAllowedPeopleWithoutLeader(t *testing.T) {
 	film := srv.anotherNode(func(o *options) { o.JWTSecret = second }).bobsFilm(10)
 	start := func(peers *api.Peers, secret []byte) *testServer {
 		node := srv.anotherNode(onlyAda, func(o *options) {
-			o.Library, o.Peers, o.EndedSessionsFile = nil, peers, filepath.Join(dir, "ended")
+			o.Catalog, o.Peers, o.EndedSessionsFile = nil, peers, filepath.Join(dir, "ended")
 			o.JWTSecret = secret
 		})
 		api.ShortenWaits(node.api)
@@ -162,7 +162,7 @@ func TestOlderListOfPeopleIsIgnored(t *testing.T) {
 	srv := newTestServer(t)
 	film := srv.bobsFilm(10)
 	node := srv.anotherNode(onlyAda, func(o *options) {
-		o.Library, o.Peers = nil, connectToLeader(t, srv.anotherNode(onlyAda).api)
+		o.Catalog, o.Peers = nil, connectToLeader(t, srv.anotherNode(onlyAda).api)
 	})
 	node.wantError(403, "forbidden", film)
 	must(t, api.UpdateJoinedPeople(node.api, t.Context(), func(context.Context) ([]int64, error) {
@@ -182,7 +182,7 @@ func TestCallForPeople(t *testing.T) {
 		}
 	}
 	srv.anotherNode(func(o *options) {
-		o.Library, o.Peers = nil, &api.Peers{
+		o.Catalog, o.Peers = nil, &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
 			Call: func(ctx context.Context, node, name string, body []byte) ([]byte, error) {
 				if name != "ended" {

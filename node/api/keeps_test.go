@@ -199,7 +199,7 @@ func TestInvalidKeeps(t *testing.T) {
 	srv.wantError(404, "not_found", call{method: "POST", path: "/api/keeps", token: token, body: `{"series_key":""}`})
 	srv.wantFields(token, "/api/keeps", "keeps.#", "0")
 
-	without := srv.anotherNode(func(o *options) { o.Keeper = nil })
+	without := srv.anotherNode(onlyALibrary)
 	without.wantError(404, "not_found", call{method: "GET", path: "/api/keeps", token: token})
 	without.wantFields(token, "/api/files?at_home=1", "total", "0")
 	without.wantFields(token, "/api/series", "0.at_home_episodes", "0")

@@ -26,7 +26,7 @@ func (l afterLookup) File(ctx context.Context, user, id int32) (teleplay.File, e
 // A login ends after it was checked, and before the response begins.
 func TestZIPsAndStreamsPassTheSameCheck(t *testing.T) {
 	var then atomic.Pointer[func()]
-	srv := newTestServer(t, func(o *options) { o.Library = afterLookup{o.Library, &then} })
+	srv := newTestServer(t, func(o *options) { o.Catalog = afterLookup{o.Catalog, &then} })
 	film := itoa(srv.add(srv.ada, teleplay.File{Size: 100}).ID)
 	for _, path := range []string{"/api/stream/" + film, "/api/download/" + film, "/api/archive?file_ids=" + film} {
 		login := srv.login(srv.ada)

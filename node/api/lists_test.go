@@ -73,7 +73,7 @@ func TestKeptFavouritesNeedTheScopeAll(t *testing.T) {
 }
 
 func TestServerWithoutLists(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Parts.Services.Lists = nil })
+	srv := newTestServer(t, onlyALibrary)
 	tv, film := srv.loginWithScope(srv.ada, teleplay.ScopeWatch).AccessToken, srv.add(srv.ada, teleplay.File{Name: "Tide (2001).mkv"}).ID
 	for _, path := range []string{"/api/lists", "/api/lists/1", "/api/lists/1/queue"} {
 		srv.wantStatus(404, call{method: "GET", path: path, token: tv})

@@ -45,7 +45,7 @@ func newManyClients(t *testing.T) *manyClients {
 	t.Cleanup(func() { c.engine.Close(); c.chunks.Close() })
 	c.testServer = newTestServer(t, func(o *options) {
 		o.Limits.Off = true
-		o.Library = &fileCache{Library: o.Library}
+		o.Catalog = &fileCache{Library: o.Catalog}
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 			return pauseCountingStream{c.engine.View(client, f, r), &c.paused}
 		}

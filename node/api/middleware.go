@@ -176,5 +176,8 @@ func (a *API) authorize(ctx context.Context, q *request) (err error) {
 	if err != nil {
 		return err
 	}
+	if q.route.allParts && !q.leader.hasAllParts {
+		return errNotFound
+	}
 	return h(ctx, q)
 }

@@ -19,7 +19,7 @@ import (
 
 func TestUnknownRoutesAreLoggedOnceWithoutIDs(t *testing.T) {
 	var log bytes.Buffer
-	srv := newTestServer(t, withJellyfin, func(o *options) { o.Log = slog.New(slog.NewTextHandler(&log, nil)) })
+	srv := newServer(t, withJellyfin, func(o *options) { o.Log = slog.New(slog.NewTextHandler(&log, nil)) })
 	for _, id := range []string{"06d3f24624f2fb3ffe3882f8a4b101bd", "06d3f246-24f2-fb3f-fe38-82f8a4b101bd", strings.Repeat("f", 32)} {
 		srv.wantRaw(404, withoutToken("/Items/"+id+"/Lyrics?api_key=secret"))
 	}
@@ -36,7 +36,7 @@ func TestEachLoginHasItsOwnLimitOfOpenReads(t *testing.T) {
 	needs.RaceDetector(t)
 	const limit = 64
 	begun, finish := make(chan struct{}, limit), make(chan struct{})
-	srv := newTestServer(t, func(o *options) {
+	srv := newServer(t, func(o *options) {
 		o.Protocols = []api.Protocol{{Prefix: "/other", Mounts: []api.Mount{
 			{Method: "GET", Path: "/quick", Effect: api.Reads, Handle: func(context.Context, api.Call) error { return nil }},
 			{Method: "GET", Path: "/slow", Effect: api.Reads, Handle: func(context.Context, api.Call) error { begun <- struct{}{}; <-finish; return nil }},
@@ -61,7 +61,7 @@ func TestEachLoginHasItsOwnLimitOfOpenReads(t *testing.T) {
 }
 
 func TestSocketsAndTheirMessagesHaveLimits(t *testing.T) {
-	srv := newTestServer(t, withJellyfin)
+	srv := newServer(t, withJellyfin)
 	app := srv.quickConnect(srv.ada, 0, "tv")
 	greeted := func() (*websocket.Conn, bool) {
 		socket, response, err := websocket.DefaultDialer.DialContext(t.Context(), "ws://"+srv.addr+"/jellyfin/socket?api_key="+app.token, nil)

@@ -100,7 +100,7 @@ func TestOnlyReadingRoutesAreRepeated(t *testing.T) {
 	token := srv.login(srv.ada).AccessToken
 	var sent []string
 	follower := srv.anotherNode(otherProtocol, func(o *options) {
-		o.Library, o.Peers = nil, &api.Peers{
+		o.Catalog, o.Peers = nil, &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
 			Call:   srv.callLeader,
 			Forward: func(_ context.Context, _, _ string, req *fasthttp.Request, _ *fasthttp.Response) error {

@@ -86,7 +86,7 @@ func (l slowSaveLibrary) SaveProgress(ctx context.Context, user, file int32, p t
 // the user closes them.
 func TestSaveAfterClientDisconnects(t *testing.T) {
 	l := slowSaveLibrary{started: make(chan struct{}), disconnected: make(chan struct{}), saved: make(chan error, 1)}
-	srv := newTestServer(t, func(o *options) { l.Library, o.Library = o.Library, &l })
+	srv := newTestServer(t, func(o *options) { l.Library, o.Catalog = o.Catalog, &l })
 	f := srv.newObject(srv.ada, "file")
 	c, err := net.Dial("tcp", srv.addr)
 	must(t, err)

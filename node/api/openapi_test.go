@@ -17,7 +17,7 @@ import (
 // openAPISpec is openapi.json, but no object may have additional fields. Clients must accept
 // unknown fields; in these tests an undocumented field is an error.
 var openAPISpec = sync.OnceValues(func() (*openapi3.T, error) {
-	doc, err := openapi3.NewLoader().LoadFromFile("openapi.json")
+	doc, err := openapi3.NewLoader().LoadFromFile(inRepository("node/api/openapi.json"))
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,8 @@ type household struct {
 func newHousehold(t *testing.T) *household {
 	url, err := sqlitetest.Create(t.TempDir())
 	must(t, err)
-	h := &household{testServer: newTestServerWithDB(t, url, onlyAda, func(o *options) { o.Limits.Off = true }), seen: map[string][]int32{}, hidden: map[string][]int32{}}
+	srv := setup{database: url}.start(t, onlyAda, func(o *options) { o.Limits.Off = true })
+	h := &household{testServer: srv, seen: map[string][]int32{}, hidden: map[string][]int32{}}
 	h.tables, err = sql.Open("sqlite", "file:"+strings.TrimPrefix(url, "sqlite:///")+"?mode=ro")
 	must(t, err)
 	t.Cleanup(func() { _ = h.tables.Close() })

@@ -166,7 +166,7 @@ type invalidCredential struct {
 // belong to Ada. stranger is the access token of a user outside AUTH_USERS.
 func (srv *testServer) invalidCredentials(stranger string) map[string]invalidCredential {
 	srv.t.Helper()
-	live, ended, film := srv.login(srv.ada), srv.login(srv.ada), srv.newObject(srv.ada, "file")
+	live, ended, film := srv.login(srv.ada), srv.login(srv.ada), srv.add(srv.ada, teleplay.File{Name: "Ada's film", Size: 1000}).ID
 	old := srv.clock.now().Add(-time.Hour).Unix()
 	expired := signToken(srv.t, jwt.SigningMethodHS256, derivedKey("access/1"), map[string]any{"typ": "at+jwt", "kid": keyID()},
 		map[string]any{"sub": itoa(srv.ada.ID), "aud": "teleplay-api", "sid": live.SessionID, "ver": 1, "iat": old, "exp": old + 60})

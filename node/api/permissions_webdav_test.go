@@ -125,7 +125,7 @@ func TestPermissionsOfWebDAV(t *testing.T) {
 
 func TestWebDAVRefusesOtherLogins(t *testing.T) {
 	needs.NoRaceDetector(t)
-	srv := newTestServer(t)
+	srv := newServer(t)
 	eve, err := srv.db.SaveUser(t.Context(), teleplay.Person{ID: 700000003, FirstName: "Eve"})
 	must(t, err)
 	film := srv.add(srv.ada, teleplay.File{Name: "a.mp4", Size: 5})
@@ -159,7 +159,7 @@ func TestWebDAVRefusesOtherLogins(t *testing.T) {
 // Access that ends is also refused for a path that was just read, which a follower may answer by itself.
 func TestWebDAVAfterAccessHasEnded(t *testing.T) {
 	needs.NoRaceDetector(t)
-	srv := newTestServer(t)
+	srv := newServer(t)
 	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Films", 0)
 	must(t, err)
 	srv.add(srv.ada, teleplay.File{Name: "a.mp4", Folder: folder.ID, Size: 5})

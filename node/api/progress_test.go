@@ -56,21 +56,3 @@ func TestShortLookAndSecondViewing(t *testing.T) {
 	}
 }
 
-func TestJellyfinOffersASecondViewing(t *testing.T) {
-	app, _, _ := newJellyfinLibrary(t)
-	var episodes []int32
-	for _, name := range []string{"Moss S01E01 - Rain.mkv", "Moss S01E02 - Snow.mkv"} {
-		episodes = append(episodes, app.add(app.ada, teleplay.File{Name: name, Duration: 1500}).ID)
-	}
-	watch := func(episode int, position float64) {
-		app.clock.advance(time.Second)
-		_, err := app.db.SaveProgress(t.Context(), app.ada.ID, episodes[episode-1], teleplay.ProgressUpdate{Position: position})
-		must(t, err)
-	}
-	for _, episode := range []int{1, 2, 1} {
-		watch(episode, 1500)
-	}
-	app.wantLists(nil, map[string]string{"/Shows/NextUp": "Snow", "/UserItems/Resume": ""})
-	watch(2, 600)
-	app.wantLists(nil, map[string]string{"/Shows/NextUp": "", "/UserItems/Resume": "Snow"})
-}

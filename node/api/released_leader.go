@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"reflect"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -12,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/internal/server/required"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -95,12 +97,15 @@ type Leader struct {
 	Parts apiparts.Parts
 }
 
-// parts returns what the API uses of l. The defaults of library.Services are in package library.
-func (l Leader) parts() apiparts.Parts {
-	p := l.Parts
-	if p.Catalog == nil {
-		l.copyTo(&p)
+// isReleased reports whether l uses the released fields instead of Parts.
+func (l Leader) isReleased() bool { return l.Library != nil }
+
+// parts returns what the API uses of l. Only the released fields have defaults; it fails if l.Parts is incomplete.
+func (l Leader) parts() (p apiparts.Parts, _ error) {
+	if !l.isReleased() {
+		return l.Parts, required.Check(l.Parts)
 	}
+	l.copyTo(&p)
 	if p.Bot == nil {
 		p.Bot = func() (teleplay.Person, bool) {
 			return teleplay.Person{}, false
@@ -114,10 +119,34 @@ func (l Leader) parts() apiparts.Parts {
 	if p.BackUpNow == nil {
 		p.BackUpNow = func() {}
 	}
+	if l.WriteUpload == nil {
+		l.WriteUpload = func(context.Context, int32, int32, int64, []byte) (teleplay.ResumableUpload, error) {
+			return teleplay.ResumableUpload{}, errNotFound
+		}
+	}
 	if p.Services.Receiver == nil {
 		p.Services.Receiver = library.SequentialReceiver{Catalog: p.Catalog, Write: l.WriteUpload}
 	}
-	return p
+	if c := availabilityOf(l.Library); c != nil {
+		p.Available = c.Available
+	}
+	p.Services = p.WithDefaults(p.Catalog)
+	return p, nil
+}
+
+type availability interface {
+	Available(context.Context, teleplay.File) error
+}
+
+// availabilityOf returns the part of a catalog.DB that knows which attached files may be sent, or nil for another library.
+// It needs reflection, because this package imports no database, and catalog.DB gets no new public methods.
+func availabilityOf(lib Library) availability {
+	parts := reflect.ValueOf(lib).MethodByName("Parts")
+	if !parts.IsValid() || parts.Type().NumIn() != 0 || parts.Type().NumOut() != 1 {
+		return nil
+	}
+	found, _ := reflect.TypeAssert[availability](parts.Call(nil)[0])
+	return found
 }
 
 // copyTo sets those parts for which Leader has a field of its own.

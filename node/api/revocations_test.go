@@ -76,7 +76,7 @@ func newViewing(t *testing.T) *viewing {
 	v.testServer = newTestServer(t, paced, func(o *options) {
 		o.AdminUsers, o.Peers = []int64{700000002}, leaderOf(func() *api.API { return v.follower.api })
 	})
-	v.follower = v.anotherNode(paced, func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, v.api) })
+	v.follower = v.anotherNode(paced, func(o *options) { o.Catalog, o.Peers = nil, connectToLeader(t, v.api) })
 	v.follower.wantStatus(200, call{method: "GET", path: "/ready"})
 	v.token, v.film = v.login(v.ada).AccessToken, v.add(v.ada, teleplay.File{Folder: v.shareWithBob(), Size: 256 << 10})
 	return v

@@ -40,6 +40,7 @@ type route struct {
 	rewriteError func(*request, error)                                  // replaces the JSON of an error response; nil = it stays
 	streamsBody  bool                                                   // true = the body may have any length, and the handler reads it as it arrives
 	recent       bool                                                   // true = a leader with an earlier version does not know the route
+	allParts     bool                                                   // true = the released fields of Leader are not enough for the route
 	protocol     *Protocol                                              // nil = the route belongs to the API
 	login        func(context.Context, *request) (access.Viewer, error) // checks the login if auth is authMounted
 	takesGrants  bool                                                   // true = a follower calls handle with a grant, too; otherwise it sends the file itself
@@ -61,6 +62,12 @@ func (r route) takesTickets() route {
 func (r route) isRecent() route {
 	r.recent = true
 	return r
+}
+
+// needsAllParts returns a recent route that answers 404 in other programs, which cannot give the API what it calls.
+func (r route) needsAllParts() route {
+	r.allParts = true
+	return r.isRecent()
 }
 
 // fromFile returns the route with a handler that makes its response from the file in the path, on the node that
@@ -181,7 +188,7 @@ func (a *API) routes() []route {
 		r("PUT", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.saveProgress))),
 		r("POST", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.saveProgress))),
 		r("DELETE", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.deleteProgress))),
-		r("POST", p("/api/files/{id}/dismiss"), authUser, access.Watch, Writes, once(withID(progress.dismiss))).isRecent(),
+		r("POST", p("/api/files/{id}/dismiss"), authUser, access.Watch, Writes, once(withID(progress.dismiss))).needsAllParts(),
 		r("GET", p("/api/progress/from-nfo"), authUser, access.Watch, Reads, progress.countNFOMarks).isRecent(),
 		r("POST", p("/api/progress/from-nfo"), authUser, access.Watch, Writes, progress.takeOverNFOMarks).isRecent(),
 		r("POST", p("/api/tv/progress"), authUser, access.Watch, Writes, once(progress.saveTVProgress)),
@@ -191,7 +198,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/files/{id}/playlist.m3u8", "/api/files/{id}/playlist.m3u"), authAppPassword, access.Playlists, Reads, withID(tickets.filePlaylist)),
 		r("GET", p("/api/folders/{id}/playlist.m3u8", "/api/folders/{id}/playlist.m3u"), authAppPassword, access.Playlists, Reads, tickets.folderPlaylist),
 
-		r("PUT", p("/api/language"), authUser, access.Watch, Writes, setTextLanguage).isRecent(),
+		r("PUT", p("/api/language"), authUser, access.Watch, Writes, setTextLanguage).needsAllParts(),
 		r("GET", p("/api/languages"), authUser, access.Watch, Reads, languages.getLanguages).isRecent(),
 		r("PUT", p("/api/languages"), authUser, access.SetLanguages, Writes, languages.setLanguages).isRecent(),
 		r("GET", p("/api/playback-settings"), authUser, access.Watch, Reads, getPlaybackSettings).isRecent(),
@@ -215,16 +222,16 @@ func (a *API) routes() []route {
 		r("GET", p("/api/admin/lookups"), authUser, access.Manage, Reads, a.adminOnly(withLookups(lookupRoutes{}.getSettings))).isRecent(),
 		r("PUT", p("/api/admin/lookups"), authUser, access.Manage, Writes, a.adminOnly(withLookups(lookupRoutes{}.setSettings))).isRecent(),
 
-		r("GET", p("/api/lists"), authUser, access.Watch, Reads, lists.listLists).isRecent(),
-		r("POST", p("/api/lists"), authUser, access.Watch, Writes, lists.addList).isRecent(),
-		r("GET", p("/api/lists/{id}"), authUser, access.Watch, Reads, withList(lists.getList)).isRecent(),
-		r("PATCH", p("/api/lists/{id}"), authUser, access.Watch, Writes, once(withList(lists.renameList))).isRecent(),
-		r("DELETE", p("/api/lists/{id}"), authUser, access.Watch, Writes, once(withList(lists.deleteList))).isRecent(),
-		r("POST", p("/api/lists/{id}/items"), authUser, access.Watch, Writes, once(withList(lists.addItems))).isRecent(),
-		r("PATCH", p("/api/lists/{id}/items"), authUser, access.Watch, Writes, once(withList(lists.moveItem))).isRecent(),
-		r("DELETE", p("/api/lists/{id}/items"), authUser, access.Watch, Writes, once(withList(lists.removeItem))).isRecent(),
-		r("GET", p("/api/lists/{id}/queue"), authUser, access.Watch, Reads, withList(lists.getQueue)).isRecent(),
-		r("GET", p("/api/files/{id}/entries"), authUser, access.Watch, Reads, withID(lists.getPlaylistFile)).isRecent(),
+		r("GET", p("/api/lists"), authUser, access.Watch, Reads, lists.listLists).needsAllParts(),
+		r("POST", p("/api/lists"), authUser, access.Watch, Writes, lists.addList).needsAllParts(),
+		r("GET", p("/api/lists/{id}"), authUser, access.Watch, Reads, withList(lists.getList)).needsAllParts(),
+		r("PATCH", p("/api/lists/{id}"), authUser, access.Watch, Writes, once(withList(lists.renameList))).needsAllParts(),
+		r("DELETE", p("/api/lists/{id}"), authUser, access.Watch, Writes, once(withList(lists.deleteList))).needsAllParts(),
+		r("POST", p("/api/lists/{id}/items"), authUser, access.Watch, Writes, once(withList(lists.addItems))).needsAllParts(),
+		r("PATCH", p("/api/lists/{id}/items"), authUser, access.Watch, Writes, once(withList(lists.moveItem))).needsAllParts(),
+		r("DELETE", p("/api/lists/{id}/items"), authUser, access.Watch, Writes, once(withList(lists.removeItem))).needsAllParts(),
+		r("GET", p("/api/lists/{id}/queue"), authUser, access.Watch, Reads, withList(lists.getQueue)).needsAllParts(),
+		r("GET", p("/api/files/{id}/entries"), authUser, access.Watch, Reads, withID(lists.getPlaylistFile)).needsAllParts(),
 
 		r("GET", p("/api/keeps"), authUser, access.Watch, Reads, withKeeper(keeps.listKeeps)),
 		r("POST", p("/api/keeps"), authUser, access.Change, Writes, withKeeper(keeps.addKeep)),
@@ -233,7 +240,7 @@ func (a *API) routes() []route {
 
 		r("OPTIONS", p("/api/uploads"), authUnlimited, access.NoLogin, Reads, a.describeUploads),
 		r("POST", p("/api/uploads/check"), authUser, access.Upload, Writes, withChecksum(uploads.checkUploads)),
-		r("POST", p("/api/uploads/read-back"), authUpload, access.Upload, Writes, withChecksum(uploads.readBack)).isRecent(),
+		r("POST", p("/api/uploads/read-back"), authUpload, access.Upload, Writes, withChecksum(uploads.readBack)).needsAllParts(),
 		r("GET", p("/api/uploads"), authUser, access.Upload, Reads, withChecksum(uploads.listUploads)),
 		r("POST", p("/api/uploads"), authUpload, access.Upload, Writes, tus(withChecksum(uploads.addUpload))),
 		r("HEAD", p("/api/uploads/{id}"), authUser, access.Upload, Reads, tus(withID(uploads.getUpload))),
@@ -264,20 +271,20 @@ func (a *API) routes() []route {
 		r("GET", p("/api/people"), authUser, access.Change, Reads, folders.listPeople),
 
 		r("GET", p("/api/channels"), authUser, access.Change, Reads, channels.listChannels).isRecent(),
-		r("POST", p("/api/channels"), authUser, access.Change, Writes, channels.attachChannel).isRecent(),
-		r("GET", p("/api/channels/{id}"), authUser, access.Change, Reads, withID(channels.getChannel)).isRecent(),
-		r("POST", p("/api/channels/{id}/scan"), authUser, access.Change, Writes, withID(channels.scanChannel)).isRecent(),
-		r("DELETE", p("/api/channels/{id}"), authUser, access.Change, Writes, withID(channels.detachChannel)).isRecent(),
+		r("POST", p("/api/channels"), authUser, access.Change, Writes, channels.attachChannel).needsAllParts(),
+		r("GET", p("/api/channels/{id}"), authUser, access.Change, Reads, withID(channels.getChannel)).needsAllParts(),
+		r("POST", p("/api/channels/{id}/scan"), authUser, access.Change, Writes, withID(channels.scanChannel)).needsAllParts(),
+		r("DELETE", p("/api/channels/{id}"), authUser, access.Change, Writes, withID(channels.detachChannel)).needsAllParts(),
 
 		r("GET", p("/api/storage-channel"), authUser, access.Watch, Reads, storage.getChannelState).isRecent(),
 		r("GET", p("/api/lost-files"), authUser, access.Change, Reads, storage.listLostFiles).isRecent(),
-		r("POST", p("/api/files/{id}/send-again"), authUser, access.Change, Writes, withID(storage.sendAgain)).isRecent(),
+		r("POST", p("/api/files/{id}/send-again"), authUser, access.Change, Writes, withID(storage.sendAgain)).needsAllParts(),
 		r("GET", p("/api/last-copies"), authUser, access.Change, Reads, storage.countLastCopies).isRecent(),
 		r("POST", p("/api/last-copies/send"), authUser, access.Change, Writes, storage.sendLastCopies).isRecent(),
-		r("GET", p("/api/admin/safety"), authUser, access.Manage, Reads, a.adminOnly(storage.getSafety)).isRecent(),
+		r("GET", p("/api/admin/safety"), authUser, access.Manage, Reads, a.adminOnly(storage.getSafety)).needsAllParts(),
 		r("GET", p("/api/admin/channel"), authUser, access.Manage, Reads, a.adminOnly(storage.getMove)).isRecent(),
-		r("POST", p("/api/admin/channel"), authUser, access.Manage, Writes, a.adminOnly(storage.startMove)).isRecent(),
-		r("POST", p("/api/admin/channel/preview"), authUser, access.Manage, Writes, a.adminOnly(storage.previewMove)).isRecent(),
+		r("POST", p("/api/admin/channel"), authUser, access.Manage, Writes, a.adminOnly(storage.startMove)).needsAllParts(),
+		r("POST", p("/api/admin/channel/preview"), authUser, access.Manage, Writes, a.adminOnly(storage.previewMove)).needsAllParts(),
 
 		r("GET", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, access.Watch, Streams, withID(a.streams.streamFile)).takesTickets(),
 		r("HEAD", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, access.Watch, Streams, withID(a.streams.streamFile)).takesTickets(),

@@ -51,18 +51,20 @@ func writeFilmCollections(b *testing.B, d benchDatabase) {
 		SELECT id, 'Set ' || (id / 8), -1 - id / 8 FROM works WHERE kind = 'film' AND id % 8 < 2 ON CONFLICT DO NOTHING`)
 }
 
+type jellyfinNames struct{ Items []struct{ ID, Name string } }
+
 // findJellyfinItems returns pairs of a name in braces and an id, for the views, the top folders, a film and a playlist.
 func findJellyfinItems(b *testing.B, c *screenClient) (values []string) {
-	for _, view := range decodeAnswer[jellyfinPage](b, c.read(b, "/jellyfin/UserViews")).Items {
+	for _, view := range decodeAnswer[jellyfinNames](b, c.read(b, "/jellyfin/UserViews")).Items {
 		values = append(values, "{view-"+view.Name+"}", view.ID)
 		if view.Name == "Folders" {
-			for _, folder := range decodeAnswer[jellyfinPage](b, c.read(b, "/jellyfin/Items?ParentId="+view.ID)).Items {
+			for _, folder := range decodeAnswer[jellyfinNames](b, c.read(b, "/jellyfin/Items?ParentId="+view.ID)).Items {
 				values = append(values, "{folder-"+folder.Name+"}", folder.ID)
 			}
 		}
 	}
 	for name, filter := range map[string]string{"Movie": "&Person=Star", "Playlist": ""} {
-		for _, it := range decodeAnswer[jellyfinPage](b, c.read(b, "/jellyfin/Items?Limit=1&IncludeItemTypes="+name+filter)).Items {
+		for _, it := range decodeAnswer[jellyfinNames](b, c.read(b, "/jellyfin/Items?Limit=1&IncludeItemTypes="+name+filter)).Items {
 			values = append(values, "{first-"+name+"}", it.ID)
 		}
 	}

@@ -18,8 +18,6 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/apps/dav"
 	"github.com/teleplay/teleplay/internal/apps/jellyfin"
-	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -50,24 +48,13 @@ func (s *screenServer) serve(b *testing.B) {
 	began := time.Now()
 	o.Limits.Off, o.Now = true, func() time.Time { return began } // no token expires
 	o.Protocols = []api.Protocol{dav.Protocol(), jellyfin.Protocol(channel)}
-	server, disks := api.New(o), &memoryDisks{keeps: s.db.Keeps(), posts: map[string][]int32{}}
+	server := api.New(o)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	noError(b, err)
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- server.Run(ctx, ln) }()
-	db := s.db.Parts()
-	end, err := server.Lead(ctx, api.Leader{Parts: apiparts.Parts{
-		Catalog: db,
-		Services: library.Services{
-			WorkLists: db.WorkLists, WorkDetails: db.WorkDetails, Lists: db.Lists, Paths: db.Paths, Home: db,
-			FolderPages: db.FolderPages, SeriesPages: db.SeriesPages, ItemLists: db.WorkLists,
-		},
-		Profiles: db.Profiles,
-		Apps:     db.Apps,
-		Keeper:   disks.keeper(s.db),
-		Bot:      func() (teleplay.Person, bool) { return teleplay.Person{Username: "screens_bot"}, true },
-	}})
+	end, err := server.Lead(ctx, api.Leader{Parts: leaderParts(s.db)})
 	noError(b, err)
 	b.Cleanup(func() { stop(); <-done; end() })
 	s.address = "http://" + ln.Addr().String()

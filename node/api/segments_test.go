@@ -36,7 +36,7 @@ func TestFileOfSegments(t *testing.T) {
 
 	older := srv.anotherNode(func(o *options) {
 		leader, _, _ := srv.run(*o)
-		o.Library, o.Peers = nil, connectToLeader(t, leader)
+		o.Catalog, o.Peers = nil, connectToLeader(t, leader)
 		forward := o.Peers.Forward
 		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
 			req.Header.Del("Tp-Segments")

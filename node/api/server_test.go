@@ -22,7 +22,7 @@ func TestShutdown(t *testing.T) {
 	needs.RaceDetector(t)
 	change, opened := openStalledStreams(func() *stalledStream { return &stalledStream{first: make([]byte, 10)} })
 	polls := make(chan context.Context, 10)
-	srv := newTestServer(t, change, func(o *options) { o.Library = pollNotifyingLibrary{o.Library, polls} })
+	srv := newTestServer(t, change, func(o *options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
 	token := srv.login(srv.ada).AccessToken
 	f := srv.add(srv.ada, teleplay.File{Size: 10_000})
 	events := srv.openEvents(token, "")

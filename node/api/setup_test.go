@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -22,6 +23,8 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/apps/apk"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/internal/server/required"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
@@ -33,6 +36,7 @@ const channel = -1001234567890
 // files. The engine gets computed bytes instead of those from Telegram.
 type testServer struct {
 	t        *testing.T
+	setup    setup
 	chunks   *cache.Cache
 	engine   *node.Engine
 	db       *catalog.DB
@@ -53,30 +57,45 @@ type testServer struct {
 	needsTrack bool // whether the files from newObject need a subtitle track, for the route that is tested
 }
 
-func newTestServer(t *testing.T, change ...func(*options)) *testServer {
-	t.Helper()
-	database, err := sqlitetest.Create(t.TempDir())
-	must(t, err)
-	return newTestServerWithDB(t, database, change...)
+// The roles that the tested node can have. A follower gets a leader of its own.
+const (
+	singleNode   = "a single node"
+	leaderNode   = "a leader"
+	followerNode = "a follower"
+)
+
+// setup has what all nodes of a test share. Its zero value gives a single node with an empty catalog in SQLite.
+type setup struct {
+	database string // the URL of the catalog
+	role     string
+	adjust   func(*api.API) // gets each node before it runs; may be nil
 }
 
-// newTestServerWithDB starts a server whose catalog uses the database with this URL. The catalog
-// has the users Ada and Bob.
-func newTestServerWithDB(t *testing.T, database string, change ...func(*options)) *testServer {
+// newServer starts a single node.
+func newServer(t *testing.T, change ...func(*options)) *testServer {
 	t.Helper()
-	srv := &testServer{t: t, clock: &clock{}, posts: &memoryChannel{files: map[int64][]byte{}, saved: map[int64]map[int64]int{}}}
+	return setup{}.start(t, change...)
+}
+
+// start starts a node, which stops at the end of the test. Its catalog has the users Ada and Bob.
+func (s setup) start(t *testing.T, change ...func(*options)) *testServer {
+	t.Helper()
 	ctx := t.Context()
-	var err error
-	srv.db, err = catalog.Open(ctx, catalog.Options{URL: database, Now: srv.clock.now, Rand: rand.NewChaCha8([32]byte{1})})
+	if s.database == "" {
+		var err error
+		s.database, err = sqlitetest.Create(t.TempDir())
+		must(t, err)
+	}
+	ahead := &clock{}
+	db, err := catalog.Open(ctx, catalog.Options{URL: s.database, Now: ahead.now, Rand: rand.NewChaCha8([32]byte{1})})
 	must(t, err)
+	srv := withDoubles(db)
+	srv.t, srv.setup, srv.clock = t, s, ahead
 	srv.ada, err = srv.db.SaveUser(ctx, teleplay.Person{ID: 700000001, Username: "ada", FirstName: "Ada"})
 	must(t, err)
 	srv.bob, err = srv.db.SaveUser(ctx, teleplay.Person{ID: 700000002, FirstName: "Bob"})
 	must(t, err)
 
-	srv.disks = &memoryDisks{keeps: srv.db.Keeps(), posts: map[string][]int32{}}
-	srv.db.Parts().Disks = srv.disks
-	srv.channels = &memoryChannels{db: srv.db}
 	srv.chunks = cache.Open(cache.Options{Memory: 32 << 20})
 	srv.engine = node.New(node.Options{Source: srv.posts, Cache: srv.chunks})
 	t.Cleanup(func() {
@@ -100,7 +119,9 @@ func (srv *testServer) anotherNode(change ...func(*options)) *testServer {
 // those of a leader.
 type options struct {
 	api.Options
-	api.Leader
+	apiparts.Parts // without a Catalog, the node does not lead
+	// released replaces Parts, for a test of what other programs get.
+	released *api.Leader
 }
 
 // sameMachine sets a WEB_BASE_URL that works only on this machine. Then the URLs in responses lead to
@@ -110,7 +131,7 @@ func sameMachine(o *options) { o.WebBase = "http://localhost" }
 func (srv *testServer) start(change []func(*options)) {
 	srv.t.Helper()
 	o := options{
-		api.Options{
+		Options: api.Options{
 			Open: func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 				return srv.engine.View(client, f, r)
 			},
@@ -119,42 +140,25 @@ func (srv *testServer) start(change []func(*options)) {
 				WebBase:   "http://films.test",
 			},
 			Converter: &memoryConverter{},
-			APKPlaces: []apk.Place{{Dir: sampleAPKDir}},
+			APKPlaces: []apk.Place{{Dir: sampleAPKDir()}},
 			Channel:   channel,
 			Version:   "test",
 			Now:       srv.clock.now,
 			Grace:     2 * time.Second,
 			Drain:     func(context.Context, string) error { return nil },
 		},
-		api.Leader{Library: srv.db, Profiles: srv.db.Profiles(), Corrections: srv.db.Works(), Keeper: srv.disks.keeper(srv.db), SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, Languages: srv.db.Languages(), WorkLists: srv.db.WorkLists(), WorkDetails: srv.db.Works().Details(), Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
-			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
-		}},
+		Parts: srv.parts(),
 	}
-	o.Parts.Services.Home = srv.db.Parts()
-	o.Parts.Services.LastCopies = srv.db.Parts().Keeps.LastCopies
-	o.Parts.Services.ReadBack = readAtOnce
-	o.Parts.Services.FolderPages = srv.db.Parts().FolderPages
-	o.Parts.Services.SeriesPages = srv.db.Parts().SeriesPages
-	o.Parts.Services.NFOMarks = srv.db.Parts().NFOMarks
-	o.Parts.Services.TrackFiles = srv.db.Parts().TrackFiles
-	o.Parts.Services.Channels = srv.channels
-	o.Parts.Services.ItemLists = srv.db.Parts().WorkLists
-	o.Parts.Services.Lists = srv.db.Parts().Lists
-	o.Parts.Services.PlaybackSettings = srv.db.Parts().PlaybackSettings
-	o.Parts.Services.AppSettings = srv.db.Parts().AppSettings
-	o.Parts.Services.TextLanguages = srv.db.Parts().TextLanguages
-	o.Parts.Services.Mover, o.Parts.Services.Safety = &memoryMover{}, fixedSafety
-	o.Lookups, o.Leader.Apps = srv.lookups(), srv.db.Apps()
-	o.BotFolders, o.Leader.Strangers = forgottenChoice{srv.db.BotFolders()}, srv.db
+	o.BotFolders = forgottenChoice{o.BotFolders}
 	for _, c := range change {
 		c(&o)
 	}
-	if o.Library != nil && nodeRole == followerNode {
+	if o.Catalog != nil && srv.setup.role == followerNode {
 		srv.leader, _, _ = srv.run(o)
-		o.Library, o.Peers = nil, connectToLeader(srv.t, srv.leader)
+		o.Catalog, o.Peers = nil, connectToLeader(srv.t, srv.leader)
 	}
 	srv.api, srv.addr, srv.stop = srv.run(o)
-	if nodeRole != followerNode {
+	if srv.setup.role != followerNode {
 		srv.leader = srv.api
 	}
 	transport := &http.Transport{DisableCompression: true, MaxIdleConnsPerHost: 8}
@@ -166,23 +170,25 @@ func (srv *testServer) start(change []func(*options)) {
 // library afterwards.
 func (srv *testServer) run(o options) (server *api.API, addr string, stopServer func() error) {
 	srv.t.Helper()
-	if o.Peers == nil && nodeRole == leaderNode {
+	if o.Peers == nil && srv.setup.role == leaderNode {
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "this node", true },
 			Call:   func(context.Context, string, string, []byte) ([]byte, error) { return nil, errOffline },
 		}
 	}
 	server = api.New(o.Options)
-	api.WaitForSlowClients(server)
-	api.SendNoBeats(server)
+	if srv.setup.adjust != nil {
+		srv.setup.adjust(server)
+	}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	must(srv.t, err)
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- server.Run(ctx, ln) }()
 	end := func() {}
-	if o.Library != nil {
-		if end, err = server.Lead(ctx, o.Leader); err != nil {
+	if o.Catalog != nil {
+		must(srv.t, required.Check(o.Parts)) // some tests want Lead to fail for another reason
+		if end, err = server.Lead(ctx, *cmp.Or(o.released, &api.Leader{Parts: o.Parts})); err != nil {
 			end = func() {}
 		}
 	}
@@ -331,7 +337,9 @@ func (srv *testServer) add(user teleplay.User, f teleplay.File) teleplay.File {
 	if f.Date.IsZero() {
 		f.Date = time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
 	}
-	out, err := srv.db.AddFile(srv.t.Context(), teleplay.Upload{File: f, Document: int64(srv.uploads), DC: 2, Chat: user.TelegramID, Source: srv.uploads, Random: int64(srv.uploads)})
+	out, err := srv.db.AddFile(srv.t.Context(), teleplay.Upload{
+		File: f, Document: int64(srv.uploads), DC: 2, Chat: user.TelegramID, Source: srv.uploads, Random: int64(srv.uploads),
+	})
 	must(srv.t, err)
 	return out
 }
@@ -367,8 +375,4 @@ func fileBytes(message int32, offset int64, n int) []byte {
 		b[i] = byte(at >> 56)
 	}
 	return b
-}
-
-func backupStatus(context.Context) (api.BackupStatus, error) {
-	return api.BackupStatus{RecoveryKey: "0008Q-M1R6M-0G40R-40M30-E2091-85GR3-8E1W8-82262", Made: time.Unix(1_800_000_000, 0)}, nil
 }

@@ -61,7 +61,7 @@ func TestPeopleAreThoseWhoAreAllowed(t *testing.T) {
 // of other shares continue.
 func TestEndedShareEndsStreams(t *testing.T) {
 	srv := newTestServer(t)
-	follower := srv.anotherNode(func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, srv.api) })
+	follower := srv.anotherNode(func(o *options) { o.Catalog, o.Peers = nil, connectToLeader(t, srv.api) })
 	follower.wantStatus(200, call{method: "GET", path: "/ready"})
 	token, ends, stays := srv.login(srv.bob).AccessToken, srv.shareWithBob(), srv.shareWithBob()
 	ways := func(folder int32) []call {

@@ -101,7 +101,7 @@ func TestOnlyAdministratorsMoveTheLibrary(t *testing.T) {
 
 func TestEachPersonLearnsOfALostChannelAndOfTheirOwnLostFiles(t *testing.T) {
 	srv := newTestServer(t, adaIsAdmin, func(o *options) {
-		o.Parts.Services.ChannelRefused = func() (time.Time, bool) { return time.Unix(1, 0), true }
+		o.ChannelRefused = func() (time.Time, bool) { return time.Unix(1, 0), true }
 	})
 	for _, user := range []teleplay.User{srv.ada, srv.bob} {
 		token := srv.login(user).AccessToken
@@ -119,7 +119,7 @@ func TestEachPersonLearnsOfALostChannelAndOfTheirOwnLostFiles(t *testing.T) {
 
 func TestSendAgain(t *testing.T) {
 	mover := &memoryMover{}
-	srv := newTestServer(t, func(o *options) { o.Parts.Services.Mover = mover })
+	srv := newTestServer(t, func(o *options) { o.Mover = mover })
 	token, gone := srv.login(srv.ada).AccessToken, srv.addMissing(srv.ada, teleplay.File{})
 	send := func(f teleplay.File) call {
 		return call{method: "POST", path: "/api/files/" + itoa(f.ID) + "/send-again", token: token}

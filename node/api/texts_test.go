@@ -11,10 +11,12 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/apps/jellyfin"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/internal/texts/textstest"
+	"github.com/teleplay/teleplay/node/api"
 )
 
 // wantTexts checks that a response has a Text for each of these fields, and that all of its Texts can be translated
@@ -59,7 +61,7 @@ func (srv *testServer) wantTexts(c call, fields ...string) {
 func TestSentencesHaveTexts(t *testing.T) {
 	failures := []error{convert.ErrBusy, teleplay.ErrUnavailable, teleplay.ErrDenied, errors.New("a bug")}
 	converter := &memoryConverter{before: func(_ context.Context, r convert.Request) error { return failures[int(r.Time)] }}
-	srv := newTestServer(t, converter.use, withJellyfin)
+	srv := newTestServer(t, converter.use, func(o *options) { o.Protocols = []api.Protocol{jellyfin.Protocol(channel)} })
 	safari := http.Header{"User-Agent": {"Mozilla/5.0 (iPhone) Safari/605"}}
 	token := decode[login](t, srv.wantStatus(200, call{method: "POST", path: "/api/auth/web-link", body: map[string]any{"key": srv.key(srv.ada)}, header: safari})).AccessToken
 	film := srv.upload(token, "Tide (2001).mkv", []byte("film"))
@@ -68,7 +70,7 @@ func TestSentencesHaveTexts(t *testing.T) {
 	}
 	work := decode[struct{ Works []struct{ ID int32 } }](t, srv.wantStatus(200, getWith(token, "/api/works?kind=film"))).Works[0].ID
 
-	follower := srv.anotherNode(converter.use, func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, srv.api) })
+	follower := srv.anotherNode(converter.use, func(o *options) { o.Catalog, o.Peers = nil, connectToLeader(t, srv.api) })
 	follower.wantStatus(200, call{method: "GET", path: "/ready"})
 	for _, node := range []*testServer{srv, follower} {
 		node.wantTexts(getWith("", "/api/files"), "detail")

@@ -48,7 +48,7 @@ func frameBody(t *testing.T, width int) map[string][]byte {
 // The first frame that somebody sends becomes the thumbnail, also from a member and through a follower.
 func TestFrameBecomesThumbnail(t *testing.T) {
 	leader := newTestServer(t)
-	srv := leader.anotherNode(func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, leader.api) })
+	srv := leader.anotherNode(func(o *options) { o.Catalog, o.Peers = nil, connectToLeader(t, leader.api) })
 	folder, token := srv.shareWithBob(), srv.login(srv.bob).AccessToken
 	film := "/api/thumbnail/" + itoa(srv.add(srv.ada, teleplay.File{Folder: folder}).ID)
 	song := "/api/thumbnail/" + itoa(srv.add(srv.ada, teleplay.File{Folder: folder, Kind: teleplay.Audio}).ID)

@@ -79,8 +79,8 @@ func TestTicketFormat(t *testing.T) {
 func TestTicketPlaysWithoutCatalog(t *testing.T) {
 	library := &offlineLibrary{}
 	srv := newTestServer(t, sameMachine, func(o *options) {
-		library.Library = o.Library
-		o.Library = library
+		library.Library = o.Catalog
+		o.Catalog = library
 	})
 	token := srv.login(srv.ada).AccessToken
 	f := srv.add(srv.ada, teleplay.File{Name: "Größe 100%/ja & nein?.mp4", Size: 3 << 20, MIME: "video/mp4", Duration: 60})
@@ -95,7 +95,7 @@ func TestTicketPlaysWithoutCatalog(t *testing.T) {
 	}
 
 	library.offline.Store(true)
-	other := srv.anotherNode(func(o *options) { o.Library = library })
+	other := srv.anotherNode(func(o *options) { o.Catalog = library })
 	for purpose, url := range urls {
 		path, ours := strings.CutPrefix(url, "http://"+srv.addr)
 		if !ours {

@@ -42,7 +42,7 @@ func TestRunningUploadStopsWithItsAccess(t *testing.T) {
 				srv.refreshLists()
 				node, password := srv, srv.appPassword(srv.bob, "upload")
 				if at == "follower" {
-					node = srv.anotherNode(onlyAda, func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, srv.leader) })
+					node = srv.anotherNode(onlyAda, func(o *options) { o.Catalog, o.Peers = nil, connectToLeader(t, srv.leader) })
 				}
 				token := password.Password
 				if end == "logout" {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/upload"
 )
 
@@ -111,7 +112,7 @@ func (srv *testServer) upload(token, name string, data []byte) int32 {
 // sequentialNode starts a node as other programs do, which have only the exported names.
 func (srv *testServer) sequentialNode() *testServer {
 	r := &upload.Receiver{Channel: srv.posts, Catalog: srv.db, Added: func(teleplay.File) {}}
-	return srv.anotherNode(func(o *options) { o.Receiver, o.WriteUpload = nil, r.Write })
+	return srv.anotherNode(func(o *options) { o.released = &api.Leader{Library: srv.db, WriteUpload: r.Write} })
 }
 
 func TestSequentialUploadContinues(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 // withWebDAV returns a new leader and a follower that serve WebDAV.
 func (srv *testServer) withWebDAV(change ...func(*options)) []*testServer {
 	use := func(o *options) {
-		o.Protocols, o.Paths = []api.Protocol{dav.Protocol()}, srv.db.Paths()
+		o.Protocols = []api.Protocol{dav.Protocol()}
 		for _, c := range change {
 			c(o)
 		}
@@ -93,7 +93,7 @@ func hrefsOf(entries []davEntry) (hrefs []string) {
 }
 
 func TestWebDAVListsWhatItSends(t *testing.T) {
-	srv := newTestServer(t)
+	srv := newServer(t)
 	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "<Films>", 0)
 	must(t, err)
 	film := srv.add(srv.ada, teleplay.File{Name: "Amélie #1 50% a+b & c;d?.mp4", Folder: folder.ID, Size: 5000})
@@ -149,7 +149,7 @@ func TestWebDAVListsWhatItSends(t *testing.T) {
 }
 
 func TestWebDAVRefusals(t *testing.T) {
-	srv := newTestServer(t)
+	srv := newServer(t)
 	srv.add(srv.ada, teleplay.File{Name: "a.mp4", Size: 5})
 	login := basicAuth(srv.appPassword(srv.ada, "all").Password)
 	with := func(body string) call {
@@ -190,7 +190,7 @@ func TestWebDAVRefusals(t *testing.T) {
 }
 
 func TestWebDAVSaysHowToLogIn(t *testing.T) {
-	for _, node := range newTestServer(t).withWebDAV(func(*options) {}) {
+	for _, node := range newServer(t).withWebDAV(func(*options) {}) {
 		if got := node.wantRaw(401, davCall("GET", "/dav/", "", basicAuth("wrong"))); !strings.Contains(string(got), "Connect a device") {
 			t.Errorf("a wrong password gets %q, which does not say where to get one", got)
 		}

@@ -16,24 +16,21 @@ const (
 	maxAppSettings = 100
 )
 
-// AppSettings stores the settings of other projects' apps for each person and profile.
-type AppSettings struct{ DB *store.DB }
-
-// Of returns a setting, or "" if it is not stored.
-func (as AppSettings) Of(ctx context.Context, user int32, kind, name string) (content string, err error) {
-	err = as.DB.Read(ctx, "read an app's setting", func(t *store.Tx) error {
+// AppSetting returns a setting of another project's app, or "" if it is not stored.
+func (p Preferences) AppSetting(ctx context.Context, user int32, kind, name string) (content string, err error) {
+	err = p.DB.Read(ctx, "read an app's setting", func(t *store.Tx) error {
 		content, err = readAppSetting(t, user, kind, name)
 		return err
 	})
 	return content, err
 }
 
-// Set stores a setting. If the profile then has too many of this kind, it deletes the one with the oldest change.
-func (as AppSettings) Set(ctx context.Context, user int32, kind, name, content string) error {
+// SetAppSetting stores a setting. If the profile then has too many of this kind, it deletes the one with the oldest change.
+func (p Preferences) SetAppSetting(ctx context.Context, user int32, kind, name, content string) error {
 	if len(content) > maxAppSettingSize {
 		return teleplay.Fail(teleplay.ErrInvalid, "", wording.Untranslated("An app's settings may have at most %d KiB.", maxAppSettingSize>>10))
 	}
-	return as.DB.Write(ctx, "store an app's setting", func(t *store.Tx) error {
+	return p.DB.Write(ctx, "store an app's setting", func(t *store.Tx) error {
 		if old, err := readAppSetting(t, user, kind, name); err != nil || old == content {
 			return err
 		}

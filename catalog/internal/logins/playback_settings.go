@@ -9,21 +9,21 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// PlaybackSettings stores the playback settings of each person and profile.
-type PlaybackSettings struct{ DB *store.DB }
+// Preferences stores what each person and profile has chosen: playback settings, the language of the texts, and the settings of apps.
+type Preferences struct{ DB *store.DB }
 
-// Of returns the settings of a person or a profile.
-func (ps PlaybackSettings) Of(ctx context.Context, user int32) (s playback.Settings, err error) {
-	err = ps.DB.Read(ctx, "read playback settings", func(t *store.Tx) error {
+// PlaybackSettings returns the settings of a person or a profile.
+func (p Preferences) PlaybackSettings(ctx context.Context, user int32) (s playback.Settings, err error) {
+	err = p.DB.Read(ctx, "read playback settings", func(t *store.Tx) error {
 		s, err = readPlaybackSettings(t, user)
 		return err
 	})
 	return s, err
 }
 
-// Change changes the settings of a person or a profile, and returns all of them.
-func (ps PlaybackSettings) Change(ctx context.Context, user int32, c playback.SettingsChange) (s playback.Settings, err error) {
-	err = ps.DB.Write(ctx, "change playback settings", func(t *store.Tx) error {
+// ChangePlaybackSettings changes the settings of a person or a profile, and returns all of them.
+func (p Preferences) ChangePlaybackSettings(ctx context.Context, user int32, c playback.SettingsChange) (s playback.Settings, err error) {
+	err = p.DB.Write(ctx, "change playback settings", func(t *store.Tx) error {
 		s, err = changePlaybackSettings(t, user, c)
 		return err
 	})

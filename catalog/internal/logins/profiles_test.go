@@ -149,7 +149,7 @@ func testProfilesInCopy(t *testing.T, tc *catalogtest.Catalog) {
 	f := catalogtest.NewFamily(t, tc)
 	episode := f.IDs["Home/Kids/Kite S01E01.mkv"]
 	markEpisode(t, tc, f.Child, episode, 7200, "de")
-	check.OK(t, tc.Parts().AppSettings.Set(ctx, f.Child, "app", "theme", "dark"))
+	check.OK(t, tc.Parts().SetAppSetting(ctx, f.Child, "app", "theme", "dark"))
 	profiles, marks := check.Must(tc.Profiles().List(ctx, tc.A))(t), marksOf(t, tc, f.Child, episode)
 	check.OK(t, tc.Profiles().SetPIN(ctx, tc.A, "hash"))
 	path := filepath.Join(t.TempDir(), "copy")
@@ -166,7 +166,7 @@ func testProfilesInCopy(t *testing.T, tc *catalogtest.Catalog) {
 	check.Error(t, err, teleplay.ErrNotFound, "")
 	check.Equal(t, check.Must(tc.Profiles().List(ctx, tc.A))(t), profiles)
 	check.Equal(t, marksOf(t, tc, f.Child, episode), marks)
-	check.Equal(t, check.Must(tc.Parts().AppSettings.Of(ctx, f.Child, "app", "theme"))(t), "dark")
+	check.Equal(t, check.Must(tc.Parts().AppSetting(ctx, f.Child, "app", "theme"))(t), "dark")
 	check.Equal(t, tc.Listed(t, f.Child, teleplay.FileQuery{}), catalogtest.BaseNames(catalogtest.SeenByChild))
 	check.Equal(t, len(check.Must(tc.OtherUsers(ctx, tc.A))(t)), 1)
 	check.Equal(t, check.Must(tc.User(ctx, tc.A))(t).HasPIN, true)

@@ -7,21 +7,18 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-// TextLanguages stores in which language each person and profile reads TelePlay.
-type TextLanguages struct{ DB *store.DB }
-
-// Of returns the tag of the chosen language, or "" if none is chosen.
-func (tl TextLanguages) Of(ctx context.Context, user int32) (tag string, err error) {
-	err = tl.DB.Read(ctx, "read the language of the texts", func(t *store.Tx) error {
+// TextLanguage returns the tag of the language in which a person or a profile reads TelePlay, or "" if none is chosen.
+func (p Preferences) TextLanguage(ctx context.Context, user int32) (tag string, err error) {
+	err = p.DB.Read(ctx, "read the language of the texts", func(t *store.Tx) error {
 		tag, err = readTextLanguage(t, user)
 		return err
 	})
 	return tag, err
 }
 
-// Set stores the choice.
-func (tl TextLanguages) Set(ctx context.Context, user int32, tag string) error {
-	return tl.DB.Write(ctx, "store the language of the texts", func(t *store.Tx) error {
+// SetTextLanguage stores the choice.
+func (p Preferences) SetTextLanguage(ctx context.Context, user int32, tag string) error {
+	return p.DB.Write(ctx, "store the language of the texts", func(t *store.Tx) error {
 		if old, err := readTextLanguage(t, user); err != nil || old == tag {
 			return err
 		}

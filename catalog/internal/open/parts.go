@@ -30,6 +30,7 @@ type Parts struct {
 	browse.Browser
 	chat.Chat
 	logins.Logins
+	logins.Preferences
 	oldimport.Importer
 	tasks.Tasks
 	uploads.Uploads
@@ -51,15 +52,12 @@ type Parts struct {
 	NFOMarks           workstore.NFOMarks
 	Paths              browse.Paths
 	PostChecks         tasks.PostChecks
-	PlaybackSettings   logins.PlaybackSettings
-	AppSettings        logins.AppSettings
 	Profiles           logins.Profiles
 	SegmentSets        chat.SegmentSets
 	SeriesPages        workstore.SeriesPages
 	Sounds             sounds.Sounds
 	Sources            uploads.Sources
 	Summaries          chat.Summaries
-	TextLanguages      logins.TextLanguages
 	Unopened           tasks.Unopened
 	WorkDetails        workstore.Details
 	WorkLists          workstore.Lists
@@ -76,6 +74,7 @@ func partsOf(db *store.DB) *Parts {
 		Browser:     browse.Browser{DB: db},
 		Chat:        chat.Chat{DB: db},
 		Logins:      logins.Logins{DB: db},
+		Preferences: logins.Preferences{DB: db},
 		Importer:    oldimport.Importer{DB: db},
 		Tasks:       tasks.Tasks{DB: db},
 		Uploads:     uploads.Uploads{DB: db},
@@ -97,19 +96,21 @@ func partsOf(db *store.DB) *Parts {
 		NFOMarks:           workstore.NFOMarks{DB: db},
 		Paths:              browse.Paths{DB: db},
 		PostChecks:         tasks.PostChecks{DB: db},
-		PlaybackSettings:   logins.PlaybackSettings{DB: db},
-		AppSettings:        logins.AppSettings{DB: db},
 		Profiles:           logins.Profiles{DB: db},
 		SegmentSets:        chat.SegmentSets{DB: db},
 		SeriesPages:        workstore.SeriesPages{DB: db},
 		Sounds:             sounds.Sounds{DB: db},
 		Sources:            uploads.Sources{DB: db},
 		Summaries:          chat.Summaries{DB: db},
-		TextLanguages:      logins.TextLanguages{DB: db},
 		Unopened:           tasks.Unopened{DB: db},
 		WorkDetails:        workstore.Details{DB: db},
 		WorkLists:          workstore.Lists{DB: db},
 	}
+}
+
+// Available fails while the bytes of a file may not be sent. Package api also finds it for programs that give it only a catalog.DB.
+func (p *Parts) Available(ctx context.Context, f teleplay.File) error {
+	return p.Channels.Available(ctx, f)
 }
 
 // Catalog opens the catalog; see catalog.Open.

@@ -13,12 +13,13 @@ import (
 	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
-// Parts is the field Parts of api.Leader. internal/server/leader_parts.go fills it.
+// Parts is the field Parts of api.Leader. Package catalogparts fills what the catalog provides, and
+// internal/server/leader_parts.go the rest. API.Lead fails if a part is nil.
 type Parts struct {
 	Catalog Catalog
 	// Services are what handlers reach through package library, which applies the viewer's rights. Most new
 	// features belong there.
-	Services library.Services
+	library.Services
 
 	// Bot returns the account of the main bot, or false while it is not known. It returns immediately.
 	Bot func() (teleplay.Person, bool)
@@ -30,7 +31,7 @@ type Parts struct {
 	Backup    func(context.Context) (BackupStatus, error)
 	BackUpNow func()
 
-	// Each of these parts has its own routes, which refuse all requests if it is nil.
+	// Each of these parts has its own routes, which refuse all requests if the released fields of api.Leader leave it out.
 	RecoveryKeys RecoveryKeys
 	Profiles     access.ProfileStore
 	Apps         access.AppStore

@@ -14,8 +14,9 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// Parts is the field Parts of bot.Options. internal/server/leader_parts.go fills it. A new field needs a
-// default in bot/released_options.go, because other programs cannot set it.
+// Parts is the field Parts of bot.Options. Package catalogparts fills what the catalog provides, and
+// internal/server/leader_parts.go the rest. Bot.Run fails if a part is nil. Other programs cannot set a new field,
+// so bot/released_options.go must say what their bot does without it.
 type Parts struct {
 	Feed        Feed
 	Talk        Talk
@@ -28,11 +29,10 @@ type Parts struct {
 	AppLogins   AppLogins
 	Keeper      Keeper
 	Channels    Channels
-	Rescue      Rescue // nil = the bot offers none
-	// ChannelMessages is filled by bot.New, unless it is nil.
+	Rescue      Rescue
+	// ChannelMessages is filled by bot.New.
 	ChannelMessages *ChannelMessages
 
-	// Works needs WorkPicture, Thumbnail and AddNotice; nil = a search finds only files and folders.
 	Works       Works
 	WorkPicture func(ctx context.Context, user, work int32, name string) (teleplay.Thumb, error)
 	Thumbnail   func(ctx context.Context, user, file int32) (teleplay.Thumb, error)
@@ -51,7 +51,7 @@ type Parts struct {
 	AddNotice func(ctx context.Context, chat int64, m teleplay.Outgoing) error
 	// ChatLanguage returns the language that a person has chosen, and the last one that Telegram has named; "" = none.
 	ChatLanguage func(ctx context.Context, chat int64) (chosen, telegram string, err error)
-	// SetCommandsIn is Talk.SetCommands for one language; nil = everybody sees the English menu.
+	// SetCommandsIn is Talk.SetCommands for one language.
 	SetCommandsIn func(ctx context.Context, language string, list []teleplay.Command) error
 	// StorageChannels says in which channel Storage posts. It may be empty for a library that has never moved.
 	StorageChannels posts.Storage

@@ -1,0 +1,23 @@
+package library
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/playback"
+)
+
+// Queries has further methods of the catalog, which describes them. No other program implements it, so a new query
+// needs only a line here. Its route needs needsAllParts in node/api/routes.go.
+type Queries interface {
+	Started(ctx context.Context, user int32, limit int) ([]teleplay.File, error)
+	Dismiss(ctx context.Context, user, file int32) error
+	TrackFiles(ctx context.Context, user, film int32) ([]teleplay.File, error)
+
+	PlaybackSettings(ctx context.Context, user int32) (playback.Settings, error)
+	ChangePlaybackSettings(ctx context.Context, user int32, c playback.SettingsChange) (playback.Settings, error)
+	TextLanguage(ctx context.Context, user int32) (string, error)
+	SetTextLanguage(ctx context.Context, user int32, tag string) error
+	AppSetting(ctx context.Context, user int32, kind, name string) (string, error)
+	SetAppSetting(ctx context.Context, user int32, kind, name, content string) error
+}
