@@ -8,13 +8,16 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 // newAdminServer returns a server with the users Ada and Bob. Ada is the administrator.
-func newAdminServer(t *testing.T, change ...func(*options)) *testServer {
-	return newTestServer(t, append([]func(*options){func(o *options) {
+func newAdminServer(t *testing.T, change ...func(*apitest.Options)) *apitest.Server {
+	return newTestServer(t, append([]func(*apitest.Options){func(o *apitest.Options) {
 		o.AuthUsers, o.Name = []int64{700000001, 700000002}, "nas"
 	}}, change...)...)
 }
@@ -23,18 +26,18 @@ func newAdminServer(t *testing.T, change ...func(*options)) *testServer {
 // that do not exist, for any ID.
 func TestAdminRoutesAreHidden(t *testing.T) {
 	srv := newAdminServer(t)
-	doc, err := openAPISpec()
-	must(t, err)
-	bob, routes := srv.login(srv.bob).AccessToken, 0
+	doc, err := apitest.OpenAPISpec()
+	check.OK(t, err)
+	bob, routes := srv.Login(srv.Bob).AccessToken, 0
 	for path, item := range doc.Paths.Map() {
 		for method := range item.Operations() {
 			if !strings.HasPrefix(path, "/api/admin/") {
 				continue
 			}
 			routes++
-			missing := srv.responseText(idSlot{method: method, path: "/api/administration"}, 0, bob)
-			for _, id := range []string{itoa(srv.ada.ID), "9999999", "x"} {
-				if got := srv.responseText(idSlot{method: method, path: strings.ReplaceAll(path, "{id}", id)}, 0, bob); got != missing {
+			missing := responseText(srv, idSlot{method: method, path: "/api/administration"}, 0, bob)
+			for _, id := range []string{apitest.Itoa(srv.Ada.ID), "9999999", "x"} {
+				if got := responseText(srv, idSlot{method: method, path: strings.ReplaceAll(path, "{id}", id)}, 0, bob); got != missing {
 					t.Errorf("%s %s for ID %s as a user who is not an administrator: got %s\nwant the response for an unknown path: %s", method, path, id, got, missing)
 				}
 			}
@@ -44,7 +47,7 @@ func TestAdminRoutesAreHidden(t *testing.T) {
 		t.Errorf("only %d admin routes were tested, want at least 3", routes)
 	}
 	open := newTestServer(t) // without AUTH_USERS and ADMIN_USERS, everybody may log in and nobody is an administrator
-	open.wantError(404, "not_found", call{method: "GET", path: "/api/admin/status", token: open.login(open.ada).AccessToken})
+	open.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/api/admin/status", Token: open.Login(open.Ada).AccessToken})
 }
 
 // GET /api/admin/status returns the status of the whole cluster in the format of openapi.json, with
@@ -52,10 +55,10 @@ func TestAdminRoutesAreHidden(t *testing.T) {
 func TestStatus(t *testing.T) {
 	at := api.Time{Time: time.Date(2026, 3, 1, 20, 41, 0, 0, time.UTC)}
 	var unavailable atomic.Bool
-	srv := newAdminServer(t, func(o *options) {
+	srv := newAdminServer(t, func(o *apitest.Options) {
 		o.Parts.Checks = map[string]func(context.Context) error{"catalog": func(context.Context) error {
 			if unavailable.Load() {
-				return errOffline
+				return apitest.ErrOffline
 			}
 			return nil
 		}}
@@ -75,7 +78,7 @@ func TestStatus(t *testing.T) {
 			}
 		}
 	})
-	get := call{method: "GET", path: "/api/admin/status", token: srv.login(srv.ada).AccessToken}
+	get := apitest.Call{Method: "GET", Path: "/api/admin/status", Token: srv.Login(srv.Ada).AccessToken}
 	const moment = "2026-03-01T20:41:00.000Z"
 	ok := map[string]any{"ok": true, "detail": "ok"}
 	want := map[string]any{
@@ -102,11 +105,11 @@ func TestStatus(t *testing.T) {
 			"events": []any{map[string]any{"at": moment, "kind": "node", "text": "attic is gone."}}},
 		"database": "", "jobs": nil, "ready": true, "checks": map[string]any{"sessions": ok, "leader": ok, "catalog": ok},
 	}
-	if diff := cmp.Diff(want, decode[map[string]any](t, srv.wantStatus(200, get))); diff != "" {
+	if diff := cmp.Diff(want, apitest.Decode[map[string]any](t, srv.WantStatus(200, get))); diff != "" {
 		t.Errorf("the status of the cluster is wrong (-want +got)\n%s", diff)
 	}
 	unavailable.Store(true)
-	if got := decode[api.Status](t, srv.wantStatus(200, get)); got.Ready || got.Checks["catalog"].OK {
+	if got := apitest.Decode[api.Status](t, srv.WantStatus(200, get)); got.Ready || got.Checks["catalog"].OK {
 		t.Errorf("the status reports that the node is ready although its library is unavailable: %+v", got)
 	}
 }
@@ -115,36 +118,36 @@ func TestStatus(t *testing.T) {
 // nobody else.
 func TestStatusWithoutALeader(t *testing.T) {
 	srv := newAdminServer(t)
-	ada, bob := srv.login(srv.ada).AccessToken, srv.login(srv.bob).AccessToken
-	ended := srv.login(srv.ada).AccessToken
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: ended})
+	ada, bob := srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken
+	ended := srv.Login(srv.Ada).AccessToken
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: ended})
 	var disconnected atomic.Bool
-	other := srv.anotherNode(func(o *options) {
+	other := srv.AnotherNode(func(o *apitest.Options) {
 		o.Catalog, o.Name, o.AuthUsers = nil, "attic", []int64{700000001, 700000002}
-		o.Peers = &api.Peers{Leader: func() (string, bool) { return "leader", !disconnected.Load() }, Call: srv.callLeader}
+		o.Peers = &api.Peers{Leader: func() (string, bool) { return "leader", !disconnected.Load() }, Call: srv.CallLeader}
 	})
-	for other.do(call{method: "GET", path: "/ready"}).StatusCode != 200 { // wait until the node knows which login sessions have ended
+	for other.Do(apitest.Call{Method: "GET", Path: "/ready"}).StatusCode != 200 { // wait until the node knows which login sessions have ended
 	}
 	disconnected.Store(true)
-	status := call{method: "GET", path: "/api/admin/status", token: ada}
-	if got := decode[api.Status](t, other.wantStatus(200, status)); len(got.Nodes) != 1 || got.Nodes[0].Name != "attic" {
+	status := apitest.Call{Method: "GET", Path: "/api/admin/status", Token: ada}
+	if got := apitest.Decode[api.Status](t, other.WantStatus(200, status)); len(got.Nodes) != 1 || got.Nodes[0].Name != "attic" {
 		t.Errorf("the status of a node that cannot reach the leader contains %+v, want only this node, attic", got)
 	}
-	other.wantStatus(200, call{method: "GET", path: "/api/cluster", token: bob})
-	other.wantStatus(202, call{method: "POST", path: "/api/admin/nodes/leader/drain", token: ada})
-	status.token = bob
-	other.wantError(404, "not_found", status)
-	status.token = ended
-	other.wantError(401, "session_revoked", status)
-	status.token = ""
-	other.wantError(401, "unauthenticated", status)
+	other.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/cluster", Token: bob})
+	other.WantStatus(202, apitest.Call{Method: "POST", Path: "/api/admin/nodes/leader/drain", Token: ada})
+	status.Token = bob
+	other.WantError(404, "not_found", status)
+	status.Token = ended
+	other.WantError(401, "session_revoked", status)
+	status.Token = ""
+	other.WantError(401, "unauthenticated", status)
 }
 
 // When an administrator asks to shut down a node, Options.Drain gets the ID of this node. For an
 // unknown node, the response has status 404.
 func TestDrainNode(t *testing.T) {
 	drained := make(chan string, 1)
-	srv := newAdminServer(t, func(o *options) {
+	srv := newAdminServer(t, func(o *apitest.Options) {
 		o.Drain = func(_ context.Context, node string) error {
 			if node != "attic" {
 				return teleplay.ErrNotFound
@@ -153,17 +156,17 @@ func TestDrainNode(t *testing.T) {
 			return nil
 		}
 	})
-	ada := srv.login(srv.ada).AccessToken
-	drain := func(node string) call {
-		return call{method: "POST", path: "/api/admin/nodes/" + node + "/drain", token: ada}
+	ada := srv.Login(srv.Ada).AccessToken
+	drain := func(node string) apitest.Call {
+		return apitest.Call{Method: "POST", Path: "/api/admin/nodes/" + node + "/drain", Token: ada}
 	}
-	srv.wantStatus(202, drain("attic"))
+	srv.WantStatus(202, drain("attic"))
 	if node := <-drained; node != "attic" {
 		t.Errorf("the request to shut down the node attic reached the node %s", node)
 	}
-	srv.wantError(404, "not_found", drain("cellar"))
-	alone := srv.anotherNode(func(o *options) { o.AuthUsers, o.Drain = []int64{srv.ada.TelegramID}, nil })
-	alone.wantError(404, "not_found", drain("attic"))
+	srv.WantError(404, "not_found", drain("cellar"))
+	alone := srv.AnotherNode(func(o *apitest.Options) { o.AuthUsers, o.Drain = []int64{srv.Ada.TelegramID}, nil })
+	alone.WantError(404, "not_found", drain("attic"))
 }
 
 type accounts struct {
@@ -180,18 +183,18 @@ type accounts struct {
 
 func TestListAndLogOutUsers(t *testing.T) {
 	srv := newAdminServer(t)
-	ada, bob := srv.login(srv.ada).AccessToken, srv.login(srv.bob).AccessToken
-	srv.add(srv.bob, teleplay.File{Size: 300})
+	ada, bob := srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken
+	srv.Add(srv.Bob, teleplay.File{Size: 300})
 	list := func(query string) accounts {
 		t.Helper()
-		return decode[accounts](t, srv.wantStatus(200, call{method: "GET", path: "/api/admin/users" + query, token: ada}))
+		return apitest.Decode[accounts](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/admin/users" + query, Token: ada}))
 	}
 	all := list("")
 	if len(all.Users) != 2 || all.Total != 2 {
 		t.Fatalf("the list of all users is %+v, want Ada and Bob", all)
 	}
 	for _, u := range all.Users {
-		if want := u.ID == srv.bob.ID; u.Admin == want || (u.Storage.Files == 1 && u.Storage.Total == 300) != want {
+		if want := u.ID == srv.Bob.ID; u.Admin == want || (u.Storage.Files == 1 && u.Storage.Total == 300) != want {
 			t.Errorf("wrong admin flag or storage usage of the user %+v", u)
 		}
 	}
@@ -199,26 +202,26 @@ func TestListAndLogOutUsers(t *testing.T) {
 		t.Errorf("the second page of users is %+v, want one user and the total 2", second)
 	}
 
-	logout := func(id int32) call {
-		return call{method: "POST", path: "/api/admin/users/" + itoa(id) + "/logout", token: ada}
+	logout := func(id int32) apitest.Call {
+		return apitest.Call{Method: "POST", Path: "/api/admin/users/" + apitest.Itoa(id) + "/logout", Token: ada}
 	}
-	srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", token: bob})
-	srv.wantStatus(200, logout(srv.bob.ID))
-	srv.wantError(401, "session_revoked", call{method: "GET", path: "/api/auth/me", token: bob})
-	srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", token: ada})
-	srv.wantError(404, "not_found", logout(unknownID))
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: bob})
+	srv.WantStatus(200, logout(srv.Bob.ID))
+	srv.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: bob})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: ada})
+	srv.WantError(404, "not_found", logout(unknownID))
 }
 
 // GET /api/cluster lists the nodes of the cluster with their URLs. The URL of the node that was
 // asked is the one that the client has used.
 func TestCluster(t *testing.T) {
-	srv := newAdminServer(t, func(o *options) {
+	srv := newAdminServer(t, func(o *apitest.Options) {
 		o.Members = func() []api.Member {
 			return []api.Member{{Name: "nas", URL: "http://10.0.0.1", Site: "home", State: "alive"}, {Name: "attic", URL: "http://10.0.0.2", Site: "home", State: "warming"}}
 		}
 	})
-	a := srv.wantStatus(200, call{method: "GET", path: "/api/cluster", token: srv.login(srv.bob).AccessToken, host: "tv.example:8000"})
-	if want := `[{"name":"nas","url":"http://tv.example:8000","site":"home","state":"alive"},{"name":"attic","url":"http://10.0.0.2","site":"home","state":"warming"}]`; string(a.body) != want {
-		t.Errorf("the list of the nodes of the cluster is %s, want %s", a.body, want)
+	a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/cluster", Token: srv.Login(srv.Bob).AccessToken, Host: "tv.example:8000"})
+	if want := `[{"name":"nas","url":"http://tv.example:8000","site":"home","state":"alive"},{"name":"attic","url":"http://10.0.0.2","site":"home","state":"warming"}]`; string(a.Bytes) != want {
+		t.Errorf("the list of the nodes of the cluster is %s, want %s", a.Bytes, want)
 	}
 }

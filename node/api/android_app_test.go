@@ -10,19 +10,23 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/apps/apk"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // A node without a library and without a leader offers the APK as soon as somebody has copied it there.
 func TestAndroidApp(t *testing.T) {
 	dir := t.TempDir()
-	srv := newTestServer(t, func(o *options) { o.Catalog, o.APKPlaces = nil, []apk.Place{{Dir: dir, Name: "in the data directory"}} })
-	get := func(status int, header http.Header) response {
+	srv := newTestServer(t, func(o *apitest.Options) {
+		o.Catalog, o.APKPlaces = nil, []apk.Place{{Dir: dir, Name: "in the data directory"}}
+	})
+	get := func(status int, header http.Header) apitest.Response {
 		t.Helper()
-		return srv.wantStatus(status, call{method: "GET", path: "/app", header: header})
+		return srv.WantStatus(status, apitest.Call{Method: "GET", Path: "/app", Header: header})
 	}
 	wantJSON := func(want string) {
 		t.Helper()
-		if got := srv.wantStatus(200, call{method: "GET", path: "/api/app"}).body; strings.TrimSpace(string(got)) != want {
+		if got := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/app"}).Bytes; strings.TrimSpace(string(got)) != want {
 			t.Errorf("/api/app says %s, want %s", got, want)
 		}
 	}
@@ -30,32 +34,32 @@ func TestAndroidApp(t *testing.T) {
 		t.Helper()
 		wantJSON(`{"available":false,"version":"","version_code":0}`)
 		a := get(200, nil)
-		if page := string(a.body); !strings.HasPrefix(a.Header.Get("Content-Type"), "text/html") || !strings.Contains(page, text) || strings.Contains(page, dir) {
+		if page := string(a.Bytes); !strings.HasPrefix(a.Header.Get("Content-Type"), "text/html") || !strings.Contains(page, text) || strings.Contains(page, dir) {
 			t.Errorf("want a page with %q and without the node's paths, got %s", text, page)
 		}
 	}
 	wantPage("<code>teleplay.apk</code>")
 
-	file, err := os.ReadFile(filepath.Join(sampleAPKDir(), apk.FileName))
-	must(t, err)
-	must(t, os.WriteFile(filepath.Join(dir, apk.FileName), file[:200], 0o644))
+	file, err := os.ReadFile(filepath.Join(apitest.SampleAPKDir(), apk.FileName))
+	check.OK(t, err)
+	check.OK(t, os.WriteFile(filepath.Join(dir, apk.FileName), file[:200], 0o644))
 	wantPage("The file teleplay.apk in the data directory is no APK, or was not copied completely.")
 
-	must(t, os.WriteFile(filepath.Join(dir, apk.FileName), file, 0o644))
+	check.OK(t, os.WriteFile(filepath.Join(dir, apk.FileName), file, 0o644))
 	wantJSON(`{"available":true,"version":"1.2.0","version_code":29975040}`)
 	whole := get(200, http.Header{"Accept": {"text/html,application/xhtml+xml"}})
-	if h := whole.Header; !bytes.Equal(whole.body, file) || h.Get("Content-Type") != "application/vnd.android.package-archive" ||
+	if h := whole.Header; !bytes.Equal(whole.Bytes, file) || h.Get("Content-Type") != "application/vnd.android.package-archive" ||
 		h.Get("Content-Disposition") != `attachment; filename="teleplay.apk"` || h.Get("Accept-Ranges") != "bytes" {
-		t.Errorf("got %d of %d bytes with the headers %v", len(whole.body), len(file), h)
+		t.Errorf("got %d of %d bytes with the headers %v", len(whole.Bytes), len(file), h)
 	}
-	if head := srv.wantStatus(200, call{method: "HEAD", path: "/app"}); head.ContentLength != int64(len(file)) {
+	if head := srv.WantStatus(200, apitest.Call{Method: "HEAD", Path: "/app"}); head.ContentLength != int64(len(file)) {
 		t.Errorf("HEAD names the length %d, want %d", head.ContentLength, len(file))
 	}
 
 	etag := whole.Header.Get("ETag")
 	rest := get(206, http.Header{"Range": {"bytes=100-"}, "If-Range": {etag}})
-	if want := fmt.Sprintf("bytes 100-%d/%d", len(file)-1, len(file)); !bytes.Equal(rest.body, file[100:]) || rest.Header.Get("Content-Range") != want {
-		t.Errorf("a continued download gets %d bytes as %q, want %q", len(rest.body), rest.Header.Get("Content-Range"), want)
+	if want := fmt.Sprintf("bytes 100-%d/%d", len(file)-1, len(file)); !bytes.Equal(rest.Bytes, file[100:]) || rest.Header.Get("Content-Range") != want {
+		t.Errorf("a continued download gets %d bytes as %q, want %q", len(rest.Bytes), rest.Header.Get("Content-Range"), want)
 	}
 	get(200, http.Header{"Range": {"bytes=100-"}, "If-Range": {`"an older APK"`}})
 	get(412, http.Header{"Range": {"bytes=100-"}, "If-Match": {`"an older APK"`}})

@@ -11,12 +11,14 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 func TestBadInput(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Limits.Off = true })
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
+	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Off = true })
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
 	file := fmt.Sprintf("/api/files/%d", f.ID)
 	for _, row := range []struct {
 		method, path string
@@ -89,11 +91,11 @@ func TestBadInput(t *testing.T) {
 		{"PUT", file + "/progress", `{"position":NaN}`, 400, "bad_request"},
 		{"POST", "/api/tv/progress", `{"position":1}`, 422, "invalid"},
 		{"POST", "/api/tv/progress", `{"position":1,"file_id":0}`, 422, "invalid"},
-		{"POST", verify, `{}`, 422, "invalid"},
-		{"POST", verify, `{"code":"123456","wait":26}`, 422, "invalid"},
-		{"POST", verify, `{"code":"123456","wait":-1}`, 422, "invalid"},
-		{"POST", verify, `{"code":123456}`, 422, "invalid"},
-		{"POST", generate, `{"device_name":1}`, 422, "invalid"},
+		{"POST", apitest.Verify, `{}`, 422, "invalid"},
+		{"POST", apitest.Verify, `{"code":"123456","wait":26}`, 422, "invalid"},
+		{"POST", apitest.Verify, `{"code":"123456","wait":-1}`, 422, "invalid"},
+		{"POST", apitest.Verify, `{"code":123456}`, 422, "invalid"},
+		{"POST", apitest.GenerateCode, `{"device_name":1}`, 422, "invalid"},
 		{"POST", "/api/auth/refresh", `{"refresh_token":1}`, 422, "invalid"},
 
 		{"GET", "/api/nope", nil, 404, "not_found"},
@@ -107,29 +109,29 @@ func TestBadInput(t *testing.T) {
 		{"OPTIONS", "/api/nope", nil, 404, "not_found"},
 
 		{"DELETE", "/api/files", nil, 405, "method_not_allowed"},
-		{"GET", verify, nil, 405, "method_not_allowed"},
+		{"GET", apitest.Verify, nil, 405, "method_not_allowed"},
 		{"POST", "/health", nil, 405, "method_not_allowed"},
 		{"POST", "/login", nil, 405, "method_not_allowed"},
 	} {
-		a := srv.do(call{method: row.method, path: row.path, body: row.body, token: token})
-		got := decode[errorResponse](t, a)
+		a := srv.Do(apitest.Call{Method: row.method, Path: row.path, Body: row.body, Token: token})
+		got := apitest.Decode[apitest.ErrorResponse](t, a)
 		if a.StatusCode != row.status || got.Code != row.code || got.Detail == "" || got.RequestID == "" || got.RequestID != a.Header.Get("X-Request-Id") {
-			t.Errorf("%s %s with body %.60v: got %d %s, want %d %s", row.method, row.path, row.body, a.StatusCode, a.body, row.status, row.code)
+			t.Errorf("%s %s with body %.60v: got %d %s, want %d %s", row.method, row.path, row.body, a.StatusCode, a.Bytes, row.status, row.code)
 		}
 		if row.status == 405 && a.Header.Get("Allow") == "" {
 			t.Errorf("%s %s: the response with status 405 has no Allow header", row.method, row.path)
 		}
 	}
-	a := srv.wantError(422, "invalid", call{method: "PATCH", path: file, body: `{"folder_id":"1"}`, token: token})
-	if e := decode[errorResponse](t, a).Errors; len(e) != 1 || e[0].Field != "folder_id" {
+	a := srv.WantError(422, "invalid", apitest.Call{Method: "PATCH", Path: file, Body: `{"folder_id":"1"}`, Token: token})
+	if e := apitest.Decode[apitest.ErrorResponse](t, a).Errors; len(e) != 1 || e[0].Field != "folder_id" {
 		t.Errorf("the invalid fields are %+v, want folder_id", e)
 	}
-	if o := srv.do(call{method: "OPTIONS", path: "/api/files"}); o.StatusCode != 204 || !strings.Contains(o.Header.Get("Allow"), "GET") {
+	if o := srv.Do(apitest.Call{Method: "OPTIONS", Path: "/api/files"}); o.StatusCode != 204 || !strings.Contains(o.Header.Get("Allow"), "GET") {
 		t.Errorf("OPTIONS /api/files: want status 204 and an Allow header with GET, got status %d and the headers %v", o.StatusCode, o.Header)
 	}
 	// The API ignores unknown JSON fields in a request, and a request with a body needs no
 	// Content-Type.
-	srv.wantStatus(200, call{method: "PATCH", path: file, body: `{"file_name":"New.mp4","favourite_colour":"blue"}`, token: token})
+	srv.WantStatus(200, apitest.Call{Method: "PATCH", Path: file, Body: `{"file_name":"New.mp4","favourite_colour":"blue"}`, Token: token})
 }
 
 // A request that is too large or not valid HTTP gets an error response in the usual format.
@@ -145,18 +147,18 @@ func TestInvalidHTTP(t *testing.T) {
 		"negative length":  {"POST /api/auth/refresh HTTP/1.1\r\nHost: x\r\nContent-Length: -5\r\n\r\n", 400},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, err := net.Dial("tcp", srv.addr)
-			must(t, err)
+			c, err := net.Dial("tcp", srv.Addr)
+			check.OK(t, err)
 			defer c.Close()
 			_, _ = io.WriteString(c, row.text)
 			res, err := http.ReadResponse(bufio.NewReader(c), &http.Request{URL: &url.URL{Path: "/"}})
-			must(t, err)
+			check.OK(t, err)
 			body, _ := io.ReadAll(res.Body)
 			_ = res.Body.Close()
 			if res.StatusCode != row.status || !strings.Contains(string(body), `"request_id"`) {
 				t.Errorf("the response to an invalid HTTP request has the wrong status %d, or no request ID: %s", res.StatusCode, body)
 			}
-			checkHeaders(t, response{Response: res})
+			apitest.CheckHeaders(t, apitest.Response{Response: res})
 		})
 	}
 }
@@ -165,7 +167,7 @@ func TestInvalidHTTP(t *testing.T) {
 func TestRequestIDsDiffer(t *testing.T) {
 	srv := newTestServer(t)
 	id := func() string {
-		return srv.wantStatus(404, call{method: "GET", path: "/api/nope"}).Header.Get("X-Request-Id")
+		return srv.WantStatus(404, apitest.Call{Method: "GET", Path: "/api/nope"}).Header.Get("X-Request-Id")
 	}
 	if first, second := id(), id(); first == second {
 		t.Errorf("two requests have the same id %q", first)

@@ -22,6 +22,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
@@ -180,7 +182,7 @@ func TestNoWrongBytesWhileTheCacheTurnsOver(t *testing.T) {
 	}
 	_, _ = rand.NewChaCha8([32]byte{}).Read(v.film)
 	disk, err := cache.OpenDisk(cache.DiskOptions{Dir: v.cacheDir, Size: 10 << 20, Free: 1})
-	must(t, err)
+	check.OK(t, err)
 	memory := cache.Open(cache.Options{Memory: 3 << 20})
 	engine := node.New(node.Options{Source: v, Cache: memory, Disk: disk})
 	t.Cleanup(func() { engine.Close(); memory.Close(); _ = disk.Close() })
@@ -189,7 +191,7 @@ func TestNoWrongBytesWhileTheCacheTurnsOver(t *testing.T) {
 		return s.Evicted > 10 && s.Damaged > 0 && (v.fromFiles.Load() > 0 || runtime.GOOS != "linux")
 	}
 	v.enough = func(responses int) bool { return responses >= wanted && exercised() || responses >= wanted+200_000 } // a busy disk needs more responses
-	open := func(o *options) {
+	open := func(o *apitest.Options) {
 		o.Limits.Off = true
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 			return fileCountingStream{engine.View(client, f, r), &v.fromFiles}
@@ -197,10 +199,10 @@ func TestNoWrongBytesWhileTheCacheTurnsOver(t *testing.T) {
 	}
 	config, client := testCertificate(t)
 	plain := newTestServer(t, open)
-	secure := plain.anotherNode(open, func(o *options) { o.TLS = config })
-	api.SetPauseAfter(plain.api, 5*time.Millisecond)
-	f := plain.add(plain.ada, teleplay.File{Size: int64(len(v.film))})
-	v.request = fmt.Sprintf("GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nRange: bytes=%%d-%%d\r\n\r\n", f.ID, plain.login(plain.ada).AccessToken)
+	secure := plain.AnotherNode(open, func(o *apitest.Options) { o.TLS = config })
+	api.SetPauseAfter(plain.API, 5*time.Millisecond)
+	f := plain.Add(plain.Ada, teleplay.File{Size: int64(len(v.film))})
+	v.request = fmt.Sprintf("GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nRange: bytes=%%d-%%d\r\n\r\n", f.ID, plain.Login(plain.Ada).AccessToken)
 
 	var clients errgroup.Group
 	run := func(seed int, step func(*rand.Rand) error) {
@@ -218,9 +220,9 @@ func TestNoWrongBytesWhileTheCacheTurnsOver(t *testing.T) {
 		{pipelined: 2, most: 2 << 20, waits: v.step, leaves: true},
 	} {
 		for j, dial := range []func() (net.Conn, error){
-			func() (net.Conn, error) { return net.Dial("tcp", plain.addr) },
+			func() (net.Conn, error) { return net.Dial("tcp", plain.Addr) },
 			func() (net.Conn, error) {
-				return tls.Dial("tcp", secure.addr, client.Transport.(*http.Transport).TLSClientConfig)
+				return tls.Dial("tcp", secure.Addr, client.Transport.(*http.Transport).TLSClientConfig)
 			},
 		} {
 			run(2*i+j, func(random *rand.Rand) error {
@@ -237,7 +239,7 @@ func TestNoWrongBytesWhileTheCacheTurnsOver(t *testing.T) {
 		v.damageFile(random)
 		return nil
 	})
-	must(t, clients.Wait())
+	check.OK(t, clients.Wait())
 	t.Logf("%d responses, %d MB, of which %d MB from files; disk cache: %+v", v.responses, engine.Stats().Sent/1e6, v.fromFiles.Load()/1e6, disk.Stats())
 	if !exercised() {
 		t.Error("the disk cache has evicted too little or found no damage, or nothing was sent from its files")

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -25,17 +27,17 @@ func TestClientAddress(t *testing.T) {
 		"2001:db8:1:2:3:4:5:6":                "2001:db8:1:2::/64",
 		"":                                    "127.0.0.1",
 	} {
-		a := srv.wantStatus(200, call{method: "POST", path: "/api/auth/web-link", body: map[string]any{"key": srv.key(srv.ada)}, header: forwardedFor(forwarded)})
-		s, err := srv.db.Session(t.Context(), decode[login](t, a).SessionID)
-		must(t, err)
+		a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: forwardedFor(forwarded)})
+		s, err := srv.DB.Session(t.Context(), apitest.Decode[apitest.Login](t, a).SessionID)
+		check.OK(t, err)
 		if s.Address != want {
 			t.Errorf("X-Forwarded-For %q: the client address is %s, want %s", forwarded, s.Address, want)
 		}
 	}
-	untrusted := srv.anotherNode()
-	a := untrusted.wantStatus(200, call{method: "POST", path: "/api/auth/web-link", body: map[string]any{"key": srv.key(srv.ada)}, header: forwardedFor("203.0.113.7")})
-	s, err := srv.db.Session(t.Context(), decode[login](t, a).SessionID)
-	must(t, err)
+	untrusted := srv.AnotherNode()
+	a := untrusted.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: forwardedFor("203.0.113.7")})
+	s, err := srv.DB.Session(t.Context(), apitest.Decode[apitest.Login](t, a).SessionID)
+	check.OK(t, err)
 	if s.Address != "127.0.0.1" {
 		t.Errorf("without a trusted proxy the client address is %s, want 127.0.0.1", s.Address)
 	}
@@ -43,10 +45,10 @@ func TestClientAddress(t *testing.T) {
 
 // With ClientIPHeader, only this header counts, and only from a trusted proxy.
 func TestClientIPHeader(t *testing.T) {
-	header := func(o *options) { o.ClientIPHeader = "x-real-ip" }
+	header := func(o *apitest.Options) { o.ClientIPHeader = "x-real-ip" }
 	trusting, distrusting := newTestServer(t, behindProxy(func(*api.Limits) {}), header), newTestServer(t, header)
 	for _, c := range []struct {
-		srv    *testServer
+		srv    *apitest.Server
 		values []string
 		want   string
 	}{
@@ -57,10 +59,10 @@ func TestClientIPHeader(t *testing.T) {
 		{trusting, []string{"192.0.2.1", "203.0.113.7"}, "127.0.0.1"},
 		{distrusting, []string{"203.0.113.7"}, "127.0.0.1"},
 	} {
-		a := c.srv.wantStatus(200, call{method: "POST", path: "/api/auth/web-link", body: map[string]any{"key": c.srv.key(c.srv.ada)},
-			header: http.Header{"X-Real-Ip": c.values, "X-Forwarded-For": {"198.51.100.9"}}})
-		s, err := c.srv.db.Session(t.Context(), decode[login](t, a).SessionID)
-		if must(t, err); s.Address != c.want {
+		a := c.srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": c.srv.Key(c.srv.Ada)},
+			Header: http.Header{"X-Real-Ip": c.values, "X-Forwarded-For": {"198.51.100.9"}}})
+		s, err := c.srv.DB.Session(t.Context(), apitest.Decode[apitest.Login](t, a).SessionID)
+		if check.OK(t, err); s.Address != c.want {
 			t.Errorf("X-Real-IP %q: the client address is %s, want %s", c.values, s.Address, c.want)
 		}
 	}
@@ -69,17 +71,17 @@ func TestClientIPHeader(t *testing.T) {
 // The response with a new ticket contains URLs. The first one leads to the node that the client has
 // asked, even if this node is behind a proxy.
 func TestClientOrigin(t *testing.T) {
-	defer func() { nodeRole = singleNode }()
-	for _, role := range []struct{ name, own string }{{leaderNode, "http://films.test"}, {followerNode, "http://two.test"}} {
+	defer func() { nodeRole = apitest.SingleNode }()
+	for _, role := range []struct{ name, own string }{{apitest.LeaderNode, "http://films.test"}, {apitest.FollowerNode, "http://two.test"}} {
 		nodeRole = role.name
-		srv := newTestServer(t, behindProxy(func(*api.Limits) {}), func(o *options) {
+		srv := newTestServer(t, behindProxy(func(*api.Limits) {}), func(o *apitest.Options) {
 			o.WebBase = "http://Films.test:80"
 			o.Members = func() []api.Member {
 				return []api.Member{{URL: "http://two.test", State: "alive"}, {URL: "http://three.test", State: "alive"}}
 			}
 		})
-		token, f := srv.login(srv.ada).AccessToken, srv.add(srv.ada, teleplay.File{Size: 10})
-		_, port, _ := strings.Cut(srv.addr, ":")
+		token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10})
+		_, port, _ := strings.Cut(srv.Addr, ":")
 		direct := "192.168.1.20:" + port
 		for _, row := range []struct {
 			what, host, client, forwardedHost string
@@ -87,15 +89,15 @@ func TestClientOrigin(t *testing.T) {
 			leader, follower                  string // origin of the URLs that a leader and a follower return to a client that is not a web page; "" = the configured address of the node
 		}{
 			{"no proxy", direct, "", "", "http://" + direct, "http://" + direct, "http://" + direct},
-			{"a proxy that sends no headers", srv.addr, "", "", "", "", ""},
-			{"the proxy replaces the host by the node's address", srv.addr, "203.0.113.7", "", "", "", ""},
+			{"a proxy that sends no headers", srv.Addr, "", "", "", "", ""},
+			{"the proxy replaces the host by the node's address", srv.Addr, "203.0.113.7", "", "", "", ""},
 			{"the proxy replaces the host by the node's name", "node.lan:" + port, "203.0.113.7", "", "", "", ""},
 			{"the proxy drops the port", "192.168.1.20", "203.0.113.7", "", "", "", "http://192.168.1.20"},
 			{"the proxy keeps the host", "192.168.1.20", "203.0.113.7", "", "http://192.168.1.20", "", "http://192.168.1.20"},
-			{"the proxy sends the host in another header", srv.addr, "203.0.113.7", "nas:8080, inner", "http://nas:8080", "", "http://nas:8080"},
+			{"the proxy sends the host in another header", srv.Addr, "203.0.113.7", "nas:8080, inner", "http://nas:8080", "", "http://nas:8080"},
 		} {
 			page, want := cmp.Or(row.page, role.own), cmp.Or(row.leader, role.own)
-			if role.name == followerNode {
+			if role.name == apitest.FollowerNode {
 				want = cmp.Or(row.follower, role.own)
 			}
 			header := http.Header{}
@@ -105,9 +107,9 @@ func TestClientOrigin(t *testing.T) {
 				}
 			}
 			for _, origin := range []string{want, page} {
-				a := srv.wantStatus(200, call{method: "POST", path: "/api/files/" + itoa(f.ID) + "/ticket", token: token, host: row.host, header: header})
+				a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: row.host, Header: header})
 				var got []string
-				for _, u := range decode[createdTicket](t, a).URLs {
+				for _, u := range apitest.Decode[apitest.CreatedTicket](t, a).URLs {
 					origin, _, _ := strings.Cut(u, "/api/")
 					got = append(got, origin)
 				}
@@ -116,7 +118,7 @@ func TestClientOrigin(t *testing.T) {
 				}
 				header.Set("Origin", page)
 			}
-			if a := srv.wantStatus(200, call{method: "POST", path: "/api/auth/web-link", body: map[string]any{"key": srv.key(srv.ada)}, host: row.host, header: header}); len(a.Cookies()) != 2 {
+			if a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Host: row.host, Header: header}); len(a.Cookies()) != 2 {
 				t.Errorf("%s, %s: a login from the node's own page sets no cookies", role.name, row.what)
 			}
 		}
@@ -153,14 +155,14 @@ func TestBrowserOrigin(t *testing.T) {
 // Most guides for nginx pass on the host without its port. The URLs of a follower have the port all the
 // same.
 func TestProxyDropsPortOfFollower(t *testing.T) {
-	defer func() { nodeRole = singleNode }()
-	nodeRole = followerNode
-	srv := newTestServer(t, behindProxy(func(*api.Limits) {}), func(o *options) {
+	defer func() { nodeRole = apitest.SingleNode }()
+	nodeRole = apitest.FollowerNode
+	srv := newTestServer(t, behindProxy(func(*api.Limits) {}), func(o *apitest.Options) {
 		o.Members = func() []api.Member { return []api.Member{{URL: "http://two.test:8080", State: "alive"}} }
 	})
-	token, f := srv.login(srv.ada).AccessToken, srv.add(srv.ada, teleplay.File{Size: 10})
-	a := srv.wantStatus(200, call{method: "POST", path: "/api/files/" + itoa(f.ID) + "/ticket", token: token, host: "two.test", header: forwardedFor("203.0.113.7")})
-	if urls := decode[createdTicket](t, a).URLs; !strings.HasPrefix(urls[0], "http://two.test:8080/") {
+	token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10})
+	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: "two.test", Header: forwardedFor("203.0.113.7")})
+	if urls := apitest.Decode[apitest.CreatedTicket](t, a).URLs; !strings.HasPrefix(urls[0], "http://two.test:8080/") {
 		t.Errorf("the URLs with the ticket are %v, want first one at http://two.test:8080", urls)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
 // conditions contains conditional requests for a file of 1,000 bytes, and the status that each
@@ -70,10 +71,10 @@ func fillHeader(header map[string]string, tag string, at time.Time) http.Header 
 
 func TestConditionalRequests(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 1000})
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 1000})
 	path := fmt.Sprintf("/api/stream/%d", f.ID)
-	first := srv.wantStatus(200, call{method: "GET", path: path, token: token})
+	first := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})
 	tag := first.Header.Get("ETag")
 	if len(tag) < 10 || tag[0] != '"' {
 		t.Fatalf("the ETag %q is not strong", tag)
@@ -84,7 +85,7 @@ func TestConditionalRequests(t *testing.T) {
 	for _, row := range conditions {
 		t.Run(row.name, func(t *testing.T) {
 			h := fillHeader(row.header, tag, f.Date)
-			a := srv.do(call{method: "GET", path: path, token: token, header: h})
+			a := srv.Do(apitest.Call{Method: "GET", Path: path, Token: token, Header: h})
 			if a.StatusCode != row.status {
 				t.Fatalf("the response has status %d, want %d", a.StatusCode, row.status)
 			}
@@ -103,13 +104,13 @@ func TestConditionalRequests(t *testing.T) {
 					}
 				}
 			}
-			head := srv.do(call{method: "HEAD", path: path, token: token, header: h})
+			head := srv.Do(apitest.Call{Method: "HEAD", Path: path, Token: token, Header: h})
 			want := row.status
 			if want == 206 || want == 416 {
 				want = 200
 			}
-			if head.StatusCode != want || len(head.body) > 0 {
-				t.Errorf("HEAD: got status %d with %d bytes, want %d without bytes", head.StatusCode, len(head.body), want)
+			if head.StatusCode != want || len(head.Bytes) > 0 {
+				t.Errorf("HEAD: got status %d with %d bytes, want %d without bytes", head.StatusCode, len(head.Bytes), want)
 			}
 		})
 	}
@@ -117,9 +118,9 @@ func TestConditionalRequests(t *testing.T) {
 
 func TestRepeatedIfRangeIsIgnored(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 1000})
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 1000})
 	path := fmt.Sprintf("/api/stream/%d", f.ID)
-	tag := srv.wantStatus(200, call{method: "HEAD", path: path, token: token}).Header.Get("ETag")
-	srv.wantStatus(200, call{method: "GET", path: path, token: token, header: http.Header{"Range": {"bytes=10-19"}, "If-Range": {tag, tag}}})
+	tag := srv.WantStatus(200, apitest.Call{Method: "HEAD", Path: path, Token: token}).Header.Get("ETag")
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token, Header: http.Header{"Range": {"bytes=10-19"}, "If-Range": {tag, tag}}})
 }

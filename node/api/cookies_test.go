@@ -8,12 +8,13 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
 // loginFromPage logs Ada in like a web page with this origin. It returns the response, and a
 // request header with the cookies that the response has set.
-func (srv *testServer) loginFromPage(origin string, more http.Header) (response, http.Header) {
-	srv.t.Helper()
+func loginFromPage(srv *apitest.Server, origin string, more http.Header) (apitest.Response, http.Header) {
+	srv.T.Helper()
 	h := http.Header{}
 	if origin != "" {
 		h.Set("Origin", origin)
@@ -21,7 +22,7 @@ func (srv *testServer) loginFromPage(origin string, more http.Header) (response,
 	for k, v := range more {
 		h[k] = v
 	}
-	a := srv.wantStatus(200, call{method: "POST", path: "/api/auth/web-link", body: map[string]any{"key": srv.key(srv.ada)}, header: h})
+	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: h})
 	cookies := http.Header{}
 	for _, c := range a.Cookies() {
 		cookies.Add("Cookie", c.Name+"="+c.Value)
@@ -31,8 +32,8 @@ func (srv *testServer) loginFromPage(origin string, more http.Header) (response,
 
 func TestCookiesOnPlainHTTP(t *testing.T) {
 	srv := newTestServer(t)
-	for _, origin := range []string{"http://" + srv.addr, "http://films.test"} {
-		a, cookies := srv.loginFromPage(origin, nil)
+	for _, origin := range []string{"http://" + srv.Addr, "http://films.test"} {
+		a, cookies := loginFromPage(srv, origin, nil)
 		if n := len(a.Cookies()); n != 2 {
 			t.Fatalf("login from %s: got %d cookies, want 2", origin, n)
 		}
@@ -42,22 +43,22 @@ func TestCookiesOnPlainHTTP(t *testing.T) {
 				t.Errorf("the login cookie %s has wrong attributes", c)
 			}
 		}
-		srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", header: cookies})
+		srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Header: cookies})
 	}
-	for _, origin := range []string{"", "http://evil.test", "https://" + srv.addr, "null"} {
-		if a, _ := srv.loginFromPage(origin, nil); len(a.Cookies()) != 0 {
+	for _, origin := range []string{"", "http://evil.test", "https://" + srv.Addr, "null"} {
+		if a, _ := loginFromPage(srv, origin, nil); len(a.Cookies()) != 0 {
 			t.Errorf("a page with origin %q got cookies", origin)
 		}
 	}
 }
 
 func TestCookiesOverTLS(t *testing.T) {
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.WebBase = "https://films.test"
 		o.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	})
 	proxied := http.Header{"X-Forwarded-Proto": {"https"}, "X-Forwarded-For": {"203.0.113.7"}}
-	a, cookies := srv.loginFromPage("https://films.test", proxied)
+	a, cookies := loginFromPage(srv, "https://films.test", proxied)
 	if n := len(a.Cookies()); n != 2 {
 		t.Fatalf("a login over HTTPS set %d cookies, want 2", n)
 	}
@@ -70,19 +71,19 @@ func TestCookiesOverTLS(t *testing.T) {
 	if a.Header.Get("Strict-Transport-Security") != "" {
 		t.Error("the response for a host with a port has the header Strict-Transport-Security, want none, because browsers would then use HTTPS for all ports of the host")
 	}
-	request := call{method: "GET", path: "/api/auth/me", header: cookies}
-	srv.wantError(401, "unauthenticated", request) // over plain HTTP, the server does not accept the login cookie that it has set over HTTPS
+	request := apitest.Call{Method: "GET", Path: "/api/auth/me", Header: cookies}
+	srv.WantError(401, "unauthenticated", request) // over plain HTTP, the server does not accept the login cookie that it has set over HTTPS
 	for k, v := range proxied {
-		request.header[k] = v
+		request.Header[k] = v
 	}
-	srv.wantStatus(200, request)
+	srv.WantStatus(200, request)
 }
 
 // If WEB_BASE_URL is an HTTPS address, login cookies for this address have the attribute Secure,
 // even if the HTTPS proxy is not in TRUSTED_PROXIES.
 func TestCookiesBehindUntrustedProxy(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.WebBase = "https://films.test" })
-	a := srv.wantStatus(200, call{method: "POST", path: "/api/auth/web-link", host: "films.test", body: map[string]any{"key": srv.key(srv.ada)}, header: http.Header{"Origin": {"https://films.test"}}})
+	srv := newTestServer(t, func(o *apitest.Options) { o.WebBase = "https://films.test" })
+	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Host: "films.test", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: http.Header{"Origin": {"https://films.test"}}})
 	if len(a.Cookies()) != 2 {
 		t.Fatalf("a login at the HTTPS address of WEB_BASE_URL set the cookies %v, want 2", a.Cookies())
 	}
@@ -93,10 +94,10 @@ func TestCookiesBehindUntrustedProxy(t *testing.T) {
 		}
 		cookies.Add("Cookie", c.Name+"="+c.Value)
 	}
-	srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", host: "films.test", header: cookies})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Host: "films.test", Header: cookies})
 	// The same node also has a plain HTTP address on the home network. Login cookies for that
 	// address do not have the attribute Secure.
-	if a, _ := srv.loginFromPage("http://"+srv.addr, nil); len(a.Cookies()) != 2 || a.Cookies()[0].Secure {
+	if a, _ := loginFromPage(srv, "http://"+srv.Addr, nil); len(a.Cookies()) != 2 || a.Cookies()[0].Secure {
 		t.Errorf("a login over plain HTTP set the wrong cookies %v", a.Cookies())
 	}
 }
@@ -104,9 +105,9 @@ func TestCookiesBehindUntrustedProxy(t *testing.T) {
 // A request that a cookie authenticates may change something only if it comes from a page of this
 // server.
 func TestOriginOfUnsafeMethods(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.CORSOrigins = []string{"http://other.test"} })
-	_, cookies := srv.loginFromPage("http://"+srv.addr, nil)
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
+	srv := newTestServer(t, func(o *apitest.Options) { o.CORSOrigins = []string{"http://other.test"} })
+	_, cookies := loginFromPage(srv, "http://"+srv.Addr, nil)
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
 	for _, row := range []struct {
 		method, path string
 		body         any
@@ -119,34 +120,34 @@ func TestOriginOfUnsafeMethods(t *testing.T) {
 		{"POST", "/api/folders", map[string]any{"name": "x"}},
 		{"POST", "/api/auth/logout", nil},
 	} {
-		for _, origin := range []string{"", "null", "http://evil.test", "http://other.test", "https://" + srv.addr, "http://films.test.evil.test"} {
+		for _, origin := range []string{"", "null", "http://evil.test", "http://other.test", "https://" + srv.Addr, "http://films.test.evil.test"} {
 			h := cookies.Clone()
 			if origin != "" {
 				h.Set("Origin", origin)
 			}
-			srv.wantError(403, "forbidden", call{method: row.method, path: row.path, body: row.body, header: h})
+			srv.WantError(403, "forbidden", apitest.Call{Method: row.method, Path: row.path, Body: row.body, Header: h})
 		}
 	}
 	h := cookies.Clone()
 	h.Set("Origin", "http://films.test")
-	srv.wantStatus(200, call{method: "PATCH", path: fmt.Sprintf("/api/files/%d", f.ID), body: map[string]any{"file_name": "New.mp4"}, header: h})
-	a := srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", header: h})
+	srv.WantStatus(200, apitest.Call{Method: "PATCH", Path: fmt.Sprintf("/api/files/%d", f.ID), Body: map[string]any{"file_name": "New.mp4"}, Header: h})
+	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Header: h})
 	for _, c := range a.Cookies() {
 		if c.Value != "" || c.MaxAge > 0 {
 			t.Errorf("logout did not delete cookie %s", c)
 		}
 	}
-	srv.wantError(401, "session_revoked", call{method: "GET", path: "/api/auth/me", header: cookies})
+	srv.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/auth/me", Header: cookies})
 }
 
 // A request for a stream needs only one valid credential, a token or a cookie. On other routes, an
 // invalid token is an error even with a valid cookie.
 func TestInvalidTokenWithCookie(t *testing.T) {
 	srv := newTestServer(t)
-	_, cookies := srv.loginFromPage("http://"+srv.addr, nil)
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
-	srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: "dead.dead.dead", header: cookies})
-	srv.wantError(401, "unauthenticated", call{method: "GET", path: "/api/auth/me", token: "dead.dead.dead", header: cookies})
-	live := srv.login(srv.ada).AccessToken
-	srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: live, header: http.Header{"Cookie": {"tp=dead"}}})
+	_, cookies := loginFromPage(srv, "http://"+srv.Addr, nil)
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: "dead.dead.dead", Header: cookies})
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: "dead.dead.dead", Header: cookies})
+	live := srv.Login(srv.Ada).AccessToken
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: live, Header: http.Header{"Cookie": {"tp=dead"}}})
 }

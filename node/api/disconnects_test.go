@@ -17,6 +17,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
@@ -60,9 +62,9 @@ func (s *stalledStream) Close() error { s.once.Do(func() { close(s.closed) }); r
 // openStalledStreams returns an option for a test server. With this option, the server reads no
 // files, but sends the bytes of the stalledStreams that s creates. The returned channel delivers
 // each stream that the server has opened.
-func openStalledStreams(s func() *stalledStream) (func(*options), chan *stalledStream) {
+func openStalledStreams(s func() *stalledStream) (func(*apitest.Options), chan *stalledStream) {
 	opened := make(chan *stalledStream, 16)
-	return func(o *options) {
+	return func(o *apitest.Options) {
 		o.Open = func(string, teleplay.File, teleplay.Range) api.Stream {
 			one := s()
 			one.closed = make(chan struct{})
@@ -88,15 +90,15 @@ func TestDisconnectEndsStream(t *testing.T) {
 			t.Run(when+" with "+method, func(t *testing.T) {
 				change, opened := openStalledStreams(func() *stalledStream { return &stalledStream{first: first} })
 				srv := newTestServer(t, change)
-				token := srv.login(srv.ada).AccessToken
-				f := srv.add(srv.ada, teleplay.File{Size: 1 << 20})
-				c, err := net.Dial("tcp", srv.addr)
-				must(t, err)
+				token := srv.Login(srv.Ada).AccessToken
+				f := srv.Add(srv.Ada, teleplay.File{Size: 1 << 20})
+				c, err := net.Dial("tcp", srv.Addr)
+				check.OK(t, err)
 				fmt.Fprintf(c, "GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\n\r\n", f.ID, token)
 				s := <-opened
 				if first != nil {
 					_, err := io.ReadFull(c, make([]byte, len(first)))
-					must(t, err)
+					check.OK(t, err)
 				}
 				disconnect(c.(*net.TCPConn))
 				wait.For(t, "the end of the stream", s.closed)
@@ -110,11 +112,11 @@ func TestDisconnectEndsStream(t *testing.T) {
 func TestStreamsMayPause(t *testing.T) {
 	change, opened := openStalledStreams(func() *stalledStream { return &stalledStream{first: make([]byte, 10)} })
 	srv := newTestServer(t, change)
-	f := srv.add(srv.ada, teleplay.File{Size: 10_000})
-	a := srv.raw(call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: srv.login(srv.ada).AccessToken})
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10_000})
+	a := srv.Raw(apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: srv.Login(srv.Ada).AccessToken})
 	defer a.Body.Close()
 	<-opened
-	if diff := cmp.Diff([]time.Duration{clientconn.StreamStall}, api.StallTimeouts(srv.api)); diff != "" {
+	if diff := cmp.Diff([]time.Duration{clientconn.StreamStall}, api.StallTimeouts(srv.API)); diff != "" {
 		t.Errorf("wrong stall timeouts of the API (-want +got):\n%s", diff)
 	}
 }
@@ -122,20 +124,22 @@ func TestStreamsMayPause(t *testing.T) {
 // If a device disconnects while a node holds its login request, the request ends.
 func TestDisconnectDuringCodeRequest(t *testing.T) {
 	needs.RaceDetector(t)
-	for name, start := range map[string]func(*testServer, func(*options)) *testServer{
-		"leader":   func(srv *testServer, change func(*options)) *testServer { return srv.anotherNode(change) },
-		"follower": (*testServer).followerOverNetwork,
+	for name, start := range map[string]func(*apitest.Server, func(*apitest.Options)) *apitest.Server{
+		"leader": func(srv *apitest.Server, change func(*apitest.Options)) *apitest.Server {
+			return srv.AnotherNode(change)
+		},
+		"follower": (*apitest.Server).FollowerOverNetwork,
 	} {
 		t.Run(name, func(t *testing.T) {
 			polls := make(chan context.Context, 1)
-			srv := start(newTestServer(t), func(o *options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
-			c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "x"}}))
-			conn, err := net.Dial("tcp", srv.addr)
-			must(t, err)
+			srv := start(newTestServer(t), func(o *apitest.Options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
+			c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
+			conn, err := net.Dial("tcp", srv.Addr)
+			check.OK(t, err)
 			body, asked := fmt.Sprintf(`{"device_code":%q,"wait":25}`, *c.DeviceCode), time.Now()
-			fmt.Fprintf(conn, "POST %s HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s", verify, len(body), body)
+			fmt.Fprintf(conn, "POST %s HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s", apitest.Verify, len(body), body)
 			held := wait.For(t, "the request", polls)
-			must(t, conn.Close())
+			check.OK(t, conn.Close())
 			wait.For(t, "the end of the request", held.Done())
 			if time.Since(asked) >= 25*time.Second {
 				t.Error("the request of a disconnected device was held for as long as it had asked")
@@ -159,14 +163,14 @@ func TestStreamErrorsSetStatus(t *testing.T) {
 		t.Run(row.code, func(t *testing.T) {
 			change, opened := openStalledStreams(func() *stalledStream { return &stalledStream{ready: row.err} })
 			srv := newTestServer(t, change)
-			token := srv.login(srv.ada).AccessToken
-			f := srv.add(srv.ada, teleplay.File{Size: 10})
-			a := srv.wantError(row.status, row.code, call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token})
+			token := srv.Login(srv.Ada).AccessToken
+			f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+			a := srv.WantError(row.status, row.code, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token})
 			if row.status == 503 && a.Header.Get("Retry-After") != "7" {
 				t.Errorf("Retry-After is %q, want 7", a.Header.Get("Retry-After"))
 			}
-			if bytes.Contains(a.body, []byte("secret")) {
-				t.Errorf("the response contains internal details: %s", a.body)
+			if bytes.Contains(a.Bytes, []byte("secret")) {
+				t.Errorf("the response contains internal details: %s", a.Bytes)
 			}
 			if got := a.Header.Get("Content-Type"); got != "application/json" {
 				t.Errorf("the Content-Type of an error is %q, want application/json", got)
@@ -183,19 +187,19 @@ func (shortStream) Ready(context.Context) error { return nil }
 func (shortStream) Close() error                { return nil }
 
 func TestShortBodyClosesConnection(t *testing.T) {
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Open = func(string, teleplay.File, teleplay.Range) api.Stream {
 			return shortStream{bytes.NewReader(make([]byte, 5000))}
 		}
 	})
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 10_000})
-	c, err := net.Dial("tcp", srv.addr)
-	must(t, err)
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10_000})
+	c, err := net.Dial("tcp", srv.Addr)
+	check.OK(t, err)
 	defer c.Close()
 	fmt.Fprintf(c, "GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\n\r\n", f.ID, token)
 	res, err := http.ReadResponse(bufio.NewReader(c), nil)
-	must(t, err)
+	check.OK(t, err)
 	body, err := io.ReadAll(res.Body)
 	if err != io.ErrUnexpectedEOF || len(body) > 5000 {
 		t.Errorf("from a stream that ends too early, the client got %d bytes and the error %v, want an unexpected EOF", len(body), err)

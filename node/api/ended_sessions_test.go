@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -24,39 +26,39 @@ func (libraryWithoutSessions) Revoked(context.Context, time.Time) ([]teleplay.Se
 // the node has no saved list of ended sessions, or a damaged one, it refuses all tickets.
 func TestTicketsWithoutCatalog(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "ended")
-	keep := func(o *options) { o.EndedSessionsFile = file }
-	cut := func(o *options) { o.Catalog = libraryWithoutSessions{o.Catalog} }
+	keep := func(o *apitest.Options) { o.EndedSessionsFile = file }
+	cut := func(o *apitest.Options) { o.Catalog = libraryWithoutSessions{o.Catalog} }
 	srv := newTestServer(t, keep)
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
-	play := func(l login) call {
-		return call{method: "GET", path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.ticket(l.AccessToken, f.ID, "").Ticket)}
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	play := func(l apitest.Login) apitest.Call {
+		return apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.Ticket(l.AccessToken, f.ID, "").Ticket)}
 	}
-	live, ended := srv.login(srv.ada), srv.login(srv.ada)
+	live, ended := srv.Login(srv.Ada), srv.Login(srv.Ada)
 	good, dead := play(live), play(ended)
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: ended.AccessToken})
-	must(t, srv.stop())
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: ended.AccessToken})
+	check.OK(t, srv.Stop())
 	if i, err := os.Stat(file); err != nil || i.Mode().Perm() != 0o600 {
 		t.Fatalf("the saved list of ended sessions has the wrong file mode or is missing: %v (error: %v)", i, err)
 	}
 
-	second := func(change ...func(*options)) *testServer {
-		v := srv.anotherNode(change...)
-		api.ShortenWaits(v.api)
+	second := func(change ...func(*apitest.Options)) *apitest.Server {
+		v := srv.AnotherNode(change...)
+		api.ShortenWaits(v.API)
 		return v
 	}
 	alone := second(keep, cut)
-	alone.wantStatus(200, good)
-	alone.wantError(401, "session_revoked", dead)
+	alone.WantStatus(200, good)
+	alone.WantError(401, "session_revoked", dead)
 
-	second(cut).wantError(503, "no_leader", good)
+	second(cut).WantError(503, "no_leader", good)
 	b, err := os.ReadFile(file)
-	must(t, err)
+	check.OK(t, err)
 	if strings.Contains(string(b), fmt.Sprint(ended.SessionID)) {
 		t.Error("the file with the list of ended login sessions contains the ID of a session as plain text, want an encrypted list")
 	}
 	b[len(b)-1] ^= 1
-	must(t, os.WriteFile(file, b, 0o600))
-	second(keep, cut).wantError(503, "no_leader", good)
+	check.OK(t, os.WriteFile(file, b, 0o600))
+	second(keep, cut).WantError(503, "no_leader", good)
 }
 
 type libraryWithUnreadableSessions struct{ api.Library }
@@ -69,11 +71,11 @@ func (libraryWithUnreadableSessions) Revoked(context.Context, time.Time) ([]tele
 // the problem at /ready.
 func TestEndedSessionsUnknown(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	v := srv.anotherNode(func(o *options) { o.Catalog = libraryWithUnreadableSessions{o.Catalog} })
-	api.ShortenWaits(v.api)
-	if a := v.wantStatus(503, call{method: "GET", path: "/ready"}); !strings.Contains(string(a.body), `"sessions":{"ok":false`) {
-		t.Errorf("/ready does not report that the ended login sessions are unknown: %s", a.body)
+	token := srv.Login(srv.Ada).AccessToken
+	v := srv.AnotherNode(func(o *apitest.Options) { o.Catalog = libraryWithUnreadableSessions{o.Catalog} })
+	api.ShortenWaits(v.API)
+	if a := v.WantStatus(503, apitest.Call{Method: "GET", Path: "/ready"}); !strings.Contains(string(a.Bytes), `"sessions":{"ok":false`) {
+		t.Errorf("/ready does not report that the ended login sessions are unknown: %s", a.Bytes)
 	}
-	v.wantError(503, "no_leader", call{method: "GET", path: "/api/auth/me", token: token})
+	v.WantError(503, "no_leader", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: token})
 }

@@ -14,6 +14,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
@@ -22,21 +24,21 @@ import (
 // eventReader reads the server-sent events of GET /api/events.
 type eventReader struct {
 	t        *testing.T
-	response response
+	response apitest.Response
 	events   chan event
 }
 
 type event struct{ id, name, data string }
 
-func (srv *testServer) openEvents(token, last string) *eventReader {
-	srv.t.Helper()
+func openEvents(srv *apitest.Server, token, last string) *eventReader {
+	srv.T.Helper()
 	h := http.Header{}
 	if last != "" {
 		h.Set("Last-Event-ID", last)
 	}
-	f := &eventReader{t: srv.t, response: srv.raw(call{method: "GET", path: "/api/events", token: token, header: h}), events: make(chan event, 64)}
+	f := &eventReader{t: srv.T, response: srv.Raw(apitest.Call{Method: "GET", Path: "/api/events", Token: token, Header: h}), events: make(chan event, 64)}
 	if f.response.StatusCode != 200 || f.response.Header.Get("Content-Type") != "text/event-stream" {
-		srv.t.Fatalf("GET /api/events: want status 200 and text/event-stream, got status %d and the headers %v", f.response.StatusCode, f.response.Header)
+		srv.T.Fatalf("GET /api/events: want status 200 and text/event-stream, got status %d and the headers %v", f.response.StatusCode, f.response.Header)
 	}
 	go func() {
 		defer close(f.events)
@@ -57,7 +59,7 @@ func (srv *testServer) openEvents(token, last string) *eventReader {
 			}
 		}
 	}()
-	srv.t.Cleanup(f.close)
+	srv.T.Cleanup(f.close)
 	return f
 }
 
@@ -111,30 +113,30 @@ func (f *eventReader) want(name, part string) event {
 func TestEvents(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t)
-	l := srv.login(srv.ada)
-	f := srv.openEvents(l.AccessToken, "")
+	l := srv.Login(srv.Ada)
+	f := openEvents(srv, l.AccessToken, "")
 	start := f.next()
 	if start.name != "" || start.id == "" {
 		t.Fatalf("the stream starts with %+v, want only an ID", start)
 	}
-	file := srv.add(srv.ada, teleplay.File{Size: 10})
+	file := srv.Add(srv.Ada, teleplay.File{Size: 10})
 	first := f.want("file", fmt.Sprintf(`{"action":"added","id":%d,"file":{"id":%d,`, file.ID, file.ID))
-	srv.add(srv.bob, teleplay.File{Size: 10}) // Ada gets no event for Bob's file
-	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Films", 0)
-	must(t, err)
+	srv.Add(srv.Bob, teleplay.File{Size: 10}) // Ada gets no event for Bob's file
+	folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Films", 0)
+	check.OK(t, err)
 	f.want("folder", fmt.Sprintf(`{"action":"added","id":%d,"folder":{"id":%d,`, folder.ID, folder.ID))
-	srv.wantStatus(200, call{method: "PUT", path: fmt.Sprintf("/api/files/%d/progress", file.ID), body: map[string]any{"position": 7}, token: l.AccessToken})
+	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: fmt.Sprintf("/api/files/%d/progress", file.ID), Body: map[string]any{"position": 7}, Token: l.AccessToken})
 	f.want("progress", fmt.Sprintf(`"file_id":%d,"position":7`, file.ID))
-	must(t, srv.db.TrashFile(t.Context(), srv.ada.ID, file.ID))
+	check.OK(t, srv.DB.TrashFile(t.Context(), srv.Ada.ID, file.ID))
 	removed := f.want("file", fmt.Sprintf(`{"action":"removed","id":%d,"file":null}`, file.ID))
 
 	// A client that sends the ID of an event in Last-Event-ID gets only the events after that one.
-	again := srv.openEvents(l.AccessToken, first.id)
+	again := openEvents(srv, l.AccessToken, first.id)
 	again.want("folder", "added") // the event about the watching progress of a deleted file is not sent
 	if e := again.next(); e != removed {
 		t.Errorf("after the client had connected again, it got the event %+v, want %+v", e, removed)
 	}
-	srv.wantError(401, "unauthenticated", call{method: "GET", path: "/api/events"})
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: "/api/events"})
 }
 
 // A client that opens its event stream again and again, also after a restart of the node, gets each
@@ -143,21 +145,21 @@ func TestEventsContinueAfterReconnect(t *testing.T) {
 	needs.RaceDetector(t)
 	database := "sqlite:///" + filepath.Join(t.TempDir(), "teleplay.db")
 	srv := newTestServerWithDB(t, database)
-	token := srv.login(srv.ada).AccessToken
-	last := srv.openEvents(token, "").next().id
+	token := srv.Login(srv.Ada).AccessToken
+	last := openEvents(srv, token, "").next().id
 	start, err := strconv.Atoi(last)
-	must(t, err)
+	check.OK(t, err)
 	const many = 230 // number of events, more than the API reads from the library in one query
 	for i := range many {
 		if i%10 == 0 {
-			_, err := srv.db.AddFolder(t.Context(), srv.ada.ID, fmt.Sprint("Films ", i), 0)
-			must(t, err)
+			_, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, fmt.Sprint("Films ", i), 0)
+			check.OK(t, err)
 			continue
 		}
-		srv.add(srv.ada, teleplay.File{Size: 10})
+		srv.Add(srv.Ada, teleplay.File{Size: 10})
 	}
 	for i := 0; i < many; {
-		f := srv.openEvents(token, last)
+		f := openEvents(srv, token, last)
 		for range min(90, many-i) {
 			e := f.next()
 			if i++; e.id != strconv.Itoa(start+i) {
@@ -167,16 +169,16 @@ func TestEventsContinueAfterReconnect(t *testing.T) {
 		}
 		f.close()
 		if i == 180 {
-			must(t, srv.stop())
-			must(t, srv.db.Close())
-			srv.db, err = catalog.Open(t.Context(), catalog.Options{URL: database, Now: srv.clock.now})
-			must(t, err)
-			t.Cleanup(func() { _ = srv.db.Close() })
-			srv = srv.anotherNode()
+			check.OK(t, srv.Stop())
+			check.OK(t, srv.DB.Close())
+			srv.DB, err = catalog.Open(t.Context(), catalog.Options{URL: database, Now: srv.Clock.Now})
+			check.OK(t, err)
+			t.Cleanup(func() { _ = srv.DB.Close() })
+			srv = srv.AnotherNode()
 		}
 	}
-	f := srv.openEvents(token, last)
-	srv.add(srv.ada, teleplay.File{Size: 10})
+	f := openEvents(srv, token, last)
+	srv.Add(srv.Ada, teleplay.File{Size: 10})
 	if e := f.next(); e.id != strconv.Itoa(start+many+1) {
 		t.Errorf("the event after number %s has the wrong number %s", last, e.id)
 	}
@@ -187,20 +189,20 @@ func TestEventsContinueAfterReconnect(t *testing.T) {
 // outdated ones.
 func TestEventsAfterManyOutdatedOnes(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Films", 0)
-	must(t, err)
+	token := srv.Login(srv.Ada).AccessToken
+	folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Films", 0)
+	check.OK(t, err)
 	var files []teleplay.File
 	for i := range 120 {
-		files = append(files, srv.add(srv.ada, teleplay.File{Name: "Kite S01E" + strconv.Itoa(i+1) + ".mkv", Size: 10, Folder: folder.ID}))
+		files = append(files, srv.Add(srv.Ada, teleplay.File{Name: "Kite S01E" + strconv.Itoa(i+1) + ".mkv", Size: 10, Folder: folder.ID}))
 	}
-	start := srv.openEvents(token, "").next()
+	start := openEvents(srv, token, "").next()
 	for _, f := range files {
-		_, err := srv.db.SaveProgress(t.Context(), srv.ada.ID, f.ID, teleplay.ProgressUpdate{Position: 1})
-		must(t, err)
+		_, err := srv.DB.SaveProgress(t.Context(), srv.Ada.ID, f.ID, teleplay.ProgressUpdate{Position: 1})
+		check.OK(t, err)
 	}
-	must(t, srv.db.TrashFolder(t.Context(), srv.ada.ID, folder.ID, nil))
-	srv.openEvents(token, start.id).want("folder", `"action":"removed"`)
+	check.OK(t, srv.DB.TrashFolder(t.Context(), srv.Ada.ID, folder.ID, nil))
+	openEvents(srv, token, start.id).want("folder", `"action":"removed"`)
 }
 
 // A client that opens its event stream again after a file was added and renamed also gets the event
@@ -208,19 +210,19 @@ func TestEventsAfterManyOutdatedOnes(t *testing.T) {
 func TestAddedEventIsKept(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	start := srv.openEvents(token, "").next()
+	token := srv.Login(srv.Ada).AccessToken
+	start := openEvents(srv, token, "").next()
 	rename := func(f teleplay.File, name string) {
-		_, err := srv.db.ChangeFile(t.Context(), srv.ada.ID, f.ID, teleplay.FileChange{Name: &name})
-		must(t, err)
+		_, err := srv.DB.ChangeFile(t.Context(), srv.Ada.ID, f.ID, teleplay.FileChange{Name: &name})
+		check.OK(t, err)
 	}
-	a, b, gone := srv.add(srv.ada, teleplay.File{Size: 10}), srv.add(srv.ada, teleplay.File{Size: 10}), srv.add(srv.ada, teleplay.File{Size: 10})
+	a, b, gone := srv.Add(srv.Ada, teleplay.File{Size: 10}), srv.Add(srv.Ada, teleplay.File{Size: 10}), srv.Add(srv.Ada, teleplay.File{Size: 10})
 	rename(a, "first")
 	rename(gone, "first")
 	rename(a, "now")
-	must(t, srv.db.TrashFile(t.Context(), srv.ada.ID, gone.ID))
-	f := srv.openEvents(token, start.id)
-	for _, want := range []string{`"added","id":` + itoa(a.ID), `"added","id":` + itoa(b.ID), `"changed","id":` + itoa(a.ID), `"removed","id":` + itoa(gone.ID)} {
+	check.OK(t, srv.DB.TrashFile(t.Context(), srv.Ada.ID, gone.ID))
+	f := openEvents(srv, token, start.id)
+	for _, want := range []string{`"added","id":` + apitest.Itoa(a.ID), `"added","id":` + apitest.Itoa(b.ID), `"changed","id":` + apitest.Itoa(a.ID), `"removed","id":` + apitest.Itoa(gone.ID)} {
 		f.want("file", want)
 	}
 }
@@ -230,17 +232,17 @@ func TestAddedEventIsKept(t *testing.T) {
 func TestEventsOfOneObjectAreMerged(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t)
-	l := srv.login(srv.ada)
-	start := srv.openEvents(l.AccessToken, "").next()
-	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Films", 0)
-	must(t, err)
+	l := srv.Login(srv.Ada)
+	start := openEvents(srv, l.AccessToken, "").next()
+	folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Films", 0)
+	check.OK(t, err)
 	for i := range 9 {
 		name := fmt.Sprintf("Films %d", i)
-		_, err := srv.db.ChangeFolder(t.Context(), srv.ada.ID, folder.ID, teleplay.FolderChange{Name: &name})
-		must(t, err)
+		_, err := srv.DB.ChangeFolder(t.Context(), srv.Ada.ID, folder.ID, teleplay.FolderChange{Name: &name})
+		check.OK(t, err)
 	}
-	file := srv.add(srv.ada, teleplay.File{Size: 10})
-	f := srv.openEvents(l.AccessToken, start.id)
+	file := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	f := openEvents(srv, l.AccessToken, start.id)
 	f.want("folder", `{"action":"added"`)
 	f.want("folder", `"name":"Films 8"`)
 	f.want("file", fmt.Sprintf(`"id":%d`, file.ID))
@@ -256,47 +258,47 @@ func (libraryWithoutOldEvents) Events(context.Context, int32, int64, int) ([]tel
 // If the library has deleted events that a client has missed, the client gets a "resync" event.
 func TestEventsAfterDeletedOnes(t *testing.T) {
 	needs.RaceDetector(t)
-	srv := newTestServer(t, func(o *options) { o.Catalog = libraryWithoutOldEvents{o.Catalog} })
-	srv.openEvents(srv.login(srv.ada).AccessToken, "0").want("resync", "{}")
+	srv := newTestServer(t, func(o *apitest.Options) { o.Catalog = libraryWithoutOldEvents{o.Catalog} })
+	openEvents(srv, srv.Login(srv.Ada).AccessToken, "0").want("resync", "{}")
 }
 
 func TestEventsAfterUnknownRevision(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t)
-	l := srv.login(srv.ada)
+	l := srv.Login(srv.Ada)
 	for _, last := range []string{"999999", "-1", "x", "99999999999999999999"} {
-		srv.openEvents(l.AccessToken, last).want("resync", "{}")
+		openEvents(srv, l.AccessToken, last).want("resync", "{}")
 	}
 }
 
 func TestEventsEndWithSession(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t)
-	l, other := srv.login(srv.ada), srv.login(srv.ada)
-	mine, others := srv.openEvents(l.AccessToken, ""), srv.openEvents(other.AccessToken, "")
+	l, other := srv.Login(srv.Ada), srv.Login(srv.Ada)
+	mine, others := openEvents(srv, l.AccessToken, ""), openEvents(srv, other.AccessToken, "")
 	mine.next()
 	others.next()
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: l.AccessToken})
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: l.AccessToken})
 	ended := fmt.Sprintf(`{"id":%d,"ended":true}`, l.SessionID)
 	mine.want("session", ended)
 	others.want("session", ended)
 	if e := mine.untilEnd(); len(e) > 0 {
 		t.Errorf("after its login session had ended, the client got another event: %+v", e)
 	}
-	srv.add(srv.ada, teleplay.File{Size: 1})
+	srv.Add(srv.Ada, teleplay.File{Size: 1})
 	others.want("file", "added")
 }
 
 func TestEventStreamLimit(t *testing.T) {
 	needs.RaceDetector(t)
-	srv := newTestServer(t, func(o *options) { o.Limits.EventStreams = 2 })
-	l := srv.login(srv.ada)
-	first := srv.openEvents(l.AccessToken, "")
-	srv.openEvents(l.AccessToken, "").next()
-	srv.wantError(429, "rate_limited", call{method: "GET", path: "/api/events", token: l.AccessToken})
+	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.EventStreams = 2 })
+	l := srv.Login(srv.Ada)
+	first := openEvents(srv, l.AccessToken, "")
+	openEvents(srv, l.AccessToken, "").next()
+	srv.WantError(429, "rate_limited", apitest.Call{Method: "GET", Path: "/api/events", Token: l.AccessToken})
 	first.close()
 	wait.Until(t, "the closed stream no longer counts towards the limit", func() bool {
-		a := srv.raw(call{method: "GET", path: "/api/events", token: l.AccessToken})
+		a := srv.Raw(apitest.Call{Method: "GET", Path: "/api/events", Token: l.AccessToken})
 		_ = a.Body.Close()
 		return a.StatusCode == 200
 	})

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -14,41 +15,41 @@ import (
 // token or another failover token.
 func TestFailoverToken(t *testing.T) {
 	srv := newTestServer(t)
-	own := "http://" + srv.addr
-	a, cookies := srv.loginFromPage(own, nil)
-	request := call{method: "POST", path: "/api/auth/pass", header: cookies.Clone()}
-	srv.wantError(403, "forbidden", request)
-	request.header.Set("Origin", "http://evil.test")
-	srv.wantError(403, "forbidden", request)
-	request.header.Set("Origin", own)
-	pass := decode[struct {
+	own := "http://" + srv.Addr
+	a, cookies := loginFromPage(srv, own, nil)
+	request := apitest.Call{Method: "POST", Path: "/api/auth/pass", Header: cookies.Clone()}
+	srv.WantError(403, "forbidden", request)
+	request.Header.Set("Origin", "http://evil.test")
+	srv.WantError(403, "forbidden", request)
+	request.Header.Set("Origin", own)
+	pass := apitest.Decode[struct {
 		AccessToken string `json:"access_token"`
 		ExpiresIn   int    `json:"expires_in"`
-	}](t, srv.wantStatus(200, request))
+	}](t, srv.WantStatus(200, request))
 	page := http.Header{"Origin": {own}}
-	srv.wantError(401, "unauthenticated", call{method: request.method, path: request.path, header: page.Clone()})
-	for _, token := range []string{pass.AccessToken, decode[login](t, a).AccessToken} {
-		srv.wantError(401, "unauthenticated", call{method: request.method, path: request.path, token: token, header: page.Clone()})
-		srv.wantError(401, "unauthenticated", call{method: request.method, path: request.path, header: http.Header{"Origin": {own}, "Cookie": {"tp=" + token}}})
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: request.Method, Path: request.Path, Header: page.Clone()})
+	for _, token := range []string{pass.AccessToken, apitest.Decode[apitest.Login](t, a).AccessToken} {
+		srv.WantError(401, "unauthenticated", apitest.Call{Method: request.Method, Path: request.Path, Token: token, Header: page.Clone()})
+		srv.WantError(401, "unauthenticated", apitest.Call{Method: request.Method, Path: request.Path, Header: http.Header{"Origin": {own}, "Cookie": {"tp=" + token}}})
 	}
 
-	srv.clock.advance(15*time.Minute + time.Second)
-	srv.wantError(401, "token_expired", request)
+	srv.Clock.Advance(15*time.Minute + time.Second)
+	srv.WantError(401, "token_expired", request)
 	renewed := http.Header{"Origin": {own}}
-	for _, c := range srv.wantStatus(200, call{method: "POST", path: "/api/auth/refresh", header: request.header}).Cookies() {
+	for _, c := range srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Header: request.Header}).Cookies() {
 		renewed.Add("Cookie", c.Name+"="+c.Value)
 	}
-	request.header = renewed
-	srv.wantStatus(200, request)
+	request.Header = renewed
+	srv.WantStatus(200, request)
 
-	other := srv.anotherNode()
-	srv.clock.advance(time.Duration(pass.ExpiresIn)*time.Second - 16*time.Minute)
-	other.wantStatus(200, call{method: "GET", path: "/api/auth/me", token: pass.AccessToken})
-	other.wantStatus(201, call{method: "POST", path: "/api/folders", body: map[string]any{"name": "x"}, token: pass.AccessToken, header: page.Clone()})
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/refresh", header: request.header}) // the request for a failover token has not used up the refresh token
-	other.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: pass.AccessToken})
-	other.wantError(401, "session_revoked", call{method: "GET", path: "/api/auth/me", token: pass.AccessToken})
-	srv.wantError(401, "session_revoked", request)
+	other := srv.AnotherNode()
+	srv.Clock.Advance(time.Duration(pass.ExpiresIn)*time.Second - 16*time.Minute)
+	other.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: pass.AccessToken})
+	other.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "x"}, Token: pass.AccessToken, Header: page.Clone()})
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Header: request.Header}) // the request for a failover token has not used up the refresh token
+	other.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: pass.AccessToken})
+	other.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: pass.AccessToken})
+	srv.WantError(401, "session_revoked", request)
 }
 
 // When the node that served a page of the web app is gone, the page continues at another node. The
@@ -57,7 +58,7 @@ func TestFailoverToken(t *testing.T) {
 func TestCORSForOtherNodes(t *testing.T) {
 	const page = "http://10.0.0.2:8000"
 	var forgotten atomic.Bool
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Web = app
 		o.Members = func() []api.Member {
 			list := []api.Member{{URL: "http://10.0.0.1:8000", State: "alive"}, {URL: page, State: "gone"}}
@@ -67,14 +68,14 @@ func TestCORSForOtherNodes(t *testing.T) {
 			return list
 		}
 	})
-	a := srv.wantStatus(200, call{method: "GET", path: "/folder/5"})
+	a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/folder/5"})
 	want := "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self' blob:; media-src 'self' blob: " + page +
 		"; connect-src 'self' " + page + "; img-src 'self' data: blob:; style-src 'self'; object-src 'none'; base-uri 'none'; frame-ancestors 'none'"
 	if got := a.Header.Get("Content-Security-Policy"); got != want {
 		t.Errorf("the Content-Security-Policy is\n%s, want\n%s", got, want)
 	}
 	get := func(origin string) string {
-		h := srv.do(call{method: "GET", path: "/health", header: http.Header{"Origin": {origin}}}).Header
+		h := srv.Do(apitest.Call{Method: "GET", Path: "/health", Header: http.Header{"Origin": {origin}}}).Header
 		if h.Get("Access-Control-Allow-Credentials") != "" {
 			t.Errorf("web pages of %s may read responses to requests with cookies", origin)
 		}

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
@@ -39,8 +41,8 @@ func (j *logBuffer) String() string {
 }
 
 // logTo returns an option that makes the API write all its log lines to j.
-func logTo(j *logBuffer) func(*options) {
-	return func(o *options) {
+func logTo(j *logBuffer) func(*apitest.Options) {
+	return func(o *apitest.Options) {
 		o.Log = slog.New(slog.NewTextHandler(j, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	}
 }
@@ -56,14 +58,14 @@ func TestLogContainsNoSecrets(t *testing.T) {
 		"POST /api/auth/refresh HTTP/1.1\r\nHost: x\r\nCookie: tpr=HUSH\r\nContent-Length: -5\r\n\r\n",
 		"GET /api/stream/1?token=HUSH HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer HUSH\r\nConnection: close\r\n\r\n",
 	} {
-		c, err := net.Dial("tcp", srv.addr)
-		must(t, err)
+		c, err := net.Dial("tcp", srv.Addr)
+		check.OK(t, err)
 		_, err = io.WriteString(c, raw)
-		must(t, err)
+		check.OK(t, err)
 		_, _ = io.Copy(io.Discard, c)
 		_ = c.Close()
 	}
-	must(t, srv.stop())
+	check.OK(t, srv.Stop())
 	if text := j.String(); strings.Contains(text, "HUSH") || !strings.Contains(text, "level=DEBUG") {
 		t.Errorf("the log contains a secret, or no line at debug level:\n%s", text)
 	}
@@ -85,25 +87,25 @@ func (h hangingLibrary) File(ctx context.Context, _, _ int32) (teleplay.File, er
 func TestShutdownWithHangingHandler(t *testing.T) {
 	needs.RaceDetector(t)
 	started := make(chan context.Context, 1)
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Grace = 100 * time.Millisecond
 		o.Catalog = hangingLibrary{o.Catalog, started}
 	})
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	answered := make(chan struct{})
 	go func() {
 		defer close(answered)
-		req, err := http.NewRequestWithContext(t.Context(), "GET", "http://"+srv.addr+"/api/files/5", nil)
+		req, err := http.NewRequestWithContext(t.Context(), "GET", "http://"+srv.Addr+"/api/files/5", nil)
 		if err != nil {
 			return
 		}
 		req.Header.Set("Authorization", "Bearer "+token)
-		if res, err := srv.client.Do(req); err == nil {
+		if res, err := srv.Client.Do(req); err == nil {
 			_ = res.Body.Close()
 		}
 	}()
 	request := <-started
-	must(t, srv.stop())
+	check.OK(t, srv.Stop())
 	<-request.Done()
 	if !errors.Is(request.Err(), context.Canceled) {
 		t.Errorf("the handler ended with %v, want that the shutdown cancels it", request.Err())
@@ -119,14 +121,14 @@ func TestPanicReleasesStreamSlot(t *testing.T) {
 		"ready": func() api.Stream { return panickingStream{} },
 	} {
 		t.Run(name, func(t *testing.T) {
-			srv := newTestServer(t, func(o *options) {
+			srv := newTestServer(t, func(o *apitest.Options) {
 				o.Limits.Streams = 1
 				o.Open = func(string, teleplay.File, teleplay.Range) api.Stream { return open() }
 			})
-			token := srv.login(srv.ada).AccessToken
-			f := srv.add(srv.ada, teleplay.File{Size: 10})
+			token := srv.Login(srv.Ada).AccessToken
+			f := srv.Add(srv.Ada, teleplay.File{Size: 10})
 			for range 3 {
-				srv.wantError(500, "internal", call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token})
+				srv.WantError(500, "internal", apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token})
 			}
 		})
 	}
@@ -148,26 +150,26 @@ func (libraryWithoutSessionLookup) Session(context.Context, int32) (teleplay.Ses
 // shuts down meanwhile, the refresh ends without a response, because old apps would log out at an
 // error.
 func TestRefreshWithoutCatalogIsNotAnswered(t *testing.T) {
-	for name, end := range map[string]func(*testServer, net.Conn){
-		"client disconnects": func(_ *testServer, c net.Conn) { _ = c.Close() },
-		"node shuts down": func(srv *testServer, c net.Conn) {
-			must(srv.t, srv.stop())
-			must(srv.t, c.SetReadDeadline(time.Now().Add(wait.Limit)))
+	for name, end := range map[string]func(*apitest.Server, net.Conn){
+		"client disconnects": func(_ *apitest.Server, c net.Conn) { _ = c.Close() },
+		"node shuts down": func(srv *apitest.Server, c net.Conn) {
+			check.OK(srv.T, srv.Stop())
+			check.OK(srv.T, c.SetReadDeadline(time.Now().Add(wait.Limit)))
 			if b, err := io.ReadAll(c); len(b) > 0 || isTimeout(err) {
-				srv.t.Errorf("the token refresh got a response during the shutdown, or its connection stayed open: %q (error: %v)", b, err)
+				srv.T.Errorf("the token refresh got a response during the shutdown, or its connection stayed open: %q (error: %v)", b, err)
 			}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var j logBuffer
-			srv := newTestServer(t, func(o *options) { o.Catalog = libraryWithoutSessionLookup{o.Catalog} }, logTo(&j))
-			body := fmt.Sprintf(`{"refresh_token":%q}`, srv.login(srv.ada).RefreshToken)
-			c, err := net.Dial("tcp", srv.addr)
-			must(t, err)
+			srv := newTestServer(t, func(o *apitest.Options) { o.Catalog = libraryWithoutSessionLookup{o.Catalog} }, logTo(&j))
+			body := fmt.Sprintf(`{"refresh_token":%q}`, srv.Login(srv.Ada).RefreshToken)
+			c, err := net.Dial("tcp", srv.Addr)
+			check.OK(t, err)
 			defer c.Close()
 			_, err = fmt.Fprintf(c, "POST /api/auth/refresh HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s", len(body), body)
-			must(t, err)
-			must(t, c.SetReadDeadline(time.Now().Add(700*time.Millisecond)))
+			check.OK(t, err)
+			check.OK(t, c.SetReadDeadline(time.Now().Add(700*time.Millisecond)))
 			if n, err := c.Read(make([]byte, 1)); n > 0 || !isTimeout(err) {
 				t.Fatalf("while the catalog is unavailable, the token refresh did not wait: got %d bytes (error: %v)", n, err)
 			}

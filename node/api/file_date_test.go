@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -28,7 +29,7 @@ func (u undatedLibrary) File(ctx context.Context, user, id int32) (teleplay.File
 func TestFileWithoutDate(t *testing.T) {
 	date := time.Date(2025, 2, 3, 4, 5, 6, 0, time.UTC)
 	known := false
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Catalog = undatedLibrary{o.Catalog}
 		o.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File {
 			if known {
@@ -37,14 +38,14 @@ func TestFileWithoutDate(t *testing.T) {
 			return f
 		}
 	})
-	f, token := srv.add(srv.ada, teleplay.File{Size: 1000}), srv.login(srv.ada).AccessToken
+	f, token := srv.Add(srv.Ada, teleplay.File{Size: 1000}), srv.Login(srv.Ada).AccessToken
 	since := http.Header{"If-Modified-Since": {date.Format(http.TimeFormat)}}
-	get := call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token, header: since}
-	if a := srv.wantStatus(200, get); a.Header.Get("Last-Modified") != "" || a.Header.Get("ETag") == "" {
+	get := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token, Header: since}
+	if a := srv.WantStatus(200, get); a.Header.Get("Last-Modified") != "" || a.Header.Get("ETag") == "" {
 		t.Errorf("wrong headers of a file without a date: %v", a.Header)
 	}
 	known = true
-	if a := srv.wantStatus(304, get); a.Header.Get("Last-Modified") != date.Format(http.TimeFormat) {
+	if a := srv.WantStatus(304, get); a.Header.Get("Last-Modified") != date.Format(http.TimeFormat) {
 		t.Errorf("wrong headers of a file with a known date: %v", a.Header)
 	}
 }
@@ -55,7 +56,7 @@ func TestFileWithoutDate(t *testing.T) {
 func TestTicketOfFileWithoutDate(t *testing.T) {
 	date := time.Date(2025, 2, 3, 4, 5, 6, 0, time.UTC)
 	var requests atomic.Int32
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Catalog = undatedLibrary{o.Catalog}
 		o.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File {
 			requests.Add(1)
@@ -63,10 +64,10 @@ func TestTicketOfFileWithoutDate(t *testing.T) {
 			return f
 		}
 	})
-	f, token := srv.add(srv.ada, teleplay.File{Size: 1000}), srv.login(srv.ada).AccessToken
-	path := fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.ticket(token, f.ID, "").Ticket)
+	f, token := srv.Add(srv.Ada, teleplay.File{Size: 1000}), srv.Login(srv.Ada).AccessToken
+	path := fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.Ticket(token, f.ID, "").Ticket)
 	for range 3 {
-		if a := srv.wantStatus(200, call{method: "GET", path: path}); a.Header.Get("Last-Modified") != date.Format(http.TimeFormat) {
+		if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path}); a.Header.Get("Last-Modified") != date.Format(http.TimeFormat) {
 			t.Errorf("the response to a request with a ticket has the wrong headers %v", a.Header)
 		}
 	}
@@ -93,7 +94,7 @@ func (c completingLibrary) File(ctx context.Context, user, id int32) (teleplay.F
 func TestPlaylistOfFileWithoutDate(t *testing.T) {
 	var requests atomic.Int32
 	var known atomic.Bool
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		library := o.Catalog
 		o.Catalog = completingLibrary{library, &known}
 		o.AddImportDetails = func(ctx context.Context, f teleplay.File) teleplay.File {
@@ -106,14 +107,14 @@ func TestPlaylistOfFileWithoutDate(t *testing.T) {
 			return f
 		}
 	})
-	f, token := srv.add(srv.ada, teleplay.File{Size: 1000}), srv.login(srv.ada).AccessToken
-	list := srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/files/%d/playlist.m3u8", f.ID), token: token})
+	f, token := srv.Add(srv.Ada, teleplay.File{Size: 1000}), srv.Login(srv.Ada).AccessToken
+	list := srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/playlist.m3u8", f.ID), Token: token})
 	if requests.Load() != 0 {
 		t.Error("the API asked Telegram for the date of a file when it created a playlist, want no request to Telegram")
 	}
-	path := regexp.MustCompile(`/api/stream/\S+`).FindString(string(list.body))
+	path := regexp.MustCompile(`/api/stream/\S+`).FindString(string(list.Bytes))
 	for range 3 {
-		if a := srv.wantStatus(200, call{method: "GET", path: path}); a.Header.Get("Last-Modified") != f.Date.Format(http.TimeFormat) {
+		if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path}); a.Header.Get("Last-Modified") != f.Date.Format(http.TimeFormat) {
 			t.Errorf("the response for a file from a playlist has the wrong headers %v", a.Header)
 		}
 	}

@@ -6,20 +6,22 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 func TestFilesFoldersAndProgress(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	folder := decode[struct{ ID int32 }](t, srv.wantStatus(201, call{method: "POST", path: "/api/folders", body: map[string]any{"name": "Films"}, token: token}))
-	srv.wantError(400, "name_taken", call{method: "POST", path: "/api/folders", body: map[string]any{"name": "films"}, token: token})
-	inner := decode[struct{ ID int32 }](t, srv.wantStatus(201, call{method: "POST", path: "/api/folders", body: map[string]any{"name": "Series", "parent_id": folder.ID}, token: token}))
-	srv.wantError(400, "folder_cycle", call{method: "PATCH", path: fmt.Sprintf("/api/folders/%d", folder.ID), body: map[string]any{"parent_id": inner.ID}, token: token})
-	f := srv.add(srv.ada, teleplay.File{Size: 10, Duration: 400, MIME: "video/mp4", Placeholder: []byte("\xff\xd8")})
-	g := srv.add(srv.ada, teleplay.File{Size: 20, Name: "Song.mp3", Kind: teleplay.Audio})
-	moved := srv.wantStatus(200, call{method: "PATCH", path: fmt.Sprintf("/api/files/%d", f.ID), body: map[string]any{"folder_id": inner.ID}, token: token})
-	if !strings.Contains(string(moved.body), fmt.Sprintf(`"folder_id":%d`, inner.ID)) {
-		t.Errorf("the moved file has the wrong folder_id: %s", moved.body)
+	token := srv.Login(srv.Ada).AccessToken
+	folder := apitest.Decode[struct{ ID int32 }](t, srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "Films"}, Token: token}))
+	srv.WantError(400, "name_taken", apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "films"}, Token: token})
+	inner := apitest.Decode[struct{ ID int32 }](t, srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "Series", "parent_id": folder.ID}, Token: token}))
+	srv.WantError(400, "folder_cycle", apitest.Call{Method: "PATCH", Path: fmt.Sprintf("/api/folders/%d", folder.ID), Body: map[string]any{"parent_id": inner.ID}, Token: token})
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10, Duration: 400, MIME: "video/mp4", Placeholder: []byte("\xff\xd8")})
+	g := srv.Add(srv.Ada, teleplay.File{Size: 20, Name: "Song.mp3", Kind: teleplay.Audio})
+	moved := srv.WantStatus(200, apitest.Call{Method: "PATCH", Path: fmt.Sprintf("/api/files/%d", f.ID), Body: map[string]any{"folder_id": inner.ID}, Token: token})
+	if !strings.Contains(string(moved.Bytes), fmt.Sprintf(`"folder_id":%d`, inner.ID)) {
+		t.Errorf("the moved file has the wrong folder_id: %s", moved.Bytes)
 	}
 	for path, want := range map[string][]int32{
 		"/api/files":             {g.ID},
@@ -35,11 +37,11 @@ func TestFilesFoldersAndProgress(t *testing.T) {
 		"/api/files?file_type=audio&fields=id":               nil,
 		"/api/files?search=x&fields=id":                      nil,
 	} {
-		list := decode[struct {
+		list := apitest.Decode[struct {
 			Files []struct{ ID int32 }
 			IDs   []int32
 			Total int
-		}](t, srv.wantStatus(200, call{method: "GET", path: path, token: token}))
+		}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token}))
 		got := []int32{}
 		for _, f := range list.Files {
 			got = append(got, f.ID)
@@ -52,47 +54,47 @@ func TestFilesFoldersAndProgress(t *testing.T) {
 		}
 	}
 	for path, want := range map[string]int{"/api/folders": 1, "/api/folders?all=1": 2, fmt.Sprintf("/api/folders?parent_id=%d", folder.ID): 1} {
-		if got := decode[[]any](t, srv.wantStatus(200, call{method: "GET", path: path, token: token})); len(got) != want {
+		if got := apitest.Decode[[]any](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})); len(got) != want {
 			t.Errorf("%s: got %d folders, want %d", path, len(got), want)
 		}
 	}
-	view := decode[struct {
+	view := apitest.Decode[struct {
 		ID         int32
 		Folder     struct{ ID int32 }
 		Files      []struct{ ID int32 }
 		ParentPath []struct{ ID int32 } `json:"parent_path"`
-	}](t, srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/folders/%d", inner.ID), token: token}))
+	}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/folders/%d", inner.ID), Token: token}))
 	if view.ID != inner.ID || view.Folder.ID != inner.ID || len(view.Files) != 1 || len(view.ParentPath) != 1 || view.ParentPath[0].ID != folder.ID {
 		t.Errorf("wrong response for a folder with its contents: %+v", view)
 	}
-	srv.wantStatus(200, call{method: "GET", path: "/api/tv/folder/0", token: token})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/folder/0", Token: token})
 
 	progress := fmt.Sprintf("/api/files/%d/progress", f.ID)
-	srv.wantStatus(200, call{method: "GET", path: progress, token: token})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: progress, Token: token})
 	// The old web app sends a position with fractions of a second, and null for an unknown
 	// duration. Responses contain whole seconds.
-	a := srv.wantStatus(200, call{method: "POST", path: progress, body: `{"position":100.7,"duration":null,"completed":null}`, token: token})
-	if !strings.Contains(string(a.body), `"position":100,`) {
-		t.Errorf("the saved progress is %s, want position 100", a.body)
+	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: progress, Body: `{"position":100.7,"duration":null,"completed":null}`, Token: token})
+	if !strings.Contains(string(a.Bytes), `"position":100,`) {
+		t.Errorf("the saved progress is %s, want position 100", a.Bytes)
 	}
-	srv.wantStatus(200, call{method: "PUT", path: progress, body: `{"position":-5,"duration":400.064}`, token: token})
-	a = srv.wantStatus(200, call{method: "POST", path: "/api/tv/progress", body: fmt.Sprintf(`{"file_id":%d,"position":390,"at":"2026-07-01T12:00:00Z"}`, f.ID), token: token})
-	if strings.Contains(string(a.body), `"position":390`) {
-		t.Errorf("progress with an older time replaced newer progress: %s", a.body)
+	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: progress, Body: `{"position":-5,"duration":400.064}`, Token: token})
+	a = srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/tv/progress", Body: fmt.Sprintf(`{"file_id":%d,"position":390,"at":"2026-07-01T12:00:00Z"}`, f.ID), Token: token})
+	if strings.Contains(string(a.Bytes), `"position":390`) {
+		t.Errorf("progress with an older time replaced newer progress: %s", a.Bytes)
 	}
-	a = srv.wantStatus(200, call{method: "POST", path: "/api/tv/progress", body: fmt.Sprintf(`{"file_id":%d,"position":390}`, f.ID), token: token})
-	if !strings.Contains(string(a.body), `"completed":true`) {
-		t.Errorf("a file watched to its end is not completed: %s", a.body)
+	a = srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/tv/progress", Body: fmt.Sprintf(`{"file_id":%d,"position":390}`, f.ID), Token: token})
+	if !strings.Contains(string(a.Bytes), `"completed":true`) {
+		t.Errorf("a file watched to its end is not completed: %s", a.Bytes)
 	}
-	srv.wantStatus(204, call{method: "DELETE", path: progress, token: token})
+	srv.WantStatus(204, apitest.Call{Method: "DELETE", Path: progress, Token: token})
 
-	srv.wantStatus(200, call{method: "DELETE", path: fmt.Sprintf("/api/folders/%d?move_files_to=0", folder.ID), token: token})
-	srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/files/%d", f.ID), token: token})
-	srv.wantStatus(200, call{method: "DELETE", path: fmt.Sprintf("/api/files/%d", f.ID), token: token})
-	srv.wantError(404, "not_found", call{method: "DELETE", path: fmt.Sprintf("/api/files/%d", f.ID), token: token})
-	srv.wantStatus(200, call{method: "DELETE", path: fmt.Sprintf("/api/files/%d?permanent=1", g.ID), token: token})
-	due, err := srv.db.ChannelDeletes(t.Context(), 10)
-	must(t, err)
+	srv.WantStatus(200, apitest.Call{Method: "DELETE", Path: fmt.Sprintf("/api/folders/%d?move_files_to=0", folder.ID), Token: token})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d", f.ID), Token: token})
+	srv.WantStatus(200, apitest.Call{Method: "DELETE", Path: fmt.Sprintf("/api/files/%d", f.ID), Token: token})
+	srv.WantError(404, "not_found", apitest.Call{Method: "DELETE", Path: fmt.Sprintf("/api/files/%d", f.ID), Token: token})
+	srv.WantStatus(200, apitest.Call{Method: "DELETE", Path: fmt.Sprintf("/api/files/%d?permanent=1", g.ID), Token: token})
+	due, err := srv.DB.ChannelDeletes(t.Context(), 10)
+	check.OK(t, err)
 	if len(due) != 1 || due[0] != g.Message {
 		t.Errorf("messages to delete from the storage channel are %v, want the message with the id %d", due, g.Message)
 	}
@@ -101,7 +103,7 @@ func TestFilesFoldersAndProgress(t *testing.T) {
 // TestLabelAndStart checks the fields that tell apps what to show on a card and where to start a file.
 func TestLabelAndStart(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	type fields struct {
 		Label   string `json:"label"`
 		StartAt int    `json:"start_at"`
@@ -116,10 +118,10 @@ func TestLabelAndStart(t *testing.T) {
 		{teleplay.File{Name: "Novel.m4b", Kind: teleplay.Audio, Duration: 36_000}, fields{"Novel", 100}},
 	} {
 		row.file.Size = 10
-		f := srv.add(srv.ada, row.file)
-		_, err := srv.db.SaveProgress(t.Context(), f.User, f.ID, teleplay.ProgressUpdate{Position: 100})
-		must(t, err)
-		if got := decode[fields](t, srv.wantStatus(200, call{method: "GET", path: "/api/files/" + itoa(f.ID), token: token})); got != row.want {
+		f := srv.Add(srv.Ada, row.file)
+		_, err := srv.DB.SaveProgress(t.Context(), f.User, f.ID, teleplay.ProgressUpdate{Position: 100})
+		check.OK(t, err)
+		if got := apitest.Decode[fields](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files/" + apitest.Itoa(f.ID), Token: token})); got != row.want {
 			t.Errorf("the file %q, which was left at 100 s, has %+v, want %+v", f.Name, got, row.want)
 		}
 	}

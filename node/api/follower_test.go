@@ -13,16 +13,17 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 // A leader and a follower in a cluster respond to requests like a node that runs alone.
 func TestAllNodesRespondAlike(t *testing.T) {
-	defer func() { nodeRole = singleNode }()
-	nodeRole = leaderNode
+	defer func() { nodeRole = apitest.SingleNode }()
+	nodeRole = apitest.LeaderNode
 	t.Run("leader/old apps", TestRecordedCalls)
-	nodeRole = followerNode
+	nodeRole = apitest.FollowerNode
 	for name, test := range map[string]func(*testing.T){
 		"old apps": TestRecordedCalls, "rights": TestPermissions, "tokens": TestInvalidAccessTokens,
 		"ranges": TestRangesOfAFile, "whole files": TestWholeFiles, "HEAD": TestHeadIsGetWithoutBytes, "methods": TestOtherMethodsOnStream,
@@ -38,10 +39,10 @@ func TestAllNodesRespondAlike(t *testing.T) {
 func TestNoLeader(t *testing.T) {
 	var hasLeader, leaderComes atomic.Bool
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Name: "a.mkv", Size: 100, Date: time.Unix(1_700_000_000, 0)})
-	ticket := decode[struct{ Ticket string }](t, srv.wantStatus(200, call{method: "POST", path: fmt.Sprintf("/api/files/%d/ticket", f.ID), token: token})).Ticket
-	other := srv.anotherNode(func(o *options) {
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Name: "a.mkv", Size: 100, Date: time.Unix(1_700_000_000, 0)})
+	ticket := apitest.Decode[struct{ Ticket string }](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: token})).Ticket
+	other := srv.AnotherNode(func(o *apitest.Options) {
 		o.Catalog = nil
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) {
@@ -50,7 +51,7 @@ func TestNoLeader(t *testing.T) {
 				}
 				return "leader", hasLeader.Load()
 			},
-			Call: srv.callLeader,
+			Call: srv.CallLeader,
 			Forward: func(_ context.Context, _, _ string, _ *fasthttp.Request, resp *fasthttp.Response) error {
 				resp.SetStatusCode(200)
 				resp.SetBodyString("the leader's word")
@@ -59,20 +60,20 @@ func TestNoLeader(t *testing.T) {
 		}
 		hasLeader.Store(true)
 	})
-	api.ShortenWaits(other.api)
-	film := call{method: "GET", path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, ticket)}
-	wait.Until(t, "the node knows which login sessions have ended", func() bool { return other.do(film).StatusCode != 503 })
+	api.ShortenWaits(other.API)
+	film := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, ticket)}
+	wait.Until(t, "the node knows which login sessions have ended", func() bool { return other.Do(film).StatusCode != 503 })
 	hasLeader.Store(false)
-	if a := other.wantStatus(200, film); len(a.body) != 100 {
-		t.Errorf("a stream with a ticket has %d bytes, want 100", len(a.body))
+	if a := other.WantStatus(200, film); len(a.Bytes) != 100 {
+		t.Errorf("a stream with a ticket has %d bytes, want 100", len(a.Bytes))
 	}
 	for method, path := range map[string]string{"GET": "/api/files", "POST": "/api/folders"} {
-		a := other.wantStatus(503, call{method: method, path: path, token: token})
-		if !strings.Contains(string(a.body), `"no_leader"`) || a.Header.Get("Retry-After") != "2" {
-			t.Errorf("%s without a leader: got %s %v, want no_leader and Retry-After: 2", method, a.body, a.Header)
+		a := other.WantStatus(503, apitest.Call{Method: method, Path: path, Token: token})
+		if !strings.Contains(string(a.Bytes), `"no_leader"`) || a.Header.Get("Retry-After") != "2" {
+			t.Errorf("%s without a leader: got %s %v, want no_leader and Retry-After: 2", method, a.Bytes, a.Header)
 		}
 	}
-	res, err := other.client.Post("http://"+other.addr+"/api/auth/refresh", "application/json", strings.NewReader(`{"refresh_token":"x"}`))
+	res, err := other.Client.Post("http://"+other.Addr+"/api/auth/refresh", "application/json", strings.NewReader(`{"refresh_token":"x"}`))
 	if err == nil {
 		b, _ := io.ReadAll(res.Body)
 		_ = res.Body.Close()
@@ -81,36 +82,26 @@ func TestNoLeader(t *testing.T) {
 		t.Error(err)
 	}
 	leaderComes.Store(true)
-	if a := other.raw(call{method: "GET", path: "/api/files", token: token}); a.StatusCode != 200 {
+	if a := other.Raw(apitest.Call{Method: "GET", Path: "/api/files", Token: token}); a.StatusCode != 200 {
 		t.Errorf("a request that waited for a leader got status %d although a node became the leader in time", a.StatusCode)
 	}
-}
-
-// callLeader returns the leader's list of ended login sessions or of allowed people when a follower
-// asks for it.
-func (srv *testServer) callLeader(ctx context.Context, _, name string, _ []byte) ([]byte, error) {
-	ctx = context.WithoutCancel(ctx) // on a busy machine, the follower would take the leader for frozen
-	if name == "people" {
-		return srv.leader.JoinedPeople(ctx)
-	}
-	return srv.leader.EndedSessions(ctx)
 }
 
 // followerWith starts a new leader and a follower. Instead of forwarding a request to the leader,
 // the follower calls forward. n is the number of the forwarded request, counted from 1, and ask is
 // the leader's handler. The functions in change change only the leader's options.
-func (srv *testServer) followerWith(forward func(n int, ask fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error, change ...func(*options)) *testServer {
+func followerWith(srv *apitest.Server, forward func(n int, ask fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error, change ...func(*apitest.Options)) *apitest.Server {
 	n := 0
-	other := srv.anotherNode(func(o *options) {
+	other := srv.AnotherNode(func(o *apitest.Options) {
 		there := *o
 		for _, c := range change {
 			c(&there)
 		}
-		leader, _, _ := srv.run(there)
+		leader, _, _ := srv.Run(there)
 		o.Catalog = nil
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
-			Call:   srv.callLeader,
+			Call:   srv.CallLeader,
 			Forward: func(_ context.Context, _, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
 				n++
 				return forward(n, func(rc *fasthttp.RequestCtx) {
@@ -136,32 +127,32 @@ func forwardDirectly(_ int, leader fasthttp.RequestHandler, req *fasthttp.Reques
 // the refresh again and gets the same new token. Old apps would log out at any other response.
 func TestRefreshWithLostResponse(t *testing.T) {
 	srv := newTestServer(t)
-	body := map[string]any{"refresh_token": srv.login(srv.ada).RefreshToken}
-	other := srv.followerWith(func(n int, leader fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error {
+	body := map[string]any{"refresh_token": srv.Login(srv.Ada).RefreshToken}
+	other := followerWith(srv, func(n int, leader fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error {
 		if err := forwardDirectly(n, leader, req, resp); n > 1 {
 			return err
 		}
 		resp.Reset()
 		return teleplay.Fail(teleplay.ErrUnavailable, "unanswered", "The response was lost.")
 	})
-	got := decode[login](t, other.wantStatus(200, call{method: "POST", path: "/api/auth/refresh", body: body}))
-	srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", token: got.AccessToken})
+	got := apitest.Decode[apitest.Login](t, other.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Body: body}))
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: got.AccessToken})
 }
 
 // A player can play a film if its request has a valid login, even if the ticket in the URL belongs
 // to an ended login session.
 func TestExpiredTicketWithLogin(t *testing.T) {
 	srv := newTestServer(t)
-	token, f := srv.login(srv.ada).AccessToken, srv.add(srv.ada, teleplay.File{Size: 100})
-	old := srv.login(srv.ada).AccessToken
-	ticket := decode[struct{ Ticket string }](t, srv.wantStatus(200, call{method: "POST", path: fmt.Sprintf("/api/files/%d/ticket", f.ID), token: old})).Ticket
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: old})
-	film := call{method: "GET", path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, ticket), token: token}
-	srv.wantStatus(200, film)
-	other := srv.followerWith(forwardDirectly)
-	other.wantStatus(200, film)
-	film.token = ""
-	other.wantError(401, "session_revoked", film)
+	token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 100})
+	old := srv.Login(srv.Ada).AccessToken
+	ticket := apitest.Decode[struct{ Ticket string }](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: old})).Ticket
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: old})
+	film := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, ticket), Token: token}
+	srv.WantStatus(200, film)
+	other := followerWith(srv, forwardDirectly)
+	other.WantStatus(200, film)
+	film.Token = ""
+	other.WantError(401, "session_revoked", film)
 }
 
 // A follower that does not know the leader's new JWT_SECRET yet can still send films. If the leader
@@ -169,12 +160,12 @@ func TestExpiredTicketWithLogin(t *testing.T) {
 // leader has made for the follower.
 func TestGrantWithAnotherSecret(t *testing.T) {
 	srv := newTestServer(t)
-	f := srv.add(srv.ada, teleplay.File{Size: 100})
+	f := srv.Add(srv.Ada, teleplay.File{Size: 100})
 	for status, previous := range map[int][]byte{200: []byte("a secret of at least thirty-two bytes"), 503: nil} {
-		other := srv.followerWith(forwardDirectly, func(o *options) {
+		other := followerWith(srv, forwardDirectly, func(o *apitest.Options) {
 			o.JWTSecret, o.JWTSecretPrevious = []byte("another secret of at least 32 bytes"), previous
 		})
-		a := other.wantStatus(status, call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: other.login(srv.ada).AccessToken})
+		a := other.WantStatus(status, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: other.Login(srv.Ada).AccessToken})
 		if got := a.Header.Get("Tp-Grant"); got != "" {
 			t.Errorf("the client got the ticket %s that the leader has made for the follower", got)
 		}
@@ -186,10 +177,10 @@ func TestGrantWithAnotherSecret(t *testing.T) {
 // may already have made the change.
 func TestFrozenLeaderIsReplaced(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	for method, status := range map[string]int{"GET": 200, "POST": 503} {
 		var leader atomic.Int32
-		other := srv.anotherNode(func(o *options) {
+		other := srv.AnotherNode(func(o *apitest.Options) {
 			o.Catalog = nil
 			o.Peers = &api.Peers{
 				Leader: func() (string, bool) { return fmt.Sprint(leader.Load()), true },
@@ -205,7 +196,7 @@ func TestFrozenLeaderIsReplaced(t *testing.T) {
 				},
 			}
 		})
-		a := other.raw(call{method: method, path: "/api/folders", token: token})
+		a := other.Raw(apitest.Call{Method: method, Path: "/api/folders", Token: token})
 		body, _ := io.ReadAll(a.Body)
 		_ = a.Body.Close()
 		if a.StatusCode != status || status == 503 && !strings.Contains(string(body), "Another node has taken over") {
@@ -218,8 +209,8 @@ func TestFrozenLeaderIsReplaced(t *testing.T) {
 // within a second. A request that reads gets an error when it has waited long enough for a leader.
 func TestSilentLeader(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	other := srv.anotherNode(func(o *options) {
+	token := srv.Login(srv.Ada).AccessToken
+	other := srv.AnotherNode(func(o *apitest.Options) {
 		o.Catalog = nil
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
@@ -236,8 +227,8 @@ func TestSilentLeader(t *testing.T) {
 			},
 		}
 	})
-	api.ShortenWaits(other.api)
+	api.ShortenWaits(other.API)
 	for _, method := range []string{"GET", "POST"} {
-		other.wantError(503, "no_leader", call{method: method, path: "/api/folders", token: token})
+		other.WantError(503, "no_leader", apitest.Call{Method: method, Path: "/api/folders", Token: token})
 	}
 }

@@ -2,7 +2,6 @@ package api_test
 
 import (
 	"bufio"
-	"context"
 	"io"
 	"net"
 	"net/http"
@@ -10,85 +9,41 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
-	"github.com/teleplay/teleplay/node/api"
-	"github.com/teleplay/teleplay/node/peer"
-	"github.com/teleplay/teleplay/ring"
 )
-
-// connectToLeader returns the Peers through which a follower reaches the leader, with real TLS
-// connections between the two nodes.
-func connectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
-	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
-	leader, err := ring.OpenIdentity(t.TempDir())
-	must(t, err)
-	follower, err := ring.OpenIdentity(t.TempDir())
-	must(t, err)
-	find := func(string) (string, [32]byte, bool) { return ln.Addr().String(), leader.Fingerprint(), true }
-	trusted := func([32]byte) bool { return true }
-	from := peer.New(peer.Options{Certificate: follower.Certificate(), Trusted: trusted, Find: find})
-	to := peer.New(peer.Options{
-		Certificate: leader.Certificate(), Trusted: trusted, Find: find, API: api.ForwardedHandler(func() *api.API { return leaderAPI }), Grace: time.Second,
-		Calls: map[string]peer.CallHandler{
-			"ended":  func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) },
-			"people": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.JoinedPeople(ctx) },
-			"beside": func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.FilesBeside(ctx, b) },
-			"links":  func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.EndedLinks(ctx, b) },
-		},
-	})
-	ctx, stop := context.WithCancel(context.Background())
-	done := make(chan error, 1)
-	go func() { done <- to.Run(ctx, ln) }()
-	t.Cleanup(func() { stop(); must(t, <-done) })
-	call := func(ctx context.Context, node, name string, body []byte) ([]byte, error) {
-		return from.Call(context.WithoutCancel(ctx), node, name, body) // on a busy machine, the follower would take the leader for frozen
-	}
-	return &api.Peers{Leader: func() (string, bool) { return "leader", true }, Call: call, Forward: from.Forward}
-}
-
-// followerOverNetwork starts a new leader and a follower that forwards requests to it over real TLS
-// connections. change changes the options of both.
-func (srv *testServer) followerOverNetwork(change func(*options)) *testServer {
-	return srv.anotherNode(func(o *options) {
-		o.Grace = 2 * wait.Limit // so long that the test notices if the shutdown of a node waits for open event streams
-		change(o)
-		leader, _, _ := srv.run(*o)
-		o.Catalog, o.Peers = nil, connectToLeader(srv.t, leader)
-	})
-}
 
 // When a client of a follower disconnects, its event stream soon ends at the leader too, and no
 // longer counts towards the user's limit. An open event stream does not delay the shutdown of the
 // follower.
 func TestForwardedEventsEndWithClient(t *testing.T) {
 	srv := newTestServer(t)
-	other := srv.followerOverNetwork(func(o *options) { o.Limits.EventStreams = 1 })
-	events := call{method: "GET", path: "/api/events", token: srv.login(srv.ada).AccessToken}
-	open := func() (a response) {
+	other := srv.FollowerOverNetwork(func(o *apitest.Options) { o.Limits.EventStreams = 1 })
+	events := apitest.Call{Method: "GET", Path: "/api/events", Token: srv.Login(srv.Ada).AccessToken}
+	open := func() (a apitest.Response) {
 		wait.Until(t, "the closed stream no longer counts towards the limit", func() bool {
-			a = other.raw(events)
+			a = other.Raw(events)
 			if a.StatusCode != 200 {
 				_ = a.Body.Close()
 			}
 			return a.StatusCode == 200
 		})
 		_, err := io.ReadFull(a.Body, make([]byte, len(": hello\n")))
-		must(t, err)
+		check.OK(t, err)
 		return a
 	}
 	_ = open().Body.Close()
 	last := open()
 	defer last.Body.Close()
-	must(t, other.stop())
+	check.OK(t, other.Stop())
 }
 
 // A follower responds to unusual requests with the same status as the leader. No request of a
 // client may break the connection between the two nodes.
 func TestForwardUnusualRequests(t *testing.T) {
 	srv := newTestServer(t)
-	other := srv.followerOverNetwork(func(*options) {})
+	other := srv.FollowerOverNetwork(func(*apitest.Options) {})
 	for name, head := range map[string]string{
 		"GET with chunked encoding and no chunk":  "GET /api/files HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
 		"GET with a body":                         "GET /api/files HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\n\r\nabc",
@@ -106,13 +61,13 @@ func TestForwardUnusualRequests(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			answers := [2]int{}
-			for i, addr := range []string{srv.addr, other.addr} {
+			for i, addr := range []string{srv.Addr, other.Addr} {
 				c, err := net.Dial("tcp", addr)
-				must(t, err)
+				check.OK(t, err)
 				defer c.Close()
-				must(t, c.SetDeadline(time.Now().Add(wait.Limit)))
+				check.OK(t, c.SetDeadline(time.Now().Add(wait.Limit)))
 				_, err = io.WriteString(c, head)
-				must(t, err)
+				check.OK(t, err)
 				r := bufio.NewReader(c)
 				res, err := http.ReadResponse(r, nil)
 				if err == nil && res.StatusCode == 100 {

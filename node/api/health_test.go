@@ -7,11 +7,12 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
 func TestReady(t *testing.T) {
 	failing := false
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Options.Checks = map[string]func(context.Context) error{
 			"catalog": func(context.Context) error { return nil },
 			"telegram": func(context.Context) error {
@@ -22,11 +23,11 @@ func TestReady(t *testing.T) {
 			},
 		}
 	})
-	srv.wantStatus(200, call{method: "GET", path: "/health"})
-	srv.wantStatus(200, call{method: "GET", path: "/ready"})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/health"})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/ready"})
 	failing = true
-	a := srv.wantStatus(503, call{method: "GET", path: "/ready"})
-	if !strings.Contains(string(a.body), `"telegram":{"ok":false`) || strings.Contains(string(a.body), "internals") {
-		t.Errorf("/ready must report without internal details that the check telegram has failed, but returned %s", a.body)
+	a := srv.WantStatus(503, apitest.Call{Method: "GET", Path: "/ready"})
+	if !strings.Contains(string(a.Bytes), `"telegram":{"ok":false`) || strings.Contains(string(a.Bytes), "internals") {
+		t.Errorf("/ready must report without internal details that the check telegram has failed, but returned %s", a.Bytes)
 	}
 }

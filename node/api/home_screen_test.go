@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 type namedFile struct {
@@ -32,11 +34,11 @@ func fileNames(files []namedFile) (names []string) {
 // files of other users.
 func TestHomeScreen(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	watch := func(f teleplay.File, position, duration float64) {
-		srv.clock.advance(time.Second)
-		_, err := srv.db.SaveProgress(t.Context(), f.User, f.ID, teleplay.ProgressUpdate{Position: position, Duration: duration})
-		must(t, err)
+		srv.Clock.Advance(time.Second)
+		_, err := srv.DB.SaveProgress(t.Context(), f.User, f.ID, teleplay.ProgressUpdate{Position: position, Duration: duration})
+		check.OK(t, err)
 	}
 	for _, f := range []struct {
 		name                       string
@@ -51,68 +53,68 @@ func TestHomeScreen(t *testing.T) {
 		{"last", 300, 15, 0},
 		{"not opened", 1000, 0, 0},
 	} {
-		srv.clock.advance(time.Second)
-		file := srv.add(srv.ada, teleplay.File{Name: f.name, Duration: f.length})
+		srv.Clock.Advance(time.Second)
+		file := srv.Add(srv.Ada, teleplay.File{Name: f.name, Duration: f.length})
 		if f.position > 0 {
 			watch(file, f.position, f.duration)
 		}
 	}
-	watch(srv.add(srv.bob, teleplay.File{Name: "Bob's", Duration: 1000}), 500, 0)
+	watch(srv.Add(srv.Bob, teleplay.File{Name: "Bob's", Duration: 1000}), 500, 0)
 
 	started := []string{"last", "length only known to the player", "started", "first"}
 	recent := []string{"not opened", "last", "length only known to the player"}
-	get := func(path string) call { return call{method: "GET", path: path, token: token} }
+	get := func(path string) apitest.Call { return apitest.Call{Method: "GET", Path: path, Token: token} }
 	for path, want := range map[string][]string{
 		"/api/files/continue-watching":         started,
 		"/api/files/continue-watching?limit=2": started[:2],
 		"/api/files/recent?limit=3":            recent,
 	} {
-		list := decode[struct {
+		list := apitest.Decode[struct {
 			Files []namedFile
 			Total int
-		}](t, srv.wantStatus(200, get(path)))
+		}](t, srv.WantStatus(200, get(path)))
 		if got := fileNames(list.Files); !slices.Equal(got, want) || list.Total != len(want) {
 			t.Errorf("%s: got the files %q, total %d, want %q", path, got, list.Total, want)
 		}
 	}
 	for path, want := range map[string][]string{"/api/tv/continue?limit=2": started[:2], "/api/tv/recent?limit=3": recent} {
-		if got := fileNames(decode[[]namedFile](t, srv.wantStatus(200, get(path)))); !slices.Equal(got, want) {
+		if got := fileNames(apitest.Decode[[]namedFile](t, srv.WantStatus(200, get(path)))); !slices.Equal(got, want) {
 			t.Errorf("%s: got the files %q, want %q", path, got, want)
 		}
 	}
-	_, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Films", 0)
-	must(t, err)
-	rev, err := srv.db.Rev(t.Context(), srv.ada.ID)
-	must(t, err)
-	home := decode[struct {
+	_, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Films", 0)
+	check.OK(t, err)
+	rev, err := srv.DB.Rev(t.Context(), srv.Ada.ID)
+	check.OK(t, err)
+	home := apitest.Decode[struct {
 		Continue []namedFile `json:"continue_watching"`
 		Recent   []namedFile
 		Folders  []tree
 		Rev      int64
-	}](t, srv.wantStatus(200, get("/api/tv/browse")))
+	}](t, srv.WantStatus(200, get("/api/tv/browse")))
 	if !slices.Equal(fileNames(home.Continue), started) || len(home.Recent) != 8 || len(home.Folders) != 1 || home.Rev != rev {
 		t.Errorf("wrong lists for the home screen: %+v", home)
 	}
 	for _, path := range []string{"/api/files/recent?limit=101", "/api/files/continue-watching?limit=0", "/api/tv/recent?limit=51", "/api/tv/continue?limit=x"} {
-		srv.wantError(422, "invalid", get(path))
+		srv.WantError(422, "invalid", get(path))
 	}
 }
 
 // The API finds the title, the series and the next episode of a video by the names of the files.
 func TestNextEpisode(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	type video struct {
 		ID              int32
 		Series, Title   string
 		Season, Episode int
 		Year            int
 	}
-	pilot := srv.add(srv.ada, teleplay.File{Name: "The.Wire.2002.S01E01.The.Target.720p.mkv"})
-	second := srv.add(srv.ada, teleplay.File{Name: "The Wire S01E02.mkv"})
+	pilot := srv.Add(srv.Ada, teleplay.File{Name: "The.Wire.2002.S01E01.The.Target.720p.mkv"})
+	second := srv.Add(srv.Ada, teleplay.File{Name: "The Wire S01E02.mkv"})
 	next := func(f teleplay.File) *video {
 		t.Helper()
-		return decode[*video](t, srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/files/%d/next", f.ID), token: token}))
+		return apitest.Decode[*video](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/next", f.ID), Token: token}))
 	}
 	if got := next(pilot); got == nil || *got != (video{second.ID, "The Wire", "", 1, 2, 0}) {
 		t.Errorf("after the first episode comes %+v, want the second", got)
@@ -120,15 +122,15 @@ func TestNextEpisode(t *testing.T) {
 	if got := next(second); got != nil {
 		t.Errorf("after the last episode comes %+v, want nothing", got)
 	}
-	got := decode[video](t, srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/files/%d", pilot.ID), token: token}))
+	got := apitest.Decode[video](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d", pilot.ID), Token: token}))
 	if want := (video{pilot.ID, "The Wire", "The Target", 1, 1, 2002}); got != want {
 		t.Errorf("the API describes the first episode as %+v, want %+v", got, want)
 	}
-	_, err := srv.db.SaveProgress(t.Context(), srv.ada.ID, pilot.ID, teleplay.ProgressUpdate{Position: 100, Duration: 100})
-	must(t, err)
-	home := decode[struct {
+	_, err := srv.DB.SaveProgress(t.Context(), srv.Ada.ID, pilot.ID, teleplay.ProgressUpdate{Position: 100, Duration: 100})
+	check.OK(t, err)
+	home := apitest.Decode[struct {
 		NextUp []video `json:"next_up"`
-	}](t, srv.wantStatus(200, call{method: "GET", path: "/api/tv/browse", token: token}))
+	}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/browse", Token: token}))
 	if len(home.NextUp) != 1 || home.NextUp[0].ID != second.ID {
 		t.Errorf("next_up is %+v, want only the second episode", home.NextUp)
 	}
@@ -136,34 +138,34 @@ func TestNextEpisode(t *testing.T) {
 
 func TestSearchAndTree(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	parent := int32(0)
 	for _, name := range []string{"Films", "Kite", "Season 1"} {
-		f, err := srv.db.AddFolder(t.Context(), srv.ada.ID, name, parent)
-		must(t, err)
+		f, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, name, parent)
+		check.OK(t, err)
 		parent = f.ID
 	}
 	for i := range 3 {
-		srv.add(srv.ada, teleplay.File{Name: fmt.Sprintf("kite %d.mkv", i), Folder: parent})
+		srv.Add(srv.Ada, teleplay.File{Name: fmt.Sprintf("kite %d.mkv", i), Folder: parent})
 	}
-	srv.add(srv.bob, teleplay.File{Name: "Bob's kite.mkv"})
-	_, err := srv.db.AddFolder(t.Context(), srv.bob.ID, "Bob's kites", 0)
-	must(t, err)
+	srv.Add(srv.Bob, teleplay.File{Name: "Bob's kite.mkv"})
+	_, err := srv.DB.AddFolder(t.Context(), srv.Bob.ID, "Bob's kites", 0)
+	check.OK(t, err)
 
-	found := decode[struct {
+	found := apitest.Decode[struct {
 		Query          string
 		Total          int
 		Results, Files []namedFile
 		Folders        []tree
-	}](t, srv.wantStatus(200, call{method: "GET", path: "/api/tv/search?q=KITE&limit=2", token: token}))
+	}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/search?q=KITE&limit=2", Token: token}))
 	if found.Query != "KITE" || found.Total != 3 || len(found.Results) != 2 || !slices.Equal(found.Results, found.Files) || len(found.Folders) != 1 || found.Folders[0].Name != "Kite" {
 		t.Errorf("wrong search result: %+v", found)
 	}
 	for _, query := range []string{"", "?q=", "?q=x&limit=101"} {
-		srv.wantError(422, "invalid", call{method: "GET", path: "/api/tv/search" + query, token: token})
+		srv.WantError(422, "invalid", apitest.Call{Method: "GET", Path: "/api/tv/search" + query, Token: token})
 	}
 
-	roots := decode[[]tree](t, srv.wantStatus(200, call{method: "GET", path: "/api/folders/tree", token: token}))
+	roots := apitest.Decode[[]tree](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/folders/tree", Token: token}))
 	if len(roots) != 1 || roots[0].Total != 3 || len(roots[0].Children) != 1 || len(roots[0].Children[0].Children) != 1 || roots[0].Children[0].Children[0].Name != "Season 1" {
 		t.Errorf("wrong folder tree: %+v", roots)
 	}
@@ -172,15 +174,15 @@ func TestSearchAndTree(t *testing.T) {
 // Wherever a person stops, the series is in exactly one row of the home screen, under its name.
 func TestStartedSeriesIsInOneRow(t *testing.T) {
 	srv := newTestServer(t)
-	token, folder := srv.login(srv.ada).AccessToken, int32(0)
+	token, folder := srv.Login(srv.Ada).AccessToken, int32(0)
 	for _, name := range []string{"Kite", "Season 01"} {
-		f, err := srv.db.AddFolder(t.Context(), srv.ada.ID, name, folder)
-		must(t, err)
+		f, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, name, folder)
+		check.OK(t, err)
 		folder = f.ID
 	}
 	var episodes []int32
 	for _, name := range []string{"S01E01.mkv", "S01E02.mkv", "S01E03.mkv"} {
-		episodes = append(episodes, srv.add(srv.ada, teleplay.File{Name: name, Folder: folder, Duration: 600}).ID)
+		episodes = append(episodes, srv.Add(srv.Ada, teleplay.File{Name: name, Folder: folder, Duration: 600}).ID)
 	}
 	for _, row := range []struct {
 		episode  int
@@ -196,13 +198,13 @@ func TestStartedSeriesIsInOneRow(t *testing.T) {
 		{0, 600, "[] [{Kite · S1 E3}]"},
 		{2, 600, "[] []"},
 	} {
-		srv.clock.advance(time.Second)
-		_, err := srv.db.SaveProgress(t.Context(), srv.ada.ID, episodes[row.episode], teleplay.ProgressUpdate{Position: row.position})
-		must(t, err)
-		home := decode[struct {
+		srv.Clock.Advance(time.Second)
+		_, err := srv.DB.SaveProgress(t.Context(), srv.Ada.ID, episodes[row.episode], teleplay.ProgressUpdate{Position: row.position})
+		check.OK(t, err)
+		home := apitest.Decode[struct {
 			Started []struct{ Label string } `json:"continue_watching"`
 			NextUp  []struct{ Label string } `json:"next_up"`
-		}](t, srv.wantStatus(200, call{method: "GET", path: "/api/tv/browse", token: token}))
+		}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/browse", Token: token}))
 		if got := fmt.Sprint(home.Started, home.NextUp); got != row.want {
 			t.Errorf("after %v s of episode %d the rows are %s, want %s", row.position, row.episode+1, got, row.want)
 		}

@@ -7,12 +7,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/getkin/kin-openapi/openapi3"
+
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
 // idSlot is a valid request with one place for an ID, which the test chooses. kind is the kind of
@@ -29,10 +28,10 @@ const slotID = "@id@"
 // responses that contain the ID have the same length.
 const unknownID = 9_999_999
 
-func (p idSlot) with(id int32, token string) call {
-	c := call{method: p.method, path: strings.ReplaceAll(p.path, slotID, itoa(id)), token: token, header: p.header.Clone()}
+func (p idSlot) with(id int32, token string) apitest.Call {
+	c := apitest.Call{Method: p.method, Path: strings.ReplaceAll(p.path, slotID, apitest.Itoa(id)), Token: token, Header: p.header.Clone()}
 	if p.body != "" {
-		c.body = strings.ReplaceAll(p.body, slotID, itoa(id))
+		c.Body = strings.ReplaceAll(p.body, slotID, apitest.Itoa(id))
 	}
 	return c
 }
@@ -61,95 +60,21 @@ func objectKind(t *testing.T, path, field string) string {
 	return ""
 }
 
-// newObject creates an object of this kind for a user, for example a file, and returns the object's
-// ID.
-func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
-	srv.t.Helper()
-	srv.objects++
-	name := fmt.Sprintf("%s's %s %d", user.FirstName, kind, srv.objects)
-	switch kind {
-	case "":
-		return 0
-	case "file":
-		f := srv.add(user, teleplay.File{Name: name, Size: 1000, Duration: 600})
-		if srv.needsTrack {
-			srv.giveTrack(f)
-		}
-		must(srv.t, srv.db.SetThumb(srv.t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
-		return f.ID
-	case "work":
-		return srv.givePoster(srv.workOf(srv.add(user, teleplay.File{Name: fmt.Sprintf("Tide%d (2001).mkv", srv.objects), Duration: 6000})))
-	case "list":
-		l, err := srv.db.Parts().Lists.Create(srv.t.Context(), user.ID, name)
-		must(srv.t, err)
-		return l.ID
-	case "playlist file":
-		return srv.add(user, teleplay.File{Name: name + ".m3u", Kind: teleplay.Document, Size: 10}).ID
-	case "joined file":
-		return srv.addJoined(user, name+".mkv").ID
-	case "missing file":
-		return srv.addMissing(user, teleplay.File{Name: name}).ID
-	case "folder":
-		f, err := srv.db.AddFolder(srv.t.Context(), user.ID, name, 0)
-		must(srv.t, err)
-		return f.ID
-	case "app password":
-		p, err := srv.db.AddAppPassword(srv.t.Context(), user.ID, name, []byte(name))
-		must(srv.t, err)
-		return p.ID
-	case "upload":
-		u, err := srv.db.AddUpload(srv.t.Context(), teleplay.ResumableUpload{User: user.ID, Name: name, Size: 4})
-		must(srv.t, err)
-		return u.ID
-	case "profile":
-		all, err := srv.db.Profiles().List(srv.t.Context(), user.ID)
-		must(srv.t, err)
-		if len(all) > 12 { // the number of profiles is limited; the first one may be in use
-			must(srv.t, srv.db.Profiles().Delete(srv.t.Context(), user.ID, all[1].ID))
-		}
-		p, err := srv.db.Profiles().Add(srv.t.Context(), teleplay.Profile{User: user.ID, Name: name})
-		must(srv.t, err)
-		return p.ID
-	case "session":
-		return srv.login(user).SessionID
-	case "user":
-		u, err := srv.db.SaveUser(srv.t.Context(), teleplay.Person{ID: 800000000 + int64(srv.objects), FirstName: "U"})
-		must(srv.t, err)
-		return u.ID
-	case "join request":
-		return srv.askToJoin("U")
-	case "channel":
-		c, err := srv.channels.Attach(srv.t.Context(), user, attach.Request{Name: name})
-		must(srv.t, err)
-		return c.ID
-	case "keep":
-		k, err := srv.db.Keeps().Add(srv.t.Context(), user.ID, athome.Target{File: srv.newObject(user, "file")})
-		must(srv.t, err)
-		return k.ID
-	case "link":
-		l, err := srv.db.AddLink(srv.t.Context(), teleplay.Link{User: user.ID, File: srv.newObject(user, "file"), Salt: []byte(name), Hash: []byte(name), Expires: srv.clock.now().Add(time.Hour)})
-		must(srv.t, err)
-		return l.ID
-	}
-	srv.t.Fatalf("newObject cannot create a %s", kind)
-	return 0
-}
-
 // newSeries adds two episodes of a new series to a user's root folder, and returns the key of the series.
-func (srv *testServer) newSeries(user teleplay.User) string {
-	srv.t.Helper()
-	srv.objects++
-	name := fmt.Sprintf("Show%d", srv.objects)
-	srv.add(user, teleplay.File{Name: name + " S01E01.mkv"})
-	srv.add(user, teleplay.File{Name: name + " S01E02.mkv"})
+func newSeries(srv *apitest.Server, user teleplay.User) string {
+	srv.T.Helper()
+	srv.Objects++
+	name := fmt.Sprintf("Show%d", srv.Objects)
+	srv.Add(user, teleplay.File{Name: name + " S01E01.mkv"})
+	srv.Add(user, teleplay.File{Name: name + " S01E02.mkv"})
 	return base64.RawURLEncoding.EncodeToString([]byte(strings.ToLower(name)))
 }
 
 // idSlots lists the places for IDs in the requests of one API operation: each place once without
 // flags, and once with each flag set to 1. A flag is a query parameter that can be 0 or 1.
-func (srv *testServer) idSlots(user teleplay.User, method, path string, op *openapi3.Operation) (list []idSlot) {
-	srv.t.Helper()
-	srv.needsTrack = strings.Contains(path, "{track}")
+func idSlots(srv *apitest.Server, user teleplay.User, method, path string, op *openapi3.Operation) (list []idSlot) {
+	srv.T.Helper()
+	srv.NeedsTrack = strings.Contains(path, "{track}")
 	var ids, query []string // ids lists where the request has IDs, such as "path id"; query lists other parameters, such as "q=1"
 	flags, header := []string{""}, http.Header{}
 	for _, p := range op.Parameters {
@@ -157,9 +82,9 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 		case isID(s):
 			ids = append(ids, p.Value.In+" "+p.Value.Name)
 		case p.Value.Name == "key":
-			path = strings.ReplaceAll(path, "{key}", srv.newSeries(user))
+			path = strings.ReplaceAll(path, "{key}", newSeries(srv, user))
 		case p.Value.Name == "album":
-			path = strings.ReplaceAll(path, "{album}", srv.newAlbum(user))
+			path = strings.ReplaceAll(path, "{album}", newAlbum(srv, user))
 		case p.Value.In == "header" && p.Value.Required:
 			header.Set(p.Value.Name, fmt.Sprint(p.Value.Example))
 		case p.Value.Name == "offset" && p.Value.In == "path":
@@ -169,7 +94,7 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 		case p.Value.In == "path":
 			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", "film.mp4")
 		case p.Value.Required:
-			query = append(query, p.Value.Name+"="+srv.sampleValue(s))
+			query = append(query, p.Value.Name+"="+sampleValue(srv, s))
 		case slices.Equal(s.Enum, []any{"0", "1"}):
 			flags = append(flags, p.Value.Name+"=1")
 		}
@@ -189,7 +114,7 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 		}
 		for _, at := range all {
 			for _, flag := range flags {
-				p := srv.fillSlots(user, at, all, path, append(slices.Clone(query), flag), body)
+				p := fillSlots(srv, user, at, all, path, append(slices.Clone(query), flag), body)
 				if p.method, p.header = method, header; header.Get("Upload-Offset") != "" || strings.Contains(path, "/pieces/") {
 					p.body = "four"
 					header.Set("Content-Type", pieceType)
@@ -203,8 +128,8 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 
 // fillSlots returns a request with the text slotID at the tested place. The other places in the
 // path and in the body get the IDs of new objects; those in the query are left out.
-func (srv *testServer) fillSlots(user teleplay.User, at string, all []string, path string, query []string, body *openapi3.Schema) idSlot {
-	srv.t.Helper()
+func fillSlots(srv *apitest.Server, user teleplay.User, at string, all []string, path string, query []string, body *openapi3.Schema) idSlot {
+	srv.T.Helper()
 	p := idSlot{name: at}
 	fields := map[string]string{}
 	for _, name := range all {
@@ -214,13 +139,13 @@ func (srv *testServer) fillSlots(user teleplay.User, at string, all []string, pa
 		if in == "" || in == "query" && name != at && !needed || unneeded {
 			continue
 		}
-		kind, id := objectKind(srv.t, path, field), slotID
+		kind, id := objectKind(srv.T, path, field), slotID
 		if name == at {
 			p.kind = kind
 		} else if kind == "list" {
 			id = "2" // the favourites, which each profile has
 		} else {
-			id = itoa(srv.newObject(user, kind))
+			id = apitest.Itoa(srv.NewObject(user, kind))
 		}
 		switch in {
 		case "path":
@@ -231,7 +156,7 @@ func (srv *testServer) fillSlots(user teleplay.User, at string, all []string, pa
 			fields[field] = id
 		}
 	}
-	p.path, p.body = path+"?"+strings.Join(query, "&"), srv.requestBody(user, body, fields)
+	p.path, p.body = path+"?"+strings.Join(query, "&"), requestBody(srv, user, body, fields)
 	return p
 }
 
@@ -256,7 +181,7 @@ func requestBodies(op *openapi3.Operation) (list []*openapi3.Schema) {
 }
 
 // requestBody returns a JSON request body of this shape, with these IDs and all required fields.
-func (srv *testServer) requestBody(user teleplay.User, shape *openapi3.Schema, ids map[string]string) string {
+func requestBody(srv *apitest.Server, user teleplay.User, shape *openapi3.Schema, ids map[string]string) string {
 	if shape.Items != nil {
 		return "[" + ids["ids"] + "]"
 	}
@@ -275,9 +200,9 @@ func (srv *testServer) requestBody(user teleplay.User, shape *openapi3.Schema, i
 		case name == "to":
 			v = `"none"`
 		case name == "series_key":
-			v = `"` + srv.newSeries(user) + `"`
+			v = `"` + newSeries(srv, user) + `"`
 		case v == "":
-			if v = srv.sampleValue(s.Value); s.Value.Type.Includes("string") {
+			if v = sampleValue(srv, s.Value); s.Value.Type.Includes("string") {
 				v = `"` + v + `"`
 			}
 		}
@@ -291,7 +216,7 @@ func (srv *testServer) requestBody(user teleplay.User, shape *openapi3.Schema, i
 
 // sampleValue returns a valid value for a field: false, the example of a pattern, the first of the allowed values, or a
 // different number each time.
-func (srv *testServer) sampleValue(s *openapi3.Schema) string {
+func sampleValue(srv *apitest.Server, s *openapi3.Schema) string {
 	if s.Type.Includes("boolean") {
 		return "false"
 	}
@@ -301,8 +226,8 @@ func (srv *testServer) sampleValue(s *openapi3.Schema) string {
 	if len(s.Enum) > 0 {
 		return fmt.Sprint(s.Enum[0])
 	}
-	if srv.objects++; s.Max != nil && float64(srv.objects) > *s.Max {
+	if srv.Objects++; s.Max != nil && float64(srv.Objects) > *s.Max {
 		return fmt.Sprint(int64(*s.Max))
 	}
-	return itoa(int32(srv.objects))
+	return apitest.Itoa(int32(srv.Objects))
 }

@@ -11,7 +11,10 @@ import (
 	"testing"
 
 	"github.com/getkin/kin-openapi/openapi3"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // withoutIdempotencyKey lists the requests that need a login, do not only read, and accept no
@@ -69,10 +72,10 @@ var withoutIdempotencyKey = map[string]string{
 // Sends each request of openapi.json that accepts an Idempotency-Key twice with the same key. The
 // second request must change nothing and get the same response.
 func TestRepeatedWritesHappenOnce(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Limits.Off = true })
-	doc, err := openAPISpec()
-	must(t, err)
-	token := srv.login(srv.ada).AccessToken
+	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Off = true })
+	doc, err := apitest.OpenAPISpec()
+	check.OK(t, err)
+	token := srv.Login(srv.Ada).AccessToken
 	for path, item := range doc.Paths.Map() {
 		for method, op := range item.Operations() {
 			takes := slices.ContainsFunc(op.Parameters, func(p *openapi3.ParameterRef) bool { return p.Value.Name == "Idempotency-Key" })
@@ -83,25 +86,25 @@ func TestRepeatedWritesHappenOnce(t *testing.T) {
 			if !takes {
 				continue
 			}
-			for i, p := range srv.idSlots(srv.ada, method, path, op) {
+			for i, p := range idSlots(srv, srv.Ada, method, path, op) {
 				name := fmt.Sprintf("%s %s, %s, %s", method, path, p.name, p.path)
-				c := p.with(srv.newObject(srv.ada, p.kind), token)
-				c.header = http.Header{"Idempotency-Key": {fmt.Sprint(method, path, i)}}
+				c := p.with(srv.NewObject(srv.Ada, p.kind), token)
+				c.Header = http.Header{"Idempotency-Key": {fmt.Sprint(method, path, i)}}
 				rev := func() int64 {
-					n, err := srv.db.Rev(t.Context(), srv.ada.ID)
-					must(t, err)
+					n, err := srv.DB.Rev(t.Context(), srv.Ada.ID)
+					check.OK(t, err)
 					return n
 				}
-				first := srv.do(c)
+				first := srv.Do(c)
 				if first.StatusCode/100 != 2 {
-					t.Errorf("%s: got status %d, want 2xx: %s", name, first.StatusCode, first.body)
+					t.Errorf("%s: got status %d, want 2xx: %s", name, first.StatusCode, first.Bytes)
 				}
 				before := rev()
-				if again := srv.do(c); again.StatusCode != first.StatusCode || !bytes.Equal(again.body, first.body) || rev() != before {
-					t.Errorf("%s: a repeated request got another response, or changed something again: first status %d %s, then status %d %s", name, first.StatusCode, first.body, again.StatusCode, again.body)
+				if again := srv.Do(c); again.StatusCode != first.StatusCode || !bytes.Equal(again.Bytes, first.Bytes) || rev() != before {
+					t.Errorf("%s: a repeated request got another response, or changed something again: first status %d %s, then status %d %s", name, first.StatusCode, first.Bytes, again.StatusCode, again.Bytes)
 				}
-				c.path += "&other=1"
-				srv.wantError(422, "invalid", c)
+				c.Path += "&other=1"
+				srv.WantError(422, "invalid", c)
 			}
 		}
 	}
@@ -110,32 +113,32 @@ func TestRepeatedWritesHappenOnce(t *testing.T) {
 func TestIdempotencyKey(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "teleplay.db")
 	srv := newTestServerWithDB(t, "sqlite:///"+file)
-	token := srv.login(srv.ada).AccessToken
-	add := func(name string, keys ...string) call {
-		return call{method: "POST", path: "/api/folders", token: token, body: map[string]any{"name": name}, header: http.Header{"Idempotency-Key": keys}}
+	token := srv.Login(srv.Ada).AccessToken
+	add := func(name string, keys ...string) apitest.Call {
+		return apitest.Call{Method: "POST", Path: "/api/folders", Token: token, Body: map[string]any{"name": name}, Header: http.Header{"Idempotency-Key": keys}}
 	}
-	srv.wantStatus(201, add("Films", strings.Repeat("k", 64)))
-	srv.wantError(422, "invalid", add("Series", strings.Repeat("k", 65)))
-	srv.wantError(422, "invalid", add("Series", "a", "b"))
-	srv.wantError(422, "invalid", add("Series", strings.Repeat("k", 64)))
+	srv.WantStatus(201, add("Films", strings.Repeat("k", 64)))
+	srv.WantError(422, "invalid", add("Series", strings.Repeat("k", 65)))
+	srv.WantError(422, "invalid", add("Series", "a", "b"))
+	srv.WantError(422, "invalid", add("Series", strings.Repeat("k", 64)))
 
 	// A request that has failed has changed nothing, so the client can use its Idempotency-Key
 	// again.
-	srv.wantError(400, "name_taken", add("Films", "later"))
-	folders, err := srv.db.Folders(t.Context(), srv.ada.ID, nil)
-	must(t, err)
-	must(t, srv.db.TrashFolder(t.Context(), srv.ada.ID, folders[0].ID, nil))
-	srv.wantStatus(201, add("Films", "later"))
+	srv.WantError(400, "name_taken", add("Films", "later"))
+	folders, err := srv.DB.Folders(t.Context(), srv.Ada.ID, nil)
+	check.OK(t, err)
+	check.OK(t, srv.DB.TrashFolder(t.Context(), srv.Ada.ID, folders[0].ID, nil))
+	srv.WantStatus(201, add("Films", "later"))
 
 	// The database never contains the token of a public link, because the stored response to a
 	// request with an Idempotency-Key is encrypted.
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
-	share := call{method: "POST", path: fmt.Sprintf("/api/files/%d/share", f.ID), token: token, header: http.Header{"Idempotency-Key": {"share"}}}
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	share := apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/share", f.ID), Token: token, Header: http.Header{"Idempotency-Key": {"share"}}}
 	type shared struct {
 		Hash string `json:"public_hash"`
 	}
-	hash := decode[shared](t, srv.wantStatus(200, share)).Hash
-	if again := decode[shared](t, srv.wantStatus(200, share)).Hash; again != hash || len(hash) != 32 {
+	hash := apitest.Decode[shared](t, srv.WantStatus(200, share)).Hash
+	if again := apitest.Decode[shared](t, srv.WantStatus(200, share)).Hash; again != hash || len(hash) != 32 {
 		t.Errorf("the first request returned the link token %q, the second %q", hash, again)
 	}
 	for _, part := range []string{file, file + "-wal"} {
@@ -146,7 +149,7 @@ func TestIdempotencyKey(t *testing.T) {
 
 	// A node with another JWT_SECRET cannot decrypt the stored response to a repeated request, but
 	// it does not make the change a second time.
-	other := srv.anotherNode(func(o *options) { o.JWTSecret = []byte("another secret of thirty-two bytes!!") })
-	share.token = other.login(srv.ada).AccessToken
-	other.wantError(422, "invalid", share)
+	other := srv.AnotherNode(func(o *apitest.Options) { o.JWTSecret = []byte("another secret of thirty-two bytes!!") })
+	share.Token = other.Login(srv.Ada).AccessToken
+	other.WantError(422, "invalid", share)
 }

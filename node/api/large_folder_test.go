@@ -12,6 +12,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -30,24 +32,24 @@ func TestLargeFolder(t *testing.T) {
 	const files = 20_000
 	path := filepath.Join(t.TempDir(), "teleplay.db")
 	db, err := catalog.Open(t.Context(), catalog.Options{URL: "sqlite:///" + path})
-	must(t, err)
+	check.OK(t, err)
 	ada, err := db.SaveUser(t.Context(), teleplay.Person{ID: 700000001})
-	must(t, err)
+	check.OK(t, err)
 	folder, err := db.AddFolder(t.Context(), ada.ID, "Large", 0)
-	must(t, err)
-	must(t, db.Close())
+	check.OK(t, err)
+	check.OK(t, db.Close())
 	raw, err := sql.Open("sqlite", "file:"+path)
-	must(t, err)
+	check.OK(t, err)
 	_, err = raw.Exec(`INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
 		WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < $3)
 		SELECT 2000000 + i, $1, $2, 100000 + i, 'Episode ' || (10000 + i) || '.mkv', '', '', 1000, 'video/x-matroska', 'video', 100, 1920, 1080, i, i FROM n`, ada.ID, folder.ID, files)
-	must(t, err)
+	check.OK(t, err)
 	_, err = raw.Exec(`UPDATE stored_keys SET version = 0`) // the catalog then computes the keys of the new names when it is opened
-	must(t, err)
-	must(t, raw.Close())
-	srv := newTestServerWithDB(t, "sqlite:///"+path, func(o *options) { o.Limits.Off = true })
-	token := srv.login(srv.ada).AccessToken
-	_, public := srv.addLink(token, map[string]any{"folder_id": folder.ID})
+	check.OK(t, err)
+	check.OK(t, raw.Close())
+	srv := newTestServerWithDB(t, "sqlite:///"+path, func(o *apitest.Options) { o.Limits.Off = true })
+	token := srv.Login(srv.Ada).AccessToken
+	_, public := srv.AddLink(token, map[string]any{"folder_id": folder.ID})
 	owned := fmt.Sprintf("/api/folders/%d", folder.ID)
 
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // a garbage collection discards the JSON encoder's buffer, and the next request then allocates it again
@@ -62,14 +64,14 @@ func TestLargeFolder(t *testing.T) {
 			body := bytes.NewBuffer(make([]byte, 0, 8<<20))
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
-			a := srv.raw(call{method: "GET", path: c.path, token: token})
+			a := srv.Raw(apitest.Call{Method: "GET", Path: c.path, Token: token})
 			_, err := body.ReadFrom(a.Body)
-			must(t, err)
+			check.OK(t, err)
 			_ = a.Body.Close()
 			runtime.ReadMemStats(&after)
 			least = min(least, after.TotalAlloc-before.TotalAlloc)
-			a.body = body.Bytes()
-			if p := decode[folderPage](t, a); len(p.Files) != c.files {
+			a.Bytes = body.Bytes()
+			if p := apitest.Decode[folderPage](t, a); len(p.Files) != c.files {
 				t.Fatalf("%s: got %d files, want %d", c.path, len(p.Files), c.files)
 			}
 		}
@@ -98,8 +100,8 @@ func TestLargeFolder(t *testing.T) {
 	} {
 		want := int32(2_000_001)
 		for path := name; path != ""; {
-			a := srv.wantStatus(200, call{method: "GET", path: path, token: token})
-			p := decode[folderPage](t, a)
+			a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})
+			p := apitest.Decode[folderPage](t, a)
 			for _, f := range p.Files {
 				if f.ID != want {
 					t.Fatalf("%s: the next file in the list has the ID %d, want %d", path, f.ID, want)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -26,19 +27,19 @@ func (l afterLookup) File(ctx context.Context, user, id int32) (teleplay.File, e
 // A login ends after it was checked, and before the response begins.
 func TestZIPsAndStreamsPassTheSameCheck(t *testing.T) {
 	var then atomic.Pointer[func()]
-	srv := newTestServer(t, func(o *options) { o.Catalog = afterLookup{o.Catalog, &then} })
-	film := itoa(srv.add(srv.ada, teleplay.File{Size: 100}).ID)
+	srv := newTestServer(t, func(o *apitest.Options) { o.Catalog = afterLookup{o.Catalog, &then} })
+	film := apitest.Itoa(srv.Add(srv.Ada, teleplay.File{Size: 100}).ID)
 	for _, path := range []string{"/api/stream/" + film, "/api/download/" + film, "/api/archive?file_ids=" + film} {
-		login := srv.login(srv.ada)
-		srv.wantStatus(200, call{method: "GET", path: path, token: login.AccessToken})
+		login := srv.Login(srv.Ada)
+		srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: login.AccessToken})
 		then.Store(new(func() {
-			if err := srv.db.EndSession(t.Context(), srv.ada.ID, login.SessionID); err != nil {
+			if err := srv.DB.EndSession(t.Context(), srv.Ada.ID, login.SessionID); err != nil {
 				t.Error(err)
 			}
-			if err := api.RefreshAccessLists(t.Context(), srv.api); err != nil {
+			if err := api.RefreshAccessLists(t.Context(), srv.API); err != nil {
 				t.Error(err)
 			}
 		}))
-		srv.wantError(401, "session_revoked", call{method: "GET", path: path, token: login.AccessToken})
+		srv.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: path, Token: login.AccessToken})
 	}
 }

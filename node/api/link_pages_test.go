@@ -9,32 +9,34 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 const browserAccept = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"
 
-// open sends a request as a browser does for a page, and returns the status and the body.
-func (srv *testServer) open(path string, header http.Header) (int, string) {
-	srv.t.Helper()
+// openPage sends a request as a browser does for a page, and returns the status and the body.
+func openPage(srv *apitest.Server, path string, header http.Header) (int, string) {
+	srv.T.Helper()
 	h := http.Header{"Accept": {browserAccept}}
 	for name, values := range header {
 		h[name] = values
 	}
-	a := srv.raw(call{method: "GET", path: path, header: h})
+	a := srv.Raw(apitest.Call{Method: "GET", Path: path, Header: h})
 	defer a.Body.Close()
 	body, err := io.ReadAll(a.Body)
-	must(srv.t, err)
+	check.OK(srv.T, err)
 	return a.StatusCode, string(body)
 }
 
 func TestPageOfAPublicLink(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	film := srv.upload(token, "Tom <b>.mp4", []byte("the film"))
-	subtitle := srv.upload(token, "Tom <b>.de.srt", []byte("1\r\n00:00:01,000 --> 00:00:02,000\r\nGr\xfc\xdfe\r\n"))
-	other := srv.upload(token, "Diary.srt", []byte("private"))
-	must(t, srv.db.SetThumb(t.Context(), film, teleplay.Thumb{Bytes: []byte("poster")}))
-	created, link := srv.addLink(token, map[string]any{"file_id": film})
+	token := srv.Login(srv.Ada).AccessToken
+	film := uploadFile(srv, token, "Tom <b>.mp4", []byte("the film"))
+	subtitle := uploadFile(srv, token, "Tom <b>.de.srt", []byte("1\r\n00:00:01,000 --> 00:00:02,000\r\nGr\xfc\xdfe\r\n"))
+	other := uploadFile(srv, token, "Diary.srt", []byte("private"))
+	check.OK(t, srv.DB.SetThumb(t.Context(), film, teleplay.Thumb{Bytes: []byte("poster")}))
+	created, link := srv.AddLink(token, map[string]any{"file_id": film})
 	id := created.ID
 
 	for name, c := range map[string]struct {
@@ -49,29 +51,29 @@ func TestPageOfAPublicLink(t *testing.T) {
 		"another name":     {link + "/thumbnail", nil},
 		"an old app's URL": {strings.Replace(link, "/public/", "/stream/s/", 1), nil},
 	} {
-		if _, body := srv.open(c.path, c.header); body != "the film" {
+		if _, body := openPage(srv, c.path, c.header); body != "the film" {
 			t.Errorf("%s does not get the bare file, but %s", name, body)
 		}
 	}
 
-	_, page := srv.open(link, nil)
+	_, page := openPage(srv, link, nil)
 	if strings.Contains(page, "<b>") || !strings.Contains(page, `label="German"`) {
 		t.Errorf("the page has the name as markup, or lacks the subtitles: %s", page)
 	}
 	for attribute, want := range map[string]string{`<video [^>]*src`: "the film", `poster`: "poster", `<track [^>]*src`: "WEBVTT\n\n00:00:01.000 --> 00:00:02.000\nGrüße\n", `class="button" href`: "the film"} {
 		path := regexp.MustCompile(attribute + `="([^"]*)"`).FindStringSubmatch(page)[1]
-		if got := string(srv.wantStatus(200, call{method: "GET", path: html.UnescapeString(path)}).body); got != want {
+		if got := string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: html.UnescapeString(path)}).Bytes); got != want {
 			t.Errorf("%s leads to %q, want %q", attribute, got, want)
 		}
 	}
-	srv.wantError(404, "not_found", call{method: "GET", path: link + "/subtitles/" + itoa(other)})
-	srv.wantError(404, "not_found", call{method: "GET", path: link + "/thumbnail/" + itoa(srv.newObject(srv.ada, "file"))})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: link + "/subtitles/" + apitest.Itoa(other)})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: link + "/thumbnail/" + apitest.Itoa(srv.NewObject(srv.Ada, "file"))})
 
-	srv.wantStatus(200, call{method: "PATCH", path: "/api/links/" + itoa(id), token: token, body: map[string]any{"password": "secret"}})
-	srv.wantStatus(401, call{method: "GET", path: link + "/subtitles/" + itoa(subtitle)})
-	srv.wantStatus(401, call{method: "GET", path: link + "/thumbnail/" + itoa(film)})
-	srv.wantStatus(204, call{method: "DELETE", path: "/api/links/" + itoa(id), token: token})
-	if status, page := srv.open(link, nil); status != 404 || !strings.Contains(page, "Ask for a new link") {
+	srv.WantStatus(200, apitest.Call{Method: "PATCH", Path: "/api/links/" + apitest.Itoa(id), Token: token, Body: map[string]any{"password": "secret"}})
+	srv.WantStatus(401, apitest.Call{Method: "GET", Path: link + "/subtitles/" + apitest.Itoa(subtitle)})
+	srv.WantStatus(401, apitest.Call{Method: "GET", Path: link + "/thumbnail/" + apitest.Itoa(film)})
+	srv.WantStatus(204, apitest.Call{Method: "DELETE", Path: "/api/links/" + apitest.Itoa(id), Token: token})
+	if status, page := openPage(srv, link, nil); status != 404 || !strings.Contains(page, "Ask for a new link") {
 		t.Errorf("a revoked link has status %d and the page %s", status, page)
 	}
 }

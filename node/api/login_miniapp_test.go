@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
 const botToken = "110201543:AAHdqTcvCH1vGWJxfSeofSAs0K5PALDsaw"
@@ -33,24 +35,24 @@ func initData(token string, fields map[string]string) string {
 }
 
 func TestMiniApp(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.BotToken, o.AuthUsers = []byte(botToken), []int64{700000001, 700000009} })
+	srv := newTestServer(t, func(o *apitest.Options) { o.BotToken, o.AuthUsers = []byte(botToken), []int64{700000001, 700000009} })
 	fields := func(id int64, age time.Duration) map[string]string {
 		return map[string]string{
-			"auth_date": fmt.Sprint(srv.clock.now().Add(-age).Unix()), "query_id": "AAHdF6IQAAAAAN0XohDhrOrc", "signature": "for others",
+			"auth_date": fmt.Sprint(srv.Clock.Now().Add(-age).Unix()), "query_id": "AAHdF6IQAAAAAN0XohDhrOrc", "signature": "for others",
 			"user": fmt.Sprintf(`{"id":%d,"first_name":"Fay & co","last_name":"","username":"fay","language_code":"en"}`, id),
 		}
 	}
-	enter := func(data string) call {
-		return call{method: "POST", path: "/api/auth/telegram", body: map[string]any{"init_data": data}}
+	enter := func(data string) apitest.Call {
+		return apitest.Call{Method: "POST", Path: "/api/auth/telegram", Body: map[string]any{"init_data": data}}
 	}
 	good := initData(botToken, fields(700000009, 4*time.Minute))
-	l := decode[login](t, srv.wantStatus(200, enter(good))) // the login also works for a user whom the bot does not know yet
-	srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", token: l.AccessToken})
-	if l := decode[login](t, srv.wantStatus(200, enter(initData(botToken, fields(700000001, 0))))); l.User.ID != srv.ada.ID {
+	l := apitest.Decode[apitest.Login](t, srv.WantStatus(200, enter(good))) // the login also works for a user whom the bot does not know yet
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: l.AccessToken})
+	if l := apitest.Decode[apitest.Login](t, srv.WantStatus(200, enter(initData(botToken, fields(700000001, 0))))); l.User.ID != srv.Ada.ID {
 		t.Errorf("Ada is logged in as another user, with the ID %d", l.User.ID)
 	}
 
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout-all", token: l.AccessToken})
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout-all", Token: l.AccessToken})
 	other := fields(700000001, time.Minute) // login data that is a minute older than that of Ada's first login, so that the two always differ
 	signed := initData(botToken, other)
 	pair := strings.Split(good, "&")
@@ -70,14 +72,14 @@ func TestMiniApp(t *testing.T) {
 		"without a date":                       initData(botToken, map[string]string{"user": other["user"]}),
 		"garbage":                              "%zz",
 	} {
-		if a := srv.do(enter(data)); a.StatusCode != 401 {
-			t.Errorf("invalid init data (%s): want status 401, got %d: %s", name, a.StatusCode, a.body)
+		if a := srv.Do(enter(data)); a.StatusCode != 401 {
+			t.Errorf("invalid init data (%s): want status 401, got %d: %s", name, a.StatusCode, a.Bytes)
 		}
 	}
-	srv.wantError(403, "forbidden", enter(initData(botToken, fields(700000002, 0)))) // Bob cannot log in, because he is not in AUTH_USERS
-	srv.wantError(422, "invalid", enter(""))
-	srv.wantStatus(200, enter(signed)) // the failed attempts above have not used up this init data
+	srv.WantError(403, "forbidden", enter(initData(botToken, fields(700000002, 0)))) // Bob cannot log in, because he is not in AUTH_USERS
+	srv.WantError(422, "invalid", enter(""))
+	srv.WantStatus(200, enter(signed)) // the failed attempts above have not used up this init data
 
-	none := srv.anotherNode(func(o *options) { o.BotToken = nil })
-	none.wantError(401, "unauthenticated", enter(initData("", fields(700000001, 0))))
+	none := srv.AnotherNode(func(o *apitest.Options) { o.BotToken = nil })
+	none.WantError(401, "unauthenticated", enter(initData("", fields(700000001, 0))))
 }

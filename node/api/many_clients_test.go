@@ -16,6 +16,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node"
@@ -24,12 +26,12 @@ import (
 )
 
 // chunkBytes is the content of every chunk in the tests with many clients.
-var chunkBytes = fileBytes(1, 0, teleplay.ChunkSize)
+var chunkBytes = apitest.FileBytes(1, 0, teleplay.ChunkSize)
 
 // manyClients is a server for tests with many clients. It is also the source of all chunks, and
 // counts how many are fetched.
 type manyClients struct {
-	*testServer
+	*apitest.Server
 	engine       *node.Engine // engine that reads the films for the clients, instead of the engine of testServer
 	chunks       *cache.Cache
 	token        string
@@ -43,14 +45,14 @@ func newManyClients(t *testing.T) *manyClients {
 	c := &manyClients{chunks: cache.Open(cache.Options{Memory: 16 << 20})}
 	c.engine = node.New(node.Options{Source: c, Cache: c.chunks})
 	t.Cleanup(func() { c.engine.Close(); c.chunks.Close() })
-	c.testServer = newTestServer(t, func(o *options) {
+	c.Server = newTestServer(t, func(o *apitest.Options) {
 		o.Limits.Off = true
 		o.Catalog = &fileCache{Library: o.Catalog}
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 			return pauseCountingStream{c.engine.View(client, f, r), &c.paused}
 		}
 	})
-	c.token = c.login(c.ada).AccessToken
+	c.token = c.Login(c.Ada).AccessToken
 	return c
 }
 
@@ -70,12 +72,12 @@ func (c *manyClients) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sin
 
 // requestStream requests a film from a byte offset to its end. It does not read the response.
 func (c *manyClients) requestStream(f teleplay.File, from int64) *net.TCPConn {
-	c.t.Helper()
-	conn, err := net.Dial("tcp", c.addr)
-	must(c.t, err)
-	c.t.Cleanup(func() { _ = conn.Close() })
+	c.T.Helper()
+	conn, err := net.Dial("tcp", c.Addr)
+	check.OK(c.T, err)
+	c.T.Cleanup(func() { _ = conn.Close() })
 	_, err = fmt.Fprintf(conn, "GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nRange: bytes=%d-\r\nAuthorization: Bearer %s\r\n\r\n", f.ID, from, c.token)
-	must(c.t, err)
+	check.OK(c.T, err)
 	return conn.(*net.TCPConn)
 }
 
@@ -140,10 +142,10 @@ func TestManyPausedClients(t *testing.T) {
 		clients = 100 // fewer clients, because each chunk takes 10 ms with the race detector
 	}
 	c := newManyClients(t)
-	api.SetPauseAfter(c.api, 100*time.Millisecond)
+	api.SetPauseAfter(c.API, 100*time.Millisecond)
 	films := []teleplay.File{}
 	for range 3 {
-		films = append(films, c.add(c.ada, teleplay.File{Size: 4 << 30}))
+		films = append(films, c.Add(c.Ada, teleplay.File{Size: 4 << 30}))
 	}
 	before := usedMemory()
 	conns := []*net.TCPConn{}
@@ -164,10 +166,10 @@ func TestManyPausedClients(t *testing.T) {
 	}
 	for i, conn := range conns[:20] {
 		res, err := http.ReadResponse(bufio.NewReader(conn), nil)
-		must(t, err)
+		check.OK(t, err)
 		got := make([]byte, 3<<20)
 		_, err = io.ReadFull(res.Body, got)
-		must(t, err)
+		check.OK(t, err)
 		if want := bytes.Repeat(chunkBytes, 4)[1:][:len(got)]; !bytes.Equal(got, want) {
 			t.Errorf("client %d got wrong bytes after its pause", i)
 		}
@@ -182,7 +184,7 @@ func TestManyClientsReadOneChunk(t *testing.T) {
 	c := newManyClients(t)
 	release := make(chan struct{})
 	c.blockFetches.Store(&release)
-	f := c.add(c.ada, teleplay.File{Size: 2 * teleplay.ChunkSize})
+	f := c.Add(c.Ada, teleplay.File{Size: 2 * teleplay.ChunkSize})
 	conns := []*net.TCPConn{}
 	for range clients {
 		conns = append(conns, c.requestStream(f, teleplay.ChunkSize))
@@ -216,7 +218,7 @@ func TestManyClientsReadOneChunk(t *testing.T) {
 func TestManyClientsDisconnect(t *testing.T) {
 	timed := needs.IdleMachine(t)
 	c := newManyClients(t)
-	c.do(call{method: "GET", path: "/health"})
+	c.Do(apitest.Call{Method: "GET", Path: "/health"})
 	before := runtime.NumGoroutine()
 	release := make(chan struct{})
 	defer close(release)
@@ -224,10 +226,10 @@ func TestManyClientsDisconnect(t *testing.T) {
 	clients := map[*net.TCPConn]func(*net.TCPConn){}
 	for _, disconnect := range disconnectMethods {
 		for range 10 {
-			f := c.add(c.ada, teleplay.File{Size: 100 << 20})
+			f := c.Add(c.Ada, teleplay.File{Size: 100 << 20})
 			playing := c.requestStream(f, 0)
 			_, err := io.ReadFull(playing, make([]byte, teleplay.ChunkSize))
-			must(t, err)
+			check.OK(t, err)
 			clients[playing], clients[c.requestStream(f, 50<<20)] = disconnect, disconnect
 		}
 	}
@@ -254,15 +256,15 @@ func TestIdleConnectionsNeedLittleMemory(t *testing.T) {
 		clients = 9900 // each client needs two file descriptors, so 9,900 clients need a limit of 20,000 open files
 	}
 	srv := newTestServer(t)
-	srv.do(call{method: "GET", path: "/health"})
+	srv.Do(apitest.Call{Method: "GET", Path: "/health"})
 	before := usedMemory()
 	for range clients {
-		c, err := net.Dial("tcp", srv.addr)
-		must(t, err)
+		c, err := net.Dial("tcp", srv.Addr)
+		check.OK(t, err)
 		t.Cleanup(func() { _ = c.Close() })
-		must(t, requestHealth(c))
+		check.OK(t, requestHealth(c))
 	}
-	srv.wantStatus(200, call{method: "GET", path: "/health"})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/health"})
 	perClient := (usedMemory() - before) / int64(clients)
 	t.Logf("an idle connection needs %d bytes of memory", perClient)
 	if perClient > 25_000 {

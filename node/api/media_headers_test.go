@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -94,11 +95,11 @@ func TestDownloadName(t *testing.T) {
 
 func TestMediaHeaders(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	film := srv.add(srv.ada, teleplay.File{Size: 10, MIME: "video/mp4", Name: "Film.mp4"})
-	song := srv.add(srv.ada, teleplay.File{Size: 10, MIME: "audio/flac", Name: "Song.flac", Kind: teleplay.Audio})
-	picture := srv.add(srv.ada, teleplay.File{Size: 10, MIME: "image/png", Name: "Picture.png", Kind: teleplay.Image})
-	page := srv.add(srv.ada, teleplay.File{Size: 10, MIME: "text/html", Name: "Notes.html", Kind: teleplay.Document})
+	token := srv.Login(srv.Ada).AccessToken
+	film := srv.Add(srv.Ada, teleplay.File{Size: 10, MIME: "video/mp4", Name: "Film.mp4"})
+	song := srv.Add(srv.Ada, teleplay.File{Size: 10, MIME: "audio/flac", Name: "Song.flac", Kind: teleplay.Audio})
+	picture := srv.Add(srv.Ada, teleplay.File{Size: 10, MIME: "image/png", Name: "Picture.png", Kind: teleplay.Image})
+	page := srv.Add(srv.Ada, teleplay.File{Size: 10, MIME: "text/html", Name: "Notes.html", Kind: teleplay.Document})
 	const (
 		sandbox = "sandbox; default-src 'none'"
 		player  = "sandbox allow-same-origin; default-src 'none'; media-src 'self'" // a browser shows a film in a page that it creates itself, and this page must be allowed to load the film
@@ -113,7 +114,7 @@ func TestMediaHeaders(t *testing.T) {
 		{fmt.Sprintf("/api/stream/%d", picture.ID), "image/png", "inline", sandbox},
 		{fmt.Sprintf("/api/stream/%d", page.ID), "application/octet-stream", "attachment", sandbox},
 	} {
-		a := srv.wantStatus(200, call{method: "GET", path: row.path, token: token})
+		a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: row.path, Token: token})
 		for name, want := range map[string]string{
 			"Content-Type":                 row.mime,
 			"Content-Security-Policy":      row.csp,

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
@@ -31,20 +33,20 @@ import (
 // be able to log in.
 func TestOldLoginPagePollsForever(t *testing.T) {
 	srv := newTestServer(t)
-	c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate}))
+	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode}))
 	for _, whole := range []string{c.Code, "735182", "904466"} {
 		for n := 1; n < 6; n++ {
-			srv.wantError(404, "authorization_pending", call{method: "POST", path: verify, body: map[string]any{"code": whole[:n]}})
+			srv.WantError(404, "authorization_pending", apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": whole[:n]}})
 		}
 	}
-	srv.clock.advance(5*time.Minute + time.Second)
+	srv.Clock.Advance(5*time.Minute + time.Second)
 	for range 30 * 60 / 3 {
-		srv.wantError(410, "code_expired", call{method: "POST", path: verify, body: map[string]any{"code": c.Code}})
-		srv.clock.advance(3 * time.Second)
+		srv.WantError(410, "code_expired", apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": c.Code}})
+		srv.Clock.Advance(3 * time.Second)
 	}
-	tv := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "TV"}}))
-	srv.answerCode(srv.ada, tv.Code, 0)
-	srv.wantStatus(200, call{method: "POST", path: verify, body: map[string]any{"device_code": tv.DeviceCode}})
+	tv := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}}))
+	srv.AnswerCode(srv.Ada, tv.Code, 0)
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": tv.DeviceCode}})
 }
 
 // An app can load five pages of 50 files, and request all thumbnails of a page at once, without
@@ -52,18 +54,18 @@ func TestOldLoginPagePollsForever(t *testing.T) {
 func TestManyThumbnailsAtOnce(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	for range 5 {
 		var all sync.WaitGroup
 		for range 50 {
-			f := srv.newObject(srv.ada, "file")
+			f := srv.NewObject(srv.Ada, "file")
 			all.Go(func() {
-				srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/thumbnail/%d", f), token: token})
+				srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/thumbnail/%d", f), Token: token})
 			})
 		}
 		all.Wait()
 	}
-	srv.wantStatus(200, call{method: "GET", path: "/api/files?per_page=50", token: token})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files?per_page=50", Token: token})
 }
 
 // slowSaveLibrary is a library that saves watch progress only after the channel disconnected was
@@ -86,20 +88,20 @@ func (l slowSaveLibrary) SaveProgress(ctx context.Context, user, file int32, p t
 // the user closes them.
 func TestSaveAfterClientDisconnects(t *testing.T) {
 	l := slowSaveLibrary{started: make(chan struct{}), disconnected: make(chan struct{}), saved: make(chan error, 1)}
-	srv := newTestServer(t, func(o *options) { l.Library, o.Catalog = o.Catalog, &l })
-	f := srv.newObject(srv.ada, "file")
-	c, err := net.Dial("tcp", srv.addr)
-	must(t, err)
+	srv := newTestServer(t, func(o *apitest.Options) { l.Library, o.Catalog = o.Catalog, &l })
+	f := srv.NewObject(srv.Ada, "file")
+	c, err := net.Dial("tcp", srv.Addr)
+	check.OK(t, err)
 	const body = `{"position":77}`
-	_, err = fmt.Fprintf(c, "PUT /api/files/%d/progress HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n%s", f, srv.login(srv.ada).AccessToken, len(body), body)
-	must(t, err)
+	_, err = fmt.Fprintf(c, "PUT /api/files/%d/progress HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n%s", f, srv.Login(srv.Ada).AccessToken, len(body), body)
+	check.OK(t, err)
 	<-l.started
-	must(t, c.(*net.TCPConn).SetLinger(0)) // make Close send a TCP RST, like an app that cancels a request
-	must(t, c.Close())
+	check.OK(t, c.(*net.TCPConn).SetLinger(0)) // make Close send a TCP RST, like an app that cancels a request
+	check.OK(t, c.Close())
 	<-time.After(2 * clientconn.DisconnectCheckInterval)
 	close(l.disconnected)
-	must(t, <-l.saved)
-	p, err := srv.db.Progress(t.Context(), srv.ada.ID, f)
+	check.OK(t, <-l.saved)
+	p, err := srv.DB.Progress(t.Context(), srv.Ada.ID, f)
 	if err != nil || p.Position != 77 {
 		t.Errorf("stored progress is %+v, %v; want position 77", p, err)
 	}
@@ -108,18 +110,18 @@ func TestSaveAfterClientDisconnects(t *testing.T) {
 // Routes that need no login ignore an invalid access token, because old apps always send their
 // token. If such a route responded with status 401, they would try to log in again and again.
 func TestInvalidTokenOnPublicRoutes(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Limits.Off = true })
-	doc, err := openAPISpec()
-	must(t, err)
+	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Off = true })
+	doc, err := apitest.OpenAPISpec()
+	check.OK(t, err)
 	requests := 0
 	for _, path := range slices.Sorted(maps.Keys(doc.Paths.Map())) {
 		for method, op := range doc.Paths.Value(path).Operations() {
 			if len(*op.Security) > 0 {
 				continue
 			}
-			for _, p := range srv.idSlots(srv.ada, method, path, op) {
+			for _, p := range idSlots(srv, srv.Ada, method, path, op) {
 				requests++
-				without, dead := srv.do(p.with(unknownID, "")), srv.do(p.with(unknownID, "dead.dead.dead"))
+				without, dead := srv.Do(p.with(unknownID, "")), srv.Do(p.with(unknownID, "dead.dead.dead"))
 				checksBody := strings.HasSuffix(path, "/refresh") || strings.HasSuffix(path, "/telegram") // the routes for a token refresh and for a login by Mini App check a credential in the request's body
 				if without.StatusCode != dead.StatusCode || dead.StatusCode == 401 && !checksBody {
 					t.Errorf("%s %s: status %d without an access token, but %d with an invalid one", method, path, without.StatusCode, dead.StatusCode)
@@ -144,13 +146,13 @@ func TestRefreshWaitsForCatalog(t *testing.T) {
 
 func TestFileFieldsThatAppsRead(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 10, Kind: teleplay.Video})
-	must(t, srv.db.SetThumb(t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10, Kind: teleplay.Video})
+	check.OK(t, srv.DB.SetThumb(t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
 	path := fmt.Sprintf("/api/files/%d", f.ID)
 	card := func() map[string]any {
 		t.Helper()
-		return decode[map[string]any](t, srv.wantStatus(200, call{method: "GET", path: path, token: token}))
+		return apitest.Decode[map[string]any](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token}))
 	}
 	c := card()
 	for _, field := range []string{"duration", "last_pos", "progress", "progress_updated"} {
@@ -166,8 +168,8 @@ func TestFileFieldsThatAppsRead(t *testing.T) {
 			t.Errorf("field %s of a file is %v, want a text", field, c[field])
 		}
 	}
-	srv.wantStatus(200, call{method: "PUT", path: path + "/progress", token: token, body: `{"position":33.4}`})
-	srv.wantStatus(200, call{method: "POST", path: path + "/share", token: token})
+	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: path + "/progress", Token: token, Body: `{"position":33.4}`})
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: path + "/share", Token: token})
 	c = card()
 	if c["last_pos"] != 33.0 || c["progress"] != 33.0 || c["progress_updated"] == nil {
 		t.Errorf("a file watched to 33 s must have last_pos 33, progress 33 and a time in progress_updated, but has %v, %v and %v", c["last_pos"], c["progress"], c["progress_updated"])
@@ -182,12 +184,12 @@ func TestFileFieldsThatAppsRead(t *testing.T) {
 // POST requests without a body and without a Content-Type work, because old apps send them.
 func TestPostsWithoutABody(t *testing.T) {
 	srv := newTestServer(t)
-	f := srv.newObject(srv.ada, "file")
+	f := srv.NewObject(srv.Ada, "file")
 	for _, path := range []string{"/api/auth/generate-code", "/api/auth/code/generate", fmt.Sprintf("/api/files/%d/share", f), "/api/auth/logout", "/api/auth/logout-all"} {
-		c, err := net.Dial("tcp", srv.addr)
-		must(t, err)
-		_, err = fmt.Fprintf(c, "POST %s HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", path, srv.login(srv.ada).AccessToken)
-		must(t, err)
+		c, err := net.Dial("tcp", srv.Addr)
+		check.OK(t, err)
+		_, err = fmt.Fprintf(c, "POST %s HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", path, srv.Login(srv.Ada).AccessToken)
+		check.OK(t, err)
 		got, _ := io.ReadAll(c)
 		if !strings.HasPrefix(string(got), "HTTP/1.1 200") {
 			t.Errorf("POST %s without a body: want status 200, got %.200s", path, got)
@@ -201,28 +203,28 @@ func TestPostsWithoutABody(t *testing.T) {
 // status 403, because the old Android app hangs after several responses with status 401 at once.
 func TestOldAppsWithExpiredTokens(t *testing.T) {
 	srv := newTestServer(t)
-	c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate}))
-	srv.answerCode(srv.ada, c.Code, 0)
-	l := decode[login](t, srv.wantStatus(200, call{method: "POST", path: verify, body: map[string]any{"code": c.Code}}))
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
-	must(t, srv.db.SetThumb(t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
-	stream := call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: l.AccessToken}
-	picture := call{method: "GET", path: fmt.Sprintf("/api/thumbnail/%d", f.ID), token: l.AccessToken}
-	srv.clock.advance(time.Hour)
-	srv.wantError(401, "token_expired", call{method: "GET", path: "/api/auth/me", token: l.AccessToken})
-	srv.wantStatus(200, stream)
-	srv.wantStatus(200, picture)
-	must(t, srv.db.EndSession(t.Context(), srv.ada.ID, l.SessionID))
-	srv.wantError(401, "session_revoked", stream)
-	srv.wantError(403, "forbidden", picture)
-	srv.wantError(401, "unauthenticated", call{method: "GET", path: picture.path})
+	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode}))
+	srv.AnswerCode(srv.Ada, c.Code, 0)
+	l := apitest.Decode[apitest.Login](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": c.Code}}))
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	check.OK(t, srv.DB.SetThumb(t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
+	stream := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: l.AccessToken}
+	picture := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/thumbnail/%d", f.ID), Token: l.AccessToken}
+	srv.Clock.Advance(time.Hour)
+	srv.WantError(401, "token_expired", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: l.AccessToken})
+	srv.WantStatus(200, stream)
+	srv.WantStatus(200, picture)
+	check.OK(t, srv.DB.EndSession(t.Context(), srv.Ada.ID, l.SessionID))
+	srv.WantError(401, "session_revoked", stream)
+	srv.WantError(403, "forbidden", picture)
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: picture.Path})
 }
 
 // Old apps only get file names without characters that Android or Windows forbids, because the old
 // Android app saves a download under the file's name.
 func TestFileNamesForOldApps(t *testing.T) {
 	srv := newTestServer(t)
-	old, current := newOldPage(srv, 0).access, srv.login(srv.ada).AccessToken
+	old, current := newOldPage(srv, 0).access, srv.Login(srv.Ada).AccessToken
 	for name, want := range map[string]string{
 		`Alien: "Director's Cut" <1979> | *new*?.mkv`: "Alien_ _Director's Cut_ _1979_ _ _new__.mkv",
 		`../Films\Part 1/2 \"file_name\":"x".mkv`:     `_Films_Part 1_2 __file_name____x_.mkv`,
@@ -230,13 +232,13 @@ func TestFileNamesForOldApps(t *testing.T) {
 		" .nomedia. ":                                 "nomedia",
 		"...":                                         "file",
 	} {
-		f := srv.add(srv.ada, teleplay.File{Name: name, Size: 10})
+		f := srv.Add(srv.Ada, teleplay.File{Name: name, Size: 10})
 		for _, path := range []string{fmt.Sprintf("/api/files/%d", f.ID), "/api/files?per_page=1", "/api/tv/recent?limit=1"} {
 			for token, want := range map[string]string{old: want, current: f.Name} {
 				field, err := json.Marshal(map[string]string{"file_name": want})
-				must(t, err)
-				if a := srv.wantStatus(200, call{method: "GET", path: path, token: token}); !strings.Contains(string(a.body), strings.Trim(string(field), "{}")) {
-					t.Errorf("%s: the file name %q is missing in the response %.200s", path, want, a.body)
+				check.OK(t, err)
+				if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token}); !strings.Contains(string(a.Bytes), strings.Trim(string(field), "{}")) {
+					t.Errorf("%s: the file name %q is missing in the response %.200s", path, want, a.Bytes)
 				}
 			}
 		}
@@ -248,8 +250,8 @@ func TestFileNamesForOldApps(t *testing.T) {
 // it is saved.
 func TestOldAppsReportZero(t *testing.T) {
 	srv := newTestServer(t)
-	old, current := newOldPage(srv, 0).access, srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 10, Duration: 9000})
+	old, current := newOldPage(srv, 0).access, srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10, Duration: 9000})
 	for _, step := range []struct {
 		token, body string
 		want        float64
@@ -260,9 +262,9 @@ func TestOldAppsReportZero(t *testing.T) {
 		{old, `{"position":10}`, 10},
 		{current, `{"position":0}`, 0},
 	} {
-		a := srv.wantStatus(200, call{method: "PUT", path: fmt.Sprintf("/api/files/%d/progress", f.ID), token: step.token, body: step.body})
-		saved, err := srv.db.Progress(t.Context(), srv.ada.ID, f.ID)
-		if shown := decode[struct{ Position float64 }](t, a).Position; err != nil || saved.Position != step.want || shown != step.want {
+		a := srv.WantStatus(200, apitest.Call{Method: "PUT", Path: fmt.Sprintf("/api/files/%d/progress", f.ID), Token: step.token, Body: step.body})
+		saved, err := srv.DB.Progress(t.Context(), srv.Ada.ID, f.ID)
+		if shown := apitest.Decode[struct{ Position float64 }](t, a).Position; err != nil || saved.Position != step.want || shown != step.want {
 			t.Errorf("after a request with the body %s, position %v is saved and %v is shown, want %v (error: %v)", step.body, saved.Position, shown, step.want, err)
 		}
 	}

@@ -9,7 +9,10 @@ import (
 	"testing"
 
 	"github.com/getkin/kin-openapi/openapi3"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 var scopes = []teleplay.Scope{teleplay.ScopeAll, teleplay.ScopeUpload, teleplay.ScopeWatch, teleplay.ScopePlaylists}
@@ -25,8 +28,8 @@ func scopesOf(op *openapi3.Operation) (list []teleplay.Scope) {
 
 // operationsWithLogin calls f for each operation of openapi.json that needs a login.
 func operationsWithLogin(t *testing.T, f func(method, path string, op *openapi3.Operation)) {
-	doc, err := openAPISpec()
-	must(t, err)
+	doc, err := apitest.OpenAPISpec()
+	check.OK(t, err)
 	for _, path := range slices.Sorted(maps.Keys(doc.Paths.Map())) {
 		for method, op := range doc.Paths.Value(path).Operations() {
 			if len(*op.Security) > 0 {
@@ -39,22 +42,22 @@ func operationsWithLogin(t *testing.T, f func(method, path string, op *openapi3.
 // Sends each operation that needs a login with a login and with an app password of each scope. They belong
 // to an administrator, so only the scope can be the reason for a refusal.
 func TestPermissionsOfScopes(t *testing.T) {
-	srv := newTestServer(t, onlyAda, func(o *options) { o.Limits.Off = true })
+	srv := newTestServer(t, apitest.OnlyAda, func(o *apitest.Options) { o.Limits.Off = true })
 	logins, passwords := map[teleplay.Scope]string{}, map[teleplay.Scope]string{}
 	for _, scope := range scopes {
-		passwords[scope] = srv.appPassword(srv.ada, scope).Password
+		passwords[scope] = srv.AppPassword(srv.Ada, scope).Password
 	}
 	operationsWithLogin(t, func(method, path string, op *openapi3.Operation) {
 		t.Run(method+" "+path, func(t *testing.T) {
-			defer func(t *testing.T) { srv.t = t }(srv.t)
-			srv.t = t
+			defer func(t *testing.T) { srv.T = t }(srv.T)
+			srv.T = t
 			check := func(who, token string, allowed bool) {
-				p := srv.idSlots(srv.ada, method, path, op)[0]
-				c := p.with(srv.newObject(srv.ada, p.kind), token)
+				p := idSlots(srv, srv.Ada, method, path, op)[0]
+				c := p.with(srv.NewObject(srv.Ada, p.kind), token)
 				if method == "PATCH" && path == "/api/files/{id}" {
-					c.body = `{"favorite":true}` // TestWatchChangesOnlyFavourites sends the other fields
+					c.Body = `{"favorite":true}` // TestWatchChangesOnlyFavourites sends the other fields
 				}
-				a := srv.raw(c)
+				a := srv.Raw(c)
 				defer a.Body.Close()
 				if allowed && a.StatusCode/100 != 2 || !allowed && a.StatusCode != 403 {
 					body, _ := io.ReadAll(io.LimitReader(a.Body, max(0, min(a.ContentLength, 300))))
@@ -63,7 +66,7 @@ func TestPermissionsOfScopes(t *testing.T) {
 			}
 			for _, scope := range scopes {
 				if logins[scope] == "" {
-					logins[scope] = srv.loginWithScope(srv.ada, scope).AccessToken
+					logins[scope] = srv.LoginWithScope(srv.Ada, scope).AccessToken
 				}
 				allowed := slices.Contains(scopesOf(op), scope)
 				check("an app password with the scope "+string(scope), passwords[scope], allowed && op.Extensions["x-app-passwords"] != false)

@@ -7,7 +7,10 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -37,16 +40,16 @@ type sharedLibrary struct {
 	secrets        []string
 }
 
-func (srv *testServer) newSharedLibrary() (l sharedLibrary) {
+func newSharedLibrary(srv *apitest.Server) (l sharedLibrary) {
 	folder := func(name string, parent int32) int32 {
-		f, err := srv.db.AddFolder(srv.t.Context(), srv.ada.ID, name, parent)
-		must(srv.t, err)
+		f, err := srv.DB.AddFolder(srv.T.Context(), srv.Ada.ID, name, parent)
+		check.OK(srv.T, err)
 		return f.ID
 	}
 	file := func(name string, folder int32) int32 {
-		f := srv.add(srv.ada, teleplay.File{Name: name, Folder: folder, Size: 1000, Duration: 600})
-		srv.giveTrack(f)
-		must(srv.t, srv.db.SetThumb(srv.t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
+		f := srv.Add(srv.Ada, teleplay.File{Name: name, Folder: folder, Size: 1000, Duration: 600})
+		srv.GiveTrack(f)
+		check.OK(srv.T, srv.DB.SetThumb(srv.T.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
 		return f.ID
 	}
 	above := folder("Secret above", 0)
@@ -56,14 +59,14 @@ func (srv *testServer) newSharedLibrary() (l sharedLibrary) {
 	l.shared = map[string]int32{"folder": inside, "file": file("Kite S01E02 Shared.mkv", inside)}
 	l.hidden = map[string]int32{"folder": above, "file": file("Kite S01E03 Secret.mkv", beside)}
 	for folder, objects := range map[int32]map[string]int32{inside: l.shared, beside: l.hidden} {
-		joined, err := srv.db.ChangeFile(srv.t.Context(), srv.ada.ID, srv.newObject(srv.ada, "joined file"), teleplay.FileChange{Folder: &folder})
-		must(srv.t, err)
+		joined, err := srv.DB.ChangeFile(srv.T.Context(), srv.Ada.ID, srv.NewObject(srv.Ada, "joined file"), teleplay.FileChange{Folder: &folder})
+		check.OK(srv.T, err)
 		objects["joined file"] = joined.ID
-		objects["missing file"] = srv.addMissing(srv.ada, teleplay.File{Name: "Gone", Folder: folder}).ID
+		objects["missing file"] = srv.AddMissing(srv.Ada, teleplay.File{Name: "Gone", Folder: folder}).ID
 	}
-	link, err := srv.leader.Share(srv.t.Context(), srv.ada.ID, l.shared["file"])
-	must(srv.t, err)
-	l.secrets = []string{"Secret", itoa(above), itoa(beside), itoa(l.hidden["file"]), link[len(link)-32:]}
+	link, err := srv.Leader.Share(srv.T.Context(), srv.Ada.ID, l.shared["file"])
+	check.OK(srv.T, err)
+	l.secrets = []string{"Secret", apitest.Itoa(above), apitest.Itoa(beside), apitest.Itoa(l.hidden["file"]), link[len(link)-32:]}
 	return l
 }
 
@@ -72,30 +75,30 @@ func (srv *testServer) newSharedLibrary() (l sharedLibrary) {
 // stranger. TestPermissions sends the same requests as the owner.
 func TestPermissionsInSharedFolders(t *testing.T) {
 	needs.NoRaceDetector(t)
-	srv := newTestServer(t, func(o *options) { o.Limits.Off = true })
-	l, people := srv.newSharedLibrary(), map[string]teleplay.User{}
+	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Off = true })
+	l, people := newSharedLibrary(srv), map[string]teleplay.User{}
 	for _, role := range []string{"viewer", "adder", "former member", "stranger"} {
-		people[role] = teleplay.User{ID: srv.newObject(srv.ada, "user"), TelegramID: 800000000 + int64(srv.objects), FirstName: "U"}
+		people[role] = teleplay.User{ID: srv.NewObject(srv.Ada, "user"), TelegramID: 800000000 + int64(srv.Objects), FirstName: "U"}
 	}
 	shares := []teleplay.Share{{Member: people["viewer"].ID}, {Member: people["adder"].ID, CanAdd: true}, {Member: people["former member"].ID, CanAdd: true}}
-	must(t, srv.db.SetShares(t.Context(), srv.ada.ID, l.top, shares))
+	check.OK(t, srv.DB.SetShares(t.Context(), srv.Ada.ID, l.top, shares))
 	for _, s := range shares { // marks and positions must not keep a file in the lists of a former member
-		must(t, srv.db.MarkFiles(t.Context(), s.Member, []int32{l.shared["file"]}, teleplay.Marks{Favorite: new(true)}))
-		_, err := srv.db.SaveProgress(t.Context(), s.Member, l.shared["file"], teleplay.ProgressUpdate{Position: 100})
-		must(t, err)
+		check.OK(t, srv.DB.MarkFiles(t.Context(), s.Member, []int32{l.shared["file"]}, teleplay.Marks{Favorite: new(true)}))
+		_, err := srv.DB.SaveProgress(t.Context(), s.Member, l.shared["file"], teleplay.ProgressUpdate{Position: 100})
+		check.OK(t, err)
 	}
-	must(t, srv.db.SetShares(t.Context(), srv.ada.ID, l.top, shares[:2]))
-	doc, err := openAPISpec()
-	must(t, err)
+	check.OK(t, srv.DB.SetShares(t.Context(), srv.Ada.ID, l.top, shares[:2]))
+	doc, err := apitest.OpenAPISpec()
+	check.OK(t, err)
 	for role, user := range people {
 		member, secrets := role == "viewer" || role == "adder", l.secrets
 		if !member {
-			secrets = append(slices.Clone(secrets), "Shared", itoa(l.top), itoa(l.shared["file"]))
+			secrets = append(slices.Clone(secrets), "Shared", apitest.Itoa(l.top), apitest.Itoa(l.shared["file"]))
 		}
-		token := srv.login(user).AccessToken
+		token := srv.Login(user).AccessToken
 		ask := func(p idSlot, id int32) string {
 			t.Helper()
-			text := srv.responseText(p, id, token)
+			text := responseText(srv, p, id, token)
 			for _, secret := range secrets {
 				if strings.Contains(text, secret) {
 					t.Errorf("%s: %s %s %s reveals %q: %s", role, p.method, p.path, p.body, secret, text)
@@ -104,19 +107,19 @@ func TestPermissionsInSharedFolders(t *testing.T) {
 			return text
 		}
 		for _, path := range []string{"/api/tv/search?q=kite", "/api/tv/search?q=shared", "/api/series", "/api/series/a2l0ZQ", "/api/files?favorite=1", "/api/files/continue-watching",
-			"/api/folders/0", "/api/folders/0/playlist.m3u8?recursive=1", "/api/folders/" + itoa(l.top), "/api/folders/tree", "/api/tv/browse"} {
+			"/api/folders/0", "/api/folders/0/playlist.m3u8?recursive=1", "/api/folders/" + apitest.Itoa(l.top), "/api/folders/tree", "/api/tv/browse"} {
 			if text := ask(idSlot{method: "GET", path: path}, unknownID); member && !strings.Contains(text, "Shared") {
 				t.Errorf("%s: GET %s shows nothing that is shared: %s", role, path, text)
 			}
 		}
-		if total := decode[struct{ Total int }](t, srv.wantStatus(200, call{method: "GET", path: "/api/files?search=secret", token: token})).Total; total != 0 {
+		if total := apitest.Decode[struct{ Total int }](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files?search=secret", Token: token})).Total; total != 0 {
 			t.Errorf("%s finds %d files by the name of a folder above the share", role, total)
 		}
 		// The requests below change no thumbnail, because their files have one.
 		for folder, allowed := range map[int32]bool{l.shared["folder"]: member, l.hidden["folder"]: false} {
-			id := srv.add(srv.ada, teleplay.File{Name: "Shared clip", Folder: folder}).ID
-			srv.wantStatus(map[bool]int{true: 200, false: 404}[allowed], call{method: "PUT", path: "/api/thumbnail/" + itoa(id), token: token, body: frameBody(t, 8)})
-			if _, err := srv.db.Thumb(t.Context(), srv.ada.ID, id); (err == nil) != allowed {
+			id := srv.Add(srv.Ada, teleplay.File{Name: "Shared clip", Folder: folder}).ID
+			srv.WantStatus(map[bool]int{true: 200, false: 404}[allowed], apitest.Call{Method: "PUT", Path: "/api/thumbnail/" + apitest.Itoa(id), Token: token, Body: frameBody(t, 8)})
+			if _, err := srv.DB.Thumb(t.Context(), srv.Ada.ID, id); (err == nil) != allowed {
 				t.Errorf("%s: reading the sent thumbnail returns the error %v, want a thumbnail: %v", role, err, allowed)
 			}
 		}
@@ -125,12 +128,12 @@ func TestPermissionsInSharedFolders(t *testing.T) {
 				if len(*op.Security) == 0 || strings.HasPrefix(path, "/api/auth/logout") {
 					continue
 				}
-				for _, p := range srv.idSlots(user, method, path, op) {
+				for _, p := range idSlots(srv, user, method, path, op) {
 					missing := ask(p, unknownID)
 					if l.shared[p.kind] == 0 {
 						continue
 					}
-					before := srv.ownersState()
+					before := ownersState(srv)
 					if hidden := ask(p, l.hidden[p.kind]); hidden != missing {
 						t.Errorf("%s: %s %s, %s: the responses for a hidden object and for a missing one differ:\n%s\n%s", role, method, path, p.name, hidden, missing)
 					}
@@ -144,7 +147,7 @@ func TestPermissionsInSharedFolders(t *testing.T) {
 					if !strings.HasPrefix(got, want) {
 						t.Errorf("%s: %s %s, %s: the response for a shared object is\n%s\nwant\n%s", role, method, path, p.name, got, want)
 					}
-					if after := srv.ownersState(); !adds && !cmp.Equal(before, after) {
+					if after := ownersState(srv); !adds && !cmp.Equal(before, after) {
 						t.Fatalf("%s: %s %s, %s changed the owner's library:\n%s", role, method, path, p.name, cmp.Diff(before, after))
 					}
 				}
@@ -155,8 +158,8 @@ func TestPermissionsInSharedFolders(t *testing.T) {
 
 // ownersState returns the number of the owner's newest event, which shows each change of her files and
 // folders, and her public links.
-func (srv *testServer) ownersState() []any {
-	rev, err := srv.db.Rev(srv.t.Context(), srv.ada.ID)
-	must(srv.t, err)
-	return []any{rev, srv.readObject(srv.ada, "link", 0)}
+func ownersState(srv *apitest.Server) []any {
+	rev, err := srv.DB.Rev(srv.T.Context(), srv.Ada.ID)
+	check.OK(srv.T, err)
+	return []any{rev, readObject(srv, srv.Ada, "link", 0)}
 }

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 )
 
@@ -17,52 +19,52 @@ import (
 func twoLanguages(t *testing.T) []byte {
 	film, err := os.ReadFile(clips.Clip{File: "film.mkv", Size: "1920x2", Rate: "1", Seconds: 130, Args: "-map 0 -map 1 -map 1 -c:v libx264 -preset ultrafast -g 4 " +
 		"-c:a:0 ac3 -b:a:0 32k -c:a:1 aac -ar:a:1 8000 -b:a:1 8k -metadata:s:a:0 language=ger -metadata:s:a:1 language=jpn"}.Make(t))
-	must(t, err)
+	check.OK(t, err)
 	return film
 }
 
 func TestPlaybackPlan(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	film := twoLanguages(t)
-	path := fmt.Sprintf("/api/files/%d/playback-plan?can=mkv,hls,h264,aac,a-later-word", srv.upload(token, "Film.mkv", film))
+	path := fmt.Sprintf("/api/files/%d/playback-plan?can=mkv,hls,h264,aac,a-later-word", uploadFile(srv, token, "Film.mkv", film))
 	const choice = "chosen_audio steps.# steps.0.kind steps.0.version"
 
-	srv.wantFields(token, path, "probe container video.codec video.width audio.1.language_name audio.0.channels chosen_subtitle qualities.0.height advice", `"done" "mkv" "h264" 1920 "Japanese" 1 null 720 null`)
-	srv.wantFields(token, path, choice, `0 3 "sound" "copy-stereo0"`)
-	srv.wantFields(token, path+"&quality=480&subtitle=-1", choice, `0 2 "picture" "480-stereo0"`)
-	srv.wantStatus(200, call{method: "PUT", path: "/api/languages", token: token, body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"}`})
-	srv.wantFields(token, path+"&audio=7&subtitle=7", choice, `1 5 "direct" null`)
-	srv.wantFields(token, path+"&audio=0", choice, `0 3 "sound" "copy-stereo0"`)
+	srv.WantFields(token, path, "probe container video.codec video.width audio.1.language_name audio.0.channels chosen_subtitle qualities.0.height advice", `"done" "mkv" "h264" 1920 "Japanese" 1 null 720 null`)
+	srv.WantFields(token, path, choice, `0 3 "sound" "copy-stereo0"`)
+	srv.WantFields(token, path+"&quality=480&subtitle=-1", choice, `0 2 "picture" "480-stereo0"`)
+	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: token, Body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"}`})
+	srv.WantFields(token, path+"&audio=7&subtitle=7", choice, `1 5 "direct" null`)
+	srv.WantFields(token, path+"&audio=0", choice, `0 3 "sound" "copy-stereo0"`)
 	for _, query := range []string{"audio=-1", "subtitle=-2", "audio=x", "quality=9999"} {
-		srv.wantError(422, "invalid", getWith(token, "%s&%s", path, query))
+		srv.WantError(422, "invalid", apitest.GetWith(token, "%s&%s", path, query))
 	}
 
-	damaged := srv.upload(token, "Damaged.mkv", film[:100])
-	srv.wantFields(token, fmt.Sprintf("/api/files/%d/playback-plan", damaged), "probe steps.0.flawed steps.0.reason", fmt.Sprintf(`"damaged" true %q`, facts.ErrDamaged.Detail))
-	_, link := srv.addLink(token, map[string]any{"file_id": damaged})
-	if _, page := srv.open(link, nil); !strings.Contains(page, "This film is damaged") {
+	damaged := uploadFile(srv, token, "Damaged.mkv", film[:100])
+	srv.WantFields(token, fmt.Sprintf("/api/files/%d/playback-plan", damaged), "probe steps.0.flawed steps.0.reason", fmt.Sprintf(`"damaged" true %q`, facts.ErrDamaged.Detail))
+	_, link := srv.AddLink(token, map[string]any{"file_id": damaged})
+	if _, page := openPage(srv, link, nil); !strings.Contains(page, "This film is damaged") {
 		t.Errorf("the page of a damaged film is %s", page)
 	}
 
-	plain := srv.anotherNode(func(o *options) { o.Converter = nil })
-	plain.wantTexts(getWith(token, "%s&audio=0", path), "advice", "reason")
-	srv.followerWith(forwardDirectly).wantTexts(getWith(token, "%s&audio=0", path), "reason")
-	plain.wantFields(token, path+"&audio=0", "steps.# steps.0.kind steps.0.flawed qualities.# advice", `2 "direct" true 0 "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."`)
+	plain := srv.AnotherNode(func(o *apitest.Options) { o.Converter = nil })
+	wantTexts(plain, apitest.GetWith(token, "%s&audio=0", path), "advice", "reason")
+	wantTexts(followerWith(srv, forwardDirectly), apitest.GetWith(token, "%s&audio=0", path), "reason")
+	plain.WantFields(token, path+"&audio=0", "steps.# steps.0.kind steps.0.flawed qualities.# advice", `2 "direct" true 0 "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."`)
 }
 
 func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {
-	converter := &memoryConverter{}
-	srv := newTestServer(t, converter.use)
-	token := srv.login(srv.ada).AccessToken
-	film := srv.upload(token, "Film.mkv", twoLanguages(t))
-	srv.upload(token, "Film.en.srt", []byte("1\n00:00:01,000 --> 00:00:02,000\nEarly\n\n2\n00:00:07,000 --> 00:00:09,500\nLate\n"))
-	_, link := srv.addLink(token, map[string]any{"file_id": film, "password": "secret"})
-	proof := "ticket=" + decode[createdTicket](t, srv.wantStatus(200, call{method: "POST", path: link + "/unlock", body: map[string]any{"password": "secret"}})).Ticket
+	converter := &apitest.MemoryConverter{}
+	srv := newTestServer(t, converter.Use)
+	token := srv.Login(srv.Ada).AccessToken
+	film := uploadFile(srv, token, "Film.mkv", twoLanguages(t))
+	uploadFile(srv, token, "Film.en.srt", []byte("1\n00:00:01,000 --> 00:00:02,000\nEarly\n\n2\n00:00:07,000 --> 00:00:09,500\nLate\n"))
+	_, link := srv.AddLink(token, map[string]any{"file_id": film, "password": "secret"})
+	proof := "ticket=" + apitest.Decode[apitest.CreatedTicket](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: link + "/unlock", Body: map[string]any{"password": "secret"}})).Ticket
 	base := fmt.Sprintf("%s/files/%d/converted/", link, film)
 
 	var page string
-	open := func(path, browser string) { _, page = srv.open(path, http.Header{"User-Agent": {browser}}) }
+	open := func(path, browser string) { _, page = openPage(srv, path, http.Header{"User-Agent": {browser}}) }
 	find := func(attribute string) string {
 		t.Helper()
 		m := regexp.MustCompile(attribute + `="([^"]*)"`).FindStringSubmatch(page)
@@ -82,39 +84,39 @@ func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {
 	wantSource("copy-copy0/index.m3u8?")
 	open(link+"?"+proof, "Firefox/140.0")
 	wantSource("copy-stereo0/stream.mp4?start=0&")
-	if asked := converter.take(); len(asked) > 0 || find("preload") != "none" || find(`name="minute" min="0" max`) != "2" {
+	if asked := converter.Take(); len(asked) > 0 || find("preload") != "none" || find(`name="minute" min="0" max`) != "2" {
 		t.Errorf("the page starts a conversion before the guest does, or has the wrong length: %v, %s", asked, page)
 	}
 	open(find(`no sound\? <a href`)+"&minute=50", "Firefox/140.0")
 	wantSource("720-stereo0/stream.mp4?start=120&")
 
 	// The converter's last fragment begins at second 8.
-	if got := string(srv.wantStatus(200, getWith("", "%s&%s", find(`<track [^>]*src`), proof)).body); got != "WEBVTT\n\n00:00:00.000 --> 00:00:01.500\nLate\n" {
+	if got := string(srv.WantStatus(200, apitest.GetWith("", "%s&%s", find(`<track [^>]*src`), proof)).Bytes); got != "WEBVTT\n\n00:00:00.000 --> 00:00:01.500\nLate\n" {
 		t.Errorf("the subtitles of the later start are %q", got)
 	}
-	if stream := srv.wantStatus(200, getWith("", "%s", find(`<source src`))); !strings.HasSuffix(string(stream.body), "segment 2\n") {
-		t.Errorf("the stream is %q", stream.body)
+	if stream := srv.WantStatus(200, apitest.GetWith("", "%s", find(`<source src`))); !strings.HasSuffix(string(stream.Bytes), "segment 2\n") {
+		t.Errorf("the stream is %q", stream.Bytes)
 	}
-	for _, r := range converter.take() {
-		if !r.Guest || r.User != srv.ada.ID {
+	for _, r := range converter.Take() {
+		if !r.Guest || r.User != srv.Ada.ID {
 			t.Errorf("the converter does not know that a guest asks: %+v", r)
 		}
 	}
-	srv.wantStatus(401, getWith("", "%s720/stream.mp4", base))
-	srv.wantStatus(403, getWith("", "%s1080/stream.mp4?%s", base, proof))
-	srv.wantStatus(404, getWith("", "%s/files/%d/converted/720/stream.mp4?%s", link, srv.newObject(srv.ada, "file"), proof))
-	srv.wantStatus(401, getWith("", "%sstream.mp4?%s", convertedPath(film), proof))
+	srv.WantStatus(401, apitest.GetWith("", "%s720/stream.mp4", base))
+	srv.WantStatus(403, apitest.GetWith("", "%s1080/stream.mp4?%s", base, proof))
+	srv.WantStatus(404, apitest.GetWith("", "%s/files/%d/converted/720/stream.mp4?%s", link, srv.NewObject(srv.Ada, "file"), proof))
+	srv.WantStatus(401, apitest.GetWith("", "%sstream.mp4?%s", convertedPath(film), proof))
 }
 
 func TestDefaultSubtitlesCountUntilAPersonChooses(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	path := fmt.Sprintf("/api/files/%d/playback-plan", srv.upload(token, "Film.mkv", twoLanguages(t)))
-	marked := fmt.Sprint(srv.upload(token, "Film.en.default.srt", []byte("1\n00:00:01,000 --> 00:00:02,000\nEarly\n")))
-	srv.wantFields(token, "/api/languages", "subtitle_mode default_subtitles", `"forced" true`)
-	srv.wantFields(token, path, "chosen_subtitle_file", marked)
+	token := srv.Login(srv.Ada).AccessToken
+	path := fmt.Sprintf("/api/files/%d/playback-plan", uploadFile(srv, token, "Film.mkv", twoLanguages(t)))
+	marked := fmt.Sprint(uploadFile(srv, token, "Film.en.default.srt", []byte("1\n00:00:01,000 --> 00:00:02,000\nEarly\n")))
+	srv.WantFields(token, "/api/languages", "subtitle_mode default_subtitles", `"forced" true`)
+	srv.WantFields(token, path, "chosen_subtitle_file", marked)
 	for more, want := range map[string]string{`,"default_subtitles":true`: marked, "": "null"} {
-		srv.wantStatus(200, call{method: "PUT", path: "/api/languages", token: token, body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"` + more + "}"})
-		srv.wantFields(token, path, "chosen_subtitle_file", want)
+		srv.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: token, Body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"` + more + "}"})
+		srv.WantFields(token, path, "chosen_subtitle_file", want)
 	}
 }

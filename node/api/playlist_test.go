@@ -18,7 +18,10 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
@@ -38,7 +41,7 @@ func TestPlaylist(t *testing.T) {
 	sound := silentWAV()
 	var mu sync.Mutex
 	var opened []string
-	srv := newTestServer(t, sameMachine, func(o *options) {
+	srv := newTestServer(t, sameMachine, func(o *apitest.Options) {
 		o.Limits.Off = true
 		o.Open = func(_ string, f teleplay.File, r teleplay.Range) api.Stream {
 			mu.Lock()
@@ -55,29 +58,29 @@ func TestPlaylist(t *testing.T) {
 		names, opened = opened, nil
 		return names
 	}
-	token := srv.login(srv.ada).AccessToken
-	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Töne", 0)
-	must(t, err)
-	below, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "More", folder.ID)
-	must(t, err)
+	token := srv.Login(srv.Ada).AccessToken
+	folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Töne", 0)
+	check.OK(t, err)
+	below, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "More", folder.ID)
+	check.OK(t, err)
 	var names, titles []string
 	for i, n := range hostileNames {
 		f := teleplay.File{Name: n[0], Size: int64(len(sound)), Kind: teleplay.Audio, MIME: "audio/wav", Folder: folder.ID, Duration: 0.1}
 		if i == 2 {
 			f.Folder, f.Duration = below.ID, 5000
 		}
-		names, titles = append(names, srv.add(srv.ada, f).Name), append(titles, n[1])
+		names, titles = append(names, srv.Add(srv.Ada, f).Name), append(titles, n[1])
 	}
 	get := func(path string) string {
 		t.Helper()
-		a := srv.wantStatus(200, call{method: "GET", path: path, token: token})
+		a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})
 		if d := a.Header.Get("Content-Disposition"); !strings.HasPrefix(d, "attachment") || !strings.HasSuffix(d, ".m3u8") {
 			t.Errorf("%s: the playlist has the wrong Content-Disposition %s", path, d)
 		}
-		return string(a.body)
+		return string(a.Bytes)
 	}
 	list := get(fmt.Sprintf("/api/folders/%d/playlist.m3u8?recursive=1", folder.ID))
-	entry := regexp.MustCompile(`\A#EXTINF:(-1|\d+),(.*)\nhttp://` + regexp.QuoteMeta(srv.addr) + `/api/stream/\d+/[!-~]+\?ticket=tpt1\.[\w.-]+\n`)
+	entry := regexp.MustCompile(`\A#EXTINF:(-1|\d+),(.*)\nhttp://` + regexp.QuoteMeta(srv.Addr) + `/api/stream/\d+/[!-~]+\?ticket=tpt1\.[\w.-]+\n`)
 	var seen []string
 	for rest := strings.TrimPrefix(list, "#EXTM3U\n"); rest != ""; {
 		m := entry.FindStringSubmatch(rest)
@@ -100,9 +103,9 @@ func TestPlaylist(t *testing.T) {
 	}
 
 	dir := t.TempDir()
-	must(t, os.Chmod(filepath.Dir(dir), 0o755)) // the players may run as another user, who must be able to read the playlist
+	check.OK(t, os.Chmod(filepath.Dir(dir), 0o755)) // the players may run as another user, who must be able to read the playlist
 	file := filepath.Join(dir, "list.m3u8")
-	must(t, os.WriteFile(file, []byte(list), 0o644))
+	check.OK(t, os.WriteFile(file, []byte(list), 0o644))
 	output := runPlayer(t, "mpv", "--no-config", "--vo=null", "--ao=null", "--quiet", "--term-playing-msg=title: ${media-title}", file)
 	var playedTitles []string
 	for _, m := range regexp.MustCompile(`(?m)^title: (.*)$`).FindAllStringSubmatch(output, -1) {
@@ -122,20 +125,22 @@ func TestPlaylist(t *testing.T) {
 // prepares such a film, and so finds out its length.
 func TestPlaylistTicketsLastLongEnough(t *testing.T) {
 	var prepared []string
-	srv := newTestServer(t, func(o *options) { o.Prepare = func(f teleplay.File, _ int64) { prepared = append(prepared, f.Name) } })
-	token := srv.login(srv.ada).AccessToken
+	srv := newTestServer(t, func(o *apitest.Options) {
+		o.Prepare = func(f teleplay.File, _ int64) { prepared = append(prepared, f.Name) }
+	})
+	token := srv.Login(srv.Ada).AccessToken
 	for i := range 3 {
-		srv.add(srv.ada, teleplay.File{Name: fmt.Sprintf("%d.mkv", i), Size: 10, Duration: 3 * 3600})
+		srv.Add(srv.Ada, teleplay.File{Name: fmt.Sprintf("%d.mkv", i), Size: 10, Duration: 3 * 3600})
 	}
-	urls := regexp.MustCompile(`/api/stream/\S+`).FindAllString(string(srv.wantStatus(200, call{method: "GET", path: "/api/folders/0/playlist.m3u8", token: token}).body), -1)
-	srv.clock.advance(7 * time.Hour)
+	urls := regexp.MustCompile(`/api/stream/\S+`).FindAllString(string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/folders/0/playlist.m3u8", Token: token}).Bytes), -1)
+	srv.Clock.Advance(7 * time.Hour)
 	for i, status := range []int{401, 200, 200} {
-		srv.wantStatus(status, call{method: "GET", path: urls[i]})
+		srv.WantStatus(status, apitest.Call{Method: "GET", Path: urls[i]})
 	}
-	unknown := srv.add(srv.ada, teleplay.File{Name: "unknown length.mkv", Size: 10})
-	urls = regexp.MustCompile(`/api/stream/\S+`).FindAllString(string(srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/files/%d/playlist.m3u8", unknown.ID), token: srv.login(srv.ada).AccessToken}).body), -1)
-	srv.clock.advance(23 * time.Hour)
-	srv.wantStatus(200, call{method: "GET", path: urls[0]})
+	unknown := srv.Add(srv.Ada, teleplay.File{Name: "unknown length.mkv", Size: 10})
+	urls = regexp.MustCompile(`/api/stream/\S+`).FindAllString(string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/playlist.m3u8", unknown.ID), Token: srv.Login(srv.Ada).AccessToken}).Bytes), -1)
+	srv.Clock.Advance(23 * time.Hour)
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: urls[0]})
 	if !slices.Equal(prepared, []string{unknown.Name}) {
 		t.Errorf("the node has prepared the files %q, want only the one of unknown length", prepared)
 	}

@@ -5,7 +5,10 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // The server prepares a film at the requested position, or where the user has stopped watching.
@@ -15,17 +18,17 @@ func TestPrepare(t *testing.T) {
 		at   int64
 	}
 	var got []start
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Prepare = func(f teleplay.File, at int64) { got = append(got, start{f.Name, at}) }
 	})
-	token := srv.login(srv.ada).AccessToken
-	film := srv.add(srv.ada, teleplay.File{Name: "film", Size: 4 << 30, Duration: 1000})
-	seen := srv.add(srv.ada, teleplay.File{Name: "seen", Size: 1000, Duration: 1000})
-	unknownLength := srv.add(srv.ada, teleplay.File{Name: "untold", Size: 1000})
-	song := srv.add(srv.ada, teleplay.File{Name: "song", Size: 1000})
+	token := srv.Login(srv.Ada).AccessToken
+	film := srv.Add(srv.Ada, teleplay.File{Name: "film", Size: 4 << 30, Duration: 1000})
+	seen := srv.Add(srv.Ada, teleplay.File{Name: "seen", Size: 1000, Duration: 1000})
+	unknownLength := srv.Add(srv.Ada, teleplay.File{Name: "untold", Size: 1000})
+	song := srv.Add(srv.Ada, teleplay.File{Name: "song", Size: 1000})
 	for f, u := range map[int32]teleplay.ProgressUpdate{film.ID: {Position: 250}, seen.ID: {Position: 950}, unknownLength.ID: {Position: 500, Duration: 1000}} {
-		_, err := srv.db.SaveProgress(t.Context(), srv.ada.ID, f, u)
-		must(t, err)
+		_, err := srv.DB.SaveProgress(t.Context(), srv.Ada.ID, f, u)
+		check.OK(t, err)
 	}
 	for _, row := range []struct {
 		file int32
@@ -44,24 +47,24 @@ func TestPrepare(t *testing.T) {
 		{song.ID, `{"position":10}`, start{"song", 0}},
 	} {
 		got = nil
-		srv.wantStatus(202, call{method: "POST", path: fmt.Sprintf("/api/files/%d/prepare", row.file), body: row.body, token: token})
+		srv.WantStatus(202, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/prepare", row.file), Body: row.body, Token: token})
 		if diff := cmp.Diff([]start{row.want}, got, cmp.AllowUnexported(start{})); diff != "" {
 			t.Errorf("request with the body %v: wrong file or position was prepared: %s", row.body, diff)
 		}
 	}
 
-	many := func(ids ...int32) call {
-		return call{method: "POST", path: "/api/stream/prefetch", body: map[string]any{"file_ids": ids}, token: token}
+	many := func(ids ...int32) apitest.Call {
+		return apitest.Call{Method: "POST", Path: "/api/stream/prefetch", Body: map[string]any{"file_ids": ids}, Token: token}
 	}
 	got = nil
-	srv.wantStatus(202, many(film.ID, song.ID))
+	srv.WantStatus(202, many(film.ID, song.ID))
 	if diff := cmp.Diff([]start{{"film", 1 << 30}, {"song", 0}}, got, cmp.AllowUnexported(start{})); diff != "" {
 		t.Errorf("the API prepared wrong files or positions (-want +got):\n%s", diff)
 	}
 	got = nil
-	srv.wantError(404, "not_found", many(film.ID, srv.add(srv.bob, teleplay.File{Size: 10}).ID))
-	srv.wantError(422, "invalid", many())
-	srv.wantError(422, "invalid", many(make([]int32, 21)...))
+	srv.WantError(404, "not_found", many(film.ID, srv.Add(srv.Bob, teleplay.File{Size: 10}).ID))
+	srv.WantError(422, "invalid", many())
+	srv.WantError(422, "invalid", many(make([]int32, 21)...))
 	if len(got) > 0 {
 		t.Errorf("requests that failed have prepared the files %v", got)
 	}

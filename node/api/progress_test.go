@@ -6,14 +6,15 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
 // A look at a watched episode changes nothing, also after a seek and a long pause. A minute of playing begins a second viewing.
 func TestShortLookAndSecondViewing(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	path := fmt.Sprint("/api/files/", srv.add(srv.ada, teleplay.File{Name: "Kite S01E01.mkv", Duration: 1500}).ID)
-	srv.add(srv.ada, teleplay.File{Name: "Kite S01E02.mkv", Duration: 1500})
+	token := srv.Login(srv.Ada).AccessToken
+	path := fmt.Sprint("/api/files/", srv.Add(srv.Ada, teleplay.File{Name: "Kite S01E01.mkv", Duration: 1500}).ID)
+	srv.Add(srv.Ada, teleplay.File{Name: "Kite S01E02.mkv", Duration: 1500})
 	const untouched = "[] [{Kite · S1 E2 false 0}]"
 	wantRows := func(after any, want string) {
 		t.Helper()
@@ -22,10 +23,10 @@ func TestShortLookAndSecondViewing(t *testing.T) {
 			Completed bool
 			Start     int `json:"start_at"`
 		}
-		home := decode[struct {
+		home := apitest.Decode[struct {
 			Started []card `json:"continue_watching"`
 			NextUp  []card `json:"next_up"`
-		}](t, srv.wantStatus(200, call{method: "GET", path: "/api/tv/browse", token: token}))
+		}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/browse", Token: token}))
 		if got := fmt.Sprint(home.Started, home.NextUp); got != want {
 			t.Errorf("after %v the rows are %s, want %s", after, got, want)
 		}
@@ -45,14 +46,13 @@ func TestShortLookAndSecondViewing(t *testing.T) {
 		{50, 1050, false, untouched},
 		{10, 1060, false, "[{Kite · S1 E1 true 1060}] []"},
 	} {
-		srv.clock.advance(row.seconds * time.Second)
-		srv.wantStatus(200, call{method: "PUT", path: path + "/progress", token: token, body: map[string]any{"position": row.position, "keepalive": row.keepalive}})
+		srv.Clock.Advance(row.seconds * time.Second)
+		srv.WantStatus(200, apitest.Call{Method: "PUT", Path: path + "/progress", Token: token, Body: map[string]any{"position": row.position, "keepalive": row.keepalive}})
 		wantRows(row.position, row.want)
 	}
-	srv.wantStatus(204, call{method: "POST", path: path + "/dismiss", token: token})
+	srv.WantStatus(204, apitest.Call{Method: "POST", Path: path + "/dismiss", Token: token})
 	wantRows("dismissing", "[] []")
-	if !decode[struct{ Completed bool }](t, srv.wantStatus(200, call{method: "GET", path: path + "/progress", token: token})).Completed {
+	if !apitest.Decode[struct{ Completed bool }](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: path + "/progress", Token: token})).Completed {
 		t.Error("dismissing has removed the mark")
 	}
 }
-

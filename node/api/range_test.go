@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
@@ -37,7 +38,7 @@ func FuzzRange(f *testing.F) {
 func TestParseRandomRanges(t *testing.T) {
 	checks := flag.Lookup("rapid.checks").Value
 	old := checks.String()
-	must(t, checks.Set("100000"))
+	check.OK(t, checks.Set("100000"))
 	defer checks.Set(old)
 	rapid.Check(t, func(t *rapid.T) {
 		size := rapid.SampledFrom([]int64{0, 1, 2, 1000, 1<<20 - 1, 1 << 20, 1<<31 - 1, 1 << 31, 4<<30 - 1, math.MaxInt64}).Draw(t, "size")

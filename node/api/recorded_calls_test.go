@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // recordedCall is a request that an app for the old TelePlay has sent, with the response of the old
@@ -45,13 +47,13 @@ type callDifference struct{ call, field, ours, theirs string }
 func TestRecordedCalls(t *testing.T) { newReplay(t, false).replayAll(expectedDifferences) }
 
 func (r *replayer) replayAll(expectedDifferences []expectedDifference) {
-	t := r.t
+	t := r.T
 	seen := map[int]map[string]bool{}
 	for _, file := range []string{"auth", "files", "stream", "tv", "folders", "changes", "misc"} {
 		for _, x := range readRecorded[[]recordedCall](t, file) {
 			x.Name = file + ": " + x.Name
-			if nodeRole == followerNode && strings.Contains(x.Name, "dead public link") {
-				r.clock.advance(time.Minute) // a follower may notice up to a minute later that a public link was deleted
+			if nodeRole == apitest.FollowerNode && strings.Contains(x.Name, "dead public link") {
+				r.Clock.Advance(time.Minute) // a follower may notice up to a minute later that a public link was deleted
 			}
 			for _, d := range r.replayCall(x) {
 				row := slices.IndexFunc(expectedDifferences, d.isExpected)
@@ -90,18 +92,18 @@ func (d callDifference) isExpected(row expectedDifference) bool {
 func readRecorded[T any](t *testing.T, file string) (v T) {
 	t.Helper()
 	f, err := os.Open("testdata/calls/" + file + ".json")
-	must(t, err)
+	check.OK(t, err)
 	defer f.Close()
 	dec := json.NewDecoder(f)
 	dec.UseNumber()
-	must(t, dec.Decode(&v))
+	check.OK(t, dec.Decode(&v))
 	return v
 }
 
 // replayer sends the recorded calls of old apps to a server that has the library which the calls
 // expect.
 type replayer struct {
-	*testServer
+	*apitest.Server
 	calls       int
 	values      map[string]string // values from the last responses that replace the placeholders {code}, {access}, {refresh} and {hash} in later calls
 	ids         map[string]int32  // ID of each file or folder when a call last named it; the key is its kind and its name
@@ -112,15 +114,15 @@ type replayer struct {
 // newReplay starts a server with the library of the recorded calls. If shared is true, its folders and
 // their files belong to Bob, who shares them with Ada.
 func newReplay(t *testing.T, shared bool) *replayer {
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Limits.Off = true
 		o.URLTokens = true // old apps send their access token in the URL
 		o.CORSOrigins = []string{"http://localhost:5173"}
 		o.Web = fstest.MapFS{"index.html": {Data: []byte("<!doctype html>")}}
 	})
-	r := &replayer{testServer: srv, values: map[string]string{"hash": strings.Repeat("f", 32)}, ids: map[string]int32{}}
-	_, err := srv.db.SaveUser(t.Context(), teleplay.Person{ID: srv.ada.TelegramID, Username: "ada", FirstName: "Ada", LastName: "Judge"})
-	must(t, err)
+	r := &replayer{Server: srv, values: map[string]string{"hash": strings.Repeat("f", 32)}, ids: map[string]int32{}}
+	_, err := srv.DB.SaveUser(t.Context(), teleplay.Person{ID: srv.Ada.TelegramID, Username: "ada", FirstName: "Ada", LastName: "Judge"})
+	check.OK(t, err)
 	library := readRecorded[struct {
 		Folders []struct{ Key, Name, Parent string }
 		Files   []struct {
@@ -133,29 +135,29 @@ func newReplay(t *testing.T, shared bool) *replayer {
 	for _, x := range append(readRecorded[[]recordedCall](t, "files"), readRecorded[[]recordedCall](t, "tv")...) {
 		collectSizes(x.Body, sizes)
 	}
-	folders, owner := map[string]int32{}, srv.ada
+	folders, owner := map[string]int32{}, srv.Ada
 	if shared {
-		owner = srv.bob
+		owner = srv.Bob
 	}
 	for _, f := range library.Folders {
-		made, err := srv.db.AddFolder(t.Context(), owner.ID, f.Name, folders[f.Parent])
-		must(t, err)
+		made, err := srv.DB.AddFolder(t.Context(), owner.ID, f.Name, folders[f.Parent])
+		check.OK(t, err)
 		if folders[f.Key] = made.ID; shared && f.Parent == "" {
-			must(t, srv.db.SetShares(t.Context(), owner.ID, made.ID, []teleplay.Share{{Member: srv.ada.ID}}))
+			check.OK(t, srv.DB.SetShares(t.Context(), owner.ID, made.ID, []teleplay.Share{{Member: srv.Ada.ID}}))
 		}
 	}
 	for _, f := range library.Files {
-		srv.clock.advance(time.Minute) // each file gets a later date, because lists show the newest file first
+		srv.Clock.Advance(time.Minute) // each file gets a later date, because lists show the newest file first
 		file := teleplay.File{Name: f.Name, Kind: teleplay.FileKind(f.Type), MIME: f.Mime, Folder: folders[f.Folder], Duration: f.Seconds, Size: sizes[f.Name]}
 		if f.Type == "video" {
 			file.Width, file.Height = 640, 360
 		}
-		made := srv.add(map[bool]teleplay.User{true: srv.ada, false: owner}[f.Folder == ""], file)
+		made := srv.Add(map[bool]teleplay.User{true: srv.Ada, false: owner}[f.Folder == ""], file)
 		if f.Thumb {
-			must(t, srv.db.SetThumb(t.Context(), made.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("jpeg")}))
+			check.OK(t, srv.DB.SetThumb(t.Context(), made.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("jpeg")}))
 		}
 	}
-	srv.add(srv.bob, teleplay.File{Name: "Eve private.mp4", Size: 10})
+	srv.Add(srv.Bob, teleplay.File{Name: "Eve private.mp4", Size: 10})
 	return r
 }
 
@@ -181,42 +183,42 @@ func collectSizes(v any, sizes map[string]int64) {
 func (r *replayer) prepareCall(call string) {
 	switch call {
 	case "auth: verify, approved":
-		r.answerCode(r.ada, r.values["code"], 0)
+		r.AnswerCode(r.Ada, r.values["code"], 0)
 	case "auth: code made by the bot":
-		c, err := r.db.AddBotCode(r.t.Context(), r.ada.ID)
-		must(r.t, err)
+		c, err := r.DB.AddBotCode(r.T.Context(), r.Ada.ID)
+		check.OK(r.T, err)
 		r.values["botcode"] = c.Code
-		r.approveTypedCode(r.ada)
+		approveTypedCode(r.Server, r.Ada)
 	case "auth: verify, expired":
-		r.clock.advance(6 * time.Minute)
+		r.Clock.Advance(6 * time.Minute)
 	}
 }
 
 // replayCall sends one recorded call and returns the differences between our response and the
 // recorded one.
 func (r *replayer) replayCall(x recordedCall) []callDifference {
-	r.t.Helper()
+	r.T.Helper()
 	r.prepareCall(x.Name)
 	r.differences = nil
-	c := call{method: x.Request.Method, path: r.fillPlaceholders(x.Request.Path), header: http.Header{"User-Agent": {"OldApp/1.0"}}}
+	c := apitest.Call{Method: x.Request.Method, Path: r.fillPlaceholders(x.Request.Path), Header: http.Header{"User-Agent": {"OldApp/1.0"}}}
 	if x.Request.Body != nil {
 		b, err := json.Marshal(x.Request.Body)
-		must(r.t, err)
-		c.body = r.fillPlaceholders(string(b))
+		check.OK(r.T, err)
+		c.Body = r.fillPlaceholders(string(b))
 	}
 	for k, v := range x.Request.Headers {
-		c.header.Set(k, v)
+		c.Header.Set(k, v)
 	}
 	switch as := x.Request.As; as {
 	case "none":
 	case "bearer":
-		c.token = r.values["access"]
+		c.Token = r.values["access"]
 	case "query":
-		c.path += "?token=" + r.values["access"]
+		c.Path += "?token=" + r.values["access"]
 	default:
-		c.token = r.fillPlaceholders(as)
+		c.Token = r.fillPlaceholders(as)
 	}
-	a := r.do(c)
+	a := r.Do(c)
 	differ := func(field string, ours, theirs any) {
 		if o, t := fmt.Sprint(ours), fmt.Sprint(theirs); o != t {
 			r.differences = append(r.differences, callDifference{x.Name, field, o, t})
@@ -231,7 +233,7 @@ func (r *replayer) replayCall(x recordedCall) []callDifference {
 	differ("Content-Type", ours, theirs)
 	if x.Status == 206 {
 		differ("Content-Range", a.Header.Get("Content-Range"), x.Headers["content-range"])
-		differ("length", len(a.body), *x.Length)
+		differ("length", len(a.Bytes), *x.Length)
 	}
 	if kind, _, _ := strings.Cut(x.Headers["content-disposition"], ";"); kind != "" {
 		ours, _, _ := strings.Cut(a.Header.Get("Content-Disposition"), ";")
@@ -239,10 +241,10 @@ func (r *replayer) replayCall(x recordedCall) []callDifference {
 	}
 	if x.Body != nil {
 		var body any
-		dec := json.NewDecoder(strings.NewReader(string(a.body)))
+		dec := json.NewDecoder(strings.NewReader(string(a.Bytes)))
 		dec.UseNumber()
 		if err := dec.Decode(&body); err != nil && err != io.EOF {
-			r.t.Fatalf("the response to %s is not JSON: %v", x.Name, err)
+			r.T.Fatalf("the response to %s is not JSON: %v", x.Name, err)
 		}
 		compareJSON("body", x.Body, body, differ)
 		r.storeValues(body)
@@ -370,8 +372,8 @@ func (r *replayer) fillPlaceholders(s string) string {
 // findID returns the ID of the file or folder with this name, or an unknown ID if there is none.
 func (r *replayer) findID(kind, name string) int32 {
 	if kind == "folder" {
-		all, err := r.db.Folders(r.t.Context(), r.ada.ID, nil)
-		must(r.t, err)
+		all, err := r.DB.Folders(r.T.Context(), r.Ada.ID, nil)
+		check.OK(r.T, err)
 		for _, f := range all {
 			if f.Name == name {
 				return f.ID
@@ -379,8 +381,8 @@ func (r *replayer) findID(kind, name string) int32 {
 		}
 		return 2147483000
 	}
-	all, err := r.db.Files(r.t.Context(), r.ada.ID, teleplay.FileQuery{PerPage: 100})
-	must(r.t, err)
+	all, err := r.DB.Files(r.T.Context(), r.Ada.ID, teleplay.FileQuery{PerPage: 100})
+	check.OK(r.T, err)
 	for _, f := range all.Files {
 		if f.Name == name {
 			return f.ID

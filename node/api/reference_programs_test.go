@@ -1,21 +1,17 @@
 package api_test
 
 import (
-	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
-	"syscall"
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/testkit/needs"
-	"github.com/teleplay/teleplay/internal/testkit/wait"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // referenceServer is nginx, Apache or Go's file server, with the same files as our test server.
@@ -28,8 +24,8 @@ func startReferenceServers(t *testing.T, files []teleplay.File) []referenceServe
 	dir := t.TempDir()
 	for _, f := range files {
 		name := filepath.Join(dir, strconv.FormatInt(f.Size, 10))
-		must(t, os.WriteFile(name, fileBytes(f.Message, 0, int(f.Size)), 0o644))
-		must(t, os.Chtimes(name, f.Date, f.Date))
+		check.OK(t, os.WriteFile(name, apitest.FileBytes(f.Message, 0, int(f.Size)), 0o644))
+		check.OK(t, os.Chtimes(name, f.Date, f.Date))
 	}
 	goServer := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		f, err := os.Open(filepath.Join(dir, filepath.Base(r.URL.Path)))
@@ -49,8 +45,8 @@ func startReferenceServers(t *testing.T, files []teleplay.File) []referenceServe
 	}))
 	t.Cleanup(goServer.Close)
 	return []referenceServer{
-		{"nginx", startProgram(t, nginxConf, dir, "nginx", "-c")},
-		{"Apache", startProgram(t, apacheConf, dir, "apache2", "-X", "-f")},
+		{"nginx", apitest.StartProgram(t, nginxConf, dir, "nginx", "-c")},
+		{"Apache", apitest.StartProgram(t, apacheConf, dir, "apache2", "-X", "-f")},
 		{"Go", goServer.URL},
 	}
 }
@@ -93,55 +89,3 @@ Listen 127.0.0.1:%[2]d
 DocumentRoot %[3]s
 LimitRequestFieldSize 16380
 `
-
-// startProgram runs a web server on a free port until the test ends, and returns its URL. conf is
-// its configuration, with placeholders for a writable directory, for the port, and for files: the
-// directory to serve, or the address of the server behind a proxy.
-func startProgram(t *testing.T, conf, files, program string, args ...string) string {
-	t.Helper()
-	needs.Program(t, program)
-	path, err := exec.LookPath(program)
-	if err != nil {
-		path = "/usr/sbin/" + program // /usr/sbin is not in every PATH
-	}
-	dir, port := t.TempDir(), freeport.For(t)
-	must(t, os.Chmod(filepath.Dir(dir), 0o755)) // if the tests run as root, the web server runs as the user nobody, who must be able to read this directory
-	file, log := filepath.Join(dir, "conf"), filepath.Join(dir, "log")
-	must(t, os.WriteFile(file, fmt.Appendf(nil, conf, dir, port, files), 0o644))
-	output, err := os.Create(log)
-	must(t, err)
-	defer output.Close()
-	cmd := exec.Command(path, append(args, file)...)
-	cmd.Stderr = output
-	if os.Getuid() == 0 {
-		const uid = 65534
-		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uid, Gid: uid}}
-		must(t, errors.Join(os.Chown(dir, uid, uid), os.Chown(log, uid, uid)))
-	}
-	if err := cmd.Start(); err != nil {
-		t.Fatalf("%v (\"make deps\" installs it)", err)
-	}
-	ended := make(chan struct{})
-	go func() { _ = cmd.Wait(); close(ended) }()
-	t.Cleanup(func() {
-		_ = cmd.Process.Kill()
-		<-ended
-		if b, _ := os.ReadFile(log); t.Failed() && len(b) > 0 {
-			t.Logf("output of %s:\n%s", program, b)
-		}
-	})
-	url := fmt.Sprintf("http://127.0.0.1:%d", port)
-	wait.Until(t, program+" responds", func() bool {
-		select {
-		case <-ended:
-			t.Fatalf("%s has ended: %v", program, cmd.ProcessState)
-		default:
-		}
-		res, err := http.Get(url)
-		if err == nil {
-			_ = res.Body.Close()
-		}
-		return err == nil
-	})
-	return url
-}

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -28,20 +30,20 @@ type serverRequest struct {
 func TestReferenceServers(t *testing.T) {
 	needs.NoRaceDetector(t)
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	files := map[int64]teleplay.File{}
 	var list []teleplay.File
 	for _, size := range []int64{0, 1, 1000, teleplay.ChunkSize - 1, teleplay.ChunkSize, teleplay.ChunkSize + 1, 3*teleplay.ChunkSize + 7} {
-		files[size] = srv.add(srv.ada, teleplay.File{Size: size})
+		files[size] = srv.Add(srv.Ada, teleplay.File{Size: size})
 		list = append(list, files[size])
 	}
 	servers := startReferenceServers(t, list)
 	seen := expectedServerDifferences()
 	for _, a := range serverRequests(files) {
-		ours := srv.sendTo(a, fmt.Sprintf("http://%s/api/stream/%d", srv.addr, a.file.ID), token)
+		ours := sendTo(srv, a, fmt.Sprintf("http://%s/api/stream/%d", srv.Addr, a.file.ID), token)
 		checkOwnBytes(t, a, ours)
 		for _, o := range servers {
-			for _, d := range compareResponses(ours, srv.sendTo(a, fmt.Sprintf("%s/%d", o.url, a.file.Size), "")) {
+			for _, d := range compareResponses(ours, sendTo(srv, a, fmt.Sprintf("%s/%d", o.url, a.file.Size), "")) {
 				d.request, d.server = a.name, o.name
 				if _, ok := seen[d]; !ok {
 					t.Errorf("%s request with the headers %v for a file with %d bytes: the difference from another server is not in knownDifferences: %+v", a.method, a.header, a.file.Size, d)
@@ -60,21 +62,21 @@ func TestReferenceServers(t *testing.T) {
 
 // sendTo sends a request to one of the compared web servers. The placeholder {tag} becomes the ETag
 // that this server uses for the file.
-func (srv *testServer) sendTo(a serverRequest, url, token string) response {
-	srv.t.Helper()
-	send := func(method string, h http.Header) response {
-		req, err := http.NewRequestWithContext(srv.t.Context(), method, url, nil)
-		must(srv.t, err)
+func sendTo(srv *apitest.Server, a serverRequest, url, token string) apitest.Response {
+	srv.T.Helper()
+	send := func(method string, h http.Header) apitest.Response {
+		req, err := http.NewRequestWithContext(srv.T.Context(), method, url, nil)
+		check.OK(srv.T, err)
 		req.Header = h
 		if token != "" {
 			h.Set("Authorization", "Bearer "+token)
 		}
-		res, err := srv.client.Do(req)
-		must(srv.t, err)
+		res, err := srv.Client.Do(req)
+		check.OK(srv.T, err)
 		defer res.Body.Close()
 		body, err := io.ReadAll(res.Body)
-		must(srv.t, err)
-		return response{res, body}
+		check.OK(srv.T, err)
+		return apitest.Response{res, body}
 	}
 	tag := ""
 	if strings.Contains(fmt.Sprint(a.header), "{tag}") {
@@ -91,7 +93,7 @@ func (srv *testServer) sendTo(a serverRequest, url, token string) response {
 
 // checkOwnBytes compares the bytes of our server's response with the file. This also finds errors
 // that nginx, Apache and Go have, too.
-func checkOwnBytes(t *testing.T, a serverRequest, got response) {
+func checkOwnBytes(t *testing.T, a serverRequest, got apitest.Response) {
 	t.Helper()
 	from, to := int64(0), a.file.Size-1
 	switch got.StatusCode {
@@ -112,7 +114,7 @@ func checkOwnBytes(t *testing.T, a serverRequest, got response) {
 // compareResponses lists the differences between our response and that of another web server. For
 // errors it compares the status and the headers that clients need, but not the text. If the status
 // differs, it lists only this difference.
-func compareResponses(ours, theirs response) (list []serverDifference) {
+func compareResponses(ours, theirs apitest.Response) (list []serverDifference) {
 	note := func(field, a, b string) {
 		if a != b {
 			list = append(list, serverDifference{field: field, ours: a, theirs: b})
@@ -152,7 +154,7 @@ func compareResponses(ours, theirs response) (list []serverDifference) {
 	case 412:
 		return list
 	}
-	if !bytes.Equal(ours.body, theirs.body) {
+	if !bytes.Equal(ours.Bytes, theirs.Bytes) {
 		note("body", "the file's", "other")
 	}
 	return list

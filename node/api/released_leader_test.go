@@ -9,16 +9,17 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 // onlyALibrary makes the node lead as the simplest other program does.
-func onlyALibrary(o *options) { o.released = &api.Leader{Library: o.Catalog} }
+func onlyALibrary(o *apitest.Options) { o.Released = &api.Leader{Library: o.Catalog} }
 
 func TestLeaderWithOnlyALibrary(t *testing.T) {
 	srv := newTestServer(t)
-	bare := srv.anotherNode(onlyALibrary, func(o *options) { o.AdminUsers = []int64{srv.ada.TelegramID} })
-	token, file := bare.login(srv.ada).AccessToken, itoa(srv.add(srv.ada, teleplay.File{Size: 10}).ID)
+	bare := srv.AnotherNode(onlyALibrary, func(o *apitest.Options) { o.AdminUsers = []int64{srv.Ada.TelegramID} })
+	token, file := bare.Login(srv.Ada).AccessToken, apitest.Itoa(srv.Add(srv.Ada, teleplay.File{Size: 10}).ID)
 	for _, row := range []struct {
 		status       int
 		method, path string
@@ -47,7 +48,7 @@ func TestLeaderWithOnlyALibrary(t *testing.T) {
 		{404, "GET", "/api/admin/backup/new-key"},
 	} {
 		// openapi.json describes a whole node, so these responses are not compared with it.
-		a := bare.raw(call{method: row.method, path: row.path, token: token})
+		a := bare.Raw(apitest.Call{Method: row.method, Path: row.path, Token: token})
 		_ = a.Body.Close()
 		if a.StatusCode != row.status {
 			t.Errorf("%s %s: got status %d, want %d", row.method, row.path, a.StatusCode, row.status)
@@ -56,8 +57,8 @@ func TestLeaderWithOnlyALibrary(t *testing.T) {
 }
 
 // allReleasedFields makes the node lead as another program that sets all it can.
-func allReleasedFields(o *options) {
-	o.released = &api.Leader{
+func allReleasedFields(o *apitest.Options) {
+	o.Released = &api.Leader{
 		Library: o.Catalog, Bot: o.Bot, TrashLife: o.TrashLife, Profiles: o.Profiles, Apps: o.Apps, Keeper: o.Keeper, Lookups: o.Lookups,
 		Prepare: o.Prepare, PrepareNext: o.PrepareNext, Watched: o.Watched, AddImportDetails: o.AddImportDetails, SeparateFile: o.SeparateFile,
 		Receiver: o.Receiver, CheckUploads: o.CheckUploads, StoredContents: o.StoredContents, StoredFacts: o.StoredFacts, Prober: o.Prober,
@@ -69,15 +70,15 @@ func allReleasedFields(o *options) {
 
 // With all released fields, a route works unless it needs all parts. With only a library, it may refuse, but not break.
 func TestEachRouteAnswersOtherPrograms(t *testing.T) {
-	unlimited := func(o *options) { o.Limits.Off = true }
-	srv := newTestServer(t, onlyAda, unlimited)
-	full := srv.anotherNode(onlyAda, unlimited, allReleasedFields)
-	bare := srv.anotherNode(onlyAda, unlimited, onlyALibrary)
+	unlimited := func(o *apitest.Options) { o.Limits.Off = true }
+	srv := newTestServer(t, apitest.OnlyAda, unlimited)
+	full := srv.AnotherNode(apitest.OnlyAda, unlimited, allReleasedFields)
+	bare := srv.AnotherNode(apitest.OnlyAda, unlimited, onlyALibrary)
 	guarded := append(api.RoutesThatNeedAllParts(), "PATCH /api/playback-settings")
 	operationsWithLogin(t, func(method, path string, op *openapi3.Operation) {
-		for _, node := range []*testServer{full, bare} {
-			p := srv.idSlots(srv.ada, method, path, op)[0]
-			status := node.requestHeaders(p.with(srv.newObject(srv.ada, p.kind), srv.login(srv.ada).AccessToken), "").StatusCode
+		for _, node := range []*apitest.Server{full, bare} {
+			p := idSlots(srv, srv.Ada, method, path, op)[0]
+			status := requestHeaders(node, p.with(srv.NewObject(srv.Ada, p.kind), srv.Login(srv.Ada).AccessToken), "").StatusCode
 			switch refused := slices.Contains(guarded, method+" "+path); {
 			case status >= 500:
 				t.Errorf("%s %s: status %d. If it calls what other programs lack, mark it with needsAllParts in routes.go.", method, path, status)
@@ -91,18 +92,18 @@ func TestEachRouteAnswersOtherPrograms(t *testing.T) {
 // Only the catalog knows whether a channel lets its files be sent.
 func TestOtherProgramsSendAttachedFilesOnlyIfTheCatalogAgrees(t *testing.T) {
 	srv := newTestServer(t)
-	film := getWith(srv.login(srv.ada).AccessToken, "/api/stream/%d", srv.add(srv.ada, teleplay.File{Size: 10}).ID)
-	knowing := &attachedFiles{DB: srv.db}
+	film := apitest.GetWith(srv.Login(srv.Ada).AccessToken, "/api/stream/%d", srv.Add(srv.Ada, teleplay.File{Size: 10}).ID)
+	knowing := &apitest.AttachedFiles{DB: srv.DB}
 	for status, lib := range map[int]api.Library{200: knowing, 503: struct{ api.Library }{knowing}} {
-		srv.anotherNode(func(o *options) { o.released = &api.Leader{Library: lib} }).wantStatus(status, film)
+		srv.AnotherNode(func(o *apitest.Options) { o.Released = &api.Leader{Library: lib} }).WantStatus(status, film)
 	}
 }
 
 func TestLeaderDoesNotStartWithoutAllParts(t *testing.T) {
 	srv := newTestServer(t)
-	parts := leaderParts(srv.db)
+	parts := apitest.LeaderParts(srv.DB)
 	parts.Available, parts.Lists, parts.Receiver, parts.Keeper = nil, nil, (*receiver.Receiver)(nil), nil
-	_, err := srv.api.Lead(t.Context(), api.Leader{Parts: parts})
+	_, err := srv.API.Lead(t.Context(), api.Leader{Parts: parts})
 	if want := "apiparts.Parts lacks Available, Receiver, Lists, Keeper"; err == nil || err.Error() != want {
 		t.Errorf("got the error %v, want %s", err, want)
 	}

@@ -9,7 +9,10 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay/catalog/pgtest"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -18,28 +21,28 @@ import (
 func TestForeignObjectsNeedSameQueries(t *testing.T) {
 	needs.Program(t, "PostgreSQL")
 	server, err := pgtest.Start()
-	must(t, err)
+	check.OK(t, err)
 	t.Cleanup(func() { _ = server.Close() })
-	srv := newTestServerWithDB(t, server.URL("postgres")+"&log_statement=all", func(o *options) { o.Limits.Off = true })
+	srv := newTestServerWithDB(t, server.URL("postgres")+"&log_statement=all", func(o *apitest.Options) { o.Limits.Off = true })
 	log, err := os.Open(filepath.Join(filepath.Dir(server.Socket()), "log"))
-	must(t, err)
+	check.OK(t, err)
 	defer log.Close()
-	doc, err := openAPISpec()
-	must(t, err)
-	token, compared := srv.login(srv.bob).AccessToken, 0
+	doc, err := apitest.OpenAPISpec()
+	check.OK(t, err)
+	token, compared := srv.Login(srv.Bob).AccessToken, 0
 	for path, item := range doc.Paths.Map() {
 		for method, op := range item.Operations() {
-			for _, p := range srv.idSlots(srv.bob, method, path, op) {
+			for _, p := range idSlots(srv, srv.Bob, method, path, op) {
 				if p.kind == "" {
 					continue
 				}
-				id := srv.newObject(srv.ada, p.kind)
+				id := srv.NewObject(srv.Ada, p.kind)
 				queries := func(id int32) []string {
 					_, err := io.ReadAll(log)
-					must(t, err)
-					srv.responseText(p, id, token)
+					check.OK(t, err)
+					responseText(srv, p, id, token)
 					b, err := io.ReadAll(log)
-					must(t, err)
+					check.OK(t, err)
 					return parseQueries(string(b))
 				}
 				queries(unknownID) // this request fills the catalog's cache, so that the cache causes no difference between the next requests

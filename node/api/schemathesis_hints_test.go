@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
 )
 
@@ -28,17 +30,17 @@ type schemaHints struct {
 // specWithHints returns openapi.json with examples of valid values, such as the IDs of existing
 // files. Each operation has objects of its own, so that no operation fails because another one has
 // deleted them.
-func (srv *testServer) specWithHints() []byte {
-	srv.t.Helper()
+func specWithHints(srv *apitest.Server) []byte {
+	srv.T.Helper()
 	b, err := os.ReadFile("openapi.json")
-	must(srv.t, err)
+	check.OK(srv.T, err)
 	var doc map[string]any
-	must(srv.t, json.Unmarshal(b, &doc))
+	check.OK(srv.T, json.Unmarshal(b, &doc))
 	paths := doc["paths"].(map[string]any)
 	for _, path := range slices.Sorted(maps.Keys(paths)) { // the paths are sorted, so that the same random seed gives the same requests
 		item := paths[path].(map[string]any)
 		for _, method := range slices.Sorted(maps.Keys(item)) {
-			op, h := item[method].(map[string]any), srv.newHints(path)
+			op, h := item[method].(map[string]any), newHints(srv, path)
 			h.withAudio = method == "head" && path == "/api/stream/{id}"
 			for _, part := range []string{"parameters", "requestBody"} {
 				if op[part] != nil {
@@ -48,16 +50,16 @@ func (srv *testServer) specWithHints() []byte {
 		}
 	}
 	b, err = json.Marshal(doc)
-	must(srv.t, err)
+	check.OK(srv.T, err)
 	return b
 }
 
 // newHints creates files, login codes and other objects that requests to this path need, and
 // returns their IDs and values.
-func (srv *testServer) newHints(path string) schemaHints {
-	srv.t.Helper()
+func newHints(srv *apitest.Server, path string) schemaHints {
+	srv.T.Helper()
 	known := map[string][]any{"Range": {"bytes=0-0", "bytes=-5"}, "at": {"2026-07-01T12:00:00Z"}, "Upload-Length": {4}, "Upload-Metadata": {"filename YS50eHQ="}, "Upload-Offset": {0}}
-	if srv.needsTrack = strings.Contains(path, "{track}"); srv.needsTrack {
+	if srv.NeedsTrack = strings.Contains(path, "{track}"); srv.NeedsTrack {
 		known["track"] = []any{0}
 	}
 	if strings.Contains(path, "{version}") {
@@ -71,13 +73,13 @@ func (srv *testServer) newHints(path string) schemaHints {
 		kinds = append(kinds, "list", "work", "playlist file")
 	}
 	if strings.Contains(path, "{id}") {
-		if own := objectKind(srv.t, path, ""); !slices.Contains(kinds, own) {
+		if own := objectKind(srv.T, path, ""); !slices.Contains(kinds, own) {
 			kinds = append(kinds, own)
 		}
 	}
 	for range 4 {
 		for _, kind := range kinds {
-			known[kind] = append(known[kind], srv.newObject(srv.ada, kind))
+			known[kind] = append(known[kind], srv.NewObject(srv.Ada, kind))
 		}
 	}
 	switch {
@@ -85,13 +87,13 @@ func (srv *testServer) newHints(path string) schemaHints {
 		for i := range 4 {
 			secret := fmt.Sprintf("%s %d", path, i)
 			sum := sha256.Sum256([]byte(secret))
-			c, err := srv.db.AddCode(srv.t.Context(), teleplay.LoginCode{
+			c, err := srv.DB.AddCode(srv.T.Context(), teleplay.LoginCode{
 				Kind: teleplay.DeviceCode, DeviceHash: sum[:], Match: 47, DeviceName: "A judge", State: teleplay.CodeWaiting,
-				Address: "198.51.100.7", Expires: srv.clock.now().Add(time.Hour), // the login codes get an address of their own, because an address with many codes loses the oldest ones
+				Address: "198.51.100.7", Expires: srv.Clock.Now().Add(time.Hour), // the login codes get an address of their own, because an address with many codes loses the oldest ones
 			})
-			must(srv.t, err)
+			check.OK(srv.T, err)
 			if i > 0 {
-				srv.answerCode(srv.ada, c.Code, 0)
+				srv.AnswerCode(srv.Ada, c.Code, 0)
 			}
 			known["device_code"] = append(known["device_code"], secret)
 		}
@@ -99,17 +101,17 @@ func (srv *testServer) newHints(path string) schemaHints {
 		for i := range 4 {
 			key := fmt.Sprintf("a key for a judge %d", i)
 			sum := sha256.Sum256([]byte(key))
-			must(srv.t, srv.db.AddKey(srv.t.Context(), sum[:], srv.ada.ID, srv.clock.now().Add(time.Hour)))
+			check.OK(srv.T, srv.DB.AddKey(srv.T.Context(), sum[:], srv.Ada.ID, srv.Clock.Now().Add(time.Hour)))
 			known["key"] = append(known["key"], key)
 		}
 	case path == "/api/auth/telegram":
 		for i := range 4 {
 			known["init_data"] = append(known["init_data"], initData(botToken, map[string]string{
-				"auth_date": fmt.Sprint(srv.clock.now().Unix()), "query_id": fmt.Sprint(i), "user": fmt.Sprintf(`{"id":%d,"first_name":"Ada"}`, srv.ada.TelegramID),
+				"auth_date": fmt.Sprint(srv.Clock.Now().Unix()), "query_id": fmt.Sprint(i), "user": fmt.Sprintf(`{"id":%d,"first_name":"Ada"}`, srv.Ada.TelegramID),
 			}))
 		}
 	case path == "/api/works/regroup":
-		video := srv.add(srv.ada, teleplay.File{Name: "Regrouped.mkv", Kind: teleplay.Video}).ID
+		video := srv.Add(srv.Ada, teleplay.File{Name: "Regrouped.mkv", Kind: teleplay.Video}).ID
 		for _, to := range []any{"none", "automatic", map[string]any{"kind": "film", "title": "Regrouped"}} {
 			known["body"] = append(known["body"], map[string]any{"file_ids": []any{video}, "to": to})
 		}
@@ -122,7 +124,7 @@ func (srv *testServer) newHints(path string) schemaHints {
 	case strings.Contains(path, "/join-requests/"):
 		known["body"] = []any{map[string]any{"state": "allowed"}, map[string]any{"state": "allowed", "add_folder_ids": known["folder"][:1]}}
 	case path == "/api/keeps":
-		known["series_key"] = []any{srv.newSeries(srv.ada)}
+		known["series_key"] = []any{newSeries(srv, srv.Ada)}
 	case strings.Contains(path, "/pictures/"):
 		known["name"] = []any{"poster"}
 	case path == "/api/language":
@@ -130,7 +132,7 @@ func (srv *testServer) newHints(path string) schemaHints {
 	case path == "/api/languages":
 		known["audio"], known["subtitles"] = []any{"ja", "deu"}, []any{"pt-BR"}
 	case strings.HasSuffix(path, "/candidates"), strings.HasSuffix(path, "/match"):
-		srv.switchLookupsOn()
+		srv.SwitchLookupsOn()
 		known["match"] = []any{"none", "tmdb:7"}
 	case path == "/api/admin/lookups":
 		known["tmdb_key"] = []any{lookuptest.Key}
@@ -139,13 +141,13 @@ func (srv *testServer) newHints(path string) schemaHints {
 	case path == "/api/uploads/check":
 		known["source"] = []any{"Films/Alien.mkv"}
 	case path == "/api/auth/code":
-		c, err := srv.db.AddBotCode(srv.t.Context(), srv.ada.ID)
-		must(srv.t, err)
-		srv.approveTypedCode(srv.ada)
+		c, err := srv.DB.AddBotCode(srv.T.Context(), srv.Ada.ID)
+		check.OK(srv.T, err)
+		approveTypedCode(srv, srv.Ada)
 		known["code"] = []any{c.Code}
 	case strings.Contains(path, "{token}"):
 		for _, field := range []string{"file_id", "folder_id"} {
-			_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{field: known[field[:len(field)-3]][0]})
+			_, link := srv.AddLink(srv.Login(srv.Ada).AccessToken, map[string]any{field: known[field[:len(field)-3]][0]})
 			known["token"] = append(known["token"], link[strings.LastIndex(link, "/")+1:])
 		}
 		if strings.Contains(path, "{version}") { // all four values in the path must fit
@@ -154,13 +156,13 @@ func (srv *testServer) newHints(path string) schemaHints {
 	case strings.Contains(path, "{offset}"):
 		known["offset"] = []any{0}
 	case strings.Contains(path, "{album}"):
-		known["album"] = []any{srv.newAlbum(srv.ada)}
+		known["album"] = []any{newAlbum(srv, srv.Ada)}
 	case strings.Contains(path, "{key}"):
-		known["key"] = []any{srv.newSeries(srv.ada)}
+		known["key"] = []any{newSeries(srv, srv.Ada)}
 	case strings.Contains(path, "refresh"):
-		known["refresh_token"] = []any{srv.login(srv.ada).RefreshToken}
+		known["refresh_token"] = []any{srv.Login(srv.Ada).RefreshToken}
 	}
-	return schemaHints{t: srv.t, path: path, known: known}
+	return schemaHints{t: srv.T, path: path, known: known}
 }
 
 // addTo returns a part v of openapi.json with the valid values of h added, and with references

@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -45,8 +47,8 @@ func TestSchemathesis(t *testing.T) {
 			return
 		}
 	}
-	doc, err := openAPISpec()
-	must(t, err)
+	doc, err := apitest.OpenAPISpec()
+	check.OK(t, err)
 	for path, item := range doc.Paths.Map() {
 		for method, op := range item.Operations() {
 			for status := range op.Responses.Map() {
@@ -113,23 +115,23 @@ gc.set_threshold(200_000, 50, 50)
 
 // runSchemathesis runs schemathesis once and returns the number of test cases.
 func runSchemathesis(t *testing.T, seed int, seen map[string]bool) (cases int) {
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Limits.Off, o.AdminUsers, o.BotToken = true, []int64{700000001}, []byte(botToken)
 	})
-	eve, err := srv.db.SaveUser(t.Context(), teleplay.Person{ID: 700000003, FirstName: "Eve"})
-	must(t, err)
-	finn, err := srv.db.SaveUser(t.Context(), teleplay.Person{ID: 700000004, FirstName: "Finn"})
-	must(t, err)
+	eve, err := srv.DB.SaveUser(t.Context(), teleplay.Person{ID: 700000003, FirstName: "Eve"})
+	check.OK(t, err)
+	finn, err := srv.DB.SaveUser(t.Context(), teleplay.Person{ID: 700000004, FirstName: "Finn"})
+	check.OK(t, err)
 	dir := t.TempDir()
-	write := func(name string, b []byte) { must(t, os.WriteFile(filepath.Join(dir, name), b, 0o600)) }
-	write("schemathesis.toml", fmt.Appendf(nil, schemathesisConf, seed, srv.login(srv.ada).AccessToken, srv.login(srv.bob).AccessToken, srv.login(eve).AccessToken,
-		srv.login(finn).AccessToken, "http://"+srv.addr, srv.login(srv.ada).RefreshToken, strings.Join(skippedPaths, `", "`)))
+	write := func(name string, b []byte) { check.OK(t, os.WriteFile(filepath.Join(dir, name), b, 0o600)) }
+	write("schemathesis.toml", fmt.Appendf(nil, schemathesisConf, seed, srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken, srv.Login(eve).AccessToken,
+		srv.Login(finn).AccessToken, "http://"+srv.Addr, srv.Login(srv.Ada).RefreshToken, strings.Join(skippedPaths, `", "`)))
 	write("hooks.py", []byte(schemathesisHooks))
-	write("openapi.json", srv.specWithHints())
+	write("openapi.json", specWithHints(srv))
 
 	tool, err := filepath.Abs("../../.venv/schemathesis/bin/schemathesis")
-	must(t, err)
-	c := exec.CommandContext(t.Context(), tool, "run", "openapi.json", "--url", "http://"+srv.addr, "--no-color", "--report", "ndjson", "--report-ndjson-path", "said")
+	check.OK(t, err)
+	c := exec.CommandContext(t.Context(), tool, "run", "openapi.json", "--url", "http://"+srv.Addr, "--no-color", "--report", "ndjson", "--report-ndjson-path", "said")
 	c.Dir, c.Env = dir, append(os.Environ(), "SCHEMATHESIS_HOOKS=hooks.py")
 	out, err := c.CombinedOutput()
 	if err != nil {
@@ -142,10 +144,10 @@ func runSchemathesis(t *testing.T, seed int, seen map[string]bool) (cases int) {
 // each status that it has returned to seen.
 func readReport(t *testing.T, report string, seen map[string]bool) (cases int) {
 	f, err := os.Open(report)
-	must(t, err)
+	check.OK(t, err)
 	defer f.Close()
-	doc, err := openAPISpec()
-	must(t, err)
+	doc, err := apitest.OpenAPISpec()
+	check.OK(t, err)
 	lines := bufio.NewScanner(f)
 	lines.Buffer(nil, 256<<20)
 	for lines.Scan() {
@@ -161,18 +163,18 @@ func readReport(t *testing.T, report string, seen map[string]bool) (cases int) {
 				}
 			}
 		}
-		must(t, json.Unmarshal(lines.Bytes(), &e))
+		check.OK(t, json.Unmarshal(lines.Bytes(), &e))
 		for _, i := range e.ScenarioFinished.Recorder.Interactions {
 			cases++
 			u, err := url.Parse(i.Request.URI)
 			if err != nil {
 				continue // some generated requests have an invalid URL on purpose
 			}
-			if op := findOperation(doc, i.Request.Method, u.Path); op != nil {
+			if op := apitest.FindOperation(doc, i.Request.Method, u.Path); op != nil {
 				seen[op.OperationID+" "+strconv.Itoa(i.Response.Status)] = true
 			}
 		}
 	}
-	must(t, lines.Err())
+	check.OK(t, lines.Err())
 	return cases
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/apps/dav"
 	"github.com/teleplay/teleplay/internal/apps/jellyfin"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -44,17 +45,17 @@ func newScreenServer(b *testing.B, l screenLibrary) *screenServer {
 }
 
 func (s *screenServer) serve(b *testing.B) {
-	o := api.Options{SharedOptions: api.SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}, Channel: channel}
+	o := api.Options{SharedOptions: api.SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}, Channel: apitest.Channel}
 	began := time.Now()
 	o.Limits.Off, o.Now = true, func() time.Time { return began } // no token expires
-	o.Protocols = []api.Protocol{dav.Protocol(), jellyfin.Protocol(channel)}
+	o.Protocols = []api.Protocol{dav.Protocol(), jellyfin.Protocol(apitest.Channel)}
 	server := api.New(o)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	noError(b, err)
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- server.Run(ctx, ln) }()
-	end, err := server.Lead(ctx, api.Leader{Parts: leaderParts(s.db)})
+	end, err := server.Lead(ctx, api.Leader{Parts: apitest.LeaderParts(s.db)})
 	noError(b, err)
 	b.Cleanup(func() { stop(); <-done; end() })
 	s.address = "http://" + ln.Addr().String()
@@ -129,24 +130,24 @@ func (s *screenServer) client(b *testing.B, person string) *screenClient {
 func (s *screenServer) logIn(b *testing.B, person string) *screenClient {
 	c, user, profile, films := &screenClient{address: s.address}, s.Users[person], "", s.Files*8/100
 	if person == "child" {
-		user, profile, films = s.Users["adult"], `,"profile_id":`+itoa(user), films*2/5
+		user, profile, films = s.Users["adult"], `,"profile_id":`+apitest.Itoa(user), films*2/5
 	}
 	key := base64.RawURLEncoding.EncodeToString(fmt.Appendf(nil, "%32s", person+strings.TrimPrefix(s.address, "http://127.0.0.1")))
 	sum := sha256.Sum256([]byte(key))
 	noError(b, s.db.AddKey(b.Context(), sum[:], user, time.Now().Add(time.Minute)))
-	c.token = decodeAnswer[login](b, c.send(b, "POST", "/api/auth/web-link", `{"key":"`+key+`"}`)).AccessToken
+	c.token = decodeAnswer[apitest.Login](b, c.send(b, "POST", "/api/auth/web-link", `{"key":"`+key+`"}`)).AccessToken
 	c.password = decodeAnswer[struct{ Password string }](b, c.send(b, "POST", "/api/auth/app-passwords", `{"name":"TV","scope":"watch"`+profile+`}`)).Password
 	if profile != "" {
-		c.token = decodeAnswer[login](b, c.send(b, "POST", "/api/auth/profile", `{"profile_id":`+itoa(s.Users[person])+`}`)).AccessToken
+		c.token = decodeAnswer[apitest.Login](b, c.send(b, "POST", "/api/auth/profile", `{"profile_id":`+apitest.Itoa(s.Users[person])+`}`)).AccessToken
 	}
 	workOf := func(place int) string {
 		f, err := s.db.File(b.Context(), s.Users["adult"], s.fileID(0, place))
 		noError(b, err)
-		return itoa(f.Work.ID)
+		return apitest.Itoa(f.Work.ID)
 	}
 	c.values = []string{
-		"{film}", workOf(firstFilm), "{series}", workOf(firstEpisode), "{album}", workOf(firstSong), "{file}", itoa(s.fileID(0, firstFilm)),
-		"{films-folder}", itoa(s.IDs["Films"]), "{flat-folder}", itoa(s.IDs["Inbox"]), "{playlist}", itoa(s.Playlists[person]),
+		"{film}", workOf(firstFilm), "{series}", workOf(firstEpisode), "{album}", workOf(firstSong), "{file}", apitest.Itoa(s.fileID(0, firstFilm)),
+		"{films-folder}", apitest.Itoa(s.IDs["Films"]), "{flat-folder}", apitest.Itoa(s.IDs["Inbox"]), "{playlist}", apitest.Itoa(s.Playlists[person]),
 		"{late-offset}", fmt.Sprint(films - 110), "{later-folder}", fmt.Sprint(films*5/8 - 110),
 	}
 	return c

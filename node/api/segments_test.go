@@ -13,6 +13,8 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // Each way to a file with several segments gives its bytes and the same ETag, at the leader, at a follower, and at a
@@ -20,23 +22,23 @@ import (
 func TestFileOfSegments(t *testing.T) {
 	srv := newTestServer(t)
 	segments := []teleplay.Segment{{Message: 9, Size: 70_001}, {Message: 3, Size: 1}, {Message: 5, Size: 9000}}
-	f := srv.add(srv.ada, teleplay.File{Segments: segments})
+	f := srv.Add(srv.Ada, teleplay.File{Segments: segments})
 	var want []byte
 	for _, s := range segments {
-		want = append(want, fileBytes(s.Message, 0, int(s.Size))...)
+		want = append(want, apitest.FileBytes(s.Message, 0, int(s.Size))...)
 	}
-	token := srv.login(srv.ada).AccessToken
-	ticket := srv.ticket(token, f.ID, "play").Ticket
+	token := srv.Login(srv.Ada).AccessToken
+	ticket := srv.Ticket(token, f.ID, "play").Ticket
 	if !strings.HasPrefix(ticket, "tpt3.") {
 		t.Errorf("older nodes would accept the ticket %s", ticket)
 	}
-	_, link := srv.addLink(token, map[string]any{"file_id": f.ID})
-	playlist := string(srv.wantStatus(200, call{method: "GET", token: token, path: "/api/folders/0/playlist.m3u8"}).body)
+	_, link := srv.AddLink(token, map[string]any{"file_id": f.ID})
+	playlist := string(srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: "/api/folders/0/playlist.m3u8"}).Bytes)
 	stream := fmt.Sprintf("/api/stream/%d", f.ID)
 
-	older := srv.anotherNode(func(o *options) {
-		leader, _, _ := srv.run(*o)
-		o.Catalog, o.Peers = nil, connectToLeader(t, leader)
+	older := srv.AnotherNode(func(o *apitest.Options) {
+		leader, _, _ := srv.Run(*o)
+		o.Catalog, o.Peers = nil, apitest.ConnectToLeader(t, leader)
 		forward := o.Peers.Forward
 		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
 			req.Header.Del("Tp-Segments")
@@ -48,35 +50,35 @@ func TestFileOfSegments(t *testing.T) {
 		}
 	})
 	etags := map[string]bool{}
-	for name, node := range map[string]*testServer{"leader": srv, "follower": srv.followerOverNetwork(func(*options) {}), "older follower": older} {
-		for way, c := range map[string]call{
-			"login":    {path: stream, token: token},
-			"ticket":   {path: stream + "?ticket=" + ticket},
-			"playlist": {path: strings.TrimSpace(playlist[strings.Index(playlist, "/api/"):])},
-			"link":     {path: link},
+	for name, node := range map[string]*apitest.Server{"leader": srv, "follower": srv.FollowerOverNetwork(func(*apitest.Options) {}), "older follower": older} {
+		for way, c := range map[string]apitest.Call{
+			"login":    {Path: stream, Token: token},
+			"ticket":   {Path: stream + "?ticket=" + ticket},
+			"playlist": {Path: strings.TrimSpace(playlist[strings.Index(playlist, "/api/"):])},
+			"link":     {Path: link},
 		} {
-			c.method, c.header = "GET", http.Header{"Range": {"bytes=100-70009"}}
-			a := node.wantStatus(206, c)
-			if !bytes.Equal(a.body, want[100:70010]) || a.Header.Get("Content-Range") != "bytes 100-70009/79002" {
+			c.Method, c.Header = "GET", http.Header{"Range": {"bytes=100-70009"}}
+			a := node.WantStatus(206, c)
+			if !bytes.Equal(a.Bytes, want[100:70010]) || a.Header.Get("Content-Range") != "bytes 100-70009/79002" {
 				t.Errorf("%s at the %s: wrong bytes, or the wrong Content-Range %q", way, name, a.Header.Get("Content-Range"))
 			}
 			if way != "link" {
 				etags[a.Header.Get("ETag")] = true
 			}
 		}
-		a := node.wantStatus(200, call{method: "GET", token: token, path: fmt.Sprint("/api/archive?file_ids=", f.ID)})
-		archive, err := zip.NewReader(bytes.NewReader(a.body), int64(len(a.body)))
-		must(t, err)
+		a := node.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: fmt.Sprint("/api/archive?file_ids=", f.ID)})
+		archive, err := zip.NewReader(bytes.NewReader(a.Bytes), int64(len(a.Bytes)))
+		check.OK(t, err)
 		if got, err := fs.ReadFile(archive, f.Name); err != nil || !bytes.Equal(got, want) {
 			t.Errorf("the archive from the %s has wrong bytes: %v", name, err)
 		}
 	}
 
 	// This file has the same first post and the same size.
-	must(t, srv.db.PurgeFile(t.Context(), f.User, f.ID))
+	check.OK(t, srv.DB.PurgeFile(t.Context(), f.User, f.ID))
 	segments[2].Message++
-	other := srv.add(srv.ada, teleplay.File{Segments: segments})
-	if etag := srv.wantStatus(200, call{method: "HEAD", token: token, path: fmt.Sprintf("/api/stream/%d", other.ID)}).Header.Get("ETag"); len(etags) != 1 || etags[etag] {
+	other := srv.Add(srv.Ada, teleplay.File{Segments: segments})
+	if etag := srv.WantStatus(200, apitest.Call{Method: "HEAD", Token: token, Path: fmt.Sprintf("/api/stream/%d", other.ID)}).Header.Get("ETag"); len(etags) != 1 || etags[etag] {
 		t.Errorf("the file has the ETags %v, and one with another last segment %s", etags, etag)
 	}
 }

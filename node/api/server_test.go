@@ -5,16 +5,15 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"strconv"
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
-
-func itoa(n int32) string { return strconv.Itoa(int(n)) }
 
 // When the API shuts down, event streams end, and requests that wait for the confirmation of a
 // login get a response. The stream of a file that makes no progress is closed after Options.Grace.
@@ -22,24 +21,24 @@ func TestShutdown(t *testing.T) {
 	needs.RaceDetector(t)
 	change, opened := openStalledStreams(func() *stalledStream { return &stalledStream{first: make([]byte, 10)} })
 	polls := make(chan context.Context, 10)
-	srv := newTestServer(t, change, func(o *options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 10_000})
-	events := srv.openEvents(token, "")
+	srv := newTestServer(t, change, func(o *apitest.Options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10_000})
+	events := openEvents(srv, token, "")
 	events.next()
-	c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "x"}}))
+	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
 	held := make(chan int, 1)
 	go func() {
-		held <- srv.do(call{method: "POST", path: verify, body: map[string]any{"device_code": *c.DeviceCode, "wait": 25}}).StatusCode
+		held <- srv.Do(apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *c.DeviceCode, "wait": 25}}).StatusCode
 	}()
 	<-polls // wait until the server has received the request that asks whether the login code is confirmed
-	playing := srv.raw(call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token})
+	playing := srv.Raw(apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token})
 	s := <-opened
-	idle, err := net.Dial("tcp", srv.addr)
-	must(t, err)
+	idle, err := net.Dial("tcp", srv.Addr)
+	check.OK(t, err)
 	defer idle.Close()
 
-	must(t, srv.stop())
+	check.OK(t, srv.Stop())
 	if e := events.untilEnd(); len(e) > 0 {
 		t.Error("an event stream was still open after the API had shut down, want that the shutdown ends it")
 	}
@@ -51,7 +50,7 @@ func TestShutdown(t *testing.T) {
 	}
 	_ = playing.Body.Close()
 	<-s.closed
-	if _, err := net.Dial("tcp", srv.addr); err == nil {
+	if _, err := net.Dial("tcp", srv.Addr); err == nil {
 		t.Error("the API accepted a new connection after its shutdown, want a closed port")
 	}
 }
@@ -73,27 +72,27 @@ func (p pollNotifyingLibrary) Code(ctx context.Context, c teleplay.CodeClaim) (t
 // When the API shuts down, the stream of a file can still finish within Options.Grace.
 func TestShutdownLetsStreamsFinish(t *testing.T) {
 	needs.RaceDetector(t)
-	srv := newTestServer(t, func(o *options) { o.Grace = wait.Limit })
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 20 << 20})
-	a := srv.raw(call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token})
+	srv := newTestServer(t, func(o *apitest.Options) { o.Grace = wait.Limit })
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 20 << 20})
+	a := srv.Raw(apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token})
 	_, err := io.ReadFull(a.Body, make([]byte, 1000))
-	must(t, err)
+	check.OK(t, err)
 	stopped := make(chan error, 1)
-	go func() { stopped <- srv.stop() }()
+	go func() { stopped <- srv.Stop() }()
 	n, err := io.Copy(io.Discard, a.Body)
 	if err != nil || n != f.Size-1000 {
 		t.Errorf("during the shutdown, the client got %d bytes and the error %v, want the rest of the file", n, err)
 	}
 	_ = a.Body.Close()
-	must(t, <-stopped)
+	check.OK(t, <-stopped)
 }
 
 func TestFailingListener(t *testing.T) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
+	check.OK(t, err)
 	_ = ln.Close()
-	server := api.New(api.Options{SharedOptions: api.SharedOptions{JWTSecret: secret, WebBase: "http://films.test"}})
+	server := api.New(api.Options{SharedOptions: api.SharedOptions{JWTSecret: apitest.Secret, WebBase: "http://films.test"}})
 	if err := server.Run(t.Context(), failingListener{ln}); err == nil {
 		t.Error("API.Run returned no error for a listener that cannot accept connections, want an error")
 	}

@@ -9,6 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -16,40 +18,40 @@ import (
 // A logout has an immediate effect, also on the next request for a part of a film.
 func TestLogout(t *testing.T) {
 	srv := newTestServer(t)
-	l, other := srv.login(srv.ada), srv.login(srv.ada)
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
-	play := call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: l.AccessToken, header: http.Header{"Range": {"bytes=0-0"}}}
-	srv.wantStatus(206, play)
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: l.AccessToken})
-	srv.wantError(401, "session_revoked", play)
-	srv.wantError(401, "session_revoked", call{method: "GET", path: "/api/auth/me", token: l.AccessToken})
-	srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", token: other.AccessToken})
+	l, other := srv.Login(srv.Ada), srv.Login(srv.Ada)
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	play := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: l.AccessToken, Header: http.Header{"Range": {"bytes=0-0"}}}
+	srv.WantStatus(206, play)
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: l.AccessToken})
+	srv.WantError(401, "session_revoked", play)
+	srv.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: l.AccessToken})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: other.AccessToken})
 }
 
 // Users can list their login sessions and end single ones.
 func TestSessions(t *testing.T) {
 	srv := newTestServer(t)
-	tv := call{method: "POST", path: "/api/auth/web-link", body: map[string]any{"key": srv.key(srv.ada)}, header: http.Header{"User-Agent": {"Old \u202eTV"}}}
-	old := decode[login](t, srv.wantStatus(200, tv))
-	srv.clock.advance(time.Minute)
-	here := srv.login(srv.ada)
-	srv.login(srv.bob)
+	tv := apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: http.Header{"User-Agent": {"Old \u202eTV"}}}
+	old := apitest.Decode[apitest.Login](t, srv.WantStatus(200, tv))
+	srv.Clock.Advance(time.Minute)
+	here := srv.Login(srv.Ada)
+	srv.Login(srv.Bob)
 	type session struct {
 		ID         int32
 		DeviceName string `json:"device_name"`
 		Current    bool
 	}
 	list := func() []session {
-		return decode[[]session](t, srv.wantStatus(200, call{method: "GET", path: "/api/auth/sessions", token: here.AccessToken}))
+		return apitest.Decode[[]session](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/sessions", Token: here.AccessToken}))
 	}
 	if diff := cmp.Diff([]session{{here.SessionID, "Go-http-client/1.1", true}, {old.SessionID, "Old TV", false}}, list()); diff != "" {
 		t.Errorf("wrong list of login sessions (-want +got):\n%s", diff)
 	}
-	end := call{method: "DELETE", path: fmt.Sprintf("/api/auth/sessions/%d", old.SessionID), token: here.AccessToken}
-	srv.wantStatus(204, end)
-	srv.wantError(404, "not_found", end)
-	srv.wantError(401, "session_revoked", call{method: "GET", path: "/api/auth/me", token: old.AccessToken})
-	srv.wantError(401, "session_revoked", refreshCall(old.RefreshToken))
+	end := apitest.Call{Method: "DELETE", Path: fmt.Sprintf("/api/auth/sessions/%d", old.SessionID), Token: here.AccessToken}
+	srv.WantStatus(204, end)
+	srv.WantError(404, "not_found", end)
+	srv.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: old.AccessToken})
+	srv.WantError(401, "session_revoked", refreshCall(old.RefreshToken))
 	if l := list(); len(l) != 1 {
 		t.Errorf("after one of two login sessions has ended, the list must have one, but is %+v", l)
 	}
@@ -59,29 +61,29 @@ func TestSessions(t *testing.T) {
 // session of another user.
 func TestLogoutEverywhere(t *testing.T) {
 	srv := newTestServer(t)
-	here, there, bob := srv.login(srv.ada), srv.login(srv.ada), srv.login(srv.bob)
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
-	play := call{method: "GET", path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.ticket(there.AccessToken, f.ID, "").Ticket)}
-	srv.wantStatus(200, play)
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout-all", token: here.AccessToken})
-	for _, l := range []login{here, there} {
-		srv.wantError(401, "session_revoked", call{method: "GET", path: "/api/auth/me", token: l.AccessToken})
-		srv.wantError(401, "session_revoked", call{method: "POST", path: "/api/auth/refresh", body: map[string]any{"refresh_token": l.RefreshToken}})
+	here, there, bob := srv.Login(srv.Ada), srv.Login(srv.Ada), srv.Login(srv.Bob)
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	play := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.Ticket(there.AccessToken, f.ID, "").Ticket)}
+	srv.WantStatus(200, play)
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout-all", Token: here.AccessToken})
+	for _, l := range []apitest.Login{here, there} {
+		srv.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: l.AccessToken})
+		srv.WantError(401, "session_revoked", apitest.Call{Method: "POST", Path: "/api/auth/refresh", Body: map[string]any{"refresh_token": l.RefreshToken}})
 	}
-	srv.wantError(401, "session_revoked", play)
-	srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", token: bob.AccessToken})
-	srv.wantStatus(200, call{method: "GET", path: "/api/auth/me", token: srv.login(srv.ada).AccessToken})
+	srv.WantError(401, "session_revoked", play)
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: bob.AccessToken})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: srv.Login(srv.Ada).AccessToken})
 }
 
 // A node remembers an ended login session for at least a day. So it also refuses access tokens that
 // were created when Options.AccessLife was longer.
 func TestLogoutWithShorterAccessLife(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.AccessLife = 24 * time.Hour })
-	l := srv.login(srv.ada)
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: l.AccessToken})
-	srv.clock.advance(23 * time.Hour)
-	v := srv.anotherNode(func(o *options) { o.AccessLife = 15 * time.Minute })
-	v.wantError(401, "session_revoked", call{method: "GET", path: "/api/auth/me", token: l.AccessToken})
+	srv := newTestServer(t, func(o *apitest.Options) { o.AccessLife = 24 * time.Hour })
+	l := srv.Login(srv.Ada)
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: l.AccessToken})
+	srv.Clock.Advance(23 * time.Hour)
+	v := srv.AnotherNode(func(o *apitest.Options) { o.AccessLife = 15 * time.Minute })
+	v.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: l.AccessToken})
 }
 
 // When a login session has ended in the library, but not by a request to the leader, the leader
@@ -89,11 +91,11 @@ func TestLogoutWithShorterAccessLife(t *testing.T) {
 func TestSessionEndedByAnotherNode(t *testing.T) {
 	timed := needs.IdleMachine(t)
 	srv := newTestServer(t)
-	l := srv.login(srv.ada)
-	must(t, srv.db.EndSession(t.Context(), srv.ada.ID, l.SessionID))
+	l := srv.Login(srv.Ada)
+	check.OK(t, srv.DB.EndSession(t.Context(), srv.Ada.ID, l.SessionID))
 	ended := time.Now()
 	wait.Until(t, "the access token is refused", func() bool {
-		return srv.do(call{method: "GET", path: "/api/auth/me", token: l.AccessToken}).StatusCode == 401
+		return srv.Do(apitest.Call{Method: "GET", Path: "/api/auth/me", Token: l.AccessToken}).StatusCode == 401
 	})
 	if took := time.Since(ended); timed && took > 5*time.Second {
 		t.Errorf("the access token was accepted for %v, want at most 5 s", took)

@@ -14,6 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -47,7 +48,7 @@ func (p *memoryListener) dial() net.Conn {
 func withFakeClock(t *testing.T, f func(t *testing.T, p *memoryListener)) {
 	synctest.Test(t, func(t *testing.T) {
 		p := &memoryListener{conns: make(chan net.Conn), closed: make(chan struct{})}
-		server := api.New(api.Options{SharedOptions: api.SharedOptions{JWTSecret: secret, WebBase: "http://films.test"}})
+		server := api.New(api.Options{SharedOptions: api.SharedOptions{JWTSecret: apitest.Secret, WebBase: "http://films.test"}})
 		ctx, stop := context.WithCancel(context.Background())
 		done := make(chan error)
 		go func() { done <- server.Run(ctx, p) }()

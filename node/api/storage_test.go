@@ -1,73 +1,19 @@
 package api_test
 
 import (
-	"context"
-	"fmt"
 	"net/http"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
-// memoryMover only notes what it is asked for. Package mover tests the real one.
-type memoryMover struct {
-	channel atomic.Int64
-	sent    atomic.Int32
-}
-
-func (m *memoryMover) Status(context.Context) (move.Status, error) {
-	if m.channel.Load() == 0 {
-		return move.Status{State: move.Idle, Channel: channel}, nil
-	}
-	return move.Status{State: move.Moving, Channel: m.channel.Load(), Moved: 1, Left: 2, Lost: 3, Problem: "Wait."}, nil
-}
-
-func (m *memoryMover) Preview(context.Context, int64) (move.Preview, error) {
-	return move.Preview{Title: "New", FromHome: move.Amount{Files: 2, Bytes: 20}, Lost: move.Amount{Files: 3, Bytes: 30}}, nil
-}
-
-func (m *memoryMover) Start(_ context.Context, channel int64) error {
-	m.channel.Store(channel)
-	return nil
-}
-
-func (m *memoryMover) SendAgain(_ context.Context, f teleplay.File) error {
-	if f.Name == "Nowhere" {
-		return teleplay.Fail(teleplay.ErrConflict, "not_at_home", "No.")
-	}
-	m.sent.Store(f.ID)
-	return nil
-}
-
-func (m *memoryMover) SendAll(ctx context.Context, files []teleplay.File) error {
-	return m.SendAgain(ctx, files[0])
-}
-
-func (m *memoryMover) Lost(_ context.Context, user int32, page, perPage int) ([]move.LostFile, int, error) {
-	return []move.LostFile{{ID: 1, Path: fmt.Sprint(user, page, perPage), Source: "/films/a.mkv", Size: 9}}, 3, nil
-}
-
-func fixedSafety(context.Context, int32) (move.Safety, error) {
-	photos := move.Folder{ID: 1, Name: "Photos", Amount: move.Amount{Files: 1, Bytes: 10}}
-	return move.Safety{All: move.Amount{Files: 5, Bytes: 50}, RoomNeeded: 40, Irreplaceable: []move.Folder{photos}}, nil
-}
-
-func adaIsAdmin(o *options) { o.AdminUsers = []int64{700000001} }
-
-// addMissing adds a file whose post was deleted.
-func (srv *testServer) addMissing(user teleplay.User, f teleplay.File) teleplay.File {
-	srv.t.Helper()
-	f = srv.add(user, f)
-	must(srv.t, srv.db.Parts().MarkMissing(srv.t.Context(), []int32{f.Message}, nil))
-	return f
-}
+func adaIsAdmin(o *apitest.Options) { o.AdminUsers = []int64{700000001} }
 
 func TestOnlyAdministratorsMoveTheLibrary(t *testing.T) {
 	srv := newTestServer(t, adaIsAdmin)
-	ada, bob := srv.login(srv.ada).AccessToken, srv.login(srv.bob).AccessToken
+	ada, bob := srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken
 	const (
 		target = `{"channel_id":-1002000000001}`
 		moving = `{"state":"moving","moved":1,"left":2,"lost":3,"channel_id":-1002000000001,"problem":"Wait."}`
@@ -86,31 +32,31 @@ func TestOnlyAdministratorsMoveTheLibrary(t *testing.T) {
 		{"GET", "channel", nil, 200, moving},
 	} {
 		// A route that honoured the key would call Telegram inside a transaction, and refuse the key's second use.
-		c := call{method: step.method, path: "/api/admin/" + step.path, token: bob, body: step.body, header: http.Header{"Idempotency-Key": {"k"}}}
-		srv.wantError(404, "not_found", c)
-		c.token = ada
-		if got := string(srv.wantStatus(step.status, c).body); got != step.want {
-			t.Errorf("%s %s returned %s, want %s", c.method, c.path, got, step.want)
+		c := apitest.Call{Method: step.method, Path: "/api/admin/" + step.path, Token: bob, Body: step.body, Header: http.Header{"Idempotency-Key": {"k"}}}
+		srv.WantError(404, "not_found", c)
+		c.Token = ada
+		if got := string(srv.WantStatus(step.status, c).Bytes); got != step.want {
+			t.Errorf("%s %s returned %s, want %s", c.Method, c.Path, got, step.want)
 		}
 	}
-	srv.wantError(409, "unsuitable_channel", call{method: "POST", path: "/api/admin/channel/preview", token: ada, body: target})
+	srv.WantError(409, "unsuitable_channel", apitest.Call{Method: "POST", Path: "/api/admin/channel/preview", Token: ada, Body: target})
 	for _, body := range []string{`{}`, `{"channel_id":"@films"}`} {
-		srv.wantError(422, "invalid", call{method: "POST", path: "/api/admin/channel", token: ada, body: body})
+		srv.WantError(422, "invalid", apitest.Call{Method: "POST", Path: "/api/admin/channel", Token: ada, Body: body})
 	}
 }
 
 func TestEachPersonLearnsOfALostChannelAndOfTheirOwnLostFiles(t *testing.T) {
-	srv := newTestServer(t, adaIsAdmin, func(o *options) {
+	srv := newTestServer(t, adaIsAdmin, func(o *apitest.Options) {
 		o.ChannelRefused = func() (time.Time, bool) { return time.Unix(1, 0), true }
 	})
-	for _, user := range []teleplay.User{srv.ada, srv.bob} {
-		token := srv.login(user).AccessToken
+	for _, user := range []teleplay.User{srv.Ada, srv.Bob} {
+		token := srv.Login(user).AccessToken
 		for path, want := range map[string]string{
 			"/api/storage-channel": `{"channel_lost":true}`,
-			"/api/lost-files?page=2&per_page=1": `{"files":[{"id":1,"path":"` + itoa(user.ID) + ` 2 1","source":"/films/a.mkv","size":9}],` +
+			"/api/lost-files?page=2&per_page=1": `{"files":[{"id":1,"path":"` + apitest.Itoa(user.ID) + ` 2 1","source":"/films/a.mkv","size":9}],` +
 				`"total":3,"page":2,"per_page":1}`,
 		} {
-			if got := string(srv.wantStatus(200, call{method: "GET", path: path, token: token}).body); got != want {
+			if got := string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token}).Bytes); got != want {
 				t.Errorf("GET %s gave %s the response %s, want %s", path, user.FirstName, got, want)
 			}
 		}
@@ -118,16 +64,16 @@ func TestEachPersonLearnsOfALostChannelAndOfTheirOwnLostFiles(t *testing.T) {
 }
 
 func TestSendAgain(t *testing.T) {
-	mover := &memoryMover{}
-	srv := newTestServer(t, func(o *options) { o.Mover = mover })
-	token, gone := srv.login(srv.ada).AccessToken, srv.addMissing(srv.ada, teleplay.File{})
-	send := func(f teleplay.File) call {
-		return call{method: "POST", path: "/api/files/" + itoa(f.ID) + "/send-again", token: token}
+	mover := &apitest.MemoryMover{}
+	srv := newTestServer(t, func(o *apitest.Options) { o.Mover = mover })
+	token, gone := srv.Login(srv.Ada).AccessToken, srv.AddMissing(srv.Ada, teleplay.File{})
+	send := func(f teleplay.File) apitest.Call {
+		return apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/send-again", Token: token}
 	}
-	srv.wantStatus(202, send(gone))
-	srv.wantError(409, "not_at_home", send(srv.add(srv.ada, teleplay.File{Name: "Nowhere"})))
-	srv.wantError(409, "not_at_home", send(srv.addMissing(srv.ada, teleplay.File{Name: "Nowhere"})))
-	if got := mover.sent.Load(); got != gone.ID {
+	srv.WantStatus(202, send(gone))
+	srv.WantError(409, "not_at_home", send(srv.Add(srv.Ada, teleplay.File{Name: "Nowhere"})))
+	srv.WantError(409, "not_at_home", send(srv.AddMissing(srv.Ada, teleplay.File{Name: "Nowhere"})))
+	if got := mover.Sent.Load(); got != gone.ID {
 		t.Errorf("file %d was sent, want %d", got, gone.ID)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
@@ -23,13 +24,13 @@ import (
 // file, or has status 416 if the file has none of the requested bytes.
 func TestRandomRangesOverHTTP(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	rapid.Check(t, func(t *rapid.T) {
 		size := rapid.OneOf(rapid.Int64Range(0, 3000), rapid.Int64Range(teleplay.ChunkSize-2, teleplay.ChunkSize+2), rapid.Int64Range(0, 3*teleplay.ChunkSize/2)).Draw(t, "size")
-		f := srv.add(srv.ada, teleplay.File{Size: size})
+		f := srv.Add(srv.Ada, teleplay.File{Size: size})
 		for range 3 {
 			header := randomRangeHeader(size).Draw(t, "header")
-			a := srv.do(call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token, header: http.Header{"Range": {header}}})
+			a := srv.Do(apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token, Header: http.Header{"Range": {header}}})
 			want, answer := expectedRange(header, size)
 			if status := map[any]int{headers.WholeFile: 200, headers.PartOfFile: 206, headers.BeyondTheFile: 416}[answer]; a.StatusCode != status {
 				t.Fatalf("Range %q of a file with %d bytes: got status %d, want %d", header, size, a.StatusCode, status)
@@ -61,15 +62,15 @@ func TestRandomClientsGetCorrectBytes(t *testing.T) {
 	chunks := cache.Open(cache.Options{Memory: 4 << 20})
 	engine := node.New(node.Options{Source: source, Cache: chunks})
 	t.Cleanup(func() { engine.Close(); chunks.Close() })
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream { return engine.View(client, f, r) }
 		o.Limits.Off = true
 	})
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	var films []teleplay.File
 	distinct := 0
 	for i := range 4 {
-		f := srv.add(srv.ada, teleplay.File{Size: 5*teleplay.ChunkSize + int64(i)})
+		f := srv.Add(srv.Ada, teleplay.File{Size: 5*teleplay.ChunkSize + int64(i)})
 		source.content[f.Message] = make([]byte, f.Size)
 		_, _ = rand.NewChaCha8([32]byte{byte(i)}).Read(source.content[f.Message])
 		films = append(films, f)
@@ -79,7 +80,7 @@ func TestRandomClientsGetCorrectBytes(t *testing.T) {
 	var checked atomic.Int64
 	for i := range clients {
 		all.Go(func() {
-			c := &randomClient{Rand: rand.New(rand.NewPCG(15, uint64(i))), addr: srv.addr, token: token, films: films, content: source.content}
+			c := &randomClient{Rand: rand.New(rand.NewPCG(15, uint64(i))), addr: srv.Addr, token: token, films: films, content: source.content}
 			if err := c.run(turns); err != nil {
 				t.Errorf("random client %d: %v", i, err)
 			}

@@ -7,27 +7,29 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/subtitle"
 )
 
 func TestSubtitlesAreOfferedWithTheirLanguage(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	add := func(folder int32, path string, size int64) int32 {
 		names := strings.Split(path, "/")
 		for _, name := range names[:len(names)-1] {
-			f, err := srv.db.AddFolder(t.Context(), srv.ada.ID, name, folder)
-			must(t, err)
+			f, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, name, folder)
+			check.OK(t, err)
 			folder = f.ID
 		}
 		kind, _ := teleplay.KindByName(path)
 		if kind == "" {
 			kind = teleplay.Document
 		}
-		return srv.add(srv.ada, teleplay.File{Name: names[len(names)-1], Folder: folder, Kind: kind, Size: size}).ID
+		return srv.Add(srv.Ada, teleplay.File{Name: names[len(names)-1], Folder: folder, Kind: kind, Size: size}).ID
 	}
 	languages := func(film int32) (all []string) {
-		for _, s := range decode[[]struct{ Language string }](t, srv.wantStatus(200, call{method: "GET", token: token, path: fmt.Sprintf("/api/files/%d/subtitles", film)})) {
+		for _, s := range apitest.Decode[[]struct{ Language string }](t, srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: fmt.Sprintf("/api/files/%d/subtitles", film)})) {
 			all = append(all, s.Language)
 		}
 		slices.Sort(all)
@@ -40,8 +42,8 @@ func TestSubtitlesAreOfferedWithTheirLanguage(t *testing.T) {
 		{"Film - 1080p.mkv", "Film.en.srt", "en"},
 		{"Show.S01E01.1080p.WEB.mkv", "Show.S01E01.HDTV.en.srt|Subs/Show.S01E01/2_German.srt|Subtitles/Show.S01E02/2_French.srt", "de en"},
 	} {
-		folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, fmt.Sprint("Row ", i), 0)
-		must(t, err)
+		folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, fmt.Sprint("Row ", i), 0)
+		check.OK(t, err)
 		film := add(folder.ID, row.video, 5)
 		for path := range strings.SplitSeq(row.files, "|") {
 			add(folder.ID, path, 5)
@@ -54,9 +56,9 @@ func TestSubtitlesAreOfferedWithTheirLanguage(t *testing.T) {
 	film := add(0, "Heat (1995).mkv", 5)
 	add(0, "Heat (1995).en.srt", subtitle.MaxSize+1)
 	offered := languages(film)
-	f, err := srv.db.File(t.Context(), srv.ada.ID, film)
-	must(t, err)
-	page := decode[struct{ Notes []string }](t, srv.wantStatus(200, call{method: "GET", token: token, path: fmt.Sprintf("/api/works/%d", f.Work.ID)}))
+	f, err := srv.DB.File(t.Context(), srv.Ada.ID, film)
+	check.OK(t, err)
+	page := apitest.Decode[struct{ Notes []string }](t, srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: fmt.Sprintf("/api/works/%d", f.Work.ID)}))
 	if len(offered) != 0 || len(page.Notes) != 1 || !strings.Contains(page.Notes[0], "“Heat (1995).en.srt” is not used. It is larger than 8 MiB.") {
 		t.Errorf("a huge file gives the languages %q and the notes %q", offered, page.Notes)
 	}

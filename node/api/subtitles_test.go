@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -19,8 +20,8 @@ func (textStream) Ready(context.Context) error { return nil }
 func (textStream) Close() error                { return nil }
 
 // subtitleRequest adds a subtitle file, and returns the request for it.
-func (srv *testServer) subtitleRequest(size int) call {
-	return getWith(srv.login(srv.ada).AccessToken, "/api/subtitles/%d", srv.add(srv.ada, teleplay.File{Name: "a.srt", Kind: "document", Size: int64(size)}).ID)
+func subtitleRequest(srv *apitest.Server, size int) apitest.Call {
+	return apitest.GetWith(srv.Login(srv.Ada).AccessToken, "/api/subtitles/%d", srv.Add(srv.Ada, teleplay.File{Name: "a.srt", Kind: "document", Size: int64(size)}).ID)
 }
 
 // Two large subtitles are converted at a time, and usual ones do not wait for them.
@@ -28,7 +29,7 @@ func TestLargeSubtitlesWaitForEachOther(t *testing.T) {
 	needs.RaceDetector(t)
 	const size = 300 << 10
 	opened, proceed := make(chan struct{}, 3), make(chan struct{})
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Open = func(_ string, f teleplay.File, _ teleplay.Range) api.Stream {
 			if f.Size == size {
 				opened <- struct{}{}
@@ -37,13 +38,13 @@ func TestLargeSubtitlesWaitForEachOther(t *testing.T) {
 			return textStream{strings.NewReader(strings.Repeat("a", size))}
 		}
 	})
-	large, usual := srv.subtitleRequest(size), srv.subtitleRequest(2000)
+	large, usual := subtitleRequest(srv, size), subtitleRequest(srv, 2000)
 	var clients sync.WaitGroup
-	clients.Go(func() { srv.wantTogether(3, map[int]int{200: 3}, func(int) call { return large }) })
+	clients.Go(func() { wantTogether(srv, 3, map[int]int{200: 3}, func(int) apitest.Call { return large }) })
 	<-opened
 	<-opened
 	for range 20 {
-		srv.wantStatus(200, usual)
+		srv.WantStatus(200, usual)
 	}
 	if len(opened) != 0 {
 		t.Error("3 large subtitles are converted at a time, want 2")
@@ -57,14 +58,14 @@ func TestSlowReadersOfSubtitlesBlockNobody(t *testing.T) {
 	for i := range 1500 { // the result is larger than the buffers between the node and a client
 		fmt.Fprintf(&text, "0:0:1 --> 0:0:2\n%d%s\n", i, strings.Repeat("&", 1000))
 	}
-	srv := newTestServer(t, func(o *options) {
+	srv := newTestServer(t, func(o *apitest.Options) {
 		o.Open = func(string, teleplay.File, teleplay.Range) api.Stream {
 			return textStream{strings.NewReader(text.String())}
 		}
 	})
-	large := srv.subtitleRequest(text.Len())
-	slow := []response{srv.raw(large), srv.raw(large)}
-	want := srv.wantStatus(200, large).body
+	large := subtitleRequest(srv, text.Len())
+	slow := []apitest.Response{srv.Raw(large), srv.Raw(large)}
+	want := srv.WantStatus(200, large).Bytes
 	for i, a := range slow {
 		if got, err := io.ReadAll(a.Body); err != nil || string(got) != string(want) {
 			t.Errorf("slow client %d got %d bytes and the error %v, want %d bytes", i, len(got), err, len(want))
@@ -75,11 +76,11 @@ func TestSlowReadersOfSubtitlesBlockNobody(t *testing.T) {
 
 func TestSubtitleFilesKeepTheirStyles(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
+	token := srv.Login(srv.Ada).AccessToken
 	get := func(text, query string) []byte {
-		f := srv.add(srv.ada, teleplay.File{Name: "Film.ru.ass", Kind: "document", Size: int64(len(text))})
-		srv.posts.given.Store(f.Message, []byte(text))
-		return srv.wantStatus(200, getWith(token, "/api/subtitles/%d%s", f.ID, query)).body
+		f := srv.Add(srv.Ada, teleplay.File{Name: "Film.ru.ass", Kind: "document", Size: int64(len(text))})
+		srv.Posts.Given.Store(f.Message, []byte(text))
+		return srv.WantStatus(200, apitest.GetWith(token, "/api/subtitles/%d%s", f.ID, query)).Bytes
 	}
 	const style, dialogue = "Style: Default,Arial,20\r\n", "Dialogue: 0,0:00:01.00,0:00:02.00,,,0,0,0,,{\\pos(1,2)}\xcf\xf0\xe8\xe2\xe5\xf2\r\n"
 	wantScript(t, get(style+dialogue, "?styled=1"), `0,0:00:01.00,0:00:02.00,Default,,0,0,0,,{\pos(1,2)}Привет`)

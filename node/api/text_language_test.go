@@ -5,52 +5,54 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/valyala/fasthttp"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
-func chooseLanguage(token string, tag any) call {
-	return call{method: "PUT", path: "/api/language", token: token, body: map[string]any{"language": tag}}
+func chooseLanguage(token string, tag any) apitest.Call {
+	return apitest.Call{Method: "PUT", Path: "/api/language", Token: token, Body: map[string]any{"language": tag}}
 }
 
 func TestTextLanguage(t *testing.T) {
 	srv := newTestServer(t)
 	const me = "/api/auth/me"
-	parent, tv := srv.login(srv.ada).AccessToken, srv.loginWithScope(srv.ada, teleplay.ScopeWatch).AccessToken
-	srv.wantFields(parent, me, "language", `""`)
+	parent, tv := srv.Login(srv.Ada).AccessToken, srv.LoginWithScope(srv.Ada, teleplay.ScopeWatch).AccessToken
+	srv.WantFields(parent, me, "language", `""`)
 	for _, row := range [][2]string{{"es-MX", `"es"`}, {"en", `"en"`}, {"", `""`}, {"RU", `"ru"`}} {
-		srv.wantStatus(200, chooseLanguage(tv, row[0]))
-		srv.wantFields(parent, me, "language", row[1])
+		srv.WantStatus(200, chooseLanguage(tv, row[0]))
+		srv.WantFields(parent, me, "language", row[1])
 	}
 	for _, unknown := range []any{"tlh", "Russian", "template", "-", "r\x00u", nil, 7} {
-		srv.wantError(422, "invalid", chooseLanguage(tv, unknown))
+		srv.WantError(422, "invalid", chooseLanguage(tv, unknown))
 	}
-	srv.wantFields(srv.login(srv.bob).AccessToken, me, "language", `""`)
+	srv.WantFields(srv.Login(srv.Bob).AccessToken, me, "language", `""`)
 
-	child := srv.addProfile(parent, `{"name":"Mia","max_age":6}`)
-	tv = srv.switchTo(tv, child, "").AccessToken
-	srv.wantFields(tv, me, "language", `""`)
-	srv.wantStatus(200, chooseLanguage(tv, "ar"))
-	srv.wantFields(tv, me, "language", `"ar"`)
-	srv.wantFields(parent, me, "language", `"ru"`)
+	child := srv.AddProfile(parent, `{"name":"Mia","max_age":6}`)
+	tv = srv.SwitchTo(tv, child, "").AccessToken
+	srv.WantFields(tv, me, "language", `""`)
+	srv.WantStatus(200, chooseLanguage(tv, "ar"))
+	srv.WantFields(tv, me, "language", `"ar"`)
+	srv.WantFields(parent, me, "language", `"ru"`)
 
 	// An app needs no further request after a login, a refresh or a change of the profile.
-	for want, c := range map[string]call{
-		"ru": {method: "POST", path: "/api/auth/refresh", body: map[string]any{"refresh_token": srv.login(srv.ada).RefreshToken}},
-		"ar": {method: "POST", path: "/api/auth/profile", token: parent, body: map[string]any{"profile_id": child}},
+	for want, c := range map[string]apitest.Call{
+		"ru": {Method: "POST", Path: "/api/auth/refresh", Body: map[string]any{"refresh_token": srv.Login(srv.Ada).RefreshToken}},
+		"ar": {Method: "POST", Path: "/api/auth/profile", Token: parent, Body: map[string]any{"profile_id": child}},
 	} {
-		if got := decode[struct{ User struct{ Language string } }](t, srv.wantStatus(200, c)).User.Language; got != want {
-			t.Errorf("%s: got the language %q, want %q", c.path, got, want)
+		if got := apitest.Decode[struct{ User struct{ Language string } }](t, srv.WantStatus(200, c)).User.Language; got != want {
+			t.Errorf("%s: got the language %q, want %q", c.Path, got, want)
 		}
 	}
 }
 
 func TestTextLanguageOfOwnerIsNotForGuests(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	srv.wantStatus(200, chooseLanguage(token, "ru"))
-	_, path := srv.addLink(token, map[string]any{"file_id": srv.newObject(srv.ada, "file")})
-	page := srv.wantStatus(200, call{method: "GET", path: path, header: http.Header{"Accept": {browserAccept}}}).body
+	token := srv.Login(srv.Ada).AccessToken
+	srv.WantStatus(200, chooseLanguage(token, "ru"))
+	_, path := srv.AddLink(token, map[string]any{"file_id": srv.NewObject(srv.Ada, "file")})
+	page := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Header: http.Header{"Accept": {browserAccept}}}).Bytes
 	if !strings.Contains(string(page), `<html lang="en"`) {
 		t.Errorf("the page of the link is not English: %.200s", page)
 	}
@@ -58,12 +60,12 @@ func TestTextLanguageOfOwnerIsNotForGuests(t *testing.T) {
 
 func TestTextLanguageOnAFollower(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	srv.followerWith(forwardDirectly).wantStatus(200, chooseLanguage(token, "ru"))
-	ofOlderLeader := srv.followerWith(func(n int, leader fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error {
+	token := srv.Login(srv.Ada).AccessToken
+	followerWith(srv, forwardDirectly).WantStatus(200, chooseLanguage(token, "ru"))
+	ofOlderLeader := followerWith(srv, func(n int, leader fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error {
 		req.SetRequestURI(strings.Replace(string(req.RequestURI()), "/language", "/unknown", 1))
 		return forwardDirectly(n, leader, req, resp)
 	})
-	ofOlderLeader.wantError(404, "not_found", chooseLanguage(token, "es"))
-	srv.wantFields(token, "/api/auth/me", "language", `"ru"`)
+	ofOlderLeader.WantError(404, "not_found", chooseLanguage(token, "es"))
+	srv.WantFields(token, "/api/auth/me", "language", `"ru"`)
 }

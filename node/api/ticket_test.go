@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/netip"
@@ -15,26 +14,12 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
-
-type createdTicket struct {
-	Ticket    string
-	ExpiresAt time.Time `json:"expires_at"`
-	URLs      []string
-}
-
-// ticket requests a ticket for a file. purpose is play, download or cast; "" = the request names
-// none.
-func (srv *testServer) ticket(token string, file int32, purpose string) createdTicket {
-	srv.t.Helper()
-	var body any
-	if purpose != "" {
-		body = map[string]any{"purpose": purpose}
-	}
-	return decode[createdTicket](srv.t, srv.wantStatus(200, call{method: "POST", path: fmt.Sprintf("/api/files/%d/ticket", file), body: body, token: token}))
-}
 
 // offlineLibrary is a library that cannot read files and users while offline is true. It can still
 // list the ended login sessions.
@@ -43,18 +28,16 @@ type offlineLibrary struct {
 	offline atomic.Bool
 }
 
-var errOffline = errors.New("the catalog is unavailable")
-
 func (l *offlineLibrary) File(ctx context.Context, user, id int32) (teleplay.File, error) {
 	if l.offline.Load() {
-		return teleplay.File{}, errOffline
+		return teleplay.File{}, apitest.ErrOffline
 	}
 	return l.Library.File(ctx, user, id)
 }
 
 func (l *offlineLibrary) User(ctx context.Context, id int32) (teleplay.User, error) {
 	if l.offline.Load() {
-		return teleplay.User{}, errOffline
+		return teleplay.User{}, apitest.ErrOffline
 	}
 	return l.Library.User(ctx, id)
 }
@@ -78,33 +61,33 @@ func TestTicketFormat(t *testing.T) {
 // is logged in.
 func TestTicketPlaysWithoutCatalog(t *testing.T) {
 	library := &offlineLibrary{}
-	srv := newTestServer(t, sameMachine, func(o *options) {
+	srv := newTestServer(t, sameMachine, func(o *apitest.Options) {
 		library.Library = o.Catalog
 		o.Catalog = library
 	})
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Name: "Größe 100%/ja & nein?.mp4", Size: 3 << 20, MIME: "video/mp4", Duration: 60})
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Name: "Größe 100%/ja & nein?.mp4", Size: 3 << 20, MIME: "video/mp4", Duration: 60})
 	part := http.Header{"Range": {"bytes=1048570-1048589"}}
-	logged := srv.wantStatus(206, call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token, header: part})
+	logged := srv.WantStatus(206, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token, Header: part})
 	urls := map[string]string{}
 	for _, purpose := range []string{"", "play", "download", "cast"} {
-		urls[purpose] = srv.ticket(token, f.ID, purpose).URLs[0]
+		urls[purpose] = srv.Ticket(token, f.ID, purpose).URLs[0]
 	}
 	if !strings.Contains(urls["cast"], ".mp4?ticket=") {
 		t.Errorf("the URL for the purpose cast does not end with the name of the file: %s", urls["cast"])
 	}
 
 	library.offline.Store(true)
-	other := srv.anotherNode(func(o *options) { o.Catalog = library })
+	other := srv.AnotherNode(func(o *apitest.Options) { o.Catalog = library })
 	for purpose, url := range urls {
-		path, ours := strings.CutPrefix(url, "http://"+srv.addr)
+		path, ours := strings.CutPrefix(url, "http://"+srv.Addr)
 		if !ours {
-			t.Fatalf("the URL %s does not lead to %s", url, srv.addr)
+			t.Fatalf("the URL %s does not lead to %s", url, srv.Addr)
 		}
-		for _, node := range []*testServer{srv, other} {
+		for _, node := range []*apitest.Server{srv, other} {
 			for _, path := range []string{path, strings.Replace(path, "?ticket=", "?token=", 1)} {
-				a := node.wantStatus(206, call{method: "GET", path: path, header: part})
-				if !bytes.Equal(a.body, logged.body) || !bytes.Equal(a.body, fileBytes(f.Message, 1048570, 20)) {
+				a := node.WantStatus(206, apitest.Call{Method: "GET", Path: path, Header: part})
+				if !bytes.Equal(a.Bytes, logged.Bytes) || !bytes.Equal(a.Bytes, apitest.FileBytes(f.Message, 1048570, 20)) {
 					t.Errorf("URL for the purpose %q: the response has wrong bytes of the file", purpose)
 				}
 				for _, name := range []string{"ETag", "Last-Modified", "Content-Type", "Content-Range", "Content-Disposition", "Cache-Control", "Content-Security-Policy"} {
@@ -115,7 +98,7 @@ func TestTicketPlaysWithoutCatalog(t *testing.T) {
 				if got := a.Header.Get("Cross-Origin-Resource-Policy"); got != "cross-origin" {
 					t.Errorf("pages of other nodes cannot play the file: Cross-Origin-Resource-Policy is %q", got)
 				}
-				node.wantStatus(200, call{method: "HEAD", path: path})
+				node.WantStatus(200, apitest.Call{Method: "HEAD", Path: path})
 			}
 		}
 	}
@@ -123,34 +106,34 @@ func TestTicketPlaysWithoutCatalog(t *testing.T) {
 
 // A ticket opens only the bytes and the thumbnail of its file.
 func TestTicketOpensOneFile(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Limits.Misses = 1000 })
-	l := srv.login(srv.ada)
-	f, other := srv.add(srv.ada, teleplay.File{Size: 10}), srv.add(srv.ada, teleplay.File{Size: 10})
+	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Misses = 1000 })
+	l := srv.Login(srv.Ada)
+	f, other := srv.Add(srv.Ada, teleplay.File{Size: 10}), srv.Add(srv.Ada, teleplay.File{Size: 10})
 	for _, id := range []int32{f.ID, other.ID} {
-		must(t, srv.db.SetThumb(t.Context(), id, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
+		check.OK(t, srv.DB.SetThumb(t.Context(), id, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
 	}
-	sealed := srv.ticket(l.AccessToken, f.ID, "").Ticket
+	sealed := srv.Ticket(l.AccessToken, f.ID, "").Ticket
 	for _, path := range []string{"/api/stream/%d", "/api/stream/%d/x.mp4", "/api/download/%d", "/api/thumbnail/%d", "/api/stream/%d/thumbnail"} {
-		srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf(path, f.ID) + "?ticket=" + sealed})
+		srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf(path, f.ID) + "?ticket=" + sealed})
 		for _, id := range []int32{other.ID, 2147483000} {
-			srv.wantError(401, "unauthenticated", call{method: "GET", path: fmt.Sprintf(path, id) + "?ticket=" + sealed})
+			srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: fmt.Sprintf(path, id) + "?ticket=" + sealed})
 		}
 	}
 	file := fmt.Sprintf("/api/files/%d", f.ID)
-	for _, c := range []call{
-		{method: "GET", path: file}, {method: "DELETE", path: file}, {method: "POST", path: file + "/ticket"}, {method: "GET", path: "/api/auth/me"}, {method: "GET", path: "/api/events"},
+	for _, c := range []apitest.Call{
+		{Method: "GET", Path: file}, {Method: "DELETE", Path: file}, {Method: "POST", Path: file + "/ticket"}, {Method: "GET", Path: "/api/auth/me"}, {Method: "GET", Path: "/api/events"},
 	} {
-		c.path += "?ticket=" + sealed + "&token=" + sealed
-		srv.wantError(401, "unauthenticated", c)
+		c.Path += "?ticket=" + sealed + "&token=" + sealed
+		srv.WantError(401, "unauthenticated", c)
 	}
 	stream := fmt.Sprintf("/api/stream/%d", f.ID)
-	srv.wantError(401, "unauthenticated", call{method: "GET", path: stream, token: sealed})
-	srv.wantError(401, "unauthenticated", call{method: "GET", path: stream, header: http.Header{"Cookie": {"tp=" + sealed}}})
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: stream, Token: sealed})
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: stream, Header: http.Header{"Cookie": {"tp=" + sealed}}})
 
 	// A request for a stream needs only one valid credential, because old apps send an expired one
 	// in addition.
-	srv.wantStatus(200, call{method: "GET", path: stream + "?token=stale", token: l.AccessToken})
-	srv.wantStatus(200, call{method: "GET", path: stream + "?token=stale&ticket=" + sealed, token: "dead.dead.dead"})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: stream + "?token=stale", Token: l.AccessToken})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: stream + "?token=stale&ticket=" + sealed, Token: "dead.dead.dead"})
 
 	part := strings.Split(sealed, ".")
 	changed := []byte(part[2])
@@ -160,72 +143,72 @@ func TestTicketOpensOneFile(t *testing.T) {
 		"unknown key": part[0] + ".AAAAAAAA." + part[2], "another token type": "tpr1." + part[1] + "." + part[2], "refresh token": l.RefreshToken,
 		"access token": l.AccessToken, "not base64": part[0] + "." + part[1] + ".%25", "nothing": "",
 	} {
-		if a := srv.do(call{method: "GET", path: stream + "?ticket=" + bad}); a.StatusCode != 401 {
+		if a := srv.Do(apitest.Call{Method: "GET", Path: stream + "?ticket=" + bad}); a.StatusCode != 401 {
 			t.Errorf("invalid ticket (%s): got status %d, want 401", name, a.StatusCode)
 		}
 	}
-	srv.wantError(422, "invalid", call{method: "POST", path: file + "/ticket", body: `{"purpose":"keep"}`, token: l.AccessToken})
+	srv.WantError(422, "invalid", apitest.Call{Method: "POST", Path: file + "/ticket", Body: `{"purpose":"keep"}`, Token: l.AccessToken})
 }
 
 func TestTicketExpires(t *testing.T) {
 	srv := newTestServer(t)
 	for length, life := range map[float64]time.Duration{0: 24 * time.Hour, 7200: 4 * time.Hour, 10800: 6 * time.Hour, 1e6: 24 * time.Hour} {
-		l := srv.login(srv.ada)
-		f := srv.add(srv.ada, teleplay.File{Size: 10, Duration: length})
-		given := srv.ticket(l.AccessToken, f.ID, "")
-		if off := given.ExpiresAt.Sub(srv.clock.now().Add(life)).Abs(); off > time.Minute {
+		l := srv.Login(srv.Ada)
+		f := srv.Add(srv.Ada, teleplay.File{Size: 10, Duration: length})
+		given := srv.Ticket(l.AccessToken, f.ID, "")
+		if off := given.ExpiresAt.Sub(srv.Clock.Now().Add(life)).Abs(); off > time.Minute {
 			t.Errorf("the ticket for a film of %v s has the wrong expiry time %v", length, given.ExpiresAt)
 		}
-		play := call{method: "GET", path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, given.Ticket)}
-		srv.clock.advance(life - time.Minute)
-		srv.wantStatus(200, play)
-		srv.clock.advance(time.Minute + time.Second)
-		srv.wantError(401, "token_expired", play)
+		play := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, given.Ticket)}
+		srv.Clock.Advance(life - time.Minute)
+		srv.WantStatus(200, play)
+		srv.Clock.Advance(time.Minute + time.Second)
+		srv.WantError(401, "token_expired", play)
 	}
 
 	// A browser can continue a download the next day.
-	day := srv.ticket(srv.login(srv.ada).AccessToken, srv.add(srv.ada, teleplay.File{Size: 10}).ID, "download")
-	if got := day.ExpiresAt.Sub(srv.clock.now()).Round(time.Minute); got != 24*time.Hour {
+	day := srv.Ticket(srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10}).ID, "download")
+	if got := day.ExpiresAt.Sub(srv.Clock.Now()).Round(time.Minute); got != 24*time.Hour {
 		t.Errorf("the ticket for a download expires after %v, want 24h", got)
 	}
 
 	// A ticket ends with the login session in which it was created. It also ends when its user is
 	// removed from AUTH_USERS.
-	l := srv.login(srv.ada)
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
-	play := call{method: "GET", path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.ticket(l.AccessToken, f.ID, "").Ticket)}
-	srv.wantStatus(200, play)
-	srv.anotherNode(func(o *options) { o.AuthUsers = []int64{srv.bob.TelegramID} }).wantError(403, "forbidden", play)
-	srv.anotherNode(func(o *options) { o.JWTSecret = []byte("another secret of thirty-two bytes") }).wantError(401, "unauthenticated", play)
-	srv.anotherNode(func(o *options) {
+	l := srv.Login(srv.Ada)
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	play := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.Ticket(l.AccessToken, f.ID, "").Ticket)}
+	srv.WantStatus(200, play)
+	srv.AnotherNode(func(o *apitest.Options) { o.AuthUsers = []int64{srv.Bob.TelegramID} }).WantError(403, "forbidden", play)
+	srv.AnotherNode(func(o *apitest.Options) { o.JWTSecret = []byte("another secret of thirty-two bytes") }).WantError(401, "unauthenticated", play)
+	srv.AnotherNode(func(o *apitest.Options) {
 		o.JWTSecret, o.JWTSecretPrevious = []byte("another secret of thirty-two bytes"), o.JWTSecret
-	}).wantStatus(200, play)
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: l.AccessToken})
-	srv.wantError(401, "session_revoked", play)
+	}).WantStatus(200, play)
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: l.AccessToken})
+	srv.WantError(401, "session_revoked", play)
 }
 
 // Old apps put their access token into the URL. If LEGACY_APPS allows this, it works only for
 // streams, downloads and thumbnails.
 func TestAccessTokenInURL(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.URLTokens = true })
-	token := srv.login(srv.ada).AccessToken
-	f := srv.add(srv.ada, teleplay.File{Size: 10})
-	srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, token)})
-	srv.wantError(401, "unauthenticated", call{method: "GET", path: "/api/auth/me?token=" + token})
-	srv.wantError(401, "unauthenticated", call{method: "GET", path: fmt.Sprintf("/api/files/%d?token=%s", f.ID, token)})
-	srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/stream/%d?token=dead.dead.dead", f.ID), token: token}) // the old downloader sends an invalid token in the URL and a valid one in the header
+	srv := newTestServer(t, func(o *apitest.Options) { o.URLTokens = true })
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, token)})
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: "/api/auth/me?token=" + token})
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d?token=%s", f.ID, token)})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=dead.dead.dead", f.ID), Token: token}) // the old downloader sends an invalid token in the URL and a valid one in the header
 	// The token of another user in the URL does not block a valid login in the header.
-	srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, srv.login(srv.bob).AccessToken), token: token})
-	srv.wantStatus(200, call{method: "GET", path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, token), token: "dead.dead.dead"})
-	srv.wantError(404, "not_found", call{method: "GET", path: fmt.Sprintf("/api/stream/%d?token=%s", srv.add(srv.bob, teleplay.File{Size: 10}).ID, token)})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, srv.Login(srv.Bob).AccessToken), Token: token})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, token), Token: "dead.dead.dead"})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", srv.Add(srv.Bob, teleplay.File{Size: 10}).ID, token)})
 }
 
 // The response with a new ticket has one URL for each node that accepts new streams. The first URL
 // is that of the node that was asked. A client that uses HTTPS gets only HTTPS URLs.
 func TestTicketListsAllNodes(t *testing.T) {
-	defer func() { nodeRole = singleNode }()
-	for _, nodeRole = range []string{singleNode, followerNode} {
-		srv := newTestServer(t, func(o *options) {
+	defer func() { nodeRole = apitest.SingleNode }()
+	for _, nodeRole = range []string{apitest.SingleNode, apitest.FollowerNode} {
+		srv := newTestServer(t, func(o *apitest.Options) {
 			o.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 			o.Members = func() []api.Member {
 				return []api.Member{
@@ -234,11 +217,11 @@ func TestTicketListsAllNodes(t *testing.T) {
 				}
 			}
 		})
-		f := srv.add(srv.ada, teleplay.File{Size: 10})
-		token := srv.login(srv.ada).AccessToken
+		f := srv.Add(srv.Ada, teleplay.File{Size: 10})
+		token := srv.Login(srv.Ada).AccessToken
 		for scheme, others := range map[string][]string{"http": {"https://10.0.0.2", "http://10.0.0.3"}, "https": {"https://10.0.0.2"}} {
-			given := decode[createdTicket](t, srv.wantStatus(200, call{
-				method: "POST", path: fmt.Sprintf("/api/files/%d/ticket", f.ID), token: token, host: "tv.test", header: http.Header{"X-Forwarded-Proto": {scheme}, "Origin": {scheme + "://tv.test"}},
+			given := apitest.Decode[apitest.CreatedTicket](t, srv.WantStatus(200, apitest.Call{
+				Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: token, Host: "tv.test", Header: http.Header{"X-Forwarded-Proto": {scheme}, "Origin": {scheme + "://tv.test"}},
 			}))
 			var want []string
 			for _, node := range append([]string{scheme + "://tv.test"}, others...) {

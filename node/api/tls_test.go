@@ -13,6 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
@@ -31,21 +33,21 @@ func testCertificate(t *testing.T) (*tls.Config, *http.Client) {
 func TestHTTPS(t *testing.T) {
 	config, client := testCertificate(t)
 	plain := newTestServer(t)
-	srv := plain.anotherNode(func(o *options) { o.TLS = config })
-	f := srv.add(srv.ada, teleplay.File{Size: 5 << 20})
-	req, err := http.NewRequestWithContext(t.Context(), "GET", fmt.Sprintf("https://%s/api/stream/%d", srv.addr, f.ID), nil)
-	must(t, err)
-	req.Header.Set("Authorization", "Bearer "+plain.login(srv.ada).AccessToken)
+	srv := plain.AnotherNode(func(o *apitest.Options) { o.TLS = config })
+	f := srv.Add(srv.Ada, teleplay.File{Size: 5 << 20})
+	req, err := http.NewRequestWithContext(t.Context(), "GET", fmt.Sprintf("https://%s/api/stream/%d", srv.Addr, f.ID), nil)
+	check.OK(t, err)
+	req.Header.Set("Authorization", "Bearer "+plain.Login(srv.Ada).AccessToken)
 	req.Host = "films.test"
 	a, err := client.Do(req)
-	must(t, err)
+	check.OK(t, err)
 	defer a.Body.Close()
-	if diff := cmp.Diff([]time.Duration{clientconn.StreamStall}, api.StallTimeouts(srv.api)); diff != "" {
+	if diff := cmp.Diff([]time.Duration{clientconn.StreamStall}, api.StallTimeouts(srv.API)); diff != "" {
 		t.Errorf("wrong stall timeouts of the API (-want +got):\n%s", diff)
 	}
 	got, err := io.ReadAll(a.Body)
-	must(t, err)
-	if a.StatusCode != 200 || !bytes.Equal(got, fileBytes(f.Message, 0, int(f.Size))) {
+	check.OK(t, err)
+	if a.StatusCode != 200 || !bytes.Equal(got, apitest.FileBytes(f.Message, 0, int(f.Size))) {
 		t.Errorf("the response for the film has status %d and %d bytes, of which some may be wrong, want status 200 and all bytes", a.StatusCode, len(got))
 	}
 	if a.Header.Get("Strict-Transport-Security") == "" {
@@ -57,14 +59,14 @@ func TestDisconnectOverTLS(t *testing.T) {
 	config, client := testCertificate(t)
 	change, opened := openStalledStreams(func() *stalledStream { return &stalledStream{first: make([]byte, 100)} })
 	plain := newTestServer(t)
-	srv := plain.anotherNode(change, func(o *options) { o.TLS = config })
-	f := srv.add(srv.ada, teleplay.File{Size: 1 << 20})
-	c, err := tls.Dial("tcp", srv.addr, client.Transport.(*http.Transport).TLSClientConfig)
-	must(t, err)
-	fmt.Fprintf(c, "GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\n\r\n", f.ID, plain.login(srv.ada).AccessToken)
+	srv := plain.AnotherNode(change, func(o *apitest.Options) { o.TLS = config })
+	f := srv.Add(srv.Ada, teleplay.File{Size: 1 << 20})
+	c, err := tls.Dial("tcp", srv.Addr, client.Transport.(*http.Transport).TLSClientConfig)
+	check.OK(t, err)
+	fmt.Fprintf(c, "GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\n\r\n", f.ID, plain.Login(srv.Ada).AccessToken)
 	s := <-opened
 	_, err = io.ReadFull(c, make([]byte, 100))
-	must(t, err)
-	must(t, c.Close())
+	check.OK(t, err)
+	check.OK(t, c.Close())
 	wait.For(t, "the end of the stream", s.closed)
 }

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -12,15 +14,15 @@ import (
 func TestStartedFilmOutlastsWatchedMarks(t *testing.T) {
 	needs.NoRaceDetector(t)
 	srv := newTestServer(t)
-	_, err := srv.db.SaveProgress(t.Context(), srv.ada.ID, srv.newObject(srv.ada, "file"), teleplay.ProgressUpdate{Position: 100})
-	must(t, err)
+	_, err := srv.DB.SaveProgress(t.Context(), srv.Ada.ID, srv.NewObject(srv.Ada, "file"), teleplay.ProgressUpdate{Position: 100})
+	check.OK(t, err)
 	var ids []int32
 	for range 100 {
-		ids = append(ids, srv.add(srv.ada, teleplay.File{}).ID)
+		ids = append(ids, srv.Add(srv.Ada, teleplay.File{}).ID)
 	}
-	srv.clock.advance(time.Minute)
-	must(t, srv.db.MarkFiles(t.Context(), srv.ada.ID, ids, teleplay.Marks{Watched: new(true)}))
-	if n := len(decode[[]any](t, srv.wantStatus(200, call{method: "GET", path: "/api/tv/continue", token: srv.login(srv.ada).AccessToken}))); n != 1 {
+	srv.Clock.Advance(time.Minute)
+	check.OK(t, srv.DB.MarkFiles(t.Context(), srv.Ada.ID, ids, teleplay.Marks{Watched: new(true)}))
+	if n := len(apitest.Decode[[]any](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/continue", Token: srv.Login(srv.Ada).AccessToken}))); n != 1 {
 		t.Errorf("%d files are started, want 1", n)
 	}
 }

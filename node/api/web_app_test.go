@@ -9,6 +9,9 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 var app = fstest.MapFS{
@@ -21,7 +24,7 @@ var app = fstest.MapFS{
 }
 
 func TestWebApp(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Web = app; o.StyleHashes = []string{"'sha256-abc='"} })
+	srv := newTestServer(t, func(o *apitest.Options) { o.Web = app; o.StyleHashes = []string{"'sha256-abc='"} })
 	const forever = "public, max-age=31536000, immutable"
 	for _, row := range []struct{ path, mime, cache string }{
 		{"/", "text/html; charset=utf-8", "no-cache"},
@@ -39,33 +42,33 @@ func TestWebApp(t *testing.T) {
 		{"/assets", "text/html; charset=utf-8", "no-cache"},
 		{"/apifoo", "text/html; charset=utf-8", "no-cache"},
 	} {
-		a := srv.wantStatus(200, call{method: "GET", path: row.path})
+		a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: row.path})
 		if a.Header.Get("Content-Type") != row.mime || a.Header.Get("Cache-Control") != row.cache {
 			t.Errorf("%s: the file of the web app has the wrong headers %v", row.path, a.Header)
 		}
-		if strings.Contains(row.mime, "html") != strings.Contains(string(a.body), "TelePlay") {
-			t.Errorf("%s: the response has the wrong file of the web app: %s", row.path, a.body)
+		if strings.Contains(row.mime, "html") != strings.Contains(string(a.Bytes), "TelePlay") {
+			t.Errorf("%s: the response has the wrong file of the web app: %s", row.path, a.Bytes)
 		}
-		h := srv.wantStatus(200, call{method: "HEAD", path: row.path})
-		if len(h.body) > 0 || h.Header.Get("Content-Length") != a.Header.Get("Content-Length") {
+		h := srv.WantStatus(200, apitest.Call{Method: "HEAD", Path: row.path})
+		if len(h.Bytes) > 0 || h.Header.Get("Content-Length") != a.Header.Get("Content-Length") {
 			t.Errorf("HEAD %s: a body or a wrong Content-Length: %v", row.path, h.Header)
 		}
 	}
-	if csp := srv.wantStatus(200, call{method: "GET", path: "/"}).Header.Get("Content-Security-Policy"); !strings.Contains(csp, "style-src 'self' 'sha256-abc=';") {
+	if csp := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/"}).Header.Get("Content-Security-Policy"); !strings.Contains(csp, "style-src 'self' 'sha256-abc=';") {
 		t.Errorf("the Content-Security-Policy does not allow the inline style of the web app: %s", csp)
 	}
-	if csp := srv.wantStatus(200, call{method: "GET", path: "/auth"}).Header.Get("Content-Security-Policy"); !strings.HasSuffix(csp, "; frame-ancestors https://web.telegram.org") {
+	if csp := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/auth"}).Header.Get("Content-Security-Policy"); !strings.HasSuffix(csp, "; frame-ancestors https://web.telegram.org") {
 		t.Errorf("Telegram's website cannot show the Mini App: %s", csp)
 	}
-	srv.wantError(404, "not_found", call{method: "GET", path: "/assets/old-build.js"})
-	srv.wantError(404, "not_found", call{method: "GET", path: "/api/../api/nope"})
-	srv.wantError(404, "not_found", call{method: "GET", path: "/%61pi/nope"})
-	none := srv.anotherNode()
-	none.wantError(404, "not_found", call{method: "GET", path: "/"})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/assets/old-build.js"})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/api/../api/nope"})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/%61pi/nope"})
+	none := srv.AnotherNode()
+	none.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/"})
 }
 
 func TestWebAppIsCompressed(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Web = app })
+	srv := newTestServer(t, func(o *apitest.Options) { o.Web = app })
 	for _, row := range []struct{ name, accepted, encoding string }{
 		{"assets/app-1a2b3c.js", "gzip, br", "gzip"},
 		{"assets/ru-1a2b.json", "gzip", "gzip"},
@@ -73,13 +76,13 @@ func TestWebAppIsCompressed(t *testing.T) {
 		{"assets/ru-1a2b.json", "br, gzip", "gzip"},
 		{"assets/i.woff2", "gzip", ""},
 	} {
-		a := srv.wantStatus(200, call{method: "GET", path: "/" + row.name, header: http.Header{"Accept-Encoding": {row.accepted}}})
-		body := a.body
+		a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/" + row.name, Header: http.Header{"Accept-Encoding": {row.accepted}}})
+		body := a.Bytes
 		if row.encoding != "" {
 			r, err := gzip.NewReader(bytes.NewReader(body))
-			must(t, err)
+			check.OK(t, err)
 			body, err = io.ReadAll(r)
-			must(t, err)
+			check.OK(t, err)
 		}
 		varies := slices.Contains(a.Header.Values("Vary"), "Accept-Encoding")
 		if !bytes.Equal(body, app[row.name].Data) || a.Header.Get("Content-Encoding") != row.encoding || varies != (row.encoding != "") {

@@ -4,16 +4,17 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
 func TestOwnerCorrectsGrouping(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	first, second := srv.add(srv.ada, teleplay.File{Name: "one.mp4"}), srv.add(srv.ada, teleplay.File{Name: "two.mp4"})
+	token := srv.Login(srv.Ada).AccessToken
+	first, second := srv.Add(srv.Ada, teleplay.File{Name: "one.mp4"}), srv.Add(srv.Ada, teleplay.File{Name: "two.mp4"})
 	regroup := func(f teleplay.File, to any, status int) (work int32) {
 		t.Helper()
-		r := srv.wantStatus(status, call{method: "POST", path: "/api/works/regroup", token: token, body: map[string]any{"file_ids": []int32{f.ID}, "to": to}})
-		return decode[struct {
+		r := srv.WantStatus(status, apitest.Call{Method: "POST", Path: "/api/works/regroup", Token: token, Body: map[string]any{"file_ids": []int32{f.ID}, "to": to}})
+		return apitest.Decode[struct {
 			ID int32 `json:"work_id"`
 		}](t, r).ID
 	}

@@ -5,46 +5,40 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/works/details"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
-
-// givePoster stores a poster for a work, and returns the work's id.
-func (srv *testServer) givePoster(work int32) int32 {
-	srv.t.Helper()
-	r := details.Result{Details: details.Details{MinAge: new(12)}, Pictures: []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("jpeg")}}}
-	must(srv.t, srv.db.Works().Details().Store(srv.t.Context(), details.Task{Work: work}, r))
-	return work
-}
 
 func TestPicturesOfWorks(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	work := "/api/works/" + itoa(srv.givePoster(srv.workOf(srv.add(srv.ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000}))))
-	url := decode[struct {
+	token := srv.Login(srv.Ada).AccessToken
+	work := "/api/works/" + apitest.Itoa(srv.GivePoster(srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000}))))
+	url := apitest.Decode[struct {
 		URL string `json:"poster_url"`
-	}](t, srv.wantStatus(200, call{method: "GET", path: work, token: token})).URL
+	}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: work, Token: token})).URL
 	for path, want := range map[string]string{url: "private, max-age=604800", work + "/pictures/poster?v=old": "private, no-cache"} {
-		got := srv.wantStatus(200, call{method: "GET", path: path, token: token})
-		if string(got.body) != "jpeg" || got.Header.Get("Cache-Control") != want || got.Header.Get("Content-Type") != "image/jpeg" {
-			t.Errorf("%s returns %q with %v, want the poster with %q", path, got.body, got.Header, want)
+		got := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})
+		if string(got.Bytes) != "jpeg" || got.Header.Get("Cache-Control") != want || got.Header.Get("Content-Type") != "image/jpeg" {
+			t.Errorf("%s returns %q with %v, want the poster with %q", path, got.Bytes, got.Header, want)
 		}
-		srv.wantStatus(304, call{method: "GET", path: path, token: token, header: http.Header{"If-None-Match": {got.Header.Get("ETag")}}})
+		srv.WantStatus(304, apitest.Call{Method: "GET", Path: path, Token: token, Header: http.Header{"If-None-Match": {got.Header.Get("ETag")}}})
 	}
-	srv.wantError(404, "not_found", call{method: "GET", path: work + "/pictures/backdrop", token: token})
-	srv.wantError(404, "not_found", call{method: "GET", path: url, token: srv.login(srv.bob).AccessToken})
-	srv.wantError(401, "unauthenticated", call{method: "GET", path: url})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: work + "/pictures/backdrop", Token: token})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: url, Token: srv.Login(srv.Bob).AccessToken})
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: url})
 }
 
 func TestAgeOfAWork(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	work := "/api/works/" + itoa(srv.givePoster(srv.workOf(srv.add(srv.ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000}))))
-	put := func(body string) call { return call{method: "PUT", path: work + "/age", token: token, body: body} }
-	srv.wantStatus(204, put(`{"min_age":0}`))
-	for _, body := range []string{`{}`, `{"min_age":-1}`, `{"min_age":22}`, `{"min_age":"12"}`, `{"min_age":6.5}`} {
-		srv.wantError(422, "invalid", put(body))
+	token := srv.Login(srv.Ada).AccessToken
+	work := "/api/works/" + apitest.Itoa(srv.GivePoster(srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000}))))
+	put := func(body string) apitest.Call {
+		return apitest.Call{Method: "PUT", Path: work + "/age", Token: token, Body: body}
 	}
-	srv.wantFields(token, work, "min_age", "0")
-	srv.wantStatus(204, put(`{"min_age":null}`))
-	srv.wantFields(token, work, "min_age", "12")
+	srv.WantStatus(204, put(`{"min_age":0}`))
+	for _, body := range []string{`{}`, `{"min_age":-1}`, `{"min_age":22}`, `{"min_age":"12"}`, `{"min_age":6.5}`} {
+		srv.WantError(422, "invalid", put(body))
+	}
+	srv.WantFields(token, work, "min_age", "0")
+	srv.WantStatus(204, put(`{"min_age":null}`))
+	srv.WantFields(token, work, "min_age", "12")
 }

@@ -6,25 +6,15 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
-
-// workOf groups the library, and returns the id of a file's work.
-func (srv *testServer) workOf(f teleplay.File) int32 {
-	srv.t.Helper()
-	must(srv.t, srv.db.Works().Regroup(srv.t.Context()))
-	f, err := srv.db.File(srv.t.Context(), f.User, f.ID)
-	must(srv.t, err)
-	if f.Work == nil {
-		srv.t.Fatalf("%s belongs to no work", f.Name)
-	}
-	return f.Work.ID
-}
 
 func TestWorks(t *testing.T) {
 	srv := newTestServer(t)
-	token := srv.login(srv.ada).AccessToken
-	film := itoa(srv.workOf(srv.add(srv.ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000})))
-	series := itoa(srv.workOf(srv.add(srv.ada, teleplay.File{Name: "Kite S02E03 Wind.mkv", Duration: 1500})))
+	token := srv.Login(srv.Ada).AccessToken
+	film := apitest.Itoa(srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000})))
+	series := apitest.Itoa(srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Kite S02E03 Wind.mkv", Duration: 1500})))
 	for path, want := range map[string]string{
 		"/api/works?kind=film":            `{"works":[{"id":` + film + `,"kind":"film","title":"Tide","year":2001,"artist":null,"genres":[],"min_age":null,"duration":6000,"poster_url":null,`,
 		"/api/works?kind=film&sections=1": `"total":1,"sections":[{"label":"T","offset":0,"count":1}]}`,
@@ -45,17 +35,17 @@ func TestWorks(t *testing.T) {
 		"/api/files?hide_companions=1":    `"work":{"id":` + series + `,"kind":"series","title":"Kite","year":null,"role":"episode","season":2,"episode":3,`,
 		"/api/files?photos=1&sort=name":   `{"files":[],"total":0,`,
 	} {
-		if got := string(srv.wantStatus(200, call{method: "GET", path: path, token: token}).body); !strings.Contains(got, want) {
+		if got := string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token}).Bytes); !strings.Contains(got, want) {
 			t.Errorf("%s returns %s, which lacks %s", path, got, want)
 		}
 	}
 	for _, query := range []string{"?kind=song", "?limit=101", "?sort=size", "?year_to=0", "?cursor=x", "?group=year", "?unwatched=yes", "/filters?kind=song"} {
-		srv.wantError(422, "invalid", call{method: "GET", path: "/api/works" + query, token: token})
+		srv.WantError(422, "invalid", apitest.Call{Method: "GET", Path: "/api/works" + query, Token: token})
 	}
 	for _, query := range []string{"?collection=5", "?like=x", "?like=1&person=A"} {
-		srv.wantError(422, "invalid", call{method: "GET", path: "/api/works" + query, token: token})
+		srv.WantError(422, "invalid", apitest.Call{Method: "GET", Path: "/api/works" + query, Token: token})
 	}
-	srv.wantError(404, "not_found", call{method: "GET", path: "/api/works/" + film, token: srv.login(srv.bob).AccessToken})
+	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/api/works/" + film, Token: srv.Login(srv.Bob).AccessToken})
 }
 
 func TestFolderWithOneFilm(t *testing.T) {
@@ -64,19 +54,21 @@ func TestFolderWithOneFilm(t *testing.T) {
 		"Tide (2001)": {"Tide (2001) 1080p.mkv", "Tide (2001) 2160p.mkv"}, "Two films": {"Moon (2005).mkv", "Harbour (2010).mkv"},
 		"With a clip": {"Coast (1999).mkv", "VID_20240712_183000.mp4"}, "Kite": {"Kite S01E01.mkv"}, "Empty": nil,
 	} {
-		folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, name, 0)
-		must(t, err)
+		folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, name, 0)
+		check.OK(t, err)
 		for _, file := range files {
-			srv.add(srv.ada, teleplay.File{Name: file, Folder: folder.ID, Duration: 6000})
+			srv.Add(srv.Ada, teleplay.File{Name: file, Folder: folder.ID, Duration: 6000})
 		}
 	}
 	type folder struct {
 		Name string
 		Work struct{ Title string }
 	}
-	token := srv.login(srv.ada).AccessToken
-	get := func(path string) response { return srv.wantStatus(200, call{method: "GET", path: path, token: token}) }
-	for _, folders := range [][]folder{decode[[]folder](t, get("/api/folders")), decode[struct{ Subfolders []folder }](t, get("/api/folders/0")).Subfolders} {
+	token := srv.Login(srv.Ada).AccessToken
+	get := func(path string) apitest.Response {
+		return srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})
+	}
+	for _, folders := range [][]folder{apitest.Decode[[]folder](t, get("/api/folders")), apitest.Decode[struct{ Subfolders []folder }](t, get("/api/folders/0")).Subfolders} {
 		if got, want := fmt.Sprint(folders), "[{Empty {}} {Kite {}} {Tide (2001) {Tide}} {Two films {}} {With a clip {}}]"; got != want {
 			t.Errorf("the folders are %s, want %s", got, want)
 		}
@@ -86,14 +78,14 @@ func TestFolderWithOneFilm(t *testing.T) {
 func TestFolderLimit(t *testing.T) {
 	srv := newTestServer(t)
 	for _, name := range []string{"B", "A"} {
-		_, err := srv.db.AddFolder(t.Context(), srv.ada.ID, name, 0)
-		must(t, err)
-		shared, err := srv.db.AddFolder(t.Context(), srv.bob.ID, "Shared "+name, 0)
-		must(t, err)
-		must(t, srv.db.SetShares(t.Context(), srv.bob.ID, shared.ID, []teleplay.Share{{}}))
+		_, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, name, 0)
+		check.OK(t, err)
+		shared, err := srv.DB.AddFolder(t.Context(), srv.Bob.ID, "Shared "+name, 0)
+		check.OK(t, err)
+		check.OK(t, srv.DB.SetShares(t.Context(), srv.Bob.ID, shared.ID, []teleplay.Share{{}}))
 	}
-	home := srv.wantStatus(200, call{method: "GET", path: "/api/tv/browse?folder_limit=1", token: srv.login(srv.ada).AccessToken})
-	if got, want := fmt.Sprint(decode[struct{ Folders []struct{ Name string } }](t, home).Folders), "[{A} {Shared A}]"; got != want {
+	home := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/browse?folder_limit=1", Token: srv.Login(srv.Ada).AccessToken})
+	if got, want := fmt.Sprint(apitest.Decode[struct{ Folders []struct{ Name string } }](t, home).Folders), "[{A} {Shared A}]"; got != want {
 		t.Errorf("the folders are %s, want %s", got, want)
 	}
 }

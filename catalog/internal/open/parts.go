@@ -23,7 +23,7 @@ import (
 )
 
 // Parts is an open catalog. It embeds the core and the parts that the API and the bot use together, so it fits their interfaces.
-// A new part gets a field with a name.
+// So a new method of an embedded part needs no wiring.
 type Parts struct {
 	*store.DB
 	backups.Backups

@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"context"
@@ -11,6 +11,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lists"
@@ -18,8 +20,8 @@ import (
 
 // wantFields checks fields in the answer for a path. An array or a page gives those of each item.
 func (a jellyfinApp) wantFields(ids map[string]string, path, fields, want string) {
-	a.t.Helper()
-	body := a.wantRaw(200, a.request("GET", fillIDs(path, ids), nil))
+	a.T.Helper()
+	body := a.WantRaw(200, a.request("GET", fillIDs(path, ids), nil))
 	var one map[string]json.RawMessage
 	if json.Unmarshal(body, &one) == nil {
 		body = one["Items"]
@@ -27,7 +29,7 @@ func (a jellyfinApp) wantFields(ids map[string]string, path, fields, want string
 	all := []map[string]json.RawMessage{one}
 	if body != nil {
 		all = nil
-		must(a.t, json.Unmarshal(body, &all))
+		check.OK(a.T, json.Unmarshal(body, &all))
 	}
 	var got []string
 	for _, it := range all {
@@ -36,7 +38,7 @@ func (a jellyfinApp) wantFields(ids map[string]string, path, fields, want string
 		}
 	}
 	if text := strings.Join(got, "|"); text != fillIDs(want, ids) {
-		a.t.Errorf("%s has as %s\n%s, want\n%s", path, fields, text, want)
+		a.T.Errorf("%s has as %s\n%s, want\n%s", path, fields, text, want)
 	}
 }
 
@@ -52,17 +54,17 @@ func (a jellyfinApp) idsWithSets() map[string]string {
 func TestJellyfinPeopleAndCollections(t *testing.T) {
 	app, _, files := newJellyfinLibrary(t)
 	describe := func(file string, d details.Details) {
-		work := app.workOf(teleplay.File{User: app.ada.ID, ID: files[file]})
+		work := app.WorkOf(teleplay.File{User: app.Ada.ID, ID: files[file]})
 		task := details.Task{Work: work, Files: []details.File{{Place: works.Place{Role: teleplay.RoleVersion}}}}
 		pictures := []details.Picture{{Name: details.Poster, Origin: file, JPEG: []byte(file)}}
-		must(t, app.db.Parts().WorkDetails.Store(t.Context(), task, details.Result{Details: d, Pictures: pictures}))
+		check.OK(t, app.DB.Parts().WorkDetails.Store(t.Context(), task, details.Result{Details: d, Pictures: pictures}))
 	}
 	lead, maker := works.Person{Name: "Léad One", Job: works.Actor, Role: "Keeper"}, works.Person{Name: "Maker Two", Job: works.Director}
 	describe("Zone 9 (2010) CD1.avi", details.Details{Collection: "Seas", People: []works.Person{{Name: lead.Name, Job: works.Director}, lead}})
 	describe("Kite S01E01 Wind.mkv", details.Details{People: []works.Person{lead}, IDs: teleplay.ProviderIDs{TVDB: 7}})
 	describe("Zone 10 (2005).mkv", details.Details{Collection: "Seas", People: []works.Person{maker, lead}, Tagline: "Run.",
 		Rating: "PG", AudienceRating: 7.3, IDs: teleplay.ProviderIDs{TMDB: 5, IMDb: "tt0000005"}})
-	app.add(app.ada, teleplay.File{Name: "Oak (2003) [tmdbid-9].mkv"})
+	app.Add(app.Ada, teleplay.File{Name: "Oak (2003) [tmdbid-9].mkv"})
 	ids := app.idsWithSets()
 	app.wantFields(ids, "/Items/{Zone 10}", "OfficialRating CommunityRating Taglines ProviderIds", `PG|7.3|["Run."]|{"Tmdb":"5","Imdb":"tt0000005"}`)
 	app.wantFields(ids, "/Items/{Zone 10}", "People",
@@ -70,13 +72,13 @@ func TestJellyfinPeopleAndCollections(t *testing.T) {
 	app.wantFields(ids, "/Items?Ids={Kite},{Wind},{Oak}&Fields=ProviderIds", "ProviderIds People", `{"Tvdb":"7"}|[]|{}|[]|{"Tmdb":"9"}|[]`)
 	app.wantFields(ids, "/Persons/"+url.PathEscape("LÉAD One"), "Id Type IsFolder MovieCount SeriesCount", "{Léad One}|Person|false|2|1")
 	app.wantFields(ids, "/Items/{Seas}", "Type ChildCount ProductionYear ParentId", "BoxSet|2|2005|{Collections}")
-	if got := app.wantRaw(200, withoutToken("/Items/"+ids["Seas"]+"/Images/Primary")); string(got) != "Zone 10 (2005).mkv" {
+	if got := app.WantRaw(200, withoutToken("/Items/"+ids["Seas"]+"/Images/Primary")); string(got) != "Zone 10 (2005).mkv" {
 		t.Errorf("the collection has the poster of %s", got)
 	}
 	for _, name := range []string{"Seas", "Maker Two", "The Owls", "Holiday"} {
-		app.wantRaw(422, app.request("POST", "/UserFavoriteItems/"+ids[name], nil))
+		app.WantRaw(422, app.request("POST", "/UserFavoriteItems/"+ids[name], nil))
 	}
-	app.wantRaw(200, app.request("POST", "/UserPlayedItems/"+ids["Seas"], nil))
+	app.WantRaw(200, app.request("POST", "/UserPlayedItems/"+ids["Seas"], nil))
 	app.wantLists(ids, map[string]string{
 		"/UserViews":                        "Films|Series|Music|Folders|Collections",
 		"/Persons":                          "Léad One|Maker Two",
@@ -98,28 +100,28 @@ func TestJellyfinPeopleAndCollections(t *testing.T) {
 		"/Items?ParentId={Seas}&SortBy=SortName":                          "Zone 9|Zone 10",
 	})
 
-	must(t, app.db.TrashFile(t.Context(), app.ada.ID, files["Zone 10 (2005).mkv"]))
-	app.wantRaw(404, app.request("GET", "/Items/"+ids["Maker Two"], nil))
+	check.OK(t, app.DB.TrashFile(t.Context(), app.Ada.ID, files["Zone 10 (2005).mkv"]))
+	app.WantRaw(404, app.request("GET", "/Items/"+ids["Maker Two"], nil))
 	app.wantFields(ids, "/Items?Ids={Seas},{Léad One}", "ChildCount", "1|2")
 	describe("Écho (1999).mp4", details.Details{Collection: "seas", People: []works.Person{maker}})
 	app.wantLists(ids, map[string]string{"/Items?ParentId={Seas}": "Écho|Zone 9", "/Items?ParentId={Maker Two}": "Écho"})
 }
 
 func TestJellyfinExtrasAndAncestors(t *testing.T) {
-	app, _, _ := newJellyfinLibrary(t, func(o *options) {
+	app, _, _ := newJellyfinLibrary(t, func(o *apitest.Options) {
 		o.FoundSkips = func(context.Context, teleplay.File) ([]skips.Skip, error) {
 			return []skips.Skip{{Kind: skips.Intro, Start: 1, End: 30}}, nil
 		}
 	})
-	own, err := app.db.AddFolder(t.Context(), app.ada.ID, "Oak (2003)", 0)
-	must(t, err)
-	inside, err := app.db.AddFolder(t.Context(), app.ada.ID, "Interviews", own.ID)
-	must(t, err)
+	own, err := app.DB.AddFolder(t.Context(), app.Ada.ID, "Oak (2003)", 0)
+	check.OK(t, err)
+	inside, err := app.DB.AddFolder(t.Context(), app.Ada.ID, "Interviews", own.ID)
+	check.OK(t, err)
 	for name, folder := range map[string]int32{
 		"Oak (2003).mkv": own.ID, "Oak (2003)-trailer.mp4": own.ID, "theme.mp3": own.ID, "The crew.mp4": inside.ID, "Kite S02E02-E03 Fog.mkv": 0,
 	} {
 		kind, _ := teleplay.KindByName(name)
-		app.add(app.ada, teleplay.File{Name: name, Folder: folder, Kind: kind, Size: 1000, Duration: 6000})
+		app.Add(app.Ada, teleplay.File{Name: name, Folder: folder, Kind: kind, Size: 1000, Duration: 6000})
 	}
 	ids := app.ids()
 	ids["root"] = app.item("Root").ID
@@ -145,11 +147,11 @@ func TestJellyfinExtrasAndAncestors(t *testing.T) {
 		"/Items/{Oak}/ThemeMedia": `"ExtraType":"ThemeSong"`, "/Items/{The crew}/PlaybackInfo": `"SupportsDirectPlay":true`,
 		"/Items/{Wind}/PlaybackInfo": `"HasSegments":true`, // without it, Jellyfin's web app does not ask for the intro
 	} {
-		if body := app.wantRaw(200, app.request("GET", fillIDs(path, ids), nil)); !strings.Contains(string(body), want) {
+		if body := app.WantRaw(200, app.request("GET", fillIDs(path, ids), nil)); !strings.Contains(string(body), want) {
 			t.Errorf("%s lacks %s: %s", path, want, body)
 		}
 	}
-	if got := app.wantRaw(200, withoutToken("/Videos/"+ids["The crew"]+"/stream")); len(got) != 1000 {
+	if got := app.WantRaw(200, withoutToken("/Videos/"+ids["The crew"]+"/stream")); len(got) != 1000 {
 		t.Errorf("the extra has %d bytes", len(got))
 	}
 }
@@ -158,12 +160,12 @@ func TestJellyfinFavoritesAreThoseOfOurApps(t *testing.T) {
 	app, ids, files := newJellyfinLibrary(t)
 	mark := func(method string, names ...string) {
 		for _, name := range names {
-			app.wantRaw(200, app.request(method, "/UserFavoriteItems/"+ids[name], nil))
+			app.WantRaw(200, app.request(method, "/UserFavoriteItems/"+ids[name], nil))
 		}
 	}
 	mark("POST", "Sunrise", "Night", "Kite", "Zone 9, part 2", "Tide")
 	mark("DELETE", "Night", "Zone 9")
-	must(t, app.db.TrashFile(t.Context(), app.ada.ID, files["Tide (2001) 2160p.mkv"]))
+	check.OK(t, app.DB.TrashFile(t.Context(), app.Ada.ID, files["Tide (2001) 2160p.mkv"]))
 	app.wantLists(ids, map[string]string{"/Items?Recursive=true&IsFavorite=true": "Tide|Kite|Sunrise"})
 	app.wantOwnList(lists.Favorites, "Sunrise|Kite|Tide")
 	if app.item(ids["Night"]).UserData.IsFavorite {
@@ -173,15 +175,15 @@ func TestJellyfinFavoritesAreThoseOfOurApps(t *testing.T) {
 
 // wantOwnList checks a list of Ada as our own apps show it.
 func (a jellyfinApp) wantOwnList(id int32, want string) {
-	a.t.Helper()
-	l, err := a.db.Parts().Lists.Page(a.t.Context(), a.ada.ID, id, lists.Query{Limit: 50})
-	must(a.t, err)
+	a.T.Helper()
+	l, err := a.DB.Parts().Lists.Page(a.T.Context(), a.Ada.ID, id, lists.Query{Limit: 50})
+	check.OK(a.T, err)
 	var got []string
 	for _, e := range l.Entries {
 		got = append(got, e.Title())
 	}
 	if strings.Join(got, "|") != want {
-		a.t.Errorf("our apps show %q, want %s", got, want)
+		a.T.Errorf("our apps show %q, want %s", got, want)
 	}
 }
 
@@ -190,13 +192,13 @@ func TestJellyfinPlaylists(t *testing.T) {
 	send := func(status int, request, body string) {
 		t.Helper()
 		method, path, _ := strings.Cut(request, " ")
-		app.wantRaw(status, app.request(method, fillIDs(path, ids), fillIDs(body, ids)))
+		app.WantRaw(status, app.request(method, fillIDs(path, ids), fillIDs(body, ids)))
 	}
 	send(200, "POST /Playlists", `{"Name":"Mix","Ids":["{Tide}","{Night}"],"IsPublic":true}`)
-	stored, err := app.db.Parts().Lists.PlaylistIDs(t.Context(), app.ada.ID)
-	must(t, err)
+	stored, err := app.DB.Parts().Lists.PlaylistIDs(t.Context(), app.Ada.ID)
+	check.OK(t, err)
 	app.wantOwnList(stored[0], "Tide|Night")
-	must(t, app.db.Parts().Lists.Add(t.Context(), app.ada.ID, lists.WatchLater, lists.Ref{File: files["1.mp3"]}))
+	check.OK(t, app.DB.Parts().Lists.Add(t.Context(), app.Ada.ID, lists.WatchLater, lists.Ref{File: files["1.mp3"]}))
 	ids = app.idsWithSets()
 	app.wantFields(ids, "/Items?ParentId={Playlists}", "Name MediaType ChildCount CanDelete", "Mix|Video|3|true|Watch later|Audio|1|false")
 	app.wantFields(ids, "/Items?IncludeItemTypes=Playlist&MediaTypes=Audio&Recursive=true", "Name", "Watch later")
@@ -232,8 +234,8 @@ func TestJellyfinPlaylists(t *testing.T) {
 	send(404, "GET /Playlists/{Mix}/Items", "")
 	send(200, "GET /Items/{Tide}", "")
 
-	_, err = app.db.Keeps().Add(t.Context(), app.ada.ID, athome.Target{List: lists.WatchLater, ListUser: app.ada.ID})
-	must(t, err)
+	_, err = app.DB.Keeps().Add(t.Context(), app.Ada.ID, athome.Target{List: lists.WatchLater, ListUser: app.Ada.ID})
+	check.OK(t, err)
 	app.wantFields(ids, "/Playlists/{Watch later}/Users/me", "CanEdit", "false")
 	send(403, "DELETE /Playlists/{Watch later}/Items?EntryIds={Sunrise}", "")
 	send(403, "POST /Playlists/{Watch later}/Items?Ids={Tide}", "")
@@ -241,18 +243,18 @@ func TestJellyfinPlaylists(t *testing.T) {
 
 func TestJellyfinSplitEntryKeepsTrashedEpisodes(t *testing.T) {
 	app, _, files := newJellyfinLibrary(t)
-	app.add(app.ada, teleplay.File{Name: "Kite S02E02 Fog.mkv"})
-	other := app.add(app.ada, teleplay.File{Name: "Kite S02E02 Fog.mp4"})
+	app.Add(app.Ada, teleplay.File{Name: "Kite S02E02 Fog.mkv"})
+	other := app.Add(app.Ada, teleplay.File{Name: "Kite S02E02 Fog.mp4"})
 	ids := app.ids()
 	trashed := []int32{files["Kite S01E01 Wind.mkv"], files["Kite S02E01 Calm.mkv"], other.ID}
 	for _, id := range trashed {
-		must(t, app.db.TrashFile(t.Context(), app.ada.ID, id))
+		check.OK(t, app.DB.TrashFile(t.Context(), app.Ada.ID, id))
 	}
-	app.wantRaw(200, app.request("POST", fillIDs("/Playlists?Name=Mix&Ids={Kite},{Tide}", ids), nil))
+	app.WantRaw(200, app.request("POST", fillIDs("/Playlists?Name=Mix&Ids={Kite},{Tide}", ids), nil))
 	ids = app.idsWithSets()
-	app.wantRaw(204, app.request("DELETE", fillIDs("/Playlists/{Mix}/Items?EntryIds={Fog}", ids), nil))
+	app.WantRaw(204, app.request("DELETE", fillIDs("/Playlists/{Mix}/Items?EntryIds={Fog}", ids), nil))
 	app.wantLists(ids, map[string]string{"/Playlists/{Mix}/Items": "Rain|Tide"})
-	_, _, err := app.db.Restore(t.Context(), app.ada.ID, trashed, nil)
-	must(t, err)
+	_, _, err := app.DB.Restore(t.Context(), app.Ada.ID, trashed, nil)
+	check.OK(t, err)
 	app.wantLists(ids, map[string]string{"/Playlists/{Mix}/Items": "Wind|Rain|Calm|Tide"})
 }

@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"bytes"
@@ -11,22 +11,18 @@ import (
 	"github.com/fasthttp/websocket"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
-func (srv *testServer) addContent(name string, kind teleplay.FileKind, content []byte) teleplay.File {
-	f := srv.add(srv.ada, teleplay.File{Name: name, Kind: kind, Size: int64(len(content))})
-	srv.posts.given.Store(f.Message, content)
-	return f
-}
-
 func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
-	converter := &memoryConverter{left: make(chan string, 1)}
-	srv := newServer(t).followerOverNetwork(func(o *options) { withJellyfin(o); converter.use(o) })
-	content := subtitledFilm(t, "copy")
-	srv.addContent("Tide (2001).mkv", teleplay.Video, content)
-	srv.addContent("Tide (2001).de.srt", teleplay.Document, []byte("1\n00:00:01,000 --> 00:00:02,500\nEbbe & <i>Flut</i>\n"))
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	converter := &apitest.MemoryConverter{Left: make(chan string, 1)}
+	srv := apitest.New(t).FollowerOverNetwork(func(o *apitest.Options) { withJellyfin(o); converter.Use(o) })
+	content := apitest.SubtitledFilm(t, "copy")
+	srv.AddContent("Tide (2001).mkv", teleplay.Video, content)
+	srv.AddContent("Tide (2001).de.srt", teleplay.Document, []byte("1\n00:00:01,000 --> 00:00:02,500\nEbbe & <i>Flut</i>\n"))
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	id := app.ids()["Tide"]
 	type info struct {
 		MediaSources  []jellyfinItem
@@ -60,13 +56,13 @@ func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 	}
 
 	converted := ask("StartTimeTicks=50000000", "aac", "srt")
-	srv.wantRaw(200, withoutToken(converted.MediaSources[0].TranscodingURL))
+	srv.WantRaw(200, withoutToken(converted.MediaSources[0].TranscodingURL))
 	_, query, _ := strings.Cut(converted.MediaSources[0].TranscodingURL, "?")
-	app.wantRaw(204, app.request("DELETE", "/Videos/ActiveEncodings?"+query, nil))
-	if playlist, left := converter.take()[0], <-converter.left; playlist.Time != 5 || playlist.Viewer != left || !strings.HasSuffix(left, " "+converted.PlaySessionID) {
+	app.WantRaw(204, app.request("DELETE", "/Videos/ActiveEncodings?"+query, nil))
+	if playlist, left := converter.Take()[0], <-converter.Left; playlist.Time != 5 || playlist.Viewer != left || !strings.HasSuffix(left, " "+converted.PlaySessionID) {
 		t.Errorf("the converter got %+v, and the player %q has left", playlist, left)
 	}
-	if !bytes.Equal(srv.wantRaw(200, withoutToken("/Videos/"+id+"/stream.mkv?static=true&MediaSourceId="+id)), content) {
+	if !bytes.Equal(srv.WantRaw(200, withoutToken("/Videos/"+id+"/stream.mkv?static=true&MediaSourceId="+id)), content) {
 		t.Error("the film has other bytes")
 	}
 	streams := converted.MediaSources[0].MediaStreams
@@ -76,19 +72,19 @@ func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 		strings.Replace(streams[3].DeliveryURL, "Stream.vtt", "Stream.srt", 1):              "1\n00:00:01,000 --> 00:00:12,000\nLong <b>&</b>\n\n2\n00:00:15,000 --> 00:00:16,000\nLate\n\n",
 		strings.Replace(streams[3].DeliveryURL, "/0/Stream.vtt", "/140000000/Stream.js", 1): `{"TrackEvents":[{"EndPositionTicks":20000000,"Id":"1","StartPositionTicks":10000000,"Text":"Late"}]}`,
 	} {
-		if got := srv.wantRaw(200, withoutToken(path)); string(got) != want {
+		if got := srv.WantRaw(200, withoutToken(path)); string(got) != want {
 			t.Errorf("%s has %q, want %q", path, got, want)
 		}
 	}
-	srv.wantRaw(404, withoutToken(strings.Replace(streams[3].DeliveryURL, "/3/", "/5/", 1)))
+	srv.WantRaw(404, withoutToken(strings.Replace(streams[3].DeliveryURL, "/3/", "/5/", 1)))
 }
 
 func TestJellyfinSocket(t *testing.T) {
-	leader := newServer(t, withJellyfin)
-	for _, srv := range []*testServer{leader.followerOverNetwork(withJellyfin), leader} {
-		app := srv.quickConnect(srv.ada, 0, "tv")
+	leader := apitest.New(t, withJellyfin)
+	for _, srv := range []*apitest.Server{leader.FollowerOverNetwork(withJellyfin), leader} {
+		app := quickConnect(srv, srv.Ada, 0, "tv")
 		dial := func(token string) (*websocket.Conn, error) {
-			socket, response, err := websocket.DefaultDialer.DialContext(t.Context(), "ws://"+srv.addr+"/jellyfin/socket?api_key="+token, http.Header{"Origin": {"file://"}})
+			socket, response, err := websocket.DefaultDialer.DialContext(t.Context(), "ws://"+srv.Addr+"/jellyfin/socket?api_key="+token, http.Header{"Origin": {"file://"}})
 			if err == nil {
 				t.Cleanup(func() { _ = socket.Close(); _ = response.Body.Close() })
 				err = socket.SetReadDeadline(time.Now().Add(wait.Limit))
@@ -99,9 +95,9 @@ func TestJellyfinSocket(t *testing.T) {
 			t.Error("a wrong token opens a socket")
 		}
 		socket, err := dial(app.token)
-		must(t, err)
-		must(t, socket.WriteJSON(map[string]string{"MessageType": "SessionsStart"}))
-		must(t, socket.WriteJSON(map[string]string{"MessageType": "KeepAlive"}))
+		check.OK(t, err)
+		check.OK(t, socket.WriteJSON(map[string]string{"MessageType": "SessionsStart"}))
+		check.OK(t, socket.WriteJSON(map[string]string{"MessageType": "KeepAlive"}))
 		for _, want := range []string{"ForceKeepAlive", "KeepAlive"} {
 			var got struct{ MessageType string }
 			if err := socket.ReadJSON(&got); err != nil || got.MessageType != want {
@@ -109,9 +105,9 @@ func TestJellyfinSocket(t *testing.T) {
 			}
 		}
 		if srv == leader {
-			app.wantRaw(204, app.request("POST", "/Sessions/Logout", nil))
+			app.WantRaw(204, app.request("POST", "/Sessions/Logout", nil))
 		} else {
-			must(t, srv.stop())
+			check.OK(t, srv.Stop())
 		}
 		if _, _, err := socket.ReadMessage(); !websocket.IsCloseError(err, websocket.CloseAbnormalClosure) {
 			t.Errorf("after the end of the login or the node, reading gives %v", err)
@@ -120,18 +116,18 @@ func TestJellyfinSocket(t *testing.T) {
 }
 
 func TestJellyfinAllowsEachOriginAndNoCookie(t *testing.T) {
-	srv := newServer(t, withJellyfin)
-	preflight := srv.raw(call{method: "OPTIONS", path: "/jellyfin/Items", header: http.Header{"Origin": {"file://"}, "Access-Control-Request-Headers": {"authorization"}}})
+	srv := apitest.New(t, withJellyfin)
+	preflight := srv.Raw(apitest.Call{Method: "OPTIONS", Path: "/jellyfin/Items", Header: http.Header{"Origin": {"file://"}, "Access-Control-Request-Headers": {"authorization"}}})
 	_ = preflight.Body.Close()
 	if h := preflight.Header; preflight.StatusCode != 204 || h.Get("Access-Control-Allow-Origin") != "*" || h.Get("Access-Control-Allow-Headers") != "authorization" || h.Get("Access-Control-Allow-Credentials") != "" {
 		t.Errorf("the preflight has status %d and %v", preflight.StatusCode, h)
 	}
-	own, app := srv.login(srv.ada).AccessToken, srv.quickConnect(srv.ada, 0, "tv")
-	srv.wantRaw(401, call{method: "GET", path: "/jellyfin/Items", header: http.Header{"Cookie": {"tp=" + own}}})
-	srv.wantRaw(401, call{method: "GET", path: "/jellyfin/Items?ApiKey=" + own, token: own})
-	srv.wantRaw(401, call{method: "GET", path: "/api/files", token: app.token})
+	own, app := srv.Login(srv.Ada).AccessToken, quickConnect(srv, srv.Ada, 0, "tv")
+	srv.WantRaw(401, apitest.Call{Method: "GET", Path: "/jellyfin/Items", Header: http.Header{"Cookie": {"tp=" + own}}})
+	srv.WantRaw(401, apitest.Call{Method: "GET", Path: "/jellyfin/Items?ApiKey=" + own, Token: own})
+	srv.WantRaw(401, apitest.Call{Method: "GET", Path: "/api/files", Token: app.token})
 	for name, value := range map[string]string{"Authorization": "MediaBrowser Token=%s, Client=TV", "X-Emby-Authorization": `Emby Device="a, b", token="%s"`, "X-MediaBrowser-Token": "%s"} {
-		srv.wantRaw(200, call{method: "GET", path: "/jellyfin/Users/Me", header: http.Header{name: {fmt.Sprintf(value, app.token)}}})
+		srv.WantRaw(200, apitest.Call{Method: "GET", Path: "/jellyfin/Users/Me", Header: http.Header{name: {fmt.Sprintf(value, app.token)}}})
 	}
-	srv.wantRaw(200, withoutToken("/Users/Me?apikey="+app.token))
+	srv.WantRaw(200, withoutToken("/Users/Me?apikey="+app.token))
 }

@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"context"
@@ -8,10 +8,11 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 
 func TestJellyfinSendsTheSecondSoundToADeviceThatCannotSwitch(t *testing.T) {
-	srv := newServer(t, withJellyfin, func(o *options) {
+	srv := apitest.New(t, withJellyfin, func(o *apitest.Options) {
 		o.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
 			return facts.Facts{
 				Container: "mp4", Duration: 600, Indexed: true, Streams: 3, Video: []facts.Track{{Codec: "h264", Width: 640, Height: 360, Position: 2}},
@@ -19,8 +20,8 @@ func TestJellyfinSendsTheSecondSoundToADeviceThatCannotSwitch(t *testing.T) {
 			}, nil
 		}
 	})
-	srv.addContent("Tide (2001).mp4", teleplay.Video, []byte("film"))
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	srv.AddContent("Tide (2001).mp4", teleplay.Video, []byte("film"))
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	const profile = `{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}],"TranscodingProfiles":[{"Type":"Video","Protocol":"hls","Container":"ts"}],
 		"CodecProfiles":[{"Type":"VideoAudio","Conditions":[{"Condition":"Equals","Property":"IsSecondaryAudio","Value":"false","IsRequired":false}]}]}}`
 	ask := func(query string) jellyfinItem {
@@ -36,28 +37,28 @@ func TestJellyfinSendsTheSecondSoundToADeviceThatCannotSwitch(t *testing.T) {
 		!strings.Contains(s.TranscodingURL, "&TranscodeReasons=SecondaryAudioNotSupported") {
 		t.Fatalf("got %+v, want a version with German", s)
 	}
-	srv.wantRaw(200, withoutToken(s.TranscodingURL))
+	srv.WantRaw(200, withoutToken(s.TranscodingURL))
 }
 
 func TestJellyfinOffersTheSoundBesideAFilm(t *testing.T) {
-	srv := newServer(t, japaneseFilms, withJellyfin)
+	srv := apitest.New(t, apitest.JapaneseFilms, withJellyfin)
 	add := func(name string, kind teleplay.FileKind) int32 {
-		return srv.addContent(name, kind, []byte("unknown bytes")).ID
+		return srv.AddContent(name, kind, []byte("unknown bytes")).ID
 	}
 	add("Tide (2001).mkv", teleplay.Video)
 	want := fmt.Sprintf("/copy-stereo0of%d-ts/", add("Tide (2001).de.ac3", teleplay.Audio))
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	source := decodeRaw[struct{ MediaSources []jellyfinItem }](srv, app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo?AudioStreamIndex=3",
 		`{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}],
 		"TranscodingProfiles":[{"Type":"Video","Protocol":"hls","Container":"ts","VideoCodec":"h264","AudioCodec":"aac"}]}}`)).MediaSources[0]
 	if !strings.Contains(source.TranscodingURL, want) || source.DefaultAudioStreamIndex != 3 {
 		t.Fatalf("Jellyfin's app gets %+v", source)
 	}
-	srv.wantRaw(200, withoutToken(source.TranscodingURL))
+	srv.WantRaw(200, withoutToken(source.TranscodingURL))
 }
 
 func TestDefaultPictureSubtitlesNeedNoConverter(t *testing.T) {
-	srv := newServer(t, japaneseFilms, withJellyfin, func(o *options) {
+	srv := apitest.New(t, apitest.JapaneseFilms, withJellyfin, func(o *apitest.Options) {
 		stored := o.StoredFacts
 		o.Converter = nil
 		o.StoredFacts = func(ctx context.Context, user int32, file teleplay.File) (facts.Facts, error) {
@@ -66,9 +67,9 @@ func TestDefaultPictureSubtitlesNeedNoConverter(t *testing.T) {
 			return f, err
 		}
 	})
-	film := srv.addContent("Tide (2001).mkv", teleplay.Video, []byte("film")).ID
-	srv.wantFields(srv.login(srv.ada).AccessToken, planPath(film), "steps.0.kind steps.0.reason", `"direct" "This device cannot draw these subtitles."`)
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	film := srv.AddContent("Tide (2001).mkv", teleplay.Video, []byte("film")).ID
+	srv.WantFields(srv.Login(srv.Ada).AccessToken, apitest.PlanPath(film), "steps.0.kind steps.0.reason", `"direct" "This device cannot draw these subtitles."`)
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	info := decodeRaw[struct {
 		MediaSources []struct{ SupportsDirectPlay bool }
 	}](srv,

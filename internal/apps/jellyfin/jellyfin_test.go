@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"cmp"
@@ -12,14 +12,18 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/jellyfin"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
-func withJellyfin(o *options) { o.Protocols = append(o.Protocols, jellyfin.Protocol(channel)) }
+func withJellyfin(o *apitest.Options) {
+	o.Protocols = append(o.Protocols, jellyfin.Protocol(apitest.Channel))
+}
 
 // jellyfinApp is an app that is logged in at /jellyfin.
 type jellyfinApp struct {
-	*testServer
+	*apitest.Server
 	token string
 }
 
@@ -41,46 +45,46 @@ type jellyfinPage struct {
 }
 
 // quickConnect logs an app in as a user, with a profile or 0.
-func (srv *testServer) quickConnect(user teleplay.User, profile int32, device string) jellyfinApp {
-	srv.t.Helper()
+func quickConnect(srv *apitest.Server, user teleplay.User, profile int32, device string) jellyfinApp {
+	srv.T.Helper()
 	header := http.Header{"Authorization": {`MediaBrowser Client="Test", Device="TV", DeviceId="` + device + `"`}}
-	code := decodeRaw[struct{ Code, Secret string }](srv, call{method: "POST", path: "/jellyfin/QuickConnect/Initiate", header: header})
-	logIn := call{method: "POST", path: "/jellyfin/Users/AuthenticateWithQuickConnect", header: header, body: map[string]string{"secret": code.Secret}}
-	srv.wantRaw(401, logIn)
-	c, err := srv.db.ClaimCode(srv.t.Context(), code.Code, user.ID)
-	must(srv.t, err)
-	_, err = srv.db.Apps().Approve(srv.t.Context(), c.ID, user.ID, profile)
-	must(srv.t, err)
-	if !decodeRaw[struct{ Authenticated bool }](srv, call{method: "GET", path: "/jellyfin/QuickConnect/Connect?Secret=" + code.Secret}).Authenticated {
-		srv.t.Fatal("the code is confirmed, but Quick Connect does not say so")
+	code := decodeRaw[struct{ Code, Secret string }](srv, apitest.Call{Method: "POST", Path: "/jellyfin/QuickConnect/Initiate", Header: header})
+	logIn := apitest.Call{Method: "POST", Path: "/jellyfin/Users/AuthenticateWithQuickConnect", Header: header, Body: map[string]string{"secret": code.Secret}}
+	srv.WantRaw(401, logIn)
+	c, err := srv.DB.ClaimCode(srv.T.Context(), code.Code, user.ID)
+	check.OK(srv.T, err)
+	_, err = srv.DB.Apps().Approve(srv.T.Context(), c.ID, user.ID, profile)
+	check.OK(srv.T, err)
+	if !decodeRaw[struct{ Authenticated bool }](srv, apitest.Call{Method: "GET", Path: "/jellyfin/QuickConnect/Connect?Secret=" + code.Secret}).Authenticated {
+		srv.T.Fatal("the code is confirmed, but Quick Connect does not say so")
 	}
 	return jellyfinApp{srv, decodeRaw[struct{ AccessToken string }](srv, logIn).AccessToken}
 }
 
-func decodeRaw[T any](srv *testServer, c call) (v T) {
-	srv.t.Helper()
-	must(srv.t, json.Unmarshal(srv.wantRaw(200, c), &v))
+func decodeRaw[T any](srv *apitest.Server, c apitest.Call) (v T) {
+	srv.T.Helper()
+	check.OK(srv.T, json.Unmarshal(srv.WantRaw(200, c), &v))
 	return v
 }
 
-func (a jellyfinApp) request(method, path string, body any) call {
-	return call{method: method, path: "/jellyfin" + path, body: body, header: http.Header{"X-Emby-Token": {a.token}}}
+func (a jellyfinApp) request(method, path string, body any) apitest.Call {
+	return apitest.Call{Method: method, Path: "/jellyfin" + path, Body: body, Header: http.Header{"X-Emby-Token": {a.token}}}
 }
 
 func (a jellyfinApp) items(path string) []jellyfinItem {
-	a.t.Helper()
-	return decodeRaw[jellyfinPage](a.testServer, a.request("GET", path, nil)).Items
+	a.T.Helper()
+	return decodeRaw[jellyfinPage](a.Server, a.request("GET", path, nil)).Items
 }
 
 // item reads an item, which opens its files.
 func (a jellyfinApp) item(id string) jellyfinItem {
-	a.t.Helper()
-	return decodeRaw[jellyfinItem](a.testServer, a.request("GET", "/Items/"+id, nil))
+	a.T.Helper()
+	return decodeRaw[jellyfinItem](a.Server, a.request("GET", "/Items/"+id, nil))
 }
 
 // ids returns the ids of all items by their names. Of equal names, that of a work counts.
 func (a jellyfinApp) ids() map[string]string {
-	a.t.Helper()
+	a.T.Helper()
 	ids := map[string]string{}
 	var walk func(query string)
 	walk = func(query string) {
@@ -96,13 +100,15 @@ func (a jellyfinApp) ids() map[string]string {
 	return ids
 }
 
-func withoutToken(path string) call { return call{method: "GET", path: "/jellyfin" + path} }
+func withoutToken(path string) apitest.Call {
+	return apitest.Call{Method: "GET", Path: "/jellyfin" + path}
+}
 
 // newJellyfinLibrary returns an app for a small library, its ids by their names, and its files by theirs.
-func newJellyfinLibrary(t *testing.T, change ...func(*options)) (jellyfinApp, map[string]string, map[string]int32) {
-	srv, files := newServer(t, append(change, withJellyfin)...), map[string]int32{}
-	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Holiday", 0)
-	must(t, err)
+func newJellyfinLibrary(t *testing.T, change ...func(*apitest.Options)) (jellyfinApp, map[string]string, map[string]int32) {
+	srv, files := apitest.New(t, append(change, withJellyfin)...), map[string]int32{}
+	folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Holiday", 0)
+	check.OK(t, err)
 	for _, name := range []string{"Tide (2001) 1080p.mkv", "Tide (2001) 2160p.mkv", "Écho (1999).mp4", "Zone 9 (2010) CD1.avi", "Zone 9 (2010) CD2.avi", "Zone 10 (2005).mkv",
 		"Kite S01E01 Wind.mkv", "Kite S01E02 Rain.mkv", "Kite S02E01 Calm.mkv", "Kite S00E01 Bonus.mkv", "VID_20240712_183000.mp4", "IMG_1.jpg", "Notes.pdf", "1.mp3", "2.mp3"} {
 		f := teleplay.File{Name: name, Size: 1000, Duration: 6000}
@@ -110,29 +116,29 @@ func newJellyfinLibrary(t *testing.T, change ...func(*options)) (jellyfinApp, ma
 		if f.Kind = cmp.Or(kind, teleplay.Document); strings.Contains(name, "_") {
 			f.Folder, f.Duration = folder.ID, 20
 		}
-		srv.clock.advance(time.Second)
-		f = srv.add(srv.ada, f)
+		srv.Clock.Advance(time.Second)
+		f = srv.Add(srv.Ada, f)
 		if files[name] = f.ID; f.Kind == teleplay.Audio {
 			n := int(name[0] - '0')
-			must(t, srv.db.SetTags(t.Context(), f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: []string{"Sunrise", "Dawn"}[n-1], Artist: "The Owls", Album: "Night", Track: n}}))
+			check.OK(t, srv.DB.SetTags(t.Context(), f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: []string{"Sunrise", "Dawn"}[n-1], Artist: "The Owls", Album: "Night", Track: n}}))
 		}
 	}
-	must(t, srv.db.Works().Details().Store(t.Context(), details.Task{Work: srv.workOf(teleplay.File{User: srv.ada.ID, ID: files["Écho (1999).mp4"]})},
+	check.OK(t, srv.DB.Works().Details().Store(t.Context(), details.Task{Work: srv.WorkOf(teleplay.File{User: srv.Ada.ID, ID: files["Écho (1999).mp4"]})},
 		details.Result{Details: details.Details{Genres: []string{"Drama"}}, Pictures: []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("poster")}}}))
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	return app, app.ids(), files
 }
 
 // wantLists checks the names in lists. A name in braces in a path stands for its id.
 func (a jellyfinApp) wantLists(ids map[string]string, lists map[string]string) {
-	a.t.Helper()
+	a.T.Helper()
 	for path, want := range lists {
 		var got []string
 		for _, it := range a.items(fillIDs(path, ids)) {
 			got = append(got, it.Name)
 		}
 		if strings.Join(got, "|") != want {
-			a.t.Errorf("%s lists %q, want %q", path, strings.Join(got, "|"), want)
+			a.T.Errorf("%s lists %q, want %q", path, strings.Join(got, "|"), want)
 		}
 	}
 }
@@ -146,7 +152,7 @@ func fillIDs(text string, ids map[string]string) string {
 
 func TestJellyfinLists(t *testing.T) {
 	var prepared atomic.Int32
-	app, ids, _ := newJellyfinLibrary(t, func(o *options) { o.PrepareNext = func([]int32) { prepared.Add(1) } })
+	app, ids, _ := newJellyfinLibrary(t, func(o *apitest.Options) { o.PrepareNext = func([]int32) { prepared.Add(1) } })
 	app.wantLists(ids, map[string]string{
 		"/UserViews":              "Films|Series|Music|Folders",
 		"/Items?ParentId={Films}": "Écho|Tide|Zone 9|Zone 10",
@@ -180,63 +186,63 @@ func TestJellyfinLists(t *testing.T) {
 		"/Shows/NextUp?SeriesId={Kite}":                                                       "Wind",
 		"/Videos/{Zone 9}/AdditionalParts":                                                    "Zone 9, part 2",
 	})
-	latest := decodeRaw[[]jellyfinItem](app.testServer, app.request("GET", "/Items/Latest?Limit=2&IncludeItemTypes=Movie,Episode", nil))
+	latest := decodeRaw[[]jellyfinItem](app.Server, app.request("GET", "/Items/Latest?Limit=2&IncludeItemTypes=Movie,Episode", nil))
 	if len(latest) != 2 || latest[0].Name != "Kite" || latest[1].Name != "Zone 10" {
 		t.Errorf("the latest items are %v, want the series and the last film", latest)
 	}
-	latest = decodeRaw[[]jellyfinItem](app.testServer, app.request("GET", "/Items/Latest?IncludeItemTypes=Episode&ParentId="+ids["Kite"], nil))
+	latest = decodeRaw[[]jellyfinItem](app.Server, app.request("GET", "/Items/Latest?IncludeItemTypes=Episode&ParentId="+ids["Kite"], nil))
 	if len(latest) != 4 || latest[0].Name != "Bonus" {
 		t.Errorf("the latest items of the series are %v, want its episodes", latest)
 	}
 	if film := app.item(ids["Tide"]); len(film.MediaSources) != 2 || film.MediaSources[0].ID != film.ID || app.item(film.MediaSources[1].ID).Name != "Tide" {
 		t.Errorf("the film is %+v, want two sources whose ids are item ids", film)
 	}
-	if got := app.wantRaw(200, withoutToken("/Items/"+ids["Écho"]+"/Images/Primary/0")); string(got) != "poster" {
+	if got := app.WantRaw(200, withoutToken("/Items/"+ids["Écho"]+"/Images/Primary/0")); string(got) != "poster" {
 		t.Errorf("the poster is %q", got)
 	}
-	if fetched := app.engine.Stats(); prepared.Load() != 0 || fetched != (newServer(t).engine.Stats()) {
+	if fetched := app.Engine.Stats(); prepared.Load() != 0 || fetched != (apitest.New(t).Engine.Stats()) {
 		t.Errorf("lists have prepared files %d times, and the node has read %+v", prepared.Load(), fetched)
 	}
 }
 
 func TestJellyfinScanMeetsNoLimit(t *testing.T) {
-	srv := newServer(t, withJellyfin, func(o *options) { o.Limits.CallBurst, o.Limits.Misses = 2, 2 })
+	srv := apitest.New(t, withJellyfin, func(o *apitest.Options) { o.Limits.CallBurst, o.Limits.Misses = 2, 2 })
 	const episodes = 260 // more than are described at once
 	for i := range episodes {
-		srv.add(srv.ada, teleplay.File{Name: fmt.Sprintf("Kite S01E%03d.mkv", i+1)})
+		srv.Add(srv.Ada, teleplay.File{Name: fmt.Sprintf("Kite S01E%03d.mkv", i+1)})
 	}
-	app := srv.followerOverNetwork(func(o *options) { withJellyfin(o); o.Limits.CallBurst, o.Limits.Misses = 2, 2 }).quickConnect(srv.ada, 0, "tv")
-	page := decodeRaw[jellyfinPage](app.testServer, app.request("GET", "/Items?IncludeItemTypes=Episode&StartIndex=1", nil))
+	app := quickConnect(srv.FollowerOverNetwork(func(o *apitest.Options) { withJellyfin(o); o.Limits.CallBurst, o.Limits.Misses = 2, 2 }), srv.Ada, 0, "tv")
+	page := decodeRaw[jellyfinPage](app.Server, app.request("GET", "/Items?IncludeItemTypes=Episode&StartIndex=1", nil))
 	if len(page.Items) != episodes-1 || page.TotalRecordCount != episodes || page.Items[episodes-2].Name != "Episode 260" {
 		t.Fatalf("the list has %d of %d items, want all but the first", len(page.Items), page.TotalRecordCount)
 	}
 	for _, it := range page.Items[:5] {
 		app.item(it.ID)
-		app.wantRaw(404, withoutToken("/Items/"+it.ID+"/Images/Logo"))
-		app.wantRaw(404, withoutToken("/Unknown/"+it.ID))
-		app.wantRaw(401, withoutToken("/Items"))
+		app.WantRaw(404, withoutToken("/Items/"+it.ID+"/Images/Logo"))
+		app.WantRaw(404, withoutToken("/Unknown/"+it.ID))
+		app.WantRaw(401, withoutToken("/Items"))
 	}
 	guess := withoutToken("/Items/" + strings.Repeat("0", 32) + "/Images/Primary")
-	app.wantRaw(401, guess) // quickConnect has made the first wrong attempt
-	app.wantRaw(429, guess)
+	app.WantRaw(401, guess) // quickConnect has made the first wrong attempt
+	app.WantRaw(429, guess)
 }
 
 func TestJellyfinSharesProgressAndMarks(t *testing.T) {
 	app, ids, files := newJellyfinLibrary(t)
 	report := func(path, name string, seconds int64, paused bool) {
 		t.Helper()
-		app.wantRaw(204, app.request("POST", "/Sessions/Playing"+path, map[string]any{"ItemId": ids[name], "PositionTicks": seconds * 1e7, "IsPaused": paused}))
+		app.WantRaw(204, app.request("POST", "/Sessions/Playing"+path, map[string]any{"ItemId": ids[name], "PositionTicks": seconds * 1e7, "IsPaused": paused}))
 	}
 	wantStart := func(file string, want float64) {
 		t.Helper()
-		if p, err := app.db.Progress(t.Context(), app.ada.ID, files[file]); err != nil || p.Start != want {
+		if p, err := app.DB.Progress(t.Context(), app.Ada.ID, files[file]); err != nil || p.Start != want {
 			t.Errorf("%s starts at %v (%v), want %v", file, p.Start, err, want)
 		}
 	}
 	elsewhere := func(file string, position float64) {
-		app.clock.advance(time.Second)
-		_, err := app.db.SaveProgress(t.Context(), app.ada.ID, files[file], teleplay.ProgressUpdate{Position: position})
-		must(t, err)
+		app.Clock.Advance(time.Second)
+		_, err := app.DB.SaveProgress(t.Context(), app.Ada.ID, files[file], teleplay.ProgressUpdate{Position: position})
+		check.OK(t, err)
 	}
 	report("/Progress", "Écho", 900, true)
 	report("", "Écho", 0, false)
@@ -250,9 +256,9 @@ func TestJellyfinSharesProgressAndMarks(t *testing.T) {
 	if got := app.item(ids["Tide"]).UserData.PlaybackPositionTicks; got != 3000e7 {
 		t.Errorf("the film resumes at %d ticks, want the position in its other version", got)
 	}
-	app.wantRaw(200, app.request("POST", "/UserPlayedItems/"+ids["Season 1"], nil))
-	app.wantRaw(200, app.request("POST", "/Users/me/FavoriteItems/"+ids["Night"], nil))
-	app.wantRaw(200, app.request("POST", "/UserItems/"+ids["Zone 10"]+"/UserData", `{"PlaybackPositionTicks":7e9,"Played":false,"IsFavorite":true}`))
+	app.WantRaw(200, app.request("POST", "/UserPlayedItems/"+ids["Season 1"], nil))
+	app.WantRaw(200, app.request("POST", "/Users/me/FavoriteItems/"+ids["Night"], nil))
+	app.WantRaw(200, app.request("POST", "/UserItems/"+ids["Zone 10"]+"/UserData", `{"PlaybackPositionTicks":7e9,"Played":false,"IsFavorite":true}`))
 	wantStart("Zone 10 (2005).mkv", 700)
 	app.wantLists(ids, map[string]string{
 		"/UserItems/Resume?MediaTypes=Video":          "Zone 10|Tide|Écho",
@@ -268,8 +274,8 @@ func TestJellyfinSharesProgressAndMarks(t *testing.T) {
 	if left := app.item(ids["Kite"]).UserData.UnplayedItemCount; left != 1 {
 		t.Errorf("the series has %d unplayed episodes, want 1 without its special", left)
 	}
-	app.wantRaw(200, app.request("DELETE", "/UserPlayedItems/"+ids["Kite"], nil))
-	app.wantRaw(200, app.request("DELETE", "/UserFavoriteItems/"+ids["Night"], nil))
+	app.WantRaw(200, app.request("DELETE", "/UserPlayedItems/"+ids["Kite"], nil))
+	app.WantRaw(200, app.request("DELETE", "/UserFavoriteItems/"+ids["Night"], nil))
 	app.wantLists(ids, map[string]string{"/Items?Recursive=true&IsPlayed=true": "", "/Items?Recursive=true&IsFavorite=true": "Zone 10"})
 }
 
@@ -304,14 +310,14 @@ func TestJellyfinRefusesBadRequests(t *testing.T) {
 		{413, "POST", "/Sessions/Playing", strings.Repeat(" ", 1<<20+1)},
 		{401, "POST", "/Users/AuthenticateByName", `{"Pw":7}`},
 	} {
-		app.wantRaw(row.status, app.request(row.method, fillIDs(row.path, ids), fillIDs(row.body, ids)))
+		app.WantRaw(row.status, app.request(row.method, fillIDs(row.path, ids), fillIDs(row.body, ids)))
 	}
 }
 
 func TestJellyfinIsOffUntilItIsTurnedOn(t *testing.T) {
-	srv := newServer(t, func(o *options) { o.Protocols = append(o.Protocols, jellyfin.Off()) })
+	srv := apitest.New(t, func(o *apitest.Options) { o.Protocols = append(o.Protocols, jellyfin.Off()) })
 	for _, path := range []string{"", "/System/Info/Public", "/QuickConnect/Initiate"} {
-		if body := srv.wantRaw(404, withoutToken(path)); !strings.Contains(string(body), "JELLYFIN_APPS=on") {
+		if body := srv.WantRaw(404, withoutToken(path)); !strings.Contains(string(body), "JELLYFIN_APPS=on") {
 			t.Errorf("%s does not name the setting: %s", path, body)
 		}
 	}

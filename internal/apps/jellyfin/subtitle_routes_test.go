@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"context"
@@ -12,6 +12,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 const (
@@ -24,23 +26,23 @@ const (
 // picture, the sound, SRT, ASS, PGS and VobSub.
 type sharedSubtitles struct {
 	jellyfinApp
-	leader *testServer
+	leader *apitest.Server
 	id     string
 	film   teleplay.File
 }
 
 func TestJellyfinSubtitlesAndAddresses(t *testing.T) {
-	change := func(o *options) { withJellyfin(o); new(memoryConverter).use(o) }
-	s := sharedSubtitles{leader: newServer(t, change)}
-	srv, folder := s.leader.followerOverNetwork(change), s.leader.shareWithBob()
+	change := func(o *apitest.Options) { withJellyfin(o); new(apitest.MemoryConverter).Use(o) }
+	s := sharedSubtitles{leader: apitest.New(t, change)}
+	srv, folder := s.leader.FollowerOverNetwork(change), s.leader.ShareWithBob()
 	add := func(name string, kind teleplay.FileKind, content []byte) teleplay.File {
-		f := srv.add(srv.ada, teleplay.File{Name: name, Kind: kind, Folder: folder, Size: int64(len(content))})
-		srv.posts.given.Store(f.Message, content)
+		f := srv.Add(srv.Ada, teleplay.File{Name: name, Kind: kind, Folder: folder, Size: int64(len(content))})
+		srv.Posts.Given.Store(f.Message, content)
 		return f
 	}
-	s.film = add("Tide (2001).mkv", teleplay.Video, subtitledFilm(t, "ass"))
+	s.film = add("Tide (2001).mkv", teleplay.Video, apitest.SubtitledFilm(t, "ass"))
 	add("Tide (2001).de.ASS", teleplay.Document, []byte("[V4+ Styles]\r\nStyle: Sign,Serif,40\r\n[Events]\r\nDialogue: 1,0:00:09.00,0:00:11.00,Sign,,0,0,0,,{\\pos(5,6)}Gr\xfc\xdfe, Ebbe\r\n"))
-	s.jellyfinApp = srv.quickConnect(srv.bob, 0, "tv")
+	s.jellyfinApp = quickConnect(srv, srv.Bob, 0, "tv")
 	s.id = s.ids()["Tide"]
 	s.checkFormats()
 	s.checkRenditions()
@@ -50,17 +52,17 @@ func TestJellyfinSubtitlesAndAddresses(t *testing.T) {
 }
 
 func (s sharedSubtitles) source(query, profile string) jellyfinItem {
-	s.t.Helper()
-	return decodeRaw[jellyfinItem](s.testServer, s.request("POST", "/Items/"+s.id+"/PlaybackInfo?"+query, `{"DeviceProfile":{`+profile+`}}`)).MediaSources[0]
+	s.T.Helper()
+	return decodeRaw[jellyfinItem](s.Server, s.request("POST", "/Items/"+s.id+"/PlaybackInfo?"+query, `{"DeviceProfile":{`+profile+`}}`)).MediaSources[0]
 }
 
 // load asks without a token. The response must have each text exactly once.
 func (s sharedSubtitles) load(path string, texts ...string) string {
-	s.t.Helper()
-	body := string(s.wantRaw(200, withoutToken(path)))
+	s.T.Helper()
+	body := string(s.WantRaw(200, withoutToken(path)))
 	for _, text := range texts {
 		if strings.Count(body, text) != 1 {
-			s.t.Errorf("%.100s does not have %q once:\n%.2000s", path, text, body)
+			s.T.Errorf("%.100s does not have %q once:\n%.2000s", path, text, body)
 		}
 	}
 	return body
@@ -68,15 +70,15 @@ func (s sharedSubtitles) load(path string, texts ...string) string {
 
 // uris loads a playlist, and returns its addresses below the prefix.
 func (s sharedSubtitles) uris(path string, texts ...string) (all []string) {
-	s.t.Helper()
+	s.T.Helper()
 	base, err := url.Parse("/jellyfin" + path)
-	must(s.t, err)
+	check.OK(s.T, err)
 	for _, m := range regexp.MustCompile(`(?m)URI="(.*)"|^([^#\n].*)`).FindAllStringSubmatch(s.load(path, texts...), -1) {
 		to, err := base.Parse(m[1] + m[2])
-		must(s.t, err)
+		check.OK(s.T, err)
 		below, ok := strings.CutPrefix(to.String(), "/jellyfin")
 		if all = append(all, below); !ok || strings.Contains(below, s.token) {
-			s.t.Errorf("%s leaves the prefix or has the token", to)
+			s.T.Errorf("%s leaves the prefix or has the token", to)
 		}
 	}
 	return all
@@ -88,21 +90,21 @@ func (s sharedSubtitles) checkFormats() {
 	s.load(streams[3].DeliveryURL, "[Events]", `0:00:01.00,0:00:12.00,Default,,0,0,0,,Long {\b1}&{\b0}`)
 	s.load(streams[4].DeliveryURL, "[Events]", "Style: Default,Arial,16,", `Long {\b1}&{\b0}`, "Late")
 	s.load(strings.Replace(streams[4].DeliveryURL, "/0/Stream.ass", "/140000000/Stream.ssa", 1), "Dialogue", "0:00:01.00,0:00:02.00")
-	own := s.wantRaw(200, call{method: "GET", path: fmt.Sprintf("/api/files/%d/subtitles/2?to=60", s.film.ID), token: s.leader.login(s.bob).AccessToken})
+	own := s.WantRaw(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/subtitles/2?to=60", s.film.ID), Token: s.leader.Login(s.Bob).AccessToken})
 	if got := s.load(streams[5].DeliveryURL); !strings.HasPrefix(got, "PG") || got != string(own) {
-		s.t.Errorf("the PGS track has %d bytes, want %d", len(got), len(own))
+		s.T.Errorf("the PGS track has %d bytes, want %d", len(got), len(own))
 	}
 	for rest, status := range map[string]int{
 		"3/Stream.pgssub": 404, "6/Stream.pgssub": 404, "1/Stream.ass": 404, "5/subtitles.m3u8": 404,
 		"3/Stream.vtt?EndPositionTicks=x": 400, "3/9/Stream.vtt?EndPositionTicks=8": 400, "5/9/Stream.pgssub": 400,
 	} {
-		s.wantRaw(status, withoutToken("/Videos/"+s.id+"/"+s.id+"/Subtitles/"+rest))
+		s.WantRaw(status, withoutToken("/Videos/"+s.id+"/"+s.id+"/Subtitles/"+rest))
 	}
 }
 
 func (s sharedSubtitles) checkRenditions() {
 	if address := s.source("SubtitleStreamIndex=-1", onlyRendition).TranscodingURL; address != "" {
-		s.t.Errorf("without subtitles, the film is converted: %s", address)
+		s.T.Errorf("without subtitles, the film is converted: %s", address)
 	}
 	s.load(s.source("SubtitleStreamIndex=6", onlyRendition).TranscodingURL, "/360-stereo0-burn3/", "/0/subtitles.m3u8")
 	s.load(s.source("SubtitleStreamIndex=3", onlyRendition).TranscodingURL, `SRT",LANGUAGE="en",DEFAULT=YES`, "DEFAULT")
@@ -112,7 +114,7 @@ func (s sharedSubtitles) checkRenditions() {
 	for i, segments := range [][]string{{both, both}, {long, long + "\n00:00:15.000 --> 00:00:16.000\nLate\n"}} {
 		for n, want := range segments {
 			if got := s.load(s.uris(uris[i], "#EXT-X-ENDLIST")[n]); got != head+want {
-				s.t.Errorf("segment %d of rendition %d is %q", n, i, got)
+				s.T.Errorf("segment %d of rendition %d is %q", n, i, got)
 			}
 		}
 	}
@@ -132,11 +134,11 @@ func (s sharedSubtitles) checkBuiltAddresses() {
 		} {
 			s.load(s.uris(address+added, "/"+version+"/index.m3u8")[0], "#EXTM3U")
 		}
-		s.wantRaw(400, withoutToken(address+"&AudioStreamIndex=x"))
+		s.WantRaw(400, withoutToken(address+"&AudioStreamIndex=x"))
 	}
 	s.load(s.builtAddress(s.token)+"&SegmentContainer=mp4&SubtitleMethod=Hls", "/copy-stereo0/", "/3/subtitles.m3u8")
-	s.wantRaw(404, withoutToken(strings.Replace(given, "stereo0", "copy9", 1)))
-	s.wantRaw(404, withoutToken(given+"&SubtitleMethod=Hls&MediaSourceId=x"))
+	s.WantRaw(404, withoutToken(strings.Replace(given, "stereo0", "copy9", 1)))
+	s.WantRaw(404, withoutToken(given+"&SubtitleMethod=Hls&MediaSourceId=x"))
 }
 
 func (s sharedSubtitles) checkDownloads() {
@@ -155,25 +157,25 @@ func (s sharedSubtitles) checkAccess() {
 	given := s.source("SubtitleStreamIndex=0", onlyRendition).TranscodingURL
 	rendition := s.uris(given)[0]
 	segment := s.uris(rendition)[0]
-	s.wantRaw(401, withoutToken(s.builtAddress("")))
-	private := s.add(s.ada, teleplay.File{Name: "Private.mkv", Size: 9})
-	s.wantRaw(401, withoutToken(strings.Replace(given, fmt.Sprint("/Converted/", s.film.ID), fmt.Sprint("/Converted/", private.ID), 1)))
-	child := s.leader.addProfile(s.leader.login(s.ada).AccessToken, map[string]any{"name": "Mia", "max_age": 6})
+	s.WantRaw(401, withoutToken(s.builtAddress("")))
+	private := s.Add(s.Ada, teleplay.File{Name: "Private.mkv", Size: 9})
+	s.WantRaw(401, withoutToken(strings.Replace(given, fmt.Sprint("/Converted/", s.film.ID), fmt.Sprint("/Converted/", private.ID), 1)))
+	child := s.leader.AddProfile(s.leader.Login(s.Ada).AccessToken, map[string]any{"name": "Mia", "max_age": 6})
 	for profile, status := range map[int32]int{0: 200, child: 404} { // the film has no rating
-		token := s.quickConnect(s.ada, profile, fmt.Sprint("box", profile)).token
+		token := quickConnect(s.Server, s.Ada, profile, fmt.Sprint("box", profile)).token
 		for _, address := range []string{s.builtAddress(token), rendition + "?ApiKey=" + token, segment + "&ApiKey=" + token} {
-			s.wantRaw(status, withoutToken(address))
+			s.WantRaw(status, withoutToken(address))
 		}
 	}
-	must(s.t, s.db.SetShares(s.t.Context(), s.ada.ID, s.film.Folder, nil))
+	check.OK(s.T, s.DB.SetShares(s.T.Context(), s.Ada.ID, s.film.Folder, nil))
 	for _, address := range []string{given, rendition, segment, s.builtAddress(s.token)} {
-		s.wantRaw(404, withoutToken(address))
+		s.WantRaw(404, withoutToken(address))
 	}
 }
 
 func TestJellyfinSubtitlesByAnIndexFromOutdatedFacts(t *testing.T) {
 	var streams atomic.Int32
-	srv := newServer(t, withJellyfin, func(o *options) {
+	srv := apitest.New(t, withJellyfin, func(o *apitest.Options) {
 		o.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
 			return facts.Facts{
 				Container: "mkv", Duration: 20, Streams: int(streams.Load()), Video: []facts.Track{{Codec: "h264"}},
@@ -185,8 +187,8 @@ func TestJellyfinSubtitlesByAnIndexFromOutdatedFacts(t *testing.T) {
 			return nil
 		}
 	})
-	srv.addContent("Tide (2001).mkv", teleplay.Video, subtitledFilm(t, "ass"))
-	s := sharedSubtitles{jellyfinApp: srv.quickConnect(srv.ada, 0, "tv")}
+	srv.AddContent("Tide (2001).mkv", teleplay.Video, apitest.SubtitledFilm(t, "ass"))
+	s := sharedSubtitles{jellyfinApp: quickConnect(srv, srv.Ada, 0, "tv")}
 	s.id = s.item(s.ids()["Tide"]).ID
 	const first, second = "Arial,18,", "Arial,16," // the styles tell the tracks apart
 	want := func(index int, style string) {

@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"context"
@@ -13,18 +13,20 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
 
 func TestJellyfinMarksOfGroupsAndVersions(t *testing.T) {
 	app, ids, files := newJellyfinLibrary(t)
 	for _, c := range [][2]string{{"POST", "Dawn"}, {"POST", "Night"}, {"DELETE", "Night"}, {"POST", "IMG_1"}} {
-		app.wantRaw(200, app.request(c[0], "/UserFavoriteItems/"+ids[c[1]], nil))
+		app.WantRaw(200, app.request(c[0], "/UserFavoriteItems/"+ids[c[1]], nil))
 	}
 	watch := func(file string, position float64) {
-		app.clock.advance(time.Second)
-		_, err := app.db.SaveProgress(t.Context(), app.ada.ID, files[file], teleplay.ProgressUpdate{Position: position})
-		must(t, err)
+		app.Clock.Advance(time.Second)
+		_, err := app.DB.SaveProgress(t.Context(), app.Ada.ID, files[file], teleplay.ProgressUpdate{Position: position})
+		check.OK(t, err)
 	}
 	watch("Zone 9 (2010) CD1.avi", 6000)
 	watch("Tide (2001) 1080p.mkv", 1000)
@@ -58,13 +60,13 @@ func (c *countedOutlines) Details(ctx context.Context, user int32, files, works 
 
 func TestJellyfinPagesReadLittle(t *testing.T) {
 	lists := &countedOutlines{}
-	srv := newServer(t, withJellyfin, func(o *options) { lists.ItemLists, o.ItemLists = o.ItemLists, lists })
+	srv := apitest.New(t, withJellyfin, func(o *apitest.Options) { lists.ItemLists, o.ItemLists = o.ItemLists, lists })
 	const films = 100
 	for i := range films {
-		srv.add(srv.ada, teleplay.File{Name: fmt.Sprintf("Tide (%d).mkv", 1920+i), Duration: 6000})
+		srv.Add(srv.Ada, teleplay.File{Name: fmt.Sprintf("Tide (%d).mkv", 1920+i), Duration: 6000})
 	}
-	must(t, srv.db.Works().Regroup(t.Context()))
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	check.OK(t, srv.DB.Works().Regroup(t.Context()))
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	wantRead := func(query string, want int32) []jellyfinItem {
 		t.Helper()
 		items := app.items("/Items?IncludeItemTypes=Movie&SortBy=ProductionYear&Limit=5" + query)
@@ -77,16 +79,16 @@ func TestJellyfinPagesReadLittle(t *testing.T) {
 	wantRead("&IsFavorite=true", 0)
 	wantRead("&IsPlayed=false", 5)
 	wantRead("&IsPlayed=false&StartIndex=5", 5)
-	app.wantRaw(200, app.request("POST", "/UserPlayedItems/"+first.ID, nil))
+	app.WantRaw(200, app.request("POST", "/UserPlayedItems/"+first.ID, nil))
 	if lists.read.Store(0); wantRead("&IsPlayed=false", 5)[0].ID == first.ID {
 		t.Error("the list of unplayed films still has the played one")
 	}
 	lists.fails.Store(true)
-	app.wantRaw(503, app.request("GET", "/Items?IncludeItemTypes=Movie&IsPlayed=false&SearchTerm=1920", nil))
+	app.WantRaw(503, app.request("GET", "/Items?IncludeItemTypes=Movie&IsPlayed=false&SearchTerm=1920", nil))
 }
 
 func TestJellyfinScansGetStoredTracksAndThePreferredSound(t *testing.T) {
-	srv := newServer(t, withJellyfin, func(o *options) {
+	srv := apitest.New(t, withJellyfin, func(o *apitest.Options) {
 		o.StoredFacts = func(_ context.Context, _ int32, f teleplay.File) (facts.Facts, error) {
 			if f.Size == 1 {
 				return facts.Facts{}, nil
@@ -94,30 +96,30 @@ func TestJellyfinScansGetStoredTracksAndThePreferredSound(t *testing.T) {
 			return facts.Facts{Container: "mkv", Video: []facts.Track{{Codec: "h264"}}, Audio: []facts.Track{{Codec: "aac", Language: "ger", Default: true}, {Codec: "aac", Language: "jpn"}}}, nil
 		}
 	})
-	srv.add(srv.ada, teleplay.File{Name: "Tide (2001).mkv", Size: 1000})
-	srv.add(srv.ada, teleplay.File{Name: "Unread (2002).mkv", Size: 1})
-	must(t, srv.db.Languages().Set(t.Context(), srv.ada.ID, playback.Languages{Audio: []string{"ja"}}))
-	app, before := srv.quickConnect(srv.ada, 0, "tv"), srv.engine.Stats()
+	srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Size: 1000})
+	srv.Add(srv.Ada, teleplay.File{Name: "Unread (2002).mkv", Size: 1})
+	check.OK(t, srv.DB.Languages().Set(t.Context(), srv.Ada.ID, playback.Languages{Audio: []string{"ja"}}))
+	app, before := quickConnect(srv, srv.Ada, 0, "tv"), srv.Engine.Stats()
 	ids := app.ids()
-	app.wantRaw(200, app.request("GET", "/Items/"+ids["Unread"]+"/PlaybackInfo", nil))
-	if sound := app.item(ids["Tide"]).MediaSources[0].DefaultAudioStreamIndex; sound != 2 || srv.engine.Stats() != before {
-		t.Errorf("the default sound is stream %d, want 2; the node has read %+v", sound, srv.engine.Stats())
+	app.WantRaw(200, app.request("GET", "/Items/"+ids["Unread"]+"/PlaybackInfo", nil))
+	if sound := app.item(ids["Tide"]).MediaSources[0].DefaultAudioStreamIndex; sound != 2 || srv.Engine.Stats() != before {
+		t.Errorf("the default sound is stream %d, want 2; the node has read %+v", sound, srv.Engine.Stats())
 	}
 }
 
 func TestJellyfinMeasuresTheBitrateAtAFollower(t *testing.T) {
-	srv := newServer(t, withJellyfin)
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	srv := apitest.New(t, withJellyfin)
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	var fromLeader atomic.Int32
-	app.testServer = srv.anotherNode(withJellyfin, func(o *options) {
-		o.Catalog, o.Peers = nil, connectToLeader(t, srv.leader)
+	app.Server = srv.AnotherNode(withJellyfin, func(o *apitest.Options) {
+		o.Catalog, o.Peers = nil, apitest.ConnectToLeader(t, srv.Leader)
 		forward := o.Peers.Forward
 		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
 			defer func() { fromLeader.Store(int32(resp.StatusCode())) }()
 			return forward(ctx, node, client, req, resp)
 		}
 	})
-	if got := app.wantRaw(200, app.request("GET", "/Playback/BitrateTest?Size=5000", nil)); len(got) != 5000 || fromLeader.Load() != 204 {
+	if got := app.WantRaw(200, app.request("GET", "/Playback/BitrateTest?Size=5000", nil)); len(got) != 5000 || fromLeader.Load() != 204 {
 		t.Errorf("the app got %d bytes, and the follower status %d, want only a grant", len(got), fromLeader.Load())
 	}
 }
@@ -126,12 +128,12 @@ func TestJellyfinOffersASecondViewing(t *testing.T) {
 	app, _, _ := newJellyfinLibrary(t)
 	var episodes []int32
 	for _, name := range []string{"Moss S01E01 - Rain.mkv", "Moss S01E02 - Snow.mkv"} {
-		episodes = append(episodes, app.add(app.ada, teleplay.File{Name: name, Duration: 1500}).ID)
+		episodes = append(episodes, app.Add(app.Ada, teleplay.File{Name: name, Duration: 1500}).ID)
 	}
 	watch := func(episode int, position float64) {
-		app.clock.advance(time.Second)
-		_, err := app.db.SaveProgress(t.Context(), app.ada.ID, episodes[episode-1], teleplay.ProgressUpdate{Position: position})
-		must(t, err)
+		app.Clock.Advance(time.Second)
+		_, err := app.DB.SaveProgress(t.Context(), app.Ada.ID, episodes[episode-1], teleplay.ProgressUpdate{Position: position})
+		check.OK(t, err)
 	}
 	for _, episode := range []int{1, 2, 1} {
 		watch(episode, 1500)

@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"bytes"
@@ -15,6 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
@@ -27,14 +29,14 @@ type ratedLibrary struct {
 	folders map[string]int32         // by path
 }
 
-func newRatedLibrary(t *testing.T, change ...func(*options)) ratedLibrary {
-	srv := newServer(t, append(change, withJellyfin)...)
-	l := ratedLibrary{jellyfinApp: srv.quickConnect(srv.ada, 0, "tv"), file: map[string]teleplay.File{}, folders: map[string]int32{".": 0}}
+func newRatedLibrary(t *testing.T, change ...func(*apitest.Options)) ratedLibrary {
+	srv := apitest.New(t, append(change, withJellyfin)...)
+	l := ratedLibrary{jellyfinApp: quickConnect(srv, srv.Ada, 0, "tv"), file: map[string]teleplay.File{}, folders: map[string]int32{".": 0}}
 	l.addPaths("Movies/Ash (2001).mkv", "Movies/Ash (2001).en.srt", "Movies/Ash (2001)-trailer.mkv", "Movies/Birch (2002).mkv",
 		"Movies/Birch (2002)-featurette.mkv", "Movies/Cedar (2003) CD1.mkv", "Movies/Cedar (2003) CD2.mkv",
 		"Kite (2010)/Kite S01E01 Wind.mkv", "Kite (2010)/Kite S01E02 Rain.mkv", "Kite (2010)/Kite S01E02 Rain.srt", "Kite (2010)/Kite S00E01 Bonus.mkv",
 		"Holiday/VID_20240712_183000.mp4", "Kite (2010)/theme.mp3", "1.mp3")
-	must(t, l.db.SetTags(t.Context(), l.file["1.mp3"].ID, teleplay.FileTags{Song: teleplay.Tags{Title: "Dawn", Artist: "Owls, The", Album: "Night", Track: 1}}))
+	check.OK(t, l.DB.SetTags(t.Context(), l.file["1.mp3"].ID, teleplay.FileTags{Song: teleplay.Tags{Title: "Dawn", Artist: "Owls, The", Album: "Night", Track: 1}}))
 	cast := []works.Person{{Name: "Lead", Job: works.Actor}}
 	for name, d := range map[string]details.Details{
 		"Ash (2001).mkv":       {Rating: "NC-17", MinAge: new(18), AudienceRating: 6.5, Genres: []string{"Drama", "War"}, People: cast, Collection: "Trees"},
@@ -43,10 +45,10 @@ func newRatedLibrary(t *testing.T, change ...func(*options)) ratedLibrary {
 		"1.mp3":                {Genres: []string{"Folk"}},
 	} {
 		poster := []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("poster")}}
-		must(t, l.db.Works().Details().Store(t.Context(), details.Task{Work: l.workOf(l.file[name])}, details.Result{Details: d, Pictures: poster}))
+		check.OK(t, l.DB.Works().Details().Store(t.Context(), details.Task{Work: l.WorkOf(l.file[name])}, details.Result{Details: d, Pictures: poster}))
 	}
 	for name, size := range map[string]string{"Ash (2001).mkv": "4K", "Ash (2001)-trailer.mkv": "SD", "Birch (2002).mkv": "720p", "Cedar (2003) CD1.mkv": "SD"} {
-		must(t, l.db.AddDetected(t.Context(), l.file[name], teleplay.Detected{Summary: teleplay.FilmSummary{Resolution: size}}))
+		check.OK(t, l.DB.AddDetected(t.Context(), l.file[name], teleplay.Detected{Summary: teleplay.FilmSummary{Resolution: size}}))
 	}
 	l.id = l.ids()
 	return l
@@ -56,8 +58,8 @@ func (l ratedLibrary) addPaths(paths ...string) {
 	for _, p := range paths {
 		folder, name := path.Dir(p), path.Base(p)
 		if _, exists := l.folders[folder]; !exists {
-			made, err := l.db.AddFolder(l.t.Context(), l.ada.ID, path.Base(folder), l.folders[path.Dir(folder)])
-			must(l.t, err)
+			made, err := l.DB.AddFolder(l.T.Context(), l.Ada.ID, path.Base(folder), l.folders[path.Dir(folder)])
+			check.OK(l.T, err)
 			l.folders[folder] = made.ID
 		}
 		kind, _ := teleplay.KindByName(name)
@@ -65,26 +67,26 @@ func (l ratedLibrary) addPaths(paths ...string) {
 		if kind == teleplay.Audio || strings.ContainsAny(name, "-_") { // songs, extras and clips
 			f.Duration = 100
 		}
-		l.file[name] = l.add(l.ada, f)
+		l.file[name] = l.Add(l.Ada, f)
 	}
 }
 
 // storeFacts does what the ingest job does last.
 func (l ratedLibrary) storeFacts(name string, f facts.Facts) {
-	ctx, id := l.t.Context(), l.file[name].ID
+	ctx, id := l.T.Context(), l.file[name].ID
 	result, err := json.Marshal(map[string]any{"facts": f, "size": l.file[name].Size})
-	must(l.t, err)
-	must(l.t, l.db.RegisterJob(ctx, "contents", 1, []teleplay.FileKind{teleplay.Video}))
-	must(l.t, l.db.StartTask(ctx, "contents", id, time.Minute))
-	must(l.t, l.db.FinishTask(ctx, "contents", id, 1, string(result)))
+	check.OK(l.T, err)
+	check.OK(l.T, l.DB.RegisterJob(ctx, "contents", 1, []teleplay.FileKind{teleplay.Video}))
+	check.OK(l.T, l.DB.StartTask(ctx, "contents", id, time.Minute))
+	check.OK(l.T, l.DB.FinishTask(ctx, "contents", id, 1, string(result)))
 }
 
 // wantParts checks that responses contain texts.
 func (a jellyfinApp) wantParts(ids, parts map[string]string) {
-	a.t.Helper()
+	a.T.Helper()
 	for path, want := range parts {
-		if got := string(a.wantRaw(200, a.request("GET", fillIDs(path, ids), nil))); !strings.Contains(got, fillIDs(want, ids)) {
-			a.t.Errorf("%s returns %.700s, want %s", path, got, want)
+		if got := string(a.WantRaw(200, a.request("GET", fillIDs(path, ids), nil))); !strings.Contains(got, fillIDs(want, ids)) {
+			a.T.Errorf("%s returns %.700s, want %s", path, got, want)
 		}
 	}
 }
@@ -128,7 +130,7 @@ func TestJellyfinFiltersAndSorts(t *testing.T) {
 		"/Genres?IncludeItemTypes=Series":                                       "Comedy",
 	})
 	for _, bad := range []string{"/Items?HasSubtitles=perhaps", "/Items?MinCommunityRating=NaN", "/Items?IndexNumber=-1", "/Search/Hints"} {
-		l.wantRaw(400, l.request("GET", bad, nil))
+		l.WantRaw(400, l.request("GET", bad, nil))
 	}
 }
 
@@ -142,11 +144,11 @@ func TestJellyfinFilterOfSubtitlesFollowsChanges(t *testing.T) {
 	l.storeFacts("Birch (2002).mkv", facts.Facts{Container: "mkv", Subtitles: []facts.Track{{Codec: "ass"}}})
 	l.storeFacts("Cedar (2003) CD1.mkv", facts.Facts{Container: "mkv", Audio: []facts.Track{{Title: `"subtitles":[{`}}})
 	want("Ash|Birch")
-	must(t, l.db.TrashFile(t.Context(), l.ada.ID, l.file["Ash (2001).en.srt"].ID))
+	check.OK(t, l.DB.TrashFile(t.Context(), l.Ada.ID, l.file["Ash (2001).en.srt"].ID))
 	want("Birch")
 	l.addPaths("Holiday/VID_20240712_183000.srt")
 	want("Birch|VID_20240712_183000")
-	must(t, l.db.PurgeFile(t.Context(), l.ada.ID, l.file["VID_20240712_183000.srt"].ID))
+	check.OK(t, l.DB.PurgeFile(t.Context(), l.Ada.ID, l.file["VID_20240712_183000.srt"].ID))
 	want("Birch")
 }
 
@@ -155,7 +157,7 @@ func TestJellyfinAlbumsHaveTheGenresOfLateTags(t *testing.T) {
 	l.addPaths("2.mp3", "3.mp3")
 	tag := func(file, album, genre string) {
 		song := teleplay.Tags{Title: album + " song", Artist: "Owls, The", Album: album, Genre: genre}
-		must(t, l.db.SetTags(t.Context(), l.file[file].ID, teleplay.FileTags{Song: song}))
+		check.OK(t, l.DB.SetTags(t.Context(), l.file[file].ID, teleplay.FileTags{Song: song}))
 	}
 	const jazz = "/Items?ParentId={Music}&Genres=Jazz"
 	tag("2.mp3", "Day", "")
@@ -164,9 +166,9 @@ func TestJellyfinAlbumsHaveTheGenresOfLateTags(t *testing.T) {
 	l.wantParts(l.id, map[string]string{jazz: `"Genres":["Jazz"]`})
 	tag("3.mp3", "Noon", "jazz")
 	l.wantLists(l.id, map[string]string{jazz: "Day|Noon"})
-	menu, err := l.db.Parts().WorkLists.Filters(t.Context(), l.ada.ID, teleplay.WorkAlbum)
-	must(t, err)
-	found, err := l.db.Parts().WorkLists.List(t.Context(), l.ada.ID, works.Query{Genre: "Jazz"})
+	menu, err := l.DB.Parts().WorkLists.Filters(t.Context(), l.Ada.ID, teleplay.WorkAlbum)
+	check.OK(t, err)
+	found, err := l.DB.Parts().WorkLists.List(t.Context(), l.Ada.ID, works.Query{Genre: "Jazz"})
 	if !slices.Equal(menu.Genres, []string{"Folk", "Jazz"}) || len(found.Works) != 2 {
 		t.Errorf("our own apps get the genres %q and %d albums (%v), want Jazz once with both albums", menu.Genres, len(found.Works), err)
 	}
@@ -188,14 +190,14 @@ func TestJellyfinPeopleAndCollectionsFollowChanges(t *testing.T) {
 	}
 	describeCedar := func(collection, actor string) {
 		d := details.Details{Collection: collection, People: []works.Person{{Name: actor, Job: works.Actor}}}
-		must(t, l.db.Works().Details().Store(t.Context(), details.Task{Work: l.workOf(l.file["Cedar (2003) CD1.mkv"])}, details.Result{Details: d}))
+		check.OK(t, l.DB.Works().Details().Store(t.Context(), details.Task{Work: l.WorkOf(l.file["Cedar (2003) CD1.mkv"])}, details.Result{Details: d}))
 	}
 	want("Trees|Lead", "Ash|Birch")
 	describeCedar("Woods", "Guest")
 	want("Trees|Woods|Guest|Lead", "Ash|Birch")
 	describeCedar("Trees", "Lead")
 	want("Trees|Lead", "Ash|Birch|Cedar")
-	must(t, l.db.TrashFile(t.Context(), l.ada.ID, l.file["Birch (2002).mkv"].ID))
+	check.OK(t, l.DB.TrashFile(t.Context(), l.Ada.ID, l.file["Birch (2002).mkv"].ID))
 	want("Trees|Lead", "Ash|Cedar")
 	describeCedar("", "Guest")
 	want("Trees|Guest|Lead", "Ash")
@@ -204,8 +206,8 @@ func TestJellyfinPeopleAndCollectionsFollowChanges(t *testing.T) {
 func TestJellyfinSumsUpTheLibrary(t *testing.T) {
 	l := newRatedLibrary(t)
 	l.id["2002"] = l.items("/Years")[1].ID
-	l.wantRaw(200, l.request("POST", "/UserPlayedItems/"+l.id["Ash"], nil))
-	l.wantRaw(200, l.request("POST", "/UserFavoriteItems/"+l.id["Birch"], nil))
+	l.WantRaw(200, l.request("POST", "/UserPlayedItems/"+l.id["Ash"], nil))
+	l.WantRaw(200, l.request("POST", "/UserFavoriteItems/"+l.id["Birch"], nil))
 	l.wantLists(l.id, map[string]string{
 		"/Years": "2001|2002|2003|2010",
 		"/Years?IncludeItemTypes=Movie&SortBy=SortName&SortOrder=Descending&Limit=2": "2003|2002",
@@ -233,7 +235,7 @@ func TestJellyfinSumsUpTheLibrary(t *testing.T) {
 	for _, row := range decodeRaw[[]struct {
 		RecommendationType, BaselineItemName string
 		Items                                []struct{ Name string }
-	}](l.testServer, l.request("GET", "/Movies/Recommendations", nil)) {
+	}](l.Server, l.request("GET", "/Movies/Recommendations", nil)) {
 		rows = append(rows, fmt.Sprint(row))
 	}
 	if want := []string{"{SimilarToRecentlyPlayed Ash [{Birch}]}", "{SimilarToLikedItem Birch [{Ash}]}"}; !slices.Equal(rows, want) {
@@ -244,10 +246,10 @@ func TestJellyfinSumsUpTheLibrary(t *testing.T) {
 func TestPermissionsOfJellyfinFilters(t *testing.T) {
 	l := newRatedLibrary(t)
 	l.addPaths("Shared/Birch (2002) 1080p.mkv")
-	bob := l.quickConnect(l.bob, 0, "tv")
+	bob := quickConnect(l.Server, l.Bob, 0, "tv")
 	wantNothing := func() {
 		t.Helper()
-		bob.wantRaw(404, bob.request("GET", "/Items/"+l.id["Birch"]+"/Similar", nil))
+		bob.WantRaw(404, bob.request("GET", "/Items/"+l.id["Birch"]+"/Similar", nil))
 		bob.wantLists(l.id, map[string]string{"/Years": "", "/MusicGenres": "", "/Items/Suggestions": "", filmWall + "HasTrailer=false": ""})
 		bob.wantParts(l.id, map[string]string{
 			"/Items/Filters":             `{"Genres":[],"OfficialRatings":[],"Tags":[],"Years":[]}`,
@@ -256,23 +258,23 @@ func TestPermissionsOfJellyfinFilters(t *testing.T) {
 		})
 	}
 	wantNothing()
-	must(t, l.db.SetShares(t.Context(), l.ada.ID, l.folders["Shared"], []teleplay.Share{{Member: l.bob.ID}}))
+	check.OK(t, l.DB.SetShares(t.Context(), l.Ada.ID, l.folders["Shared"], []teleplay.Share{{Member: l.Bob.ID}}))
 	ids := bob.ids()
-	bob.wantRaw(200, bob.request("POST", "/UserPlayedItems/"+ids["Birch"], nil))
+	bob.WantRaw(200, bob.request("POST", "/UserPlayedItems/"+ids["Birch"], nil))
 	bob.wantLists(ids, map[string]string{ // the extra, the HD version and the similar film are outside the share
 		"/Years": "2002", filmWall + "HasSpecialFeature=false": "Birch", filmWall + "IsHD=true": "", "/Items/{Birch}/Similar": "",
 	})
 	bob.wantParts(ids, map[string]string{"/Items/Filters": `["Drama"],"OfficialRatings":["PG-13"]`, "/Items/Counts": `"MovieCount":1,`})
-	if rows := decodeRaw[[]any](l.testServer, bob.request("GET", "/Movies/Recommendations", nil)); len(rows) > 0 {
+	if rows := decodeRaw[[]any](l.Server, bob.request("GET", "/Movies/Recommendations", nil)); len(rows) > 0 {
 		t.Errorf("the member gets the recommendations %v", rows)
 	}
-	must(t, l.db.SetShares(t.Context(), l.ada.ID, l.folders["Shared"], nil))
+	check.OK(t, l.DB.SetShares(t.Context(), l.Ada.ID, l.folders["Shared"], nil))
 	wantNothing()
 }
 
 func TestJellyfinLogsUnsupportedFiltersOnce(t *testing.T) {
 	var log bytes.Buffer
-	l := newRatedLibrary(t, func(o *options) { o.Log = slog.New(slog.NewTextHandler(&log, nil)) })
+	l := newRatedLibrary(t, func(o *apitest.Options) { o.Log = slog.New(slog.NewTextHandler(&log, nil)) })
 	for _, path := range []string{
 		filmWall + "Recursive=true&Fields=Overview&HasSubtitles=true&Filters=IsPlayed&SortBy=Name&CollapseBoxSetItems=False&UserId=1&api_key=" + l.token,
 		"/System/Info?NoList=1",
@@ -281,12 +283,12 @@ func TestJellyfinLogsUnsupportedFiltersOnce(t *testing.T) {
 		"/Shows/NextUp?HasSubtitles=true", "/Items/Latest?SortBy=Name",
 		filmWall + "SortBy=" + l.token, filmWall + "a%0Ab%22%1B=1",
 	} {
-		l.wantRaw(200, l.request("GET", fillIDs(path, l.id), nil))
+		l.WantRaw(200, l.request("GET", fillIDs(path, l.id), nil))
 	}
 	for i := range 120 {
 		l.items(fmt.Sprintf("/UserViews?%c%c=1", 'a'+i/26, 'a'+i%26))
 	}
-	must(t, l.stop())
+	check.OK(t, l.Stop())
 	var got []string
 	for _, line := range regexp.MustCompile(`app=Test parameter=(.*)`).FindAllStringSubmatch(log.String(), -1) {
 		got = append(got, line[1])

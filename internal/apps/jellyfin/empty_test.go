@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"cmp"
@@ -14,13 +14,15 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/jellyfin"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 // documentedEmptyRoutes returns the paths in the manual's table, in lower case.
 func documentedEmptyRoutes(t *testing.T) map[string]bool {
-	page, err := os.ReadFile(inRepository("docs/DEVICES.md"))
-	must(t, err)
+	page, err := os.ReadFile(apitest.InRepository("docs/DEVICES.md"))
+	check.OK(t, err)
 	_, table, _ := strings.Cut(string(page), "| always empty | reason |\n|---|---|\n")
 	table, _, _ = strings.Cut(table, "\n\n")
 	all := map[string]bool{}
@@ -52,16 +54,16 @@ func hasContent(value any) bool {
 
 // newFullLibrary returns a library with something for each route that can have a result.
 func newFullLibrary(t *testing.T) ratedLibrary {
-	l := newRatedLibrary(t, func(o *options) {
+	l := newRatedLibrary(t, func(o *apitest.Options) {
 		o.Limits.Off = true
 		o.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
 			return facts.Facts{Container: "mkv", Duration: 6000, Chapters: []facts.Chapter{{Title: "Intro"}, {Title: "Story", Start: 60}}}, nil
 		}
 	})
 	for _, path := range []string{"/UserPlayedItems/{Ash}", "/UserPlayedItems/{Wind}", "/UserItems/{Birch}/UserData?PlaybackPositionTicks=7e9"} {
-		l.wantRaw(200, l.request("POST", fillIDs(path, l.id), nil))
+		l.WantRaw(200, l.request("POST", fillIDs(path, l.id), nil))
 	}
-	l.id["Evening"] = decodeRaw[jellyfinItem](l.testServer, l.request("POST", "/Playlists?Name=Evening&Ids="+l.id["Dawn"], nil)).ID
+	l.id["Evening"] = decodeRaw[jellyfinItem](l.Server, l.request("POST", "/Playlists?Name=Evening&Ids="+l.id["Dawn"], nil)).ID
 	return l
 }
 
@@ -72,7 +74,7 @@ func (l ratedLibrary) tryRoute(m api.Mount) (answers, hasResult bool) {
 	for _, query := range []string{"", "?SearchTerm=ash&Id=" + l.id["Folk"]} {
 		for _, name := range []string{"Ash", "Birch", "Cedar", "Kite", "Wind", "Dawn", "Evening", "Folk", "Lead"} {
 			path := pathParameter.ReplaceAllString(strings.ReplaceAll(m.Path, "{name}", name), cmp.Or(l.id[name], name))
-			status, body, _ := strings.Cut(l.answerTo(l.request(m.Method, path+query, nil)), " ")
+			status, body, _ := strings.Cut(answerTo(l.Server, l.request(m.Method, path+query, nil)), " ")
 			if status[0] != '2' {
 				continue
 			}
@@ -89,7 +91,7 @@ func (l ratedLibrary) tryRoute(m api.Mount) (answers, hasResult bool) {
 // The test judges routes by their responses, so it does not matter how a handler makes an empty result.
 func TestManualListsEachEmptyRouteOfJellyfin(t *testing.T) {
 	l, documented, empty := newFullLibrary(t), documentedEmptyRoutes(t), map[string]bool{}
-	for _, m := range jellyfin.Protocol(channel).Mounts {
+	for _, m := range jellyfin.Protocol(apitest.Channel).Mounts {
 		isForPlayers := m.Path == "/videos/activeencodings" || strings.HasSuffix(m.Path, ".m3u8")
 		if m.Effect != api.Reads || m.Login != api.ByAppToken && m.Login != api.AnyNode || m.Method == "HEAD" || isForPlayers {
 			continue // it changes something, sends a file, or belongs to a login

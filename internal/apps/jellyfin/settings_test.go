@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"encoding/json"
@@ -7,31 +7,33 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 func (a jellyfinApp) saveSettings(status int, path, body string) {
-	a.t.Helper()
-	a.wantRaw(status, a.request("POST", path, json.RawMessage(body)))
+	a.T.Helper()
+	a.WantRaw(status, a.request("POST", path, json.RawMessage(body)))
 }
 
 // wantSettings checks that a response has each piece of JSON.
 func (a jellyfinApp) wantSettings(path string, pieces ...string) {
-	a.t.Helper()
-	body := string(a.wantRaw(200, a.request("GET", path, nil)))
+	a.T.Helper()
+	body := string(a.WantRaw(200, a.request("GET", path, nil)))
 	for _, piece := range pieces {
 		if !strings.Contains(body, piece) {
-			a.t.Errorf("%s lacks %s: %.900s", path, piece, body)
+			a.T.Errorf("%s lacks %s: %.900s", path, piece, body)
 		}
 	}
 }
 
 func TestJellyfinSavesTheProfilesLanguages(t *testing.T) {
-	srv := newServer(t, withJellyfin)
-	app, stored := srv.quickConnect(srv.ada, 0, "tv"), srv.db.Parts().Languages
+	srv := apitest.New(t, withJellyfin)
+	app, stored := quickConnect(srv, srv.Ada, 0, "tv"), srv.DB.Parts().Languages
 	want := func(want string) {
 		t.Helper()
-		if l, err := stored.Of(t.Context(), srv.ada.ID); err != nil || fmt.Sprintf("%v %v %s", l.Audio, l.Subtitles, l.Mode) != want {
+		if l, err := stored.Of(t.Context(), srv.Ada.ID); err != nil || fmt.Sprintf("%v %v %s", l.Audio, l.Subtitles, l.Mode) != want {
 			t.Errorf("the languages are %v (%v), want %s", l, err, want)
 		}
 	}
@@ -46,7 +48,7 @@ func TestJellyfinSavesTheProfilesLanguages(t *testing.T) {
 	app.wantSettings("/Users/Me", `"PlayDefaultAudioTrack":true`)
 	app.saveSettings(204, "/Users/Configuration", `{"AudioLanguagePreference":"deu","PlayDefaultAudioTrack":true}`)
 	app.wantSettings("/Users/Me", `"PlayDefaultAudioTrack":false`) // or else Roku would ignore the language
-	must(t, stored.Set(t.Context(), srv.ada.ID, playback.Languages{Audio: []string{"pt-BR", "ja"}, Subtitles: []string{"en", "fr"}, Mode: playback.Always}))
+	check.OK(t, stored.Set(t.Context(), srv.Ada.ID, playback.Languages{Audio: []string{"pt-BR", "ja"}, Subtitles: []string{"en", "fr"}, Mode: playback.Always}))
 	app.wantSettings("/Users/Me", `"AudioLanguagePreference":"por"`, `"SubtitleLanguagePreference":"eng"`, `"PlayDefaultAudioTrack":false`)
 	saveUnchanged()
 	want("[pt-BR ja] [en fr] always")
@@ -67,9 +69,9 @@ func TestJellyfinSavesTheProfilesLanguages(t *testing.T) {
 
 func TestJellyfinHomeFollowsTheSavedSettings(t *testing.T) {
 	tv, ids, _ := newJellyfinLibrary(t)
-	tv.wantRaw(200, tv.request("POST", "/UserPlayedItems/"+ids["Zone 10"], nil))
+	tv.WantRaw(200, tv.request("POST", "/UserPlayedItems/"+ids["Zone 10"], nil))
 	newest := func() string {
-		return decodeRaw[[]jellyfinItem](tv.testServer, tv.request("GET", "/Items/Latest?ParentId="+ids["Films"], nil))[0].Name
+		return decodeRaw[[]jellyfinItem](tv.Server, tv.request("GET", "/Items/Latest?ParentId="+ids["Films"], nil))[0].Name
 	}
 	before := newest()
 	tv.saveSettings(204, "/Users/Configuration",
@@ -77,7 +79,7 @@ func TestJellyfinHomeFollowsTheSavedSettings(t *testing.T) {
 	if after := newest(); before != "Zone 10" || after != "Zone 9" {
 		t.Errorf("the newest film is %s, and %s without the played ones", before, after)
 	}
-	phone := tv.quickConnect(tv.ada, 0, "phone")
+	phone := quickConnect(tv.Server, tv.Ada, 0, "phone")
 	phone.wantLists(nil, map[string]string{"/UserViews": "Music|Films|Folders", "/UserViews?IncludeHidden=true": "Music|Series|Films|Folders"})
 	phone.wantSettings("/Users/Me", fillIDs(`"LatestItemsExcludes":["{Music}"]`, phone.ids()))
 }
@@ -91,7 +93,7 @@ func TestJellyfinDisplayPreferencesReachOtherDevices(t *testing.T) {
 	for _, wrong := range []string{`{"SortOrder":"Up"}`, `{"ScrollDirection":""}`, `{"CustomPrefs":[]}`, `{"PrimaryImageWidth":3000000000}`} {
 		tv.saveSettings(400, ofApp, wrong)
 	}
-	phone := tv.quickConnect(tv.ada, 0, "phone")
+	phone := quickConnect(tv.Server, tv.Ada, 0, "phone")
 	ids = phone.ids()
 	phone.wantSettings(ofApp, `"Id":"usersettings"`, fillIDs(`"CustomPrefs":{"landing-{Films}":"génres\u0000","length":"30000000"}`, ids))
 	phone.wantSettings(fillIDs(ofFilms, ids), `"SortOrder":"Descending"`, `"CustomPrefs":{}`)
@@ -105,10 +107,10 @@ func TestJellyfinDisplayPreferencesReachOtherDevices(t *testing.T) {
 
 func TestPermissionsOfJellyfinSettings(t *testing.T) {
 	needs.NoRaceDetector(t)
-	h := newHousehold(t)
-	nodes := h.jellyfinNodes()
-	parent, child, bob := nodes[0].quickConnect(h.ada, 0, "tv"), nodes[1].quickConnect(h.ada, h.child, "tv"), h.anotherNode(withJellyfin).quickConnect(h.bob, 0, "tv")
-	ada := decodeRaw[jellyfinItem](parent.testServer, parent.request("GET", "/Users/Me", nil)).ID
+	h := apitest.NewHousehold(t)
+	nodes := jellyfinNodes(h)
+	parent, child, bob := quickConnect(nodes[0], h.Ada, 0, "tv"), quickConnect(nodes[1], h.Ada, h.Child, "tv"), quickConnect(h.AnotherNode(withJellyfin), h.Bob, 0, "tv")
+	ada := decodeRaw[jellyfinItem](parent.Server, parent.request("GET", "/Users/Me", nil)).ID
 	preferences, device := "/DisplayPreferences/usersettings?client=emby&userId="+ada, "/Devices/Options?id=tv"
 	apps := map[string]jellyfinApp{"deu": parent, "fra": child, "ita": bob}
 	for own, app := range apps {
@@ -123,8 +125,8 @@ func TestPermissionsOfJellyfinSettings(t *testing.T) {
 		app.wantSettings(device, `"CustomName":"`+own)
 	}
 	hidden := "/Sessions/Playing/Stopped?ItemId=" + parent.ids()["Secret Horror"]
-	child.wantRaw(404, child.request("POST", hidden, nil))
-	bob.wantRaw(404, bob.request("POST", hidden, nil))
+	child.WantRaw(404, child.request("POST", hidden, nil))
+	bob.WantRaw(404, bob.request("POST", hidden, nil))
 }
 
 func TestJellyfinStopWithoutAPositionMarksAsPlayed(t *testing.T) {
@@ -140,7 +142,7 @@ func TestJellyfinStopWithoutAPositionMarksAsPlayed(t *testing.T) {
 		{"Stopped?Failed=true", false, 9e9},
 		{"Stopped?Failed=false", true, 0},
 	} {
-		app.wantRaw(204, app.request("POST", "/Sessions/Playing/"+c.report+"&ItemId="+ids["Tide"], nil))
+		app.WantRaw(204, app.request("POST", "/Sessions/Playing/"+c.report+"&ItemId="+ids["Tide"], nil))
 		if got := app.item(ids["Tide"]).UserData; got.Played != c.played || got.PlaybackPositionTicks != c.ticks {
 			t.Errorf("after %s the film has %+v", c.report, got)
 		}

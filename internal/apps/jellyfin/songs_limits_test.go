@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"context"
@@ -11,11 +11,12 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 func TestJellyfinSongsAndFilmsThroughAnOlderFollower(t *testing.T) {
-	change := func(o *options) {
+	change := func(o *apitest.Options) {
 		withJellyfin(o)
 		o.StoredFacts = func(_ context.Context, _ int32, f teleplay.File) (found facts.Facts, _ error) {
 			if f.Kind == teleplay.Video {
@@ -24,24 +25,24 @@ func TestJellyfinSongsAndFilmsThroughAnOlderFollower(t *testing.T) {
 			return found, nil
 		}
 	}
-	srv := newServer(t, change)
-	srv.addMusic(0, "Ash/Night/Owls/Folk")
-	srv.add(srv.ada, teleplay.File{Name: "Tide (2001).avi", Kind: teleplay.Video, Size: 1000})
-	older := srv.anotherNode(change, func(o *options) {
-		leader, _, _ := srv.run(*o)
-		o.Catalog, o.Peers = nil, connectToLeader(t, leader)
+	srv := apitest.New(t, change)
+	addMusic(srv, 0, "Ash/Night/Owls/Folk")
+	srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).avi", Kind: teleplay.Video, Size: 1000})
+	older := srv.AnotherNode(change, func(o *apitest.Options) {
+		leader, _, _ := srv.Run(*o)
+		o.Catalog, o.Peers = nil, apitest.ConnectToLeader(t, leader)
 		forward := o.Peers.Forward
 		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
 			req.Header.Del("Tp-Versions")
 			return forward(ctx, node, client, req, resp)
 		}
 	})
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	ids := app.ids()
 	const kodi = `{"DeviceProfile": {"Name": "Kodi", "DirectPlayProfiles": [{"Type": "Video", "Container": "mp4"}],
 		"TranscodingProfiles": [{"Type": "Video", "Protocol": "hls", "Container": "ts", "VideoCodec": "h264"}]}}`
-	for node, want := range map[*testServer][2]string{older: {"200 fLaC", "/index.m3u8"}, srv.followerOverNetwork(change): {"302", "/master.m3u8"}} {
-		song := node.answerTo(app.request("GET", "/Audio/"+ids["Ash"]+"/universal?Container=aac", nil))
+	for node, want := range map[*apitest.Server][2]string{older: {"200 fLaC", "/index.m3u8"}, srv.FollowerOverNetwork(change): {"302", "/master.m3u8"}} {
+		song := answerTo(node, app.request("GET", "/Audio/"+ids["Ash"]+"/universal?Container=aac", nil))
 		film := decodeRaw[jellyfinItem](node, app.request("POST", "/Items/"+ids["Tide"]+"/PlaybackInfo", kodi)).MediaSources[0].TranscodingURL
 		if !strings.HasPrefix(song, want[0]) || !strings.Contains(film, want[1]) {
 			t.Errorf("got %.20q and %.60q, want %q", song, film, want)
@@ -50,26 +51,26 @@ func TestJellyfinSongsAndFilmsThroughAnOlderFollower(t *testing.T) {
 }
 
 func TestJellyfinSongTicketEndsWithTheID(t *testing.T) {
-	srv := newServer(t, withJellyfin)
-	srv.addMusic(0, "Ash/Night/Owls/Folk")
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	srv := apitest.New(t, withJellyfin)
+	addMusic(srv, 0, "Ash/Night/Owls/Folk")
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	id := app.item(app.ids()["Ash"]).ID
-	srv.clock.advance(23 * time.Hour)
-	_, path, _ := strings.Cut(string(srv.wantRaw(200, withoutToken("/Audio/"+id+"/main.m3u8?audioCodec=mp3"))), "../..")
+	srv.Clock.Advance(23 * time.Hour)
+	_, path, _ := strings.Cut(string(srv.WantRaw(200, withoutToken("/Audio/"+id+"/main.m3u8?audioCodec=mp3"))), "../..")
 	if !strings.Contains(path, "/song-aac-") {
 		t.Errorf("without an encoder for MP3, the address is %.60s", path)
 	}
-	srv.wantRaw(200, withoutToken(strings.TrimSpace(path)))
-	srv.clock.advance(2 * time.Hour)
-	srv.wantRaw(401, withoutToken(strings.TrimSpace(path)))
+	srv.WantRaw(200, withoutToken(strings.TrimSpace(path)))
+	srv.Clock.Advance(2 * time.Hour)
+	srv.WantRaw(401, withoutToken(strings.TrimSpace(path)))
 }
 
 func TestJellyfinSongThatIsAttachedIsReadOnceAndNotForHEAD(t *testing.T) {
 	var reads, opens atomic.Int32
-	first := newServer(t)
-	srv := first.anotherNode(withJellyfin, func(o *options) {
+	first := apitest.New(t)
+	srv := first.AnotherNode(withJellyfin, func(o *apitest.Options) {
 		open := o.Open
-		o.Catalog = &attachedFiles{DB: first.db}
+		o.Catalog = &apitest.AttachedFiles{DB: first.DB}
 		o.Opened = func(context.Context, teleplay.File) { opens.Add(1) }
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 			reads.Add(1)
@@ -77,15 +78,15 @@ func TestJellyfinSongThatIsAttachedIsReadOnceAndNotForHEAD(t *testing.T) {
 			return open(client, f, r)
 		}
 	})
-	srv.addMusic(0, "Ash/Night/Owls/Folk")
-	app := srv.quickConnect(srv.ada, 0, "tv")
+	addMusic(srv, 0, "Ash/Night/Owls/Folk")
+	app := quickConnect(srv, srv.Ada, 0, "tv")
 	path := "/Audio/" + app.ids()["Ash"] + "/universal?Container=aac"
-	srv.wantRaw(200, app.request("HEAD", path, nil))
+	srv.WantRaw(200, app.request("HEAD", path, nil))
 	if reads.Load() != 0 || opens.Load() != 0 {
 		t.Errorf("HEAD has caused %d reads and %d openings", reads.Load(), opens.Load())
 	}
 	for _, wantReads := range []bool{true, false} {
-		srv.wantRaw(302, app.request("GET", path, nil))
+		srv.WantRaw(302, app.request("GET", path, nil))
 		if n := reads.Swap(0); n > 0 != wantReads || opens.Load() == 0 {
 			t.Errorf("GET has caused %d reads and %d openings", n, opens.Load())
 		}

@@ -1,4 +1,4 @@
-package api_test
+package jellyfin_test
 
 import (
 	"bytes"
@@ -18,6 +18,8 @@ import (
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
@@ -28,16 +30,16 @@ func songClip(t *testing.T, name string) []byte {
 		"Apple.m4a": "-c:a alac -ar 44100 -sample_fmt s16p", "Windows.wma": "-ar 44100", "Studio.flac": "-ar 96000 -sample_fmt s32", "Plain.mp3": "-ar 44100 -b:a 192k",
 	}
 	b, err := os.ReadFile(clips.Clip{File: name, Size: "160x90", Rate: "1", Seconds: 8, Args: "-vn -ac 2 -af aeval=random(0)/9 " + args[name]}.Make(t))
-	must(t, err)
+	check.OK(t, err)
 	return b
 }
 
 // wantSound lets ffprobe play an address. want has the format, codec, sample rate, channels and seconds, and then the bits of a
 // sample or about the kbit/s.
-func (srv *testServer) wantSound(path, want string, quality float64) {
-	srv.t.Helper()
+func wantSound(srv *apitest.Server, path, want string, quality float64) {
+	srv.T.Helper()
 	args := strings.Fields("-v error -of json -show_streams -show_entries format=format_name:packet=size:frame=nb_samples")
-	out, err := exec.CommandContext(srv.t.Context(), "ffprobe", append(args, "http://"+srv.addr+path)...).CombinedOutput()
+	out, err := exec.CommandContext(srv.T.Context(), "ffprobe", append(args, "http://"+srv.Addr+path)...).CombinedOutput()
 	var p struct {
 		Format struct {
 			Name string `json:"format_name"`
@@ -54,7 +56,7 @@ func (srv *testServer) wantSound(path, want string, quality float64) {
 		} `json:"packets_and_frames"`
 	}
 	if err != nil || json.Unmarshal(out, &p) != nil || len(p.Streams) != 1 { // each message of a decoder spoils the JSON
-		srv.t.Errorf("%s: %v: %.600s", path, err, out)
+		srv.T.Errorf("%s: %v: %.600s", path, err, out)
 		return
 	}
 	var size, seconds float64
@@ -66,7 +68,7 @@ func (srv *testServer) wantSound(path, want string, quality float64) {
 		s.Bits = size * 8 / 1000 / seconds
 	}
 	if got := fmt.Sprintf("%.3s %s %.0f %d %.0f", p.Format.Name, s.Codec, s.Rate, s.Channels, seconds); got != want || math.Abs(s.Bits/quality-1) > 0.1 {
-		srv.t.Errorf("%s plays %s with the quality %.0f, want %s and %.0f", path, got, s.Bits, want, quality)
+		srv.T.Errorf("%s plays %s with the quality %.0f, want %s and %.0f", path, got, s.Bits, want, quality)
 	}
 }
 
@@ -74,36 +76,36 @@ func TestJellyfinSongsArriveAsTheAppAsks(t *testing.T) {
 	needs.Program(t, "ffmpeg")
 	needs.Program(t, "ffprobe")
 	programs, err := ffmpeg.Find(t.Context(), ffmpeg.Options{})
-	must(t, err)
-	plain := newServer(t, withJellyfin, func(o *options) { o.Converter = nil })
+	check.OK(t, err)
+	plain := apitest.New(t, withJellyfin, func(o *apitest.Options) { o.Converter = nil })
 	converter := convert.Open(convert.Options{
 		Name: "home", Dir: t.TempDir(), DiskSize: 32 << 20, Abilities: programs.Abilities,
 		Start: func(ctx context.Context, c ffmpeg.Command) (io.ReadCloser, error) { return programs.Start(ctx, c) },
 		Open: func(client string, f teleplay.File, r teleplay.Range) seekable.Stream {
-			return plain.engine.View(client, f, r)
+			return plain.Engine.View(client, f, r)
 		},
 	})
 	t.Cleanup(converter.Close)
-	srv := plain.followerOverNetwork(func(o *options) { withJellyfin(o); o.Converter, o.Prober = converter, converter })
+	srv := plain.FollowerOverNetwork(func(o *apitest.Options) { withJellyfin(o); o.Converter, o.Prober = converter, converter })
 	contents, files := map[string][]byte{}, map[string]int32{}
 	for _, file := range []string{"Apple.m4a", "Windows.wma", "Studio.flac", "Plain.mp3"} {
 		name, _, _ := strings.Cut(file, ".")
 		contents[name] = songClip(t, file)
-		files[name] = srv.addContent(file, teleplay.Audio, contents[name]).ID
+		files[name] = srv.AddContent(file, teleplay.Audio, contents[name]).ID
 	}
-	app := srv.quickConnect(srv.ada, 0, "phone")
+	app := quickConnect(srv, srv.Ada, 0, "phone")
 	ids := app.ids()
 	address := func(request string) string {
 		name, rest, _ := strings.Cut(request, "/")
 		return "/jellyfin/Audio/" + ids[name] + "/" + rest + "&ApiKey=" + app.token
 	}
-	for node, requests := range map[*testServer]string{
+	for node, requests := range map[*apitest.Server]string{
 		srv: `Apple/universal?Container=mp3,m4a|aac|alac Apple/universal?MaxStreamingBitrate=140000000 Apple/stream.mp3?static=true Apple/stream.m4a?
 			Windows/universal?container=mp3&container=wma Windows/stream? Studio/universal?Container=flac&AudioBitRate=128000 Plain/stream.mp3?audioBitRate=320000`,
 		plain: "Apple/universal?Container=mp3 Apple/stream.mp3? Apple/main.m3u8?",
 	} {
 		for request := range strings.FieldsSeq(requests) {
-			if name, _, _ := strings.Cut(request, "/"); !bytes.Equal(node.wantRaw(200, call{method: "GET", path: address(request)}), contents[name]) {
+			if name, _, _ := strings.Cut(request, "/"); !bytes.Equal(node.WantRaw(200, apitest.Call{Method: "GET", Path: address(request)}), contents[name]) {
 				t.Errorf("%s does not send the file itself", request)
 			}
 		}
@@ -122,13 +124,13 @@ func TestJellyfinSongsArriveAsTheAppAsks(t *testing.T) {
 		{"Windows/stream.aac?StartTimeTicks=30000000&audioChannels=1&audioBitRate=64000", "aac aac 44100 1 5", 64},
 		{"Plain/universal?transcodingContainer=ogg&audioCodec=opus&audioBitRate=70000", "ogg opus 48000 2 8", 64},
 	} {
-		srv.wantSound(address(c.request), c.want, c.quality)
+		wantSound(srv, address(c.request), c.want, c.quality)
 	}
-	head := srv.raw(call{method: "HEAD", path: address(browser)}) // Jellyfin's web app chooses its player by the type
-	if must(t, head.Body.Close()); head.Header.Get("Content-Type") != "application/vnd.apple.mpegurl" {
+	head := srv.Raw(apitest.Call{Method: "HEAD", Path: address(browser)}) // Jellyfin's web app chooses its player by the type
+	if check.OK(t, head.Body.Close()); head.Header.Get("Content-Type") != "application/vnd.apple.mpegurl" {
 		t.Errorf("HEAD gives %v", head.Header)
 	}
-	srv.wantRaw(400, call{method: "GET", path: address("Apple/universal?AudioBitRate=much")})
+	srv.WantRaw(400, apitest.Call{Method: "GET", Path: address("Apple/universal?AudioBitRate=much")})
 
 	const profile = `{"DeviceProfile": {"MusicStreamingTranscodingBitrate": 192000, "DirectPlayProfiles": [{"Type": "Audio", "Container": "mp3,flac"}],
 		"CodecProfiles": [{"Type": "Audio", "Conditions": [{"Condition": "LessThanEqual", "Property": "AudioSampleRate", "Value": "44100"}]}],
@@ -139,30 +141,30 @@ func TestJellyfinSongsArriveAsTheAppAsks(t *testing.T) {
 	if url := planned("Plain"); url != "" {
 		t.Errorf("a song that the profile allows gets %s", url)
 	}
-	srv.wantSound("/jellyfin"+planned("Studio"), "hls mp3 44100 2 8", 192)
+	wantSound(srv, "/jellyfin"+planned("Studio"), "hls mp3 44100 2 8", 192)
 
-	token := srv.login(srv.ada).AccessToken
-	srv.wantFields(token, planPath(files["Windows"]), "steps.0.kind steps.1.version", `"direct" "song-aac-256-44100-2"`)
-	srv.wantStatus(200, getWith(token, "/api/files/%d/converted/song-aac-256-44100-2/stream.mp4?start=7", files["Windows"]))
+	token := srv.Login(srv.Ada).AccessToken
+	srv.WantFields(token, apitest.PlanPath(files["Windows"]), "steps.0.kind steps.1.version", `"direct" "song-aac-256-44100-2"`)
+	srv.WantStatus(200, apitest.GetWith(token, "/api/files/%d/converted/song-aac-256-44100-2/stream.mp4?start=7", files["Windows"]))
 }
 
 // storingFacts starts a node that stores the facts of the files which are added later, but runs no job.
-func (srv *testServer) storingFacts() *testServer {
-	tasks := srv.db.Parts().Tasks
+func storingFacts(srv *apitest.Server) *apitest.Server {
+	tasks := srv.DB.Parts().Tasks
 	contents := ingest.Contents{Catalog: tasks}
 	job := contents.Job()
-	must(srv.t, tasks.RegisterJob(srv.t.Context(), job.Name, job.Version, job.Kinds))
-	return srv.anotherNode(withJellyfin, func(o *options) {
+	check.OK(srv.T, tasks.RegisterJob(srv.T.Context(), job.Name, job.Version, job.Kinds))
+	return srv.AnotherNode(withJellyfin, func(o *apitest.Options) {
 		o.StoredFacts, o.StoredContents, o.CompleteFacts = contents.StoredFacts, contents.Stored, contents.CompleteFacts
 	})
 }
 
 func TestJellyfinSongsReportTheirRealTrack(t *testing.T) {
-	srv := newServer(t).storingFacts()
+	srv := storingFacts(apitest.New(t))
 	for _, name := range []string{"Apple.m4a", "Plain.mp3", "Studio.flac"} {
-		srv.addContent(name, teleplay.Audio, songClip(t, name))
+		srv.AddContent(name, teleplay.Audio, songClip(t, name))
 	}
-	app := srv.quickConnect(srv.ada, 0, "phone")
+	app := quickConnect(srv, srv.Ada, 0, "phone")
 	want := func(want string, hasBitrate bool) {
 		t.Helper()
 		type stream struct {
@@ -184,8 +186,8 @@ func TestJellyfinSongsReportTheirRealTrack(t *testing.T) {
 	want(" 0 0 0, 0 0 0, 0 0 0,", false)
 	ids := app.ids()
 	app.item(ids["Apple"])
-	app.wantRaw(200, app.request("GET", "/Audio/"+ids["Plain"]+"/universal?Container=mp3", nil))
-	app.wantRaw(200, app.request("POST", "/Items/"+ids["Studio"]+"/PlaybackInfo", `{"DeviceProfile": {}}`))
+	app.WantRaw(200, app.request("GET", "/Audio/"+ids["Plain"]+"/universal?Container=mp3", nil))
+	app.WantRaw(200, app.request("POST", "/Items/"+ids["Studio"]+"/PlaybackInfo", `{"DeviceProfile": {}}`))
 	want("alac 44100 16 2,mp3 44100 0 2,flac 96000 24 2,", true)
 }
 
@@ -193,11 +195,11 @@ func TestJellyfinSongsReportTheirRealTrack(t *testing.T) {
 var flacHeader = append([]byte("fLaC\x80\x00\x00\x22\x10\x00\x10\x00\x00\x00\x00\x00\x00\x00\x0a\xc4\x42\xf0\x12\xec\xf8\x80"), make([]byte, 99)...)
 
 func TestJellyfinBookHasItsChapters(t *testing.T) {
-	srv := newServer(t).storingFacts()
-	book := srv.addContent("Voyage.flac", teleplay.Audio, flacHeader)
-	srv.addContent("Voyage.cue", teleplay.Document,
+	srv := storingFacts(apitest.New(t))
+	book := srv.AddContent("Voyage.flac", teleplay.Audio, flacHeader)
+	srv.AddContent("Voyage.cue", teleplay.Document,
 		[]byte("FILE \"Voyage.flac\" WAVE\nTRACK 01 AUDIO\nTITLE \"Out\"\nINDEX 01 00:00:00\nTRACK 02 AUDIO\nTITLE \"Home\"\nINDEX 01 01:40:00\n"))
-	app := srv.quickConnect(srv.ada, 0, "phone")
+	app := quickConnect(srv, srv.Ada, 0, "phone")
 	type chapter struct {
 		Name               string
 		StartPositionTicks int64
@@ -206,35 +208,35 @@ func TestJellyfinBookHasItsChapters(t *testing.T) {
 	if !slices.Equal(got, []chapter{{"Out", 0}, {"Home", 1e9}}) {
 		t.Errorf("the chapters are %v", got)
 	}
-	srv.wantFields(srv.login(srv.ada).AccessToken, fmt.Sprintf("/api/files/%d/tracks", book.ID), "chapters.1.title", `"Home"`)
+	srv.WantFields(srv.Login(srv.Ada).AccessToken, fmt.Sprintf("/api/files/%d/tracks", book.ID), "chapters.1.title", `"Home"`)
 }
 
 // addMusic adds songs whose tags are given as "title/album/artist/genre".
-func (srv *testServer) addMusic(folder int32, songs string) {
+func addMusic(srv *apitest.Server, folder int32, songs string) {
 	for i, song := range strings.Fields(songs) {
 		tags := strings.Split(song, "/")
-		f := srv.add(srv.ada, teleplay.File{Name: tags[0] + ".flac", Kind: teleplay.Audio, Size: int64(len(flacHeader)), Duration: 200, Folder: folder})
-		srv.posts.given.Store(f.Message, flacHeader)
-		must(srv.t, srv.db.SetTags(srv.t.Context(), f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: tags[0], Album: tags[1], Artist: tags[2], Genre: tags[3], Track: i + 1}}))
+		f := srv.Add(srv.Ada, teleplay.File{Name: tags[0] + ".flac", Kind: teleplay.Audio, Size: int64(len(flacHeader)), Duration: 200, Folder: folder})
+		srv.Posts.Given.Store(f.Message, flacHeader)
+		check.OK(srv.T, srv.DB.SetTags(srv.T.Context(), f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: tags[0], Album: tags[1], Artist: tags[2], Genre: tags[3], Track: i + 1}}))
 	}
 }
 
 // wantMix checks the sorted names in a mix, and that it begins with one of some songs.
 func (a jellyfinApp) wantMix(path, first, want string) {
-	a.t.Helper()
+	a.T.Helper()
 	var names []string
 	for _, it := range a.items(path) {
 		names = append(names, it.Name)
 	}
 	if strings.Join(slices.Sorted(slices.Values(names)), " ") != want || want != "" && !strings.Contains(first, names[0]) {
-		a.t.Errorf("%s lists %v, want %q with one of %q first", path, names, want, first)
+		a.T.Errorf("%s lists %v, want %q with one of %q first", path, names, want, first)
 	}
 }
 
 func TestJellyfinInstantMix(t *testing.T) {
-	srv := newServer(t, withJellyfin)
-	srv.addMusic(0, "Ash/Night/Owls/Folk Bay/Night/Owls/Folk Cove/Day/Owls/Pop Dune/Sand/Larks/Folk Elm/Iron/Crows/Metal Fen/Mist/Wrens/ Tale/Voyage/Owls/Audiobook")
-	app := srv.quickConnect(srv.ada, 0, "phone")
+	srv := apitest.New(t, withJellyfin)
+	addMusic(srv, 0, "Ash/Night/Owls/Folk Bay/Night/Owls/Folk Cove/Day/Owls/Pop Dune/Sand/Larks/Folk Elm/Iron/Crows/Metal Fen/Mist/Wrens/ Tale/Voyage/Owls/Audiobook")
+	app := quickConnect(srv, srv.Ada, 0, "phone")
 	ids := app.ids()
 	ids["list"] = decodeRaw[jellyfinItem](srv, app.request("POST", "/Playlists?Name=Loud&Ids="+ids["Elm"], nil)).ID
 	for path, want := range map[string][2]string{
@@ -255,12 +257,12 @@ func TestJellyfinInstantMix(t *testing.T) {
 
 func TestPermissionsOfJellyfinSongs(t *testing.T) {
 	needs.NoRaceDetector(t)
-	h := newHousehold(t)
-	srv := h.anotherNode(withJellyfin)
-	shared := srv.shareWithBob()
-	srv.addMusic(shared, "Ash/Night/Owls/Folk")
-	srv.addMusic(0, "Bay/Day/Owls/Folk Elm/Iron/Crows/Metal")
-	ada, bob, child := srv.quickConnect(h.ada, 0, "a"), srv.quickConnect(h.bob, 0, "b"), srv.quickConnect(h.ada, h.child, "c")
+	h := apitest.NewHousehold(t)
+	srv := h.AnotherNode(withJellyfin)
+	shared := srv.ShareWithBob()
+	addMusic(srv, shared, "Ash/Night/Owls/Folk")
+	addMusic(srv, 0, "Bay/Day/Owls/Folk Elm/Iron/Crows/Metal")
+	ada, bob, child := quickConnect(srv, h.Ada, 0, "a"), quickConnect(srv, h.Bob, 0, "b"), quickConnect(srv, h.Ada, h.Child, "c")
 	ids := ada.ids()
 	ids["list"] = decodeRaw[jellyfinItem](srv, ada.request("POST", "/Playlists?Name=Loud&Ids="+ids["Elm"], nil)).ID
 	wantHidden := func(app jellyfinApp, song, album, artist, genre string) {
@@ -268,8 +270,8 @@ func TestPermissionsOfJellyfinSongs(t *testing.T) {
 		for path := range strings.FieldsSeq(fmt.Sprintf(`/Audio/%[1]s/universal?Container=mp3 /Audio/%[1]s/stream.mp3 /Audio/%[1]s/main.m3u8 /Audio/%[1]s/master.m3u8
 			/Items/%[1]s/InstantMix /Songs/%[1]s/InstantMix /Albums/%[2]s/InstantMix /Artists/%[3]s/InstantMix /Artists/InstantMix?Id=%[3]s
 			/MusicGenres/InstantMix?Id=%[4]s /MusicGenres/%[5]s/InstantMix /Playlists/%[6]s/InstantMix`, ids[song], ids[album], ids[artist], ids[genre], genre, ids["list"])) {
-			app.wantRaw(404, app.request("GET", path, nil))
-			if got := srv.answerTo(ada.request("GET", path, nil)); got[0] > '3' {
+			app.WantRaw(404, app.request("GET", path, nil))
+			if got := answerTo(srv, ada.request("GET", path, nil)); got[0] > '3' {
 				t.Errorf("%s gives its owner %.100s", path, got)
 			}
 		}
@@ -277,10 +279,10 @@ func TestPermissionsOfJellyfinSongs(t *testing.T) {
 	wantHidden(bob, "Elm", "Iron", "Crows", "Metal")
 	wantHidden(child, "Elm", "Iron", "Crows", "Metal")
 	bob.wantMix("/Artists/"+ids["Owls"]+"/InstantMix", "Ash", "Ash")
-	_, playlist, _ := strings.Cut(string(bob.wantRaw(200, bob.request("GET", "/Audio/"+ids["Ash"]+"/main.m3u8", nil))), "../..")
+	_, playlist, _ := strings.Cut(string(bob.WantRaw(200, bob.request("GET", "/Audio/"+ids["Ash"]+"/main.m3u8", nil))), "../..")
 	converted := withoutToken(strings.TrimSpace(playlist))
-	srv.wantRaw(200, converted)
-	srv.wantStatus(200, call{method: "PUT", path: fmt.Sprintf("/api/folders/%d/shares", shared), token: srv.login(h.ada).AccessToken, body: `{"shares":[]}`})
+	srv.WantRaw(200, converted)
+	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: fmt.Sprintf("/api/folders/%d/shares", shared), Token: srv.Login(h.Ada).AccessToken, Body: `{"shares":[]}`})
 	wantHidden(bob, "Ash", "Night", "Owls", "Folk")
-	srv.wantRaw(404, converted)
+	srv.WantRaw(404, converted)
 }

@@ -1,0 +1,9 @@
+package jellyfin_test
+
+import (
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/testkit/apitest"
+)
+
+func TestMain(m *testing.M) { apitest.Main(m) }

@@ -1,0 +1,80 @@
+package apitest
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+)
+
+// MemoryDisks is the planner and the inventory of a test server. It has the posts that the test has put
+// there, and refuses a keep that is larger than the limit.
+type MemoryDisks struct {
+	keeps catalog.Keeps
+	mu    sync.Mutex
+	posts map[string][]int32 // by site
+}
+
+func (d *MemoryDisks) keeper(db *catalog.DB) *athome.Keeper {
+	return athome.New(athome.Options{Catalog: d.keeps, Planner: d, Inventory: d, Whereabouts: db.Parts().Whereabouts})
+}
+
+func (d *MemoryDisks) Put(site string, files ...teleplay.File) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, f := range files {
+		d.posts[site] = append(d.posts[site], f.Message)
+	}
+}
+
+func (d *MemoryDisks) Posts(site string) []int32 {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return slices.Clone(d.posts[site])
+}
+
+func (d *MemoryDisks) HasAll(site string, f teleplay.File) bool {
+	return slices.Contains(d.Posts(site), f.Message)
+}
+
+func (d *MemoryDisks) HasAllAnywhere(f teleplay.File) bool { return d.HasAll("", f) }
+func (d *MemoryDisks) PostsAnywhere() []int32              { return d.Posts("") }
+
+func (d *MemoryDisks) CopyOf(f teleplay.File) whereabouts.Copy {
+	if d.HasAllAnywhere(f) {
+		return whereabouts.Kept
+	}
+	return whereabouts.Incomplete
+}
+
+func (d *MemoryDisks) Limit(ctx context.Context) (l athome.Limit, err error) {
+	l.Default, l.Max = 1<<40, 2<<40
+	if l.Bytes, err = d.keeps.Limit(ctx); l.Bytes == 0 {
+		l.Bytes = l.Default
+	}
+	return l, err
+}
+
+func (d *MemoryDisks) Fit(ctx context.Context, files []teleplay.File) error {
+	limit, err := d.Limit(ctx)
+	if d.Progress("", files).Size > limit.Bytes {
+		return teleplay.Fail(teleplay.ErrConflict, "no_room", "It does not fit.")
+	}
+	return err
+}
+
+func (d *MemoryDisks) Progress(site string, files []teleplay.File) (p athome.Progress) {
+	for _, f := range files {
+		if p.Size += f.Size; d.HasAll(site, f) {
+			p.Stored += f.Size
+		} else {
+			p.Left += 1500 * time.Millisecond
+		}
+	}
+	return p
+}
