@@ -1,4 +1,4 @@
-package main
+package simulated_test
 
 import (
 	"math/rand/v2"
