@@ -17,20 +17,8 @@
 //   - Events for the user's apps and replies that the bot has to send are stored in the transaction
 //     of the change that they report, so neither exists without the other.
 //
-// This package has only the names that were released. The code is in its folder internal:
-//
-//	store       the core: files, folders, shares, the trash, progress, search, and who sees what
-//	workstore   lists and details of films, series and albums, and what plays next
-//	logins      sessions, login codes, app passwords, profiles and public links
-//	chat        the bot's inbox and replies, and the files that it gets
-//	uploads     unfinished uploads, and the originals of files
-//	tasks       the queue of jobs that read files; thumbnails and missing posts
-//	keeps       what people keep at home
-//	backups     copies of the catalog, and restoring them
-//	oldimport   the import from the old TelePlay
-//	sqldb       the differences between SQLite and PostgreSQL
-//	migrations  the schema
-//	open        connects the parts, and deletes what has expired
+// This package has only the names that were released. The code is in its folder internal, whose packages docs/ARCHITECTURE.md lists.
+// The comment of internal/store explains the caches.
 //
 // Each part has its tests in its folder; see internal/catalogtest. This folder has those of opening, leases and upgrades, and benchmarks.
 package catalog

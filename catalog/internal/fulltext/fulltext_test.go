@@ -32,7 +32,7 @@ func TestSketchRulesOutOnlyWhatDoesNotMatch(t *testing.T) {
 	random, ruledOut := rand.New(rand.NewPCG(1, 2)), 0
 	for i := range 5000 {
 		text, search, forgiving := fulltext.Text(randomText(random, "abж1 ", 30)), randomText(random, "abж1 ", 6), i%2 == 0
-		if sketch := fulltext.SketchOf(text); sketch.Covers(fulltext.SearchSketch(search, forgiving)) {
+		if sketch := fulltext.SketchOf(text); fulltext.SieveOf(search, forgiving).Passes(&sketch) {
 			continue
 		}
 		ruledOut++

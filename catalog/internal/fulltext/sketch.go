@@ -16,18 +16,35 @@ func SketchOf(texts ...string) (s Sketch) {
 	return s
 }
 
-// SearchSketch returns the bits that each text has which Matcher or WordStartMatcher accepts.
-func SearchSketch(search string, forgiving bool) *Sketch {
+// Sieve has a few sketches. Each text that Matcher or WordStartMatcher accepts has all bits of one of them.
+type Sieve []Sketch
+
+// SieveOf returns the sieve for a search. Of the words that may have a wrong letter, it uses the longest.
+func SieveOf(search string, forgiving bool) (sieve Sieve) {
 	var exact []string
+	var longest typedWord
 	for _, word := range Words(search) {
-		if !forgiving || !typedWord(word).mayBeWrong() {
+		if typed := typedWord(word); !forgiving || !typed.mayBeWrong() {
 			exact = append(exact, word)
+		} else if len(typed) > len(longest) {
+			longest = typed
 		}
 	}
-	return new(SketchOf(exact...))
+	if longest == nil {
+		return Sieve{SketchOf(exact...)}
+	}
+	for _, part := range longest.intactParts() {
+		sieve = append(sieve, SketchOf(append(exact, part)...))
+	}
+	return sieve
 }
 
-// Covers reports whether s has all bits of o.
-func (s *Sketch) Covers(o *Sketch) bool {
-	return o[0]&^s[0]|o[1]&^s[1]|o[2]&^s[2]|o[3]&^s[3] == 0
+// Passes reports whether the search may find a text with this sketch.
+func (sieve Sieve) Passes(s *Sketch) bool {
+	for i := range sieve {
+		if o := &sieve[i]; o[0]&^s[0]|o[1]&^s[1]|o[2]&^s[2]|o[3]&^s[3] == 0 {
+			return true
+		}
+	}
+	return false
 }

@@ -282,5 +282,5 @@ func withFiles(t *store.Tx, k *activeKeep) (whole athome.Keep, err error) {
 	return whole, err
 }
 
-// DropCached makes the next call read a user's keeps from the tables.
-func (k Keeps) DropCached(user int32) { store.Cached[atomic.Pointer[userKeeps]](k.DB, user).Store(nil) }
+// dropCached makes the next call read a user's keeps from the tables.
+func (k Keeps) dropCached(user int32) { store.Cached[atomic.Pointer[userKeeps]](k.DB, user).Store(nil) }

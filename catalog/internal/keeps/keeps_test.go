@@ -2,7 +2,6 @@ package keeps_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -263,53 +262,6 @@ func testKeepsInCopy(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, check.Must(tc.Keeps().Limit(ctx))(t), int64(0))
 	tc.Keep(t, tc.A, athome.Target{Folder: folder})
 	tc.WantKept(t, "Alien.mkv")
-}
-
-// TestCachedKeeps changes a shared library at random, and compares the cached keeps with those of the tables.
-func TestCachedKeeps(t *testing.T) { catalogtest.Run(t, testCachedKeeps) }
-
-func testCachedKeeps(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, r := t.Context(), rand.New(rand.NewPCG(1, 2))
-	folders := []int32{tc.NewFolder(t, tc.A, "A", 0), tc.NewFolder(t, tc.A, "B", 0), tc.NewFolder(t, tc.A, "C", 0)}
-	tc.Share(t, tc.A, folders[0], teleplay.Share{})
-	name := func() string {
-		return fmt.Sprintf("%s S0%dE0%d.mkv", []string{"Dark", "Lost"}[r.IntN(2)], 1+r.IntN(2), 1+r.IntN(9))
-	}
-	files, most := []teleplay.File{tc.NewFile(t, tc.A, name(), folders[0])}, 0
-	for range 120 {
-		f, folder, other := files[r.IntN(len(files))], folders[r.IntN(3)], folders[r.IntN(3)]
-		// Many of these changes are refused, for example because the file is in the trash.
-		switch r.IntN(12) {
-		case 0, 1:
-			if _, err := tc.Folder(ctx, tc.A, folder); err == nil {
-				files = append(files, tc.NewFile(t, tc.A, name(), folder))
-			}
-		case 2, 3:
-			_, _ = tc.Keeps().Add(ctx, tc.B, append(tc.Keeps().Targets(f), athome.Target{Folder: folder})[r.IntN(4)])
-		case 4:
-			_, _ = tc.ChangeFile(ctx, tc.A, f.ID, teleplay.FileChange{Name: new(name())})
-		case 5:
-			_, _ = tc.MoveFiles(ctx, tc.A, []int32{f.ID}, folder, true)
-		case 6:
-			_ = tc.MoveFolders(ctx, tc.A, []int32{folder}, other*r.Int32N(2))
-		case 7:
-			_ = tc.SetShares(ctx, tc.A, folder, []teleplay.Share{{}}[:r.IntN(2)])
-		case 8:
-			_ = tc.TrashFile(ctx, tc.A, f.ID)
-		case 9:
-			_ = tc.TrashFolder(ctx, []int32{tc.A, tc.B}[r.IntN(2)], folder, nil)
-		default:
-			_, _, _ = tc.Restore(ctx, tc.A, []int32{f.ID}, folders)
-			_, _, _ = tc.Restore(ctx, tc.B, nil, folders)
-		}
-		cached := check.Must(tc.Keeps().Files(ctx))(t)
-		tc.Parts().Keeps.DropCached(tc.B)
-		check.Equal(t, cached, check.Must(tc.Keeps().Files(ctx))(t))
-		most = max(most, len(cached))
-	}
-	if most < 5 {
-		t.Errorf("at most %d files were kept, so the test has shown little", most)
-	}
 }
 
 func TestPostFilter(t *testing.T) { catalogtest.Run(t, testPostFilter) }

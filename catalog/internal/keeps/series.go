@@ -175,7 +175,7 @@ func (k Keeps) RecordEpisodes(ctx context.Context) error {
 	}
 	err := k.DB.Write(ctx, what, record)
 	for _, user := range users {
-		k.DropCached(user) // no event says that the cached keeps have no more news
+		k.dropCached(user) // no event says that the cached keeps have no more news
 	}
 	return err
 }

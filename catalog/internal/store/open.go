@@ -1,10 +1,3 @@
-// Package store is the core of the catalog: transactions, users, files, folders, shares, the trash, progress, events,
-// and the grouping of files into works. These call each other inside one transaction, so they are one package. The other
-// parts build on it. The rules in the comment of package catalog apply to all of them.
-//
-// tx.go runs transactions. view.go says what a person sees, and view_child.go what a child sees. user_cache.go,
-// folder_tree_cache.go and search_index.go cache what is too slow to read for each request. Most other files hold
-// the methods for one or two tables.
 package store
 
 import (

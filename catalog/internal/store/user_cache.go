@@ -6,8 +6,7 @@ import (
 	"time"
 )
 
-// userCache holds data of one user that is too slow to read for each request: the tree of folders,
-// the search index, the works and the keeps. The user's events show whether the data is out of date.
+// userCache holds data of one user that is too slow to read for each request. The package comment says how it stays current.
 type userCache struct {
 	lastUsed time.Time // when the cached data was last used; guarded by DB.mu
 	ofParts  sync.Map  // see Cached

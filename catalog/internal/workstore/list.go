@@ -209,14 +209,15 @@ func (r workReader) sortedAfter(kind teleplay.WorkKind, from workCursor, matches
 	order := workOrders[from.Sort]
 	var lists [][]*indexedWork
 	for _, owner := range r.view.Owners() {
-		list, err := r.seenInOrder(owner, kind, from.Sort)
+		seen, err := r.seenList(owner, listKey{kind, from.Sort})
 		if err != nil {
 			return nil, err
 		}
+		list := r.sieve.sift(seen)
 		if from.ID != 0 {
 			list = list[sort.Search(len(list), func(i int) bool { return order(list[i]).compare(from.workPosition) > 0 }):]
 		}
-		if list = r.sieve.sift(list); len(list) > 0 {
+		if len(list) > 0 {
 			lists = append(lists, list)
 		}
 	}

@@ -3,6 +3,7 @@ package workstore
 import (
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -13,6 +14,9 @@ const maxPatched = 2000
 
 // cachedFor returns what is cached about the things that a user sees. A person shares it with the profiles that are no children.
 func cachedFor[T any](r workReader) *T {
+	if r.t.Writes { // it may be undone
+		return new(T)
+	}
 	if r.view.Child != nil {
 		return store.Cached[T](r.t.DB, r.view.User)
 	}
@@ -44,14 +48,22 @@ type listKey struct {
 type sortedWorks struct {
 	works   []*indexedWork // never modified, only replaced
 	changed map[int32]bool // since then
+
+	sketchOnce sync.Once
+	sketched   []sketchedWork // for each of the works; the first search fills it
 }
 
 // seenInOrder returns an owner's works of a kind that the user sees. Callers must not change the list.
 func (r workReader) seenInOrder(owner int32, kind teleplay.WorkKind, order string) ([]*indexedWork, error) {
-	index := cachedFor[seenIndex](r)
-	if r.t.Writes { // it may be undone
-		index = &seenIndex{}
+	list, err := r.seenList(owner, listKey{kind, order})
+	if err != nil {
+		return nil, err
 	}
+	return list.works, nil
+}
+
+func (r workReader) seenList(owner int32, key listKey) (*sortedWorks, error) {
+	index := cachedFor[seenIndex](r)
 	if err := index.mu.Lock(r.t); err != nil {
 		return nil, err
 	}
@@ -65,7 +77,7 @@ func (r workReader) seenInOrder(owner int32, kind teleplay.WorkKind, order strin
 	if err := index.byOwner[owner].update(r, owner); err != nil {
 		return nil, err
 	}
-	return index.byOwner[owner].list(r, listKey{kind, order})
+	return index.byOwner[owner].list(r, key)
 }
 
 // update brings the works to the state of a transaction, which may be older than the previous one.
@@ -130,13 +142,13 @@ func (key listKey) has(w *indexedWork) bool {
 	return w != nil && (key.kind == "" || key.kind == w.kind)
 }
 
-func (s *seenWorks) list(r workReader, key listKey) ([]*indexedWork, error) {
+func (s *seenWorks) list(r workReader, key listKey) (*sortedWorks, error) {
 	var kept, added []*indexedWork
 	switch old := s.lists[key]; {
 	case old == nil:
 		added = slices.Collect(maps.Values(s.byID))
 	case len(old.changed) == 0:
-		return old.works, nil
+		return old, nil
 	default:
 		kept = slices.DeleteFunc(slices.Clone(old.works), func(w *indexedWork) bool { return old.changed[w.id] })
 		for id := range old.changed {
@@ -153,7 +165,6 @@ func (s *seenWorks) list(r workReader, key listKey) ([]*indexedWork, error) {
 		at, _ := slices.BinarySearchFunc(kept, w, order.compare)
 		all, kept = append(append(all, kept[:at]...), w), kept[at:]
 	}
-	all = append(all, kept...)
-	s.lists[key] = &sortedWorks{all, map[int32]bool{}}
-	return all, nil
+	s.lists[key] = &sortedWorks{works: append(all, kept...), changed: map[int32]bool{}}
+	return s.lists[key], nil
 }

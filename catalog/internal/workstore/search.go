@@ -45,21 +45,32 @@ func (r workReader) needsForgiving(search string) (bool, error) {
 	return err == nil && len(exact.Works) == 0, err
 }
 
-// workSieve rules out most works that a search cannot find. Its loop is several times faster than a call for each work,
-// because the processor fetches many works from memory at once.
+// workSieve rules out most works that a search cannot find, without reading them.
 type workSieve struct {
-	sketch    *fulltext.Sketch
+	words     fulltext.Sieve
 	byContent map[int32]bool // the works that the search finds by a song or an episode
 }
 
+// sketchedWork has what a workSieve needs. These lie side by side, because following a pointer for each work is many times slower.
+type sketchedWork struct {
+	sketch fulltext.Sketch
+	id     int32
+}
+
 // sift returns the works that may match, in the same order. The zero value keeps all.
-func (s workSieve) sift(all []*indexedWork) (left []*indexedWork) {
-	if s.sketch == nil {
-		return all
+func (s workSieve) sift(list *sortedWorks) (left []*indexedWork) {
+	if s.words == nil {
+		return list.works
 	}
-	for _, w := range all {
-		if w.sketch.Covers(s.sketch) || len(s.byContent) > 0 && s.byContent[w.id] {
-			left = append(left, w)
+	list.sketchOnce.Do(func() {
+		list.sketched = make([]sketchedWork, len(list.works))
+		for i, w := range list.works {
+			list.sketched[i] = sketchedWork{w.sketch, w.id}
+		}
+	})
+	for i := range list.sketched {
+		if w := &list.sketched[i]; s.words.Passes(&w.sketch) || len(s.byContent) > 0 && s.byContent[w.id] {
+			left = append(left, list.works[i])
 		}
 	}
 	return left
@@ -86,7 +97,7 @@ func (r *workReader) contentMatcher(search string, forgiving bool, files []int32
 	for _, w := range contents {
 		byContent[w.work] = byContent[w.work] || matches(fulltext.Texts(w.titles...))
 	}
-	r.sieve = workSieve{fulltext.SearchSketch(search, forgiving), byContent}
+	r.sieve = workSieve{fulltext.SieveOf(search, forgiving), byContent}
 	return func(w *indexedWork) bool { return matches(w.text) || byContent[w.id] }, err
 }
 
