@@ -192,7 +192,7 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 		{"videos-by-size", 1.4, list(teleplay.FileQuery{Kind: teleplay.Video, Sort: "size"}, files)},
 		{"videos-by-duration", 1.4, list(teleplay.FileQuery{Kind: teleplay.Video, Sort: "duration"}, files)},
 		{"usage", 1.4, func() error { _, err := db.Usage(ctx, u); return err }},
-		{"continue", 3.7, func() error { // PostgreSQL plans this query again for each call in the large library
+		{"continue", 1.9, func() error {
 			l, err := db.Files(ctx, u, teleplay.FileQuery{Marks: teleplay.Marks{Watched: new(false)}, Sort: "watched_at", PerPage: 100, WithoutTotal: true})
 			if err == nil && len(l.Files) != 100 {
 				err = fmt.Errorf("the page has %d files, want 100", len(l.Files))
@@ -241,7 +241,7 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 			}
 			return err
 		}},
-		{"next-up", 16, func() error { _, err := db.NextUp(ctx, u, 20); return err }}, // looks for episodes among 5,000 plays instead of 50
+		{"next-up", 2.5, func() error { _, err := db.NextUp(ctx, u, 20); return err }}, // the user has 5,000 plays instead of 50
 		{"playlist", 4.1, func() error { // the call reads a playlist of 500 videos from five of the user's folders
 			_, files, err := db.Playlist(ctx, u, 0, true, 500)
 			if err == nil && len(files) != 500 {

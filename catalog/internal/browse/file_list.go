@@ -182,7 +182,7 @@ func listFiles(t *store.Tx, user int32, q teleplay.FileQuery, from *cursor) (l t
 		if r.Forgiving = err == nil && l.Total == 0 && fulltext.MayHaveTypo(q.Search); r.Forgiving {
 			ids, l.Total, err = candidates(t, r, parts)
 		}
-		s = store.Selection{Where: `WHERE f.deleted_at IS NULL`, Args: []any{user}, ByID: true}.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...))
+		s = withIDs(t, user, ids)
 		if len(parts) == 1 {
 			r.skip = 0
 		}
@@ -190,7 +190,10 @@ func listFiles(t *store.Tx, user int32, q teleplay.FileQuery, from *cursor) (l t
 	if err != nil {
 		return l, err
 	}
-	ids, args := selectIDs(t, r, s)
+	ids, args, err := selectIDs(t, r, s)
+	if err != nil {
+		return l, err
+	}
 	if q.IDsOnly {
 		l.IDs, err = store.List(t, store.ScanID, ids, args...)
 		return l, err

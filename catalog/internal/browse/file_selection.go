@@ -148,12 +148,15 @@ func matching(t *store.Tx, r fileRequest, p store.Part, byID bool) store.Selecti
 }
 
 func listIDs(t *store.Tx, r fileRequest, s store.Selection) ([]int32, error) {
-	query, args := selectIDs(t, r, s)
+	query, args, err := selectIDs(t, r, s)
+	if err != nil {
+		return nil, err
+	}
 	return store.List(t, store.ScanID, query, args...)
 }
 
 // selectIDs returns a query for the ids of those files of a selection that are on the page of a request.
-func selectIDs(t *store.Tx, r fileRequest, s store.Selection) (query string, args []any) {
+func selectIDs(t *store.Tx, r fileRequest, s store.Selection) (query string, args []any, err error) {
 	if r.from != nil {
 		var value any = r.from.key()
 		if r.from.Num != nil {
@@ -161,34 +164,45 @@ func selectIDs(t *store.Tx, r fileRequest, s store.Selection) (query string, arg
 		}
 		s = s.And("("+sortColumn(t, r.Sort)+", f.id) "+after(r.Asc)+" ($%d, $%d)", value, r.from.ID)
 	}
-	query = `SELECT f.id FROM files f `
-	switch {
-	case s.ByID:
-		query += store.JoinProgress + s.Where
-	case r.Sort == "watched_at":
-		if r.unwatched {
-			s = s.And(`p.completed IS NOT TRUE`) // the database can then skip a finished file without reading its row
+	if r.Sort == "watched_at" && !s.ByID {
+		ids, err := firstByLastPlay(t, r, s)
+		if err != nil {
+			return "", nil, err
 		}
-		query += store.JoinProgress + whereWatched(s.Where, direction(r.Asc), r.skip+r.take)
-	default:
-		query += s.Where
+		s = withIDs(t, r.View.User, ids)
 	}
-	return query + orderBy(t, r.FileQuery) + store.Limit(r.skip, r.take), s.Args
+	query = `SELECT f.id FROM files f `
+	if s.ByID {
+		query += store.JoinProgress
+	}
+	return query + s.Where + orderBy(t, r.FileQuery) + store.Limit(r.skip, r.take), s.Args, nil
 }
 
-// whereWatched returns conditions that leave only the files that can be among the first n in the
-// order of watched_at: the first n files that the user has begun, and the first n files that the
-// user has not begun. It selects both groups separately, because no index has both. The second
-// query joins an empty p, because the conditions in where may name columns of p. Without LIMIT 0, SQLite
-// would read all of watch_progress for each file.
-func whereWatched(where, direction string, n int) string {
-	return fmt.Sprintf(`WHERE f.id IN (
-		SELECT id FROM (SELECT f.id FROM watch_progress p CROSS JOIN files f %[1]s AND p.user_id = $1 AND p.file_id = f.id
-			ORDER BY p.updated_at %[2]s, p.file_id %[2]s LIMIT %[3]d) begun
-		UNION ALL
-		SELECT id FROM (SELECT f.id FROM files f LEFT JOIN (SELECT * FROM watch_progress LIMIT 0) p ON false %[1]s
-			AND NOT EXISTS (SELECT 1 FROM watch_progress b WHERE b.user_id = $1 AND b.file_id = f.id)
-			ORDER BY f.id %[2]s LIMIT %[3]d) others)`, where, direction, n)
+// withIDs selects files of which the caller knows that the user sees them.
+func withIDs(t *store.Tx, user int32, ids []int32) store.Selection {
+	return store.Selection{Where: `WHERE f.deleted_at IS NULL`, Args: []any{user}, ByID: true}.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...))
+}
+
+// firstByLastPlay returns the files that can be on or before the page in the order of watched_at: the first that the user has
+// begun, and the first others. No index has both groups. Small queries also cost less when PostgreSQL plans them for each call.
+func firstByLastPlay(t *store.Tx, r fileRequest, s store.Selection) ([]int32, error) {
+	if r.unwatched {
+		s = s.And(`p.completed IS NOT TRUE`) // the database can then skip a finished file without reading its row
+	}
+	order, n := direction(r.Asc), r.skip+r.take
+	var last sqldb.Millis
+	begun, err := store.List(t, func(row store.Scanner) (id int32, err error) {
+		err = row.Scan(&id, &last)
+		return id, err
+	}, `SELECT f.id, p.updated_at FROM watch_progress p CROSS JOIN files f `+s.Where+` AND p.user_id = $1 AND p.file_id = f.id
+		ORDER BY p.updated_at `+order+`, p.file_id `+order+store.Limit(0, n), s.Args...)
+	if err != nil || !r.Asc && len(begun) == n && last > 0 {
+		return begun, err
+	}
+	// The conditions may name columns of p. Without LIMIT 0, SQLite would read all of watch_progress for each file.
+	others, err := store.List(t, store.ScanID, `SELECT f.id FROM files f LEFT JOIN (SELECT * FROM watch_progress LIMIT 0) p ON false `+s.Where+`
+		AND NOT EXISTS (SELECT 1 FROM watch_progress b WHERE b.user_id = $1 AND b.file_id = f.id) ORDER BY f.id `+order+store.Limit(0, n), s.Args...)
+	return append(begun, others...), err
 }
 
 func sortColumn(t *store.Tx, sort string) string {

@@ -57,5 +57,13 @@ func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
 		check.Equal(t, indexedAfter(10*time.Second), [2]int{2, 0})
 		check.Equal(t, indexedAfter(11*time.Minute), [2]int{2, 0})
 		check.Equal(t, extra().filled, false)
+
+		// Bulk work is loaded only after it has ended.
+		tc.RenameTo(t, small, "Warm (1995).mkv")
+		for range 3 {
+			tc.InTransaction(t, func(tx *store.Tx) error { return tx.AddEvents(tc.A, "file", "changed", make([]int32, 1000)...) })
+			check.Equal(t, indexedAfter(4*time.Second), [2]int{2, 0})
+		}
+		check.Equal(t, indexedAfter(20*time.Second), [2]int{3, 0})
 	})
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
-const isMissingOrNoted = `f.id IN (SELECT id FROM files WHERE missing_at IS NOT NULL UNION SELECT file_id FROM last_copies)`
+const isMissingOrNoted = `f.id IN (SELECT id FROM files WHERE missing_at IS NOT NULL UNION ALL SELECT file_id FROM last_copies)`
 
 // Gone returns the files whose chunks take their room before all others, because they cannot be downloaded again. The
 // nodes also keep what their caches have of the first ones.

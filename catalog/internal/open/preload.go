@@ -26,6 +26,8 @@ const (
 	preloadPause, preloadRest = 5 * time.Second, 4
 	// preloadChanges is after how many changes a user's indexes are updated. The next request reads fewer in a few milliseconds.
 	preloadChanges = 200
+	// With bulkChanges from one round to the next, as after an import, preloading waits. The next changes would outdate its work.
+	bulkChanges = 1000
 	// maxPreloaded is for how many people and profiles preloading works.
 	maxPreloaded = 50
 	// userCacheIdle is how long the cached data of other users is kept after its last use.
@@ -47,6 +49,7 @@ type preloadedUser struct {
 	owners     []int32
 	state      preloadState
 	retention  store.Retention
+	inBulk     bool // see bulkChanges
 }
 
 // preloadState shows when a user's indexes must be updated.
@@ -56,7 +59,10 @@ type preloadState struct {
 }
 
 // librarySize describes the library of one owner.
-type librarySize struct{ files, folders, works, changes int64 }
+type librarySize struct {
+	files, folders, works, changes int64
+	inBulk                         bool
+}
 
 // preloader has what preloading remembers from one round to the next.
 type preloader struct {
@@ -69,11 +75,13 @@ func (p *Parts) runPreloading(ctx context.Context) {
 	l := preloader{Parts: p}
 	for pause := preloadDelay; sleep.For(ctx, pause) == nil; {
 		changed, began := p.Changed(), time.Now()
-		err := l.round(ctx)
+		postponed, err := l.round(ctx)
 		pause = max(preloadPause, preloadRest*time.Since(began))
 		if err != nil && ctx.Err() == nil {
 			pause = max(pause, sweepEvery)
 			p.Log.Warn("loading the library into memory failed, retrying", "retry_in", pause, "err", err)
+		}
+		if err != nil || postponed {
 			continue
 		}
 		select {
@@ -83,13 +91,13 @@ func (p *Parts) runPreloading(ctx context.Context) {
 	}
 }
 
-func (l *preloader) round(ctx context.Context) error {
+func (l *preloader) round(ctx context.Context) (postponed bool, _ error) {
 	var users []preloadedUser
 	if err := l.Read(ctx, "choose the libraries to load", func(t *store.Tx) (err error) {
 		users, err = l.choose(t)
 		return err
 	}); err != nil {
-		return err
+		return false, err
 	}
 	kept, earlier := map[int32]store.Retention{}, l.loaded
 	for _, u := range users {
@@ -104,13 +112,15 @@ func (l *preloader) round(ctx context.Context) error {
 	for _, u := range users {
 		if old, known := earlier[u.id]; known && old == u.state {
 			l.loaded[u.id] = old
+		} else if u.inBulk {
+			postponed = true
 		} else if err := l.load(ctx, u.id); err == nil {
 			l.loaded[u.id] = u.state
 		} else if !errors.Is(err, teleplay.ErrNotFound) { // a profile may have been deleted meanwhile
 			errs = append(errs, err)
 		}
 	}
-	return errors.Join(errs...)
+	return postponed, errors.Join(errs...)
 }
 
 // load reads what the home screen and a search read, and drops the results.
@@ -145,6 +155,7 @@ func (l *preloader) choose(t *store.Tx) (chosen []preloadedUser, err error) {
 		for _, owner := range u.owners {
 			s := l.sizes[owner]
 			u.state.changes += s.changes
+			u.inBulk = u.inBulk || s.inBulk
 			needs += s.works * userBytesPerWork
 			if u.isChild {
 				needs += s.files*childBytesPerFile + s.folders*childBytesPerFolder
@@ -222,13 +233,16 @@ func (l *preloader) updateSizes(t *store.Tx, users []preloadedUser) error {
 	}
 	for _, owner := range owners {
 		s := sizes[owner]
-		if old, known := l.sizes[owner]; known && s.changes-old.changes < preloadChanges {
+		old, known := l.sizes[owner]
+		added := s.changes - old.changes
+		if known && added < preloadChanges {
 			s = old
 		} else if err := t.Row(`SELECT (SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND NOT trashed),
 			(SELECT count(*) FROM folders WHERE user_id = $1), (SELECT count(*) FROM works WHERE user_id = $1)`, owner).
 			Scan(&s.files, &s.folders, &s.works); err != nil {
 			return err
 		}
+		s.inBulk = known && added >= bulkChanges
 		sizes[owner] = s
 	}
 	l.sizes = sizes

@@ -39,7 +39,7 @@ func testConstraints(t *testing.T, tc *catalogtest.Catalog) {
 		"a share of another user's folder":      {`INSERT INTO shares VALUES (9, $1, $2, NULL, $3)`, []any{tc.B, folderA, false}},
 		"a share for the owner":                 {`INSERT INTO shares VALUES (9, $1, $2, $1, $3)`, []any{tc.A, folderA, false}},
 		"a negative position":                   {`INSERT INTO watch_progress VALUES (9, $1, $2, -1, 0, $3, TIME, TIME, false)`, []any{tc.A, fileA.ID, false}},
-		"a thumbnail over 64 KiB":               {`INSERT INTO thumbs VALUES ($1, 'thumbnail', 'e', $2)`, []any{fileA.ID, make([]byte, 64<<10+1)}},
+		"a thumbnail over 64 KiB":               {`INSERT INTO thumbs VALUES ($1, 'thumbnail', 'e', $2, NULL)`, []any{fileA.ID, make([]byte, 64<<10+1)}},
 		"two folders with one name":             {`INSERT INTO folders SELECT 9, user_id, parent_id, name, name_key, name_sort, TIME, TIME, NULL FROM folders WHERE id = $1`, []any{folderA}},
 		"two files from one update":             {`UPDATE files SET source_chat = $1, source_message = $2 WHERE id = $3`, []any{int64(tc.A), 1, fileB.ID}},
 		"two inbox rows for one update":         {`INSERT INTO bot_inbox (source_chat, source_message, received_at) VALUES ($1, 1, TIME)`, []any{int64(tc.A)}},

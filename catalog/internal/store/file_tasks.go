@@ -38,9 +38,12 @@ func (t *Tx) RepeatTasks(file int32) error {
 	return err
 }
 
+// ThumbPostedAt is the value of thumbs.posted_at for the file $1.
+const ThumbPostedAt = `(SELECT created_at FROM files WHERE id = $1 AND unopened)`
+
 // RequestThumb asks the ingest queue for the thumbnail of a file. It will replace a picture that an app has sent.
 func (t *Tx) RequestThumb(file int32) error {
-	n, err := t.Exec(`INSERT INTO thumbs (file_id, kind) VALUES ($1, 'thumbnail')
+	n, err := t.Exec(`INSERT INTO thumbs (file_id, kind, posted_at) VALUES ($1, 'thumbnail', `+ThumbPostedAt+`)
 		ON CONFLICT (file_id, kind) DO UPDATE SET etag = NULL, bytes = NULL WHERE thumbs.etag LIKE $2`, file, teleplay.FrameETagPrefix+"%")
 	if err != nil || n == 0 {
 		return err

@@ -95,7 +95,7 @@ func SetThumb(t *store.Tx, owner, file int32, th teleplay.Thumb) error {
 				return err
 			}
 		}
-	} else if _, err := t.Exec(`INSERT INTO thumbs (file_id, kind, etag, bytes) VALUES ($1, 'thumbnail', $2, $3)
+	} else if _, err := t.Exec(`INSERT INTO thumbs (file_id, kind, etag, bytes, posted_at) VALUES ($1, 'thumbnail', $2, $3, `+store.ThumbPostedAt+`)
 		ON CONFLICT (file_id, kind) DO UPDATE SET etag = excluded.etag, bytes = excluded.bytes`, file, th.ETag, th.Bytes); err != nil {
 		return err
 	}

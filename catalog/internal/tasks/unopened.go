@@ -59,10 +59,10 @@ func (u Unopened) ThumbsDue(ctx context.Context, without []int64, limit int) (fi
 			err = s.Scan(&f.ID, &f.Message, &f.Address.Channel)
 			return f, err
 		}, `SELECT f.id, a.number, a.channel FROM thumbs t CROSS JOIN files f CROSS JOIN post_addresses a
-			WHERE t.bytes IS NULL AND f.id = t.file_id AND f.unopened AND f.missing_at IS NULL AND f.deleted_at IS NULL
+			WHERE t.bytes IS NULL AND t.posted_at IS NOT NULL AND f.id = t.file_id AND f.unopened AND f.missing_at IS NULL AND f.deleted_at IS NULL
 			AND a.number = f.channel_message_id AND a.channel NOT IN (SELECT CAST(j.value ->> 0 AS BIGINT) FROM `+t.DB.Dialect.JSONRows("$1")+`)
 			AND NOT (a.attached AND a.channel IN (SELECT channel FROM attached_channels WHERE refusal <> ''))
-			ORDER BY f.created_at DESC, a.message DESC`+store.Limit(0, limit), sqldb.JSONTable(rows))
+			ORDER BY t.posted_at DESC, a.message DESC`+store.Limit(0, limit), sqldb.JSONTable(rows))
 		return err
 	})
 	return files, err

@@ -23,7 +23,8 @@ func (sq Sequences) Started(ctx context.Context, user int32, most int) ([]telepl
 // NextUp returns the episode with which the user continues each series that Started does not list, beginning with the
 // series that was played last. It returns at most most files.
 func (sq Sequences) NextUp(ctx context.Context, user int32, most int) ([]teleplay.File, error) {
-	return sq.row(ctx, user, nextUp, most, `p.kind IN ('episode', 'special') OR p.part > 0 OR f.series IS NOT NULL`)
+	const inSeries = `(p.kind IN ('episode', 'special') OR p.part > 0 OR p.numbered)` // the condition of the index plays_in_series
+	return sq.row(ctx, user, nextUp, most, inSeries+` AND (p.kind IN ('episode', 'special') OR p.part > 0 OR f.series IS NOT NULL)`)
 }
 
 // row returns the files of a row. It considers only works with a play p of a file f that meets the condition.

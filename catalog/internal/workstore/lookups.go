@@ -76,8 +76,9 @@ func lookupConsent(t *store.Tx, user int32) (c lookup.Consent, err error) {
 	if c.Releases, err = t.Exists(`SELECT 1 FROM lookup_releases WHERE user_id = $1`, user); err != nil {
 		return c, err
 	}
-	c.Folders, err = store.List(t, store.ScanID, `SELECT d.id FROM lookup_folders l JOIN folders d ON d.id = l.folder_id AND d.user_id = l.user_id
-		WHERE l.user_id = $1 AND d.deleted_at IS NULL ORDER BY 1`, user)
+	// With a join, SQLite would walk all folders of the user.
+	c.Folders, err = store.List(t, store.ScanID, `SELECT l.folder_id FROM lookup_folders l
+		WHERE l.user_id = $1 AND (SELECT d.user_id = $1 AND d.deleted_at IS NULL FROM folders d WHERE d.id = l.folder_id) ORDER BY 1`, user)
 	return c, err
 }
 

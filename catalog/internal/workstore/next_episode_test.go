@@ -113,6 +113,17 @@ func testNextQuality(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.NextName(t, big), "Kite S01E02 1080p.mkv")
 }
 
+func TestNextUpFindsFilmsThatGetTheirNumberLater(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		ctx, ids := t.Context(), tc.AddNamed(t, 0, "Tide.mkv", "Tide 3.mkv")
+		check.Must(tc.SaveProgress(ctx, tc.A, ids["Tide.mkv"], teleplay.ProgressUpdate{Position: 100, Duration: 100}))(t)
+		check.Equal(t, len(check.Must(tc.NextUp(ctx, tc.A, 20))(t)), 0)
+		check.Must(tc.ChangeFile(ctx, tc.A, ids["Tide.mkv"], teleplay.FileChange{Name: new("Tide 2.mkv")}))(t)
+		check.Equal(t, catalogtest.FileNames(check.Must(tc.NextUp(ctx, tc.A, 20))(t)), []string{"Tide 3.mkv"})
+		check.Equal(t, catalogtest.FileNames(check.Must(tc.RestoredCopy(t).NextUp(ctx, tc.A, 20))(t)), []string{"Tide 3.mkv"})
+	})
+}
+
 func TestNextUp(t *testing.T) { catalogtest.Run(t, testNextUp) }
 
 func testNextUp(t *testing.T, tc *catalogtest.Catalog) {
