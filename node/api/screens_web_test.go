@@ -85,6 +85,7 @@ var webScreens = []screen{
 		{"/api/folders?all=1&limit=68&search=zeppelin", 0},
 		{webFiles + "search=zeppelin&sort=name&order=asc&per_page=100", 5},
 	}},
+	{name: "search-works", requests: []screenRequest{{"/api/works?search=zeppelin&limit=60", 5}}},
 	{name: "search-common", requests: []screenRequest{
 		{"/api/works?search=voyage&limit=60", 60},
 		{"/api/folders?all=1&limit=68&search=voyage", 68},

@@ -15,7 +15,7 @@ func (s Sounds) SeriesOf(ctx context.Context, posts []int32) (series []int32, er
 		if err := s.DB.Read(ctx, "find the series of posts", func(t *store.Tx) error {
 			listed := t.DB.Dialect.InList("channel_message_id", "$1")
 			found, err := store.List(t, store.ScanID, `SELECT DISTINCT CASE WHEN `+store.IsEpisode+` THEN coalesce(f.work_id, 0) ELSE 0 END FROM files f
-				WHERE f.id IN (SELECT id FROM files WHERE `+listed+` UNION SELECT file_id FROM segments WHERE `+listed+`)`, sqldb.JSONList(batch...))
+				WHERE f.id IN (SELECT id FROM files WHERE `+listed+` UNION ALL SELECT file_id FROM segments WHERE `+listed+`)`, sqldb.JSONList(batch...))
 			series = append(series, slices.DeleteFunc(found, func(id int32) bool { return id == 0 })...)
 			return err
 		}); err != nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/works/lists"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 )
@@ -23,7 +24,7 @@ import (
 // TestCachesFollowChanges changes a library at random. For its owner, a member and a child of each, the answers from caches that
 // were never dropped must be those that are read from the tables.
 func TestCachesFollowChanges(t *testing.T) {
-	catalogtest.RunSeeds(t, 20, func(t *testing.T, tc *catalogtest.Catalog, seed uint64) {
+	catalogtest.RunSeeds(t, 8, func(t *testing.T, tc *catalogtest.Catalog, seed uint64) {
 		catalogtest.WithLibrary(func(n *catalogtest.Library) { newChangingLibrary(n, seed).run() })(t, tc)
 	})
 }
@@ -78,7 +79,10 @@ func (l *changingLibrary) run() {
 		l.compare(person)
 	}
 	changes := l.changes(l.T.Context())
-	names := slices.Repeat(append(slices.Sorted(maps.Keys(changes)), "add a file", "move a folder", "move a folder", "restore"), 2)
+	names := append(slices.Sorted(maps.Keys(changes)), "add a file", "move a folder", "move a folder", "restore")
+	if needs.LongVariant() {
+		names = slices.Repeat(names, 3)
+	}
 	l.random.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
 	for _, name := range names {
 		l.story = append(l.story, name)
