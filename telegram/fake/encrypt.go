@@ -2,11 +2,12 @@ package fake
 
 import (
 	"crypto/aes"
+	"crypto/cipher"
+	"crypto/subtle"
 	"encoding/binary"
 	"io"
 	"slices"
 
-	"github.com/gotd/ige"
 	"github.com/gotd/td/crypto"
 )
 
@@ -48,8 +49,21 @@ func (p *framePool) encrypt(random io.Reader, key *crypto.AuthKey, e messageHead
 	b := f.buf[headRoom:]
 	copy(b, key.ID[:])
 	copy(b[8:], msgKey[:])
-	ige.EncryptBlocks(block, iv[:], b[24:], plain)
+	encryptIGE(block, iv[:], b[24:], plain)
 	return f, nil
+}
+
+// encryptIGE encrypts at least two blocks in IGE mode: dst[i] = E(src[i] ⊕ dst[i-1]) ⊕ src[i-1], where iv has dst[-1]
+// and src[-1]. That is CBC mode for src[i] ⊕ src[i-2], followed by ⊕ src[i-1], and in this form it is faster than gotd's.
+// dst and src must not overlap.
+func encryptIGE(block cipher.Block, iv, dst, src []byte) {
+	const n = aes.BlockSize
+	copy(dst, src[:n])
+	subtle.XORBytes(dst[n:], src[n:], iv[n:])
+	subtle.XORBytes(dst[2*n:], src[2*n:], src)
+	cipher.NewCBCEncrypter(block, iv[:n]).CryptBlocks(dst, dst)
+	subtle.XORBytes(dst, dst, iv[n:])
+	subtle.XORBytes(dst[n:], dst[n:], src)
 }
 
 // minPadding is the least padding in bytes that MTProto 2.0 allows for an encrypted message
