@@ -115,7 +115,7 @@ func (l *growingLibrary) add(portions int) {
 		for _, format := range []string{
 			"Films/%s Voyage (2001)/%[1]s Voyage (2001).mkv", "Films/%s Voyage (2001)/%[1]s Voyage (2001).en.srt", "Films/%s Voyage (2001)/movie.nfo",
 			"Series/%s Coast/Season 1/%[1]s Coast S01E01.mkv", "Series/%s Coast/Season 1/%[1]s Coast S01E02.mkv",
-			"Music/%s/Tides/01 Ebb.mp3", "Music/%s/Tides/02 Flood.mp3", "Photos/%s/IMG_0001.jpg",
+			"Music/%s/%[1]s Tides/01 Ebb.mp3", "Music/%s/%[1]s Tides/02 Flood.mp3", "Photos/%s/IMG_0001.jpg",
 		} {
 			imported = append(imported, "All/"+fmt.Sprintf(format, word))
 		}
@@ -231,7 +231,7 @@ func (l *growingLibrary) runTask(job string) (found bool) {
 	case f.Kind == teleplay.Image:
 		check.OK(t, l.Dates.Set(ctx, f.ID, photodate.Found{Taken: time.Unix(1e9, 0)}))
 	default:
-		check.OK(t, l.SetTags(ctx, f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: f.Name, Album: "Tides", Artist: fmt.Sprint("Band ", f.Folder)}}))
+		check.OK(t, l.SetTags(ctx, f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: f.Name, Album: fmt.Sprint("Tides ", f.Folder), Artist: "Band"}}))
 	}
 	check.OK(t, l.FinishTask(ctx, job, f.ID, 1, "{}"))
 	_, _, _, err = l.NextTask(ctx, job, false)
