@@ -18,7 +18,8 @@ FLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/gotd/td/tg=-l -dwarf=fal
 export GOFLAGS := $(strip $(subst $(FLAGS),,$(shell $(GO) env GOFLAGS 2>/dev/null)) $(FLAGS))
 
 # PACKAGES are the folders of all Go packages, those with the longest tests first.
-PACKAGES = $(patsubst github.com/teleplay/teleplay%,.%,$(shell $(GO) list -e -find ./cmd/... ./node/... ./telegram/... ./catalog ./...))
+LONGEST := ./cmd/teleplay/tests/simulated ./node/api ./telegram ./cmd/... ./internal/apps/... ./node/... ./telegram/... ./catalog/...
+PACKAGES = $(patsubst github.com/teleplay/teleplay%,.%,$(shell $(GO) list -e -find $(LONGEST) ./...))
 # The race detector does not check the packages in COMPUTES, because it would spend most of its time on their computations.
 # None of them may use sync.Map: the linker would take their unchecked copy of it, and the detector would report false races.
 COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory github.com/gotd/td/bin github.com/gotd/td/crypto \
@@ -41,9 +42,11 @@ ABSENT := ffmpeg ffprobe vips nginx apache2 caddy rclone mpv cvlc curl wget java
 # PASSED copies the output of "go test -v", and fails unless a test has passed and none was skipped.
 PASSED := awk '{print} /^--- PASS: /{passed=1} /^--- SKIP: /{skipped=1} END{if (skipped || !passed) {print "a test did not pass"; exit 1}}'
 
-# The compiler's daemon would keep running after the build. Java's second JIT compiler takes more time than it saves in such short runs.
-MAVEN := cd android && MAVEN_OPTS="-Xms1g -Xmx3g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC" mvn --batch-mode --no-transfer-progress -Dkotlin.compiler.daemon=false
-KTLINT := cd android && java -XX:TieredStopAtLevel=1 -jar tools/target/ktlint.jar --relative '*/src/**/*.kt'
+# Java's second JIT compiler takes more time than it saves in such short runs. android/pom.xml explains the options for memory.
+JVM := -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m
+# The compiler's daemon would keep running after the build.
+MAVEN := cd android && MAVEN_OPTS="-Xms1g -Xmx3g $(JVM)" mvn --batch-mode --no-transfer-progress -Dkotlin.compiler.daemon=false
+KTLINT := cd android && java $(JVM) -jar tools/target/ktlint.jar --relative '*/src/**/*.kt'
 DEVICE ?= tv
 
 FUZZTIME ?= 30s
@@ -128,47 +131,55 @@ test-%: export TMPDIR := $(TEST_TMPDIR)
 test-go test-race soak-race: export GODEBUG := madvdontneed=0
 # Compilers, linters and tests are faster if they collect garbage less often.
 lint-go test-go test-race: export GOGC := 250
-lint-web: export NODE_OPTIONS += --max-semi-space-size=128
+lint-web test-web: export NODE_OPTIONS += --max-semi-space-size=128
+
+# AREA=go, web or android leaves out the parts of the two other areas. The workflow has a job for each.
+AREA :=
+PARTS_go := test-go lint-go lint-workflows test-rest test-media test-honesty test-race
+PARTS_web := test-web lint-web e2e
+PARTS_android := test-android
+LEFT_OUT := $(if $(AREA),$(filter-out $(or $(PARTS_$(AREA)),$(error AREA must be go or web or android)),$(PARTS_go) $(PARTS_web) $(PARTS_android)))
+stage = '$(filter-out $(LEFT_OUT),$(1))'
 
 test: toolchain ## runs the tests for each commit; they need only Go and Node.js
-	@.ci/parts.sh test '$(MAKE)' '2 test-go test-web'
+	@.ci/inputs.sh note
+	@.ci/parts.sh test '$(MAKE)' $(call stage,2 test-go test-web)
+ifndef AREA
 	@echo && echo "Passed: the unit tests of the web app, and one journey with real processes."
 	@$(RUN_TESTS) summary $(PLAN)
 	@echo "It also adds linters, type checkers, browsers and the Android app, and installs what they need."
+endif
 
-test-all: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
 # The real processes of test-rest and the browsers of e2e wait much, so each runs beside parts that compute.
 test-all: test ## runs "make test", and then all other tests that a change must pass; installs what they need
-	@rm -f $(TELEPLAY_SKIPPED)
-	@.ci/parts.sh test '$(MAKE) --old-file=test-go' '2 programs web' '3 venvs build lint-go' '2 test-rest test-android e2e lint-web test-race'
-	@if [ -s $(TELEPLAY_SKIPPED) ]; then echo "skipped because this user lacks a right, or this machine is not x86-64: $$(paste -sd, $(TELEPLAY_SKIPPED))"; \
-	else echo "all tests ran, none was skipped"; fi
+	@.ci/parts.sh test '$(MAKE) --old-file=test-go' '2 programs web' $(call stage,3 venvs build lint-go lint-workflows) \
+	  $(call stage,2 test-rest test-android e2e test-race lint-web test-media test-honesty)
+	@if skipped=$$(cat bin/test/*.skipped 2>/dev/null | paste -sd, -); then \
+	  echo "skipped because this user lacks a right, or this machine is not x86-64: $$skipped"; \
+	else echo "all tests$(AREA:%= of the area %) have passed, none was skipped"; fi
 
 # With one CPU for each package, the tests need less CPU time. Some of them wait, so more packages run at a time.
 test-go: toolchain
 	@mkdir -p bin/test/absent && for name in $(ABSENT); do ln -sf "$(CURDIR)/.ci/absent-program.sh" bin/test/absent/$$name; done
 	@PATH="$(CURDIR)/bin/test/absent:$$PATH" $(RUN_TESTS) first $(PLAN) $(GO_TEST) -cpu 1 -parallel 2 -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(PACKAGES)
 
-test-rest: test-go deps web
-	@$(RUN_TESTS) rest $(PLAN) $(GO_TEST) -shuffle=on -parallel 5
+# Few changes concern the packages of test-media and test-honesty, so these are parts of their own. .ci/inputs.sh names them too.
+test-media: REST = $(filter ./internal/media/%,$(PACKAGES))
+test-honesty: REST = ./telegram/fake
+test-rest: REST = $(filter-out ./internal/media/% ./telegram/fake,$(PACKAGES))
+test-rest test-media test-honesty: test-go deps web
+	@$(RUN_TESTS) rest $(PLAN) $(GO_TEST) -shuffle=on -parallel 4 $(REST)
 
 test-race: test-go programs
 	@$(GO) build $(RACE_FLAGS) ./telegram/fake ./telegram ./catalog ./node/api ./bot
 	@$(RUN_TESTS) race $(PLAN) $(GO_TEST_RACE)
 
-test-web: bin/test/web.passed
-	@cat $<
-
-# The file has the time at which the tests began, so that a change during the run counts.
-bin/test/web.passed: web/node_modules/.package-lock.json $(shell find web/src web/scripts web/tsconfig.json web/vite.config.ts) \
-		node/api/openapi.json internal/ingest/fingerprint/testdata/vectors.json $(wildcard internal/texts/languages/*.po)
-	@mkdir -p $(@D) && echo "The unit tests have passed with these sources of the web app." >$@.new
+test-web: web/node_modules/.package-lock.json
 	@cd web && $(NPM) run --silent test
-	@mv $@.new $@
 
 check: check-go check-web ## runs the linters and tests of Go, and the linters and unit tests of the web app
 
-check-go: lint-go test-rest test-race
+check-go: $(PARTS_go)
 
 check-web: lint-web test-web
 
@@ -176,6 +187,10 @@ lint-go: toolchain web/dist/index.html
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "not formatted: run gofmt -w on these"; exit 1; }
 	$(GO) vet ./...
 	$(GO) tool staticcheck ./...
+
+# Without shellcheck and pyflakes, the result is the same on each machine.
+lint-workflows: toolchain
+	$(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 -shellcheck= -pyflakes= .github/workflows/*.yml
 
 lint-web: toolchain web/dist/index.html
 	cd web && $(NPM) run --silent lint
@@ -187,8 +202,18 @@ check-android: build ## compiles, tests and lints the Android app
 	$(MAVEN) clean verify
 	$(KTLINT)
 
+# This runs the tests that start a real node, from the classes that check-android has compiled. The goals of jar tell Maven where they are.
+check-android-nodes: build
+	$(MAVEN) --projects '!tools' jar:jar jar:test-jar surefire:test -Dsurefire.failIfNoSpecifiedTests=false \
+	  -Dtest=$$(grep -rlw --include='*Test.kt' Demo */src/test | xargs basename -s .kt | paste -sd,)
+
+IS_X86 := [ "$$(uname -sm)" = "Linux x86_64" ]
+SKIPPED := "$${TELEPLAY_SKIPPED:-/dev/stderr}"
+
 test-android:
-	@if [ "$$(uname -sm)" = "Linux x86_64" ]; then $(MAKE) check-android; else printf '%s\n' check-android old-browser.spec.ts >>$(or $(TELEPLAY_SKIPPED),/dev/stderr); fi
+	@if ! $(IS_X86); then echo check-android >>$(SKIPPED); \
+	elif .ci/inputs.sh unchanged check-android; then $(MAKE) check-android-nodes; \
+	else $(MAKE) check-android && .ci/inputs.sh passed check-android; fi
 
 format-android: ## formats the Kotlin code
 	@$(MAVEN) --quiet --projects tools generate-resources
@@ -215,6 +240,7 @@ contract: toolchain deps ## 3,000 generated requests against the API, checked by
 	@TELEPLAY_CASES=$(CASES) $(GO_TEST) -count=1 -run Schemathesis -v ./node/api | $(PASSED)
 
 e2e: build deps web/node_modules/.package-lock.json ## the program in Chromium
+	@$(IS_X86) || echo old-browser.spec.ts >>$(SKIPPED)
 	cd web && $(NPM) run --silent e2e
 
 fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
@@ -304,6 +330,6 @@ bench-%:
 clean: ## removes all build output
 	@rm -rf bin .venv web/node_modules android/*/target && find web/dist -mindepth 1 ! -name .gitkeep -delete
 
-.PHONY: check-android format-android apk apk-test android-preview web-archive package package-test image-test
+.PHONY: lint-workflows test-media test-honesty check-android check-android-nodes format-android apk apk-test android-preview web-archive package package-test image-test
 .PHONY: goflags web test-android soak-contract soak-race soak-long soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean

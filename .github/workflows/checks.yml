@@ -1,4 +1,4 @@
-# Runs "make test-all" for each change.
+# Runs "make test-all" for each change, in one job for each of its areas.
 name: Checks
 
 on:
@@ -16,8 +16,12 @@ concurrency:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        area: [go, web, android]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     # The tests install Debian's programs. They need root, and the right to create networks and mounts.
     container:
       image: golang:1.26-bookworm
@@ -30,12 +34,19 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 20
+      # The caches have downloads, compiled code and test films. Maven uses root's home directory, and the others use $HOME.
       - uses: actions/cache@v4
         with:
           path: |
             /go/pkg/mod
+            /root/.m2/repository
             ~/.cache/go-build
-          key: go-${{ hashFiles('go.sum') }}
-          restore-keys: go-
+            ~/.cache/pip
+            ~/.cache/staticcheck
+            ~/.cache/teleplay-tests
+            ~/.npm
+          key: ${{ matrix.area }}-${{ hashFiles('go.sum', 'Makefile', 'web/package-lock.json', 'android/**/pom.xml', '**/venvs/*.txt') }}
+          restore-keys: ${{ matrix.area }}-
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: go clean -testcache
+      - run: .ci/run AREA=${{ matrix.area }}

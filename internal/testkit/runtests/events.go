@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"time"
 )
 
 // event is a line from "go test -json".
@@ -18,19 +19,20 @@ type event struct {
 }
 
 // runGoTest runs a command that begins with "go test", with one more environment variable.
-func runGoTest(out io.Writer, goTest []string, variable string) (results, error) {
+func runGoTest(out io.Writer, goTest []string, variable string) (got results, cpu time.Duration, err error) {
 	cmd := exec.Command(goTest[0], slices.Concat(goTest[1:2], []string{"-json"}, goTest[2:])...)
 	cmd.Env, cmd.Stderr = append(os.Environ(), variable), os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	if err := cmd.Start(); err != nil {
-		return nil, err
+		return nil, 0, err
 	}
-	got, err := readEvents(out, events)
+	got, err = readEvents(out, events)
 	_, _ = io.Copy(out, events) // something is left only after an error
-	return got, errors.Join(err, cmd.Wait())
+	err = errors.Join(err, cmd.Wait())
+	return got, cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), err
 }
 
 // readEvents returns the result of each test. It prints a line for each package, and the output of what has failed.

@@ -6,6 +6,7 @@
 //	runtests idle PLAN go test FLAGS             runs those that need an idle machine, one package at a time
 //	runtests summary PLAN                        says what the first run has passed and left out
 //
+// If folders such as ./node follow the flags of a later run, it has only their packages, in this order. It prints their CPU times.
 // A run fails if a test is skipped without a mark of package needs, or if a planned test does not run.
 package main
 
@@ -15,8 +16,10 @@ import (
 	"io"
 	"maps"
 	"os"
+	"path"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -51,7 +54,7 @@ func run(out io.Writer, args []string) error {
 }
 
 func runFirst(out io.Writer, file string, goTest []string) error {
-	got, err := runGoTest(out, goTest, needs.OnlyGo+"=1")
+	got, _, err := runGoTest(out, goTest, needs.OnlyGo+"=1")
 	fmt.Fprintln(out, got.counts())
 	return errors.Join(err, got.check(), got.write(file))
 }
@@ -59,7 +62,13 @@ func runFirst(out io.Writer, file string, goTest []string) error {
 // runMarked runs the tests that have this attribute. Each package gets a "go test" of its own, because tests in
 // different packages can have the same name.
 func runMarked(out io.Writer, plan results, attr string, goTest []string) error {
-	planned := plan.marked(attr)
+	packages := plan.marked(attr).byPackage()
+	goTest, names := cutPackages(goTest)
+	if len(names) == 0 {
+		names = slices.Sorted(maps.Keys(packages))
+	}
+	names = slices.DeleteFunc(names, func(name string) bool { return packages[name] == nil })
+	planned := plan.marked(attr).where(func(r *result) bool { return slices.Contains(names, r.Package) })
 	if len(planned) == 0 {
 		return fmt.Errorf("no test is marked for the run %q", attr)
 	}
@@ -72,12 +81,12 @@ func runMarked(out io.Writer, plan results, attr string, goTest []string) error 
 	if attr == needs.AttrIdle {
 		group.SetLimit(1)
 	}
-	packages := planned.byPackage()
-	for _, name := range slices.Sorted(maps.Keys(packages)) {
+	for _, name := range names {
 		group.Go(func() error {
-			got, err := runGoTest(out, slices.Concat(goTest, []string{"-run", packages[name].pattern(), name}), needs.OnlyGo+"=")
+			got, cpu, err := runGoTest(out, slices.Concat(goTest, []string{"-run", packages[name].pattern(), name}), needs.OnlyGo+"=")
 			mu.Lock()
 			defer mu.Unlock()
+			fmt.Fprintf(out, "CPU \t%s\t%.0fs, with compiling\n", name, cpu.Seconds())
 			all = append(all, got...)
 			return err
 		})
@@ -88,4 +97,16 @@ func runMarked(out io.Writer, plan results, attr string, goTest []string) error 
 		return errors.Join(err, all.check())
 	}
 	return errors.Join(all.check(), all.checkContains(planned))
+}
+
+// cutPackages returns a command without its folders, and the import paths of these. A folder is relative to the module.
+func cutPackages(goTest []string) (command, packages []string) {
+	for _, arg := range goTest {
+		if arg == "." || strings.HasPrefix(arg, "./") {
+			packages = append(packages, path.Join("github.com/teleplay/teleplay", arg))
+		} else {
+			command = append(command, arg)
+		}
+	}
+	return command, packages
 }

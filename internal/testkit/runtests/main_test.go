@@ -26,12 +26,12 @@ func newSample(t *testing.T, fault string) *sample {
 }
 
 // run returns the names of the tests that have run.
-func (s *sample) run(mode string) (string, error) {
+func (s *sample) run(mode string, folders ...string) (string, error) {
 	args := []string{mode, s.plan, "go", "test", "-vet=off", "-count=1"}
 	if mode == "first" {
 		args = append(args, "./testdata/sample")
 	}
-	err := run(&s.output, args)
+	err := run(&s.output, append(args, folders...))
 	names, _ := os.ReadFile(s.log)
 	_ = os.Remove(s.log)
 	return strings.Join(strings.Fields(string(names)), " "), err
@@ -39,19 +39,22 @@ func (s *sample) run(mode string) (string, error) {
 
 func TestEachTestRunsWhereItBelongs(t *testing.T) {
 	s := newSample(t, "")
-	check := func(mode, want string) {
+	check := func(mode, want string, folders ...string) {
 		t.Helper()
-		if got, err := s.run(mode); got != want || err != nil {
+		if got, err := s.run(mode, folders...); got != want || err != nil {
 			t.Errorf("%s ran %q, want %q; error %v\n%s", mode, got, want, err, &s.output)
 		}
 	}
 	check("first", "TestFilmName TestConcurrent TestMixed/a")
-	check("rest", "TestFilm TestOwnClock TestMixed/a|b_(c/d")
+	check("rest", "TestFilm TestOwnClock TestMixed/a|b_(c/d", ".", "./internal/testkit/runtests/testdata/sample")
+	if got, err := s.run("rest", "./node"); got != "" || err == nil {
+		t.Errorf("a run for another folder ran %q with the error %v, want no test and an error", got, err)
+	}
 	check("race", "TestConcurrent")
 	t.Setenv("TELEPLAY_BENCH", "1")
 	check("idle", "TestTimed")
 	check("summary", "")
-	for _, want := range []string{"ok  \t", "Passed: 6 Go tests", "need ffmpeg (2), real processes (1).", "repeats 1 with"} {
+	for _, want := range []string{"ok  \t", "CPU \t", "Passed: 6 Go tests", "need ffmpeg (2), real processes (1).", "repeats 1 with"} {
 		if !strings.Contains(s.output.String(), want) {
 			t.Errorf("the output lacks %q:\n%s", want, &s.output)
 		}

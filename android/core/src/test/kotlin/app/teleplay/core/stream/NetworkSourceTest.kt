@@ -35,7 +35,7 @@ class NetworkSourceTest {
         }
     }
 
-    private fun byteAt(offset: Long) = (offset % 251).toByte()
+    private fun byteAt(offset: Long) = (offset.toInt() % 251).toByte()
 
     /** With this clock, each piece takes 20 ms: the connection gives 3.3 MB/s. */
     private fun CoroutineScope.source(filmBytesPerSecond: Long) =
