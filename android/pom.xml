@@ -30,8 +30,9 @@
     <android-all.version>16-robolectric-13921718-2</android-all.version>
     <robolectric.sdk>15-robolectric-13954326-i7</robolectric.sdk>
     <robolectric.old-sdk>9-robolectric-4913185-2-i7</robolectric.old-sdk>
-    <!-- The options of the tests' JVMs. Java's second JIT compiler takes more time than it saves in such short runs. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC</argLine>
+    <!-- The options of the tests' JVMs. Java's second JIT compiler takes more time than it saves in such short runs.
+         Huge pages save page faults, and with more room for classes and new objects, Java collects garbage less often. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m -Xmn256m</argLine>
     <junit.version>5.14.2</junit.version>
   </properties>
   <repositories>
