@@ -261,12 +261,12 @@ async function profiles(tour: Tour, _: TourLibrary, viewer: Person) {
 /** Each part begins in a new page. The last ones change the library most. */
 export const PARTS = {
   works,
-  television,
-  player,
-  files,
-  settings,
-  troubles,
-  logins,
+  'television @long': television,
+  'player @long': player,
+  'files @long': files,
+  'settings @long': settings,
+  'troubles @long': troubles,
+  'logins @long': logins,
   'a long wall @long': longWall,
-  profiles,
+  'profiles @long': profiles,
 }
