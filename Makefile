@@ -168,7 +168,7 @@ test-media: REST = $(filter ./internal/media/%,$(PACKAGES))
 test-honesty: REST = ./telegram/fake
 test-rest: REST = $(filter-out ./internal/media/% ./telegram/fake,$(PACKAGES))
 test-rest test-media test-honesty: test-go deps web
-	@$(RUN_TESTS) rest $(PLAN) $(GO_TEST) -shuffle=on -parallel 4 $(REST)
+	@$(RUN_TESTS) rest $(PLAN) $(GO_TEST) -shuffle=on -parallel 3 $(REST)
 
 test-race: test-go programs
 	@$(GO) build $(RACE_FLAGS) ./telegram/fake ./telegram ./catalog ./node/api ./bot
