@@ -14,7 +14,8 @@ type ban struct{ from, except, to, reason string }
 
 var bans = []ban{
 	{
-		from:   ". internal/posts internal/sleep internal/texts internal/texts/wording internal/works/title internal/media/filetype internal/ingest/fingerprint",
+		from: ". internal/posts internal/sleep internal/keep/recent internal/texts internal/texts/wording " +
+			"internal/works/title internal/media/filetype internal/ingest/fingerprint",
 		to:     "github.com/... modernc.org/... net/http/... database/sql/...",
 		reason: "nearly all packages import these, so they must stay small",
 	},
@@ -59,7 +60,7 @@ var bans = []ban{
 }
 
 const (
-	wiring = "cmd/... internal/server internal/config" // the packages that connect all others
+	wiring = "cmd/... internal/server internal/server/catalogparts internal/config" // the packages that connect all others
 	gotd   = "github.com/gotd/td/..."
 )
 
