@@ -74,6 +74,22 @@ func newSeries(srv *apitest.Server, user teleplay.User) string {
 // flags, and once with each flag set to 1. A flag is a query parameter that can be 0 or 1.
 func idSlots(srv *apitest.Server, user teleplay.User, method, path string, op *openapi3.Operation) (list []idSlot) {
 	srv.T.Helper()
+	for _, fill := range unfilledSlots(srv, user, method, path, op) {
+		list = append(list, fill())
+	}
+	return list
+}
+
+// validCall returns the first request of idSlots with new objects of Ada, and without a token.
+func validCall(srv *apitest.Server, method, path string, op *openapi3.Operation) apitest.Call {
+	srv.T.Helper()
+	p := unfilledSlots(srv, srv.Ada, method, path, op)[0]()
+	return p.with(srv.NewObject(srv.Ada, p.kind), "")
+}
+
+// unfilledSlots returns a function for each result of idSlots. Only its call makes the objects for the other places.
+func unfilledSlots(srv *apitest.Server, user teleplay.User, method, path string, op *openapi3.Operation) (list []func() idSlot) {
+	srv.T.Helper()
 	srv.NeedsTrack = strings.Contains(path, "{track}")
 	var ids, query []string // ids lists where the request has IDs, such as "path id"; query lists other parameters, such as "q=1"
 	flags, header := []string{""}, http.Header{}
@@ -114,12 +130,14 @@ func idSlots(srv *apitest.Server, user teleplay.User, method, path string, op *o
 		}
 		for _, at := range all {
 			for _, flag := range flags {
-				p := fillSlots(srv, user, at, all, path, append(slices.Clone(query), flag), body)
-				if p.method, p.header = method, header; header.Get("Upload-Offset") != "" || strings.Contains(path, "/pieces/") {
-					p.body = "four"
-					header.Set("Content-Type", pieceType)
-				}
-				list = append(list, p)
+				list = append(list, func() idSlot {
+					p := fillSlots(srv, user, at, all, path, append(slices.Clone(query), flag), body)
+					if p.method, p.header = method, header; header.Get("Upload-Offset") != "" || strings.Contains(path, "/pieces/") {
+						p.body = "four"
+						header.Set("Content-Type", pieceType)
+					}
+					return p
+				})
 			}
 		}
 	}

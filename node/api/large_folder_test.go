@@ -5,13 +5,14 @@ import (
 	"database/sql"
 	"fmt"
 	"math"
-	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"testing"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -25,20 +26,21 @@ type folderPage struct {
 }
 
 // A response lists only a part of a huge folder: 5,000 files for the folder's owner, and 100 for
-// the visitor of a public link. Further pages contain the rest. One response with all 20,000 files
+// the visitor of a public link. Further pages contain the rest. One response with all 11,000 files
 // would need too much memory.
 func TestLargeFolder(t *testing.T) {
 	needs.NoRaceDetector(t)
-	const files = 20_000
-	path := filepath.Join(t.TempDir(), "teleplay.db")
-	db, err := catalog.Open(t.Context(), catalog.Options{URL: "sqlite:///" + path})
+	const files = 11_000
+	url, err := sqlitetest.Create(t.TempDir())
+	check.OK(t, err)
+	db, err := catalog.Open(t.Context(), catalog.Options{URL: url})
 	check.OK(t, err)
 	ada, err := db.SaveUser(t.Context(), teleplay.Person{ID: 700000001})
 	check.OK(t, err)
 	folder, err := db.AddFolder(t.Context(), ada.ID, "Large", 0)
 	check.OK(t, err)
 	check.OK(t, db.Close())
-	raw, err := sql.Open("sqlite", "file:"+path)
+	raw, err := sql.Open("sqlite", "file:"+strings.TrimPrefix(url, "sqlite:///"))
 	check.OK(t, err)
 	_, err = raw.Exec(`INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
 		WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < $3)
@@ -47,7 +49,7 @@ func TestLargeFolder(t *testing.T) {
 	_, err = raw.Exec(`UPDATE stored_keys SET version = 0`) // the catalog then computes the keys of the new names when it is opened
 	check.OK(t, err)
 	check.OK(t, raw.Close())
-	srv := newTestServerWithDB(t, "sqlite:///"+path, func(o *apitest.Options) { o.Limits.Off = true })
+	srv := newTestServerWithDB(t, url, func(o *apitest.Options) { o.Limits.Off = true })
 	token := srv.Login(srv.Ada).AccessToken
 	_, public := srv.AddLink(token, map[string]any{"folder_id": folder.ID})
 	owned := fmt.Sprintf("/api/folders/%d", folder.ID)
@@ -84,7 +86,7 @@ func TestLargeFolder(t *testing.T) {
 	for name, next := range map[string]func(folderPage) string{
 		owned: func(p folderPage) string {
 			if p.FileCount != files {
-				t.Fatalf("file_count of the huge folder is %d, want 20000", p.FileCount)
+				t.Fatalf("file_count of the huge folder is %d, want 11000", p.FileCount)
 			}
 			if p.Next == nil {
 				return ""

@@ -42,7 +42,7 @@ func operationsWithLogin(t *testing.T, f func(method, path string, op *openapi3.
 // Sends each operation that needs a login with a login and with an app password of each scope. They belong
 // to an administrator, so only the scope can be the reason for a refusal.
 func TestPermissionsOfScopes(t *testing.T) {
-	srv := newTestServer(t, apitest.OnlyAda, func(o *apitest.Options) { o.Limits.Off = true })
+	srv := newTestServer(t, apitest.OnlyAda, forAllRoutes)
 	logins, passwords := map[teleplay.Scope]string{}, map[teleplay.Scope]string{}
 	for _, scope := range scopes {
 		passwords[scope] = srv.AppPassword(srv.Ada, scope).Password
@@ -51,14 +51,18 @@ func TestPermissionsOfScopes(t *testing.T) {
 		t.Run(method+" "+path, func(t *testing.T) {
 			defer func(t *testing.T) { srv.T = t }(srv.T)
 			srv.T = t
+			var c apitest.Call
+			isUsedUp := true // a request that was refused or only reads leaves its objects for the next one
 			check := func(who, token string, allowed bool) {
-				p := idSlots(srv, srv.Ada, method, path, op)[0]
-				c := p.with(srv.NewObject(srv.Ada, p.kind), token)
+				if isUsedUp {
+					c = validCall(srv, method, path, op)
+				}
+				c.Token, isUsedUp = token, allowed && method != "GET" && method != "HEAD"
 				if method == "PATCH" && path == "/api/files/{id}" {
 					c.Body = `{"favorite":true}` // TestWatchChangesOnlyFavourites sends the other fields
 				}
 				a := srv.Raw(c)
-				defer a.Body.Close()
+				defer a.Discard()
 				if allowed && a.StatusCode/100 != 2 || !allowed && a.StatusCode != 403 {
 					body, _ := io.ReadAll(io.LimitReader(a.Body, max(0, min(a.ContentLength, 300))))
 					t.Errorf("%s got status %d, but allowed = %v in openapi.json: %s", who, a.StatusCode, allowed, body)
@@ -71,7 +75,7 @@ func TestPermissionsOfScopes(t *testing.T) {
 				allowed := slices.Contains(scopesOf(op), scope)
 				check("an app password with the scope "+string(scope), passwords[scope], allowed && op.Extensions["x-app-passwords"] != false)
 				check("a login with the scope "+string(scope), logins[scope], allowed)
-				if strings.Contains(path, "logout") || path == "/api/auth/profile" {
+				if endsLogins(path) {
 					clear(logins)
 				}
 			}

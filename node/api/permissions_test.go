@@ -3,10 +3,10 @@ package api_test
 import (
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/google/go-cmp/cmp"
@@ -21,38 +21,42 @@ import (
 // TestPermissions sends the request with all kinds of invalid credentials, as the owner of the
 // object, and as another user.
 func TestPermissions(t *testing.T) {
-	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Off = true })
-	eve, err := srv.DB.SaveUser(t.Context(), teleplay.Person{ID: 700000003, FirstName: "Eve"})
+	first := newTestServer(t, forAllRoutes)
+	eve, err := first.DB.SaveUser(t.Context(), teleplay.Person{ID: 700000003, FirstName: "Eve"})
 	check.OK(t, err)
-	stranger := srv.Login(eve).AccessToken
-	srv = srv.AnotherNode(func(o *apitest.Options) {
-		o.Limits.Off, o.AuthUsers = true, []int64{srv.Ada.TelegramID, srv.Bob.TelegramID}
-	})
-	doc, err := apitest.OpenAPISpec()
-	check.OK(t, err)
-	for _, path := range slices.Sorted(maps.Keys(doc.Paths.Map())) {
-		for method, op := range doc.Paths.Value(path).Operations() {
-			if len(*op.Security) == 0 {
-				continue
-			}
-			t.Run(method+" "+path, func(t *testing.T) {
-				defer func(t *testing.T) { srv.T = t }(srv.T)
-				srv.T = t
-				invalid := srv.InvalidCredentials(stranger) // new ones, because an operation may end all logins
-				media := slices.ContainsFunc(*op.Security, func(s openapi3.SecurityRequirement) bool { return s["ticket"] != nil })
-				bobSlots := idSlots(srv, srv.Bob, method, path, op)
-				for i, p := range idSlots(srv, srv.Ada, method, path, op) {
-					checkPermissions(srv, p, media, invalid)
-					checkForeignObject(srv, bobSlots[i], srv.Ada, srv.Login(srv.Bob).AccessToken)
+	stranger := first.Login(eve).AccessToken
+	check.OK(t, first.Stop())
+	srv := first.AnotherNode(forAllRoutes, func(o *apitest.Options) { o.AuthUsers = []int64{first.Ada.TelegramID, first.Bob.TelegramID} })
+	ada, bob, invalid := srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken, srv.InvalidCredentials(stranger)
+	operationsWithLogin(t, func(method, path string, op *openapi3.Operation) {
+		t.Run(method+" "+path, func(t *testing.T) {
+			defer func(t *testing.T) { srv.T = t }(srv.T)
+			srv.T = t
+			media := slices.ContainsFunc(*op.Security, func(s openapi3.SecurityRequirement) bool { return s["ticket"] != nil })
+			bobSlots := idSlots(srv, srv.Bob, method, path, op)
+			for i, p := range idSlots(srv, srv.Ada, method, path, op) {
+				checkPermissions(srv, p, media, ada, invalid)
+				checkForeignObject(srv, bobSlots[i], srv.Ada, bob)
+				if endsLogins(path) {
+					ada, bob, invalid = srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken, srv.InvalidCredentials(stranger)
 				}
-			})
-		}
-	}
+			}
+		})
+	})
+}
+
+// forAllRoutes lets one login send all requests of a test. A new login for each request would cost more than the
+// requests: it ends an older one, and a leader reads all ended logins after each commit.
+func forAllRoutes(o *apitest.Options) { o.Limits.Off, o.AccessLife = true, 24*time.Hour }
+
+// endsLogins reports whether the sender of a request to this path needs a new login afterwards.
+func endsLogins(path string) bool {
+	return strings.HasPrefix(path, "/api/auth/logout") || path == "/api/auth/profile"
 }
 
 // checkPermissions checks that a request for an object of Ada works with her login, and not with
 // invalid credentials. media is true if the request must also work with a ticket for the file.
-func checkPermissions(srv *apitest.Server, p idSlot, media bool, invalid map[string]apitest.InvalidCredential) {
+func checkPermissions(srv *apitest.Server, p idSlot, media bool, owner string, invalid map[string]apitest.InvalidCredential) {
 	srv.T.Helper()
 	id := srv.NewObject(srv.Ada, p.kind)
 	ask := func(credential string, want int, c apitest.Call, query string) {
@@ -61,12 +65,15 @@ func checkPermissions(srv *apitest.Server, p idSlot, media bool, invalid map[str
 			srv.T.Errorf("%s: with %s got status %d, want %d: %s %s %v", p.name, credential, a.StatusCode, want, c.Method, c.Path, c.Body)
 		}
 	}
+	ids := []int32{id}
+	if p.kind != "" {
+		ids = append(ids, unknownID) // the status must not reveal to people without access whether an object exists
+	}
 	for credential, r := range invalid {
-		for _, id := range []int32{id, unknownID} { // the status must not reveal to people without access whether an object exists
+		for _, id := range ids {
 			ask(credential, r.Status, p.with(id, r.Token), r.Query)
 		}
 	}
-	owner := srv.Login(srv.Ada).AccessToken
 	if p.kind == "file" {
 		ask("a ticket", map[bool]int{true: 200, false: 401}[media], p.with(id, ""), "ticket="+srv.Ticket(owner, id, "").Ticket)
 	}
@@ -80,6 +87,9 @@ func checkForeignObject(srv *apitest.Server, p idSlot, owner teleplay.User, toke
 	id := srv.NewObject(owner, p.kind)
 	before := readObject(srv, owner, p.kind, id)
 	existing, missing := responseText(srv, p, id, token), responseText(srv, p, unknownID, token)
+	if strings.HasPrefix(existing, "401") {
+		srv.T.Fatalf("%s: the other user's login has ended: add the route that ends it to endsLogins", p.name)
+	}
 	if p.kind != "" && existing != missing {
 		srv.T.Errorf("%s: the responses for another user's object and for a missing one differ:\n%s\n%s", p.name, existing, missing)
 	}
@@ -163,6 +173,6 @@ func requestHeaders(srv *apitest.Server, c apitest.Call, query string) apitest.R
 	srv.T.Helper()
 	c.Path += "&" + query
 	a := srv.Raw(c)
-	_ = a.Body.Close()
+	a.Discard()
 	return a
 }

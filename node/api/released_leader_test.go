@@ -70,15 +70,19 @@ func allReleasedFields(o *apitest.Options) {
 
 // With all released fields, a route works unless it needs all parts. With only a library, it may refuse, but not break.
 func TestEachRouteAnswersOtherPrograms(t *testing.T) {
-	unlimited := func(o *apitest.Options) { o.Limits.Off = true }
-	srv := newTestServer(t, apitest.OnlyAda, unlimited)
-	full := srv.AnotherNode(apitest.OnlyAda, unlimited, allReleasedFields)
-	bare := srv.AnotherNode(apitest.OnlyAda, unlimited, onlyALibrary)
+	srv := newTestServer(t, apitest.OnlyAda, forAllRoutes)
+	full := srv.AnotherNode(apitest.OnlyAda, forAllRoutes, allReleasedFields)
+	bare := srv.AnotherNode(apitest.OnlyAda, forAllRoutes, onlyALibrary)
+	token := srv.Login(srv.Ada).AccessToken
 	guarded := append(api.RoutesThatNeedAllParts(), "PATCH /api/playback-settings")
 	operationsWithLogin(t, func(method, path string, op *openapi3.Operation) {
 		for _, node := range []*apitest.Server{full, bare} {
-			p := idSlots(srv, srv.Ada, method, path, op)[0]
-			status := requestHeaders(node, p.with(srv.NewObject(srv.Ada, p.kind), srv.Login(srv.Ada).AccessToken), "").StatusCode
+			c := validCall(srv, method, path, op)
+			c.Token = token
+			status := requestHeaders(node, c, "").StatusCode
+			if endsLogins(path) {
+				token = srv.Login(srv.Ada).AccessToken
+			}
 			switch refused := slices.Contains(guarded, method+" "+path); {
 			case status >= 500:
 				t.Errorf("%s %s: status %d. If it calls what other programs lack, mark it with needsAllParts in routes.go.", method, path, status)

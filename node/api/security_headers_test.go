@@ -15,16 +15,19 @@ import (
 // Tests the security headers of every route with and without a login, and with IDs that exist, do
 // not exist or are invalid.
 func TestHeaders(t *testing.T) {
-	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Off = true; o.Web = app })
+	srv := newTestServer(t, forAllRoutes, func(o *apitest.Options) { o.Web = app })
 	f := srv.Add(srv.Ada, teleplay.File{Size: 10, Name: "page.html", MIME: "text/html"})
 	check.OK(t, srv.DB.SetThumb(t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
-	seen := map[int]bool{}
+	seen, ada := map[int]bool{}, srv.Login(srv.Ada).AccessToken
 	ask := func(method, path string, header http.Header) {
-		for _, token := range []string{"", srv.Login(srv.Ada).AccessToken} {
+		for _, token := range []string{"", ada} {
 			a := srv.Raw(apitest.Call{Method: method, Path: path, Token: token, Header: header.Clone()})
-			_ = a.Body.Close() // the response body is not read, because event streams have no end
+			a.Discard()
 			apitest.CheckHeaders(t, a)
 			seen[a.StatusCode] = true
+		}
+		if endsLogins(path) && method == "POST" {
+			ada = srv.Login(srv.Ada).AccessToken
 		}
 	}
 	for _, r := range api.Routes() {

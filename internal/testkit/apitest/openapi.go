@@ -83,9 +83,8 @@ func FindOperation(doc *openapi3.T, method, path string) *openapi3.Operation {
 	var best *openapi3.Operation
 	literal := -1
 	for template, item := range doc.Paths.Map() {
-		op := item.GetOperation(method)
-		if n := matchPath(template, path); op != nil && n > literal {
-			best, literal = op, n
+		if n := matchPath(template, path); n > literal && item.GetOperation(method) != nil {
+			best, literal = item.GetOperation(method), n
 		}
 	}
 	return best
@@ -94,18 +93,19 @@ func FindOperation(doc *openapi3.T, method, path string) *openapi3.Operation {
 // matchPath returns how many parts of a path equal those of a template such as /api/files/{id},
 // where {id} matches any part. It returns -1 if the path does not match the template.
 func matchPath(template, path string) int {
-	want, got := strings.Split(template, "/"), strings.Split(path, "/")
-	if len(want) != len(got) {
-		return -1
-	}
 	n := 0
-	for i := range want {
-		switch {
-		case want[i] == got[i]:
-			n++
-		case !strings.HasPrefix(want[i], "{"):
+	for {
+		want, restOfTemplate, wantMore := strings.Cut(template, "/")
+		got, restOfPath, gotMore := strings.Cut(path, "/")
+		if wantMore != gotMore || want != got && !strings.HasPrefix(want, "{") {
 			return -1
 		}
+		if want == got {
+			n++
+		}
+		if !wantMore {
+			return n
+		}
+		template, path = restOfTemplate, restOfPath
 	}
-	return n
 }

@@ -28,6 +28,15 @@ type Response struct {
 	Bytes []byte
 }
 
+// Discard closes the body of a response from Raw, which may have no end. It reads that of an error first, so that
+// the next request needs no new connection.
+func (a Response) Discard() {
+	if a.StatusCode >= 400 {
+		_, _ = io.Copy(io.Discard, a.Body)
+	}
+	_ = a.Body.Close()
+}
+
 // Do sends a request, reads the response and checks it against the security headers and
 // openapi.json.
 func (srv *Server) Do(c Call) Response {
