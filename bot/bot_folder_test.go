@@ -72,7 +72,7 @@ func TestFilesGoToASharedFolder(t *testing.T) {
 
 		reply := h.send(ann, 1)
 		h.wantText(reply, "Saved\nfilm.mp4", "In the folder Family, shared by Bob.")
-		h.wantButtons(reply, "Open")
+		h.wantButtons(reply, "Open", "Keep at home")
 		again := h.send(ann, 1)
 		h.wantText(again, "already in a folder that is shared with you")
 		h.wantButtons(again, "Open")

@@ -103,7 +103,7 @@ func TestRightToLeftMessages(t *testing.T) {
 		m := h.sayIn(ann, "fa", h.newAppCode().Code)
 		h.wantText(m, "\u200f\u2068see example.com\u2069 😀 \u2068/help\u2069 ب \u2068Living room\u2069\n")
 		h.wantParts(m, "see example.com", "Living room", "Yes, log in", "Not me")
-		h.wantText(h.say(ann, "/help"), "ب \u2068/login 482913\u2069.\n\n\u200f\u2068/myfiles\u2069 – ")
+		h.wantText(h.say(ann, "/help"), "ب \u2068/login 482913\u2069. If your films", ".\n\n\u200f\u2068/myfiles\u2069 – ")
 		h.wantText(h.say(ann, "\u200f\u2068/trash\u2069"), "The trash is empty.")
 		if text := h.say(ann, "/web").Text; !regexp.MustCompile(`\nhttp://localhost/auth#k=[\w-]+$`).MatchString(text) {
 			t.Errorf("the link in %q is not alone on its line", text)

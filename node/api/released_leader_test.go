@@ -105,7 +105,7 @@ func TestOtherProgramsSendAttachedFilesOnlyIfTheCatalogAgrees(t *testing.T) {
 
 func TestLeaderDoesNotStartWithoutAllParts(t *testing.T) {
 	srv := newTestServer(t)
-	parts := apitest.LeaderParts(srv.DB)
+	parts := apitest.LeaderParts(t, srv.DB)
 	parts.Available, parts.Lists, parts.Receiver, parts.Keeper = nil, nil, (*receiver.Receiver)(nil), nil
 	_, err := srv.API.Lead(t.Context(), api.Leader{Parts: parts})
 	if want := "apiparts.Parts lacks Available, Receiver, Lists, Keeper"; err == nil || err.Error() != want {

@@ -55,7 +55,7 @@ func (s *screenServer) serve(b *testing.B) {
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- server.Run(ctx, ln) }()
-	end, err := server.Lead(ctx, api.Leader{Parts: apitest.LeaderParts(s.db)})
+	end, err := server.Lead(ctx, api.Leader{Parts: apitest.LeaderParts(b, s.db)})
 	noError(b, err)
 	b.Cleanup(func() { stop(); <-done; end() })
 	s.address = "http://" + ln.Addr().String()

@@ -29,7 +29,7 @@ func atLeaderAndFollower(t *testing.T, test func(t *testing.T, srv *apitest.Serv
 	} {
 		t.Run(name, func(t *testing.T) {
 			srv := newTestServer(t)
-			test(t, start(srv, func(o *apitest.Options) { o.Receiver = srv.Receiver(2 * partSize) }), srv.Login(srv.Ada).AccessToken)
+			test(t, start(srv, func(o *apitest.Options) { o.Receiver = srv.Receiver(t, 2*partSize) }), srv.Login(srv.Ada).AccessToken)
 		})
 	}
 }

@@ -57,7 +57,8 @@ func (c *MemoryConverter) Get(ctx context.Context, r convert.Request) (convert.R
 	case convert.Photo:
 		body = []byte("photo")
 	case convert.Fragment:
-		if out.Number, body = r.Number, TextFragment(r.Number); r.Number >= out.Segments {
+		out.Number, body = r.Number, TextFragment(r.Number)
+		if r.Number >= out.Segments {
 			return convert.Response{}, teleplay.ErrNotFound
 		}
 	}

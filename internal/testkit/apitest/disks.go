@@ -70,7 +70,8 @@ func (d *MemoryDisks) Fit(ctx context.Context, files []teleplay.File) error {
 
 func (d *MemoryDisks) Progress(site string, files []teleplay.File) (p athome.Progress) {
 	for _, f := range files {
-		if p.Size += f.Size; d.HasAll(site, f) {
+		p.Size += f.Size
+		if d.HasAll(site, f) {
 			p.Stored += f.Size
 		} else {
 			p.Left += 1500 * time.Millisecond

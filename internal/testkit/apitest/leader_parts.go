@@ -3,6 +3,7 @@ package apitest
 import (
 	"context"
 	"io"
+	"testing"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -47,7 +48,7 @@ func (f ForgottenChoice) Set(ctx context.Context, user, folder int32) error {
 }
 
 // LeaderParts returns the parts of a leader for a catalog that the caller has opened.
-func LeaderParts(db *catalog.DB) apiparts.Parts { return withDoubles(db).parts() }
+func LeaderParts(t testing.TB, db *catalog.DB) apiparts.Parts { return withDoubles(db).parts(t) }
 
 // withDoubles returns a server that has only its catalog, and what replaces Telegram and the disks.
 func withDoubles(db *catalog.DB) *Server {
@@ -59,7 +60,7 @@ func withDoubles(db *catalog.DB) *Server {
 }
 
 // parts connects the catalog as the program does. It lists only the parts that need Telegram, disks or ffmpeg there.
-func (srv *Server) parts() apiparts.Parts {
+func (srv *Server) parts(t testing.TB) apiparts.Parts {
 	contents := ingest.Contents{Catalog: srv.DB.Parts()}
 	return catalogparts.ForAPI(srv.DB, apiparts.Parts{
 		Bot: func() (teleplay.Person, bool) {
@@ -83,7 +84,7 @@ func (srv *Server) parts() apiparts.Parts {
 			CompleteFacts:    func(context.Context, int32, teleplay.File, io.ReaderAt) error { return nil },
 			FoundSkips:       func(context.Context, teleplay.File) ([]skips.Skip, error) { return nil, nil },
 			Prober:           noProber{},
-			Receiver:         srv.Receiver(0),
+			Receiver:         srv.Receiver(t, 0),
 			CheckUploads:     srv.DB.Parts().Sources.Check,
 			ReadBack:         readAtOnce,
 			ChannelRefused:   func() (time.Time, bool) { return time.Time{}, false },

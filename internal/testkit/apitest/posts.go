@@ -3,6 +3,7 @@ package apitest
 import (
 	"context"
 	"sync"
+	"testing"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -40,12 +41,13 @@ type MemoryChannel struct {
 
 const firstPost = 500_000
 
-func (srv *Server) Receiver(segmentSize int64) *receiver.Receiver {
+// Receiver runs a receiver of uploads until the test ends.
+func (srv *Server) Receiver(t testing.TB, segmentSize int64) *receiver.Receiver {
 	r := receiver.New(receiver.Options{Channel: srv.Posts, Catalog: srv.DB, SegmentSize: segmentSize})
 	ctx, stop := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { r.Run(ctx) })
-	srv.T.Cleanup(func() { stop(); running.Wait() })
+	t.Cleanup(func() { stop(); running.Wait() })
 	return r
 }
 

@@ -144,7 +144,7 @@ func (srv *Server) start(change []func(*Options)) {
 			Grace:     2 * time.Second,
 			Drain:     func(context.Context, string) error { return nil },
 		},
-		Parts: srv.parts(),
+		Parts: srv.parts(srv.T),
 	}
 	o.BotFolders = ForgottenChoice{o.BotFolders}
 	for _, c := range change {
