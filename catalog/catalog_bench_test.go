@@ -296,6 +296,6 @@ func dropFileIndexes(b *testing.B, p catalogtest.Database) (create func()) {
 	}
 }
 
-// shuffled is a value for the parameter order of fillLibrary. It gives the files ids in a seemingly
+// shuffled is a value for the parameter order of FillLibrary. It gives the files ids in a seemingly
 // random order; the value 1 gives them ascending ids.
 const shuffled = 611_953

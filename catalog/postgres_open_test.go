@@ -139,7 +139,7 @@ func TestPostgresMigrationKilled(t *testing.T) {
 // The catalog has the same tables, columns, nullable columns and indexes on SQLite and PostgreSQL.
 func TestDatabasesHaveTheSameTables(t *testing.T) {
 	t.Parallel()
-	file := catalogtest.SQLite(t, false)
+	file := catalogtest.SQLite(t, true)
 	check.OK(t, catalogtest.New(t, file).Close())
 	want := schema(t, file, sqliteSchema)
 	if len(want) < 100 {

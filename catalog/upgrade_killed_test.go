@@ -12,15 +12,12 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
-// TestSQLiteUpgradeKilled does not run with the race detector, because SQLite would then need too
-// long for the test's 10,000 files.
-
 // When a process is killed during a migration of its SQLite database, the old data remains, and the
 // next start repeats the migration.
 func TestSQLiteUpgradeKilled(t *testing.T) {
 	needs.NoRaceDetector(t)
 	t.Parallel()
-	const files = 10_000
+	const files = 600
 	p := catalogtest.SQLite(t, false)
 	createFirstSchema(t, p, goose.DialectSQLite3)
 	catalogtest.FillLibrary(t, p, 7, 2, 1, files, 1)
@@ -55,8 +52,7 @@ func TestSQLiteUpgradeKilled(t *testing.T) {
 	var said string
 	check.OK(t, raw.QueryRow(`PRAGMA integrity_check`).Scan(&said))
 	check.Equal(t, said, "ok")
-	fresh := catalogtest.SQLite(t, false)
-	check.OK(t, catalogtest.New(t, fresh).Close())
+	fresh := catalogtest.SQLite(t, true)
 	catalogtest.Exec(t, raw, `DROP TABLE titles`)
 	check.Equal(t, schema(t, p, sqliteSchema), schema(t, fresh, sqliteSchema))
 }

@@ -69,7 +69,7 @@ func testView(t *testing.T, tc *catalogtest.Catalog) {
 func TestManyFolders(t *testing.T) { catalogtest.Run(t, testManyFolders) }
 
 func testManyFolders(t *testing.T, tc *catalogtest.Catalog) {
-	const folders = 1500
+	const folders = 1334 // one more than can have three previews each
 	catalogtest.FillLibrary(t, tc.Database, tc.A, folders, 1001, 1000+3*folders, 1)
 	check.OK(t, catalogtest.RefreshKeys(t.Context(), tc.DB))
 	all := check.Must(tc.Folders(t.Context(), tc.A, nil))(t)

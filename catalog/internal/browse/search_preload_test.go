@@ -19,7 +19,7 @@ type extraCache struct{ filled bool }
 func (c *extraCache) DropIdle(_ time.Time, hasRoom bool) { c.filled = c.filled && hasRoom }
 
 func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
-	database := catalogtest.SQLite(t, false)
+	database := catalogtest.SQLite(t, true)
 	synctest.Test(t, func(t *testing.T) {
 		tc := catalogtest.New(t, database)
 		small := tc.NewFile(t, tc.A, "Heat (1995).mkv", 0)

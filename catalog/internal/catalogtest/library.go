@@ -115,7 +115,7 @@ func (n *Library) SeesNow(want ...string) {
 	check.Equal(n.T, slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(want)))
 }
 
-// Sees is seesNow, before and after the leader has done its work.
+// Sees is SeesNow, before and after the leader has done its work.
 func (n *Library) Sees(want ...string) {
 	n.T.Helper()
 	n.SeesNow(want...)

@@ -27,7 +27,8 @@ func (tc *Catalog) AskedAppCode(t *testing.T, user int32) teleplay.LoginCode {
 
 func (tc *Catalog) AppSession(device string) teleplay.Session {
 	s := tc.SampleSession()
-	if s.Hash = tc.unique(); device != "" {
+	s.Hash = tc.unique()
+	if device != "" {
 		s.DeviceHash = []byte(device)
 	}
 	return s

@@ -26,6 +26,7 @@ type SharedServer struct {
 	once      sync.Once
 	err       error
 	databases atomic.Int32
+	strategy  string // the end of CREATE DATABASE
 }
 
 var shared = &SharedServer{}
@@ -46,7 +47,12 @@ func (s *SharedServer) start(ctx context.Context) (err error) {
 	if s.Admin, err = sql.Open("pgx", s.URL("postgres")); err != nil {
 		return err
 	}
-	if _, err := s.Admin.Exec(`CREATE DATABASE tables`); err != nil {
+	// Since version 15, PostgreSQL copies a template through its log by default. A test needs only the files.
+	const strategy = `SELECT CASE WHEN current_setting('server_version_num')::integer >= 150000 THEN ' STRATEGY FILE_COPY' ELSE '' END`
+	if err := s.Admin.QueryRow(strategy).Scan(&s.strategy); err != nil {
+		return err
+	}
+	if _, err := s.Admin.Exec(`CREATE DATABASE tables` + s.strategy); err != nil {
 		return err
 	}
 	db, err := catalog.Open(ctx, catalog.Options{URL: s.URL("tables")})
@@ -64,13 +70,9 @@ func Postgres(t testing.TB, tables bool) Database {
 	if tables {
 		from = "tables"
 	}
-	Exec(t, s.Admin, `CREATE DATABASE `+name+` TEMPLATE `+from)
+	Exec(t, s.Admin, `CREATE DATABASE `+name+` TEMPLATE `+from+s.strategy)
 	// Otherwise autovacuum would visit hundreds of databases each minute.
 	t.Cleanup(func() { _, _ = s.Admin.Exec(`DROP DATABASE ` + name + ` WITH (FORCE)`) })
-	return s.database(name)
-}
-
-func (s *SharedServer) database(name string) Database {
 	return Database{
 		URL:     s.URL(name),
 		Label:   name,

@@ -75,8 +75,6 @@ const AddMissingPlays = `INSERT INTO plays (id, user_id, origin_id, file_id, pos
 
 func (tc *Catalog) StoredNumber(t *testing.T, query string, args ...any) (n int32) {
 	t.Helper()
-	raw := tc.OpenRaw(t)
-	defer raw.Close()
-	check.OK(t, raw.QueryRow(query, args...).Scan(&n))
+	check.OK(t, tc.Parts().Reader.QueryRow(query, args...).Scan(&n))
 	return n
 }

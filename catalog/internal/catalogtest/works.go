@@ -133,9 +133,7 @@ func (tc *Catalog) WatchUntil(t *testing.T, user, file int32, position float64) 
 func (tc *Catalog) StoredWorks(t *testing.T, user int32) map[string]string {
 	t.Helper()
 	tc.Works().CatchUp(t.Context())
-	raw := tc.OpenRaw(t)
-	defer raw.Close()
-	rows := check.Must(raw.Query(`SELECT w.id, w.kind, w.title, w.year, f.role FROM works w JOIN files f ON f.work_id = w.id
+	rows := check.Must(tc.Parts().Reader.Query(`SELECT w.id, w.kind, w.title, w.year, f.role FROM works w JOIN files f ON f.work_id = w.id
 		WHERE w.user_id = $1 AND f.deleted_at IS NULL ORDER BY f.role`, user))(t)
 	defer rows.Close()
 	all, ids := map[string]string{}, map[string]int{}

@@ -14,7 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
-// postOfDocument is channelPost for another document with the same size.
+// postOfDocument is ChannelPost for another document with the same size.
 func postOfDocument(id int32, name string, size, document int64) attach.Post {
 	p := catalogtest.ChannelPost(id, name, size)
 	p.Media.Document, p.File.Document = document, document

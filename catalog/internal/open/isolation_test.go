@@ -167,7 +167,7 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 	for m := range reflect.TypeOf(tc.Parts()).Methods() {
 		for i := range m.Type.NumIn() {
 			if _, listed := calls[m.Name]; !listed && m.Type.In(i) == reflect.TypeFor[int32]() && m.Name != "Received" && m.Name != "ReplySent" {
-				t.Errorf("%s takes an id, but testIsolation does not check it", m.Name)
+				t.Errorf("%s takes an id, but TestIsolation does not check it", m.Name)
 			}
 		}
 	}

@@ -2,22 +2,22 @@ package open_test
 
 import (
 	"context"
-	"path/filepath"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 )
 
 // TestRunSweeps checks that DB.Run deletes expired login codes without any request, and that it
 // returns when its context ends.
 func TestRunSweeps(t *testing.T) {
-	file := filepath.Join(t.TempDir(), "teleplay.db")
+	database := catalogtest.SQLite(t, true)
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
-		d, err := catalog.Open(ctx, catalog.Options{URL: "sqlite:///" + file})
+		d, err := catalog.Open(ctx, catalog.Options{URL: database.URL})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -235,7 +235,11 @@ func TestPostgresRoundTrips(t *testing.T) {
 	setTimeouts(tc, wait.Limit, wait.Limit)
 	ctx := t.Context()
 	tc.Database.URL = near
-	catalogtest.FillLibrary(t, tc.Database, tc.A, many, 1, 10*many, 1)
+	perFolder := 2
+	if needs.LongVariant() {
+		perFolder = 10
+	}
+	catalogtest.FillLibrary(t, tc.Database, tc.A, many, 1, perFolder*many, 1)
 	check.OK(t, catalogtest.RefreshKeys(t.Context(), tc.DB))
 	catalogtest.Exec(t, tc.OpenRaw(t), `ANALYZE files`) // the statistics still say that all names have the same keys
 	all := check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{IDsOnly: true}))(t).IDs

@@ -17,10 +17,14 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
+// oddName has characters with a special meaning in a URL.
+const oddName = "a b%20?#.db"
+
 // closedDatabase returns the path of a SQLite database that lists 30 files of a user. No process
 // has the database open.
 func closedDatabase(t *testing.T) string {
-	path := filepath.Join(t.TempDir(), "a b%20?#.db") // a path with characters that have a special meaning in a URL
+	path := filepath.Join(t.TempDir(), oddName)
+	check.OK(t, os.Rename(catalogtest.SQLite(t, true).Label, path))
 	tc := catalogtest.New(t, catalogtest.Database{URL: "sqlite:///" + path})
 	for i := range 30 {
 		tc.NewFile(t, tc.A, fmt.Sprint("file ", i), 0)
@@ -100,7 +104,7 @@ func TestSQLiteRefuses(t *testing.T) {
 // If a crash interrupts the creation of a SQLite database, the next start creates the database
 // again. Only the owner can read the database's files.
 func TestSQLiteCreatesDatabase(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "x.db")
+	path := filepath.Join(t.TempDir(), oddName)
 	check.OK(t, os.WriteFile(path+".new", []byte("half a be"), 0o600))
 	check.OK(t, os.WriteFile(path+".new-wal", []byte("ginning"), 0o600))
 	tc := catalogtest.New(t, catalogtest.Database{URL: "sqlite:///" + path})
@@ -120,7 +124,7 @@ func TestSQLiteCreatesDatabase(t *testing.T) {
 // If the disk is full, a write to a SQLite database fails with ErrUnavailable and changes nothing.
 // Writes work again when there is space.
 func TestSQLiteFull(t *testing.T) {
-	tc := catalogtest.New(t, catalogtest.Database{URL: "sqlite:///" + filepath.Join(t.TempDir(), "x.db")})
+	tc := catalogtest.New(t, catalogtest.SQLite(t, true))
 	check.OK(t, limitPages(tc, 1)) // SQLite raises a limit below the current size of the database to that size
 	var u teleplay.Upload
 	var err error

@@ -19,7 +19,7 @@ import (
 
 // No request calls CatchUp here, so only Run can group the files.
 func TestRunGroupsInTheBackground(t *testing.T) {
-	database := catalogtest.SQLite(t, false)
+	database := catalogtest.SQLite(t, true)
 	synctest.Test(t, func(t *testing.T) {
 		tc := catalogtest.New(t, database)
 		add := func(name string) { tc.NewFile(t, tc.A, name, 0) }

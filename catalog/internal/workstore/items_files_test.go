@@ -1,12 +1,12 @@
 package workstore_test
 
 import (
-	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/workstore"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -20,7 +20,7 @@ func TestOlderSnapshotKeepsTargetOfMoveComplete(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	db, err := catalog.Open(ctx, catalog.Options{URL: "sqlite:///" + filepath.Join(t.TempDir(), "teleplay.db")})
+	db, err := catalog.Open(ctx, catalog.Options{URL: catalogtest.SQLite(t, true).URL})
 	ok(err)
 	defer db.Close()
 	user, err := db.SaveUser(ctx, teleplay.Person{ID: 1, FirstName: "A"})
