@@ -84,7 +84,7 @@ func TestCheckKeepsNewKey(t *testing.T) {
 func TestCheckWithoutLogin(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
 		w.addFault(jsonObject{"method": "auth.importBotAuthorization", "count": 0, "do": errorFault(400, "API_ID_INVALID")})
-		o := w.options(w.keys(0))
+		o := w.options(w.loggedOutKeys(1))
 		if c := telegram.Check(t.Context(), o, w.info.Bots[0].Token, true); !strings.Contains(c.Problem, "API id") || !strings.Contains(c.Hint, "TELEGRAM_API_HASH") {
 			t.Errorf("the check of a bot with a wrong API id returned %+v, want a problem and a hint that name it", c)
 		}

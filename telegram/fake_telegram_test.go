@@ -208,7 +208,13 @@ func (w *testTelegram) totals() totals {
 // are logged in with these keys.
 func (w *testTelegram) keys(n int) *telegram.KeyStore {
 	w.t.Helper()
-	keys := openKeys(w.t, filepath.Join(w.t.TempDir(), "telegram.keys"))
+	return w.keysIn(filepath.Join(w.t.TempDir(), "telegram.keys"), n)
+}
+
+// keysIn is keys for a test that opens the file again.
+func (w *testTelegram) keysIn(path string, n int) *telegram.KeyStore {
+	w.t.Helper()
+	keys := openKeys(w.t, path)
 	for _, b := range w.info.Bots[:n] {
 		for _, dc := range []int{2, 4} {
 			value, salt, err := w.server.Key(b.ID, dc)

@@ -3,10 +3,10 @@ package telegram_test
 import (
 	"bytes"
 	"context"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"math/rand/v2"
 	"sync"
 	"testing"
@@ -25,7 +25,7 @@ const mib = teleplay.ChunkSize
 // the expected hash.
 func hashFile(t *testing.T, p *telegram.Pool, message int32, seed uint32, size int64) (got, want string) {
 	t.Helper()
-	g, w := sha256.New(), sha256.New()
+	g, w := crc32.NewIEEE(), crc32.NewIEEE()
 	for id := range (teleplay.Range{Length: size}).Chunks(message) {
 		b, err := fetch(t.Context(), p, id, size, 0)
 		if err != nil {

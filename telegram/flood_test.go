@@ -86,7 +86,7 @@ func TestFloodReportedByOtherNode(t *testing.T) {
 // many requests get the error. While players wait, the bot opens the next connection after 30 s
 // without a flood error.
 func TestAFloodHalvesTheLanes(t *testing.T) {
-	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 200_000}}, func(t *testing.T, w *testTelegram) {
+	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 80_000}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, func(o *telegram.Options) { o.Lanes, o.MaxLanes = 2, 8 })
 		if n := p.Stats().Lanes; n != 2 {
 			t.Fatalf("the bot keeps %d connections open, want 2", n)
@@ -162,6 +162,8 @@ func TestAllBotsFlooded(t *testing.T) {
 func TestLoginFlood(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 3}, func(t *testing.T, w *testTelegram) {
 		path := filepath.Join(t.TempDir(), "telegram.keys")
+		w.keysIn(path, 3)
+		w.control("POST", "/sessions/revoke", jsonObject{"error": "AUTH_KEY_UNREGISTERED"}, nil)
 		flooded := w.info.Bots[1].ID
 		startPool := func() (stop func(), p *telegram.Pool, keys *telegram.KeyStore) {
 			keys = openKeys(t, path)

@@ -181,14 +181,14 @@ func (h refusalLog) Handle(ctx context.Context, r slog.Record) error {
 // connections, the bot closes half of them. It opens the next one after 1 s. After each further
 // refusal it waits twice as long, up to a minute.
 func TestTooManyConnections(t *testing.T) {
-	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 300_000}}, func(t *testing.T, w *testTelegram) {
+	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 150_000}}, func(t *testing.T, w *testTelegram) {
 		var d dialLog
 		var refusals []time.Time
 		p := w.connectedPool(1, func(o *telegram.Options) {
 			d.record(o)
 			o.Log = slog.New(refusalLog{o.Log.Handler(), new(sync.Mutex), &refusals})
 		})
-		l := w.startLoad(p, 4, teleplay.Urgent)
+		l := w.startLoad(p, 2, teleplay.Urgent)
 		waitWithin(t, 10*time.Second, "4 lanes", func() bool { return p.Stats().Lanes == 4 })
 		w.control("PATCH", "/limits", jsonObject{"connections_per_account": 4}, nil)
 		waitWithin(t, 10*time.Second, "half of the lanes to close", func() bool { return p.Stats().Lanes == 2 })

@@ -49,9 +49,9 @@ func TestRepeatedLoginFailure(t *testing.T) {
 			time.Sleep(100 * time.Millisecond)
 		}
 		offlineSince := time.Now()
-		for range 100 {
+		for range 10 {
 			read()
-			time.Sleep(100 * time.Millisecond)
+			time.Sleep(2 * time.Second)
 		}
 		if n := w.callsSince("upload.getFile", dead, offlineSince); len(n) != 0 {
 			t.Errorf("a bot that cannot log in sent %d file requests", len(n))

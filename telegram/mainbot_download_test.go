@@ -81,7 +81,7 @@ func TestMainBotDownloads(t *testing.T) {
 // TestMainBotConnectsFirst: downloads use all connections that Telegram allows the main bot. The
 // pool closes some of them, so that the bot can also connect and receive messages.
 func TestMainBotConnectsFirst(t *testing.T) {
-	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 50 * time.Millisecond, Rate: 200_000}}, func(t *testing.T, w *testTelegram) {
+	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 50 * time.Millisecond, Rate: 100_000}}, func(t *testing.T, w *testTelegram) {
 		p, b := w.runPoolOfAllBots(4)
 		l := w.startLoad(p, 8, teleplay.ReadAhead)
 		waitWithin(t, 10*time.Second, "all lanes to connect", func() bool { return p.Stats().Lanes == 8 })

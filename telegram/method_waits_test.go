@@ -1,6 +1,7 @@
 package telegram_test
 
 import (
+	"context"
 	"io"
 	"strings"
 	"testing"
@@ -20,7 +21,15 @@ func TestAllCallersShareAWait(t *testing.T) {
 		in := newInbox(t, b)
 		w.userSends(jsonObject{"media": syntheticFile(1, 10)})
 		u, old := in.next(t), w.storeFiles(syntheticFile(2, 10))
-		live := func() { w.checkLive(ctx, o, nil) }
+		live := func() { // it ends before its large file, and still deletes its post
+			ctx, cancel := context.WithCancel(ctx)
+			defer cancel()
+			w.checkLive(ctx, o, func(r telegram.LiveResult) {
+				if r.Step == "edit" {
+					cancel()
+				}
+			})
+		}
 		for method, callers := range map[string][]func(){
 			"messages.sendMedia": {
 				live,

@@ -59,6 +59,9 @@ type readerLoad struct {
 
 const loadSize = 64 * mib
 
+// loadBytes returns the file of each readerLoad.
+var loadBytes = sync.OnceValue(func() []byte { return syntheticBytes(77, 0, loadSize) })
+
 func (w *testTelegram) startLoad(p *telegram.Pool, readers int, u teleplay.Urgency) *readerLoad {
 	w.t.Helper()
 	media := syntheticFile(77, loadSize)
@@ -86,7 +89,7 @@ func (w *testTelegram) startLoad(p *telegram.Pool, readers int, u teleplay.Urgen
 					case <-time.After(wait):
 					case <-ctx.Done():
 					}
-				case !bytes.Equal(f.bytes, syntheticBytes(77, id.Offset(), mib)):
+				case !bytes.Equal(f.bytes, loadBytes()[id.Offset():][:mib]):
 					l.errors.Add(1)
 					w.t.Errorf("the pool downloaded wrong bytes for the chunk %v", id)
 				default:

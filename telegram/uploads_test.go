@@ -126,10 +126,20 @@ func TestUploadOnASlowLine(t *testing.T) {
 
 // gotd asks for new salts each hour. That request waits behind a part, which must not end the connection.
 func TestUploadOnASlowLineOutlastsTheRequestForSalts(t *testing.T) {
-	const rate, size = slowLine / 8, 56 * uploadPart // 63 minutes
+	const rate, size = slowLine / 8, 5 * uploadPart // from minute 57 to minute 63
 	onUplink(t, rate, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
+		began := time.Now()
+		sendFiles(t, b, 1, uploadPart)
+		for time.Since(began) < 57*time.Minute { // small files keep the connection open
+			time.Sleep(45 * time.Second)
+			sendFiles(t, b, 1, 1<<10)
+		}
+		before := w.uploadCounts().Received
 		sendFiles(t, b, 1, size)
-		if n := w.uploadCounts().Received; n > size+uploadPart {
+		if n := len(w.callsSince("help.getConfig", 0, began)); n != 1 { // the first call on each connection
+			t.Errorf("the uploads have opened %d connections, want one for the whole hour", n)
+		}
+		if n := w.uploadCounts().Received - before; n > size+uploadPart {
 			t.Errorf("%d bytes were sent for a file of %d", n, size)
 		}
 	})
