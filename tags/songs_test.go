@@ -20,6 +20,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/media"
 	"github.com/teleplay/teleplay/thumbnail"
@@ -235,11 +236,7 @@ func TestFrontCoverWins(t *testing.T) {
 // makeSong runs ffmpeg on a tone of two seconds, and returns the name and the content of its output.
 func makeSong(t *testing.T, name string, args ...string) (string, []byte) {
 	t.Helper()
-	needs.Program(t, "ffmpeg")
-	file := filepath.Join(t.TempDir(), name)
-	if out, err := exec.Command("ffmpeg", append(append(strings.Fields("-v error -f lavfi -i sine=d=2"), args...), file)...).CombinedOutput(); err != nil {
-		t.Fatalf("ffmpeg: %v: %s", err, out)
-	}
+	file := clips.Encode(t, name, append(strings.Fields("-f lavfi -i sine=d=2"), args...)...)
 	data, _ := os.ReadFile(file)
 	return file, data
 }

@@ -4,34 +4,21 @@ import (
 	"bytes"
 	"math"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/node/media"
 )
 
 // TestFFmpegFiles checks that Index finds the same ranges as a search through all bytes, and that
 // Detect finds the type and the length, in files that ffmpeg has written.
 func TestFFmpegFiles(t *testing.T) {
-	needs.Program(t, "ffmpeg")
-	dir := t.TempDir()
-	ffmpeg := func(name string, args ...string) string {
-		t.Helper()
-		name = filepath.Join(dir, name)
-		cmd := exec.Command("ffmpeg", append(append([]string{"-v", "error", "-threads", "1"}, args...), "-threads", "1", "-y", name)...)
-		if out, err := cmd.CombinedOutput(); err != nil {
-			t.Fatalf("the command %v failed: %v\n%s(make deps installs ffmpeg)", cmd.Args, err, out)
-		}
-		return name
-	}
 	// The film has 30 s with 25 pictures a second, so that its index, the moov box, is longer than
 	// a part (16 KiB).
-	film := ffmpeg("film.mp4", "-f", "lavfi", "-i", "testsrc=s=64x36:r=25", "-f", "lavfi", "-i", "sine", "-t", "30", "-g", "25", "-c:v", "mpeg4", "-c:a", "aac", "-b:a", "256k")
+	film := clips.Encode(t, "film.mp4", strings.Fields("-f lavfi -i testsrc=s=64x36:r=25 -f lavfi -i sine -t 30 -g 25 -c:v mpeg4 -c:a aac -b:a 256k")...)
 	webm := []string{"-c:v", "libvpx", "-deadline", "realtime", "-cpu-used", "8", "-c:a", "libopus"}
 
 	for _, c := range []struct {
@@ -65,7 +52,7 @@ func TestFFmpegFiles(t *testing.T) {
 			if !slices.Contains(args, "-c:a") {
 				args = append([]string{"-c", "copy"}, args...)
 			}
-			b, err := os.ReadFile(ffmpeg(c.file, append([]string{"-i", film}, args...)...))
+			b, err := os.ReadFile(clips.Encode(t, c.file, append([]string{"-i", film}, args...)...))
 			if err != nil {
 				t.Fatal(err)
 			}

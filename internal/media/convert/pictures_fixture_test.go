@@ -7,8 +7,6 @@ import (
 	"image/jpeg"
 	"io"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -17,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -92,13 +91,7 @@ func (n *pictureNode) picture(r Request) image.Image {
 // pictureClip makes a film from a graph of filters.
 func pictureClip(t *testing.T, name, graph, args string) []byte {
 	t.Helper()
-	needs.Program(t, "ffmpeg")
-	path := filepath.Join(t.TempDir(), name)
-	out, err := exec.Command("ffmpeg", append(strings.Fields("-v error -f lavfi -i "+graph+" -c:v libx264 -preset ultrafast "+args), path)...).CombinedOutput()
-	if err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	b, err := os.ReadFile(path)
+	b, err := os.ReadFile(clips.Encode(t, name, strings.Fields("-f lavfi -i "+graph+" -c:v libx264 -preset ultrafast "+args)...))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,7 +29,7 @@ func (s memoryStream) Position() int64           { return s.start }
 // The real ffmpeg converts files in memory.
 func TestRealFilms(t *testing.T) {
 	needs.Program(t, "ffmpeg")
-	programs, err := ffmpeg.Find(t.Context(), ffmpeg.Options{})
+	programs, err := picturePrograms()
 	if err != nil {
 		t.Fatal(err)
 	}

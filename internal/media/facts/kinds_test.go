@@ -39,7 +39,9 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 	)
 	ffmpeg := func(t *testing.T, name, args string) string {
 		path := filepath.Join(dir, name)
-		run(t, "ffmpeg", append(strings.Fields(strings.ReplaceAll(args, "DIR", dir)), path)...)
+		if err := os.Rename(clips.Encode(t, name, strings.Fields(strings.ReplaceAll(args, "DIR", dir))...), path); err != nil {
+			t.Fatal(err)
+		}
 		return path
 	}
 	ffmpeg(t, "base.mp4", sound+made+x264+"-c:a aac -aac_coder fast")

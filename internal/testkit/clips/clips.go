@@ -8,7 +8,6 @@ package clips
 import (
 	_ "embed"
 	"encoding/json"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -73,22 +72,14 @@ func Path(t T, file string) string {
 // Make makes the clip in a directory that ends with the test, and returns its path.
 func (c Clip) Make(t T) string {
 	t.Helper()
-	needs.Program(t, "ffmpeg")
 	if c.Seconds == 0 {
 		c.Seconds = Seconds
 	}
 	input, _ := read()
 	input = strings.NewReplacer("{size}", c.Size, "{rate}", c.Rate, "{seconds}", strconv.Itoa(c.Seconds)).Replace(input)
-	made, err := encodeOnce(c.File, strings.Fields(input+" "+c.Args))
-	if err == nil && c.Remux != "" {
-		made, err = encodeOnce(c.File, append([]string{"-i", made, "-c", "copy"}, strings.Fields(c.Remux)...))
+	path := Encode(t, c.File, strings.Fields(input+" "+c.Args)...)
+	if c.Remux == "" {
+		return path
 	}
-	path := filepath.Join(t.TempDir(), c.File)
-	if err == nil {
-		err = copyFile(path, made) // a test may change its file
-	}
-	if err != nil {
-		t.Fatalf("make %s: %v", c.File, err)
-	}
-	return path
+	return Encode(t, c.File, append([]string{"-i", path, "-c", "copy"}, strings.Fields(c.Remux)...)...)
 }
