@@ -53,13 +53,17 @@ func NewBackupFixtureUnder(t *testing.T, before string, seed uint64, database st
 	f.URL = fmt.Sprintf("http://127.0.0.1:%d", f.Port)
 	saved := map[string]string{"AUTH_USERS": fmt.Sprintf("%d,%d,%d", tg.Users[0].ID, tg.Users[1].ID, tg.Users[2].ID)}
 	for _, setting := range tg.NodeSettings(f.Data, f.Port) {
-		if name, value, _ := strings.Cut(setting, "="); !slices.Contains(f.Machine(), setting) {
+		name, value, _ := strings.Cut(setting, "=")
+		if !slices.Contains(f.Machine(), setting) {
 			saved[name] = value
 		}
 	}
 	f.Must(config.Save(filepath.Join(f.Data, config.SavedFile), saved))
 	for _, u := range tg.Users {
 		f.People = append(f.People, &demo.Client{Control: tg.Control, Node: f.URL, User: u.ID, Bot: tg.Bots[0].ID})
+	}
+	if before == ":" && database == "" {
+		SkipMigrations(t, f.Data)
 	}
 	f.Serve()
 	f.Key = strings.TrimSpace(f.Run(0, "", "recovery-key"))
@@ -265,7 +269,8 @@ type ChannelPost struct {
 func (f *BackupFixture) Posts() (all []ChannelPost) {
 	for after := int32(0); ; after = all[len(all)-1].ID {
 		var page struct{ Messages []ChannelPost }
-		if f.InTelegram("GET", fmt.Sprintf("%s?after=%d&limit=1000", ChannelPosts, after), nil, &page); len(page.Messages) == 0 {
+		f.InTelegram("GET", fmt.Sprintf("%s?after=%d&limit=1000", ChannelPosts, after), nil, &page)
+		if len(page.Messages) == 0 {
 			return all
 		}
 		all = append(all, page.Messages...)

@@ -2,14 +2,21 @@ package proctest
 
 import (
 	"bufio"
+	"database/sql"
 	"fmt"
 	"net/http"
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // Fixture is a fake Telegram, a node that uses it, and a user who is logged in to the node.
@@ -40,8 +47,25 @@ func NewFixtureUnder(t *testing.T, before string, settings []string, telegramArg
 	t.Helper()
 	f := &Fixture{T: t, Telegram: StartTelegram(t, telegramArgs...), Data: t.TempDir(), Port: freeport.For(t), Before: before}
 	f.Telegram.StoreKeys(t, f.Data)
+	if before == ":" && !strings.Contains(strings.Join(settings, " "), "DATABASE_URL=") { // before may start a release, which has another schema
+		SkipMigrations(t, f.Data)
+	}
 	f.StartAndLogIn(settings...)
 	return f
+}
+
+// SkipMigrations gives a data directory an empty database unless it has one, because the migrations take longer than the rest
+// of a node's start. In "make soak" it does nothing.
+func SkipMigrations(t *testing.T, dir string) {
+	t.Helper()
+	file := filepath.Join(dir, config.DefaultDatabase)
+	if _, err := os.Stat(file); err == nil || needs.LongVariant() {
+		return
+	}
+	check.Must(sqlitetest.Create(dir))(t)
+	db := check.Must(sql.Open("sqlite", file))(t)
+	defer db.Close()
+	check.Must(db.Exec(`UPDATE lease SET epoch = 0, catalog = lower(hex(randomblob(16)))`))(t) // each library has an id of its own
 }
 
 // StartAndLogIn starts the node for the first time and logs in the user.

@@ -52,7 +52,8 @@ func (s *SetupTerminal) Want(text string) {
 	wait.Until(s.T, "the set-up prints "+text, func() bool {
 		for len(s.Lines) > 0 {
 			line := string(<-s.Lines)
-			if s.Printed += line + "\n"; strings.Contains(line, text) {
+			s.Printed += line + "\n"
+			if strings.Contains(line, text) {
 				return true
 			}
 		}

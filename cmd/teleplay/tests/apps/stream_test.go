@@ -22,6 +22,7 @@ import (
 // TestStreamedBytes downloads files of many sizes, from two data centres of the fake Telegram, and
 // checks their bytes.
 func TestStreamedBytes(t *testing.T) {
+	t.Parallel()
 	f := proctest.NewFixture(t)
 	sizes := []int64{0, 1, 1<<20 - 1, 1 << 20, 1<<20 + 1, 20_000_000, 4<<30 - 1}
 	if !needs.LongVariant() {

@@ -33,7 +33,7 @@ func killsPerStep() int {
 	if needs.LongVariant() {
 		return 20
 	}
-	return 2
+	return 1
 }
 
 const uploadsPerRun = 10

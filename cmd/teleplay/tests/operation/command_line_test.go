@@ -40,6 +40,7 @@ func TestFakeTelegramPorts(t *testing.T) {
 }
 
 func TestFakeTelegramFlags(t *testing.T) {
+	t.Parallel()
 	f := proctest.StartTelegram(t, "--flood=0.25", "--reference-ttl=90s", "--realistic-addresses")
 	var limits struct {
 		GetFile struct{ Probability float64 } `json:"get_file"`
@@ -101,6 +102,7 @@ func envList(m map[string]string) (list []string) {
 }
 
 func TestFakeTelegramNetwork(t *testing.T) {
+	t.Parallel()
 	f := proctest.StartTelegram(t, "--profile=bench", "--rtt=80ms", "--account-rate=9000000", "--no-slow-start")
 	var got struct{ Default map[string]any }
 	f.GetJSON(t, "/network", &got)

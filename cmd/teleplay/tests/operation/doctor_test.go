@@ -199,6 +199,7 @@ func TestDoctorOnJoiningNode(t *testing.T) {
 	env := []string{
 		"CLUSTER_SECRET=" + proctest.ClusterSecret, "DATA_DIR=" + fix.dir, "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", fix.port), "PRIVATE_BIND=127.0.0.1:0",
 		"TELEGRAM_DC_ADDR=" + fix.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + fix.PublicKeyFile,
+		"FFMPEG_PATH=off", // each trial of the encoders takes seconds
 	}
 	if status, findings := runDoctor(t, env); status != 0 || len(findings) != 1 || findings[0].Check != "telegram" || findings[0].State != doctor.StateUnchecked {
 		t.Errorf("before the first start: exit code %d, %+v; want one finding, that Telegram is unchecked", status, findings)

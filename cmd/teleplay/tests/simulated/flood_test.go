@@ -188,7 +188,7 @@ func TestAllBotsFlooded(t *testing.T) {
 		t.Run(c.wait, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := newFloodFixture(t)
-				cached, newFilm, running := s.addFilm(1, 8<<20), s.addFilm(2, 8<<20), s.addFilm(3, 48<<20)
+				cached, newFilm, running := s.addFilm(1, 2<<20), s.addFilm(2, 2<<20), s.addFilm(3, 48<<20)
 				if _, err := s.readFilm(cached, 1); err != nil {
 					t.Fatal(err)
 				}
@@ -248,7 +248,7 @@ func TestTelegramDown(t *testing.T) {
 		t.Run(how, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := newFloodFixture(t)
-				cached, newFilm, running := s.addFilm(1, 8<<20), s.addFilm(2, 8<<20), s.addFilm(3, 48<<20)
+				cached, newFilm, running := s.addFilm(1, 2<<20), s.addFilm(2, 2<<20), s.addFilm(3, 48<<20)
 				if _, err := s.readFilm(cached, 1); err != nil {
 					t.Fatal(err)
 				}

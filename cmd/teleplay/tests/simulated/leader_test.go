@@ -33,6 +33,7 @@ type simulatedLeader struct {
 
 func newSimulatedLeader(t *testing.T) *simulatedLeader {
 	l := &simulatedLeader{simulatedTelegram: newSimulatedTelegram(t)}
+	proctest.SkipMigrations(t, l.data)
 	l.start()
 	t.Cleanup(func() { l.stop() })
 	return l

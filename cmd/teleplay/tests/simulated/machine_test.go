@@ -90,6 +90,7 @@ func (n *simulatedNode) addFollower() *simulatedNode {
 
 // rebuild runs teleplay rebuild on the stopped node's machine, and returns what it prints.
 func (n *simulatedNode) rebuild() (string, error) {
+	proctest.SkipMigrations(n.t, n.data)
 	var out strings.Builder
 	s := n.connectedSettings()
 	err := recovery.RebuildWith(n.t.Context(), &cli.Program{Stdin: &bytes.Buffer{}, Stdout: &out, Stderr: io.Discard}, &s)
@@ -98,6 +99,7 @@ func (n *simulatedNode) rebuild() (string, error) {
 
 // restoreHere runs teleplay restore on the stopped node's machine, whose library it replaces. file may be "".
 func (n *simulatedNode) restoreHere(key backup.Key, file string, env ...string) (string, error) {
+	proctest.SkipMigrations(n.t, n.data)
 	var out strings.Builder
 	env = slices.Concat(n.environment(), env, []string{recovery.KeySetting + "=" + key.String()})
 	ctx, p := n.t.Context(), &cli.Program{Env: env, Stdin: &bytes.Buffer{}, Stdout: &out, Stderr: io.Discard}

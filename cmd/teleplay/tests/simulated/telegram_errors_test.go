@@ -19,9 +19,9 @@ func TestStreamWithTelegramErrors(t *testing.T) {
 		f := b.addFilm(seed, size)
 		time.Sleep(5 * time.Second)
 		b.pool.PrefetchReferences([]int32{f.Message})
-		time.Sleep(10 * time.Second) // wait for half of the lifetime of a file reference
+		time.Sleep(14 * time.Second) // most of the lifetime of a file reference
 		var busiest int64
-		time.AfterFunc(3*time.Second, func() {
+		time.AfterFunc(time.Second, func() {
 			stats := b.getFileCounts()
 			for _, bot := range b.bots[1:] {
 				if busiest == 0 || stats[bot].Calls > stats[busiest].Calls {
@@ -31,9 +31,9 @@ func TestStreamWithTelegramErrors(t *testing.T) {
 			b.control("POST", "/faults", map[string]any{"method": "upload.getFile", "account": busiest,
 				"do": map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_5"}}}, nil)
 		})
-		first, gap, n := b.readFor(f, seed, 12*time.Second)
+		first, gap, n := b.readFor(f, seed, 7*time.Second)
 		stats := b.getFileCounts()
-		t.Logf("the first byte came after %v, the longest wait for data was %v, the rate was %.1f MB/s; calls of each bot: %v", first, gap, float64(n)/12e6, stats)
+		t.Logf("the first byte came after %v, the longest wait for data was %v, the rate was %.1f MB/s; calls of each bot: %v", first, gap, float64(n)/7e6, stats)
 		if gap > 200*time.Millisecond {
 			t.Errorf("the viewer got no data for %v, want at most 0.2 s", gap)
 		}

@@ -136,6 +136,7 @@ func (l *simulatedTelegram) restore(key backup.Key, env ...string) string {
 
 func (l *simulatedTelegram) tryRestore(key backup.Key, env ...string) (string, error) {
 	l.data = l.t.TempDir()
+	proctest.SkipMigrations(l.t, l.data)
 	var report bytes.Buffer
 	env = append(append(l.environment(), recovery.KeySetting+"="+key.String()), env...)
 	ctx, p := l.t.Context(), &cli.Program{Env: env, Stdin: &bytes.Buffer{}, Stdout: &report, Stderr: io.Discard}

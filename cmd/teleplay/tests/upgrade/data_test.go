@@ -24,7 +24,7 @@ import (
 // testUpgradeOfData checks that the current version finds everything that a user has stored with
 // the released program.
 func testUpgradeOfData(t *testing.T, old release) {
-	f := newReleasedFixture(t, old, diskCacheSettings...)
+	f := newReleasedFixtureWithLogins(t, old, diskCacheSettings...)
 	d := storeData(f)
 	f.Node.Stop()
 	f.Before = ":"
@@ -47,7 +47,7 @@ func testUpgradeOfDataInPostgreSQL(t *testing.T, old release) {
 	t.Cleanup(func() { _ = server.Close() })
 	settings := append(slices.Clone(diskCacheSettings), "DATABASE_URL="+server.URL("postgres"), "CLUSTER_SECRET="+proctest.ClusterSecret,
 		fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t)), "CLUSTER_ADVERTISE=127.0.0.1")
-	f := newReleasedFixture(t, old, settings...)
+	f := newReleasedFixtureWithLogins(t, old, settings...)
 	d, id := storeData(f), ownStatus(f).ID
 	f.Node.Stop()
 	if err := server.Crash(); err != nil {

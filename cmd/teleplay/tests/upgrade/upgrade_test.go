@@ -97,9 +97,14 @@ func (r release) source(t *testing.T) string {
 // instead returns the shell commands that make StartProcessUnder start the release instead of the current version.
 func (r release) instead() string { return "exec '" + r.program + `' "$@"` }
 
-// newReleasedFixture starts a fake Telegram and a node of the released program. The bots have no
-// stored auth keys, so they log in first.
+// newReleasedFixture starts a fake Telegram and a node of the released program.
 func newReleasedFixture(t *testing.T, old release, settings ...string) *proctest.Fixture {
+	t.Helper()
+	return proctest.NewFixtureUnder(t, old.instead(), settings, "--bots=2")
+}
+
+// newReleasedFixtureWithLogins lets the release log its bots in and store their keys itself, which takes seconds.
+func newReleasedFixtureWithLogins(t *testing.T, old release, settings ...string) *proctest.Fixture {
 	t.Helper()
 	f := &proctest.Fixture{T: t, Telegram: proctest.StartTelegram(t, "--bots=2"), Data: t.TempDir(), Port: freeport.For(t), Before: old.instead()}
 	f.StartAndLogIn(settings...)
