@@ -9,7 +9,7 @@ import (
 )
 
 // ControlAPI is the client of the demo and the tests for the fake Telegram's control API.
-type ControlAPI struct{ Base string } // base is the URL of the control API and ends with /v1
+type ControlAPI struct{ Base string } // Base is the URL of the control API and ends with /v1
 
 func (c ControlAPI) Do(ctx context.Context, method, path string, in, out any) error {
 	return httpcall.JSON(ctx, method, c.Base+path, "", in, out)

@@ -55,7 +55,7 @@ func lacksRights(err error) bool {
 	return refused.Checkup.LacksRights
 }
 
-// StartBot fails if the bot is no administrator of the channel. Otherwise the caller must call stop.
+// StartBot fails if the bot is no administrator of the channel. Otherwise the caller must call Stop.
 func StartBot(ctx context.Context, o telegram.Options, token config.BotToken) (*Bot, error) {
 	c := server.CheckBot(ctx, o, token, true)
 	if server.MainBotError(c) != nil {
