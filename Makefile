@@ -279,8 +279,8 @@ bench-all: ## runs all benchmarks, which takes hours
 # -gcflags replaces FLAGS, so that the benchmarks measure the code of a release.
 bench bench-all: web
 	@$(COMPILE) -gcflags=all=-dwarf=false -buildvcs=auto ./cmd/tpbench ./cmd/teleplay
-	@.ci/parts.sh bench '$(MAKE)' '1 $(BENCHES:%=bench-%)'; status=$$?; \
-		grep -hsE 'goal missed|LIMIT MISSED' $(BENCHES:%=bin/bench/%.txt) </dev/null; exit $$status
+	@.ci/parts.sh bench '$(MAKE)' '1 $(BENCHES:%=bench-%)' && status=0 || status=$$?; \
+		grep -hsE 'goal missed|LIMIT MISSED' $(BENCHES:%=bin/bench/%.txt) </dev/null || true; exit $$status
 
 GO_BENCH := $(GO) test -vet=off -gcflags=all=-dwarf=false -run '^$$' -benchtime 100ms -timeout 60m
 

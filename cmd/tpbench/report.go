@@ -41,7 +41,7 @@ func (o outputFlags) runAndReport(ctx context.Context, measure func(context.Cont
 	defer stop()
 	r, err := measure(ctx)
 	if err != nil {
-		return err
+		return errors.Join(err, context.Cause(ctx)) // after the time limit, err often only says that a connection is closed
 	}
 	return r.write(os.Stdout, o)
 }
