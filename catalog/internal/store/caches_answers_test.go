@@ -71,14 +71,18 @@ func (l *changingLibrary) answers(ctx context.Context, user int32) map[string]st
 	note("collections")(db.WorkLists.Collections(ctx, user))
 	note("list")(db.Lists.Refs(ctx, user, lists.WatchLater))
 	note("files of the list")(db.Lists.Flat(ctx, user, []int32{lists.WatchLater}))
-	if user == l.A || user == l.B {
-		note("keeps")(db.Keeps.List(ctx, user, false))
-	}
-	for _, id := range l.files[2:5] {
-		note("recent read ", id)(db.File(ctx, user, id))
+	// Nearly each change outdates these caches, so a missed one shows only if the same is asked before and after it.
+	note("the owner's list")(db.Lists.Refs(ctx, l.A, lists.WatchLater))
+	note("keeps")(db.Keeps.List(ctx, l.A, true))
+	for _, id := range l.streamed() {
+		note("recent read ", id)(db.File(ctx, l.A, id))
+		note("the member's recent read ", id)(db.File(ctx, l.B, id))
 	}
 	return all
 }
+
+// streamed returns the files that are played, and read after each change.
+func (l *changingLibrary) streamed() []int32 { return l.files[4:7] }
 
 // seenBy returns the files that a user sees, the oldest first. The database selects these.
 func (l *changingLibrary) seenBy(user int32) []int32 {

@@ -60,7 +60,7 @@ func newChangingLibrary(n *catalogtest.Library, seed uint64) *changingLibrary {
 	check.OK(t, n.Parts().Lookups.SetConsent(ctx, n.A, lookup.Consent{Folders: []int32{l.folders[firstMovedFolder]}}))
 	n.Settle()
 	for _, user := range l.people {
-		for _, id := range l.seenBy(user)[:2] {
+		for _, id := range l.seenBy(user) {
 			l.refused(n.Parts().Lists.Add(ctx, user, lists.WatchLater, lists.Ref{File: id}))
 		}
 	}
@@ -78,6 +78,10 @@ func (l *changingLibrary) run() {
 	for person := range l.people {
 		l.compare(person)
 	}
+	// This takes files from the member and gives them to a child, without a change of their rows. Few random moves do that.
+	check.OK(l.T, l.MoveFolders(l.T.Context(), l.A, []int32{l.FolderAt(l.A, "Open/Storm")}, l.folders[kidsFolder]))
+	l.compare(1)
+	l.compare(2)
 	changes := l.changes(l.T.Context())
 	names := append(slices.Sorted(maps.Keys(changes)), "add a file", "move a folder", "move a folder", "restore")
 	if needs.LongVariant() {
@@ -194,7 +198,14 @@ func (l *changingLibrary) changes(ctx context.Context) map[string]func() error {
 			return l.addFile(ctx, owner, f.Folder, f.Name[:len(f.Name)-len(path.Ext(f.Name))]+".nfo")
 		}),
 		"play": func() error {
-			return errorOf(db.SaveProgress(ctx, oneOf(l, owner, person()), file(), teleplay.ProgressUpdate{Position: 100}))
+			return errorOf(db.SaveProgress(ctx, owner, oneOf(l, l.streamed()...), teleplay.ProgressUpdate{Position: 100}))
+		},
+		"remove from a list": func() error {
+			refs, err := db.Lists.Refs(ctx, owner, lists.WatchLater)
+			if len(refs) == 0 {
+				return err
+			}
+			return db.Lists.Remove(ctx, owner, lists.WatchLater, oneOf(l, refs...))
 		},
 		"add to a list": withWork(func(f teleplay.File) error {
 			return db.Lists.Add(ctx, person(), lists.WatchLater, oneOf(l, lists.Ref{File: f.ID}, lists.Ref{Work: f.Work.ID}))
