@@ -42,15 +42,14 @@ func (t Tables) Regrouped(s Scope) error {
 // passToCopies passes the plays of books in the trash to books with the same title and author, and returns those. One of
 // each pair is among the works.
 func (t Tables) passToCopies(ids []int32) (copies []int32, _ error) {
-	// SQLite would turn EXISTS into a join, whose cost grows with the library.
-	const hasSound = `coalesce((SELECT true FROM files f WHERE f.work_id = %s.id AND f.file_type = 'audio' AND f.deleted_at IS NULL LIMIT 1), false)`
+	const hasSound = `EXISTS (SELECT 1 FROM files f WHERE f.work_id = %s.id AND f.file_type = 'audio' AND f.deleted_at IS NULL)`
 	var from, to int32
 	var deleted []int32
 	for _, pair := range [][2]string{{"a", "b"}, {"b", "a"}} {
 		old, other := pair[0], pair[1]
 		if err := t.each([]any{&from, &to}, func() { deleted, copies = append(deleted, from), append(copies, to) },
 			`SELECT `+old+`.id, `+other+`.id FROM works a CROSS JOIN works b WHERE `+t.Dialect.InList("a.id", "$1")+`
-			AND a.kind || '' = 'album' AND a.name <> '' AND (SELECT true FROM files f WHERE f.work_id = a.id AND f.label = $2 LIMIT 1)
+			AND a.kind || '' = 'album' AND a.name <> '' AND EXISTS (SELECT 1 FROM files f WHERE f.work_id = a.id AND f.label = $2)
 			AND substr(b.name, 1, 100) = substr(a.name, 1, 100) AND b.kind = 'album' AND b.user_id + 0 = a.user_id + 0
 			AND b.name = a.name AND b.artist = a.artist
 			AND NOT `+fmt.Sprintf(hasSound, old)+` AND `+fmt.Sprintf(hasSound, other)+` ORDER BY `+other+`.added_at DESC`,
