@@ -76,7 +76,7 @@ func sendTo(srv *apitest.Server, a serverRequest, url, token string) apitest.Res
 		defer res.Body.Close()
 		body, err := io.ReadAll(res.Body)
 		check.OK(srv.T, err)
-		return apitest.Response{res, body}
+		return apitest.Response{Response: res, Bytes: body}
 	}
 	tag := ""
 	if strings.Contains(fmt.Sprint(a.header), "{tag}") {
