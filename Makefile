@@ -164,9 +164,10 @@ test-go: toolchain
 	@PATH="$(CURDIR)/bin/test/absent:$$PATH" $(RUN_TESTS) first $(PLAN) $(GO_TEST) -cpu 1 -parallel 2 -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(PACKAGES)
 
 # Few changes concern the packages of test-media and test-honesty, so these are parts of their own. .ci/inputs.sh names them too.
-test-media: REST = $(filter ./internal/media/%,$(PACKAGES))
+MEDIA := $(addprefix ./internal/media/,hls convert ffmpeg facts)
+test-media: REST = $(MEDIA)
 test-honesty: REST = ./telegram/fake
-test-rest: REST = $(filter-out ./internal/media/% ./telegram/fake,$(PACKAGES))
+test-rest: REST = $(filter-out $(MEDIA) ./telegram/fake,$(PACKAGES))
 test-rest test-media test-honesty: test-go deps web
 	@$(RUN_TESTS) rest $(PLAN) $(GO_TEST) -shuffle=on -parallel 3 $(REST)
 
