@@ -7,9 +7,11 @@ import { forgetSession, onSessionEnd } from '@/lib/session'
 import { FakeChannel } from './fake-channel'
 import { FakeNews } from './fake-news'
 import { server } from './server'
+import { sharedStyle } from './styles'
 import { WAIT_LIMIT } from './wait'
 
 configure({ asyncUtilTimeout: WAIT_LIMIT })
+window.getComputedStyle = sharedStyle
 
 const unhandled: string[] = []
 
