@@ -12,6 +12,7 @@ const (
 	maxPackageLines = 11_000 // without tests
 	maxSubjects     = 16     // entries of internal/
 	maxCatalogFiles = 15     // without tests
+	maxMainLines    = 1_500  // of cmd/teleplay itself, without tests
 )
 
 // The fake Telegram is the one exception, because all its methods work on one simulated world.
@@ -21,6 +22,9 @@ func TestPackagesAreSmall(t *testing.T) {
 		if !s.test {
 			lines[s.pkg] += strings.Count(s.text, "\n")
 		}
+	}
+	if n := lines["cmd/teleplay"]; n > maxMainLines {
+		t.Errorf("cmd/teleplay has %d lines, want at most %d: it only parses and calls, so move the work into its folder internal", n, maxMainLines)
 	}
 	for pkg, n := range lines {
 		if n > maxPackageLines && pkg != "telegram/fake" {
@@ -56,5 +60,34 @@ func TestCatalogKeepsItsCodeInParts(t *testing.T) {
 	}
 	if n > maxCatalogFiles {
 		t.Errorf("catalog/ has %d source files, want at most %d: put the code into catalog/internal", n, maxCatalogFiles)
+	}
+}
+
+func TestInternalPackagesHaveDifferentNames(t *testing.T) {
+	folders := map[string]string{}
+	for _, s := range sourceFiles(t) {
+		name := s.file.Name.Name
+		if s.test || name == "main" || !strings.Contains("/"+s.pkg, "/internal/") {
+			continue
+		}
+		if other := folders[name]; other != "" && other != s.pkg {
+			t.Errorf("%s and %s are both named %s, so a reader cannot tell which one a call means: rename one", other, s.pkg, name)
+		}
+		folders[name] = s.pkg
+	}
+}
+
+func TestCatalogPartsAndProtocolsHaveTheirOwnTests(t *testing.T) {
+	tested := map[string]bool{}
+	for _, s := range sourceFiles(t) {
+		if matches("catalog/internal/... internal/apps/... node/api node/peer bot", s.pkg) && !isFixture(s.pkg) {
+			tests := strings.Count(s.text, "\nfunc Test") - strings.Count(s.text, "\nfunc TestMain(")
+			tested[s.pkg] = tested[s.pkg] || s.test && tests > 0
+		}
+	}
+	for pkg, ok := range tested {
+		if !ok {
+			t.Errorf("%s has no test in its folder: put its tests beside its code, where a reader looks for them", pkg)
+		}
 	}
 }
