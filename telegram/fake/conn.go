@@ -67,11 +67,10 @@ func (s *Server) newConn(raw net.Conn, a dcEndpoint) *conn {
 	}
 	c.capacityChanged.L = &c.mu
 	c.in = bufio.NewReader(newUpstream(c, countingReader{raw, c}))
-	c.exchange = exchange{rsaKey: s.rsa, challenge: easyChallenge, dc: a.DC, mediaOnly: a.MediaOnly, rand: s.opt.Rand, now: s.opt.Now}
-	c.exchange.done = func(value crypto.Key, salt int64) {
+	c.exchange = exchange{rsaKey: s.rsa, dc: a.DC, mediaOnly: a.MediaOnly, rand: s.opt.Rand, now: s.opt.Now, done: func(value crypto.Key, salt int64) {
 		s.keyring.add(a.DC, value, salt)
 		s.stats.exchanges.Add(1)
-	}
+	}}
 	return c
 }
 

@@ -109,7 +109,7 @@ func TestMessageCorpus(t *testing.T) {
 	s, log := fuzzServer(t)
 	id := int64(proto.NewMessageID(fuzzTime, proto.MessageFromClient))
 	made := 0
-	x := &exchange{rsaKey: s.rsa, challenge: easyChallenge, dc: 2, rand: s.opt.Rand, now: s.opt.Now, done: func(crypto.Key, int64) { made++ }}
+	x := &exchange{rsaKey: s.rsa, dc: 2, rand: s.opt.Rand, now: s.opt.Now, done: func(crypto.Key, int64) { made++ }}
 	var k *authKey
 	for i, body := range corpus(t, "handle_message", 14_000) {
 		if i%10 != 0 && !needs.LongVariant() {

@@ -14,27 +14,20 @@ import (
 	"github.com/gotd/td/mt"
 )
 
-// challenge is the product pq, which a client must split into its prime factors p < q. All three are big-endian numbers.
-type challenge struct{ pq, p, q []byte }
-
-func newChallenge(p, q int64) challenge {
-	return challenge{big.NewInt(p * q).Bytes(), big.NewInt(p).Bytes(), big.NewInt(q).Bytes()}
-}
-
-func (c challenge) hasFactors(p, q []byte) bool { return bytes.Equal(p, c.p) && bytes.Equal(q, c.q) }
-
-// easyChallenge has the lengths of Telegram's numbers, 8, 4 and 4 bytes, but a small p, because a client's work grows with that.
-var easyChallenge = newChallenge(1<<25+35, 1<<31-1)
-
-// dhPrime is the 2048-bit safe prime that Telegram itself uses. The generator 3 (dhG) generates the right subgroup for it.
-var dhPrime, _ = new(big.Int).SetString("C71CAEB9C6B1C9048E6C522F70F13F73980D40238E3E21C14934D037563D930F"+
-	"48198A0AA7C14058229493D22530F4DBFA336F6E0AC925139543AED44CCE7C37"+
-	"20FD51F69458705AC68CD4FE6B6B13ABDC9746512969328454F18FAF8C595F64"+
-	"2477FE96BB2A941D5BCD1D4AC8CC49880708FA9B378E3C4F3A9060BEE67CF9A4"+
-	"A4A695811051907E162753B56B0F6B410DBA74D8A84B2A14B3144E0EF1284754"+
-	"FD17ED950D5965B4B9DD46582DB1178D169C6BC465B0D6FF9CA3928FEF5B9AE4"+
-	"E418FC15E83EBEA0F87FA9FF5EED70050DED2849F47BF959D956850CE929851F"+
-	"0D8115F635B105EE2E4E15D04B2454BF6F4FADF034B10403119CD8E3B92FCC5B", 16)
+// Constants of the key exchange: the number pq and its two factors from the sample that Telegram
+// has published, and the 2048-bit safe prime that Telegram itself uses. The generator 3 (dhG)
+// generates the right subgroup for that prime.
+var (
+	pq, pqP, pqQ = new(big.Int).SetUint64(0x17ED48941A08F981), new(big.Int).SetUint64(0x494C553B), new(big.Int).SetUint64(0x53911073)
+	dhPrime, _   = new(big.Int).SetString("C71CAEB9C6B1C9048E6C522F70F13F73980D40238E3E21C14934D037563D930F"+
+		"48198A0AA7C14058229493D22530F4DBFA336F6E0AC925139543AED44CCE7C37"+
+		"20FD51F69458705AC68CD4FE6B6B13ABDC9746512969328454F18FAF8C595F64"+
+		"2477FE96BB2A941D5BCD1D4AC8CC49880708FA9B378E3C4F3A9060BEE67CF9A4"+
+		"A4A695811051907E162753B56B0F6B410DBA74D8A84B2A14B3144E0EF1284754"+
+		"FD17ED950D5965B4B9DD46582DB1178D169C6BC465B0D6FF9CA3928FEF5B9AE4"+
+		"E418FC15E83EBEA0F87FA9FF5EED70050DED2849F47BF959D956850CE929851F"+
+		"0D8115F635B105EE2E4E15D04B2454BF6F4FADF034B10403119CD8E3B92FCC5B", 16)
+)
 
 const dhG = 3
 
@@ -43,7 +36,6 @@ const dhG = 3
 // req_pq_multi to test a connection.
 type exchange struct {
 	rsaKey    *rsa.PrivateKey
-	challenge challenge
 	dc        int
 	mediaOnly bool
 	rand      io.Reader
@@ -101,7 +93,7 @@ func (x *exchange) resPQ(nonce bin.Int128) (bin.Encoder, error) {
 	if _, err := io.ReadFull(x.rand, x.serverNonce[:]); err != nil {
 		return nil, err
 	}
-	return &mt.ResPQ{Nonce: nonce, ServerNonce: x.serverNonce, Pq: x.challenge.pq,
+	return &mt.ResPQ{Nonce: nonce, ServerNonce: x.serverNonce, Pq: pq.Bytes(),
 		ServerPublicKeyFingerprints: []int64{crypto.RSAFingerprint(&x.rsaKey.PublicKey)}}, nil
 }
 
@@ -115,8 +107,8 @@ func (x *exchange) dhParams(r *mt.ReqDHParamsRequest) (bin.Encoder, error) {
 		return nil, err
 	}
 	sameNonces := inner.GetNonce() == x.nonce && inner.GetServerNonce() == x.serverNonce
-	if !bytes.Equal(inner.GetPq(), x.challenge.pq) || !sameNonces ||
-		!x.challenge.hasFactors(inner.GetP(), inner.GetQ()) || !x.challenge.hasFactors(r.P, r.Q) {
+	if !bytes.Equal(inner.GetPq(), pq.Bytes()) || !sameNonces ||
+		!areFactors(inner.GetP(), inner.GetQ()) || !areFactors(r.P, r.Q) {
 		return nil, errKeyNotFound
 	}
 	if dc, ok := inner.(interface{ GetDC() int }); ok && !x.isThisDC(dc.GetDC()) {
@@ -169,6 +161,11 @@ func (x *exchange) decryptInner(data []byte) (mt.PQInnerDataClass, error) {
 // isThisDC reports whether the DC that a client names in the key exchange is the DC to which it has
 // connected. At the media-only address clients may also send the negative id.
 func (x *exchange) isThisDC(dc int) bool { return dc == x.dc || x.mediaOnly && dc == -x.dc }
+
+// areFactors reports whether p and q are the two factors of pq, the smaller one first.
+func areFactors(p, q []byte) bool {
+	return bytes.Equal(p, pqP.Bytes()) && bytes.Equal(q, pqQ.Bytes())
+}
 
 // dhMargin is how far the Diffie-Hellman values g_a and g_b must at least be from 0 and from the
 // prime.

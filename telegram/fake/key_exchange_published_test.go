@@ -112,7 +112,7 @@ func TestPublishedExchange(t *testing.T) {
 	copy(newNonce[:], unhex(t, sampleNewNonce))
 	made := map[crypto.Key]int64{}
 	x := &exchange{
-		rsaKey: rsaKey(1), challenge: newChallenge(0x494C553B, 0x53911073), dc: 2, now: func() time.Time { return time.Unix(sampleServerTime, 0) },
+		rsaKey: rsaKey(1), dc: 2, now: func() time.Time { return time.Unix(sampleServerTime, 0) },
 		rand: io.MultiReader(bytes.NewReader(server[:]), bytes.NewReader(unhex(t, sampleB)), rand.Reader),
 		done: func(value crypto.Key, salt int64) { made[value] = salt },
 	}
@@ -125,7 +125,7 @@ func TestPublishedExchange(t *testing.T) {
 		t.Errorf("the server's resPQ is %s; apart from the fingerprint at its end it must be the published %s", got, sampleResPQ)
 	}
 
-	inner := encoded(&mt.PQInnerData{Pq: x.challenge.pq, P: x.challenge.p, Q: x.challenge.q, Nonce: x.nonce, ServerNonce: server, NewNonce: newNonce})
+	inner := encoded(&mt.PQInnerData{Pq: pq.Bytes(), P: pqP.Bytes(), Q: pqQ.Bytes(), Nonce: x.nonce, ServerNonce: server, NewNonce: newNonce})
 	sum := sha1.Sum(inner)
 	if !bytes.Equal(sum[:], unhex(t, sampleInnerSHA1)) {
 		t.Errorf("p_q_inner_data has the SHA-1 %x, which is not the published one", sum)
@@ -134,7 +134,7 @@ func TestPublishedExchange(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dh := exchangeResponse[mt.ServerDHParamsOk](t, x, encoded(&mt.ReqDHParamsRequest{Nonce: x.nonce, ServerNonce: server, P: x.challenge.p, Q: x.challenge.q,
+	dh := exchangeResponse[mt.ServerDHParamsOk](t, x, encoded(&mt.ReqDHParamsRequest{Nonce: x.nonce, ServerNonce: server, P: pqP.Bytes(), Q: pqQ.Bytes(),
 		PublicKeyFingerprint: crypto.RSAFingerprint(&x.rsaKey.PublicKey), EncryptedData: data}))
 	var got, want mt.ServerDHInnerData
 	for b, into := range map[string]*mt.ServerDHInnerData{string(dh.EncryptedAnswer): &got, string(unhex(t, sampleServerDH)): &want} {

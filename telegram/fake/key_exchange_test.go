@@ -144,7 +144,7 @@ func TestMediaOnlyAddress(t *testing.T) {
 func TestInvalidInnerData(t *testing.T) {
 	w := startServer(t, Options{}, minimalMethods())
 	nonce, newNonce := bin.Int128{1}, bin.Int256{2}
-	p, q, whole := easyChallenge.p, easyChallenge.q, easyChallenge.pq
+	p, q, whole := pqP.Bytes(), pqQ.Bytes(), pq.Bytes()
 	for name, inner := range map[string]func(server bin.Int128) bin.Encoder{
 		"good": func(n bin.Int128) bin.Encoder {
 			return &mt.PQInnerDataDC{Pq: whole, P: p, Q: q, Nonce: nonce, ServerNonce: n, NewNonce: newNonce, DC: 2}

@@ -205,19 +205,18 @@ func FuzzConnection(f *testing.F) {
 func FuzzExchange(f *testing.F) {
 	s := newWithoutWorld(Options{}.withDefaults())
 	nonce, server, newNonce := bin.Int128{1}, bin.Int128{2}, bin.Int256{3}
-	inner := encoded(&mt.PQInnerDataDC{Pq: easyChallenge.pq, P: easyChallenge.p, Q: easyChallenge.q,
-		Nonce: nonce, ServerNonce: server, NewNonce: newNonce, DC: 2})
+	inner := encoded(&mt.PQInnerDataDC{Pq: pq.Bytes(), P: pqP.Bytes(), Q: pqQ.Bytes(), Nonce: nonce, ServerNonce: server, NewNonce: newNonce, DC: 2})
 	good := encoded(&mt.ClientDHInnerData{Nonce: nonce, ServerNonce: server, GB: new(big.Int).Rsh(dhPrime, 1).Bytes()})
 	for _, m := range []bin.Encoder{reqPQ(nonce), &mt.ReqPqRequest{}, &mt.ReqDHParamsRequest{EncryptedData: make([]byte, 256)},
 		&mt.SetClientDHParamsRequest{EncryptedData: make([]byte, 32)}, &mt.MsgsAck{MsgIDs: []int64{1}}} {
 		f.Add([]byte(encoded(m)), []byte(inner), []byte(good))
 	}
-	f.Add([]byte{}, []byte(encoded(&mt.PQInnerDataTempDC{Pq: easyChallenge.pq, P: easyChallenge.p, Q: easyChallenge.q, Nonce: nonce, ServerNonce: server,
+	f.Add([]byte{}, []byte(encoded(&mt.PQInnerDataTempDC{Pq: pq.Bytes(), P: pqP.Bytes(), Q: pqQ.Bytes(), Nonce: nonce, ServerNonce: server,
 		NewNonce: newNonce, DC: 2, ExpiresIn: 60})), []byte(encoded(&mt.ClientDHInnerData{Nonce: nonce, ServerNonce: server, GB: []byte{1}})))
 	f.Fuzz(func(t *testing.T, body, inner, client []byte) {
 		made := 0
 		fresh := func() *exchange {
-			return &exchange{rsaKey: s.rsa, challenge: easyChallenge, dc: 2, rand: s.opt.Rand, now: s.opt.Now, done: func(crypto.Key, int64) { made++ },
+			return &exchange{rsaKey: s.rsa, dc: 2, rand: s.opt.Rand, now: s.opt.Now, done: func(crypto.Key, int64) { made++ },
 				nonce: nonce, serverNonce: server, newNonce: newNonce, sentResPQ: true}
 		}
 		x := fresh()
@@ -225,7 +224,7 @@ func FuzzExchange(f *testing.F) {
 		_, _ = x.respond(body)
 		x = fresh()
 		if data, err := crypto.RSAPad(inner, &s.rsa.PublicKey, rand.Reader); err == nil {
-			_, err := x.respond(encoded(&mt.ReqDHParamsRequest{Nonce: nonce, ServerNonce: server, P: easyChallenge.p, Q: easyChallenge.q,
+			_, err := x.respond(encoded(&mt.ReqDHParamsRequest{Nonce: nonce, ServerNonce: server, P: pqP.Bytes(), Q: pqQ.Bytes(),
 				PublicKeyFingerprint: crypto.RSAFingerprint(&s.rsa.PublicKey), EncryptedData: data}))
 			id, _ := (&bin.Buffer{Buf: inner}).PeekID()
 			if err == nil && id != mt.PQInnerDataTypeID && id != mt.PQInnerDataDCTypeID {
