@@ -2,6 +2,7 @@ package catalogtest
 
 import (
 	"context"
+	"math"
 	"strings"
 	"testing"
 
@@ -52,6 +53,9 @@ func FillLibrary(t testing.TB, p Database, user int32, folders, from, to, order 
 		Exec(t, raw, `ANALYZE`) // otherwise PostgreSQL updates its statistics only after about a minute
 	}
 }
+
+// DropCaches makes the catalog read everything from the tables again.
+func (tc *Catalog) DropCaches() { tc.Parts().DropCaches(math.MinInt64, nil) }
 
 // RefreshKeys computes the keys of all files and folders again, for tests that have written rows
 // without keys.

@@ -1,7 +1,9 @@
 package workstore_test
 
 import (
+	"errors"
 	"fmt"
+	"math/rand/v2"
 	"path"
 	"slices"
 	"strings"
@@ -141,6 +143,58 @@ func testArtists(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.ListedWorks(t, tc.A, works.Query{Artist: new("")}), []string{"Tapes"})
 	check.Equal(t, tc.ListedWorks(t, tc.A, works.Query{OnePerArtist: true, Limit: 1}), []string{"Wind", "Rope", "Tapes"})
 	check.Equal(t, check.Must(tc.WorkLists().List(t.Context(), tc.A, works.Query{OnePerArtist: true, Limit: 1}))(t).Works[0].ArtistAlbums, 3)
+}
+
+// The lists in memory follow each change: they equal those that are read from the tables again.
+func TestWorkListsFollowChanges(t *testing.T) { catalogtest.Run(t, testWorkListsFollowChanges) }
+
+func testWorkListsFollowChanges(t *testing.T, tc *catalogtest.Catalog) {
+	ctx, random := t.Context(), rand.New(rand.NewPCG(1, 2))
+	ids := tc.AddPaths(t, tc.A, "Shared/Tide (2001).mkv", "Shared/Kite/Kite S01E01.mkv", "Private/Moon (2005).mkv")
+	tc.Share(t, tc.A, ids["Shared"], teleplay.Share{})
+	tc.Share(t, tc.B, tc.NewFolder(t, tc.B, "Back", 0), teleplay.Share{})
+	folders, files := []int32{ids["Shared"], ids["Shared/Kite"], ids["Private"]}, []int32{ids["Shared/Tide (2001).mkv"], ids["Private/Moon (2005).mkv"]}
+	names := []string{"Tide (2001).mkv", "Moon (2005).mkv", "Kite S01E02.mkv", "Coast (1999).mkv", "notes.mkv"}
+	lists := func() (all []any) {
+		for _, user := range []int32{tc.A, tc.B} {
+			all = append(all, check.Must(tc.WorkLists().List(ctx, user, works.Query{Sort: "added"}))(t), check.Must(tc.WorkLists().Filters(ctx, user, ""))(t), check.Must(tc.Folders(ctx, user, nil))(t))
+		}
+		return all
+	}
+	for step := range 40 {
+		file, folder, name := files[random.IntN(len(files))], folders[random.IntN(len(folders))], names[random.IntN(len(names))]
+		var err error
+		switch random.IntN(10) {
+		case 0, 1:
+			u := tc.NextUpload(tc.A, name)
+			u.File.Folder, u.File.Duration = folder, 7200
+			if f, err := tc.AddFile(ctx, u); err == nil {
+				files = append(files, f.ID)
+			}
+		case 2:
+			if f, err := tc.AddFolder(ctx, tc.A, fmt.Sprint("F", step), folder); err == nil {
+				folders = append(folders, f.ID)
+			}
+		case 3:
+			_, err = tc.ChangeFile(ctx, tc.A, file, teleplay.FileChange{Folder: &folder})
+		case 4:
+			_, err = tc.ChangeFile(ctx, tc.A, file, teleplay.FileChange{Name: &name})
+		case 5:
+			err = tc.TrashFile(ctx, tc.A, file)
+		case 6:
+			err = tc.TrashFolder(ctx, tc.A, folder, nil)
+		case 7:
+			_, err = tc.ChangeFolder(ctx, tc.A, folders[len(folders)-1], teleplay.FolderChange{Parent: &folder})
+		default:
+			_, _, err = tc.Restore(ctx, tc.A, files, folders)
+		}
+		if refused := new(teleplay.Error); err != nil && !errors.As(err, &refused) {
+			t.Fatal(err)
+		}
+		updated := lists()
+		tc.DropCaches()
+		check.Equal(t, updated, lists())
+	}
 }
 
 // A member's newest files come from the folders with the newest files, also if these have only companions.
