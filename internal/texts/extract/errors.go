@@ -15,7 +15,7 @@ var englishErrors = []string{
 	"catalog/internal/backups/", "catalog/internal/oldimport/", "catalog/internal/open/", "catalog/internal/moves/",
 	"catalog/internal/chat/binding.go", "catalog/internal/sqldb/database_url.go", "catalog/internal/sqldb/schema.go",
 	"internal/apps/", "internal/config/", "internal/keep/inventory/", "internal/keep/worker.go",
-	"internal/library/released_services.go", "internal/move/homecopy/", "internal/server/",
+	"internal/library/released_services.go", "internal/move/homecopy/", "internal/server/", "internal/testkit/",
 }
 
 // HasViewerErrors reports whether the details of the errors in a Go file are translated.
