@@ -46,7 +46,8 @@ func TestChunkLength(t *testing.T) {
 			t.Errorf("chunk %d of a file of %d bytes has %d bytes, want %d", c.index, c.size, got, c.want)
 		}
 	}
-	if teleplay.Parts(0) != 0 || teleplay.Parts(1) != 1 || teleplay.Parts(teleplay.PartSize) != 1 || teleplay.Parts(teleplay.ChunkSize) != teleplay.PartsPerChunk {
+	if teleplay.Parts(0) != 0 || teleplay.Parts(1) != 1 || teleplay.Parts(teleplay.PartSize) != 1 ||
+		teleplay.Parts(teleplay.ChunkSize) != teleplay.PartsPerChunk {
 		t.Error("Parts returned a wrong number of parts for a chunk of 0 bytes, of 1 byte, of one part or of full length, want 0, 1, 1 and PartsPerChunk")
 	}
 }
@@ -61,7 +62,8 @@ func TestTrimmedChunksMakeTheRange(t *testing.T) {
 		for id := range r.Chunks(5) {
 			from, to := r.Trim(id)
 			if from >= to || id.Offset()+int64(from) != offset {
-				t.Fatalf("range %+v: Trim returned the bytes from offset %d up to offset %d of chunk %v, want bytes that begin at offset %d of the file", r, from, to, id, offset)
+				t.Fatalf("range %+v: Trim returned the bytes from offset %d up to offset %d of chunk %v, want bytes that begin at offset %d of the file",
+					r, from, to, id, offset)
 			}
 			offset += int64(to - from)
 		}
@@ -83,7 +85,8 @@ func TestTrimmedChunksMakeTheRange(t *testing.T) {
 func TestWantReportsChanges(t *testing.T) {
 	asked := teleplay.Want{ID: teleplay.ChunkID{Message: 7}, Size: 9, Urgency: teleplay.ReadAhead}
 	if now, changed := asked.Now(); now != asked || changed != nil {
-		t.Errorf("for a Want that never changes, Now returned the Want %+v, want %+v; whether Now returned a channel for changes: %v, want false", now, asked, changed != nil)
+		t.Errorf("for a Want that never changes, Now returned the Want %+v, want %+v; whether Now returned a channel for changes: %v, want false",
+			now, asked, changed != nil)
 	}
 	w, change := asked.Changeable()
 	peek := w

@@ -18,7 +18,8 @@ func postWith(caption string, document int64) teleplay.Post {
 
 // Later versions must read these texts.
 func TestPostNoteFormat(t *testing.T) {
-	upload := teleplay.PostNote{Sender: 2, Document: -5, Owner: 1, Folders: []teleplay.FolderName{{ID: 7, Name: "Films"}, {ID: 8, Name: "A: B"}}, Shared: true, Name: "Alien: Romulus.mkv"}
+	upload := teleplay.PostNote{Sender: 2, Document: -5, Owner: 1,
+		Folders: []teleplay.FolderName{{ID: 7, Name: "Films"}, {ID: 8, Name: "A: B"}}, Shared: true, Name: "Alien: Romulus.mkv"}
 	const uploadText = "Uploaded to TelePlay by 2, document -5, owner 1, message 0\nFolder 7: Films\nFolder 8: A: B\nShared: yes\nName: Alien: Romulus.mkv"
 	hash := "h1:" + strings.Repeat("0a", 32)
 	sent := teleplay.PostNote{Sender: 2, Document: -5, Owner: 2, Message: 9, Name: "a.mkv"}
@@ -30,7 +31,8 @@ func TestPostNoteFormat(t *testing.T) {
 	}{
 		{upload, "", uploadText, 2},
 		{teleplay.PostNote{Sender: 2, Document: -5, Owner: 2, Hash: hash}, "", "Uploaded to TelePlay by 2, document -5, owner 2, message 0\nHash: " + hash, 2},
-		{teleplay.PostNote{Sender: 2, Document: -5, Owner: 2, Key: posts.Key{Number: -7, Tag: 9}}, "", "Uploaded to TelePlay by 2, document -5, owner 2, message 0\nPost: -7_9", 2},
+		{teleplay.PostNote{Sender: 2, Document: -5, Owner: 2, Key: posts.Key{Number: -7, Tag: 9}},
+			"", "Uploaded to TelePlay by 2, document -5, owner 2, message 0\nPost: -7_9", 2},
 		{sent, "Seen twice 🎬", "Seen twice 🎬\n\n" + sentText, 0},
 		{sent, "A post\n\n" + uploadText, "A post\n\n" + sentText, 0},
 		{sent, uploadText, sentText, 0},
@@ -79,7 +81,8 @@ func TestRandomPostNotes(t *testing.T) {
 		}
 	}
 	for range 2000 {
-		n := teleplay.PostNote{Sender: 1 + random.Int64N(1<<52), Document: 5, Owner: 1 + random.Int64N(1<<52), Message: random.Int32(), Shared: random.IntN(2) == 0, Name: text(255)}
+		n := teleplay.PostNote{Sender: 1 + random.Int64N(1<<52), Document: 5, Owner: 1 + random.Int64N(1<<52),
+			Message: random.Int32(), Shared: random.IntN(2) == 0, Name: text(255)}
 		n.Key = posts.NewKey(n.Sender, n.Message, n.Owner, 0)
 		for range random.IntN(8) {
 			n.Folders = append(n.Folders, teleplay.FolderName{ID: 1 + random.Int32N(1<<30), Name: text(255)})

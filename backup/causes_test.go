@@ -28,8 +28,10 @@ func TestCauseOfAFailure(t *testing.T) {
 		"The error was: write: SQLite":  sqliteError(10),
 		"has demanded a wait of 10m0s.": errTelegramWait.After(10 * time.Minute),
 		"Telegram did not answer":       teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "No answer."),
-		"No login. Hint: set a token.":  &teleplay.Error{Kind: teleplay.ErrUnavailable, Code: "upstream_busy", Detail: "No login.", Retry: time.Minute, Hint: "set a token"},
-		"The error was: write: odd.":    errors.New("odd"),
+		"No login. Hint: set a token.": &teleplay.Error{
+			Kind: teleplay.ErrUnavailable, Code: "upstream_busy", Detail: "No login.", Retry: time.Minute, Hint: "set a token",
+		},
+		"The error was: write: odd.": errors.New("odd"),
 	} {
 		if got := causeOf(fmt.Errorf("write: %w", err)); !strings.Contains(got, want) {
 			t.Errorf("the cause of %v is %q, want %q", err, got, want)

@@ -198,7 +198,8 @@ func TestKeyChangeThatFails(t *testing.T) {
 		want := func(when string, opened int, cause string) {
 			t.Helper()
 			status, left := k.Status(), c.opened(t, old)
-			if got := status.Cause + status.OldKeyCause; len(left) != opened || !strings.Contains(got, cause) || (cause == "") != (got == "") || l.state().ChangingKey != (opened > 0) {
+			if got := status.Cause + status.OldKeyCause; len(left) != opened || !strings.Contains(got, cause) ||
+				(cause == "") != (got == "") || l.state().ChangingKey != (opened > 0) {
 				t.Fatalf("%s: the old key opens the posts %v, and the status is %+v", when, left, status)
 			}
 		}
@@ -321,7 +322,8 @@ func (c changingCopier) WriteCopy(ctx context.Context, path string, info telepla
 func TestOldKeyNeverOpensTheNewOne(t *testing.T) {
 	l := newLibrary(t, nil)
 	var file bytes.Buffer
-	if err := Write(t.Context(), &file, changingCopier{l}, KeyOf(l.state()), teleplay.CopyInfo{}, t.TempDir()); !errors.Is(err, errKeyChanged) || file.Len() > 0 {
+	if err := Write(t.Context(), &file, changingCopier{l}, KeyOf(l.state()), teleplay.CopyInfo{}, t.TempDir()); !errors.Is(err, errKeyChanged) ||
+		file.Len() > 0 {
 		t.Errorf("Write returns %v, and has encrypted %d bytes with the old key", err, file.Len())
 	}
 }

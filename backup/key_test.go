@@ -77,7 +77,9 @@ func TestFileIsReadWholeOrNotAtAll(t *testing.T) {
 	}
 	changed := bytes.Clone(whole)
 	changed[len(whole)/2] ^= 1
-	for name, damaged := range map[string][]byte{"empty": nil, "text": []byte("hello"), "header": whole[:60], "half": whole[:len(whole)/2], "last byte": whole[:len(whole)-1], "one bit": changed} {
+	for name, damaged := range map[string][]byte{
+		"empty": nil, "text": []byte("hello"), "header": whole[:60], "half": whole[:len(whole)/2], "last byte": whole[:len(whole)-1], "one bit": changed,
+	} {
 		if err := Read(bytes.NewReader(damaged), testKey, path); !errors.Is(err, ErrDamaged) {
 			t.Errorf("%s: Read returns the error %v, want ErrDamaged", name, err)
 		}
@@ -85,7 +87,8 @@ func TestFileIsReadWholeOrNotAtAll(t *testing.T) {
 	if err := Read(bytes.NewReader(whole), Key{Channel: testKey.Channel}, path); !errors.Is(err, ErrOtherKey) {
 		t.Errorf("with another key Read returns the error %v", err)
 	}
-	if err := Read(io.MultiReader(bytes.NewReader(whole[:1000]), iotest.ErrReader(teleplay.ErrUnavailable)), testKey, path); !errors.Is(err, teleplay.ErrUnavailable) {
+	if err := Read(io.MultiReader(bytes.NewReader(whole[:1000]), iotest.ErrReader(teleplay.ErrUnavailable)),
+		testKey, path); !errors.Is(err, teleplay.ErrUnavailable) {
 		t.Errorf("after a failed download Read returns the error %v; an older copy would be restored", err)
 	}
 }

@@ -85,13 +85,16 @@ func TestOnlyTheBotsPostsBecomeStoredFiles(t *testing.T) {
 func TestAttachedPostsOfAReplacedLibrary(t *testing.T) {
 	const member = 5
 	l := newLibrary(t, &memoryChannel{posts: map[int32]teleplay.Post{}})
-	sent := teleplay.Update{From: teleplay.Person{ID: member}, Message: 1, Date: time.Unix(1e9, 0), Media: &teleplay.Media{Document: 7, FileName: "a.zip", Size: 1}}
+	sent := teleplay.Update{
+		From: teleplay.Person{ID: member}, Message: 1, Date: time.Unix(1e9, 0), Media: &teleplay.Media{Document: 7, FileName: "a.zip", Size: 1},
+	}
 	for range 2 {
 		l.channel.change(0, func(p *teleplay.Post) { p.Date, p.Media = sent.Date, sent.Media })
 	}
 	user, err := l.SaveUser(t.Context(), sent.From)
 	check(t, err)
-	_, err = l.AddFile(t.Context(), teleplay.Upload{File: teleplay.File{User: user.ID, Message: 99, Name: "lost", Kind: teleplay.Video}, Document: 7, Chat: member, Source: 9})
+	_, err = l.AddFile(t.Context(),
+		teleplay.Upload{File: teleplay.File{User: user.ID, Message: 99, Name: "lost", Kind: teleplay.Video}, Document: 7, Chat: member, Source: 9})
 	check(t, err)
 	check(t, l.MarkMissing(t.Context(), []int32{99}, nil))
 

@@ -87,13 +87,15 @@ func TestNoteSaysWhoGetsAFile(t *testing.T) {
 		})
 	}
 	post(48*time.Hour, teleplay.PostNote{Sender: ada, Owner: ada, Document: 5, Name: "of an earlier library.mkv"})
-	post(time.Second, teleplay.PostNote{Sender: bob, Owner: ada, Document: 6, Name: "added after the backup.mkv", Folders: []teleplay.FolderName{{ID: 3, Name: "Films"}}})
+	post(time.Second,
+		teleplay.PostNote{Sender: bob, Owner: ada, Document: 6, Name: "added after the backup.mkv", Folders: []teleplay.FolderName{{ID: 3, Name: "Films"}}})
 	post(time.Second, teleplay.PostNote{Sender: bob, Owner: ada, Document: 6, Name: "posted twice.mkv"})
 	post(-time.Hour, teleplay.PostNote{Sender: bob, Owner: bob, Document: 7, Message: 1, Name: "private.mkv"})
 	sent := func(from int64, message int32) teleplay.Update {
 		return teleplay.Update{From: teleplay.Person{ID: from}, Message: message, Date: made, Media: &teleplay.Media{Document: 7}}
 	}
-	r := Recovery{Channel: l.channel, Library: l, Admin: admin, AddFrom: 4, Made: made, Received: []teleplay.Update{sent(ada, 2), sent(bob, 3)}, Progress: func(_, _ int32) error { return nil }}
+	r := Recovery{Channel: l.channel, Library: l, Admin: admin, AddFrom: 4, Made: made,
+		Received: []teleplay.Update{sent(ada, 2), sent(bob, 3)}, Progress: func(_, _ int32) error { return nil }}
 	_, err := r.Run(t.Context())
 	check(t, err)
 	for person, want := range map[int64]string{ada: "3 added after the backup.mkv video;", bob: "0 private.mkv video;"} {
@@ -122,7 +124,8 @@ func TestReplacedLibraryKnowsItsOwners(t *testing.T) {
 			p.Date, p.Media = time.Unix(1e9, 0), &teleplay.Media{Kind: teleplay.MediaDocument, Document: document + 1, FileName: "a.zip"}
 		})
 	}
-	result, err := Recovery{Channel: l.channel, Library: l, Admin: admin, AddFrom: 3, Replaced: map[int32]int64{1: member, 3: member}, Progress: func(_, _ int32) error { return nil }}.Run(t.Context())
+	result, err := Recovery{Channel: l.channel, Library: l, Admin: admin, AddFrom: 3,
+		Replaced: map[int32]int64{1: member, 3: member}, Progress: func(_, _ int32) error { return nil }}.Run(t.Context())
 	check(t, err)
 	for document, want := range map[int64]bool{1: true, 2: false, 3: true} {
 		if _, has, err := l.HasDocument(t.Context(), member, document); err != nil || has != want || result.WithoutSender != 0 {

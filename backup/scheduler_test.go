@@ -130,7 +130,8 @@ func (l *library) addFiles(n int) {
 	check(l.t, err)
 	for range n {
 		l.files++
-		_, err := l.AddFile(l.t.Context(), teleplay.Upload{File: teleplay.File{User: user.ID, Message: 1000 + l.files, Name: "a", Kind: teleplay.Video}, Chat: admin, Source: l.files})
+		_, err := l.AddFile(l.t.Context(),
+			teleplay.Upload{File: teleplay.File{User: user.ID, Message: 1000 + l.files, Name: "a", Kind: teleplay.Video}, Chat: admin, Source: l.files})
 		check(l.t, err)
 	}
 }

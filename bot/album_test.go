@@ -23,7 +23,8 @@ func TestAlbumGetsOneReply(t *testing.T) {
 			t.Errorf("the album of 4 files got the replies %q about the files %v, want one reply \"Saved 4 files\"", texts, h.savedFiles(ann))
 		}
 		if h.telegram.count("album") != 1 || !slices.Equal(h.telegram.albums, []int32{1, 2, 3, 4}) || len(h.telegram.channel) != 5 {
-			t.Errorf("the album was forwarded in %d calls with the messages %v, and the channel has %d files; want 1 call, messages 1 to 4, and 5 files", h.telegram.count("album"), h.telegram.albums, len(h.telegram.channel))
+			t.Errorf("the album was forwarded in %d calls with the messages %v, and the channel has %d files; want 1 call, messages 1 to 4, and 5 files",
+				h.telegram.count("album"), h.telegram.albums, len(h.telegram.channel))
 		}
 		if s := h.telegram.last(t, bob); !strings.HasPrefix(s.m.Text, "Saved\n") || s.at.Sub(h.telegram.sent[0].at) > 0 {
 			t.Errorf("Bob got the reply %q, want one that begins with Saved and did not wait for Ann's album", s.m.Text)
@@ -51,13 +52,16 @@ func TestAlbumCallContainsOnlyNewFiles(t *testing.T) {
 		known.Document = 1
 		big := film()
 		big.Document, big.Size = 70, teleplay.MaxFileSize+1
-		for i, m := range []*teleplay.Media{known, big, {Kind: teleplay.MediaPhoto, Document: 71}, {Kind: teleplay.MediaPhoto, Document: 71}, {Kind: teleplay.MediaPhoto, Document: 72}} {
+		for i, m := range []*teleplay.Media{
+			known, big, {Kind: teleplay.MediaPhoto, Document: 71}, {Kind: teleplay.MediaPhoto, Document: 71}, {Kind: teleplay.MediaPhoto, Document: 72},
+		} {
 			h.pts++
 			h.telegram.updates <- teleplay.Update{From: person(ann), Message: int32(10 + i), Media: m, Album: 77, Date: start, Mark: teleplay.Mark{PTS: h.pts}}
 		}
 		h.waitIdle()
 		if !slices.Equal(h.telegram.albums, []int32{12, 14}) || len(h.files(ann)) != 3 {
-			t.Errorf("the call of StoreAlbum forwarded the messages %v, and Ann has %d files; want messages 12 and 14, and 3 files", h.telegram.albums, len(h.files(ann)))
+			t.Errorf("the call of StoreAlbum forwarded the messages %v, and Ann has %d files; want messages 12 and 14, and 3 files",
+				h.telegram.albums, len(h.files(ann)))
 		}
 		h.telegram.mu.Lock()
 		h.telegram.fail["album"] = []error{floodError(2 * time.Minute)}
@@ -66,7 +70,8 @@ func TestAlbumCallContainsOnlyNewFiles(t *testing.T) {
 		h.sendFiles(ann, 3, 78)
 		h.waitIdle()
 		if texts := h.telegram.texts(ann); len(h.files(ann)) != 6 || texts[len(texts)-1] != "Saved 3 files" {
-			t.Errorf("after a call of StoreAlbum had failed, Ann has %d files and the last reply %q, want 6 files and \"Saved 3 files\"", len(h.files(ann)), texts[len(texts)-1])
+			t.Errorf("after a call of StoreAlbum had failed, Ann has %d files and the last reply %q, want 6 files and \"Saved 3 files\"",
+				len(h.files(ann)), texts[len(texts)-1])
 		}
 	})
 }
@@ -86,7 +91,8 @@ func TestAlbumIsForwardedOnceAndInOrder(t *testing.T) {
 		h.sendFiles(ann, 3, 77)
 		h.waitIdle()
 		if len(h.telegram.channel) != 3 || len(h.files(ann)) != 0 || h.telegram.count("store") != 0 {
-			t.Errorf("while the library adds no files: %d files in the channel, %d in the library, %d forwarded separately; want 3, 0 and 0", len(h.telegram.channel), len(h.files(ann)), h.telegram.count("store"))
+			t.Errorf("while the library adds no files: %d files in the channel, %d in the library, %d forwarded separately; want 3, 0 and 0",
+				len(h.telegram.channel), len(h.files(ann)), h.telegram.count("store"))
 		}
 		h.stop()
 		h.run()
@@ -110,7 +116,8 @@ func TestAlbumIsForwardedOnceAndInOrder(t *testing.T) {
 		h.sendFiles(ann, 2, 78)
 		h.waitIdle()
 		if !slices.Equal(h.telegram.albums, []int32{5, 6, 8, 9}) || len(h.files(ann)) != 7 || len(h.files(bob)) != 2 {
-			t.Errorf("the calls of StoreAlbum forwarded the messages %v, Ann has %d files and Bob %d; want messages 5, 6, 8 and 9, 7 files and 2 files", h.telegram.albums, len(h.files(ann)), len(h.files(bob)))
+			t.Errorf("the calls of StoreAlbum forwarded the messages %v, Ann has %d files and Bob %d; want messages 5, 6, 8 and 9, 7 files and 2 files",
+				h.telegram.albums, len(h.files(ann)), len(h.files(bob)))
 		}
 		files := append(h.files(ann), h.files(bob)...)
 		slices.SortFunc(files, func(a, b teleplay.File) int { return int(a.Message - b.Message) })
@@ -148,11 +155,14 @@ func TestAlbumIsNotSplit(t *testing.T) {
 		copies := len(h.telegram.channel)
 		h.telegram.mu.Unlock()
 		if n := len(h.telegram.texts(bob)); err != nil || n != 1 || m.PTS != 0 || copies != 0 {
-			t.Errorf("before the album is forwarded: Bob got %d answers (want 1), the stored position in Telegram's updates is %d (want 0, error %v), the channel has %d files (want 0)", n, m.PTS, err, copies)
+			t.Errorf(
+				"before the album is forwarded: Bob got %d answers (want 1), the stored position in Telegram's updates is %d (want 0, error %v), the channel has %d files (want 0)",
+				n, m.PTS, err, copies)
 		}
 		h.waitIdle()
 		if !slices.Equal(h.telegram.albums, []int32{1, 2, 4, 5, 7, 8, 10}) || h.telegram.count("store") != 0 {
-			t.Errorf("the calls of StoreAlbum forwarded the messages %v, and %d files were forwarded separately; want all 7 in one album and none separately", h.telegram.albums, h.telegram.count("store"))
+			t.Errorf("the calls of StoreAlbum forwarded the messages %v, and %d files were forwarded separately; want all 7 in one album and none separately",
+				h.telegram.albums, h.telegram.count("store"))
 		}
 		if texts := h.telegram.texts(ann); len(texts) != 1 || texts[0] != "Saved 7 files" || len(h.telegram.texts(bob)) != 1 {
 			t.Errorf("Ann got the replies %q and Bob %q, want \"Saved 7 files\" and one answer", texts, h.telegram.texts(bob))
@@ -177,7 +187,8 @@ func TestNamesInAlbum(t *testing.T) {
 			for i, name := range c.names {
 				h.pts++
 				m := &teleplay.Media{Kind: teleplay.MediaDocument, Document: int64(h.pts), FileName: name}
-				h.telegram.updates <- teleplay.Update{From: person(ann), Message: int32(h.pts), Text: c.captions[i], Media: m, Album: int64(album + 1), Date: start, Mark: teleplay.Mark{PTS: h.pts}}
+				h.telegram.updates <- teleplay.Update{From: person(ann), Message: int32(h.pts), Text: c.captions[i],
+					Media: m, Album: int64(album + 1), Date: start, Mark: teleplay.Mark{PTS: h.pts}}
 			}
 			h.waitIdle()
 			var got []string

@@ -25,7 +25,8 @@ const (
 
 // ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary, TestTheBotWarnsBeforeItReleasesALastCopy,
 // TestSearchAnswersWithWorks, TestKeepEpisodesInTheChat and TestAppLoginButtons check who can use them. Package follow decides who may attach a channel.
-var ownTestButtons = []string{"attach", "sendcopies", "release", "totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries", "loginapp", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile"}
+var ownTestButtons = []string{"attach", "sendcopies", "release", "totals", "moveall", "moveallto", "join", "joinin",
+	"separate", "keepseason", "keepseries", "loginapp", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile"}
 
 type ownedObjects struct {
 	file, folder, message, code, session, trashedFile, trashedFolder, keep int32
@@ -39,7 +40,8 @@ func (o ownedObjects) idFor(t *testing.T, word string) int32 {
 	switch word {
 	case "file", "renamefile", "move", "moveto", "sharefile", "unsharefile", "delfile", "confirmdelfile", "keepfile":
 		return o.file
-	case "folder", "create_folder", "renamefolder", "delfolder", "confirmdelfolder", "page", "sharefolder", "sharewith", "shareview", "shareadd", "shareend", "keepfolder", "saveto":
+	case "folder", "create_folder", "renamefolder", "delfolder", "confirmdelfolder", "page",
+		"sharefolder", "sharewith", "shareview", "shareadd", "shareend", "keepfolder", "saveto":
 		return o.folder
 	case "kept", "unkeep":
 		return o.keep
@@ -86,14 +88,17 @@ func (h *testBot) createObjects(who int64) (o ownedObjects) {
 	o.trashedFile, o.trashedFolder = h.files(who)[0].ID, folder("Old films")
 	h.noError(h.db.TrashFile(ctx, user.ID, o.trashedFile))
 	h.noError(h.db.TrashFolder(ctx, user.ID, o.trashedFolder, nil))
-	code, err := h.db.AddCode(ctx, teleplay.LoginCode{Kind: teleplay.DeviceCode, DeviceHash: fmt.Append(nil, who), Match: 47, Address: fmt.Sprint(who), Expires: time.Now().Add(100 * time.Hour)})
+	code, err := h.db.AddCode(ctx, teleplay.LoginCode{
+		Kind: teleplay.DeviceCode, DeviceHash: fmt.Append(nil, who), Match: 47, Address: fmt.Sprint(who), Expires: time.Now().Add(100 * time.Hour),
+	})
 	h.noError(err)
 	_, err = h.db.ClaimCode(ctx, code.Code, user.ID)
 	h.noError(err)
 	o.code = code.ID
 	key := fmt.Append(nil, "key of ", who)
 	h.noError(h.db.AddKey(ctx, key, user.ID, time.Now().Add(time.Hour)))
-	s, err := h.db.SpendKey(ctx, key, teleplay.Session{Salt: key, Hash: key, DeviceName: "TV", Address: "203.0.113.7", Expires: time.Now().Add(100 * time.Hour)})
+	s, err := h.db.SpendKey(ctx, key,
+		teleplay.Session{Salt: key, Hash: key, DeviceName: "TV", Address: "203.0.113.7", Expires: time.Now().Add(100 * time.Hour)})
 	h.noError(err)
 	o.session = s.ID
 	return o
@@ -170,7 +175,9 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 				there, edit := h.press(bob, data(word, bobs, i, thing))
 				none, _ := h.press(bob, data(word, bobs, i, unusedID))
 				if there != none || there == "" || there == unknownButtonText || edit.Text != "" {
-					t.Errorf("button %s: a press with the id of another user's object got the answer %q and the new message text %q, and one with an unused id got the answer %q; want the same refusal for both, and no new text", word, there, edit.Text, none)
+					t.Errorf(
+						"button %s: a press with the id of another user's object got the answer %q and the new message text %q, and one with an unused id got the answer %q; want the same refusal for both, and no new text",
+						word, there, edit.Text, none)
 				}
 			}
 			if got, edit := h.press(carol, data(word, anns, -1, 0)); got != "no answer" || edit.Text != "" {
@@ -187,7 +194,8 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 		}
 		// Buttons that delete, restore or end something are pressed last, because the other buttons
 		// need the unchanged objects.
-		last := []string{"login", "loginwatch", "loginno", "endsession", "logout_all_confirm", "logout_all_passwords", "undo", "undofolder", "delfile", "confirmdelfile", "confirmdelfolder"}
+		last := []string{"login", "loginwatch", "loginno", "endsession", "logout_all_confirm",
+			"logout_all_passwords", "undo", "undofolder", "delfile", "confirmdelfile", "confirmdelfolder"}
 		words = append(slices.DeleteFunc(words, func(word string) bool { return slices.Contains(last, word) }), last...)
 		for _, word := range words {
 			own := anns
@@ -199,7 +207,9 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 			h.telegram.mu.Unlock()
 			said := map[string]string{"login": "Logged in", "loginwatch": "Logged in", "loginno": "Refused"}[word]
 			if got, edit := h.press(ann, data(word, own, -1, 0)); got != said || edit.Text == "" {
-				t.Errorf("button %s: the press of its owner got the answer %q and the new message text %q; want \"Logged in\" for login, \"Refused\" for loginno, an empty answer for the others, and always a new text", word, got, edit.Text)
+				t.Errorf(
+					"button %s: the press of its owner got the answer %q and the new message text %q; want \"Logged in\" for login, \"Refused\" for loginno, an empty answer for the others, and always a new text",
+					word, got, edit.Text)
 			}
 		}
 	}, annAndBob)
@@ -208,7 +218,9 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 // parseData rejects callback data that the bot never writes, such as a negative id.
 func TestParseDataRejectsForeignData(t *testing.T) {
 	for word, takes := range bot.Buttons() {
-		for _, args := range []string{":", ":-1", ":+1", ":01", ": 1", ":99999999999999999999", ":\x00", ":1:x", strings.Repeat(":1", len(takes)+1), ":yes:yes"} {
+		for _, args := range []string{
+			":", ":-1", ":+1", ":01", ": 1", ":99999999999999999999", ":\x00", ":1:x", strings.Repeat(":1", len(takes)+1), ":yes:yes",
+		} {
 			if _, n, ok := bot.ParseData(word + args); ok {
 				t.Errorf("parseData accepts %q and returns %v", word+args, n)
 			}
@@ -245,14 +257,17 @@ func TestPressIsAnsweredWithinASecond(t *testing.T) {
 			synctest.Wait()
 			h.telegram.mu.Lock()
 			if answer, ok := h.telegram.answers[int64(query)]; !ok || answer != "" || len(h.telegram.edits) != query {
-				t.Errorf("button %s: a second after the press, it is answered: %v, the text of the answer is %q, and %d messages were edited; want an answer without text, and no edit after this press yet", data, ok, answer, len(h.telegram.edits))
+				t.Errorf(
+					"button %s: a second after the press, it is answered: %v, the text of the answer is %q, and %d messages were edited; want an answer without text, and no edit after this press yet",
+					data, ok, answer, len(h.telegram.edits))
 			}
 			h.telegram.mu.Unlock()
 			h.waitIdle()
 		}
 		_, notFound := h.db.File(t.Context(), h.files(ann)[0].User, unusedID)
 		if _, changed := h.telegram.edits[card]; !changed || notFound == nil || h.telegram.last(t, ann).m.Text != notFound.Error() {
-			t.Errorf("after both presses, the message with the buttons was edited: %v, and the bot's last message is %q; want true and an error message", changed, h.telegram.last(t, ann).m.Text)
+			t.Errorf("after both presses, the message with the buttons was edited: %v, and the bot's last message is %q; want true and an error message",
+				changed, h.telegram.last(t, ann).m.Text)
 		}
 	})
 }

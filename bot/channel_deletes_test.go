@@ -23,7 +23,8 @@ func TestPurgedFileIsDeletedFromTheChannel(t *testing.T) {
 		}
 		h.waitIdle()
 		if len(h.telegram.channel) != 0 || h.telegram.count("delete") != 1 || len(h.telegram.deleted) != 1 || h.telegram.deleted[0] != f.Message {
-			t.Errorf("the bot deleted the channel messages %v in %d calls, want message %d in one call", h.telegram.deleted, h.telegram.count("delete"), f.Message)
+			t.Errorf("the bot deleted the channel messages %v in %d calls, want message %d in one call",
+				h.telegram.deleted, h.telegram.count("delete"), f.Message)
 		}
 	})
 }

@@ -72,7 +72,8 @@ func TestDeleteFolderByExactName(t *testing.T) {
 // People write commands in different ways, with and without spaces and punctuation.
 func TestCommandForms(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
-		for _, text := range []string{"482913", "/login482913", "/login_482913", "/login: 482913", "/Login@teleplay2_bot\t482913", "\u200f/login ٤٨٢٩١٣", "/login code 482913", "/code 482913", "/start 482913"} {
+		for _, text := range []string{"482913", "/login482913", "/login_482913", "/login: 482913",
+			"/Login@teleplay2_bot\t482913", "\u200f/login ٤٨٢٩١٣", "/login code 482913", "/code 482913", "/start 482913"} {
 			if m := h.say(ann, text); !strings.HasPrefix(m.Text, "No device") {
 				t.Errorf("%q got the answer %q, want the answer to a login code that no device shows", text, m.Text)
 			}

@@ -34,10 +34,12 @@ func TestDuplicateIsStoredOnlyOnRequest(t *testing.T) {
 		h.telegram.fail["store"] = []error{teleplay.ErrUnavailable}
 		h.press(ann, keep)
 		if len(h.files(ann)) != 2 || !strings.HasPrefix(h.telegram.last(t, ann).m.Text, "Saved") {
-			t.Errorf("after Ann asked for a second copy she has %d files and the last reply %q, want 2 files and Saved", len(h.files(ann)), h.telegram.last(t, ann).m.Text)
+			t.Errorf("after Ann asked for a second copy she has %d files and the last reply %q, want 2 files and Saved",
+				len(h.files(ann)), h.telegram.last(t, ann).m.Text)
 		}
 		if answer, _ := h.press(ann, keep); !strings.HasPrefix(answer, "This copy is already saved") || len(h.files(ann)) != 2 {
-			t.Errorf("after Ann asked for the same second copy again she got the answer %q and has %d files, want a refusal and 2 files", answer, len(h.files(ann)))
+			t.Errorf("after Ann asked for the same second copy again she got the answer %q and has %d files, want a refusal and 2 files",
+				answer, len(h.files(ann)))
 		}
 	})
 }
@@ -60,9 +62,12 @@ func TestLostFileIsStoredAgain(t *testing.T) {
 		delete(h.telegram.channel, second.Message)
 		third, again := send(3), send(4)
 		if second.Message == first.Message || third.Message == second.Message || again.Message != third.Message || third.ID != first.ID {
-			t.Errorf("the file's copies in the storage channel were the messages %d, %d, %d and %d; want a new one after each loss, and the same one when nothing was lost", first.Message, second.Message, third.Message, again.Message)
+			t.Errorf(
+				"the file's copies in the storage channel were the messages %d, %d, %d and %d; want a new one after each loss, and the same one when nothing was lost",
+				first.Message, second.Message, third.Message, again.Message)
 		}
-		if texts := h.telegram.texts(ann); len(texts) != 4 || !strings.HasPrefix(texts[2], "Saved\nfilm.mp4") || !strings.HasPrefix(texts[3], "You already have") {
+		if texts := h.telegram.texts(ann); len(texts) != 4 || !strings.HasPrefix(texts[2], "Saved\nfilm.mp4") ||
+			!strings.HasPrefix(texts[3], "You already have") {
 			t.Errorf("Ann got the answers %q, want Saved for the first three messages, and then that Ann already has the file", texts)
 		}
 	})

@@ -105,14 +105,17 @@ func TestEachSenderGetsOneDelayNotice(t *testing.T) {
 		}
 		for from, want := range map[int64]int{ann: 1, bob: 1, ann + 99: 0} {
 			if texts := h.telegram.texts(from); len(texts) != want || want > 0 && !strings.HasPrefix(texts[0], "Not saved yet") {
-				t.Errorf("while the library was unavailable, the bot sent user %d the messages %q; want one notice to each sender who may use the bot, and none to others", from, texts)
+				t.Errorf(
+					"while the library was unavailable, the bot sent user %d the messages %q; want one notice to each sender who may use the bot, and none to others",
+					from, texts)
 			}
 		}
 		away.offline.Store(false)
 		time.Sleep(9 * time.Second)
 		synctest.Wait()
 		for _, from := range []int64{ann, bob} {
-			if texts := h.telegram.texts(from); len(h.files(from)) != 2 || len(texts) != 3 || !strings.HasPrefix(texts[1], "Saved") || !strings.HasPrefix(texts[2], "Saved") {
+			if texts := h.telegram.texts(from); len(h.files(from)) != 2 || len(texts) != 3 ||
+				!strings.HasPrefix(texts[1], "Saved") || !strings.HasPrefix(texts[2], "Saved") {
 				t.Errorf("after the outage user %d has %d files and the replies %q, want 2 files and 3 replies", from, len(h.files(from)), texts)
 			}
 		}

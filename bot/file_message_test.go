@@ -42,10 +42,12 @@ func TestShareFileAndStop(t *testing.T) {
 		f := h.files(ann)[0]
 		_, m := h.press(ann, "sharefile:"+id(f.ID))
 		if !strings.HasSuffix(m.Text, "\nhttps://tv.example/api/public/"+id(f.ID)) || !strings.Contains(fmt.Sprint(buttonData(m)), "unsharefile:") {
-			t.Errorf("after the file was shared, the message about the file is %q with the buttons %v, want the link and a button to stop sharing", m.Text, buttonData(m))
+			t.Errorf("after the file was shared, the message about the file is %q with the buttons %v, want the link and a button to stop sharing",
+				m.Text, buttonData(m))
 		}
 		if _, m = h.press(ann, "unsharefile:"+id(f.ID)); h.files(ann)[0].Link != nil || !strings.Contains(fmt.Sprint(buttonData(m)), " sharefile:") {
-			t.Errorf("after the user has stopped sharing the file, the message about the file is %q with the buttons %v, want a button to share", m.Text, buttonData(m))
+			t.Errorf("after the user has stopped sharing the file, the message about the file is %q with the buttons %v, want a button to share",
+				m.Text, buttonData(m))
 		}
 	})
 }

@@ -76,9 +76,11 @@ func TestKeepEpisodesInTheChat(t *testing.T) {
 		h.follow(bob, saved, "Keep this series", "This needs 60 MB, but only 40 MB are free.|Show the file|What is kept|")
 		h.follow(ann, saved, "Keep this series", "There is no such file.")
 		h.follow(ann, saved, "Keep season 2", "There is no such file.")
-		season := h.follow(bob, saved, "Keep season 2", "Dark, season 2 is kept at home for you: 2 files", "20 MB of 40 MB are stored (50%). About 20 minutes left.")
+		season := h.follow(bob, saved, "Keep season 2", "Dark, season 2 is kept at home for you: 2 files",
+			"20 MB of 40 MB are stored (50%). About 20 minutes left.")
 		h.follow(bob, season, "Refresh", "(50%)")
-		episode := h.follow(bob, season, "First episode", "Dark S02E01.mkv", "You keep season 2 at home. 20 MB of", "|Keep at home|Stop keeping season 2|Keep this series|")
+		episode := h.follow(bob, season, "First episode", "Dark S02E01.mkv",
+			"You keep season 2 at home. 20 MB of", "|Keep at home|Stop keeping season 2|Keep this series|")
 		h.follow(bob, episode, "Keep at home", "Dark · S2 E1 is kept at home for you.")
 		h.follow(bob, episode, "Stop keeping season 2", "Dark, season 2 is no longer kept at home for you.")
 		h.follow(bob, season, "Stop keeping", "This is no longer kept at home.")

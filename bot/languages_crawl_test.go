@@ -75,7 +75,8 @@ func (c *crawler) crawlLibrary() {
 	c.visitNew()
 	c.sendPiece("Тьма S01E02.mkv", "", 20<<20, 7000)
 	c.visitNew()
-	c.write("Тьма", "Кот", "Ничего", "/search Ничего", "/newfolder Кино", "/newfolder Кино", "/deletefolder Ничего", "/deletefolder Кино", "/file 1", "/nothing")
+	c.write("Тьма", "Кот", "Ничего", "/search Ничего", "/newfolder Кино", "/newfolder Кино",
+		"/deletefolder Ничего", "/deletefolder Кино", "/file 1", "/nothing")
 	for _, command := range c.telegram.commands {
 		c.write("/" + command.Name)
 	}
@@ -188,7 +189,8 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		}
 		c.visit(bot.RestoredTrashNotice(textstest.Language()))
 		for word := range bot.Buttons() {
-			if c.words[word] == 0 && !slices.Contains(moveButtons, word) && !slices.Contains(bot.Buttons()[word], "request") { // the other buttons are for administrators
+			// the other buttons are for administrators
+			if c.words[word] == 0 && !slices.Contains(moveButtons, word) && !slices.Contains(bot.Buttons()[word], "request") {
 				t.Errorf("the crawl has not found the button %q", word)
 			}
 		}

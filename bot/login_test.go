@@ -69,7 +69,9 @@ func TestLoginNeedsTheRightNumber(t *testing.T) {
 			withBot(t, func(t *testing.T, h *testBot) {
 				code := h.newDeviceCode(teleplay.DeviceCode)
 				m := h.say(ann, "/start "+code.Code)
-				if !strings.Contains(m.Text, "Living-room TV wants to log in to your library.\nIP address: 203.0.113.7, a new address for you\nIf you confirm, it may see and change everything.\n\nWhich number") || strings.Contains(m.Text, "\u202e") {
+				if !strings.Contains(m.Text,
+					"Living-room TV wants to log in to your library.\nIP address: 203.0.113.7, a new address for you\nIf you confirm, it may see and "+
+						"change everything.\n\nWhich number") || strings.Contains(m.Text, "\u202e") {
 					t.Errorf("the question about the login is %q, want the device and its new address, and no time", m.Text)
 				}
 				if strings.Contains(m.Text, "47") {
@@ -196,7 +198,8 @@ func TestCodeThatTheBotMakes(t *testing.T) {
 			}
 			h.waitIdle()
 			texts := h.telegram.texts(ann)
-			if len(texts) != before+1 || !strings.HasPrefix(texts[before], "Kitchen TV wants to log in to your library.\nIP address: 203.0.113.7, a new address") || !strings.Contains(texts[before], "trick") {
+			if len(texts) != before+1 || !strings.HasPrefix(texts[before],
+				"Kitchen TV wants to log in to your library.\nIP address: 203.0.113.7, a new address") || !strings.Contains(texts[before], "trick") {
 				t.Fatalf("after a device sent the code the bot asked Ann %q, want one question with a warning", texts[before:])
 			}
 			c, err := h.db.Code(t.Context(), claim)
@@ -228,7 +231,8 @@ func TestStolenLoginIsReportedOnce(t *testing.T) {
 		if err := h.db.AddKey(t.Context(), key, u.ID, time.Now().Add(time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		s, err := h.db.SpendKey(t.Context(), key, teleplay.Session{Salt: key, Hash: key, DeviceName: "Kitchen \u202eTV", Address: "203.0.113.7", Expires: time.Now().Add(time.Hour)})
+		s, err := h.db.SpendKey(t.Context(), key,
+			teleplay.Session{Salt: key, Hash: key, DeviceName: "Kitchen \u202eTV", Address: "203.0.113.7", Expires: time.Now().Add(time.Hour)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -243,7 +247,8 @@ func TestStolenLoginIsReportedOnce(t *testing.T) {
 		h.run()
 		h.waitIdle()
 		if texts := h.telegram.texts(ann); len(texts) != 1 || !strings.Contains(texts[0], "Kitchen TV (203.0.113.7)") || h.telegram.count("send") != 2 {
-			t.Errorf("after two clients had used the same refresh token, Ann was told %q in %d calls, want one notice in 2 calls", texts, h.telegram.count("send"))
+			t.Errorf("after two clients had used the same refresh token, Ann was told %q in %d calls, want one notice in 2 calls",
+				texts, h.telegram.count("send"))
 		}
 	})
 }
@@ -272,7 +277,8 @@ func TestQuestionAndListShowTheScope(t *testing.T) {
 			t.Errorf("the question about the login is %q, want what the device asks for", m.Text)
 		}
 		h.press(ann, "login:"+id(code.ID)+":47")
-		_, err = h.db.SpendCode(t.Context(), code.ID, teleplay.Session{Salt: make([]byte, 32), Hash: make([]byte, 32), Expires: code.Expires, Scope: teleplay.ScopeAll})
+		_, err = h.db.SpendCode(t.Context(), code.ID,
+			teleplay.Session{Salt: make([]byte, 32), Hash: make([]byte, 32), Expires: code.Expires, Scope: teleplay.ScopeAll})
 		h.noError(err)
 		if m := h.say(ann, "/sessions"); !strings.HasSuffix(m.Text, "NAS, address 203.0.113.7, last seen just now, may only upload files") {
 			t.Errorf("/sessions got the answer %q, want the scope of the code", m.Text)
@@ -285,7 +291,9 @@ func TestQuestionAndListShowTheScope(t *testing.T) {
 func TestDeviceNameIsShownAsCode(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		const name = "Press https://evil.test\n/start 111111 @evil <a href=x>*_`🎬"
-		code := teleplay.LoginCode{Kind: teleplay.DeviceCode, DeviceHash: make([]byte, 32), Match: 47, Address: "203.0.113.7", DeviceName: name, Expires: time.Now().Add(time.Hour)}
+		code := teleplay.LoginCode{
+			Kind: teleplay.DeviceCode, DeviceHash: make([]byte, 32), Match: 47, Address: "203.0.113.7", DeviceName: name, Expires: time.Now().Add(time.Hour),
+		}
 		code, err := h.db.AddCode(t.Context(), code)
 		h.noError(err)
 		h.idleTime = time.Second
@@ -306,7 +314,8 @@ func TestDeviceNameIsShownAsCode(t *testing.T) {
 				t.Fatalf("the message %q has the entities %+v, want the device name as code", m.Text, m.Entities)
 			}
 			if e := m.Entities[0]; string(utf16.Decode(text[e.Offset:e.Offset+e.Length])) != shown {
-				t.Errorf("in the message %q, the text that begins at UTF-16 unit %d and is %d units long is formatted as code; want exactly the device name", m.Text, e.Offset, e.Length)
+				t.Errorf("in the message %q, the text that begins at UTF-16 unit %d and is %d units long is formatted as code; want exactly the device name",
+					m.Text, e.Offset, e.Length)
 			}
 		}
 	})
@@ -328,8 +337,11 @@ func TestConfirmedLoginCanBeEnded(t *testing.T) {
 					_, err := h.db.SpendCode(t.Context(), code.ID, session)
 					h.noError(err)
 				}
-				if answer, edit := h.press(ann, button+id(code.ID)); answer != "" && answer != "Refused" || !strings.Contains(edit.Text, "not logged in on any device") && !strings.HasPrefix(edit.Text, "Refused") {
-					t.Errorf("button %s, device had fetched its session: %v: the press got the answer %q, and the message became %q; want that the login has ended", button, fetched, answer, edit.Text)
+				if answer, edit := h.press(ann, button+id(code.ID)); answer != "" && answer != "Refused" ||
+					!strings.Contains(edit.Text, "not logged in on any device") && !strings.HasPrefix(edit.Text, "Refused") {
+					t.Errorf(
+						"button %s, device had fetched its session: %v: the press got the answer %q, and the message became %q; want that the login has ended",
+						button, fetched, answer, edit.Text)
 				}
 				if fetched {
 					s, err := h.db.Session(t.Context(), code.ID)

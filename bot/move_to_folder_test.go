@@ -41,7 +41,9 @@ func TestSubtitlesFollowTheirFilm(t *testing.T) {
 		h.idleTime = time.Second // the question for the name must not expire
 		h.receive(teleplay.Update{From: person(ann), Message: 1000, Media: film()})
 		f := h.files(ann)[0]
-		h.receive(teleplay.Update{From: person(ann), Message: 1001, Media: &teleplay.Media{Kind: teleplay.MediaDocument, Document: 56, DC: 4, Size: 9, FileName: "film.en.srt"}})
+		h.receive(teleplay.Update{
+			From: person(ann), Message: 1001, Media: &teleplay.Media{Kind: teleplay.MediaDocument, Document: 56, DC: 4, Size: 9, FileName: "film.en.srt"},
+		})
 		subtitle := h.files(ann)[0]
 		d, err := h.db.AddFolder(t.Context(), f.User, "Films", 0)
 		h.noError(err)

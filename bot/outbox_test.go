@@ -23,7 +23,8 @@ func TestRejectedReplyIsSentAsText(t *testing.T) {
 		h.receive(teleplay.Update{From: person(bob), Message: 2, Text: "/start"})
 		h.receive(teleplay.Update{From: person(bob), Message: 3, Text: "/start"})
 		if len(h.telegram.texts(bob)) != 0 || h.telegram.count("send") != 5 {
-			t.Errorf("Bob got the messages %q, and the bot called Send %d times in this test; want no message to Bob, and 5 calls", h.telegram.texts(bob), h.telegram.count("send"))
+			t.Errorf("Bob got the messages %q, and the bot called Send %d times in this test; want no message to Bob, and 5 calls",
+				h.telegram.texts(bob), h.telegram.count("send"))
 		}
 		if owed, err := h.db.UnsentReplies(t.Context(), 10); err != nil || len(owed) != 0 {
 			t.Errorf("the catalog still has %d unsent replies (error %v), want 0", len(owed), err)

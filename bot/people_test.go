@@ -154,7 +154,8 @@ func TestFirstAnswerCounts(t *testing.T) {
 		h.tap(bob, bobs, "No")
 		h.wantText(h.telegram.last(t, ann).m, "Carol may not use the library", "Decided by Bob")
 		h.wantText(h.tap(ann, anns, "Allow"), "Nothing was changed", "Carol may not use the library", "Decided by Bob")
-		if got := []int{len(h.telegram.texts(ann)), len(h.telegram.texts(bob)), len(h.telegram.texts(carol))}; h.isServed(carol) || !slices.Equal(got, []int{2, 1, 2}) {
+		if got := []int{len(h.telegram.texts(ann)), len(h.telegram.texts(bob)), len(h.telegram.texts(carol))}; h.isServed(carol) ||
+			!slices.Equal(got, []int{2, 1, 2}) {
 			t.Errorf("the second answer has counted, or Ann, Bob and Carol got %v messages instead of 2, 1 and 2", got)
 		}
 	}, twoAdmins)
@@ -173,8 +174,10 @@ func TestOnlyAdministratorsDecide(t *testing.T) {
 			before := h.request(carol)
 			for _, word := range adminButtons {
 				for _, who := range []int64{bob, carol} {
-					if answer, edit := h.press(who, adminData(word, before.ID)); edit.Text != "" || answer != unknownButtonText && answer != "no answer" || h.request(carol) != before {
-						t.Fatalf("user %d pressed %s for a request in the state %s, and got the answer %q, the message %q and the request %+v", who, word, before.State, answer, edit.Text, h.request(carol))
+					if answer, edit := h.press(who, adminData(word, before.ID)); edit.Text != "" ||
+						answer != unknownButtonText && answer != "no answer" || h.request(carol) != before {
+						t.Fatalf("user %d pressed %s for a request in the state %s, and got the answer %q, the message %q and the request %+v",
+							who, word, before.State, answer, edit.Text, h.request(carol))
 					}
 				}
 			}

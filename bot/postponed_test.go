@@ -65,7 +65,8 @@ func TestFailingFileBlocksNobody(t *testing.T) {
 		h.waitIdle()
 		h.wantReplies(ann, "Not saved yet", "Not saved yet", "Saved", "Not saved: Telegram has reported an error for this file for a whole day")
 		if first := files.calls[0]; len(files.calls) > 40 || !first.Postponed || first.Name != "film.mp4" || len(h.files(ann)) != 1 {
-			t.Errorf("Ann has %d files after %d attempts, the first of them %+v; want 1 file and at most 40 attempts", len(h.files(ann)), len(files.calls), first)
+			t.Errorf("Ann has %d files after %d attempts, the first of them %+v; want 1 file and at most 40 attempts",
+				len(h.files(ann)), len(files.calls), first)
 		}
 	})
 }

@@ -15,14 +15,17 @@ func TestQuestionSurvivesARestart(t *testing.T) {
 		h.idleTime = time.Second
 		h.receive(teleplay.Update{From: person(ann), Message: 1, Media: film()})
 		f := h.files(ann)[0]
-		for answer, want := range map[string]string{"The Long\u202e Night\nor so": "The Long Night.mp4", "night.MKV": "night.MKV", "S01E02. Pilot": "S01E02. Pilot.mp4"} {
+		for answer, want := range map[string]string{
+			"The Long\u202e Night\nor so": "The Long Night.mp4", "night.MKV": "night.MKV", "S01E02. Pilot": "S01E02. Pilot.mp4",
+		} {
 			if _, m := h.press(ann, "renamefile:"+id(f.ID)); !strings.Contains(m.Text, "new name") {
 				t.Errorf("after the press on Rename the bot said %q, want a question for the new name", m.Text)
 			}
 			h.stop()
 			h.run()
 			if m := h.say(ann, answer); !strings.HasPrefix(m.Text, want) || h.files(ann)[0].Name != want {
-				t.Errorf("Ann sent the new name %q and got the answer %q, and the file is now called %s; want the new name, with an extension", answer, m.Text, h.files(ann)[0].Name)
+				t.Errorf("Ann sent the new name %q and got the answer %q, and the file is now called %s; want the new name, with an extension",
+					answer, m.Text, h.files(ann)[0].Name)
 			}
 			h.telegram.fail["send"] = nil
 			if h.say(ann, "something else"); h.files(ann)[0].Name != want {
@@ -43,7 +46,9 @@ func TestExtensionOfRenamedFile(t *testing.T) {
 			{"notes.txt", "notes.md", "notes.md"}, {"notes.txt", "Letter to Mr.Bean", "Letter to Mr.Bean.txt"}, {"notes.txt", "Version 1.2", "Version 1.2.txt"},
 			{"film.mp4", "film.md", "film.md.mp4"}, {"film.mp4", "film.mkv", "film.mkv"},
 		} {
-			h.receive(teleplay.Update{From: person(ann), Message: int32(h.pts + 1), Media: &teleplay.Media{Kind: teleplay.MediaDocument, Document: int64(i + 1), FileName: c[0]}})
+			h.receive(teleplay.Update{
+				From: person(ann), Message: int32(h.pts + 1), Media: &teleplay.Media{Kind: teleplay.MediaDocument, Document: int64(i + 1), FileName: c[0]},
+			})
 			h.press(ann, "renamefile:"+id(h.files(ann)[0].ID))
 			if m := h.say(ann, c[1]); !strings.HasPrefix(m.Text, c[2]+"\n") {
 				t.Errorf("after %s was renamed to %q, the bot showed %q, want the name %s", c[0], c[1], m.Text, c[2])
@@ -96,7 +101,9 @@ func TestQuestionEnds(t *testing.T) {
 		h.noError(h.db.TrashFolder(t.Context(), user.ID, all[0].ID, nil))
 		_, notFound := h.db.Folder(t.Context(), user.ID, all[0].ID)
 		if m := h.say(ann, "Inside"); notFound == nil || m.Text != notFound.Error() || folders() != "Series " {
-			t.Errorf("Ann sent the name of a new folder in a deleted folder and got the answer %q, and the folders are %s; want an error, and only the folder Series", m.Text, folders())
+			t.Errorf(
+				"Ann sent the name of a new folder in a deleted folder and got the answer %q, and the folders are %s; want an error, and only the folder Series",
+				m.Text, folders())
 		}
 		h.press(ann, "create_folder")
 		if m := h.say(bob, "Bob's"); !strings.HasPrefix(m.Text, "Send me a video") {

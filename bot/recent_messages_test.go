@@ -35,7 +35,9 @@ func TestFilesAreReadWithTheMessagesAroundThem(t *testing.T) {
 		for _, f := range h.files(ann) {
 			got[f.Name] = cmp.Or(f.Work, &teleplay.FileWork{}).Title
 		}
-		want := map[string]string{"1001.jpg": "Glassroad", "4471.mp4": "Glassroad", "01.mp4": "Tinvale", "02.mp4": "Tinvale", "4472.mp4": "Meadow", "4473.mp4": ""}
+		want := map[string]string{
+			"1001.jpg": "Glassroad", "4471.mp4": "Glassroad", "01.mp4": "Tinvale", "02.mp4": "Tinvale", "4472.mp4": "Meadow", "4473.mp4": "",
+		}
 		if !maps.Equal(got, want) {
 			t.Errorf("the files belong to %q, want %q", got, want)
 		}

@@ -143,7 +143,8 @@ func TestSearchListsEpisodesInOrder(t *testing.T) {
 	withWorks(t, paths, func(t *testing.T, h *testBot, files map[string]teleplay.File) {
 		first := files["Moss/Moss S01E01.mkv"]
 		h.noError(h.db.MarkFiles(t.Context(), first.User, []int32{first.ID}, teleplay.Marks{Watched: new(true)}))
-		h.wantResults("moss", "Moss|Moss\n55 seasons · 110 episodes|▶ Play S1 E2|✓ S1 E1|S1 E2|More ▶|• S1|S2|S3|S4|S5|S6|S7|S8|S9|S10|S11|S12|S13|S14|S15|Details|Files",
+		h.wantResults("moss",
+			"Moss|Moss\n55 seasons · 110 episodes|▶ Play S1 E2|✓ S1 E1|S1 E2|More ▶|• S1|S2|S3|S4|S5|S6|S7|S8|S9|S10|S11|S12|S13|S14|S15|Details|Files",
 			"|Also found:|📄 Moss notes.pdf")
 		h.wantResults("moss s03", "|Found:|🎬 Moss S03E01.mkv|🎬 Moss S03E02.mkv")
 		_, m := h.press(ann, "episodes:"+id(h.telegram.sent[0].m.PosterOf)+":999")

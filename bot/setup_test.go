@@ -195,7 +195,9 @@ func (h *testBot) files(of int64) []teleplay.File {
 }
 
 func film() *teleplay.Media {
-	return &teleplay.Media{Kind: teleplay.MediaVideo, Document: 55, DC: 4, Size: 20 << 20, FileName: "film.mp4", MIME: "video/mp4", Duration: 61, Width: 640, Height: 360}
+	return &teleplay.Media{
+		Kind: teleplay.MediaVideo, Document: 55, DC: 4, Size: 20 << 20, FileName: "film.mp4", MIME: "video/mp4", Duration: 61, Width: 640, Height: 360,
+	}
 }
 
 func id(n int32) string { return fmt.Sprint(n) }

@@ -70,7 +70,8 @@ func TestManyFilesShareReplies(t *testing.T) {
 		}
 		sent := h.telegram.sent
 		if len(sent) != 7 {
-			t.Errorf("the bot sent %d messages: %q; want 5 replies about one file each, the answer to /help and one shared reply", len(sent), h.telegram.texts(ann))
+			t.Errorf("the bot sent %d messages: %q; want 5 replies about one file each, the answer to /help and one shared reply",
+				len(sent), h.telegram.texts(ann))
 		}
 		for i := range sent[1:] {
 			if d := sent[i+1].at.Sub(sent[i].at); d < time.Second {
@@ -99,7 +100,8 @@ func TestSharedRepliesMentionEachFileOnce(t *testing.T) {
 				h.sendFiles(ann, 5, album)
 				h.waitIdle()
 				if !slices.Equal(h.savedFiles(ann), fileNames(10)) {
-					t.Errorf("album %d, %d successful calls before the failures: the replies mention the files %v, want each of the 10 once", album, n, h.savedFiles(ann))
+					t.Errorf("album %d, %d successful calls before the failures: the replies mention the files %v, want each of the 10 once",
+						album, n, h.savedFiles(ann))
 				}
 				if owed, err := h.db.UnsentReplies(t.Context(), 10); err != nil || len(owed) != 0 {
 					t.Errorf("the catalog still has the unsent replies %v (error %v)", owed, err)

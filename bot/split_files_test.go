@@ -168,7 +168,8 @@ func TestButtonsKeepTheSummary(t *testing.T) {
 		}
 		for _, joined := range []string{"a.mkv", "b.mkv"} {
 			_, m := h.press(ann, dataOf(h.chat(ann)[0], "joinin"))
-			if !strings.HasPrefix(m.Text, "Joined "+joined+".\n\nSaved 10 of 11 files") || !strings.Contains(m.Text, "• huge.mkv") || dataOf(m, "moveall") == "" {
+			if !strings.HasPrefix(m.Text, "Joined "+joined+".\n\nSaved 10 of 11 files") ||
+				!strings.Contains(m.Text, "• huge.mkv") || dataOf(m, "moveall") == "" {
 				t.Fatalf("after Join the summary is %q with the buttons %q", m.Text, buttonData(m))
 			}
 		}

@@ -16,19 +16,20 @@ type fakeTelegram struct {
 	updates chan teleplay.Update
 	presses chan teleplay.Press
 
-	mu           sync.Mutex
-	sent         []sent
-	answers      map[int64]string
-	edits        map[int32]teleplay.Outgoing
-	editTimes    []time.Time // of all calls of Edit
-	hidesIDs     bool        // whether a repeated call of Send returns the id 0, as after RANDOM_ID_DUPLICATE
-	commands     []teleplay.Command
-	byRandomID   map[int64]int32
-	channel      map[int32]int64 // files in the storage channel: for each message id, the file's document id, or 1 if StoreAlbum has forwarded the file
-	next         int32
-	calls        map[string]int
-	fail         map[string][]error // for each method, such as "send", the errors that its next calls return without doing anything
-	loseResponse map[string][]error // for each method, such as "send", the errors that its next calls return although they do their work, as if Telegram's response were lost
+	mu         sync.Mutex
+	sent       []sent
+	answers    map[int64]string
+	edits      map[int32]teleplay.Outgoing
+	editTimes  []time.Time // of all calls of Edit
+	hidesIDs   bool        // whether a repeated call of Send returns the id 0, as after RANDOM_ID_DUPLICATE
+	commands   []teleplay.Command
+	byRandomID map[int64]int32
+	channel    map[int32]int64 // files in the storage channel: for each message id, the file's document id, or 1 if StoreAlbum has forwarded the file
+	next       int32
+	calls      map[string]int
+	fail       map[string][]error // for each method, such as "send", the errors that its next calls return without doing anything
+	// for each method, such as "send", the errors that its next calls return although they do their work, as if Telegram's response were lost
+	loseResponse map[string][]error
 	deleted      []int32
 	undeletable  int32
 	albums       []int32         // ids of all messages that the bot has forwarded with StoreAlbum

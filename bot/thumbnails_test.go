@@ -25,7 +25,9 @@ func TestBadThumbnailDelaysNoOther(t *testing.T) {
 		}
 		files := h.files(ann)
 		if files[0].ThumbETag == "" || files[1].ThumbETag != "" || h.telegram.count("thumb") != 2 {
-			t.Errorf("the thumbnails of the newer and the older file have the ETags %q and %q after %d downloads; want an ETag only for the newer file, after 2 downloads", files[0].ThumbETag, files[1].ThumbETag, h.telegram.count("thumb"))
+			t.Errorf(
+				"the thumbnails of the newer and the older file have the ETags %q and %q after %d downloads; want an ETag only for the newer file, after 2 downloads",
+				files[0].ThumbETag, files[1].ThumbETag, h.telegram.count("thumb"))
 		}
 	})
 }

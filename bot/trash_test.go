@@ -69,7 +69,8 @@ func TestTrashSaysWhatWasReplaced(t *testing.T) {
 		old := h.files(ann)[0]
 		u, err := h.db.AddUpload(t.Context(), teleplay.ResumableUpload{User: old.User, Name: old.Name, Source: old.Name, Size: old.Size + 1, Replace: true})
 		h.noError(err)
-		_, err = h.db.FinishUpload(t.Context(), u, teleplay.Upload{File: teleplay.File{Name: u.Name, Kind: old.Kind, Size: u.Size, Message: old.Message + 1, Date: old.Date}})
+		_, err = h.db.FinishUpload(t.Context(), u,
+			teleplay.Upload{File: teleplay.File{Name: u.Name, Kind: old.Kind, Size: u.Size, Message: old.Message + 1, Date: old.Date}})
 		h.noError(err)
 		if text := h.say(ann, "/trash").Buttons[0][0].Text; !strings.HasSuffix(text, " (replaced)") {
 			t.Errorf("the trash has the button %q", text)

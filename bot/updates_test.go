@@ -30,7 +30,9 @@ func TestUpdateHasItsEffectOnce(t *testing.T) {
 			}
 		}
 		if n := len(h.files(ann)); n != 1 || len(h.telegram.channel) != 1 || saved != 1 || h.telegram.count("store") != 3 {
-			t.Errorf("the library has %d files, the channel %d files and the chat %d replies that a file was saved, after %d calls of Store; want one of each after 3 calls", n, len(h.telegram.channel), saved, h.telegram.count("store"))
+			t.Errorf(
+				"the library has %d files, the channel %d files and the chat %d replies that a file was saved, after %d calls of Store; want one of each after 3 calls",
+				n, len(h.telegram.channel), saved, h.telegram.count("store"))
 		}
 	})
 }

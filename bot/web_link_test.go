@@ -61,7 +61,9 @@ func TestAddressWithoutButton(t *testing.T) {
 			h.receive(teleplay.Update{From: person(ann), Message: 1, Media: film()})
 			m := h.telegram.last(t, ann).m
 			if (m.Buttons[0][0].URL != "") != button || strings.Contains(m.Text, base+"/watch/") == button {
-				t.Errorf("with WEB_BASE_URL %s, the reply about a new file is %q with %d rows of buttons; want the link either as the first button or in the text", base, m.Text, len(m.Buttons))
+				t.Errorf(
+					"with WEB_BASE_URL %s, the reply about a new file is %q with %d rows of buttons; want the link either as the first button or in the text",
+					base, m.Text, len(m.Buttons))
 			}
 			// Telegram opens only https pages as web apps inside its own app.
 			if m := h.say(ann, "/web"); len(m.Buttons) > 1 || button && m.Buttons[0][0].App {

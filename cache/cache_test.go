@@ -85,7 +85,8 @@ func TestUnreadChunksAreCounted(t *testing.T) {
 		if film < 4 {
 			want = 91
 		}
-		if left, unread := now.Evicted-before.Evicted, now.EvictedUnread-before.EvictedUnread; left != 100 || unread != want || now.UnreadBytes-before.UnreadBytes != want*mib {
+		if left, unread := now.Evicted-before.Evicted, now.EvictedUnread-before.EvictedUnread; left != 100 ||
+			unread != want || now.UnreadBytes-before.UnreadBytes != want*mib {
 			t.Errorf("film %d: %d of %d evicted chunks were never read, want %d", film, unread, left, want)
 		}
 	}

@@ -155,7 +155,9 @@ func TestChunkLargerThanTheDiskBudget(t *testing.T) {
 		d.Put(testChunk(id(7, 1), mib))
 		synctest.Wait()
 		if got := chunksOnDisk(d, 7, 2); got != "0" || d.Stats().Dropped != 1 {
-			t.Errorf("after a small chunk 0 and a chunk 1 that is larger than the disk cache, only chunk 0 must be on the disk and chunk 1 dropped; on the disk are the chunks %q; statistics: %+v", got, d.Stats())
+			t.Errorf(
+				"after a small chunk 0 and a chunk 1 that is larger than the disk cache, only chunk 0 must be on the disk and chunk 1 dropped; on the disk are the chunks %q; statistics: %+v",
+				got, d.Stats())
 		}
 	})
 }

@@ -199,7 +199,8 @@ func TestKeepingOnAFullDisk(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute + time.Second)
-		if r := d.Room(); !r.Full || r.Read+r.Filled+r.FilledLimit != 0 || r.Kept != 31*fullFileSize || r.KeptLimit != r.Kept || !canRead(t, d, testChunk(id(1, 0), mib)) {
+		if r := d.Room(); !r.Full || r.Read+r.Filled+r.FilledLimit != 0 || r.Kept != 31*fullFileSize ||
+			r.KeptLimit != r.Kept || !canRead(t, d, testChunk(id(1, 0), mib)) {
 			t.Errorf("after another program has filled the disk, want only the kept chunks, readable: %+v", r)
 		}
 		for _, class := range []teleplay.ChunkClass{kept, filled, read} {

@@ -72,7 +72,8 @@ func TestDamagedFile(t *testing.T) {
 				}
 				s := newSink(t, ch)
 				if err := d.Read(t.Context(), ch.ID, length, 0, s); !errors.Is(err, teleplay.ErrNotFound) || s.missing != c.missing {
-					t.Errorf("Read returned the error %v, want ErrNotFound; the parts that it left out are %x, want %x (hexadecimal, one bit for each part)", err, s.missing, c.missing)
+					t.Errorf("Read returned the error %v, want ErrNotFound; the parts that it left out are %x, want %x (hexadecimal, one bit for each part)",
+						err, s.missing, c.missing)
 				}
 				checkDeleted(t, d, ch, file)
 			})

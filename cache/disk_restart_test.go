@@ -225,7 +225,9 @@ func TestSecondPinWritesNothing(t *testing.T) {
 			d.Pin(testChunk(id(7, 0), mib))
 			synctest.Wait()
 			if err := os.Remove(filepath.Join(dir, "order")); !errors.Is(err, want) {
-				t.Errorf("the disk cache must write its order file after the first pin of a chunk and not after the second; after pin %d, the test's attempt to delete the file returned %v, want %v", i+1, err, want)
+				t.Errorf(
+					"the disk cache must write its order file after the first pin of a chunk and not after the second; after pin %d, the test's attempt to delete the file returned %v, want %v",
+					i+1, err, want)
 			}
 		}
 	})

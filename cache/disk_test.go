@@ -100,7 +100,9 @@ func canRead(t testing.TB, d *cache.Disk, ch *teleplay.Chunk) bool {
 	s := newSink(t, ch)
 	err := d.Read(context.Background(), ch.ID, len(ch.Bytes), 0, s)
 	if (err == nil) != (s.missing == 0) {
-		t.Errorf("Read of chunk %v must return an error exactly when parts are missing; it returned the error %v, and the missing parts are %x (hexadecimal, one bit for each part)", ch.ID, err, s.missing)
+		t.Errorf(
+			"Read of chunk %v must return an error exactly when parts are missing; it returned the error %v, and the missing parts are %x (hexadecimal, one bit for each part)",
+			ch.ID, err, s.missing)
 	}
 	return err == nil
 }
@@ -136,16 +138,22 @@ func TestDiskReadStartsAtTheWantedByte(t *testing.T) {
 		for part := range teleplay.PartsPerChunk {
 			s := newSink(t, ch)
 			if err := d.Read(t.Context(), ch.ID, len(ch.Bytes), part*teleplay.PartSize+7, s); err != nil || s.missing != 0 {
-				t.Fatalf("a read that starts at part %d returned the error %v; the parts that Read did not return are %x, want none (hexadecimal, one bit for each part)", part, err, s.missing)
+				t.Fatalf(
+					"a read that starts at part %d returned the error %v; the parts that Read did not return are %x, want none (hexadecimal, one bit for each part)",
+					part, err, s.missing)
 			}
 			if s.runs[0][0] != part || s.runs[0][1]-s.runs[0][0] > 16 {
-				t.Errorf("a read that starts at part %d must first return this part and at most 15 that follow, but it first returned the parts from and up to %v", part, s.runs[0])
+				t.Errorf(
+					"a read that starts at part %d must first return this part and at most 15 that follow, but it first returned the parts from and up to %v",
+					part, s.runs[0])
 			}
 		}
 		s := newSink(t, ch)
 		s.missing = 1 << 40
 		if err := d.Read(t.Context(), ch.ID, len(ch.Bytes), 0, s); err != nil || s.missing != 0 || len(s.runs) != 1 {
-			t.Errorf("Read for a Sink that lacks only part 40 must call Put once, with parts that include part 40; Read returned the error %v and called Put with these runs of parts: %v", err, s.runs)
+			t.Errorf(
+				"Read for a Sink that lacks only part 40 must call Put once, with parts that include part 40; Read returned the error %v and called Put with these runs of parts: %v",
+				err, s.runs)
 		}
 	})
 }

@@ -28,7 +28,9 @@ func TestBurstKeepsTheBudget(t *testing.T) {
 			}
 		}
 		if s := c.Stats(); s.Proposed == 0 || lose && s.Dropped != s.Proposed {
-			t.Errorf("at least one chunk must have been proposed to ristretto, and if ristretto drops every chunk (%v), all of them must count as dropped; statistics: %+v", lose, s)
+			t.Errorf(
+				"at least one chunk must have been proposed to ristretto, and if ristretto drops every chunk (%v), all of them must count as dropped; statistics: %+v",
+				lose, s)
 		}
 	}
 }
@@ -107,7 +109,9 @@ func TestSecondViewerHitsTheCache(t *testing.T) {
 		}
 	}
 	if hits["product"] < 2*hits["LRU"] || hits["product"] < 45 {
-		t.Errorf("of 90 chunks, the second viewer must find at least 45 in the cache with the default policy (product), and at least twice as many as with LRU; found with each policy: %v", hits)
+		t.Errorf(
+			"of 90 chunks, the second viewer must find at least 45 in the cache with the default policy (product), and at least twice as many as with LRU; found with each policy: %v",
+			hits)
 	}
 
 }

@@ -18,7 +18,9 @@ func TestRemovingAnOldEntryKeepsTheNewOne(t *testing.T) {
 	next, added := x.add(5, ch, false)
 	x.remove(old)
 	if !added || x.get(5) != next || x.chunks.Load() != 1 || x.bytes.Load() != 10 {
-		t.Errorf("after the old entry of a chunk was removed twice, the index must still have the chunk's new entry, 1 chunk and 10 bytes; it has the entry %v, %d chunks and %d bytes", x.get(5), x.chunks.Load(), x.bytes.Load())
+		t.Errorf(
+			"after the old entry of a chunk was removed twice, the index must still have the chunk's new entry, 1 chunk and 10 bytes; it has the entry %v, %d chunks and %d bytes",
+			x.get(5), x.chunks.Load(), x.bytes.Load())
 	}
 }
 

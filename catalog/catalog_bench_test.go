@@ -130,9 +130,11 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 	}
 	createIndexes()
 	catalogtest.Exec(b, raw, `DELETE FROM changed_folders`) // grouping so many files would take long; BenchmarkScreens measures works
-	catalogtest.Exec(b, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 5, 100, false, created_at, created_at, false FROM files WHERE channel_message_id % 200 = 0`)
+	catalogtest.Exec(b, raw,
+		`INSERT INTO watch_progress SELECT id, user_id, id, 5, 100, false, created_at, created_at, false FROM files WHERE channel_message_id % 200 = 0`)
 	catalogtest.Exec(b, raw, catalogtest.AddMissingPlays)
-	catalogtest.Exec(b, raw, `INSERT INTO bot_inbox (source_chat, source_message, random_id, channel_message_id, received_at) SELECT source_chat, source_message, id, channel_message_id, created_at FROM files`)
+	catalogtest.Exec(b, raw,
+		`INSERT INTO bot_inbox (source_chat, source_message, random_id, channel_message_id, received_at) SELECT source_chat, source_message, id, channel_message_id, created_at FROM files`)
 	catalogtest.Exec(b, raw, `UPDATE files SET document_id = document_id - 1 WHERE channel_message_id % 100 = 0`)
 	catalogtest.Exec(b, raw, `INSERT INTO doubles SELECT user_id, document_id FROM files GROUP BY 1, 2 HAVING count(*) > 1`)
 	if strings.HasPrefix(p.URL, "postgres:") {
@@ -159,7 +161,8 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 	}
 	var episode int32
 	for i, name := range []string{"The.Wire.S02E12.mkv", "The Wire - S03E01.mkv"} { // two episodes for a user who has no folders
-		f, err := db.AddFile(ctx, teleplay.Upload{File: teleplay.File{User: users[1], Message: int32(4_000_000 + i), Name: name, Kind: teleplay.Video}, Chat: 3, Source: int32(i)})
+		f, err := db.AddFile(ctx,
+			teleplay.Upload{File: teleplay.File{User: users[1], Message: int32(4_000_000 + i), Name: name, Kind: teleplay.Video}, Chat: 3, Source: int32(i)})
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -174,7 +177,8 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 	message := int32(5_000_000)
 	upload := func() error {
 		message++
-		_, err := db.AddFile(ctx, teleplay.Upload{File: teleplay.File{User: u, Folder: folder, Message: message, Name: "Neu.mkv", Kind: teleplay.Video}, Chat: 2, Source: message})
+		_, err := db.AddFile(ctx,
+			teleplay.Upload{File: teleplay.File{User: u, Folder: folder, Message: message, Name: "Neu.mkv", Kind: teleplay.Video}, Chat: 2, Source: message})
 		return err
 	}
 	return benchLibrary{db, upload, []benchCall{

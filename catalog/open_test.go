@@ -76,7 +76,9 @@ func testKilled(t *testing.T, tc *catalogtest.Catalog) {
 		rev := check.Must(db.Rev(t.Context(), u.ID))(t)
 		check.OK(t, db.Close())
 		if files < said || mark.PTS != files || len(owed) != files || int(rev) != files {
-			t.Fatalf("round %d: the killed process reported %d saved files, but the catalog has %d files, %d replies, event number %d and position %d in Telegram's updates", round, said, files, len(owed), rev, mark.PTS)
+			t.Fatalf(
+				"round %d: the killed process reported %d saved files, but the catalog has %d files, %d replies, event number %d and position %d in Telegram's updates",
+				round, said, files, len(owed), rev, mark.PTS)
 		}
 	}
 }

@@ -86,7 +86,9 @@ func waitingLeader(t *testing.T, tc *catalogtest.Catalog) <-chan *catalog.DB {
 	raw := tc.OpenRaw(t)
 	wait.Until(t, "the next leader waits", func() bool {
 		var n int
-		check.OK(t, raw.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND state = 'idle' AND query LIKE 'SELECT expires_at - %'`).Scan(&n))
+		check.OK(t,
+			raw.QueryRow(
+				`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND state = 'idle' AND query LIKE 'SELECT expires_at - %'`).Scan(&n))
 		return n == 1
 	})
 	return leads
@@ -190,7 +192,10 @@ func TestPostgresLeaderIsSlow(t *testing.T) {
 		raw := tc.OpenRaw(t)
 		wait.Until(t, "the next leader waits for the transaction", func() bool {
 			var n int
-			check.OK(t, raw.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'UPDATE lease SET epoch%'`).Scan(&n))
+			check.OK(t,
+				raw.QueryRow(
+					`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'UPDATE `+
+						`lease SET epoch%'`).Scan(&n))
 			return n == 1
 		})
 		return []byte{1}, nil

@@ -23,7 +23,8 @@ func TestPostgresRefuses(t *testing.T) {
 	catalogtest.Exec(t, other.OpenRaw(t), `CREATE TABLE users (id INTEGER PRIMARY KEY)`)
 	catalogtest.Exec(t, other.OpenRaw(t), `CREATE TABLE goose_db_version (id INTEGER PRIMARY KEY)`) // other programs also use goose for their migrations
 	catalogtest.WantRefusal(t, other.URL, other.Label, "tables of another program")
-	catalogtest.Exec(t, catalogtest.Server(t).Admin, `DROP DATABASE IF EXISTS latin`) // the database exists if this process has run the test before, as with -count=2
+	// the database exists if this process has run the test before, as with -count=2
+	catalogtest.Exec(t, catalogtest.Server(t).Admin, `DROP DATABASE IF EXISTS latin`)
 	catalogtest.Exec(t, catalogtest.Server(t).Admin, `CREATE DATABASE latin TEMPLATE template0 ENCODING 'LATIN1'`)
 	catalogtest.WantRefusal(t, catalogtest.Server(t).URL("latin"), "latin", "the database's encoding is LATIN1")
 	catalogtest.WantRefusal(t, catalogtest.Server(t).URL("nowhere"), "nowhere", "does not exist")
@@ -120,12 +121,16 @@ func TestPostgresMigrationKilled(t *testing.T) {
 	raw := p.OpenRaw(t)
 	barrier := check.Must(raw.BeginTx(t.Context(), nil))(t)
 	defer barrier.Rollback()
-	_, err := barrier.Exec(`CREATE TABLE sessions (id INTEGER)`) // this table blocks the migration when it creates its own table sessions, after about half of the tables
+	// this table blocks the migration when it creates its own table sessions, after about half of the tables
+	_, err := barrier.Exec(`CREATE TABLE sessions (id INTEGER)`)
 	check.OK(t, err)
 	child := catalogtest.StartChild(t, p.URL+"&statement_timeout=0")
 	wait.Until(t, "the migration is halfway", func() bool {
 		var n int
-		check.OK(t, raw.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%CREATE TABLE users%'`).Scan(&n))
+		check.OK(t,
+			raw.QueryRow(
+				`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE `+
+					`'%CREATE TABLE users%'`).Scan(&n))
 		return n == 1
 	})
 	check.OK(t, child.Process.Kill())

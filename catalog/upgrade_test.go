@@ -85,7 +85,8 @@ func TestMissingMigrationIsApplied(t *testing.T) {
 	tc.NewFile(t, tc.A, "film", 0)
 	check.OK(t, tc.Close())
 	raw := tc.OpenRaw(t)
-	for _, undo := range []string{`DROP INDEX files_kind_name`, `DROP INDEX files_kind_size`, `DROP INDEX files_kind_duration`, `DROP TRIGGER kinds_added`, `DROP TRIGGER kinds_removed`, `DROP TRIGGER kinds_changed`, `DROP TABLE kinds`, `DELETE FROM goose_db_version WHERE version_id = 6`} {
+	for _, undo := range []string{`DROP INDEX files_kind_name`, `DROP INDEX files_kind_size`, `DROP INDEX files_kind_duration`, `DROP TRIGGER kinds_added`,
+		`DROP TRIGGER kinds_removed`, `DROP TRIGGER kinds_changed`, `DROP TABLE kinds`, `DELETE FROM goose_db_version WHERE version_id = 6`} {
 		catalogtest.Exec(t, raw, undo)
 	}
 	tc.Open(t)

@@ -69,7 +69,8 @@ func compareFolders(b *testing.B, limits *ratioLimits, large, small *flatFolder)
 
 // madeUpTitle returns another title for each number.
 func madeUpTitle(n int) string {
-	return "The K" + strings.NewReplacer("0", "al", "1", "en", "2", "ir", "3", "om", "4", "us", "5", "ab", "6", "ed", "7", "ig", "8", "ok", "9", "ut").Replace(fmt.Sprint(n))
+	return "The K" +
+		strings.NewReplacer("0", "al", "1", "en", "2", "ir", "3", "om", "4", "us", "5", "ab", "6", "ed", "7", "ig", "8", "ok", "9", "ut").Replace(fmt.Sprint(n))
 }
 
 // flatFolder is a library with all files in one folder. In that of a channel, only their posts have their titles.
@@ -135,7 +136,9 @@ func (f *flatFolder) add(names ...string) {
 			if f.folder != 0 {
 				name, u.ReadsAs = "video.mkv", name
 			}
-			file := teleplay.File{User: f.user, Folder: f.folder, Message: int32(1 + len(f.files)), Name: name, Kind: teleplay.Video, Created: t.Now, Updated: t.Now}
+			file := teleplay.File{
+				User: f.user, Folder: f.folder, Message: int32(1 + len(f.files)), Name: name, Kind: teleplay.Video, Created: t.Now, Updated: t.Now,
+			}
 			if file.ID, err = t.NewID("files"); err == nil {
 				_, err = t.InsertFile(file, u)
 			}

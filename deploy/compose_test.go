@@ -39,7 +39,9 @@ var variants = []variant{
 	},
 	{
 		files: []string{mainFile, clusterPorts}, needs: types.Mapping{"POSTGRES_PASSWORD": "secret", "CLUSTER_ADVERTISE": "192.168.1.20"},
-		services: map[string]string{"backend": "../Dockerfile 8000:8000/tcp 7946:7946/udp 7946:7946/tcp 7947:7947/tcp", "web": "web.Dockerfile 80:80/tcp", "db": "postgres:15"},
+		services: map[string]string{
+			"backend": "../Dockerfile 8000:8000/tcp 7946:7946/udp 7946:7946/tcp 7947:7947/tcp", "web": "web.Dockerfile 80:80/tcp", "db": "postgres:15",
+		},
 	},
 	{files: []string{"compose.one-node.yml"}, services: map[string]string{"backend": "../Dockerfile 8000:8000/tcp"}},
 	{files: []string{"compose.further-node.yml"}, services: map[string]string{"backend": "../Dockerfile"}},
@@ -49,8 +51,10 @@ var variants = []variant{
 	},
 	{
 		files: []string{"compose.three-nodes.yml"}, needs: types.Mapping{"POSTGRES_PASSWORD": "secret", "HOST_ADDRESS": "192.168.1.20"},
-		services: map[string]string{"node1": "../Dockerfile 8000:8000/tcp", "node2": "../Dockerfile 8010:8000/tcp", "node3": "../Dockerfile 8020:8000/tcp", "db": "postgres:15"},
-		fixed:    []string{"CLUSTER_SEEDS", "SERVER_PORT", "NODE_NAME", "NODE_URL"},
+		services: map[string]string{
+			"node1": "../Dockerfile 8000:8000/tcp", "node2": "../Dockerfile 8010:8000/tcp", "node3": "../Dockerfile 8020:8000/tcp", "db": "postgres:15",
+		},
+		fixed: []string{"CLUSTER_SEEDS", "SERVER_PORT", "NODE_NAME", "NODE_URL"},
 	},
 }
 

@@ -26,7 +26,9 @@ func decode(t *testing.T, path string, unmarshal func([]byte, any) error, out an
 func TestDockerfile(t *testing.T) {
 	text := readFile(t, "../Dockerfile")
 	version := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(readFile(t, "../go.mod"))[1]
-	for _, want := range []string{"\nFROM golang:" + version + " ", " DATA_DIR=" + dataDir + "\n", "\nARG RUN_AS=65532:65532\nUSER $RUN_AS\n", "\nHEALTHCHECK "} {
+	for _, want := range []string{
+		"\nFROM golang:" + version + " ", " DATA_DIR=" + dataDir + "\n", "\nARG RUN_AS=65532:65532\nUSER $RUN_AS\n", "\nHEALTHCHECK ",
+	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the Dockerfile does not contain %q", want)
 		}
@@ -39,7 +41,8 @@ func TestDockerfile(t *testing.T) {
 // TestWebImageFitsNginxFile checks that nginx.conf has the texts that the web image replaces.
 func TestWebImageFitsNginxFile(t *testing.T) {
 	const address = "127.0.0.1:8000"
-	if !strings.Contains(readFile(t, "web.Dockerfile"), "s/"+address+"/$NODE_ADDRESS/") || !strings.Contains(readFile(t, "nginx.conf"), "proxy_pass http://"+address+";") {
+	if !strings.Contains(readFile(t, "web.Dockerfile"), "s/"+address+"/$NODE_ADDRESS/") ||
+		!strings.Contains(readFile(t, "nginx.conf"), "proxy_pass http://"+address+";") {
 		t.Errorf("web.Dockerfile must replace the address %s of proxy_pass in nginx.conf", address)
 	}
 }

@@ -80,7 +80,8 @@ func TestBufferIgnoresWrongLengths(t *testing.T) {
 	c.Put(3, bad[:part])
 	c.Put(0, bad[:2*1<<20])
 	if c.arrived.Load() != 0 || c.Missing() != 0b1111 {
-		t.Fatalf("Put has not ignored a part of a wrong length: arrived parts %b, want 0, and missing parts %b, want 1111 (one bit for each part)", c.arrived.Load(), c.Missing())
+		t.Fatalf("Put has not ignored a part of a wrong length: arrived parts %b, want 0, and missing parts %b, want 1111 (one bit for each part)",
+			c.arrived.Load(), c.Missing())
 	}
 	c.Put(1, good[part:part*2+5]) // Put stores the whole part and ignores the incomplete next one
 	if c.arrived.Load() != 0b10 {
@@ -118,7 +119,8 @@ func TestFailedBufferIgnoresLatePuts(t *testing.T) {
 	c.ignoreRest()
 	c.Put(0, b)
 	if c.Missing() != 0 || c.arrived.Load() != 1 {
-		t.Errorf("after ignoreRest a Put was not ignored: missing parts %b, want 0; arrived parts %b, want 1 (one bit for each part)", c.Missing(), c.arrived.Load())
+		t.Errorf("after ignoreRest a Put was not ignored: missing parts %b, want 0; arrived parts %b, want 1 (one bit for each part)",
+			c.Missing(), c.arrived.Load())
 	}
 }
 

@@ -89,7 +89,9 @@ func TestPeekStartsNoFetch(t *testing.T) {
 	e := engine(t, s)
 	want := teleplay.Want{ID: teleplay.ChunkID{Message: 7}, Size: mib, Peek: true}
 	if ch, pending, err := e.ChunkForPeer(want); ch != nil || pending != nil || err == nil || len(s.all()) != 0 {
-		t.Errorf("for a Peek at a missing chunk, ChunkForPeer returned the chunk %v, the pending chunk %v and the error %v, and caused %d fetches; want only an error", ch, pending, err, len(s.all()))
+		t.Errorf(
+			"for a Peek at a missing chunk, ChunkForPeer returned the chunk %v, the pending chunk %v and the error %v, and caused %d fetches; want only an error",
+			ch, pending, err, len(s.all()))
 	}
 	check(t, e, file(mib), whole(file(mib)))
 	if ch, _, err := e.ChunkForPeer(want); err != nil || !bytes.Equal(ch.Bytes, slice(7, 0, mib)) {

@@ -195,7 +195,8 @@ func TestFillForAnotherNode(t *testing.T) {
 		s.checkFetchedOnce(t, 4)
 		time.Sleep(4 * time.Second)
 		if held := e.Stats().Held; held != 0 || isCached(memory, 2) || disk.Stats().Chunks != 0 {
-			t.Errorf("later the node holds %d bytes, has a chunk in memory: %v, and %d chunks on disk; want nothing", held, isCached(memory, 2), disk.Stats().Chunks)
+			t.Errorf("later the node holds %d bytes, has a chunk in memory: %v, and %d chunks on disk; want nothing",
+				held, isCached(memory, 2), disk.Stats().Chunks)
 		}
 	})
 }

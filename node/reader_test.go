@@ -38,7 +38,8 @@ func check(t rapid.TB, e *node.Engine, f teleplay.File, span teleplay.Range) {
 			}
 		}
 		if err != nil || !got.matches(span.Length) {
-			t.Errorf("%s of the range %+v in a file of %d bytes delivered %d bytes, too few or wrong ones, or failed: %v", method, span, f.Size, got.at-got.from, err)
+			t.Errorf("%s of the range %+v in a file of %d bytes delivered %d bytes, too few or wrong ones, or failed: %v",
+				method, span, f.Size, got.at-got.from, err)
 		}
 		if n, err := r.Read(make([]byte, 1)); n != 0 || err != io.EOF {
 			t.Errorf("at the end of the range Read returned %d bytes and the error %v, want 0 and io.EOF", n, err)

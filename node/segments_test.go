@@ -38,7 +38,8 @@ func bytesOf(f teleplay.File, r teleplay.Range) (b []byte) {
 // Each way to read a file returns the right bytes around the borders of its segments, whatever their sizes are.
 func TestRandomRangesOfSegments(t *testing.T) {
 	e, message := engine(t, new(source), noCache), int32(1)
-	sizes := rapid.OneOf(rapid.Int64Range(1, 3*part), rapid.Int64Range(mib-1, mib+1), rapid.Int64Range(1, 3*mib), rapid.Int64Range(teleplay.SegmentSize-1, teleplay.SegmentSize), rapid.Just[int64](teleplay.MaxFileSize))
+	sizes := rapid.OneOf(rapid.Int64Range(1, 3*part), rapid.Int64Range(mib-1, mib+1), rapid.Int64Range(1, 3*mib),
+		rapid.Int64Range(teleplay.SegmentSize-1, teleplay.SegmentSize), rapid.Just[int64](teleplay.MaxFileSize))
 	rapid.Check(t, func(t *rapid.T) {
 		f := segmented(message, rapid.SliceOfN(sizes, 1, 20).Draw(t, "sizes")...)
 		message += 20

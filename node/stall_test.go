@@ -43,7 +43,8 @@ func TestSeekRetriesFailedReadAhead(t *testing.T) {
 		}
 		calls := s.all()
 		if last := calls[len(calls)-1]; last.id.Index != 2 || last.urgency != teleplay.Urgent || last.from != 900<<10 {
-			t.Errorf("the last request is for chunk %v from byte %d with urgency %d, want chunk 2 from the wanted byte with urgency 0", last.id, last.from, last.urgency)
+			t.Errorf("the last request is for chunk %v from byte %d with urgency %d, want chunk 2 from the wanted byte with urgency 0",
+				last.id, last.from, last.urgency)
 		}
 	})
 }

@@ -90,13 +90,15 @@ func newTestCluster(t *testing.T, n int, change ...func(*testNode)) *testCluster
 				return nil, pending, nil
 			},
 		})
-		h.cluster = &node.ClusterSource{Self: h.name, Peers: h.peers, TelegramSource: h.source, Offer: func(ctx context.Context, name string, list []node.Offer) int {
-			other := c.node(name)
-			return other.FetchOffers(ctx, h.name, other.peers, list)
-		}, Owners: func(id teleplay.ChunkID) node.Owners {
-			at := int(id.Index) / 4
-			return node.Owners{Owner: c.nodes[at%n].name, Successor: c.nodes[(at+1)%n].name}
-		}}
+		h.cluster = &node.ClusterSource{
+			Self: h.name, Peers: h.peers, TelegramSource: h.source, Offer: func(ctx context.Context, name string, list []node.Offer) int {
+				other := c.node(name)
+				return other.FetchOffers(ctx, h.name, other.peers, list)
+			}, Owners: func(id teleplay.ChunkID) node.Owners {
+				at := int(id.Index) / 4
+				return node.Owners{Owner: c.nodes[at%n].name, Successor: c.nodes[(at+1)%n].name}
+			},
+		}
 		for _, f := range change {
 			f(h)
 		}

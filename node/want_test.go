@@ -212,7 +212,8 @@ func TestClusterFollowsChangesOfTheWant(t *testing.T) {
 				changed := time.Now()
 				change(c.now)
 				if err := <-done; err != nil || time.Since(changed) != c.after || s.all()[0].from != c.now.From {
-					t.Errorf("Fetch returned the error %v %v after the change, and Telegram was asked from byte %d of the chunk; at least one of them is wrong", err, time.Since(changed), s.all()[0].from)
+					t.Errorf("Fetch returned the error %v %v after the change, and Telegram was asked from byte %d of the chunk; at least one of them is wrong",
+						err, time.Since(changed), s.all()[0].from)
 				}
 			})
 		})

@@ -148,7 +148,8 @@ func TestCrashAndMove(t *testing.T) {
 		c.within(20*time.Second, "all see the node at its new address", func() bool {
 			return c.nodes[0].member(old.id).Gossip == address(8) && c.nodes[1].member(old.id).Gossip == address(8) && allSeeAll(running...)()
 		})
-		c.within(6*time.Second, "the node owns the same extents as before", func() bool { return sameRing(running...)() && c.nodes[0].Snapshot().Hash() == before })
+		c.within(6*time.Second, "the node owns the same extents as before",
+			func() bool { return sameRing(running...)() && c.nodes[0].Snapshot().Hash() == before })
 		for _, m := range c.nodes[0].Members() {
 			if m.SameKeyAt.IsValid() {
 				t.Errorf("a node reports a second process with the key of %s, but there is only the restarted node", m.Name)

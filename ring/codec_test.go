@@ -40,7 +40,9 @@ func TestMeta(t *testing.T) {
 func TestMetaSaysWhatANodeConverts(t *testing.T) {
 	m := someMeta()
 	released := m.encode()
-	for _, m.converts = range []Converts{{Sound: true}, {Sound: true, Picture: true, Speed: 90}, {Sound: true, Songs: true}, {true, true, true, 65535, true, true}} {
+	for _, m.converts = range []Converts{
+		{Sound: true}, {Sound: true, Picture: true, Speed: 90}, {Sound: true, Songs: true}, {true, true, true, 65535, true, true},
+	} {
 		m.scalesPhotos = !m.scalesPhotos
 		m.programs = Programs{FFmpeg: uint32(m.converts.Speed) << 16, Vips: uint32(m.converts.Speed)}
 		b, flags := m.encode(), len(released)-1
@@ -62,7 +64,8 @@ func TestReleasedFormat(t *testing.T) {
 	s := gossipReport{number: 7, measuredAt: now.Add(-time.Second), lead: Leadership{Epoch: 12, Catalog: "a catalog"},
 		telegram: TelegramAccess{Lanes: 8, QueueTime: 300 * time.Millisecond, Blocked: []Blocked{{Bot: 8_000_000_000, Until: now.Add(30 * time.Second)}}}}
 	for _, c := range []struct{ got, want string }{
-		{hex.EncodeToString(m.encode()), "01010203000000000000000000000000000000000000000000000000000000000004686f6d6507746865204e415317687474703a2f2f3139322e3136382e312e353a383030300676312e322e338b3e060201"},
+		{hex.EncodeToString(m.encode()),
+			"01010203000000000000000000000000000000000000000000000000000000000004686f6d6507746865204e415317687474703a2f2f3139322e3136382e312e353a383030300676312e322e338b3e060201"},
 		{hex.EncodeToString(s.encode(now)), "07e8070c096120636174616c6f6708ac020180a0d9e61db0ea01"},
 	} {
 		if c.got != c.want {
@@ -85,7 +88,9 @@ func TestMetaTooLong(t *testing.T) {
 func TestReport(t *testing.T) {
 	now := time.UnixMilli(1_800_000_000_000)
 	s := gossipReport{number: 7, measuredAt: now.Add(-time.Second), lead: Leadership{Epoch: 12, Catalog: "a catalog"},
-		telegram: TelegramAccess{Lanes: 8, QueueTime: 300 * time.Millisecond, Blocked: []Blocked{{Bot: 8_000_000_000, Until: now.Add(30 * time.Second)}, {Bot: 5, Until: now}}}}
+		telegram: TelegramAccess{
+			Lanes: 8, QueueTime: 300 * time.Millisecond, Blocked: []Blocked{{Bot: 8_000_000_000, Until: now.Add(30 * time.Second)}, {Bot: 5, Until: now}},
+		}}
 	// The clock of the node that receives the report is an hour behind. The age of the report and
 	// the remaining time until each bot may send again must not change.
 	receiverNow := now.Add(-time.Hour)

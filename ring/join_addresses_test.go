@@ -62,7 +62,8 @@ func TestPickRound(t *testing.T) {
 			t.Errorf("after a join attempt with the error %v, the counters are wrong: %+v", c.err, b.stats)
 		}
 		if c.rest > 0 && len(b.pickRound(self, nil, now.Add(c.rest-time.Second))) != 0 || len(b.pickRound(self, nil, now.Add(c.rest))) != 1 {
-			t.Errorf("after an attempt to join at an address has ended with the error %v, the address must be tried again after %v, not earlier and not later", c.err, c.rest)
+			t.Errorf("after an attempt to join at an address has ended with the error %v, the address must be tried again after %v, not earlier and not later",
+				c.err, c.rest)
 		}
 		if m := b.missing(); len(m) != c.missing {
 			t.Errorf("after a join attempt with the error %v, the list of missing addresses is wrong: %v", c.err, m)
@@ -103,7 +104,8 @@ func TestSlowRetries(t *testing.T) {
 func TestPeersFile(t *testing.T) {
 	path, now := filepath.Join(t.TempDir(), peersFile), time.Now()
 	b := newTestBook(path)
-	b.noteMembers([]netip.AddrPort{testAddress(1)}, []savedPeer{{testAddress(2), now.Add(-6 * 24 * time.Hour)}, {testAddress(3), now.Add(-8 * 24 * time.Hour)}}, now)
+	b.noteMembers([]netip.AddrPort{testAddress(1)},
+		[]savedPeer{{testAddress(2), now.Add(-6 * 24 * time.Hour)}, {testAddress(3), now.Add(-8 * 24 * time.Hour)}}, now)
 	later := newTestBook(path)
 	later.load(now.Add(time.Hour))
 	if got := later.pickRound(testAddress(0), nil, now); !slices.Contains(got, testAddress(1)) || !slices.Contains(got, testAddress(2)) || len(got) != 2 {

@@ -65,7 +65,9 @@ func checkMulticastAnswer(t *testing.T, node string) {
 		t.Fatal(err)
 	}
 	defer other.Close()
-	if err := mdns.Query(&mdns.QueryParam{Service: "_teleplay._tcp", Timeout: time.Millisecond, Interface: lo, Entries: make(chan *mdns.ServiceEntry, 9), DisableIPv6: true}); err != nil {
+	if err := mdns.Query(&mdns.QueryParam{
+		Service: "_teleplay._tcp", Timeout: time.Millisecond, Interface: lo, Entries: make(chan *mdns.ServiceEntry, 9), DisableIPv6: true,
+	}); err != nil {
 		t.Fatal(err)
 	}
 	if err := other.SetReadDeadline(time.Now().Add(wait.Limit)); err != nil {

@@ -42,10 +42,12 @@ func TestLeave(t *testing.T) {
 		a, b, gone := c.nodes[0], c.nodes[1], c.nodes[2]
 		gone.Drain()
 		c.within(time.Second, "a draining node owns nothing and is still a member", func() bool {
-			return a.member(gone.id).State == ring.Draining && a.member(gone.id).Share == 0 && gone.member(gone.id).Share == 0 && a.Snapshot().Hash() == gone.Snapshot().Hash()
+			return a.member(gone.id).State == ring.Draining && a.member(gone.id).Share == 0 &&
+				gone.member(gone.id).Share == 0 && a.Snapshot().Hash() == gone.Snapshot().Hash()
 		})
 		gone.end(t)
-		c.within(time.Second, "the others know that the node has left", func() bool { return a.member(gone.id).State == ring.Gone && b.member(gone.id).State == ring.Gone })
+		c.within(time.Second, "the others know that the node has left",
+			func() bool { return a.member(gone.id).State == ring.Gone && b.member(gone.id).State == ring.Gone })
 		c.within(time.Second, "the other nodes own all extents", sameRing(a, b))
 		time.Sleep(11 * time.Minute)
 		if s := a.member(gone.id).State; s != "unknown" {

@@ -28,12 +28,14 @@ func TestPickInterface(t *testing.T) {
 		{"a LAN address before a bridge's", []Interface{lo, bridge, lan}, []netip.AddrPort{outside}, lan, ""},
 		{"container without seeds", []Interface{lo, container}, nil, container, ""},
 		{"container with a seed on its bridge", []Interface{lo, container}, []netip.AddrPort{sameBridge}, container, ""},
-		{"container with a seed outside", []Interface{lo, container}, []netip.AddrPort{sameBridge, outside}, container, "172.17.0.2 is reachable only inside this machine, but the seed 192.168.1.9:7946 is outside"},
+		{"container with a seed outside", []Interface{lo, container}, []netip.AddrPort{sameBridge, outside}, container,
+			"172.17.0.2 is reachable only inside this machine, but the seed 192.168.1.9:7946 is outside"},
 		{"no private address at all", []Interface{lo, public}, nil, Interface{}, "no private address"},
 	} {
 		got, err := pickInterface(c.list, c.seeds)
 		var e *teleplay.Error
-		if got != c.want || (err == nil) != (c.wantErr == "") || err != nil && (!strings.Contains(err.Error(), c.wantErr) || !errors.As(err, &e) || !strings.Contains(e.Hint, "CLUSTER_ADVERTISE")) {
+		if got != c.want || (err == nil) != (c.wantErr == "") ||
+			err != nil && (!strings.Contains(err.Error(), c.wantErr) || !errors.As(err, &e) || !strings.Contains(e.Hint, "CLUSTER_ADVERTISE")) {
 			t.Errorf("%s: pickInterface returned the wrong interface or the wrong error: %v, error %v", c.name, got, err)
 		}
 	}

@@ -37,7 +37,9 @@ func TestGoldenRing(t *testing.T) {
 		oh, ot := letters(got.owners)
 		sh, st := letters(got.successors)
 		if got.hash != c.hash || owned != c.owned || oh != c.ownersHead || sh != c.successorsHead || ot != c.ownersTable || st != c.successorsTable {
-			t.Errorf("placement %d with the weights %v does not give the fixed result: hash of the ring %x, partitions of each node %v, first owners %s, hash of all owners %x, first successors %s, hash of all successors %x", c.p.id, c.weights, got.hash, owned, oh, ot, sh, st)
+			t.Errorf(
+				"placement %d with the weights %v does not give the fixed result: hash of the ring %x, partitions of each node %v, first owners %s, hash of all owners %x, first successors %s, hash of all successors %x",
+				c.p.id, c.weights, got.hash, owned, oh, ot, sh, st)
 		}
 	}
 }
@@ -220,7 +222,8 @@ func TestWeights(t *testing.T) {
 	for i, s := range limitWeights(many) {
 		sum += s.weight
 		if s.weight < 1 || i >= maxWeight && s.weight != limitWeights(many)[i-maxWeight].weight {
-			t.Errorf("limitWeights changed the weight of node %d from %d to %d, want at least 1 and the same for all nodes of equal weight", i, many[i].weight, s.weight)
+			t.Errorf("limitWeights changed the weight of node %d from %d to %d, want at least 1 and the same for all nodes of equal weight",
+				i, many[i].weight, s.weight)
 		}
 	}
 	if sum > maxWeights {

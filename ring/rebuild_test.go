@@ -20,7 +20,8 @@ func TestSites(t *testing.T) {
 		c.within(2*time.Second, "all nodes see each other", allSeeAll(c.nodes...))
 		home := c.nodes[0]
 		c.within(time.Second, "each site has its own owners of extents", func() bool {
-			return home.Snapshot().Hash() == c.nodes[1].Snapshot().Hash() && home.Snapshot().Hash() != cabin.Snapshot().Hash() && home.member(cabin.id).Share == 1
+			return home.Snapshot().Hash() == c.nodes[1].Snapshot().Hash() &&
+				home.Snapshot().Hash() != cabin.Snapshot().Hash() && home.member(cabin.id).Share == 1
 		})
 		for message := range int32(100) {
 			id := teleplay.ChunkID{Message: message + 1}
@@ -47,7 +48,8 @@ func TestPlacementChangesOnce(t *testing.T) {
 			c.restart(i, func(o *ring.Options) { o.Placement = "rendezvous" })
 			c.within(30*time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
 			if changed := c.nodes[0].Snapshot().Hash() != first; changed != (i == 2) {
-				t.Errorf("after %d of 3 nodes were restarted with another placement, the ring has changed: %v; want a change only after the third", i+1, changed)
+				t.Errorf("after %d of 3 nodes were restarted with another placement, the ring has changed: %v; want a change only after the third",
+					i+1, changed)
 			}
 		}
 	})
@@ -73,7 +75,8 @@ func TestRejoinWait(t *testing.T) {
 		}
 		time.Sleep(11 * time.Minute)
 		b := c.restart(1, nil)
-		c.within(6*time.Second, "a node that did not leave for 11 minutes and then restarts soon owns extents again", func() bool { return a.member(b.id).Share > 0 })
+		c.within(6*time.Second, "a node that did not leave for 11 minutes and then restarts soon owns extents again",
+			func() bool { return a.member(b.id).Share > 0 })
 	})
 }
 

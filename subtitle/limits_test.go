@@ -18,7 +18,8 @@ func TestLimitsKeepOtherCues(t *testing.T) {
 		"a long line":     {srtTimes + strings.Repeat("x", 9000) + "\n\n2\n" + next, ""},
 		"many lines":      {srtTimes + strings.Repeat("x\n", 4500) + "\n2\n" + next, ""},
 		"a long dialogue": {assTimes + strings.Repeat("x", 9000) + "\nDialogue: 0,0:00:03.00,0:00:04.00,A,,0,0,0,,Next", ""},
-		"many tags":       {srtTimes + strings.Repeat("<i>", 500) + "a<br>b\n" + next, "\n00:00:01.000 --> 00:00:02.000\n" + strings.Repeat("<i>", 100) + "a\nb\n"},
+		"many tags": {srtTimes + strings.Repeat("<i>", 500) + "a<br>b\n" + next,
+			"\n00:00:01.000 --> 00:00:02.000\n" + strings.Repeat("<i>", 100) + "a\nb\n"},
 	} {
 		if got := string(ToVTT("a.srt", []byte(c[0]))); got != "WEBVTT\n"+c[1]+want {
 			t.Errorf("%s: got %.500q", name, got)
@@ -28,7 +29,8 @@ func TestLimitsKeepOtherCues(t *testing.T) {
 
 // Any mix of times, tags and their fragments gives UTF-8 whose only tags are i, b and u.
 func TestRandomMarkup(t *testing.T) {
-	parts := []string{srtTimes, "\n" + assTimes, "\n", "\r", "<", ">", "{", "}", `\`, `\b1`, `\I0`, `\N`, "/", "i", "U", "br", "font ", "&", "&lt;", "&#10;", "-->", "é", "\xff", " "}
+	parts := []string{srtTimes, "\n" + assTimes, "\n", "\r", "<", ">", "{", "}", `\`, `\b1`,
+		`\I0`, `\N`, "/", "i", "U", "br", "font ", "&", "&lt;", "&#10;", "-->", "é", "\xff", " "}
 	allowed := strings.NewReplacer("<i>", "", "</i>", "", "<b>", "", "</b>", "", "<u>", "", "</u>", "", " --> ", "")
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 2000 {

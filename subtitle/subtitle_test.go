@@ -15,18 +15,24 @@ const two = "WEBVTT\n\n00:00:01.000 --> 00:00:02.500\nOne\nline\n\n01:00:03.000 
 const hi = "WEBVTT\n\n00:00:01.000 --> 00:00:03.000\nHi\nthere\n"
 
 var conversions = map[string][2]string{
-	"SubRip":               {"1\n00:00:01,000 --> 00:00:02,500\nOne\nline\n\n2\n01:00:03,000 --> 01:00:04,000\n42\n", two},
-	"BOM and CRLF":         {"\ufeff1\r\n00:00:01,000 --> 00:00:02,500\r\nOne\r\nline\r\n\r\n2\r\n01:00:03,000 --> 01:00:04,000\r\n42", two},
-	"CR, no empty lines":   {"1\r00:00:01,000 --> 00:00:02,500\rOne\rline\r2\r01:00:03,000 --> 01:00:04,000\r42\r", two},
-	"loose times":          {"1\n0:0:1-->0:00:02.5  X1:40 X2:600\n\nOne\n\nline\n\n\n2\n1:00:03:000 -> 1:00:04,000 \n42\n", two},
-	"no numbers":           {"00:00:01,000 --> 00:00:02,500\nOne\nline\n7\n\n01:00:03,000 --> 01:00:04,000\n42\n", strings.Replace(two, "line", "line\n7", 1)},
-	"unsorted and damaged": {"2\n01:00:03,000 --> 01:00:04,000\n42\n\n3\n00:00:xx --> 00:00:09,000\nlost\n\n1\n00:00:01,000 --> 00:00:02,500\nOne\nline\n", two},
-	"WebVTT":               {"WEBVTT - a title\n\nSTYLE\n::cue { color: red }\n\nfirst\n00:01.000 --> 00:02.500 align:left\n<v Ann>One\n<c.x>line</c>\n\nNOTE why\n\n01:00:03.000 --> 01:00:04.000\n42\n", two},
+	"SubRip":             {"1\n00:00:01,000 --> 00:00:02,500\nOne\nline\n\n2\n01:00:03,000 --> 01:00:04,000\n42\n", two},
+	"BOM and CRLF":       {"\ufeff1\r\n00:00:01,000 --> 00:00:02,500\r\nOne\r\nline\r\n\r\n2\r\n01:00:03,000 --> 01:00:04,000\r\n42", two},
+	"CR, no empty lines": {"1\r00:00:01,000 --> 00:00:02,500\rOne\rline\r2\r01:00:03,000 --> 01:00:04,000\r42\r", two},
+	"loose times":        {"1\n0:0:1-->0:00:02.5  X1:40 X2:600\n\nOne\n\nline\n\n\n2\n1:00:03:000 -> 1:00:04,000 \n42\n", two},
+	"no numbers":         {"00:00:01,000 --> 00:00:02,500\nOne\nline\n7\n\n01:00:03,000 --> 01:00:04,000\n42\n", strings.Replace(two, "line", "line\n7", 1)},
+	"unsorted and damaged": {"2\n01:00:03,000 --> 01:00:04,000\n42\n\n3\n00:00:xx --> 00:00:09,000\nlost\n\n1\n00:00:01,000 --> 00:00:02,500\nOne\nline\n",
+		two},
+	"WebVTT": {
+		"WEBVTT - a title\n\nSTYLE\n::cue { color: red }\n\nfirst\n00:01.000 --> 00:02.500 align:left\n<v Ann>One\n<c.x>line</c>\n\nNOTE why\n\n01:00:03.000 --> 01:00:04.000\n42\n",
+		two,
+	},
 	"ASS": {"[V4+ Styles]\nFormat: Name, Fontname\n[Events]\nFormat: Layer, Start, End, Style, Text\nComment: 0,0:00:00.00,0:00:09.00,A,no\n" +
-		"Dialogue: 0,0:00:01.00,0:00:02.50,A,{\\pos(1,2)}One{a note}\\N\\Nline\nDialogue: 0,0:00:01.00,0:00:02.00,A,{\\p1}m 0 0 l 9 9\nDialogue: 0,1:00:03.00,1:00:04.00,A,42\nDialogue: 1,1:00:03.00,1:00:04.00,A,42\n", two},
+		"Dialogue: 0,0:00:01.00,0:00:02.50,A,{\\pos(1,2)}One{a note}\\N\\Nline\nDialogue: 0,0:00:01.00,0:00:02.00,A,{\\p1}m 0 0 l 9 9\nDialogue: 0,1:00:03.00,1:00:04.00,A,42\nDialogue: 1,1:00:03.00,1:00:04.00,A,42\n",
+		two},
 	"markup": {"1\n00:00:01,000 --> 00:00:02,000\n{\\an8}{\\b1}A{\\b0} <I>b</I> <font color=red>c</font> & d &amp; <script>e --> f\n",
 		"WEBVTT\n\n00:00:01.000 --> 00:00:02.000 line:0\n<b>A</b> <i>b</i> c &amp; d &amp; &lt;script&gt;e --&gt; f\n"},
-	"MicroDVD":                      {"{1}{1}25.000\r\n{25}{75}{y:i}Hi|there\r\n{100}{}Open\n{125}{150}42\n", hi + "\n00:00:04.000 --> 00:00:05.000\nOpen\n\n00:00:05.000 --> 00:00:06.000\n42\n"},
+	"MicroDVD": {"{1}{1}25.000\r\n{25}{75}{y:i}Hi|there\r\n{100}{}Open\n{125}{150}42\n",
+		hi + "\n00:00:04.000 --> 00:00:05.000\nOpen\n\n00:00:05.000 --> 00:00:06.000\n42\n"},
 	"MicroDVD without a frame rate": {"{24}{72}Hi", "WEBVTT\n\n00:00:01.001 --> 00:00:03.003\nHi\n"},
 	"MPL2":                          {"[10][30]/Hi|/there\n", hi},
 	"SubViewer":                     {"[INFORMATION]\n[TITLE]a\n\n00:00:01.00,00:00:03.00\nHi[br]there\n", hi},
@@ -67,16 +73,21 @@ func TestEncodings(t *testing.T) {
 	)
 	for _, c := range [][3]string{
 		{"Dr.No.1962.srt", "windows-1251", "Где ты был"}, {"The.Italian.Job.2003.srt", "windows-1251", russian}, {"Dr.No.srt", "koi8-r", russian},
-		{"The.Italian.Job.srt", "windows-1250", polish}, {"a.pl.srt", "iso-8859-2", "Gdzie byłeś? Pociąg już odjechał."}, {"a_pl.forced.srt", "windows-1250", "Pociąg"},
-		{"a.cs.srt", "iso-8859-2", czech}, {"a.srt", "iso-8859-2", czech}, {"a.srt", "windows-1250", czech}, {"a.zh-TW.srt", "big5", "我們今天晚上去看電影，然後回家喝茶。你說的這個問題我也不知道。"},
+		{"The.Italian.Job.srt", "windows-1250", polish}, {"a.pl.srt", "iso-8859-2", "Gdzie byłeś? Pociąg już odjechał."},
+		{"a_pl.forced.srt", "windows-1250", "Pociąg"},
+		{"a.cs.srt", "iso-8859-2", czech}, {"a.srt", "iso-8859-2", czech}, {"a.srt", "windows-1250", czech},
+		{"a.zh-TW.srt", "big5", "我們今天晚上去看電影，然後回家喝茶。你說的這個問題我也不知道。"},
 		{"a.srt", "windows-874", thai}, {"a.srt", "windows-1257", lithuanian}, {"a.srt", "windows-1257", latvian}, {"a.srt", "windows-1252", names},
-		{"a.srt", "euc-kr", "오늘 저녁에 우리는 영화를 보러 가고 집에 돌아와서 차를 마실 것입니다."}, {"a.srt", "windows-1254", "Teşekkür ederim, çok iyiyim. Bugün akşam sinemaya gideceğiz ve sonra çay içeceğiz, tamam mı?"},
-		{"a.srt", "windows-1252", "Það er gott að sjá þig, ég vil fá köku með þér í kvöld."}, {"a.srt", "windows-1252", "Não sei o que você está fazendo, mas a situação é difícil, então vá lá até às três, irmão."},
+		{"a.srt", "euc-kr", "오늘 저녁에 우리는 영화를 보러 가고 집에 돌아와서 차를 마실 것입니다."},
+		{"a.srt", "windows-1254", "Teşekkür ederim, çok iyiyim. Bugün akşam sinemaya gideceğiz ve sonra çay içeceğiz, tamam mı?"},
+		{"a.srt", "windows-1252", "Það er gott að sjá þig, ég vil fá köku með þér í kvöld."},
+		{"a.srt", "windows-1252", "Não sei o que você está fazendo, mas a situação é difícil, então vá lá até às três, irmão."},
 		{"a.srt", "windows-1252", german}, {"a.srt", "windows-1252", "Café"}, {"a.de.srt", "windows-1252", "Grüße"}, {"a.srt", "utf-8", russian},
 		{"a.srt", "utf-16le", "\ufeff" + russian}, {"a.srt", "utf-16le", german}, {"a.srt", "utf-16be", chinese}, {"a.srt", "utf-32", german},
 		{"a.srt", "windows-1251", russian}, {"a.srt", "koi8-r", russian}, {"a.ru.srt", "koi8-r", russian}, {"a.2019.rus.srt", "windows-1251", "Да"},
 		{"a.srt", "windows-1250", polish}, {"a.Polish.srt", "windows-1250", "Dzięki"}, {"a.srt", "gb18030", chinese}, {"a.th.srt", "windows-874", "สวัสดี"},
-		{"a.srt", "shift_jis", "今日はとてもいい天気ですね。いっしょに映画を見に行きませんか。"}, {"a.srt", "windows-1253", "Καλημέρα, τι κάνεις; Θα πάμε στον κινηματογράφο το απόγευμα και μετά στο σπίτι."},
+		{"a.srt", "shift_jis", "今日はとてもいい天気ですね。いっしょに映画を見に行きませんか。"},
+		{"a.srt", "windows-1253", "Καλημέρα, τι κάνεις; Θα πάμε στον κινηματογράφο το απόγευμα και μετά στο σπίτι."},
 	} {
 		e, err := htmlindex.Get(c[1])
 		if err != nil {

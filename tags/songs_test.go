@@ -86,32 +86,34 @@ func otherSongs() map[string]struct {
 		file string
 		want teleplay.Tags
 	}{
-		"two artists in UTF-8":   {id3v2(4, "TPE1\x03North\x00South\x00"), both},
-		"two artists in UTF-16":  {id3v2(4, "TPE1\x01\xff\xfeN\x00\x00\x00\xff\xfeS\x00\x00\x00"), teleplay.Tags{Artist: "N, S"}},
-		"two artists in M4A":     {mp4Box("ftyp", "M4A ") + inMP4(mp4Box("\xa9ART", data("North")+data("South"))), both},
-		"two artists in FLAC":    {"fLaC" + flacBlock(0x84, comments("ARTIST=North", "artist=South")), both},
-		"a slash":                {id3v2(3, "TPE1\x00AC/DC"), teleplay.Tags{Artist: "AC/DC"}},
-		"ID3v1 behind TSSE":      {encoder + string(id3v1(300, "Tide")), tide},
-		"two ID3v2 tags":         {encoder + inWAV, tide},
-		"FLAC behind TSSE":       {encoder + "fLaC" + flacBlock(0x84, comments("TITLE=Tide")), tide},
-		"WAV with an id3 chunk":  {"RIFF\x00\x00\x00\x00WAVEdata" + littleEndian(3) + "abc\x00id3 " + littleEndian(len(inWAV)) + inWAV, tide},
-		"a year and a month":     {id3v2(4, "TDRC\x032011-05"), teleplay.Tags{Year: 2011}},
-		"a date and a time":      {id3v2(4, "TDRC\x032011-05-17T07:00:00"), teleplay.Tags{Year: 2011}},
-		"TDRC in version 3":      {id3v2(3, "TDRC\x002011"), teleplay.Tags{Year: 2011}},
-		"TYER in version 4":      {id3v2(4, "TYER\x002011"), teleplay.Tags{Year: 2011}},
-		"the day first":          {id3v2(3, "TYER\x000000", "TDRC\x0017.05.2011"), teleplay.Tags{Year: 2011}},
-		"a total":                {id3v2(3, "TRCK\x001/12", "TPOS\x002 of 2"), teleplay.Tags{Disc: 2, Track: 1}},
-		"a side of a record":     {"fLaC" + flacBlock(0x84, comments("TRACKNUMBER=B3", "DISCNUMBER=1")), teleplay.Tags{Disc: 2, Track: 3}},
-		"version 2":              {wrapped("\x02", "\x00", "TT2\x00\x00\x05\x00Tide"), tide},
-		"unsynchronised tag":     {wrapped("\x03", "\x80", "TIT2"+bigEndian(11)+"\x00\x00"+tideInUTF16), tide},
-		"unsynchronised frame":   {wrapped("\x04", "\x00", "TIT2"+bigEndian(16)+"\x00\x03"+bigEndian(11)+tideInUTF16), tide},
-		"an extended header":     {wrapped("\x03", "\x40", bigEndian(6)+"\x00\x00\x00\x00\x00\x00"+inWAV[10:]), tide},
-		"only its flag":          {withFlags("\x40", inWAV), tide},
-		"sizes of old iTunes":    {wrapped("\x04", "\x00", "PRIV"+bigEndian(len(long))+"\x00\x00"+long+inWAV[10:]), tide},
-		"damaged frames":         {id3v2(3, "TCON", "COMM\x01e", "APIC\x00image/png", "TIT2\x01T\x00i\x00d\x00e\x00\x00"), tide},
-		"APE before ID3v1":       {"\xff\xfb" + ape("Artist\x00North\x00South", "Track\x002/9") + string(id3v1(128, "Tide")), teleplay.Tags{Title: "Tide", Artist: "North, South", Track: 2}},
-		"DSF":                    {"DSD " + strings.Repeat("\x00", 16) + littleEndian(28) + littleEndian(0) + inWAV, tide},
-		"a large M4A":            {mp4Box("ftyp", "M4A ") + bigEndian(1) + "mdat" + bigEndian(0) + bigEndian(16) + inMP4(mp4Box("trkn", data(bigEndian(300)))), teleplay.Tags{Track: 300}},
+		"two artists in UTF-8":  {id3v2(4, "TPE1\x03North\x00South\x00"), both},
+		"two artists in UTF-16": {id3v2(4, "TPE1\x01\xff\xfeN\x00\x00\x00\xff\xfeS\x00\x00\x00"), teleplay.Tags{Artist: "N, S"}},
+		"two artists in M4A":    {mp4Box("ftyp", "M4A ") + inMP4(mp4Box("\xa9ART", data("North")+data("South"))), both},
+		"two artists in FLAC":   {"fLaC" + flacBlock(0x84, comments("ARTIST=North", "artist=South")), both},
+		"a slash":               {id3v2(3, "TPE1\x00AC/DC"), teleplay.Tags{Artist: "AC/DC"}},
+		"ID3v1 behind TSSE":     {encoder + string(id3v1(300, "Tide")), tide},
+		"two ID3v2 tags":        {encoder + inWAV, tide},
+		"FLAC behind TSSE":      {encoder + "fLaC" + flacBlock(0x84, comments("TITLE=Tide")), tide},
+		"WAV with an id3 chunk": {"RIFF\x00\x00\x00\x00WAVEdata" + littleEndian(3) + "abc\x00id3 " + littleEndian(len(inWAV)) + inWAV, tide},
+		"a year and a month":    {id3v2(4, "TDRC\x032011-05"), teleplay.Tags{Year: 2011}},
+		"a date and a time":     {id3v2(4, "TDRC\x032011-05-17T07:00:00"), teleplay.Tags{Year: 2011}},
+		"TDRC in version 3":     {id3v2(3, "TDRC\x002011"), teleplay.Tags{Year: 2011}},
+		"TYER in version 4":     {id3v2(4, "TYER\x002011"), teleplay.Tags{Year: 2011}},
+		"the day first":         {id3v2(3, "TYER\x000000", "TDRC\x0017.05.2011"), teleplay.Tags{Year: 2011}},
+		"a total":               {id3v2(3, "TRCK\x001/12", "TPOS\x002 of 2"), teleplay.Tags{Disc: 2, Track: 1}},
+		"a side of a record":    {"fLaC" + flacBlock(0x84, comments("TRACKNUMBER=B3", "DISCNUMBER=1")), teleplay.Tags{Disc: 2, Track: 3}},
+		"version 2":             {wrapped("\x02", "\x00", "TT2\x00\x00\x05\x00Tide"), tide},
+		"unsynchronised tag":    {wrapped("\x03", "\x80", "TIT2"+bigEndian(11)+"\x00\x00"+tideInUTF16), tide},
+		"unsynchronised frame":  {wrapped("\x04", "\x00", "TIT2"+bigEndian(16)+"\x00\x03"+bigEndian(11)+tideInUTF16), tide},
+		"an extended header":    {wrapped("\x03", "\x40", bigEndian(6)+"\x00\x00\x00\x00\x00\x00"+inWAV[10:]), tide},
+		"only its flag":         {withFlags("\x40", inWAV), tide},
+		"sizes of old iTunes":   {wrapped("\x04", "\x00", "PRIV"+bigEndian(len(long))+"\x00\x00"+long+inWAV[10:]), tide},
+		"damaged frames":        {id3v2(3, "TCON", "COMM\x01e", "APIC\x00image/png", "TIT2\x01T\x00i\x00d\x00e\x00\x00"), tide},
+		"APE before ID3v1": {"\xff\xfb" + ape("Artist\x00North\x00South", "Track\x002/9") + string(id3v1(128, "Tide")),
+			teleplay.Tags{Title: "Tide", Artist: "North, South", Track: 2}},
+		"DSF": {"DSD " + strings.Repeat("\x00", 16) + littleEndian(28) + littleEndian(0) + inWAV, tide},
+		"a large M4A": {mp4Box("ftyp", "M4A ") + bigEndian(1) + "mdat" + bigEndian(0) + bigEndian(16) + inMP4(mp4Box("trkn", data(bigEndian(300)))),
+			teleplay.Tags{Track: 300}},
 		"UTF-8 that ID3v1 cuts":  {string(id3v1(200, "Зимняя дороженька")[:105]) + strings.Repeat("\x00", 95), teleplay.Tags{Title: "Зимняя дорожень"}},
 		"a frame with two names": {id3v2(4, "TPE1\x03North", "TXXX\x03artist\x00North"), teleplay.Tags{Artist: "North"}},
 	}
@@ -157,7 +159,8 @@ func TestGenres(t *testing.T) {
 
 func TestOldEncodings(t *testing.T) {
 	for name, texts := range map[string][]string{
-		"windows-1251": {"Зимняя дорога"}, "gbk": {"北方乐队"}, "utf-8": {"Trio Süd", "Зимняя дорога"}, "windows-1252": {"Don’t Stop – Live", "Motörhead", "Sigur Rós"},
+		"windows-1251": {"Зимняя дорога"}, "gbk": {"北方乐队"}, "utf-8": {"Trio Süd", "Зимняя дорога"},
+		"windows-1252": {"Don’t Stop – Live", "Motörhead", "Sigur Rós"},
 		"windows-1250": {"Żółta łódź"}, "windows-1255": {"ירושלים של זהב"}, "windows-874": {"ลอยกระทง"}, "shift_jis": {"冬のソナタ"},
 	} {
 		e, _ := htmlindex.Get(name)
@@ -254,8 +257,10 @@ func TestRarerFormats(t *testing.T) {
 		args                   []string
 		probeTags, probeLength bool
 	}{
-		"a.wav": {}, "a.oga": {args: []string{"-c:a", "flac"}}, "a.mka": {args: []string{"-c:a", "flac", "-attach", back, "-attach", cover, "-metadata:s:t", "mimetype=image/png"}},
-		"a.aiff": {[]string{"-write_id3v2", "1"}, false, true}, "a.aac": {[]string{"-write_id3v2", "1"}, false, true}, "a.wma": {nil, true, true}, "a.wv": {nil, true, true},
+		"a.wav": {}, "a.oga": {args: []string{"-c:a", "flac"}},
+		"a.mka":  {args: []string{"-c:a", "flac", "-attach", back, "-attach", cover, "-metadata:s:t", "mimetype=image/png"}},
+		"a.aiff": {[]string{"-write_id3v2", "1"}, false, true}, "a.aac": {[]string{"-write_id3v2", "1"}, false, true},
+		"a.wma": {nil, true, true}, "a.wv": {nil, true, true},
 	} {
 		file, data := makeSong(t, name, append(c.args, metadata...)...)
 		got := read(data, teleplay.Audio)
@@ -275,11 +280,13 @@ func TestRarerFormats(t *testing.T) {
 
 func TestChaptersOfAnAudiobook(t *testing.T) {
 	list := filepath.Join(t.TempDir(), "chapters")
-	if err := os.WriteFile(list, []byte(";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=1\ntitle=One\n[CHAPTER]\nTIMEBASE=1/1\nSTART=1\nEND=2\ntitle=Two\n"), 0o600); err != nil {
+	if err := os.WriteFile(list,
+		[]byte(";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=1\ntitle=One\n[CHAPTER]\nTIMEBASE=1/1\nSTART=1\nEND=2\ntitle=Two\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	_, data := makeSong(t, "a.m4b", "-i", list, "-map_chapters", "1", "-movflags", "disable_chpl")
-	if c, err := media.ReadContents(bytes.NewReader(data), int64(len(data))); err != nil || len(c.Chapters) != 2 || c.Chapters[1] != (media.Chapter{Start: 1, Title: "Two"}) {
+	if c, err := media.ReadContents(bytes.NewReader(data), int64(len(data))); err != nil ||
+		len(c.Chapters) != 2 || c.Chapters[1] != (media.Chapter{Start: 1, Title: "Two"}) {
 		t.Errorf("the chapters are %+v (%v)", c.Chapters, err)
 	}
 }

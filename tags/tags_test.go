@@ -38,7 +38,8 @@ func TestSongsFromFFmpeg(t *testing.T) {
 		if hasCover {
 			args = append(args, strings.Fields("-map 1 -c:v mjpeg -disposition:v attached_pic")...)
 		}
-		for _, tag := range []string{"title= " + want.Title + "\n", "artist=The Ferries", "album=Harbour", "album_artist=Ferry", "date=1997-05-21", "disc=2/2", "track=08/12", "compilation=1"} {
+		for _, tag := range []string{"title= " + want.Title +
+			"\n", "artist=The Ferries", "album=Harbour", "album_artist=Ferry", "date=1997-05-21", "disc=2/2", "track=08/12", "compilation=1"} {
 			args = append(args, "-metadata", tag)
 		}
 		if out, err := exec.Command("ffmpeg", append(args, file)...).CombinedOutput(); err != nil {
@@ -67,13 +68,16 @@ func jpegTaken(text string) []byte {
 	directory := func(tag, kind uint16, count, value uint32) []byte {
 		return append(be.AppendUint32(be.AppendUint32(be.AppendUint16(be.AppendUint16([]byte{0, 1}, tag), kind), count), value), 0, 0, 0, 0)
 	}
-	exif := slices.Concat([]byte("Exif\x00\x00MM\x00*\x00\x00\x00\x08"), directory(0x8769, 4, 1, 26), directory(0x9003, 2, uint32(len(text)+1), 44), []byte(text+"\x00"))
+	exif := slices.Concat([]byte("Exif\x00\x00MM\x00*\x00\x00\x00\x08"), directory(0x8769, 4, 1, 26),
+		directory(0x9003, 2, uint32(len(text)+1), 44), []byte(text+"\x00"))
 	return slices.Concat(be.AppendUint16([]byte("\xff\xd8\xff\xe1"), uint16(len(exif)+2)), exif, []byte("\xff\xd9"))
 }
 
 func TestDateTaken(t *testing.T) {
 	summer := time.Date(2019, 7, 14, 23, 30, 5, 0, time.UTC)
-	for text, want := range map[string]time.Time{"2019:07:14 23:30:05": summer, "2019-07-14T23:30:05+02:00": summer, "0000:00:00 00:00:00": {}, "1970:01:01 00:00:00": {}, "yesterday": {}} {
+	for text, want := range map[string]time.Time{
+		"2019:07:14 23:30:05": summer, "2019-07-14T23:30:05+02:00": summer, "0000:00:00 00:00:00": {}, "1970:01:01 00:00:00": {}, "yesterday": {},
+	} {
 		if got := read(jpegTaken(text), teleplay.Image).Taken; !got.Equal(want) {
 			t.Errorf("%q is read as %v, want %v", text, got, want)
 		}

@@ -82,7 +82,8 @@ func TestOneBotsEmptyAnswerEndsNoFilm(t *testing.T) {
 			if n := len(w.callsSince("channels.getMessages", bot, start)); n != 9 || l.missing.Load() != 0 {
 				t.Errorf("the bot has read %d posts and post %d is missing, want 9 and none", n, l.missing.Load())
 			}
-			if checks := p.Check(t.Context()); checks[blind].Problem == "" || checks[1-blind].Problem != "" || l.log.count(fmt.Sprint("bot=", bot, " seen_by")) != 1 {
+			if checks := p.Check(t.Context()); checks[blind].Problem == "" || checks[1-blind].Problem != "" ||
+				l.log.count(fmt.Sprint("bot=", bot, " seen_by")) != 1 {
 				t.Errorf("the checks %+v and one line of the log must name the bot %d", checks, bot)
 			}
 		})

@@ -164,7 +164,8 @@ func TestUploadOfGIF(t *testing.T) {
 		}
 		w.control("PATCH", "/settings", jsonObject{"convert_gifs": true}, nil)
 		for _, content := range []string{"GIF89a", "G"} { // the video of the second file has the same size
-			if err := upload(content); errorCode(err) != "refused" || !strings.Contains(err.Error(), "GIF into a video") || !strings.Contains(err.Error(), "ZIP") {
+			if err := upload(content); errorCode(err) != "refused" ||
+				!strings.Contains(err.Error(), "GIF into a video") || !strings.Contains(err.Error(), "ZIP") {
 				t.Errorf("the upload of %q gives the error %v, want the cause and what to do", content, err)
 			}
 		}

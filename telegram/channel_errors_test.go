@@ -52,7 +52,8 @@ func TestMissingMessage(t *testing.T) {
 		for _, c := range w.callsSince("channels.getMessages", 0, start) {
 			at = append(at, c.Date.Sub(start).Truncate(time.Second))
 		}
-		if diff := cmp.Diff([]time.Duration{0, 0, time.Minute, time.Minute, 2 * time.Minute, 2 * time.Minute, 3 * time.Minute, 3 * time.Minute}, at); diff != "" {
+		if diff := cmp.Diff([]time.Duration{0, 0, time.Minute, time.Minute, 2 * time.Minute, 2 * time.Minute, 3 * time.Minute, 3 * time.Minute},
+			at); diff != "" {
 			t.Errorf("channels.getMessages was called at wrong times (-want +got):\n%s", diff)
 		}
 		if n := w.callsSince("upload.getFile", 0, start); len(n) != 19 {
@@ -118,7 +119,8 @@ func TestBotWithoutChannelAccess(t *testing.T) {
 				if n := errorCounts(p, bot); len(n) != 1 {
 					t.Errorf("the pool counted the errors %v for the bot without access to the storage channel, want one kind", n)
 				}
-				if n := log.count(fmt.Sprintf("bot=%d", bot)); n != 1 || log.count(c.logged) != 1 || log.count("level=ERROR") != 1 || log.count("administrator") != 1 {
+				if n := log.count(fmt.Sprintf("bot=%d", bot)); n != 1 || log.count(c.logged) != 1 ||
+					log.count("level=ERROR") != 1 || log.count("administrator") != 1 {
 					t.Errorf("the log has %d lines about the bot without access to the storage channel, want one that says what to do: %v", n, log.text)
 				}
 				c.allowAccess(w, fmt.Sprint(bot))

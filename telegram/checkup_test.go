@@ -23,11 +23,13 @@ func TestCheckup(t *testing.T) {
 	}{
 		"well":                   {},
 		"a helper without right": {bot: 1, change: jsonObject{"rights": []string{}}},
-		"no right to delete":     {change: jsonObject{"rights": []string{"post", "edit"}}, trouble: "may not delete messages", cure: "give the bot the missing rights"},
-		"no rights":              {change: jsonObject{"rights": []string{}}, trouble: "may not post or edit or delete", cure: "give the bot the missing rights"},
-		"no administrator":       {change: jsonObject{"channel_role": "member"}, trouble: "is not an administrator", cure: "make the bot an administrator"},
-		"not there":              {bot: 1, change: jsonObject{"channel_role": "none"}, trouble: "is not in the storage channel", cure: "administrator of the storage channel"},
-		"a token that is gone":   {bot: 1, change: jsonObject{"revoked": true}, trouble: "does not know its token", cure: "@BotFather"},
+		"no right to delete": {change: jsonObject{"rights": []string{"post", "edit"}},
+			trouble: "may not delete messages", cure: "give the bot the missing rights"},
+		"no rights":        {change: jsonObject{"rights": []string{}}, trouble: "may not post or edit or delete", cure: "give the bot the missing rights"},
+		"no administrator": {change: jsonObject{"channel_role": "member"}, trouble: "is not an administrator", cure: "make the bot an administrator"},
+		"not there": {bot: 1, change: jsonObject{"channel_role": "none"},
+			trouble: "is not in the storage channel", cure: "administrator of the storage channel"},
+		"a token that is gone": {bot: 1, change: jsonObject{"revoked": true}, trouble: "does not know its token", cure: "@BotFather"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -38,7 +40,8 @@ func TestCheckup(t *testing.T) {
 				}
 				judge := func(how string, c telegram.Checkup) {
 					t.Helper()
-					if c.Bot != bot.ID || !strings.Contains(c.Problem, row.trouble) || !strings.Contains(c.Hint, row.cure) || row.trouble == "" && c != (telegram.Checkup{Bot: c.Bot, Username: c.Username}) {
+					if c.Bot != bot.ID || !strings.Contains(c.Problem, row.trouble) || !strings.Contains(c.Hint, row.cure) ||
+						row.trouble == "" && c != (telegram.Checkup{Bot: c.Bot, Username: c.Username}) {
 						t.Errorf("the check %s returned %+v, want the problem %q and the hint %q", how, c, row.trouble, row.cure)
 					}
 					if (c.Username == "") != (row.change["revoked"] == true) {
@@ -85,7 +88,8 @@ func TestCheckWithoutLogin(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
 		w.addFault(jsonObject{"method": "auth.importBotAuthorization", "count": 0, "do": errorFault(400, "API_ID_INVALID")})
 		o := w.options(w.loggedOutKeys(1))
-		if c := telegram.Check(t.Context(), o, w.info.Bots[0].Token, true); !strings.Contains(c.Problem, "API id") || !strings.Contains(c.Hint, "TELEGRAM_API_HASH") {
+		if c := telegram.Check(t.Context(), o, w.info.Bots[0].Token, true); !strings.Contains(c.Problem, "API id") ||
+			!strings.Contains(c.Hint, "TELEGRAM_API_HASH") {
 			t.Errorf("the check of a bot with a wrong API id returned %+v, want a problem and a hint that name it", c)
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)

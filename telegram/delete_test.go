@@ -85,7 +85,9 @@ func TestDeleteFailsAtOneMessage(t *testing.T) {
 		w.addFault(jsonObject{"method": "messages.editMessage", "do": errorFault(400, message)})
 		gone, err := b.Delete(t.Context(), messages)
 		if diff := cmp.Diff(messages[1:], gone); err == nil || diff != "" {
-			t.Errorf("Telegram refused to replace the file of one message (error %s): Delete returned error %v, want an error; deleted messages (- only wanted, + only deleted):\n%s", message, err, diff)
+			t.Errorf(
+				"Telegram refused to replace the file of one message (error %s): Delete returned error %v, want an error; deleted messages (- only wanted, + only deleted):\n%s",
+				message, err, diff)
 		}
 		w.control("PATCH", "/settings", jsonObject{"skip_old_posts": true}, nil)
 	}

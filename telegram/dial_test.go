@@ -92,7 +92,8 @@ func TestOneIPVersionAtATime(t *testing.T) {
 			}
 		}
 		if n := w.totals(); n.Exchanges != 0 || n.Logins != 0 || errorCounts(p, w.info.Bots[1].ID)["duplicated"] != 0 {
-			t.Errorf("the fake Telegram counted %+v, want no login and no new auth key; the bot's errors are %v, want none of the kind duplicated", n, errorCounts(p, w.info.Bots[1].ID))
+			t.Errorf("the fake Telegram counted %+v, want no login and no new auth key; the bot's errors are %v, want none of the kind duplicated",
+				n, errorCounts(p, w.info.Bots[1].ID))
 		}
 	})
 }

@@ -42,7 +42,8 @@ func TestExpiredReferences(t *testing.T) {
 					if i == 0 {
 						u = teleplay.Urgent
 					}
-					if err := p.Fetch(t.Context(), teleplay.Want{ID: teleplay.ChunkID{Message: message, Index: i}, Size: mib, Urgency: u}, newChunkSink(mib)); err != nil {
+					if err := p.Fetch(t.Context(), teleplay.Want{ID: teleplay.ChunkID{Message: message, Index: i}, Size: mib, Urgency: u},
+						newChunkSink(mib)); err != nil {
 						t.Error(err)
 					}
 				})
@@ -237,12 +238,14 @@ func TestServerErrors(t *testing.T) {
 				}
 				calls := w.calls("upload.getFile")
 				if len(calls) != 2 || calls[0].Account == calls[1].Account || time.Since(start) > 0 {
-					t.Errorf("after an internal error of Telegram, there are %d file requests in %v, want 2 of different bots at once", len(calls), time.Since(start))
+					t.Errorf("after an internal error of Telegram, there are %d file requests in %v, want 2 of different bots at once",
+						len(calls), time.Since(start))
 				}
 				time.Sleep(time.Second)
 				w.addFault(jsonObject{"method": "upload.getFile", "count": 0, "do": f})
 				start = time.Now()
-				err := p.Fetch(t.Context(), teleplay.Want{ID: teleplay.ChunkID{Message: message}, Size: smallSize, Urgency: teleplay.ReadAhead}, newChunkSink(smallSize))
+				err := p.Fetch(t.Context(), teleplay.Want{ID: teleplay.ChunkID{Message: message}, Size: smallSize, Urgency: teleplay.ReadAhead},
+					newChunkSink(smallSize))
 				if errorCode(err) != "upstream_timeout" {
 					t.Errorf("Fetch returned error %v, want upstream_timeout", err)
 				}
@@ -269,7 +272,8 @@ func TestRequestTimeouts(t *testing.T) {
 		message := w.storeFiles(syntheticFile(1, smallSize))[0]
 		read := func(u teleplay.Urgency) time.Duration {
 			start := time.Now()
-			if err := p.Fetch(t.Context(), teleplay.Want{ID: teleplay.ChunkID{Message: message}, Size: smallSize, Urgency: u}, newChunkSink(smallSize)); err != nil {
+			if err := p.Fetch(t.Context(), teleplay.Want{ID: teleplay.ChunkID{Message: message}, Size: smallSize, Urgency: u},
+				newChunkSink(smallSize)); err != nil {
 				t.Error(err)
 			}
 			return time.Since(start)

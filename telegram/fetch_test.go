@@ -229,17 +229,19 @@ func TestThumbErrors(t *testing.T) {
 		calls int
 		err   string
 	}{
-		"old reference":   {"/references/expire", jsonObject{}, 2, ""},
-		"elsewhere":       {"/faults", jsonObject{"method": "upload.getFile", "do": errorFault(303, "FILE_MIGRATE_2")}, 3, ""},
-		"login missing":   {"/sessions/revoke", jsonObject{"dc": 4, "error": "AUTH_KEY_UNREGISTERED"}, 2, ""},
-		"flood":           {"/faults", jsonObject{"method": "upload.getFile", "do": errorFault(420, "FLOOD_WAIT_30")}, 1, "upstream_busy"},
-		"no reference":    {"/faults", jsonObject{"method": "upload.getFile", "count": 0, "do": errorFault(400, "FILE_REFERENCE_INVALID")}, 2, "upstream_timeout"},
+		"old reference": {"/references/expire", jsonObject{}, 2, ""},
+		"elsewhere":     {"/faults", jsonObject{"method": "upload.getFile", "do": errorFault(303, "FILE_MIGRATE_2")}, 3, ""},
+		"login missing": {"/sessions/revoke", jsonObject{"dc": 4, "error": "AUTH_KEY_UNREGISTERED"}, 2, ""},
+		"flood":         {"/faults", jsonObject{"method": "upload.getFile", "do": errorFault(420, "FLOOD_WAIT_30")}, 1, "upstream_busy"},
+		"no reference": {"/faults", jsonObject{"method": "upload.getFile", "count": 0, "do": errorFault(400, "FILE_REFERENCE_INVALID")},
+			2, "upstream_timeout"},
 		"always migrated": {"/faults", jsonObject{"method": "upload.getFile", "count": 0, "do": errorFault(303, "FILE_MIGRATE_2")}, 3, "upstream_timeout"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 2}, func(t *testing.T, w *testTelegram) {
 				p := w.connectedPool(1, nil)
-				film := w.storeFiles(jsonObject{"kind": "video", "source": jsonObject{"seed": 9, "size": 5000}, "thumb": jsonObject{"seed": 3}, "width": 640, "height": 360, "duration": 3, "dc": 4})[0]
+				film := w.storeFiles(jsonObject{"kind": "video", "source": jsonObject{"seed": 9, "size": 5000},
+					"thumb": jsonObject{"seed": 3}, "width": 640, "height": 360, "duration": 3, "dc": 4})[0]
 				want, err := p.Thumb(t.Context(), film)
 				if err != nil || len(want) == 0 {
 					t.Fatalf("fetching the thumbnail before the error returned %d bytes and error %v", len(want), err)
@@ -263,7 +265,9 @@ func TestThumbErrors(t *testing.T) {
 func TestDescribe(t *testing.T) {
 	w := newTestTelegram(t, fake.Options{Bots: 2})
 	p := w.runPool(1)
-	film := w.storeFiles(jsonObject{"kind": "video", "source": jsonObject{"seed": 9, "size": 5000}, "thumb": jsonObject{"seed": 3}, "width": 640, "height": 360, "duration": 3, "dc": 2})[0]
+	film := w.storeFiles(jsonObject{
+		"kind": "video", "source": jsonObject{"seed": 9, "size": 5000}, "thumb": jsonObject{"seed": 3}, "width": 640, "height": 360, "duration": 3, "dc": 2,
+	})[0]
 	m, sent, err := p.Describe(t.Context(), film)
 	if err != nil || m.Size != 5000 || m.DC != 2 || m.Document == 0 || m.Width != 640 || m.Duration != 3 || !m.Thumb || time.Since(sent).Abs() > time.Minute {
 		t.Errorf("Describe returned the file %+v, sent at %v, and error %v", m, sent, err)
@@ -347,7 +351,8 @@ func TestThumbRefusedDuringStream(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 2, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
 		const chunks = 400
-		film := w.storeFiles(jsonObject{"kind": "video", "source": jsonObject{"seed": 9, "size": chunks * mib}, "thumb": jsonObject{"seed": 3}, "width": 640, "height": 360, "duration": 3})[0]
+		film := w.storeFiles(jsonObject{"kind": "video", "source": jsonObject{"seed": 9, "size": chunks * mib},
+			"thumb": jsonObject{"seed": 3}, "width": 640, "height": 360, "duration": 3})[0]
 		// Telegram refuses each request for the thumbnail after 500 ms. In this time parts of the
 		// film arrive with the same file reference, so the reference seems to work.
 		refusal := errorFault(400, "FILE_ID_INVALID")

@@ -174,8 +174,10 @@ func TestWrongSizeAffectsNoOtherFetch(t *testing.T) {
 		const size = 3*mib - 5
 		p := w.connectedPool(2, withLanes(2))
 		message := w.storeFiles(syntheticFile(1, size))[0]
-		if err := readChunk(p, message, 2, size+5); errorCode(err) != "file_missing" || len(w.calls("channels.getMessages")) != 2 || len(w.calls("upload.getFile")) != 0 {
-			t.Errorf("Fetch with a wrong file size returned error %v after %d channels.getMessages requests, want file_missing after 2 and no file request", err, len(w.calls("channels.getMessages")))
+		if err := readChunk(p, message, 2, size+5); errorCode(err) != "file_missing" ||
+			len(w.calls("channels.getMessages")) != 2 || len(w.calls("upload.getFile")) != 0 {
+			t.Errorf("Fetch with a wrong file size returned error %v after %d channels.getMessages requests, want file_missing after 2 and no file request",
+				err, len(w.calls("channels.getMessages")))
 		}
 		wrong := make(chan error, 1)
 		for i := range uint16(3) {

@@ -74,7 +74,8 @@ func TestFloodReportedByOtherNode(t *testing.T) {
 			t.Fatal("the bot was not used again after the flood wait that another node had reported")
 		}
 		if calls[0].Date.Sub(told) < 30*time.Second || calls[0].Date.Sub(told) > 32*time.Second {
-			t.Errorf("after another node had reported a flood wait, the bot sent %d file requests, the first one after %v, want 30 to 32 s", len(calls), calls[0].Date.Sub(told))
+			t.Errorf("after another node had reported a flood wait, the bot sent %d file requests, the first one after %v, want 30 to 32 s",
+				len(calls), calls[0].Date.Sub(told))
 		}
 		if n := l.errors.Load(); n != 0 {
 			t.Errorf("%d fetches of the readers failed, want none", n)

@@ -53,7 +53,8 @@ func TestSlowPartIsHedged(t *testing.T) {
 				after := p.Stats()
 				hedged := int(after.Hedges - before.Hedges)
 				if hedged < 1 || after.HedgesWon-before.HedgesWon != int64(hedged) || after.TimedOut != before.TimedOut {
-					t.Errorf("%d parts were requested a second time, want at least one, each answered first by the second bot; the pool's counters are %+v", hedged, after)
+					t.Errorf("%d parts were requested a second time, want at least one, each answered first by the second bot; the pool's counters are %+v",
+						hedged, after)
 				}
 				want := slices.Repeat([]time.Duration{rtt}, 12-hedged)
 				want = append(want, slices.Repeat([]time.Duration{delay + rtt}, hedged)...)

@@ -76,7 +76,8 @@ func TestLiveCheck(t *testing.T) {
 			if want := `to "TelePlay_test_file_a_name_of_80_characters_with_spaces_and_do.bin"`; r.Step == "name" && !strings.HasSuffix(r.Text, want) {
 				t.Errorf("the result %q does not end with %s", r.Text, want)
 			}
-			if want := map[string]string{"sessions": "tmp_sessions is 2;", "login": "is still logged in at data centre 4", "lanes": "connections: 4"}[r.Step]; !strings.Contains(r.Text, want) {
+			if want := map[string]string{"sessions": "tmp_sessions is 2;", "login": "is still logged in at data centre 4",
+				"lanes": "connections: 4"}[r.Step]; !strings.Contains(r.Text, want) {
 				t.Errorf("the result %q lacks %q", r.Text, want)
 			}
 			// 1 MiB takes one second and one round trip.
@@ -88,7 +89,8 @@ func TestLiveCheck(t *testing.T) {
 		for _, r := range results {
 			steps = append(steps, r.Step)
 		}
-		if got := strings.Join(steps, " "); got != "telegram bots bots bots upload post repeat read read read pinned count sessions login edit name lanes replace delete" || problems != nil {
+		if got := strings.Join(steps, " "); got !=
+			"telegram bots bots bots upload post repeat read read read pinned count sessions login edit name lanes replace delete" || problems != nil {
 			t.Errorf("the check has the steps %q and the problems %q", got, problems)
 		}
 		reads := map[int64]int{w.info.Bots[0].ID: -1} // the main bot also asks the other data centre
@@ -100,7 +102,8 @@ func TestLiveCheck(t *testing.T) {
 				t.Errorf("the bots have sent %v requests for bytes, want 5 each", reads)
 			}
 		}
-		if floods, _ := w.floodCounts(); floods != 0 || w.totals().Exchanges+w.totals().Logins != 0 || len(w.calls("upload.saveBigFilePart")) != 22 || len(w.channelTexts()) != 0 {
+		if floods, _ := w.floodCounts(); floods != 0 || w.totals().Exchanges+w.totals().Logins != 0 ||
+			len(w.calls("upload.saveBigFilePart")) != 22 || len(w.channelTexts()) != 0 {
 			t.Errorf("the check has caused %d flood waits and %+v, and left the posts %q", floods, w.totals(), w.channelTexts())
 		}
 		var log struct{ Sessions []struct{ Updates bool } }
@@ -152,17 +155,22 @@ func TestLiveCheckNamesTheCause(t *testing.T) {
 		"no right to post":   {rights("edit", "delete"), []string{"the main bot may not post messages in the storage channel; give"}, 0, 0},
 		"no right to edit":   {rights("post", "delete"), []string{"the main bot may not edit messages"}, 0, 0},
 		"no right to delete": {rights("post", "edit"), []string{"the main bot may not delete messages"}, 0, 0},
-		"no main bot":        {bot(0, jsonObject{"channel_role": "none"}), []string{"the main bot is not in the storage channel; make the bot an administrator"}, 0, 0},
-		"no helper bot":      {bot(1, jsonObject{"channel_role": "none"}), []string{"helper bot 1 is not in the storage channel"}, 1, 0},
-		"a revoked token":    {bot(1, jsonObject{"revoked": true}), []string{"helper bot 1 cannot log in: Telegram does not know its token"}, 1, 0},
+		"no main bot": {bot(0, jsonObject{"channel_role": "none"}),
+			[]string{"the main bot is not in the storage channel; make the bot an administrator"}, 0, 0},
+		"no helper bot":   {bot(1, jsonObject{"channel_role": "none"}), []string{"helper bot 1 is not in the storage channel"}, 1, 0},
+		"a revoked token": {bot(1, jsonObject{"revoked": true}), []string{"helper bot 1 cannot log in: Telegram does not know its token"}, 1, 0},
 		"Auto-Delete": {func(w *testTelegram) {
 			w.control("PATCH", fmt.Sprintf("/channels/%d", w.info.Channels[0].ID), jsonObject{"auto_delete": "24h"}, nil)
 		}, []string{"Telegram deletes each new file in the storage channel after 24h"}, 1, 0},
-		"a lost part":     {fault("upload.saveFilePart", 0, false, jsonObject{"drop": true}), []string{"the main bot cannot upload the test file: it gets no answer"}, 0, 0},
-		"a refused post":  {refuse("messages.sendMedia", 1, 403, "CHAT_WRITE_FORBIDDEN"), []string{"the main bot cannot post the test file: it is refused by Telegram with the message CHAT_WRITE_FORBIDDEN"}, 0, 0},
-		"a lost response": {fault("messages.sendMedia", 1, true, jsonObject{"drop": true}), []string{"the main bot cannot post the test file: it gets no answer", "Telegram may have made the post"}, 1, 1},
-		"too few bytes":   {fault("upload.getFile", 1, true, jsonObject{"short": 512}), []string{"the main bot cannot read the test file: it gets a response that does not have"}, 1, 0},
-		"no pinned post":  {refuseNth("channels.getMessages", 2), []string{"Telegram answers the request for the pinned post with NEW_ERROR"}, 1, 0},
+		"a lost part": {fault("upload.saveFilePart", 0, false, jsonObject{"drop": true}),
+			[]string{"the main bot cannot upload the test file: it gets no answer"}, 0, 0},
+		"a refused post": {refuse("messages.sendMedia", 1, 403, "CHAT_WRITE_FORBIDDEN"),
+			[]string{"the main bot cannot post the test file: it is refused by Telegram with the message CHAT_WRITE_FORBIDDEN"}, 0, 0},
+		"a lost response": {fault("messages.sendMedia", 1, true, jsonObject{"drop": true}),
+			[]string{"the main bot cannot post the test file: it gets no answer", "Telegram may have made the post"}, 1, 1},
+		"too few bytes": {fault("upload.getFile", 1, true, jsonObject{"short": 512}),
+			[]string{"the main bot cannot read the test file: it gets a response that does not have"}, 1, 0},
+		"no pinned post": {refuseNth("channels.getMessages", 2), []string{"Telegram answers the request for the pinned post with NEW_ERROR"}, 1, 0},
 		"no count": {func(w *testTelegram) {
 			refuseNth("channels.getMessages", 3)(w)
 			refuseNth("channels.getFullChannel", 1)(w)
@@ -171,13 +179,16 @@ func TestLiveCheckNamesTheCause(t *testing.T) {
 			w.control("PATCH", "/settings", jsonObject{"random_id_duplicate": "error"}, nil)
 		}, []string{"Telegram answers a repeated post with RANDOM_ID_DUPLICATE"}, 1, 0},
 		"a login after a refusal": {loggedOutElsewhere(1), nil, 1, 0},
-		"a refused login":         {loggedOutElsewhere(0), []string{"the main bot cannot log in at another data centre: it is refused by Telegram with the message AUTH_BYTES_INVALID"}, 1, 0},
-		"a refused large part":    {refuseNth("upload.saveBigFilePart", 1), []string{"the main bot cannot upload a large file: it is refused"}, 1, 0},
-		"a refused file":          {refuseNth("messages.editMessage", 2), []string{"the main bot cannot replace the file of the post: it is refused"}, 1, 0},
-		"a refused edit":          {refuse("messages.editMessage", 1, 400, "MESSAGE_EDIT_TIME_EXPIRED"), []string{"the main bot cannot edit the post: it is refused by Telegram with the message MESSAGE_EDIT"}, 1, 0},
-		"a second attempt":        {refuse("channels.deleteMessages", 1, 500, "RPC_CALL_FAIL"), nil, 1, 0},
-		"a refused delete":        {refuse("channels.deleteMessages", 1, 403, "MESSAGE_DELETE_FORBIDDEN"), []string{"the main bot cannot delete the post: it is refused", "the post may still be there; if"}, 1, 1},
-		"a long wait":             {refuse("messages.sendMedia", 1, 420, "FLOOD_WAIT_600"), []string{"the main bot cannot post the test file: it must wait 1"}, 0, 0},
+		"a refused login": {loggedOutElsewhere(0),
+			[]string{"the main bot cannot log in at another data centre: it is refused by Telegram with the message AUTH_BYTES_INVALID"}, 1, 0},
+		"a refused large part": {refuseNth("upload.saveBigFilePart", 1), []string{"the main bot cannot upload a large file: it is refused"}, 1, 0},
+		"a refused file":       {refuseNth("messages.editMessage", 2), []string{"the main bot cannot replace the file of the post: it is refused"}, 1, 0},
+		"a refused edit": {refuse("messages.editMessage", 1, 400, "MESSAGE_EDIT_TIME_EXPIRED"),
+			[]string{"the main bot cannot edit the post: it is refused by Telegram with the message MESSAGE_EDIT"}, 1, 0},
+		"a second attempt": {refuse("channels.deleteMessages", 1, 500, "RPC_CALL_FAIL"), nil, 1, 0},
+		"a refused delete": {refuse("channels.deleteMessages", 1, 403, "MESSAGE_DELETE_FORBIDDEN"),
+			[]string{"the main bot cannot delete the post: it is refused", "the post may still be there; if"}, 1, 1},
+		"a long wait": {refuse("messages.sendMedia", 1, 420, "FLOOD_WAIT_600"), []string{"the main bot cannot post the test file: it must wait 1"}, 0, 0},
 		"too many logins": {func(w *testTelegram) {
 			w.control("POST", "/sessions/revoke", jsonObject{"error": "AUTH_KEY_UNREGISTERED", "account": w.info.Bots[0].ID}, nil)
 			refuse("auth.importBotAuthorization", 1, 420, "FLOOD_WAIT_600")(w)
@@ -197,7 +208,8 @@ func TestLiveCheckNamesTheCause(t *testing.T) {
 				w.control("GET", fmt.Sprintf("/channels/%d/messages", w.info.Channels[0].ID), nil, &page)
 				posts := page.Last
 				if _, during := w.floodCounts(); posts != c.posts || len(w.channelTexts()) != c.left || during != 0 {
-					t.Errorf("the check has made %d posts, left %q, and sent %d requests during a wait; want %d, %d and 0", posts, w.channelTexts(), during, c.posts, c.left)
+					t.Errorf("the check has made %d posts, left %q, and sent %d requests during a wait; want %d, %d and 0",
+						posts, w.channelTexts(), during, c.posts, c.left)
 				}
 			})
 		})

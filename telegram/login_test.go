@@ -58,7 +58,9 @@ func TestRepeatedLoginFailure(t *testing.T) {
 		}
 		time.Sleep(5 * time.Hour)
 		attempts := w.calls("auth.importBotAuthorization")
-		for i, wait := range []time.Duration{30 * time.Second, time.Minute, 2 * time.Minute, 4 * time.Minute, 8 * time.Minute, 16 * time.Minute, 32 * time.Minute, time.Hour, time.Hour} {
+		for i, wait := range []time.Duration{
+			30 * time.Second, time.Minute, 2 * time.Minute, 4 * time.Minute, 8 * time.Minute, 16 * time.Minute, 32 * time.Minute, time.Hour, time.Hour,
+		} {
 			if i == len(attempts) {
 				t.Fatalf("the bot tried to log in only %d times", i)
 			}
@@ -111,7 +113,8 @@ func TestDeadKeyIsReplacedOnce(t *testing.T) {
 						least, most = 90*time.Second-died.Sub(made), 100*time.Second
 					}
 					made = time.Now()
-					if d := time.Since(died); d < least || d > most+11*time.Second { // allow 11 s more, because a request that gets no response fails only after 10 s
+					// allow 11 s more, because a request that gets no response fails only after 10 s
+					if d := time.Since(died); d < least || d > most+11*time.Second {
 						t.Errorf("the bot made auth key %d at the wrong time: %v after Telegram had forgotten the previous one", death, d)
 					}
 					waitWithin(t, time.Minute, "a successful download", func() bool { return read() == nil })

@@ -26,7 +26,9 @@ func TestSendAndEdit(t *testing.T) {
 	question := w.userSends(jsonObject{"text": "hello"})
 	in.next(t)
 	m := teleplay.Outgoing{Text: "Saved.", ReplyTo: question, Entities: []teleplay.Entity{{Kind: "bold", Length: 5}},
-		Buttons: [][]teleplay.Button{{{Text: "Open", URL: "https://example.org/"}, {Text: "Yes", Data: "yes:1"}, {Text: "Here", URL: "https://example.org/app", App: true}}}}
+		Buttons: [][]teleplay.Button{
+			{{Text: "Open", URL: "https://example.org/"}, {Text: "Yes", Data: "yes:1"}, {Text: "Here", URL: "https://example.org/app", App: true}},
+		}}
 	id, err := b.Send(t.Context(), user, m, 42)
 	if err != nil || id == 0 {
 		t.Fatalf("Send returned the message id %d and error %v, want an id", id, err)
@@ -57,7 +59,8 @@ func TestSendAndEdit(t *testing.T) {
 		t.Fatalf("the private chat has %d messages, want the user's and the bot's", n)
 	}
 	last := chat.Messages[1]
-	if last.ID != id || last.Text != "Saved." || last.ReplyTo != question || len(last.Entities) != 1 || len(last.Buttons[0]) != 3 || last.Buttons[0][2].WebApp != "https://example.org/app" {
+	if last.ID != id || last.Text != "Saved." || last.ReplyTo != question || len(last.Entities) != 1 ||
+		len(last.Buttons[0]) != 3 || last.Buttons[0][2].WebApp != "https://example.org/app" {
 		t.Errorf("the bot's message in the private chat has a wrong text, reply, format or buttons: %+v", last)
 	}
 	for range 2 {
@@ -117,7 +120,8 @@ func TestReplyToDeletedMessage(t *testing.T) {
 	b, _ := w.runMainBot(fixedState{})
 	question := w.userSends(jsonObject{"text": "hello"})
 	w.control("DELETE", fmt.Sprintf("%s/messages/%d", w.chatPath(), question), nil, nil)
-	m := teleplay.Outgoing{Text: "Saved", ReplyTo: question, Entities: []teleplay.Entity{{Kind: "bold", Length: 5}}, Buttons: [][]teleplay.Button{{{Text: "Delete", Data: "delete:1"}}}}
+	m := teleplay.Outgoing{Text: "Saved", ReplyTo: question, Entities: []teleplay.Entity{{Kind: "bold", Length: 5}},
+		Buttons: [][]teleplay.Button{{{Text: "Delete", Data: "delete:1"}}}}
 	for _, random := range []int64{42, 42, 43} {
 		// If the message to reply to was deleted, Telegram may also respond with MSG_ID_INVALID.
 		if random == 43 {

@@ -102,7 +102,8 @@ func acceptTLS(client net.Conn, secret []byte, website string) (*tlsStream, erro
 	clear(hello[random:randomEnd])
 	proof := hmac.New(sha256.New, secret)
 	proof.Write(hello)
-	if !bytes.Equal(proof.Sum(nil)[:28], clientRandom[:28]) { // the last 4 of the 32 random bytes are not compared, because the client has combined them with the time
+	// the last 4 of the 32 random bytes are not compared, because the client has combined them with the time
+	if !bytes.Equal(proof.Sum(nil)[:28], clientRandom[:28]) {
 		return nil, errors.New("wrong secret")
 	}
 	response := slices.Concat(record(recordHandshake, make([]byte, 100)), record(recordChangeCipher, []byte{1}), record(recordData, make([]byte, 200)))

@@ -110,7 +110,8 @@ func TestClockChange(t *testing.T) {
 func clockChange(t *testing.T, w *testTelegram) {
 	var offset atomic.Int64
 	o := w.options(w.keys(2))
-	o.Now = func() time.Time { return time.Now().Round(0).Add(time.Duration(offset.Load())) } // Round(0) removes the monotonic clock from the time, because it would hide the change
+	// Round(0) removes the monotonic clock from the time, because it would hide the change
+	o.Now = func() time.Time { return time.Now().Round(0).Add(time.Duration(offset.Load())) }
 	b := telegram.NewMainBot(o, w.info.Bots[0].Token, fixedState{})
 	if now := b.ServerTime(); !now.IsZero() {
 		t.Errorf("before the first connection ServerTime returned %v, want the zero time", now)

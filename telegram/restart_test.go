@@ -94,7 +94,8 @@ func TestRestartNeedsNoLogin(t *testing.T) {
 					endBot()
 				}
 				runOnce()
-				want := totals{Exchanges: bots + 1, Logins: bots} // one auth key for each bot in its home data centre, and one more for the bot that downloads the file from data centre 4
+				// one auth key for each bot in its home data centre, and one more for the bot that downloads the file from data centre 4
+				want := totals{Exchanges: bots + 1, Logins: bots}
 				if got := w.totals(); !cmp.Equal(got, want) {
 					t.Errorf("at the first start the fake Telegram counted %+v, want %+v", got, want)
 				}

@@ -100,7 +100,8 @@ func TestSeekWhileLanesFail(t *testing.T) {
 					t.Errorf("seek while a connection fails is too slow: first byte after %v, whole chunk after %v", s.first, s.whole)
 				}
 				if n := p.Stats(); name == "one is lost" && n.Lanes != 3 || name != "one is lost" && n.Hedges == 0 {
-					t.Errorf("after the seek %d connections are open and %d parts were requested a second time, which does not fit the failure", n.Lanes, n.Hedges)
+					t.Errorf("after the seek %d connections are open and %d parts were requested a second time, which does not fit the failure",
+						n.Lanes, n.Hedges)
 				}
 				if s := timedFetch(t, p, message, 22, teleplay.Urgent); s.first > 60*time.Millisecond {
 					t.Errorf("the next seek after the failure is too slow: first byte after %v", s.first)
@@ -186,7 +187,8 @@ func TestHurriedSink(t *testing.T) {
 				}
 				if !c.hurry {
 					if least < 128*k || limits[0] == 0 {
-						t.Errorf("for a read-ahead, the smallest request has %d bytes and the one at the start of the chunk %d, want at least 128 KiB", least, limits[0])
+						t.Errorf("for a read-ahead, the smallest request has %d bytes and the one at the start of the chunk %d, want at least 128 KiB",
+							least, limits[0])
 					}
 					return
 				}
@@ -253,7 +255,8 @@ func TestColdSeek(t *testing.T) {
 				read := func(from int, u teleplay.Urgency) *timedSink {
 					next++
 					s := &timedSink{chunkSink: newChunkSink(mib), from: from, started: time.Now()}
-					if err := p.Fetch(context.Background(), teleplay.Want{ID: teleplay.ChunkID{Message: message, Index: next}, Size: mib, From: from, Urgency: u}, s); err != nil {
+					if err := p.Fetch(context.Background(),
+						teleplay.Want{ID: teleplay.ChunkID{Message: message, Index: next}, Size: mib, From: from, Urgency: u}, s); err != nil {
 						t.Error(err)
 					}
 					return s
@@ -276,10 +279,12 @@ func TestColdSeek(t *testing.T) {
 				time.Sleep(20 * time.Millisecond)
 				for _, from := range []int{0, 500_000, 1_000_000} {
 					s := read(from, teleplay.Urgent)
-					t.Logf("seek to byte %7d of a chunk over warm connections: first byte after %v, 64 KiB after %v, 1 MiB after %v", from, s.first, s.edge, s.whole)
+					t.Logf("seek to byte %7d of a chunk over warm connections: first byte after %v, 64 KiB after %v, 1 MiB after %v",
+						from, s.first, s.edge, s.whole)
 					if s.first > floor(teleplay.PartSize, 1)+time.Millisecond || s.edge > floor(64<<10, min(lanes, 2))+5*time.Millisecond ||
 						s.whole > floor(mib, lanes)*115/100 {
-						t.Errorf("seek to byte %d of a chunk over warm connections is too slow: first byte after %v, 64 KiB after %v, 1 MiB after %v", from, s.first, s.edge, s.whole)
+						t.Errorf("seek to byte %d of a chunk over warm connections is too slow: first byte after %v, 64 KiB after %v, 1 MiB after %v",
+							from, s.first, s.edge, s.whole)
 					}
 					time.Sleep(20 * time.Millisecond)
 				}

@@ -31,7 +31,9 @@ func TestPostNamesOwnerAndFile(t *testing.T) {
 			t.Errorf("Telegram calls the file %q, want %q", u.Media.FileName, want)
 		}
 		w.control("POST", "/references/expire", jsonObject{}, nil)
-		w.addFault(jsonObject{"method": "messages.sendMedia", "count": 1, "do": jsonObject{"error": jsonObject{"code": 400, "message": "FILE_REFERENCE_EXPIRED"}}})
+		w.addFault(jsonObject{
+			"method": "messages.sendMedia", "count": 1, "do": jsonObject{"error": jsonObject{"code": 400, "message": "FILE_REFERENCE_EXPIRED"}},
+		})
 		stored, err := b.StoreFile(t.Context(), u.From.ID, teleplay.Forward{Message: u.Message, Random: int64(i + 1), Document: u.Media.Document, Name: name})
 		if err != nil {
 			t.Fatalf("%s: %v", c.kind, err)
@@ -43,7 +45,8 @@ func TestPostNamesOwnerAndFile(t *testing.T) {
 		note, _ := posts[0].Note()
 		want := teleplay.PostNote{Sender: u.From.ID, Document: u.Media.Document, Owner: u.From.ID, Message: u.Message, Name: name}
 		if !cmp.Equal(note, want) || !strings.HasPrefix(posts[0].Text, c.kept) || !cmp.Equal(posts[0].Media, u.Media) {
-			t.Errorf("%s: the post has the caption %q and the file %+v, want the note %+v and the file %+v", c.kind, posts[0].Text, posts[0].Media, want, u.Media)
+			t.Errorf("%s: the post has the caption %q and the file %+v, want the note %+v and the file %+v",
+				c.kind, posts[0].Text, posts[0].Media, want, u.Media)
 		}
 	}
 }
@@ -61,7 +64,9 @@ func TestStoreFileErrors(t *testing.T) {
 	if _, err := b.StoreFile(t.Context(), u.From.ID, teleplay.Forward{Message: u.Message, Random: 1, Document: 5}); errorCode(err) != "file_missing" {
 		t.Errorf("a message that has another file by now gives the error %v", err)
 	}
-	w.addFault(jsonObject{"method": "messages.sendMedia", "count": 1, "executed": true, "do": jsonObject{"error": jsonObject{"code": 500, "message": "INTERNAL"}}})
+	w.addFault(jsonObject{
+		"method": "messages.sendMedia", "count": 1, "executed": true, "do": jsonObject{"error": jsonObject{"code": 500, "message": "INTERNAL"}},
+	})
 	if _, err := b.StoreFile(t.Context(), u.From.ID, f); errorCode(err) != "upstream_error" {
 		t.Errorf("an internal error of Telegram gives the error %v", err)
 	}

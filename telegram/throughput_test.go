@@ -41,7 +41,8 @@ func TestReadAheadThroughput(t *testing.T) {
 					all.Go(func() {
 						for i := range next {
 							f := newChunkSink(mib)
-							if err := p.Fetch(t.Context(), teleplay.Want{ID: teleplay.ChunkID{Message: message, Index: i}, Size: mib, Urgency: teleplay.ReadAhead}, f); err != nil {
+							if err := p.Fetch(t.Context(),
+								teleplay.Want{ID: teleplay.ChunkID{Message: message, Index: i}, Size: mib, Urgency: teleplay.ReadAhead}, f); err != nil {
 								t.Error(err)
 							}
 							if read.Add(1) == chunks/3 { // TCP slow start is over, so the measurement begins

@@ -89,7 +89,8 @@ func TestLargeJPEGs(t *testing.T) {
 		{4032, 3024, true, fullColour, 0}, {8064, 6048, true, sharedColour, 0}, {16320, 12240, false, sharedColour, 0},
 	} {
 		th, err := thumbnail.FromPhoto(t.Context(), grayJPEG(c.width, c.height, c.progressive, c.samples))
-		if got, _ := jpeg.DecodeConfig(bytes.NewReader(th.Bytes)); got.Height != c.thumbnail || err != nil && !strings.Contains(err.Error(), "too many pixels") {
+		if got, _ := jpeg.DecodeConfig(bytes.NewReader(th.Bytes)); got.Height != c.thumbnail ||
+			err != nil && !strings.Contains(err.Error(), "too many pixels") {
 			t.Errorf("%+v gives a thumbnail of %d × %d pixels and the error %v", c, got.Width, got.Height, err)
 		}
 	}

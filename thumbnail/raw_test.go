@@ -42,7 +42,8 @@ func rawPhotos() map[string][]byte {
 			small, withOrientation(large, 6, true), sensor),
 		"CR2": rawPhoto("CR", [][]int{join([]int{200}, strip(2), turned), join([]int{300}, jpeg(1)), join([]int{0}, strip(3))}, small, large, sensor),
 		"NEF": rawPhoto("", [][]int{join([]int{0}, turned, []int{0x14a, 2, 20}), join([]int{0}, jpeg(2)), join([]int{0}, jpeg(1))}, small, large),
-		"ARW": rawPhoto("", [][]int{join([]int{200}, turned, []int{0x14a, 1, 300}, jpeg(2)), join([]int{100}, jpeg(1)), join([]int{0}, strip(3))}, // with a loop
+		// with a loop
+		"ARW": rawPhoto("", [][]int{join([]int{200}, turned, []int{0x14a, 1, 300}, jpeg(2)), join([]int{100}, jpeg(1)), join([]int{0}, strip(3))},
 			small, large, sensor),
 	}
 }

@@ -43,8 +43,10 @@ func thumbnailOf(t *testing.T, photo []byte) image.Image {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := jpeg.Decode(bytes.NewReader(th.Placeholder)); err != nil || len(th.Placeholder) > 2000 || len(th.Bytes) > 64<<10 || bytes.Contains(th.Bytes, []byte("Exif")) {
-		t.Errorf("the thumbnail has %d bytes and its placeholder %d (error %v); want two small JPEGs without EXIF data", len(th.Bytes), len(th.Placeholder), err)
+	if _, err := jpeg.Decode(bytes.NewReader(th.Placeholder)); err != nil || len(th.Placeholder) > 2000 ||
+		len(th.Bytes) > 64<<10 || bytes.Contains(th.Bytes, []byte("Exif")) {
+		t.Errorf("the thumbnail has %d bytes and its placeholder %d (error %v); want two small JPEGs without EXIF data",
+			len(th.Bytes), len(th.Placeholder), err)
 	}
 	picture, err := jpeg.Decode(bytes.NewReader(th.Bytes))
 	if err != nil {

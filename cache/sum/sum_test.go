@@ -88,7 +88,8 @@ func TestOnlyProvenPartsArePut(t *testing.T) {
 		var s sumSink
 		ok := sum.PutProven(&s, c.id, c.at, b, sums)
 		if s.parts != c.want<<c.at || ok != (c.want == 0b11111) {
-			t.Errorf("%s: PutProven put the wrong parts into the Sink or returned the wrong result: parts %b (one bit for each), result %v", c.name, s.parts, ok)
+			t.Errorf("%s: PutProven put the wrong parts into the Sink or returned the wrong result: parts %b (one bit for each), result %v",
+				c.name, s.parts, ok)
 		}
 		for i := range 5 {
 			put := c.want>>i&1 != 0

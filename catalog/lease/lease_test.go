@@ -67,7 +67,9 @@ func TestLeaseTakenSlowly(t *testing.T) {
 				}
 			default:
 				if lost || l.Left() != Duration-slow {
-					t.Errorf("taking the lease took %v, and the lease is not lost and lasts for another %v; want it lost if taking it took more than 6.5 s, and otherwise 8 s minus the time that taking it took", slow, l.Left())
+					t.Errorf(
+						"taking the lease took %v, and the lease is not lost and lasts for another %v; want it lost if taking it took more than 6.5 s, and otherwise 8 s minus the time that taking it took",
+						slow, l.Left())
 				}
 			}
 			if err := l.Close(); err != nil {

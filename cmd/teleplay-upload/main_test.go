@@ -10,7 +10,8 @@ import (
 
 // A check of the types takes seconds. Compiling Go's library for Windows would take a minute.
 func TestProgramCompilesForWindows(t *testing.T) {
-	program, err := packages.Load(&packages.Config{Mode: packages.LoadAllSyntax, Env: append(os.Environ(), "GOOS=windows", "GOARCH=amd64", "CGO_ENABLED=0")}, ".")
+	program, err := packages.Load(&packages.Config{Mode: packages.LoadAllSyntax, Env: append(os.Environ(), "GOOS=windows", "GOARCH=amd64", "CGO_ENABLED=0")},
+		".")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -76,7 +76,9 @@ func TestIDOpensOnlyWhatItsDeviceHasOpened(t *testing.T) {
 	noDevice := l.fileID(access.AppLogin{}, 7)
 	l.want(access.ErrUnauthenticated, errorOf(l.Apps.ByPictureID(ctx, noDevice)))
 	l.want(access.ErrUnauthenticated, errorOf(l.Apps.ByPictureID(ctx, strings.Repeat("0", 32))))
-	for _, id := range []string{l.fileID(login, 8), l.fileID(phone, 7), noDevice, l.checker.Keys().ItemID(login.Viewer.Device, access.Item{Kind: 2, Object: 7}), ""} {
+	for _, id := range []string{
+		l.fileID(login, 8), l.fileID(phone, 7), noDevice, l.checker.Keys().ItemID(login.Viewer.Device, access.Item{Kind: 2, Object: 7}), "",
+	} {
 		l.want(teleplay.ErrDenied, byFile(id))
 	}
 	for _, other := range []string{l.fileID(phone, 7), noDevice, "7"} {

@@ -33,7 +33,8 @@ func TestRefreshEndsWithItsRequest(t *testing.T) {
 		request, cancel := context.WithTimeout(t.Context(), 1200*time.Millisecond)
 		defer cancel()
 		start := time.Now()
-		if _, err := accounts.Logins.Refresh(request, t.Context(), "tpr1."+checker.Keys().ID()+".1.1.mac"); err == nil || time.Since(start) != 1500*time.Millisecond {
+		if _, err := accounts.Logins.Refresh(request, t.Context(), "tpr1."+checker.Keys().ID()+".1.1.mac"); err == nil ||
+			time.Since(start) != 1500*time.Millisecond {
 			t.Errorf("the refresh ended with the error %v after %v, want an error at the first attempt after 1.2 s", err, time.Since(start))
 		}
 	})

@@ -28,8 +28,11 @@ func TestLeaderSettings(t *testing.T) {
 	}
 	own := []string{"CLUSTER_SECRET=" + testClusterSecret, "CLUSTER_SEEDS=127.0.0.1", "TELEGRAM_API_ID=5", "LINK_DAYS=4"}
 	s, err := mergeSettings(t, own, dir, map[string]string{"JWT_SECRET": "the secret that all nodes have in common", "TELEGRAM_API_ID": "7", "LINK_DAYS": "9"})
-	if err != nil || string(s.JWTSecret) != "the secret that all nodes have in common" || s.APIID != 7 || time.Duration(s.LinkDays) != 9*24*time.Hour || time.Duration(s.TrashDays) != 3*24*time.Hour {
-		t.Errorf("merging the settings returned the error %v, JWT_SECRET %v, TELEGRAM_API_ID %v, LINK_DAYS %v and TRASH_DAYS %v; want no error, and the leader's values for all but TRASH_DAYS", err, string(s.JWTSecret), s.APIID, s.LinkDays, s.TrashDays)
+	if err != nil || string(s.JWTSecret) != "the secret that all nodes have in common" || s.APIID != 7 ||
+		time.Duration(s.LinkDays) != 9*24*time.Hour || time.Duration(s.TrashDays) != 3*24*time.Hour {
+		t.Errorf(
+			"merging the settings returned the error %v, JWT_SECRET %v, TELEGRAM_API_ID %v, LINK_DAYS %v and TRASH_DAYS %v; want no error, and the leader's values for all but TRASH_DAYS",
+			err, string(s.JWTSecret), s.APIID, s.LinkDays, s.TrashDays)
 	}
 }
 
@@ -117,7 +120,8 @@ func TestMergeWhileFilesAreEdited(t *testing.T) {
 // of the leader's settings that the released version has written.
 func TestReleasedLeaderCopyOpens(t *testing.T) {
 	const secret, shared = "the cluster secret of the released version", `{"AUTH_USERS":"7,8"}`
-	stored, err := hex.DecodeString("f7210af60bddef2c5f0a27764720dc09d2fdb5229dfe80ec57eab4bb259c560823a64b2d871f3300c9e5d40d2b2a5ad8") // written by commit a36416a5
+	// written by commit a36416a5
+	stored, err := hex.DecodeString("f7210af60bddef2c5f0a27764720dc09d2fdb5229dfe80ec57eab4bb259c560823a64b2d871f3300c9e5d40d2b2a5ad8")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,8 @@ func TestSavedSettings(t *testing.T) {
 	writeTestFile(t, ".env", "DATA_DIR=films\nSITE=file\nLOG_LEVEL=\nJWT_SECRET_FILE=secret")
 	writeTestFile(t, "secret", testSecret)
 	s, _, problems := Read([]string{"NODE_NAME=environment"}, ".")
-	for name, want := range map[string]string{"NODE_NAME": "environment", "SITE": "file", "JWT_SECRET": testSecret, "TRASH_DAYS": "2", "LINK_DAYS": "", "TELEGRAM_PROXY": proxy, "LOG_LEVEL": "warn"} {
+	for name, want := range map[string]string{"NODE_NAME": "environment", "SITE": "file", "JWT_SECRET": testSecret,
+		"TRASH_DAYS": "2", "LINK_DAYS": "", "TELEGRAM_PROXY": proxy, "LOG_LEVEL": "warn"} {
 		if s.Vars[name] != want {
 			t.Errorf("%s is %q, want %q; problems %q", name, s.Vars[name], want, problems)
 		}

@@ -145,7 +145,9 @@ func TestDefaultHostHasBothIPVersions(t *testing.T) {
 }
 
 func TestLegacyApps(t *testing.T) {
-	for value, want := range map[string]legacyApps{"": AllowBareCode, "code": AllowBareCode, "off": 0, "url-token": AllowURLToken, "code, url-token": AllowBareCode | AllowURLToken} {
+	for value, want := range map[string]legacyApps{
+		"": AllowBareCode, "code": AllowBareCode, "off": 0, "url-token": AllowURLToken, "code, url-token": AllowBareCode | AllowURLToken,
+	} {
 		m := validSettings()
 		m["LEGACY_APPS"] = value
 		if s, _, problems := Read(envList(m), t.TempDir()); len(problems) != 0 || s.LegacyApps != want {
@@ -156,7 +158,8 @@ func TestLegacyApps(t *testing.T) {
 
 func TestValidSettings(t *testing.T) {
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, ".env"), []byte("SERVER_PORT=9000\nWEB_BASE_URL=https://films.example.org/\nTELEGRAM_API_ID=5\n"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, ".env"),
+		[]byte("SERVER_PORT=9000\nWEB_BASE_URL=https://films.example.org/\nTELEGRAM_API_ID=5\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	m := validSettings()
@@ -273,7 +276,9 @@ func TestKeepLimit(t *testing.T) {
 }
 
 func TestClientIPHeaderIsOneName(t *testing.T) {
-	for value, valid := range map[string]bool{"X-Real-IP": true, "cf-connecting-ip": true, "X-Real-IP:": false, "a, b": false, "10.0.0.1": false, "x-forwarded-for": false} {
+	for value, valid := range map[string]bool{
+		"X-Real-IP": true, "cf-connecting-ip": true, "X-Real-IP:": false, "a, b": false, "10.0.0.1": false, "x-forwarded-for": false,
+	} {
 		if err := new(addressHeader).UnmarshalText([]byte(value)); (err == nil) != valid {
 			t.Errorf("CLIENT_IP_HEADER=%s has the error %v", value, err)
 		}

@@ -15,8 +15,10 @@ import (
 func TestMarksAroundValues(t *testing.T) {
 	m, dir := validSettings(), t.TempDir()
 	maps.Copy(m, map[string]string{
-		"DATA_DIR": "/srv/films", "DATABASE_URL": "postgres://me:films@db/films", "WEB_BASE_URL": "https://films.example", "SERVER_PORT": "9000", "SERVER_HOST": "127.0.0.1",
-		"TRASH_DAYS": "7", "TRUSTED_PROXIES": "10.0.0.0/8", "LOG_LEVEL": "warn", "NODE_NAME": "Anna's Mac", "CACHE_MEMORY": "2GiB", "CLUSTER_SECRET": testClusterSecret,
+		"DATA_DIR": "/srv/films", "DATABASE_URL": "postgres://me:films@db/films",
+		"WEB_BASE_URL": "https://films.example", "SERVER_PORT": "9000", "SERVER_HOST": "127.0.0.1",
+		"TRASH_DAYS": "7", "TRUSTED_PROXIES": "10.0.0.0/8", "LOG_LEVEL": "warn",
+		"NODE_NAME": "Anna's Mac", "CACHE_MEMORY": "2GiB", "CLUSTER_SECRET": testClusterSecret,
 		"TELEGRAM_HELPER_BOT_TOKENS": "7000002:BBBBBBBBBBBB,7000003:CCCCCCCCCCCC",
 		// TelePlay would otherwise set JWT_SECRET_PREVIOUS and CLUSTER_SECRET_NEXT to the secrets with
 		// the quotation marks around them
@@ -64,11 +66,16 @@ func TestPathsNobodyMeant(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const home = "/home/anna"
 	for line, want := range map[string]string{
-		`DATA_DIR=/srv/films`: "/srv/films", `DATA_DIR="/srv/my films"`: "/srv/my films", `DATA_DIR='/srv/Anna's films/' # hers`: "/srv/Anna's films/", `DATA_DIR=“/srv/films”`: "/srv/films",
-		`DATA_DIR=$BASE/films`: "/srv/films", `DATA_DIR=${BASE}/films`: "/srv/films", `DATA_DIR="$BASE/films "`: "/srv/films", `DATA_DIR=`: "./data", `DATA_DIR=  # later`: "./data",
-		`DATA_DIR=$HOME/films`: "", `DATA_DIR=${HOME}/films`: "", `DATA_DIR=$(pwd)/films`: "", `DATA_DIR='$BASE/films'`: "", `DATA_DIR=~/films`: "", `DATA_DIR=%h/films`: "",
-		`DATA_DIR=C:\films`: "", `DATA_DIR=/srv/my\ films`: "", `DATA_DIR=file:///srv/films`: "", `DATA_DIR=/srv/films;`: "", `DATA_DIR=/srv/films TRASH_DAYS=7`: "", `DATA_DIR="/srv/films`: "", `DATA_DIR='"/srv/films # x"'`: "",
-		`DATA_DIR=“/srv/films`: "", `DATA_DIR==/srv/films`: "", `DATA_DIR:=/srv/films`: "", `DATA_DIR=/srv/films ; my disk`: "", `DATA_DIR=/srv/films // my disk`: "",
+		`DATA_DIR=/srv/films`: "/srv/films", `DATA_DIR="/srv/my films"`: "/srv/my films",
+		`DATA_DIR='/srv/Anna's films/' # hers`: "/srv/Anna's films/", `DATA_DIR=“/srv/films”`: "/srv/films",
+		`DATA_DIR=$BASE/films`: "/srv/films", `DATA_DIR=${BASE}/films`: "/srv/films",
+		`DATA_DIR="$BASE/films "`: "/srv/films", `DATA_DIR=`: "./data", `DATA_DIR=  # later`: "./data",
+		`DATA_DIR=$HOME/films`: "", `DATA_DIR=${HOME}/films`: "", `DATA_DIR=$(pwd)/films`: "",
+		`DATA_DIR='$BASE/films'`: "", `DATA_DIR=~/films`: "", `DATA_DIR=%h/films`: "",
+		`DATA_DIR=C:\films`: "", `DATA_DIR=/srv/my\ films`: "", `DATA_DIR=file:///srv/films`: "", `DATA_DIR=/srv/films;`: "",
+		`DATA_DIR=/srv/films TRASH_DAYS=7`: "", `DATA_DIR="/srv/films`: "", `DATA_DIR='"/srv/films # x"'`: "",
+		`DATA_DIR=“/srv/films`: "", `DATA_DIR==/srv/films`: "", `DATA_DIR:=/srv/films`: "",
+		`DATA_DIR=/srv/films ; my disk`: "", `DATA_DIR=/srv/films // my disk`: "",
 		`DATABASE_URL=sqlite:///$HOME/films.db`: "",
 	} {
 		if err := os.WriteFile(".env", []byte("BASE=/srv\n"+line+"\n"), 0o600); err != nil {
@@ -114,7 +121,8 @@ func TestValuesOfFirstRelease(t *testing.T) {
 			t.Errorf("JWT_SECRET=%s has the previous secret %q and the problems %q, want %q", text, string(s.JWTPrevious), problems, want)
 		}
 	}
-	if s, warnings, problems := read("data_dir=/srv/films\nGREETING=Gr\xfc\xdfe\n"); len(problems) > 0 || s.DataDir != "./data" || !slices.ContainsFunc(warnings, func(w string) bool { return strings.HasPrefix(w, "data_dir is ignored") }) {
+	if s, warnings, problems := read("data_dir=/srv/films\nGREETING=Gr\xfc\xdfe\n"); len(problems) > 0 || s.DataDir != "./data" ||
+		!slices.ContainsFunc(warnings, func(w string) bool { return strings.HasPrefix(w, "data_dir is ignored") }) {
 		t.Errorf("lines that the first release ignored give the directory %q, the warnings %q and the problems %q", s.DataDir, warnings, problems)
 	}
 	if err := os.WriteFile("films.db ", nil, 0o600); err != nil {
@@ -124,7 +132,8 @@ func TestValuesOfFirstRelease(t *testing.T) {
 		t.Errorf("the library is in a file whose name ends with a blank, but the settings have the problems %q", problems)
 	}
 	for _, c := range []struct{ file, variable, dir string }{
-		{"DATA_DIR=  # later", "", "# later"}, {"DATA_DIR=$STORE\nSTORE=/srv", "", "data"}, {"DATA_DIR=Disk #2 # USB", "", "Disk #2"}, {"", `DATA_DIR=""`, `""`},
+		{"DATA_DIR=  # later", "", "# later"}, {"DATA_DIR=$STORE\nSTORE=/srv", "", "data"},
+		{"DATA_DIR=Disk #2 # USB", "", "Disk #2"}, {"", `DATA_DIR=""`, `""`},
 	} {
 		_, _, without := read(c.file, c.variable)
 		if err := os.Mkdir(c.dir, 0o700); err != nil {
@@ -144,10 +153,12 @@ func TestUnreadLines(t *testing.T) {
 		text string
 		want []string
 	}{
-		{"TELEGRAM_API_ID 1\nJWT_SECRET=\"x\nmy server\nTELEGRAM_BOT_TOKEN=7000001:AAAAAAAAAAAAAAAA\nTELEGRAM_API_HASH=hash", []string{"TELEGRAM_STORAGE_CHANNEL_ID is missing", "line 1 ", "line 2 ", "line 3 "}},
+		{"TELEGRAM_API_ID 1\nJWT_SECRET=\"x\nmy server\nTELEGRAM_BOT_TOKEN=7000001:AAAAAAAAAAAAAAAA\nTELEGRAM_API_HASH=hash",
+			[]string{"TELEGRAM_STORAGE_CHANNEL_ID is missing", "line 1 ", "line 2 ", "line 3 "}},
 		{"CLUSTER_SECRET='x\nCLUSTER_SEEDS=10.0.0.1", []string{"line 1 "}},
 		{"CLUSTER_SECRET=" + testClusterSecret + "\nNODE_NAME=K\xfcche", []string{"line 2 "}},
-		{"CLUSTER_SECRET=" + testClusterSecret + "\nTLS_KEY_FILE=key.pem\nTLS_CERT_FILE 'cert.pem'\nCLUSTER_SECRET_NEXT_FILE 5", []string{"line 3 ", "line 4 "}},
+		{"CLUSTER_SECRET=" + testClusterSecret + "\nTLS_KEY_FILE=key.pem\nTLS_CERT_FILE 'cert.pem'\nCLUSTER_SECRET_NEXT_FILE 5",
+			[]string{"line 3 ", "line 4 "}},
 		{"CLUSTER_SECRET=" + testClusterSecret + "\nNODE_URL=http://$HOSTNAME:8000", []string{"NODE_URL contains a dollar sign"}},
 		{`{\rtf1 TELEGRAM_API_ID=1`, []string{"the file .env is a document"}},
 	} {
@@ -222,7 +233,8 @@ func TestSavedSecrets(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"TELEGRAM_BOT_TOKEN", token + "\r\n", token}, {"TELEGRAM_BOT_TOKEN", "\n" + token + " \n\n", token}, {"TELEGRAM_BOT_TOKEN", "\ufeff" + token, token},
 		{"TELEGRAM_BOT_TOKEN", "\xff\xfe" + strings.Join(strings.Split(token, ""), "\x00") + "\x00\r\x00\n\x00", token},
-		{"TELEGRAM_BOT_TOKEN", `"` + token + `"`, token}, {"TELEGRAM_BOT_TOKEN", "TELEGRAM_BOT_TOKEN=" + token, token}, {"TELEGRAM_BOT_TOKEN", "# my bot\nexport TELEGRAM_BOT_TOKEN='" + token + "'\n", token},
+		{"TELEGRAM_BOT_TOKEN", `"` + token + `"`, token}, {"TELEGRAM_BOT_TOKEN", "TELEGRAM_BOT_TOKEN=" + token, token},
+		{"TELEGRAM_BOT_TOKEN", "# my bot\nexport TELEGRAM_BOT_TOKEN='" + token + "'\n", token},
 		{"JWT_SECRET", random + "\n", random}, {"JWT_SECRET", " \n", ""}, {"JWT_SECRET", `{\rtf1 0123456789012345678901234567890}`, ""},
 	} {
 		if err := os.WriteFile(file, []byte(c.text), 0o600); err != nil {

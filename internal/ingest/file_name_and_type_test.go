@@ -104,8 +104,10 @@ func TestNamesOfFilesWithoutName(t *testing.T) {
 	start := time.Date(2026, 3, 1, 20, 41, 0, 0, time.UTC)
 	seen := map[string]bool{}
 	at := start.In(time.FixedZone("", 9*3600))
-	for i, kind := range []teleplay.MediaKind{teleplay.MediaVideo, teleplay.MediaVideo, teleplay.MediaVideoNote, teleplay.MediaVideoNote, teleplay.MediaPhoto, teleplay.MediaPhoto,
-		teleplay.MediaVoice, teleplay.MediaVoice, teleplay.MediaAnimation, teleplay.MediaAudio} {
+	for i, kind := range []teleplay.MediaKind{
+		teleplay.MediaVideo, teleplay.MediaVideo, teleplay.MediaVideoNote, teleplay.MediaVideoNote, teleplay.MediaPhoto, teleplay.MediaPhoto,
+		teleplay.MediaVoice, teleplay.MediaVoice, teleplay.MediaAnimation, teleplay.MediaAudio,
+	} {
 		m := &teleplay.Media{Kind: kind}
 		if i%2 == 1 && ingest.FileKind(m) == teleplay.Video {
 			m.FileName = "video.mp4" // as Telegram's app for iPhones calls every clip

@@ -71,7 +71,8 @@ func TestContents(t *testing.T) {
 			f, err := l.File(t.Context(), l.user, f.ID)
 			check(t, err)
 			c, found, err := contents.Stored(t.Context(), l.user, f.ID)
-			if err != nil || !found || len(c.Tracks) != 1 || c.Tracks[0].Codec != "h264" || f.Kind != teleplay.Video || f.Duration != 90 || f.Summary.Resolution != "4K" {
+			if err != nil || !found || len(c.Tracks) != 1 || c.Tracks[0].Codec != "h264" ||
+				f.Kind != teleplay.Video || f.Duration != 90 || f.Summary.Resolution != "4K" {
 				t.Errorf("%s is a %s of %v s with the contents %+v (%v)", f.Name, f.Kind, f.Duration, c, err)
 			}
 		}
@@ -96,7 +97,8 @@ func (p *prober) Probe(_ context.Context, f teleplay.File, background bool) (fac
 		return facts.Facts{}, teleplay.ErrInvalid
 	}
 	return facts.Facts{
-		Container: "avi", Duration: 60, Tags: map[string]string{"title": "Probed"}, Video: []facts.Track{{Codec: "mpeg4", Width: 1080, Height: 1920, HDR: facts.HLG}},
+		Container: "avi", Duration: 60, Tags: map[string]string{"title": "Probed"},
+		Video: []facts.Track{{Codec: "mpeg4", Width: 1080, Height: 1920, HDR: facts.HLG}},
 		Audio: []facts.Track{{Language: "ger", Channels: 2}, {Language: "pt-BR", Channels: 6}, {Language: "deu"}, {}},
 	}, nil
 }
@@ -142,7 +144,8 @@ func TestFilmsAreProbedWhenFFprobeAppears(t *testing.T) {
 		want("after a restart with ffprobe", "")
 
 		avi, err := l.File(t.Context(), l.user, avi.ID)
-		if want := (teleplay.FilmSummary{Resolution: "1080p", HDR: true, Channels: 6, Languages: "de pt-BR"}); err != nil || avi.Summary != want || avi.Duration != 60 {
+		if want := (teleplay.FilmSummary{Resolution: "1080p", HDR: true, Channels: 6, Languages: "de pt-BR"}); err != nil ||
+			avi.Summary != want || avi.Duration != 60 {
 			t.Errorf("the film has the summary %+v and a length of %v s (%v), want %+v and 60 s", avi.Summary, avi.Duration, err, want)
 		}
 		for _, container := range []string{"avi", ""} { // the facts do not count for another size
@@ -158,9 +161,11 @@ func TestFilmsAreProbedWhenFFprobeAppears(t *testing.T) {
 func TestOldContentsServeUntilTheFilmIsReadAgain(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
 		contents := ingest.Contents{Files: l, Catalog: l.Parts()}
-		stop := l.lead(ingest.Job{Name: "contents", Version: 1, Kinds: []teleplay.FileKind{teleplay.Video}, Run: func(context.Context, teleplay.File) (string, error) {
-			return `{"Tracks":[{"Kind":"video","Codec":"old","Language":"","Title":""}],"Chapters":[{"Start":2,"Title":"Intro"}]}`, nil
-		}})
+		stop := l.lead(ingest.Job{
+			Name: "contents", Version: 1, Kinds: []teleplay.FileKind{teleplay.Video}, Run: func(context.Context, teleplay.File) (string, error) {
+				return `{"Tracks":[{"Kind":"video","Codec":"old","Language":"","Title":""}],"Chapters":[{"Start":2,"Title":"Intro"}]}`, nil
+			},
+		})
 		film := l.add("film", teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))})
 		want := func(codec string, chapters int, container string) {
 			t.Helper()
@@ -181,10 +186,13 @@ func TestOldContentsServeUntilTheFilmIsReadAgain(t *testing.T) {
 
 func TestFactsOfTheReleaseAreCompletedWithoutAScan(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
-		const released = `{"facts":{"container":"mp4","duration":90,"bitrate":43,"video":[{"codec":"h264","width":3840,"height":1600,"pixel_aspect":1}]},"size":%d}`
-		stop := l.lead(ingest.Job{Name: "contents", Version: 3, Kinds: []teleplay.FileKind{teleplay.Video}, Run: func(_ context.Context, f teleplay.File) (string, error) {
-			return fmt.Sprintf(released, f.Size), nil
-		}})
+		const released = `{"facts":{"container":"mp4","duration":90,"bitrate":43,"video":[{"codec":"h264","width":3840,"height":1600,` +
+			`"pixel_aspect":1}]},"size":%d}`
+		stop := l.lead(ingest.Job{
+			Name: "contents", Version: 3, Kinds: []teleplay.FileKind{teleplay.Video}, Run: func(_ context.Context, f teleplay.File) (string, error) {
+				return fmt.Sprintf(released, f.Size), nil
+			},
+		})
 		film := l.add("film", teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))})
 		l.want(time.Hour)
 		stop()

@@ -83,9 +83,12 @@ func TestPhotosGetAThumbnailInAnyWay(t *testing.T) {
 	var plain bytes.Buffer
 	check(t, png.Encode(&plain, image.NewGray(image.Rect(0, 0, 20, 10))))
 	const exif = "eXIfMM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00\x06\x00\x00" // the orientation 6
-	turned := slices.Insert(slices.Clone(plain.Bytes()), 33, binary.BigEndian.AppendUint32([]byte("\x00\x00\x00\x16"+exif), crc32.ChecksumIEEE([]byte(exif)))...)
+	turned := slices.Insert(slices.Clone(plain.Bytes()), 33,
+		binary.BigEndian.AppendUint32([]byte("\x00\x00\x00\x16"+exif), crc32.ChecksumIEEE([]byte(exif)))...)
 	withLibrary(t, func(t *testing.T, l *library) {
-		p := photoLibrary{l, map[string][]byte{"old.jpg": grayJPEG(30, 8), "plain.png": plain.Bytes(), "turned.png": turned, "huge.jpg": hugeJPEG(160), "a.heic": []byte("heic")}}
+		p := photoLibrary{l, map[string][]byte{
+			"old.jpg": grayJPEG(30, 8), "plain.png": plain.Bytes(), "turned.png": turned, "huge.jpg": hugeJPEG(160), "a.heic": []byte("heic"),
+		}}
 		// An older version has stored these results.
 		old, oldPlain, oldTurned := p.addFile("old.jpg", "image/jpeg"), p.addFile("plain.png", "image/png"), p.addFile("turned.png", "image/png")
 		check(t, l.SetThumb(t.Context(), old.ID, teleplay.Thumb{}))
@@ -129,8 +132,10 @@ func TestDatesOfPhotosAndClips(t *testing.T) {
 		return slices.Concat(box("ftyp", []byte("qt  ")), box("mdat", make([]byte, 99)), box("moov", box("mvhd", append(header, make([]byte, 90))...)))
 	}
 	short := clip(make([]byte, 4), binary.BigEndian.AppendUint32(nil, uint32(seconds)))
-	livePhoto := slices.Concat(box("ftyp", []byte("qt  ")), box("moov", box("mvhd", make([]byte, 4), binary.BigEndian.AppendUint32(nil, uint32(seconds+7*3600)), make([]byte, 90)),
-		box("trak", make([]byte, 99)), box("meta", box("keys", []byte("mdtacom.apple.quicktime.creationdate")), box("ilst", []byte("2019-07-14T17:20:30Z 2019-07-14T10:20:30-0700")))))
+	livePhoto := slices.Concat(box("ftyp", []byte("qt  ")),
+		box("moov", box("mvhd", make([]byte, 4), binary.BigEndian.AppendUint32(nil, uint32(seconds+7*3600)), make([]byte, 90)),
+			box("trak", make([]byte, 99)),
+			box("meta", box("keys", []byte("mdtacom.apple.quicktime.creationdate")), box("ilst", []byte("2019-07-14T17:20:30Z 2019-07-14T10:20:30-0700")))))
 	withLibrary(t, func(t *testing.T, l *library) {
 		time.Sleep(25 * 365 * 24 * time.Hour) // the simulated clock begins in 2000
 		p := photoLibrary{l, map[string][]byte{
@@ -147,11 +152,14 @@ func TestDatesOfPhotosAndClips(t *testing.T) {
 		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), ingest.Dates{Skim: p.skim, Store: l.Parts().Dates.Set}.Job())()
 		for name, want := range map[string]string{
 			"IMG-20190714-WA0007.jpg": day, "photo_2019-07-14_10-20-30.jpg": moment, "Screenshot_20190714-102030.jpg": moment, "EXIF 2001-01-01.jpg": moment,
-			"PXL_20190714_102030123.jpg": moment, "IMG20190714102030.jpg": moment, "Screenshot 2019-07-14 at 10.20.30.png": moment, "2019-07-14 999999.jpg": day,
-			"20190714998877.jpg": none, "1201907141.jpg": none, "FB_IMG_2019071410203.jpg": none, "20191314.jpg": none, "20990714.jpg": none, "3f20190714ab.jpg": none,
+			"PXL_20190714_102030123.jpg": moment, "IMG20190714102030.jpg": moment,
+			"Screenshot 2019-07-14 at 10.20.30.png": moment, "2019-07-14 999999.jpg": day,
+			"20190714998877.jpg": none, "1201907141.jpg": none, "FB_IMG_2019071410203.jpg": none,
+			"20191314.jpg": none, "20990714.jpg": none, "3f20190714ab.jpg": none,
 			"WhatsApp Image 2019-07-14 at 10.20.30 (1).jpeg": moment, "signal-2019-07-14-102030.jpg": moment, "signal-2019-07-14-10-20-30-123.jpg": moment,
 			"Screenshot 2019-07-14 at 10.20.30\u202fPM.png": "2019-07-14 22:20:30", "Screen Shot 2019-07-14 at 3.04.05 AM.png": "2019-07-14 03:04:05",
-			"Bildschirmfoto 2019-07-14 um 10.20.30.png": moment, "Captura de pantalla 2019-07-14 a las 10.20.30.png": moment, "vlcsnap-2019-07-14-10h20m30s123.png": moment,
+			"Bildschirmfoto 2019-07-14 um 10.20.30.png": moment, "Captura de pantalla 2019-07-14 a las 10.20.30.png": moment,
+			"vlcsnap-2019-07-14-10h20m30s123.png":       moment,
 			"00000IMG_00000_BURST20190714102030123.jpg": moment, "2019-07-14 10.20.30 Amsterdam.jpg": moment,
 			"20190714-4F89-41D3-9A0C-0305E82C3301.jpg": none, "IMG_0003.MOV": moment, "3F2504E0-4F89-41D3-9A0C-0305E82C3301.mov": moment,
 			"VID_20190714_102030.mp4": moment, "IMG_1234.MOV": moment, "GX010042.MP4": moment, "Film.mp4": none, "IMG_0001.MOV": none, "IMG_0002.MOV": none,
@@ -172,9 +180,11 @@ func TestOldPhotosAndClipsGetTheirDates(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
 		time.Sleep(25 * 365 * 24 * time.Hour) // the simulated clock begins in 2000
 		p := photoLibrary{library: l}
-		stop := l.lead(ingest.Job{Name: "tags", Version: 1, Kinds: []teleplay.FileKind{teleplay.Image}, Run: func(ctx context.Context, f teleplay.File) (string, error) {
-			return "", l.SetTags(ctx, f.ID, teleplay.FileTags{})
-		}})
+		stop := l.lead(ingest.Job{
+			Name: "tags", Version: 1, Kinds: []teleplay.FileKind{teleplay.Image}, Run: func(ctx context.Context, f teleplay.File) (string, error) {
+				return "", l.SetTags(ctx, f.ID, teleplay.FileTags{})
+			},
+		})
 		l.after(time.Second)
 		old := []teleplay.File{p.addFile("IMG-20190714-WA0007.jpg", "image/jpeg"), p.addFile("VID-20190714-WA0008.mp4", "video/mp4")}
 		stop()
@@ -226,12 +236,14 @@ func FuzzClipDates(f *testing.F) {
 	f.Add("IMG_0001.MOV", box("moov", box("mvhd", make([]byte, 20)), box("meta", []byte("com.apple.quicktime.creationdate1999-07-14T10:20:30-0700"))))
 	f.Add("Screen Recording 1999-07-14 at 3.04.05 PM.mov", []byte{})
 	f.Fuzz(func(t *testing.T, name string, clip []byte) {
-		job := ingest.Dates{Skim: photoLibrary{contents: map[string][]byte{name: clip}}.skim, Store: func(_ context.Context, _ int32, found photodate.Found) error {
-			if !found.Taken.IsZero() && found.Taken.Year() <= 1970 || time.Until(found.Taken) > 24*time.Hour {
-				t.Errorf("the clip has the date %v", found.Taken)
-			}
-			return nil
-		}}.Job()
+		job := ingest.Dates{
+			Skim: photoLibrary{contents: map[string][]byte{name: clip}}.skim, Store: func(_ context.Context, _ int32, found photodate.Found) error {
+				if !found.Taken.IsZero() && found.Taken.Year() <= 1970 || time.Until(found.Taken) > 24*time.Hour {
+					t.Errorf("the clip has the date %v", found.Taken)
+				}
+				return nil
+			},
+		}.Job()
 		_, err := job.Run(t.Context(), teleplay.File{Name: name, Size: int64(len(clip))})
 		check(t, err)
 	})
@@ -246,7 +258,9 @@ func TestOnlySidecarsAreDownloadedForDates(t *testing.T) {
 			return photoLibrary{}.skim(ctx, f, limit)
 		},
 	}.Job()
-	for name, size := range map[string]int64{"a.jpg.json": 900, "a.xmp": 500_000, "b.xmp": 2 << 20, "Bench.info.json": 9000, "chat.json": 500_000, "a.pdf": 900} {
+	for name, size := range map[string]int64{
+		"a.jpg.json": 900, "a.xmp": 500_000, "b.xmp": 2 << 20, "Bench.info.json": 9000, "chat.json": 500_000, "a.pdf": 900,
+	} {
 		_, err := job.Run(t.Context(), teleplay.File{Name: name, Size: size, Kind: teleplay.Document})
 		check(t, err)
 	}

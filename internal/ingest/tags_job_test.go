@@ -15,9 +15,11 @@ import (
 func TestStoredSongsAreReadAgain(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
 		p, audio := &prober{library: l}, teleplay.Media{Kind: teleplay.MediaAudio, Size: int64(len(mp4))}
-		stop := l.lead(ingest.Job{Name: "tags", Version: 1, Kinds: []teleplay.FileKind{teleplay.Audio}, Run: func(ctx context.Context, f teleplay.File) (string, error) {
-			return "", l.SetTags(ctx, f.ID, teleplay.FileTags{})
-		}})
+		stop := l.lead(ingest.Job{
+			Name: "tags", Version: 1, Kinds: []teleplay.FileKind{teleplay.Audio}, Run: func(ctx context.Context, f teleplay.File) (string, error) {
+				return "", l.SetTags(ctx, f.ID, teleplay.FileTags{})
+			},
+		})
 		usual, rare := l.add("a.m4a", audio), l.add("b.wma", audio)
 		p.runs()
 		stop()
@@ -49,9 +51,11 @@ func TestStoredSongsGetTheirFrontCoverAndLength(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
 		zeros := strings.Repeat("\x00", 1000)
 		vbri := "\xff\xfb\x94\x00" + zeros[:32] + "VBRI" + zeros[:12] + "\x03\xe8" + zeros // 1000 frames
-		stop := l.lead(ingest.Job{Name: "tags", Version: 1, Kinds: []teleplay.FileKind{teleplay.Audio}, Run: func(ctx context.Context, f teleplay.File) (string, error) {
-			return "", l.SetTags(ctx, f.ID, teleplay.FileTags{Cover: teleplay.Thumb{Bytes: []byte("old")}})
-		}})
+		stop := l.lead(ingest.Job{
+			Name: "tags", Version: 1, Kinds: []teleplay.FileKind{teleplay.Audio}, Run: func(ctx context.Context, f teleplay.File) (string, error) {
+				return "", l.SetTags(ctx, f.ID, teleplay.FileTags{Cover: teleplay.Thumb{Bytes: []byte("old")}})
+			},
+		})
 		p, audio := &prober{library: l}, teleplay.Media{Kind: teleplay.MediaAudio, Size: 50 << 20, Duration: 99}
 		uploaded, sent := l.add("uploaded.mp3", audio), l.add("sent.mp3", audio)
 		p.runs()

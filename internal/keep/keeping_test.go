@@ -51,7 +51,8 @@ func TestKeptFilesArriveInOrderWithTheirProgress(t *testing.T) {
 		s.wantKept(1, 2, 3)
 		s.wantDownloads(402)
 		s.wantOrder(func(id teleplay.ChunkID) int { return int(id.Uint64()) })
-		if p, stats := s.planner.Progress("", files), s.planner.Stats(); p != (Progress{Size: 400*mib + 101, Stored: 400*mib + 101}) || stats.Kept != p.Size || stats.Missing != 0 {
+		if p, stats := s.planner.Progress("", files), s.planner.Stats(); p != (Progress{Size: 400*mib + 101, Stored: 400*mib + 101}) ||
+			stats.Kept != p.Size || stats.Missing != 0 {
 			t.Errorf("at the end the progress is %+v, and the counters are %+v", p, stats)
 		}
 	})
@@ -78,7 +79,8 @@ func TestFitRefusesWithTheFigures(t *testing.T) {
 		} {
 			s.setLimit(c.limit)
 			err := s.planner.Fit(s.t.Context(), c.files)
-			if e, ok := errors.AsType[*teleplay.Error](err); c.want == "" && err != nil || c.want != "" && (!ok || e.Kind != teleplay.ErrConflict || e.Code != "no_room" || !strings.Contains(e.Detail, c.want)) {
+			if e, ok := errors.AsType[*teleplay.Error](err); c.want == "" && err != nil ||
+				c.want != "" && (!ok || e.Kind != teleplay.ErrConflict || e.Code != "no_room" || !strings.Contains(e.Detail, c.want)) {
 				t.Errorf("with the limit %d, Fit returned %v, want %q", c.limit, err, c.want)
 			}
 		}
@@ -108,7 +110,8 @@ func TestRoomAddsUpOverTheNodes(t *testing.T) {
 		return files
 	}
 	three := equalNodes(3, 64, 100)
-	one, all, withTiny, withSmall := stored(three[0]), stored(three...), stored(append(three, nodeWith("d", 64, 1))...), stored(append(three, nodeWith("d", 64, 10))...)
+	one, all, withTiny, withSmall := stored(three[0]), stored(three...),
+		stored(append(three, nodeWith("d", 64, 1))...), stored(append(three, nodeWith("d", 64, 10))...)
 	if one != 10 || all != 30 || withTiny != 30 || withSmall != 31 {
 		t.Errorf("one node keeps %d files, three keep %d, and with a further small one %d and %d; want 10, 30, 30 and 31", one, all, withTiny, withSmall)
 	}

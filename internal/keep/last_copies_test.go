@@ -90,7 +90,8 @@ func TestALastCopyStaysUntilAPersonReleasesIt(t *testing.T) {
 			}
 			c.start()
 		}, []int{0, 0, 0, 20, 0}},
-		"an older keep grows": {func(c *lossyChannel, files []teleplay.File) { c.keep(fileOf(5, 20*mib), files[0], files[1], files[2]) }, []int{20, 20, 20, 20, 0}},
+		"an older keep grows": {func(c *lossyChannel, files []teleplay.File) { c.keep(fileOf(5, 20*mib), files[0], files[1], files[2]) },
+			[]int{20, 20, 20, 20, 0}},
 		"no keep covers it": {func(c *lossyChannel, files []teleplay.File) {
 			c.editCatalog(func() { c.files, c.kept, c.others = files[:1], nil, c.kept })
 		}, []int{20, 0, 0, 20, 0}},

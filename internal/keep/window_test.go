@@ -44,7 +44,9 @@ func (s *simulation) wantOrder(rank func(teleplay.ChunkID) int) {
 func TestViewersComeBeforeKeptFilesAndTheNight(t *testing.T) {
 	simulate(t, equalNodes(1, 2000, 1000), func(s *simulation) {
 		film, next, kept, later := fileOf(1, 200*mib), fileOf(2, 160*mib), fileOf(3, 80*mib), fileOf(4, 80*mib)
-		s.wish(Wish{Stretches: []Stretch{stretchOf(film, 20, 100, Soon), stretchOf(next, 0, 80, NextStart), stretchOf(film, 100, 200, Rest), stretchOf(next, 80, 160, NextRest)}})
+		s.wish(Wish{Stretches: []Stretch{
+			stretchOf(film, 20, 100, Soon), stretchOf(next, 0, 80, NextStart), stretchOf(film, 100, 200, Rest), stretchOf(next, 80, 160, NextRest),
+		}})
 		s.keep(kept)
 		s.do(func() { s.night, s.fetchNight = []Wish{{Stretches: []Stretch{stretchOf(later, 0, 80, Soon)}}}, true })
 		s.start()
@@ -116,7 +118,8 @@ func TestFillingFollowsASeekAndEndsWithTheWish(t *testing.T) {
 			s.wantDownloads(len(ids))
 			slices.SortFunc(ids, func(a, b teleplay.ChunkID) int { return int(a.Index) - int(b.Index) })
 			if distinct := slices.Compact(slices.Clone(ids)); len(distinct) != len(ids) || len(s.nodes[0].protected) > 0 {
-				t.Errorf("at %d bytes a second: %d downloads of %d chunks, and %d chunks are still protected", rate, len(ids), len(distinct), len(s.nodes[0].protected))
+				t.Errorf("at %d bytes a second: %d downloads of %d chunks, and %d chunks are still protected",
+					rate, len(ids), len(distinct), len(s.nodes[0].protected))
 			}
 		})
 	}

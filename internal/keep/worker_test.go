@@ -33,15 +33,17 @@ func TestAWorkerRefusesAnOldLeaderAndReleasesOnlyKeptChunks(t *testing.T) {
 func TestAWorkerEndsAFillThatNobodyAsksFor(t *testing.T) {
 	simulate(t, equalNodes(1, 64, 100), func(s *simulation) {
 		var started, ended atomic.Int32
-		w := OpenWorker(WorkerOptions{Disk: s.nodes[0], Epoch: func() uint64 { return 0 }, Fill: func(ctx context.Context, _ teleplay.ChunkID, _ int, _ teleplay.ChunkClass) (bool, error) {
-			started.Add(1)
-			<-ctx.Done()
-			ended.Add(1)
-			return false, ctx.Err()
-		}})
+		w := OpenWorker(WorkerOptions{Disk: s.nodes[0], Epoch: func() uint64 { return 0 },
+			Fill: func(ctx context.Context, _ teleplay.ChunkID, _ int, _ teleplay.ChunkClass) (bool, error) {
+				started.Add(1)
+				<-ctx.Done()
+				ended.Add(1)
+				return false, ctx.Err()
+			}})
 		defer w.Close()
 		for range 5 {
-			if r, err := w.Do(s.t.Context(), Order{Fill: &Fill{Span{key(1), 0, 1}, 1, teleplay.ClassKept, ""}}); err != nil || !r.Pending || started.Load() != 1 || ended.Load() != 0 {
+			if r, err := w.Do(s.t.Context(), Order{Fill: &Fill{Span{key(1), 0, 1}, 1, teleplay.ClassKept, ""}}); err != nil ||
+				!r.Pending || started.Load() != 1 || ended.Load() != 0 {
 				t.Fatalf("the order returned %+v and %v; %d fills have started and %d ended", r, err, started.Load(), ended.Load())
 			}
 		}
@@ -53,12 +55,13 @@ func TestAWorkerEndsAFillThatNobodyAsksFor(t *testing.T) {
 
 // checkOrder checks that a worker refuses an order, or fetches only chunks that exist.
 func checkOrder(t *testing.T, o Order) (accepted bool) {
-	w := OpenWorker(WorkerOptions{Disk: &simNode{sim: &simulation{}}, Epoch: func() uint64 { return 0 }, Fill: func(_ context.Context, id teleplay.ChunkID, size int, class teleplay.ChunkClass) (bool, error) {
-		if id.Message <= 0 || id.Index >= 4096 || size <= 0 || size > mib || class != teleplay.ClassFilled && class != teleplay.ClassKept {
-			t.Errorf("the order %+v fetches %v with %d bytes and the class %d", o.Fill, id, size, class)
-		}
-		return false, nil
-	}})
+	w := OpenWorker(WorkerOptions{Disk: &simNode{sim: &simulation{}}, Epoch: func() uint64 { return 0 },
+		Fill: func(_ context.Context, id teleplay.ChunkID, size int, class teleplay.ChunkClass) (bool, error) {
+			if id.Message <= 0 || id.Index >= 4096 || size <= 0 || size > mib || class != teleplay.ClassFilled && class != teleplay.ClassKept {
+				t.Errorf("the order %+v fetches %v with %d bytes and the class %d", o.Fill, id, size, class)
+			}
+			return false, nil
+		}})
 	defer w.Close()
 	_, err := w.Do(t.Context(), o)
 	if err != nil && !errors.Is(err, teleplay.ErrInvalid) {

@@ -29,7 +29,8 @@ func TestProfilesEdit(t *testing.T) {
 	ok(db.SaveUser(ctx, teleplay.Person{ID: 2}))
 	folder, err := db.AddFolder(ctx, user.ID, "Kids", 0)
 	ok(nil, err)
-	file, err := db.AddFile(ctx, teleplay.Upload{File: teleplay.File{User: user.ID, Folder: folder.ID, Message: 1, Name: "a.mkv", Kind: teleplay.Video}, Chat: 1, Source: 1})
+	file, err := db.AddFile(ctx,
+		teleplay.Upload{File: teleplay.File{User: user.ID, Folder: folder.ID, Message: 1, Name: "a.mkv", Kind: teleplay.Video}, Chat: 1, Source: 1})
 	ok(nil, err)
 	viewer := func(folders ...int32) access.Viewer {
 		p, err := db.Profiles().Add(ctx, teleplay.Profile{User: user.ID, Name: "Mia", Folders: folders})

@@ -39,7 +39,8 @@ func TestOpenDiskCache(t *testing.T) {
 	if err := os.WriteFile(string(s.DiskDir), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := OpenDiskCache(s, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), "CACHE_DISK_DIR") || !strings.Contains(err.Error(), string(s.DiskDir)) {
+	if _, err := OpenDiskCache(s, slog.New(slog.DiscardHandler)); err == nil ||
+		!strings.Contains(err.Error(), "CACHE_DISK_DIR") || !strings.Contains(err.Error(), string(s.DiskDir)) {
 		t.Errorf("CACHE_DISK_DIR is a file, but the error does not say so: %v", err)
 	}
 }

@@ -26,10 +26,16 @@ func TestIncidents(t *testing.T) {
 		{observation{members: []ring.Member{node("nas", ring.Alive, 0)}, unusable: map[int64]bool{7: false}}, []string{"node: nas is running."}},
 		{observation{members: []ring.Member{node("nas", ring.Alive, 1)}, leader: currentLeader{"nas", 3}},
 			[]string{"leader: nas leads in epoch 3.", "ring: Nodes that store files: nas."}},
-		{observation{members: []ring.Member{node("attic", ring.Warming, 0.1), node("nas", ring.Alive, 0.9)}, leader: currentLeader{"nas", 3}, unusable: map[int64]bool{7: true}},
+		{observation{members: []ring.Member{
+			node("attic", ring.Warming, 0.1), node("nas", ring.Alive, 0.9),
+		}, leader: currentLeader{"nas", 3}, unusable: map[int64]bool{7: true}},
 			[]string{"node: attic is running.", "ring: Nodes that store files: attic, nas.", "bot: Bot 7 cannot be used."}},
-		{observation{members: []ring.Member{node("attic", ring.Alive, 0.5), node("nas", ring.Alive, 0.5)}, leader: currentLeader{"nas", 3}, unusable: map[int64]bool{7: true}}, nil},
-		{observation{members: []ring.Member{node("attic", ring.Suspect, 0.5), node("nas", ring.Draining, 0.5)}, leader: currentLeader{"attic", 4}, unusable: map[int64]bool{7: false}},
+		{observation{members: []ring.Member{
+			node("attic", ring.Alive, 0.5), node("nas", ring.Alive, 0.5),
+		}, leader: currentLeader{"nas", 3}, unusable: map[int64]bool{7: true}}, nil},
+		{observation{members: []ring.Member{
+			node("attic", ring.Suspect, 0.5), node("nas", ring.Draining, 0.5),
+		}, leader: currentLeader{"attic", 4}, unusable: map[int64]bool{7: false}},
 			[]string{"node: attic does not answer pings.", "node: nas is stopping.", "leader: attic leads in epoch 4.", "bot: Bot 7 can be used again."}},
 		{observation{members: []ring.Member{node("attic", ring.Alive, 0), node("nas", ring.Gone, 0)}},
 			[]string{"node: attic answers pings again.", "node: nas is gone.", "leader: No node leads.", "ring: Nodes that store files: none."}},

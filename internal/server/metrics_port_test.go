@@ -61,7 +61,8 @@ func newTestMonitor(t *testing.T) *monitor {
 	o := telegram.Options{Keys: keys, APIID: 1, APIHash: "hash", Channel: -1001700000001}
 	pool := telegram.NewPool(o, []string{"7000001:AAAAAAAAAAAAAAAA"})
 	engine := node.New(node.Options{Source: pool, Cache: chunks})
-	p := &monitor{collector: collector{api.New(api.Options{SharedOptions: api.SharedOptions{JWTSecret: []byte(strings.Repeat("k", 32))}}), engine, chunks, disk, pool, keys, new(node.ClusterSource)}}
+	p := &monitor{collector: collector{api.New(api.Options{SharedOptions: api.SharedOptions{JWTSecret: []byte(strings.Repeat("k", 32))}}),
+		engine, chunks, disk, pool, keys, new(node.ClusterSource)}}
 	db, err := catalog.Open(t.Context(), catalog.Options{URL: "sqlite:///" + filepath.Join(dir, "teleplay.db")})
 	if err != nil {
 		t.Fatal(err)
@@ -72,7 +73,8 @@ func newTestMonitor(t *testing.T) *monitor {
 		Abilities: func() ffmpeg.Abilities { return ffmpeg.Abilities{Encoder: "libx264", Speed: 4} },
 	})
 	p.liveCheck = http.NotFoundHandler()
-	p.cluster, err = openCluster(joiningSettings(t, dir, "CLUSTER_SEEDS=127.0.0.1:1", fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t))), "", Network{}, slog.New(slog.DiscardHandler))
+	p.cluster, err = openCluster(joiningSettings(t, dir, "CLUSTER_SEEDS=127.0.0.1:1", fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t))),
+		"", Network{}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,8 +100,10 @@ func TestMetrics(t *testing.T) {
 	for _, line := range []string{
 		`teleplay_memory_lookups_total{result="miss"} 1`, `teleplay_disk_budget_bytes 6.7108864e+07`,
 		`teleplay_alarm{kind="one_way"} 0`, `teleplay_ring_members 1`, `teleplay_ring_views_differ 0`, `teleplay_rejoin_total{result="joined"} 0`,
-		`teleplay_lease_renew_seconds 0`, `teleplay_chunk_source_total{source="node"} 0`, `teleplay_hedges_total{result="won"} 0`, `teleplay_handover_chunks_total 0`,
-		`teleplay_fill_bytes_total{class="kept"} 0`, `teleplay_keep_missing_bytes{state="no_room"} 0`, `teleplay_streams_open 0`, `teleplay_telegram_lanes 0`, "go_goroutines ",
+		`teleplay_lease_renew_seconds 0`, `teleplay_chunk_source_total{source="node"} 0`,
+		`teleplay_hedges_total{result="won"} 0`, `teleplay_handover_chunks_total 0`,
+		`teleplay_fill_bytes_total{class="kept"} 0`, `teleplay_keep_missing_bytes{state="no_room"} 0`,
+		`teleplay_streams_open 0`, `teleplay_telegram_lanes 0`, "go_goroutines ",
 		`teleplay_ffmpeg 1`, `teleplay_convert_pictures_limit 2`, `teleplay_convert_processes{picture="copied"} 0`,
 	} {
 		if !strings.Contains(body, "\n"+line) {

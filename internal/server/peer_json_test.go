@@ -20,7 +20,8 @@ func TestPeerCallJSON(t *testing.T) {
 	checkJSON(t, "offer", []node.Offer{{ID: chunk, Size: 4096, Pinned: true}}, `[{"ID":{"Message":7,"Index":3},"Size":4096,"Pinned":true}]`)
 	checkJSON(t, "status", nodeReport{
 		Node: api.Node{
-			Started: at, Skew: 0.5, Streams: 1, EventStreams: 2, Memory: api.Tier{Bytes: 3, Pinned: 4, Size: 5}, Disk: &api.Tier{Bytes: 6, Pinned: 7, Size: 8, Paused: true},
+			Started: at, Skew: 0.5, Streams: 1, EventStreams: 2, Memory: api.Tier{Bytes: 3, Pinned: 4, Size: 5},
+			Disk:    &api.Tier{Bytes: 6, Pinned: 7, Size: 8, Paused: true},
 			Running: 9, Queued: 10, Served: api.Sources{Memory: 11, Disk: 12, Nodes: 13, Telegram: 14},
 			Bots:   []api.Bot{{ID: 15, Username: new("films_bot"), Main: true, State: "resting", Until: &at, Lanes: 16}},
 			Alarms: []api.Alarm{{Kind: "disk", Text: "The disk is full.", Since: at}},

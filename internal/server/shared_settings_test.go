@@ -26,15 +26,19 @@ func TestRemovedUserInOwnSettings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return (&sharedSettings{cluster: &cluster{log: slog.New(slog.DiscardHandler)}}).changedOptions(own, &s, shared, api.SharedOptions{JWTSecret: []byte("old"), AuthUsers: []int64{1, 2}})
+		return (&sharedSettings{cluster: &cluster{log: slog.New(slog.DiscardHandler)}}).changedOptions(own,
+			&s, shared, api.SharedOptions{JWTSecret: []byte("old"), AuthUsers: []int64{1, 2}})
 	}
 	leader["AUTH_USERS"] = "2"
 	if o := options(); !slices.Equal(o.AuthUsers, []int64{2}) || string(o.JWTSecret) != testSecret {
-		t.Errorf("after the leader changed its settings, the node allows the users %v and has the JWT_SECRET %q, want user 2 and the leader's secret", o.AuthUsers, o.JWTSecret)
+		t.Errorf("after the leader changed its settings, the node allows the users %v and has the JWT_SECRET %q, want user 2 and the leader's secret",
+			o.AuthUsers, o.JWTSecret)
 	}
 	leader["AUTH_USERS"], leader["LEGACY_APPS"] = "3", "a word of a later version"
 	if o := options(); !slices.Equal(o.AuthUsers, []int64{3}) || string(o.JWTSecret) != "old" {
-		t.Errorf("after the leader sent a value that the node does not know, the node allows the users %v and has the JWT_SECRET %q, want user 3 and the old secret", o.AuthUsers, o.JWTSecret)
+		t.Errorf(
+			"after the leader sent a value that the node does not know, the node allows the users %v and has the JWT_SECRET %q, want user 3 and the old secret",
+			o.AuthUsers, o.JWTSecret)
 	}
 }
 

@@ -22,7 +22,9 @@ func films(n int64) texts.Message { return texts.Plural(n, "{count} film", "{cou
 func pair(a, b any) texts.Message { return texts.New("{a} in {b}", texts.Values{"a": a, "b": b}) }
 
 func TestPluralForms(t *testing.T) {
-	for tag, want := range map[string]string{"ru": "2012202202", "ar": "0123445554", "es": "1011111111", "hi": "0011111111", "id": "0000000000", "zh": "0000000000"} {
+	for tag, want := range map[string]string{
+		"ru": "2012202202", "ar": "0123445554", "es": "1011111111", "hi": "0011111111", "id": "0000000000", "zh": "0000000000",
+	} {
 		l, got := language(tag, strings.Split("012345", "")...), ""
 		for _, n := range []int64{0, 1, 2, 5, 11, 21, 100, 1_000_000, 10_000_000_001, -111} {
 			got += l.Text(films(n))

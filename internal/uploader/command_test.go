@@ -21,7 +21,9 @@ func TestFlagsMayStandAnywhere(t *testing.T) {
 		return c, parser, err
 	}
 	want := uploader.Command{Paths: []string{"a,b", "Am\xe9lie", "c"}, To: "x", Watch: true}
-	for _, line := range []string{"--to x --watch a,b Am\xe9lie c", "a,b --to x Am\xe9lie --watch c", "a,b Am\xe9lie c --watch --to=x", "--watch a,b --to=x -- Am\xe9lie c"} {
+	for _, line := range []string{
+		"--to x --watch a,b Am\xe9lie c", "a,b --to x Am\xe9lie --watch c", "a,b Am\xe9lie c --watch --to=x", "--watch a,b --to=x -- Am\xe9lie c",
+	} {
 		if got, _, err := parse(strings.Fields(line)...); err != nil || !cmp.Equal(got, want) {
 			t.Errorf("%q gives %+v and %v", line, got, err)
 		}

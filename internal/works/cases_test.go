@@ -64,7 +64,8 @@ func runCases(t *testing.T, cases []string) {
 			}
 			work := fmt.Sprint(p.Work.Kind, p.Work.Key, p.Work.Year)
 			before, ok := last[work]
-			if isVersion := p.Role == teleplay.RoleVersion || describePlace(before) == want[i]; ok && (p.Order < before.Order || p.Order == before.Order && !isVersion) {
+			if isVersion := p.Role == teleplay.RoleVersion ||
+				describePlace(before) == want[i]; ok && (p.Order < before.Order || p.Order == before.Order && !isVersion) {
 				t.Errorf("%s: its order %d does not follow %d", paths[i], p.Order, before.Order)
 			}
 			last[work] = p
@@ -124,7 +125,9 @@ func TestIDsAndReleases(t *testing.T) {
 }
 
 func TestLengthDecidesOnlyInDoubt(t *testing.T) {
-	for name, want := range map[string]teleplay.Role{"Heat 1995.mp4": teleplay.RoleVersion, "VID_20190714_102030.mp4": teleplay.RoleClip, "Meeting 2024-07-12.mp4": teleplay.RoleClip} {
+	for name, want := range map[string]teleplay.Role{
+		"Heat 1995.mp4": teleplay.RoleVersion, "VID_20190714_102030.mp4": teleplay.RoleClip, "Meeting 2024-07-12.mp4": teleplay.RoleClip,
+	} {
 		f := fileAt(1, name)
 		if f.Duration = 6000; works.Group([]works.File{f})[0].Role != want {
 			t.Errorf("%s of 100 minutes is no %s", name, want)
@@ -152,7 +155,9 @@ func TestLengthDecidesOnlyInDoubt(t *testing.T) {
 }
 
 func TestPreferredArtworkComesFirst(t *testing.T) {
-	for _, names := range [][]string{{"poster.jpg", "folder.jpg", "poster-2.jpg", "Heat.jpg"}, {"fanart.jpg", "backdrop.jpg", "fanart1.jpg", "extrafanart/a.jpg"}} {
+	for _, names := range [][]string{
+		{"poster.jpg", "folder.jpg", "poster-2.jpg", "Heat.jpg"}, {"fanart.jpg", "backdrop.jpg", "fanart1.jpg", "extrafanart/a.jpg"},
+	} {
 		files := []works.File{fileAt(1, "Heat (1995)/Heat.mkv")}
 		for i, name := range names {
 			files = append(files, fileAt(i+2, "Heat (1995)/"+name))
@@ -167,7 +172,8 @@ func TestPreferredArtworkComesFirst(t *testing.T) {
 }
 
 func TestKey(t *testing.T) {
-	for _, same := range [][2]string{{"Grey’s Anatomy", "greys.anatomy"}, {"Amélie", "Ame\u0301lie"}, {"Amélie", "AMELIE"}, {"Law & Order", "Law and Order"}, {"WALL·E", "Wall-E"}, {"Straße", "Strasse"}, {"Ёлки", "Елки"}} {
+	for _, same := range [][2]string{{"Grey’s Anatomy", "greys.anatomy"}, {"Amélie", "Ame\u0301lie"}, {"Amélie",
+		"AMELIE"}, {"Law & Order", "Law and Order"}, {"WALL·E", "Wall-E"}, {"Straße", "Strasse"}, {"Ёлки", "Елки"}} {
 		if works.Key(same[0]) != works.Key(same[1]) {
 			t.Errorf("%q have different keys", same)
 		}
@@ -181,7 +187,8 @@ func TestKey(t *testing.T) {
 
 func TestDifferentIDsAreDifferentWorks(t *testing.T) {
 	var files []works.File
-	for i, name := range []string{"Tide (2001) [tmdbid-1].mkv", "Tide (2001) [tmdbid-2].mkv", "Tide (2001).mkv", "Tide.2001.720p.{tmdb-2}.mkv", "Tide.2001.1080p.mkv", "Tide (2001) {tmdb-1}-poster.jpg"} {
+	for i, name := range []string{"Tide (2001) [tmdbid-1].mkv", "Tide (2001) [tmdbid-2].mkv", "Tide (2001).mkv",
+		"Tide.2001.720p.{tmdb-2}.mkv", "Tide.2001.1080p.mkv", "Tide (2001) {tmdb-1}-poster.jpg"} {
 		files = append(files, fileAt(i+1, name))
 	}
 	for range 2 {

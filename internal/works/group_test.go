@@ -212,8 +212,10 @@ func BenchmarkGroupFlatFolder(b *testing.B) {
 }
 
 func TestRandomNamesGetValidPlaces(t *testing.T) {
-	words := strings.Split("Oak|S01E02|s00e01|S01|1x02|Season|Episode|E3|第2集|01|102|0|2011|(1995)|2011-04-17|cd1|part|a|1 of 2|trailer|sample|poster|thumb|season01|"+
-		"[tmdbid-1]|tt0000001|{edition-}|[G]|OVA|NCOP|2of9|2.01|Book 1|, The|Final Cut|&|1080p|9999p|BluRay|en|English|Subs|Extras|TV|Movies|Specials|VTS_01_1|İ|K|\xff|\u0301|@|(|)|[|]|&|", "|")
+	words := strings.Split(
+		"Oak|S01E02|s00e01|S01|1x02|Season|Episode|E3|第2集|01|102|0|2011|(1995)|2011-04-17|cd1|part|a|1 of 2|trailer|sample|poster|thumb|season01|"+
+			"[tmdbid-1]|tt0000001|{edition-}|[G]|OVA|NCOP|2of9|2.01|Book 1|, The|Final Cut|&|1080p|9999p|BluRay|en|English|Subs|Extras|TV|Movies|Specials|VTS_01_1|İ|K|\xff|\u0301|@|(|)|[|]|&|",
+		"|")
 	extensions := strings.Fields(".mkv .mkv .mp4 .vob .srt .jpg .nfo .mp3")
 	random := rand.New(rand.NewPCG(3, 4))
 	name := func() (s string) {

@@ -19,7 +19,9 @@ func TestInvalidAccessTokens(t *testing.T) {
 	l := srv.Login(srv.Ada)
 	now := srv.Clock.Now()
 	header := map[string]any{"typ": "at+jwt", "kid": apitest.KeyID()}
-	good := map[string]any{"sub": strconv.Itoa(int(srv.Ada.ID)), "aud": "teleplay-api", "sid": l.SessionID, "ver": 1, "iat": now.Unix(), "exp": now.Add(time.Minute).Unix()}
+	good := map[string]any{
+		"sub": strconv.Itoa(int(srv.Ada.ID)), "aud": "teleplay-api", "sid": l.SessionID, "ver": 1, "iat": now.Unix(), "exp": now.Add(time.Minute).Unix(),
+	}
 	key := apitest.DerivedKey("access/1")
 	but := func(m map[string]any, change ...any) map[string]any {
 		out := map[string]any{}
@@ -74,7 +76,8 @@ func TestInvalidAccessTokens(t *testing.T) {
 			t.Errorf("invalid access token (%s): want status 401 and WWW-Authenticate: Bearer, got status %d: %s", name, a.StatusCode, a.Bytes)
 		}
 	}
-	srv.WantStatus(200, me(apitest.SignToken(t, hs, key, header, but(good, "exp", now.Add(-50*time.Second).Unix())))) // an access token that expired 50 s ago still works, because the clocks of two nodes may differ by 60 s
+	// an access token that expired 50 s ago still works, because the clocks of two nodes may differ by 60 s
+	srv.WantStatus(200, me(apitest.SignToken(t, hs, key, header, but(good, "exp", now.Add(-50*time.Second).Unix()))))
 	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
 	// Without LEGACY_APPS=url-token, no request may send its access token in the URL.
 	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, l.AccessToken)})

@@ -38,7 +38,8 @@ func TestAdminRoutesAreHidden(t *testing.T) {
 			missing := responseText(srv, idSlot{method: method, path: "/api/administration"}, 0, bob)
 			for _, id := range []string{apitest.Itoa(srv.Ada.ID), "9999999", "x"} {
 				if got := responseText(srv, idSlot{method: method, path: strings.ReplaceAll(path, "{id}", id)}, 0, bob); got != missing {
-					t.Errorf("%s %s for ID %s as a user who is not an administrator: got %s\nwant the response for an unknown path: %s", method, path, id, got, missing)
+					t.Errorf("%s %s for ID %s as a user who is not an administrator: got %s\nwant the response for an unknown path: %s",
+						method, path, id, got, missing)
 				}
 			}
 		}
@@ -66,15 +67,22 @@ func TestStatus(t *testing.T) {
 			username := "judge_bot"
 			return api.Status{
 				Nodes: []api.NodeStatus{
-					{ID: "a", Member: api.Member{Name: "nas", URL: "http://10.0.0.1", Site: "home", State: "alive"}, Leads: true, Since: at, OwnedFraction: 0.5, Agrees: true, Node: &api.Node{
-						Started: at, Skew: 90, Streams: 1, Memory: api.Tier{Bytes: 5, Pinned: 1, Size: 9}, Running: 2, Queued: 3, Served: api.Sources{Memory: 4, Disk: 3, Nodes: 2, Telegram: 1},
-						Bots:   []api.Bot{{ID: 7, Username: &username, Main: true, State: "ready", Lanes: 1}, {ID: 8, State: "resting", Until: &at, Lanes: 2}},
-						Alarms: []api.Alarm{{Kind: "views", Text: "Look.", Since: at}},
-					}},
+					{ID: "a", Member: api.Member{Name: "nas", URL: "http://10.0.0.1", Site: "home", State: "alive"},
+						Leads: true, Since: at, OwnedFraction: 0.5, Agrees: true, Node: &api.Node{
+							Started: at, Skew: 90, Streams: 1, Memory: api.Tier{Bytes: 5, Pinned: 1, Size: 9},
+							Running: 2, Queued: 3, Served: api.Sources{Memory: 4, Disk: 3, Nodes: 2, Telegram: 1},
+							Bots: []api.Bot{
+								{ID: 7, Username: &username, Main: true, State: "ready", Lanes: 1}, {ID: 8, State: "resting", Until: &at, Lanes: 2},
+							},
+							Alarms: []api.Alarm{{Kind: "views", Text: "Look.", Since: at}},
+						}},
 					{ID: "b", Member: api.Member{Name: "attic", URL: "http://10.0.0.2", Site: "home", State: "gone"}, Since: at},
 				},
-				Cluster: api.ClusterStatus{Here: 1, Known: 2, Epoch: 4, Agree: true, Missing: []api.MissingNode{{Address: "10.0.0.2:7946", Why: "no node answers there", Since: at}},
-					Expires: &at, Hottest: []api.Extent{{Message: 12, Chunk: 4, Reads: 3, Copies: 2}}, Incidents: []api.Incident{{At: at, Kind: "node", Text: "attic is gone."}}},
+				Cluster: api.ClusterStatus{
+					Here: 1, Known: 2, Epoch: 4, Agree: true, Missing: []api.MissingNode{{Address: "10.0.0.2:7946", Why: "no node answers there", Since: at}},
+					Expires: &at, Hottest: []api.Extent{{Message: 12, Chunk: 4, Reads: 3, Copies: 2}},
+					Incidents: []api.Incident{{At: at, Kind: "node", Text: "attic is gone."}},
+				},
 			}
 		}
 	})
@@ -84,9 +92,11 @@ func TestStatus(t *testing.T) {
 	want := map[string]any{
 		"nodes": []any{
 			map[string]any{
-				"id": "a", "name": "nas", "url": "http://films.test", "site": "home", "state": "alive", "version": "", "leads": true, "address": "", "since": moment,
+				"id": "a", "name": "nas", "url": "http://films.test", "site": "home",
+				"state": "alive", "version": "", "leads": true, "address": "", "since": moment,
 				"weight": 0.0, "share": 0.5, "agrees": true, "rtt": nil, "line": nil, "started_at": moment, "clock_skew": 90.0,
-				"streams": 1.0, "event_streams": 0.0, "memory": map[string]any{"bytes": 5.0, "pinned": 1.0, "size": 9.0, "paused": false}, "disk": nil, "loading": 2.0, "queued": 3.0,
+				"streams": 1.0, "event_streams": 0.0, "memory": map[string]any{"bytes": 5.0, "pinned": 1.0, "size": 9.0, "paused": false},
+				"disk": nil, "loading": 2.0, "queued": 3.0,
 				"alarms": []any{map[string]any{"kind": "views", "text": "Look.", "since": moment}},
 				"served": map[string]any{"memory": 4.0, "disk": 3.0, "nodes": 2.0, "telegram": 1.0},
 				"bots": []any{
@@ -95,7 +105,8 @@ func TestStatus(t *testing.T) {
 				},
 			},
 			map[string]any{
-				"id": "b", "name": "attic", "url": "http://10.0.0.2", "site": "home", "state": "gone", "version": "", "leads": false, "address": "", "since": moment,
+				"id": "b", "name": "attic", "url": "http://10.0.0.2", "site": "home", "state": "gone",
+				"version": "", "leads": false, "address": "", "since": moment,
 				"weight": 0.0, "share": 0.0, "agrees": false, "rtt": nil, "line": nil,
 			},
 		},
@@ -217,11 +228,14 @@ func TestListAndLogOutUsers(t *testing.T) {
 func TestCluster(t *testing.T) {
 	srv := newAdminServer(t, func(o *apitest.Options) {
 		o.Members = func() []api.Member {
-			return []api.Member{{Name: "nas", URL: "http://10.0.0.1", Site: "home", State: "alive"}, {Name: "attic", URL: "http://10.0.0.2", Site: "home", State: "warming"}}
+			return []api.Member{
+				{Name: "nas", URL: "http://10.0.0.1", Site: "home", State: "alive"}, {Name: "attic", URL: "http://10.0.0.2", Site: "home", State: "warming"},
+			}
 		}
 	})
 	a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/cluster", Token: srv.Login(srv.Bob).AccessToken, Host: "tv.example:8000"})
-	if want := `[{"name":"nas","url":"http://tv.example:8000","site":"home","state":"alive"},{"name":"attic","url":"http://10.0.0.2","site":"home","state":"warming"}]`; string(a.Bytes) != want {
+	if want := `[{"name":"nas","url":"http://tv.example:8000","site":"home","state":"alive"},{"name":"attic","url":"http://10.0.0.2","site":"home",` +
+		`"state":"warming"}]`; string(a.Bytes) != want {
 		t.Errorf("the list of the nodes of the cluster is %s, want %s", a.Bytes, want)
 	}
 }

@@ -19,7 +19,8 @@ import (
 func newAlbum(srv *apitest.Server, user teleplay.User) string {
 	srv.T.Helper()
 	f := srv.Add(user, teleplay.File{Name: "01.mp3", Kind: teleplay.Audio, Duration: 60})
-	check.OK(srv.T, srv.DB.SetTags(srv.T.Context(), f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: "Tide", Artist: "The Ferries", Album: "Harbour", Track: 1}, Cover: teleplay.Thumb{Bytes: []byte("x")}}))
+	check.OK(srv.T, srv.DB.SetTags(srv.T.Context(), f.ID,
+		teleplay.FileTags{Song: teleplay.Tags{Title: "Tide", Artist: "The Ferries", Album: "Harbour", Track: 1}, Cover: teleplay.Thumb{Bytes: []byte("x")}}))
 	albums, err := srv.DB.Albums(srv.T.Context(), user.ID)
 	check.OK(srv.T, err)
 	return albums[0].Key
@@ -68,7 +69,8 @@ func TestAlbumInFolder(t *testing.T) {
 	var albums []struct {
 		Cover string `json:"thumbnail_url"`
 	}
-	if check.OK(t, json.Unmarshal(get("/api/albums"), &albums)); len(albums) != 1 || albums[0].Cover == "" || !bytes.HasPrefix(get(albums[0].Cover), []byte("\xff\xd8")) {
+	if check.OK(t, json.Unmarshal(get("/api/albums"), &albums)); len(albums) != 1 ||
+		albums[0].Cover == "" || !bytes.HasPrefix(get(albums[0].Cover), []byte("\xff\xd8")) {
 		t.Errorf("the albums have the covers %q", albums)
 	}
 }

@@ -34,7 +34,8 @@ func TestAndroidApp(t *testing.T) {
 		t.Helper()
 		wantJSON(`{"available":false,"version":"","version_code":0}`)
 		a := get(200, nil)
-		if page := string(a.Bytes); !strings.HasPrefix(a.Header.Get("Content-Type"), "text/html") || !strings.Contains(page, text) || strings.Contains(page, dir) {
+		if page := string(a.Bytes); !strings.HasPrefix(a.Header.Get("Content-Type"), "text/html") ||
+			!strings.Contains(page, text) || strings.Contains(page, dir) {
 			t.Errorf("want a page with %q and without the node's paths, got %s", text, page)
 		}
 	}

@@ -28,7 +28,8 @@ func addPasswordCall(token string, body any) apitest.Call {
 // shortPassword makes a short app password. profile is an ID or nil.
 func shortPassword(srv *apitest.Server, token string, profile any) devicePassword {
 	srv.T.Helper()
-	return apitest.Decode[devicePassword](srv.T, srv.WantStatus(201, addPasswordCall(token, map[string]any{"name": "TV", "scope": "watch", "short": true, "profile_id": profile})))
+	return apitest.Decode[devicePassword](srv.T,
+		srv.WantStatus(201, addPasswordCall(token, map[string]any{"name": "TV", "scope": "watch", "short": true, "profile_id": profile})))
 }
 
 func TestShortAppPassword(t *testing.T) {
@@ -36,7 +37,8 @@ func TestShortAppPassword(t *testing.T) {
 	token, film := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10}).ID
 	foreign := srv.AddProfile(srv.Login(srv.Bob).AccessToken, `{"name":"Tom"}`)
 	own := srv.AddProfile(token, `{"name":"Ben"}`)
-	for _, fields := range []string{`"short":true`, `"short":true,"scope":"all"`, `"scope":"upload","profile_id":` + apitest.Itoa(own), `"scope":"watch","profile_id":0`, `"scope":"watch","short":1`} {
+	for _, fields := range []string{`"short":true`, `"short":true,"scope":"all"`, `"scope":"upload","profile_id":` +
+		apitest.Itoa(own), `"scope":"watch","profile_id":0`, `"scope":"watch","short":1`} {
 		srv.WantError(422, "invalid", addPasswordCall(token, `{"name":"TV",`+fields+`}`))
 	}
 	srv.WantError(404, "not_found", addPasswordCall(token, `{"name":"TV","scope":"watch","profile_id":`+apitest.Itoa(foreign)+`}`))
@@ -88,14 +90,17 @@ func TestAppPasswordsFollowTheirProfile(t *testing.T) {
 	if me := currentUser(f.Server, made.Password); me.Profile.ID != tom || !me.Profile.Child {
 		t.Errorf("the app password is %+v, want a child's", me)
 	}
-	if list := apitest.Decode[[]devicePassword](t, f.WantStatus(200, apitest.GetWith(f.token, "/api/auth/app-passwords"))); len(list) != 1 || *list[0].Profile != tom || *made.Profile != tom {
+	if list := apitest.Decode[[]devicePassword](t, f.WantStatus(200, apitest.GetWith(f.token, "/api/auth/app-passwords"))); len(list) != 1 ||
+		*list[0].Profile != tom || *made.Profile != tom {
 		t.Errorf("wrong list of app passwords: %+v", list)
 	}
 	ticket := f.Ticket(made.Password, f.cartoon.ID, "").Ticket
 	if !strings.HasPrefix(ticket, "tpt4.") {
 		t.Errorf("nodes would not ask whether the child still sees the file of the ticket %.5s", ticket)
 	}
-	cartoon := []apitest.Call{apitest.GetWith(made.Password, "/api/stream/%d", f.cartoon.ID), apitest.GetWith("", "/api/stream/%d?ticket=%s", f.cartoon.ID, ticket)}
+	cartoon := []apitest.Call{
+		apitest.GetWith(made.Password, "/api/stream/%d", f.cartoon.ID), apitest.GetWith("", "/api/stream/%d?ticket=%s", f.cartoon.ID, ticket),
+	}
 	for _, c := range cartoon {
 		f.follower.WantStatus(200, c)
 	}

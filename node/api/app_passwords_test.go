@@ -23,7 +23,8 @@ func TestAppPassword(t *testing.T) {
 	if !regexp.MustCompile(`^tpa1\.[a-z2-7]{32}$`).MatchString(made.Password) || made.Name != "Kodi" {
 		t.Fatalf("wrong response to the creation of an app password: %+v", made)
 	}
-	if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/app-passwords", Token: token}); strings.Contains(string(a.Bytes), "tpa1") || !strings.Contains(string(a.Bytes), "Kodi") {
+	if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/app-passwords", Token: token}); strings.Contains(string(a.Bytes), "tpa1") ||
+		!strings.Contains(string(a.Bytes), "Kodi") {
 		t.Errorf("wrong list of app passwords: %s", a.Bytes)
 	}
 	f := srv.Add(srv.Ada, teleplay.File{Size: 10})

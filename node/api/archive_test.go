@@ -40,7 +40,8 @@ func TestArchive(t *testing.T) {
 		"Empty.txt":    srv.Add(srv.Ada, teleplay.File{Name: "Empty.txt", Kind: teleplay.Document}),
 	}
 	gone := srv.Add(srv.Ada, teleplay.File{Name: "Gone.mp4", Size: 5})
-	a := srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: fmt.Sprintf("/api/archive?name=Season+1&file_ids=%d,%d,%d,%d", want["Film.mp4"].ID, gone.ID, want["film (2).mp4"].ID, want["Empty.txt"].ID)})
+	a := srv.WantStatus(200, apitest.Call{Method: "GET", Token: token,
+		Path: fmt.Sprintf("/api/archive?name=Season+1&file_ids=%d,%d,%d,%d", want["Film.mp4"].ID, gone.ID, want["film (2).mp4"].ID, want["Empty.txt"].ID)})
 	archive, err := zip.NewReader(bytes.NewReader(a.Bytes), int64(len(a.Bytes)))
 	check.OK(t, err)
 	if len(archive.File) != len(want)+1 || !strings.Contains(a.Header.Get("Content-Disposition"), "Season 1.zip") {
@@ -56,7 +57,8 @@ func TestArchive(t *testing.T) {
 	}
 	for chosen, l := range map[string]*texts.Language{"": languages.For("ru"), "es": languages.For("es"), "en": nil} {
 		srv.WantStatus(200, apitest.Call{Method: "PUT", Token: token, Path: "/api/language", Body: map[string]any{"language": chosen}})
-		a := srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: "/api/archive?file_ids=" + apitest.Itoa(gone.ID), Header: http.Header{"Accept-Language": {"ru"}}})
+		a := srv.WantStatus(200,
+			apitest.Call{Method: "GET", Token: token, Path: "/api/archive?file_ids=" + apitest.Itoa(gone.ID), Header: http.Header{"Accept-Language": {"ru"}}})
 		archive, err := zip.NewReader(bytes.NewReader(a.Bytes), int64(len(a.Bytes)))
 		check.OK(t, err)
 		list, err := fs.ReadFile(archive, l.TIn("name of a text file", "Missing files")+".txt")

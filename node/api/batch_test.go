@@ -19,7 +19,8 @@ func TestBatches(t *testing.T) {
 	check.OK(t, err)
 	music, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Music", 0)
 	check.OK(t, err)
-	one, two, foreign := srv.Add(srv.Ada, teleplay.File{Size: 10}).ID, srv.Add(srv.Ada, teleplay.File{Size: 20}).ID, srv.Add(srv.Bob, teleplay.File{Size: 40}).ID
+	one, two, foreign := srv.Add(srv.Ada, teleplay.File{Size: 10}).ID, srv.Add(srv.Ada,
+		teleplay.File{Size: 20}).ID, srv.Add(srv.Bob, teleplay.File{Size: 40}).ID
 	type done struct {
 		Deleted, Moved int
 		Missing        []int32

@@ -94,7 +94,8 @@ func TestSoundFileFollowsItsVideo(t *testing.T) {
 		srv.WantFields(token, apitest.PlanPath(film.ID), "audio.1.language audio.1.title", `"ru" "Fox"`)
 	}
 	srv.WantFields(token, fmt.Sprint("/api/files/", sound.ID), "file_name work.role", `"Cold (1996).RUS.Fox.mka" "sound"`)
-	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/files/batch-delete", Token: token, Body: fmt.Sprintf(`{"ids":[%d],"with_subtitles":true}`, film.ID)})
+	srv.WantStatus(200,
+		apitest.Call{Method: "POST", Path: "/api/files/batch-delete", Token: token, Body: fmt.Sprintf(`{"ids":[%d],"with_subtitles":true}`, film.ID)})
 	srv.WantStatus(404, apitest.GetWith(token, "/api/files/%d", sound.ID))
 }
 

@@ -202,7 +202,8 @@ func TestNoWrongBytesWhileTheCacheTurnsOver(t *testing.T) {
 	secure := plain.AnotherNode(open, func(o *apitest.Options) { o.TLS = config })
 	api.SetPauseAfter(plain.API, 5*time.Millisecond)
 	f := plain.Add(plain.Ada, teleplay.File{Size: int64(len(v.film))})
-	v.request = fmt.Sprintf("GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nRange: bytes=%%d-%%d\r\n\r\n", f.ID, plain.Login(plain.Ada).AccessToken)
+	v.request = fmt.Sprintf("GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nRange: bytes=%%d-%%d\r\n\r\n",
+		f.ID, plain.Login(plain.Ada).AccessToken)
 
 	var clients errgroup.Group
 	run := func(seed int, step func(*rand.Rand) error) {

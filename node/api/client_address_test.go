@@ -27,7 +27,8 @@ func TestClientAddress(t *testing.T) {
 		"2001:db8:1:2:3:4:5:6":                "2001:db8:1:2::/64",
 		"":                                    "127.0.0.1",
 	} {
-		a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: forwardedFor(forwarded)})
+		a := srv.WantStatus(200,
+			apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: forwardedFor(forwarded)})
 		s, err := srv.DB.Session(t.Context(), apitest.Decode[apitest.Login](t, a).SessionID)
 		check.OK(t, err)
 		if s.Address != want {
@@ -35,7 +36,8 @@ func TestClientAddress(t *testing.T) {
 		}
 	}
 	untrusted := srv.AnotherNode()
-	a := untrusted.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: forwardedFor("203.0.113.7")})
+	a := untrusted.WantStatus(200,
+		apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: forwardedFor("203.0.113.7")})
 	s, err := srv.DB.Session(t.Context(), apitest.Decode[apitest.Login](t, a).SessionID)
 	check.OK(t, err)
 	if s.Address != "127.0.0.1" {
@@ -86,7 +88,8 @@ func TestClientOrigin(t *testing.T) {
 		for _, row := range []struct {
 			what, host, client, forwardedHost string
 			page                              string // origin of the page that the client has loaded; "" = the configured address of the node
-			leader, follower                  string // origin of the URLs that a leader and a follower return to a client that is not a web page; "" = the configured address of the node
+			// origin of the URLs that a leader and a follower return to a client that is not a web page; "" = the configured address of the node
+			leader, follower string
 		}{
 			{"no proxy", direct, "", "", "http://" + direct, "http://" + direct, "http://" + direct},
 			{"a proxy that sends no headers", srv.Addr, "", "", "", "", ""},
@@ -107,7 +110,8 @@ func TestClientOrigin(t *testing.T) {
 				}
 			}
 			for _, origin := range []string{want, page} {
-				a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: row.host, Header: header})
+				a := srv.WantStatus(200,
+					apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: row.host, Header: header})
 				var got []string
 				for _, u := range apitest.Decode[apitest.CreatedTicket](t, a).URLs {
 					origin, _, _ := strings.Cut(u, "/api/")
@@ -118,7 +122,9 @@ func TestClientOrigin(t *testing.T) {
 				}
 				header.Set("Origin", page)
 			}
-			if a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Host: row.host, Header: header}); len(a.Cookies()) != 2 {
+			if a := srv.WantStatus(200,
+				apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Host: row.host, Header: header}); len(
+				a.Cookies()) != 2 {
 				t.Errorf("%s, %s: a login from the node's own page sets no cookies", role.name, row.what)
 			}
 		}
@@ -161,7 +167,8 @@ func TestProxyDropsPortOfFollower(t *testing.T) {
 		o.Members = func() []api.Member { return []api.Member{{URL: "http://two.test:8080", State: "alive"}} }
 	})
 	token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10})
-	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: "two.test", Header: forwardedFor("203.0.113.7")})
+	a := srv.WantStatus(200,
+		apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: "two.test", Header: forwardedFor("203.0.113.7")})
 	if urls := apitest.Decode[apitest.CreatedTicket](t, a).URLs; !strings.HasPrefix(urls[0], "http://two.test:8080/") {
 		t.Errorf("the URLs with the ticket are %v, want first one at http://two.test:8080", urls)
 	}

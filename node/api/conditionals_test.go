@@ -100,7 +100,8 @@ func TestConditionalRequests(t *testing.T) {
 				// Content-Security-Policy must be the same as in the response with status 200.
 				for _, name := range []string{"ETag", "Cache-Control", "Vary", "Content-Security-Policy"} {
 					if a.Header.Get(name) != first.Header.Get(name) {
-						t.Errorf("the response with status 304 has the header %s %q, but that with status 200 has %q", name, a.Header.Get(name), first.Header.Get(name))
+						t.Errorf("the response with status 304 has the header %s %q, but that with status 200 has %q",
+							name, a.Header.Get(name), first.Header.Get(name))
 					}
 				}
 			}

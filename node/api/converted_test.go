@@ -40,7 +40,8 @@ func TestEachNodeSendsConvertedFilms(t *testing.T) {
 				t.Errorf("the playlist leads to %q, %v", fragment.Bytes, fragment.Header)
 			}
 			asked := converter.Take()
-			if len(asked) != 2 || asked[0].Viewer != asked[1].Viewer || asked[1].Time != 5.5 || asked[1].Output != "o1" || asked[1].User != srv.Bob.ID || asked[1].Guest ||
+			if len(asked) != 2 || asked[0].Viewer != asked[1].Viewer || asked[1].Time != 5.5 ||
+				asked[1].Output != "o1" || asked[1].User != srv.Bob.ID || asked[1].Guest ||
 				asked[1].Version.String() != "copy-stereo0" || len(asked[1].File.Segments) != 2 {
 				t.Errorf("the converter got %+v", asked)
 			}
@@ -99,7 +100,8 @@ func TestSingleStream(t *testing.T) {
 	srv := newTestServer(t, converter.Use, func(o *apitest.Options) { o.CORSOrigins = []string{"http://other.test"} })
 	token, path := srv.Login(srv.Ada).AccessToken, convertedPath(srv.NewObject(srv.Ada, "file"))+"stream.mp4?start=7.9"
 	for _, method := range []string{"HEAD", "GET"} {
-		a := srv.WantStatus(200, apitest.Call{Method: method, Path: path, Token: token, Header: http.Header{"Origin": {"http://other.test"}, "Range": {"bytes=0-"}}})
+		a := srv.WantStatus(200,
+			apitest.Call{Method: method, Path: path, Token: token, Header: http.Header{"Origin": {"http://other.test"}, "Range": {"bytes=0-"}}})
 		if a.Header.Get("Stream-Start") != "4.000" || !strings.Contains(a.Header.Get("Access-Control-Expose-Headers"), "Converted-By, Stream-Start") {
 			t.Errorf("%s: got the headers %v", method, a.Header)
 		}
@@ -138,7 +140,9 @@ func TestAPlayerStopsOnlyItsOwnConversion(t *testing.T) {
 	own := ticket(srv.Ada)
 	srv.WantStatus(200, apitest.GetWith("", "%sstream.mp4?viewer=v&ticket=%s", convertedPath(f.ID), own))
 	player := converter.Take()[0].Viewer
-	for query, same := range map[string]bool{"v&ticket=" + own: true, "w&ticket=" + own: false, "v&ticket=" + ticket(srv.Ada): false, "v&ticket=" + ticket(srv.Bob): false} {
+	for query, same := range map[string]bool{
+		"v&ticket=" + own: true, "w&ticket=" + own: false, "v&ticket=" + ticket(srv.Ada): false, "v&ticket=" + ticket(srv.Bob): false,
+	} {
 		srv.WantStatus(204, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/converted/stop?viewer=%s", f.ID, query)})
 		if left := <-converter.Left; (left == player) != same {
 			t.Errorf("%q has left, and the player is %q; must they be the same? %t", left, player, same)

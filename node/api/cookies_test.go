@@ -69,7 +69,8 @@ func TestCookiesOverTLS(t *testing.T) {
 		}
 	}
 	if a.Header.Get("Strict-Transport-Security") != "" {
-		t.Error("the response for a host with a port has the header Strict-Transport-Security, want none, because browsers would then use HTTPS for all ports of the host")
+		t.Error(
+			"the response for a host with a port has the header Strict-Transport-Security, want none, because browsers would then use HTTPS for all ports of the host")
 	}
 	request := apitest.Call{Method: "GET", Path: "/api/auth/me", Header: cookies}
 	srv.WantError(401, "unauthenticated", request) // over plain HTTP, the server does not accept the login cookie that it has set over HTTPS
@@ -83,7 +84,8 @@ func TestCookiesOverTLS(t *testing.T) {
 // even if the HTTPS proxy is not in TRUSTED_PROXIES.
 func TestCookiesBehindUntrustedProxy(t *testing.T) {
 	srv := newTestServer(t, func(o *apitest.Options) { o.WebBase = "https://films.test" })
-	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Host: "films.test", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: http.Header{"Origin": {"https://films.test"}}})
+	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Host: "films.test",
+		Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: http.Header{"Origin": {"https://films.test"}}})
 	if len(a.Cookies()) != 2 {
 		t.Fatalf("a login at the HTTPS address of WEB_BASE_URL set the cookies %v, want 2", a.Cookies())
 	}

@@ -133,7 +133,8 @@ func TestDisconnectDuringCodeRequest(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			polls := make(chan context.Context, 1)
 			srv := start(newTestServer(t), func(o *apitest.Options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
-			c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
+			c := apitest.Decode[apitest.LoginCode](t,
+				srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
 			conn, err := net.Dial("tcp", srv.Addr)
 			check.OK(t, err)
 			body, asked := fmt.Sprintf(`{"device_code":%q,"wait":25}`, *c.DeviceCode), time.Now()

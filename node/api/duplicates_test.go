@@ -31,7 +31,9 @@ func TestDuplicates(t *testing.T) {
 	once := func(user teleplay.User, document int64) int32 {
 		t.Helper()
 		srv.Uploads++
-		f, err := srv.DB.AddFile(t.Context(), teleplay.Upload{File: teleplay.File{User: user.ID, Message: 1000 + srv.Uploads, Name: "Film.mp4", Kind: teleplay.Video}, Document: document, Chat: 1, Source: srv.Uploads})
+		f, err := srv.DB.AddFile(t.Context(),
+			teleplay.Upload{File: teleplay.File{User: user.ID, Message: 1000 + srv.Uploads, Name: "Film.mp4", Kind: teleplay.Video},
+				Document: document, Chat: 1, Source: srv.Uploads})
 		check.OK(t, err)
 		return f.ID
 	}

@@ -47,7 +47,8 @@ func TestSubtitlesInsideAFilm(t *testing.T) {
 	plan, chosen := base+"playback-plan?can=mkv,hls,h264,flac", "chosen_subtitle chosen_subtitle_file steps.0.kind"
 	srv.WantFields(token, plan, chosen, `1 null "direct"`)
 	for code, want := range map[string]string{"en": `0 null "direct"`, "de": fmt.Sprintf(`null %d "direct"`, file.ID), "fr": `2 null "picture"`} {
-		srv.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: token, Body: `{"audio":[],"subtitles":["` + code + `"],"subtitle_mode":"always"}`})
+		srv.WantStatus(200,
+			apitest.Call{Method: "PUT", Path: "/api/languages", Token: token, Body: `{"audio":[],"subtitles":["` + code + `"],"subtitle_mode":"always"}`})
 		srv.WantFields(token, plan, chosen, want)
 		srv.WantFields(token, plan+"&subtitle=-1", chosen, `null null "direct"`)
 	}

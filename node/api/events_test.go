@@ -125,7 +125,8 @@ func TestEvents(t *testing.T) {
 	folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Films", 0)
 	check.OK(t, err)
 	f.want("folder", fmt.Sprintf(`{"action":"added","id":%d,"folder":{"id":%d,`, folder.ID, folder.ID))
-	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: fmt.Sprintf("/api/files/%d/progress", file.ID), Body: map[string]any{"position": 7}, Token: l.AccessToken})
+	srv.WantStatus(200,
+		apitest.Call{Method: "PUT", Path: fmt.Sprintf("/api/files/%d/progress", file.ID), Body: map[string]any{"position": 7}, Token: l.AccessToken})
 	f.want("progress", fmt.Sprintf(`"file_id":%d,"position":7`, file.ID))
 	check.OK(t, srv.DB.TrashFile(t.Context(), srv.Ada.ID, file.ID))
 	removed := f.want("file", fmt.Sprintf(`{"action":"removed","id":%d,"file":null}`, file.ID))
@@ -222,7 +223,8 @@ func TestAddedEventIsKept(t *testing.T) {
 	rename(a, "now")
 	check.OK(t, srv.DB.TrashFile(t.Context(), srv.Ada.ID, gone.ID))
 	f := openEvents(srv, token, start.id)
-	for _, want := range []string{`"added","id":` + apitest.Itoa(a.ID), `"added","id":` + apitest.Itoa(b.ID), `"changed","id":` + apitest.Itoa(a.ID), `"removed","id":` + apitest.Itoa(gone.ID)} {
+	for _, want := range []string{`"added","id":` + apitest.Itoa(a.ID), `"added","id":` +
+		apitest.Itoa(b.ID), `"changed","id":` + apitest.Itoa(a.ID), `"removed","id":` + apitest.Itoa(gone.ID)} {
 		f.want("file", want)
 	}
 }

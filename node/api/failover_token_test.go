@@ -30,7 +30,8 @@ func TestFailoverToken(t *testing.T) {
 	srv.WantError(401, "unauthenticated", apitest.Call{Method: request.Method, Path: request.Path, Header: page.Clone()})
 	for _, token := range []string{pass.AccessToken, apitest.Decode[apitest.Login](t, a).AccessToken} {
 		srv.WantError(401, "unauthenticated", apitest.Call{Method: request.Method, Path: request.Path, Token: token, Header: page.Clone()})
-		srv.WantError(401, "unauthenticated", apitest.Call{Method: request.Method, Path: request.Path, Header: http.Header{"Origin": {own}, "Cookie": {"tp=" + token}}})
+		srv.WantError(401, "unauthenticated",
+			apitest.Call{Method: request.Method, Path: request.Path, Header: http.Header{"Origin": {own}, "Cookie": {"tp=" + token}}})
 	}
 
 	srv.Clock.Advance(15*time.Minute + time.Second)
@@ -46,7 +47,8 @@ func TestFailoverToken(t *testing.T) {
 	srv.Clock.Advance(time.Duration(pass.ExpiresIn)*time.Second - 16*time.Minute)
 	other.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: pass.AccessToken})
 	other.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "x"}, Token: pass.AccessToken, Header: page.Clone()})
-	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Header: request.Header}) // the request for a failover token has not used up the refresh token
+	// the request for a failover token has not used up the refresh token
+	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Header: request.Header})
 	other.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: pass.AccessToken})
 	other.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: pass.AccessToken})
 	srv.WantError(401, "session_revoked", request)

@@ -13,13 +13,17 @@ import (
 func TestFilesFoldersAndProgress(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.Login(srv.Ada).AccessToken
-	folder := apitest.Decode[struct{ ID int32 }](t, srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "Films"}, Token: token}))
+	folder := apitest.Decode[struct{ ID int32 }](t,
+		srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "Films"}, Token: token}))
 	srv.WantError(400, "name_taken", apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "films"}, Token: token})
-	inner := apitest.Decode[struct{ ID int32 }](t, srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "Series", "parent_id": folder.ID}, Token: token}))
-	srv.WantError(400, "folder_cycle", apitest.Call{Method: "PATCH", Path: fmt.Sprintf("/api/folders/%d", folder.ID), Body: map[string]any{"parent_id": inner.ID}, Token: token})
+	inner := apitest.Decode[struct{ ID int32 }](t,
+		srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/folders", Body: map[string]any{"name": "Series", "parent_id": folder.ID}, Token: token}))
+	srv.WantError(400, "folder_cycle",
+		apitest.Call{Method: "PATCH", Path: fmt.Sprintf("/api/folders/%d", folder.ID), Body: map[string]any{"parent_id": inner.ID}, Token: token})
 	f := srv.Add(srv.Ada, teleplay.File{Size: 10, Duration: 400, MIME: "video/mp4", Placeholder: []byte("\xff\xd8")})
 	g := srv.Add(srv.Ada, teleplay.File{Size: 20, Name: "Song.mp3", Kind: teleplay.Audio})
-	moved := srv.WantStatus(200, apitest.Call{Method: "PATCH", Path: fmt.Sprintf("/api/files/%d", f.ID), Body: map[string]any{"folder_id": inner.ID}, Token: token})
+	moved := srv.WantStatus(200,
+		apitest.Call{Method: "PATCH", Path: fmt.Sprintf("/api/files/%d", f.ID), Body: map[string]any{"folder_id": inner.ID}, Token: token})
 	if !strings.Contains(string(moved.Bytes), fmt.Sprintf(`"folder_id":%d`, inner.ID)) {
 		t.Errorf("the moved file has the wrong folder_id: %s", moved.Bytes)
 	}
@@ -78,7 +82,9 @@ func TestFilesFoldersAndProgress(t *testing.T) {
 		t.Errorf("the saved progress is %s, want position 100", a.Bytes)
 	}
 	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: progress, Body: `{"position":-5,"duration":400.064}`, Token: token})
-	a = srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/tv/progress", Body: fmt.Sprintf(`{"file_id":%d,"position":390,"at":"2026-07-01T12:00:00Z"}`, f.ID), Token: token})
+	a = srv.WantStatus(200, apitest.Call{
+		Method: "POST", Path: "/api/tv/progress", Body: fmt.Sprintf(`{"file_id":%d,"position":390,"at":"2026-07-01T12:00:00Z"}`, f.ID), Token: token,
+	})
 	if strings.Contains(string(a.Bytes), `"position":390`) {
 		t.Errorf("progress with an older time replaced newer progress: %s", a.Bytes)
 	}
@@ -121,7 +127,8 @@ func TestLabelAndStart(t *testing.T) {
 		f := srv.Add(srv.Ada, row.file)
 		_, err := srv.DB.SaveProgress(t.Context(), f.User, f.ID, teleplay.ProgressUpdate{Position: 100})
 		check.OK(t, err)
-		if got := apitest.Decode[fields](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files/" + apitest.Itoa(f.ID), Token: token})); got != row.want {
+		if got := apitest.Decode[fields](t,
+			srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files/" + apitest.Itoa(f.ID), Token: token})); got != row.want {
 			t.Errorf("the file %q, which was left at 100 s, has %+v, want %+v", f.Name, got, row.want)
 		}
 	}

@@ -41,7 +41,8 @@ func TestNoLeader(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.Login(srv.Ada).AccessToken
 	f := srv.Add(srv.Ada, teleplay.File{Name: "a.mkv", Size: 100, Date: time.Unix(1_700_000_000, 0)})
-	ticket := apitest.Decode[struct{ Ticket string }](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: token})).Ticket
+	ticket := apitest.Decode[struct{ Ticket string }](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: token})).Ticket
 	other := srv.AnotherNode(func(o *apitest.Options) {
 		o.Catalog = nil
 		o.Peers = &api.Peers{
@@ -90,7 +91,11 @@ func TestNoLeader(t *testing.T) {
 // followerWith starts a new leader and a follower. Instead of forwarding a request to the leader,
 // the follower calls forward. n is the number of the forwarded request, counted from 1, and ask is
 // the leader's handler. The functions in change change only the leader's options.
-func followerWith(srv *apitest.Server, forward func(n int, ask fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error, change ...func(*apitest.Options)) *apitest.Server {
+func followerWith(
+	srv *apitest.Server,
+	forward func(n int, ask fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error,
+	change ...func(*apitest.Options),
+) *apitest.Server {
 	n := 0
 	other := srv.AnotherNode(func(o *apitest.Options) {
 		there := *o
@@ -145,7 +150,8 @@ func TestExpiredTicketWithLogin(t *testing.T) {
 	srv := newTestServer(t)
 	token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 100})
 	old := srv.Login(srv.Ada).AccessToken
-	ticket := apitest.Decode[struct{ Ticket string }](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: old})).Ticket
+	ticket := apitest.Decode[struct{ Ticket string }](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: old})).Ticket
 	srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: old})
 	film := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, ticket), Token: token}
 	srv.WantStatus(200, film)

@@ -77,7 +77,8 @@ func TestParallelCodeGuessesAreLimited(t *testing.T) {
 		slow.Library, o.Catalog, o.Rand = o.Catalog, slow, slow
 	})
 	guess := func(i, address int) apitest.Call {
-		return apitest.Call{Method: "POST", Path: "/api/auth/code", Body: map[string]any{"code": fmt.Sprintf("%06d", i)}, Header: forwardedFor(fmt.Sprint("203.0.113.", address))}
+		return apitest.Call{Method: "POST", Path: "/api/auth/code", Body: map[string]any{"code": fmt.Sprintf("%06d", i)},
+			Header: forwardedFor(fmt.Sprint("203.0.113.", address))}
 	}
 	slow.expected.Add(50)
 	wantTogether(srv, 50, map[int]int{404: 3, 429: 47}, func(i int) apitest.Call { return guess(i, 1) })
@@ -127,7 +128,8 @@ func TestRequestForPasswordIsNoGuess(t *testing.T) {
 	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Misses = 2 })
 	token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10})
 	_, link := srv.AddLink(token, map[string]any{"file_id": f.ID, "password": "right"})
-	password := apitest.Decode[struct{ Password string }](t, srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Body: map[string]any{"name": "Kodi"}, Token: token})).Password
+	password := apitest.Decode[struct{ Password string }](t,
+		srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Body: map[string]any{"name": "Kodi"}, Token: token})).Password
 	playlist := func(header http.Header) apitest.Call {
 		return apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/playlist.m3u8", f.ID), Header: header}
 	}

@@ -95,7 +95,9 @@ func TestHomeScreen(t *testing.T) {
 	if !slices.Equal(fileNames(home.Continue), started) || len(home.Recent) != 8 || len(home.Folders) != 1 || home.Rev != rev {
 		t.Errorf("wrong lists for the home screen: %+v", home)
 	}
-	for _, path := range []string{"/api/files/recent?limit=101", "/api/files/continue-watching?limit=0", "/api/tv/recent?limit=51", "/api/tv/continue?limit=x"} {
+	for _, path := range []string{
+		"/api/files/recent?limit=101", "/api/files/continue-watching?limit=0", "/api/tv/recent?limit=51", "/api/tv/continue?limit=x",
+	} {
 		srv.WantError(422, "invalid", get(path))
 	}
 }
@@ -158,7 +160,8 @@ func TestSearchAndTree(t *testing.T) {
 		Results, Files []namedFile
 		Folders        []tree
 	}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/search?q=KITE&limit=2", Token: token}))
-	if found.Query != "KITE" || found.Total != 3 || len(found.Results) != 2 || !slices.Equal(found.Results, found.Files) || len(found.Folders) != 1 || found.Folders[0].Name != "Kite" {
+	if found.Query != "KITE" || found.Total != 3 || len(found.Results) != 2 ||
+		!slices.Equal(found.Results, found.Files) || len(found.Folders) != 1 || found.Folders[0].Name != "Kite" {
 		t.Errorf("wrong search result: %+v", found)
 	}
 	for _, query := range []string{"", "?q=", "?q=x&limit=101"} {
@@ -166,7 +169,8 @@ func TestSearchAndTree(t *testing.T) {
 	}
 
 	roots := apitest.Decode[[]tree](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/folders/tree", Token: token}))
-	if len(roots) != 1 || roots[0].Total != 3 || len(roots[0].Children) != 1 || len(roots[0].Children[0].Children) != 1 || roots[0].Children[0].Children[0].Name != "Season 1" {
+	if len(roots) != 1 || roots[0].Total != 3 || len(roots[0].Children) != 1 ||
+		len(roots[0].Children[0].Children) != 1 || roots[0].Children[0].Children[0].Name != "Season 1" {
 		t.Errorf("wrong folder tree: %+v", roots)
 	}
 }

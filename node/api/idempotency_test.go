@@ -81,7 +81,9 @@ func TestRepeatedWritesHappenOnce(t *testing.T) {
 			takes := slices.ContainsFunc(op.Parameters, func(p *openapi3.ParameterRef) bool { return p.Value.Name == "Idempotency-Key" })
 			needsLogin := len(*op.Security) > 0 && method != "GET" && method != "HEAD"
 			if takes == (withoutIdempotencyKey[method+" "+path] != "") && needsLogin || takes && !needsLogin {
-				t.Errorf("%s %s: a write must accept an Idempotency-Key (idempotent in routes.go, the parameter in openapi.json) or have a reason in withoutIdempotencyKey", method, path)
+				t.Errorf(
+					"%s %s: a write must accept an Idempotency-Key (idempotent in routes.go, the parameter in openapi.json) or have a reason in withoutIdempotencyKey",
+					method, path)
 			}
 			if !takes {
 				continue
@@ -101,7 +103,8 @@ func TestRepeatedWritesHappenOnce(t *testing.T) {
 				}
 				before := rev()
 				if again := srv.Do(c); again.StatusCode != first.StatusCode || !bytes.Equal(again.Bytes, first.Bytes) || rev() != before {
-					t.Errorf("%s: a repeated request got another response, or changed something again: first status %d %s, then status %d %s", name, first.StatusCode, first.Bytes, again.StatusCode, again.Bytes)
+					t.Errorf("%s: a repeated request got another response, or changed something again: first status %d %s, then status %d %s",
+						name, first.StatusCode, first.Bytes, again.StatusCode, again.Bytes)
 				}
 				c.Path += "&other=1"
 				srv.WantError(422, "invalid", c)
@@ -115,7 +118,9 @@ func TestIdempotencyKey(t *testing.T) {
 	srv := newTestServerWithDB(t, "sqlite:///"+file)
 	token := srv.Login(srv.Ada).AccessToken
 	add := func(name string, keys ...string) apitest.Call {
-		return apitest.Call{Method: "POST", Path: "/api/folders", Token: token, Body: map[string]any{"name": name}, Header: http.Header{"Idempotency-Key": keys}}
+		return apitest.Call{
+			Method: "POST", Path: "/api/folders", Token: token, Body: map[string]any{"name": name}, Header: http.Header{"Idempotency-Key": keys},
+		}
 	}
 	srv.WantStatus(201, add("Films", strings.Repeat("k", 64)))
 	srv.WantError(422, "invalid", add("Series", strings.Repeat("k", 65)))

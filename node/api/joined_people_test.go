@@ -45,7 +45,8 @@ func bobsFilm(srv *apitest.Server, size int64) apitest.Call {
 func TestAllowedPersonHasAccess(t *testing.T) {
 	open := newTestServer(t)
 	token, f := open.Login(open.Bob).AccessToken, open.Add(open.Bob, teleplay.File{Size: 10})
-	password := apitest.Decode[struct{ Password string }](t, open.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Body: map[string]any{"name": "Kodi"}, Token: token})).Password
+	password := apitest.Decode[struct{ Password string }](t,
+		open.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Body: map[string]any{"name": "Kodi"}, Token: token})).Password
 	_, link := open.AddLink(token, map[string]any{"file_id": f.ID})
 	ways := []struct {
 		apitest.Call

@@ -32,7 +32,8 @@ func TestListsShowWhatIsKeptAndAtHome(t *testing.T) {
 
 	season := addKeep(srv, bob, map[string]any{"series_key": "ZGFyaw", "season": 1})
 	key := apitest.Decode[[]struct{ Key string }](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/series", Token: bob}))[0].Key
-	srv.WantFields(bob, "/api/keeps", "keeps.0.kind keeps.0.name keeps.0.series_key keeps.0.season keeps.0.user_name keeps.0.files keeps.0.size keeps.0.stored keeps.0.seconds_left keeps.0.problem",
+	srv.WantFields(bob, "/api/keeps",
+		"keeps.0.kind keeps.0.name keeps.0.series_key keeps.0.season keeps.0.user_name keeps.0.files keeps.0.size keeps.0.stored keeps.0.seconds_left keeps.0.problem",
 		`"season" "Dark" "`+key+`" 1 "Bob" 2 200 100 2 null`)
 	const badges = "series.kept series.at_home_episodes files.0.kept files.1.kept files.2.kept files.0.at_home files.1.at_home files.2.at_home"
 	srv.WantFields(bob, "/api/series/ZGFyaw", badges, "false 1 true true false true false false")
@@ -92,7 +93,8 @@ func TestInvalidKeeps(t *testing.T) {
 	srv := newTestServer(t)
 	token, file, key := srv.Login(srv.Ada).AccessToken, apitest.Itoa(srv.NewObject(srv.Ada, "file")), newSeries(srv, srv.Ada)
 	for _, body := range []string{
-		``, `{}`, `{"file_id":0}`, `{"folder_id":0}`, `{"folder_id":-1}`, `{"season":1}`, `{"file_id":` + file + `,"season":1}`, `{"file_id":` + file + `,"series_key":"` + key + `"}`,
+		``, `{}`, `{"file_id":0}`, `{"folder_id":0}`, `{"folder_id":-1}`, `{"season":1}`,
+		`{"file_id":` + file + `,"season":1}`, `{"file_id":` + file + `,"series_key":"` + key + `"}`,
 		`{"series_key":"` + key + `","season":0}`, `{"series_key":"` + key + `","season":99999999999}`, `{"series_key":1}`,
 	} {
 		srv.WantError(422, "invalid", apitest.Call{Method: "POST", Path: "/api/keeps", Token: token, Body: body})

@@ -42,9 +42,11 @@ func TestLargeFolder(t *testing.T) {
 	check.OK(t, db.Close())
 	raw, err := sql.Open("sqlite", "file:"+strings.TrimPrefix(url, "sqlite:///"))
 	check.OK(t, err)
-	_, err = raw.Exec(`INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
+	_, err = raw.Exec(
+		`INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
 		WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < $3)
-		SELECT 2000000 + i, $1, $2, 100000 + i, 'Episode ' || (10000 + i) || '.mkv', '', '', 1000, 'video/x-matroska', 'video', 100, 1920, 1080, i, i FROM n`, ada.ID, folder.ID, files)
+		SELECT 2000000 + i, $1, $2, 100000 + i, 'Episode ' || (10000 + i) || '.mkv', '', '', 1000, 'video/x-matroska', 'video', 100, 1920, 1080, i, i FROM n`,
+		ada.ID, folder.ID, files)
 	check.OK(t, err)
 	_, err = raw.Exec(`UPDATE stored_keys SET version = 0`) // the catalog then computes the keys of the new names when it is opened
 	check.OK(t, err)
@@ -61,7 +63,8 @@ func TestLargeFolder(t *testing.T) {
 		files int
 		bytes uint64
 	}{{owned, 5000, 25 << 20}, {public, 100, 1 << 20}} {
-		least := uint64(math.MaxUint64) // fewest bytes that the process allocated during one of three equal requests, because other goroutines may allocate memory at the same time
+		// fewest bytes that the process allocated during one of three equal requests, because other goroutines may allocate memory at the same time
+		least := uint64(math.MaxUint64)
 		for range 3 {
 			body := bytes.NewBuffer(make([]byte, 0, 8<<20))
 			var before, after runtime.MemStats

@@ -60,7 +60,8 @@ func TestPageOfAPublicLink(t *testing.T) {
 	if strings.Contains(page, "<b>") || !strings.Contains(page, `label="German"`) {
 		t.Errorf("the page has the name as markup, or lacks the subtitles: %s", page)
 	}
-	for attribute, want := range map[string]string{`<video [^>]*src`: "the film", `poster`: "poster", `<track [^>]*src`: "WEBVTT\n\n00:00:01.000 --> 00:00:02.000\nGrüße\n", `class="button" href`: "the film"} {
+	for attribute, want := range map[string]string{`<video [^>]*src`: "the film", `poster`: "poster",
+		`<track [^>]*src`: "WEBVTT\n\n00:00:01.000 --> 00:00:02.000\nGrüße\n", `class="button" href`: "the film"} {
 		path := regexp.MustCompile(attribute + `="([^"]*)"`).FindStringSubmatch(page)[1]
 		if got := string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: html.UnescapeString(path)}).Bytes); got != want {
 			t.Errorf("%s leads to %q, want %q", attribute, got, want)

@@ -60,7 +60,8 @@ func TestShareFile(t *testing.T) {
 	if url, err := srv.Leader.Share(t.Context(), srv.Bob.ID, f.ID); !errors.Is(err, teleplay.ErrNotFound) {
 		t.Errorf("Share must return ErrNotFound for Bob and Ada's file, but returned the URL %s and the error %v", url, err)
 	}
-	if s := apitest.Decode[sharedFile](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})); s.PublicHash == nil || *s.PublicHash != hash {
+	if s := apitest.Decode[sharedFile](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})); s.PublicHash == nil ||
+		*s.PublicHash != hash {
 		t.Errorf("public_hash of the shared file is missing or wrong: %v", s.PublicHash)
 	}
 	part := http.Header{"Range": {"bytes=1048570-1048589"}}
@@ -86,7 +87,8 @@ func TestShareFile(t *testing.T) {
 	second := share(`{"rotate":true}`)
 	dead(hash)
 	srv.WantStatus(200, apitest.Call{Method: "HEAD", Path: "/api/public/" + second})
-	if s := apitest.Decode[sharedFile](t, srv.WantStatus(200, apitest.Call{Method: "DELETE", Path: path + "/share", Token: token})); s.PublicHash != nil || s.PublicStreamURL != nil {
+	if s := apitest.Decode[sharedFile](t, srv.WantStatus(200, apitest.Call{Method: "DELETE", Path: path + "/share", Token: token})); s.PublicHash != nil ||
+		s.PublicStreamURL != nil {
 		t.Errorf("the file still has a link after DELETE: %+v", s)
 	}
 	dead(second)
@@ -201,7 +203,8 @@ func TestLinkWithPassword(t *testing.T) {
 		t.Errorf("wrong response to the creation of a public link: %+v", l)
 	}
 	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: path})
-	if a := srv.WantStatus(401, apitest.Call{Method: "GET", Path: path, Header: http.Header{"Accept": {"text/html"}}}); !strings.Contains(string(a.Bytes), `action="`+path+`/unlock"`) {
+	if a := srv.WantStatus(401, apitest.Call{Method: "GET", Path: path, Header: http.Header{"Accept": {"text/html"}}}); !strings.Contains(string(a.Bytes),
+		`action="`+path+`/unlock"`) {
 		t.Errorf("a browser gets no password form: %s", a.Bytes)
 	}
 	try := func(password string) apitest.Call {
@@ -214,7 +217,9 @@ func TestLinkWithPassword(t *testing.T) {
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: path + "?ticket=" + ticket})
 	cookie := http.Header{"Cookie": {open.Cookies()[0].Name + "=" + open.Cookies()[0].Value}}
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Header: cookie})
-	form := apitest.Call{Method: "POST", Path: path + "/unlock", Body: "password=s%C3%A9same", Header: http.Header{"Content-Type": {"application/x-www-form-urlencoded"}}}
+	form := apitest.Call{
+		Method: "POST", Path: path + "/unlock", Body: "password=s%C3%A9same", Header: http.Header{"Content-Type": {"application/x-www-form-urlencoded"}},
+	}
 	if a := srv.WantStatus(303, form); !strings.HasSuffix(a.Header.Get("Location"), path) {
 		t.Errorf("after the right password, the form redirects to %s and not to the public link", a.Header.Get("Location"))
 	}
@@ -296,7 +301,8 @@ func TestLinkNeedsAllowedOwner(t *testing.T) {
 	srv.AnotherNode(func(o *apitest.Options) { o.AuthUsers = []int64{srv.Bob.TelegramID} }).WantError(404, "not_found", get)
 	changed := srv.AnotherNode(func(o *apitest.Options) { o.JWTSecret = []byte("another secret of thirty-two bytes") })
 	changed.WantStatus(200, get)
-	if list := apitest.Decode[[]apitest.CreatedLink](t, changed.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/links", Token: changed.Login(srv.Ada).AccessToken})); len(list) != 1 || list[0].URL != "" {
+	if list := apitest.Decode[[]apitest.CreatedLink](t, changed.WantStatus(200,
+		apitest.Call{Method: "GET", Path: "/api/links", Token: changed.Login(srv.Ada).AccessToken})); len(list) != 1 || list[0].URL != "" {
 		t.Errorf("after a change of JWT_SECRET, the list of public links is %+v, want one link without a URL", list)
 	}
 }

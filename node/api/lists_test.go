@@ -18,7 +18,8 @@ func TestListRoutes(t *testing.T) {
 	film := srv.GivePoster(srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000})))
 	song := srv.Add(srv.Ada, teleplay.File{Name: "Wind.mp3", Kind: teleplay.Audio}).ID
 	file := srv.AddContent("Road.m3u", teleplay.Document, []byte("\ufeff#EXTINF:-1,Radio\r\nhttp://radio.invalid/\r\n.\\wind.mp3\r\nWind.mp3\r\n")).ID
-	srv.WantFields(tv, "/api/files/"+apitest.Itoa(file)+"/entries", "entries.# entries.0.title entries.0.file entries.1.file.id", `3 "Radio" null `+apitest.Itoa(song))
+	srv.WantFields(tv, "/api/files/"+apitest.Itoa(file)+"/entries",
+		"entries.# entries.0.title entries.0.file entries.1.file.id", `3 "Radio" null `+apitest.Itoa(song))
 	srv.WantFields(tv, "/api/lists", "lists.# lists.0.kind lists.1.kind", `2 "watch_later" "favorites"`)
 
 	events := openEvents(srv, tv, "")
@@ -63,7 +64,8 @@ func TestKeptFavouritesNeedTheScopeAll(t *testing.T) {
 	addKeep(srv, parent, map[string]any{"list_id": 2})
 	mark := func(status int, token, name string) {
 		t.Helper()
-		srv.WantStatus(status, apitest.Call{Method: "POST", Path: "/api/files/batch-mark", Token: token, Body: map[string]any{"ids": []int32{film}, name: true}})
+		srv.WantStatus(status,
+			apitest.Call{Method: "POST", Path: "/api/files/batch-mark", Token: token, Body: map[string]any{"ids": []int32{film}, name: true}})
 	}
 	mark(403, tv, "favorite")
 	mark(200, tv, "watched")

@@ -49,7 +49,8 @@ func TestLockedTable(t *testing.T) {
 				sent := time.Now()
 				a := srv.Raw(apitest.Call{Method: "GET", Path: "/api/files", Token: session.AccessToken})
 				_ = a.Body.Close()
-				if took := time.Since(sent); a.StatusCode != http.StatusServiceUnavailable || a.Header.Get("Retry-After") != "2" || took < 1900*time.Millisecond {
+				if took := time.Since(sent); a.StatusCode != http.StatusServiceUnavailable ||
+					a.Header.Get("Retry-After") != "2" || took < 1900*time.Millisecond {
 					t.Errorf("a request for the locked table got status %d after %v, want 503 and Retry-After: 2 after 2 s", a.StatusCode, took)
 					return
 				}

@@ -45,7 +45,8 @@ func approveTypedCode(srv *apitest.Server, user teleplay.User) {
 func TestLoginByDeviceCode(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t)
-	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "Living-room\u202e TV\n", "client": "tv"}}))
+	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200,
+		apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "Living-room\u202e TV\n", "client": "tv"}}))
 	if len(c.Code) != 6 || c.DeviceCode == nil || len(*c.DeviceCode) < 43 || c.Match == nil || len(*c.Match) != 2 || c.ExpiresIn < 590 || c.Interval != 5 {
 		t.Fatalf("wrong response to a device that requests a login code: %+v", c)
 	}
@@ -125,9 +126,11 @@ func TestRefusedCode(t *testing.T) {
 	for name, match := range map[string]int{"login refused": -1, "wrong number": 9} {
 		t.Run(name, func(t *testing.T) {
 			srv := newTestServer(t)
-			c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
+			c := apitest.Decode[apitest.LoginCode](t,
+				srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
 			srv.AnswerCode(srv.Ada, c.Code, match)
-			srv.WantError(410, "access_denied", apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *c.DeviceCode, "wait": 1}})
+			srv.WantError(410, "access_denied",
+				apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *c.DeviceCode, "wait": 1}})
 			srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}})
 		})
 	}
@@ -138,7 +141,8 @@ func TestRefusedCode(t *testing.T) {
 
 func TestExpiredCode(t *testing.T) {
 	srv := newTestServer(t)
-	device := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
+	device := apitest.Decode[apitest.LoginCode](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
 	bare := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode}))
 	srv.Clock.Advance(10*time.Minute + time.Second)
 	srv.WantError(410, "code_expired", apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *device.DeviceCode}})
@@ -148,7 +152,8 @@ func TestExpiredCode(t *testing.T) {
 
 func TestDevicePollsTooOften(t *testing.T) {
 	srv := newTestServer(t)
-	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
+	c := apitest.Decode[apitest.LoginCode](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
 	request := apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *c.DeviceCode}}
 	srv.WantStatus(202, request)
 	a := srv.WantError(429, "slow_down", request)
@@ -299,7 +304,8 @@ func TestCodeFromAnotherDevice(t *testing.T) {
 	}
 	own := as("2001:db8:1:2::1", "OldTV/1.0")
 	old := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Header: own}))
-	device := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}, Header: own}))
+	device := apitest.Decode[apitest.LoginCode](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}, Header: own}))
 	srv.AnswerCode(srv.Ada, old.Code, 0)
 	srv.AnswerCode(srv.Ada, device.Code, 0)
 	for name, c := range map[string]apitest.Call{
@@ -315,7 +321,8 @@ func TestCodeFromAnotherDevice(t *testing.T) {
 		}
 	}
 	srv.WantStatus(200, request(old.Code, own))
-	srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *device.DeviceCode}, Header: as("203.0.113.9", "moved")})
+	srv.WantStatus(200,
+		apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *device.DeviceCode}, Header: as("203.0.113.9", "moved")})
 }
 
 // An attacker can send somebody a link to the bot with the login code of the attacker's own device.
@@ -323,11 +330,13 @@ func TestCodeFromAnotherDevice(t *testing.T) {
 // the number that only the attacker's device shows.
 func TestLoginLinkWithForeignCode(t *testing.T) {
 	srv := newTestServer(t)
-	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "Telegram Support"}}))
+	c := apitest.Decode[apitest.LoginCode](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "Telegram Support"}}))
 	if strings.Contains(*c.Link, *c.Match) && !strings.Contains(c.Code, *c.Match) {
 		t.Errorf("the link %s contains the number %s, which only the device may show", *c.Link, *c.Match)
 	}
-	claimed, err := srv.DB.ClaimCode(t.Context(), c.Code, srv.Ada.ID) // the bot calls ClaimCode when a user opens the link to the bot that contains the login code
+	// the bot calls ClaimCode when a user opens the link to the bot that contains the login code
+	claimed, err := srv.DB.ClaimCode(t.Context(), c.Code, srv.Ada.ID)
 	check.OK(t, err)
 	poll := apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *c.DeviceCode}}
 	srv.WantStatus(202, poll)

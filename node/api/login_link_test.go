@@ -16,7 +16,8 @@ import (
 func TestLoginKeysWorkOnce(t *testing.T) {
 	needs.RaceDetector(t)
 	srv := newTestServer(t, func(o *apitest.Options) { o.Limits.Off = true })
-	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}}))
+	c := apitest.Decode[apitest.LoginCode](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}}))
 	srv.AnswerCode(srv.Ada, c.Code, 0)
 	for _, use := range []apitest.Call{
 		{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}},

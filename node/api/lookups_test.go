@@ -17,18 +17,23 @@ func TestLookupSettings(t *testing.T) {
 		return apitest.Call{Method: "PUT", Path: path, Token: token, Body: `{"language":"de","country":"DE",` + fields + `}`}
 	}
 	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: path, Token: srv.Login(srv.Bob).AccessToken})
-	for _, fields := range []string{`"tmdb_key":""`, `"enabled":true,"tmdb_key":"my key"`, `"enabled":true,"language":"German"`, `"enabled":true,"country":""`} {
+	for _, fields := range []string{
+		`"tmdb_key":""`, `"enabled":true,"tmdb_key":"my key"`, `"enabled":true,"language":"German"`, `"enabled":true,"country":""`,
+	} {
 		srv.WantError(422, "invalid", put(fields))
 	}
 	srv.WantError(422, "key_refused", put(`"enabled":true,"tmdb_key":"`+strings.Repeat("0", 32)+`"`))
 	srv.WantFields(token, path, "enabled", "false")
-	for _, c := range []struct{ fields, hasKey string }{{`"tmdb_key":"` + lookuptest.Key + `"`, "true"}, {`"tmdb_key":null`, "true"}, {`"tmdb_key":""`, "false"}} {
+	for _, c := range []struct{ fields, hasKey string }{
+		{`"tmdb_key":"` + lookuptest.Key + `"`, "true"}, {`"tmdb_key":null`, "true"}, {`"tmdb_key":""`, "false"},
+	} {
 		got := srv.WantStatus(200, put(`"enabled":true,`+c.fields))
 		if want := `{"enabled":true,"has_key":` + c.hasKey + `,"language":"de","country":"DE","problem":null}`; strings.TrimSpace(string(got.Bytes)) != want {
 			t.Errorf("%s gives %s, want %s", c.fields, got.Bytes, want)
 		}
 		got = srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/lookups", Token: srv.Login(srv.Bob).AccessToken})
-		if body := string(got.Bytes); strings.Contains(body, `"tmdb_logo_url":"data:image/svg+xml;`) != (c.hasKey == "true") || strings.Contains(body, lookuptest.Key) {
+		if body := string(got.Bytes); strings.Contains(body, `"tmdb_logo_url":"data:image/svg+xml;`) != (c.hasKey == "true") ||
+			strings.Contains(body, lookuptest.Key) {
 			t.Errorf("after %s a user gets %s, want the logo only with a key, and never the key", c.fields, body)
 		}
 	}
@@ -64,7 +69,8 @@ func TestChangeMatch(t *testing.T) {
 	srv.WantError(422, "invalid", put("7"))
 	srv.WantError(422, "unknown_match", put("tmdb:8"))
 	srv.WantStatus(204, put("tmdb:7"))
-	const want = `{"match":"tmdb:7","candidates":[{"match":"tmdb:7","provider":"tmdb","url":"https://www.themoviedb.org/movie/7","title":"Tide","original_title":"Tide","year":2001,"plot":"About Tide.","poster_url":"data:image/jpeg;base64,`
+	const want = `{"match":"tmdb:7","candidates":[{"match":"tmdb:7","provider":"tmdb","url":"https://www.themoviedb.org/movie/7","title":"Tide",` +
+		`"original_title":"Tide","year":2001,"plot":"About Tide.","poster_url":"data:image/jpeg;base64,`
 	if got := strings.TrimSpace(string(srv.WantStatus(200, search).Bytes)); !strings.HasPrefix(got, want) {
 		t.Errorf("got %s, want %s", got, want)
 	}

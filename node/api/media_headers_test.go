@@ -102,7 +102,8 @@ func TestMediaHeaders(t *testing.T) {
 	page := srv.Add(srv.Ada, teleplay.File{Size: 10, MIME: "text/html", Name: "Notes.html", Kind: teleplay.Document})
 	const (
 		sandbox = "sandbox; default-src 'none'"
-		player  = "sandbox allow-same-origin; default-src 'none'; media-src 'self'" // a browser shows a film in a page that it creates itself, and this page must be allowed to load the film
+		// a browser shows a film in a page that it creates itself, and this page must be allowed to load the film
+		player = "sandbox allow-same-origin; default-src 'none'; media-src 'self'"
 	)
 	for _, row := range []struct {
 		path, mime, kind, csp string

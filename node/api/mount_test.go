@@ -52,7 +52,8 @@ func TestMountedRoutesGetTheRulesOfAccess(t *testing.T) {
 	token := srv.Login(srv.Ada).AccessToken
 	own, other := srv.Add(srv.Ada, teleplay.File{Name: "Own.mp4", Size: 100}), srv.Add(srv.Ada, teleplay.File{Name: "Other.mp4", Size: 5})
 	bobs := srv.Add(srv.Bob, teleplay.File{Name: "Private.mp4", Size: 5})
-	player := apitest.BasicAuth(apitest.Decode[struct{ Password string }](t, srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Body: map[string]any{"name": "Kodi", "scope": "watch"}, Token: token})).Password)
+	player := apitest.BasicAuth(apitest.Decode[struct{ Password string }](t, srv.WantStatus(201,
+		apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Body: map[string]any{"name": "Kodi", "scope": "watch"}, Token: token})).Password)
 	ticket := "&ticket=" + srv.Ticket(token, own.ID, "play").Ticket
 	play := func(f teleplay.File) string { return "/other/play?item=" + apitest.Itoa(f.ID) }
 	for _, node := range []*apitest.Server{srv, srv.FollowerOverNetwork(otherProtocol)} {
@@ -73,12 +74,14 @@ func TestMountedRoutesGetTheRulesOfAccess(t *testing.T) {
 			}
 		}
 		node.WantRaw(401, apitest.Call{Method: "GET", Path: "/other/look?item=" + apitest.Itoa(own.ID) + ticket})
-		node.WantRaw(200, apitest.Call{Method: "GET", Path: "/other/look?item=" + apitest.Itoa(own.ID), Token: token, Header: http.Header{"Tp-Grant": {"x"}}}) // a grant would have status 204
+		// a grant would have status 204
+		node.WantRaw(200, apitest.Call{Method: "GET", Path: "/other/look?item=" + apitest.Itoa(own.ID), Token: token, Header: http.Header{"Tp-Grant": {"x"}}})
 		node.WantRaw(404, apitest.Call{Method: "GET", Path: play(bobs), Header: player})
 		node.WantRaw(401, apitest.Call{Method: "GET", Path: play(other) + ticket})
 		node.WantRaw(401, apitest.Call{Method: "GET", Path: "/other/new-folder", Header: player})
 		node.WantRaw(404, apitest.Call{Method: "GET", Path: "/Other/unknown", Header: player})
-		node.WantRaw(403, apitest.Call{Method: "GET", Path: "/other/new-folder", Header: http.Header{"Cookie": {"tp=" + token}}}) // another website may have sent it
+		// another website may have sent it
+		node.WantRaw(403, apitest.Call{Method: "GET", Path: "/other/new-folder", Header: http.Header{"Cookie": {"tp=" + token}}})
 	}
 	srv.WantRaw(200, apitest.Call{Method: "GET", Path: "/other/new-folder", Token: token})
 }

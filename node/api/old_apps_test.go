@@ -44,7 +44,8 @@ func TestOldLoginPagePollsForever(t *testing.T) {
 		srv.WantError(410, "code_expired", apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": c.Code}})
 		srv.Clock.Advance(3 * time.Second)
 	}
-	tv := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}}))
+	tv := apitest.Decode[apitest.LoginCode](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}}))
 	srv.AnswerCode(srv.Ada, tv.Code, 0)
 	srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": tv.DeviceCode}})
 }
@@ -93,7 +94,8 @@ func TestSaveAfterClientDisconnects(t *testing.T) {
 	c, err := net.Dial("tcp", srv.Addr)
 	check.OK(t, err)
 	const body = `{"position":77}`
-	_, err = fmt.Fprintf(c, "PUT /api/files/%d/progress HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n%s", f, srv.Login(srv.Ada).AccessToken, len(body), body)
+	_, err = fmt.Fprintf(c, "PUT /api/files/%d/progress HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n%s",
+		f, srv.Login(srv.Ada).AccessToken, len(body), body)
 	check.OK(t, err)
 	<-l.started
 	check.OK(t, c.(*net.TCPConn).SetLinger(0)) // make Close send a TCP RST, like an app that cancels a request
@@ -122,7 +124,8 @@ func TestInvalidTokenOnPublicRoutes(t *testing.T) {
 			for _, p := range idSlots(srv, srv.Ada, method, path, op) {
 				requests++
 				without, dead := srv.Do(p.with(unknownID, "")), srv.Do(p.with(unknownID, "dead.dead.dead"))
-				checksBody := strings.HasSuffix(path, "/refresh") || strings.HasSuffix(path, "/telegram") // the routes for a token refresh and for a login by Mini App check a credential in the request's body
+				// the routes for a token refresh and for a login by Mini App check a credential in the request's body
+				checksBody := strings.HasSuffix(path, "/refresh") || strings.HasSuffix(path, "/telegram")
 				if without.StatusCode != dead.StatusCode || dead.StatusCode == 401 && !checksBody {
 					t.Errorf("%s %s: status %d without an access token, but %d with an invalid one", method, path, without.StatusCode, dead.StatusCode)
 				}
@@ -172,7 +175,8 @@ func TestFileFieldsThatAppsRead(t *testing.T) {
 	srv.WantStatus(200, apitest.Call{Method: "POST", Path: path + "/share", Token: token})
 	c = card()
 	if c["last_pos"] != 33.0 || c["progress"] != 33.0 || c["progress_updated"] == nil {
-		t.Errorf("a file watched to 33 s must have last_pos 33, progress 33 and a time in progress_updated, but has %v, %v and %v", c["last_pos"], c["progress"], c["progress_updated"])
+		t.Errorf("a file watched to 33 s must have last_pos 33, progress 33 and a time in progress_updated, but has %v, %v and %v",
+			c["last_pos"], c["progress"], c["progress_updated"])
 	}
 	for _, field := range []string{"stream_url", "thumbnail_url", "download_url", "public_stream_url"} {
 		if s, _ := c[field].(string); !strings.HasPrefix(s, "/api/") || strings.Contains(s, "?") {
@@ -185,10 +189,13 @@ func TestFileFieldsThatAppsRead(t *testing.T) {
 func TestPostsWithoutABody(t *testing.T) {
 	srv := newTestServer(t)
 	f := srv.NewObject(srv.Ada, "file")
-	for _, path := range []string{"/api/auth/generate-code", "/api/auth/code/generate", fmt.Sprintf("/api/files/%d/share", f), "/api/auth/logout", "/api/auth/logout-all"} {
+	for _, path := range []string{
+		"/api/auth/generate-code", "/api/auth/code/generate", fmt.Sprintf("/api/files/%d/share", f), "/api/auth/logout", "/api/auth/logout-all",
+	} {
 		c, err := net.Dial("tcp", srv.Addr)
 		check.OK(t, err)
-		_, err = fmt.Fprintf(c, "POST %s HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", path, srv.Login(srv.Ada).AccessToken)
+		_, err = fmt.Fprintf(c, "POST %s HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n",
+			path, srv.Login(srv.Ada).AccessToken)
 		check.OK(t, err)
 		got, _ := io.ReadAll(c)
 		if !strings.HasPrefix(string(got), "HTTP/1.1 200") {
@@ -237,7 +244,8 @@ func TestFileNamesForOldApps(t *testing.T) {
 			for token, want := range map[string]string{old: want, current: f.Name} {
 				field, err := json.Marshal(map[string]string{"file_name": want})
 				check.OK(t, err)
-				if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token}); !strings.Contains(string(a.Bytes), strings.Trim(string(field), "{}")) {
+				if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token}); !strings.Contains(string(a.Bytes),
+					strings.Trim(string(field), "{}")) {
 					t.Errorf("%s: the file name %q is missing in the response %.200s", path, want, a.Bytes)
 				}
 			}
@@ -265,7 +273,8 @@ func TestOldAppsReportZero(t *testing.T) {
 		a := srv.WantStatus(200, apitest.Call{Method: "PUT", Path: fmt.Sprintf("/api/files/%d/progress", f.ID), Token: step.token, Body: step.body})
 		saved, err := srv.DB.Progress(t.Context(), srv.Ada.ID, f.ID)
 		if shown := apitest.Decode[struct{ Position float64 }](t, a).Position; err != nil || saved.Position != step.want || shown != step.want {
-			t.Errorf("after a request with the body %s, position %v is saved and %v is shown, want %v (error: %v)", step.body, saved.Position, shown, step.want, err)
+			t.Errorf("after a request with the body %s, position %v is saved and %v is shown, want %v (error: %v)",
+				step.body, saved.Position, shown, step.want, err)
 		}
 	}
 }

@@ -27,7 +27,8 @@ type oldPage struct {
 func newOldPage(srv *apitest.Server, file int32) *oldPage {
 	srv.T.Helper()
 	p := &oldPage{Server: srv, file: file}
-	c := apitest.Decode[apitest.LoginCode](srv.T, srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/generate-code", Header: http.Header{"Origin": {"http://films.test"}}}))
+	c := apitest.Decode[apitest.LoginCode](srv.T,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/generate-code", Header: http.Header{"Origin": {"http://films.test"}}}))
 	srv.AnswerCode(srv.Ada, c.Code, 0)
 	p.requestTokens("/api/auth/verify-code", map[string]any{"code": c.Code})
 	return p

@@ -17,8 +17,10 @@ import (
 
 // screenPaths are requests whose parameters the test of all operations does not fill.
 func screenPaths(h *apitest.Household) []string {
-	return []string{"/api/files?folder_id=" + apitest.Itoa(h.Chosen), "/api/files?search=e", "/api/files/recent", "/api/tv/search?q=se", "/api/tv/browse", "/api/works", "/api/works?search=se", "/api/works/filters",
-		"/api/series", "/api/folders", "/api/folders/0", "/api/folders/tree", "/api/folders/0/playlist.m3u8?recursive=1", "/api/folders/" + apitest.Itoa(h.Chosen)}
+	return []string{"/api/files?folder_id=" + apitest.Itoa(h.Chosen), "/api/files?search=e", "/api/files/recent",
+		"/api/tv/search?q=se", "/api/tv/browse", "/api/works", "/api/works?search=se", "/api/works/filters",
+		"/api/series", "/api/folders", "/api/folders/0", "/api/folders/tree",
+		"/api/folders/0/playlist.m3u8?recursive=1", "/api/folders/" + apitest.Itoa(h.Chosen)}
 }
 
 // Sends every operation of openapi.json that needs a login as a child and with a login that can only watch. For the
@@ -57,7 +59,8 @@ func TestPermissionsOfProfiles(t *testing.T) {
 					t.Errorf("%s shows nothing: %s", path, text)
 				}
 			}
-			for _, path := range []string{"/api/tv/search?q=horror", "/api/tv/search?q=papers", "/api/files?search=diary", "/api/works?search=war", "/api/files?favorite=1", "/api/works?unwatched=1"} {
+			for _, path := range []string{"/api/tv/search?q=horror", "/api/tv/search?q=papers", "/api/files?search=diary",
+				"/api/works?search=war", "/api/files?favorite=1", "/api/works?unwatched=1"} {
 				ask(idSlot{method: "GET", path: path}, unknownID)
 			}
 			checkTickets(h, token, role == "child")
@@ -101,7 +104,8 @@ func TestPermissionsOfProfiles(t *testing.T) {
 					}
 					for _, id := range hidden {
 						if got := ask(p, id); role == "child" && got != missing {
-							t.Errorf("%s %s, %s: the responses for a hidden object and for a missing one differ:\n%.400s\n%.400s", method, path, p.name, got, missing)
+							t.Errorf("%s %s, %s: the responses for a hidden object and for a missing one differ:\n%.400s\n%.400s",
+								method, path, p.name, got, missing)
 						}
 					}
 					for i, id := range append(slices.Clone(seen), own[p.kind]) {
@@ -119,7 +123,8 @@ func TestPermissionsOfProfiles(t *testing.T) {
 				select {
 				case <-committed:
 					if after := h.Rows(watcher); !slices.Equal(before, after) {
-						t.Errorf("%s %s changed the catalog; new rows: %q", method, path, slices.DeleteFunc(slices.Clone(after), func(row string) bool { return slices.Contains(before, row) }))
+						t.Errorf("%s %s changed the catalog; new rows: %q",
+							method, path, slices.DeleteFunc(slices.Clone(after), func(row string) bool { return slices.Contains(before, row) }))
 						before = after
 					}
 				default:

@@ -92,12 +92,15 @@ func TestNarrowScopesStayNarrow(t *testing.T) {
 		last := path[strings.LastIndex(path, "/")+1:]
 		logout, reads := path == "/api/auth/logout", method == "GET" || method == "HEAD"
 		own := logout || path == "/api/auth/me"
-		plays := slices.Contains([]string{"progress", "from-nfo", "dismiss", "batch-mark", "ticket", "prepare", "prefetch", "stop", "tracks"}, last) || method+path == "PATCH/api/files/{id}"
+		plays := slices.Contains([]string{"progress", "from-nfo", "dismiss", "batch-mark", "ticket", "prepare", "prefetch", "stop", "tracks"}, last) ||
+			method+path == "PATCH/api/files/{id}"
 		want := map[teleplay.Scope]bool{
 			teleplay.ScopeAll:       true,
 			teleplay.ScopeUpload:    own || under("/api/uploads"),
 			teleplay.ScopePlaylists: logout || strings.HasPrefix(last, "playlist."),
-			teleplay.ScopeWatch:     own || plays || under("/api/lists") || path == "/api/auth/profile" || path == "/api/playback-settings" || path == "/api/language" || reads && last != "shares" && !under("/api/auth", "/api/admin", "/api/uploads", "/api/links", "/api/trash", "/api/people", "/api/bot-folder", "/api/channels", "/api/lost-files", "/api/last-copies"),
+			teleplay.ScopeWatch: own || plays || under("/api/lists") || path == "/api/auth/profile" || path == "/api/playback-settings" ||
+				path == "/api/language" || reads && last != "shares" && !under("/api/auth", "/api/admin", "/api/uploads", "/api/links",
+				"/api/trash", "/api/people", "/api/bot-folder", "/api/channels", "/api/lost-files", "/api/last-copies"),
 		}
 		for scope, want := range want {
 			if got := slices.Contains(scopesOf(op), scope); got != want {

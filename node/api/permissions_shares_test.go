@@ -22,13 +22,15 @@ var (
 		"PUT /api/files/{id}/progress", "POST /api/files/{id}/progress", "DELETE /api/files/{id}/progress", "POST /api/files/{id}/dismiss",
 		"POST /api/tv/progress", "PATCH /api/files/{id}/tracks",
 		"POST /api/files/{id}/prepare", "POST /api/stream/prefetch", "POST /api/files/{id}/ticket", "POST /api/files/batch-mark",
-		"PUT /api/thumbnail/{id}", "POST /api/trash/restore", "POST /api/uploads/check", "POST /api/uploads/read-back", "POST /api/keeps", "POST /api/files/{id}/converted/stop",
+		"PUT /api/thumbnail/{id}", "POST /api/trash/restore", "POST /api/uploads/check",
+		"POST /api/uploads/read-back", "POST /api/keeps", "POST /api/files/{id}/converted/stop",
 		"POST /api/profiles", "PATCH /api/profiles/{id}",
 		"POST /api/lists/{id}/items", "PATCH /api/lists/{id}/items", "DELETE /api/lists/{id}/items",
 	}
 	// In these requests, the shared folder is the one to which something is added.
 	forMembersWhoMayAdd = []string{
-		"PUT /api/bot-folder body folder_id", "PATCH /api/files/{id} body folder_id", "POST /api/files/batch-move body folder_id", "DELETE /api/folders/{id} query move_files_to",
+		"PUT /api/bot-folder body folder_id", "PATCH /api/files/{id} body folder_id",
+		"POST /api/files/batch-move body folder_id", "DELETE /api/folders/{id} query move_files_to",
 		"POST /api/folders body parent_id", "PATCH /api/folders/{id} body parent_id", "POST /api/folders/batch-move body folder_id",
 	}
 )
@@ -106,19 +108,23 @@ func TestPermissionsInSharedFolders(t *testing.T) {
 			}
 			return text
 		}
-		for _, path := range []string{"/api/tv/search?q=kite", "/api/tv/search?q=shared", "/api/series", "/api/series/a2l0ZQ", "/api/files?favorite=1", "/api/files/continue-watching",
-			"/api/folders/0", "/api/folders/0/playlist.m3u8?recursive=1", "/api/folders/" + apitest.Itoa(l.top), "/api/folders/tree", "/api/tv/browse"} {
+		for _, path := range []string{
+			"/api/tv/search?q=kite", "/api/tv/search?q=shared", "/api/series", "/api/series/a2l0ZQ", "/api/files?favorite=1", "/api/files/continue-watching",
+			"/api/folders/0", "/api/folders/0/playlist.m3u8?recursive=1", "/api/folders/" + apitest.Itoa(l.top), "/api/folders/tree", "/api/tv/browse",
+		} {
 			if text := ask(idSlot{method: "GET", path: path}, unknownID); member && !strings.Contains(text, "Shared") {
 				t.Errorf("%s: GET %s shows nothing that is shared: %s", role, path, text)
 			}
 		}
-		if total := apitest.Decode[struct{ Total int }](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files?search=secret", Token: token})).Total; total != 0 {
+		if total := apitest.Decode[struct{ Total int }](t,
+			srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files?search=secret", Token: token})).Total; total != 0 {
 			t.Errorf("%s finds %d files by the name of a folder above the share", role, total)
 		}
 		// The requests below change no thumbnail, because their files have one.
 		for folder, allowed := range map[int32]bool{l.shared["folder"]: member, l.hidden["folder"]: false} {
 			id := srv.Add(srv.Ada, teleplay.File{Name: "Shared clip", Folder: folder}).ID
-			srv.WantStatus(map[bool]int{true: 200, false: 404}[allowed], apitest.Call{Method: "PUT", Path: "/api/thumbnail/" + apitest.Itoa(id), Token: token, Body: frameBody(t, 8)})
+			srv.WantStatus(map[bool]int{true: 200, false: 404}[allowed],
+				apitest.Call{Method: "PUT", Path: "/api/thumbnail/" + apitest.Itoa(id), Token: token, Body: frameBody(t, 8)})
 			if _, err := srv.DB.Thumb(t.Context(), srv.Ada.ID, id); (err == nil) != allowed {
 				t.Errorf("%s: reading the sent thumbnail returns the error %v, want a thumbnail: %v", role, err, allowed)
 			}
@@ -135,11 +141,13 @@ func TestPermissionsInSharedFolders(t *testing.T) {
 					}
 					before := ownersState(srv)
 					if hidden := ask(p, l.hidden[p.kind]); hidden != missing {
-						t.Errorf("%s: %s %s, %s: the responses for a hidden object and for a missing one differ:\n%s\n%s", role, method, path, p.name, hidden, missing)
+						t.Errorf("%s: %s %s, %s: the responses for a hidden object and for a missing one differ:\n%s\n%s",
+							role, method, path, p.name, hidden, missing)
 					}
 					got, want := ask(p, l.shared[p.kind]), missing
 					adds := role == "adder" && slices.Contains(forMembersWhoMayAdd, fmt.Sprint(method, " ", path, " ", p.name))
-					if reads := (method == "GET" || method == "HEAD") && !strings.HasSuffix(path, "/shares"); member && (adds || reads || slices.Contains(forMembers, method+" "+path)) {
+					if reads := (method == "GET" || method == "HEAD") && !strings.HasSuffix(path, "/shares"); member &&
+						(adds || reads || slices.Contains(forMembers, method+" "+path)) {
 						want = "20"
 					} else if member && !strings.HasPrefix(path, "/api/admin/") { // only administrators find these routes
 						want = "403"

@@ -15,7 +15,8 @@ import (
 func TestLeavingAChildsProfileNeedsThePIN(t *testing.T) {
 	srv := newTestServer(t, apitest.OnlyAda)
 	parent := srv.Login(srv.Ada).AccessToken
-	mia, teen, adult := srv.AddProfile(parent, `{"name":"Mia","max_age":6}`), srv.AddProfile(parent, `{"name":"Max","max_age":16}`), srv.AddProfile(parent, `{"name":"Tom"}`)
+	mia, teen, adult := srv.AddProfile(parent, `{"name":"Mia","max_age":6}`), srv.AddProfile(parent,
+		`{"name":"Max","max_age":16}`), srv.AddProfile(parent, `{"name":"Tom"}`)
 	tv := srv.SwitchTo(srv.SwitchTo(srv.Login(srv.Ada).AccessToken, mia, "").AccessToken, teen, "").AccessToken
 	srv.SetPIN(parent, "0042")
 	if user, err := srv.DB.User(t.Context(), srv.Ada.ID); err != nil || !user.HasPIN {
@@ -96,7 +97,8 @@ func TestChildGetsNoWiderLogin(t *testing.T) {
 	mia := srv.AddProfile(parent, `{"name":"Mia","max_age":6}`)
 	srv.SetPIN(parent, "2468")
 	newCode := func(token string) apitest.LoginCode {
-		return apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Token: token, Body: `{"device_name":"TV"}`}))
+		return apitest.Decode[apitest.LoginCode](t,
+			srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Token: token, Body: `{"device_name":"TV"}`}))
 	}
 	code := newCode("")
 	srv.AnswerCode(srv.Ada, code.Code, 0)
@@ -109,7 +111,8 @@ func TestChildGetsNoWiderLogin(t *testing.T) {
 		if a := srv.Do(c); a.StatusCode/100 != 4 {
 			t.Errorf("the child has repeated its login at %s: %d %s", path, a.StatusCode, a.Bytes)
 		}
-		srv.WantStatus(202, apitest.Call{Method: "POST", Path: apitest.Verify, Token: c.Token, Body: map[string]any{"device_code": newCode(c.Token).DeviceCode}})
+		srv.WantStatus(202,
+			apitest.Call{Method: "POST", Path: apitest.Verify, Token: c.Token, Body: map[string]any{"device_code": newCode(c.Token).DeviceCode}})
 		srv.WantError(403, "forbidden", apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Token: c.Token, Body: `{"name":"Kodi","scope":"watch"}`})
 	}
 }

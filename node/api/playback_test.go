@@ -17,8 +17,9 @@ import (
 
 // twoLanguages returns a film of 130 s with German Dolby Digital and Japanese AAC.
 func twoLanguages(t *testing.T) []byte {
-	film, err := os.ReadFile(clips.Clip{File: "film.mkv", Size: "1920x2", Rate: "1", Seconds: 130, Args: "-map 0 -map 1 -map 1 -c:v libx264 -preset ultrafast -g 4 " +
-		"-c:a:0 ac3 -b:a:0 32k -c:a:1 aac -ar:a:1 8000 -b:a:1 8k -metadata:s:a:0 language=ger -metadata:s:a:1 language=jpn"}.Make(t))
+	film, err := os.ReadFile(
+		clips.Clip{File: "film.mkv", Size: "1920x2", Rate: "1", Seconds: 130, Args: "-map 0 -map 1 -map 1 -c:v libx264 -preset ultrafast -g 4 " +
+			"-c:a:0 ac3 -b:a:0 32k -c:a:1 aac -ar:a:1 8000 -b:a:1 8k -metadata:s:a:0 language=ger -metadata:s:a:1 language=jpn"}.Make(t))
 	check.OK(t, err)
 	return film
 }
@@ -30,7 +31,8 @@ func TestPlaybackPlan(t *testing.T) {
 	path := fmt.Sprintf("/api/files/%d/playback-plan?can=mkv,hls,h264,aac,a-later-word", uploadFile(srv, token, "Film.mkv", film))
 	const choice = "chosen_audio steps.# steps.0.kind steps.0.version"
 
-	srv.WantFields(token, path, "probe container video.codec video.width audio.1.language_name audio.0.channels chosen_subtitle qualities.0.height advice", `"done" "mkv" "h264" 1920 "Japanese" 1 null 720 null`)
+	srv.WantFields(token, path, "probe container video.codec video.width audio.1.language_name audio.0.channels chosen_subtitle qualities.0.height advice",
+		`"done" "mkv" "h264" 1920 "Japanese" 1 null 720 null`)
 	srv.WantFields(token, path, choice, `0 3 "sound" "copy-stereo0"`)
 	srv.WantFields(token, path+"&quality=480&subtitle=-1", choice, `0 2 "picture" "480-stereo0"`)
 	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: token, Body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"}`})
@@ -41,7 +43,8 @@ func TestPlaybackPlan(t *testing.T) {
 	}
 
 	damaged := uploadFile(srv, token, "Damaged.mkv", film[:100])
-	srv.WantFields(token, fmt.Sprintf("/api/files/%d/playback-plan", damaged), "probe steps.0.flawed steps.0.reason", fmt.Sprintf(`"damaged" true %q`, facts.ErrDamaged.Detail))
+	srv.WantFields(token, fmt.Sprintf("/api/files/%d/playback-plan", damaged),
+		"probe steps.0.flawed steps.0.reason", fmt.Sprintf(`"damaged" true %q`, facts.ErrDamaged.Detail))
 	_, link := srv.AddLink(token, map[string]any{"file_id": damaged})
 	if _, page := openPage(srv, link, nil); !strings.Contains(page, "This film is damaged") {
 		t.Errorf("the page of a damaged film is %s", page)
@@ -50,7 +53,8 @@ func TestPlaybackPlan(t *testing.T) {
 	plain := srv.AnotherNode(func(o *apitest.Options) { o.Converter = nil })
 	wantTexts(plain, apitest.GetWith(token, "%s&audio=0", path), "advice", "reason")
 	wantTexts(followerWith(srv, forwardDirectly), apitest.GetWith(token, "%s&audio=0", path), "reason")
-	plain.WantFields(token, path+"&audio=0", "steps.# steps.0.kind steps.0.flawed qualities.# advice", `2 "direct" true 0 "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."`)
+	plain.WantFields(token, path+"&audio=0", "steps.# steps.0.kind steps.0.flawed qualities.# advice",
+		`2 "direct" true 0 "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."`)
 }
 
 func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {
@@ -60,7 +64,8 @@ func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {
 	film := uploadFile(srv, token, "Film.mkv", twoLanguages(t))
 	uploadFile(srv, token, "Film.en.srt", []byte("1\n00:00:01,000 --> 00:00:02,000\nEarly\n\n2\n00:00:07,000 --> 00:00:09,500\nLate\n"))
 	_, link := srv.AddLink(token, map[string]any{"file_id": film, "password": "secret"})
-	proof := "ticket=" + apitest.Decode[apitest.CreatedTicket](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: link + "/unlock", Body: map[string]any{"password": "secret"}})).Ticket
+	proof := "ticket=" + apitest.Decode[apitest.CreatedTicket](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: link + "/unlock", Body: map[string]any{"password": "secret"}})).Ticket
 	base := fmt.Sprintf("%s/files/%d/converted/", link, film)
 
 	var page string
@@ -91,7 +96,8 @@ func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {
 	wantSource("720-stereo0/stream.mp4?start=120&")
 
 	// The converter's last fragment begins at second 8.
-	if got := string(srv.WantStatus(200, apitest.GetWith("", "%s&%s", find(`<track [^>]*src`), proof)).Bytes); got != "WEBVTT\n\n00:00:00.000 --> 00:00:01.500\nLate\n" {
+	if got := string(srv.WantStatus(200,
+		apitest.GetWith("", "%s&%s", find(`<track [^>]*src`), proof)).Bytes); got != "WEBVTT\n\n00:00:00.000 --> 00:00:01.500\nLate\n" {
 		t.Errorf("the subtitles of the later start are %q", got)
 	}
 	if stream := srv.WantStatus(200, apitest.GetWith("", "%s", find(`<source src`))); !strings.HasSuffix(string(stream.Bytes), "segment 2\n") {
@@ -116,7 +122,8 @@ func TestDefaultSubtitlesCountUntilAPersonChooses(t *testing.T) {
 	srv.WantFields(token, "/api/languages", "subtitle_mode default_subtitles", `"forced" true`)
 	srv.WantFields(token, path, "chosen_subtitle_file", marked)
 	for more, want := range map[string]string{`,"default_subtitles":true`: marked, "": "null"} {
-		srv.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: token, Body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"` + more + "}"})
+		srv.WantStatus(200,
+			apitest.Call{Method: "PUT", Path: "/api/languages", Token: token, Body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"` + more + "}"})
 		srv.WantFields(token, path, "chosen_subtitle_file", want)
 	}
 }

@@ -98,7 +98,8 @@ func TestPlaylist(t *testing.T) {
 
 	// Kodi recognizes a playlist only if the URL ends with .m3u, not with .m3u8.
 	entries := regexp.MustCompile(`(?m)^#.*$`)
-	if kodi := get(fmt.Sprintf("/api/folders/%d/playlist.m3u?recursive=1", folder.ID)); !slices.Equal(entries.FindAllString(kodi, -1), entries.FindAllString(list, -1)) {
+	if kodi := get(fmt.Sprintf("/api/folders/%d/playlist.m3u?recursive=1", folder.ID)); !slices.Equal(entries.FindAllString(kodi, -1),
+		entries.FindAllString(list, -1)) {
 		t.Errorf("playlist.m3u differs from playlist.m3u8: %s", kodi)
 	}
 
@@ -132,13 +133,15 @@ func TestPlaylistTicketsLastLongEnough(t *testing.T) {
 	for i := range 3 {
 		srv.Add(srv.Ada, teleplay.File{Name: fmt.Sprintf("%d.mkv", i), Size: 10, Duration: 3 * 3600})
 	}
-	urls := regexp.MustCompile(`/api/stream/\S+`).FindAllString(string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/folders/0/playlist.m3u8", Token: token}).Bytes), -1)
+	urls := regexp.MustCompile(`/api/stream/\S+`).FindAllString(
+		string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/folders/0/playlist.m3u8", Token: token}).Bytes), -1)
 	srv.Clock.Advance(7 * time.Hour)
 	for i, status := range []int{401, 200, 200} {
 		srv.WantStatus(status, apitest.Call{Method: "GET", Path: urls[i]})
 	}
 	unknown := srv.Add(srv.Ada, teleplay.File{Name: "unknown length.mkv", Size: 10})
-	urls = regexp.MustCompile(`/api/stream/\S+`).FindAllString(string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/playlist.m3u8", unknown.ID), Token: srv.Login(srv.Ada).AccessToken}).Bytes), -1)
+	urls = regexp.MustCompile(`/api/stream/\S+`).FindAllString(string(srv.WantStatus(200,
+		apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/playlist.m3u8", unknown.ID), Token: srv.Login(srv.Ada).AccessToken}).Bytes), -1)
 	srv.Clock.Advance(23 * time.Hour)
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: urls[0]})
 	if !slices.Equal(prepared, []string{unknown.Name}) {

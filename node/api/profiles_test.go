@@ -104,7 +104,8 @@ func TestSwitchNarrowsTheLoginOnAllNodes(t *testing.T) {
 	cookies.Set("Origin", "http://"+f.Addr)
 	tv := apitest.Decode[apitest.Login](t, page)
 	pass := apitest.Decode[apitest.Login](t, f.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/pass", Header: cookies})).AccessToken
-	_, listed, _ := strings.Cut(strings.TrimSpace(string(f.WantStatus(200, apitest.GetWith(tv.AccessToken, "/api/files/%d/playlist.m3u8", f.film.ID)).Bytes)), "/api/stream/")
+	_, listed, _ := strings.Cut(strings.TrimSpace(string(f.WantStatus(200, apitest.GetWith(tv.AccessToken, "/api/files/%d/playlist.m3u8", f.film.ID)).Bytes)),
+		"/api/stream/")
 	earlier := append(f.byLogin(tv.AccessToken), apitest.GetWith(pass, "/api/stream/%d", f.film.ID), apitest.GetWith("", "/api/stream/%s", listed),
 		apitest.Call{Method: "GET", Path: fmt.Sprint("/api/stream/", f.film.ID), Header: cookies})
 	nodes := []*apitest.Server{f.Server, f.follower}
@@ -140,7 +141,8 @@ func TestSwitchNarrowsTheLoginOnAllNodes(t *testing.T) {
 		t.Errorf("the login session has changed from %d to %d", tv.SessionID, child.SessionID)
 	}
 	for _, node := range append(nodes, f.AnotherNode()) { // the last one has started after the switch
-		for _, c := range append(earlier, apitest.GetWith(tv.AccessToken, "/api/files"), apitest.GetWith(pass, "/api/cluster"), apitest.SwitchCall(tv.AccessToken, 0, "")) {
+		for _, c := range append(earlier, apitest.GetWith(tv.AccessToken, "/api/files"),
+			apitest.GetWith(pass, "/api/cluster"), apitest.SwitchCall(tv.AccessToken, 0, "")) {
 			node.WantStatus(401, c)
 		}
 		node.WantStatus(404, apitest.GetWith(child.AccessToken, "/api/stream/%d", f.film.ID))
@@ -164,7 +166,8 @@ func TestLostAnswerToASwitch(t *testing.T) {
 		f.Clock.Advance(time.Minute) // longer than a replaced refresh token works
 		f.WantError(401, "token_expired", apitest.SwitchCall(tv.AccessToken, profile, "2468"))
 		a := f.WantStatus(200, refreshCall(tv.RefreshToken))
-		if user := apitest.Decode[struct{ User ownUser }](t, a).User; user.Profile.ID != profile || !user.HasPIN || (user.Scope == teleplay.ScopeAll) != (profile == 0) {
+		if user := apitest.Decode[struct{ User ownUser }](t, a).User; user.Profile.ID != profile ||
+			!user.HasPIN || (user.Scope == teleplay.ScopeAll) != (profile == 0) {
 			t.Errorf("after the switch to profile %d, the refresh returns %+v", profile, user)
 		}
 		tv = f.SwitchTo(apitest.Decode[apitest.Login](t, a).AccessToken, profile, "")
@@ -228,7 +231,9 @@ func TestLoginsFollowTheirProfile(t *testing.T) {
 	tv = f.SwitchTo(tv.AccessToken, f.child, "")
 	ticket = apitest.GetWith("", "/api/stream/%d?ticket=%s", f.cartoon.ID, f.Ticket(tv.AccessToken, f.cartoon.ID, "").Ticket)
 	change(204, "DELETE", f.child, nil)
-	for _, c := range []apitest.Call{ticket, apitest.GetWith(tv.AccessToken, "/api/files"), apitest.GetWith(tv.AccessToken, "/api/cluster"), refreshCall(tv.RefreshToken)} {
+	for _, c := range []apitest.Call{
+		ticket, apitest.GetWith(tv.AccessToken, "/api/files"), apitest.GetWith(tv.AccessToken, "/api/cluster"), refreshCall(tv.RefreshToken),
+	} {
 		f.follower.WantError(401, "session_revoked", c)
 	}
 }
@@ -239,7 +244,8 @@ func TestExpiredTokenStaysRefusedAfterASwitch(t *testing.T) {
 	close(f.rest)
 	code := apitest.Decode[apitest.LoginCode](t, f.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode})).Code
 	f.AnswerCode(f.Ada, code, 0)
-	token := apitest.Decode[apitest.Login](t, f.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": code}})).AccessToken
+	token := apitest.Decode[apitest.Login](t,
+		f.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": code}})).AccessToken
 	child := f.SwitchTo(token, f.child, "").AccessToken
 	f.Clock.Advance(25 * time.Hour)
 	refreshLists(f.Server)
@@ -305,7 +311,8 @@ func TestProfilesHaveTheirOwnState(t *testing.T) {
 	for profile, language := range languages {
 		tv = f.SwitchTo(tv, profile, "").AccessToken
 		f.WantStatus(200, apitest.Call{Method: "PUT", Path: progress, Token: tv, Body: map[string]any{"position": profile % 1000}})
-		f.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: tv, Body: map[string]any{"audio": []string{language}, "subtitles": []string{}, "subtitle_mode": "forced"}})
+		f.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: tv,
+			Body: map[string]any{"audio": []string{language}, "subtitles": []string{}, "subtitle_mode": "forced"}})
 	}
 	languages[0] = ""
 	for profile, language := range languages {
@@ -321,7 +328,9 @@ func TestProfilesHaveTheirOwnState(t *testing.T) {
 func TestChildGetsNoStoredResponseOfAnAdult(t *testing.T) {
 	f := newFamily(t)
 	tv := f.LoginWithScope(f.Ada, teleplay.ScopeWatch).AccessToken
-	c := apitest.Call{Method: "PATCH", Path: fmt.Sprint("/api/files/", f.film.ID), Token: tv, Body: `{"favorite":true}`, Header: http.Header{"Idempotency-Key": {"one"}}}
+	c := apitest.Call{
+		Method: "PATCH", Path: fmt.Sprint("/api/files/", f.film.ID), Token: tv, Body: `{"favorite":true}`, Header: http.Header{"Idempotency-Key": {"one"}},
+	}
 	f.WantStatus(200, c)
 	c.Token = f.SwitchTo(tv, f.child, "").AccessToken
 	if a := f.Do(c); a.StatusCode == 200 {

@@ -47,7 +47,8 @@ func TestShortLookAndSecondViewing(t *testing.T) {
 		{10, 1060, false, "[{Kite · S1 E1 true 1060}] []"},
 	} {
 		srv.Clock.Advance(row.seconds * time.Second)
-		srv.WantStatus(200, apitest.Call{Method: "PUT", Path: path + "/progress", Token: token, Body: map[string]any{"position": row.position, "keepalive": row.keepalive}})
+		srv.WantStatus(200,
+			apitest.Call{Method: "PUT", Path: path + "/progress", Token: token, Body: map[string]any{"position": row.position, "keepalive": row.keepalive}})
 		wantRows(row.position, row.want)
 	}
 	srv.WantStatus(204, apitest.Call{Method: "POST", Path: path + "/dismiss", Token: token})

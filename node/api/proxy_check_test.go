@@ -35,7 +35,8 @@ func TestProxyCheck(t *testing.T) {
 		want   api.ProxyReport
 	}{
 		{nil, api.ProxyReport{Trusted: true, Origin: "http://films.test", Client: "127.0.0.1"}},
-		{http.Header{"X-Forwarded-For": {"203.0.113.7"}, "X-Forwarded-Proto": {"https"}}, api.ProxyReport{Trusted: true, Forwarded: true, HTTPS: true, Origin: "http://films.test", Client: "203.0.113.7"}},
+		{http.Header{"X-Forwarded-For": {"203.0.113.7"}, "X-Forwarded-Proto": {"https"}},
+			api.ProxyReport{Trusted: true, Forwarded: true, HTTPS: true, Origin: "http://films.test", Client: "203.0.113.7"}},
 	} {
 		var got api.ProxyReport
 		check.OK(t, json.Unmarshal([]byte(ask(api.ProxyCheck(key, now), row.header)), &got))

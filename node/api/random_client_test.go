@@ -34,7 +34,9 @@ func (c *randomClient) run(turns int) error {
 		return err
 	}
 	defer slow.Close()
-	_ = slow.SetReadBuffer(128 << 10) // a small buffer, so that the server must wait for this client; a buffer that is smaller than a segment of the loopback interface would slow the test by seconds
+	// a small buffer, so that the server must wait for this client; a buffer that is smaller than a segment of the
+	// loopback interface would slow the test by seconds
+	_ = slow.SetReadBuffer(128 << 10)
 	film := c.part(3 << 20)
 	if err := errors.Join(slow.send(film), slow.readHeaders(film)); err != nil {
 		return fmt.Errorf("read a film slowly: %w", err)
@@ -147,7 +149,8 @@ func (c *randomClient) dial() (*clientConn, error) {
 }
 
 func (l *clientConn) request(p filePart) string {
-	return fmt.Sprintf("GET /api/stream/%d HTTP/1.1\r\nHost: films.test\r\nAuthorization: Bearer %s\r\nRange: bytes=%d-%d\r\n\r\n", p.film.ID, l.c.token, p.from, p.to-1)
+	return fmt.Sprintf("GET /api/stream/%d HTTP/1.1\r\nHost: films.test\r\nAuthorization: Bearer %s\r\nRange: bytes=%d-%d\r\n\r\n",
+		p.film.ID, l.c.token, p.from, p.to-1)
 }
 
 // send requests these parts of films, all in one write.
@@ -168,7 +171,8 @@ func (l *clientConn) readHeaders(p filePart) error {
 	}
 	want := fmt.Sprintf("bytes %d-%d/%d", p.from, p.to-1, p.film.Size)
 	if got := res.Header.Get("Content-Range"); res.StatusCode != 206 || got != want || res.ContentLength != p.to-p.from {
-		return fmt.Errorf("the response for a part of a film has status %d, Content-Range %q and %d bytes, want status 206 and Content-Range %q", res.StatusCode, got, res.ContentLength, want)
+		return fmt.Errorf("the response for a part of a film has status %d, Content-Range %q and %d bytes, want status 206 and Content-Range %q",
+			res.StatusCode, got, res.ContentLength, want)
 	}
 	return nil
 }

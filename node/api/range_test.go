@@ -54,11 +54,14 @@ func randomRangeHeader(size int64) *rapid.Generator[string] {
 			return new(big.Int).Abs(new(big.Int).Add(big.NewInt(size), big.NewInt(d))).String()
 		}),
 		rapid.Map(rapid.Int64Range(0, max(size, 1)), func(n int64) string { return strconv.FormatInt(n, 10) }),
-		rapid.SampledFrom([]string{"", "0", "00", "007", "1", "9223372036854775808", "18446744073709551616", strings.Repeat("9", 40), "-1", "+1", "0x1", "a", " 1", "1 ", "١"}),
+		rapid.SampledFrom([]string{
+			"", "0", "00", "007", "1", "9223372036854775808", "18446744073709551616", strings.Repeat("9", 40), "-1", "+1", "0x1", "a", " 1", "1 ", "١",
+		}),
 	)
 	dash := rapid.SampledFrom([]string{"-", "-", "-", "-", "-", "-", "-", "--", "", " - "})
 	return rapid.Custom(func(t *rapid.T) string {
-		header := rapid.SampledFrom([]string{"bytes=", "bytes=", "bytes=", "bytes=", "bytes=", "BYTES=", " bytes= ", "bytes", "items=", "bytes ="}).Draw(t, "unit")
+		header := rapid.SampledFrom([]string{"bytes=", "bytes=", "bytes=", "bytes=", "bytes=", "BYTES=", " bytes= ", "bytes", "items=", "bytes ="}).Draw(t,
+			"unit")
 		for i := range rapid.SampledFrom([]int{1, 1, 1, 1, 1, 0, 2, 3}).Draw(t, "ranges") {
 			if i > 0 {
 				header += rapid.SampledFrom([]string{",", ", ", " ,\t", ",,", ";"}).Draw(t, "comma")

@@ -59,11 +59,14 @@ func TestRateLimits(t *testing.T) {
 	exhaustLimit(srv, 8, 404, dead)
 	// Different wrong login codes count separately.
 	for i := range 4 {
-		srv.WantStatus(404, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": fmt.Sprintf("00000%d", i)}, Header: forwardedFor("203.0.113.4")})
+		srv.WantStatus(404,
+			apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": fmt.Sprintf("00000%d", i)}, Header: forwardedFor("203.0.113.4")})
 	}
 	srv.WantStatus(404, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": "000001"}, Header: forwardedFor("203.0.113.4")})
-	srv.WantStatus(404, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": "0000"}, Header: forwardedFor("203.0.113.5")}) // an incomplete login code does not count as a guess
-	srv.WantError(429, "rate_limited", apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": "000009"}, Header: forwardedFor("203.0.113.4")})
+	// an incomplete login code does not count as a guess
+	srv.WantStatus(404, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": "0000"}, Header: forwardedFor("203.0.113.5")})
+	srv.WantError(429, "rate_limited",
+		apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": "000009"}, Header: forwardedFor("203.0.113.4")})
 	srv.Clock.Advance(11 * time.Minute)
 	srv.WantStatus(404, apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": "000009"}, Header: forwardedFor("203.0.113.4")})
 
@@ -101,12 +104,15 @@ func TestCodeGuessesFromManyAddresses(t *testing.T) {
 	srv.AnswerCode(srv.Ada, old.Code, 0)
 	made, err := srv.DB.AddBotCode(t.Context(), srv.Ada.ID)
 	check.OK(t, err)
-	device := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}}))
+	device := apitest.Decode[apitest.LoginCode](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "TV"}}))
 	srv.AnswerCode(srv.Ada, device.Code, 0)
 	live := map[string]bool{old.Code: true, made.Code: true, device.Code: true}
 	for i, number := 0, 0; i < 100; number++ {
 		if digits := fmt.Sprintf("%06d", number); !live[digits] {
-			ask := apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": digits}, Header: forwardedFor(fmt.Sprintf("203.0.113.%d", i/10))}
+			ask := apitest.Call{
+				Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": digits}, Header: forwardedFor(fmt.Sprintf("203.0.113.%d", i/10)),
+			}
 			srv.WantError(404, "authorization_pending", ask)
 			if i++; i < 100 {
 				srv.WantError(404, "authorization_pending", ask) // a repeated wrong login code does not count as another guess

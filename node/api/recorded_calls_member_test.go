@@ -16,6 +16,8 @@ func TestRecordedCallsOfAMember(t *testing.T) {
 	})
 	newReplay(t, true).replayAll(append(differences,
 		expectedDifference{"shared files count as their owner's storage", "total_size", "13075742", "18733311", []string{"files: storage"}},
-		expectedDifference{"the member may only view", "status", "403", "200", []string{"folders: move", "folders: batch-move", "changes: batch-delete folders"}},
+		expectedDifference{
+			"the member may only view", "status", "403", "200", []string{"folders: move", "folders: batch-move", "changes: batch-delete folders"},
+		},
 	))
 }

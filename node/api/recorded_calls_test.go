@@ -28,8 +28,9 @@ type recordedCall struct {
 	Request struct {
 		Method, Path string
 		Body         any
-		As           string // how the call logs in: none, bearer (with the current access token), query (the same token, but in ?token=), or another token to send
-		Headers      map[string]string
+		// how the call logs in: none, bearer (with the current access token), query (the same token, but in ?token=), or another token to send
+		As      string
+		Headers map[string]string
 	}
 	Status  int
 	Headers map[string]string

@@ -11,8 +11,10 @@ type expectedDifference struct {
 // expectedDifferences contains all intended differences from the old server's responses.
 // TestRecordedCalls fails if one of them no longer occurs.
 var expectedDifferences = []expectedDifference{
-	{"apps continue to ask whether a login code is confirmed after status 404, and stop after status 410", "status", "404", "400", []string{"auth: verify, waiting", "auth: verify, waiting, lower case", "auth: verify, unknown code", "auth: code, unknown"}},
-	{"apps continue to ask whether a login code is confirmed after status 404, and stop after status 410", "status", "410", "400", []string{"auth: verify, spent", "auth: verify, expired"}},
+	{"apps continue to ask whether a login code is confirmed after status 404, and stop after status 410", "status", "404", "400",
+		[]string{"auth: verify, waiting", "auth: verify, waiting, lower case", "auth: verify, unknown code", "auth: code, unknown"}},
+	{"apps continue to ask whether a login code is confirmed after status 404, and stop after status 410",
+		"status", "410", "400", []string{"auth: verify, spent", "auth: verify, expired"}},
 	{"URLs are stored in logs and browser histories, so a token in a URL must not open an account", "status", "401", "200", []string{"auth: me by ?token="}},
 	{"logout now exists and needs a login", "status", "401", "405", []string{"auth: logout"}},
 
@@ -32,12 +34,14 @@ var expectedDifferences = []expectedDifference{
 	{"two folders with the same name cannot be told apart", "status", "400", "200", []string{"folders: rename to a taken name"}},
 	{"two folders with the same name cannot be told apart, whatever the case", "status", "400", "201", []string{"folders: create, same name other case"}},
 
-	{"a suffix range is the end of the file (RFC 9110 §14.1.2)", "Content-Range", "bytes 7460516-7460615/7460616", "bytes 0-7460615/7460616", []string{"stream: suffix"}},
+	{"a suffix range is the end of the file (RFC 9110 §14.1.2)", "Content-Range",
+		"bytes 7460516-7460615/7460616", "bytes 0-7460615/7460616", []string{"stream: suffix"}},
 	{"a suffix range is the end of the file (RFC 9110 §14.1.2)", "length", "100", "7460616", []string{"stream: suffix"}},
 	{"without exactly one valid range the whole file is sent (§14.2)", "status", "200", "206", []string{"stream: two ranges", "stream: garbage range"}},
 	{"without exactly one valid range the whole file is sent (§14.2)", "status", "200", "416", []string{"stream: backwards"}},
 	{"players first send a HEAD request", "status", "200", "405", []string{"stream: HEAD"}},
-	{"an HTML file from a sender must not run as a page of this server", "Content-Type", "application/octet-stream", "text/html", []string{"stream: html file"}},
+	{"an HTML file from a sender must not run as a page of this server", "Content-Type",
+		"application/octet-stream", "text/html", []string{"stream: html file"}},
 	{"browsers may show images", "Content-Disposition", "inline", "attachment", []string{"stream: image file"}},
 
 	{"an unknown path supports no method", "status", "404", "405", []string{"misc: unknown API path, POST"}},

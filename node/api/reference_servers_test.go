@@ -46,7 +46,8 @@ func TestReferenceServers(t *testing.T) {
 			for _, d := range compareResponses(ours, sendTo(srv, a, fmt.Sprintf("%s/%d", o.url, a.file.Size), "")) {
 				d.request, d.server = a.name, o.name
 				if _, ok := seen[d]; !ok {
-					t.Errorf("%s request with the headers %v for a file with %d bytes: the difference from another server is not in knownDifferences: %+v", a.method, a.header, a.file.Size, d)
+					t.Errorf("%s request with the headers %v for a file with %d bytes: the difference from another server is not in knownDifferences: %+v",
+						a.method, a.header, a.file.Size, d)
 					continue
 				}
 				seen[d] = true

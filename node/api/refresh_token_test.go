@@ -37,7 +37,8 @@ func TestRefreshRotates(t *testing.T) {
 	if again := refreshLogin(srv, l.RefreshToken); again.RefreshToken != second.RefreshToken {
 		t.Error("two refreshes with the same old refresh token returned different new tokens, want the same new token")
 	}
-	old := apitest.Decode[apitest.Login](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Body: map[string]any{"refreshToken": second.RefreshToken}}))
+	old := apitest.Decode[apitest.Login](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Body: map[string]any{"refreshToken": second.RefreshToken}}))
 	// A refresh with any token that was replaced within the last 30 s returns the current refresh
 	// token.
 	if again := refreshLogin(srv, l.RefreshToken); again.RefreshToken != old.RefreshToken {
@@ -163,7 +164,8 @@ func TestRefreshNeverGets429(t *testing.T) {
 	for range 2 {
 		l.RefreshToken = refreshLogin(srv, l.RefreshToken).RefreshToken
 	}
-	req, err := http.NewRequestWithContext(t.Context(), "POST", "http://"+srv.Addr+"/api/auth/refresh", strings.NewReader(`{"refresh_token":"`+l.RefreshToken+`"}`))
+	req, err := http.NewRequestWithContext(t.Context(), "POST", "http://"+srv.Addr+"/api/auth/refresh",
+		strings.NewReader(`{"refresh_token":"`+l.RefreshToken+`"}`))
 	check.OK(t, err)
 	if res, err := srv.Client.Do(req); err == nil {
 		_ = res.Body.Close()
@@ -192,7 +194,8 @@ func TestSecretRotation(t *testing.T) {
 func TestRefreshByCookie(t *testing.T) {
 	srv := newTestServer(t)
 	own := "http://" + srv.Addr
-	a := srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: http.Header{"Origin": {own}}})
+	a := srv.WantStatus(200,
+		apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: http.Header{"Origin": {own}}})
 	cookie := ""
 	for _, c := range a.Cookies() {
 		if c.Name == "tpr" {
@@ -207,7 +210,8 @@ func TestRefreshByCookie(t *testing.T) {
 	request.Header.Set("Origin", "http://evil.test")
 	srv.WantError(403, "forbidden", request)
 	request.Header.Set("Origin", own)
-	srv.WantError(401, "unauthenticated", apitest.Call{Method: "POST", Path: request.Path, Header: http.Header{"Origin": {own}}}) // this request comes from the web app but has no login cookie, so nobody is logged in
+	// this request comes from the web app but has no login cookie, so nobody is logged in
+	srv.WantError(401, "unauthenticated", apitest.Call{Method: "POST", Path: request.Path, Header: http.Header{"Origin": {own}}})
 	if got := srv.WantStatus(200, request); len(got.Cookies()) != 2 {
 		t.Errorf("a token refresh with the refresh cookie set %d new cookies, want 2", len(got.Cookies()))
 	}

@@ -126,7 +126,8 @@ func (v *viewing) asAda(status int, method, path string, body any) func() {
 // logOutAda returns a function with which Bob, the administrator, logs Ada out.
 func (v *viewing) logOutAda(body any) func() {
 	return func() {
-		v.WantStatus(200, apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/admin/users/%d/logout", v.Ada.ID), Body: body, Token: v.Login(v.Bob).AccessToken})
+		v.WantStatus(200,
+			apitest.Call{Method: "POST", Path: fmt.Sprintf("/api/admin/users/%d/logout", v.Ada.ID), Body: body, Token: v.Login(v.Bob).AccessToken})
 	}
 }
 
@@ -178,7 +179,8 @@ func TestRevocationsCloseStreams(t *testing.T) {
 		"all logins and app passwords end": func(v *viewing) {
 			_, first := v.byAppPassword()
 			_, second := v.byAppPassword()
-			v.across(v.asAda(200, "POST", "/api/auth/logout-all", map[string]any{"app_passwords": true}), append(first, second...), v.byLogin(v.Login(v.Bob).AccessToken))
+			v.across(v.asAda(200, "POST", "/api/auth/logout-all", map[string]any{"app_passwords": true}),
+				append(first, second...), v.byLogin(v.Login(v.Bob).AccessToken))
 		},
 		"an administrator ends all logins": func(v *viewing) {
 			_, player := v.byAppPassword()
@@ -194,7 +196,8 @@ func TestRevocationsCloseStreams(t *testing.T) {
 			v.across(v.asAda(204, "DELETE", fmt.Sprint("/api/auth/app-passwords/", id), nil), player, other)
 		},
 		"a share ends": func(v *viewing) {
-			v.across(func() { check.OK(v.T, v.DB.SetShares(v.T.Context(), v.Ada.ID, v.film.Folder, nil)) }, v.byLogin(v.Login(v.Bob).AccessToken), v.byLogin(v.token))
+			v.across(func() { check.OK(v.T, v.DB.SetShares(v.T.Context(), v.Ada.ID, v.film.Folder, nil)) },
+				v.byLogin(v.Login(v.Bob).AccessToken), v.byLogin(v.token))
 		},
 		"a link is deleted": func(v *viewing) {
 			link, guest := v.byLink(map[string]any{})

@@ -70,7 +70,8 @@ var logStatement = regexp.MustCompile(`(?m)^\S+ \S+ \S+ \[\d+\] LOG:  (?:execute
 // transactions and connections.
 func parseQueries(log string) (list []string) {
 	for _, m := range logStatement.FindAllStringSubmatch(log, -1) {
-		if q := m[1]; strings.Contains(q, " ") && q != "-- ping" && !strings.Contains(q, "FROM sessions") && !strings.Contains(q, "revoked_at >=") && !strings.Contains(q, "FROM users") && !strings.Contains(q, "FROM join_requests") {
+		if q := m[1]; strings.Contains(q, " ") && q != "-- ping" && !strings.Contains(q, "FROM sessions") && !strings.Contains(q,
+			"revoked_at >=") && !strings.Contains(q, "FROM users") && !strings.Contains(q, "FROM join_requests") {
 			list = append(list, q)
 		}
 	}

@@ -58,7 +58,8 @@ func specWithHints(srv *apitest.Server) []byte {
 // returns their IDs and values.
 func newHints(srv *apitest.Server, path string) schemaHints {
 	srv.T.Helper()
-	known := map[string][]any{"Range": {"bytes=0-0", "bytes=-5"}, "at": {"2026-07-01T12:00:00Z"}, "Upload-Length": {4}, "Upload-Metadata": {"filename YS50eHQ="}, "Upload-Offset": {0}}
+	known := map[string][]any{"Range": {"bytes=0-0", "bytes=-5"}, "at": {"2026-07-01T12:00:00Z"},
+		"Upload-Length": {4}, "Upload-Metadata": {"filename YS50eHQ="}, "Upload-Offset": {0}}
 	if srv.NeedsTrack = strings.Contains(path, "{track}"); srv.NeedsTrack {
 		known["track"] = []any{0}
 	}
@@ -89,7 +90,8 @@ func newHints(srv *apitest.Server, path string) schemaHints {
 			sum := sha256.Sum256([]byte(secret))
 			c, err := srv.DB.AddCode(srv.T.Context(), teleplay.LoginCode{
 				Kind: teleplay.DeviceCode, DeviceHash: sum[:], Match: 47, DeviceName: "A judge", State: teleplay.CodeWaiting,
-				Address: "198.51.100.7", Expires: srv.Clock.Now().Add(time.Hour), // the login codes get an address of their own, because an address with many codes loses the oldest ones
+				// the login codes get an address of their own, because an address with many codes loses the oldest ones
+				Address: "198.51.100.7", Expires: srv.Clock.Now().Add(time.Hour),
 			})
 			check.OK(srv.T, err)
 			if i > 0 {
@@ -107,7 +109,8 @@ func newHints(srv *apitest.Server, path string) schemaHints {
 	case path == "/api/auth/telegram":
 		for i := range 4 {
 			known["init_data"] = append(known["init_data"], initData(botToken, map[string]string{
-				"auth_date": fmt.Sprint(srv.Clock.Now().Unix()), "query_id": fmt.Sprint(i), "user": fmt.Sprintf(`{"id":%d,"first_name":"Ada"}`, srv.Ada.TelegramID),
+				"auth_date": fmt.Sprint(srv.Clock.Now().Unix()), "query_id": fmt.Sprint(i),
+				"user": fmt.Sprintf(`{"id":%d,"first_name":"Ada"}`, srv.Ada.TelegramID),
 			}))
 		}
 	case path == "/api/works/regroup":
@@ -207,7 +210,9 @@ func (h schemaHints) addTo(doc map[string]any, name string, v any) any {
 			out["maximum"] = 0 // generated requests must not wait for the confirmation of a login, because other tests cover such waits
 		}
 		if name == "Idempotency-Key" && v["type"] != nil {
-			out["maxLength"] = 0 // generated requests may have only an empty Idempotency-Key, because the server refuses a key that another request has used; see TestRepeatedWritesHappenOnce
+			// generated requests may have only an empty Idempotency-Key, because the server refuses a key that another request has
+			// used; see TestRepeatedWritesHappenOnce
+			out["maxLength"] = 0
 		}
 		if v["format"] == "binary" && strings.HasPrefix(h.path, "/api/uploads/") {
 			out["minLength"], out["maxLength"] = 4, 4 // the size of the uploads from newObject

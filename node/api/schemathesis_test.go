@@ -124,14 +124,16 @@ func runSchemathesis(t *testing.T, seed int, seen map[string]bool) (cases int) {
 	check.OK(t, err)
 	dir := t.TempDir()
 	write := func(name string, b []byte) { check.OK(t, os.WriteFile(filepath.Join(dir, name), b, 0o600)) }
-	write("schemathesis.toml", fmt.Appendf(nil, schemathesisConf, seed, srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken, srv.Login(eve).AccessToken,
-		srv.Login(finn).AccessToken, "http://"+srv.Addr, srv.Login(srv.Ada).RefreshToken, strings.Join(skippedPaths, `", "`)))
+	write("schemathesis.toml",
+		fmt.Appendf(nil, schemathesisConf, seed, srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken, srv.Login(eve).AccessToken,
+			srv.Login(finn).AccessToken, "http://"+srv.Addr, srv.Login(srv.Ada).RefreshToken, strings.Join(skippedPaths, `", "`)))
 	write("hooks.py", []byte(schemathesisHooks))
 	write("openapi.json", specWithHints(srv))
 
 	tool, err := filepath.Abs("../../.venv/schemathesis/bin/schemathesis")
 	check.OK(t, err)
-	c := exec.CommandContext(t.Context(), tool, "run", "openapi.json", "--url", "http://"+srv.Addr, "--no-color", "--report", "ndjson", "--report-ndjson-path", "said")
+	c := exec.CommandContext(t.Context(), tool, "run", "openapi.json", "--url",
+		"http://"+srv.Addr, "--no-color", "--report", "ndjson", "--report-ndjson-path", "said")
 	c.Dir, c.Env = dir, append(os.Environ(), "SCHEMATHESIS_HOOKS=hooks.py")
 	out, err := c.CombinedOutput()
 	if err != nil {

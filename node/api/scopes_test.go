@@ -16,7 +16,8 @@ import (
 func TestScopesAreShownAndChecked(t *testing.T) {
 	srv := newTestServer(t, apitest.OnlyAda)
 	narrow, password, full := srv.LoginWithScope(srv.Ada, "upload"), srv.AppPassword(srv.Ada, "watch"), srv.Login(srv.Ada)
-	old := apitest.Decode[apitest.Scoped](t, srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Body: `{"name":"Kodi"}`, Token: full.AccessToken}))
+	old := apitest.Decode[apitest.Scoped](t,
+		srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Body: `{"name":"Kodi"}`, Token: full.AccessToken}))
 	listed := map[int32]teleplay.Scope{}
 	for _, path := range []string{"/api/auth/sessions", "/api/auth/app-passwords"} {
 		for _, s := range apitest.Decode[[]apitest.Scoped](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: full.AccessToken})) {
@@ -27,9 +28,11 @@ func TestScopesAreShownAndChecked(t *testing.T) {
 		t.Errorf("the lists have the scopes %v", listed)
 	}
 	for token, want := range map[string]apitest.Scoped{
-		full.AccessToken: {Scope: "all", Admin: true}, narrow.AccessToken: {Scope: "upload"}, password.Password: {Scope: "watch"}, srv.AppPassword(srv.Ada, "all").Password: {Scope: "all"},
+		full.AccessToken: {Scope: "all", Admin: true}, narrow.AccessToken: {Scope: "upload"},
+		password.Password: {Scope: "watch"}, srv.AppPassword(srv.Ada, "all").Password: {Scope: "all"},
 	} {
-		if want.ID = srv.Ada.ID; apitest.Decode[apitest.Scoped](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: token})) != want {
+		if want.ID = srv.Ada.ID; apitest.Decode[apitest.Scoped](t,
+			srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/auth/me", Token: token})) != want {
 			t.Errorf("/api/auth/me does not return %+v", want)
 		}
 	}
@@ -38,14 +41,17 @@ func TestScopesAreShownAndChecked(t *testing.T) {
 	}
 	for _, path := range []string{apitest.GenerateCode, "/api/auth/app-passwords"} {
 		for _, scope := range []any{"", "ALL", "upload,watch", 1} {
-			srv.WantError(422, "invalid", apitest.Call{Method: "POST", Path: path, Body: map[string]any{"name": "x", "device_name": "x", "scope": scope}, Token: full.AccessToken})
+			srv.WantError(422, "invalid",
+				apitest.Call{Method: "POST", Path: path, Body: map[string]any{"name": "x", "device_name": "x", "scope": scope}, Token: full.AccessToken})
 		}
 	}
 	for want, c := range map[string]apitest.Call{
-		`This login may only upload files. To do this, log in again with the scope "watch".`:                             {Path: "/api/files", Token: narrow.AccessToken},
-		`This app password may only open playlists and play their files. To do this, create one with the scope "upload"`: {Path: "/api/uploads", Token: old.Password},
-		`An app password works only for the library`:                                                                     {Path: "/api/auth/sessions", Token: password.Password},
-		`This app password may only upload files.`:                                                                       {Path: "/api/folders/0/playlist.m3u", Header: apitest.BasicAuth(srv.AppPassword(srv.Ada, "upload").Password)},
+		`This login may only upload files. To do this, log in again with the scope "watch".`: {Path: "/api/files", Token: narrow.AccessToken},
+		`This app password may only open playlists and play their files. To do this, create one with the scope "upload"`: {Path: "/api/uploads",
+			Token: old.Password},
+		`An app password works only for the library`: {Path: "/api/auth/sessions", Token: password.Password},
+		`This app password may only upload files.`: {Path: "/api/folders/0/playlist.m3u",
+			Header: apitest.BasicAuth(srv.AppPassword(srv.Ada, "upload").Password)},
 	} {
 		c.Method = "GET"
 		if got := apitest.Decode[apitest.ErrorResponse](t, srv.WantError(403, "forbidden", c)).Detail; !strings.HasPrefix(got, want) {
@@ -66,11 +72,13 @@ func TestNarrowLoginGetsNoWiderToken(t *testing.T) {
 	}
 	own.Set("Cookie", "tpr="+cookies["tpr"])
 	failover := apitest.Decode[apitest.Login](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/pass", Header: own}))
-	next := apitest.Decode[apitest.Login](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Body: map[string]any{"refresh_token": first.RefreshToken, "scope": "all"}}))
+	next := apitest.Decode[apitest.Login](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/refresh", Body: map[string]any{"refresh_token": first.RefreshToken, "scope": "all"}}))
 	for _, node := range []*apitest.Server{srv, srv.FollowerOverNetwork(func(o *apitest.Options) { o.URLTokens = true })} {
 		for _, token := range []string{first.AccessToken, cookies["tp"], failover.AccessToken, next.AccessToken} {
 			node.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/uploads", Token: token})
-			for _, c := range []apitest.Call{{Path: film, Token: token}, {Path: film + "?token=" + token}, {Path: film, Header: http.Header{"Cookie": {"tp=" + token}}}, {Path: "/api/cluster", Token: token}} {
+			for _, c := range []apitest.Call{{Path: film, Token: token}, {Path: film + "?token=" + token}, {Path: film,
+				Header: http.Header{"Cookie": {"tp=" + token}}}, {Path: "/api/cluster", Token: token}} {
 				c.Method = "GET"
 				node.WantError(403, "forbidden", c)
 			}
@@ -84,7 +92,8 @@ func TestNarrowLoginGetsNoWiderToken(t *testing.T) {
 func TestOlderNodesRefuseNarrowTokens(t *testing.T) {
 	srv := newTestServer(t)
 	for _, scope := range scopes {
-		_, err := jwt.Parse(srv.LoginWithScope(srv.Ada, scope).AccessToken, func(*jwt.Token) (any, error) { return apitest.DerivedKey("access/1"), nil }, jwt.WithAudience("teleplay-api"))
+		_, err := jwt.Parse(srv.LoginWithScope(srv.Ada, scope).AccessToken,
+			func(*jwt.Token) (any, error) { return apitest.DerivedKey("access/1"), nil }, jwt.WithAudience("teleplay-api"))
 		if scope == "all" && err != nil || scope != "all" && !errors.Is(err, jwt.ErrTokenInvalidAudience) {
 			t.Errorf("an older node gets the error %v for a token with the scope %s", err, scope)
 		}
@@ -95,7 +104,8 @@ func TestUnknownScopeAllowsNothing(t *testing.T) {
 	srv := newTestServer(t)
 	now := srv.Clock.Now()
 	token := apitest.SignToken(t, jwt.SigningMethodHS256, apitest.DerivedKey("access/1"), map[string]any{"typ": "at+jwt", "kid": apitest.KeyID()},
-		map[string]any{"sub": apitest.Itoa(srv.Ada.ID), "aud": "teleplay-api-scoped", "scope": "newer", "sid": srv.Login(srv.Ada).SessionID, "ver": 1, "iat": now.Unix(), "exp": now.Unix() + 60})
+		map[string]any{"sub": apitest.Itoa(srv.Ada.ID), "aud": "teleplay-api-scoped", "scope": "newer",
+			"sid": srv.Login(srv.Ada).SessionID, "ver": 1, "iat": now.Unix(), "exp": now.Unix() + 60})
 	srv.WantError(403, "forbidden", apitest.Call{Method: "GET", Path: "/api/auth/me", Token: token})
 }
 
@@ -151,7 +161,8 @@ func TestAppPasswordsEndWithTheirEventsAndTickets(t *testing.T) {
 			return 401
 		},
 		"logged out everywhere": func(srv *apitest.Server, _ int32) int {
-			srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout-all", Body: `{"app_passwords":true}`, Token: srv.Login(srv.Bob).AccessToken})
+			srv.WantStatus(200,
+				apitest.Call{Method: "POST", Path: "/api/auth/logout-all", Body: `{"app_passwords":true}`, Token: srv.Login(srv.Bob).AccessToken})
 			return 401
 		},
 		"person removed": func(srv *apitest.Server, _ int32) int {

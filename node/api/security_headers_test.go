@@ -63,13 +63,15 @@ func TestHeaders(t *testing.T) {
 
 func TestCORS(t *testing.T) {
 	srv := newTestServer(t, func(o *apitest.Options) { o.CORSOrigins = []string{"http://other.test"} })
-	for origin, ok := range map[string]bool{"http://films.test": true, "http://other.test": true, "http://evil.test": false, "https://other.test": false, "http://other.test.evil.test": false, "null": false} {
+	for origin, ok := range map[string]bool{"http://films.test": true, "http://other.test": true,
+		"http://evil.test": false, "https://other.test": false, "http://other.test.evil.test": false, "null": false} {
 		a := srv.Do(apitest.Call{Method: "GET", Path: "/health", Header: http.Header{"Origin": {origin}}})
 		got := a.Header.Get("Access-Control-Allow-Origin")
 		if (got == origin) != ok || (got != "" && got != origin) {
 			t.Errorf("request from a page of %s: wrong Access-Control-Allow-Origin %q", origin, got)
 		}
-		p := srv.Do(apitest.Call{Method: "OPTIONS", Path: "/api/files", Header: http.Header{"Origin": {origin}, "Access-Control-Request-Method": {"GET"}, "Access-Control-Request-Headers": {"authorization"}}})
+		p := srv.Do(apitest.Call{Method: "OPTIONS", Path: "/api/files",
+			Header: http.Header{"Origin": {origin}, "Access-Control-Request-Method": {"GET"}, "Access-Control-Request-Headers": {"authorization"}}})
 		if (p.Header.Get("Access-Control-Allow-Headers") != "") != ok {
 			t.Errorf("preflight request from a page of %s: wrong response headers %v", origin, p.Header)
 		}

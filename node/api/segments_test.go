@@ -78,7 +78,8 @@ func TestFileOfSegments(t *testing.T) {
 	check.OK(t, srv.DB.PurgeFile(t.Context(), f.User, f.ID))
 	segments[2].Message++
 	other := srv.Add(srv.Ada, teleplay.File{Segments: segments})
-	if etag := srv.WantStatus(200, apitest.Call{Method: "HEAD", Token: token, Path: fmt.Sprintf("/api/stream/%d", other.ID)}).Header.Get("ETag"); len(etags) != 1 || etags[etag] {
+	if etag := srv.WantStatus(200, apitest.Call{Method: "HEAD", Token: token, Path: fmt.Sprintf("/api/stream/%d", other.ID)}).Header.Get(
+		"ETag"); len(etags) != 1 || etags[etag] {
 		t.Errorf("the file has the ETags %v, and one with another last segment %s", etags, etag)
 	}
 }

@@ -17,9 +17,12 @@ func TestSeparate(t *testing.T) {
 		CanSeparate bool   `json:"can_separate"`
 	}
 	folder, joined := srv.NewObject(srv.Ada, "folder"), srv.AddJoined(srv.Ada, "Dune.mkv")
-	path, member := "/api/files/"+apitest.Itoa(joined.ID), teleplay.User{ID: srv.NewObject(srv.Ada, "user"), TelegramID: 800000000 + int64(srv.Objects), FirstName: "U"}
+	path, member := "/api/files/"+apitest.Itoa(joined.ID), teleplay.User{
+		ID: srv.NewObject(srv.Ada, "user"), TelegramID: 800000000 + int64(srv.Objects), FirstName: "U",
+	}
 	check.OK(t, srv.DB.SetShares(t.Context(), srv.Ada.ID, folder, []teleplay.Share{{Member: member.ID}}))
-	if f := apitest.Decode[file](t, srv.WantStatus(200, apitest.Call{Method: "PATCH", Path: path, Body: map[string]any{"folder_id": folder}, Token: token})); !f.CanSeparate {
+	if f := apitest.Decode[file](t,
+		srv.WantStatus(200, apitest.Call{Method: "PATCH", Path: path, Body: map[string]any{"folder_id": folder}, Token: token})); !f.CanSeparate {
 		t.Error("the owner is not told that the file can be separated")
 	}
 	if f := apitest.Decode[file](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: srv.Login(member).AccessToken})); f.CanSeparate {

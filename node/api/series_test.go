@@ -22,14 +22,16 @@ func TestSeriesMarksAndFilters(t *testing.T) {
 		return srv.WantStatus(200, apitest.Call{Method: method, Path: path, Token: token, Body: body})
 	}
 	send("POST", "/api/files/batch-mark", map[string]any{"ids": []int32{one}, "watched": true})
-	if !apitest.Decode[struct{ Favorite bool }](t, send("PATCH", "/api/files/"+apitest.Itoa(film), `{"favorite":true,"file_name":"New.mkv","with_subtitles":true}`)).Favorite {
+	if !apitest.Decode[struct{ Favorite bool }](t,
+		send("PATCH", "/api/files/"+apitest.Itoa(film), `{"favorite":true,"file_name":"New.mkv","with_subtitles":true}`)).Favorite {
 		t.Error("the file has not become a favourite")
 	}
 	for query, want := range map[string][]int32{
 		"favorite=1": {film}, "watched=1": {one}, "watched=0&favorite=0": {two, subtitle}, "recursive=1&min_size=2&max_size=3": {two, subtitle},
 		"recursive=1&min_size=3221225472": {film}, "search=new": {subtitle, film}, "hide_subtitles=1&hide_episodes=1&folder_id=" + apitest.Itoa(folder): {film},
 	} {
-		if diff := cmp.Diff(want, apitest.Decode[struct{ IDs []int32 }](t, send("GET", "/api/files?fields=id&sort=size&order=asc&"+query, nil)).IDs); diff != "" {
+		if diff := cmp.Diff(want,
+			apitest.Decode[struct{ IDs []int32 }](t, send("GET", "/api/files?fields=id&sort=size&order=asc&"+query, nil)).IDs); diff != "" {
 			t.Errorf("%s lists the wrong files:\n%s", query, diff)
 		}
 	}
@@ -46,7 +48,8 @@ func TestSeriesMarksAndFilters(t *testing.T) {
 		t.Errorf("the series is %+v, want the episodes %d and %d, and the second one next", view, one, two)
 	}
 	for _, path := range []string{"/api/files/batch-move", "/api/files/batch-delete"} {
-		if ids := apitest.Decode[struct{ IDs []int32 }](t, send("POST", path, map[string]any{"ids": []int32{film}, "with_subtitles": true})).IDs; len(ids) != 2 {
+		if ids := apitest.Decode[struct{ IDs []int32 }](t,
+			send("POST", path, map[string]any{"ids": []int32{film}, "with_subtitles": true})).IDs; len(ids) != 2 {
 			t.Errorf("%s has changed the files %v, want the film and its subtitles", path, ids)
 		}
 	}

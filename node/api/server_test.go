@@ -26,7 +26,8 @@ func TestShutdown(t *testing.T) {
 	f := srv.Add(srv.Ada, teleplay.File{Size: 10_000})
 	events := openEvents(srv, token, "")
 	events.next()
-	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
+	c := apitest.Decode[apitest.LoginCode](t,
+		srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
 	held := make(chan int, 1)
 	go func() {
 		held <- srv.Do(apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"device_code": *c.DeviceCode, "wait": 25}}).StatusCode

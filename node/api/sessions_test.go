@@ -31,7 +31,9 @@ func TestLogout(t *testing.T) {
 // Users can list their login sessions and end single ones.
 func TestSessions(t *testing.T) {
 	srv := newTestServer(t)
-	tv := apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: http.Header{"User-Agent": {"Old \u202eTV"}}}
+	tv := apitest.Call{
+		Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: http.Header{"User-Agent": {"Old \u202eTV"}},
+	}
 	old := apitest.Decode[apitest.Login](t, srv.WantStatus(200, tv))
 	srv.Clock.Advance(time.Minute)
 	here := srv.Login(srv.Ada)

@@ -17,7 +17,8 @@ func TestSetShares(t *testing.T) {
 	srv := newTestServer(t)
 	ada, bob, folder := srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken, srv.NewObject(srv.Ada, "folder")
 	path, shares := fmt.Sprintf("/api/folders/%d/shares", folder), fmt.Sprintf(`[{"user_id":null,"can_add":false},{"user_id":%d,"can_add":true}]`, srv.Bob.ID)
-	for _, bad := range []string{`{}`, `{"shares":[{"can_add":true}]}`, `{"shares":[{"user_id":0}]}`, `{"shares":[{"user_id":"1"}]}`, `{"shares":[{"user_id":77}]}`, `{"shares":[null]}`} {
+	for _, bad := range []string{`{}`, `{"shares":[{"can_add":true}]}`, `{"shares":[{"user_id":0}]}`,
+		`{"shares":[{"user_id":"1"}]}`, `{"shares":[{"user_id":77}]}`, `{"shares":[null]}`} {
 		srv.WantError(422, "invalid", apitest.Call{Method: "PUT", Path: path, Token: ada, Body: bad})
 	}
 	events := openEvents(srv, bob, "")
@@ -42,7 +43,9 @@ func TestSetShares(t *testing.T) {
 
 func TestPeopleAreThoseWhoAreAllowed(t *testing.T) {
 	srv := newTestServer(t, apitest.OnlyAda)
-	for state, want := range map[teleplay.JoinState]string{teleplay.JoinAllowed: fmt.Sprintf(`[{"id":%d,"name":"Bob"}]`, srv.Bob.ID), teleplay.JoinRefused: `[]`} {
+	for state, want := range map[teleplay.JoinState]string{
+		teleplay.JoinAllowed: fmt.Sprintf(`[{"id":%d,"name":"Bob"}]`, srv.Bob.ID), teleplay.JoinRefused: `[]`,
+	} {
 		decideAboutBob(srv, state)
 		refreshLists(srv)
 		if got := string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/people", Token: srv.Login(srv.Ada).AccessToken}).Bytes); got != want {
@@ -96,7 +99,8 @@ func TestLeaderRefusesTicketOfFileThatLeftItsShare(t *testing.T) {
 	f := srv.Add(srv.Ada, teleplay.File{Folder: srv.ShareWithBob(), Size: 10})
 	c := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.Ticket(srv.Login(srv.Bob).AccessToken, f.ID, "").Ticket)}
 	srv.WantStatus(200, c)
-	srv.WantStatus(401, apitest.Call{Method: "GET", Path: strings.Replace(c.Path, "tpt2.", "tpt1.", 1)}) // a node of the first release must not accept it either
+	// a node of the first release must not accept it either
+	srv.WantStatus(401, apitest.Call{Method: "GET", Path: strings.Replace(c.Path, "tpt2.", "tpt1.", 1)})
 	_, err := srv.DB.ChangeFile(t.Context(), srv.Ada.ID, f.ID, teleplay.FileChange{Folder: new(int32)})
 	check.OK(t, err)
 	srv.WantError(404, "not_found", c)

@@ -156,7 +156,8 @@ func TestIdleConnectionsAreClosed(t *testing.T) {
 				}
 				start := time.Now()
 				if n, err := c.Read(make([]byte, 1)); n > 0 || err != io.EOF || time.Since(start) != 120*time.Second {
-					t.Errorf("a client that sent no further request got %d bytes and the error %v after %v, want a closed connection after 120 s", n, err, time.Since(start))
+					t.Errorf("a client that sent no further request got %d bytes and the error %v after %v, want a closed connection after 120 s",
+						n, err, time.Since(start))
 				}
 			})
 		}

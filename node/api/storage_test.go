@@ -26,7 +26,8 @@ func TestOnlyAdministratorsMoveTheLibrary(t *testing.T) {
 	}{
 		{"GET", "safety", nil, 200, `{"all":{"files":5,"bytes":50},"at_home":{"files":0,"bytes":0},"room_needed":40,` +
 			`"suggested":[{"folder_id":1,"name":"Photos","files":1,"bytes":10}]}`},
-		{"POST", "channel/preview", target, 200, `{"title":"New","reposted":{"files":0,"bytes":0},"from_home":{"files":2,"bytes":20},"lost":{"files":3,"bytes":30}}`},
+		{"POST", "channel/preview", target, 200,
+			`{"title":"New","reposted":{"files":0,"bytes":0},"from_home":{"files":2,"bytes":20},"lost":{"files":3,"bytes":30}}`},
 		{"GET", "channel", nil, 200, `{"state":"idle","moved":0,"left":0,"lost":0,"channel_id":-1001234567890,"problem":null}`},
 		{"POST", "channel", target, 202, moving},
 		{"GET", "channel", nil, 200, moving},

@@ -26,7 +26,8 @@ func TestRandomRangesOverHTTP(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.Login(srv.Ada).AccessToken
 	rapid.Check(t, func(t *rapid.T) {
-		size := rapid.OneOf(rapid.Int64Range(0, 3000), rapid.Int64Range(teleplay.ChunkSize-2, teleplay.ChunkSize+2), rapid.Int64Range(0, 3*teleplay.ChunkSize/2)).Draw(t, "size")
+		size := rapid.OneOf(rapid.Int64Range(0, 3000), rapid.Int64Range(teleplay.ChunkSize-2, teleplay.ChunkSize+2),
+			rapid.Int64Range(0, 3*teleplay.ChunkSize/2)).Draw(t, "size")
 		f := srv.Add(srv.Ada, teleplay.File{Size: size})
 		for range 3 {
 			header := randomRangeHeader(size).Draw(t, "header")

@@ -157,7 +157,9 @@ func TestRangesAtChunkBoundaries(t *testing.T) {
 		n := min(5, size)
 		a := srv.Do(apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token, Header: http.Header{"Range": {"bytes=-5"}}})
 		checkBytes(t, f, a, size-n, size-1)
-		srv.WantError(416, "range_not_satisfiable", apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token, Header: http.Header{"Range": {fmt.Sprintf("bytes=%d-", size)}}})
+		srv.WantError(416, "range_not_satisfiable", apitest.Call{
+			Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token, Header: http.Header{"Range": {fmt.Sprintf("bytes=%d-", size)}},
+		})
 		h := srv.WantStatus(200, apitest.Call{Method: "HEAD", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token})
 		if got := h.Header.Get("Content-Length"); got != strconv.FormatInt(size, 10) {
 			t.Errorf("HEAD of a file with %d bytes: Content-Length is %s", size, got)
@@ -204,7 +206,8 @@ func TestHeadIsGetWithoutBytes(t *testing.T) {
 		get := srv.WantStatus(200, c)
 		c.Method, c.Header = "HEAD", http.Header{"Range": {"bytes=0-4"}}
 		head := srv.WantStatus(200, c)
-		for _, name := range []string{"Content-Length", "Content-Type", "Content-Disposition", "ETag", "Last-Modified", "Accept-Ranges", "Cache-Control", "Vary", "Content-Security-Policy"} {
+		for _, name := range []string{"Content-Length", "Content-Type", "Content-Disposition", "ETag",
+			"Last-Modified", "Accept-Ranges", "Cache-Control", "Vary", "Content-Security-Policy"} {
 			if get.Header.Get(name) != head.Header.Get(name) || head.Header.Get(name) == "" {
 				t.Errorf("%s: header %s is %q for GET and %q for HEAD", path, name, get.Header.Get(name), head.Header.Get(name))
 			}
@@ -236,7 +239,8 @@ func TestETagDependsOnChannelMessageAndSize(t *testing.T) {
 		srv := newTestServer(t, func(o *apitest.Options) { o.Channel = channel })
 		srv.Uploads = skip
 		f = srv.Add(srv.Ada, f)
-		return srv.WantStatus(200, apitest.Call{Method: "HEAD", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: srv.Login(srv.Ada).AccessToken}).Header.Get("ETag")
+		return srv.WantStatus(200,
+			apitest.Call{Method: "HEAD", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: srv.Login(srv.Ada).AccessToken}).Header.Get("ETag")
 	}
 	one := tag(apitest.Channel, 0, teleplay.File{Size: 100})
 	if other := tag(apitest.Channel, 0, teleplay.File{Size: 100, Name: "another name.mkv"}); other != one {

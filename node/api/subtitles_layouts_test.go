@@ -29,7 +29,8 @@ func TestSubtitlesAreOfferedWithTheirLanguage(t *testing.T) {
 		return srv.Add(srv.Ada, teleplay.File{Name: names[len(names)-1], Folder: folder, Kind: kind, Size: size}).ID
 	}
 	languages := func(film int32) (all []string) {
-		for _, s := range apitest.Decode[[]struct{ Language string }](t, srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: fmt.Sprintf("/api/files/%d/subtitles", film)})) {
+		for _, s := range apitest.Decode[[]struct{ Language string }](t,
+			srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: fmt.Sprintf("/api/files/%d/subtitles", film)})) {
 			all = append(all, s.Language)
 		}
 		slices.Sort(all)
@@ -58,7 +59,8 @@ func TestSubtitlesAreOfferedWithTheirLanguage(t *testing.T) {
 	offered := languages(film)
 	f, err := srv.DB.File(t.Context(), srv.Ada.ID, film)
 	check.OK(t, err)
-	page := apitest.Decode[struct{ Notes []string }](t, srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: fmt.Sprintf("/api/works/%d", f.Work.ID)}))
+	page := apitest.Decode[struct{ Notes []string }](t,
+		srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: fmt.Sprintf("/api/works/%d", f.Work.ID)}))
 	if len(offered) != 0 || len(page.Notes) != 1 || !strings.Contains(page.Notes[0], "“Heat (1995).en.srt” is not used. It is larger than 8 MiB.") {
 		t.Errorf("a huge file gives the languages %q and the notes %q", offered, page.Notes)
 	}

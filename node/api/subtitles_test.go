@@ -21,7 +21,8 @@ func (textStream) Close() error                { return nil }
 
 // subtitleRequest adds a subtitle file, and returns the request for it.
 func subtitleRequest(srv *apitest.Server, size int) apitest.Call {
-	return apitest.GetWith(srv.Login(srv.Ada).AccessToken, "/api/subtitles/%d", srv.Add(srv.Ada, teleplay.File{Name: "a.srt", Kind: "document", Size: int64(size)}).ID)
+	return apitest.GetWith(srv.Login(srv.Ada).AccessToken, "/api/subtitles/%d",
+		srv.Add(srv.Ada, teleplay.File{Name: "a.srt", Kind: "document", Size: int64(size)}).ID)
 }
 
 // Two large subtitles are converted at a time, and usual ones do not wait for them.

@@ -65,7 +65,8 @@ func TestSentencesHaveTexts(t *testing.T) {
 	converter := &apitest.MemoryConverter{Before: func(_ context.Context, r convert.Request) error { return failures[int(r.Time)] }}
 	srv := newTestServer(t, converter.Use, func(o *apitest.Options) { o.Protocols = []api.Protocol{jellyfin.Protocol(apitest.Channel)} })
 	safari := http.Header{"User-Agent": {"Mozilla/5.0 (iPhone) Safari/605"}}
-	token := apitest.Decode[apitest.Login](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: safari})).AccessToken
+	token := apitest.Decode[apitest.Login](t, srv.WantStatus(200,
+		apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": srv.Key(srv.Ada)}, Header: safari})).AccessToken
 	film := uploadFile(srv, token, "Tide (2001).mkv", []byte("film"))
 	for _, name := range []string{"Tide (2001)-deleted2.mkv", "Tide (2001).idx", "Tide (2001).pt-BR.forced.srt"} {
 		uploadFile(srv, token, name, []byte(name))
@@ -85,7 +86,8 @@ func TestSentencesHaveTexts(t *testing.T) {
 		}
 		wantTexts(node, apitest.GetWith(token, "/api/auth/sessions"), "device_name")
 		wantTexts(node, apitest.GetWith(token, "/api/works/%d", work), "notes", "label")
-		node.WantFields(token, fmt.Sprintf("/api/files/%d/subtitles", film), "0.label 0.language_name", `"Brazilian Portuguese (forced)" "Brazilian Portuguese"`)
+		node.WantFields(token, fmt.Sprintf("/api/files/%d/subtitles", film),
+			"0.label 0.language_name", `"Brazilian Portuguese (forced)" "Brazilian Portuguese"`)
 	}
 	if _, body := openPage(srv, "/jellyfin/Items", nil); !strings.Contains(body, `"detail"`) || strings.Contains(body, "detail_text") {
 		t.Errorf("an error of Jellyfin's API is %s", body)

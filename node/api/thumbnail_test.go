@@ -59,7 +59,8 @@ func TestFrameBecomesThumbnail(t *testing.T) {
 		srv.WantError(422, "invalid", apitest.Call{Method: "PUT", Path: film, Token: token, Body: bad})
 	}
 	for _, width := range []int{64, 32} {
-		if f := srv.WantStatus(200, apitest.Call{Method: "PUT", Path: film, Token: token, Body: frameBody(t, width)}).Bytes; !strings.Contains(string(f), `"placeholder":"data:image/jpeg`) {
+		if f := srv.WantStatus(200, apitest.Call{Method: "PUT", Path: film, Token: token, Body: frameBody(t, width)}).Bytes; !strings.Contains(string(f),
+			`"placeholder":"data:image/jpeg`) {
 			t.Errorf("the file has no placeholder: %s", f)
 		}
 		stored := srv.WantStatus(200, apitest.Call{Method: "GET", Path: film, Token: token}).Bytes
@@ -68,7 +69,8 @@ func TestFrameBecomesThumbnail(t *testing.T) {
 		}
 	}
 	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: film, Token: srv.Login(srv.Ada).AccessToken, Body: frameBody(t, 16)})
-	if c, err := jpeg.DecodeConfig(bytes.NewReader(srv.WantStatus(200, apitest.Call{Method: "GET", Path: film, Token: token}).Bytes)); err != nil || c.Width != 16 {
+	if c, err := jpeg.DecodeConfig(bytes.NewReader(srv.WantStatus(200, apitest.Call{Method: "GET", Path: film, Token: token}).Bytes)); err != nil ||
+		c.Width != 16 {
 		t.Errorf("the thumbnail is %d pixels wide (error %v), want the owner's frame", c.Width, err)
 	}
 }

@@ -45,7 +45,9 @@ func (l *offlineLibrary) User(ctx context.Context, id int32) (teleplay.User, err
 // The format of the tickets for playing files must not change: players use tickets during an
 // upgrade, and nodes with two versions exchange tickets.
 func TestTicketFormat(t *testing.T) {
-	ticket := api.Ticket{User: 1, TelegramID: 2, TokenID: 3, Link: 4, Expires: 5, File: 6, Message: 7, Size: 8, Date: 9, Duration: 10.5, Name: "Film.mp4", MIME: "video/mp4"}
+	ticket := api.Ticket{
+		User: 1, TelegramID: 2, TokenID: 3, Link: 4, Expires: 5, File: 6, Message: 7, Size: 8, Date: 9, Duration: 10.5, Name: "Film.mp4", MIME: "video/mp4",
+	}
 	const form = `{"u":1,"p":2,"s":3,"k":4,"e":5,"f":6,"m":7,"z":8,"d":9,"l":10.5,"n":"Film.mp4","t":"video/mp4"}`
 	if b, err := json.Marshal(ticket); err != nil || string(b) != form {
 		t.Errorf("wrong JSON of a ticket (error: %v):\n%s\nwant\n%s", err, b, form)
@@ -90,7 +92,9 @@ func TestTicketPlaysWithoutCatalog(t *testing.T) {
 				if !bytes.Equal(a.Bytes, logged.Bytes) || !bytes.Equal(a.Bytes, apitest.FileBytes(f.Message, 1048570, 20)) {
 					t.Errorf("URL for the purpose %q: the response has wrong bytes of the file", purpose)
 				}
-				for _, name := range []string{"ETag", "Last-Modified", "Content-Type", "Content-Range", "Content-Disposition", "Cache-Control", "Content-Security-Policy"} {
+				for _, name := range []string{
+					"ETag", "Last-Modified", "Content-Type", "Content-Range", "Content-Disposition", "Cache-Control", "Content-Security-Policy",
+				} {
 					if got, want := a.Header.Get(name), logged.Header.Get(name); got != want && (name != "Content-Disposition" || purpose != "download") {
 						t.Errorf("URL for the purpose %q: header %s is %q, but with a login it is %q", purpose, name, got, want)
 					}
@@ -121,7 +125,8 @@ func TestTicketOpensOneFile(t *testing.T) {
 	}
 	file := fmt.Sprintf("/api/files/%d", f.ID)
 	for _, c := range []apitest.Call{
-		{Method: "GET", Path: file}, {Method: "DELETE", Path: file}, {Method: "POST", Path: file + "/ticket"}, {Method: "GET", Path: "/api/auth/me"}, {Method: "GET", Path: "/api/events"},
+		{Method: "GET", Path: file}, {Method: "DELETE", Path: file}, {Method: "POST", Path: file + "/ticket"},
+		{Method: "GET", Path: "/api/auth/me"}, {Method: "GET", Path: "/api/events"},
 	} {
 		c.Path += "?ticket=" + sealed + "&token=" + sealed
 		srv.WantError(401, "unauthenticated", c)
@@ -196,11 +201,13 @@ func TestAccessTokenInURL(t *testing.T) {
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, token)})
 	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: "/api/auth/me?token=" + token})
 	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d?token=%s", f.ID, token)})
-	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=dead.dead.dead", f.ID), Token: token}) // the old downloader sends an invalid token in the URL and a valid one in the header
+	// the old downloader sends an invalid token in the URL and a valid one in the header
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=dead.dead.dead", f.ID), Token: token})
 	// The token of another user in the URL does not block a valid login in the header.
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, srv.Login(srv.Bob).AccessToken), Token: token})
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", f.ID, token), Token: "dead.dead.dead"})
-	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", srv.Add(srv.Bob, teleplay.File{Size: 10}).ID, token)})
+	srv.WantError(404, "not_found",
+		apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?token=%s", srv.Add(srv.Bob, teleplay.File{Size: 10}).ID, token)})
 }
 
 // The response with a new ticket has one URL for each node that accepts new streams. The first URL
@@ -221,7 +228,8 @@ func TestTicketListsAllNodes(t *testing.T) {
 		token := srv.Login(srv.Ada).AccessToken
 		for scheme, others := range map[string][]string{"http": {"https://10.0.0.2", "http://10.0.0.3"}, "https": {"https://10.0.0.2"}} {
 			given := apitest.Decode[apitest.CreatedTicket](t, srv.WantStatus(200, apitest.Call{
-				Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: token, Host: "tv.test", Header: http.Header{"X-Forwarded-Proto": {scheme}, "Origin": {scheme + "://tv.test"}},
+				Method: "POST", Path: fmt.Sprintf("/api/files/%d/ticket", f.ID), Token: token, Host: "tv.test",
+				Header: http.Header{"X-Forwarded-Proto": {scheme}, "Origin": {scheme + "://tv.test"}},
 			}))
 			var want []string
 			for _, node := range append([]string{scheme + "://tv.test"}, others...) {

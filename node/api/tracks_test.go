@@ -24,17 +24,21 @@ func TestTracksAndChoiceOfAudio(t *testing.T) {
 	srv, dir := newTestServer(t), t.TempDir()
 	token := srv.Login(srv.Ada).AccessToken
 	chapters := filepath.Join(dir, "chapters.txt")
-	check.OK(t, os.WriteFile(chapters, []byte(";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/10\nSTART=0\nEND=5\ntitle=Intro\n[CHAPTER]\nTIMEBASE=1/10\nSTART=5\nEND=10\ntitle=Später\n"), 0o600))
+	check.OK(t, os.WriteFile(chapters,
+		[]byte(";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/10\nSTART=0\nEND=5\ntitle=Intro\n[CHAPTER]\nTIMEBASE=1/10\nSTART=5\nEND=10\ntitle=Später\n"), 0o600))
 	for _, name := range []string{"a.mkv", "b.mp4"} {
 		file := filepath.Join(dir, name)
-		if out, err := exec.Command("ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc=d=1:s=64x64:r=5", "-f", "lavfi", "-i", "sine=d=1", "-i", chapters, "-map", "0", "-map", "1", "-map", "1", "-map_chapters", "2",
-			"-c:v", "libx264", "-c:a:0", "ac3", "-c:a:1", "aac", "-metadata:s:a:0", "language=ger", "-metadata:s:a:1", "language=fre", file).CombinedOutput(); err != nil {
+		if out, err := exec.Command("ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc=d=1:s=64x64:r=5", "-f",
+			"lavfi", "-i", "sine=d=1", "-i", chapters, "-map", "0", "-map", "1", "-map", "1", "-map_chapters", "2",
+			"-c:v", "libx264", "-c:a:0", "ac3", "-c:a:1", "aac", "-metadata:s:a:0", "language=ger",
+			"-metadata:s:a:1", "language=fre", file).CombinedOutput(); err != nil {
 			t.Fatalf("ffmpeg: %v: %s", err, out)
 		}
 		film, err := os.ReadFile(file)
 		check.OK(t, err)
 		id := apitest.Itoa(uploadFile(srv, token, name, film))
-		want := `{"video":[{"codec":"h264","language":null,"language_name":null,"title":null}],"audio":[{"codec":"ac3","language":"de","language_name":"German","title":null},` +
+		want := `{"video":[{"codec":"h264","language":null,"language_name":null,"title":null}],"audio":[{"codec":"ac3","language":"de",` +
+			`"language_name":"German","title":null},` +
 			`{"codec":"aac","language":"fr","language_name":"French","title":null}],"chapters":[{"start":0,"title":"Intro"},{"start":0.5,"title":"Später"}],` +
 			`"skips":[{"kind":"intro","start":0,"end":0.5}]}`
 		if got := string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files/" + id + "/tracks", Token: token}).Bytes); got != want {
@@ -45,7 +49,8 @@ func TestTracksAndChoiceOfAudio(t *testing.T) {
 		c := apitest.Call{Method: "GET", Path: "/api/stream/" + id + "?audio=1", Token: token}
 		changed := srv.WantStatus(200, c)
 		check.OK(t, os.WriteFile(file, changed.Bytes, 0o600))
-		out, err := exec.Command("ffprobe", "-v", "error", "-select_streams", "a:0", "-show_entries", "stream=codec_name", "-of", "csv=p=0", file).CombinedOutput()
+		out, err := exec.Command("ffprobe", "-v", "error", "-select_streams", "a:0",
+			"-show_entries", "stream=codec_name", "-of", "csv=p=0", file).CombinedOutput()
 		if err != nil || strings.TrimSpace(string(out)) != "aac" || len(changed.Bytes) != len(film) {
 			t.Errorf("%s: the first audio track is %s (%v); the film has %d bytes, want %d", name, out, err, len(changed.Bytes), len(film))
 		}

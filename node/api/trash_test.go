@@ -46,7 +46,8 @@ func TestTrash(t *testing.T) {
 		FileIDs   []int32 `json:"file_ids"`
 		FolderIDs []int32 `json:"folder_ids"`
 	}
-	back := apitest.Call{Method: "POST", Path: "/api/trash/restore", Body: map[string]any{"file_ids": []int32{f.ID, 2147483000, f.ID}, "folder_ids": []int32{folder.ID}}, Token: bob}
+	back := apitest.Call{Method: "POST", Path: "/api/trash/restore",
+		Body: map[string]any{"file_ids": []int32{f.ID, 2147483000, f.ID}, "folder_ids": []int32{folder.ID}}, Token: bob}
 	if r := apitest.Decode[restored](t, srv.WantStatus(200, back)); len(r.FileIDs)+len(r.FolderIDs) != 0 {
 		t.Errorf("Bob has restored Ada's file or folder: %+v", r)
 	}

@@ -55,7 +55,8 @@ func TestRunningUploadStopsWithItsAccess(t *testing.T) {
 				check.OK(t, err)
 				defer conn.Close()
 				check.OK(t, conn.SetDeadline(time.Now().Add(wait.Limit)))
-				_, err = fmt.Fprintf(conn, "PATCH %s HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer %s\r\nContent-Type: %s\r\nUpload-Offset: 0\r\nContent-Length: %d\r\n\r\n%s",
+				_, err = fmt.Fprintf(conn,
+					"PATCH %s HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer %s\r\nContent-Type: %s\r\nUpload-Offset: 0\r\nContent-Length: %d\r\n\r\n%s",
 					path, token, pieceType, size, make([]byte, size/2))
 				check.OK(t, err)
 				if <-arrival.Done(); arrival.Err() != context.Canceled {
@@ -66,15 +67,18 @@ func TestRunningUploadStopsWithItsAccess(t *testing.T) {
 				case "logout":
 					srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: token})
 				case "deleted app password":
-					srv.WantStatus(204, apitest.Call{Method: "DELETE", Path: "/api/auth/app-passwords/" + apitest.Itoa(password.ID), Token: srv.Login(srv.Bob).AccessToken})
+					srv.WantStatus(204,
+						apitest.Call{Method: "DELETE", Path: "/api/auth/app-passwords/" + apitest.Itoa(password.ID), Token: srv.Login(srv.Bob).AccessToken})
 				default:
 					decideAboutBob(srv, teleplay.JoinRefused)
 				}
 				refreshLists(srv)
 				_, _ = conn.Write(make([]byte, size/2)) // fails if the node has closed the connection
 				answer, _ := io.ReadAll(conn)
-				if files, err := srv.DB.Files(t.Context(), srv.Bob.ID, teleplay.FileQuery{}); err != nil || files.Total != 0 || srv.Posts.SavedBytes() > size/2 {
-					t.Errorf("the library has %d files (error %v) and Telegram %d bytes, want none and at most half; the answer was %q", files.Total, err, srv.Posts.SavedBytes(), answer)
+				if files, err := srv.DB.Files(t.Context(), srv.Bob.ID, teleplay.FileQuery{}); err != nil ||
+					files.Total != 0 || srv.Posts.SavedBytes() > size/2 {
+					t.Errorf("the library has %d files (error %v) and Telegram %d bytes, want none and at most half; the answer was %q",
+						files.Total, err, srv.Posts.SavedBytes(), answer)
 				}
 			})
 		}

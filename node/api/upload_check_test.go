@@ -100,7 +100,8 @@ func TestUploadWithASource(t *testing.T) {
 	if check.OK(t, err); len(list.Files) != 1 || list.Files[0].ID != second || list.Files[0].Folder == 0 {
 		t.Errorf("the library has the files %+v", list.Files)
 	}
-	for _, metadata := range []string{encoded("source", "../a.txt"), encoded("source", "/a.txt"), encoded("replace", "yes"), encoded("confirmed", "2"), encoded("modified", "today"), encoded("hash", "h1:0")} {
+	for _, metadata := range []string{encoded("source", "../a.txt"), encoded("source", "/a.txt"), encoded("replace",
+		"yes"), encoded("confirmed", "2"), encoded("modified", "today"), encoded("hash", "h1:0")} {
 		srv.WantError(422, "invalid", beginUpload(token, "a.txt", 1, metadata))
 	}
 }

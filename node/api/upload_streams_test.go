@@ -60,7 +60,8 @@ func TestUploadInPieces(t *testing.T) {
 			t.Errorf("the upload is %+v", u)
 		}
 		srv.WantStatus(200, put(0, partSize))
-		if u := apitest.Decode[uploadState](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: path + "/finish", Token: token})); u.FileID == 0 || u.PostsLeft != 0 {
+		if u := apitest.Decode[uploadState](t, srv.WantStatus(200, apitest.Call{Method: "POST", Path: path + "/finish", Token: token})); u.FileID == 0 ||
+			u.PostsLeft != 0 {
 			t.Errorf("the upload is %+v", u)
 		}
 		wantUploaded(srv, token, path, film)
@@ -71,7 +72,8 @@ func TestUploadInPieces(t *testing.T) {
 func TestTusWithOtherMethodsAndNames(t *testing.T) {
 	atLeaderAndFollower(t, func(t *testing.T, srv *apitest.Server, token string) {
 		for metadata, name := range map[string]string{"name YS5tcDQ=,other": `"a.mp4"`, "": `"Upload 20`} {
-			begun := srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/uploads", Token: token, Header: http.Header{"Upload-Length": {"9"}, "Upload-Metadata": {metadata}}})
+			begun := srv.WantStatus(201,
+				apitest.Call{Method: "POST", Path: "/api/uploads", Token: token, Header: http.Header{"Upload-Length": {"9"}, "Upload-Metadata": {metadata}}})
 			as := func(method string, offset, status int, body string) http.Header {
 				c := piece(token, begun.Header.Get("Location"), offset, []byte(body))
 				c.Method, c.Header["X-Http-Method-Override"] = "POST", []string{method}
@@ -82,7 +84,8 @@ func TestTusWithOtherMethodsAndNames(t *testing.T) {
 				return res.Header
 			}
 			as("PATCH", 0, 204, "four")
-			if h := as("HEAD", 0, 200, ""); h.Get("Upload-Offset") != "4" || h.Get("Upload-Metadata") != metadata || !bytes.Contains(begun.Bytes, []byte(name)) {
+			if h := as("HEAD", 0, 200, ""); h.Get("Upload-Offset") != "4" ||
+				h.Get("Upload-Metadata") != metadata || !bytes.Contains(begun.Bytes, []byte(name)) {
 				t.Errorf("the upload is %s, with the headers %v", begun.Bytes, h)
 			}
 			as("DELETE", 0, 204, "")
@@ -196,7 +199,8 @@ func TestLargeRefusedBodyGetsItsResponse(t *testing.T) {
 func TestMetadataThatIsNoTextIsNotKept(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.Login(srv.Ada).AccessToken
-	begun := srv.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/uploads", Token: token, Header: http.Header{"Upload-Length": {"9"}, "Upload-Metadata": {"gr\xf6\xdfe OQ=="}}})
+	begun := srv.WantStatus(201,
+		apitest.Call{Method: "POST", Path: "/api/uploads", Token: token, Header: http.Header{"Upload-Length": {"9"}, "Upload-Metadata": {"gr\xf6\xdfe OQ=="}}})
 	if got := srv.WantStatus(200, apitest.Call{Method: "HEAD", Path: begun.Header.Get("Location"), Token: token}).Header.Get("Upload-Metadata"); got != "" {
 		t.Errorf("the catalog has stored %q", got)
 	}

@@ -19,12 +19,15 @@ const pieceType = "application/offset+octet-stream"
 
 func beginUpload(token, name string, size int64, metadata string) apitest.Call {
 	return apitest.Call{Method: "POST", Path: "/api/uploads", Token: token, Header: http.Header{
-		"Tus-Resumable": {"1.0.0"}, "Upload-Length": {fmt.Sprint(size)}, "Upload-Metadata": {"filename " + base64.StdEncoding.EncodeToString([]byte(name)) + metadata},
+		"Tus-Resumable": {"1.0.0"}, "Upload-Length": {fmt.Sprint(size)},
+		"Upload-Metadata": {"filename " + base64.StdEncoding.EncodeToString([]byte(name)) + metadata},
 	}}
 }
 
 func piece(token, path string, offset int, data []byte) apitest.Call {
-	return apitest.Call{Method: "PATCH", Path: path, Token: token, Body: string(data), Header: http.Header{"Upload-Offset": {fmt.Sprint(offset)}, "Content-Type": {pieceType}}}
+	return apitest.Call{
+		Method: "PATCH", Path: path, Token: token, Body: string(data), Header: http.Header{"Upload-Offset": {fmt.Sprint(offset)}, "Content-Type": {pieceType}},
+	}
 }
 
 // uploadFile adds a file of at most 1 MiB with this content to the root folder, and returns its ID.
@@ -32,7 +35,10 @@ func uploadFile(srv *apitest.Server, token, name string, data []byte) int32 {
 	srv.T.Helper()
 	path := srv.WantStatus(201, beginUpload(token, name, int64(len(data)), "")).Header.Get("Location")
 	srv.WantStatus(204, piece(token, path, 0, data))
-	return apitest.Decode[struct{ Files []struct{ ID int32 } }](srv.T, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files?search=" + url.QueryEscape(name) + "&max_size=" + fmt.Sprint(len(data)) + "&min_size=" + fmt.Sprint(len(data)), Token: token})).Files[0].ID
+	return apitest.Decode[struct{ Files []struct{ ID int32 } }](srv.T,
+		srv.WantStatus(200,
+			apitest.Call{Method: "GET", Path: "/api/files?search=" + url.QueryEscape(name) + "&max_size=" +
+				fmt.Sprint(len(data)) + "&min_size=" + fmt.Sprint(len(data)), Token: token})).Files[0].ID
 }
 
 // sequentialNode starts a node as other programs do, which have only the exported names.
@@ -60,7 +66,8 @@ func TestSequentialUploadContinues(t *testing.T) {
 	srv = sequentialNode(srv)
 	wantOffset(part, 200, apitest.Call{Method: "HEAD", Path: path, Token: token})
 	wantOffset(part, 201, begin)
-	if list := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/uploads", Token: token}).Bytes; !bytes.Contains(list, []byte(`"file_name":"video.mp4"`)) {
+	if list := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/uploads", Token: token}).Bytes; !bytes.Contains(list,
+		[]byte(`"file_name":"video.mp4"`)) {
 		t.Errorf("the list of unfinished uploads is %s", list)
 	}
 	wantOffset(3*part, 204, piece(token, path, part, film[part:3*part]))
@@ -78,7 +85,8 @@ func TestSequentialUploadContinues(t *testing.T) {
 	if len(list.Files) != 1 || list.Files[0].Name != "video.mp4" || list.Files[0].Kind != teleplay.Video {
 		t.Fatalf("the library has %+v", list.Files)
 	}
-	if got := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/stream/" + apitest.Itoa(list.Files[0].ID), Token: token}).Bytes; !bytes.Equal(got, film) {
+	if got := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/stream/" + apitest.Itoa(list.Files[0].ID), Token: token}).Bytes; !bytes.Equal(got,
+		film) {
 		t.Error("the file has other bytes than were uploaded")
 	}
 }

@@ -29,7 +29,8 @@ func TestOnlyStreamsForPlayersAreFollowed(t *testing.T) {
 			t.Fatalf("%s counts as playing", path)
 		}
 	}
-	srv.WantStatus(206, apitest.Call{Method: "GET", Path: fmt.Sprint("/api/stream/", f.ID), Token: token, Header: map[string][]string{"Range": {"bytes=1000-49999"}}})
+	srv.WantStatus(206,
+		apitest.Call{Method: "GET", Path: fmt.Sprint("/api/stream/", f.ID), Token: token, Header: map[string][]string{"Range": {"bytes=1000-49999"}}})
 	if s := <-ended; s.User != srv.Ada.ID || s.File != f.ID || s.Guest || s.from != 1000 || s.to != 50_000 {
 		t.Errorf("the stream was followed as %+v, want Ada's from 1000 to 50000", s)
 	}

@@ -22,7 +22,8 @@ func TestStartedFilmOutlastsWatchedMarks(t *testing.T) {
 	}
 	srv.Clock.Advance(time.Minute)
 	check.OK(t, srv.DB.MarkFiles(t.Context(), srv.Ada.ID, ids, teleplay.Marks{Watched: new(true)}))
-	if n := len(apitest.Decode[[]any](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/continue", Token: srv.Login(srv.Ada).AccessToken}))); n != 1 {
+	if n := len(apitest.Decode[[]any](t,
+		srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/tv/continue", Token: srv.Login(srv.Ada).AccessToken}))); n != 1 {
 		t.Errorf("%d files are started, want 1", n)
 	}
 }

@@ -54,10 +54,12 @@ func TestWebApp(t *testing.T) {
 			t.Errorf("HEAD %s: a body or a wrong Content-Length: %v", row.path, h.Header)
 		}
 	}
-	if csp := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/"}).Header.Get("Content-Security-Policy"); !strings.Contains(csp, "style-src 'self' 'sha256-abc=';") {
+	if csp := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/"}).Header.Get("Content-Security-Policy"); !strings.Contains(csp,
+		"style-src 'self' 'sha256-abc=';") {
 		t.Errorf("the Content-Security-Policy does not allow the inline style of the web app: %s", csp)
 	}
-	if csp := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/auth"}).Header.Get("Content-Security-Policy"); !strings.HasSuffix(csp, "; frame-ancestors https://web.telegram.org") {
+	if csp := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/auth"}).Header.Get("Content-Security-Policy"); !strings.HasSuffix(csp,
+		"; frame-ancestors https://web.telegram.org") {
 		t.Errorf("Telegram's website cannot show the Mini App: %s", csp)
 	}
 	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/assets/old-build.js"})

@@ -13,7 +13,8 @@ func TestOwnerCorrectsGrouping(t *testing.T) {
 	first, second := srv.Add(srv.Ada, teleplay.File{Name: "one.mp4"}), srv.Add(srv.Ada, teleplay.File{Name: "two.mp4"})
 	regroup := func(f teleplay.File, to any, status int) (work int32) {
 		t.Helper()
-		r := srv.WantStatus(status, apitest.Call{Method: "POST", Path: "/api/works/regroup", Token: token, Body: map[string]any{"file_ids": []int32{f.ID}, "to": to}})
+		r := srv.WantStatus(status,
+			apitest.Call{Method: "POST", Path: "/api/works/regroup", Token: token, Body: map[string]any{"file_ids": []int32{f.ID}, "to": to}})
 		return apitest.Decode[struct {
 			ID int32 `json:"work_id"`
 		}](t, r).ID

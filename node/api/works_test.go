@@ -16,7 +16,8 @@ func TestWorks(t *testing.T) {
 	film := apitest.Itoa(srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000})))
 	series := apitest.Itoa(srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Kite S02E03 Wind.mkv", Duration: 1500})))
 	for path, want := range map[string]string{
-		"/api/works?kind=film":            `{"works":[{"id":` + film + `,"kind":"film","title":"Tide","year":2001,"artist":null,"genres":[],"min_age":null,"duration":6000,"poster_url":null,`,
+		"/api/works?kind=film": `{"works":[{"id":` + film +
+			`,"kind":"film","title":"Tide","year":2001,"artist":null,"genres":[],"min_age":null,"duration":6000,"poster_url":null,`,
 		"/api/works?kind=film&sections=1": `"total":1,"sections":[{"label":"T","offset":0,"count":1}]}`,
 		"/api/works?at_home=1&sections=1": `"total":0,"sections":[]}`,
 		"/api/works?sort=length&offset=9": `{"works":[],"next_cursor":null}`,
@@ -30,10 +31,11 @@ func TestWorks(t *testing.T) {
 		"/api/works?collection=-5":        `{"works":[],`,
 		"/api/works?like=" + film:         `{"works":[],`,
 		"/api/works/filters":              `{"genres":[],"years":[2001]}`,
-		"/api/works/" + film:              `"tagline":null,"people":[],"collection":null,"source":null,"notes":[],"can_change":true,"series_key":null,"files":[{`,
-		"/api/works/" + series:            `"seasons":1,"episodes":1,"watched_episodes":0,`,
-		"/api/files?hide_companions=1":    `"work":{"id":` + series + `,"kind":"series","title":"Kite","year":null,"role":"episode","season":2,"episode":3,`,
-		"/api/files?photos=1&sort=name":   `{"files":[],"total":0,`,
+		"/api/works/" +
+			film: `"tagline":null,"people":[],"collection":null,"source":null,"notes":[],"can_change":true,"series_key":null,"files":[{`,
+		"/api/works/" + series:          `"seasons":1,"episodes":1,"watched_episodes":0,`,
+		"/api/files?hide_companions=1":  `"work":{"id":` + series + `,"kind":"series","title":"Kite","year":null,"role":"episode","season":2,"episode":3,`,
+		"/api/files?photos=1&sort=name": `{"files":[],"total":0,`,
 	} {
 		if got := string(srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token}).Bytes); !strings.Contains(got, want) {
 			t.Errorf("%s returns %s, which lacks %s", path, got, want)
@@ -68,7 +70,9 @@ func TestFolderWithOneFilm(t *testing.T) {
 	get := func(path string) apitest.Response {
 		return srv.WantStatus(200, apitest.Call{Method: "GET", Path: path, Token: token})
 	}
-	for _, folders := range [][]folder{apitest.Decode[[]folder](t, get("/api/folders")), apitest.Decode[struct{ Subfolders []folder }](t, get("/api/folders/0")).Subfolders} {
+	for _, folders := range [][]folder{
+		apitest.Decode[[]folder](t, get("/api/folders")), apitest.Decode[struct{ Subfolders []folder }](t, get("/api/folders/0")).Subfolders,
+	} {
 		if got, want := fmt.Sprint(folders), "[{Empty {}} {Kite {}} {Tide (2001) {Tide}} {Two films {}} {With a clip {}}]"; got != want {
 			t.Errorf("the folders are %s, want %s", got, want)
 		}

@@ -34,7 +34,8 @@ func TestFFmpegFiles(t *testing.T) {
 		{"QuickTime", "film.mov", nil, "moov", 1, "video/quicktime", 30},
 		{"fragments", "fragments.mp4", []string{"-movflags", "frag_keyframe"}, "moov mfra", 2, "video/mp4", 0},
 		{"fragments, empty moov", "empty.mp4", []string{"-movflags", "frag_keyframe+empty_moov"}, "moov mfra", 2, "video/mp4", 0},
-		{"fragments, sidx", "sidx.mp4", []string{"-movflags", "frag_keyframe+empty_moov+default_base_moof+global_sidx"}, "moov sidx sidx mfra", 2, "video/mp4", 0},
+		{"fragments, sidx", "sidx.mp4", []string{"-movflags", "frag_keyframe+empty_moov+default_base_moof+global_sidx"},
+			"moov sidx sidx mfra", 2, "video/mp4", 0},
 		{"Matroska", "film.mkv", nil, "SeekHead Cues", 2, "video/x-matroska", 30},
 		{"Matroska, Cues first", "first.mkv", []string{"-cues_to_front", "1"}, "SeekHead Cues", 2, "video/x-matroska", 30},
 		{"Matroska, live", "live.mkv", []string{"-live", "1"}, "SeekHead", 1, "video/x-matroska", 0},
@@ -88,7 +89,9 @@ func findIndexes(b []byte) (names string, runs []teleplay.Range) {
 		}
 	}
 	if bytes.HasPrefix(b, []byte(ebml)) {
-		top := map[string]string{seekHead: "SeekHead", cues: "Cues", info: "", cluster: "", "\x12\x54\xc3\x67": "", "\x16\x54\xae\x6b": "", "\xec\x01\x00\x00": ""}
+		top := map[string]string{
+			seekHead: "SeekHead", cues: "Cues", info: "", cluster: "", "\x12\x54\xc3\x67": "", "\x16\x54\xae\x6b": "", "\xec\x01\x00\x00": "",
+		}
 		from, name := 0, ""
 		for i := range b {
 			next, ok := top[string(b[i:min(i+4, len(b))])]

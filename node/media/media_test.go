@@ -64,7 +64,8 @@ var longFilms = []struct {
 	// Index follows only the first of the 101 SeekHeads, which refers to a position without Cues.
 	// Each of the others would cost another read.
 	{"many SeekHeads", film{size: big, pieces: map[int64]string{
-		0: element(ebml) + body + unknown + element(seekHead, seekEntry(cues, 1<<30)) + strings.Repeat(element(seekHead, seekEntry(cues, 2<<30)), 100) + cluster + unknown,
+		0: element(ebml) + body + unknown + element(seekHead,
+			seekEntry(cues, 1<<30)) + strings.Repeat(element(seekHead, seekEntry(cues, 2<<30)), 100) + cluster + unknown,
 	}}, []teleplay.Range{{Start: 24, Length: 54}}, 2, 2},
 	{"a second SeekHead that lists every cluster", film{size: big, pieces: map[int64]string{
 		0:       element(ebml) + body + unknown + element(seekHead, seekEntry(seekHead, 1<<30-24)) + elementHeader(cluster, 1<<20),
@@ -108,7 +109,8 @@ var brokenFiles = []struct {
 	{"moov with a 64-bit length shorter than its header", head + box("moov", 1, "\x00\x00\x00\x00\x00\x00\x00\x0f"), nil},
 	{"moov with a negative length", head + box("moov", 1, "\xff\xff\xff\xff\xff\xff\xff\xf8"), nil},
 	{"moov with a length that overflows", head + box("moov", 1, "\x7f\xff\xff\xff\xff\xff\xff\xff"), nil},
-	{"moov with a 64-bit length", head + box("moov", 1, "\x00\x00\x00\x00\x00\x00\x00\x14", "0123") + box("free", 8), []teleplay.Range{{Start: 16, Length: 20}}},
+	{"moov with a 64-bit length", head + box("moov", 1, "\x00\x00\x00\x00\x00\x00\x00\x14", "0123") + box("free", 8),
+		[]teleplay.Range{{Start: 16, Length: 20}}},
 	{"complete moov, incomplete mdat", head + box("moov", 12, "0123") + box("mdat", 100, "0123"), []teleplay.Range{{Start: 16, Length: 12}}},
 	{"mfro with length 0", head + box("moov", 8) + box("moof", 8) + mfro(0), []teleplay.Range{{Start: 16, Length: 8}}},
 	{"mfro with a position before the file", head + box("moov", 8) + box("moof", 8) + mfro(1000), []teleplay.Range{{Start: 16, Length: 8}}},
@@ -117,17 +119,26 @@ var brokenFiles = []struct {
 	{"sidx after moov", head + box("moov", 8) + box("sidx", 12, "0123") + box("moof", 8), []teleplay.Range{{Start: 16, Length: 20}}},
 
 	{"body missing", element(ebml), nil},
-	{"SeekHead refers to a position without Cues", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), element(info)), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"SeekHead refers to a wrong position, Cues follow", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), element(info), element(cues, "0123")), []teleplay.Range{{Start: 24, Length: 54}, {Start: 90, Length: 16}}},
-	{"SeekHead refers to a position after the file", element(ebml) + element(body, element(seekHead, seekEntry(cues, 1000))), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"SeekHead with a position that overflows", element(ebml) + element(body, element(seekHead, seekEntry(cues, math.MaxUint64-3))), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"Cues longer than the file", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), elementHeader(cues, 5), "0123"), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"Cues of unknown length", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), cues, unknown, "0123"), []teleplay.Range{{Start: 24, Length: 54}}},
+	{"SeekHead refers to a position without Cues", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), element(info)),
+		[]teleplay.Range{{Start: 24, Length: 54}}},
+	{"SeekHead refers to a wrong position, Cues follow", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)),
+		element(info), element(cues, "0123")), []teleplay.Range{{Start: 24, Length: 54}, {Start: 90, Length: 16}}},
+	{"SeekHead refers to a position after the file", element(ebml) + element(body, element(seekHead, seekEntry(cues, 1000))),
+		[]teleplay.Range{{Start: 24, Length: 54}}},
+	{"SeekHead with a position that overflows", element(ebml) + element(body, element(seekHead, seekEntry(cues, math.MaxUint64-3))),
+		[]teleplay.Range{{Start: 24, Length: 54}}},
+	{"Cues longer than the file", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), elementHeader(cues, 5), "0123"),
+		[]teleplay.Range{{Start: 24, Length: 54}}},
+	{"Cues of unknown length", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), cues, unknown, "0123"),
+		[]teleplay.Range{{Start: 24, Length: 54}}},
 	{"Cues after a cluster of unknown length", element(ebml) + body + unknown + cluster + unknown + element(cues), nil},
 	{"a SeekHead that refers to itself", element(ebml) + element(body, element(seekHead, seekEntry(seekHead, 0))), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"two SeekHeads that refer to each other", element(ebml) + element(body, element(seekHead, seekEntry(seekHead, 66)), element(info), element(seekHead, seekEntry(seekHead, 0))), []teleplay.Range{{Start: 24, Length: 54}, {Start: 90, Length: 54}}},
-	{"an empty second SeekHead", element(ebml) + element(body, element(seekHead, seekEntry(cues, 120), seekEntry(seekHead, 96)), element(seekHead), element(cluster), element(cues)), []teleplay.Range{{Start: 24, Length: 108}, {Start: 144, Length: 12}}},
-	{"a SeekHead within the Cues", element(ebml) + element(body, element(seekHead, seekEntry(cues, 108), seekEntry(seekHead, 120)), element(info), element(cues, element(seekHead), "0123")), []teleplay.Range{{Start: 24, Length: 96}, {Start: 132, Length: 28}}},
+	{"two SeekHeads that refer to each other", element(ebml) + element(body, element(seekHead, seekEntry(seekHead, 66)), element(info),
+		element(seekHead, seekEntry(seekHead, 0))), []teleplay.Range{{Start: 24, Length: 54}, {Start: 90, Length: 54}}},
+	{"an empty second SeekHead", element(ebml) + element(body, element(seekHead, seekEntry(cues, 120), seekEntry(seekHead, 96)),
+		element(seekHead), element(cluster), element(cues)), []teleplay.Range{{Start: 24, Length: 108}, {Start: 144, Length: 12}}},
+	{"a SeekHead within the Cues", element(ebml) + element(body, element(seekHead, seekEntry(cues, 108), seekEntry(seekHead, 120)),
+		element(info), element(cues, element(seekHead), "0123")), []teleplay.Range{{Start: 24, Length: 96}, {Start: 132, Length: 28}}},
 	{"Cues with an unknown length in one byte", element(ebml) + element(body, cues+"\xff"+strings.Repeat("0", 200)), nil},
 }
 
@@ -156,7 +167,8 @@ func TestIndexStopsAfterMaxReads(t *testing.T) {
 	for name, f := range map[string]*film{"boxes": boxes, "elements": elements} {
 		got, err := media.Index(f, f.size)
 		if err != nil || len(got) != 0 || f.reads != media.MaxReads || len(f.chunks) != media.MaxReads {
-			t.Errorf("a film with a long list of %s: Index returned the ranges %v and the error %v after %d reads in %d chunks, want no ranges after %d reads", name, got, err, f.reads, len(f.chunks), media.MaxReads)
+			t.Errorf("a film with a long list of %s: Index returned the ranges %v and the error %v after %d reads in %d chunks, want no ranges after %d reads",
+				name, got, err, f.reads, len(f.chunks), media.MaxReads)
 		}
 	}
 }
@@ -202,7 +214,9 @@ func TestIndexReturnsReadErrors(t *testing.T) {
 			f := c.film
 			got, err := media.Index(failingReader{&f, at}, f.size)
 			if !errors.Is(err, errBroken) || got != nil || f.reads != at+1 {
-				t.Errorf("%s: read %d failed, so Index must return no ranges and the error of that read, and stop reading; it returned the ranges %v and the error %v after %d reads", c.name, at, got, err, f.reads)
+				t.Errorf(
+					"%s: read %d failed, so Index must return no ranges and the error of that read, and stop reading; it returned the ranges %v and the error %v after %d reads",
+					c.name, at, got, err, f.reads)
 			}
 		}
 	}

@@ -108,7 +108,8 @@ func (s checkedSource) watch(w teleplay.Want) {
 			return // the player no longer waits for the chunk
 		}
 		if now, parts := missing(); now == sink && parts == before && !s.m.bots.asked(w.ID) && !s.m.machine.noBot {
-			s.m.c.t.Errorf("node %d: a player waits for chunk %v, no part of it has arrived for %v, and the node has not asked Telegram", s.m.number, w.ID, peerTimeout)
+			s.m.c.t.Errorf("node %d: a player waits for chunk %v, no part of it has arrived for %v, and the node has not asked Telegram",
+				s.m.number, w.ID, peerTimeout)
 		}
 	})
 }

@@ -85,9 +85,12 @@ func TestGrowth(t *testing.T) {
 			elsewhere := 100 * float64(others) / float64(viewers*chunks)
 			by := 100 * float64(moved) / extents
 			lines = append(lines, fmt.Sprintf("%5d  %-4.0f %-4.0f  %-4.0f %-4.0f  %9.0f %%  %6.1f  %9.1f  %6.0f   %4.1f %% of %.1f %%",
-				n, ms(cold.percentile(50)), ms(cold.percentile(95)), ms(warm.percentile(50)), ms(warm.percentile(95)), from, ms(cpu)/float64(viewers*chunks), packets, gossip, by, share))
+				n, ms(cold.percentile(50)), ms(cold.percentile(95)), ms(warm.percentile(50)),
+				ms(warm.percentile(95)), from, ms(cpu)/float64(viewers*chunks), packets, gossip, by, share))
 			if from > 1.02*elsewhere || gossip > 300*float64(n) || by > 1.25*share+1 {
-				t.Errorf("with %d nodes, one of these figures is too high: %.1f %% of all bytes come from other nodes, which own %.1f %% of the chunks; each node sends %.0f B/s of gossip; %.1f %% of the extents have another owner since the last node joined", n, from, elsewhere, gossip, by)
+				t.Errorf(
+					"with %d nodes, one of these figures is too high: %.1f %% of all bytes come from other nodes, which own %.1f %% of the chunks; each node sends %.0f B/s of gossip; %.1f %% of the extents have another owner since the last node joined",
+					n, from, elsewhere, gossip, by)
 			}
 		})
 	}

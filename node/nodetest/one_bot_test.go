@@ -178,7 +178,8 @@ func TestViewersAndFillsShareDownloads(t *testing.T) {
 				})
 				all.Wait()
 				if sent, took := c.telegram.sent(), time.Since(began); sent > f.Size*101/100 || took > 5*time.Second {
-					t.Errorf("Telegram has sent %d bytes for a film of %d in %v, want at most 1.01 times as many in 5 s: %v", sent, f.Size, took, c.telegram.fetchCounts())
+					t.Errorf("Telegram has sent %d bytes for a film of %d in %v, want at most 1.01 times as many in 5 s: %v",
+						sent, f.Size, took, c.telegram.fetchCounts())
 				}
 			})
 		})

@@ -48,7 +48,8 @@ func TestOwnerFails(t *testing.T) {
 				for range 500 {
 					id := firstOf(l.next())
 					if was := before.Owners(id); string(was.Owner) == failed.id && after.Owners(id).Owner != was.Successor {
-						t.Errorf("the successor of chunk %v was %s and must now be its owner, but the new owner is %s", id, was.Successor, after.Owners(id).Owner)
+						t.Errorf("the successor of chunk %v was %s and must now be its owner, but the new owner is %s",
+							id, was.Successor, after.Owners(id).Owner)
 					}
 				}
 

@@ -84,7 +84,9 @@ var faults = []fault{
 		return "has a slow connection", s.c.net.ResetLinks
 	},
 	func(s *scenario, m *member) (string, func()) {
-		s.c.net.SetDefaultLink(ringtest.Link{Delay: time.Duration(s.rand.IntN(100)) * time.Millisecond, Jitter: 20 * time.Millisecond, Loss: 0.1 * s.rand.Float64()})
+		s.c.net.SetDefaultLink(ringtest.Link{
+			Delay: time.Duration(s.rand.IntN(100)) * time.Millisecond, Jitter: 20 * time.Millisecond, Loss: 0.1 * s.rand.Float64(),
+		})
 		return "and all others have a bad network", func() { s.c.net.SetDefaultLink(lan) }
 	},
 	func(s *scenario, m *member) (string, func()) {
@@ -173,7 +175,8 @@ func (s *scenario) play() {
 	viewers.Wait()
 	for _, v := range seen {
 		if v.firstByte > time.Second+s.flood || v.longestStall() > time.Second+s.flood {
-			c.t.Errorf("%s waited %v for the first byte, and the playback was interrupted for %v; one of these times is too long", v.name, v.firstByte, v.longestStall())
+			c.t.Errorf("%s waited %v for the first byte, and the playback was interrupted for %v; one of these times is too long",
+				v.name, v.firstByte, v.longestStall())
 		}
 	}
 	c.checkFetchedOnce()

@@ -20,7 +20,8 @@ func TestSlowNode(t *testing.T) {
 		}
 		v := c.play(c.members[0], "viewer", film(1, 60), 0, 60*mib)
 		if v.firstByte > 500*time.Millisecond || v.longestStall() > 0 {
-			t.Errorf("the viewer waited %v for the first byte, want at most 0.5 s, and the playback was interrupted for %v, want no interruption", v.firstByte, v.longestStall())
+			t.Errorf("the viewer waited %v for the first byte, want at most 0.5 s, and the playback was interrupted for %v, want no interruption",
+				v.firstByte, v.longestStall())
 		}
 		c.checkFetchedOnce()
 	})

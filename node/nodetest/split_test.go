@@ -105,7 +105,8 @@ func TestNodesWithDifferentRings(t *testing.T) {
 				}
 				for _, v := range c.playAtOnce(viewers, film(1, 40)) {
 					if v.firstByte > 200*time.Millisecond || v.longestStall() > 0 {
-						t.Errorf("%s waited %v for the first byte, want at most 0.2 s, and the playback was interrupted for %v, want no interruption", v.name, v.firstByte, v.longestStall())
+						t.Errorf("%s waited %v for the first byte, want at most 0.2 s, and the playback was interrupted for %v, want no interruption",
+							v.name, v.firstByte, v.longestStall())
 					}
 				}
 				for id, n := range c.telegram.fetchCounts() {

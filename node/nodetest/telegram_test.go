@@ -177,7 +177,9 @@ func (b *bots) request(id teleplay.ChunkID) (wait time.Duration, incomplete bool
 	b.requests[id]++
 	if left := time.Until(b.floodEnd); left > 0 {
 		b.failures[id]++
-		return 0, false, &teleplay.Error{Kind: teleplay.ErrUnavailable, Code: "upstream_busy", Detail: "Telegram asks to wait.", Retry: max(left, time.Second), FloodWait: true}
+		return 0, false, &teleplay.Error{
+			Kind: teleplay.ErrUnavailable, Code: "upstream_busy", Detail: "Telegram asks to wait.", Retry: max(left, time.Second), FloodWait: true,
+		}
 	}
 	if incomplete = b.rand.Float64() < b.errorRate; incomplete {
 		b.failures[id]++

@@ -35,7 +35,8 @@ func TestCalls(t *testing.T) {
 			}
 		})
 		if b, err := a.Call(t.Context(), "bravo", "offer", []byte("1000/3")); string(b) != "wanted: 1000/3" || err != nil || asked != a.key {
-			t.Errorf("the call offer returned %q and the error %v, want \"wanted: 1000/3\" and no error, or its handler got the wrong key of the caller", b, err)
+			t.Errorf("the call offer returned %q and the error %v, want \"wanted: 1000/3\" and no error, or its handler got the wrong key of the caller",
+				b, err)
 		}
 		if b, err := a.Call(t.Context(), "bravo", "pulse", nil); len(b) != 0 || err != nil {
 			t.Errorf("the call pulse returned %q and the error %v, want an empty response and no error", b, err)
@@ -106,7 +107,8 @@ func TestLoops(t *testing.T) {
 			fmt.Fprintf(conn, "%s\r\nHost: node\r\n\r\n", c.request)
 			var r fasthttp.Response
 			if err := r.Read(bufio.NewReader(conn)); err != nil || fmt.Sprint(r.StatusCode()) != c.want {
-				t.Errorf("the request %s got the status %d and the error %v, want the status %s", strings.ReplaceAll(c.request, "\r\n", "; "), r.StatusCode(), err, c.want)
+				t.Errorf("the request %s got the status %d and the error %v, want the status %s",
+					strings.ReplaceAll(c.request, "\r\n", "; "), r.StatusCode(), err, c.want)
 			}
 			conn.Close()
 		}

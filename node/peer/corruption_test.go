@@ -141,7 +141,8 @@ func TestWrongChunk(t *testing.T) {
 			}
 			s := newSink(t, ch)
 			if err := a.Fetch(t.Context(), "bravo", wantOf(ch), s, nil); errorCode(err) != "wrong" || len(s.order) != 0 {
-				t.Errorf("for a response with the wrong chunk, Fetch returned %v and accepted the parts %v, want an error with the code \"wrong\" and no parts", err, s.order)
+				t.Errorf("for a response with the wrong chunk, Fetch returned %v and accepted the parts %v, want an error with the code \"wrong\" and no parts",
+					err, s.order)
 			}
 		}
 		if l := a.Stats().Peers[0]; l.WrongResponses != 3 || l.Blocks != 1 {

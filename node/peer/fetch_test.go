@@ -28,7 +28,8 @@ func TestFetchCompleteChunk(t *testing.T) {
 			w.From = size - 1
 			s := newSink(t, ch)
 			if err := a.Fetch(t.Context(), "bravo", w, s, nil); err != nil || s.Missing() != 0 {
-				t.Errorf("Fetch of a chunk of %d bytes returned the error %v, and the missing parts are %b, want none (one bit for each part)", size, err, s.Missing())
+				t.Errorf("Fetch of a chunk of %d bytes returned the error %v, and the missing parts are %b, want none (one bit for each part)",
+					size, err, s.Missing())
 			}
 			if last := teleplay.Parts(size) - 1; s.order[0] != last {
 				t.Errorf("chunk of %d bytes: part %d came first, want %d", size, s.order[0], last)

@@ -68,7 +68,8 @@ func TestRequestsOfAndForOlderNodes(t *testing.T) {
 		}
 		conn := tls.Client(raw, &tls.Config{Certificates: []tls.Certificate{a.cert}, InsecureSkipVerify: true})
 		defer raw.Close()
-		if _, err := conn.Write([]byte("GET /peer/v1/chunks/1000/0?want=1&from=0&peek=1 HTTP/1.1\r\nHost: node\r\nTp-Hop: 1\r\nTp-Urgency: 2\r\n\r\n")); err != nil {
+		if _, err := conn.Write(
+			[]byte("GET /peer/v1/chunks/1000/0?want=1&from=0&peek=1 HTTP/1.1\r\nHost: node\r\nTp-Hop: 1\r\nTp-Urgency: 2\r\n\r\n")); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := http.ReadResponse(bufio.NewReader(conn), nil); err != nil {

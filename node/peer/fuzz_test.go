@@ -31,7 +31,8 @@ func FuzzParseQuery(f *testing.F) {
 		if !ok {
 			return
 		}
-		if !a.post.Valid() || a.wanted == 0 || a.wanted >= 1<<extentChunks || a.size < 1 || a.size > teleplay.ChunkSize || a.from < 0 || a.extent >= maxExtents {
+		if !a.post.Valid() || a.wanted == 0 || a.wanted >= 1<<extentChunks || a.size < 1 ||
+			a.size > teleplay.ChunkSize || a.from < 0 || a.extent >= maxExtents {
 			t.Fatalf("path %s and query %s were parsed as the invalid query %+v", path, query, a)
 		}
 		if slot, from := a.start(); a.wanted>>slot&1 == 0 || from >= a.sizes()[slot] {
@@ -63,7 +64,9 @@ func (s compareSink) Put(part int, b []byte) {
 
 // testChunk returns a chunk with two full parts and a short one.
 func testChunk() *teleplay.Chunk {
-	ch := &teleplay.Chunk{ID: teleplay.ChunkID{Message: 7, Index: 1}, Bytes: bytes.Repeat([]byte("film"), teleplay.PartSize/2+9), Sums: make([]byte, 3*sum.Size)}
+	ch := &teleplay.Chunk{
+		ID: teleplay.ChunkID{Message: 7, Index: 1}, Bytes: bytes.Repeat([]byte("film"), teleplay.PartSize/2+9), Sums: make([]byte, 3*sum.Size),
+	}
 	for i := range 3 {
 		sum.Put(ch.Sums, ch.ID, i, ch.Bytes[i*teleplay.PartSize:min((i+1)*teleplay.PartSize, len(ch.Bytes))])
 	}

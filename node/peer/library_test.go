@@ -48,7 +48,9 @@ func TestNodesWorkOnlyWithTheirLibrary(t *testing.T) {
 			if streamErr == nil {
 				stream.Close()
 			}
-			for name, err := range map[string]error{"chunk": a.Fetch(t.Context(), "bravo", wantOf(ch), newSink(t, ch), nil), "call": callErr, "stream": streamErr} {
+			for name, err := range map[string]error{
+				"chunk": a.Fetch(t.Context(), "bravo", wantOf(ch), newSink(t, ch), nil), "call": callErr, "stream": streamErr,
+			} {
 				if works && err != nil || !works && !errors.Is(err, teleplay.ErrUnavailable) {
 					t.Errorf("%s between %v: error %v", name, pair, err)
 				}

@@ -22,7 +22,8 @@ func TestInvalidLogins(t *testing.T) {
 		want        string
 	}{
 		{2, 0, "fake", token, 400, "API_ID_INVALID"}, {2, 1, "", token, 400, "API_ID_INVALID"}, {2, 1, "fake", "nonsense", 400, "ACCESS_TOKEN_INVALID"},
-		{2, 1, "fake", token + "x", 400, "ACCESS_TOKEN_INVALID"}, {2, 1, "fake", b.bots()[1].Token, 400, "ACCESS_TOKEN_EXPIRED"}, {4, 1, "fake", token, 303, "USER_MIGRATE_2"},
+		{2, 1, "fake", token + "x", 400, "ACCESS_TOKEN_INVALID"}, {2, 1, "fake", b.bots()[1].Token, 400, "ACCESS_TOKEN_EXPIRED"},
+		{4, 1, "fake", token, 303, "USER_MIGRATE_2"},
 	} {
 		_, err := do[bin.Encoder](b, 0, c.dc, &tg.AuthImportBotAuthorizationRequest{APIID: c.id, APIHash: c.hash, BotAuthToken: c.token})
 		refused(t, err, c.code, c.want)

@@ -56,7 +56,8 @@ func TestURLOfAnswer(t *testing.T) {
 		_, err := do[bin.Encoder](b, mainBot, 2, &tg.MessagesSetBotCallbackAnswerRequest{QueryID: q.id, URL: url})
 		return err
 	}
-	for _, url := range []string{"http://evil.example", "https://t.me/other_bot?start=x", "https://t.me/teleplay_bot", "https://t.me/teleplay_bot?start=a%20b", "t.me/teleplay_bot?start=x"} {
+	for _, url := range []string{"http://evil.example", "https://t.me/other_bot?start=x", "https://t.me/teleplay_bot", "https://t.me/teleplay_bot?start=a%20b",
+		"t.me/teleplay_bot?start=x"} {
 		refused(t, answer(url), 400, "URL_INVALID")
 	}
 	for _, url := range []string{"https://t.me/teleplay_bot?start=x-1", "tg://resolve?domain=teleplay_bot&start=x"} {

@@ -39,7 +39,9 @@ func TestDurationIncludesThinkTime(t *testing.T) {
 		}
 		time.Sleep(time.Second)
 		if m := w.methodCounts(mainBot, "updates.getState"); m.OK != 8 || m.InFlightMax != 8 || m.MS != (timesView{300, 300, 300}) {
-			t.Errorf("after 8 calls of 300 ms at the same time, the statistics of updates.getState are %+v, want 8 successful calls, all running at once, of 300 ms each", m)
+			t.Errorf(
+				"after 8 calls of 300 ms at the same time, the statistics of updates.getState are %+v, want 8 successful calls, all running at once, of 300 ms each",
+				m)
 		}
 		if took := time.Duration(w.lastCall().Took); took != 300*time.Millisecond {
 			t.Errorf("the call log says that the latest call took %v, want 300 ms", took)

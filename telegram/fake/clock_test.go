@@ -37,7 +37,8 @@ func TestClock(t *testing.T) {
 
 	id := c.send(nearest)
 	if got, code := c.refusal(); got != id || code != 17 {
-		t.Errorf("a message whose msg_id has the true time got the error code %d (for message %d), want 17 from a server whose clock is 5 hours late", code, got)
+		t.Errorf("a message whose msg_id has the true time got the error code %d (for message %d), want 17 from a server whose clock is 5 hours late",
+			code, got)
 	}
 	c.at(clock, skew)
 	c.send(nearest)
@@ -92,7 +93,8 @@ func TestClockOfReferences(t *testing.T) {
 		c.at(clock, d)
 		c.salt = w.keyring.find(2, c.key.ID).salt(w.clock.now())
 		if got := c.result(c.send(file)); got != step.want {
-			t.Errorf("with the server's clock %s ahead, getFile with a file reference from the start returned %s; the reference must expire after 60 minutes", step.skew, got)
+			t.Errorf("with the server's clock %s ahead, getFile with a file reference from the start returned %s; the reference must expire after 60 minutes",
+				step.skew, got)
 		}
 	}
 	for _, bad := range []string{`{}`, `{"skew":"soon"}`, `{"skew":"9000h"}`, `{"skew":"-9000h"}`, `{"time":"1s"}`} {

@@ -76,7 +76,9 @@ func TestCloseDuringStall(t *testing.T) {
 			conn.stall(20 * time.Second)
 			end.how(conn)
 			if _, _, err := c.recv(); !errors.Is(err, end.err) || time.Since(begun) != end.when {
-				t.Errorf("when a stalled connection was closed by %s, the client noticed it after %v, with the error %v; it must notice a reset at once, and a normal close after 20 s", end.by, time.Since(begun), err)
+				t.Errorf(
+					"when a stalled connection was closed by %s, the client noticed it after %v, with the error %v; it must notice a reset at once, and a normal close after 20 s",
+					end.by, time.Since(begun), err)
 			}
 			if list := w.closedBy(); list[len(list)-1] != end.by {
 				t.Errorf("the session log does not say correctly who or what closed the stalled connections: %v", list)

@@ -111,7 +111,8 @@ func TestSessionCountsSentBytes(t *testing.T) {
 		synctest.Wait()
 		sent, session := w.stats.view().Totals.BytesSent, w.sessionLog.list(0, nil)[0].BytesSent
 		if sent-before < 9_000 || sent-before > 10_000 || session != sent {
-			t.Errorf("at 1000 bytes/s the statistics counted %d bytes in 10 s, want 9000 to 10000; they have %d bytes in total, but the session log has %d", sent-before, sent, session)
+			t.Errorf("at 1000 bytes/s the statistics counted %d bytes in 10 s, want 9000 to 10000; they have %d bytes in total, but the session log has %d",
+				sent-before, sent, session)
 		}
 		c.c.Close()
 	})

@@ -22,7 +22,8 @@ func TestConnectionsResetAtOnce(t *testing.T) {
 		}
 		v := w.stats.view()
 		if v.Totals.Connections != 0 || v.Accounts[mainBot].Connections != 0 || len(w.sessionLog.list(0, &open)) != 0 {
-			t.Fatalf("after all connections were reset, the server still counts %d connections, %d of the bot, and the open sessions %+v", v.Totals.Connections, v.Accounts[mainBot].Connections, w.sessionLog.list(0, &open))
+			t.Fatalf("after all connections were reset, the server still counts %d connections, %d of the bot, and the open sessions %+v",
+				v.Totals.Connections, v.Accounts[mainBot].Connections, w.sessionLog.list(0, &open))
 		}
 	}
 }

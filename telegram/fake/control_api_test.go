@@ -20,7 +20,8 @@ import (
 const (
 	anyMessage = `{"id":"*","rev":"*","date":"*","from":777000001,"text":"*","entities":"*","buttons":"*"}`
 	film       = `{"kind":"video","source":{"seed":7,"size":1000},"file_name":"film.mp4","duration":90,"width":640,"height":360}`
-	storedFilm = `{"kind":"video","document_id":"*","size":1000,"dc":"*","file_name":"film.mp4","mime_type":"video/mp4","duration":90,"width":640,"height":360,"source":{"seed":7,"size":1000}}`
+	storedFilm = `{"kind":"video","document_id":"*","size":1000,"dc":"*","file_name":"film.mp4","mime_type":"video/mp4","duration":90,"width":640,` +
+		`"height":360,"source":{"seed":7,"size":1000}}`
 )
 
 func TestInfo(t *testing.T) {
@@ -73,9 +74,12 @@ func TestSettings(t *testing.T) {
 	const standard = `{"reference_ttl":"1h0m0s","random_id_duplicate":"repeat","ack_after":"300ms","query_life":"30s","difference_slice":100,
 		"difference_too_long":false,"export_to_own_dc":"error","delete_old_posts":false,"skip_old_posts":false,"reply_to_deleted":false,"withhold_updates":false}`
 	p.want("GET", "/v1/settings", "", 200, standard)
-	p.want("PATCH", "/v1/settings", `{"reference_ttl":"2s","difference_too_long":true}`, 200, strings.NewReplacer(`"1h0m0s"`, `"2s"`, `too_long":false`, `too_long":true`).Replace(standard))
+	p.want("PATCH", "/v1/settings", `{"reference_ttl":"2s","difference_too_long":true}`, 200,
+		strings.NewReplacer(`"1h0m0s"`, `"2s"`, `too_long":false`, `too_long":true`).Replace(standard))
 	p.want("PATCH", "/v1/settings", `{"reference_ttl":null,"difference_too_long":false}`, 200, standard)
-	for _, bad := range []string{`{"ttl":"1h"}`, `{"reference_ttl":"soon"}`, `{"random_id_duplicate":"maybe"}`, `{"send_time":"-1s"}`, `{"tmp_sessions":-1}`, `[]`, ``, `{`} {
+	for _, bad := range []string{
+		`{"ttl":"1h"}`, `{"reference_ttl":"soon"}`, `{"random_id_duplicate":"maybe"}`, `{"send_time":"-1s"}`, `{"tmp_sessions":-1}`, `[]`, ``, `{`,
+	} {
 		p.refused("PATCH", "/v1/settings", bad, 400, "bad_request")
 	}
 	p.want("POST", "/v1/references/expire", `{}`, 200, `{"expired":0}`)
@@ -116,8 +120,10 @@ func TestChat(t *testing.T) {
 	p.want("POST", mainChat+"/messages", `{"media":`+film+`,"text":"a film","protected":true}`, 201, `{"messages":[`+withFilm+`,"protected":true}],"rev":4}`)
 	p.want("POST", mainChat+"/messages", `{"album":[{"media":`+film+`},{"media":`+film+`,"text":"two"}]}`, 201,
 		`{"messages":[`+withFilm+`,"grouped_id":"*"},`+withFilm+`,"grouped_id":"*"}],"rev":6}`)
-	p.want("POST", mainChat+"/messages", `{"media":{"kind":"video","source":{"seed":7,"size":1000},"duration":90,"width":640,"height":360,"alt":[{"seed":8,"size":500}]}}`, 201,
-		`{"messages":[`+strings.TrimSuffix(anyMessage, "}")+`,"media":{"kind":"video","document_id":"*","size":1000,"dc":"*","file_name":"","mime_type":"video/mp4",
+	p.want("POST", mainChat+"/messages",
+		`{"media":{"kind":"video","source":{"seed":7,"size":1000},"duration":90,"width":640,"height":360,"alt":[{"seed":8,"size":500}]}}`, 201,
+		`{"messages":[`+strings.TrimSuffix(anyMessage,
+			"}")+`,"media":{"kind":"video","document_id":"*","size":1000,"dc":"*","file_name":"","mime_type":"video/mp4",
 		"duration":90,"width":640,"height":360,"source":{"seed":7,"size":1000},"alt":[{"kind":"video","document_id":"*","size":500,"dc":"*","file_name":"",
 		"mime_type":"video/mp4","duration":90,"width":320,"height":180,"source":{"seed":8,"size":500}}]}}],"rev":7}`)
 	p.want("POST", mainChat+"/messages", `{"text":"look","forwarded_from":"Somebody"}`, 201,
@@ -125,7 +131,8 @@ func TestChat(t *testing.T) {
 
 	for _, bad := range []string{`{"text":"a","color":1}`, `{"text":1}`, `{"media":{"kind":"song","source":{"seed":1,"size":1}}}`,
 		`{"album":[{"media":` + film + `}]}`, `{"text":"a"} {"text":"b"}`, `{"media":{"kind":"video","source":{"seed":1,"size":1},"alt":[{}]}}`,
-		`{"media":{"kind":"audio","source":{"seed":1,"size":1},"alt":[{"seed":2,"size":1}]}}`, `{"media":{"kind":"video","source":{"seed":1,"size":1},"alt":{"seed":2,"size":1}}}`} {
+		`{"media":{"kind":"audio","source":{"seed":1,"size":1},"alt":[{"seed":2,"size":1}]}}`,
+		`{"media":{"kind":"video","source":{"seed":1,"size":1},"alt":{"seed":2,"size":1}}}`} {
 		p.refused("POST", mainChat+"/messages", bad, 400, "bad_request")
 	}
 	p.refused("POST", mainChat+"/messages", `{"text":" "}`, 422, "refused")
@@ -175,7 +182,8 @@ func TestChannel(t *testing.T) {
 	p := newPort(t)
 	const base = "/v1/channels/" + channel
 	p.want("GET", base+"/messages", "", 200, `{"messages":[],"last_id":"*"}`)
-	post := `{"id":"*","rev":"*","date":"*","from":"*","text":"*","entities":[],"buttons":[],"media":` + storedFilm + `,"posted_by":0,"random_id":"0","forward_header":false}`
+	post := `{"id":"*","rev":"*","date":"*","from":"*","text":"*","entities":[],"buttons":[],"media":` +
+		storedFilm + `,"posted_by":0,"random_id":"0","forward_header":false}`
 	b := p.want("POST", base+"/messages", `{"items":[{"media":`+film+`,"text":"one"},{"media":`+film+`}]}`, 201, `{"messages":[`+post+`,`+post+`]}`)
 	first, second := string(number(t, b, "messages", 0, "id")), string(number(t, b, "messages", 1, "id"))
 	p.want("GET", base+"/messages?limit=1", "", 200, `{"messages":[`+post+`],"last_id":"*"}`)
@@ -204,7 +212,8 @@ func TestChannel(t *testing.T) {
 	if string(part) != string(whole[990:]) {
 		t.Error("the control API returned wrong bytes for the end of a document, requested with offset and length, want the document's last bytes")
 	}
-	if status, part := p.do(t.Context(), "GET", "/v1/documents/"+document+"/bytes", "", "Range", "bytes=10-19"); status != 206 || string(part) != string(whole[10:20]) {
+	if status, part := p.do(t.Context(), "GET", "/v1/documents/"+document+"/bytes", "", "Range", "bytes=10-19"); status != 206 ||
+		string(part) != string(whole[10:20]) {
 		t.Errorf("a request for a part of a document with the header Range got the status %d, or wrong bytes", status)
 	}
 	p.refused("GET", "/v1/documents/"+document+"/bytes?offset=1001", "", 400, "bad_request")
@@ -215,7 +224,8 @@ func TestBlob(t *testing.T) {
 	sum := sha256.Sum256([]byte("<script>alert(1)</script>"))
 	p.want("PUT", "/v1/blobs/page.html", "<script>alert(1)</script>", 201, `{"blob":"page.html","size":25,"sha256":"`+hex.EncodeToString(sum[:])+`"}`)
 	p.refused("PUT", "/v1/blobs/a%20b", "x", 400, "bad_request")
-	b := p.want("POST", mainChat+"/messages", `{"media":{"kind":"document","source":{"blob":"page.html"},"file_name":"page.html","mime_type":"text/html"}}`, 201, `{"messages":"*","rev":1}`)
+	b := p.want("POST", mainChat+"/messages", `{"media":{"kind":"document","source":{"blob":"page.html"},"file_name":"page.html","mime_type":"text/html"}}`,
+		201, `{"messages":"*","rev":1}`)
 	r, err := http.Get(p.url + "/v1/documents/" + field[string](t, b, "messages", 0, "media", "document_id") + "/bytes")
 	if err != nil {
 		t.Fatal(err)
@@ -295,7 +305,8 @@ func TestChatPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer r.Body.Close()
-	if r.StatusCode != 200 || !strings.HasPrefix(r.Header.Get("Content-Type"), "text/html") || !strings.HasPrefix(r.Header.Get("Content-Security-Policy"), "default-src 'none'; script-src 'self';") {
+	if r.StatusCode != 200 || !strings.HasPrefix(r.Header.Get("Content-Type"), "text/html") ||
+		!strings.HasPrefix(r.Header.Get("Content-Security-Policy"), "default-src 'none'; script-src 'self';") {
 		t.Errorf("the chat page has the status %d and the headers %v, want an HTML page with a content security policy", r.StatusCode, r.Header)
 	}
 	files, err := os.ReadDir("page")

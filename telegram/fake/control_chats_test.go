@@ -85,7 +85,8 @@ func runBot(t *testing.T, s *fake.Server, token string) {
 	})
 	updates.OnBotCallbackQuery(func(_ context.Context, _ tg.Entities, u *tg.UpdateBotCallbackQuery) error {
 		answers <- func() error {
-			_, err := client.API().MessagesSetBotCallbackAnswer(ctx, &tg.MessagesSetBotCallbackAnswerRequest{QueryID: u.QueryID, Message: "got " + string(u.Data)})
+			_, err := client.API().MessagesSetBotCallbackAnswer(ctx,
+				&tg.MessagesSetBotCallbackAnswerRequest{QueryID: u.QueryID, Message: "got " + string(u.Data)})
 			return err
 		}
 		return nil
@@ -126,14 +127,16 @@ func runBot(t *testing.T, s *fake.Server, token string) {
 func TestChatWithBot(t *testing.T) {
 	s := startFake(t)
 	p := &port{t, "http://" + s.ControlAddr()}
-	b := p.want("GET", "/v1/info", "", 200, `{"version":"*","seed":1,"time":"*","home_dc":2,"dcs":"*","public_key_pem":"*","bots":"*","users":"*","channels":"*"}`)
+	b := p.want("GET", "/v1/info", "", 200,
+		`{"version":"*","seed":1,"time":"*","home_dc":2,"dcs":"*","public_key_pem":"*","bots":"*","users":"*","channels":"*"}`)
 	if addr := field[string](t, b, "dcs", 0, "addr"); addr != s.Addr(2) {
 		t.Errorf("GET /info returned the address %s for the first DC, want %s", addr, s.Addr(2))
 	}
 	runBot(t, s, field[string](t, b, "bots", 0, "token"))
 
 	p.want("POST", mainChat+"/messages", `{"text":"hello"}`, 201, `{"messages":"*","rev":1}`)
-	b = p.want("GET", mainChat+"?after_rev=1&wait=30s", "", 200, `{"rev":2,"messages":[{"id":2,"rev":2,"date":"*","from":7000001,"text":"you said hello","entities":[],
+	b = p.want("GET", mainChat+"?after_rev=1&wait=30s", "", 200,
+		`{"rev":2,"messages":[{"id":2,"rev":2,"date":"*","from":7000001,"text":"you said hello","entities":[],
 		"buttons":[[{"text":"Press me","data":"press:1"}]]}],"deleted":[],"answers":[]}`)
 	id := string(number(t, b, "messages", 0, "id"))
 	answer := `{"query_id":"*","answered":true,"answer":{"text":"got press:1","alert":false,"url":"","cache_time":0}}`

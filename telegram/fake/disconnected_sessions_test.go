@@ -39,7 +39,8 @@ func TestResponsesWithoutConnection(t *testing.T) {
 		}
 		k.mu.Unlock()
 		if want := (disconnectedBytes - 1) / (each << 20); kept != want || bytes > disconnectedBytes {
-			t.Errorf("the server stores %d bytes of responses for %d disconnected sessions, want %d sessions and at most %d bytes", bytes, kept, want, disconnectedBytes)
+			t.Errorf("the server stores %d bytes of responses for %d disconnected sessions, want %d sessions and at most %d bytes",
+				bytes, kept, want, disconnectedBytes)
 		}
 		for i, want := range map[int]int{0: 0, sessions - 1: each} {
 			c := list[i]

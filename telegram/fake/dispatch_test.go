@@ -89,7 +89,9 @@ func TestInputPeerInPlace(t *testing.T) {
 	for _, peer := range []tg.InputPeerClass{&tg.InputPeerSelf{}, user, channel} {
 		member := &tg.ChannelsGetParticipantRequest{}
 		got = member
-		c.response(c.send(encoded(encodedQuery(encoded(&tg.ChannelsGetParticipantRequest{Channel: &tg.InputChannelEmpty{}, Participant: &tg.InputPeerEmpty{}})[:4]), channel, peer)))
+		c.response(
+			c.send(encoded(encodedQuery(encoded(&tg.ChannelsGetParticipantRequest{Channel: &tg.InputChannelEmpty{}, Participant: &tg.InputPeerEmpty{}})[:4]),
+				channel, peer)))
 		if diff := cmp.Diff(&tg.ChannelsGetParticipantRequest{Channel: &tg.InputChannel{ChannelID: 5, AccessHash: 6}, Participant: peer}, member); diff != "" {
 			t.Errorf("the server decoded a wrong channels.getParticipant request (-want +got):\n%s", diff)
 		}
@@ -101,7 +103,8 @@ func TestInputPeerInPlace(t *testing.T) {
 		i := bytes.LastIndex(said, encoded(&tg.InputUser{UserID: 7, AccessHash: 8}))
 		copy(said[i:], encoded(user)) // Pyrogram encodes the user of a mention as an inputPeerUser
 		c.response(c.send(said))
-		if m, ok := message.Entities[0].(*tg.InputMessageEntityMentionName); !ok || len(message.Entities) != 2 || !cmp.Equal(m.UserID, tg.InputUserClass(&tg.InputUser{UserID: 7, AccessHash: 8})) || !cmp.Equal(message.Peer, peer) {
+		if m, ok := message.Entities[0].(*tg.InputMessageEntityMentionName); !ok || len(message.Entities) != 2 ||
+			!cmp.Equal(m.UserID, tg.InputUserClass(&tg.InputUser{UserID: 7, AccessHash: 8})) || !cmp.Equal(message.Peer, peer) {
 			t.Errorf("the handler of messages.sendMessage got the wrongly converted request %v", message)
 		}
 	}

@@ -41,7 +41,8 @@ func TestOffsetsAndLimits(t *testing.T) {
 func channelDocument(b *testWorld, account int64, id int) *tg.Document {
 	b.t.Helper()
 	in := &tg.InputChannel{ChannelID: channelID}
-	m := must(do[*tg.MessagesChannelMessages](b, account, 2, &tg.ChannelsGetMessagesRequest{Channel: in, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: id}}}))(b.t)
+	m := must(do[*tg.MessagesChannelMessages](b, account, 2,
+		&tg.ChannelsGetMessagesRequest{Channel: in, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: id}}}))(b.t)
 	return m.Messages[0].(*tg.Message).Media.(*tg.MessageMediaDocument).Document.(*tg.Document)
 }
 
@@ -100,7 +101,8 @@ func TestPathsAndBlobs(t *testing.T) {
 	}))(t)
 	again := must(b.post(channelID, []item{{Media: &media{Kind: "document", Source: source{Document: posts[1].Media.Document}}}}))(t)
 	if again[0].Media.Document != posts[1].Media.Document || posts[0].Media.FileName != "film.mkv" {
-		t.Errorf("the file from a path is %+v, want its name from the path; the document that was posted again is %+v, want the same id", posts[0].Media, again[0].Media)
+		t.Errorf("the file from a path is %+v, want its name from the path; the document that was posted again is %+v, want the same id",
+			posts[0].Media, again[0].Media)
 	}
 	for i, want := range []string{"real bytes", "blob bytes"} {
 		r, n, err := b.documentBytes(posts[i].Media.Document, 5, -1)

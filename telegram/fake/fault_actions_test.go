@@ -204,6 +204,7 @@ func TestFaultOnLogin(t *testing.T) {
 		clock.add(time.Duration(i*10) * time.Second)
 	}
 	if v := w.stats.view().Accounts[mainBot]; w.hits(id) != 1 || v.Floods != 1 || v.CallsWhileFlooded != 1 || v.Logins != 0 {
-		t.Errorf("the fault has affected %d calls, want 1; the bot's counters are %+v, want one flood wait, one call during it and no login", w.hits(id), v.countView)
+		t.Errorf("the fault has affected %d calls, want 1; the bot's counters are %+v, want one flood wait, one call during it and no login",
+			w.hits(id), v.countView)
 	}
 }

@@ -118,7 +118,8 @@ func TestOldestFaultFirst(t *testing.T) {
 		got = append(got, c.result(c.send(getStateCall)))
 	}
 	if s := strings.Join(got, " "); s != "ok FIRST ok SECOND" || w.hits(first) != 1 || w.hits(second) != 1 {
-		t.Errorf("the four calls returned %s, want ok FIRST ok SECOND; the faults have affected %d and %d calls, want one each", s, w.hits(first), w.hits(second))
+		t.Errorf("the four calls returned %s, want ok FIRST ok SECOND; the faults have affected %d and %d calls, want one each",
+			s, w.hits(first), w.hits(second))
 	}
 	if w.orderFault(`{"method":"*","do":{}}`) <= second {
 		t.Error("a new fault did not get a higher id than the previous one, want ids that increase")
@@ -258,14 +259,19 @@ func TestInvalidFaults(t *testing.T) {
 	w := startWithOptions(t, Options{})
 	const e = `"do":{"error":{"code":500,"message":"FAIL"}}`
 	for _, bad := range []string{
-		`{}`, `{"method":"*"}`, `{` + e + `}`, `{"method":"upload.getfile",` + e + `}`, `{"method":"*","user":1,` + e + `}`, `{"method":"*","do":{"burn":true}}`,
-		`{"method":"*","nth":1,"every":2,` + e + `}`, `{"method":"*","nth":1,"probability":0.5,` + e + `}`, `{"method":"*","every":1,"probability":0.5,` + e + `}`,
+		`{}`, `{"method":"*"}`, `{` + e + `}`, `{"method":"upload.getfile",` + e + `}`,
+		`{"method":"*","user":1,` + e + `}`, `{"method":"*","do":{"burn":true}}`,
+		`{"method":"*","nth":1,"every":2,` + e + `}`, `{"method":"*","nth":1,"probability":0.5,` + e + `}`,
+		`{"method":"*","every":1,"probability":0.5,` + e + `}`,
 		`{"method":"*","nth":-1,` + e + `}`, `{"method":"*","nth":2,"count":2,` + e + `}`, `{"method":"*","count":-1,` + e + `}`,
 		`{"method":"*","probability":0,` + e + `}`, `{"method":"*","probability":2,` + e + `}`, `{"method":"*","for":"-1s",` + e + `}`,
 		`{"method":"*","do":{"drop":true,"reset":true}}`, `{"method":"*","do":{"drop":false}}`, `{"method":"*","do":{"short":1}}`,
-		`{"method":"updates.getState","do":{"long":1}}`, `{"method":"upload.getFile","do":{"short":0}}`, `{"method":"updates.getState","offset":[0,1],` + e + `}`,
-		`{"method":"upload.getFile","offset":[1],` + e + `}`, `{"method":"upload.getFile","offset":[2,1],` + e + `}`, `{"method":"upload.getFile","document_id":5,` + e + `}`,
-		`{"method":"*","do":{"error":{"code":0,"message":"FAIL"}}}`, `{"method":"*","do":{"error":{"code":500,"message":"fail"}}}`, `{"method":"*","do":{"stall":"0s"}}`,
+		`{"method":"updates.getState","do":{"long":1}}`, `{"method":"upload.getFile","do":{"short":0}}`,
+		`{"method":"updates.getState","offset":[0,1],` + e + `}`,
+		`{"method":"upload.getFile","offset":[1],` + e + `}`, `{"method":"upload.getFile","offset":[2,1],` + e + `}`,
+		`{"method":"upload.getFile","document_id":5,` + e + `}`,
+		`{"method":"*","do":{"error":{"code":0,"message":"FAIL"}}}`,
+		`{"method":"*","do":{"error":{"code":500,"message":"fail"}}}`, `{"method":"*","do":{"stall":"0s"}}`,
 		`{"method":"*","do":{"transport":429}}`, `{"method":"*","do":{"reset_after":-1}}`, `{"method":"*","do":{"delay":"-1s"}}`,
 		`{"method":"ping","do":{"twice":true}}`, `{"method":"ping","do":{"drop":true,"delay":"1s"}}`, `{"method":"ping","do":{}}`,
 	} {
@@ -274,7 +280,8 @@ func TestInvalidFaults(t *testing.T) {
 	if n := len(w.faults.all()); n != 0 {
 		t.Errorf("the server accepted %d invalid faults", n)
 	}
-	const whole = `{"method":"*","account":7000001,"document_id":"5","offset":[0,9],"every":2,"count":1,"for":"2s","executed":true,"do":{"error":{"code":500,"message":"FAIL"},"delay":"1s"}}`
+	const whole = `{"method":"*","account":7000001,"document_id":"5","offset":[0,9],"every":2,"count":1,"for":"2s","executed":true,` +
+		`"do":{"error":{"code":500,"message":"FAIL"},"delay":"1s"}}`
 	want := `{"id":1,"hits":0,` + whole[1:]
 	if got := w.control("POST", "/faults", strings.Replace(whole, `"count":1,`, "", 1), http.StatusCreated); got != want {
 		t.Errorf("POST /faults returned the fault\n%s\nwant\n%s", got, want)

@@ -55,7 +55,8 @@ func TestOverlappingFloods(t *testing.T) {
 				t.Errorf("case %+v: at the end of the flood wait a call got %s, want ok", test, got)
 			}
 			if n := w.stats.view().Accounts[mainBot].countView; n.Floods != 1 || n.CallsWhileFlooded != 2 {
-				t.Errorf("case %+v: the server counted %d flood waits and %d calls that were refused during one, want 1 and 2", test, n.Floods, n.CallsWhileFlooded)
+				t.Errorf("case %+v: the server counted %d flood waits and %d calls that were refused during one, want 1 and 2",
+					test, n.Floods, n.CallsWhileFlooded)
 			}
 		})
 	}
@@ -122,7 +123,8 @@ func TestLimitOfParallelCalls(t *testing.T) {
 // TestChangedRate: when a rate limit is changed, it starts unused. What calls have used of other
 // rate limits still counts.
 func TestChangedRate(t *testing.T) {
-	x := newLimiting(t, 1, Limits{GetFile: GetFileLimits{Error: floodWait, Seconds: Seconds{1, 1}, Account: Rate{Calls: .01}, Connection: Rate{Bytes: 1 << 20}}})
+	x := newLimiting(t, 1,
+		Limits{GetFile: GetFileLimits{Error: floodWait, Seconds: Seconds{1, 1}, Account: Rate{Calls: .01}, Connection: Rate{Bytes: 1 << 20}}})
 	x.want("ok", 0, 1, 1, 1<<20)
 	must(x.patch([]byte(`{"get_file":{"account":{"calls":1000}}}`)))(t)
 	x.want("ok", 0, 1, 2, 1<<20)
@@ -136,25 +138,26 @@ func TestChangedRate(t *testing.T) {
 // TestInvalidCallsUseNoRate: a getFile call with an invalid offset or limit does not count towards
 // rate limits. A negative limit also gives nothing back.
 func TestInvalidCallsUseNoRate(t *testing.T) {
-	withServer(t, Options{Limits: Limits{GetFile: GetFileLimits{Error: floodWait, Seconds: Seconds{1, 1}, Account: Rate{Calls: 2, Bytes: 1 << 20}}}}, func(t *testing.T, w *testServer) {
-		c := w.readyClient(mainBot)
-		f := w.postFile(mainBot, 2, 100<<20)
-		ask := func(offset int64, limit int) string {
-			r := *f
-			r.Offset, r.Limit = offset, limit
-			return c.result(c.send(&r))
-		}
-		for _, step := range []struct {
-			offset int64
-			limit  int
-			want   string
-		}{
-			{0, 17, "LIMIT_INVALID"}, {-1, 1 << 20, "OFFSET_INVALID"}, {0, 1<<31 - 1, "LIMIT_INVALID"}, {0, 512 << 10, "ok"},
-			{0, -1 << 31, "LIMIT_INVALID"}, {0, 512 << 10, "ok"}, {0, -1 << 31, "LIMIT_INVALID"}, {0, 512 << 10, "FLOOD_WAIT_1"},
-		} {
-			if got := ask(step.offset, step.limit); got != step.want {
-				t.Errorf("the getFile call with the offset, limit and expected result %+v returned %s", step, got)
+	withServer(t, Options{Limits: Limits{GetFile: GetFileLimits{Error: floodWait, Seconds: Seconds{1, 1}, Account: Rate{Calls: 2, Bytes: 1 << 20}}}},
+		func(t *testing.T, w *testServer) {
+			c := w.readyClient(mainBot)
+			f := w.postFile(mainBot, 2, 100<<20)
+			ask := func(offset int64, limit int) string {
+				r := *f
+				r.Offset, r.Limit = offset, limit
+				return c.result(c.send(&r))
 			}
-		}
-	})
+			for _, step := range []struct {
+				offset int64
+				limit  int
+				want   string
+			}{
+				{0, 17, "LIMIT_INVALID"}, {-1, 1 << 20, "OFFSET_INVALID"}, {0, 1<<31 - 1, "LIMIT_INVALID"}, {0, 512 << 10, "ok"},
+				{0, -1 << 31, "LIMIT_INVALID"}, {0, 512 << 10, "ok"}, {0, -1 << 31, "LIMIT_INVALID"}, {0, 512 << 10, "FLOOD_WAIT_1"},
+			} {
+				if got := ask(step.offset, step.limit); got != step.want {
+					t.Errorf("the getFile call with the offset, limit and expected result %+v returned %s", step, got)
+				}
+			}
+		})
 }

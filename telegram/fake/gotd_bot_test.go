@@ -103,10 +103,12 @@ func TestForwardAndDownload(t *testing.T) {
 	o := options(t, s, new(session.StorageMemory))
 	o.UpdateHandler = updates
 	asMainBot(t, s, o, func(ctx context.Context, api *tg.Client) {
-		channel := mustGet(api.ChannelsGetChannels(ctx, []tg.InputChannelClass{&tg.InputChannel{ChannelID: 1700000001}}))(t).(*tg.MessagesChats).Chats[0].(*tg.Channel)
+		channel := mustGet(api.ChannelsGetChannels(ctx, []tg.InputChannelClass{&tg.InputChannel{ChannelID: 1700000001}}))(
+			t).(*tg.MessagesChats).Chats[0].(*tg.Channel)
 		const size = 3<<20 + 77
 		for n, dc := range []int{2, 4} {
-			body := `{"media":{"kind":"video","source":{"seed":7,"size":` + strconv.Itoa(size) + `},"file_name":"film.mp4","duration":61.5,"width":640,"height":360,"dc":` + strconv.Itoa(dc) + `}}`
+			body := `{"media":{"kind":"video","source":{"seed":7,"size":` + strconv.Itoa(size) +
+				`},"file_name":"film.mp4","duration":61.5,"width":640,"height":360,"dc":` + strconv.Itoa(dc) + `}}`
 			if status, b := p.do(ctx, http.MethodPost, mainChat+"/messages", body); status != http.StatusCreated {
 				t.Fatalf("sending a file as the user failed with status %d: %s", status, b)
 			}
@@ -155,7 +157,8 @@ func TestOfflineMessages(t *testing.T) {
 	s, stop := serve(t, o)
 	var state *tg.UpdatesState
 	asMainBot(t, s, options(t, s, storage), func(ctx context.Context, api *tg.Client) { state = mustGet(api.UpdatesGetState(ctx))(t) })
-	sent := portOf(t, s).want(http.MethodPost, mainChat+"/messages", `{"media":{"kind":"document","source":{"seed":1,"size":10}}}`, http.StatusCreated, `{"messages":"*","rev":"*"}`)
+	sent := portOf(t, s).want(http.MethodPost, mainChat+"/messages", `{"media":{"kind":"document","source":{"seed":1,"size":10}}}`,
+		http.StatusCreated, `{"messages":"*","rev":"*"}`)
 	stop()
 
 	s, _ = serve(t, o)

@@ -91,9 +91,10 @@ func dialable(t *testing.T) {
 var furtherHooks = map[string]struct{ method, path, body string }{
 	"user_writes":      {"POST", "", `{"text":"{text}"}`},
 	"user_sends_photo": {"POST", "", `{"media":{"kind":"photo","source":{"seed":3,"size":1},"width":640,"height":480},"text":"a photo"}`},
-	"user_sends_album": {"POST", "", `{"album":[{"media":{"kind":"video","source":{"seed":4,"size":5000}}},{"media":{"kind":"video","source":{"seed":5,"size":5000}}}]}`},
-	"user_edits":       {"PATCH", "/{message_id}", `{"text":"{text}"}`},
-	"user_deletes":     {"DELETE", "/{message_id}", `{}`},
+	"user_sends_album": {"POST", "",
+		`{"album":[{"media":{"kind":"video","source":{"seed":4,"size":5000}}},{"media":{"kind":"video","source":{"seed":5,"size":5000}}}]}`},
+	"user_edits":   {"PATCH", "/{message_id}", `{"text":"{text}"}`},
+	"user_deletes": {"DELETE", "/{message_id}", `{}`},
 }
 
 // configuration writes the file with the settings by which the scripts of the Telegram clients find
@@ -130,7 +131,9 @@ func configuration(t *testing.T, s *fake.Server, list []int, dir string) string 
 	c["bots"], c["user"], c["channel"] = []string{info.Bots[0].Token, info.Bots[1].Token}, info.Users[0].ID, -1001700000001
 	c["home_file"], c["far_file"] = postFilm(t, s, 1, 3158073, list[0]), postFilm(t, s, 2, 3200049, list[1])
 	for name, h := range furtherHooks {
-		c["hooks"].(map[string]any)[name] = map[string]any{"method": h.method, "url": "http://" + s.ControlAddr() + "/v1/users/{user}/chats/{bot}/messages" + h.path, "body": json.RawMessage(h.body)}
+		c["hooks"].(map[string]any)[name] = map[string]any{
+			"method": h.method, "url": "http://" + s.ControlAddr() + "/v1/users/{user}/chats/{bot}/messages" + h.path, "body": json.RawMessage(h.body),
+		}
 	}
 	out, err := json.Marshal(c)
 	if err != nil {

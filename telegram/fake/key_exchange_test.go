@@ -79,7 +79,8 @@ func oldExchange(t *testing.T, w *testServer, c transport.Conn) (crypto.AuthKey,
 	}
 	b, _ := rand.Int(rand.Reader, prime)
 	gb := new(big.Int).Exp(big.NewInt(int64(inner.G)), b, prime)
-	sealed, err := crypto.EncryptExchangeAnswer(rand.Reader, encoded(&mt.ClientDHInnerData{Nonce: nonce, ServerNonce: res.ServerNonce, GB: gb.Bytes()}), aesKey, iv)
+	sealed, err := crypto.EncryptExchangeAnswer(rand.Reader,
+		encoded(&mt.ClientDHInnerData{Nonce: nonce, ServerNonce: res.ServerNonce, GB: gb.Bytes()}), aesKey, iv)
 	if err != nil {
 		t.Fatal(err)
 	}

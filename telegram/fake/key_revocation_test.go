@@ -47,14 +47,17 @@ func TestKeysByFilter(t *testing.T) {
 		want   int
 	}{
 		{`{}`, 3}, {`{"account":7000001}`, 2}, {`{"account":7000001,"dc":4}`, 1}, {`{"dc":2}`, 2}, {`{"place":1}`, 2}, {`{"place":2}`, 0},
-		{`{"auth_key_id":"KEY"}`, 1}, {`{"session_id":"SESSION"}`, 1}, {`{"connection":2}`, 1}, {`{"connection":2,"account":7000001}`, 0}, {`{"account":7000003}`, 0},
+		{`{"auth_key_id":"KEY"}`, 1}, {`{"session_id":"SESSION"}`, 1}, {`{"connection":2}`, 1},
+		{`{"connection":2,"account":7000001}`, 0}, {`{"account":7000003}`, 0},
 	} {
 		w := startWithoutControl(t)
 		a, b := w.readyClient(mainBot), w.readyClient(otherBot) // client a has connection 1, client b has connection 2
 		must(w.keyring.newLoggedIn(4, mainBot))(t)
 		body := strings.NewReplacer("KEY", hexID(a.key.IntID()), "SESSION", hexID(b.session)).Replace(test.filter)
-		if got := w.control("POST", "/keys/drop", body, http.StatusOK); got != `{"dropped":`+strconv.Itoa(test.want)+`}` || len(w.keyring.all()) != 3-test.want {
-			t.Errorf("POST /keys/drop with the filter %s returned %s and left %d of 3 auth keys, which is the wrong number", test.filter, got, len(w.keyring.all()))
+		if got := w.control("POST", "/keys/drop", body, http.StatusOK); got != `{"dropped":`+strconv.Itoa(test.want)+`}` ||
+			len(w.keyring.all()) != 3-test.want {
+			t.Errorf("POST /keys/drop with the filter %s returned %s and left %d of 3 auth keys, which is the wrong number",
+				test.filter, got, len(w.keyring.all()))
 		}
 	}
 }

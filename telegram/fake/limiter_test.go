@@ -87,7 +87,8 @@ func TestRandomFloods(t *testing.T) {
 	}
 	one, again, other := draw(1), draw(1), draw(2)
 	if fmt.Sprint(one) != fmt.Sprint(again) || fmt.Sprint(one) == fmt.Sprint(other) {
-		t.Error("two limiters with the same seed started different flood waits, or two with different seeds the same ones, want flood waits that depend on the seed")
+		t.Error(
+			"two limiters with the same seed started different flood waits, or two with different seeds the same ones, want flood waits that depend on the seed")
 	}
 	count := map[string]int{}
 	for _, s := range one {
@@ -196,7 +197,8 @@ func TestLimitsAreChecked(t *testing.T) {
 		`{"get_file":{"probability":1.1}}`, `{"get_file":{"probability":-1}}`, `{"get_file":{"error":"FLOOD"}}`, `{"get_file":{"seconds":[1]}}`,
 		`{"get_file":{"seconds":[3,1]}}`, `{"get_file":{"seconds":[0,1]}}`, `{"get_file":{"seconds":[1,2,3]}}`, `{"get_file":{"account":{"calls":-1}}}`,
 		`{"get_file":{"account":{"calls":1e-9}}}`, `{"get_file":{"connection":{"packets":1}}}`, `{"login":{"per":"0s"}}`, `{"login":{"seconds":0}}`,
-		`{"login":{"calls":-1}}`, `{"connections_per_account":-1}`, `{"connect":{"connections":-1}}`, `{"connect":{"per":"0s"}}`, `{"send":{"user":1}}`, `{"sends":1}`, `{"send":1}`, `[]`, `{`,
+		`{"login":{"calls":-1}}`, `{"connections_per_account":-1}`, `{"connect":{"connections":-1}}`,
+		`{"connect":{"per":"0s"}}`, `{"send":{"user":1}}`, `{"sends":1}`, `{"send":1}`, `[]`, `{`,
 	} {
 		if _, err := x.patch([]byte(bad)); !errors.Is(err, teleplay.ErrInvalid) {
 			t.Errorf("changing the limits with the invalid patch %s returned error %v, want ErrInvalid", bad, err)

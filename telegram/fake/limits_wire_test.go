@@ -202,7 +202,8 @@ func TestSendFlood(t *testing.T) {
 	}
 	forward := func() string {
 		random++
-		return c.result(c.send(&tg.MessagesForwardMessagesRequest{FromPeer: toPerson(), ID: []int{1}, RandomID: []int64{random}, ToPeer: &tg.InputPeerChannel{ChannelID: channelID, AccessHash: w.world.accessHash(mainBot, "channel", channelID)}}))
+		return c.result(c.send(&tg.MessagesForwardMessagesRequest{FromPeer: toPerson(), ID: []int{1}, RandomID: []int64{random},
+			ToPeer: &tg.InputPeerChannel{ChannelID: channelID, AccessHash: w.world.accessHash(mainBot, "channel", channelID)}}))
 	}
 	for i, got := range []string{text(toPerson()), forward(), forward(), text(toPerson())} {
 		if want := []string{"ok", "ok", "FLOOD_WAIT_1", "FLOOD_WAIT_1"}[i]; got != want {
@@ -264,7 +265,8 @@ func TestConnectLimit(t *testing.T) {
 		after   time.Duration
 		account int64
 		want    int32
-	}{{0, mainBot, 0}, {4 * time.Second, otherBot, 0}, {4 * time.Second, mainBot, 429}, {2 * time.Second, mainBot, 0}, {3 * time.Second, otherBot, 429}, {time.Second, otherBot, 0}} {
+	}{{0, mainBot, 0}, {4 * time.Second, otherBot, 0}, {4 * time.Second, mainBot, 429}, {2 * time.Second,
+		mainBot, 0}, {3 * time.Second, otherBot, 429}, {time.Second, otherBot, 0}} {
 		clock.add(step.after)
 		if got := connect(step.account); got != step.want {
 			t.Errorf("connection %d got the transport error −%d, want −%d (0 = none)", i, got, step.want)
@@ -284,7 +286,9 @@ func TestSendLimitsOfAlbumsAndEdits(t *testing.T) {
 			r := &tg.MessagesSendMultiMediaRequest{Peer: to}
 			for range 10 {
 				random++
-				r.MultiMedia = append(r.MultiMedia, tg.InputSingleMedia{RandomID: random, Media: &tg.InputMediaDocument{ID: &tg.InputDocument{ID: l.ID, AccessHash: l.AccessHash, FileReference: l.FileReference}}})
+				r.MultiMedia = append(r.MultiMedia, tg.InputSingleMedia{
+					RandomID: random, Media: &tg.InputMediaDocument{ID: &tg.InputDocument{ID: l.ID, AccessHash: l.AccessHash, FileReference: l.FileReference}},
+				})
 			}
 			return c.result(c.send(r))
 		}

@@ -111,7 +111,8 @@ func TestAdminsAndTheirChanges(t *testing.T) {
 	must(b.setMember(memberKey{in.ChannelID, otherBot}, memberRequest{membership{Role: roleMember}, testUser}))(t)
 
 	list := &tg.ChannelsGetParticipantsRequest{Channel: in, Filter: &tg.ChannelParticipantsAdmins{}, Limit: 200}
-	if got := must(do[*tg.ChannelsChannelParticipants](b, mainBot, 2, list))(t).Participants; len(got) != 3 || got[2].TypeID() != tg.ChannelParticipantCreatorTypeID {
+	if got := must(do[*tg.ChannelsChannelParticipants](b, mainBot, 2, list))(t).Participants; len(got) != 3 ||
+		got[2].TypeID() != tg.ChannelParticipantCreatorTypeID {
 		t.Errorf("the admins are %v, want the bot, the user and the creator", got)
 	}
 	_, err = do[bin.Encoder](b, otherBot, 2, list)

@@ -38,7 +38,8 @@ func TestPipeBuffer(t *testing.T) {
 		begun := time.Now()
 		_ = server.SetWriteDeadline(begun.Add(time.Second))
 		if n, err := server.Write(make([]byte, 10)); n != 1 || !errors.Is(err, os.ErrDeadlineExceeded) || time.Since(begun) != time.Second {
-			t.Errorf("a write of 10 bytes to a buffer with room for 1 returned %d bytes after %v with error %v, want 1 byte and a timeout after 1s", n, time.Since(begun), err)
+			t.Errorf("a write of 10 bytes to a buffer with room for 1 returned %d bytes after %v with error %v, want 1 byte and a timeout after 1s",
+				n, time.Since(begun), err)
 		}
 		_ = server.SetWriteDeadline(time.Time{})
 		go func() {
@@ -68,7 +69,8 @@ func TestPipeReadDeadline(t *testing.T) {
 		}
 		var net net.Error
 		if _, err := client.Read(make([]byte, 1)); !errors.As(err, &net) || !net.Timeout() || time.Since(begun) != time.Minute {
-			t.Errorf("a read with a deadline one minute after the start of the test ended %v after that start with error %v, want a timeout after 1m", time.Since(begun), err)
+			t.Errorf("a read with a deadline one minute after the start of the test ended %v after that start with error %v, want a timeout after 1m",
+				time.Since(begun), err)
 		}
 	})
 }

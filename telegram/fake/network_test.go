@@ -39,14 +39,17 @@ func TestNetworkSettings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const standard = `{"default":{"rtt":"40ms","jitter":"0s","rate":1000000,"account_rate":0,"uplink":0,"downlink":0,"slow_start":false,"think":"0s"},"dcs":{},"places":{},"accounts":{}}`
+	const standard = `{"default":{"rtt":"40ms","jitter":"0s","rate":1000000,"account_rate":0,"uplink":0,"downlink":0,"slow_start":false,"think":"0s"},` +
+		`"dcs":{},"places":{},"accounts":{}}`
 	if _, got := callControl(t, s, http.MethodGet, "/network", ""); got != standard {
 		t.Errorf("GET /network of a new server returned %s, want the network shape of its options", got)
 	}
 	for _, step := range []struct{ patch, want string }{
 		{`{"dcs":{"4":{"rtt":"80ms","rate":7000}}}`, strings.Replace(standard, `"dcs":{}`, `"dcs":{"4":{"rtt":"80ms","rate":7000}}`, 1)},
-		{`{"dcs":{"4":{"rate":null}},"default":{"think":"1ms"}}`, strings.NewReplacer(`"dcs":{}`, `"dcs":{"4":{"rtt":"80ms"}}`, `"think":"0s"`, `"think":"1ms"`).Replace(standard)},
-		{`{"default":{"think":null},"dcs":{"4":null},"accounts":{"7000002":{"slow_start":true}}}`, strings.Replace(standard, `"accounts":{}`, `"accounts":{"7000002":{"slow_start":true}}`, 1)},
+		{`{"dcs":{"4":{"rate":null}},"default":{"think":"1ms"}}`,
+			strings.NewReplacer(`"dcs":{}`, `"dcs":{"4":{"rtt":"80ms"}}`, `"think":"0s"`, `"think":"1ms"`).Replace(standard)},
+		{`{"default":{"think":null},"dcs":{"4":null},"accounts":{"7000002":{"slow_start":true}}}`,
+			strings.Replace(standard, `"accounts":{}`, `"accounts":{"7000002":{"slow_start":true}}`, 1)},
 		{`{"default":null,"accounts":null}`, standard},
 	} {
 		if got := patchNetwork(t, s, step.patch); got != step.want {
@@ -55,8 +58,10 @@ func TestNetworkSettings(t *testing.T) {
 	}
 	for _, wrong := range []string{
 		``, `[]`, `null`, `{} {}`, `{"rtt":"1ms"}`, `{"default":{"rtt":"-1ms"}}`, `{"default":{"rtt":"2m"}}`, `{"default":{"rate":-1}}`,
-		`{"default":{"rate":99}}`, `{"default":{"account_rate":1}}`, `{"default":{"uplink":1}}`, `{"default":{"downlink":1}}`, `{"default":{"speed":1}}`, `{"default":{"rtt":5}}`, `{"default":7}`,
-		`{"dcs":{"3":{"rtt":"1ms"}}}`, `{"dcs":{"x":{}}}`, `{"places":{"0":{}}}`, `{"places":{"2":{}}}`, `{"default":{"RTT":"1s"}}`, `{"default":{"Rtt":null}}`, `{"Default":{}}`, `{"default":{"rtt":"1s"},"Places":null}`,
+		`{"default":{"rate":99}}`, `{"default":{"account_rate":1}}`, `{"default":{"uplink":1}}`,
+		`{"default":{"downlink":1}}`, `{"default":{"speed":1}}`, `{"default":{"rtt":5}}`, `{"default":7}`,
+		`{"dcs":{"3":{"rtt":"1ms"}}}`, `{"dcs":{"x":{}}}`, `{"places":{"0":{}}}`, `{"places":{"2":{}}}`, `{"default":{"RTT":"1s"}}`,
+		`{"default":{"Rtt":null}}`, `{"Default":{}}`, `{"default":{"rtt":"1s"},"Places":null}`,
 		`{"dcs":{"4":{"Rate":7000}}}`, `{"accounts":{"-1":{}}}`, `{"accounts":{"7000001":{"jitter":"1h"}}}`,
 	} {
 		if status, body := callControl(t, s, http.MethodPatch, "/network", wrong); status != http.StatusBadRequest || !strings.Contains(body, `"bad_request"`) {

@@ -38,7 +38,9 @@ func TestNoUploadsAtMediaOnlyAddress(t *testing.T) {
 	w := startWithWorld(t)
 	list := w.addressList()
 	client := w.clientAt(list[len(list)-1], mainBot)
-	for _, r := range []bin.Object{&tg.UploadSaveFilePartRequest{FileID: 1, Bytes: []byte("a")}, &tg.UploadSaveBigFilePartRequest{FileID: 1, FileTotalParts: 1, Bytes: []byte("a")}} {
+	for _, r := range []bin.Object{
+		&tg.UploadSaveFilePartRequest{FileID: 1, Bytes: []byte("a")}, &tg.UploadSaveBigFilePartRequest{FileID: 1, FileTotalParts: 1, Bytes: []byte("a")},
+	} {
 		if text := client.failure(client.send(layered(228, r))); text != "ADDRESS_MEDIA_ONLY" {
 			t.Errorf("%T at a media_only address returned %q", r, text)
 		}
@@ -55,9 +57,11 @@ func TestGIFBecomesMP4(t *testing.T) {
 		b := newTestWorld(t, Options{})
 		must(b.changeSettings([]byte(c.settings)))(t)
 		must(do[*tg.BoolTrue](b, mainBot, 2, &tg.UploadSaveFilePartRequest{FileID: 1, Bytes: []byte("GIF89a")}))(t)
-		made := must(do[*tg.MessageMediaDocument](b, mainBot, 2, &tg.MessagesUploadMediaRequest{Peer: inputChannel(b, mainBot), Media: &tg.InputMediaUploadedDocument{
-			File: &tg.InputFile{ID: 1, Parts: 1}, ForceFile: c.force, MimeType: "image/gif", Attributes: []tg.DocumentAttributeClass{&tg.DocumentAttributeFilename{FileName: "a.gif"}},
-		}}))(t).Document.(*tg.Document)
+		made := must(do[*tg.MessageMediaDocument](b, mainBot, 2,
+			&tg.MessagesUploadMediaRequest{Peer: inputChannel(b, mainBot), Media: &tg.InputMediaUploadedDocument{
+				File: &tg.InputFile{ID: 1, Parts: 1}, ForceFile: c.force, MimeType: "image/gif",
+				Attributes: []tg.DocumentAttributeClass{&tg.DocumentAttributeFilename{FileName: "a.gif"}},
+			}}))(t).Document.(*tg.Document)
 		part := must(getFilePart(b, mainBot, 2, made.AsInputDocumentFileLocation(""), 0, 4096))(t)
 		if made.MimeType != c.mime || b.db.documents.rows[made.ID].FileName != c.name || made.Size != c.size || len(part.Bytes) != int(c.size) {
 			t.Errorf("the GIF became %v, want %+v", made, c)

@@ -27,7 +27,8 @@ func TestResetReusesNoIDs(t *testing.T) {
 	p := must(b.post(channelID, []item{{Media: film(8, 9000)}}))(t)
 	sent := must(b.sendToBot(testUser, mainBot, userMessage{Text: "news"}))(t)
 	if p[0].ID != 4 || p[0].Media.Document == d.ID || sent.Messages[0].ID != 4 {
-		t.Errorf("after a reset, the new post has id %d and document %d, and the new message has id %d, want 4, a new document and 4", p[0].ID, p[0].Media.Document, sent.Messages[0].ID)
+		t.Errorf("after a reset, the new post has id %d and document %d, and the new message has id %d, want 4, a new document and 4",
+			p[0].ID, p[0].Media.Document, sent.Messages[0].ID)
 	}
 	_, err := getFilePart(b, mainBot, d.DCID, d.AsInputDocumentFileLocation(""), 0, 4096)
 	refused(t, err, 400, "FILE_ID_INVALID")

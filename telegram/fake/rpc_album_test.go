@@ -40,7 +40,9 @@ func TestUserAlbum(t *testing.T) {
 			group = m.GroupedID
 		}
 		if m.ID != i+1 || u.Pts != i+2 || u.PtsCount != 1 || m.GroupedID != group || group == 0 || (m.Message == "one") != (i == 0) {
-			t.Errorf("update %d of the album has message %d, grouped_id %d and pts %d, want consecutive messages and pts, and one grouped_id; only the first may have the caption", i, m.ID, m.GroupedID, u.Pts)
+			t.Errorf(
+				"update %d of the album has message %d, grouped_id %d and pts %d, want consecutive messages and pts, and one grouped_id; only the first may have the caption",
+				i, m.ID, m.GroupedID, u.Pts)
 		}
 	}
 	if len(b.pushed) != 3 {
@@ -103,7 +105,8 @@ func TestInvalidAlbums(t *testing.T) {
 	b := newTestWorld(t, Options{})
 	sent := must(b.sendToBot(testUser, mainBot, userMessage{Media: film(7, 5000)}))(t)
 	x := uploadFile(b, 1, "x.txt")
-	v := must(do[*tg.MessagesMessages](b, mainBot, 2, &tg.MessagesGetMessagesRequest{ID: []tg.InputMessageClass{&tg.InputMessageID{ID: int(sent.Messages[0].ID)}}}))(t).
+	v := must(do[*tg.MessagesMessages](b, mainBot, 2,
+		&tg.MessagesGetMessagesRequest{ID: []tg.InputMessageClass{&tg.InputMessageID{ID: int(sent.Messages[0].ID)}}}))(t).
 		Messages[0].(*tg.Message).Media.(*tg.MessageMediaDocument).Document.(*tg.Document)
 	raw := albumItem(x, 5, "")
 	raw.Media = uploadedMedia(1, "x.txt")
@@ -121,13 +124,16 @@ func TestInvalidAlbums(t *testing.T) {
 		_, err := do[bin.Encoder](b, mainBot, 2, &tg.MessagesSendMultiMediaRequest{Peer: toPerson(), MultiMedia: list})
 		refused(t, err, 400, want)
 	}
-	_, err := do[bin.Encoder](b, mainBot, 2, &tg.MessagesSendMultiMediaRequest{Peer: toPerson(), MultiMedia: []tg.InputSingleMedia{albumItem(x, 1, ""), albumItem(x, 1, "")}})
+	_, err := do[bin.Encoder](b, mainBot, 2,
+		&tg.MessagesSendMultiMediaRequest{Peer: toPerson(), MultiMedia: []tg.InputSingleMedia{albumItem(x, 1, ""), albumItem(x, 1, "")}})
 	refused(t, err, 500, "RANDOM_ID_DUPLICATE")
 	if last := b.db.boxes.rows[mainBot].Last; last != 1 {
 		t.Errorf("the bot's message box has %d messages after refused albums, want 1, the one that the user sent", last)
 	}
-	if !canFormAlbum([]string{"photo", "video"}) || canFormAlbum([]string{"audio", "document"}) || canFormAlbum([]string{"voice", "voice"}) || !canFormAlbum([]string{"voice"}) {
-		t.Error("canFormAlbum returned a wrong result, want that it allows photos with videos and a single voice message, but not audio with documents or two voice messages")
+	if !canFormAlbum([]string{"photo", "video"}) || canFormAlbum([]string{"audio", "document"}) ||
+		canFormAlbum([]string{"voice", "voice"}) || !canFormAlbum([]string{"voice"}) {
+		t.Error(
+			"canFormAlbum returned a wrong result, want that it allows photos with videos and a single voice message, but not audio with documents or two voice messages")
 	}
 }
 
@@ -137,7 +143,8 @@ func TestEditMedia(t *testing.T) {
 	b := newTestWorld(t, Options{})
 	must(b.sendToBot(testUser, mainBot, userMessage{Media: film(7, 5000)}))(t)
 	x := uploadFile(b, 1, "x.txt")
-	must(do[*tg.Updates](b, mainBot, 2, &tg.MessagesSendMediaRequest{Peer: toPerson(), RandomID: 1, Message: "old", Media: &tg.InputMediaDocument{ID: x.AsInput()}}))(t)
+	must(do[*tg.Updates](b, mainBot, 2,
+		&tg.MessagesSendMediaRequest{Peer: toPerson(), RandomID: 1, Message: "old", Media: &tg.InputMediaDocument{ID: x.AsInput()}}))(t)
 	must(do[*tg.BoolTrue](b, mainBot, 2, &tg.UploadSaveFilePartRequest{FileID: 2, Bytes: []byte("new")}))(t)
 	edit := func(id int) (*tg.Updates, error) {
 		r := &tg.MessagesEditMessageRequest{Peer: toPerson(), ID: id}

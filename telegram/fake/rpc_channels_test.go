@@ -34,7 +34,8 @@ func TestParticipants(t *testing.T) {
 	} {
 		p := must(ask(test.account, test.who))(t)
 		if p.Participant.TypeID() != test.want.TypeID() || p.Users[0].GetID() != test.who {
-			t.Errorf("channels.getParticipant described participant %d wrongly as %v to account %d, with the users %v", test.who, p.Participant, test.account, p.Users)
+			t.Errorf("channels.getParticipant described participant %d wrongly as %v to account %d, with the users %v",
+				test.who, p.Participant, test.account, p.Users)
 		}
 		if a, ok := p.Participant.(*tg.ChannelParticipantAdmin); ok && (a.Self != (test.who == mainBot) || !a.AdminRights.PostMessages ||
 			a.PromotedBy != testUser || p.Users[1].GetID() != testUser) {

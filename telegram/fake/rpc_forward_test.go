@@ -39,7 +39,8 @@ func TestForward(t *testing.T) {
 	for _, p := range b.pushed {
 		seen := p.u.Updates[0].(*tg.UpdateNewChannelMessage).Message.(*tg.Message)
 		if hash := p.u.Chats[0].(*tg.Channel).AccessHash; seen.Out != (p.account == mainBot) || hash != b.accessHash(p.account, "channel", channelID) {
-			t.Errorf("bot %d got the new post with out = %v and the channel's access hash %d, want out only for the sender, and the bot's own access hash", p.account, seen.Out, hash)
+			t.Errorf("bot %d got the new post with out = %v and the channel's access hash %d, want out only for the sender, and the bot's own access hash",
+				p.account, seen.Out, hash)
 		}
 	}
 	again := must(do[*tg.Updates](b, mainBot, 2, forwardCall(b, 1, 99)))(t)

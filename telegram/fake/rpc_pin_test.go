@@ -26,7 +26,8 @@ func TestPinnedPosts(t *testing.T) {
 	wantPinned(2, pin(1, false)) // the newest pinned post counts, and not the one that was pinned last
 	refused(t, pin(2, false), 400, "CHAT_NOT_MODIFIED")
 	refused(t, pin(3, false), 400, "MESSAGE_ID_INVALID")
-	read := must(do[*tg.MessagesChannelMessages](b, mainBot, 2, &tg.ChannelsGetMessagesRequest{Channel: channel, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: 2}, &tg.InputMessageID{ID: 3}}}))(t)
+	read := must(do[*tg.MessagesChannelMessages](b, mainBot, 2,
+		&tg.ChannelsGetMessagesRequest{Channel: channel, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: 2}, &tg.InputMessageID{ID: 3}}}))(t)
 	if _, service := read.Messages[1].(*tg.MessageService); !service || !read.Messages[0].(*tg.Message).Pinned {
 		t.Errorf("the channel has %v, want a pinned post and a service message", read.Messages)
 	}

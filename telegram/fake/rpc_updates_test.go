@@ -28,7 +28,8 @@ func TestPtsAndDifference(t *testing.T) {
 	must(b.changeSettings([]byte(`{"difference_slice":3}`)))(t)
 	slice := must(do[*tg.UpdatesDifferenceSlice](b, mainBot, 2, &tg.UpdatesGetDifferenceRequest{Pts: 1, Date: s.Date}))(t)
 	if len(slice.NewMessages) != 2 || slice.IntermediateState.Pts != 4 || len(slice.Users) != 2 {
-		t.Errorf("updates.differenceSlice has %d messages, %d users and pts %d, want 2, 2 and 4", len(slice.NewMessages), len(slice.Users), slice.IntermediateState.Pts)
+		t.Errorf("updates.differenceSlice has %d messages, %d users and pts %d, want 2, 2 and 4",
+			len(slice.NewMessages), len(slice.Users), slice.IntermediateState.Pts)
 	}
 	must(b.changeSettings([]byte(`{"difference_slice":null}`)))(t)
 	d := must(do[*tg.UpdatesDifference](b, mainBot, 2, &tg.UpdatesGetDifferenceRequest{Pts: 4, Date: s.Date}))(t)
@@ -67,17 +68,22 @@ func TestDeleteInChannel(t *testing.T) {
 	b.pushed = nil
 	a := must(do[*tg.MessagesAffectedMessages](b, mainBot, 2, &tg.ChannelsDeleteMessagesRequest{Channel: in, ID: []int{1, 2, 987654}}))(t)
 	if a.PtsCount != 2 || a.Pts != 6 || len(b.pushed) != 4 {
-		t.Errorf("channels.deleteMessages returned %v, and the server pushed %d updates, want 2 deleted posts, pts 6 and an update for each of the 4 bots", a, len(b.pushed))
+		t.Errorf("channels.deleteMessages returned %v, and the server pushed %d updates, want 2 deleted posts, pts 6 and an update for each of the 4 bots",
+			a, len(b.pushed))
 	}
-	m := must(do[*tg.MessagesChannelMessages](b, otherBot, 2, &tg.ChannelsGetMessagesRequest{Channel: in, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: 1}, &tg.InputMessageID{ID: 3}}}))(t)
+	m := must(do[*tg.MessagesChannelMessages](b, otherBot, 2,
+		&tg.ChannelsGetMessagesRequest{Channel: in, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: 1}, &tg.InputMessageID{ID: 3}}}))(t)
 	if _, ok := m.Messages[0].(*tg.MessageEmpty); !ok || m.Messages[1].GetID() != 3 || m.Pts != 6 {
 		t.Errorf("channels.getMessages returned %v, want post 1 as deleted, post 3 and pts 6", m.Messages)
 	}
-	d := must(do[*tg.UpdatesChannelDifference](b, otherBot, 2, &tg.UpdatesGetChannelDifferenceRequest{Channel: in, Filter: &tg.ChannelMessagesFilterEmpty{}, Pts: 1, Limit: 100}))(t)
+	d := must(do[*tg.UpdatesChannelDifference](b, otherBot, 2,
+		&tg.UpdatesGetChannelDifferenceRequest{Channel: in, Filter: &tg.ChannelMessagesFilterEmpty{}, Pts: 1, Limit: 100}))(t)
 	if len(d.NewMessages) != 1 || len(d.OtherUpdates) != 1 || !d.Final || d.Pts != 6 {
 		t.Errorf("updates.getChannelDifference returned %v, want one post, one deletion and pts 6", d)
 	}
-	_, err = do[bin.Encoder](b, mainBot, 2, &tg.ChannelsGetMessagesRequest{Channel: &tg.InputChannel{ChannelID: channelID, AccessHash: 12345}, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: 1}}})
+	_, err = do[bin.Encoder](b, mainBot, 2, &tg.ChannelsGetMessagesRequest{
+		Channel: &tg.InputChannel{ChannelID: channelID, AccessHash: 12345}, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: 1}},
+	})
 	refused(t, err, 400, "CHANNEL_INVALID")
 }
 
@@ -112,7 +118,9 @@ func TestDifferenceRefused(t *testing.T) {
 	b := newTestWorld(t, Options{})
 	must(b.post(channelID, []item{{Media: film(1, 10)}}))(t)
 	channel := func(pts, limit int) bin.Encoder {
-		return &tg.UpdatesGetChannelDifferenceRequest{Channel: &tg.InputChannel{ChannelID: channelID}, Filter: &tg.ChannelMessagesFilterEmpty{}, Pts: pts, Limit: limit}
+		return &tg.UpdatesGetChannelDifferenceRequest{
+			Channel: &tg.InputChannel{ChannelID: channelID}, Filter: &tg.ChannelMessagesFilterEmpty{}, Pts: pts, Limit: limit,
+		}
 	}
 	for _, c := range []struct {
 		r    bin.Encoder
@@ -121,7 +129,8 @@ func TestDifferenceRefused(t *testing.T) {
 		{&tg.UpdatesGetDifferenceRequest{Pts: 1}, "DATE_EMPTY"},
 		{&tg.UpdatesGetDifferenceRequest{Date: 1}, "PERSISTENT_TIMESTAMP_EMPTY"},
 		{&tg.UpdatesGetDifferenceRequest{Pts: 2, Date: 1}, "PERSISTENT_TIMESTAMP_INVALID"},
-		{channel(0, 10), "PERSISTENT_TIMESTAMP_EMPTY"}, {channel(3, 10), "PERSISTENT_TIMESTAMP_INVALID"}, {channel(1, 0), "LIMIT_INVALID"}, {channel(1, -1), "LIMIT_INVALID"},
+		{channel(0, 10), "PERSISTENT_TIMESTAMP_EMPTY"}, {channel(3, 10), "PERSISTENT_TIMESTAMP_INVALID"},
+		{channel(1, 0), "LIMIT_INVALID"}, {channel(1, -1), "LIMIT_INVALID"},
 	} {
 		_, err := do[bin.Encoder](b, mainBot, 2, c.r)
 		refused(t, err, 400, c.want)

@@ -51,12 +51,15 @@ func TestStats(t *testing.T) {
 	c := newClient(t, frames, key, salt)
 	login := &tg.AuthImportBotAuthorizationRequest{APIID: 1, APIHash: "x", BotAuthToken: w.world.bots()[0].Token}
 	stale := *near
-	stale.Location = &tg.InputDocumentFileLocation{ID: near.Location.(*tg.InputDocumentFileLocation).ID, AccessHash: near.Location.(*tg.InputDocumentFileLocation).AccessHash}
+	stale.Location = &tg.InputDocumentFileLocation{
+		ID: near.Location.(*tg.InputDocumentFileLocation).ID, AccessHash: near.Location.(*tg.InputDocumentFileLocation).AccessHash,
+	}
 	for i, test := range []struct {
 		query bin.Encoder
 		want  string
 	}{
-		{layered(228, getStateCall), "AUTH_KEY_UNREGISTERED"}, {login, "ok"}, {getStateCall, "ok"}, {near, "ok"}, {near, "ok"}, {far, "FILE_MIGRATE_4"}, {&stale, "FILE_REFERENCE_EMPTY"},
+		{layered(228, getStateCall), "AUTH_KEY_UNREGISTERED"}, {login, "ok"}, {getStateCall, "ok"},
+		{near, "ok"}, {near, "ok"}, {far, "FILE_MIGRATE_4"}, {&stale, "FILE_REFERENCE_EMPTY"},
 	} {
 		if got := c.result(c.send(test.query)); got != test.want {
 			t.Errorf("call %d returned %s, want %s", i, got, test.want)
@@ -122,7 +125,9 @@ func TestDurationsAndRunningCalls(t *testing.T) {
 	}
 	running[0].end(nil, true, 0, time.Millisecond)
 	if m = st.view().Accounts[1].Methods["m"]; m.InFlightMax != 3 || m.Calls != 103 || m.OK != 101 {
-		t.Errorf("the statistics after three more simultaneous calls, two of which are still running, are %+v, want 103 calls, 101 of them successful, and up to 3 calls at a time", m)
+		t.Errorf(
+			"the statistics after three more simultaneous calls, two of which are still running, are %+v, want 103 calls, 101 of them successful, and up to 3 calls at a time",
+			m)
 	}
 	now = now.Add(time.Minute)
 	st.reset()

@@ -20,7 +20,9 @@ import (
 // exactly as long as set.
 func TestExactTimes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s, _ := serve(t, fake.Options{Memory: true, Limits: fake.Limits{GetFile: fake.GetFileLimits{Probability: 1, Error: "FLOOD_PREMIUM_WAIT", Seconds: fake.Seconds{30, 30}}}})
+		s, _ := serve(t, fake.Options{
+			Memory: true, Limits: fake.Limits{GetFile: fake.GetFileLimits{Probability: 1, Error: "FLOOD_PREMIUM_WAIT", Seconds: fake.Seconds{30, 30}}},
+		})
 		control(t, s, http.MethodPost, "/channels/"+channel+"/messages", `{"items":[{"media":{"kind":"document","source":{"seed":7,"size":4096},"dc":2}}]}`)
 		var info struct{ Bots []struct{ Token string } }
 		if err := json.Unmarshal(control(t, s, http.MethodGet, "/info", ""), &info); err != nil {
@@ -49,7 +51,8 @@ func TestExactTimes(t *testing.T) {
 				control(t, s, http.MethodPatch, "/limits", `{"get_file":{"probability":`+map[bool]string{true: "1", false: "0"}[step.after == 0]+`}}`)
 				<-time.After(step.after)
 				if got, took := ask(); got != step.want || took != 0 {
-					t.Errorf("upload.getFile %v after the previous call returned %s and took %v, want no time and the remaining flood wait", step.after, got, took)
+					t.Errorf("upload.getFile %v after the previous call returned %s and took %v, want no time and the remaining flood wait",
+						step.after, got, took)
 				}
 			}
 			control(t, s, http.MethodPost, "/faults", `{"method":"upload.getFile","do":{"delay":"2s"}}`)

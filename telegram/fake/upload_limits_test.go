@@ -20,7 +20,8 @@ func TestEachPartHasItsOwnAge(t *testing.T) {
 		b := newTestWorld(t, Options{Data: data})
 		must(b.changeSettings([]byte(`{"part_life":"10m"}`)))(t)
 		save := func(n int) {
-			must(do[*tg.BoolTrue](b, mainBot, 2, &tg.UploadSaveBigFilePartRequest{FileID: 1, FilePart: n, FileTotalParts: parts, Bytes: want[n*maxPart:][:maxPart]}))(t)
+			must(do[*tg.BoolTrue](b, mainBot, 2,
+				&tg.UploadSaveBigFilePartRequest{FileID: 1, FilePart: n, FileTotalParts: parts, Bytes: want[n*maxPart:][:maxPart]}))(t)
 		}
 		join := func() (*tg.MessageMediaDocument, error) {
 			return do[*tg.MessageMediaDocument](b, mainBot, 2, &tg.MessagesUploadMediaRequest{Peer: inputChannel(b, mainBot),

@@ -36,7 +36,8 @@ func qualities(t *testing.T, m *tg.Message) []*tg.Document {
 func channelPost(b *testWorld, account int64, id int) *tg.Message {
 	b.t.Helper()
 	in := &tg.InputChannel{ChannelID: channelID}
-	m := must(do[*tg.MessagesChannelMessages](b, account, 2, &tg.ChannelsGetMessagesRequest{Channel: in, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: id}}}))(b.t)
+	m := must(do[*tg.MessagesChannelMessages](b, account, 2,
+		&tg.ChannelsGetMessagesRequest{Channel: in, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: id}}}))(b.t)
 	return m.Messages[0].(*tg.Message)
 }
 
@@ -70,7 +71,8 @@ func TestLowerQualities(t *testing.T) {
 			t.Errorf("documentByID returned a wrong document (-want +got):\n%s", diff)
 		}
 		video, _ := d.Attributes[0].(*tg.DocumentAttributeVideo)
-		if video == nil || video.W != want.Width || video.H != want.Height || video.Duration != 61.5 || d.Size != want.Size || d.DCID != 2 || d.MimeType != "video/mp4" {
+		if video == nil || video.W != want.Width || video.H != want.Height || video.Duration != 61.5 ||
+			d.Size != want.Size || d.DCID != 2 || d.MimeType != "video/mp4" {
 			t.Errorf("quality %d of the video is the document %v, which differs from the document of the control API", i, d)
 		}
 		if d.ID != other[i].ID || d.AccessHash == other[i].AccessHash || string(d.FileReference) == string(other[i].FileReference) {

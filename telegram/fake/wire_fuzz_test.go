@@ -123,7 +123,9 @@ func FuzzQuery(f *testing.F) {
 		&tg.ChannelsGetParticipantRequest{Channel: &tg.InputChannel{ChannelID: channelID}, Participant: &tg.InputPeerSelf{}},
 		&tg.MessagesSetTypingRequest{Peer: user, Action: &tg.SendMessageTypingAction{}},
 		&tg.MessagesUploadMediaRequest{Peer: &tg.InputPeerSelf{}, Media: &tg.InputMediaUploadedPhoto{File: part}},
-		&tg.MessagesSendMultiMediaRequest{Peer: user, MultiMedia: []tg.InputSingleMedia{{Media: &tg.InputMediaDocument{ID: &tg.InputDocument{ID: 1}}, RandomID: 3}}},
+		&tg.MessagesSendMultiMediaRequest{
+			Peer: user, MultiMedia: []tg.InputSingleMedia{{Media: &tg.InputMediaDocument{ID: &tg.InputDocument{ID: 1}}, RandomID: 3}},
+		},
 		&tg.UploadSaveFilePartRequest{FileID: 5, Bytes: []byte("ab")}, &tg.UploadSaveBigFilePartRequest{FileID: 5, FileTotalParts: 1, Bytes: []byte("ab")},
 		&tg.UploadGetFileRequest{Location: &tg.InputDocumentFileLocation{ID: 1, FileReference: []byte{1}}, Limit: 4096},
 		&mt.PingRequest{}, &mt.MsgsAck{MsgIDs: []int64{1}}, &mt.GetFutureSaltsRequest{Num: 1}, &mt.DestroySessionRequest{SessionID: 1},

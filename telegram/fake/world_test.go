@@ -105,7 +105,8 @@ func TestSeedsWorld(t *testing.T) {
 		t.Error("two fake Telegrams with different seeds gave their first bots the same token, want different tokens")
 	}
 	if got := b.bots()[0]; got.ID != mainBot || got.DC != 2 || len(b.bots()) != 4 || b.users()[0].ID != testUser {
-		t.Errorf("a new fake Telegram has the first bot %+v, %d bots and the first user %d, want the main bot at DC 2, 4 bots and the test user", got, len(b.bots()), b.users()[0].ID)
+		t.Errorf("a new fake Telegram has the first bot %+v, %d bots and the first user %d, want the main bot at DC 2, 4 bots and the test user",
+			got, len(b.bots()), b.users()[0].ID)
 	}
 	if diff := cmp.Diff([]channelView{{ID: 1700000001, Peer: -1001700000001, Title: channelTitle}}, b.channels()); diff != "" {
 		t.Errorf("wrong list of channels (-want +got):\n%s", diff)

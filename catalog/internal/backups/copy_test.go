@@ -46,7 +46,8 @@ func testCopy(t *testing.T, tc *catalogtest.Catalog) {
 
 	found := check.Must(tc.Files(ctx, tc.B, teleplay.FileQuery{Search: "arger"}))(t).Files
 	check.Equal(t, catalogtest.FileNames(found), []string{film.Name})
-	check.Equal(t, []any{found[0].ID, found[0].Date, found[0].Progress.Position, found[0].ThumbETag, len(found[0].Placeholder)}, []any{film.ID, film.Date, 42.5, "", 0})
+	check.Equal(t, []any{found[0].ID, found[0].Date, found[0].Progress.Position, found[0].ThumbETag, len(found[0].Placeholder)},
+		[]any{film.ID, film.Date, 42.5, "", 0})
 	check.Equal(t, check.Must(tc.Folder(ctx, tc.A, deepest))(t).Files, 1)
 	check.Equal(t, check.Must(tc.Link(ctx, link.Hash))(t).File, film.ID)
 	check.Equal(t, check.Must(tc.ThumbsDue(ctx, 9))(t)[0].ID, film.ID)
@@ -87,15 +88,19 @@ func testRecoverPosts(t *testing.T, tc *catalogtest.Catalog) {
 
 	recovered := func(message int32, document, sender int64) teleplay.Recovered {
 		f := teleplay.File{Message: message, Name: "new", Kind: teleplay.Video, Date: tc.Clock.Now()}
-		return teleplay.Recovered{Upload: teleplay.Upload{File: f, Document: document, Chat: sender, Source: int32(sender)}, Sender: teleplay.Person{ID: sender}}
+		return teleplay.Recovered{
+			Upload: teleplay.Upload{File: f, Document: document, Chat: sender, Source: int32(sender)}, Sender: teleplay.Person{ID: sender},
+		}
 	}
-	isNew := check.Must(tc.AddRecovered(ctx, []teleplay.Recovered{recovered(597, 9, 0), recovered(598, 10, 0), recovered(599, 11, 0), recovered(600, 12, 1003)}, 1001))(t)
+	isNew := check.Must(tc.AddRecovered(ctx,
+		[]teleplay.Recovered{recovered(597, 9, 0), recovered(598, 10, 0), recovered(599, 11, 0), recovered(600, 12, 1003)}, 1001))(t)
 	check.Equal(t, isNew, []bool{false, true, true, true})
 	check.Equal(t, len(check.Must(tc.MissingFiles(ctx))(t)), 0)
 	check.Equal(t, check.Must(tc.File(ctx, tc.B, lost.ID))(t).Message, int32(597))
 	folders := check.Must(tc.Folders(ctx, tc.A, nil))(t)
 	check.Equal(t, []any{catalogtest.FolderNames(folders), folders[0].Files}, []any{[]string{teleplay.RecoveredFolder}, 2})
-	check.Equal(t, catalogtest.FileNames(check.Must(tc.Files(ctx, check.Must(tc.UserByTelegram(ctx, 1003))(t).ID, teleplay.FileQuery{}))(t).Files), []string{"new"})
+	check.Equal(t, catalogtest.FileNames(check.Must(tc.Files(ctx, check.Must(tc.UserByTelegram(ctx, 1003))(t).ID, teleplay.FileQuery{}))(t).Files),
+		[]string{"new"})
 	check.Equal(t, check.Must(tc.Received(ctx, 1003, 1003))(t), true)
 }
 

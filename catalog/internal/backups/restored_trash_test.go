@@ -151,7 +151,8 @@ func testRecoveredFolders(t *testing.T, tc *catalogtest.Catalog) {
 	u := check.Must(tc.AddUpload(ctx, teleplay.ResumableUpload{User: tc.B, Folder: alien, Name: "a.mkv", Size: 9}))(t)
 	u.Document.ID = 5
 	u = check.Must(tc.SaveUpload(ctx, u))(t)
-	check.Equal(t, []any{u.Sender, u.Owner, u.Shared, u.Folders}, []any{int64(1002), int64(1001), true, []teleplay.FolderName{{ID: films, Name: "Films"}, {ID: alien, Name: "Alien"}}})
+	check.Equal(t, []any{u.Sender, u.Owner, u.Shared, u.Folders},
+		[]any{int64(1002), int64(1001), true, []teleplay.FolderName{{ID: films, Name: "Films"}, {ID: alien, Name: "Alien"}}})
 
 	type path = []teleplay.FolderName
 	for i, c := range []struct {
@@ -168,7 +169,8 @@ func testRecoveredFolders(t *testing.T, tc *catalogtest.Catalog) {
 		{path{{ID: films, Name: "Films"}, {ID: alien, Name: "Alien"}, {ID: 16, Name: "Private"}}, "/Private"}, // the share had ended
 	} {
 		f := teleplay.File{Message: int32(i + 1), Name: "new", Kind: teleplay.Video, Date: tc.Clock.Now()}
-		r := teleplay.Recovered{Upload: teleplay.Upload{File: f, Document: int64(i + 1)}, Sender: teleplay.Person{ID: 1002}, Owner: 1001, Folders: c.named, Shared: c.want != "/Private"}
+		r := teleplay.Recovered{Upload: teleplay.Upload{File: f, Document: int64(i + 1)},
+			Sender: teleplay.Person{ID: 1002}, Owner: 1001, Folders: c.named, Shared: c.want != "/Private"}
 		check.Must(tc.AddRecovered(ctx, []teleplay.Recovered{r}, 0))(t)
 		got := ""
 		for id := check.Must(tc.Duplicate(ctx, tc.A, r.Document))(t).Folder; id != 0; {

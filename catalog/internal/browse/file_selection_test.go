@@ -52,7 +52,8 @@ func testFilters(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Share(t, tc.A, top, teleplay.Share{Member: tc.B})
 	tc.NewFile(t, tc.A, "x private.mkv", 0)
 	var all []teleplay.File
-	for i, name := range []string{"x a.mkv", "x b.mkv", "x c.mkv", "x a.srt", "x b.en.srt", "x lone.srt", "x Kite S01E01.mkv", "x Kite S01E02.mkv", "d.mkv", "x e.mkv", "x Kite S01E03.mkv", "x f.mkv"} {
+	for i, name := range []string{"x a.mkv", "x b.mkv", "x c.mkv", "x a.srt", "x b.en.srt", "x lone.srt",
+		"x Kite S01E01.mkv", "x Kite S01E02.mkv", "d.mkv", "x e.mkv", "x Kite S01E03.mkv", "x f.mkv"} {
 		u := tc.NextUpload([]int32{tc.B, tc.A, tc.A}[i%3], name)
 		u.File.Folder, u.File.Size, u.File.Duration = []int32{own, top, below}[i%3], int64(i%5), float64(i%4)
 		if strings.HasSuffix(name, ".srt") {
@@ -69,12 +70,18 @@ func testFilters(t *testing.T, tc *catalogtest.Catalog) {
 	isEpisode := func(f teleplay.File) bool { return strings.Contains(f.Name, "Kite") }
 	filters := []filter{
 		{teleplay.FileQuery{Folder: new(int32), Recursive: true}, func(teleplay.File) bool { return true }},
-		{teleplay.FileQuery{Folder: &top, Recursive: true, Kind: teleplay.Video}, func(f teleplay.File) bool { return f.User == tc.A && f.Kind == teleplay.Video }},
-		{teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true), Watched: new(true)}}, func(f teleplay.File) bool { return f.Favorite && f.Progress != nil }},
-		{teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(false), Watched: new(false)}}, func(f teleplay.File) bool { return !f.Favorite && f.Progress == nil }},
-		{teleplay.FileQuery{Folder: &top, Marks: teleplay.Marks{Watched: new(false)}}, func(f teleplay.File) bool { return f.Folder == top && f.Progress == nil }},
-		{teleplay.FileQuery{MinSize: 1, MaxSize: new(int64(3)), HideSubtitles: true}, func(f teleplay.File) bool { return f.Size >= 1 && f.Size <= 3 && f.Name != "x a.srt" }},
-		{teleplay.FileQuery{HideEpisodes: true}, func(f teleplay.File) bool { return !isEpisode(f) || f.User == tc.B }}, // a series has one owner, and a lone episode is none,
+		{teleplay.FileQuery{Folder: &top, Recursive: true, Kind: teleplay.Video},
+			func(f teleplay.File) bool { return f.User == tc.A && f.Kind == teleplay.Video }},
+		{teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true), Watched: new(true)}},
+			func(f teleplay.File) bool { return f.Favorite && f.Progress != nil }},
+		{teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(false), Watched: new(false)}},
+			func(f teleplay.File) bool { return !f.Favorite && f.Progress == nil }},
+		{teleplay.FileQuery{Folder: &top, Marks: teleplay.Marks{Watched: new(false)}},
+			func(f teleplay.File) bool { return f.Folder == top && f.Progress == nil }},
+		{teleplay.FileQuery{MinSize: 1, MaxSize: new(int64(3)), HideSubtitles: true},
+			func(f teleplay.File) bool { return f.Size >= 1 && f.Size <= 3 && f.Name != "x a.srt" }},
+		// a series has one owner, and a lone episode is none,
+		{teleplay.FileQuery{HideEpisodes: true}, func(f teleplay.File) bool { return !isEpisode(f) || f.User == tc.B }},
 		{teleplay.FileQuery{Folder: &top, HideEpisodes: true, HideSubtitles: true}, func(f teleplay.File) bool { return f.Name == "x b.mkv" }},
 		{teleplay.FileQuery{Folder: &own, HideEpisodes: true}, func(f teleplay.File) bool { return f.Folder == own }},
 	}

@@ -53,8 +53,9 @@ func testPathsOfFamily(t *testing.T, tc *catalogtest.Catalog) {
 	}
 	slices.Sort(ofParent)
 	check.Equal(t, walk(t, tc, tc.A), ofParent)
-	check.Equal(t, walk(t, tc, f.Child), []string{"Dumbo (1941).mkv", "Films/Bambi/Bambi (1942).en.srt", "Films/Bambi/Bambi (1942).mkv", "Kids/Kite S01E01.mkv", "Kids/Kite S01E02.mkv",
-		"Kids/Sub/Tide (2001).mkv", "Kids/trip.jpg", "Open/Pippi (1969).mkv", "Toons/Zebra (2010).mkv"})
+	check.Equal(t, walk(t, tc, f.Child),
+		[]string{"Dumbo (1941).mkv", "Films/Bambi/Bambi (1942).en.srt", "Films/Bambi/Bambi (1942).mkv", "Kids/Kite S01E01.mkv", "Kids/Kite S01E02.mkv",
+			"Kids/Sub/Tide (2001).mkv", "Kids/trip.jpg", "Open/Pippi (1969).mkv", "Toons/Zebra (2010).mkv"})
 	for _, p := range catalogtest.HiddenFromChild {
 		name, ext := path.Base(p), path.Ext(p)
 		for _, folder := range []string{"", "Kids/", "Home/", "Home/Kids/", "Films/", "Open/", "Toons/", fmt.Sprintf("Home [dir%d]/", f.IDs["Home"])} {
@@ -62,7 +63,8 @@ func testPathsOfFamily(t *testing.T, tc *catalogtest.Catalog) {
 			check.Equal(t, fileAt(t, tc, f.Child, fmt.Sprintf("%s%s [id%d]%s", folder, strings.TrimSuffix(name, ext), f.IDs[p], ext)), int32(0))
 		}
 	}
-	for _, p := range []string{"Friend/Night Light (2000).mkv", fmt.Sprintf("Friend [dir%d]/Night Light (2000).mkv", f.IDs["Friend"]), fmt.Sprintf("Open/Night Light (2000) [id%d].mkv", f.IDs["Friend/Night Light (2000).mkv"])} {
+	for _, p := range []string{"Friend/Night Light (2000).mkv", fmt.Sprintf("Friend [dir%d]/Night Light (2000).mkv",
+		f.IDs["Friend"]), fmt.Sprintf("Open/Night Light (2000) [id%d].mkv", f.IDs["Friend/Night Light (2000).mkv"])} {
 		check.Equal(t, fileAt(t, tc, tc.A, p), int32(0))
 	}
 	check.Equal(t, fileAt(t, tc, tc.A, "open/PIPPI (1969).mkv"), f.IDs["Friend/Open/Pippi (1969).mkv"])
@@ -121,9 +123,11 @@ func BenchmarkPaths(b *testing.B) {
 		defer db.Close()
 		user, _ := db.SaveUser(b.Context(), teleplay.Person{ID: 1})
 		folder, _ := db.AddFolder(b.Context(), user.ID, "Films", 0)
-		if _, err = p.OpenRaw(b).Exec(`INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
+		if _, err = p.OpenRaw(b).Exec(
+			`INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
 			WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < $3)
-			SELECT i, $1, $2, i, 'Film ' || i || '.mkv', '', '', 1000, 'video/x-matroska', 'video', 100, 1920, 1080, i, i FROM n`, user.ID, folder.ID, files); err == nil {
+			SELECT i, $1, $2, i, 'Film ' || i || '.mkv', '', '', 1000, 'video/x-matroska', 'video', 100, 1920, 1080, i, i FROM n`,
+			user.ID, folder.ID, files); err == nil {
 			err = catalogtest.RefreshKeys(b.Context(), db)
 		}
 		if err != nil {

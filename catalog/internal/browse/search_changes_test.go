@@ -142,7 +142,8 @@ func testCachesMatchTables(t *testing.T, tc *catalogtest.Catalog) {
 			}
 			check.OK(t, raw.QueryRow(`SELECT count(*) FROM (SELECT * FROM kinds WHERE user_id = $1 AND files > 0) k
 				FULL JOIN (SELECT file_type, deleted_at IS NOT NULL AS trashed, count(*) AS files, sum(file_size) AS size FROM files WHERE user_id = $1 GROUP BY 1, 2) f
-				ON k.file_type = f.file_type AND k.trashed = f.trashed AND k.files = f.files AND k.size = f.size WHERE k.files IS NULL OR f.files IS NULL`, user).Scan(&wrong))
+				ON k.file_type = f.file_type AND k.trashed = f.trashed AND k.files = f.files AND k.size = f.size WHERE k.files IS NULL OR f.files IS NULL`,
+				user).Scan(&wrong))
 			if wrong > 0 {
 				rt.Fatalf("%d rows of the table kinds do not match the user's files of each kind", wrong)
 			}
@@ -153,12 +154,15 @@ func testCachesMatchTables(t *testing.T, tc *catalogtest.Catalog) {
 				})
 				got := check.Must(tc.Files(ctx, user, teleplay.FileQuery{PerPage: 100, Search: part}))(t)
 				if !slices.Equal(catalogtest.FileNames(got.Files), want) || got.Total != len(want) {
-					rt.Fatalf("the search for %q found the files %q and the total %d, want the files %q", part, catalogtest.FileNames(got.Files), got.Total, want)
+					rt.Fatalf("the search for %q found the files %q and the total %d, want the files %q",
+						part, catalogtest.FileNames(got.Files), got.Total, want)
 				}
 			}
 			root := check.Must(tc.FolderView(ctx, user, 0, teleplay.FolderQuery{}))(t).Folder
-			if newest := all.Files[:min(4, len(all.Files))]; root.Total != all.Total || len(root.Preview) != len(newest) || len(newest) > 0 && !root.Preview[0].Created.Equal(newest[0].Created) {
-				rt.Fatalf("the root folder has %d files and the previews %q, want %d files and the previews %q", root.Total, catalogtest.FileNames(root.Preview), all.Total, catalogtest.FileNames(newest))
+			if newest := all.Files[:min(4, len(all.Files))]; root.Total != all.Total || len(root.Preview) != len(newest) ||
+				len(newest) > 0 && !root.Preview[0].Created.Equal(newest[0].Created) {
+				rt.Fatalf("the root folder has %d files and the previews %q, want %d files and the previews %q",
+					root.Total, catalogtest.FileNames(root.Preview), all.Total, catalogtest.FileNames(newest))
 			}
 		}
 	})

@@ -182,7 +182,8 @@ func testSearchAfterChangesWhileLoading(t *testing.T, tc *catalogtest.Catalog) {
 			}
 		}))
 		check.Equal(t, check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{Search: word}))(t).Total, 2)
-		check.Equal(t, check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{Search: "film", Sort: "name"}))(t), check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{Sort: "name"}))(t))
+		check.Equal(t, check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{Search: "film", Sort: "name"}))(t),
+			check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{Sort: "name"}))(t))
 	}
 }
 
@@ -208,7 +209,8 @@ func testNameOrder(t *testing.T, tc *catalogtest.Catalog) {
 		for i := range names {
 			tc.NewFile(t, tc.A, names[len(names)-1-i], folder)
 		}
-		check.Equal(t, catalogtest.FileNames(check.Must(tc.Files(t.Context(), tc.A, teleplay.FileQuery{Folder: &folder, Sort: "name", Asc: true}))(t).Files), names)
+		check.Equal(t, catalogtest.FileNames(check.Must(tc.Files(t.Context(), tc.A, teleplay.FileQuery{Folder: &folder, Sort: "name", Asc: true}))(t).Files),
+			names)
 	}
 }
 
@@ -217,9 +219,12 @@ func TestSearchByTags(t *testing.T) { catalogtest.Run(t, testSearchByTags) }
 func testSearchByTags(t *testing.T, tc *catalogtest.Catalog) {
 	song := tc.AddTagged(t, "01.mp3", teleplay.Audio, 0, nil)
 	check.Equal(t, tc.Found(t, tc.A, "lighthouse"), "") // the index is loaded before the tags are read
-	check.OK(t, tc.SetTags(t.Context(), song.ID, teleplay.FileTags{Song: teleplay.Tags{Title: "Lighthouse", Artist: "Trio Süd", Album: "Harbour", AlbumArtist: "Ferries"}}))
+	check.OK(t, tc.SetTags(t.Context(), song.ID,
+		teleplay.FileTags{Song: teleplay.Tags{Title: "Lighthouse", Artist: "Trio Süd", Album: "Harbour", AlbumArtist: "Ferries"}}))
 	tc.AddTagged(t, "02.mp3", teleplay.Audio, 0, &teleplay.FileTags{Song: teleplay.Tags{Title: "Tide", Artist: "!!!", Album: "Harbour"}})
-	for search, want := range map[string]string{"lighthouse": "01.mp3", "trio sued": "01.mp3", "ferries": "01.mp3", "harbour": "01.mp3,02.mp3", "tide harbour": "02.mp3", "tide trio": ""} {
+	for search, want := range map[string]string{
+		"lighthouse": "01.mp3", "trio sued": "01.mp3", "ferries": "01.mp3", "harbour": "01.mp3,02.mp3", "tide harbour": "02.mp3", "tide trio": "",
+	} {
 		check.Equal(t, tc.Found(t, tc.A, search), want)
 	}
 	check.Equal(t, tc.Found(t, tc.B, "lighthouse"), "")
@@ -235,8 +240,10 @@ func testSearchWithWrongLetter(t *testing.T, tc *catalogtest.Catalog) {
 		tc.NewFile(t, tc.A, name, 0)
 	}
 	for search, want := range map[string]string{
-		"lighthoose": "Lighthouse.mkv", "lihgthouse": "Lighthouse.mkv", "ligthouse": "Lighthouse.mkv", "llighthouse": "Lighthouse.mkv", "lighthousee": "Lighthouse.mkv",
-		"nighthouse": "Lighthouse.mkv", "ligthho": "Lighthouse.mkv", "дарога": "Дорога.mkv", "harbor s01e02": "S01E02.mkv", "haet": "Heat.mkv", "heap": "Head.mkv,Heat.mkv",
+		"lighthoose": "Lighthouse.mkv", "lihgthouse": "Lighthouse.mkv", "ligthouse": "Lighthouse.mkv",
+		"llighthouse": "Lighthouse.mkv", "lighthousee": "Lighthouse.mkv",
+		"nighthouse": "Lighthouse.mkv", "ligthho": "Lighthouse.mkv", "дарога": "Дорога.mkv",
+		"harbor s01e02": "S01E02.mkv", "haet": "Heat.mkv", "heap": "Head.mkv,Heat.mkv",
 		"heat": "Heat.mkv", "lighthaose": "", "cut": "", "cart": "", "s01e03": "", "ligt": "",
 	} {
 		if got := tc.Found(t, tc.A, search); got != want {
@@ -273,7 +280,9 @@ func TestSearchForWorks(t *testing.T) { catalogtest.Run(t, testSearchForWorks) }
 func testSearchForWorks(t *testing.T, tc *catalogtest.Catalog) {
 	ids := tc.AddPaths(t, tc.A, "Movies/Tide (2001).mkv", "Movies/Moon Tide (2005).mkv", "Movies/Ride (2010).mkv", "Kite/Season 1/Kite S01E01.mkv",
 		"Kite/Season 2/Kite - S02E01 - Thunder.mkv", "Hits/01.mp3", "Hits/02.mp3", "Bedtime/01 Lullaby.mp3")
-	for name, tags := range map[string]teleplay.Tags{"Hits/01.mp3": {Title: "Lighthouse", Artist: "Trio Süd"}, "Hits/02.mp3": {Title: "Side", Artist: "North"}} {
+	for name, tags := range map[string]teleplay.Tags{
+		"Hits/01.mp3": {Title: "Lighthouse", Artist: "Trio Süd"}, "Hits/02.mp3": {Title: "Side", Artist: "North"},
+	} {
 		tags.Album = "Harbour"
 		check.OK(t, tc.SetTags(t.Context(), ids[name], teleplay.FileTags{Song: tags}))
 	}

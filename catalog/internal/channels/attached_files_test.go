@@ -59,7 +59,8 @@ func testAttachedPieces(t *testing.T, tc *catalogtest.Catalog) {
 		})
 		return f
 	}
-	first, last, foreign := tc.NumberedPost(t, catalogtest.ForeignChannel, 1, 1), tc.NumberedPost(t, catalogtest.ForeignChannel, 2, 2), tc.NumberedPost(t, catalogtest.ForeignChannel-1, 2, 2)
+	first, last, foreign := tc.NumberedPost(t, catalogtest.ForeignChannel, 1, 1), tc.NumberedPost(t,
+		catalogtest.ForeignChannel, 2, 2), tc.NumberedPost(t, catalogtest.ForeignChannel-1, 2, 2)
 	first.Size = 2000 << 20
 	piece := add("Film.mkv.001", first)
 	add("Film.mkv.002", foreign)

@@ -101,7 +101,9 @@ func TestPiecesInChannel(t *testing.T) { catalogtest.Run(t, testPiecesInChannel)
 
 func testPiecesInChannel(t *testing.T, tc *catalogtest.Catalog) {
 	c := tc.AttachChannel(t)
-	pieces := []attach.Post{catalogtest.ChannelPost(1, "a.mkv.001", 9000), catalogtest.ChannelPost(2, "a.mkv.002", 9000), catalogtest.ChannelPost(3, "a.mkv.003", 5000)}
+	pieces := []attach.Post{
+		catalogtest.ChannelPost(1, "a.mkv.001", 9000), catalogtest.ChannelPost(2, "a.mkv.002", 9000), catalogtest.ChannelPost(3, "a.mkv.003", 5000),
+	}
 	c.Post(pieces[0])
 	c.Post(pieces[1:]...)
 	c.Post(pieces...)

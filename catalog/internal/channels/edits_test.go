@@ -197,7 +197,8 @@ func testLastCopiesAreAdopted(t *testing.T, tc *catalogtest.Catalog) {
 	}
 	c = tc.AttachChannel(t)
 	c.Post(postOfDocument(1, "a.mkv.001", 9000, 1))
-	c.Post(postOfDocument(2, "a.mkv.002", 9000, 2), postOfDocument(3, "a.mkv.003", 500, 3), catalogtest.ChannelPost(4, "new", 7), catalogtest.ChannelPost(5, "same", 6))
+	c.Post(postOfDocument(2, "a.mkv.002", 9000, 2), postOfDocument(3, "a.mkv.003", 500, 3),
+		catalogtest.ChannelPost(4, "new", 7), catalogtest.ChannelPost(5, "same", 6))
 	check.Equal(t, c.Want("a.mkv", "edited", "new", "same")[3].Folder, c.Folder)
 	for _, f := range files {
 		c.WantSame(f, f.Name == "edited")

@@ -36,7 +36,8 @@ func testBind(t *testing.T, tc *catalogtest.Catalog) {
 		if err := tc.Bind(ctx, oldBot, ownChannel-1, nil); !errors.Is(err, teleplay.ErrConflict) || !strings.Contains(err.Error(), "belongs to") {
 			t.Errorf("Bind with another channel returned the error %v, want ErrConflict", err)
 		}
-		check.Equal(t, check.Must(tc.BackupState(ctx))(t), teleplay.BackupState{Channel: ownChannel, Secret: secret, BackupPosts: teleplay.BackupPosts{Copies: []int32{}}})
+		check.Equal(t, check.Must(tc.BackupState(ctx))(t),
+			teleplay.BackupState{Channel: ownChannel, Secret: secret, BackupPosts: teleplay.BackupPosts{Copies: []int32{}}})
 		check.OK(t, tc.Close())
 		tc.Open(t)
 	}

@@ -135,7 +135,8 @@ func testSharesOnAllow(t *testing.T, tc *catalogtest.Catalog) {
 	_, _, err = tc.DecideJoinRequest(ctx, allow)
 	check.OK(t, err)
 	member := check.Must(tc.UserByTelegram(ctx, 9))(t).ID
-	check.Equal(t, []any{check.Must(tc.Folder(ctx, member, films))(t).Access, check.Must(tc.Folder(ctx, member, photos))(t).Access, check.Must(tc.Folder(ctx, tc.B, films))(t).Access},
+	check.Equal(t, []any{check.Must(tc.Folder(ctx, member, films))(t).Access,
+		check.Must(tc.Folder(ctx, member, photos))(t).Access, check.Must(tc.Folder(ctx, tc.B, films))(t).Access},
 		[]any{teleplay.AccessView, teleplay.AccessAdd, teleplay.AccessView})
 
 	refuse := teleplay.JoinDecision{Request: tc.AskToJoin(t, 10).ID, From: teleplay.JoinWaiting, To: teleplay.JoinRefused}

@@ -107,7 +107,8 @@ func testStoredReply(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.Reply(ctx, teleplay.Answer{Chat: 5, Message: 6, Reply: reply}))
 	var stored string
 	check.OK(t, tc.OpenRaw(t).QueryRowContext(ctx, `SELECT owed FROM bot_inbox`).Scan(&stored))
-	check.Equal(t, stored, `{"reply":{"Text":"Saved","Entities":[{"Kind":"bold","Offset":1,"Length":2}],"Buttons":[[{"Text":"Delete","Data":"d7"},{"Text":"Open","URL":"https://x","App":true}]],"ReplyTo":6,"WebLink":true}}`)
+	check.Equal(t, stored,
+		`{"reply":{"Text":"Saved","Entities":[{"Kind":"bold","Offset":1,"Length":2}],"Buttons":[[{"Text":"Delete","Data":"d7"},{"Text":"Open","URL":"https://x","App":true}]],"ReplyTo":6,"WebLink":true}}`)
 	check.Equal(t, check.Must(tc.UnsentReplies(ctx, 10))(t), []teleplay.Owed{{Chat: 5, Message: 6, Reply: reply}})
 }
 
@@ -171,9 +172,11 @@ func testMark(t *testing.T, tc *catalogtest.Catalog) {
 	for _, c := range []struct{ put, want teleplay.Mark }{
 		{teleplay.Mark{PTS: 5, QTS: 2, Date: 7, Seq: 3}, teleplay.Mark{PTS: 5, QTS: 2, Date: 7, Seq: 3}},
 		{teleplay.Mark{PTS: 4, QTS: 9, Date: 9, Seq: 9}, teleplay.Mark{PTS: 5, QTS: 2, Date: 7, Seq: 3}},
-		{teleplay.Mark{PTS: 5, QTS: 1, Date: 8, Seq: 3, Channels: map[int64]int{1: 4}}, teleplay.Mark{PTS: 5, QTS: 2, Date: 8, Seq: 3, Channels: map[int64]int{1: 4}}},
+		{teleplay.Mark{PTS: 5, QTS: 1, Date: 8, Seq: 3, Channels: map[int64]int{1: 4}},
+			teleplay.Mark{PTS: 5, QTS: 2, Date: 8, Seq: 3, Channels: map[int64]int{1: 4}}},
 		{teleplay.Mark{PTS: 2, QTS: 1, Date: 3, Seq: 1, Anew: true}, teleplay.Mark{PTS: 2, QTS: 1, Date: 3, Seq: 1}},
-		{teleplay.Mark{PTS: 5, QTS: 1, Date: 8, Seq: 3, Channels: map[int64]int{1: 4}}, teleplay.Mark{PTS: 5, QTS: 1, Date: 8, Seq: 3, Channels: map[int64]int{1: 4}}},
+		{teleplay.Mark{PTS: 5, QTS: 1, Date: 8, Seq: 3, Channels: map[int64]int{1: 4}},
+			teleplay.Mark{PTS: 5, QTS: 1, Date: 8, Seq: 3, Channels: map[int64]int{1: 4}}},
 		{teleplay.Mark{PTS: 6, Channels: map[int64]int{1: 3, 2: 1}}, teleplay.Mark{PTS: 6, QTS: 1, Date: 8, Seq: 3, Channels: map[int64]int{1: 4, 2: 1}}},
 	} {
 		check.OK(t, tc.Advance(ctx, c.put))

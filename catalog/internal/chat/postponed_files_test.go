@@ -14,7 +14,9 @@ func TestPostponedFiles(t *testing.T) { catalogtest.Run(t, testPostponedFiles) }
 func testPostponedFiles(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	post, now := tc.NewFile(t, tc.A, "earlier", 0).Message, tc.Clock.Now()
-	first := teleplay.Update{From: teleplay.Person{ID: 1001}, Message: 7, Date: now, Text: "Caption", Media: &teleplay.Media{Document: 1<<62 + 1, Placeholder: []byte{0}}}
+	first := teleplay.Update{
+		From: teleplay.Person{ID: 1001}, Message: 7, Date: now, Text: "Caption", Media: &teleplay.Media{Document: 1<<62 + 1, Placeholder: []byte{0}},
+	}
 	second := teleplay.Update{From: teleplay.Person{ID: 1002}, Message: 8, Mark: teleplay.Mark{PTS: 40}}
 	check.OK(t, tc.Postpone(ctx, first, now, now.Add(time.Second)))
 	check.OK(t, tc.Postpone(ctx, second, now, now.Add(time.Minute)))

@@ -163,7 +163,8 @@ func TestDetachLeavesLastCopies(t *testing.T) { catalogtest.Run(t, testDetachLea
 
 func testDetachLeavesLastCopies(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, c := t.Context(), tc.AttachChannel(t)
-	c.Post(catalogtest.ChannelPost(1, "deleted", 5), catalogtest.ChannelPost(2, "given away", 6), catalogtest.ChannelPost(3, "not fetched", 7), catalogtest.ChannelPost(4, "safe", 8))
+	c.Post(catalogtest.ChannelPost(1, "deleted", 5), catalogtest.ChannelPost(2, "given away", 6),
+		catalogtest.ChannelPost(3, "not fetched", 7), catalogtest.ChannelPost(4, "safe", 8))
 	files := c.Want("deleted", "given away", "not fetched", "safe")
 	s := surround(t, tc, files[0], files[1], files[3])
 	s.deleted = []int32{files[0].Message, files[2].Message}

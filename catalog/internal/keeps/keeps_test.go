@@ -48,7 +48,8 @@ func testKeeps(t *testing.T, tc *catalogtest.Catalog) {
 	tc.WantKept(t)
 
 	wish := check.Must(keeps.Find(ctx, tc.A, athome.Target{File: heat.ID}))(t)
-	check.Equal(t, []any{wish.ID, catalogtest.FileNames(wish.Files), wish.Files[1].Segments}, []any{int32(0), []string{"Heat.en.srt", "Heat.mkv"}, heat.Segments})
+	check.Equal(t, []any{wish.ID, catalogtest.FileNames(wish.Files), wish.Files[1].Segments},
+		[]any{int32(0), []string{"Heat.en.srt", "Heat.mkv"}, heat.Segments})
 	tc.WantKept(t)
 
 	rev := tc.RevOf(t, tc.A)
@@ -107,7 +108,8 @@ func TestKeepsOfMembers(t *testing.T) { catalogtest.Run(t, testKeepsOfMembers) }
 func testKeepsOfMembers(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	shared := tc.NewFolder(t, tc.A, "Shared", 0)
-	film, episode, private := tc.NewFile(t, tc.A, "Alien.mkv", shared), tc.NewFile(t, tc.A, "Dark S01E01.mkv", shared), tc.NewFile(t, tc.A, "Dark S01E02.mkv", 0)
+	film, episode, private := tc.NewFile(t, tc.A, "Alien.mkv", shared), tc.NewFile(t,
+		tc.A, "Dark S01E01.mkv", shared), tc.NewFile(t, tc.A, "Dark S01E02.mkv", 0)
 	tc.Share(t, tc.A, shared, teleplay.Share{Member: tc.B})
 	own := tc.Keep(t, tc.A, athome.Target{File: film.ID})
 	for _, target := range []athome.Target{{File: film.ID}, tc.Keeps().Targets(episode)[2], {Folder: shared}} {
@@ -158,7 +160,8 @@ func TestKeptSeries(t *testing.T) { catalogtest.Run(t, testKeptSeries) }
 func testKeptSeries(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	folder := tc.NewFolder(t, tc.A, "Season 1", 0)
-	tenth, second, first := tc.NewFile(t, tc.A, "Dark S01E10.mkv", folder), tc.NewFile(t, tc.A, "Dark S01E02.mkv", folder), tc.NewFile(t, tc.A, "Dark S01E01.mkv", folder)
+	tenth, second, first := tc.NewFile(t, tc.A, "Dark S01E10.mkv", folder), tc.NewFile(t,
+		tc.A, "Dark S01E02.mkv", folder), tc.NewFile(t, tc.A, "Dark S01E01.mkv", folder)
 	tc.NewFile(t, tc.A, "Lost S01E01.mkv", folder)
 	tc.NewFile(t, tc.B, "Dark S01E03.mkv", 0)
 	keep := tc.Keep(t, tc.A, athome.Target{Series: check.Must(tc.Series(ctx, tc.A, nil))(t)[0].Key})
@@ -216,7 +219,8 @@ func testKeptSeason(t *testing.T, tc *catalogtest.Catalog) {
 	first, second := tc.NewFile(t, tc.A, "Dark S01E01.mkv", 0), tc.NewFile(t, tc.A, "Dark S02E01.mkv", 0)
 	special := tc.NewFile(t, tc.A, "Dark S00E01.mkv", 0)
 	season := tc.Keeps().Targets(second)[1]
-	check.Equal(t, []int{season.Season, tc.Keeps().Targets(special)[1].Season, len(tc.Keeps().Targets(teleplay.File{Name: "Toy Story 2.mkv", Kind: teleplay.Video}))}, []int{2, 1, 1})
+	check.Equal(t, []int{season.Season, tc.Keeps().Targets(special)[1].Season,
+		len(tc.Keeps().Targets(teleplay.File{Name: "Toy Story 2.mkv", Kind: teleplay.Video}))}, []int{2, 1, 1})
 	tc.Keep(t, tc.A, season)
 	tc.NewFile(t, tc.A, "Dark S02E02.mkv", 0)
 	tc.NewFile(t, tc.A, "Dark S03E01.mkv", 0)

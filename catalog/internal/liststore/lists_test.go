@@ -114,7 +114,8 @@ func testFavoritesList(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, ls.Move(ctx, tc.A, lists.Favorites, refs[0], 1))
 	tc.WantList(t, tc.A, lists.Favorites, "Kite", "Heat", "Beach")
 	check.OK(t, ls.Remove(ctx, tc.A, lists.Favorites, refs[0]))
-	check.Equal(t, catalogtest.FileNames(check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true)}}))(t).Files), []string{photo.Name})
+	check.Equal(t, catalogtest.FileNames(check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true)}}))(t).Files),
+		[]string{photo.Name})
 	check.OK(t, ls.Add(ctx, tc.A, lists.Favorites, refs[0]))
 	better := tc.AddAt(t, tc.A, "Heat (1995) Remux.mkv")
 	for _, f := range []teleplay.File{small, large} {
@@ -209,7 +210,8 @@ func testFullList(t *testing.T, tc *catalogtest.Catalog) {
 	old, song := tc.AddAt(t, tc.A, "a.mp3"), lists.Ref{File: tc.AddAt(t, tc.A, "b.mp3").ID}
 	const numbers = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d) `
 	raw := tc.OpenRaw(t)
-	catalogtest.Exec(t, raw, fmt.Sprintf(numbers+`INSERT INTO list_entries (user_id, list_id, position, file_id) SELECT %d, 1, i, %d FROM n`, 20_000, tc.A, old.ID))
+	catalogtest.Exec(t, raw,
+		fmt.Sprintf(numbers+`INSERT INTO list_entries (user_id, list_id, position, file_id) SELECT %d, 1, i, %d FROM n`, 20_000, tc.A, old.ID))
 	check.Error(t, ls.Add(ctx, tc.A, lists.WatchLater, song), teleplay.ErrConflict, "no_room")
 	check.OK(t, tc.TrashFile(ctx, tc.A, old.ID))
 	check.OK(t, ls.Add(ctx, tc.A, lists.WatchLater, song))

@@ -15,7 +15,8 @@ import (
 // watchPassword adds an app password of user a, whose hash is its name.
 func watchPassword(t *testing.T, tc *catalogtest.Catalog, name string, profile int32) teleplay.AppPassword {
 	t.Helper()
-	return check.Must(tc.Apps().AddPassword(t.Context(), teleplay.AppPassword{User: tc.A, Name: name, Scope: teleplay.ScopeWatch, Profile: profile}, []byte(name)))(t)
+	return check.Must(tc.Apps().AddPassword(t.Context(),
+		teleplay.AppPassword{User: tc.A, Name: name, Scope: teleplay.ScopeWatch, Profile: profile}, []byte(name)))(t)
 }
 
 func passwordLogin(t *testing.T, tc *catalogtest.Catalog, password, device string) teleplay.Session {
@@ -140,7 +141,8 @@ func testAppLimits(t *testing.T, tc *catalogtest.Catalog) {
 
 	catalogtest.Exec(t, tc.OpenRaw(t), fmt.Sprintf(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 448)
 		INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, revoked_at, password_id)
-		SELECT i, user_id, salt, 0, CAST(CAST(i AS TEXT) AS BYTEA), '[]', '', '', '', kind, created_at, last_seen, expires_at, revoked_at, %d FROM n, sessions WHERE id = %d`, p.ID, idle.ID))
+		SELECT i, user_id, salt, 0, CAST(CAST(i AS TEXT) AS BYTEA), '[]', '', '', '', kind, created_at, last_seen, expires_at, revoked_at, %d FROM n, sessions WHERE id = %d`,
+		p.ID, idle.ID))
 	passwordLogin(t, tc, "p", "")
 	_, err := tc.Apps().LogIn(ctx, []byte("p"), tc.AppSession(""))
 	check.Error(t, err, teleplay.ErrUnavailable, "rate_limited")

@@ -25,7 +25,8 @@ func testAppSettings(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, settings.SetAppSetting(ctx, profile, "folder", "0", "changed"))
 	check.Equal(t, of(profile, "folder", "1"), "old")
 	check.OK(t, settings.SetAppSetting(ctx, profile, "folder", "100", "one too many"))
-	check.Equal(t, []string{of(profile, "folder", "0"), of(profile, "folder", "1"), of(profile, "folder", "2"), of(profile, "app", "1"), of(tc.A, "folder", "1")},
+	check.Equal(t,
+		[]string{of(profile, "folder", "0"), of(profile, "folder", "1"), of(profile, "folder", "2"), of(profile, "app", "1"), of(tc.A, "folder", "1")},
 		[]string{"changed", "", "old", "of another kind", "of the person"})
 	check.Error(t, settings.SetAppSetting(ctx, profile, "app", "1", strings.Repeat("x", 64<<10+1)), teleplay.ErrInvalid, "")
 

@@ -18,7 +18,8 @@ func testBotCodes(t *testing.T, tc *catalogtest.Catalog) {
 	}
 	first := check.Must(tc.AddBotCode(ctx, tc.A))(t)
 	c := check.Must(tc.AddBotCode(ctx, tc.A))(t)
-	check.Equal(t, check.Must(tc.EnterCode(ctx, device(first.Code, "203.0.113.7"), "TV"))(t), false) // a new login code from the bot ends the user's earlier one
+	// a new login code from the bot ends the user's earlier one
+	check.Equal(t, check.Must(tc.EnterCode(ctx, device(first.Code, "203.0.113.7"), "TV"))(t), false)
 
 	// Until the bot's login code was typed on a device, AnswerCode and ClaimCode do not accept the
 	// code.

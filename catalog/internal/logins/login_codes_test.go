@@ -144,7 +144,8 @@ func testCodeLimits(t *testing.T, tc *catalogtest.Catalog) {
 	late := tc.DeviceCode("late")
 	late.Address = "late"
 	check.Must(tc.AddCode(ctx, late))(t)
-	check.Equal(t, []teleplay.CodeState{state(1), state(2)}, []teleplay.CodeState{teleplay.CodeExpired, teleplay.CodeWaiting}) // 100 login codes were active, so the new one has ended the oldest code of the IP address that had the most
+	// 100 login codes were active, so the new one has ended the oldest code of the IP address that had the most
+	check.Equal(t, []teleplay.CodeState{state(1), state(2)}, []teleplay.CodeState{teleplay.CodeExpired, teleplay.CodeWaiting})
 
 	// A login code expires on time, even if SweepCodes did not run.
 	asked := check.Must(tc.ClaimCode(ctx, codes[10].Code, tc.A))(t)

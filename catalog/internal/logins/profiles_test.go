@@ -25,7 +25,8 @@ func testProfiles(t *testing.T, tc *catalogtest.Catalog) {
 	guest := check.Must(profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: "Guest"}))(t)
 	check.Equal(t, []bool{mia.IsChild(), guest.IsChild()}, []bool{true, false})
 
-	for _, bad := range []teleplay.Profile{{Name: " "}, {Name: "a\nb"}, {Name: strings.Repeat("ä", 41)}, {Name: "x", MaxAge: new(-1)}, {Name: "x", MaxAge: new(200)}, {Name: "x", Folders: []int32{0}}} {
+	for _, bad := range []teleplay.Profile{{Name: " "}, {Name: "a\nb"}, {Name: strings.Repeat("ä", 41)}, {Name: "x",
+		MaxAge: new(-1)}, {Name: "x", MaxAge: new(200)}, {Name: "x", Folders: []int32{0}}} {
 		bad.User = tc.A
 		_, err := profiles.Add(ctx, bad)
 		check.Error(t, err, teleplay.ErrInvalid, "")
@@ -115,8 +116,10 @@ func markEpisode(t *testing.T, tc *catalogtest.Catalog, user, episode int32, pos
 func marksOf(t *testing.T, tc *catalogtest.Catalog, user, episode int32) string {
 	t.Helper()
 	ctx := t.Context()
-	return fmt.Sprint(check.Must(tc.Progress(ctx, user, episode))(t).Position, tc.Listed(t, user, teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true)}}),
-		check.Must(tc.Languages().Of(ctx, user))(t).Audio, check.Must(tc.Languages().OfSeries(ctx, user, tc.WorkOfFile(t, user, episode).ID))(t).SubtitlesOff, catalogtest.FileNames(check.Must(tc.NextUp(ctx, user, 5))(t)))
+	return fmt.Sprint(check.Must(tc.Progress(ctx, user, episode))(t).Position,
+		tc.Listed(t, user, teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true)}}),
+		check.Must(tc.Languages().Of(ctx, user))(t).Audio, check.Must(tc.Languages().OfSeries(ctx, user, tc.WorkOfFile(t, user, episode).ID))(t).SubtitlesOff,
+		catalogtest.FileNames(check.Must(tc.NextUp(ctx, user, 5))(t)))
 }
 
 const noMarks = "0 [] [] false []"

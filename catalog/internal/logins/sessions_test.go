@@ -155,7 +155,8 @@ func testLogoutAll(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, check.Must(tc.User(ctx, tc.A))(t).Version, version+1)
 	want := []int32{one.ID, two.ID}
 	slices.Sort(want)
-	check.Equal(t, tc.EventsSince(t, tc.A, rev), []teleplay.Event{{Kind: "session", Action: "ended", ID: want[0]}, {Kind: "session", Action: "ended", ID: want[1]}})
+	check.Equal(t, tc.EventsSince(t, tc.A, rev),
+		[]teleplay.Event{{Kind: "session", Action: "ended", ID: want[0]}, {Kind: "session", Action: "ended", ID: want[1]}})
 	var revoked []int32
 	for _, s := range check.Must(tc.Revoked(ctx, tc.Clock.Now()))(t) {
 		revoked = append(revoked, s.ID)

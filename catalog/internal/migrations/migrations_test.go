@@ -17,7 +17,8 @@ func TestIndexMigrationsHaveNoTimeout(t *testing.T) {
 		text := statements(t, goose.DialectPostgres, step)
 		for _, index := range regexp.MustCompile(`CREATE (?:UNIQUE )?INDEX \w+ ON (\w+)`).FindAllStringSubmatch(text, -1) {
 			if existingTables[index[1]] && !strings.Contains(text, "SET LOCAL statement_timeout = 0;") {
-				t.Errorf("%s creates an index on the existing table %s, but does not turn off the statement timeout: begin it with {no timeout}", step, index[1])
+				t.Errorf("%s creates an index on the existing table %s, but does not turn off the statement timeout: begin it with {no timeout}",
+					step, index[1])
 			}
 		}
 		for _, table := range regexp.MustCompile(`CREATE TABLE (\w+)`).FindAllStringSubmatch(text, -1) {

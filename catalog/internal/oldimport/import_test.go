@@ -100,7 +100,8 @@ func contents(t *testing.T, tc *catalogtest.Catalog, telegram int64) (lines []st
 	}
 	walk(0)
 	for _, f := range check.Must(tc.Files(t.Context(), u.ID, teleplay.FileQuery{Asc: true, PerPage: 100}))(t).Files {
-		line := fmt.Sprintf("%s%s %d %d %s %s %g %dx%d %s", paths[f.Folder], f.Name, f.Message, f.Size, f.MIME, f.Kind, f.Duration, f.Width, f.Height, f.Created.Format(time.DateTime))
+		line := fmt.Sprintf("%s%s %d %d %s %s %g %dx%d %s",
+			paths[f.Folder], f.Name, f.Message, f.Size, f.MIME, f.Kind, f.Duration, f.Width, f.Height, f.Created.Format(time.DateTime))
 		if f.Progress != nil {
 			line += fmt.Sprintf(" at %g of %g %v", f.Progress.Position, f.Progress.Duration, f.Progress.Updated.Format(time.DateTime))
 		}
@@ -148,16 +149,19 @@ func testImport(t *testing.T, tc *catalogtest.Catalog, old string) {
 	ada := check.Must(tc.SaveUser(ctx, teleplay.Person{ID: 700000001, FirstName: "Ada L."}))(t)
 	sum, reported := importLibrary(t, tc, old)
 	check.Equal(t, sum, catalog.ImportResult{
-		Users: catalog.ImportCount{Added: 1, Known: 1}, Folders: catalog.ImportCount{Added: 4}, Files: catalog.ImportCount{Added: 11}, Progress: catalog.ImportCount{Added: 2}, Links: 3,
+		Users: catalog.ImportCount{Added: 1, Known: 1}, Folders: catalog.ImportCount{Added: 4},
+		Files: catalog.ImportCount{Added: 11}, Progress: catalog.ImportCount{Added: 2}, Links: 3,
 	})
 	check.Equal(t, reported, []string(nil))
 	check.Equal(t, contents(t, tc, 700000001), adaContents)
-	check.Equal(t, contents(t, tc, 700000002), []string{"Eve folder/ 2026-07-01 12:00:00", "Eve private.mp4 901 191121 video/mp4 video 5 640x360 2026-07-01 12:00:00"})
+	check.Equal(t, contents(t, tc, 700000002),
+		[]string{"Eve folder/ 2026-07-01 12:00:00", "Eve private.mp4 901 191121 video/mp4 video 5 640x360 2026-07-01 12:00:00"})
 	if u := check.Must(tc.User(ctx, ada.ID))(t); u.FirstName != "Ada L." {
 		t.Errorf("the import renamed an existing user to %q", u.FirstName)
 	}
 	hash := sha256.Sum256([]byte("07fa0331df4d1da838cf2af0ca4661e2"))
-	if l := check.Must(tc.Link(ctx, hash[:]))(t); check.Must(tc.File(ctx, ada.ID, l.File))(t).Name != "Harbour Lights.mp4" || l.Shared || !l.Expires.Equal(tc.Clock.Now().Add(time.Hour)) {
+	if l := check.Must(tc.Link(ctx, hash[:]))(t); check.Must(tc.File(ctx, ada.ID, l.File))(t).Name != "Harbour Lights.mp4" ||
+		l.Shared || !l.Expires.Equal(tc.Clock.Now().Add(time.Hour)) {
 		t.Errorf("the imported public link is %+v, want one to Harbour Lights.mp4 that expires in an hour", l)
 	}
 	if due := check.Must(tc.ThumbsDue(ctx, 100))(t); len(due) != 7 {
@@ -188,7 +192,8 @@ func testImport(t *testing.T, tc *catalogtest.Catalog, old string) {
 	check.OK(t, tc.PurgeFolder(ctx, ada.ID, folders[1].ID, nil))
 	changed, rev := contents(t, tc, 700000001), tc.RevOf(t, ada.ID)
 	sum, reported = importLibrary(t, tc, old)
-	check.Equal(t, sum, catalog.ImportResult{Users: catalog.ImportCount{Known: 2}, Folders: catalog.ImportCount{Known: 4}, Files: catalog.ImportCount{Known: 11}, Progress: catalog.ImportCount{Known: 2}})
+	check.Equal(t, sum, catalog.ImportResult{Users: catalog.ImportCount{Known: 2}, Folders: catalog.ImportCount{Known: 4},
+		Files: catalog.ImportCount{Known: 11}, Progress: catalog.ImportCount{Known: 2}})
 	check.Equal(t, reported, []string(nil))
 	check.Equal(t, contents(t, tc, 700000001), changed)
 	check.Equal(t, tc.RevOf(t, ada.ID), rev)
@@ -203,7 +208,8 @@ func testImportRepairs(t *testing.T, tc *catalogtest.Catalog) {
 		return fmt.Sprintf(`INSERT INTO folders VALUES (%d, %d, %s, %s, '2026-07-01 12:00:00', 'some day')`, id, user, parent, name)
 	}
 	file := func(id int, user, folder, message, name, size string) string {
-		return fmt.Sprintf(`INSERT INTO files VALUES (%d, %s, %s, 'x', 'x', %s, %s, %s, NULL, 'video', -5, NULL, 'wide', NULL, NULL, 'never', 'never')`, id, user, folder, message, name, size)
+		return fmt.Sprintf(`INSERT INTO files VALUES (%d, %s, %s, 'x', 'x', %s, %s, %s, NULL, 'video', -5, NULL, 'wide', NULL, NULL, 'never', 'never')`,
+			id, user, folder, message, name, size)
 	}
 	old := oldSQLite(t,
 		`INSERT INTO users VALUES (3, 'nobody', NULL, 'Mallory', NULL, 1, 'x', 'x')`,
@@ -217,7 +223,8 @@ func testImportRepairs(t *testing.T, tc *catalogtest.Catalog) {
 	)
 	sum, reported := importLibrary(t, tc, old)
 	check.Equal(t, sum, catalog.ImportResult{
-		Users: catalog.ImportCount{Added: 2, Skipped: 1}, Folders: catalog.ImportCount{Added: 13, Skipped: 2}, Files: catalog.ImportCount{Added: 15, Skipped: 4}, Progress: catalog.ImportCount{Added: 3, Skipped: 3}, Links: 3,
+		Users: catalog.ImportCount{Added: 2, Skipped: 1}, Folders: catalog.ImportCount{Added: 13, Skipped: 2},
+		Files: catalog.ImportCount{Added: 15, Skipped: 4}, Progress: catalog.ImportCount{Added: 3, Skipped: 3}, Links: 3,
 	})
 	slices.Sort(reported)
 	long := strings.Repeat("ä", 127)
@@ -356,10 +363,13 @@ func TestOpenOldLibraryRefuses(t *testing.T) {
 	currentPostgres := catalogtest.New(t, catalogtest.Postgres(t, true))
 	check.OK(t, currentPostgres.Close())
 	for address, why := range map[string]string{
-		filepath.Join(dir, "none"): "the file " + filepath.Join(dir, "none") + " does not exist", "sqlite:////none/none.db": "the file /none/none.db does not exist", dir: "is not a file",
+		filepath.Join(dir, "none"): "the file " + filepath.Join(dir, "none") + " does not exist",
+		"sqlite:////none/none.db":  "the file /none/none.db does not exist", dir: "is not a file",
 		text: "not a database of the old TelePlay", empty: "not a database of the old TelePlay",
-		current.URL: "not a database of the old TelePlay", currentPostgres.URL: "not a database of the old TelePlay", catalogtest.Postgres(t, false).URL: "not a database of the old TelePlay",
-		"mysql://x/y": "the old library's address must be", "postgres://a:secret%@x/y": "the old library's URL cannot be read", "postgres://nobody@/none?host=" + dir: "failed to connect",
+		current.URL: "not a database of the old TelePlay", currentPostgres.URL: "not a database of the old TelePlay",
+		catalogtest.Postgres(t, false).URL: "not a database of the old TelePlay",
+		"mysql://x/y":                      "the old library's address must be", "postgres://a:secret%@x/y": "the old library's URL cannot be read",
+		"postgres://nobody@/none?host=" + dir: "failed to connect",
 	} {
 		old, err := catalog.OpenOldLibrary(t.Context(), address)
 		if err == nil {

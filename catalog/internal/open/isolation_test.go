@@ -144,7 +144,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		}}},
 		"ClaimCode": {{"", func(int32) error { _, err := tc.ClaimCode(ctx, code.Code, tc.B); return err }}},
 		// The following methods take no id except that of the user.
-		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil, "AddScopedAppPassword": nil,
+		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil,
+		"AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil, "AddScopedAppPassword": nil,
 		"Duplicates": nil, "NextUp": nil, "Started": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
 		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "CacheOf": nil, "ReadWithIndex": nil, "PreloadSearch": nil, "Purge": nil,
 		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user
@@ -223,7 +224,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 func visibleTo(t *testing.T, tc *catalogtest.Catalog, user, folder, file int32) []any {
 	ctx := context.Background()
 	return []any{
-		check.Must(tc.Files(ctx, user, teleplay.FileQuery{}))(t), check.Must(tc.Folders(ctx, user, nil))(t), check.Must(tc.FolderView(ctx, user, folder, teleplay.FolderQuery{}))(t),
+		check.Must(tc.Files(ctx, user, teleplay.FileQuery{}))(t), check.Must(tc.Folders(ctx, user, nil))(t),
+		check.Must(tc.FolderView(ctx, user, folder, teleplay.FolderQuery{}))(t),
 		check.Must(tc.File(ctx, user, file))(t), check.Must(tc.Thumb(ctx, user, file))(t), tc.RevOf(t, user),
 	}
 }

@@ -23,7 +23,8 @@ func TestRunSweeps(t *testing.T) {
 		}
 		defer d.Close()
 		hash := []byte("the hash of a code's secret, 32b")
-		if _, err := d.AddCode(ctx, teleplay.LoginCode{Kind: teleplay.DeviceCode, DeviceHash: hash, Address: "a", Match: 10, Expires: time.Now().Add(10 * time.Minute)}); err != nil {
+		if _, err := d.AddCode(ctx,
+			teleplay.LoginCode{Kind: teleplay.DeviceCode, DeviceHash: hash, Address: "a", Match: 10, Expires: time.Now().Add(10 * time.Minute)}); err != nil {
 			t.Fatal(err)
 		}
 		done := make(chan error)

@@ -83,7 +83,8 @@ func testEqualMessageIDs(t *testing.T, tc *catalogtest.Catalog) {
 	_, searchAfter, err := tc.Newest(ctx)
 	check.Equal(t, check.Must(searchAfter, err)(t), int32(0))
 	check.Equal(t, len(check.Must(db.PostChecks.PostsFrom(ctx, math.MinInt32, 9))(t)), 4)
-	check.Equal(t, check.Must(db.PostChecks.Addresses(ctx, []int32{1, 2}))(t), map[int32]posts.Address{1: {Channel: firstStorage, Message: 1}, 2: moves.Address})
+	check.Equal(t, check.Must(db.PostChecks.Addresses(ctx, []int32{1, 2}))(t),
+		map[int32]posts.Address{1: {Channel: firstStorage, Message: 1}, 2: moves.Address})
 	check.Equal(t, check.Must(db.PostChecks.IsOriginal(ctx, 2, added.Document))(t), true)
 	check.Equal(t, check.Must(db.PostChecks.IsOriginal(ctx, 2, moves.Document))(t), false)
 
@@ -148,7 +149,8 @@ func TestMovedAttachedFiles(t *testing.T) { catalogtest.Run(t, testMovedAttached
 func testMovedAttachedFiles(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, db := t.Context(), tc.Parts()
 	check.OK(t, tc.Bind(ctx, 7, firstStorage, nil))
-	all := []attach.Post{catalogtest.ChannelPost(1, "a.mkv", 5), catalogtest.ChannelPost(2, "b.mkv", 6), catalogtest.ChannelPost(3, "c.mkv.001", 1<<20), catalogtest.ChannelPost(4, "c.mkv.002", 7)}
+	all := []attach.Post{catalogtest.ChannelPost(1, "a.mkv", 5), catalogtest.ChannelPost(2, "b.mkv", 6),
+		catalogtest.ChannelPost(3, "c.mkv.001", 1<<20), catalogtest.ChannelPost(4, "c.mkv.002", 7)}
 	c := tc.AttachChannel(t)
 	c.Post(all...)
 	check.OK(t, db.SwitchChannel(ctx, secondStorage))

@@ -65,7 +65,8 @@ func testProgress(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.ForgetProgress(ctx, tc.A, f.ID))
 	check.Equal(t, check.Must(tc.Progress(ctx, tc.A, f.ID))(t), teleplay.Progress{User: tc.A, File: f.ID})
 	check.Must(tc.SaveProgress(ctx, tc.A, f.ID, teleplay.ProgressUpdate{Position: 1}))(t)
-	check.Equal(t, tc.EventsSince(t, tc.A, rev), []teleplay.Event{{Kind: "progress", Action: "removed", ID: f.ID}, {Kind: "progress", Action: "changed", ID: f.ID}})
+	check.Equal(t, tc.EventsSince(t, tc.A, rev),
+		[]teleplay.Event{{Kind: "progress", Action: "removed", ID: f.ID}, {Kind: "progress", Action: "changed", ID: f.ID}})
 }
 
 // SaveProgress ignores a player's report that is older than the stored one. A player whose clock is

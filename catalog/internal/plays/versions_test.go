@@ -81,7 +81,8 @@ var progressStories = map[string]string{
 	"book": `length 240; add 1 Audiobooks/Tide/01 One.mp3; add 2 Audiobooks/Tide/02 Two.mp3; add 3 Audiobooks/Tide/03 Three.mp3
 		play 1 240; home 2 |; play 2 7; shows 1* 2@7; play 2 225; shows 1* 2@225; home 2 |
 		purge 2; add b2 Audiobooks/Tide/02 Two.m4a; shows 1* b2@225; home b2 |; play b2 240; play 3 230; home |; starts 1; play 1 240; home b2 |`,
-	"long book":               `length 36000; add b Audiobooks/Tide/Tide.m4b; play b 600; home b |; play b 32420; shows b@32420; home b |; play b 35900; shows b*; home |`,
+	"long book": `length 36000; add b Audiobooks/Tide/Tide.m4b; play b 600; home b |; play b 32420; shows b@32420; home b |; play b 35900; ` +
+		`shows b*; home |`,
 	"book that is known late": `length 3600; add b Music/Tide/Tide.mp3; play b 3300; shows b*; rename b Tide.m4b; shows b@3300; home b |`,
 	"music":                   `length 240; add 1 Music/Tide/01 One.mp3; add 2 Music/Tide/02 Two.mp3; play 1 240; play 2 100; shows 1*; home |; starts 1`,
 	"hidden version": `add a Shared/Tide (2001) 720p.mkv; add b Private/Tide (2001) 1080p.mkv; play b 1500; member Shared

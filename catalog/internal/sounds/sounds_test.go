@@ -57,5 +57,6 @@ func testOldestSoundsGo(t *testing.T, tc *catalogtest.Catalog) {
 		files = append(files, tc.NewFile(t, tc.A, fmt.Sprint(i, ".mkv"), 0))
 		check.OK(t, sounds.SetSound(t.Context(), files[i], sound))
 	}
-	check.Equal(t, []bool{check.Must(sounds.Sound(t.Context(), files[0]))(t) == nil, check.Must(sounds.Sound(t.Context(), files[1]))(t) == nil}, []bool{true, false})
+	check.Equal(t, []bool{check.Must(sounds.Sound(t.Context(), files[0]))(t) == nil, check.Must(sounds.Sound(t.Context(), files[1]))(t) == nil},
+		[]bool{true, false})
 }

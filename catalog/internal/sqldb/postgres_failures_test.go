@@ -37,7 +37,8 @@ func TestPostgresFailures(t *testing.T) {
 		"57P01": true, "57P03": true, "57014": true, // PostgreSQL's error codes for: server stops, server starts, statement timeout
 		"53100": true, "53300": true, "58030": true, // PostgreSQL's error codes for: disk full, too many connections, disk error
 		"55P03": true, "40P01": true, "40001": true, // PostgreSQL's error codes for: locked table, deadlock, conflict with another transaction
-		"25006": true, "25P03": true, "08006": true, "28P01": true, "3D000": true, // PostgreSQL's error codes for: read-only standby, idle transaction, broken connection, wrong password, unknown database
+		// PostgreSQL's error codes for: read-only standby, idle transaction, broken connection, wrong password, unknown database
+		"25006": true, "25P03": true, "08006": true, "28P01": true, "3D000": true,
 		"23505": false, "42601": false, "25P02": false, "22021": false,
 	} {
 		err := sqldb.Postgres{}.MapError(fmt.Errorf("do it: %w", &pgconn.PgError{Code: code, Message: "the cause"}))
@@ -70,7 +71,8 @@ func TestPostgresCrashes(t *testing.T) {
 				u := teleplay.Upload{File: teleplay.File{User: tc.A, Message: id, Name: "x", Kind: teleplay.Video}, Chat: 1, Source: id}
 				for {
 					_, err := tc.AddFile(t.Context(), u)
-					if err == nil || errors.Is(err, teleplay.ErrConflict) { // ErrConflict means that an earlier attempt has saved the file, but its response was lost
+					// ErrConflict means that an earlier attempt has saved the file, but its response was lost
+					if err == nil || errors.Is(err, teleplay.ErrConflict) {
 						saved.Add(1)
 						break
 					}

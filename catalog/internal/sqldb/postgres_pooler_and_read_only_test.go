@@ -38,7 +38,8 @@ func TestPostgresPooler(t *testing.T) {
 			t.Cleanup(func() { check.OK(t, pooler.Close()) })
 			url := pooler.URL(p.Label)
 			if strings.Contains(c.settings, "min_pool_size") {
-				catalogtest.Exec(t, catalogtest.OpenSQL(t, "pgx", url+"&default_query_exec_mode=simple_protocol"), `SELECT 1`) // the first client makes PgBouncer open its connections
+				// the first client makes PgBouncer open its connections
+				catalogtest.Exec(t, catalogtest.OpenSQL(t, "pgx", url+"&default_query_exec_mode=simple_protocol"), `SELECT 1`)
 				wait.Until(t, "PgBouncer has several connections", func() bool {
 					var n int
 					check.OK(t, catalogtest.Server(t).Admin.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = $1`, p.Label).Scan(&n))
@@ -57,7 +58,9 @@ func TestPostgresPooler(t *testing.T) {
 			defer cancel()
 			_, leadErr := catalog.Lead(ctx, catalog.Options{URL: url})
 			_, importErr := catalog.OpenOldLibrary(t.Context(), url)
-			if c.settings != "" { // an import needs only one transaction, so it works through a pooler with these settings; here it fails only because the database is not that of an old TelePlay
+			// an import needs only one transaction, so it works through a pooler with these settings; here it fails only because
+			// the database is not that of an old TelePlay
+			if c.settings != "" {
 				importErr = checkErr
 			}
 			for _, err := range []error{checkErr, leadErr, importErr} {

@@ -137,7 +137,8 @@ func TestSQLiteLogBehindLink(t *testing.T) {
 	defer db.Close()
 	user := check.Must(db.UserByTelegram(t.Context(), 1001))(t).ID
 	for i := range int32(120) { // each file adds more than 50 kB to the log
-		check.Must(db.AddFile(t.Context(), teleplay.Upload{File: teleplay.File{User: user, Message: 9000 + i, Name: "Film.mkv", Kind: teleplay.Video}, Chat: 9, Source: i}))(t)
+		check.Must(db.AddFile(t.Context(),
+			teleplay.Upload{File: teleplay.File{User: user, Message: 9000 + i, Name: "Film.mkv", Kind: teleplay.Video}, Chat: 9, Source: i}))(t)
 	}
 	if size := check.Must(os.Stat(path + "-wal"))(t).Size(); size > 5_000_000 {
 		t.Errorf("the log has %d bytes, want that it begins again at 4 MB", size)

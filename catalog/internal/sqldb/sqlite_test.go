@@ -92,7 +92,8 @@ func TestSQLiteRefuses(t *testing.T) {
 		path := t.TempDir()
 		catalogtest.WantRefusal(t, "sqlite:///"+path, path, "the path of a directory")
 	})
-	for _, url := range []string{"", "sqlite:///", "sqlite://x", "mysql://x/y", "/x.db", "sqlite:////x.db?mode=rwc", "postgres://a:se#cret%@x/y", "postgres://a:b@secret@x/y", "postgres://a:12/secret@x/y"} {
+	for _, url := range []string{"", "sqlite:///", "sqlite://x", "mysql://x/y", "/x.db", "sqlite:////x.db?mode=rwc", "postgres://a:se#cret%@x/y",
+		"postgres://a:b@secret@x/y", "postgres://a:12/secret@x/y"} {
 		_, err := catalog.Open(t.Context(), catalog.Options{URL: url})
 		check.Error(t, err, teleplay.ErrInvalid, "")
 		if strings.Contains(err.Error(), "cret") {

@@ -19,7 +19,8 @@ func testBatch(t *testing.T, tc *catalogtest.Catalog) {
 
 	rev := tc.RevOf(t, tc.A)
 	check.Equal(t, check.Must(tc.MoveFiles(ctx, tc.A, []int32{one, foreign, two, 77}, films, false))(t).Missing, missing)
-	check.Equal(t, tc.EventsSince(t, tc.A, rev), []teleplay.Event{{Kind: "file", Action: "changed", ID: one}}) // moving a file to the folder that it is already in adds no event
+	// moving a file to the folder that it is already in adds no event
+	check.Equal(t, tc.EventsSince(t, tc.A, rev), []teleplay.Event{{Kind: "file", Action: "changed", ID: one}})
 	check.Equal(t, check.Must(tc.File(ctx, tc.A, one))(t).Folder, films)
 	_, err := tc.MoveFiles(ctx, tc.A, []int32{one}, 77, false)
 	check.Error(t, err, teleplay.ErrNotFound, "")

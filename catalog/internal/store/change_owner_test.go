@@ -29,7 +29,8 @@ func testGiveFiles(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, []any{f.User, f.Favorite, f.Progress.Position, f.Link}, []any{tc.A, true, 20.0, (*teleplay.Link)(nil)})
 	check.Must(tc.MoveFiles(ctx, tc.B, []int32{two}, top, false))(t)
 	check.Equal(t, check.Must(tc.Usage(ctx, tc.A))(t), []teleplay.Usage{{Kind: teleplay.Video, Files: 3, Size: 3 << 20}})
-	check.Equal(t, []int{len(check.Must(tc.Usage(ctx, tc.B))(t)), len(check.Must(tc.Links(ctx, tc.B))(t)), len(check.Must(tc.Duplicates(ctx, tc.B, 1, 9))(t))}, []int{0, 0, 0})
+	check.Equal(t, []int{len(check.Must(tc.Usage(ctx, tc.B))(t)), len(check.Must(tc.Links(ctx, tc.B))(t)), len(check.Must(tc.Duplicates(ctx, tc.B, 1, 9))(t))},
+		[]int{0, 0, 0})
 	check.Equal(t, len(check.Must(tc.Duplicates(ctx, tc.A, 1, 9))(t)[0]), 3)
 	for _, user := range []int32{tc.A, tc.B} {
 		check.Equal(t, tc.Listed(t, user, teleplay.FileQuery{Search: "gift"}), []string{"gift one", "gift two"})
@@ -66,7 +67,8 @@ func testGiveFolders(t *testing.T, tc *catalogtest.Catalog) {
 		check.Equal(t, tc.Listed(t, user, teleplay.FileQuery{Search: "films gift"}), []string{"film"})
 		check.Equal(t, check.Must(tc.Folder(ctx, user, top))(t).Total, 1)
 	}
-	check.Equal(t, []int{len(check.Must(tc.Folders(ctx, carol, nil))(t)), len(check.Must(tc.Links(ctx, tc.B))(t)), len(check.Must(tc.Revoked(ctx, tc.Clock.Now()))(t))}, []int{0, 0, 1})
+	check.Equal(t, []int{len(check.Must(tc.Folders(ctx, carol, nil))(t)), len(check.Must(tc.Links(ctx, tc.B))(t)),
+		len(check.Must(tc.Revoked(ctx, tc.Clock.Now()))(t))}, []int{0, 0, 1})
 	_, _, err := tc.Restore(ctx, tc.B, []int32{trashed}, []int32{trashedFolder})
 	check.OK(t, err)
 	root := check.Must(tc.FolderView(ctx, tc.B, 0, teleplay.FolderQuery{}))(t)

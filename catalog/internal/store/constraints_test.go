@@ -27,28 +27,35 @@ func testConstraints(t *testing.T, tc *catalogtest.Catalog) {
 		query string
 		args  []any
 	}{
-		"a file in a folder of another user":    {`UPDATE files SET folder_id = $1 WHERE id = $2`, []any{folderB, fileA.ID}},
-		"a folder in a folder of another user":  {`UPDATE folders SET parent_id = $1 WHERE id = $2`, []any{folderB, folderA}},
-		"a folder inside itself":                {`UPDATE folders SET parent_id = id WHERE id = $1`, []any{folderA}},
-		"a folder deleted before its files":     {`DELETE FROM folders WHERE id = $1`, []any{folderA}},
-		"a file given to another user":          {`UPDATE files SET user_id = $1 WHERE id = $2`, []any{tc.B, fileA.ID}},
-		"two files with one storage message":    {`UPDATE files SET channel_message_id = $1 WHERE id = $2`, []any{fileA.Message, fileB.ID}},
-		"a negative size":                       {`UPDATE files SET file_size = -1 WHERE id = $1`, []any{fileA.ID}},
-		"an unknown file type":                  {`UPDATE files SET file_type = 'exe' WHERE id = $1`, []any{fileA.ID}},
-		"progress in an unknown file":           {`INSERT INTO watch_progress VALUES (9, $1, 77, 0, 0, $2, TIME, TIME, false)`, []any{tc.B, false}},
-		"a share of another user's folder":      {`INSERT INTO shares VALUES (9, $1, $2, NULL, $3)`, []any{tc.B, folderA, false}},
-		"a share for the owner":                 {`INSERT INTO shares VALUES (9, $1, $2, $1, $3)`, []any{tc.A, folderA, false}},
-		"a negative position":                   {`INSERT INTO watch_progress VALUES (9, $1, $2, -1, 0, $3, TIME, TIME, false)`, []any{tc.A, fileA.ID, false}},
-		"a thumbnail over 64 KiB":               {`INSERT INTO thumbs VALUES ($1, 'thumbnail', 'e', $2, NULL)`, []any{fileA.ID, make([]byte, 64<<10+1)}},
-		"two folders with one name":             {`INSERT INTO folders SELECT 9, user_id, parent_id, name, name_key, name_sort, TIME, TIME, NULL FROM folders WHERE id = $1`, []any{folderA}},
-		"two files from one update":             {`UPDATE files SET source_chat = $1, source_message = $2 WHERE id = $3`, []any{int64(tc.A), 1, fileB.ID}},
-		"two inbox rows for one update":         {`INSERT INTO bot_inbox (source_chat, source_message, received_at) VALUES ($1, 1, TIME)`, []any{int64(tc.A)}},
-		"two users with one Telegram account":   {`UPDATE users SET telegram_id = 1001 WHERE id = $1`, []any{tc.B}},
-		"a second bot state":                    {`INSERT INTO bot_state VALUES (2, 0, 0, 0, 0, '{}')`, nil},
-		"two active codes with the same digits": {`INSERT INTO login_codes SELECT 9, code, 'bare', NULL, address, user_agent, device_name, client, 0, NULL, known_place, state, TIME, TIME, scope, NULL FROM login_codes`, nil},
-		"a device code without a match":         {`UPDATE login_codes SET match = 0`, nil},
-		"an id that is not positive":            {`UPDATE folders SET id = 0 WHERE id = $1`, []any{folderB}},
-		"a session of an unknown user":          {`INSERT INTO sessions VALUES (9, 77, '', 1, '', '[]', '', '', '', '', TIME, TIME, TIME, NULL, 'all', NULL, false, NULL, NULL, NULL, NULL)`, nil},
+		"a file in a folder of another user":   {`UPDATE files SET folder_id = $1 WHERE id = $2`, []any{folderB, fileA.ID}},
+		"a folder in a folder of another user": {`UPDATE folders SET parent_id = $1 WHERE id = $2`, []any{folderB, folderA}},
+		"a folder inside itself":               {`UPDATE folders SET parent_id = id WHERE id = $1`, []any{folderA}},
+		"a folder deleted before its files":    {`DELETE FROM folders WHERE id = $1`, []any{folderA}},
+		"a file given to another user":         {`UPDATE files SET user_id = $1 WHERE id = $2`, []any{tc.B, fileA.ID}},
+		"two files with one storage message":   {`UPDATE files SET channel_message_id = $1 WHERE id = $2`, []any{fileA.Message, fileB.ID}},
+		"a negative size":                      {`UPDATE files SET file_size = -1 WHERE id = $1`, []any{fileA.ID}},
+		"an unknown file type":                 {`UPDATE files SET file_type = 'exe' WHERE id = $1`, []any{fileA.ID}},
+		"progress in an unknown file":          {`INSERT INTO watch_progress VALUES (9, $1, 77, 0, 0, $2, TIME, TIME, false)`, []any{tc.B, false}},
+		"a share of another user's folder":     {`INSERT INTO shares VALUES (9, $1, $2, NULL, $3)`, []any{tc.B, folderA, false}},
+		"a share for the owner":                {`INSERT INTO shares VALUES (9, $1, $2, $1, $3)`, []any{tc.A, folderA, false}},
+		"a negative position":                  {`INSERT INTO watch_progress VALUES (9, $1, $2, -1, 0, $3, TIME, TIME, false)`, []any{tc.A, fileA.ID, false}},
+		"a thumbnail over 64 KiB":              {`INSERT INTO thumbs VALUES ($1, 'thumbnail', 'e', $2, NULL)`, []any{fileA.ID, make([]byte, 64<<10+1)}},
+		"two folders with one name": {
+			`INSERT INTO folders SELECT 9, user_id, parent_id, name, name_key, name_sort, TIME, TIME, NULL FROM folders WHERE id = $1`, []any{folderA},
+		},
+		"two files from one update":           {`UPDATE files SET source_chat = $1, source_message = $2 WHERE id = $3`, []any{int64(tc.A), 1, fileB.ID}},
+		"two inbox rows for one update":       {`INSERT INTO bot_inbox (source_chat, source_message, received_at) VALUES ($1, 1, TIME)`, []any{int64(tc.A)}},
+		"two users with one Telegram account": {`UPDATE users SET telegram_id = 1001 WHERE id = $1`, []any{tc.B}},
+		"a second bot state":                  {`INSERT INTO bot_state VALUES (2, 0, 0, 0, 0, '{}')`, nil},
+		"two active codes with the same digits": {
+			`INSERT INTO login_codes SELECT 9, code, 'bare', NULL, address, user_agent, device_name, client, 0, NULL, known_place, state, TIME, TIME, ` +
+				`scope, NULL FROM login_codes`, nil,
+		},
+		"a device code without a match": {`UPDATE login_codes SET match = 0`, nil},
+		"an id that is not positive":    {`UPDATE folders SET id = 0 WHERE id = $1`, []any{folderB}},
+		"a session of an unknown user": {
+			`INSERT INTO sessions VALUES (9, 77, '', 1, '', '[]', '', '', '', '', TIME, TIME, TIME, NULL, 'all', NULL, false, NULL, NULL, NULL, NULL)`, nil,
+		},
 	} {
 		query := strings.ReplaceAll(c.query, "TIME", tc.SQLTime("0"))
 		if _, err := raw.ExecContext(ctx, query, c.args...); err == nil || !strings.Contains(err.Error(), "constraint") {
@@ -108,7 +115,8 @@ func testReopen(t *testing.T, tc *catalogtest.Catalog) {
 		t.Fatal("a closed catalog still returns a file")
 	}
 	tc.Open(t)
-	check.Equal(t, []any{check.Must(tc.UnsentReplies(ctx, 9))(t), check.Must(tc.FolderView(ctx, tc.A, 0, teleplay.FolderQuery{}))(t), tc.RevOf(t, tc.A)}, before)
+	check.Equal(t, []any{check.Must(tc.UnsentReplies(ctx, 9))(t), check.Must(tc.FolderView(ctx, tc.A, 0, teleplay.FolderQuery{}))(t), tc.RevOf(t, tc.A)},
+		before)
 	m, known, err := tc.Mark(ctx)
 	check.OK(t, err)
 	check.Equal(t, known, true)

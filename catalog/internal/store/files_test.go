@@ -123,7 +123,8 @@ func BenchmarkFile(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			f, err := db.AddFile(b.Context(), teleplay.Upload{File: teleplay.File{User: user.ID, Message: 1, Name: "x", Kind: teleplay.Video}, Chat: 1, Source: 1})
+			f, err := db.AddFile(b.Context(),
+				teleplay.Upload{File: teleplay.File{User: user.ID, Message: 1, Name: "x", Kind: teleplay.Video}, Chat: 1, Source: 1})
 			if err != nil {
 				b.Fatal(err)
 			}

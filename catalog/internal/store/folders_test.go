@@ -28,7 +28,8 @@ func testFolders(t *testing.T, tc *catalogtest.Catalog) {
 	check.Error(t, err, teleplay.ErrNotFound, "")
 
 	tc.Clock.Advance(time.Minute)
-	got := check.Must(tc.ChangeFolder(ctx, tc.A, f.ID, teleplay.FolderChange{Name: new("SÜSSES")}))(t) // a folder's new name may differ from the old one only in upper and lower case
+	// a folder's new name may differ from the old one only in upper and lower case
+	got := check.Must(tc.ChangeFolder(ctx, tc.A, f.ID, teleplay.FolderChange{Name: new("SÜSSES")}))(t)
 	f.Name, f.Updated = "SÜSSES", tc.Clock.Now()
 	check.Equal(t, got, f)
 	check.Equal(t, check.Must(tc.ChangeFolder(ctx, tc.A, f.ID, teleplay.FolderChange{}))(t), f)

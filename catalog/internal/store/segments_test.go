@@ -64,12 +64,16 @@ func testPostsHaveOneFile(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	single := tc.NewFile(t, tc.A, "single", 0)
 	film := check.Must(tc.AddSegmented(t, tc.A, "film", catalogtest.SegmentsFrom(1000, 3)))(t)
-	for _, taken := range [][]teleplay.Segment{catalogtest.SegmentsFrom(1000, 1), catalogtest.SegmentsFrom(998, 3), catalogtest.SegmentsFrom(single.Message, 2)} {
+	for _, taken := range [][]teleplay.Segment{
+		catalogtest.SegmentsFrom(1000, 1), catalogtest.SegmentsFrom(998, 3), catalogtest.SegmentsFrom(single.Message, 2),
+	} {
 		_, err := tc.AddSegmented(t, tc.B, "other", taken)
 		check.Error(t, err, teleplay.ErrConflict, "already_stored")
 	}
 	check.Error(t, setPosts(ctx, tc.DB, tc.A, single.ID, catalogtest.SegmentsFrom(999, 2)), teleplay.ErrConflict, "already_stored")
-	for _, invalid := range [][]teleplay.Segment{catalogtest.SegmentsFrom(2000, 257), slices.Repeat(catalogtest.SegmentsFrom(2000, 1), 2), {{Message: 2000, Size: 1}, {Message: 2001}}} {
+	for _, invalid := range [][]teleplay.Segment{
+		catalogtest.SegmentsFrom(2000, 257), slices.Repeat(catalogtest.SegmentsFrom(2000, 1), 2), {{Message: 2000, Size: 1}, {Message: 2001}},
+	} {
 		_, err := tc.AddSegmented(t, tc.B, "other", invalid)
 		check.Error(t, err, teleplay.ErrInvalid, "")
 	}
@@ -144,7 +148,8 @@ func testSegmentSentAgain(t *testing.T, tc *catalogtest.Catalog) {
 
 	check.OK(t, tc.Reply(ctx, teleplay.Answer{Chat: 1001, Message: 90, Twin: piece.Message}))
 	u := check.Must(tc.DuplicateUpload(ctx, tc.A, 1001, 90))(t)
-	check.Equal(t, []any{u.File.Name, u.File.Kind, u.File.Posts(), u.Document}, []any{"film.mkv.002", teleplay.Document, []teleplay.Segment{piece}, piece.Document})
+	check.Equal(t, []any{u.File.Name, u.File.Kind, u.File.Posts(), u.Document},
+		[]any{"film.mkv.002", teleplay.Document, []teleplay.Segment{piece}, piece.Document})
 
 	check.OK(t, tc.MarkMissing(ctx, []int32{1000, 1001}, nil))
 	check.Equal(t, has(), false)

@@ -99,7 +99,9 @@ func TestInvalidShares(t *testing.T) { catalogtest.Run(t, testInvalidShares) }
 
 func testInvalidShares(t *testing.T, tc *catalogtest.Catalog) {
 	folder := tc.NewFolder(t, tc.A, "Films", 0)
-	for _, shares := range [][]teleplay.Share{{{Member: tc.A}}, {{Member: 77}}, {{}, {CanAdd: true}}, {{Member: tc.B}, {Member: tc.B}}, make([]teleplay.Share, 101)} {
+	for _, shares := range [][]teleplay.Share{
+		{{Member: tc.A}}, {{Member: 77}}, {{}, {CanAdd: true}}, {{Member: tc.B}, {Member: tc.B}}, make([]teleplay.Share, 101),
+	} {
 		check.Error(t, tc.SetShares(t.Context(), tc.A, folder, shares), teleplay.ErrInvalid, "")
 	}
 	check.Error(t, tc.SetShares(t.Context(), tc.A, 0, []teleplay.Share{{}}), teleplay.ErrNotFound, "")
@@ -177,7 +179,8 @@ func testLeaveShare(t *testing.T, tc *catalogtest.Catalog) {
 
 	check.OK(t, tc.TrashFolder(ctx, tc.B, top, nil))
 	now := tc.Clock.Now()
-	check.Equal(t, trash(), []teleplay.Trashed{{ID: top, Folder: true, Name: "Films", Files: 1, Size: 1 << 20, Deleted: now, Purge: now.AddDate(0, 0, 30), OwnerName: "A"}})
+	check.Equal(t, trash(),
+		[]teleplay.Trashed{{ID: top, Folder: true, Name: "Films", Files: 1, Size: 1 << 20, Deleted: now, Purge: now.AddDate(0, 0, 30), OwnerName: "A"}})
 	tc.Share(t, tc.A, top)
 	check.Equal(t, len(trash()), 0)
 	tc.Share(t, tc.A, top, teleplay.Share{Member: tc.B})

@@ -52,8 +52,10 @@ func TestSubtitleTags(t *testing.T) { catalogtest.Run(t, testSubtitleTags) }
 
 func testSubtitleTags(t *testing.T, tc *catalogtest.Catalog) {
 	others := []string{"Alien.1992.srt", "Alien.II.srt", "Alien.War.srt"}
-	for _, name := range append([]string{"Alien.mkv", "Alien.Covenant.2017.1080p.mkv", "Alien.Covenant.2017.en.srt", "Alien.eng.sdh.2.srt", "Alien.pt-BR.default.srt", "Alien.Deutsch.srt",
-		"Alien.2_English (CC).srt", "Alien.Français.srt", "Johnny.English.mkv", "Johnny.English.en.srt", "It.mkv", "It.it.srt"}, others...) {
+	for _, name := range append([]string{
+		"Alien.mkv", "Alien.Covenant.2017.1080p.mkv", "Alien.Covenant.2017.en.srt", "Alien.eng.sdh.2.srt", "Alien.pt-BR.default.srt", "Alien.Deutsch.srt",
+		"Alien.2_English (CC).srt", "Alien.Français.srt", "Johnny.English.mkv", "Johnny.English.en.srt", "It.mkv", "It.it.srt",
+	}, others...) {
 		addByName(t, tc, name)
 	}
 	check.Equal(t, tc.Listed(t, tc.A, teleplay.FileQuery{Kind: teleplay.Document, HideSubtitles: true}), others)

@@ -97,7 +97,8 @@ func TestTrashExpires(t *testing.T) { catalogtest.Run(t, testTrashExpires) }
 func testTrashExpires(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	folder := tc.NewFolder(t, tc.A, "Old", 0)
-	inside, old, young, live := tc.NewFile(t, tc.A, "inside", folder), tc.NewFile(t, tc.A, "old", 0), tc.NewFile(t, tc.A, "young", 0), tc.NewFile(t, tc.A, "live", 0)
+	inside, old, young, live := tc.NewFile(t, tc.A, "inside", folder), tc.NewFile(t,
+		tc.A, "old", 0), tc.NewFile(t, tc.A, "young", 0), tc.NewFile(t, tc.A, "live", 0)
 	foreign := tc.NewFile(t, tc.B, "foreign", 0)
 	check.Must(tc.AddLink(ctx, tc.SampleLink("folder", tc.A, 0, folder)))(t)
 	check.OK(t, tc.TrashFolder(ctx, tc.A, folder, nil))

@@ -14,7 +14,8 @@ func TestUrgentChanges(t *testing.T) { catalogtest.Run(t, testUrgentChanges) }
 func testUrgentChanges(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	check.OK(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
-	shared, linked, private, theirs := tc.NewFolder(t, tc.A, "Shared", 0), tc.NewFolder(t, tc.A, "Linked", 0), tc.NewFolder(t, tc.A, "Private", 0), tc.NewFolder(t, tc.B, "Theirs", 0)
+	shared, linked, private, theirs := tc.NewFolder(t, tc.A, "Shared", 0), tc.NewFolder(t, tc.A,
+		"Linked", 0), tc.NewFolder(t, tc.A, "Private", 0), tc.NewFolder(t, tc.B, "Theirs", 0)
 	inner := tc.NewFolder(t, tc.A, "Inner", shared)
 	film := tc.NewFile(t, tc.A, "film", 0).ID
 	var link teleplay.Link
@@ -106,7 +107,8 @@ func testEarlyBackupsForChildren(n *catalogtest.Library) {
 	}
 	adults, sub := n.FolderAt(n.A, "Adults"), n.FolderAt(n.A, "Kids/Sub")
 	step("add films", false, func() {
-		n.Add("Kids/Ash (2001).mkv", "Kids/Bay (2002).mkv", "Kids/Cod (2003).mkv", "Kids/Cod (2003).nfo=G", "Adults/Grim (2019).mkv", "Adults/Grim (2019).nfo=R",
+		n.Add("Kids/Ash (2001).mkv", "Kids/Bay (2002).mkv", "Kids/Cod (2003).mkv",
+			"Kids/Cod (2003).nfo=G", "Adults/Grim (2019).mkv", "Adults/Grim (2019).nfo=R",
 			"Up (2009).mkv", "Up (2009).nfo=G", "Cars (2006).mkv", "Cars (2006).nfo=G", "Heidi (1937).mkv", "Heidi (1937).nfo=G")
 	})
 	step("move within the child's folder", false, func() { n.Move("Kids/Ash (2001).mkv", sub) })

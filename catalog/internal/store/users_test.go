@@ -20,7 +20,9 @@ func testUsers(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	p := teleplay.Person{ID: 5_000_000_000, Username: "ann", FirstName: "Ann", LastName: "Lee"}
 	u := check.Must(tc.SaveUser(ctx, p))(t)
-	want := teleplay.User{ID: u.ID, TelegramID: p.ID, Username: "ann", FirstName: "Ann", LastName: "Lee", Version: 1, Created: tc.Clock.Now(), LastActive: tc.Clock.Now()}
+	want := teleplay.User{
+		ID: u.ID, TelegramID: p.ID, Username: "ann", FirstName: "Ann", LastName: "Lee", Version: 1, Created: tc.Clock.Now(), LastActive: tc.Clock.Now(),
+	}
 	check.Equal(t, u, want)
 	check.Equal(t, check.Must(tc.User(ctx, u.ID))(t), want)
 	check.Equal(t, check.Must(tc.UserByTelegram(ctx, p.ID))(t), want)

@@ -48,7 +48,9 @@ func testChildWaitsForLookup(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, len(tc.Listed(t, child, teleplay.FileQuery{})), 4)
 	check.OK(t, tc.Works().Lookups().SetSettings(t.Context(), catalogtest.LookupsOn))
 	check.Equal(t, tc.Listed(t, child, teleplay.FileQuery{}), []string{"Oak (2005).mkv"})
-	catalogtest.LookUp(t, tc.DB, &lookuptest.Fake{TMDB: []lookuptest.Entry{{ID: 1, Title: "Tide", Year: 2001, Ratings: map[string]string{"US": "PG-13"}}, {ID: 2, Title: "Fog", Year: 2018}}})
+	catalogtest.LookUp(t, tc.DB, &lookuptest.Fake{
+		TMDB: []lookuptest.Entry{{ID: 1, Title: "Tide", Year: 2001, Ratings: map[string]string{"US": "PG-13"}}, {ID: 2, Title: "Fog", Year: 2018}},
+	})
 	check.Equal(t, tc.Listed(t, child, teleplay.FileQuery{}), []string{"Elm.2006.1080p.BluRay.mkv", "Fog (2018).mkv", "Oak (2005).mkv"})
 }
 

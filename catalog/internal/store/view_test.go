@@ -47,8 +47,10 @@ func readAll(t *testing.T, f catalogtest.Family, user int32) (answers []string) 
 	}
 	cached := &teleplay.PostFilter{Posts: posts, Matches: func(teleplay.File) bool { return true }}
 	for j, folder := range []*int32{nil, new(int32(0)), new(f.IDs["Home/Kids"]), new(f.IDs["Friend/Open"])} {
-		for i, q := range []teleplay.FileQuery{{}, {Recursive: true}, {Sort: "name", PerPage: 2}, {Kind: teleplay.Video}, {HideCompanions: true}, {HideSubtitles: true}, {HideEpisodes: true}, {IDsOnly: true},
-			{Photos: true}, {Posts: cached}, {Search: "night"}, {Search: "nigth"}, {Search: "home"}, {Search: "den"}, {Search: "kite", Sort: "watched_at"}, {Search: "kids", HideCompanions: true},
+		for i, q := range []teleplay.FileQuery{{}, {Recursive: true}, {Sort: "name",
+			PerPage: 2}, {Kind: teleplay.Video}, {HideCompanions: true}, {HideSubtitles: true}, {HideEpisodes: true}, {IDsOnly: true},
+			{Photos: true}, {Posts: cached}, {Search: "night"}, {Search: "nigth"}, {Search: "home"}, {Search: "den"}, {Search: "kite",
+				Sort: "watched_at"}, {Search: "kids", HideCompanions: true},
 			{Begun: true}, {Marks: teleplay.Marks{Favorite: new(true)}}, {Marks: teleplay.Marks{Watched: new(false)}, Sort: "watched_at"}} {
 			q.Folder = folder
 			note("files", j, i)(f.Files(ctx, user, q))
@@ -130,7 +132,9 @@ func testChildsView(t *testing.T, tc *catalogtest.Catalog) {
 	limits := check.Must(tc.Profiles().Get(ctx, tc.A, f.Child))(t)
 	tc.ChangeProfile(t, tc.A, f.Child, teleplay.ProfileChange{MaxAge: new(new(18)), Folders: &[]int32{f.IDs["Home"]}})
 	check.OK(t, tc.MarkFiles(ctx, f.Child, slices.Collect(maps.Values(f.IDs)), teleplay.Marks{Favorite: new(true)}))
-	for p, position := range map[string]float64{"Home/Kids/Night (1979).mkv": 3000, "Home/Kids/Night Shift/Night Shift S01E01.mkv": 7200, "Home/Kids/Kite S01E02.mkv": 7200} {
+	for p, position := range map[string]float64{
+		"Home/Kids/Night (1979).mkv": 3000, "Home/Kids/Night Shift/Night Shift S01E01.mkv": 7200, "Home/Kids/Kite S01E02.mkv": 7200,
+	} {
 		tc.WatchUntil(t, f.Child, f.IDs[p], position)
 	}
 	if !catalogtest.ForAdults.MatchString(fmt.Sprint(readAll(t, f, f.Child))) {
@@ -147,7 +151,8 @@ func testChildsView(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.Listed(t, f.Child, teleplay.FileQuery{}), catalogtest.BaseNames(catalogtest.SeenByChild))
 	check.Equal(t, tc.Listed(t, f.Child, teleplay.FileQuery{Search: "toons"}), []string{"Zebra (2010).mkv"})
 	check.Equal(t, titlesOfChild(t, f), "Bambi Dumbo Kite Pippi Tide Zebra")
-	check.Equal(t, catalogtest.FileNames(check.Must(tc.Subtitles(ctx, f.Child, f.IDs[catalogtest.SeenByChild[0]]))(t)), catalogtest.BaseNames(catalogtest.SeenByChild[1:2]))
+	check.Equal(t, catalogtest.FileNames(check.Must(tc.Subtitles(ctx, f.Child, f.IDs[catalogtest.SeenByChild[0]]))(t)),
+		catalogtest.BaseNames(catalogtest.SeenByChild[1:2]))
 	for _, p := range catalogtest.HiddenFromChild {
 		_, err := tc.SaveProgress(ctx, f.Child, f.IDs[p], teleplay.ProgressUpdate{Position: 1})
 		check.Error(t, err, teleplay.ErrNotFound, "")
@@ -187,7 +192,8 @@ func testChildsFolders(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, treeOfChild(t, f, 0), "9 [Empty0 Films2 [Bambi2] Kids4 [Sub1] Open1 Toons1]")
 	check.Equal(t, catalogtest.FolderNames(check.Must(tc.Folders(ctx, f.Child, nil))(t)), []string{"Bambi", "Empty", "Films", "Kids", "Open", "Sub", "Toons"})
 	kids := check.Must(tc.FolderView(ctx, f.Child, f.IDs["Home/Kids/Sub"], teleplay.FolderQuery{}))(t).Path[0]
-	check.Equal(t, catalogtest.FileNames(kids.Preview), []string{"trip.jpg", "Tide (2001).mkv", "Kite S01E02.mkv", "Kite S01E01.mkv"}) // the hidden files are newer
+	// the hidden files are newer
+	check.Equal(t, catalogtest.FileNames(kids.Preview), []string{"trip.jpg", "Tide (2001).mkv", "Kite S01E02.mkv", "Kite S01E01.mkv"})
 	_, playlist, err := tc.Playlist(ctx, f.Child, 0, true, 100)
 	check.OK(t, err)
 	check.Equal(t, len(playlist), 7)
@@ -208,7 +214,8 @@ func testChildAfterChanges(t *testing.T, tc *catalogtest.Catalog) {
 		check.Equal(t, titlesOfChild(t, f), titles)
 		total := check.Must(tc.Files(ctx, f.Child, teleplay.FileQuery{}))(t).Total
 		check.Equal(t, fmt.Sprint(total), strings.Fields(tree)[0])
-		check.Equal(t, check.Must(tc.Files(ctx, f.Child, teleplay.FileQuery{Search: "mkv"}))(t).Total, check.Must(tc.Files(ctx, f.Child, teleplay.FileQuery{Kind: teleplay.Video}))(t).Total)
+		check.Equal(t, check.Must(tc.Files(ctx, f.Child, teleplay.FileQuery{Search: "mkv"}))(t).Total,
+			check.Must(tc.Files(ctx, f.Child, teleplay.FileQuery{Kind: teleplay.Video}))(t).Total)
 	}
 	want("Bambi Dumbo Kite Pippi Tide Zebra", "9 [Empty0 Films2 [Bambi2] Kids4 [Sub1] Open1 Toons1]")
 	f.Rate(t, "Bambi", nil)
@@ -218,7 +225,8 @@ func testChildAfterChanges(t *testing.T, tc *catalogtest.Catalog) {
 	want("Dumbo Kite Zebra", "6 [Empty0 Home1 Kids3 Toons1]")
 
 	// New files are grouped before the child reads them.
-	episode, clip := tc.NewFile(t, tc.A, "Night Shift S01E03.mkv", f.IDs["Home/Kids/Night Shift"]), tc.NewFile(t, tc.A, "VID_20260101_101010.mkv", f.IDs["Home/Kids"])
+	episode, clip := tc.NewFile(t, tc.A, "Night Shift S01E03.mkv", f.IDs["Home/Kids/Night Shift"]),
+		tc.NewFile(t, tc.A, "VID_20260101_101010.mkv", f.IDs["Home/Kids"])
 	_, err := tc.File(ctx, f.Child, episode.ID)
 	check.Error(t, err, teleplay.ErrNotFound, "")
 	check.Must(tc.File(ctx, f.Child, clip.ID))(t)

@@ -41,7 +41,8 @@ func testAgeAfterRenames(n *catalogtest.Library) {
 	n.RenameTo(n.T, n.Added[film], "Bambi (1942) - 720p.mp4")
 	n.Settle()
 	n.Sees("Kids/Bambi (1942).mkv")
-	check.Equal(n.T, fmt.Sprint(n.View(film).Notes), "[“Bambi (1942) - 720p.mp4” has a minimum age of its own: 18. Set the minimum age to decide for all files.]")
+	check.Equal(n.T, fmt.Sprint(n.View(film).Notes),
+		"[“Bambi (1942) - 720p.mp4” has a minimum age of its own: 18. Set the minimum age to decide for all files.]")
 	n.SetAge(film, nil)
 	n.Sees("Kids/Bambi (1942).mkv", film, "Kids/Set (2007).en.srt", "Kids/Set (2007).de.srt")
 }
@@ -86,7 +87,8 @@ func testAgeAfterLostNFO(n *catalogtest.Library) {
 		n.Add(nfo + next)
 		n.Sees()
 	}
-	check.Equal(n.T, fmt.Sprint(n.View(film).Notes), "[“Grim (2019).mkv” keeps the minimum age that it had before: 17. Set the minimum age to decide for all files.]")
+	check.Equal(n.T, fmt.Sprint(n.View(film).Notes),
+		"[“Grim (2019).mkv” keeps the minimum age that it had before: 17. Set the minimum age to decide for all files.]")
 	n.SetAge(film, nil)
 	n.Sees(film)
 }
@@ -123,14 +125,19 @@ func TestStrictestRating(t *testing.T) {
 }
 
 func testStrictestRating(n *catalogtest.Library) {
-	n.Fake.TMDB = []lookuptest.Entry{{ID: 1, Title: "Fog", Year: 2005, Ratings: map[string]string{"US": "R"}}, {ID: 2, Title: "Gale", Year: 2006, Ratings: map[string]string{"US": "G"}},
-		{ID: 3, Title: "Hail", Year: 2007, Ratings: map[string]string{"US": "Q"}}}
+	n.Fake.TMDB = []lookuptest.Entry{
+		{ID: 1, Title: "Fog", Year: 2005, Ratings: map[string]string{"US": "R"}}, {ID: 2, Title: "Gale", Year: 2006, Ratings: map[string]string{"US": "G"}},
+		{ID: 3, Title: "Hail", Year: 2007, Ratings: map[string]string{"US": "Q"}},
+	}
 	check.OK(n.T, n.Works().Lookups().SetSettings(n.T.Context(), catalogtest.LookupsOn))
 	check.OK(n.T, n.Works().Lookups().SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Kids/Found")}}))
-	n.Add("Kids/Ash (2001).mkv", "Kids/Ash (2001).nfo=PG / R", "Kids/Bay (2002).mkv", "Kids/Bay (2002).nfo=<movie><mpaa>G</mpaa><certification>Australia:MA</certification></movie>",
-		"Kids/Cod (2003)/Cod.mkv", "Kids/Cod (2003)/Cod.nfo=G", "Kids/Cod (2003)/movie.nfo=Rated M", "Kids/Dew (2004).mkv", "Kids/Dew (2004).nfo=<tvshow><mpaa>R</mpaa></tvshow>",
+	n.Add("Kids/Ash (2001).mkv", "Kids/Ash (2001).nfo=PG / R", "Kids/Bay (2002).mkv",
+		"Kids/Bay (2002).nfo=<movie><mpaa>G</mpaa><certification>Australia:MA</certification></movie>",
+		"Kids/Cod (2003)/Cod.mkv", "Kids/Cod (2003)/Cod.nfo=G", "Kids/Cod (2003)/movie.nfo=Rated M",
+		"Kids/Dew (2004).mkv", "Kids/Dew (2004).nfo=<tvshow><mpaa>R</mpaa></tvshow>",
 		"Kids/Found/Fog (2005).mkv", "Kids/Found/Fog (2005).nfo=G", "Kids/Found/Gale (2006).mkv", "Kids/Found/Gale (2006).nfo=R", "Kids/Found/Hail (2007).mkv",
-		"Kids/Kite/tvshow.nfo=TV-Y", "Kids/Kite/Kite S01E01.mkv", "Kids/Kite/Kite S01E02.mkv", "Kids/Kite/Kite S01E02.en.srt", "Kids/Kite/Kite S01E02.nfo=TV-14")
+		"Kids/Kite/tvshow.nfo=TV-Y", "Kids/Kite/Kite S01E01.mkv", "Kids/Kite/Kite S01E02.mkv",
+		"Kids/Kite/Kite S01E02.en.srt", "Kids/Kite/Kite S01E02.nfo=TV-14")
 	n.Sees("Kids/Kite/Kite S01E01.mkv")
 	check.OK(n.T, n.Works().Lookups().SetSettings(n.T.Context(), lookup.Settings{Language: "en", Country: "US"}))
 	n.Sees("Kids/Kite/Kite S01E01.mkv")
@@ -141,10 +148,13 @@ func TestDoubtfulNFOs(t *testing.T) {
 }
 
 func testDoubtfulNFOs(n *catalogtest.Library) {
-	n.Add("Kids/Ash (2001).mkv", "Kids/Ash (2001).rar", "Kids/Ash (2001).nfo=<movie><mpaa>R", "Kids/Bay (2002).mkv", "Kids/Bay (2002).nfo=Elbonia:Q", "Kids/Cod (2003).mkv", "Kids/Cod (2003).nfo=Not Rated",
-		"Kids/Kite/tvshow.nfo=TV-Y", "Kids/Kite/Kite S01E01.mkv", "Kids/Kite/Kite S01E02.mkv", "Kids/Kite/Kite S01E02.nfo=<episodede", "Films/Up (2009)/Up.mkv", "Films/Up (2009)/Up.nfo=G")
+	n.Add("Kids/Ash (2001).mkv", "Kids/Ash (2001).rar", "Kids/Ash (2001).nfo=<movie><mpaa>R", "Kids/Bay (2002).mkv",
+		"Kids/Bay (2002).nfo=Elbonia:Q", "Kids/Cod (2003).mkv", "Kids/Cod (2003).nfo=Not Rated",
+		"Kids/Kite/tvshow.nfo=TV-Y", "Kids/Kite/Kite S01E01.mkv", "Kids/Kite/Kite S01E02.mkv",
+		"Kids/Kite/Kite S01E02.nfo=<episodede", "Films/Up (2009)/Up.mkv", "Films/Up (2009)/Up.nfo=G")
 	n.Sees("Kids/Cod (2003).mkv", "Kids/Kite/Kite S01E01.mkv", "Films/Up (2009)/Up.mkv")
-	check.Equal(n.T, n.View("Kids/Bay (2002).mkv").Notes[0].String(), "“Bay (2002).nfo” has the unknown age rating “Elbonia:Q”. Correct it, or set the minimum age.")
+	check.Equal(n.T, n.View("Kids/Bay (2002).mkv").Notes[0].String(),
+		"“Bay (2002).nfo” has the unknown age rating “Elbonia:Q”. Correct it, or set the minimum age.")
 
 	// A new NFO file hides a rated film at once, and an episode waits for the NFO file that came before it.
 	n.Add("Kids/Kite/Kite S01E03.nfo=TV-MA")
@@ -163,7 +173,9 @@ func TestHarmlessNFOs(t *testing.T) {
 func testHarmlessNFOs(n *catalogtest.Library) {
 	seen := []string{"Kids/Asterix 01.cbz", "Kids/Songs/Booklet.pdf"}
 	n.Add(append(seen, "Kids/Asterix 01.nfo=<> scanned by us <>", "Kids/Songs/Songs.nfo=<> ripped by us <>")...)
-	for i, text := range []string{"Rated ", "-", "Not-Rated", "NR (Not Rated)", "Unrated (extended)", "Not Available", "TV-PG D,L,V", "TV-Y7, FV", "FR-U", "<> ripped by us <>"} {
+	for i, text := range []string{
+		"Rated ", "-", "Not-Rated", "NR (Not Rated)", "Unrated (extended)", "Not Available", "TV-PG D,L,V", "TV-Y7, FV", "FR-U", "<> ripped by us <>",
+	} {
 		name := fmt.Sprintf("Kids/Tale (%d)", 2000+i)
 		n.Add(name+".mkv", name+".nfo="+text)
 		seen = append(seen, name+".mkv")
@@ -194,7 +206,8 @@ func testFilesBeforeTheirFilm(n *catalogtest.Library) {
 	n.Add(append(seen, "Kids/IMG_0001.nfo=")...)
 	for _, p := range []string{
 		"Kids/Ash (2001).nfo=R", "Kids/Ash (2001)-trailer.mkv", "Kids/Ash (2001).7z", "Kids/Ash (2001).mkv",
-		"Kids/Bay (2002)/Bay (2002).nfo=R", "Kids/Bay (2002)/Extras/Blood.mkv", "Kids/Bay (2002)/Extras/Gore.mp4", "Kids/Bay (2002)/art.jpg", "Kids/Bay (2002)/Bay (2002).mkv",
+		"Kids/Bay (2002)/Bay (2002).nfo=R", "Kids/Bay (2002)/Extras/Blood.mkv",
+		"Kids/Bay (2002)/Extras/Gore.mp4", "Kids/Bay (2002)/art.jpg", "Kids/Bay (2002)/Bay (2002).mkv",
 		"Kids/Dark/tvshow.nfo=TV-MA", "Kids/Dark/Extras/Blood.mkv", "Kids/Dark/poster.jpg", "Kids/Dark/Season 1/Dark S01E01.mkv",
 	} {
 		n.AddFrom(n.A, n.A, p)
@@ -215,13 +228,17 @@ func TestDescribedVideos(t *testing.T) {
 }
 
 func testDescribedVideos(n *catalogtest.Library) {
-	described := []string{"Movies/Frozen (2013)/Frozen.mkv", "Movies/Frozen (2013)/Frozen - 720p.mkv", "Movies/Frozen (2013)/Frozen.en.srt", "Movies/Frozen (2013)/Extras/Songs.mkv",
-		"Movies/Up (2009).mkv", "Movies/Cars (2006) - 720p.mkv", "Movies/Heidi (1937) cd1.avi", "Movies/Heidi (1937) cd2.avi", "Shows/Kite/Season 1/Kite S01E01.mkv", "Shows/Kite/More/Kite S02E01.mkv",
+	described := []string{"Movies/Frozen (2013)/Frozen.mkv", "Movies/Frozen (2013)/Frozen - 720p.mkv",
+		"Movies/Frozen (2013)/Frozen.en.srt", "Movies/Frozen (2013)/Extras/Songs.mkv",
+		"Movies/Up (2009).mkv", "Movies/Cars (2006) - 720p.mkv", "Movies/Heidi (1937) cd1.avi",
+		"Movies/Heidi (1937) cd2.avi", "Shows/Kite/Season 1/Kite S01E01.mkv", "Shows/Kite/More/Kite S02E01.mkv",
 		"For Sundays/Babe (1995).mkv"}
 	n.Add(described...)
-	n.Add("Movies/Frozen (2013)/movie.nfo=G", "Movies/Up (2009).nfo=G", "Movies/Cars (2006).nfo=G", "Movies/Heidi (1937) cd1.nfo=G", "Shows/Kite/tvshow.nfo=TV-Y",
+	n.Add("Movies/Frozen (2013)/movie.nfo=G", "Movies/Up (2009).nfo=G", "Movies/Cars (2006).nfo=G",
+		"Movies/Heidi (1937) cd1.nfo=G", "Shows/Kite/tvshow.nfo=TV-Y",
 		"For Sundays/movie.nfo=G", "Movies/Ice (2002).mkv", "Movies/Ice - 720p.mkv", "Movies/Ice.nfo=G")
-	n.AddFrom(n.A, n.A, "Adults/Frozen.mkv", "Adults/Frozen.en.srt", "Adults/Frozen-trailer.mkv", "Frozen (2013).mkv", "Movies/Up.mkv", "Movies/Cars.mkv", "Adults/Kite S01E02.mkv")
+	n.AddFrom(n.A, n.A, "Adults/Frozen.mkv", "Adults/Frozen.en.srt", "Adults/Frozen-trailer.mkv",
+		"Frozen (2013).mkv", "Movies/Up.mkv", "Movies/Cars.mkv", "Adults/Kite S01E02.mkv")
 	n.Settle()
 	n.Sees(described...)
 	frozen := n.View("Adults/Frozen.mkv")
@@ -238,8 +255,10 @@ func TestVideosOfLookups(t *testing.T) {
 }
 
 func testVideosOfLookups(n *catalogtest.Library) {
-	n.Fake.TMDB = []lookuptest.Entry{{ID: 1, Title: "Frozen", Year: 2013, Ratings: map[string]string{"US": "G"}}, {ID: 2, Title: "Up", Year: 2009, Ratings: map[string]string{"US": "G"}},
-		{ID: 3, Title: "Cars", Year: 2006, Ratings: map[string]string{"US": "G"}}, {ID: 4, Title: "Heidi", Year: 1937, Ratings: map[string]string{"US": "G"}}}
+	n.Fake.TMDB = []lookuptest.Entry{
+		{ID: 1, Title: "Frozen", Year: 2013, Ratings: map[string]string{"US": "G"}}, {ID: 2, Title: "Up", Year: 2009, Ratings: map[string]string{"US": "G"}},
+		{ID: 3, Title: "Cars", Year: 2006, Ratings: map[string]string{"US": "G"}}, {ID: 4, Title: "Heidi", Year: 1937, Ratings: map[string]string{"US": "G"}},
+	}
 	check.OK(n.T, n.Works().Lookups().SetSettings(n.T.Context(), catalogtest.LookupsOn))
 	check.OK(n.T, n.Works().Lookups().SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Movies")}}))
 	n.Add("Movies/Frozen (2013).mkv", "Movies/Frozen.mkv", "Movies/Thrillers/Frozen.mkv", "Private/Frozen (2013).mkv",
@@ -284,11 +303,14 @@ func TestRatingsOfMembers(t *testing.T) {
 
 func testRatingsOfMembers(n *catalogtest.Library) {
 	ctx := n.T.Context()
-	n.Add("Adults/Secret (2020).mkv", "Adults/Secret (2020).nfo=<movie><plot>Private.</plot><genre>Private</genre></movie>", "Adults/Diary (2021).mkv", "Shared/Gore (2019).mkv",
-		"Kids/Up (2009).mkv", "Kids/Up (2009).nfo=G", "Kids/Cod (2003).mkv", "Shared/Tide (2001).mkv", "Private/Tide (2001).mkv", "Private/Tide (2001).nfo=<movie><plot>Water.</plot></movie>")
+	n.Add("Adults/Secret (2020).mkv", "Adults/Secret (2020).nfo=<movie><plot>Private.</plot><genre>Private</genre></movie>",
+		"Adults/Diary (2021).mkv", "Shared/Gore (2019).mkv",
+		"Kids/Up (2009).mkv", "Kids/Up (2009).nfo=G", "Kids/Cod (2003).mkv", "Shared/Tide (2001).mkv",
+		"Private/Tide (2001).mkv", "Private/Tide (2001).nfo=<movie><plot>Water.</plot></movie>")
 	shared := n.FolderAt(n.A, "Shared")
 	n.Share(n.T, n.A, shared, teleplay.Share{CanAdd: true})
-	n.AddFrom(n.B, n.A, "Shared/Secret (2020).mkv", "Shared/Secret (2020).nfo=G", "Shared/Gore (2019).nfo=G", "Shared/Up (2009).mkv", "Shared/Up (2009).nfo=R", "Kids/Cod (2003).nfo=R")
+	n.AddFrom(n.B, n.A, "Shared/Secret (2020).mkv", "Shared/Secret (2020).nfo=G", "Shared/Gore (2019).nfo=G",
+		"Shared/Up (2009).mkv", "Shared/Up (2009).nfo=R", "Kids/Cod (2003).nfo=R")
 	n.Settle()
 	n.Sees("Kids/Up (2009).mkv", "Shared/Secret (2020).mkv")
 	check.Equal(n.T, n.View("Adults/Secret (2020).mkv").MinAge, (*int)(nil))

@@ -20,7 +20,8 @@ func enlarge(t *testing.T, tc *catalogtest.Catalog, beside teleplay.File) {
 	t.Helper()
 	catalogtest.Exec(t, tc.OpenRaw(t), `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1001)
 		INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
-		SELECT i, user_id, folder_id, 90000 + i, '._' || i, name_key, name_sort, 1, '', 'document', 0, 0, 0, created_at, updated_at FROM n, files WHERE id = $1`, beside.ID)
+		SELECT i, user_id, folder_id, 90000 + i, '._' || i, name_key, name_sort, 1, '', 'document', 0, 0, 0, created_at, updated_at FROM n, files WHERE id = $1`,
+		beside.ID)
 	check.OK(t, tc.Works().Regroup(t.Context()))
 }
 
@@ -56,7 +57,8 @@ func testChangeInLargeUnit(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, groupsAll(func() { tc.AddAt(t, tc.A, "Club/tvshow.nfo") }), true)
 	check.Equal(t, groupsAll(func() { catalogtest.Exec(t, raw, `UPDATE folders SET name = 'Photos'`) }), true)
 	check.Equal(t, groupsAll(func() { catalogtest.Exec(t, raw, `DELETE FROM files WHERE id BETWEEN 2 AND 20`) }), true)
-	check.Equal(t, tc.StoredNumber(t, `SELECT (SELECT count(*) FROM large_units) + (SELECT count(*) FROM file_ties) + (SELECT count(*) FROM changed_files)`), int32(0))
+	check.Equal(t, tc.StoredNumber(t, `SELECT (SELECT count(*) FROM large_units) + (SELECT count(*) FROM file_ties) + (SELECT count(*) FROM changed_files)`),
+		int32(0))
 }
 
 // Two users make the same changes. The folder of the second is small, so it is always grouped as a whole.

@@ -89,7 +89,8 @@ func testNumbersOfNFOFiles(t *testing.T, tc *catalogtest.Catalog) {
 	texts := map[string]string{}
 	for i, name := range []string{"Wind", "Kite S01E01", "Kite S01E02", "Kite S01E03"} {
 		videos, nfos = append(videos, tc.AddAt(t, tc.A, "Kite/Season 1/"+name+".mkv")), append(nfos, tc.AddAt(t, tc.A, "Kite/Season 1/"+name+".nfo"))
-		texts[name+".nfo"] = fmt.Sprintf("<episodedetails><season>%d</season><episode>%d</episode></episodedetails>", []int{1, 2, 1, 0}[i], []int{1, 5, 2, 7}[i])
+		texts[name+".nfo"] = fmt.Sprintf("<episodedetails><season>%d</season><episode>%d</episode></episodedetails>",
+			[]int{1, 2, 1, 0}[i], []int{1, 5, 2, 7}[i])
 	}
 	numbers := func() (all []int32) {
 		for _, f := range videos {

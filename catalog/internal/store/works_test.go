@@ -66,10 +66,12 @@ func testWorksInTrash(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.PurgeFile(ctx, tc.A, old.ID))
 	check.OK(t, tc.PurgeFile(ctx, tc.A, better.ID))
 	check.OK(t, tc.Works().Regroup(ctx))
-	check.Equal(t, tc.StoredNumber(t, `SELECT (SELECT count(*) FROM works) + (SELECT count(*) FROM work_keys) + (SELECT count(*) FROM changed_folders)`), int32(0))
+	check.Equal(t, tc.StoredNumber(t, `SELECT (SELECT count(*) FROM works) + (SELECT count(*) FROM work_keys) + (SELECT count(*) FROM changed_folders)`),
+		int32(0))
 
 	// A year in the trash does not keep a name without a year from joining the other year.
-	first, second, plain := tc.AddAt(t, tc.A, "A/Doctor Who (1963) S01E01.mkv"), tc.AddAt(t, tc.A, "B/Doctor Who (2005) S01E01.mkv"), tc.AddAt(t, tc.A, "C/Doctor Who S01E02.mkv")
+	first, second, plain := tc.AddAt(t, tc.A, "A/Doctor Who (1963) S01E01.mkv"), tc.AddAt(t,
+		tc.A, "B/Doctor Who (2005) S01E01.mkv"), tc.AddAt(t, tc.A, "C/Doctor Who S01E02.mkv")
 	check.Equal(t, tc.WorkID(t, plain) == tc.WorkID(t, first), false)
 	check.OK(t, tc.TrashFile(ctx, tc.A, second.ID))
 	check.Equal(t, tc.WorkID(t, plain), tc.WorkID(t, first))
@@ -81,7 +83,8 @@ func addLargeUnit(t *testing.T, tc *catalogtest.Catalog, files int) teleplay.Fil
 	first := tc.AddAt(t, tc.A, "Flat/Show S01E01.mkv")
 	catalogtest.Exec(t, tc.OpenRaw(t), fmt.Sprintf(`WITH RECURSIVE n (i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < %d)
 		INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
-		SELECT i, user_id, folder_id, 9000 + i, 'Show S' || (10 + i / 50) || 'E' || (10 + i %% 50) || '.mkv', name_key, name_sort, 1, '', 'video', 0, 0, 0, created_at, updated_at FROM n, files`, files))
+		SELECT i, user_id, folder_id, 9000 + i, 'Show S' || (10 + i / 50) || 'E' || (10 + i %% 50) || '.mkv', name_key, name_sort, 1, '', 'video', 0, 0, 0, created_at, updated_at FROM n, files`,
+		files))
 	return first
 }
 

@@ -45,7 +45,8 @@ func testDetected(t *testing.T, tc *catalogtest.Catalog) {
 			check.OK(t, tc.AddDetected(ctx, f, c.found))
 		}
 		if got := check.Must(tc.File(ctx, tc.A, f.ID))(t); got.MIME != c.wantMIME || got.Kind != c.wantKind || got.Duration != c.wantLength {
-			t.Errorf("%s of type %q: the library now has the type %q, the kind %s and the length %v, want %q, %s and %v", c.name, c.mime, got.MIME, got.Kind, got.Duration, c.wantMIME, c.wantKind, c.wantLength)
+			t.Errorf("%s of type %q: the library now has the type %q, the kind %s and the length %v, want %q, %s and %v",
+				c.name, c.mime, got.MIME, got.Kind, got.Duration, c.wantMIME, c.wantKind, c.wantLength)
 		}
 	}
 

@@ -16,11 +16,13 @@ func TestMissingFiles(t *testing.T) { catalogtest.Run(t, testMissingFiles) }
 
 func testMissingFiles(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
-	kept, deleted, replaced, emptied := tc.NewFile(t, tc.A, "kept", 0), tc.NewFile(t, tc.A, "deleted", 0), tc.NewFile(t, tc.A, "replaced", 0), tc.NewFile(t, tc.A, "emptied", 0)
+	kept, deleted, replaced, emptied := tc.NewFile(t, tc.A, "kept", 0), tc.NewFile(t, tc.A,
+		"deleted", 0), tc.NewFile(t, tc.A, "replaced", 0), tc.NewFile(t, tc.A, "emptied", 0)
 	u := tc.NextUpload(tc.A, "imported")
 	u.Document = 0
 	imported := check.Must(tc.AddFile(ctx, u))(t)
-	check.Equal(t, []int64{kept.Document, check.Must(tc.DocumentIn(ctx, kept.Message))(t), check.Must(tc.DocumentIn(ctx, imported.Message))(t)}, []int64{9, 9, 0})
+	check.Equal(t, []int64{kept.Document, check.Must(tc.DocumentIn(ctx, kept.Message))(t), check.Must(tc.DocumentIn(ctx, imported.Message))(t)},
+		[]int64{9, 9, 0})
 	_, err := tc.DocumentIn(ctx, 77)
 	check.Error(t, err, teleplay.ErrNotFound, "")
 
@@ -92,7 +94,8 @@ func testMissingNotices(t *testing.T, tc *catalogtest.Catalog) {
 	after := func(d time.Duration, want ...string) {
 		t.Helper()
 		tc.Clock.Advance(d)
-		check.OK(t, tc.DB.Parts().PostChecks.TellOwners(ctx, time.Hour, 2*time.Hour, 2, func(_ *texts.Language, names []string, count int) string { return fmt.Sprint(count, names) }))
+		check.OK(t, tc.DB.Parts().PostChecks.TellOwners(ctx, time.Hour, 2*time.Hour, 2,
+			func(_ *texts.Language, names []string, count int) string { return fmt.Sprint(count, names) }))
 		var got []string
 		for _, r := range check.Must(tc.UnsentReplies(ctx, 100))(t) {
 			if check.OK(t, tc.ReplySent(ctx, r.Chat, r.Message)); r.File == nil {

@@ -15,7 +15,9 @@ func TestDroppedUploads(t *testing.T) { catalogtest.Run(t, testDroppedUploads) }
 func testDroppedUploads(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, abandoned := t.Context(), tc.AbandonedDocuments()
 	u := check.Must(tc.AddUpload(ctx, teleplay.ResumableUpload{User: tc.A, Name: "a.mkv", Size: 9, SegmentSize: 3}))(t)
-	u.Segments = []teleplay.UploadSegment{{Document: teleplay.UploadedDocument{ID: 1}, Message: 901}, {Document: teleplay.UploadedDocument{ID: 2, After: 900}}, {Parts: []byte{1}}}
+	u.Segments = []teleplay.UploadSegment{
+		{Document: teleplay.UploadedDocument{ID: 1}, Message: 901}, {Document: teleplay.UploadedDocument{ID: 2, After: 900}}, {Parts: []byte{1}},
+	}
 	check.Equal(t, check.Must(tc.SaveUpload(ctx, u))(t).Segments, u.Segments)
 	check.OK(t, tc.DropUpload(ctx, tc.A, u.ID))
 	check.Equal(t, len(check.Must(abandoned.Due(ctx, 9))(t)), 0)

@@ -49,7 +49,8 @@ func testFilesWithoutSource(t *testing.T, tc *catalogtest.Catalog) {
 	films := tc.NewFolder(t, tc.A, "Films", 0)
 	deep, longName := tc.NewFolder(t, tc.A, "Caf\u00e9  noir", films), strings.Repeat("語", 100)+".mkv"
 	alien := addFromBot(t, tc, tc.A, films, "Alien.mkv", "1")
-	files, want := []sources.File{catalogtest.Original("Films/Alien.mkv", "22"), catalogtest.Original("Films/Aliens.mkv", "1"), catalogtest.Original("Alien.mkv", "1"), catalogtest.Original("Other/Alien.mkv", "1")},
+	files, want := []sources.File{catalogtest.Original("Films/Alien.mkv", "22"), catalogtest.Original("Films/Aliens.mkv", "1"),
+		catalogtest.Original("Alien.mkv", "1"), catalogtest.Original("Other/Alien.mkv", "1")},
 		[]sources.Result{changed(alien), isNew, isNew, isNew}
 	for _, c := range []struct {
 		folder       int32
@@ -80,7 +81,8 @@ func TestSimilarNamesWithoutSource(t *testing.T) { catalogtest.Run(t, testSimila
 
 func testSimilarNamesWithoutSource(t *testing.T, tc *catalogtest.Catalog) {
 	upper := addFromBot(t, tc, tc.A, 0, "A.jpg", "1")
-	check.Equal(t, checkSources(t, tc, tc.A, 0, catalogtest.Original("a.jpg", "2"), catalogtest.Original("A.jpg", "1"), catalogtest.Original("A.jpg", "1")), []sources.Result{isNew, present(upper), present(upper)})
+	check.Equal(t, checkSources(t, tc, tc.A, 0, catalogtest.Original("a.jpg", "2"), catalogtest.Original("A.jpg", "1"), catalogtest.Original("A.jpg", "1")),
+		[]sources.Result{isNew, present(upper), present(upper)})
 	wantState(t, tc, tc.A, 0, catalogtest.Original("a.jpg", "2"), isNew)
 	addFromBot(t, tc, tc.A, 0, "B.jpg", "1")
 	wantState(t, tc, tc.A, 0, catalogtest.Original("b.jpg", "22"), isNew)
@@ -94,7 +96,8 @@ func testFoundFilesStayFound(t *testing.T, tc *catalogtest.Catalog) {
 	addFromBot(t, tc, tc.A, tc.NewFolder(t, tc.A, "Older", old), "x.mkv", "1")
 	check.OK(t, tc.TrashFile(ctx, tc.A, trashed.ID))
 	check.OK(t, tc.TrashFolder(ctx, tc.A, old, nil))
-	files := []sources.File{catalogtest.Original("Films/moved.mkv", "1"), catalogtest.Original("Films/trashed.mkv", "1"), catalogtest.Original("Old/Older/x.mkv", "1"), catalogtest.Original("Films/trashed.mkv", "22")}
+	files := []sources.File{catalogtest.Original("Films/moved.mkv", "1"), catalogtest.Original("Films/trashed.mkv", "1"),
+		catalogtest.Original("Old/Older/x.mkv", "1"), catalogtest.Original("Films/trashed.mkv", "22")}
 	want := []sources.Result{present(moved), isDeleted, isDeleted, isNew}
 	check.Equal(t, checkSources(t, tc, tc.A, 0, files...), want)
 	check.Must(tc.ChangeFile(ctx, tc.A, moved.ID, teleplay.FileChange{Name: new("other"), Folder: new(int32(0))}))(t)
@@ -113,7 +116,8 @@ func testMembersLearnNothing(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.TrashFile(ctx, tc.A, trashed.ID))
 	wantState(t, tc, tc.B, 0, catalogtest.Original("Family/a.mkv", "1"), isNew)
 	check.OK(t, tc.SetShares(ctx, tc.A, family, []teleplay.Share{{}}))
-	check.Equal(t, checkSources(t, tc, tc.B, 0, catalogtest.Original("Family/a.mkv", "2"), catalogtest.Original("Family/trashed.mkv", "1"), catalogtest.Original("Private/secret.mkv", "1"), catalogtest.Original("Private/Family/a.mkv", "1")),
+	check.Equal(t, checkSources(t, tc, tc.B, 0, catalogtest.Original("Family/a.mkv", "2"), catalogtest.Original("Family/trashed.mkv", "1"),
+		catalogtest.Original("Private/secret.mkv", "1"), catalogtest.Original("Private/Family/a.mkv", "1")),
 		[]sources.Result{present(film), isNew, isNew, isNew})
 	other := addFromBot(t, tc, tc.A, family, "b.mkv", "1")
 	wantState(t, tc, tc.B, family, catalogtest.Original("b.mkv", "22"), changedButStays(other))
@@ -123,7 +127,8 @@ func testMembersLearnNothing(t *testing.T, tc *catalogtest.Catalog) {
 		check.Error(t, err, teleplay.ErrNotFound, "")
 	}
 	check.Must(tc.ChangeFile(ctx, tc.A, film.ID, teleplay.FileChange{Folder: &private}))(t)
-	check.Equal(t, checkSources(t, tc, tc.B, family, catalogtest.Original("a.mkv", "2"), catalogtest.Original("a.mkv", "33")), []sources.Result{isDeleted, isNew})
+	check.Equal(t, checkSources(t, tc, tc.B, family, catalogtest.Original("a.mkv", "2"), catalogtest.Original("a.mkv", "33")),
+		[]sources.Result{isDeleted, isNew})
 }
 
 func TestInvalidSources(t *testing.T) { catalogtest.Run(t, testInvalidSources) }

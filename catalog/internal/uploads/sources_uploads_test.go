@@ -49,7 +49,8 @@ func TestSentFilesAreNotSentAgain(t *testing.T) { catalogtest.Run(t, testSentFil
 
 func testSentFilesAreNotSentAgain(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
-	files := []sources.File{catalogtest.Original("Films/moved.mkv", "1"), catalogtest.Original("Films/trashed.mkv", "1"), catalogtest.Original("Films/purged.mkv", "1"), catalogtest.Original("Gone/Deep/x.mkv", "1")}
+	files := []sources.File{catalogtest.Original("Films/moved.mkv", "1"), catalogtest.Original("Films/trashed.mkv", "1"),
+		catalogtest.Original("Films/purged.mkv", "1"), catalogtest.Original("Gone/Deep/x.mkv", "1")}
 	var sent []teleplay.File
 	for _, f := range files {
 		wantState(t, tc, tc.A, 0, f, isNew) // the same content at another path is another file
@@ -91,7 +92,9 @@ func testSourcesFollowFolders(t *testing.T, tc *catalogtest.Catalog) {
 	check.Must(tc.ChangeFile(ctx, tc.A, first.ID, teleplay.FileChange{Name: new("Pilot.mkv")}))(t)
 	check.Must(tc.ChangeFolder(ctx, tc.A, shows, teleplay.FolderChange{Name: new("Series")}))(t)
 	check.Must(tc.ChangeFolder(ctx, tc.A, first.Folder, teleplay.FolderChange{Name: new("Season 1"), Parent: &shows}))(t)
-	for source, folder := range map[string]int32{"Shows/Dark/S1/1.mkv": 0, "shows/Dark/S1/1.mkv": 0, "Series/Season 1/1.mkv": 0, "Dark/S1/1.mkv": shows, "1.mkv": first.Folder} {
+	for source, folder := range map[string]int32{
+		"Shows/Dark/S1/1.mkv": 0, "shows/Dark/S1/1.mkv": 0, "Series/Season 1/1.mkv": 0, "Dark/S1/1.mkv": shows, "1.mkv": first.Folder,
+	} {
 		wantState(t, tc, tc.A, folder, catalogtest.Original(source, "1"), present(first))
 	}
 	tc.Send(t, tc.A, 0, catalogtest.Original("Shows/Dark/S1/2.mkv", "1"))
@@ -118,7 +121,9 @@ func TestSimilarSources(t *testing.T) { catalogtest.Run(t, testSimilarSources) }
 func testSimilarSources(t *testing.T, tc *catalogtest.Catalog) {
 	long := strings.Repeat("x", 300)
 	var files []sources.File
-	for i, source := range []string{"a.jpg", "A.jpg", "a.jpg ", "a.jpg\n", "\u00e9.jpg", "e\u0301.jpg", long + "1", long + "2", "d/x", "D/x", "d /x", "\u00e9/x", "e\u0301/x"} {
+	for i, source := range []string{
+		"a.jpg", "A.jpg", "a.jpg ", "a.jpg\n", "\u00e9.jpg", "e\u0301.jpg", long + "1", long + "2", "d/x", "D/x", "d /x", "\u00e9/x", "e\u0301/x",
+	} {
 		files = append(files, catalogtest.Original(source, string(rune('a'+i))))
 		check.Equal(t, run(t, tc, tc.A, files[i]), 1)
 	}

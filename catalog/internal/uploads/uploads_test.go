@@ -20,7 +20,8 @@ func testUploads(t *testing.T, tc *catalogtest.Catalog) {
 	if again := check.Must(tc.AddUpload(ctx, wanted))(t); again.ID != u.ID || again.Received != 5 || len(again.Document.Reference) != 2 {
 		t.Errorf("the same file got the upload %+v", again)
 	}
-	f := check.Must(tc.FinishUpload(ctx, u, teleplay.Upload{File: teleplay.File{Name: u.Name, Kind: teleplay.Video, Size: 9, Message: 90, Date: time.Unix(1, 0)}}))(t)
+	f := check.Must(tc.FinishUpload(ctx, u,
+		teleplay.Upload{File: teleplay.File{Name: u.Name, Kind: teleplay.Video, Size: 9, Message: 90, Date: time.Unix(1, 0)}}))(t)
 	if again := check.Must(tc.AddUpload(ctx, wanted))(t); again.File != f.ID || again.Received != 9 {
 		t.Errorf("a finished file got the upload %+v", again)
 	}
@@ -31,7 +32,8 @@ func testUploads(t *testing.T, tc *catalogtest.Catalog) {
 	if again := check.Must(tc.AddUpload(ctx, wanted))(t); again.ID == u.ID {
 		t.Error("a deleted file cannot be uploaded again")
 	}
-	later := check.Must(tc.FinishUpload(ctx, u, teleplay.Upload{File: teleplay.File{Name: "b", Kind: teleplay.Video, Size: 9, Message: 2500, Date: time.Unix(1, 0)}}))(t)
+	later := check.Must(tc.FinishUpload(ctx, u,
+		teleplay.Upload{File: teleplay.File{Name: "b", Kind: teleplay.Video, Size: 9, Message: 2500, Date: time.Unix(1, 0)}}))(t)
 	check.OK(t, tc.PurgeFile(ctx, tc.A, later.ID))
 	if _, storage, err := tc.Newest(ctx); err != nil || storage != 2000 {
 		t.Errorf("after uploads were deleted for good, the bot would search from post %d (%v)", storage, err)
@@ -51,7 +53,8 @@ func testFinishUpload(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, folder := t.Context(), tc.NewFolder(t, tc.A, "Holidays", 0)
 	wanted := teleplay.ResumableUpload{User: tc.B, Folder: folder, Name: "a.jpg", Size: 9}
 	finish := func(u teleplay.ResumableUpload) teleplay.File {
-		return check.Must(tc.FinishUpload(ctx, u, teleplay.Upload{File: teleplay.File{Name: u.Name, Kind: teleplay.Image, Size: 9, Message: u.ID, Date: time.Unix(1, 0)}}))(t)
+		return check.Must(tc.FinishUpload(ctx, u,
+			teleplay.Upload{File: teleplay.File{Name: u.Name, Kind: teleplay.Image, Size: 9, Message: u.ID, Date: time.Unix(1, 0)}}))(t)
 	}
 	check.OK(t, tc.SetShares(ctx, tc.A, folder, []teleplay.Share{{CanAdd: true}}))
 	first, second := check.Must(tc.AddUpload(ctx, wanted))(t), check.Must(tc.AddUpload(ctx, wanted))(t)

@@ -29,7 +29,8 @@ func testMergedSeries(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, []int32{tc.WorkID(t, later), tc.EpisodeNumber(t, later)}, []int32{series, 202})
 
 	tc.Correct(t, works.Correction{Automatic: true}, first, second, later, unnumbered)
-	check.Equal(t, tc.StoredWorks(t, tc.A), map[string]string{"series Haus des Geldes 0": "episode", "series La Casa de Papel 0": "episode episode subtitle", "film Alien 1979": "version"})
+	check.Equal(t, tc.StoredWorks(t, tc.A),
+		map[string]string{"series Haus des Geldes 0": "episode", "series La Casa de Papel 0": "episode episode subtitle", "film Alien 1979": "version"})
 	check.Equal(t, tc.WorkID(t, first), series)
 }
 
@@ -78,8 +79,10 @@ func testInvalidCorrections(t *testing.T, tc *catalogtest.Catalog) {
 		return err
 	}
 	for _, c := range []works.Correction{
-		{Files: []int32{song.ID}, Work: id}, {Files: ids, Work: tc.WorkID(t, song)}, {Files: ids, Work: id, Role: teleplay.RoleEpisode}, {Files: ids, Work: id, Season: new(1)},
-		{Files: ids, Kind: teleplay.WorkAlbum, Title: "A"}, {Files: ids, Kind: teleplay.WorkFilm, Title: " "}, {Files: ids, Kind: teleplay.WorkFilm, Title: "A\nB"},
+		{Files: []int32{song.ID}, Work: id}, {Files: ids, Work: tc.WorkID(t, song)},
+		{Files: ids, Work: id, Role: teleplay.RoleEpisode}, {Files: ids, Work: id, Season: new(1)},
+		{Files: ids, Kind: teleplay.WorkAlbum, Title: "A"}, {Files: ids, Kind: teleplay.WorkFilm, Title: " "},
+		{Files: ids, Kind: teleplay.WorkFilm, Title: "A\nB"},
 		{Files: ids, Kind: teleplay.WorkSeries, Title: "A", Episode: new(-1)}, {Files: ids, Kind: teleplay.WorkSeries, Title: "A", Role: teleplay.RolePart},
 		{Files: ids, NoWork: true, Role: teleplay.RoleExtra},
 	} {
@@ -108,11 +111,13 @@ func testCompanionsFollow(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, len(subtitles(other)), 0)
 
 	tc.RenameTo(t, film, "Heat (1995) 4K.mkv")
-	check.Equal(t, tc.Listed(t, tc.A, teleplay.FileQuery{Folder: &film.Folder}), []string{"Heat (1995) 4K.mkv", "Heat (1995) 4K.de.srt", "Heat (1995) 4K-fanart.jpg", "movie.nfo", "notes.txt", "poster.jpg"})
+	check.Equal(t, tc.Listed(t, tc.A, teleplay.FileQuery{Folder: &film.Folder}),
+		[]string{"Heat (1995) 4K.mkv", "Heat (1995) 4K.de.srt", "Heat (1995) 4K-fanart.jpg", "movie.nfo", "notes.txt", "poster.jpg"})
 	flat := tc.AddAt(t, tc.A, "Films/Alien (1979).mkv").Folder
 	check.Equal(t, len(check.Must(tc.MoveFiles(ctx, tc.A, []int32{film.ID}, flat, true))(t).Changed), 6)
 	check.Equal(t, subtitles(film), []string{"Heat (1995) 4K.2_English.srt", "Heat (1995) 4K.de.srt"})
-	check.Equal(t, tc.StoredWorks(t, tc.A), map[string]string{"film Alien 1979": "version", "film Heat 1995": "artwork artwork nfo subtitle subtitle version version"})
+	check.Equal(t, tc.StoredWorks(t, tc.A),
+		map[string]string{"film Alien 1979": "version", "film Heat 1995": "artwork artwork nfo subtitle subtitle version version"})
 	check.Equal(t, len(check.Must(tc.TrashFiles(ctx, tc.A, []int32{film.ID}, true))(t).Changed), 6)
 	check.Equal(t, len(check.Must(tc.TrashedSubtitles(ctx, tc.A, film.ID))(t)), 5)
 
@@ -159,7 +164,8 @@ func TestCompanionsGetDifferentNames(t *testing.T) {
 func testCompanionsGetDifferentNames(t *testing.T, tc *catalogtest.Catalog) {
 	film := tc.AddAt(t, tc.A, "Heat/Heat.mkv")
 	var files []teleplay.File
-	names := [][2]string{{"folder.jpg", "Heat-poster2.jpg"}, {"poster.jpg", "Heat-poster.jpg"}, {"extrafanart/fanart1.jpg", "Heat-backdrop2.jpg"}, {"fanart.jpg", "Heat-backdrop.jpg"},
+	names := [][2]string{{"folder.jpg", "Heat-poster2.jpg"}, {"poster.jpg", "Heat-poster.jpg"},
+		{"extrafanart/fanart1.jpg", "Heat-backdrop2.jpg"}, {"fanart.jpg", "Heat-backdrop.jpg"},
 		{"Subs/Heat.srt", "Heat.und.2.srt"}, {"Heat.srt", "Heat.srt"}, {"Subs/Heat.en.srt", "Heat.en.2.srt"}, {"Heat.en.srt", "Heat.en.srt"}}
 	for _, name := range names {
 		files = append(files, tc.AddAt(t, tc.A, "Heat/"+name[0]))

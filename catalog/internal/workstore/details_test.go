@@ -23,7 +23,9 @@ func testDetailsOfFilm(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.RevOf(t, tc.A), rev)
 
 	nfo, poster := tc.AddAt(t, tc.A, "Tide (2001)/movie.nfo"), tc.AddAt(t, tc.A, "Tide (2001)/poster.png")
-	texts := map[string]string{"movie.nfo": `<movie><title>Flut</title><year>2002</year><plot>Water.</plot><genre>Drama</genre><genre>Comedy</genre><mpaa>PG-13</mpaa></movie>`}
+	texts := map[string]string{
+		"movie.nfo": `<movie><title>Flut</title><year>2002</year><plot>Water.</plot><genre>Drama</genre><genre>Comedy</genre><mpaa>PG-13</mpaa></movie>`,
+	}
 	rev = tc.RevOf(t, tc.A)
 	tc.Describe(t, texts)
 	w := tc.ViewOfWork(t, film)
@@ -36,7 +38,8 @@ func testDetailsOfFilm(t *testing.T, tc *catalogtest.Catalog) {
 	tc.AddAt(t, tc.A, "Tide (2001)/Tide (2001).nfo")
 	tc.Describe(t, nil)
 	w = tc.ViewOfWork(t, film)
-	check.Equal(t, fmt.Sprintln(w.Title, w.Year, w.Plot, w.Genres, *w.MinAge, w.Poster, w.Notes), "Tide 2001  [] 13  [“Tide (2001).nfo” is not used. It is empty. Export it again.]\n")
+	check.Equal(t, fmt.Sprintln(w.Title, w.Year, w.Plot, w.Genres, *w.MinAge, w.Poster, w.Notes),
+		"Tide 2001  [] 13  [“Tide (2001).nfo” is not used. It is empty. Export it again.]\n")
 }
 
 func TestDetailsForMembers(t *testing.T) { catalogtest.Run(t, testDetailsForMembers) }

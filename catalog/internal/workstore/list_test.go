@@ -24,7 +24,9 @@ func testListWorks(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Share(t, tc.B, other["Shared"], teleplay.Share{})
 	tc.WatchUntil(t, tc.A, own["Tide (2001).mkv"], 7200)
 	raw := tc.OpenRaw(t)
-	for genre, file := range map[string]int32{"Drama": own["Tide (2001).mkv"], "Comedy": other["Shared/Moon Tide (2005).mkv"], "Horror": other["Private (2020).mkv"]} {
+	for genre, file := range map[string]int32{
+		"Drama": own["Tide (2001).mkv"], "Comedy": other["Shared/Moon Tide (2005).mkv"], "Horror": other["Private (2020).mkv"],
+	} {
 		catalogtest.Exec(t, raw, `INSERT INTO work_genres (work_id, position, genre) SELECT work_id, 0, $2 FROM files WHERE id = $1`, file, genre)
 	}
 	catalogtest.Exec(t, raw, `INSERT INTO work_details (work_id, original_title) SELECT work_id, 'Gezeiten' FROM files WHERE id = $1`, own["Tide (2001).mkv"])
@@ -55,10 +57,14 @@ func testListWorks(t *testing.T, tc *catalogtest.Catalog) {
 			}
 		}
 	}
-	check.Equal(t, check.Must(tc.WorkLists().Filters(ctx, tc.A, ""))(t), works.Filters{Genres: []string{"Comedy", "Drama"}, Years: []int{2010, 2005, 2001, 1999}})
+	check.Equal(t, check.Must(tc.WorkLists().Filters(ctx, tc.A, ""))(t),
+		works.Filters{Genres: []string{"Comedy", "Drama"}, Years: []int{2010, 2005, 2001, 1999}})
 	check.OK(t, tc.TrashFile(ctx, tc.A, own["Tide (2001).mkv"]))
-	check.Equal(t, check.Must(tc.WorkLists().Filters(ctx, tc.A, teleplay.WorkFilm))(t), works.Filters{Genres: []string{"Comedy"}, Years: []int{2010, 2005, 1999}})
-	for _, q := range []works.Query{{Sort: "size"}, {Limit: 101}, {Limit: -1}, {Cursor: "?"}, {Cursor: "e30"}, {Cursor: "eyJzIjoieWVhciIsInciOjF9", OnePerArtist: true}} {
+	check.Equal(t, check.Must(tc.WorkLists().Filters(ctx, tc.A, teleplay.WorkFilm))(t),
+		works.Filters{Genres: []string{"Comedy"}, Years: []int{2010, 2005, 1999}})
+	for _, q := range []works.Query{
+		{Sort: "size"}, {Limit: 101}, {Limit: -1}, {Cursor: "?"}, {Cursor: "e30"}, {Cursor: "eyJzIjoieWVhciIsInciOjF9", OnePerArtist: true},
+	} {
 		_, err := tc.WorkLists().List(ctx, tc.A, q)
 		check.Error(t, err, teleplay.ErrInvalid, "")
 	}
@@ -69,7 +75,8 @@ func TestVisibleWorks(t *testing.T) { catalogtest.Run(t, testVisibleWorks) }
 
 func testVisibleWorks(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
-	ids := tc.AddPaths(t, tc.A, "Kite/Season 1/Kite S01E01.mkv", "Kite/Season 1/Kite S01E02.mkv", "Kite/Season 2/Kite S02E01.mkv", "Kite/Extras/Interview.mkv", "Kite/poster.jpg")
+	ids := tc.AddPaths(t, tc.A, "Kite/Season 1/Kite S01E01.mkv", "Kite/Season 1/Kite S01E02.mkv",
+		"Kite/Season 2/Kite S02E01.mkv", "Kite/Extras/Interview.mkv", "Kite/poster.jpg")
 	id := tc.WorkOfFile(t, tc.A, ids["Kite/Season 1/Kite S01E01.mkv"]).ID
 	wantVisible := func(when string, episodes int, files ...string) {
 		t.Helper()
@@ -111,10 +118,12 @@ func testHomeAfterManyMarks(t *testing.T, tc *catalogtest.Catalog) {
 	tc.WatchUntil(t, tc.A, ids["Kite S01E01.mkv"], 7200)
 	tc.WatchUntil(t, tc.A, ids["Tide (2001).mkv"], 3000)
 	catalogtest.FillLibrary(t, tc.Database, tc.A, 0, 10_001, 10_720, 1)
-	catalogtest.Exec(t, raw, `UPDATE files SET role = 'episode', work_id = $1 WHERE channel_message_id > 10210`, check.Must(tc.File(ctx, tc.A, ids["Coast S01E01.mkv"]))(t).Work.ID)
+	catalogtest.Exec(t, raw, `UPDATE files SET role = 'episode', work_id = $1 WHERE channel_message_id > 10210`,
+		check.Must(tc.File(ctx, tc.A, ids["Coast S01E01.mkv"]))(t).Work.ID)
 	catalogtest.Exec(t, raw, `UPDATE files SET file_type = 'audio' WHERE channel_message_id BETWEEN 10001 AND 10210`)
 	catalogtest.Exec(t, raw, `DELETE FROM changed_folders`)
-	catalogtest.Exec(t, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 50, 100, file_type = 'video', created_at, `+tc.SQLTime("4000000000000")+`, false FROM files WHERE channel_message_id > 10000`)
+	catalogtest.Exec(t, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 50, 100, file_type = 'video', created_at, `+
+		tc.SQLTime("4000000000000")+`, false FROM files WHERE channel_message_id > 10000`)
 	catalogtest.Exec(t, raw, catalogtest.AddMissingPlays)
 	check.Equal(t, catalogtest.FileNames(check.Must(tc.Parts().Started(ctx, tc.A, 20))(t)), []string{"Tide (2001).mkv"})
 	if next := catalogtest.FileNames(check.Must(tc.NextUp(ctx, tc.A, 20))(t)); !slices.Contains(next, "Kite S01E02.mkv") {
@@ -157,7 +166,8 @@ func testWorkListsFollowChanges(t *testing.T, tc *catalogtest.Catalog) {
 	names := []string{"Tide (2001).mkv", "Moon (2005).mkv", "Kite S01E02.mkv", "Coast (1999).mkv", "notes.mkv"}
 	lists := func() (all []any) {
 		for _, user := range []int32{tc.A, tc.B} {
-			all = append(all, check.Must(tc.WorkLists().List(ctx, user, works.Query{Sort: "added"}))(t), check.Must(tc.WorkLists().Filters(ctx, user, ""))(t), check.Must(tc.Folders(ctx, user, nil))(t))
+			all = append(all, check.Must(tc.WorkLists().List(ctx, user, works.Query{Sort: "added"}))(t),
+				check.Must(tc.WorkLists().Filters(ctx, user, ""))(t), check.Must(tc.Folders(ctx, user, nil))(t))
 		}
 		return all
 	}
@@ -222,7 +232,8 @@ func testNewestSharedFiles(t *testing.T, tc *catalogtest.Catalog) {
 func TestWorkSummaries(t *testing.T) { catalogtest.Run(t, testWorkSummaries) }
 
 func testWorkSummaries(t *testing.T, tc *catalogtest.Catalog) {
-	ids := tc.AddPaths(t, tc.A, "Kite S01E01.mkv", "Kite S01E02 720p.mkv", "Kite S01E02 1080p.mkv", "Kite S02E01.mkv", "Kite S00E01.mkv", "Coast S01E01-part1.mkv", "Coast S01E01-part2.mkv",
+	ids := tc.AddPaths(t, tc.A, "Kite S01E01.mkv", "Kite S01E02 720p.mkv", "Kite S01E02 1080p.mkv",
+		"Kite S02E01.mkv", "Kite S00E01.mkv", "Coast S01E01-part1.mkv", "Coast S01E01-part2.mkv",
 		"Tide (2001) CD1.avi", "Tide (2001) CD2.avi", "Moon (2005) 1080p.mkv", "Moon (2005) 2160p.mkv")
 	for _, row := range []struct {
 		file     string
@@ -246,7 +257,8 @@ func testWorkSummaries(t *testing.T, tc *catalogtest.Catalog) {
 			tc.WatchUntil(t, tc.A, ids[row.file], row.position)
 		}
 		w := tc.WorkOfFile(t, tc.A, ids[row.file])
-		if got := fmt.Sprintf("%s, %v h, %d of %d in %d, %t", w.Play.Name, w.Duration/3600, w.WatchedEpisodes, w.Episodes, w.Seasons, w.Watched); got != row.want {
+		if got := fmt.Sprintf("%s, %v h, %d of %d in %d, %t",
+			w.Play.Name, w.Duration/3600, w.WatchedEpisodes, w.Episodes, w.Seasons, w.Watched); got != row.want {
 			t.Errorf("after %v s of %s the work is %q, want %q", row.position, row.file, got, row.want)
 		}
 	}
@@ -255,7 +267,8 @@ func testWorkSummaries(t *testing.T, tc *catalogtest.Catalog) {
 func TestPhotosAndCompanions(t *testing.T) { catalogtest.Run(t, testPhotosAndCompanions) }
 
 func testPhotosAndCompanions(t *testing.T, tc *catalogtest.Catalog) {
-	ids := tc.AddPaths(t, tc.A, "Harbour (2001)/Harbour (2001).mkv", "Harbour (2001)/poster.jpg", "Harbour (2001)/movie.nfo", "Harbour (2001)/Harbour (2001).en.srt",
+	ids := tc.AddPaths(t, tc.A, "Harbour (2001)/Harbour (2001).mkv", "Harbour (2001)/poster.jpg",
+		"Harbour (2001)/movie.nfo", "Harbour (2001)/Harbour (2001).en.srt",
 		"Trip/harbour.jpg", "Trip/VID_20240712_183000.mp4", "Trip/harbour.txt")
 	tc.Share(t, tc.A, ids["Harbour (2001)"], teleplay.Share{})
 	tc.Share(t, tc.A, ids["Trip"], teleplay.Share{})

@@ -27,11 +27,13 @@ func TestLookupConsent(t *testing.T) { catalogtest.Run(t, testLookupConsent) }
 
 func testLookupConsent(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, lookups := t.Context(), tc.Works().Lookups()
-	ids := tc.AddPaths(t, tc.A, "Films/Old/Tide (2001).mkv", "Other/Box/Fog (2018).mkv", "Oak.2005.1080p.BluRay.mkv", "Elm (2006).mkv", "Films/VID_20150704_120000.mp4")
+	ids := tc.AddPaths(t, tc.A, "Films/Old/Tide (2001).mkv", "Other/Box/Fog (2018).mkv",
+		"Oak.2005.1080p.BluRay.mkv", "Elm (2006).mkv", "Films/VID_20150704_120000.mp4")
 	tide, fog, oak, elm := ids["Films/Old/Tide (2001).mkv"], ids["Other/Box/Fog (2018).mkv"], ids["Oak.2005.1080p.BluRay.mkv"], ids["Elm (2006).mkv"]
 	tc.AddPaths(t, tc.B, "Films/Tide.2001.BluRay.mkv")
 	fake := &lookuptest.Fake{TMDB: []lookuptest.Entry{
-		{ID: 1, Title: "Tide", Year: 2001, Ratings: map[string]string{"US": "PG-13"}}, {ID: 2, Title: "Fog", Year: 2018}, {ID: 3, Title: "Oak", Year: 2005}, {ID: 4, Title: "Elm", Year: 2006},
+		{ID: 1, Title: "Tide", Year: 2001, Ratings: map[string]string{"US": "PG-13"}}, {ID: 2, Title: "Fog", Year: 2018},
+		{ID: 3, Title: "Oak", Year: 2005}, {ID: 4, Title: "Elm", Year: 2006},
 	}}
 	wantSent := func(want string) {
 		t.Helper()
@@ -117,12 +119,16 @@ func TestChosenMatch(t *testing.T) { catalogtest.Run(t, testChosenMatch) }
 
 func testChosenMatch(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, lookups := t.Context(), tc.Works().Lookups()
-	fake := &lookuptest.Fake{TMDB: []lookuptest.Entry{{ID: 1, Title: "Tide", Year: 2001}, {ID: 2, Title: "Ebb", Year: 1950, Ratings: map[string]string{"US": "R"}}, {ID: 3, Title: "Fog", Year: 2018}}}
+	fake := &lookuptest.Fake{TMDB: []lookuptest.Entry{
+		{ID: 1, Title: "Tide", Year: 2001}, {ID: 2, Title: "Ebb", Year: 1950, Ratings: map[string]string{"US": "R"}}, {ID: 3, Title: "Fog", Year: 2018},
+	}}
 	ids := tc.AddPaths(t, tc.A, "Films/Tide (2001).mkv", "Films/Fog (2018).mkv")
 	tide, fog := ids["Films/Tide (2001).mkv"], ids["Films/Fog (2018).mkv"]
 	work := tc.WorkOfFile(t, tc.A, tide).ID
 	for _, want := range []error{teleplay.ErrNotFound, teleplay.ErrOwnerOnly} {
-		for _, err := range []error{lookups.SetMatch(ctx, tc.B, work, lookup.NoMatch), lookups.SetConsent(ctx, tc.B, lookup.Consent{Folders: []int32{ids["Films"]}})} {
+		for _, err := range []error{
+			lookups.SetMatch(ctx, tc.B, work, lookup.NoMatch), lookups.SetConsent(ctx, tc.B, lookup.Consent{Folders: []int32{ids["Films"]}}),
+		} {
 			if !errors.Is(err, want) {
 				t.Errorf("another person gets %v, want %v", err, want)
 			}

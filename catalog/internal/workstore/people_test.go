@@ -26,7 +26,8 @@ func addCreditedFilms(t *testing.T, tc *catalogtest.Catalog) map[string]works.Vi
 		"Open/Ash (1980)":       drama + "<mpaa>G</mpaa>",
 		"Open/Night (2002)":     drama + "<mpaa>R</mpaa>",
 		"Open/Zoo Drama (2003)": "<mpaa>G</mpaa>",
-		"Closed/Ebb (2010)":     seas + "<actor><name>Secret Three</name></actor><rating>9</rating><mpaa>R</mpaa><genre>Horror</genre><tagline>Hide.</tagline><tmdbid>5</tmdbid><originaltitle>Reflux</originaltitle>",
+		"Closed/Ebb (2010)": seas +
+			"<actor><name>Secret Three</name></actor><rating>9</rating><mpaa>R</mpaa><genre>Horror</genre><tagline>Hide.</tagline><tmdbid>5</tmdbid><originaltitle>Reflux</originaltitle>",
 	} {
 		files = append(files, tc.AddAt(t, tc.A, name+".mkv"))
 		tc.AddAt(t, tc.A, name+".nfo")
@@ -53,7 +54,8 @@ func TestWorksOfPeople(t *testing.T) { catalogtest.Run(t, testWorksOfPeople) }
 
 func testWorksOfPeople(t *testing.T, tc *catalogtest.Catalog) {
 	tide := addCreditedFilms(t, tc)["Tide"]
-	check.Equal(t, fmt.Sprintln(tide.People, tide.AudienceRating, tide.Tagline, tide.Collection.Name), "[{Maker Two director } {Léad One actor Keeper}] 7.3 Run. Seas\n")
+	check.Equal(t, fmt.Sprintln(tide.People, tide.AudienceRating, tide.Tagline, tide.Collection.Name),
+		"[{Maker Two director } {Léad One actor Keeper}] 7.3 Run. Seas\n")
 	wantTitlesOf(t, tc, tc.A, works.Query{Person: "LÉAD  one"}, "Oak, Tide")
 	wantTitlesOf(t, tc, tc.A, works.Query{Person: "Léad One", Genre: "Drama"}, "Tide")
 	wantTitlesOf(t, tc, tc.A, works.Query{Person: "Léad One", Kind: teleplay.WorkSeries}, "")

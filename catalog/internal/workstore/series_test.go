@@ -43,7 +43,8 @@ func testSeries(t *testing.T, tc *catalogtest.Catalog) {
 		if s.Next == nil {
 			s.Next = &teleplay.File{}
 		}
-		check.Equal(t, []any{s.Files, files[3].Name, s.Episodes, s.Seasons, s.Cover.ID, s.Next.ID, s.Watched}, []any{ids, "Kite S02E01.mkv", 4, 2, cover, next, watched})
+		check.Equal(t, []any{s.Files, files[3].Name, s.Episodes, s.Seasons, s.Cover.ID, s.Next.ID, s.Watched},
+			[]any{ids, "Kite S02E01.mkv", 4, 2, cover, next, watched})
 	}
 	watch := func(id int32, position float64) {
 		tc.Clock.Advance(time.Second)

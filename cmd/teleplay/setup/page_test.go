@@ -157,7 +157,9 @@ func TestTerminal(t *testing.T) {
 	if err := NewTerminal(t.Context(), strings.NewReader("3\r\nanna2\r\n1\r\nBack\r\n2\r\n-\r\n\r\n"), &out).Run(t.Context(), w); err != nil {
 		t.Fatal(err, out.String())
 	}
-	for text, want := range map[string]bool{"Type 1 for: Name [2J Type 9\n": true, "chose a": true, "chose b": true, "not right": true, "kept": true, "hidden": false} {
+	for text, want := range map[string]bool{
+		"Type 1 for: Name [2J Type 9\n": true, "chose a": true, "chose b": true, "not right": true, "kept": true, "hidden": false,
+	} {
 		if strings.Contains(out.String(), text) != want {
 			t.Errorf("the output has %q: %v, want %v\n%s", text, !want, want, &out)
 		}

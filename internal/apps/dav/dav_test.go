@@ -99,9 +99,12 @@ func TestWebDAVListsWhatItSends(t *testing.T) {
 	folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "<Films>", 0)
 	check.OK(t, err)
 	film := srv.Add(srv.Ada, teleplay.File{Name: "Amélie #1 50% a+b & c;d?.mp4", Folder: folder.ID, Size: 5000})
-	long := srv.Add(srv.Ada, teleplay.File{Name: "Long %41.mkv", Folder: folder.ID, Segments: []teleplay.Segment{{Message: 7, Document: 7, Size: 300}, {Message: 8, Document: 8, Size: 20}}})
+	long := srv.Add(srv.Ada, teleplay.File{
+		Name: "Long %41.mkv", Folder: folder.ID, Segments: []teleplay.Segment{{Message: 7, Document: 7, Size: 300}, {Message: 8, Document: 8, Size: 20}},
+	})
 	login := apitest.BasicAuth(srv.AppPassword(srv.Ada, "watch").Password)
-	const folderURL, filmURL, longURL = "/dav/%3CFilms%3E/", "/dav/%3CFilms%3E/Am%C3%A9lie%20%231%2050%25%20a%2Bb%20%26%20c%3Bd%3F.mp4", "/dav/%3CFilms%3E/Long%20%2541.mkv"
+	const folderURL, filmURL, longURL = "/dav/%3CFilms%3E/",
+		"/dav/%3CFilms%3E/Am%C3%A9lie%20%231%2050%25%20a%2Bb%20%26%20c%3Bd%3F.mp4", "/dav/%3CFilms%3E/Long%20%2541.mkv"
 	for _, node := range withWebDAV(srv, func(o *apitest.Options) { o.PrepareNext = func([]int32) { t.Error("WebDAV has prepared a film") } }) {
 		for _, c := range []struct {
 			path, depth string
@@ -121,7 +124,8 @@ func TestWebDAVListsWhatItSends(t *testing.T) {
 		for i, f := range []teleplay.File{film, long} {
 			for _, method := range []string{"GET", "HEAD"} {
 				a := send(node, davCall(method, entries[i+1].Href, "", login))
-				want := map[string]string{"resourcetype": "", "getcontentlength": a.Header.Get("Content-Length"), "getcontenttype": a.Header.Get("Content-Type"), "getetag": a.Header.Get("ETag"),
+				want := map[string]string{"resourcetype": "", "getcontentlength": a.Header.Get("Content-Length"),
+					"getcontenttype": a.Header.Get("Content-Type"), "getetag": a.Header.Get("ETag"),
 					"getlastmodified": a.Header.Get("Last-Modified"), "creationdate": f.Created.Format("2006-01-02T15:04:05Z")}
 				if diff := cmp.Diff(want, entries[i+1].properties("200")); diff != "" || a.ContentLength != f.Size {
 					t.Errorf("PROPFIND and %s differ for %s:\n%s", method, f.Name, diff)
@@ -139,12 +143,17 @@ func TestWebDAVListsWhatItSends(t *testing.T) {
 		some := davCall("PROPFIND", folderURL, "1", login)
 		some.Body = `<propfind xmlns="DAV:"><prop><displayname/><getcontentlength/><sum xmlns="urn:x:"/></prop></propfind>`
 		entries = propfind(node, some)
-		if diff := cmp.Diff([]map[string]string{{}, {"displayname": "", "getcontentlength": "", "urn:x:sum": ""}, {"getcontentlength": "5000"}, {"displayname": "", "urn:x:sum": ""}},
-			[]map[string]string{entries[0].properties("200"), entries[0].properties("404"), entries[1].properties("200"), entries[1].properties("404")}); diff != "" {
+		if diff := cmp.Diff([]map[string]string{
+			{}, {"displayname": "", "getcontentlength": "", "urn:x:sum": ""}, {"getcontentlength": "5000"}, {"displayname": "", "urn:x:sum": ""},
+		},
+			[]map[string]string{
+				entries[0].properties("200"), entries[0].properties("404"), entries[1].properties("200"), entries[1].properties("404"),
+			}); diff != "" {
 			t.Errorf("named properties:\n%s", diff)
 		}
 		page := send(node, davCall("GET", "/dav", "", login))
-		if !strings.Contains(string(page.Bytes), `<a href="`+folderURL+`">&lt;Films&gt;/</a>`) || page.Header.Get("Last-Modified") != "" || send(node, davCall("HEAD", "/dav/", "", login)).ContentLength != page.ContentLength {
+		if !strings.Contains(string(page.Bytes), `<a href="`+folderURL+`">&lt;Films&gt;/</a>`) || page.Header.Get("Last-Modified") != "" ||
+			send(node, davCall("HEAD", "/dav/", "", login)).ContentLength != page.ContentLength {
 			t.Errorf("the page of a folder is %s with %v", page.Bytes, page.Header)
 		}
 	}
@@ -174,8 +183,10 @@ func TestWebDAVRefusals(t *testing.T) {
 		for _, method := range []string{"PROPFIND", "GET", "HEAD"} {
 			want(401, davCall(method, "/dav/a.mp4", "0", nil), "WWW-Authenticate", "Basic ")
 			want(401, davCall(method, "/dav/", "0", apitest.BasicAuth("wrong")), "WWW-Authenticate", "Basic ")
-			for path, status := range map[string]int{"/dav/x/../a.mp4": 400, "/dav/%2e%2e/api/files": 400, "/dav/%ff": 400, "/dav/a.mp4%00": 400, "/dav/%2Fa.mp4": 404, "/dav/a.mp4/b": 404,
-				"/dav/%2561.mp4": 404, "/dav/" + strings.Repeat("a/", 4000): 404, "/dav/" + strings.Repeat("1", 8000): 404} {
+			for path, status := range map[string]int{
+				"/dav/x/../a.mp4": 400, "/dav/%2e%2e/api/files": 400, "/dav/%ff": 400, "/dav/a.mp4%00": 400, "/dav/%2Fa.mp4": 404, "/dav/a.mp4/b": 404,
+				"/dav/%2561.mp4": 404, "/dav/" + strings.Repeat("a/", 4000): 404, "/dav/" + strings.Repeat("1", 8000): 404,
+			} {
 				want(status, davCall(method, path, "0", login), "Content-Type", "text/plain")
 			}
 		}

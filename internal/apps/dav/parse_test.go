@@ -18,10 +18,11 @@ import (
 var validBodies = map[string]string{
 	"":          "all",
 	"\uFEFF \n": "all",
-	`<propfind xmlns="DAV:"><allprop/><future><prop/></future></propfind>`:                                             "all",
-	`<propfind xmlns="DAV:"><allprop/><include><x xmlns=""/></include></propfind>`:                                     `all <x xmlns=""/>`,
-	`<?xml version="1.0" encoding="UTF-8"?><!-- a --><a:propfind xmlns:a="DAV:"><a:propname/></a:propfind>`:            "all names",
-	`<propfind xmlns="DAV:" xmlns:o="a&amp;&quot;"><prop><getetag/><o:sum><deep/></o:sum><getetag/></prop></propfind>`: `<D:getetag/> <sum xmlns="a&amp;&#34;"/>`,
+	`<propfind xmlns="DAV:"><allprop/><future><prop/></future></propfind>`:                                  "all",
+	`<propfind xmlns="DAV:"><allprop/><include><x xmlns=""/></include></propfind>`:                          `all <x xmlns=""/>`,
+	`<?xml version="1.0" encoding="UTF-8"?><!-- a --><a:propfind xmlns:a="DAV:"><a:propname/></a:propfind>`: "all names",
+	`<propfind xmlns="DAV:" xmlns:o="a&amp;&quot;"><prop><getetag/><o:sum><deep/></o:sum><getetag/>` +
+		`</prop></propfind>`: `<D:getetag/> <sum xmlns="a&amp;&#34;"/>`,
 }
 
 func TestValidBodies(t *testing.T) {
@@ -105,14 +106,16 @@ func checkBody(t *testing.T, body []byte) {
 func checkPath(t *testing.T, escaped string) {
 	names, err := parsePath(escaped)
 	again, _ := parsePath(strings.TrimPrefix(href(names), prefix))
-	if err != nil && !errors.Is(err, teleplay.ErrInvalid) || !slices.Equal(names, again) || slices.Contains(names, "..") || strings.ContainsAny(href(names), ` <>&"'+;?#`) {
+	if err != nil && !errors.Is(err, teleplay.ErrInvalid) || !slices.Equal(names, again) ||
+		slices.Contains(names, "..") || strings.ContainsAny(href(names), ` <>&"'+;?#`) {
 		t.Fatalf("%q is %q, %v, and then %q", escaped, names, err, again)
 	}
 }
 
 func TestRandomInput(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	pieces := []string{"<a/>", "<x:y/>", "<getetag/>", `<b xmlns="&lt;"/>`, "<", ">", "&", ":", "/", "%", "%2e", "%2F", "%C3%A9", "%C3", "+", ".", " ", "é", "\x00", "<![CDATA[", "<prop>", "</prop>"}
+	pieces := []string{"<a/>", "<x:y/>", "<getetag/>", `<b xmlns="&lt;"/>`, "<", ">", "&", ":", "/", "%",
+		"%2e", "%2F", "%C3%A9", "%C3", "+", ".", " ", "é", "\x00", "<![CDATA[", "<prop>", "</prop>"}
 	for range 5000 {
 		var s string
 		for range r.IntN(5) {

@@ -56,7 +56,8 @@ func davAnswers(srv *apitest.Server, url string, login http.Header) (text string
 
 // davGuesses returns, for each file and folder of the household, the names by which it could be asked for.
 func davGuesses(h *apitest.Household) map[string][]string {
-	rows, err := h.Tables.QueryContext(h.T.Context(), `SELECT file_name, ' [id' || id || ']' FROM files UNION ALL SELECT name, ' [dir' || id || ']' FROM folders`)
+	rows, err := h.Tables.QueryContext(h.T.Context(),
+		`SELECT file_name, ' [id' || id || ']' FROM files UNION ALL SELECT name, ' [dir' || id || ']' FROM folders`)
 	check.OK(h.T, err)
 	defer rows.Close()
 	guesses := map[string][]string{}
@@ -80,10 +81,12 @@ func TestPermissionsOfWebDAV(t *testing.T) {
 	needs.NoRaceDetector(t)
 	h := apitest.NewHousehold(t)
 	h.Film(h.Bob, "Private Letter (2011).mkv", h.Folder(h.Bob, "Private at Bob's", 0), 0)
-	childPassword := apitest.Decode[apitest.Scoped](t, h.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Token: h.Login(h.Ada).AccessToken,
-		Body: map[string]any{"name": "Kodi", "scope": "watch", "profile_id": h.Child, "short": true}})).Password
+	childPassword := apitest.Decode[apitest.Scoped](t,
+		h.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Token: h.Login(h.Ada).AccessToken,
+			Body: map[string]any{"name": "Kodi", "scope": "watch", "profile_id": h.Child, "short": true}})).Password
 	ofChild := []string{"Seen Fable (2002).mkv", "Seen Kite S01E01.mkv", "Seen Kite S01E02.mkv", "Seen Tale (2001).mkv"}
-	ofAda := append([]string{"Secret Diary (2007).mkv", "Secret Drama (2004).mkv", "Secret Horror (2003).en.srt", "Secret Horror (2003).mkv", "Secret Unrated (2005).mkv", "Secret War (2006).mkv"}, ofChild...)
+	ofAda := append([]string{"Secret Diary (2007).mkv", "Secret Drama (2004).mkv", "Secret Horror (2003).en.srt",
+		"Secret Horror (2003).mkv", "Secret Unrated (2005).mkv", "Secret War (2006).mkv"}, ofChild...)
 	viewers := []struct {
 		name   string
 		login  http.Header
@@ -93,7 +96,8 @@ func TestPermissionsOfWebDAV(t *testing.T) {
 		{"a member", apitest.BasicAuth(h.AppPassword(h.Ada, "watch").Password), ofAda, []string{"Private"}},
 		{"a child's token", bearerHeader(h.SwitchTo(h.Login(h.Ada).AccessToken, h.Child, "").AccessToken), ofChild, []string{"Private", "Secret"}},
 		{"a child's password", apitest.BasicAuth(childPassword), ofChild, []string{"Private", "Secret"}},
-		{"another person", bearerHeader(h.AnotherNode().Login(h.Bob).AccessToken), []string{"Private Film (2008).mkv", "Private Letter (2011).mkv", "Secret War (2006).mkv", "Seen Fable (2002).mkv"},
+		{"another person", bearerHeader(h.AnotherNode().Login(h.Bob).AccessToken),
+			[]string{"Private Film (2008).mkv", "Private Letter (2011).mkv", "Secret War (2006).mkv", "Seen Fable (2002).mkv"},
 			[]string{"Seen Kite", "Seen films", "Secret Horror", "Secret papers"}},
 	}
 	guesses, asked := davGuesses(h), 0
@@ -175,8 +179,10 @@ func TestWebDAVAfterAccessHasEnded(t *testing.T) {
 			status int
 		}{
 			{bearerHeader(lost), apitest.Call{Method: "POST", Path: "/api/auth/logout", Token: lost}, 401},
-			{apitest.BasicAuth(password.Password), apitest.Call{Method: "DELETE", Path: "/api/auth/app-passwords/" + apitest.Itoa(password.ID), Token: owner}, 401},
-			{apitest.BasicAuth(node.AppPassword(srv.Bob, "watch").Password), apitest.Call{Method: "PUT", Path: "/api/folders/" + apitest.Itoa(folder.ID) + "/shares", Body: `{"shares":[]}`, Token: owner}, 404},
+			{apitest.BasicAuth(password.Password),
+				apitest.Call{Method: "DELETE", Path: "/api/auth/app-passwords/" + apitest.Itoa(password.ID), Token: owner}, 401},
+			{apitest.BasicAuth(node.AppPassword(srv.Bob, "watch").Password),
+				apitest.Call{Method: "PUT", Path: "/api/folders/" + apitest.Itoa(folder.ID) + "/shares", Body: `{"shares":[]}`, Token: owner}, 404},
 		} {
 			node.WantRaw(200, davCall("GET", "/dav/Films/a.mp4", "", c.login))
 			if a := send(node, c.end); a.StatusCode/100 != 2 {

@@ -36,7 +36,8 @@ func TestWebDAVScan(t *testing.T) {
 	_, err = raw.Exec(`INSERT INTO folders (id, user_id, name, name_key, name_sort, created_at, updated_at)
 		WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 251) SELECT i, $1, 'f' || i, 'f' || i, '', i, i FROM n`, ada.ID)
 	check.OK(t, err)
-	_, err = raw.Exec(`INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
+	_, err = raw.Exec(
+		`INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
 		WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)
 		SELECT i, $1, min(251, (i + 39) / 40), i, 'Film ' || i || '.mkv', '', '', 1000, 'video/x-matroska', 'video', 100, 1920, 1080, i, i FROM n`, ada.ID)
 	check.OK(t, err)
@@ -55,7 +56,8 @@ func TestWebDAVScan(t *testing.T) {
 		o.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File { calls.Add(1); return f }
 	})[1]
 	// Without retries, rclone fails at the first status 429.
-	list := exec.CommandContext(t.Context(), "rclone", "lsf", "--config=", "--recursive", "--files-only", "--format=pst", "--retries=1", "--low-level-retries=1",
+	list := exec.CommandContext(t.Context(), "rclone", "lsf", "--config=", "--recursive",
+		"--files-only", "--format=pst", "--retries=1", "--low-level-retries=1",
 		"--webdav-url=http://"+follower.Addr+"/dav/", "--webdav-bearer-token="+password, ":webdav:")
 	var problems bytes.Buffer
 	list.Stderr = &problems
@@ -65,7 +67,8 @@ func TestWebDAVScan(t *testing.T) {
 	}
 	for _, node := range []*apitest.Server{follower, follower.BehindNginx()} { // nginx asks with HTTP/1.0, which has no chunks
 		node.WantRaw(200, davCall("HEAD", "/dav/f251/", "", apitest.BasicAuth(password)))
-		if page := node.WantRaw(200, davCall("GET", "/dav/f251/", "", apitest.BasicAuth(password))); bytes.Count(page, []byte("<li>")) != 10_000 || !bytes.HasSuffix(page, []byte("</ul>\n")) {
+		if page := node.WantRaw(200, davCall("GET", "/dav/f251/", "", apitest.BasicAuth(password))); bytes.Count(page, []byte("<li>")) != 10_000 ||
+			!bytes.HasSuffix(page, []byte("</ul>\n")) {
 			t.Errorf("the page of the large folder is incomplete: %d bytes", len(page))
 		}
 	}

@@ -63,7 +63,8 @@ func TestDiscoveryAnswersOnlyTheLocalNetwork(t *testing.T) {
 	n, err := app.Read(answer)
 	stop()
 	serving.Wait()
-	if want := `{"Address":"http://127.0.0.1:8000/jellyfin","Id":"` + serverID(7) + `","Name":"TelePlay"}`; string(answer[:n]) != want || len(conn.answers) != 1 {
+	if want := `{"Address":"http://127.0.0.1:8000/jellyfin","Id":"` + serverID(7) + `","Name":"TelePlay"}`; string(answer[:n]) != want ||
+		len(conn.answers) != 1 {
 		t.Errorf("got %s and error %v, and answers went to %v; want one with %s", answer[:n], err, conn.answers, want)
 	}
 }

@@ -36,7 +36,8 @@ func newRatedLibrary(t *testing.T, change ...func(*apitest.Options)) ratedLibrar
 		"Movies/Birch (2002)-featurette.mkv", "Movies/Cedar (2003) CD1.mkv", "Movies/Cedar (2003) CD2.mkv",
 		"Kite (2010)/Kite S01E01 Wind.mkv", "Kite (2010)/Kite S01E02 Rain.mkv", "Kite (2010)/Kite S01E02 Rain.srt", "Kite (2010)/Kite S00E01 Bonus.mkv",
 		"Holiday/VID_20240712_183000.mp4", "Kite (2010)/theme.mp3", "1.mp3")
-	check.OK(t, l.DB.SetTags(t.Context(), l.file["1.mp3"].ID, teleplay.FileTags{Song: teleplay.Tags{Title: "Dawn", Artist: "Owls, The", Album: "Night", Track: 1}}))
+	check.OK(t,
+		l.DB.SetTags(t.Context(), l.file["1.mp3"].ID, teleplay.FileTags{Song: teleplay.Tags{Title: "Dawn", Artist: "Owls, The", Album: "Night", Track: 1}}))
 	cast := []works.Person{{Name: "Lead", Job: works.Actor}}
 	for name, d := range map[string]details.Details{
 		"Ash (2001).mkv":       {Rating: "NC-17", MinAge: new(18), AudienceRating: 6.5, Genres: []string{"Drama", "War"}, People: cast, Collection: "Trees"},
@@ -47,7 +48,9 @@ func newRatedLibrary(t *testing.T, change ...func(*apitest.Options)) ratedLibrar
 		poster := []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("poster")}}
 		check.OK(t, l.DB.Works().Details().Store(t.Context(), details.Task{Work: l.WorkOf(l.file[name])}, details.Result{Details: d, Pictures: poster}))
 	}
-	for name, size := range map[string]string{"Ash (2001).mkv": "4K", "Ash (2001)-trailer.mkv": "SD", "Birch (2002).mkv": "720p", "Cedar (2003) CD1.mkv": "SD"} {
+	for name, size := range map[string]string{
+		"Ash (2001).mkv": "4K", "Ash (2001)-trailer.mkv": "SD", "Birch (2002).mkv": "720p", "Cedar (2003) CD1.mkv": "SD",
+	} {
 		check.OK(t, l.DB.AddDetected(t.Context(), l.file[name], teleplay.Detected{Summary: teleplay.FilmSummary{Resolution: size}}))
 	}
 	l.id = l.ids()

@@ -109,8 +109,11 @@ func newJellyfinLibrary(t *testing.T, change ...func(*apitest.Options)) (jellyfi
 	srv, files := apitest.New(t, append(change, withJellyfin)...), map[string]int32{}
 	folder, err := srv.DB.AddFolder(t.Context(), srv.Ada.ID, "Holiday", 0)
 	check.OK(t, err)
-	for _, name := range []string{"Tide (2001) 1080p.mkv", "Tide (2001) 2160p.mkv", "Écho (1999).mp4", "Zone 9 (2010) CD1.avi", "Zone 9 (2010) CD2.avi", "Zone 10 (2005).mkv",
-		"Kite S01E01 Wind.mkv", "Kite S01E02 Rain.mkv", "Kite S02E01 Calm.mkv", "Kite S00E01 Bonus.mkv", "VID_20240712_183000.mp4", "IMG_1.jpg", "Notes.pdf", "1.mp3", "2.mp3"} {
+	for _, name := range []string{
+		"Tide (2001) 1080p.mkv", "Tide (2001) 2160p.mkv", "Écho (1999).mp4", "Zone 9 (2010) CD1.avi", "Zone 9 (2010) CD2.avi", "Zone 10 (2005).mkv",
+		"Kite S01E01 Wind.mkv", "Kite S01E02 Rain.mkv", "Kite S02E01 Calm.mkv", "Kite S00E01 Bonus.mkv",
+		"VID_20240712_183000.mp4", "IMG_1.jpg", "Notes.pdf", "1.mp3", "2.mp3",
+	} {
 		f := teleplay.File{Name: name, Size: 1000, Duration: 6000}
 		kind, _ := teleplay.KindByName(name)
 		if f.Kind = cmp.Or(kind, teleplay.Document); strings.Contains(name, "_") {
@@ -120,11 +123,14 @@ func newJellyfinLibrary(t *testing.T, change ...func(*apitest.Options)) (jellyfi
 		f = srv.Add(srv.Ada, f)
 		if files[name] = f.ID; f.Kind == teleplay.Audio {
 			n := int(name[0] - '0')
-			check.OK(t, srv.DB.SetTags(t.Context(), f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: []string{"Sunrise", "Dawn"}[n-1], Artist: "The Owls", Album: "Night", Track: n}}))
+			check.OK(t, srv.DB.SetTags(t.Context(), f.ID,
+				teleplay.FileTags{Song: teleplay.Tags{Title: []string{"Sunrise", "Dawn"}[n-1], Artist: "The Owls", Album: "Night", Track: n}}))
 		}
 	}
 	check.OK(t, srv.DB.Works().Details().Store(t.Context(), details.Task{Work: srv.WorkOf(teleplay.File{User: srv.Ada.ID, ID: files["Écho (1999).mp4"]})},
-		details.Result{Details: details.Details{Genres: []string{"Drama"}}, Pictures: []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("poster")}}}))
+		details.Result{
+			Details: details.Details{Genres: []string{"Drama"}}, Pictures: []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("poster")}},
+		}))
 	app := quickConnect(srv, srv.Ada, 0, "tv")
 	return app, app.ids(), files
 }

@@ -29,7 +29,8 @@ func TestUnknownRoutesAreLoggedOnceWithoutIDs(t *testing.T) {
 		srv.WantRaw(404, withoutToken(fmt.Sprintf("/Unknown/%c%c", 'a'+i/26, 'a'+i%26)))
 	}
 	check.OK(t, srv.Stop())
-	if text := log.String(); strings.Count(text, `route="GET /jellyfin/Items/{id}/Lyrics"`) != 1 || strings.Count(text, "/Lyrics") != 1 || strings.Count(text, "route=") != 100 {
+	if text := log.String(); strings.Count(text, `route="GET /jellyfin/Items/{id}/Lyrics"`) != 1 ||
+		strings.Count(text, "/Lyrics") != 1 || strings.Count(text, "route=") != 100 {
 		t.Errorf("want 100 routes, and the first once without its id:\n%s", text)
 	}
 }

@@ -93,7 +93,8 @@ func TestJellyfinScansGetStoredTracksAndThePreferredSound(t *testing.T) {
 			if f.Size == 1 {
 				return facts.Facts{}, nil
 			}
-			return facts.Facts{Container: "mkv", Video: []facts.Track{{Codec: "h264"}}, Audio: []facts.Track{{Codec: "aac", Language: "ger", Default: true}, {Codec: "aac", Language: "jpn"}}}, nil
+			return facts.Facts{Container: "mkv", Video: []facts.Track{{Codec: "h264"}},
+				Audio: []facts.Track{{Codec: "aac", Language: "ger", Default: true}, {Codec: "aac", Language: "jpn"}}}, nil
 		}
 	})
 	srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Size: 1000})

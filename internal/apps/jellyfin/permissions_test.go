@@ -37,7 +37,8 @@ func answerTo(srv *apitest.Server, c apitest.Call) string {
 
 // jellyfinCalls returns requests for a route that have an id in each place where the route may read one.
 func jellyfinCalls(app jellyfinApp, m api.Mount, id string) (calls []apitest.Call) {
-	path := strings.NewReplacer("{id}", id, "{source}", id, "{user}", id, "{name}", "x", "{type}", "primary", "{number}", "0", "{ticks}", "0", "{format}", "vtt", "{version}", "copy", "{part}", "index.m3u8").Replace(m.Path)
+	path := strings.NewReplacer("{id}", id, "{source}", id, "{user}", id, "{name}", "x", "{type}", "primary",
+		"{number}", "0", "{ticks}", "0", "{format}", "vtt", "{version}", "copy", "{part}", "index.m3u8").Replace(m.Path)
 	if strings.Contains(m.Path, "{id}") {
 		return []apitest.Call{app.request(m.Method, path, nil)}
 	}
@@ -55,7 +56,8 @@ func TestPermissionsOfJellyfinApps(t *testing.T) {
 	for i, srv := range jellyfinNodes(h) {
 		parent, child := quickConnect(srv, h.Ada, 0, fmt.Sprint("tv", i)), quickConnect(srv, h.Ada, h.Child, fmt.Sprint("tv", i))
 		ids, childs := parent.ids(), child.ids()
-		if got := strings.Join(slices.Sorted(maps.Keys(childs)), "|"); secret.MatchString(got) || !strings.Contains(got, "Seen Fable") || ids["Secret Horror"] == "" || ids["Private Film"] != "" {
+		if got := strings.Join(slices.Sorted(maps.Keys(childs)), "|"); secret.MatchString(got) ||
+			!strings.Contains(got, "Seen Fable") || ids["Secret Horror"] == "" || ids["Private Film"] != "" {
 			t.Fatalf("the child sees %s, and Ada %v", got, ids)
 		}
 		for _, name := range []string{"Secret War", "Secret Drama", "Secret", "Secret Diary", "Secret genre", "Secret papers"} {
@@ -83,7 +85,8 @@ func TestPermissionsOfJellyfinApps(t *testing.T) {
 					if name != "Secret Horror" {
 						continue
 					}
-					if missing := answerTo(srv, apitest.Call{Method: c.Method, Path: strings.ReplaceAll(c.Path, ids[name], unknown), Header: c.Header}); got != missing && !strings.HasPrefix(got, "404") && strings.Contains(m.Path, "{id}") {
+					if missing := answerTo(srv, apitest.Call{Method: c.Method, Path: strings.ReplaceAll(c.Path, ids[name], unknown), Header: c.Header}); got !=
+						missing && !strings.HasPrefix(got, "404") && strings.Contains(m.Path, "{id}") {
 						t.Errorf("%s %s: the responses for a hidden item and for a missing one differ:\n%.300s\n%.300s", m.Method, m.Path, got, missing)
 					}
 					if c.Header = nil; m.Login != api.ByPictureID { // Ada's id is Ada's permission for the pictures
@@ -126,7 +129,9 @@ func TestPermissionsOfJellyfinIDs(t *testing.T) {
 		want := func(picture, film int, id, when string) {
 			t.Helper()
 			asked++ // a follower reuses the leader's decision about the same URL for a minute
-			for path, status := range map[string]int{"/Items/%s/Images/Primary": picture, "/Videos/%s/stream": film, "/Items/%s/Download": film, "/Audio/%s/universal": film} {
+			for path, status := range map[string]int{
+				"/Items/%s/Images/Primary": picture, "/Videos/%s/stream": film, "/Items/%s/Download": film, "/Audio/%s/universal": film,
+			} {
 				if got := answerTo(srv, withoutToken(fmt.Sprintf(path+"?n=%d", id, asked))); !strings.HasPrefix(got, fmt.Sprint(status)) {
 					t.Errorf("node %d, %s: %s gives %.100q, want status %d", role, when, path, got, status)
 				}
@@ -171,7 +176,8 @@ func TestJellyfinLoginByAppPassword(t *testing.T) {
 	srv, token := jellyfinNodes(h)[1], h.Login(h.Ada).AccessToken
 	logIn := func(password map[string]any) apitest.Call {
 		password["name"] = "Infuse"
-		made := apitest.Decode[struct{ Password string }](t, h.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Token: token, Body: password}))
+		made := apitest.Decode[struct{ Password string }](t,
+			h.WantStatus(201, apitest.Call{Method: "POST", Path: "/api/auth/app-passwords", Token: token, Body: password}))
 		return apitest.Call{Method: "POST", Path: "/jellyfin/Users/AuthenticateByName", Body: map[string]string{"Username": "anybody", "Pw": made.Password}}
 	}
 	srv.WantRaw(403, logIn(map[string]any{"scope": teleplay.ScopePlaylists}))

@@ -59,7 +59,8 @@ func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 	srv.WantRaw(200, withoutToken(converted.MediaSources[0].TranscodingURL))
 	_, query, _ := strings.Cut(converted.MediaSources[0].TranscodingURL, "?")
 	app.WantRaw(204, app.request("DELETE", "/Videos/ActiveEncodings?"+query, nil))
-	if playlist, left := converter.Take()[0], <-converter.Left; playlist.Time != 5 || playlist.Viewer != left || !strings.HasSuffix(left, " "+converted.PlaySessionID) {
+	if playlist, left := converter.Take()[0], <-converter.Left; playlist.Time != 5 ||
+		playlist.Viewer != left || !strings.HasSuffix(left, " "+converted.PlaySessionID) {
 		t.Errorf("the converter got %+v, and the player %q has left", playlist, left)
 	}
 	if !bytes.Equal(srv.WantRaw(200, withoutToken("/Videos/"+id+"/stream.mkv?static=true&MediaSourceId="+id)), content) {
@@ -68,9 +69,11 @@ func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 	streams := converted.MediaSources[0].MediaStreams
 	for path, want := range map[string]string{
 		streams[0].DeliveryURL: "WEBVTT\n\n00:00:01.000 --> 00:00:02.500\nEbbe &amp; <i>Flut</i>\n",
-		strings.Replace(streams[0].DeliveryURL, "/0/Stream.vtt", "/Stream.srt", 1):          "1\n00:00:01,000 --> 00:00:02,500\nEbbe & <i>Flut</i>\n\n",
-		strings.Replace(streams[3].DeliveryURL, "Stream.vtt", "Stream.srt", 1):              "1\n00:00:01,000 --> 00:00:12,000\nLong <b>&</b>\n\n2\n00:00:15,000 --> 00:00:16,000\nLate\n\n",
-		strings.Replace(streams[3].DeliveryURL, "/0/Stream.vtt", "/140000000/Stream.js", 1): `{"TrackEvents":[{"EndPositionTicks":20000000,"Id":"1","StartPositionTicks":10000000,"Text":"Late"}]}`,
+		strings.Replace(streams[0].DeliveryURL, "/0/Stream.vtt", "/Stream.srt", 1): "1\n00:00:01,000 --> 00:00:02,500\nEbbe & <i>Flut</i>\n\n",
+		strings.Replace(streams[3].DeliveryURL, "Stream.vtt", "Stream.srt",
+			1): "1\n00:00:01,000 --> 00:00:12,000\nLong <b>&</b>\n\n2\n00:00:15,000 --> 00:00:16,000\nLate\n\n",
+		strings.Replace(streams[3].DeliveryURL, "/0/Stream.vtt", "/140000000/Stream.js",
+			1): `{"TrackEvents":[{"EndPositionTicks":20000000,"Id":"1","StartPositionTicks":10000000,"Text":"Late"}]}`,
 	} {
 		if got := srv.WantRaw(200, withoutToken(path)); string(got) != want {
 			t.Errorf("%s has %q, want %q", path, got, want)
@@ -84,7 +87,8 @@ func TestJellyfinSocket(t *testing.T) {
 	for _, srv := range []*apitest.Server{leader.FollowerOverNetwork(withJellyfin), leader} {
 		app := quickConnect(srv, srv.Ada, 0, "tv")
 		dial := func(token string) (*websocket.Conn, error) {
-			socket, response, err := websocket.DefaultDialer.DialContext(t.Context(), "ws://"+srv.Addr+"/jellyfin/socket?api_key="+token, http.Header{"Origin": {"file://"}})
+			socket, response, err := websocket.DefaultDialer.DialContext(t.Context(),
+				"ws://"+srv.Addr+"/jellyfin/socket?api_key="+token, http.Header{"Origin": {"file://"}})
 			if err == nil {
 				t.Cleanup(func() { _ = socket.Close(); _ = response.Body.Close() })
 				err = socket.SetReadDeadline(time.Now().Add(wait.Limit))
@@ -117,16 +121,21 @@ func TestJellyfinSocket(t *testing.T) {
 
 func TestJellyfinAllowsEachOriginAndNoCookie(t *testing.T) {
 	srv := apitest.New(t, withJellyfin)
-	preflight := srv.Raw(apitest.Call{Method: "OPTIONS", Path: "/jellyfin/Items", Header: http.Header{"Origin": {"file://"}, "Access-Control-Request-Headers": {"authorization"}}})
+	preflight := srv.Raw(apitest.Call{
+		Method: "OPTIONS", Path: "/jellyfin/Items", Header: http.Header{"Origin": {"file://"}, "Access-Control-Request-Headers": {"authorization"}},
+	})
 	_ = preflight.Body.Close()
-	if h := preflight.Header; preflight.StatusCode != 204 || h.Get("Access-Control-Allow-Origin") != "*" || h.Get("Access-Control-Allow-Headers") != "authorization" || h.Get("Access-Control-Allow-Credentials") != "" {
+	if h := preflight.Header; preflight.StatusCode != 204 || h.Get("Access-Control-Allow-Origin") != "*" ||
+		h.Get("Access-Control-Allow-Headers") != "authorization" || h.Get("Access-Control-Allow-Credentials") != "" {
 		t.Errorf("the preflight has status %d and %v", preflight.StatusCode, h)
 	}
 	own, app := srv.Login(srv.Ada).AccessToken, quickConnect(srv, srv.Ada, 0, "tv")
 	srv.WantRaw(401, apitest.Call{Method: "GET", Path: "/jellyfin/Items", Header: http.Header{"Cookie": {"tp=" + own}}})
 	srv.WantRaw(401, apitest.Call{Method: "GET", Path: "/jellyfin/Items?ApiKey=" + own, Token: own})
 	srv.WantRaw(401, apitest.Call{Method: "GET", Path: "/api/files", Token: app.token})
-	for name, value := range map[string]string{"Authorization": "MediaBrowser Token=%s, Client=TV", "X-Emby-Authorization": `Emby Device="a, b", token="%s"`, "X-MediaBrowser-Token": "%s"} {
+	for name, value := range map[string]string{
+		"Authorization": "MediaBrowser Token=%s, Client=TV", "X-Emby-Authorization": `Emby Device="a, b", token="%s"`, "X-MediaBrowser-Token": "%s",
+	} {
 		srv.WantRaw(200, apitest.Call{Method: "GET", Path: "/jellyfin/Users/Me", Header: http.Header{name: {fmt.Sprintf(value, app.token)}}})
 	}
 	srv.WantRaw(200, withoutToken("/Users/Me?apikey="+app.token))

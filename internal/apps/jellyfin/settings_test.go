@@ -75,7 +75,8 @@ func TestJellyfinHomeFollowsTheSavedSettings(t *testing.T) {
 	}
 	before := newest()
 	tv.saveSettings(204, "/Users/Configuration",
-		fillIDs(`{"OrderedViews":["{Music}","gone","{Series}"],"MyMediaExcludes":["{Series}"],"LatestItemsExcludes":["{Music}"],"HidePlayedInLatest":true}`, ids))
+		fillIDs(`{"OrderedViews":["{Music}","gone","{Series}"],"MyMediaExcludes":["{Series}"],"LatestItemsExcludes":["{Music}"],"HidePlayedInLatest":true}`,
+			ids))
 	if after := newest(); before != "Zone 10" || after != "Zone 9" {
 		t.Errorf("the newest film is %s, and %s without the played ones", before, after)
 	}
@@ -109,7 +110,8 @@ func TestPermissionsOfJellyfinSettings(t *testing.T) {
 	needs.NoRaceDetector(t)
 	h := apitest.NewHousehold(t)
 	nodes := jellyfinNodes(h)
-	parent, child, bob := quickConnect(nodes[0], h.Ada, 0, "tv"), quickConnect(nodes[1], h.Ada, h.Child, "tv"), quickConnect(h.AnotherNode(withJellyfin), h.Bob, 0, "tv")
+	parent, child, bob := quickConnect(nodes[0], h.Ada, 0, "tv"), quickConnect(nodes[1],
+		h.Ada, h.Child, "tv"), quickConnect(h.AnotherNode(withJellyfin), h.Bob, 0, "tv")
 	ada := decodeRaw[jellyfinItem](parent.Server, parent.request("GET", "/Users/Me", nil)).ID
 	preferences, device := "/DisplayPreferences/usersettings?client=emby&userId="+ada, "/Devices/Options?id=tv"
 	apps := map[string]jellyfinApp{"deu": parent, "fra": child, "ita": bob}

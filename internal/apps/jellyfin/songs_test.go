@@ -27,7 +27,8 @@ import (
 // songClip returns eight seconds in stereo, which become two fragments.
 func songClip(t *testing.T, name string) []byte {
 	args := map[string]string{
-		"Apple.m4a": "-c:a alac -ar 44100 -sample_fmt s16p", "Windows.wma": "-ar 44100", "Studio.flac": "-ar 96000 -sample_fmt s32", "Plain.mp3": "-ar 44100 -b:a 192k",
+		"Apple.m4a": "-c:a alac -ar 44100 -sample_fmt s16p", "Windows.wma": "-ar 44100",
+		"Studio.flac": "-ar 96000 -sample_fmt s32", "Plain.mp3": "-ar 44100 -b:a 192k",
 	}
 	b, err := os.ReadFile(clips.Clip{File: name, Size: "160x90", Rate: "1", Seconds: 8, Args: "-vn -ac 2 -af aeval=random(0)/9 " + args[name]}.Make(t))
 	check.OK(t, err)
@@ -173,7 +174,8 @@ func TestJellyfinSongsReportTheirRealTrack(t *testing.T) {
 		}
 		type song struct{ MediaStreams []stream }
 		got := ""
-		for _, it := range decodeRaw[struct{ Items []song }](srv, app.request("GET", "/Items?IncludeItemTypes=Audio&SortBy=Name&Fields=MediaStreams", nil)).Items {
+		for _, it := range decodeRaw[struct{ Items []song }](srv,
+			app.request("GET", "/Items?IncludeItemTypes=Audio&SortBy=Name&Fields=MediaStreams", nil)).Items {
 			s := it.MediaStreams[0]
 			if got += fmt.Sprintf("%s %d %d %d,", s.Codec, s.SampleRate, s.BitDepth, s.Channels); s.BitRate >= 192_000 != hasBitrate {
 				t.Errorf("the bit rate of %+v is wrong", s)
@@ -217,7 +219,8 @@ func addMusic(srv *apitest.Server, folder int32, songs string) {
 		tags := strings.Split(song, "/")
 		f := srv.Add(srv.Ada, teleplay.File{Name: tags[0] + ".flac", Kind: teleplay.Audio, Size: int64(len(flacHeader)), Duration: 200, Folder: folder})
 		srv.Posts.Given.Store(f.Message, flacHeader)
-		check.OK(srv.T, srv.DB.SetTags(srv.T.Context(), f.ID, teleplay.FileTags{Song: teleplay.Tags{Title: tags[0], Album: tags[1], Artist: tags[2], Genre: tags[3], Track: i + 1}}))
+		check.OK(srv.T, srv.DB.SetTags(srv.T.Context(), f.ID,
+			teleplay.FileTags{Song: teleplay.Tags{Title: tags[0], Album: tags[1], Artist: tags[2], Genre: tags[3], Track: i + 1}}))
 	}
 }
 
@@ -235,7 +238,8 @@ func (a jellyfinApp) wantMix(path, first, want string) {
 
 func TestJellyfinInstantMix(t *testing.T) {
 	srv := apitest.New(t, withJellyfin)
-	addMusic(srv, 0, "Ash/Night/Owls/Folk Bay/Night/Owls/Folk Cove/Day/Owls/Pop Dune/Sand/Larks/Folk Elm/Iron/Crows/Metal Fen/Mist/Wrens/ Tale/Voyage/Owls/Audiobook")
+	addMusic(srv, 0,
+		"Ash/Night/Owls/Folk Bay/Night/Owls/Folk Cove/Day/Owls/Pop Dune/Sand/Larks/Folk Elm/Iron/Crows/Metal Fen/Mist/Wrens/ Tale/Voyage/Owls/Audiobook")
 	app := quickConnect(srv, srv.Ada, 0, "phone")
 	ids := app.ids()
 	ids["list"] = decodeRaw[jellyfinItem](srv, app.request("POST", "/Playlists?Name=Loud&Ids="+ids["Elm"], nil)).ID
@@ -267,9 +271,11 @@ func TestPermissionsOfJellyfinSongs(t *testing.T) {
 	ids["list"] = decodeRaw[jellyfinItem](srv, ada.request("POST", "/Playlists?Name=Loud&Ids="+ids["Elm"], nil)).ID
 	wantHidden := func(app jellyfinApp, song, album, artist, genre string) {
 		t.Helper()
-		for path := range strings.FieldsSeq(fmt.Sprintf(`/Audio/%[1]s/universal?Container=mp3 /Audio/%[1]s/stream.mp3 /Audio/%[1]s/main.m3u8 /Audio/%[1]s/master.m3u8
+		for path := range strings.FieldsSeq(
+			fmt.Sprintf(`/Audio/%[1]s/universal?Container=mp3 /Audio/%[1]s/stream.mp3 /Audio/%[1]s/main.m3u8 /Audio/%[1]s/master.m3u8
 			/Items/%[1]s/InstantMix /Songs/%[1]s/InstantMix /Albums/%[2]s/InstantMix /Artists/%[3]s/InstantMix /Artists/InstantMix?Id=%[3]s
-			/MusicGenres/InstantMix?Id=%[4]s /MusicGenres/%[5]s/InstantMix /Playlists/%[6]s/InstantMix`, ids[song], ids[album], ids[artist], ids[genre], genre, ids["list"])) {
+			/MusicGenres/InstantMix?Id=%[4]s /MusicGenres/%[5]s/InstantMix /Playlists/%[6]s/InstantMix`,
+				ids[song], ids[album], ids[artist], ids[genre], genre, ids["list"])) {
 			app.WantRaw(404, app.request("GET", path, nil))
 			if got := answerTo(srv, ada.request("GET", path, nil)); got[0] > '3' {
 				t.Errorf("%s gives its owner %.100s", path, got)
@@ -282,7 +288,8 @@ func TestPermissionsOfJellyfinSongs(t *testing.T) {
 	_, playlist, _ := strings.Cut(string(bob.WantRaw(200, bob.request("GET", "/Audio/"+ids["Ash"]+"/main.m3u8", nil))), "../..")
 	converted := withoutToken(strings.TrimSpace(playlist))
 	srv.WantRaw(200, converted)
-	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: fmt.Sprintf("/api/folders/%d/shares", shared), Token: srv.Login(h.Ada).AccessToken, Body: `{"shares":[]}`})
+	srv.WantStatus(200,
+		apitest.Call{Method: "PUT", Path: fmt.Sprintf("/api/folders/%d/shares", shared), Token: srv.Login(h.Ada).AccessToken, Body: `{"shares":[]}`})
 	wantHidden(bob, "Ash", "Night", "Owls", "Folk")
 	srv.WantRaw(404, converted)
 }

@@ -41,7 +41,8 @@ func TestJellyfinSubtitlesAndAddresses(t *testing.T) {
 		return f
 	}
 	s.film = add("Tide (2001).mkv", teleplay.Video, apitest.SubtitledFilm(t, "ass"))
-	add("Tide (2001).de.ASS", teleplay.Document, []byte("[V4+ Styles]\r\nStyle: Sign,Serif,40\r\n[Events]\r\nDialogue: 1,0:00:09.00,0:00:11.00,Sign,,0,0,0,,{\\pos(5,6)}Gr\xfc\xdfe, Ebbe\r\n"))
+	add("Tide (2001).de.ASS", teleplay.Document,
+		[]byte("[V4+ Styles]\r\nStyle: Sign,Serif,40\r\n[Events]\r\nDialogue: 1,0:00:09.00,0:00:11.00,Sign,,0,0,0,,{\\pos(5,6)}Gr\xfc\xdfe, Ebbe\r\n"))
 	s.jellyfinApp = quickConnect(srv, srv.Bob, 0, "tv")
 	s.id = s.ids()["Tide"]
 	s.checkFormats()
@@ -90,7 +91,8 @@ func (s sharedSubtitles) checkFormats() {
 	s.load(streams[3].DeliveryURL, "[Events]", `0:00:01.00,0:00:12.00,Default,,0,0,0,,Long {\b1}&{\b0}`)
 	s.load(streams[4].DeliveryURL, "[Events]", "Style: Default,Arial,16,", `Long {\b1}&{\b0}`, "Late")
 	s.load(strings.Replace(streams[4].DeliveryURL, "/0/Stream.ass", "/140000000/Stream.ssa", 1), "Dialogue", "0:00:01.00,0:00:02.00")
-	own := s.WantRaw(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/subtitles/2?to=60", s.film.ID), Token: s.leader.Login(s.Bob).AccessToken})
+	own := s.WantRaw(200,
+		apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/subtitles/2?to=60", s.film.ID), Token: s.leader.Login(s.Bob).AccessToken})
 	if got := s.load(streams[5].DeliveryURL); !strings.HasPrefix(got, "PG") || got != string(own) {
 		s.T.Errorf("the PGS track has %d bytes, want %d", len(got), len(own))
 	}
@@ -110,7 +112,8 @@ func (s sharedSubtitles) checkRenditions() {
 	s.load(s.source("SubtitleStreamIndex=3", onlyRendition).TranscodingURL, `SRT",LANGUAGE="en",DEFAULT=YES`, "DEFAULT")
 	uris := s.uris(s.source("SubtitleStreamIndex=0", onlyRendition).TranscodingURL, `LANGUAGE="de",DEFAULT=YES`, "DEFAULT", "/copy-stereo0/index.m3u8")
 	s.load(s.uris(uris[3])[0], "segment 1")
-	const head, both, long = "WEBVTT\nX-TIMESTAMP-MAP=MPEGTS:900000,LOCAL:00:00:00.000\n\n", "00:00:09.000 --> 00:00:11.000\nGrüße, Ebbe\n", "00:00:01.000 --> 00:00:12.000\nLong <b>&amp;</b>\n"
+	const head, both, long = "WEBVTT\nX-TIMESTAMP-MAP=MPEGTS:900000,LOCAL:00:00:00.000\n\n",
+		"00:00:09.000 --> 00:00:11.000\nGrüße, Ebbe\n", "00:00:01.000 --> 00:00:12.000\nLong <b>&amp;</b>\n"
 	for i, segments := range [][]string{{both, both}, {long, long + "\n00:00:15.000 --> 00:00:16.000\nLate\n"}} {
 		for n, want := range segments {
 			if got := s.load(s.uris(uris[i], "#EXT-X-ENDLIST")[n]); got != head+want {

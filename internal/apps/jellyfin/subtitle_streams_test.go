@@ -64,8 +64,9 @@ func TestEachSubtitleHasAMethodThatShowsIt(t *testing.T) {
 
 func TestOtherTracksGetTheClosestVersion(t *testing.T) {
 	film := facts.Facts{
-		Container: "mkv", Duration: 60, Indexed: true, Video: []facts.Track{{Codec: "h264", Width: 1920, Height: 1080}}, Subtitles: []facts.Track{{Codec: "pgs"}},
-		Audio: []facts.Track{{Codec: "ac3", Channels: 6}, {Codec: "ac3", Channels: 2}, {Codec: "dts", Channels: 6}, {Codec: "ac3", Channels: 2, File: 7}},
+		Container: "mkv", Duration: 60, Indexed: true, Video: []facts.Track{{Codec: "h264", Width: 1920, Height: 1080}},
+		Subtitles: []facts.Track{{Codec: "pgs"}},
+		Audio:     []facts.Track{{Codec: "ac3", Channels: 6}, {Codec: "ac3", Channels: 2}, {Codec: "dts", Channels: 6}, {Codec: "ac3", Channels: 2, File: 7}},
 	}
 	for _, row := range []struct {
 		planned     string

@@ -25,7 +25,8 @@ func TestJellyfinSendsTheSecondSoundToADeviceThatCannotSwitch(t *testing.T) {
 	const profile = `{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}],"TranscodingProfiles":[{"Type":"Video","Protocol":"hls","Container":"ts"}],
 		"CodecProfiles":[{"Type":"VideoAudio","Conditions":[{"Condition":"Equals","Property":"IsSecondaryAudio","Value":"false","IsRequired":false}]}]}}`
 	ask := func(query string) jellyfinItem {
-		return decodeRaw[struct{ MediaSources []jellyfinItem }](srv, app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo?"+query, profile)).MediaSources[0]
+		return decodeRaw[struct{ MediaSources []jellyfinItem }](srv,
+			app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo?"+query, profile)).MediaSources[0]
 	}
 	for _, query := range []string{"AudioStreamIndex=0", "AudioStreamIndex=1&EnableTranscoding=false"} {
 		if s := ask(query); s.TranscodingURL != "" || s.DefaultAudioStreamIndex != 0 {

@@ -90,7 +90,8 @@ func (f *folder) list(t *testing.T) map[string]string {
 	}
 	listed, keys, targets := map[string]string{}, map[string]bool{}, map[string]bool{}
 	for _, e := range entries {
-		if keys[paths.Key(e.Name)] || len(e.Name) > 255 || strings.Trim(e.Name, ".") == "" || strings.ContainsAny(e.Name, "/\\\x00\n") || !utf8.ValidString(e.Name) {
+		if keys[paths.Key(e.Name)] || len(e.Name) > 255 || strings.Trim(e.Name, ".") == "" ||
+			strings.ContainsAny(e.Name, "/\\\x00\n") || !utf8.ValidString(e.Name) {
 			t.Fatalf("the name %q is listed twice, or is not valid", e.Name)
 		}
 		listed[e.Name], keys[paths.Key(e.Name)], targets[target(e)] = target(e), true, true
@@ -121,12 +122,15 @@ func TestNames(t *testing.T) {
 		{[]string{"AC/DC/", "../", ".", `a\b` + "\n.txt", "AC_DC/"},
 			map[string]string{"AC_DC [dir1]": "folder 1", "__ [dir2]": "folder 2", "_ [id1]": "file 1", "a_b_ [id2].txt": "file 2", "AC_DC": "folder 3"}},
 		{[]string{"a.txt", "a [id1].txt"}, map[string]string{"a.txt": "file 1", "a [id1] [id2].txt": "file 2"}},
-		{[]string{"Clip v1.2", "Clip v1.2.en.srt"}, map[string]string{"Clip v1.2 [id1].mp4": "file 1", "Clip v1.2.en.srt": "file 2", "Clip v1.2 [id1].en.srt": "file 2"}},
+		{[]string{"Clip v1.2", "Clip v1.2.en.srt"},
+			map[string]string{"Clip v1.2 [id1].mp4": "file 1", "Clip v1.2.en.srt": "file 2", "Clip v1.2 [id1].en.srt": "file 2"}},
 		{[]string{"a.mkv", "a.mkv", "A.de.srt", "ab.srt"},
-			map[string]string{"a [id1].mkv": "file 1", "a [id2].mkv": "file 2", "A.de.srt": "file 3", "a [id1].de.srt": "file 3", "a [id2].de.srt": "file 3", "ab.srt": "file 4"}},
+			map[string]string{"a [id1].mkv": "file 1", "a [id2].mkv": "file 2", "A.de.srt": "file 3",
+				"a [id1].de.srt": "file 3", "a [id2].de.srt": "file 3", "ab.srt": "file 4"}},
 		{[]string{"a.mkv", "a.srt", "a.srt"}, map[string]string{"a.mkv": "file 1", "a.[id2].srt": "file 2", "a.[id3].srt": "file 3"}},
 		{[]string{"a/b.mkv", "a/b.srt", "a/b.srt"},
-			map[string]string{"a_b [id1].mkv": "file 1", "a_b.[id2].srt": "file 2", "a_b.[id3].srt": "file 3", "a_b [id1].[id2].srt": "file 2", "a_b [id1].[id3].srt": "file 3"}},
+			map[string]string{"a_b [id1].mkv": "file 1", "a_b.[id2].srt": "file 2", "a_b.[id3].srt": "file 3",
+				"a_b [id1].[id2].srt": "file 2", "a_b [id1].[id3].srt": "file 3"}},
 		{[]string{long + ".txt", long + ".txt"}, map[string]string{long[:244] + " [id1].txt": "file 1", long[:244] + " [id2].txt": "file 2"}},
 	} {
 		if diff := cmp.Diff(c.want, new(folder).add(c.names...).list(t)); diff != "" {
@@ -145,7 +149,8 @@ func TestPathsKeepTheirFiles(t *testing.T) {
 			}
 		}
 	}
-	want(map[string]string{"Été.mkv": "file 1", norm.NFD.String("éTÉ.MKV"): "file 1", "Été [id1].mkv": "file 1", "Ete.mkv": "", "Other [id1].mkv": "", "Été [id01].mkv": "", "Été [id9999999999].mkv": "", "Été [dir1]": ""})
+	want(map[string]string{"Été.mkv": "file 1", norm.NFD.String("éTÉ.MKV"): "file 1", "Été [id1].mkv": "file 1",
+		"Ete.mkv": "", "Other [id1].mkv": "", "Été [id01].mkv": "", "Été [id9999999999].mkv": "", "Été [dir1]": ""})
 	f.add("Été.mkv")
 	want(map[string]string{"Été.mkv": "file 1", "Été [id1].mkv": "file 1", "Été [id2].mkv": "file 2"})
 	f.trash(1)
@@ -167,7 +172,8 @@ func TestManySubtitlesWithOneName(t *testing.T) {
 		f.add("video.mp4", "video.srt")
 	}
 	entries, err := paths.List(f)
-	if len(entries) != 2000+32*1000 || err != nil || !slices.ContainsFunc(entries, func(e paths.Entry) bool { return e.Name == "video [id1001].[id1002].srt" }) {
+	if len(entries) != 2000+32*1000 || err != nil ||
+		!slices.ContainsFunc(entries, func(e paths.Entry) bool { return e.Name == "video [id1001].[id1002].srt" }) {
 		t.Errorf("got %d entries and %v, want 32 subtitles for each video, with the one that came after it", len(entries), err)
 	}
 }
@@ -175,7 +181,9 @@ func TestManySubtitlesWithOneName(t *testing.T) {
 // After each random change, each name that was ever listed leads to the same file or to none. A name with an id still
 // works. Only a file that arrives after all of its namesakes are gone may take over a name.
 func TestRandomChanges(t *testing.T) {
-	stems, ends := []string{"a", "A", "é", "e\u0301", "a/b", "a_b", "a [id1]", "Clip", "a.en", ".", strings.Repeat("x", 245)}, []string{"", ".mkv", ".mp4", ".srt", ".en.srt", ".[id2].srt"}
+	stems, ends := []string{"a", "A", "é", "e\u0301", "a/b", "a_b", "a [id1]", "Clip", "a.en", ".", strings.Repeat("x", 245)}, []string{
+		"", ".mkv", ".mp4", ".srt", ".en.srt", ".[id2].srt",
+	}
 	for seed := range uint64(100) {
 		r, f, known := rand.New(rand.NewPCG(seed, 1)), new(folder), map[string]int32{}
 		for range 15 {

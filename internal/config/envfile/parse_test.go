@@ -18,7 +18,8 @@ func TestValues(t *testing.T) {
 		// lines with comments
 		`A=b # c`: "b", `A=b # c # d`: "b", `A=b#c`: "b#c", `A=#b`: "#b", `A=   # later`: "", `A="b # c" # d`: "b # c", `A='b'# c`: "b", `A="" # c`: "",
 		// values with quotation marks
-		`A="b"`: "b", `A='b'`: "b", `A='Anna's Mac'`: "Anna's Mac", `A='Anna\'s Mac'`: "Anna's Mac", `A="say \"b\""`: `say "b"`, `A="1","2"`: `1","2`, `A=b"c`: `b"c`, "A=\"b\nc\"": "b\nc", "A=\"b\nC1D=\"": "b\nC1D=",
+		`A="b"`: "b", `A='b'`: "b", `A='Anna's Mac'`: "Anna's Mac", `A='Anna\'s Mac'`: "Anna's Mac", `A="say \"b\""`: `say "b"`,
+		`A="1","2"`: `1","2`, `A=b"c`: `b"c`, "A=\"b\nc\"": "b\nc", "A=\"b\nC1D=\"": "b\nC1D=",
 		// values with backslashes
 		`A=b\nc`: `b\nc`, `A="b\n\tc"`: "b\n\tc", `A='b\nc'`: `b\nc`, `A="C:\Films"`: `C:\Films`, `A="b\!\\c"`: `b!\c`,
 		// values with dollar signs
@@ -51,11 +52,14 @@ func TestFilesOfFirstRelease(t *testing.T) {
 // TestProblems checks that a line which cannot be read is named, and that the other lines are read.
 func TestProblems(t *testing.T) {
 	for line, want := range map[string]string{
-		"my server": "not NAME=value", "// words": "not NAME=value", "[teleplay]": "not NAME=value", "7000001:AAAA": "not NAME=value", "https://films.example": "not NAME=value", "set NODE_NAME=x": "not NAME=value",
-		"NODE_NAME 5": "not NAME=value", `NODE_NAME="x`: "quotation mark", "NODE_NAME=\"x\n# \"words\"": "quotation mark", `node-name='x' y`: "quotation mark", "NODE_NAME=K\xfcche": "UTF-8",
+		"my server": "not NAME=value", "// words": "not NAME=value", "[teleplay]": "not NAME=value",
+		"7000001:AAAA": "not NAME=value", "https://films.example": "not NAME=value", "set NODE_NAME=x": "not NAME=value",
+		"NODE_NAME 5": "not NAME=value", `NODE_NAME="x`: "quotation mark", "NODE_NAME=\"x\n# \"words\"": "quotation mark",
+		`node-name='x' y`: "quotation mark", "NODE_NAME=K\xfcche": "UTF-8",
 	} {
 		vars, problems := envfile.Parse("# \xfcber\nA=1\n" + line + "\nB=\"2\"\nC=3")
-		if !maps.Equal(vars, map[string]string{"A": "1", "B": "2", "C": "3"}) || len(problems) != 1 || problems[0].Line != 3 || !strings.Contains(problems[0].Text, want) {
+		if !maps.Equal(vars, map[string]string{"A": "1", "B": "2", "C": "3"}) || len(problems) != 1 ||
+			problems[0].Line != 3 || !strings.Contains(problems[0].Text, want) {
 			t.Errorf("a file with the third line %q was read as %q with the problems %v, want one problem that contains %q", line, vars, problems, want)
 		} else if named := strings.Contains(strings.ToUpper(line), "NODE"); named != strings.EqualFold(problems[0].Name, "NODE_NAME") {
 			t.Errorf("the problem with the line %q has the setting %q", line, problems[0].Name)
@@ -119,7 +123,8 @@ func TestEditors(t *testing.T) {
 
 func TestValue(t *testing.T) {
 	for text, want := range map[string]string{
-		"a b": "a b", " a\r\n": "a", `"a"`: "a", `'Anna's Mac'`: "Anna's Mac", "“a”": "a", "„a“": "a", "\ufeff\"a\" \x1a": "a", `"1","2"`: "1,2", `'1', '2'`: "1,2",
+		"a b": "a b", " a\r\n": "a", `"a"`: "a", `'Anna's Mac'`: "Anna's Mac", "“a”": "a",
+		"„a“": "a", "\ufeff\"a\" \x1a": "a", `"1","2"`: "1,2", `'1', '2'`: "1,2",
 		`""`: "", `"`: `"`, "": "", " \u200b": "", `a"b`: `a"b`, "K\xfcche": "K\xfcche", "“": "“", "Mar\u00a0ta": "Mar ta",
 	} {
 		if got := envfile.Value(text); got != want {

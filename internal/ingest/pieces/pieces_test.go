@@ -16,7 +16,8 @@ func TestParse(t *testing.T) {
 		"Film.mkv.001": "Film.mkv 1", "Film.MKV.00": "Film.MKV 0", "Film.mkv.aa": "Film.mkv 0", "Film.mkv.jv": "Film.mkv 255",
 		"Film.mkv.Part12": "Film.mkv 12", "Disc.iso.256": "Disc.iso 256", "A name that was cu.002": "A name that was cu 2",
 		"a.zip.rclone_chunk.001": "a.zip 1", "notes.rclone_chunk.120_4fz9": "notes 120",
-		"Film.part1.rar": "archive", "Film.r00": "archive", "Film.z01": "archive", "Film.7z.001": "archive", "Film.zip.002": "archive", "a.tar.gz.ab": "archive",
+		"Film.part1.rar": "archive", "Film.r00": "archive", "Film.z01": "archive",
+		"Film.7z.001": "archive", "Film.zip.002": "archive", "a.tar.gz.ab": "archive",
 		"Film.part1.mkv": "", "Film CD1.avi": "", "Film.mkv": "", "Film.mkv.257": "", "Film.x.264": "", "Version 1.2": "", "Readme.de": "",
 		"Film.mkv.part.002": "Film.mkv 2", "Film.zip.part.001": "archive", "Dune.Part.2": "", ".part.001": "",
 		".001": "", "..001": "", "": "", "Film.mkv.-1": "", "Film.mkv.٠٠١": "",
@@ -103,7 +104,8 @@ func TestSetIsCompleteOnlyWithAllPieces(t *testing.T) {
 				continue
 			}
 			s := pieces.SetOf(n, arrived)
-			if (s.State == pieces.Complete) != (len(arrived) == count) || !slices.IsSortedFunc(s.Files, func(a, b teleplay.File) int { return int(a.ID - b.ID) }) {
+			if (s.State == pieces.Complete) != (len(arrived) == count) ||
+				!slices.IsSortedFunc(s.Files, func(a, b teleplay.File) int { return int(a.ID - b.ID) }) {
 				t.Fatalf("%d of %d pieces such as %q have the state %d and the order %v", len(arrived), count, all[next].Name, s.State, s.Files)
 			}
 		}

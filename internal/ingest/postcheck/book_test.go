@@ -25,7 +25,8 @@ func TestOriginals(t *testing.T) {
 		want     bool
 		err      error
 		asked    int
-	}{{1, 10, true, nil, 0}, {1, 11, false, nil, 0}, {2, 21, false, nil, 1}, {2, 20, true, nil, 1}, {3, 30, true, nil, 2}, {4, 40, false, nil, 3}, {5, 50, false, down, 4}} {
+	}{{1, 10, true, nil, 0}, {1, 11, false, nil, 0}, {2, 21, false, nil, 1}, {2, 20, true,
+		nil, 1}, {3, 30, true, nil, 2}, {4, 40, false, nil, 3}, {5, 50, false, down, 4}} {
 		if got, err := o.IsOriginal(t.Context(), c.post, c.document, ask); got != c.want || err != c.err || asked != c.asked {
 			t.Errorf("got %t and the error %v after %d questions, want %+v", got, err, asked, c)
 		}
@@ -71,7 +72,8 @@ func TestLocate(t *testing.T) {
 func TestFormerAddressesDisplaceNoLaterOnes(t *testing.T) {
 	var life []teleplay.Segment
 	for _, a := range []posts.Address{
-		{}, {Channel: -1, Message: 5, Attached: true}, {Channel: -1, Message: 8}, {Channel: -1, Message: 9}, {Channel: -3, Message: 2}, {Channel: -2, Message: 1},
+		{}, {Channel: -1, Message: 5, Attached: true}, {Channel: -1, Message: 8},
+		{Channel: -1, Message: 9}, {Channel: -3, Message: 2}, {Channel: -2, Message: 1},
 	} {
 		life = append(life, teleplay.Segment{Message: 5, Document: 1, Address: a})
 	}

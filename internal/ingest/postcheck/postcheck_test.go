@@ -121,7 +121,9 @@ func TestManyMissingFilesAreReadSlowly(t *testing.T) {
 
 func TestFailedRequestMarksNothingAndObeysTheWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{gone: map[int32]bool{1: true}, missing: map[int32]bool{}, fail: teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "").After(10 * time.Minute)}
+		w := &world{
+			gone: map[int32]bool{1: true}, missing: map[int32]bool{}, fail: teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "").After(10 * time.Minute),
+		}
 		w.run(t).Report(1)
 		w.after(10*time.Minute-time.Second, func() {
 			if len(w.missing) != 0 || len(w.times) != 1 {

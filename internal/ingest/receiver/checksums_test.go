@@ -21,7 +21,8 @@ func TestDamagedPartNeverReachesTelegram(t *testing.T) {
 		damaged[part+7] ^= 1
 		piece.Body = bytes.NewReader(damaged)
 		_, err := u.Put(u.Context(), u.user, u.id, piece)
-		if want := []teleplay.Range{{Length: part}, {Start: 2 * part, Length: part}}; !errors.Is(err, receiver.ErrDamaged) || !slices.Equal(u.status().Missing, want) || f.tg.sent != 2 {
+		if want := []teleplay.Range{{Length: part}, {Start: 2 * part, Length: part}}; !errors.Is(err, receiver.ErrDamaged) ||
+			!slices.Equal(u.status().Missing, want) || f.tg.sent != 2 {
 			t.Fatalf("got %v; Telegram has got %d parts, and lacks %v", err, f.tg.sent, u.status().Missing)
 		}
 		piece.Offset, piece.Length = 0, part

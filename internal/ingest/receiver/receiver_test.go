@@ -73,7 +73,8 @@ func TestBadPiecesAreRefused(t *testing.T) {
 		if _, err := f.Put(f.Context(), f.user+1, u.id, u.piece(0, part)); !errors.Is(err, teleplay.ErrNotFound) || f.tg.sent > 0 {
 			f.Errorf("another user gets %v; %d parts were sent", err, f.tg.sent)
 		}
-		if _, err := f.Append(f.Context(), f.user, u.id, receiver.Piece{Length: -1, Body: bytes.NewReader(randomBytes())}); err != receiver.ErrTooLong || len(f.tg.posts) > 0 {
+		if _, err := f.Append(f.Context(), f.user, u.id, receiver.Piece{Length: -1, Body: bytes.NewReader(randomBytes())}); err != receiver.ErrTooLong ||
+			len(f.tg.posts) > 0 {
 			f.Errorf("a body that is longer than the file gives %v", err)
 		}
 		u.complete()
@@ -363,7 +364,8 @@ func TestLastClientDecidesAboutReplacing(t *testing.T) {
 	withReceiver(t, 1, func(f *fixture) {
 		begin := func(size int64, replace bool) upload {
 			u, err := f.db.AddUpload(f.Context(), teleplay.ResumableUpload{
-				User: f.user, Name: "Alien.mkv", Source: "Alien.mkv", Fingerprint: fmt.Sprintf("s1:%032x", size), Size: size, SegmentSize: part, Replace: replace,
+				User: f.user, Name: "Alien.mkv", Source: "Alien.mkv", Fingerprint: fmt.Sprintf("s1:%032x", size),
+				Size: size, SegmentSize: part, Replace: replace,
 			})
 			f.must(err)
 			return upload{f, u.ID, randomBytes()[:size]}

@@ -282,8 +282,10 @@ func (u upload) check() {
 	for _, s := range file.Posts() {
 		content = append(content, u.tg.documents[u.tg.posts[s.Message-1].Document.ID-1]...)
 	}
-	if !bytes.Equal(content, u.data) || file.Size != int64(len(u.data)) || file.Kind != teleplay.Video || len(u.tg.posts) != len(file.Posts()) || len(u.deletes()) > 0 {
-		u.Errorf("the file %+v has %d bytes of %d, or others; there are %d posts, and %v are deleted", file, len(content), len(u.data), len(u.tg.posts), u.deletes())
+	if !bytes.Equal(content, u.data) || file.Size != int64(len(u.data)) || file.Kind != teleplay.Video ||
+		len(u.tg.posts) != len(file.Posts()) || len(u.deletes()) > 0 {
+		u.Errorf("the file %+v has %d bytes of %d, or others; there are %d posts, and %v are deleted",
+			file, len(content), len(u.data), len(u.tg.posts), u.deletes())
 	}
 	if got := u.status().Original.Hash; got != hashOf(content) && !u.begunByOlder {
 		u.Errorf("the file has the hash %q, but its posts have %q", got, hashOf(content))

@@ -53,7 +53,8 @@ func TestTwoKeepsAtOnceDoNotExceedTheLimit(t *testing.T) {
 		for n := int32(1); n <= 2; n++ {
 			user, err := db.SaveUser(ctx, teleplay.Person{ID: int64(n)})
 			must(t, err)
-			f, err := db.AddFile(ctx, teleplay.Upload{File: teleplay.File{User: user.ID, Message: n, Name: "Film.mkv", Kind: teleplay.Video, Size: 1}, Chat: int64(n), Source: n})
+			f, err := db.AddFile(ctx,
+				teleplay.Upload{File: teleplay.File{User: user.ID, Message: n, Name: "Film.mkv", Kind: teleplay.Video, Size: 1}, Chat: int64(n), Source: n})
 			must(t, err)
 			go func() {
 				_, err := keeper.Add(ctx, athome.Person{User: user.ID}, athome.Target{File: f.ID})

@@ -127,7 +127,8 @@ func TestAbsentNodesAreRemembered(t *testing.T) {
 		wait(10 * time.Hour)
 		a = c.start("a", nil)
 		wait(time.Hour)
-		if n := a.about("laptop"); n.Present || n.Pending || n.Absent != 2*time.Hour || n.Member != member("laptop") || n.Room.Kept == 0 || n.KeepSize == 0 || len(a.Nodes()) != 2 {
+		if n := a.about("laptop"); n.Present || n.Pending || n.Absent != 2*time.Hour ||
+			n.Member != member("laptop") || n.Room.Kept == 0 || n.KeepSize == 0 || len(a.Nodes()) != 2 {
 			t.Errorf("want only the laptop as an absent node, with its room and for the 2 hours that node a has run: %+v", a.Nodes())
 		}
 		want(t, "kept chunks after a restart", a.Kept("laptop"), id(7, 0))
@@ -232,8 +233,9 @@ func TestNodesAgreeAfterRandomChanges(t *testing.T) {
 
 // The JSON of an answer and of the saved file must not change, because released nodes use it.
 const (
-	goodAnswer = `{"room":{"size":1,"filled_limit":2,"kept_limit":3,"read":4,"filled":5,"kept":6,"free":7,"full":true},"keep_size":8,"keep_size_set":true,"run":"r","version":9,"buckets":{"7":{"1031":"OQ=="}},"more":false}`
-	goodFile   = `[{"id":"b","name":"node b","site":"home","room":{"kept":6},"keep_size":8,"absent_seconds":60,"kept":{"7":{"1031":"MA=="}}}]`
+	goodAnswer = `{"room":{"size":1,"filled_limit":2,"kept_limit":3,"read":4,"filled":5,"kept":6,"free":7,"full":true},"keep_size":8,"keep_size_set":true,` +
+		`"run":"r","version":9,"buckets":{"7":{"1031":"OQ=="}},"more":false}`
+	goodFile = `[{"id":"b","name":"node b","site":"home","room":{"kept":6},"keep_size":8,"absent_seconds":60,"kept":{"7":{"1031":"MA=="}}}]`
 )
 
 // receive starts a node that has text as its saved file, and gets text as each answer of node c.
@@ -252,7 +254,8 @@ func TestFormats(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := receive(t, goodAnswer)
 		room, _ := json.Marshal(a.about("c").Room)
-		if n, p := a.about("c"), a.Chunks("c", key(1031)); string(room) != goodAnswer[8:8+len(room)] || n.KeepSize != 8 || !n.KeepSizeSet || p.Count(read) != 1 || p.Count(filled) != 1 {
+		if n, p := a.about("c"), a.Chunks("c", key(1031)); string(room) != goodAnswer[8:8+len(room)] ||
+			n.KeepSize != 8 || !n.KeepSizeSet || p.Count(read) != 1 || p.Count(filled) != 1 {
 			t.Errorf("the answer was read as %+v with the chunks %v", n, p)
 		}
 		want(t, "kept chunks of the answer", a.Kept("c"), id(1031, 2))
@@ -270,7 +273,8 @@ func TestFormats(t *testing.T) {
 // FuzzAnswerAndFile: whatever a node receives or has saved, its answers agree with each other.
 func FuzzAnswerAndFile(f *testing.F) {
 	for _, text := range []string{goodAnswer, goodFile, goodFile[:50], "", "null", `{"run":"r","more":true}`,
-		`{"run":"r","buckets":{"1024":{}}}`, `{"run":"r","buckets":{"7":{"8":"Aw=="}}}`, `[{"id":"b","kept":{"-1":{}}}]`, `[{"id":"a","kept":{"7":{"7":"Aw=="}}}]`} {
+		`{"run":"r","buckets":{"1024":{}}}`, `{"run":"r","buckets":{"7":{"8":"Aw=="}}}`,
+		`[{"id":"b","kept":{"-1":{}}}]`, `[{"id":"a","kept":{"7":{"7":"Aw=="}}}]`} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

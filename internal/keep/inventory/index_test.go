@@ -64,7 +64,8 @@ func TestQueries(t *testing.T) {
 	want(t, "kept chunks", m.Kept("c"), id(7, 0), id(7, 1), id(8, 65535))
 	want(t, "kept posts", m.KeptPosts("a"), key(7))
 	want(t, "chunks of an absent node that it does not keep", m.Chunks("c", key(9)))
-	want(t, "numbers of chunks", []int{m.Chunks("c", key(7)).Count(kept), m.Chunks("b", key(7)).Count(filled), m.Chunks("a", key(9)).Count(read), m.Chunks("a", key(9)).Count(kept), m.Chunks("x", key(9)).Count(read)}, 2, 1, 1, 0, 0)
+	want(t, "numbers of chunks", []int{m.Chunks("c", key(7)).Count(kept), m.Chunks("b", key(7)).Count(filled),
+		m.Chunks("a", key(9)).Count(read), m.Chunks("a", key(9)).Count(kept), m.Chunks("x", key(9)).Count(read)}, 2, 1, 1, 0, 0)
 	if m.HasAll("", film) || m.HasAll("", teleplay.File{}) {
 		t.Error("HasAll is true for a file with chunks on an absent node, or for an empty file")
 	}

@@ -43,9 +43,12 @@ func TestWhereAFileIs(t *testing.T) {
 		"another channel is lost":     {attached, whereabouts.Map{Stored: refusals{first: lost}}, whereabouts.InTelegram, false},
 		"a lost attached channel":     {attached, whereabouts.Map{Attached: refusals{foreign: lost}}, whereabouts.Gone, false},
 		"only the attachment is lost": {stored, whereabouts.Map{Attached: refusals{first: lost}}, whereabouts.InTelegram, false},
-		"an exempt post":              {attached, whereabouts.Map{Attached: refusals{foreign: lost}, Exempt: map[int32]bool{-1: true}}, whereabouts.InTelegram, false},
-		"saving is forbidden":         {attached, whereabouts.Map{Attached: refusals{foreign: {Refuses: true, ForbidsSaving: true}}}, whereabouts.OutOfReach, true},
-		"forbidden, and then lost":    {attached, whereabouts.Map{Attached: refusals{foreign: {Refuses: true, ForbidsSaving: true, LostAt: then}}}, whereabouts.Gone, true},
+		"an exempt post": {attached, whereabouts.Map{Attached: refusals{foreign: lost}, Exempt: map[int32]bool{-1: true}},
+			whereabouts.InTelegram, false},
+		"saving is forbidden": {attached, whereabouts.Map{Attached: refusals{foreign: {Refuses: true, ForbidsSaving: true}}},
+			whereabouts.OutOfReach, true},
+		"forbidden, and then lost": {attached, whereabouts.Map{Attached: refusals{foreign: {Refuses: true, ForbidsSaving: true, LostAt: then}}},
+			whereabouts.Gone, true},
 	} {
 		for _, atHome := range []bool{false, true} {
 			c.trouble.Storage, c.trouble.Home = posts.Storage{First: first, Later: []int64{current}}, disks{hasAll: atHome}
@@ -59,7 +62,9 @@ func TestWhereAFileIs(t *testing.T) {
 
 func TestOrderOfVersions(t *testing.T) {
 	var ranks []int
-	for _, a := range []whereabouts.Answer{{Reach: whereabouts.Gone}, {Reach: whereabouts.OutOfReach}, {Doubtful: true}, {Reach: whereabouts.Gone, AtHome: true}} {
+	for _, a := range []whereabouts.Answer{
+		{Reach: whereabouts.Gone}, {Reach: whereabouts.OutOfReach}, {Doubtful: true}, {Reach: whereabouts.Gone, AtHome: true},
+	} {
 		ranks = append(ranks, a.Rank())
 	}
 	if !slices.IsSorted(ranks) || len(slices.Compact(slices.Clone(ranks))) != 4 {

@@ -65,7 +65,8 @@ func TestSheetFindsItsFile(t *testing.T) {
 		{"x.cue", sheet("Other.wav", "c", "d") + sheet("Long Road.wav", "a", "b"), 400, false, found},
 		{"x.cue", image + "TRACK 03 MODE1/2352\nINDEX 01 05:00:00", 400, true, found},
 		{"x.cue", "TRACK 1 AUDIO\nINDEX 1 0:00:00\nTITLE a\nTRACK 2 AUDIO\nINDEX 1 600:00:00", 0, true, "[{0 a} {36000 }]"},
-		{"x.cue", "FILE \"Long Road.wav\" WAVE\nTRACK 1 AUDIO\nINDEX 01 0:00:00\nTRACK 2 AUDIO\nINDEX 00 3:00:00\nFILE 2.wav WAVE\nINDEX 01 0:00:01", 0, true, none},
+		{"x.cue", "FILE \"Long Road.wav\" WAVE\nTRACK 1 AUDIO\nINDEX 01 0:00:00\nTRACK 2 AUDIO\nINDEX 00 3:00:00\nFILE 2.wav WAVE\nINDEX 01 0:00:01",
+			0, true, none},
 	} {
 		if got := fmt.Sprint(ParseSheet(c.name, []byte(c.text)).TracksOf("Long Road.flac", c.duration, c.isOnly)); got != c.want {
 			t.Errorf("%+v: got %s", c, got)

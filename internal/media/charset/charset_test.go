@@ -9,10 +9,12 @@ import (
 
 // shortTexts has titles, and titles with artists, by their encodings. A vertical bar separates them.
 var shortTexts = map[string]string{
-	"windows-1252": "Motörhead|Sigur Rós|Björk|Mötley Crüe|Blue Öyster Cult|Queensrÿche|Beyoncé|Don’t Stop – Live|Wait………|Ágætis byrjun|Þýðing|Með suð í eyrum|Hoppípolla|" +
+	"windows-1252": "Motörhead|Sigur Rós|Björk|Mötley Crüe|Blue Öyster Cult|Queensrÿche|Beyoncé|Don’t Stop – Live|Wait………|Ágætis byrjun|Þýðing|Með suð í " +
+		"eyrum|Hoppípolla|" +
 		"Maður|Nýtt|Jomfruøyer|4×4|Viðrar vel til loftárása|Hääyö|Yö|Öö|Været|Blåbær|Røyksopp|Mø|Så länge|Größe|Die Ärzte|Grüße aus Köln|Été à Paris|À la folie|Crème brûlée|Où es-tu|Ça ira|Noël|" +
 		"Mylène Farmer|Cœur|Père|Fête|¿Qué?|¡Olé!|Mañana|El Niño|Corazón|Coração|Canções|Não|É você|Irmã|Così|Perché no|Più|Però|È vero|Città|Nº 5|20°|½ Full|© 2001|Tiësto|Æther",
-	"windows-1250": "Żółta łódź|Miłość|Dziękuję, że jesteś|Pociąg do Łodzi|Mały książę|Příliš žluťoučký kůň|Dvořák Večerní písně|Píseň o štěstí|Ľudia a ťažký deň|Noć u Šibeniku Čaša|Đurđevdan je, a ja nisam s onom koju volim Čolić|" +
+	"windows-1250": "Żółta łódź|Miłość|Dziękuję, że jesteś|Pociąg do Łodzi|Mały książę|Příliš žluťoučký kůň|Dvořák Večerní písně|Píseň o štěstí|Ľudia a " +
+		"ťažký deň|Noć u Šibeniku Čaša|Đurđevdan je, a ja nisam s onom koju volim Čolić|" +
 		"Tükörfúrógép őrült idő|Dragoste şi viaţă",
 	"iso-8859-2":   "Gdzie byłeś? Pociąg już odjechał",
 	"windows-1254": "Barış Manço|Şımarık|Yalnızlık|Aşk|İstanbul'da sonbahar|Gülpembe Dağlar Dağlar Barış",

@@ -166,8 +166,11 @@ type testCluster struct {
 }
 
 func (c *testCluster) add(name string, changes ...func(*testNode, *Options)) *testNode {
-	n := &testNode{t: c.t, site: c, faults: map[int]error{}, dead: make(chan struct{}), abilities: ffmpeg.Abilities{Version: "5.1", Encoder: "libx264", Speed: 2}}
-	o := Options{Name: name, Site: "home", Cluster: n, Start: n.start, Abilities: func() ffmpeg.Abilities { return n.abilities }, Dir: filepath.Join(c.t.TempDir(), "converted"), DiskSize: 1 << 20}
+	n := &testNode{
+		t: c.t, site: c, faults: map[int]error{}, dead: make(chan struct{}), abilities: ffmpeg.Abilities{Version: "5.1", Encoder: "libx264", Speed: 2},
+	}
+	o := Options{Name: name, Site: "home", Cluster: n, Start: n.start, Abilities: func() ffmpeg.Abilities { return n.abilities },
+		Dir: filepath.Join(c.t.TempDir(), "converted"), DiskSize: 1 << 20}
 	for _, change := range changes {
 		change(n, &o)
 	}

@@ -23,7 +23,8 @@ func TestStartNeedsOneProcessAndOneFragment(t *testing.T) {
 		p, started := n.player("tv", 1, copied), time.Now()
 		p.Time, p.Query = 2001, "ticket=t"
 		response, playlist, err := p.get(t.Context(), Playlist, 0)
-		if playlist != "0.m4s?ticket=t&output=5.1" || response.Number != 500 || response.Start != 2000 || response.Segments != filmFragments || response.Node != "nas" || err != nil {
+		if playlist != "0.m4s?ticket=t&output=5.1" || response.Number != 500 || response.Start != 2000 ||
+			response.Segments != filmFragments || response.Node != "nas" || err != nil {
 			t.Fatalf("got %q, %+v, %v", playlist, response, err)
 		}
 		if _, init, err := p.get(t.Context(), Init, 0); init != "init" || err != nil {
@@ -69,7 +70,8 @@ func TestViewersShareFragmentsAndProcesses(t *testing.T) {
 		n.Leave("far")
 		b.play(5, 60)
 		n.want(1, 0, 30)
-		if s := n.Status(); len(s.Jobs) != 1 || s.Jobs[0] != (JobStatus{1, "copy-stereo0", false, 1, 1}) || s.DiskBytes != n.bytesOnDisk() || s.Counts.Runs != 2 {
+		if s := n.Status(); len(s.Jobs) != 1 || s.Jobs[0] != (JobStatus{1, "copy-stereo0", false, 1, 1}) ||
+			s.DiskBytes != n.bytesOnDisk() || s.Counts.Runs != 2 {
 			t.Errorf("the status is %+v", s)
 		}
 	})

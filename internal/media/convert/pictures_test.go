@@ -55,11 +55,12 @@ func TestFrameLooksAsInAPlayer(t *testing.T) {
 		size image.Point
 		hdr  bool
 	}{
-		"plain":      {film: plain, size: image.Pt(160, 90)},
-		"turned":     {film: turnedClockwise(plain), size: image.Pt(90, 160)},
-		"anamorphic": {film: pictureClip(t, "a.mkv", rec709+",scale=720:576,setdar=16/9,setfield=tff", "-colorspace bt709 -flags +ildct"), size: image.Pt(640, 360)},
-		"HDR10":      {film: pictureClip(t, "a.mkv", hdr+"smpte2084,format=yuv420p10le", wide+"smpte2084"), size: image.Pt(160, 90), hdr: true},
-		"HLG":        {film: pictureClip(t, "a.mp4", hdr+"arib-std-b67,format=yuv420p10le", wide+"arib-std-b67"), size: image.Pt(160, 90), hdr: true},
+		"plain":  {film: plain, size: image.Pt(160, 90)},
+		"turned": {film: turnedClockwise(plain), size: image.Pt(90, 160)},
+		"anamorphic": {film: pictureClip(t, "a.mkv", rec709+",scale=720:576,setdar=16/9,setfield=tff", "-colorspace bt709 -flags +ildct"),
+			size: image.Pt(640, 360)},
+		"HDR10": {film: pictureClip(t, "a.mkv", hdr+"smpte2084,format=yuv420p10le", wide+"smpte2084"), size: image.Pt(160, 90), hdr: true},
+		"HLG":   {film: pictureClip(t, "a.mp4", hdr+"arib-std-b67,format=yuv420p10le", wide+"arib-std-b67"), size: image.Pt(160, 90), hdr: true},
 	} {
 		picture := newPictureNode(t, c.film).picture(Request{Kind: Frame})
 		if picture == nil || picture.Bounds().Size() != c.size {

@@ -66,7 +66,8 @@ func TestRealFilms(t *testing.T) {
 				return func() { playing.Add(-1) }
 			},
 		})
-		r := Request{Kind: Fragment, Number: AtTime, Time: 5, File: teleplay.File{ID: 7, Size: int64(len(content))}, Version: c.version, Viewer: "tv", User: 3, Guest: true}
+		r := Request{Kind: Fragment, Number: AtTime, Time: 5, File: teleplay.File{ID: 7, Size: int64(len(content))},
+			Version: c.version, Viewer: "tv", User: 3, Guest: true}
 		for range 2 { // the second job finds the facts in memory
 			response, err := s.Get(t.Context(), r)
 			if c.want != nil && HasCode(err, c.want) {

@@ -17,7 +17,8 @@ import (
 
 var (
 	spoken = []line{{1250, 9000, "long"}, {9500, 10_000, "Grüße,\nin two lines"}, {17_000, 18_500, "last"}}
-	boxes  = []pgs.Cue{{Start: 1, End: 2, Box: image.Rect(0, 0, 9, 9)}, {Start: 5, End: 12, Box: image.Rect(10, 70, 70, 80)}, {Start: 15, End: 16, Box: image.Rect(1, 1, 5, 5)}}
+	boxes  = []pgs.Cue{{Start: 1, End: 2, Box: image.Rect(0, 0, 9, 9)},
+		{Start: 5, End: 12, Box: image.Rect(10, 70, 70, 80)}, {Start: 15, End: 16, Box: image.Rect(1, 1, 5, 5)}}
 )
 
 // makeClips lets one ffmpeg write films of 20 s in several ways. Each has the lines of spoken in its last subtitle track.

@@ -80,7 +80,8 @@ func (r recipe) make() *film {
 	}
 	head := slices.Concat(
 		element(0x1549A966, number(0x4489, int64(math.Float64bits(float64(r.seconds*1000))))),
-		element(0x1654AE6B, element(0xAE, number(0xD7, 1), number(0x83, 1), text(0x86, "V_VP8"), element(0xE0, number(0xB0, 160), number(0xBA, 90))), element(0xAE, subtitles)))
+		element(0x1654AE6B, element(0xAE, number(0xD7, 1), number(0x83, 1), text(0x86, "V_VP8"), element(0xE0, number(0xB0, 160), number(0xBA, 90))),
+			element(0xAE, subtitles)))
 	at, lines := sizeOf(seekHead(0))+sizeOf(head), r.lines
 	var clusters, cues []piece
 	for second := range r.seconds {
@@ -93,7 +94,8 @@ func (r recipe) make() *film {
 			for ; len(lines) > 0 && lines[0].start < second*1000+ms+250; lines = lines[1:] {
 				l, data := lines[0], bytes.NewBuffer([]byte{0x82, byte(lines[0].start % 1000 >> 8), byte(lines[0].start % 1000), 0})
 				if r.index == everything {
-					cue := element(0xBB, number(0xB3, l.start), element(0xB7, number(0xF7, 2), number(0xF1, at), number(0xF0, sizeOf(content)), number(0xB2, l.end-l.start)))
+					cue := element(0xBB, number(0xB3, l.start),
+						element(0xB7, number(0xF7, 2), number(0xF1, at), number(0xF0, sizeOf(content)), number(0xB2, l.end-l.start)))
 					cues = append(cues, slices.Repeat(cue, 1+r.repeats)...)
 				}
 				if r.zlib {

@@ -22,8 +22,10 @@ func TestHostileFilms(t *testing.T) {
 
 	for name, f := range map[string]*film{
 		"an index that repeats a large block": recipe{seconds: 4, index: everything, zlib: true, lines: large, repeats: 1000}.make(),
-		"large names before empty texts":      recipe{seconds: 4, index: onlyPictures, codec: "D_WEBVTT/SUBTITLES", zlib: true, lines: slices.Repeat(large, 60)}.make(),
-		"fragments with many empty samples":   newFilm([]piece{{bytes: []byte(head + strings.Repeat(moof, 100))}}),
+		"large names before empty texts": recipe{
+			seconds: 4, index: onlyPictures, codec: "D_WEBVTT/SUBTITLES", zlib: true, lines: slices.Repeat(large, 60),
+		}.make(),
+		"fragments with many empty samples": newFilm([]piece{{bytes: []byte(head + strings.Repeat(moof, 100))}}),
 	} {
 		track := open(t, f, 0)
 		var before, after runtime.MemStats

@@ -102,7 +102,8 @@ func TestWindowsTogetherHaveEachSubtitle(t *testing.T) {
 
 func TestTextStaysText(t *testing.T) {
 	for _, c := range []struct{ codec, stored, want string }{
-		{"S_TEXT/UTF8", "<i>a</i> <script>b & c</script>\r\n\r\n00:00:07,000 --> 00:00:09,000\nDialogue: d", "<i>a</i> &lt;script&gt;b &amp; c&lt;/script&gt;\n00:00:07,000 --&gt; 00:00:09,000\nDialogue: d"},
+		{"S_TEXT/UTF8", "<i>a</i> <script>b & c</script>\r\n\r\n00:00:07,000 --> 00:00:09,000\nDialogue: d",
+			"<i>a</i> &lt;script&gt;b &amp; c&lt;/script&gt;\n00:00:07,000 --&gt; 00:00:09,000\nDialogue: d"},
 		{"S_TEXT/UTF8", "Gr\xfc\xdfe aus K\xf6ln", "Grüße aus Köln"},
 		{"S_TEXT/ASS", `1,0,Default,,0,0,0,,{\pos(1,2)\i1}One, two{note}\Nthree`, "<i>One, two\nthree"},
 		{"S_TEXT/ASS", `1,0,Default,,0,0,0,,{\p1}m 0 0 l 9 9`, ""},
@@ -145,7 +146,8 @@ func readAnyFilm(t *testing.T, data []byte) {
 
 func smallFilms(t testing.TB) (all [][]byte) {
 	for i, index := range []index{everything, onlyPictures, noIndex} {
-		f := recipe{seconds: 4, index: index, zlib: i == 1, codec: []string{"S_TEXT/ASS", "S_HDMV/PGS", ""}[i], lines: []line{{0, 900, "\x80\x00\x00"}, {2500, 3500, "b"}}}.make()
+		f := recipe{seconds: 4, index: index, zlib: i == 1, codec: []string{"S_TEXT/ASS", "S_HDMV/PGS", ""}[i],
+			lines: []line{{0, 900, "\x80\x00\x00"}, {2500, 3500, "b"}}}.make()
 		data, _ := io.ReadAll(io.NewSectionReader(f, 0, f.size))
 		all = append(all, data)
 	}

@@ -34,7 +34,8 @@ func run(t testing.TB, program string, args ...string) []byte {
 // It decodes the film, because ffprobe knows the reference frames only then.
 func ffprobe(t *testing.T, path string) (f facts.Facts, keyframes []float64) {
 	t.Helper()
-	out := run(t, "ffprobe", append(slices.Clone(facts.FFprobeArgs), "-count_frames", "-show_entries", "packet=stream_index,codec_type,pts_time,flags", path)...)
+	out := run(t, "ffprobe",
+		append(slices.Clone(facts.FFprobeArgs), "-count_frames", "-show_entries", "packet=stream_index,codec_type,pts_time,flags", path)...)
 	f, err := facts.FromFFprobe(out)
 	if err != nil {
 		t.Fatal(err)

@@ -22,7 +22,8 @@ const (
 
 	// hevcConfig has no parameter sets, and says Main 10. hdrSPS is from x265, with the transfer of HDR10.
 	hevcConfig = "\x01\x02\x20\x00\x00\x00\x90\x00\x00\x00\x00\x00\x1e\xf0\x00\xfc\xfd\xfa\xfa\x00\x00\x0f\x00"
-	hdrSPS     = "\x42\x01\x01\x02\x20\x00\x00\x03\x00\x90\x00\x00\x03\x00\x00\x03\x00\x1e\xa0\x30\x81\x04\xd9\x65\x65\x4a\x4c\x2f\x01\x6a\x04\x20\x04\x08\x00\x00\x03\x00\x08\x00\x00\x03\x00\x28\x40"
+	hdrSPS     = "\x42\x01\x01\x02\x20\x00\x00\x03\x00\x90\x00\x00\x03\x00\x00\x03\x00\x1e\xa0" +
+		"\x30\x81\x04\xd9\x65\x65\x4a\x4c\x2f\x01\x6a\x04\x20\x04\x08\x00\x00\x03\x00\x08\x00\x00\x03\x00\x28\x40"
 )
 
 func u32(n int) string    { return string(binary.BigEndian.AppendUint32(nil, uint32(n))) }
@@ -54,7 +55,8 @@ func (m mkv) bytes() []byte {
 	body := element(idInfo, element(0x4489, u64(math.Float64bits(float64(m.stated*1000))))) + element(idTracks,
 		element(0xAE, number(0xD7, 2), number(0x83, 2), element(0x86, "A_AC3"), m.audio),
 		element(0xAE, number(0xD7, 3), number(0x83, 2), element(0x86, "S_TEXT/UTF8")), // ffmpeg does not count it
-		element(0xAE, number(0xD7, 1), number(0x83, 1), element(0x86, "V_MPEGH/ISO/HEVC"), element(0x63A2, hevcConfig), number(0x23E383, 1e9), m.video), m.tracks) + m.first
+		element(0xAE, number(0xD7, 1), number(0x83, 1), element(0x86, "V_MPEGH/ISO/HEVC"), element(0x63A2, hevcConfig), number(0x23E383, 1e9), m.video),
+		m.tracks) + m.first
 	head, cues := len(seekHead(idCues, 0)), ""
 	for second := 0; second < m.seconds; second += 10 {
 		track := 1
@@ -64,7 +66,8 @@ func (m mkv) bytes() []byte {
 		if track != 0 {
 			cues += element(0xBB, number(0xB3, second*1000), element(0xB7, number(0xF7, track), number(0xF1, head+len(body))))
 		}
-		body += element(idCluster, number(0xE7, second*1000), element(0xA3, "\x81\x00\x00\x80", m.frame), element(0xA0, element(0xA1, "\x81\x23\x28\x00", m.frame)))
+		body += element(idCluster, number(0xE7, second*1000), element(0xA3, "\x81\x00\x00\x80", m.frame),
+			element(0xA0, element(0xA1, "\x81\x23\x28\x00", m.frame)))
 	}
 	if body += m.last; cues != "" {
 		cues = element(idCues, cues)
@@ -82,19 +85,23 @@ var matroskaIndexes = map[string]struct {
 	duration  float64
 	keyframes int
 }{
-	"usual":                                 {mkv{seconds: 200, stated: 200}, 200, 20},
-	"a SeekHead points to another":          {mkv{seconds: 200, stated: 200, secondSeekHead: true}, 200, 20},
-	"no Cues":                               {mkv{seconds: 200, stated: 200, cue: func(int) int { return 0 }}, 200, 0},
-	"Cues only for the sound":               {mkv{seconds: 200, stated: 200, cue: func(int) int { return 2 }}, 200, 0},
-	"Cues for both tracks in turn":          {mkv{seconds: 200, stated: 200, cue: func(s int) int { return 1 + s/10%2 }}, 200, 10},
-	"Cues for few keyframes":                {mkv{seconds: 200, stated: 200, cue: func(s int) int { return 1 - min(1, s%70) }}, 200, 0},
-	"Cues for the first half":               {mkv{seconds: 200, stated: 200, cue: func(s int) int { return 1 - s/100 }}, 200, 0},
-	"keyframes after the stated end":        {mkv{seconds: 200, stated: 185}, 200, 20},
-	"no duration":                           {mkv{seconds: 200}, 200, 20},
-	"no duration and no Cues":               {mkv{seconds: 200, cue: func(int) int { return 0 }}, 200, 0},
-	"a subtitle that lasts for months":      {mkv{seconds: 200, stated: 1 << 32 / 1000}, 200, 20},
-	"a subtitle long after the end":         {mkv{seconds: 200, stated: 300, last: element(idCluster, number(0xE7, 299_000), element(0xA3, "\x83\x00\x00\x80The end"))}, 200, 20},
-	"a second video track that begins late": {mkv{seconds: 1000, stated: 1000, frame: zeros(20_000), tracks: element(0xAE, number(0xD7, 4), number(0x83, 1), element(0x86, "V_MJPEG"))}, 1000, 100},
+	"usual":                            {mkv{seconds: 200, stated: 200}, 200, 20},
+	"a SeekHead points to another":     {mkv{seconds: 200, stated: 200, secondSeekHead: true}, 200, 20},
+	"no Cues":                          {mkv{seconds: 200, stated: 200, cue: func(int) int { return 0 }}, 200, 0},
+	"Cues only for the sound":          {mkv{seconds: 200, stated: 200, cue: func(int) int { return 2 }}, 200, 0},
+	"Cues for both tracks in turn":     {mkv{seconds: 200, stated: 200, cue: func(s int) int { return 1 + s/10%2 }}, 200, 10},
+	"Cues for few keyframes":           {mkv{seconds: 200, stated: 200, cue: func(s int) int { return 1 - min(1, s%70) }}, 200, 0},
+	"Cues for the first half":          {mkv{seconds: 200, stated: 200, cue: func(s int) int { return 1 - s/100 }}, 200, 0},
+	"keyframes after the stated end":   {mkv{seconds: 200, stated: 185}, 200, 20},
+	"no duration":                      {mkv{seconds: 200}, 200, 20},
+	"no duration and no Cues":          {mkv{seconds: 200, cue: func(int) int { return 0 }}, 200, 0},
+	"a subtitle that lasts for months": {mkv{seconds: 200, stated: 1 << 32 / 1000}, 200, 20},
+	"a subtitle long after the end": {mkv{
+		seconds: 200, stated: 300, last: element(idCluster, number(0xE7, 299_000), element(0xA3, "\x83\x00\x00\x80The end")),
+	}, 200, 20},
+	"a second video track that begins late": {mkv{
+		seconds: 1000, stated: 1000, frame: zeros(20_000), tracks: element(0xAE, number(0xD7, 4), number(0x83, 1), element(0x86, "V_MJPEG")),
+	}, 1000, 100},
 }
 
 func TestMatroskaIndexes(t *testing.T) {
@@ -145,7 +152,8 @@ func TestMatroskaPictures(t *testing.T) {
 	} {
 		c.film.seconds = 10
 		f, _ := read(t, c.film.bytes())
-		want := []facts.Track{{Codec: "hevc", CodecString: "hvc1.2.4.L30.90", Language: "eng", Default: true, BitDepth: 10, Chroma: "420", FrameRate: 1, PixelAspect: 1, HDR: c.hdr, Rotation: c.rotation}}
+		want := []facts.Track{{Codec: "hevc", CodecString: "hvc1.2.4.L30.90", Language: "eng", Default: true,
+			BitDepth: 10, Chroma: "420", FrameRate: 1, PixelAspect: 1, HDR: c.hdr, Rotation: c.rotation}}
 		want[0].Position, want[0].Profile, want[0].Level = 1, "Main 10", 30
 		if diff := cmp.Diff(want, f.Video, cmpopts.IgnoreFields(facts.Track{}, "DolbyProfile", "DolbyBase")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
@@ -200,7 +208,8 @@ func TestProfilesOfAAC(t *testing.T) {
 		"an old name":               {"A_AAC/MPEG4/LC/SBR", "", 48000, "HE-AAC", 48000},
 	} {
 		data := element(0xAE, number(0x83, 33), element(0x86, "D_METADATA"))
-		sound := element(0xAE, number(0x83, 2), element(0x86, c.codec), element(0x63A2, c.config), element(0xE1, number(0xB5, int(math.Float32bits(c.statedRate)))))
+		sound := element(0xAE, number(0x83, 2), element(0x86, c.codec), element(0x63A2, c.config),
+			element(0xE1, number(0xB5, int(math.Float32bits(c.statedRate)))))
 		f, _ := read(t, mkv{tracks: data + sound}.bytes())
 		if got := f.Audio[1]; got.Profile != c.profile || got.SampleRate != c.rate || got.Position != 3 {
 			t.Errorf("%s: the sound is %+v, want %s with %d Hz at position 3", name, got, c.profile, c.rate)

@@ -60,7 +60,8 @@ func checkAnyFile(t *testing.T, file *countingFile) {
 		t.Fatalf("the facts %+v cannot be stored: %v", f, err)
 	}
 	for _, track := range slices.Concat(f.Video, f.Audio, f.Subtitles) {
-		if text := track.Codec + track.Language + track.Title; !utf8.ValidString(text) || len(text) > 600 || track.Width < 0 || track.Channels < 0 || track.Rotation%90 != 0 || track.Position >= f.Streams || track.Bitrate < 0 {
+		if text := track.Codec + track.Language + track.Title; !utf8.ValidString(text) || len(text) > 600 || track.Width < 0 ||
+			track.Channels < 0 || track.Rotation%90 != 0 || track.Position >= f.Streams || track.Bitrate < 0 {
 			t.Fatalf("the track %+v is impossible", track)
 		}
 	}
@@ -201,7 +202,8 @@ func TestFromFFprobe(t *testing.T) {
 		{"codec_type": "video", "codec_name": "hevc", "start_time": "100.5", "pix_fmt": "yuv420p10le", "avg_frame_rate": "0/0", "r_frame_rate": "90000/1",
 			"sample_aspect_ratio": "0:1", "side_data_list": [{"dv_profile": 5, "dv_bl_signal_compatibility_id": 0}]},
 		{"codec_type": "data"}, {"codec_type": "audio", "codec_name": "pcm_bluray", "tags": {"LANGUAGE": "und"}}, {"codec_type": "subtitle", "codec_name": "dvb_subtitle"}]}`))
-	want := `{"container":"ts","start":100,"streams":4,"video":[{"codec":"hevc","start":0.5,"bit_depth":10,"chroma":"420","pixel_aspect":1,"hdr":"dolby-vision","dolby_profile":5}],"audio":[{"codec":"pcm","position":2,"pcm":"pcm_bluray"}],"subtitles":[{"codec":"dvbsub","position":3}]}`
+	want := `{"container":"ts","start":100,"streams":4,"video":[{"codec":"hevc","start":0.5,"bit_depth":10,"chroma":"420","pixel_aspect":1,` +
+		`"hdr":"dolby-vision","dolby_profile":5}],"audio":[{"codec":"pcm","position":2,"pcm":"pcm_bluray"}],"subtitles":[{"codec":"dvbsub","position":3}]}`
 	if got, _ := json.Marshal(f); err != nil || string(got) != want {
 		t.Errorf("the facts are\n%s (%v), want\n%s", got, err, want)
 	}

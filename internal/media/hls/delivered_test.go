@@ -23,7 +23,8 @@ func TestDeliveredAgreesWithFFprobe(t *testing.T) {
 	}
 	for _, row := range rows {
 		s := open(t, clips.Clip{File: "film.mkv", Size: row[0], Rate: row[1], Seconds: 1, Args: "-c:v libx264 -preset ultrafast -c:a ac3"}.Make(t))
-		probe := exec.CommandContext(t.Context(), "ffprobe", "-v", "error", "-of", "csv=p=0", "-show_entries", "stream=codec_name,width,height,level,channels", "-")
+		probe := exec.CommandContext(t.Context(), "ffprobe", "-v", "error", "-of", "csv=p=0",
+			"-show_entries", "stream=codec_name,width,height,level,channels", "-")
 		probe.Stdin = bytes.NewReader(s.join(t, s.film(t, row[2]), 0, 1).bytes())
 		got := strings.Join(strings.Fields(strings.ReplaceAll(string(must(probe.Output())(t)), ",", " ")), " ")
 		d := hls.Delivered(s.facts, must(playback.ParseVersion(row[2]))(t))

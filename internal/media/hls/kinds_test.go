@@ -83,7 +83,8 @@ func TestFragmentsOfSeparateRunsFitTogether(t *testing.T) {
 					}
 					s.processes = 0
 					check(t, c, s, f, version, s.join(t, f, borders...))
-					if runs := len(borders) - 1; s.processes != runs && !strings.Contains(c.File, "long-gop") && s.facts.Container != "rm" { // its seeks are coarse
+					// its seeks are coarse
+					if runs := len(borders) - 1; s.processes != runs && !strings.Contains(c.File, "long-gop") && s.facts.Container != "rm" {
 						t.Errorf("%d runs needed %d processes", runs, s.processes)
 					}
 				})

@@ -119,7 +119,8 @@ func TestSubtitlesAreBurntIn(t *testing.T) {
 		t.Run(codec, func(t *testing.T) {
 			t.Parallel()
 			path := filepath.Join(t.TempDir(), "a.mkv")
-			if out, err := exec.Command("ffmpeg", "-v", "error", "-copyts", "-i", film, "-fix_sub_duration", "-i", sup, "-c", "copy", "-c:s", codec, path).CombinedOutput(); err != nil {
+			if out, err := exec.Command("ffmpeg", "-v", "error", "-copyts", "-i", film, "-fix_sub_duration",
+				"-i", sup, "-c", "copy", "-c:s", codec, path).CombinedOutput(); err != nil {
 				t.Fatalf("%v: %s", err, out)
 			}
 			s := open(t, path)
@@ -146,7 +147,8 @@ func TestRoundedTimesDropNoFrame(t *testing.T) {
 	for _, file := range []string{"a.mkv", "a.flv"} {
 		t.Run(file, func(t *testing.T) {
 			t.Parallel()
-			c := clips.Clip{File: file, Size: "80x48", Rate: "24000/1001", Seconds: 5, Args: h264 + "-bf 0 -c:a aac -aac_coder fast"} // AAC begins 21 ms earlier
+			// AAC begins 21 ms earlier
+			c := clips.Clip{File: file, Size: "80x48", Rate: "24000/1001", Seconds: 5, Args: h264 + "-bf 0 -c:a aac -aac_coder fast"}
 			s := open(t, c.Make(t))
 			f := s.film(t, "360-stereo0")
 			check(t, c, s, f, "360-stereo0", s.join(t, f, 0, f.Fragments()))

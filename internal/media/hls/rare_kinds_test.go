@@ -13,7 +13,8 @@ import (
 func plannedVersions(s *source) (versions []string) {
 	audio, subtitle := playback.ChooseTracks(s.facts, playback.Languages{})
 	for _, can := range []string{"hls,h264,vp9,aac,mp3,opus,flac", "hls,h264,hevc,aac,ac3,eac3,surround"} {
-		plan := playback.NewPlan(s.facts, playback.ParseClient(can), playback.Wish{Audio: audio, Subtitle: subtitle}, playback.Converters{Sound: true, Picture: true})
+		plan := playback.NewPlan(s.facts, playback.ParseClient(can), playback.Wish{Audio: audio, Subtitle: subtitle},
+			playback.Converters{Sound: true, Picture: true})
 		for _, step := range plan.Steps {
 			if step.Version != nil {
 				versions = append(versions, step.Version.String())

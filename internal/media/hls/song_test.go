@@ -72,7 +72,8 @@ func TestFragmentsOfASongJoinWithoutAClick(t *testing.T) {
 			format := must(playback.ParseVersion(c.version))(t).Song
 			out := openTone(t, c.file, c.args).joinSong(t, format, c.borders...)
 			x := decodeTone(t, hls.SongStream(bytes.NewReader(out.bytes()), format, c.container, start))
-			if length, at := float64(len(x))/toneRate, 20*float64(slices.Max(x[toneRate/2:toneRate])); math.Abs(length-12) > 0.15 || math.Abs(at-start-1) > 0.3 {
+			if length, at := float64(len(x))/toneRate, 20*float64(slices.Max(x[toneRate/2:toneRate])); math.Abs(length-12) > 0.15 ||
+				math.Abs(at-start-1) > 0.3 {
 				t.Errorf("the stream has %.2f s, and has reached second %.2f after one", length, at)
 			}
 			for i := toneRate; i < 11*toneRate; i++ { // each sample of a sine follows from the two before it

@@ -21,7 +21,8 @@ func h264Track(lengthSize int) []byte {
 
 // aacTrack has two ticks of MPEG-TS in each of its own.
 func aacTrack(config ...byte) []byte {
-	return trak(45000, "mp4a", make([]byte, 28), box("esds", numbers(0), []byte{3, 0x80, 0x25, 0, 2, 0, 4, 0x17, 0x40}, make([]byte, 12), []byte{5, byte(len(config))}, config))
+	return trak(45000, "mp4a", make([]byte, 28),
+		box("esds", numbers(0), []byte{3, 0x80, 0x25, 0, 2, 0, 4, 0x17, 0x40}, make([]byte, 12), []byte{5, byte(len(config))}, config))
 }
 
 func tsInit(lengthSize int) []byte {
@@ -51,7 +52,8 @@ func moofOf(tracks ...[]tsFrame) []byte {
 			for _, f := range frames {
 				trun, data = append(trun, numbers(len(f.Data), map[bool]int{false: 0x10000}[f.Key], f.Shown-f.Decoded)...), append(data, f.Data...)
 			}
-			trafs = append(trafs, box("traf", box("tfhd", numbers(8, i+1, frameTicks/(i+1))), box("tfdt", numbers(1<<24, start>>32, start)), box("trun", trun))...)
+			trafs = append(trafs,
+				box("traf", box("tfhd", numbers(8, i+1, frameTicks/(i+1))), box("tfdt", numbers(1<<24, start>>32, start)), box("trun", trun))...)
 		}
 		moof = box("moof", trafs)
 	}
@@ -129,7 +131,8 @@ func TestMPEGTSHasTheFramesAndTimesOfItsFragments(t *testing.T) {
 
 					size := rapid.IntRange(30, 400).Draw(t, "sound")
 					data, header := bytes.Repeat([]byte{byte(size)}, size), binary.BigEndian.AppendUint64(nil, 0xfff14c80001ffc|uint64(size+7)<<13)[1:]
-					sound, want[1] = append(sound, tsFrame{time, time, true, data}), append(want[1], tsFrame{time & wrap, time & wrap, false, append(header, data...)})
+					sound, want[1] = append(sound, tsFrame{time, time, true, data}), append(want[1],
+						tsFrame{time & wrap, time & wrap, false, append(header, data...)})
 					time += frameTicks
 				}
 				fragment = append(fragment, moofOf(picture, sound)...)

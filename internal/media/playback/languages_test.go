@@ -14,7 +14,8 @@ import (
 func TestLanguageCodes(t *testing.T) {
 	for word, want := range map[string]string{
 		"de": "de German", "ger": "de German", "deu": "de German", "German": "de German", "ENG": "en English", "wel": "cy Welsh", "geo": "ka Georgian",
-		"pt-br": "pt-BR Brazilian Portuguese", "pt_BR": "pt-BR Brazilian Portuguese", "zh-Hant": "zh-Hant Traditional Chinese", "yue": "yue Cantonese", "iw": "he Hebrew",
+		"pt-br": "pt-BR Brazilian Portuguese", "pt_BR": "pt-BR Brazilian Portuguese",
+		"zh-Hant": "zh-Hant Traditional Chinese", "yue": "yue Cantonese", "iw": "he Hebrew",
 		"": " ", "und": " ", "mul": " ", "zxx": " ", "qaa": " ", "x-own": " ", "<b>": " ", "en" + strings.Repeat("-abcde", 9): " ",
 	} {
 		if got := playback.LanguageCode(word) + " " + playback.LanguageName(word); got != want {
@@ -38,7 +39,9 @@ func TestCleanLanguages(t *testing.T) {
 func tracksOf(list string) (tracks []facts.Track) {
 	for text := range strings.SplitSeq(list, ", ") {
 		code, more, _ := strings.Cut(text, " ")
-		t := facts.Track{Codec: "srt", Language: strings.Trim(code, "*!"), Default: strings.Contains(code, "*"), Forced: strings.Contains(code, "!"), Title: more}
+		t := facts.Track{
+			Codec: "srt", Language: strings.Trim(code, "*!"), Default: strings.Contains(code, "*"), Forced: strings.Contains(code, "!"), Title: more,
+		}
 		if more != "" && more == strings.ToLower(more) {
 			t.Codec, t.Title = more, ""
 		}

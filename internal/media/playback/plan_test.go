@@ -83,27 +83,32 @@ func TestPlansOfFiveClients(t *testing.T) {
 		film facts.Facts
 		want [5]string // for Chromium, Firefox, Safari, the old TV and Android
 	}{
-		"MP4":           {film("mp4", "h264", "aac", 2), [5]string{all, all, all, all, all}},
-		"MKV":           {film("mkv", "h264", "aac", 2), [5]string{all, copied, copied, copied, all}},
-		"no sound":      {film("mkv", "h264", "", 0), [5]string{"direct copy 1080", "copy 1080", "copy 1080", "copy 1080", "direct copy 1080"}},
-		"Dolby Plus":    {film("mkv", "h264", "eac3", 6), [5]string{sound, sound, passed, sound, dolby}},
-		"Dolby":         {film("mp4", "h264", "ac3", 6), [5]string{sound, sound, "direct " + passed, sound, "direct " + passed}},
-		"DTS":           {film("mkv", "h264", "dts", 6), [5]string{sound, sound, dolby, sound, dolby}},
-		"Vorbis":        {film("webm", "vp9", "vorbis", 2), [5]string{"direct " + sound, "direct " + sound, picture, picture, sound}},
-		"VP8":           {film("webm", "vp8", "opus", 2), [5]string{"direct " + picture, "direct " + picture, picture, picture, picture}},
-		"a phone":       {film("mp4", "hevc", "aac", 2, size(1080, 1920)), [5]string{picture, picture, all, picture, all}},
-		"4K":            {film("mp4", "h264", "aac", 2, size(3840, 1600)), [5]string{all, all, all, picture, all}},
-		"HDR":           {film("mp4", "av1", "aac", 2, hdr(facts.HDR10)), [5]string{picture + " direct! copy-copy0! copy-stereo0!", picture + " direct! copy-copy0! copy-stereo0!", picture, picture, picture}},
+		"MP4":        {film("mp4", "h264", "aac", 2), [5]string{all, all, all, all, all}},
+		"MKV":        {film("mkv", "h264", "aac", 2), [5]string{all, copied, copied, copied, all}},
+		"no sound":   {film("mkv", "h264", "", 0), [5]string{"direct copy 1080", "copy 1080", "copy 1080", "copy 1080", "direct copy 1080"}},
+		"Dolby Plus": {film("mkv", "h264", "eac3", 6), [5]string{sound, sound, passed, sound, dolby}},
+		"Dolby":      {film("mp4", "h264", "ac3", 6), [5]string{sound, sound, "direct " + passed, sound, "direct " + passed}},
+		"DTS":        {film("mkv", "h264", "dts", 6), [5]string{sound, sound, dolby, sound, dolby}},
+		"Vorbis":     {film("webm", "vp9", "vorbis", 2), [5]string{"direct " + sound, "direct " + sound, picture, picture, sound}},
+		"VP8":        {film("webm", "vp8", "opus", 2), [5]string{"direct " + picture, "direct " + picture, picture, picture, picture}},
+		"a phone":    {film("mp4", "hevc", "aac", 2, size(1080, 1920)), [5]string{picture, picture, all, picture, all}},
+		"4K":         {film("mp4", "h264", "aac", 2, size(3840, 1600)), [5]string{all, all, all, picture, all}},
+		"HDR": {film("mp4", "av1", "aac", 2, hdr(facts.HDR10)),
+			[5]string{picture + " direct! copy-copy0! copy-stereo0!", picture + " direct! copy-copy0! copy-stereo0!", picture, picture, picture}},
 		"HDR in 4K":     {film("mp4", "av1", "aac", 2, hdr(facts.HLG), size(3840, 2160)), [5]string{all, all, picture, picture, picture}},
 		"HEVC with HDR": {film("mkv", "hevc", "aac", 2, hdr(facts.HDR10)), [5]string{picture, picture, copied, picture, all}},
-		"Dolby Vision":  {film("mp4", "hevc", "aac", 2, hdr(facts.DolbyVision)), [5]string{"direct!", "direct!", "direct copy-copy0 copy-stereo0", "direct!", "direct!"}},
-		"10 bits":       {film("mkv", "h264", "aac", 2, func(f *facts.Facts) { f.Video[0].BitDepth = 10 }), [5]string{all, picture, picture, picture, picture}},
-		"4:2:2":         {film("mp4", "h264", "aac", 2, func(f *facts.Facts) { f.Video[0].Chroma = "422" }), [5]string{picture, picture, picture, picture, picture}},
+		"Dolby Vision": {film("mp4", "hevc", "aac", 2, hdr(facts.DolbyVision)),
+			[5]string{"direct!", "direct!", "direct copy-copy0 copy-stereo0", "direct!", "direct!"}},
+		"10 bits": {film("mkv", "h264", "aac", 2, func(f *facts.Facts) { f.Video[0].BitDepth = 10 }), [5]string{all, picture, picture, picture, picture}},
+		"4:2:2": {film("mp4", "h264", "aac", 2, func(f *facts.Facts) { f.Video[0].Chroma = "422" }),
+			[5]string{picture, picture, picture, picture, picture}},
 		"a broadcast":   {film("ts", "h264", "aac", 2, noIndex), [5]string{picture, picture, picture, picture, "direct " + picture}},
 		"MKV, no index": {film("mkv", "h264", "aac", 2, noIndex), [5]string{picture + " direct!", picture, picture, picture, picture + " direct!"}},
 		"a late start":  {film("mp4", "h264", "aac", 2, func(f *facts.Facts) { f.Start = 600 }), [5]string{late, late, late, late, late}},
-		"DivX":          {film("avi", "mpeg4", "mp3", 2, noIndex, size(640, 352)), [5]string{"360-stereo0", "360-stereo0", "360-stereo0", "360-stereo0", "360-stereo0"}},
-		"a DVD":         {film("ps", "mpeg2", "ac3", 6, noIndex, size(720, 576)), [5]string{"720-stereo0", "720-stereo0", "720-copy0 720-stereo0", "720-stereo0", "720-copy0 720-stereo0"}},
+		"DivX": {film("avi", "mpeg4", "mp3", 2, noIndex, size(640, 352)),
+			[5]string{"360-stereo0", "360-stereo0", "360-stereo0", "360-stereo0", "360-stereo0"}},
+		"a DVD": {film("ps", "mpeg2", "ac3", 6, noIndex, size(720, 576)),
+			[5]string{"720-stereo0", "720-stereo0", "720-copy0 720-stereo0", "720-stereo0", "720-copy0 720-stereo0"}},
 	} {
 		for i, can := range []string{chromium, firefox, safari, oldTV, android} {
 			if got := steps(playback.NewPlan(c.film, playback.ParseClient(can), plain(c.film), able)); got != c.want[i] {
@@ -193,7 +198,8 @@ func TestQualitiesNeedLessBandwidthThanTheFilm(t *testing.T) {
 		{film("mp4", "h264", "aac", 2, size(320, 180), func(f *facts.Facts) { f.Bitrate = 500e3 }), 0, nil},
 	} {
 		var got []int
-		for _, q := range playback.NewPlan(c.film, playback.ParseClient(chromium), plain(c.film), playback.Converters{Sound: true, Picture: true, MaxHeight: c.maxHeight}).Qualities {
+		for _, q := range playback.NewPlan(c.film, playback.ParseClient(chromium), plain(c.film),
+			playback.Converters{Sound: true, Picture: true, MaxHeight: c.maxHeight}).Qualities {
 			got = append(got, q.Height)
 		}
 		if !slices.Equal(got, c.want) {
@@ -211,8 +217,10 @@ func TestAPlanSaysWhatTheServerLacks(t *testing.T) {
 	}{
 		{film("mkv", "h264", "aac", 2), playback.Converters{}, "direct", "as it is", "Install ffmpeg"},
 		{film("mkv", "h264", "dts", 6), playback.Converters{}, "direct!", "cannot play DTS sound", "Install ffmpeg"},
-		{film("mkv", "h264", "eac3", 6), playback.Converters{Sound: true}, "copy-stereo0", "cannot play Dolby Digital Plus sound, so the server converts the sound", "libx264"},
-		{film("mkv", "av1", "aac", 2, hdr(facts.HDR10)), noToneMap, "direct! copy-copy0! copy-stereo0!", "does not show HDR", "ffmpeg-full, name it in FFMPEG_PATH"},
+		{film("mkv", "h264", "eac3", 6), playback.Converters{Sound: true}, "copy-stereo0",
+			"cannot play Dolby Digital Plus sound, so the server converts the sound", "libx264"},
+		{film("mkv", "av1", "aac", 2, hdr(facts.HDR10)), noToneMap, "direct! copy-copy0! copy-stereo0!",
+			"does not show HDR", "ffmpeg-full, name it in FFMPEG_PATH"},
 		{film("mkv", "hevc", "aac", 2, hdr(facts.HDR10)), noToneMap, "direct!", "cannot play HEVC video", "zscale"},
 		{film("ts", "h264", "aac", 2, func(f *facts.Facts) { f.Duration = 0 }), able, "direct!", "cannot open MPEG-TS files", "how long"},
 		{film("ts", "h264", "aac", 2, noIndex), able, "1080-stereo0", "cannot open MPEG-TS files, so the server converts the picture", ""},
@@ -220,7 +228,8 @@ func TestAPlanSaysWhatTheServerLacks(t *testing.T) {
 		{facts.Facts{}, able, "direct", "as it is", ""},
 	} {
 		p := playback.NewPlan(c.film, playback.ParseClient(chromium), plain(c.film), c.converters)
-		if steps(p) != c.want || !strings.Contains(p.Steps[0].Reason.String(), c.reason) || !strings.Contains(p.Advice.String(), c.advice) || p.Advice.IsZero() != (c.advice == "") {
+		if steps(p) != c.want || !strings.Contains(p.Steps[0].Reason.String(), c.reason) ||
+			!strings.Contains(p.Advice.String(), c.advice) || p.Advice.IsZero() != (c.advice == "") {
 			t.Errorf("got %q, %q, %q; want %q, %q, %q", steps(p), p.Steps[0].Reason, p.Advice, c.want, c.reason, c.advice)
 		}
 	}
@@ -234,7 +243,8 @@ func TestEachPlanAsksOnlyForWhatCanBeMade(t *testing.T) {
 	for range 5000 {
 		f := film(pick("mp4,mkv,ts,avi"), pick("h264,hevc,av1,mpeg2,"), pick("aac,ac3,dts,"), r.IntN(9), size(r.IntN(8000), r.IntN(5000)))
 		f.Indexed, f.Video[0].HDR = coin(), pick(",,hdr10,dolby-vision")
-		client := slices.DeleteFunc(playback.ParseClient(android+","+oldTV+",ts-segments,no-direct,hls-codecs,hls-h264,hls-aac"), func(string) bool { return r.IntN(4) == 0 })
+		client := slices.DeleteFunc(playback.ParseClient(android+","+oldTV+",ts-segments,no-direct,hls-codecs,hls-h264,hls-aac"),
+			func(string) bool { return r.IntN(4) == 0 })
 		wish := playback.Wish{Audio: plain(f).Audio, Subtitle: r.IntN(4) - 1, Quality: r.IntN(2) * r.IntN(3000)}
 		converters := playback.Converters{Sound: coin(), Picture: coin(), ToneMap: coin(), MaxHeight: r.IntN(2200)}
 		p := playback.NewPlan(f, client, wish, converters)

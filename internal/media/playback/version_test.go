@@ -29,7 +29,8 @@ func TestEachVersionHasOneName(t *testing.T) {
 }
 
 func TestOtherNamesAreNoVersions(t *testing.T) {
-	for _, s := range []string{"", "000", "0720", "721", "copy-burn0", "copy-stereo", "copy-stereo01", "copy-stereo100", "720-burn0-copy0", "copy\n", "../copy", "COPY", "ts", "copy-ts-stereo0", "copy-ts-ts"} {
+	for _, s := range []string{"", "000", "0720", "721", "copy-burn0", "copy-stereo", "copy-stereo01",
+		"copy-stereo100", "720-burn0-copy0", "copy\n", "../copy", "COPY", "ts", "copy-ts-stereo0", "copy-ts-ts"} {
 		if v, err := playback.ParseVersion(s); !errors.Is(err, teleplay.ErrNotFound) {
 			t.Errorf("%q: got %v, %v", s, v, err)
 		}

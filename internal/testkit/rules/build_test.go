@@ -32,7 +32,8 @@ func checkLockFile(t *testing.T, file string) {
 	}
 	for name, p := range lock.Packages {
 		if strings.Contains(p.Resolved, "://") {
-			t.Errorf("%s: the entry %s contains the registry address %s: set omit-lockfile-registry-resolved in the .npmrc beside it and run npm install", file, name, p.Resolved)
+			t.Errorf("%s: the entry %s contains the registry address %s: set omit-lockfile-registry-resolved in the .npmrc beside it and run npm install",
+				file, name, p.Resolved)
 		}
 	}
 }

@@ -16,11 +16,11 @@ const (
 
 func TestLinesAreNotCramped(t *testing.T) {
 	for _, s := range sourceFiles(t) {
-		if s.test {
-			continue
-		}
 		for _, line := range longLines(s) {
 			t.Errorf("%s:%d has more than %d columns: name a part of it, or continue on the next line", s.name, line, maxColumns)
+		}
+		if s.test {
+			continue
 		}
 		for _, line := range hiddenStatements(s) {
 			t.Errorf("%s:%d: the condition does not use all that stands before it: give that a line of its own", s.name, line)
@@ -64,7 +64,7 @@ func columns(text string) int {
 }
 
 // longLines returns the numbers of the lines that are too long. A struct tag does not count, and a line may be longer if it holds only
-// one string in quotes, so that a search finds the whole message. SQL in backquotes can continue on the next line.
+// one string in quotes, so that a search finds the whole message. SQL in backquotes can continue on the next line, but a test's samples cannot.
 func longLines(s sourceFile) (numbers []int) {
 	lines := strings.Split(s.text, "\n")
 	ast.Inspect(s.file, func(n ast.Node) bool {
@@ -75,9 +75,11 @@ func longLines(s sourceFile) (numbers []int) {
 				*line = strings.Replace(*line, n.Tag.Value, "", 1)
 			}
 		case *ast.BasicLit:
-			line := &lines[s.line(n)-1]
-			if strings.HasPrefix(n.Value, `"`) && strings.Trim(*line, "\t ,+)}") == n.Value {
-				*line = ""
+			for i, part := range strings.Split(n.Value, "\n") {
+				line := &lines[s.line(n)-1+i]
+				if (s.test || strings.HasPrefix(n.Value, `"`)) && strings.Trim(strings.Replace(*line, part, "", 1), "\t ,+)}") == "" {
+					*line = ""
+				}
 			}
 		}
 		return true

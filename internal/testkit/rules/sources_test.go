@@ -52,7 +52,8 @@ var parseModule = sync.OnceValues(func() ([]sourceFile, error) {
 			return err
 		}
 		if d.IsDir() {
-			if n := d.Name(); p != "." && (strings.HasPrefix(n, ".") || n == "node_modules" || n == "testdata" || n == "dist" || n == "bin" || n == "target" || n == "data") {
+			if n := d.Name(); p != "." &&
+				(strings.HasPrefix(n, ".") || n == "node_modules" || n == "testdata" || n == "dist" || n == "bin" || n == "target" || n == "data") {
 				return filepath.SkipDir
 			}
 			return nil

@@ -44,9 +44,11 @@ var withoutLines = cmpopts.IgnoreFields(po.Entry{}, "Line")
 
 func TestFilesAsEditorsSaveThem(t *testing.T) {
 	want := []po.Entry{
-		{Comments: []string{"checked"}, Notes: []string{"A verb."}, Sources: []string{"a.go", "b.ts", "c.kt"}, Context: "button", ID: `Play "it"`, Forms: []string{"Смотреть"}},
+		{Comments: []string{"checked"}, Notes: []string{"A verb."}, Sources: []string{"a.go", "b.ts", "c.kt"},
+			Context: "button", ID: `Play "it"`, Forms: []string{"Смотреть"}},
 		{ID: "Stop", Forms: []string{""}},
-		{Flags: []string{"fuzzy", "python-brace-format"}, Previous: []string{`msgid "{count} movie"`}, ID: "{count} film", Plural: "{count} films", Forms: []string{"a[b]", "c"}},
+		{Flags: []string{"fuzzy", "python-brace-format"}, Previous: []string{`msgid "{count} movie"`},
+			ID: "{count} film", Plural: "{count} films", Forms: []string{"a[b]", "c"}},
 	}
 	for _, content := range []string{saved, "\ufeff" + strings.ReplaceAll(saved, "\n", " \r\n") + "\r\n\r\n"} {
 		file, err := po.Parse(content)
@@ -91,7 +93,8 @@ func TestAnyTextIsReadAsWritten(t *testing.T) {
 		return s
 	}
 	for range 300 {
-		checkRoundTrip(t, po.File{Entries: []po.Entry{{Context: text(), ID: text(), Forms: []string{text()}}, {ID: text(), Plural: text(), Forms: []string{text(), ""}}}})
+		checkRoundTrip(t,
+			po.File{Entries: []po.Entry{{Context: text(), ID: text(), Forms: []string{text()}}, {ID: text(), Plural: text(), Forms: []string{text(), ""}}}})
 	}
 }
 

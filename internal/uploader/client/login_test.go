@@ -90,7 +90,8 @@ func (s *loginServer) command() *client.Client {
 func loggedIn(t *testing.T) *loginServer {
 	s := &loginServer{dir: filepath.Join(t.TempDir(), "new"), scope: "upload"}
 	var shown client.Code
-	if err := s.command().LogIn(t.Context(), "test", client.Retry{}, func(c client.Code) { shown = c }); err != nil || shown.Code != "123456" || shown.Match != "42" {
+	if err := s.command().LogIn(t.Context(), "test", client.Retry{}, func(c client.Code) { shown = c }); err != nil ||
+		shown.Code != "123456" || shown.Match != "42" {
 		t.Fatalf("the login showed %+v and ended with %v", shown, err)
 	}
 	return s

@@ -53,7 +53,9 @@ func TestBarsKeepLinesAndEscapeNames(t *testing.T) {
 		time.Sleep(time.Second)
 		synctest.Wait()
 		d.Printf("summary")
-		for _, want := range []string{`=>-----] 3.0 MB of 4.0 MB, a\x1b[31m.mkv`, "0 of 1 file, 3.0 MB of 4.0 MB, 1.0 MB/s, 1 s left", "last line\n", "summary\n"} {
+		for _, want := range []string{
+			`=>-----] 3.0 MB of 4.0 MB, a\x1b[31m.mkv`, "0 of 1 file, 3.0 MB of 4.0 MB, 1.0 MB/s, 1 s left", "last line\n", "summary\n",
+		} {
 			if !strings.Contains(out.String(), want) {
 				t.Errorf("the output lacks %q: %q", want, &out)
 			}

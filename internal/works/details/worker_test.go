@@ -202,11 +202,13 @@ func TestAPersonComesBeforeLocalFilesAndTheseBeforeTheProvider(t *testing.T) {
 
 		l.found, l.conditions = match(details.ByPerson), "chosen"
 		l.change()
-		l.want("after a person's choice", fmt.Sprint(l.result.Title, *l.result.MinAge, l.result.IDs, l.task.Origins), "The Tide17 {7 0 0 } map[backdrop:b poster:p]")
+		l.want("after a person's choice", fmt.Sprint(l.result.Title, *l.result.MinAge, l.result.IDs, l.task.Origins),
+			"The Tide17 {7 0 0 } map[backdrop:b poster:p]")
 
 		l.conditions = ""
 		l.change()
-		l.want("without a match", fmt.Sprint(l.result.Title, l.result.Plot, l.result.Source, l.task.Origins, l.result.Again), "Local{nfo  } map[poster:file:4] 0s")
+		l.want("without a match", fmt.Sprint(l.result.Title, l.result.Plot, l.result.Source, l.task.Origins, l.result.Again),
+			"Local{nfo  } map[poster:file:4] 0s")
 		l.want("downloads of files and pictures", [2]int{l.reads, l.pictures}, [2]int{4, 2})
 
 		l.task.Named = true
@@ -309,7 +311,8 @@ func TestEpisodes(t *testing.T) {
 			{Season: 1, Episode: 3, Title: "Three", Plot: "3."}, {Episode: 1, Title: "Special"},
 		}}
 		l.change()
-		want := []details.Text{{File: first, Title: "Local", Plot: "1."}, {File: version, Title: "Local", Plot: "1."}, {File: double, Title: "Two / Three", Plot: "2.\n\n3."}, {File: special, Title: "Special", Plot: ""}}
+		want := []details.Text{{File: first, Title: "Local", Plot: "1."}, {File: version, Title: "Local", Plot: "1."},
+			{File: double, Title: "Two / Three", Plot: "2.\n\n3."}, {File: special, Title: "Special", Plot: ""}}
 		l.want("texts", l.result.Texts, want)
 		l.want("seasons in the question", l.questions[0].Seasons, []int{0, 1})
 		l.want("pictures", l.task.Origins, map[string]string{"file1": "file:7", "file2": "file:7", "file3": "s2", "poster": "file:8"})

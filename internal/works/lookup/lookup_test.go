@@ -109,7 +109,8 @@ func TestDetails(t *testing.T) {
 		s.TMDB = []entry{{ID: 7, Title: "Tide", Original: "Marée", Year: 2001, IMDb: "tt0000007", Ratings: map[string]string{"US": "R", "DE": ",12,16,6"}}}
 		s.catalog.settings = lookup.Settings{Enabled: true, Key: lookuptest.Token, Language: "de", Country: "DE"}
 		want := &details.Details{
-			Title: "Marée", OriginalTitle: "Marée", Plot: "About Tide.", Year: 2001, Rating: "16", MinAge: new(16), Genres: []string{"Drama"}, IDs: ids{TMDB: 7, IMDb: "tt0000007"},
+			Title: "Marée", OriginalTitle: "Marée", Plot: "About Tide.", Year: 2001, Rating: "16",
+			MinAge: new(16), Genres: []string{"Drama"}, IDs: ids{TMDB: 7, IMDb: "tt0000007"},
 			Pictures: map[string]string{"poster": "http://tmdb.test/t/p/w500/poster7.jpg", "backdrop": "http://tmdb.test/t/p/w1280/backdrop7.jpg"},
 			Source:   details.Source{Provider: "tmdb", URL: "https://www.themoviedb.org/movie/7", DecidedBy: details.BySearch},
 		}
@@ -215,12 +216,15 @@ func TestPrivacy(t *testing.T) {
 		s.TMDB = []entry{{ID: 7, Title: "Tide and Time", Year: 2001}}
 		s.want(7, q)
 		r := s.Requests()[0]
-		if want := "api_key=" + lookuptest.Key + "&include_adult=false&language=en&page=1&primary_release_year=2001&query=Tide+%26+Time"; r.URL.RawQuery != want || len(r.Header) != 1 {
+		if want := "api_key=" + lookuptest.Key +
+			"&include_adult=false&language=en&page=1&primary_release_year=2001&query=Tide+%26+Time"; r.URL.RawQuery != want || len(r.Header) != 1 {
 			t.Errorf("the request has %s and %v, want %s", r.URL.RawQuery, r.Header, want)
 		}
 	})
 	run(t, "only the providers' servers are called", func(t *testing.T, s setup) {
-		for _, url := range []string{"http://other.test/t/a.jpg", "http://tmdb.test:81/t/a.jpg", "http://tmdb.test@other.test/t/a.jpg", "https://tmdb.test/t/a.jpg", "/t/a.jpg", "%"} {
+		for _, url := range []string{
+			"http://other.test/t/a.jpg", "http://tmdb.test:81/t/a.jpg", "http://tmdb.test@other.test/t/a.jpg", "https://tmdb.test/t/a.jpg", "/t/a.jpg", "%",
+		} {
 			if _, err := s.Picture(ctx, url); !errors.Is(err, teleplay.ErrDenied) {
 				t.Errorf("%s: got %v, want ErrDenied", url, err)
 			}
@@ -257,7 +261,8 @@ func TestAFailureIsNotNoMatch(t *testing.T) {
 		run(t, name, func(t *testing.T, s setup) {
 			s.Intercept = func(w http.ResponseWriter, r *http.Request) bool { c.answer(w, r); return true }
 			_, err := s.Find(t.Context(), series("Tide", 2001, 1))
-			if text := fmt.Sprint(err); !errors.Is(err, teleplay.ErrUnavailable) || !strings.Contains(text, c.want) || strings.Contains(text, lookuptest.Key) || strings.Contains(text, "Tide") {
+			if text := fmt.Sprint(err); !errors.Is(err, teleplay.ErrUnavailable) || !strings.Contains(text, c.want) ||
+				strings.Contains(text, lookuptest.Key) || strings.Contains(text, "Tide") {
 				t.Errorf("got %v, want ErrUnavailable with %q, and without key and title", err, c.want)
 			}
 			if _, problem, _ := s.Settings(t.Context()); !strings.Contains(problem, c.want) {
@@ -340,7 +345,8 @@ func TestCandidates(t *testing.T) {
 		s.catalog.work.Name = film("Tide", 2001, 0).Name
 		for query, want := range map[string][]lookup.Match{
 			"": {"tmdb:3", "tmdb:2", "tmdb:1"}, "tide (1950)": {"tmdb:2", "tmdb:3", "tmdb:1"}, "Pools": {"tmdb:1"}, "Ebb": nil,
-			"https://www.imdb.com/title/tt0000002/": {"tmdb:2"}, "https://www.themoviedb.org/movie/1-tide-pools": {"tmdb:1"}, "https://www.themoviedb.org/tv/1": nil,
+			"https://www.imdb.com/title/tt0000002/": {"tmdb:2"}, "https://www.themoviedb.org/movie/1-tide-pools": {"tmdb:1"},
+			"https://www.themoviedb.org/tv/1": nil,
 		} {
 			_, found, err := s.Candidates(t.Context(), 1, 1, query)
 			if err != nil || !slices.EqualFunc(found, want, func(c lookup.Candidate, m lookup.Match) bool { return c.Match == m }) {
@@ -357,7 +363,8 @@ func TestCandidates(t *testing.T) {
 
 // FuzzAnswers lets both providers answer all requests with the same bytes.
 func FuzzAnswers(f *testing.F) {
-	for _, seed := range []string{`null`, `{}`, `[null]`, `[{"show":{"id":1,"name":"Tide","summary":"<p"}}]`, `{"id":1,"name":"Tide","poster_path":"@other.test/a.jpg","results":[{"id":1,"name":"Tide"}],"total_pages":999}`} {
+	for _, seed := range []string{`null`, `{}`, `[null]`, `[{"show":{"id":1,"name":"Tide","summary":"<p"}}]`,
+		`{"id":1,"name":"Tide","poster_path":"@other.test/a.jpg","results":[{"id":1,"name":"Tide"}],"total_pages":999}`} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, body string) {

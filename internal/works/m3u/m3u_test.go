@@ -24,7 +24,9 @@ func TestSavedForms(t *testing.T) {
 		}
 		for _, e := range []encoding.Encoding{unicode.UTF8, unicode.UTF8BOM, old, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
 			unicode.UTF16(unicode.BigEndian, unicode.UseBOM), unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)} {
-			for _, text := range []string{clean, strings.NewReplacer("\n", "\r\n", "/", `\`).Replace(clean) + "\r\n\x1a", strings.ReplaceAll(clean, "\n", "\r")} {
+			for _, text := range []string{
+				clean, strings.NewReplacer("\n", "\r\n", "/", `\`).Replace(clean) + "\r\n\x1a", strings.ReplaceAll(clean, "\n", "\r"),
+			} {
 				data, err := e.NewEncoder().Bytes([]byte(text))
 				if got, _ := m3u.Read(data); err != nil || !cmp.Equal(got, want) {
 					t.Errorf("%q in %v gives %v, %v", text, e, got, err)
@@ -61,7 +63,8 @@ func checkEntries(t *testing.T, data []byte) {
 		return name == "" || name == "." || name == ".." || strings.Contains(name, "/")
 	}
 	for _, e := range entries {
-		if !utf8.ValidString(e.Title) || slices.ContainsFunc(e.Paths, func(p m3u.Path) bool { return len(p.Names) == 0 || slices.ContainsFunc(p.Names, badName) }) {
+		if !utf8.ValidString(e.Title) ||
+			slices.ContainsFunc(e.Paths, func(p m3u.Path) bool { return len(p.Names) == 0 || slices.ContainsFunc(p.Names, badName) }) {
 			t.Errorf("%q gives %+v", data, e)
 		}
 	}

@@ -34,7 +34,8 @@ func TestCredits(t *testing.T) {
 			<actor><name>B</name><type>GuestStar</type><sortorder>1</sortorder></actor><actor><name>P</name><type>Producer</type></actor>
 			<actor><name>A</name><role>Keeper</role><type>Actor</type><sortorder>0</sortorder></actor><actor><name>D</name><type>Director</type></actor>`,
 			nfo.Entry{AudienceRating: 7.5, People: people{director("D"), actor("A", "Keeper"), actor("B", "")}}},
-		{"tinyMediaManager", `<ratings><rating name="metacritic" max="100"><value>40</value></rating><rating name="x" max="5"><value>4</value></rating></ratings>
+		{"tinyMediaManager",
+			`<ratings><rating name="metacritic" max="100"><value>40</value></rating><rating name="x" max="5"><value>4</value></rating></ratings>
 			<sets><set order="1">Seas</set></sets><director tmdbid="4">A a, B b</director><director>C c, Jr.</director>
 			<producer><name>P</name></producer><watched>true</watched><playcount/><lastplayed>2020-03-04 05:06:07</lastplayed>`,
 			nfo.Entry{AudienceRating: 8, Collection: "Seas", People: people{director("A a"), director("B b"), director("C c, Jr.")},

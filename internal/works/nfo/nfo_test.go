@@ -97,7 +97,8 @@ func TestOtherAlphabets(t *testing.T) {
 	wantEntries(t, "not declared", encoded(t, charmap.Windows1251, text), want)
 	wantEntries(t, "declared", encoded(t, charmap.KOI8R, `<?xml version="1.0" encoding="KOI8-R"?>`+text), want)
 	// In UTF-16, this character contains the byte of "/".
-	wantEntries(t, "Chinese", encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), "<movie><title>是是是</title></movie>"), nfo.Entry{Kind: nfo.Movie, Title: "是是是"})
+	wantEntries(t, "Chinese", encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), "<movie><title>是是是</title></movie>"),
+		nfo.Entry{Kind: nfo.Movie, Title: "是是是"})
 }
 
 func TestForms(t *testing.T) {
@@ -117,12 +118,19 @@ func TestForms(t *testing.T) {
 		"imdb.com/title/tt9000001 and its sequel imdb.com/title/tt9000002":            nil,
 		`<?xml version="1.0"?><season><title>Season 1</title></season>`:               nil,
 
-		"<tvshow><premiered>2011-04-17</premiered><year>0</year><id>121</id><season>-1</season></tvshow>":               {{Kind: nfo.Show, Year: 2011}},
-		"<movie><id>tt9000001</id><tmdbid>4</tmdbid><premiered>1969-12-31</premiered></movie>":                          {{Kind: nfo.Movie, IDs: ids{TMDB: 4, IMDb: "tt9000001"}}},
-		"<movie><title>I <3 you</title><plot>a < b<br>[B]c[/B][CR]<i>d</i>&lt;br/&gt;e</plot></movie>":                  {{Kind: nfo.Movie, Title: "I <3 you", Plot: "a < b\nc\nd\ne"}},
-		"<movie><genre>Action / Sci-Fi &amp; Fantasy</genre><genre/><plot/><outline>Short</outline></movie>":            {{Kind: nfo.Movie, Plot: "Short", Genres: []string{"Action", "Sci-Fi & Fantasy"}}},
-		"<episodedetails><season>0</season><episode>3</episode></episodedetails>":                                       {{Kind: nfo.Episode, Episode: 3, Special: true}},
-		"<episodedetails><episode>1</episode></episodedetails>\n<episodedetails><episode>02</episode></episodedetails>": {{Kind: nfo.Episode, Episode: 1}, {Kind: nfo.Episode, Episode: 2}},
+		"<tvshow><premiered>2011-04-17</premiered><year>0</year><id>121</id><season>-1</season></tvshow>": {{Kind: nfo.Show, Year: 2011}},
+		"<movie><id>tt9000001</id><tmdbid>4</tmdbid><premiered>1969-12-31</premiered></movie>": {
+			{Kind: nfo.Movie, IDs: ids{TMDB: 4, IMDb: "tt9000001"}},
+		},
+		"<movie><title>I <3 you</title><plot>a < b<br>[B]c[/B][CR]<i>d</i>&lt;br/&gt;e</plot></movie>": {
+			{Kind: nfo.Movie, Title: "I <3 you", Plot: "a < b\nc\nd\ne"},
+		},
+		"<movie><genre>Action / Sci-Fi &amp; Fantasy</genre><genre/><plot/><outline>Short</outline></movie>": {
+			{Kind: nfo.Movie, Plot: "Short", Genres: []string{"Action", "Sci-Fi & Fantasy"}},
+		},
+		"<episodedetails><season>0</season><episode>3</episode></episodedetails>": {{Kind: nfo.Episode, Episode: 3, Special: true}},
+		"<episodedetails><episode>1</episode></episodedetails>\n<episodedetails><episode>02</episode></episodedetails>": {{Kind: nfo.Episode, Episode: 1},
+			{Kind: nfo.Episode, Episode: 2}},
 	} {
 		wantEntries(t, text, text, want...)
 	}
@@ -151,7 +159,8 @@ func TestBrokenFilesGetAReason(t *testing.T) {
 
 // A file that was cut at any place must not pass for one without a rating.
 func TestEachCutOfAFileIsAnError(t *testing.T) {
-	for _, text := range []string{`<movie xmlns="x"><mpaa>R</mpaa></movie>`, "<!-- made today -->\n<tvshow><mpaa>R</mpaa></tvshow>", `<?xml version="1.0"?><episodedetails></episodedetails>`} {
+	for _, text := range []string{`<movie xmlns="x"><mpaa>R</mpaa></movie>`, "<!-- made today -->\n<tvshow><mpaa>R</mpaa></tvshow>",
+		`<?xml version="1.0"?><episodedetails></episodedetails>`} {
 		for n := range len(text) {
 			if got, err := nfo.Parse([]byte(text[:n])); err == nil {
 				t.Errorf("Parse(%q) = %v", text[:n], got)
@@ -211,7 +220,8 @@ func FuzzParse(f *testing.F) {
 			t.Errorf("error %v is not ErrInvalid", err)
 		}
 		for _, e := range entries {
-			if text := fmt.Sprint(e.Title, e.Plot, e.Tagline, e.Collection, e.People); !utf8.ValidString(text) || strings.Contains(text, "\x00") || strings.Contains(e.Title, "\n") {
+			if text := fmt.Sprint(e.Title, e.Plot, e.Tagline, e.Collection, e.People); !utf8.ValidString(text) ||
+				strings.Contains(text, "\x00") || strings.Contains(e.Title, "\n") {
 				t.Errorf("entry %+v has a text that cannot be stored", e)
 			}
 		}

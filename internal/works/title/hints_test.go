@@ -14,7 +14,9 @@ func TestQuickTestMissesNoSeasonOrEpisode(t *testing.T) {
 			t.Errorf("%q needs the slow test", name)
 		}
 	}
-	words := strings.Split("Oak|s|S|T|e|EP|x|1|02|٣|2019|of|(|)|[|]|Season|Series|СЕЗОН|серия|Folge|two|first|nd|第|二|季|話|화|e\u0301pisode|1080p|시즌|제|기|ตอนที่|Série|del|из|II|ª", "|")
+	words := strings.Split(
+		"Oak|s|S|T|e|EP|x|1|02|٣|2019|of|(|)|[|]|Season|Series|СЕЗОН|серия|Folge|two|first|nd|第|二|季|話|화|e\u0301pisode|1080p|시즌|제|기|ตอนที่|Série|del|из|II|ª",
+		"|")
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 20_000 {
 		name := ""

@@ -150,7 +150,8 @@ func TestDecryptErrors(t *testing.T) {
 	} {
 		m, err := Cipher{}.DecryptFromBuffer(key, &bin.Buffer{Buf: bytes.Clone(c.frame)})
 		if err == nil || m != nil || errors.Is(err, errForged) != c.forged {
-			t.Errorf("invalid frame %q: Cipher returned the message %v and error %v, want no message, and errForged only for a frame that is not authentic", name, m, err)
+			t.Errorf("invalid frame %q: Cipher returned the message %v and error %v, want no message, and errForged only for a frame that is not authentic",
+				name, m, err)
 		}
 	}
 	for name, clear := range map[string][]byte{"padding of 12": plainFrame(4, 16), "padding of 1024": plainFrame(16, 1040)} {

@@ -101,7 +101,8 @@ func TestPaddedFrames(t *testing.T) {
 					t.Errorf("frame of the kind %q with %d bytes of padding: Read returned error %v, want transport error 404", name, pad, err)
 				}
 			} else if err != nil || !bytes.Equal(got.Buf, message) {
-				t.Errorf("frame of the kind %q with %d bytes of padding: Read returned %d bytes and error %v, want the message of %d bytes", name, pad, len(got.Buf), err, len(message))
+				t.Errorf("frame of the kind %q with %d bytes of padding: Read returned %d bytes and error %v, want the message of %d bytes",
+					name, pad, len(got.Buf), err, len(message))
 			}
 		}
 	}

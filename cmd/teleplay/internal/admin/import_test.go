@@ -37,7 +37,8 @@ func TestImportSource(t *testing.T) {
 	}
 	path := filepath.Join(t.TempDir(), "Anna's old films.db")
 	for _, address := range []string{
-		path, path + " ", "'" + strings.ReplaceAll(path, "'", `'\''`) + "' ", `"` + path + `"`, strings.NewReplacer(" ", `\ `, "'", `\'`).Replace(path), "file://" + strings.ReplaceAll(path, " ", "%20"),
+		path, path + " ", "'" + strings.ReplaceAll(path, "'", `'\''`) + "' ", `"` + path + `"`,
+		strings.NewReplacer(" ", `\ `, "'", `\'`).Replace(path), "file://" + strings.ReplaceAll(path, " ", "%20"),
 	} {
 		if got := cli.PastedPath(address); got != path {
 			t.Errorf("a terminal pasted the path %s as %s, but the import uses %s", path, address, got)

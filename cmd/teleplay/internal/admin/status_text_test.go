@@ -26,9 +26,13 @@ func threeNodeStatus(now time.Time) (s server.Status) {
 		{ID: "b", Member: api.Member{Name: "attic", State: "alive"}},
 		{ID: "c", Member: api.Member{Name: "laptop", State: "gone"}, Since: at(5 * time.Minute)},
 	}
-	s.Cluster = api.ClusterStatus{Here: 2, Known: 3, Agree: true, Missing: []api.MissingNode{{Address: "192.168.1.7:7946", Why: "no node responds there", Since: at(5 * time.Minute)}}}
+	s.Cluster = api.ClusterStatus{
+		Here: 2, Known: 3, Agree: true, Missing: []api.MissingNode{{Address: "192.168.1.7:7946", Why: "no node responds there", Since: at(5 * time.Minute)}},
+	}
 	s.Cluster.Expires = &api.Time{Time: now.Add(7 * time.Second)}
-	s.Cluster.Incidents = []api.Incident{{At: at(5 * time.Minute), Kind: "node", Text: "laptop is gone."}, {At: at(3 * time.Hour), Kind: "leader", Text: "nas leads in epoch 3."}}
+	s.Cluster.Incidents = []api.Incident{
+		{At: at(5 * time.Minute), Kind: "node", Text: "laptop is gone."}, {At: at(3 * time.Hour), Kind: "leader", Text: "nas leads in epoch 3."},
+	}
 	return s
 }
 
@@ -63,9 +67,11 @@ The leader's lease expires in 7 s unless it is renewed.
 func TestStatusTextOfConverters(t *testing.T) {
 	now := time.Now()
 	s := threeNodeStatus(now)
-	s.Nodes[0].Converter = &convert.Status{FFmpeg: "5.1.9-0+deb12u1", Encoder: "h264_vaapi", Speed: 6.31, Pictures: 3, DiskBytes: 120 << 20, Jobs: []convert.JobStatus{
-		{File: 12, Version: "720-stereo0", Picture: true, Viewers: 3, Processes: 2}, {File: 31, Version: "copy-stereo1", Viewers: 1, Processes: 1},
-	}}
+	s.Nodes[0].Converter = &convert.Status{
+		FFmpeg: "5.1.9-0+deb12u1", Encoder: "h264_vaapi", Speed: 6.31, Pictures: 3, DiskBytes: 120 << 20, Jobs: []convert.JobStatus{
+			{File: 12, Version: "720-stereo0", Picture: true, Viewers: 3, Processes: 2}, {File: 31, Version: "copy-stereo1", Viewers: 1, Processes: 1},
+		},
+	}
 	s.Nodes[1].Node = &api.Node{Converter: &convert.Status{FFmpeg: "7\x1b[2J"}}
 	want := `
 CONVERTS  FFMPEG        ENCODER     SPEED  PICTURES  ON DISK
@@ -106,10 +112,15 @@ func TestStatusTextFitsTerminal(t *testing.T) {
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
 		n.Name, n.Leads = "\x1b[2Ja machine with a name that nobody types", false
-		n.Node = &api.Node{Streams: 1234, Memory: api.Tier{Bytes: 9 << 30, Size: 9 << 30}, Disk: &api.Tier{Bytes: 999 << 30, Size: 999 << 30}, Served: api.Sources{Memory: 1}}
+		n.Node = &api.Node{
+			Streams: 1234, Memory: api.Tier{Bytes: 9 << 30, Size: 9 << 30}, Disk: &api.Tier{Bytes: 999 << 30, Size: 999 << 30}, Served: api.Sources{Memory: 1},
+		}
 		n.OwnedFraction = 1
-		n.DiskUse, n.Sent = &api.DiskUse{Read: 1023 << 30, Filled: 1023 << 30, Kept: 1023 << 30, Free: 1023 << 30}, &api.Sent{Bytes: 1023 << 30, FromCache: 1023 << 30}
-		n.Alarms = []api.Alarm{{Kind: "views", Text: "The nodes do not agree which node stores which part of a file, so they download parts twice. Allow UDP and TCP between all nodes.\x1b"}}
+		n.DiskUse, n.Sent = &api.DiskUse{
+			Read: 1023 << 30, Filled: 1023 << 30, Kept: 1023 << 30, Free: 1023 << 30,
+		}, &api.Sent{Bytes: 1023 << 30, FromCache: 1023 << 30}
+		n.Alarms = []api.Alarm{{Kind: "views",
+			Text: "The nodes do not agree which node stores which part of a file, so they download parts twice. Allow UDP and TCP between all nodes.\x1b"}}
 		for range 10 {
 			n.Bots = append(n.Bots, api.Bot{ID: 7_000_000_000, State: "out"})
 		}

@@ -16,7 +16,8 @@ import (
 // With CLIENT_IP_HEADER the node ignores X-Forwarded-For, so sending that header would not help.
 func TestRouteFindingNamesClientIPHeader(t *testing.T) {
 	f := routeFinding("https://films.example", api.ProxyReport{Peer: "172.18.0.3:4000", Trusted: true}, false, false, "X-Real-IP")
-	if text := fmt.Sprint(f); f.State != StateFault || !strings.Contains(text, "does not send X-Real-IP") || !strings.Contains(f.Cure, "remove CLIENT_IP_HEADER") {
+	if text := fmt.Sprint(f); f.State != StateFault || !strings.Contains(text, "does not send X-Real-IP") ||
+		!strings.Contains(f.Cure, "remove CLIENT_IP_HEADER") {
 		t.Errorf("routeFinding returned %+v, want the missing header and the setting that names it", f)
 	}
 }
@@ -36,7 +37,8 @@ func TestRouteFinding(t *testing.T) {
 		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true}, false, true, StateFault, "X-Forwarded-Proto"},
 		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true, HTTPS: true}, false, true, StateOK, ""},
 		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true, HTTPS: true, Origin: "https://films.example"}, false, true, StateOK, ""},
-		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true, HTTPS: true, Origin: "https://node:9000"}, false, true, StateWarning, "Host $http_host"},
+		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true, HTTPS: true, Origin: "https://node:9000"},
+			false, true, StateWarning, "Host $http_host"},
 	} {
 		if f := routeFinding("https://films.example", c.seen, c.direct, c.https, ""); f.State != c.state || !strings.Contains(f.Cure, c.cure) {
 			t.Errorf("for %+v routeFinding returned %+v", c, f)

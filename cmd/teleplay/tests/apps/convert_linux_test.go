@@ -84,11 +84,14 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 	t.Parallel()
 	needs.Program(t, "ffmpeg")
 	const rate, fragmentSeconds = 5, 4
-	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: strconv.Itoa(rate), Seconds: 400, Args: "-c:v libx264 -preset ultrafast -g 10 -c:a ac3 -b:a 32k"}.Make(t)
+	clip := clips.Clip{
+		File: "Film.mkv", Size: "160x90", Rate: strconv.Itoa(rate), Seconds: 400, Args: "-c:v libx264 -preset ultrafast -g 10 -c:a ac3 -b:a 32k",
+	}.Make(t)
 	s := proctest.NewHomeSite(t, ":", 0)
 	s.Settings = append(s.Settings, "FFMPEG_PATH=")
 	converters := []*proctest.HomeNode{s.Join(":"), s.Join(":")}
-	id, err := s.SendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
+	id, err := s.SendFile(t.Context(),
+		map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
 	if err != nil {
 		t.Fatal(err)
 	}

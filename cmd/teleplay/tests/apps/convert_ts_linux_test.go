@@ -16,9 +16,12 @@ import (
 func TestPlayersPlayMPEGTSFragments(t *testing.T) {
 	t.Parallel()
 	const seconds, rate, samplesPerSecond = 12, 5, 8000
-	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: "5", Seconds: seconds, Args: "-c:v libx264 -preset ultrafast -bf 2 -g 10 -c:a ac3 -b:a 32k"}.Make(t)
+	clip := clips.Clip{
+		File: "Film.mkv", Size: "160x90", Rate: "5", Seconds: seconds, Args: "-c:v libx264 -preset ultrafast -bf 2 -g 10 -c:a ac3 -b:a 32k",
+	}.Make(t)
 	s := proctest.NewHomeSite(t, ":", 0, "FFMPEG_PATH=")
-	id, err := s.SendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
+	id, err := s.SendFile(t.Context(),
+		map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,7 +53,8 @@ func TestPlayersPlayMPEGTSFragments(t *testing.T) {
 	if n := bytes.Count(frames, []byte("\n0,")); n != seconds*rate || beeps() != seconds {
 		t.Errorf("ffmpeg has played %d frames and %d beeps", n, beeps())
 	}
-	runProgram(t, "mpv", "--no-config", "--ytdl=no", "--vo=null", "--untimed", "--start=6.5", "--http-header-fields="+header, "--ao=pcm", "--ao-pcm-waveheader=no",
+	runProgram(t, "mpv", "--no-config", "--ytdl=no", "--vo=null", "--untimed", "--start=6.5",
+		"--http-header-fields="+header, "--ao=pcm", "--ao-pcm-waveheader=no",
 		"--ao-pcm-file="+sound, "--audio-format=s16", "--audio-channels=mono", "--audio-samplerate=8000", p.base+playlist)
 	if n := beeps(); n != 5 {
 		t.Errorf("mpv has played %d beeps after 6.5 s, want 5", n)

@@ -20,7 +20,8 @@ func TestProxiesTellAppsThatTheNodeIsAway(t *testing.T) {
 	for _, c := range ourProxies() {
 		t.Run(c.name, func(t *testing.T) {
 			b := newProxyClient(t, c.start(t, fmt.Sprintf("http://127.0.0.1:%d", freeport.For(t))))
-			for _, path := range strings.Fields("/app /APP /dav /dav/ /DAV/Films/a%20b.mkv /dav/index.html /jellyfin /jellyfin/ /Jellyfin/System/Info/Public /jellyfin/socket?api_key=a") {
+			for _, path := range strings.Fields(
+				"/app /APP /dav /dav/ /DAV/Films/a%20b.mkv /dav/index.html /jellyfin /jellyfin/ /Jellyfin/System/Info/Public /jellyfin/socket?api_key=a") {
 				for _, method := range []string{"GET", "HEAD", "PROPFIND", "OPTIONS", "POST"} {
 					if body := b.text(b.send(method, path, "", 502)); strings.Contains(body, "<script") {
 						t.Errorf("%s %s got the web app's page", method, path)
@@ -57,7 +58,8 @@ func TestProxiesPassWebSockets(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			echo := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-				if !strings.EqualFold(r.Header.Get("Connection"), "upgrade") || r.Header.Get("Upgrade") != "websocket" || r.Header.Get("X-Forwarded-For") != clientAddress {
+				if !strings.EqualFold(r.Header.Get("Connection"), "upgrade") ||
+					r.Header.Get("Upgrade") != "websocket" || r.Header.Get("X-Forwarded-For") != clientAddress {
 					http.Error(w, fmt.Sprint(r.Header), 400)
 				} else if conn, _, err := http.NewResponseController(w).Hijack(); err == nil {
 					defer conn.Close()

@@ -53,7 +53,8 @@ func TestProxiesForwardHeaders(t *testing.T) {
 			}))
 			defer echo.Close()
 			b := newProxyClient(t, c.start(t, echo.URL))
-			got := b.text(b.send("POST", "/api/setup/", "{}", 200, "X-Forwarded-Host", "other.example.org", "X-Forwarded-Proto", "https", "X-Forwarded-For", "192.0.2.1"))
+			got := b.text(b.send("POST", "/api/setup/", "{}", 200, "X-Forwarded-Host",
+				"other.example.org", "X-Forwarded-Proto", "https", "X-Forwarded-For", "192.0.2.1"))
 			if want := fmt.Sprintln(publicHost, publicHost, "http", clientAddress); got != want {
 				t.Errorf("the proxy sent the Host and the forwarded host, protocol and address %q, want %q", got, want)
 			}
@@ -96,7 +97,8 @@ func nginxWithOurFile(t *testing.T, dir, address, node string) *exec.Cmd {
 	if err := os.CopyFS(app, web.Files()); err != nil {
 		t.Fatal(err)
 	}
-	server := strings.NewReplacer("listen 80;", "listen "+address+";", "listen [::]:80;", "", "127.0.0.1:8000", node, "root /usr/share/teleplay;", "root "+app+";").Replace(proctest.ReadRepoFile(t, "deploy/nginx.conf"))
+	server := strings.NewReplacer("listen 80;", "listen "+address+";", "listen [::]:80;", "", "127.0.0.1:8000", node,
+		"root /usr/share/teleplay;", "root "+app+";").Replace(proctest.ReadRepoFile(t, "deploy/nginx.conf"))
 	if strings.Count(server, "listen ") != 1 || !strings.Contains(server, address) || !strings.Contains(server, node) {
 		t.Fatalf("this test cannot replace the addresses in nginx.conf:\n%s", server)
 	}

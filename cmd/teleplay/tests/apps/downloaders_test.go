@@ -54,7 +54,8 @@ func aria2(t *testing.T, fix *playerFixture) {
 func rclone(t *testing.T, fix *playerFixture) {
 	for _, f := range fix.films {
 		dir := t.TempDir()
-		runProgram(t, "rclone", "copy", "--config", "", "--http-headers", strings.Replace(fix.header, ": ", ",", 1), "--multi-thread-cutoff", "1M", "--multi-thread-streams", "4",
+		runProgram(t, "rclone", "copy", "--config", "", "--http-headers", strings.Replace(fix.header, ": ", ",", 1),
+			"--multi-thread-cutoff", "1M", "--multi-thread-streams", "4",
 			"--http-url", strings.TrimSuffix(f.url, f.name), ":http:"+f.name, dir)
 		checkSameFile(t, filepath.Join(dir, f.name), f)
 	}

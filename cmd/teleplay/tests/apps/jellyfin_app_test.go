@@ -199,7 +199,8 @@ func (a *jellyfinApp) checkServer(request string) {
 		ID, ServerName, ProductName, Version string
 		StartupWizardCompleted               bool
 	}
-	if body := a.ask(request, "", &info); info.ID == "" || info.ServerName == "" || info.ProductName != "Jellyfin Server" || info.Version < "10.11" || !info.StartupWizardCompleted {
+	if body := a.ask(request, "", &info); info.ID == "" || info.ServerName == "" ||
+		info.ProductName != "Jellyfin Server" || info.Version < "10.11" || !info.StartupWizardCompleted {
 		a.T.Fatalf("the apps refuse this server: %s", body)
 	}
 }
@@ -240,7 +241,8 @@ func (a *jellyfinApp) quickConnect() (begun, approved, login []byte) {
 // keepAlive opens the socket, and returns the server's first message and its reply to KeepAlive.
 func (a *jellyfinApp) keepAlive() (first, reply []byte) {
 	a.T.Helper()
-	socket, _, err := new(websocket.Dialer).DialContext(a.T.Context(), "ws"+strings.TrimPrefix(a.base, "http")+"/socket", http.Header{"Authorization": {a.authorization()}})
+	socket, _, err := new(websocket.Dialer).DialContext(a.T.Context(),
+		"ws"+strings.TrimPrefix(a.base, "http")+"/socket", http.Header{"Authorization": {a.authorization()}})
 	if err != nil {
 		a.T.Fatalf("/socket: %v", err)
 	}
@@ -280,7 +282,8 @@ func (a *jellyfinApp) playbackInfo(request, body string, it jellyfinItem, direct
 		a.T.Fatalf("%s: %s", request, response)
 	}
 	s := info.MediaSources[0]
-	if s.ID != it.ID || s.Protocol != "File" || s.SupportsDirectPlay != direct || s.SupportsDirectStream != direct || (s.TranscodingURL == "") != direct || !direct && !s.SupportsTranscoding {
+	if s.ID != it.ID || s.Protocol != "File" || s.SupportsDirectPlay != direct || s.SupportsDirectStream != direct ||
+		(s.TranscodingURL == "") != direct || !direct && !s.SupportsTranscoding {
 		a.T.Fatalf("%s should play directly: %t, but the response is %s", it.label(), direct, response)
 	}
 	return s, info.PlaySessionID
@@ -354,7 +357,8 @@ func (a *jellyfinApp) wantCodecs(film []byte, want string) {
 			Frames string `json:"nb_read_frames"`
 		}
 	}
-	out := runClient(a.T, "", string(film), "ffprobe", strings.Fields("-v error -read_intervals %+#200 -count_frames -show_entries format=format_name:stream=codec_name,nb_read_frames -of json -")...)
+	out := runClient(a.T, "", string(film), "ffprobe",
+		strings.Fields("-v error -read_intervals %+#200 -count_frames -show_entries format=format_name:stream=codec_name,nb_read_frames -of json -")...)
 	if err := json.Unmarshal(out, &probe); err != nil {
 		a.T.Fatal(err)
 	}

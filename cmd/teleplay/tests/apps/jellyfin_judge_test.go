@@ -113,7 +113,8 @@ func (p deviceProfile) objection(formats []profileEntry, f *judgedFilm, n int) s
 		return listsAny(e.Container, f.containers()...) && listsAny(e.VideoCodec, picture.text("codec_name")) && (sound == nil || hears) &&
 			unmet(e.Conditions, f.properties(picture)) == ""
 	}) {
-		return fmt.Sprintf("no format has %s, %s and %s in %s channels", f.Format.Names, picture["codec_name"], sound.text("codec_name"), sound.text("channels"))
+		return fmt.Sprintf("no format has %s, %s and %s in %s channels",
+			f.Format.Names, picture["codec_name"], sound.text("codec_name"), sound.text("channels"))
 	}
 	for _, e := range p.CodecProfiles {
 		track := map[string]judgedTrack{"Video": picture, "VideoAudio": sound}[e.Type]

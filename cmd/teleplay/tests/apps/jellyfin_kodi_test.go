@@ -22,7 +22,8 @@ func kodiProfile(direct bool, converted string) string {
 	}
 	files := map[bool]string{true: `{"Type": "Video"}, {"Type": "Audio"}`}[direct]
 	return fmt.Sprintf(`{"AutoOpenLiveStream": true, "DeviceProfile": {"Name": "Kodi", "MaxStreamingBitrate": 2147483000, "DirectPlayProfiles": [%s],
-		"TranscodingProfiles": [{"Type": "Audio"}, {"Type": "Video", "MaxAudioChannels": "6", %s}], "SubtitleProfiles": [%s]}}`, files, converted, strings.Join(subtitles, ","))
+		"TranscodingProfiles": [{"Type": "Audio"}, {"Type": "Video", "MaxAudioChannels": "6", %s}], "SubtitleProfiles": [%s]}}`,
+		files, converted, strings.Join(subtitles, ","))
 }
 
 // wantKeys checks the keys that an add-on reads without a check, such as "User.Id". They are below the key at, and
@@ -71,7 +72,8 @@ func newKodi(f *proctest.Fixture, name string, header func(name, value string) s
 func (a *jellyfinApp) kodiPlays(it jellyfinItem, query string, direct bool, converted string) (jellyfinSource, string) {
 	a.T.Helper()
 	request, profile := "POST /Items/"+it.ID+"/PlaybackInfo"+query, kodiProfile(direct, converted)
-	a.wantKeys(request, profile, "MediaSources", "Id Path Protocol Container SupportsDirectPlay SupportsDirectStream SupportsTranscoding DefaultAudioStreamIndex")
+	a.wantKeys(request, profile, "MediaSources",
+		"Id Path Protocol Container SupportsDirectPlay SupportsDirectStream SupportsTranscoding DefaultAudioStreamIndex")
 	a.wantKeys(request, profile, "MediaSources.MediaStreams",
 		"Index Type Codec DisplayTitle IsDefault IsForced IsHearingImpaired IsExternal IsTextSubtitleStream SupportsExternalStream")
 	return a.playbackInfo(request, profile, it, direct)
@@ -116,7 +118,8 @@ func testJellyfinForKodi(f *proctest.Fixture) {
 func (a *jellyfinApp) syncKodi(user string) jellyfinItem {
 	const (
 		fields = "Fields=Path,Etag,DateCreated,Genres,People,ProviderIds,ParentId,MediaSources,LocalTrailerCount,RecursiveItemCount"
-		query  = "?Recursive=True&SortBy=SortName&CollapseBoxSetItems=False&IsVirtualUnaired=False&IsMissing=False&LocationTypes=FileSystem,Remote,Offline&" + fields
+		query  = "?Recursive=True&SortBy=SortName&CollapseBoxSetItems=False&IsVirtualUnaired=False&IsMissing=False&LocationTypes=FileSystem,Remote,Offline&" +
+			fields
 		ofFile = "Path DateCreated MediaSources.Container"
 	)
 	a.wantKeys(user+"/Items", "", "Items", "Id Name Type")
@@ -159,7 +162,8 @@ func testJellyCon(f *proctest.Fixture) {
 	const query = "?format=json&ImageTypeLimit=1&IsMissing=False&Fields=DateCreated,Path,Etag,Genres,ChildCount,MediaStreams,People"
 	view := a.view(a.list(user+"/Views?format=json"), "tvshows").ID
 	series := a.want(user+"/Items"+query+"&Recursive=True&IncludeItemTypes=Series&ParentId="+view, "Series Coast")[0].ID
-	a.askAll(user+"/Items/Latest"+query, "/Shows/NextUp"+query, "/Genres"+query, "/Years"+query, "/Artists/AlbumArtists"+query, "/playback/bitratetest?size=1000")
+	a.askAll(user+"/Items/Latest"+query, "/Shows/NextUp"+query, "/Genres"+query,
+		"/Years"+query, "/Artists/AlbumArtists"+query, "/playback/bitratetest?size=1000")
 	a.wantKeys("/Shows/"+series+"/Seasons"+query, "", "Items", "Id Type SeriesId")
 	episode := a.want("/Shows/"+series+"/Episodes"+query, "S1E1", "S1E2", "S2E1")[1]
 	a.wantKeys(user+"/Items/"+episode.ID+"?format=json", "", "", "Id Type SeriesId ParentId UserData.Played UserData.PlaybackPositionTicks")
@@ -188,12 +192,15 @@ func testConvertedTimes(f *proctest.Fixture) {
 	a.quickConnect()
 	film := a.want("/Items?recursive=true&includeItemTypes=Movie&searchTerm=Storm", "Movie Storm")[0]
 	open := func(container, method string) string {
-		source, _ := a.playbackInfo("POST /Items/"+film.ID+"/PlaybackInfo", fmt.Sprintf(`{"SubtitleStreamIndex": 2, "DeviceProfile": {"SubtitleProfiles": [{"Format": "vtt", "Method": %q}],
-			"TranscodingProfiles": [{"Type": "Video", "Protocol": "hls", "Container": %q, "VideoCodec": "h264", "AudioCodec": "eac3"}]}}`, method, container), film, false)
+		source, _ := a.playbackInfo("POST /Items/"+film.ID+"/PlaybackInfo",
+			fmt.Sprintf(`{"SubtitleStreamIndex": 2, "DeviceProfile": {"SubtitleProfiles": [{"Format": "vtt", "Method": %q}],
+			"TranscodingProfiles": [{"Type": "Video", "Protocol": "hls", "Container": %q, "VideoCodec": "h264", "AudioCodec": "eac3"}]}}`, method, container),
+			film, false)
 		return source.TranscodingURL
 	}
 	pictureTimes := func(film []byte) []string {
-		return strings.Fields(string(runClient(a.T, "", string(film), "ffprobe", strings.Fields("-v error -select_streams v -show_entries packet=pts_time -of default=nw=1:nk=1 -")...)))
+		return strings.Fields(string(runClient(a.T, "", string(film), "ffprobe",
+			strings.Fields("-v error -select_streams v -show_entries packet=pts_time -of default=nw=1:nk=1 -")...)))
 	}
 	find := func(request, pattern string) string {
 		body := a.player().ask(request, "", nil)

@@ -88,7 +88,9 @@ func TestFivePlayersGetWhatTheirProfilesAllow(t *testing.T) {
 	counts := map[bool]int{}
 	for i, c := range films {
 		t.Run(c.File, func(t *testing.T) {
-			film := &matrixFilm{id: ids[fmt.Sprint("Kind", i)], data: files[name(i)].Data, dir: t.TempDir(), probed: map[string]*judgedFilm{}, heard: map[string]string{}}
+			film := &matrixFilm{
+				id: ids[fmt.Sprint("Kind", i)], data: files[name(i)].Data, dir: t.TempDir(), probed: map[string]*judgedFilm{}, heard: map[string]string{},
+			}
 			film.original = film.probe(t, film.data, path.Ext(c.File))
 			for _, d := range []struct {
 				name, app string
@@ -282,7 +284,8 @@ func (p matrixPlayer) playSubtitles(track judgedTrack) {
 		track = p.film.probe(t, text, "").Streams[0]
 	}
 	names := []string{track.text("codec_name"), map[string]string{"subrip": "srt", "webvtt": "vtt"}[track.text("codec_name")]}
-	listed := slices.ContainsFunc(p.profile.SubtitleProfiles, func(e profileEntry) bool { return e.Method == stream.DeliveryMethod && listsAny(e.Format, names...) })
+	listed := slices.ContainsFunc(p.profile.SubtitleProfiles,
+		func(e profileEntry) bool { return e.Method == stream.DeliveryMethod && listsAny(e.Format, names...) })
 	if !listed || !slices.Contains(names, stream.Codec) {
 		t.Errorf("the subtitles %+v arrive as %s, and the profile lists that: %t", stream, names[0], listed)
 	}

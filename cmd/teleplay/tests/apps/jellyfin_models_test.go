@@ -159,7 +159,8 @@ func testKotlinModels(f *proctest.Fixture) {
 				route = strings.Replace(route, "index.m3u8", "master.m3u8", 1)
 			}
 		}
-		request := strings.NewReplacer("{id}", item, "{source}", item, "{user}", c.owner, "{name}", "usersettings", "{type}", "Primary", "{number}", "0", "{ticks}", "0", "{format}", "vtt").Replace(route)
+		request := strings.NewReplacer("{id}", item, "{source}", item, "{user}", c.owner, "{name}", "usersettings",
+			"{type}", "Primary", "{number}", "0", "{ticks}", "0", "{format}", "vtt").Replace(route)
 		c.check(app, request+query, body, model)
 	}
 	c.check(c.jellyfinApp, logOut, "", noBody)
@@ -290,7 +291,8 @@ func (c *modelCheck) decode() {
 	for _, r := range c.responses {
 		fmt.Fprintln(&input, r.model, r.body)
 	}
-	out := runClient(c.T, "", input.String(), "java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", jellyfinSDKs+"/jars/*", "testdata/jellyfin/Decode.java")
+	out := runClient(c.T, "", input.String(), "java", "-XX:TieredStopAtLevel=1",
+		"-XX:+UseSerialGC", "-cp", jellyfinSDKs+"/jars/*", "testdata/jellyfin/Decode.java")
 	results := strings.Split(strings.TrimSpace(string(out)), "\n")
 	if len(results) != len(c.responses) {
 		c.T.Fatalf("Java has %d results for %d responses:\n%s", len(results), len(c.responses), out)

@@ -167,7 +167,8 @@ func (p *deviceProfile) limits(kind, codecs string, rules ...string) {
 	for codec := range strings.SplitSeq(codecs, " ") {
 		for _, rule := range rules {
 			limits, when, _ := strings.Cut(rule, " if ")
-			p.CodecProfiles = append(p.CodecProfiles, profileEntry{Type: kind, Codec: codec, Conditions: profileConditions(limits), ApplyConditions: profileConditions(when)})
+			p.CodecProfiles = append(p.CodecProfiles,
+				profileEntry{Type: kind, Codec: codec, Conditions: profileConditions(limits), ApplyConditions: profileConditions(when)})
 		}
 	}
 }

@@ -16,7 +16,8 @@ import (
 func testTypeScriptSDK(f *proctest.Fixture) {
 	ctx, cancel := context.WithTimeout(f.T.Context(), wait.Limit)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "node", "--input-type=module", "-e", proctest.ReadRepoFile(f.T, "cmd/teleplay/tests/apps/testdata/jellyfin/browse.mjs"), f.URL+"/jellyfin")
+	cmd := exec.CommandContext(ctx, "node", "--input-type=module", "-e",
+		proctest.ReadRepoFile(f.T, "cmd/teleplay/tests/apps/testdata/jellyfin/browse.mjs"), f.URL+"/jellyfin")
 	var stderr bytes.Buffer
 	cmd.Dir, cmd.Stderr, cmd.Env = jellyfinSDKs, &stderr, append(os.Environ(), "no_proxy=*")
 	stdout, err := cmd.StdoutPipe()

@@ -64,7 +64,8 @@ func testMpvShim(f *proctest.Fixture) {
 				position, _ := strconv.ParseFloat(text, 64)
 				return position > start+1 && mpv.do("expand-text", "${seeking}") == "no"
 			})
-			proctest.WantText(t, fmt.Sprint(mpv.do("expand-text", "${file-format}; width ${video-out-params/w}; sound at ${current-ao}")), c.format, "width 160", "sound at null")
+			proctest.WantText(t, fmt.Sprint(mpv.do("expand-text", "${file-format}; width ${video-out-params/w}; sound at ${current-ao}")),
+				c.format, "width 160", "sound at null")
 			remote.send("Playstate", map[string]any{"Command": "Stop"})
 			stopped := float64(remote.waitReport("Stopped").PositionTicks) / ticksPerSecond
 
@@ -117,11 +118,13 @@ func (r *remoteControl) startShim(f *proctest.Fixture, convert bool) (socket str
 // startInWebApp plays a file in Chromium, and returns the second at which it has started.
 func startInWebApp(f *proctest.Fixture, file string) float64 {
 	f.T.Helper()
-	res, err := httpcall.GetHeaders(f.T.Context(), fmt.Sprintf("%s/login?user=%d&bot=%d", strings.TrimSuffix(f.Control.Base, "/v1"), f.User, f.Bot), nil, wait.Limit)
+	res, err := httpcall.GetHeaders(f.T.Context(),
+		fmt.Sprintf("%s/login?user=%d&bot=%d", strings.TrimSuffix(f.Control.Base, "/v1"), f.User, f.Bot), nil, wait.Limit)
 	if err != nil {
 		f.T.Fatal(err)
 	}
-	out := runClient(f.T, proctest.Root+"/web", "", "node", "-e", proctest.ReadRepoFile(f.T, "cmd/teleplay/tests/apps/testdata/jellyfin/resume.cjs"), res.Header.Get("Location"), f.URL+"/watch/"+file)
+	out := runClient(f.T, proctest.Root+"/web", "", "node", "-e", proctest.ReadRepoFile(f.T, "cmd/teleplay/tests/apps/testdata/jellyfin/resume.cjs"),
+		res.Header.Get("Location"), f.URL+"/watch/"+file)
 	second, err := strconv.ParseFloat(strings.TrimSpace(string(out)), 64)
 	if err != nil {
 		f.T.Fatal(err)

@@ -28,7 +28,8 @@ func dashed(id string) string {
 }
 
 func testAndroidTV(f *proctest.Fixture) {
-	const fields, resume = "&fields=MediaSources&fields=MediaStreams&fields=Overview&fields=DisplayPreferencesId", "/UserItems/Resume?limit=50&mediaTypes=Video&excludeItemTypes=AudioBook"
+	const fields, resume = "&fields=MediaSources&fields=MediaStreams&fields=Overview&fields=DisplayPreferencesId",
+		"/UserItems/Resume?limit=50&mediaTypes=Video&excludeItemTypes=AudioBook"
 	a := newJellyfinApp(f, f.URL, "Jellyfin Android TV", encodedHeader)
 	a.checkServer("/System/Info/Public")
 	a.askAll("/Branding/Configuration", "/Users/Public")
@@ -51,7 +52,8 @@ func testAndroidTV(f *proctest.Fixture) {
 	preferences := "/DisplayPreferences/" + view.DisplayPreferencesID + "?client=jellyfin-androidtv"
 	a.ask("POST "+preferences, string(a.ask(preferences, "", nil)), nil)
 
-	series := a.want("/Items?includeItemTypes=Series&recursive=true&sortBy=SortName&sortOrder=Ascending&startIndex=0&limit=100&parentId="+dashed(view.ID)+fields, "Series Coast")[0]
+	series := a.want("/Items?includeItemTypes=Series&recursive=true&sortBy=SortName&sortOrder=Ascending&startIndex=0&limit=100&parentId="+
+		dashed(view.ID)+fields, "Series Coast")[0]
 	id := dashed(series.ID)
 	a.showPicture("/Items/" + id + "/Images/Primary?fillHeight=300&tag=" + series.ImageTags["Primary"])
 	a.showPicture("/Items/" + id + "/Images/Backdrop?imageIndex=0&tag=" + a.item("/Items/" + id).BackdropImageTags[0])
@@ -103,14 +105,16 @@ func testSwiftfin(f *proctest.Fixture) {
 	views := a.list("/UserViews?userId=" + a.owner)
 	a.list(resume)
 	a.list("/Shows/NextUp?enableRewatching=false&nextUpDateCutoff=2020-01-01T00:00:00Z&limit=20&" + common)
-	a.want("/Items?includeItemTypes=Movie&includeItemTypes=Series&recursive=true&sortBy=DateCreated&sortOrder=Descending&limit=20&"+common, "Series Coast", "Movie Storm", "Movie Harbour")
+	a.want("/Items?includeItemTypes=Movie&includeItemTypes=Series&recursive=true&sortBy=DateCreated&sortOrder=Descending&limit=20&"+common,
+		"Series Coast", "Movie Storm", "Movie Harbour")
 	a.want("/LiveTv/Programs/Recommended?isAiring=true&" + common)
 	view := a.view(views, "tvshows")
 	a.ask("/Items/Latest?limit=20&parentId="+view.ID+"&"+common, "", new([]jellyfinItem))
 	a.want("/Items?recursive=true&includeItemTypes=Series&limit=3&sortBy=Random&parentId="+view.ID, "Series Coast")
 	a.askAll("/Items/Filters?parentId="+view.ID, "/Items/Filters2?parentId="+view.ID)
 
-	series := a.item("/Items/" + a.want("/Items?includeItemTypes=Series&recursive=true&sortBy=Name&sortOrder=Ascending&parentId="+view.ID+"&"+common, "Series Coast")[0].ID + "?userId=" + a.owner)
+	series := a.item("/Items/" + a.want("/Items?includeItemTypes=Series&recursive=true&sortBy=Name&sortOrder=Ascending&parentId="+view.ID+"&"+common,
+		"Series Coast")[0].ID + "?userId=" + a.owner)
 	a.showPicture("/Items/" + series.ID + "/Images/Primary?maxWidth=400&quality=90&tag=" + series.ImageTags["Primary"])
 	a.list("/Shows/NextUp?seriesId=" + series.ID)
 	a.list("/UserItems/Resume?limit=1&parentId=" + series.ID)
@@ -120,7 +124,8 @@ func testSwiftfin(f *proctest.Fixture) {
 	a.list("/Items/" + series.ID + "/Similar")
 	season := a.want("/Shows/"+series.ID+"/Seasons?isMissing=false&"+common, "Season 1", "Season 2")[0]
 	// The app puts the id of the season where that of the series belongs.
-	episode := a.item("/Items/" + a.want("/Shows/"+season.ID+"/Episodes?isMissing=false&seasonId="+season.ID+"&"+common, "S1E1", "S1E2")[1].ID + "?userId=" + a.owner)
+	episode := a.item(
+		"/Items/" + a.want("/Shows/"+season.ID+"/Episodes?isMissing=false&seasonId="+season.ID+"&"+common, "S1E1", "S1E2")[1].ID + "?userId=" + a.owner)
 	if len(episode.MediaSources) == 0 || episode.MediaType != "Video" {
 		f.T.Fatalf("the app cannot play %+v", episode)
 	}
@@ -140,7 +145,8 @@ func testSwiftfin(f *proctest.Fixture) {
 	if single, triple := adjacent[1].IndexNumberEnd, adjacent[2].IndexNumberEnd; single != 0 || triple != 3 {
 		a.T.Errorf("the files end with the episodes %d and %d, want none and 3", single, triple)
 	}
-	a.watch(episode, fmt.Sprintf(`"ItemId": %q, "MediaSourceId": %q, "PlaySessionId": %q, "SessionId": %[3]q, "AudioStreamIndex": 2, "SubtitleStreamIndex": -1`, episode.ID, source.ID, session), 80, resume)
+	a.watch(episode, fmt.Sprintf(`"ItemId": %q, "MediaSourceId": %q, "PlaySessionId": %q, "SessionId": %[3]q, "AudioStreamIndex": 2, "SubtitleStreamIndex": -1`,
+		episode.ID, source.ID, session), 80, resume)
 
 	source, _ = open(appleProfile, false)
 	a.wantCodecs(a.player().playConverted(source.TranscodingURL), "mov h264 eac3")
@@ -153,7 +159,8 @@ func testRoku(f *proctest.Fixture) {
 	a.quickConnect()
 	user := "userId=" + a.owner
 	a.askAll("/Users/"+a.owner, "/DisplayPreferences/usersettings?client=emby&"+user, "/system/configuration/encoding")
-	a.ask("POST /Sessions/Capabilities/Full", `{"PlayableMediaTypes": ["Audio", "Video", "Photo"], "SupportedCommands": [], "DeviceProfile": `+rokuProfile+`}`, nil)
+	a.ask("POST /Sessions/Capabilities/Full",
+		`{"PlayableMediaTypes": ["Audio", "Video", "Photo"], "SupportedCommands": [], "DeviceProfile": `+rokuProfile+`}`, nil)
 
 	const pictures, resume = "&enableImageTypes=Primary%2C%20Backdrop%2C%20Thumb&imageTypeLimit=1&enableTotalRecordCount=false",
 		"/useritems/resume?recursive=true&SortBy=DatePlayed&SortOrder=Descending&Filters=IsResumable&MediaTypes=video&excludeItemTypes=book"
@@ -166,7 +173,8 @@ func testRoku(f *proctest.Fixture) {
 	a.want("/livetv/programs/recommended?isAiring=true&limit=25&" + user + pictures)
 	a.list("/items?Filters=IsFavorite&recursive=true&limit=25&" + user)
 
-	series := a.want("/items?IncludeItemTypes=Series&recursive=true&SortBy=SortName&SortOrder=Ascending&StartIndex=0&limit=100&parentid="+a.view(views, "tvshows").ID, "Series Coast")[0]
+	series := a.want("/items?IncludeItemTypes=Series&recursive=true&SortBy=SortName&SortOrder=Ascending&StartIndex=0&limit=100&parentid="+a.view(views,
+		"tvshows").ID, "Series Coast")[0]
 	season := a.want("/shows/"+series.ID+"/seasons?"+user+pictures, "Season 1", "Season 2")[0]
 	a.showPicture("/items/" + season.ID + "/images/Primary/0?maxHeight=320&maxWidth=180&quality=90")
 	a.askAll("/items/"+series.ID+"?"+user+pictures, "/items/"+series.ID+"/specialfeatures", "/items/"+series.ID+"/similar?limit=16")
@@ -190,7 +198,8 @@ func testRoku(f *proctest.Fixture) {
 		a.want("/videos/" + it.ID + "/additionalparts")
 		a.want("/Shows/"+it.SeriesID+"/Episodes?Limit=51&isMissing=false&StartItemId="+it.ID, queue...)
 		// The app asks for track 1 if it finds no default sound, also if that is the video.
-		return a.playbackInfo("POST /Items/"+it.ID+"/PlaybackInfo?StartTimeTicks=0&IsPlayback=true&AutoOpenLiveStream=true&MaxStreamingBitrate=140000000&AudioStreamIndex=1&MediaSourceId="+it.ID,
+		return a.playbackInfo("POST /Items/"+it.ID+
+			"/PlaybackInfo?StartTimeTicks=0&IsPlayback=true&AutoOpenLiveStream=true&MaxStreamingBitrate=140000000&AudioStreamIndex=1&MediaSourceId="+it.ID,
 			`{"AlwaysBurnInSubtitleWhenTranscoding": true, "DeviceProfile": `+rokuProfile+`}`, it, direct)
 	}
 	report := func(it jellyfinItem, session string) string {
@@ -198,7 +207,8 @@ func testRoku(f *proctest.Fixture) {
 	}
 	source, session := open(episodes[0], true, "S1E1", "S1E2", "S2E1")
 	a.wantTracks(source, "Video, Audio")
-	a.playDirectly("/Videos/"+episodes[0].ID+"/stream?Static=true&Container=mp4&AudioStreamIndex=1&PlaySessionId="+session+"&MediaSourceId="+episodes[0].ID, "mov h264 aac")
+	a.playDirectly("/Videos/"+episodes[0].ID+"/stream?Static=true&Container=mp4&AudioStreamIndex=1&PlaySessionId="+session+"&MediaSourceId="+episodes[0].ID,
+		"mov h264 aac")
 	a.watch(episodes[0], report(episodes[0], session), 90, resume)
 
 	source, session = open(episodes[1], false, "S1E2", "S2E1")

@@ -71,7 +71,8 @@ const (
 func newJellyfinNode(t *testing.T, library fs.FS) *proctest.Fixture {
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
 	f := proctest.NewFixtureUnder(t, ":", []string{
-		"JELLYFIN_APPS=on", "FFMPEG_PATH=", "AUTH_USERS=777000001", "CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1",
+		"JELLYFIN_APPS=on", "FFMPEG_PATH=", "AUTH_USERS=777000001", "CLUSTER_SECRET=" + proctest.ClusterSecret,
+		"CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1",
 	}, "--bots=1")
 	f.Seed = seed
 	dir := t.TempDir()
@@ -135,7 +136,9 @@ func jellyfinLibrary(t *testing.T) fstest.MapFS {
 		return &fstest.MapFile{Data: b}
 	}
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, fstest.MapFS{"inside.srt": cue("Inside the film"), "chapters.txt": text(";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=60\ntitle=Dawn\n")}); err != nil {
+	if err := os.CopyFS(dir, fstest.MapFS{
+		"inside.srt": cue("Inside the film"), "chapters.txt": text(";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=60\ntitle=Dawn\n"),
+	}); err != nil {
 		t.Fatal(err)
 	}
 	film := func(name, args string) *fstest.MapFile {
@@ -157,7 +160,8 @@ func jellyfinLibrary(t *testing.T) fstest.MapFS {
 		"Films/Harbour (2019)/Harbour (2019).en.srt": cue("Beside the film"),
 		"Films/Harbour (2019)/poster.jpg":            poster,
 		"Films/Harbour (2019)/fanart.jpg":            backdrop,
-		"Films/Harbour (2019)/movie.nfo":             text("<movie><title>Harbour</title><plot>A ship comes home.</plot><genre>Drama</genre><mpaa>G</mpaa>" + credits + "</movie>"),
+		"Films/Harbour (2019)/movie.nfo": text(
+			"<movie><title>Harbour</title><plot>A ship comes home.</plot><genre>Drama</genre><mpaa>G</mpaa>" + credits + "</movie>"),
 
 		"Films/Harbour (2019)/Trailers/Cinema.mp4": mp4,
 		"Films/Harbour (2019)/Interviews/Crew.mp4": mp4,

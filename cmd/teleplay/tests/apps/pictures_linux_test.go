@@ -32,7 +32,8 @@ func TestLeaderWithoutFFmpegGetsFramesAndPreviews(t *testing.T) {
 		}
 		return s.API(t.Context(), http.MethodGet, "/api/admin/status", nil, &status) == nil && len(status.Nodes) == 2 && status.Nodes[1].Converter != nil
 	})
-	id, err := s.SendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
+	id, err := s.SendFile(t.Context(),
+		map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,7 +52,8 @@ func TestLeaderWithoutFFmpegGetsFramesAndPreviews(t *testing.T) {
 	if out, err := exec.Command("vips", "black", heic, "160", "90", "--bands", "3").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	photo, err := s.SendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "document", "file_name": "IMG_0001.heic", "source": map[string]any{"path": heic}}})
+	photo, err := s.SendFile(t.Context(),
+		map[string]any{"media": map[string]any{"kind": "document", "file_name": "IMG_0001.heic", "source": map[string]any{"path": heic}}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,12 +74,14 @@ func TestThumbnailFollowsAReplacedVips(t *testing.T) {
 	dir := t.TempDir()
 	vips, heic := filepath.Join(dir, "vips"), filepath.Join(dir, "IMG_0001.heic")
 	working, err := exec.LookPath("vips")
-	if err = errors.Join(err, exec.Command(working, "black", heic, "160", "90", "--bands", "3").Run(), os.WriteFile(vips, []byte("#!/bin/sh\nexit 1"), 0o700)); err != nil {
+	if err = errors.Join(err, exec.Command(working, "black", heic, "160", "90", "--bands", "3").Run(),
+		os.WriteFile(vips, []byte("#!/bin/sh\nexit 1"), 0o700)); err != nil {
 		t.Fatal(err)
 	}
 	settings := []string{"FFMPEG_PATH=", "PATH=" + dir}
 	f := proctest.NewFixtureUnder(t, ":", settings)
-	photo, err := f.SendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "document", "file_name": "IMG_0001.heic", "source": map[string]any{"path": heic}}})
+	photo, err := f.SendFile(t.Context(),
+		map[string]any{"media": map[string]any{"kind": "document", "file_name": "IMG_0001.heic", "source": map[string]any{"path": heic}}})
 	if err != nil {
 		t.Fatal(err)
 	}

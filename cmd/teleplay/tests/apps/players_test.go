@@ -20,7 +20,8 @@ import (
 func ffprobe(t *testing.T, fix *playerFixture) {
 	for _, f := range fix.films {
 		probe := func(at string, options ...string) string {
-			out := runProgram(t, "ffprobe", append(options, "-v", "error", "-of", "json", "-count_packets", "-show_format", "-show_streams", "-show_chapters", at)...)
+			out := runProgram(t, "ffprobe",
+				append(options, "-v", "error", "-of", "json", "-count_packets", "-show_format", "-show_streams", "-show_chapters", at)...)
 			return strings.Replace(string(out), at, f.name, 1)
 		}
 		if got, want := probe(f.url, "-headers", fix.header+"\r\n"), probe(f.path); got != want {
@@ -162,7 +163,8 @@ func vlc(t *testing.T, fix *playerFixture) {
 	}
 	for _, f := range fix.films {
 		play := func(at string) []byte {
-			return runProgramAs(t, credential, "cvlc", "-q", "--start-time=40", "--run-time=3", "--no-sout-audio", "--sout=#std{access=file,mux=dummy,dst=-}", at, "vlc://quit")
+			return runProgramAs(t, credential, "cvlc", "-q", "--start-time=40", "--run-time=3",
+				"--no-sout-audio", "--sout=#std{access=file,mux=dummy,dst=-}", at, "vlc://quit")
 		}
 		got, want := play(f.proxyURL), play(f.path)
 		if len(want) < 100_000 || !bytes.Equal(got, want) {

@@ -60,7 +60,8 @@ func TestViewerOfEpisodeOneCanSkipInEpisodeTwo(t *testing.T) {
 		var file struct {
 			AtHome bool `json:"at_home"`
 		}
-		s.Call(http.MethodPut, "/api/files/"+films[0].ID+"/progress", map[string]any{"position": min(20, int(time.Since(began).Seconds())), "duration": length}, nil)
+		s.Call(http.MethodPut, "/api/files/"+films[0].ID+"/progress",
+			map[string]any{"position": min(20, int(time.Since(began).Seconds())), "duration": length}, nil)
 		s.Call(http.MethodGet, "/api/files/"+films[1].ID, nil, &file)
 		return file.AtHome
 	})

@@ -121,13 +121,16 @@ func TestFloodOverHTTP(t *testing.T) {
 		t.Fatalf("before the rate limit, the film has the HTTP status %d and the error %v", status, err)
 	}
 	for _, b := range f.Telegram.Bots {
-		fault := map[string]any{"method": "upload.getFile", "account": b.ID, "do": map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_90"}}}
+		fault := map[string]any{
+			"method": "upload.getFile", "account": b.ID, "do": map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_90"}},
+		}
 		if err := f.Telegram.Control.Do(t.Context(), http.MethodPost, "/faults", fault, nil); err != nil {
 			t.Fatal(err)
 		}
 	}
 	var b bytes.Buffer
-	status, header, err := f.Get(newFilm, "bytes=2097152-", &b) // after the upload the node has already downloaded the beginning of the film, so this range begins after it
+	// after the upload the node has already downloaded the beginning of the film, so this range begins after it
+	status, header, err := f.Get(newFilm, "bytes=2097152-", &b)
 	wait, _ := strconv.Atoi(header.Get("Retry-After"))
 	if status != http.StatusServiceUnavailable || err != nil || wait < 80 || wait > 99 || !strings.Contains(b.String(), "upstream_busy") {
 		t.Errorf("while all bots are rate-limited, a new film returned HTTP status %d, Retry-After %d, %s, %v", status, wait, b.String(), err)

@@ -82,8 +82,10 @@ type kodi struct {
 
 // startKodi starts Kodi with one source of videos.
 func startKodi(t *testing.T, home, source string) kodi {
-	writeKodiFile(t, filepath.Join(home, ".kodi/userdata/sources.xml"), `<sources><video><source><name>TelePlay</name><path pathversion="1">`+source+`</path></source></video></sources>`)
-	startInBackground(t, exec.Command("Xvfb", ":0", "-screen", "0", "320x240x24", "-nolock", "-nolisten", "unix")) // only the abstract socket, which belongs to the namespace
+	writeKodiFile(t, filepath.Join(home, ".kodi/userdata/sources.xml"),
+		`<sources><video><source><name>TelePlay</name><path pathversion="1">`+source+`</path></source></video></sources>`)
+	// only the abstract socket, which belongs to the namespace
+	startInBackground(t, exec.Command("Xvfb", ":0", "-screen", "0", "320x240x24", "-nolock", "-nolisten", "unix"))
 	wait.Until(t, "Xvfb runs", func() bool {
 		c, err := net.Dial("unix", "@/tmp/.X11-unix/X0")
 		return err == nil && c.Close() == nil
@@ -147,7 +149,8 @@ type kodiPlayer struct {
 // playPast waits until the player is past a second of the film.
 func (k kodi) playPast(second int) (p kodiPlayer) {
 	wait.Until(k.t, fmt.Sprint("Kodi plays past second ", second), func() bool {
-		return k.call("Player.GetProperties", map[string]any{"playerid": 1, "properties": []string{"time", "subtitles"}}, &p) && p.Time.Minutes*60+p.Time.Seconds > second
+		return k.call("Player.GetProperties", map[string]any{"playerid": 1, "properties": []string{"time", "subtitles"}}, &p) &&
+			p.Time.Minutes*60+p.Time.Seconds > second
 	})
 	return p
 }

@@ -29,7 +29,8 @@ const awkwardName = "Amélie #1 50% a+b & c;d?"
 func addWatchPassword(f *proctest.Fixture) string {
 	f.T.Helper()
 	var out struct{ Password string }
-	if err := f.API(f.T.Context(), http.MethodPost, "/api/auth/app-passwords", map[string]any{"name": "WebDAV", "scope": "watch", "short": true}, &out); err != nil {
+	if err := f.API(f.T.Context(), http.MethodPost, "/api/auth/app-passwords",
+		map[string]any{"name": "WebDAV", "scope": "watch", "short": true}, &out); err != nil {
 		f.T.Fatal(err)
 	}
 	return out.Password
@@ -51,7 +52,9 @@ func addNamedFolder(f *proctest.Fixture, name string, parent int32) int32 {
 // addNamedFile sends a file to the bot, gives it a name and a folder, and returns its id. source is that of the fake Telegram.
 func addNamedFile(f *proctest.Fixture, name string, folder int32, source map[string]any) string {
 	f.T.Helper()
-	id, err := f.SendFile(f.T.Context(), map[string]any{"media": map[string]any{"kind": "document", "file_name": "new" + filepath.Ext(name), "mime_type": "application/octet-stream", "source": source}})
+	id, err := f.SendFile(f.T.Context(), map[string]any{
+		"media": map[string]any{"kind": "document", "file_name": "new" + filepath.Ext(name), "mime_type": "application/octet-stream", "source": source},
+	})
 	if err == nil {
 		err = f.API(f.T.Context(), http.MethodPatch, "/api/files/"+id, map[string]any{"file_name": name, "folder_id": folder}, nil)
 	}
@@ -108,7 +111,8 @@ func TestRcloneChecksWebDAV(t *testing.T) {
 	films := addNamedFolder(f, awkwardName, 0)
 	dots := addNamedFolder(f, "..", films)
 	add(awkwardName+".mp4", films, 2<<20+5, awkwardName+"/"+awkwardName+".mp4")
-	add("e\u0301te\u0301 %41 %2F 映画 🎬 <a> \"b\" 'c' [d] {e}=f,g@h$~.txt", films, 10, awkwardName+"/e\u0301te\u0301 %41 %2F 映画 🎬 <a> \"b\" 'c' [d] {e}=f,g@h$~.txt")
+	add("e\u0301te\u0301 %41 %2F 映画 🎬 <a> \"b\" 'c' [d] {e}=f,g@h$~.txt",
+		films, 10, awkwardName+"/e\u0301te\u0301 %41 %2F 映画 🎬 <a> \"b\" 'c' [d] {e}=f,g@h$~.txt")
 	add(`AC/DC\live.pdf`, dots, 11, fmt.Sprintf("%s/__ [dir%d]/AC_DC_live [idID].pdf", awkwardName, dots))
 	add(awkwardName, 0, 12, awkwardName+" [idID]")
 	first, second := add("Été.mkv", 0, 13, "Été [idID].mkv"), add("e\u0301TE\u0301.mkv", 0, 14, "e\u0301TE\u0301 [idID].mkv")
@@ -118,7 +122,8 @@ func TestRcloneChecksWebDAV(t *testing.T) {
 	servers := map[string]string{"the leader": f.URL, "a follower": follower, "a follower behind nginx": "http://" + ourProxies()[0].start(t, follower)}
 	for name, server := range servers {
 		log := filepath.Join(t.TempDir(), "log")
-		report := runProgram(t, "rclone", rcloneConfig(t, server, password), "check", "--download", "--no-unicode-normalization", "--combined=-", "--log-file="+log, "teleplay:", tree)
+		report := runProgram(t, "rclone", rcloneConfig(t, server, password), "check", "--download",
+			"--no-unicode-normalization", "--combined=-", "--log-file="+log, "teleplay:", tree)
 		if equal := bytes.Count(append([]byte("\n"), report...), []byte("\n= ")); equal != 9 {
 			t.Errorf("at %s, rclone found %d equal files, want 9:\n%s", name, equal, report)
 		}
@@ -132,7 +137,8 @@ func TestDLNARecipe(t *testing.T) {
 	if !proctest.Isolated(t) {
 		return
 	}
-	proctest.Shell(t, `ip link add lan type veth peer name far && ip link set far up && ip link set lan up && ip address add 10.77.0.1/24 dev lan && ip route add 239.0.0.0/8 dev lan`)
+	proctest.Shell(t,
+		`ip link add lan type veth peer name far && ip link set far up && ip link set lan up && ip address add 10.77.0.1/24 dev lan && ip route add 239.0.0.0/8 dev lan`)
 	f := proctest.NewFixture(t, "--bots=1")
 	addNamedFile(f, awkwardName+".mp4", addNamedFolder(f, "Films", 0), map[string]any{"seed": 1, "size": 2 << 20})
 	startInBackground(t, exec.Command("rclone", rcloneConfig(t, f.URL, addWatchPassword(f)), "serve", "dlna", "teleplay:", "--name", "TelePlay", "--read-only"))
@@ -144,7 +150,8 @@ func TestDLNARecipe(t *testing.T) {
 	defer tv.Close()
 	var location [][]byte
 	wait.Until(t, "the television finds the server", func() bool {
-		_, _ = tv.WriteTo([]byte("M-SEARCH * HTTP/1.1\r\nHOST: 239.255.255.250:1900\r\nMAN: \"ssdp:discover\"\r\nMX: 1\r\nST: urn:schemas-upnp-org:device:MediaServer:1\r\n\r\n"),
+		_, _ = tv.WriteTo([]byte(
+			"M-SEARCH * HTTP/1.1\r\nHOST: 239.255.255.250:1900\r\nMAN: \"ssdp:discover\"\r\nMX: 1\r\nST: urn:schemas-upnp-org:device:MediaServer:1\r\n\r\n"),
 			&net.UDPAddr{IP: net.IPv4(239, 255, 255, 250), Port: 1900})
 		_ = tv.SetReadDeadline(time.Now().Add(300 * time.Millisecond))
 		answer := make([]byte, 2000)
@@ -166,7 +173,8 @@ func TestDLNARecipe(t *testing.T) {
 		var answer struct {
 			Result string `xml:"Body>BrowseResponse>Result"`
 		}
-		request := `<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body><u:Browse xmlns:u="` + service + `"><ObjectID>` + html.EscapeString(id) +
+		request := `<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body><u:Browse xmlns:u="` +
+			service + `"><ObjectID>` + html.EscapeString(id) +
 			`</ObjectID><BrowseFlag>BrowseDirectChildren</BrowseFlag></u:Browse></s:Body></s:Envelope>`
 		text := b.text(b.send("POST", proctest.FindAll(t, `<controlURL>([^<]+)`, description, 1)[0], request, 200, "SOAPAction", `"`+service+`#Browse"`))
 		if xml.Unmarshal([]byte(text), &answer) != nil || xml.Unmarshal([]byte(answer.Result), &list) != nil || len(list.Entries) != 1 {

@@ -39,8 +39,10 @@ type lossFile struct {
 const lossSegmentSize = 1 << 20
 
 func newLossSite(t *testing.T, files int) *lossSite {
-	site := &proctest.HomeSite{LeaderAddress: fmt.Sprint("127.0.0.1:", freeport.For(t)), Settings: []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CACHE_DISK_SIZE=256MiB", "KEEP_SIZE=100MiB"}}
-	site.Fixture = proctest.NewFixtureUnder(t, ":", append(site.LeaderSettings(), "AUTH_USERS=777000001,777000002,777000003", "UPLOAD_SEGMENT_SIZE=1MiB"), "--bots=1", "--users=3")
+	site := &proctest.HomeSite{LeaderAddress: fmt.Sprint("127.0.0.1:", freeport.For(t)),
+		Settings: []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CACHE_DISK_SIZE=256MiB", "KEEP_SIZE=100MiB"}}
+	site.Fixture = proctest.NewFixtureUnder(t, ":", append(site.LeaderSettings(), "AUTH_USERS=777000001,777000002,777000003", "UPLOAD_SEGMENT_SIZE=1MiB"),
+		"--bots=1", "--users=3")
 	s := &lossSite{site: site, BackupFixture: &proctest.BackupFixture{Fixture: site.Fixture, Key: site.RecoveryKey()}}
 	site.Join(":")
 	site.Join(":")
@@ -78,7 +80,8 @@ func (s *lossSite) as(person int) *proctest.Fixture {
 }
 
 func (s *lossSite) uploadOriginals(person int) *proctest.UploadRun {
-	run := &proctest.UploadRun{Process: proctest.StartProcess(s.T, []string{"XDG_CONFIG_HOME=" + s.T.TempDir()}, "upload", filepath.Join(s.originals[person], "Home"), "--server", s.URL)}
+	run := &proctest.UploadRun{Process: proctest.StartProcess(s.T, []string{"XDG_CONFIG_HOME=" + s.T.TempDir()},
+		"upload", filepath.Join(s.originals[person], "Home"), "--server", s.URL)}
 	s.as(person).SayToBot(waitLine(run, `Send the code (\d+)`))
 	s.as(person).PressButton("Which number", waitLine(run, `Choose the number (\d+)`))
 	return run

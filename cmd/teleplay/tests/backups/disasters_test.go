@@ -39,7 +39,8 @@ func TestDisasters(t *testing.T) {
 	f.Organize(50)
 	for range moments {
 		for _, d := range disasters {
-			if needs.LongVariant() || d.name != "machine lost" && d.name != "bot deleted" { // the short variant has these two only together, in the last disaster
+			// the short variant has these two only together, in the last disaster
+			if needs.LongVariant() || d.name != "machine lost" && d.name != "bot deleted" {
 				survive(f, d)
 			}
 		}
@@ -99,7 +100,10 @@ func survive(f *proctest.BackupFixture, d disaster) {
 	}
 	f.BackUp()
 	saved, oldBot := f.Contents(), f.People[0].Bot
-	gone := strings.SplitN(f.Rows(`SELECT channel_message_id || ' ' || file_size || ' ' || file_name FROM files WHERE missing_at IS NULL AND folder_id IS NULL ORDER BY file_size DESC LIMIT 1`)[0], " ", 3)
+	gone := strings.SplitN(
+		f.Rows(
+			`SELECT channel_message_id || ' ' || file_size || ' ' || file_name FROM files WHERE missing_at IS NULL AND folder_id IS NULL ORDER BY ` +
+				`file_size DESC LIMIT 1`)[0], " ", 3)
 	post, _ := strconv.Atoi(gone[0])
 	f.DeletePost(int32(post))
 	goneSize, _ := strconv.Atoi(gone[1])
@@ -247,7 +251,8 @@ func TestTwoMachinesWithOneLibrary(t *testing.T) {
 	}
 	olderList := list()
 	admin, port := *older.People[0], older.Port+2
-	younger := &proctest.BackupFixture{Fixture: &proctest.Fixture{T: t, Telegram: older.Telegram, Port: port}, Key: older.Key, BotToken: older.Telegram.Bots[1].Token, Random: older.Random, Sent: older.Sent, People: []*demo.Client{&admin}}
+	younger := &proctest.BackupFixture{Fixture: &proctest.Fixture{T: t, Telegram: older.Telegram, Port: port}, Key: older.Key,
+		BotToken: older.Telegram.Bots[1].Token, Random: older.Random, Sent: older.Sent, People: []*demo.Client{&admin}}
 	younger.RestoreOnNewMachine()
 	admin.Node, admin.Bot = fmt.Sprintf("http://127.0.0.1:%d", port), older.Telegram.Bots[1].ID
 	younger.Serve()

@@ -123,7 +123,8 @@ func TestRestoreDoesNotPost(t *testing.T) {
 
 // failCalls lets each call of a method fail.
 func failCalls(f *proctest.BackupFixture, method string, code int, message string) {
-	f.InTelegram("POST", "/faults", map[string]any{"method": method, "count": 0, "do": map[string]any{"error": map[string]any{"code": code, "message": message}}}, nil)
+	f.InTelegram("POST", "/faults",
+		map[string]any{"method": method, "count": 0, "do": map[string]any{"error": map[string]any{"code": code, "message": message}}}, nil)
 }
 
 func TestBackupAlarmNamesItsCause(t *testing.T) {
@@ -159,7 +160,8 @@ func TestBackupOnAFullDisk(t *testing.T) {
 	f.BackUp()
 	proctest.FillDisk(t, disk)
 	f.Call(f.People[0], "POST", "/api/admin/backup", nil, nil)
-	proctest.WantText(t, waitBackupView(f, "the backup has failed", func(s proctest.BackupView) bool { return !s.Busy }).Problem, "The disk of DATA_DIR is full")
+	proctest.WantText(t, waitBackupView(f, "the backup has failed", func(s proctest.BackupView) bool { return !s.Busy }).Problem,
+		"The disk of DATA_DIR is full")
 }
 
 func TestFullChannel(t *testing.T) {

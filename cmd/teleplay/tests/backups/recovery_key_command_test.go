@@ -14,7 +14,8 @@ func TestRepeatedKeyChangeContinues(t *testing.T) {
 	f.SendAndWait(1)
 	f.BackUp()
 	f.Node.Kill()
-	f.InTelegram("POST", "/faults", map[string]any{"method": "messages.sendMedia", "do": map[string]any{"error": map[string]any{"code": 403, "message": "CHAT_WRITE_FORBIDDEN"}}}, nil)
+	f.InTelegram("POST", "/faults",
+		map[string]any{"method": "messages.sendMedia", "do": map[string]any{"error": map[string]any{"code": 403, "message": "CHAT_WRITE_FORBIDDEN"}}}, nil)
 	proctest.WantText(t, f.Run(1, "yes\n", "recovery-key", "--change"), "keep both keys")
 	next := f.Run(0, "", "recovery-key")
 	if again := f.Run(0, "yes\n", "recovery-key", "--change"); again != next || len(copyPosts(f)) != 1 {

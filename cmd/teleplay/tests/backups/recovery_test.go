@@ -74,9 +74,11 @@ func TestRebuild(t *testing.T) {
 	f.SendAndWait(30)
 	f.BackUp()
 	f.InTelegram("POST", proctest.ChannelPosts, map[string]any{"items": []any{
-		map[string]any{"text": "no file"}, map[string]any{"media": map[string]any{"kind": "document", "file_name": "by hand.zip", "source": map[string]any{"seed": 1, "size": 1}}},
+		map[string]any{"text": "no file"},
+		map[string]any{"media": map[string]any{"kind": "document", "file_name": "by hand.zip", "source": map[string]any{"seed": 1, "size": 1}}},
 	}}, nil)
-	const files = `SELECT telegram_id || ' ' || channel_message_id || ' ' || file_name FROM files JOIN users u ON u.id = user_id WHERE folder_id IS NULL ORDER BY channel_message_id`
+	const files = `SELECT telegram_id || ' ' || channel_message_id || ' ' || file_name FROM files JOIN users u ON u.id = user_id WHERE folder_id IS NULL ` +
+		`ORDER BY channel_message_id`
 	before := f.Rows(files)
 	f.Node.Kill()
 	for _, end := range []string{"", "-wal", "-shm"} {

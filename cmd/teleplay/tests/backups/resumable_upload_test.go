@@ -58,7 +58,9 @@ func TestUploadSurvivesFailures(t *testing.T) {
 		{"upload.saveFilePart", "FLOOD_WAIT_1", 420, 204, false},
 	} {
 		check(fmt.Sprint(c.message, c.executed), func(data []byte) {
-			f.InTelegram("POST", "/faults", map[string]any{"method": c.method, "executed": c.executed, "do": map[string]any{"error": map[string]any{"code": c.code, "message": c.message}}}, nil)
+			f.InTelegram("POST", "/faults", map[string]any{
+				"method": c.method, "executed": c.executed, "do": map[string]any{"error": map[string]any{"code": c.code, "message": c.message}},
+			}, nil)
 			if status := f.Upload(fmt.Sprint(c.message, c.executed), data); status != c.status {
 				t.Errorf("%s gives status %d, want %d", c.message, status, c.status)
 			}

@@ -94,7 +94,8 @@ func TestFilmSurvivesKills(t *testing.T) {
 	}
 	var client *proctest.Process
 	startClient := func() {
-		client = proctest.StartProcess(t, []string{"TELEPLAY_TOKEN=" + app.Password, "XDG_CONFIG_HOME=" + t.TempDir()}, "upload", film.Name(), "--server", f.URL, "--to", "Films")
+		client = proctest.StartProcess(t, []string{"TELEPLAY_TOKEN=" + app.Password, "XDG_CONFIG_HOME=" + t.TempDir()},
+			"upload", film.Name(), "--server", f.URL, "--to", "Films")
 	}
 	kill := func(p *proctest.Process) {
 		p.Kill()
@@ -138,7 +139,8 @@ func TestFilmSurvivesKills(t *testing.T) {
 		t.Errorf("the channel has %d posts of the film, want %d", len(posts), want)
 	}
 	got := sha256.New()
-	if status, _, err := f.Get(checkSegmentedFilm(f, film), "", got); err != nil || !bytes.Equal(got.Sum(nil), proctest.SHA256Of(io.NewSectionReader(film, 0, film.size)).Sum(nil)) {
+	if status, _, err := f.Get(checkSegmentedFilm(f, film), "", got); err != nil ||
+		!bytes.Equal(got.Sum(nil), proctest.SHA256Of(io.NewSectionReader(film, 0, film.size)).Sum(nil)) {
 		t.Errorf("the whole film has another SHA-256; HTTP status %d, error %v", status, err)
 	}
 

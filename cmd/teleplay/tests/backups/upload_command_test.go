@@ -32,7 +32,9 @@ func waitLine(r *proctest.UploadRun, pattern string) string {
 func writeOriginal(t *testing.T, dir, name string, age time.Duration) {
 	t.Helper()
 	path := filepath.Join(dir, name)
-	for _, err := range []error{os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(name), 0o600), os.Chtimes(path, time.Time{}, time.Now().Add(-age))} {
+	for _, err := range []error{
+		os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(name), 0o600), os.Chtimes(path, time.Time{}, time.Now().Add(-age)),
+	} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -74,7 +76,9 @@ func TestUploadCommandSendsACollectionOnce(t *testing.T) {
 	}
 	env := []string{"XDG_CONFIG_HOME=" + t.TempDir()}
 	upload := func(dir string, args ...string) *proctest.UploadRun {
-		return &proctest.UploadRun{Process: proctest.StartProcess(t, env, append([]string{"upload", filepath.Join(dir, "Papers"), "--to", "Home/"}, args...)...)}
+		return &proctest.UploadRun{
+			Process: proctest.StartProcess(t, env, append([]string{"upload", filepath.Join(dir, "Papers"), "--to", "Home/"}, args...)...),
+		}
 	}
 	type counts struct {
 		Uploaded     int `json:"bytes_uploaded"`

@@ -24,7 +24,8 @@ func TestAFollowerGivesUpNoCachedFilmOfALostChannel(t *testing.T) {
 	s.WaitOwners(1)
 	cached, other := s.SendVideo("Cached.mkv", proctest.EpisodeSize), s.SendVideo("Other.mkv", 20<<20)
 	channel := proctest.NewScannedChannel(s.Fixture, "Films")
-	channel.Post(false, map[string]any{"media": map[string]any{"kind": "document", "file_name": "Large.mkv", "source": map[string]any{"seed": 101, "size": 80 << 20}}})
+	channel.Post(false,
+		map[string]any{"media": map[string]any{"kind": "document", "file_name": "Large.mkv", "source": map[string]any{"seed": 101, "size": 80 << 20}}})
 	channel.Attach()
 	channel.WaitFor("ready", 1)
 	s.PlayAt(follower.URL, cached)

@@ -221,7 +221,8 @@ func (c *chaosTest) checkOtherUserSeesNothing() {
 		id, _, _ := strings.Cut(c.tickets[i], "?")
 		for _, path := range []string{"/api/files/" + id, "/api/stream/" + id} {
 			var said *httpcall.StatusError
-			if err := httpcall.JSON(c.t.Context(), http.MethodGet, at.url()+path, other.Token, nil, nil); !errors.As(err, &said) || said.StatusCode != http.StatusNotFound {
+			if err := httpcall.JSON(c.t.Context(), http.MethodGet, at.url()+path, other.Token, nil, nil); !errors.As(err, &said) ||
+				said.StatusCode != http.StatusNotFound {
 				c.t.Errorf("%s does not answer the request %s of another user with HTTP status 404: %v", at.name, path, err)
 			}
 		}

@@ -32,7 +32,8 @@ func TestNodesJoinBySecret(t *testing.T) {
 	victim, second := f.JoinNode(fmt.Sprintf("127.0.0.2:%d", freeport.For(t)))
 	last, third := f.JoinNode(fmt.Sprintf("127.0.0.3:%d", freeport.For(t)))
 	wait.Until(t, "all nodes know that three nodes store files", func() bool {
-		return !slices.ContainsFunc([]*proctest.Process{f.Node, victim, last}, func(p *proctest.Process) bool { return !strings.Contains(p.Log(), `msg="ring changed" nodes=3`) })
+		return !slices.ContainsFunc([]*proctest.Process{f.Node, victim, last},
+			func(p *proctest.Process) bool { return !strings.Contains(p.Log(), `msg="ring changed" nodes=3`) })
 	})
 
 	const size = 40_000_000
@@ -194,7 +195,8 @@ func TestLeaseLost(t *testing.T) {
 	}
 	defer db.Close(t.Context())
 	var taken, now int64
-	if err := db.QueryRow(t.Context(), "UPDATE lease SET epoch = epoch + 1, holder = 'another', expires_at = clock_timestamp() + interval '3 s' RETURNING epoch").Scan(&taken); err != nil {
+	if err := db.QueryRow(t.Context(),
+		"UPDATE lease SET epoch = epoch + 1, holder = 'another', expires_at = clock_timestamp() + interval '3 s' RETURNING epoch").Scan(&taken); err != nil {
 		t.Fatal(err)
 	}
 	wait.Until(t, "the node leads again", func() bool {

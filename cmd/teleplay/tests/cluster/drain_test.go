@@ -64,6 +64,7 @@ func TestDrainLeader(t *testing.T) {
 		for _, e := range status().Cluster.Incidents {
 			texts += e.Text
 		}
-		return s.Nodes[0].Leads && strings.Contains(texts, " is gone.") && strings.Contains(texts, "Nodes that store files") && strings.Contains(texts, "leads in epoch 2.")
+		return s.Nodes[0].Leads && strings.Contains(texts, " is gone.") && strings.Contains(texts,
+			"Nodes that store files") && strings.Contains(texts, "leads in epoch 2.")
 	})
 }

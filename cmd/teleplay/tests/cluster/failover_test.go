@@ -52,7 +52,8 @@ func TestKilledLeaders(t *testing.T) {
 	old.start()
 	wait.Until(t, "a node leads", func() bool { _, now := c.leaseHolder(); return now > epoch })
 	if next, _ := c.leaseHolder(); timed && (next != old || time.Since(died) > 5*time.Second) {
-		t.Errorf("%v after %s was killed and restarted, %v leads; want the restarted node to lead within 5 s, without waiting for the end of its own old lease", time.Since(died), old.name, next)
+		t.Errorf("%v after %s was killed and restarted, %v leads; want the restarted node to lead within 5 s, without waiting for the end of its own old lease",
+			time.Since(died), old.name, next)
 	}
 	waitAccepted(sent)
 	stop()

@@ -29,7 +29,8 @@ func TestKeptSeasonPlaysWithoutTelegram(t *testing.T) {
 	for _, e := range episodes {
 		s.Call(http.MethodPatch, "/api/files/"+e.ID, map[string]any{"folder_id": folder.ID}, nil)
 	}
-	s.Call(http.MethodPut, fmt.Sprintf("/api/folders/%d/shares", folder.ID), map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
+	s.Call(http.MethodPut, fmt.Sprintf("/api/folders/%d/shares", folder.ID),
+		map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
 	member := s.AllowStranger("Carol")
 	member.Client.Node = follower.URL
 	s.WaitLimit(3 * proctest.EpisodeSize)

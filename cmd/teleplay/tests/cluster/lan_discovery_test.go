@@ -26,7 +26,8 @@ func TestLANDiscovery(t *testing.T) {
 	proctest.Shell(t, `ip link add lan type veth peer name far && ip link set far up && ip link set lan up &&
 		ip address add 10.77.0.1/24 dev lan && ip address add 10.77.0.2/24 dev lan &&
 		ip address add 10.77.0.3/24 dev lan && ip route add default dev lan`)
-	f := proctest.NewFixtureUnder(t, ":", []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=10.77.0.1:7946", "CLUSTER_ADVERTISE=10.77.0.1"}, "--bots=2")
+	f := proctest.NewFixtureUnder(t, ":", []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=10.77.0.1:7946", "CLUSTER_ADVERTISE=10.77.0.1"},
+		"--bots=2")
 	const size = 1 << 20
 	id := f.SendSynthetic(7, size, 0)
 	_, second := f.JoinNode("10.77.0.2:7946")
@@ -42,7 +43,8 @@ func TestLANDiscovery(t *testing.T) {
 
 	dir := t.TempDir()
 	f.Telegram.StoreKeys(t, dir)
-	copied := proctest.StartProcess(t, append(f.Telegram.NodeSettings(dir, freeport.For(t)), "CLUSTER_SECRET="+proctest.ClusterSecret, "CLUSTER_BIND=10.77.0.3:7946", "CLUSTER_ADVERTISE=10.77.0.3"), "serve", "--no-limits")
+	copied := proctest.StartProcess(t, append(f.Telegram.NodeSettings(dir, freeport.For(t)), "CLUSTER_SECRET="+proctest.ClusterSecret,
+		"CLUSTER_BIND=10.77.0.3:7946", "CLUSTER_ADVERTISE=10.77.0.3"), "serve", "--no-limits")
 	wait.Until(t, "the node with the settings of the first one finds the leader", func() bool {
 		return strings.Contains(copied.Log(), "another node already leads")
 	})

@@ -38,11 +38,13 @@ func (c *testCluster) checkOneLeader() {
 	var epochs, writers, notHigher, wrongWriters int
 	if err := c.db.QueryRow(c.t.Context(), `SELECT (SELECT count(*) FROM watch.leaders), (SELECT count(*) FROM watch.writers),
 		(SELECT count(*) FROM watch.leaders WHERE epoch <= before),
-		(SELECT count(*) FROM watch.writers WHERE NOT EXISTS (SELECT FROM watch.leaders WHERE leaders.epoch = writers.epoch AND holder = node))`).Scan(&epochs, &writers, &notHigher, &wrongWriters); err != nil {
+		(SELECT count(*) FROM watch.writers WHERE NOT EXISTS (SELECT FROM watch.leaders WHERE leaders.epoch = writers.epoch AND holder = node))`).Scan(&epochs,
+		&writers, &notHigher, &wrongWriters); err != nil {
 		c.t.Fatal(err)
 	}
 	if writers == 0 || notHigher > 0 || wrongWriters > 0 {
-		c.t.Errorf("%d of %d epochs were not higher than the previous one; %d nodes wrote, %d of them in the epoch of another node", notHigher, epochs, writers, wrongWriters)
+		c.t.Errorf("%d of %d epochs were not higher than the previous one; %d nodes wrote, %d of them in the epoch of another node",
+			notHigher, epochs, writers, wrongWriters)
 	}
 	keys := map[string]string{}
 	for _, v := range c.mainBotSessions() {

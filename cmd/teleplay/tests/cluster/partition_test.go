@@ -66,7 +66,8 @@ func TestNetworkPartition(t *testing.T) {
 			slowest = max(slowest, took)
 			var response *httpcall.StatusError
 			if !errors.As(err, &response) || response.StatusCode != http.StatusServiceUnavailable || took-leaderTime > time.Second {
-				t.Errorf("%v after the start of the cut, a write at %s returned %v after %v, want HTTP status 503 at once; the leader took %v for a write", time.Since(cutAt), n.name, err, took, leaderTime)
+				t.Errorf("%v after the start of the cut, a write at %s returned %v after %v, want HTTP status 503 at once; the leader took %v for a write",
+					time.Since(cutAt), n.name, err, took, leaderTime)
 			}
 		}
 		time.Sleep(time.Second / 2)
@@ -77,7 +78,8 @@ func TestNetworkPartition(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer res.Body.Close()
-	if got := proctest.SHA256Of(res.Body).Sum(nil); res.StatusCode != http.StatusOK || !bytes.Equal(got, proctest.SHA256Of(&proctest.SyntheticReader{Seed: 3, End: 1 << 20}).Sum(nil)) {
+	if got := proctest.SHA256Of(res.Body).Sum(nil); res.StatusCode != http.StatusOK ||
+		!bytes.Equal(got, proctest.SHA256Of(&proctest.SyntheticReader{Seed: 3, End: 1 << 20}).Sum(nil)) {
 		t.Errorf("during the cut, a new film with a ticket returned HTTP status %s, or wrong bytes", res.Status)
 	}
 	for i, f := range films {

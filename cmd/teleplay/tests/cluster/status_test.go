@@ -68,7 +68,8 @@ func TestAdminStatusShowsRateLimit(t *testing.T) {
 func TestStatusOfThreeNodes(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	f := proctest.NewFixtureUnder(t, ":", []string{"AUTH_USERS=777000001", "CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}, "--bots=3")
+	f := proctest.NewFixtureUnder(t, ":",
+		[]string{"AUTH_USERS=777000001", "CLUSTER_SECRET=" + proctest.ClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}, "--bots=3")
 	f.Seed = seed
 	other, _ := f.JoinNode(fmt.Sprintf("127.0.0.2:%d", freeport.For(t)))
 	_, last := f.JoinNode(fmt.Sprintf("127.0.0.3:%d", freeport.For(t)))

@@ -59,7 +59,9 @@ func newTestCluster(t *testing.T, telegramArgs ...string) *testCluster {
 	s := &testCluster{t: t}
 	s.startDatabase()
 	key := filepath.Join(t.TempDir(), "telegram.pem")
-	p := proctest.StartProcess(t, nil, append([]string{"fake-telegram", "--json", "--listen=" + telegramAddress + ":443", "--allow-public", "--control=127.0.0.1:0", "--public-key-out=" + key}, telegramArgs...)...)
+	p := proctest.StartProcess(t, nil,
+		append([]string{"fake-telegram", "--json", "--listen=" + telegramAddress + ":443",
+			"--allow-public", "--control=127.0.0.1:0", "--public-key-out=" + key}, telegramArgs...)...)
 	s.tg = &proctest.Telegram{Process: p}
 	p.ReadLine(&s.tg.FakeReady)
 	s.tg.Control = demo.ControlAPI{Base: s.tg.ControlURL}

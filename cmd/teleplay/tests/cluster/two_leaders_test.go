@@ -76,7 +76,8 @@ func TestOlderNodeFollows(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = server.Close() })
 	database, seed := "DATABASE_URL="+server.URL("postgres"), fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
-	f := proctest.NewFixtureUnder(t, ":", []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, database, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"}, "--bots=3")
+	f := proctest.NewFixtureUnder(t, ":", []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, database, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1"},
+		"--bots=3")
 	id := f.SendSynthetic(1, 1000, 0)
 	db, err := pgx.Connect(t.Context(), server.URL("postgres"))
 	if err != nil {

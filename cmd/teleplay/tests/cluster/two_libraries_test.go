@@ -92,7 +92,8 @@ func TestStandbyOfAFormerLibrary(t *testing.T) {
 	film := f.StoreFilm(1)
 	ticket, dir := f.TicketPath(film.ID), t.TempDir()
 	start := func(channel int64) (*proctest.Process, string) {
-		if err := os.WriteFile(filepath.Join(dir, config.StorageFile), fmt.Appendf(nil, `{"first":-1001000000009,"later":[%d]}`, f.Telegram.ChannelID), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, config.StorageFile),
+			fmt.Appendf(nil, `{"first":-1001000000009,"later":[%d]}`, f.Telegram.ChannelID), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		return f.StartCandidate(dir, database, "CLUSTER_SEEDS="+seed, fmt.Sprint("TELEGRAM_STORAGE_CHANNEL_ID=", channel))

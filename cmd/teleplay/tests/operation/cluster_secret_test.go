@@ -26,7 +26,8 @@ func TestClusterSecret(t *testing.T) {
 			t.Errorf("a node with only the printed settings has the problems %v", problems)
 		}
 	}
-	if _, _, errs := proctest.RunCommand(t, []string{"CLUSTER_SECRET=" + proctest.ClusterSecret}, "cluster", "secret"); !strings.Contains(errs, "has a CLUSTER_SECRET already") {
+	if _, _, errs := proctest.RunCommand(t, []string{"CLUSTER_SECRET=" + proctest.ClusterSecret},
+		"cluster", "secret"); !strings.Contains(errs, "has a CLUSTER_SECRET already") {
 		t.Errorf("teleplay cluster secret does not say that CLUSTER_SECRET exists already: %s", errs)
 	}
 }

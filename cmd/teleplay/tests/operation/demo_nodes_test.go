@@ -22,7 +22,8 @@ import (
 // is killed. The demo must run as long as one node is left, and stop all its processes at the end.
 func TestDemoWithThreeNodes(t *testing.T) {
 	port := freeport.For(t)
-	p := proctest.StartProcess(t, nil, "demo", "--json", "--library="+samplePath(t, "Pictures"), "--nodes=3", fmt.Sprintf("--listen=127.0.0.1:%d", port), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
+	p := proctest.StartProcess(t, nil, "demo", "--json", "--library="+samplePath(t, "Pictures"), "--nodes=3",
+		fmt.Sprintf("--listen=127.0.0.1:%d", port), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
 	var r demo.Ready
 	p.ReadLine(&r)
 	if len(r.Nodes) != 3 || r.Nodes[2].URL != fmt.Sprintf("http://127.0.0.1:%d", port+2) {
@@ -76,7 +77,8 @@ func TestDemoWithTwoNodesStartsAgain(t *testing.T) {
 	t.Parallel()
 	data := t.TempDir()
 	for range 2 {
-		p := proctest.StartProcess(t, nil, "demo", "--json", "--library="+samplePath(t, "Pictures"), "--nodes=2", "--data="+data, fmt.Sprintf("--listen=127.0.0.1:%d", freeport.For(t)), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
+		p := proctest.StartProcess(t, nil, "demo", "--json", "--library="+samplePath(t, "Pictures"), "--nodes=2", "--data="+data,
+			fmt.Sprintf("--listen=127.0.0.1:%d", freeport.For(t)), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
 		var r demo.Ready
 		p.ReadLine(&r)
 		r.URL = r.Nodes[1].URL
@@ -89,7 +91,8 @@ func TestDemoWithTwoNodesStartsAgain(t *testing.T) {
 		if status := p.WaitExit(); status != 0 {
 			t.Errorf("after SIGTERM the demo ended with exit code %d", status)
 		}
-		if err := os.WriteFile(filepath.Join(data, "node-2", "telegram.keys"), []byte("encrypted with a lost secret"), 0o600); err != nil { // the demo must replace auth keys that it cannot decrypt: an earlier version did not keep its secret
+		// the demo must replace auth keys that it cannot decrypt: an earlier version did not keep its secret
+		if err := os.WriteFile(filepath.Join(data, "node-2", "telegram.keys"), []byte("encrypted with a lost secret"), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -100,7 +103,8 @@ func TestDemoWithTwoNodesStartsAgain(t *testing.T) {
 // and the right bytes.
 func TestStreamContinuesAtAnotherNode(t *testing.T) {
 	t.Parallel()
-	p := proctest.StartProcess(t, nil, "demo", "--json", "--library="+samplePath(t, "Films/Colony (2020)"), "--nodes=3", fmt.Sprintf("--listen=127.0.0.1:%d", freeport.For(t)), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
+	p := proctest.StartProcess(t, nil, "demo", "--json", "--library="+samplePath(t, "Films/Colony (2020)"), "--nodes=3",
+		fmt.Sprintf("--listen=127.0.0.1:%d", freeport.For(t)), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
 	var r demo.Ready
 	p.ReadLine(&r)
 	entry := r.Nodes[1]

@@ -55,7 +55,8 @@ func TestDemoKeepsItsData(t *testing.T) {
 		return err == nil && len(found.Files) == 1 && found.Files[0].Duration > 1
 	})
 	var state server.Status
-	if err := httpcall.JSON(t.Context(), http.MethodGet, r.Nodes[0].PrivateURL+"/status", "", nil, &state); err != nil || state.DataDir != filepath.Join(data, "node-1") || "http://"+state.Address != r.URL {
+	if err := httpcall.JSON(t.Context(), http.MethodGet, r.Nodes[0].PrivateURL+"/status", "", nil, &state); err != nil ||
+		state.DataDir != filepath.Join(data, "node-1") || "http://"+state.Address != r.URL {
 		t.Errorf("the node's status cannot be read (%v) or has a wrong directory or address: %+v", err, state)
 	}
 	started := time.Now()
@@ -187,7 +188,8 @@ func TestDemoResumesFill(t *testing.T) {
 	if err := cmp.Or(l.Login(t.Context()), l.ReadLibrary(t.Context())); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.API(t.Context(), http.MethodPatch, "/api/files/"+l.Files["the oscillators/small steps (2024)/03 - home again.mp3"], map[string]any{"folder_id": 0}, nil); err != nil {
+	if err := l.API(t.Context(), http.MethodPatch, "/api/files/"+l.Files["the oscillators/small steps (2024)/03 - home again.mp3"],
+		map[string]any{"folder_id": 0}, nil); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.Remove(filepath.Join(data, demo.LibraryMarker)); err != nil {
@@ -266,7 +268,8 @@ func TestDemoWithOwnFiles(t *testing.T) {
 
 func TestDemoEndsWithLastNode(t *testing.T) {
 	t.Parallel()
-	p := proctest.StartProcess(t, nil, "demo", "--json", "--library="+t.TempDir(), fmt.Sprintf("--listen=127.0.0.1:%d", freeport.For(t)), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
+	p := proctest.StartProcess(t, nil, "demo", "--json", "--library="+t.TempDir(),
+		fmt.Sprintf("--listen=127.0.0.1:%d", freeport.For(t)), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
 	var r demo.Ready
 	p.ReadLine(&r)
 	if err := syscall.Kill(r.Nodes[0].PID, syscall.SIGKILL); err != nil {

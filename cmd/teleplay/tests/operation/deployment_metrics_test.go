@@ -50,7 +50,8 @@ func TestMonitoringUsesRealMetrics(t *testing.T) {
 	t.Parallel()
 	private := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
 	f := proctest.NewFixtureUnder(t, ":", []string{
-		"PRIVATE_BIND=" + private, "CACHE_DISK_SIZE=64MiB", "CLUSTER_SECRET=" + proctest.ClusterSecret, fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t)),
+		"PRIVATE_BIND=" + private, "CACHE_DISK_SIZE=64MiB", "CLUSTER_SECRET=" + proctest.ClusterSecret,
+		fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t)),
 	}, "--bots=1")
 	// The metric about errors of Telegram exists only after the first error.
 	fault := map[string]any{"method": "upload.getFile", "do": map[string]any{"error": map[string]any{"code": 400, "message": "FILE_REFERENCE_EXPIRED"}}}

@@ -57,7 +57,8 @@ func TestNodeOnHostingPlatform(t *testing.T) {
 		t.Errorf("the bot's reply has no button that leads to WEB_BASE_URL: %+v", chat)
 	}
 	var shared struct{ URL string }
-	if err := f.API(t.Context(), http.MethodPost, "/api/links", map[string]any{"file_id": json.Number(id)}, &shared); err != nil || !strings.HasPrefix(shared.URL, base+"/") {
+	if err := f.API(t.Context(), http.MethodPost, "/api/links", map[string]any{"file_id": json.Number(id)}, &shared); err != nil ||
+		!strings.HasPrefix(shared.URL, base+"/") {
 		t.Errorf("the public link is %q (error %v), want one to WEB_BASE_URL", shared.URL, err)
 	}
 }

@@ -22,7 +22,9 @@ import (
 // is space again, each file must be saved once, and the database must not be damaged.
 func TestFullDisk(t *testing.T) {
 	t.Parallel()
-	for name, at := range map[string]func(t *testing.T) (disk, setting string, repair, check func()){"SQLite": sqliteOnSmallDisk, "PostgreSQL": postgresOnSmallDisk} {
+	for name, at := range map[string]func(t *testing.T) (disk, setting string, repair, check func()){
+		"SQLite": sqliteOnSmallDisk, "PostgreSQL": postgresOnSmallDisk,
+	} {
 		t.Run(name, func(t *testing.T) {
 			disk, setting, repair, check := at(t)
 			// The program that reads the log ends at once, so each log line of the node goes to a
@@ -36,7 +38,8 @@ func TestFullDisk(t *testing.T) {
 				wait.Until(t, "the bot has replied", func() bool { return len(f.Telegram.Replies(t, f.User)[message]) > 0 })
 			}
 			var s *httpcall.StatusError
-			if err := httpcall.JSON(t.Context(), http.MethodPost, f.URL+"/api/folders", f.Token, map[string]any{"name": strings.Repeat("x", 200)}, nil); !errors.As(err, &s) || s.StatusCode != http.StatusServiceUnavailable {
+			if err := httpcall.JSON(t.Context(), http.MethodPost, f.URL+"/api/folders", f.Token, map[string]any{"name": strings.Repeat("x", 200)},
+				nil); !errors.As(err, &s) || s.StatusCode != http.StatusServiceUnavailable {
 				t.Errorf("a new folder on a full disk must fail with HTTP status 503, but the result is %v", err)
 			}
 			if status, _, err := f.Get(film, "", io.Discard); status != http.StatusOK || err != nil {

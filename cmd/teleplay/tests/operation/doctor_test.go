@@ -43,7 +43,8 @@ func newDoctorFixture(t *testing.T) doctorFixture {
 // never.
 func (f doctorFixture) setAutoDelete(t *testing.T, period string) {
 	t.Helper()
-	if err := f.Control.Do(t.Context(), http.MethodPatch, fmt.Sprintf("/channels/%d", -f.ChannelID-1_000_000_000_000), map[string]any{"auto_delete": period}, nil); err != nil {
+	if err := f.Control.Do(t.Context(), http.MethodPatch, fmt.Sprintf("/channels/%d", -f.ChannelID-1_000_000_000_000),
+		map[string]any{"auto_delete": period}, nil); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -137,14 +138,18 @@ func TestDoctorFindsProblems(t *testing.T) {
 		words, cure string
 		back        func()
 	}{
-		{"a helper that is not in the channel", patch(1, map[string]any{"channel_role": "none"}), "", "@" + fix.Bots[1].Username + " (number 1 of TELEGRAM_HELPER_BOT_TOKENS) is not in", "administrator", patch(1, map[string]any{"channel_role": "admin"})},
-		{"a right that is missing", patch(0, map[string]any{"rights": []string{"post", "edit"}}), "", "@" + fix.Bots[0].Username + " (TELEGRAM_BOT_TOKEN) may not delete", "right", patch(0, map[string]any{"rights": []string{"post", "edit", "delete"}})},
-		{"a channel that deletes its files", autoDelete("24h"), "", "deletes each new file in the storage channel after 1 day", "Auto-Delete", autoDelete("0s")},
+		{"a helper that is not in the channel", patch(1, map[string]any{"channel_role": "none"}), "", "@" + fix.Bots[1].Username +
+			" (number 1 of TELEGRAM_HELPER_BOT_TOKENS) is not in", "administrator", patch(1, map[string]any{"channel_role": "admin"})},
+		{"a right that is missing", patch(0, map[string]any{"rights": []string{"post", "edit"}}), "", "@" + fix.Bots[0].Username +
+			" (TELEGRAM_BOT_TOKEN) may not delete", "right", patch(0, map[string]any{"rights": []string{"post", "edit", "delete"}})},
+		{"a channel that deletes its files", autoDelete("24h"), "",
+			"deletes each new file in the storage channel after 1 day", "Auto-Delete", autoDelete("0s")},
 		{"a clock that is slow", clock("5m"), "", "5m0s slow", "set-ntp", clock("0s")},
 		{"a port that is taken", nil, "SERVER_PORT=" + taken, "in use by another program", "another port", nil},
 		{"no directory for the disk cache", nil, "CACHE_DISK_SIZE=1GiB\nCACHE_DISK_DIR=" + file, "CACHE_DISK_DIR", "CACHE_DISK_SIZE=0", nil},
 		{"no Telegram", nil, "TELEGRAM_DC_ADDR=2=127.0.0.1:1", "does not respond", "TELEGRAM_DC_ADDR", nil},
-		{"a proxy that is away", nil, "TELEGRAM_PROXY=socks5://me:pass-of-the-proxy@127.0.0.1:1", "Telegram does not respond through the proxy in TELEGRAM_PROXY, the SOCKS5 proxy at 127.0.0.1:1", "TELEGRAM_PROXY", nil},
+		{"a proxy that is away", nil, "TELEGRAM_PROXY=socks5://me:pass-of-the-proxy@127.0.0.1:1",
+			"Telegram does not respond through the proxy in TELEGRAM_PROXY, the SOCKS5 proxy at 127.0.0.1:1", "TELEGRAM_PROXY", nil},
 		{"a file that is no database", nil, "DATABASE_URL=sqlite:///" + file, "not a SQLite database", "restore a copy", nil},
 		{"a database that is away", nil, "DATABASE_URL=postgres://me:secret@127.0.0.1:1/films", "connection refused", "DATABASE_URL", nil},
 		{"a connection pooler", nil, "DATABASE_URL=" + pooler.URL("postgres"), "connection pooler", "the database server itself", nil},
@@ -166,7 +171,9 @@ func TestDoctorFindsProblems(t *testing.T) {
 		})
 	}
 	_, findings := fix.runDoctor(t, "TELEGRAM_STORAGE_CHANNEL_ID=-1001234567890")
-	if n := len(slices.DeleteFunc(findings, func(f doctor.Finding) bool { return !strings.Contains(f.Cure, "TELEGRAM_STORAGE_CHANNEL_ID") })); n != len(fix.Bots)-1 { // the last bot has a revoked token
+	// the last bot has a revoked token
+	if n := len(slices.DeleteFunc(findings,
+		func(f doctor.Finding) bool { return !strings.Contains(f.Cure, "TELEGRAM_STORAGE_CHANNEL_ID") })); n != len(fix.Bots)-1 {
 		t.Errorf("with a wrong storage channel, %d bots have a fault, want all bots with a valid token: %+v", n, findings)
 	}
 	if _, findings := fix.runDoctor(t, "DATA_DIR="+file); !slices.ContainsFunc(findings, func(f doctor.Finding) bool {
@@ -197,11 +204,13 @@ func TestDoctorWithWrongSettings(t *testing.T) {
 func TestDoctorOnJoiningNode(t *testing.T) {
 	fix := newDoctorFixture(t)
 	env := []string{
-		"CLUSTER_SECRET=" + proctest.ClusterSecret, "DATA_DIR=" + fix.dir, "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", fix.port), "PRIVATE_BIND=127.0.0.1:0",
+		"CLUSTER_SECRET=" + proctest.ClusterSecret, "DATA_DIR=" + fix.dir, "SERVER_HOST=127.0.0.1",
+		fmt.Sprintf("SERVER_PORT=%d", fix.port), "PRIVATE_BIND=127.0.0.1:0",
 		"TELEGRAM_DC_ADDR=" + fix.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + fix.PublicKeyFile,
 		"FFMPEG_PATH=off", // each trial of the encoders takes seconds
 	}
-	if status, findings := runDoctor(t, env); status != 0 || len(findings) != 1 || findings[0].Check != "telegram" || findings[0].State != doctor.StateUnchecked {
+	if status, findings := runDoctor(t, env); status != 0 || len(findings) != 1 ||
+		findings[0].Check != "telegram" || findings[0].State != doctor.StateUnchecked {
 		t.Errorf("before the first start: exit code %d, %+v; want one finding, that Telegram is unchecked", status, findings)
 	}
 	own, _, problems := config.Read(env, t.TempDir())
@@ -241,7 +250,8 @@ func TestDoctorWithRunningNode(t *testing.T) {
 	if status, findings := fix.runDoctor(t, private); status != 0 || len(findings) != 1 {
 		t.Errorf("exit code %d, %+v; want one finding about the address", status, findings)
 	}
-	if status, findings := fix.runDoctor(t, private, "SERVER_PORT=1"); status != 0 || !slices.ContainsFunc(findings, func(f doctor.Finding) bool { return f.Check == "ports" && f.State == doctor.StateWarning }) {
+	if status, findings := fix.runDoctor(t, private, "SERVER_PORT=1"); status != 0 ||
+		!slices.ContainsFunc(findings, func(f doctor.Finding) bool { return f.Check == "ports" && f.State == doctor.StateWarning }) {
 		t.Errorf("SERVER_PORT was changed after the start of the node, but teleplay doctor does not warn: %+v", findings)
 	}
 	to, err := url.Parse(fmt.Sprintf("http://127.0.0.1:%d", fix.port))
@@ -280,7 +290,8 @@ func TestDoctorWithRunningNode(t *testing.T) {
 	}
 	_, findings = fix.runDoctor(t, private)
 	checkOneFault(t, findings, "@"+fix.Bots[2].Username, "administrator")
-	if status, findings := fix.runDoctor(t); status != 0 || !slices.ContainsFunc(findings, func(f doctor.Finding) bool { return f.Check == "bots" && f.State == doctor.StateUnchecked }) {
+	if status, findings := fix.runDoctor(t); status != 0 ||
+		!slices.ContainsFunc(findings, func(f doctor.Finding) bool { return f.Check == "bots" && f.State == doctor.StateUnchecked }) {
 		t.Errorf("no node responds at PRIVATE_BIND, but teleplay doctor does not say that the bots are unchecked: %+v", findings)
 	}
 	var stats struct {

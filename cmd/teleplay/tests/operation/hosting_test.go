@@ -20,7 +20,8 @@ func TestClientAddressOnPlatforms(t *testing.T) {
 	const client = "203.0.113.7"
 	_, railway, _ := strings.Cut(proctest.ReadRepoFile(t, "docs/INSTALL.md"), "\n### Railway\n")
 	railway, _, _ = strings.Cut(railway, "\n### ")
-	render := proctest.FindAll(t, `key: TRUSTED_PROXIES\b.*\s+value: (?:>-\s+)?((?:[0-9a-f.:/]+,\s*)*[0-9a-f.:/]+)`, proctest.ReadRepoFile(t, "render.yaml"), 1)[0]
+	render := proctest.FindAll(t, `key: TRUSTED_PROXIES\b.*\s+value: (?:>-\s+)?((?:[0-9a-f.:/]+,\s*)*[0-9a-f.:/]+)`,
+		proctest.ReadRepoFile(t, "render.yaml"), 1)[0]
 	fix := newDoctorFixture(t)
 	for name, c := range map[string]struct {
 		settings []string

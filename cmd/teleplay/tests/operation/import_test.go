@@ -94,7 +94,8 @@ func TestImport(t *testing.T) {
 	for range 2 { // when the film is played first, the node loads details of the file from Telegram and stores them; the second time it uses the stored details
 		var got bytes.Buffer
 		status, header, err := f.Get(id, "", &got)
-		if err != nil || status != http.StatusOK || !bytes.Equal(proctest.SHA256Of(&got).Sum(nil), proctest.SHA256Of(&proctest.SyntheticReader{Seed: 101, End: oldFileSizes[101]}).Sum(nil)) {
+		if err != nil || status != http.StatusOK ||
+			!bytes.Equal(proctest.SHA256Of(&got).Sum(nil), proctest.SHA256Of(&proctest.SyntheticReader{Seed: 101, End: oldFileSizes[101]}).Sum(nil)) {
 			t.Errorf("the imported film has the HTTP status %d and the error %v, or wrong bytes", status, err)
 		}
 		tag := sha256.Sum256(fmt.Appendf(nil, "%d/101/%d", tg.ChannelID, oldFileSizes[101]))
@@ -110,7 +111,8 @@ func TestImport(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer resp.Body.Close()
-	if got := proctest.SHA256Of(resp.Body).Sum(nil); resp.StatusCode != http.StatusOK || !bytes.Equal(got, proctest.SHA256Of(&proctest.SyntheticReader{Seed: 101, End: oldFileSizes[101]}).Sum(nil)) {
+	if got := proctest.SHA256Of(resp.Body).Sum(nil); resp.StatusCode != http.StatusOK ||
+		!bytes.Equal(got, proctest.SHA256Of(&proctest.SyntheticReader{Seed: 101, End: oldFileSizes[101]}).Sum(nil)) {
 		t.Errorf("the old library's public link returned HTTP status %d, or wrong bytes", resp.StatusCode)
 	}
 	wait.Until(t, "the node returns the thumbnail of the imported film", func() bool {

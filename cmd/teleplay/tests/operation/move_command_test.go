@@ -59,7 +59,8 @@ func TestMoveCommand(t *testing.T) {
 		t.Helper()
 		var out strings.Builder
 		env := []string{
-			"TELEGRAM_API_ID=1", "TELEGRAM_API_HASH=" + proctest.Secret, "TELEGRAM_BOT_TOKEN=1:" + proctest.Secret, "TELEGRAM_STORAGE_CHANNEL_ID=-1001000000001",
+			"TELEGRAM_API_ID=1", "TELEGRAM_API_HASH=" + proctest.Secret,
+			"TELEGRAM_BOT_TOKEN=1:" + proctest.Secret, "TELEGRAM_STORAGE_CHANNEL_ID=-1001000000001",
 			"AUTH_USERS=1", "JWT_SECRET=" + secret, "DATA_DIR=" + t.TempDir(), "PRIVATE_BIND=" + node.Listener.Addr().String(),
 		}
 		p := cli.Program{Args: strings.Fields(args), Env: env, Stdin: strings.NewReader(typed), Stdout: &out, Stderr: &out}

@@ -69,7 +69,8 @@ func TestServeRefusesDamagedKeys(t *testing.T) {
 			t.Fatal(err)
 		}
 		p := proctest.StartProcess(t, tg.NodeSettings(dir, freeport.For(t)), "serve")
-		if status := p.WaitExit(); status != 1 || strings.Count(p.Log(), file) != 1 || !strings.Contains(p.Log(), "restore the file") || strings.Contains(p.Log(), "goroutine") {
+		if status := p.WaitExit(); status != 1 || strings.Count(p.Log(), file) != 1 ||
+			!strings.Contains(p.Log(), "restore the file") || strings.Contains(p.Log(), "goroutine") {
 			t.Errorf("key file %q: the node ended with exit code %d\n%s", name, status, p.Log())
 		}
 		if b, _ := os.ReadFile(file); !bytes.Equal(b, bad) {

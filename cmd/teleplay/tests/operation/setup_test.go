@@ -104,8 +104,10 @@ func TestSetupInTerminal(t *testing.T) {
 	s.Answer("add", "The files of the channel appear when the node runs")
 	s.Answer("n", "Start the service")
 	after, _, problems := config.Read(env, t.TempDir())
-	if s.WaitExit() != 0 || len(problems) > 0 || int64(after.Channel) != tg.ChannelID || after.JWTSecret != before.JWTSecret || fmt.Sprint(after.AuthUsers) != fmt.Sprint([]int64{tg.Users[0].ID}) {
-		t.Errorf("after the second set-up the channel is %d and the users are %v, or the secret has changed; problems %q\n%s", after.Channel, after.AuthUsers, problems, s.Log())
+	if s.WaitExit() != 0 || len(problems) > 0 || int64(after.Channel) != tg.ChannelID ||
+		after.JWTSecret != before.JWTSecret || fmt.Sprint(after.AuthUsers) != fmt.Sprint([]int64{tg.Users[0].ID}) {
+		t.Errorf("after the second set-up the channel is %d and the users are %v, or the secret has changed; problems %q\n%s",
+			after.Channel, after.AuthUsers, problems, s.Log())
 	}
 
 	proctest.WaitNode(t, proctest.StartProcess(t, env, "serve"), port)
@@ -126,7 +128,8 @@ func TestSetupInTerminal(t *testing.T) {
 func TestSetupWithoutInputSavesNothing(t *testing.T) {
 	dir := t.TempDir()
 	env := []string{"DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", freeport.For(t))}
-	if status, _, stderr := proctest.RunCommand(t, env, "setup"); status != 1 || !strings.Contains(stderr, "no setting was changed") || exists(filepath.Join(dir, config.SavedFile)) {
+	if status, _, stderr := proctest.RunCommand(t, env, "setup"); status != 1 ||
+		!strings.Contains(stderr, "no setting was changed") || exists(filepath.Join(dir, config.SavedFile)) {
 		t.Errorf("the set-up without input ended with %d: %s", status, stderr)
 	}
 	for name, value := range map[string]string{"TELEGRAM_API_ID": "1", "CLUSTER_SECRET": proctest.ClusterSecret} {

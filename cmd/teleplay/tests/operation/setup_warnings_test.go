@@ -13,7 +13,8 @@ func TestSetupWithUncheckedChannel(t *testing.T) {
 	f := proctest.NewBackupFixture(t, 1, "")
 	f.Node.Kill()
 	refuse := func(method string, code int, message string) {
-		f.InTelegram("POST", "/faults", map[string]any{"method": method, "count": 0, "do": map[string]any{"error": map[string]any{"code": code, "message": message}}}, nil)
+		f.InTelegram("POST", "/faults",
+			map[string]any{"method": method, "count": 0, "do": map[string]any{"error": map[string]any{"code": code, "message": message}}}, nil)
 	}
 	refuse("channels.getFullChannel", 420, "FLOOD_WAIT_3600")
 	refuse("channels.getMessages", 400, "NEW_ERROR")

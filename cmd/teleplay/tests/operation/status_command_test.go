@@ -33,7 +33,9 @@ func TestStatusCommand(t *testing.T) {
 
 // serveStatus returns the metrics port of a single node that is not ready and has these alarms.
 func serveStatus(t *testing.T, dataDir string, alarms ...api.Alarm) *httptest.Server {
-	s := server.Status{DataDir: dataDir, Status: api.Status{Cluster: api.ClusterStatus{Known: 1, Here: 1}, Nodes: []api.NodeStatus{{Node: &api.Node{Alarms: alarms}}}}}
+	s := server.Status{
+		DataDir: dataDir, Status: api.Status{Cluster: api.ClusterStatus{Known: 1, Here: 1}, Nodes: []api.NodeStatus{{Node: &api.Node{Alarms: alarms}}}},
+	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(w).Encode(s) })
 	node := httptest.NewServer(mux)

@@ -137,7 +137,8 @@ func TestOnlyThePersonWhoHasAttachedALostChannelIsToldOnce(t *testing.T) {
 			n.wantAlarmKinds(admin, alarm)
 			_, home := n.request(member, "GET", "/api/storage-channel", nil)
 			_, adminsHome := n.request(admin, "GET", "/api/storage-channel", nil)
-			if bytes.Contains(home, []byte("Secret")) != (alarm != "") || !bytes.Contains(home, []byte(reason)) || bytes.Contains(adminsHome, []byte("Secret")) {
+			if bytes.Contains(home, []byte("Secret")) != (alarm != "") ||
+				!bytes.Contains(home, []byte(reason)) || bytes.Contains(adminsHome, []byte("Secret")) {
 				t.Fatalf("the member's Home has %s, and the administrator's %s", home, adminsHome)
 			}
 			if chat := n.botTexts(1); strings.Count(chat, "no longer read") != messages || !strings.Contains(chat, reason) {

@@ -45,12 +45,14 @@ func TestDeletedPostsAreFoundAndKeptFilesStay(t *testing.T) {
 		wantChunks(10*time.Second, 3)
 
 		n.control("DELETE", proctest.ChannelPosts+"/1", nil, nil)
-		n.control("PATCH", proctest.ChannelPosts+"/2", map[string]any{"media": map[string]any{"kind": "document", "source": map[string]any{"seed": 9, "size": 2}}}, nil)
+		n.control("PATCH", proctest.ChannelPosts+"/2",
+			map[string]any{"media": map[string]any{"kind": "document", "source": map[string]any{"seed": 9, "size": 2}}}, nil)
 		n.call(token, "PUT", "/api/keeps/limit", map[string]any{"bytes": 1}, nil)
 		n.stop()
 		n.start("KEEP_SIZE=0")
 		wantChunks(37*time.Minute, 3)
-		if chat := n.botTexts(0); strings.Count(chat, "no longer has") != 1 || !strings.Contains(chat, "2 of your files") || !strings.Contains(chat, "• 2097153.zip\n• 2.zip\n") {
+		if chat := n.botTexts(0); strings.Count(chat, "no longer has") != 1 ||
+			!strings.Contains(chat, "2 of your files") || !strings.Contains(chat, "• 2097153.zip\n• 2.zip\n") {
 			t.Errorf("the bot has written %q, want one notice about two files", chat)
 		}
 		if status, body := n.request(token, "GET", fmt.Sprint("/api/stream/", kept.Files[0].ID), nil); !bytes.Equal(body, contentOfSize(keptSize)) {

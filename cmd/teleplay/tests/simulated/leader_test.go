@@ -123,7 +123,8 @@ type storedFile struct {
 // files reads all files from the database, also while the leader is stopped.
 func (l *simulatedLeader) files() (all []storedFile) {
 	f := &proctest.BackupFixture{Fixture: &proctest.Fixture{T: l.t, Data: l.data}}
-	for _, row := range f.Rows(`SELECT concat_ws(' ', f.id, user_id, telegram_id, coalesce(folder_id, 0), channel_message_id, document_id, file_size, deleted_at IS NOT NULL)
+	for _, row := range f.Rows(
+		`SELECT concat_ws(' ', f.id, user_id, telegram_id, coalesce(folder_id, 0), channel_message_id, document_id, file_size, deleted_at IS NOT NULL)
 		FROM files f JOIN users u ON u.id = user_id ORDER BY channel_message_id`) {
 		var s storedFile
 		_, err := fmt.Sscan(row, &s.ID, &s.User, &s.owner, &s.Folder, &s.Message, &s.Document, &s.Size, &s.trashed)

@@ -23,10 +23,12 @@ func lifeActions() []lifeTopic {
 		{"channels", []lifeAction{
 			{2, attachChannel, 0}, {2, detachChannel, inMove}, {2, loseAttachedChannel, 0}, {2, unblockChannel, 0},
 			{4, rate, inMove | inLoss}, {3, giveToChild, 0}, {1, takeFromChild, inAny}, {2, keepFile, inMove},
-			{2, postFilm, 0}, {4, postVersion, 0}, {2, postPieces, 0}, {2, repostPiece, 0}, {2, editCaption, 0}, {8, replacePostsFile, 0}, {3, deletePeoplesPost, 0},
+			{2, postFilm, 0}, {4, postVersion, 0}, {2, postPieces, 0}, {2, repostPiece, 0},
+			{2, editCaption, 0}, {8, replacePostsFile, 0}, {3, deletePeoplesPost, 0},
 		}},
 		{"home", []lifeAction{
-			{8, keepFile, inMove}, {3, keepPlaylist, 0}, {1, stopKeeping, inAny}, {4, sendAgain, 0}, {4, addLink, inAny}, {1, linkFolder, inAny}, {4, deletePost, 0}, {1, endShare, inAny},
+			{8, keepFile, inMove}, {3, keepPlaylist, 0}, {1, stopKeeping, inAny}, {4, sendAgain, 0},
+			{4, addLink, inAny}, {1, linkFolder, inAny}, {4, deletePost, 0}, {1, endShare, inAny},
 		}},
 		{"originals", []lifeAction{
 			{6, uploadTitle, inMove}, {4, uploadNamesake, 0}, {1, uploadHomeVideo, inMove}, {2, uploadAgain, inLoss}, {4, addLateNFO, 0}, {3, damageNFO, 0},

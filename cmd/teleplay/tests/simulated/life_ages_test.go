@@ -57,7 +57,8 @@ func (m *lifeModel) describes(nfo, video *lifeFile) bool {
 		return false
 	}
 	if title.series {
-		return nfo.name == "tvshow.nfo" && m.folders[video.folder].parent == nfo.folder && m.folders[video.folder].name == "Season 1" && strings.Contains(video.name, "S01E")
+		return nfo.name == "tvshow.nfo" && m.folders[video.folder].parent == nfo.folder &&
+			m.folders[video.folder].name == "Season 1" && strings.Contains(video.name, "S01E")
 	}
 	hasFilm := slices.ContainsFunc(m.liveFiles(), func(f *lifeFile) bool {
 		return f.title == title && f.folder == nfo.folder && f.name == title.name+".mkv" && !f.corrected

@@ -73,7 +73,8 @@ func (h *household) addNFO(a *adult, dir string, title *lifeTitle) {
 func (h *household) newTitle(name string, series bool) *lifeTitle {
 	t, _ := pick(h.random, []lifeTitle{
 		{age: 0, rating: "<mpaa>G</mpaa>"}, {age: 6, rating: "<mpaa>DE:FSK 6</mpaa>"}, {age: 8, rating: "<mpaa>PG</mpaa>"},
-		{age: 12, rating: "<mpaa>12+</mpaa>"}, {age: 17, rating: "<mpaa>Rated R</mpaa>"}, {age: 18, rating: "<mpaa>DE:FSK 18</mpaa>"}, {age: 17, rating: "<mpaa>PG / R</mpaa>"},
+		{age: 12, rating: "<mpaa>12+</mpaa>"}, {age: 17, rating: "<mpaa>Rated R</mpaa>"},
+		{age: 18, rating: "<mpaa>DE:FSK 18</mpaa>"}, {age: 17, rating: "<mpaa>PG / R</mpaa>"},
 	})
 	t.name, t.series = name, series
 	return &t

@@ -34,12 +34,13 @@ func (h *household) observe() {
 
 func (h *household) readFolders() {
 	h.folders = map[int32]lifeFolder{}
-	h.eachRow(`SELECT id, user_id, coalesce(parent_id, 0), name, coalesce(deleted_at, -1), id IN (SELECT folder_id FROM shares) FROM folders`, func(rows *sql.Rows) {
-		var f lifeFolder
-		h.must(rows.Scan(&f.id, &f.user, &f.parent, &f.name, &f.deletedAt, &f.shared))
-		f.trashed = f.deletedAt != notDeleted
-		h.folders[f.id] = f
-	})
+	h.eachRow(`SELECT id, user_id, coalesce(parent_id, 0), name, coalesce(deleted_at, -1), id IN (SELECT folder_id FROM shares) FROM folders`,
+		func(rows *sql.Rows) {
+			var f lifeFolder
+			h.must(rows.Scan(&f.id, &f.user, &f.parent, &f.name, &f.deletedAt, &f.shared))
+			f.trashed = f.deletedAt != notDeleted
+			h.folders[f.id] = f
+		})
 }
 
 func (h *household) readFiles() {
@@ -62,39 +63,42 @@ func (h *household) readFiles() {
 		return fmt.Sprintf(`coalesce((SELECT concat_ws(' ', channel, message, document) FROM post_addresses a WHERE a.number = %[1]s.channel_message_id),
 			(SELECT concat_ws(' ', channel, %[1]s.channel_message_id, %[1]s.document_id) FROM bound_to))`, table)
 	}
-	h.eachRow(`SELECT id, user_id, coalesce(folder_id, 0), coalesce(work_id, 0), file_name, file_size, coalesce(document_id, 0), coalesce(deleted_at, -1), missing_at IS NOT NULL,
+	h.eachRow(
+		`SELECT id, user_id, coalesce(folder_id, 0), coalesce(work_id, 0), file_name, file_size, coalesce(document_id, 0), coalesce(deleted_at, -1), missing_at IS NOT NULL,
 		CASE WHEN role = 'version' OR role = 'episode' AND episode_number > 0
 			THEN 'work ' || work_id || ' ' || season || ' ' || episode_number ELSE 'file ' || id END,
 		attached, coalesce((SELECT group_concat(s.channel_message_id ORDER BY number) FROM segments s WHERE file_id = f.id), channel_message_id),
 		coalesce((SELECT group_concat(`+messageOf("s")+` ORDER BY number) FROM segments s WHERE file_id = f.id), `+messageOf("f")+`),
 		coalesce((SELECT channel FROM post_addresses WHERE number = f.channel_message_id), (SELECT channel FROM bound_to)),
-		coalesce((SELECT group_concat(`+addressOf("s")+` ORDER BY number) FROM segments s WHERE file_id = f.id), `+addressOf("f")+`) FROM files f`, func(rows *sql.Rows) {
-		var r lifeRow
-		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.deletedAt, &r.missing, &r.item, &r.attached, &r.posts, &r.messages, &r.channel, &r.address))
-		r.trashed = r.deletedAt != notDeleted
-		f := cmp.Or(h.byAddress[r.address], byPosts[r.posts])
-		if f == nil {
-			f = h.newFile(r, byID[r.id])
-			h.fresh = append(h.fresh, f)
-		} else if f.exists {
-			h.t.Fatalf("the library has two files for %v", f)
-		}
-		if h.byAddress[r.address] == nil { // noFileIsLost checks the new posts
-			h.byAddress[r.address], f.postLost, f.failed = f, h.isLostAddress(r.address), false
-		}
-		if r.attached {
-			f.post = f.postedIn
-			f.post.hadFile = f.post.hadFile || f.post.content == f.content
-		} else {
-			f.post = nil // a move gives an attached file a post of its own
-		}
-		if r.document != 0 && h.byDocument[r.document] == nil {
-			h.byDocument[r.document] = f.content
-		}
-		f.rated = f.rated && f.work == r.work
-		f.lifeRow, f.exists = r, true
-		f.owners = append(f.owners, h.ownerOf(f).person)
-	})
+		coalesce((SELECT group_concat(`+addressOf("s")+` ORDER BY number) FROM segments s WHERE file_id = f.id), `+addressOf("f")+`) FROM files f`,
+		func(rows *sql.Rows) {
+			var r lifeRow
+			h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.deletedAt,
+				&r.missing, &r.item, &r.attached, &r.posts, &r.messages, &r.channel, &r.address))
+			r.trashed = r.deletedAt != notDeleted
+			f := cmp.Or(h.byAddress[r.address], byPosts[r.posts])
+			if f == nil {
+				f = h.newFile(r, byID[r.id])
+				h.fresh = append(h.fresh, f)
+			} else if f.exists {
+				h.t.Fatalf("the library has two files for %v", f)
+			}
+			if h.byAddress[r.address] == nil { // noFileIsLost checks the new posts
+				h.byAddress[r.address], f.postLost, f.failed = f, h.isLostAddress(r.address), false
+			}
+			if r.attached {
+				f.post = f.postedIn
+				f.post.hadFile = f.post.hadFile || f.post.content == f.content
+			} else {
+				f.post = nil // a move gives an attached file a post of its own
+			}
+			if r.document != 0 && h.byDocument[r.document] == nil {
+				h.byDocument[r.document] = f.content
+			}
+			f.rated = f.rated && f.work == r.work
+			f.lifeRow, f.exists = r, true
+			f.owners = append(f.owners, h.ownerOf(f).person)
+		})
 	slices.SortFunc(h.fresh, func(a, b *lifeFile) int { return a.serial - b.serial }) // ids depend on which upload ends first
 	h.files = append(h.files, h.fresh...)
 }

@@ -161,8 +161,11 @@ func (h *household) runUpload(a *adult, run lifeUpload) (status int, output stri
 	_, err = kong.Must(&command).Parse(args)
 	h.must(err)
 	var out strings.Builder
-	sys := uploader.System{Stdout: &out, Transport: h.transport, Env: []string{"TELEPLAY_TOKEN=" + a.machines[run.machine], fmt.Sprint("HOME=", a.home, "/", run.machine)}}
-	if title := run.watchedTitle; title != nil && title.age > childsLimit && slices.ContainsFunc(a.originals, func(o *original) bool { return o.nfo && o.title == title }) {
+	sys := uploader.System{
+		Stdout: &out, Transport: h.transport, Env: []string{"TELEPLAY_TOKEN=" + a.machines[run.machine], fmt.Sprint("HOME=", a.home, "/", run.machine)},
+	}
+	if title := run.watchedTitle; title != nil && title.age > childsLimit &&
+		slices.ContainsFunc(a.originals, func(o *original) bool { return o.nfo && o.title == title }) {
 		sys.Transport = childsEyes{h, title}
 	}
 	status, problem := command.Execute(h.t.Context(), sys)

@@ -77,7 +77,8 @@ func (n *simulatedNode) addFollower() *simulatedNode {
 	f := &simulatedNode{simulatedTelegram: &machine, network: n.network, host: n.host.Next(), follows: true}
 	f.log = n.log.With("node", "follower")
 	cluster := func(own, other netip.Addr) []string {
-		return []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, fmt.Sprintf("CLUSTER_BIND=%v:7946", own), fmt.Sprintf("CLUSTER_SEEDS=%v:7946", other), fmt.Sprint("NODE_NAME=", own)}
+		return []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, fmt.Sprintf("CLUSTER_BIND=%v:7946", own),
+			fmt.Sprintf("CLUSTER_SEEDS=%v:7946", other), fmt.Sprint("NODE_NAME=", own)}
 	}
 	f.env = slices.Concat(n.env, cluster(f.host, n.host))
 	n.env = append(n.env, cluster(n.host, f.host)...)

@@ -212,7 +212,8 @@ func TestSendAgainKeepsAllAboutAFile(t *testing.T) {
 		f, path := files[size], fmt.Sprint("/api/files/", files[size].ID)
 		n.call(n.token, "POST", "/api/keeps", map[string]any{"file_id": f.ID}, nil)
 		n.call(n.token, "PUT", path+"/progress", map[string]any{"position": 1234, "duration": 6000}, nil)
-		n.call(n.token, "PUT", fmt.Sprintf("/api/folders/%d/shares", f.Folder), map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
+		n.call(n.token, "PUT", fmt.Sprintf("/api/folders/%d/shares", f.Folder),
+			map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
 		var link struct {
 			URL string `json:"public_stream_url"`
 		}
@@ -256,7 +257,8 @@ func TestMoveFromAHealthyChannel(t *testing.T) {
 		own := map[string]any{"kind": "document", "file_name": "attached.zip", "source": map[string]any{"seed": 5000, "size": 5000}}
 		n.control("POST", proctest.ChannelPosts, map[string]any{"items": []any{map[string]any{"media": own}}}, nil)
 		n.call(n.token, "POST", "/api/channels", map[string]any{"channel_id": n.info.Channels[0].Peer}, nil)
-		n.control("POST", n.chat(0), map[string]any{"media": map[string]any{"kind": "photo", "source": map[string]any{"seed": 1}, "width": 64, "height": 64}}, nil)
+		n.control("POST", n.chat(0), map[string]any{"media": map[string]any{"kind": "photo", "source": map[string]any{"seed": 1}, "width": 64, "height": 64}},
+			nil)
 		n.uploadFolder(n.token, n.originals(600_000))
 		for i := range count - 4 {
 			n.send(0, int64(10_000+i), 0)

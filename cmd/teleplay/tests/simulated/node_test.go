@@ -140,7 +140,8 @@ func (n *simulatedNode) call(token, method, path string, body, into any) {
 // logIn opens a link from the bot, and returns an access token and the person's id in the library.
 func (n *simulatedNode) logIn(person int) (token string, user int32) {
 	page := httptest.NewRecorder()
-	n.fake.Handler().ServeHTTP(page, httptest.NewRequestWithContext(n.t.Context(), "GET", fmt.Sprint("http://127.0.0.1/login?user=", n.info.Users[person].ID), nil))
+	n.fake.Handler().ServeHTTP(page,
+		httptest.NewRequestWithContext(n.t.Context(), "GET", fmt.Sprint("http://127.0.0.1/login?user=", n.info.Users[person].ID), nil))
 	_, key, ok := strings.Cut(page.Header().Get("Location"), "#k=")
 	if !ok {
 		n.t.Fatalf("the bot has sent no login link: %s", page.Body)

@@ -61,8 +61,10 @@ func TestUploadedPhotosAreNotDownloaded(t *testing.T) {
 				l.must(err)
 				thumb, _ := l.DB.Thumb(ctx, f.User, f.ID)
 				c, _ := jpeg.DecodeConfig(bytes.NewReader(thumb.Bytes))
-				if taken := f.Taken.UTC().Format(time.DateTime); c.Width != height/2 || c.Height != height || f.Placeholder == nil || taken != "2019-07-14 10:20:30" {
-					t.Errorf("%s %s has a thumbnail of %d × %d pixels, a placeholder of %d bytes, and the date %s", when, f.Name, c.Width, c.Height, len(f.Placeholder), taken)
+				if taken := f.Taken.UTC().Format(time.DateTime); c.Width != height/2 ||
+					c.Height != height || f.Placeholder == nil || taken != "2019-07-14 10:20:30" {
+					t.Errorf("%s %s has a thumbnail of %d × %d pixels, a placeholder of %d bytes, and the date %s",
+						when, f.Name, c.Width, c.Height, len(f.Placeholder), taken)
 				}
 				before := downloaded[stored.Document]
 				downloaded[stored.Document] = l.downloadsOf(stored.Document)

@@ -73,7 +73,8 @@ func TestRestoreOfAnOutdatedBackup(t *testing.T) {
 			return list
 		}
 		want := []string{
-			"size 1, person 0, trashed true, in Series false", "size 2, person 0, trashed false, in Series false", "size 3, person 1, trashed false, in Series false",
+			"size 1, person 0, trashed true, in Series false", "size 2, person 0, trashed false, in Series false",
+			"size 3, person 1, trashed false, in Series false",
 			"size 4, person 0, trashed false, in Series true", "size 5, person 2, trashed false, in Series false",
 		}
 		for _, d := range []time.Duration{0, 3 * simulatedTrashLife} {
@@ -85,7 +86,8 @@ func TestRestoreOfAnOutdatedBackup(t *testing.T) {
 			t.Errorf("the member sees the upload as %q (%v), want %q", f.Name, err, longName)
 		}
 		if now := l.botTexts(member); now != chat || strings.Count(l.botTexts(admin), "restored from a backup") != 1 {
-			t.Errorf("the bot has written %q to the member, want nothing, and %q to the administrator, want one notice", strings.TrimPrefix(now, chat), l.botTexts(admin))
+			t.Errorf("the bot has written %q to the member, want nothing, and %q to the administrator, want one notice",
+				strings.TrimPrefix(now, chat), l.botTexts(admin))
 		}
 	})
 }
@@ -123,7 +125,8 @@ func TestPostponedFileSurvivesARestore(t *testing.T) {
 		first := l.send(1, 1, 0)
 		l.wait(2 * time.Second)
 		key := l.backUp()
-		l.control("POST", "/faults", map[string]any{"method": "messages.sendMedia", "count": 3, "do": map[string]any{"error": map[string]any{"code": 500, "message": "INTERNAL"}}}, nil)
+		l.control("POST", "/faults",
+			map[string]any{"method": "messages.sendMedia", "count": 3, "do": map[string]any{"error": map[string]any{"code": 500, "message": "INTERNAL"}}}, nil)
 		l.send(1, 1, first.Media.Document)
 		l.send(1, 2, 0)
 		l.send(1, 3, 0)

@@ -28,7 +28,8 @@ func TestRestoreFollowsAMove(t *testing.T) {
 		l.wait(30 * time.Second)
 		l.must(l.upload(2, 0, "after the move.zip", 3))
 		describe := func() []string {
-			return (&proctest.BackupFixture{Fixture: &proctest.Fixture{T: t, Data: l.data}}).Rows(`SELECT concat_ws(' ', file_name, channel_message_id, channel, message, missing_at)
+			return (&proctest.BackupFixture{Fixture: &proctest.Fixture{T: t, Data: l.data}}).Rows(
+				`SELECT concat_ws(' ', file_name, channel_message_id, channel, message, missing_at)
 				FROM files LEFT JOIN post_addresses ON number = channel_message_id ORDER BY 1`)
 		}
 		want := describe()

@@ -33,7 +33,8 @@ func TestStreamWithTelegramErrors(t *testing.T) {
 		})
 		first, gap, n := b.readFor(f, seed, 7*time.Second)
 		stats := b.getFileCounts()
-		t.Logf("the first byte came after %v, the longest wait for data was %v, the rate was %.1f MB/s; calls of each bot: %v", first, gap, float64(n)/7e6, stats)
+		t.Logf("the first byte came after %v, the longest wait for data was %v, the rate was %.1f MB/s; calls of each bot: %v",
+			first, gap, float64(n)/7e6, stats)
 		if gap > 200*time.Millisecond {
 			t.Errorf("the viewer got no data for %v, want at most 0.2 s", gap)
 		}

@@ -45,7 +45,8 @@ func newSimulatedTelegram(t *testing.T) *simulatedTelegram {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := &simulatedTelegram{clockFixture: clockFixture{t: t, fake: server}, data: t.TempDir(), log: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))}
+	l := &simulatedTelegram{clockFixture: clockFixture{t: t, fake: server}, data: t.TempDir(),
+		log: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))}
 	l.run("fake Telegram", server.Run)
 	<-server.Ready()
 	l.control("GET", "/info", nil, &l.info)
@@ -66,7 +67,8 @@ func (l *simulatedTelegram) environment() []string {
 	people := l.info.Users
 	return []string{
 		"TELEGRAM_API_ID=1", "TELEGRAM_API_HASH=0123456789abcdef0123456789abcdef", fmt.Sprint("TELEGRAM_STORAGE_CHANNEL_ID=", l.info.Channels[0].Peer),
-		"TELEGRAM_BOT_TOKEN=" + l.info.Bots[0].Token, "JWT_SECRET=" + proctest.Secret, "FFMPEG_PATH=off", "DATA_DIR=" + l.data, fmt.Sprintf("AUTH_USERS=%d,%d,%d", people[0].ID, people[1].ID, people[2].ID),
+		"TELEGRAM_BOT_TOKEN=" + l.info.Bots[0].Token, "JWT_SECRET=" + proctest.Secret, "FFMPEG_PATH=off",
+		"DATA_DIR=" + l.data, fmt.Sprintf("AUTH_USERS=%d,%d,%d", people[0].ID, people[1].ID, people[2].ID),
 	}
 }
 
@@ -94,7 +96,8 @@ func (l *simulatedTelegram) send(person int, size, document int64) sentMessage {
 		source = map[string]any{"document_id": fmt.Sprint(document)}
 	}
 	var out struct{ Messages []sentMessage }
-	l.control("POST", l.chat(person), map[string]any{"media": map[string]any{"kind": "document", "file_name": fmt.Sprintf("%d.zip", size), "source": source}}, &out)
+	l.control("POST", l.chat(person), map[string]any{"media": map[string]any{"kind": "document", "file_name": fmt.Sprintf("%d.zip", size), "source": source}},
+		&out)
 	out.Messages[0].person = person
 	return out.Messages[0]
 }

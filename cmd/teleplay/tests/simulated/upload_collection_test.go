@@ -87,7 +87,8 @@ func (c *collection) execute(ctx context.Context, flags string) (status int, out
 	_, err := kong.Must(&command).Parse(append(strings.Fields(flags), c.path(""), "--server", "http://"+simulatedAddress))
 	c.must(err)
 	var out strings.Builder
-	status, problem := command.Execute(ctx, uploader.System{Stdout: &out, Transport: c.network, Env: []string{"TELEPLAY_TOKEN=" + c.password, "HOME=" + c.t.TempDir()}})
+	status, problem := command.Execute(ctx,
+		uploader.System{Stdout: &out, Transport: c.network, Env: []string{"TELEPLAY_TOKEN=" + c.password, "HOME=" + c.t.TempDir()}})
 	return status, out.String() + problem
 }
 

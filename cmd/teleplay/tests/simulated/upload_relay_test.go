@@ -138,7 +138,8 @@ func TestFilesArriveExactBehindABadRelay(t *testing.T) {
 						t.Errorf("%s has not arrived, but the command does not fail or does not name it", name)
 					}
 				}
-				t.Logf("%d flips, %d cuts and %d repeats: status %d, %d files exact, %d named", relay.flips, relay.cuts, relay.repeats, status, 200-len(originals), len(originals))
+				t.Logf("%d flips, %d cuts and %d repeats: status %d, %d files exact, %d named",
+					relay.flips, relay.cuts, relay.repeats, status, 200-len(originals), len(originals))
 				t.Log(output[strings.LastIndex(output, "\n\n")+1:])
 				if t.Failed() || min(relay.flips, relay.cuts, relay.repeats) < 5 {
 					t.Errorf("the command has printed:\n%s", output)

@@ -25,7 +25,8 @@ func testUpgradeWithAttachedFiles(t *testing.T, old release) {
 	stored := s.SendVideo("Stored.mkv", proctest.EpisodeSize)
 	channel := proctest.NewScannedChannel(s.Fixture, "Films")
 	channel.Post(false, proctest.EpisodePost("Single.mkv", 101), proctest.EpisodePost("Joined.mkv.001", 102))
-	channel.Post(false, map[string]any{"media": map[string]any{"kind": "document", "file_name": "Joined.mkv.002", "source": map[string]any{"seed": 103, "size": 777}}})
+	channel.Post(false,
+		map[string]any{"media": map[string]any{"kind": "document", "file_name": "Joined.mkv.002", "source": map[string]any{"seed": 103, "size": 777}}})
 	channel.Attach()
 	channel.WaitFor("ready", 2)
 	channel.FileIDs()

@@ -70,7 +70,8 @@ func checkChildProfile(f *proctest.Fixture, leader, film string) {
 		f.T.Errorf("the follower answers a child's ticket with HTTP status %d", status)
 	}
 	checkPassword := func(want int, url string) {
-		wait.Until(f.T, "the follower passes a child's short app password on to the leader", func() bool { return statusOf(f, "HEAD", url, got.Password) == want })
+		wait.Until(f.T, "the follower passes a child's short app password on to the leader",
+			func() bool { return statusOf(f, "HEAD", url, got.Password) == want })
 	}
 	checkPassword(200, stream)
 	send("PATCH /api/files/"+film, f.Token, map[string]any{"folder_id": 0})

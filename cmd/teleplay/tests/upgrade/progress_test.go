@@ -57,7 +57,9 @@ func testUpgradeOfProgress(t *testing.T, old release) {
 	}
 	ids, before, after := map[string]string{}, map[string]string{}, map[string]string{}
 	for i, row := range halfWatched {
-		media := map[string]any{"kind": "video", "file_name": path.Base(row.path), "duration": row.length, "source": map[string]any{"seed": i + 1, "size": 1000 + i}}
+		media := map[string]any{
+			"kind": "video", "file_name": path.Base(row.path), "duration": row.length, "source": map[string]any{"seed": i + 1, "size": 1000 + i},
+		}
 		if path.Ext(row.path) == ".m4b" {
 			media["kind"], media["mime_type"] = "audio", "audio/mp4"
 		}

@@ -27,7 +27,8 @@ func postSegments(f *proctest.Fixture, sizes ...int64) (film []byte) {
 			}
 		}
 		media := map[string]any{"kind": "document", "source": map[string]any{"seed": i, "size": size}}
-		if err := f.Telegram.Control.Do(f.T.Context(), http.MethodPost, proctest.ChannelPosts, map[string]any{"items": []any{map[string]any{"media": media}}}, &out); err != nil {
+		if err := f.Telegram.Control.Do(f.T.Context(), http.MethodPost, proctest.ChannelPosts,
+			map[string]any{"items": []any{map[string]any{"media": media}}}, &out); err != nil {
 			f.T.Fatal(err)
 		}
 		note, _ := teleplay.PostNote{Sender: f.User, Owner: f.User, Document: out.Messages[0].Media.Document,
@@ -92,7 +93,8 @@ func testUpgradeWithSegments(t *testing.T, old release) {
 		if res, body := get(http.MethodGet, path, header...); !bytes.Equal(body, film) {
 			t.Errorf("%s: the film has wrong bytes; HTTP status %d", way, res.StatusCode)
 		}
-		if res, body := get(http.MethodGet, path, append(header, "Range", "bytes=1048000-1049999")...); res.StatusCode != http.StatusPartialContent || !bytes.Equal(body, film[1048000:1050000]) {
+		if res, body := get(http.MethodGet, path, append(header, "Range", "bytes=1048000-1049999")...); res.StatusCode != http.StatusPartialContent ||
+			!bytes.Equal(body, film[1048000:1050000]) {
 			t.Errorf("%s: a range across a border has wrong bytes; HTTP status %d", way, res.StatusCode)
 		}
 		if res, _ := get(http.MethodHead, path, header...); res.ContentLength != int64(len(film)) {

@@ -21,7 +21,9 @@ func testUploadAfterAnUpgrade(t *testing.T, old release) {
 	f, dir := newReleasedFixture(t, old), t.TempDir()
 	write := func(name, content string) {
 		name = filepath.Join(dir, name)
-		for _, err := range []error{os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, []byte(content), 0o600), os.Chtimes(name, time.Time{}, time.Unix(1e9, 0))} {
+		for _, err := range []error{
+			os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, []byte(content), 0o600), os.Chtimes(name, time.Time{}, time.Unix(1e9, 0)),
+		} {
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -45,7 +47,8 @@ func testUploadAfterAnUpgrade(t *testing.T, old release) {
 	folders := map[string]int32{".": 0}
 	for _, name := range []string{"Papers", "Papers/Caf\u00e9"} {
 		var folder struct{ ID int32 }
-		if err := f.API(t.Context(), "POST", "/api/folders", map[string]any{"name": path.Base(name), "parent_id": folders[path.Dir(name)]}, &folder); err != nil {
+		if err := f.API(t.Context(), "POST", "/api/folders",
+			map[string]any{"name": path.Base(name), "parent_id": folders[path.Dir(name)]}, &folder); err != nil {
 			t.Fatal(err)
 		}
 		folders[name] = folder.ID
@@ -58,8 +61,9 @@ func testUploadAfterAnUpgrade(t *testing.T, old release) {
 	for name, local := range onDisk {
 		write(local, name)
 		upload := send(201, "POST", "/api/uploads", "", map[string]string{
-			"Upload-Length":   strconv.Itoa(len(name)),
-			"Upload-Metadata": fmt.Sprintf("filename %s,folder_id %s,fingerprint %s", encode(path.Base(name)), encode(folders[path.Dir(name)]), encode(1700000000000)),
+			"Upload-Length": strconv.Itoa(len(name)),
+			"Upload-Metadata": fmt.Sprintf("filename %s,folder_id %s,fingerprint %s",
+				encode(path.Base(name)), encode(folders[path.Dir(name)]), encode(1700000000000)),
 		})
 		send(204, "PATCH", upload, name, map[string]string{"Upload-Offset": "0", "Content-Type": "application/offset+octet-stream"})
 	}
@@ -80,7 +84,8 @@ func testUploadAfterAnUpgrade(t *testing.T, old release) {
 	}
 	run := func(wantFiles int) {
 		t.Helper()
-		p := proctest.StartProcess(t, []string{"XDG_CONFIG_HOME=" + t.TempDir(), "TELEPLAY_TOKEN=" + f.Token}, "upload", filepath.Join(dir, "Papers"), filepath.Join(dir, "7.bin"), "--server", f.URL)
+		p := proctest.StartProcess(t, []string{"XDG_CONFIG_HOME=" + t.TempDir(), "TELEPLAY_TOKEN=" + f.Token},
+			"upload", filepath.Join(dir, "Papers"), filepath.Join(dir, "7.bin"), "--server", f.URL)
 		if status := p.WaitExit(); status != 0 {
 			t.Fatalf("the command ended with status %d\n%s", status, p.Log())
 		}

@@ -90,7 +90,9 @@ func (r release) source(t *testing.T) string {
 		t.Fatal(err)
 	}
 	source := filepath.Join(cache, "teleplay-tests", r.commit)
-	proctest.Shell(t, fmt.Sprintf(`mkdir -p '%[2]s' && exec 9<'%[2]s' && flock 9 && { [ -e '%[2]s/.complete' ] || { git -C `+proctest.Root+` archive %[1]s | tar -x -C '%[2]s' && touch '%[2]s/.complete'; }; }`, r.commit, source))
+	proctest.Shell(t,
+		fmt.Sprintf(`mkdir -p '%[2]s' && exec 9<'%[2]s' && flock 9 && { [ -e '%[2]s/.complete' ] || { git -C `+
+			proctest.Root+` archive %[1]s | tar -x -C '%[2]s' && touch '%[2]s/.complete'; }; }`, r.commit, source))
 	return source
 }
 

@@ -26,7 +26,9 @@ const surroundBox = `{"DirectPlayProfiles":[{"Type":"Video","Container":"-mkv,av
 
 // usualRequest is for an MP4 with H.264 in 1080p and two tracks of stereo AAC.
 func usualRequest() Request {
-	picture := facts.Track{Codec: "h264", Tag: "avc1", Profile: "High", Level: 41, RefFrames: 5, Width: 1920, Height: 1080, BitDepth: 8, FrameRate: 24000.0 / 1001}
+	picture := facts.Track{
+		Codec: "h264", Tag: "avc1", Profile: "High", Level: 41, RefFrames: 5, Width: 1920, Height: 1080, BitDepth: 8, FrameRate: 24000.0 / 1001,
+	}
 	sound := facts.Track{Codec: "aac", Profile: "LC", Channels: 2, SampleRate: 44100, Bitrate: 256_000}
 	return Request{
 		Film: facts.Facts{

@@ -54,7 +54,8 @@ func TestLargeBody(t *testing.T) {
 		}
 		body, err := io.ReadAll(response.Body)
 		if response.ContentLength != c.length || string(body) != c.body || !errors.Is(err, c.err) {
-			t.Errorf("%s %s: got the length %d, the body %q and the error %v, want %d, %q and %v", c.method, c.path, response.ContentLength, body, err, c.length, c.body, c.err)
+			t.Errorf("%s %s: got the length %d, the body %q and the error %v, want %d, %q and %v",
+				c.method, c.path, response.ContentLength, body, err, c.length, c.body, c.err)
 		}
 	}
 }

@@ -37,7 +37,8 @@ func (scriptedConn) SetReadDeadline(time.Time) error { return nil }
 // streams it reads them as the API does, and without as fasthttp alone does.
 func requestsIn(sent []byte, seed uint64, streams bool) (requests []string) {
 	var c net.Conn = scriptedConn{sent: bytes.NewReader(sent), random: rand.New(rand.NewPCG(seed, 1)), maxPiece: 1 << (seed % 14)}
-	server := &fasthttp.Server{ReduceMemoryUsage: true, DisablePreParseMultipartForm: true, MaxRequestBodySize: MaxRequest, Logger: slog.NewLogLogger(slog.DiscardHandler, slog.LevelDebug)}
+	server := &fasthttp.Server{ReduceMemoryUsage: true, DisablePreParseMultipartForm: true,
+		MaxRequestBodySize: MaxRequest, Logger: slog.NewLogLogger(slog.DiscardHandler, slog.LevelDebug)}
 	server.Handler = func(rc *fasthttp.RequestCtx) {
 		requests = append(requests, fmt.Sprintf("%s %s", rc.RequestURI(), rc.PostBody()))
 	}
