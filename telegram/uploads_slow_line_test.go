@@ -27,8 +27,10 @@ func TestUploadOnASlowLine(t *testing.T) {
 			for part := range 3 { // parts that shared the line would arrive together at the end
 				time.Sleep(lineTime(uploadPart, float64(rate)) / 2)
 				began := time.Now()
-				if _, err := b.WriteText(t.Context(), 0, "hello"); err != nil || time.Since(began) > time.Second || len(w.calls("upload.saveFilePart")) != part {
-					t.Errorf("during part %d a message took %v (error %v), and %d parts have arrived", part, time.Since(began), err, len(w.calls("upload.saveFilePart")))
+				if _, err := b.WriteText(t.Context(), 0, "hello"); err != nil ||
+					time.Since(began) > time.Second || len(w.calls("upload.saveFilePart")) != part {
+					t.Errorf("during part %d a message took %v (error %v), and %d parts have arrived",
+						part, time.Since(began), err, len(w.calls("upload.saveFilePart")))
 				}
 				time.Sleep(lineTime(uploadPart, float64(rate)) / 2)
 			}

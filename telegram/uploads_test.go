@@ -130,7 +130,8 @@ func TestPartsObeyWaits(t *testing.T) {
 		before := len(w.calls("upload.saveFilePart"))
 		for range 2 {
 			var e *teleplay.Error
-			if err := b.SaveParts(t.Context(), uploadOf(1, 1), []byte{1}); !errors.As(err, &e) || !errors.Is(err, teleplay.ErrUnavailable) || e.Retry < 599*time.Second {
+			if err := b.SaveParts(t.Context(), uploadOf(1, 1), []byte{1}); !errors.As(err, &e) ||
+				!errors.Is(err, teleplay.ErrUnavailable) || e.Retry < 599*time.Second {
 				t.Errorf("during a long wait SaveParts returns %v", err)
 			}
 		}
@@ -248,7 +249,8 @@ func TestBackupUsesTheWindow(t *testing.T) {
 		data := make([]byte, 6<<20+1)
 		_, _ = rand.NewChaCha8([32]byte{}).Read(data)
 		began := time.Now()
-		if _, err := b.WriteFile(t.Context(), 0, "a backup", "a", io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))); err != nil || time.Since(began) > time.Second {
+		if _, err := b.WriteFile(t.Context(), 0, "a backup", "a", io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))); err != nil ||
+			time.Since(began) > time.Second {
 			t.Fatalf("WriteFile returns %v after %v, want less than 10 round trips", err, time.Since(began))
 		}
 		var posts struct {
