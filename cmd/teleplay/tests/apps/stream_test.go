@@ -123,6 +123,7 @@ func TestFloodOverHTTP(t *testing.T) {
 	for _, b := range f.Telegram.Bots {
 		fault := map[string]any{
 			"method": "upload.getFile", "account": b.ID, "do": map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_90"}},
+			"count": 0, // all calls, because a bot asks for several parts at once
 		}
 		if err := f.Telegram.Control.Do(t.Context(), http.MethodPost, "/faults", fault, nil); err != nil {
 			t.Fatal(err)
@@ -133,7 +134,7 @@ func TestFloodOverHTTP(t *testing.T) {
 	status, header, err := f.Get(newFilm, "bytes=2097152-", &b)
 	wait, _ := strconv.Atoi(header.Get("Retry-After"))
 	if status != http.StatusServiceUnavailable || err != nil || wait < 80 || wait > 99 || !strings.Contains(b.String(), "upstream_busy") {
-		t.Errorf("while all bots are rate-limited, a new film returned HTTP status %d, Retry-After %d, %s, %v", status, wait, b.String(), err)
+		t.Errorf("while all bots are rate-limited, a new film returned HTTP status %d, Retry-After %d, %.200q, %v", status, wait, b.String(), err)
 	}
 	b.Reset()
 	want, _ := io.ReadAll(&proctest.SyntheticReader{Seed: 1, End: 3 << 20})
