@@ -73,7 +73,9 @@ func (r release) built(t *testing.T) release {
 	t.Helper()
 	source := r.source(t)
 	r.program = filepath.Join(source, "bin", "teleplay")
-	proctest.Shell(t, fmt.Sprintf(`cd '%s' && flock . go build -buildvcs=false -ldflags='-s -w' -o '%s' ./cmd/teleplay`, source, r.program))
+	// Only the release's own packages need compiling, which is faster without optimisation.
+	const flags = `-buildvcs=false -gcflags='./...=-N -l -dwarf=false' -ldflags='-s -w'`
+	proctest.Shell(t, fmt.Sprintf(`cd '%s' && GOGC=250 flock . go build %s -o '%s' ./cmd/teleplay`, source, flags, r.program))
 	return r
 }
 
