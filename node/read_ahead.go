@@ -128,6 +128,15 @@ func (w *window) clientTook(r *Reader, now teleplay.FileChunk) {
 	w.pauseTimer.Reset(pauseTimeout)
 }
 
+// postponePause gives the client this much time to take the next bytes.
+func (r *Reader) postponePause(timeout time.Duration) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !r.isClosed {
+		r.window.pauseTimer.Reset(timeout)
+	}
+}
+
 // setPaused records whether the client has paused, also in the engine's number of paused readers.
 func (w *window) setPaused(e *Engine, on bool) {
 	if w.paused == on {

@@ -106,7 +106,7 @@ func (r *Reader) WriteTo(w io.Writer) (int64, error) {
 	if _, ok := w.(FileSender); !ok {
 		r.useMemory()
 	}
-	limit := newWriteLimit(r.file)
+	limit := newWriteLimit(r.file, w)
 	for written := int64(0); ; {
 		p, err := r.next(context.Background())
 		if err == io.EOF {
@@ -114,6 +114,9 @@ func (r *Reader) WriteTo(w io.Writer) (int64, error) {
 		}
 		if err != nil {
 			return written, err
+		}
+		if timeout := limit.timeout(); timeout > pauseTimeout {
+			r.postponePause(timeout)
 		}
 		began := time.Now()
 		n, unsent, err := p.send(w, limit.size)

@@ -1,6 +1,7 @@
 package node_test
 
 import (
+	"io"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -20,6 +21,8 @@ func (w *hesitantClient) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
+func (w *hesitantClient) Resume(p []byte) (int, error) { return w.Write(p) }
+
 func TestWritesGrowWhileTheClientTakesThemAtOnce(t *testing.T) {
 	for slow, want := range map[int][]int{
 		0: {64, 256, 704, 1024, 1024},
@@ -35,6 +38,39 @@ func TestWritesGrowWhileTheClientTakesThemAtOnce(t *testing.T) {
 			if _, err := r.WriteTo(w); err != nil || !slices.Equal(w.sizes, want) {
 				t.Errorf("Write %d is slow: the client got %v KiB and the error %v, want %v", slow, w.sizes, err, want)
 			}
+		})
+	}
+}
+
+// bufferingPlayer fills its buffer at once, and then takes bytes as fast as it plays a song.
+type bufferingPlayer struct{ freeBuffer int }
+
+func (w *bufferingPlayer) Write(p []byte) (int, error) {
+	buffered := min(len(p), w.freeBuffer)
+	w.freeBuffer -= buffered
+	n, err := slowClient(18 << 10).Write(p[buffered:])
+	return buffered + n, err
+}
+
+func (w *bufferingPlayer) Resume(p []byte) (int, error) { return w.Write(p) }
+
+func TestPlayerWithAFullBufferKeepsItsReadAhead(t *testing.T) {
+	for name, client := range map[string]io.Writer{
+		"small buffer":      &bufferingPlayer{500 << 10},
+		"large buffer":      &bufferingPlayer{2*mib + 1000},
+		"reports no pauses": struct{ io.Writer }{&bufferingPlayer{500 << 10}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				s, f := new(source), file(10*mib)
+				f.Duration = 600 // 140 kbit/s
+				r := engine(t, s, noCache).Open(f, whole(f))
+				defer r.Close()
+				if _, err := r.WriteTo(client); err != nil {
+					t.Fatal(err)
+				}
+				s.checkFetchedOnce(t, 10)
+			})
 		})
 	}
 }
