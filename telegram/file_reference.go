@@ -56,7 +56,7 @@ func (p *Pool) learnExpiry(post locatedPost, d *document, err error, now time.Ti
 	if !errpolicy.IsReferenceExpired(err) {
 		return
 	}
-	if e, ok := p.expired.Lookup(post); !ok || d.fetchedAt.After(e.fetched.Add(sameAgeTime)) {
+	if e, ok := p.expired.Lookup(post); !ok || d.fetchedAt.After(e.fetched.Add(sameAgeTime)) || now.Sub(e.refused) > missingTime {
 		p.expired.Put(post, expiry{d.fetchedAt, now})
 	}
 	if d.worked.Load() {
