@@ -23,6 +23,8 @@ import (
 
 // Leader contains what the API needs in addition while its node leads. Library is required.
 type Leader struct {
+	// Library is a catalog.DB or a type that embeds one. With another type, files of attached channels give
+	// status 503, because only the catalog knows whether their channels allow sending them.
 	Library
 	// Bot returns the Telegram account of the main bot, or false while the account is not known
 	// yet. Bot must return immediately, because the API calls it for each new login code. nil = the
