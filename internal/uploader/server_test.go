@@ -22,7 +22,7 @@ import (
 const part = teleplay.UploadPartSize
 
 // server stands for a node, without a socket, so that tests can use the clock of testing/synctest. The tests in
-// cmd/teleplay use a real node.
+// cmd/teleplay/tests use a real node.
 type server struct {
 	maxSize int64
 	speed   float64       // bytes per second from the node to Telegram, for all uploads together; 0 = no limit

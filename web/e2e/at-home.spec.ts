@@ -164,7 +164,7 @@ test.describe('the screens', () => {
 })
 
 // The smallest caches have 64 MB, so ten times both of them are 1.3 GB.
-// cmd/teleplay has a short variant without a browser.
+// cmd/teleplay/tests has a short variant without a browser.
 test('a kept season plays without Telegram after ten caches’ worth of other films and a restart of all nodes @long', async ({
   page,
   faults,

@@ -55,7 +55,7 @@ func TestKilledNodeLosesNothing(t *testing.T) {
 	logins := k.countLogins()
 	for run := range killsPerStep() * len(stepNames) {
 		step, first := uploadStep(run%len(stepNames)), k.sent+1
-		n := first + 1 + run%(uploadsPerRun-1) // the upload that the node is handling when it is killed
+		n := first + 1 + 2*run%(uploadsPerRun-1) // the upload that the node is handling when it is killed
 		k.endBurst()
 		reached := k.holdAfter(step, n)
 		k.send(uploadsPerRun)
