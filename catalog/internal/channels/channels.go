@@ -15,10 +15,14 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 // Channels is the part of the catalog for attached channels.
-type Channels struct{ DB *store.DB }
+type Channels struct {
+	DB         *store.DB
+	scanCounts recent.Map[scanID, scanCount]
+}
 
 var (
 	errNoChannel = teleplay.Fail(teleplay.ErrNotFound, "", "There is no such attached channel.")
@@ -63,25 +67,10 @@ func channelOf(t *store.Tx, user, id int32) (channel, error) {
 	return found[0], nil
 }
 
-// liveFiles selects the files of the channel $1 that are outside the trash. A joined file counts with its first post.
-const liveFiles = `FROM attached_posts p CROSS JOIN files f WHERE p.channel = $1 AND f.channel_message_id = p.number AND f.deleted_at IS NULL`
-
-// counted returns a channel with the number of its liveFiles.
-func counted(t *store.Tx, user, id int32) (attach.Channel, error) {
-	c, err := channelOf(t, user, id)
-	if err == nil {
-		err = t.RaiseTimeout()
-	}
-	if err == nil {
-		err = t.Row(`SELECT count(*) `+liveFiles, c.TelegramID).Scan(&c.Files)
-	}
-	return c.Channel, err
-}
-
 // Channel returns a channel that the user has attached.
 func (cs *Channels) Channel(ctx context.Context, user, id int32) (c attach.Channel, err error) {
 	err = cs.DB.Read(ctx, "read an attached channel", func(t *store.Tx) error {
-		c, err = counted(t, user, id)
+		c, err = cs.withProgress(t, user, id)
 		return err
 	})
 	return c, err
@@ -94,7 +83,7 @@ func (cs *Channels) List(ctx context.Context, user int32) (list []attach.Channel
 		found = slices.DeleteFunc(found, func(c channel) bool { return c.Detached })
 		list = make([]attach.Channel, len(found))
 		for i := 0; i < len(found) && err == nil; i++ {
-			list[i], err = counted(t, user, found[i].ID)
+			list[i], err = cs.withProgress(t, user, found[i].ID)
 		}
 		return err
 	})

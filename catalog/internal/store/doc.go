@@ -36,4 +36,5 @@
 //
 // Cached holds all but the recent reads by user. Package open preloads them, and drops those of idle users.
 // TestCachesFollowChanges compares all of them with the tables, so a new cache needs a question there.
+// Only the number of a large channel's files may be outdated, while it is being scanned (channels/counts.go).
 package store
