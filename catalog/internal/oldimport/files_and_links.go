@@ -32,6 +32,7 @@ func (i *importRun) importFiles(ctx context.Context, progress func(done, all int
 		if len(rows) == 0 {
 			break
 		}
+		i.filesLeft = all - done
 		if err := i.db.Write(ctx, "import files", func(t *store.Tx) error { return i.importFileBatch(t, rows) }); err != nil {
 			return err
 		}
@@ -140,7 +141,7 @@ func (i *importRun) addFile(t *store.Tx, r *oldRow, f teleplay.File) (_ teleplay
 	f = store.SanitizeFile(f)
 	i.reportRenamed(r, oldName, f.Name)
 	f.Kind = importedKind(r.text("file_type"), f)
-	if f.ID, err = t.NewID("files"); err != nil {
+	if f.ID, err = i.newFileID(t); err != nil {
 		return f, err
 	}
 	if _, err := t.InsertFile(f, teleplay.Upload{Thumb: r.text("thumbnail_file_id") != ""}); err != nil {
@@ -154,6 +155,24 @@ func (i *importRun) addFile(t *store.Tx, r *oldRow, f teleplay.File) (_ teleplay
 	}
 	i.result.Files.Added++
 	return f, noteImported(t, "file", int64(f.Message), time.Time{}, f.ID)
+}
+
+// newFileID draws the random ids for all remaining files at once, and returns them in ascending order. In a random
+// order, each file would change other pages of the table and its indexes, which costs more the larger these are.
+func (i *importRun) newFileID(t *store.Tx) (id int32, err error) {
+	if len(i.fileIDs) == 0 {
+		if err = t.RaiseTimeout(); err == nil {
+			i.fileIDs, err = t.NewIDs("files", max(1, i.filesLeft))
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
+	id, i.fileIDs = i.fileIDs[0], i.fileIDs[1:]
+	if taken, err := t.Exists(`SELECT 1 FROM files WHERE id = $1`, id); err != nil || !taken {
+		return id, err
+	}
+	return t.NewID("files") // a file that was added between two batches has got this id
 }
 
 // addLink makes a public link of the old library work here for a limited time. The link has no salt

@@ -69,6 +69,9 @@ type importRun struct {
 	folders  map[int64]importedFolder
 	progress map[int64][]*oldRow // playback positions that are not imported yet, by the id of their file in the old library
 	messages map[int32]int64     // ids of the old library's files that the import has handled so far, by the id of the file's message in the storage channel
+
+	filesLeft int     // in the old library, including the current batch
+	fileIDs   []int32 // unused ids for new files
 }
 
 // importedFolder is the folder of this library that a folder of the old library became. The id is 0

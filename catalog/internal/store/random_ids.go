@@ -39,7 +39,7 @@ func (t *Tx) NewID(table string) (int32, error) {
 	}
 }
 
-// NewIDs returns n different ids, as NewID would, but with a few queries for all of them.
+// NewIDs returns n different ids in ascending order, as NewID would, but with a few queries for all of them.
 func (t *Tx) NewIDs(table string, n int) (ids []int32, err error) {
 	var used int64
 	const insert = `INSERT INTO given_ids AS g VALUES ($1, $2)
