@@ -24,6 +24,7 @@ const (
 	ofConnections = "× the connections' own time"
 	ofLanes       = "% of the lanes' rate"
 	roundTrips    = "round trips"
+	ofBareCall    = "× a bare call to Telegram"
 	ofGotd        = "× gotd's client"
 	ofPlainServer = "× the plain server"
 	ofRelay       = "× the TLS relay"
@@ -62,8 +63,8 @@ var limits = map[string]figureLimit{
 	"fake_timing_idle":             {limit: 0.2, unit: roundTrips},
 	"storm_wrong_bytes":            {limit: 0, unit: "B"},
 	"storm_cached_first_byte_p95":  {limit: 2.3, unit: ofPlainServer},
-	"storm_cold_first_byte_p50":    {limit: 1.15, unit: ofConnections},
-	"storm_cold_first_byte_p95":    {limit: 1.45, unit: ofConnections},
+	"storm_cold_first_byte_p50":    {limit: 1.15, unit: ofBareCall},
+	"storm_cold_first_byte_p95":    {limit: 1.45, unit: ofBareCall},
 	"storm_attached_seek_p50":      {limit: 1.1, unit: "× a stored film"},
 	"storm_open_range":             {limit: 5, unit: "MiB"},
 	"storm_one_film":               {limit: 1.01, unit: "× the film"},

@@ -9,7 +9,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
@@ -102,64 +101,6 @@ func (r *nodeRun) seekRandomly(ctx context.Context, f *libraryFile, viewers, see
 	}
 	err = g.Wait()
 	return first, baseline, err
-}
-
-// uncachedSeeks measures the time to the first byte when one viewer seeks to offsets of a film that
-// nobody has read, in turn in a stored film and in one of an attached channel.
-func uncachedSeeks(r *nodeRun, ctx context.Context) error {
-	stored, err := r.uploadNewFile(ctx, largeFileSize)
-	if err != nil {
-		return err
-	}
-	attached, err := r.attachNewFile(ctx, largeFileSize)
-	if err != nil {
-		return err
-	}
-	var times [2]sample
-	nextOffset := [2]func() int64{seekOffsets(stored), seekOffsets(attached)}
-	for len(times[0]) < r.fullOrQuick(60, 4) {
-		for i, f := range []*libraryFile{stored, attached} {
-			took, err := r.seekAfterBurst(ctx, f, nextOffset[i])
-			if err != nil {
-				return err
-			}
-			times[i] = append(times[i], took...)
-		}
-	}
-	first, inAttached := times[0], times[1]
-	connectionTime := ms(warmCallTime(teleplay.PartSize))
-	notes := fmt.Sprintf(
-		"a single connection to Telegram delivers the first 16 KiB after a round trip + 16 KiB / rate = %.1f ms; 16 MiB are read before every %dth seek",
-		connectionTime, seeksPerBurst)
-	r.addMeasurement("first byte of a seek", "1 viewer, uncached", notes, "ms", first)
-	r.checkLimit("storm_cold_first_byte_p50", first.percentile(50)/connectionTime)
-	r.checkLimit("storm_cold_first_byte_p95", first.percentile(95)/connectionTime)
-	r.addMeasurement("first byte of a seek", "1 viewer, uncached, attached", "the same in a film of an attached channel, in turn", "ms", inAttached)
-	r.checkLimit("storm_attached_seek_p50", inAttached.median()/first.median())
-	return nil
-}
-
-// seekAfterBurst reads 16 MiB of a film, so that the node's connections to Telegram have had traffic, and then seeks
-// a few times. It returns the times to the first byte, in ms.
-func (r *nodeRun) seekAfterBurst(ctx context.Context, f *libraryFile, nextOffset func() int64) (first sample, err error) {
-	const burst = 16 * teleplay.ChunkSize
-	offset := nextOffset()
-	if _, err := r.readRange(ctx, 1, f, offset, offset+burst, burst); err != nil {
-		return nil, err
-	}
-	for range seeksPerBurst {
-		// A random wait, so that seeks start at different times after the previous read. The last
-		// parts of that read may still be arriving from Telegram.
-		if err := sleep.For(ctx, time.Duration(r.fullOrQuick(200, 1)+rand.IntN(50))*time.Millisecond); err != nil {
-			return nil, err
-		}
-		took, err := r.readRange(ctx, 0, f, nextOffset()+rand.Int64N(teleplay.ChunkSize), f.size, bytesPerSeek)
-		if err != nil {
-			return nil, err
-		}
-		first = append(first, ms(took))
-	}
-	return first, nil
 }
 
 // simultaneousSeeks measures the time to the first byte when many viewers seek in an uncached film
