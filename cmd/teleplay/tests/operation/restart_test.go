@@ -45,10 +45,10 @@ func TestRestartServesFromDisk(t *testing.T) {
 	}
 }
 
-// TestStreamContinuesDuringShutdown checks that a node that was asked to stop plays a film to its
-// end, including the part that it has not downloaded yet.
+// TestStreamContinuesDuringShutdown checks that a node that gets SIGTERM plays a film to its end, and then ends. The film
+// is small, because the node has only five real seconds for it. TestStoppingNodeDownloadsTheRestOfAFilm has a larger one.
 func TestStreamContinuesDuringShutdown(t *testing.T) {
 	f := proctest.NewFixture(t)
-	const seed, size = 3, 40_000_000
+	const seed, size = 3, 4_000_000
 	f.StopDuringStream(f.SendSynthetic(seed, size, 0), seed, size)()
 }
