@@ -1,5 +1,5 @@
-// Package freeport finds free ports for servers that other processes start later: the nodes of the
-// demo, and the servers of tests.
+// Package freeport finds free ports for servers that start later, or close their ports for a while: the
+// nodes of the demo, the fake Telegram, and the servers of tests.
 package freeport
 
 import (

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/freeport"
 )
 
 // dataCentre has the listeners of one data centre (DC), and the DC's outage if a test has ordered
@@ -87,8 +89,11 @@ func (o *Options) listen(ctx context.Context) (list []dcEndpoint, listeners []ne
 	if err != nil {
 		return nil, nil, fmt.Errorf("the port of the address to listen on must be a number, but the address is %q", o.Listen)
 	}
-	if o.Memory && port == 0 {
-		port = defaultPort
+	n := len(o.DCs) + 1
+	if port == 0 {
+		if port, err = o.choosePorts(ctx, n); err != nil {
+			return nil, nil, err
+		}
 	}
 	advertise := o.Advertise
 	if advertise == "" {
@@ -101,7 +106,6 @@ func (o *Options) listen(ctx context.Context) (list []dcEndpoint, listeners []ne
 			}
 		}
 	}()
-	n := len(o.DCs) + 1
 	for i := range 2 * n {
 		if i == n {
 			if !o.RealisticAddresses {
@@ -124,6 +128,24 @@ func (o *Options) listen(ctx context.Context) (list []dcEndpoint, listeners []ne
 		list = append(list, a)
 	}
 	return list, listeners, nil
+}
+
+// choosePorts returns the first of count consecutive ports, which are reserved until ctx ends. An outage closes the
+// ports, and the system could give one of its own choice to another socket meanwhile. So it chooses only if there are
+// too many DCs; choosePorts then returns 0.
+func (o *Options) choosePorts(ctx context.Context, count int) (int, error) {
+	if o.Memory {
+		return defaultPort, nil
+	}
+	if count > freeport.Count {
+		return 0, nil
+	}
+	first, lock, err := freeport.Reserve()
+	if err != nil {
+		return 0, fmt.Errorf("choose the ports of the DCs: %w", err)
+	}
+	context.AfterFunc(ctx, func() { _ = lock.Close() })
+	return first, nil
 }
 
 func (o *Options) listenAt(ctx context.Context, addr string) (net.Listener, error) {

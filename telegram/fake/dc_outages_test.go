@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
 	"os"
 	"strings"
 	"sync/atomic"
@@ -59,6 +60,17 @@ func TestPortTakenDuringOutage(t *testing.T) {
 			return err == nil
 		})
 		w.readyClient(mainBot)
+	}
+}
+
+// TestChosenPortsAreSafeDuringOutage wants ports that Linux never gives to other sockets by its own choice.
+func TestChosenPortsAreSafeDuringOutage(t *testing.T) {
+	const lowestOfTheSystem = 32768
+	w := startWithOptions(t, Options{})
+	for _, dc := range w.opt.DCs {
+		if port := netip.MustParseAddrPort(w.Addr(dc)).Port(); port >= lowestOfTheSystem {
+			t.Errorf("DC %d has the port %d, want one below %d", dc, port, lowestOfTheSystem)
+		}
 	}
 }
 

@@ -122,12 +122,12 @@ func (s *Server) Run(ctx context.Context) (err error) {
 	if err := s.loadKeys(); err != nil {
 		return err
 	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	list, listeners, err := s.opt.listen(ctx)
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
 	control, shut := "", func() {}
 	if !s.opt.Memory {
 		if control, shut, err = s.serveControl(ctx); err != nil {
