@@ -50,11 +50,12 @@ func readEvents(out io.Writer, events io.Reader) (results, error) {
 			packages[e.Package] = &packageRun{tests: map[string]*result{}}
 		}
 		p := packages[e.Package]
+		if e.Action == "output" {
+			p.output = append(p.output, e)
+		}
 		switch {
 		case e.Action == "build-output":
 			_, _ = io.WriteString(out, e.Output)
-		case e.Action == "output":
-			p.output = append(p.output, e)
 		case e.Test != "":
 			if p.tests[e.Test] == nil {
 				p.tests[e.Test] = &result{Package: e.Package, Test: e.Test, Needs: map[string]string{}}

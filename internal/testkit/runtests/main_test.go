@@ -84,3 +84,9 @@ func TestFaultsFailTheRun(t *testing.T) {
 		})
 	}
 }
+
+func TestErrorRepeatsWhyATestFailed(t *testing.T) {
+	if _, err := newSample(t, "failure").run("first"); err == nil || !strings.Contains(err.Error(), "the reason") {
+		t.Errorf("the error is %v, want one with the test's message", err)
+	}
+}

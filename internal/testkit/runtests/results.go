@@ -21,12 +21,20 @@ type result struct {
 	Package, Test string
 	Outcome       string            // "" = its process has ended before it
 	Needs         map[string]string `json:",omitempty"` // by the attributes of package needs
+	opening       []string          // the first lines that the test has logged
 }
+
+// openingLines is how many lines of a failed test are repeated at the end of a run, below the long logs of its processes.
+const openingLines = 5
 
 func (r *result) add(e event) {
 	switch e.Action {
 	case "attr":
 		r.Needs[e.Key] = e.Value
+	case "output":
+		if len(r.opening) < openingLines && strings.HasPrefix(e.Output, " ") {
+			r.opening = append(r.opening, strings.TrimRight(e.Output, "\n"))
+		}
 	case passed, failed, skipped:
 		r.Outcome = e.Action
 	}
@@ -89,7 +97,7 @@ func (all results) check() error {
 		isFuzzInput := strings.HasPrefix(r.Test, "Fuzz") && strings.Contains(r.Test, "/")
 		switch {
 		case r.Outcome == failed:
-			errs = append(errs, fmt.Errorf("%v has failed", r))
+			errs = append(errs, fmt.Errorf("%v has failed\n%s", r, strings.Join(r.opening, "\n")))
 		case r.Outcome == skipped && !r.leftOut() && !isFuzzInput:
 			errs = append(errs, fmt.Errorf("%v was skipped: let it say with internal/testkit/needs what it needs", r))
 		}
