@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -295,5 +297,37 @@ func TestEverybodyIsAllowedWithoutAList(t *testing.T) {
 		h.wantText(h.say(ann, "/people"), "AUTH_USERS is empty")
 		_, edit := h.press(ann, "allowperson:"+id(h.request(carol).ID))
 		h.wantText(edit, "AUTH_USERS is empty")
+	}, annAndBob)
+}
+
+// lateJoinRequests cannot list a decided request while late is set.
+type lateJoinRequests struct {
+	botparts.Library
+	late atomic.Bool
+}
+
+func (l *lateJoinRequests) JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error) {
+	all, err := l.Library.JoinRequests(ctx)
+	if l.late.Load() && len(teleplay.JoinedPeople(all)) > 0 {
+		return nil, teleplay.ErrUnavailable
+	}
+	return all, err
+}
+
+// The bot ignores the presses of strangers, so it must know a new member before it sends the buttons of the welcome.
+func TestButtonsOfTheWelcomeWorkAtOnce(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.stop()
+		requests := &lateJoinRequests{Library: h.options.Library}
+		h.options.Library = requests
+		h.run()
+		h.say(carol, "/start")
+		requests.late.Store(true)
+		h.tap(ann, h.telegram.last(t, ann).m, "Allow")
+		h.wantText(h.telegram.last(t, carol).m, "I have passed on your request")
+
+		requests.late.Store(false)
+		h.waitIdle()
+		h.wantText(h.tap(carol, h.telegram.last(t, carol).m, "My files"), "Your library is empty")
 	}, annAndBob)
 }

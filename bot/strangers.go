@@ -66,7 +66,8 @@ func (b *Bot) ownRequest(l *texts.Language, r teleplay.JoinRequest) teleplay.Out
 // in the request, or to an administrator.
 func (b *Bot) joinNotice(ctx context.Context, l *texts.Language, chat int64, r teleplay.JoinRequest) (teleplay.Outgoing, error) {
 	if chat == r.Person.ID {
-		return b.ownRequest(l, r), nil
+		_, err := b.readJoinRequests(ctx) // otherwise the bot might ignore a quick press of a new member
+		return b.ownRequest(l, r), err
 	}
 	if r.State != teleplay.JoinWaiting {
 		return decisionMessage(r), nil
