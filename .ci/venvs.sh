@@ -29,8 +29,10 @@ for list in telegram/fake/honesty/venvs/*.txt cmd/teleplay/tests/apps/venvs/*.tx
   module=$(module "$name")
   made_of "$list" | cmp -s - "$venv/made-of.txt" && "$venv/bin/python" -c "import $module" >/dev/null 2>&1 && continue
   rm -rf "$venv"
-  python3 -m venv "$venv"
-  if ! "$venv/bin/python" -m pip install --quiet --disable-pip-version-check --no-deps --no-compile -r "$list"; then
+  # Installing pip takes seconds, so all environments share one.
+  [ -e .venv/pip/bin/pip ] || python3 -m venv .venv/pip
+  python3 -m venv --without-pip "$venv"
+  if ! "$venv/bin/python" .venv/pip/lib/python3*/site-packages/pip install --quiet --disable-pip-version-check --no-deps --no-compile -r "$list"; then
     echo "The clients of $list could not be installed: pip needs the Python package index once, and wheels for this Python." >&2
     exit 1
   fi
