@@ -75,8 +75,7 @@ programs:
 	@.ci/deps.sh $(DEBIAN)
 
 venvs: toolchain programs
-	@.ci/venvs.sh
-	@.ci/jellyfin-sdks.sh
+	@printf '%s\n' .ci/venvs.sh .ci/jellyfin-sdks.sh | xargs -P 2 -n 1 bash
 
 web/node_modules/.package-lock.json: web/package.json web/package-lock.json | toolchain
 	@cd web && $(NPM) ci --no-audit --no-fund --loglevel=error
@@ -195,7 +194,6 @@ lint-workflows: toolchain
 
 lint-web: toolchain web/dist/index.html
 	cd web && $(NPM) run --silent lint
-	cd web && $(NPM) run --silent types
 	cd web && $(NPM) run --silent check-build
 
 check-android: build ## compiles, tests and lints the Android app

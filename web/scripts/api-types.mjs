@@ -22,7 +22,7 @@ const operations = Object.entries(api.paths).flatMap(([path, item]) =>
     }),
 )
 const text = `// Made by \`npm run gen\` from node/api/openapi.json; do not edit.
-/* eslint-disable @typescript-eslint/array-type */
+/* oxlint-disable typescript/array-type */
 
 export interface Schemas {\n${schemas.join('\n')}\n}
 

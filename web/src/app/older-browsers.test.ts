@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { addMissing } from './older-browsers'
 
-// eslint-disable-next-line @typescript-eslint/unbound-method -- it is called with its object
+// oxlint-disable-next-line typescript/unbound-method -- it is called with its object
 const listen = EventTarget.prototype.addEventListener
 const sent = vi.fn()
 

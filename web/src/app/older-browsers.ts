@@ -72,7 +72,7 @@ function knowsSignal(): boolean {
 /** Makes addEventListener remove the listener when the option `signal` is aborted. */
 function addSignal(): void {
   const { prototype } = EventTarget
-  // eslint-disable-next-line @typescript-eslint/unbound-method -- it is called with its object
+  // oxlint-disable-next-line typescript/unbound-method -- it is called with its object
   const listen = prototype.addEventListener
   prototype.addEventListener = function (type, listener, options) {
     const signal = typeof options === 'object' ? options.signal : undefined

@@ -55,7 +55,7 @@ export function startRemoteControl(goBack: () => void): () => void {
 
 function isBack(event: KeyboardEvent): boolean {
   if (event.key === 'Backspace') return !isTextField(event.target)
-  // eslint-disable-next-line @typescript-eslint/no-deprecated -- these keys have no name
+  // oxlint-disable-next-line typescript/no-deprecated -- these keys have no name
   return /^(BrowserBack|GoBack)$/.test(event.key) || BACK_CODES.includes(event.keyCode)
 }
 

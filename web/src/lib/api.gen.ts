@@ -1,5 +1,5 @@
 // Made by `npm run gen` from node/api/openapi.json; do not edit.
-/* eslint-disable @typescript-eslint/array-type */
+/* oxlint-disable typescript/array-type */
 
 export interface Schemas {
   /** Every error has this format. `errors` only exists with status 422. */

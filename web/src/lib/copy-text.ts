@@ -6,7 +6,7 @@ export async function copyText(text: string): Promise<boolean> {
     event.preventDefault()
   }
   document.addEventListener('copy', onCopy)
-  // eslint-disable-next-line @typescript-eslint/no-deprecated -- the only way on plain http
+  // oxlint-disable-next-line typescript/no-deprecated -- the only way on plain http
   const copied = document.execCommand('copy')
   document.removeEventListener('copy', onCopy)
   if (copied) return true
