@@ -134,11 +134,13 @@ func (n *nodeProcess) start(ctx context.Context) (err error) {
 	}
 	// New bots first make their auth keys, which takes long on a slow machine.
 	isReady := func() bool { return n.call(ctx, http.MethodGet, "/ready", nil, nil) == nil }
-	err = poll(ctx, 10*time.Millisecond, 4*waitTimeout, "the node did not become ready in time", isReady)
-	if err != nil {
-		n.stop()
+	for range 2 { // a release that begins to lead during the first request does not check its bot
+		if err := poll(ctx, 10*time.Millisecond, 4*waitTimeout, "the node did not become ready in time", isReady); err != nil {
+			n.stop()
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 func (n *nodeProcess) close() { n.stop() }

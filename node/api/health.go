@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"log/slog"
-	"maps"
 	"time"
 )
 
@@ -55,14 +54,26 @@ func (rt nodeRoutes) ready(ctx context.Context, q *request) error {
 // runChecks runs all checks for GET /ready. ready is true if all of them pass and the node is not
 // shutting down.
 func (rt nodeRoutes) runChecks(ctx context.Context) (ready bool, results map[string]Check) {
-	ready, results = !rt.draining(), map[string]Check{}
-	if !ready {
+	results = map[string]Check{}
+	if rt.draining() {
 		results["draining"] = Check{false, errDraining.Detail}
 	}
-	checks := maps.Clone(rt.checks)
+	rt.addResults(ctx, results, rt.checks)
+	// The node may have begun to lead during those checks. It is then not ready before its bot is: a new bot never
+	// gets earlier messages.
 	if l := rt.leader(); l != nil {
-		maps.Copy(checks, l.parts.Checks)
+		rt.addResults(ctx, results, l.parts.Checks)
 	}
+	for _, result := range results {
+		if !result.OK {
+			return false, results
+		}
+	}
+	return true, results
+}
+
+// addResults runs the checks, and stores their results by name.
+func (rt nodeRoutes) addResults(ctx context.Context, results map[string]Check, checks map[string]func(context.Context) error) {
 	for name, check := range checks {
 		ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 		err := check(ctx)
@@ -72,8 +83,7 @@ func (rt nodeRoutes) runChecks(ctx context.Context) (ready bool, results map[str
 			continue
 		}
 		_, detail, _ := describeError(err)
-		ready, results[name] = false, Check{false, detail}
+		results[name] = Check{false, detail}
 		rt.log.Debug("a check of /ready failed", slog.String("check", name), slog.Any("err", err))
 	}
-	return ready, results
 }

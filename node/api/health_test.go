@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/node/api"
 )
 
 func TestReady(t *testing.T) {
@@ -29,5 +30,22 @@ func TestReady(t *testing.T) {
 	a := srv.WantStatus(503, apitest.Call{Method: "GET", Path: "/ready"})
 	if !strings.Contains(string(a.Bytes), `"telegram":{"ok":false`) || strings.Contains(string(a.Bytes), "internals") {
 		t.Errorf("/ready must report without internal details that the check telegram has failed, but returned %s", a.Bytes)
+	}
+}
+
+func TestNodeThatBeginsToLeadDuringReadyChecksItsBot(t *testing.T) {
+	started := make(chan *api.API, 1)
+	srv := newTestServer(t).AnotherNode(func(o *apitest.Options) {
+		parts := o.Parts
+		parts.Checks = map[string]func(context.Context) error{"bot": func(context.Context) error { return teleplay.ErrUnavailable }}
+		o.Catalog = nil
+		o.Options.Checks = map[string]func(context.Context) error{"slow": func(context.Context) error {
+			_, err := (<-started).Lead(t.Context(), api.Leader{Parts: parts})
+			return err
+		}}
+	})
+	started <- srv.API
+	if a := srv.WantStatus(503, apitest.Call{Method: "GET", Path: "/ready"}); !strings.Contains(string(a.Bytes), `"bot":{"ok":false`) {
+		t.Errorf("/ready does not report the bot: %s", a.Bytes)
 	}
 }

@@ -145,14 +145,17 @@ func WaitNode(t *testing.T, p *Process, port int) {
 	WaitServing(t, p, fmt.Sprintf("http://127.0.0.1:%d", port))
 }
 
+// WaitServing waits until the node says twice that it is ready. A release that begins to lead during a request does not check its bot.
 func WaitServing(t *testing.T, p *Process, url string) {
 	t.Helper()
-	wait.Until(t, "the node is ready", func() bool {
-		if p.HasEnded() {
-			t.Fatalf("the process ended before the node was ready: %v\n%s", p.Cmd.ProcessState, p.Log())
-		}
-		return httpcall.JSON(t.Context(), http.MethodGet, url+"/ready", "", nil, nil) == nil
-	})
+	for range 2 {
+		wait.Until(t, "the node is ready", func() bool {
+			if p.HasEnded() {
+				t.Fatalf("the process ended before the node was ready: %v\n%s", p.Cmd.ProcessState, p.Log())
+			}
+			return httpcall.JSON(t.Context(), http.MethodGet, url+"/ready", "", nil, nil) == nil
+		})
+	}
 }
 
 // MemoryBytes returns a value from the file /proc/PID/status of the process, such as VmRSS, in
