@@ -12,10 +12,14 @@ import { hasStatus, Retries } from './retries'
 const MOST_LOSSES = 3
 
 /** The server has asked for the same bytes too often. */
-export class LostError extends Error {}
+export class LostError extends Error {
+  declare private readonly brand: never
+}
 
 /** A piece was too large, and the next ones are smaller. */
-class TooLargeError extends Error {}
+class TooLargeError extends Error {
+  declare private readonly brand: never
+}
 
 interface Options {
   line: Line

@@ -22,7 +22,7 @@ export function DetailsDialog({ file, onClose }: { file: MediaFile; onClose: () 
     [texts.taken, file.taken_at && formatTaken(file.taken_at, true)],
     [texts.artist, file.song?.artist ?? null],
     [texts.album, file.song?.album ?? null],
-    // oxlint-disable-next-line react/purity -- a day is named as it is called when it is shown
+    // oxlint-disable-next-line react/purity -- this text depends on the current date
     [texts.added, formatDay(file.created_at, new Date())],
   ] as const
   return (

@@ -28,7 +28,7 @@ export function LinkRow({ link, title, onChange }: LinkRowProps) {
     <Row
       icon={file_id === null ? Folder : File}
       name={title}
-      // oxlint-disable-next-line react/purity -- a day is named as it is called when it is shown
+      // oxlint-disable-next-line react/purity -- this text depends on the current date
       facts={[sayDay(texts.until, expires_at, new Date()), has_password && texts.hasPassword]}
     >
       {url !== null && (

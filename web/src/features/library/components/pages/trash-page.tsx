@@ -105,7 +105,7 @@ interface RowProps {
 function TrashRow({ trashed, onRestore, onDelete }: RowProps) {
   const { name, file_id, files, size, trashed_at, owner_name, from_backup, replaced } = trashed
   const Icon = file_id === null ? Folder : File
-  // oxlint-disable-next-line react/purity -- a day is named as it is called when it is shown
+  // oxlint-disable-next-line react/purity -- this text depends on the current date
   const now = new Date()
   // A folder of another person was only taken off this person's list.
   const facts =
