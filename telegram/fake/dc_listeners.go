@@ -130,9 +130,8 @@ func (o *Options) listen(ctx context.Context) (list []dcEndpoint, listeners []ne
 	return list, listeners, nil
 }
 
-// choosePorts returns the first of count consecutive ports, which are reserved until ctx ends. An outage closes the
-// ports, and the system could give one of its own choice to another socket meanwhile. So it chooses only if there are
-// too many DCs; choosePorts then returns 0.
+// choosePorts returns the first of count consecutive ports, which are reserved until ctx ends. So no other socket
+// gets them while an outage has closed them. With more ports than freeport reserves it returns 0, and the system chooses them.
 func (o *Options) choosePorts(ctx context.Context, count int) (int, error) {
 	if o.Memory {
 		return defaultPort, nil
