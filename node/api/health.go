@@ -59,8 +59,7 @@ func (rt nodeRoutes) runChecks(ctx context.Context) (ready bool, results map[str
 		results["draining"] = Check{false, errDraining.Detail}
 	}
 	rt.addResults(ctx, results, rt.checks)
-	// The node may have begun to lead during those checks. It is then not ready before its bot is: a new bot never
-	// gets earlier messages.
+	// The leader's checks come last, because the node may begin to lead during the others.
 	if l := rt.leader(); l != nil {
 		rt.addResults(ctx, results, l.parts.Checks)
 	}
