@@ -127,9 +127,7 @@ class MainActivity : ComponentActivity() {
         }
         val typed = event.flags and KeyEvent.FLAG_SOFT_KEYBOARD != 0 && !app.state.value.isTv
         val key = keys[event.keyCode]?.takeUnless { typed } ?: return super.dispatchKeyEvent(event)
-        val time = event.eventTime
-        val pressed = if (event.action == KeyEvent.ACTION_DOWN) keyFilter.down(key, event.repeatCount > 0, time) else keyFilter.up(key, time)
-        pressed?.let { app.send(AppEvent.Pressed(it)) }
+        keyFilter.eventFor(key, event.action == KeyEvent.ACTION_DOWN, event.repeatCount > 0, event.eventTime)?.let(app::send)
         return true
     }
 }

@@ -206,7 +206,7 @@ class Media3Engine(private val context: Context, isTv: Boolean, private val scop
         override fun onEvents(player: Player, events: Player.Events) = sendStatus()
 
         override fun onTracksChanged(tracks: Media3Tracks) {
-            if (!tracks.isEmpty) send(PlayerEvent.TracksFound(fileId, describe(tracks)))
+            if (!tracks.isEmpty) send(PlayerEvent.TracksFound(fileId, describe(tracks).copy(seekable = player.isCurrentMediaItemSeekable)))
             statedFrameRate(tracks)?.let { send(PlayerEvent.FrameRateFound(fileId, it)) }
         }
 

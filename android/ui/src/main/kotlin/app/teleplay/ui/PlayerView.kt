@@ -94,7 +94,7 @@ private fun FilmControls(view: PageView, playback: Playback, now: Long, subtitle
     Box(Modifier.fillMaxSize()) {
         if (controls != null) Box(fading.fillMaxSize().background(shade))
         // The preview of a seek takes their place.
-        Box(Modifier.alpha(if (playback.seek?.pending == true) 0f else 1f)) { subtitles(covered) }
+        Box(Modifier.alpha(if (playback.seek?.showsPreview == true) 0f else 1f)) { subtitles(covered) }
         if (prompt != null) {
             val corner = Modifier.align(AbsoluteAlignment.BottomRight).windowInsetsPadding(WindowInsets.safeDrawing)
             LeftToRight {

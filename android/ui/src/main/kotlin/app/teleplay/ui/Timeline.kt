@@ -136,7 +136,7 @@ private fun Modifier.above(part: Float) = this.layout { measurable, constraints 
 private fun SeekTarget(playback: Playback, modifier: Modifier) {
     val seek = playback.seek ?: return
     val width = if (LocalSizes.current.isTv) 256.dp else 176.dp
-    val picture = remember(playback.preview) { playback.preview?.let { runCatching { it.decodeToImageBitmap() }.getOrNull() } }?.takeIf { seek.pending }
+    val picture = remember(playback.preview) { playback.preview?.let { runCatching { it.decodeToImageBitmap() }.getOrNull() } }?.takeIf { seek.showsPreview }
     val card = modifier.border(1.5.dp, Color(0x60FFFFFF), corners).clip(corners).background(Color(0xFF101218))
     Column(card.widthIn(max = width), horizontalAlignment = Alignment.CenterHorizontally) {
         picture?.let { Image(it, null, Modifier.width(width).aspectRatio(maxOf(it.width.toFloat() / it.height, 4f / 3))) }

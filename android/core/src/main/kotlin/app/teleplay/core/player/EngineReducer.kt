@@ -56,7 +56,7 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
 
     is PlayerEvent.Failed -> {
         // While the next step is prepared, a failure belongs to the step before it.
-        val hasSteps = playback.ladder.plan != null || playback.ladder.failed.isNotEmpty()
+        val hasSteps = playback.ladder.plan != null || playback.ladder.hasLeftFile
         val loadsAgain = playback.released || playback.loadAt != null || (playback.phase == Phase.Preparing && hasSteps)
         if (loadsAgain) state.step() else fail(state, playback, event.failure)
     }
@@ -97,11 +97,13 @@ internal fun load(state: AppState, before: Playback): Step {
 
 private fun status(state: AppState, before: Playback, status: PlayerEvent.Status): Step {
     val ready = status.phase == Phase.Ready
+    val arrived = before.keptPlaceMs?.let { status.phase == Phase.Ended || (ready && (before.tracks.seekable || status.positionMs >= it)) } == true
     val playback = before.copy(
         phase = status.phase,
         positionMs = status.positionMs,
         durationMs = if (status.durationMs > 0) status.durationMs else before.durationMs,
         bufferedMs = status.bufferedMs,
+        keptPlaceMs = before.keptPlaceMs.takeUnless { arrived },
         recovery = if (ready && !before.recovery.stopped && before.recovery.retryAt == null) before.recovery.reset() else before.recovery,
         reportedAt = before.reportedAt ?: state.now.takeIf { ready },
     )
@@ -113,7 +115,7 @@ private fun status(state: AppState, before: Playback, status: PlayerEvent.Status
     if (status.phase == Phase.Ended) {
         return if (before.phase == Phase.Ended) updated else updated.then { report(it, ended = true) }.then { ended(it, next) }
     }
-    val reportIsDue = ready && playback.playing && state.now - (playback.reportedAt ?: 0) >= REPORT_INTERVAL_MS
+    val reportIsDue = arrived || (ready && playback.playing && state.now - (playback.reportedAt ?: 0) >= REPORT_INTERVAL_MS)
     return updated.then { if (reportIsDue) report(it) else it.step() }
         .then(::askForSkips)
         .then { if (ready) followSkips(it) else it.step() }
@@ -131,23 +133,37 @@ private fun ended(state: AppState, next: MediaFile?): Step {
 }
 
 private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): Step {
+    val beginsAtZero = !tracks.seekable && playback.tracks.seekable
     val found = playback.copy(tracks = tracks)
     val sound = tracks.audio.firstOrNull()?.takeIf { tracks.audio.none { it.supported } && !playback.recovery.silent }
     if (tracks.undecodablePicture != null) return fail(state, found, Failure.Decoder(tracks.undecodablePicture, hasSoftwareDecoder = false, isPicture = true))
-    if (tracks.lacksPicture && found.ladder.after(Failure.Unreadable) != null) return fail(state, found, Failure.Unreadable)
+    if (tracks.lacksPicture && playback.isVideo && state.ladderAfter(found, Failure.Unreadable) != null) return fail(state, found, Failure.Unreadable)
     val planned = found.plannedTracks
     val choice = state.history.choiceFor(playback.file)
     // The engine would play another track instead, for example a commentary.
     val missing = (if (planned != null) planned.missingAudio else tracks.missingAudio(choice.audio))?.let { Failure.NoSound(it.format) }
-    if (missing != null && found.ladder.after(missing) != null) return fail(state, found, missing)
-    if (sound != null) return fail(state, found, if (playback.isVideo) Failure.NoSound(sound.format) else Failure.Decoder(sound.format, false))
+    if (missing != null && state.ladderAfter(found, missing) != null) return fail(state, found, missing)
+    val kept = if (beginsAtZero) found.keepingPlace() else found
+    if (sound != null) return fail(state, kept, if (playback.isVideo) Failure.NoSound(sound.format) else Failure.Decoder(sound.format, false))
+    if (beginsAtZero && playback.isVideo && !playback.ladder.unseekable) {
+        val next = playback.ladder.copy(unseekable = true)
+        if (next.version != null || state.mayAskForFirstPlan(playback)) return planAgain(state, found, next)
+    }
     val undrawn = planned?.undrawnSubtitle
     if (undrawn != null && undrawn != found.ladder.undrawn) return planAgain(state, found, found.ladder.copy(undrawn = undrawn))
     val skipped = missing?.takeIf { tracks.audio.any { it.supported } }
         ?.let { t("This device cannot decode {format}, so another sound track plays.", "format" to it.format) }
     val flaw = skipped ?: found.ladder.step?.takeIf { it.flawed && !playback.recovery.silent }?.shownReason
-    val note = flaw?.takeIf { playback.tracks == Tracks() }?.let { sentences(it, found.ladder.advice ?: state.updateAdvice(found)) }
-    val told = state.withPlayback(found).let { if (note == null) it else it.notify(note) }
+    val streamed = t("The download does not play well on this device, so the server sends the film.")
+        .takeIf { playback.isVideo && found.ladder.version != null && state.isDownloaded(playback.file.id) }
+    val note = (flaw ?: streamed)?.takeIf { playback.tracks == Tracks() }?.let { sentences(it, found.ladder.advice ?: state.updateAdvice(found)) }
+    val told = state.withPlayback(kept).let {
+        when {
+            beginsAtZero && playback.positionMs > 0 -> it.tellUnseekable(kept)
+            note != null -> it.notify(note)
+            else -> it
+        }
+    }
     if (planned != null) return Step(told, planned.commands())
     // The remembered choice is applied when tracks appear, and not again after the user's next choice.
     fun Track.select() = id?.takeUnless { selected }?.let(EngineCommand::SelectTrack)
@@ -161,6 +177,12 @@ private fun AppState.updateAdvice(playback: Playback): String? = t("Update the s
     .takeIf { playback.ladder.plan == null && !playback.ladder.outdated && !isDownloaded(playback.file.id) }
 
 internal fun AppState.isDownloaded(fileId: Int) = downloads.any { it.file.id == fileId && it.state == DownloadState.Done }
+
+private fun AppState.mayAskForFirstPlan(playback: Playback) = online && !usesPlan(playback)
+
+/** Returns the ladder on which the file may play after a failure, or null. */
+private fun AppState.ladderAfter(playback: Playback, failure: Failure) =
+    if (mayAskForFirstPlan(playback)) playback.ladder.afterFile(failure) else playback.ladder.after(failure)
 
 private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     if (playback.recovery.stopped) return state.step()
@@ -176,11 +198,8 @@ private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     val mayPass = playback.recovery.mayPass(failure, playback.positionMs)
     // Sound that the receiver refuses twice is first decoded here. The new plan converts it if the device has no decoder.
     val decodesSoundNow = !mayPass && failure == Failure.SoundOutput && !playback.recovery.decodesSound
-    val steps = playback.ladder.takeUnless { mayPass || decodesSoundNow }
-    val forSong = steps?.takeUnless { playback.isVideo || state.isDownloaded(playback.file.id) }?.afterSong(failure)
-    if (forSong != null) return planAgain(state, playback.copy(seek = null), forSong)
-    val next = steps?.after(failure)
-    if (next != null) return planAgain(state.notify(noteFor(failure, next.step)), playback.copy(seek = null), next)
+    val next = state.ladderAfter(playback, failure).takeUnless { mayPass || decodesSoundNow }
+    if (next != null) return planAgain(next.step?.let { state.notify(noteFor(failure, it)) } ?: state, playback.copy(seek = null), next)
     val ladder = playback.ladder.run { if (failure == Failure.FileChanged) Ladder(quality = quality) else copy(outdated = outdated || decodesSoundNow) }
     val advice = ladder.plan?.shownAdvice ?: state.updateAdvice(playback)
     val recovery = playback.recovery.run { if (mayPass) tryAgain(failure, state.now, playback.positionMs) else after(failure, state.now, advice) }
@@ -204,10 +223,7 @@ internal val AppState.retryAt: Long? get() = playback?.takeIf { it.playing || vi
 /** Does what was waiting for its time. */
 internal fun tickPlayer(state: AppState): Step {
     val playback = state.playback ?: return state.step()
-    val seek = playback.seek?.takeIf { state.now - SEEK_PAUSE_MS >= it.pressedAt }
-    return when {
-        seek?.pending == true -> handle(state, PlayerEvent.CommitSeek)
-        seek != null -> state.withPlayback(playback.copy(seek = null)).step()
+    return tickSeek(state, playback) ?: when {
         state.retryAt?.let { state.now >= it } == true -> reload(state, playback)
         playback.loadAt?.let { state.now >= it } == true -> displayIsBack(state, playback)
         playback.nextAt?.let { state.now >= it } == true -> endCountdown(state, playback)
@@ -218,7 +234,8 @@ internal fun tickPlayer(state: AppState): Step {
 /** Reports the position of the open file, unless it has not played yet, was only restored, or its end was reported. */
 internal fun report(state: AppState, ended: Boolean = false): Step {
     val playback = state.playback?.takeIf { it.reportedAt != null && !it.restored && (ended || it.phase != Phase.Ended) } ?: return state.step()
-    return saveProgress(state.withPlayback(playback.copy(reportedAt = state.now)), playback.file, playback.positionMs, playback.durationMs, ended)
+    val placeMs = playback.keptPlaceMs ?: playback.positionMs
+    return saveProgress(state.withPlayback(playback.copy(reportedAt = state.now)), playback.file, placeMs, playback.durationMs, ended)
 }
 
 /** The cards show the new position at once. The server's next answer corrects them by its own rules. */

@@ -24,10 +24,15 @@ data class Ladder(
     val undrawn: Int? = null,
     /** Whether the server had no room to convert the picture. Until the next plan, a flawed step goes first. */
     val busy: Boolean = false,
+    /** Whether the engine cannot seek in the file itself. That step then comes last. */
+    val unseekable: Boolean = false,
 ) {
+    val hasLeftFile: Boolean get() = failed.isNotEmpty() || unseekable
+
     val step: PlanStep?
         get() {
             val usable = plan?.steps.orEmpty().filter { it.kind != "external" && it.version !in failed && (it.convertsPicture || !needsOtherPicture) }
+                .sortedBy { unseekable && it.version == null }
             return usable.find { if (busy) !it.convertsPicture else it.convertsPicture && plan?.chosenSubtitle == undrawn } ?: usable.firstOrNull()
         }
 
@@ -48,8 +53,8 @@ data class Ladder(
     /** Returns the ladder on its first step. A picture that the device has failed on is not tried again. */
     fun restarted() = copy(failed = emptySet())
 
-    /** A song gets a plan only when the file itself has failed. Returns the ladder that asks for it, or null. */
-    fun afterSong(failure: Failure): Ladder? = copy(failed = setOf(null), outdated = true).takeIf { failed.isEmpty() && causeOf(failure) != null }
+    /** Returns the ladder that asks for the first plan of a song or a download, or null if no plan can help. */
+    fun afterFile(failure: Failure): Ladder? = copy(failed = setOf(null), outdated = true).takeIf { failed.isEmpty() && causeOf(failure) != null }
 
     /** Returns the ladder on the next step, or null if no other step can help. */
     fun after(failure: Failure): Ladder? {
@@ -71,8 +76,8 @@ private fun causeOf(failure: Failure): String? = when (failure) {
 }
 
 /** Tells the user why the film continues with [step]. */
-internal fun noteFor(failure: Failure, step: PlanStep?): String {
-    val remedy = when (step?.kind) {
+internal fun noteFor(failure: Failure, step: PlanStep): String {
+    val remedy = when (step.kind) {
         "picture" -> t("The server converts the picture.")
         "sound" -> t("The server converts the sound.")
         "container" -> t("The server adapts the film to this device.")

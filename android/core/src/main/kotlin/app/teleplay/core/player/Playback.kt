@@ -70,6 +70,8 @@ data class Playback(
     val locked: Boolean = false,
     /** When the position was last reported. It is null until the file has played, so that a failed start does not change the saved position. */
     val reportedAt: Long? = null,
+    /** The position that is reported while a seek or a resume has not arrived, or null. */
+    val keptPlaceMs: Long? = null,
     /** Whether the position is from before Android ended the process. It is not reported, because another device may have a newer one. */
     val restored: Boolean = false,
     /** Whether the engine has given up the film and its decoders, because the app was hidden. */
@@ -83,8 +85,6 @@ data class Playback(
     val preview: ByteArray? = null,
 ) {
     val isVideo: Boolean get() = file.fileType == FileType.Video
-
-    internal val usesPlan: Boolean get() = isVideo || ladder.plan != null || ladder.failed.isNotEmpty()
 
     internal val plannedTracks: PlannedTracks? get() = ladder.plan?.takeIf { isVideo && it.knowsTracks }?.let { PlannedTracks(this, it) }
 

@@ -7,7 +7,7 @@ import app.teleplay.core.api.Subtitle
 import app.teleplay.core.api.Wish
 import app.teleplay.core.state.Event
 
-/** The answer to a [wish]. Older servers and downloads have no [plan]. If the request has [failed], the earlier plan stays. */
+/** The answer to a [wish]. Older servers have no [plan]. If the request has [failed], the earlier plan stays. */
 data class Planned(val wish: Wish, val plan: Plan?, val failed: Boolean = false)
 
 sealed interface PlayerEvent : Event {
@@ -29,6 +29,10 @@ sealed interface PlayerEvent : Event {
 
     /** A key for seeking was pressed. [direction] is -1 or 1. */
     data class SeekStep(val direction: Int) : PlayerEvent
+
+    data object SeekKeyRepeated : PlayerEvent
+
+    data object SeekKeyReleased : PlayerEvent
 
     /** A finger has moved the target of a seek. [CommitSeek] follows when it is lifted. */
     data class Scrub(val ms: Long) : PlayerEvent

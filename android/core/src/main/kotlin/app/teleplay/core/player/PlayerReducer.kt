@@ -46,22 +46,19 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         is PlayerEvent.SetPlaying -> setPlaying(state, playback, event.playing)
 
-        is PlayerEvent.SeekTo -> seekTo(state.withPlayback(playback.copy(seek = null)), event.ms)
+        is PlayerEvent.SeekTo -> seekTo(state, playback.copy(seek = null), event.ms)
 
         is PlayerEvent.SeekBy -> handle(state.withControls(), PlayerEvent.SeekTo(playback.beforeEnd(playback.positionMs + event.ms)))
 
-        is PlayerEvent.SeekStep -> {
-            val seek = playback.seekAfterPress(event.direction, state.now)
-            val moved = state.withPlayback(playback.copy(seek = seek)).withControls()
-            if (seek.pending) moved.step() else seekTo(moved, seek.targetMs)
-        }
+        is PlayerEvent.SeekStep -> moveTarget(state, playback, playback.seekAfterPress(event.direction, state.now))
 
-        is PlayerEvent.Scrub -> {
-            val seek = Seek(playback.positionMs, playback.beforeEnd(event.ms), 0, 0, pressedAt = Long.MAX_VALUE, pending = true)
-            state.withPlayback(playback.copy(seek = seek)).withControls().step()
-        }
+        PlayerEvent.SeekKeyRepeated -> playback.seek?.let { moveTarget(state, playback, playback.seekAfterRepeat(it, state.now)) }
 
-        PlayerEvent.CommitSeek -> playback.seek?.let { handle(state, PlayerEvent.SeekTo(it.targetMs)) }
+        PlayerEvent.SeekKeyReleased -> playback.seek?.takeIf { it.heldSteps > 0 }?.let { goToTarget(state, playback, it) }
+
+        is PlayerEvent.Scrub -> moveTarget(state, playback, Seek(playback.positionMs, playback.beforeEnd(event.ms)))
+
+        PlayerEvent.CommitSeek -> playback.seek?.let { finishSeek(state, playback, it) }
 
         PlayerEvent.CancelSeek -> playback.seek?.let { handle(state, PlayerEvent.SeekTo(it.originMs)) }
 
@@ -209,8 +206,12 @@ internal fun reload(state: AppState, playback: Playback): Step = state
 internal fun planAgain(state: AppState, playback: Playback, ladder: Ladder = playback.ladder): Step =
     reload(state, playback.copy(ladder = ladder.copy(outdated = true))).then { it.step(EngineCommand.SetPlaying(false)) }
 
+/** A song or a download gets a plan only when the file itself is not enough. */
+internal fun AppState.usesPlan(playback: Playback) =
+    (playback.isVideo && !isDownloaded(playback.file.id)) || playback.ladder.run { plan != null || hasLeftFile }
+
 internal fun AppState.prepare(playback: Playback, reload: Boolean) =
-    ServerEffect.Prepare(playback.file, reload, playback.ladder.wish.takeIf { playback.usesPlan && playback.ladder.outdated }, passesSound(playback))
+    ServerEffect.Prepare(playback.file, reload, playback.ladder.wish.takeIf { usesPlan(playback) && playback.ladder.outdated }, passesSound(playback))
 
 private fun chooseAudio(state: AppState, playback: Playback, track: Track): Step {
     val ladder = playback.ladder.copy(audio = track.number)
@@ -245,13 +246,4 @@ private fun setPlaying(state: AppState, playback: Playback, playing: Boolean): S
     else -> state.withPlayback(playback.copy(playing = playing, nextAt = null, restored = false)).withControls()
         .step(EngineCommand.SetPlaying(playing).takeIf { playback.phase != Phase.Preparing })
         .then { if (playing) it.step() else report(it) }
-}
-
-private fun seekTo(state: AppState, ms: Long): Step {
-    val playback = state.playback ?: return state.step()
-    val loaded = playback.phase != Phase.Preparing
-    val phase = if (playback.phase == Phase.Ended) Phase.Buffering else playback.phase
-    val moved = playback.copy(positionMs = ms, nextAt = null, phase = phase, restored = false)
-    if (playback.released) return if (state.visible) reload(state, moved) else state.withPlayback(moved).step()
-    return state.withPlayback(moved).step(EngineCommand.SeekTo(ms).takeIf { loaded }).then { report(it) }
 }

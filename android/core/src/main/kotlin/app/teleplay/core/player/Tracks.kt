@@ -36,6 +36,8 @@ data class Tracks(
     val undecodablePicture: String? = null,
     /** The engine leaves out a picture whose codec it does not expect in the container, and plays the sound alone. */
     val lacksPicture: Boolean = false,
+    /** Without an index that the engine can read, it plays only from the beginning. */
+    val seekable: Boolean = true,
 ) {
     /** Returns the file's main sound track if the device cannot play it, unless the user has [chosen] one that it can play. */
     internal fun missingAudio(chosen: TrackName?): Track? =

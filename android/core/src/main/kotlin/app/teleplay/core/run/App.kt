@@ -87,9 +87,9 @@ class App(
 
     val state: StateFlow<AppState> = current
 
-    private val ticks = KeyedJobs<Unit>(scope) {
+    private val ticks = KeyedJobs<Long>(scope) { intervalMs ->
         while (true) {
-            delay(TICK_MS)
+            delay(intervalMs)
             dispatch(AppEvent.Tick)
         }
     }
@@ -143,7 +143,7 @@ class App(
         current.value = state
         effects.forEach(::run)
         val screen = state.fullScreen.screen
-        ticks.want(Unit.takeIf { state.waitsForTime })
+        ticks.want(if (state.playback?.seek?.run { pending && isSinglePress } == true) SHORT_TICK_MS else TICK_MS.takeIf { state.waitsForTime })
         addressCheck.want((screen as? ServerScreen)?.takeIf { it.checking }?.typed)
         discovery.want(state.top.id.takeIf { state.top.screen is ServerScreen && state.visible })
         login.want((screen as? LoginScreen)?.let { it.server to it.attempt })
@@ -200,6 +200,7 @@ class App(
 }
 
 private const val TICK_MS = 250L
+private const val SHORT_TICK_MS = 50L
 
 val AppState.isDownloading: Boolean get() = downloads.any { it.state == DownloadState.Queued }
 

@@ -82,7 +82,7 @@ internal class Files(
         val download = downloads.finished(file.id)
         if (download != null) {
             val subtitles = download.subtitles.mapNotNull { subtitleOf(download.file, it) }
-            return@coroutineScope PlayerEvent.Prepared(file, subtitles, wish?.let { Planned(it, plan = null) })
+            return@coroutineScope PlayerEvent.Prepared(file, subtitles, wish?.let { withContext(services.threads.io) { plan(file, it, request.passthrough) } })
         }
         val planned = wish?.let { async(services.threads.io) { plan(file, it, request.passthrough) } }
         val current = if (reload) soon { library.file(file.id) } ?: file else file

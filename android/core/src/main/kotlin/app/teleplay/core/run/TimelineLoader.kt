@@ -79,10 +79,10 @@ internal class TimelineLoader(private val state: StateFlow<AppState>, private va
     }
 }
 
-/** The second whose preview stands for the target of the seek, or null. The first press needs none, because the film itself jumps. */
+/** The second whose preview stands for the target of the seek, or null. */
 private val Playback.previewSecond: Long?
     get() {
-        val target = seek?.takeIf { it.pending && isVideo && durationMs > 0 }?.targetMs ?: return null
+        val target = seek?.takeIf { it.showsPreview && isVideo && durationMs > 0 }?.targetMs ?: return null
         val distance = maxOf(MIN_PREVIEW_SECONDS.toLong(), (durationMs / 1_000 + MAX_PREVIEWS - 1) / MAX_PREVIEWS)
         return target / 1_000 / distance * distance
     }

@@ -17,8 +17,9 @@ import app.teleplay.core.text.t
 import app.teleplay.core.text.tIn
 
 /** Returns what follows from an event. Before and afterwards the focus is on an item of the top page, which also depends on the time. */
-fun reduce(state: AppState, event: Event, now: Long): Step =
-    noteAbsence(state.copy(now = now), event).then { it.noteInput(event).settled().run { handle(this, mirrored(event)) } }.then { it.settled().step() }
+fun reduce(state: AppState, event: Event, now: Long): Step = noteAbsence(state.copy(now = now), event)
+    .then { it.noteInput(event).settled().run { handle(this, mirrored(withoutRepeat(event))) } }
+    .then { it.settled().step() }
 
 fun initialState(
     isTv: Boolean,

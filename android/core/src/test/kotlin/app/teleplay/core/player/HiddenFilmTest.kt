@@ -40,7 +40,7 @@ class HiddenFilmTest {
     fun `an episode that has ended is loaded again only for a seek`() {
         val driver = Driver().play(episode(1)).send(PlayerEvent.NextFound(101, episode(2))).status(2_700_000, Phase.Ended).send(hide, show)
         assertEquals("Play now", driver.focused)
-        assertEquals(listOf(2_690_000L to false), driver.press("Rewind").load().loads())
+        assertEquals(listOf(2_690_000L to false), driver.press("Rewind").wait(400).load().loads())
     }
 
     @Test

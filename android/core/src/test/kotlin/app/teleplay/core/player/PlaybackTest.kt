@@ -43,7 +43,7 @@ class PlaybackTest {
     fun `the position is reported every ten seconds, and on pause, seek, leaving and end`() {
         val driver = Driver().play(film(1))
         for (second in 6..25L) driver.wait(1_000).status(second * 1_000)
-        driver.press("Pause").wait(60_000).status(25_000).press("Play Right").wait(2_000).status(37_000).send(AppEvent.Visible(false))
+        driver.press("Pause").wait(60_000).status(25_000).press("Play Right").wait(2_000).status(35_000).status(37_000).send(AppEvent.Visible(false))
         driver.status(6_000_000, Phase.Ended)
         assertEquals(listOf("10", "20", "25", "35", "37", "6000 ended"), driver.reports())
         assertEquals("1970-01-01T00:16:50Z", driver.effectsOf<ServerEffect.SaveProgress>().first().report.at)

@@ -1,6 +1,9 @@
 package app.teleplay.core.player
 
+import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.Effect
+import app.teleplay.core.state.Key
+import app.teleplay.core.state.KeyFilter
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.episode
 import app.teleplay.core.testing.film
@@ -15,27 +18,29 @@ class SeekTest {
 
     @TestFactory
     fun `TV5 - the seconds to which the engine is sent, from second 1000 of 6000`() = table(
-        "Right" to listOf(1010),
-        "Left" to listOf(990),
-        "Right Right" to listOf(1010),
-        "Right Right Ok" to listOf(1010, 1020),
-        "Right Right wait" to listOf(1010, 1020),
-        "Right wait Right" to listOf(1010, 1020),
-        "${repeated("Right", 4)} Ok" to listOf(1010, 1060),
-        "${repeated("Right", 7)} Ok" to listOf(1010, 1180),
-        "${repeated("Right", 10)} Ok" to listOf(1010, 1420),
-        "${repeated("Right", 14)} Ok" to listOf(1010, 2260),
-        "${repeated("Right", 7)} wait Right" to listOf(1010, 1180, 1190),
-        "${repeated("Right", 7)} Left Ok" to listOf(1010, 1170),
-        "${repeated("Right", 7)} Back" to listOf(1010, 1000),
-        "${repeated("Right", 60)} Ok" to listOf(1010, 5997),
-        "${repeated("Left", 60)} Ok" to listOf(990, 0),
-        "Forward Forward wait" to listOf(1010, 1020),
-        "Rewind" to listOf(990),
+        "Right" to emptyList(),
+        "Right pause" to listOf(1010),
+        "Left pause wait" to listOf(990),
+        "Right pause Back" to listOf(1010, 1000),
+        "Right Right pause" to emptyList(),
+        "Right Right Ok" to listOf(1020),
+        "Right wait Right wait" to listOf(1010, 1020),
+        "${repeated("Right", 4)} Ok" to listOf(1060),
+        "${repeated("Right", 7)} Ok" to listOf(1180),
+        "${repeated("Right", 10)} wait" to listOf(1420),
+        "${repeated("Right", 14)} Ok" to listOf(2260),
+        "${repeated("Right", 7)} wait Right pause" to listOf(1180, 1190),
+        "${repeated("Right", 7)} Left Ok" to listOf(1170),
+        "${repeated("Right", 7)} Back" to listOf(1000),
+        "${repeated("Right", 60)} Ok" to listOf(5997),
+        "${repeated("Left", 60)} Ok" to listOf(0),
+        "Forward Forward wait" to listOf(1020),
+        "Rewind pause" to listOf(990),
         "Down Right Right" to emptyList(),
     ) { keys, seconds ->
         val driver = Driver().play(film(1), 1_000_000)
-        keys.split(' ').forEach { if (it == "wait") driver.wait(1_500) else driver.wait(200).press(it) }
+        val waits = mapOf("pause" to 400L, "wait" to 1_500L)
+        keys.split(' ').forEach { waits[it]?.let(driver::wait) ?: driver.wait(200).press(it) }
         assertEquals(seconds, driver.effectsOf<EngineCommand.SeekTo>().map { (it.ms / 1_000).toInt() })
         assertTrue(driver.playback.playing)
     }
@@ -96,7 +101,28 @@ class SeekTest {
 
     @Test
     fun `a key that arrives between the end of the controls and the next tick seeks`() {
-        val driver = Driver().play(film(1)).press("Down").apply { now += 5_000 }.press("Right")
+        val driver = Driver().play(film(1)).press("Down").apply { now += 5_000 }.press("Right").wait(400)
         assertEquals(listOf(EngineCommand.SeekTo(10_000)), driver.effectsOf<EngineCommand>())
+    }
+
+    @TestFactory
+    fun `a held key moves by time and by the film's length, and the film follows at its release`() = table(
+        "2700 s, held 1000 ms, repeats every 50 ms" to 40,
+        "2700 s, held 3000 ms, repeats every 50 ms" to 180,
+        "2700 s, held 3000 ms, repeats every 25 ms" to 270,
+        "2700 s, held 3000 ms, repeats every 250 ms" to 270,
+        "2700 s, held 6000 ms, repeats every 250 ms" to 1_470,
+        "300 s, held 3000 ms, repeats every 250 ms" to 120,
+    ) { case, second ->
+        val (length, heldMs, everyMs) = case.split(' ').mapNotNull { it.toLongOrNull() }
+        val driver = Driver().play(film(1).copy(duration = length.toDouble()))
+        val (filter, start) = KeyFilter() to driver.now
+        for (ms in listOf(0L) + (400..heldMs step everyMs)) {
+            driver.now = start + ms
+            filter.eventFor(Key.Right, isDown = true, repeated = ms > 0, driver.now)?.let { driver.send(it, AppEvent.Tick) }
+        }
+        assertEquals(true to emptyList<Effect>(), driver.playback.seek?.showsPreview to driver.effects)
+        driver.send(checkNotNull(filter.eventFor(Key.Right, isDown = false, repeated = false, driver.now)))
+        assertEquals(listOf(EngineCommand.SeekTo(second * 1_000L)), driver.effects)
     }
 }

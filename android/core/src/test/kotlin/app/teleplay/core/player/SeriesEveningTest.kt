@@ -52,7 +52,7 @@ class SeriesEveningTest {
     fun `the buttons of the intro and the credits, and where they lead`() = table(
         "59 wait" to "E1 at 59000",
         "60 Ok" to "E1 at 150500",
-        "60 Right" to "E1 at 70000",
+        "60 Right wait" to "E1 at 70000",
         "2300 wait" to "E1 at 2300000",
         "2300 Ok 2400 wait" to "E1 at 2400000",
         "2300 Right Ok" to "E2 at 0, watched",

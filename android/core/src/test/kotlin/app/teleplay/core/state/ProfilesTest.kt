@@ -319,7 +319,7 @@ class ProfilesTest {
         }
         assertEquals(emptyList<Double>(), reported {})
         assertEquals(listOf(63.0), reported { press("Play").status(63_000) })
-        assertEquals(listOf(90.0), reported { send(PlayerEvent.SeekTo(90_000)) })
+        assertEquals(listOf(90.0), reported { send(PlayerEvent.SeekTo(90_000)).status(90_000) })
     }
 
     @Test
