@@ -121,7 +121,7 @@ class Media3Engine(private val context: Context, isTv: Boolean, private val scop
     }
 
     private fun sourceOf(file: MediaFile, media: Media, beside: List<Subtitle>, converted: ConvertedSource?): MediaSource {
-        val subtitles = beside.associateBy { Uri.parse("teleplay://subtitle/${it.file.id}") }
+        val subtitles = beside.associateBy { Uri.parse("teleplay://subtitle/${it.id}") }
         val film = Uri.parse("teleplay://file").buildUpon().appendPath(file.fileName).build()
         val item = MediaItem.Builder()
             .setMediaId(file.id.toString())
@@ -138,8 +138,8 @@ class Media3Engine(private val context: Context, isTv: Boolean, private val scop
 
     private fun configuration(uri: Uri, subtitle: Subtitle) = MediaItem.SubtitleConfiguration.Builder(uri)
         .setMimeType(subtitle.mimeType)
-        .setLanguage(subtitle.language)
-        .setLabel(subtitle.label)
+        .setLanguage(subtitle.name.language)
+        .setLabel(subtitle.name.label)
         .build()
 
     override fun run(command: EngineCommand) {

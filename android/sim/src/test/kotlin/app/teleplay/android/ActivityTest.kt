@@ -28,6 +28,7 @@ import app.teleplay.core.state.LibraryEvent
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.step
 import app.teleplay.core.testing.Demo
+import app.teleplay.core.testing.ffmpeg
 import app.teleplay.core.testing.find
 import kotlinx.coroutines.async
 import kotlinx.coroutines.cancel

@@ -13,6 +13,7 @@ import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.ServerEvent
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.testing.Demo
+import app.teleplay.core.testing.ffmpeg
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.async
 import kotlinx.coroutines.cancel

@@ -6,7 +6,7 @@ import androidx.media3.exoplayer.ExoPlaybackException
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Subtitle
-import app.teleplay.core.api.subtitleOf
+import app.teleplay.core.api.rawSubtitleOf
 import app.teleplay.core.player.Chapter
 import app.teleplay.core.player.EngineCommand
 import app.teleplay.core.player.Failure
@@ -24,6 +24,7 @@ import app.teleplay.core.stream.FileSource
 import app.teleplay.core.stream.MemorySource
 import app.teleplay.core.testing.FakeNode
 import app.teleplay.core.testing.convertedFilm
+import app.teleplay.core.testing.ffmpeg
 import app.teleplay.core.testing.film
 import app.teleplay.core.testing.find
 import app.teleplay.core.testing.parameter
@@ -66,7 +67,7 @@ class EngineTest {
     private fun load(subtitles: String? = null, source: () -> ByteSource) = load(subtitles, null, source)
 
     private fun load(subtitles: String?, converted: ConvertedFilm?, source: () -> ByteSource) {
-        val beside = listOfNotNull(subtitles?.let { subtitleOf(film(1), MediaFile(2, "Film 1.fr.srt", 1)) })
+        val beside = listOfNotNull(subtitles?.let { rawSubtitleOf(film(1), MediaFile(2, "Film 1.fr.srt", 1)) })
         val media = media(subtitles, converted, source)
         events.clear()
         val load = Load(film(1), beside, startMs = 1_000, playing = false, speed = 1f, software = false, passthrough = true)

@@ -25,6 +25,7 @@ import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Preferences
 import app.teleplay.core.store.SubtitleStyle
 import app.teleplay.core.testing.Demo
+import app.teleplay.core.testing.ffmpeg
 import app.teleplay.core.testing.landscape
 import kotlinx.coroutines.cancel
 import kotlinx.coroutines.runBlocking

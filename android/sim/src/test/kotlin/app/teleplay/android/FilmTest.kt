@@ -23,6 +23,7 @@ import app.teleplay.core.state.Event
 import app.teleplay.core.store.Preferences
 import app.teleplay.core.store.SubtitleStyle
 import app.teleplay.core.testing.Demo
+import app.teleplay.core.testing.ffmpeg
 import kotlinx.coroutines.async
 import kotlinx.coroutines.cancel
 import kotlinx.coroutines.flow.first
@@ -117,7 +118,7 @@ class FilmTest {
         player.setVideoSurface(Surface(SurfaceTexture(1)))
         awaitReady(1_000)
 
-        await("the subtitle") { application.engine.playerCues.value.firstOrNull() }
+        await("the subtitle") { application.engine.fetchedCues.value.firstOrNull() }
         await("the cached part") { state.playback?.cached?.find { it == 0f..1f } }
         val raised = subtitleLines("paused")
         send(PlayerEvent.ShowControls(false))

@@ -41,6 +41,7 @@ import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.Screen
 import app.teleplay.core.state.focusedFile
 import app.teleplay.core.testing.Demo
+import app.teleplay.core.testing.ffmpeg
 import app.teleplay.core.testing.find
 import app.teleplay.core.testing.landscape
 import app.teleplay.core.text.Language

@@ -17,6 +17,7 @@ import app.teleplay.core.api.Library
 import app.teleplay.core.api.LoginCode
 import app.teleplay.core.api.Report
 import app.teleplay.core.testing.Demo
+import app.teleplay.core.testing.ffmpeg
 import app.teleplay.core.testing.find
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers

@@ -4,7 +4,6 @@ import android.os.Looper
 import app.teleplay.core.store.SecretStore
 import app.teleplay.core.testing.WAIT_LIMIT_MS
 import org.robolectric.Shadows.shadowOf
-import java.io.File
 import java.time.Duration
 import java.util.concurrent.locks.LockSupport
 
@@ -26,12 +25,4 @@ fun <T : Any> await(description: String, what: () -> T?): T {
         LockSupport.parkNanos(5_000_000)
     }
     throw AssertionError("$description: not within $WAIT_LIMIT_MS ms")
-}
-
-/** Makes a file with ffmpeg. Robolectric decodes only PCM. */
-fun ffmpeg(directory: File, name: String, arguments: String): File {
-    val process = ProcessBuilder("ffmpeg -v error $arguments $name".split(' ')).directory(directory).redirectErrorStream(true).start()
-    val output = process.inputStream.reader().readText()
-    check(process.waitFor() == 0) { output }
-    return File(directory, name)
 }

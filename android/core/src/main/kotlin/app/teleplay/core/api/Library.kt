@@ -2,6 +2,7 @@ package app.teleplay.core.api
 
 import app.teleplay.core.player.Chapter
 import app.teleplay.core.text.inEnglish
+import app.teleplay.core.text.t
 import kotlinx.coroutines.async
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.Flow
@@ -179,18 +180,20 @@ class Library(private val session: Session) {
     /** Returns the next episode, or null. */
     suspend fun next(id: Int): MediaFile? = session.send(Call("GET", "/api/files/$id/next")).let { decodeOrNull(it.decodeToString()) }
 
-    /** Returns the subtitle files beside a film. */
-    suspend fun subtitles(film: MediaFile): List<MediaFile> {
-        if (film.fileType != FileType.Video) return emptyList()
+    suspend fun subtitles(film: MediaFile): List<Subtitle> =
+        if (film.fileType != FileType.Video) emptyList() else unlessTooOld { session.read<List<Subtitle>>("files/${film.id}/subtitles") } ?: rawSubtitles(film)
+
+    private suspend fun rawSubtitles(film: MediaFile): List<Subtitle> {
         val name = film.fileName.substringBeforeLast('.').take(MAX_SEARCH_LENGTH)
         val found = files(mapOf("folder_id" to film.folderId, "file_type" to "document", "search" to name, "hide_subtitles" to 0))
-        return found.files.filter { subtitleOf(film, it) != null }.sortedBy { it.fileName }
+        return found.files.sortedBy { it.fileName }.mapNotNull { rawSubtitleOf(film, it) }
     }
 
-    /** Adds the subtitle file that [plan] has chosen, unless it was [found]. That is null if the search has failed or was too slow. */
-    suspend fun withChosenSubtitle(found: List<MediaFile>?, plan: Plan?): List<MediaFile>? {
-        val missing = plan?.chosenSubtitleFile?.takeIf { id -> found.orEmpty().none { it.id == id } } ?: return found
-        return orNull { found.orEmpty() + file(missing) } ?: found
+    suspend fun bytes(subtitle: Subtitle): ByteArray = bytes(if (subtitle.rawType == null) "/api/subtitles/${subtitle.id}" else "/api/stream/${subtitle.id}")
+
+    /** The plans of all episodes of the series then have these tracks, on all devices. */
+    suspend fun chooseTracks(episode: Int, tracks: ChosenTracks) {
+        changing.withLock { session.send(Call("PATCH", "/api/files/$episode/tracks", body = json.encodeToJsonElement(tracks).jsonObject)) }
     }
 
     /** Returns null if the server is too old for plans. The server may have to read the film's head from Telegram first. */

@@ -11,6 +11,10 @@ const val NO_TRACK = -1
 /** What the user has chosen. Tracks are indexes into the lists of a [Plan], and [quality] is a height. The server chooses what is null. */
 data class Wish(val audio: Int? = null, val subtitle: Int? = null, val quality: Int? = null)
 
+/** What the user has chosen for a series: tracks of a [Plan], or the id of a [Subtitle]. What is null stays as it is. */
+@Serializable
+data class ChosenTracks(val audio: Int? = null, val subtitle: Int? = null, val subtitleFile: Int? = null)
+
 /** The ways in which this device can play a film, the cheapest first. */
 @Serializable
 data class Plan(

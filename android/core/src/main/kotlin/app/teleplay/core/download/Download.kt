@@ -1,8 +1,11 @@
 package app.teleplay.core.download
 
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.Subtitle
+import app.teleplay.core.api.rawSubtitleOf
 import app.teleplay.core.stream.RangeReader
 import app.teleplay.core.text.Text
+import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
 
 @Serializable
@@ -14,13 +17,17 @@ data class Download(
     val state: DownloadState = DownloadState.Queued,
     /** The bytes at the start of the file that are safely on the disk. */
     val stored: Long = 0,
-    val subtitles: List<MediaFile> = emptyList(),
+    /** Only earlier versions of the app have filled this list. */
+    @SerialName("subtitles") val rawSubtitles: List<MediaFile> = emptyList(),
     /** Why the download has failed or waits, in English. */
     val problem: String? = null,
     /** When the server stopped showing the file to this profile, or null if it shows it. */
     val hiddenAt: Long? = null,
     val problemText: Text? = null,
+    val listedSubtitles: List<Subtitle> = emptyList(),
 ) {
+    val subtitles: List<Subtitle> get() = listedSubtitles + rawSubtitles.mapNotNull { rawSubtitleOf(file, it) }
+
     val isHidden: Boolean get() = hiddenAt != null
 }
 
@@ -31,7 +38,9 @@ data class DownloadLimits(val networkAllowed: Boolean, val maxBytes: Long = Long
 interface DownloadSource {
     suspend fun file(id: Int): MediaFile
 
-    suspend fun subtitles(film: MediaFile): List<MediaFile>
+    suspend fun subtitles(film: MediaFile): List<Subtitle>
+
+    suspend fun bytes(subtitle: Subtitle): ByteArray
 
     fun reader(file: MediaFile): RangeReader
 }

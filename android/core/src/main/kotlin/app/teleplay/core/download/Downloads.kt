@@ -2,10 +2,12 @@ package app.teleplay.core.download
 
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Problem
+import app.teleplay.core.api.Subtitle
 import app.teleplay.core.backoffMs
 import app.teleplay.core.store.jsonFile
 import app.teleplay.core.stream.RANGE_BYTES
 import app.teleplay.core.text.inEnglish
+import app.teleplay.core.text.t
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.MutableStateFlow
 import kotlinx.coroutines.flow.StateFlow
@@ -119,12 +121,12 @@ class Downloads(
             }
         }
         val subtitles = source.subtitles(file).filter { downloadSubtitle(id, it) }
-        update(id) { it.copy(state = DownloadState.Done, subtitles = subtitles) }
+        update(id) { it.copy(state = DownloadState.Done, listedSubtitles = subtitles, rawSubtitles = emptyList()) }
     }
 
     /** Returns false if the subtitle file does not exist any more. */
-    private suspend fun downloadSubtitle(film: Int, subtitle: MediaFile): Boolean = try {
-        subtitlePath(film, subtitle.id).outputStream().use { out -> source.reader(subtitle).read(0, subtitle.fileSize) { out.write(it) } }
+    private suspend fun downloadSubtitle(film: Int, subtitle: Subtitle): Boolean = try {
+        subtitlePath(film, subtitle.id).writeBytes(source.bytes(subtitle))
         true
     } catch (e: Problem) {
         if (e.kind != Problem.Kind.Gone) throw e

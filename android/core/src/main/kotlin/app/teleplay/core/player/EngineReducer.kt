@@ -2,6 +2,7 @@ package app.teleplay.core.player
 
 import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.NO_TRACK
 import app.teleplay.core.api.Report
 import app.teleplay.core.api.Skippable
 import app.teleplay.core.api.after
@@ -76,8 +77,11 @@ private fun prepared(state: AppState, before: Playback, event: PlayerEvent.Prepa
     if (choiceChanged) return state.step(state.prepare(playback, reload = false))
     if (planned == null || planned.failed) return load(state, playback)
     val current = playback.copy(ladder = ladder.copy(plan = planned.plan, outdated = false, busy = false)).withSkips(planned.plan?.skips)
-    val chosen = current.copy(ladder = current.plannedTracks?.withRemembered(state.history.choiceFor(playback.file)) ?: current.ladder)
-    return if (chosen.ladder.outdated) state.withPlayback(chosen).step(state.prepare(chosen, reload = false)) else load(state, chosen)
+    val choice = state.history.choiceFor(playback.file)
+    val tracks = current.plannedTracks?.takeUnless { choice.onServer && playback.file.isEpisode } ?: return load(state, current)
+    val chosen = current.copy(ladder = tracks.withRemembered(choice))
+    if (chosen.ladder.outdated) return state.withPlayback(chosen).step(state.prepare(chosen, reload = false))
+    return load(state, chosen).then { it.step(tracks.storeOnServer(chosen.ladder.audio, if (choice.subtitlesOff) NO_TRACK else chosen.ladder.subtitle)) }
 }
 
 internal fun load(state: AppState, before: Playback): Step {
@@ -134,7 +138,7 @@ private fun ended(state: AppState, next: MediaFile?): Step {
 
 private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): Step {
     val beginsAtZero = !tracks.seekable && playback.tracks.seekable
-    val found = playback.copy(tracks = tracks)
+    val found = (if (beginsAtZero) playback.keepingPlace() else playback).copy(tracks = tracks)
     val sound = tracks.audio.firstOrNull()?.takeIf { tracks.audio.none { it.supported } && !playback.recovery.silent }
     if (tracks.undecodablePicture != null) return fail(state, found, Failure.Decoder(tracks.undecodablePicture, hasSoftwareDecoder = false, isPicture = true))
     if (tracks.lacksPicture && playback.isVideo && state.ladderAfter(found, Failure.Unreadable) != null) return fail(state, found, Failure.Unreadable)
@@ -143,8 +147,7 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
     // The engine would play another track instead, for example a commentary.
     val missing = (if (planned != null) planned.missingAudio else tracks.missingAudio(choice.audio))?.let { Failure.NoSound(it.format) }
     if (missing != null && state.ladderAfter(found, missing) != null) return fail(state, found, missing)
-    val kept = if (beginsAtZero) found.keepingPlace() else found
-    if (sound != null) return fail(state, kept, if (playback.isVideo) Failure.NoSound(sound.format) else Failure.Decoder(sound.format, false))
+    if (sound != null) return fail(state, found, if (playback.isVideo) Failure.NoSound(sound.format) else Failure.Decoder(sound.format, false))
     if (beginsAtZero && playback.isVideo && !playback.ladder.unseekable) {
         val next = playback.ladder.copy(unseekable = true)
         if (next.version != null || state.mayAskForFirstPlan(playback)) return planAgain(state, found, next)
@@ -157,9 +160,9 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
     val streamed = t("The download does not play well on this device, so the server sends the film.")
         .takeIf { playback.isVideo && found.ladder.version != null && state.isDownloaded(playback.file.id) }
     val note = (flaw ?: streamed)?.takeIf { playback.tracks == Tracks() }?.let { sentences(it, found.ladder.advice ?: state.updateAdvice(found)) }
-    val told = state.withPlayback(kept).let {
+    val told = state.withPlayback(found).let {
         when {
-            beginsAtZero && playback.positionMs > 0 -> it.tellUnseekable(kept)
+            beginsAtZero && playback.positionMs > 0 -> it.tellUnseekable(found)
             note != null -> it.notify(note)
             else -> it
         }

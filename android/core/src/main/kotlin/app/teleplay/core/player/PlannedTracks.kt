@@ -1,8 +1,10 @@
 package app.teleplay.core.player
 
+import app.teleplay.core.api.ChosenTracks
 import app.teleplay.core.api.Plan
 import app.teleplay.core.api.PlanTrack
 import app.teleplay.core.api.languageCode
+import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.TrackChoice
 import app.teleplay.core.store.TrackName
 
@@ -20,7 +22,7 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
 
     /** Without a converter, the server chooses a track of the film in place of one beside it. */
     private val wantedAudio = ladder.audio?.takeUnless { plan.audio.getOrNull(it)?.external == true } ?: plan.chosenAudio
-    private val chosenFile = playback.subtitles.withIndex().find { it.value.file.id == plan.chosenSubtitleFile }
+    private val chosenFile = playback.subtitles.withIndex().find { it.value.id == plan.chosenSubtitleFile }
     private val wantedSubtitle = ladder.subtitle ?: chosenFile?.let { plan.subtitles.size + it.index } ?: plan.chosenSubtitle
 
     val audio: List<Track> = plan.audio.mapIndexed { number, track ->
@@ -31,13 +33,15 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
 
     /** The film's tracks, then the files, then what only the engine has found, such as closed captions. */
     val subtitles: List<Track> = run {
+        val counterparts = plan.subtitles.indices.map { foundInFilm.takeIf { direct }?.counterpart(plan.subtitles, it) }
         val inFilm = plan.subtitles.mapIndexed { number, track ->
-            val found = foundInFilm.takeIf { direct }?.counterpart(plan.subtitles, number)?.takeIf { it.supported }
+            // Text always comes from the server, because the engine draws a compressed track as its bytes.
+            val found = counterparts[number]?.takeIf { it.supported && !track.isText }
             val selected = found?.selected ?: (number == if (track.isText) wantedSubtitle else ladder.burnt)
             val canShow = track.isText || (track.isPicture && (unopened || plan.steps.any { it.convertsPicture }))
             Track(found?.id, track.name, "", selected, supported = found != null || canShow, number)
         }
-        val others = foundFiles + foundInFilm.filter { found -> found.supported && inFilm.none { it.id == found.id } }
+        val others = foundFiles + foundInFilm.filter { it.supported && it !in counterparts }
         inFilm + others.mapIndexed { index, track -> track.copy(number = inFilm.size + index) }
     }
 
@@ -57,7 +61,14 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
         return select + listOfNotNull(hide, EngineCommand.FetchSubtitles(fetched))
     }
 
-    /** Returns the ladder with the tracks that the user has chosen for the series or folder. It is outdated if they need other steps. */
+    /** Returns the request that stores these numbers for the series, or null. The server stores nothing for other films. */
+    fun storeOnServer(audio: Int? = null, subtitle: Int? = null): ServerEffect? {
+        val file = subtitle?.let { playback.subtitles.getOrNull(it - plan.subtitles.size) }
+        val tracks = ChosenTracks(audio, subtitle?.takeIf { it < plan.subtitles.size }, file?.id)
+        return ServerEffect.ChooseTracks(playback.file, tracks).takeIf { playback.file.isEpisode && tracks != ChosenTracks() }
+    }
+
+    /** Returns the ladder with a choice that only this device knows. It is outdated if they need other steps. */
     fun withRemembered(choice: TrackChoice): Ladder {
         val sound = ladder.audio ?: audio.matching(choice.audio)?.number
         // The server chooses subtitles by the language of the sound, so they wait for the next plan.
@@ -70,11 +81,10 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
     /** Forced subtitles are shown although the user has switched subtitles off in another film. */
     private fun rememberedSubtitle(choice: TrackChoice): Int? {
         if (choice.subtitlesOff) {
-            val forcedFile = chosenFile?.value?.tags.orEmpty().any { it.equals("forced", ignoreCase = true) }
-            if (forcedFile || plan.subtitles.getOrNull(plan.chosenSubtitle)?.forced == true) return null
+            if (chosenFile?.value?.forced == true || plan.subtitles.getOrNull(plan.chosenSubtitle)?.forced == true) return null
             return plan.subtitles.indexOfFirst { it.forced && it.name.language == audio.getOrNull(wantedAudio)?.name?.language }
         }
-        val files = playback.subtitles.mapIndexed { index, file -> Track(null, TrackName(file.language, file.label), "", number = plan.subtitles.size + index) }
+        val files = playback.subtitles.mapIndexed { index, file -> Track(null, file.name, "", number = plan.subtitles.size + index) }
         val (forced, whole) = subtitles.take(plan.subtitles.size).partition { plan.subtitles[it.number ?: 0].forced }
         return (files + whole + forced).matching(choice.subtitle)?.number
     }

@@ -79,11 +79,13 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         PlayerEvent.ToggleRepeat -> state.withPlayback(playback.copy(queue = queue?.copy(repeats = !queue.repeats))).step()
 
-        is PlayerEvent.ChooseAudio -> chooseAudio(state.withChoice { it.copy(audio = event.track.name) }, playback, event.track)
+        is PlayerEvent.ChooseAudio -> chooseAudio(state.withChoice { it.copy(audio = event.track.name, onServer = false) }, playback, event.track)
+            .then { it.step(playback.plannedTracks?.storeOnServer(audio = event.track.number)) }
 
         is PlayerEvent.ChooseSubtitle -> {
-            val remembered = state.withChoice { it.copy(subtitle = event.track?.name ?: it.subtitle, subtitlesOff = event.track == null) }
+            val remembered = state.withChoice { it.copy(subtitle = event.track?.name ?: it.subtitle, subtitlesOff = event.track == null, onServer = false) }
             chooseSubtitle(remembered, playback, event.track)
+                .then { it.step(playback.plannedTracks?.storeOnServer(subtitle = event.track?.number ?: NO_TRACK)) }
         }
 
         is PlayerEvent.ChooseQuality ->

@@ -18,6 +18,7 @@ import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.FolderEvent
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.WallEvent
+import app.teleplay.core.screen.soundWarning
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.Answer
 import app.teleplay.core.state.AppEvent
@@ -214,11 +215,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
                 downloads.notePositions(listOfNotNull(downloads.finished(effect.report.fileId)?.file?.after(effect.report)))
             }
 
-            is ServerEffect.StartDownloads -> {
-                onDisk { effect.files.forEach(downloads::start) }
-                val one = effect.files.singleOrNull()?.let { t("Downloading {title}.", "title" to it.shownLabel) }
-                request { AppEvent.Notify(one ?: plural(effect.files.size, "Downloading {count} file.", "Downloading {count} files.")) }
-            }
+            is ServerEffect.StartDownloads -> request { startDownloads(effect) }
 
             is ServerEffect.PauseDownload -> onDisk { downloads.pause(effect.id) }
 
@@ -252,6 +249,10 @@ internal class Connection(login: StoredLogin, private val services: Services) {
                 orNull { library.chaptersAndSkips(effect.file.id) }?.let { (chapters, skips) -> PlayerEvent.ChaptersFound(effect.file.id, chapters, skips) }
             }
 
+            is ServerEffect.ChooseTracks -> request {
+                orNull { library.chooseTracks(effect.episode.id, effect.tracks) }?.let { AccountEvent.TracksStored(effect.episode) }
+            }
+
             is ServerEffect.FindNext -> request { PlayerEvent.NextFound(effect.file.id, files.next(effect.file)) }
 
             is ServerEffect.FindAlbum -> request { PlayerEvent.AlbumFound(effect.file.id, files.album(effect.file)) }
@@ -268,6 +269,13 @@ internal class Connection(login: StoredLogin, private val services: Services) {
 
             is ServerEffect.OpenElsewhere -> request { AppEvent.Run(DeviceEffect.OpenElsewhere(effect.file, files.location(effect.file), effect.positionMs)) }
         }
+    }
+
+    private suspend fun startDownloads(effect: ServerEffect.StartDownloads): Event {
+        if (!effect.warned) files.firstWithoutSound(effect.files)?.let { return AppEvent.Open(soundWarning(it, effect.files)) }
+        onDisk { effect.files.forEach(downloads::start) }
+        val one = effect.files.singleOrNull()?.let { t("Downloading {title}.", "title" to it.shownLabel) }
+        return AppEvent.Notify(one ?: plural(effect.files.size, "Downloading {count} file.", "Downloading {count} files."))
     }
 
     /** Dispatches the result of [work], or tells the user why it has failed. */

@@ -10,7 +10,6 @@ import app.teleplay.core.api.Subtitle
 import app.teleplay.core.api.Wish
 import app.teleplay.core.api.cover
 import app.teleplay.core.api.orNull
-import app.teleplay.core.api.subtitleOf
 import app.teleplay.core.api.subtitleToUtf8
 import app.teleplay.core.api.thumbnail
 import app.teleplay.core.backoffMs
@@ -59,6 +58,8 @@ internal class Files(
 
         override suspend fun subtitles(film: MediaFile) = library.subtitles(film)
 
+        override suspend fun bytes(subtitle: Subtitle) = library.bytes(subtitle)
+
         override fun reader(file: MediaFile) = remote(file, "download")
     }
     private val limits = services.state
@@ -76,19 +77,28 @@ internal class Files(
 
     private fun remote(file: MediaFile, purpose: String = "play") = RemoteFile(file, server, services.clock) { library.ticket(file.id, purpose) }
 
-    /** Returns [PlayerEvent.Prepared]. A film waits for its plan, but only for a moment for subtitles that the plan has not chosen. */
+    /** Returns [PlayerEvent.Prepared]. A film waits for its plan, and for its subtitles only if the server has sent a plan. */
     suspend fun prepare(request: ServerEffect.Prepare): PlayerEvent = coroutineScope {
         val (file, reload, wish) = request
-        val download = downloads.finished(file.id)
-        if (download != null) {
-            val subtitles = download.subtitles.mapNotNull { subtitleOf(download.file, it) }
-            return@coroutineScope PlayerEvent.Prepared(file, subtitles, wish?.let { withContext(services.threads.io) { plan(file, it, request.passthrough) } })
-        }
         val planned = wish?.let { async(services.threads.io) { plan(file, it, request.passthrough) } }
+        downloads.finished(file.id)?.let { return@coroutineScope PlayerEvent.Prepared(file, it.subtitles, planned?.await()) }
         val current = if (reload) soon { library.file(file.id) } ?: file else file
         val found = soon { library.subtitles(current) }
         val answer = planned?.await()
-        PlayerEvent.Prepared(current, library.withChosenSubtitle(found, answer?.plan)?.mapNotNull { subtitleOf(current, it) }, answer)
+        PlayerEvent.Prepared(current, found ?: answer?.plan?.let { orNull { library.subtitles(current) } }, answer)
+    }
+
+    /** Returns the first new film whose sound this device cannot decode, or null. Episodes that look alike count as one. */
+    suspend fun firstWithoutSound(files: List<MediaFile>): MediaFile? = withContext(services.threads.io) {
+        val can = services.decoders().can(passthrough = false)
+        val films = files.filter { file -> file.fileType == FileType.Video && downloads.list.value.none { it.file.id == file.id } }
+        withTimeoutOrNull(SOUND_CHECK_MS) {
+            films.distinctBy { if (it.isEpisode) listOf(it.work?.id, it.work?.season, it.media) else it.id }.take(MAX_SOUND_CHECKS).find { film ->
+                val plan = orNull { library.plan(film.id, can, Wish()) }
+                val inFile = plan?.audio.orEmpty().filter { !it.external }
+                (plan?.chosenAudio?.let(inFile::getOrNull) ?: inFile.firstOrNull())?.let { it.codec !in can } == true
+            }
+        }
     }
 
     private suspend fun plan(file: MediaFile, wish: Wish, passthrough: Boolean): Planned =
@@ -120,9 +130,8 @@ internal class Files(
             override suspend fun subtitles(track: Int, fromMs: Long) = played.converted.subtitles(track, fromMs)
 
             override fun open(subtitle: Subtitle) = MemorySource {
-                val stored = downloads.subtitlePath(file.id, subtitle.file.id)
-                val bytes = if (downloaded) stored.readBytes() else blocking { library.bytes("/api/stream/${subtitle.file.id}") }
-                subtitleToUtf8(bytes, subtitle.language ?: Locale.getDefault().language)
+                val bytes = if (downloaded) downloads.subtitlePath(file.id, subtitle.id).readBytes() else blocking { library.bytes(subtitle) }
+                if (subtitle.rawType == null) bytes else subtitleToUtf8(bytes, subtitle.language ?: Locale.getDefault().language)
             }
         }
     }
@@ -180,4 +189,6 @@ internal fun nextEpisodeAmong(files: List<MediaFile>, file: MediaFile): MediaFil
 /** "e010100" is the first video of 1 January. */
 private const val FIRST_DATE_NUMBER = 10_100
 private const val PATIENCE_MS = 1_500L
+private const val SOUND_CHECK_MS = 10_000L
+private const val MAX_SOUND_CHECKS = 100
 private const val CHECK_INTERVAL_MS = 600_000L

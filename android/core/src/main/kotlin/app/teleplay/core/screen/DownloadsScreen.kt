@@ -1,5 +1,6 @@
 package app.teleplay.core.screen
 
+import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.shownLabel
 import app.teleplay.core.download.Download
 import app.teleplay.core.download.DownloadState
@@ -52,3 +53,10 @@ data object DownloadsScreen : Screen {
         return Choice(file.shownLabel, listOf(first, Item(t("Remove from this device"), AppEvent.Run(ServerEffect.RemoveDownload(file.id)), "remove-device")))
     }
 }
+
+internal fun soundWarning(silent: MediaFile, files: List<MediaFile>) = Question(
+    silent.shownLabel,
+    t("This device cannot decode the film's sound. Without a connection to the server, you will need another player for it, such as VLC."),
+    t("Download"),
+    AppEvent.Run(ServerEffect.StartDownloads(files, warned = true)),
+)

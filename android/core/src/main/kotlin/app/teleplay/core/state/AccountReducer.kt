@@ -29,6 +29,8 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
         state.copy(newerApp = event.version).let { if (tells) it.notify(t("The server has a newer app. Settings says how to install it.")) else it }.step()
     }
 
+    is AccountEvent.TracksStored -> state.copy(history = state.history.withChoice(event.episode) { it.copy(onServer = true) }).step()
+
     is AccountEvent.Restored -> {
         val home = event.home?.let { Query.Home to Answer(it, null, version = -1) }
         val answers = if (home == null || state.content(Query.Home) != null) state.answers else state.answers + home

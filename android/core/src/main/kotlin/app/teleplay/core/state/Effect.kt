@@ -1,6 +1,7 @@
 package app.teleplay.core.state
 
 import app.teleplay.core.api.Change
+import app.teleplay.core.api.ChosenTracks
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Report
 import app.teleplay.core.api.Wish
@@ -58,6 +59,8 @@ sealed interface ServerEffect : Effect {
     /** Finds the chapters and the skips of a file. */
     data class FindChapters(val file: MediaFile) : ServerEffect
 
+    data class ChooseTracks(val episode: MediaFile, val tracks: ChosenTracks) : ServerEffect
+
     data class FindNext(val file: MediaFile) : ServerEffect
 
     data class FindAlbum(val file: MediaFile) : ServerEffect
@@ -72,7 +75,8 @@ sealed interface ServerEffect : Effect {
 
     data class OpenElsewhere(val file: MediaFile, val positionMs: Long) : ServerEffect
 
-    data class StartDownloads(val files: List<MediaFile>) : ServerEffect
+    /** Unless the user was [warned], a film whose sound the device cannot decode leads to a question first. */
+    data class StartDownloads(val files: List<MediaFile>, val warned: Boolean = false) : ServerEffect
 
     data class PauseDownload(val id: Int) : ServerEffect
 

@@ -83,6 +83,9 @@ sealed interface AccountEvent : Event {
 
     data class SettingsFound(val settings: PlaybackSettings) : AccountEvent
 
+    /** The server has stored the tracks that were chosen for the series of this [episode]. */
+    data class TracksStored(val episode: MediaFile) : AccountEvent
+
     data class SetAutoplay(val on: Boolean) : AccountEvent
 
     /** The server does not respond, and a machine on this network says that it is the server. Anybody could say so. */

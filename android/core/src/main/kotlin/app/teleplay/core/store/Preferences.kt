@@ -53,7 +53,14 @@ data class TrackName(val language: String? = null, val label: String? = null) {
 
 /** What the user has chosen for a series or folder. A track that is null was never chosen. */
 @Serializable
-data class TrackChoice(val audio: TrackName? = null, val subtitle: TrackName? = null, val subtitlesOff: Boolean = false, val speed: Float = 1f)
+data class TrackChoice(
+    val audio: TrackName? = null,
+    val subtitle: TrackName? = null,
+    val subtitlesOff: Boolean = false,
+    val speed: Float = 1f,
+    /** Whether the server knows these tracks of a series. Its plans then choose, and this copy only serves downloads. */
+    val onServer: Boolean = false,
+)
 
 /** What the app remembers for one profile. */
 @Serializable

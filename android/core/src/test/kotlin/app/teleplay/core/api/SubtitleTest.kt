@@ -10,12 +10,12 @@ class SubtitleTest {
     fun `the subtitles of Amélie 2001 mkv`() = table(
         "Amélie.2001.srt" to "null null",
         "Ame\u0301lie.2001.DE.SRT" to "de null",
-        "amélie.2001.ger.forced.ass" to "de forced",
+        "amélie.2001.ger.forced.ass" to "de Forced",
         "Amélie.2001.English (SDH).vtt" to "en SDH",
         "Amélie.20012.srt" to null,
         "Amélie.2001.nfo" to null,
     ) { name, expected ->
-        assertEquals(expected, subtitleOf(film(1, "Amélie.2001"), MediaFile(2, name, 100))?.let { "${it.language} ${it.label}" })
+        assertEquals(expected, rawSubtitleOf(film(1, "Amélie.2001"), MediaFile(2, name, 100))?.name?.let { "${it.language} ${it.label}" })
     }
 
     @TestFactory

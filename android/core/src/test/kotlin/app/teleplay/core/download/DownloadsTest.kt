@@ -2,6 +2,7 @@ package app.teleplay.core.download
 
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Problem
+import app.teleplay.core.api.Subtitle
 import app.teleplay.core.api.json
 import app.teleplay.core.screen.startDownloads
 import app.teleplay.core.stream.FileSource
@@ -36,7 +37,9 @@ import kotlin.system.exitProcess
 private class NodeSource(private val origin: String, private val current: () -> MediaFile) : DownloadSource {
     override suspend fun file(id: Int) = current()
 
-    override suspend fun subtitles(film: MediaFile) = emptyList<MediaFile>()
+    override suspend fun subtitles(film: MediaFile) = emptyList<Subtitle>()
+
+    override suspend fun bytes(subtitle: Subtitle) = error("the film has no subtitles")
 
     override fun reader(file: MediaFile) = remoteFile(file, listOf(origin))
 }

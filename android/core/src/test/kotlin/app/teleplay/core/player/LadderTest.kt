@@ -1,21 +1,23 @@
 package app.teleplay.core.player
 
-import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.ChosenTracks
 import app.teleplay.core.api.NO_TRACK
 import app.teleplay.core.api.Plan
 import app.teleplay.core.api.PlanStep
 import app.teleplay.core.api.PlanTrack
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Quality
+import app.teleplay.core.api.Subtitle
 import app.teleplay.core.api.Wish
-import app.teleplay.core.api.subtitleOf
 import app.teleplay.core.screen.PlayerMenu
 import app.teleplay.core.screen.SoundDialog
 import app.teleplay.core.screen.SubtitlesDialog
+import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.TrackName
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.film
+import app.teleplay.core.testing.seriesWork
 import app.teleplay.core.testing.song
 import app.teleplay.core.testing.table
 import org.junit.jupiter.api.Assertions.assertEquals
@@ -94,8 +96,7 @@ private class Session(
     private fun prepare(request: ServerEffect.Prepare) {
         request.wish?.let(wishes::add)
         val planned = request.wish?.let { Planned(it, plan(it, request.passthrough).takeIf { leads }, failed = !leads) }
-        val beside = subtitleOf(request.file, MediaFile(9, "${request.file.label}.es.srt", 9))
-        driver.send(PlayerEvent.Prepared(request.file, listOfNotNull(beside), planned))
+        driver.send(PlayerEvent.Prepared(request.file, listOf(Subtitle(9, "Spanish", "es")), planned))
     }
 
     private fun load(command: Load) {
@@ -178,7 +179,7 @@ class LadderTest {
         "sound damaged damaged" to "copy-stereo0, 1080-stereo0, Open in another player",
     ) { steps, expected ->
         val session = Session(claimsDts = true).play()
-        assertEquals("direct 60 s a0 s-en", session.playing)
+        assertEquals("direct 60 s a0 text 1", session.playing)
         val results = steps.split(' ').map { step ->
             session.load = null
             session.fail(failures.getValue(step)).act { wait(2_000) }
@@ -204,7 +205,7 @@ class LadderTest {
     @Test
     fun `without ffmpeg the player names the missing sound, and what to install`() {
         val session = Session(ffmpeg = false).play()
-        assertEquals("direct 60 s a1 s-en", session.playing)
+        assertEquals("direct 60 s a1 text 1", session.playing)
         assertEquals("This device cannot decode DTS 5.1, so another sound track plays. $ADVICE", session.notice)
         val silent = Session(ffmpeg = false, audio = sounds.take(1)).play().driver
         assertTrue(silent.playback.recovery.note.orEmpty().endsWith(ADVICE) && "Play without sound" in silent.titles)
@@ -213,12 +214,12 @@ class LadderTest {
     @Test
     fun `each sound track plays in the cheapest way, and is remembered for the next film`() {
         val session = Session().play()
-        assertEquals("direct 777 s a1 s-en", session.sound("English · Commentary").playing)
-        assertEquals("direct 60 s a1 s-en", session.play(2).playing)
+        assertEquals("direct 777 s a1 text 1", session.sound("English · Commentary").playing)
+        assertEquals("direct 60 s a1 text 1", session.play(2).playing)
         assertEquals("copy-stereo0 777 s a text 1", session.sound("English").playing)
 
         val receiver = Session(claimsDts = true).play().sound("English · Commentary")
-        assertEquals("direct 60 s a1 s-en" to 1, receiver.playing to receiver.wishes.size)
+        assertEquals("direct 60 s a1 text 1" to 1, receiver.playing to receiver.wishes.size)
     }
 
     @TestFactory
@@ -255,7 +256,7 @@ class LadderTest {
         val session = Session(claimsDts = true).play().act { open(PlayerMenu).tap("Quality").tap("720p") }
         assertEquals("720-stereo0 777 s a text 1", session.playing)
         assertEquals("720-stereo0 60 s a text 1", session.play(2).playing)
-        assertEquals("direct 777 s a0 s-en", session.act { open(PlayerMenu).tap("Quality").tap("Best") }.playing)
+        assertEquals("direct 777 s a0 text 1", session.act { open(PlayerMenu).tap("Quality").tap("Best") }.playing)
     }
 
     @Test
@@ -339,5 +340,15 @@ class LadderTest {
         assertEquals(listOf("hevc", "aac", "dts", "hevc-10", "surround", "hdr"), device.can(passthrough = true) - always)
         assertEquals(listOf("hevc", "aac", "hevc-10", "hdr"), device.can(passthrough = false) - always)
         assertEquals(setOf("stream"), always.intersect(setOf("stream", "hls", "mse", "max-1080")))
+    }
+
+    @Test
+    fun `a choice for a series is sent until the server has it, and then the plans choose`() {
+        val (first, second, third) = seriesWork.files.drop(1)
+        val session = Session().act { send(PlayerEvent.Play(first, 0)) }.subtitles("Spanish").subtitles("Off").subtitles("German")
+        assertEquals("copy-stereo0 0 s a text 0", session.act { send(PlayerEvent.Play(second, 0)) }.playing)
+        assertEquals("copy-stereo0 0 s a text 1", session.act { send(AccountEvent.TracksStored(second), PlayerEvent.Play(third, 0)) }.playing)
+        val expected = listOf(ChosenTracks(subtitleFile = 9)) + listOf(NO_TRACK, 0, 0).map { ChosenTracks(subtitle = it) }
+        assertEquals(expected, session.driver.effectsOf<ServerEffect.ChooseTracks>().map { it.tracks })
     }
 }

@@ -3,7 +3,7 @@ package app.teleplay.core.player
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Wish
-import app.teleplay.core.api.subtitleOf
+import app.teleplay.core.api.rawSubtitleOf
 import app.teleplay.core.download.Download
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.screen.HomeScreen
@@ -125,7 +125,7 @@ class RecoveryTest {
 
     @Test
     fun `a film keeps its subtitle files when it is loaded again while no node leads`() {
-        val subtitles = listOfNotNull(subtitleOf(film(1), MediaFile(2, "Film 1.srt", 9)))
+        val subtitles = listOfNotNull(rawSubtitleOf(film(1), MediaFile(2, "Film 1.srt", 9)))
         val driver = Driver().send(PlayerEvent.Play(film(1), 0), PlayerEvent.Prepared(film(1), subtitles), PlayerEvent.Failed(1, Failure.Network)).wait(1_000)
         assertEquals(listOf(1, 1), driver.send(PlayerEvent.Prepared(film(1), null)).effectsOf<Load>().map { it.subtitles.size })
     }

@@ -11,7 +11,6 @@ import app.teleplay.core.api.Order
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.ROOT
-import app.teleplay.core.api.Wish
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.screen.ListsScreen
 import app.teleplay.core.screen.LoginScreen
@@ -29,6 +28,7 @@ import app.teleplay.core.testing.find
 import app.teleplay.core.testing.printTime
 import app.teleplay.core.testing.randomBytes
 import app.teleplay.core.testing.realClock
+import app.teleplay.core.testing.srt
 import app.teleplay.core.testing.test
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.mapNotNull
@@ -66,12 +66,12 @@ class AppTest {
     fun `a television logs in, shows a new film at once, plays it with subtitles, shares its position, and forgets everything at logout`() = test {
         val tv = start(isTv = true).logIn(demo)
         val bytes = randomBytes(10)
-        demo.sendFile("Night Train (2020).de.srt", "Grüße".toByteArray(charset("windows-1252")))
+        demo.sendFile("Night Train (2020).de.srt", srt("Grüße").toByteArray(charset("windows-1252")))
         demo.sendFile("Night Train (2020).mkv", bytes, "video", seconds = 6_000)
         val film = tv.recent("Night Train (2020).mkv")
         val (read, subtitles) = tv.watch(film, 1_234_000)
         assertArrayEquals(bytes, read)
-        assertEquals("Grüße", subtitles.decodeToString())
+        assertEquals("Grüße", subtitles.decodeToString().trim().lines().last())
 
         assertEquals(1_234_000, tv.rows.mapNotNull { all -> all.find { it.file.id == film.id } }.first().positionMs)
         val browser = demo.logIn()
@@ -89,7 +89,7 @@ class AppTest {
     @Test
     fun `a phone downloads a film, plays it without the server after a restart, and sends the position when the server is back at another address`() = test {
         val bytes = randomBytes(10)
-        demo.sendFile("Flight.en.srt", "Hello".encodeToByteArray())
+        demo.sendFile("Flight.en.srt", srt("Hello").encodeToByteArray())
         demo.sendFile("Flight.mkv", bytes, "video", seconds = 6_000)
         val line = ShapedLine(demo.origin, bytesPerSecond = 1_000_000_000)
         val phone = start(isTv = false, line.origin).logIn(demo)
@@ -110,7 +110,7 @@ class AppTest {
         assertEquals(film.id, offline.app.state.value.content(Query.Home)?.recent?.first()?.id, "a deletion that has failed is taken back")
         val (read, subtitles) = offline.watch(film, 2_000_000)
         assertArrayEquals(bytes, read)
-        assertEquals("Hello", subtitles.decodeToString())
+        assertEquals("Hello", subtitles.decodeToString().trim().lines().last())
         offline.await { it.downloads.find { download -> download.file.startAt == 2_000 } }
         offline.kill()
 
@@ -121,18 +121,6 @@ class AppTest {
         assertEquals(0, other.file(film.id).startAt, "the new address gets nothing before the user has agreed")
         listOf(Key.Up, Key.Ok).forEach { moved.app.send(AppEvent.Pressed(it)) }
         while (other.file(film.id).startAt != 2_000) changes.receive()
-    }
-
-    @Test
-    fun `the subtitle file that the server chooses is shown, also if the search for subtitles has failed`() = test {
-        val library = Library(demo.logIn())
-        demo.sendFile("Abroad.en.forced.srt", "Hello".encodeToByteArray())
-        demo.sendFile("Abroad.mp4", File("../../cmd/teleplay/internal/demo/sample/Films/Into the Set (2024)/Into the Set (2024).mp4").readBytes(), "video")
-        val film = library.find("Abroad.mp4")
-        val plan = library.plan(film.id, listOf("mp4", "h264", "aac"), Wish())
-        for (found in listOf(null, library.subtitles(film))) {
-            assertEquals(listOf("Abroad.en.forced.srt"), library.withChosenSubtitle(found, plan)?.map { it.fileName })
-        }
     }
 
     @Test

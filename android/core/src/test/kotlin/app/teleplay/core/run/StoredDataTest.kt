@@ -4,6 +4,7 @@ import app.teleplay.core.api.Query
 import app.teleplay.core.api.ServerAddress
 import app.teleplay.core.api.Tokens
 import app.teleplay.core.api.json
+import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.PinEvent
@@ -14,9 +15,13 @@ import app.teleplay.core.state.ProfileEvent
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.StoredLogin
+import app.teleplay.core.store.TrackChoice
+import app.teleplay.core.store.TrackName
 import app.teleplay.core.testing.BackToEnglish
 import app.teleplay.core.testing.FakeNode
 import app.teleplay.core.testing.errorResponse
+import app.teleplay.core.testing.film
+import app.teleplay.core.testing.readAll
 import app.teleplay.core.testing.test
 import kotlinx.coroutines.channels.Channel
 import kotlinx.coroutines.flow.first
@@ -165,5 +170,28 @@ class StoredDataTest {
         checked.countDown()
         tv.send(AppEvent.Visible(true))
         tv.app.state.first { it.newerApp == null }
+    }
+
+    @Test
+    fun `a download of the fourth release keeps its subtitles, and its series the chosen tracks`() = test {
+        storeFirstRelease()
+        val film = """{"id":7,"file_name":"Flight S01E01.mkv","file_size":4,"file_type":"video","series":"Flight"}"""
+        val subtitle = """{"id":8,"file_name":"Flight S01E01.ru.srt","file_size":6}"""
+        val stored = File(directory, "files/${parent.key}")
+        File(stored, "downloads/downloads.json").writeText("""[{"file":$film,"state":"Done","stored":4,"subtitles":[$subtitle]}]""")
+        File(stored, "downloads/7.8.subtitle").writeText("Привет", charset("windows-1251"))
+        File(stored, "history.json").writeText("""{"choices":{"series flight":{"audio":{"language":"de"},"subtitles_off":true,"speed":1.5}}}""")
+        val file = tv.await { it.downloads.firstOrNull() }.file
+        assertEquals(listOf("film", "Привет"), tv.watch(file, 0).map { it.decodeToString() })
+        assertEquals(TrackChoice(TrackName("de"), null, true, 1.5f), tv.await { it.history.takeIf { all -> all.choices.isNotEmpty() } }.choiceFor(file))
+    }
+
+    @Test
+    fun `with a node that lists no subtitles, a film has those with its name`() = test {
+        val found = """{"files":[{"id":8,"file_name":"Film 1.en.srt","file_size":5},{"id":9,"file_name":"Film 12.srt","file_size":5}]}"""
+        storeFirstRelease("/api/files" to found, "/api/stream/8" to "Hello")
+        tv.send(PlayerEvent.Play(film(1), 0))
+        val (load, media) = tv.loads.receive()
+        assertEquals(listOf("en" to "Hello"), load.subtitles.map { it.language to media.open(it).readAll().decodeToString() })
     }
 }

@@ -18,7 +18,7 @@ class LiteralsTest {
     /** Names, and words that are read in files or sent to programs. */
     private val notForTranslation =
         Regex("Dolby .*|The Movie Database|English|This product uses TMDB .*|mp4 mkv .*|opening \\w+|title sequence|previously on|end credits")
-    private val filesWithoutTexts = setOf("Log.kt", "Subtitle.kt")
+    private val filesWithoutTexts = setOf("Log.kt", "Subtitle.kt", "RawSubtitles.kt")
 
     private fun untranslated(source: String): List<String> {
         val calls = ArrayDeque<String>()
