@@ -133,7 +133,10 @@ class Media3Engine(private val context: Context, isTv: Boolean, private val scop
         val extractors = converted?.let { ExtractorsFactory { arrayOf(ConvertedExtractor(it)) } }
             ?: DefaultExtractorsFactory().setConstantBitrateSeekingEnabled(true)
         val retries = RetryPolicy(never = film.takeIf { converted != null })
-        return DefaultMediaSourceFactory(data, extractors).setLoadErrorHandlingPolicy(retries).createMediaSource(item)
+        return DefaultMediaSourceFactory(data, extractors.withBaseLayers(allowed = loaded?.first?.dolbyVision == true))
+            .setSubtitleParserFactory(TextOnlyParsers())
+            .setLoadErrorHandlingPolicy(retries)
+            .createMediaSource(item)
     }
 
     private fun configuration(uri: Uri, subtitle: Subtitle) = MediaItem.SubtitleConfiguration.Builder(uri)

@@ -76,6 +76,8 @@ internal fun overrideFor(tracks: Media3Tracks, id: String): TrackSelectionOverri
     return tracks.groups.getOrNull(group)?.takeIf { track < it.length }?.let { TrackSelectionOverride(it.mediaTrackGroup, track) }
 }
 
+internal fun decodersOf(type: String) = runCatching { MediaCodecSelector.DEFAULT.getDecoderInfos(type, false, false) }.getOrNull().orEmpty()
+
 /** Translates ExoPlayer's error for core. */
 fun failureOf(error: PlaybackException): Failure {
     val problem = generateSequence<Throwable>(error) { it.cause }.filterIsInstance<Problem>().firstOrNull()
@@ -88,7 +90,7 @@ fun failureOf(error: PlaybackException): Failure {
         error.errorCode in PlaybackException.ERROR_CODE_AUDIO_TRACK_INIT_FAILED..PlaybackException.ERROR_CODE_AUDIO_TRACK_WRITE_FAILED -> Failure.SoundOutput
 
         format != null -> {
-            val decoders = runCatching { MediaCodecSelector.DEFAULT.getDecoderInfos(format.sampleMimeType.orEmpty(), false, false) }.getOrNull().orEmpty()
+            val decoders = decodersOf(format.sampleMimeType.orEmpty())
             Failure.Decoder(nameOf(format), hasSoftwareDecoder = decoders.any { it.softwareOnly }, isPicture = MimeTypes.isVideo(format.sampleMimeType))
         }
 

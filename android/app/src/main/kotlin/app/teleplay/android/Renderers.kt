@@ -29,7 +29,12 @@ internal class Renderers(context: Context) : DefaultRenderersFactory(context) {
     }
 
     override fun buildTextRenderers(context: Context, output: TextOutput, looper: Looper, mode: Int, out: ArrayList<Renderer>) {
-        out += object : ForwardingRenderer(TextRenderer(output, looper)) {
+        @Suppress("DEPRECATION") // Media3 has no other way to decode only the chosen track; see TextOnlyParsers
+        val text = TextRenderer(output, looper).apply { experimentalSetLegacyDecodingEnabled(true) }
+        out += object : ForwardingRenderer(text) {
+            /** The film ends with its picture and sound, also if the subtitles have later lines. */
+            override fun isEnded() = super.isEnded() || isReady
+
             override fun render(positionUs: Long, elapsedUs: Long) = super.render(positionUs - subtitleDelayMs * 1_000L, elapsedUs)
         }
     }

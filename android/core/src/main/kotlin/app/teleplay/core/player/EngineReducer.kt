@@ -93,8 +93,9 @@ internal fun load(state: AppState, before: Playback): Step {
     if (state.hidesFilm) return release(state.withPlayback(playback))
     state.displayBackAt(playback)?.let { return state.withPlayback(playback.copy(loadAt = it)).step() }
     val speed = state.history.choiceFor(playback.file).speed
+    val command = playback.run { Load(file, subtitles, positionMs, playing, speed, recovery.software, state.passesSound(playback), version, durationMs) }
     return state.withPlayback(playback.copy(phase = Phase.Buffering, loadAt = null, queuedId = null)).step(
-        playback.run { Load(file, subtitles, positionMs, playing, speed, recovery.software, state.passesSound(playback), version, durationMs) },
+        command.copy(dolbyVision = state.preferences.dolbyVision),
         EngineCommand.DelaySubtitles(playback.subtitleDelayMs),
     )
 }

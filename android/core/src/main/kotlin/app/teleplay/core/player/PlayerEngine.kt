@@ -47,6 +47,8 @@ data class Load(
     /** The version that the server converts, or null for the file itself. The engine's positions are film time in both cases. */
     val version: String? = null,
     val durationMs: Long = file.durationMs,
+    /** With false, a film plays without Dolby Vision if it can. */
+    val dolbyVision: Boolean = true,
 ) : Effect
 
 /** See [PlayerEngine.loadNext]. */

@@ -39,6 +39,7 @@ data object SettingsScreen : Screen {
             },
             switch("rate", t("Match the film's frame rate"), now.matchFrameRate, now.copy(matchFrameRate = !now.matchFrameRate)).takeIf { state.isTv },
             switch("surround", t("Pass surround sound to the receiver"), now.passthrough, now.copy(passthrough = !now.passthrough)).takeIf { state.isTv },
+            switch("dolby-vision", t("Use Dolby Vision"), now.dolbyVision, now.copy(dolbyVision = !now.dolbyVision)).takeIf { state.isTv },
         )
         val downloads = listOf(
             switch("wifi", t("Only on Wi-Fi"), now.wifiOnly, now.copy(wifiOnly = !now.wifiOnly)),

@@ -38,6 +38,8 @@ data class Preferences(
     val television: Boolean? = null,
     /** Whether several people use this phone or tablet. */
     val shared: Boolean = false,
+    /** Some devices show a black picture for Dolby Vision together with HDR10+. */
+    val dolbyVision: Boolean = true,
 )
 
 /** A track as it can be recognised in the next episode. */
