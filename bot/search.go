@@ -110,8 +110,7 @@ func (b *Bot) searchLibrary(ctx context.Context, user viewer, text string) (*sea
 
 // findWorks adds the works to r. files are the files that match its text.
 func (b *Bot) findWorks(ctx context.Context, user viewer, r *searchResults, files []teleplay.File) error {
-	words := plainWords(r.text)
-	if b.lacks.works || words == "" {
+	if b.lacks.works || plainWords(r.text) == "" {
 		return nil
 	}
 	all, err := b.o.Works.All(ctx, user.ID, "", r.text) // one page might lack a short title such as "It"
@@ -124,7 +123,7 @@ func (b *Bot) findWorks(ctx context.Context, user viewer, r *searchResults, file
 	if len(all) == 0 {
 		r.works = filmsNamed(files, r.text)
 	}
-	r.works = bestFirst(r.works, words)
+	r.works = bestFirst(r.works, works.WordsOf(r.text))
 	r.byTitle = min(len(r.works), maxFoundWorks)
 	r.works = r.works[:r.byTitle]
 	page, err := b.o.Works.List(ctx, user.ID, works.Query{Search: r.text})
@@ -136,21 +135,16 @@ func (b *Bot) findWorks(ctx context.Context, user viewer, r *searchResults, file
 	return err
 }
 
-// bestFirst sorts works by how well their titles match some plainWords.
-func bestFirst(found []works.Work, words string) []works.Work {
-	var same, similar, others []works.Work
+// bestFirst sorts works by the rank of their titles.
+func bestFirst(found []works.Work, search works.Words) []works.Work {
+	var ranks [works.NoBeginning + 1][]works.Work
 	for _, w := range found {
-		switch title := plainWords(w.Title); {
-		case w.Title == "": // songs without an album are listed as files
-		case title == words:
-			same = append(same, w)
-		case strings.Contains(" "+title, " "+words):
-			similar = append(similar, w)
-		default:
-			others = append(others, w)
+		if w.Title != "" { // songs without an album are listed as files
+			rank := search.Rank(works.WordsOf(w.Title))
+			ranks[rank] = append(ranks[rank], w)
 		}
 	}
-	return slices.Concat(same, similar, others)
+	return slices.Concat(ranks[:]...)
 }
 
 // filmsNamed returns the films of the files whose own names have a word of the text, such as "Alien 1979".

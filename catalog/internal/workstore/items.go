@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
 	"github.com/teleplay/teleplay/internal/works/lists"
 )
@@ -37,7 +38,7 @@ type itemMarks struct {
 func (l Lists) Items(ctx context.Context, user int32, from items.Source, q items.Query) (page items.Page, err error) {
 	read := l.read
 	if from.Search != "" {
-		read = l.readWithIndex
+		read, q.BestFor = l.readWithIndex, works.WordsOf(from.Search)
 	}
 	err = read(ctx, "list items", user, func(wr workReader) error {
 		r := &itemReader{workReader: wr, index: cachedFor[itemIndex](wr), source: from, query: q}

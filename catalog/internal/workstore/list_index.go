@@ -42,6 +42,7 @@ type indexedWork struct {
 	text                  string // its titles and its artist, in the form that fulltext.Text returns
 	names                 string // see readNames
 	collection            string
+	titleWords            works.Words
 	titleSort, artistSort []byte
 	added                 time.Time
 	files                 []store.FileRef // one playable file from each folder that has some, for each part
@@ -65,8 +66,6 @@ type workPosition struct {
 	Num      int64  `json:"n,omitempty"`
 	Title    []byte `json:"k,omitempty"`
 	ID       int32  `json:"w"`
-
-	Later bool `json:"l,omitempty"` // true = in the second list of titlesFirst; it is not compared
 }
 
 func (p workPosition) compare(q workPosition) int {
@@ -174,6 +173,7 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 		err := s.Scan(&w.id, &w.kind, &w.title, &name, &original, &w.artist, &w.year, &w.minAge, &w.rating, &w.ageRating,
 			&w.titleSort, &w.artistSort, (*sqldb.Time)(&w.added))
 		w.text, byID[w.id] = fulltext.Texts(w.title, name, original, w.artist), w
+		w.titleWords = works.WordsOf(w.title)
 		title := w.sortedTitle()
 		if title != w.title {
 			w.titleSort = store.TextSortKey(title)

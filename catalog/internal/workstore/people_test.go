@@ -143,3 +143,21 @@ func wantNoItemsOf(t *testing.T, tc *catalogtest.Catalog, user int32, hidden, se
 	check.Equal(t, []any{len(w.People), w.Tagline, w.IDs, all[seen.ID].People}, []any{0, "", teleplay.ProviderIDs{}, seen.People})
 	check.Equal(t, check.Must(l.Details(ctx, tc.A, nil, []int32{hidden.ID}, items.AllFields))(t).Outlines[hidden.ID].IDs.TMDB, 5)
 }
+
+func TestSearchBeginsWithTheBestTitles(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		const want = "The Night, Night Tram, Nightfall, Last Night, Fortnight"
+		for title := range strings.SplitSeq(want, ", ") {
+			tc.AddAt(t, tc.A, "Films/"+title+" (2001).mkv")
+		}
+		wantTitlesOf(t, tc, tc.A, works.Query{Search: "night"}, want)
+
+		page, err := tc.Parts().WorkLists.Items(t.Context(), tc.A, items.Source{Search: "night"}, items.Query{Types: items.Film, Limit: 9})
+		check.OK(t, err)
+		var names []string
+		for _, e := range page.Entries {
+			names = append(names, e.Name.Text)
+		}
+		check.Equal(t, strings.Join(names, ", "), want)
+	})
+}

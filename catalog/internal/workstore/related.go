@@ -35,31 +35,32 @@ func (r workReader) selected(q works.Query, from workCursor, matches func(*index
 	return all, workOrders[from.Sort], err
 }
 
-// titlesFirst lists the works that a search finds by their titles before the others, so that a genre does not bury the film "War".
+// titlesFirst lists the works of a search by the rank of their titles. Those that it finds by other words come last, so that a genre
+// does not bury the film "Postwar".
 func (r workReader) titlesFirst(q works.Query, from workCursor, matches func(*indexedWork) bool) (iter.Seq[*indexedWork], workOrder, error) {
-	inTitle := fulltext.Matcher(q.Search, from.Forgiving)
+	const notInTitle = works.NoBeginning + 1
+	search, inTitle := works.WordsOf(q.Search), fulltext.Matcher(q.Search, from.Forgiving)
+	rank := func(w *indexedWork) works.Rank {
+		if rank := search.Rank(w.titleWords); rank < works.NoBeginning || inTitle(w.text) {
+			return rank
+		}
+		return notInTitle
+	}
 	order := func(w *indexedWork) workPosition {
-		p := workOrders[from.Sort](w)
-		p.Later = !inTitle(w.text)
-		return p
+		return workPosition{Num: int64(rank(w)), Title: w.titleSort, ID: w.id}
 	}
-	start := from
-	start.Later = false
-	first, err := r.sortedAfter(q.Kind, start, func(w *indexedWork) bool { return !from.Later && matches(w) && inTitle(w.text) })
-	if err != nil {
-		return nil, nil, err
-	}
-	if !from.Later {
-		start.workPosition = workPosition{}
-	}
-	later, err := r.sortedAfter(q.Kind, start, func(w *indexedWork) bool { return matches(w) && !inTitle(w.text) })
+	byTitle, err := r.sortedAfter(q.Kind, workCursor{Sort: "title"}, func(*indexedWork) bool { return true })
 	return func(yield func(*indexedWork) bool) {
-		for w := range first {
-			if !yield(w) {
+		var ranks [notInTitle + 1][]*indexedWork
+		for w := range byTitle {
+			at := rank(w)
+			ranks[at] = append(ranks[at], w)
+		}
+		for _, w := range slices.Concat(ranks[:]...) {
+			if order(w).compare(from.workPosition) > 0 && matches(w) && !yield(w) {
 				return
 			}
 		}
-		later(yield)
 	}, order, err
 }
 

@@ -89,6 +89,7 @@ func WorkOf(w *works.Work) *Work {
 type Name struct {
 	head      uint64 // the first bytes of key; they decide most comparisons
 	key, Text string
+	words     works.Words
 }
 
 func (a *Name) compare(b *Name) int {
@@ -112,7 +113,7 @@ func NameOf(text string) Name {
 	c.buffer.Reset()
 	key, head := c.KeyFromString(&c.buffer, text), [8]byte{}
 	copy(head[:], key)
-	return Name{binary.BigEndian.Uint64(head[:]), string(key), text}
+	return Name{binary.BigEndian.Uint64(head[:]), string(key), text, works.WordsOf(text)}
 }
 
 // TypeOf returns 0 for a file that apps cannot show.

@@ -33,6 +33,7 @@ type Query struct {
 	// Orders has the most important order first. Equal entries keep the order of their source, or reverse it if the
 	// first order descends.
 	Orders        []Order
+	BestFor       works.Words // a search; of equal entries, those whose names fit it better come first
 	Offset, Limit int
 	Tally         bool // true = fill Page.Tally
 }

@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // Selector counts the entries that match a query, and finds those of its page. It sorts only the page, so most
@@ -35,6 +37,7 @@ type row struct {
 	*Entry
 	run   int32
 	order SourceOrder
+	rank  works.Rank
 }
 
 // minSurplus is how many needless candidates a Selector collects at least before it drops them.
@@ -53,7 +56,7 @@ func (s *Selector) Add(e *Entry) {
 func (s *Selector) NextRun(order SourceOrder) func(*Entry) {
 	s.run++
 	run := s.run
-	return func(e *Entry) { s.add(row{e, run, order}) }
+	return func(e *Entry) { s.add(row{Entry: e, run: run, order: order}) }
 }
 
 // Takes reports whether a work meets the WorkConditions.
@@ -84,6 +87,9 @@ func (s *Selector) add(r row) {
 	s.total++
 	if q.Tally {
 		s.tally.add(r.Entry)
+	}
+	if q.BestFor != "" {
+		r.rank = q.BestFor.Rank(r.Name.words)
 	}
 	if q.Limit == 0 || s.bound.Entry != nil && s.compare(r, s.bound) > 0 {
 		return
@@ -136,6 +142,9 @@ func (s *Selector) compare(a, b row) int {
 		} else if c != 0 {
 			return c
 		}
+	}
+	if a.rank != b.rank {
+		return cmp.Compare(a.rank, b.rank)
 	}
 	if len(s.q.Orders) > 0 && s.q.Orders[0].Descending {
 		a, b = b, a

@@ -1,0 +1,65 @@
+package works
+
+import (
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// Rank says how well a title fits a search. All apps list the lower ranks first.
+type Rank int8
+
+const (
+	SameTitle Rank = iota
+	TitleBegins
+	WordBegins
+	NoBeginning
+)
+
+// Words is a title or a search in the form in which Rank compares them: the Key of each word, each after a space.
+type Words string
+
+// WordsOf splits a text at spaces and dashes.
+func WordsOf(text string) Words {
+	var words strings.Builder
+	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Pd, r) }) {
+		words.WriteByte(' ')
+		words.WriteString(strings.Map(asTyped, Key(word)))
+	}
+	return Words(words.String())
+}
+
+// asTyped drops the marks that Key keeps and searches ignore, such as the hamza in Arabic, and joins letters that people mix up.
+func asTyped(r rune) rune {
+	switch {
+	case r == 'ة':
+		return 'ه'
+	case r == 'ى':
+		return 'ي'
+	case r > unicode.MaxASCII && norm.NFKD.PropertiesString(string(r)).CCC() != 0:
+		return -1
+	}
+	return r
+}
+
+// Rank compares a title with this search. The search may leave out a leading article.
+func (search Words) Rank(title Words) Rank {
+	wanted, whole := string(search), string(title)
+	if !strings.Contains(whole, wanted) {
+		return NoBeginning
+	}
+	short := whole
+	for _, article := range []string{" the ", " a ", " an "} {
+		if strings.HasPrefix(whole, article) {
+			short = whole[len(article)-1:]
+		}
+	}
+	switch {
+	case whole == wanted || short == wanted:
+		return SameTitle
+	case strings.HasPrefix(whole, wanted) || strings.HasPrefix(short, wanted):
+		return TitleBegins
+	}
+	return WordBegins
+}

@@ -1,0 +1,27 @@
+package works
+
+import "testing"
+
+func TestRank(t *testing.T) {
+	for _, c := range []struct {
+		search, title string
+		want          Rank
+	}{
+		{"it", "It", SameTitle},
+		{" AMELIE ", "Amélie", SameTitle},
+		{"spider man", "Spider-Man", SameTitle},
+		{"oceans 8", "Ocean's 8", SameTitle},
+		{"ferry", "The Ferry", SameTitle},
+		{"اسد", "أسد", SameTitle},
+		{"the f", "The Ferry", TitleBegins},
+		{"ёлк", "Елки 2", TitleBegins},
+		{"n", "Night Tram", TitleBegins},
+		{"tr", "Night Tram", WordBegins},
+		{"n", "Colony", NoBeginning},
+		{"n", "", NoBeginning},
+	} {
+		if got := WordsOf(c.search).Rank(WordsOf(c.title)); got != c.want {
+			t.Errorf("the search %q gives %q the rank %d, want %d", c.search, c.title, got, c.want)
+		}
+	}
+}
