@@ -218,7 +218,8 @@ format-android: ## formats the Kotlin code
 	@$(MAVEN) --quiet --projects tools generate-resources
 	@$(KTLINT) --format
 
-apk: ## builds and signs the Android app: bin/teleplay.apk
+apk: export TELEPLAY_DEBUG_APK := $(filter 1,$(DEBUG))
+apk: ## builds and signs the Android app: bin/teleplay.apk, or with DEBUG=1 bin/teleplay-debug.apk
 	@.ci/deps.sh $(ANDROID) zip zipalign apksigner
 	@$(MAVEN) --quiet --projects tools,app --also-make -Dmaven.test.skip clean package
 	@android/apk.sh pack

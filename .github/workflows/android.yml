@@ -5,6 +5,7 @@ name: Android
 on:
   push:
     branches: [main]
+  workflow_dispatch:
   workflow_call:
     secrets:
       ANDROID_KEYSTORE:

@@ -30,6 +30,7 @@ export SOURCE_DATE_EPOCH
 
 apk=$source/bin/teleplay.apk
 if [ -f "$apk" ]; then
+  go run ./internal/apps/apk/checkapk -changed "$(git log -1 --format=%ct -- android internal/texts/languages)" "$apk"
   echo "packing $apk"
   cp deploy/package/nfpm.yaml "$work/nfpm.yaml"
 else

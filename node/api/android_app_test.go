@@ -40,6 +40,10 @@ func TestAndroidApp(t *testing.T) {
 		}
 	}
 	wantPage("<code>teleplay.apk</code>")
+	wantPage("<code>sudo install -m 644 bin/teleplay.apk /var/lib/teleplay/</code>")
+	for _, typed := range []string{"/app/", "/App", "/APP/"} {
+		check.Equal(t, srv.WantStatus(302, apitest.Call{Method: "GET", Path: typed}).Header.Get("Location"), "/app")
+	}
 
 	file, err := os.ReadFile(filepath.Join(apitest.SampleAPKDir(), apk.FileName))
 	check.OK(t, err)

@@ -37,6 +37,11 @@ func (w *webApp) serveWebApp(_ context.Context, q *request) error {
 		q.Response.Header.Set("Allow", "GET, HEAD")
 		return errMethodNotAllowed
 	}
+	if strings.EqualFold(strings.TrimRight(string(q.Path()), "/"), "/app") { // people type this address with a remote control
+		q.Response.Header.Set("Location", "/app")
+		q.SetStatusCode(302)
+		return nil
+	}
 	if w.files == nil {
 		return errNotFound
 	}

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 )
 
 const (
@@ -36,6 +37,7 @@ var (
 	errDamaged  = errors.New("is damaged")
 	errNoApp    = errors.New("is a ZIP archive, but no APK. If the APK is inside it, unpack it")
 	errOtherApp = errors.New("is another app than TelePlay")
+	errDebug    = errors.New("is a build for debugging. Build it again without DEBUG=1")
 	errTooLarge = fmt.Errorf("is too large: the limit is %d MB", MaxSize>>20)
 )
 
@@ -70,6 +72,8 @@ func Parse(b []byte) (*File, error) {
 		return nil, errOtherApp
 	case !ok || m.versionCode < 1:
 		return nil, errDamaged
+	case strings.HasSuffix(m.versionName, ".debug"): // see android/apk.sh
+		return nil, errDebug
 	case m.versionName == "":
 		m.versionName = fmt.Sprint(m.versionCode)
 	}

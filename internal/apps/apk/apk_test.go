@@ -97,6 +97,7 @@ func TestBadFiles(t *testing.T) {
 		"the APK in a ZIP":    {zipped(FileName, good), errNoApp},
 		"a manifest as text":  {zipped("AndroidManifest.xml", []byte(`<manifest package="app.teleplay.android"/>`)), errDamaged},
 		"another app":         {apkOf(manifest{"org.videolan.vlc", "3", 3}), errOtherApp},
+		"a debug build":       {apkOf(manifest{packageName, "1.2.0.debug", 3}), errDebug},
 		"no version code":     {apkOf(manifest{packageName, "1", 0}), errDamaged},
 		"a huge entry inside": {bomb.Bytes(), errTooLarge},
 	} {
@@ -166,8 +167,6 @@ func TestFinderFollowsTheFiles(t *testing.T) {
 		}
 	}
 	want(ErrMissing.Error())
-	put(packaged, linked(t))
-	want("1.2.0")
 	put(own, linked(t)[:300])
 	want("The file teleplay.apk here is no APK, or was not copied completely.")
 	if n := strings.Count(log.String(), filepath.Join(own, FileName)); n != 1 {
@@ -179,8 +178,14 @@ func TestFinderFollowsTheFiles(t *testing.T) {
 	want("1.0.1")
 	must(os.Truncate(filepath.Join(own, FileName), MaxSize+1))
 	want("The file teleplay.apk here is too large: the limit is 64 MB.")
-	must(os.Remove(filepath.Join(own, FileName)))
+	put(packaged, linked(t))
 	want("1.2.0")
+	put(own, apkOf(manifest{packageName, "1.0.1", 2}))
+	want("1.2.0")
+	put(own, apkOf(manifest{packageName, "2.0.0", 1 << 30}))
+	want("2.0.0")
+	must(os.Remove(filepath.Join(own, FileName)))
+	must(os.Remove(filepath.Join(packaged, FileName)))
 	must(os.Mkdir(filepath.Join(own, FileName), 0o755))
 	want("The file teleplay.apk here is a directory or a device.")
 }

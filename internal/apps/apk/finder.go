@@ -1,6 +1,7 @@
 package apk
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -17,7 +18,7 @@ import (
 // instead of the path, because people without a login read them.
 type Place struct{ Dir, Name string }
 
-// Places returns where a node looks. The operator's file comes before the one from the package, archive or image.
+// Places returns where a node looks. Of two files with one version, the operator's comes before the one from the package, archive or image.
 func Places(dataDir string) []Place {
 	places := []Place{{dataDir, "in the data directory"}}
 	program, err := os.Executable()
@@ -33,47 +34,67 @@ func Places(dataDir string) []Place {
 // ErrMissing means that no place has a file with the name of the APK.
 var ErrMissing = errors.New("there is no " + FileName)
 
-// Finder finds the APK in the first place that has one. It notices a new file at the next call.
+// Finder finds the newest APK of all places. It notices a new file at the next call.
 type Finder struct {
 	Places []Place
 	Log    *slog.Logger
 
 	mu   sync.Mutex
-	read fs.FileInfo // the file that was read last, with the result in file and err; all are guarded by mu
+	last map[Place]reading // guarded by mu
+}
+
+// reading is what a place had when it was read.
+type reading struct {
+	info fs.FileInfo // nil = the place must be read again
 	file *File
 	err  error
 }
 
-// Find returns the APK. It fails with ErrMissing, or with a sentence for people that says what is wrong with the file.
-func (f *Finder) Find() (*File, error) {
+// Find returns the APK. Without a usable one it fails with ErrMissing, or with a sentence for people that says what is wrong with a file.
+func (f *Finder) Find() (newest *File, err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	current := map[Place]reading{}
 	for _, place := range f.Places {
-		path := filepath.Join(place.Dir, FileName)
-		info, err := os.Stat(path)
-		if err != nil {
-			continue
+		r := f.read(place)
+		current[place], err = r, cmp.Or(err, r.err)
+		if r.file != nil && (newest == nil || r.file.VersionCode > newest.VersionCode) {
+			newest = r.file
 		}
-		if old := f.read; old != nil && os.SameFile(old, info) && old.Size() == info.Size() && old.ModTime().Equal(info.ModTime()) {
-			return f.file, f.err
-		}
-		f.read, f.file, f.err = info, nil, nil
-		b, err := readFile(path, info)
-		if err == nil {
-			f.file, err = Parse(b)
-		}
-		if err != nil {
-			f.err = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("The file %s %s %v.", FileName, place.Name, err))
-		}
-		if errors.Is(err, errUnreadable) { // chown and chmod change nothing that is compared above
-			f.read = nil
-		} else if err != nil {
-			f.Log.Warn("the Android app cannot be offered; replace or delete its file", "path", path, "err", f.err)
-		}
-		return f.file, f.err
 	}
-	f.read, f.file = nil, nil
-	return nil, ErrMissing
+	f.last = current
+	if newest == nil {
+		return nil, cmp.Or(err, ErrMissing)
+	}
+	return newest, nil
+}
+
+func (f *Finder) read(place Place) reading {
+	path := filepath.Join(place.Dir, FileName)
+	info, err := os.Stat(path)
+	if err != nil {
+		return reading{}
+	}
+	last := f.last[place]
+	if old := last.info; old != nil && os.SameFile(old, info) && old.Size() == info.Size() && old.ModTime().Equal(info.ModTime()) {
+		return last
+	}
+	r := reading{info: info}
+	b, err := readFile(path, info)
+	if err == nil {
+		r.file, err = Parse(b)
+	}
+	if err == nil {
+		return r
+	}
+	r.err = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("The file %s %s %v.", FileName, place.Name, err))
+	if errors.Is(err, errUnreadable) { // chown and chmod change nothing that is compared above
+		r.info = nil
+	}
+	if last.err == nil || last.err.Error() != r.err.Error() {
+		f.Log.Warn("the Android app cannot be offered; replace or delete its file", "path", path, "err", r.err)
+	}
+	return r
 }
 
 var (

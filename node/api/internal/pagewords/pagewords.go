@@ -121,9 +121,10 @@ func (w words) otherWays(nextStep, file, ticket string) template.HTML {
 func (w words) supplyApp() template.HTML {
 	var m markup
 	code := func(text string) texts.Verbatim { return m.add("<code>" + text + "</code>") }
-	return m.fill(w.l.T("If you run this server, download the APK {name} from TelePlay's newest release, or build it with {command}. "+
-		"Copy it into the data directory ({setting}) of each node, with this name. No restart is needed.",
-		texts.Values{"name": code("teleplay.apk"), "command": code("make apk"), "setting": code("DATA_DIR")}))
+	return m.fill(w.l.T("If you run this server, build {name} with {command} on Linux (x86-64), or take it from the workflow Android on GitHub. "+
+		"Copy it into the data directory ({setting}) of each node, for example with one of the commands below. No restart is needed. "+
+		"On a hosting platform, set {address} to the file's address, and deploy again.",
+		texts.Values{"name": code("teleplay.apk"), "command": code("make apk"), "setting": code("DATA_DIR"), "address": code("APK_URL")}))
 }
 
 // markup keeps HTML out of a sentence until the translation is escaped. It has pairs of a mark and its HTML.
