@@ -7,6 +7,7 @@
     <uses-permission android:name="android.permission.FOREGROUND_SERVICE" />
     <uses-permission android:name="android.permission.FOREGROUND_SERVICE_MEDIA_PLAYBACK" />
     <uses-permission android:name="android.permission.RUN_USER_INITIATED_JOBS" />
+    <uses-permission android:name="android.permission.REQUEST_INSTALL_PACKAGES" />
     <uses-permission android:name="com.android.providers.tv.permission.WRITE_EPG_DATA" />
 
     <uses-feature android:name="android.hardware.touchscreen" android:required="false" />
@@ -61,6 +62,8 @@
         </service>
         <service android:name="app.teleplay.android.DownloadJob" android:exported="false" android:permission="android.permission.BIND_JOB_SERVICE" />
         <service android:name="app.teleplay.android.DownloadService" android:exported="false" android:foregroundServiceType="dataSync" />
+
+        <receiver android:name="app.teleplay.android.InstallReceiver" android:exported="false" />
 
         <provider android:name="app.teleplay.android.PosterProvider" android:authorities="app.teleplay.android.posters" android:exported="true" />
         <provider android:name="androidx.core.content.FileProvider" android:authorities="app.teleplay.android.downloads" android:exported="false" android:grantUriPermissions="true">

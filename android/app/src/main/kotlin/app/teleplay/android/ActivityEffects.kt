@@ -95,7 +95,8 @@ internal class ActivityEffects(private val activity: ComponentActivity, private 
                 start(listOf(intent), t("This device has no speech recognition."), launcher)
             }
 
-            is DeviceEffect.OpenLink -> start(listOf(Intent(Intent.ACTION_VIEW, Uri.parse(effect.link))), effect.otherwise)
+            is DeviceEffect.OpenLink ->
+                start(listOf(Intent(Intent.ACTION_VIEW, Uri.parse(effect.link))), t("Telegram is not installed. Send the code from another device."))
 
             is DeviceEffect.OpenElsewhere -> openElsewhere(effect)
 

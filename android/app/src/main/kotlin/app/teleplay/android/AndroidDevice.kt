@@ -14,6 +14,7 @@ import android.util.Log
 import androidx.core.content.pm.PackageInfoCompat
 import app.teleplay.core.run.AppVersion
 import app.teleplay.core.run.Device
+import app.teleplay.core.run.Installer
 import app.teleplay.core.run.WatchNextRow
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.DeviceEffect
@@ -31,6 +32,7 @@ class AndroidDevice(private val context: Context, override val secrets: SecretSt
     override val version = context.packageManager.getPackageInfo(context.packageName, 0).let {
         AppVersion(it.versionName.orEmpty(), PackageInfoCompat.getLongVersionCode(it))
     }
+    override val installer: Installer = AndroidInstaller(context)
     override val languages = androidLanguages(context)
     override val languageTags get() = context.resources.configuration.languageTags
     override val filesDirectory: File = context.filesDir

@@ -230,6 +230,8 @@ internal class Connection(login: StoredLogin, private val services: Services) {
                 null
             }
 
+            ServerEffect.UpdateApp -> request { current.updateApp() }
+
             is ServerEffect.Apply -> apply(effect.change)
 
             is ServerEffect.Warm -> scope.launch { orNull { library.warm(effect.file) } }

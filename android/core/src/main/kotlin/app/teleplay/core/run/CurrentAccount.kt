@@ -13,15 +13,19 @@ import app.teleplay.core.api.read
 import app.teleplay.core.api.unlessTooOld
 import app.teleplay.core.backoffMs
 import app.teleplay.core.screen.AccountsDialog
+import app.teleplay.core.screen.Information
 import app.teleplay.core.screen.ProfilesScreen
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.state.AccountEvent
+import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
+import app.teleplay.core.state.Event
 import app.teleplay.core.state.ProfileEvent
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.Outbox
 import app.teleplay.core.store.StoredLogin
+import app.teleplay.core.text.t
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.launch
@@ -31,9 +35,10 @@ import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
 import kotlinx.serialization.json.buildJsonObject
 import kotlinx.serialization.json.put
+import java.io.File
 
 /** Keeps the stored login of a [Connection] current: its tokens, its profile, and the list of profiles. */
-internal class CurrentAccount(login: StoredLogin, server: Server, private val services: Services, private val scope: CoroutineScope) {
+internal class CurrentAccount(login: StoredLogin, private val server: Server, private val services: Services, private val scope: CoroutineScope) {
     private val account = login.account
     private val dispatch = services.dispatch
     private val stored: Account? get() = services.accounts.find(account)?.account
@@ -43,6 +48,8 @@ internal class CurrentAccount(login: StoredLogin, server: Server, private val se
 
     /** Is held while the language is read or chosen, so that an earlier response does not undo a choice. */
     private val choosing = Mutex()
+
+    private var isUpdatingApp = false
 
     val session = Session(server, account.server.bot, login.tokens, ::keep, { scope.launch { dispatch(AccountEvent.SessionEnded) } }, account.profile)
 
@@ -75,6 +82,20 @@ internal class CurrentAccount(login: StoredLogin, server: Server, private val se
         val isShown = state.stack.any { it.screen is ProfilesScreen || it.screen == AccountsDialog || it.screen == SettingsScreen }
         updates.want((state.online to isShown).takeIf { state.visible })
         offers.want(state.online.takeIf { state.visible })
+    }
+
+    /** Returns the dialog that says why the update was not installed, or null. */
+    suspend fun updateApp(): Event? {
+        val installer = services.device.installer?.takeUnless { account.isChild || isUpdatingApp } ?: return null
+        isUpdatingApp = true
+        try {
+            dispatch(AppEvent.Notify(t("Downloading the update…")))
+            val bytes = server.send(Call("GET", "/app", repeatable = false, timeoutMs = APP_DOWNLOAD_MS))
+            val obstacle = withContext(services.threads.io) { installer.update(bytes, File(services.device.cacheDirectory, "update.apk")) }
+            return obstacle?.let { AppEvent.Open(Information(t("Update the app"), it)) }
+        } finally {
+            isUpdatingApp = false
+        }
     }
 
     private suspend fun keep(grant: Grant) = change { it.copy(tokens = grant.tokens, account = grant.user?.let(it.account::with) ?: it.account) }
@@ -138,4 +159,5 @@ private const val INTERVAL_MS = 600_000L
 
 /** While a screen shows the profiles, one that is added in the web app appears within this time. */
 private const val SHOWN_INTERVAL_MS = 5_000L
+private const val APP_DOWNLOAD_MS = 300_000L
 private const val OUTBOX_PATIENCE_MS = 2_000L

@@ -27,6 +27,8 @@ interface Device {
     /** The installed app's version, if the system knows one. */
     val version: AppVersion? get() = null
 
+    val installer: Installer? get() = null
+
     val languages: Languages get() = Languages.onlyEnglish
 
     /** The languages in the system's settings, the preferred one first. */

@@ -5,8 +5,6 @@ import app.teleplay.core.api.Query
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
-import app.teleplay.core.state.DeviceEffect
-import app.teleplay.core.state.Dialog
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.Page
@@ -19,7 +17,6 @@ import app.teleplay.core.store.Account
 import app.teleplay.core.store.Preferences
 import app.teleplay.core.store.SubtitleStyle
 import app.teleplay.core.text.plural
-import app.teleplay.core.text.sentences
 import app.teleplay.core.text.t
 import app.teleplay.core.text.tIn
 
@@ -51,9 +48,8 @@ data object SettingsScreen : Screen {
             setting("layout", t("Layout"), listOf(true, false), state.isTv, ::layoutName) { now.copy(television = it) },
             state.account?.let { Item(t("Install on another device"), AppEvent.Open(installSteps(it)), "install-device", detail = appAddress(it)) },
         )
-        val update = state.account?.takeIf { isAdult }?.let { account ->
-            state.newerApp?.let { Item(t("Update the app"), AppEvent.Open(updateSteps(account, state.isTv)), "update-app", Icon.Download, detail = it) }
-        }
+        val update = state.newerApp?.takeIf { isAdult }
+            ?.let { Item(t("Update the app"), AppEvent.Run(ServerEffect.UpdateApp), "update-app", Icon.Download, detail = it) }
         val rows = listOfNotNull(
             state.tabs(Icon.Settings),
             PageRow("first", RowStyle.Menu, listOfNotNull(state.switchProfile(), update, state.languageItem())),
@@ -105,20 +101,6 @@ private fun installSteps(account: Account) = Information(
     t("Install on another device"),
     t("Open {address} in the browser of a phone, or in the app Downloader on a television.", "address" to appAddress(account)),
 )
-
-private fun updateSteps(account: Account, isTv: Boolean): Dialog {
-    val address = appAddress(account)
-    val stays = t("Your logins and downloads stay.")
-    if (isTv) return Information(t("Update the app"), sentences(t("Open the app Downloader, type {address}, and choose Install.", "address" to address), stays))
-    val open = AppEvent.Run(DeviceEffect.OpenLink(address, t("This device has no browser. Download the app from {address} elsewhere.", "address" to address)))
-    return Question(
-        t("Update the app"),
-        sentences(t("The browser opens {address}. Download the file, open it, and choose Update.", "address" to address), stays),
-        t("Open the browser"),
-        open,
-        risky = false,
-    )
-}
 
 internal fun subtitleSettings(now: Preferences) = listOf(
     setting("size", t("Subtitle size"), listOf(70, 85, 100, 125, 150, 180), now.subtitlePercent, ::formatPercent) { now.copy(subtitlePercent = it) },

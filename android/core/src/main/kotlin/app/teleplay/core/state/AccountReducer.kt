@@ -26,7 +26,7 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
 
     is AccountEvent.AppOffered -> {
         val tells = event.version != null && event.version != state.newerApp && state.account?.isChild == false && state.playback == null
-        state.copy(newerApp = event.version).let { if (tells) it.notify(t("The server has a newer app. Settings says how to install it.")) else it }.step()
+        state.copy(newerApp = event.version).let { if (tells) it.notify(t("The server has a newer app. You can install it in Settings.")) else it }.step()
     }
 
     is AccountEvent.TracksStored -> state.copy(history = state.history.withChoice(event.episode) { it.copy(onServer = true) }).step()

@@ -8,7 +8,6 @@ import app.teleplay.core.api.Wish
 import app.teleplay.core.api.WorkFilter
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.StoredLogin
-import app.teleplay.core.text.t
 
 /** Something that a reducer wants done. The result, if there is one, comes back as an [Event]. */
 interface Effect
@@ -37,6 +36,8 @@ sealed interface ServerEffect : Effect {
 
     /** An empty [tag] lets the profile follow each device's language. */
     data class ChooseLanguage(val tag: String) : ServerEffect
+
+    data object UpdateApp : ServerEffect
 
     data class Apply(val change: Change) : ServerEffect
 
@@ -92,8 +93,7 @@ sealed interface DeviceEffect : Effect {
 
     data class Listen(val then: (String) -> Event) : DeviceEffect
 
-    /** The user reads [otherwise] if no app opens the link. */
-    data class OpenLink(val link: String, val otherwise: String = t("Telegram is not installed. Send the code from another device.")) : DeviceEffect
+    data class OpenLink(val link: String) : DeviceEffect
 
     /** [location] is a URL, or the path of a downloaded file. */
     data class OpenElsewhere(val file: MediaFile, val location: String, val positionMs: Long) : DeviceEffect

@@ -51,11 +51,12 @@ class RunningApp(directory: File, override val isTv: Boolean, origin: String) :
     val rows = MutableStateFlow(emptyList<WatchNextEntry>())
     val loads = Channel<Pair<Load, Media>>(Channel.UNLIMITED)
 
+    val installs = Channel<String>(Channel.UNLIMITED)
     override val name = "Test device"
     override val version = AppVersion("1.0", 10)
     override val languages = realLanguages
     override val filesDirectory = File(directory, "files")
-    override val cacheDirectory = File(directory, "cache")
+    override val cacheDirectory = File(directory, "cache").apply { mkdirs() }
     override val secrets = object : SecretStore {
         override fun encrypt(plain: ByteArray) = plain.reversedArray()
 
@@ -67,6 +68,15 @@ class RunningApp(directory: File, override val isTv: Boolean, origin: String) :
         override fun delete(rowId: Long) = rows.update { all -> all.filter { it.file.id.toLong() != rowId } }
 
         override fun insert(entry: WatchNextEntry, poster: File?) = rows.update { it + entry }
+    }
+
+    /** Its apps are texts like "name 11 key". */
+    override val installer = object : Installer {
+        override fun installed() = AppPackage("teleplay", version.versionCode, setOf("ours"))
+
+        override fun describe(apk: File) = apk.readText().split(' ').takeIf { it.size > 1 }?.let { AppPackage(it[0], it[1].toLong(), it.drop(2).toSet()) }
+
+        override fun install(apk: File) = check(installs.trySend(apk.readText()).isSuccess)
     }
     val app = App(this, this, Threads(CoroutineScope(thread + job))).apply {
         send(AppEvent.Visible(true))

@@ -6,6 +6,7 @@ import app.teleplay.core.api.Tokens
 import app.teleplay.core.api.json
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.HomeScreen
+import app.teleplay.core.screen.Information
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.PinEvent
 import app.teleplay.core.screen.ProfilesScreen
@@ -193,5 +194,23 @@ class StoredDataTest {
         tv.send(PlayerEvent.Play(film(1), 0))
         val (load, media) = tv.loads.receive()
         assertEquals(listOf("en" to "Hello"), load.subtitles.map { it.language to media.open(it).readAll().decodeToString() })
+    }
+
+    @Test
+    fun `only a newer version of this app with its own key is installed`() = test {
+        storeFirstRelease()
+        val respond = node.respond
+        fun update(apk: String) {
+            node.respond = { if (it.requestURI.path == "/app") 200 to apk else respond(it) }
+            tv.send(AppEvent.Run(ServerEffect.UpdateApp))
+        }
+        for (apk in listOf("<html>", "other 11 ours", "teleplay 10 ours", "teleplay 11", "teleplay 11 theirs", "teleplay 11 ours theirs")) {
+            update(apk)
+            assertEquals("theirs" in apk, "another key" in tv.await { it.top.screen as? Information }.text, apk)
+            tv.send(AppEvent.Close)
+            tv.await { it.top.screen as? HomeScreen }
+        }
+        update("teleplay 11 ours")
+        assertEquals("teleplay 11 ours", tv.installs.receive())
     }
 }

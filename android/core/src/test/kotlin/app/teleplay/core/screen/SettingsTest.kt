@@ -1,7 +1,7 @@
 package app.teleplay.core.screen
 
 import app.teleplay.core.state.AccountEvent
-import app.teleplay.core.state.DeviceEffect
+import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.initialState
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.sampleAccount
@@ -26,15 +26,13 @@ class SettingsTest {
     }
 
     @Test
-    fun `a newer app is announced once, and Settings says how to install it`() {
+    fun `a newer app is announced once, and Settings installs it`() {
         val tv = Driver().open(SettingsScreen)
         assertFalse("Update the app" in tv.titles)
         assertTrue(tv.state.page.rows.flatMap { it.items }.any { it.detail == address })
         assertNotNull(tv.send(AccountEvent.AppOffered("2.0")).state.notice)
         assertNull(tv.wait(60_000).send(AccountEvent.AppOffered("2.0")).state.notice)
-        assertTrue("Downloader, type $address" in tv.tap("Update the app").state.page.text.orEmpty())
-        val phone = Driver(isTv = false).send(AccountEvent.AppOffered("2.0")).open(SettingsScreen).tap("Update the app").tap("Open the browser")
-        assertEquals(address, phone.effectsOf<DeviceEffect.OpenLink>().single().link)
+        assertEquals(listOf(ServerEffect.UpdateApp), tv.tap("Update the app").effects)
     }
 
     @Test
