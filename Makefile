@@ -197,7 +197,7 @@ lint-web: toolchain web/dist/index.html
 	cd web && $(NPM) run --silent check-build
 
 check-android: build ## compiles, tests and lints the Android app
-	@.ci/deps.sh $(ANDROID) ffmpeg
+	@.ci/deps.sh $(ANDROID) ffmpeg libvips-tools
 	$(MAVEN) clean verify
 	$(KTLINT)
 

@@ -7,6 +7,7 @@ var androidScreens = []screen{
 		{"/api/lists/1?limit=20", 20},
 		{"/api/lists/2?limit=20&series_and_albums=true", 0},
 		{"/api/files?per_page=30&hide_subtitles=1&favorite=1", 20},
+		{"/api/files?per_page=1&hide_subtitles=1&photos=1&file_type=image", 0},
 		{"/api/works?kind=film&sort=added&limit=20", 20},
 		{"/api/works?kind=series&sort=added&limit=20", 20},
 		{"/api/works?kind=album&sort=added&limit=20", 20},

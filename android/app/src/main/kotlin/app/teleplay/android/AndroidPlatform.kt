@@ -48,10 +48,7 @@ internal class AndroidPlatform(private val app: App) : Platform {
         return bitmap?.also { cacheFor(size).put(key, it) }?.asImageBitmap()
     }
 
-    override suspend fun photo(file: MediaFile): ImageBitmap? = withContext(Dispatchers.Default) {
-        val bytes = app.photo(file)
-        decode(bytes, PHOTO_PIXELS)?.let { upright(it, bytes) }?.asImageBitmap()
-    }
+    override suspend fun photo(file: MediaFile) = app.photo(file) { bytes -> decode(bytes, PHOTO_PIXELS)?.let { upright(it, bytes) } }?.asImageBitmap()
 
     /** Halves the size until no side has more than [maxSide] pixels. */
     private fun decode(bytes: ByteArray, maxSide: Int): Bitmap? {

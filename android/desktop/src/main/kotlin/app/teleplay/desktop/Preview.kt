@@ -69,7 +69,7 @@ class Preview(override val isTv: Boolean, private val origin: String, directory:
 
     override suspend fun picture(picture: Picture, size: IntSize) = app.picture(picture)?.let(::decode)
 
-    override suspend fun photo(file: MediaFile) = decode(app.photo(file))
+    override suspend fun photo(file: MediaFile) = app.photo(file, ::decode)
 
     private fun decode(bytes: ByteArray) = runCatching { SkiaImage.makeFromEncoded(bytes).toComposeImageBitmap() }.getOrNull()
 

@@ -34,6 +34,7 @@ import app.teleplay.core.screen.LettersDialog
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.MoveDialog
 import app.teleplay.core.screen.PhotoScreen
+import app.teleplay.core.screen.PhotosScreen
 import app.teleplay.core.screen.Question
 import app.teleplay.core.screen.SearchScreen
 import app.teleplay.core.screen.SeriesScreen
@@ -120,7 +121,7 @@ class ScreensTest {
         is Query.Files -> Content(films)
         is Query.Episodes -> Content((1..5).map { episode(it).copy(completed = it == 1) } + (1..3).map { episode(it, 2) }, series = listOf(sampleSeries))
         is Query.Search -> Content(films.take(5) + song(70), folders = sampleHome.folders, works = works.take(5))
-        is Query.Album -> Content((1..9).map(::photo))
+        is Query.Album, is Query.Photos -> Content((1..9).map(::photo))
         else -> Content()
     }
 
@@ -129,6 +130,7 @@ class ScreensTest {
         "folder" to { open(FolderScreen(Folder(1, "Films"))) },
         "selection" to { open(FolderScreen(Folder(1, "Films"))).send(FolderEvent.Toggle(films[0]), FolderEvent.Toggle(films[2])) },
         "series" to { open(SeriesScreen("harbour", "Harbour")) },
+        "photos" to { open(PhotosScreen()) },
         "wall" to { open(WallScreen(WorkFilter(WorkKind.Film))) },
         "film" to { case -> open(WorkScreen(works[0].let { if (case == Case.Full) it else it.copy(play = null) })) },
         "seasons" to { open(WorkScreen(seriesWork.copy(files = emptyList()))) },

@@ -64,6 +64,7 @@ class Library(private val session: Session) {
         when (query) {
             Query.Home -> {
                 val favourites = async { files(mapOf("favorite" to 1, "per_page" to 30)) }
+                val photos = async { files(allPhotos + ("per_page" to 1)) }
                 val newest = async { works.newest() }
                 val later = async { lists.row(WATCH_LATER) }
                 val favouriteWorks = async { lists.row(FAVOURITES, onlySeriesAndAlbums = true) }
@@ -71,6 +72,7 @@ class Library(private val session: Session) {
                     files = favourites.await().files,
                     works = newest.await().orEmpty(),
                     needsUpdate = newest.await() == null,
+                    hasPhotos = photos.await().files.isNotEmpty(),
                     watchLater = later.await(),
                     entries = favouriteWorks.await().orEmpty(),
                 )
@@ -90,6 +92,8 @@ class Library(private val session: Session) {
             }
 
             is Query.Album -> album(query)
+
+            is Query.Photos -> files(allPhotos + ("page" to query.page + 1))
 
             is Query.FolderSearch -> Content(folders = session.read<Content>("tv/search", mapOf("q" to query.text.take(MAX_SEARCH_LENGTH))).folders)
 
@@ -278,6 +282,7 @@ class Library(private val session: Session) {
     }.conflate()
 }
 
+private val allPhotos = mapOf("photos" to 1, "file_type" to "image")
 private const val SERIES_CURSOR = "series:"
 private const val MAX_SEARCH_LENGTH = 100
 private const val MAX_ALBUM_PAGES = 50

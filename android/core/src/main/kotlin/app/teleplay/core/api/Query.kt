@@ -61,6 +61,9 @@ sealed interface Query {
     /** The files of one type in a folder, by name. */
     data class Album(val folder: Int, val type: FileType) : Query
 
+    /** One page of the photos of all folders, the newest first. The first page is 0. */
+    data class Photos(val page: Int) : Query
+
     data class FolderSearch(val text: String) : Query
 
     /** One page of films, series or albums. The first page is 0; it has the total and the sections, unless the server is too old for them. */
@@ -119,6 +122,7 @@ data class Content(
     /** Whether look-ups are off, and this person can switch them on. */
     val offersLookups: Boolean = false,
     val lastCopies: Int = 0,
+    val hasPhotos: Boolean = false,
 ) {
     val allFiles: List<MediaFile>
         get() = files + continueWatching + nextUp + recent + works.flatMap { it.files } + (entries + watchLater.orEmpty()).mapNotNull { it.file }

@@ -135,8 +135,8 @@ class App(
         }
     }
 
-    /** Returns the whole file of a photo. It fails with a [Problem]. */
-    suspend fun photo(file: MediaFile): ByteArray = connection?.files?.photo(file) ?: throw Problem.unreachable()
+    /** Returns null if [decode] can read no form of the photo. It fails with a [Problem]. */
+    suspend fun <T : Any> photo(file: MediaFile, decode: (ByteArray) -> T?): T? = (connection ?: throw Problem.unreachable()).files.photo(file, decode)
 
     private fun dispatch(event: Event) {
         val (state, effects) = reduce(current.value, event, clock.now())

@@ -171,8 +171,14 @@ internal class Files(
 
     private fun downloaded() = downloads.list.value.mapNotNull { downloads.finished(it.file.id)?.file }
 
-    suspend fun photo(file: MediaFile): ByteArray = withContext(services.threads.io) {
-        downloads.path(file.id).takeIf { downloads.finished(file.id) != null && it.canRead() }?.readBytes() ?: library.bytes("/api/stream/${file.id}")
+    /** Decodes the download, or else the server's picture. The file itself is the last resort, for a server that makes no pictures. */
+    suspend fun <T : Any> photo(file: MediaFile, decode: (ByteArray) -> T?): T? = withContext(services.threads.io) {
+        downloads.path(file.id).takeIf { downloads.finished(file.id) != null && it.canRead() }?.readBytes()?.let(decode) ?: try {
+            decode(library.bytes("/api/files/${file.id}/picture"))
+        } catch (e: Problem) {
+            if (e.code.isEmpty()) throw e // no node responds
+            decode(library.bytes("/api/stream/${file.id}")) ?: if (e.kind == Problem.Kind.Gone) null else throw e
+        }
     }
 
     /** Returns the path or the URL for another app. */

@@ -216,6 +216,7 @@ internal fun AppState.tabs(current: Icon): PageRow {
     fun tab(title: String, icon: Icon, screen: Screen) = Item(title, AppEvent.OpenTab(screen), icon.name, icon, selected = icon == current)
     val walls = if (isTv) workKinds.map { tab(it.title, it.icon, WallScreen(WorkFilter(it))) } else emptyList()
     val items = listOf(tab(t("Home"), Icon.Home, HomeScreen)) + walls + listOfNotNull(
+        tab(t("Photos"), Icon.Photo, PhotosScreen()).takeIf { isTv && content(Query.Home)?.hasPhotos == true },
         tab(t("Lists"), Icon.Playlist, ListsScreen).takeIf { isTv && hasLists },
         tab(t("Library"), Icon.Folder, FolderScreen(rootFolder)),
         tab(t("Search"), Icon.Search, SearchScreen()),

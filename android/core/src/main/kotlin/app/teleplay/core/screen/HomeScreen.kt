@@ -58,8 +58,10 @@ data object HomeScreen : Screen {
 
     /** A phone has no room for the walls among its tabs, and no focus that a header could describe. */
     private fun phoneRows(state: AppState, home: Content): List<PageRow> {
-        val walls = state.workKinds.map { Item(it.title, AppEvent.Open(WallScreen(WorkFilter(it))), it.name) } +
-            listOfNotNull(Item(t("Lists"), AppEvent.Open(ListsScreen), "lists").takeIf { state.hasLists })
+        val walls = state.workKinds.map { Item(it.title, AppEvent.Open(WallScreen(WorkFilter(it))), it.name) } + listOfNotNull(
+            Item(t("Photos"), AppEvent.Open(PhotosScreen()), "photos").takeIf { home.hasPhotos },
+            Item(t("Lists"), AppEvent.Open(ListsScreen), "lists").takeIf { state.hasLists },
+        )
         val banners = home.works.filter { !it.watched && it.play?.unplayable != true }
             .mapNotNull { work -> work.backdropUrl?.let { workCard(work).copy(picture = Picture(it)) } }
         return listOf(PageRow("walls", RowStyle.Tools, walls), PageRow("banners", RowStyle.Strip, banners.take(MAX_BANNERS), shape = CardShape.Banner))

@@ -3,6 +3,7 @@ package app.teleplay.core.screen
 import app.teleplay.core.api.Change
 import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.PAGE_SIZE
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.shownLabel
 import app.teleplay.core.state.AppEvent
@@ -31,13 +32,24 @@ sealed interface PhotoEvent : Event {
     data class Failed(val fileId: Int, val message: String) : PhotoEvent
 }
 
-/** One photo of a folder. During a slide show the next one appears at [nextAt]. */
-data class PhotoScreen(val file: MediaFile, val nextAt: Long? = null, val problem: String? = null) : Screen {
+/** One photo of a folder, or the one near a [place] among all photos. During a slide show the next one appears at [nextAt]. */
+data class PhotoScreen(val file: MediaFile, val nextAt: Long? = null, val problem: String? = null, val place: Int? = null) : Screen {
     private val album = Query.Album(file.folderId, FileType.Image)
 
-    override fun queries(focus: Focus) = listOf(album)
+    override fun queries(focus: Focus) = place?.let { pagesAround(it).distinct().map(Query::Photos) } ?: listOf(album)
 
-    private fun photos(state: AppState) = state.content(album)?.files?.takeIf { all -> all.any { it.id == file.id } } ?: listOf(file)
+    /** This photo has the number [index] of [count]. [at] returns null for a photo that is not loaded. */
+    private class Neighbours(val index: Int, val count: Int, val at: (Int) -> MediaFile?)
+
+    private fun neighbours(state: AppState): Neighbours {
+        if (place == null) {
+            val photos = state.content(album)?.files?.takeIf { all -> all.any { it.id == file.id } } ?: listOf(file)
+            return Neighbours(photos.indexOfFirst { it.id == file.id }, photos.size, photos::get)
+        }
+        // Photos that are added or deleted move the others.
+        val index = (place - PAGE_SIZE..place + PAGE_SIZE).find { state.photoAt(it)?.id == file.id } ?: place
+        return Neighbours(index, maxOf(state.photoCount, index + 1), state::photoAt)
+    }
 
     override fun reduce(event: Event, state: AppState): Step? = when (event) {
         AppEvent.Pressed(Key.Left), AppEvent.Pressed(Key.Previous) -> turn(state, -1)
@@ -50,20 +62,21 @@ data class PhotoScreen(val file: MediaFile, val nextAt: Long? = null, val proble
         else -> null
     }
 
-    private fun withoutPhoto(state: AppState) = if (photos(state).size > 1) turn(state, 1).state else state.pop()
+    private fun withoutPhoto(state: AppState) = turn(state, 1).state.takeIf { (it.top.screen as PhotoScreen).file.id != file.id } ?: state.pop()
 
     private fun turn(state: AppState, by: Int): Step {
-        val photos = photos(state)
-        val next = photos[(photos.indexOfFirst { it.id == file.id } + by).mod(photos.size)]
-        return state.withScreen(PhotoScreen(next, nextAt?.let { state.now + SLIDE_MS }, problem.takeIf { next.id == file.id })).step()
+        val photos = neighbours(state)
+        val index = (photos.index + by).mod(photos.count)
+        val next = photos.at(index) ?: return state.step()
+        return state.withScreen(PhotoScreen(next, nextAt?.let { state.now + SLIDE_MS }, problem.takeIf { next.id == file.id }, place?.let { index })).step()
     }
 
     override fun page(state: AppState): Page {
-        val photos = photos(state)
+        val photos = neighbours(state)
         val title = if (nextAt == null) t("Slide show") else t("Stop")
-        val index = photos.indexOfFirst { it.id == file.id }
-        val button = Item(title, PhotoEvent.ToggleSlideShow, "slides", if (nextAt == null) Icon.Play else Icon.Pause, menu = FileMenu(photos[index]))
-        return Page(photos[index].shownLabel, listOf(PageRow("buttons", RowStyle.Buttons, listOf(button))), formatPlace(index, photos.size))
+        val shown = photos.at(photos.index)?.takeIf { it.id == file.id } ?: file
+        val button = Item(title, PhotoEvent.ToggleSlideShow, "slides", if (nextAt == null) Icon.Play else Icon.Pause, menu = FileMenu(shown))
+        return Page(shown.shownLabel, listOf(PageRow("buttons", RowStyle.Buttons, listOf(button))), formatPlace(photos.index, photos.count))
     }
 }
 

@@ -16,6 +16,7 @@ import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.ListScreen
 import app.teleplay.core.screen.ListsScreen
 import app.teleplay.core.screen.PhotoScreen
+import app.teleplay.core.screen.PhotosScreen
 import app.teleplay.core.screen.PlayerScreen
 import app.teleplay.core.screen.PlaylistFileScreen
 import app.teleplay.core.screen.SearchScreen
@@ -63,7 +64,10 @@ internal sealed interface Place {
     data class InSearch(val text: String, val filter: Filter) : Place
 
     @Serializable
-    data class AtPhoto(val file: MediaFile) : Place
+    data class AtPhoto(val file: MediaFile, val place: Int? = null) : Place
+
+    @Serializable
+    data object InPhotos : Place
 
     @Serializable
     data class InPlayer(val file: MediaFile, val positionMs: Long) : Place
@@ -93,7 +97,8 @@ private fun AppState.placeOf(screen: Screen): Place? = when (screen) {
     is WorkScreen -> Place.InWork(screen.work.copy(files = emptyList(), people = emptyList()), screen.season)
     is WallScreen -> Place.InWall(screen.filter)
     is SearchScreen -> Place.InSearch(screen.text, screen.filter)
-    is PhotoScreen -> Place.AtPhoto(screen.file)
+    is PhotoScreen -> Place.AtPhoto(screen.file, screen.place)
+    is PhotosScreen -> Place.InPhotos
     PlayerScreen -> playback?.let { Place.InPlayer(it.file, it.positionMs) }
     is ListScreen -> Place.InList(screen.list)
     is PlaylistFileScreen -> Place.InPlaylistFile(screen.file)
@@ -120,7 +125,9 @@ private fun open(state: AppState, place: Place): Step = when (place) {
 
     is Place.InSearch -> state.push(SearchScreen(place.text, place.filter)).step()
 
-    is Place.AtPhoto -> state.push(PhotoScreen(place.file)).step()
+    is Place.AtPhoto -> state.push(PhotoScreen(place.file, place = place.place)).step()
+
+    Place.InPhotos -> state.push(PhotosScreen()).step()
 
     is Place.InPlayer -> handle(state, PlayerEvent.Play(place.file, place.positionMs))
         .then { handle(it, PlayerEvent.SetPlaying(false)) }

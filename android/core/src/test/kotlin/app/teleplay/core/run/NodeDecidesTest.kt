@@ -15,6 +15,7 @@ import app.teleplay.core.store.TrackName
 import app.teleplay.core.testing.Demo
 import app.teleplay.core.testing.ffmpeg
 import app.teleplay.core.testing.find
+import app.teleplay.core.testing.landscape
 import app.teleplay.core.testing.srt
 import app.teleplay.core.testing.test
 import org.junit.jupiter.api.Assertions.assertEquals
@@ -82,6 +83,18 @@ class NodeDecidesTest {
             send(PlayerEvent.ChooseAudio(await { it.playback?.audioTracks?.getOrNull(1) }))
             await { it.history.choiceFor(first).takeIf(TrackChoice::onServer) }
             assertEquals(1, library.plan(library.find("Harbour S01E02").id, emptyList(), Wish())?.chosenAudio)
+        }
+    }
+
+    @Test
+    fun `the photos have no posters, and a TIFF arrives as the node's JPEG`() {
+        put("Scan.tiff", ffmpeg(directory, "scan.tiff", "-f lavfi -i testsrc=s=64x64 -frames:v 1").readBytes())
+        put("Ferry (2020)/Ferry (2020).mkv", clip("film.mkv", "-c:a aac"))
+        put("Ferry (2020)/poster.jpg", landscape(1))
+        onPhone(ffmpeg = true) { library ->
+            await { it.content(Query.Home)?.takeIf { home -> home.hasPhotos && home.works.isNotEmpty() } }
+            val photo = library.load(Query.Photos(0)).files.single()
+            assertEquals("ffd8", app.photo(photo) { it.copyOf(2).toHexString() })
         }
     }
 }

@@ -1,10 +1,14 @@
 package app.teleplay.core.run
 
+import app.teleplay.core.api.Http
+import app.teleplay.core.api.Library
+import app.teleplay.core.api.Nodes
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.Server
 import app.teleplay.core.api.ServerAddress
+import app.teleplay.core.api.Session
 import app.teleplay.core.api.Tokens
 import app.teleplay.core.api.json
-import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.Information
 import app.teleplay.core.screen.LoginScreen
@@ -22,7 +26,7 @@ import app.teleplay.core.testing.BackToEnglish
 import app.teleplay.core.testing.FakeNode
 import app.teleplay.core.testing.errorResponse
 import app.teleplay.core.testing.film
-import app.teleplay.core.testing.readAll
+import app.teleplay.core.testing.photo
 import app.teleplay.core.testing.test
 import kotlinx.coroutines.channels.Channel
 import kotlinx.coroutines.flow.first
@@ -191,9 +195,8 @@ class StoredDataTest {
     fun `with a node that lists no subtitles, a film has those with its name`() = test {
         val found = """{"files":[{"id":8,"file_name":"Film 1.en.srt","file_size":5},{"id":9,"file_name":"Film 12.srt","file_size":5}]}"""
         storeFirstRelease("/api/files" to found, "/api/stream/8" to "Hello")
-        tv.send(PlayerEvent.Play(film(1), 0))
-        val (load, media) = tv.loads.receive()
-        assertEquals(listOf("en" to "Hello"), load.subtitles.map { it.language to media.open(it).readAll().decodeToString() })
+        val library = Library(Session(Server(Http(), Nodes(listOf(node.origin))), "bot", Tokens("a", "r"), {}, {}))
+        assertEquals(listOf("en" to "Hello"), library.subtitles(film(1)).map { it.language to library.bytes(it).decodeToString() })
     }
 
     @Test
@@ -212,5 +215,12 @@ class StoredDataTest {
         }
         update("teleplay 11 ours")
         assertEquals("teleplay 11 ours", tv.installs.receive())
+    }
+
+    @Test
+    fun `a node that makes no pictures sends the photo itself`() = test {
+        storeFirstRelease("/api/stream/3" to "original")
+        tv.await { it.content(Query.Home) }
+        assertEquals("original" to null, tv.app.photo(photo(3)) { it.decodeToString() } to tv.app.photo<String>(photo(3)) { null })
     }
 }

@@ -46,6 +46,7 @@ class Tour(private val isTv: Boolean, private val languages: Languages, private 
     private fun answer(query: Query): Content = when (query) {
         Query.Home -> library.answer(query).copy(
             continueWatching = listOfNotNull(seriesWork.play, bookWork.play, film(2, startAt = 1_500)),
+            hasPhotos = true,
             nextUp = sampleHome.nextUp,
             recent = listOf(photo(3), film(4, startAt = 900), library.m3u),
             folders = sampleHome.folders,
@@ -56,6 +57,8 @@ class Tour(private val isTv: Boolean, private val languages: Languages, private 
         is Query.Children -> Content(folders = sampleHome.folders, series = listOf(sampleSeries))
 
         is Query.Files -> Content((1..30).map { film(it) })
+
+        is Query.Photos -> Content((1..9).map(::photo))
 
         is Query.Episodes -> Content((1..3).map { episode(it) }, series = listOf(sampleSeries))
 
