@@ -187,7 +187,8 @@ class LanguageScreensTest {
     fun `in Arabic the focus moves in the direction of the arrow`() = table<Driver.() -> Driver>(
         "cards" to { press("Left") },
         "tabs" to { press("Up Left") },
-        "keyboard" to { press("Search") },
+        "keyboard" to { press("Search Left") },
+        "Latin keyboard" to { open(SearchScreen(inLatin = true)) },
         "PIN" to { open(PinScreen(null, AppEvent.Tick)) },
         "player" to { play(film(1)).press("Down") },
         "failure" to { play(film(1)).send(PlayerEvent.Failed(1, Failure.Unreadable)).press("Left") },

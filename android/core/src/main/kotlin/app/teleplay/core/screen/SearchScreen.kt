@@ -21,6 +21,7 @@ import app.teleplay.core.state.Screen
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.step
+import app.teleplay.core.text.Language
 import app.teleplay.core.text.plural
 import app.teleplay.core.text.t
 import app.teleplay.core.text.tIn
@@ -29,10 +30,12 @@ sealed interface SearchEvent : Event {
     data class SetText(val text: String) : SearchEvent
 
     data class SetFilter(val filter: Filter) : SearchEvent
+
+    data object SwitchAlphabet : SearchEvent
 }
 
 /** Searches while the user types. A television gets a keyboard of the app's own, because the system's one hides the results. */
-data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) : Screen {
+data class SearchScreen(val text: String = "", val filter: Filter = Filter.All, val inLatin: Boolean = false) : Screen {
     private val query = Query.Search(text.trim(), filter)
 
     override fun queries(focus: Focus) = listOfNotNull(query.takeIf { it.text.isNotEmpty() })
@@ -41,6 +44,8 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) 
         is SearchEvent.SetText -> state.withScreen(copy(text = event.text)).step()
 
         is SearchEvent.SetFilter -> state.withScreen(copy(filter = event.filter)).step()
+
+        SearchEvent.SwitchAlphabet -> state.withScreen(copy(inLatin = !inLatin)).step()
 
         is LibraryEvent.OpenFile, is AppEvent.Open -> {
             val isNew = query.text.isNotEmpty() && state.history.searches.firstOrNull() != query.text
@@ -52,24 +57,33 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) 
 
     override fun page(state: AppState): Page {
         val filters = Filter.entries.map { Item(it.title, SearchEvent.SetFilter(it), it.name, selected = it == filter) }
-        val input = if (state.isTv) keyboard(state.language.isRightToLeft) else listOf(PageRow("filters", RowStyle.Tools, filters))
+        val input = if (state.isTv) keyboard(state.language) else listOf(PageRow("filters", RowStyle.Tools, filters))
         val found = if (query.text.isEmpty()) recent(state) else results(state)
         return Page(null, listOf(state.tabs(Icon.Search)) + input + found.map { it.copy(beside = state.isTv) })
     }
 
-    private fun keyboard(mirrored: Boolean): List<PageRow> {
+    private fun keyboard(language: Language): List<PageRow> {
         val tools = listOf(
             Item(tIn("search by voice", "Speak"), listen, "speak", Icon.Microphone),
             Item(tIn("key", "Space"), SearchEvent.SetText("$text "), "space", Icon.Space),
             Item(tIn("key", "Delete"), SearchEvent.SetText(text.dropLast(1)), "delete", Icon.Backspace),
             Item(t("Clear"), SearchEvent.SetText(""), "clear", Icon.Close),
-            // Translators: opens the system's keyboard.
-            Item(t("Other letters"), askText(t("Search"), text, SearchEvent::SetText), "other-letters", Icon.Keyboard),
         )
-        val keys = (('a'..'z') + ('0'..'9')).map { Item("$it", SearchEvent.SetText(text + it), "$it") }
+        val alphabets = listOfNotNull(Alphabet.byLanguage[language.locale.language], Alphabet.latin).let { if (inLatin) it.asReversed() else it }
+        val others = listOfNotNull(
+            alphabets.getOrNull(1)?.let { Item(it.name, SearchEvent.SwitchAlphabet, "alphabet") },
+            // Translators: opens the system's keyboard.
+            Item(t("Other letters"), askText(t("Search"), text, SearchEvent::SetText), "other-letters"),
+        )
+        val alphabet = alphabets.first()
+        val keys = alphabet.letters.map { Item("$it", SearchEvent.SetText(text + it), "$it") }
         // Latin letters run from the left, also on a mirrored page.
-        val shown = if (mirrored) keys.chunked(KEY_COLUMNS).flatMap { it.asReversed() } else keys
-        return listOf(PageRow("editing", RowStyle.Tools, tools), PageRow("keys", RowStyle.Keys, shown, columns = KEY_COLUMNS, start = shown.indexOf(keys[0])))
+        val shown = if (alphabet.isRightToLeft == language.isRightToLeft) keys else keys.chunked(alphabet.columns).flatMap { it.asReversed() }
+        return listOf(
+            PageRow("editing", RowStyle.Tools, tools),
+            PageRow("keys", RowStyle.Keys, shown, columns = alphabet.columns, start = shown.indexOf(keys[0])),
+            PageRow("alphabets", RowStyle.Buttons, others),
+        )
     }
 
     private fun recent(state: AppState): List<PageRow> {
@@ -120,5 +134,3 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) 
         val listen = AppEvent.Run(DeviceEffect.Listen(SearchEvent::SetText))
     }
 }
-
-private const val KEY_COLUMNS = 6

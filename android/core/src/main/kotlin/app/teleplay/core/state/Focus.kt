@@ -40,7 +40,7 @@ data class Focus(
         val atRightEdge = column == row.columns - 1 || index == row.items.lastIndex
         if (row.style == RowStyle.Places) return at(page, row, aroundEdges(row, key))
         return when (key) {
-            Key.Left if column == 0 && row.beside -> rows.last { !it.beside }.let { at(page, it, memory[it.id] ?: it.start) }
+            Key.Left if column == 0 && row.beside -> rows.first { it.style == RowStyle.Keys }.let { at(page, it, memory[it.id] ?: it.start) }
             Key.Right if atRightEdge && !row.beside && row.style != RowStyle.Tabs && rows.last().beside -> at(page, rows.first { it.beside }, 0)
             Key.Left -> at(page, row, if (column > 0) index - 1 else index)
             Key.Right -> at(page, row, if (column < row.columns - 1) index + 1 else index)

@@ -97,7 +97,7 @@ enum class RowStyle {
 
 /**
  * A row has one line of items, or several lines of [columns] items. [start] is the item that gets the focus first.
- * The rows that are [beside] stand at the far side of the others, and come last in the page.
+ * The rows that are [beside] stand at the far side of a keyboard, and come last in the page.
  */
 data class PageRow(
     val id: String,

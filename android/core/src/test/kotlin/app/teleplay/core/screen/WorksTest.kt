@@ -171,7 +171,8 @@ class WorksTest {
     @TestFactory
     fun `the keyboard has six keys in a line, and the results are at its right`() = table(
         "Down" to "g",
-        "Down Down Down Down Down Down Down" to "4",
+        "Down Down Down Down Down" to "4",
+        "Down Down Down Down Down Down Down" to "Other letters",
         "Up" to "Speak",
         "Right Right Right Right Right Right" to "Dune",
         "Down Right Right Right Right Right Right Down Left" to "l",

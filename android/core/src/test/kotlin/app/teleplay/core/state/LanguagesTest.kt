@@ -4,6 +4,7 @@ import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.User
 import app.teleplay.core.describe
+import app.teleplay.core.screen.SearchScreen
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.store.Account
 import app.teleplay.core.testing.ACCENTED
@@ -71,10 +72,19 @@ class LanguagesTest {
     @Test
     fun `in Arabic Left leads on, except in the player and on the PIN pad`() {
         assertEquals("Film 2", driver("ar").press("Left").focused)
-        assertEquals("b", driver("ar").press("Search Right").focused)
+        assertEquals("ب", driver("ar").press("Search Left").focused)
+        assertEquals("b", driver("ar").open(SearchScreen(inLatin = true)).press("Right").focused)
         assertEquals("6", driver("ar", sampleFamily).tap("Parent").press("Right").focused)
         assertEquals(110_000, driver("ar").play(film(1), 100_000).press("Right").playback.shownMs)
         val tour = Tour(isTv = true, realLanguages, "ar")
         assertEquals("Harbour", tour.driver().press("Search Ok Left").focused)
+    }
+
+    @Test
+    fun `a television's keyboard has the viewer's alphabet, and one key leads to the Latin one`() {
+        for ((tag, expected) in mapOf("ru" to "аa", "ar" to "اa", "hi" to "अa")) {
+            val driver = Driver(languages = realLanguages, language = tag).open(SearchScreen()).press("Ok").tap("a b c").tap("a")
+            assertEquals(expected, (driver.state.top.screen as SearchScreen).text)
+        }
     }
 }
