@@ -6,6 +6,7 @@ import android.media.AudioManager
 import android.net.Uri
 import android.os.Build
 import android.provider.OpenableColumns
+import android.provider.Settings
 import android.speech.RecognizerIntent
 import android.text.InputType
 import android.view.KeyEvent
@@ -110,10 +111,12 @@ internal class ActivityEffects(private val activity: ComponentActivity, private 
             is DeviceEffect.ChangeVolume -> changeVolume(effect.by)
 
             is DeviceEffect.ChangeBrightness -> activity.window.attributes = activity.window.attributes.apply {
-                screenBrightness = ((screenBrightness.takeIf { it >= 0 } ?: 0.5f) + effect.by).coerceIn(0.01f, 1f)
+                screenBrightness = ((screenBrightness.takeIf { it >= 0 } ?: systemBrightness()) + effect.by).coerceIn(0.01f, 1f)
             }
         }
     }
+
+    private fun systemBrightness() = Settings.System.getInt(activity.contentResolver, Settings.System.SCREEN_BRIGHTNESS, 128) / 255f
 
     /** Starts the first intent that an app accepts. */
     private fun start(intents: List<Intent>, otherwise: String, forResult: ActivityResultLauncher<Intent>? = null) {

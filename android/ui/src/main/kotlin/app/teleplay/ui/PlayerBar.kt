@@ -36,11 +36,29 @@ import app.teleplay.core.text.t
 
 private val transport = setOf(Icon.Play, Icon.Pause, Icon.Previous, Icon.Next, Icon.Rewind, Icon.Forward)
 
+private val inMiddle = setOf(Icon.Play, Icon.Pause, Icon.Rewind, Icon.Forward)
+
+/** On a touch screen, a film has the most used buttons in the middle of its picture. */
+@Composable
+internal fun MiddleButtons(controls: List<Control>, modifier: Modifier = Modifier) = LeftToRight {
+    Row(modifier, Arrangement.spacedBy(36.dp), Alignment.CenterVertically) {
+        for (control in controls) {
+            val icon = control.item.icon?.takeIf { it in inMiddle } ?: continue
+            val side = if (icon == Icon.Play || icon == Icon.Pause) 76.dp else 60.dp
+            val face = Modifier.size(side).buttonFace(control, CircleShape, Colors.shade.copy(alpha = 0.5f))
+            Box(face.semantics { contentDescription = control.item.title }, Alignment.Center) {
+                Symbol(icon, color = contentColor(control, Colors.shade), size = side * 0.56f)
+            }
+        }
+    }
+}
+
 /** The timeline, and below it the buttons: those that play on the left, and those with choices on the right. */
 @Composable
 internal fun PlayerBar(view: PageView, controls: PageRow, playback: Playback, modifier: Modifier = Modifier) = LeftToRight {
     val sizes = LocalSizes.current
-    val (left, right) = view.controls(controls).partition { it.item.icon in transport }
+    val (left, right) =
+        view.controls(controls).filter { sizes.isTv || !playback.isVideo || it.item.icon !in inMiddle }.partition { it.item.icon in transport }
     Column(modifier.playerEdge(WindowInsetsSides.Bottom).padding(bottom = sizes.topMargin), Arrangement.spacedBy(if (sizes.isTv) 8.dp else 0.dp)) {
         Timeline(playback, view.shown && view.focus.row == PlayerScreen.TIMELINE)
         Row(horizontalArrangement = Arrangement.spacedBy(if (sizes.isTv) 8.dp else 0.dp), verticalAlignment = Alignment.CenterVertically) {

@@ -9,9 +9,12 @@ import androidx.compose.runtime.getValue
 import androidx.compose.runtime.rememberUpdatedState
 import androidx.compose.ui.Modifier
 import androidx.compose.ui.geometry.Offset
+import androidx.compose.ui.geometry.toRect
 import androidx.compose.ui.input.pointer.PointerEventPass
 import androidx.compose.ui.input.pointer.PointerInputScope
 import androidx.compose.ui.input.pointer.pointerInput
+import androidx.compose.ui.unit.dp
+import androidx.compose.ui.unit.toSize
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.player.Zoom
@@ -21,6 +24,9 @@ import kotlin.math.abs
 
 /** A slide over the whole width moves this far in the film. */
 private const val SLIDE_MS = 120_000
+
+/** A slide that begins this near to an edge is meant for the system. */
+private val systemEdge = 32.dp
 
 /**
  * A tap shows or hides the controls. A double tap at a side skips 10 seconds, and in the middle it pauses. A slide sideways seeks.
@@ -45,14 +51,18 @@ internal fun Modifier.playerGestures(playback: Playback, controlsShown: Boolean)
         if (playback.locked) return@pointerInput
         var sideways: Boolean? = null
         var target = 0L
+        var fromEdge = false
         detectDragGestures(
-            onDragStart = {
+            orientationLock = null,
+            onDragStart = { down, _, _ ->
+                fromEdge = down.position !in size.toSize().toRect().deflate(systemEdge.toPx())
                 sideways = null
                 target = current.positionMs
             },
             onDragEnd = { if (sideways == true) platform.send(PlayerEvent.CommitSeek) },
             onDragCancel = { platform.send(PlayerEvent.CancelSeek) },
         ) { finger, by ->
+            if (fromEdge) return@detectDragGestures
             if (sideways == null && by != Offset.Zero) sideways = abs(by.x) > abs(by.y)
             target += (by.x / size.width * SLIDE_MS).toLong()
             val up = -by.y / size.height

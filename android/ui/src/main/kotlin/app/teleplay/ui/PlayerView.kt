@@ -61,7 +61,8 @@ internal fun PlayerView(view: PageView, playback: Playback, now: Long, subtitles
             playback.isVideo -> FilmControls(view, playback, now, subtitles)
             else -> SongView(view, playback)
         }
-        (view.page.text ?: t("Loading…").takeIf { playback.phase != Phase.Ready })?.takeIf { question == null }?.let { Note(it) }
+        val aboveButtons = if (playback.isVideo && !LocalSizes.current.isTv) Modifier.padding(bottom = 160.dp) else Modifier
+        (view.page.text ?: t("Loading…").takeIf { playback.phase != Phase.Ready })?.takeIf { question == null }?.let { Box(aboveButtons) { Note(it) } }
     }
 }
 
@@ -106,6 +107,7 @@ private fun FilmControls(view: PageView, playback: Playback, now: Long, subtitle
         if (controls != null) {
             Box(fading.fillMaxSize()) {
                 FilmTitle(view, playback, Modifier.onSizeChanged { top = with(density) { it.height.toDp() } })
+                if (!sizes.isTv) MiddleButtons(view.controls(controls), Modifier.align(Alignment.Center))
                 PlayerBar(view, controls, playback, Modifier.align(Alignment.BottomCenter).onSizeChanged { bottom = with(density) { it.height.toDp() } })
             }
         }

@@ -81,4 +81,17 @@ class PlayerViewTest {
         scene.send(PlayerEvent.Lock(true))
         assertEquals(Zoom.Fit, zoomAfter(0.2f, 0.4f, 0.6f))
     }
+
+    @Test
+    fun `a phone pauses and jumps with buttons in the middle, and leaves slides from its edges to the system`() = onScene(playing(isTv = false)) { scene ->
+        scene.draw()
+        scene.touch(0.02f to 0.5f, 0.3f to 0.5f, 0.6f to 0.5f)
+        scene.touch(0.3f to 0.99f, 0.3f to 0.7f, 0.3f to 0.5f)
+        assertEquals(emptyList<Effect>(), scene.driver.effects)
+        scene.send(PlayerEvent.ShowControls(true))
+        scene.draw()
+        scene.touch(0.5f to 0.5f)
+        scene.touch(0.75f to 0.5f)
+        assertEquals(false to 710_000L, scene.driver.playback.run { playing to shownMs })
+    }
 }

@@ -88,8 +88,7 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
                 .then { it.step(playback.plannedTracks?.storeOnServer(subtitle = event.track?.number ?: NO_TRACK)) }
         }
 
-        is PlayerEvent.ChooseQuality ->
-            if (event.height == playback.ladder.quality) null else planAgain(state, playback, playback.ladder.copy(quality = event.height))
+        is PlayerEvent.ChooseQuality -> chooseQuality(state, playback, event.height)
 
         is PlayerEvent.DelaySubtitles -> {
             val delay = playback.subtitleDelayMs + event.byMs
@@ -187,7 +186,7 @@ internal fun openInPlayer(state: AppState, file: MediaFile, startMs: Long, queue
 
 private fun replaceOpenFile(state: AppState, file: MediaFile, startMs: Long, queue: Queue?): Step = reportLeaving(state).then {
     val isVideo = file.fileType == FileType.Video
-    val ladder = Ladder(quality = state.playback?.ladder?.quality)
+    val ladder = Ladder(quality = state.preferences.run { if (state.onMobileData) mobileQuality else quality }.takeIf { isVideo })
     val locked = state.playback?.locked == true && isVideo
     val timer = state.playback?.sleepTimer?.takeUnless { timer -> isVideo || timer.isOver(state.now) }
     val next = queue?.takeIf { isVideo }?.following(file, 1)
@@ -214,6 +213,12 @@ internal fun AppState.usesPlan(playback: Playback) =
 
 internal fun AppState.prepare(playback: Playback, reload: Boolean) =
     ServerEffect.Prepare(playback.file, reload, playback.ladder.wish.takeIf { usesPlan(playback) && playback.ladder.outdated }, passesSound(playback))
+
+/** The choice lasts for later films on the same kind of network. */
+private fun chooseQuality(state: AppState, playback: Playback, height: Int?): Step {
+    val remembered = state.copy(preferences = state.preferences.run { if (state.onMobileData) copy(mobileQuality = height) else copy(quality = height) })
+    return if (height == playback.ladder.quality) remembered.step() else planAgain(remembered, playback, playback.ladder.copy(quality = height))
+}
 
 private fun chooseAudio(state: AppState, playback: Playback, track: Track): Step {
     val ladder = playback.ladder.copy(audio = track.number)

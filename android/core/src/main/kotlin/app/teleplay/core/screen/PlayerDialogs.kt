@@ -152,6 +152,8 @@ data object SleepDialog : Dialog {
     }
 }
 
+internal fun qualityName(height: Int?) = height?.let { "${it}p" } ?: tIn("quality", "Best")
+
 data object QualityDialog : Dialog {
     override fun page(state: AppState): Page {
         val ladder = state.playback?.ladder
@@ -178,7 +180,7 @@ data object QueueDialog : Dialog {
 data object PlayerMenu : Dialog {
     override fun page(state: AppState): Page {
         val ladder = state.playback?.ladder
-        val quality = ladder?.quality?.let { "${it}p" } ?: tIn("quality", "Best")
+        val quality = qualityName(ladder?.quality)
         val zoom = state.playback?.takeIf { it.isVideo }?.zoom
         val zooms = Zoom.entries.map { Item(it.title, PlayerEvent.SetZoom(it), it.name, selected = it == zoom) }
         val items = listOf(

@@ -123,8 +123,11 @@ data object PlayerScreen : Screen {
     private fun controls(state: AppState, playback: Playback): List<Item> {
         if (playback.file.isInBook) return bookControls(state, playback)
         val queue = playback.queue.takeUnless { playback.isVideo }
+        val seeksByButtons = playback.isVideo && !state.isTv
         return listOfNotNull(
+            Item(t("Jump back"), PlayerEvent.SeekStep(-1), "rewind", Icon.Rewind).takeIf { seeksByButtons },
             playback.playButton(),
+            Item(t("Jump forward"), PlayerEvent.SeekStep(1), "forward", Icon.Forward).takeIf { seeksByButtons },
             queue?.let { previousButton() },
             playback.nextButton(),
             queue?.let { Item(t("Shuffle"), PlayerEvent.ToggleShuffle, "shuffle", Icon.Shuffle, selected = it.shuffled) },
@@ -171,8 +174,10 @@ data object PlayerScreen : Screen {
         }
     }
 
-    /** Back undoes a seek, then hides the controls, then leaves. Music continues to play. */
+    /** Back undoes a seek, then hides the controls, then leaves. Music continues to play. A locked player only shows how to unlock it. */
     private fun back(state: AppState, playback: Playback, asks: Boolean): Step? = when {
+        playback.locked && state.page.rows.first().style != RowStyle.Message -> state.withControls().step()
+
         playback.seek != null -> handle(state, PlayerEvent.CancelSeek)
 
         !playback.isVideo && !asks -> null

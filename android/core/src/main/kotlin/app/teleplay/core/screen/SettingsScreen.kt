@@ -34,6 +34,8 @@ data object SettingsScreen : Screen {
             settings?.skipIntros?.let {
                 Item(t("Skip intros automatically"), AppEvent.Run(ServerEffect.ChangeSettings(skipIntros = !it)), "skip-intros", detail = onOff(it))
             },
+            setting("quality", t("Quality"), heights, now.quality, ::qualityName) { now.copy(quality = it) },
+            setting("mobile", t("Quality on mobile data"), heights, now.mobileQuality, ::qualityName) { now.copy(mobileQuality = it) }.takeIf { !state.isTv },
             switch("rate", t("Match the film's frame rate"), now.matchFrameRate, now.copy(matchFrameRate = !now.matchFrameRate)).takeIf { state.isTv },
             switch("surround", t("Pass surround sound to the receiver"), now.passthrough, now.copy(passthrough = !now.passthrough)).takeIf { state.isTv },
             switch("dolby-vision", t("Use Dolby Vision"), now.dolbyVision, now.copy(dolbyVision = !now.dolbyVision)).takeIf { state.isTv },
@@ -63,6 +65,8 @@ data object SettingsScreen : Screen {
         return Page(t("Settings"), rows, text)
     }
 }
+
+private val heights = listOf(null, 1080, 720, 480)
 
 private fun setAutoplay(state: AppState) = when (state.history.settings?.canChangeAutoplay) {
     false -> AppEvent.Notify(t("An adult can change this in the web app, in this profile's settings."))

@@ -86,6 +86,8 @@ data class AppState(
     /** Whether the next episode starts by itself. */
     val autoplay: Boolean get() = preferences.playNextEpisode && history.settings?.autoplay != false
 
+    val onMobileData: Boolean get() = !isTv && online && !onWifi
+
     val downloadsAllowed: Boolean get() = online && (onWifi || !preferences.wifiOnly)
 
     fun content(query: Query): Content? = answers[query]?.content

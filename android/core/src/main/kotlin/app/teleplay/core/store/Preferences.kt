@@ -40,6 +40,9 @@ data class Preferences(
     val shared: Boolean = false,
     /** Some devices show a black picture for Dolby Vision together with HDR10+. */
     val dolbyVision: Boolean = true,
+    /** The greatest height of a film's picture, or null for its own. */
+    val quality: Int? = null,
+    val mobileQuality: Int? = null,
 )
 
 /** A track as it can be recognised in the next episode. */

@@ -87,7 +87,7 @@ class SeekTest {
     @Test
     fun `P2 - the lock leaves only its own button`() {
         val driver = Driver(isTv = false).play(film(1)).send(PlayerEvent.ShowControls(true)).tap("Lock")
-        assertEquals(listOf("Unlock"), driver.titles)
+        assertEquals(listOf("Unlock"), driver.press("Back Back").titles)
         assertTrue("Pause" in driver.tap("Unlock").titles)
     }
 

@@ -1,9 +1,12 @@
 package app.teleplay.core.screen
 
+import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.state.AccountEvent
+import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.initialState
 import app.teleplay.core.testing.Driver
+import app.teleplay.core.testing.film
 import app.teleplay.core.testing.sampleAccount
 import app.teleplay.core.testing.sampleChild
 import app.teleplay.core.testing.sampleFamily
@@ -44,4 +47,13 @@ class SettingsTest {
 
     @Test
     fun `About can be opened without a login`() = assertEquals(listOf(ShowAbout), Driver(accounts = emptyList()).tap("About").effects)
+
+    @Test
+    fun `a quality lasts for later films, and mobile data has its own`() {
+        val driver = Driver(isTv = false).open(SettingsScreen).tap("Quality on mobile data").tap("480p")
+        fun qualityOn(wifi: Boolean) = driver.send(PlayerEvent.Stop, AppEvent.Network(true, wifi)).play(film(1)).playback.ladder.wish.quality
+        assertNull(qualityOn(wifi = true))
+        driver.send(PlayerEvent.ChooseQuality(720))
+        assertEquals(480 to 720, qualityOn(wifi = false) to qualityOn(wifi = true))
+    }
 }
