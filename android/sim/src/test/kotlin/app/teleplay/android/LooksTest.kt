@@ -33,6 +33,7 @@ import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.FolderScreen
 import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.LoginScreen
+import app.teleplay.core.screen.PhotosScreen
 import app.teleplay.core.screen.SearchScreen
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.WallScreen
@@ -198,6 +199,8 @@ class LooksTest {
         await("the started films") { state.content(Query.Home)?.continueWatching?.takeIf { it.size == 4 } }
     }
 
+    private val device get() = if (state.isTv) "tv" else activity.resources.configuration.run { "${screenWidthDp}x$screenHeightDp" }
+
     /** Waits until the screen has stopped changing. */
     private fun save(name: String) {
         await(name) { state.takeIf { it.queries.all { query -> query in it.answers } } }
@@ -208,7 +211,7 @@ class LooksTest {
             if (turns++ % 25 == 0) last = drawn().also { same = if (it.sameAs(last)) same + 1 else 0 }
             last.takeIf { same >= 3 }
         }
-        val file = File("target/screens").apply { mkdirs() }.resolve("${if (state.isTv) "tv" else "phone"}-library-$name.png")
+        val file = File("target/screens").apply { mkdirs() }.resolve("$device-library-$name.png")
         file.outputStream().use { picture.compress(Bitmap.CompressFormat.PNG, 100, it) }
     }
 
@@ -228,6 +231,7 @@ class LooksTest {
         show("album", work("Small Steps"))
         show("search", SearchScreen("n"))
         show("folders", FolderScreen(checkNotNull(state.content(Query.Home)).folders.first { it.name == "Films" }))
+        show("photos", PhotosScreen())
         show("settings", SettingsScreen)
         show("series", work("Northern Waters"))
     }
@@ -277,7 +281,7 @@ class LooksTest {
             show("home-$it", HomeScreen)
             show("film-$it", work("Night Tram"))
             show("settings-$it", SettingsScreen)
-            if (state.language.isRightToLeft) show("search-$it", SearchScreen("n"))
+            show("search-$it", SearchScreen("n"))
         }
         openPlayer(checkNotNull(work("Northern Waters").work.play))
         inEachLanguage { save("player-$it") }
@@ -290,9 +294,22 @@ class LooksTest {
 
     @Test
     @Category(Pictures::class)
-    @Config(qualifiers = "w411dp-h891dp-xhdpi")
+    @Config(qualifiers = "w360dp-h780dp-xhdpi")
     fun `pictures of a phone`() {
         visit()
         showAll()
+        openPlayer(checkNotNull(work("Night Tram").work.play))
+        application.app.send(PlayerEvent.ShowControls(true))
+        save("player")
     }
+
+    @Test
+    @Category(Pictures::class)
+    @Config(qualifiers = "w800dp-h360dp-land-hdpi")
+    fun `pictures of a phone on its side`() = `pictures of a phone`()
+
+    @Test
+    @Category(Pictures::class)
+    @Config(qualifiers = "w1280dp-h800dp-land-mdpi")
+    fun `pictures of a tablet`() = `pictures of a phone`()
 }

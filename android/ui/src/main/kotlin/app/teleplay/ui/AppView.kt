@@ -5,6 +5,7 @@ import androidx.compose.foundation.background
 import androidx.compose.foundation.clickable
 import androidx.compose.foundation.gestures.LocalBringIntoViewSpec
 import androidx.compose.foundation.layout.Box
+import androidx.compose.foundation.layout.BoxScope
 import androidx.compose.foundation.layout.BoxWithConstraints
 import androidx.compose.foundation.layout.PaddingValues
 import androidx.compose.foundation.layout.Row
@@ -19,6 +20,7 @@ import androidx.compose.runtime.LaunchedEffect
 import androidx.compose.runtime.SideEffect
 import androidx.compose.runtime.key
 import androidx.compose.runtime.remember
+import androidx.compose.runtime.saveable.SaveableStateHolder
 import androidx.compose.runtime.saveable.rememberSaveableStateHolder
 import androidx.compose.ui.Alignment
 import androidx.compose.ui.Modifier
@@ -57,7 +59,6 @@ fun AppView(
     subtitles: @Composable (covered: PaddingValues) -> Unit = {},
     video: @Composable () -> Unit,
 ) {
-    val sizes = remember(state.isTv) { Sizes(state.isTv) }
     val entry = state.fullScreen
     val film = entry.screen == PlayerScreen && state.playback?.isVideo == true
     // Each screen in the stack keeps its scroll positions.
@@ -71,7 +72,6 @@ fun AppView(
     }
     CompositionLocalProvider(
         LocalPlatform provides platform,
-        LocalSizes provides sizes,
         LocalLayoutDirection provides if (state.language.isRightToLeft) LayoutDirection.Rtl else LayoutDirection.Ltr,
         LocalBringIntoViewSpec provides NoScrollToFocus,
     ) {
@@ -79,20 +79,28 @@ fun AppView(
             if (film) video()
             if (film && onlyVideo) subtitles(PaddingValues())
             if (onlyVideo) return@BoxWithConstraints
-            val columns = if (state.isTv) state.columns else ((maxWidth - sizes.margin) / sizes.cardWidth).toInt().coerceAtLeast(2)
-            LaunchedEffect(columns) { platform.send(AppEvent.Resized(columns)) }
-            val covered = state.top.id != entry.id
-            // Compose does not know that a text depends on the language.
-            key(state.language) {
-                Box(if (covered) Modifier.clearAndSetSemantics {} else Modifier) {
-                    positions.SaveableStateProvider(entry.id) { ScreenView(state, entry, covered, subtitles) }
-                }
-                DialogView(if (covered) PageView(state.page, state.top.focus, state.usesKeys) else null, state.top.id, positions)
-            }
-            // A film has its subtitles at the bottom.
-            state.notice?.let { NoticeView(it, Modifier.align(if (state.playback?.isVideo == true) Alignment.TopCenter else Alignment.BottomCenter)) }
+            val sizes = remember(state.isTv, maxWidth, maxHeight) { Sizes(state.isTv, maxWidth, maxHeight) }
+            val columns = if (state.isTv) state.columns else ((maxWidth - sizes.sideTabs - sizes.margin) / sizes.cardWidth).toInt().coerceAtLeast(2)
+            LaunchedEffect(columns, sizes.isLow) { platform.send(AppEvent.Resized(columns, sizes.isLow)) }
+            CompositionLocalProvider(LocalSizes provides sizes) { Layers(state, positions, subtitles) }
         }
     }
+}
+
+/** The screen, and on it the dialog and the notice. */
+@Composable
+private fun BoxScope.Layers(state: AppState, positions: SaveableStateHolder, subtitles: @Composable (PaddingValues) -> Unit) {
+    val entry = state.fullScreen
+    val covered = state.top.id != entry.id
+    // Compose does not know that a text depends on the language.
+    key(state.language) {
+        Box(if (covered) Modifier.clearAndSetSemantics {} else Modifier) {
+            positions.SaveableStateProvider(entry.id) { ScreenView(state, entry, covered, subtitles) }
+        }
+        DialogView(if (covered) PageView(state.page, state.top.focus, state.usesKeys) else null, state.top.id, positions)
+    }
+    // A film has its subtitles at the bottom.
+    state.notice?.let { NoticeView(it, Modifier.align(if (state.playback?.isVideo == true) Alignment.TopCenter else Alignment.BottomCenter)) }
 }
 
 @Composable

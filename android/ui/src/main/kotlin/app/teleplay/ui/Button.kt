@@ -16,19 +16,20 @@ import androidx.compose.ui.graphics.Shape
 import androidx.compose.ui.semantics.contentDescription
 import androidx.compose.ui.semantics.semantics
 import androidx.compose.ui.text.style.TextAlign
+import androidx.compose.ui.unit.Dp
 import androidx.compose.ui.unit.dp
 import app.teleplay.core.state.RowStyle
 
 /** A round button. It shows only its icon if it is [compact] and does not have the focus. */
 @Composable
-internal fun Button(control: Control, modifier: Modifier = Modifier, compact: Boolean = false, background: Color = Colors.glass) {
+internal fun Button(control: Control, modifier: Modifier = Modifier, compact: Boolean = false, background: Color = Colors.glass, padding: Dp = 16.dp) {
     val item = control.item
     val color = contentColor(control, background)
     val titled = !compact || control.focused || item.icon == null
     Row(
         modifier.buttonFace(control, CircleShape, background)
             .semantics { if (!titled) contentDescription = item.title }
-            .padding(horizontal = if (titled && item.title.length > 1) 16.dp else 0.dp),
+            .padding(horizontal = if (titled && item.title.length > 1) padding else 0.dp),
         Arrangement.spacedBy(8.dp, Alignment.CenterHorizontally),
         Alignment.CenterVertically,
     ) {

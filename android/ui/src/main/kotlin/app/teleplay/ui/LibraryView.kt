@@ -8,13 +8,17 @@ import androidx.compose.foundation.layout.ColumnScope
 import androidx.compose.foundation.layout.FlowRow
 import androidx.compose.foundation.layout.Row
 import androidx.compose.foundation.layout.WindowInsets
+import androidx.compose.foundation.layout.fillMaxHeight
 import androidx.compose.foundation.layout.fillMaxSize
 import androidx.compose.foundation.layout.fillMaxWidth
 import androidx.compose.foundation.layout.padding
 import androidx.compose.foundation.layout.safeDrawing
 import androidx.compose.foundation.layout.size
+import androidx.compose.foundation.layout.width
 import androidx.compose.foundation.layout.windowInsetsPadding
+import androidx.compose.foundation.rememberScrollState
 import androidx.compose.foundation.shape.CircleShape
+import androidx.compose.foundation.verticalScroll
 import androidx.compose.runtime.Composable
 import androidx.compose.runtime.key
 import androidx.compose.ui.Alignment
@@ -28,7 +32,7 @@ import app.teleplay.core.state.Icon
 import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
 
-/** A screen of the library: the tabs, which a phone has at the bottom, the title, and the rows. */
+/** A screen of the library: the tabs, which an upright phone has at the bottom, the title, and the rows. */
 @Composable
 internal fun LibraryView(view: PageView, modifier: Modifier = Modifier) = WithTabs(view, modifier) { rows ->
     val sizes = LocalSizes.current
@@ -49,8 +53,11 @@ internal fun WithTabs(view: PageView, modifier: Modifier = Modifier, content: @C
     val tabs = view.page.rows.find { it.style == RowStyle.Tabs }
     Column(modifier.fillMaxSize().windowInsetsPadding(WindowInsets.safeDrawing).padding(top = sizes.topMargin)) {
         if (tabs != null && sizes.isTv) TopTabs(view.controls(tabs))
-        Column(Modifier.weight(1f).fillMaxWidth().appearing()) { content(view.page.rows.filter { it !== tabs }) }
-        if (tabs != null && !sizes.isTv) BottomTabs(view.controls(tabs))
+        Row(Modifier.weight(1f)) {
+            if (tabs != null && sizes.isWide) SideTabs(view.controls(tabs))
+            Column(Modifier.fillMaxSize().appearing()) { content(view.page.rows.filter { it !== tabs }) }
+        }
+        if (tabs != null && !sizes.isTv && !sizes.isWide) BottomTabs(view.controls(tabs))
     }
 }
 
@@ -65,7 +72,7 @@ private fun TopTabs(tabs: List<Control>) = Row(Modifier.padding(start = LocalSiz
     }
 }
 
-private val tabWordsWidth = 360.dp
+private val tabWordsWidth = 400.dp
 
 @Composable
 private fun WordTab(tab: Control, scale: Float) = Box(Modifier.buttonFace(tab, CircleShape, Color.Transparent), Alignment.Center) {
@@ -80,18 +87,25 @@ private fun WordTab(tab: Control, scale: Float) = Box(Modifier.buttonFace(tab, C
 }
 
 @Composable
-private fun BottomTabs(tabs: List<Control>) = Row(Modifier.padding(top = 6.dp, bottom = 4.dp)) {
-    for (tab in tabs) {
-        val ground = when {
-            tab.focused -> Colors.focus
-            tab.item.selected -> Colors.accent.copy(alpha = 0.18f)
-            else -> Color.Transparent
+private fun BottomTabs(tabs: List<Control>) = Row(Modifier.padding(top = 6.dp, bottom = 4.dp)) { tabs.forEach { IconTab(it, Modifier.weight(1f)) } }
+
+@Composable
+private fun SideTabs(tabs: List<Control>) = Column(
+    Modifier.width(LocalSizes.current.sideTabs).fillMaxHeight().verticalScroll(rememberScrollState()),
+    Arrangement.spacedBy(if (LocalSizes.current.isLow) 0.dp else 16.dp, Alignment.CenterVertically),
+) { tabs.forEach { IconTab(it, Modifier.fillMaxWidth()) } }
+
+@Composable
+private fun IconTab(tab: Control, modifier: Modifier) {
+    val ground = when {
+        tab.focused -> Colors.focus
+        tab.item.selected -> Colors.accent.copy(alpha = 0.18f)
+        else -> Color.Transparent
+    }
+    Column(modifier.touchable(tab).padding(vertical = 4.dp), Arrangement.spacedBy(3.dp), Alignment.CenterHorizontally) {
+        Box(Modifier.size(56.dp, 30.dp).background(ground, CircleShape), Alignment.Center) {
+            tab.item.icon?.let { Symbol(it, color = if (tab.focused || tab.item.selected) contentColor(tab, ground) else Colors.muted) }
         }
-        Column(Modifier.weight(1f).touchable(tab).padding(vertical = 4.dp), Arrangement.spacedBy(3.dp), Alignment.CenterHorizontally) {
-            Box(Modifier.size(56.dp, 30.dp).background(ground, CircleShape), Alignment.Center) {
-                tab.item.icon?.let { Symbol(it, color = if (tab.focused || tab.item.selected) contentColor(tab, ground) else Colors.muted) }
-            }
-            Label(tab.item.title, size = 12.sp, color = if (tab.item.selected) Colors.text else Colors.muted, maxLines = 1, shrinks = true)
-        }
+        Label(tab.item.title, size = 12.sp, color = if (tab.item.selected) Colors.text else Colors.muted, maxLines = 1, shrinks = true)
     }
 }

@@ -2,7 +2,9 @@ package app.teleplay.ui
 
 import androidx.compose.foundation.layout.Arrangement
 import androidx.compose.foundation.layout.Box
+import androidx.compose.foundation.layout.BoxWithConstraints
 import androidx.compose.foundation.layout.Column
+import androidx.compose.foundation.layout.FlowRow
 import androidx.compose.foundation.layout.PaddingValues
 import androidx.compose.foundation.layout.Row
 import androidx.compose.foundation.layout.Spacer
@@ -28,6 +30,7 @@ import androidx.compose.ui.unit.Dp
 import androidx.compose.ui.unit.dp
 import androidx.compose.ui.unit.sp
 import app.teleplay.core.screen.FolderScreen
+import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.WorkScreen
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.PageRow
@@ -87,12 +90,13 @@ internal fun PageList(
     // A television has room for the bar in its margin.
     val besideBar = if (long?.sections.isNullOrEmpty() || LocalSizes.current.isTv) 0.dp else sectionBarWidth
     val scope = rememberCoroutineScope()
-    Box(modifier, propagateMinConstraints = true) {
+    BoxWithConstraints(modifier, propagateMinConstraints = true) {
+        val length = maxWidth
         LazyColumn(Modifier, list, PaddingValues(top = if (top == null) 4.dp else 0.dp, bottom = bottom)) {
             if (top != null) item { top() }
             items(lines.size, contentType = { lines[it].row.style }) {
                 val line = lines[it]
-                key(line.row.id) { PageLine(view, line, margin, if (line.row === long) besideBar else 0.dp, caption = !belowHeader) }
+                key(line.row.id) { PageLine(view, line, length, margin, if (line.row === long) besideBar else 0.dp, caption = !belowHeader) }
             }
         }
         if (long != null) {
@@ -107,7 +111,7 @@ internal fun PageList(
 private const val LONG_ROW = 60
 
 @Composable
-private fun PageLine(view: PageView, line: Line, margin: Dp, besideBar: Dp, caption: Boolean) {
+private fun PageLine(view: PageView, line: Line, length: Dp, margin: Dp, besideBar: Dp, caption: Boolean) {
     val sizes = LocalSizes.current
     val row = line.row
     val inside = Modifier.padding(start = margin, end = margin + besideBar)
@@ -115,7 +119,8 @@ private fun PageLine(view: PageView, line: Line, margin: Dp, besideBar: Dp, capt
     when (row.style) {
         RowStyle.Strip -> Column {
             if (row.title != null) RowTitle(row, inside)
-            Sideways(view, row, margin, sizes.gap, if (sizes.isTv) 10.dp else 6.dp) { Card(it, Modifier.width(sizes.widthOf(row.shape)), caption) }
+            val width = sizes.widthInStrip(row.shape, length)
+            Sideways(view, row, margin, sizes.gap, if (sizes.isTv) 10.dp else 6.dp) { Card(it, Modifier.width(width), caption) }
         }
 
         RowStyle.People -> Column {
@@ -144,6 +149,10 @@ private fun PageLine(view: PageView, line: Line, margin: Dp, besideBar: Dp, capt
         RowStyle.Message -> Box(inside.fillMaxWidth().padding(vertical = 48.dp), Alignment.Center) { Message(view, row) }
 
         RowStyle.Buttons if row.id == WorkScreen.COMMANDS -> Commands(view.controls(row), inside.padding(top = 8.dp, bottom = 12.dp))
+
+        RowStyle.Tools if row.id == HomeScreen.WALLS -> FlowRow(inside.padding(vertical = 5.dp), Arrangement.spacedBy(6.dp), Arrangement.spacedBy(6.dp)) {
+            view.controls(row).forEach { Button(it, padding = if (length < 420.dp) 10.dp else 16.dp) }
+        }
 
         RowStyle.Tools if row.title != null -> Row(Modifier.padding(start = margin), verticalAlignment = Alignment.CenterVertically) {
             Label(row.title.orEmpty(), bold = true, maxLines = 1)

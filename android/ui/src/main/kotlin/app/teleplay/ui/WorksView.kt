@@ -34,6 +34,7 @@ import androidx.compose.ui.Modifier
 import androidx.compose.ui.graphics.Color
 import androidx.compose.ui.platform.LocalDensity
 import androidx.compose.ui.text.style.TextAlign
+import androidx.compose.ui.unit.Dp
 import androidx.compose.ui.unit.dp
 import androidx.compose.ui.unit.sp
 import app.teleplay.core.screen.WorkScreen
@@ -91,18 +92,15 @@ private fun TelevisionWorks(view: PageView, header: Header, modifier: Modifier) 
 private fun PhoneWork(view: PageView, header: Header, modifier: Modifier) = BoxWithConstraints(modifier.fillMaxSize().appearing()) {
     val sizes = LocalSizes.current
     val back = view.page.row(WorkScreen.BACK)
-    val height = minOf(maxWidth * 0.9f, maxHeight * 0.66f)
+    val needsRoomBelow = sizes.isLow || (sizes.isTablet && !sizes.isWide)
+    val height = minOf(maxWidth * 0.9f, maxHeight * if (needsRoomBelow) 0.4f else 0.66f)
     val sides = WindowInsets.safeDrawing.only(WindowInsetsSides.Horizontal + WindowInsetsSides.Bottom)
-    PageList(view, view.page.rows.filter { it !== back }, Modifier.fillMaxSize().windowInsetsPadding(sides)) {
-        Box(Modifier.fillMaxWidth().heightIn(min = height), Alignment.BottomStart) {
-            Backdrop(header, Modifier.matchParentSize())
-            Column(Modifier.padding(sizes.margin, 72.dp, sizes.margin, 6.dp), Arrangement.spacedBy(20.dp)) {
-                header.cover?.let { Cover(it, header.title, 220.dp, Modifier.align(Alignment.CenterHorizontally)) }
-                HeaderText(header, plotLines = 0, Modifier.fillMaxWidth(), titleLines = 3)
-            }
+    val (belowTitle, beside) = view.page.rows.filter { it !== back }.partition { !sizes.isWide || it.id == WorkScreen.COMMANDS }
+    Row(Modifier.fillMaxSize().windowInsetsPadding(sides)) {
+        PageList(view, belowTitle, Modifier.weight(0.45f).fillMaxHeight()) { WorkTitle(header, height) }
+        if (beside.isNotEmpty()) {
+            PageList(view, beside, Modifier.weight(0.55f).fillMaxHeight().windowInsetsPadding(WindowInsets.safeDrawing).padding(top = sizes.topMargin))
         }
-        header.plot?.let { Plot(it) }
-        header.credit?.let { CreditView(it, Modifier.padding(sizes.margin, 6.dp)) }
     }
     Box(Modifier.fillMaxWidth().windowInsetsTopHeight(WindowInsets.safeDrawing).background(Colors.background.copy(alpha = 0.5f)))
     back?.let {
@@ -110,10 +108,25 @@ private fun PhoneWork(view: PageView, header: Header, modifier: Modifier) = BoxW
     }
 }
 
+@Composable
+private fun WorkTitle(header: Header, height: Dp) = Column {
+    val sizes = LocalSizes.current
+    Box(Modifier.fillMaxWidth().heightIn(min = height), Alignment.BottomStart) {
+        Backdrop(header, Modifier.matchParentSize())
+        Column(Modifier.padding(sizes.margin, 72.dp, sizes.margin, 6.dp), Arrangement.spacedBy(20.dp)) {
+            header.cover?.takeUnless { sizes.isLow }?.let { Cover(it, header.title, 220.dp, Modifier.align(Alignment.CenterHorizontally)) }
+            HeaderText(header, plotLines = 0, Modifier.fillMaxWidth(), titleLines = 3)
+        }
+    }
+    header.plot?.let { Plot(it) }
+    header.credit?.let { CreditView(it, Modifier.padding(sizes.margin, 6.dp)) }
+}
+
 /** A tap shows the whole plot. */
 @Composable
 private fun Plot(text: String) {
     val sizes = LocalSizes.current
+    val lines = if (sizes.isLow) 2 else 4
     var whole by remember { mutableStateOf(false) }
     Label(
         text,
@@ -122,7 +135,7 @@ private fun Plot(text: String) {
         }.padding(sizes.margin, 6.dp),
         sizes.plot,
         Colors.soft,
-        maxLines = if (whole) Int.MAX_VALUE else 4,
+        maxLines = if (whole) Int.MAX_VALUE else lines,
     )
 }
 

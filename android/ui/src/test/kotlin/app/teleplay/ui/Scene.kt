@@ -36,15 +36,18 @@ import java.util.concurrent.FutureTask
 import javax.swing.SwingUtilities
 import org.jetbrains.skia.Image as SkiaImage
 
-/** Draws the state of [driver] without a display: 1920 × 1080 pixels for a television, 411 × 891 dp for a phone. Unless it [paints], it only lays out. */
-class Scene(val driver: Driver, private val photoProblem: Boolean = false, paints: Boolean = true) :
+/**
+ * Draws the state of [driver] without a display. Without a [window] in dp, a television has 960 × 540 and a phone 411 × 891. Unless it [paints], it only
+ * lays out.
+ */
+class Scene(val driver: Driver, private val photoProblem: Boolean = false, paints: Boolean = true, window: IntSize? = null) :
     Platform,
     Closeable {
     private var state by mutableStateOf(driver.state)
     var subtitles: @Composable (PaddingValues) -> Unit by mutableStateOf({})
     private var nanos = 0L
-    private val width = if (driver.state.isTv) 1920 else 822
-    private val height = if (driver.state.isTv) 1080 else 1782
+    private val width = window?.width?.times(2) ?: if (driver.state.isTv) 1920 else 822
+    private val height = window?.height?.times(2) ?: if (driver.state.isTv) 1080 else 1782
     private val scene = ImageComposeScene(if (paints) width else 1, if (paints) height else 1, Density(2f)) {
         val size = Modifier.requiredSize(width.dp / 2, height.dp / 2)
         AppView(state, this, size, subtitles = { subtitles(it) }) { Image(picture(1), null, Modifier.fillMaxSize()) }
@@ -110,8 +113,8 @@ class Scene(val driver: Driver, private val photoProblem: Boolean = false, paint
 }
 
 /** Compose for the desktop works on Swing's thread. */
-fun <T> onScene(driver: Driver, photoProblem: Boolean = false, paints: Boolean = true, block: (Scene) -> T): T {
-    val task = FutureTask { Scene(driver, photoProblem, paints).use(block) }
+fun <T> onScene(driver: Driver, photoProblem: Boolean = false, paints: Boolean = true, window: IntSize? = null, block: (Scene) -> T): T {
+    val task = FutureTask { Scene(driver, photoProblem, paints, window).use(block) }
     SwingUtilities.invokeAndWait(task)
     return task.get()
 }

@@ -160,7 +160,7 @@ internal fun seriesCard(series: Series) = Item(
 
 internal fun AppState.grid(id: String, items: List<Item>, title: String? = null, shape: CardShape = CardShape.Wide): PageRow {
     val count = when (shape) {
-        CardShape.Poster -> columns * 7 / 4
+        CardShape.Poster -> if (isTv) columns * 7 / 4 else columns * 3 / 2
         CardShape.Square -> columns * 7 / 5
         else -> columns
     }

@@ -20,6 +20,8 @@ import app.teleplay.core.state.Screen
 import app.teleplay.core.text.t
 
 data object HomeScreen : Screen {
+    const val WALLS = "walls"
+
     override fun queries(focus: Focus) = listOf(Query.Home)
 
     override fun page(state: AppState): Page {
@@ -62,9 +64,9 @@ data object HomeScreen : Screen {
             Item(t("Photos"), AppEvent.Open(PhotosScreen()), "photos").takeIf { home.hasPhotos },
             Item(t("Lists"), AppEvent.Open(ListsScreen), "lists").takeIf { state.hasLists },
         )
-        val banners = home.works.filter { !it.watched && it.play?.unplayable != true }
+        val banners = home.works.filter { !state.isLow && !it.watched && it.play?.unplayable != true }
             .mapNotNull { work -> work.backdropUrl?.let { workCard(work).copy(picture = Picture(it)) } }
-        return listOf(PageRow("walls", RowStyle.Tools, walls), PageRow("banners", RowStyle.Strip, banners.take(MAX_BANNERS), shape = CardShape.Banner))
+        return listOf(PageRow(WALLS, RowStyle.Tools, walls), PageRow("banners", RowStyle.Strip, banners.take(MAX_BANNERS), shape = CardShape.Banner))
             .filter { it.items.isNotEmpty() }
     }
 }

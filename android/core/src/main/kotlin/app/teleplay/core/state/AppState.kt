@@ -32,6 +32,8 @@ data class AppState(
     val visible: Boolean = false,
     /** The number of cards in one line of a grid. */
     val columns: Int = if (isTv) 4 else 2,
+    /** Whether the window has room for only one row of cards, as on a phone on its side. */
+    val isLow: Boolean = false,
     val accounts: List<Account> = emptyList(),
     val account: Account? = null,
     val answers: Map<Query, Answer> = emptyMap(),

@@ -49,7 +49,7 @@ sealed interface AppEvent : Event {
 
     data class DeviceLanguages(val tags: List<String>) : AppEvent
 
-    data class Resized(val columns: Int) : AppEvent
+    data class Resized(val columns: Int, val isLow: Boolean = false) : AppEvent
 
     /** Time has passed. */
     data object Tick : AppEvent

@@ -79,7 +79,7 @@ private fun reduceApp(state: AppState, event: AppEvent): Step = when (event) {
 
     is AppEvent.DeviceLanguages -> state.copy(deviceLanguages = event.tags).followLanguage().step()
 
-    is AppEvent.Resized -> state.copy(columns = event.columns).step()
+    is AppEvent.Resized -> state.copy(columns = event.columns, isLow = event.isLow).step()
 
     is AppEvent.Scrolled -> state.step()
 
