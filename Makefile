@@ -303,7 +303,7 @@ bench-browser:
 	@cd web && TELEPLAY_BENCH=1 $(NPM) run --silent e2e -- --workers=1 --grep @bench
 
 bench-android:
-	@$(MAVEN) --quiet --projects core -Dbench test
+	@$(MAVEN) --quiet --projects tools,sim --also-make -Dbench package
 
 bench-nginx:
 	@.ci/deps.sh nginx iproute2

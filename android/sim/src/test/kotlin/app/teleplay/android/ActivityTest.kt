@@ -12,6 +12,7 @@ import android.media.tv.TvContract
 import android.media.tv.TvContract.WatchNextPrograms
 import android.net.Uri
 import android.os.Looper
+import android.provider.Settings
 import android.view.KeyEvent
 import androidx.media3.common.MediaMetadata
 import androidx.media3.common.Player
@@ -24,6 +25,7 @@ import app.teleplay.core.screen.FileMenu
 import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.state.AppEvent
+import app.teleplay.core.state.DeviceEffect
 import app.teleplay.core.state.LibraryEvent
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.step
@@ -159,7 +161,7 @@ class ActivityTest {
         press(KeyEvent.KEYCODE_MEDIA_PAUSE)
         demo.signal(demo.origin, "CONT")
         await("the film") { state.playback?.takeIf { it.phase == Phase.Ready } }
-        repeat(7) { press(KeyEvent.KEYCODE_DPAD_RIGHT) }
+        repeat(8) { press(KeyEvent.KEYCODE_DPAD_RIGHT) }
         draw("player")
         press(KeyEvent.KEYCODE_DPAD_CENTER)
         await("the seek") { application.engine.player.takeIf { it.playbackState == Player.STATE_READY && it.currentPosition >= 180_000 } }
@@ -192,6 +194,9 @@ class ActivityTest {
         listOf(LibraryEvent.OpenFile(first), PlayerEvent.SetPlaying(false)).forEach(application.app::send)
         await("the queue") { state.playback?.takeIf { it.phase == Phase.Ready && it.following(1)?.id == second.id } }
         draw("music")
+        Settings.System.putInt(application.contentResolver, Settings.System.SCREEN_BRIGHTNESS, 51)
+        application.device.run(DeviceEffect.ChangeBrightness(0.1f))
+        assertEquals("the first slide starts at the screen's brightness", 0.3f, activity.window.attributes.screenBrightness, 0.01f)
         assertTrue(generateSequence { shadowOf(application).nextStartedService }.any { it.component?.className == PlaybackService::class.java.name })
         val playback = Robolectric.buildService(PlaybackService::class.java).create()
         controller.pause().stop()

@@ -12,15 +12,19 @@ import org.robolectric.shadows.ShadowMediaCodecList
 import java.nio.ByteBuffer
 import java.util.concurrent.ConcurrentLinkedQueue
 
-/** Gives the device decoders for H.264 and AAC, like a stick without Dolby and DTS. They decode nothing, and record the frames that they get. */
-class StandInDecoders : ExternalResource() {
+/** The decoders of a stick without Dolby and DTS. */
+val fewDecoders = listOf(MimeTypes.VIDEO_H264, MimeTypes.AUDIO_AAC)
+
+/** Gives the device decoders for these [types]. They decode nothing, and record the frames that they get. */
+class StandInDecoders(private val types: List<String> = fewDecoders) : ExternalResource() {
+    val samples = ConcurrentLinkedQueue<ByteArray>()
+
     /** The [fingerprint] of each frame. */
-    val frames = ConcurrentLinkedQueue<List<Byte>>()
+    val frames: List<List<Byte>> get() = samples.map(::fingerprint)
 
     /** Calls nothing of Media3, so that it also works beside the shrunk app. */
-    fun install() {
-        add(MimeTypes.VIDEO_H264, CodecProfileLevel.AVCProfileBaseline) { input, _ -> frames += fingerprint(ByteArray(input.remaining()).also(input::get)) }
-        add(MimeTypes.AUDIO_AAC, CodecProfileLevel.AACObjectLC) { input, _ -> input.position(input.limit()) }
+    fun install() = types.forEach { type ->
+        add(type, profiles[type] ?: 1) { input, _ -> ByteArray(input.remaining()).also(input::get).let { if (type.startsWith("video")) samples += it } }
     }
 
     override fun before() {
@@ -39,11 +43,17 @@ class StandInDecoders : ExternalResource() {
         val capabilities = MediaCodecInfoBuilder.CodecCapabilitiesBuilder.newBuilder()
             .setMediaFormat(MediaFormat().apply { setString(MediaFormat.KEY_MIME, type) })
             .setProfileLevels(arrayOf(level))
-        if (type == MimeTypes.VIDEO_H264) capabilities.setColorFormats(intArrayOf(MediaCodecInfo.CodecCapabilities.COLOR_FormatYUV420Flexible))
+        if (type.startsWith("video")) capabilities.setColorFormats(intArrayOf(MediaCodecInfo.CodecCapabilities.COLOR_FormatYUV420Flexible))
         ShadowMediaCodecList.addCodec(MediaCodecInfoBuilder.newBuilder().setName(name).setCapabilities(capabilities.build()).build())
         ShadowMediaCodec.addDecoder(name, ShadowMediaCodec.CodecConfig(100_000, 100_000) { input, output -> process(input, output) })
     }
 }
+
+private val profiles = mapOf(
+    MimeTypes.AUDIO_AAC to CodecProfileLevel.AACObjectLC,
+    MimeTypes.VIDEO_H265 to CodecProfileLevel.HEVCProfileMain10,
+    MimeTypes.VIDEO_DOLBY_VISION to CodecProfileLevel.DolbyVisionProfileDvheDtb,
+)
 
 /** The last bytes of a frame of H.264 are the same in each container. */
 fun fingerprint(frame: ByteArray): List<Byte> = frame.takeLast(400)

@@ -106,6 +106,12 @@ class Demo(nodes: Int = 1, library: String = "../../cmd/teleplay/internal/demo/s
         return Session(server, findServer(http, at).bot, (last as LoginStep.Done).tokens, {}, {})
     }
 
+    /** How often the bots have asked Telegram for a part of a file, or for a post. */
+    suspend fun telegramReads(): Int = http.send(Request.Builder().url("${ready.text("control_url")}/calls").build()) { response ->
+        val calls = json.parseToJsonElement(response.body.string()).jsonObject.getValue("calls").jsonArray
+        calls.count { it.text("method") in setOf("upload.getFile", "channels.getMessages") }
+    }
+
     fun signal(node: String, signal: String) = check(ProcessBuilder("sh", "-c", "kill -$signal ${pids.getValue(node)}").start().waitFor() == 0)
 
     override fun close() {

@@ -6,6 +6,7 @@ import java.net.InetAddress
 import java.net.ServerSocket
 import java.net.Socket
 import java.util.concurrent.CopyOnWriteArrayList
+import java.util.concurrent.atomic.AtomicInteger
 import java.util.concurrent.locks.LockSupport
 import kotlin.concurrent.thread
 
@@ -15,6 +16,9 @@ class ShapedLine(target: String, private val bytesPerSecond: Int) : Closeable {
     private val sockets = CopyOnWriteArrayList<Socket>()
 
     val origin = "http://127.0.0.1:${listener.localPort}"
+
+    /** Counts the requests with the method GET. */
+    val requests = AtomicInteger()
 
     init {
         thread {
@@ -34,6 +38,7 @@ class ShapedLine(target: String, private val bytesPerSecond: Int) : Closeable {
         to.use {
             while (true) {
                 val count = from.getInputStream().read(buffer).takeIf { it >= 0 } ?: break
+                if (buffer.decodeToString(0, minOf(count, 5)) == "GET /") requests.incrementAndGet()
                 // An idle connection saves up at most 10 ms.
                 due = maxOf(due, System.nanoTime() - 10_000_000) + count * 1_000_000_000L / bytesPerSecond
                 LockSupport.parkNanos(due - System.nanoTime())
