@@ -75,7 +75,11 @@ internal fun watchNetwork(context: Context, send: (Event) -> Unit) {
 
         override fun onLost(network: Network) = if (followsDefault) send(AppEvent.Network(online = false, wifi = false)) else report()
     }
-    if (followsDefault) manager.registerDefaultNetworkCallback(callback) else manager.registerNetworkCallback(NetworkRequest.Builder().build(), callback)
+    if (Build.VERSION.SDK_INT >= 24) {
+        manager.registerDefaultNetworkCallback(callback)
+    } else {
+        manager.registerNetworkCallback(NetworkRequest.Builder().build(), callback)
+    }
     report()
 }
 

@@ -14,6 +14,7 @@ import android.net.NetworkRequest
 import android.os.Build
 import android.os.IBinder
 import android.os.PowerManager
+import androidx.annotation.RequiresApi
 import androidx.core.app.NotificationChannelCompat
 import androidx.core.app.NotificationCompat
 import androidx.core.app.NotificationManagerCompat
@@ -47,6 +48,7 @@ internal fun keepRunningForDownloads(context: Context) {
     }
 }
 
+@RequiresApi(34)
 class DownloadJob : JobService() {
     private var work: Job? = null
 

@@ -7,6 +7,7 @@ import android.os.Build
 import android.util.Rational
 import android.view.WindowManager
 import androidx.activity.ComponentActivity
+import androidx.annotation.RequiresApi
 import androidx.core.view.WindowCompat
 import androidx.core.view.WindowInsetsCompat
 import androidx.core.view.WindowInsetsControllerCompat
@@ -21,8 +22,7 @@ internal class PlayerWindow(private val activity: ComponentActivity, private val
     private data class Needs(val fullScreen: Boolean, val film: Boolean, val playing: Boolean, val awake: Boolean, val ratio: Float?, val frameRate: Float?)
 
     private val window = activity.window
-    private val hasPictureInPicture = Build.VERSION.SDK_INT >= 26 && !activity.teleplay.device.isTv &&
-        activity.packageManager.hasSystemFeature(PackageManager.FEATURE_PICTURE_IN_PICTURE)
+    private val hasPictureInPicture = !activity.teleplay.device.isTv && activity.packageManager.hasSystemFeature(PackageManager.FEATURE_PICTURE_IN_PICTURE)
     private var needs: Needs? = null
     private val refreshRates = RefreshRates(activity)
 
@@ -35,7 +35,7 @@ internal class PlayerWindow(private val activity: ComponentActivity, private val
         val slideShow = screen is PhotoScreen && screen.nextAt != null
         val new = Needs(film != null || screen is PhotoScreen, film != null, playing, playing || slideShow, player.videoSize.ratio, frameRate)
         if (new != needs) apply(new)
-        if (needs?.film == true && !new.film && hasPictureInPicture && activity.isInPictureInPictureMode) activity.moveTaskToBack(false)
+        if (needs?.film == true && !new.film && Build.VERSION.SDK_INT >= 26 && activity.isInPictureInPictureMode) activity.moveTaskToBack(false)
         needs = new
     }
 
@@ -54,15 +54,17 @@ internal class PlayerWindow(private val activity: ComponentActivity, private val
             if (needs.frameRate != 0f) preferredDisplayModeId = needs.frameRate?.let(refreshRates::modeFor) ?: 0
             if (!needs.film) screenBrightness = WindowManager.LayoutParams.BRIGHTNESS_OVERRIDE_NONE
         }
-        if (hasPictureInPicture) activity.setPictureInPictureParams(pictureInPicture(needs))
+        if (Build.VERSION.SDK_INT >= 26 && hasPictureInPicture) activity.setPictureInPictureParams(pictureInPicture(needs))
     }
 
     /** From Android 12 on, the system enters picture in picture by itself. */
     fun onUserLeaves() {
         val playing = needs?.takeIf { it.playing } ?: return
-        if (hasPictureInPicture && Build.VERSION.SDK_INT < 31) runCatching { activity.enterPictureInPictureMode(pictureInPicture(playing)) }
+        if (Build.VERSION.SDK_INT < 26 || Build.VERSION.SDK_INT >= 31 || !hasPictureInPicture) return
+        runCatching { activity.enterPictureInPictureMode(pictureInPicture(playing)) }
     }
 
+    @RequiresApi(26)
     private fun pictureInPicture(needs: Needs) = PictureInPictureParams.Builder().apply {
         setAspectRatio(Rational(((needs.ratio ?: (16f / 9)).coerceIn(0.42f, 2.38f) * 1_000).toInt(), 1_000)) // Android refuses other formats
         if (Build.VERSION.SDK_INT >= 31) setAutoEnterEnabled(needs.playing)

@@ -6,6 +6,7 @@ import android.content.Context
 import android.content.Intent
 import android.media.tv.TvContract.WatchNextPrograms
 import android.net.Uri
+import androidx.annotation.RequiresApi
 import app.teleplay.core.api.shownLabel
 import app.teleplay.core.logFailure
 import app.teleplay.core.run.WatchNextRow
@@ -15,6 +16,7 @@ import java.io.File
 import java.util.concurrent.atomic.AtomicBoolean
 
 /** The row "Watch Next" of Android TV 8 and later. Televisions without it, such as Fire TV, refuse the calls, so only the first failure is logged. */
+@RequiresApi(26)
 internal class TvWatchNext(private val context: Context) : WatchNextRow {
     private val resolver = context.contentResolver
     private val hasFailed = AtomicBoolean()
