@@ -35,7 +35,7 @@ internal class AndroidInstaller(private val context: Context) : Installer {
         val parameters = PackageInstaller.SessionParams(PackageInstaller.SessionParams.MODE_FULL_INSTALL).apply { setAppPackageName(context.packageName) }
         val result = PendingIntent.getBroadcast(context, 0, Intent(context, InstallReceiver::class.java), PendingIntent.FLAG_MUTABLE)
         try {
-            installer.mySessions.forEach { runCatching { installer.abandonSession(it.sessionId) } }
+            installer.mySessions.forEach { runCatching { installer.abandonSession(it.getSessionId()) } } // sessionId would be a hidden field
             installer.openSession(installer.createSession(parameters)).use { session ->
                 session.openWrite(apk.name, 0, apk.length()).use {
                     it.write(apk.readBytes())
@@ -53,7 +53,7 @@ internal class AndroidInstaller(private val context: Context) : Installer {
 class InstallReceiver : BroadcastReceiver() {
     override fun onReceive(context: Context, intent: Intent) {
         val failure = when (intent.getIntExtra(PackageInstaller.EXTRA_STATUS, PackageInstaller.STATUS_FAILURE)) {
-            PackageInstaller.STATUS_SUCCESS, PackageInstaller.STATUS_FAILURE_ABORTED -> null
+            PackageInstaller.STATUS_SUCCESS -> null
             PackageInstaller.STATUS_PENDING_USER_ACTION -> runCatching { ask(context, intent) }.exceptionOrNull()
             else -> IOException(intent.getStringExtra(PackageInstaller.EXTRA_STATUS_MESSAGE))
         } ?: return

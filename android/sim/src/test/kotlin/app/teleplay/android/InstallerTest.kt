@@ -34,7 +34,7 @@ class InstallerTest {
 
         InstallReceiver().onReceive(application, status(PackageInstaller.STATUS_PENDING_USER_ACTION).putExtra(Intent.EXTRA_INTENT, Intent("confirm")))
         assertEquals("confirm", shadowOf(application).nextStartedActivity.action)
-        InstallReceiver().onReceive(application, status(PackageInstaller.STATUS_FAILURE_STORAGE))
+        InstallReceiver().onReceive(application, status(PackageInstaller.STATUS_FAILURE_ABORTED))
         assertEquals(updateFailed, await("the notice") { application.app.state.value.notice }.text)
     }
 }

@@ -57,7 +57,7 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
 
     is PlayerEvent.Failed -> {
         // While the next step is prepared, a failure belongs to the step before it.
-        val hasSteps = playback.ladder.plan != null || playback.ladder.hasLeftFile
+        val hasSteps = playback.ladder.plan != null || playback.ladder.wantsPlan
         val loadsAgain = playback.released || playback.loadAt != null || (playback.phase == Phase.Preparing && hasSteps)
         if (loadsAgain) state.step() else fail(state, playback, event.failure)
     }
@@ -77,11 +77,13 @@ private fun prepared(state: AppState, before: Playback, event: PlayerEvent.Prepa
     if (choiceChanged) return state.step(state.prepare(playback, reload = false))
     if (planned == null || planned.failed) return load(state, playback)
     val current = playback.copy(ladder = ladder.copy(plan = planned.plan, outdated = false, busy = false)).withSkips(planned.plan?.skips)
-    val choice = state.history.choiceFor(playback.file)
-    val tracks = current.plannedTracks?.takeUnless { choice.onServer && playback.file.isEpisode } ?: return load(state, current)
+    val choice = state.history.choiceFor(playback.file).let { if (playback.file.isEpisode) it.withoutSent() else it }
+    val tracks = current.plannedTracks ?: return load(state, current)
     val chosen = current.copy(ladder = tracks.withRemembered(choice))
     if (chosen.ladder.outdated) return state.withPlayback(chosen).step(state.prepare(chosen, reload = false))
-    return load(state, chosen).then { it.step(tracks.storeOnServer(chosen.ladder.audio, if (choice.subtitlesOff) NO_TRACK else chosen.ladder.subtitle)) }
+    val subtitle = if (choice.subtitlesOff) NO_TRACK else chosen.ladder.subtitle.takeIf { choice.subtitle != null }
+    val store = tracks.storeOnServer(chosen.ladder.audio.takeIf { choice.audio != null }, subtitle).takeIf { choice.unsent != null }
+    return load(state, chosen).then { it.step(store) }
 }
 
 internal fun load(state: AppState, before: Playback): Step {
@@ -147,12 +149,14 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
     val choice = state.history.choiceFor(playback.file)
     // The engine would play another track instead, for example a commentary.
     val missing = (if (planned != null) planned.missingAudio else tracks.missingAudio(choice.audio))?.let { Failure.NoSound(it.format) }
-    if (missing != null && state.ladderAfter(found, missing) != null) return fail(state, found, missing)
-    if (sound != null) return fail(state, found, if (playback.isVideo) Failure.NoSound(sound.format) else Failure.Decoder(sound.format, false))
-    if (beginsAtZero && playback.isVideo && !playback.ladder.unseekable) {
-        val next = playback.ladder.copy(unseekable = true)
-        if (next.version != null || state.mayAskForFirstPlan(playback)) return planAgain(state, found, next)
+    // A download that plays at all uses no mobile data.
+    if ((missing != null || beginsAtZero) && playback.isVideo && state.downloadsAllowed && state.mayAskForFirstPlan(playback)) {
+        return planAgain(state, found, found.ladder.copy(wantsPlan = true, unseekable = beginsAtZero))
     }
+    if (missing != null && found.ladder.after(missing) != null) return fail(state, found, missing)
+    if (sound != null) return fail(state, found, if (playback.isVideo) Failure.NoSound(sound.format) else Failure.Decoder(sound.format, false))
+    val seeking = found.ladder.copy(unseekable = true)
+    if (beginsAtZero && seeking.version != found.ladder.version) return planAgain(state, found, seeking)
     val undrawn = planned?.undrawnSubtitle
     if (undrawn != null && undrawn != found.ladder.undrawn) return planAgain(state, found, found.ladder.copy(undrawn = undrawn))
     val skipped = missing?.takeIf { tracks.audio.any { it.supported } }
@@ -188,17 +192,30 @@ private fun AppState.mayAskForFirstPlan(playback: Playback) = online && !usesPla
 private fun AppState.ladderAfter(playback: Playback, failure: Failure) =
     if (mayAskForFirstPlan(playback)) playback.ladder.afterFile(failure) else playback.ladder.after(failure)
 
+/** Returns a way to play when the server's version does not arrive, or null. */
+private fun withoutConverter(state: AppState, playback: Playback, failure: Failure): Step? {
+    val ladder = playback.ladder
+    val cheaper = ladder.copy(busy = true)
+    // A film that has begun waits for its converter, so that its picture does not change.
+    val busy = failure is Failure.Upstream && failure.converterBusy && playback.reportedAt == null
+    val unavailable = failure == Failure.Network || failure is Failure.NoConverter || failure is Failure.Refused
+    val impossible = failure is Failure.NotConverted && ladder.after(failure) == null
+    return when {
+        ladder.version == null -> null
+        unavailable && state.isDownloaded(playback.file.id) -> reload(state, playback.copy(ladder = Ladder(outdated = false, wantsPlan = true)))
+        busy && cheaper.step != ladder.step -> reload(state, playback.copy(ladder = cheaper))
+        (busy || impossible) && ladder.quality != null && !state.onMobileData -> planAgain(state, playback, ladder.copy(quality = null))
+        else -> null
+    }
+}
+
 private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     if (playback.recovery.stopped) return state.step()
     if (failure == Failure.Interrupted && playback.recovery.interruptions == MAX_INTERRUPTIONS) {
         val message = t("The server cannot convert the film beyond this point. The file may be damaged here.")
         return fail(state, playback.copy(recovery = playback.recovery.reset()), Failure.NotConverted(message))
     }
-    // A film that has begun waits for its converter, so that its picture does not change.
-    if (failure is Failure.Upstream && failure.converterBusy && playback.reportedAt == null) {
-        val cheaper = playback.ladder.copy(busy = true)
-        if (cheaper.step != playback.ladder.step) return reload(state, playback.copy(ladder = cheaper))
-    }
+    withoutConverter(state, playback, failure)?.let { return it }
     val mayPass = playback.recovery.mayPass(failure, playback.positionMs)
     // Sound that the receiver refuses twice is first decoded here. The new plan converts it if the device has no decoder.
     val decodesSoundNow = !mayPass && failure == Failure.SoundOutput && !playback.recovery.decodesSound
@@ -238,8 +255,7 @@ internal fun tickPlayer(state: AppState): Step {
 /** Reports the position of the open file, unless it has not played yet, was only restored, or its end was reported. */
 internal fun report(state: AppState, ended: Boolean = false): Step {
     val playback = state.playback?.takeIf { it.reportedAt != null && !it.restored && (ended || it.phase != Phase.Ended) } ?: return state.step()
-    val placeMs = playback.keptPlaceMs ?: playback.positionMs
-    return saveProgress(state.withPlayback(playback.copy(reportedAt = state.now)), playback.file, placeMs, playback.durationMs, ended)
+    return saveProgress(state.withPlayback(playback.copy(reportedAt = state.now)), playback.file, playback.placeMs, playback.durationMs, ended)
 }
 
 /** The cards show the new position at once. The server's next answer corrects them by its own rules. */

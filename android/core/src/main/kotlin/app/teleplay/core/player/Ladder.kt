@@ -26,9 +26,9 @@ data class Ladder(
     val busy: Boolean = false,
     /** Whether the engine cannot seek in the file itself. That step then comes last. */
     val unseekable: Boolean = false,
+    /** Whether a song or a download needs a plan, because its file is not enough. */
+    val wantsPlan: Boolean = false,
 ) {
-    val hasLeftFile: Boolean get() = failed.isNotEmpty() || unseekable
-
     val step: PlanStep?
         get() {
             val usable = plan?.steps.orEmpty().filter { it.kind != "external" && it.version !in failed && (it.convertsPicture || !needsOtherPicture) }
@@ -54,7 +54,7 @@ data class Ladder(
     fun restarted() = copy(failed = emptySet())
 
     /** Returns the ladder that asks for the first plan of a song or a download, or null if no plan can help. */
-    fun afterFile(failure: Failure): Ladder? = copy(failed = setOf(null), outdated = true).takeIf { failed.isEmpty() && causeOf(failure) != null }
+    fun afterFile(failure: Failure): Ladder? = copy(failed = setOf(null), wantsPlan = true).takeIf { causeOf(failure) != null }
 
     /** Returns the ladder on the next step, or null if no other step can help. */
     fun after(failure: Failure): Ladder? {

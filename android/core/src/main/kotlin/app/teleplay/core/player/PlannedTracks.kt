@@ -35,8 +35,8 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
     val subtitles: List<Track> = run {
         val counterparts = plan.subtitles.indices.map { foundInFilm.takeIf { direct }?.counterpart(plan.subtitles, it) }
         val inFilm = plan.subtitles.mapIndexed { number, track ->
-            // Text always comes from the server, because the engine draws a compressed track as its bytes.
-            val found = counterparts[number]?.takeIf { it.supported && !track.isText }
+            // The engine draws compressed text in Matroska as its bytes. So that text comes from the server, except in a download.
+            val found = counterparts[number]?.takeIf { it.supported && (!track.isText || track.codec == "mov_text" || ladder.wantsPlan) }
             val selected = found?.selected ?: (number == if (track.isText) wantedSubtitle else ladder.burnt)
             val canShow = track.isText || (track.isPicture && (unopened || plan.steps.any { it.convertsPicture }))
             Track(found?.id, track.name, "", selected, supported = found != null || canShow, number)

@@ -94,6 +94,9 @@ data class Playback(
 
     val chapters: List<Chapter> get() = tracks.chapters.ifEmpty { serverChapters.orEmpty() }
 
+    /** The position from which the file should continue later. */
+    val placeMs: Long get() = keptPlaceMs ?: positionMs
+
     /** The position that the timeline shows. */
     val shownMs: Long get() = seek?.targetMs ?: positionMs
 

@@ -79,11 +79,11 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         PlayerEvent.ToggleRepeat -> state.withPlayback(playback.copy(queue = queue?.copy(repeats = !queue.repeats))).step()
 
-        is PlayerEvent.ChooseAudio -> chooseAudio(state.withChoice { it.copy(audio = event.track.name, onServer = false) }, playback, event.track)
+        is PlayerEvent.ChooseAudio -> chooseAudio(state.withChoice { it.withAudio(event.track.name) }, playback, event.track)
             .then { it.step(playback.plannedTracks?.storeOnServer(audio = event.track.number)) }
 
         is PlayerEvent.ChooseSubtitle -> {
-            val remembered = state.withChoice { it.copy(subtitle = event.track?.name ?: it.subtitle, subtitlesOff = event.track == null, onServer = false) }
+            val remembered = state.withChoice { it.withSubtitle(event.track?.name) }
             chooseSubtitle(remembered, playback, event.track)
                 .then { it.step(playback.plannedTracks?.storeOnServer(subtitle = event.track?.number ?: NO_TRACK)) }
         }
@@ -116,7 +116,7 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
             playback.ladder.restarted(),
         )
 
-        PlayerEvent.OpenElsewhere -> setPlaying(state, playback, false).then { it.step(ServerEffect.OpenElsewhere(playback.file, playback.positionMs)) }
+        PlayerEvent.OpenElsewhere -> setPlaying(state, playback, false).then { it.step(ServerEffect.OpenElsewhere(playback.file, playback.placeMs)) }
     } ?: state.step()
 }
 
@@ -207,9 +207,7 @@ internal fun reload(state: AppState, playback: Playback): Step = state
 internal fun planAgain(state: AppState, playback: Playback, ladder: Ladder = playback.ladder): Step =
     reload(state, playback.copy(ladder = ladder.copy(outdated = true))).then { it.step(EngineCommand.SetPlaying(false)) }
 
-/** A song or a download gets a plan only when the file itself is not enough. */
-internal fun AppState.usesPlan(playback: Playback) =
-    (playback.isVideo && !isDownloaded(playback.file.id)) || playback.ladder.run { plan != null || hasLeftFile }
+internal fun AppState.usesPlan(playback: Playback) = (playback.isVideo && !isDownloaded(playback.file.id)) || playback.ladder.run { plan != null || wantsPlan }
 
 internal fun AppState.prepare(playback: Playback, reload: Boolean) =
     ServerEffect.Prepare(playback.file, reload, playback.ladder.wish.takeIf { usesPlan(playback) && playback.ladder.outdated }, passesSound(playback))

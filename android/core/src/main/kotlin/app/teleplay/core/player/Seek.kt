@@ -84,7 +84,7 @@ internal fun seekTo(state: AppState, playback: Playback, ms: Long): Step {
     return state.withPlayback(moved).step(EngineCommand.SeekTo(ms).takeIf { loaded })
 }
 
-internal fun Playback.keepingPlace() = copy(keptPlaceMs = keptPlaceMs ?: positionMs)
+internal fun Playback.keepingPlace() = copy(keptPlaceMs = placeMs)
 
 internal fun AppState.tellUnseekable(playback: Playback) =
     notify(sentences(t("This device can play this file only from its beginning."), playback.ladder.advice))

@@ -41,6 +41,7 @@ import app.teleplay.core.text.t
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.SupervisorJob
+import kotlinx.coroutines.async
 import kotlinx.coroutines.cancel
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.delay
@@ -252,7 +253,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
             }
 
             is ServerEffect.ChooseTracks -> request {
-                orNull { library.chooseTracks(effect.episode.id, effect.tracks) }?.let { AccountEvent.TracksStored(effect.episode) }
+                orNull { library.chooseTracks(effect.episode.id, effect.tracks) }?.let { AccountEvent.TracksStored(effect.episode, effect.tracks) }
             }
 
             is ServerEffect.FindNext -> request { PlayerEvent.NextFound(effect.file.id, files.next(effect.file)) }
@@ -273,11 +274,19 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         }
     }
 
-    private suspend fun startDownloads(effect: ServerEffect.StartDownloads): Event {
-        if (!effect.warned) files.firstWithoutSound(effect.files)?.let { return AppEvent.Open(soundWarning(it, effect.files)) }
-        onDisk { effect.files.forEach(downloads::start) }
-        val one = effect.files.singleOrNull()?.let { t("Downloading {title}.", "title" to it.shownLabel) }
-        return AppEvent.Notify(one ?: plural(effect.files.size, "Downloading {count} file.", "Downloading {count} files."))
+    /** A slow check of the sound does not delay the start, which Android allows only while the app is visible. Its question then pauses them. */
+    private suspend fun startDownloads(effect: ServerEffect.StartDownloads): Event? = coroutineScope {
+        val added = effect.files.filter { file -> !effect.warned && downloads.list.value.none { it.file.id == file.id } }
+        val check = async { files.firstWithoutSound(added) }
+        if (withTimeoutOrNull(SOUND_CHECK_MS) { check.await() } == null) {
+            onDisk { effect.files.forEach(downloads::start) }
+            val one = effect.files.singleOrNull()?.let { t("Downloading {title}.", "title" to it.shownLabel) }
+            dispatch(AppEvent.Notify(one ?: plural(effect.files.size, "Downloading {count} file.", "Downloading {count} files.")))
+        }
+        check.await()?.let { silent ->
+            onDisk { added.forEach { downloads.pause(it.id) } }
+            AppEvent.Open(soundWarning(silent, effect.files))
+        }
     }
 
     /** Dispatches the result of [work], or tells the user why it has failed. */
@@ -316,6 +325,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
 }
 
 private const val WARM_AFTER_MS = 300L
+private const val SOUND_CHECK_MS = 2_000L
 
 /** Longer than the time between the repeats of a held key. */
 private const val KEY_PAUSE_MS = 150L

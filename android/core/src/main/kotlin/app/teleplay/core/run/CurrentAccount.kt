@@ -28,6 +28,7 @@ import app.teleplay.core.store.StoredLogin
 import app.teleplay.core.text.t
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.delay
+import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.sync.Mutex
 import kotlinx.coroutines.sync.withLock
@@ -91,6 +92,7 @@ internal class CurrentAccount(login: StoredLogin, private val server: Server, pr
         try {
             dispatch(AppEvent.Notify(t("Downloading the update…")))
             val bytes = server.send(Call("GET", "/app", repeatable = false, timeoutMs = APP_DOWNLOAD_MS))
+            services.state.first { it.visible } // Android shows no question for a hidden app
             val obstacle = withContext(services.threads.io) { installer.update(bytes, File(services.device.cacheDirectory, "update.apk")) }
             return obstacle?.let { AppEvent.Open(Information(t("Update the app"), it)) }
         } finally {

@@ -88,21 +88,23 @@ internal class Files(
         PlayerEvent.Prepared(current, found ?: answer?.plan?.let { orNull { library.subtitles(current) } }, answer)
     }
 
-    /** Returns the first new film whose sound this device cannot decode, or null. Episodes that look alike count as one. */
+    /** Returns the first film whose sound this device cannot decode, or null. Episodes that look alike count as one. */
     suspend fun firstWithoutSound(files: List<MediaFile>): MediaFile? = withContext(services.threads.io) {
         val can = services.decoders().can(passthrough = false)
-        val films = files.filter { file -> file.fileType == FileType.Video && downloads.list.value.none { it.file.id == file.id } }
-        withTimeoutOrNull(SOUND_CHECK_MS) {
-            films.distinctBy { if (it.isEpisode) listOf(it.work?.id, it.work?.season, it.media) else it.id }.take(MAX_SOUND_CHECKS).find { film ->
-                val plan = orNull { library.plan(film.id, can, Wish()) }
-                val inFile = plan?.audio.orEmpty().filter { !it.external }
-                (plan?.chosenAudio?.let(inFile::getOrNull) ?: inFile.firstOrNull())?.let { it.codec !in can } == true
-            }
+        val films = files.filter { it.fileType == FileType.Video }.distinctBy { if (it.isEpisode) listOf(it.work?.id, it.work?.season, it.media) else it.id }
+        films.take(MAX_SOUND_CHECKS).find { film ->
+            val plan = orNull { library.plan(film.id, can, Wish()) }
+            val inFile = plan?.audio.orEmpty().filter { !it.external }
+            (plan?.chosenAudio?.let(inFile::getOrNull) ?: inFile.firstOrNull())?.let { it.codec !in can } == true
         }
     }
 
-    private suspend fun plan(file: MediaFile, wish: Wish, passthrough: Boolean): Planned =
-        orNull { Planned(wish, library.plan(file.id, services.decoders().can(passthrough), wish)) } ?: Planned(wish, plan = null, failed = true)
+    /** A download waits only briefly, because the device may be far from its server. */
+    private suspend fun plan(file: MediaFile, wish: Wish, passthrough: Boolean): Planned {
+        suspend fun ask() = orNull { Planned(wish, library.plan(file.id, services.decoders().can(passthrough), wish)) }
+        val answer = if (downloads.finished(file.id) == null) ask() else withTimeoutOrNull(DOWNLOAD_PATIENCE_MS) { ask() }
+        return answer ?: Planned(wish, plan = null, failed = true)
+    }
 
     /** Tells the server when the player has left a converted film. The request outlives the connection. */
     fun follow(playback: Playback?) {
@@ -195,6 +197,6 @@ internal fun nextEpisodeAmong(files: List<MediaFile>, file: MediaFile): MediaFil
 /** "e010100" is the first video of 1 January. */
 private const val FIRST_DATE_NUMBER = 10_100
 private const val PATIENCE_MS = 1_500L
-private const val SOUND_CHECK_MS = 10_000L
+private const val DOWNLOAD_PATIENCE_MS = 5_000L
 private const val MAX_SOUND_CHECKS = 100
 private const val CHECK_INTERVAL_MS = 600_000L

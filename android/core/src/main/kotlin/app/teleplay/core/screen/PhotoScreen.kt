@@ -38,6 +38,10 @@ data class PhotoScreen(val file: MediaFile, val nextAt: Long? = null, val proble
 
     override fun queries(focus: Focus) = place?.let { pagesAround(it).distinct().map(Query::Photos) } ?: listOf(album)
 
+    /** The first photo follows the last one. */
+    override fun furtherQueries(state: AppState) =
+        if (place == null) emptyList() else neighbours(state).run { listOf(index - 1, index + 1).map { Query.Photos(it.mod(count) / PAGE_SIZE) } }
+
     /** This photo has the number [index] of [count]. [at] returns null for a photo that is not loaded. */
     private class Neighbours(val index: Int, val count: Int, val at: (Int) -> MediaFile?)
 

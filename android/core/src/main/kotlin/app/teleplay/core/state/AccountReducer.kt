@@ -29,7 +29,7 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
         state.copy(newerApp = event.version).let { if (tells) it.notify(t("The server has a newer app. You can install it in Settings.")) else it }.step()
     }
 
-    is AccountEvent.TracksStored -> state.copy(history = state.history.withChoice(event.episode) { it.copy(onServer = true) }).step()
+    is AccountEvent.TracksStored -> state.copy(history = state.history.withChoice(event.episode) { it.afterSending(event.tracks) }).step()
 
     is AccountEvent.Restored -> {
         val home = event.home?.let { Query.Home to Answer(it, null, version = -1) }

@@ -1,6 +1,7 @@
 package app.teleplay.core.state
 
 import app.teleplay.core.api.Change
+import app.teleplay.core.api.ChosenTracks
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.PlaybackSettings
@@ -84,7 +85,7 @@ sealed interface AccountEvent : Event {
     data class SettingsFound(val settings: PlaybackSettings) : AccountEvent
 
     /** The server has stored the tracks that were chosen for the series of this [episode]. */
-    data class TracksStored(val episode: MediaFile) : AccountEvent
+    data class TracksStored(val episode: MediaFile, val tracks: ChosenTracks) : AccountEvent
 
     data class SetAutoplay(val on: Boolean) : AccountEvent
 

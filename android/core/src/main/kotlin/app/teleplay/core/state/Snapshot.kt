@@ -99,7 +99,7 @@ private fun AppState.placeOf(screen: Screen): Place? = when (screen) {
     is SearchScreen -> Place.InSearch(screen.text, screen.filter)
     is PhotoScreen -> Place.AtPhoto(screen.file, screen.place)
     is PhotosScreen -> Place.InPhotos
-    PlayerScreen -> playback?.let { Place.InPlayer(it.file, it.positionMs) }
+    PlayerScreen -> playback?.let { Place.InPlayer(it.file, it.placeMs) }
     is ListScreen -> Place.InList(screen.list)
     is PlaylistFileScreen -> Place.InPlaylistFile(screen.file)
     ListsScreen -> Place.InLists

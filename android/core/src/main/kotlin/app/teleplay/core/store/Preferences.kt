@@ -1,7 +1,9 @@
 package app.teleplay.core.store
 
+import app.teleplay.core.api.ChosenTracks
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.PlaybackSettings
+import app.teleplay.core.api.Subtitle
 import app.teleplay.core.text.inEnglish
 import app.teleplay.core.text.t
 import app.teleplay.core.text.translated
@@ -63,9 +65,25 @@ data class TrackChoice(
     val subtitle: TrackName? = null,
     val subtitlesOff: Boolean = false,
     val speed: Float = 1f,
-    /** Whether the server knows these tracks of a series. Its plans then choose, and this copy only serves downloads. */
-    val onServer: Boolean = false,
-)
+    /** The choices that the server does not have yet. With null they are from an app that never sent them, and stay on this device until the next one. */
+    val unsent: Set<TrackKind>? = null,
+) {
+    private val unknownToServer get() = unsent ?: TrackKind.entries.toSet()
+
+    fun withAudio(name: TrackName) = copy(audio = name, unsent = unknownToServer + TrackKind.Audio)
+
+    fun withSubtitle(name: TrackName?) = copy(subtitle = name ?: subtitle, subtitlesOff = name == null, unsent = unknownToServer + TrackKind.Subtitle)
+
+    fun afterSending(tracks: ChosenTracks) =
+        copy(unsent = unknownToServer.filter { (if (it == TrackKind.Audio) tracks.audio else tracks.subtitle ?: tracks.subtitleFile) == null }.toSet())
+
+    /** Leaves out what the server's plans for a series choose. */
+    fun withoutSent() = (if (TrackKind.Subtitle in unknownToServer) this else copy(subtitle = null, subtitlesOff = false))
+        .copy(audio = audio.takeIf { TrackKind.Audio in unknownToServer })
+}
+
+@Serializable
+enum class TrackKind { Audio, Subtitle }
 
 /** What the app remembers for one profile. */
 @Serializable

@@ -13,7 +13,11 @@ import app.teleplay.core.screen.PlayerMenu
 import app.teleplay.core.screen.SoundDialog
 import app.teleplay.core.screen.SubtitlesDialog
 import app.teleplay.core.state.AccountEvent
+import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.ServerEffect
+import app.teleplay.core.store.History
+import app.teleplay.core.store.Preferences
+import app.teleplay.core.store.TrackChoice
 import app.teleplay.core.store.TrackName
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.film
@@ -347,8 +351,29 @@ class LadderTest {
         val (first, second, third) = seriesWork.files.drop(1)
         val session = Session().act { send(PlayerEvent.Play(first, 0)) }.subtitles("Spanish").subtitles("Off").subtitles("German")
         assertEquals("copy-stereo0 0 s a text 0", session.act { send(PlayerEvent.Play(second, 0)) }.playing)
-        assertEquals("copy-stereo0 0 s a text 1", session.act { send(AccountEvent.TracksStored(second), PlayerEvent.Play(third, 0)) }.playing)
+        session.act { send(AccountEvent.TracksStored(second, ChosenTracks(subtitle = 0))) }
+        assertEquals("copy-stereo0 0 s a text 1", session.act { send(PlayerEvent.Play(third, 0)) }.playing)
         val expected = listOf(ChosenTracks(subtitleFile = 9)) + listOf(NO_TRACK, 0, 0).map { ChosenTracks(subtitle = it) }
         assertEquals(expected, session.driver.effectsOf<ServerEffect.ChooseTracks>().map { it.tracks })
+    }
+
+    @Test
+    fun `an earlier app's choice holds on this device, and does not replace the server's`() {
+        val episode = seriesWork.files[1]
+        val history = History().withChoice(episode) { TrackChoice(subtitle = TrackName("de")) }
+        val session = Session().act { send(AccountEvent.Restored(history, null), PlayerEvent.Play(episode, 0)) }
+        assertEquals("copy-stereo0 0 s a text 0" to 0, session.playing to session.driver.effectsOf<ServerEffect.ChooseTracks>().size)
+    }
+
+    @Test
+    fun `a remembered quality gives way to a busy converter`() {
+        val session = Session(claimsDts = true).act { send(AppEvent.SetPreferences(Preferences(quality = 720)), PlayerEvent.Play(film(1), 0)) }
+        assertEquals("720-stereo0" to null, session.load?.version to session.fail(Failure.Upstream("No room.", converterBusy = true)).load?.version)
+    }
+
+    @Test
+    fun `the engine draws the text of an MP4 film itself`() {
+        val plan = Plan(listOf(direct), subtitles = listOf(PlanTrack("mov_text", "text")))
+        assertEquals("s", opened(plan, Tracks(subtitles = listOf(Track("s", TrackName(), "")))).playback.subtitleTracks.single().id)
     }
 }

@@ -9,6 +9,7 @@ import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.Effect
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.TrackName
+import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.film
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
@@ -28,8 +29,8 @@ class SavedPlaceTest {
 
     private fun resumed(plan: Plan) = Driver().send(PlayerEvent.Play(film(1), 60_000)).answer(plan)
 
-    private fun downloaded() =
-        Driver(isTv = false).send(AppEvent.DownloadsChanged(listOf(Download(film(1), DownloadState.Done))), PlayerEvent.Play(film(1), 60_000)).answer(null)
+    private fun downloaded(wifi: Boolean = false) = Driver(isTv = false).send(AppEvent.Network(online = true, wifi))
+        .send(AppEvent.DownloadsChanged(listOf(Download(film(1), DownloadState.Done))), PlayerEvent.Play(film(1), 60_000)).answer(null)
 
     @Test
     fun `a film in which the engine cannot seek continues with the next step`() {
@@ -64,12 +65,22 @@ class SavedPlaceTest {
     @Test
     fun `a download asks for no plan, unless it has no sound or cannot seek`() {
         assertEquals(listOf(null), downloaded().effectsOf<ServerEffect.Prepare>().map { it.wish })
-        for (found in listOf(noSound, unseekable)) assertEquals(listOf("null 60", "480-stereo0 60"), downloaded().send(found).answer(converting).loads)
+        assertEquals(listOf("null 60"), downloaded(wifi = false).send(unseekable).answer(converting).loads)
+        for (driver in listOf(downloaded().send(noSound), downloaded(wifi = true).send(unseekable))) {
+            assertEquals(listOf("null 60", "480-stereo0 60"), driver.answer(converting).loads)
+            assertEquals("null 60", driver.send(PlayerEvent.Failed(1, Failure.Network)).answer(null).loads.last(), "the server has gone")
+        }
     }
 
     @Test
     fun `without the server such a download can play without sound`() {
         assertTrue("Play without sound" in downloaded().send(noSound).answer(null).send(noSound).titles)
         assertTrue("Play without sound" in downloaded().send(AppEvent.Network(online = false, wifi = false), noSound).titles)
+    }
+
+    @Test
+    fun `another player gets the place that could not be resumed`() {
+        val driver = resumed(onlyDirect).send(unseekable).status(5_000).send(PlayerEvent.OpenElsewhere)
+        assertEquals(60_000, driver.effectsOf<ServerEffect.OpenElsewhere>().single().positionMs)
     }
 }

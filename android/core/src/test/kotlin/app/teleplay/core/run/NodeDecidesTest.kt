@@ -4,13 +4,12 @@ import app.teleplay.core.api.Change
 import app.teleplay.core.api.Library
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Wish
-import app.teleplay.core.download.Download
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.Question
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.ServerEffect
-import app.teleplay.core.store.TrackChoice
+import app.teleplay.core.store.TrackKind
 import app.teleplay.core.store.TrackName
 import app.teleplay.core.testing.Demo
 import app.teleplay.core.testing.ffmpeg
@@ -66,7 +65,6 @@ class NodeDecidesTest {
 
             send(AppEvent.Run(ServerEffect.StartDownloads(listOf(film))))
             val question = await { it.top.screen as? Question }
-            assertEquals(emptyList<Download>(), app.state.value.downloads)
             send(question.event)
             await { it.downloads.find { download -> download.state == DownloadState.Done } }
             library.change(Change.TrashFolder(film.folderId))
@@ -81,7 +79,7 @@ class NodeDecidesTest {
             val first = await { it.content(Query.Home)?.works?.firstOrNull()?.play }
             send(PlayerEvent.Play(first, 0))
             send(PlayerEvent.ChooseAudio(await { it.playback?.audioTracks?.getOrNull(1) }))
-            await { it.history.choiceFor(first).takeIf(TrackChoice::onServer) }
+            await { it.history.choiceFor(first).unsent?.takeIf { kinds -> TrackKind.Audio !in kinds } }
             assertEquals(1, library.plan(library.find("Harbour S01E02").id, emptyList(), Wish())?.chosenAudio)
         }
     }

@@ -28,4 +28,7 @@ class PhotosTest {
         assertEquals("Photo 251", driver.send(LibraryEvent.Refresh).press("Left").state.page.title)
         assertEquals(3, driver.state.answers.keys.count { it is Query.Photos })
     }
+
+    @Test
+    fun `the last photo comes before the first`() = assertEquals("Photo 100000", driver.tap("Photos").press("Ok Left").state.page.title)
 }
