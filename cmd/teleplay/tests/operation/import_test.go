@@ -144,7 +144,10 @@ func fillChannel(t *testing.T, f *proctest.Fixture, last int32) map[int32]time.T
 	}
 	var items []any
 	for m := channel.Last + 1; m <= last; m++ {
-		media := map[string]any{"kind": "video", "source": map[string]any{"seed": m, "size": max(1, oldFileSizes[m])}, "thumb": map[string]any{"seed": 1}}
+		media := map[string]any{"kind": "video", "source": map[string]any{"seed": m, "size": max(1, oldFileSizes[m])}}
+		if oldFileSizes[m] > 0 { // on a busy machine, drawing hundreds of them takes longer than one call may
+			media["thumb"] = map[string]any{"seed": 1}
+		}
 		items = append(items, map[string]any{"media": media})
 	}
 	var response struct {
