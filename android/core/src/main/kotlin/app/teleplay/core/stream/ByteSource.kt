@@ -3,8 +3,8 @@ package app.teleplay.core.stream
 import kotlinx.coroutines.runBlocking
 import java.io.Closeable
 import java.io.File
+import java.io.InputStream
 import java.io.InterruptedIOException
-import java.io.RandomAccessFile
 
 /** Reads a file for a player. The methods block, and fail with an IOException. */
 interface ByteSource : Closeable {
@@ -17,15 +17,14 @@ interface ByteSource : Closeable {
 
 const val UNKNOWN_LENGTH = -1L
 
-/** Reads a downloaded file. */
+/** Reads a downloaded file. It has a buffer, because a player reads Matroska a few bytes at a time. */
 class FileSource(private val path: File) : ByteSource {
-    private var file: RandomAccessFile? = null
+    private var file: InputStream? = null
 
     override fun open(offset: Long): Long {
         close()
-        val opened = RandomAccessFile(path, "r").also { file = it }
-        opened.seek(offset)
-        return (opened.length() - offset).coerceAtLeast(0)
+        path.inputStream().also { file = it.buffered(PIECE_BYTES) }.skip(offset)
+        return (path.length() - offset).coerceAtLeast(0)
     }
 
     override fun read(into: ByteArray, at: Int, count: Int): Int = checkNotNull(file).read(into, at, count)
