@@ -104,13 +104,15 @@ internal fun load(state: AppState, before: Playback): Step {
 
 private fun status(state: AppState, before: Playback, status: PlayerEvent.Status): Step {
     val ready = status.phase == Phase.Ready
-    val arrived = before.keptPlaceMs?.let { status.phase == Phase.Ended || (ready && (before.tracks.seekable || status.positionMs >= it)) } == true
+    // Without an index, the engine also returns to the beginning for another track.
+    val keptMs = if (!before.tracks.seekable && status.positionMs < before.positionMs) before.placeMs else before.keptPlaceMs
+    val arrived = keptMs?.let { status.phase == Phase.Ended || (ready && (before.tracks.seekable || status.positionMs >= it)) } == true
     val playback = before.copy(
         phase = status.phase,
         positionMs = status.positionMs,
         durationMs = if (status.durationMs > 0) status.durationMs else before.durationMs,
         bufferedMs = status.bufferedMs,
-        keptPlaceMs = before.keptPlaceMs.takeUnless { arrived },
+        keptPlaceMs = keptMs.takeUnless { arrived },
         recovery = if (ready && !before.recovery.stopped && before.recovery.retryAt == null) before.recovery.reset() else before.recovery,
         reportedAt = before.reportedAt ?: state.now.takeIf { ready },
     )

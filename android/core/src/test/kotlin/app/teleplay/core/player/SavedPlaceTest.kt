@@ -53,6 +53,7 @@ class SavedPlaceTest {
         assertEquals("This device can play this file only from its beginning. Install ffmpeg.", driver.state.notice?.text)
         driver.press("Right").send(PlayerEvent.SeekTo(90_000)).wait(20_000).status(20_000).status(61_000)
         assertEquals(listOf(60, 61) to emptyList<Effect>(), driver.saved to driver.effectsOf<EngineCommand.SeekTo>())
+        assertEquals(61, driver.status(0).press("Stop").saved.last(), "the engine has begun again")
     }
 
     @Test

@@ -9,11 +9,13 @@ import app.teleplay.core.api.ServerAddress
 import app.teleplay.core.api.Session
 import app.teleplay.core.api.Tokens
 import app.teleplay.core.api.json
+import app.teleplay.core.download.DownloadState
 import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.Information
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.PinEvent
 import app.teleplay.core.screen.ProfilesScreen
+import app.teleplay.core.screen.Question
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.ProfileEvent
@@ -222,5 +224,19 @@ class StoredDataTest {
         storeFirstRelease("/api/stream/3" to "original")
         tv.await { it.content(Query.Home) }
         assertEquals("original" to null, tv.app.photo(photo(3)) { it.decodeToString() } to tv.app.photo<String>(photo(3)) { null })
+    }
+
+    @Test
+    fun `a slow plan does not delay a download, and its warning pauses it`() = test {
+        storeFirstRelease("/api/files/1/playback-plan" to """{"steps":[],"audio":[{"codec":"dts"}]}""")
+        val (queued, respond) = CountDownLatch(1) to node.respond
+        node.respond = { request ->
+            if (request.requestURI.path.endsWith("plan")) queued.await()
+            respond(request)
+        }
+        tv.send(AppEvent.Network(online = true, wifi = false), AppEvent.Run(ServerEffect.StartDownloads(listOf(film(1)))))
+        tv.app.state.first { it.isDownloading }
+        queued.countDown()
+        tv.app.state.first { it.top.screen is Question && it.downloads.last().state == DownloadState.Paused }
     }
 }
