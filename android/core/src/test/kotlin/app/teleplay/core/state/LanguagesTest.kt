@@ -77,7 +77,7 @@ class LanguagesTest {
         assertEquals("6", driver("ar", sampleFamily).tap("Parent").press("Right").focused)
         assertEquals(110_000, driver("ar").play(film(1), 100_000).press("Right").playback.shownMs)
         val tour = Tour(isTv = true, realLanguages, "ar")
-        assertEquals("Harbour", tour.driver().press("Search Ok Left").focused)
+        assertEquals("Harbour", tour.driver().open(SearchScreen(inLatin = true)).press("Ok Left").focused)
     }
 
     @Test
