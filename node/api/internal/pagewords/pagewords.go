@@ -34,15 +34,16 @@ func Language(accept string) *texts.Language {
 func Funcs(l *texts.Language) template.FuncMap {
 	w := words{l}
 	return template.FuncMap{
-		"language":   func() *texts.Language { return l },
-		"text":       l.Text,
-		"size":       func(bytes int64) string { return l.Text(texts.Size(bytes)) },
-		"label":      func(f teleplay.File) string { return wording.FileLabel(l, f, strings.TrimSpace) },
-		"say":        w.say,
-		"worksUntil": w.worksUntil,
-		"subtitles":  w.subtitles,
-		"otherWays":  w.otherWays,
-		"supplyApp":  w.supplyApp,
+		"language":     func() *texts.Language { return l },
+		"text":         l.Text,
+		"size":         func(bytes int64) string { return l.Text(texts.Size(bytes)) },
+		"label":        func(f teleplay.File) string { return wording.FileLabel(l, f, strings.TrimSpace) },
+		"say":          w.say,
+		"worksUntil":   w.worksUntil,
+		"subtitles":    w.subtitles,
+		"otherWays":    w.otherWays,
+		"supplyApp":    w.supplyApp,
+		"copyCommands": copyCommands,
 	}
 }
 
@@ -125,6 +126,11 @@ func (w words) supplyApp() template.HTML {
 		"Copy it into the data directory ({setting}) of each node, for example with one of the commands below. No restart is needed. "+
 		"On a hosting platform, set {address} to the file's address, and deploy again.",
 		texts.Values{"name": code("teleplay.apk"), "command": code("make apk"), "setting": code("DATA_DIR"), "address": code("APK_URL")}))
+}
+
+// copyCommands give the Android app to a node from a package, and to one in Docker.
+func copyCommands() []string {
+	return []string{"sudo install -m 644 bin/teleplay.apk /var/lib/teleplay/", "docker compose cp bin/teleplay.apk backend:/data/"}
 }
 
 // markup keeps HTML out of a sentence until the translation is escaped. It has pairs of a mark and its HTML.
