@@ -302,7 +302,7 @@ func testSearchForWorks(t *testing.T, tc *catalogtest.Catalog) {
 		}
 	}
 	wantFound(tc.A, "", map[string]string{
-		"tide": "Moon Tide, Tide", "tdie": "Moon Tide, Tide", "mono tide": "Moon Tide", "tdei": "", "movies": "", "mp3": "", "season": "", "!": "",
+		"tide": "Tide, Moon Tide", "tdie": "Moon Tide, Tide", "mono tide": "Moon Tide", "tdei": "", "movies": "", "mp3": "", "season": "", "!": "",
 		"drachen": "Drachen", "cometa": "Drachen", "kite": "Drachen", "storm": "Drachen", "thunder": "Drachen", "kometa strom": "Drachen",
 		"harbour": "Harbour", "various": "Harbour", "lighthouse": "Harbour", "trio sued": "Harbour", "north side": "Harbour", "ligthouse": "Harbour",
 		"north lighthouse": "", "bedtime lullaby": "Bedtime",

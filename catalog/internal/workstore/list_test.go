@@ -45,7 +45,7 @@ func testListWorks(t *testing.T, tc *catalogtest.Catalog) {
 		{works.Query{Genre: "Comedy"}, "Moon Tide"},
 		{works.Query{Genre: "Horror"}, ""},
 		{works.Query{Unwatched: true, Kind: teleplay.WorkFilm}, "Ärger, Moon Tide, Zebra Days"},
-		{works.Query{Search: "TIDE"}, "Moon Tide, Tide"},
+		{works.Query{Search: "TIDE"}, "Tide, Moon Tide"},
 		{works.Query{Search: "days zeb"}, "Zebra Days"},
 		{works.Query{Search: "gezeiten"}, "Tide"},
 		{works.Query{Search: "private"}, ""},
