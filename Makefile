@@ -8,7 +8,7 @@ NPM ?= npm
 # Chromium 77 comes from PyPI, and needs these libraries besides those of today's Chromium.
 OLD_BROWSER := libgl1 libx11-xcb1 libxcursor1 libxi6 libxrender1 libxtst6 libgssapi-krb5-2
 ANDROID := openjdk-17-jdk-headless maven unzip fontconfig libgl1 libegl1
-DEBIAN := chromium chromium-headless-shell ffmpeg libvips-tools python3-venv nginx apache2-bin postgresql pgbouncer iproute2 iptables \
+DEBIAN := chromium chromium-headless-shell ffmpeg libvips-tools python3-venv nginx apache2-bin postgresql pgbouncer iproute2 iptables wireguard-go wireguard-tools \
 	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy \
 	$(OLD_BROWSER) $(ANDROID)
 

@@ -67,6 +67,7 @@ type Bot struct {
 // New makes a bot. The bot sends and reads nothing before Run is called.
 func New(options Options) *Bot {
 	o, missing, err := options.parts()
+	o.Talk = newHouseTalk(o)
 	b := &Bot{
 		o:               o,
 		lacks:           missing,

@@ -12,14 +12,14 @@ import (
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
-// This file has the bot's messages and buttons for "Keep at home". They show the progress at the leader's site.
+// This file has the bot's messages and buttons for "Keep at home". With several houses, it keeps files in the person's own.
 
 // keepWords has the word of the button that keeps each kind of target. Its argument is the id of the folder,
 // or of the file; for a season and a series, the id of one of their episodes.
 var keepWords = map[athome.Kind]string{athome.File: "keepfile", athome.Season: "keepseason", athome.Series: "keepseries", athome.Folder: "keepfolder"}
 
-func (b *Bot) keepingPerson(user viewer) athome.Person {
-	return athome.Person{User: user.ID, Admin: b.isAdmin(user)}
+func (b *Bot) keepingPerson(ctx context.Context, user viewer) athome.Person {
+	return athome.Person{User: user.ID, Admin: b.isAdmin(user), Site: b.o.HouseOf(ctx, user.TelegramID).Site}
 }
 
 // keepFileButtons returns the rows of buttons for a file of which nothing is kept.
@@ -37,8 +37,8 @@ func (b *Bot) addKeeps(ctx context.Context, user viewer, m teleplay.Outgoing, it
 	if b.lacks.keeper {
 		return m, nil
 	}
-	own, err := b.o.Keeper.List(ctx, athome.Person{User: user.ID})
-	own = slices.DeleteFunc(own, func(s athome.Status) bool { return !slices.Contains(targets, s.Target) })
+	own, err := b.o.Keeper.List(ctx, athome.Person{User: user.ID, Site: b.o.HouseOf(ctx, user.TelegramID).Site})
+	own = slices.DeleteFunc(own, func(s athome.Status) bool { return s.Elsewhere || !slices.Contains(targets, s.Target.At("")) })
 	for _, s := range own {
 		m.Text += "\n\n" + youKeep(user.Language, s.Target) + " " + progressText(user.Language, s.Progress)
 	}
@@ -52,7 +52,7 @@ func keepButtons(l *texts.Language, item int32, targets []athome.Target, kept []
 	for _, t := range targets {
 		start, stop := keepLabels(l, t)
 		button := teleplay.Button{Text: start, Data: keepWords[t.Kind()] + ":" + id(item)}
-		if i := slices.IndexFunc(kept, func(s athome.Status) bool { return s.Target == t }); i >= 0 {
+		if i := slices.IndexFunc(kept, func(s athome.Status) bool { return s.Target.At("") == t }); i >= 0 {
 			button = teleplay.Button{Text: stop, Data: "unkeep:" + id(kept[i].ID)}
 		}
 		all = append(all, button)
@@ -89,15 +89,30 @@ func (b *Bot) runKeepButton(ctx context.Context, user viewer, word string, n int
 	if i < 0 {
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrInvalid, "", "This file is no longer named as an episode. Open it again to keep it.")
 	}
-	s, err := b.o.Keeper.Add(ctx, b.keepingPerson(user), targets[i])
+	s, err := b.keepInOwnHouse(ctx, user, targets[i])
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "no_room" { // the figures may be too long for the answer to a press
 		return teleplay.Outgoing{Text: errorText(user.Language, err), Buttons: lastRow(user.Language, itemButton(user.Language, targets[0]))}, nil
 	}
 	return keepMessage(user, s), err
 }
 
+// keepInOwnHouse leaves a keep for all houses as it is, because the button may be older than that keep.
+func (b *Bot) keepInOwnHouse(ctx context.Context, user viewer, t athome.Target) (athome.Status, error) {
+	p := b.keepingPerson(ctx, user)
+	if p.Site != "" {
+		all, err := b.o.Keeper.List(ctx, p)
+		if err != nil {
+			return athome.Status{}, err
+		}
+		if !slices.ContainsFunc(all, func(s athome.Status) bool { return s.User.ID == user.ID && s.Target == t }) {
+			t.Site = p.Site
+		}
+	}
+	return b.o.Keeper.Add(ctx, p, t)
+}
+
 func (b *Bot) findKeep(ctx context.Context, user viewer, keep int32) (athome.Status, error) {
-	all, err := b.o.Keeper.List(ctx, b.keepingPerson(user))
+	all, err := b.o.Keeper.List(ctx, b.keepingPerson(ctx, user))
 	i := slices.IndexFunc(all, func(s athome.Status) bool { return s.ID == keep })
 	if err != nil || i < 0 {
 		return athome.Status{}, cmp.Or[error](err, teleplay.Fail(teleplay.ErrNotFound, "", "This is no longer kept at home. Send /kept to see what is."))
@@ -126,7 +141,7 @@ func (b *Bot) stopKeeping(ctx context.Context, user viewer, keep int32, warned b
 		}, nil
 	}
 	if err == nil {
-		err = b.o.Keeper.Remove(ctx, b.keepingPerson(user), keep)
+		err = b.o.Keeper.Remove(ctx, b.keepingPerson(ctx, user), keep)
 	}
 	return teleplay.Outgoing{Text: noLongerKeptText(user, s.Keep), Buttons: lastRow(user.Language, keepItem(user.Language, s.Keep))}, err
 }
@@ -160,7 +175,7 @@ func (b *Bot) showKeeps(ctx context.Context, user viewer, page int) (teleplay.Ou
 	if b.lacks.keeper {
 		return say(user.T("This server cannot keep files at home.")), nil
 	}
-	all, err := b.o.Keeper.List(ctx, b.keepingPerson(user))
+	all, err := b.o.Keeper.List(ctx, b.keepingPerson(ctx, user))
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}

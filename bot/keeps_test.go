@@ -17,11 +17,11 @@ import (
 // halfPlanner has room for two files, and has fetched the first 10 MB of each file.
 type halfPlanner struct{}
 
-func (halfPlanner) Limit(context.Context) (athome.Limit, error) {
+func (halfPlanner) Limit(context.Context, string) (athome.Limit, error) {
 	return athome.Limit{Bytes: 40 << 20, Used: 20 << 20}, nil
 }
 
-func (halfPlanner) Fit(_ context.Context, files []teleplay.File) error {
+func (halfPlanner) Fit(_ context.Context, _ string, files []teleplay.File) error {
 	if len(files) > 2 {
 		return teleplay.Fail(teleplay.ErrConflict, "no_room", "This needs 60 MB, but only 40 MB are free.")
 	}

@@ -205,4 +205,4 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 
 type roomyPlanner struct{ halfPlanner }
 
-func (roomyPlanner) Fit(context.Context, []teleplay.File) error { return nil }
+func (roomyPlanner) Fit(context.Context, string, []teleplay.File) error { return nil }

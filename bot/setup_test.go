@@ -79,9 +79,12 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 		h := &testBot{t: t, telegram: c, db: db, options: options{Thumbs: c}}
 		parts := db.Parts()
 		h.options.Parts = catalogparts.ForBot(db, botparts.Parts{
-			Feed: c, Talk: c, Storage: c, Library: db, WebBase: "https://tv.example",
+			HouseOf: func(context.Context, int64) botparts.House { return botparts.House{} },
+			Feed:    c, Talk: c, Storage: c, Library: db, WebBase: "https://tv.example",
 			Channels: &testChannels{}, ChannelMessages: &botparts.ChannelMessages{}, Rescue: &testRescue{},
-			Keeper:        athome.New(athome.Options{Catalog: parts.Keeps, Whereabouts: parts.Whereabouts, Planner: halfPlanner{}}),
+			Keeper: athome.New(athome.Options{
+				Sites:   func() []string { return []string{"cabin", "town"} },
+				Catalog: parts.Keeps, Whereabouts: parts.Whereabouts, Planner: halfPlanner{}}),
 			SetCommandsIn: func(context.Context, string, []teleplay.Command) error { return nil },
 			StoreFile: func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
 				return c.Store(ctx, chat, f.Message, f.Document, f.Random)

@@ -1,6 +1,4 @@
 # An addition to docker-compose.yml, compose.one-node.yml or compose.caddy.yml: nodes on other machines can join this node.
 services:
   backend:
-    environment:
-      CLUSTER_ADVERTISE: ${CLUSTER_ADVERTISE:?write CLUSTER_ADVERTISE= and the IP address of this machine into the file .env}
     ports: ["7946:7946/udp", "7946:7946", "7947:7947"]

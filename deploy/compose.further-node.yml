@@ -1,4 +1,4 @@
-# A node that joins a library on another machine. It needs CLUSTER_SECRET, and outside the same home network CLUSTER_SEEDS.
+# A node that joins a library on another machine. Its set-up page takes the invitation.
 name: teleplay
 
 services:

@@ -38,7 +38,7 @@ var variants = []variant{
 		services: map[string]string{"backend": "../Dockerfile 8000:8000/tcp", "web": "web.Dockerfile 80:80/tcp", "db": "postgres:15"},
 	},
 	{
-		files: []string{mainFile, clusterPorts}, needs: types.Mapping{"POSTGRES_PASSWORD": "secret", "CLUSTER_ADVERTISE": "192.168.1.20"},
+		files: []string{mainFile, clusterPorts}, needs: types.Mapping{"POSTGRES_PASSWORD": "secret"},
 		services: map[string]string{
 			"backend": "../Dockerfile 8000:8000/tcp 7946:7946/udp 7946:7946/tcp 7947:7947/tcp", "web": "web.Dockerfile 80:80/tcp", "db": "postgres:15",
 		},

@@ -40,7 +40,7 @@ func (r *clusterRequest) lacksAccess(e result) bool {
 	switch {
 	case attach.IsUnavailable(e.err):
 		a.refused = true
-		if !r.want.Shared || r.tracker.origin.ownReader.Load() {
+		if r.isForThisNode() {
 			r.addDownloaders(downloaders)
 		}
 		return true

@@ -35,6 +35,7 @@ type clusterRequest struct {
 	changed <-chan struct{}
 	sink    teleplay.Sink
 	tracker *chunkBuffer // records which sources are asked
+	started time.Time
 
 	candidates []candidate
 	active     []candidate
@@ -54,7 +55,7 @@ type result struct {
 }
 
 func (r *clusterRequest) run(ctx context.Context) error {
-	started := time.Now()
+	started := r.started
 	until, progress, missing := started.Add(peerTimeout), started, r.sink.Missing()
 	checks := make(chan struct{}, 1)
 	timer := time.AfterFunc(peerTimeout/2, func() {
@@ -82,7 +83,7 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			if r.sink.Missing() == 0 {
 				r.countResult(e.candidate)
 				if e.rescue && r.tracker.origin.downloaded() {
-					r.cluster.telegram.markLate()
+					r.noteRescue(e.node)
 				}
 				return nil
 			}
@@ -91,7 +92,11 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			// download with viewers, and would evade a flood wait. A chunk that a busy node has
 			// needs no download at all.
 			if now, _ := r.want.Now(); now.Urgency == teleplay.Fill && !noAccess && (!e.peek || e.listed && nodeIsBusy(e.err)) {
-				return e.err
+				if !r.rescuesFill(ctx, e) {
+					return e.err
+				}
+				telegram = &e
+				continue
 			}
 			if e.node == "" {
 				telegram = &e
@@ -165,6 +170,9 @@ func (r *clusterRequest) replace(ctx context.Context, e result, telegram *result
 	if e.rescue {
 		r.rescue.record(e)
 		r.rescueNext(ctx)
+		if len(r.active) == 0 && r.playerWaits() { // a far candidate may have waited for this request
+			r.startNext(ctx)
+		}
 	} else {
 		r.startNext(ctx)
 	}
@@ -210,6 +218,11 @@ func retryAfter(err error) time.Duration {
 	return 0
 }
 
+// isForThisNode returns false if only other nodes want the chunk.
+func (r *clusterRequest) isForThisNode() bool {
+	return !r.want.Shared || r.tracker.origin.ownReader.Load()
+}
+
 func (r *clusterRequest) urgent() bool { return r.want.Urgency <= teleplay.FirstWindow }
 
 // almostComplete returns whether the part that the player waits for has arrived and the rest of the
@@ -227,8 +240,9 @@ func (r *clusterRequest) playerWaits() bool {
 	return now.Urgency <= teleplay.FirstWindow
 }
 
+// startNext asks the next candidate, unless the chunk would then cross the link between the sites twice.
 func (r *clusterRequest) startNext(ctx context.Context) {
-	if len(r.candidates) > 0 {
+	if len(r.candidates) > 0 && !(r.crossesLink() && r.cluster.isFar(r.candidates[0].node)) {
 		w := r.candidates[0]
 		r.candidates = r.candidates[1:]
 		r.start(ctx, w)
@@ -309,6 +323,10 @@ func (r *clusterRequest) fetch(ctx context.Context, w candidate, want teleplay.W
 				cancel()
 			}
 		}).Stop()
+	}
+	if c.isFar(w.node) {
+		r.tracker.origin.storingPeer.Store(false)
+		return c.fetchFar(ctx, w.node, want, r.sink)
 	}
 	if w.rescue {
 		return c.Peers.Fetch(ctx, w.node, want, r.sink, func() {})

@@ -59,9 +59,8 @@ type ClusterSource struct {
 	// that cannot is normally asked only for chunks that it already has: any other request would
 	// cost a round trip or wait for its bots. A nil CanFetch means that all nodes can.
 	CanFetch func(node string) bool
-	// Downloaders returns the nodes of the site that have bots, in the order in which they download a
-	// chunk when its owner and successor cannot. All nodes must return the same order. nil = there
-	// are none.
+	// Downloaders returns the nodes that have bots, those of this site first, in the order in which they download a
+	// chunk when its owner and successor cannot. All nodes of a site must return the same order. nil = there are none.
 	Downloaders func(teleplay.ChunkID) []string
 	// Inventory says which nodes have which chunks. nil = only the owners of a chunk are asked for it.
 	Inventory Inventory
@@ -73,6 +72,7 @@ type ClusterSource struct {
 	peerRequests, hedges atomic.Int64
 	stats                struct{ nodes, telegram, strays, won, lost, given atomic.Int64 }
 	telegram             telegramSpeed
+	link                 farLink
 }
 
 // HasRequested returns false only if this node's request to Telegram for the chunk is still queued
@@ -88,7 +88,7 @@ func (c *ClusterSource) HasRequested(id teleplay.ChunkID, s teleplay.Sink) bool 
 // each node that may have the chunk (rescue.go).
 func (c *ClusterSource) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
 	ctx, cancel := context.WithCancel(ctx)
-	r := &clusterRequest{cluster: c, sink: s, results: make(chan result), late: make(chan struct{}, 1)}
+	r := &clusterRequest{cluster: c, sink: s, started: time.Now(), results: make(chan result), late: make(chan struct{}, 1)}
 	r.want, r.changed = w.Now()
 	r.candidates = c.candidates(r.want)
 	var ok bool

@@ -29,6 +29,7 @@
 // is asked (rescue.go), and a disk that has been too slow is read (slow_disk.go). Other nodes answer with Engine.ChunkForPeer
 // (serve_peers.go). A node that has downloaded a chunk for an owner without Telegram offers it to
 // that owner (owner_offer.go). If the chosen bots are not in the channel of a post, all others are tried (channel_access.go).
+// other_sites.go says when chunks come from another site.
 //
 // Chunks never change, so all Readers of a chunk share the same memory.
 package node

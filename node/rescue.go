@@ -11,7 +11,7 @@ import (
 
 // A rescue asks each node that may have a chunk, when a player waits and the usual sources are late or have all
 // failed. It also asks nodes that count as slow or as failed, and those of other sites. Its requests are peeks, so
-// they start no download.
+// they start no download. If no player waits, it asks only the holders at other sites.
 const (
 	// rescueAfter is how long the usual sources have before they can count as late.
 	rescueAfter = 600 * time.Millisecond
@@ -25,6 +25,8 @@ type clusterInventory interface {
 	// Everywhere returns the other running nodes, those of this site first. holders were last known to have the
 	// chunk on their disks.
 	Everywhere(id teleplay.ChunkID) (holders, others []string)
+	// IsFar returns whether a node is at another site.
+	IsFar(node string) bool
 }
 
 // everywhere returns the nodes that are listed with a chunk, and other nodes, which may have it in memory.
@@ -70,6 +72,15 @@ func (s *rescue) record(e result) {
 	}
 }
 
+// noteRescue records that a node has delivered the chunk in place of Telegram.
+func (r *clusterRequest) noteRescue(node string) {
+	if r.cluster.isFar(node) {
+		r.cluster.link.rescued.PutFor(r.want.ID.Key(), true, lateTime)
+	} else {
+		r.cluster.telegram.markLate()
+	}
+}
+
 // rescueLate continues the rescue because the chunk is late. While a usual source is still asked, it begins a new
 // round, because a node that has failed may be back.
 func (r *clusterRequest) rescueLate(ctx context.Context) {
@@ -81,10 +92,11 @@ func (r *clusterRequest) rescueLate(ctx context.Context) {
 
 // rescueNext asks one more listed node. If there is none, it asks all other nodes at once.
 func (r *clusterRequest) rescueNext(ctx context.Context) {
-	if !r.playerWaits() {
-		return
-	}
+	waits := r.playerWaits()
 	ask := func(node string, listed bool) bool {
+		if far := r.cluster.isFar(node); far && !r.mayRescueFromFar() || !waits && (!far || !listed) {
+			return false
+		}
 		if node == "" || node == r.cluster.Self || slices.Contains(r.rescue.failed, node) ||
 			!listed && (slices.Contains(r.rescue.lacking, node) || r.tracker.origin.askedBy(node)) ||
 			slices.ContainsFunc(r.active, func(w candidate) bool { return w.node == node }) {

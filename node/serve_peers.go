@@ -16,7 +16,9 @@ var errNotHere = teleplay.Fail(teleplay.ErrNotFound, "here", "This node does not
 // it would for its own viewer, because the asker would not find a node with a bot.
 func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, error) {
 	w.Shared = true
-	if c, ok := e.source.(relayer); ok && c.relays(w) {
+	if c, ok := e.source.(relayer); ok && c.refusesFill(w) {
+		return nil, nil, errTooManyFills
+	} else if ok && c.relays(w) {
 		w.Shared, w.Peek = false, false
 	}
 	if w.Last {
@@ -45,7 +47,10 @@ func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, 
 }
 
 // relayer is a Source that asks other nodes: a ClusterSource, or a type that embeds it.
-type relayer interface{ relays(teleplay.Want) bool }
+type relayer interface {
+	relays(teleplay.Want) bool
+	refusesFill(teleplay.Want) bool
+}
 
 // mayWaitForPeers returns whether a fetch waits for another node, or has not chosen its source yet.
 // The caller holds Engine.mu.

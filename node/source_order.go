@@ -43,16 +43,22 @@ type sourceOrder struct {
 // asked after this node's own bots, except for fills and for a few chunks that test whether it is
 // fast again. If another node wants the chunk from this node, no third node is asked to download it.
 //
-// If Telegram has just been late, no node counts as slow, and the holders of other sites follow those of this site.
+// If Telegram has just been late, no node counts as slow. The holders of other sites follow those of this site if one of
+// them has just rescued a chunk of the post, or if this site has no bot.
 func (c *ClusterSource) candidates(w teleplay.Want) []candidate {
 	k, s := c.Owners(w.ID), sourceOrder{cluster: c, want: w}
 	if c.Inventory != nil {
 		s.holders = c.Inventory.Holders(w.ID)
 	}
-	if s.telegramLate = w.Urgency <= teleplay.ReadAhead && c.telegram.isLate(); s.telegramLate {
-		s.holders, _ = c.everywhere(w.ID)
-	}
 	able := c.canReachTelegram(c.Self)
+	useFar := !w.Shared && c.link.rescued.Get(w.ID.Key())
+	if !useFar && !able && !w.Shared {
+		_, useFar = c.usualDownloaders(w.ID)
+	}
+	if s.telegramLate = useFar || w.Urgency <= teleplay.ReadAhead && c.telegram.isLate(); s.telegramLate {
+		s.holders, _ = c.everywhere(w.ID)
+		s.holders = slices.DeleteFunc(slices.Clone(s.holders), func(node string) bool { return !useFar && c.isFar(node) })
+	}
 	first := c.Self == k.Owner && able // whether this node's bots come before those of all others
 	if slices.Contains(s.holders, k.Owner) {
 		s.addPeer(k.Owner, w.Shared)
@@ -101,10 +107,10 @@ func (s *sourceOrder) addPeer(node string, peek bool) {
 // cannot download by itself adds two such nodes in any case, because it has no other last source.
 func (s *sourceOrder) addDownloader(k Owners, able bool) {
 	c := s.cluster
-	if c.Downloaders == nil || able && s.asksForDownload() {
+	if able && s.asksForDownload() {
 		return
 	}
-	list := c.Downloaders(s.want.ID)
+	list, _ := c.usualDownloaders(s.want.ID)
 	added := 0
 	for _, node := range list {
 		if able && (node == c.Self || added == 1) || added == 2 {

@@ -14,13 +14,20 @@ import (
 // its owner and its successor cannot. All nodes compute the same order, which differs from extent to
 // extent, so that the bots share the work.
 //
-// For a chunk with a tag, the members of other sites follow, because only their bots may be in its channel.
+// The members of other sites follow if this site has none. They also follow for a chunk with a tag, because only their
+// bots may be in its channel.
 func (r *Ring) Downloaders(id teleplay.ChunkID) []string {
 	list := r.downloadersWhere(id, func(n *memberRecord) bool { return n.site == r.o.Site && (id.Tag == 0 || n.addresses) })
-	if id.Tag == 0 {
+	if id.Tag == 0 && len(list) > 0 {
 		return list
 	}
-	return append(list, r.downloadersWhere(id, func(n *memberRecord) bool { return n.site != r.o.Site && n.addresses })...)
+	owners := r.Snapshot()
+	for _, owns := range []bool{true, false} { // an owner shares the download and its memory with its own site
+		list = append(list, r.downloadersWhere(id, func(n *memberRecord) bool {
+			return n.site != r.o.Site && n.addresses && owns == (owners.OwnerAt(n.site, id) == n.fingerprint.ID())
+		})...)
+	}
+	return list
 }
 
 func (r *Ring) downloadersWhere(id teleplay.ChunkID, match func(*memberRecord) bool) []string {

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net"
 	"net/netip"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/hashicorp/mdns"
 	"github.com/miekg/dns"
+
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
@@ -42,6 +44,7 @@ func (r *Ring) runMDNS(ctx context.Context, at netip.AddrPort) {
 		return
 	}
 	logger := slog.NewLogLogger(r.log.Handler(), slog.LevelDebug)
+	at = r.lanAddress(at)
 	iface := interfaceFor(at.Addr())
 	scheme := a.Scheme
 	if scheme == "" {
@@ -95,6 +98,19 @@ func (r *Ring) runMDNS(ctx context.Context, at netip.AddrPort) {
 			return
 		}
 	}
+}
+
+// lanAddress returns the address in Options.URL if this machine has it, and otherwise at. With several houses, at is in a
+// VPN, which televisions do not reach.
+func (r *Ring) lanAddress(at netip.AddrPort) netip.AddrPort {
+	u, err := url.Parse(r.o.URL)
+	if err != nil || !r.o.Bind.Addr().IsUnspecified() {
+		return at
+	}
+	if home, _ := netip.ParseAddr(u.Hostname()); home.IsPrivate() && interfaceFor(home) != nil {
+		return netip.AddrPortFrom(home, at.Port())
+	}
+	return at
 }
 
 // interfaceFor returns the network interface with the address a. It returns nil, which lets the

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
-	"os"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/machines/network"
 )
 
 // addressInterval is how often the node checks whether this machine still has the node's
@@ -38,7 +38,7 @@ func isBridge(name string) bool {
 }
 
 func isContainerAddress(a netip.Addr) bool {
-	return slices.ContainsFunc(containerNetworks, func(network netip.Prefix) bool { return network.Contains(a) })
+	return slices.ContainsFunc(containerNetworks, func(p netip.Prefix) bool { return p.Contains(a) })
 }
 
 func machineInterfaces() (list []Interface, err error) {
@@ -46,10 +46,7 @@ func machineInterfaces() (list []Interface, err error) {
 	if err != nil {
 		return nil, err
 	}
-	inContainer := slices.ContainsFunc([]string{"/.dockerenv", "/run/.containerenv"}, func(path string) bool {
-		_, err := os.Stat(path)
-		return err == nil
-	})
+	inContainer := network.InContainer()
 	for _, i := range all {
 		addresses, err := i.Addrs()
 		if err != nil || i.Flags&net.FlagUp == 0 {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
@@ -57,7 +58,7 @@ func (r *Ring) runAt(ctx context.Context, at netip.AddrPort) error {
 	if err != nil {
 		return fmt.Errorf("configure the gossip library memberlist: %w", err)
 	}
-	list, err := memberlist.Create(c)
+	list, err := createList(c, r.log)
 	if err != nil {
 		e := teleplay.Fail(teleplay.ErrConflict, "gossip_port", fmt.Sprintf("cannot open the gossip port %s: %v", r.o.Bind, err))
 		e.Hint = "stop the program that uses this port (UDP or TCP), or set CLUSTER_BIND to another port"

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/internal/config/envfile"
@@ -17,6 +18,15 @@ import (
 // SavedFile is the file in DATA_DIR in which the guided set-up saves settings. It has the form of
 // .env, and operators may edit it.
 const SavedFile = "settings.env"
+
+// SavedPath returns the path of SavedFile.
+func (s *Settings) SavedPath() string { return filepath.Join(RealPath(s.DataDir), SavedFile) }
+
+// IsFixed reports whether a setting has its value from the environment or from .env, so that saving another has no effect.
+func (s *Settings) IsFixed(name string) bool {
+	saved, _, _ := readEnvFile(s.SavedPath())
+	return s.Vars[name] != "" && s.Vars[name] != envfile.Value(saved[name])
+}
 
 // addSavedSettings adds the saved settings to vars, except those that vars has. dir is the working
 // directory.
@@ -53,15 +63,18 @@ func IsSet(vars map[string]string, name string) bool {
 	return direct || file
 }
 
+// CanSave reports whether a value is read back as Save has got it.
+func CanSave(value string) bool {
+	return utf8.ValidString(value) && !strings.ContainsAny(value, "'\r\n\x00") && envfile.Value(value) == value
+}
+
 // Save sets values in the file at path, and keeps its other lines. An empty value removes the
 // setting. The values must not contain a single quotation mark or a line break.
 func Save(path string, values map[string]string) error {
 	b, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		b, err = []byte("# The settings from the set-up of TelePlay. The environment and the file .env have priority.\n"+
-			"# This file contains secrets. Restart TelePlay after a change.\n\n"+
-			"# For several nodes, remove the # from the next line, and set the same secret on the other nodes.\n"+
-			"#CLUSTER_SECRET="+NewSecret()+"\n\n"), nil
+			"# This file contains secrets. Restart TelePlay after a change.\n\n"), nil
 	}
 	if err != nil {
 		return err
@@ -88,7 +101,12 @@ func (s *Settings) NeedsSetup(problems []string) bool {
 	if len(SetRequired(s.Vars)) > 0 || len(problems) == 0 || slices.ContainsFunc(problems, func(p string) bool { return !IsMissingRequired(p) }) {
 		return false
 	}
+	return !s.HasLibrary()
+}
+
+// HasLibrary reports whether this node has ever led.
+func (s *Settings) HasLibrary() bool {
 	dir := string(s.DataDir)
 	database, isFile := strings.CutPrefix(s.CatalogURL(), "sqlite:///")
-	return !(isFile && exists(database)) && !exists(filepath.Join(dir, DefaultDatabase)) && !exists(filepath.Join(dir, LeaseFile))
+	return isFile && exists(database) || exists(filepath.Join(dir, DefaultDatabase)) || exists(filepath.Join(dir, LeaseFile))
 }

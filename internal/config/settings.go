@@ -52,7 +52,7 @@ type Settings struct {
 	DataDir      filePath   `env:"DATA_DIR" envDefault:"./data" about:"the directory for all data of the node"`
 	DatabaseURL  catalogURL `env:"DATABASE_URL" file:"yes" about:"postgres://USER:PASSWORD@HOST/NAME, a UTF-8 database only for TelePlay, or sqlite:///PATH; default: an SQLite file in DATA_DIR"`
 
-	_ struct{} `part:"Several nodes with one library. A node that joins needs only CLUSTER_SECRET, and sometimes CLUSTER_SEEDS"`
+	_ struct{} `part:"Several nodes with one library. An invitation saves these by itself; see docs/HOUSES.md"`
 
 	ClusterSecret clusterSecret `env:"CLUSTER_SECRET" file:"yes" about:"the same secret on all nodes; this command makes one: teleplay cluster secret"`
 	ClusterSeeds  seeds         `env:"CLUSTER_SEEDS" about:"addresses of other nodes, like 192.168.1.20, separated by commas; nodes in the same home network find each other without it"`

@@ -232,7 +232,7 @@ func (s *site) leaveOnlyCopies(rest []copyOn, missing *bitset.BitSet) {
 // subtracts them from kept, and returns the surplus chunks that it could release too.
 func (s *site) planReleases(surplus []copyOn, kept []int64, need int64) (left []copyOn) {
 	k := &s.keeping
-	if len(k.list.posts)+len(k.list.keptGone) > 0 {
+	if k.list.anyKept {
 		s.firstRelease = time.Time{}
 	}
 	for _, n := range s.nodes {

@@ -15,7 +15,7 @@ import (
 
 func (s *simulation) currentLimit() Limit {
 	s.t.Helper()
-	l, err := s.planner.Limit(s.t.Context())
+	l, err := s.planner.Limit(s.t.Context(), "")
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -78,7 +78,7 @@ func TestFitRefusesWithTheFigures(t *testing.T) {
 			{mib, files[:2], ""},
 		} {
 			s.setLimit(c.limit)
-			err := s.planner.Fit(s.t.Context(), c.files)
+			err := s.planner.Fit(s.t.Context(), "", c.files)
 			if e, ok := errors.AsType[*teleplay.Error](err); c.want == "" && err != nil ||
 				c.want != "" && (!ok || e.Kind != teleplay.ErrConflict || e.Code != "no_room" || !strings.Contains(e.Detail, c.want)) {
 				t.Errorf("with the limit %d, Fit returned %v, want %q", c.limit, err, c.want)
@@ -261,7 +261,7 @@ func TestOnlyAListThatWasReadReleasesFiles(t *testing.T) {
 		s.start()
 		s.wait(time.Minute)
 		s.wantKeptChunks(240)
-		if err := s.planner.Fit(s.t.Context(), files); err == nil || errors.Is(err, teleplay.ErrConflict) {
+		if err := s.planner.Fit(s.t.Context(), "", files); err == nil || errors.Is(err, teleplay.ErrConflict) {
 			t.Errorf("Fit returned %v, want the catalog's error", err)
 		}
 		s.nodes[1].setPresent(false)

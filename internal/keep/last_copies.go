@@ -38,7 +38,7 @@ func (s *site) countLastCopies(l *list) []int64 {
 }
 
 // rescueGaps returns what the site does not keep yet of the missing files that people keep. A cache may have it, or
-// another segment's post. Files of which the site has nothing are left out.
+// another segment's post. Files of which the site has nothing are left out, unless the other sites have them whole.
 func (s *site) rescueGaps(l *list) (gaps []gap) {
 	for _, file := range l.keptGone {
 		var own []gap
@@ -54,7 +54,7 @@ func (s *site) rescueGaps(l *list) (gaps []gap) {
 				own = append(own, gap{post, missing})
 			}
 		}
-		if begun {
+		if begun || s.o.Inventory.HasAllAnywhere(teleplay.File{}.WithSegments(file)) {
 			gaps = append(gaps, own...)
 		}
 	}
@@ -122,14 +122,14 @@ func (p *Planner) postponeReleases(s *site, err error) {
 	s.outdate()
 }
 
-// addGone adds the missing files from Options.Gone to a list.
-func (l *list) addGone(kept, others []teleplay.File) {
+// addGone adds the missing files from Options.Gone to a list. Their chunks also stay at the sites for which nobody keeps them.
+func (l *list) addGone(kept, others []teleplay.File, isHere func(teleplay.File) bool) {
 	l.lastCopies = map[posts.Key]teleplay.Segment{}
 	for i, f := range slices.Concat(kept, others) {
 		if !storable(f) {
 			continue
 		}
-		if i < len(kept) {
+		if i < len(kept) && isHere(f) {
 			l.keptGone = append(l.keptGone, f.Posts())
 		}
 		for _, post := range f.Posts() {

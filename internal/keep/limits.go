@@ -18,35 +18,41 @@ type Limit struct {
 	Used    int64 // the size of the kept files that have room, also of those that are not stored yet
 }
 
-// Limit returns the limit of the site with most room.
-func (p *Planner) Limit(ctx context.Context) (Limit, error) {
+// Limit returns the limit of a site; "" = the one with most room.
+func (p *Planner) Limit(ctx context.Context, site string) (Limit, error) {
+	l, _, err := p.limitAndList(ctx, site)
+	return l, err
+}
+
+func (p *Planner) limitAndList(ctx context.Context, site string) (best Limit, its *list, _ error) {
 	if _, err := p.list.read(ctx); err != nil {
-		return Limit{}, err
+		return Limit{}, nil, err
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.updateSites()
-	list := p.list.last.Load()
-	var best Limit
+	all := p.list.last.Load()
+	its = all.at(site)
 	for _, s := range p.sortedSites() {
+		list := all.at(s.name)
 		if s.keeping.list != list {
 			s.planKeeping(list)
 		}
-		if l, _ := s.limit(list.limit); l.Bytes > best.Bytes || l.Bytes == best.Bytes && l.Max >= best.Max {
-			best, best.Used = l, s.keeping.used
+		if l, _ := s.limit(list.limit); s.name == site || site == "" && (l.Bytes > best.Bytes || l.Bytes == best.Bytes && l.Max >= best.Max) {
+			best, best.Used, its = l, s.keeping.used, list
 		}
 	}
-	return best, nil
+	return best, its, nil
 }
 
-// Fit fails with ErrConflict and the code "no_room" if the site with most room cannot keep these files in
-// addition. Files that are kept already need no room.
-func (p *Planner) Fit(ctx context.Context, files []teleplay.File) error {
-	l, err := p.Limit(ctx)
-	if err != nil {
+// Fit fails with ErrConflict and the code "no_room" if a site cannot keep these files in addition; "" = the one with most
+// room. Files that are kept already need no room. If the room of a site is unknown, they fit, and Progress says why they wait.
+func (p *Planner) Fit(ctx context.Context, site string, files []teleplay.File) error {
+	l, list, err := p.limitAndList(ctx, site)
+	if err != nil || l.Max == 0 && p.o.Silent(site) != "" {
 		return err
 	}
-	listed, counted := p.list.last.Load().posts, map[posts.Key]bool{}
+	listed, counted := list.posts, map[posts.Key]bool{}
 	var need int64
 	for _, f := range files {
 		if !listed[firstPost(f)] && !counted[firstPost(f)] {

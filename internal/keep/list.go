@@ -1,6 +1,7 @@
 package keep
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -18,15 +19,22 @@ const listInterval, listTimeout = 2 * time.Second, 10 * time.Second
 
 // Keeps is the part of the catalog that says what to keep.
 type Keeps interface {
-	Files(context.Context) ([]teleplay.File, error) // each file once, the most important first
-	Limit(context.Context) (int64, error)           // the administrator's limit for a site in bytes; 0 = the default
+	// FilesAndSites returns each file once, the most important first. sites has the ids of those that only some sites keep.
+	FilesAndSites(context.Context) (files []teleplay.File, sites map[int32][]string, err error)
+	Limit(context.Context) (int64, error) // the administrator's limit for a site in bytes; 0 = the default
 }
 
-// list has the files to keep and their limit, from one read of Keeps. It never changes.
+// lists has the list of each site that a keep names, and under "" that of all others.
+type lists map[string]*list
+
+func (all lists) at(site string) *list { return cmp.Or(all[site], all[""]) }
+
+// list has the files that a site must keep and their limit, from one read of Keeps. It never changes.
 type list struct {
-	files [][]teleplay.Segment // the posts of each file
-	posts map[posts.Key]bool
-	limit int64
+	files   [][]teleplay.Segment // the posts of each file
+	posts   map[posts.Key]bool
+	limit   int64
+	anyKept bool // whether this or another site must keep a file
 
 	lastCopies map[posts.Key]teleplay.Segment // the posts of all missing files
 	keptGone   [][]teleplay.Segment           // the posts of each missing file that somebody keeps
@@ -37,8 +45,8 @@ type listReader struct {
 	keeps   Keeps
 	gone    func(context.Context) (kept, others []teleplay.File, err error)
 	changed func() <-chan struct{}
-	// last is nil until a read has succeeded, and stays the same pointer while the content is the same.
-	last     atomic.Pointer[list]
+	// last is nil until a read has succeeded. Each list stays the same pointer while its content is the same.
+	last     atomic.Pointer[lists]
 	nextPoll time.Time // used only by poll
 
 	turn     chan struct{}   // has a value while somebody reads, and so guards outdated
@@ -50,12 +58,15 @@ func (r *listReader) poll(ctx context.Context) error {
 	if time.Now().Before(r.nextPoll) {
 		return nil
 	}
-	l, err := r.read(ctx)
+	all, err := r.read(ctx)
 	if err != nil {
 		r.nextPoll = time.Now().Add(listTimeout)
 		return err
 	}
-	r.nextPoll = time.Now().Add(listInterval + l.cost() - passInterval/2)
+	r.nextPoll = time.Now().Add(listInterval - passInterval/2)
+	for _, l := range all {
+		r.nextPoll = r.nextPoll.Add(l.cost())
+	}
 	return nil
 }
 
@@ -64,8 +75,8 @@ func (l *list) cost() time.Duration {
 	return time.Duration(len(l.posts)+len(l.lastCopies)) * 200 * time.Microsecond
 }
 
-// read returns the current list.
-func (r *listReader) read(ctx context.Context) (*list, error) {
+// read returns the current lists.
+func (r *listReader) read(ctx context.Context) (lists, error) {
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	select {
@@ -76,37 +87,56 @@ func (r *listReader) read(ctx context.Context) (*list, error) {
 	}
 	last := r.last.Load()
 	if !isClosed(r.outdated) {
-		return last, nil
+		return *last, nil
 	}
 	changed := r.changed()
-	files, err := r.keeps.Files(ctx)
+	files, sites, err := r.keeps.FilesAndSites(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read the kept files: %w", err)
 	}
-	l := &list{posts: map[posts.Key]bool{}}
-	if l.limit, err = r.keeps.Limit(ctx); err != nil {
+	limit, err := r.keeps.Limit(ctx)
+	if err != nil {
 		return nil, fmt.Errorf("read the limit for kept files: %w", err)
 	}
 	kept, others, err := r.gone(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read the missing files: %w", err)
 	}
-	l.addGone(kept, others)
+	all := lists{"": nil}
+	for _, names := range sites {
+		for _, site := range names {
+			all[site] = nil
+		}
+	}
+	for site := range all {
+		isHere := func(f teleplay.File) bool { return sites[f.ID] == nil || slices.Contains(sites[f.ID], site) }
+		l := &list{posts: map[posts.Key]bool{}, limit: limit, anyKept: len(files)+len(kept) > 0}
+		l.addGone(kept, others, isHere)
+		l.addFiles(files, isHere)
+		if last != nil && last.at(site).equal(l) {
+			l = last.at(site)
+		}
+		all[site] = l
+	}
+	r.outdated = changed
+	r.last.Store(&all)
+	return all, nil
+}
+
+func (l *list) addFiles(files []teleplay.File, isHere func(teleplay.File) bool) {
 	for _, f := range files {
-		if !l.posts[firstPost(f)] && !l.isLastCopy(firstPost(f)) && storable(f) {
+		if isHere(f) && !l.posts[firstPost(f)] && !l.isLastCopy(firstPost(f)) && storable(f) {
 			l.files = append(l.files, f.Posts())
 			for _, post := range f.Posts() {
 				l.posts[post.Key()] = true
 			}
 		}
 	}
-	r.outdated = changed
-	if last != nil && last.limit == l.limit && slices.EqualFunc(last.files, l.files, slices.Equal) &&
-		maps.Equal(last.lastCopies, l.lastCopies) && slices.EqualFunc(last.keptGone, l.keptGone, slices.Equal) {
-		return last, nil
-	}
-	r.last.Store(l)
-	return l, nil
+}
+
+func (l *list) equal(o *list) bool {
+	return l.limit == o.limit && l.anyKept == o.anyKept && slices.EqualFunc(l.files, o.files, slices.Equal) &&
+		maps.Equal(l.lastCopies, o.lastCopies) && slices.EqualFunc(l.keptGone, o.keptGone, slices.Equal)
 }
 
 // storable reports whether a file has bytes, and posts that can have them.

@@ -21,6 +21,7 @@
 //   - A limit is lowered: files are released from the end of the list. Chunks above a node's own limit are first copied to
 //     a node with room.
 //   - A channel is lost: its chunks are neither fetched nor released, and nothing waits for them.
+//   - A node is removed: evacuation.go first copies what only that node has.
 //   - A file leaves the list: its chunks become ordinary cached ones. A failed read of the list releases no file.
 //
 // The packages below it:
@@ -54,6 +55,7 @@ type Inventory interface {
 	Nodes() []inventory.Node
 	Chunks(node string, post posts.Key) inventory.Post
 	KeptPosts(node string) []posts.Key
+	HasAllAnywhere(teleplay.File) bool
 	Changed() <-chan struct{}
 }
 
@@ -78,8 +80,10 @@ type Options struct {
 	Fills func(node string) bool
 	// KnowsAddresses reports whether a node can store posts that have an address. nil = all can.
 	KnowsAddresses func(node string) bool
-	Send           func(ctx context.Context, node string, o Order) (Result, error)
-	Epoch          uint64 // of this leader
+	// Silent returns the name of a node of a site that has not told its room, because it does not answer; "" or nil = there is none.
+	Silent func(site string) string
+	Send   func(ctx context.Context, node string, o Order) (Result, error)
+	Epoch  uint64 // of this leader
 
 	Spares  bool          // give the kept chunks of the leader a copy on another node
 	NoFill  bool          // ignore Wishes and Night
@@ -118,6 +122,9 @@ type Stats struct {
 // New returns a planner. Limit, Fit and Progress work at once; orders need Run.
 func New(o Options) *Planner {
 	o.Log, o.Wait = cmp.Or(o.Log, slog.New(slog.DiscardHandler)), cmp.Or(o.Wait, 6*time.Hour)
+	if o.Silent == nil {
+		o.Silent = func(string) string { return "" }
+	}
 	if o.PerDay == 0 {
 		o.DayFile = ""
 	}
@@ -165,8 +172,8 @@ func (p *Planner) pass(ctx context.Context) {
 	p.updateSites()
 	for _, s := range p.sites {
 		s.forgetOld()
-		if list := p.list.last.Load(); list != nil && (list != s.keeping.list || s.keeping.due()) {
-			s.planKeeping(list)
+		if all := p.list.last.Load(); all != nil && (all.at(s.name) != s.keeping.list || s.keeping.due()) {
+			s.planKeeping(all.at(s.name))
 		}
 		w := wishes{night: night, fetchNight: fetchNight}
 		for _, wish := range viewers {

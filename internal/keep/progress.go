@@ -109,7 +109,13 @@ func (p *Planner) problem(s *site, lack shortfall) texts.Message {
 			older = n
 		}
 	}
+	silent := p.o.Silent(s.name)
 	switch downloads := lack.download > 0; {
+	case silent != "" && (lack.noRoom > 0 || lack.unplaced || len(s.nodes) == 0):
+		return texts.New("{node} cannot be reached, so it keeps nothing. An administrator finds the reason under Settings, Server.",
+			texts.Values{"node": silent})
+	case len(s.nodes) == 0:
+		return texts.New("No machine of the house {name} is running.", texts.Values{"name": s.name})
 	case full != nil && lack.unplaced && full.noKeeping.active() && full.diskFailure == DiskFailed:
 		return texts.New("The disk of {node} cannot be written. Check the log of that node.", texts.Values{"node": full.Name})
 	case full != nil && (lack.unplaced || lack.noRoom > 0):

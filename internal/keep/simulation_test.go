@@ -4,10 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"maps"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -41,6 +39,7 @@ type simulation struct {
 	nodes      []*simNode
 	files      []teleplay.File
 	limit      int64
+	sites      map[int32][]string
 	listErr    error
 	listChange chan struct{}
 	wishes     []Wish
@@ -177,9 +176,9 @@ func (s *simulation) keep(files ...teleplay.File) { s.editCatalog(func() { s.fil
 func (s *simulation) setLimit(bytes int64)        { s.editCatalog(func() { s.limit = bytes }) }
 func (s *simulation) wish(wishes ...Wish)         { s.do(func() { s.wishes = wishes }) }
 
-func (s *simulation) Files(context.Context) (files []teleplay.File, err error) {
-	s.do(func() { files, err = s.files, s.listErr; s.counts.listReads++ })
-	return files, err
+func (s *simulation) FilesAndSites(context.Context) (files []teleplay.File, sites map[int32][]string, err error) {
+	s.do(func() { files, sites, err = s.files, s.sites, s.listErr; s.counts.listReads++ })
+	return files, sites, err
 }
 
 func (s *simulation) Limit(context.Context) (int64, error) {
@@ -352,49 +351,4 @@ func (s *simulation) holder(site string, id teleplay.ChunkID) *simNode {
 
 func (s *simulation) downloaded() []teleplay.ChunkID {
 	return read(s, func() []teleplay.ChunkID { return slices.Clone(s.downloads) })
-}
-
-// wantDownloads checks the number of chunks that have come from Telegram.
-func (s *simulation) wantDownloads(want int) {
-	s.t.Helper()
-	if got := len(s.downloaded()); got != want {
-		s.t.Fatalf("%d chunks were downloaded, want %d", got, want)
-	}
-}
-
-// wantKept checks that present nodes of the site "home" keep all chunks of exactly these posts of the list.
-func (s *simulation) wantKept(want ...int32) {
-	s.t.Helper()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	whole := map[int32]bool{}
-	for _, f := range s.files {
-		whole[f.Message] = true
-		for c := range f.Chunks(teleplay.Range{Length: f.Size}) {
-			if !slices.ContainsFunc(s.nodes, func(n *simNode) bool { return n.Present && n.Site == "home" && n.chunks[c.ID] == teleplay.ClassKept }) {
-				delete(whole, f.Message)
-			}
-		}
-	}
-	if got := slices.Sorted(maps.Keys(whole)); !slices.Equal(got, want) {
-		s.t.Fatalf("the site keeps the files %v, want %v", got, want)
-	}
-}
-
-// keptChunks returns how many chunks each node keeps.
-func (s *simulation) keptChunks() (counts []int) {
-	s.do(func() {
-		for _, n := range s.nodes {
-			counts = append(counts, n.keptChunks())
-		}
-	})
-	return counts
-}
-
-// wantProblem checks that the problem of these files contains a text, or is empty.
-func (s *simulation) wantProblem(want string, files ...teleplay.File) {
-	s.t.Helper()
-	if got := s.planner.Progress("", files).Problem.String(); !strings.Contains(got, want) || want == "" && got != "" {
-		s.t.Fatalf("the problem is %q, want %q", got, want)
-	}
 }

@@ -180,7 +180,10 @@ func (s *site) setJobs(post posts.Key, jobs []*job) {
 
 // chunks returns the indexes of the chunks of a post that a node has, and of those that it keeps.
 func (s *site) chunks(n *node, post posts.Key) (all, kept *bitset.BitSet) {
-	states := s.o.Inventory.Chunks(n.ID, post)
+	return setsOf(s.o.Inventory.Chunks(n.ID, post))
+}
+
+func setsOf(states inventory.Post) (all, kept *bitset.BitSet) {
 	anyBit, bothBits := make([]uint64, (len(states)+15)/16), make([]uint64, (len(states)+15)/16)
 	for i := 0; i*8 < len(states); i++ { // 32 chunks at a time, with two bits each
 		var b [8]byte

@@ -18,6 +18,7 @@ type Queries interface {
 	ChangePlaybackSettings(ctx context.Context, user int32, c playback.SettingsChange) (playback.Settings, error)
 	TextLanguage(ctx context.Context, user int32) (string, error)
 	SetTextLanguage(ctx context.Context, user int32, tag string) error
+	SetLoginSite(ctx context.Context, user int32, site string) error
 	AppSetting(ctx context.Context, user int32, kind, name string) (string, error)
 	SetAppSetting(ctx context.Context, user int32, kind, name, content string) error
 }

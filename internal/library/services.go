@@ -15,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -87,4 +88,5 @@ type Services struct {
 	JoinRequests JoinRequests
 	Channels     Channels
 	Mover        Mover
+	Machines     *machines.Service
 }

@@ -3,6 +3,7 @@ package server
 import (
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -63,7 +64,7 @@ func (o observation) isCovered(kind string) bool {
 
 // isHeld reports whether an alarm stays for alarmHold. The advice about a channel would mislead after a move or a restore.
 func isHeld(kind string) bool {
-	return kind != AlarmChannel && kind != AlarmChannelLost && kind != AlarmAttachedLost && kind != AlarmWrongLibrary
+	return !slices.Contains([]string{AlarmChannel, AlarmChannelLost, AlarmAttachedLost, AlarmWrongLibrary, AlarmUnreachable}, kind)
 }
 
 var alarmRules = []alarmRule{
@@ -139,6 +140,7 @@ var alarmRules = []alarmRule{
 		return ""
 	}},
 	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
+	{AlarmUnreachable, 0, func(now, _ observation) string { return now.unreachable }},
 	{"sums", 0, func(now, previous observation) string {
 		struck := map[string]int64{}
 		for _, l := range previous.wireStats.Peers {

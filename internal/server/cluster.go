@@ -40,7 +40,7 @@ type cluster struct {
 	engine    atomic.Pointer[node.Engine]     // the engine is nil while this node is starting
 	monitor   atomic.Pointer[monitor]         // the monitor is nil while this node is starting
 	inventory atomic.Pointer[inventory.Index] // the inventory is nil while this node is starting
-	stop      context.CancelFunc              // stops this node as the signal SIGTERM does
+	stop      context.CancelCauseFunc         // stops this node as the signal SIGTERM does; see apiparts.ErrRestart
 
 	handover handover
 	hold     evictionHold
@@ -51,6 +51,10 @@ type cluster struct {
 	keeping  keepCalls
 	converts convertCalls
 	backups  *homecopy.Leader
+
+	machines    machineCalls
+	removed     removedNodes
+	unreachable unreachableNodes
 }
 
 // openCluster prepares the connection to the other nodes and opens the TCP port for their requests,
@@ -60,7 +64,8 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster, c.converts.cluster = c, c, c, c, c
 	c.backups = &homecopy.Leader{Dir: homecopy.In(string(s.DataDir)), Node: s.Name(), State: c.backupState}
 	c.storage.cluster, c.storage.changed = c, make(chan struct{}, 1)
-	c.hold.cluster, c.library.cluster = c, c
+	c.hold.cluster, c.library.cluster, c.removed.cluster, c.unreachable.cluster = c, c, c, c
+	c.machines.cluster, c.machines.settings = c, *s
 	if s.ClusterSecret == "" {
 		c.announcer = newAnnouncer(s, version, log)
 		return c, nil
@@ -101,8 +106,9 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 	}
 	c.wire = peer.New(peer.Options{
 		Certificate: identity.Certificate(),
-		Trusted:     c.ring.Trusted, Find: c.ring.Find, RingAndEpoch: c.ring.RingAndEpoch, ComparePeer: c.ring.ComparePeer,
+		Trusted:     c.removed.trusts, Find: c.ring.Find, RingAndEpoch: c.ring.RingAndEpoch, ComparePeer: c.ring.ComparePeer,
 		GetChunk: c.shareChunk,
+		IsFar:    func(node string) bool { return c.siteOf(node) != c.machines.settings.Site },
 		Posts:    &c.posts.book,
 		Library:  &c.library,
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
@@ -134,7 +140,13 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 			"refused":   c.hold.handleRefused,
 			"safe":      c.hold.handleSafe,
 			"missing":   c.posts.handleMissing,
+			"addresses": c.machines.handleAddresses,
+			"readdress": c.machines.handleReaddress,
+			"ports":     c.machines.handlePorts,
+			"guest":     c.machines.handleGuestAsLeader,
+			"removed":   c.removed.handle,
 		},
+		Guests:  c.machines.handleGuest,
 		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},
 		API:     api.ForwardedHandler(c.api), Grace: requestGrace, Dial: network.Dial, Log: log,
 	})
@@ -177,6 +189,7 @@ func (c *cluster) run(ctx context.Context) error {
 	tasks.Go(func() { failed <- withName("cluster", c.ring.Run(ctx)) })
 	tasks.Go(func() { failed <- withName("port for other nodes", c.wire.Run(ctx, c.listener)) })
 	tasks.Go(func() { c.fetchBackups(ctx) })
+	tasks.Go(func() { c.unreachable.run(ctx) })
 	tasks.Go(func() { c.posts.reportMissing(ctx) })
 	select {
 	case err := <-failed:
@@ -202,7 +215,10 @@ func (c *cluster) leader() (string, bool) {
 // CLUSTER_SECRET, it returns o unchanged.
 func (c *cluster) addPeers(o api.Options) api.Options {
 	if c.ring != nil {
-		o.Peers = &api.Peers{Leader: c.leader, Forward: c.wire.Forward, Call: c.wire.Call, Others: c.otherNodes, CheckLibrary: c.library.check}
+		o.Peers = &api.Peers{
+			Leader: c.leader, Forward: c.wire.Forward, Call: c.wire.Call, Others: c.otherNodes,
+			CheckLibrary: c.library.check, SiteOf: c.siteOf,
+		}
 		o.Grace, o.Drain = streamGrace, c.drain
 	}
 	return o
@@ -338,7 +354,7 @@ const (
 func (c *cluster) drain(ctx context.Context, node string) error {
 	if node == c.self {
 		c.log.Info("this node stops, because an administrator or another node has asked for it")
-		c.stop()
+		c.stop(nil)
 		return nil
 	}
 	if !slices.ContainsFunc(c.ring.Members(), func(m ring.Member) bool { return string(m.ID) == node && m.State != ring.Gone }) {

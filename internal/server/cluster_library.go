@@ -58,7 +58,7 @@ func (l *libraryIdentity) IsWrong() bool { return l.other.Load() != 0 }
 
 // IsCommon is true for the calls with which nodes notice the difference, report it and end it.
 func (*libraryIdentity) IsCommon(call string) bool {
-	return slices.Contains([]string{"setup", "storage", "moved", "status", "drain"}, call)
+	return slices.Contains([]string{"setup", "storage", "moved", "status", "drain", "removed"}, call)
 }
 
 // check implements api.Peers.CheckLibrary.

@@ -138,7 +138,7 @@ func (c *cluster) members(name, url string) []ring.Member {
 	if c.ring == nil {
 		return []ring.Member{{Name: name, URL: url, Site: "default", Build: c.version, State: ring.Alive, Share: 1}}
 	}
-	list := c.ring.Members()
+	list := slices.DeleteFunc(c.ring.Members(), func(m ring.Member) bool { return c.removed.has(m.ID) })
 	own := list[slices.IndexFunc(list, func(m ring.Member) bool { return string(m.ID) == c.self })]
 	order := []ring.State{ring.Alive, ring.Warming, ring.Suspect, ring.Draining, ring.Gone}
 	rank := func(m ring.Member) int {
@@ -204,7 +204,9 @@ func (c *cluster) missingNodes() []api.MissingNode {
 	list := []api.MissingNode{}
 	if c.ring != nil {
 		for _, m := range c.ring.Missing() {
-			list = append(list, api.MissingNode{Address: m.Address, Why: m.Reason, Since: api.Time{Time: m.Since}})
+			if !c.removed.hadAddress(m.Address) {
+				list = append(list, api.MissingNode{Address: m.Address, Why: m.Reason, Since: api.Time{Time: m.Since}})
+			}
 		}
 	}
 	return list

@@ -2,12 +2,12 @@ package server
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/sleep"
+	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/telegram"
 )
@@ -42,15 +42,13 @@ func (c *cluster) announceTelegramAccess(ctx context.Context, pool *telegram.Poo
 	}
 }
 
-// checkTelegram fails if this node cannot download. A node without a bot downloads through another node of its site.
+// checkTelegram fails if this node cannot download. A node without a bot downloads through another node.
 func (c *cluster) checkTelegram(pool *telegram.Pool) error {
 	if len(pool.Status()) > 0 {
 		return errorUnless(pool.Ready(), "No bot is connected to Telegram yet.")
 	}
-	members := c.members("", "")
-	return errorUnless(slices.ContainsFunc(members[1:], func(m ring.Member) bool {
-		return m.Site == members[0].Site && m.State != ring.Gone && m.TelegramAccess.Lanes+len(m.TelegramAccess.Blocked) > 0
-	}), "This node has no bot, and no other node of its site is connected to Telegram.")
+	return errorUnless(siteConnection("", api.Connection{}, c.members("", "")).Telegram,
+		"This node has no bot, and no node that downloads for it is connected to Telegram.")
 }
 
 // telegramAccess returns what the other nodes must know about this node's bots: how many

@@ -19,15 +19,21 @@ func (c *cluster) connection(pool *telegram.Pool) func(site string) api.Connecti
 
 // siteConnection returns how a site reaches Telegram; "" is the site of this node, which is the first
 // of the members and has the connection own. Only the rate of this node's line is known.
+// A site without a bot reaches Telegram through the others.
 func siteConnection(site string, own api.Connection, members []ring.Member) (c api.Connection) {
 	site = cmp.Or(site, members[0].Site)
 	if site == members[0].Site {
 		c = own
 	}
-	for _, m := range members[1:] {
-		// A bot that Telegram has told to wait has reached Telegram.
-		reaches := m.TelegramAccess.Lanes > 0 || len(m.TelegramAccess.Blocked) > 0
-		c.Telegram = c.Telegram || reaches && m.Site == site && m.State != ring.Gone
-	}
+	hasBot := slices.ContainsFunc(members, func(m ring.Member) bool {
+		return m.Site == site && servesLibrary(m) && (m.MayLead || reachesTelegram(m))
+	})
+	c.Telegram = c.Telegram || !hasBot && own.Telegram ||
+		slices.ContainsFunc(members[1:], func(m ring.Member) bool { return reachesTelegram(m) && (m.Site == site || !hasBot) })
 	return c
+}
+
+// reachesTelegram is also true for a node whose bots Telegram has told to wait.
+func reachesTelegram(m ring.Member) bool {
+	return m.State != ring.Gone && m.TelegramAccess.Lanes+len(m.TelegramAccess.Blocked) > 0
 }

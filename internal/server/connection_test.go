@@ -24,7 +24,9 @@ func TestSiteConnection(t *testing.T) {
 		{"it has left", "", offline, ring.Member{Site: "home", State: ring.Gone, TelegramAccess: connected}, offline},
 		{"it is at another site", "", offline, ring.Member{Site: "cabin", TelegramAccess: connected}, offline},
 		{"the client is at that site", "cabin", offline, ring.Member{Site: "cabin", TelegramAccess: connected}, api.Connection{Telegram: true}},
-		{"only that site is cut off", "cabin", online, ring.Member{Site: "cabin"}, api.Connection{}},
+		{"only that site is cut off", "cabin", online, ring.Member{Site: "cabin", MayLead: true}, api.Connection{}},
+		{"that site has no bot", "cabin", online, ring.Member{Site: "cabin"}, api.Connection{Telegram: true}},
+		{"no site has a connected bot", "cabin", offline, ring.Member{Site: "cabin"}, api.Connection{}},
 	} {
 		self := ring.Member{Site: "home", TelegramAccess: connected} // its own report may be a second old
 		if got := siteConnection(c.site, c.own, []ring.Member{self, c.other}); got != c.want {

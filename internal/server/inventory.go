@@ -32,8 +32,8 @@ func (c *cluster) openInventory(s *config.Settings, disk *cache.Disk) *inventory
 func (c *cluster) runningMembers() (list []inventory.Member, changed <-chan struct{}) {
 	changed = c.ring.Changed()
 	for _, m := range c.ring.Members() {
-		if servesLibrary(m) || string(m.ID) == c.self {
-			list = append(list, inventory.Member{ID: string(m.ID), Name: m.Name, Site: m.Site, Draining: m.State == ring.Draining})
+		if servesLibrary(m) && !c.removed.has(m.ID) || string(m.ID) == c.self {
+			list = append(list, inventory.Member{ID: string(m.ID), Name: m.Name, Site: m.Site, Address: m.Gossip, Draining: m.State == ring.Draining})
 		}
 	}
 	return list, changed

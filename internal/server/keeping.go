@@ -54,7 +54,7 @@ func (k *keepCalls) plannerOptions(s *config.Settings, index *inventory.Index) k
 	}
 	if r := k.cluster.ring; r != nil {
 		o.Owner = func(site string, id teleplay.ChunkID) string { return string(r.Snapshot().OwnerAt(site, id)) }
-		o.KnowsAddresses, o.Spares = r.KnowsAddresses, true
+		o.KnowsAddresses, o.Silent, o.Spares = r.KnowsAddresses, k.cluster.silentAt, true
 		o.Fills = func(node string) bool {
 			return slices.ContainsFunc(r.Members(), func(m ring.Member) bool { return string(m.ID) == node && m.Weight > 0 })
 		}

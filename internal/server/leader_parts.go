@@ -148,8 +148,10 @@ func (l *LeaderTasks) addKeeping() error {
 		Log:       log,
 
 		Whereabouts: db.Whereabouts,
+		Site:        l.o.Settings.Site,
+		Sites:       l.sites,
 	})
-	return required.Check(planning, "Owner", "Fills", "KnowsAddresses", "Send", "Log") // these come with the cluster
+	return required.Check(planning, "Owner", "Fills", "KnowsAddresses", "Silent", "Send", "Log") // these come with the cluster
 }
 
 // addChatBot adds the part that answers people in their chats.
@@ -173,6 +175,7 @@ func (l *LeaderTasks) addChatBot() {
 		ChannelMessages: &l.channelMessages,
 		SetCommandsIn:   l.bot.SetCommandsIn,
 		Share:           l.o.API.Share,
+		HouseOf:         l.houseOf,
 
 		Restored:      l.o.Telegram.Restored,
 		Node:          s.Name(),
@@ -331,6 +334,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		ReadBack:         l.readBack.Read,
 		Channels:         l.channels,
 		Mover:            l.mover,
+		Machines:         l.machines,
 	}
 }
 

@@ -118,7 +118,7 @@ func (l *LeaderTasks) runUntilSwitch(ctx context.Context) (channelSwitch, error)
 func (l *LeaderTasks) replace(ctx context.Context) error {
 	next := &LeaderTasks{
 		o: l.o, term: l.term, DB: l.DB, database: l.database, headStarts: l.headStarts,
-		Watchers: l.Watchers, Planner: l.Planner, keeper: l.keeper, contents: l.contents, lookups: l.lookups,
+		Watchers: l.Watchers, Planner: l.Planner, keeper: l.keeper, contents: l.contents, lookups: l.lookups, machines: l.machines,
 	}
 	next.formerAccount, _ = l.botAccount()
 	if err := next.addChannelParts(ctx); err != nil {

@@ -27,6 +27,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node"
@@ -49,6 +50,7 @@ type LeaderTasks struct {
 	Watchers        *keep.Watchers
 	Planner         *keep.Planner
 	keeper          *athome.Keeper
+	machines        *machines.Service
 	contents        ingest.Contents
 	ingest          func(context.Context)
 	skips           *finder.Finder
@@ -81,7 +83,9 @@ type LeaderOptions struct {
 	Converter  *convert.Service
 	API        *api.API
 	Inventory  *inventory.Index
-	Planning   keep.Options // those options of the planner that need no catalog
+	Cluster    machines.Cluster
+	SiteURL    func(site string) string // see cluster.siteURL
+	Planning   keep.Options             // those options of the planner that need no catalog
 	Log        *slog.Logger
 
 	// Connection says how a site reaches Telegram; nil = all do.
@@ -117,6 +121,7 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 	if err := l.addKeeping(); err != nil {
 		return nil, err
 	}
+	l.addMachines()
 	l.addIngest()
 	l.addWorkDetails()
 	l.addSkips()
@@ -184,6 +189,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.skips.Run(ctx); return nil })
 	g.Go(func() error { l.headStarts.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })
+	g.Go(func() error { l.machines.Run(ctx); return nil })
 	g.Go(func() error { l.careForLastCopies(ctx); return nil })
 	g.Go(func() error { return l.runStorageChannels(ctx) })
 	return g.Wait()
@@ -209,8 +215,8 @@ func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
 // homePlanner is the planner with the types of package athome, which the catalog imports too.
 type homePlanner struct{ *keep.Planner }
 
-func (p homePlanner) Limit(ctx context.Context) (athome.Limit, error) {
-	l, err := p.Planner.Limit(ctx)
+func (p homePlanner) Limit(ctx context.Context, site string) (athome.Limit, error) {
+	l, err := p.Planner.Limit(ctx, site)
 	return athome.Limit(l), err
 }
 

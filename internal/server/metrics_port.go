@@ -98,6 +98,7 @@ func (m *monitor) handler() http.Handler {
 	})
 	mux.Handle("POST "+LiveCheckPath, m.liveCheck)
 	mux.Handle(MovePath, MoveHandler(m.secret, m.mover))
+	mux.Handle(MachinesPath, commandHandler(m.secret, m.machineService, answerMachinesCall))
 	mux.HandleFunc("GET /debug/pprof/", pprof.Index)
 	mux.HandleFunc("GET /debug/pprof/profile", pprof.Profile)
 	mux.HandleFunc("GET /debug/pprof/symbol", pprof.Symbol)

@@ -42,6 +42,7 @@ type observation struct {
 	// and the leader; empty = no difference is known.
 	differentSettings []string
 	wrongLibrary      string // see libraryIdentity.problem
+	unreachable       string // see unreachableNodes.problem
 
 	members      []ring.Member
 	ringStats    ring.Stats
@@ -96,7 +97,7 @@ func (m *monitor) observe() (s observation) {
 		s = observation{members: m.cluster.ring.Members(), ringStats: m.cluster.ring.Stats(), wireStats: m.cluster.wire.Stats()}
 		id, lead, _ := m.cluster.ring.Leader()
 		s.leader = currentLeader{string(id), lead.Epoch}
-		s.wrongLibrary = m.cluster.library.problem()
+		s.wrongLibrary, s.unreachable = m.cluster.library.problem(), m.cluster.unreachable.problem()
 		if names := m.cluster.settings.different.Load(); names != nil {
 			s.differentSettings = *names
 		}

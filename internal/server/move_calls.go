@@ -44,14 +44,20 @@ func hasMoveToken(r *http.Request, secret string) bool {
 // MoveHandler answers teleplay move with the types of package move, or with a text for the operator. mover returns nil
 // while the node does not lead.
 func MoveHandler(secret string, mover func() library.Mover) http.HandlerFunc {
+	return commandHandler(secret, mover, answerMoveCall)
+}
+
+// commandHandler answers a command that needs a MoveToken, with a part that is nil while the node does not lead.
+func commandHandler[Part comparable](secret string, part func() Part, call func(*http.Request, Part) (any, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		switch m := mover(); {
-		case m == nil:
+		var none Part
+		switch m := part(); {
+		case m == none:
 			http.Error(w, "This node does not lead. Run the command on the leader, which teleplay status names.", http.StatusServiceUnavailable)
 		case !hasMoveToken(r, secret):
 			http.Error(w, "The running node has another JWT_SECRET. Run the command with the settings of that node.", http.StatusForbidden)
 		default:
-			if answer, err := answerMoveCall(r, m); err != nil {
+			if answer, err := call(r, m); err != nil {
 				http.Error(w, operatorText(err), http.StatusConflict)
 			} else {
 				writeJSON(w, answer)
@@ -75,8 +81,10 @@ func answerMoveCall(r *http.Request, m library.Mover) (any, error) {
 		files, _, err := m.Lost(ctx, 0, max(page, 1), LostPerPage)
 		return files, err
 	}
-	return nil, errors.New("the node does not know this request: restart it, so that it runs the same version as this command")
+	return nil, errUnknownCommand
 }
+
+var errUnknownCommand = errors.New("the node does not know this request: restart it, so that it runs the same version as this command")
 
 func operatorText(err error) string {
 	if e, ok := errors.AsType[*teleplay.Error](err); ok {

@@ -3,6 +3,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,38 +56,38 @@ var (
 // has no TELEGRAM_BOT_TOKEN, and runs the node until ctx ends. The node stays connected to the
 // other nodes until its last stream to a client has ended.
 func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) error {
-	first, err := runOnce(ctx, s, ln, o)
-	if first == 0 {
+	if err := s.CheckNotRemoved(); err != nil {
 		return err
 	}
-	if !s.JoinsCluster() {
-		s.ReplaceChannel(first)
+	next, err := runOnce(ctx, s, ln, o)
+	if next == nil {
+		return err
 	}
 	ln.Close()
 	if ln, err = o.Network.listen(ln.Addr().String(), config.Listen); err != nil {
 		return err
 	}
 	defer ln.Close()
-	return Run(ctx, s, ln, o)
+	return Run(ctx, *next, ln, o)
 }
 
-// runOnce is Run. If the node has stopped in order to start with the library's first channel, it returns that channel.
-func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Options) (first int64, err error) {
+// runOnce is Run. If the node has stopped in order to start again, it returns the settings for that.
+func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Options) (next *config.Settings, err error) {
 	clu, err := openCluster(&s, o.Version, o.Network, o.Log)
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
 	life, leave := context.WithCancel(context.WithoutCancel(outer))
 	defer leave()
-	ctx, stop := context.WithCancel(outer)
-	defer stop()
+	ctx, stop := context.WithCancelCause(outer)
+	defer stop(nil)
 	clu.stop = stop
 	if clu.ring != nil {
 		defer context.AfterFunc(ctx, clu.ring.Drain)()
 	}
 	ended := make(chan error, 1)
 	go func() {
-		defer stop()
+		defer stop(nil)
 		ended <- clu.run(life)
 	}()
 	own := s
@@ -97,10 +98,16 @@ func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Option
 		err = runNode(ctx, own, s, clu, ln, o)
 	}
 	leave()
-	if err = errors.Join(err, <-ended); err == nil && outer.Err() == nil {
-		return clu.storage.restartWith.Load(), nil
+	if err = errors.Join(err, <-ended); err != nil || outer.Err() != nil {
+		return nil, err
 	}
-	return 0, err
+	next = clu.machines.nextSettings()
+	if first := clu.storage.restartWith.Load(); first != 0 {
+		if next = cmp.Or(next, &own); !next.JoinsCluster() {
+			next.ReplaceChannel(first)
+		}
+	}
+	return next, nil
 }
 
 // runNode runs the node until ctx ends. It returns only when the streams to clients have also
@@ -223,6 +230,8 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				Converter:  converter,
 				API:        apiServer,
 				Inventory:  chunkIndex,
+				Cluster:    &c.machines,
+				SiteURL:    c.siteURL,
 				Planning:   c.keeping.plannerOptions(&s, chunkIndex),
 				Log:        log,
 

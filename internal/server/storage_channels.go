@@ -88,7 +88,7 @@ func (sc *storageChannels) follow(storage posts.Storage) error {
 	if storage.First != own { // the pool must not follow, because its downloads go into the cache of own
 		log.Info("this node starts again, because the library began in another storage channel", "channel", storage.First)
 		sc.restartWith.Store(storage.First)
-		sc.cluster.stop()
+		sc.cluster.stop(nil)
 		return errOtherIdentity
 	}
 	sc.use(storage)

@@ -46,7 +46,7 @@ var (
 	errThisNodeLeads = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "This node has become the leader and handles the request itself.")
 )
 
-// Peers gives the API access to the other nodes of the cluster. All fields but the last two are required.
+// Peers gives the API access to the other nodes of the cluster. All fields but the last three are required.
 type Peers struct {
 	// Leader returns the ID of the node that leads now; false = no node leads.
 	Leader func() (string, bool)
@@ -61,6 +61,16 @@ type Peers struct {
 	Others func() []string
 	// CheckLibrary fails while the leader has another library than this node. Clients then get its error.
 	CheckLibrary func() error
+	// SiteOf returns the site of the node with this ID, or "". If it is nil, nodes of different sites need different URLs.
+	SiteOf func(node string) string
+}
+
+// siteOf calls SiteOf if it is set. p may be nil.
+func (p *Peers) siteOf(node string) string {
+	if p == nil || p.SiteOf == nil {
+		return ""
+	}
+	return p.SiteOf(node)
 }
 
 // checkLibrary calls CheckLibrary if it is set. p may be nil.

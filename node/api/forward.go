@@ -25,6 +25,8 @@ const (
 	// leaderCheckInterval, this is less than a second. So if the leader is frozen, a request that
 	// changes something fails within a second.
 	pulseTimeout = 400 * time.Millisecond
+	// farPulseTimeout replaces it for a leader at another site, because a film may fill the link between the sites.
+	farPulseTimeout = 3 * time.Second
 	// uploadPulses is how many pings in a row must fail until the piece of an upload is given up. The piece
 	// itself can fill the line to the leader, and can take hours.
 	uploadPulses = 10
@@ -34,6 +36,7 @@ const (
 	// headerClient describes the client of a forwarded request: its protocol, its IP address and the URL of the
 	// node that it asked, for example "https 203.0.113.7 http://10.0.0.2:8000".
 	headerClient = "Tp-Client"
+	headerNode   = "Tp-Node"   // header of a forwarded request: the ID of the node that the client asked
 	headerWrites = "Tp-Writes" // header of a forwarded request that must not be repeated, whatever its method is
 	headerOrigin = "Tp-Origin" // header of a forwarded request: the origin at which the client reaches the node that it asked
 	// headerVersions is on the requests that a follower forwards, unless it is a playback.Converters.OlderFollower.
@@ -148,7 +151,11 @@ func (a *API) watchLeader(node string, client net.Conn, pulses int, cancel func(
 }
 
 func (a *API) isSilent(ctx context.Context, node string) bool {
-	ctx, cancel := context.WithTimeout(ctx, pulseTimeout)
+	timeout := pulseTimeout
+	if site := a.o.Peers.siteOf(node); site != "" && site != a.o.Members()[0].Site {
+		timeout = farPulseTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	_, err := a.o.Peers.Call(ctx, node, "pulse", nil)
 	var e *teleplay.Error
@@ -176,6 +183,7 @@ type forwardedClient struct {
 	address netip.Addr
 	https   bool
 	nodeURL string // URL of the node that the client asked, as the other nodes know it
+	site    string // of that node; "" = unknown
 	// origin is where the client reaches the node that it asked, for URLs in the response; "" = a node with an
 	// older version forwarded the request.
 	origin   string
@@ -207,6 +215,7 @@ func ForwardedHandler(current func() *API) fasthttp.RequestHandler {
 		c := forwardedClient{
 			https:    scheme == "https",
 			nodeURL:  node,
+			site:     a.o.Peers.siteOf(string(rc.Request.Header.Peek(headerNode))),
 			origin:   string(rc.Request.Header.Peek(headerOrigin)),
 			grantKey: string(rc.Request.Header.Peek(headerGrant)),
 		}

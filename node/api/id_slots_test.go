@@ -44,7 +44,7 @@ var objectKinds = []struct{ word, thing string }{
 	{"file_id", "file"}, {"file_ids", "file"}, {"profile_id", "profile"}, {"/profiles", "profile"},
 	{"view_folder_ids", "folder"}, {"add_folder_ids", "folder"}, {"/join-requests", "join request"}, {"/channels", "channel"}, {"/send-again", "missing file"},
 	{"/lists", "list"}, {"/works", "work"}, {"/separate", "joined file"}, {"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"},
-	{"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/keeps", "keep"},
+	{"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/keeps", "keep"}, {"/invitations", "invitation"},
 	{"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
 }
 

@@ -22,6 +22,8 @@ type keepJSON struct {
 	SeriesKey   *string       `json:"series_key"`
 	Season      *int          `json:"season"`
 	ListID      int32         `json:"list_id,omitempty"`
+	Site        string        `json:"site,omitempty"`
+	Elsewhere   bool          `json:"elsewhere,omitempty"`
 	UserID      int32         `json:"user_id"`
 	UserName    string        `json:"user_name"`
 	Files       int           `json:"files"`
@@ -47,6 +49,8 @@ func (q *request) keepJSON(s athome.Status) keepJSON {
 		SeriesKey:   shapes.NullIfEmpty(t.Series),
 		Season:      shapes.NullIfZero(t.Season),
 		ListID:      t.List,
+		Site:        t.Site,
+		Elsewhere:   s.Elsewhere,
 		UserID:      s.User.ID,
 		UserName:    s.User.Name(),
 		Files:       len(s.Files),
@@ -65,6 +69,7 @@ type keepListJSON struct {
 	DefaultLimit int64      `json:"default_limit"`
 	MaxLimit     int64      `json:"max_limit"`
 	Used         int64      `json:"used"`
+	Site         string     `json:"site,omitempty"`
 }
 
 // person returns the viewer for package athome.
@@ -86,8 +91,8 @@ func (keepRoutes) listKeeps(ctx context.Context, q *request, k *athome.Keeper) e
 	if err != nil {
 		return err
 	}
-	l, err := k.Limit(ctx)
-	return q.respond(200, keepListJSON{shapes.List(keeps, q.keepJSON), l.Bytes, l.Default, l.Max, l.Used}, err)
+	l, err := k.LimitAt(ctx, q.person())
+	return q.respond(200, keepListJSON{shapes.List(keeps, q.keepJSON), l.Bytes, l.Default, l.Max, l.Used, k.OwnSite(q.person())}, err)
 }
 
 // addKeep handles POST /api/keeps: it keeps a file, a folder, a season, a series or a list at home.
@@ -98,11 +103,12 @@ func (keepRoutes) addKeep(ctx context.Context, q *request, k *athome.Keeper) err
 		Series *string `json:"series_key"`
 		Season *int16  `json:"season"`
 		List   *int32  `json:"list_id"`
+		Site   string  `json:"site"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
 	}
-	var t athome.Target
+	t := athome.Target{Site: in.Site}
 	switch {
 	case in.List != nil:
 		if *in.List == 0 || in.File != nil || in.Folder != nil || in.Series != nil {

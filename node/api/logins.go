@@ -26,6 +26,13 @@ type loginRoutes struct {
 // writeLogin responds to a successful login with the tokens, the user, and the ID and the scope of
 // the login session.
 func (rt loginRoutes) writeLogin(ctx context.Context, q *request, login access.Login) error {
+	site := q.site()
+	if nodes := q.members(); site == "" && len(nodes) > 1 { // a node of another site may lead later
+		site = nodes[0].Site
+	}
+	if err := q.library().NoteLoginSite(ctx, login, site); err != nil { // the client needs its tokens in any case
+		rt.log.Debug("storing the site of a login failed", slog.String("request", q.id), slog.Any("err", err))
+	}
 	tokens, err := rt.issueTokens(ctx, q, login)
 	return q.respond(200, loginJSON{tokens, login.Session.ID, tokens.User.Scope}, err)
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -60,7 +61,9 @@ func (q *request) origin(host string) string {
 
 // site returns the site of the node that the client has asked; "" = this node's own.
 func (q *request) site() string {
-	if c, ok := q.forwardedClient(); ok {
+	if c, ok := q.forwardedClient(); c.site != "" {
+		return c.site
+	} else if ok {
 		for _, m := range q.members() {
 			if m.URL == c.nodeURL && m.State != "gone" {
 				return m.Site
@@ -72,15 +75,19 @@ func (q *request) site() string {
 
 // servingNodes returns the URLs of the nodes that can send a file to the client. The first one is
 // the node that the client asked, with the origin from clientOrigin. If that is an HTTPS URL, the list
-// contains no nodes without HTTPS, because a web page with HTTPS cannot use them.
+// contains no nodes without HTTPS, because a web page with HTTPS cannot use them. It contains no nodes of
+// other sites: their addresses may belong to any device in the client's house.
 func (o *origins) servingNodes(q *request) []string {
 	nodes := o.members()
 	askedURL := nodes[0].URL
 	if c, ok := q.forwardedClient(); ok {
 		askedURL = c.nodeURL
 	}
-	urls := []string{o.clientOrigin(q)}
+	urls, site := []string{o.clientOrigin(q)}, cmp.Or(q.site(), nodes[0].Site)
 	for _, m := range nodes {
+		if m.Site != site {
+			continue
+		}
 		if m.URL != askedURL && m.State != "draining" && m.State != "gone" && (!strings.HasPrefix(urls[0], "https:") || strings.HasPrefix(m.URL, "https:")) {
 			urls = append(urls, m.URL)
 		}

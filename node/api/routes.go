@@ -4,12 +4,13 @@ import (
 	"context"
 
 	"github.com/fasthttp/router"
+	"github.com/valyala/fasthttp"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/apps/apk"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/valyala/fasthttp"
 )
 
 type handler func(context.Context, *request) error
@@ -132,6 +133,7 @@ func (a *API) routes() []route {
 		languages  languageRoutes
 		channels   channelRoutes
 		storage    storageRoutes
+		machines   machineRoutes
 	)
 	r := func(method string, paths []string, auth authRule, right access.Right, effect Effect, h handler) route {
 		return route{method: method, paths: paths, auth: auth, right: right, effect: effect, handle: h}
@@ -328,6 +330,10 @@ func (a *API) routes() []route {
 		r("GET", p("/api/cluster"), authUserAnyNode, access.ListNodes, Reads, a.node.cluster),
 		r("GET", p("/api/admin/status"), authUserAnyNode, access.Manage, Reads, a.adminOnly(a.node.status)),
 		r("POST", p("/api/admin/nodes/{node}/drain"), authUserAnyNode, access.Manage, Writes, a.adminOnly(a.node.drainNode)),
+		r("POST", p("/api/admin/nodes/{node}/remove"), authUser, access.Manage, Writes, withMachines(machines.remove)).needsAllParts(),
+		r("GET", p("/api/admin/machines"), authUser, access.Manage, Reads, withMachines(machines.listMachines)).needsAllParts(),
+		r("POST", p("/api/admin/invitations"), authUser, access.Manage, Writes, withMachines(machines.invite)).needsAllParts(),
+		r("DELETE", p("/api/admin/invitations/{id}"), authUser, access.Manage, Writes, withMachines(machines.withdraw)).needsAllParts(),
 		r("GET", p("/api/admin/users"), authUser, access.Manage, Reads, a.adminOnly(accounts.listUsers)),
 		r("POST", p("/api/admin/users/{id}/logout"), authUser, access.Manage, Writes, a.adminOnly(withID(accounts.logoutUser))),
 		r("GET", p("/api/admin/join-requests"), authUser, access.Manage, Reads, a.adminOnly(joinRoutes{}.listRequests)).isRecent(),

@@ -13,6 +13,7 @@ import (
 	"github.com/valyala/fasthttp"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
@@ -23,6 +24,8 @@ const (
 	// workerIdleTimeout is how long a goroutine that has served a connection waits for the next
 	// connection before it ends.
 	workerIdleTimeout = time.Second
+	// restartGrace replaces Options.Grace after apiparts.ErrRestart.
+	restartGrace = 2 * time.Second
 )
 
 // Run accepts connections from ln and handles their requests until ctx ends. Then it closes ln and
@@ -62,7 +65,11 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 	group.Go(func() error {
 		<-inner.Done()
 		a.startDrain()
-		grace, cancel := context.WithTimeout(context.Background(), a.o.Grace)
+		wait := a.o.Grace
+		if errors.Is(context.Cause(ctx), apiparts.ErrRestart) {
+			wait = restartGrace
+		}
+		grace, cancel := context.WithTimeout(context.Background(), wait)
 		defer cancel()
 		err := server.ShutdownWithContext(grace)
 		if errors.Is(err, context.DeadlineExceeded) {

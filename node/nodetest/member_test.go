@@ -1,11 +1,13 @@
 package nodetest_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
 	"net"
 	"net/netip"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -85,6 +87,10 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 	}
 	m.openDisk()
 	m.wire = peer.New(peer.Options{
+		IsFar: func(node string) bool {
+			site := cmp.Or(m.machine.site, "default")
+			return slices.ContainsFunc(m.Ring.Members(), func(o ring.Member) bool { return string(o.ID) == node && o.Site != site })
+		},
 		Certificate: id.Certificate(),
 		Trusted:     m.Trusted, Find: m.Find, RingAndEpoch: m.RingAndEpoch, ComparePeer: m.ComparePeer,
 		GetChunk: m.share, NodeID: func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) }, Calls: m.calls(),

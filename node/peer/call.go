@@ -85,6 +85,10 @@ func (w *Wire) serveCall(rc *fasthttp.RequestCtx, from [32]byte, name string) {
 		rc.SetStatusCode(fasthttp.StatusNotFound)
 		return
 	}
+	w.answerCall(rc, from, name, handler)
+}
+
+func (w *Wire) answerCall(rc *fasthttp.RequestCtx, from [32]byte, name string, handler CallHandler) {
 	body, ok := readCall(rc)
 	if !ok {
 		rc.SetConnectionClose()

@@ -57,6 +57,9 @@ func (p *peer) connect(ctx context.Context, timeout time.Duration, fresh bool) (
 		return c, true, nil
 	}
 	p.mu.Unlock()
+	if isFar := p.wire.o.IsFar; isFar != nil && isFar(p.node) {
+		timeout = farDialTimeout
+	}
 	dialCtx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	raw, err := p.wire.o.Dial(dialCtx, address)

@@ -13,6 +13,8 @@ const (
 	// a chunk or needs it next and could also get it elsewhere, and otherwise within dialTimeout.
 	// The TLS handshake has a time limit of the same length.
 	urgentDialTimeout, dialTimeout = 250 * time.Millisecond, time.Second
+	// farDialTimeout replaces both for a node at another site. A full home uplink delays each packet by up to seconds.
+	farDialTimeout = 5 * time.Second
 	// During a response with chunks, another node must send something at least every frameTimeout:
 	// a node that has no data to send sends a heartbeat each second. Each write to another node
 	// must also end within frameTimeout.

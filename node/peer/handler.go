@@ -51,6 +51,10 @@ func (w *Wire) serve(rc *fasthttp.RequestCtx) {
 func (w *Wire) route(rc *fasthttp.RequestCtx) {
 	c, ok := rc.Conn().(*serverConn)
 	if ok && !c.keyKnown {
+		if w.isGuest(c.ConnectionState().ServerName) {
+			w.serveGuest(rc)
+			return
+		}
 		c.peerKey, c.keyKnown = fingerprint(c.ConnectionState())
 		c.peerID = w.o.NodeID(c.peerKey)
 	}
@@ -86,6 +90,7 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 		return
 	}
 	if forwarded {
+		rc.Request.Header.Set(headerNode, c.peerID)
 		w.serveForwarded(rc)
 		c.lingers.Store(rc.Response.ConnectionClose())
 		return

@@ -7,8 +7,9 @@ import (
 	"net"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/valyala/fasthttp"
+
+	"github.com/teleplay/teleplay"
 )
 
 // Options configures a Wire. Certificate, Trusted and Find are required. All functions must be safe
@@ -24,6 +25,8 @@ type Options struct {
 	Find func(node string) (address string, fingerprint [32]byte, ok bool)
 	// NodeID returns the id of the node with this key, for Want.Asker. nil = the id is unknown.
 	NodeID func(fingerprint [32]byte) string
+	// IsFar reports whether a node is at another site. nil = none is.
+	IsFar func(node string) bool
 
 	// GetChunk returns a chunk that another node has requested. If the chunk is not complete yet,
 	// GetChunk returns a PendingChunk instead, from which the parts can be read as they arrive. To
@@ -52,6 +55,8 @@ type Options struct {
 	Calls map[string]CallHandler
 	// Streams contains the handlers for Wire.Stream, by the name of the call.
 	Streams map[string]StreamHandler
+	// Guests answers machines that are no members yet, and must itself check who they are. nil = they cannot connect.
+	Guests CallHandler
 	// API handles clients' requests that other nodes forward. The header Tp-Client contains what
 	// the other node has passed to Forward as client. nil = forwarded requests are refused.
 	API fasthttp.RequestHandler

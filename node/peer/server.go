@@ -38,7 +38,7 @@ const (
 // other nodes are cancelled at once. So the caller should stop all streams to players before it
 // ends ctx. Run returns when all its goroutines have ended.
 func (w *Wire) Run(ctx context.Context, ln net.Listener) error {
-	in := &listener{Listener: ln, wire: w, tls: w.tlsConfig(w.o.Trusted), open: map[*deadlineConn]bool{}}
+	in := &listener{Listener: ln, wire: w, tls: w.serverTLS(), open: map[*deadlineConn]bool{}}
 	server := &fasthttp.Server{
 		Handler:               w.serve,
 		ReadTimeout:           readTimeout,

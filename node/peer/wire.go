@@ -84,6 +84,7 @@ const (
 	headerPost     = "Tp-Post"     // in requests for chunks: their post as a teleplay.Segment in JSON, if the sender knows an address for it
 	headerDocument = "Tp-Document" // in requests for chunks without Tp-Post: the document of their post, if the sender knows it
 	headerClient   = "Tp-Client"   // in forwarded client requests: information about the client, which only package api reads
+	headerNode     = "Tp-Node"     // in forwarded client requests: the id of the sender; the receiver sets it for package api
 
 	// headerState is in responses with chunks: hit (all requested chunks are complete) or filling (some are still being
 	// loaded or cannot be sent).

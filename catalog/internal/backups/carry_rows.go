@@ -238,10 +238,17 @@ func keepFile(from, to *store.Tx, f teleplay.File) error {
 	if skip, err := to.Exists(needless, f.User, file, folder, maxCarriedKeeps); err != nil || skip {
 		return err
 	}
+	var site string
+	const oneSite = `SELECT CASE WHEN min(site) = max(site) THEN min(site) ELSE '' END FROM keeps
+		WHERE folder_id = $1 OR file_id IN (SELECT id FROM files WHERE channel_message_id = $2)`
+	if err := from.Row(oneSite, folder, f.Message).Scan(&site); err != nil {
+		return err
+	}
 	id, err := to.NewID("keeps")
 	if err == nil {
-		_, err = to.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, position)
-			VALUES ($1, $2, $3, $4, '', 0, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`, id, f.User, sqldb.NullID(file), sqldb.NullID(folder))
+		_, err = to.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, site, position)
+			VALUES ($1, $2, $3, $4, '', 0, $5, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
+			id, f.User, sqldb.NullID(file), sqldb.NullID(folder), site)
 	}
 	return err
 }

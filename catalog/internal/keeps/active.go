@@ -123,9 +123,9 @@ func keepsOfUser(t *store.Tx, user int32) (*userKeeps, error) {
 	}
 	rows, err := store.List(t, func(s store.Scanner) (k keepRow, err error) {
 		err = s.Scan(&k.id, &k.position, (*sqldb.NullID)(&k.target.File), (*sqldb.NullID)(&k.target.Folder), &k.series, &k.target.Season,
-			(*sqldb.NullID)(&k.target.ListUser), &k.target.List)
+			(*sqldb.NullID)(&k.target.ListUser), &k.target.List, &k.target.Site)
 		return k, err
-	}, `SELECT id, position, file_id, folder_id, series, season, list_user, list_id FROM keeps WHERE user_id = $1 ORDER BY position`, user)
+	}, `SELECT id, position, file_id, folder_id, series, season, list_user, list_id, site FROM keeps WHERE user_id = $1 ORDER BY position`, user)
 	if err != nil {
 		return nil, err
 	}
@@ -137,7 +137,7 @@ func keepsOfUser(t *store.Tx, user int32) (*userKeeps, error) {
 	if err != nil {
 		return nil, err
 	}
-	own := &userKeeps{rev, grouped, keeps, coveredBy(keeps), stored, stamps, where}
+	own := &userKeeps{rev, grouped, keeps, coveredBySite(keeps), stored, stamps, where}
 	if !t.Writes && (cached == nil || cached.rev <= rev || cached.grouped < grouped) {
 		cache.CompareAndSwap(cached, own)
 	}

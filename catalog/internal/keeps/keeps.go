@@ -35,14 +35,20 @@ var noSuchTarget = map[athome.Kind]texts.Message{
 type Keeps struct{ DB *store.DB }
 
 // Files returns the files of all active keeps, each file once, those of the oldest keep first. Gone returns the missing ones.
-func (k Keeps) Files(ctx context.Context) (files []teleplay.File, err error) {
+func (k Keeps) Files(ctx context.Context) ([]teleplay.File, error) {
+	files, _, err := k.FilesAndSites(ctx)
+	return files, err
+}
+
+// FilesAndSites is Files. For each file that is not kept for all sites, also a missing one, it adds the sites that keep it.
+func (k Keeps) FilesAndSites(ctx context.Context) (files []teleplay.File, sites map[int32][]string, err error) {
 	k.DB.CatchUp(ctx)
 	err = k.DB.Read(ctx, "list kept files", func(t *store.Tx) error {
 		keeps, err := everybodysKeeps(t)
 		if err != nil {
 			return err
 		}
-		files = nil
+		files, sites = nil, map[int32][]string{}
 		seen := map[int32]bool{}
 		for _, keep := range keeps {
 			whole, err := withFiles(t, keep)
@@ -51,13 +57,21 @@ func (k Keeps) Files(ctx context.Context) (files []teleplay.File, err error) {
 			}
 			for _, f := range whole.Files {
 				if !seen[f.ID] {
-					files, seen[f.ID] = append(files, f), true
+					files = append(files, f)
 				}
+			}
+			for _, id := range append(idsOf(whole.Files), idsOf(whole.Gone)...) {
+				if site := keep.Target.Site; site == "" {
+					delete(sites, id)
+				} else if !seen[id] || sites[id] != nil && !slices.Contains(sites[id], site) {
+					sites[id] = append(sites[id], site)
+				}
+				seen[id] = true
 			}
 		}
 		return nil
 	})
-	return files, err
+	return files, sites, err
 }
 
 // List returns the active keeps of a user or of everybody, the oldest first. A keep whose target the
@@ -80,7 +94,7 @@ func (k Keeps) List(ctx context.Context, user int32, everybody bool) (all []atho
 				return err
 			}
 			if !slices.ContainsFunc(keep.places, func(f teleplay.File) bool { return v.Sees(f) }) {
-				whole.Target, whole.Name = athome.Target{}, ""
+				whole.Target, whole.Name = athome.Target{Site: whole.Target.Site}, ""
 			}
 			all = append(all, whole)
 		}
@@ -103,7 +117,7 @@ func (k Keeps) Find(ctx context.Context, user int32, target athome.Target) (whol
 	return whole, err
 }
 
-// Add does what Find does, and stores a new keep.
+// Add does what Find does, and stores a new keep. A keep for all sites replaces those for single ones, and the reverse.
 func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole athome.Keep, err error) {
 	k.DB.CatchUp(ctx)
 	err = k.DB.Write(ctx, "add keep", func(t *store.Tx) error {
@@ -114,12 +128,13 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 		if whole, err = withFiles(t, keep); err != nil || keep.ID != 0 {
 			return err
 		}
-		if err := keep.insert(t); err != nil {
+		if err := keep.insertOrReplace(t); err != nil {
 			return err
 		}
 		whole.ID = keep.ID
 		return setReleased(t, idsOf(slices.Concat(whole.Files, whole.Gone)), time.Time{})
 	})
+	k.dropCached(user) // no event says that the keep of an empty list has another site
 	return whole, err
 }
 
@@ -128,10 +143,10 @@ func (k *activeKeep) insert(t *store.Tx) (err error) {
 	if k.ID, err = t.NewID("keeps"); err != nil {
 		return err
 	}
-	if _, err := t.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, list_user, list_id, position)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
+	if _, err := t.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, list_user, list_id, site, position)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
 		k.ID, k.User.ID, sqldb.NullID(k.Target.File), sqldb.NullID(k.Target.Folder), k.series, k.Target.Season,
-		sqldb.NullID(k.Target.ListUser), k.Target.List); err != nil {
+		sqldb.NullID(k.Target.ListUser), k.Target.List, k.Target.Site); err != nil {
 		return err
 	}
 	if err := t.NoteUrgent(); err != nil { // without the channel, only a backup says which files the kept chunks are

@@ -171,6 +171,12 @@ func testKeptLists(t *testing.T, tc *catalogtest.Catalog) {
 	later := tc.AddAt(t, tc.A, "Kite S01E02.mkv")
 	tc.WantKept(t, tide.Name, kite.Name, later.Name)
 	check.Equal(t, check.Must(tc.Keeps().List(ctx, tc.B, true))(t)[1].Name, "")
+	ofTwoHouses := tc.ListOfWorks(t, tc.A)
+	for _, site := range []string{"town", "cabin"} {
+		tc.Keep(t, tc.A, athome.Target{List: ofTwoHouses, ListUser: tc.A, Site: site})
+	}
+	check.OK(t, tc.Parts().Lists.Delete(ctx, tc.A, ofTwoHouses))
+	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM keeps WHERE site <> ''`), int32(0))
 	check.OK(t, tc.Profiles().Delete(ctx, tc.A, profile))
 	tc.WantKept(t)
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM (SELECT 1 FROM list_entries UNION ALL SELECT 1 FROM playlists) remaining`), int32(0))

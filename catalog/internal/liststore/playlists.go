@@ -65,18 +65,20 @@ func (ls Lists) Rename(ctx context.Context, user, id int32, name string) (l list
 	return l, err
 }
 
-// Delete deletes a playlist. If it is kept at home, its keep ends too.
+// Delete deletes a playlist. If it is kept at home, its keeps end too.
 func (ls Lists) Delete(ctx context.Context, user, id int32) error {
 	return ls.write(ctx, "delete playlist", user, func(t userTx) error {
 		if err := t.requirePlaylist(id); err != nil {
 			return err
 		}
-		keep, err := t.keepOf(id)
-		if err == nil && keep != 0 {
-			err = ls.EndKeep(t.Tx, t.view.Person, keep)
-		}
+		keeps, err := store.List(t.Tx, store.ScanID, `SELECT id FROM keeps WHERE list_user = $1 AND list_id = $2`, t.view.User, id)
 		if err != nil {
 			return err
+		}
+		for _, keep := range keeps {
+			if err := ls.EndKeep(t.Tx, t.view.Person, keep); err != nil {
+				return err
+			}
 		}
 		for _, rows := range []string{"list_entries WHERE list_id", "playlists WHERE id"} {
 			if _, err := t.Exec(`DELETE FROM `+rows+` = $2 AND user_id = $1`, user, id); err != nil {

@@ -148,7 +148,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil, "AddScopedAppPassword": nil,
 		"Duplicates": nil, "NextUp": nil, "Started": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
 		"AppSetting": nil, "SetAppSetting": nil, "PlaybackSettings": nil, "ChangePlaybackSettings": nil, "TextLanguage": nil, "SetTextLanguage": nil,
-		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "CacheOf": nil, "ReadWithIndex": nil, "PreloadSearch": nil, "Purge": nil,
+		"SetLoginSite": nil,
+		"Trash":        nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "CacheOf": nil, "ReadWithIndex": nil, "PreloadSearch": nil, "Purge": nil,
 		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user
 		// MoveFiles, TrashFiles, MoveFolders and TrashFolders take lists of ids. testBatch calls
 		// them with ids of another user.

@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/liststore"
 	"github.com/teleplay/teleplay/catalog/internal/logins"
 	"github.com/teleplay/teleplay/catalog/internal/moves"
+	"github.com/teleplay/teleplay/catalog/internal/nodes"
 	"github.com/teleplay/teleplay/catalog/internal/oldimport"
 	"github.com/teleplay/teleplay/catalog/internal/sounds"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -50,6 +51,7 @@ type Parts struct {
 	Lookups            workstore.Lookups
 	Moves              moves.Moves
 	NFOMarks           workstore.NFOMarks
+	Nodes              nodes.Nodes
 	Paths              browse.Paths
 	PostChecks         tasks.PostChecks
 	Profiles           logins.Profiles
@@ -94,6 +96,7 @@ func partsOf(db *store.DB) *Parts {
 		Lookups:            workstore.Lookups{DB: db},
 		Moves:              moves.Moves{DB: db},
 		NFOMarks:           workstore.NFOMarks{DB: db},
+		Nodes:              nodes.Nodes{DB: db},
 		Paths:              browse.Paths{DB: db},
 		PostChecks:         tasks.PostChecks{DB: db},
 		Profiles:           logins.Profiles{DB: db},

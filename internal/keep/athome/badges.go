@@ -26,7 +26,7 @@ func (k *Keeper) Badges(ctx context.Context, p Person) Badges {
 	if err != nil && ctx.Err() == nil {
 		k.o.Log.Warn("reading a user's keeps failed, so one response does not show them", "user", p.User, "err", err)
 	}
-	return Badges{k, p.Site, covered, k.whereabouts(ctx)}
+	return Badges{k, p.Site, covered.At(k.siteOf(p)), k.whereabouts(ctx)}
 }
 
 // whereabouts returns a map that knows of no refusal if the catalog fails, for the same reason.

@@ -32,7 +32,18 @@ type Target struct {
 
 	List     int32
 	ListUser int32 // the person who keeps the list, or the profile of theirs that has it
+
+	Site string // that keeps it; "" = all sites
 }
+
+// At returns the target for another site.
+func (t Target) At(site string) Target {
+	t.Site = site
+	return t
+}
+
+// IsFor reports whether a site keeps the target.
+func (t Target) IsFor(site string) bool { return t.Site == "" || t.Site == site }
 
 // Kind returns the kind of a valid target.
 func (t Target) Kind() Kind {
@@ -70,6 +81,19 @@ type Covered struct {
 	Files   map[int32]bool  // the files of all keeps, except those that are only in Folders
 	Folders map[int32]bool  // the kept folders and all folders below them
 	Series  map[string]bool // the keys of the series that are kept as a whole
+	// BySite has what is covered at each site that a keep names, and under "" at all others; nil = no keep names a site.
+	BySite map[string]Covered
+}
+
+// At returns what is covered at one site.
+func (c Covered) At(site string) Covered {
+	if own, named := c.BySite[site]; named {
+		return own
+	}
+	if c.BySite != nil {
+		return c.BySite[""]
+	}
+	return c
 }
 
 // Has reports whether a file is covered.

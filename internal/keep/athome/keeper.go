@@ -1,6 +1,7 @@
 package athome
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"slices"
@@ -26,9 +27,10 @@ type Catalog interface {
 
 // Planner fetches the kept files.
 type Planner interface {
-	Limit(ctx context.Context) (Limit, error)
+	// For Limit and Fit, the site "" is the one with most room.
+	Limit(ctx context.Context, site string) (Limit, error)
 	// Fit fails with the code no_room if the files do not fit beside those that the catalog keeps now.
-	Fit(ctx context.Context, files []teleplay.File) error
+	Fit(ctx context.Context, site string, files []teleplay.File) error
 	Progress(site string, files []teleplay.File) Progress
 }
 
@@ -36,9 +38,11 @@ type Planner interface {
 type Inventory interface {
 	HasAll(site string, f teleplay.File) bool
 	Posts(site string) []int32 // Posts returns the posts of which the site has any chunk
+	HasAllAnywhere(f teleplay.File) bool
+	PostsAnywhere() []int32
 }
 
-// Options configure a Keeper. Only Log is optional.
+// Options configure a Keeper. Only Log, Site and Sites are optional.
 type Options struct {
 	Catalog   Catalog
 	Planner   Planner
@@ -47,6 +51,9 @@ type Options struct {
 	Log       *slog.Logger
 
 	Whereabouts func(context.Context) (whereabouts.Map, error)
+
+	Site  string          // of the leader
+	Sites func() []string // returns all sites that have a known node; nil = there is one
 }
 
 // Keeper adds, lists and removes keeps. The leader has one Keeper.
@@ -62,6 +69,9 @@ func New(o Options) *Keeper {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
+	if o.Sites == nil {
+		o.Sites = func() []string { return []string{o.Site} }
+	}
 	return &Keeper{o, make(chan struct{}, 1)}
 }
 
@@ -72,11 +82,22 @@ type Person struct {
 	Site  string // the site of the node that the person uses; "" = the leader's
 }
 
-// Status is a keep with its progress at the person's site.
+func (k *Keeper) siteOf(p Person) string { return cmp.Or(p.Site, k.o.Site) }
+
+// OwnSite returns the person's site if there are several, and otherwise "".
+func (k *Keeper) OwnSite(p Person) string {
+	if len(k.o.Sites()) < 2 {
+		return ""
+	}
+	return k.siteOf(p)
+}
+
+// Status is a keep with its progress: at its site, or at the person's if it is for all sites.
 type Status struct {
 	Keep
 	Progress
-	LastCopies int // how many of its files only the disks at home have, also those of a node that is switched off
+	LastCopies int  // how many of its files only the disks at home have, also those of a node that is switched off
+	Elsewhere  bool // it is only for another site than the person's
 }
 
 func (k *Keeper) status(ctx context.Context, p Person, keep Keep) Status {
@@ -85,7 +106,7 @@ func (k *Keeper) status(ctx context.Context, p Person, keep Keep) Status {
 	if len(atHome) > 0 {
 		keep.Files = slices.Concat(keep.Files, atHome)
 	}
-	s := Status{Keep: keep, Progress: k.o.Planner.Progress(p.Site, keep.Files)}
+	s := Status{Keep: keep, Progress: k.o.Planner.Progress(cmp.Or(keep.Target.Site, p.Site), keep.Files), Elsewhere: !keep.Target.IsFor(k.siteOf(p))}
 	for _, f := range keep.Files {
 		if where.Of(f).IsLastCopy() {
 			s.LastCopies++
@@ -116,6 +137,9 @@ func (k *Keeper) List(ctx context.Context, p Person) (list []Status, err error) 
 // Add keeps something that the person sees. If the person already keeps it, Add returns that keep.
 // It fails with the code no_room if the files do not fit.
 func (k *Keeper) Add(ctx context.Context, p Person, t Target) (Status, error) {
+	if t.Site != "" && !slices.Contains(k.o.Sites(), t.Site) {
+		return Status{}, teleplay.Fail(teleplay.ErrNotFound, "", "There is no such house.")
+	}
 	select {
 	case k.adding <- struct{}{}:
 		defer func() { <-k.adding }()
@@ -124,7 +148,7 @@ func (k *Keeper) Add(ctx context.Context, p Person, t Target) (Status, error) {
 	}
 	keep, err := k.o.Catalog.Find(ctx, p.User, t)
 	if err == nil && keep.ID == 0 {
-		if err = k.o.Planner.Fit(ctx, keep.Files); err == nil {
+		if err = k.o.Planner.Fit(ctx, t.Site, keep.Files); err == nil {
 			keep, err = k.o.Catalog.Add(ctx, p.User, t)
 		}
 	}
@@ -142,8 +166,23 @@ func (k *Keeper) Remove(ctx context.Context, p Person, id int32) error {
 // Targets returns the ways to keep a file: alone and, for an episode, with its season and with its series.
 func (k *Keeper) Targets(f teleplay.File) []Target { return k.o.Catalog.Targets(f) }
 
-// Limit returns the limit that everybody's keeps share.
-func (k *Keeper) Limit(ctx context.Context) (Limit, error) { return k.o.Planner.Limit(ctx) }
+// Limit returns the limit that everybody's keeps share, at the site with most room.
+func (k *Keeper) Limit(ctx context.Context) (Limit, error) { return k.o.Planner.Limit(ctx, "") }
+
+// LimitAt is Limit for the person's site, unless that has no room at all. Max stays the highest value for SetLimit.
+func (k *Keeper) LimitAt(ctx context.Context, p Person) (Limit, error) {
+	best, err := k.Limit(ctx)
+	site := k.OwnSite(p)
+	if err != nil || site == "" {
+		return best, err
+	}
+	own, err := k.o.Planner.Limit(ctx, site)
+	if own.Max == 0 {
+		return best, err
+	}
+	own.Max = best.Max
+	return own, err
+}
 
 // SetLimit changes the limit for an administrator; 0 = the default. It ends no keep: with a limit
 // below what is kept, the sites store the last copies of missing files, and then the oldest keeps.
@@ -162,7 +201,7 @@ func (k *Keeper) SetLimit(ctx context.Context, p Person, bytes int64) error {
 	return k.o.Catalog.SetLimit(ctx, bytes)
 }
 
-// Safety says how much of the library is on the disks of the leader's site, and which folders a user should keep.
+// Safety says how much of the library is on the disks of any site, and which folders a user should keep.
 func (k *Keeper) Safety(ctx context.Context, user int32) (move.Safety, error) {
-	return k.o.Safety(ctx, user, Badges{keeper: k}.Filter())
+	return k.o.Safety(ctx, user, &teleplay.PostFilter{Matches: k.o.Inventory.HasAllAnywhere, Posts: k.o.Inventory.PostsAnywhere()})
 }

@@ -22,7 +22,7 @@ type slowPlanner struct {
 	answer chan struct{}
 }
 
-func (p slowPlanner) Fit(ctx context.Context, files []teleplay.File) error {
+func (p slowPlanner) Fit(ctx context.Context, _ string, files []teleplay.File) error {
 	kept, err := p.keeps.Files(ctx)
 	if <-p.answer; len(kept)+len(files) > 1 {
 		return errNoRoom

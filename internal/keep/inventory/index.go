@@ -8,6 +8,7 @@ import (
 	"context"
 	"crypto/rand"
 	"log/slog"
+	"net/netip"
 	"slices"
 	"sync"
 	"time"
@@ -18,10 +19,11 @@ import (
 
 // Member is a running node of the cluster.
 type Member struct {
-	ID       string `json:"id"` // "" for a node without a cluster
-	Name     string `json:"name"`
-	Site     string `json:"site"`
-	Draining bool   `json:"-"` // whether the node will stop soon
+	ID       string         `json:"id"` // "" for a node without a cluster
+	Name     string         `json:"name"`
+	Site     string         `json:"site"`
+	Address  netip.AddrPort `json:"address,omitzero"` // for gossip
+	Draining bool           `json:"-"`                // whether the node will stop soon
 }
 
 // Node describes one node of the cluster and its disk. It may be this node.
@@ -79,6 +81,7 @@ type Index struct {
 type node struct {
 	Node
 	running     bool // whether the node is among Options.Members
+	removed     bool // see Forget
 	absentSince time.Time
 	chunks      chunks
 }

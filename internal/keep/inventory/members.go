@@ -100,11 +100,26 @@ func (x *Index) setMembers(members []Member) {
 		changed = changed || n.running
 		n.setPresent(false)
 		n.running, n.Pending, n.Draining = false, false, false
-		expired := n.now().Absent > forgetAfter
+		expired := n.removed || n.now().Absent > forgetAfter
 		x.unsaved, changed = x.unsaved || expired, changed || expired
 		return expired || !n.chunks.hasKept()
 	})
 	if changed {
+		x.changed.send()
+	}
+}
+
+// Forget forgets a node with its kept chunks, as soon as it does not run.
+func (x *Index) Forget(id string) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	n := x.find(id)
+	if n == nil || n == x.self {
+		return
+	}
+	n.removed = true
+	if !n.running {
+		x.nodes, x.unsaved = slices.DeleteFunc(x.nodes, func(other *node) bool { return other == n }), true
 		x.changed.send()
 	}
 }

@@ -50,3 +50,11 @@ func (r Readers) Everywhere(id teleplay.ChunkID) (holders, others []string) {
 	}
 	return holders, others
 }
+
+// IsFar reports whether a node is known to be at another site.
+func (r Readers) IsFar(node string) bool {
+	r.index.mu.RLock()
+	defer r.index.mu.RUnlock()
+	n := r.index.find(node)
+	return n != nil && !r.index.inSite(n, "")
+}

@@ -4,6 +4,7 @@ package apiparts
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -62,3 +63,7 @@ type RecoveryKeys interface {
 	// ChangeKey makes a key from NewKey the recovery key. The backups follow in the background.
 	ChangeKey(ctx context.Context, key string) error
 }
+
+// ErrRestart is the cause with which the context of API.Run ends if the node starts again at once. Streams then end early,
+// because no new one can begin meanwhile.
+var ErrRestart = errors.New("the node restarts")

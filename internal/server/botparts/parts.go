@@ -51,6 +51,8 @@ type Parts struct {
 	AddNotice func(ctx context.Context, chat int64, m teleplay.Outgoing) error
 	// ChatLanguage returns the language that a person has chosen, and the last one that Telegram has named; "" = none.
 	ChatLanguage func(ctx context.Context, chat int64) (chosen, telegram string, err error)
+	// HouseOf returns the house in which a person has logged in last.
+	HouseOf func(ctx context.Context, chat int64) House
 	// SetCommandsIn is Talk.SetCommands for one language.
 	SetCommandsIn func(ctx context.Context, language string, list []teleplay.Command) error
 	// StorageChannels says in which channel Storage posts. It may be empty for a library that has never moved.
@@ -72,6 +74,12 @@ type Parts struct {
 	Now  func() time.Time
 	Rand func([]byte)
 	Log  *slog.Logger
+}
+
+// House is the site of a person. It is the zero value if there is only one site.
+type House struct {
+	Site    string
+	WebBase string // replaces Parts.WebBase; "" = that one is right
 }
 
 // Postponed stores the messages whose files the bot tries again later.

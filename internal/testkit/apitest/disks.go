@@ -2,6 +2,7 @@ package apitest
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -21,7 +22,14 @@ type MemoryDisks struct {
 }
 
 func (d *MemoryDisks) keeper(db *catalog.DB) *athome.Keeper {
-	return athome.New(athome.Options{Catalog: d.keeps, Planner: d, Inventory: d, Whereabouts: db.Parts().Whereabouts})
+	return athome.New(athome.Options{Catalog: d.keeps, Planner: d, Inventory: d, Whereabouts: db.Parts().Whereabouts, Site: "default", Sites: d.sites})
+}
+
+// sites returns the leader's site, and the others that have a file.
+func (d *MemoryDisks) sites() []string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return append(slices.DeleteFunc(slices.Sorted(maps.Keys(d.posts)), func(site string) bool { return site == "" }), "default")
 }
 
 func (d *MemoryDisks) Put(site string, files ...teleplay.File) {
@@ -52,7 +60,7 @@ func (d *MemoryDisks) CopyOf(f teleplay.File) whereabouts.Copy {
 	return whereabouts.Incomplete
 }
 
-func (d *MemoryDisks) Limit(ctx context.Context) (l athome.Limit, err error) {
+func (d *MemoryDisks) Limit(ctx context.Context, _ string) (l athome.Limit, err error) {
 	l.Default, l.Max = 1<<40, 2<<40
 	if l.Bytes, err = d.keeps.Limit(ctx); l.Bytes == 0 {
 		l.Bytes = l.Default
@@ -60,8 +68,8 @@ func (d *MemoryDisks) Limit(ctx context.Context) (l athome.Limit, err error) {
 	return l, err
 }
 
-func (d *MemoryDisks) Fit(ctx context.Context, files []teleplay.File) error {
-	limit, err := d.Limit(ctx)
+func (d *MemoryDisks) Fit(ctx context.Context, site string, files []teleplay.File) error {
+	limit, err := d.Limit(ctx, site)
 	if d.Progress("", files).Size > limit.Bytes {
 		return teleplay.Fail(teleplay.ErrConflict, "no_room", "It does not fit.")
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/catalogparts"
+	"github.com/teleplay/teleplay/internal/server/machines/machinestest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
@@ -93,6 +94,7 @@ func (srv *Server) parts(t testing.TB) apiparts.Parts {
 			Safety:           fixedSafety,
 			Channels:         srv.Channels,
 			Mover:            &MemoryMover{},
+			Machines:         machinestest.New().Service(srv.DB.Parts().Nodes),
 		},
 	})
 }

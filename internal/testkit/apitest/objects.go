@@ -66,6 +66,8 @@ func (srv *Server) NewObject(user teleplay.User, kind string) int32 {
 		u, err := srv.DB.SaveUser(srv.T.Context(), teleplay.Person{ID: 800000000 + int64(srv.Objects), FirstName: "U"})
 		check.OK(srv.T, err)
 		return u.ID
+	case "invitation":
+		return check.Must(srv.DB.Parts().Nodes.AddInvitation(srv.T.Context(), name, "default", 0))(srv.T).ID
 	case "join request":
 		return srv.AskToJoin("U")
 	case "channel":

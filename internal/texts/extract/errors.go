@@ -12,7 +12,7 @@ var errorFunctions = map[string]signature{"Fail": {text: 3}, "MapNoRows": {text:
 var englishErrors = []string{
 	"backup/", "cmd/", "node/fill", "ring/", "upload/",
 	"telegram/fake/", "telegram/app_check.go", "telegram/key_store.go",
-	"catalog/internal/backups/", "catalog/internal/oldimport/", "catalog/internal/open/", "catalog/internal/moves/",
+	"catalog/internal/backups/", "catalog/internal/oldimport/", "catalog/internal/open/", "catalog/internal/moves/", "catalog/internal/nodes/",
 	"catalog/internal/chat/binding.go", "catalog/internal/sqldb/database_url.go", "catalog/internal/sqldb/schema.go",
 	"internal/apps/", "internal/config/", "internal/keep/inventory/", "internal/keep/worker.go",
 	"internal/library/released_services.go", "internal/move/homecopy/", "internal/server/", "internal/testkit/",

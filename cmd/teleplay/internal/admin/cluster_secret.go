@@ -12,7 +12,10 @@ import (
 )
 
 type ClusterCommand struct {
-	Secret secretCommand `cmd:"" help:"Make a secret for a cluster, and print the two settings that another node needs."`
+	Invite   inviteCommand   `cmd:"" help:"Print an invitation for another machine. Run it on the leader, while the node runs."`
+	Join     joinCommand     `cmd:"" help:"Join a library with an invitation, and save the settings, while no node runs."`
+	Withdraw withdrawCommand `cmd:"" help:"Withdraw all open invitations. Run it on the leader, while the node runs."`
+	Secret   secretCommand   `cmd:"" help:"Make a secret for a cluster, and print the two settings that another node needs."`
 }
 
 type secretCommand struct{}
@@ -33,15 +36,9 @@ func (secretCommand) Run(p *cli.Program) error {
 // seedAddress returns the address at which other nodes reach this one, in the form that
 // CLUSTER_SEEDS needs. If this machine has no such address, seedAddress returns a placeholder.
 func seedAddress(s *config.Settings) string {
-	at := netip.Addr(s.ClusterAdvertise)
+	at := s.Addresses().Used
 	if !at.IsValid() {
-		at = netip.AddrPort(s.ClusterBind).Addr()
-	}
-	if !at.IsValid() || at.IsUnspecified() {
-		var ok bool
-		if at, ok = ring.OwnAddress(); !ok {
-			return "ADDRESS-OF-THIS-MACHINE"
-		}
+		return "ADDRESS-OF-THIS-MACHINE"
 	}
 	if port := netip.AddrPort(s.ClusterBind).Port(); port != 0 && port != ring.DefaultPort {
 		return net.JoinHostPort(at.String(), strconv.Itoa(int(port)))

@@ -2,16 +2,12 @@ package admin
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
-	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/server"
@@ -63,7 +59,7 @@ func (c *MoveCommand) Run(ctx context.Context, p *cli.Program) error {
 }
 
 // start shows what will happen, and starts the move if the operator agrees.
-func (c *MoveCommand) start(ctx context.Context, p *cli.Program, leader moveCall, channel int64) error {
+func (c *MoveCommand) start(ctx context.Context, p *cli.Program, leader leaderCall, channel int64) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var preview move.Preview
@@ -71,11 +67,8 @@ func (c *MoveCommand) start(ctx context.Context, p *cli.Program, leader moveCall
 		return err
 	}
 	fmt.Fprint(p.Stdout, movePreviewText(channel, preview))
-	if !c.Yes {
-		answer, _ := setup.NewTerminal(ctx, p.Stdin, p.Stderr).Prompt(ctx, "Type yes to move the library")
-		if !strings.EqualFold(answer, "yes") {
-			return cli.Exit(2, "\nteleplay: nothing was moved. In a script, add --yes to agree.")
-		}
+	if !c.Yes && !agrees(ctx, p, "Type yes to move the library") {
+		return cli.Exit(2, "\nteleplay: nothing was moved. In a script, add --yes to agree.")
 	}
 	if err := leader(ctx, http.MethodPost, fmt.Sprint("start?channel=", channel), nil); err != nil {
 		return err
@@ -85,7 +78,7 @@ func (c *MoveCommand) start(ctx context.Context, p *cli.Program, leader moveCall
 }
 
 // showMoveProgress prints each change of the status until the move is done.
-func showMoveProgress(ctx context.Context, out io.Writer, leader moveCall) error {
+func showMoveProgress(ctx context.Context, out io.Writer, leader leaderCall) error {
 	const continues = "teleplay: the move continues while a leader runs. teleplay move shows how far it is."
 	var shown move.Status
 	for answered := time.Now(); ; {
@@ -108,7 +101,7 @@ func showMoveProgress(ctx context.Context, out io.Writer, leader moveCall) error
 }
 
 // listLostFiles prints the lost files of all people, if there are any.
-func listLostFiles(ctx context.Context, out io.Writer, leader moveCall) error {
+func listLostFiles(ctx context.Context, out io.Writer, leader leaderCall) error {
 	var all []move.LostFile
 	for page := 1; ; page++ {
 		var files []move.LostFile
@@ -122,24 +115,7 @@ func listLostFiles(ctx context.Context, out io.Writer, leader moveCall) error {
 	}
 }
 
-// moveCall sends a request to server.MoveHandler. Its errors say what to do.
-type moveCall func(ctx context.Context, method, path string, out any) error
-
-func moveCallsAt(address, secret string) moveCall {
-	return func(ctx context.Context, method, path string, out any) error {
-		uri := server.MovePath + path
-		err := httpcall.JSON(ctx, method, "http://"+address+uri, server.MoveToken(secret, method, uri, time.Now()), nil, out)
-		switch refusal, answered := errors.AsType[*httpcall.StatusError](err); {
-		case err == nil:
-			return nil
-		case answered && refusal.StatusCode == http.StatusNotFound:
-			return cli.Exit(1, "teleplay: the running node does not know this command. Restart it, so that it runs the same version.")
-		case answered:
-			return cli.Exit(1, "teleplay: "+cli.Printable(refusal.Body))
-		case errors.Is(err, context.DeadlineExceeded), ctx.Err() != nil:
-			return cli.Exit(1, "teleplay: the node has not answered yet. Run the command again.")
-		}
-		return cli.Exit(1, fmt.Sprintf("teleplay: no node answers at %s (PRIVATE_BIND). Start the leader, and run this command on its machine.\n"+
-			"teleplay: if the leader's disk is lost too, run teleplay restore on another node. It asks for the new channel.", address))
-	}
+func moveCallsAt(address, secret string) leaderCall {
+	return leaderCallsAt(address, secret, server.MovePath,
+		"\nteleplay: if the leader's disk is lost too, run teleplay restore on another node. It asks for the new channel.")
 }

@@ -3,9 +3,12 @@ package cli
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"log/slog"
+	"os"
 	"sync"
+	"syscall"
 
 	"github.com/teleplay/teleplay/internal/config"
 )
@@ -55,4 +58,16 @@ func Background(ctx context.Context, run func(context.Context) error) (stop func
 	var running sync.WaitGroup
 	running.Go(func() { _ = run(ctx) })
 	return func() { cancel(); running.Wait() }
+}
+
+// CheckOwner fails if root runs a command that saves files in another user's data directory.
+func CheckOwner(s *config.Settings, command string) error {
+	if info, err := os.Stat(string(s.DataDir)); err == nil && os.Geteuid() == 0 {
+		if owner := info.Sys().(*syscall.Stat_t).Uid; owner != 0 {
+			return Exit(1, fmt.Sprintf(
+				"teleplay: the data directory belongs to another user, who could not read files that root saves. Run: sudo -u '#%d' env DATA_DIR=%q teleplay %s",
+				owner, config.RealPath(s.DataDir), command))
+		}
+	}
+	return nil
 }

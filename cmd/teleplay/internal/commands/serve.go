@@ -24,7 +24,7 @@ func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 		ctx = cli.UntilEOF(ctx, p.Stdin)
 	}
 	s, warnings, problems := config.Read(p.Env, ".")
-	if s.NeedsSetup(problems) {
+	if s.NeedsSetup(problems) || len(problems) == 0 && s.CheckNotRemoved() != nil {
 		for _, w := range warnings { // the name of a setting may be misspelled
 			fmt.Fprintln(p.Stderr, "teleplay:", w)
 		}

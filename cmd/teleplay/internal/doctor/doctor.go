@@ -161,6 +161,7 @@ func (d *doctor) checkAll(ctx context.Context) {
 		d.checkTelegram(ctx)
 	}
 	d.checkPorts()
+	d.checkCluster()
 	if !joins {
 		d.checkAddress(ctx)
 	}

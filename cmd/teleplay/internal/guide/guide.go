@@ -31,7 +31,7 @@ const (
 	loginKeyLife = 10 * time.Minute // how long the operator's first login link works
 )
 
-// guide has the values that the guided set-up has collected. Its steps are in steps.go, restore.go and
+// guide has the values that the guided set-up has collected. Its steps are in steps.go, restore.go, join.go and
 // address.go; the last one, which saves the values, is in this file.
 type guide struct {
 	wizard   *setup.Wizard
@@ -39,6 +39,9 @@ type guide struct {
 	fixed    map[string]string // the variables from the environment and from .env, which the set-up cannot change
 	chosen   map[string]string // the settings that the set-up will save
 	settings config.Settings   // all settings, including the chosen ones
+	initial  config.Settings   // without them
+	removed  error             // says that this machine was removed from a library; it can then only join
+	joins    bool
 
 	newSecret bool                      // true if JWT_SECRET is from this set-up
 	keys      *telegram.KeyStore        // nil before the first connection to Telegram
@@ -60,6 +63,7 @@ type guide struct {
 
 func newGuide(s config.Settings, fixed map[string]string) *guide {
 	g := &guide{id: rand.Text(), fixed: fixed, chosen: map[string]string{}, settings: s, loggedIn: map[int64]config.BotToken{}}
+	g.initial, g.removed = s, s.CheckNotRemoved()
 	if g.newSecret = s.JWTSecret == ""; g.newSecret {
 		g.settings, _ = g.with("JWT_SECRET", config.NewSecret()) // a new secret is always valid
 		g.chosen["JWT_SECRET"] = string(g.settings.JWTSecret)
@@ -74,7 +78,14 @@ func newGuide(s config.Settings, fixed map[string]string) *guide {
 
 // steps returns all steps, as far as the answers until now tell them.
 func (g *guide) steps() []setup.Step {
-	steps := []setup.Step{{Ask: g.askApp, Take: g.takeApp}, {Ask: g.askBot, Take: g.takeBot}, {Ask: g.askChannel, Take: g.takeChannel}}
+	first, invited := setup.Step{Ask: g.askFirst, Take: g.takeFirst}, setup.Step{Ask: g.askInvitation, Take: g.takeInvitation}
+	if g.removed != nil {
+		return []setup.Step{invited}
+	}
+	if g.joins {
+		return []setup.Step{first, invited}
+	}
+	steps := []setup.Step{first, {Ask: g.askBot, Take: g.takeBot}, {Ask: g.askChannel, Take: g.takeChannel}}
 	if g.offer.made {
 		steps = append(steps, setup.Step{Ask: g.askKey, Take: g.takeKey})
 	}
@@ -98,9 +109,7 @@ func (g *guide) steps() []setup.Step {
 
 func (g *guide) isFixed(name string) bool { return config.IsSet(g.fixed, name) }
 
-func (g *guide) file() string {
-	return filepath.Join(config.RealPath(g.settings.DataDir), config.SavedFile)
-}
+func (g *guide) file() string { return g.settings.SavedPath() }
 
 // with returns the settings with other values, which are given as pairs of a name and a value. It fails
 // if a value has the wrong form. An empty value removes the setting.

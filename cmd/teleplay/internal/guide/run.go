@@ -9,11 +9,9 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
@@ -35,19 +33,16 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 			"teleplay: the environment or the file .env sets %s, and has priority over the set-up. Remove it there, or set all settings there and check them with: teleplay doctor",
 			strings.Join(names, ", ")))
 	}
-	if s.JoinsCluster() && !hasHomeBackups(&s) { // with backups, it can take the place of a lost leader
+	follows := s.JoinsCluster() && s.CheckNotRemoved() == nil
+	if follows && !hasHomeBackups(&s) { // with backups, it can take the place of a lost leader
 		return cli.Exit(2,
 			"teleplay: this node has CLUSTER_SECRET and no bot, so it gets its settings from the leader and needs no set-up. For a first node, set CLUSTER_SECRET after the set-up.")
 	}
-	if info, err := os.Stat(string(s.DataDir)); err == nil && os.Geteuid() == 0 {
-		if owner := info.Sys().(*syscall.Stat_t).Uid; owner != 0 {
-			return cli.Exit(1, fmt.Sprintf(
-				"teleplay: the data directory belongs to another user, who could not read files that root saves. Run: sudo -u '#%d' env DATA_DIR=%q teleplay setup",
-				owner, config.RealPath(s.DataDir)))
-		}
+	if err := cli.CheckOwner(&s, "setup"); err != nil {
+		return err
 	}
 	fmt.Fprintf(p.Stdout, "This is the set-up of the node with the data directory %s.\n", config.RealPath(s.DataDir))
-	if s.JoinsCluster() {
+	if follows {
 		fmt.Fprintln(p.Stdout, "This node follows a leader, and needs no set-up for that. Continue only to restore the library of a lost leader.")
 	}
 	ctx, stop := context.WithCancel(ctx)
@@ -97,7 +92,11 @@ func printInvitation(s *config.Settings, w io.Writer, a *setup.Access) {
 	if s.Vars["WEB_BASE_URL"] != "" {
 		addresses = slices.Compact(append([]string{string(s.WebBase)}, addresses...))
 	}
-	fmt.Fprintln(w, "TelePlay is not set up yet. Open this link in a browser:")
+	state := "TelePlay is not set up yet."
+	if removed := s.CheckNotRemoved(); removed != nil {
+		state = removed.Error()
+	}
+	fmt.Fprintln(w, state, "Open this link in a browser:")
 	for i, address := range addresses {
 		fmt.Fprintf(w, "  %-2s %s/setup#k=%s\n", strings.Repeat("or", min(i, 1)), address, a.Key)
 	}

@@ -41,6 +41,10 @@ func lifeChains() []lifeChain {
 			attachChannel, postedFilm, keepFile, takeFromChild, replacePostsFile),
 		chain("a new version has the former name of a rated film", 3,
 			uploadChildsFilm, storedFilm, rate, renameFile, addBetterVersion),
+		chain("the keep of an unnoticed last copy is narrowed, and its house leaves", 2,
+			uploadTitle, storedFilm, keepIn(""), deletePost, keepIn(secondHouse), awaitReleases, removeFollower, awaitReleases),
+		chain("only the second house has a last copy, and leaves", 2,
+			uploadTitle, storedFilm, keepIn(secondHouse), evict, deletePost, removeFollower, awaitReleases, sendAgain),
 	}
 }
 

@@ -17,7 +17,8 @@ type lifeKeep struct {
 	step  int
 	adult *adult
 	file  *lifeFile
-	work  int32 // 0 = the file itself is kept
+	work  int32  // 0 = the file itself is kept
+	site  string // "" = all houses
 }
 
 // keepTime is how long the nodes have to fetch a kept file, also if one of them has just left.
@@ -39,13 +40,18 @@ func (h *household) mustPlay(f *lifeFile) bool { return f.inTelegram() || f.atHo
 
 func (h *household) addKeep(k lifeKeep, target map[string]any) {
 	var out struct{ ID int32 }
+	target["site"] = k.site
 	h.call(k.adult.token, "POST", "/api/keeps", target, &out)
 	k.id, k.step = out.ID, h.step
-	h.keeps, h.hasKept = append(h.keeps, k), true
+	h.keeps, h.hasKept = append(where(h.keeps, func(old lifeKeep) bool { return !k.replaces(old) }), k), true
 	h.awaitKeeps()
 }
 
 func (h *household) keep(a *adult, f *lifeFile) {
+	if h.reachesSecondHouse() {
+		h.keepAt(a, f, append(h.sites(), "")[h.step%3])
+		return
+	}
 	h.say(a, "keeps %v at home", f)
 	h.addKeep(lifeKeep{adult: a, file: f}, map[string]any{"file_id": f.id})
 }
@@ -99,8 +105,10 @@ func stopKeeping(h *household, a *adult) bool {
 }
 
 // isWished reports whether a keep certainly covers a file. A list keeps only one version of a film.
-func (h *household) isWished(f *lifeFile) bool {
-	return f.isLive() && slices.ContainsFunc(h.keeps, func(k lifeKeep) bool {
+func (h *household) isWished(f *lifeFile) bool { return h.isWishedBy(h.keeps, f) }
+
+func (h *household) isWishedBy(keeps []lifeKeep, f *lifeFile) bool {
+	return f.isLive() && slices.ContainsFunc(keeps, func(k lifeKeep) bool {
 		if k.work != 0 && slices.ContainsFunc(h.liveFiles(), func(v *lifeFile) bool {
 			return v != k.file && v.work == k.work && v.isMain() && !(h.isDoubtfulBeside(v, k.file) && k.file.inTelegram())
 		}) {
@@ -122,7 +130,8 @@ func (h *household) followKeeps() {
 
 // awaitKeeps gives the nodes the time to fetch what people keep.
 func (h *household) awaitKeeps() {
-	for _, f := range where(h.files, func(f *lifeFile) bool { return !f.atHome && f.inTelegram() && h.isWished(f) }) {
+	keeps := where(h.keeps, func(k lifeKeep) bool { return k.site != secondHouse || h.reachesSecondHouse() })
+	for _, f := range where(h.files, func(f *lifeFile) bool { return !f.atHome && f.inTelegram() && h.isWishedBy(keeps, f) }) {
 		for began := time.Now(); !h.disksKeep(f); h.wait(time.Second) {
 			if time.Since(began) > keepTime {
 				h.t.Fatalf("somebody keeps %v, but the nodes do not", f)

@@ -13,6 +13,7 @@ var lifePromises = []func(*household){
 	noFileIsDoubled,
 	namesMakeWorks,
 	keptBytesStay,
+	eachHouseKeepsItsFiles,
 	noPlaceIsLost,
 	adultsOpenTheirOwnAndSharedFiles,
 	childOpensWhatItsLimitsAllow,

@@ -13,8 +13,9 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-// TestLifeOfAHousehold lets two adults and a child use one or two whole nodes at random, and checks each of lifePromises after
-// each of the lifeActions. At the end the machine is lost. "make soak" runs 1,000 seeds, and TELEPLAY_SEED runs one.
+// TestLifeOfAHousehold lets two adults and a child use one or two whole nodes, in one or two houses, at random. It checks
+// each of lifePromises after each of the lifeActions. At the end the machine is lost.
+// "make soak" runs 1,000 seeds, and TELEPLAY_SEED runs one.
 func TestLifeOfAHousehold(t *testing.T) {
 	t.Parallel()
 	first, last := uint64(1), uint64(20)
@@ -59,6 +60,7 @@ type household struct {
 	libraries int       // how many have ended
 
 	follower        *simulatedNode // nil = the leader is alone
+	twoHouses       bool           // the follower is in the second one
 	followerOff     bool
 	followerIsStale bool // nobody has restarted it since the library began
 
@@ -83,10 +85,11 @@ func newHousehold(t *testing.T, seed uint64) *household {
 	h.random = rand.New(h.source)
 	t.Cleanup(h.closeDatabase)
 	if seed%2 == 0 {
-		h.follower = h.addFollower()
+		h.twoHouses = seed%4 == 2
+		h.follower = h.addFollower("SITE=" + h.sites()[len(h.sites())-1])
 		h.awaitCluster()
 	}
-	fmt.Fprintf(t.Output(), "topics: %s and %s; nodes: %d\n", h.topics[0].name, h.topics[1].name, len(h.nodes()))
+	fmt.Fprintf(t.Output(), "topics: %s and %s; nodes: %d; houses: %d\n", h.topics[0].name, h.topics[1].name, len(h.nodes()), len(h.sites()))
 	h.adults = [2]*adult{{person: 0}, {person: 1}}
 	h.channels = []*lifeChannel{{id: h.info.Channels[0].ID, peer: h.info.Channels[0].Peer, owner: h.adults[0]}}
 	h.leftChannels = map[*lifeChannel]map[sentMessage]string{}

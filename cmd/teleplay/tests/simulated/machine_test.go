@@ -71,7 +71,7 @@ func (n *simulatedNode) crash() {
 }
 
 // addFollower restarts the node as the leader of a cluster, and returns a second node, which has no bots.
-func (n *simulatedNode) addFollower() *simulatedNode {
+func (n *simulatedNode) addFollower(env ...string) *simulatedNode {
 	machine := *n.simulatedTelegram
 	machine.data = n.t.TempDir()
 	f := &simulatedNode{simulatedTelegram: &machine, network: n.network, host: n.host.Next(), follows: true}
@@ -80,7 +80,7 @@ func (n *simulatedNode) addFollower() *simulatedNode {
 		return []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, fmt.Sprintf("CLUSTER_BIND=%v:7946", own),
 			fmt.Sprintf("CLUSTER_SEEDS=%v:7946", other), fmt.Sprint("NODE_NAME=", own)}
 	}
-	f.env = slices.Concat(n.env, cluster(f.host, n.host))
+	f.env = slices.Concat(n.env, cluster(f.host, n.host), env)
 	n.env = append(n.env, cluster(n.host, f.host)...)
 	n.stop()
 	n.start()

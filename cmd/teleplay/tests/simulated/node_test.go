@@ -137,15 +137,21 @@ func (n *simulatedNode) call(token, method, path string, body, into any) {
 	}
 }
 
-// logIn opens a link from the bot, and returns an access token and the person's id in the library.
-func (n *simulatedNode) logIn(person int) (token string, user int32) {
+// loginLink asks the bot for a link.
+func (n *simulatedNode) loginLink(person int) string {
 	page := httptest.NewRecorder()
 	n.fake.Handler().ServeHTTP(page,
 		httptest.NewRequestWithContext(n.t.Context(), "GET", fmt.Sprint("http://127.0.0.1/login?user=", n.info.Users[person].ID), nil))
-	_, key, ok := strings.Cut(page.Header().Get("Location"), "#k=")
-	if !ok {
+	link := page.Header().Get("Location")
+	if !strings.Contains(link, "#k=") {
 		n.t.Fatalf("the bot has sent no login link: %s", page.Body)
 	}
+	return link
+}
+
+// logIn opens a link from the bot, and returns an access token and the person's id in the library.
+func (n *simulatedNode) logIn(person int) (token string, user int32) {
+	_, key, _ := strings.Cut(n.loginLink(person), "#k=")
 	var out struct {
 		Token string `json:"access_token"`
 		User  struct{ ID int32 }

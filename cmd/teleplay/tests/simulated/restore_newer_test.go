@@ -6,10 +6,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // deletePostsOfSize deletes the posts in the first storage channel whose files have one of these sizes.
@@ -123,6 +125,7 @@ func TestRestoreKeepsNewerLastCopies(t *testing.T) {
 				c.wait(10 * time.Second)
 				c.keepSizes(10, 11, 12, 13, 15, largeSize)
 				ids := c.idsBySize()
+				c.call(c.token, "POST", "/api/keeps", map[string]any{"file_id": ids[12], "site": firstHouse}, nil)
 				c.purgeSizes(14)
 				delete(ids, 14)
 				c.call(c.token, "DELETE", fmt.Sprint("/api/files/", ids[13]), nil, nil)
@@ -139,6 +142,8 @@ func TestRestoreKeepsNewerLastCopies(t *testing.T) {
 				c.call(c.token, "POST", "/api/trash/restore", map[string]any{"file_ids": []int32{ids[13]}}, nil)
 				c.wantIDs(ids)
 				c.wantContents(refilled, contentOfSize(11), contentOfSize(12), contentOfSize(13), contentOfSize(15), large)
+				_, keeps := c.request(c.token, "GET", "/api/keeps", nil)
+				check.Equal(c.t, strings.Count(string(keeps), `"site":"default"`), 1)
 				if kept, _ := c.chunkFiles(); len(kept) != 7 {
 					c.t.Errorf("the node keeps the chunks %v, want 7", kept)
 				}

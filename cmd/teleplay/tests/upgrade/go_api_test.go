@@ -25,6 +25,9 @@ var addedNames = map[string]string{
 	"node/api.Peers.CheckLibrary": "a node of another library than its leader serves no client",
 	"ring.Ring.SetWrongLibrary":   "such a node must own no extents",
 	"ring.Member.WrongLibrary":    "the other nodes give it no work",
+	"node/peer.Options.Guests":    "an invited machine has no trusted key yet",
+	"node/peer.Options.IsFar":     "a connection over a full uplink needs seconds",
+	"node/api.Peers.SiteOf":       "nodes in two houses can have the same URL",
 }
 
 // TestExportedAPIStillCompiles checks that programs which import packages of a release also compile with this version,

@@ -1,0 +1,47 @@
+package guide
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/join"
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+)
+
+// joinChoice leads from the first step to the only other one that an invited machine needs.
+var joinChoice = setup.Choice{Value: "join", Label: "Join an existing TelePlay"}
+
+func (g *guide) askFirst(origin string) setup.Question {
+	q := g.askApp(origin)
+	if join.CheckMachine(&g.initial) == nil {
+		q.Other = &joinChoice
+	}
+	return q
+}
+
+func (g *guide) takeFirst(ctx context.Context, a setup.Answer) (string, error) {
+	if g.joins = a.Choice == joinChoice.Value; g.joins {
+		return joinChoice.Label, nil
+	}
+	return g.takeApp(ctx, a)
+}
+
+func (g *guide) askInvitation(string) setup.Question {
+	q := setup.Question{
+		Title: "Your invitation",
+		Text: []string{
+			"An administrator of the library makes it under Settings, Server, Add a machine. It is one long word.",
+			"If the library is in another house, start the VPN on this machine first.",
+		},
+		Fields: []setup.Field{{Name: "invitation", Label: "Invitation", Secret: true}},
+		Button: "Join",
+	}
+	if g.removed != nil {
+		q.Warning = g.removed.Error()
+	}
+	return q
+}
+
+func (g *guide) takeInvitation(ctx context.Context, a setup.Answer) (_ string, err error) {
+	g.outcome, err = join.Run(ctx, &g.initial, a.Values["invitation"])
+	return g.outcome, err
+}

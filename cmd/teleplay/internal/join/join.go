@@ -1,0 +1,166 @@
+// Package join makes this machine a node of an existing library, with an invitation. The set-up and teleplay cluster join use it.
+package join
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server/machines/invitation"
+	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// CheckMachine fails if joining would put a library of this machine out of use. A follower may join again, as after a change of the secret.
+func CheckMachine(s *config.Settings) error {
+	if s.BotToken != "" || s.HasLibrary() && !s.JoinsCluster() && s.CheckNotRemoved() == nil {
+		return setup.Refusal("This machine has its own bot or library. To join another one, use an empty DATA_DIR, and no TELEGRAM_BOT_TOKEN.")
+	}
+	return nil
+}
+
+// Run tests the ports, accepts the invitation and saves the settings. It returns a sentence about the result. If it fails
+// before the last step, the invitation still works. The caller has locked the data directory.
+func Run(ctx context.Context, s *config.Settings, text string) (string, error) {
+	line, err := invitation.Parse(text)
+	if err != nil {
+		return "", err
+	}
+	if err := CheckMachine(s); err != nil {
+		return "", err
+	}
+	request := invitation.Request{Token: line.Token}
+	if request.Address, err = ownAddress(s, line); err != nil {
+		return "", err
+	}
+	tested, err := testPorts(ctx, s, line, request)
+	if err != nil {
+		return "", err
+	}
+	values := s.AddressSettings(request.Address.Addr())
+	values["SITE"], values["CLUSTER_SEEDS"] = tested.Site, line.Leader.String()
+	if name := freeName(s.Name(), tested.Nodes); name != s.Name() {
+		values["NODE_NAME"] = name
+	}
+	if err := checkSaving(s, values); err != nil {
+		return "", err
+	}
+	request.Accept = true
+	accepted, err := ask(context.WithoutCancel(ctx), line, request) // nothing may come between using the invitation and saving
+	if err != nil {
+		return "", err
+	}
+	for _, name := range []string{"CLUSTER_SECRET", "CLUSTER_SECRET_NEXT", "RING_PLACEMENT"} {
+		values[name] = accepted.Settings[name]
+	}
+	if err := save(s, values, accepted.Removed); err != nil {
+		return "", setup.Refusef("The settings cannot be saved: %v. Correct that, and ask for a new invitation.", err)
+	}
+	return fmt.Sprintf("This machine has joined the library of %s. The settings are saved in %s.", cli.Printable(tested.Nodes[0].Name), s.SavedPath()), nil
+}
+
+// ownAddress returns the address from which this machine reaches the leader, unless the operator has chosen one.
+func ownAddress(s *config.Settings, line invitation.Line) (_ netip.AddrPort, err error) {
+	own := s.Addresses()
+	if !own.Fixed {
+		if own.Used, err = network.SourceFor(line.Leader); err != nil {
+			return netip.AddrPort{}, unreachable(line, err)
+		}
+	}
+	return netip.AddrPortFrom(own.Used, netip.AddrPort(s.ClusterBind).Port()), nil
+}
+
+// testPorts fails with all ports that are blocked between this machine and any node, in either direction.
+func testPorts(ctx context.Context, s *config.Settings, line invitation.Line, r invitation.Request) (invitation.Answer, error) {
+	closePorts, err := network.OpenPorts(netip.AddrPort(s.ClusterBind))
+	if err != nil {
+		return invitation.Answer{}, err
+	}
+	defer closePorts()
+	if r.Address == line.Leader {
+		return invitation.Answer{}, setup.Refusef("This machine has the same address as the leader, %v. "+
+			"Between houses, start the VPN on all nodes, and make an invitation for another house.", r.Address.Addr())
+	}
+	a, err := ask(ctx, line, r)
+	if err != nil {
+		return a, err
+	}
+	problems := make([]string, len(a.Nodes))
+	var tests sync.WaitGroup
+	for i, n := range a.Nodes {
+		tests.Go(func() {
+			problems[i] = blockedText(n.Name, "this machine", r.Address, n.Blocked) +
+				blockedText("This machine", n.Name, n.Address, network.Blocked(ctx, n.Address, n.Older))
+		})
+	}
+	tests.Wait()
+	if text := strings.Join(problems, ""); text != "" {
+		return a, setup.Refusal(cli.Printable(text) + "Open these ports in the firewall; a container must publish them, or use the host's network. " +
+			"If an address is wrong, set CLUSTER_ADVERTISE on that machine, between houses to its address in the VPN. The invitation still works.")
+	}
+	return a, nil
+}
+
+func blockedText(from, to string, at netip.AddrPort, ports []string) string {
+	if len(ports) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s does not reach %s at %v on %s. ", from, to, at.Addr(), strings.Join(ports, ", "))
+}
+
+// freeName adds a number to a name that another node has, as the small computers of one maker do.
+func freeName(name string, nodes []invitation.Node) string {
+	free := name
+	for i := 2; slices.ContainsFunc(nodes, func(n invitation.Node) bool { return n.Name == free }); i++ {
+		free = fmt.Sprint(name, "-", i)
+	}
+	return free
+}
+
+// checkSaving fails if saving would fail or have no effect.
+func checkSaving(s *config.Settings, values map[string]string) error {
+	for _, name := range []string{"CLUSTER_SECRET", "CLUSTER_SEEDS", "SITE"} {
+		if s.IsFixed(name) && s.Vars[name] != values[name] {
+			return setup.Refusef(
+				"The environment or the file .env sets %s, and has priority over an invitation. Remove it there. The invitation still works.", name)
+		}
+	}
+	if err := cmp.Or(checkValues(values), config.Save(s.SavedPath(), nil)); err != nil {
+		return setup.Refusef("The settings cannot be saved: %v. The invitation still works.", err)
+	}
+	return nil
+}
+
+func checkValues(values map[string]string) error {
+	for name, value := range values {
+		if !config.CanSave(value) {
+			return fmt.Errorf("%s has a quotation mark or a line break", name)
+		}
+	}
+	return nil
+}
+
+// save also gives up the id of a node that was removed while it was off.
+func save(s *config.Settings, values map[string]string, removed []string) error {
+	if err := checkValues(values); err != nil {
+		return err
+	}
+	if err := config.Save(s.SavedPath(), values); err != nil {
+		return err
+	}
+	identity, err := ring.OpenIdentity(string(s.DataDir))
+	if err == nil && slices.Contains(removed, string(identity.ID())) {
+		err = s.MarkRemoved()
+	}
+	if err != nil {
+		return err
+	}
+	return s.ForgetCluster(values["CLUSTER_SECRET"])
+}

@@ -1,0 +1,21 @@
+package library
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/server/machines"
+)
+
+// Machines returns the service that adds and removes machines, for an administrator.
+func (l *Library) Machines(v access.Viewer) (*machines.Service, error) {
+	if err := l.checkAdmin(v); err != nil {
+		return nil, err
+	}
+	return l.o.Machines, nil
+}
+
+// NoteLoginSite remembers where a person has logged in, for the bot's links; "" = at the leader.
+func (l *Library) NoteLoginSite(ctx context.Context, login access.Login, site string) error {
+	return l.o.Queries.SetLoginSite(ctx, login.User.ID, site)
+}

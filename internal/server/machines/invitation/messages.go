@@ -1,0 +1,34 @@
+package invitation
+
+import "net/netip"
+
+// ServerName is the name with which an invited machine connects to the leader's port for other nodes. It then posts a Request.
+const ServerName = "invitation.teleplay.invalid"
+
+// MaxRequest limits a Request in bytes, because anybody can send one.
+const MaxRequest = 4 << 10
+
+// Request is sent twice: first to test the ports, and then with Accept. Only that uses up the invitation.
+type Request struct {
+	Token   Token          `json:"token"`
+	Address netip.AddrPort `json:"address"` // of the new node, for gossip
+	Accept  bool           `json:"accept"`
+}
+
+// Answer answers a Request.
+type Answer struct {
+	Refusal string `json:"refusal,omitempty"` // the reason, for people
+	Site    string `json:"site"`
+	Nodes   []Node `json:"nodes"` // the running ones, the leader first; only without Accept
+	// Settings has the secrets of the cluster, by the names of their settings; only with Accept.
+	Settings map[string]string `json:"settings"`
+	Removed  []string          `json:"removed"` // the ids that the new node must not have; only with Accept
+}
+
+// Node is a node of the cluster that the new one must reach.
+type Node struct {
+	Name    string         `json:"name"`
+	Address netip.AddrPort `json:"address"`
+	Older   bool           `json:"older"`   // it can neither test ports nor answer a test packet
+	Blocked []string       `json:"blocked"` // the ports of the new node that it does not reach
+}

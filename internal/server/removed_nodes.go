@@ -1,0 +1,88 @@
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// removedNodes has the nodes that administrators have removed, as the leader last told them. No node waits for these,
+// counts on their chunks, or reports them as missing.
+type removedNodes struct {
+	cluster *cluster
+	list    atomic.Pointer[[]machines.Removed]
+}
+
+func (r *removedNodes) contains(match func(machines.Removed) bool) bool {
+	list := r.list.Load()
+	return list != nil && slices.ContainsFunc(*list, match)
+}
+
+func (r *removedNodes) has(id ring.NodeID) bool {
+	return string(id) != r.cluster.self && r.contains(func(n machines.Removed) bool { return n.Node == string(id) })
+}
+
+// hadAddress reports whether an address for gossip was that of a removed node, and is that of no other one.
+func (r *removedNodes) hadAddress(address string) bool {
+	return r.contains(func(n machines.Removed) bool { return n.Address == address }) &&
+		!slices.ContainsFunc(r.cluster.machines.Machines(), func(m machines.Machine) bool { return m.Address.String() == address })
+}
+
+// trusts is ring.Ring.Trusted. The leader also refuses a removed node, which it may be unable to reach and stop.
+func (r *removedNodes) trusts(key [32]byte) bool {
+	return r.cluster.ring.Trusted(key) && (r.list.Load() == nil || r.cluster.leading() == nil || !r.has(ring.Fingerprint(key).ID()))
+}
+
+// take stores the list. If this node is in it, it stops for good.
+func (r *removedNodes) take(list []machines.Removed) {
+	c := r.cluster
+	r.list.Store(&list)
+	for _, n := range list {
+		if n.Node == c.self {
+			c.log.Warn("this node stops, because an administrator has removed it from the library")
+			if err := c.machines.settings.MarkRemoved(); err != nil {
+				c.log.Warn("cannot note the removal in the data directory, so the leader will stop this node at each start", "err", err)
+			}
+			c.stop(nil)
+		} else if index := c.inventory.Load(); index != nil {
+			index.Forget(n.Node)
+		}
+	}
+}
+
+// tellAll is called on the leader. An older node cannot remember that it is out, so it is stopped whenever it appears.
+func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed) {
+	c := r.cluster
+	if c.machines.settings.UsesSQLite() { // if this node is in the list, a person has restored the library here
+		list = slices.DeleteFunc(list, func(n machines.Removed) bool { return n.Node == c.self })
+	}
+	r.take(list)
+	var calls sync.WaitGroup
+	defer calls.Wait()
+	for _, m := range c.ring.Members() {
+		if node := string(m.ID); node != c.self && m.State != ring.Gone {
+			calls.Go(func() {
+				if err := c.machines.call(ctx, node, "removed", list, nil); errors.Is(err, teleplay.ErrNotFound) && r.has(m.ID) {
+					_ = c.machines.call(ctx, node, "drain", struct{}{}, nil) // the leader repeats this call
+				}
+			})
+		}
+	}
+}
+
+// handle takes the leader's list.
+func (r *removedNodes) handle(_ context.Context, _ [32]byte, body []byte) ([]byte, error) {
+	var list []machines.Removed
+	if json.Unmarshal(body, &list) != nil {
+		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be a list of nodes.")
+	}
+	r.take(list)
+	return nil, nil
+}
