@@ -11,7 +11,7 @@ interface Bot {
   token: string
 }
 
-interface Telegram {
+export interface Telegram {
   control_url: string
   dc_addrs: [string]
   api_id: number

@@ -316,6 +316,62 @@ export interface Schemas {
     files: number
     bytes: number
   }
+  Machine: {
+    id: string
+    name: string
+    site: string
+    running: boolean
+  }
+  Machines: {
+    /** The leader comes first. */
+    machines: Array<Schemas['Machine']>
+    invitations: Array<Schemas['Invitation']>
+    removal?: Schemas['Removal']
+    /** The first invitation restarts the node. */
+    alone: boolean
+    /** The leader's IP address for other nodes; empty = an invitation must name it. */
+    address: string
+    has_vpn: boolean
+    in_container: boolean
+    /** The leader's ports for other nodes, like 7946/udp. */
+    ports: Array<string>
+  }
+  Invitation: {
+    id: number
+    site: string
+    expires_at: string
+    /** Only in the response that makes it. */
+    line?: string
+  }
+  Invite: {
+    /** The house of the new machine; default: that of the node that is asked. */
+    site?: string
+    /** The IP address at which the machine reaches the leader; default: the present one, or for a second house that of the VPN. */
+    address?: string
+    change_addresses?: boolean
+  }
+  RemoveNode: {
+    /** How many files may be lost with the node; default: none. */
+    may_lose?: number
+    /** Remove it also if it does not say what it has. */
+    silent?: boolean
+  }
+  Removal: {
+    node_id: string
+    name: string
+    /** With would_lose and failed, the node stays. */
+    state: 'copying' | 'would_lose' | 'failed' | 'done'
+    /** The files that are still to be looked at. */
+    left: number
+    /** The files that have found no other node. */
+    lost: number
+    /** Of the first hundred of these that the administrator may see. */
+    names: Array<string>
+    /** The node does not say what it has, so it may have further last copies. */
+    silent: boolean
+    /** Why it has failed. */
+    problem: string
+  }
   NewChannel: {
     /** Telegram's ID, which begins with -100. */
     channel_id: number
@@ -504,6 +560,10 @@ export interface Schemas {
     kind: 'file' | 'folder' | 'season' | 'series' | 'list'
     /** Only for a list of the current profile. */
     list_id?: number
+    /** The site that keeps it; absent = all sites. */
+    site?: string
+    /** It is only for another site than that of the node that was asked. */
+    elsewhere?: boolean
     /** The label of the file, or the name of the folder, the series or the list. */
     name: string | null
     file_id: number | null
@@ -537,19 +597,25 @@ export interface Schemas {
     max_limit: number
     /** The bytes of everybody's keeps. */
     used: number
+    /** The site of the node that was asked, only if there are several. The limits are for this site. */
+    site?: string
   }
-  /** Exactly one of file_id, folder_id, series_key and list_id. */
+  /** Exactly one of file_id, folder_id, series_key and list_id. With site, only that site keeps it, and otherwise all do. A person's keep for one site replaces their keep for all, and the reverse. */
   AddKeep:
     | {
+        site?: string
         list_id: number
       }
     | {
+        site?: string
         file_id: number
       }
     | {
+        site?: string
         folder_id: number
       }
     | {
+        site?: string
         series_key: string
         /** Without it, the whole series is kept. Season 1 includes the episodes without a season. */
         season?: number
@@ -1552,6 +1618,7 @@ export interface Schemas {
         | 'hops'
         | 'catalogs'
         | 'wrong_library'
+        | 'unreachable'
         | 'sums'
         | 'renewals'
         | 'one_way'
@@ -3089,6 +3156,34 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Message']
+  }
+  /** Remove a node from the cluster for good. */
+  'POST /api/admin/nodes/{node}/remove': {
+    path: { node: string }
+    query: undefined
+    body: Schemas['RemoveNode'] | undefined
+    answer: Record<string, unknown>
+  }
+  /** List the machines and the open invitations. */
+  'GET /api/admin/machines': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Machines']
+  }
+  /** Make an invitation for another machine. */
+  'POST /api/admin/invitations': {
+    path: undefined
+    query: undefined
+    body: Schemas['Invite'] | undefined
+    answer: Schemas['Invitation']
+  }
+  /** Withdraw an invitation. */
+  'DELETE /api/admin/invitations/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: undefined
   }
   /** Find out whether the storage channel is lost. */
   'GET /api/storage-channel': {

@@ -24,6 +24,21 @@ export async function addKeep(client: QueryClient, body: Keepable): Promise<Keep
   return keep
 }
 
+/** Returns the name of this house if there are several. */
+export async function ownSite(client: QueryClient): Promise<string | undefined> {
+  return (await client.query(keepsQuery)).site
+}
+
+/** Is like addKeep, but with several houses it keeps something only in this one. */
+export async function keepHere(client: QueryClient, wanted: Keepable): Promise<Keep> {
+  return addKeep(client, { ...wanted, site: await ownSite(client) })
+}
+
+/** Returns the keeps that a person has for this house. */
+export function keepsHereOf(person: number, keeps: Keep[]): Keep[] {
+  return keeps.filter((keep) => keep.user_id === person && !keep.elsewhere)
+}
+
 export const isComplete = (keep: Keep) => keep.stored >= keep.size
 
 /** Returns how much of a keep is at home: "43 %". Only a complete one has 100. */

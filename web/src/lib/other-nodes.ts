@@ -9,7 +9,9 @@ export const otherNodesQuery = queryOptions({
   queryKey: ['other-nodes'],
   queryFn: async ({ signal }) => {
     if (nodes.here !== HOME) return null
-    const [, ...others] = await call('GET /api/cluster', { signal })
+    const [own, ...rest] = await call('GET /api/cluster', { signal })
+    // The address of a node in another house may belong to any device in this one.
+    const others = rest.filter((node) => node.site === own?.site)
     // Browsers let a page that came by https ask no other way.
     const fit = others.map((node) => node.url).filter((url) => url.startsWith(location.protocol))
     const pass = fit.length > 0 ? await call('POST /api/auth/pass', { signal }) : undefined

@@ -13,6 +13,10 @@ export const keepTexts = {
   }),
   started: (name: string, size: string) => t('Keeping “{name}” at home ({size}).', { name, size }),
   stopped: (name: string) => t('Stopped keeping “{name}”.', { name }),
+  where: (name: string) => t('Where should “{name}” be kept?', { name }),
+  inThisHouse: t('In this house'),
+  inAllHouses: t('In all houses'),
+  inHouse: (name: string) => t('In the house {name}', { name }),
   refused: (name: string) => t('“{name}” does not fit', { name }),
 
   // Translators: said of files that are on the family's own server.

@@ -15,19 +15,18 @@ const TRIES = 60
 const PAUSE = 1_000
 
 /** Waits for a node that has just been set up, and logs its administrator in. */
-export function FirstLogin({ loginKey }: { loginKey?: string }) {
+export function FirstLogin({ loginKey }: { loginKey: string }) {
   const link = useQuery({
-    ...linkQuery(loginKey ?? ''),
-    enabled: loginKey !== undefined,
+    ...linkQuery(loginKey),
     retry: (failures, error) => failures < TRIES && isTransient(error),
     retryDelay: PAUSE,
   })
   const { mutate, isError } = useLinkLogin(useEnter())
   useEffect(() => {
-    if (link.isSuccess && loginKey !== undefined) mutate(loginKey)
+    if (link.isSuccess) mutate(loginKey)
   }, [link.isSuccess, loginKey, mutate])
 
-  const failed = loginKey === undefined || link.isError || isError
+  const failed = link.isError || isError
   return (
     <Notice
       heading="h1"

@@ -2,7 +2,7 @@ import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-quer
 import { useEffect, useRef } from 'react'
 import { isNotFound } from '@/lib/api-error'
 import { call } from '@/lib/http'
-import { isComplete, type Keep, keepsQuery } from '@/lib/keeps'
+import { isComplete, type Keep, keepsHereOf, keepsQuery } from '@/lib/keeps'
 import { refreshLibrary } from '@/lib/library-key'
 
 /** In ms: how often the progress is read while files arrive, and while they cannot. */
@@ -24,9 +24,9 @@ export async function setKeepLimit(client: QueryClient, bytes: number): Promise<
   await client.invalidateQueries(keepsQuery)
 }
 
-/** The keeps of one person, as they were read last. */
+/** The keeps of one person for this house, as they were read last. */
 export function useKeepsOf(person: number): Keep[] {
-  const select = ({ keeps }: { keeps: Keep[] }) => keeps.filter((one) => one.user_id === person)
+  const select = ({ keeps }: { keeps: Keep[] }) => keepsHereOf(person, keeps)
   return useQuery({ ...keepsQuery, enabled: false, select }).data ?? []
 }
 

@@ -1,4 +1,4 @@
-import type { Keep } from '@/lib/keeps'
+import type { Keep, Keepable } from '@/lib/keeps'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import type { Situation } from './command'
 import type { Item } from './item'
@@ -20,6 +20,7 @@ export type Question =
   | { ask: 'age'; work: Work }
   /** The keep has last copies. */
   | { ask: 'stop-keeping'; keep: Keep }
+  | { ask: 'house'; site: string; wanted: Keepable; what: string }
   | { ask: 'no-room'; what: string; reason: string }
   | { ask: 'palette'; situation: Situation }
   | { ask: 'help' }

@@ -35,3 +35,12 @@ export const statusQuery = queryOptions({
   retry: false,
   gcTime: 0,
 })
+
+/** The machines, the open invitations, and the progress of a removal. */
+export const machinesQuery = queryOptions({
+  queryKey: ['settings', 'machines'],
+  queryFn: ({ signal }) => call('GET /api/admin/machines', { signal }),
+  refetchInterval: 2_000,
+  retry: false,
+  gcTime: 0,
+})

@@ -8,7 +8,7 @@ import { toast, toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
-import { addKeep } from '@/lib/keeps'
+import { keepHere } from '@/lib/keeps'
 import { libraryKey } from '@/lib/library-key'
 import { keepTexts } from '@/lib/texts/keeps'
 
@@ -65,7 +65,7 @@ export function useStartMove({ channel_id }: MovePlan, onStarted: () => void) {
 export function useKeepSuggested({ folder_id, name }: Schemas['SuggestedFolder']) {
   const client = useQueryClient()
   return useMutation({
-    mutationFn: () => addKeep(client, { folder_id }),
+    mutationFn: () => keepHere(client, { folder_id }),
     onSuccess: ({ size }) => toast({ text: keepTexts.started(name, formatSize(size)) }),
     onError: toastError,
     onSettled: () => client.invalidateQueries(safetyQuery),

@@ -9,6 +9,7 @@ import { serverTexts as texts } from '@/lib/texts/admin/server'
 import { statusQuery } from '../api/admin'
 import { SAMPLES } from '../core/history'
 import { Entry } from './entry'
+import { Machines } from './machines'
 import { Move } from './move'
 import { NodeCard } from './node-card'
 import { Problems } from './problems'
@@ -24,6 +25,7 @@ export function Server() {
     <>
       {moveAsked && <Move asked />}
       <Status />
+      <Machines />
       <Safety />
       {!moveAsked && <Move asked={false} />}
     </>

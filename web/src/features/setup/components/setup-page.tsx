@@ -10,6 +10,7 @@ import { setupTexts } from '@/lib/texts/admin/setup'
 import { open, readStep, type Step } from '../api/setup'
 import { CodeForm } from './code-form'
 import { Problem } from './problem'
+import { Saved } from './saved'
 import { StepForm } from './step-form'
 
 /** How often the page looks for new choices and for progress. */
@@ -19,8 +20,8 @@ const queryKey = ['setup']
 interface SetupPageProps {
   /** The key from the link in the node's log. */
   linkKey?: string
-  /** What follows the last step. */
-  afterSave: (loginKey: string | undefined) => ReactNode
+  /** What follows the last step, if that gives a login. */
+  afterSave: (loginKey: string) => ReactNode
 }
 
 /** The guided set-up of a node that has no settings yet. */
@@ -54,7 +55,8 @@ export function SetupPage({ linkKey, afterSave }: SetupPageProps) {
     client.setQueryData(queryKey, next)
   }
 
-  if (step?.saved) return afterSave(step.login_key)
+  if (step?.login_key) return afterSave(step.login_key)
+  if (step?.saved) return <Saved result={step.results.at(-1)} />
   if (isNotFound(error)) return <Finished />
   if (hasCode(error, 'setup_taken')) {
     return (

@@ -33,5 +33,6 @@ export const setupTexts = {
 export const firstLoginTexts = {
   title: 'The settings are saved',
   starting: 'TelePlay is starting …',
+  notStarted: 'TelePlay does not serve the library yet. Its log says why.',
   failed: 'The automatic login has failed. If TelePlay has not started, its log says why.',
 }

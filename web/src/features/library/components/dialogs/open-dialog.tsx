@@ -10,6 +10,7 @@ import { useAddFolder } from '../../api/add-folder'
 import { nameOf } from '../../core/item'
 import { keepName } from '../../core/keeps'
 import { describe } from '../../core/target'
+import { HouseDialog } from '../keeps/house-dialog'
 import { NoRoomDialog } from '../keeps/no-room-dialog'
 import { AddLinkDialog } from '../links/link-dialogs'
 import { useTools } from '../tools/tools'
@@ -121,6 +122,8 @@ export function OpenDialog() {
       return <RegroupDialog files={question.files} shown={question.shown} onClose={onClose} />
     case 'age':
       return <AgeDialog work={question.work} onClose={onClose} />
+    case 'house':
+      return <HouseDialog {...question} onClose={onClose} />
     case 'no-room':
       return <NoRoomDialog what={question.what} reason={question.reason} onClose={onClose} />
     case 'palette':

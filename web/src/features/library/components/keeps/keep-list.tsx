@@ -97,6 +97,7 @@ function KeepRow({ keep }: { keep: Keep }) {
       name={name}
       facts={[
         own ? texts.forYou : texts.forPerson(keep.user_name),
+        keep.site !== undefined && (keep.elsewhere ? texts.inHouse(keep.site) : texts.inThisHouse),
         keep.kind !== 'file' && keep.files > 0 && cardTexts.files(keep.files),
         keepProgress(keep),
       ]}

@@ -146,3 +146,24 @@ test('the limit: a wrong size is named, a low one warns, and the shown maximum i
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
   expect(saved).toEqual([list.max_limit])
 })
+
+test.each([
+  ['In this house', { file_id: 1, site: 'cabin' }],
+  ['In all houses', { file_id: 1 }],
+])('a film that another house keeps can be kept: %s', async (choice, body) => {
+  const elsewhere = aKeep(1, { site: 'town', elsewhere: true })
+  const added = vi.fn()
+  server.use(
+    answer('GET /api/keeps', { ...aKeepList([elsewhere]), site: 'cabin' }),
+    http.post('/api/keeps', async ({ request }) => {
+      added(await request.json())
+      return HttpResponse.json(aKeep(2), { status: 201 })
+    }),
+  )
+  const { user, client } = renderApp('/library')
+  await waitFor(() => expect(client.getQueryData(keepsQuery.queryKey)).toBeDefined())
+  await user.click(await button('Actions for Film 1.mp4'))
+  await user.click(screen.getByRole('menuitem', { name: 'Keep at home' }))
+  await user.click(await button(choice))
+  await waitFor(() => expect(added.mock.calls).toEqual([[body]]))
+})

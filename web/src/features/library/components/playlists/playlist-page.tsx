@@ -62,7 +62,7 @@ export function PlaylistPage({ id, playing }: { id: number; playing?: MediaFile 
 function Header({ list }: { list: Schemas['List'] }) {
   const { id, name, kind, count } = list
   const tools = useTools()
-  const keep = useKeepsOf(tools.me).find((one) => one.id === list.keep_id)
+  const keep = useKeepsOf(tools.me).find((one) => one.list_id === list.id)
   const keepLabel = keep ? keepTexts.stop : keepTexts.keep
   const facts = [listTexts.count(count), keep && keepState(keep), keep?.problem]
   const play = (shuffle: boolean) =>

@@ -10,7 +10,7 @@ import { download } from '@/lib/download'
 import { savePlaylist } from '@/lib/external-player'
 import { foldersQuery } from '@/lib/folders'
 import { formatSize } from '@/lib/format'
-import { addKeep, type Keep, type Keepable, keepsQuery } from '@/lib/keeps'
+import { addKeep, type Keep, type Keepable, keepsHereOf, keepsQuery, ownSite } from '@/lib/keeps'
 import { type Folder, isLastCopy, type MediaFile } from '@/lib/media-file'
 import { sendFilesAgain } from '@/lib/storage'
 import { Store } from '@/lib/store'
@@ -109,7 +109,7 @@ export class Tools implements Actions {
       me: this.me,
       watchOnly: this.watchOnly,
       lacksLists: this.client.getQueryData(lacksListsQuery.queryKey),
-      keeps: keeps.filter((keep) => keep.user_id === this.me),
+      keeps: keepsHereOf(this.me, keeps),
       entry,
       target: list?.selecting ? undefined : (list?.selection ?? (entry && this.targetOf(entry))),
       list,
@@ -274,9 +274,17 @@ export class Tools implements Actions {
     else this.withFiles(target, (all) => void downloadAll(all, this.folders).catch(toastError))
   }
 
-  /** Keeps something at home. If it does not fit, a dialog says so with the figures. */
+  /** Keeps something at home. With several houses it first asks where. */
   keep(wanted: Keepable, name: string): void {
-    addKeep(this.client, wanted).then(
+    ownSite(this.client).then((site) => {
+      if (site === undefined) this.keepAt(undefined, wanted, name)
+      else this.ask({ ask: 'house', site, wanted, what: name })
+    }, toastError)
+  }
+
+  /** Without a site, all houses keep it. If it does not fit, a dialog says so with the figures. */
+  keepAt(site: string | undefined, wanted: Keepable, name: string): void {
+    addKeep(this.client, { ...wanted, site }).then(
       ({ size }) => toast({ text: keepTexts.started(name, formatSize(size)) }),
       (error: unknown) =>
         error instanceof ApiError && error.code === 'no_room'
@@ -303,7 +311,10 @@ export class Tools implements Actions {
     const name = keepName(keep)
     // The list of another profile comes without its id.
     const own = keep.user_id === this.me && (keep.kind !== 'list' || keep.list_id !== undefined)
-    const undo = { label: toastTexts.undo, run: () => this.keep(keepableIn(keep), name) }
+    const undo = {
+      label: toastTexts.undo,
+      run: () => this.keepAt(keep.site, keepableIn(keep), name),
+    }
     removeKeep(this.client, keep.id).then(
       () =>
         toast({
