@@ -103,7 +103,7 @@ class Library(private val session: Session) {
 
             is Query.Genres -> works.genres(query.kind)
 
-            Query.Keeps -> Content(keeps = works.keeps())
+            Query.Keeps -> works.keeps()
 
             is Query.LastCopies -> Content(lastCopies = lastCopiesIn(query.folder))
 

@@ -111,6 +111,8 @@ data class Content(
     val more: Boolean = false,
     val genres: List<String> = emptyList(),
     val keeps: List<Keep>? = null,
+    /** The house of the node, if there are several. */
+    val site: String? = null,
     /** Whether the server is too old for works. */
     val needsUpdate: Boolean = false,
     val sections: List<Section>? = null,

@@ -141,9 +141,9 @@ data class WorkFilter(
     val person: String? = null,
 )
 
-/** What the server can keep on its disks. Exactly one field is set. */
+/** What the server can keep on its disks. Exactly one field is set besides [site], without which all houses keep it. */
 @Serializable
-data class KeepTarget(val fileId: Int? = null, val folderId: Int? = null, val seriesKey: String? = null, val listId: Int? = null)
+data class KeepTarget(val fileId: Int? = null, val folderId: Int? = null, val seriesKey: String? = null, val listId: Int? = null, val site: String? = null)
 
 /** Something that a person keeps at home. [stored] of its [size] bytes have arrived, and [problem] says why the rest does not. */
 @Serializable
@@ -160,8 +160,10 @@ data class Keep(
     val listId: Int? = null,
     val problemText: Text? = null,
     val lastCopies: Int = 0,
+    /** Whether it is only for another house. */
+    val elsewhere: Boolean = false,
 ) {
     val isComplete: Boolean get() = stored >= size
 
-    fun isOf(target: KeepTarget) = season == null && target == KeepTarget(fileId, folderId, seriesKey, listId)
+    fun isOf(target: KeepTarget) = !elsewhere && season == null && target == KeepTarget(fileId, folderId, seriesKey, listId)
 }

@@ -9,7 +9,7 @@ import kotlinx.serialization.Serializable
 private class WorkList(val works: List<Work>, val nextCursor: String? = null, val total: Int? = null, val sections: List<Section> = emptyList())
 
 @Serializable
-private class KeepList(val keeps: List<Keep>)
+private class KeepList(val keeps: List<Keep>, val site: String? = null)
 
 @Serializable
 private class Lookups(val tmdbLogoUrl: String? = null, val enabled: Boolean = false, val releases: Boolean = false, val folderIds: List<Int> = emptyList())
@@ -82,7 +82,7 @@ internal class Works(private val session: Session) {
 
     suspend fun genres(kind: WorkKind): Content = session.read("works/filters", mapOf("kind" to kind.name.lowercase()))
 
-    suspend fun keeps(): List<Keep> = session.read<KeepList>("keeps").keeps
+    suspend fun keeps(): Content = session.read<KeepList>("keeps").let { Content(keeps = it.keeps, site = it.site) }
 }
 
 private const val MAX_FOUND = 50

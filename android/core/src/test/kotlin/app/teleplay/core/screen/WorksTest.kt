@@ -159,6 +159,15 @@ class WorksTest {
     }
 
     @Test
+    fun `with several houses, Keep at home asks where, also if another house keeps it`() {
+        val elsewhere = Keep(7, sampleAccount.userId, size = 200, stored = 200, seriesKey = "harbour", elsewhere = true)
+        for ((answer, site) in mapOf("In this house" to "cabin", "In all houses" to null)) {
+            val driver = driver().open(WorkScreen(seriesWork)).tap("More").answer(Query.Keeps, Content(keeps = listOf(elsewhere), site = "cabin"))
+            assertEquals(listOf(Change.KeepAtHome(KeepTarget(seriesKey = "harbour", site = site))), driver.tap("Keep at home").tap(answer).changes())
+        }
+    }
+
+    @Test
     fun `a login that can only watch gets no command that would be refused`() {
         val refused = setOf("Keep at home", "Rename", "Move to…", "Delete", "New folder")
         val screens = listOf(WorkScreen(dune), WorkMenu(dune), FileMenu(film(1)), FolderMenu(Folder(1, "Films")), FolderScreen(Folder(2, "All")))
