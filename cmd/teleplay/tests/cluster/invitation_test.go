@@ -83,6 +83,7 @@ func TestInvitationsAreRefusedWithTheReason(t *testing.T) {
 	wantRefusal(t, line.String(), "sets SITE", "SITE=elsewhere")
 	wantRefusal(t, line.String(), "its own bot", "TELEGRAM_BOT_TOKEN="+n.Telegram.Bots[0].Token)
 
+	_, unused := n.invite()
 	id, withdrawn := n.invite()
 	n.Call(http.MethodDelete, fmt.Sprint("/api/admin/invitations/", id), nil, nil)
 	id, expired := n.invite()
@@ -97,11 +98,10 @@ func TestInvitationsAreRefusedWithTheReason(t *testing.T) {
 	proctest.WantText(t, printed, "has joined")
 	wantRefusal(t, line.String(), "has been used already")
 
-	_, line = n.invite()
 	n.Node.Kill()
 	check.OK(t, os.Remove(filepath.Join(n.Data, "telegram.keys")))
 	n.Start("CLUSTER_BIND="+line.Leader.String(), "JWT_SECRET="+strings.Repeat("new", 12))
-	wantRefusal(t, line.String(), "a new JWT_SECRET")
+	wantRefusal(t, unused.String(), "a new JWT_SECRET")
 }
 
 // relayed returns a line whose connections go to handle. stop waits until they have ended.
