@@ -13,6 +13,9 @@ import (
 // the story, as the first and the last chapter of a DVD often do.
 const maxSong = 5 * 60
 
+// usualSong and longCredits are generous lengths of a series' song and of a film's credits, in seconds.
+const usualSong, longCredits = 100, 15 * 60
+
 var (
 	chapterNumber = regexp.MustCompile(`^(chapter )?\d+ ?[-–.:)]? `)
 	// songTitle matches the title of the song in `OP - Title` and `ED2 "Title"`.
@@ -70,7 +73,7 @@ func fromChapters(film facts.Facts) (list []Skip) {
 		if s.Kind == Intro && i == len(names)-1 { // no chapter says where it ends
 			continue
 		}
-		if s.End-s.Start > maxSong && (s.Kind == Intro || name == "ending") {
+		if isTooLong(s, film.Duration) || name == "ending" && s.End-s.Start > maxSong {
 			continue
 		}
 		if last := len(list) - 1; last >= 0 && list[last].Kind == s.Kind && list[last].End == s.Start {
@@ -79,5 +82,26 @@ func fromChapters(film facts.Facts) (list []Skip) {
 			list = append(list, s)
 		}
 	}
+	list = slices.DeleteFunc(list, func(s Skip) bool { return isTooLong(s, film.Duration) }) // merged neighbours
+	skipped := 0.0
+	for _, s := range list {
+		skipped += s.End - s.Start
+	}
+	if film.Duration > 0 && skipped > film.Duration*2/3 {
+		return nil
+	}
 	return list
+}
+
+// isTooLong reports whether a skip must have a part of the story. A song may take half of a short video, and credits a quarter
+// of a longer one. Only credits in the second half may be longer than a song. A duration of 0 is unknown.
+func isTooLong(s Skip, duration float64) bool {
+	if duration == 0 {
+		return s.End-s.Start > maxSong
+	}
+	longest := max(min(duration/2, usualSong), min(duration/4, longCredits), duration/8)
+	if s.Kind == Intro || s.Start < duration/2 {
+		longest = min(longest, maxSong)
+	}
+	return s.End-s.Start > longest
 }
