@@ -23,6 +23,7 @@ func TestConversionAllocatesLittle(t *testing.T) {
 		"cues of comments":       {"", assTimes + strings.Repeat("{}x", 1000) + "\n"},
 		"cues that grow":         {"", srtTimes + strings.Repeat("&", 4000) + "\n" + srtTimes + "y\n"},
 		"tiny cues":              {"", "0:0->0:1\nx\n0:0->0:1\ny\n"},
+		"tiny dialogues":         {"", assTimes + `{\pos(1,2)}x` + "\n"},
 		"damaged times":          {"", "0:0->\n"},
 		"empty lines":            {"", "\n"},
 		"one format of commas":   {"Format: start,end", ","},
@@ -30,7 +31,7 @@ func TestConversionAllocatesLittle(t *testing.T) {
 		"empty dialogues":        {"", "Dialogue:,,,,,,,,,\n"},
 		"an encoding that grows": {srtTimes, "\x80\x80\x80\x80\x80\x80\x80\r"},
 	} {
-		if !needs.LongVariant() && !strings.HasPrefix(name, "one ") && name != "cues that grow" && name != "tiny cues" {
+		if !needs.LongVariant() && !strings.HasPrefix(name, "one ") && name != "cues that grow" && !strings.HasPrefix(name, "tiny ") {
 			continue
 		}
 		data := largest(c[0], c[1])

@@ -1,6 +1,10 @@
 package subtitle
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/teleplay/teleplay/internal/media/ass"
+)
 
 // Cue is a subtitle from a track inside a film, where its times are not part of its text.
 type Cue struct {
@@ -12,15 +16,17 @@ type Cue struct {
 // CuesToVTT converts cues by the rules of ToVTT.
 func CuesToVTT(list []Cue) []byte {
 	var cues []cue
+	var dialogues []ass.Dialogue
 	for _, c := range list[:min(len(list), maxCues)] {
 		if len(c.Text) > maxCueSize {
 			continue
 		}
 		text := strings.TrimSpace(normalize(decode(c.Text, "")))
 		if c.ASS {
-			text = assText(text)
+			dialogues = append(dialogues, ass.Dialogue{Start: c.Start, End: c.End, Text: text})
+		} else {
+			cues = append(cues, cue{c.Start, c.End, text})
 		}
-		cues = append(cues, cue{c.Start, c.End, text})
 	}
-	return writeVTT(cues, 0)
+	return writeVTT(append(cues, plainCues(dialogues)...), 0)
 }

@@ -65,7 +65,7 @@ func (m *markup) convert(text string) bool {
 // codeAt returns the <tag> or the ASS code in braces with which s begins, or "".
 func codeAt(s string) string {
 	brackets := "<>"
-	if strings.HasPrefix(s, `{\`) {
+	if strings.HasPrefix(s, `{\`) || strings.HasPrefix(s, `{*\`) { // programs for gradients write the star
 		brackets = "{}"
 	} else if s[0] != '<' {
 		return ""

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/media/ass"
 	"github.com/teleplay/teleplay/internal/media/charset"
 )
 
@@ -49,10 +50,10 @@ func ToVTT(name string, data []byte) []byte { return ToVTTFrom(name, data, 0) }
 // ToVTTFrom does what ToVTT does, for a player whose time 0 is at start in the film.
 func ToVTTFrom(name string, data []byte, start time.Duration) []byte {
 	text := normalize(decode(data, charset.LanguageAtEnd(name, Language)))
-	cues := parseASS(text)
-	if len(cues) == 0 {
-		cues = parseSRT(text)
+	if dialogues := parseASS(text); len(dialogues) > 0 {
+		return writeVTT(plainCues(dialogues), start)
 	}
+	cues := parseSRT(text)
 	if len(cues) == 0 {
 		cues = parseLines(text)
 	}
@@ -63,7 +64,8 @@ func writeVTT(cues []cue, start time.Duration) []byte {
 	slices.SortStableFunc(cues, func(a, b cue) int { return cmp.Compare(a.start, b.start) })
 	out := bytes.NewBufferString("WEBVTT\n")
 	var m markup
-	for _, c := range slices.Compact(cues) { // ASS files repeat a line for each layer of an effect
+	previous := 0 // where the last cue begins in out
+	for _, c := range slices.Compact(cues) {
 		c.start, c.end = max(c.start-start.Milliseconds(), 0), c.end-start.Milliseconds()
 		if c.end <= c.start || !m.convert(c.text) {
 			continue
@@ -75,6 +77,11 @@ func writeVTT(cues []cue, start time.Duration) []byte {
 		before := out.Len()
 		fmt.Fprintf(out, "\n%s --> %s%s\n", formatTime(c.start), formatTime(c.end), position)
 		m.writeLines(out)
+		if bytes.Equal(out.Bytes()[previous:before], out.Bytes()[before:]) { // files made from ASS repeat a line for each layer
+			out.Truncate(before)
+			continue
+		}
+		previous = before
 		if out.Len() > MaxSize {
 			return out.Bytes()[:before]
 		}
@@ -175,6 +182,9 @@ var typedTimes = strings.NewReplacer(
 // cutTimes splits a line that may have the times of a cue. SubViewer writes 00:00:01.00,00:00:03.00, and YouTube
 // 0:00:01.000,0:00:03.000.
 func cutTimes(line string) (from, to string, ok bool) {
+	if strings.Count(line, ":")+strings.Count(line, "：") < 2 { // each time has a colon
+		return "", "", false
+	}
 	if len(line) == 23 && line[11] == ',' && (line[2] == ':' && line[8] == '.' || line[1] == ':' && line[7] == '.') {
 		return line[:11], line[12:], true
 	}
@@ -192,14 +202,11 @@ func withLineEnds(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, `\N`, "\n"), "[br]", "\n")
 }
 
-var (
-	assDrawing = regexp.MustCompile(`\{[^}]*\\p[1-9]`)
-	assSpaces  = strings.NewReplacer(`\N`, "\n", `\n`, " ", `\h`, "\u00a0")
-)
-
-// parseASS reads the dialogue of an ASS or SSA file, without its styles and drawings.
-func parseASS(file string) (cues []cue) {
+// parseASS reads the dialogues of an ASS or SSA file.
+func parseASS(file string) (list []ass.Dialogue) {
 	start, end, count := 1, 2, 10 // positions and number of the fields; the text is the last one
+	style, effect := 3, 8         // -1 = the file has no such field
+	list = make([]ass.Dialogue, 0, min(strings.Count(file, "\nDialogue:")+1, maxCues))
 	seen := 0
 	for line := range strings.Lines(file) {
 		kind, rest, _ := strings.Cut(strings.TrimSpace(line), ":")
@@ -214,6 +221,7 @@ func parseASS(file string) (cues []cue) {
 			names := strings.SplitN(strings.ToLower(strings.ReplaceAll(rest, " ", "")), ",", maxFields)
 			if slices.Contains(names, "start") && slices.Contains(names, "end") {
 				start, end, count = slices.Index(names, "start"), slices.Index(names, "end"), len(names)
+				style, effect = slices.Index(names, "style"), slices.Index(names, "effect")
 			}
 			continue
 		}
@@ -224,36 +232,24 @@ func parseASS(file string) (cues []cue) {
 		from, hasStart := parseTime(fields[start])
 		to, hasEnd := parseTime(fields[end])
 		if hasStart && hasEnd {
-			cues = append(cues, cue{from, to, assText(fields[count-1])})
+			list = append(list, ass.Dialogue{Start: from, End: to, Style: fieldAt(fields, style), Effect: fieldAt(fields, effect), Text: fields[count-1]})
 		}
 	}
-	return cues
+	return list
 }
 
-// assText returns the text of a dialogue with its line ends, or "" if it is a drawing.
-func assText(text string) string {
-	if assDrawing.MatchString(text) {
+func fieldAt(fields []string, i int) string {
+	if i < 0 {
 		return ""
 	}
-	return assSpaces.Replace(withoutComments(text))
+	return fields[i]
 }
 
-// withoutComments returns the text of a dialogue without the parts in braces that contain no code.
-func withoutComments(text string) string {
-	var b strings.Builder
-	b.Grow(len(text))
-	for {
-		before, after, closed := strings.Cut(text, "}")
-		if !closed {
-			b.WriteString(text)
-			return b.String()
-		}
-		afterCodes := strings.LastIndexByte(before, '\\') + 1
-		if i := strings.IndexByte(before[afterCodes:], '{'); i >= 0 {
-			b.WriteString(before[:afterCodes+i])
-		} else {
-			b.WriteString(text[:len(before)+1])
-		}
-		text = after
+func plainCues(dialogues []ass.Dialogue) []cue {
+	dialogues = ass.Plain(dialogues)
+	cues := make([]cue, len(dialogues))
+	for i, d := range dialogues {
+		cues[i] = cue{d.Start, d.End, d.Text}
 	}
+	return cues
 }

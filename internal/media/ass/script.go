@@ -2,6 +2,8 @@
 //
 // The result is ASS with a resolution, with all fields in their usual order, and with the defaults that
 // players apply. It has no comments, fonts or damaged lines. The text of a dialogue stays as it is.
+//
+// Plain reduces dialogues to what a player without styles can show.
 package ass
 
 import (

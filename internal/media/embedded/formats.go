@@ -1,9 +1,9 @@
 package embedded
 
 import (
-	"bytes"
 	"encoding/binary"
 	"math"
+	"strings"
 
 	"github.com/teleplay/teleplay/internal/media/ass"
 	"github.com/teleplay/teleplay/internal/media/charset"
@@ -14,18 +14,26 @@ import (
 // writeVTT returns the texts that have not ended at the second from.
 func writeVTT(codec string, packets []packet, from float64) []byte {
 	var cues []subtitle.Cue
+	var dialogues []ass.Dialogue
 	for _, p := range packets {
-		text := p.data
-		switch codec {
-		case "ass": // eight fields come before the text
-			fields := bytes.SplitN(text, []byte(","), 9)
-			text = fields[len(fields)-1]
-		case "mov_text":
-			text = container.SampleText(text)
+		start, end := int64(math.Round(p.start*1000)), int64(math.Round(p.end*1000))
+		switch {
+		case p.end <= from:
+		case codec == "ass": // eight fields come before the text
+			fields := strings.SplitN(charset.Decode(p.data, charset.Hints{MaxBytes: maxPacket}), ",", 9)
+			d := ass.Dialogue{Start: start, End: end, Text: fields[len(fields)-1]}
+			if len(fields) == 9 {
+				d.Style, d.Effect = fields[2], fields[7]
+			}
+			dialogues = append(dialogues, d)
+		case codec == "mov_text":
+			cues = append(cues, subtitle.Cue{Start: start, End: end, Text: container.SampleText(p.data)})
+		default:
+			cues = append(cues, subtitle.Cue{Start: start, End: end, Text: p.data})
 		}
-		if p.end > from {
-			cues = append(cues, subtitle.Cue{Start: int64(math.Round(p.start * 1000)), End: int64(math.Round(p.end * 1000)), Text: text, ASS: codec == "ass"})
-		}
+	}
+	for _, d := range ass.Plain(dialogues) {
+		cues = append(cues, subtitle.Cue{Start: d.Start, End: d.End, Text: []byte(d.Text)})
 	}
 	return subtitle.CuesToVTT(cues)
 }

@@ -201,3 +201,14 @@ func TestNextWindowsHaveEachSubtitleOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestEffectsOfASSAreLeftOutOfPlainText(t *testing.T) {
+	var lines []line
+	for _, text := range []string{`fx,{\pos(1,2)}u`, `fx,{\pos(3,2)}mi`, `,{\bord4}E{*\c&H20&}xit`, `,{\bord0}Exit{was: Way\Nout}`} {
+		lines = append(lines, line{1000, 2000, "1,0,Default,,0,0,0," + text})
+	}
+	f := recipe{seconds: 4, index: everything, codec: "S_TEXT/ASS", lines: lines}.make()
+	if cues, _ := window(t, f, open(t, f, 0), 0, 10); len(cues) != 1 || !strings.HasSuffix(cues[0], "\nExit") {
+		t.Errorf("got %q, want only Exit", cues)
+	}
+}
