@@ -1,7 +1,6 @@
 package playback
 
 import (
-	"regexp"
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
@@ -40,17 +39,6 @@ func WithoutCovers(f facts.Facts) (facts.Facts, int) {
 	return f, n
 }
 
-// Many films say only in the title of a track what it is for.
-var (
-	forcedTitle = regexp.MustCompile(`(?i)\b(forced|signs)\b`)
-	fullTitle   = regexp.MustCompile(`(?i)\b(no[nt]?[- ]forced|full|dialog(ue)?s?)\b`)
-	extraTitle  = regexp.MustCompile(`(?i)\b(commentary|commentaries|descriptive|description|sdh|cc)\b`)
-)
-
-func isForced(t facts.Track) bool {
-	return t.Forced || forcedTitle.MatchString(t.Title) && !fullTitle.MatchString(t.Title)
-}
-
 // ChooseTracks returns the numbers of the audio track and the subtitle track with which a film starts for a person.
 // Each may be None.
 func ChooseTracks(f facts.Facts, l Languages) (audio, subtitle int) {
@@ -60,7 +48,7 @@ func ChooseTracks(f facts.Facts, l Languages) (audio, subtitle int) {
 
 func chooseAudio(f facts.Facts, l Languages) (audio int) {
 	var tracks candidates
-	for n, t := range f.Audio {
+	for n, t := range withLanguages(f.Audio) {
 		one := candidate{t, n, 0}
 		if t.NoDecoder {
 			one.cost = 1
@@ -71,7 +59,7 @@ func chooseAudio(f facts.Facts, l Languages) (audio int) {
 		tracks = tracks.where(func(t facts.Track) bool { return t.Channels > 0 || t.File != 0 }) // a broadcast lists tracks that have no packets
 	}
 	if audio = tracks.named(l.Series.Audio); audio == None {
-		audio = tracks.where(func(t facts.Track) bool { return !extraTitle.MatchString(t.Title) }).bestIn(l.Audio...)
+		audio = tracks.where(func(t facts.Track) bool { return !isExtra(t) }).bestIn(l.Audio...)
 	}
 	if audio == None {
 		audio = tracks.best()
@@ -82,6 +70,7 @@ func chooseAudio(f facts.Facts, l Languages) (audio int) {
 // ChooseSubtitle returns the number of the subtitle track that a person gets with an audio track, or None. files
 // describes the subtitle files beside the film; their numbers follow those of the film's tracks.
 func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track) int {
+	f.Audio, f.Subtitles = withLanguages(f.Audio), withLanguages(f.Subtitles)
 	var tracks candidates
 	for n, t := range f.Subtitles {
 		if cost := slices.Index([]string{TextSubtitle, PGSSubtitle, PictureSubtitle}, SubtitleKind(f, t)); cost >= 0 {
@@ -186,7 +175,7 @@ func (c candidates) best() int {
 	}
 	rank := func(one candidate) []int {
 		r := []int{0, one.cost, 1}
-		if extraTitle.MatchString(one.Title) {
+		if isExtra(one.Track) {
 			r[0] = 1
 		}
 		if one.Default {

@@ -29,8 +29,10 @@ func (c candidates) named(name *TrackName) int {
 	if name == nil {
 		return None
 	}
-	if n := c.where(func(t facts.Track) bool { return *NameOf(t) == *name }).best(); n != None {
+	inferred := *name
+	inferred.Language = languageOf(facts.Track{Language: name.Language, Title: name.Title})
+	if n := c.where(func(t facts.Track) bool { return *NameOf(t) == *name || *NameOf(t) == inferred }).best(); n != None {
 		return n
 	}
-	return c.where(func(t facts.Track) bool { return isForced(t) == name.Forced }).bestIn(name.Language)
+	return c.where(func(t facts.Track) bool { return isForced(t) == name.Forced }).bestIn(inferred.Language)
 }
