@@ -190,8 +190,9 @@ func testPlaylistPaths(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.SetShares(t.Context(), tc.A, ids["Music"], []teleplay.Share{{Member: tc.B}}))
 	for line, path := range map[string]string{
 		"b.mp3": beside, `..\été\01 WIND.mp3`: song, "../E\u0301te\u0301/01%20Wind.mp3": song, `D:\Songs\Été\01 Wind.mp3`: song, "/srv/" + song: song,
-		"../../" + private: private, "/" + private: private, "../../../" + song: "", "/other/b.mp3": "", "http://radio.invalid/" + song: "", "a.m3u": "",
+		"../../" + private: private, "/" + private: private, "../../../" + song: song, "/other/b.mp3": "", "http://radio.invalid/" + song: "", "a.m3u": "",
 		"file:///D:/Songs/%C3%89t%C3%A9/01%20Wind.mp3": song, "file://nas/" + private: private, "file:///other/b.mp3": "",
+		"Été/01 Wind.mp3": song, song: song, `..\Songs\Été\01 Wind.mp3`: song, private: private, "other/b.mp3": "", "01 Wind.mp3": "", "../b.mp3": "",
 	} {
 		entries, _ := m3u.Read([]byte(line))
 		for _, user := range []int32{tc.A, tc.B} {

@@ -69,17 +69,17 @@ type namedFile struct {
 }
 
 // find returns 0 if a path leads to no file. An absolute path is from another machine, so only its end can be in the library.
+// A relative path that leads nowhere may count from another folder, so its end is matched too.
 // The longest end counts. It must include a folder, because many albums have a "01.mp3".
 func (f *finder) find(p m3u.Path) int32 {
 	name, keys := p.Names[len(p.Names)-1], make([]string, len(p.Names))
 	for i := range keys {
 		keys[i] = paths.Key(p.Names[i])
 	}
-	if p.Up >= len(f.above) {
-		return 0
-	}
-	if !p.Absolute {
-		return f.below(f.above[p.Up], keys, name)
+	if !p.Absolute && p.Up < len(f.above) {
+		if id := f.below(f.above[p.Up], keys, name); id != 0 {
+			return id
+		}
 	}
 	for ; len(keys) > 1; keys = keys[1:] {
 		for _, folder := range f.above {
