@@ -14,7 +14,7 @@ import (
 )
 
 // An album's Order is disc*discStep + track. Songs without a number come last, and callers sort songs with
-// the same Order by name. So a new song changes the Order of no other.
+// the same Order by name. So a new song changes the Order of no other, unless it shows that there are several discs.
 const discStep, unnumbered = 100_000, 99_999
 
 // song is an audio file with what its tags and its path say, in the form in which songs are compared.
@@ -51,6 +51,7 @@ func groupSongs(unit []File) (places []Place) {
 	for _, a := range findAlbums(songs, len(folder) == 0) {
 		name := a.name(folder)
 		names = append(names, name)
+		a.numberDiscsByName()
 		label := ""
 		if a.isBook(folder) {
 			label = LabelBook
@@ -77,7 +78,7 @@ func songOf(f File) song {
 		s.albumArtist, s.Tags.AlbumArtist = Key(teleplay.VariousArtists), teleplay.VariousArtists
 	}
 	if len(f.Path) > 0 { // the folder wins, because programs that rip one disc at a time call each disc 1
-		_, disc := cutDiscOfAlbum(f.Path[len(f.Path)-1])
+		_, disc := s.cutDiscOfFolder(f.Path[len(f.Path)-1])
 		s.disc = cmp.Or(disc, s.disc)
 	}
 	return s
@@ -249,7 +250,7 @@ func (a album) name(folder []string) Name {
 	}
 	where := ""
 	if len(folder) > 0 && (n.Title == "" || n.Artist == "" || len(a.songs) > 1 && !partOfSampler) {
-		last, disc := cutDiscOfAlbum(folder[len(folder)-1]) // "Road CD1" and "Road CD2" are one folder
+		last, disc := a.cutDiscOfFolder(folder[len(folder)-1]) // "Road CD1" and "Road CD2" are one folder
 		where = strings.Join(folder[:len(folder)-1], "/") + "/" + last
 		if disc > 0 && slices.ContainsFunc(a.songs, func(s song) bool { return s.Tags.Year != n.Year }) {
 			n.Year = 0 // the other discs of a sampler would have other years

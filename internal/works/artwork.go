@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // SeasonArtwork returns the label of the poster of a season, such as "season1". Specials are season 0.
@@ -139,7 +140,7 @@ func (e *entry) placeArtwork() (placed bool) {
 			}
 		}
 		return set(work, a.label)
-	case f.isOwnFolderOf(work) && (work.Release || f.namesWork() && f.collection == films) && !cameraName.MatchString(e.stem):
+	case f.isOwnFolderOf(work) && (work.Release || f.namesWork() && f.collection == films) && !title.IsAutomatic(e.stem):
 		return set(work, ArtworkOther)
 	}
 	return false

@@ -56,6 +56,7 @@ func placeEpisodes(t *trace, videos []*video) (others []*video) {
 		}
 		firstNumber[l] = e.number
 	}
+	countThroughSeasons(found)
 	countThroughDiscs(found)
 	seriesIn := map[*folder]Name{}
 	for _, e := range found {
@@ -105,7 +106,7 @@ func readEpisode(v *video) *episode {
 		if l.text[0] >= '0' && l.text[0] <= '9' && e.title == "" && (season != nil || !l.Release) { // as in "2011-04-17 - Pilot"
 			e.series, e.title = Name{}, l.Film.Title
 		}
-	} else if l.Form == title.NoNumber && !e.readBareNumber(season) {
+	} else if l.Form == title.NoNumber && !e.readWholeSeason() && !e.readBareNumber(season) {
 		return nil
 	} else if l.Form == title.PlainNumber && strconv.Itoa(t.Episode) == v.folder.home.asShow.Key && bareNumber.MatchString(t.Title) {
 		e.readBareNumber(season) // as in "24/Season 2/24 - 02"
@@ -129,7 +130,7 @@ func readEpisode(v *video) *episode {
 var (
 	bareNumber  = regexp.MustCompile(`(?i)^[ ._#(-]*(?:(?:p(?:ar)?t|chapter|kapitel)[ ._-]?)?(\d{1,4})\)?(?:$|([ ._-].*))`)
 	seasonFirst = regexp.MustCompile(`^(|.*[ ._-])([1-9])[.-](\d\d(?:$|[ ._-].*))`) // as in "2.01 Pilot"
-	lastNumber  = regexp.MustCompile(`^(.+) (\d{1,4})$`)
+	lastNumber  = regexp.MustCompile(`^(.+) (\d{1,4})(?:-(\d{3}))?$`)
 	// releaseNumber matches "S01E02". Other forms, such as "1x02", also occur in the names of home videos.
 	releaseNumber = regexp.MustCompile(`(?i)s\d{1,4}[ ._-]?ep?\d`)
 	sizeInName    = regexp.MustCompile(`(?:^|[ ._(-])\d[xX]\d(?:$|[ ._)-])`)
@@ -163,6 +164,9 @@ func (e *episode) readBareNumber(season *folder) bool {
 	if m := lastNumber.FindStringSubmatch(e.Film.Title); m != nil && e.Film.Year == 0 &&
 		(len(m[2]) > 2 && (isRip || Key(m[1]) == show.Key) || isRip && e.needsList && e.lastsLikeEpisode()) {
 		e.number, _ = strconv.Atoi(m[2])
+		if last, _ := strconv.Atoi(m[3]); last > e.number && last-e.number < title.MaxEpisodesInFile {
+			e.last = last
+		}
 		e.series = e.seriesName(title.Title{Series: m[1]})
 		return true
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // entry is a file while Group decides about it.
@@ -124,7 +125,7 @@ func (e *entry) notePicture(name string, ofVideo bool) {
 			f.noteAny("movie.nfo", e)
 		}
 	case a.label != "" || e.Attached: // the adverts and stills of a channel do not make home videos of its films
-	case cameraName.MatchString(name):
+	case title.IsAutomatic(name):
 		f.photos += manyPhotos
 		for i := range int32(manyPhotos) {
 			f.note("photos", manyPhotos, [2]int32{e.ID, i}, e)

@@ -29,12 +29,12 @@ var (
 	idInName      = regexp.MustCompile(`(?i)[\[{(]\s*(tmdb|tvdb|tvmaze|imdb)(?:id)?[-=: ]\s*((?:tt)?\d{1,9})\s*[\]})]|[\[{(]?\b(tt\d{7,9})\b[\]})]?`)
 	editionInName = regexp.MustCompile(`(?i)\{edition-([^}]*)\}`)
 	partInName    = regexp.MustCompile(`(?i)(?:^|[ ._(\[-]+)` +
-		`(?:(cd|dvd|dis[ck]|part|pt|teil)([ ._-]?)(\d{1,2}|[a-d])(?: ?of ?\d{1,2})?|([1-4]) ?(?:of|von) ?[2-4])` +
+		`(?:(cd|dvd|dis[ck]|part|pt|teil)([ ._-]?)(0?\d{1,2}|[a-d])(?: ?of ?\d{1,2})?|([1-4]) ?(?:of|von) ?[2-4])` +
 		`(?:$|[)\]]|([ ._-]))`)
 )
 
 func readLabel(stem string) (l label) {
-	stem = norm.NFC.String(stem)
+	stem = norm.NFC.String(title.InUsualSpelling(stem))
 	l.text = strings.TrimSpace(idInName.ReplaceAllStringFunc(stem, func(tag string) string {
 		m := idInName.FindStringSubmatch(strings.ToLower(tag))
 		n, _ := strconv.Atoi(m[2])
@@ -208,14 +208,6 @@ func (l label) isGeneric() bool {
 	isSpecific := func(w string) bool { return !genericWord.MatchString(w) && !title.DescribesFile(w) }
 	return l.Film.Year == 0 && l.Date == "" && !slices.ContainsFunc(words, isSpecific)
 }
-
-// cameraName matches the names that phones, cameras, messengers and screen recorders give.
-var cameraName = regexp.MustCompile(`(?i)^(` +
-	`(img|vid|pxl|mvimg|mov|mvi|dsc[fn]?|gopr|g[hxlp]|dji|ma[hq]|sam|pict|[cr]img|imgp|m2u|wp|win|clip|file|[cp]|` +
-	`video|photo|snapchat|inshot|received|norm|lv_0)[ _-]?e?\d{4,}` +
-	`|(untitled|output)$|.*screencast|mov\d{3}|video_\d+@` +
-	`|(whatsapp (video|image)|signal|screen[ _-]?record\w*|record|bildschirmaufnahme|rpreplay_final)[ _-]*\d` +
-	`|\d{4}[._-]?\d\d[._-]?\d\d[ _t-]+\d\d[._-]?\d\d|\d{5,}($|[_-]| ?\()|(trim\.)?[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-)`)
 
 // timeInName matches a day with its time, which recorders of screens and games put behind any word.
 var timeInName = regexp.MustCompile(`20\d\d[._-]?[01]\d[._-]?[0-3]\d[ _T-]+[0-2]\d[._-]?[0-5]\d[._-]?[0-5]\d`)

@@ -69,7 +69,7 @@ func (v *video) readExtraAfterYear() {
 
 // isRecording reports whether a camera or a phone has named the video.
 func (v *video) isRecording() bool {
-	return (cameraName.MatchString(v.stem) || v.folder.collection != shows && timeInName.MatchString(v.stem)) && !v.namesWork() && !v.isOnDisc()
+	return (title.IsAutomatic(v.stem) || v.folder.collection != shows && timeInName.MatchString(v.stem)) && !v.namesWork() && !v.isOnDisc()
 }
 
 func (v *video) isOnDisc() bool {

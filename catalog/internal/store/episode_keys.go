@@ -3,12 +3,12 @@ package store
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // The results of the functions in this file are stored with each file. After a change of one of
@@ -69,7 +69,7 @@ var timeOfDay = regexp.MustCompile(`^(\d|(\pL{1,3} ){1,2}\d\d?[.:]\d\d)`)
 // watches in order. Its name also has the time, or begins as such names do.
 func isRecording(t teleplay.Title) bool {
 	rest := strings.TrimSpace(t.Rest[len(time.DateOnly):])
-	return timeOfDay.MatchString(rest) || slices.Contains([]string{"VID", "IMG", "PXL", "MVIMG"}, t.Title)
+	return timeOfDay.MatchString(rest) || title.IsCameraWord(t.Title)
 }
 
 // FirstNumber returns the first number in a text and the text before it, as in "Season 1" and "Part

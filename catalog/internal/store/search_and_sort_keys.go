@@ -17,7 +17,7 @@ import (
 // keysVersion is the version of the functions in this file and in episode_keys.go, of fulltext.Text and of
 // subtitleKeys, whose results are stored with each file and folder. After a change of one of them, or of
 // teleplay.ParseTitle or teleplay.KindByName, it must be raised. The next start then computes all stored keys again.
-const keysVersion = 4
+const keysVersion = 5
 
 // fileKeys are the columns of a file that are computed from its name.
 type fileKeys struct {

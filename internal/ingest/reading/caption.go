@@ -24,6 +24,7 @@ type captionReader struct {
 	counter string // the last phrase was only this word, such as "Episode"
 	inPlot  bool
 	linked  bool // the current line has a link
+	hasBars bool // it has several, as the menu of a channel does
 }
 
 func readCaption(text string, t tags) claim {
@@ -53,6 +54,7 @@ func (r *captionReader) readLine(line string) {
 	if r.pending == otherWorkLabel && r.inPlot && len(phrases) == 0 { // a list of other films ends
 		r.pending, r.inPlot = noLabel, false
 	}
+	r.hasBars = strings.Count(line, "|")+strings.Count(line, "丨")+strings.Count(line, "•") > 1
 	last := noLabel
 	for i, phrase := range phrases {
 		l, value := cutLabel(phrase)
@@ -72,7 +74,7 @@ func (r *captionReader) readLine(line string) {
 		case l != noLabel && value == "":
 			r.pending = l
 			isBanner := l != plotLabel && !labelEnd.MatchString(phrase+" ") && (i == len(phrases)-1 || count(phrase, bannerWords) > 1)
-			if isBanner || r.linked && i == len(phrases)-1 {
+			if isBanner || r.isInMenu() || r.linked && i == len(phrases)-1 {
 				r.pending = noLabel
 			}
 		case l == noLabel && r.pending == noLabel && last >= factLabel && !strings.ContainsAny(phrase, "0123456789"):
@@ -86,6 +88,9 @@ func (r *captionReader) readLine(line string) {
 		}
 	}
 }
+
+// isInMenu reports whether the current phrase is one of a row behind the series and the episode, as in "All series | All films | Requests".
+func (r *captionReader) isInMenu() bool { return r.hasBars && len(r.titles) > 0 && r.facts.episode > 0 }
 
 func (r *captionReader) readValue(l label, value string) {
 	switch l {

@@ -83,6 +83,7 @@ func (r *captionReader) readUnlabelled(text string) {
 	case c.rank < formal && isAdvert(c.title, r.linked && c.year == 0), count(c.title, advertWords) > 1:
 		r.facts.advert = r.facts.advert || count(text, advertWords) > 0 || hasPrice(text)
 	case c.rank < withYear && (r.tags[key(c.title)] && isChannelName(c.title) || count(text, presentsWords) > 0):
+	case r.isInMenu() && c.rank == plainly:
 	case r.inPlot && c.rank != hashtag && (len(r.titles) > 0 || c.rank < formal):
 	default:
 		r.facts.chatty = r.facts.chatty || c.chatty && len(r.titles) == 0

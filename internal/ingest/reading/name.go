@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/ingest/words"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // fileName is what the name of a file says.
@@ -16,7 +17,7 @@ type fileName struct {
 }
 
 var (
-	cameraName = regexp.MustCompile(`(?i)^(img|vid|pxl|mov|mvi|dsc[fn]?|gopr|g[hx]|dji)[ _-]?e?\d{4}|^\d{8}_\d{6}|^whatsapp |^screen`)
+
 	// scribble matches what people type if the name does not matter, and the ids that bots give.
 	scribble = regexp.MustCompile(`^([a-z]{1,2}|[A-Za-z]{1,3}\d+|[a-z]{1,3} \d+|[b-df-hj-np-tv-xz]+|[A-Za-z0-9]{20,}|` +
 		`(?i:(output|out|download|upload|temp|tmp|final|media|stream|index|master|videoplayback|telegram)[ \d()]*))$`)
@@ -24,12 +25,12 @@ var (
 
 func readName(name string, t tags) (n fileName) {
 	hasSign := strings.ContainsAny(name, filmSigns)
-	name = strings.Trim(strings.Join(strings.FieldsFunc(plain(name), isDecoration), " "), " _")
+	name = strings.Trim(strings.Join(strings.FieldsFunc(plain(title.InUsualSpelling(name)), isDecoration), " "), " _")
 	if name == "" {
 		return n
 	}
 	n.text = strings.Trim(t.cutFrom(name), " _")
-	n.claim, n.tagged, n.fromCamera = readPhrase(n.text), n.text != name, cameraName.MatchString(name)
+	n.claim, n.tagged, n.fromCamera = readPhrase(n.text), n.text != name, title.IsRecording(name)
 	if n.fromCamera && n.title == "" || n.rank == plainly && !words.SaySomething(n.text) && beginsWithLetter(n.title) {
 		n.claim = claim{}
 	}

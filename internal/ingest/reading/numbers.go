@@ -139,6 +139,9 @@ func cutNumbers(text string) (c claim, before, after string) {
 				c.episode, c.lastEpisode, first = t.value(first-1), n, first-1
 			}
 		}
+		if v := t.at(last + 1); v.word == "v" && v.gap == "" && t.at(last+2).gap == "" { // as in "Ep07v2"
+			last += 2
+		}
 		for k := first; k <= last; k++ {
 			t[k].used = true
 		}

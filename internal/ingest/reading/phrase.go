@@ -18,7 +18,7 @@ const firstYear, lastYear = 1900, 2039
 var (
 	// numberedFilm matches "Star Saga Episode 4 (1977)".
 	numberedFilm = regexp.MustCompile(`(?i)\pL.*[ .](episode|эпизод|cap[ií]tulo)[ .][1-9]\b.*\b(19|20)\d\d\b`)
-	partNumber   = regexp.MustCompile(`(?i)(?:^|[ .(\[-])(?:cd|dis[ck]|part|parte|partie|pt|teil|часть|الجزء)[ .:]*0*([1-9])(?:$|[ .)\]/])`)
+	partNumber   = regexp.MustCompile(`(?i)(?:^|[ .(\[-])(?:cd|dis[ck]|part|parte|partie|pt|teil|часть|الجزء)[ .:]*0*([1-9]\d?)(?:$|[ .)\]/])`)
 	yearsOnAir   = regexp.MustCompile(`\(((?:19|20)\d\d) ?[-–] ?(?:\d{4}|\.*) ?\)`)
 	onlyTags     = regexp.MustCompile(`^(\[[^\]]*\] ?)?[(\[] ?$`)
 	yearFirst    = regexp.MustCompile(`^[(\[]((?:19|20)\d\d)[)\]][ .-]*(\pL[^(\[]*)`)
@@ -26,7 +26,7 @@ var (
 
 // readPhrase reads a file name, or a part of a caption's line. Neither has tags or styled letters.
 func readPhrase(text string) claim {
-	text = strings.TrimSpace(withLatinNumbers(strings.ReplaceAll(text, "_", " ")))
+	text = strings.TrimSpace(withLatinNumbers(strings.ReplaceAll(title.InUsualSpelling(text), "_", " ")))
 	text = yearFirst.ReplaceAllString(yearsOnAir.ReplaceAllString(text, "($1)"), "$2 ($1) ")
 	c, before, after := cutNumbers(text)
 	if c.season == 0 && c.episode > 0 && numberedFilm.MatchString(text) {
@@ -56,7 +56,7 @@ func readPhrase(text string) claim {
 func (c *claim) readTitle(text string) {
 	r := title.Read(text)
 	c.title, c.year, c.rank = r.Film.Title, r.Film.Year, plainly
-	isCounted := r.Form > title.NoNumber && c.episode == 0 && (!r.YearIsLast || r.Form == title.SeasonAndEpisode)
+	isCounted := r.Form > title.NoNumber && c.episode == 0 && (c.season == 0 || r.Form > title.PlainNumber || !r.Group) && (!r.YearIsLast || r.Form == title.SeasonAndEpisode)
 	switch e := r.Episode; {
 	case isCounted && (r.Form == title.SeasonAndEpisode && e.Episode > 0 && !sizeInName.MatchString(text) || r.Group || r.Resolution > 0 && e.Series != ""):
 		c.title, c.year, c.episodeTitle = e.Series, e.Year, e.Title

@@ -20,7 +20,7 @@ const domains = `com|net|org|info|xyz|example|site|club|online|vip|biz|io|cc|ws|
 var (
 	mention = regexp.MustCompile(`@\w+`)
 	// aboutFile matches what shows that "@CineBay_Dust_2014" is more than the name of a channel.
-	aboutFile = regexp.MustCompile(`(?i)_((19|20)\d\d|\d{3,4}p|s\d+_?(ep?\d+)?|ep?_?\d+|episode)(_|$)`)
+	aboutFile = regexp.MustCompile(`(?i)_((19|20)\d\d|\d{3,4}p|s\d+_?(ep?\d+)?|ep?_?\d+|episode)(_|$)|_\d{1,2}_$`)
 	siteFirst = regexp.MustCompile(`^[\[( ]*((?i:www[._ ][a-z0-9-]+[._ ](co[._]|com\.br)?[a-z]{2,8}|t[._]me[_/][a-z0-9]+)|` +
 		`(www?\d+\.)?[A-Za-z0-9-]+\.(` + domains + `)|[A-Za-z0-9]+[_.](?i:com|org|xyz))[\]) _.-]+`)
 	siteLater = regexp.MustCompile(`(?i)[ _.(\[-]+(www[._]|t[._]me[_/])[^ \])]+[\])]?`)
@@ -110,7 +110,7 @@ func (t tags) endOfFirst(name string) int {
 	}
 	tag, _, _ := strings.Cut(mention.FindString(name), "__")
 	isWhole := strings.HasPrefix(name, tag) && tag != "" && !aboutFile.MatchString(tag) && beginsWithTitle(name[len(tag):])
-	if isWhole && (first == splitCamelCase(first) || !strings.ContainsAny(name[len(tag):][:1], ".-'")) {
+	if isWhole && !endsInTitle(tag, name[len(tag):]) && (first == splitCamelCase(first) || !strings.ContainsAny(name[len(tag):][:1], ".-'")) {
 		return len(tag)
 	}
 	if m := smallTag.FindStringSubmatch(name); m != nil && beginsWithTitle(name[len(m[1]):]) {
@@ -126,6 +126,15 @@ func (t tags) endOfFirst(name string) int {
 		end, isOpen = w[1], channelWords[word]
 	}
 	return end
+}
+
+// abbreviatedTag matches "@ABC_Silver".
+var abbreviatedTag = regexp.MustCompile(`^@[A-Z0-9]{2,5}_([A-Z][a-z]*)$`)
+
+// endsInTitle reports whether the last word of what seems to be a tag is the first of the title, as in "@ABC_Silver.Pond".
+func endsInTitle(tag, rest string) bool {
+	m := abbreviatedTag.FindStringSubmatch(tag)
+	return m != nil && !isOnly(m[1], channelWords, placeWords, versionWords) && beginsWithLetter(rest[1:])
 }
 
 // beginsWithTitle reports whether a text has a title before its year, its episode or its quality.

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // SaySomething reports whether a name or a caption says what a file shows. Names that cameras and
@@ -18,7 +19,8 @@ func SaySomething(name string) bool {
 	}
 	hasNumber := strings.ContainsFunc(name, unicode.IsDigit)
 	return slices.ContainsFunc(words, func(word string) bool {
-		return isMeaningful(word) && !(hasNumber && appWords[strings.TrimRightFunc(word, unicode.IsDigit)])
+		letters := strings.TrimRightFunc(word, unicode.IsDigit)
+		return isMeaningful(word) && !(hasNumber && (appWords[letters] || title.IsCameraWord(letters)))
 	})
 }
 
@@ -55,10 +57,10 @@ var (
 		voice music track recording animation gif untitled unnamed unknown foto fotos bild datei aufnahme vídeo vidéo
 		imagen imagem фото видео hq lq sd fhd mb kb min mins`)
 
-	// appWords has further words in the names that cameras and apps make. They say nothing in a name
+	// appWords has further words in the names that apps make. They say nothing in a name
 	// with a number, as "Screen Recording 2024-07-12 at 18.30" is.
 	appWords = Set(`whatsapp telegram signal snapchat received screen screenrecording screenshot
 		bildschirmaufnahme bildschirmfoto capture camera cam rpreplay fullsizerender inshot trim copy kopie final new
-		output temp tmp giphy tenor scan wa ptt aud dsc dscn dscf mvi mov gopr gh gx gp dji pxl mvimg ls lv utc at um
+		output temp tmp giphy tenor scan wa ptt aud ls lv utc at um
 		a à às las alle ore uhr am pm`)
 )

@@ -165,6 +165,9 @@ func (n *fileName) episodeAfterWord(i int) (m episodeNumber, ok bool) {
 	if !ok || e == 0 || (e > maxShortNumber || len(a) > len("ep9999") && rest == "") && !n.isInSeries(i) {
 		return m, false
 	}
+	if _, more, isVersion := cutNumber(rest, "v"); isVersion { // as in "Ep07v2"
+		rest = more
+	}
 	for last := e; rest != ""; { // as in "E01E02"
 		next, more, ok := cutEpisode(rest)
 		if !ok || next != last+1 {

@@ -50,6 +50,7 @@ func (n *fileName) beforeYear(end int) int {
 		case strings.EqualFold(w, "german") && n.words[year].bracket == 0 && !n.laterWord(year, w):
 			// German releases often have the language before the year, as in "Film.German.2006".
 		case oneOf(w, editions), n.isEdition(end - 1):
+		case strings.EqualFold(w, "edition") && (n.isEdition(end-2) || n.words[end-2].use != titleWord): // but not in "The Morning Edition"
 		default:
 			return end
 		}
@@ -70,7 +71,7 @@ func (n *fileName) laterWord(year int, word string) bool {
 }
 
 var (
-	editions = []string{"extended", "uncut", "unrated", "remaster", "remastered", "theatrical", "edition", "repack", "proper", "se", "3d"}
+	editions = []string{"extended", "uncut", "unrated", "remaster", "remastered", "theatrical", "repack", "proper", "se", "3d"}
 
 	titlesWithYear = map[string]bool{
 		"deathrace2000": true, "space1999": true, "cherry2000": true, "dracula2000": true, "godzilla2000": true, "wonderwoman1984": true,

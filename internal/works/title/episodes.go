@@ -138,7 +138,7 @@ func (n *fileName) seasonAndEpisode(i int) (m episodeNumber, ok bool) {
 			rest, m.end = b, i+2
 			if c := n.wordThenNumber(i + 1); c.Episode == Always && c.value > 0 && !c.spelled {
 				rest, m.end = "e"+n.word(c.end-1), c.end
-			} else if e := number(b); e > 0 && e < 100 && len(b) == 2 && (n.gap(i+1) == " " || n.gap(i+1) == "-") {
+			} else if e := number(b); e > 0 && e < 100 && len(b) == 2 && closeTogether(n.gap(i+1)) && !oneOf(n.word(i+2), units) {
 				rest = "e" + b
 			}
 		}
@@ -154,6 +154,9 @@ func (n *fileName) seasonAndEpisode(i int) (m episodeNumber, ok bool) {
 	}
 	if s, rest, ok := cutNumber(a, ""); ok && n.words[i].use != technicalWord && (s < 100 || s >= firstYear && s < lastYear) { // 1x02 is episode 2 of season 1
 		e, more, ok := cutLongNumber(rest, "x")
+		if !ok && i > 0 && s > 0 && s < 100 && len(rest) == len("E04") && rest[0] == 'E' { // as in 02E04
+			e, more, ok = cutNumber(rest, "e")
+		}
 		onlyEpisodesFollow := more == "" || len(rest) >= 6 && strings.Trim(more, "x0123456789") == ""
 		if ok && onlyEpisodesFollow && (len(rest) >= 3 || len(a) <= 4 && i > 0) && (e < 1000 || s >= firstYear && e > maxShortNumber) {
 			m.season, m.episode = s, e

@@ -21,8 +21,11 @@ type Readings struct {
 	Film    Title // the name as that of a film
 	Episode Title // the name as that of an episode; empty if Form is NoNumber
 	Form    Form
+	// WholeSeason is the name as that of a season in one file, as in "Mill City S01 COMBINED". It is empty if the name has an episode.
+	WholeSeason Title
 
 	LastEpisode    int    // as in "S01E01-E02"; 0 = the name has at most one episode
+	SeasonPart     int    // as in "Season 3 Part 2"; 0 = none
 	Total          int    // of the episodes, as in "Episode 1 of 8"; 0 = unknown
 	Doubtful       bool   // the word for the episode can also mean a part, as in "Säsong 1 del 2"
 	YearIsLast     bool   // Episode.Year stands behind the number, so it is not the year in which the series began
@@ -45,7 +48,7 @@ func ReadInSeries(stem string) Readings {
 
 func (n *fileName) read() (r Readings) {
 	date := n.findDate()
-	r.Film, r.Date, r.Group = n.film(date), date.text, n.group
+	r.Film, r.Date, r.Group, r.SeasonPart = n.film(date), date.text, n.group, n.partOfSeason()
 	if year := n.findYear(len(n.words)); year >= 0 && r.Film.Year > 0 {
 		r.YearInBrackets = n.words[year].bracket > 0
 	}
@@ -55,6 +58,7 @@ func (n *fileName) read() (r Readings) {
 	}
 	found, ok := n.findEpisode(date.end > 0)
 	if !ok || found.end == found.start+2 && found.form == PlainNumber && n.meaning(found.start).Season == Always { // "Season 02" has no episode
+		r.WholeSeason = n.wholeSeason(r.Release)
 		return r
 	}
 	if found.start == 0 && found.end == 1 && n.isYear(1) && strings.ContainsAny(n.word(0), "xX") {
@@ -110,15 +114,11 @@ func lines(word string) int {
 func SeasonOfFolder(name string) (t Title, ok bool) {
 	n := splitName(name)
 	for i := range n.words {
-		if t.Season, ok = n.seasonOfFolderAt(i); !ok {
-			continue
+		if season, ok := n.seasonOfFolderAt(i); ok {
+			t = n.seriesBefore(i)
+			t.Season = season
+			return t, true
 		}
-		end := min(i, n.titleEnd(0))
-		if year := n.findYear(i); year >= 0 {
-			t.Year, end = number(n.word(year)), min(end, year)
-		}
-		t.Series = n.text(0, end)
-		return t, true
 	}
 	return Title{}, false
 }

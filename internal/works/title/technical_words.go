@@ -2,6 +2,7 @@ package title
 
 import (
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -82,7 +83,7 @@ var (
 			mkv mp4 avi nfofix dvdmux`,
 		versionWord: `web dl nf hmax hulu multi proper repack rerip extended uncut unrated internal limited
 			remaster remastered theatrical edition criterion collectors dubbed dublado dub subtitle subtitles subs sub
-			hdr bd dvd hd 4k 3d uhd pal ntsc dual audio dc se ws docu stv hq colorized md ld rip vhs imax blu ray br`,
+			hdr bd dvd hd 4k 3d uhd pal ntsc dual audio dc se ws docu stv hq colorized md ld rip vhs imax blu ray br combined`,
 		languageWord: `german french english spanish italian dutch danish swedish norwegian finnish polish russian
 			turkish arabic hebrew hindi tamil telugu malayalam japanese korean chinese mandarin castellano espanol
 			nordic vff vfq truefrench ger eng fre fra ita esp spa rus hun rom fr de en jp jap cht chs gb`,
@@ -105,6 +106,9 @@ func (n *fileName) findUses() {
 	for i := range n.words {
 		if i > 0 || n.group {
 			n.words[i].use = useOf(n.word(i))
+		}
+		if n.words[i].use == technicalWord && n.isEverydayWord(i) {
+			n.words[i].use = titleWord
 		}
 	}
 	// All words in a bracket with a technical word are technical. A bracket with only words such as
@@ -140,6 +144,33 @@ func (n *fileName) findUses() {
 	}
 }
 
+// isEverydayWord reports whether the technical word i belongs to a title, as "Cam" does in "Dash Cam (2021)".
+func (n *fileName) isEverydayWord(i int) bool {
+	if w := n.word(i); !oneOf(w, []string{"cam", "screener"}) || n.isShouted(i) || n.words[i].bracket > 0 || n.technicalBefore(i) {
+		return false
+	}
+	for k := 1; k < len(n.words); k++ {
+		_, hasBoth := n.seasonAndEpisode(k)
+		_, isEpisode := n.episodeAfterWord(k)
+		if _, isSeason := n.seasonAt(k, -1); hasBoth || isEpisode || isSeason || n.isYear(k) {
+			return k > i
+		}
+	}
+	return i == len(n.words)-1
+}
+
+// isShouted reports whether word i has only capitals, unlike the first word.
+func (n *fileName) isShouted(i int) bool {
+	return !strings.ContainsFunc(n.word(i), unicode.IsLower) && strings.ContainsFunc(n.word(0), unicode.IsLower)
+}
+
+// namesSound reports whether word i begins words that no title has, such as "Dual Audio", "dublado" and "GERMAN".
+func (n *fileName) namesSound(i int) bool {
+	w := n.word(i)
+	return oneOf(w, []string{"dublado", "legendado", "subtitulado"}) || n.words[i].use == languageWord && len(w) > 3 && n.isShouted(i) ||
+		(oneOf(w, []string{"dual", "multi"}) || n.words[i].use == languageWord && len(w) > 2) && oneOf(n.word(i+1), []string{"audio", "áudio", "subs", "dubbed"})
+}
+
 // isWebsite reports whether the words i with from ≤ i < to are the address of a website in square
 // brackets, as in "Jawan [site.example]".
 func (n *fileName) isWebsite(from, to int) bool {
@@ -172,6 +203,9 @@ func (n *fileName) titleEnd(from int) int {
 			return n.withoutVersion(from, end)
 		}
 		if end > 0 && w.use == versionWord && w.bracket == 0 && n.isReleaseWord(end) { // as in "WEB-DL"
+			return n.withoutVersion(from, end)
+		}
+		if end > 0 && w.bracket == 0 && n.namesSound(end) {
 			return n.withoutVersion(from, end)
 		}
 		opens := w.bracket > 0 && (end == 0 || n.words[end-1].bracket != w.bracket) && strings.ContainsAny(n.gap(end), "[{")

@@ -54,7 +54,7 @@ func (t Title) LabelUpTo(last int) string {
 // name. It knows forms such as "The.Wire.S03E04.Hamsterdam.720p.mkv", "1x02 - Pilot", "Episode 3",
 // "[Group] Frieren - 05 (1080p)" and "Blade Runner 2049 (2017)".
 func Parse(name string) (t Title) {
-	n := splitName(WithoutExtension(name))
+	n := splitName(InUsualSpelling(WithoutExtension(name)))
 	date := n.findDate()
 	if found, ok := n.findEpisode(date.end > 0); ok {
 		return n.episode(found, date)

@@ -1,6 +1,7 @@
 package title
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -114,10 +115,10 @@ func skipAdverts(s string) int {
 		labels = 1
 	case strings.HasPrefix(lower, "t.me"):
 		labels = 3
-	case strings.HasPrefix(lower, "www."):
+	case strings.HasPrefix(lower, "www."), strings.HasPrefix(lower, "www_"), strings.HasPrefix(lower, "www ") && strings.Contains(rest, " - "):
 		labels = 3
-		if address, _, ok := strings.Cut(rest, " - "); ok && !strings.Contains(address, " ") {
-			labels = strings.Count(address, ".") + 1
+		if address, _, ok := strings.Cut(rest, " - "); ok && (!strings.Contains(address, " ") || lower[3] == ' ' && strings.Count(address, " ") == 3) {
+			labels = strings.Count(address, lower[3:4]) + 1
 		}
 	default:
 		return 0
@@ -151,7 +152,7 @@ func skipGroup(s string, again bool) int {
 	case '(':
 		end := strings.IndexByte(s, ')')
 		separatorFollows := end > 0 && end+1 < len(s) && strings.ContainsRune(separators, rune(s[end+1]))
-		if separatorFollows && (s[1] == '@' || isCamelCase(s[1:end])) {
+		if separatorFollows && (s[1] == '@' || isCamelCase(s[1:end]) || titleAndNumber.MatchString(s[end+1:])) {
 			closing = ")"
 		}
 	}
@@ -159,7 +160,7 @@ func skipGroup(s string, again bool) int {
 	if closing == "" || end < 0 {
 		return 0
 	}
-	if strings.Trim(s[1:end], "0123456789-. ") == "" {
+	if strings.Trim(s[1:end], "0123456789-. ") == "" && !isNumberOfRelease(s[1:end], s[end+1:], again) {
 		return 0 // a year or a date in brackets is no release group, as in "[1964] Goldfinger"
 	}
 	end += len(closing)
@@ -177,6 +178,18 @@ func skipGroup(s string, again bool) int {
 		}
 	}
 	return 0
+}
+
+var (
+	// titleAndNumber matches " Night Tram - 04 (720p)", as release groups write it.
+	titleAndNumber    = regexp.MustCompile(`^[ _]\pL[^(\[]*[ _]-[ _]\d{2,3}(?:v\d)?[ _]*[(\[]`)
+	numberBehindTitle = regexp.MustCompile(`^[ _]\pL[^(\[]*[ _]\d{2,3}[ _]*(?:$|[(\[])`)
+)
+
+// isNumberOfRelease reports whether digits in the first brackets of a name are a group or its own count, because the rest has the episode.
+func isNumberOfRelease(digits, rest string, afterGroup bool) bool {
+	first, _, isRange := strings.Cut(digits, "-")
+	return number(first) > 0 && number(first) < firstYear && (titleAndNumber.MatchString(rest) || afterGroup && isRange && numberBehindTitle.MatchString(rest))
 }
 
 // isSeriesKind reports whether s only says what kind of series follows, as [国漫] and [7月新番] do.

@@ -1,0 +1,73 @@
+package title
+
+import (
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// spelling is a rare way to write a part of a name.
+type spelling struct {
+	hints   []string // each name that matches has one of them, in lower case; they spare most names the pattern
+	pattern *regexp.Regexp
+	usual   string
+}
+
+const (
+	wordStart = `(?:^|[ ._(\[-])`
+	wordEnd   = `(?:$|[ ._,)\]-])`
+	// episodeStart matches what stands before the 5 in "S01E5", "Ep 5" and "Episodes (5".
+	episodeStart = `(?i)(\d|` + wordStart + `)(?:e|ep(?:isodes?)?[ ._]*)`
+)
+
+var spellings = []spelling{
+	// "Ep 01 to 05" and "E01~E05"
+	{[]string{"to", "~"}, regexp.MustCompile(episodeStart + `(\d{2,4})[ ._]?(?:to|~)[ ._]?(?:ep?[ ._]?)?(\d{2,4}` + wordEnd + `)`), "${1}E$2-$3"},
+	// "EP (01-05)"
+	{[]string{"ep"}, regexp.MustCompile(episodeStart + `[(\[](\d{2,3}) ?- ?(\d{2,3})[)\]]`), "${1}E$2-$3"},
+	// "E01_04_COMBINED", which Telegram makes of "E01-04 COMBINED"
+	{[]string{"com"}, regexp.MustCompile(episodeStart + `(\d{2,3})[ ._](\d{2,3}[ ._]+(?:combined|complete)` + wordEnd + `)`), "${1}E$2-$3"},
+	// "Tram - 03+04"
+	{[]string{"+", "&", "~"}, regexp.MustCompile(`([ _]-[ _]\d{2,3})[ _]?[+&~][ _]?(\d{2,3}(?:$|[ _]*[(\[]))`), "$1-$2"},
+	// "[12完]" and "[12 END]"
+	{[]string{"完", "終", "end", "fin"}, regexp.MustCompile(`(?i)([\[【]\d{1,3})[ _-]?(?:完[结結]?|終|end|fin)([\]】])`), "$1$2"},
+	// "Se.2 afl.4"
+	{[]string{"se"}, regexp.MustCompile(`(?i)(` + wordStart + `)se[ ._]?(\d\d?)[ ._-]*(?:afl|ep?)[ ._]*(\d)`), "${1}S${2}E$3"},
+	// "Bay [2.04]". Behind a year it can be a rating, and "[2.35]" is the shape of a picture.
+	{[]string{"["}, regexp.MustCompile(`^(\D+)\[([1-9])\.(0[1-9]|[12]\d)\]`), "$1 S${2}E$3 "},
+	// "【Group】★10月新番★[Title]", where the stars enclose the kind of the release
+	{[]string{"★", "新番"}, regexp.MustCompile(`^([\[【][^\]】]*[\]】]) ?(?:★[^★\[【]*★|[^\[【]{0,9}新番★?) ?([\[【]\pL)`), "$1$2"},
+	// "2011г."
+	{[]string{"г", "р"}, regexp.MustCompile(`([ ._(\[](?:19|20)\d\d) ?[гр]\.?(` + wordEnd + `)`), "$1$2"},
+}
+
+// InUsualSpelling rewrites the rare spellings in a name. Callers of Read use it first, so that their own rules need to know only
+// the usual ones.
+func InUsualSpelling(name string) string {
+	name = unescape(name)
+	lower := strings.ToLower(name)
+	for _, s := range spellings {
+		if slices.ContainsFunc(s.hints, func(hint string) bool { return strings.Contains(lower, hint) }) && s.pattern.MatchString(name) {
+			name = s.pattern.ReplaceAllString(name, s.usual)
+		}
+	}
+	return name
+}
+
+// unescape restores a name that was part of a URL, such as "Green%20Hills" or "Brown+Valley+2018".
+func unescape(name string) string {
+	if !strings.ContainsAny(name, "%+") || strings.Contains(name, " ") {
+		return name
+	}
+	if strings.Count(name, "+") > max(1, strings.Count(name, ".")+strings.Count(name, "_")) && !strings.Contains(name, "++") {
+		name = strings.ReplaceAll(name, "+", " ")
+	}
+	plain, err := url.PathUnescape(name)
+	if err != nil || !utf8.ValidString(plain) || strings.ContainsFunc(plain, unicode.IsControl) {
+		return name
+	}
+	return strings.ReplaceAll(plain, "/", " ")
+}
