@@ -49,12 +49,8 @@ func (search Words) Rank(title Words) Rank {
 	if !strings.Contains(whole, wanted) {
 		return NoBeginning
 	}
-	short := whole
-	for _, article := range []string{" the ", " a ", " an "} {
-		if strings.HasPrefix(whole, article) {
-			short = whole[len(article)-1:]
-		}
-	}
+	wanted, whole = strings.TrimPrefix(wanted, " "), strings.TrimPrefix(whole, " ")
+	short := SortTitle(whole)
 	switch {
 	case whole == wanted || short == wanted:
 		return SameTitle

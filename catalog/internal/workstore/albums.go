@@ -50,7 +50,7 @@ func (sq Sequences) Albums(ctx context.Context, user int32) (albums []teleplay.A
 		if err != nil {
 			return err
 		}
-		rows, err := r.rowsOf(songs, `w.artist = '', w.artist_sort, w.title = '', w.year, w.title_sort`)
+		rows, err := r.rowsOf(songs, workOrders["artist"].compare)
 		if err == nil {
 			albums, err = r.albumsOf(rows...)
 		}

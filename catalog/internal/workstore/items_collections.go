@@ -116,7 +116,7 @@ func (c *seenCollections) updated(source videoWorks) *seenCollections {
 
 func collectionOf(id int32, members []*indexedWork) *items.Collected {
 	name := members[0].collection
-	c := &items.Collected{Entry: items.Entry{Type: items.Collection, ID: id, Name: items.NameOf(name), Place: works.Key(name)}}
+	c := &items.Collected{Entry: items.Entry{Type: items.Collection, ID: id, Name: items.TitleOf(name), Place: works.Key(works.SortTitle(name))}}
 	for _, w := range members {
 		c.Works, c.Entry.Added = append(c.Works, w.id), max(c.Entry.Added, w.added.UnixMilli())
 		if !slices.Contains(c.Kinds, w.kind) {

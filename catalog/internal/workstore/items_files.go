@@ -316,11 +316,12 @@ func (r workReader) readFileItems(ids []int32) (map[int32]*fileItem, error) {
 		}
 		if w.ID != 0 {
 			if shared[w.ID] == nil || shared[w.ID].Artist.Text != f.Tags.AlbumArtist {
-				shared[w.ID] = &items.Work{ID: w.ID, Title: items.NameOf(w.Title), Artist: items.NameOf(f.Tags.AlbumArtist), Year: w.Year}
+				shared[w.ID] = &items.Work{ID: w.ID, Title: items.TitleOf(w.Title), Artist: items.NameOf(f.Tags.AlbumArtist), Year: w.Year}
 			}
 			f.Work, e.Work, e.Season, e.Number = &w, shared[w.ID], int32(w.Part), int32(w.Episode)
 		}
-		e.ID, e.Files, e.Type, e.Name = ref.ID, []int32{ref.ID}, items.TypeOf(f), items.NameOf(items.FileName(f))
+		e.ID, e.Files, e.Type = ref.ID, []int32{ref.ID}, items.TypeOf(f)
+		e.Name = e.Type.Name(items.FileName(f))
 		if e.Type == items.Episode {
 			e.Season, series = int32(items.SeasonOf(w.Role, w.Season)), append(series, w.ID)
 		}

@@ -125,7 +125,7 @@ func (r *itemReader) itemsOf(w *indexedWork) *workItems {
 		return known
 	}
 	work := &items.Work{
-		ID: w.id, Title: items.NameOf(w.title), Artist: items.NameOf(w.artist), Year: w.year, Genres: w.genres,
+		ID: w.id, Title: items.TitleOf(w.title), Artist: items.NameOf(w.artist), Year: w.year, Genres: w.genres,
 		Kind: w.kind, Rating: w.ageRating, AudienceRating: w.rating,
 	}
 	if w.minAge != nil {
@@ -248,7 +248,7 @@ func (w *workItems) setSteps(kind teleplay.WorkKind, files []store.Playable, det
 	for i, s := range all {
 		f := s[0]
 		w.steps[i] = items.Entry{
-			Type: itemTypes[kind].step, ID: f.ID, Work: w.entry.Work, Name: items.NameOf(details[f.ID].title), Files: store.PlayableIDs(s),
+			Type: itemTypes[kind].step, ID: f.ID, Work: w.entry.Work, Name: itemTypes[kind].step.Name(details[f.ID].title), Files: store.PlayableIDs(s),
 			Added: f.Added.UnixMilli(), Season: int32(f.Part), Number: int32(f.Episode), Duration: f.Duration, Book: f.Book,
 		}
 		if kind == teleplay.WorkSeries {

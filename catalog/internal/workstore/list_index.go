@@ -3,7 +3,6 @@ package workstore
 import (
 	"bytes"
 	"cmp"
-	"regexp"
 	"slices"
 	"time"
 	"unique"
@@ -53,7 +52,14 @@ type indexedWork struct {
 }
 
 // sortedTitle returns the title without a leading article.
-func (w *indexedWork) sortedTitle() string { return w.title[len(leadingArticle.FindString(w.title)):] }
+func (w *indexedWork) sortedTitle() string { return works.SortTitle(w.title) }
+
+// dropArticleFromKey corrects titleSort after it was read, because the column title_sort has the key of the whole title.
+func (w *indexedWork) dropArticleFromKey() {
+	if title := w.sortedTitle(); title != w.title {
+		w.titleSort = store.TextSortKey(title)
+	}
+}
 
 func (w *indexedWork) work() works.Work {
 	return works.Work{ID: w.id, User: w.owner, Kind: w.kind, Title: w.title, Year: w.year, Artist: w.artist, MinAge: w.minAge}
@@ -162,9 +168,6 @@ func indexedWorks(t *store.Tx, owner int32, ids []int32) (map[int32]*indexedWork
 	return found, nil
 }
 
-// leadingArticle matches what the order of titles ignores, as Jellyfin, Plex and Kodi do.
-var leadingArticle = regexp.MustCompile(`^(?i:the|an?) `)
-
 // readIndexedWorks reads those of the works that belong to the owner and have a playable file.
 func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, error) {
 	d, byID := t.DB.Dialect, map[int32]*indexedWork{}
@@ -174,11 +177,8 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 			&w.titleSort, &w.artistSort, (*sqldb.Time)(&w.added))
 		w.text, byID[w.id] = fulltext.Texts(w.title, name, original, w.artist), w
 		w.titleWords = works.WordsOf(w.title)
-		title := w.sortedTitle()
-		if title != w.title {
-			w.titleSort = store.TextSortKey(title)
-		}
-		w.titleLetter, w.artistLetter = indexLetter(title, w.titleSort), indexLetter(w.artist, w.artistSort)
+		w.dropArticleFromKey()
+		w.titleLetter, w.artistLetter = indexLetter(w.sortedTitle(), w.titleSort), indexLetter(w.artist, w.artistSort)
 		return w, err
 	}, `SELECT w.id, w.kind, `+selectWorkTitles+`, w.year, w.min_age, w.audience_rating, coalesce(d.rating, ''), w.title_sort, w.artist_sort, w.added_at
 		FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.user_id + 0 = $1 AND `+d.InList("w.id", "$2"), owner, sqldb.JSONList(ids...))

@@ -1,6 +1,7 @@
 package workstore
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"maps"
@@ -54,18 +55,47 @@ func (sq Sequences) SeriesFiles(ctx context.Context, user int32, key string) (s 
 	return s, files, err
 }
 
-// rowsOf returns the works of some files in an order, summarized from only these files.
-func (r workReader) rowsOf(files map[int32][]store.Playable, order string) ([]works.Work, error) {
-	rows, err := store.List(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w
-		WHERE `+r.t.DB.Dialect.InList("w.id", "$1")+` ORDER BY `+order+`, w.id`,
+// sortedWorks returns the ids of the works of some files. The order may depend on titles, artists and years.
+func (r workReader) sortedWorks(files map[int32][]store.Playable, order func(a, b *indexedWork) int) (ids []int32, err error) {
+	all, err := store.List(r.t, func(s store.Scanner) (*indexedWork, error) {
+		w := &indexedWork{}
+		err := s.Scan(&w.id, &w.title, &w.titleSort, &w.artist, &w.artistSort, &w.year)
+		w.dropArticleFromKey()
+		return w, err
+	}, `SELECT w.id, w.title, w.title_sort, w.artist, w.artist_sort, w.year FROM works w WHERE `+r.t.DB.Dialect.InList("w.id", "$1"),
 		sqldb.JSONList(slices.Collect(maps.Keys(files))...))
 	if err != nil {
 		return nil, err
 	}
-	return r.summarizeFrom(files, rows...)
+	slices.SortFunc(all, order)
+	for _, w := range all {
+		ids = append(ids, w.id)
+	}
+	return ids, nil
 }
 
-const seriesOrder = `w.title_sort, w.year`
+// rowsOf returns the works of some files in an order, summarized from only these files.
+func (r workReader) rowsOf(files map[int32][]store.Playable, order func(a, b *indexedWork) int) ([]works.Work, error) {
+	ids, err := r.sortedWorks(files, order)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := store.List(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w WHERE `+r.t.DB.Dialect.InList("w.id", "$1"), sqldb.JSONList(ids...))
+	if err != nil {
+		return nil, err
+	}
+	position := make(map[int32]int, len(ids))
+	for i, id := range ids {
+		position[id] = i
+	}
+	all, err := r.summarizeFrom(files, rows...)
+	slices.SortFunc(all, func(a, b works.Work) int { return position[a.ID] - position[b.ID] })
+	return all, err
+}
+
+func seriesOrder(a, b *indexedWork) int {
+	return cmp.Or(bytes.Compare(a.titleSort, b.titleSort), cmp.Compare(a.year, b.year), cmp.Compare(a.id, b.id))
+}
 
 // series describes the series that some episodes belong to, sorted by name.
 func (r workReader) series(episodes map[int32][]store.Playable) (all []teleplay.Series, err error) {

@@ -2,11 +2,8 @@ package workstore
 
 import (
 	"context"
-	"maps"
-	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -21,13 +18,13 @@ func (p SeriesPages) SeriesIn(ctx context.Context, user, folder int32, offset, l
 		if err != nil || len(all) == 0 {
 			return err
 		}
-		ids, err := store.List(r.t, store.ScanID, `SELECT w.id FROM works w WHERE `+p.DB.Dialect.InList("w.id", "$1")+`
-			ORDER BY `+seriesOrder+`, w.id LIMIT $2 OFFSET $3`, sqldb.JSONList(slices.Collect(maps.Keys(all))...), limit, offset)
+		ids, err := r.sortedWorks(all, seriesOrder)
 		if err != nil {
 			return err
 		}
+		ids = ids[min(max(offset, 0), len(ids)):]
 		episodes := map[int32][]store.Playable{}
-		for _, id := range ids {
+		for _, id := range ids[:min(max(limit, 0), len(ids))] {
 			episodes[id] = all[id]
 		}
 		if err := r.sortVersions(episodes); err != nil {

@@ -172,7 +172,7 @@ func (d *describer) newItem(e entry) item {
 		PlayAccess:   "Full",
 		IsFolder:     e.isFolder(),
 		Name:         e.name,
-		SortName:     e.name,
+		SortName:     libraryTypes[e.kind].SortText(e.name),
 		DateCreated:  date(e.added),
 		RunTimeTicks: ticks(e.duration),
 		Genres:       []string{},

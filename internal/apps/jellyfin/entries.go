@@ -32,8 +32,9 @@ func (e entry) isFolder() bool { return e.kind.mediaType() == unknownMedia && e.
 
 // listed returns the entry in the form in which lists select and sort it.
 func (e entry) listed() *items.Entry {
+	t := libraryTypes[e.kind]
 	out := &items.Entry{
-		Type: libraryTypes[e.kind], ID: e.item.Object, Name: items.NameOf(e.name), Files: e.files, Season: int32(e.season), Number: int32(e.number),
+		Type: t, ID: e.item.Object, Name: t.Name(e.name), Files: e.files, Season: int32(e.season), Number: int32(e.number),
 		Duration: e.duration, Added: max(e.added.UnixMilli(), 0), Played: max(e.played.UnixMilli(), 0), Favorite: e.favorite, Watched: e.watched,
 	}
 	if e.work != nil {

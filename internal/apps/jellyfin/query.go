@@ -165,7 +165,7 @@ func (q *request) filter(ctx context.Context) (items.Query, error) {
 	} {
 		if q.has(name) {
 			letters := works.Key(q.text(name))
-			out.Conditions = append(out.Conditions, func(e *items.Entry) bool { return matches(works.Key(e.Name.Text), letters) })
+			out.Conditions = append(out.Conditions, func(e *items.Entry) bool { return matches(works.Key(e.Type.SortText(e.Name.Text)), letters) })
 		}
 	}
 	if !q.lists("filters", "isresumable") {

@@ -40,7 +40,9 @@ func (r reader) findWithSets(ctx context.Context, from items.Source, q items.Que
 		return page, err
 	}
 	search := works.Key(from.Search)
-	from.Others = slices.DeleteFunc(append(boxSets, playlists...), func(e *items.Entry) bool { return !strings.Contains(e.Place, search) })
+	from.Others = slices.DeleteFunc(append(boxSets, playlists...), func(e *items.Entry) bool {
+		return search != "" && !strings.Contains(works.Key(e.Name.Text), search)
+	})
 	return r.view.Items(ctx, from, q)
 }
 

@@ -82,7 +82,7 @@ type Work struct {
 
 // WorkOf computes the sort keys of a work.
 func WorkOf(w *works.Work) *Work {
-	return &Work{ID: w.ID, Title: NameOf(w.Title), Artist: NameOf(w.Artist), Year: w.Year, Genres: w.Genres}
+	return &Work{ID: w.ID, Title: TitleOf(w.Title), Artist: NameOf(w.Artist), Year: w.Year, Genres: w.Genres}
 }
 
 // Name is a text with the key by which it is sorted.
@@ -107,11 +107,27 @@ type collator struct {
 var collators = sync.Pool{New: func() any { return &collator{Collator: collate.New(language.Und, collate.Loose, collate.Numeric)} }}
 
 // NameOf computes the sort key of a text. It ignores case and accents, and puts 2 before 10.
-func NameOf(text string) Name {
+func NameOf(text string) Name { return nameSortedAs(text, text) }
+
+// TitleOf is NameOf for the title of a work.
+func TitleOf(text string) Name { return nameSortedAs(text, works.SortTitle(text)) }
+
+// Name returns the name of an item of this type.
+func (t Type) Name(text string) Name { return nameSortedAs(text, t.SortText(text)) }
+
+// SortText returns the part of a name by which an item of this type is sorted.
+func (t Type) SortText(name string) string {
+	if t.Has(Film | Series | Album | Collection) {
+		return works.SortTitle(name)
+	}
+	return name
+}
+
+func nameSortedAs(text, sorted string) Name {
 	c := collators.Get().(*collator)
 	defer collators.Put(c)
 	c.buffer.Reset()
-	key, head := c.KeyFromString(&c.buffer, text), [8]byte{}
+	key, head := c.KeyFromString(&c.buffer, sorted), [8]byte{}
 	copy(head[:], key)
 	return Name{binary.BigEndian.Uint64(head[:]), string(key), text, works.WordsOf(text)}
 }
