@@ -36,7 +36,8 @@ func countThroughSeasons(found []*episode) {
 	}
 	seasons := map[season]map[int][]*episode{}
 	for _, e := range found {
-		if s := (season{e.folder.home, e.series.Key, e.season}); e.season > 0 && e.number > 0 && !e.dated {
+		s := season{e.folder.home, e.series.Key, e.season}
+		if e.season > 0 && e.number > 0 && !e.dated {
 			if seasons[s] == nil {
 				seasons[s] = map[int][]*episode{}
 			}

@@ -56,7 +56,8 @@ func TestRandomNamesMeanTheSameOnAllWays(t *testing.T) {
 	}
 	for range 400 {
 		name := pick("|||[Grp] |@CineBay |www.site.example - ") + pick("Low Tide|Dust|The Paper Kings|Dash Cam|Тихая гавань|Zone 9|A Year of Salt|海边小镇") + " " +
-			pick("(2019)|2019|2019г|S02E04|(2019) S01E04|S02 E04|2x04|02E04|S02E04-E06|S02 Ep 04 to 06|Season 2 Episode 4|2 сезон 4 серия|Ep07v2|S03|S03 COMBINED") +
+			pick("(2019)|2019|2019г|S02E04|(2019) S01E04|S02 E04|2x04|02E04|S02E04-E06|S02 Ep 04 to 06|"+
+				"Season 2 Episode 4|2 сезон 4 серия|Ep07v2|S03|S03 COMBINED") +
 			pick("| Dual Audio| Hindi| EXTENDED") + pick(" 720p| 1080p WEB-DL x264| [BD 1080p]| HDRip ESub") + pick("||| part002")
 		name = strings.ReplaceAll(name, " ", pick(" | |.|_|%20")) + ".mkv"
 		var s scene

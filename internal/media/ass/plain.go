@@ -75,7 +75,8 @@ func hidePieces(lines []plainLine) {
 	}
 	byKind := map[kind][]*plainLine{}
 	for i, l := range lines {
-		if k := (kind{l.Style, l.generated}); l.mayBePiece() {
+		k := kind{l.Style, l.generated}
+		if l.mayBePiece() {
 			byKind[k] = append(byKind[k], &lines[i])
 		}
 	}

@@ -10,7 +10,8 @@ var cameraWords = strings.Fields("img vid pxl mvimg mov mvi dsc dscf dscn gopr g
 
 var (
 	// "sam" and "win" are also words of titles, so they are not in cameraWords.
-	ownRecording = regexp.MustCompile(`(?i)^((` + strings.Join(cameraWords, "|") + `)[ _-]?e?\d{4}|(sam|win)_\d{4}|[cp]\d{4}|mov\d{3}|\d{8}_\d{6}|.*screencast` +
+	ownRecording = regexp.MustCompile(`(?i)^((` + strings.Join(cameraWords, "|") + `)[ _-]?e?\d{4}` +
+		`|(sam|win)_\d{4}|[cp]\d{4}|mov\d{3}|\d{8}_\d{6}|.*screencast` +
 		`|(whatsapp[ _](video|image)|screen[ _-]?(record|shot)\w*|bildschirmaufnahme|rpreplay_final)[ _-]*\d)`)
 	savedByApp = regexp.MustCompile(`(?i)^((sam|win|[cp]|clip|file|video|photo|snapchat|inshot|received|norm|lv_0)[ _-]?e?\d{4}|(untitled|output)$|video_\d+@` +
 		`|(signal|record)[ _-]*\d|\d{4}[._-]?\d\d[._-]?\d\d[ _t-]+\d\d[._-]?\d\d|\d{5,}($|[_-]| ?\()|(trim\.)?[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-)`)

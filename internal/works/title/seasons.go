@@ -27,7 +27,8 @@ func (n *fileName) wholeSeason(isRelease bool) Title {
 				return Title{} // as in "Mill City S01 Recap"
 			}
 		}
-		if t.Season = c.value; sure && t.Series != "" && !n.technicalBefore(i) {
+		t.Season = c.value
+		if sure && t.Series != "" && !n.technicalBefore(i) {
 			return t
 		}
 	}

@@ -166,9 +166,11 @@ func (n *fileName) isShouted(i int) bool {
 
 // namesSound reports whether word i begins words that no title has, such as "Dual Audio", "dublado" and "GERMAN".
 func (n *fileName) namesSound(i int) bool {
-	w := n.word(i)
-	return oneOf(w, []string{"dublado", "legendado", "subtitulado"}) || n.words[i].use == languageWord && len(w) > 3 && n.isShouted(i) ||
-		(oneOf(w, []string{"dual", "multi"}) || n.words[i].use == languageWord && len(w) > 2) && oneOf(n.word(i+1), []string{"audio", "áudio", "subs", "dubbed"})
+	w, isLanguage := n.word(i), n.words[i].use == languageWord
+	if oneOf(n.word(i+1), []string{"audio", "áudio", "subs", "dubbed"}) {
+		return isLanguage && len(w) > 2 || oneOf(w, []string{"dual", "multi"})
+	}
+	return isLanguage && len(w) > 3 && n.isShouted(i) || oneOf(w, []string{"dublado", "legendado", "subtitulado"})
 }
 
 // isWebsite reports whether the words i with from ≤ i < to are the address of a website in square
