@@ -24,7 +24,7 @@ func (pp *peoplesPosts) file(ctx context.Context, p teleplay.Post, owner int64) 
 			return teleplay.Recovered{}, err
 		}
 	}
-	u := ingest.AttachedUpload(p.Update, pp.nearby, "")
+	u, _ := ingest.AttachedUpload(p.Update, pp.nearby, "")
 	u.File.Address = posts.Address{Message: p.Message, Attached: true}
 	return teleplay.Recovered{Upload: u, Owner: owner}, nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // Followed is a channel with all that is needed to continue reading it. Its Files are not counted.
@@ -18,6 +19,7 @@ type Followed struct {
 	Refusal    State  // NoAccess, Protected or ""
 	LossTold   bool   // true = the person has got the alarm about NoAccess
 	PTS        int32  // the library has the changes up to this one; 0 = the newest scan has not stored it yet
+	Outdated   int32  // the stored posts up to this id were read with older rules
 
 	// Scans have numbers. Scan is the newest that was asked for, CheckedScan the newest before which Refusal was
 	// determined, and EndedScan the newest that has ended, at the time ScannedAt.
@@ -34,7 +36,8 @@ type Span struct{ First, Last int32 }
 // Post is a post together with what it means.
 type Post struct {
 	teleplay.Update
-	File *teleplay.Upload // it has no owner, folder or key yet; nil = the post has no file for the library
+	File    *teleplay.Upload // it has no owner, folder or key yet; nil = the post has no file for the library
+	Details works.PostDetails
 }
 
 // Batch is what one answer of Telegram changes in the library. The catalog stores it in one transaction.
@@ -44,6 +47,8 @@ type Batch struct {
 	Deleted    []int32 // ids that have no post
 	PTS        int32   // the new Followed.PTS
 	Rescan     bool
+	// Reread has the ids of the Neighbours if they are Followed.Outdated. Their files keep their names.
+	Reread Span
 
 	// A batch of a scan has the scan's number and its new position. They are ignored if another scan has been asked for.
 	Scan, Scanned, ScanEnd int32

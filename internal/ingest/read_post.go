@@ -22,22 +22,31 @@ func ReadPost(u teleplay.Update, nearby []teleplay.Update, folder string) (reads
 	if u.Media == nil {
 		return ""
 	}
+	channel, i := channelAround(u, nearby, folder)
+	return readName(channel, i)
+}
+
+// channelAround returns the posts that count for u, and its index among them.
+func channelAround(u teleplay.Update, nearby []teleplay.Update, folder string) (_ *reading.Channel, i int) {
 	at, found := slices.BinarySearchFunc(nearby, u.Message, func(o teleplay.Update, id int32) int { return cmp.Compare(o.Message, id) })
 	before, after := nearby[max(at-NearbyPosts, 0):at], nearby[at:]
 	if found {
 		after = after[1:]
 	}
 	all := slices.Concat(before, []teleplay.Update{u}, after[:min(len(after), NearbyPosts)])
-	channel := reading.Channel{
+	return &reading.Channel{
 		Name:     folder,
 		Posts:    all,
 		Describe: func(u teleplay.Update) reading.File { return describeFile(u, all) },
-	}
-	stem := channel.Read(len(before))
+	}, len(before)
+}
+
+func readName(channel *reading.Channel, i int) string {
+	stem := channel.Read(i)
 	if stem == "" {
 		return ""
 	}
-	ext := describeFile(u, all).Extension
+	ext := channel.Describe(channel.Posts[i]).Extension
 	return TruncateName(OneLine(strings.NewReplacer("/", "-", `\`, "-").Replace(stem))+ext, ext)
 }
 

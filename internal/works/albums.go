@@ -51,13 +51,20 @@ func groupSongs(unit []File) (places []Place) {
 	for _, a := range findAlbums(songs, len(folder) == 0) {
 		name := a.name(folder)
 		names = append(names, name)
-		a.numberDiscsByName()
+		byPosts := a.followsPosts()
+		if !byPosts {
+			a.numberDiscsByName()
+		}
 		label := ""
 		if a.isBook(folder) {
 			label = LabelBook
 		}
 		for _, s := range a.songs {
-			places = append(places, Place{File: s.ID, Work: name, Role: teleplay.RoleSong, Episode: s.track, Part: s.disc, Order: s.order(), Label: label})
+			p := Place{File: s.ID, Work: name, Role: teleplay.RoleSong, Episode: s.track, Part: s.disc, Order: s.order(), Label: label}
+			if byPosts {
+				p.Order = int64(s.Message)
+			}
+			places = append(places, p)
 		}
 	}
 	return append(places, albumCompanions(unit, names, folder)...)

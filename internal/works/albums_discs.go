@@ -60,7 +60,8 @@ func (a album) numberDiscsByName() {
 	disc := 0
 	for i, s := range sorted {
 		if i == 0 || s.track <= sorted[i-1].track {
-			if disc++; i > 0 && (s.track != 1 || sorted[i-1].track == 1) {
+			disc++
+			if i > 0 && (s.track != 1 || sorted[i-1].track == 1) {
 				return // a copy of one song, or names that say nothing
 			}
 		}
@@ -70,3 +71,13 @@ func (a album) numberDiscsByName() {
 }
 
 var digitsOfName = regexp.MustCompile(`\d+`)
+
+// followsPosts reports whether the songs play as they were posted, because their numbers repeat or are missing. A scan reads no
+// tags, so several albums of a channel can seem to be one.
+func (a album) followsPosts() bool {
+	if slices.ContainsFunc(a.songs, func(s song) bool { return s.Message == 0 }) {
+		return false
+	}
+	repeats, _ := a.repeats()
+	return repeats > 0 || slices.ContainsFunc(a.songs, func(s song) bool { return s.track == 0 })
+}

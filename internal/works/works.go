@@ -26,6 +26,7 @@ type File struct {
 	Name     string
 	ReadsAs  string // counts instead of Name for films and series; see teleplay.Upload
 	Attached bool   // it is a post in somebody's channel
+	Message  int32  // the id of that post, for a song
 	Kind     teleplay.FileKind
 	Duration float64 // in seconds; 0 = unknown
 	Tags     teleplay.Tags

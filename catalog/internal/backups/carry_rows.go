@@ -63,6 +63,10 @@ func (c *carrier) copyMarks(source int32, f teleplay.File) error {
 		released_missing_at = CASE WHEN $7 THEN missing_at END WHERE id = $1`, f.ID, hash, age, inherited, unapproved, wasAttached, released); err != nil {
 		return err
 	}
+	posted := fmt.Sprintf(`SELECT %d AS file_id, details, min_age FROM post_details WHERE file_id = %d`, f.ID, source)
+	if err := c.copyRows("post_details", posted); err != nil {
+		return err
+	}
 	return c.copyRows("last_copies", fmt.Sprintf(`SELECT %d AS file_id, told FROM last_copies WHERE file_id = %d`, f.ID, source))
 }
 

@@ -60,6 +60,9 @@ func (w *writer) apply(b attach.Batch) error {
 		w.t.ResetTimeout()
 	}
 	for _, p := range b.Neighbours {
+		if b.Reread.First > 0 {
+			p.File.File.Name = old[p.Message].name
+		}
 		if w.rows[p.Message], err = w.rename(p, old[p.Message]); err != nil {
 			return err
 		}
@@ -79,6 +82,9 @@ func (w *writer) apply(b attach.Batch) error {
 		return err
 	}
 	if err := w.moveRecovered(); err != nil {
+		return err
+	}
+	if err := w.storeDetails(slices.Concat(b.Posts, b.Neighbours)); err != nil {
 		return err
 	}
 	return w.announce()

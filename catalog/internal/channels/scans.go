@@ -28,6 +28,10 @@ func rescan(t *store.Tx, id int32) error {
 
 // advance stores how far a channel has been read after a batch.
 func advance(t *store.Tx, c channel, b attach.Batch) error {
+	if b.Reread.First > 0 {
+		_, err := t.Exec(`UPDATE attached_channels SET outdated_posts = $2 WHERE id = $1`, c.ID, b.Reread.First-1)
+		return err
+	}
 	if b.PTS != c.PTS {
 		if _, err := t.Exec(`UPDATE attached_channels SET pts = $2 WHERE id = $1`, c.ID, b.PTS); err != nil {
 			return err

@@ -52,5 +52,5 @@ func claimNumber(t *store.Tx, stored teleplay.File, number int32) error {
 	if err != nil || age.min == nil {
 		return err
 	}
-	return t.UpdateRows(stored.User, []int32{stored.ID}, `UPDATE files SET min_age = $3`, *age.min)
+	return t.UpdateRows(stored.User, []int32{stored.ID}, `UPDATE files SET min_age = $3, age_inherited = $4`, *age.min, age.inherited)
 }

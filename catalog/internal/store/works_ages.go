@@ -26,28 +26,35 @@ type FileAges struct {
 // AgesOf returns the ages of an owner's files.
 func (t *Tx) AgesOf(owner int32) FileAges { return FileAges{t, owner} }
 
-// raise gives files f the age that an SQL expression has for them, if that is higher, and returns their ids. from has the
-// tables and a WHERE clause, with the parameter $1.
-func (a FileAges) raise(age, from string, arg any) (raised []int32, err error) {
+// ageSource has the SQL that gives files f an age.
+type ageSource struct {
+	age      string
+	doubtful string // true = neither a rating nor a person is known to have given the age
+	from     string // the tables and a WHERE clause, with the parameter $1
+}
+
+// raise gives files the age of a source, if that is higher, and returns their ids.
+func (a FileAges) raise(source ageSource, arg any) (raised []int32, err error) {
 	var hidden []int32
 	rows, err := List(a.t, func(s Scanner) ([]any, error) {
 		var id, next int32
-		var overLimit bool
-		err := s.Scan(&id, &next, &overLimit)
+		var inherited, overLimit bool
+		err := s.Scan(&id, &next, &inherited, &overLimit)
 		raised = append(raised, id)
 		if overLimit {
 			hidden = append(hidden, id)
 		}
-		return []any{id, next}, err
-	}, fmt.Sprintf(`SELECT f.id, %[1]s, EXISTS (SELECT 1 FROM profiles WHERE max_age >= coalesce(f.min_age, 0) AND max_age < %[1]s)
-		FROM %[2]s AND %[1]s > coalesce(f.min_age, -1)`, age, from), arg)
+		return []any{id, next, inherited}, err
+	}, fmt.Sprintf(`SELECT f.id, %[1]s, f.age_inherited OR f.min_age IS NULL AND (%[3]s),
+		EXISTS (SELECT 1 FROM profiles WHERE max_age >= coalesce(f.min_age, 0) AND max_age < %[1]s)
+		FROM %[2]s AND %[1]s > coalesce(f.min_age, -1)`, source.age, source.from, source.doubtful), arg)
 	if err != nil {
 		return nil, err
 	}
 	if err := a.t.noteRaised(a.owner, hidden); err != nil {
 		return nil, err
 	}
-	return raised, a.t.UpdateGroupedFiles(a.owner, rows, `min_age = CAST(j.value ->> 1 AS INTEGER)`, "")
+	return raised, a.t.UpdateGroupedFiles(a.owner, rows, `min_age = CAST(j.value ->> 1 AS INTEGER), age_inherited = CAST(j.value ->> 2 AS BOOLEAN)`, "")
 }
 
 // Bring is for files that have just joined works. A work without an age takes the strictest one of its new videos.
@@ -62,17 +69,23 @@ func (a FileAges) Bring(files []int32) error {
 	return err
 }
 
-// settle gives files the ages of their works and videos, and passes them on to the files that are for them. It returns the
+// settle gives files the ages of their posts, works and videos, and passes them on to the files that are for them. It returns the
 // ids of those whose ages have risen, in ascending order.
 func (a FileAges) settle(files []int32) (raised []int32, err error) {
 	in := a.t.DB.Dialect.InList
-	for _, step := range [][2]string{
-		{`w.min_age`, `files f CROSS JOIN works w WHERE w.id = f.work_id AND ` + in("f.id", "$1")},
-		{`v.min_age`, `files f CROSS JOIN files v WHERE v.id = f.companion_of AND f.age_basis <> 'person' AND ` + in("f.id", "$1")},
-		{`v.min_age`, `files f CROSS JOIN files v WHERE v.id = f.companion_of AND f.age_basis <> 'person' AND ` + in("f.companion_of", "$1")},
+	raised, others, err := a.raiseByPosts(files)
+	if err != nil {
+		return nil, err
+	}
+	files = slices.Concat(files, others)
+	const ofVideo = `files f CROSS JOIN files v WHERE v.id = f.companion_of AND f.age_basis <> 'person' AND `
+	for _, source := range []ageSource{
+		{`w.min_age`, `NOT w.age_chosen AND w.rating_age IS NULL`, `files f CROSS JOIN works w WHERE w.id = f.work_id AND ` + in("f.id", "$1")},
+		{`v.min_age`, `v.age_inherited`, ofVideo + in("f.id", "$1")},
+		{`v.min_age`, `v.age_inherited`, ofVideo + in("f.companion_of", "$1")},
 	} {
 		for batch := range slices.Chunk(files, BatchSize) {
-			ids, err := a.raise(step[0], step[1], sqldb.JSONList(batch...))
+			ids, err := a.raise(source, sqldb.JSONList(batch...))
 			if err != nil {
 				return nil, err
 			}
@@ -158,8 +171,8 @@ func (a FileAges) raiseVideos(ages map[int32]int) (raised []int32, err error) {
 	if err != nil || len(rows) == 0 {
 		return nil, err
 	}
-	return a.raise(`CAST(j.value ->> 1 AS INTEGER)`, a.t.DB.Dialect.JSONRows("$1")+` CROSS JOIN files f
-		WHERE f.id = CAST(j.value ->> 0 AS INTEGER) AND f.age_basis <> 'person'`, string(text))
+	return a.raise(ageSource{`CAST(j.value ->> 1 AS INTEGER)`, `false`, a.t.DB.Dialect.JSONRows("$1") + ` CROSS JOIN files f
+		WHERE f.id = CAST(j.value ->> 0 AS INTEGER) AND f.age_basis <> 'person'`}, string(text))
 }
 
 // IsStrayArtwork is an SQL condition: the file f is a picture from a channel, and has a higher age than all videos of its work. So it
@@ -188,16 +201,17 @@ func (a FileAges) Choose(work int32, byPerson bool) error {
 		AND c.deleted_at IS NULL AND c.user_id = v.user_id)`, work); err != nil {
 		return err
 	}
-	trashed, err := List(a.t, ScanID, `SELECT id FROM files WHERE work_id = $1 AND deleted_at IS NOT NULL`, work)
+	others, err := List(a.t, ScanID, `SELECT id FROM files f WHERE work_id = $1 AND (deleted_at IS NOT NULL
+		OR EXISTS (SELECT 1 FROM post_details p WHERE p.file_id = f.id AND p.min_age IS NOT NULL))`, work)
 	if err == nil {
-		_, err = a.regrouped(trashed)
+		_, err = a.regrouped(others)
 	}
 	return err
 }
 
 // Inherit gives a file the age of the one that it replaces, unless it has a higher one.
 func (a FileAges) Inherit(old, file int32) error {
-	_, err := a.t.Exec(`UPDATE files AS f SET min_age = o.min_age, age_basis = o.age_basis FROM files o
+	_, err := a.t.Exec(`UPDATE files AS f SET min_age = o.min_age, age_basis = o.age_basis, age_inherited = o.age_inherited FROM files o
 		WHERE o.id = $1 AND f.id = $2 AND (f.min_age IS NULL OR f.min_age <= o.min_age)`, old, file)
 	return err
 }
@@ -205,7 +219,7 @@ func (a FileAges) Inherit(old, file int32) error {
 // InheritByName gives a file that a restore has found in the channel the age of those with its name in its folder. It may
 // have replaced one of them after the backup.
 func (a FileAges) InheritByName(f teleplay.File) error {
-	_, err := a.t.Exec(`UPDATE files SET min_age = (SELECT max(o.min_age) FROM files o
+	_, err := a.t.Exec(`UPDATE files SET (min_age, age_inherited) = (SELECT max(o.min_age), count(*) FILTER (WHERE o.age_inherited) > 0 FROM files o
 		WHERE o.user_id = $1 AND coalesce(o.folder_id, 0) = $2 AND o.name_sort = $3 AND o.deleted_at IS NULL)
 		WHERE id = $4`, a.owner, f.Folder, KeysOf(f.Name, f.Kind).Sort, f.ID)
 	return err

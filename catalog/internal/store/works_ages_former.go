@@ -69,7 +69,8 @@ func (a FileAges) recall(works, files []int32) error {
 	}
 	ofEpisode := `(SELECT max(o.min_age) FROM (SELECT k.key, w.name_year AS year FROM works w CROSS JOIN work_keys k
 		WHERE w.id = f.work_id AND k.work_id = w.id) n CROSS JOIN former_ages o WHERE ` + fitsName + ` AND o.item = ` + entries.EpisodeOf("f") + `)`
-	_, err = a.raise(ofEpisode, `files f WHERE f.episode_number > 0 AND f.age_basis <> 'person' AND `+in("f.id", "$1"), sqldb.JSONList(files...))
+	episodes := `files f WHERE f.episode_number > 0 AND f.age_basis <> 'person' AND ` + in("f.id", "$1")
+	_, err = a.raise(ageSource{ofEpisode, `true`, episodes}, sqldb.JSONList(files...))
 	return err
 }
 

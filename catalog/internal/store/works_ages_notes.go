@@ -29,7 +29,9 @@ func (t *Tx) AgeNotes(work int32) ([]texts.Message, error) {
 			note = texts.New("The age rating may not be meant for “{name}”, so children see it only in their own folders.", texts.Values{"name": name})
 		}
 		return wording.Sentences(note, texts.New("Set the minimum age to decide for all files.")), err
-	}, `SELECT f.file_name, coalesce(f.min_age, -1), coalesce(w.min_age, -1), coalesce(w.rating_age, -1),
+	}, `SELECT f.file_name, coalesce(f.min_age, -1), coalesce(w.min_age, -1),
+		(SELECT coalesce(max(p.min_age), w.rating_age, -1) FROM files o JOIN post_details p ON p.file_id = o.id
+			WHERE o.work_id = $1 AND p.min_age > coalesce(w.rating_age, -1)),
 		w.age_chosen, f.role = 'nfo', f.unapproved FROM works w JOIN files f ON f.work_id = w.id
 		WHERE w.id = $1 AND w.details_due = 0 AND f.deleted_at IS NULL AND (f.unapproved OR EXISTS (SELECT 1 FROM profiles WHERE max_age IS NOT NULL)
 		AND f.age_basis <> 'person' AND (f.role = 'nfo' AND f.label <> 'other' AND NOT f.nfo_read OR `+IsPlayable+` AND f.min_age IS NOT NULL

@@ -98,7 +98,8 @@ func (t *Tx) filesOfUnit(u unit) ([]storedFile, error) {
 const selectStoredFile = `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_type, f.duration, f.tags, f.tags IS NOT NULL,
 	f.work_id, coalesce((SELECT kind FROM works WHERE id = f.work_id), ''), f.work_name, f.role, f.companion_of, f.label,
 	f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers, f.reads_as, f.attached, f.created_at,
-	coalesce((SELECT name_key || ' ' || name_year FROM works WHERE id = f.work_id AND kind = 'series'), '') FROM files f`
+	coalesce((SELECT name_key || ' ' || name_year FROM works WHERE id = f.work_id AND kind = 'series'), ''),
+	CASE WHEN f.attached AND f.file_type = 'audio' THEN (SELECT message FROM post_addresses WHERE number = f.channel_message_id) END FROM files f`
 
 func (u unit) scanFile(s Scanner) (f storedFile, err error) {
 	var folder int32
@@ -106,7 +107,8 @@ func (u unit) scanFile(s Scanner) (f storedFile, err error) {
 	err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, sqldb.AsJSON(&f.Tags),
 		&f.tagsRead, (*sqldb.NullID)(&p.WorkID), &f.workKind, sqldb.AsJSON(&p.Work),
 		&p.Role, (*sqldb.NullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part,
-		&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached, (*sqldb.Time)(&f.added), &f.InSeries)
+		&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached, (*sqldb.Time)(&f.added), &f.InSeries,
+		(*sqldb.NullID)(&f.Message))
 	f.Path, p.File = u.paths[folder], f.ID
 	if !isTrack(p.Role) && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
 		p.Of, p.AgeOf = 0, p.Of

@@ -44,7 +44,7 @@ func (r replacer) settle(q sources.Query, old int32, doubt sources.Doubt, confir
 
 // stayBeside records a doubt. The file may be the same film, so it is hidden from the same children.
 func (r replacer) stayBeside(old int32, doubt sources.Doubt) error {
-	const update = `UPDATE files AS f SET min_age = o.min_age FROM files o
+	const update = `UPDATE files AS f SET min_age = o.min_age, age_inherited = o.age_inherited FROM files o
 		WHERE o.id = $1 AND f.id = $2 AND o.min_age > coalesce(f.min_age, -1)`
 	if _, err := r.t.Exec(update, old, r.file); err != nil {
 		return err

@@ -84,12 +84,13 @@ func taskFiles(t *store.Tx, owner, work int32) ([]details.File, error) {
 		var name string
 		p := &f.Place
 		err = s.Scan(&p.File, sqldb.AsJSON(&p.Work), &p.Role, (*sqldb.NullID)(&p.Of), &p.Label,
-			&p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen, &f.WasAttached, &name)
+			&p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen, &f.WasAttached, &name, sqldb.AsJSON(&f.Posted))
 		readsAs = append(readsAs, name)
 		return f, err
 	}, `SELECT f.id, f.work_name, f.role, CASE WHEN f.`+store.IsCompanionRole+` THEN f.companion_of END,
 		CASE WHEN `+store.IsStrayArtwork+` THEN 'other' ELSE f.label END, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
-		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person', f.was_attached, f.reads_as
+		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person', f.was_attached, f.reads_as,
+		(SELECT details FROM post_details WHERE file_id = f.id)
 		FROM files f JOIN users u ON u.id = f.user_id `+ofWork, work)
 	if err != nil {
 		return nil, err

@@ -88,6 +88,6 @@ func read(u teleplay.Update, nearby []teleplay.Update, folder string) attach.Pos
 	if !hasFile(u) {
 		return attach.Post{Update: u}
 	}
-	file := ingest.AttachedUpload(u, nearby, folder)
-	return attach.Post{Update: u, File: &file}
+	file, details := ingest.AttachedUpload(u, nearby, folder)
+	return attach.Post{Update: u, File: &file, Details: details}
 }

@@ -34,6 +34,7 @@ type schedule struct {
 // plan is what the schedule remembers about a channel. Without it, a look is due.
 type plan struct {
 	looked, scanned time.Time
+	reread          time.Time
 	allowed         bool      // Followed.Allowed at the last look
 	refused         time.Time // since when the channel refuses the bot; zero = it does not
 	lookAgain       bool
@@ -109,6 +110,9 @@ func (s *schedule) steps(channels []attach.Followed) (steps []step) {
 		if c.Detached {
 			steps = append(steps, step{c, s.removeSome, p.scanned.Add(p.backoff), p.scanned})
 			continue
+		}
+		if c.Outdated > 0 {
+			steps = append(steps, step{c, s.reread, p.reread.Add(rereadPause + p.backoff), p.reread})
 		}
 		isChecked := !p.looked.IsZero() && c.CheckedScan == c.Scan && c.Allowed == p.allowed
 		look := step{c, s.look, p.looked.Add(lookInterval), p.looked.Add(lookInterval)}

@@ -50,7 +50,7 @@ func readCaption(text string, t tags) claim {
 
 func (r *captionReader) readLine(line string) {
 	var phrases []string
-	phrases, r.linked = splitLine(line, r.tags)
+	phrases, r.linked = splitLine(withoutAgeMarks(line), r.tags)
 	if r.pending == otherWorkLabel && r.inPlot && len(phrases) == 0 { // a list of other films ends
 		r.pending, r.inPlot = noLabel, false
 	}

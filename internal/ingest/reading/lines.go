@@ -72,7 +72,7 @@ func cutLabel(phrase string) (l label, value string) {
 			l = max(l, titleLabel)
 		case countedBy(word) != 0:
 			counts = true
-		case !bannerWords[word] && !joiningWords[word]:
+		case !bannerWords[word] && !joiningWords[word] && (!fieldFillers[word] || name == phrase):
 			return noLabel, phrase
 		}
 	}

@@ -8,29 +8,41 @@ import (
 
 // All words are in lower case.
 var (
-	labels = words.Map(map[string]label{
+	fields = words.Map(map[string]field{
+		`rating ratings imdb tmdb score nota puntuación calificación valoración skor peringkat рейтинг кинопоиск оценка التقييم تقييم امتیاز
+			रेटिंग 评分 豆瓣评分`: ratingField,
+		`genre genres género genero géneros gênero gêneros genere tür жанр жанры النوع التصنيف ژانر शैली 类型 类别 장르`: genreField,
+		`cast stars starring actors darsteller reparto elenco actores protagonistas acteurs pemain pemeran oyuncular ролях актеры актёры بطولة
+			الممثلين بازیگران कलाकार 主演 演员`: actorField,
+		`director directors directed regie dirección direção diretor réalisateur regia sutradara yönetmen режиссер режиссёр إخراج اخراج المخرج
+			کارگردان निर्देशक 导演`: directorField,
+		`plot story storyline synopsis overview description summary handlung inhalt sinopsis sinopse résumé trama konu özet описание сюжет
+			القصة قصة خلاصه داستان कहानी सारांश 简介 剧情简介 描述 剧情`: plotField,
+		`age rated certificate certification mpaa fsk altersfreigabe edad clasificación classificação usia umur возраст возрастное возрастной
+			возрастные العمري العمر العمرية आयु प्रमाणपत्र 分级 年龄`: ageField,
+	})
+	// fieldFillers are the other words of their labels, as in "Story line" and "В главных ролях".
+	fieldFillers = words.Set(`line by star user content limit restriction por batas в главных ограничение ограничения الفئة सीमा`)
+	listEndings  = words.Set(`others more etc otros más dll др другие आदि 等`)
+	// labels also has the words of fields.
+	labels = withFields(words.Map(map[string]label{
 		`title name movie film filename titel título titulo nombre nome película pelicula filme titre nom titolo judul nama adı ismi isim tytuł phim tên
 			nomi название назва фильм фільм фильма сериала мультфильм اسم الاسم الفيلم فيلم العنوان نام عنوان فیلم नाम फिल्म फ़िल्म
 			片名 名称 剧名 标题 电影 译名 제목 タイトル`: titleLabel,
 		`original originale originaltitel orijinal aka known оригинальное оригинал 原名 又名`: otherTitleLabel,
 		`year release released aired jahr erscheinungsjahr año ano estreno lançamento lanzamiento année sortie anno uscita tahun rilis yıl yılı yili
 			yapım rok năm год выпуска выхода рік سنة السنة الإنتاج الانتاج سال ساخت انتشار تولید वर्ष साल 年份 年代 上映 연도 개봉`: yearLabel,
-		`genre genres rating ratings imdb score cast stars starring actors director directed writer country runtime duration studio status type
-			episodes seasons total regie darsteller land laufzeit género genero géneros gênero gêneros reparto elenco dirección direção diretor país
-			duración duração nota episodios episódios capítulos réalisateur acteurs pays durée genere regia paese durata negara durasi sutradara
-			pemain tür yönetmen oyuncular ülke süre жанр жанры страна режиссер режиссёр ролях актеры рейтинг кинопоиск серий продолжительность
-			النوع التصنيف التقييم بطولة البلد ژانر امتیاز کارگردان بازیگران محصول کشور 类型 导演 主演 评分 地区 产地 장르`: factLabel,
+		`writer country runtime duration studio status type episodes seasons total land laufzeit país duración duração episodios episódios
+			capítulos pays durée paese durata negara durasi ülke süre страна серий продолжительность البلد محصول کشور 地区 产地`: factLabel,
 		`quality audio language languages lang subtitle subtitles subs format resolution codec version edition print qualität sprache calidad idioma
 			subtítulos qualidade áudio legenda qualité langue qualità lingua kualitas bahasa kalite dil качество перевод озвучка язык
 			الجودة اللغة الترجمة کیفیت زبان 画质 语言 字幕`: versionLabel,
 		`size source link channel uploaded uploader powered credit credits requested encoded note tags größe tamaño tamanho taille размер
 			الحجم حجم 大小 链接 标签 频道`: ignoredLabel,
-		`plot story storyline synopsis overview description summary handlung inhalt sinopsis sinopse résumé trama konu özet описание сюжет
-			القصة قصة خلاصه داستان 简介 描述 剧情`: plotLabel,
 		`next coming soon upcoming tomorrow previous previously prequel sequel similar related recommended demnächst morgen nächster próximamente
 			próximo próxima siguiente mañana breve amanhã bientôt prochainement demain prossimamente segera selanjutnya yakında sıradaki
 			скоро далее завтра следующий следующая похожие قريبا قريباً التالي بزودی بعدی 即将上映`: otherWorkLabel,
-	})
+	}))
 	soonWords = words.Set(`coming soon upcoming tomorrow next demnächst próximamente em breve bientôt prochainement prossimamente segera yakında
 		скоро завтра قريبا قريباً بزودی زودی 即将上映`)
 	// otherWorkPhrases show that a phrase is not about the file of its post.
@@ -98,3 +110,17 @@ var (
 
 const dubbing = `dubbed dub esub esubs predvd dublado legendado latino castellano subtitulado subtitulada vose vf vostfr indo dublaj altyazılı izle vietsub
 	مترجم مترجمة مدبلج مدبلجة دوبله زیرنویس 中字 中文字幕 国语中字`
+
+func withFields(labels map[string]label) map[string]label {
+	for word, f := range fields {
+		switch f {
+		case plotField:
+			labels[word] = plotLabel
+		case ageField:
+			labels[word] = ignoredLabel // a family also writes the age of a child
+		default:
+			labels[word] = factLabel
+		}
+	}
+	return labels
+}

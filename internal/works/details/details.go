@@ -1,6 +1,6 @@
 // Package details gives films, series and albums their descriptions and pictures. One worker of the leader
 // takes each work that has changed, reads its NFO files and artwork, asks a provider such as TMDB, and stores
-// the result. A person's choice comes first, then the local files, then the provider. Of their age ratings, the strictest counts.
+// the result. A person's choice comes first, then the local files, then the provider, then posts. Of their age ratings, the strictest counts.
 package details
 
 import (

@@ -68,7 +68,8 @@ func (p *pass) run(ctx context.Context) (r Result) {
 	if answer.Found != nil {
 		found = *answer.Found
 	}
-	r.Details = merge(local, found, p.task.Named)
+	posted, postedRating := p.readPosts()
+	r.Details = merge(local, found, posted, p.task.Named)
 	if p.severalWorks { // without ids, works that a wrong NFO file has joined are separated again
 		r.IDs = teleplay.ProviderIDs{}
 	}
@@ -78,7 +79,7 @@ func (p *pass) run(ctx context.Context) (r Result) {
 		r.Texts, r.Pictures = texts, append(r.Pictures, p.pictures(ctx, wanted)...)
 	}
 	whole, ages := p.rate(ctx, found)
-	r.Rating, r.MinAge, r.Ages = plain(whole.text, maxLabel), whole.age, ages
+	r.Rating, r.MinAge, r.Ages = plain(whole.orStricter(postedRating).text, maxLabel), whole.age, ages
 	r.Notes, r.Memo = p.notes, p.memo
 	if p.postponed {
 		r.Again = time.Millisecond

@@ -44,6 +44,7 @@ type File struct {
 	AgeChosen bool    // true = a person has set its age
 
 	WasAttached bool // true = it came from a person's post, even if it is a stored file by now
+	Posted      works.PostDetails
 }
 
 // Memo has the worker's earlier results for a work, so that it downloads nothing twice. The catalog stores it as JSON.

@@ -109,14 +109,14 @@ func (p *pass) readWorkNFOs(ctx context.Context) (d Details) {
 
 // merge returns the details of a work. Local files come first, unless a person has chosen the match, or the name
 // has the id of another work than they have. If named is true, the work keeps the title that a person gave it.
-func merge(local, found Details, named bool) Details {
+func merge(local, found, posted Details, named bool) Details {
 	if found.Source.DecidedBy == ByPerson || differ(local.IDs, found.IDs) {
 		if !same(local.IDs, found.IDs) {
 			local = Details{} // it may describe another work
 		}
 		local, found = found, local
 	}
-	d := complete(local, found)
+	d := complete(complete(local, found), posted)
 	if d.Source.Provider == FromNFO && found.Source.Provider != "" {
 		d.Source = found.Source // a provider must be named wherever its texts are shown
 	}

@@ -28,6 +28,8 @@ func lifeChains() []lifeChain {
 			attachChannel, postPieces, joinedFilm, backUp, repostPiece, keepFile, loseAttachedChannel, restoreOlderBackup),
 		chain("an upload would replace an unnoticed last copy", 3,
 			uploadTitle, storedFilm, keepFile, deletePost, improveOriginal),
+		chain("the age in a post only hides, and outlasts its caption", 3,
+			attachChannel, postedFilm, postAge(0), giveToChild, postAge(18), editCaption, renameFile, backUp, loseMachine),
 		chain("a hidden edit is renamed", 3,
 			attachChannel, postedFilm, giveToChild, replacePostsFile, renameFile),
 		chain("a hidden edit comes back from its new post", 3,

@@ -28,6 +28,23 @@ func editCaption(h *household, a *adult) bool {
 	return ok
 }
 
+// postAge adds an age to the caption of a film. One within the child's limit changes nothing.
+func postAge(age int) func(*household, *adult) bool {
+	return func(h *household, a *adult) bool {
+		p, ok := h.followedPost(a, isNoPoster)
+		if !ok {
+			return false
+		}
+		h.say(a, "writes the age %d into %v", age, p)
+		p.caption += fmt.Sprintf("\nAge: %d+", age)
+		h.changeChannel(p.channel, "PATCH", p.path(), map[string]any{"text": p.caption}, nil)
+		for _, f := range where(h.filesOf(p), func(f *lifeFile) bool { return age > childsLimit && !f.byHand }) {
+			f.doubtful, f.tooOldSince = true, h.step
+		}
+		return true
+	}
+}
+
 func replacePostsFile(h *household, a *adult) bool {
 	p, ok := h.followedPost(a, func(*lifePost) bool { return true })
 	if !ok {

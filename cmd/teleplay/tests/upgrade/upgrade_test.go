@@ -49,6 +49,7 @@ func TestUpgrade(t *testing.T) {
 		}
 		if old == fourthRelease {
 			tests["last copies"] = testUpgradeWithALostChannel
+			tests["regrouping"] = testUpgradeRegroups
 			tests["two houses"] = testTwoHousesWithAReleasedFollower
 		}
 		if old == thirdRelease {
