@@ -24,6 +24,9 @@ const (
 	newFor = 10 * time.Minute
 )
 
+// isOld reports whether a file is older than newFor, or imported. An imported file has no date, and its size may be wrong.
+func isOld(f teleplay.File) bool { return time.Since(f.Created) > newFor || f.Date.IsZero() }
+
 // Contents finds the type and the length of a file whose length is unknown, and the facts of a film or a song.
 type Contents struct {
 	Files interface { // node.Engine
@@ -57,8 +60,8 @@ func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
 		return "", nil
 	}
 	r := c.Files.Background(ctx, f)
-	old := time.Since(f.Created) > newFor || f.Date.IsZero() // an imported file has no date, and its size may be wrong
-	if old && f.Kind == teleplay.Image {                     // its exact type is not worth a download
+	old := isOld(f)
+	if old && f.Kind == teleplay.Image { // its exact type is not worth a download
 		return "", nil
 	} else if old || f.Kind == teleplay.Image {
 		r = c.Files.Skim(ctx, f, facts.MaxBytes)

@@ -15,40 +15,53 @@ import (
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
-// Dates finds out when a phone or a camera has recorded a video, and reads the sidecars of photos and videos.
+// Dates finds out when a home video was recorded, and reads the sidecars of photos and videos.
 // It downloads nothing of other files.
 type Dates struct {
-	Skim  func(ctx context.Context, f teleplay.File, limit int) *seekable.File
-	Store func(ctx context.Context, file int32, found photodate.Found) error
+	Skim func(ctx context.Context, f teleplay.File, limit int) *seekable.File
+	// Background reads a new video through the cache, which has its index already; nil = Skim reads it.
+	Background func(ctx context.Context, f teleplay.File) *seekable.File
+	State      func(ctx context.Context, file int32) (photodate.State, error)
+	Store      func(ctx context.Context, file int32, found photodate.Found) error
 }
 
 func (d Dates) Job() Job {
-	return Job{Name: "clip_date", Version: 1, Kinds: []teleplay.FileKind{teleplay.Video, teleplay.Document}, Run: d.run}
+	return Job{Name: "clip_date", Version: 2, Kinds: []teleplay.FileKind{teleplay.Video, teleplay.Document}, Run: d.run}
 }
 
-// cameraName matches a name such as IMG_1234.MOV, GX010042.MP4 or C0001.MP4, and those that iPhones give to exported videos.
-var cameraName = regexp.MustCompile(`(?i)^((img|mvi|mov|vid|dsc|dscf|dscn|dji|gopr|gh|gx|c|p)_?e?\d{4}|fullsizerender|rpreplay|(trim\.)?` +
-	words.UUID.String() + `).*\.(mov|mp4|m4v|3gp)$`)
-
 func (d Dates) run(ctx context.Context, f teleplay.File) (string, error) {
+	if f.Kind == teleplay.Document && !photodate.IsSidecar(f.Name, f.Size) {
+		return "", nil
+	}
+	state, err := d.State(ctx, f.ID)
+	if err != nil || state.Done {
+		return "", err
+	}
 	if f.Kind == teleplay.Document {
 		return "", d.readSidecar(ctx, f)
 	}
 	taken := dateInName(f.Name) // it has the local time, and most files have UTC
-	if taken.IsZero() && cameraName.MatchString(f.Name) {
-		r := d.Skim(ctx, f, maxPhotoBytes)
+	if taken.IsZero() {
+		if !state.HomeVideo {
+			return photodate.Skipped, d.Store(ctx, f.ID, photodate.Found{})
+		}
+		r := d.open(ctx, f)
 		taken = recordedAt(r.SectionReader)
 		if r.Err() != nil {
 			return "", r.Err()
 		}
 	}
-	return "", d.Store(ctx, f.ID, photodate.Found{Taken: taken})
+	return photodate.Examined, d.Store(ctx, f.ID, photodate.Found{Taken: taken})
+}
+
+func (d Dates) open(ctx context.Context, f teleplay.File) *seekable.File {
+	if d.Background == nil || isOld(f) {
+		return d.Skim(ctx, f, maxPhotoBytes)
+	}
+	return d.Background(ctx, f)
 }
 
 func (d Dates) readSidecar(ctx context.Context, f teleplay.File) error {
-	if !photodate.IsSidecar(f.Name, f.Size) {
-		return nil
-	}
 	data, err := io.ReadAll(d.Skim(ctx, f, photodate.MaxSize))
 	if err != nil {
 		return err

@@ -139,7 +139,7 @@ func TestDatesOfPhotosAndClips(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
 		time.Sleep(25 * 365 * 24 * time.Hour) // the simulated clock begins in 2000
 		p := photoLibrary{l, map[string][]byte{
-			"IMG_1234.MOV": short, "Film.mp4": short, "IMG_0001.MOV": clip(), "IMG_0002.MOV": short[:40],
+			"IMG_1234.MOV": short, "Tide.2001.BluRay.mp4": short, "IMG_0001.MOV": clip(), "IMG_0002.MOV": short[:40],
 			"GX010042.MP4": clip([]byte{1, 0, 0, 0}, binary.BigEndian.AppendUint64(nil, seconds)), "EXIF 2001-01-01.jpg": []byte("EXIF"),
 			"IMG_0003.MOV": livePhoto, "3F2504E0-4F89-41D3-9A0C-0305E82C3301.mov": livePhoto,
 		}}
@@ -149,7 +149,7 @@ func TestDatesOfPhotosAndClips(t *testing.T) {
 			}
 			return found
 		}
-		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), ingest.Dates{Skim: p.skim, Store: l.Parts().Dates.Set}.Job())()
+		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), p.dates().Job())()
 		for name, want := range map[string]string{
 			"IMG-20190714-WA0007.jpg": day, "photo_2019-07-14_10-20-30.jpg": moment, "Screenshot_20190714-102030.jpg": moment, "EXIF 2001-01-01.jpg": moment,
 			"PXL_20190714_102030123.jpg": moment, "IMG20190714102030.jpg": moment,
@@ -162,13 +162,16 @@ func TestDatesOfPhotosAndClips(t *testing.T) {
 			"vlcsnap-2019-07-14-10h20m30s123.png":       moment,
 			"00000IMG_00000_BURST20190714102030123.jpg": moment, "2019-07-14 10.20.30 Amsterdam.jpg": moment,
 			"20190714-4F89-41D3-9A0C-0305E82C3301.jpg": none, "IMG_0003.MOV": moment, "3F2504E0-4F89-41D3-9A0C-0305E82C3301.mov": moment,
-			"VID_20190714_102030.mp4": moment, "IMG_1234.MOV": moment, "GX010042.MP4": moment, "Film.mp4": none, "IMG_0001.MOV": none, "IMG_0002.MOV": none,
+			"VID_20190714_102030.mp4": moment, "IMG_1234.MOV": moment, "GX010042.MP4": moment, "Tide.2001.BluRay.mp4": none,
+			"IMG_0001.MOV": none, "IMG_0002.MOV": none,
 		} {
 			mime := "video/mp4"
 			if strings.HasSuffix(name, "g") {
 				mime = "image/jpeg"
 			}
-			f, err := l.File(t.Context(), l.user, p.addFile(name, mime).ID)
+			id := p.addFile(name, mime).ID
+			l.group()
+			f, err := l.File(t.Context(), l.user, id)
 			if got := f.Taken.UTC().Format(time.DateTime); err != nil || got != want {
 				t.Errorf("%s was taken at %s (error %v), want %s", name, got, err, want)
 			}
@@ -189,7 +192,7 @@ func TestOldPhotosAndClipsGetTheirDates(t *testing.T) {
 		old := []teleplay.File{p.addFile("IMG-20190714-WA0007.jpg", "image/jpeg"), p.addFile("VID-20190714-WA0008.mp4", "video/mp4")}
 		stop()
 		read := func(context.Context, *io.SectionReader, teleplay.FileKind) (found teleplay.FileTags) { return found }
-		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), ingest.Dates{Skim: p.skim, Store: l.Parts().Dates.Set}.Job())()
+		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), p.dates().Job())()
 		l.after(time.Minute)
 		for _, f := range old {
 			if f, err := l.File(t.Context(), l.user, f.ID); err != nil || f.Taken.UTC().Format(time.DateOnly) != "2019-07-14" {
@@ -237,7 +240,8 @@ func FuzzClipDates(f *testing.F) {
 	f.Add("Screen Recording 1999-07-14 at 3.04.05 PM.mov", []byte{})
 	f.Fuzz(func(t *testing.T, name string, clip []byte) {
 		job := ingest.Dates{
-			Skim: photoLibrary{contents: map[string][]byte{name: clip}}.skim, Store: func(_ context.Context, _ int32, found photodate.Found) error {
+			State: unreadHomeVideo,
+			Skim:  photoLibrary{contents: map[string][]byte{name: clip}}.skim, Store: func(_ context.Context, _ int32, found photodate.Found) error {
 				if !found.Taken.IsZero() && found.Taken.Year() <= 1970 || time.Until(found.Taken) > 24*time.Hour {
 					t.Errorf("the clip has the date %v", found.Taken)
 				}
@@ -252,6 +256,7 @@ func FuzzClipDates(f *testing.F) {
 func TestOnlySidecarsAreDownloadedForDates(t *testing.T) {
 	var read []string
 	job := ingest.Dates{
+		State: unreadHomeVideo,
 		Store: func(context.Context, int32, photodate.Found) error { return nil },
 		Skim: func(ctx context.Context, f teleplay.File, limit int) *seekable.File {
 			read = append(read, f.Name)

@@ -223,7 +223,7 @@ func (l *LeaderTasks) ingestJobs() []ingest.Job {
 		Scale:      converter.ThumbnailOf,
 		Catalog:    db.Frames,
 	}
-	dates := ingest.Dates{Skim: engine.Skim, Store: db.Dates.Set}
+	dates := ingest.Dates{Skim: engine.Skim, Background: engine.Background, State: db.Dates.State, Store: db.Dates.Set}
 	frames := ingest.Frames{
 		HasConverter: converter.CanProbe,
 		Programs:     ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: db.Frames.RepeatFailed},

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/ingest/photodate"
 )
 
 // A task is the work of one ingest job for one file. This file adds tasks, and package tasks hands them out.
@@ -36,6 +37,27 @@ func (t *Tx) AddTasks(f teleplay.File) (err error) {
 func (t *Tx) RepeatTasks(file int32) error {
 	_, err := t.Exec(`UPDATE ingest_tasks SET due_at = $2, slow = false, tries = 0 WHERE file_id = $1`, file, sqldb.Time(t.Now))
 	return err
+}
+
+// RequestClipDates repeats ClipDateJob for the home videos among some files, if it has skipped them or may be doing so now.
+func (t *Tx) RequestClipDates(files ...int32) error {
+	if len(files) == 0 {
+		return nil
+	}
+	_, err := t.Exec(`UPDATE ingest_tasks SET due_at = $2, slow = false, tries = 0 WHERE job = $1 AND (result = $3 OR tries > 0)
+		AND `+t.DB.Dialect.InList("file_id", "$4")+` AND (SELECT role FROM files WHERE id = file_id) = 'clip'`,
+		ClipDateJob, sqldb.Time(t.Now), photodate.Skipped, sqldb.JSONList(files...))
+	return err
+}
+
+// newClips returns the files that become home videos.
+func newClips(changes []placeChange) (files []int32) {
+	for _, c := range changes {
+		if c.to.Role == teleplay.RoleClip && c.from.Role != teleplay.RoleClip {
+			files = append(files, c.to.File)
+		}
+	}
+	return files
 }
 
 // ThumbPostedAt is the value of thumbs.posted_at for the file $1.

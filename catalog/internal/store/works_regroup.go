@@ -166,6 +166,9 @@ func (t *Tx) storeGrouping(owner int32, changes []placeChange, due []int32) erro
 		if err := t.storePlaces(owner, batch); err != nil {
 			return err
 		}
+		if err := t.RequestClipDates(newClips(batch)...); err != nil {
+			return err
+		}
 	}
 	for _, c := range changes {
 		j.changedFiles[c.to.File], j.changedWorks[c.from.WorkID], j.changedWorks[c.to.WorkID] = true, true, true

@@ -18,6 +18,25 @@ const maxSameStem = 20
 // in whichever order they arrive. A file keeps such a date when its source is moved or deleted.
 type Dates struct{ DB *store.DB }
 
+// State returns what decides whether a file is read for its date.
+func (d Dates) State(ctx context.Context, file int32) (photodate.State, error) {
+	if s, err := d.storedState(ctx, file); err != nil || s.Done || !s.HomeVideo {
+		return s, err
+	}
+	d.DB.CatchUp(ctx) // the video may just have got the length of a film
+	return d.storedState(ctx, file)
+}
+
+func (d Dates) storedState(ctx context.Context, file int32) (s photodate.State, err error) {
+	err = d.DB.Read(ctx, "check whether a file needs a date", func(t *store.Tx) error {
+		const task = `SELECT 1 FROM ingest_tasks WHERE file_id = $1 AND job = `
+		return sqldb.MapNoRows(t.Row(`SELECT taken_at IS NOT NULL AND EXISTS (`+task+`$2 AND version > 0 AND coalesce(result, '') <> $3),
+			role = 'clip' AND NOT EXISTS (`+task+`$4 AND due_at IS NOT NULL) FROM files WHERE id = $1`,
+			file, store.ClipDateJob, photodate.Skipped, factsJob).Scan(&s.Done, &s.HomeVideo), store.NoFile)
+	})
+	return s, err
+}
+
 // Set stores what was found in a video or a sidecar. A video without a date gets it from a file beside it.
 func (d Dates) Set(ctx context.Context, file int32, found photodate.Found) error {
 	return d.DB.Write(ctx, "store the date of a file", func(t *store.Tx) error {

@@ -96,6 +96,9 @@ func (ts Tasks) FinishTask(ctx context.Context, job string, file int32, version 
 	return ts.DB.Write(ctx, "finish ingest task", func(t *store.Tx) error {
 		_, err := t.Exec(`UPDATE ingest_tasks SET version = $3, result = coalesce(nullif($4, ''), result), due_at = NULL, tries = 0
 			WHERE job = $1 AND file_id = $2 AND tries > 0`, job, file, version, result)
+		if err == nil && job == factsJob {
+			err = t.RequestClipDates(file)
+		}
 		if err != nil || result == "" {
 			return err
 		}

@@ -1,0 +1,79 @@
+package ingest_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/ingest/photodate"
+	"github.com/teleplay/teleplay/internal/media/seekable"
+)
+
+func unreadHomeVideo(context.Context, int32) (photodate.State, error) {
+	return photodate.State{HomeVideo: true}, nil
+}
+
+func (p photoLibrary) dates() ingest.Dates {
+	return ingest.Dates{Skim: p.skim, State: p.Parts().Dates.State, Store: p.Parts().Dates.Set}
+}
+
+// group gives the files their roles, and lets the jobs finish.
+func (l *library) group() {
+	l.Works().CatchUp(l.t.Context())
+	l.after(time.Minute)
+}
+
+func TestOnlyHomeVideosAreReadForTheirDates(t *testing.T) {
+	recorded := time.Date(1999, 6, 1, 10, 0, 0, 0, time.UTC)
+	video := box("moov", box("mvhd", make([]byte, 4), binary.BigEndian.AppendUint32(nil, uint32(recorded.Unix()+2_082_844_800)), make([]byte, 90)))
+	withLibrary(t, func(t *testing.T, l *library) {
+		reads, videos := map[int32]int{}, []teleplay.FileKind{teleplay.Video}
+		add := func(name string) teleplay.File {
+			return l.add(name, teleplay.Media{Kind: teleplay.MediaDocument, MIME: "video/mp4", Size: int64(len(video))})
+		}
+		want := func(f teleplay.File, taken time.Time, n int) {
+			t.Helper()
+			l.group()
+			if f, err := l.File(t.Context(), l.user, f.ID); err != nil || !f.Taken.Equal(taken) || reads[f.ID] != n {
+				t.Errorf("%s has the date %v after %d reads (error %v), want %v after %d", f.Name, f.Taken, reads[f.ID], err, taken, n)
+			}
+		}
+		dates := photoLibrary{library: l}.dates()
+		dates.Skim = func(_ context.Context, f teleplay.File, _ int) *seekable.File {
+			reads[f.ID]++
+			return seekable.New(f, bytes.NewReader(video).ReadAt)
+		}
+		lengths := ingest.Job{Name: "contents", Version: 1, Kinds: videos, Run: func(ctx context.Context, f teleplay.File) (string, error) {
+			return "", l.AddDetected(ctx, f, teleplay.Detected{Duration: map[string]float64{"Heat.mp4": 9000}[f.Name]})
+		}}
+		stop := l.lead(lengths, ingest.Job{Name: "clip_date", Version: 1, Kinds: videos, Run: l.job(1).Run})
+		old, dated := add("Beach.mp4"), add("IMG_0001.MOV")
+		check(t, dates.Store(t.Context(), dated.ID, photodate.Found{Taken: recorded.Add(time.Hour)}))
+		stop()
+
+		defer l.lead(dates.Job())()
+		want(old, recorded, 1)
+		want(dated, recorded.Add(time.Hour), 0)
+
+		long, short := add("Heat.mp4"), add("First steps.mp4") // only their lengths tell them apart
+		l.group()
+		defer l.lead(lengths)()
+		want(long, time.Time{}, 0)
+		want(short, recorded, 1)
+		for _, name := range []string{"Birthday.mov", "1000012345.mp4", "SAM_0123.MP4", "MAH00123.MP4", "GP010042.MP4", "IMGP0123.MOV"} {
+			want(add(name), recorded, 1)
+		}
+		want(add("Kite S01E01.mp4"), time.Time{}, 0)
+		film := add("Tide.1998.BluRay.mp4")
+		want(film, time.Time{}, 0)
+		for _, name := range []string{"Garden.mp4", film.Name, "Garden.mp4"} {
+			_, err := l.ChangeFile(t.Context(), l.user, film.ID, teleplay.FileChange{Name: &name})
+			check(t, err)
+			want(film, recorded, 1)
+		}
+	})
+}
