@@ -73,6 +73,8 @@ func (v *video) partOfEpisode() int {
 	switch {
 	case v.isOnDisc():
 		return v.part
+	case v.WholeSeason.Season > 0 && v.SeasonPart > 0:
+		return v.SeasonPart
 	case splitEpisode.MatchString(v.text):
 		return strings.IndexByte("123456789abcdefghi", v.text[len(v.text)-1])%9 + 1
 	}

@@ -12,7 +12,10 @@ import (
 // readWholeSeason reads a video that has all episodes of a season. It gets the number 0, so that it can have versions and parts.
 func (e *episode) readWholeSeason() bool {
 	t := e.WholeSeason
-	if t.Season == 0 || !e.Release && (!e.folder.mayHaveWorks() || e.seemsHomeMade() || e.Duration > 0 && e.Duration < episodeLength) {
+	if t.Season == 0 || e.folder.nearest(ofSeason) != nil || extraWords.MatchString(e.text) {
+		return false
+	}
+	if !e.Release && (!e.folder.mayHaveWorks() || e.seemsHomeMade() || e.Duration > 0 && e.Duration < episodeLength) {
 		return false
 	}
 	e.series, e.form, e.season, e.number, e.title = e.seriesName(t), title.SeasonAndEpisode, t.Season, 0, ""
@@ -59,7 +62,7 @@ func countThroughSeasons(found []*episode) {
 
 // countOn numbers a later part of a season. last is the highest number of the earlier parts; 0 = they are not there.
 func countOn(part []*episode, last int) {
-	const shortestPart = 10 // a part that begins with a higher number counts on, whatever other releases of the season have
+	const shortestPart = 3 // a part that begins with a higher number counts on, whatever other releases of the season have
 	first := slices.MinFunc(part, func(a, b *episode) int { return a.number - b.number }).number
 	if first > min(max(last, 1), shortestPart) {
 		return

@@ -74,6 +74,18 @@ func testPostedAgeAdmitsNothing(n *catalogtest.Library) {
 	n.Sees()
 }
 
+func TestPostedAgeYieldsToAStricterOne(t *testing.T) {
+	catalogtest.Run(t, catalogtest.WithChild(testPostedAgeYields))
+}
+
+func testPostedAgeYields(n *catalogtest.Library) {
+	channelOfChild(n)(describedPost(1, "Up (2009).mkv", "", "0+"), describedPost(2, "Fog (2005).mkv", ""), describedPost(3, "Fog (2005) 720p.mkv", ""))
+	n.SetAge("Fog (2005).mkv", new(18))
+	n.Sees("Up (2009).mkv")
+	n.RenameTo(n.T, n.Added["Fog (2005) 720p.mkv"], "Up (2009) 720p.mkv")
+	n.Sees()
+}
+
 func TestSongsFollowTheirPosts(t *testing.T) {
 	catalogtest.Run(t, catalogtest.WithChild(testSongsFollowTheirPosts))
 }

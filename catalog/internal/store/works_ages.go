@@ -57,7 +57,7 @@ func (a FileAges) raise(source ageSource, arg any) (raised []int32, err error) {
 	return raised, a.t.UpdateGroupedFiles(a.owner, rows, `min_age = CAST(j.value ->> 1 AS INTEGER), age_inherited = CAST(j.value ->> 2 AS BOOLEAN)`, "")
 }
 
-// Bring is for files that have just joined works. A work without an age takes the strictest one of its new videos.
+// Bring is for files that have just joined works. A work without a sure age takes the strictest one of its new videos.
 func (a FileAges) Bring(files []int32) error {
 	if len(files) == 0 {
 		return nil
@@ -65,7 +65,8 @@ func (a FileAges) Bring(files []int32) error {
 	_, err := a.t.Exec(`UPDATE works AS w SET min_age = brought.age FROM (SELECT f.work_id, max(f.min_age) AS age FROM files f
 		WHERE `+a.t.DB.Dialect.InList("f.id", "$1")+` AND f.min_age IS NOT NULL
 		AND `+WithoutIndex(`f.deleted_at IS NULL`)+` AND f.role NOT IN ('subtitle', 'artwork', 'nfo', 'sound') GROUP BY 1) brought
-		WHERE w.id = brought.work_id AND `+WithoutIndex(`w.min_age IS NULL`), sqldb.JSONList(files...))
+		WHERE w.id = brought.work_id AND `+WithoutIndex(`(w.min_age IS NULL OR brought.age > w.min_age AND NOT w.age_chosen AND w.rating_age IS NULL
+		AND EXISTS (SELECT 1 FROM files o WHERE o.work_id = w.id AND o.age_inherited))`), sqldb.JSONList(files...))
 	return err
 }
 

@@ -17,14 +17,15 @@ var spacedLabel = regexp.MustCompile(`◎(\p{Han}) *(\p{Han}) +`)
 
 // captionReader collects what the phrases of a caption say.
 type captionReader struct {
-	tags    tags
-	titles  []claim
-	facts   claim  // from the phrases without a title
-	pending label  // the last phrase was this label, so the next one is its value
-	counter string // the last phrase was only this word, such as "Episode"
-	inPlot  bool
-	linked  bool // the current line has a link
-	hasBars bool // it has several, as the menu of a channel does
+	tags     tags
+	titles   []claim
+	facts    claim  // from the phrases without a title
+	pending  label  // the last phrase was this label, so the next one is its value
+	counter  string // the last phrase was only this word, such as "Episode"
+	inPlot   bool
+	linked   bool // the current line has a link
+	hasBars  bool // it has several, as the menu of a channel does
+	isTagged bool // a hashtag has stood directly before the episode
 }
 
 func readCaption(text string, t tags) claim {
@@ -84,13 +85,15 @@ func (r *captionReader) readLine(line string) {
 			if last == yearLabel && count(strings.TrimSuffix(phrase, value), bannerWords) > 0 && readHeading(value).rank == formal {
 				last = titleLabel // as in "New release: Dust (2014)"
 			}
+			episode := r.facts.episode
 			r.readValue(last, value)
+			r.isTagged = r.isTagged || r.facts.episode > episode && i > 0 && phrases[i-1][0] == '#'
 		}
 	}
 }
 
 // isInMenu reports whether the current phrase is one of a row behind the series and the episode, as in "All series | All films | Requests".
-func (r *captionReader) isInMenu() bool { return r.hasBars && len(r.titles) > 0 && r.facts.episode > 0 }
+func (r *captionReader) isInMenu() bool { return r.hasBars && r.isTagged && len(r.titles) > 0 }
 
 func (r *captionReader) readValue(l label, value string) {
 	switch l {

@@ -37,7 +37,7 @@ var captionDetails = []struct{ text, want string }{
 	{`⭐ IMDb: 8.5/10 (1,200 votes)\n🎭 Genre: #Drama #Sci_Fi\nDirector: Al Ek\nCast: Bo Li, Cy Ng (Tom) and others`,
 		"Drama|Sci Fi|director Al Ek|actor Bo Li|actor Cy Ng|8.5"},
 	{`📖 Story Line:\n\nA ferry is late.\nIts crew waits.\n\nJoin @CineBay`, "A ferry is late. Its crew waits."},
-	{`Plot: She has 18+ cats.\nQuality: 720p\nAudio: 5.1`, "She has 18+ cats."},
+	{`Plot: She has 10+ cats.\nQuality: 720p\nAudio: 5.1`, "She has 10+ cats."},
 	{`Жанр: драма\nРежиссёр: Ан Ли\nВ главных ролях: Бо Ек\nКинопоиск: 7,9\n🔞 Возраст: 12+\nОписание: Паром.`,
 		"Паром.|драма|director Ан Ли|actor Бо Ек|7.9|from 12"},
 	{`Género: Drama\nDirección: Al Ek\nReparto: Bo Li\nNota: 4/5\nClasificación: +16\nSinopsis: Un barco.`,
@@ -52,7 +52,11 @@ var captionDetails = []struct{ text, want string }{
 	{`Rated: PG-13`, "from 13"},
 	{`Rated: 7.5/10`, "7.5"},
 	{`Rating: R`, "from 17"},
-	{`Rating: 8`, ""},
+	{`Rating: 8`, "8"},
+	{`Cast:\nBo Li\nCy Ng\n\nEnjoy`, "actor Bo Li|actor Cy Ng"},
+	{`Story: Al Ek`, ""},
+	{`Description:\n🔞 18+`, "from 18"},
+	{`Plot: N/A\nEnjoy the film`, ""},
 	{`Certificate: A`, "from 18"},
 	{`Rated: Not Rated 🔞`, "from 18"},
 	{`🔞 18+`, "from 18"},
@@ -84,6 +88,37 @@ func TestDetailsOfNeighbours(t *testing.T) {
 	check.Equal(t, detailsOfLast(`(photo) + Low Tide (2020)\nВозраст: 18+`, "4471.mp4", "Dust.2014.mkv"), "")
 	check.Equal(t, detailsOfLast(`(photo) + Best casino bonus! Join now 18+`, "Dust.2014.mkv"), "")
 	check.Equal(t, detailsOfLast(`(photo) + Маша и Кот 0+`, "Маша и Кот S01E01.mkv"), "from 0")
+}
+
+func TestSpellingsOfAges(t *testing.T) {
+	for want, texts := range map[string]string{
+		"from 18": `Plot: It is late. 18+;18+ | Join @CineBay;Prequel:\nZero\n\nAge: 18+;R18+;R-18;Age-18+;Drama/18+;**18+**;18➕;#18plus;18禁;` +
+			`Rating: Rx - Hentai;Rating: 18;Censor: A;Maturity Rating: A;Clasificación: C;Classificação indicativa: 18 anos;🔞 Adult: Yes`,
+		"from 17": `2021 | R | 1h 50m;Rating: R+ - Mild Nudity;Content Rating: R (Restricted);Rating: 17+ Dewasa;Certificates: R;Parental Guide: R`,
+		"from 12": `🔞 Certificate: UA`,
+		"from 0":  `🔞 Age: All ages`,
+		"":        `🔞 Rated: N/A;🔞 Adult: False;Join our 18+ channel;🔞 Adult channel 👉 click here;Episodes: 12+;Audio: 6+ (Multi)`,
+	} {
+		for text := range strings.SplitSeq(texts, ";") {
+			if got := detailsOfLast(`1.mp4 + Low Tide (2020)\n` + text); got != want && !strings.HasSuffix(got, "|"+want) {
+				t.Errorf("%s: got %q, want %q", text, got, want)
+			}
+		}
+	}
+}
+
+func TestAgesBesideTheCaption(t *testing.T) {
+	check.Equal(t, detailsOfLast(`(photo) + Dust (2014)\n18+`, `(text) + Dust (2014)\nGenre: Drama`, "4471.mp4"), "Drama|from 18")
+	check.Equal(t, detailsOfLast(`(text) + 🔞 Warning 18+ content`, "Dust.2014.mkv"), "from 18")
+	check.Equal(t, detailsOfLast("[18+] Dust (2014) 720p.mkv"), "from 18")
+	check.Equal(t, detailsOfLast("Dust+-+18+720p.mkv"), "")
+	for later, want := range map[string][]string{`(text) <reply> + 18+`: {"18+"}, `(photo) + Dust (2014)\n18+`: {"18+"}, `(photo) + Fog (2005)\n18+`: nil} {
+		var s scene
+		s.add("Dust.2014.mkv")
+		s.add(later)
+		_, d := ingest.AttachedUpload(s.posts[0], s.posts, "CineBay")
+		check.Equal(t, d.AgeRatings, want)
+	}
 }
 
 func FuzzDetails(f *testing.F) {

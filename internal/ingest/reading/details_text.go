@@ -3,9 +3,9 @@ package reading
 import (
 	"cmp"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/teleplay/teleplay/internal/ingest/words"
 	"github.com/teleplay/teleplay/internal/works"
@@ -47,12 +47,8 @@ func cutField(line string) (f field, value string) {
 }
 
 var (
-	// ageMark matches "16+", but not "10+ languages" and "E12+13". An age for adults counts wherever it stands.
-	ageMark = regexp.MustCompile(`(?:^|[\s(\[|#,:\pS])(?:([0367]|1[0-7])\+(?: *$| *[^\pL\pN ])|(18|19|21)\+(?:$|\D)|\+(1[2368]|21)(?: *$| *[^\pN -]))`)
-	ageCode = regexp.MustCompile(`\b(?:PG-?13|NC-?17|TV-(?:14|MA)|FSK ?1?\d|Rated R|U/A ?1[36])\b`)
-	score   = regexp.MustCompile(`(?:^|[\s(])(?:(10|\d)(?:[.,](\d+))? ?(?:/|из|من|de|out of) ?(10|5)\b|(\d)[.,](\d+)(?:$|[\s(),]))`)
-	// mildRating matches the end of "🔞 Rated: PG", in which the sign only decorates the label.
-	mildRating = regexp.MustCompile(`: ?(\d\d?|G|PG|U|TV-(PG|G|Y7?))$`)
+	score = regexp.MustCompile(`(?:^|[\s(])(?:(10|\d)(?:[.,](\d+))? ?(?:/|из|من|de|out of) ?(10|5)\b|(\d)[.,](\d+)(?:$|[\s(),]))`)
+
 	// unknownLabel matches the beginning of a line such as "Budget: 1 million".
 	unknownLabel = regexp.MustCompile(`^\pL[\pL\pM]*( [\pL\pM]+)? ?:`)
 )
@@ -60,46 +56,51 @@ var (
 // detailsReader collects the details in the lines of one text.
 type detailsReader struct {
 	works.PostDetails
-	open field // the next line without a label belongs to it
+	open   field // the next line without a label belongs to it
+	inList bool  // its label has stood alone
+	skips  bool  // the lines up to the next empty one are about other works
 }
 
 func readDetails(text string) works.PostDetails {
 	var r detailsReader
 	for line := range strings.Lines(spacedLabel.ReplaceAllString(plain(strings.ToValidUTF8(text, "")), "$1$2: ")) {
-		if !r.readLine(strings.Join(strings.Fields(line), " ")) {
-			break
+		line = strings.Join(strings.Fields(line), " ")
+		r.skips = r.skips && line != ""
+		if !r.skips {
+			r.readLine(line)
 		}
 	}
 	return r.PostDetails
 }
 
-// readLine returns false if the rest of the text is about other works.
-func (r *detailsReader) readLine(line string) bool {
-	phrases := slices.DeleteFunc(strings.FieldsFunc(line, isDecoration), func(s string) bool { return !hasWord(s) })
-	linked := strings.ContainsAny(line, "@./") && link.MatchString(line)
-	isPlot := false
-	if r.Plot != "" && r.open == plotField && (linked || !beginsWithLetter(line) || unknownLabel.MatchString(line)) {
-		r.open = noField
+func (r *detailsReader) readLine(line string) {
+	if r.endsField(line) {
+		r.open, r.inList = noField, false
 	}
-	for _, phrase := range phrases {
+	for phrase := range strings.FieldsFuncSeq(line, isDecoration) {
 		phrase = strings.TrimSpace(strings.TrimLeft(phrase, punctuation+"»"))
 		if l, value := cutLabel(phrase); l == otherWorkLabel && strings.Contains(phrase, ":") {
-			return value != ""
+			r.skips = value == ""
+			return
 		}
 		f, value := cutField(phrase)
-		r.open = cmp.Or(f, r.open)
-		isPlot = r.open == plotField
-		if value != "" {
+		if f != noField {
+			r.open, r.inList = f, value == "" && strings.Contains(phrase, ":")
+		}
+		if hasWord(value) {
 			r.readValue(value)
 		}
 	}
-	if !isPlot {
-		r.readAgeMarks(line, linked)
+	r.AgeRatings = append(r.AgeRatings, ageMarks(line)...)
+}
+
+// endsField reports whether a line does not continue the open field.
+func (r *detailsReader) endsField(line string) bool {
+	isOther := strings.ContainsAny(line, "@./") && link.MatchString(line) || unknownLabel.MatchString(line)
+	if r.open == plotField {
+		return r.Plot != "" && (isOther || !beginsWithLetter(line))
 	}
-	if last := len(phrases) - 1; last >= 0 && !isPlot && !strings.HasSuffix(strings.TrimRight(phrases[last], " -"), ":") {
-		r.open = noField
-	}
-	return true
+	return !r.inList || isOther || line == ""
 }
 
 func (r *detailsReader) readValue(value string) {
@@ -107,13 +108,17 @@ func (r *detailsReader) readValue(value string) {
 		value = strings.TrimSpace(link.ReplaceAllString(value, ""))
 	}
 	switch f := r.open; {
-	case value == "" || strings.EqualFold(value, "n/a"):
+	case strings.EqualFold(value, "n/a"):
+		r.open = noField
+	case f == plotField && r.Plot == "" && !isSentence(value): // as in "Story: Ann Lee"
 	case f == plotField:
 		r.Plot = strings.TrimSpace(r.Plot + " " + value)
 	case rating.MatchString(value) && f != otherField, (f == ratingField || f == ageField) && score.MatchString(value):
 		r.AudienceRating = cmp.Or(r.AudienceRating, readScore(value))
-	case f == ageField, f == ratingField && beginsWithLetter(value) && len(value) <= len("TV-Y7"):
+	case f == ageField, f == ratingField && ageAsRating.MatchString(value):
 		r.AgeRatings, r.open = append(r.AgeRatings, value), noField
+	case f == ratingField && len(value) == 1:
+		r.AudienceRating = cmp.Or(r.AudienceRating, readScore(value+".0"))
 	case f == genreField:
 		r.Genres = append(r.Genres, splitList(value)...)
 	case f == actorField, f == directorField:
@@ -123,21 +128,8 @@ func (r *detailsReader) readValue(value string) {
 	}
 }
 
-// readAgeMarks reads ages without a label. Those in an advert for another channel do not count.
-func (r *detailsReader) readAgeMarks(line string, linked bool) {
-	if !strings.ContainsAny(line, "+🔞PCVKRU") {
-		return
-	}
-	found := ageCode.FindAllString(line, 3)
-	for _, m := range ageMark.FindAllStringSubmatch(line, 3) {
-		found = append(found, m[1]+m[2]+m[3]+"+")
-	}
-	if found == nil && strings.Contains(line, "🔞") && !mildRating.MatchString(line) {
-		found = []string{"18+"}
-	}
-	if found != nil && !(linked && findYear(line) == 0 && isAdvert(line, true)) {
-		r.AgeRatings = append(r.AgeRatings, found...)
-	}
+func isSentence(text string) bool {
+	return strings.ContainsFunc(text, unicode.IsLetter) && (lowerWords(text) > 0 || !isLatin(text) || strings.Count(text, " ") > 3)
 }
 
 // readScore returns the first rating in a text, on a scale up to 10.
@@ -169,13 +161,3 @@ func splitList(text string) (all []string) {
 	}
 	return all
 }
-
-// withoutAgeMarks keeps the age out of the title in "Harbour 16+".
-func withoutAgeMarks(line string) string {
-	if !strings.Contains(line, "+") {
-		return line
-	}
-	return lastAgeMark.ReplaceAllString(line, "")
-}
-
-var lastAgeMark = regexp.MustCompile(` [(\[]?([0367]|1[0-9]|21)\+[)\]]?$`)

@@ -56,7 +56,7 @@ func readPhrase(text string) claim {
 func (c *claim) readTitle(text string) {
 	r := title.Read(text)
 	c.title, c.year, c.rank = r.Film.Title, r.Film.Year, plainly
-	isInTitle := c.season > 0 && r.Form == title.PlainNumber && r.Group // as the 9 in "[Group] Zone 9 S03"
+	isInTitle := c.season > 0 && r.Form == title.PlainNumber && r.Group && !strings.Contains(text, " 0") // as the 9 in "[Group] Zone 9 S03"
 	isCounted := r.Form > title.NoNumber && c.episode == 0 && !isInTitle && (!r.YearIsLast || r.Form == title.SeasonAndEpisode)
 	switch e := r.Episode; {
 	case isCounted && (r.Form == title.SeasonAndEpisode && e.Episode > 0 && !sizeInName.MatchString(text) || r.Group || r.Resolution > 0 && e.Series != ""):

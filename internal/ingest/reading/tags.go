@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/ingest/words"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // tags has the keys of the names under which a channel advertises itself. They show where the title begins in
@@ -20,7 +21,7 @@ const domains = `com|net|org|info|xyz|example|site|club|online|vip|biz|io|cc|ws|
 var (
 	mention = regexp.MustCompile(`@\w+`)
 	// aboutFile matches what shows that "@CineBay_Dust_2014" is more than the name of a channel.
-	aboutFile = regexp.MustCompile(`(?i)_((19|20)\d\d|\d{3,4}p|s\d+_?(ep?\d+)?|ep?_?\d+|episode)(_|$)|_\d{1,2}_$`)
+	aboutFile = regexp.MustCompile(`(?i)_((19|20)\d\d|\d{3,4}p|s\d+_?(ep?\d+)?|ep?_?\d+|episode)(_|$)|_[a-z]+(_\d{1,2})+_$`)
 	siteFirst = regexp.MustCompile(`^[\[( ]*((?i:www[._ ][a-z0-9-]+[._ ](co[._]|com\.br)?[a-z]{2,8}|t[._]me[_/][a-z0-9]+)|` +
 		`(www?\d+\.)?[A-Za-z0-9-]+\.(` + domains + `)|[A-Za-z0-9]+[_.](?i:com|org|xyz))[\]) _.-]+`)
 	siteLater = regexp.MustCompile(`(?i)[ _.(\[-]+(www[._]|t[._]me[_/])[^ \])]+[\])]?`)
@@ -129,12 +130,13 @@ func (t tags) endOfFirst(name string) int {
 }
 
 // abbreviatedTag matches "@ABC_Silver".
-var abbreviatedTag = regexp.MustCompile(`^@[A-Z0-9]{2,5}_([A-Z][a-z]*)$`)
+var abbreviatedTag = regexp.MustCompile(`^@[A-Z0-9]{2,5}_([A-Z][a-z]+)$`)
 
 // endsInTitle reports whether the last word of what seems to be a tag is the first of the title, as in "@ABC_Silver.Pond".
 func endsInTitle(tag, rest string) bool {
 	m := abbreviatedTag.FindStringSubmatch(tag)
-	return m != nil && !isOnly(m[1], channelWords, placeWords, versionWords) && beginsWithLetter(rest[1:])
+	return m != nil && beginsWithLetter(rest[1:]) && !title.DescribesFile(m[1]) &&
+		(m[1] == "The" || !isOnly(m[1], channelWords, placeWords, versionWords, bannerWords, genres, tagEndings))
 }
 
 // beginsWithTitle reports whether a text has a title before its year, its episode or its quality.

@@ -18,11 +18,13 @@ var (
 			کارگردان निर्देशक 导演`: directorField,
 		`plot story storyline synopsis overview description summary handlung inhalt sinopsis sinopse résumé trama konu özet описание сюжет
 			القصة قصة خلاصه داستان कहानी सारांश 简介 剧情简介 描述 剧情`: plotField,
-		`age rated certificate certification mpaa fsk altersfreigabe edad clasificación classificação usia umur возраст возрастное возрастной
+		`age rated adult censor maturity parental certificates certificate certification mpaa fsk altersfreigabe
+			edad clasificación classificação usia umur возраст возрастное возрастной
 			возрастные العمري العمر العمرية आयु प्रमाणपत्र 分级 年龄`: ageField,
 	})
 	// fieldFillers are the other words of their labels, as in "Story line" and "В главных ролях".
-	fieldFillers = words.Set(`line by star user content limit restriction por batas в главных ограничение ограничения الفئة सीमा`)
+	fieldFillers = words.Set(`line by guide indicativa star user content limit restriction por batas в главных ограничение ограничения الفئة सीमा`)
+	tagEndings   = words.Set(`all new files media exclusive`)
 	listEndings  = words.Set(`others more etc otros más dll др другие आदि 等`)
 	// labels also has the words of fields.
 	labels = withFields(words.Map(map[string]label{

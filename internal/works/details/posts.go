@@ -1,6 +1,7 @@
 package details
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/teleplay/teleplay"
@@ -12,8 +13,8 @@ func PostedAge(d works.PostDetails) *int { return postedRating(d).age }
 
 func postedRating(d works.PostDetails) (strictest rating) {
 	for _, text := range d.AgeRatings {
-		// A post names no country. "A" is for all in Spain, but for adults in India.
-		if age := stricter(MinAge(text, ""), MinAge(text, "IN")); age != nil {
+		// A post names no country. "A" is for all in Spain, but for adults in India. "C" is known from Mexico.
+		if age := cmp.Or(stricter(MinAge(text, ""), MinAge(text, "IN")), MinAge(text, "MX")); age != nil {
 			strictest = strictest.orStricter(rating{text, age})
 		}
 	}

@@ -25,7 +25,7 @@ const (
 
 var spellings = []spelling{
 	// "Ep 01 to 05" and "E01~E05"
-	{[]string{"to", "~"}, regexp.MustCompile(episodeStart + `(\d{2,4})[ ._]?(?:to|~)[ ._]?(?:ep?[ ._]?)?(\d{2,4}` + wordEnd + `)`), "${1}E$2-$3"},
+	{[]string{"to", "~"}, regexp.MustCompile(episodeStart + `(\d{2,4})(?:[ ._]?to[ ._]?|~)(?:ep?[ ._]?)?(\d{2,4}` + wordEnd + `)`), "${1}E$2-$3"},
 	// "EP (01-05)"
 	{[]string{"ep"}, regexp.MustCompile(episodeStart + `[(\[](\d{2,3}) ?- ?(\d{2,3})[)\]]`), "${1}E$2-$3"},
 	// "E01_04_COMBINED", which Telegram makes of "E01-04 COMBINED"
@@ -35,13 +35,13 @@ var spellings = []spelling{
 	// "[12完]" and "[12 END]"
 	{[]string{"完", "終", "end", "fin"}, regexp.MustCompile(`(?i)([\[【]\d{1,3})[ _-]?(?:完[结結]?|終|end|fin)([\]】])`), "$1$2"},
 	// "Se.2 afl.4"
-	{[]string{"se"}, regexp.MustCompile(`(?i)(` + wordStart + `)se[ ._]?(\d\d?)[ ._-]*(?:afl|ep?)[ ._]*(\d)`), "${1}S${2}E$3"},
-	// "Bay [2.04]". Behind a year it can be a rating, and "[2.35]" is the shape of a picture.
-	{[]string{"["}, regexp.MustCompile(`^(\D+)\[([1-9])\.(0[1-9]|[12]\d)\]`), "$1 S${2}E$3 "},
+	{[]string{"afl"}, regexp.MustCompile(`(?i)(` + wordStart + `)se[ ._]?(\d\d?)[ ._-]*afl[ ._]*(\d)`), "${1}S${2}E$3"},
+	// "Bay [2.04] Fog". Behind a year it can be a rating, and "[2.35]" is the shape of a picture.
+	{[]string{"["}, regexp.MustCompile(`^(\D+)\[([1-9])\.(0[1-9]|[12]\d)\]([ ._-]+\pL)`), "$1 S${2}E$3$4"},
 	// "【Group】★10月新番★[Title]", where the stars enclose the kind of the release
 	{[]string{"★", "新番"}, regexp.MustCompile(`^([\[【][^\]】]*[\]】]) ?(?:★[^★\[【]*★|[^\[【]{0,9}新番★?) ?([\[【]\pL)`), "$1$2"},
-	// "2011г."
-	{[]string{"г", "р"}, regexp.MustCompile(`([ ._(\[](?:19|20)\d\d) ?[гр]\.?(` + wordEnd + `)`), "$1$2"},
+	// "(2011 г.)" and "2011г. BDRip". Elsewhere it is typical of home videos.
+	{[]string{"г", "р"}, regexp.MustCompile(`([ ._(\[](?:19|20)\d\d) ?[гр]\.?([)\]]|[ ._,]+[A-Za-z\d(\[])`), "$1$2"},
 }
 
 // InUsualSpelling rewrites the rare spellings in a name. Callers of Read use it first, so that their own rules need to know only

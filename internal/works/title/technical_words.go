@@ -164,7 +164,20 @@ func (n *fileName) isShouted(i int) bool {
 	return !strings.ContainsFunc(n.word(i), unicode.IsLower) && strings.ContainsFunc(n.word(0), unicode.IsLower)
 }
 
-// namesSound reports whether word i begins words that no title has, such as "Dual Audio", "dublado" and "GERMAN".
+// hasTitleAfter reports whether a title goes on behind word i, as in "The ITALIAN Job".
+func (n *fileName) hasTitleAfter(i int) bool {
+	for i++; i < len(n.words) && n.words[i].use != technicalWord && !n.isYear(i); i++ {
+		if _, isEpisode := n.seasonAndEpisode(i); isEpisode {
+			break
+		}
+		if n.words[i].use == titleWord && !n.isEdition(i) && !oneOf(n.word(i), []string{"pt", "áudio"}) {
+			return true
+		}
+	}
+	return false
+}
+
+// namesSound reports whether word i begins words such as "Dual Audio", "dublado" and "GERMAN".
 func (n *fileName) namesSound(i int) bool {
 	w, isLanguage := n.word(i), n.words[i].use == languageWord
 	if oneOf(n.word(i+1), []string{"audio", "áudio", "subs", "dubbed"}) {
@@ -207,7 +220,7 @@ func (n *fileName) titleEnd(from int) int {
 		if end > 0 && w.use == versionWord && w.bracket == 0 && n.isReleaseWord(end) { // as in "WEB-DL"
 			return n.withoutVersion(from, end)
 		}
-		if end > 0 && w.bracket == 0 && n.namesSound(end) {
+		if end > 0 && w.bracket == 0 && n.namesSound(end) && !n.hasTitleAfter(end) {
 			return n.withoutVersion(from, end)
 		}
 		opens := w.bracket > 0 && (end == 0 || n.words[end-1].bracket != w.bracket) && strings.ContainsAny(n.gap(end), "[{")

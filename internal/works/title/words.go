@@ -115,7 +115,7 @@ func skipAdverts(s string) int {
 		labels = 1
 	case strings.HasPrefix(lower, "t.me"):
 		labels = 3
-	case strings.HasPrefix(lower, "www."), strings.HasPrefix(lower, "www_"), strings.HasPrefix(lower, "www ") && strings.Contains(rest, " - "):
+	case strings.HasPrefix(lower, "www."), strings.HasPrefix(rest, "www_"), strings.HasPrefix(rest, "www ") && strings.Contains(rest, " - "):
 		labels = 3
 		if address, _, ok := strings.Cut(rest, " - "); ok && (!strings.Contains(address, " ") || lower[3] == ' ' && strings.Count(address, " ") == 3) {
 			labels = strings.Count(address, lower[3:4]) + 1

@@ -83,7 +83,7 @@ func testUpgradeRegroups(t *testing.T, old release) {
 		"series Fair Winds 0, from 16, watched false",
 		"film Brother 0, from 18, watched false", "film Brother 0, from 18, watched false",
 	})
-	check.Equal(t, file(season).Position, 400)
+	check.Equal(t, file(season).Position, 400.0)
 	var queue json.RawMessage
 	s.Call(http.MethodGet, fmt.Sprintf("/api/lists/%d/queue", list.ID), nil, &queue)
 	proctest.WantText(t, string(queue), season)
