@@ -87,8 +87,10 @@ func (u *storedUnit) regroup(t *testing.T, changed ...int32) int {
 // The parts of random paths. @ stands for a title, and # for a small number.
 var (
 	randomTops = strings.Split("||Club/|Oak/|Oak/|Oak (2001)/|Movies/|Movies/Oak (2001)/|TV/|TV/Oak/|Oak [tmdbid-1]/|Photos/|Oak/Book 2/|Oak/Other/Old/", "|")
-	randomSubs = strings.Split("Season #/|Subs/|Extras/|@.S0#.1080p/|Subs/@ S01E0#/|CD#/|Specials/|@.S01E0#/|Extras/@/|Scans/|RUS Sound/|Sound/@/", "|")
+	randomSubs = strings.Split("Season #/|Season 1 Part #/|Part #/|Subs/|Extras/|"+
+		"@.S0#.1080p/|Subs/@ S01E0#/|CD#/|Specials/|@.S01E0#/|Extras/@/|Scans/|RUS Sound/|Sound/@/", "|")
 	randomStem = strings.Split("@|@|@ (200#)|@ (200#)|@.200#.1080p.BluRay|@ (200#) cd#|@ [tmdbid-#]|@ 200#|@ #|@ Part #|@ - Final Cut|"+
+		"@ S0# 720p|@ Season 1 Part # - 0#|@ S01 720p.part00#|@%20S01E0#|@ 10#-10#|"+
 		"@ S0#E0#|@ S01E0#|@ (200#) S0#E0#|@ - 0#|@ 10#|[G] @ - 0#|@ - OVA|@ - NCOP#|@ 2011-04-1#|@ Episode #|@ 1x#|@ S01E01 part#|@ special|"+
 		"0#. @ (200#)|#.@.2001.BluRay|@ (2001) #|@ 0# (2001)|@ # серия 200#|@ S01E0# - Trailer|Episode # - Sample|@ del #|@.3D.HSBS|@ - Open Matte|"+
 		"S01E0#|0#|#|0# - @|Episode #|video|movie|tvshow|poster|cover|back|theme|album|trailer|season0#|IMG_000#|VTS_0#_#|en|", "|")

@@ -29,7 +29,7 @@ var spellings = []spelling{
 	// "EP (01-05)"
 	{[]string{"ep"}, regexp.MustCompile(episodeStart + `[(\[](\d{2,3}) ?- ?(\d{2,3})[)\]]`), "${1}E$2-$3"},
 	// "E01_04_COMBINED", which Telegram makes of "E01-04 COMBINED"
-	{[]string{"com"}, regexp.MustCompile(episodeStart + `(\d{2,3})[ ._](\d{2,3}[ ._]+(?:combined|complete)` + wordEnd + `)`), "${1}E$2-$3"},
+	{[]string{"com"}, regexp.MustCompile(episodeStart + `(\d{2,3})[ ._-]e?(\d{2,3})[ ._]+(?:combined|complete)(` + wordEnd + `)`), "${1}E$2-$3$4"},
 	// "Tram - 03+04"
 	{[]string{"+", "&", "~"}, regexp.MustCompile(`([ _]-[ _]\d{2,3})[ _]?[+&~][ _]?(\d{2,3}(?:$|[ _]*[(\[]))`), "$1-$2"},
 	// "[12完]" and "[12 END]"

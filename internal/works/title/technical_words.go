@@ -83,7 +83,7 @@ var (
 			mkv mp4 avi nfofix dvdmux`,
 		versionWord: `web dl nf hmax hulu multi proper repack rerip extended uncut unrated internal limited
 			remaster remastered theatrical edition criterion collectors dubbed dublado dub subtitle subtitles subs sub
-			hdr bd dvd hd 4k 3d uhd pal ntsc dual audio dc se ws docu stv hq colorized md ld rip vhs imax blu ray br combined`,
+			hdr bd dvd hd 4k 3d uhd pal ntsc dual audio dc se ws docu stv hq colorized md ld rip vhs imax blu ray br`,
 		languageWord: `german french english spanish italian dutch danish swedish norwegian finnish polish russian
 			turkish arabic hebrew hindi tamil telugu malayalam japanese korean chinese mandarin castellano espanol
 			nordic vff vfq truefrench ger eng fre fra ita esp spa rus hun rom fr de en jp jap cht chs gb`,
@@ -183,7 +183,7 @@ func (n *fileName) namesSound(i int) bool {
 	if oneOf(n.word(i+1), []string{"audio", "áudio", "subs", "dubbed"}) {
 		return isLanguage && len(w) > 2 || oneOf(w, []string{"dual", "multi"})
 	}
-	return isLanguage && len(w) > 3 && n.isShouted(i) || oneOf(w, []string{"dublado", "legendado", "subtitulado"})
+	return isLanguage && len(w) > 3 && n.isShouted(i) && !n.isYear(i+1) || oneOf(w, []string{"dublado", "legendado", "subtitulado"})
 }
 
 // isWebsite reports whether the words i with from ≤ i < to are the address of a website in square
