@@ -33,7 +33,6 @@ export function Machines() {
             name={machine.name}
             facts={[
               serverTexts.states[machine.running ? 'alive' : 'gone'],
-              i === 0 && serverTexts.leader,
               severalHouses && texts.house(machine.site),
             ]}
           >
