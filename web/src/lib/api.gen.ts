@@ -364,6 +364,73 @@ export interface Schemas {
     address?: string
     change_addresses?: boolean
   }
+  NowPlaying: {
+    /** The earliest first. */
+    playing: Array<Schemas['Playing']>
+    /** The last 200, the latest first, including those that still last. A node forgets its stalls when it restarts. */
+    stalls: Array<Schemas['PastStall']>
+  }
+  Playing: {
+    /** Stays the same while this player plays this file on this node. */
+    id: string
+    /** The person's name; null for a guest of a public link. */
+    person: string | null
+    /** The name of the login or app password; empty for a guest, or if the login has ended. */
+    device: string
+    /** The name of the node that sends the file. */
+    node: string
+    /** That node's ID in the status. */
+    node_id: string
+    /** null unless the administrator may see the file. */
+    title: string | null
+    converted: boolean
+    /** For apps that report nothing, paused means that they have taken no bytes for 30 seconds. */
+    state: 'playing' | 'paused' | 'stalled'
+    /** Bytes per second that the player needs on average; null if unknown. */
+    needed_rate: number | null
+    /** Bytes per second that it got in the last 10 seconds. It is 0 while its buffer is full. */
+    delivered_rate: number
+    sources: Schemas['PlayingSources']
+    /** The stall that lasts, or that ended less than a minute ago. */
+    stall: Schemas['Stall'] | null
+  }
+  PlayingSources: {
+    /** Bytes of the last 30 seconds, like the others. For a converted film they are those that the converter has read. */
+    memory: number
+    disk: number
+    /** From the caches of other nodes. */
+    nodes: number
+    /** Also if another node has downloaded them for this player. */
+    telegram: number
+  }
+  Stall: {
+    /** When the stall began. */
+    at: string
+    /** How long it has lasted. */
+    seconds: number
+    /** The line to Telegram, a flood wait, the converter, the network of the viewer, another node, or the disk. */
+    cause: 'telegram' | 'flood_wait' | 'converter' | 'network' | 'node' | 'disk'
+    /** One English sentence with the cause and what helps. */
+    text: string
+  }
+  PastStall: {
+    /** When the stall began. */
+    at: string
+    /** How long it has lasted. */
+    seconds: number
+    /** The line to Telegram, a flood wait, the converter, the network of the viewer, another node, or the disk. */
+    cause: 'telegram' | 'flood_wait' | 'converter' | 'network' | 'node' | 'disk'
+    /** One English sentence with the cause and what helps. */
+    text: string
+    /** The person's name; null for a guest of a public link. */
+    person: string | null
+    /** The name of the login or app password; empty for a guest, or if the login has ended. */
+    device: string
+    /** The name of the node that sends the file. */
+    node: string
+    /** That node's ID in the status. */
+    node_id: string
+  }
   RemoveNode: {
     /** How many files may be lost with the node; default: none. */
     may_lose?: number
@@ -2340,6 +2407,13 @@ export interface Operations {
     body: undefined
     answer: undefined
   }
+  /** Say what a player does, so that administrators see its stalls and their cause. */
+  'POST /api/files/{id}/playing': {
+    path: { id: number }
+    query: { state: 'loading' | 'playing' | 'paused' | 'stalled' | 'stopped' }
+    body: undefined
+    answer: undefined
+  }
   /** Get a small picture of a keyframe near a second of a film, for seeking. It is made only from cached bytes. Any node responds. */
   'GET /api/files/{id}/previews/{seconds}': {
     path: { id: number; seconds: number }
@@ -3240,6 +3314,13 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Status']
+  }
+  /** List who plays something now, on all nodes and in all apps, and the latest stalls with their causes. */
+  'GET /api/admin/playing': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['NowPlaying']
   }
   /** Shut down a node in an orderly way. Any node accepts the request, also while the library is unavailable. */
   'POST /api/admin/nodes/{node}/drain': {
