@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto'
+import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import type { Plugin as PostcssPlugin } from 'postcss'
@@ -25,7 +27,7 @@ const page = {
 export default defineConfig({
   plugins: [react(), languageFiles(), preloadApp(), keepDist()],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
-  css: { postcss: { plugins: [flexGap(), inlineInset()] } },
+  css: { modules: { generateScopedName }, postcss: { plugins: [flexGap(), inlineInset()] } },
   // With CORS, Vite would answer WebDAV's OPTIONS itself.
   server: { proxy, cors: false },
   preview: { proxy, cors: false },
@@ -68,6 +70,12 @@ export default defineConfig({
     ],
   },
 })
+
+/** All classes of a file share their prefix. Vite's names end with a line number, and compress worse. */
+function generateScopedName(name: string, file: string): string {
+  const path = relative(import.meta.dirname, file).replaceAll('\\', '/')
+  return `_${createHash('sha256').update(path).digest('hex').slice(0, 6)}_${name}`
+}
 
 /** Chrome before 84 has no gap between the items of a flexbox, so there the items get margins. */
 function flexGap(): PostcssPlugin {

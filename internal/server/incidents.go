@@ -46,7 +46,7 @@ func (i *incidents) update(now observation, when time.Time) {
 		if now.leader.epoch == 0 {
 			add("leader", "No node leads.")
 		} else {
-			add("leader", "%s leads in epoch %d.", now.nodeName(now.leader.node), now.leader.epoch)
+			add("leader", "%s leads now.", now.nodeName(now.leader.node))
 		}
 	}
 	if names, previousNames := now.storingNodes(), i.previous.storingNodes(); names != previousNames {

@@ -25,7 +25,7 @@ func TestIncidents(t *testing.T) {
 	}{
 		{observation{members: []ring.Member{node("nas", ring.Alive, 0)}, unusable: map[int64]bool{7: false}}, []string{"node: nas is running."}},
 		{observation{members: []ring.Member{node("nas", ring.Alive, 1)}, leader: currentLeader{"nas", 3}},
-			[]string{"leader: nas leads in epoch 3.", "ring: Nodes that store files: nas."}},
+			[]string{"leader: nas leads now.", "ring: Nodes that store files: nas."}},
 		{observation{members: []ring.Member{
 			node("attic", ring.Warming, 0.1), node("nas", ring.Alive, 0.9),
 		}, leader: currentLeader{"nas", 3}, unusable: map[int64]bool{7: true}},
@@ -36,7 +36,7 @@ func TestIncidents(t *testing.T) {
 		{observation{members: []ring.Member{
 			node("attic", ring.Suspect, 0.5), node("nas", ring.Draining, 0.5),
 		}, leader: currentLeader{"attic", 4}, unusable: map[int64]bool{7: false}},
-			[]string{"node: attic does not answer pings.", "node: nas is stopping.", "leader: attic leads in epoch 4.", "bot: Bot 7 can be used again."}},
+			[]string{"node: attic does not answer pings.", "node: nas is stopping.", "leader: attic leads now.", "bot: Bot 7 can be used again."}},
 		{observation{members: []ring.Member{node("attic", ring.Alive, 0), node("nas", ring.Gone, 0)}},
 			[]string{"node: attic answers pings again.", "node: nas is gone.", "leader: No node leads.", "ring: Nodes that store files: none."}},
 	} {
@@ -58,10 +58,10 @@ func TestIncidents(t *testing.T) {
 		t.Errorf("%d incidents are kept, want %d", n, total)
 	}
 	for epoch := range uint64(maxIncidents + 50) {
-		h.update(observation{leader: currentLeader{"nas", 10 + epoch}}, at)
+		h.update(observation{leader: currentLeader{fmt.Sprint("n", epoch), 10 + epoch}}, at)
 	}
 	list := h.list()
-	if last := fmt.Sprintf("nas leads in epoch %d.", 10+maxIncidents+49); len(list) != maxIncidents || list[0].Text != last {
+	if last := fmt.Sprintf("n%d leads now.", maxIncidents+49); len(list) != maxIncidents || list[0].Text != last {
 		t.Errorf("%d incidents are kept, the newest: %s", len(list), list[0].Text)
 	}
 }

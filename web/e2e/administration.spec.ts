@@ -127,11 +127,9 @@ test('W16, what is wrong: nodes, bots with their waits, cache, streams and jobs;
 
   const { ticket } = await owner.call<{ ticket: string }>(`POST /api/files/${films[0]}/ticket`)
   const stream = await fetch(`${demo.ready.url}/api/stream/${films[0]}?ticket=${ticket}`)
-  await expect(page.getByRole('figure', { name: 'Open streams' })).toHaveText('Open streams1')
+  await expect(nodes.first()).toContainText('1 stream')
   await owner.api.get(`/api/stream/${films[0]}`, { headers: { Range: 'bytes=30000000-34000000' } })
-  await expect(
-    page.getByRole('figure', { name: 'From Telegram' }).getByRole('img'),
-  ).not.toHaveAccessibleName(/: 0\.0 MB/)
+  await expect(page.getByRole('figure')).toContainText(/From Telegram: [\d.]+ Mbit/)
   await demo.control('/faults', {
     method: 'upload.getFile',
     do: { error: { code: 420, message: 'FLOOD_WAIT_300' } },

@@ -65,6 +65,6 @@ func TestDrainLeader(t *testing.T) {
 			texts += e.Text
 		}
 		return s.Nodes[0].Leads && strings.Contains(texts, " is gone.") && strings.Contains(texts,
-			"Nodes that store files") && strings.Contains(texts, "leads in epoch 2.")
+			"Nodes that store files") && strings.Contains(texts, s.Nodes[0].Name+" leads now.")
 	})
 }

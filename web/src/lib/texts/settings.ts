@@ -1,6 +1,9 @@
 import { plural, t, tIn } from '../language/translate'
 
 export const settingsTexts = {
+  seenByAdmins: t(
+    'Administrators see when you play something, on which device, and whether it stalls. They see its title only if they can open that file themselves.',
+  ),
   tabs: {
     settings: t('General'),
     // Translators: channels in Telegram.

@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
-import { type Sample, withSample } from '../core/history'
+import { type Sample, withSample } from '../core/flows'
 
 const PEOPLE_PER_PAGE = 100
 
@@ -28,9 +28,18 @@ export const statusQuery = queryOptions({
   queryKey: statusKey,
   queryFn: async ({ client, signal }) => {
     const status = await call('GET /api/admin/status', { signal })
-    const before = client.getQueryData<{ history: Sample[] }>(statusKey)?.history ?? []
-    return { status, history: withSample(before, status, performance.now()) }
+    const before = client.getQueryData<{ samples: Sample[] }>(statusKey)?.samples ?? []
+    return { status, samples: withSample(before, { at: performance.now(), nodes: status.nodes }) }
   },
+  refetchInterval: 2_000,
+  retry: false,
+  gcTime: 0,
+})
+
+/** Who plays what on all nodes, and the recent stalls. */
+export const playingQuery = queryOptions({
+  queryKey: ['settings', 'playing'],
+  queryFn: ({ signal }) => call('GET /api/admin/playing', { signal }),
   refetchInterval: 2_000,
   retry: false,
   gcTime: 0,

@@ -6,12 +6,13 @@ import { Group, Row, Rows } from '@/components/ui/rows'
 import type { Schemas } from '@/lib/api.gen'
 import { formatMoment } from '@/lib/format'
 import { serverTexts as texts } from '@/lib/texts/admin/server'
-import { statusQuery } from '../api/admin'
-import { SAMPLES } from '../core/history'
+import { playingQuery, statusQuery } from '../api/admin'
+import { ClusterPicture } from './cluster-picture'
 import { Entry } from './entry'
 import { Machines } from './machines'
 import { Move } from './move'
 import { NodeCard } from './node-card'
+import { NowPlaying } from './now-playing'
 import { Problems } from './problems'
 import { Safety } from './safety'
 import styles from './server.module.css'
@@ -35,28 +36,15 @@ export function Server() {
 /** What is wrong, what the nodes do now, and what has happened. */
 function Status() {
   const query = useQuery(statusQuery)
+  const { data, isError } = useQuery(playingQuery)
+  const viewers = isError ? undefined : data
   return (
     <Answered query={query}>
-      {({ status, history }) => (
+      {({ status, samples }) => (
         <>
+          <ClusterPicture nodes={status.nodes} samples={samples} playing={viewers?.playing} />
           <Problems status={status} error={query.error} />
-          <div className={styles.cards}>
-            <Chart
-              name={texts.streams}
-              values={history.map(({ streams }) => streams)}
-              words={String}
-            />
-            <Chart
-              name={texts.fromCache}
-              values={history.map(({ cache }) => cache)}
-              words={texts.rate}
-            />
-            <Chart
-              name={texts.fromTelegram}
-              values={history.map(({ telegram }) => telegram)}
-              words={texts.rate}
-            />
-          </div>
+          {viewers && <NowPlaying {...viewers} />}
           <Entry title={texts.details} hash="details" className={styles.details}>
             <Details status={status} />
           </Entry>
@@ -102,39 +90,5 @@ function Details({ status: { nodes, cluster, jobs, database } }: { status: Schem
         </Group>
       )}
     </>
-  )
-}
-
-/** A figure with its course over the last two minutes. */
-function Chart({
-  name,
-  values,
-  words,
-}: {
-  name: string
-  values: number[]
-  words: (value: number) => string
-}) {
-  const highest = Math.max(...values)
-  const points = values.map(
-    (value, i) => `${SAMPLES - values.length + i},${19 - (18 * value) / Math.max(1, highest)}`,
-  )
-  return (
-    <figure className={styles.card} aria-label={name}>
-      <figcaption>
-        <p>{name}</p>
-        <b className={styles.figure}>{words(values.at(-1) ?? 0)}</b>
-      </figcaption>
-      <svg
-        className={styles.chart}
-        role="img"
-        aria-label={texts.highest(words(highest))}
-        viewBox={`0 0 ${SAMPLES - 1} 20`}
-        preserveAspectRatio="none"
-      >
-        <line x1="0" x2={SAMPLES} y1="19" y2="19" />
-        <polyline points={points.join(' ')} />
-      </svg>
-    </figure>
   )
 }

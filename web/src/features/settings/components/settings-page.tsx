@@ -98,6 +98,11 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
         </Entry>
       )}
       {!tv && !me.profile?.child && <NfoMarks />}
+      {!admin && (
+        <div className={styles.setting}>
+          <p>{texts.seenByAdmins}</p>
+        </div>
+      )}
     </div>
   )
 }

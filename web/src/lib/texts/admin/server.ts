@@ -4,11 +4,11 @@ export const serverTexts = {
   fine: 'No problems found',
   missing: (address: string, why: string) => `The node at ${address} is missing: ${why}`,
   nodes: (n: number) => count(n, { one: '# node', other: '# nodes' }),
-  streams: 'Open streams',
   fromCache: 'From the cache',
-  fromTelegram: 'From Telegram',
-  rate: (megabytes: number) => `${megabytes.toFixed(1)} MB/s`,
-  highest: (value: string) => `Highest value of the last two minutes: ${value}`,
+  rate: (bytes: number) => {
+    const megabits = (8 * bytes) / 1e6
+    return `${megabits.toFixed(megabits < 10 ? 1 : 0)} Mbit/s`
+  },
   details: 'Details',
   nodeList: 'Nodes',
   states: {
@@ -62,4 +62,44 @@ export const serverTexts = {
     `Thumbnails ${thumbnails}`,
   ],
   events: 'Recent events',
+}
+
+export const pictureTexts = {
+  title: 'From Telegram to the viewers',
+  telegram: 'Telegram',
+  house: (site: string) => (site === 'default' ? 'Home' : site),
+  cache: (used: string, size: string) => `Cache: ${used} of ${size}`,
+  cacheOf: (node: string) => `Cache of ${node}`,
+  kept: (size: string) => `Kept: ${size}`,
+  fromNodes: (rate: string) => `From other machines: ${rate}`,
+  fromTelegram: 'From Telegram',
+  toViewers: 'To viewers',
+  noFlow: (way: string) => `${way}: nothing`,
+  stalled: (n: number) => count(n, { one: '# waits', other: '# wait' }),
+  fromHome: (share: string, sent: string) =>
+    `${share} came from home, of the ${sent} that the machines have sent since they started.`,
+  nothingSent: 'Nothing was played since the machines started.',
+}
+
+export const playingTexts = {
+  title: 'Now playing',
+  nobody: 'Nobody is playing anything.',
+  guest: 'A guest with a link',
+  hidden: 'a private file',
+  states: { playing: 'Playing', paused: 'Paused', stalled: 'Stalled' },
+  through: (node: string) => `through ${node}`,
+  direct: 'direct',
+  converted: 'converted',
+  needs: (rate: string) => `Needs ${rate}`,
+  gets: (rate: string) => `Gets ${rate}`,
+  buffered: 'Plays from its buffer',
+  sources: {
+    memory: 'from memory',
+    disk: 'from the disk',
+    nodes: 'from other machines',
+    telegram: 'from Telegram',
+  },
+  justStalled: (cause: string) => `It stalled in the last minute. ${cause}`,
+  stalls: (n: number) => count(n, { one: '# recent stall', other: '# recent stalls' }),
+  seconds: (n: number) => `${Math.ceil(n)} s`,
 }
