@@ -106,6 +106,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         scope.launch(threads.io) { services.removeFromWatchNext { !it.startsWith(playLinkStart(account)) } }
         scope.launch { downloads.list.collect { all -> dispatch(AppEvent.DownloadsChanged(all.filter { !it.isHidden })) } }
         scope.launch { TimelineLoader(services.state, library::bytes, dispatch).run() }
+        scope.launch { reportPlayer(services.state, files::reportPlayer) }
         scope.launch(threads.io) { downloads.run() }
         scope.launch(threads.io) { outbox.run { scope.launch { if (!services.state.value.visible) dispatch(LibraryEvent.Refresh) } } }
         scope.launch(threads.io) { thumbnails.trim() }

@@ -115,6 +115,10 @@ internal class Files(
         converting = wanted
     }
 
+    suspend fun reportPlayer(fileId: Int, activity: String) {
+        lastPlayed.lastOrNull { it.file.id == fileId }?.remote?.reportPlayer(activity)
+    }
+
     private suspend fun <T> soon(request: suspend () -> T): T? = withTimeoutOrNull(PATIENCE_MS) { orNull { request() } }
 
     fun media(file: MediaFile): Media {

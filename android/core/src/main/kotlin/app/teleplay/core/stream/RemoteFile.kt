@@ -1,11 +1,13 @@
 package app.teleplay.core.stream
 
 import app.teleplay.core.Clock
+import app.teleplay.core.api.Call
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.SILENCE_MS
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.Ticket
+import app.teleplay.core.api.orNull
 import app.teleplay.core.text.inEnglish
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.ExperimentalCoroutinesApi
@@ -40,6 +42,8 @@ class RemoteFile(
     private val newTicket: suspend () -> Ticket,
 ) : RangeReader {
     private val ticketLock = Mutex()
+
+    @Volatile
     private var ticket: Ticket? = null
     private var renewAt = 0L
 
@@ -52,6 +56,13 @@ class RemoteFile(
     suspend fun url(): String = ticket().let { url(server.nodes.order(it.urls).first(), it) }
 
     private fun url(node: String, ticket: Ticket) = "$node/api/stream/${file.id}?ticket=${ticket.ticket}"
+
+    /** Tells the node that sends the file what its player does. A file without a ticket was never asked for, such as a download. */
+    suspend fun reportPlayer(activity: String) {
+        val used = ticket ?: return
+        val call = Call("POST", "/api/files/${file.id}/playing", mapOf("ticket" to used.ticket, "state" to activity))
+        orNull { server.http.send(call.toRequest(server.nodes.order(used.urls).first(), token = null).build(), REPORT_TIMEOUT_MS) { } }
+    }
 
     /** Returns a ticket other than [refused]. An old ticket is kept if no new one is available, because streams work without the leader. */
     suspend fun ticket(refused: Ticket? = null): Ticket = ticketLock.withLock {
@@ -183,6 +194,7 @@ class RemoteFile(
 /** Three quarters of the shortest life of a ticket. */
 private const val TICKET_RENEWAL_MS = 3 * 3_600_000L
 private const val TICKET_RETRY_MS = 60_000L
+private const val REPORT_TIMEOUT_MS = 5_000L
 private const val COLLECT_MS = 20L
 
 /**

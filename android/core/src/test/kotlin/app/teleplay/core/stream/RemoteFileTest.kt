@@ -49,6 +49,18 @@ class RemoteFileTest {
     }
 
     @Test
+    fun `the player's report goes to the node that sends the file, which may be too old for it`() = withNodes { first, second ->
+        val reports = CopyOnWriteArrayList<String>()
+        first.respond = { errorResponse(503, "draining") }
+        second.respond = { request -> errorResponse(404, "not_found").takeIf { request.requestMethod == "POST" && reports.add("${request.requestURI}") } }
+        val remote = RemoteFile(first.file, Server(Http(), Nodes(listOf(first.origin, second.origin))), realClock) { Ticket("t", emptyList()) }
+        remote.reportPlayer("playing")
+        remote.readAll()
+        remote.reportPlayer("stalled")
+        assertEquals(listOf("/api/files/${first.file.id}/playing?ticket=t&state=stalled"), reports)
+    }
+
+    @Test
     fun `a single node is asked again at the same byte, until it sends nothing more`() = withNodes { node, _ ->
         node.cutAt = 1_000_000
         var received = 0
