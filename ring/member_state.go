@@ -54,6 +54,7 @@ type Member struct {
 	ScalesPhotos   bool // whether the node has vips
 	Programs       Programs
 	WrongLibrary   bool // see Ring.SetWrongLibrary
+	Drained        bool // whether the member has called Ring.Drain; it stays true when the member is gone
 }
 
 // list returns all present members of the cluster and those that left in the last 10 minutes,
@@ -99,6 +100,7 @@ func (r *memberTable) list(now time.Time) []Member {
 			ScalesPhotos: n.scalesPhotos,
 			Programs:     n.programs,
 			WrongLibrary: n.wrongLibrary,
+			Drained:      n.draining,
 		}
 		if now.Sub(n.report.measuredAt) <= telegramTTL {
 			m.TelegramAccess = n.report.telegram

@@ -172,7 +172,7 @@ func apiMember(m ring.Member) api.Member {
 func apiNodeStatus(m ring.Member, line *api.Line) api.NodeStatus {
 	n := api.NodeStatus{
 		ID: string(m.ID), Member: apiMember(m), Version: m.Build, Since: api.Time{Time: m.Since},
-		Weight: m.Weight, OwnedFraction: m.Share, Line: line,
+		Weight: m.Weight, OwnedFraction: m.Share, Line: line, Drained: m.Drained,
 	}
 	if m.Peer.IsValid() {
 		n.Address = m.Peer.String()

@@ -188,6 +188,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		Name:              s.Name(),
 		Members:           mon.clientNodes,
 		Status:            mon.clusterStatus,
+		Problems:          Problems,
 		Limits:            api.Limits{Off: o.NoLimits},
 		Log:               log,
 		Checks: map[string]func(context.Context) error{

@@ -12,6 +12,7 @@ type nodeRoutes struct {
 	*origins
 	checks        map[string]func(context.Context) error // those for GET /ready that each node has
 	clusterStatus func(context.Context) Status
+	problems      func(Status) []Problem
 	drain         func(ctx context.Context, node string) error
 	now           func() time.Time
 	log           *slog.Logger

@@ -79,6 +79,8 @@ type Options struct {
 	// Status returns the status of the whole cluster, this node first. It asks the other nodes for
 	// it. nil = this node runs alone.
 	Status func(context.Context) Status
+	// Problems makes Status.Problems from the other fields; nil = the status has no such list.
+	Problems func(Status) []Problem
 
 	// Cached returns the ranges of a file that are on the disks of a site, in ascending order; nil =
 	// nothing is. Connection says how a site reaches Telegram; nil = each site does. The site "" is
@@ -170,6 +172,7 @@ func New(o Options) *API {
 		origins:       a.origins,
 		checks:        map[string]func(context.Context) error{"sessions": a.access.CheckLoaded, "leader": a.checkLeader},
 		clusterStatus: o.Status,
+		problems:      o.Problems,
 		drain:         o.Drain,
 		now:           o.Now,
 		log:           o.Log,

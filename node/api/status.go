@@ -19,6 +19,19 @@ type Status struct {
 	// of the checks on which this depends. The node also returns both for GET /ready.
 	Ready  bool             `json:"ready"`
 	Checks map[string]Check `json:"checks"`
+	// Problems lists all that is wrong; nil = the node has an earlier version.
+	Problems []Problem `json:"problems,omitzero"`
+}
+
+// Problem is something that is wrong now. Kind, NodeID and Subject identify it while it lasts; its Text may change.
+type Problem struct {
+	Kind    string `json:"kind"`
+	Node    string `json:"node"` // name of the node that has the problem; "" for a check or an address
+	NodeID  string `json:"node_id"`
+	Subject string `json:"subject"` // the check, bot or address, if the kind has several
+	Text    string `json:"text"`
+	Since   *Time  `json:"since,omitempty"`
+	Until   *Time  `json:"until,omitempty"` // when it ends by itself
 }
 
 // ClusterStatus describes the cluster, as the node that was asked sees it.
@@ -81,6 +94,8 @@ type NodeStatus struct {
 	RTT           *float64 `json:"rtt"`     // round-trip time of the last ping to the node, in seconds; nil = the node has answered no ping yet
 	Line          *Line    `json:"line"`    // how fast the node sends chunks to the node that was asked; nil = no chunk was requested from it
 	*Node                  // what the node reports about itself; nil = it has sent no report
+
+	Drained bool `json:"drained,omitempty"` // true = the node has announced that it shuts down, so it has not died
 }
 
 // Line describes how fast another node sends chunks to the node that was asked.
@@ -221,6 +236,9 @@ func (rt nodeRoutes) withChecks(ctx context.Context) Status {
 		s.Nodes[0].State = "draining"
 	}
 	s.Ready, s.Checks = rt.runChecks(ctx)
+	if rt.problems != nil {
+		s.Problems = rt.problems(s)
+	}
 	return s
 }
 

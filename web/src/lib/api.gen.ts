@@ -1672,6 +1672,8 @@ export interface Schemas {
   NodeStatus: {
     /** Empty if the node runs alone. */
     id: string
+    /** true = the node has announced that it shuts down, so it has not died. */
+    drained?: boolean
     name: string
     url: string
     site: string
@@ -1801,6 +1803,20 @@ export interface Schemas {
     /** All nodes. The node that was asked is the first one. */
     nodes: Array<Schemas['NodeStatus']>
     cluster: Schemas['Cluster']
+    /** All that is wrong now. kind, node_id and subject identify a problem while it lasts. Earlier versions lack this field. */
+    problems?: Array<{
+      /** The kind of an alarm, or not_ready, node_silent, node_stopped, node_missing, disk_paused, bot_out or bot_resting. */
+      kind: string
+      /** Name of the node that has the problem; empty for a check or an address. */
+      node: string
+      node_id: string
+      /** The check, bot or address, if the kind has several. */
+      subject: string
+      text: string
+      since?: string
+      /** When the problem ends by itself. */
+      until?: string
+    }>
     /** Name of the database; empty while the library is unavailable. */
     database: string
     /** true = all checks have passed. */

@@ -3,7 +3,6 @@ package admin
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -191,8 +190,10 @@ func leaderSummary(nodes []api.NodeStatus) string {
 
 // displayName returns a node's name for the terminal, without control characters and with at most
 // maxNameLength characters.
-func displayName(n api.NodeStatus) string {
-	name := []rune(cli.Printable(n.Name))
+func displayName(n api.NodeStatus) string { return shortName(n.Name) }
+
+func shortName(full string) string {
+	name := []rune(cli.Printable(full))
 	if len(name) > maxNameLength {
 		return string(name[:maxNameLength-1]) + "…"
 	}
@@ -257,32 +258,20 @@ func durationText(d time.Duration) string {
 
 // problemLines returns a line of text for each problem that the operator may have to solve.
 func problemLines(s server.Status, now time.Time) (list []string) {
-	for _, name := range slices.Sorted(maps.Keys(s.Checks)) {
-		if c := s.Checks[name]; !c.OK {
-			list = append(list, fmt.Sprintf("Not ready: %s", c.Detail))
+	for _, p := range server.Problems(s.Status) {
+		line := cli.Printable(p.Text)
+		switch {
+		case p.Kind == server.ProblemNotReady:
+			line = "Not ready: " + line
+		case p.Kind == server.ProblemNodeMissing && p.Since != nil:
+			line += fmt.Sprintf(" This began %s ago.", durationText(now.Sub(p.Since.Time)))
+		case p.Until != nil:
+			line += fmt.Sprintf(" This ends in %s.", durationText(p.Until.Sub(now)))
 		}
-	}
-	for _, n := range s.Nodes {
-		if n.Node == nil {
-			continue
+		if p.Node != "" {
+			line = shortName(p.Node) + ": " + line
 		}
-		for _, a := range n.Alarms {
-			list = append(list, fmt.Sprintf("%s: %s", displayName(n), cli.Printable(a.Text)))
-		}
-		if n.Disk != nil && n.Disk.Paused {
-			list = append(list, fmt.Sprintf("%s: the disk cache is paused, because the disk is full or failing.", displayName(n)))
-		}
-		for _, b := range n.Bots {
-			switch {
-			case b.State == "out":
-				list = append(list, fmt.Sprintf("%s: bot %d cannot be used. Run teleplay doctor to see why.", displayName(n), b.ID))
-			case b.State == "resting" && b.Until != nil:
-				list = append(list, fmt.Sprintf("%s: bot %d is paused and can be used again in %s.", displayName(n), b.ID, durationText(b.Until.Sub(now))))
-			}
-		}
-	}
-	for _, m := range s.Cluster.Missing {
-		list = append(list, fmt.Sprintf("A node has been missing at %s for %s: %s.", m.Address, durationText(now.Sub(m.Since.Time)), m.Why))
+		list = append(list, line)
 	}
 	return list
 }

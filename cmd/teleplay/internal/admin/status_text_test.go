@@ -51,8 +51,12 @@ nas              60 %    20 %  15 %         5 %
 ON DISK  READ    FILLED  KEPT   FREE    SENT FROM CACHE
 nas      9.0 GB  3.0 GB  40 GB  500 GB  95 % of 20 GB
 
-nas: bot 8 is paused and can be used again in 90 s.
-A node has been missing at 192.168.1.7:7946 for 5 min: no node responds there.
+nas: Bot 8 is paused. This ends in 90 s.
+attic: The node does not answer. Check that it runs, and its VPN if it has one.
+laptop: The node does not answer. Check that it runs, and its VPN if it has
+  one.
+The node at 192.168.1.7:7946 is missing: no node responds there. This began 5
+  min ago.
 
 The leader's lease expires in 7 s unless it is renewed.
 

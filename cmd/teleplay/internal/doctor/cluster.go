@@ -7,33 +7,43 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
 )
 
-// checkCluster reports the nodes that cannot be reached. askNode has reported the alarms of this node.
+// checkCluster checks what needs no running node. askNode has reported the problems that the node knows.
 func (d *doctor) checkCluster() {
 	if err := d.settings.CheckNotRemoved(); err != nil {
 		d.fault("cluster", err.Error(), "")
 		return
 	}
 	d.checkAnnouncedAddress()
-	if d.node == nil {
+}
+
+// reportProblem reports one of the problems in the status of the running node.
+func (d *doctor) reportProblem(p api.Problem) {
+	text := cli.Printable(p.Text)
+	if p.NodeID != "" && len(d.node.Nodes) > 0 && p.NodeID != d.node.Nodes[0].ID { // the first node has sent the status
+		if p.Kind == server.AlarmUnreachable {
+			d.fault("cluster", cli.Printable(p.Node)+" reports: "+text, "")
+		} else {
+			d.warn("cluster", cli.Printable(p.Node)+": "+text, "")
+		}
 		return
 	}
-	for i, n := range d.node.Nodes {
-		if n.Node == nil {
-			d.warn("cluster", cli.Printable(fmt.Sprintf("the node %s does not answer at %s", n.Name, n.Address)),
-				"check that it runs, and its VPN if it has one")
-			continue
-		}
-		for _, a := range n.Alarms {
-			if i > 0 && a.Kind == server.AlarmUnreachable {
-				d.fault("cluster", cli.Printable(n.Name+" reports: "+a.Text), "")
-			}
-		}
-	}
-	for _, m := range d.node.Cluster.Missing {
-		d.warn("cluster", fmt.Sprintf("the node at %s is missing: %s", m.Address, m.Why), "")
+	switch p.Kind {
+	case server.AlarmChannel, server.AlarmAutoDelete, server.ProblemBotOut: // the doctor checks these itself, and finds their causes
+	case server.AlarmChannelLost:
+		d.channelLost = true
+		d.fault("channel", text, "")
+	case server.AlarmAttachedLost:
+		d.warn("channel", text, "")
+	case server.ProblemNodeMissing:
+		d.warn("cluster", text, "")
+	case server.ProblemNotReady, server.ProblemDiskPaused, server.ProblemBotResting:
+		d.warn("node", text, "")
+	default:
+		d.fault("cluster", text, "")
 	}
 }
 

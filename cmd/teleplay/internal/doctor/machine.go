@@ -113,7 +113,7 @@ func (d *doctor) checkPorts() {
 }
 
 // askNode asks the running node that uses the data directory for its status, and reports the node's
-// alarms.
+// problems.
 func (d *doctor) askNode(ctx context.Context) {
 	var s server.Status
 	err := httpcall.JSON(ctx, http.MethodGet, d.metricsURL("/status"), "", nil, &s)
@@ -124,21 +124,8 @@ func (d *doctor) askNode(ctx context.Context) {
 		return
 	}
 	d.node = &s
-	if len(s.Nodes) > 0 && s.Nodes[0].Node != nil { // the first node in a status is the node that has sent the status
-		for _, a := range s.Nodes[0].Alarms {
-			// The doctor checks the storage channel and its Auto-Delete setting itself, so it does not repeat the
-			// node's alarms about them.
-			switch a.Kind {
-			case server.AlarmChannel, server.AlarmAutoDelete:
-			case server.AlarmChannelLost:
-				d.channelLost = true
-				d.fault("channel", a.Text, "")
-			case server.AlarmAttachedLost:
-				d.warn("channel", a.Text, "")
-			default:
-				d.fault("cluster", a.Text, "")
-			}
-		}
+	for _, p := range server.Problems(s.Status) {
+		d.reportProblem(p)
 	}
 	d.ok("node", fmt.Sprintf("the node has been running since %s, version %s", s.Started.Local().Format(time.DateTime), s.Version))
 }

@@ -53,19 +53,9 @@ const SUBJECTS: Record<string, Problem['about']> = {
   attached_lost: 'attached',
 }
 
-function problemsOf({ checks, nodes, cluster }: Schemas['Status']): Problem[] {
-  const alarms = nodes.flatMap(({ name, alarms = [] }) =>
-    alarms.map(({ kind, text }) => ({ text: `${name}: ${text}`, about: SUBJECTS[kind] })),
-  )
-  const hasStorageAlarm = alarms.some(({ about }) => about === 'storage')
-  return [
-    ...Object.entries(checks).flatMap(([name, { ok, detail }]) =>
-      ok || (name === 'channel' && hasStorageAlarm) ? [] : { text: detail },
-    ),
-    ...alarms,
-    ...nodes.flatMap(({ name, state }) =>
-      state === 'suspect' || state === 'gone' ? { text: `${name}: ${texts.states[state]}` } : [],
-    ),
-    ...cluster.missing.map(({ address, why }) => ({ text: texts.missing(address, why) })),
-  ]
+function problemsOf({ problems = [] }: Schemas['Status']): Problem[] {
+  return problems.map(({ kind, node, text }) => ({
+    text: node ? `${node}: ${text}` : text,
+    about: SUBJECTS[kind],
+  }))
 }

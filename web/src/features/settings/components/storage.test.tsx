@@ -122,10 +122,10 @@ test.each<[Schemas['StorageChannel'], RegExp]>([
   [{ channel_lost: true, cause: 'blocked', reason: 'Copyright.' }, /has blocked.*“Copyright.”/],
   [{ channel_lost: true, cause: 'emptied' }, /Most posts/],
 ])('with %o the Server page has one alarm with its button', async (losses, words) => {
-  const alarms = [{ kind: 'channel_lost', text: 'The node’s alarm', since: '' }]
   const status = {
     checks: { channel: { ok: false, detail: 'CHANNEL_PRIVATE' } },
-    nodes: [{ name: 'nas', alarms }],
+    nodes: [{ name: 'nas' }],
+    problems: [{ kind: 'channel_lost', node: 'nas', text: 'The node’s alarm' }],
     cluster: { missing: [], events: [], here: 1 },
   } as unknown as Schemas['Status']
   server.use(answer('GET /api/storage-channel', losses), answer('GET /api/admin/status', status))

@@ -2,7 +2,6 @@ import { count } from './count'
 
 export const serverTexts = {
   fine: 'No problems found',
-  missing: (address: string, why: string) => `The node at ${address} is missing: ${why}`,
   nodes: (n: number) => count(n, { one: '# node', other: '# nodes' }),
   fromCache: 'From the cache',
   rate: (bytes: number) => {

@@ -1,0 +1,95 @@
+package server
+
+import (
+	"fmt"
+	"maps"
+	"net/netip"
+	"slices"
+
+	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// These are the kinds of problems that are no alarms. An alarm's problem has the kind of the alarm.
+const (
+	ProblemNotReady    = "not_ready"    // a check of GET /ready fails
+	ProblemNodeSilent  = "node_silent"  // a node does not answer, or has died
+	ProblemNodeStopped = "node_stopped" // a node was shut down
+	ProblemNodeMissing = "node_missing" // no node answers at an address at which one is expected
+	ProblemDiskPaused  = "disk_paused"
+	ProblemBotOut      = "bot_out"
+	ProblemBotResting  = "bot_resting"
+)
+
+// Problems returns all that is wrong in a status. It makes the list only if the status has none, as that of an older node.
+func Problems(s api.Status) []api.Problem {
+	if s.Problems != nil {
+		return s.Problems
+	}
+	list := []api.Problem{}
+	hasStorageAlarm := slices.ContainsFunc(s.Nodes, func(n api.NodeStatus) bool { return hasAlarm(n, AlarmChannel, AlarmChannelLost) })
+	for _, name := range slices.Sorted(maps.Keys(s.Checks)) {
+		if c := s.Checks[name]; !c.OK && (name != "channel" || !hasStorageAlarm) {
+			list = append(list, api.Problem{Kind: ProblemNotReady, Subject: name, Text: c.Detail})
+		}
+	}
+	for _, n := range s.Nodes {
+		for _, p := range append(absenceOf(n), reportedBy(n)...) {
+			p.Node, p.NodeID = n.Name, n.ID
+			list = append(list, p)
+		}
+	}
+	for _, m := range s.Cluster.Missing {
+		if !slices.ContainsFunc(s.Nodes, func(n api.NodeStatus) bool { return isGoneFrom(n, m.Address) }) {
+			text := fmt.Sprintf("The node at %s is missing: %s.", m.Address, m.Why)
+			list = append(list, api.Problem{Kind: ProblemNodeMissing, Subject: m.Address, Text: text, Since: &m.Since})
+		}
+	}
+	return list
+}
+
+func hasAlarm(n api.NodeStatus, kinds ...string) bool {
+	return n.Node != nil && slices.ContainsFunc(n.Alarms, func(a api.Alarm) bool { return slices.Contains(kinds, a.Kind) })
+}
+
+// isGoneFrom reports whether a node is gone and had this address for gossip, whose port is one below that for requests.
+func isGoneFrom(n api.NodeStatus, gossip string) bool {
+	at, err := netip.ParseAddrPort(n.Address)
+	return err == nil && ring.State(n.State) == ring.Gone && netip.AddrPortFrom(at.Addr(), at.Port()-1).String() == gossip
+}
+
+const silentNodeText = "The node does not answer. Check that it runs, and its VPN if it has one."
+
+func absenceOf(n api.NodeStatus) []api.Problem {
+	switch state := ring.State(n.State); {
+	case n.Drained && n.Node == nil:
+		return []api.Problem{{Kind: ProblemNodeStopped, Text: "The node was shut down."}}
+	case state == ring.Gone:
+		return []api.Problem{{Kind: ProblemNodeSilent, Text: silentNodeText, Since: &n.Since}}
+	case state == ring.Suspect || n.Node == nil:
+		return []api.Problem{{Kind: ProblemNodeSilent, Text: silentNodeText}}
+	}
+	return nil
+}
+
+// reportedBy returns the problems in a node's own report.
+func reportedBy(n api.NodeStatus) (list []api.Problem) {
+	if n.Node == nil {
+		return nil
+	}
+	for _, a := range n.Alarms {
+		list = append(list, api.Problem{Kind: a.Kind, Text: a.Text, Since: &a.Since})
+	}
+	if n.Disk != nil && n.Disk.Paused && !hasAlarm(n, "disk_full") {
+		list = append(list, api.Problem{Kind: ProblemDiskPaused, Text: "The disk cache is paused, because the disk is full or failing."})
+	}
+	for _, b := range n.Bots {
+		switch id := fmt.Sprint(b.ID); {
+		case b.State == "out":
+			list = append(list, api.Problem{Kind: ProblemBotOut, Subject: id, Text: "Bot " + id + " cannot be used. Run teleplay doctor to see why."})
+		case b.State == "resting" && b.Until != nil:
+			list = append(list, api.Problem{Kind: ProblemBotResting, Subject: id, Text: "Bot " + id + " is paused.", Until: b.Until})
+		}
+	}
+	return list
+}
