@@ -20,7 +20,7 @@ func merge[T any](current, standard T, patch []byte) (T, error) {
 	var merged T
 	if own, err := json.Marshal(current); err != nil {
 		return current, err
-	} else if err := json.Unmarshal(own, &merged); err != nil {
+	} else if err := json.Unmarshal(withoutNulled(own, b), &merged); err != nil {
 		return current, err
 	}
 	if err := decodeObject(&merged, b); err != nil {
@@ -52,6 +52,24 @@ func replaceNulls(standard, patch []byte) ([]byte, error) {
 		}
 	}
 	return json.Marshal(fields)
+}
+
+// withoutNulled returns a JSON object without the fields that are null in patch. replaceNulls leaves a null where the
+// standard value is an omitted zero, and decoding a null changes nothing.
+func withoutNulled(object, patch []byte) []byte {
+	var fields, changes map[string]json.RawMessage
+	if json.Unmarshal(object, &fields) != nil || json.Unmarshal(patch, &changes) != nil {
+		return object
+	}
+	for name, v := range fields {
+		if string(changes[name]) == "null" {
+			delete(fields, name)
+		} else {
+			fields[name] = withoutNulled(v, changes[name])
+		}
+	}
+	object, _ = json.Marshal(fields) // all values are valid JSON
+	return object
 }
 
 // mergePatch returns the JSON value old with the object patch merged into it (RFC 7396).

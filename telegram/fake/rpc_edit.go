@@ -73,7 +73,7 @@ func (w *world) edited(to target, m chatMessage, r *tg.MessagesEditMessageReques
 	} else if len(r.Entities) > 0 {
 		return next, errNotImplemented
 	}
-	if next.Buttons, err = fromMarkup(r.ReplyMarkup, to.user != 0); err != nil {
+	if next.Buttons, err = w.fromMarkup(r.ReplyMarkup, to.user != 0); err != nil {
 		return next, err
 	}
 	switch {

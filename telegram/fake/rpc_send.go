@@ -59,7 +59,7 @@ func (w *world) checkMessage(account int64, l botMessage) (to target, m chatMess
 	if err = w.mayWrite(account, to); err != nil {
 		return
 	}
-	if m.Buttons, err = fromMarkup(l.markup, to.user != 0); err != nil {
+	if m.Buttons, err = w.fromMarkup(l.markup, to.user != 0); err != nil {
 		return
 	}
 	if m.ReplyTo, err = w.replyTo(to, l.reply); err != nil {

@@ -28,6 +28,7 @@ type settings struct {
 	ConvertGIFs       bool         `json:"convert_gifs,omitempty"`        // an uploaded GIF becomes an MP4 also with the flag force_file
 	SendTime          jsonDuration `json:"send_time,omitempty"`           // how long a call that sends a file runs before its message exists
 	TmpSessions       int          `json:"tmp_sessions,omitempty"`        // how many main sessions an auth key may have; 0 = clients are not told, which means 1
+	RefuseLinks       bool         `json:"refuse_links,omitempty"`        // each button with an address gets BUTTON_URL_INVALID
 	LimitMainSessions bool         `json:"limit_main_sessions,omitempty"` // an auth key with more main sessions ends with AUTH_KEY_DUPLICATED
 }
 

@@ -60,7 +60,7 @@ const maxButtons = 100
 // fromMarkup checks the keyboard of a bot's message and returns its buttons. The fake Telegram
 // supports only inline keyboards. private reports whether the message goes to a private chat,
 // because only there a button can open a web app.
-func fromMarkup(m tg.ReplyMarkupClass, private bool) ([][]button, error) {
+func (w *world) fromMarkup(m tg.ReplyMarkupClass, private bool) ([][]button, error) {
 	if m == nil {
 		return nil, nil
 	}
@@ -74,6 +74,9 @@ func fromMarkup(m tg.ReplyMarkupClass, private bool) ([][]button, error) {
 		var row []button
 		for _, b := range r.Buttons {
 			n, err := fromButton(b)
+			if n.URL+n.WebApp != "" && w.settings().RefuseLinks {
+				err = refuse(400, "BUTTON_URL_INVALID")
+			}
 			if err != nil {
 				return nil, err
 			}
