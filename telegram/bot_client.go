@@ -63,7 +63,7 @@ func newBotClient(c *connector, t token, onChange func()) (*botClient, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &botClient{
+	b := &botClient{
 		connector:   c,
 		token:       t,
 		bot:         bot,
@@ -72,7 +72,11 @@ func newBotClient(c *connector, t token, onChange func()) (*botClient, error) {
 		newLanes:    make(chan *lane, 256),
 		pausedUntil: map[string]time.Time{},
 		documents:   documentCache{entries: recent.Map[locatedPost, *documentEntry]{Max: maxDocuments}},
-	}, nil
+	}
+	if c != nil && c.Keys != nil { // Run reports wrong options
+		b.resumeWaits()
+	}
+	return b, nil
 }
 
 // laneError is an error that took the bot offline. It also holds the data centre and the auth key

@@ -16,6 +16,7 @@ func (b *botClient) pauseLeft(method string) time.Duration {
 // pauseMethod forbids the bot to call an API method for the duration d and up to a tenth longer.
 func (b *botClient) pauseMethod(method string, d time.Duration) {
 	defer b.onChange()
+	defer b.storeWait(method, d)
 	until := b.connector.Now().Add(d/2 + jitter(d/2))
 	if method != methodGetFile {
 		b.connector.Keys.waits.extend(botMethod{b.bot, method}, until)

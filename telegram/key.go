@@ -47,7 +47,7 @@ type Key struct {
 	Value [256]byte
 	Salt  int64
 	Home  bool      // whether the key belongs to the bot's home data centre
-	Flood time.Time // the bot must not log in before this time; set only in the key store's record floodDC
+	Flood time.Time // the bot must not log in before this time; set only in the key store's records for waits
 }
 
 func (Key) String() string       { return hidden }

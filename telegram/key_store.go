@@ -232,7 +232,7 @@ func (s *KeyStore) Delete(bot int64, dc int, value [256]byte) error {
 func (s *KeyStore) Forget(bot int64) error {
 	return s.change(func(keys map[keyID]Key) bool {
 		before := len(keys)
-		maps.DeleteFunc(keys, func(id keyID, _ Key) bool { return id.bot == bot && id.dc != floodDC })
+		maps.DeleteFunc(keys, func(id keyID, _ Key) bool { return id.bot == bot && id.dc > floodDC })
 		maps.DeleteFunc(s.noNewKeyBefore, func(id keyID, _ time.Time) bool { return id.bot == bot })
 		return len(keys) < before
 	})

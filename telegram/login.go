@@ -64,7 +64,11 @@ func (b *botClient) login(ctx context.Context) error {
 	} else if b.homeDC == 0 {
 		b.homeDC = b.connector.firstDC
 	}
+	home := b.homeDC
 	b.mu.Unlock()
+	if err := b.findAddress(ctx, home); err != nil {
+		return err
+	}
 	for {
 		if err := b.lane(0).waitUp(ctx, nil); err != nil {
 			return err
@@ -74,6 +78,21 @@ func (b *botClient) login(ctx context.Context) error {
 			return err
 		}
 	}
+}
+
+// findAddress asks the first data centre for the address of another one, if that is unknown. Each new connection
+// learns all addresses. They are not stored, because a stored address may be out of date.
+func (b *botClient) findAddress(ctx context.Context, dc int) error {
+	if b.connector.dialer.HasAddress(dc) {
+		return nil
+	}
+	l := newLane(b.connector, b.bot, b.connector.firstDC)
+	defer l.close()
+	l.onConnected = l.close
+	if err := l.run(ctx); err != nil {
+		return &laneError{l.dc, l.lastKey(), err}
+	}
+	return ctx.Err()
 }
 
 // tryLogin makes one attempt to log the bot in. If done is false and err is nil, the caller must

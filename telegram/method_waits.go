@@ -73,6 +73,7 @@ func (w waitingInvoker) Invoke(ctx context.Context, in bin.Encoder, out bin.Deco
 func (b *botClient) rememberWait(method string, err error) {
 	if do := errpolicy.Decide(err); do.Kind == errpolicy.KindFlood {
 		b.connector.Keys.waits.extend(botMethod{b.bot, method}, b.connector.Now().Add(do.Wait))
+		b.storeWait(method, do.Wait)
 	}
 }
 

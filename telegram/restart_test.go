@@ -2,6 +2,7 @@ package telegram_test
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
 	"testing"
 	"testing/synctest"
@@ -142,6 +143,54 @@ func TestOtherHomeDataCentre(t *testing.T) {
 		})
 		if n := w.totals(); n.Logins != 2 || n.Migrations != 1 {
 			t.Errorf("the fake Telegram counted %+v, want two logins and still one migration to another data centre", n)
+		}
+	})
+}
+
+// The settings name only data centre 2, and the key store says that the bot is at home in 4.
+func TestRestartFindsTheAddressOfAnotherHome(t *testing.T) {
+	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
+		bot, keys := w.info.Bots[0], w.loggedOutKeys(1)
+		w.control("PATCH", fmt.Sprint("/bots/", bot.ID), jsonObject{"dc": 4}, nil)
+		for range 2 {
+			b := telegram.NewMainBot(w.options(keys), bot.Token, fixedState{})
+			stop := runInBackground(t, "main bot", b.Run)
+			waitWithin(t, 10*time.Second, "the bot is online", b.Ready)
+			stop()
+		}
+		if home, logins := keys.Home(bot.ID), w.totals().Logins; home != 4 || logins != 1 {
+			t.Errorf("the bot is at home in %d after %d logins, want 4 and 1", home, logins)
+		}
+	})
+}
+
+func TestLongWaitsOutlastARestart(t *testing.T) {
+	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
+		path, message := filepath.Join(t.TempDir(), "telegram.keys"), w.storeFiles(syntheticFile(1, 100))[0]
+		w.keysIn(path, 1)
+		methods := []string{"messages.sendMessage", "upload.getFile"}
+		for _, method := range methods {
+			w.addFault(jsonObject{"method": method, "do": errorFault(420, "FLOOD_WAIT_3000")})
+		}
+		for i, start := range []struct {
+			after, clock time.Duration
+			calls        int
+			works        bool
+		}{{0, 0, 1, false}, {40 * time.Minute, 0, 1, false}, {11 * time.Minute, -24 * time.Hour, 2, true}, {0, 0, 3, true}} {
+			time.Sleep(start.after) // on the simulated clock
+			o := w.options(openKeys(t, path))
+			o.Now = func() time.Time { return time.Now().Add(start.clock) }
+			b, p := telegram.NewMainBot(o, w.info.Bots[0].Token, fixedState{}), telegram.NewPool(o, w.tokens(0, 1))
+			endBot, endPool := runInBackground(t, "main bot", b.Run), runInBackground(t, "pool", p.Run)
+			_, postErr := b.WriteText(t.Context(), 0, "a list")
+			_, readErr := fetch(t.Context(), p, teleplay.ChunkID{Message: message}, 100, 0)
+			for j, err := range []error{postErr, readErr} {
+				if n := len(w.calls(methods[j])); n != start.calls || (err == nil) != start.works {
+					t.Errorf("start %d: %s has %d calls and the error %v, want %+v", i, methods[j], n, err, start)
+				}
+			}
+			endPool()
+			endBot()
 		}
 	})
 }

@@ -66,6 +66,9 @@ func (d *Dialer) Servers() dcs.List {
 	return d.addresses
 }
 
+// HasAddress reports whether a general address of a data centre is known.
+func (d *Dialer) HasAddress(dc int) bool { return len(d.addressesOf(dc, false)) > 0 }
+
 // LearnAddresses stores the addresses of all data centres, which Telegram sends in response to
 // help.getConfig.
 func (d *Dialer) LearnAddresses(config *tg.Config) {
