@@ -100,7 +100,7 @@ func (r *memberTable) list(now time.Time) []Member {
 			ScalesPhotos: n.scalesPhotos,
 			Programs:     n.programs,
 			WrongLibrary: n.wrongLibrary,
-			Drained:      n.draining,
+			Drained:      n.draining || !n.present && n.report.drained,
 		}
 		if now.Sub(n.report.measuredAt) <= telegramTTL {
 			m.TelegramAccess = n.report.telegram

@@ -56,6 +56,25 @@ func TestLeave(t *testing.T) {
 	})
 }
 
+func TestANodeThatLeavesAtOnceIsKnownAsDrained(t *testing.T) {
+	runCluster(t, 3, func(t *testing.T, c *cluster) {
+		c.within(2*time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
+		isGone := func(drained bool) func() bool {
+			return func() bool {
+				m := c.nodes[0].member(c.nodes[2].id)
+				return m.State == ring.Gone && m.Drained == drained
+			}
+		}
+		c.nodes[2].Drain()
+		c.nodes[2].end(t)
+		c.within(time.Second, "the node has left on purpose", isGone(true))
+		again := c.restart(2, func(*ring.Options) {})
+		c.within(time.Minute, "the node is back", sameRing(c.nodes...))
+		c.net.Kill(again.at.Addr())
+		c.within(time.Minute, "the node has died", isGone(false))
+	})
+}
+
 // TestOneWayCut cuts the link from one node to another, but not the link back. The third node still
 // reaches both, so the members must not leave and join again and again.
 func TestOneWayCut(t *testing.T) {

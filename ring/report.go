@@ -42,6 +42,8 @@ type gossipReport struct {
 	lead       Leadership
 	telegram   TelegramAccess
 	measuredAt time.Time // when the node last called SetTelegramAccess
+	// drained repeats meta.draining, because memberlist drops an unsent meta when the node leaves. Older nodes ignore it.
+	drained bool
 }
 
 func (s *gossipReport) encode(now time.Time) []byte {
@@ -56,6 +58,9 @@ func (s *gossipReport) encode(now time.Time) []byte {
 		b = binary.AppendUvarint(b, uint64(bot.Bot))
 		b = binary.AppendUvarint(b, uint64(max(bot.Until.Sub(now), 0)/time.Millisecond))
 	}
+	if s.drained {
+		b = append(b, 1)
+	}
 	return b
 }
 
@@ -68,6 +73,7 @@ func decodeReport(b []byte, now time.Time) (s gossipReport, ok bool) {
 	for n := r.number(); n > 0 && len(r.rest) > 0 && len(s.telegram.Blocked) < maxBlocked; n-- {
 		s.telegram.Blocked = append(s.telegram.Blocked, Blocked{int64(r.number()), now.Add(r.duration())})
 	}
+	s.drained = len(r.rest) > 0 && r.rest[0] == 1
 	return s, !r.failed
 }
 

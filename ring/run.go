@@ -77,6 +77,8 @@ func (r *Ring) runAt(ctx context.Context, at netip.AddrPort) error {
 	cancel()
 	wg.Wait()
 	r.noteAddresses() // saves the members' addresses for the next start of this node
+	r.members.editSelf(func(n *memberRecord) { n.report.drained = n.draining })
+	r.sendReport()
 	if err := list.Leave(leaveTimeout); err != nil {
 		r.log.Debug("could not tell the other nodes in time that this node leaves", "err", err)
 	}
