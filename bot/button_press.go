@@ -6,9 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
-	"golang.org/x/sync/errgroup"
 )
 
 const (
@@ -69,7 +70,7 @@ func (b *Bot) handlePress(ctx context.Context, p teleplay.Press) {
 	if err != nil || m.Text == "" {
 		return
 	}
-	if err := b.o.Talk.Edit(ctx, p.From.ID, p.Message, b.sender.prepare(p.From.ID, m)); err != nil && ctx.Err() == nil {
+	if err := b.sender.replace(ctx, p.From.ID, p.Message, m); err != nil && ctx.Err() == nil {
 		b.o.Log.Warn("changing the message with the pressed button failed", "user", p.From.ID, "err", err)
 	}
 }

@@ -32,8 +32,8 @@ func TestCommandsAreAnsweredWhileAFileWaits(t *testing.T) {
 		h.noError(h.db.Ask(t.Context(), bob, teleplay.Question{Kind: "later", Expires: time.Now().Add(time.Hour)}))
 		h.receive(teleplay.Update{From: person(ann), Message: 2, Text: "a text without a command"})
 		h.receive(teleplay.Update{From: person(ann), Message: 3, Text: "/help"})
-		if texts := h.telegram.texts(ann); len(texts) != 0 {
-			t.Errorf("Ann got the answer %q, want no answer to her command before her earlier text is answered", texts)
+		if texts := h.telegram.texts(ann); len(texts) != 1 || !strings.HasPrefix(texts[0], "Not saved yet") {
+			t.Errorf("Ann got %q, want a notice about her file, and no answer to her command before that to her earlier text", texts)
 		}
 		time.Sleep(5 * time.Minute)
 		h.waitIdle()

@@ -14,16 +14,16 @@ import (
 // rejects the text too, or the person has blocked the bot, the bot gives up on the reply.
 func TestRejectedReplyIsSentAsText(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
-		h.telegram.fail["send"] = []error{teleplay.Fail(teleplay.ErrInvalid, "refused", "")}
+		h.telegram.fail["send"] = []error{teleplay.ErrInvalid, teleplay.Fail(teleplay.ErrInvalid, "refused", "")}
 		m := h.say(ann, "/start")
-		if len(m.Buttons) != 0 || !strings.Contains(m.Text, "Hello Ann") {
+		if len(m.Buttons) != 0 || !strings.Contains(m.Text, "Hello Ann") || !strings.HasSuffix(m.Text, "https://tv.example") {
 			t.Errorf("after Telegram had rejected a reply, the bot sent %q with %d rows of buttons, want only the text of the reply", m.Text, len(m.Buttons))
 		}
-		h.telegram.fail["send"] = []error{teleplay.ErrInvalid, teleplay.ErrInvalid, teleplay.Fail(teleplay.ErrDenied, "blocked", "")}
+		h.telegram.fail["send"] = []error{teleplay.ErrInvalid, teleplay.ErrInvalid, teleplay.ErrInvalid, teleplay.Fail(teleplay.ErrDenied, "blocked", "")}
 		h.receive(teleplay.Update{From: person(bob), Message: 2, Text: "/start"})
 		h.receive(teleplay.Update{From: person(bob), Message: 3, Text: "/start"})
-		if len(h.telegram.texts(bob)) != 0 || h.telegram.count("send") != 5 {
-			t.Errorf("Bob got the messages %q, and the bot called Send %d times in this test; want no message to Bob, and 5 calls",
+		if len(h.telegram.texts(bob)) != 0 || h.telegram.count("send") != 7 {
+			t.Errorf("Bob got the messages %q, and the bot called Send %d times in this test; want no message to Bob, and 7 calls",
 				h.telegram.texts(bob), h.telegram.count("send"))
 		}
 		if owed, err := h.db.UnsentReplies(t.Context(), 10); err != nil || len(owed) != 0 {

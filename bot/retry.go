@@ -19,7 +19,7 @@ const (
 	outageBackoffMax = 8 * time.Second
 	// The bot gives up forwarding an album in one call when its waits between the attempts would
 	// add up to more than maxFloodWait. It gives up storing a second copy of a file when Telegram
-	// asks for a single wait of more than maxFloodWait.
+	// asks for a single wait of more than maxFloodWait. Before such a wait, it tells the senders of files.
 	maxFloodWait = time.Minute
 	// maxTries is how often the bot tries to handle a message if the errors are not temporary. It
 	// is also how often the bot tries to store a second copy of a file.

@@ -12,7 +12,7 @@ import (
 )
 
 // sendMessage sends a message from the bot to a person. With the same random id Telegram sends it
-// only once. If Telegram rejects the message, for example because of its format, the bot sends only
+// only once. If Telegram rejects the message, the bot moves its links into the text, and then sends only
 // the text. If Telegram rejects the text too, or the person has blocked the bot, sendMessage gives
 // up and returns nil.
 func (b *Bot) sendMessage(ctx context.Context, chat int64, m teleplay.Outgoing, random int64) error {
@@ -35,8 +35,12 @@ func (s *sender) send(ctx context.Context, chat int64, m teleplay.Outgoing, rand
 	if err := s.floodWaits.check(chat, s.now()); err != nil {
 		return 0, err
 	}
-	m = s.prepare(chat, m)
-	message, err := s.talk.Send(ctx, chat, m, random)
+	var message int32
+	err := s.deliver(chat, m, func(prepared teleplay.Outgoing) (err error) {
+		m = prepared
+		message, err = s.talk.Send(ctx, chat, m, random)
+		return err
+	})
 	if errors.Is(err, teleplay.ErrInvalid) {
 		s.log.Error("Telegram rejected a message, sending only its text", "user", chat, "err", err)
 		message, err = s.talk.Send(ctx, chat, teleplay.Outgoing{Text: m.Text}, random)
@@ -53,10 +57,25 @@ func (s *sender) edit(ctx context.Context, chat int64, message int32, m teleplay
 	if err := s.floodWaits.check(chat, s.now()); err != nil {
 		return false, err
 	}
-	if err = s.talk.Edit(ctx, chat, message, s.prepare(chat, m)); isRefusal(err) {
+	if err = s.replace(ctx, chat, message, m); isRefusal(err) {
 		return false, nil
 	}
 	return err == nil, s.noteWait(chat, err)
+}
+
+// replace is edit without its handling of waits and refusals.
+func (s *sender) replace(ctx context.Context, chat int64, message int32, m teleplay.Outgoing) error {
+	return s.deliver(chat, m, func(m teleplay.Outgoing) error { return s.talk.Edit(ctx, chat, message, m) })
+}
+
+// deliver calls Telegram with a message, and again with its links in the text if Telegram rejects it.
+func (s *sender) deliver(chat int64, m teleplay.Outgoing, call func(teleplay.Outgoing) error) error {
+	err := call(s.prepare(chat, m))
+	if !errors.Is(err, teleplay.ErrInvalid) || !hasLinkButtons(m) {
+		return err
+	}
+	s.log.Warn("Telegram rejected a message, moving its links into the text", "user", chat, "err", err)
+	return call(s.prepare(chat, withLinksInText(s.languages.lastKnown(chat), m)))
 }
 
 // prepare returns a message as Telegram gets it.
@@ -83,11 +102,16 @@ const maxTextLength, maxCaptionLength = 4096, 1024
 
 // truncateMessage shortens the text of a message to the length that Telegram accepts. A formatted
 // part of the text that does not fit completely loses its formatting.
-func truncateMessage(m teleplay.Outgoing) teleplay.Outgoing {
-	limit := maxTextLength
+func truncateMessage(m teleplay.Outgoing) teleplay.Outgoing { return truncateTo(m, lengthLimit(m)) }
+
+func lengthLimit(m teleplay.Outgoing) int {
 	if m.PosterOf != 0 {
-		limit = maxCaptionLength
+		return maxCaptionLength
 	}
+	return maxTextLength
+}
+
+func truncateTo(m teleplay.Outgoing, limit int) teleplay.Outgoing {
 	if utf16Len(m.Text) <= limit {
 		return m
 	}

@@ -86,7 +86,7 @@ func addArrived(list []teleplay.Update, feed Feed) []teleplay.Update {
 // finishUpdate handles the message u. After an error it tries again after a pause, until u is
 // finished or ctx ends. After maxTries errors that are not temporary it gives up and tells the
 // sender, so that one message cannot block all others for ever. For the same reason it postpones a
-// file for which Telegram reports errors. After the second failed attempt with another error,
+// file for which Telegram reports errors. After the second failed attempt with another error, or before a long wait,
 // finishUpdate begins to tell people whose files are waiting about the delay. It returns the
 // messages that wait behind u.
 func (b *Bot) finishUpdate(ctx context.Context, u teleplay.Update, waiting []teleplay.Update) []teleplay.Update {
@@ -128,7 +128,7 @@ func (b *Bot) finishUpdate(ctx context.Context, u teleplay.Update, waiting []tel
 		if try == 1 {
 			b.answerAllEarly(ctx, waiting)
 		}
-		if nextNotice == nil && try >= 2 && (!isFileError(err) || fileErrors >= maxFileErrors) {
+		if nextNotice == nil && (try >= 2 || pause > maxFloodWait) && (!isFileError(err) || fileErrors >= maxFileErrors) {
 			nextNotice = map[int64]time.Time{}
 			for _, u := range append([]teleplay.Update{u}, waiting...) {
 				b.sendDelayNotice(ctx, u, nextNotice)

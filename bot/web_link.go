@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"net/netip"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -22,11 +23,42 @@ func (b *Bot) withLink(l *texts.Language, m teleplay.Outgoing, text, page string
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: text, URL: link}})
 		return m
 	}
+	m.Text += linkLine(l, text, link)
+	return m
+}
+
+func linkLine(l *texts.Language, text, link string) string {
 	separator := ": "
 	if l.RightToLeft() { // on its own line, a link needs no marks for its direction, which people would copy with it
 		separator = ":\n"
 	}
-	m.Text += "\n\n" + text + separator + link
+	return "\n\n" + text + separator + link
+}
+
+func isLink(b teleplay.Button) bool { return b.URL != "" }
+
+func hasLinkButtons(m teleplay.Outgoing) bool {
+	return slices.ContainsFunc(slices.Concat(m.Buttons...), isLink)
+}
+
+// withLinksInText moves the addresses of buttons into the text, and keeps the other buttons. Telegram does not publish
+// which addresses a button may have. A Mini App works only as a button, so it is left out.
+func withLinksInText(l *texts.Language, m teleplay.Outgoing) teleplay.Outgoing {
+	const forMarks = 100 // room for what withDirection and houseTalk add
+	rows, links, limit := m.Buttons, "", lengthLimit(m)-forMarks
+	m.Buttons = nil
+	for _, row := range rows {
+		for _, b := range row {
+			if line := linkLine(l, b.Text, b.URL); isLink(b) && !b.App && utf16Len(links+line) < limit*3/4 {
+				links += line
+			}
+		}
+		if row = slices.DeleteFunc(slices.Clone(row), isLink); len(row) > 0 {
+			m.Buttons = append(m.Buttons, row)
+		}
+	}
+	m = truncateTo(m, limit-utf16Len(links))
+	m.Text += links
 	return m
 }
 

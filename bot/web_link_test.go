@@ -3,6 +3,7 @@ package bot_test
 import (
 	"crypto/sha256"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 func TestWebLinkLogsInItsUser(t *testing.T) {
@@ -71,4 +73,21 @@ func TestAddressWithoutButton(t *testing.T) {
 			}
 		}, func(o *options) { o.WebBase = base })
 	}
+}
+
+func TestRefusedLinksMoveIntoTheText(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.telegram.fail["send"] = []error{teleplay.ErrInvalid}
+		if m := h.say(ann, "/web"); !strings.Contains(m.Text, "Open the library: https://tv.example/auth#k=") || len(m.Buttons) != 0 {
+			t.Errorf("the message with the login link is %+v", m)
+		}
+		h.receive(teleplay.Update{From: person(ann), Message: 50, Media: film()})
+		file := id(h.files(ann)[0].ID)
+		_, card := h.press(ann, "file:"+file)
+		h.telegram.fail["edit"] = []error{teleplay.ErrInvalid}
+		_, got := h.press(ann, "file:"+file)
+		check.Equal(t, got.Text, card.Text+"\n\nOpen: https://tv.example/watch/"+file)
+		check.Equal(t, got.Entities, card.Entities)
+		check.Equal(t, slices.Concat(got.Buttons...), slices.DeleteFunc(slices.Concat(card.Buttons...), func(b teleplay.Button) bool { return b.URL != "" }))
+	})
 }
