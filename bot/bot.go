@@ -89,7 +89,9 @@ func New(options Options) *Bot {
 	b.wrongCodes = limiter{limit: maxWrongCodes, length: wrongCodeWindow, now: o.Now}
 	b.channelOffers = limiter{limit: maxChannelOffers, length: time.Hour, now: o.Now}
 	if o.ChannelMessages != nil {
-		*o.ChannelMessages = botparts.ChannelMessages{Offer: b.offerChannel, Summary: b.channelSummary, Alarm: channelAlarm, StorageAlarm: b.tellStorageAlarm}
+		*o.ChannelMessages = botparts.ChannelMessages{
+			Offer: b.offerChannel, Summary: b.channelSummary, Alarm: channelAlarm, StorageAlarm: b.tellStorageAlarm, Problems: b.problemsMessage,
+		}
 	}
 	return b
 }

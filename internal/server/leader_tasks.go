@@ -208,6 +208,7 @@ func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
 	g.Go(func() error { l.channels.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
 	g.Go(func() error { l.refusals.Run(ctx); return nil })
+	g.Go(func() error { l.tellProblems(ctx); return nil })
 	g.Go(func() error { l.rounds.Run(ctx); return nil })
 	return g.Wait()
 }

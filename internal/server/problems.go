@@ -6,6 +6,7 @@ import (
 	"net/netip"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/server/alerts"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
 )
@@ -58,16 +59,14 @@ func isGoneFrom(n api.NodeStatus, gossip string) bool {
 	return err == nil && ring.State(n.State) == ring.Gone && netip.AddrPortFrom(at.Addr(), at.Port()-1).String() == gossip
 }
 
-const silentNodeText = "The node does not answer. Check that it runs, and its VPN if it has one."
-
 func absenceOf(n api.NodeStatus) []api.Problem {
 	switch state := ring.State(n.State); {
 	case n.Drained && n.Node == nil:
 		return []api.Problem{{Kind: ProblemNodeStopped, Text: "The node was shut down."}}
 	case state == ring.Gone:
-		return []api.Problem{{Kind: ProblemNodeSilent, Text: silentNodeText, Since: &n.Since}}
+		return []api.Problem{{Kind: ProblemNodeSilent, Text: alerts.SilentText, Since: &n.Since}}
 	case state == ring.Suspect || n.Node == nil:
-		return []api.Problem{{Kind: ProblemNodeSilent, Text: silentNodeText}}
+		return []api.Problem{{Kind: ProblemNodeSilent, Text: alerts.SilentText}}
 	}
 	return nil
 }
@@ -84,7 +83,8 @@ func reportedBy(n api.NodeStatus) (list []api.Problem) {
 		list = append(list, api.Problem{Kind: ProblemDiskPaused, Text: "The disk cache is paused, because the disk is full or failing."})
 	}
 	for _, b := range n.Bots {
-		switch id := fmt.Sprint(b.ID); {
+		id := fmt.Sprint(b.ID)
+		switch {
 		case b.State == "out":
 			list = append(list, api.Problem{Kind: ProblemBotOut, Subject: id, Text: "Bot " + id + " cannot be used. Run teleplay doctor to see why."})
 		case b.State == "resting" && b.Until != nil:

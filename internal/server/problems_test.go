@@ -2,7 +2,9 @@ package server
 
 import (
 	"testing"
+	"time"
 
+	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -39,4 +41,21 @@ func TestProblemsNameEachCauseOnce(t *testing.T) {
 	})
 	s.Problems = []api.Problem{{Kind: "of a newer node"}}
 	check.Equal(t, Problems(s), s.Problems)
+}
+
+func TestWhichProblemsTheBotTells(t *testing.T) {
+	refused := time.Unix(1, 0)
+	for storage, want := range map[refusal.Record]map[string]bool{
+		{}:                           {"not_ready catalog": false, "disk_full ": false, "disk_paused ": false, "bot_out 7": false, "bot_resting 8": false},
+		{Since: refused}:             {"disk_full ": false, "disk_paused ": false},
+		{Since: refused, Told: true}: {"disk_full ": false, "disk_paused ": false, "channel_lost ": true},
+	} {
+		look, told := lookAt(statusWithProblems(), storage), map[string]bool{}
+		for _, p := range look.Problems {
+			told[p.Key] = p.Told
+		}
+		check.Equal(t, told, want)
+		check.Equal(t, look.Left, []string{"pi"})
+		check.Equal(t, look.Answering, map[string]string{"nas": "nas", "attic": "attic"})
+	}
 }

@@ -31,7 +31,7 @@ var notInCopy = []string{
 	"sessions", "replaced_token_ids", "opened_files", "login_codes", "one_time_keys", "used_words", "answers",
 	"dialogs", "events", "bot_state", "bot_summaries", "uploads", "upload_parts", "abandoned_documents",
 	"newest_upload", "work_details", "work_genres", "work_people", "work_episodes", "work_pictures", "episode_sounds", "invitations",
-	"arrivals", "episode_news", // they may have been announced since
+	"arrivals", "episode_news", "alerts", // they may have been announced since
 }
 
 // columnsInCopy has the columns that a copy does not take as they are. The value is the SQL for what the copy

@@ -1,4 +1,4 @@
-// Package nodes stores the invitations for new nodes, and which nodes were removed.
+// Package nodes stores the invitations for new nodes, which nodes were removed, and which of their problems the bot has told.
 package nodes
 
 import (

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/internal/server/alerts"
 	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
@@ -55,5 +56,22 @@ func TestRemovedNodes(t *testing.T) {
 			check.OK(t, tc.Parts().Nodes.AddRemoved(t.Context(), removed))
 		}
 		check.Equal(t, check.Must(tc.Parts().Nodes.Removed(t.Context()))(t), []machines.Removed{removed})
+	})
+}
+
+func TestAlertsAreStoredWithTheirMessages(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		ctx, n := t.Context(), tc.Parts().Nodes
+		check.Equal(t, check.Must(n.Alerts(ctx))(t), alerts.State{})
+		for name, chats := range map[string][]int64{"attic": nil, "cellar": {7, 8}} {
+			s := alerts.State{Nodes: map[string]string{"a": name}}
+			check.OK(t, n.SetAlerts(ctx, s, chats, teleplay.Outgoing{Text: name}))
+			check.Equal(t, check.Must(n.Alerts(ctx))(t), s)
+		}
+		texts := map[int64]string{}
+		for _, owed := range check.Must(tc.UnsentReplies(ctx, 10))(t) {
+			texts[owed.Chat] += owed.Reply.Text
+		}
+		check.Equal(t, texts, map[int64]string{7: "cellar", 8: "cellar"})
 	})
 }

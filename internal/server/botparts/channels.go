@@ -6,6 +6,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/server/alerts"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
@@ -22,6 +23,8 @@ type ChannelMessages struct {
 	Alarm   func(*texts.Language, attach.Channel) teleplay.Outgoing
 	// StorageAlarm is for refusal.Options.Tell.
 	StorageAlarm func(ctx context.Context, text string) error
+	// Problems words the message of package alerts.
+	Problems func(alerts.News) teleplay.Outgoing
 }
 
 // Rescue is what people can do in the chat after the loss of a channel.

@@ -11,7 +11,7 @@ import (
 
 var (
 	// Only administrators read the texts in these files.
-	englishBotFiles = []string{"bot/people.go", "bot/folder_offer.go", "bot/library_move.go"}
+	englishBotFiles = []string{"bot/people.go", "bot/folder_offer.go", "bot/library_move.go", "bot/problems.go"}
 	// storedBotWords look like texts, but are stored keys, or mark English replies.
 	storedBotWords = []string{"file name", "folder name", "new folder", "reply ", "Saving your files", "Not saved yet", "Saved\n"}
 

@@ -1,0 +1,36 @@
+package bot
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/alerts"
+)
+
+// problemTextsLength is what the texts of all problems in a message may have together. The rest is for names and the link.
+const problemTextsLength = 3000
+
+// tappable matches the words of which Telegram may make a link, a mention or a command.
+var tappable = regexp.MustCompile(`\S*[./@#]\S*[\pL\pN]`)
+
+// problemsMessage tells an administrator which problems have begun and ended.
+func (b *Bot) problemsMessage(news alerts.News) teleplay.Outgoing {
+	var paragraphs []string
+	add := func(heading string, nodes []string, text string) {
+		heading, separator := asBold(heading), " on "
+		for _, name := range nodes {
+			heading, separator = heading+separator+asCode(name), ", "
+		}
+		text = truncateText(safeText(text), problemTextsLength/(len(news.Begun)+len(news.Ended)))
+		paragraphs = append(paragraphs, heading+"\n"+tappable.ReplaceAllStringFunc(text, asCode))
+	}
+	for _, p := range news.Begun {
+		add("Problem", p.Nodes, p.Text)
+	}
+	for _, p := range news.Ended {
+		what, _, _ := strings.Cut(p.Text, ". ") // the other sentences are advice
+		add("Solved", p.Nodes, "This is over: “"+strings.TrimSuffix(what, ".")+".”")
+	}
+	return b.withLink(nil, formatted(strings.Join(paragraphs, "\n\n")), "Open the Server page", "/settings/server")
+}
