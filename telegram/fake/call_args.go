@@ -19,6 +19,7 @@ type callArgs struct {
 
 	invalidPart bool // whether the RPC call is a getFile with an invalid offset or limit, so that it counts toward no rate limit
 	partBytes   int  // length of an uploaded part
+	readIDs     int  // how many posts a channels.getMessages asks for
 	messages    int
 	chat        int64
 }
@@ -117,7 +118,10 @@ func parseChannelArgs(method uint32, b *bin.Buffer) *callArgs {
 		return nil
 	}
 	var channel any
+	var readIDs int
 	switch r := request.(type) {
+	case *tg.ChannelsGetMessagesRequest:
+		channel, readIDs = r.Channel, len(r.ID)
 	case interface{ GetChannel() tg.InputChannelClass }:
 		channel = r.GetChannel()
 	case interface{ GetPeer() tg.InputPeerClass }:
@@ -128,7 +132,7 @@ func parseChannelArgs(method uint32, b *bin.Buffer) *callArgs {
 		}
 	}
 	if named, ok := channel.(interface{ GetChannelID() int64 }); ok {
-		return &callArgs{Channel: named.GetChannelID()}
+		return &callArgs{Channel: named.GetChannelID(), readIDs: readIDs}
 	}
 	return nil
 }

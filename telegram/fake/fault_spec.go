@@ -22,6 +22,7 @@ type faultSpec struct {
 	Method string `json:"method"` // RPC method that the fault hits; "*" = every method except pings
 	filter
 	Document    int64        `json:"document_id,string,omitempty"`
+	Channel     int64        `json:"channel,omitempty"`
 	Offset      []int64      `json:"offset,omitempty"` // [from, to]: the fault hits only getFile calls whose offset is in this range, both ends included
 	Nth         int64        `json:"nth,omitempty"`
 	Every       int64        `json:"every,omitempty"`
@@ -171,7 +172,7 @@ func (f *faultSpec) matches(k *call, account int64, method string, a *callArgs) 
 	if f.Method != method && (f.Method != anyMethod || method == pingMethod) {
 		return false
 	}
-	if f.Document != 0 && (a == nil || a.Document != f.Document) {
+	if f.Document != 0 && (a == nil || a.Document != f.Document) || f.Channel != 0 && (a == nil || a.Channel != f.Channel) {
 		return false
 	}
 	if f.Offset != nil && (a == nil || a.Offset == nil || *a.Offset < f.Offset[0] || *a.Offset > f.Offset[1]) {

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -28,6 +29,7 @@ type limiter struct {
 	rates  map[rateKey]time.Time // for each rate limit, the time from which on its unused allowance accumulates; see spend
 
 	posts    map[int64][]time.Time // for each account, the times of its posts in the last minute
+	reads    map[int64][]time.Time // the same for each id that it has read
 	uploaded map[int64]int64       // for each account, the bytes of its parts since its last wait for them
 
 	connects map[string][]time.Time // for each address of a DC, the times at which it accepted its latest connections
@@ -75,7 +77,7 @@ func newLimiter(o Options) *limiter {
 func (l *limiter) reset() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.limits = l.initial
+	l.limits, l.reads = l.initial, map[int64][]time.Time{}
 	l.rand = rand.New(rand.NewPCG(l.seed, 0))
 	l.floods, l.logins, l.rates = map[floodKey]flood{}, map[int64][]time.Time{}, map[rateKey]time.Time{}
 	l.connects, l.posts, l.uploaded = map[string][]time.Time{}, map[int64][]time.Time{}, map[int64]int64{}
@@ -183,6 +185,8 @@ func (l *limiter) charge(account, conn int64, method string, a *callArgs) *tgerr
 		return l.chargeFile(account, conn, method, a)
 	case a.partBytes > 0:
 		return l.chargePart(account, method, a.partBytes)
+	case a.readIDs > 0:
+		return l.chargeRead(account, method, a.readIDs)
 	case a.messages > 0:
 		if wait := l.postWait(account, a); wait > 0 {
 			return l.startFlood(account, method, floodWait, wholeSeconds(wait))
@@ -221,6 +225,19 @@ func (l *limiter) randomFlood(account int64, method, kind string, seconds Second
 	}
 	long := seconds[0] + l.rand.IntN(seconds[1]-seconds[0]+1)
 	return l.startFlood(account, method, kind, max(time.Duration(long)*time.Second, wholeSeconds(wait)))
+}
+
+func (l *limiter) chargeRead(account int64, method string, ids int) *tgerr.Error {
+	limit := l.limits.Read.IDsPerMinute
+	if limit == 0 {
+		return nil
+	}
+	reads := since(l.reads[account], l.now().Add(-time.Minute))
+	if len(reads)+ids > limit {
+		return l.startFlood(account, method, floodWait, time.Minute)
+	}
+	l.reads[account] = append(reads, slices.Repeat([]time.Time{l.now()}, ids)...)
+	return nil
 }
 
 func (l *limiter) chargeLogin(bot int64, method string) *tgerr.Error {

@@ -16,6 +16,7 @@ type Limits struct {
 	SavePart SavePartLimit `json:"save_part"`
 	Login    LoginLimit    `json:"login"`
 	Send     SendLimits    `json:"send"`
+	Read     ReadLimit     `json:"read"`
 	// ConnectionsPerAccount is how many open connections a bot may have. A further connection gets
 	// the transport error −429 and is closed. 0 = no limit.
 	ConnectionsPerAccount int          `json:"connections_per_account"`
@@ -77,6 +78,12 @@ type SendLimits struct {
 	PostsPerMinute int `json:"posts_per_minute"`
 }
 
+// ReadLimit limits channels.getMessages.
+type ReadLimit struct {
+	// IDsPerMinute is how many ids a bot may ask for within any 60 seconds, in all channels together. Ids without a post count too.
+	IDsPerMinute int `json:"ids_per_minute"`
+}
+
 // Seconds is a range of durations in seconds: the shortest and the longest, both included.
 type Seconds [2]int
 
@@ -118,8 +125,8 @@ func (l Limits) check() error {
 	switch {
 	case f.Probability < 0 || f.Probability > 1:
 		return invalid("the probability of a flood wait (get_file.probability) must be from 0 to 1, not %v", f.Probability)
-	case l.SavePart.Bytes < 0 || l.Send.PostsPerMinute < 0:
-		return invalid("the limits save_part.bytes and send.posts_per_minute must be 0 or more")
+	case l.SavePart.Bytes < 0 || l.Send.PostsPerMinute < 0 || l.Read.IDsPerMinute < 0:
+		return invalid("the limits save_part.bytes, send.posts_per_minute and read.ids_per_minute must be 0 or more")
 	case l.Login.Per <= 0 || l.Connect.Per <= 0:
 		return invalid("the limits login.per and connect.per must be positive durations")
 	case l.Login.Seconds < 1 || l.Login.Seconds > maxSeconds:

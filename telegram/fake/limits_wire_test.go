@@ -76,7 +76,8 @@ func (w *testServer) postFile(account int64, dc int, size int64) *tg.UploadGetFi
 
 const noLimits = `{"get_file":{"probability":0,"error":"both","seconds":[1,3],"account":{"calls":0,"bytes":0},"connection":{"calls":0,"bytes":0}},` +
 	`"save_part":{"bytes":0,"error":"both","seconds":[1,3]},` +
-	`"login":{"per":"10m0s","calls":0,"seconds":1000},"send":{"chat":0,"account":0,"posts_per_minute":0},"connections_per_account":0,"connect":{"per":"10s","connections":0}}`
+	`"login":{"per":"10m0s","calls":0,"seconds":1000},"send":{"chat":0,"account":0,"posts_per_minute":0},"read":{"ids_per_minute":0},` +
+	`"connections_per_account":0,"connect":{"per":"10s","connections":0}}`
 
 func TestLimitsOverControl(t *testing.T) {
 	clock := newTestClock()

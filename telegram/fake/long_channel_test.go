@@ -3,6 +3,7 @@ package fake
 import (
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/gotd/td/tg"
 
@@ -43,4 +44,18 @@ func TestGetMessagesTakes200IDs(t *testing.T) {
 	refused(t, err, 400, "LIMIT_INVALID")
 	_, err = readPosts(b, &tg.InputMessagePinned{})
 	refused(t, err, 400, "MESSAGE_IDS_EMPTY")
+}
+
+func TestLimitForReadingPosts(t *testing.T) {
+	now := time.Unix(1e9, 0)
+	l := newLimiter(Options{Now: func() time.Time { return now }, Limits: Limits{Read: ReadLimit{IDsPerMinute: 300}}})
+	for i, step := range []struct{ after, bot, ids, wait int }{
+		{0, 1, 200, 0}, {30, 1, 100, 0}, {0, 2, 200, 0}, {30, 1, 200, 0}, {0, 1, 1, 60}, {45, 1, 1, 15}, {15, 1, 200, 0},
+	} {
+		now = now.Add(time.Duration(step.after) * time.Second)
+		e, _ := l.admit(int64(step.bot), 1, "channels.getMessages", &callArgs{readIDs: step.ids}, func() bool { return true })
+		if (e == nil) != (step.wait == 0) || e != nil && e.Argument != step.wait {
+			t.Errorf("call %d got %v, want a wait of %d s", i, e, step.wait)
+		}
+	}
 }
