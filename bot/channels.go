@@ -78,6 +78,10 @@ func (b *Bot) channelSummary(l *texts.Language, c attach.Channel) teleplay.Outgo
 		"I have read the channel {title} and added {count} file. New posts appear in its folder by themselves.",
 		"I have read the channel {title} and added {count} files. New posts appear in its folder by themselves.",
 		texts.Values{"title": asCode(c.Title)}))
+	if c.OutOfReach > 0 {
+		m.Text += "\n\n" +
+			l.T("Bots can read only about the newest million posts of a channel. To add older files, forward them to another channel and attach it.")
+	}
 	m.Buttons = [][]teleplay.Button{{{Text: l.T("Open the folder"), Data: "folder:" + id(c.Folder)}}}
 	return b.withLink(l, m, l.T("Open the library"), "")
 }

@@ -184,7 +184,7 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		c.crawlLogins(user)
 		c.crawlChannels(channels)
 		c.crawlFailures()
-		c.visit(o.ChannelMessages.Summary(textstest.Language(), attach.Channel{}))
+		c.visit(o.ChannelMessages.Summary(textstest.Language(), attach.Channel{OutOfReach: 1}))
 		for _, loss := range []attach.Loss{{}, attach.BlockedFor("Спам")} {
 			c.visit(o.ChannelMessages.Alarm(textstest.Language(), attach.Channel{Loss: loss}))
 		}

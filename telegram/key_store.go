@@ -18,6 +18,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config/sealed"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/readpace"
 )
 
 // KeyStore holds the auth keys of a process in one encrypted file: one key for each bot and data
@@ -37,6 +38,7 @@ type KeyStore struct {
 	exchangeSlot chan struct{} // holds a value while an auth key is made; only one is made at a time, because that takes much CPU time
 	waits        methodWaits
 	reads        downloadReads
+	pace         readpace.Pace
 	sessions     mainSessions
 
 	mu             sync.Mutex

@@ -94,6 +94,7 @@ func NewMainBot(o Options, mainToken string, state StateStore) *MainBot {
 		AccessHash: b.users.accessHash,
 		Yield:      b.client.yieldToDownloads,
 		Pause:      b.client.pausePosts,
+		Pace:       b.client.readPace,
 	}
 	return b
 }

@@ -60,7 +60,7 @@ func (w waitingInvoker) Invoke(ctx context.Context, in bin.Encoder, out bin.Deco
 	if wait := w.bot.pauseLeft(method); wait > 0 {
 		return errpolicy.PausedError{Wait: wait}
 	}
-	err := w.next.Invoke(ctx, in, out)
+	err := w.bot.countingReads(ctx, w.next, in, out)
 	if err == nil {
 		return tgconv.CheckBlock(in, out)
 	}

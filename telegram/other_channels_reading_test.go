@@ -150,14 +150,21 @@ func TestChannelEvents(t *testing.T) {
 		want("adding the bot", owner, false)
 		admin, subscriber := w.info.Users[1].ID, w.info.Users[2].ID
 		c.setRole(admin, "admin")
+		want("a new administrator", 0, false)
 		c.control("PUT", fmt.Sprint("/members/", subscriber), jsonObject{"role": "member", "actor": admin})
 		c.post(jsonObject{"text": "new"})
-		want("other people's new roles and a post", 0, false)
+		want("a new subscriber and a post", 0, false)
 		if seen := b.SeenChannels(); seen[0].AddedBy.ID != owner {
 			t.Errorf("the bot has seen %+v, want the owner as the person who added it", seen)
 		}
+		c.setRole(admin, "member")
+		if e := <-events; !e.Demoted {
+			t.Errorf("the event about a former administrator is %+v", e)
+		}
 		c.control("PATCH", "/messages/1", jsonObject{"text": "edited"})
-		want("an edit", 0, false)
+		if push := (<-events).Push; push == nil || push.After != 2 || push.PTS != 3 || summaryOf(push.Posts) != "(1 edited false)" {
+			t.Errorf("an edit has pushed %+v", push)
+		}
 		w.control("PATCH", "/settings", jsonObject{"announce_deletes": true}, nil)
 		c.control("DELETE", "/messages/1", nil)
 		want("a deletion", 0, false)

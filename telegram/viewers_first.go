@@ -5,7 +5,12 @@ import (
 	"sync"
 	"time"
 
+	"github.com/gotd/td/bin"
+	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/readpace"
 )
 
 // A scan waits up to maxYield for the reads of downloads, and looks every yieldStep whether they have ended.
@@ -39,4 +44,20 @@ func (b *botClient) yieldToDownloads(ctx context.Context) {
 	for ctx.Err() == nil && b.connector.Keys.reads.isReading(b.bot) {
 		sleep.For(ctx, yieldStep)
 	}
+}
+
+func (b *botClient) readPace() *readpace.Pace { return &b.connector.Keys.pace }
+
+// countingReads sends a request. If it reads posts, the pace learns of it and of its flood wait.
+func (b *botClient) countingReads(ctx context.Context, next tg.Invoker, in bin.Encoder, out bin.Decoder) error {
+	read, isRead := in.(*tg.ChannelsGetMessagesRequest)
+	if !isRead {
+		return next.Invoke(ctx, in, out)
+	}
+	b.readPace().Count(b.bot, len(read.ID))
+	err := next.Invoke(ctx, in, out)
+	if do := errpolicy.Decide(err); do.Kind == errpolicy.KindFlood {
+		b.readPace().Slow(b.bot, do.Wait)
+	}
+	return err
 }

@@ -12,6 +12,14 @@ const (
 	Protected State = "protected" // the channel's owner has forbidden saving its content
 )
 
+// Problem says what keeps failing in a channel that does not refuse the bot; "" = nothing.
+type Problem string
+
+const (
+	NotFollowed Problem = "not_followed" // new posts may be missing
+	ScanFailing Problem = "scan_failing"
+)
+
 // Channel is a channel that a person has attached.
 type Channel struct {
 	ID         int32
@@ -27,6 +35,8 @@ type Channel struct {
 	Scanned, ScanEnd  int32
 	BotsWithoutAccess []int64
 	Loss              Loss // only with NoAccess
+	Problem           Problem
+	OutOfReach        int32 // bots cannot read the message ids up to this one
 }
 
 // Candidate is a channel that a person can attach.

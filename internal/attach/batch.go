@@ -30,6 +30,14 @@ type Followed struct {
 // IsScanning reports whether a scan has been asked for and has not ended.
 func (f Followed) IsScanning() bool { return f.EndedScan < f.Scan }
 
+// IsScanOld reports whether the last scan ended at least a week ago.
+func (f Followed) IsScanOld() bool {
+	return f.EndedScan > 0 && time.Since(f.ScannedAt).Abs() >= 7*24*time.Hour
+}
+
+// IsCrawling reports whether the weekly scan runs, for which nobody waits. Asking for another scan ends that.
+func (f Followed) IsCrawling() bool { return f.IsScanOld() && f.Scan == f.EndedScan+1 }
+
 // Span is the message ids from First to Last.
 type Span struct{ First, Last int32 }
 

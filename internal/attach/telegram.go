@@ -15,6 +15,8 @@ var ErrNoAccess = teleplay.Fail(teleplay.ErrConflict, "bot_not_in_channel",
 // fail with ErrUnavailable and the time that is left. Each fails with ErrNoAccess if the bot is not in the channel.
 type Telegram interface {
 	Describe(ctx context.Context, channel int64) (Description, error)
+	// Glance asks for one post, whose answer also describes the channel. Results that Telegram has left out are zero.
+	Glance(ctx context.Context, channel int64) (d Description, pts int32, err error)
 	// IsAdmin reports whether a person has created or administers the channel.
 	IsAdmin(ctx context.Context, channel, person int64) (bool, error)
 	// Posts returns those of up to 200 posts that exist, in the order of their ids, and the channel's pts, which no
@@ -22,12 +24,30 @@ type Telegram interface {
 	Posts(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error)
 	// Changes returns what has happened in a channel after pts.
 	Changes(ctx context.Context, channel int64, pts int32) (Changes, error)
+	// NextTurn returns when and how much a scan may read, so that viewers get no flood wait.
+	NextTurn() Turn
+	// AwaitTurn waits up to some minutes until other background work may read so many posts. Scans mostly go first.
+	// It does not wait for a few posts, or if ctx has a near deadline.
+	AwaitTurn(ctx context.Context, ids int)
 	// PausePosts makes the bot read no posts of any channel for a time, also for other purposes.
 	PausePosts(time.Duration)
 	// SetStorageLoss makes the bot leave the storage channel alone while the cause is Blocked. The methods above still read it.
 	SetStorageLoss(Loss)
 	// Listen sets the function that gets Telegram's updates about channels. It must not block.
 	Listen(func(Event))
+}
+
+const (
+	// MaxIDs is how many posts Telegram returns at once.
+	MaxIDs = 200
+	// ReadableIDs is how many of a channel's newest ids bots can read, as Telegram's users report.
+	ReadableIDs = 1_000_000
+)
+
+// Turn allows one request for so many ids, from a time on.
+type Turn struct {
+	At  time.Time
+	IDs int
 }
 
 // FloodWait is a wait that Telegram has demanded.
@@ -58,4 +78,12 @@ type Event struct {
 	Title   string          // "" = not known
 	AddedBy teleplay.Person // who has just added the bot or changed its rights; ID 0 = another kind of event
 	Removed bool            // true = the bot is no longer in the channel
+	Demoted bool            // true = some person is no longer an administrator
+	Push    *Push           // if it is not nil, nothing else has changed
+}
+
+// Push is a change of posts that Telegram has sent by itself.
+type Push struct {
+	Changes
+	After int32 // the channel's pts before the change
 }

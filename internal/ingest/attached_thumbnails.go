@@ -31,10 +31,11 @@ type AttachedThumbnails struct {
 		ThumbsDue(ctx context.Context, without []int64, limit int) ([]teleplay.File, error)
 		SetThumbs(ctx context.Context, files []teleplay.File, pictures [][]byte) error
 	}
-	Changed  func() <-chan struct{}
-	Prefetch func(posts []int32) // reads posts in the background, so that Download need not
-	Download func(ctx context.Context, post int32) ([]byte, error)
-	Log      *slog.Logger
+	Changed   func() <-chan struct{}
+	Prefetch  func(posts []int32) // reads posts in the background, so that Download need not
+	Download  func(ctx context.Context, post int32) ([]byte, error)
+	AwaitTurn func(ctx context.Context, posts int) // attach.Telegram.AwaitTurn; it may be nil
+	Log       *slog.Logger
 }
 
 // Run works until ctx ends.
@@ -60,6 +61,9 @@ func (a AttachedThumbnails) downloadPage(ctx context.Context, files []teleplay.F
 	var posts []int32
 	for _, f := range files {
 		posts = append(posts, f.Message)
+	}
+	if a.AwaitTurn != nil {
+		a.AwaitTurn(ctx, len(posts))
 	}
 	a.Prefetch(posts)
 	if err := sleep.For(ctx, prefetchTime); err != nil {

@@ -48,6 +48,9 @@ const AlarmChannel, AlarmAutoDelete = "channel", "auto_delete"
 // These alarms are about a lost storage channel, and about lost attached channels.
 const AlarmChannelLost, AlarmAttachedLost = "channel_lost", "attached_lost"
 
+// alarmAttachedFailing is about attached channels that have had an attach.Problem for failingTime.
+const alarmAttachedFailing, failingTime = "attached_failing", time.Minute
+
 // isChannelLost needs no ten minutes if the cause is known.
 func (o observation) isChannelLost() bool { return o.refusal.Lost || o.refusal.Loss.Cause != "" }
 
@@ -64,7 +67,7 @@ func (o observation) isCovered(kind string) bool {
 
 // isHeld reports whether an alarm stays for alarmHold. The advice about a channel would mislead after a move or a restore.
 func isHeld(kind string) bool {
-	return !slices.Contains([]string{AlarmChannel, AlarmChannelLost, AlarmAttachedLost, AlarmWrongLibrary, AlarmUnreachable}, kind)
+	return !slices.Contains([]string{AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmUnreachable}, kind)
 }
 
 var alarmRules = []alarmRule{
@@ -77,6 +80,11 @@ var alarmRules = []alarmRule{
 		return textIf(now.lostChannels > 0, fmt.Sprintf(
 			"The bot can no longer read %d of the attached channels. The people who have attached them were told, and see on Home what to do.",
 			now.lostChannels))
+	}},
+	{alarmAttachedFailing, failingTime, func(now, _ observation) string {
+		return textIf(now.unfollowed > 0, fmt.Sprintf(
+			"Reading %d of the attached channels keeps failing, so posts may be missing in the library. TelePlay keeps trying. "+
+				"The log has the error under \"reading an attached channel failed\".", now.unfollowed))
 	}},
 	{"same_bot", 0, func(now, _ observation) string {
 		return textIf(now.otherProgram,

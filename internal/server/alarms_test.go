@@ -101,16 +101,17 @@ func TestAlarms(t *testing.T) {
 		"channel_lost": {func(_ *gossipNodes, s *observation, _ int) {
 			s.refusal.Lost, s.channel.Problem, s.backups.Failed = true, "is not in the storage channel", true
 		}, 0, 1, "teleplay move"},
-		"attached_lost": {func(_ *gossipNodes, s *observation, _ int) { s.lostChannels = 2 }, 0, 1, "2 of the attached"},
-		"same_bot":      {func(_ *gossipNodes, s *observation, _ int) { s.otherProgram = true }, 0, 1, "Stop TelePlay there"},
-		"other_leader":  {func(_ *gossipNodes, s *observation, _ int) { s.backups.OtherLeader = true }, 0, 1, "Two machines"},
-		"backup":        {func(_ *gossipNodes, s *observation, _ int) { s.backups.Failed = true }, 0, 1, "backup of the library has failed"},
-		"old_key":       {func(_ *gossipNodes, s *observation, _ int) { s.backups.OldKeyCause = "The cause." }, 0, 1, "The cause."},
-		"other_library": {func(_ *gossipNodes, s *observation, _ int) { s.backups.OtherLibrary = time.Now() }, 0, 1, "teleplay restore"},
-		"channel_size":  {func(_ *gossipNodes, s *observation, _ int) { s.backups.NewestPost = 500_000 }, 0, 1, "post 500000"},
-		"auto_delete":   {func(_ *gossipNodes, s *observation, _ int) { s.autoDelete = 7 * 24 * time.Hour }, 0, 1, "after 7 days"},
-		"disk_full":     {func(_ *gossipNodes, s *observation, _ int) { s.disk.Full = true }, 0, 1, "Free some space"},
-		"renewals":      {func(_ *gossipNodes, s *observation, _ int) { s.leaseRenewal = 1100 * time.Millisecond }, 0, 1, "1.1 s"},
+		"attached_failing": {func(_ *gossipNodes, s *observation, _ int) { s.unfollowed = 2 }, 60, 61, "Reading 2 of"},
+		"attached_lost":    {func(_ *gossipNodes, s *observation, _ int) { s.lostChannels = 2 }, 0, 1, "2 of the attached"},
+		"same_bot":         {func(_ *gossipNodes, s *observation, _ int) { s.otherProgram = true }, 0, 1, "Stop TelePlay there"},
+		"other_leader":     {func(_ *gossipNodes, s *observation, _ int) { s.backups.OtherLeader = true }, 0, 1, "Two machines"},
+		"backup":           {func(_ *gossipNodes, s *observation, _ int) { s.backups.Failed = true }, 0, 1, "backup of the library has failed"},
+		"old_key":          {func(_ *gossipNodes, s *observation, _ int) { s.backups.OldKeyCause = "The cause." }, 0, 1, "The cause."},
+		"other_library":    {func(_ *gossipNodes, s *observation, _ int) { s.backups.OtherLibrary = time.Now() }, 0, 1, "teleplay restore"},
+		"channel_size":     {func(_ *gossipNodes, s *observation, _ int) { s.backups.NewestPost = 500_000 }, 0, 1, "post 500000"},
+		"auto_delete":      {func(_ *gossipNodes, s *observation, _ int) { s.autoDelete = 7 * 24 * time.Hour }, 0, 1, "after 7 days"},
+		"disk_full":        {func(_ *gossipNodes, s *observation, _ int) { s.disk.Full = true }, 0, 1, "Free some space"},
+		"renewals":         {func(_ *gossipNodes, s *observation, _ int) { s.leaseRenewal = 1100 * time.Millisecond }, 0, 1, "1.1 s"},
 		"one_way": {func(g *gossipNodes, _ *observation, _ int) {
 			g.net.SetLink(netip.MustParseAddr("10.0.0.1"), netip.MustParseAddr("10.0.0.2"), ringtest.Link{Cut: true})
 		}, 30, 50, "UDP"},

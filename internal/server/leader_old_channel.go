@@ -39,6 +39,11 @@ func (l *LeaderTasks) waitForPeoplesPosts(ctx context.Context, to int64) error {
 		if err != nil || c.ID == 0 || c.TelegramID == to {
 			return err
 		}
+		if c.IsCrawling() { // that may take hours, and a new scan is fast
+			if err := l.channels.Scan(ctx, teleplay.User{ID: c.User}, c.ID); err != nil {
+				return err
+			}
+		}
 		if !c.IsScanning() && !l.hasNewFiles(ctx, c) {
 			return nil
 		}

@@ -126,6 +126,7 @@ func (l *LeaderTasks) addPostChecks() {
 		Addresses: db.PostChecks.Addresses, Posts: l.channels.Telegram().Posts, Surveys: l.surveys, Storage: l.storage.Current(),
 		Refused: l.channels.LookAt,
 	}
+	l.posts.AwaitTurn = l.bot.Channels().AwaitTurn
 	l.rounds = postcheck.NewRounds(l.posts, db.PostChecks)
 }
 
@@ -200,6 +201,7 @@ func (l *LeaderTasks) addIngest() {
 		Log:      l.o.Log,
 	}
 	l.ingest = func(ctx context.Context) {
+		attached.AwaitTurn = l.bot.Channels().AwaitTurn // the bot is added after this part
 		var running sync.WaitGroup
 		running.Go(func() { attached.Run(ctx) })
 		ingest.Run(ctx, db, l.o.Log, l.ingestJobs()...)

@@ -54,6 +54,7 @@ type observation struct {
 	channel      telegram.Checkup // result of the main bot's last check of the storage channel; empty if this node does not lead or has not checked yet
 	refusal      refusal.Record   // of the storage channel
 	lostChannels int              // attached ones, of all people
+	unfollowed   int              // attached channels with a problem
 	otherProgram bool             // true if this node leads and has noticed that another program uses the main bot
 	backups      backup.Status    // the zero value if this node does not lead
 	name         string           // name of this node
@@ -110,6 +111,7 @@ func (m *monitor) observe() (s observation) {
 		s.leaseRenewal, s.autoDelete = l.DB.RenewalTime(), l.bot.AutoDelete()
 		s.channel, _ = l.bot.Channel()
 		s.refusal, s.lostChannels = l.refusals.Record(), l.channels.Alarms()
+		s.unfollowed = l.channels.Failing()
 		s.otherProgram = l.bot.OtherProgram()
 		s.backups, s.name = l.Backups.Status(), m.name
 		bots = append(bots, l.bot.Status())

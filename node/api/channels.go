@@ -22,6 +22,8 @@ type channelJSON struct {
 	ScanEnd           int32          `json:"scan_end"`
 	FoundContent      attach.Content `json:"found_content,omitempty"`
 	ChosenContent     attach.Content `json:"chosen_content,omitempty"`
+	Problem           attach.Problem `json:"problem,omitempty"`
+	OutOfReach        int32          `json:"out_of_reach,omitempty"`
 	attach.Loss
 }
 
@@ -39,6 +41,8 @@ func newChannelJSON(c attach.Channel) channelJSON {
 		FoundContent:      c.FoundContent,
 		ChosenContent:     c.ChosenContent,
 		Loss:              c.Loss,
+		Problem:           c.Problem,
+		OutOfReach:        c.OutOfReach,
 	}
 }
 

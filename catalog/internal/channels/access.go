@@ -50,7 +50,7 @@ func (cs *Channels) FloodWait(ctx context.Context) (w attach.FloodWait, err erro
 	return w, err
 }
 
-// SetFloodWait stores until when no channel may be read.
+// SetFloodWait stores a wait for the next leader.
 func (cs *Channels) SetFloodWait(ctx context.Context, w attach.FloodWait) error {
 	return cs.DB.Write(ctx, "store the flood wait for channels", func(t *store.Tx) error {
 		_, err := t.Exec(`INSERT INTO channel_flood_wait VALUES (1, $1, $2)

@@ -12,11 +12,22 @@ const liveFiles = `FROM attached_posts p CROSS JOIN files f WHERE p.channel = $1
 
 // counted returns a channel with the number of its liveFiles.
 func counted(t *store.Tx, user, id int32) (attach.Channel, error) {
-	c, err := channelOf(t, user, id)
+	c, err := withReach(t, user, id)
 	if err == nil {
 		c.Files, err = countFiles(t, c)
 	}
 	return c.Channel, err
+}
+
+// withReach returns a channel with OutOfReach.
+func withReach(t *store.Tx, user, id int32) (channel, error) {
+	c, err := channelOf(t, user, id)
+	if err != nil || c.PTS <= attach.ReadableIDs {
+		return c, err
+	}
+	stored, err := postSpan(t, c.TelegramID)
+	c.OutOfReach = max(min(stored.First-1, stored.Last-attach.ReadableIDs), 0)
+	return c, err
 }
 
 func countFiles(t *store.Tx, c channel) (n int, err error) {
@@ -39,7 +50,7 @@ type scanCount struct {
 
 // withProgress does what counted does, but may return an earlier count while a large channel is being scanned.
 func (cs *Channels) withProgress(t *store.Tx, user, id int32) (attach.Channel, error) {
-	c, err := channelOf(t, user, id)
+	c, err := withReach(t, user, id)
 	if err != nil {
 		return attach.Channel{}, err
 	}

@@ -77,6 +77,21 @@ func (cs *Channels) Posts(ctx context.Context, channel int64, spans []attach.Spa
 	return posts, err
 }
 
+// PostSpan returns the ids of the oldest and the newest post that Apply has stored; zero = there is none.
+func (cs *Channels) PostSpan(ctx context.Context, channel int64) (span attach.Span, err error) {
+	err = cs.DB.Read(ctx, "find the oldest and the newest post of an attached channel", func(t *store.Tx) error {
+		span, err = postSpan(t, channel)
+		return err
+	})
+	return span, err
+}
+
+func postSpan(t *store.Tx, channel int64) (span attach.Span, err error) {
+	const ids = `SELECT message FROM attached_posts WHERE channel = $1 AND content IS NOT NULL ORDER BY message`
+	err = t.Row(`SELECT coalesce((`+ids+` LIMIT 1), 0), coalesce((`+ids+` DESC LIMIT 1), 0)`, channel).Scan(&span.First, &span.Last)
+	return span, err
+}
+
 // readRows returns the rows of these posts by their ids.
 func readRows(t *store.Tx, channel int64, ids []int32) (map[int32]postRow, error) {
 	rows := map[int32]postRow{}

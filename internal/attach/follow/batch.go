@@ -20,7 +20,7 @@ func (s *Service) batchOf(ctx context.Context, c attach.Followed, posts []telepl
 	var all []teleplay.Update
 	changed := slices.Clone(deleted)
 	for _, p := range posts {
-		if !s.isStorage(c.TelegramID) || !ingest.IsOwnPost(p) {
+		if !s.isOwn(c, p) {
 			p.Edited = false // there is only one version of each post here
 			all, changed = append(all, p.Update), append(changed, p.Message)
 		}
@@ -54,6 +54,10 @@ func (s *Service) batchOf(ctx context.Context, c attach.Followed, posts []telepl
 		}
 	}
 	return b, nil
+}
+
+func (s *Service) isOwn(c attach.Followed, p teleplay.Post) bool {
+	return s.isStorage(c.TelegramID) && ingest.IsOwnPost(p)
 }
 
 // spansAround returns spans without overlaps that have all ids within a distance of these, which must be sorted.

@@ -29,9 +29,10 @@ func (s *Service) askBots(ctx context.Context, channel int64) {
 // withAnswers adds what Telegram has said last about a channel.
 func (s *Service) withAnswers(c attach.Channel) attach.Channel {
 	c.BotsWithoutAccess = s.bots.Get(c.TelegramID).without
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c.Problem, c.OutOfReach = s.notes[c.ID].problem(), max(c.OutOfReach, s.notes[c.ID].skipped)
 	if c.State == attach.NoAccess {
-		s.mu.Lock()
-		defer s.mu.Unlock()
 		c.Loss = s.losses[c.ID]
 	}
 	return c

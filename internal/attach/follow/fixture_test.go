@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
@@ -71,6 +72,7 @@ func (f *fixture) start() {
 		},
 		BotsWithoutAccess: func(context.Context, int64) []int64 { return []int64{8} },
 	})
+	f.ok(f.ResumeFloodWait(f.ctx))
 	ctx, cancel := context.WithCancel(f.ctx)
 	var wg sync.WaitGroup
 	wg.Go(func() { f.Run(ctx) })

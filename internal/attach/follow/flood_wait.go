@@ -3,6 +3,7 @@ package follow
 import (
 	"context"
 	"errors"
+	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -25,42 +26,68 @@ const (
 var errFloodWait = wording.Reword(&teleplay.Error{Kind: teleplay.ErrUnavailable, Code: "upstream_busy", FloodWait: true},
 	texts.New("Telegram has told the bot to wait. Try again later."))
 
-// waitingTelegram stores each flood wait, so that the next leader obeys it too.
+// method is a kind of request that has its own flood wait.
+type method int
+
+const (
+	forPosts method = iota
+	forDescription
+	forRole
+	forChanges
+	methods
+)
+
+// waitingTelegram stores the flood wait that ends last, so that the next leader obeys it too.
 type waitingTelegram struct {
 	attach.Telegram
 	waits waitStore
+
+	mu   sync.Mutex
+	ends [methods]time.Time
 }
 
-// ResumeFloodWait tells the bot about a wait that an earlier leader's scan has got, because backups, thumbnails and
-// downloads read posts too. Call it before they start.
+// ResumeFloodWait obeys a wait that an earlier leader has got. It also tells the bot, because backups, thumbnails and
+// downloads read posts too. Call it before they and Run start.
 func (s *Service) ResumeFloodWait(ctx context.Context) error {
 	w, err := s.o.Catalog.FloodWait(ctx)
-	if left := timeLeft(w); left > 0 && w.ForPosts {
+	left := time.Until(w.End)
+	if left <= 0 || left >= maxFloodWait {
+		return err
+	}
+	for m := range methods {
+		if w.ForPosts == (m == forPosts) { // the catalog does not tell the other methods apart
+			s.telegram.setEnd(m, w.End)
+		}
+	}
+	if w.ForPosts {
 		s.o.Telegram.PausePosts(left)
 	}
 	return err
 }
 
-func timeLeft(w attach.FloodWait) time.Duration {
-	if left := time.Until(w.End); left < maxFloodWait {
-		return left
-	}
-	return 0
+func (w *waitingTelegram) end(m method) time.Time {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.ends[m]
 }
 
-func call[T any](ctx context.Context, waits waitStore, forPosts bool, request func(context.Context) (T, error)) (result T, err error) {
-	w, err := waits.FloodWait(ctx)
-	if err != nil {
-		return result, err
-	}
-	if left := timeLeft(w); left > 0 {
+func (w *waitingTelegram) setEnd(m method, end time.Time) (isLast bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.ends[m] = end
+	return end.Equal(latest(w.ends[:]...))
+}
+
+func call[T any](ctx context.Context, w *waitingTelegram, m method, request func(context.Context) (T, error)) (result T, err error) {
+	if left := time.Until(w.end(m)); left > 0 {
 		return result, errFloodWait.After(left)
 	}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	if result, err = request(ctx); teleplay.IsFloodWait(err) {
-		end := time.Now().Add(retryAfter(err) + time.Millisecond) // the catalog rounds times down
-		err = errors.Join(err, waits.SetFloodWait(context.WithoutCancel(ctx), attach.FloodWait{End: end, ForPosts: forPosts}))
+	result, err = request(ctx)
+	if end := time.Now().Add(retryAfter(err)); teleplay.IsFloodWait(err) && w.setEnd(m, end) {
+		wait := attach.FloodWait{End: end.Add(time.Millisecond), ForPosts: m == forPosts} // the catalog rounds times down
+		err = errors.Join(err, w.waits.SetFloodWait(context.WithoutCancel(ctx), wait))
 	}
 	return result, err
 }
@@ -73,22 +100,30 @@ func retryAfter(err error) time.Duration {
 	return 0
 }
 
-func (w waitingTelegram) Describe(ctx context.Context, channel int64) (attach.Description, error) {
-	return call(ctx, w.waits, false, func(ctx context.Context) (attach.Description, error) { return w.Telegram.Describe(ctx, channel) })
+func (w *waitingTelegram) Describe(ctx context.Context, channel int64) (attach.Description, error) {
+	return call(ctx, w, forDescription, func(ctx context.Context) (attach.Description, error) { return w.Telegram.Describe(ctx, channel) })
 }
 
-func (w waitingTelegram) IsAdmin(ctx context.Context, channel, person int64) (bool, error) {
-	return call(ctx, w.waits, false, func(ctx context.Context) (bool, error) { return w.Telegram.IsAdmin(ctx, channel, person) })
+func (w *waitingTelegram) IsAdmin(ctx context.Context, channel, person int64) (bool, error) {
+	return call(ctx, w, forRole, func(ctx context.Context) (bool, error) { return w.Telegram.IsAdmin(ctx, channel, person) })
 }
 
-func (w waitingTelegram) Changes(ctx context.Context, channel int64, pts int32) (attach.Changes, error) {
-	return call(ctx, w.waits, false, func(ctx context.Context) (attach.Changes, error) { return w.Telegram.Changes(ctx, channel, pts) })
+func (w *waitingTelegram) Changes(ctx context.Context, channel int64, pts int32) (attach.Changes, error) {
+	return call(ctx, w, forChanges, func(ctx context.Context) (attach.Changes, error) { return w.Telegram.Changes(ctx, channel, pts) })
 }
 
-func (w waitingTelegram) Posts(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error) {
-	posts, err = call(ctx, w.waits, true, func(ctx context.Context) (posts []teleplay.Post, err error) {
+func (w *waitingTelegram) Posts(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error) {
+	posts, err = call(ctx, w, forPosts, func(ctx context.Context) (posts []teleplay.Post, err error) {
 		posts, pts, err = w.Telegram.Posts(ctx, channel, ids)
 		return posts, err
 	})
 	return posts, pts, err
+}
+
+func (w *waitingTelegram) Glance(ctx context.Context, channel int64) (d attach.Description, pts int32, err error) {
+	d, err = call(ctx, w, forPosts, func(ctx context.Context) (d attach.Description, err error) {
+		d, pts, err = w.Telegram.Glance(ctx, channel)
+		return d, err
+	})
+	return d, pts, err
 }

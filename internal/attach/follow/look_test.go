@@ -28,8 +28,11 @@ func TestChangesWithoutEvents(t *testing.T) {
 		f.restartAfter(6 * 24 * time.Hour)
 		pass(soon)
 		f.wantFiles("silent.mkv", "too old.mkv")
+		f.films.fail("Changes", teleplay.ErrUnavailable)
 		f.restartAfter(24 * time.Hour)
-		pass(soon)
+		pass(15 * time.Second)
+		f.equal(must(f.Channel(f.ctx, f.ann, c.ID))(f).Scanned, int32(200)) // the weekly scan crawls
+		pass(10 * time.Second)
 		f.wantFiles("silent.mkv is missing", "too old.mkv")
 		f.wantState(c, attach.Ready)
 	})
@@ -117,5 +120,79 @@ func TestAChannelThatHasLostItsPositionIsScannedAgain(t *testing.T) {
 		f.films.post(film("New.mkv"))
 		pass(soon)
 		f.wantFiles("New.mkv")
+	})
+}
+
+func (f *fixture) wantProblem(c attach.Channel, want attach.Problem) {
+	f.t.Helper()
+	f.equal(must(f.Channel(f.ctx, f.ann, c.ID))(f).Problem, want)
+	f.equal(f.Failing() == 1, want != "")
+}
+
+func TestPushesNeedNoRequestAndLooksAreRare(t *testing.T) {
+	run(t, func(f *fixture) {
+		f.attach(f.films)
+		f.tg.set(func() { f.tg.calls = nil })
+		id := f.films.post(film("a.mkv"), film("b.mkv"))
+		pass(soon)
+		f.films.delete(id)
+		pass(soon)
+		f.wantFiles("a.mkv", "b.mkv is missing")
+		f.equal(len(f.tg.times("")), 0)
+		pass(time.Hour)
+		f.equal([]int{len(f.tg.times("Changes")), len(f.tg.times("IsAdmin")), len(f.tg.times("Glance"))}, []int{4, 4, 56})
+
+		f.films.skipTo(500) // more pushes than can wait
+		f.films.post(film("c.mkv"))
+		pass(2 * soon)
+		f.wantFiles("a.mkv", "b.mkv is missing", "c.mkv")
+	})
+}
+
+func TestACatchUpFindsNewPostsAndALaterScanTheRest(t *testing.T) {
+	run(t, func(f *fixture) {
+		id := f.films.post(film("a.mkv"))
+		f.films.skipTo(500)
+		c := f.attach(f.films)
+		f.films.fail("Changes", teleplay.ErrUnavailable)
+		f.films.silent = true
+		f.films.delete(id)
+		f.films.post(film("b.mkv"))
+		f.films.silent = false
+		f.films.post(film("c.mkv"))
+		pass(2 * soon)
+		f.wantFiles("a.mkv", "b.mkv", "c.mkv")
+		f.equal(must(f.db.Parts().Channels.Followed(f.ctx))(f)[0].PTS, int32(len(f.films.log)))
+		pass(10 * time.Minute)
+		f.wantProblem(c, "")
+		f.films.fail("", nil)
+		pass(time.Minute + soon)
+		f.wantFiles("a.mkv is missing", "b.mkv", "c.mkv")
+	})
+}
+
+func TestAFloodWaitForRolesStopsOnlyAChannelWhoseRolesHaveChanged(t *testing.T) {
+	run(t, func(f *fixture) {
+		other := f.newChannel("Other")
+		c := f.attach(f.films)
+		f.attach(other)
+		f.tg.set(func() { f.tg.flood, f.tg.calls = 10*time.Minute, nil })
+		f.tg.listener(attach.Event{Channel: f.films.id, Demoted: true})
+		pass(soon)
+		f.films.post(film("secret.mkv"))
+		f.LookAt(other.id)
+		other.post(film("a.mkv"))
+		pass(soon)
+		f.wantFiles("a.mkv")
+		pass(2 * time.Minute)
+		f.wantProblem(c, attach.NotFollowed)
+
+		f.ok(f.Detach(f.ctx, f.ann, c.ID))
+		f.stop()
+		other.post(film("b.mkv"))
+		f.start()
+		pass(3 * time.Minute)
+		f.wantFiles("a.mkv", "b.mkv")
+		f.equal(len(f.tg.times("IsAdmin")), 1)
 	})
 }

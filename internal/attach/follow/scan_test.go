@@ -23,12 +23,13 @@ func TestScanContinuesAfterAFloodWaitAndARestart(t *testing.T) {
 
 		f.tg.set(func() { f.tg.flood = time.Minute })
 		pass(time.Second)
-		calls := len(f.tg.times(""))
+		calls := len(f.tg.times("Posts"))
 		f.restartAfter(0)
 		f.films.post(film("new.mkv"))
-		f.wantCandidates(f.ann)
+		f.wantCandidates(f.ann, "Storage")
 		pass(59 * time.Second)
-		f.equal(len(f.tg.times("")), calls)
+		f.equal(len(f.tg.times("Posts")), calls)
+		f.wantFiles("first.mkv", "new.mkv")
 
 		pass(20 * time.Second)
 		f.wantState(c, attach.Ready)
@@ -81,4 +82,38 @@ func TestStorageChannel(t *testing.T) {
 		f.attach(f.films)
 		f.wantFiles("by hand.mkv", "forwarded.mkv", "later.mkv")
 	})
+}
+
+func TestAScanThatKeepsFailingIsAProblem(t *testing.T) {
+	run(t, func(f *fixture) {
+		f.films.fail("Posts", teleplay.ErrInvalid)
+		c := f.attach(f.films)
+		f.wantProblem(c, "")
+		pass(2 * time.Minute)
+		f.wantProblem(c, attach.ScanFailing)
+		f.films.fail("", nil)
+		pass(time.Minute)
+		f.wantProblem(c, "")
+		f.wantState(c, attach.Ready)
+	})
+}
+
+func TestAScanSkipsNoReadablePost(t *testing.T) {
+	for name, test := range map[string]struct{ other, outOfReach int32 }{
+		"a million ids": {1_010_000, 10_000}, "many edits": {600_000, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, func(f *fixture) {
+				f.films.edit(test.outOfReach+300, film("oldest.mkv"))
+				f.films.edit(test.other, film("newest.mkv"))
+				f.films.log = make([]int32, 1_010_000)
+				c := f.attach(f.films)
+				f.wantFiles("oldest.mkv")
+				f.films.edit(test.other, film("newest.mkv"))
+				pass(soon)
+				f.restartAfter(0)
+				f.equal(must(f.Channel(f.ctx, f.ann, c.ID))(f).OutOfReach, test.outOfReach)
+			})
+		})
+	}
 }

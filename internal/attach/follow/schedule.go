@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -9,45 +10,55 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
-	// scanPause lies between two requests of all scans, because a flood wait would also stop the look-ups of viewers.
+	// scanPause lies between two requests of all scans. After a flood wait, attach.Telegram.NextTurn makes them slower.
 	scanPause = time.Second
 	// lookPause lies between two looks at any channels, and ownLookPause between two at the same one.
 	lookPause, ownLookPause = 500 * time.Millisecond, time.Second
-	lookInterval            = time.Minute // Telegram loses some events
-	rescanInterval          = 7 * 24 * time.Hour
+	// Telegram loses some events, and sends none for a deleted channel.
+	glanceInterval, lookInterval = time.Minute, 15 * time.Minute
+	// All weekly scans together read crawlIDs after each crawlPause.
+	crawlIDs, crawlPause = 100, 10 * time.Second
 	// catalogDelay is how soon the schedule notices that a folder was purged, or that a person has lost access.
 	catalogDelay = time.Second
-	minBackoff   = time.Second // after a failure; it doubles up to lookInterval
+	minBackoff   = time.Second // after a failure; it doubles up to glanceInterval
 )
 
 // schedule decides which channel is read next. It belongs to one goroutine.
 type schedule struct {
 	*Service
-	plans              map[int32]*plan
-	nextLook, nextScan time.Time // the earliest ones for all channels
+	plans                         map[int32]*plan
+	nextLook, nextScan, nextCrawl time.Time // the earliest ones for all channels
 }
 
 // plan is what the schedule remembers about a channel. Without it, a look is due.
 type plan struct {
-	looked, scanned time.Time
-	reread          time.Time
-	allowed         bool      // Followed.Allowed at the last look
-	refused         time.Time // since when the channel refuses the bot; zero = it does not
-	lookAgain       bool
-	backoff         time.Duration
-	retry           time.Time
+	notes
+	chores failures // of the steps that need no Telegram
+
+	// These are the times of the last steps.
+	looked, glanced, pushed, scanned, reread, roleChecked time.Time
+
+	allowed          bool      // Followed.Allowed at the last look
+	refused          time.Time // since when the channel refuses the bot; zero = it does not
+	lookAgain        bool
+	doubted, demoted bool // news.woken and news.demoted, until Telegram has answered
+
+	failedChanges int
+	catchUp       catchUp
+	newest        int32 // the newest post that a catch-up has seen
+	needsScan     bool  // a catch-up has passed over edits or deletions
 }
 
 // step is some work for one channel that makes at most one commit with files.
 type step struct {
-	channel attach.Followed
-	do      func(context.Context, attach.Followed, *plan) error
-	due     time.Time
-	since   time.Time // of the steps that are due, the one with the earliest goes first
+	channel  attach.Followed
+	do       func(context.Context, attach.Followed, *plan) error
+	failures *failures
+	due      time.Time
+	since    time.Time // of the steps that are due, the one with the earliest goes first
 }
 
 func (s *schedule) run(ctx context.Context) {
@@ -94,8 +105,9 @@ func (s *schedule) pause(ctx context.Context, until time.Time, changed <-chan st
 func (s *schedule) steps(channels []attach.Followed) (steps []step) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	woken, plans := maps.Clone(s.woken), maps.Clone(s.plans)
-	clear(s.woken)
+	known, plans := maps.Clone(s.news), maps.Clone(s.plans)
+	clear(s.news)
+	clear(s.notes)
 	clear(s.plans)
 	s.alarms = 0
 	for _, c := range channels {
@@ -106,32 +118,57 @@ func (s *schedule) steps(channels []attach.Followed) (steps []step) {
 		if p == nil {
 			p = &plan{}
 		}
-		s.woken[c.TelegramID], s.plans[c.ID] = woken[c.TelegramID], p
-		if c.Detached {
-			steps = append(steps, step{c, s.removeSome, p.scanned.Add(p.backoff), p.scanned})
-			continue
+		s.news[c.TelegramID], s.plans[c.ID] = cmp.Or(known[c.TelegramID], &news{}), p
+		if c.Detached || c.Refusal != "" {
+			p.scans, p.catchUps, p.catchUp = failures{}, failures{}, catchUp{}
+		} else {
+			s.notes[c.ID] = p.notes
 		}
-		if c.Outdated > 0 {
-			steps = append(steps, step{c, s.reread, p.reread.Add(rereadPause + p.backoff), p.reread})
-		}
-		isChecked := !p.looked.IsZero() && c.CheckedScan == c.Scan && c.Allowed == p.allowed
-		look := step{c, s.look, p.looked.Add(lookInterval), p.looked.Add(lookInterval)}
-		if woken[c.TelegramID] || p.lookAgain || !isChecked {
-			look.due, look.since = p.looked.Add(ownLookPause), p.looked.Add(-lookInterval)
-		}
-		look.due = latest(look.due, s.nextLook, p.retry)
-		steps = append(steps, look)
-		if c.IsScanning() && isChecked && c.Refusal == "" {
-			steps = append(steps, step{c, s.scan, latest(s.nextScan, p.retry), p.scanned})
-		}
+		steps = append(steps, s.stepsOf(c, p, s.news[c.TelegramID])...)
 	}
 	maps.DeleteFunc(s.losses, func(id int32, _ attach.Loss) bool { return s.plans[id] == nil })
 	return steps
 }
 
+// stepsOf returns the next steps of a channel. The caller must hold s.mu.
+func (s *schedule) stepsOf(c attach.Followed, p *plan, n *news) (steps []step) {
+	add := func(do func(context.Context, attach.Followed, *plan) error, f *failures, since time.Time, notBefore ...time.Time) {
+		steps = append(steps, step{c, do, f, latest(append(notBefore, f.retry)...), since})
+	}
+	if c.Detached {
+		add(s.removeSome, &p.chores, p.scanned)
+		return steps
+	}
+	if c.Outdated > 0 {
+		add(s.reread, &p.chores, p.reread, p.reread.Add(rereadPause))
+	}
+	isChecked := !p.looked.IsZero() && c.CheckedScan == c.Scan && c.Allowed == p.allowed
+	switch regular := p.glanced.Add(glanceInterval); {
+	case n.woken || p.lookAgain || !isChecked:
+		add(s.look, &p.looks, p.looked.Add(-glanceInterval), p.looked.Add(ownLookPause), s.nextLook)
+	case c.Refusal != "" || c.LossTold || !p.refused.IsZero() || p.needsScan || regular.Sub(p.looked) >= lookInterval:
+		add(s.look, &p.looks, regular, regular, s.nextLook)
+	default:
+		add(s.glance, &p.looks, regular, regular, s.nextLook)
+	}
+	if isChecked && len(n.pushes) > 0 {
+		add(s.storePushes, &p.chores, p.pushed.Add(-glanceInterval), p.pushed.Add(ownLookPause))
+	}
+	switch turn := latest(s.nextScan, s.telegram.NextTurn().At); {
+	case !isChecked || c.Refusal != "" || p.demoted:
+	case p.catchUp.pts != 0:
+		add(s.continueCatchUp, &p.catchUps, p.scanned, turn)
+	case c.IsCrawling():
+		add(s.scan, &p.scans, p.scanned, turn, s.nextCrawl)
+	case c.IsScanning():
+		add(s.scan, &p.scans, p.scanned, turn)
+	}
+	return steps
+}
+
 func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
-// take does a step. A failure delays only the steps of its channel.
+// take does a step. A failure delays only the steps of its kind in its channel.
 func (s *schedule) take(ctx context.Context, next step) {
 	c, p := next.channel, s.plans[next.channel.ID]
 	err := next.do(ctx, c, p)
@@ -139,12 +176,10 @@ func (s *schedule) take(ctx context.Context, next step) {
 		err = s.noteRefusal(ctx, c, p, err)
 	}
 	if err == nil || ctx.Err() != nil {
-		p.backoff = 0
+		*next.failures = failures{}
 		return
 	}
-	p.backoff = sleep.NextBackoff(p.backoff, minBackoff, lookInterval)
-	wait := max(p.backoff, retryAfter(err))
-	p.retry = time.Now().Add(wait)
+	wait := next.failures.add(retryAfter(err))
 	if !errors.Is(err, teleplay.ErrNotFound) { // otherwise the channel was detached meanwhile
 		s.o.Log.Info("reading an attached channel failed, retrying", "channel", c.TelegramID, "retry_in", wait, "err", err)
 	}

@@ -3,10 +3,12 @@
 //
 //  1. Attach checks that the person administers the channel, and stores it.
 //  2. A scan stores the channel's pts, and reads all message ids up to it (scan.go).
-//  3. A look checks the access, and reads the changes after the pts (look.go). Events and a timer cause looks, also during a scan.
-//  4. Both read each post together with those around it (batch.go), and store the result with their position in one commit.
+//  3. A change that Telegram pushes is stored without a request if it follows that pts (pushes.go).
+//  4. A look checks the access, and asks for the changes after the pts (look.go). Gaps and other events cause looks, also during a scan.
+//  5. While Telegram gives no changes, a catch-up reads the ids after the newest post (catch_up.go).
 //
-// One goroutine does steps 2 to 4 for all channels (schedule.go), so an older answer never overwrites a newer one.
+// Each post is read together with those around it (batch.go), and the result is stored with its position in one commit.
+// One goroutine does steps 2 to 5 for all channels (schedule.go), so an older answer never overwrites a newer one.
 package follow
 
 import (
@@ -37,6 +39,7 @@ type Catalog interface {
 	Followed(ctx context.Context) ([]attach.Followed, error)
 	SetAccess(ctx context.Context, c attach.Followed) error
 	Posts(ctx context.Context, channel int64, spans []attach.Span) ([]teleplay.Update, error)
+	PostSpan(ctx context.Context, channel int64) (attach.Span, error)
 	Apply(ctx context.Context, user, id int32, b attach.Batch) error
 	RemoveSome(ctx context.Context, channel int64) (more bool, err error)
 
@@ -69,13 +72,14 @@ type Options struct {
 // Service has the attached channels of a library. Its methods are safe for concurrent use.
 type Service struct {
 	o        Options
-	telegram attach.Telegram
+	telegram *waitingTelegram
 	wake     chan struct{}     // tells the schedule that something is due
 	joins    chan attach.Event // the bot was added to a channel, or removed
 	checking chan struct{}     // is full while a call of List asks Telegram
 
 	mu     sync.Mutex
-	woken  map[int64]bool // has each attached channel; true = there was an event since its last look began
+	news   map[int64]*news // has each attached channel
+	notes  map[int32]notes // by Channel.ID
 	checks map[membership]check
 	bots   recent.Map[int64, botAccess] // by channel
 	losses map[int32]attach.Loss        // by Channel.ID
@@ -90,11 +94,12 @@ func New(o Options) *Service {
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	s := &Service{
 		o:        o,
-		telegram: waitingTelegram{o.Telegram, o.Catalog},
+		telegram: &waitingTelegram{Telegram: o.Telegram, waits: o.Catalog},
 		wake:     make(chan struct{}, 1),
 		joins:    make(chan attach.Event, maxJoins),
 		checking: make(chan struct{}, 1),
-		woken:    map[int64]bool{},
+		news:     map[int64]*news{},
+		notes:    map[int32]notes{},
 		checks:   map[membership]check{},
 		losses:   map[int32]attach.Loss{},
 	}
@@ -124,8 +129,7 @@ func (s *Service) onEvent(e attach.Event) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if woken, isAttached := s.woken[e.Channel]; isAttached && !woken {
-		s.woken[e.Channel] = true
+	if n := s.news[e.Channel]; n != nil && n.add(e) {
 		s.wakeSchedule()
 	}
 }
@@ -158,7 +162,11 @@ func Inspect(ctx context.Context, tg attach.Telegram, channel, person int64) (ti
 	if isAdmin, err := tg.IsAdmin(ctx, channel, person); err != nil || !isAdmin {
 		return "", cmp.Or[error](err, errNotAdmin)
 	}
-	d, err := tg.Describe(ctx, channel)
+	return titleOf(tg.Describe(ctx, channel))
+}
+
+// titleOf turns the results of attach.Telegram.Describe into those of Inspect.
+func titleOf(d attach.Description, err error) (string, error) {
 	switch {
 	case err != nil:
 		return "", err

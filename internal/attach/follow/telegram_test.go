@@ -32,6 +32,7 @@ type channel struct {
 	admins []int64
 	noBot  bool
 	silent bool
+	broken map[string]error // by method
 	posts  map[int32]teleplay.Update
 	lastID int32
 	log    []int32 // the post that each pts has changed
@@ -66,6 +67,8 @@ func (tg *telegram) answer(ctx context.Context, method string, id int64, f func(
 			err, tg.flood = &teleplay.Error{Kind: teleplay.ErrUnavailable, FloodWait: true, Retry: tg.flood}, 0
 		case c == nil || c.noBot:
 			err = attach.ErrNoAccess
+		case c.broken[method] != nil:
+			err = c.broken[method]
 		default:
 			f(c)
 		}
@@ -78,6 +81,15 @@ func (tg *telegram) answer(ctx context.Context, method string, id int64, f func(
 }
 
 func (tg *telegram) PausePosts(time.Duration) {}
+
+func (tg *telegram) NextTurn() attach.Turn { return attach.Turn{IDs: attach.MaxIDs} }
+
+func (tg *telegram) AwaitTurn(context.Context, int) {}
+
+func (tg *telegram) Glance(ctx context.Context, id int64) (d attach.Description, pts int32, err error) {
+	err = tg.answer(ctx, "Glance", id, func(c *channel) { d, pts = c.Description, int32(len(c.log)) })
+	return d, pts, err
+}
 
 func (tg *telegram) SetStorageLoss(attach.Loss) {}
 
@@ -154,10 +166,22 @@ func (c *channel) skipTo(id int32) {
 }
 
 func (c *channel) change(f func()) {
-	c.tg.set(f)
+	e := attach.Event{Channel: c.id}
+	c.tg.set(func() {
+		before := len(c.log)
+		if f(); len(c.log) > before {
+			e.Push = &attach.Push{After: int32(before), Changes: c.read(c.log[before:])}
+			e.Push.PTS = int32(len(c.log))
+		}
+	})
 	if !c.silent {
-		c.tg.listener(attach.Event{Channel: c.id})
+		c.tg.listener(e)
 	}
+}
+
+// fail lets only this method fail; nil = none.
+func (c *channel) fail(method string, err error) {
+	c.tg.set(func() { c.broken = map[string]error{method: err} })
 }
 
 func (c *channel) addBot(person int64) {

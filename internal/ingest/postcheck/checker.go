@@ -40,6 +40,8 @@ type Catalog interface {
 // itself, so one wrong answer of Telegram marks no file.
 type Checker struct {
 	Addressed Addressed // must be set before Run; without it, posts with an address are not checked
+	// AwaitTurn is attach.Telegram.AwaitTurn. It can be replaced before Run.
+	AwaitTurn func(ctx context.Context, ids int)
 
 	channel Channel
 	catalog Catalog
@@ -48,7 +50,7 @@ type Checker struct {
 }
 
 func NewChecker(channel Channel, catalog Catalog, log *slog.Logger) *Checker {
-	return &Checker{channel: channel, catalog: catalog, log: log, reports: make(chan int32, maxReports)}
+	return &Checker{channel: channel, catalog: catalog, log: log, reports: make(chan int32, maxReports), AwaitTurn: func(context.Context, int) {}}
 }
 
 // Report says that a download has not found the file of a post. It does not block.
@@ -122,6 +124,7 @@ func (c *Checker) check(ctx context.Context, ids []int32) error {
 	if len(ids) == 0 {
 		return nil
 	}
+	c.AwaitTurn(ctx, len(ids))
 	slices.Sort(ids)
 	ids, posts, err := c.read(ctx, slices.Compact(ids))
 	if errors.Is(err, attach.ErrNoAccess) { // a lost channel marks no file, and must not hold up the others

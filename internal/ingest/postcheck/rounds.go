@@ -125,6 +125,7 @@ func (r *Rounds) suspects(ctx context.Context, ids []int32) ([]int32, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
+	r.checker.AwaitTurn(ctx, len(ids))
 	ids, posts, unread := r.checker.read(ctx, ids)
 	if len(ids) == 0 {
 		return nil, unread

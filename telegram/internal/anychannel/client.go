@@ -40,21 +40,27 @@ func (c Client) Describe(ctx context.Context) (*tg.Channel, error) {
 
 // Messages reads up to 200 messages. pts is 0 if Telegram has not sent it.
 func (c Client) Messages(ctx context.Context, ids []int32) (list []tg.MessageClass, pts int32, err error) {
+	answer, err := c.read(ctx, ids)
+	return answer.Messages, int32(answer.Pts), err
+}
+
+func (c Client) read(ctx context.Context, ids []int32) (answer tg.MessagesChannelMessages, err error) {
 	response, err := c.API.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{Channel: c.input(), ID: tgconv.InputMessages(ids)})
 	if errpolicy.IsNoneFound(err) {
-		return nil, 0, nil
+		return answer, nil
 	}
 	if err != nil {
-		return nil, 0, c.noteError(err)
+		return answer, c.noteError(err)
 	}
 	found, ok := response.AsModified()
 	if !ok {
-		return nil, 0, fmt.Errorf("read channel messages: unexpected response %T", response)
+		return answer, fmt.Errorf("read channel messages: unexpected response %T", response)
 	}
 	if m, ok := response.(*tg.MessagesChannelMessages); ok {
-		pts = int32(m.Pts)
+		answer.Pts = m.Pts
 	}
-	return found.GetMessages(), pts, c.Table.NoteResponse(c.Bot, c.Channel, found.GetChats())
+	answer.Messages, answer.Chats = found.GetMessages(), found.GetChats()
+	return answer, c.Table.NoteResponse(c.Bot, c.Channel, answer.Chats)
 }
 
 // pts asks for the channel's count of events. Telegram limits this request much more than that for messages.

@@ -33,7 +33,8 @@ func (r *Reader) Listen(listener func(attach.Event)) {
 	q.send(waiting)
 }
 
-// NoteUpdates makes one event for each channel that the updates are about. chats and users have come with them.
+// NoteUpdates makes one event for each change of posts, and one for all other updates about a channel.
+// chats and users have come with them.
 func (r *Reader) NoteUpdates(updates []tg.UpdateClass, chats []tg.ChatClass, users []tg.UserClass) {
 	q := &r.events
 	q.mu.Lock()
@@ -46,7 +47,12 @@ func (r *Reader) NoteUpdates(updates []tg.UpdateClass, chats []tg.ChatClass, use
 			continue
 		}
 		channel := tgconv.ChannelID(id)
-		at := slices.IndexFunc(events, func(e attach.Event) bool { return e.Channel == channel })
+		found, outside := tgconv.FindChannel(chats, channel)
+		if push := pushOf(u); push != nil && !outside && !isClosed(found) {
+			events = append(events, attach.Event{Channel: channel, Push: push})
+			continue
+		}
+		at := slices.IndexFunc(events, func(e attach.Event) bool { return e.Channel == channel && e.Push == nil })
 		if at < 0 {
 			at, events = len(events), append(events, attach.Event{Channel: channel})
 		}
@@ -54,7 +60,7 @@ func (r *Reader) NoteUpdates(updates []tg.UpdateClass, chats []tg.ChatClass, use
 		if role, ok := u.(*tg.UpdateChannelParticipant); ok && role.UserID == r.Bot && addOnce(&q.roles, roleChange{role.Qts, role.Date}) {
 			e.AddedBy, e.Removed = personOf(role.ActorID, people), hasLeft(role.NewParticipant)
 		}
-		found, outside := tgconv.FindChannel(chats, channel)
+		e.Demoted = e.Demoted || isDemotion(u, people)
 		if found != nil {
 			e.Title = found.Title
 		}
@@ -71,14 +77,45 @@ func (r *Reader) channelOf(u tg.UpdateClass, people map[int64]*tg.User) int64 {
 	case *tg.UpdateChannel:
 		return u.ChannelID
 	case *tg.UpdateChannelParticipant: // it also comes for each subscriber who joins or leaves
-		if user := people[u.UserID]; u.UserID == r.Bot || user != nil && user.Bot {
+		if user := people[u.UserID]; u.UserID == r.Bot || user != nil && user.Bot || isAdmin(u.PrevParticipant) != isAdmin(u.NewParticipant) {
 			return u.ChannelID
 		}
-	case *tg.UpdateNewChannelMessage, *tg.UpdateEditChannelMessage, *tg.UpdateDeleteChannelMessages, *tg.UpdateChannelTooLong:
+	case *tg.UpdateNewChannelMessage, *tg.UpdateEditChannelMessage, *tg.UpdateDeleteChannelMessages, *tg.UpdatePinnedChannelMessages,
+		*tg.UpdateChannelTooLong:
 		id, _, _, _, _ := tg.IsChannelPtsUpdate(u)
 		return id
 	}
 	return 0
+}
+
+// pushOf returns nil if an update does not say what it changes.
+func pushOf(u tg.UpdateClass) *attach.Push {
+	_, pts, count, _, _ := tg.IsChannelPtsUpdate(u)
+	if count <= 0 {
+		return nil
+	}
+	changes := changesOf(&tg.UpdatesChannelDifference{Final: true, Pts: pts, OtherUpdates: []tg.UpdateClass{u}})
+	return &attach.Push{After: int32(pts - count), Changes: changes}
+}
+
+// isClosed reports whether a channel is protected or blocked. c may be nil.
+func isClosed(c *tg.Channel) bool {
+	reasons, _ := c.GetRestrictionReason()
+	_, blocked := tgconv.BlockReason(reasons)
+	return blocked || c.GetNoforwards()
+}
+
+func isDemotion(u tg.UpdateClass, people map[int64]*tg.User) bool {
+	role, ok := u.(*tg.UpdateChannelParticipant)
+	return ok && !people[role.UserID].GetBot() && isAdmin(role.PrevParticipant) && !isAdmin(role.NewParticipant)
+}
+
+func isAdmin(p tg.ChannelParticipantClass) bool {
+	switch p.(type) {
+	case *tg.ChannelParticipantCreator, *tg.ChannelParticipantAdmin:
+		return true
+	}
+	return false
 }
 
 func personOf(id int64, people map[int64]*tg.User) teleplay.Person {
@@ -105,6 +142,7 @@ func (q *eventQueue) send(events []attach.Event) {
 			q.listener(e)
 			continue
 		}
+		e.Push = nil // so a busy channel has only one entry
 		q.waiting = slices.DeleteFunc(q.waiting, func(earlier attach.Event) bool { return earlier == e })
 		addOnce(&q.waiting, e)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/membership"
+	"github.com/teleplay/teleplay/telegram/internal/readpace"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
@@ -28,6 +29,8 @@ type Reader struct {
 	Yield func(context.Context)
 	// Pause begins a flood wait for all the bot's requests for posts.
 	Pause func(time.Duration)
+	// Pace returns the pace that all bots of the node share.
+	Pace func() *readpace.Pace
 
 	table       membership.Table
 	events      eventQueue
@@ -49,6 +52,10 @@ func (r *Reader) call(ctx context.Context, what string, channel int64, request f
 
 func (r *Reader) PausePosts(wait time.Duration) { r.Pause(wait) }
 
+func (r *Reader) NextTurn() attach.Turn { return r.Pace().Next() }
+
+func (r *Reader) AwaitTurn(ctx context.Context, ids int) { r.Pace().Await(ctx, ids) }
+
 func (r *Reader) SetStorageLoss(loss attach.Loss) { r.storageLoss.Store(loss) }
 
 // CheckStorage fails while SetStorageLoss says that the storage channel is blocked.
@@ -63,11 +70,26 @@ func (r *Reader) Describe(ctx context.Context, channel int64) (d attach.Descript
 	err = r.call(ctx, "ask for a channel", channel, func(ctx context.Context, c Client) error {
 		found, err := c.Describe(ctx)
 		if err == nil {
-			d = attach.Description{Title: found.Title, IsGroup: !found.Broadcast, Protected: found.Noforwards}
+			d = descriptionOf(found)
 		}
 		return err
 	})
 	return d, err
+}
+
+func descriptionOf(c *tg.Channel) attach.Description {
+	return attach.Description{Title: c.Title, IsGroup: !c.Broadcast, Protected: c.Noforwards}
+}
+
+func (r *Reader) Glance(ctx context.Context, channel int64) (d attach.Description, pts int32, err error) {
+	err = r.call(ctx, "ask for the state of a channel", channel, func(ctx context.Context, c Client) error {
+		answer, err := c.read(ctx, []int32{1})
+		if found, _ := tgconv.FindChannel(answer.Chats, channel); found != nil {
+			d, pts = descriptionOf(found), int32(answer.Pts)
+		}
+		return err
+	})
+	return d, pts, err
 }
 
 func (r *Reader) IsAdmin(ctx context.Context, channel, person int64) (admin bool, err error) {

@@ -2,6 +2,7 @@ package anychannel
 
 import (
 	"context"
+	"slices"
 
 	"github.com/gotd/td/tg"
 
@@ -11,14 +12,18 @@ import (
 
 // Sources implements repost.Telegram.Read.
 func (r *Reader) Sources(ctx context.Context, channel int64, ids []int32) (map[int32]repost.Source, error) {
-	r.Yield(ctx)
 	var list []tg.MessageClass
-	err := r.call(ctx, "read the files of a channel", channel, func(ctx context.Context, c Client) (err error) {
-		list, _, err = c.Messages(ctx, ids)
-		return err
-	})
-	if err != nil {
-		return nil, err
+	for page := range slices.Chunk(ids, r.NextTurn().IDs) {
+		r.AwaitTurn(ctx, len(page))
+		r.Yield(ctx)
+		err := r.call(ctx, "read the files of a channel", channel, func(ctx context.Context, c Client) error {
+			found, _, err := c.Messages(ctx, page)
+			list = append(list, found...)
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
 	}
 	sources := map[int32]repost.Source{}
 	for _, m := range tgconv.SortedMessages(list) {

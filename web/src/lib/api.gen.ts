@@ -269,6 +269,10 @@ export interface Schemas {
     cause?: 'blocked' | 'emptied'
     /** Telegram's own words about a block. */
     reason?: string
+    /** What has been failing for 90 seconds or more. not_followed: new posts may be missing. The server keeps trying. Absent if all works. */
+    problem?: 'not_followed' | 'scan_failing'
+    /** Bots cannot read the message IDs up to this one, because the channel has more than a million. Absent otherwise. */
+    out_of_reach?: number
     /** What the channel is for, by its first 1000 files. Absent from an older leader. */
     found_content?: 'films' | 'photos'
     /** The user's correction. Absent if found_content counts. */
@@ -1758,6 +1762,7 @@ export interface Schemas {
         | 'disk_full'
         | 'channel_lost'
         | 'attached_lost'
+        | 'attached_failing'
       /** What is wrong and what to do. */
       text: string
       since: string

@@ -19,6 +19,8 @@ type channelOfFilms struct {
 	floodWait  time.Duration
 }
 
+func (channelOfFilms) NextTurn() attach.Turn { return attach.Turn{IDs: attach.MaxIDs} }
+
 func (c channelOfFilms) Posts(_ context.Context, _ int64, ids []int32) (posts []teleplay.Post, pts int32, err error) {
 	if c.floodWait > 0 {
 		return nil, 0, &teleplay.Error{Kind: teleplay.ErrUnavailable, Retry: c.floodWait, FloodWait: true}

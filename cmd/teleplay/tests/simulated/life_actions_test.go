@@ -23,7 +23,7 @@ func lifeActions() []lifeTopic {
 		{"channels", []lifeAction{
 			{2, attachChannel, 0}, {2, detachChannel, inMove}, {2, loseAttachedChannel, 0}, {2, unblockChannel, 0},
 			{4, rate, inMove | inLoss}, {3, giveToChild, 0}, {1, takeFromChild, inAny}, {2, keepFile, inMove},
-			{2, postFilm, 0}, {4, postVersion, 0}, {2, postPieces, 0}, {2, repostPiece, 0},
+			{2, postFilm, 0}, {4, postVersion, 0}, {2, postPieces, 0}, {2, repostPiece, 0}, {2, postWhileDifferencesFail, 0},
 			{2, editCaption, 0}, {1, postAge(0), 0}, {2, postAge(18), 0}, {8, replacePostsFile, 0}, {3, deletePeoplesPost, 0},
 		}},
 		{"home", []lifeAction{

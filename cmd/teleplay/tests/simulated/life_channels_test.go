@@ -20,6 +20,7 @@ type lifeChannel struct {
 	readable   bool // it is attached, and its owner may still add to its folder
 	deleted    bool
 	blocked    bool // by Telegram
+	silent     bool // Telegram loses its updates
 	long       bool // it has thousands of deleted posts, so a scan takes a while
 }
 
@@ -163,7 +164,7 @@ func detachChannel(h *household, a *adult) bool {
 // changeChannel makes a call of the fake, sometimes without an update, and gives the node the time to follow.
 func (h *household) changeChannel(c *lifeChannel, method, path string, body, into any) {
 	wait := followTime
-	if c.readable && (method == "DELETE" || h.oneIn(8)) { // Telegram reports only some deletions
+	if c.readable && (method == "DELETE" || c.silent || h.oneIn(8)) { // Telegram reports only some deletions
 		h.say(c.owner, "does so without an update")
 		path, wait = path+"?silent=true", silentTime
 	}
@@ -199,6 +200,26 @@ func (h *household) addPost(c *lifeChannel) {
 func postFilm(h *household, a *adult) bool {
 	c, _ := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && !c.isLost() }))
 	h.addPost(c)
+	return true
+}
+
+// postWhileDifferencesFail promises that new posts arrive while Telegram refuses a channel's differences, also after a lost update.
+func postWhileDifferencesFail(h *household, a *adult) bool {
+	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.readable }))
+	if !ok {
+		return false
+	}
+	h.say(a, "finds that the differences of channel %d fail for a while", c.id)
+	repair := h.breakDifferences(c.peer)
+	c.silent = true
+	h.addPost(c)
+	c.silent = false
+	h.addPost(c)
+	h.wait(h.scanTime())
+	h.observe()
+	eachPostIsOneFile(h)
+	repair()
+	h.wait(silentTime + h.scanTime()) // a scan may follow
 	return true
 }
 

@@ -17,19 +17,21 @@ export function ChannelRow({
   below?: ReactNode
   children?: ReactNode
 }) {
-  const { title, state, files, scanned, scan_end, bots_without_access: bots } = channel
+  const { title, state, problem, files, scanned, scan_end, bots_without_access: bots } = channel
   const bot = useBotName()
   const broken = state === 'no_access' || state === 'protected'
   return (
     <Row
-      icon={broken ? TriangleAlert : Megaphone}
+      icon={broken || problem ? TriangleAlert : Megaphone}
       name={title}
-      facts={[texts.states[state], texts.files(files)]}
+      facts={[...(problem ? [] : [texts.states[state]]), texts.files(files)]}
       below={
         <>
           {state === 'scanning' && <Meter label={texts.scanOf(title)} part={scanned / scan_end} />}
           {state === 'ready' && bots.length > 0 && <p>{texts.botsWithoutAccess(bots)}</p>}
           {broken && <p>{causeOfLoss(channel) ?? texts.remedies[state](bot)}</p>}
+          {problem && <p>{texts.problems[problem]}</p>}
+          {channel.out_of_reach !== undefined && <p>{texts.outOfReach}</p>}
           {below}
         </>
       }

@@ -42,6 +42,17 @@ export const channelTexts = {
     protected: t('Protected'),
   },
   scanOf: (title: string) => t('Scan of {title}', { title }),
+  problems: {
+    not_followed: t(
+      'TelePlay cannot read the new posts of this channel at the moment. It keeps trying.',
+    ),
+    scan_failing: t(
+      'The scan of this channel keeps failing, so files may be missing. TelePlay keeps trying.',
+    ),
+  },
+  outOfReach: t(
+    'Bots can read only about the newest million posts of a channel. To add older files, forward them to another channel and attach it.',
+  ),
   remedies: {
     no_access: (bot?: string) =>
       bot

@@ -81,3 +81,12 @@ test('the owner corrects what a channel is for', async () => {
   await user.click(await button('Photos'))
   await screen.findByText(/appear in Photos and on Home/)
 })
+
+test('a channel says that it is not followed, and what is out of reach', async () => {
+  const channels = [aChannel({ problem: 'not_followed', out_of_reach: 200_000 })]
+  server.use(answer('GET /api/channels', () => ({ channels, candidates: [] })))
+  renderApp('/settings/channels')
+  await screen.findByText(/cannot read the new posts of this channel/)
+  screen.getByText(/only about the newest million posts/)
+  expect(screen.queryByText(/Up to date/)).toBeNull()
+})

@@ -4,7 +4,7 @@ import type { Channel } from '@/lib/channels'
 
 /** Shows those of these channels whose files are not complete yet, or do not play. */
 export function ChannelNotice({ channels }: { channels: Channel[] }) {
-  const shown = channels.filter(({ state }) => state !== 'ready')
+  const shown = channels.filter(({ state, problem }) => state !== 'ready' || problem !== undefined)
   if (shown.length === 0) return null
   return (
     <Rows>
