@@ -11,7 +11,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -21,7 +20,7 @@ type followedChannel struct {
 	token, path string
 	ID          int32 // of its attachment
 	peer        int64
-	films       int
+	files       int
 }
 
 type followedStatus struct {
@@ -40,18 +39,17 @@ func withChannel(t *testing.T, test func(*followedChannel)) {
 	})
 }
 
-// postFilms posts films with thumbnails, for which the node reads their posts a second time.
-func (c *followedChannel) postFilms(n int, silent bool) {
+// postFiles posts files with thumbnails, for which the node reads their posts a second time. Grouping thousands of films would take minutes.
+func (c *followedChannel) postFiles(n int, silent bool) {
 	var picture bytes.Buffer
 	c.must(jpeg.Encode(&picture, image.NewGray(image.Rect(0, 0, 8, 8)), nil))
 	thumb := filepath.Join(c.t.TempDir(), "thumb.jpg")
 	c.must(os.WriteFile(thumb, picture.Bytes(), 0o600))
 	var items []any
 	for range n {
-		c.films++
-		film := new(proctest.ScannedChannel).Film(c.films)
-		film["media"].(map[string]any)["thumb"] = map[string]any{"path": thumb}
-		items = append(items, film)
+		c.files++
+		items = append(items, map[string]any{"media": map[string]any{"kind": "document", "file_name": fmt.Sprint(c.files, ".zip"),
+			"source": map[string]any{"seed": c.files, "size": 100}, "thumb": map[string]any{"path": thumb}}})
 	}
 	c.control("POST", fmt.Sprint(c.path, "/messages?silent=", silent), map[string]any{"items": items}, nil)
 }
@@ -116,11 +114,11 @@ func TestAScanFindsAPaceThatLeavesRoomForViewers(t *testing.T) {
 		t.Run(fmt.Sprint(limit, " ids a minute"), func(t *testing.T) {
 			withChannel(t, func(c *followedChannel) {
 				if needs.LongVariant() {
-					for ids = 20_000; c.films < ids; {
-						c.postFilms(1000, true)
+					for ids = 20_000; c.files < ids; {
+						c.postFiles(1000, true)
 					}
 				} else {
-					c.postFilms(20, true)
+					c.postFiles(20, true)
 					c.control("POST", c.path+"/skip", map[string]any{"last_id": ids}, nil)
 				}
 				required := time.Duration(ids) * time.Minute / time.Duration(limit)
@@ -141,7 +139,7 @@ func TestAScanFindsAPaceThatLeavesRoomForViewers(t *testing.T) {
 				if took > 3*required || waits < 1 || waits > 5 || lastRefusal > 100*time.Second || played < 3 {
 					c.t.Error("want at most three times as long, 1 to 5 waits, and no refusal after the first wait")
 				}
-				c.wantAfter(0, followedStatus{State: "ready", Files: c.films})
+				c.wantAfter(0, followedStatus{State: "ready", Files: c.files})
 			})
 		})
 	}
@@ -149,22 +147,22 @@ func TestAScanFindsAPaceThatLeavesRoomForViewers(t *testing.T) {
 
 func TestNewPostsArriveWhileDifferencesFail(t *testing.T) {
 	withChannel(t, func(c *followedChannel) {
-		c.postFilms(1, false)
+		c.postFiles(1, false)
 		c.attach()
 		c.wantAfter(followTime, followedStatus{State: "ready", Files: 1})
 		c.breakDifferences(c.peer)
 		roles := c.callsOf("channels.getParticipant").Calls
-		c.postFilms(2, false)
+		c.postFiles(2, false)
 		c.wantAfter(followTime, followedStatus{State: "ready", Files: 3})
 		c.wait(silentTime)
 		if n := c.callsOf("updates.getChannelDifference").Calls + c.callsOf("channels.getParticipant").Calls - roles; n != 0 {
 			c.t.Errorf("the bot has asked %d times for differences and roles, although it has missed nothing", n)
 		}
-		c.postFilms(1, true)
+		c.postFiles(1, true)
 		c.wantAfter(silentTime, followedStatus{State: "ready", Files: 4})
 
 		repair := c.breakMethod(c.peer, "channels.getMessages", 400, "LIMIT_INVALID")
-		c.postFilms(1, true)
+		c.postFiles(1, true)
 		c.wantAfter(7*time.Minute, followedStatus{State: "ready", Files: 4, Problem: "not_followed"})
 		c.wantAlarmKinds(c.token, "attached_failing")
 		if _, status := c.request(c.token, "GET", "/api/admin/status", nil); bytes.Contains(status, []byte("Secret club")) {
@@ -175,7 +173,7 @@ func TestNewPostsArriveWhileDifferencesFail(t *testing.T) {
 		c.wantAlarmKinds(c.token, "")
 
 		c.control("PATCH", c.path, map[string]any{"protected": true}, nil)
-		c.postFilms(1, false)
+		c.postFiles(1, false)
 		c.wantAfter(followTime, followedStatus{State: "protected", Files: 5})
 		c.control("PUT", fmt.Sprint(c.path, "/members/", c.info.Users[0].ID), map[string]any{"role": "member"}, nil)
 		c.wantAfter(followTime, followedStatus{State: "no_access", Files: 5})
@@ -186,7 +184,7 @@ func TestAScanSkipsWhatBotsCannotRead(t *testing.T) {
 	withChannel(t, func(c *followedChannel) {
 		for _, last := range []int{199_999, 1_199_998} {
 			c.control("POST", c.path+"/skip", map[string]any{"last_id": last}, nil)
-			c.postFilms(2, true)
+			c.postFiles(2, true)
 		}
 		c.attach()
 		c.wantAfter(followTime, followedStatus{State: "scanning", Files: 1, OutOfReach: 200_000})
