@@ -40,7 +40,8 @@ func (s *schedule) continueCatchUp(ctx context.Context, c attach.Followed, p *pl
 		return err
 	}
 	for _, post := range posts {
-		if newest = post.Message; !s.isOwn(c, post) { // the bot's own posts are not stored, so they may be old
+		newest = post.Message
+		if !s.isOwn(c, post) { // the bot's own posts are not stored, so they may be old
 			next.events--
 			next.end = min(next.end, post.Message+next.events)
 		}

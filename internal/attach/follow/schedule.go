@@ -143,7 +143,8 @@ func (s *schedule) stepsOf(c attach.Followed, p *plan, n *news) (steps []step) {
 		add(s.reread, &p.chores, p.reread, p.reread.Add(rereadPause))
 	}
 	isChecked := !p.looked.IsZero() && c.CheckedScan == c.Scan && c.Allowed == p.allowed
-	switch regular := p.glanced.Add(glanceInterval); {
+	regular := p.glanced.Add(glanceInterval)
+	switch {
 	case n.woken || p.lookAgain || !isChecked:
 		add(s.look, &p.looks, p.looked.Add(-glanceInterval), p.looked.Add(ownLookPause), s.nextLook)
 	case c.Refusal != "" || c.LossTold || !p.refused.IsZero() || p.needsScan || regular.Sub(p.looked) >= lookInterval:
@@ -154,7 +155,8 @@ func (s *schedule) stepsOf(c attach.Followed, p *plan, n *news) (steps []step) {
 	if isChecked && len(n.pushes) > 0 {
 		add(s.storePushes, &p.chores, p.pushed.Add(-glanceInterval), p.pushed.Add(ownLookPause))
 	}
-	switch turn := latest(s.nextScan, s.telegram.NextTurn().At); {
+	turn := latest(s.nextScan, s.telegram.NextTurn().At)
+	switch {
 	case !isChecked || c.Refusal != "" || p.demoted:
 	case p.catchUp.pts != 0:
 		add(s.continueCatchUp, &p.catchUps, p.scanned, turn)
