@@ -10,6 +10,7 @@ import (
 type chunkOrigin struct {
 	ownReader atomic.Bool // whether this node itself has wanted the chunk, and not only other nodes
 
+	disk     atomic.Bool // whether the disk cache had the chunk when its fetch started
 	source   atomic.Bool // whether the engine has asked its Source
 	peers    atomic.Bool // whether another node was asked
 	telegram atomic.Bool // whether this node has asked Telegram

@@ -193,6 +193,7 @@ func (e *Engine) start(f *fetch) {
 	e.stats.Running++
 	w, onDisk := f.want, e.onDisk(f.id)
 	f.startUrgency = w.Urgency
+	f.buffer.origin.disk.Store(onDisk)
 	if w.Urgency > teleplay.Urgent && w.Urgency != teleplay.Fill && !onDisk {
 		e.readAheads = append(e.readAheads, f)
 	}

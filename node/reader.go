@@ -13,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/media/playing"
 )
 
 // Reader reads a range of a file. Only one goroutine at a time may call Read, WriteTo and Ready.
@@ -47,6 +48,12 @@ type Reader struct {
 	// downloaded is the latest chunk that was downloaded for this Reader, and so was in no cache.
 	downloaded teleplay.ChunkID
 	failedFile teleplay.ChunkID // the latest chunk that could not be sent from its file
+
+	// These are for TakeSupply.
+	fetched  teleplay.ChunkID // the latest chunk that a fetch has loaded for this Reader
+	supplier playing.Cause    // where that chunk came from
+	failure  playing.Cause    // why the last attempt has failed; "" = bytes were read since
+	sources  playing.Sources
 }
 
 // piece is the part of a chunk between the offsets from and to. It is in memory, or in a checked file.
@@ -201,6 +208,7 @@ func (r *Reader) next(ctx context.Context) (piece, error) {
 				r.release()
 				continue
 			}
+			r.noteFailure(f, err)
 		}
 		delay, ok := retry.next(err)
 		if !ok {
@@ -284,10 +292,14 @@ func (r *Reader) releaseLocked() {
 	r.fetch, r.chunk, r.check = nil, nil, nil
 }
 
-// noteDownload records the chunk of a fetch of this Reader if its bytes come from Telegram. f may be
+// noteDownload records where the bytes of a fetch of this Reader come from. f may be
 // nil. The caller holds Reader.mu.
 func (r *Reader) noteDownload(f *fetch) {
-	if f != nil && f.buffer.arrived.Load() != 0 && f.buffer.origin.downloaded() {
+	if f == nil || f.buffer.arrived.Load() == 0 {
+		return
+	}
+	r.fetched, r.supplier = f.id, f.buffer.supplier()
+	if f.buffer.origin.downloaded() {
 		r.downloaded = f.id
 	}
 }
@@ -343,6 +355,7 @@ func (r *Reader) advance(n int, continues bool) {
 	last := r.file.ChunkAt(r.pos - 1)
 	r.engine.sent.Add(int64(n))
 	r.noteDownload(r.fetch)
+	r.countSource(last.ID, n)
 	if r.downloaded != last.ID {
 		r.engine.sentFromCache.Add(int64(n))
 	}

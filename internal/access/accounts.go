@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -112,4 +113,26 @@ func (a *Accounts) LogOutEverywhere(ctx context.Context, v Viewer, user int32, a
 		a.checker.o.Log.Warn(accessListsFailed, slog.Any("err", err))
 	}
 	return nil
+}
+
+// LoginNames returns the name of a user, and that of the device or app password with this Viewer.Session. device is
+// "" if the library no longer has the login.
+func (a *Accounts) LoginNames(ctx context.Context, user, session int32) (person, device string, err error) {
+	u, err := a.cachedUser(ctx, user)
+	if err == nil && session < 0 {
+		var passwords []teleplay.AppPassword
+		passwords, err = a.catalog.AppPasswords(ctx, user)
+		if i := slices.IndexFunc(passwords, func(p teleplay.AppPassword) bool { return p.ID == -session }); i >= 0 {
+			device = passwords[i].Name
+		}
+	} else if err == nil {
+		var s teleplay.Session
+		if s, err = a.catalog.Session(ctx, session); s.User == user {
+			device = cmp.Or(s.DeviceName, s.Client)
+		}
+	}
+	if errors.Is(err, teleplay.ErrNotFound) {
+		err = nil
+	}
+	return u.Name(), device, err
 }

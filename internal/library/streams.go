@@ -15,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/embedded"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -34,6 +35,8 @@ type Stream interface {
 type Streams struct {
 	// Playing is api.Options.Playing. It must be set before the first stream.
 	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
+	// Tracker is api.Options.Tracker.
+	Tracker *playing.Tracker
 	// CutOff reports whether Telegram is unreachable, and bytes of a file are not at home. It returns immediately.
 	CutOff func(teleplay.File) bool
 
@@ -82,12 +85,17 @@ type Transfer struct {
 	viewer                keep.Viewer // its Client is the same for all requests with the same login session or public link from the same address
 	files                 []teleplay.File
 	endAccess, endPlaying func() // endPlaying may be nil
+	key                   playing.Key
+	endMeasuring          func() // may be nil
 }
 
 // End must be called when the response has ended. It may be called more than once.
 func (t *Transfer) End() {
 	if t.endPlaying != nil {
 		t.endPlaying()
+	}
+	if t.endMeasuring != nil {
+		t.endMeasuring()
 	}
 	t.endAccess()
 }
@@ -113,6 +121,7 @@ func (s *Streams) Begin(v access.Viewer, address string, stop func(), files ...t
 		streams:   s,
 		viewer:    keep.Viewer{Client: client + "@" + address, User: v.User.ID, Guest: v.Link != nil},
 		files:     files,
+		key:       playKey(v, address),
 		endAccess: sync.OnceFunc(func() { stopWatching(); release() }),
 	}, nil
 }
@@ -125,6 +134,10 @@ func (t *Transfer) Open(r teleplay.Range, patches []media.Patch, download bool) 
 	if p, ok := s.(interface{ Position() int64 }); ok && !download && t.streams.Playing != nil {
 		viewer.File = f.ID
 		t.endPlaying = t.streams.Playing(viewer, f, p.Position)
+	}
+	// With a single byte, a player only tests whether the file is available.
+	if measured, ok := s.(playing.Stream); ok && !download && r.Length > 1 && isPlayable(f) {
+		t.measure("", measured)
 	}
 	if patches != nil {
 		return &patchedStream{s, r, patches}

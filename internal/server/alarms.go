@@ -149,6 +149,7 @@ var alarmRules = []alarmRule{
 	}},
 	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
 	{AlarmUnreachable, 0, func(now, _ observation) string { return now.unreachable }},
+	{"stalls", 0, func(now, _ observation) string { return now.stalls }},
 	{"sums", 0, func(now, previous observation) string {
 		struck := map[string]int64{}
 		for _, l := range previous.wireStats.Peers {

@@ -125,6 +125,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 			"holds":     c.handleHolds,
 			"drain":     c.handleDrain,
 			"viewers":   c.handleViewers,
+			"playing":   c.handlePlaying,
 			"inventory": c.handleInventory,
 			"keep":      c.keeping.handleOrder,
 			"backup":    c.backups.Handle,

@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/ring"
@@ -33,7 +34,9 @@ type convertCalls struct {
 }
 
 // open returns the node's converter, which takes no new jobs after ctx has ended. closeService ends all its processes.
-func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *node.Engine, readings *keep.Readings) (_ *convert.Service, closeService func()) {
+func (k *convertCalls) open(
+	ctx context.Context, s *config.Settings, engine *node.Engine, readings *keep.Readings, tracker *playing.Tracker,
+) (_ *convert.Service, closeService func()) {
 	c, openStream := k.cluster, k.cluster.posts.streamOpener(engine)
 	o := convert.Options{
 		Name: s.Name(), Site: s.Site, Pictures: s.PictureLimit(), Dir: filepath.Join(string(s.DataDir), "converted"), DiskSize: int64(s.ConvertDiskSize),
@@ -47,7 +50,7 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 			}
 			return engine.Skim(ctx, f, maxSkimmed)
 		},
-		Cached: engine.Cached, AtHome: engine.CachedAnywhere, Playing: readings.Add, Log: c.log,
+		Cached: engine.Cached, AtHome: engine.CachedAnywhere, Playing: readings.Add, Tracker: tracker, Log: c.log,
 	}
 	if c.ring != nil {
 		o.Cluster = k

@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/move/refusal"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
@@ -24,6 +25,7 @@ type monitor struct {
 	collector
 	cluster     *cluster
 	converter   *convert.Service
+	tracker     *playing.Tracker
 	alarms      alarms
 	incidents   incidents
 	leaderTasks atomic.Pointer[LeaderTasks] // what this node runs only while it leads; nil = it does not lead
@@ -43,6 +45,7 @@ type observation struct {
 	differentSettings []string
 	wrongLibrary      string // see libraryIdentity.problem
 	unreachable       string // see unreachableNodes.problem
+	stalls            string // see playing.Tracker.Problem
 
 	members      []ring.Member
 	ringStats    ring.Stats
@@ -106,6 +109,7 @@ func (m *monitor) observe() (s observation) {
 	if m.disk != nil {
 		s.disk = m.disk.Room()
 	}
+	s.stalls = m.tracker.Problem()
 	bots := m.pool.Status()
 	if l := m.leaderTasks.Load(); l != nil {
 		s.leaseRenewal, s.autoDelete = l.DB.RenewalTime(), l.bot.AutoDelete()

@@ -161,11 +161,13 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		memory: s.MemoryCacheSize(), cluster: c, name: s.Name(), url: s.URL(), secret: string(s.JWTSecret),
 	}
 	var readings keep.Readings
-	converter, closeConverter := c.converts.open(ctx, &s, engine, &readings)
+	mon.tracker = c.newTracker(s.Name(), pool)
+	converter, closeConverter := c.converts.open(ctx, &s, engine, &readings, mon.tracker)
 	defer closeConverter()
 	mon.converter = converter
 	apiOptions := api.Options{
 		Playing:           readings.Add,
+		Tracker:           mon.tracker,
 		Converter:         converter,
 		Protocols:         []api.Protocol{dav.Protocol(), jellyfinProtocol(&s)},
 		Open:              c.posts.streamOpener(engine),
@@ -254,6 +256,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		log.Warn("this node uses another MTProto server instead of Telegram", "dc", string(s.DC))
 	}
 	streamTasks.Go(func() error { chunkIndex.Run(streamCtx); return nil })
+	streamTasks.Go(func() error { mon.tracker.Run(streamCtx); return nil })
 	g.Go(func() error { readings.Run(ctx, c.reportViewers); return nil })
 	g.Go(func() error { answerDiscovery(ctx, &s, log); return nil })
 	g.Go(func() error { c.hold.run(ctx); return nil })

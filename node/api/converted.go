@@ -200,6 +200,7 @@ func (rt convertedRoutes) sendPlaylist(ctx context.Context, q *request, r conver
 type conversion struct {
 	convert.Response
 	request convert.Request
+	get     library.Convert
 	ctx     context.Context // ends with Close, and when the client disconnects or loses its access
 	end     func()
 }
@@ -214,6 +215,7 @@ func (rt convertedRoutes) convert(ctx context.Context, q *request, r convert.Req
 	reading, cancel := context.WithCancelCause(rt.whileRunning) // the body is read after ctx has ended
 	stopWatching := rt.disconnects.watch(q, func() { cancel(errClientGone) })
 	c := &conversion{request: r, ctx: reading, end: sync.OnceFunc(func() { stopWatching(); cancel(nil); transfer.End() })}
+	c.get = transfer.Converter(r, rt.converter.Get)
 	ready := false
 	defer func() {
 		if !ready {
@@ -221,7 +223,7 @@ func (rt convertedRoutes) convert(ctx context.Context, q *request, r convert.Req
 		}
 	}()
 	stopWaiting := context.AfterFunc(ctx, func() { cancel(nil) })
-	c.Response, err = rt.converter.Get(reading, r)
+	c.Response, err = c.get(reading, r)
 	switch inTime := stopWaiting(); {
 	case errors.Is(context.Cause(reading), errClientGone):
 		return nil, errClientGone

@@ -73,7 +73,7 @@ func (s *singleStream) Read(p []byte) (n int, _ error) {
 func (s *singleStream) openNext() error {
 	c := s.conversion
 	_ = c.Body.Close()
-	fragment, err := s.converter.Get(c.ctx, s.next)
+	fragment, err := c.get(c.ctx, s.next)
 	c.Body = fragment.Body
 	s.next.Number++
 	return err

@@ -61,6 +61,7 @@ var withoutIdempotencyKey = map[string]string{
 	"PUT /api/admin/join-requests/{id}":     "giving the same answer changes nothing",
 	"PUT /api/admin/lookups":                "setting the current values changes nothing",
 	"POST /api/files/{id}/converted/stop":   "a player that has left cannot leave again",
+	"POST /api/files/{id}/playing":          "the same state again changes nothing",
 	"PATCH /api/uploads/{id}":               "a repeated piece has the wrong offset",
 	"PUT /api/uploads/{id}/pieces/{offset}": "a repeated piece changes nothing",
 	"POST /api/uploads/{id}/finish":         "each segment gets only one post",

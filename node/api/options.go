@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/apk"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/node/api/internal/addresses"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
@@ -35,6 +36,8 @@ type Options struct {
 	// Playing is told of each stream that is no download, if the Stream has the method Position of node.Reader. The API
 	// calls end when the stream has ended. nil = nobody is told.
 	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
+	// Tracker knows who plays something, and why players stall; nil = nobody is listed.
+	Tracker *playing.Tracker
 	// Converter converts films while they play; nil = no node has ffmpeg.
 	Converter Converter
 	// Peers gives access to the other nodes of the cluster; nil = this node runs alone.
@@ -166,6 +169,7 @@ func New(o Options) *API {
 	open := func(client string, f teleplay.File, r teleplay.Range) library.Stream { return o.Open(client, f, r) }
 	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, clientconn.PauseAfter}
 	a.streams.streams.Playing = o.Playing
+	a.streams.streams.Tracker = o.Tracker
 	a.streams.streams.CutOff = newCacheRoutes(o).isCutOff
 	a.node = nodeRoutes{
 		lifetime:      a.lifetime,

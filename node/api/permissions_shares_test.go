@@ -23,7 +23,7 @@ var (
 		"POST /api/tv/progress", "PATCH /api/files/{id}/tracks",
 		"POST /api/files/{id}/prepare", "POST /api/stream/prefetch", "POST /api/files/{id}/ticket", "POST /api/files/batch-mark",
 		"PUT /api/thumbnail/{id}", "POST /api/trash/restore", "POST /api/uploads/check",
-		"POST /api/uploads/read-back", "POST /api/keeps", "POST /api/files/{id}/converted/stop",
+		"POST /api/uploads/read-back", "POST /api/keeps", "POST /api/files/{id}/converted/stop", "POST /api/files/{id}/playing",
 		"POST /api/profiles", "PATCH /api/profiles/{id}",
 		"POST /api/lists/{id}/items", "PATCH /api/lists/{id}/items", "DELETE /api/lists/{id}/items",
 	}

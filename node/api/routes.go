@@ -211,6 +211,7 @@ func (a *API) routes() []route {
 		r("HEAD", p("/api/files/{id}/converted/{version}/{part}"), authStream, access.Watch, Streams, nil).
 			fromFile(a.streams, converted.serveConverted).takesTickets(),
 		r("POST", p("/api/files/{id}/converted/stop"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.stopConverting).takesTickets(),
+		r("POST", p("/api/files/{id}/playing"), authStream, access.Watch, Streams, nil).fromFile(a.streams, a.streams.reportPlaying).takesTickets(),
 		r("GET", p("/api/files/{id}/previews/{seconds}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.servePreview).takesTickets(),
 		r("GET", p("/api/files/{id}/picture"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.servePicture).takesTickets(),
 		r("GET", p("/api/archive"), authUser, access.Watch, Reads, a.streams.downloadArchive),
@@ -243,6 +244,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/connection"), authUser, access.Watch, Reads, cached.getConnection),
 		r("GET", p("/api/cluster"), authUserAnyNode, access.ListNodes, Reads, a.node.cluster),
 		r("GET", p("/api/admin/status"), authUserAnyNode, access.Manage, Reads, a.adminOnly(a.node.status)),
+		r("GET", p("/api/admin/playing"), authUser, access.Manage, Reads, a.adminOnly(listPlaying)).isRecent(),
 		r("POST", p("/api/admin/nodes/{node}/drain"), authUserAnyNode, access.Manage, Writes, a.adminOnly(a.node.drainNode)),
 		r("POST", p("/api/admin/nodes/{node}/remove"), authUser, access.Manage, Writes, withMachines(machines.remove)).needsAllParts(),
 		r("GET", p("/api/admin/machines"), authUser, access.Manage, Reads, withMachines(machines.listMachines)).needsAllParts(),

@@ -7,6 +7,7 @@ import {
   type Page,
 } from '@playwright/test'
 import { Household } from './household'
+import { MAY_FAIL } from './screen'
 
 export interface Fixtures {
   /** What the console and the network showed that must not be. A test that provokes it takes it out. */
@@ -30,8 +31,7 @@ export function collectFaults(context: BrowserContext, faults: string[]): void {
   // Chromium reports violations of the CSP as errors in the console.
   context.on('console', (message) => {
     const { url } = message.location()
-    // The login screen asks who is there; the browser reports the 401 as an error.
-    if (/error|warning/.test(message.type()) && !url.includes('/api/auth/'))
+    if (/error|warning/.test(message.type()) && !MAY_FAIL.test(url))
       faults.push(`${message.text()} ${url}`)
   })
   context.on('weberror', (error) => faults.push(error.error().message))

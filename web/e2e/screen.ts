@@ -53,8 +53,7 @@ export function watch(page: Page, address: string): string[] {
   const faults: string[] = []
   const own = new URL(address).origin
   page.on('console', (m) => {
-    // A login page asks who is there; the browser reports the 401 as an error.
-    const expected = m.location().url.includes('/api/auth/')
+    const expected = MAY_FAIL.test(m.location().url)
     if ((m.type() === 'error' || m.type() === 'warning') && !expected) faults.push(m.text())
   })
   page.on('pageerror', (e) => faults.push(e.message))
@@ -97,3 +96,6 @@ export async function sounds(page: Page, hertz: number) {
     })
   await expect.poll(pitch, { intervals: [100] }).toBeCloseTo(hertz, -2)
 }
+
+/** A login page asks who is there, and a player reports also after its file or login is gone. */
+export const MAY_FAIL = /\/api\/auth\/|\/playing\?/

@@ -23,6 +23,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
@@ -50,6 +51,8 @@ type Options struct {
 	AtHome func(context.Context, teleplay.File) *seekable.File
 	// Playing is keep.Readings.Add; nil = nothing is fetched ahead for viewers.
 	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
+	// Tracker learns what the jobs read and wait for; it may be nil.
+	Tracker *playing.Tracker
 
 	Log *slog.Logger // nil = silent
 }

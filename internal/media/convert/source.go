@@ -47,7 +47,9 @@ func (s *source) reader(ctx context.Context) *seekable.File {
 	if s.request.Background {
 		return s.service.o.Background(ctx, s.request.File)
 	}
-	return seekable.Streamed(ctx, s.request.File, s.service.o.Open)
+	return seekable.Streamed(ctx, s.request.File, func(client string, f teleplay.File, r teleplay.Range) seekable.Stream {
+		return s.measure(s.service.o.Open(client, f, r))
+	})
 }
 
 // input returns the file for ffmpeg. The reads for a job count as those of a player.
@@ -65,6 +67,7 @@ func (s *source) input(f facts.Facts) ffmpeg.Input {
 		if p, ok := stream.(interface{ Position() int64 }); ok && o.Playing != nil && r.Kind.hasJob() && !s.isBeside {
 			endPlaying = o.Playing(keep.Viewer{Client: r.Viewer, User: r.User, File: file.ID, Guest: r.Guest}, file, p.Position)
 		}
+		stream = s.measure(stream)
 		stop := context.AfterFunc(ctx, func() { _ = stream.Close() })
 		return readCloser{stream, func() error { stop(); endPlaying(); return stream.Close() }}, nil
 	}

@@ -1751,6 +1751,7 @@ export interface Schemas {
         | 'sums'
         | 'renewals'
         | 'one_way'
+        | 'stalls'
         | 'channel'
         | 'same_bot'
         | 'auto_delete'

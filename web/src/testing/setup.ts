@@ -37,6 +37,7 @@ beforeEach(() => {
   vi.stubGlobal('BroadcastChannel', FakeChannel)
   vi.spyOn(window, 'scrollTo').mockReturnValue()
   Element.prototype.scrollIntoView = () => undefined
+  navigator.sendBeacon = () => true
   toasts.set([])
   choosing.set('opened')
   const dialog = HTMLDialogElement.prototype

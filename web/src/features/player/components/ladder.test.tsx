@@ -18,7 +18,8 @@ beforeEach(() => {
   vi.spyOn(HTMLMediaElement.prototype, 'canPlayType').mockImplementation((type) =>
     type.includes('mpegurl') ? 'maybe' : '',
   )
-  Object.assign(navigator, { sendBeacon: sendBeacon.mockClear() })
+  sendBeacon.mockClear()
+  navigator.sendBeacon = (url) => String(url).includes('/playing?') || Boolean(sendBeacon(url))
 })
 
 afterEach(() => {

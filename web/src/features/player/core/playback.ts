@@ -101,7 +101,7 @@ export const DECODE = 3
 const FORMAT = 4
 
 /** A server that sends nothing for so many seconds is asked why. Browsers wait for minutes. */
-const PATIENCE = 8
+export const PATIENCE = 8
 /** The same for a node that converts. It may be slow, and would lose its work by a new load. */
 const CONVERTER_PATIENCE = 120
 /** Without Telegram, a film that gets nothing for so many seconds has run out. */
@@ -117,7 +117,7 @@ const STALLS_AFTER = 3
 const RECENT = 60
 
 /** A film that got so many seconds on from its last start has its connection back. */
-const STEADY = 1
+export const STEADY = 1
 
 export function startOf(duration: number | null, time: number): Playback {
   return {

@@ -7,10 +7,12 @@ import { nodes } from '@/lib/nodes'
 import { pause } from '@/lib/pause'
 import type { Plan } from '@/lib/plan'
 import { search } from '@/lib/request'
+import { reportActivity } from '../api/activity'
 import { Converted } from '../api/converted'
 import { saveProgress } from '../api/save-progress'
 import { SupplyWatch } from '../api/supply'
 import { keepTicket } from '../api/ticket'
+import { ActivityReporter } from '../core/activity'
 import { causeOfChange } from '../core/ladder'
 import { type Act, DECODE, type Playback, type PlaybackEvent, step } from '../core/playback'
 import { Reporter } from '../core/reporter'
@@ -84,6 +86,7 @@ export function playNative(
   }
 
   const reporter = new Reporter((place) => saveProgress(file.id, place), serverNow)
+  const activity = new ActivityReporter((now) => reportActivity(file.id, converted.ticket, now))
   const supplyWatch = new SupplyWatch(file.id, signal, (supply) => send({ type: 'supply', supply }))
   const look = () => {
     if (media.readyState > 0) send({ type: 'reading', reading: readingOf(media) })
@@ -93,6 +96,7 @@ export function playNative(
     look()
     report()
     converted.stop()
+    activity.stop()
   }
 
   function send(event: PlaybackEvent) {
@@ -297,6 +301,7 @@ export function playNative(
     signal.addEventListener('abort', nodes.subscribe(followNode))
     clock = setInterval(() => {
       tick()
+      activity.tick(state)
       if (film && !state.ended && !state.trouble) reporter.open(placeOf(state))
       // An element tells of a node that is gone when its bytes are long used up.
       if (state.playing) void nodes.look()

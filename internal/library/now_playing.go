@@ -1,0 +1,105 @@
+package library
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/playing"
+)
+
+// playKey takes the person from the viewer's login, ticket or link, so nobody can play or report for another one.
+func playKey(v access.Viewer, address string) playing.Key {
+	if v.Link != nil {
+		return playing.Key{Who: playing.Who{Link: v.Link.ID}, Part: address}
+	}
+	return playing.Key{Who: playing.Who{User: v.User.ID, Session: v.Session}}
+}
+
+// isPlayable goes by the type, because the file of a ticket has no kind.
+func isPlayable(f teleplay.File) bool {
+	mime, _ := MediaType(f)
+	return strings.HasPrefix(mime, "video/") || strings.HasPrefix(mime, "audio/")
+}
+
+// ReportPlaying records what the viewer's player does with a file.
+func (s *Streams) ReportPlaying(v access.Viewer, address string, f teleplay.File, state playing.State) {
+	if key := playKey(v, address); isPlayable(f) {
+		key.File = f.ID
+		s.Tracker.Report(key, f, state)
+	}
+}
+
+func (t *Transfer) measure(version string, s playing.Stream) {
+	t.key.File = t.files[0].ID
+	t.endMeasuring = t.streams.Tracker.Add(t.key, t.files[0], version, s)
+}
+
+// Convert asks a converter; convert.Service.Get is one.
+type Convert func(context.Context, convert.Request) (convert.Response, error)
+
+// Converter returns the function for the request first, and for the transfer's further requests to a converter.
+func (t *Transfer) Converter(first convert.Request, get Convert) Convert {
+	if !first.IsPlayed() {
+		return get
+	}
+	m := new(convert.Meter)
+	t.measure(first.Version.String(), m)
+	return func(ctx context.Context, r convert.Request) (convert.Response, error) { return m.Get(ctx, r, get) }
+}
+
+// NowPlaying is what one administrator may know about the players of all nodes.
+type NowPlaying struct {
+	Playing []shownPlay  `json:"playing"`
+	Stalls  []shownStall `json:"stalls"`
+}
+
+type shownPlayer struct {
+	Person *string `json:"person"` // nil = a guest
+	Device string  `json:"device"`
+}
+
+type shownPlay struct {
+	shownPlayer
+	playing.Status
+	Title *string `json:"title"`
+}
+
+type shownStall struct {
+	shownPlayer
+	playing.Node
+	playing.Stall
+}
+
+// NowPlaying is for administrators. It has the titles of only those files that the view has at this moment.
+func (v *View) NowPlaying(ctx context.Context, accounts *access.Accounts) (_ NowPlaying, failure error) {
+	if !v.admin {
+		return NowPlaying{}, teleplay.ErrNotFound
+	}
+	players := map[playing.Who]shownPlayer{}
+	player := func(who playing.Who) shownPlayer {
+		if _, known := players[who]; !known && who.Link == 0 && failure == nil {
+			person, device, err := accounts.LoginNames(ctx, who.User, who.Session)
+			players[who], failure = shownPlayer{&person, device}, err
+		}
+		return players[who]
+	}
+	list := NowPlaying{[]shownPlay{}, []shownStall{}}
+	plays, stalls := v.library.o.Streams.Tracker.All(ctx)
+	for _, p := range plays {
+		shown := shownPlay{shownPlayer: player(p.Who), Status: p.Status}
+		if f, err := v.File(ctx, p.File); err == nil {
+			shown.Title = new(f.Label())
+		} else if !errors.Is(err, teleplay.ErrNotFound) {
+			return list, err
+		}
+		list.Playing = append(list.Playing, shown)
+	}
+	for _, s := range stalls {
+		list.Stalls = append(list.Stalls, shownStall{player(s.Who), s.Node, s.Stall})
+	}
+	return list, failure
+}

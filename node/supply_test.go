@@ -1,0 +1,49 @@
+package node_test
+
+import (
+	"io"
+	"testing"
+	"testing/synctest"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/media/playing"
+	"github.com/teleplay/teleplay/node"
+)
+
+func wantSupply(t *testing.T, r *node.Reader, want playing.Supply) {
+	t.Helper()
+	synctest.Wait()
+	if got := r.TakeSupply(); got != want {
+		t.Errorf("the supply is %+v, want %+v", got, want)
+	}
+}
+
+func TestSupplyNamesWaitsAndSources(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		fetch, open := gate()
+		e, f := engine(t, &source{fetch: fetch}), file(3*mib)
+		first, second := e.Open(f, whole(f)), e.Open(f, whole(f))
+		defer first.Close()
+		defer second.Close()
+		go first.WriteTo(io.Discard)
+		wantSupply(t, first, playing.Supply{Waits: playing.Telegram})
+		open()
+		wantSupply(t, first, playing.Supply{Sent: playing.Sources{Telegram: f.Size}})
+		wantSupply(t, first, playing.Supply{})
+		go second.Read(make([]byte, 100))
+		wantSupply(t, second, playing.Supply{Sent: playing.Sources{Memory: 100}})
+	})
+}
+
+func TestSupplyFromDisk(t *testing.T) {
+	for _, w := range []io.Writer{io.Discard, new(fileClient)} {
+		withFilmOnDisk(t, nil, func(t *testing.T, e *node.Engine, _ *cache.Disk, _ *source, f teleplay.File) {
+			r := e.Open(f, whole(f))
+			defer r.Close()
+			r.PreferFiles()
+			_, _ = r.WriteTo(w)
+			wantSupply(t, r, playing.Supply{Sent: playing.Sources{Disk: f.Size}})
+		})
+	}
+}
