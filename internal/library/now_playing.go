@@ -7,7 +7,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/playing"
 )
 
@@ -27,28 +26,17 @@ func isPlayable(f teleplay.File) bool {
 
 // ReportPlaying records what the viewer's player does with a file.
 func (s *Streams) ReportPlaying(v access.Viewer, address string, f teleplay.File, state playing.State) {
-	if key := playKey(v, address); isPlayable(f) {
+	key := playKey(v, address)
+	if isPlayable(f) {
 		key.File = f.ID
 		s.Tracker.Report(key, f, state)
 	}
 }
 
-func (t *Transfer) measure(version string, s playing.Stream) {
+// Measure lists the viewer as playing the transfer's only file. Open calls it; version names what a converter sends instead.
+func (t *Transfer) Measure(version string, s playing.Stream) {
 	t.key.File = t.files[0].ID
 	t.endMeasuring = t.streams.Tracker.Add(t.key, t.files[0], version, s)
-}
-
-// Convert asks a converter; convert.Service.Get is one.
-type Convert func(context.Context, convert.Request) (convert.Response, error)
-
-// Converter returns the function for the request first, and for the transfer's further requests to a converter.
-func (t *Transfer) Converter(first convert.Request, get Convert) Convert {
-	if !first.IsPlayed() {
-		return get
-	}
-	m := new(convert.Meter)
-	t.measure(first.Version.String(), m)
-	return func(ctx context.Context, r convert.Request) (convert.Response, error) { return m.Get(ctx, r, get) }
 }
 
 // NowPlaying is what one administrator may know about the players of all nodes.

@@ -137,7 +137,7 @@ func (t *Transfer) Open(r teleplay.Range, patches []media.Patch, download bool) 
 	}
 	// With a single byte, a player only tests whether the file is available.
 	if measured, ok := s.(playing.Stream); ok && !download && r.Length > 1 && isPlayable(f) {
-		t.measure("", measured)
+		t.Measure("", measured)
 	}
 	if patches != nil {
 		return &patchedStream{s, r, patches}

@@ -200,7 +200,7 @@ func (rt convertedRoutes) sendPlaylist(ctx context.Context, q *request, r conver
 type conversion struct {
 	convert.Response
 	request convert.Request
-	get     library.Convert
+	meter   convert.Meter
 	ctx     context.Context // ends with Close, and when the client disconnects or loses its access
 	end     func()
 }
@@ -215,7 +215,9 @@ func (rt convertedRoutes) convert(ctx context.Context, q *request, r convert.Req
 	reading, cancel := context.WithCancelCause(rt.whileRunning) // the body is read after ctx has ended
 	stopWatching := rt.disconnects.watch(q, func() { cancel(errClientGone) })
 	c := &conversion{request: r, ctx: reading, end: sync.OnceFunc(func() { stopWatching(); cancel(nil); transfer.End() })}
-	c.get = transfer.Converter(r, rt.converter.Get)
+	if r.IsPlayed() {
+		transfer.Measure(r.Version.String(), &c.meter)
+	}
 	ready := false
 	defer func() {
 		if !ready {
@@ -223,7 +225,7 @@ func (rt convertedRoutes) convert(ctx context.Context, q *request, r convert.Req
 		}
 	}()
 	stopWaiting := context.AfterFunc(ctx, func() { cancel(nil) })
-	c.Response, err = c.get(reading, r)
+	c.Response, err = c.meter.Get(reading, r, rt.converter.Get)
 	switch inTime := stopWaiting(); {
 	case errors.Is(context.Cause(reading), errClientGone):
 		return nil, errClientGone

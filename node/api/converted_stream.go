@@ -73,7 +73,7 @@ func (s *singleStream) Read(p []byte) (n int, _ error) {
 func (s *singleStream) openNext() error {
 	c := s.conversion
 	_ = c.Body.Close()
-	fragment, err := c.get(c.ctx, s.next)
+	fragment, err := c.meter.Get(c.ctx, s.next, s.converter.Get)
 	c.Body = fragment.Body
 	s.next.Number++
 	return err

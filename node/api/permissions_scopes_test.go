@@ -93,7 +93,7 @@ func TestNarrowScopesStayNarrow(t *testing.T) {
 		logout, reads := path == "/api/auth/logout", method == "GET" || method == "HEAD"
 		own := logout || path == "/api/auth/me"
 		plays := slices.Contains([]string{"progress", "from-nfo", "dismiss", "batch-mark", "ticket", "prepare", "prefetch", "stop", "tracks"}, last) ||
-			method+path == "PATCH/api/files/{id}"
+			path == "/api/files/{id}/playing" || method+path == "PATCH/api/files/{id}"
 		want := map[teleplay.Scope]bool{
 			teleplay.ScopeAll:       true,
 			teleplay.ScopeUpload:    own || under("/api/uploads"),

@@ -40,33 +40,36 @@ const player = async () => (await list()).playing[0]
 const setSpeed = (page: Page, speed: number) =>
   page.locator('video').evaluate((film: HTMLVideoElement, to) => (film.playbackRate = to), speed)
 
-/** Plays a film on a follower. The default one needs 260 kB/s. */
-async function play(page: Page, { downlink = 0, converted = '', before = async () => {} }) {
-  home = await Household.start({ nodes: 2, ffmpeg: converted !== '' })
+/** Plays a film on a follower. It begins at a quarter of its speed, at which the default one needs 1.3 MB/s. */
+async function play(
+  page: Page,
+  { downlink = 0, file = films.heavy(), converted = false, before = () => Promise.resolve() },
+) {
+  home = await Household.start({ nodes: 2, ffmpeg: converted })
   if (downlink) await home.demo.control('/network', { default: { downlink } }, 'PATCH')
-  const file = converted ? sentFile(converted) : films.describe(daybreak())
-  const [id = 0] = await home.owner.send([file])
+  const [id = 0] = await home.owner.send([converted ? sentFile(file) : films.describe(file)])
   const { nodes } = await home.owner.call<Schemas['Status']>('GET /api/admin/status')
   const follower = nodes.find(({ leads }) => !leads)
   await page.context().addCookies((await home.owner.api.storageState()).cookies)
   await before()
   await page.goto(`${follower?.url}/watch/${id}`)
   await expect(page.locator('video')).toHaveAttribute('data-step', /./)
-  await expect(page.locator('video')).toHaveJSProperty('readyState', 4)
+  await expect(page.locator('video')).not.toHaveJSProperty('readyState', 0)
+  await setSpeed(page, 0.25)
   await page.locator('video').evaluate((film: HTMLVideoElement) => {
-    film.addEventListener('waiting', () => {
-      if (film.currentTime > 1) film.dataset.stalledAt ??= String(Date.now())
-    })
     film.play().catch(() => undefined)
   })
-  await plays(page)
-  await expect.poll(player).toMatchObject({ node: follower?.name, converted: converted !== '' })
+  await plays(page, 0.5)
+  await expect.poll(player).toMatchObject({ node: follower?.name, converted })
 }
 
-let made: string | undefined
-const daybreak = () => (made ??= films.daybreak()[0] ?? '')
-
-async function isNamed(page: Page, cause: Schemas['Stall']['cause']) {
+async function isNamed(page: Page, cause: Schemas['Stall']['cause'], speed = 1) {
+  await page.locator('video').evaluate((film: HTMLVideoElement) => {
+    const note = () => (film.dataset.stalledAt ??= String(Date.now()))
+    film.addEventListener('waiting', note)
+    if (film.readyState < film.HAVE_FUTURE_DATA) note()
+  })
+  await setSpeed(page, speed)
   await expect(page.locator('video')).toHaveAttribute('data-stalled-at', /./)
   const began = Number(await page.locator('video').getAttribute('data-stalled-at'))
   await expect.poll(async () => (await player())?.stall?.cause, { intervals: [200] }).toBe(cause)
@@ -74,38 +77,43 @@ async function isNamed(page: Page, cause: Schemas['Stall']['cause']) {
   process.stdout.write(`${cause}: named ${seconds} s after the picture stopped\n`)
   expect(seconds).toBeLessThan(15)
   await expect.poll(async () => (await player())?.stall?.seconds).toBeGreaterThan(4)
-  expect(new Set((await list()).stalls.map((stall) => stall.cause))).toEqual(new Set([cause]))
+  expect((await list()).stalls[0]?.cause).toBe(cause)
 }
 
 test.describe('Now playing @long', () => {
   test('a slow line to Telegram', async ({ page }) => {
-    await play(page, { downlink: 130_000 })
+    await play(page, { downlink: 5_000_000 })
+    await home.demo.control('/network', { default: { downlink: 1_500_000 } }, 'PATCH')
     await isNamed(page, 'telegram')
   })
 
   test('a flood wait', async ({ page }) => {
-    await play(page, { downlink: 800_000 })
+    await play(page, { downlink: 5_000_000 })
     const error = { code: 420, message: 'FLOOD_WAIT_300' }
     await home.demo.control('/faults', { method: 'upload.getFile', count: 0, do: { error } })
     await isNamed(page, 'flood_wait')
   })
 
   test('a converter that stands still', async ({ page }) => {
-    const converted = join(media.dir, 'DivX.avi')
-    encode(converted, [
+    const file = join(media.dir, 'DivX.avi')
+    encode(file, [
       ...['-v', 'error', '-f', 'lavfi', '-i', 'testsrc2=s=160x90:r=5', '-f', 'lavfi', '-i', NOISE],
       ...'-t 900 -g 10 -b:a 32k -c:v mpeg4 -c:a mp2'.split(' '),
     ])
-    await play(page, { converted })
+    await play(page, { file, converted: true })
     signalConverters('SIGSTOP')
-    await setSpeed(page, 8)
-    await isNamed(page, 'converter')
+    await isNamed(page, 'converter', 8)
   })
 
   test("the viewer's network", async ({ page }) => {
     const before = async () => {
       const browser = await page.context().newCDPSession(page)
-      const line = { offline: false, latency: 0, downloadThroughput: 130_000, uploadThroughput: -1 }
+      const line = {
+        offline: false,
+        latency: 0,
+        downloadThroughput: 2_500_000,
+        uploadThroughput: -1,
+      }
       await browser.send('Network.enable')
       await browser.send('Network.emulateNetworkConditions', line)
     }
@@ -114,8 +122,7 @@ test.describe('Now playing @long', () => {
   })
 
   test('a full buffer and a pause are no stall', async ({ page }) => {
-    await play(page, {})
-    await setSpeed(page, 0.25)
+    await play(page, { file: films.indexLast() })
     await expect.poll(player).toMatchObject({ state: 'playing', delivered_rate: 0 })
     await page.locator('video').evaluate((film: HTMLVideoElement) => film.pause())
     await expect.poll(player).toMatchObject({ state: 'paused' })

@@ -24,7 +24,8 @@ func (m *Meter) Get(ctx context.Context, r Request, get func(context.Context, Re
 	response, err := get(ctx, r)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.supply.Waits, m.supply.Failed = playing.CauseOf(err, playing.Converter), err != nil; err != nil {
+	m.supply.Waits, m.supply.Failed = playing.CauseOf(err, playing.Converter), err != nil
+	if err != nil {
 		return response, err
 	}
 	seconds := r.File.Duration / float64(max(1, response.Segments)) // of an average fragment

@@ -171,7 +171,8 @@ func (p *play) stalledFor(now time.Time) (time.Duration, bool) {
 	if !p.listed || p.requested.IsZero() { // only the node that sends the file knows the cause
 		return 0, false
 	}
-	switch waited := now.Sub(p.changed); p.report(now) {
+	waited := now.Sub(p.changed)
+	switch p.report(now) {
 	case Stalled:
 		return waited, p.stalled || waited >= minStall
 	case Loading:
@@ -187,7 +188,8 @@ func (p *play) stalledFor(now time.Time) (time.Duration, bool) {
 func (p *play) judge(now time.Time) (isNew bool) {
 	waited, stalled := p.stalledFor(now)
 	continues := p.stalled
-	if p.stalled = stalled; !stalled {
+	p.stalled = stalled
+	if !stalled {
 		return false
 	}
 	if continues {

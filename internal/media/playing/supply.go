@@ -97,7 +97,8 @@ type votes map[Cause]int
 func (v votes) winner() (cause Cause) {
 	most, all := 0, 0
 	for _, c := range []Cause{FloodWait, Telegram, OtherNode, Disk, Converter} {
-		if all += v[c]; v[c] > most {
+		all += v[c]
+		if v[c] > most {
 			cause, most = c, v[c]
 		}
 	}

@@ -37,7 +37,7 @@ type Options struct {
 	Ask    func(ctx context.Context, node string, q Question) (List, error)
 }
 
-// Tracker has the plays and the stalls of one node. It is safe for concurrent use. Add, Report and All also work
+// Tracker has the plays and the stalls of one node. It is safe for concurrent use. Add, Report, Problem and All also work
 // on a nil Tracker, which tracks nothing.
 type Tracker struct {
 	o Options
@@ -125,7 +125,8 @@ func (t *Tracker) Report(key Key, f teleplay.File, state State) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if p, now := t.find(key, f), time.Now(); p != nil {
+	p, now := t.find(key, f), time.Now()
+	if p != nil {
 		if p.report(now) != state {
 			p.changed = now
 		}
@@ -183,11 +184,13 @@ func (t *Tracker) measure(now time.Time) {
 	defer t.mu.Unlock()
 	for owner, list := range t.plays {
 		list = slices.DeleteFunc(list, func(p *play) bool { return p.isOver(now) })
-		if t.plays[owner] = list; len(list) == 0 {
+		t.plays[owner] = list
+		if len(list) == 0 {
 			delete(t.plays, owner)
 		}
 		for _, p := range list {
-			if p.measure(now, explain); owner != (Who{}) && p.judge(now) {
+			p.measure(now, explain)
+			if owner != (Who{}) && p.judge(now) {
 				t.stalls = append(t.stalls[max(0, len(t.stalls)+1-maxStalls):], p.stall)
 			}
 		}
@@ -199,6 +202,9 @@ func (t *Tracker) measure(now time.Time) {
 
 // Problem returns the text of an alarm while a player of this node stalls, or else "". It names no person and no file.
 func (t *Tracker) Problem() string {
+	if t == nil {
+		return ""
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, s := range slices.Backward(t.stalls) {

@@ -38,7 +38,8 @@ func withAudience(t *testing.T, test func(*audience)) {
 		a.admin, a.adminID = a.logIn(0)
 		a.member, _ = a.logIn(1)
 		a.control("POST", a.chat(1), map[string]any{"media": map[string]any{
-			"kind": "video", "file_name": "Secret.mp4", "duration": 1000, "width": 640, "height": 360, "source": map[string]any{"seed": 1, "size": 1000 * watchedRate},
+			"kind": "video", "file_name": "Secret.mp4", "duration": 1000, "width": 640, "height": 360,
+			"source": map[string]any{"seed": 1, "size": 1000 * watchedRate},
 		}}, nil)
 		a.wait(joinTime)
 		var all struct{ Files []struct{ ID int32 } }
@@ -109,7 +110,7 @@ func (a *audience) floodWait() {
 
 func TestStallsOfOurAppsOnAFollower(t *testing.T) {
 	withAudience(t, func(a *audience) {
-		ticket := a.add(fmt.Sprintf("/api/files/%d/ticket", a.film), nil).Ticket
+		ticket := a.add(fmt.Sprintf("/api/files/%d/ticket", a.film), map[string]any{}).Ticket
 		stream := fmt.Sprintf("/api/stream/%d?ticket=%s", a.film, ticket)
 		report := func(state string) {
 			a.follower.call("", "POST", fmt.Sprintf("/api/files/%d/playing?state=%s&ticket=%s", a.film, state, ticket), nil, nil)
