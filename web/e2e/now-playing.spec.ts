@@ -67,7 +67,9 @@ async function isNamed(page: Page, cause: Schemas['Stall']['cause'], speed = 1) 
   await page.locator('video').evaluate((film: HTMLVideoElement) => {
     const note = () => (film.dataset.stalledAt ??= String(Date.now()))
     film.addEventListener('waiting', note)
-    if (film.readyState < film.HAVE_FUTURE_DATA) note()
+    // A stream that breaks off stops the picture without a wait.
+    film.addEventListener('error', note)
+    if (film.error || film.readyState < film.HAVE_FUTURE_DATA) note()
   })
   await setSpeed(page, speed)
   await expect(page.locator('video')).toHaveAttribute('data-stalled-at', /./)
