@@ -186,6 +186,8 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 		}
 		key, known = connector.Keys.Key(l.bot, l.dc)
 	}
+	traced := connector.traceConnection(l.bot, l.dc)
+	defer func() { traced.ended(lifetime, err) }()
 	conn, err := connector.dialer.Dial(ctx, l.dc, l.preferMedia && known)
 	if err != nil {
 		return false, err
@@ -244,6 +246,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 		}
 		l.timeouts.Store(0)
 		up = true
+		traced.up()
 		l.mu.Lock()
 		l.conn, l.endConn = mtprotoConn, end
 		close(l.up)
@@ -300,7 +303,7 @@ func (l *lane) initConnection(ctx context.Context, end context.CancelCauseFunc, 
 		return nil
 	}
 	defer time.AfterFunc(prepareTimeout, timeOut).Stop()
-	return l.prepare(ctx, noUpdatesConn{c}, made)
+	return l.prepare(ctx, noUpdatesConn{l, c}, made)
 }
 
 // disconnect closes the lane's present connection with err as the reason. The method run then

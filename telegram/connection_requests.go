@@ -114,12 +114,9 @@ func (l *lane) send(request bin.Encoder, response bin.Decoder, done func(error))
 	l.calls.Add(1)
 	l.pending++
 	l.mu.Unlock()
-	if l.onUpdates == nil {
-		request = withoutUpdates(request)
-	}
 	go func() {
 		defer l.calls.Done()
-		err := conn.Invoke(context.Background(), request, response)
+		err := l.invoke(context.Background(), conn, l.onUpdates != nil, request, response)
 		if errpolicy.GotResponse(err) {
 			l.responses.Add(1)
 			l.timeouts.Store(0)
@@ -177,8 +174,11 @@ type encodeOnly struct{ bin.Encoder }
 func (encodeOnly) Decode(*bin.Buffer) error { return errors.ErrUnsupported }
 
 // noUpdatesConn is an MTProto connection whose requests do not make Telegram send updates on it.
-type noUpdatesConn struct{ *mtproto.Conn }
+type noUpdatesConn struct {
+	lane *lane
+	conn *mtproto.Conn
+}
 
 func (c noUpdatesConn) Invoke(ctx context.Context, request bin.Encoder, response bin.Decoder) error {
-	return c.Conn.Invoke(ctx, withoutUpdates(request), response)
+	return c.lane.invoke(ctx, c.conn, false, request, response)
 }

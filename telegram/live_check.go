@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/gotd/td/tg"
@@ -32,6 +33,7 @@ const (
 // liveCheck is one call of Pool.CheckLive.
 type liveCheck struct {
 	pool      *Pool
+	person    int64
 	report    func(LiveResult)
 	nextWrite time.Time // the post is not made or edited before this time
 }
@@ -44,13 +46,18 @@ type liveBot struct {
 }
 
 // CheckLive posts a test file in the storage channel, repeats that call, reads the file with each bot, and logs in at
-// another data centre. Then it edits the post, replaces its file by a large one, and deletes it. It calls report after
-// each step. The pool must be running, and its first bot must be the main bot.
+// another data centre. It tries the calls for attached channels. Then it edits the post, replaces its file by a large one,
+// and deletes it. It calls report after each step. The pool must be running, and its first bot must be the main bot.
 //
 // CheckLive sends one request at a time, except for the parts of the large file. It asks for no updates, so it does
 // not disturb a running node. If ctx ends, CheckLive still deletes the post before it returns.
 func (p *Pool) CheckLive(ctx context.Context, report func(LiveResult)) {
-	c := &liveCheck{pool: p, report: report}
+	p.CheckLiveFor(ctx, 0, report)
+}
+
+// CheckLiveFor is like CheckLive, and also sends a message to the person with this Telegram id; 0 = to nobody.
+func (p *Pool) CheckLiveFor(ctx context.Context, person int64, report func(LiveResult)) {
+	c := &liveCheck{pool: p, person: person, report: report}
 	if p.err != nil || len(p.helpers) == 0 {
 		report(LiveResult{Step: "telegram", Failed: true, Text: "the settings for Telegram are not valid"})
 		return
@@ -62,6 +69,7 @@ func (p *Pool) CheckLive(ctx context.Context, report func(LiveResult)) {
 	c.ok("telegram", "the bots connect to %s, with %s", server, p.connector.Proxy.proxy.Kind())
 	if bots := c.usableBots(ctx); len(bots) > 0 {
 		c.checkPost(ctx, bots)
+		c.checkChat(ctx, bots[0])
 	}
 	if ctx.Err() != nil {
 		report(LiveResult{Step: "live", Failed: true, Text: "the check was interrupted"})
@@ -203,7 +211,11 @@ func (b *botClient) liveProblem(err error) (problem, hint string) {
 	case fromTelegram, do.Kind == errpolicy.KindWrongServer, do.Kind == errpolicy.KindKeyStore,
 		do.Kind == errpolicy.KindConnection, do.Kind == errpolicy.KindTimeout, do.Kind == errpolicy.KindClock:
 		checkup := b.explain(err)
-		return checkup.Problem, checkup.Hint
+		public := strings.NewReplacer()
+		if name := errpolicy.PublicName(err); name != "" {
+			public = strings.NewReplacer(errpolicy.TelegramMessage(err), name)
+		}
+		return public.Replace(checkup.Problem), public.Replace(checkup.Hint)
 	default:
 		return fmt.Sprintf("gets an error of the kind %q", do.Kind), ""
 	}

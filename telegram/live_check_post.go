@@ -59,6 +59,7 @@ func (c *liveCheck) checkPost(ctx context.Context, bots []liveBot) {
 	}
 	c.checkPinned(ctx, main)
 	c.checkCount(ctx, main, id)
+	c.checkAttachedCalls(ctx, main, id)
 	c.checkSessions(ctx, main)
 	if err := c.loginElsewhere(ctx, main, id); err != nil {
 		c.fail("login", main, "log in at another data centre", err)
@@ -162,7 +163,7 @@ func (c *liveCheck) repeat(ctx context.Context, b liveBot, request *tg.MessagesS
 	switch again := tgconv.SentMessageID(sent, request.RandomID); {
 	case errpolicy.IsStillPosting(err):
 		c.report(LiveResult{Step: "repeat", Warning: true,
-			Text: "Telegram answers a repeated post with " + errpolicy.TelegramMessage(err),
+			Text: "Telegram answers a repeated post with " + errpolicy.PublicName(err),
 			Hint: "please report this; TelePlay searches for the first post instead"})
 	case err != nil:
 		c.fail("repeat", b, "repeat the post", err)

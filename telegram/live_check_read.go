@@ -26,7 +26,7 @@ func (c *liveCheck) checkPinned(ctx context.Context, b liveBot) {
 		c.report(LiveResult{
 			Step:    "pinned",
 			Warning: true,
-			Text:    "Telegram answers the request for the pinned post with " + errpolicy.TelegramMessage(err),
+			Text:    "Telegram answers the request for the pinned post with " + errpolicy.PublicName(err),
 			Hint:    "please report this; TelePlay finds the pinned post in the channel's settings instead",
 		})
 	case err != nil:

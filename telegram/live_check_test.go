@@ -90,7 +90,8 @@ func TestLiveCheck(t *testing.T) {
 			steps = append(steps, r.Step)
 		}
 		if got := strings.Join(steps, " "); got !=
-			"telegram bots bots bots upload post repeat read read read pinned count sessions login edit name lanes replace delete" || problems != nil {
+			"telegram bots bots bots upload post repeat read read read pinned count page changes role sessions login edit name lanes replace delete chat" ||
+			problems != nil {
 			t.Errorf("the check has the steps %q and the problems %q", got, problems)
 		}
 		reads := map[int64]int{w.info.Bots[0].ID: -1} // the main bot also asks the other data centre

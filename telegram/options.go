@@ -17,6 +17,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 )
 
 // Options configure a MainBot or a Pool. Both may use the same Options.
@@ -38,6 +39,9 @@ type Options struct {
 	Keys *KeyStore
 	// Log receives the log lines of this package. nil turns them off.
 	Log *slog.Logger
+
+	// Trace records each call and each connection. It may be nil.
+	Trace *calltrace.Trace
 	// Proxy is the proxy for all connections to Telegram. The zero value means none.
 	Proxy Proxy
 	// Dial opens the TCP connections to Telegram or to the proxy. nil means a net.Dialer with a

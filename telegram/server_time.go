@@ -29,9 +29,12 @@ func Skew(ctx context.Context, o Options) (time.Duration, error) {
 	if err != nil {
 		return 0, err
 	}
+	traced := c.traceConnection(0, c.firstDC)
 	conn, err := c.dialer.DialAny(ctx, c.firstDC)
 	if err != nil {
+		traced.ended(ctx, err)
 		return 0, err
 	}
+	traced.up()
 	return c.clock.Skew(), conn.Close()
 }

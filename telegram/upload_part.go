@@ -143,6 +143,8 @@ func newPartMessage(request bin.Encoder) *partMessage {
 	return &partMessage{method: waitKey(request), request: request}
 }
 
+func (m *partMessage) TypeName() string { return m.method }
+
 func (m *partMessage) Encode(b *bin.Buffer) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -20,6 +20,9 @@ const (
 	LeaseFile       = "lease" // a node that leads with PostgreSQL notes its lease there
 )
 
+// LockFile is the file in the data directory that LockDataDir locks.
+const LockFile = "lock"
+
 // LockDataDir creates the data directory and locks it until unlock is called or the process ends.
 // Two nodes with one data directory would use the same auth keys, and Telegram may delete a key
 // that is used from two places.
@@ -32,7 +35,7 @@ func LockDataDir(dir string) (unlock func(), err error) {
 		return nil, dataDirError("cannot create the data directory", dir, err)
 	}
 	_ = os.Chmod(dir, 0o700)
-	f, err := os.OpenFile(filepath.Join(dir, "lock"), os.O_CREATE|os.O_RDWR, 0o600)
+	f, err := os.OpenFile(filepath.Join(dir, LockFile), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, dataDirError("cannot write to the data directory", dir, err)
 	}

@@ -122,6 +122,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 			"setup":     c.settings.handleSetup,
 			"status":    c.handleStatus,
 			"offer":     c.handover.handleOffer,
+			"trace":     c.handleTrace,
 			"holds":     c.handleHolds,
 			"drain":     c.handleDrain,
 			"viewers":   c.handleViewers,

@@ -96,6 +96,7 @@ func (m *monitor) handler() http.Handler {
 		}
 		writeJSON(w, list)
 	})
+	mux.HandleFunc("GET "+BugReportPath, func(w http.ResponseWriter, r *http.Request) { writeJSON(w, m.bugReport(r.Context())) })
 	mux.Handle("POST "+LiveCheckPath, m.liveCheck)
 	mux.Handle(MovePath, MoveHandler(m.secret, m.mover))
 	mux.Handle(MachinesPath, commandHandler(m.secret, m.machineService, answerMachinesCall))

@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/move/refusal"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"
@@ -36,6 +37,9 @@ type monitor struct {
 	name        string
 	url         string
 	memory      int64 // size of the memory cache in bytes
+
+	trace        *calltrace.Trace
+	settingsFact string // from bugreport.SettingsFact
 }
 
 // observation is what this node knows at one moment about itself, its bots and the other nodes.

@@ -23,6 +23,8 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/dav"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/server/bugreport"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
@@ -39,6 +41,8 @@ type Options struct {
 	Dial    func(ctx context.Context, network, address string) (net.Conn, error)
 	Network Network
 	Log     *slog.Logger
+
+	trace *calltrace.Trace // outlives a restart within Run
 }
 
 // Here the compiler checks that these types implement the interfaces of the packages that use them.
@@ -56,6 +60,7 @@ var (
 // has no TELEGRAM_BOT_TOKEN, and runs the node until ctx ends. The node stays connected to the
 // other nodes until its last stream to a client has ended.
 func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) error {
+	o.trace = cmp.Or(o.trace, new(calltrace.Trace))
 	if err := s.CheckNotRemoved(); err != nil {
 		return err
 	}
@@ -123,6 +128,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 			"the bots' auth keys are still encrypted with the old secret, because their file cannot be written: keep the old secret in the settings",
 			"err", err)
 	}
+	tg = WithTrace(tg, &s, o.trace)
 	tg.Dial, tg.Locate, tg.IsOriginal, tg.OnMissing = o.Dial, c.posts.locate, c.posts.isOriginal, c.posts.noteMissing
 	tg.Relocate = c.posts.relocate
 	var apiServer *api.API
@@ -159,6 +165,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		collector: collector{nil, engine, chunks, disk, pool, tg.Keys, c.source}, mainBot: s.BotToken.Bot(), liveCheck: o.LiveCheck(pool),
 		info:   Status{Version: o.Version, Started: time.Now(), DataDir: config.RealPath(s.DataDir), Address: ln.Addr().String()},
 		memory: s.MemoryCacheSize(), cluster: c, name: s.Name(), url: s.URL(), secret: string(s.JWTSecret),
+		trace: o.trace, settingsFact: bugreport.SettingsFact(&s),
 	}
 	var readings keep.Readings
 	mon.tracker = c.newTracker(s.Name(), pool)
@@ -188,6 +195,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		Web:               web.Files(),
 		Version:           o.Version,
 		Name:              s.Name(),
+		Report:            mon.bugReportText,
 		Members:           mon.clientNodes,
 		Status:            mon.clusterStatus,
 		Problems:          Problems,

@@ -135,6 +135,7 @@ func TestStatusWithoutALeader(t *testing.T) {
 	var disconnected atomic.Bool
 	other := srv.AnotherNode(func(o *apitest.Options) {
 		o.Catalog, o.Name, o.AuthUsers = nil, "attic", []int64{700000001, 700000002}
+		o.Report = func(context.Context) string { return "the report" }
 		o.Peers = &api.Peers{Leader: func() (string, bool) { return "leader", !disconnected.Load() }, Call: srv.CallLeader}
 	})
 	for other.Do(apitest.Call{Method: "GET", Path: "/ready"}).StatusCode != 200 { // wait until the node knows which login sessions have ended
@@ -146,6 +147,8 @@ func TestStatusWithoutALeader(t *testing.T) {
 	}
 	other.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/cluster", Token: bob})
 	other.WantStatus(202, apitest.Call{Method: "POST", Path: "/api/admin/nodes/leader/drain", Token: ada})
+	other.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/admin/report", Token: ada})
+	other.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/api/admin/report", Token: bob})
 	status.Token = bob
 	other.WantError(404, "not_found", status)
 	status.Token = ended

@@ -14,6 +14,7 @@ type nodeRoutes struct {
 	clusterStatus func(context.Context) Status
 	problems      func(Status) []Problem
 	drain         func(ctx context.Context, node string) error
+	reportText    func(context.Context) string
 	now           func() time.Time
 	log           *slog.Logger
 }

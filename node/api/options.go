@@ -79,6 +79,8 @@ type Options struct {
 	// Members returns all nodes of the cluster, this node first, including nodes that have recently
 	// stopped or died. It asks no other node; nil = this node runs alone.
 	Members func() []Member
+	// Report returns the report for the developers; nil = there is none.
+	Report func(context.Context) string
 	// Status returns the status of the whole cluster, this node first. It asks the other nodes for
 	// it. nil = this node runs alone.
 	Status func(context.Context) Status
@@ -178,6 +180,7 @@ func New(o Options) *API {
 		clusterStatus: o.Status,
 		problems:      o.Problems,
 		drain:         o.Drain,
+		reportText:    o.Report,
 		now:           o.Now,
 		log:           o.Log,
 	}

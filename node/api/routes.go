@@ -246,6 +246,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/admin/status"), authUserAnyNode, access.Manage, Reads, a.adminOnly(a.node.status)),
 		r("GET", p("/api/admin/playing"), authUser, access.Manage, Reads, a.adminOnly(listPlaying)).isRecent(),
 		r("POST", p("/api/admin/nodes/{node}/drain"), authUserAnyNode, access.Manage, Writes, a.adminOnly(a.node.drainNode)),
+		r("GET", p("/api/admin/report"), authUserAnyNode, access.Manage, Reads, a.adminOnly(a.node.report)),
 		r("POST", p("/api/admin/nodes/{node}/remove"), authUser, access.Manage, Writes, withMachines(machines.remove)).needsAllParts(),
 		r("GET", p("/api/admin/machines"), authUser, access.Manage, Reads, withMachines(machines.listMachines)).needsAllParts(),
 		r("POST", p("/api/admin/invitations"), authUser, access.Manage, Writes, withMachines(machines.invite)).needsAllParts(),

@@ -242,6 +242,17 @@ func (rt nodeRoutes) withChecks(ctx context.Context) Status {
 	return s
 }
 
+// report handles GET /api/admin/report. It also works while no node leads.
+func (rt nodeRoutes) report(ctx context.Context, q *request) error {
+	if rt.reportText == nil {
+		return errNotFound
+	}
+	q.SetContentType("text/plain; charset=utf-8")
+	q.Response.Header.Set("Cache-Control", "no-store")
+	q.SetBodyString(rt.reportText(ctx))
+	return nil
+}
+
 // drainNode handles POST /api/admin/nodes/{node}/drain: it shuts down a node of the cluster. It
 // also works while no node leads.
 func (rt nodeRoutes) drainNode(ctx context.Context, q *request) error {

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 )
 
 const (
@@ -25,6 +26,10 @@ type Page struct {
 	Web    fs.FS // the files of the web app
 	// LoginKey returns the key of a login link for the operator, or "". It is called after the last step.
 	LoginKey func() string
+
+	// Facts and Trace go into the report for the developers. Both may be nil.
+	Facts []string
+	Trace *calltrace.Trace
 }
 
 // Handler returns the handler for all paths.
@@ -34,6 +39,7 @@ func (p *Page) Handler() http.Handler {
 	mux.Handle("GET /api/setup/step", p.call(func(context.Context, Answer) error { return nil }))
 	mux.Handle("POST /api/setup/answer", p.call(p.Wizard.answer))
 	mux.Handle("POST /api/setup/back", p.call(func(_ context.Context, a Answer) error { return p.Wizard.back(a.Step) }))
+	mux.HandleFunc("GET /api/setup/report", p.report)
 	mux.HandleFunc("GET /setup", func(w http.ResponseWriter, r *http.Request) { http.ServeFileFS(w, r, p.Web, "index.html") })
 	mux.Handle("GET /assets/{file}", http.FileServerFS(p.Web))
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {

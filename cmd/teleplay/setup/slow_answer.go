@@ -24,7 +24,7 @@ func (w *Wizard) startWork(ctx context.Context, step Step, a Answer, s snapshot)
 	go func() {
 		defer close(running.ended)
 		defer stop()
-		result, err := step.Take(ctx, a)
+		result, err := w.attempts.take(ctx, step, a)
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.work = nil

@@ -93,8 +93,9 @@ type snapshot struct {
 
 // Wizard leads through a list of steps. Its methods may be called from any goroutine.
 type Wizard struct {
-	plan func() []Step
-	done chan struct{}
+	plan     func() []Step
+	done     chan struct{}
+	attempts attempts
 
 	mu      sync.Mutex
 	results []string
@@ -168,7 +169,7 @@ func (w *Wizard) answer(ctx context.Context, a Answer) error {
 		w.startWork(ctx, step, a, s)
 		return nil
 	}
-	result, err := step.Take(ctx, a)
+	result, err := w.attempts.take(ctx, step, a)
 	if err == nil {
 		w.advance(result)
 	}

@@ -14,7 +14,8 @@ import (
 // eventsPerPage makes a page of changes as large as a page of a scan.
 const eventsPerPage = 200
 
-func (c Client) changes(ctx context.Context, pts int32) (attach.Changes, error) {
+// Changes returns the first page of the events after pts.
+func (c Client) Changes(ctx context.Context, pts int32) (attach.Changes, error) {
 	response, err := c.API.UpdatesGetChannelDifference(ctx, &tg.UpdatesGetChannelDifferenceRequest{
 		Channel: c.input(),
 		Filter:  &tg.ChannelMessagesFilterEmpty{},

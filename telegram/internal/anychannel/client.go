@@ -79,9 +79,9 @@ func (c Client) pts(ctx context.Context) (int32, error) {
 // maxAdmins is more than the administrators that Telegram allows in a channel.
 const maxAdmins = 200
 
-// isAdmin asks for a person's role. Without an access hash, Telegram lets a bot name only people who have
-// written to it. For others, isAdmin reads the list of administrators.
-func (c Client) isAdmin(ctx context.Context, person *tg.InputPeerUser) (bool, error) {
+// IsAdmin asks for a person's role. Without an access hash, Telegram lets a bot name only people who have
+// written to it. For others, IsAdmin reads the list of administrators.
+func (c Client) IsAdmin(ctx context.Context, person *tg.InputPeerUser) (bool, error) {
 	administers := func(p tg.ChannelParticipantClass) bool {
 		switch p := p.(type) {
 		case *tg.ChannelParticipantCreator:

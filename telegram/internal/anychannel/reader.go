@@ -94,7 +94,7 @@ func (r *Reader) Glance(ctx context.Context, channel int64) (d attach.Descriptio
 
 func (r *Reader) IsAdmin(ctx context.Context, channel, person int64) (admin bool, err error) {
 	err = r.call(ctx, "ask for a person's role in a channel", channel, func(ctx context.Context, c Client) (err error) {
-		admin, err = c.isAdmin(ctx, &tg.InputPeerUser{UserID: person, AccessHash: r.AccessHash(person)})
+		admin, err = c.IsAdmin(ctx, &tg.InputPeerUser{UserID: person, AccessHash: r.AccessHash(person)})
 		return err
 	})
 	return admin, err
@@ -131,7 +131,7 @@ func (r *Reader) Posts(ctx context.Context, channel int64, ids []int32) (posts [
 func (r *Reader) Changes(ctx context.Context, channel int64, pts int32) (changes attach.Changes, err error) {
 	r.Yield(ctx)
 	err = r.call(ctx, "ask for the changes of a channel", channel, func(ctx context.Context, c Client) (err error) {
-		changes, err = c.changes(ctx, pts)
+		changes, err = c.Changes(ctx, pts)
 		return err
 	})
 	return changes, err

@@ -52,17 +52,3 @@ func subjectOf(request bin.Encoder) any {
 	}
 	return nil
 }
-
-func bodyOf(response bin.Decoder) any {
-	switch r := response.(type) {
-	case *tg.MessagesChatsBox:
-		return r.Chats
-	case *tg.MessagesMessagesBox:
-		return r.Messages
-	case *tg.UpdatesChannelDifferenceBox:
-		return r.ChannelDifference
-	case *tg.UpdatesBox:
-		return r.Updates
-	}
-	return response
-}

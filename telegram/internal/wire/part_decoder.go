@@ -18,6 +18,9 @@ type PartDecoder struct {
 	Frames *FramePool     // gets the memory of the response afterwards
 }
 
+// TypeName returns the only type of response that Decode accepts.
+func (*PartDecoder) TypeName() string { return "upload.file" }
+
 // Decode decodes the response in b and passes its file bytes to Put. It returns an error if b
 // contains anything after the response. Nobody else may use the memory of b, because Decode gives
 // it away for reuse. Decode may run long after the request has timed out.

@@ -3330,6 +3330,13 @@ export interface Operations {
     body: undefined
     answer: Array<Schemas['Node']>
   }
+  /** Get the report for the developers. Any node responds, also while the library is unavailable. */
+  'GET /api/admin/report': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: undefined
+  }
   /** Get the status of all nodes, all bots and the library. Any node responds, also while the library is unavailable. */
   'GET /api/admin/status': {
     path: undefined

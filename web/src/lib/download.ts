@@ -30,3 +30,10 @@ export async function downloadArchive(ids: number[], name: string): Promise<void
 export function saveFrom(href: string, name = ''): void {
   Object.assign(document.createElement('a'), { href, download: name }).click()
 }
+
+/** Lets the browser save the body of a response. */
+export async function saveResponse(response: Response, name: string): Promise<void> {
+  const url = URL.createObjectURL(await response.blob())
+  saveFrom(url, name)
+  setTimeout(() => URL.revokeObjectURL(url), 60_000)
+}

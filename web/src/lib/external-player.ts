@@ -1,4 +1,4 @@
-import { saveFrom } from './download'
+import { saveResponse } from './download'
 import { call, read } from './http'
 import { withoutMarks } from './language/isolate'
 import type { MediaFile } from './media-file'
@@ -32,7 +32,5 @@ export async function openInVLC(file: MediaFile): Promise<boolean> {
 
 /** Saves the playlist at a path of the API as a file. */
 export async function savePlaylist(path: string, name: string): Promise<void> {
-  const url = URL.createObjectURL(await (await read(path, AbortSignal.timeout(30_000))).blob())
-  saveFrom(url, `${withoutMarks(name)}.m3u`)
-  setTimeout(() => URL.revokeObjectURL(url), 60_000)
+  await saveResponse(await read(path, AbortSignal.timeout(30_000)), `${withoutMarks(name)}.m3u`)
 }

@@ -54,7 +54,7 @@ func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 	}
 	defer ln.Close()
 	liveCheck := func(pool *telegram.Pool) http.Handler {
-		return doctor.LiveCheckHandler(p.Version, config.RealPath(s.DataDir), s.BotToken != "", pool)
+		return doctor.LiveCheckHandler(p.Version, s, pool)
 	}
 	// Streams continue for a while after ctx has ended.
 	defer cli.Background(context.WithoutCancel(ctx), func(ctx context.Context) error { server.TuneGC(ctx); return nil })()

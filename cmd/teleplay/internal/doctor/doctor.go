@@ -8,18 +8,22 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"os"
 	"strings"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 )
 
 type Command struct {
 	JSON bool `name:"json" help:"Print only one line of JSON at the end."`
-	Live bool `help:"Instead of the other checks, post a test file in the storage channel, read it with each bot, and edit and delete the post. The output has no secrets and no names."`
+	Live bool `help:"Instead of the other checks, post a test file in the storage channel, read it with each bot, edit and delete the post, and send the first administrator a message. The output has no secrets and no names."`
 	Yes  bool `help:"Do not ask before --live."`
+
+	Report string `placeholder:"FILE" help:"Also write a report for the developers into this file: the checks, the problems and the last calls to Telegram, without secrets, names, ids or addresses. Nothing is sent anywhere."`
 }
 
 // Finding is the result of one check by teleplay doctor.
@@ -49,6 +53,7 @@ type doctor struct {
 	version  string
 	report   func(Finding)
 	log      *slog.Logger
+	trace    calltrace.Trace
 
 	channel  int64 // the current storage channel according to the library; 0 = unknown
 	dirInUse bool
@@ -90,6 +95,12 @@ func (c *Command) Run(ctx context.Context, p *cli.Program) error {
 		d.checkLive(ctx, len(problems) == 0)
 	} else if d.checkSettings(warnings, problems) {
 		d.checkAll(ctx)
+	}
+	if c.Report != "" && ctx.Err() == nil {
+		if err := os.WriteFile(c.Report, []byte(d.reportText(ctx, report.Findings, c.Live)), 0o644); err != nil {
+			return fmt.Errorf("write the report: %w", err)
+		}
+		fmt.Fprintln(p.Stderr, "The report is written, and was not sent anywhere. Attach the file to an issue of the project.")
 	}
 	switch {
 	case ctx.Err() != nil && c.Live:

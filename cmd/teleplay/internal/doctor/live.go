@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -20,6 +21,7 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
@@ -33,6 +35,7 @@ import (
 const askDoctor = "run teleplay doctor without --live, which names the cause"
 
 const liveQuestion = `This check posts a test file of 1 MB in the storage channel, reads it with each bot, replaces it by one of 11 MB, and deletes the post.
+The bot also sends the first administrator a message.
 Type yes to continue`
 
 // confirmLive returns an error unless the operator agrees to the live check.
@@ -74,6 +77,7 @@ func (d *doctor) checkLive(ctx context.Context, validSettings bool) {
 		d.fault("data", "the file with the bots' auth keys cannot be read", askDoctor)
 		return
 	}
+	o = server.WithTrace(o, &d.settings, &d.trace)
 	if _, err := telegram.Skew(ctx, o); err != nil {
 		if ctx.Err() == nil {
 			d.fault("telegram", "Telegram does not respond", askDoctor)
@@ -84,7 +88,12 @@ func (d *doctor) checkLive(ctx context.Context, validSettings bool) {
 	pool := telegram.NewPool(o, d.settings.BotTokens())
 	// The post must be deleted after the end of ctx, too. Run fails only for wrong options, and CheckLive reports those.
 	defer cli.Background(context.WithoutCancel(ctx), pool.Run)()
-	pool.CheckLive(ctx, func(r telegram.LiveResult) { d.report(liveFinding(r)) })
+	pool.CheckLiveFor(ctx, firstAdministrator(&d.settings), func(r telegram.LiveResult) { d.report(liveFinding(r)) })
+}
+
+// firstAdministrator returns a Telegram id, or 0.
+func firstAdministrator(s *config.Settings) int64 {
+	return cmp.Or(teleplay.Administrators(s.AdminUsers, s.AuthUsers)...)
 }
 
 // versionFinding describes the program that runs the live check.
@@ -118,10 +127,10 @@ func tokenHash(token string) string {
 }
 
 // LiveCheckHandler runs the live check with the node's pool. If doctor disconnects, the node deletes the post.
-func LiveCheckHandler(version, dataDir string, hasMainBot bool, pool *telegram.Pool) http.HandlerFunc {
+func LiveCheckHandler(version string, s config.Settings, pool *telegram.Pool) http.HandlerFunc {
 	var running sync.Mutex
 	return func(w http.ResponseWriter, r *http.Request) {
-		file := filepath.Join(dataDir, liveTokenFile)
+		file := filepath.Join(config.RealPath(s.DataDir), liveTokenFile)
 		want, err := os.ReadFile(file)
 		token, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
 		if err != nil || !ok || tokenHash(token) != string(want) || os.Remove(file) != nil {
@@ -133,14 +142,14 @@ func LiveCheckHandler(version, dataDir string, hasMainBot bool, pool *telegram.P
 			_ = errors.Join(json.NewEncoder(w).Encode(f), http.NewResponseController(w).Flush()) // fails only if doctor has disconnected
 		}
 		switch {
-		case !hasMainBot:
+		case s.BotToken == "":
 			send(Finding{"node", StateFault, "the running node was started without TELEGRAM_BOT_TOKEN", "restart the node, so that it reads the new settings"})
 		case !running.TryLock():
 			send(Finding{"node", StateFault, "the node is running another live check", "run the check again when that one has ended"})
 		default:
 			defer running.Unlock()
 			send(versionFinding(version, "the running node does the check"))
-			pool.CheckLive(r.Context(), func(r telegram.LiveResult) { send(liveFinding(r)) })
+			pool.CheckLiveFor(r.Context(), firstAdministrator(&s), func(r telegram.LiveResult) { send(liveFinding(r)) })
 		}
 	}
 }

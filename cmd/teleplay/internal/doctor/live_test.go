@@ -8,13 +8,15 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 )
 
 // TestOnlyDoctorStartsLiveCheck: the metrics port has no login.
 func TestOnlyDoctorStartsLiveCheck(t *testing.T) {
 	dir := t.TempDir()
-	s := httptest.NewServer(LiveCheckHandler("v1", dir, false, nil))
+	settings, _, _ := config.Read([]string{"DATA_DIR=" + dir}, dir)
+	s := httptest.NewServer(LiveCheckHandler("v1", settings, nil))
 	defer s.Close()
 	post := func(token string, want int) {
 		t.Helper()

@@ -115,19 +115,27 @@ func (d *doctor) checkPorts() {
 // askNode asks the running node that uses the data directory for its status, and reports the node's
 // problems.
 func (d *doctor) askNode(ctx context.Context) {
-	var s server.Status
-	err := httpcall.JSON(ctx, http.MethodGet, d.metricsURL("/status"), "", nil, &s)
-	if err != nil || s.DataDir != config.RealPath(d.settings.DataDir) {
+	s := d.nodeStatus(ctx)
+	if s == nil {
 		d.unchecked("node",
 			"a process uses the directory DATA_DIR, but no node with that directory responds at the address in PRIVATE_BIND",
 			"stop that process and run doctor again, or set PRIVATE_BIND to an address with a free port and restart the node")
 		return
 	}
-	d.node = &s
+	d.node = s
 	for _, p := range server.Problems(s.Status) {
 		d.reportProblem(p)
 	}
 	d.ok("node", fmt.Sprintf("the node has been running since %s, version %s", s.Started.Local().Format(time.DateTime), s.Version))
+}
+
+// nodeStatus returns nil unless a node with the same data directory responds.
+func (d *doctor) nodeStatus(ctx context.Context) *server.Status {
+	var s server.Status
+	if err := httpcall.JSON(ctx, http.MethodGet, d.metricsURL("/status"), "", nil, &s); err != nil || s.DataDir != config.RealPath(d.settings.DataDir) {
+		return nil
+	}
+	return &s
 }
 
 func (d *doctor) metricsURL(path string) string {

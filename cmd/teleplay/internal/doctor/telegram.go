@@ -23,6 +23,7 @@ func (d *doctor) checkTelegram(ctx context.Context) {
 		d.faultOf("telegram", err, "")
 		return
 	}
+	o = server.WithTrace(o, &d.settings, &d.trace)
 	o.Channel = cmp.Or(d.channel, o.Channel)
 	skew, err := telegram.Skew(ctx, o)
 	switch {

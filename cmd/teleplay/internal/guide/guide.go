@@ -21,6 +21,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/envfile"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -42,6 +43,7 @@ type guide struct {
 	initial  config.Settings   // without them
 	removed  error             // says that this machine was removed from a library; it can then only join
 	joins    bool
+	trace    calltrace.Trace
 
 	newSecret bool                      // true if JWT_SECRET is from this set-up
 	keys      *telegram.KeyStore        // nil before the first connection to Telegram
@@ -161,7 +163,7 @@ func (g *guide) telegram(s config.Settings) (_ telegram.Options, err error) {
 			return telegram.Options{}, err
 		}
 	}
-	return server.TelegramOptions(&s, g.keys, slog.New(slog.DiscardHandler)), nil
+	return server.WithTrace(server.TelegramOptions(&s, g.keys, slog.New(slog.DiscardHandler)), &s, &g.trace), nil
 }
 
 // checkBot logs a bot in and checks its rights in the channel of o, if o has one.

@@ -7,6 +7,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { formatMoment } from '@/lib/format'
 import { serverTexts as texts } from '@/lib/texts/admin/server'
 import { playingQuery, statusQuery } from '../api/admin'
+import { BugReport } from './bug-report'
 import { ClusterPicture } from './cluster-picture'
 import { Entry } from './entry'
 import { Machines } from './machines'
@@ -29,6 +30,7 @@ export function Server() {
       <Machines />
       <Safety />
       {!moveAsked && <Move asked={false} />}
+      <BugReport />
     </>
   )
 }

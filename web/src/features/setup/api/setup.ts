@@ -61,3 +61,5 @@ export const answer = (step: number, given: Answer) =>
   request('answer', { step, ...given }) as Promise<Step>
 /** Returns to the step before, or stops the test that runs in the background. */
 export const goBack = (step: number) => request('back', { step }) as Promise<Step>
+/** The report for the developers, as text. */
+export const readReport = () => ask('/api/setup/report', {}, { home: true })

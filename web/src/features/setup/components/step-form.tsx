@@ -6,6 +6,7 @@ import { Field } from '@/components/ui/field'
 import { QrCode } from '@/components/ui/qr-code'
 import { setupTexts } from '@/lib/texts/admin/setup'
 import { type Answer, answer, goBack, type Step } from '../api/setup'
+import { BugReport } from './bug-report'
 import { Problem } from './problem'
 import { Report } from './report'
 import styles from './setup.module.css'
@@ -101,6 +102,7 @@ export function StepForm({ step, onStep }: { step: Step; onStep: (next: Step) =>
           </Button>
         )}
       </div>
+      <BugReport />
     </form>
   )
 }

@@ -1,0 +1,71 @@
+package telegram
+
+import (
+	"context"
+
+	"github.com/gotd/td/bin"
+	"github.com/gotd/td/mtproto"
+
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
+)
+
+// In the trace, these stand in the place of a method.
+const (
+	traceConnect = "(connect)" // includes making an auth key, and initConnection
+	traceLost    = "(connection lost)"
+)
+
+// invoke sends a request on a connection, and records it in the trace. Each request after initConnection goes through it.
+func (l *lane) invoke(ctx context.Context, conn *mtproto.Conn, updates bool, request bin.Encoder, response bin.Decoder) error {
+	r, sent := tgconv.TracedRequest(request), request
+	r.Bot, r.DC, r.Storage = l.bot, l.dc, r.Channel != 0 && r.Channel == l.connector.storage().Current()
+	if !updates {
+		sent = withoutUpdates(request)
+	}
+	call := l.connector.Trace.Begin(r)
+	err := conn.Invoke(ctx, sent, response)
+	if err != nil {
+		l.connector.Trace.End(call, tracedError(err))
+		return err
+	}
+	l.connector.Trace.End(call, tgconv.TracedResponse(request, response))
+	return nil
+}
+
+func tracedError(err error) calltrace.Result {
+	text, detail := errpolicy.PublicText(err)
+	return calltrace.Result{Failed: true, Kind: text, Detail: detail}
+}
+
+// tracedConnection records how a connection begins and ends.
+type tracedConnection struct {
+	trace   *calltrace.Trace
+	request calltrace.Request
+	attempt calltrace.Started
+	isUp    bool
+}
+
+func (c *connector) traceConnection(bot int64, dc int) *tracedConnection {
+	r := calltrace.Request{Bot: bot, DC: dc, Method: traceConnect}
+	return &tracedConnection{trace: c.Trace, request: r, attempt: c.Trace.Begin(r)}
+}
+
+func (c *tracedConnection) up() {
+	c.isUp = true
+	c.trace.End(c.attempt, calltrace.Result{Kind: "connected"})
+}
+
+// ended records why the connection has ended. After the end of ctx, that is no failure.
+func (c *tracedConnection) ended(ctx context.Context, err error) {
+	switch {
+	case !c.isUp && ctx.Err() != nil:
+		c.trace.End(c.attempt, calltrace.Result{Kind: "cancelled by TelePlay"})
+	case !c.isUp:
+		c.trace.End(c.attempt, tracedError(err))
+	case ctx.Err() == nil:
+		c.request.Method = traceLost
+		c.trace.End(c.trace.Begin(c.request), tracedError(err))
+	}
+}
