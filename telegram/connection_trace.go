@@ -2,6 +2,7 @@ package telegram
 
 import (
 	"context"
+	"errors"
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/mtproto"
@@ -64,7 +65,7 @@ func (c *tracedConnection) ended(ctx context.Context, err error) {
 		c.trace.End(c.attempt, calltrace.Result{Kind: "cancelled by TelePlay"})
 	case !c.isUp:
 		c.trace.End(c.attempt, tracedError(err))
-	case ctx.Err() == nil:
+	case ctx.Err() == nil && !errors.Is(err, errTakenOver):
 		c.request.Method = traceLost
 		c.trace.End(c.trace.Begin(c.request), tracedError(err))
 	}

@@ -38,7 +38,7 @@ func TestTraceHasEachCall(t *testing.T) {
 		o := w.tracedOptions(w.loggedOutKeys(2))
 		w.addFault(jsonObject{"method": "upload.getFile", "account": w.info.Bots[1].ID, "do": errorFault(420, "FLOOD_WAIT_2")})
 		w.checkLive(t.Context(), o, nil)
-		wantTraced(t, o.Trace, "main bot|2|(connect)||0|connected|",
+		wantTraced(t, o.Trace, "main bot|2|(connect)||0|connected|", "main bot|2|users.getUsers||0|401 AUTH_KEY_UNREGISTERED|",
 			"helper bot 1|2|auth.importBotAuthorization||0|auth.authorization|", "main bot|4|auth.importAuthorization||0|auth.authorization|",
 			"helper bot 1|2|upload.getFile||0|420 FLOOD_WAIT|wait 2s", "main bot|2|upload.saveBigFilePart||0|boolTrue|",
 			"main bot|2|channels.getMessages|storage channel|200|messages.channelMessages|1 with a file, 0 without, 199 empty",

@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"fmt"
 	"sync"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
@@ -30,6 +31,8 @@ func (m *mainSessions) laneFor(l *lane) *lane {
 	return m.lanes[id]
 }
 
+var errTakenOver = fmt.Errorf("%w for a new main session", errpolicy.ErrClosed)
+
 // takeOver is called before the chat's lane connects. It ends the session of the lane that has made the calls so far.
 // That lane connects again, and its new session only downloads.
 func (m *mainSessions) takeOver(chat *lane) {
@@ -39,6 +42,6 @@ func (m *mainSessions) takeOver(chat *lane) {
 	m.lanes[id] = chat
 	m.mu.Unlock()
 	if former != nil && former != chat {
-		former.disconnect(errpolicy.ErrClosed)
+		former.disconnect(errTakenOver)
 	}
 }

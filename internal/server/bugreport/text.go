@@ -18,7 +18,8 @@ Nodes, bots and channels have numbers. "channel 2" and higher are other channels
 `
 
 const legend = `These results are normal: AUTH_KEY_UNREGISTERED before a first login; a single USER_MIGRATE, FILE_MIGRATE or FILE_REFERENCE_EXPIRED;
-MESSAGE_IDS_EMPTY if no post is pinned; empty posts for ids that are deleted or not used yet. DC is Telegram's data centre.`
+MESSAGE_IDS_EMPTY if no post is pinned; empty posts for ids that are deleted or not used yet;
+CHANNEL_PRIVATE for a helper bot in an attached channel, which needs only the main bot. DC is Telegram's data centre.`
 
 const moment = "01-02 15:04:05"
 
@@ -31,7 +32,7 @@ func (r Report) Text(now time.Time) string {
 		w.heading("About " + p.Label)
 		w.row(strings.Join(p.Facts, "\n"))
 	}
-	w.heading("Checks")
+	w.heading("Checks (texts that may be private are left out; teleplay doctor prints them)")
 	for _, c := range r.Checks {
 		w.row(c.By, c.State, c.Name, c.Note)
 	}

@@ -92,6 +92,9 @@ func (d *Dialer) Dial(ctx context.Context, dc int, preferMedia bool) (*Conn, err
 	}
 	if d.options.Clock.needsMeasure() {
 		if err := d.options.Clock.measure(ctx, conn, d.options.Rand); err != nil {
+			if ctx.Err() != nil { // this has closed the connection, so err hides the cause
+				err = fmt.Errorf("connect to data centre %d: %w", dc, context.Cause(ctx))
+			}
 			return nil, errors.Join(err, conn.Close())
 		}
 	}

@@ -1,6 +1,7 @@
 package tgconv
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 
@@ -42,7 +43,7 @@ func TracedRequest(request bin.Encoder) (r calltrace.Request) {
 func TracedResponse(request bin.Encoder, response bin.Decoder) calltrace.Result {
 	r, body := calltrace.Result{Kind: "ok"}, bodyOf(response)
 	if n, ok := body.(named); ok {
-		r.Kind = n.TypeName()
+		r.Kind = cmp.Or(n.TypeName(), "vector")
 	}
 	switch b := body.(type) {
 	case interface{ GetMessages() []tg.MessageClass }:

@@ -73,6 +73,8 @@ func TestInvitationsAreRefusedWithTheReason(t *testing.T) {
 	t.Parallel()
 	n := newInvitingNode(t)
 	_, line := n.invite()
+	_, report := n.GetWith(n.URL+"/api/admin/report", "Authorization", "Bearer "+n.Token)
+	proctest.WantText(t, string(report), "messages.sendMessage") // the login link, from before the node's restart as a cluster
 	otherToken, otherKey := line, line
 	otherToken.Token[0]++
 	otherKey.Key[0]++
