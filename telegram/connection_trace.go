@@ -37,7 +37,7 @@ func (l *lane) invoke(ctx context.Context, conn *mtproto.Conn, updates bool, req
 
 func tracedError(err error) calltrace.Result {
 	text, detail := errpolicy.PublicText(err)
-	return calltrace.Result{Failed: true, Kind: text, Detail: detail}
+	return calltrace.Result{Failed: true, Kind: text, Remark: detail}
 }
 
 // tracedConnection records how a connection begins and ends.

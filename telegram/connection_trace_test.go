@@ -23,7 +23,7 @@ func wantTraced(t *testing.T, trace *calltrace.Trace, lines ...string) {
 	t.Helper()
 	var text strings.Builder
 	for _, c := range trace.Snapshot().Calls {
-		fmt.Fprintf(&text, "%s|%d|%s|%s|%d|%s|%s\n", c.Bot, c.DC, c.Method, c.About, c.IDs, c.Result, c.Detail)
+		fmt.Fprintf(&text, "%s|%d|%s|%s|%d|%s|%s\n", c.Bot, c.DC, c.Method, c.About, c.IDs, c.Result, c.Remark)
 	}
 	for _, line := range lines {
 		if !strings.Contains(text.String(), line) {

@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -124,7 +126,7 @@ func publicSubject(p api.Problem, n *api.Node) string {
 			return botLabel(n.Bots, i)
 		}
 	}
-	return bugreport.NoteOf(p.Text)
+	return NoteOf(p.Text)
 }
 
 // botLabel needs the bots in the order of the settings, with the main bot first.
@@ -152,4 +154,28 @@ func nodeFacts(n *api.Node) []string {
 		facts = append(facts, fmt.Sprintf("%s: %s, %d connections", botLabel(n.Bots, i), b.State, b.Lanes))
 	}
 	return facts
+}
+
+// SettingsFact names the settings that have a value.
+func SettingsFact(s *config.Settings) string {
+	var names []string
+	for name, value := range s.Vars {
+		if value != "" && config.IsSetting(name) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return "settings with a value: " + cmp.Or(strings.Join(names, " "), "none")
+}
+
+var upperCaseWord = regexp.MustCompile(`\b[A-Z_]+\b`)
+
+// NoteOf returns what a report may say about a private text: the names of the settings in it.
+func NoteOf(text string) string {
+	names := slices.DeleteFunc(upperCaseWord.FindAllString(text, -1), func(word string) bool { return !config.IsSetting(word) })
+	if len(names) == 0 {
+		return ""
+	}
+	slices.Sort(names)
+	return "about " + strings.Join(slices.Compact(names), ", ")
 }

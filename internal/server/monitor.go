@@ -39,7 +39,7 @@ type monitor struct {
 	memory      int64 // size of the memory cache in bytes
 
 	trace        *calltrace.Trace
-	settingsFact string // from bugreport.SettingsFact
+	settingsFact string // from SettingsFact
 }
 
 // observation is what this node knows at one moment about itself, its bots and the other nodes.

@@ -23,7 +23,6 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/dav"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
-	"github.com/teleplay/teleplay/internal/server/bugreport"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
@@ -165,7 +164,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		collector: collector{nil, engine, chunks, disk, pool, tg.Keys, c.source}, mainBot: s.BotToken.Bot(), liveCheck: o.LiveCheck(pool),
 		info:   Status{Version: o.Version, Started: time.Now(), DataDir: config.RealPath(s.DataDir), Address: ln.Addr().String()},
 		memory: s.MemoryCacheSize(), cluster: c, name: s.Name(), url: s.URL(), secret: string(s.JWTSecret),
-		trace: o.trace, settingsFact: bugreport.SettingsFact(&s),
+		trace: o.trace, settingsFact: SettingsFact(&s),
 	}
 	var readings keep.Readings
 	mon.tracker = c.newTracker(s.Name(), pool)

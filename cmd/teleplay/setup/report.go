@@ -6,7 +6,6 @@ import (
 	"io"
 	"net/http"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -44,7 +43,7 @@ func (t *attempts) take(ctx context.Context, step Step, a Answer) (string, error
 	result, err := step.Take(ctx, a)
 	c := bugreport.Check{By: reportLabel, Name: fmt.Sprint("step ", a.Step), State: "ok", Note: "at " + time.Now().UTC().Format(time.TimeOnly)}
 	if err != nil {
-		c.State, c.Note = "fault", strings.TrimSpace(c.Note+" "+bugreport.NoteOf(errorText(err)))
+		c.State = "fault"
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -5,15 +5,10 @@
 package bugreport
 
 import (
-	"cmp"
 	"fmt"
-	"regexp"
 	"runtime"
-	"slices"
-	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 )
 
@@ -51,28 +46,4 @@ type Process struct {
 // SystemFacts describes the program and its machine.
 func SystemFacts(version string) []string {
 	return []string{fmt.Sprintf("TelePlay %s on %s/%s, %s, %d cores", version, runtime.GOOS, runtime.GOARCH, runtime.Version(), runtime.NumCPU())}
-}
-
-// SettingsFact names the settings that have a value.
-func SettingsFact(s *config.Settings) string {
-	var names []string
-	for name, value := range s.Vars {
-		if value != "" && config.IsSetting(name) {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	return "settings with a value: " + cmp.Or(strings.Join(names, " "), "none")
-}
-
-var upperCaseWord = regexp.MustCompile(`\b[A-Z_]+\b`)
-
-// NoteOf returns what a report may say about a private text: the names of the settings in it.
-func NoteOf(text string) string {
-	names := slices.DeleteFunc(upperCaseWord.FindAllString(text, -1), func(word string) bool { return !config.IsSetting(word) })
-	if len(names) == 0 {
-		return ""
-	}
-	slices.Sort(names)
-	return "about " + strings.Join(slices.Compact(names), ", ")
 }

@@ -106,8 +106,8 @@ func result(c calltrace.Call) string {
 	if c.Failed {
 		text = "! " + text
 	}
-	if c.Detail != "" {
-		text += " (" + c.Detail + ")"
+	if c.Remark != "" {
+		text += " (" + c.Remark + ")"
 	}
 	return text
 }

@@ -47,13 +47,13 @@ func TracedResponse(request bin.Encoder, response bin.Decoder) calltrace.Result 
 	}
 	switch b := body.(type) {
 	case interface{ GetMessages() []tg.MessageClass }:
-		remark, counts := countPosts(b.GetMessages())
-		r.Kind, r.Detail = r.Kind+remark, counts
+		suffix, counts := countPosts(b.GetMessages())
+		r.Kind, r.Remark = r.Kind+suffix, counts
 	case interface {
 		GetNewMessages() []tg.MessageClass
 		GetOtherUpdates() []tg.UpdateClass
 	}:
-		r.Detail = fmt.Sprintf("%d new, %d other updates", len(b.GetNewMessages()), len(b.GetOtherUpdates()))
+		r.Remark = fmt.Sprintf("%d new, %d other updates", len(b.GetNewMessages()), len(b.GetOtherUpdates()))
 	case *tg.MessagesChats:
 		if len(b.Chats) == 1 {
 			r.Kind += " with " + b.Chats[0].TypeName()
@@ -67,7 +67,7 @@ func TracedResponse(request bin.Encoder, response bin.Decoder) calltrace.Result 
 	return r
 }
 
-func countPosts(list []tg.MessageClass) (remark, counts string) {
+func countPosts(list []tg.MessageClass) (suffix, counts string) {
 	var empty, files, blocked int
 	for _, m := range list {
 		switch m := m.(type) {
@@ -84,13 +84,13 @@ func countPosts(list []tg.MessageClass) (remark, counts string) {
 	}
 	switch {
 	case blocked > 0:
-		remark = ", with blocked posts"
+		suffix = ", with blocked posts"
 	case empty == len(list):
-		remark = ", all posts empty"
+		suffix = ", all posts empty"
 	case files == 0:
-		remark = ", no post with a file"
+		suffix = ", no post with a file"
 	}
-	return remark, fmt.Sprintf("%d with a file, %d without, %d empty", files, len(list)-files-empty, empty)
+	return suffix, fmt.Sprintf("%d with a file, %d without, %d empty", files, len(list)-files-empty, empty)
 }
 
 // bodyOf returns the content of a response. If a method has several types of responses, gotd puts it into a struct with one field.

@@ -19,14 +19,14 @@ import (
 func (d *doctor) reportText(ctx context.Context, findings []Finding, live bool) string {
 	const label = "the doctor"
 	r, situation := d.nodeReport(ctx)
-	facts := append(bugreport.SystemFacts(d.version), bugreport.SettingsFact(&d.settings), situation)
+	facts := append(bugreport.SystemFacts(d.version), server.SettingsFact(&d.settings), situation)
 	r.Processes = append(r.Processes, bugreport.Process{Label: label, Facts: facts, Trace: new(d.trace.Snapshot())})
 	for _, f := range findings {
 		c := bugreport.Check{By: label, Name: f.Check, State: string(f.State)}
 		if live {
 			c.Note = f.Text
 		} else if f.State != StateOK {
-			c.Note = bugreport.NoteOf(f.Text + " " + f.Cure)
+			c.Note = server.NoteOf(f.Text + " " + f.Cure)
 		}
 		r.Checks = append(r.Checks, c)
 	}

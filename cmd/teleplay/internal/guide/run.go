@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/bugreport"
 	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/web"
@@ -77,7 +78,7 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 func InBrowser(ctx context.Context, p *cli.Program, s config.Settings) error {
 	g := newGuide(s, s.Vars)
 	page := setup.Page{Wizard: g.wizard, Access: setup.NewAccess(), Web: web.Files(), LoginKey: func() string { return g.loginKey }}
-	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), bugreport.SettingsFact(&s)), &g.trace
+	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), server.SettingsFact(&s)), &g.trace
 	return g.run(ctx, p, page.Handler(), func() error {
 		printInvitation(&s, p.Stdout, page.Access)
 		select {

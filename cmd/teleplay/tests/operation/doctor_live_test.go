@@ -66,13 +66,15 @@ func interruptLiveCheck(f *proctest.BackupFixture, method string, signal os.Sign
 
 func TestLiveCheckWithRunningAndStoppedNode(t *testing.T) {
 	f := newLiveFixture(t)
+	f.Must(f.People[0].Login(t.Context())) // a bot may write only to people who have written to it
 	bot := func(i int, change map[string]any) {
 		f.InTelegram("PATCH", fmt.Sprintf("/bots/%d", f.Telegram.Bots[i].ID), change, nil)
 	}
 	for _, situation := range []string{"the running node does the check", "no node is running"} {
 		out := checkLive(f, 0)
 		for _, want := range []string{situation, "the main bot has read 5 ranges", "helper bot 1 has read 5 ranges", "with the first one",
-			"tmp_sessions", "has edited the post", "has replaced the file", "has deleted the post", "has sent the first administrator a message", "No problems found."} {
+			"tmp_sessions", "has edited the post", "has replaced the file", "has deleted the post",
+			"has sent the first administrator a message", "No problems found."} {
 			proctest.WantText(t, out, want)
 		}
 		bot(0, map[string]any{"rights": []string{"post", "edit"}})

@@ -25,8 +25,8 @@ func TestReportHasAllNodesAndNeedsNoLeader(t *testing.T) {
 			return text
 		}
 		proctest.WantText(t, report(), "leader at site 2, alive", "Last calls of node 2", "main bot 2 messages.sendMessage chat")
-		n.cutPower()
+		n.stop()
 		n.wait(time.Minute)
-		proctest.WantText(t, report(), "its calls are missing", "node 2 node_silent", "node 1 fault leader")
+		proctest.WantText(t, report(), "its calls are missing", "at site 2, gone", "node 1 fault leader")
 	})
 }

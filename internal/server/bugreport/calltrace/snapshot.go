@@ -27,7 +27,7 @@ type Call struct {
 	IDs    int           `json:"ids,omitempty"`
 	Failed bool          `json:"failed,omitempty"`
 	Result string        `json:"result"`
-	Detail string        `json:"detail,omitempty"`
+	Remark string        `json:"remark,omitempty"`
 	Took   time.Duration `json:"took"`
 }
 
@@ -105,7 +105,7 @@ func (l *labels) call(e entry) Call {
 	r := e.request
 	c := Call{
 		At: e.at.UTC(), Bot: l.bot(r.Bot), DC: r.DC, Method: r.Method, IDs: r.IDs,
-		Failed: e.result.Failed, Result: e.result.Kind, Detail: e.result.Detail, Took: e.took,
+		Failed: e.result.Failed, Result: e.result.Kind, Remark: e.result.Remark, Took: e.took,
 	}
 	switch {
 	case r.Storage:

@@ -31,7 +31,7 @@ type Request struct {
 type Result struct {
 	Failed bool
 	Kind   string // the type of the response, or the error; calls with the same one are counted together
-	Detail string
+	Remark string
 }
 
 // Started is a call that has begun.
@@ -49,7 +49,7 @@ type entry struct {
 
 type totalKey struct {
 	request Request // without IDs
-	result  Result  // without Detail
+	result  Result  // without Remark
 }
 
 type total struct {
@@ -75,7 +75,7 @@ func (t total) with(e entry) total {
 
 func (e entry) key() totalKey {
 	k := totalKey{e.request, e.result}
-	k.request.IDs, k.result.Detail = 0, ""
+	k.request.IDs, k.result.Remark = 0, ""
 	return k
 }
 

@@ -15,10 +15,10 @@ func TestDownloadsDoNotReplaceOtherCalls(t *testing.T) {
 	trace.End(trace.Begin(download), Result{Failed: true, Kind: "420 FLOOD_WAIT"})
 	trace.End(trace.Begin(Request{Method: "channels.getMessages"}), Result{Kind: "posts"})
 	for i := range 10_000 {
-		trace.End(trace.Begin(download), Result{Kind: "bytes", Detail: fmt.Sprint(i)})
+		trace.End(trace.Begin(download), Result{Kind: "bytes", Remark: fmt.Sprint(i)})
 	}
 	s := trace.Snapshot()
-	check.Equal(t, []string{s.Calls[0].Result, s.Calls[1].Result, s.Calls[2].Detail}, []string{"420 FLOOD_WAIT", "posts", "9500"})
+	check.Equal(t, []string{s.Calls[0].Result, s.Calls[1].Result, s.Calls[2].Remark}, []string{"420 FLOOD_WAIT", "posts", "9500"})
 	check.Equal(t, []int{len(s.Calls), len(s.Totals), s.Totals[2].Calls}, []int{502, 3, 10_000})
 	check.Equal(t, testing.AllocsPerRun(1000, func() { trace.End(trace.Begin(download), Result{Kind: "bytes"}) }), 0.0)
 }
@@ -40,7 +40,8 @@ func TestLabelsAndTimes(t *testing.T) {
 		trace.SetBots(70, []int64{71, 72})
 		trace.Begin(Request{})
 		for i, r := range []Request{
-			{Bot: 70, Channel: -5, Storage: true}, {Bot: 72, Channel: -9, IDs: 200}, {Bot: 99, Channel: -7}, {Bot: 72, Channel: -9, IDs: 3}, {Bot: 70, Chat: true},
+			{Bot: 70, Channel: -5, Storage: true}, {Bot: 72, Channel: -9, IDs: 200}, {Bot: 99, Channel: -7}, {Bot: 72, Channel: -9, IDs: 3},
+			{Bot: 70, Chat: true},
 		} {
 			call := trace.Begin(r)
 			time.Sleep(time.Duration(i) * time.Second)
