@@ -135,7 +135,6 @@ func TestStatusWithoutALeader(t *testing.T) {
 	var disconnected atomic.Bool
 	other := srv.AnotherNode(func(o *apitest.Options) {
 		o.Catalog, o.Name, o.AuthUsers = nil, "attic", []int64{700000001, 700000002}
-		o.Report = func(context.Context) string { return "the report" }
 		o.Peers = &api.Peers{Leader: func() (string, bool) { return "leader", !disconnected.Load() }, Call: srv.CallLeader}
 	})
 	for other.Do(apitest.Call{Method: "GET", Path: "/ready"}).StatusCode != 200 { // wait until the node knows which login sessions have ended

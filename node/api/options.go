@@ -79,7 +79,7 @@ type Options struct {
 	// Members returns all nodes of the cluster, this node first, including nodes that have recently
 	// stopped or died. It asks no other node; nil = this node runs alone.
 	Members func() []Member
-	// Report returns the report for the developers; nil = there is none.
+	// Report returns the report for the developers; nil = it has only the version.
 	Report func(context.Context) string
 	// Status returns the status of the whole cluster, this node first. It asks the other nodes for
 	// it. nil = this node runs alone.

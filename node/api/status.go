@@ -189,12 +189,15 @@ type Time struct{ time.Time }
 
 func (t Time) MarshalJSON() ([]byte, error) { return []byte(`"` + shapes.Timestamp(t.Time) + `"`), nil }
 
-// setSingleNodeDefaults sets Members, Drain and Status if they are nil, as on a node that runs
+// setSingleNodeDefaults sets Members, Report, Drain and Status if they are nil, as on a node that runs
 // alone.
 func (o *Options) setSingleNodeDefaults() {
 	me := Member{Name: o.Name, Site: "default", State: "alive"}
 	if o.Members == nil {
 		o.Members = func() []Member { return []Member{me} }
+	}
+	if o.Report == nil {
+		o.Report = func(context.Context) string { return "TelePlay " + o.Version + "\n" }
 	}
 	if o.Drain == nil {
 		o.Drain = func(context.Context, string) error { return errNotFound }
@@ -244,9 +247,6 @@ func (rt nodeRoutes) withChecks(ctx context.Context) Status {
 
 // report handles GET /api/admin/report. It also works while no node leads.
 func (rt nodeRoutes) report(ctx context.Context, q *request) error {
-	if rt.reportText == nil {
-		return errNotFound
-	}
 	q.SetContentType("text/plain; charset=utf-8")
 	q.Response.Header.Set("Cache-Control", "no-store")
 	q.SetBodyString(rt.reportText(ctx))
