@@ -59,6 +59,12 @@ func (v *Origin) UnmarshalText(b []byte) error {
 	return nil
 }
 
+// IsLocal reports whether the URL leads to the machine on which it is opened.
+func (v Origin) IsLocal() bool {
+	u, err := url.Parse(string(v))
+	return err == nil && Loopback(net.JoinHostPort(u.Hostname(), "0"))
+}
+
 type origins []string
 
 func (v *origins) UnmarshalText(b []byte) error {

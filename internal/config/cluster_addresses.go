@@ -2,7 +2,6 @@ package config
 
 import (
 	"cmp"
-	"maps"
 	"net"
 	"net/netip"
 	"net/url"
@@ -70,15 +69,6 @@ func (s *Settings) SaveClusterAddress(at netip.Addr) (Settings, error) {
 	if s.ClusterSecret == "" {
 		values["CLUSTER_SECRET"] = NewSecret()
 	}
-	next := *s
-	next.Vars, next.ForFollowers = maps.Clone(s.Vars), maps.Clone(s.ForFollowers)
-	for name, value := range values {
-		next.Vars[name] = value
-		if value == "" {
-			delete(next.Vars, name)
-		}
-	}
-	parsed, _, _ := Parse(maps.Clone(next.Vars), nil, nil) // the new values are valid
-	next.ClusterSecret, next.ClusterAdvertise, next.NodeURL = parsed.ClusterSecret, parsed.ClusterAdvertise, parsed.NodeURL
+	next, _ := s.With(values) // the new values are valid
 	return next, Save(s.SavedPath(), values)
 }

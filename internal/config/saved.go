@@ -15,7 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config/envfile"
 )
 
-// SavedFile is the file in DATA_DIR in which the guided set-up saves settings. It has the form of
+// SavedFile is the file in DATA_DIR in which the guided set-up and the Server page save settings. It has the form of
 // .env, and operators may edit it.
 const SavedFile = "settings.env"
 
@@ -25,7 +25,7 @@ func (s *Settings) SavedPath() string { return filepath.Join(RealPath(s.DataDir)
 // IsFixed reports whether a setting has its value from the environment or from .env, so that saving another has no effect.
 func (s *Settings) IsFixed(name string) bool {
 	saved, _, _ := readEnvFile(s.SavedPath())
-	return s.Vars[name] != "" && s.Vars[name] != envfile.Value(saved[name])
+	return IsSet(s.operatorVars, name) || s.Vars[name] != "" && s.Vars[name] != envfile.Value(saved[name])
 }
 
 // addSavedSettings adds the saved settings to vars, except those that vars has. dir is the working

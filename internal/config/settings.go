@@ -111,6 +111,7 @@ type Settings struct {
 	Vars         map[string]string // all variables from the environment and the file .env, by name; secrets from files are included
 	ForFollowers map[string]string // settings that nodes without TELEGRAM_BOT_TOKEN receive if this node leads: values by name
 	local        *Settings         // this node's own settings, if it has received others from the leader; otherwise nil
+	operatorVars map[string]string // see ReadOperatorVars; nil = these settings are not from Read
 	givenChannel int64             // what UseFirstChannel has replaced; 0 = nothing
 
 	// Dial opens the connections of a command to Telegram; nil = the network.
@@ -126,8 +127,12 @@ const publicKeyFile, sharedPublicKeys = "TELEGRAM_PUBLIC_KEY_FILE", "TELEGRAM_PU
 // its settings have problems, but it starts if they only have warnings. The texts of problems and
 // warnings do not contain the values of settings, which may be secrets.
 func Read(environ []string, dir string) (s Settings, warnings, problems []string) {
-	vars, problems := ReadEnvironment(environ, dir)
-	return Parse(vars, problems, nil)
+	own, problems := ReadOperatorVars(environ, dir)
+	vars := maps.Clone(own)
+	problems = append(problems, addSavedSettings(vars, dir)...)
+	s, warnings, problems = Parse(vars, problems, nil)
+	s.operatorVars = own
+	return s, warnings, problems
 }
 
 // Parse parses the settings in vars. It returns its new problems together with those in the

@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/server/setting"
 )
 
 // Machines returns the service that adds and removes machines, for an administrator.
@@ -13,6 +14,14 @@ func (l *Library) Machines(v access.Viewer) (*machines.Service, error) {
 		return nil, err
 	}
 	return l.o.Machines, nil
+}
+
+// ServerSettings returns the service that changes the settings of the nodes, for an administrator.
+func (l *Library) ServerSettings(v access.Viewer) (setting.Service, error) {
+	if err := l.checkAdmin(v); err != nil {
+		return nil, err
+	}
+	return l.o.ServerSettings, nil
 }
 
 // NoteLoginSite remembers where a person has logged in, for the bot's links; "" = at the leader.

@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/server/setting"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -90,4 +91,6 @@ type Services struct {
 	Channels     Channels
 	Mover        Mover
 	Machines     *machines.Service
+
+	ServerSettings setting.Service
 }

@@ -55,6 +55,10 @@ type cluster struct {
 	machines    machineCalls
 	removed     removedNodes
 	unreachable unreachableNodes
+
+	restart restart
+	trial   *trial
+	changes atomic.Pointer[settingCalls] // nil while this node is starting
 }
 
 // openCluster prepares the connection to the other nodes and opens the TCP port for their requests,
@@ -120,6 +124,8 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 			"ended":     c.handleEnded,
 			"people":    c.handlePeople,
 			"setup":     c.settings.handleSetup,
+			"settings":  c.handleSettings,
+			"change":    c.handleChange,
 			"status":    c.handleStatus,
 			"offer":     c.handover.handleOffer,
 			"trace":     c.handleTrace,

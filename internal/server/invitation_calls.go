@@ -39,7 +39,7 @@ func answerMachinesCall(r *http.Request, s *machines.Service) (any, error) {
 
 // machineService returns nil while this node does not lead, or is about to restart.
 func (m *monitor) machineService() *machines.Service {
-	if l := m.leaderTasks.Load(); l != nil && m.cluster.machines.nextSettings() == nil {
+	if l := m.leaderTasks.Load(); l != nil && m.cluster.restart.settings() == nil {
 		return l.machines
 	}
 	return nil

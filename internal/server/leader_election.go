@@ -86,6 +86,9 @@ func (e *election) leadRepeatedly(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		if err := e.cluster.trial.pass(e.settings, true); err != nil {
+			return errors.Join(err, l.Close())
+		}
 		if again, err := e.leadOnce(ctx, l, shared); !again {
 			return err
 		}

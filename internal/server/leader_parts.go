@@ -336,6 +336,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		ReadBack:         l.readBack.Read,
 		Channels:         l.channels,
 		Mover:            l.mover,
+		ServerSettings:   l.o.Changes,
 		Machines:         l.machines,
 	}
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/server/setting"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node"
@@ -84,6 +85,7 @@ type LeaderOptions struct {
 	API        *api.API
 	Inventory  *inventory.Index
 	Cluster    machines.Cluster
+	Changes    setting.Service
 	SiteURL    func(site string) string // see cluster.siteURL
 	Planning   keep.Options             // those options of the planner that need no catalog
 	Log        *slog.Logger

@@ -6,12 +6,10 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
 	"github.com/teleplay/teleplay/ring"
@@ -25,8 +23,6 @@ type machineCalls struct {
 	cluster  *cluster
 	settings config.Settings // the node's own
 
-	mu   sync.Mutex
-	next *config.Settings // with which the node restarts; nil = it does not
 }
 
 func (m *machineCalls) Machines() (list []machines.Machine) {
@@ -50,8 +46,8 @@ func (m *machineCalls) Key() ([32]byte, error) {
 	if !m.IsAlone() {
 		return m.cluster.members("", "")[0].Fingerprint, nil
 	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
+	m.cluster.restart.mu.Lock()
+	defer m.cluster.restart.mu.Unlock()
 	closePorts, err := network.OpenPorts(netip.AddrPort(m.settings.ClusterBind)) // otherwise the node would not come back
 	if err != nil {
 		return [32]byte{}, err
@@ -76,22 +72,14 @@ func (m *machineCalls) UseAddress(ctx context.Context, node string, at netip.Add
 	if node != m.cluster.self {
 		return m.call(ctx, node, "readdress", at, nil)
 	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.next != nil {
-		return errStarting
-	}
 	if err := m.checkAllowed(at); err != nil {
 		return err
 	}
-	next, err := m.settings.SaveClusterAddress(at)
-	if err != nil {
-		return err
+	err := m.cluster.restartWith(func() (config.Settings, error) { return m.settings.SaveClusterAddress(at) })
+	if err == nil {
+		m.cluster.log.Info("this node starts again, so that a new machine can reach it", "address", at)
 	}
-	m.next = &next
-	m.cluster.log.Info("this node starts again, so that a new machine can reach it", "address", at)
-	m.cluster.stop(apiparts.ErrRestart)
-	return nil
+	return err
 }
 
 func (m *machineCalls) TestPorts(ctx context.Context, node string, newNode netip.AddrPort) (blocked []string, err error) {
@@ -161,14 +149,8 @@ func (m *machineCalls) handleGuest(ctx context.Context, from [32]byte, body []by
 }
 
 func (m *machineCalls) handleGuestAsLeader(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
-	if l := m.cluster.leading(); l != nil && m.nextSettings() == nil {
+	if l := m.cluster.leading(); l != nil && m.cluster.restart.settings() == nil {
 		return l.machines.AnswerGuest(ctx, body)
 	}
 	return nil, errStarting
-}
-
-func (m *machineCalls) nextSettings() *config.Settings {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.next
 }

@@ -24,6 +24,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/server/setting"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
@@ -60,10 +61,14 @@ var (
 // other nodes until its last stream to a client has ended.
 func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) error {
 	o.trace = cmp.Or(o.trace, new(calltrace.Trace))
+	return runRepeatedly(ctx, s, ln, o, &trial{log: o.Log, record: setting.LoadRecord(string(s.DataDir), s.Vars)})
+}
+
+func runRepeatedly(ctx context.Context, s config.Settings, ln net.Listener, o Options, t *trial) error {
 	if err := s.CheckNotRemoved(); err != nil {
 		return err
 	}
-	next, err := runOnce(ctx, s, ln, o)
+	next, err := t.run(ctx, func(ctx context.Context) (*config.Settings, error) { return runOnce(ctx, s, ln, o, t) })
 	if next == nil {
 		return err
 	}
@@ -72,11 +77,11 @@ func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) err
 		return err
 	}
 	defer ln.Close()
-	return Run(ctx, *next, ln, o)
+	return runRepeatedly(ctx, *next, ln, o, t)
 }
 
 // runOnce is Run. If the node has stopped in order to start again, it returns the settings for that.
-func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Options) (next *config.Settings, err error) {
+func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Options, t *trial) (next *config.Settings, err error) {
 	clu, err := openCluster(&s, o.Version, o.Network, o.Log)
 	if err != nil {
 		return nil, err
@@ -85,7 +90,7 @@ func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Option
 	defer leave()
 	ctx, stop := context.WithCancelCause(outer)
 	defer stop(nil)
-	clu.stop = stop
+	clu.stop, clu.trial = stop, t
 	if clu.ring != nil {
 		defer context.AfterFunc(ctx, clu.ring.Drain)()
 	}
@@ -105,7 +110,7 @@ func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Option
 	if err = errors.Join(err, <-ended); err != nil || outer.Err() != nil {
 		return nil, err
 	}
-	next = clu.machines.nextSettings()
+	next = clu.restart.settings()
 	if first := clu.storage.restartWith.Load(); first != 0 {
 		if next = cmp.Or(next, &own); !next.JoinsCluster() {
 			next.ReplaceChannel(first)
@@ -171,6 +176,10 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	converter, closeConverter := c.converts.open(ctx, &s, engine, &readings, mon.tracker)
 	defer closeConverter()
 	mon.converter = converter
+	if err := c.trial.pass(&own, false); err != nil {
+		return err
+	}
+	c.changes.Store(&settingCalls{cluster: c, own: &own, network: o.Network, telegram: tg, pool: pool, disk: disk, logins: BotLogins{}})
 	apiOptions := api.Options{
 		Playing:           readings.Add,
 		Tracker:           mon.tracker,
@@ -241,6 +250,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				API:        apiServer,
 				Inventory:  chunkIndex,
 				Cluster:    &c.machines,
+				Changes:    c.changes.Load(),
 				SiteURL:    c.siteURL,
 				Planning:   c.keeping.plannerOptions(&s, chunkIndex),
 				Log:        log,

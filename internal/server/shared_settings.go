@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -17,7 +18,7 @@ import (
 // with the tag shared. They replace the node's own values, except for TELEGRAM_PROXY. While the
 // node runs, it regularly asks the leader for these settings, because they may change when another
 // node leads or when the leader restarts. The node keeps an encrypted copy of the settings in its
-// data directory. With this copy it can start while no node leads.
+// data directory. With this copy it can start while no node leads. It restarts by itself for a setting of the Server page.
 
 // settingsInterval is the pause between two requests for the leader's settings. After
 // settingsTimeout a request fails. So a change reaches other nodes within a minute, even if two
@@ -109,7 +110,13 @@ func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte,
 		return current
 	}
 	ss.saveCopy(own, shared)
-	if names := s.NeedRestart(&next); len(names) > 0 {
+	names := s.NeedRestart(&next)
+	isOnPage := func(name string) bool { _, ok := findPageSetting(name); return ok }
+	// If several nodes may lead, the values may differ between them, and films must not pause when another one takes over.
+	if slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel && !ss.cluster.severalMayLead() {
+		ss.cluster.log.Info("this node starts again, because the leader has new settings", "settings", names)
+		_ = ss.cluster.restartWith(func() (config.Settings, error) { return *own, nil }) // it fails only during a restart
+	} else if len(names) > 0 {
 		ss.cluster.log.Warn("the leader has new settings that this node uses only after a restart: restart this node", "settings", names)
 	}
 	return SharedOptions(&next)

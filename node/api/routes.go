@@ -43,6 +43,7 @@ func (a *API) routes() []route {
 		channels   channelRoutes
 		storage    storageRoutes
 		machines   machineRoutes
+		settings   = settingRoutes{a.origins}
 	)
 	r := func(method string, paths []string, auth authRule, right access.Right, effect Effect, h handler) route {
 		return route{method: method, paths: paths, auth: auth, right: right, effect: effect, handle: h}
@@ -249,6 +250,8 @@ func (a *API) routes() []route {
 		r("GET", p("/api/admin/report"), authUserAnyNode, access.Manage, Reads, a.adminOnly(a.node.report)),
 		r("POST", p("/api/admin/nodes/{node}/remove"), authUser, access.Manage, Writes, withMachines(machines.remove)).needsAllParts(),
 		r("GET", p("/api/admin/machines"), authUser, access.Manage, Reads, withMachines(machines.listMachines)).needsAllParts(),
+		r("GET", p("/api/admin/settings"), authUser, access.Manage, Reads, settings.listSettings).needsAllParts(),
+		r("POST", p("/api/admin/settings"), authUser, access.Manage, Writes, settings.changeSetting).needsAllParts(),
 		r("POST", p("/api/admin/invitations"), authUser, access.Manage, Writes, withMachines(machines.invite)).needsAllParts(),
 		r("DELETE", p("/api/admin/invitations/{id}"), authUser, access.Manage, Writes, withMachines(machines.withdraw)).needsAllParts(),
 		r("GET", p("/api/admin/users"), authUser, access.Manage, Reads, a.adminOnly(accounts.listUsers)),

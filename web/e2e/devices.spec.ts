@@ -48,7 +48,7 @@ test('the keyboard creates a password for a child in "Connect a device", and it 
   await kodi.dispose()
 
   await button(page, 'Apple TV').click()
-  await expect(page.getByRole('alert')).toContainText('JELLYFIN_APPS=on')
+  await expect(page.getByRole('alert')).toContainText('on the Server page')
   await press(page, 'Escape')
   forgiveFailedRequests(faults)
 

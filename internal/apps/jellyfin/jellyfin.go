@@ -41,7 +41,8 @@ func Off() api.Protocol {
 	return api.Protocol{Prefix: prefix, AnyOrigin: true, Unknown: errOff}
 }
 
-var errOff = teleplay.Fail(teleplay.ErrNotFound, "not_found", "Jellyfin's apps are turned off. To use them, set JELLYFIN_APPS=on and restart the nodes.")
+var errOff = teleplay.Fail(teleplay.ErrNotFound, "not_found",
+	"Jellyfin's apps are turned off. An administrator can turn them on in the web app under Settings, Server, or with JELLYFIN_APPS=on.")
 
 // serverID is the same on all nodes, and stays when secrets or bots change.
 func serverID(channel int64) string { return publicID("server", channel) }

@@ -435,6 +435,44 @@ export interface Schemas {
     /** That node's ID in the status. */
     node_id: string
   }
+  ServerSettings: {
+    settings: Array<Schemas['ServerSetting']>
+  }
+  ServerSetting: {
+    /** As in the environment. */
+    name: string
+    kind: 'switch' | 'address' | 'size' | 'bots'
+    title: string
+    about: string
+    node_id: string
+    /** Empty if the setting is for all nodes. */
+    node_name: string
+    /** on or off, a URL, or a number of bytes. Empty for bots, and if the node does not respond. */
+    value: string
+    bots?: Array<{
+      id: number
+      username: string
+    }>
+    /** Why it cannot be changed; empty if it can. */
+    fixed: string
+    last_change?: Schemas['SettingOutcome']
+  }
+  ChangeSetting: {
+    name: string
+    /** As in the list; default: the leader. */
+    node_id?: string
+    /** As in the environment. For bots, the tokens to add. */
+    value?: string
+    /** The id of a helper bot, instead of value. */
+    remove_bot?: number
+    confirmed?: boolean
+  }
+  SettingOutcome: {
+    id: string
+    state: 'restarting' | 'done' | 'failed'
+    /** Why it has failed. The old value is then in force. */
+    problem: string
+  }
   RemoveNode: {
     /** How many files may be lost with the node; default: none. */
     may_lose?: number
@@ -3371,6 +3409,20 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Machines']
+  }
+  /** List the settings that an administrator can change, for all nodes. */
+  'GET /api/admin/settings': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['ServerSettings']
+  }
+  /** Change a setting. */
+  'POST /api/admin/settings': {
+    path: undefined
+    query: undefined
+    body: Schemas['ChangeSetting']
+    answer: Schemas['SettingOutcome']
   }
   /** Make an invitation for another machine. */
   'POST /api/admin/invitations': {

@@ -3,14 +3,12 @@ package guide
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"strings"
-	"time"
+	"net/http"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
-	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server"
 	api "github.com/teleplay/teleplay/node/api"
 )
 
@@ -48,20 +46,17 @@ func (g *guide) askAddress(pageOrigin string) setup.Question {
 // takeAddress accepts an address that leads to this process. It accepts another one at the second try,
 // because a proxy may not exist yet, and many routers let only machines outside use their public address.
 func (g *guide) takeAddress(ctx context.Context, a setup.Answer) (string, error) {
-	address := strings.TrimSpace(a.Values["address"])
-	if !strings.Contains(address, "://") {
-		scheme, _, _ := strings.Cut(cmp.Or(a.Origin, g.settings.Scheme()), ":")
-		address = scheme + "://" + address
-	}
-	s, err := g.with("WEB_BASE_URL", address)
+	address, err := server.ReadAddress(&g.settings, a.Values["address"], a.Origin)
 	if err != nil {
-		return "", setup.Refusal("This is not an address without a path, such as http://192.168.1.20:8000 or https://films.example.org.")
+		return "", err
 	}
-	if host, plain := strings.CutPrefix(api.BrowserOrigin(string(s.WebBase)), "http://"); plain && a.Origin == "https://"+host {
-		return "", setup.Refusef("You have opened this page with HTTPS, so logins would not work with this address. Use %s.", a.Origin)
+	s, err := g.with("WEB_BASE_URL", string(address))
+	if err != nil {
+		return "", err
 	}
 	if api.BrowserOrigin(string(s.WebBase)) != a.Origin && s.WebBase != g.triedAddress {
-		if err := g.reach(ctx, s.WebBase); err != nil {
+		isOurs := func(h http.Header) bool { return h.Get(setupIDHeader) == g.id }
+		if err := new(server.Network).Reach(ctx, s.WebBase, nil, isOurs); err != nil {
 			g.triedAddress = s.WebBase
 			return "", setup.Refusef(
 				"TelePlay does not answer at %s: %v. Correct the address. If it is right but works only later or from outside, continue without changing it.",
@@ -71,16 +66,4 @@ func (g *guide) takeAddress(ctx context.Context, a setup.Answer) (string, error)
 	g.triedAddress = ""
 	g.choose(s, "WEB_BASE_URL")
 	return "Address: " + string(s.WebBase), nil
-}
-
-// reach returns an error unless this process responds at the address.
-func (g *guide) reach(ctx context.Context, address config.Origin) error {
-	resp, err := httpcall.GetHeaders(ctx, string(address)+"/health", nil, 5*time.Second)
-	if err != nil {
-		return errors.Unwrap(err) // without the URL
-	}
-	if resp.Header.Get(setupIDHeader) != g.id {
-		return errors.New("another server responds there")
-	}
-	return nil
 }

@@ -45,10 +45,10 @@ type guide struct {
 	joins    bool
 	trace    calltrace.Trace
 
-	newSecret bool                      // true if JWT_SECRET is from this set-up
-	keys      *telegram.KeyStore        // nil before the first connection to Telegram
-	loggedIn  map[int64]config.BotToken // for each bot in keys, the token that Telegram has accepted
-	bot       *listeningBot             // nil before the token of the main bot is known
+	newSecret bool               // true if JWT_SECRET is from this set-up
+	keys      *telegram.KeyStore // nil before the first connection to Telegram
+	loggedIn  server.BotLogins   // of the bots in keys
+	bot       *listeningBot      // nil before the token of the main bot is known
 	admin     teleplay.Person
 	offer     restoreOffer
 	restoring *guidedRestore // nil unless a recovery key has opened a backup
@@ -64,7 +64,7 @@ type guide struct {
 }
 
 func newGuide(s config.Settings, fixed map[string]string) *guide {
-	g := &guide{id: rand.Text(), fixed: fixed, chosen: map[string]string{}, settings: s, loggedIn: map[int64]config.BotToken{}}
+	g := &guide{id: rand.Text(), fixed: fixed, chosen: map[string]string{}, settings: s, loggedIn: server.BotLogins{}}
 	g.initial, g.removed = s, s.CheckNotRemoved()
 	if g.newSecret = s.JWTSecret == ""; g.newSecret {
 		g.settings, _ = g.with("JWT_SECRET", config.NewSecret()) // a new secret is always valid
@@ -166,21 +166,6 @@ func (g *guide) telegram(s config.Settings) (_ telegram.Options, err error) {
 	return server.WithTrace(server.TelegramOptions(&s, g.keys, slog.New(slog.DiscardHandler)), &s, &g.trace), nil
 }
 
-// checkBot logs a bot in and checks its rights in the channel of o, if o has one.
-func (g *guide) checkBot(ctx context.Context, o telegram.Options, token config.BotToken, main bool) (telegram.Checkup, error) {
-	if known := g.loggedIn[token.Bot()]; known != token && o.Keys.Home(token.Bot()) != 0 { // with a key that is logged in, Telegram would not see the token
-		delete(g.loggedIn, token.Bot())
-		if err := o.Keys.Forget(token.Bot()); err != nil {
-			return telegram.Checkup{}, err
-		}
-	}
-	c := server.CheckBot(ctx, o, token, main)
-	if c.Username != "" {
-		g.loggedIn[token.Bot()] = token
-	}
-	return c, nil
-}
-
 // library returns the bot and the channel that the library belongs to, if there is one.
 func (g *guide) library(ctx context.Context) (catalog.Checkup, error) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
@@ -199,7 +184,8 @@ func (g *guide) library(ctx context.Context) (catalog.Checkup, error) {
 func (g *guide) askSave(string) setup.Question {
 	return g.bot.counter.withOffer(setup.Question{Title: "Save", Button: "Save and start", Text: []string{
 		"TelePlay saves your answers in " + g.file() + ". Keep this file private: it also has the secret that protects all logins.",
-		"To change an answer later, stop TelePlay and run “teleplay setup”. The library keeps its channel as soon as the first file is stored.",
+		"You can change the helper bots and the address later on the Server page. For other answers, stop TelePlay and run “teleplay setup”. " +
+			"The library keeps its channel as soon as the first file is stored.",
 		"When you are logged in, open the settings and keep the recovery key in a safe place. With it you get the library back if this machine is lost.",
 	}})
 }
@@ -211,7 +197,7 @@ func (g *guide) save(ctx context.Context, a setup.Answer) (string, error) {
 		return "", err
 	}
 	if err := config.Save(g.file(), g.chosen); err != nil {
-		return "", setup.Refusef("The settings cannot be saved: %v. Check that the disk has free space.", err)
+		return "", setup.Refusal(server.SaveError(err).Error())
 	}
 	g.handOverKeys(g.settings)
 	return g.start(ctx, a)

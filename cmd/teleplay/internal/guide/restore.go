@@ -171,14 +171,14 @@ func (g *guide) startRestoreBot(ctx context.Context, channel int64, log *slog.Lo
 		return nil, err
 	}
 	o.Channel = channel
-	c, err := g.checkBot(ctx, o, g.settings.BotToken, true)
+	c, err := g.loggedIn.Check(ctx, o, g.settings.BotToken, true)
 	switch {
 	case err != nil:
 		return nil, err
 	case c.LacksRights:
 		return nil, recovery.BotRefused{Checkup: c}
 	case c.Problem != "":
-		return nil, botRefusal("The bot", c)
+		return nil, server.BotRefusal("The bot", c)
 	}
 	g.bot.useChannel(o)
 	o.Log = log

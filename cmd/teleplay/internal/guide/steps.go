@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -86,12 +85,7 @@ func (g *guide) takeApp(ctx context.Context, a setup.Answer) (string, error) {
 	return fmt.Sprintf("API id: %d", s.APIID), nil
 }
 
-// tokenInText finds the token of a bot, also in a whole message of @BotFather.
-var tokenInText = regexp.MustCompile(`[0-9]+:[A-Za-z0-9_-]{10,}`)
-
 var botFather = &setup.Link{Label: "Open @BotFather", URL: "https://t.me/BotFather"}
-
-const errNoToken = setup.Refusal("This is not the token of a bot. A token has digits, a colon and about 35 more characters, such as 123456789:AAE…")
 
 func (g *guide) askBot(string) setup.Question {
 	return setup.Question{
@@ -109,10 +103,11 @@ func (g *guide) askBot(string) setup.Question {
 }
 
 func (g *guide) takeBot(ctx context.Context, a setup.Answer) (string, error) {
-	token := config.BotToken(tokenInText.FindString(a.Values["token"]))
-	if token.Bot() == 0 {
-		return "", errNoToken
+	tokens, err := server.FindTokens(a.Values["token"])
+	if err != nil {
+		return "", err
 	}
+	token := config.BotToken(tokens[0])
 	if g.bot != nil && token == g.settings.BotToken {
 		return "Bot: @" + g.bot.username, nil // the bot keeps what it has learned
 	}
@@ -131,22 +126,17 @@ func (g *guide) takeBot(ctx context.Context, a setup.Answer) (string, error) {
 	}
 	g.bot.stop()
 	g.bot, o.Channel = nil, 0
-	c, err := g.checkBot(ctx, o, token, true)
+	c, err := g.loggedIn.Check(ctx, o, token, true)
 	if err != nil {
 		return "", err
 	} else if c.Problem != "" {
-		return "", botRefusal("The bot", c)
+		return "", server.BotRefusal("The bot", c)
 	}
 	if g.bot, err = listenAsBot(ctx, o, token, c.Username); err != nil {
 		return "", err
 	}
 	g.choose(s, "TELEGRAM_BOT_TOKEN")
 	return "Bot: @" + c.Username, nil
-}
-
-// botRefusal tells the operator why a bot does not work.
-func botRefusal(name string, c telegram.Checkup) error {
-	return setup.Refusef("%s %s. What to do: %s.", name, c.Problem, cmp.Or(c.Hint, "try again later"))
 }
 
 const aboutAdministrators = "tap the channel's name, then Administrators and Add Admin, and search for the bot's username"
@@ -238,12 +228,12 @@ func (g *guide) useChannel(ctx context.Context, id string) (library catalog.Chec
 	if err != nil {
 		return library, err
 	}
-	c, err := g.checkBot(ctx, o, s.BotToken, true)
+	c, err := g.loggedIn.Check(ctx, o, s.BotToken, true)
 	switch {
 	case err != nil:
 		return library, err
 	case c.Problem != "" && !c.LacksRights:
-		return library, botRefusal("The bot", c)
+		return library, server.BotRefusal("The bot", c)
 	case c.Problem != "":
 		return library, setup.Refusef(
 			"The bot %s. In the channel's list of administrators, give @%s the rights to post, edit and delete messages. Then choose the channel again.",
@@ -366,33 +356,24 @@ func (g *guide) askHelpers(string) setup.Question {
 
 func (g *guide) takeHelpers(ctx context.Context, a setup.Answer) (string, error) {
 	text := a.Values["tokens"]
-	tokens := tokenInText.FindAllString(text, -1)
-	if len(tokens) == 0 && strings.TrimSpace(text) != "" {
-		return "", errNoToken
+	tokens, err := server.FindTokens(text)
+	if err != nil && strings.TrimSpace(text) != "" {
+		return "", err
 	}
-	s, err := g.with("TELEGRAM_HELPER_BOT_TOKENS", strings.Join(tokens, ","))
-	if err != nil {
-		return "", setup.Refusal("The list has the token of your main bot, or one bot twice. Remove that token.")
-	}
-	o, err := g.telegram(s)
+	o, err := g.telegram(g.settings)
 	if err != nil {
 		return "", err
 	}
 	if g.restoring != nil {
 		o.Channel = g.restoring.UsableChannel()
 	}
-	var names []string
-	for i, token := range s.HelperTokens {
-		switch c, err := g.checkBot(ctx, o, token, false); {
-		case err != nil:
-			return "", err
-		case c.Problem != "" && !c.LacksRights:
-			return "", botRefusal(fmt.Sprintf("Helper bot number %d", i+1), c)
-		case c.Problem != "":
-			return "", setup.Refusef("@%s %s. Make it an administrator of your channel, and try again.", c.Username, c.Problem)
-		default:
-			names = append(names, "@"+c.Username)
-		}
+	names, err := g.loggedIn.CheckHelpers(ctx, o, []string{string(g.settings.BotToken)}, tokens)
+	if err != nil {
+		return "", err
+	}
+	s, err := g.with("TELEGRAM_HELPER_BOT_TOKENS", strings.Join(tokens, ","))
+	if err != nil {
+		return "", err
 	}
 	g.choose(s, "TELEGRAM_HELPER_BOT_TOKENS")
 	return "Helper bots: " + cmp.Or(strings.Join(names, ", "), "none"), nil

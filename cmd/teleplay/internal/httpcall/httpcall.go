@@ -8,9 +8,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net"
 	"net/http"
-	"net/url"
 	"strconv"
 	"time"
 
@@ -96,7 +94,4 @@ func GetHeaders(ctx context.Context, url string, header http.Header, timeout tim
 }
 
 // IsLocal reports whether a URL leads to the machine on which it is opened.
-func IsLocal(address string) bool {
-	u, err := url.Parse(address)
-	return err == nil && config.Loopback(net.JoinHostPort(u.Hostname(), "0"))
-}
+func IsLocal(address string) bool { return config.Origin(address).IsLocal() }

@@ -52,8 +52,10 @@ func newSimulatedNode(t *testing.T, env ...string) *simulatedNode {
 
 // connectedSettings returns the settings with which the node and its commands reach the fake Telegram.
 func (n *simulatedNode) connectedSettings(env ...string) config.Settings {
-	s := n.settings(slices.Concat([]string{"SERVER_HOST=127.0.0.1", "WEB_BASE_URL=http://" + simulatedAddress, "JWT_EXPIRY_MINUTES=600",
-		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=64MiB", "KEEP_SIZE=64MiB", "UPLOAD_SEGMENT_SIZE=512KiB", "JELLYFIN_APPS=on"}, n.env, env)...)
+	defaults := []string{"SERVER_HOST=127.0.0.1", "WEB_BASE_URL=http://" + simulatedAddress, "JWT_EXPIRY_MINUTES=600",
+		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=64MiB", "KEEP_SIZE=64MiB", "UPLOAD_SEGMENT_SIZE=512KiB", "JELLYFIN_APPS=on"}
+	isUnset := func(v string) bool { return slices.Contains(n.env, strings.SplitAfter(v, "=")[0]) }
+	s := n.settings(slices.Concat(slices.DeleteFunc(defaults, isUnset), n.env, env)...)
 	if n.follows {
 		s.BotToken = ""
 		delete(s.Vars, "TELEGRAM_BOT_TOKEN")

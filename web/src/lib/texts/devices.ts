@@ -32,14 +32,14 @@ export const deviceTexts = {
     ),
   jellyfin: {
     off: t(
-      'This app cannot connect yet. The administrator must set {setting} and restart TelePlay.',
-      { setting: typed('JELLYFIN_APPS=on') },
+      'This app cannot connect yet. An administrator must turn on Jellyfin’s apps on the Server page.',
     ),
     unserved: t(
       'This app cannot connect yet. The administrator must upgrade TelePlay, and let the proxy pass {path} on to it.',
       { path: typed('/jellyfin') },
     ),
   },
+  toSwitch: t('Open the Server page'),
   instead: (app: string) => t('Until then, choose “{app}” above.', { app }),
   offered: (version: string) => t('This server offers version {version}.', { version }),
   missing: t('This node has no app to offer yet. The page at the address says how to supply it.'),

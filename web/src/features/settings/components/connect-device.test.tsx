@@ -76,7 +76,7 @@ test('Swiftfin logs in through the bot, and Infuse with a password', async () =>
 })
 
 test.each([
-  ['JELLYFIN_APPS=on', () => HttpResponse.json({ detail: 'It is off.' }, { status: 404 })],
+  ['on the Server page', () => HttpResponse.json({ detail: 'It is off.' }, { status: 404 })],
   ['let the proxy pass /jellyfin', () => HttpResponse.html('<!doctype html>')],
 ])('a server without Jellyfin’s apps says "%s", and offers WebDAV', async (advice, respond) => {
   server.use(jellyfin(respond))
@@ -87,6 +87,18 @@ test.each([
   expect(dialog).not.toHaveTextContent('Quick Connect')
   await user.click(await button('Infuse by WebDAV'))
   screen.getByText(`${location.origin}/dav/`)
+})
+
+test.each([true, false])('the way to the switch is for administrators: %s', async (admin) => {
+  server.use(
+    answer('GET /api/auth/me', { ...aUser, admin }),
+    http.get('/api/admin/*', () => HttpResponse.json({}, { status: 404 })),
+    jellyfin(() => HttpResponse.json({}, { status: 404 })),
+  )
+  const { dialog } = await open('Apple TV')
+  await within(dialog).findByRole('alert')
+  const link = screen.queryByRole('link', { name: 'Open the Server page' })
+  expect(link?.getAttribute('href')).toBe(admin ? '/settings/server#settings' : undefined)
 })
 
 test('one press creates a short password for a profile, and it stays until the dialog closes', async () => {

@@ -1,12 +1,14 @@
 import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { Globe, KeyRound, type LucideIcon, Send } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { Answered } from '@/components/ui/answered'
-import { Button, ButtonLink } from '@/components/ui/button'
+import { Button, buttonClass, ButtonLink } from '@/components/ui/button'
 import { Choice } from '@/components/ui/choice'
 import { Dialog } from '@/components/ui/dialog'
 import { Row, Rows } from '@/components/ui/rows'
 import { WithCode } from '@/components/ui/with-code'
+import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { botInfoQuery } from '@/lib/bot-info'
 import { copyText } from '@/lib/copy-text'
@@ -114,7 +116,10 @@ export function DeviceDialog({ device, me, onClose }: DeviceDialogProps) {
           </div>
         )}
         {way.path === '/jellyfin' ? (
-          <IfServed instead={ways.find(({ path }) => path !== '/jellyfin')?.app}>
+          <IfServed
+            mayTurnOn={me.admin && !isWatchOnly(me)}
+            instead={ways.find(({ path }) => path !== '/jellyfin')?.app}
+          >
             {instructions}
           </IfServed>
         ) : (
@@ -125,17 +130,32 @@ export function DeviceDialog({ device, me, onClose }: DeviceDialogProps) {
   )
 }
 
+interface IfServedProps {
+  instead?: string
+  mayTurnOn: boolean
+  children: ReactNode
+}
+
 /** Shows its content if the server lets Jellyfin's apps connect, and otherwise what to do. */
-function IfServed({ instead, children }: { instead?: string; children: ReactNode }) {
+function IfServed({ instead, mayTurnOn, children }: IfServedProps) {
   return (
     <Answered query={useQuery(jellyfinAppsQuery)}>
       {(state) =>
         state === 'on' ? (
           children
         ) : (
-          <p role="alert" className={styles.summary}>
-            <WithCode text={texts.jellyfin[state]} /> {instead && texts.instead(instead)}
-          </p>
+          <>
+            <p role="alert" className={styles.summary}>
+              <WithCode text={texts.jellyfin[state]} /> {instead && texts.instead(instead)}
+            </p>
+            {state === 'off' && mayTurnOn && (
+              <div>
+                <Link to={paths.server} hash="settings" className={buttonClass({})}>
+                  {texts.toSwitch}
+                </Link>
+              </div>
+            )}
+          </>
         )
       }
     </Answered>

@@ -23,6 +23,7 @@ beforeEach(() =>
     answer('GET /api/auth/me', { ...aUser, admin: true }),
     hanging('GET /api/admin/status'),
     hanging('GET /api/admin/playing'),
+    hanging('GET /api/admin/settings'),
     hanging('GET /api/admin/channel'),
     hanging('GET /api/admin/safety'),
     hanging('GET /api/admin/backup'),

@@ -16,6 +16,7 @@ import { NodeCard } from './node-card'
 import { NowPlaying } from './now-playing'
 import { Problems } from './problems'
 import { Safety } from './safety'
+import { ServerSettings } from './server-settings'
 import styles from './server.module.css'
 
 const SHOWN_EVENTS = 10
@@ -23,11 +24,14 @@ const SHOWN_EVENTS = 10
 /** For administrators. The alarm on Home links to `#move`, which puts the move first. */
 export function Server() {
   const moveAsked = useLocation({ select: ({ hash }) => hash === 'move' })
+  const settingsAsked = useLocation({ select: ({ hash }) => hash === 'settings' })
   return (
     <>
+      {settingsAsked && <ServerSettings />}
       {moveAsked && <Move asked />}
       <Status />
       <Machines />
+      {!settingsAsked && <ServerSettings />}
       <Safety />
       {!moveAsked && <Move asked={false} />}
       <BugReport />

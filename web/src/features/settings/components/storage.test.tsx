@@ -23,6 +23,7 @@ beforeEach(() =>
     answer('GET /api/auth/me', { ...aUser, admin: true }),
     hanging('GET /api/admin/status'),
     hanging('GET /api/admin/playing'),
+    hanging('GET /api/admin/settings'),
     hanging('GET /api/admin/machines'),
     answer('GET /api/admin/channel', idle),
     answer('GET /api/admin/safety', safety),

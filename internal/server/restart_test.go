@@ -1,0 +1,43 @@
+package server
+
+import (
+	"context"
+	"log/slog"
+	"os"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/testkit/check"
+)
+
+func TestTrialEndsIfTheNodeDoesNotLeadInTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		former, _, _ := config.Read([]string{"DATA_DIR=" + dir}, dir)
+		tr, began := &trial{log: slog.New(slog.DiscardHandler)}, time.Now()
+		check.OK(t, tr.begin(&former, setting.NewRecord("JELLYFIN_APPS", "on"), true))
+		check.Error(t, (&cluster{trial: tr}).restartWith(nil), teleplay.ErrUnavailable, "busy")
+		// A crash right after the value was saved would be a success.
+		check.Equal(t, setting.LoadRecord(dir, map[string]string{"JELLYFIN_APPS": "on"}).State, setting.Done)
+		next, err := tr.run(t.Context(), func(ctx context.Context) (*config.Settings, error) {
+			check.OK(t, tr.pass(&former, false))
+			<-ctx.Done()
+			return nil, nil
+		})
+		check.OK(t, err)
+		check.Equal(t, []any{next == &former, time.Since(began), tr.lastChange().State}, []any{true, trialTime, setting.Failed})
+	})
+}
+
+func TestTrialDoesNotBeginWithoutAWritableFile(t *testing.T) {
+	dir := t.TempDir()
+	s, _, _ := config.Read([]string{"DATA_DIR=" + dir}, dir)
+	check.OK(t, os.Mkdir(s.SavedPath(), 0o700))
+	var tr trial
+	wantRefusal(t, dir, tr.begin(&s, setting.NewRecord("JELLYFIN_APPS", "on"), true), "cannot be saved")
+	check.Equal(t, tr.isOn(), false)
+}

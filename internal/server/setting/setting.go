@@ -1,0 +1,65 @@
+// Package setting describes the settings that administrators change on the Server page, and remembers how a change has ended.
+// The list of these settings and their checks are in package server.
+package setting
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Kind says how the page shows a setting, and which form its value has.
+type Kind string
+
+const (
+	Switch  Kind = "switch"  // on or off
+	Address Kind = "address" // a URL
+	Size    Kind = "size"    // a number of bytes; in a Change it may have a unit
+	Bots    Kind = "bots"    // it has no value, because tokens never leave the nodes
+)
+
+// Setting is a setting of the library or of one node. Nodes and browsers get it as JSON.
+type Setting struct {
+	Name     string  `json:"name"` // as in the environment
+	Kind     Kind    `json:"kind"`
+	Title    string  `json:"title"`
+	About    string  `json:"about"`
+	Node     string  `json:"node_id"`
+	NodeName string  `json:"node_name"` // "" = the setting is for all nodes
+	Value    string  `json:"value"`
+	Bots     []Bot   `json:"bots,omitempty"`
+	Fixed    string  `json:"fixed"` // why it cannot be changed; "" = it can
+	Last     Outcome `json:"last_change,omitzero"`
+}
+
+// Bot is a helper bot.
+type Bot struct {
+	ID       int64  `json:"id"`
+	Username string `json:"username"` // "" = it has not logged in
+}
+
+// Change is what an administrator asks for.
+type Change struct {
+	Name      string `json:"name"`
+	Node      string `json:"node_id"`    // "" = the leader
+	Value     string `json:"value"`      // for Bots, a text with the tokens to add
+	RemoveBot int64  `json:"remove_bot"` // instead of Value
+	Confirmed bool   `json:"confirmed"`  // accepts an address at which no node answers
+	Origin    string `json:"-"`          // of the administrator's page
+}
+
+// Service lists and changes the settings of all nodes.
+type Service interface {
+	List(context.Context) []Setting
+	// Change checks a value, and lets the node restart with it. List then tells how that has ended.
+	Change(context.Context, Change) (Outcome, error)
+}
+
+// ErrUnknown refuses a Change whose name is not in the list.
+var ErrUnknown = teleplay.Fail(teleplay.ErrInvalid, "", "This setting cannot be changed here.")
+
+// None is the Service of a leader that cannot restart itself.
+type None struct{}
+
+func (None) List(context.Context) []Setting                  { return []Setting{} }
+func (None) Change(context.Context, Change) (Outcome, error) { return Outcome{}, ErrUnknown }

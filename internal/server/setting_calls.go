@@ -1,0 +1,202 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/ring"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+// settingListTimeout is how long the page waits for the settings of another node.
+const settingListTimeout = 3 * time.Second
+
+// settingCalls implements setting.Service on the leader, and answers its calls on the other nodes.
+type settingCalls struct {
+	cluster  *cluster
+	own      *config.Settings
+	network  Network
+	telegram telegram.Options
+	pool     *telegram.Pool
+	disk     *cache.Disk // nil = the node has none
+
+	checking sync.Mutex // held during a change, and guards logins
+	logins   BotLogins
+}
+
+func (sc *settingCalls) List(ctx context.Context) []setting.Setting {
+	ctx, cancel := context.WithTimeout(ctx, settingListTimeout)
+	defer cancel()
+	all := sc.cluster.machines.Machines()
+	slices.SortFunc(all[1:], func(a, b machines.Machine) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	lists := make([][]setting.Setting, len(all))
+	var calls sync.WaitGroup
+	for i, m := range all[1:] {
+		calls.Go(func() { lists[i+1] = sc.listOf(ctx, m) })
+	}
+	lists[0] = sc.listOwn(true)
+	calls.Wait()
+	return slices.Concat(lists...)
+}
+
+func (p pageSetting) row(node, nodeName string) setting.Setting {
+	if config.IsShared(p.name) {
+		node, nodeName = "", ""
+	}
+	return setting.Setting{Name: p.name, Kind: p.kind, Title: p.title, About: p.about, Node: node, NodeName: nodeName}
+}
+
+func (sc *settingCalls) listOwn(withShared bool) (list []setting.Setting) {
+	last := sc.cluster.trial.lastChange()
+	for _, p := range pageSettings {
+		if config.IsShared(p.name) && !withShared {
+			continue
+		}
+		row := p.row(sc.cluster.self, sc.own.Name())
+		if row.Last = last.For(p.name); row.Last.State != setting.Restarting {
+			row.Fixed = sc.whyFixed(p.name)
+		}
+		if p.show != nil {
+			p.show(sc, &row)
+		} else {
+			row.Value = sc.own.Text(p.name)
+		}
+		list = append(list, row)
+	}
+	return list
+}
+
+// listOf returns the settings of another node, without values if it does not tell them.
+func (sc *settingCalls) listOf(ctx context.Context, m machines.Machine) (list []setting.Setting) {
+	why := "This machine does not respond now."
+	if m.Running {
+		switch err := sc.cluster.call(ctx, m.ID, "settings", nil, &list); {
+		case err == nil:
+			return list
+		case errors.Is(err, teleplay.ErrNotFound):
+			why = "This machine has an older version of TelePlay. Upgrade it first."
+		}
+	}
+	for _, p := range pageSettings {
+		if !config.IsShared(p.name) {
+			row := p.row(m.ID, m.Name)
+			row.Fixed = why
+			list = append(list, row)
+		}
+	}
+	return list
+}
+
+func (sc *settingCalls) whyFixed(name string) string {
+	if config.IsShared(name) && sc.cluster.severalMayLead() {
+		return "Several machines may lead, and each uses its own value. Set " + name + " on each of them, and restart all machines."
+	}
+	return sc.own.WhyFixed(name)
+}
+
+// severalMayLead reports whether more than one node has the main bot. With PostgreSQL, a node that gossip has forgotten may have it.
+func (c *cluster) severalMayLead() bool {
+	members := c.members("", "")
+	if !c.machines.settings.UsesSQLite() && len(c.machines.Machines()) > len(members) {
+		return true
+	}
+	return len(slices.DeleteFunc(members, func(m ring.Member) bool { return !m.MayLead })) > 1
+}
+
+// changeAnswer has the refusal as text, because errors between nodes lose theirs.
+type changeAnswer struct {
+	Outcome setting.Outcome `json:"outcome"`
+	Refusal string          `json:"refusal"`
+	Invalid bool            `json:"invalid"` // the reason is the value, and not the state of the node
+}
+
+func conflict(why string) error { return teleplay.Fail(teleplay.ErrConflict, "", why) }
+
+func (sc *settingCalls) Change(ctx context.Context, c setting.Change) (setting.Outcome, error) {
+	if c.Node == "" || c.Node == sc.cluster.self {
+		return sc.changeOwn(ctx, c, true)
+	}
+	var a changeAnswer
+	switch {
+	case sc.cluster.ring == nil || sc.cluster.machines.call(ctx, c.Node, "change", c, &a) != nil:
+		return a.Outcome, conflict("That machine does not respond. Look at its value when it is back.")
+	case a.Invalid:
+		return a.Outcome, refuse("%s", a.Refusal)
+	case a.Refusal != "":
+		return a.Outcome, conflict(a.Refusal)
+	}
+	return a.Outcome, nil
+}
+
+var errChanging = conflict("Another change is not complete yet. Try again in a moment.")
+
+func (sc *settingCalls) changeOwn(ctx context.Context, c setting.Change, leads bool) (outcome setting.Outcome, err error) {
+	p, ok := findPageSetting(c.Name)
+	if !ok || config.IsShared(p.name) && !leads {
+		return outcome, setting.ErrUnknown
+	}
+	if sc.cluster.trial.isOn() || !sc.checking.TryLock() {
+		return outcome, errChanging
+	}
+	defer sc.checking.Unlock()
+	if why := sc.whyFixed(p.name); why != "" {
+		return outcome, conflict(why)
+	}
+	if c.Value = strings.TrimSpace(c.Value); c.Value == "" && (p.kind != setting.Bots || c.RemoveBot == 0) {
+		return outcome, refuse("The value is missing.")
+	}
+	if p.check != nil {
+		if c.Value, err = p.check(sc, ctx, c); err != nil {
+			return outcome, err
+		}
+	}
+	if c.Value == sc.own.Text(p.name) {
+		return setting.Outcome{State: setting.Done}, nil
+	}
+	next, problems := sc.own.With(map[string]string{p.name: c.Value})
+	if len(problems) > 0 {
+		return outcome, refuse("%s.", problems[0])
+	}
+	record, mustLead := setting.NewRecord(p.name, c.Value), leads && !sc.cluster.severalMayLead()
+	err = sc.cluster.restartWith(func() (config.Settings, error) { return next, sc.cluster.trial.begin(sc.own, record, mustLead) })
+	if errors.Is(err, errStarting) {
+		err = errChanging
+	}
+	return record.Outcome, err
+}
+
+// handleSettings tells the leader the settings that are only for this node.
+func (c *cluster) handleSettings(context.Context, [32]byte, []byte) ([]byte, error) {
+	if sc := c.changes.Load(); sc != nil {
+		return json.Marshal(sc.listOwn(false))
+	}
+	return nil, errStarting
+}
+
+// handleChange changes one of them.
+func (c *cluster) handleChange(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+	var change setting.Change
+	if json.Unmarshal(body, &change) != nil {
+		return nil, refuse("The body must be a change of a setting.")
+	}
+	sc := c.changes.Load()
+	if sc == nil {
+		return nil, errStarting
+	}
+	outcome, err := sc.changeOwn(ctx, change, false)
+	if err != nil {
+		return json.Marshal(changeAnswer{Refusal: err.Error(), Invalid: errors.Is(err, teleplay.ErrInvalid)})
+	}
+	return json.Marshal(changeAnswer{Outcome: outcome})
+}
