@@ -63,7 +63,7 @@ func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.B
 // CheckHelpers fails unless the bots of the added tokens can download beside the present ones. It returns their names, with @.
 func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present, added []string) (names []string, err error) {
 	if new(config.BotTokens).UnmarshalText([]byte(strings.Join(slices.Concat(present, added), ","))) != nil {
-		return nil, refuse("The list of helper bots would have the token of your main bot, or one bot twice. Remove that token.")
+		return nil, refuse("The new list of helper bots has the token of your main bot, or one bot twice. Remove that token.")
 	}
 	for i, token := range added {
 		switch c, err := l.Check(ctx, o, config.BotToken(token), false); {

@@ -57,9 +57,3 @@ type Service interface {
 
 // ErrUnknown refuses a Change whose name is not in the list.
 var ErrUnknown = teleplay.Fail(teleplay.ErrInvalid, "", "This setting cannot be changed here.")
-
-// None is the Service of a leader that cannot restart itself.
-type None struct{}
-
-func (None) List(context.Context) []Setting                  { return []Setting{} }
-func (None) Change(context.Context, Change) (Outcome, error) { return Outcome{}, ErrUnknown }

@@ -18,7 +18,7 @@ import (
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/catalogparts"
 	"github.com/teleplay/teleplay/internal/server/machines/machinestest"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/server/setting/settingtest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
@@ -95,7 +95,7 @@ func (srv *Server) parts(t testing.TB) apiparts.Parts {
 			Safety:           fixedSafety,
 			Channels:         srv.Channels,
 			Mover:            &MemoryMover{},
-			ServerSettings:   setting.None{},
+			ServerSettings:   settingtest.Service{},
 			Machines:         machinestest.New().Service(srv.DB.Parts().Nodes),
 		},
 	})

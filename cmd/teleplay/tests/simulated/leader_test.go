@@ -19,7 +19,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/machines/machinestest"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/server/setting/settingtest"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
@@ -52,7 +52,7 @@ func (l *simulatedLeader) start() {
 	index := inventory.New(inventory.Options{})
 	converter := &convert.Service{} // it has no ffmpeg
 	l.LeaderTasks, err = server.OpenLeader(ctx, server.LeaderOptions{
-		Changes:    setting.None{},
+		Changes:    settingtest.Service{},
 		Cluster:    machinestest.New(),
 		Settings:   &s,
 		KnownEpoch: func() uint64 { return 0 },
