@@ -1789,7 +1789,6 @@ export interface Schemas {
         | 'sums'
         | 'renewals'
         | 'one_way'
-        | 'stalls'
         | 'channel'
         | 'same_bot'
         | 'auto_delete'
@@ -1802,6 +1801,7 @@ export interface Schemas {
         | 'channel_lost'
         | 'attached_lost'
         | 'attached_failing'
+        | 'stalls'
       /** What is wrong and what to do. */
       text: string
       since: string

@@ -74,6 +74,7 @@ beforeEach(() =>
     answer('GET /api/admin/status', status),
     answer('GET /api/admin/playing', { playing: [stalled, guest], stalls: [{ ...stall, ...who }] }),
     hanging('GET /api/admin/machines'),
+    hanging('GET /api/admin/settings'),
     hanging('GET /api/admin/channel'),
     hanging('GET /api/admin/safety'),
     hanging('GET /api/admin/backup'),
