@@ -51,6 +51,9 @@ const AlarmChannelLost, AlarmAttachedLost = "channel_lost", "attached_lost"
 // alarmAttachedFailing is about attached channels that have had an attach.Problem for failingTime.
 const alarmAttachedFailing, failingTime = "attached_failing", time.Minute
 
+// AlarmStalls says that a film stalls. The cause may be the Wi-Fi of one viewer, so it must wake nobody.
+const AlarmStalls = "stalls"
+
 // isChannelLost needs no ten minutes if the cause is known.
 func (o observation) isChannelLost() bool { return o.refusal.Lost || o.refusal.Loss.Cause != "" }
 
@@ -149,7 +152,7 @@ var alarmRules = []alarmRule{
 	}},
 	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
 	{AlarmUnreachable, 0, func(now, _ observation) string { return now.unreachable }},
-	{"stalls", 0, func(now, _ observation) string { return now.stalls }},
+	{AlarmStalls, 0, func(now, _ observation) string { return now.stalls }},
 	{"sums", 0, func(now, previous observation) string {
 		struck := map[string]int64{}
 		for _, l := range previous.wireStats.Peers {

@@ -50,14 +50,16 @@ func lookAt(s api.Status, storage refusal.Record) alerts.Look {
 		}
 	}
 	for _, p := range Problems(s) {
-		skip, told := false, false
+		key, skip, told := p.Kind+" "+p.Subject, false, false
 		switch p.Kind {
 		case ProblemNodeSilent, ProblemNodeStopped, ProblemNodeMissing: // package alerts remembers a node for longer than the status does
 			skip = true
-		case "stalls", AlarmAttachedLost: // the viewers, or the channel's owner, know it already
+		case AlarmStalls, AlarmAttachedLost: // the viewers, or the channel's owner, know it already
 			skip = true
 		case AlarmChannel, ProblemNotReady, ProblemBotOut, ProblemBotResting: // the message about the lost channel names their cause
 			skip = isRefused
+		case "disk_full", ProblemDiskPaused, AlarmWrongLibrary: // each machine needs its own cure
+			key += p.NodeID
 		case AlarmChannelLost:
 			skip, told = !storage.Told, true
 		case "other_leader", "other_library", "same_bot": // these cannot wait for minutes
@@ -65,7 +67,7 @@ func lookAt(s api.Status, storage refusal.Record) alerts.Look {
 		}
 		if !skip {
 			node := cmp.Or(p.NodeID, s.Nodes[0].ID) // the checks are those of this node
-			look.Problems = append(look.Problems, alerts.Problem{Key: p.Kind + " " + p.Subject, Node: node, Text: p.Text, Told: told})
+			look.Problems = append(look.Problems, alerts.Problem{Key: key, Node: node, Text: p.Text, Told: told})
 		}
 	}
 	return look

@@ -7,6 +7,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
+
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
@@ -149,6 +150,9 @@ func (m *monitor) Collect(to chan<- prometheus.Metric) {
 		raised[a.Kind] = true
 	}
 	for _, k := range alarmRules {
+		if k.kind == AlarmStalls { // the rules for Prometheus take each alarm as critical
+			continue
+		}
 		out.boolGauge("alarm",
 			"1 while there is a problem of this kind that TelePlay cannot solve by itself. The command teleplay status says what to do.",
 			raised[k.kind], "kind", k.kind)

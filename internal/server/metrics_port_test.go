@@ -97,6 +97,9 @@ func TestMetrics(t *testing.T) {
 	s := httptest.NewServer(p.handler())
 	defer s.Close()
 	body := getBody(t, s, "/metrics", "", http.StatusOK)
+	if strings.Contains(body, `kind="stalls"`) {
+		t.Error("a stall is a critical alarm for Prometheus")
+	}
 	for _, line := range []string{
 		`teleplay_memory_lookups_total{result="miss"} 1`, `teleplay_disk_budget_bytes 6.7108864e+07`,
 		`teleplay_alarm{kind="one_way"} 0`, `teleplay_ring_members 1`, `teleplay_ring_views_differ 0`, `teleplay_rejoin_total{result="joined"} 0`,

@@ -46,9 +46,11 @@ func TestProblemsNameEachCauseOnce(t *testing.T) {
 func TestWhichProblemsTheBotTells(t *testing.T) {
 	refused := time.Unix(1, 0)
 	for storage, want := range map[refusal.Record]map[string]bool{
-		{}:                           {"not_ready catalog": false, "disk_full ": false, "disk_paused ": false, "bot_out 7": false, "bot_resting 8": false},
-		{Since: refused}:             {"disk_full ": false, "disk_paused ": false},
-		{Since: refused, Told: true}: {"disk_full ": false, "disk_paused ": false, "channel_lost ": true},
+		{}: {
+			"not_ready catalog": false, "disk_full nas": false, "disk_paused attic": false, "bot_out 7": false, "bot_resting 8": false,
+		},
+		{Since: refused}:             {"disk_full nas": false, "disk_paused attic": false},
+		{Since: refused, Told: true}: {"disk_full nas": false, "disk_paused attic": false, "channel_lost ": true},
 	} {
 		look, told := lookAt(statusWithProblems(), storage), map[string]bool{}
 		for _, p := range look.Problems {

@@ -105,6 +105,8 @@ func (sc *settingCalls) checkAddress(ctx context.Context, c setting.Change) (str
 	case err != nil && (becomesHTTPS || losesHTTPS):
 		return "", refuse("TelePlay does not answer at %s: %v. With that address you might no longer log in at %s either. "+
 			"Make it work first, or open this page at another address of the server.", address, err, c.Origin)
+	case losesHTTPS && strings.HasPrefix(origin, "http:"):
+		return "", refuse("Without HTTPS you might no longer log in at %s. Open this page at %s, and change the address there.", c.Origin, address)
 	case err != nil && !c.Confirmed:
 		return "", teleplay.Fail(teleplay.ErrConflict, "address_silent", fmt.Sprintf(
 			"TelePlay does not answer at %s: %v. Use this address only if it works later or from outside, because the bot's login links lead there.",

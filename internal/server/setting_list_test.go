@@ -63,7 +63,7 @@ func TestAddressDoesNotLockTheAdministratorOut(t *testing.T) {
 		{home, "https://nas.test:8000", true, "no longer log in"},
 		{proxy, "http://films.test", true, "opened this page with HTTPS"},
 		{proxy, "flims.test", true, "no longer log in"},
-		{proxy, "http://ours.test", false, ""},
+		{proxy, "http://ours.test", true, "change the address there"},
 	} {
 		_, err := sc.checkAddress(t.Context(), setting.Change{Value: c.typed, Origin: c.page, Confirmed: c.confirmed})
 		wantRefusal(t, c, err, c.why)

@@ -112,8 +112,9 @@ func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte,
 	ss.saveCopy(own, shared)
 	names := s.NeedRestart(&next)
 	isOnPage := func(name string) bool { _, ok := findPageSetting(name); return ok }
+	isSaved := bytes.Equal(own.ReadLeaderCopy(), shared) // a node that starts with an older copy would restart again and again
 	// If several nodes may lead, the values may differ between them, and films must not pause when another one takes over.
-	if slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel && !ss.cluster.severalMayLead() {
+	if isSaved && slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel && !ss.cluster.severalMayLead() {
 		ss.cluster.log.Info("this node starts again, because the leader has new settings", "settings", names)
 		_ = ss.cluster.restartWith(func() (config.Settings, error) { return *own, nil }) // it fails only during a restart
 	} else if len(names) > 0 {

@@ -3,10 +3,13 @@ package server
 import (
 	"encoding/json"
 	"log/slog"
+	"os"
 	"slices"
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	api "github.com/teleplay/teleplay/node/api"
 )
 
@@ -47,5 +50,25 @@ func TestRemovedUserInOwnSettings(t *testing.T) {
 func TestSettingsArriveInAMinute(t *testing.T) {
 	if slowest := 3*settingsInterval + 2*settingsTimeout; slowest > time.Minute {
 		t.Errorf("a change of the leader's settings may reach a node only after %v, want at most a minute", slowest)
+	}
+}
+
+func TestFollowerRestartsOnlyWithACopyOfTheNewSettings(t *testing.T) {
+	for _, canSave := range []bool{true, false} {
+		own := joiningSettings(t, t.TempDir())
+		if !canSave {
+			own.DataDir = os.DevNull
+		}
+		s, err := own.Merge([]byte(`{"AUTH_USERS":"1"}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		c, err := openCluster(&config.Settings{}, "", Network{}, slog.New(slog.DiscardHandler))
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.stop, c.trial = func(error) {}, new(trial)
+		(&sharedSettings{cluster: c}).changedOptions(own, &s, []byte(`{"AUTH_USERS":"1","JELLYFIN_APPS":"on"}`), api.SharedOptions{})
+		check.Equal(t, c.restart.settings() != nil, canSave)
 	}
 }

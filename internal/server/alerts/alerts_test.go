@@ -36,7 +36,7 @@ var stories = map[string]string{
 	"a removed alarm":       "5m a b:disk = +b:disk; 200h a -b; 5m a:disk = +a:disk",
 	"no internet":           "1m a b; 4m a; 9h offline a:backup; 4m a:backup; 1h a b",
 	"a sleeping leader":     "1m a b; 4m a; 1h asleep a; 4m a; 1h a b",
-	"told by another part":  "1m a:lost; 5m a = -a:lost",
+	"told by another part":  "1m a:lost; 5m a = -a:lost; 1m a:lost; 1h a",
 	"a hidden alarm":        "5m a:backup = +a:backup; 1h partial a; 5m a = -a:backup",
 	"a failing catalog":     "9m failing a:disk; 1m a:disk = +a:disk",
 	"an unconfirmed commit": "9m unconfirmed a:disk = +a:disk; 9m a:disk",

@@ -40,7 +40,7 @@ func (d *doctor) reportProblem(p api.Problem) {
 		d.warn("channel", text, "")
 	case server.ProblemNodeMissing:
 		d.warn("cluster", text, "")
-	case server.ProblemNotReady, server.ProblemDiskPaused, server.ProblemBotResting:
+	case server.ProblemNotReady, server.ProblemDiskPaused, server.ProblemBotResting, server.AlarmStalls:
 		d.warn("node", text, "")
 	default:
 		d.fault("cluster", text, "")
