@@ -14,8 +14,8 @@ import (
 
 const (
 	minRate = 60 // ids a minute
-	// fewIDs is the most that never waits for a turn, and the smallest page.
-	fewIDs = 15
+	// fewIDs is the most that never waits for a turn. The smallest page must wait.
+	fewIDs = minRate/4 - 1
 	// rateLife is how long a wait slows the reads. It may have had another cause, such as a node with the same bot.
 	rateLife = 6 * time.Hour
 	// Other work begins headStart after a scan could. When it has waited for patience, it begins that much before the scan.
@@ -52,8 +52,8 @@ func (p *Pace) Count(bot int64, ids int) {
 	r.paid = now.Add(debt + p.cost(ids))
 }
 
-// Slow notes that Telegram has answered a counted request with a flood wait. The rate becomes two thirds of what the
-// bot has asked for in the last minute.
+// Slow notes that Telegram has answered a counted request with a flood wait. The rate becomes half of what the bot has asked for
+// in the last minute. That sum includes the refused page, and a minute can have one page, surveys and viewers on top of the rate.
 func (p *Pace) Slow(bot int64, wait time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -64,7 +64,7 @@ func (p *Pace) Slow(bot int64, wait time.Duration) {
 	if time.Now().Before(p.waitEnd) || asked < min(attach.MaxIDs, cmp.Or(p.currentRate(), attach.MaxIDs)) {
 		return // the same excess has caused both waits, or the pace is not the cause
 	}
-	p.rate, p.waitEnd = max(min(asked, cmp.Or(p.currentRate(), asked))*2/3, minRate), time.Now().Add(wait)
+	p.rate, p.waitEnd = max(min(asked, cmp.Or(p.currentRate(), asked))/2, minRate), time.Now().Add(wait)
 }
 
 // Next returns when a scan may read, and how much. A page is a quarter of the rate, so that no minute has much more than the rate.

@@ -136,8 +136,8 @@ func TestAScanFindsAPaceThatLeavesRoomForViewers(t *testing.T) {
 				took, waits := time.Since(began), c.callsOf("channels.getMessages").Errors["FLOOD_WAIT"]
 				c.t.Logf("%d ids took %v, the limit requires %v; %d waits; %d files played since the last refusal at %v",
 					ids, took, required, waits, played, lastRefusal)
-				if took > 3*required || waits < 1 || waits > 5 || played < 5 {
-					c.t.Error("want at most three times as long, 1 to 5 waits, and no refusal after them")
+				if took > 3*required || waits < 1 || waits > 5 || lastRefusal > 100*time.Second || played < 5 {
+					c.t.Error("want at most three times as long, 1 to 5 waits, and no refusal after the first wait")
 				}
 				c.wantAfter(0, followedStatus{State: "ready", Files: c.files})
 			})
