@@ -19,11 +19,13 @@ test.each<[string, Partial<Playback>[], string]>([
   ['seeks', [seek(100), seek(100), seek(200), seek(200)], 'loading playing loading stopped'],
   ['the end', [{}, { ended: true, playing: false }], 'playing stopped'],
   ['a song that is loaded ahead', [{ playing: false }], ''],
+  ['a film that the browser has not started', [{ playing: false }], 'paused stopped'],
   ['twenty seconds', Array.from({ length: 20 }, () => ({})), 'playing playing stopped'],
-])('the reports of %s', (_, seconds, wanted) => {
+])('the reports of %s', (name, seconds, wanted) => {
   const sent: string[] = []
   let now = 0
   const reporter = new ActivityReporter(
+    !name.includes('song'),
     (activity) => sent.push(activity),
     () => now,
   )

@@ -23,6 +23,7 @@ export class ActivityReporter {
   private from = 0
 
   constructor(
+    private readonly film: boolean,
     private readonly send: (activity: Activity) => void,
     private readonly now = () => performance.now(),
   ) {}
@@ -33,8 +34,8 @@ export class ActivityReporter {
     // Many seeks in a row are not one long wait.
     const seeksAgain = activity === 'loading' && this.last === activity && state.from !== this.from
     this.from = state.from
-    // A song that is loaded ahead has not begun.
-    if (activity !== 'paused' || this.last !== 'stopped')
+    // A song that is loaded ahead has not begun. A film may wait for a click, because the browser has refused to start it.
+    if (this.film || activity !== 'paused' || this.last !== 'stopped')
       this.tell(seeksAgain ? 'playing' : activity)
   }
 

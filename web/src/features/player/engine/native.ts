@@ -86,7 +86,9 @@ export function playNative(
   }
 
   const reporter = new Reporter((place) => saveProgress(file.id, place), serverNow)
-  const activity = new ActivityReporter((now) => reportActivity(file.id, converted.ticket, now))
+  const activity = new ActivityReporter(film !== undefined, (now) =>
+    reportActivity(file.id, converted.ticket, now),
+  )
   const supplyWatch = new SupplyWatch(file.id, signal, (supply) => send({ type: 'supply', supply }))
   const look = () => {
     if (media.readyState > 0) send({ type: 'reading', reading: readingOf(media) })
