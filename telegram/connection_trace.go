@@ -3,9 +3,12 @@ package telegram
 import (
 	"context"
 	"errors"
+	"net"
+	"time"
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/mtproto"
+	"github.com/gotd/td/rpc"
 
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
@@ -25,14 +28,23 @@ func (l *lane) invoke(ctx context.Context, conn *mtproto.Conn, updates bool, req
 	if !updates {
 		sent = withoutUpdates(request)
 	}
-	call := l.connector.Trace.Begin(r)
+	call, began := l.connector.Trace.Begin(r), time.Now()
 	err := conn.Invoke(ctx, sent, response)
 	if err != nil {
-		l.connector.Trace.End(call, tracedError(err))
+		l.connector.Trace.End(call, tracedCallError(err, time.Since(began)))
 		return err
 	}
 	l.connector.Trace.End(call, tgconv.TracedResponse(request, response))
 	return nil
+}
+
+// tracedCallError does not count a call as failed if its connection was closed before the response was due. If the
+// connection has failed, tracedConnection records that.
+func tracedCallError(err error, took time.Duration) calltrace.Result {
+	if took < callTimeout && (errors.Is(err, context.Canceled) || errors.Is(err, rpc.ErrEngineClosed) || errors.Is(err, net.ErrClosed)) {
+		return calltrace.Result{Kind: "ended with its connection"}
+	}
+	return tracedError(err)
 }
 
 func tracedError(err error) calltrace.Result {

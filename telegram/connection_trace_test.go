@@ -54,6 +54,20 @@ func TestTraceHasEachCall(t *testing.T) {
 	})
 }
 
+func TestTraceDoesNotCountAStopAsAFailure(t *testing.T) {
+	inBubble(t, fake.Options{Bots: 2}, func(t *testing.T, w *testTelegram) {
+		o := w.tracedOptions(w.loggedOutKeys(2))
+		w.addFault(jsonObject{"method": "auth.importBotAuthorization", "do": jsonObject{"delay": "5s"}})
+		stop := runInBackground(t, "pool", telegram.NewPool(o, w.tokens(1, 2)).Run)
+		time.Sleep(2 * time.Second)
+		stop()
+		wantTraced(t, o.Trace, "auth.importBotAuthorization||0|ended with its connection|")
+		for _, c := range o.Trace.Snapshot().Calls {
+			check.Equal(t, c.Failed, c.Result == "401 AUTH_KEY_UNREGISTERED")
+		}
+	})
+}
+
 func TestTraceHasLostAndFailedConnections(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 2}, func(t *testing.T, w *testTelegram) {
 		o := w.tracedOptions(w.keys(2))

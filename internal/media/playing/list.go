@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -11,6 +12,9 @@ import (
 
 // askTimeout is how long another node may take to send its List.
 const askTimeout = time.Second
+
+// answerLife is how long the last answer of a node replaces a missing one. A node with a full uplink is often late.
+const answerLife = 10 * time.Second
 
 // Question is a node's request for the List of another one.
 type Question struct {
@@ -125,7 +129,35 @@ func (t *Tracker) Answer(q Question) (l List) {
 	return l
 }
 
-// collect joins the Lists of all nodes that answer in time. Older nodes do not know the question.
+type answerKey struct {
+	node     string
+	question Question
+}
+
+type answer struct {
+	list List
+	at   time.Time
+}
+
+// ask returns the List of another node, or else its recent one, or else an empty one.
+func (t *Tracker) ask(ctx context.Context, node string, q Question) List {
+	l, err := t.o.Ask(ctx, node, q)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	maps.DeleteFunc(t.answers, func(_ answerKey, a answer) bool { return time.Since(a.at) > answerLife })
+	if err == nil {
+		t.answers[answerKey{node, q}] = answer{l, time.Now()}
+		return l
+	}
+	last := t.answers[answerKey{node, q}]
+	last.list.Plays = slices.Clone(last.list.Plays)
+	for i := range last.list.Plays {
+		last.list.Plays[i].Idle += time.Since(last.at)
+	}
+	return last.list
+}
+
+// collect joins the Lists of all nodes. Older nodes do not know the question.
 func (t *Tracker) collect(ctx context.Context, q Question) List {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
@@ -134,11 +166,10 @@ func (t *Tracker) collect(ctx context.Context, q Question) List {
 	var calls sync.WaitGroup
 	for _, node := range t.o.Others() {
 		calls.Go(func() {
-			if l, err := t.o.Ask(ctx, node, q); err == nil {
-				mu.Lock()
-				defer mu.Unlock()
-				all = List{append(all.Plays, l.Plays...), append(all.Stalls, l.Stalls...), append(all.Inputs, l.Inputs...)}
-			}
+			l := t.ask(ctx, node, q)
+			mu.Lock()
+			defer mu.Unlock()
+			all = List{append(all.Plays, l.Plays...), append(all.Stalls, l.Stalls...), append(all.Inputs, l.Inputs...)}
 		})
 	}
 	calls.Wait()

@@ -34,8 +34,9 @@ const (
 	joinTime = 10 * time.Second
 	// shownTime is how long a play shows a stall that has ended.
 	shownTime = time.Minute
-	// A player without reports is assumed to buffer maxBuffer seconds, and to continue when it has resumeBuffer.
-	maxBuffer, resumeBuffer = 20.0, 2.0
+	// A player without reports is assumed to buffer as many seconds as it has ever read ahead, from minBuffer to maxBuffer,
+	// and to continue when it has resumeBuffer. A seek looks like reading ahead, so a higher limit would hide more stalls.
+	minBuffer, maxBuffer, resumeBuffer = 20.0, 180.0, 2.0
 	// lowRate, in bytes per second, replaces an unknown rate. Few films need less, so it invents no stalls.
 	lowRate = 64 << 10
 )
@@ -75,11 +76,13 @@ type play struct {
 	samples                []sample // the latest last
 	requested, sent        time.Time
 	buffer, playableLength float64 // seconds of film: what the player probably has left, and all that it has got
+	ahead, mostAhead       float64 // seconds of film that it has got beyond what it can have played
 
 	state             State // from the last report
 	changed, reported time.Time
 
 	listed, stalled bool
+	silent          bool   // the result of mayHaveLeft at the last sample
 	stall           *stall // the latest one
 }
 
@@ -128,10 +131,14 @@ func (p *play) measure(now time.Time, explain func(*play, Cause) Cause) {
 	p.samples, p.next = append(p.latest(sourcesTime-sampleTime), sample{p.next, waits}), Sources{}
 
 	p.playableLength += got
+	if p.neededRate() > 0 {
+		p.ahead = max(0, p.ahead+got-sampleTime.Seconds())
+		p.mostAhead = max(p.mostAhead, p.ahead)
+	}
 	if waits != "" { // while the node has the bytes, the player may have paused
 		got -= sampleTime.Seconds()
 	}
-	p.buffer = max(0, min(p.buffer+got, maxBuffer))
+	p.buffer = max(0, min(p.buffer+got, max(minBuffer, p.mostAhead), maxBuffer))
 
 	// An app that scans a library reads a little of each file, for a short time.
 	span := p.requested.Sub(p.began)
@@ -187,15 +194,17 @@ func (p *play) stalledFor(now time.Time) (time.Duration, bool) {
 // judge begins, continues or ends a stall after a sample. It returns true if p.stall is new.
 func (p *play) judge(now time.Time) (isNew bool) {
 	waited, stalled := p.stalledFor(now)
-	continues := p.stalled
-	p.stalled = stalled
-	if !stalled {
+	continues, wasSilent := p.stalled, p.silent
+	p.stalled, p.silent = stalled, continues && p.mayHaveLeft()
+	// A silent time counts only when the player's next report or request shows that it has waited.
+	hasWaited := continues && wasSilent && p.report(now) != ""
+	if p.silent || !stalled && !hasWaited {
 		return false
 	}
 	if continues {
 		waited = now.Sub(p.stall.last)
 	}
-	if !continues || p.hasNewCause() {
+	if !continues || p.hasNewCause(now) {
 		s := &stall{who: p.key.Who, at: now.Add(-waited), votes: p.recentVotes()}
 		if isNew = p.stall == nil || s.at.Sub(p.stall.last) > joinTime || s.cause() != p.stall.cause(); isNew {
 			p.stall = s
@@ -206,14 +215,24 @@ func (p *play) judge(now time.Time) (isNew bool) {
 	if waits := p.samples[len(p.samples)-1].waits; waits != "" || p.report(now) != "" {
 		p.stall.votes[waits]++
 	}
+	if hasWaited {
+		p.stall.votes[""] += int(waited/sampleTime) - 1
+	}
 	return isNew
 }
 
-// hasNewCause reports whether the node has long waited only for something that is not the cause of the stall.
-func (p *play) hasNewCause() bool {
+// mayHaveLeft reports whether a player that has waited for the node has been silent since. Its last report may be lost.
+// On a slow network silence is normal, because the bytes are still on their way after the stream has ended.
+func (p *play) mayHaveLeft() bool {
+	return p.stall.cause() != Network && p.failure == "" && !p.requested.After(p.stall.last) && p.reported.Before(p.stall.last) && len(p.streams) == 0
+}
+
+// hasNewCause reports whether the player has long waited only for something that is not the cause of the stall.
+func (p *play) hasNewCause(now time.Time) bool {
 	latest := p.latest(joinTime)
 	waits := latest[0].waits
-	return waits != "" && waits != p.stall.cause() && !slices.ContainsFunc(latest, func(s sample) bool { return s.waits != waits })
+	return (waits != "" || p.report(now) != "") && cmp.Or(waits, Network) != p.stall.cause() &&
+		!slices.ContainsFunc(latest, func(s sample) bool { return s.waits != waits })
 }
 
 func (p *play) isOver(now time.Time) bool {

@@ -49,11 +49,16 @@ type Tracker struct {
 	lastID int64
 	stalls []*stall // the latest last
 	inputs []Input  // of all nodes, while a player waits for a converter
+
+	answers map[answerKey]answer // the last ones of the other nodes
 }
 
 // New returns a Tracker, which measures while Run runs.
 func New(o Options) *Tracker {
-	return &Tracker{o: o, added: make(chan struct{}, 1), converterWaits: make(chan struct{}, 1), plays: map[Who][]*play{}}
+	return &Tracker{
+		o: o, added: make(chan struct{}, 1), converterWaits: make(chan struct{}, 1),
+		plays: map[Who][]*play{}, answers: map[answerKey]answer{},
+	}
 }
 
 func wake(loop chan struct{}) {

@@ -157,7 +157,7 @@ func TestWhatIsAStall(t *testing.T) {
 		n.want("playing")
 		n.flow(600, 0, "")
 		n.want("paused")
-		n.flow(39, 0.5, Telegram)
+		n.flow(59, 0.5, Telegram) // it has read 30 s ahead
 		n.want("playing")
 		n.flow(5.75, 0.5, Telegram)
 		n.want("stalled, telegram 5")
@@ -169,6 +169,62 @@ func TestWhatIsAStall(t *testing.T) {
 	onTwoNodes(t, "a scan on a slow line", "", func(n *twoNodes) {
 		n.flow(20, 0.2, Telegram)
 		n.want("")
+	})
+}
+
+func TestSilentPlayer(t *testing.T) {
+	onTwoNodes(t, "has left", "", func(n *twoNodes) {
+		n.reports(Stalled, 4, 0, Telegram)
+		n.end()
+		pass(20)
+		check.Equal(n.t, n.Problem(), "")
+		pass(20)
+		n.want("telegram 4")
+	})
+	for state, want := range map[State]string{Stalled: "stalled, network 10", Playing: "playing, network 9.25"} {
+		onTwoNodes(t, "waits for a fragment that was sent", "720", func(n *twoNodes) {
+			n.reports(Stalled, 1, 0, Converter)
+			n.end()
+			pass(8)
+			n.reports(state, 1, 0, "")
+			n.want(want)
+		})
+	}
+}
+
+func TestNetworkAfterFloodWaitIsAnotherStall(t *testing.T) {
+	onTwoNodes(t, "without a break", "", func(n *twoNodes) {
+		n.reports(Stalled, 20, 0, FloodWait)
+		n.reports(Stalled, 25, 0.5, "")
+		n.want("stalled, flood_wait 29.75, network 15.25")
+	})
+}
+
+func TestBufferOfAnotherAppIsWhatItReadsAhead(t *testing.T) {
+	for speed, want := range map[float64]string{1: "stalled, flood_wait 5.25", 13: "playing"} {
+		onTwoNodes(t, want, "", func(n *twoNodes) {
+			n.flow(10, speed, "")
+			n.flow(300, 1, "")
+			n.flow(25, 0, FloodWait)
+			n.want(want)
+		})
+	}
+}
+
+func TestLastAnswerReplacesAMissingOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		list, err := List{make([]Play, 1), make([]PastStall, 1), make([]Input, 1)}, error(nil)
+		tracker := New(Options{
+			Others: func() []string { return []string{"pi"} },
+			Ask:    func(context.Context, string, Question) (List, error) { return list, err },
+		})
+		want := tracker.collect(t.Context(), Question{})
+		list, err = List{}, context.DeadlineExceeded
+		pass(9)
+		want.Plays[0].Idle = 9 * time.Second
+		check.Equal(t, tracker.collect(t.Context(), Question{}), want)
+		pass(2)
+		check.Equal(t, tracker.collect(t.Context(), Question{}), List{})
 	})
 }
 

@@ -15,6 +15,7 @@ import (
 const introduction = `TelePlay: report for the developers, made %s
 It has no secrets, names, ids or addresses. All times are UTC. TelePlay has not sent it anywhere.
 Nodes, bots and channels have numbers. "channel 2" and higher are other channels than the storage channel, mostly attached ones.
+Each node numbers these channels separately, so the same number on two nodes may mean two channels.
 `
 
 const legend = `These results are normal: AUTH_KEY_UNREGISTERED before a first login; a single USER_MIGRATE, FILE_MIGRATE or FILE_REFERENCE_EXPIRED;
