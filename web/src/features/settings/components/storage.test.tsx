@@ -125,7 +125,7 @@ test.each<[Schemas['StorageChannel'], RegExp]>([
 ])('with %o the Server page has one alarm with its button', async (losses, words) => {
   const status = {
     checks: { channel: { ok: false, detail: 'CHANNEL_PRIVATE' } },
-    nodes: [{ name: 'nas' }],
+    nodes: [{ id: 'nas', site: 'default', name: 'nas' }],
     problems: [{ kind: 'channel_lost', node: 'nas', text: 'The node’s alarm' }],
     cluster: { missing: [], events: [], here: 1 },
   } as unknown as Schemas['Status']
