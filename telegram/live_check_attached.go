@@ -32,10 +32,14 @@ func (c *liveCheck) checkAttachedCalls(ctx context.Context, b liveBot, id int32)
 		}
 	}
 	step("page", methodGetMessages, "read 200 ids in one request", func() error { return readLivePage(ctx, client, id) })
+	var pts int32
+	countErr := c.call(ctx, b, methodGetMessages, func() (err error) {
+		pts, err = readEventCount(ctx, b.api(), b.channel)
+		return err
+	})
 	step("changes", "updates.getChannelDifference", "ask for the changes of a channel", func() error {
-		pts, err := readEventCount(ctx, b.api(), b.channel)
-		if err != nil {
-			return err
+		if countErr != nil { // a wait in it holds for the other method
+			return liveFault("does not get the number of the last change")
 		}
 		changes, err := client.Changes(ctx, max(1, pts-1))
 		if err == nil && (changes.TooLong || changes.PTS < pts) {
