@@ -7,7 +7,7 @@ import {
   type Page,
 } from '@playwright/test'
 import { Household } from './household'
-import { MAY_FAIL } from './screen'
+import { isFault } from './screen'
 
 export interface Fixtures {
   /** What the console and the network showed that must not be. A test that provokes it takes it out. */
@@ -31,8 +31,7 @@ export function collectFaults(context: BrowserContext, faults: string[]): void {
   // Chromium reports violations of the CSP as errors in the console.
   context.on('console', (message) => {
     const { url } = message.location()
-    if (/error|warning/.test(message.type()) && !MAY_FAIL.test(url))
-      faults.push(`${message.text()} ${url}`)
+    if (isFault(message)) faults.push(`${message.text()} ${url}`)
   })
   context.on('weberror', (error) => faults.push(error.error().message))
   context.on('request', (asked) => {

@@ -119,11 +119,14 @@ test('a second machine joins, shares the cache, is removed and comes back', asyn
   await setUp(page, telegram)
   await page.getByRole('link', { name: 'Express' }).first().click()
   await plays(page)
+  const pauseReport = page.waitForResponse(/\/playing\?.*state=paused/)
   await page.locator('video').evaluate((video: HTMLVideoElement) => video.pause())
   const film = new URL(page.url()).pathname
   const [admin, other] = [await context.newPage(), await context.newPage()]
   const removal = admin.getByRole('button', { name: 'Remove this machine: pi' })
   await admin.goto(`${url}/settings/server`)
+  expect((await pauseReport).status()).toBe(204)
+  await expect(admin.getByRole('region', { name: 'Now playing' })).toContainText(/Express.*Paused/)
   const line = await invite(admin)
 
   await test.step('the film continues although its node restarts', async () => {

@@ -1,4 +1,4 @@
-import { expect, type Page } from '@playwright/test'
+import { type ConsoleMessage, expect, type Page } from '@playwright/test'
 
 /** What the element shows of itself. */
 export const video = (page: Page) =>
@@ -53,8 +53,7 @@ export function watch(page: Page, address: string): string[] {
   const faults: string[] = []
   const own = new URL(address).origin
   page.on('console', (m) => {
-    const expected = MAY_FAIL.test(m.location().url)
-    if ((m.type() === 'error' || m.type() === 'warning') && !expected) faults.push(m.text())
+    if (isFault(m)) faults.push(m.text())
   })
   page.on('pageerror', (e) => faults.push(e.message))
   page.on('request', (r) => {
@@ -97,5 +96,12 @@ export async function sounds(page: Page, hertz: number) {
   await expect.poll(pitch, { intervals: [100] }).toBeCloseTo(hertz, -2)
 }
 
-/** A login page asks who is there, and a player reports also after its file or login is gone. */
-export const MAY_FAIL = /\/api\/auth\/|\/playing\?/
+/** Whether a message in the console shows a fault. The browser also logs refused requests there. */
+export function isFault(message: ConsoleMessage): boolean {
+  const { url } = message.location()
+  // The login page checks for a login, and gets a 401.
+  const checksLogin = url.includes('/api/auth/')
+  // A player's last report can arrive after its login has ended, or after its file is gone.
+  const isLateReport = url.includes('/playing?') && /status of (401|404|410)/.test(message.text())
+  return /error|warning/.test(message.type()) && !checksLogin && !isLateReport
+}
