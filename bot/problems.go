@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/server/alerts"
 )
 
-// problemTextsLength is what the texts of all problems in a message may have together. The rest is for names and the link.
+// problemTextsLength limits the total length of the problems' texts in one message. The rest is for names and the link.
 const problemTextsLength = 3000
 
 // tappable matches the words of which Telegram may make a link, a mention or a command.

@@ -62,7 +62,7 @@ func (s *Settings) Text(name string) string {
 // IsShared reports whether the leader sends a setting to the other nodes.
 func IsShared(name string) bool { return fieldOf(name).Tag.Get("shared") != "" }
 
-// fieldOf returns the field of a setting, which must exist.
+// fieldOf returns the field of a setting. The names come from lists in the code, never from users, so an unknown one is a bug.
 func fieldOf(name string) reflect.StructField {
 	for f := range reflect.TypeFor[Settings]().Fields() {
 		if setting, _, _ := strings.Cut(f.Tag.Get("env"), ","); setting == name {

@@ -39,7 +39,7 @@ func (t *Transfer) Measure(version string, s playing.Stream) {
 	t.endMeasuring = t.streams.Tracker.Add(t.key, t.files[0], version, s)
 }
 
-// NowPlaying is what one administrator may know about the players of all nodes.
+// NowPlaying lists the players and stalls of all nodes for one administrator.
 type NowPlaying struct {
 	Playing []shownPlay  `json:"playing"`
 	Stalls  []shownStall `json:"stalls"`

@@ -21,7 +21,7 @@ type Question struct {
 	OnlyInputs bool `json:"only_inputs"`
 }
 
-// List is what nodes tell each other. Clients must get only its Status and Stall values, which have no ids of files.
+// A node sends its List to the other nodes. Clients must get only its Status and Stall values, which have no ids of files.
 type List struct {
 	Plays  []Play      `json:"plays"`
 	Stalls []PastStall `json:"stalls"`
@@ -43,7 +43,7 @@ type Play struct {
 	Idle    time.Duration `json:"idle_ns"` // since its last request to this node
 }
 
-// Status is what each administrator may know about a Play. Rates are in bytes per second.
+// Status has the fields of a Play that each administrator may see. Rates are in bytes per second.
 type Status struct {
 	Node
 	ID        string  `json:"id"`

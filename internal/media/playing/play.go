@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// State is what a player does. Lists have only the first three.
+// State says whether a player plays or waits. Administrators see only the first three.
 type State string
 
 const (

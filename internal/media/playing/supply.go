@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// Cause is what a player waits for; "" = nothing.
+// Cause says why a player waits; "" = it does not wait.
 type Cause string
 
 const (
@@ -74,7 +74,7 @@ func (s *Sources) add(o Sources) {
 
 func (s Sources) total() int64 { return s.Memory + s.Disk + s.Nodes + s.Telegram }
 
-// Supply is what a Stream has sent since it was last asked, and what it waits for now.
+// Supply counts the bytes that a Stream has sent since it was last asked, and says why it waits now.
 type Supply struct {
 	Sent  Sources
 	Waits Cause

@@ -3,7 +3,7 @@
 //  1. Each node has a Tracker, which is told of each response with a film or song, in any protocol.
 //  2. Four times a second it asks these streams what they have sent and what they wait for. So sending costs nothing more.
 //  3. Our apps report their stalls. For other apps it estimates the buffer, which shrinks only while the node waits (play.go).
-//  4. The cause of a stall is what the node has mostly waited for. If it had the bytes, the cause is the viewer's network.
+//  4. The source for which the node has waited longest has caused the stall. If it had the bytes, the cause is the viewer's network.
 //     A converter that itself waits for the film is not to blame, on whichever node it runs.
 //  5. The leader collects the lists of all nodes (list.go). They have only ids; package library adds names and titles.
 package playing
@@ -45,7 +45,7 @@ type Tracker struct {
 	added, converterWaits chan struct{}
 
 	mu     sync.Mutex
-	plays  map[Who][]*play // by person or link; the zero Who has the reads of conversions
+	plays  map[Who][]*play // by person or link; the converter's own reads are under an empty Who
 	lastID int64
 	stalls []*stall // the latest last
 	inputs []Input  // of all nodes, while a player waits for a converter

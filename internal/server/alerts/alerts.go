@@ -24,7 +24,7 @@ type Problem struct {
 	Told bool // another part has told the administrators, so only its end is news
 }
 
-// Look is what the leader sees at one moment.
+// Look has the nodes and the problems that the leader sees at one moment.
 type Look struct {
 	Problems  []Problem         // without those of nodes that do not answer
 	Answering map[string]string // the names of the nodes that have reported their problems, by id

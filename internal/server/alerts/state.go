@@ -22,7 +22,7 @@ const SilentText = "The node does not answer. Check that it runs, and its VPN if
 // silentKey and the id of such a node are the key of its problem.
 const silentKey = "silent node "
 
-// State is what a leader must know from the one before it. The catalog stores it as JSON.
+// State lets the next leader continue without repeating a message. The catalog stores it as JSON.
 type State struct {
 	// Nodes has the names of the nodes that should run, by id. Gossip forgets a dead node after ten minutes, or at a restart.
 	Nodes    map[string]string `json:"nodes"`

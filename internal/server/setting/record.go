@@ -26,7 +26,7 @@ const (
 	Failed     State = "failed" // the old value is in force
 )
 
-// Outcome is what the page learns about a change.
+// Outcome tells the Server page whether a change has worked.
 type Outcome struct {
 	ID      string `json:"id"`
 	State   State  `json:"state"`

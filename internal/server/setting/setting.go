@@ -38,7 +38,7 @@ type Bot struct {
 	Username string `json:"username"` // "" = it has not logged in
 }
 
-// Change is what an administrator asks for.
+// Change is an administrator's request to change one setting.
 type Change struct {
 	Name      string `json:"name"`
 	Node      string `json:"node_id"`    // "" = the leader

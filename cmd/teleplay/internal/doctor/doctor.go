@@ -20,10 +20,10 @@ import (
 
 type Command struct {
 	JSON bool `name:"json" help:"Print only one line of JSON at the end."`
-	Live bool `help:"Instead of the other checks, post a test file in the storage channel, read it with each bot, edit and delete the post, and send the first administrator a message. The output has no secrets and no names."`
+	Live bool `help:"Instead of the other checks, post, read and delete a test file, and write to the first administrator. Prints no secrets or names."`
 	Yes  bool `help:"Do not ask before --live."`
 
-	Report string `placeholder:"FILE" help:"Also write a report for the developers into this file: the checks, the problems and the last calls to Telegram, without secrets, names, ids or addresses. Nothing is sent anywhere."`
+	Report string `placeholder:"FILE" help:"Also save a report for the developers here. It has no secrets, names, ids or addresses."`
 }
 
 // Finding is the result of one check by teleplay doctor.
