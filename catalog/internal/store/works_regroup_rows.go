@@ -102,18 +102,25 @@ func sortedFound(all []foundIDs) []foundIDs {
 	return slices.CompactFunc(all, func(a, b foundIDs) bool { return a.foundName == b.foundName })
 }
 
-// addWorkKeys adds the values of work_keys under which other names can find this name. They are hashes,
-// because the key of an album can be too long for an index. Equal hashes only make the catalog read more works.
+// workKey returns a value of work_keys. It is a hash, because the key of an album can be too long for an index.
+// Equal hashes only make the catalog read more works.
+func workKey(owner int32, kind teleplay.WorkKind, key string) string {
+	h := fnv.New64a()
+	fmt.Fprintf(h, "%d %s %s", owner, kind, key)
+	return fmt.Sprintf("%x", h.Sum64())
+}
+
+// ProviderKey returns the value of work_keys for an owner's works whose names or details have the id of a provider.
+func ProviderKey(owner int32, kind teleplay.WorkKind, provider string, id any) string {
+	return workKey(owner, kind, fmt.Sprint(provider, ":", id))
+}
+
+// addWorkKeys adds the values of work_keys under which other names can find this name.
 func addWorkKeys(keys map[string]bool, owner int32, n works.Name) {
-	add := func(key any) {
-		h := fnv.New64a()
-		fmt.Fprintf(h, "%d %s %v", owner, n.Kind, key)
-		keys[fmt.Sprintf("%x", h.Sum64())] = true
-	}
-	add(n.Key)
+	keys[workKey(owner, n.Kind, n.Key)] = true
 	for provider, id := range map[string]any{"tmdb": n.IDs.TMDB, "tvdb": n.IDs.TVDB, "tvmaze": n.IDs.TVmaze, "imdb": n.IDs.IMDb} {
 		if id != 0 && id != "" {
-			add(fmt.Sprint(provider, ":", id))
+			keys[ProviderKey(owner, n.Kind, provider, id)] = true
 		}
 	}
 }

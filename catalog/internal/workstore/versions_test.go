@@ -1,6 +1,7 @@
 package workstore_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/teleplay/teleplay"
@@ -8,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // viewer watches versions as a player does.
@@ -48,7 +50,15 @@ func (v viewer) prefer(languages ...string) {
 
 func (v viewer) wantPlay(name string) {
 	v.t.Helper()
-	check.Equal(v.t, v.ViewOfWork(v.t, v.files[name]).Play.Name, v.files[name].Name)
+	w := v.ViewOfWork(v.t, v.files[name])
+	check.Equal(v.t, w.Play.Name, v.files[name].Name)
+	var episode *works.EpisodeRef
+	if place := w.Play.Work; place.IsEpisode() {
+		episode = new(works.RefOf(w.Play.ID, place.Role, place.Season, place.Episode))
+	}
+	offers := check.Must(v.Parts().Offers(v.t.Context(), v.A, w.ID, episode))(v.t)
+	first := slices.IndexFunc(offers, func(o works.FileVersion) bool { return o.File.Work.Part == w.Play.Work.Part })
+	check.Equal(v.t, offers[first].File.Name, w.Play.Name)
 }
 
 func (v viewer) wantNext(name, next string) {

@@ -1,0 +1,73 @@
+package workstore
+
+import (
+	"context"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// Offers returns the versions that the user sees of an episode, or with nil of a film. The first one is what Play takes, and
+// each further one what it would take without those before it. Parts follow one another.
+func (sq Sequences) Offers(ctx context.Context, user, work int32, episode *works.EpisodeRef) (all []works.FileVersion, err error) {
+	err = Lists(sq).read(ctx, "list offered versions", user, func(r workReader) error {
+		all = nil
+		byWork, err := r.filesOf(work)
+		files := byWork[work]
+		if err != nil || len(files) == 0 {
+			return err
+		}
+		latest, err := r.t.Plays().Latest(r.view.User, work)
+		if err != nil {
+			return err
+		}
+		wanted := stepsOfFilm(offerOf(files, latest[work]).play.Role, files)
+		if episode != nil {
+			wanted = stepsOfEpisode(*episode, files)
+		}
+		var ordered step
+		for _, s := range wanted {
+			ordered = append(ordered, s.inChosenOrder(playedFile(files, latest[work]))...)
+		}
+		described, err := r.filesInOrder(store.PlayableIDs(ordered))
+		for i, f := range described {
+			ordered[i].Lines = linesOf(ordered[i]) // a file without other versions lacks them
+			all = append(all, describeVersion(f, ordered[i], ordered[0]))
+		}
+		return err
+	})
+	return all, err
+}
+
+// stepsOfFilm returns the whole film and its parts, beginning with the form that has this role.
+func stepsOfFilm(first teleplay.Role, files []store.Playable) steps {
+	whole, parts := stepsOf(teleplay.RoleVersion, files), stepsOf(teleplay.RolePart, files)
+	if first == teleplay.RolePart {
+		return append(parts, whole...)
+	}
+	return append(whole, parts...)
+}
+
+// stepsOfEpisode returns the steps that have an episode, without those of their versions that end before it.
+func stepsOfEpisode(ref works.EpisodeRef, files []store.Playable) (found steps) {
+	has := func(f store.Playable) bool {
+		return store.IsEpisodeRole(f.Role) && ref.IsIn(works.RefOf(f.ID, f.Role, f.Season, f.Episode), f.LastEpisode)
+	}
+	for _, s := range allSteps(files) {
+		if slices.ContainsFunc(s, has) {
+			found = append(found, slices.DeleteFunc(s, func(f store.Playable) bool { return ref.File == 0 && !has(f) }))
+		}
+	}
+	return found
+}
+
+// inChosenOrder returns the versions in the order in which choose takes them.
+func (s step) inChosenOrder(last store.Playable) (ordered step) {
+	for rest := slices.Clone(s); len(rest) > 0; {
+		next := rest.choose(last)
+		ordered, rest = append(ordered, next), slices.DeleteFunc(rest, func(f store.Playable) bool { return f.ID == next.ID })
+	}
+	return ordered
+}
