@@ -10,6 +10,7 @@ const (
 	ScopeUpload    Scope = "upload"
 	ScopeWatch     Scope = "watch"
 	ScopePlaylists Scope = "playlists"
+	ScopeStremio   Scope = "stremio" // only for app passwords
 )
 
 // Allows returns what the scope allows, as the end of a sentence such as "This login may ...". It
@@ -24,6 +25,8 @@ func (s Scope) Allows() string {
 		return "only browse, play and download files"
 	case ScopePlaylists:
 		return "only open playlists and play their files"
+	case ScopeStremio:
+		return "only open films and series in Stremio"
 	}
 	return ""
 }

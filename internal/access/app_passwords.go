@@ -30,8 +30,11 @@ func (a *Accounts) AppPasswords(ctx context.Context, v Viewer) ([]teleplay.AppPa
 
 // AddAppPassword creates an app password with the Name, Scope and Profile of p. Only its hash is stored.
 func (a *Accounts) AddAppPassword(ctx context.Context, v Viewer, p teleplay.AppPassword, short bool) (_ teleplay.AppPassword, password string, err error) {
-	if (short || p.Profile != 0) && p.Scope != teleplay.ScopeWatch {
-		return p, "", teleplay.Fail(teleplay.ErrInvalid, "", "Only an app password with the scope watch can be short or have a profile.")
+	if short && p.Scope != teleplay.ScopeWatch {
+		return p, "", teleplay.Fail(teleplay.ErrInvalid, "", "Only an app password with the scope watch can be short.")
+	}
+	if p.Profile != 0 && p.Scope != teleplay.ScopeWatch && p.Scope != teleplay.ScopeStremio {
+		return p, "", teleplay.Fail(teleplay.ErrInvalid, "", "Only an app password with the scope watch or stremio can have a profile.")
 	}
 	if short {
 		password, err = newShortPassword(a.checker.o.Rand)

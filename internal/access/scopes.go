@@ -8,6 +8,12 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
+// The scopes that a login and an app password can have.
+var (
+	LoginScopes    = []teleplay.Scope{teleplay.ScopeAll, teleplay.ScopeUpload, teleplay.ScopeWatch, teleplay.ScopePlaylists}
+	PasswordScopes = append(slices.Clip(LoginScopes), teleplay.ScopeStremio)
+)
+
 // Right is a permission that an operation requires. The scope of a login or an app password decides which rights it has.
 type Right int
 
@@ -25,6 +31,9 @@ const (
 	SetLanguages        // set the preferred languages; a login that uses a profile may set those of the profile, whatever its scope
 	Change              // change the library, its shares and its public links
 	Manage              // list, make and end logins, app passwords and profiles; set the PIN; administration
+	// WatchFilms lets a viewer list and play films and series with a key in the URL. Stremio stores that URL in its account.
+	// So the key has no other right, and no other scope has this one.
+	WatchFilms
 )
 
 // Scopes returns the scopes that have the right, the narrowest first.
@@ -43,6 +52,8 @@ func (r Right) Scopes() []teleplay.Scope {
 		return []teleplay.Scope{watch, all}
 	case SetLanguages, Change, Manage:
 		return []teleplay.Scope{all}
+	case WatchFilms:
+		return []teleplay.Scope{teleplay.ScopeStremio}
 	}
 	return nil
 }
@@ -68,7 +79,7 @@ func (v Viewer) Check(r Right) error {
 		return nil
 	case len(scopes) == 0 || !v.IsLoggedIn() || v.Scope.Allows() == "":
 		return teleplay.ErrDenied
-	case v.Child:
+	case v.Child && v.Has(Watch) && r != WatchFilms:
 		return forbidden(texts.New("A child's profile can only watch. To do this, switch to an adult's profile."))
 	case v.HasSession():
 		return forbidden(wording.Sentences(loginAllows[v.Scope],

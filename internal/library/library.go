@@ -57,6 +57,8 @@ func (l *Library) File(ctx context.Context, v access.Viewer, id int32) (teleplay
 		return teleplay.File{}, teleplay.ErrNotFound
 	case v.Link != nil && v.Link.Folder != 0:
 		return l.o.Catalog.FileIn(ctx, v.User.ID, v.Link.Folder, id)
+	case seesOnlyFilms(v):
+		return l.fileOfFilm(ctx, v, id)
 	}
 	return l.o.Catalog.File(ctx, v.Watcher(), id)
 }
@@ -109,7 +111,7 @@ func (l *Library) availableToTicket(ctx context.Context, f teleplay.File) error 
 // Thumb returns the thumbnail of a file. A file without one gives the same error as a file of another user,
 // so that nobody can find out whether that file exists.
 func (l *Library) Thumb(ctx context.Context, v access.Viewer, id int32) (teleplay.Thumb, error) {
-	if !v.IsLoggedIn() && (v.Ticket == nil || v.Ticket.ID != id) {
+	if seesOnlyFilms(v) || !v.IsLoggedIn() && (v.Ticket == nil || v.Ticket.ID != id) {
 		if _, err := l.File(ctx, v, id); err != nil {
 			return teleplay.Thumb{}, err
 		}

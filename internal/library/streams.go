@@ -39,6 +39,8 @@ type Streams struct {
 	Tracker *playing.Tracker
 	// CutOff reports whether Telegram is unreachable, and bytes of a file are not at home. It returns immediately.
 	CutOff func(teleplay.File) bool
+	// AtHome reports whether the nodes of a site have all bytes of a file; "" = this node's site. It returns immediately.
+	AtHome func(site string, f teleplay.File) bool
 
 	open   func(client string, f teleplay.File, r teleplay.Range) Stream
 	access *access.Checker
@@ -61,6 +63,7 @@ const maxRemembered = 512
 func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker *access.Checker, limit *limits.Set) *Streams {
 	return &Streams{
 		CutOff:         func(teleplay.File) bool { return false },
+		AtHome:         func(string, teleplay.File) bool { return false },
 		open:           open,
 		access:         checker,
 		limits:         limit,

@@ -21,11 +21,15 @@ type View struct {
 	admin   bool
 }
 
-// View returns the view of a viewer, or nil if the viewer has only a ticket or a public link.
+// View returns the view of a viewer, or nil if the viewer has only a ticket or a public link, or sees only Films.
 func (l *Library) View(v access.Viewer) *View {
-	if !v.IsLoggedIn() {
+	if !v.IsLoggedIn() || seesOnlyFilms(v) {
 		return nil
 	}
+	return l.wholeView(v)
+}
+
+func (l *Library) wholeView(v access.Viewer) *View {
 	return &View{l, l.o.Catalog, v.Watcher(), ownerOf(v), v, v.Has(access.Manage) && !v.Child && l.o.Access.IsAdmin(v.User)}
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/apps/apk"
 	"github.com/teleplay/teleplay/internal/apps/dav"
+	"github.com/teleplay/teleplay/internal/apps/stremio"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
@@ -190,7 +191,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		Playing:           readings.Add,
 		Tracker:           mon.tracker,
 		Converter:         converter,
-		Protocols:         []api.Protocol{dav.Protocol(), jellyfinProtocol(&s)},
+		Protocols:         []api.Protocol{dav.Protocol(), jellyfinProtocol(&s), stremio.Protocol()},
 		Open:              c.posts.streamOpener(engine),
 		Cached:            chunkIndex.Ranges,
 		Connection:        c.connection(pool),

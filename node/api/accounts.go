@@ -152,7 +152,7 @@ func (accountRoutes) addAppPassword(ctx context.Context, q *request) error {
 	if name == "" {
 		return invalidInput("name", texts.New("a name is required that says what the app password is for"))
 	}
-	scope, err := scopeField(in.Scope, teleplay.ScopePlaylists)
+	scope, err := scopeField(in.Scope, teleplay.ScopePlaylists, access.PasswordScopes)
 	if err != nil {
 		return err
 	}

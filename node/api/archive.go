@@ -9,10 +9,10 @@ import (
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
-	"github.com/teleplay/teleplay/node/api/internal/pagewords"
 )
 
 // maxArchive is how many files a client may ask for in one archive. Their IDs fit into a URL that proxies accept.
@@ -39,7 +39,7 @@ func (rt *streamRoutes) downloadArchive(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	language := pagewords.Language(cmp.Or(chosen, string(q.Request.Header.Peek("Accept-Language"))))
+	language := languages.Accepted(cmp.Or(chosen, string(q.Request.Header.Peek("Accept-Language"))))
 	transfer, err := rt.begin(q, files...)
 	if err != nil {
 		return err

@@ -32,7 +32,12 @@ func newCacheRoutes(o Options) cacheRoutes {
 
 // isCutOff implements library.Streams.CutOff for the site of this node.
 func (rt cacheRoutes) isCutOff(f teleplay.File) bool {
-	return !rt.connection("").Telegram && !slices.Contains(rt.ranges("", f), teleplay.Range{Length: f.Size})
+	return !rt.connection("").Telegram && !rt.isAtHome("", f)
+}
+
+// isAtHome implements library.Streams.AtHome.
+func (rt cacheRoutes) isAtHome(site string, f teleplay.File) bool {
+	return slices.Contains(rt.ranges(site, f), teleplay.Range{Length: f.Size})
 }
 
 type connectionJSON struct {

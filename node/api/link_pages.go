@@ -15,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/node/api/internal/pagewords"
 )
 
@@ -53,7 +54,7 @@ func writeLinkPage(q *request, status int, name string, v any) error {
 	if err != nil {
 		return err
 	}
-	language := pagewords.Language(string(q.Request.Header.Peek("Accept-Language")))
+	language := languages.Accepted(string(q.Request.Header.Peek("Accept-Language")))
 	var b bytes.Buffer
 	if err := pages.Funcs(pagewords.Funcs(language)).ExecuteTemplate(&b, name, v); err != nil {
 		return err

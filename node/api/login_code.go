@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -31,7 +32,7 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 	if err := q.readBody(&in); err != nil {
 		return err
 	}
-	scope, err := scopeField(in.Scope, teleplay.ScopeAll)
+	scope, err := scopeField(in.Scope, teleplay.ScopeAll, access.LoginScopes)
 	if err != nil {
 		return err
 	}
@@ -65,12 +66,12 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 }
 
 // scopeField checks the field scope of a request, and returns fallback if the field is missing.
-func scopeField(s *teleplay.Scope, fallback teleplay.Scope) (teleplay.Scope, error) {
+func scopeField(s *teleplay.Scope, fallback teleplay.Scope, allowed []teleplay.Scope) (teleplay.Scope, error) {
 	switch {
 	case s == nil:
 		return fallback, nil
-	case s.Allows() == "":
-		return "", invalidField("scope", "the scope must be all, upload, watch or playlists")
+	case !slices.Contains(allowed, *s):
+		return "", invalidField("scope", "the scope must be all, upload, watch or playlists; an app password can also have the scope stremio")
 	}
 	return *s, nil
 }

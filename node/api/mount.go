@@ -42,11 +42,12 @@ const (
 	ByTicket                     // a ticket for the file whose ID is the parameter id of the path
 	Anonymous                    // none; the leader responds, within a rate limit
 	AnyNode                      // none; each node responds itself
+	ByKey                        // Protocol.Token is an app password with the right WatchFilms
 )
 
 // Mount is a route of a Protocol. It is forwarded to the leader like the routes of the API, and a login needs the
-// right Watch. Apps scan whole libraries, so a Mount that Reads has a limit for requests at the same time and no
-// rate limit, and only a wrong secret counts as a guess.
+// right Watch unless its kind names another. Apps scan whole libraries, so a Mount that Reads has a limit for requests
+// at the same time and no rate limit, and only a wrong secret counts as a guess.
 //
 // If it Streams, Handle must only find the file, by the URL or the body, and call ServeFile: a follower repeats
 // the leader's choice without Handle, and only open streams are limited.
@@ -84,6 +85,8 @@ func (a *API) mountRoute(p *Protocol, m Mount) *route {
 		r.auth = authUnlimited
 	case ByTicket:
 		r.fileID, r.login = (*request).pathID, a.authByTicket
+	case ByKey:
+		r.right, r.login = access.WatchFilms, authByKey
 	default:
 		r.login = func(ctx context.Context, q *request) (access.Viewer, error) { return authByApp(ctx, q, m) }
 	}

@@ -27,6 +27,10 @@ func authByApp(ctx context.Context, q *request, m Mount) (access.Viewer, error) 
 	return apps.ByFileID(ctx, ids[0], ids[1:]...)
 }
 
+func authByKey(ctx context.Context, q *request) (access.Viewer, error) {
+	return q.accounts().ByAppPassword(ctx, appToken(q), q.address)
+}
+
 // appToken returns the token of an app's login in a request to a Mount, or "".
 func appToken(q *request) string {
 	if p := q.route.protocol; p != nil && p.Token != nil {

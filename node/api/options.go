@@ -172,7 +172,8 @@ func New(o Options) *API {
 	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, clientconn.PauseAfter}
 	a.streams.streams.Playing = o.Playing
 	a.streams.streams.Tracker = o.Tracker
-	a.streams.streams.CutOff = newCacheRoutes(o).isCutOff
+	cached := newCacheRoutes(o)
+	a.streams.streams.CutOff, a.streams.streams.AtHome = cached.isCutOff, cached.isAtHome
 	a.node = nodeRoutes{
 		lifetime:      a.lifetime,
 		origins:       a.origins,

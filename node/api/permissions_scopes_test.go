@@ -47,6 +47,7 @@ func TestPermissionsOfScopes(t *testing.T) {
 	for _, scope := range scopes {
 		passwords[scope] = srv.AppPassword(srv.Ada, scope).Password
 	}
+	key := srv.AppPassword(srv.Ada, teleplay.ScopeStremio).Password
 	operationsWithLogin(t, func(method, path string, op *openapi3.Operation) {
 		t.Run(method+" "+path, func(t *testing.T) {
 			defer func(t *testing.T) { srv.T = t }(srv.T)
@@ -68,6 +69,7 @@ func TestPermissionsOfScopes(t *testing.T) {
 					t.Errorf("%s got status %d, but allowed = %v in openapi.json: %s", who, a.StatusCode, allowed, body)
 				}
 			}
+			check("the key of Stremio", key, false)
 			for _, scope := range scopes {
 				if logins[scope] == "" {
 					logins[scope] = srv.LoginWithScope(srv.Ada, scope).AccessToken

@@ -243,6 +243,7 @@ func (a *API) routes() []route {
 
 		r("GET", p("/api/events"), authUser, access.Watch, Reads, events.streamEvents),
 		r("GET", p("/api/connection"), authUser, access.Watch, Reads, cached.getConnection),
+		r("GET", p("/api/https"), authUserAnyNode, access.ListNodes, Reads, a.origins.getHTTPSOrigin),
 		r("GET", p("/api/cluster"), authUserAnyNode, access.ListNodes, Reads, a.node.cluster),
 		r("GET", p("/api/admin/status"), authUserAnyNode, access.Manage, Reads, a.adminOnly(a.node.status)),
 		r("GET", p("/api/admin/playing"), authUser, access.Manage, Reads, a.adminOnly(listPlaying)).isRecent(),

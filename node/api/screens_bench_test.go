@@ -64,7 +64,7 @@ func BenchmarkScreens(b *testing.B) {
 			compareFirstRequests(b, results, libraries[1])
 			small, large := newScreenServer(b, libraries[0]), newScreenServer(b, libraries[1])
 			defer debug.SetGCPercent(debug.SetGCPercent(-1)) // see collectGarbage
-			for _, s := range slices.Concat(webScreens, androidScreens, jellyfinScreens, davScreens) {
+			for _, s := range slices.Concat(webScreens, androidScreens, jellyfinScreens, davScreens, stremioScreens) {
 				compareScreen(b, results, s, small, large)
 			}
 			compareLists(b, results, large)

@@ -14,7 +14,7 @@ import (
 )
 
 // screenLibraryVersion must rise when buildLibrary builds something else, so that kept libraries are not used.
-const screenLibraryVersion = 1
+const screenLibraryVersion = 2
 
 // The adult owns all files. The member sees all folders but Unshared, and the member of the films only Films. The child
 // is a profile of the adult. It sees Music, Photos, and the two fifths of the films and series that are rated for it.
@@ -42,7 +42,7 @@ type benchFile struct {
 const firstFilm, firstEpisode, firstSong = 0, 15, 39
 
 // hundredFiles returns 5 films with subtitles and posters, 3 series of 8 episodes, 3 albums of 10 songs, 3 films and
-// 12 photos in the flat folder Inbox, and 16 other photos. Their names differ for each n.
+// 12 photos in the flat folder Inbox, and 16 other photos. Their names differ for each n. The series and the films in Inbox have IMDb ids.
 func hundredFiles(n int) (files []benchFile) {
 	word := func(n int) string { // the order of the words is not that of n
 		return fmt.Sprintf("%ca%co%cen", "BCDFGHJKLMNPRSTVWYZ"[n%19], "bcdfghjklmnprstvwxz"[n/19%19], "bcdfghjklmnprstvwxz"[n/361])
@@ -59,14 +59,14 @@ func hundredFiles(n int) (files []benchFile) {
 		}
 	}
 	for i := range 24 {
-		add("Series/%s/Season %d/%[1]s S0%[2]dE%02d.mkv", title(3*n+i/8, "Coast"), 1+i%8/4, 1+i%4)
+		add("Series/%s [imdbid-tt2%06d]/Season %d/%[1]s S0%[3]dE%02d.mkv", title(3*n+i/8, "Coast"), 3*n+i/8, 1+i%8/4, 1+i%4)
 	}
 	for i := range 30 {
 		tags := teleplay.Tags{Title: "Song", Artist: "The " + word(n), Album: "Tides " + word(3*n+i/10), Track: 1 + i%10}
 		files = append(files, benchFile{fmt.Sprintf("Music/%s/%s/%02d Song.mp3", tags.Artist, tags.Album, tags.Track), tags})
 	}
 	for i := range 3 {
-		add("Inbox/%s.mkv", title(3*n+i, "Harbour"))
+		add("Inbox/%s [imdbid-tt1%06d].mkv", title(3*n+i, "Harbour"), 3*n+i)
 	}
 	for i := range 12 {
 		add("Inbox/IMG_%05d.jpg", 12*n+i)

@@ -18,6 +18,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/apps/dav"
 	"github.com/teleplay/teleplay/internal/apps/jellyfin"
+	"github.com/teleplay/teleplay/internal/apps/stremio"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -48,7 +49,7 @@ func (s *screenServer) serve(b *testing.B) {
 	o := api.Options{SharedOptions: api.SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}, Channel: apitest.Channel}
 	began := time.Now()
 	o.Limits.Off, o.Now = true, func() time.Time { return began } // no token expires
-	o.Protocols = []api.Protocol{dav.Protocol(), jellyfin.Protocol(apitest.Channel)}
+	o.Protocols = []api.Protocol{dav.Protocol(), jellyfin.Protocol(apitest.Channel), stremio.Protocol()}
 	server := api.New(o)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	noError(b, err)
@@ -136,7 +137,12 @@ func (s *screenServer) logIn(b *testing.B, person string) *screenClient {
 	sum := sha256.Sum256([]byte(key))
 	noError(b, s.db.AddKey(b.Context(), sum[:], user, time.Now().Add(time.Minute)))
 	c.token = decodeAnswer[apitest.Login](b, c.send(b, "POST", "/api/auth/web-link", `{"key":"`+key+`"}`)).AccessToken
-	c.password = decodeAnswer[struct{ Password string }](b, c.send(b, "POST", "/api/auth/app-passwords", `{"name":"TV","scope":"watch"`+profile+`}`)).Password
+	addPassword := func(scope string) string {
+		body := `{"name":"TV","scope":"` + scope + `"` + profile + `}`
+		return decodeAnswer[struct{ Password string }](b, c.send(b, "POST", "/api/auth/app-passwords", body)).Password
+	}
+	c.password = addPassword("watch")
+	stremioKey := addPassword("stremio")
 	if profile != "" {
 		c.token = decodeAnswer[apitest.Login](b, c.send(b, "POST", "/api/auth/profile", `{"profile_id":`+apitest.Itoa(s.Users[person])+`}`)).AccessToken
 	}
@@ -148,7 +154,7 @@ func (s *screenServer) logIn(b *testing.B, person string) *screenClient {
 	c.values = []string{
 		"{film}", workOf(firstFilm), "{series}", workOf(firstEpisode), "{album}", workOf(firstSong), "{file}", apitest.Itoa(s.fileID(0, firstFilm)),
 		"{films-folder}", apitest.Itoa(s.IDs["Films"]), "{flat-folder}", apitest.Itoa(s.IDs["Inbox"]), "{playlist}", apitest.Itoa(s.Playlists[person]),
-		"{late-offset}", fmt.Sprint(films - 110), "{later-folder}", fmt.Sprint(films*5/8 - 110),
+		"{late-offset}", fmt.Sprint(films - 110), "{later-folder}", fmt.Sprint(films*5/8 - 110), "{stremio-key}", stremioKey,
 	}
 	return c
 }

@@ -9,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/text/language"
-
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/jellyfin/device"
 	"github.com/teleplay/teleplay/internal/library"
@@ -131,10 +129,7 @@ func (m *mediaSource) chooseAudio(index int) {
 func newStream(kind string, t facts.Track, details ...string) mediaStream {
 	out := mediaStream{Type: kind, Codec: device.Name(cmp.Or(t.PCM, t.Codec)), Title: t.Title, IsDefault: t.Default, IsForced: t.Forced}
 	out.Profile, out.CodecTag, out.BitRate = t.Profile, t.Tag, int32(min(t.Bitrate, math.MaxInt32))
-	if code := playback.LanguageCode(t.Language); code != "" {
-		base, _ := language.Make(code).Base()
-		out.Language = base.ISO3()
-	}
+	out.Language = playback.ThreeLetters(t.Language)
 	words := append([]string{t.Title, playback.LanguageName(t.Language), strings.ToUpper(t.Codec)}, details...)
 	out.DisplayTitle = strings.Join(slices.Compact(slices.DeleteFunc(words, func(w string) bool { return w == "" })), " - ")
 	return out

@@ -85,6 +85,18 @@ func LanguageName(code string) string {
 	return display.English.Tags().Name(language.Make(code))
 }
 
+// NativeName returns what the speakers of the language with a code call it, or "". They can read that in an app of any language.
+func NativeName(code string) string { return display.Self.Name(language.Make(code)) }
+
+// ThreeLetters returns the code of a language in ISO 639-2, such as "deu", or "".
+func ThreeLetters(code string) string {
+	if code = LanguageCode(code); code == "" {
+		return ""
+	}
+	base, _ := language.Make(code).Base()
+	return base.ISO3()
+}
+
 // distance says how well a language serves a person who has asked for another one: 0 = they are the same, 1 = they
 // differ in their region, 2 = in their script. ok is false if they are different languages, or if one is unknown.
 func distance(a, b string) (d int, ok bool) {

@@ -14,6 +14,7 @@ func TestLockFileHasNoRegistryAddress(t *testing.T) {
 	inRoot(t)
 	checkLockFile(t, "web/package-lock.json")
 	checkLockFile(t, "cmd/teleplay/tests/apps/testdata/jellyfin/package-lock.json")
+	checkLockFile(t, "cmd/teleplay/tests/apps/testdata/stremio/package-lock.json")
 }
 
 func checkLockFile(t *testing.T, file string) {
@@ -22,13 +23,16 @@ func checkLockFile(t *testing.T, file string) {
 		t.Fatal(err)
 	}
 	var lock struct {
-		Packages map[string]struct{ Resolved string }
+		Packages map[string]struct {
+			Resolved     string
+			Dependencies map[string]string
+		}
 	}
 	if err := json.Unmarshal(b, &lock); err != nil {
 		t.Fatal(err)
 	}
-	if len(lock.Packages) < 10 {
-		t.Fatalf("%s has only %d packages, want at least 10", file, len(lock.Packages))
+	if direct := len(lock.Packages[""].Dependencies); direct == 0 || len(lock.Packages) <= direct {
+		t.Fatalf("%s has %d entries for %d direct dependencies: this test does not understand its format", file, len(lock.Packages), direct)
 	}
 	for name, p := range lock.Packages {
 		if strings.Contains(p.Resolved, "://") {

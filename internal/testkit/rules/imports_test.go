@@ -39,7 +39,7 @@ var bans = []ban{
 	{
 		from:   "...",
 		except: "node/api/... internal/apps/... " + wiring,
-		to:     "node/api/... bot internal/apps/jellyfin/... internal/apps/dav/...",
+		to:     "node/api/... bot internal/apps/jellyfin/... internal/apps/dav/... internal/apps/stremio/...",
 		reason: "a protocol only translates: move what others need from it into a package of its subject",
 	},
 	{

@@ -80,6 +80,18 @@ func For(tags ...string) *texts.Language {
 	return nil
 }
 
+// Accepted returns the first language of an Accept-Language header that TelePlay has. Browsers list the best one first.
+func Accepted(accept string) *texts.Language {
+	const most = 32 // a guest must not cause much work
+	var tags []string
+	for _, entry := range strings.SplitN(accept, ",", most) {
+		if tag, weight, _ := strings.Cut(entry, ";"); strings.TrimRight(strings.TrimSpace(weight), "0.") != "q=" {
+			tags = append(tags, strings.TrimSpace(tag))
+		}
+	}
+	return For(tags...)
+}
+
 // Tags returns the sorted tags of all languages except English.
 func Tags() []string { return slices.Sorted(maps.Keys(byTag)) }
 

@@ -30,6 +30,8 @@ var addedNames = map[string]string{
 	"node/api.Peers.SiteOf":                "nodes in two houses can have the same URL",
 	"teleplay.Owed.NewEpisodes":            "an announcement waits in the bot's outbox",
 	"teleplay.FileQuery.HideLoosePictures": "Photos leaves out the adverts of a film channel",
+	"teleplay.ScopeStremio":                "the scopes are listed in one place",
+	"node/api.ByKey":                       "Stremio has its app password in the URL",
 	"node/api.Problem":                     "the page, the commands and the bot share one list of problems",
 	"node/api.Status.Problems":             "that list",
 	"node/api.Options.Problems":            "the server makes that list",

@@ -9,26 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/text/language"
-	"golang.org/x/text/language/display"
-
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/texts"
-	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
-
-// Language returns the first language of an Accept-Language header that TelePlay has. Browsers list the best one first.
-func Language(accept string) *texts.Language {
-	const most = 32 // a guest must not cause much work
-	var tags []string
-	for _, entry := range strings.SplitN(accept, ",", most) {
-		if tag, weight, _ := strings.Cut(entry, ";"); strings.TrimRight(strings.TrimSpace(weight), "0.") != "q=" {
-			tags = append(tags, strings.TrimSpace(tag))
-		}
-	}
-	return languages.For(tags...)
-}
 
 // Funcs returns the functions with which the templates write their texts.
 func Funcs(l *texts.Language) template.FuncMap {
@@ -91,7 +76,7 @@ func (w words) subtitles(label, englishName string, code *string) string {
 	if w.l == nil || code == nil {
 		return label
 	}
-	name := cmp.Or(display.Self.Name(language.Make(*code)), englishName)
+	name := cmp.Or(playback.NativeName(*code), englishName)
 	if rest, ok := strings.CutPrefix(label, englishName+" (forced)"); ok {
 		return w.l.T("{name} (forced)", texts.Values{"name": name}) + rest
 	}
