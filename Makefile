@@ -69,13 +69,13 @@ goflags: ## prints the GOFLAGS that all targets share
 toolchain:
 	@.ci/toolchain.sh
 
-deps: venvs ## installs what "make test-all" needs: two browsers, ffmpeg, vips, PostgreSQL, Telegram and Jellyfin clients, Maven
+deps: venvs ## installs what "make test-all" needs: two browsers, ffmpeg, vips, PostgreSQL, Telegram, Jellyfin and Stremio clients, Maven
 
 programs:
 	@.ci/deps.sh $(DEBIAN)
 
 venvs: toolchain programs
-	@printf '%s\n' .ci/venvs.sh .ci/jellyfin-sdks.sh | xargs -P 2 -n 1 bash
+	@printf '%s\n' .ci/venvs.sh .ci/jellyfin-sdks.sh .ci/stremio-engine.sh | xargs -P 2 -n 1 bash
 
 web/node_modules/.package-lock.json: web/package.json web/package-lock.json | toolchain
 	@cd web && $(NPM) ci --no-audit --no-fund --loglevel=error

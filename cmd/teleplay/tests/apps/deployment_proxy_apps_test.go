@@ -21,7 +21,8 @@ func TestProxiesTellAppsThatTheNodeIsAway(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := newProxyClient(t, c.start(t, fmt.Sprintf("http://127.0.0.1:%d", freeport.For(t))))
 			for _, path := range strings.Fields(
-				"/app /APP /dav /dav/ /DAV/Films/a%20b.mkv /dav/index.html /jellyfin /jellyfin/ /Jellyfin/System/Info/Public /jellyfin/socket?api_key=a") {
+				"/stremio/" + stremioKey + "/manifest.json " +
+					"/app /APP /dav /dav/ /DAV/Films/a%20b.mkv /dav/index.html /jellyfin /jellyfin/ /Jellyfin/System/Info/Public /jellyfin/socket?api_key=a") {
 				for _, method := range []string{"GET", "HEAD", "PROPFIND", "OPTIONS", "POST"} {
 					if body := b.text(b.send(method, path, "", 502)); strings.Contains(body, "<script") {
 						t.Errorf("%s %s got the web app's page", method, path)

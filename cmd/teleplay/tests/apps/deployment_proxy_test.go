@@ -90,6 +90,9 @@ func ourProxies() []reverseProxy {
 // The client of a proxy asks for publicHost, and connects from clientAddress.
 const publicHost, clientAddress = "films.example.org", "127.0.0.7"
 
+// stremioKey must be in the log of no proxy.
+const stremioKey = "tpa1.secretkeyofstremio"
+
 const proxiedFileSize = 3 << 20
 
 func nginxWithOurFile(t *testing.T, dir, address, node string) *exec.Cmd {
@@ -156,6 +159,9 @@ func (p reverseProxy) start(t *testing.T, url string) (address string) {
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill()
 		<-ended
+		if strings.Contains(output.String(), stremioKey) {
+			t.Error("the proxy has logged the key of Stremio")
+		}
 		if t.Failed() {
 			t.Logf("output of the proxy:\n%s", &output)
 		}

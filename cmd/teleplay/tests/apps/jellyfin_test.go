@@ -25,7 +25,7 @@ import (
 )
 
 // TestJellyfin uses /jellyfin with Jellyfin's own programs, and with the calls of its apps for televisions. The
-// parts share one library, and none needs what another has stored.
+// parts share one library, also with Stremio, and none needs what another has stored.
 func TestJellyfin(t *testing.T) {
 	t.Parallel()
 	shared := newJellyfinFixture(t)
@@ -45,6 +45,7 @@ func TestJellyfin(t *testing.T) {
 		{"converted times", testConvertedTimes},
 		{"Roku through a follower", testRoku},
 		{"Samsung", testSamsung},
+		{"Stremio through a follower", testStremio},
 	} {
 		t.Run(part.name, func(t *testing.T) { part.test(fixtureIn(t, shared)) })
 	}
@@ -167,7 +168,7 @@ func jellyfinLibrary(t *testing.T) fstest.MapFS {
 		"Films/Harbour (2019)/Interviews/Crew.mp4": mp4,
 		"Films/Harbour (2019)/Backdrops/Waves.mp4": mp4,
 
-		"Films/Storm (2021)/movie.nfo": text("<movie><title>Storm</title><genre>Drama</genre></movie>"),
+		"Films/Storm (2021)/movie.nfo": text("<movie><title>Storm</title><imdbid>tt0000007</imdbid><genre>Drama</genre></movie>"),
 
 		series + "tvshow.nfo":                       text("<tvshow><title>Coast</title><plot>A boat sails north.</plot><genre>Adventure</genre></tvshow>"),
 		series + "poster.jpg":                       poster,

@@ -23,6 +23,7 @@ var lifePromises = []func(*household){
 	linksGiveOnlyTheirFiles,
 	noEntryIsLost,
 	flatListsShowNothingHidden,
+	stremioOffersTheSeenFilmsAndNothingElse,
 	peoplesPostsStayUntouched,
 	eachPostIsOneFile,
 	leftChannelsStayUntouched,

@@ -60,6 +60,8 @@ type household struct {
 	posters   int       // how many people have posted
 	libraries int       // how many have ended
 
+	childsKey, membersKey string // for Stremio; the member is the adult who is not the child's parent
+
 	follower        *simulatedNode // nil = the leader is alone
 	twoHouses       bool           // the follower is in the second one
 	followerOff     bool
@@ -130,6 +132,8 @@ func (h *household) setUp() {
 	h.childsFolders = []int32{add(parent, "/api/folders", map[string]any{"name": kids}), family}
 	profile := add(parent, "/api/profiles", map[string]any{"name": "Child", "folder_ids": h.childsFolders, "max_age": childsLimit})
 	h.child = password(parent, map[string]any{"name": "television", "scope": "watch", "profile_id": profile})
+	h.childsKey = password(parent, map[string]any{"name": "Stremio", "scope": "stremio", "profile_id": profile})
+	h.membersKey = password(other, map[string]any{"name": "Stremio", "scope": "stremio"})
 	h.addLists()
 	h.observe()
 }
