@@ -11,7 +11,7 @@ import { TEST_LIMIT, WAIT_LIMIT } from './src/testing/wait.ts'
 /** The node that `npm run dev` and `npm run preview` show: `teleplay demo` by default. */
 const node = process.env.TELEPLAY_URL ?? 'http://127.0.0.1:8000'
 // The Host stays the page's own, as a node wants Origin and Host to agree.
-const proxy = { '^/(api|app|dav|jellyfin)\\b': { target: node, ws: true } }
+const proxy = { '^/(api|app|dav|jellyfin|stremio)\\b': { target: node, ws: true } }
 
 const withPage = [
   'src/lib/{events,http}.test.ts',

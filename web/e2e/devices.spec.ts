@@ -1,5 +1,5 @@
 import { expect, request } from '@playwright/test'
-import { button, forgiveFailedRequests, heading, household, press, row, test } from './app'
+import { button, forgiveFailedRequests, heading, household, press, test } from './app'
 import { check } from './axe'
 import { note } from './household'
 
@@ -47,11 +47,23 @@ test('the keyboard creates a password for a child in "Connect a device", and it 
   expect(await list('Cartoons/')).toContain('Little%20Fox.txt')
   await kodi.dispose()
 
+  await button(page, 'Stremio').click()
+  await button(page, 'Mia').click()
+  await button(page, 'Create the address').click()
+  const install = await page.getByRole('link', { name: 'Install' }).getAttribute('href')
+  await check(page, 'connect Stremio')
+  const addOn = await page.getByText(/\/manifest\.json$/).innerText()
+  expect(install).toBe(`stremio:///addons?addon=${encodeURIComponent(addOn)}`)
+  expect(await (await page.request.get(addOn)).json()).toMatchObject({ name: 'TelePlay' })
+  await press(page, 'Escape')
+
   await button(page, 'Apple TV').click()
   await expect(page.getByRole('alert')).toContainText('on the Server page')
   await press(page, 'Escape')
   forgiveFailedRequests(faults)
 
   await page.getByRole('link', { name: 'Account' }).click()
-  await expect(row(page, 'App passwords')).toContainText('Only watching · Profile Mia')
+  const passwords = page.getByRole('region', { name: 'App passwords' })
+  await expect(passwords).toContainText('Only watching · Profile Mia')
+  await expect(passwords).toContainText('Only films and series in Stremio · Profile Mia')
 })

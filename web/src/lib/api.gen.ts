@@ -866,6 +866,8 @@ export interface Schemas {
   }
   /** What a login or an app password may do. upload: add files. watch: list, play and download files, and save the user's own progress and favourites. playlists: open playlists and play their files. Each operation lists the scopes that it takes in x-scopes; other scopes get 403. */
   Scope: 'all' | 'upload' | 'watch' | 'playlists'
+  /** A Scope, or stremio: the password is the key of the add-on at /stremio/KEY/manifest.json, which has only films and series. No operation of this API takes it. */
+  AppPasswordScope: 'all' | 'upload' | 'watch' | 'playlists' | 'stremio'
   /** Somebody who watches with the user's account, and has progress, favourites and languages of their own. */
   Profile: {
     id: number
@@ -910,14 +912,14 @@ export interface Schemas {
     created_at: string
     /** The profile that the password uses; null = the user themself. An older leader leaves it out. */
     profile_id?: number | null
-    scope?: Schemas['Scope']
+    scope?: Schemas['AppPasswordScope']
   }
   AddAppPassword: {
     /** What the password is for. Only the first 64 characters are stored. */
     name: string
     /** Default: playlists. */
-    scope?: Schemas['Scope']
-    /** A profile of the user, only with the scope watch. The password is deleted with the profile, and when a child's profile becomes an adult's. It gets a new id when the profile becomes a child's. */
+    scope?: Schemas['AppPasswordScope']
+    /** A profile of the user, only with the scope watch or stremio. The password is deleted with the profile, and when a child's profile becomes an adult's. It gets a new id when the profile becomes a child's. */
     profile_id?: number | null
     /** true = a password that is easy to type, only with the scope watch. */
     short?: boolean
@@ -930,7 +932,7 @@ export interface Schemas {
     password: string
     /** The profile that the password uses; null = the user themself. An older leader leaves it out. */
     profile_id?: number | null
-    scope?: Schemas['Scope']
+    scope?: Schemas['AppPasswordScope']
   }
   Session: {
     id: number
@@ -2093,6 +2095,10 @@ export interface Schemas {
   Connection: {
     /** False: only cached bytes can be played. */
     telegram: boolean
+  }
+  HTTPSOrigin: {
+    /** The first that has HTTPS: the origin of the request, the node's own name, WEB_BASE_URL, another node of its site. null = none has. */
+    origin: string | null
   }
   Cached: {
     /** Of the file, in bytes. */
@@ -3360,6 +3366,13 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Connection']
+  }
+  /** Find the address with HTTPS, for apps that demand one. */
+  'GET /api/https': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['HTTPSOrigin']
   }
   /** List the nodes that a client may use. */
   'GET /api/cluster': {

@@ -54,6 +54,34 @@ export const deviceTexts = {
   openAndroid: t('Open in the app'),
 }
 
+export const stremioTexts = {
+  about: t('An add-on shows your films and series in Stremio, also on Stremio’s own pages.'),
+  stored: t(
+    'Stremio stores the address in your Stremio account. It opens only films and series, and stops working when you delete it in Settings, Account.',
+  ),
+  limits: t(
+    'Stremio sends no progress back to TelePlay. A child’s profile does not limit Stremio’s own catalogues or other add-ons.',
+  ),
+  address: t('Address of the add-on'),
+  addressHint: t('It contains a secret key, and is shown only now.'),
+  create: t('Create the address'),
+  // Translators: a button that installs an add-on in Stremio.
+  install: t('Install'),
+  steps: [
+    t('Create the address, and choose Install on a device that has Stremio.'),
+    // Translators: name the page Addons as Stremio does in your language.
+    t(
+      'If Stremio does not open, copy the address, and paste it into the search of its page Addons.',
+    ),
+    t('On the television, log in to Stremio with the same account.'),
+  ],
+  needsHTTPS: t(
+    'Stremio needs an address with HTTPS. An administrator can turn on HTTPS on the Server page.',
+  ),
+  onlyHere: t('Until then, the add-on works only in Stremio on this computer.'),
+  olderServer: t('For Stremio, upgrade the server first.'),
+}
+
 export const wayTexts = {
   browser: t('Browser'),
   adb: t('TelePlay with adb'),

@@ -26,3 +26,14 @@ export const jellyfinAppsQuery = queryOptions({
   },
   gcTime: 0,
 })
+
+/** The address with HTTPS: null if there is none, and undefined on an older node, which has no add-on for Stremio. */
+export const httpsOriginQuery = queryOptions({
+  queryKey: ['settings', 'https-origin'],
+  queryFn: ({ signal }): Promise<{ origin?: string | null }> =>
+    call('GET /api/https', { signal }).catch((error: unknown) => {
+      if (isNotFound(error)) return {}
+      throw error
+    }),
+  gcTime: 0,
+})

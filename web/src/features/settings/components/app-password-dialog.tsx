@@ -15,7 +15,7 @@ import styles from './settings-page.module.css'
 type Scope = keyof typeof texts.scopes
 
 /** Returns how a password with this scope is used: a sentence, and a line to copy. */
-function usage(scope: Scope): [hint: string, line: string] {
+function usage(scope: Schemas['AppPasswordScope']): [hint: string, line: string] {
   if (scope === 'playlists')
     return [texts.playlistHint, `${location.origin}/api/folders/0/playlist.m3u?recursive=1`]
   if (scope === 'watch') return [texts.davHint, `${location.origin}/dav/`]

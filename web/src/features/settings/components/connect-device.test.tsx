@@ -6,8 +6,9 @@ import { choosing } from '@/lib/profiles'
 import { aUser } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, hanging, server } from '@/testing/server'
-// The app loads this dialog on demand. On a busy machine that would take longer than a test waits.
+// The app loads these dialogs on demand. On a busy machine that would take longer than a test waits.
 import './device-dialog'
+import './stremio-dialog'
 
 const button = (name: string) => screen.findByRole('button', { name })
 const SECRET = 'abcd-efgh-ijkl-mnop'
@@ -140,6 +141,33 @@ test('a login that can only watch is not offered a password', async () => {
   const { dialog } = await open('Kodi')
   expect(dialog).toHaveTextContent('This login can only watch')
   expect(within(dialog).queryByRole('button', { name: /password/ })).toBeNull()
+})
+
+test('Stremio gets an address with HTTPS and a key for a profile', async () => {
+  const { asked } = family()
+  server.use(answer('GET /api/https', { origin: 'https://films.example.org' }))
+  const { user, dialog } = await open('Stremio')
+  await user.click(await button('Mia'))
+  await user.click(await button('Create the address'))
+  expect(await button('Copy the address')).toHaveFocus()
+  expect(asked).toEqual([{ name: 'Stremio', scope: 'stremio', profile_id: 12 }])
+  const address = `://films.example.org/stremio/${SECRET}/manifest.json`
+  expect(screen.getByRole('link', { name: 'Install' })).toHaveAttribute('href', `stremio${address}`)
+  expect(dialog).toHaveTextContent(`https${address}`)
+  expect(dialog).toHaveTextContent(/stores the address in your Stremio account.*no progress back/)
+  expect(dialog).not.toHaveTextContent('needs an address with HTTPS')
+})
+
+test('without HTTPS, Stremio works only on this computer, and an older server cannot serve it', async () => {
+  server.use(answer('GET /api/https', { origin: null }))
+  const { user, dialog } = await open('Stremio')
+  await button('Create the address')
+  expect(dialog).toHaveTextContent(/needs an address with HTTPS.*only in Stremio on this computer/)
+  await user.click(await button('Close'))
+  server.use(failing('GET /api/https', 404, 'not_found'))
+  await user.click(await button('Stremio'))
+  await screen.findByText('For Stremio, upgrade the server first.')
+  expect(screen.queryByRole('button', { name: 'Create the address' })).toBeNull()
 })
 
 test('the account offers a profile only for the scope watch, and lists it', async () => {

@@ -15,9 +15,17 @@ const DeviceDialog = lazy(() =>
   ),
 )
 
+const StremioDialog = lazy(() =>
+  import('./stremio-dialog').then(
+    ({ StremioDialog }) => ({ default: StremioDialog }),
+    () => Promise.reject(unreachable()),
+  ),
+)
+
 /** Offers the kinds of devices, and opens the steps for the chosen one. */
 export function ConnectDevice({ me }: { me: Schemas['User'] }) {
-  const [device, setDevice] = useState<Device>()
+  const [device, setDevice] = useState<Device | 'stremio'>()
+  const onClose = () => setDevice(undefined)
   return (
     <>
       <section className={styles.setting}>
@@ -33,8 +41,10 @@ export function ConnectDevice({ me }: { me: Schemas['User'] }) {
         </div>
       </section>
       <Suspense>
-        {device && (
-          <DeviceDialog key={device} {...{ device, me }} onClose={() => setDevice(undefined)} />
+        {device === 'stremio' ? (
+          <StremioDialog {...{ me, onClose }} />
+        ) : (
+          device && <DeviceDialog key={device} {...{ device, me, onClose }} />
         )}
       </Suspense>
     </>

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { Globe, KeyRound, type LucideIcon, Send } from 'lucide-react'
+import { Globe, KeyRound, Send } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { Answered } from '@/components/ui/answered'
 import { Button, buttonClass, ButtonLink } from '@/components/ui/button'
@@ -11,7 +11,6 @@ import { WithCode } from '@/components/ui/with-code'
 import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { botInfoQuery } from '@/lib/bot-info'
-import { copyText } from '@/lib/copy-text'
 import { errorLine } from '@/lib/error-words'
 import { knownName } from '@/lib/name-of'
 import { useProfiles } from '@/lib/profiles'
@@ -24,6 +23,7 @@ import { jellyfinAppsQuery } from '../api/devices'
 import { isLocal } from '../core/server-address'
 import { type Device, waysOf } from '../core/ways'
 import { AndroidApp } from './android-app'
+import { CopyRow } from './copy-row'
 import { ProfileChoice } from './profile-choice'
 import styles from './settings-page.module.css'
 
@@ -175,30 +175,6 @@ function BotRow() {
       >
         {texts.open}
       </ButtonLink>
-    </Row>
-  )
-}
-
-interface CopyRowProps {
-  icon: LucideIcon
-  text: string
-  fact: string
-  /** The full name of the button. */
-  label: string
-  /** Given: the button first creates the text. One button does both, so it keeps the focus. */
-  onCreate?: () => void
-}
-
-/** A text with a button that copies it. The result stands in the row, because a dialog covers toasts. */
-function CopyRow({ icon, text, fact, label, onCreate }: CopyRowProps) {
-  const [result, setResult] = useState<string>()
-  const copy = () =>
-    void copyText(text).then((ok) => setResult(ok ? texts.copied : texts.notCopied))
-  return (
-    <Row icon={icon} name={text} facts={[fact]} below={<p role="status">{result}</p>}>
-      <Button look={onCreate && 'primary'} aria-label={label} onClick={onCreate ?? copy}>
-        {onCreate ? texts.create : texts.copy}
-      </Button>
     </Row>
   )
 }

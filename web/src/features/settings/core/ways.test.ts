@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { connectTexts } from '@/lib/texts/settings'
 import { type Device, waysOf } from './ways'
 
-const devices = Object.keys(connectTexts.devices) as Device[]
+const devices = Object.keys(connectTexts.devices).filter((name) => name !== 'stremio') as Device[]
 const home = new URL('http://192.168.1.5:8000/settings')
 
 test.each(devices)('%s has a way that needs no setting', (device) => {

@@ -2,7 +2,8 @@ import { stepTexts as steps, wayTexts as texts } from '@/lib/texts/devices'
 import type { connectTexts } from '@/lib/texts/settings'
 import { type Page, partsOf } from './server-address'
 
-export type Device = keyof typeof connectTexts.devices
+/** Stremio runs on many devices, and has a dialog of its own. */
+export type Device = Exclude<keyof typeof connectTexts.devices, 'stremio'>
 
 /** One way in which a device reaches the library. */
 export interface Way {
