@@ -130,8 +130,12 @@ func nginxWithServer(t *testing.T, dir, server string) *exec.Cmd {
 func caddyWithOurFile(t *testing.T, dir, address, node string) *exec.Cmd {
 	needs.Program(t, "caddy")
 	_, port, _ := net.SplitHostPort(address)
-	options := "{\n\tadmin off\n\tauto_https off\n\tdefault_bind 127.0.0.1\n\thttp_port " + port + "\n}\n"
-	cmd := exec.Command("caddy", "run", "--adapter", "caddyfile", "--config", writeProxyFile(t, dir, options+proctest.ReadRepoFile(t, "deploy/Caddyfile")))
+	options := "\n{\n\tadmin off\n\tauto_https off\n\tdefault_bind 127.0.0.1\n\thttp_port " + port + "\n"
+	before, after, hasOptions := strings.Cut(proctest.ReadRepoFile(t, "deploy/Caddyfile"), "\n{\n")
+	if !hasOptions {
+		t.Fatal("this test cannot add its options to the Caddyfile")
+	}
+	cmd := exec.Command("caddy", "run", "--adapter", "caddyfile", "--config", writeProxyFile(t, dir, before+options+after))
 	cmd.Env = []string{"HOME=" + dir, "DOMAIN=http://" + publicHost + ":" + port, "NODE_ADDRESS=" + node}
 	return cmd
 }
