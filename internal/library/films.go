@@ -3,6 +3,7 @@ package library
 import (
 	"context"
 	"errors"
+	"maps"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
@@ -17,10 +18,16 @@ func isFilmOrSeries(kind teleplay.WorkKind) bool {
 	return kind == teleplay.WorkFilm || kind == teleplay.WorkSeries
 }
 
-// fileOfFilm returns a film or an episode, or a subtitle file of one. All other files get the same error.
+// isOfFilm reports whether a file is a film or an episode, or a subtitle file of one.
+func isOfFilm(f teleplay.File) bool {
+	w := f.Work
+	return w != nil && isFilmOrSeries(w.Kind) && (works.IsMain(w.Role) || w.Role == teleplay.RoleSubtitle)
+}
+
+// fileOfFilm returns such a file. All others get the same error.
 func (l *Library) fileOfFilm(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {
 	f, err := l.o.Catalog.File(ctx, v.Watcher(), id)
-	if w := f.Work; err == nil && w != nil && isFilmOrSeries(w.Kind) && (works.IsMain(w.Role) || w.Role == teleplay.RoleSubtitle) {
+	if err == nil && isOfFilm(f) {
 		return f, nil
 	}
 	return teleplay.File{}, sameNotFound(err)
@@ -77,13 +84,20 @@ func (f Films) ByIMDb(ctx context.Context, kind teleplay.WorkKind, id string) ([
 	return f.view.library.o.Queries.WorksByIMDb(ctx, f.view.user, kind, id)
 }
 
-// Work returns a film or a series with its texts and files.
-func (f Films) Work(ctx context.Context, kind teleplay.WorkKind, id int32) (works.View, error) {
-	w, err := f.view.Works().View(ctx, id)
-	if err != nil || w.Kind != kind || !isFilmOrSeries(kind) {
-		return works.View{}, sameNotFound(err)
+// Outline returns a film or a series with its people.
+func (f Films) Outline(ctx context.Context, kind teleplay.WorkKind, id int32) (works.Outline, error) {
+	d, err := f.view.ItemDetails(ctx, nil, []int32{id}, items.WithPeople)
+	if w := d.Outlines[id]; err == nil && w.Kind == kind && isFilmOrSeries(kind) {
+		return w, nil
 	}
-	return w, nil
+	return works.Outline{}, sameNotFound(err)
+}
+
+// Files returns those of some files that belong to the view, with their plots.
+func (f Films) Files(ctx context.Context, ids []int32) (map[int32]works.ViewFile, error) {
+	all, err := f.view.library.o.WorkLists.Files(ctx, f.view.user, ids)
+	maps.DeleteFunc(all, func(_ int32, file works.ViewFile) bool { return !isOfFilm(file.File) })
+	return all, err
 }
 
 // Picture returns a picture of a film or a series, such as "poster".
@@ -107,10 +121,10 @@ type Offer struct {
 	Subtitles []Subtitle
 }
 
-// Offers returns the versions of an episode, or with nil of a film, in the order in which Play takes them.
-func (f Films) Offers(ctx context.Context, site string, work int32, episode *works.EpisodeRef) ([]Offer, error) {
+// Offers returns the versions of a film, or of the episodes in some files, in the order in which Play takes them.
+func (f Films) Offers(ctx context.Context, site string, work int32, episodes []int32) ([]Offer, error) {
 	l := f.view.library
-	versions, err := l.o.Queries.Offers(ctx, f.view.user, work, episode)
+	versions, err := l.o.Queries.Offers(ctx, f.view.user, work, episodes)
 	if err != nil {
 		return nil, err
 	}

@@ -133,6 +133,7 @@ type Step struct {
 	Files                 []int32 // its versions, in an order that does not depend on the user
 	Role                  teleplay.Role
 	Season, Episode, Part int
+	LastEpisode           int    // the highest of its files; 0 = each has at most one episode
 	Title                 string // for sorting: of the song or the episode, or else the name of its file
 	Duration              float64
 	Added                 time.Time

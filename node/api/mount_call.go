@@ -20,7 +20,7 @@ import (
 type Call struct {
 	*fasthttp.RequestCtx
 	Viewer access.Viewer
-	View   *library.View   // prepares no films, so lists never read from Telegram; nil without a login, ByKey, and on a follower
+	View   *library.View   // prepares no films, so lists never read from Telegram; nil on a follower, without a login, and with a key
 	Editor *library.Editor // nil unless the Mount Writes and has a login
 
 	api *API

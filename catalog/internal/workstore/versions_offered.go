@@ -9,9 +9,9 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// Offers returns the versions that the user sees of an episode, or with nil of a film. The first one is what Play takes, and
-// each further one what it would take without those before it. Parts follow one another.
-func (sq Sequences) Offers(ctx context.Context, user, work int32, episode *works.EpisodeRef) (all []works.FileVersion, err error) {
+// Offers returns the versions that the user sees of a film, or of the episodes in some files. The first one is what Play takes, and
+// each further one what it would take without those before it. Parts follow one another, from the first.
+func (sq Sequences) Offers(ctx context.Context, user, work int32, episodes []int32) (all []works.FileVersion, err error) {
 	err = Lists(sq).read(ctx, "list offered versions", user, func(r workReader) error {
 		all = nil
 		byWork, err := r.filesOf(work)
@@ -24,8 +24,9 @@ func (sq Sequences) Offers(ctx context.Context, user, work int32, episode *works
 			return err
 		}
 		wanted := stepsOfFilm(offerOf(files, latest[work]).play.Role, files)
-		if episode != nil {
-			wanted = stepsOfEpisode(*episode, files)
+		if episodes != nil {
+			isWanted := func(f store.Playable) bool { return store.IsEpisodeRole(f.Role) && slices.Contains(episodes, f.ID) }
+			wanted = slices.DeleteFunc(allSteps(files), func(s step) bool { return !slices.ContainsFunc(s, isWanted) })
 		}
 		var ordered step
 		for _, s := range wanted {
@@ -48,19 +49,6 @@ func stepsOfFilm(first teleplay.Role, files []store.Playable) steps {
 		return append(parts, whole...)
 	}
 	return append(whole, parts...)
-}
-
-// stepsOfEpisode returns the steps that have an episode, without those of their versions that end before it.
-func stepsOfEpisode(ref works.EpisodeRef, files []store.Playable) (found steps) {
-	has := func(f store.Playable) bool {
-		return store.IsEpisodeRole(f.Role) && ref.IsIn(works.RefOf(f.ID, f.Role, f.Season, f.Episode), f.LastEpisode)
-	}
-	for _, s := range allSteps(files) {
-		if slices.ContainsFunc(s, has) {
-			found = append(found, slices.DeleteFunc(s, func(f store.Playable) bool { return ref.File == 0 && !has(f) }))
-		}
-	}
-	return found
 }
 
 // inChosenOrder returns the versions in the order in which choose takes them.

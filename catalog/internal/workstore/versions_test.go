@@ -52,11 +52,11 @@ func (v viewer) wantPlay(name string) {
 	v.t.Helper()
 	w := v.ViewOfWork(v.t, v.files[name])
 	check.Equal(v.t, w.Play.Name, v.files[name].Name)
-	var episode *works.EpisodeRef
-	if place := w.Play.Work; place.IsEpisode() {
-		episode = new(works.RefOf(w.Play.ID, place.Role, place.Season, place.Episode))
+	var episodes []int32
+	if w.Play.Work.IsEpisode() {
+		episodes = []int32{w.Play.ID}
 	}
-	offers := check.Must(v.Parts().Offers(v.t.Context(), v.A, w.ID, episode))(v.t)
+	offers := check.Must(v.Parts().Offers(v.t.Context(), v.A, w.ID, episodes))(v.t)
 	first := slices.IndexFunc(offers, func(o works.FileVersion) bool { return o.File.Work.Part == w.Play.Work.Part })
 	check.Equal(v.t, offers[first].File.Name, w.Play.Name)
 }

@@ -88,7 +88,7 @@ func TestMetaHasTextsPicturesAndEachEpisodeOnce(t *testing.T) {
 		if _, err := time.Parse(time.RFC3339, m.Videos[0].Released); err != nil {
 			t.Error(err)
 		}
-		winter, summer := fmt.Sprint(":0:0:", unnumbered[0].ID), fmt.Sprint(":0:0:", unnumbered[1].ID)
+		winter, summer := fmt.Sprint(":0:3:", unnumbered[0].ID), fmt.Sprint(":0:2:", unnumbered[1].ID)
 		a.want("/meta/series/"+id+".json", ":1:1", ":1:2", ":2:1", ":0:1", summer, winter)
 		a.want("/stream/series/"+id+":1:1.json", "Kite S01E01 1080p.mkv", "Kite S01E01 720p.mkv")
 		a.want("/stream/series/"+id+":1:3.json", "Kite S01E02-E03.mkv")

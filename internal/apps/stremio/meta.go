@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"time"
 
@@ -76,33 +77,29 @@ func sendMeta(ctx context.Context, q request) error {
 	if err != nil || len(found) == 0 || id.episode != nil {
 		return cmp.Or(err, teleplay.ErrNotFound)
 	}
-	var m meta
-	listed := map[works.EpisodeRef]bool{}
-	for i, work := range found {
-		w, err := q.films.Work(ctx, t.kind, work)
+	m, listed := q.describe(t, id, found[0].View), map[episodeRef]bool{}
+	for _, w := range found {
+		var ids []int32
+		episodes := slices.DeleteFunc(episodesOf(w.Steps), func(e episode) bool { return listed[e.ref] })
+		for _, e := range episodes {
+			ids, listed[e.ref] = append(ids, e.Files[0]), true
+		}
+		files, err := q.films.Files(ctx, ids)
 		if err != nil {
 			return err
 		}
-		if i == 0 {
-			m = q.describe(t, id, w)
-		}
-		for _, f := range w.Files {
-			if f.Work == nil || !f.Work.IsEpisode() || f.VersionOf != 0 {
-				continue
-			}
-			if ref := works.RefOf(f.ID, f.Work.Role, f.Work.Season, f.Work.Episode); !listed[ref] {
-				id.episode, listed[ref] = &ref, true
-				m.Videos = append(m.Videos, q.describeEpisode(id, f))
+		for _, e := range episodes {
+			if f, isStillSeen := files[e.Files[0]]; isStillSeen {
+				m.Videos = append(m.Videos, q.describeEpisode(itemID{id.imdb, id.work, &e.ref}, f))
 			}
 		}
-		id.episode = nil
 	}
 	return q.respond(map[string]meta{"meta": m})
 }
 
 func (q request) describeEpisode(id itemID, f works.ViewFile) video {
 	v := video{
-		ID: id.String(), Title: cmp.Or(f.Work.Label, title.WithoutExtension(f.Name)), Season: id.episode.Season, Episode: id.episode.Episode,
+		ID: id.String(), Title: cmp.Or(f.Work.Label, title.WithoutExtension(f.Name)), Season: id.episode.season, Episode: id.episode.number,
 		Released: f.Created.UTC().Format(time.RFC3339), Overview: f.Plot, Thumbnail: q.pictureURL(f.Work.ID, details.EpisodePicture(f.ID), f.Work.Still),
 	}
 	if v.Thumbnail == "" && f.ThumbETag != "" {
@@ -111,14 +108,18 @@ func (q request) describeEpisode(id itemID, f works.ViewFile) video {
 	return v
 }
 
-// worksInPath returns the type and the id in a path, and the works that the id may name.
-func (q request) worksInPath(ctx context.Context) (t mediaType, id itemID, found []int32, err error) {
-	if t, err = parseType(q.Param("type")); err != nil {
-		return t, id, nil, err
+// worksInPath returns the type and the id in a path, and the works that have this id. It fails for an id of ours that names none.
+func (q request) worksInPath(ctx context.Context) (t mediaType, id itemID, found []works.Outline, err error) {
+	if t, err = parseType(q.Param("type")); err == nil {
+		id, err = parseID(q.Param("id"))
 	}
-	if id, err = parseID(q.Param("id")); err != nil || id.imdb == "" {
-		return t, id, []int32{id.work}, err
+	ids := []int32{id.work}
+	if id.imdb != "" {
+		ids, err = q.films.ByIMDb(ctx, t.kind, id.imdb)
 	}
-	found, err = q.films.ByIMDb(ctx, t.kind, id.imdb)
+	found = make([]works.Outline, len(ids))
+	for i := 0; i < len(ids) && err == nil; i++ {
+		found[i], err = q.films.Outline(ctx, t.kind, ids[i])
+	}
 	return t, id, found, err
 }

@@ -33,11 +33,12 @@ func parseType(name string) (mediaType, error) {
 type itemID struct {
 	imdb    string // "" = work names it
 	work    int32
-	episode *works.EpisodeRef
+	episode *episodeRef
 }
 
+// idOf returns the id of a work in our catalogs. With an IMDb id, Stremio shows its own list of episodes instead of ours.
 func idOf(w works.Outline) itemID {
-	if w.IDs.IMDb != "" {
+	if w.IDs.IMDb != "" && hasUsualNumbers(w.Steps) {
 		return itemID{imdb: w.IDs.IMDb}
 	}
 	return itemID{work: w.ID}
@@ -49,9 +50,9 @@ func (id itemID) String() string {
 		text = fmt.Sprint("tp:", id.work)
 	}
 	if e := id.episode; e != nil {
-		text += fmt.Sprintf(":%d:%d", e.Season, e.Episode)
-		if e.File != 0 {
-			text += fmt.Sprint(":", e.File)
+		text += fmt.Sprintf(":%d:%d", e.season, e.number)
+		if e.file != 0 {
+			text += fmt.Sprint(":", e.file)
 		}
 	}
 	return text
@@ -80,7 +81,7 @@ func parseID(element string) (id itemID, err error) {
 	}
 	id = itemID{imdb: match[1], work: int32(numbers[0])}
 	if match[3] != "" {
-		id.episode = &works.EpisodeRef{Season: int(numbers[1]), Episode: int(numbers[2]), File: int32(numbers[3])}
+		id.episode = &episodeRef{season: int(numbers[1]), number: int(numbers[2]), file: int32(numbers[3])}
 	}
 	return id, nil
 }

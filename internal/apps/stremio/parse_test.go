@@ -19,7 +19,7 @@ func TestIDsAreReadAsTheyWereWritten(t *testing.T) {
 			id = itemID{imdb: "tt0" + strconv.Itoa(random.IntN(1e9))}
 		}
 		if random.IntN(2) == 0 {
-			id.episode = &works.EpisodeRef{Season: random.IntN(3000), Episode: random.IntN(3), File: random.Int32N(2) * random.Int32()}
+			id.episode = &episodeRef{season: random.IntN(3000), number: random.IntN(3), file: random.Int32N(2) * random.Int32()}
 		}
 		for _, element := range []string{id.String(), escape(id.String())} {
 			if got, err := parseID(element + ".json"); err != nil || !reflect.DeepEqual(got, id) {

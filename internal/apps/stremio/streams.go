@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // stream is one version of a film or an episode.
@@ -39,7 +40,7 @@ type subtitleFile struct {
 // sendStreams lists the versions of a film or an episode. Stremio asks for each title that somebody opens, so an IMDb
 // id that the library lacks is no error.
 func sendStreams(ctx context.Context, q request) error {
-	t, id, found, err := q.worksInPath(ctx)
+	_, id, found, err := q.worksInPath(ctx)
 	if err != nil {
 		return err
 	}
@@ -48,21 +49,37 @@ func sendStreams(ctx context.Context, q request) error {
 		return err
 	}
 	var offers []library.Offer
-	for _, work := range found {
-		some, err := q.films.Offers(ctx, q.Site(), work, id.episode)
+	for _, w := range found {
+		some, err := q.offersOf(ctx, w, id.episode)
 		if err != nil {
 			return err
 		}
-		offers = append(offers, slices.DeleteFunc(some, func(o library.Offer) bool { return o.File.Work.Kind != t.kind })...)
+		offers = append(offers, some...)
 	}
 	if len(offers) == 0 && id.imdb == "" {
 		return teleplay.ErrNotFound
 	}
 	streams := []stream{}
 	for i, o := range playingFirst(offers) {
-		streams = append(streams, q.describeStream(l, o, i == 0))
+		streams = append(streams, q.describeStream(l, o, bingeGroup(o, id.episode, i == 0)))
 	}
 	return q.respond(map[string][]stream{"streams": streams})
+}
+
+// offersOf returns the versions of an episode, or with nil of a film.
+func (q request) offersOf(ctx context.Context, w works.Outline, ref *episodeRef) ([]library.Offer, error) {
+	if ref == nil {
+		return q.films.Offers(ctx, q.Site(), w.ID, nil)
+	}
+	files := filesOf(*ref, w.Steps)
+	if files == nil {
+		return nil, nil
+	}
+	offers, err := q.films.Offers(ctx, q.Site(), w.ID, files)
+	endsEarlier := func(o library.Offer) bool {
+		return ref.file == 0 && max(o.File.Work.Episode, o.File.Work.LastEpisode) < ref.number
+	}
+	return slices.DeleteFunc(offers, endsEarlier), err
 }
 
 // playingFirst moves the versions that cannot play behind those of another owner that can.
@@ -71,7 +88,7 @@ func playingFirst(offers []library.Offer) []library.Offer {
 	return append(playing, slices.DeleteFunc(offers, func(o library.Offer) bool { return o.Plays })...)
 }
 
-func (q request) describeStream(l *texts.Language, o library.Offer, isFirst bool) stream {
+func (q request) describeStream(l *texts.Language, o library.Offer, group string) stream {
 	name := library.SafeFileName(library.DownloadName(o.File))
 	mime, _ := library.MediaType(o.File)
 	s := stream{
@@ -79,7 +96,7 @@ func (q request) describeStream(l *texts.Language, o library.Offer, isFirst bool
 		Name:        joined("\n", "TelePlay", qualityOf(o)),
 		Description: joined("\n", factsOf(l, o), name),
 		Hints: streamHints{
-			Filename: name, VideoSize: o.File.Size, BingeGroup: bingeGroup(o, isFirst),
+			Filename: name, VideoSize: o.File.Size, BingeGroup: group,
 			NotWebReady: mime != "video/mp4" || !strings.HasPrefix(q.base, "https:"),
 		},
 	}
@@ -117,10 +134,10 @@ func factsOf(l *texts.Language, o library.Offer) string {
 }
 
 // bingeGroup lets people who take the first stream continue with the first one, whatever its quality is. The others continue
-// in their quality and languages. After a part, people choose again, so that they miss no further part.
-func bingeGroup(o library.Offer, isFirst bool) string {
-	switch {
-	case o.File.Work.Part > 0, !o.Plays:
+// if a further stream has their quality and languages. No group leads past a part, or into the file that has just ended.
+func bingeGroup(o library.Offer, ref *episodeRef, isFirst bool) string {
+	switch w := o.File.Work; {
+	case ref == nil, w.Part > 0, !o.Plays, ref.file == 0 && w.Episode < ref.number:
 		return ""
 	case isFirst:
 		return "teleplay"

@@ -17,7 +17,7 @@ import (
 func labelsOf(streams []stream) (all []string) {
 	for _, s := range streams {
 		facts, _, _ := strings.Cut(s.Description, "\n")
-		all = append(all, fmt.Sprintf("%s|%s|%s", strings.ReplaceAll(s.Name, "\n", " "), facts, s.BehaviorHints.BingeGroup))
+		all = append(all, strings.ReplaceAll(s.Name, "\n", " ")+"|"+facts)
 	}
 	return all
 }
@@ -46,12 +46,12 @@ func TestVersionsAreLabelledAndInTheOrderOfPlay(t *testing.T) {
 			t.Errorf("the first stream has %+v, but Play takes %s", first, w.Play.Name)
 		}
 	}
-	const gone = "TelePlay 2160p|This cannot be played · 2.0 KB|"
-	want("TelePlay 1080p|Deutsch · 2.0 KB|teleplay", "TelePlay 720p|At home · español · 2.0 KB|teleplay-other-720p-es", gone)
+	const gone = "TelePlay 2160p|This cannot be played · 2.0 KB"
+	want("TelePlay 1080p|Deutsch · 2.0 KB", "TelePlay 720p|At home · español · 2.0 KB", gone)
 
 	_, err := srv.DB.SaveProgress(t.Context(), srv.Ada.ID, files[0].ID, teleplay.ProgressUpdate{Position: 900})
 	check.OK(t, err)
-	want("TelePlay 720p|At home · español · 2.0 KB|teleplay", "TelePlay 1080p|Deutsch · 2.0 KB|teleplay-other-1080p-de", gone)
+	want("TelePlay 720p|At home · español · 2.0 KB", "TelePlay 1080p|Deutsch · 2.0 KB", gone)
 
 	wantText := func(accepted, start string) {
 		t.Helper()
@@ -70,7 +70,7 @@ func TestPartsOfAFilmFollowOneAnother(t *testing.T) {
 	srv := apitest.New(t, withoutLimits)
 	work := srv.WorkOf(addVideos(srv, srv.Ada, 0, "Salt (2017) CD2.avi", "Salt (2017) CD1.avi")[0])
 	got := labelsOf(newApp(srv, srv.Ada, 0).get("/stream/movie/tp:%d.json", work).Streams)
-	if diff := cmp.Diff([]string{"TelePlay|Part 1 · 2.0 KB|", "TelePlay|Part 2 · 2.0 KB|"}, got); diff != "" {
+	if diff := cmp.Diff([]string{"TelePlay|Part 1 · 2.0 KB", "TelePlay|Part 2 · 2.0 KB"}, got); diff != "" {
 		t.Error(diff)
 	}
 }

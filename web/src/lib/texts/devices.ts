@@ -57,7 +57,7 @@ export const deviceTexts = {
 export const stremioTexts = {
   about: t('An add-on shows your films and series in Stremio, also on Stremio’s own pages.'),
   stored: t(
-    'Stremio stores the address in your Stremio account. It opens only films and series, and stops working when you delete it in Settings, Account.',
+    'Stremio stores the address in your Stremio account. It opens only films and series, and stops working when you delete its app password in Settings, Account.',
   ),
   limits: t(
     'Stremio sends no progress back to TelePlay. A child’s profile does not limit Stremio’s own catalogues or other add-ons.',
