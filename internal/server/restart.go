@@ -48,7 +48,8 @@ const trialTime = 2 * time.Minute
 // trial is a restart with a new value that is only in memory. The value is saved, and sent to other nodes, when the node
 // works with it. So any failure before that, also a crash, leaves the old value in force. One trial serves all starts within Run.
 type trial struct {
-	log *slog.Logger
+	log          *slog.Logger
+	leaderValues leaderValues // the same for a follower, whose new values the leader has already saved
 
 	mu       sync.Mutex
 	record   setting.Record

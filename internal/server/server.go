@@ -75,6 +75,12 @@ func runRepeatedly(ctx context.Context, s config.Settings, ln net.Listener, o Op
 		return err
 	}
 	next, err := t.run(ctx, func(ctx context.Context) (*config.Settings, error) { return runOnce(ctx, s, ln, o, t) })
+	if next == nil && err != nil && ctx.Err() == nil {
+		if names := t.leaderValues.giveUp(); len(names) > 0 {
+			o.Log.Error("this node cannot run with the leader's new settings, so it starts again with the old ones", "settings", names, "err", err)
+			next = &s
+		}
+	}
 	if next == nil {
 		return err
 	}
@@ -114,7 +120,8 @@ func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Option
 		err = runNode(ctx, own, s, clu, ln, o)
 	}
 	leave()
-	if err = errors.Join(err, <-ended); err != nil || outer.Err() != nil {
+	err = errors.Join(err, <-ended)
+	if outer.Err() != nil {
 		return nil, err
 	}
 	next = clu.restart.settings()
@@ -122,6 +129,12 @@ func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Option
 		if next = cmp.Or(next, &own); !next.JoinsCluster() {
 			next.ReplaceChannel(first)
 		}
+	}
+	if next == nil {
+		return nil, err
+	}
+	if err != nil {
+		o.Log.Warn("this node starts again in spite of an error while it stopped", "err", err)
 	}
 	return next, nil
 }

@@ -57,7 +57,7 @@ func (ss *sharedSettings) receiveSettings(ctx context.Context, own *config.Setti
 		}
 		if shared := own.ReadLeaderCopy(); shared != nil && time.Since(started) > discoveryTime {
 			ss.cluster.log.Info("no leader responds yet: this node starts with the settings that it has last received from a leader")
-			return own.Merge(shared)
+			return own.Merge(ss.cluster.trial.leaderValues.usable(shared))
 		}
 		if !logged {
 			ss.cluster.log.Info("this node waits for the leader, from which it receives its settings", "err", err)
@@ -116,7 +116,10 @@ func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte,
 	// If several nodes may lead, the values may differ between them, and films must not pause when another one takes over.
 	if isSaved && slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel && !ss.cluster.severalMayLead() {
 		ss.cluster.log.Info("this node starts again, because the leader has new settings", "settings", names)
-		_ = ss.cluster.restartWith(func() (config.Settings, error) { return *own, nil }) // it fails only during a restart
+		_ = ss.cluster.restartWith(func() (config.Settings, error) { // it fails only during a restart
+			ss.cluster.trial.leaderValues.try(names, s, &next)
+			return *own, nil
+		})
 	} else if len(names) > 0 {
 		ss.cluster.log.Warn("the leader has new settings that this node uses only after a restart: restart this node", "settings", names)
 	}
@@ -152,7 +155,8 @@ func (ss *sharedSettings) requestSettings(ctx context.Context) ([]byte, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, settingsTimeout)
 	defer cancel()
-	return ss.cluster.wire.Call(ctx, leader, "setup", nil)
+	shared, err := ss.cluster.wire.Call(ctx, leader, "setup", nil)
+	return ss.cluster.trial.leaderValues.usable(shared), err
 }
 
 func (ss *sharedSettings) saveCopy(own *config.Settings, shared []byte) {

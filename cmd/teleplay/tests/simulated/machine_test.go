@@ -28,12 +28,18 @@ type simulatedMachine struct {
 	network *ringtest.Network
 	host    netip.Addr
 	power   context.Context // ends with a crash
+
+	wrapListener func(net.Listener) net.Listener // may be nil
 }
 
 func (m simulatedMachine) serverNetwork() server.Network {
 	return server.Network{
 		Listen: func(address string) (net.Listener, error) {
-			return m.network.ListenStream(netip.MustParseAddrPort(address))
+			ln, err := m.network.ListenStream(netip.MustParseAddrPort(address))
+			if err == nil && m.wrapListener != nil {
+				return m.wrapListener(ln), nil
+			}
+			return ln, err
 		},
 		Dial: func(ctx context.Context, address string) (net.Conn, error) {
 			return m.connect(func() (net.Conn, error) { return m.network.Dial(ctx, m.host, address) })

@@ -36,6 +36,8 @@ type simulatedNode struct {
 	host      netip.Addr
 	env       []string // further settings for each start
 	follows   bool     // it has no bot, and gets its settings from the leader
+
+	wrapListener func(net.Listener) net.Listener // changes the ports that the node opens by itself; may be nil
 }
 
 func newSimulatedNode(t *testing.T, env ...string) *simulatedNode {
@@ -70,7 +72,7 @@ func (n *simulatedNode) start(env ...string) { n.must(n.tryStart(time.Second, en
 
 // tryStart returns the error of a node that ends within some time.
 func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
-	s, machine := n.connectedSettings(env...), simulatedMachine{network: n.network, host: n.host}
+	s, machine := n.connectedSettings(env...), simulatedMachine{network: n.network, host: n.host, wrapListener: n.wrapListener}
 	machine.power, n.cutPower = context.WithCancel(context.Background())
 	address := netip.AddrPortFrom(n.host, netip.MustParseAddrPort(simulatedAddress).Port())
 	ln, err := n.network.ListenStream(address)
