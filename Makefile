@@ -9,7 +9,7 @@ NPM ?= npm
 OLD_BROWSER := libgl1 libx11-xcb1 libxcursor1 libxi6 libxrender1 libxtst6 libgssapi-krb5-2
 ANDROID := openjdk-17-jdk-headless maven unzip fontconfig libgl1 libegl1
 DEBIAN := chromium chromium-headless-shell ffmpeg libvips-tools python3-venv nginx apache2-bin postgresql pgbouncer iproute2 iptables wireguard-go wireguard-tools \
-	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy \
+	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy pebble \
 	$(OLD_BROWSER) $(ANDROID)
 
 # The targets compile with the same flags, so that gotd's package tg, which takes minutes, is compiled once, and once more for the
@@ -38,7 +38,7 @@ export GORACE := clear_shadow_mmap_threshold=67108864 halt_on_error=1 atexit_sle
 # test-go notes in PLAN what each test needs. The other parts take their Go tests from there.
 RUN_TESTS := $(GO) run ./internal/testkit/runtests
 PLAN := bin/test/plan.json
-ABSENT := ffmpeg ffprobe vips nginx apache2 caddy rclone mpv cvlc curl wget java python3 chromium
+ABSENT := ffmpeg ffprobe vips nginx apache2 caddy pebble rclone mpv cvlc curl wget java python3 chromium
 # PASSED copies the output of "go test -v", and fails unless a test has passed and none was skipped.
 PASSED := awk '{print} /^--- PASS: /{passed=1} /^--- SKIP: /{skipped=1} END{if (skipped || !passed) {print "a test did not pass"; exit 1}}'
 

@@ -16,6 +16,7 @@ const (
 	Address Kind = "address" // a URL
 	Size    Kind = "size"    // a number of bytes; in a Change it may have a unit
 	Bots    Kind = "bots"    // it has no value, because tokens never leave the nodes
+	HTTPS   Kind = "https"   // the name at DuckDNS; "" = off
 )
 
 // Setting is a setting of the library or of one node. Nodes and browsers get it as JSON.
@@ -30,7 +31,32 @@ type Setting struct {
 	Bots     []Bot   `json:"bots,omitempty"`
 	Fixed    string  `json:"fixed"` // why it cannot be changed; "" = it can
 	Last     Outcome `json:"last_change,omitzero"`
+
+	HTTPS *HTTPSState `json:"https,omitempty"`
 }
+
+// HTTPSState says how far the automatic HTTPS of a node is.
+type HTTPSState struct {
+	Origin  string `json:"origin"`  // where to open the node; "" = it does not work yet
+	Address string `json:"address"` // HTTPS_ADDRESS; "" = the node finds its own
+	Steps   []Step `json:"steps"`
+}
+
+// Step is one thing that HTTPS needs. After a failure, Text says why, and what to do.
+type Step struct {
+	State StepState `json:"state"`
+	Text  string    `json:"text"`
+}
+
+// StepState says how far a Step is.
+type StepState string
+
+const (
+	StepWaiting StepState = "waiting" // for an earlier step
+	StepRunning StepState = "running"
+	StepDone    StepState = "done"
+	StepFailed  StepState = "failed"
+)
 
 // Bot is a helper bot.
 type Bot struct {
@@ -46,6 +72,11 @@ type Change struct {
 	RemoveBot int64  `json:"remove_bot"` // instead of Value
 	Confirmed bool   `json:"confirmed"`  // accepts an address at which no node answers
 	Origin    string `json:"-"`          // of the administrator's page
+
+	// These are only for the kind HTTPS.
+	Token   string `json:"token,omitempty"`   // "" = the present one
+	Address string `json:"address,omitempty"` // "" = the node finds its own
+	Off     bool   `json:"off,omitempty"`     // instead of Value
 }
 
 // Service lists and changes the settings of all nodes.
