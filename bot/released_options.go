@@ -172,6 +172,7 @@ func setDefaults(p *botparts.Parts) {
 	p.Keeper = cmp.Or[botparts.Keeper](p.Keeper, noKeeper{})
 	p.ChatLanguage = func(context.Context, int64) (string, string, error) { return "", "", nil }
 	p.HouseOf = func(context.Context, int64) botparts.House { return botparts.House{} }
+	p.HTTPSOrigin = func() string { return "" }
 	p.SetReadsAs = func(context.Context, int32, string) error { return nil }
 	if p.StoreFile == nil {
 		p.StoreFile = func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {

@@ -79,8 +79,9 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 		h := &testBot{t: t, telegram: c, db: db, options: options{Thumbs: c}}
 		parts := db.Parts()
 		h.options.Parts = catalogparts.ForBot(db, botparts.Parts{
-			HouseOf: func(context.Context, int64) botparts.House { return botparts.House{} },
-			Feed:    c, Talk: c, Storage: c, Library: db, WebBase: "https://tv.example",
+			HouseOf:     func(context.Context, int64) botparts.House { return botparts.House{} },
+			HTTPSOrigin: func() string { return "" },
+			Feed:        c, Talk: c, Storage: c, Library: db, WebBase: "https://tv.example",
 			Channels: &testChannels{}, ChannelMessages: &botparts.ChannelMessages{}, Rescue: &testRescue{},
 			Keeper: athome.New(athome.Options{
 				Sites:   func() []string { return []string{"cabin", "town"} },

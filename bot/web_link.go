@@ -90,8 +90,19 @@ func (b *Bot) webLink(ctx context.Context, user viewer) (teleplay.Outgoing, erro
 	}
 	m := say(user.T("This link logs you in. It works once, within a minute. Don't share it."))
 	m = b.withLink(user.Language, m, user.T("Open the library"), "/auth#k="+key)
-	if b.buttonLinks && strings.HasPrefix(b.o.WebBase, "https://") {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Open in Telegram"), URL: b.o.WebBase + "/auth", App: true}})
+	if base := b.miniAppBase(ctx, user); base != "" {
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Open in Telegram"), URL: base + "/auth", App: true}})
 	}
 	return m, nil
+}
+
+// miniAppBase returns an address with HTTPS, which a Mini App needs, or "". The leader's automatic HTTPS works only in its own house.
+func (b *Bot) miniAppBase(ctx context.Context, user viewer) string {
+	if b.buttonLinks && strings.HasPrefix(b.o.WebBase, "https://") {
+		return b.o.WebBase
+	}
+	if origin := b.o.HTTPSOrigin(); origin != "" && b.o.HouseOf(ctx, user.TelegramID).WebBase == "" {
+		return origin
+	}
+	return ""
 }

@@ -1,6 +1,7 @@
 package bot_test
 
 import (
+	"context"
 	"crypto/sha256"
 	"errors"
 	"slices"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
@@ -90,4 +92,30 @@ func TestRefusedLinksMoveIntoTheText(t *testing.T) {
 		check.Equal(t, got.Entities, card.Entities)
 		check.Equal(t, slices.Concat(got.Buttons...), slices.DeleteFunc(slices.Concat(card.Buttons...), func(b teleplay.Button) bool { return b.URL != "" }))
 	})
+}
+
+func TestMiniAppUsesAutomaticHTTPSInTheLeadersHouse(t *testing.T) {
+	const origin = "https://films.duckdns.org:8443"
+	for _, c := range []struct{ base, origin, house, want string }{
+		{"http://192.168.1.20:8000", origin, "", origin},
+		{"http://localhost:8000", origin, "", origin},
+		{"https://tv.example", origin, "", "https://tv.example"},
+		{"http://192.168.1.20:8000", "", "", ""},
+		{"http://192.168.1.20:8000", origin, "http://192.168.2.30:8000", ""},
+	} {
+		withBot(t, func(t *testing.T, h *testBot) {
+			got := ""
+			for _, button := range slices.Concat(h.say(ann, "/web").Buttons...) {
+				if button.App {
+					got = strings.TrimSuffix(button.URL, "/auth")
+				}
+			}
+			if got != c.want {
+				t.Errorf("%+v: the Mini App has the address %q", c, got)
+			}
+		}, func(o *options) {
+			o.WebBase, o.HTTPSOrigin = c.base, func() string { return c.origin }
+			o.HouseOf = func(context.Context, int64) botparts.House { return botparts.House{WebBase: c.house} }
+		})
+	}
 }

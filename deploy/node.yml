@@ -31,6 +31,11 @@ services:
       DATA_DIR: ${DATA_DIR:-/data}
       DATABASE_URL:
       DATABASE_URL_FILE:
+      HTTPS_NAME:
+      DUCKDNS_TOKEN:
+      DUCKDNS_TOKEN_FILE:
+      HTTPS_PORT:
+      HTTPS_ADDRESS:
       CLUSTER_SECRET:
       CLUSTER_SECRET_FILE:
       CLUSTER_SEEDS:
@@ -66,6 +71,8 @@ services:
       TMDB_URL:
       TMDB_IMAGE_URL:
       TVMAZE_URL:
+      ACME_URL:
+      DUCKDNS_URL:
       CLUSTER_SECRET_NEXT:
       CLUSTER_SECRET_NEXT_FILE:
       CLUSTER_BIND:

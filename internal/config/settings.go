@@ -52,6 +52,13 @@ type Settings struct {
 	DataDir      filePath   `env:"DATA_DIR" envDefault:"./data" about:"the directory for all data of the node"`
 	DatabaseURL  catalogURL `env:"DATABASE_URL" file:"yes" about:"postgres://USER:PASSWORD@HOST/NAME, a UTF-8 database only for TelePlay, or sqlite:///PATH; default: an SQLite file in DATA_DIR"`
 
+	_ struct{} `part:"HTTPS at home. The Server page saves these by itself; see docs/INSTALL.md"`
+
+	HTTPSName    duckName    `env:"HTTPS_NAME" about:"this node's own name at duckdns.org, like example.duckdns.org; it turns on HTTPS beside plain HTTP, and accepts the terms of Let's Encrypt"`
+	DuckToken    duckToken   `env:"DUCKDNS_TOKEN" file:"yes" about:"the token of your account at duckdns.org"`
+	HTTPSPort    port        `env:"HTTPS_PORT" envDefault:"8443" about:"the port for HTTPS at HTTPS_NAME"`
+	HTTPSAddress homeAddress `env:"HTTPS_ADDRESS" about:"the IPv4 address to which HTTPS_NAME points; in Docker, that of the host; default: the first private address of the machine"`
+
 	_ struct{} `part:"Several nodes with one library. An invitation saves these by itself; see docs/HOUSES.md"`
 
 	ClusterSecret clusterSecret `env:"CLUSTER_SECRET" file:"yes" about:"the same secret on all nodes; this command makes one: teleplay cluster secret"`
@@ -94,6 +101,9 @@ type Settings struct {
 	TMDB       Origin `env:"TMDB_URL" about:"the address of a mirror of TMDB's API, for posters and descriptions; default: https://api.themoviedb.org. HTTPS_PROXY works, too"`
 	TMDBImages Origin `env:"TMDB_IMAGE_URL" about:"the address of a mirror of TMDB's pictures; default: TMDB_URL if that is set, else https://image.tmdb.org"`
 	TVmaze     Origin `env:"TVMAZE_URL" about:"the address of a mirror of TVmaze's API; default: https://api.tvmaze.com"`
+
+	ACMEURL directoryURL `env:"ACME_URL" about:"the ACME directory of another authority instead of Let's Encrypt; for tests"`
+	DuckURL Origin       `env:"DUCKDNS_URL" about:"the address of another server instead of https://www.duckdns.org; for tests"`
 
 	ClusterNext      clusterSecret `env:"CLUSTER_SECRET_NEXT" file:"yes" about:"the new secret, while you change CLUSTER_SECRET on one node after the other"`
 	ClusterBind      addressPort   `env:"CLUSTER_BIND" envDefault:"0.0.0.0:7946" about:"the address to listen on for other nodes, by UDP and TCP; they also need the next port, by TCP"`
@@ -255,7 +265,7 @@ func (s *Settings) checkTogether(vars map[string]string) (problems []string) {
 	if _, p, err := net.SplitHostPort(s.Address()); err == nil && p == s.MetricsBind.port() {
 		problems = append(problems, "PRIVATE_BIND has the same port as the web app, which is open to everybody: choose another port")
 	}
-	return problems
+	return append(problems, s.checkHTTPS(vars)...)
 }
 
 // Address returns the address, with the port, at which the node listens for the web app and the

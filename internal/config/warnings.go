@@ -14,7 +14,7 @@ import (
 // returns a warning.
 var settingPrefixes = []string{
 	"TELEGRAM_", "JWT_", "CACHE_", "CLUSTER_", "AUTH_", "ADMIN_", "SERVER_",
-	"WEB_BASE_", "TLS_", "PRIVATE_", "TRASH_", "LINK_", "RING_", "CONVERT_",
+	"WEB_BASE_", "TLS_", "PRIVATE_", "TRASH_", "LINK_", "RING_", "CONVERT_", "DUCKDNS_",
 }
 
 const aboutVariables = "TelePlay replaces a text like $NAME only in the file .env, and only by the value of another line there"

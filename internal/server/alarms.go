@@ -54,6 +54,9 @@ const alarmAttachedFailing, failingTime = "attached_failing", time.Minute
 // AlarmStalls says that a film stalls. The cause may be the Wi-Fi of one viewer, so it must wake nobody.
 const AlarmStalls = "stalls"
 
+// alarmHTTPS says that automatic HTTPS does not work, or that its certificate will expire.
+const alarmHTTPS = "https"
+
 // isChannelLost needs no ten minutes if the cause is known.
 func (o observation) isChannelLost() bool { return o.refusal.Lost || o.refusal.Loss.Cause != "" }
 
@@ -70,7 +73,8 @@ func (o observation) isCovered(kind string) bool {
 
 // isHeld reports whether an alarm stays for alarmHold. The advice about a channel would mislead after a move or a restore.
 func isHeld(kind string) bool {
-	return !slices.Contains([]string{AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmUnreachable}, kind)
+	endAtOnce := []string{AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmUnreachable, alarmHTTPS}
+	return !slices.Contains(endAtOnce, kind)
 }
 
 var alarmRules = []alarmRule{
@@ -153,6 +157,7 @@ var alarmRules = []alarmRule{
 	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
 	{AlarmUnreachable, 0, func(now, _ observation) string { return now.unreachable }},
 	{AlarmStalls, 0, func(now, _ observation) string { return now.stalls }},
+	{alarmHTTPS, 0, func(now, _ observation) string { return now.https }},
 	{"sums", 0, func(now, previous observation) string {
 		struck := map[string]int64{}
 		for _, l := range previous.wireStats.Peers {

@@ -44,6 +44,7 @@ type cluster struct {
 
 	handover handover
 	hold     evictionHold
+	https    automaticHTTPS
 	library  libraryIdentity
 	posts    postCalls
 	settings sharedSettings
@@ -70,6 +71,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 	c.storage.cluster, c.storage.changed = c, make(chan struct{}, 1)
 	c.hold.cluster, c.library.cluster, c.removed.cluster, c.unreachable.cluster = c, c, c, c
 	c.machines.cluster, c.machines.settings = c, *s
+	c.https.open(c, *s, network)
 	if s.ClusterSecret == "" {
 		c.announcer = newAnnouncer(s, version, log)
 		return c, nil
@@ -126,6 +128,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 			"setup":     c.settings.handleSetup,
 			"settings":  c.handleSettings,
 			"change":    c.handleChange,
+			"https":     c.https.handleOrigin,
 			"status":    c.handleStatus,
 			"offer":     c.handover.handleOffer,
 			"trace":     c.handleTrace,

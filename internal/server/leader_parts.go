@@ -177,6 +177,7 @@ func (l *LeaderTasks) addChatBot() {
 		SetCommandsIn:   l.bot.SetCommandsIn,
 		Share:           l.o.API.Share,
 		HouseOf:         l.houseOf,
+		HTTPSOrigin:     l.o.HTTPS,
 
 		Restored:      l.o.Telegram.Restored,
 		Node:          s.Name(),

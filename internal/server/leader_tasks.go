@@ -87,6 +87,7 @@ type LeaderOptions struct {
 	Cluster    machines.Cluster
 	Changes    setting.Service
 	SiteURL    func(site string) string // see cluster.siteURL
+	HTTPS      func() string            // see botparts.Parts.HTTPSOrigin
 	Planning   keep.Options             // those options of the planner that need no catalog
 	Log        *slog.Logger
 

@@ -50,6 +50,7 @@ type observation struct {
 	wrongLibrary      string // see libraryIdentity.problem
 	unreachable       string // see unreachableNodes.problem
 	stalls            string // see playing.Tracker.Problem
+	https             string // see certificates.Service.Problem
 
 	members      []ring.Member
 	ringStats    ring.Stats
@@ -113,7 +114,7 @@ func (m *monitor) observe() (s observation) {
 	if m.disk != nil {
 		s.disk = m.disk.Room()
 	}
-	s.stalls = m.tracker.Problem()
+	s.stalls, s.https = m.tracker.Problem(), m.cluster.https.problem()
 	bots := m.pool.Status()
 	if l := m.leaderTasks.Load(); l != nil {
 		s.leaseRenewal, s.autoDelete = l.DB.RenewalTime(), l.bot.AutoDelete()

@@ -53,9 +53,10 @@ type trial struct {
 
 	mu       sync.Mutex
 	record   setting.Record
-	former   *config.Settings // nil = no value is on trial
-	mustLead bool             // the node works only when it leads again
-	deadline *time.Timer      // nil unless the node has started with the new value
+	former   *config.Settings  // nil = no value is on trial
+	values   map[string]string // the texts to save: that of the record's setting, and of those that go with it
+	mustLead bool              // the node works only when it leads again
+	deadline *time.Timer       // nil unless the node has started with the new value
 }
 
 func (t *trial) isOn() bool { return t.lastChange().State == setting.Restarting }
@@ -72,7 +73,7 @@ func SaveError(err error) error {
 }
 
 // begin fails if the file of the settings cannot be written, so that no film pauses in vain.
-func (t *trial) begin(former *config.Settings, r setting.Record, mustLead bool) error {
+func (t *trial) begin(former *config.Settings, values map[string]string, r setting.Record, mustLead bool) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if err := config.Save(former.SavedPath(), nil); err != nil {
@@ -81,7 +82,7 @@ func (t *trial) begin(former *config.Settings, r setting.Record, mustLead bool) 
 	if err := r.Save(string(former.DataDir)); err != nil {
 		return SaveError(err)
 	}
-	t.record, t.former, t.mustLead = r, former, mustLead
+	t.record, t.former, t.values, t.mustLead = r, former, values, mustLead
 	t.log.Info("this node starts again, because an administrator has changed a setting", "setting", r.Name)
 	return nil
 }
@@ -123,7 +124,7 @@ func (t *trial) pass(s *config.Settings, leads bool) error {
 	if !t.deadline.Stop() {
 		return errors.New("the start took too long")
 	}
-	if err := config.Save(s.SavedPath(), map[string]string{t.record.Name: s.Vars[t.record.Name]}); err != nil {
+	if err := config.Save(s.SavedPath(), t.values); err != nil {
 		return SaveError(err)
 	}
 	t.end(setting.Done, "")
@@ -134,5 +135,5 @@ func (t *trial) pass(s *config.Settings, leads bool) error {
 func (t *trial) end(state setting.State, problem string) {
 	t.record.State, t.record.Problem = state, problem
 	_ = t.record.Save(string(t.former.DataDir)) // without it, the next process finds the state from the settings
-	t.former, t.deadline = nil, nil
+	t.former, t.values, t.deadline = nil, nil, nil
 }

@@ -19,7 +19,7 @@ func TestTrialEndsIfTheNodeDoesNotLeadInTime(t *testing.T) {
 		dir := t.TempDir()
 		former, _, _ := config.Read([]string{"DATA_DIR=" + dir}, dir)
 		tr, began := &trial{log: slog.New(slog.DiscardHandler)}, time.Now()
-		check.OK(t, tr.begin(&former, setting.NewRecord("JELLYFIN_APPS", "on"), true))
+		check.OK(t, tr.begin(&former, map[string]string{"JELLYFIN_APPS": "on"}, setting.NewRecord("JELLYFIN_APPS", "on"), true))
 		check.Error(t, (&cluster{trial: tr}).restartWith(nil), teleplay.ErrUnavailable, "busy")
 		// A crash right after the value was saved would be a success.
 		check.Equal(t, setting.LoadRecord(dir, map[string]string{"JELLYFIN_APPS": "on"}).State, setting.Done)
@@ -38,6 +38,6 @@ func TestTrialDoesNotBeginWithoutAWritableFile(t *testing.T) {
 	s, _, _ := config.Read([]string{"DATA_DIR=" + dir}, dir)
 	check.OK(t, os.Mkdir(s.SavedPath(), 0o700))
 	var tr trial
-	wantRefusal(t, dir, tr.begin(&s, setting.NewRecord("JELLYFIN_APPS", "on"), true), "cannot be saved")
+	wantRefusal(t, dir, tr.begin(&s, nil, setting.NewRecord("JELLYFIN_APPS", "on"), true), "cannot be saved")
 	check.Equal(t, tr.isOn(), false)
 }

@@ -215,6 +215,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		AccessLife:        s.AccessTokenLife(),
 		LinkLife:          time.Duration(s.LinkDays),
 		TLS:               s.TLSConfig(log),
+		HTTPS:             &c.https,
 		NoBareCodes:       s.LegacyApps&config.AllowBareCode == 0,
 		URLTokens:         s.LegacyApps&config.AllowURLToken != 0,
 		TrustedProxies:    s.Proxies,
@@ -272,6 +273,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				Cluster:    &c.machines,
 				Changes:    c.changes.Load(),
 				SiteURL:    c.siteURL,
+				HTTPS:      c.https.Origin,
 				Planning:   c.keeping.plannerOptions(&s, chunkIndex),
 				Log:        log,
 
@@ -298,6 +300,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	g.Go(func() error { readings.Run(ctx, c.reportViewers); return nil })
 	g.Go(func() error { answerDiscovery(ctx, &s, log); return nil })
 	g.Go(func() error { c.hold.run(ctx); return nil })
+	g.Go(func() error { c.https.run(ctx); return nil })
 	g.Go(func() error { mon.run(ctx, log); return nil })
 	g.Go(func() error { return withName("api", apiServer.Run(ctx, ln)) })
 	if metrics := listenMetrics(string(own.MetricsBind), log); metrics != nil {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -124,6 +125,11 @@ type changeAnswer struct {
 func conflict(why string) error { return teleplay.Fail(teleplay.ErrConflict, "", why) }
 
 func (sc *settingCalls) Change(ctx context.Context, c setting.Change) (setting.Outcome, error) {
+	if c.Name == httpsName {
+		if err := sc.checkHTTPSInCluster(ctx, c); err != nil {
+			return setting.Outcome{}, err
+		}
+	}
 	if c.Node == "" || c.Node == sc.cluster.self {
 		return sc.changeOwn(ctx, c, true)
 	}
@@ -153,27 +159,41 @@ func (sc *settingCalls) changeOwn(ctx context.Context, c setting.Change, leads b
 	if why := sc.whyFixed(p.name); why != "" {
 		return outcome, conflict(why)
 	}
-	if c.Value = strings.TrimSpace(c.Value); c.Value == "" && (p.kind != setting.Bots || c.RemoveBot == 0) {
-		return outcome, refuse("The value is missing.")
+	values, err := sc.changedValues(ctx, p, c)
+	if err != nil {
+		return outcome, err
 	}
-	if p.check != nil {
-		if c.Value, err = p.check(sc, ctx, c); err != nil {
-			return outcome, err
-		}
-	}
-	if c.Value == sc.own.Text(p.name) {
+	if len(values) == 0 {
 		return setting.Outcome{State: setting.Done}, nil
 	}
-	next, problems := sc.own.With(map[string]string{p.name: c.Value})
+	next, problems := sc.own.With(values)
 	if len(problems) > 0 {
 		return outcome, refuse("%s.", problems[0])
 	}
-	record, mustLead := setting.NewRecord(p.name, c.Value), leads && !sc.cluster.severalMayLead()
-	err = sc.cluster.restartWith(func() (config.Settings, error) { return next, sc.cluster.trial.begin(sc.own, record, mustLead) })
+	record, mustLead := setting.NewRecord(p.name, next.Vars[p.name]), leads && !sc.cluster.severalMayLead()
+	err = sc.cluster.restartWith(func() (config.Settings, error) { return next, sc.cluster.trial.begin(sc.own, values, record, mustLead) })
 	if errors.Is(err, errStarting) {
 		err = errChanging
 	}
 	return record.Outcome, err
+}
+
+// changedValues checks a change, and returns the texts of the settings that it makes different.
+func (sc *settingCalls) changedValues(ctx context.Context, p pageSetting, c setting.Change) (values map[string]string, err error) {
+	removes := p.kind == setting.Bots && c.RemoveBot != 0 || p.kind == setting.HTTPS && c.Off
+	switch c.Value = strings.TrimSpace(c.Value); {
+	case c.Value == "" && !removes:
+		return nil, refuse("The value is missing.")
+	case p.values != nil:
+		values, err = p.values(sc, ctx, c)
+	case p.check != nil:
+		c.Value, err = p.check(sc, ctx, c)
+		fallthrough
+	default:
+		values = map[string]string{p.name: c.Value}
+	}
+	maps.DeleteFunc(values, func(name, value string) bool { return value == sc.own.Text(name) })
+	return values, err
 }
 
 // handleSettings tells the leader the settings that are only for this node.

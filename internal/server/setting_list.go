@@ -26,6 +26,8 @@ type pageSetting struct {
 	show func(*settingCalls, *setting.Setting)
 	// check returns the text to save; nil = that of the change. Package config checks its form afterwards.
 	check func(*settingCalls, context.Context, setting.Change) (string, error)
+	// values replaces check if a change also sets other settings. It returns the texts of all of them.
+	values func(*settingCalls, context.Context, setting.Change) (map[string]string, error)
 }
 
 // pageSettings is in the order of the page. A new setting of an existing kind needs only an entry here.
@@ -45,6 +47,10 @@ var pageSettings = []pageSetting{
 	{
 		name: "CACHE_DISK_SIZE", kind: setting.Size, title: "Disk cache", show: (*settingCalls).showCacheSize, check: (*settingCalls).checkCacheSize,
 		about: "What is in the cache plays without Telegram. Files that are kept at home use disk space in addition.",
+	},
+	{
+		name: httpsName, kind: setting.HTTPS, title: "HTTPS at home", show: (*settingCalls).showHTTPS, values: (*settingCalls).httpsValues,
+		about: "Stremio and Telegram’s Mini App need HTTPS. This opens nothing to the internet, and the address with http:// keeps working.",
 	},
 }
 

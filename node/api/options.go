@@ -18,6 +18,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playing"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api/internal/addresses"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
@@ -63,6 +64,7 @@ type Options struct {
 	EndedSessionsFile string
 
 	TLS            *tls.Config    // certificate for HTTPS on the port of the API; nil = the port uses plain HTTP
+	HTTPS          apiparts.HTTPS // automatic HTTPS on a second port; nil = no node has it
 	TrustedProxies []netip.Prefix // networks of the proxies whose X-Forwarded-For, X-Forwarded-Host and X-Forwarded-Proto headers are trusted
 	ClientIPHeader string         // header in which the trusted proxies send the client's IP address; "" = they add it to X-Forwarded-For
 	Channel        int64          // ID of the library's first storage channel; tickets and the ETag of each file depend on it
@@ -130,6 +132,9 @@ func New(o Options) *API {
 	if o.Converter == nil {
 		o.Converter = noConverter{}
 	}
+	if o.HTTPS == nil {
+		o.HTTPS = apiparts.NoHTTPS{}
+	}
 	o.setSingleNodeDefaults()
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
@@ -162,10 +167,11 @@ func New(o Options) *API {
 		Log:               o.Log,
 	})
 	a.origins = &origins{
-		proxies: addresses.Proxies{Trusted: o.TrustedProxies, ClientHeader: o.ClientIPHeader},
-		members: o.Members,
-		shared:  a.sharedState.Load,
-		leader:  a.leader.Load,
+		proxies:   addresses.Proxies{Trusted: o.TrustedProxies, ClientHeader: o.ClientIPHeader},
+		members:   o.Members,
+		automatic: o.HTTPS,
+		shared:    a.sharedState.Load,
+		leader:    a.leader.Load,
 	}
 	a.disconnects = &disconnects{access: a.access}
 	open := func(client string, f teleplay.File, r teleplay.Range) library.Stream { return o.Open(client, f, r) }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api/internal/addresses"
 )
 
@@ -13,6 +14,7 @@ import (
 type origins struct {
 	proxies     addresses.Proxies
 	members     func() []Member
+	automatic   apiparts.HTTPS
 	shared      func() *sharedState
 	leader      func() *leaderState
 	nodeOrigins sync.Map // set of origins of nodes of the cluster; isNodeOrigin remembers here each origin that it has accepted
@@ -44,7 +46,8 @@ func (o *origins) isNodeOrigin(origin string) bool {
 	if _, known := o.nodeOrigins.Load(origin); known {
 		return true
 	}
-	if origin == "" || !slices.ContainsFunc(o.members(), func(m Member) bool { return BrowserOrigin(m.URL) == origin }) {
+	hasOrigin := func(m Member) bool { return BrowserOrigin(m.URL) == origin }
+	if origin == "" || !slices.ContainsFunc(o.members(), hasOrigin) && !slices.Contains(o.automatic.Origins(), origin) {
 		return false
 	}
 	o.nodeOrigins.Store(origin, true)
@@ -88,11 +91,20 @@ func (o *origins) servingNodes(q *request) []string {
 		if m.Site != site {
 			continue
 		}
-		if m.URL != askedURL && m.State != "draining" && m.State != "gone" && (!strings.HasPrefix(urls[0], "https:") || strings.HasPrefix(m.URL, "https:")) {
-			urls = append(urls, m.URL)
+		url := o.nodeURL(m, urls[0])
+		if m.URL != askedURL && m.State != "draining" && m.State != "gone" && (!strings.HasPrefix(urls[0], "https:") || strings.HasPrefix(url, "https:")) {
+			urls = append(urls, url)
 		}
 	}
 	return urls
+}
+
+// nodeURL returns where a page with this origin reaches a node. Only a page with HTTPS gets the node's name, which needs the internet.
+func (o *origins) nodeURL(m Member, page string) string {
+	if strings.HasPrefix(page, "https:") && !strings.HasPrefix(m.URL, "https:") {
+		return cmp.Or(o.automatic.OriginOf(m.Site, m.URL), m.URL)
+	}
+	return m.URL
 }
 
 func (o *origins) linkURL(token string) string { return o.shared().WebBase + "/api/public/" + token }

@@ -1,6 +1,9 @@
 package api
 
-import "net"
+import (
+	"net"
+	"slices"
+)
 
 // setSecurityHeaders sets the response headers that do not depend on the route. A handler may
 // replace some of them.
@@ -12,8 +15,8 @@ func (a *API) setSecurityHeaders(q *request) {
 	h.Set("Content-Security-Policy", a.csp)
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	// Browsers apply Strict-Transport-Security to all ports of a host name, and another port may serve plain HTTP,
-	// for example on a NAS.
-	if q.https && !hasPort(string(q.Host())) {
+	// for example on a NAS. A node with automatic HTTPS always has such a port.
+	if q.https && !hasPort(string(q.Host())) && !slices.Contains(a.o.HTTPS.Origins(), q.origin(string(q.Host()))) {
 		h.Set("Strict-Transport-Security", "max-age=31536000")
 	}
 	h.Set("Vary", "Authorization, Cookie, Origin")

@@ -62,6 +62,7 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 		}
 		return nil
 	})
+	group.Go(func() error { a.serveHTTPS(inner, server); return nil })
 	group.Go(func() error {
 		<-inner.Done()
 		a.startDrain()
@@ -93,6 +94,19 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 		return nil
 	}
 	return err
+}
+
+// serveHTTPS lets the server also accept connections on the port for automatic HTTPS. A failure there leaves the plain port working.
+func (a *API) serveHTTPS(ctx context.Context, server *fasthttp.Server) {
+	ln, config := a.o.HTTPS.Listen(ctx)
+	if ln == nil {
+		return
+	}
+	defer ln.Close()
+	defer context.AfterFunc(a.whileRunning, func() { _ = ln.Close() })() // for a Serve that begins after the Shutdown
+	if err := server.Serve(clientconn.NewListener(ln, config, a.o.Log)); err != nil && ctx.Err() == nil {
+		a.o.Log.Error("the port for HTTPS has failed: restart this node", "err", err)
+	}
 }
 
 // runBackground keeps the access lists up to date and watches for disconnected clients, until ctx

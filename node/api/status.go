@@ -216,6 +216,9 @@ func (o *Options) setSingleNodeDefaults() {
 func (rt nodeRoutes) cluster(_ context.Context, q *request) error {
 	nodes := slices.DeleteFunc(rt.members(), func(m Member) bool { return m.State == "gone" })
 	nodes[0].URL = rt.clientOrigin(q)
+	for i := 1; i < len(nodes); i++ {
+		nodes[i].URL = rt.nodeURL(nodes[i], nodes[0].URL)
+	}
 	if rt.draining() {
 		nodes[0].State = "draining"
 	}

@@ -2,9 +2,11 @@ package api_test
 
 import (
 	"bytes"
+	"context"
 	"crypto/tls"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"testing"
@@ -13,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
@@ -69,4 +72,28 @@ func TestDisconnectOverTLS(t *testing.T) {
 	check.OK(t, err)
 	check.OK(t, c.Close())
 	wait.For(t, "the end of the stream", s.closed)
+}
+
+// secondPort is automatic HTTPS with an origin that has no port number.
+type secondPort struct {
+	apiparts.NoHTTPS
+	ln     net.Listener
+	config *tls.Config
+}
+
+func (p secondPort) Listen(context.Context) (net.Listener, *tls.Config) { return p.ln, p.config }
+func (secondPort) Origins() []string                                    { return []string{"https://films.duckdns.org"} }
+
+// With HSTS, browsers would refuse the plain port of the same name.
+func TestAutomaticHTTPSOnPort443SendsNoHSTS(t *testing.T) {
+	config, client := testCertificate(t)
+	ln := check.Must(net.Listen("tcp", "127.0.0.1:0"))(t)
+	newTestServer(t).AnotherNode(func(o *apitest.Options) { o.HTTPS = secondPort{ln: ln, config: config} })
+	for host, want := range map[string]bool{"films.duckdns.org": false, "films.test": true} {
+		req := check.Must(http.NewRequestWithContext(t.Context(), "GET", fmt.Sprintf("https://%s/health", ln.Addr()), nil))(t)
+		req.Host = host
+		a := check.Must(client.Do(req))(t)
+		a.Body.Close()
+		check.Equal(t, []any{a.StatusCode, a.Header.Get("Strict-Transport-Security") != ""}, []any{200, want})
+	}
 }

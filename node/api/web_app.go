@@ -14,6 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
@@ -22,6 +23,7 @@ type webApp struct {
 	files       fs.FS
 	styleHashes []string
 	members     func() []Member
+	automatic   apiparts.HTTPS
 	compressed  sync.Map // for the name of an asset, a func() []byte that compresses it once
 }
 
@@ -72,6 +74,7 @@ func (w *webApp) serveWebApp(_ context.Context, q *request) error {
 	for _, m := range w.members()[1:] {
 		others = append(others, m.URL)
 	}
+	others = append(others, w.automatic.Origins()...)
 	frames := "'none'"
 	if name == "auth" { // Telegram's website shows a Mini App in a frame, where nobody can log in; the page at /auth then only offers to open a new tab
 		frames = "https://web.telegram.org"

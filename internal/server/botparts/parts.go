@@ -54,6 +54,8 @@ type Parts struct {
 	ChatLanguage func(ctx context.Context, chat int64) (chosen, telegram string, err error)
 	// HouseOf returns the house in which a person has logged in last.
 	HouseOf func(ctx context.Context, chat int64) House
+	// HTTPSOrigin returns where the leader's house opens the web app with automatic HTTPS, or "" while that does not work.
+	HTTPSOrigin func() string
 	// SetCommandsIn is Talk.SetCommands for one language.
 	SetCommandsIn func(ctx context.Context, language string, list []teleplay.Command) error
 	// StorageChannels says in which channel Storage posts. It may be empty for a library that has never moved.

@@ -191,6 +191,7 @@ func waitReady(ctx context.Context, n *demoProcess) error {
 var nodeSettingPrefixes = []string{
 	"TELEGRAM_", "JWT_", "DATABASE_URL", "DATA_DIR", "AUTH_USERS", "ADMIN_USERS", "SERVER_", "PORT", "WEB_BASE_URL",
 	"CLUSTER_", "NODE_NAME", "NODE_URL", "SITE", "RING_", "CORS_ORIGINS", "TRUSTED_PROXIES", "TLS_", "PRIVATE_BIND",
+	"HTTPS_NAME", "HTTPS_PORT", "HTTPS_ADDRESS", "DUCKDNS_", "ACME_URL",
 }
 
 // WithoutNodeSettings returns the environment variables without those settings of a real node that

@@ -27,7 +27,7 @@ func (d *doctor) checkAddress(ctx context.Context) {
 	case !d.settings.HTTPS():
 		d.warn("address",
 			base+" does not use HTTPS: others in the same network can read logins and files",
-			"use HTTPS, with TLS_CERT_FILE or a proxy, unless you trust everybody in the network")
+			"use HTTPS, with HTTPS_NAME, TLS_CERT_FILE or a proxy, unless you trust everybody in the network")
 	}
 	if d.node == nil {
 		d.unchecked("address",

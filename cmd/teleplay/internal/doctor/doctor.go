@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"net"
 	"os"
 	"strings"
 
@@ -175,6 +176,7 @@ func (d *doctor) checkAll(ctx context.Context) {
 		d.checkTelegram(ctx)
 	}
 	d.checkPorts()
+	d.checkHTTPS(ctx, net.DefaultResolver.LookupNetIP)
 	d.checkCluster()
 	if !joins {
 		d.checkAddress(ctx)

@@ -52,6 +52,7 @@ func (l *simulatedLeader) start() {
 	index := inventory.New(inventory.Options{})
 	converter := &convert.Service{} // it has no ffmpeg
 	l.LeaderTasks, err = server.OpenLeader(ctx, server.LeaderOptions{
+		HTTPS:      func() string { return "" },
 		Changes:    settingtest.Service{},
 		Cluster:    machinestest.New(),
 		Settings:   &s,

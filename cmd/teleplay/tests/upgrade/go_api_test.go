@@ -39,6 +39,7 @@ var addedNames = map[string]string{
 	"ring.Ring.KnowsFromZero":              "a player may change to any node during a film",
 	"ring.Member.Drained":                  "gossip says so",
 	"node.Reader.TakeSupply":               "only a reader knows what a stalled film waits for",
+	"node/api.Options.HTTPS":               "the API serves a second port, and pages with HTTPS need the names of the other nodes",
 	"node/api.Options.Tracker":             "the streams tell who plays",
 	"telegram.Options.Trace":               "a report lists the calls to Telegram",
 	"telegram.Pool.CheckLiveFor":           "the live check also writes to a chat",

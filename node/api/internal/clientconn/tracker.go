@@ -21,11 +21,16 @@ type Tracker struct {
 
 // NewTracker returns the listener for fasthttp. If config is nil, its connections use no TLS.
 func NewTracker(ln net.Listener, config *tls.Config, log *slog.Logger) *Tracker {
+	return &Tracker{Listener: NewListener(ln, config, log), open: map[net.Conn]bool{}}
+}
+
+// NewListener returns a further listener for a server that reports all its connections to one Tracker.
+func NewListener(ln net.Listener, config *tls.Config, log *slog.Logger) net.Listener {
 	ln = listener{ln, log, new(turns), postponeBBR(ln)}
 	if config != nil { // Conn must be below TLS, because a TLS write cannot be continued after a timeout
 		ln = tls.NewListener(ln, config)
 	}
-	return &Tracker{Listener: requestListener{ln}, open: map[net.Conn]bool{}}
+	return requestListener{ln}
 }
 
 // SetState adds a new connection to the open ones or removes a closed one. fasthttp calls it when
