@@ -49,7 +49,7 @@ var pageSettings = []pageSetting{
 		about: "What is in the cache plays without Telegram. Files that are kept at home use disk space in addition.",
 	},
 	{
-		name: httpsName, kind: setting.HTTPS, title: "HTTPS at home", show: (*settingCalls).showHTTPS, values: (*settingCalls).httpsValues,
+		name: httpsName, kind: setting.HTTPS, title: "Automatic HTTPS", show: (*settingCalls).showHTTPS, values: (*settingCalls).httpsValues,
 		about: "Stremio and Telegram’s Mini App need HTTPS. This opens nothing to the internet, and the address with http:// keeps working.",
 	},
 }

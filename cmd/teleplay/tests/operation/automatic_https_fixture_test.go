@@ -115,8 +115,7 @@ func (h *httpsHome) logIn(origin string) page {
 	return p
 }
 
-// fetch fails the test unless the request succeeds without a redirect and without HSTS.
-func (p page) fetch(method, url string, in any) (http.Header, []byte) {
+func (p page) send(method, url string, in any) (*http.Response, []byte) {
 	p.t.Helper()
 	var sent io.Reader
 	if in != nil {
@@ -126,7 +125,13 @@ func (p page) fetch(method, url string, in any) (http.Header, []byte) {
 	req.Header = http.Header{"Origin": {p.origin}, "Content-Type": {"application/json"}}
 	resp := check.Must(p.Do(req))(p.t)
 	defer resp.Body.Close()
-	body := check.Must(io.ReadAll(resp.Body))(p.t)
+	return resp, check.Must(io.ReadAll(resp.Body))(p.t)
+}
+
+// fetch fails the test unless the request succeeds without a redirect and without HSTS.
+func (p page) fetch(method, url string, in any) (http.Header, []byte) {
+	p.t.Helper()
+	resp, body := p.send(method, url, in)
 	if resp.StatusCode/100 != 2 || resp.Request.URL.String() != url || resp.Header.Get("Strict-Transport-Security") != "" {
 		p.t.Fatalf("%s %s: status %d, %v, %s", method, url, resp.StatusCode, resp.Header, body)
 	}

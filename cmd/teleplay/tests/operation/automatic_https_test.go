@@ -147,7 +147,10 @@ func TestHTTPSFromTheServerPageInACluster(t *testing.T) {
 		})
 	}
 
-	h.Call(http.MethodPost, settingsPath, setting.Change{Name: "HTTPS_NAME", Off: true}, nil)
+	off := setting.Change{Name: "HTTPS_NAME", Off: true}
+	_, refusal := secure.send(http.MethodPost, h.origin+settingsPath, off)
+	proctest.WantText(t, string(refusal), "This page would stop working")
+	h.Call(http.MethodPost, settingsPath, off, nil)
 	h.waitRow(0, `"steps":[]`)
 	if _, err := secure.Get(h.origin + "/health"); err == nil || strings.Contains(saved()+h.Node.Log()+follower.Log(), certificatetest.Token) {
 		t.Errorf("after turning HTTPS off, its port answers (error %v), or the settings or a log have the token", err)

@@ -1,0 +1,49 @@
+package server
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/testkit/check"
+)
+
+func TestOriginOfAnotherNodeIsCheckedAndForgotten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var h automaticHTTPS
+		h.open(&cluster{}, config.Settings{}, Network{})
+		tell := func(body string) error { _, err := h.handleOrigin(t.Context(), [32]byte{1}, []byte(body)); return err }
+		check.OK(t, tell(`"https://films.duckdns.org:8443"`))
+		for _, body := range []string{`7`, `"http://films.duckdns.org"`, `"https://a; script-src b"`, `"https://*"`} {
+			wantRefusal(t, body, tell(body), "must be an origin")
+		}
+		check.Equal(t, h.Origins(), []string{"https://films.duckdns.org:8443"})
+		time.Sleep(originLife)
+		check.Equal(t, len(h.Origins()), 0)
+	})
+}
+
+// Each of these is refused before DuckDNS is asked.
+func TestHTTPSRefusesWhatCannotWork(t *testing.T) {
+	const token = "a7c4d0ad-114e-40ef-ba1d-d217904a50f2"
+	for _, c := range []struct {
+		env    string
+		change setting.Change
+		why    string
+	}{
+		{"SITE=a", setting.Change{Value: "films.example.org", Token: token}, "The name is not a name at DuckDNS"},
+		{"SITE=a", setting.Change{Value: token, Token: token}, "The name looks like a token"},
+		{"SITE=a", setting.Change{Value: "films"}, "The token is missing"},
+		{"SITE=a", setting.Change{Value: "films", Token: token, Address: "nas"}, "The address is not an IPv4 address"},
+		{"HTTPS_ADDRESS=127.0.0.2", setting.Change{Value: "films", Token: token, Address: "127.0.0.3"}, "HTTPS_ADDRESS is set in the environment"},
+		{"SERVER_HOST=127.0.0.1", setting.Change{Value: "films", Token: token}, "Other devices cannot reach this machine"},
+	} {
+		dir := t.TempDir()
+		own, _, problems := config.Read([]string{"DATA_DIR=" + dir, "CLUSTER_SECRET=" + testSecret, "DUCKDNS_URL=http://127.0.0.1:1", c.env}, dir)
+		check.Equal(t, len(problems), 0)
+		_, err := (&settingCalls{own: &own}).httpsValues(t.Context(), c.change)
+		wantRefusal(t, c, err, c.why)
+	}
+}
