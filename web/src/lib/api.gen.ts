@@ -441,13 +441,13 @@ export interface Schemas {
   ServerSetting: {
     /** As in the environment. */
     name: string
-    kind: 'switch' | 'address' | 'size' | 'bots'
+    kind: 'switch' | 'address' | 'size' | 'bots' | 'https'
     title: string
     about: string
     node_id: string
     /** Empty if the setting is for all nodes. */
     node_name: string
-    /** on or off, a URL, or a number of bytes. Empty for bots, and if the node does not respond. */
+    /** on or off, a URL, a number of bytes, or the name for HTTPS. Empty for bots, while HTTPS is off, and if the node does not respond. */
     value: string
     bots?: Array<{
       id: number
@@ -456,6 +456,21 @@ export interface Schemas {
     /** Why it cannot be changed; empty if it can. */
     fixed: string
     last_change?: Schemas['SettingOutcome']
+    https?: Schemas['HttpsState']
+  }
+  /** Only for the kind https, if the node responds. */
+  HttpsState: {
+    /** Where to open the node; empty unless it serves a valid certificate there. */
+    origin: string
+    /** HTTPS_ADDRESS; empty if the node finds its own address. */
+    address: string
+    /** The name, the certificate and the port; empty while HTTPS is off. */
+    steps: Array<Schemas['HttpsStep']>
+  }
+  HttpsStep: {
+    state: 'waiting' | 'running' | 'done' | 'failed'
+    /** In English. After a failure it says why, and what to do. */
+    text: string
   }
   ChangeSetting: {
     name: string
@@ -465,6 +480,12 @@ export interface Schemas {
     value?: string
     /** The id of a helper bot, instead of value. */
     remove_bot?: number
+    /** For https, the token of DuckDNS; default: the present one. */
+    token?: string
+    /** For https, the IPv4 address to which the name points; default: the node finds its own. */
+    address?: string
+    /** Turns https off, instead of value. */
+    off?: boolean
     confirmed?: boolean
   }
   SettingOutcome: {
@@ -1804,6 +1825,7 @@ export interface Schemas {
         | 'attached_lost'
         | 'attached_failing'
         | 'stalls'
+        | 'https'
       /** What is wrong and what to do. */
       text: string
       since: string

@@ -5,8 +5,9 @@ import { Field } from '@/components/ui/field'
 import { ApiError } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
-import { serverSettingTexts as texts } from '@/lib/texts/admin/server-settings'
+import { httpsTexts, serverSettingTexts as texts } from '@/lib/texts/admin/server-settings'
 import { useChangeSetting } from '../api/server-settings'
+import { HttpsFields } from './https-setting'
 import styles from './settings-page.module.css'
 
 /** The button that an administrator has pressed. */
@@ -14,7 +15,7 @@ export interface Intent {
   name: string
   action: string
   /** Missing: the dialog asks for the value. */
-  change?: { value?: string; remove_bot?: number }
+  change?: { value?: string; remove_bot?: number; off?: boolean }
 }
 
 /** A change that a node has accepted. */
@@ -33,15 +34,15 @@ export function ServerSettingDialog({ setting, intent, onStarted, onClose }: Pro
   const [typed, setTyped] = useState(
     kind === 'size' ? String(Number((Number(value) / 2 ** 30).toFixed(3))) : value,
   )
+  const [https, setHttps] = useState({ value, token: '', address: setting.https?.address ?? '' })
   const { mutate, reset, error, isPending } = useChangeSetting()
   const confirmed = error instanceof ApiError && error.code === 'address_silent'
   const removes = intent.change?.remove_bot !== undefined
 
   function submit() {
     if (isPending) return
-    const change = intent.change ?? {
-      value: kind === 'size' ? `${Math.round(Number(typed) * 1024)}MiB` : typed,
-    }
+    const text = kind === 'size' ? `${Math.round(Number(typed) * 1024)}MiB` : typed
+    const change = intent.change ?? (kind === 'https' ? https : { value: text })
     const onSuccess = (outcome: Schemas['SettingOutcome']) => {
       onStarted({ ...outcome, address: kind === 'address' ? typed : undefined })
       onClose()
@@ -70,9 +71,22 @@ export function ServerSettingDialog({ setting, intent, onStarted, onClose }: Pro
       }
     >
       <div className={styles.form}>
-        <p>{removes ? texts.removal : setting.about}</p>
+        <p>
+          {removes ? texts.removal : intent.change?.off ? httpsTexts.turningOff : setting.about}
+        </p>
         {removes && setting.bots?.length === 1 && <p>{texts.lastBot}</p>}
-        {!intent.change && kind !== 'switch' && (
+        {!intent.change && kind === 'https' && (
+          <HttpsFields
+            input={https}
+            isOn={value !== ''}
+            readOnly={isPending}
+            onChange={(input) => {
+              setHttps(input)
+              reset()
+            }}
+          />
+        )}
+        {!intent.change && kind !== 'switch' && kind !== 'https' && (
           <Field
             label={texts.fields[kind]}
             value={typed}

@@ -114,3 +114,59 @@ test('a fixed setting has its reason, and no buttons', async () => {
   screen.getByText('@seven_bot')
   expect(screen.queryByRole('button')).toBeNull()
 })
+
+const https: Setting = {
+  ...common,
+  name: 'HTTPS_NAME',
+  kind: 'https',
+  title: 'HTTPS',
+  https: { origin: '', address: '', steps: [] },
+}
+
+function httpsOn(origin: string, ...steps: Schemas['HttpsStep'][]): Setting {
+  const last_change = { id: '1', state: 'done', problem: '' } as const
+  const state = { origin, address: '192.168.1.20', steps }
+  return { ...https, value: 'films.duckdns.org', last_change, https: state }
+}
+
+test('HTTPS is turned on with a name and a token, and shows each step', async () => {
+  const { asked, accepting, user, press, poll } = open(https)
+  server.use(failing('POST /api/admin/settings', 422, 'invalid'))
+  await press('Turn on: HTTPS')
+  screen.getByRole('link', { name: 'the terms of Let’s Encrypt' })
+  await user.type(screen.getByLabelText('Name'), 'films')
+  await user.type(screen.getByLabelText('Token'), 'secre{Enter}')
+  await screen.findByRole('alert')
+  server.use(accepting)
+  await user.type(screen.getByLabelText('Token'), 't{Enter}')
+  await screen.findByText('Restarting…')
+  expect(asked).toMatchObject([{ value: 'films', token: 'secret', address: '' }])
+  expect(document.body.innerHTML).not.toContain('secret')
+
+  const named = { state: 'done', text: 'It points here.' } as const
+  await poll(listing(httpsOn('', named, { state: 'failed', text: 'Too many orders.' })))
+  expect((await screen.findByRole('img', { name: 'Failed' })).parentElement).toHaveTextContent(
+    'Too many orders.',
+  )
+  expect(screen.queryByRole('link')).toBeNull()
+  const origin = 'https://films.duckdns.org:8443'
+  await poll(listing(httpsOn(origin, named)))
+  expect(await screen.findByRole('link')).toHaveAttribute('href', origin)
+})
+
+test('a change of HTTPS keeps its token and its address, and turning it off warns', async () => {
+  const { asked, press, poll } = open({ ...httpsOn(''), last_change: undefined })
+  await press('Change: HTTPS')
+  await press('Change and restart')
+  await screen.findByText('Restarting…')
+  await poll(listing(httpsOn('')))
+  await press('Turn off: HTTPS')
+  screen.getByText(/stop working/)
+  await press('Turn off and restart')
+  await expect
+    .poll(() => asked)
+    .toMatchObject([
+      { value: 'films.duckdns.org', token: '', address: '192.168.1.20' },
+      { off: true },
+    ])
+})

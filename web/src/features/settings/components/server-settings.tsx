@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { Bot, Globe, HardDrive, ToggleRight } from 'lucide-react'
+import { Bot, Globe, HardDrive, Lock, ToggleRight } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Group, Row, Rows } from '@/components/ui/rows'
@@ -8,6 +8,7 @@ import { formatSize } from '@/lib/format'
 import { serverSettingTexts as texts } from '@/lib/texts/admin/server-settings'
 import { useDelayed } from '@/lib/use-delayed'
 import { serverSettingsQuery } from '../api/server-settings'
+import { HttpsSteps } from './https-setting'
 import { type Intent, ServerSettingDialog, type Started } from './server-setting-dialog'
 import styles from './settings-page.module.css'
 
@@ -16,7 +17,7 @@ type Setting = Schemas['ServerSetting']
 /** A node gives up a new value after two minutes, and then starts once more. */
 const LONGEST_RESTART_MS = 180_000
 
-const icons = { switch: ToggleRight, address: Globe, size: HardDrive, bots: Bot }
+const icons = { switch: ToggleRight, address: Globe, size: HardDrive, bots: Bot, https: Lock }
 
 /** The settings that the nodes list. An older leader has no such list. */
 export function ServerSettings() {
@@ -62,7 +63,7 @@ function SettingRows({ setting }: { setting: Setting }) {
       <div aria-live="polite">
         {restarting && (late ? texts.late : texts.restarting)}
         {restarting && started?.address && <p>{texts.newAddress(started.address)}</p>}
-        {!restarting && !failed && started?.state === 'done' && texts.done}
+        {!restarting && !failed && started?.state === 'done' && kind !== 'https' && texts.done}
       </div>
       {failed && (
         <div role="alert" className={styles.problem}>
@@ -84,6 +85,11 @@ function SettingRows({ setting }: { setting: Setting }) {
           />
         )}
       </Row>
+      {setting.https && value !== '' && !restarting && (
+        <HttpsSteps state={setting.https}>
+          {button({ name, action: texts.turnOff, change: { off: true } })}
+        </HttpsSteps>
+      )}
       {bots.map(({ id, username }) => (
         <Row key={id} icon={Bot} name={texts.bot(id, username)} facts={[texts.helper]}>
           {button({
@@ -98,13 +104,15 @@ function SettingRows({ setting }: { setting: Setting }) {
 }
 
 function actionOf({ kind, value }: Setting): Omit<Intent, 'name'> {
+  if (kind === 'https' && value === '') return { action: texts.turnOn }
   if (kind !== 'switch') return { action: kind === 'bots' ? texts.add : texts.change }
   return value === 'on'
     ? { action: texts.turnOff, change: { value: 'off' } }
     : { action: texts.turnOn, change: { value: 'on' } }
 }
 
-function shownValue({ kind, value, bots }: Setting): string {
+function shownValue({ kind, value, bots, fixed }: Setting): string {
+  if (kind === 'https') return value || (fixed ? '' : texts.off)
   if (kind === 'bots') return bots?.length ? texts.bots(bots.length) : texts.noBots
   if (kind === 'address' || value === '') return value
   if (kind === 'size' && value !== '0') return formatSize(Number(value))

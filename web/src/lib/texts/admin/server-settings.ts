@@ -30,3 +30,26 @@ export const serverSettingTexts = {
   done: 'The change is in force.',
   failed: (why: string) => `The last change has failed, so the old value is in force. ${why}`,
 }
+
+export const httpsTexts = {
+  logIn: 'Log in, free of charge, at',
+  site: 'duckdns.org',
+  addName: 'Add a name there. Each machine needs its own.',
+  copy: 'Copy the name, and the token from the top of that page.',
+  fields: {
+    value: 'Name',
+    token: 'Token',
+    address: 'IP address of the machine at home (needed in Docker)',
+  },
+  exampleName: 'example.duckdns.org',
+  sameToken: 'Empty keeps the present token',
+  automatic: 'Automatic',
+  accepts: 'By turning this on, you accept',
+  terms: 'the terms of Let’s Encrypt',
+  isPublic: 'The name and its IP address become public, your library does not.',
+  turningOff: 'Apps and pages that use the address with HTTPS stop working.',
+  steps: 'Steps of HTTPS',
+  states: { waiting: 'Waiting', running: 'Running', done: 'Done', failed: 'Failed' },
+  open: 'Open',
+  ifBlocked: 'If a device does not find it, run teleplay doctor: some routers block such names.',
+}
