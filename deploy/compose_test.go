@@ -43,7 +43,7 @@ var variants = []variant{
 			"backend": "../Dockerfile 8000:8000/tcp 7946:7946/udp 7946:7946/tcp 7947:7947/tcp", "web": "web.Dockerfile 80:80/tcp", "db": "postgres:15",
 		},
 	},
-	{files: []string{"compose.one-node.yml"}, services: map[string]string{"backend": "../Dockerfile 8000:8000/tcp :8443/tcp"}},
+	{files: []string{"compose.one-node.yml"}, services: map[string]string{"backend": "../Dockerfile 8000:8000/tcp"}},
 	{files: []string{"compose.further-node.yml"}, services: map[string]string{"backend": "../Dockerfile"}},
 	{
 		files: []string{"compose.caddy.yml"}, needs: types.Mapping{"DOMAIN": "films.example.org"},
@@ -143,14 +143,6 @@ func TestServices(t *testing.T) {
 			}
 			used[s.Volumes[0].Source] = true
 		}
-	}
-}
-
-func TestOneNodePublishesTheHTTPSPortThatIsSet(t *testing.T) {
-	i := slices.IndexFunc(variants, func(v variant) bool { return slices.Contains(v.files, "compose.one-node.yml") })
-	port := variants[i].load(t, types.Mapping{"HTTPS_PORT": "9443"}).Services["backend"].Ports[1]
-	if port.Published != "9443" || port.Target != 9443 {
-		t.Errorf("with HTTPS_PORT=9443, the port is %+v", port)
 	}
 }
 

@@ -1826,6 +1826,8 @@ export interface Schemas {
         | 'attached_failing'
         | 'stalls'
         | 'https'
+        | 'settings'
+        | 'old_settings'
       /** What is wrong and what to do. */
       text: string
       since: string

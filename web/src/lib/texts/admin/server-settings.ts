@@ -42,7 +42,7 @@ export const httpsTexts = {
     address: 'IP address of the machine at home (needed in Docker)',
   },
   exampleName: 'example.duckdns.org',
-  sameToken: 'Empty keeps the present token',
+  sameToken: 'Leave empty to keep the current token',
   automatic: 'Automatic',
   accepts: 'By turning this on, you accept',
   terms: 'the terms of Let’s Encrypt',
