@@ -44,6 +44,11 @@ var variants = []variant{
 		},
 	},
 	{files: []string{"compose.one-node.yml"}, services: map[string]string{"backend": "../Dockerfile 8000:8000/tcp"}},
+	{
+		files: []string{mainFile, "compose.https.yml"}, needs: types.Mapping{"POSTGRES_PASSWORD": "secret"},
+		services: map[string]string{"backend": "../Dockerfile 8000:8000/tcp 8443:8443/tcp", "web": "web.Dockerfile 80:80/tcp", "db": "postgres:15"},
+	},
+	{files: []string{"compose.one-node.yml", "compose.https.yml"}, services: map[string]string{"backend": "../Dockerfile 8000:8000/tcp 8443:8443/tcp"}},
 	{files: []string{"compose.further-node.yml"}, services: map[string]string{"backend": "../Dockerfile"}},
 	{
 		files: []string{"compose.caddy.yml"}, needs: types.Mapping{"DOMAIN": "films.example.org"},
@@ -203,7 +208,7 @@ func TestGuidedSetupIsPossible(t *testing.T) {
 			continue
 		}
 		for name := range backend.Environment.ToMapping() {
-			if !slices.Contains([]string{"DATA_DIR", "DATABASE_URL", "PGPASSWORD", "TRUSTED_PROXIES", "CLUSTER_ADVERTISE"}, name) {
+			if !slices.Contains([]string{"DATA_DIR", "DATABASE_URL", "PGPASSWORD", "TRUSTED_PROXIES", "CLUSTER_ADVERTISE", "HTTPS_PORT"}, name) {
 				t.Errorf("%v gives %s a default value", v, name)
 			}
 		}

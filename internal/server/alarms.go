@@ -157,6 +157,7 @@ var alarmRules = []alarmRule{
 	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
 	{AlarmUnreachable, 0, func(now, _ observation) string { return now.unreachable }},
 	{AlarmStalls, 0, func(now, _ observation) string { return now.stalls }},
+	{"old_settings", 0, func(now, _ observation) string { return now.oldSettings }},
 	{alarmHTTPS, 0, func(now, _ observation) string { return now.https }},
 	{"sums", 0, func(now, previous observation) string {
 		struck := map[string]int64{}

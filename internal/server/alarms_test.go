@@ -113,6 +113,7 @@ func TestAlarms(t *testing.T) {
 		"disk_full":        {func(_ *gossipNodes, s *observation, _ int) { s.disk.Full = true }, 0, 1, "Free some space"},
 		"renewals":         {func(_ *gossipNodes, s *observation, _ int) { s.leaseRenewal = 1100 * time.Millisecond }, 0, 1, "1.1 s"},
 		"stalls":           {func(_ *gossipNodes, s *observation, _ int) { s.stalls = "The cause." }, 0, 1, "The cause."},
+		"old_settings":     {func(_ *gossipNodes, s *observation, _ int) { s.oldSettings = "The cause." }, 0, 1, "The cause."},
 		"https":            {func(_ *gossipNodes, s *observation, _ int) { s.https = "The cause." }, 0, 1, "The cause."},
 		"one_way": {func(g *gossipNodes, _ *observation, _ int) {
 			g.net.SetLink(netip.MustParseAddr("10.0.0.1"), netip.MustParseAddr("10.0.0.2"), ringtest.Link{Cut: true})

@@ -39,11 +39,14 @@ func TestHTTPSRefusesWhatCannotWork(t *testing.T) {
 		{"SITE=a", setting.Change{Value: "films", Token: token, Address: "nas"}, "The address is not an IPv4 address"},
 		{"HTTPS_ADDRESS=127.0.0.2", setting.Change{Value: "films", Token: token, Address: "127.0.0.3"}, "HTTPS_ADDRESS is set in the environment"},
 		{"SERVER_HOST=127.0.0.1", setting.Change{Value: "films", Token: token}, "Other devices cannot reach this machine"},
+		{"SERVER_HOST=127.0.0.1", setting.Change{Value: "films", Token: token, Address: "192.168.1.20"}, "Other devices cannot reach this machine"},
+		{"SITE=a", setting.Change{Value: "films", Token: token, Address: "192.168.1.20"}, "must first publish the port"},
+		{"HTTPS_PORT=8443", setting.Change{Value: "films", Token: token}, "does not know the address of its host"},
 	} {
 		dir := t.TempDir()
 		own, _, problems := config.Read([]string{"DATA_DIR=" + dir, "CLUSTER_SECRET=" + testSecret, "DUCKDNS_URL=http://127.0.0.1:1", c.env}, dir)
 		check.Equal(t, len(problems), 0)
-		_, err := (&settingCalls{own: &own}).httpsValues(t.Context(), c.change)
+		_, err := (&settingCalls{own: &own, inContainer: true}).httpsValues(t.Context(), c.change)
 		wantRefusal(t, c, err, c.why)
 	}
 }

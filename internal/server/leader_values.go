@@ -2,8 +2,10 @@ package server
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -45,6 +47,17 @@ func (v *leaderValues) giveUp() []string {
 	}
 	maps.Copy(v.failed, tried)
 	return slices.Sorted(maps.Keys(tried))
+}
+
+// problem says which of the leader's values the node does not use, or returns "".
+func (v *leaderValues) problem() string {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if len(v.failed) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("This node could not start with the leader's new value of %s, and uses the old one. Its log says why. Remove the cause, and restart it.",
+		strings.Join(slices.Sorted(maps.Keys(v.failed)), ", "))
 }
 
 // usable returns the leader's settings with the old value in place of each one that has failed.

@@ -51,6 +51,7 @@ type observation struct {
 	unreachable       string // see unreachableNodes.problem
 	stalls            string // see playing.Tracker.Problem
 	https             string // see certificates.Service.Problem
+	oldSettings       string // see leaderValues.problem
 
 	members      []ring.Member
 	ringStats    ring.Stats
@@ -107,6 +108,9 @@ func (m *monitor) observe() (s observation) {
 		id, lead, _ := m.cluster.ring.Leader()
 		s.leader = currentLeader{string(id), lead.Epoch}
 		s.wrongLibrary, s.unreachable = m.cluster.library.problem(), m.cluster.unreachable.problem()
+		if t := m.cluster.trial; t != nil {
+			s.oldSettings = t.leaderValues.problem()
+		}
 		if names := m.cluster.settings.different.Load(); names != nil {
 			s.differentSettings = *names
 		}

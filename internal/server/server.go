@@ -25,6 +25,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/server/machines/network"
 	"github.com/teleplay/teleplay/internal/server/setting"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
@@ -199,7 +200,9 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	if err := c.trial.pass(&own, false); err != nil {
 		return err
 	}
-	c.changes.Store(&settingCalls{cluster: c, own: &own, network: o.Network, telegram: tg, pool: pool, disk: disk, logins: BotLogins{}})
+	c.changes.Store(&settingCalls{
+		cluster: c, own: &own, network: o.Network, telegram: tg, pool: pool, disk: disk, inContainer: network.InContainer(), logins: BotLogins{},
+	})
 	apiOptions := api.Options{
 		Playing:           readings.Add,
 		Tracker:           mon.tracker,

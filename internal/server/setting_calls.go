@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server/certificates"
 	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/setting"
 	"github.com/teleplay/teleplay/ring"
@@ -23,6 +24,9 @@ import (
 // settingListTimeout is how long the page waits for the settings of another node.
 const settingListTimeout = 3 * time.Second
 
+// settingChangeTimeout is how long another node may check a change. It may wait for DuckDNS meanwhile.
+const settingChangeTimeout = certificates.DuckDNSTimeout + machineCallTimeout
+
 // settingCalls implements setting.Service on the leader, and answers its calls on the other nodes.
 type settingCalls struct {
 	cluster  *cluster
@@ -31,6 +35,8 @@ type settingCalls struct {
 	telegram telegram.Options
 	pool     *telegram.Pool
 	disk     *cache.Disk // nil = the node has none
+
+	inContainer bool
 
 	checking sync.Mutex // held during a change, and guards logins
 	logins   BotLogins
@@ -133,9 +139,11 @@ func (sc *settingCalls) Change(ctx context.Context, c setting.Change) (setting.O
 	if c.Node == "" || c.Node == sc.cluster.self {
 		return sc.changeOwn(ctx, c, true)
 	}
+	ctx, cancel := context.WithTimeout(ctx, settingChangeTimeout)
+	defer cancel()
 	var a changeAnswer
 	switch {
-	case sc.cluster.ring == nil || sc.cluster.machines.call(ctx, c.Node, "change", c, &a) != nil:
+	case sc.cluster.ring == nil || sc.cluster.call(ctx, c.Node, "change", c, &a) != nil:
 		return a.Outcome, conflict("That machine does not respond. Look at its value when it is back.")
 	case a.Invalid:
 		return a.Outcome, refuse("%s", a.Refusal)

@@ -45,13 +45,32 @@ func (sc *settingCalls) httpsValues(ctx context.Context, c setting.Change) (map[
 			return nil, conflict(why)
 		}
 	}
-	if home := HomeAddress(&next); home.IsLoopback() && !netip.Addr(next.HTTPSAddress).IsValid() {
-		return nil, refuse("Other devices cannot reach this machine, because SERVER_HOST is %v. Remove that setting, or give your proxy HTTPS.", home)
+	if err := checkReachable(&next, sc.inContainer); err != nil {
+		return nil, err
 	}
 	if err := duckDNS(&next).Point(ctx, HomeAddress(&next)); err != nil {
 		return nil, refuse("%v", err)
 	}
+	if own := sc.cluster.https.own; own != nil { // unchanged values restart nothing
+		own.TryAgain()
+	}
 	return values, nil
+}
+
+// checkReachable refuses settings with which each step would succeed, although no other device could connect.
+func checkReachable(s *config.Settings, inContainer bool) error {
+	typed := netip.Addr(s.HTTPSAddress)
+	host, _ := netip.ParseAddr(string(s.Host))
+	switch {
+	case (host.IsLoopback() || s.Host == "localhost") && !typed.IsLoopback():
+		return refuse("Other devices cannot reach this machine, because SERVER_HOST is %s. Remove that setting, or give your proxy HTTPS.", s.Host)
+	case inContainer && !config.IsSet(s.Vars, "HTTPS_PORT"):
+		return refuse("The container must first publish the port for HTTPS. " +
+			"Add deploy/compose.https.yml to COMPOSE_FILE, or publish a port and set HTTPS_PORT.")
+	case inContainer && !typed.IsValid():
+		return refuse("A container does not know the address of its host. Enter it, like 192.168.1.20.")
+	}
+	return nil
 }
 
 // checkHTTPSInCluster refuses the name of another node, and a change that would end an address which is in use.

@@ -99,9 +99,10 @@ func (o *origins) servingNodes(q *request) []string {
 	return urls
 }
 
-// nodeURL returns where a page with this origin reaches a node. Only a page with HTTPS gets the node's name, which needs the internet.
+// nodeURL returns where a page with this origin reaches a node. The name of a node needs the internet and leads to a private address,
+// so only a page at such a name gets it.
 func (o *origins) nodeURL(m Member, page string) string {
-	if strings.HasPrefix(page, "https:") && !strings.HasPrefix(m.URL, "https:") {
+	if !strings.HasPrefix(m.URL, "https:") && slices.Contains(o.automatic.Origins(), page) {
 		return cmp.Or(o.automatic.OriginOf(m.Site, m.URL), m.URL)
 	}
 	return m.URL

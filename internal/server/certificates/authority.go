@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/http"
 	"net/http/httptrace"
 	"path"
 	"strings"
@@ -86,7 +87,7 @@ func (a authority) order(ctx context.Context) (c *tls.Certificate, pem []byte, e
 		c, err = a.parse(pem)
 	}
 	if err != nil {
-		return nil, nil, explain(err)
+		return nil, nil, explain(err, a.storage.Path)
 	}
 	return c, pem, nil
 }
@@ -127,23 +128,27 @@ func withOwnConnections(ctx context.Context) (_ context.Context, closeAll func()
 }
 
 // explain says why an order has failed, and what to do.
-func explain(err error) error {
+func explain(err error, dir string) error {
 	if dns, ok := errors.AsType[dnsError](err); ok {
 		return dns
 	}
 	if problem, ok := errors.AsType[acme.Problem](err); ok {
 		detail := strings.TrimSuffix(problem.Detail, ".")
+		if problem.Status == http.StatusServiceUnavailable || strings.HasPrefix(detail, "Service busy") { // its type is that of a rate limit
+			return failure{"Let's Encrypt is busy or under maintenance. If this continues, look at letsencrypt.status.io.", err}
+		}
 		switch problem.Type {
 		case acme.ProblemTypeRateLimited:
 			return failure{fmt.Sprintf("Let's Encrypt has had too many orders (%s). Wait, or use another name.", detail), errRateLimit}
 		case acme.ProblemTypeDNS, acme.ProblemTypeUnauthorized, acme.ProblemTypeCAA:
-			return failure{fmt.Sprintf("Let's Encrypt could not check the name at DuckDNS (%s). This often passes. "+
+			return failure{fmt.Sprintf("Let's Encrypt could not check the name at DuckDNS (%s). This is often temporary. "+
 				"Make sure that no other machine uses this name.", detail), err}
 		}
-		return failure{fmt.Sprintf("Let's Encrypt refuses the order (%s). If that lasts, look at letsencrypt.status.io.", detail), err}
+		return failure{fmt.Sprintf("Let's Encrypt refuses the order (%s). If this continues, look at letsencrypt.status.io.", detail), err}
 	}
 	if network, ok := errors.AsType[net.Error](err); ok {
 		return failure{fmt.Sprintf("Let's Encrypt cannot be reached (%v). Check this machine's clock and its connection to the internet.", network), err}
 	}
-	return failure{fmt.Sprintf("The order has failed (%.300s). If that lasts, look at letsencrypt.status.io.", err.Error()), err}
+	// certmagic passes on the errors of its files only as text.
+	return failure{fmt.Sprintf("The order has failed (%.300s). Check that the disk has free space. If this continues, delete the folder %s.", err, dir), err}
 }

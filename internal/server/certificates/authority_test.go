@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -55,6 +57,12 @@ func TestOrderFromPebble(t *testing.T) {
 	wantText(t, order(other), "could not check the name")
 	other.DuckDNS.Token = certificatetest.WrongToken
 	wantText(t, order(other), "DuckDNS refuses the token")
+	other = o
+	other.Dir = filepath.Join(t.TempDir(), "file")
+	check.OK(t, os.WriteFile(other.Dir, nil, 0o600))
+	wantText(t, order(other), "delete the folder "+other.Dir)
+	pebble.Busy.Store(true)
+	wantText(t, order(o), "Let's Encrypt is busy")
 	pebble.Limited.Store(true)
 	wantText(t, order(o), "too many orders (too many certificates")
 	pebble.Down.Store(true)

@@ -22,9 +22,11 @@ const (
 	// checkInterval is the longest time until the service notices a new address, or that the machine has slept.
 	checkInterval = time.Minute
 	portRetry     = 5 * time.Second
+	// pointInterval is how long the name may stay wrong after somebody else has changed it, for example a router.
+	pointInterval = 3 * time.Hour
 
 	firstPointRetry, lastPointRetry = 10 * time.Second, 10 * time.Minute
-	// Let's Encrypt allows five failed checks of a name in an hour. These pauses lead to four.
+	// Let's Encrypt allows five failed checks of a name in an hour. These pauses lead to four; a restart adds one.
 	firstOrderRetry, lastOrderRetry = 5 * time.Minute, 6 * time.Hour
 	rateLimitRetry                  = 3 * time.Hour
 )
@@ -121,9 +123,20 @@ func (s *Service) Run(ctx context.Context) {
 	}
 }
 
+// TryAgain shortens the pauses after failures, because somebody has removed their cause. An order still waits for the shortest pause.
+func (s *Service) TryAgain() {
+	s.change(func(st *state) {
+		st.pointing.retryAt = time.Time{}
+		if o := &st.ordering; o.err != nil {
+			o.retryAt, o.pause = o.retryAt.Add(firstOrderRetry-o.pause), firstOrderRetry
+		}
+	})
+}
+
 func (s *Service) point(ctx context.Context) {
 	st, address := s.current(), s.o.Address()
-	if st.pointing.err == nil && address.IsValid() && address == st.address || time.Now().Before(st.pointing.retryAt) {
+	isCurrent := st.pointing.err == nil && address.IsValid() && address == st.address && time.Since(st.pointed) < pointInterval
+	if isCurrent || time.Now().Before(st.pointing.retryAt) {
 		return
 	}
 	err := s.name.Point(ctx, address)
@@ -134,8 +147,10 @@ func (s *Service) point(ctx context.Context) {
 		s.o.Log.Warn("cannot point the name for HTTPS at this machine, retrying", "retry_in", pause, "err", err)
 		s.change(func(st *state) { st.pointing = attempt{err, pause, time.Now().Add(pause)} })
 	default:
-		s.o.Log.Info("the name for HTTPS points at this machine", "name", s.o.DuckDNS.Name, "address", address)
-		s.change(func(st *state) { st.address, st.pointing = address, attempt{} })
+		if address != st.address || st.pointing.err != nil {
+			s.o.Log.Info("the name for HTTPS points at this machine", "name", s.o.DuckDNS.Name, "address", address)
+		}
+		s.change(func(st *state) { st.address, st.pointed, st.pointing = address, time.Now(), attempt{} })
 	}
 }
 

@@ -126,6 +126,23 @@ func TestNameFollowsTheAddress(t *testing.T) {
 		w.after(checkInterval, func() { w.address = home.Next() })
 		check.Equal(t, w.pointed, []string{"127.0.0.1", "127.0.0.2"})
 		wantText(t, w.Steps()[0].Text, "127.0.0.2")
+		w.wait(pointInterval) // somebody else may have changed it
+		check.Equal(t, w.pointed[2:], []string{"127.0.0.2"})
+	})
+}
+
+func TestTryAgainEndsLongPauses(t *testing.T) {
+	inWorld(t, &world{orderError: errors.New("the cause")}, func(t *testing.T, w *world) {
+		w.wait(36 * time.Minute)
+		w.after(time.Minute, func() { w.orderError = nil; w.TryAgain(); w.TryAgain() })
+		check.Equal(t, len(w.orders), 4)
+		w.wait(firstOrderRetry)
+		check.Equal(t, []any{w.orders[4], w.Origin()}, []any{40 * time.Minute, origin})
+	})
+	inWorld(t, &world{pointError: ErrRefused}, func(t *testing.T, w *world) {
+		w.wait(time.Hour + 5*time.Minute)
+		w.after(checkInterval, func() { w.pointError = nil; w.TryAgain() })
+		check.Equal(t, w.Origin(), origin)
 	})
 }
 
@@ -152,7 +169,7 @@ func TestFailedOrdersStayBelowTheLimits(t *testing.T) {
 	})
 }
 
-func TestWarnsThreeWeeksBeforeExpiry(t *testing.T) {
+func TestWarnsInTheLastQuarterOfTheLifetime(t *testing.T) {
 	inWorld(t, &world{}, func(t *testing.T, w *world) {
 		w.after(67*day, func() { w.orderError = errors.New("the cause") })
 		wantText(t, w.Problem(), "")
@@ -160,7 +177,7 @@ func TestWarnsThreeWeeksBeforeExpiry(t *testing.T) {
 		wantText(t, w.Problem(), "2000, and cannot be renewed. the cause")
 		check.Equal(t, w.Origin(), origin)
 		w.wait(22 * day)
-		wantText(t, w.Problem(), "has expired")
+		wantText(t, w.Problem(), "expired on")
 		check.Equal(t, w.Origin(), "")
 		w.after(lastOrderRetry, func() { w.orderError = nil })
 		check.Equal(t, []string{w.Origin(), w.Problem()}, []string{origin, ""})

@@ -18,8 +18,9 @@ import (
 )
 
 const (
-	duckDNSURL     = "https://www.duckdns.org"
-	duckDNSTimeout = 20 * time.Second
+	duckDNSURL = "https://www.duckdns.org"
+	// DuckDNSTimeout is how long a call waits for its answer.
+	DuckDNSTimeout = 20 * time.Second
 	// RecordWait is how long DuckDNS may need until all its servers answer with a new record. The wait is fixed, because
 	// some networks do not let a node ask those servers.
 	RecordWait = time.Minute
@@ -62,7 +63,7 @@ func (d DuckDNS) update(ctx context.Context, query url.Values) error {
 }
 
 func (d DuckDNS) call(ctx context.Context, query url.Values) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, duckDNSTimeout, errors.New("no answer came in time"))
+	ctx, cancel := context.WithTimeoutCause(ctx, DuckDNSTimeout, errors.New("no answer came in time"))
 	defer cancel()
 	query.Set("domains", strings.TrimSuffix(d.Name, ".duckdns.org"))
 	query.Set("token", d.Token)

@@ -14,6 +14,7 @@ import (
 // state is how far each step is.
 type state struct {
 	address  netip.Addr // to which the name was last pointed
+	pointed  time.Time  // when that was
 	pointing attempt
 
 	certificate *tls.Certificate // nil = there is none; it may have expired
@@ -68,7 +69,7 @@ func (s *Service) Problem() string {
 	case st.portError != nil:
 		return "HTTPS does not work. " + st.portError.Error()
 	case c != nil && !st.isValid() && cause != nil, st.hasWrongClock():
-		return fmt.Sprintf("The HTTPS certificate has expired on %s. Plain HTTP still works. %v", st.expiry(), cmp.Or[error](cause, errClock))
+		return fmt.Sprintf("The HTTPS certificate expired on %s. Plain HTTP still works. %v", st.expiry(), cmp.Or[error](cause, errClock))
 	case cause == nil && st.saveError != nil:
 		return st.saveError.Error()
 	case cause == nil:
@@ -119,11 +120,11 @@ func (st state) certificateStep() setting.Step {
 	if st.isValid() {
 		have = fmt.Sprintf("The certificate is valid until %s. ", st.expiry())
 	} else if st.certificate != nil {
-		have = fmt.Sprintf("The certificate has expired on %s. ", st.expiry())
+		have = fmt.Sprintf("The certificate expired on %s. ", st.expiry())
 	}
 	switch {
 	case st.busy:
-		return setting.Step{State: setting.StepRunning, Text: have + "A new certificate is ordered from Let's Encrypt. That takes about two minutes…"}
+		return setting.Step{State: setting.StepRunning, Text: have + "TelePlay is ordering a new certificate from Let's Encrypt. That takes about two minutes…"}
 	case st.ordering.err != nil:
 		return st.ordering.step(have)
 	case st.saveError != nil:

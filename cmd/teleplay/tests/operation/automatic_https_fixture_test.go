@@ -158,3 +158,24 @@ func (p page) play(film proctest.SyntheticFilm) (origins []string) {
 func (h *httpsHome) sendFilm(size int64) proctest.SyntheticFilm {
 	return proctest.SyntheticFilm{ID: h.SendSynthetic(3, size, 0), Seed: 3, Size: size}
 }
+
+// watchInStremio does what Connect a device does, and then plays the film tt0000001 from the add-on at the origin that it expects.
+func (p page) watchInStremio(want string) {
+	p.t.Helper()
+	var out struct {
+		Origin, Password string
+		Streams          []struct{ URL string }
+	}
+	read := func(method, url string, in any) {
+		_, body := p.fetch(method, url, in)
+		check.OK(p.t, json.Unmarshal(body, &out))
+	}
+	read(http.MethodGet, p.origin+"/api/https", nil)
+	read(http.MethodPost, p.origin+"/api/auth/app-passwords", map[string]any{"name": "Stremio", "scope": "stremio"})
+	p.origin = "https://stremio.test"
+	read(http.MethodGet, out.Origin+"/stremio/"+out.Password+"/stream/movie/tt0000001.json", nil)
+	if len(out.Streams) != 1 || !strings.HasPrefix(out.Streams[0].URL, want+"/stremio/") {
+		p.t.Fatalf("the add-on has the streams %v, want one at %s", out.Streams, want)
+	}
+	p.fetch(http.MethodGet, out.Streams[0].URL, nil)
+}

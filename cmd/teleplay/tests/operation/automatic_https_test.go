@@ -111,6 +111,9 @@ func TestHTTPSFromTheServerPageInACluster(t *testing.T) {
 	site := proctest.NewHomeSite(t, ":", 0, h.env...)
 	h.Fixture = site.Fixture
 	film, secondPort := h.sendFilm(1<<20), freeport.For(t)
+	check.Must(h.SendFile(t.Context(), map[string]any{"media": map[string]any{
+		"kind": "document", "file_name": "Salt (2017) [imdbid-tt0000001].mp4", "mime_type": "video/mp4", "source": map[string]any{"seed": 4, "size": 1000},
+	}}))(t)
 	site.Settings = append(site.Settings, fmt.Sprint("HTTPS_PORT=", secondPort))
 	follower, secondOrigin := site.Join(":"), fmt.Sprint("https://", certificatetest.SecondName, ":", secondPort)
 	saved := func() string { return string(check.Must(os.ReadFile(filepath.Join(h.Data, config.SavedFile)))(t)) }
@@ -146,6 +149,9 @@ func TestHTTPSFromTheServerPageInACluster(t *testing.T) {
 				other.Get("Access-Control-Allow-Origin") == c.page.origin
 		})
 	}
+
+	h.logIn(h.URL).watchInStremio(h.origin)
+	h.logIn(follower.URL).watchInStremio(secondOrigin)
 
 	off := setting.Change{Name: "HTTPS_NAME", Off: true}
 	_, refusal := secure.send(http.MethodPost, h.origin+settingsPath, off)

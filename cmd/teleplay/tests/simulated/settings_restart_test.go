@@ -81,6 +81,8 @@ func TestSettingsThatAFollowerCannotUseLeaveItRunning(t *testing.T) {
 		p.wait(joinTime)
 		leader.change(appsOn)
 		want(404, 1)
+		_, status := p.request(p.token, "GET", "/api/admin/status", nil)
+		check.Equal(t, strings.Contains(string(status), "could not start with the leader's new value of "+appsSetting), true)
 
 		leader.change(setting.Change{Name: appsSetting, Value: "off"})
 		want(404, 2)

@@ -34,6 +34,7 @@ type Authority struct {
 	Orders  atomic.Int32
 	Down    atomic.Bool // true = requests get no answer
 	Limited atomic.Bool // true = orders are refused as too many
+	Busy    atomic.Bool // true = orders are refused as the real service does under load
 
 	dns      *DuckDNS
 	rootFile string         // has Roots
@@ -107,6 +108,10 @@ func (a *Authority) before(pebble http.Handler) http.HandlerFunc {
 			w.Header().Set("Content-Type", "application/problem+json")
 			w.WriteHeader(http.StatusTooManyRequests)
 			fmt.Fprint(w, `{"type": "urn:ietf:params:acme:error:rateLimited", "detail": "too many certificates (5) already issued", "status": 429}`)
+		case isOrder && a.Busy.Load():
+			w.Header().Set("Content-Type", "application/problem+json")
+			w.WriteHeader(http.StatusServiceUnavailable)
+			fmt.Fprint(w, `{"type": "urn:ietf:params:acme:error:rateLimited", "detail": "Service busy; retry later."}`)
 		default:
 			pebble.ServeHTTP(w, r)
 		}
