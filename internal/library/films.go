@@ -102,7 +102,7 @@ func (f Films) Files(ctx context.Context, ids []int32) (map[int32]works.ViewFile
 
 // Picture returns a picture of a film or a series, such as "poster".
 func (f Films) Picture(ctx context.Context, work int32, name string) (teleplay.Thumb, error) {
-	kind, err := f.view.library.o.Queries.KindOfWork(ctx, work)
+	kind, err := f.view.library.o.Queries.KindOfWork(ctx, f.view.user, work)
 	if err != nil || !isFilmOrSeries(kind) {
 		return teleplay.Thumb{}, sameNotFound(err)
 	}

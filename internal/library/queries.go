@@ -17,7 +17,7 @@ type Queries interface {
 	Versions(ctx context.Context, user, file int32) ([]works.FileVersion, error)
 	Offers(ctx context.Context, user, work int32, episodes []int32) ([]works.FileVersion, error)
 	WorksByIMDb(ctx context.Context, user int32, kind teleplay.WorkKind, id string) ([]int32, error)
-	KindOfWork(ctx context.Context, work int32) (teleplay.WorkKind, error)
+	KindOfWork(ctx context.Context, user, work int32) (teleplay.WorkKind, error)
 	RememberVersion(ctx context.Context, user, file int32) error
 
 	PlaybackSettings(ctx context.Context, user int32) (playback.Settings, error)

@@ -23,6 +23,7 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	folder := tc.NewFolder(t, tc.A, "Private", 0)
 	file := tc.NewFile(t, tc.A, "private.mp4", folder)
+	work := tc.WorkID(t, tc.NewFile(t, tc.A, "Private (2001).mkv", folder))
 	check.OK(t, tc.SetThumb(ctx, file.ID, teleplay.Thumb{Bytes: []byte("jpeg")}))
 	check.Must(tc.SaveProgress(ctx, tc.A, file.ID, teleplay.ProgressUpdate{Position: 3}))(t)
 	code := check.Must(tc.AddCode(ctx, tc.DeviceCode("TV")))(t)
@@ -59,6 +60,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"Dismiss":         {{"file", func(id int32) error { return tc.Parts().Dismiss(ctx, tc.B, id) }}},
 		"ChosenVersion":   {{"file", func(id int32) error { _, err := tc.Parts().ChosenVersion(ctx, tc.B, id); return err }}},
 		"Versions":        {{"file", func(id int32) error { _, err := tc.Parts().Versions(ctx, tc.B, id); return err }}},
+		"Offers":          {{"work", func(id int32) error { _, err := tc.Parts().Offers(ctx, tc.B, id, nil); return err }}},
+		"KindOfWork":      {{"work", func(id int32) error { _, err := tc.Parts().KindOfWork(ctx, tc.B, id); return err }}},
 		"RememberVersion": {{"file", func(id int32) error { return tc.Parts().RememberVersion(ctx, tc.B, id) }}},
 		"ForgetProgress":  {{"file", func(id int32) error { return tc.ForgetProgress(ctx, tc.B, id) }}},
 		"ReplaceTaskResult": {{"file", func(id int32) error {
@@ -167,7 +170,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"ReadAgain": nil, "SetOtherList": nil, // these take the id of a message or a post, from a restore or the backups
 		"SetReadsAs": nil,                    // it takes the id of a file that the bot has just added
 		"StartTask":  nil, "FinishTask": nil, // these take the id from NextTask
-		"DocumentIn": nil, // takes the id of a post, from a node
+		"WorksByIMDb": nil, // TestWorksByIMDb checks that it finds no work of another user
+		"DocumentIn":  nil, // takes the id of a post, from a node
 	}
 	for m := range reflect.TypeOf(tc.Parts()).Methods() {
 		for i := range m.Type.NumIn() {
@@ -190,6 +194,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 				ids = append(ids, folder, deletedFolder, trashedFolder)
 			case "purge folder":
 				ids = append(ids, folder, deletedFolder)
+			case "work":
+				ids = append(ids, work)
 			case "link":
 				ids = append(ids, link.ID)
 			case "keep":

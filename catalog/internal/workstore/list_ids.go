@@ -1,11 +1,11 @@
 package workstore
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -55,10 +55,13 @@ func (r workReader) seenWithIMDb(ids []int32, imdb string) ([]int32, error) {
 	return slices.DeleteFunc(ids, func(id int32) bool { return len(files[id]) == 0 || private[id] || outlines[id].IDs.IMDb != imdb }), err
 }
 
-// KindOfWork returns the kind of a work, whoever sees it.
-func (sq Sequences) KindOfWork(ctx context.Context, work int32) (kind teleplay.WorkKind, err error) {
-	err = sq.DB.Read(ctx, "read the kind of a work", func(t *store.Tx) error {
-		return sqldb.MapNoRows(t.Row(`SELECT kind FROM works WHERE id = $1`, work).Scan(&kind), "There is no such film, series or album.")
+// KindOfWork returns the kind of a work that the user sees.
+func (sq Sequences) KindOfWork(ctx context.Context, user, work int32) (kind teleplay.WorkKind, err error) {
+	err = Lists(sq).read(ctx, "read the kind of a work", user, func(r workReader) error {
+		if sees, err := r.view.SeesWork(r.t, work); err != nil || !sees {
+			return cmp.Or[error](err, errUnknownWork)
+		}
+		return r.t.Row(`SELECT kind FROM works WHERE id = $1`, work).Scan(&kind)
 	})
 	return kind, err
 }

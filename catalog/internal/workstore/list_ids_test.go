@@ -29,7 +29,7 @@ func TestWorksByIMDb(t *testing.T) {
 		want(tc.B, "tt0000001", film)
 		want(tc.A, "tt0000002", hidden)
 		want(tc.B, "tt0000002")
-		check.Equal(t, check.Must(tc.Parts().KindOfWork(t.Context(), tc.WorkID(t, film)))(t), teleplay.WorkFilm)
+		check.Equal(t, check.Must(tc.Parts().KindOfWork(t.Context(), tc.B, tc.WorkID(t, film)))(t), teleplay.WorkFilm)
 
 		// A member who adds a file with the name of a hidden film must not learn what its NFO file says.
 		guess := tc.NewFile(t, tc.A, hidden.Name, film.Folder)

@@ -1,6 +1,7 @@
 package workstore
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -17,7 +18,7 @@ func (sq Sequences) Offers(ctx context.Context, user, work int32, episodes []int
 		byWork, err := r.filesOf(work)
 		files := byWork[work]
 		if err != nil || len(files) == 0 {
-			return err
+			return cmp.Or[error](err, errUnknownWork)
 		}
 		latest, err := r.t.Plays().Latest(r.view.User, work)
 		if err != nil {
