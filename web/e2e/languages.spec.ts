@@ -33,6 +33,7 @@ const UNTRANSLATED = [
   /video\/\S+|EN\/DE\/FR|h264|aac|UTC|node-1|default$|(Go-http-client|Playwright)\/.*/,
   /TelePlay|(Android|Google|Apple|Fire) TV|iPhone|iPad|Windows|Mac|Linux|Roku/,
   /VLC|Kodi|Jellyfin( for)?|Downloader|Chrome|DLNA|Finder|Findroid|Infuse|Swiftfin|WebDAV|HTTP|rclone/,
+  /Stremio/,
   /Recovered/, // a folder that the server names
 ]
 

@@ -2,7 +2,7 @@ import ts from 'typescript'
 
 /** Names of products and formats, addresses and commands. They are the same in all languages. */
 const SAME_EVERYWHERE = RegExp(
-  '\\b(TelePlay|TMDB|TVmaze|AirPlay|Jellyfin( for Android TV)?|Swiftfin|Findroid|Infuse|Kodi|Downloader|Finder' +
+  '\\b(TelePlay|TMDB|TVmaze|AirPlay|Jellyfin( for Android TV)?|Swiftfin|Findroid|Infuse|Kodi|Stremio|Downloader|Finder' +
     '|(Android|Google|Fire|Apple) TV|iPhone|iPad|Roku|Windows|Mac|Linux|Arial|Roboto|HDR|HTTPS?)\\b' +
     '|^(https:|teleplay upload |Authorization: |Bearer ).*',
   'g',

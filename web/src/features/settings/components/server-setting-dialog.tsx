@@ -41,8 +41,8 @@ export function ServerSettingDialog({ setting, intent, onStarted, onClose }: Pro
 
   function submit() {
     if (isPending) return
-    const text = kind === 'size' ? `${Math.round(Number(typed) * 1024)}MiB` : typed
-    const change = intent.change ?? (kind === 'https' ? https : { value: text })
+    const entered = kind === 'size' ? `${Math.round(Number(typed) * 1024)}MiB` : typed
+    const change = intent.change ?? (kind === 'https' ? https : { value: entered })
     const onSuccess = (outcome: Schemas['SettingOutcome']) => {
       onStarted({ ...outcome, address: kind === 'address' ? typed : undefined })
       onClose()
