@@ -12,27 +12,24 @@ import (
 // registry, so that npm can install the packages from any registry.
 func TestLockFileHasNoRegistryAddress(t *testing.T) {
 	inRoot(t)
-	checkLockFile(t, "web/package-lock.json")
-	checkLockFile(t, "cmd/teleplay/tests/apps/testdata/jellyfin/package-lock.json")
-	checkLockFile(t, "cmd/teleplay/tests/apps/testdata/stremio/package-lock.json")
+	checkLockFile(t, "web/package-lock.json", 10)
+	checkLockFile(t, "cmd/teleplay/tests/apps/testdata/jellyfin/package-lock.json", 10)
+	checkLockFile(t, "cmd/teleplay/tests/apps/testdata/stremio/package-lock.json", 6)
 }
 
-func checkLockFile(t *testing.T, file string) {
+func checkLockFile(t *testing.T, file string, atLeast int) {
 	b, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var lock struct {
-		Packages map[string]struct {
-			Resolved     string
-			Dependencies map[string]string
-		}
+		Packages map[string]struct{ Resolved string }
 	}
 	if err := json.Unmarshal(b, &lock); err != nil {
 		t.Fatal(err)
 	}
-	if direct := len(lock.Packages[""].Dependencies); direct == 0 || len(lock.Packages) <= direct {
-		t.Fatalf("%s has %d entries for %d direct dependencies: this test does not understand its format", file, len(lock.Packages), direct)
+	if len(lock.Packages) < atLeast {
+		t.Fatalf("%s has only %d packages, want at least %d", file, len(lock.Packages), atLeast)
 	}
 	for name, p := range lock.Packages {
 		if strings.Contains(p.Resolved, "://") {
