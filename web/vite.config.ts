@@ -36,6 +36,8 @@ export default defineConfig({
     target: ['chrome76', 'firefox114', 'safari16.4'],
     // The Content-Security-Policy has no font-src data:, so nothing is inlined.
     assetsInlineLimit: 0,
+    // All styles in one file are a third smaller than a file for each screen.
+    cssCodeSplit: false,
     modulePreload: { polyfill: false },
     rolldownOptions: {
       output: {

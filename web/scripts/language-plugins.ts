@@ -48,8 +48,8 @@ function languageNames(locale: string) {
 }
 
 /**
- * The entry imports the app only when it has the language. This plugin lists the app's scripts and
- * styles in the page, so that the browser downloads them at once all the same.
+ * The entry imports the app only when it has the language. This plugin lists the app's scripts
+ * in the page, so that the browser downloads them at once all the same.
  */
 export function preloadApp(): Plugin {
   return {
@@ -66,18 +66,14 @@ export function preloadApp(): Plugin {
       if (early.includes(translator))
         throw new Error('The entry imports texts, which would stay English. Use them in main.tsx.')
       const later = withImports(app, chunks).filter((chunk) => !early.includes(chunk))
-      const styles = new Set(later.flatMap((chunk) => [...(chunk.viteMetadata?.importedCss ?? [])]))
-      return [
-        ...later.map(({ fileName }) => link('modulepreload', fileName)),
-        ...[...styles].map((fileName) => link('stylesheet', fileName)),
-      ]
+      return later.map(({ fileName }) => preload(fileName))
     },
   }
 }
 
 type Chunk = Rolldown.OutputChunk
 
-/** Returns a chunk after all that it imports. Styles depend on this order. */
+/** Returns a chunk after all that it imports. */
 function withImports(chunk: Chunk | undefined, all: Chunk[], seen = new Set<Chunk>()): Chunk[] {
   if (!chunk || seen.has(chunk)) return []
   seen.add(chunk)
@@ -85,6 +81,7 @@ function withImports(chunk: Chunk | undefined, all: Chunk[], seen = new Set<Chun
   return [...imported.flatMap((one) => withImports(one, all, seen)), chunk]
 }
 
-function link(rel: string, file: string): HtmlTagDescriptor {
-  return { tag: 'link', attrs: { rel, crossorigin: true, href: `/${file}` }, injectTo: 'head' }
+function preload(file: string): HtmlTagDescriptor {
+  const attrs = { rel: 'modulepreload', crossorigin: true, href: `/${file}` }
+  return { tag: 'link', attrs, injectTo: 'head' }
 }
