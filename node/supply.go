@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playing"
@@ -12,8 +13,8 @@ import (
 func (r *Reader) TakeSupply() playing.Supply {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s := playing.Supply{Sent: r.sources, Waits: r.failure, Failed: r.failure != ""}
-	r.sources = playing.Sources{}
+	s := playing.Supply{Sent: r.sources, Waits: r.failure, Failed: r.failure != "", Start: r.start}
+	r.sources, r.start = playing.Sources{}, nil
 	switch pos := r.Position(); {
 	case s.Failed, pos == r.span.End():
 	case r.check != nil:
@@ -50,6 +51,9 @@ func (r *Reader) countSource(id teleplay.ChunkID, n int) {
 		from = playing.Disk
 	}
 	r.sources.Count(from, int64(n))
+	if r.sent.Load() == int64(n) {
+		r.start = &playing.Start{Offset: r.span.Start, From: from, At: time.Now()}
+	}
 	r.failure = ""
 }
 

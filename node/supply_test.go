@@ -14,7 +14,8 @@ import (
 func wantSupply(t *testing.T, r *node.Reader, want playing.Supply) {
 	t.Helper()
 	synctest.Wait()
-	if got := r.TakeSupply(); got != want {
+	got := r.TakeSupply()
+	if got.Start = nil; got != want {
 		t.Errorf("the supply is %+v, want %+v", got, want)
 	}
 }
@@ -33,6 +34,25 @@ func TestSupplyNamesWaitsAndSources(t *testing.T) {
 		wantSupply(t, first, playing.Supply{})
 		go second.Read(make([]byte, 100))
 		wantSupply(t, second, playing.Supply{Sent: playing.Sources{Memory: 100}})
+	})
+}
+
+func TestSupplyNamesTheFirstBytesOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, f := engine(t, &source{}), file(3*mib)
+		for _, from := range []playing.Cause{playing.Telegram, ""} {
+			r := e.Open(f, teleplay.Range{Start: mib + 5, Length: mib})
+			defer r.Close()
+			_, _ = r.Read(make([]byte, 100))
+			if got := r.TakeSupply().Start; got == nil || got.Offset != mib+5 || got.From != from {
+				t.Errorf("the start is %+v, want the offset %d from %q", got, mib+5, from)
+			}
+			_, _ = r.WriteTo(io.Discard)
+			if got := r.TakeSupply().Start; got != nil {
+				t.Errorf("later bytes are named as a start: %+v", got)
+			}
+			synctest.Wait()
+		}
 	})
 }
 

@@ -20,7 +20,8 @@ const answerLife = 10 * time.Second
 
 // Question is a node's request for the List of another one.
 type Question struct {
-	OnlyInputs bool `json:"only_inputs"`
+	OnlyInputs bool     `json:"only_inputs"`
+	StartsOf   UserFile `json:"starts_of,omitzero"` // asks only for List.Starts
 }
 
 // A node sends its List to the other nodes. Clients must get only its Status and Stall values, which have no ids of files.
@@ -28,6 +29,7 @@ type List struct {
 	Plays  []Play      `json:"plays"`
 	Stalls []PastStall `json:"stalls"`
 	Inputs []Input     `json:"inputs"`
+	Starts []PastStart `json:"starts,omitempty"`
 }
 
 // Node is the node that sends a file.
@@ -118,6 +120,9 @@ func (p *play) describe(node Node, now time.Time) Play {
 func (t *Tracker) Answer(q Question) (l List) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	if q.StartsOf != (UserFile{}) {
+		return List{Starts: t.startsOf(q.StartsOf)}
+	}
 	for _, p := range t.plays[Who{}] {
 		l.Inputs = append(l.Inputs, Input{p.key.File, p.key.Part, p.sentIn(sourcesTime), p.recentVotes().winner()})
 	}
@@ -178,7 +183,7 @@ func (t *Tracker) collect(ctx context.Context, q Question) List {
 			l := t.ask(ctx, node, q)
 			mu.Lock()
 			defer mu.Unlock()
-			all = List{append(all.Plays, l.Plays...), append(all.Stalls, l.Stalls...), append(all.Inputs, l.Inputs...)}
+			all = List{append(all.Plays, l.Plays...), append(all.Stalls, l.Stalls...), append(all.Inputs, l.Inputs...), append(all.Starts, l.Starts...)}
 		})
 	}
 	calls.Wait()

@@ -67,7 +67,8 @@ type play struct {
 	id      int64
 	began   time.Time
 	streams []Stream
-	failure Cause // of the last stream, until another one sends bytes
+	starts  []Start // of its last streams
+	failure Cause   // of the last stream, until another one sends bytes
 
 	version        string  // "" = the file is sent as it is
 	bytes, seconds float64 // their quotient is the needed rate
@@ -100,6 +101,9 @@ func (s *stall) cause() Cause { return cmp.Or(s.votes.winner(), Network) }
 func (p *play) take(s Stream) Supply {
 	supply := s.TakeSupply()
 	p.next.add(supply.Sent)
+	if supply.Start != nil {
+		p.starts = append(p.starts[max(0, len(p.starts)+1-maxStarts):], *supply.Start)
+	}
 	if p.version != "" {
 		p.bytes, p.seconds = p.bytes+supply.Bytes, p.seconds+supply.Seconds
 	}

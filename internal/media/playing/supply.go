@@ -82,6 +82,8 @@ type Supply struct {
 	Failed bool
 	// Bytes of a converted film play for Seconds. Each fragment is named once.
 	Bytes, Seconds float64
+	// Start is named once, after the stream has sent its first bytes.
+	Start *Start
 }
 
 // Stream is a response on its way to a player; node.Reader implements it.

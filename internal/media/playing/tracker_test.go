@@ -213,7 +213,7 @@ func TestBufferOfAnotherAppIsWhatItReadsAhead(t *testing.T) {
 
 func TestLastAnswerReplacesAMissingOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		list, err := List{make([]Play, 1), make([]PastStall, 1), make([]Input, 1)}, error(nil)
+		list, err := List{Plays: make([]Play, 1), Stalls: make([]PastStall, 1), Inputs: make([]Input, 1)}, error(nil)
 		tracker := New(Options{
 			Others: func() []string { return []string{"pi"} },
 			Ask:    func(context.Context, string, Question) (List, error) { return list, err },
