@@ -10,7 +10,7 @@ import (
 
 // Machines returns the service that adds and removes machines, for an administrator.
 func (l *Library) Machines(v access.Viewer) (*machines.Service, error) {
-	if err := l.checkAdmin(v); err != nil {
+	if err := l.CheckAdmin(v); err != nil {
 		return nil, err
 	}
 	return l.o.Machines, nil
@@ -18,7 +18,7 @@ func (l *Library) Machines(v access.Viewer) (*machines.Service, error) {
 
 // ServerSettings returns the service that changes the settings of the nodes, for an administrator.
 func (l *Library) ServerSettings(v access.Viewer) (setting.Service, error) {
-	if err := l.checkAdmin(v); err != nil {
+	if err := l.CheckAdmin(v); err != nil {
 		return nil, err
 	}
 	return l.o.ServerSettings, nil

@@ -78,7 +78,7 @@ func (l *Library) LostFiles(ctx context.Context, v access.Viewer, page, perPage 
 
 // Safety tells an administrator how much of the library has a copy at home.
 func (l *Library) Safety(ctx context.Context, v access.Viewer) (move.Safety, error) {
-	if err := l.checkAdmin(v); err != nil {
+	if err := l.CheckAdmin(v); err != nil {
 		return move.Safety{}, err
 	}
 	return l.o.Safety(ctx, v.User.ID)
@@ -86,7 +86,7 @@ func (l *Library) Safety(ctx context.Context, v access.Viewer) (move.Safety, err
 
 // MoveStatus tells an administrator how far the newest move is.
 func (l *Library) MoveStatus(ctx context.Context, v access.Viewer) (move.Status, error) {
-	if err := l.checkAdmin(v); err != nil {
+	if err := l.CheckAdmin(v); err != nil {
 		return move.Status{}, err
 	}
 	return l.o.Mover.Status(ctx)
@@ -94,7 +94,7 @@ func (l *Library) MoveStatus(ctx context.Context, v access.Viewer) (move.Status,
 
 // PreviewMove tells an administrator what StartMove would do.
 func (l *Library) PreviewMove(ctx context.Context, v access.Viewer, channel int64) (move.Preview, error) {
-	if err := l.checkAdmin(v); err != nil {
+	if err := l.CheckAdmin(v); err != nil {
 		return move.Preview{}, err
 	}
 	status, err := l.o.Mover.Status(ctx)
@@ -109,13 +109,14 @@ func (l *Library) PreviewMove(ctx context.Context, v access.Viewer, channel int6
 
 // StartMove lets an administrator move the library to a new storage channel.
 func (l *Library) StartMove(ctx context.Context, v access.Viewer, channel int64) error {
-	if err := l.checkAdmin(v); err != nil {
+	if err := l.CheckAdmin(v); err != nil {
 		return err
 	}
 	return l.o.Mover.Start(ctx, channel)
 }
 
-func (l *Library) checkAdmin(v access.Viewer) error {
+// CheckAdmin fails unless the viewer is an administrator, with a login that may administer.
+func (l *Library) CheckAdmin(v access.Viewer) error {
 	if !l.o.Access.IsAdmin(v.User) {
 		return teleplay.ErrNotFound
 	}

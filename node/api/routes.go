@@ -255,6 +255,8 @@ func (a *API) routes() []route {
 		r("POST", p("/api/admin/settings"), authUser, access.Manage, Writes, settings.changeSetting).needsAllParts(),
 		r("POST", p("/api/admin/invitations"), authUser, access.Manage, Writes, withMachines(machines.invite)).needsAllParts(),
 		r("DELETE", p("/api/admin/invitations/{id}"), authUser, access.Manage, Writes, withMachines(machines.withdraw)).needsAllParts(),
+		r("GET", p("/api/admin/checklist"), authUser, access.Manage, Reads, getChecklist).needsAllParts(),
+		r("PATCH", p("/api/admin/checklist"), authUser, access.Manage, Writes, a.adminOnly(changeChecklist)).needsAllParts(),
 		r("GET", p("/api/admin/users"), authUser, access.Manage, Reads, a.adminOnly(accounts.listUsers)),
 		r("POST", p("/api/admin/users/{id}/logout"), authUser, access.Manage, Writes, a.adminOnly(withID(accounts.logoutUser))),
 		r("GET", p("/api/admin/join-requests"), authUser, access.Manage, Reads, a.adminOnly(joinRoutes{}.listRequests)).isRecent(),

@@ -320,6 +320,26 @@ export interface Schemas {
     files: number
     bytes: number
   }
+  Checklist: {
+    dismissed: boolean
+    /** Empty while the list is dismissed. */
+    steps: Array<Schemas['ChecklistStep']>
+  }
+  ChecklistStep: {
+    name: 'recovery_key' | 'films' | 'photos' | 'posters' | 'television' | 'family'
+    done: boolean
+    /** Only for photos: the next folder that should be kept at home. */
+    folder?: {
+      id: number
+      name: string
+    }
+  }
+  /** Fields that are missing stay unchanged. */
+  ChangeChecklist: {
+    dismissed?: boolean
+    /** It counts for the present recovery key, and not for a later one. */
+    key_saved?: boolean
+  }
   Safety: {
     all: Schemas['Amount']
     at_home: Schemas['Amount']
@@ -3509,6 +3529,20 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['LastCopies']
+  }
+  /** List what is left to do after the set-up. */
+  'GET /api/admin/checklist': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Checklist']
+  }
+  /** Dismiss the list, or note that the recovery key is saved. */
+  'PATCH /api/admin/checklist': {
+    path: undefined
+    query: undefined
+    body: Schemas['ChangeChecklist']
+    answer: Schemas['Checklist']
   }
   /** Count the files that have a copy at home. */
   'GET /api/admin/safety': {

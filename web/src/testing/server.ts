@@ -27,6 +27,8 @@ export const server = setupServer(
     items: [],
     next_cursor: null,
   }),
+  answer('GET /api/admin/checklist', { dismissed: true, steps: [] }),
+  answer('PATCH /api/admin/checklist', { dismissed: true, steps: [] }),
   answer('GET /api/keeps', aKeepList([])),
   answer('GET /api/channels', { channels: [], candidates: [] }),
   answer('GET /api/storage-channel', { channel_lost: false }),

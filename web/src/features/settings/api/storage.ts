@@ -62,7 +62,10 @@ export function useStartMove({ channel_id }: MovePlan, onStarted: () => void) {
   })
 }
 
-export function useKeepSuggested({ folder_id, name }: Schemas['SuggestedFolder']) {
+export function useKeepSuggested({
+  folder_id,
+  name,
+}: Pick<Schemas['SuggestedFolder'], 'folder_id' | 'name'>) {
   const client = useQueryClient()
   return useMutation({
     mutationFn: () => keepHere(client, { folder_id }),

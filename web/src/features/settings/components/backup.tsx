@@ -9,6 +9,7 @@ import { errorLine } from '@/lib/error-words'
 import { formatMoment } from '@/lib/format'
 import { backupTexts as texts, changeKeyTexts } from '@/lib/texts/admin/backup'
 import { backupQuery, useBackUpNow } from '../api/backup'
+import { useChangeChecklist } from '../api/checklist'
 import { ChangeKeyDialog } from './change-key-dialog'
 import styles from './settings-page.module.css'
 
@@ -16,6 +17,7 @@ import styles from './settings-page.module.css'
 export function Backup() {
   const { data, error, dataUpdatedAt } = useQuery(backupQuery)
   const backUp = useBackUpNow()
+  const checklist = useChangeChecklist()
   const [shown, setShown] = useState(false)
   const [change, setChange] = useState<'none' | 'asking' | 'begun'>('none')
 
@@ -30,6 +32,7 @@ export function Backup() {
   async function copy(key: string) {
     const copied = await copyText(key)
     toast({ text: copied ? texts.copied : texts.notCopied, failure: !copied })
+    if (copied) checklist.mutate({ key_saved: true })
   }
 
   return (
