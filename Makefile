@@ -93,14 +93,14 @@ build: toolchain web/dist/index.html ## builds the program with the web app into
 	@$(COMPILE) ./cmd/...
 
 # Without web/dist/index.html, the program serves web/dist.zip. The test that writes this archive also knows whether it is current.
-demo: ## starts a sample library with a fake Telegram; stop it with ctrl-c
+demo: ## starts a tour of a sample library, with three nodes and a fake Telegram; stop it with ctrl-c
 	@.ci/toolchain.sh go
 	@rm -f web/dist/index.html
 	@echo "== comparing web/dist.zip with the sources of the web app"
 	@$(GO_TEST) -count=1 ./web >/dev/null || \
 	  .ci/announce.sh 'building the changed web app with Node.js' $(MAKE) web/dist/index.html
 	@$(COMPILE) ./cmd/teleplay
-	@bin/teleplay demo
+	@bin/teleplay demo --tour
 
 texts: ## collects all texts for the translations, lists the missing translations, and checks the others
 	@$(GO) run ./internal/texts/maketexts

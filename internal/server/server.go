@@ -22,6 +22,7 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/apk"
 	"github.com/teleplay/teleplay/internal/apps/dav"
 	"github.com/teleplay/teleplay/internal/apps/stremio"
+	"github.com/teleplay/teleplay/internal/apps/tour"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
@@ -37,6 +38,7 @@ import (
 type Options struct {
 	Version  string // the version of TelePlay
 	NoLimits bool   // turns off the rate limits of the API
+	Tour     string // the URL at which the demo carries out the steps of its tour; "" = there is no tour
 	// LiveCheck returns the handler of the metrics port for LiveCheckPath. pool has the node's bots.
 	LiveCheck func(pool *telegram.Pool) http.Handler
 	// Started is called each time that the node has opened its parts, or begins to wait for a leader. It may be nil.
@@ -236,6 +238,10 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		Checks: map[string]func(context.Context) error{
 			"telegram": func(context.Context) error { return c.checkTelegram(pool) },
 		},
+	}
+	if o.Tour != "" {
+		apiOptions.Protocols = append(apiOptions.Protocols, tour.Protocol(o.Tour, mon.tracker))
+		apiOptions.Web = tour.Announce(apiOptions.Web)
 	}
 	// The tasks in g end when ctx ends. The tasks in streamTasks run until the last stream to a
 	// client has ended, because streams need them.

@@ -17,8 +17,9 @@ import (
 )
 
 type serveCommand struct {
-	UntilEOF bool `name:"until-eof" hidden:"" help:"End when standard input ends."`
-	NoLimits bool `name:"no-limits" hidden:"" help:"Turn off the rate limits of the API."`
+	UntilEOF bool   `name:"until-eof" hidden:"" help:"End when standard input ends."`
+	NoLimits bool   `name:"no-limits" hidden:"" help:"Turn off the rate limits of the API."`
+	Tour     string `hidden:"" help:"Offer the tour of the demo that answers at this URL."`
 }
 
 func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
@@ -65,7 +66,7 @@ func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 	// Streams continue for a while after ctx has ended.
 	defer cli.Background(context.WithoutCancel(ctx), func(ctx context.Context) error { server.TuneGC(ctx); return nil })()
 	started := func() { systemd.NotifyStarted(&s) }
-	return server.Run(ctx, s, ln, server.Options{Version: p.Version, NoLimits: c.NoLimits, LiveCheck: liveCheck, Started: started, Log: log})
+	return server.Run(ctx, s, ln, server.Options{Version: p.Version, NoLimits: c.NoLimits, Tour: c.Tour, LiveCheck: liveCheck, Started: started, Log: log})
 }
 
 type setupCommand struct{}

@@ -50,21 +50,28 @@ func (p demoPost) item(ctx context.Context, control ControlAPI) (_ map[string]an
 
 // Channel returns the control API's path of the channel that can be attached. It creates the channel, without bots, if it is missing.
 func Channel(ctx context.Context, control ControlAPI) (string, error) {
-	type channel struct {
-		ID    int64
-		Title string
-	}
-	var info struct{ Channels []channel }
+	c, err := findOrAddChannel(ctx, control)
+	return c.path(), err
+}
+
+type fakeChannel struct {
+	ID     int64
+	PeerID int64 `json:"peer_id"`
+	Title  string
+}
+
+func (c fakeChannel) path() string { return fmt.Sprint("/channels/", c.ID) }
+
+func findOrAddChannel(ctx context.Context, control ControlAPI) (c fakeChannel, err error) {
+	var info struct{ Channels []fakeChannel }
 	if err := control.Do(ctx, http.MethodGet, "/info", nil, &info); err != nil {
-		return "", err
+		return c, err
 	}
-	var c channel
-	if i := slices.IndexFunc(info.Channels, func(c channel) bool { return c.Title == ChannelTitle }); i >= 0 {
-		c = info.Channels[i]
-	} else if err := control.Do(ctx, http.MethodPost, "/channels", map[string]any{"title": ChannelTitle}, &c); err != nil {
-		return "", err
+	if i := slices.IndexFunc(info.Channels, func(c fakeChannel) bool { return c.Title == ChannelTitle }); i >= 0 {
+		return info.Channels[i], nil
 	}
-	return fmt.Sprint("/channels/", c.ID), nil
+	err = control.Do(ctx, http.MethodPost, "/channels", map[string]any{"title": ChannelTitle}, &c)
+	return c, err
 }
 
 // FillChannel gives the first user a channel with films, unless an earlier start has done so.

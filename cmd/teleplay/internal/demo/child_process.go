@@ -89,6 +89,15 @@ func (c *childProcess) remember(line string) {
 	}
 }
 
+func (c *childProcess) hasEnded() bool {
+	select {
+	case <-c.ended:
+		return true
+	default:
+		return false
+	}
+}
+
 // failure returns the error that a child process has ended unexpectedly, with its exit state and
 // its last lines on stderr.
 func (c *childProcess) failure() error {

@@ -31,6 +31,7 @@ type Command struct {
 	Nodes    int    `default:"1" help:"Number of nodes that share the library; they use consecutive ports."`
 	Bots     int    `default:"4" help:"Number of bots in the fake Telegram; the first is the main bot."`
 	NoLimits bool   `name:"no-limits" help:"Turn off the rate limits of the API, for benchmarks."`
+	Tour     bool   `help:"Start at least three nodes behind a realistic line to Telegram, add a long film, and offer four things to try on Home."`
 	JSON     bool   `name:"json" help:"Print only one line of JSON when the demo is ready."`
 
 	networkFlags `embed:"" group:"Network to Telegram:"`
@@ -80,6 +81,9 @@ func (c *Command) Run(ctx context.Context, p *cli.Program) (err error) {
 	if c.Nodes < 1 || c.Nodes > maxNodes {
 		return cli.Exit(2, fmt.Sprintf("teleplay: --nodes must be from 1 to %d.", maxNodes))
 	}
+	if c.Tour {
+		c.Nodes = max(c.Nodes, tourNodes)
+	}
 	listen, err := c.addresses()
 	if err != nil {
 		return err
@@ -125,6 +129,8 @@ func (c *Command) Run(ctx context.Context, p *cli.Program) (err error) {
 	}
 	if c.JSON {
 		err = json.NewEncoder(p.Stdout).Encode(r)
+	} else if c.Tour {
+		_, err = io.WriteString(p.Stdout, r.tourText())
 	} else {
 		_, err = io.WriteString(p.Stdout, r.String())
 	}
@@ -180,6 +186,7 @@ type demo struct {
 
 	telegram *childProcess
 	nodes    []*demoProcess // the first node is the leader of the demo's cluster
+	tour     *tour          // nil without --tour
 
 	portLocks []io.Closer
 }
@@ -190,12 +197,22 @@ func (d *demo) start(ctx context.Context) (Ready, error) {
 	if err != nil {
 		return Ready{}, err
 	}
+	if d.command.Tour {
+		if d.tour, err = newTour(ctx, d.data); err != nil {
+			return Ready{}, err
+		}
+	}
 	if err := d.startNodes(ctx, tg); err != nil {
 		return Ready{}, err
 	}
 	// The channel comes after the library, so that its films are the newest.
 	if err := FillChannel(ctx, ControlAPI{tg.ControlURL}); err != nil {
 		return Ready{}, err
+	}
+	if d.tour != nil {
+		if err := d.tour.prepare(ctx, tg, d.nodes, d.command.networkFlags); err != nil {
+			return Ready{}, err
+		}
 	}
 	r := Ready{
 		URL: d.nodes[0].URL, LoginURL: strings.TrimSuffix(tg.ControlURL, "/v1") + "/login", ControlURL: tg.ControlURL,
@@ -266,6 +283,9 @@ func (d *demo) wait(ctx context.Context) error {
 // connections to it.
 func (d *demo) stop() {
 	var all sync.WaitGroup
+	if d.tour != nil {
+		all.Go(d.tour.stop)
+	}
 	for _, n := range d.nodes {
 		all.Go(func() { n.stop(stopTimeout / 2) })
 	}

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net/http"
 	"os"
 	"path"
 	"path/filepath"
@@ -90,6 +91,10 @@ func (d *demo) fillLibrary(ctx context.Context, control ControlAPI, tg FakeReady
 			return err
 		}
 	}
+	// The demo has no set-up, and nothing that could be lost.
+	if err := l.API(ctx, http.MethodPatch, "/api/admin/checklist", map[string]any{"dismissed": true}, nil); err != nil {
+		return err
+	}
 	if d.command.Library == "" {
 		if err := l.addPlaylist(ctx, "Film night"); err != nil {
 			return err
@@ -102,21 +107,8 @@ func (d *demo) fillLibrary(ctx context.Context, control ControlAPI, tg FakeReady
 // is not set.
 func (d *demo) filesToSend(ctx context.Context, control ControlAPI) ([]File, error) {
 	if d.command.Library == "" {
-		upload := func(name string) (map[string]any, error) { return uploadBlob(ctx, control, SampleFiles, name) }
-		list, err := FindMedia(SampleFiles, "sample", d.program.Stderr, upload)
-		if err != nil {
-			return nil, err
-		}
-		for _, f := range list {
-			media := f.Message["media"].(map[string]any)
-			cover, err := uploadBlob(ctx, control, coverPictures, fmt.Sprintf("covers/%s.jpg", media["file_name"]))
-			if err == nil {
-				media["thumb"] = cover
-			} else if !errors.Is(err, fs.ErrNotExist) {
-				return nil, err
-			}
-		}
-		return append([]File{LargestFile}, list...), nil // as the oldest file, it is not on Home
+		list, err := embeddedMedia(ctx, control, SampleFiles, "sample")
+		return append([]File{LargestFile}, list...), err // as the oldest file, it is not on Home
 	}
 	root, err := filepath.Abs(d.command.Library)
 	if err != nil {
@@ -129,6 +121,24 @@ func (d *demo) filesToSend(ctx context.Context, control ControlAPI) ([]File, err
 		return nil, cli.Exit(2, "teleplay: --library: there is no directory "+d.command.Library)
 	}
 	return list, err
+}
+
+// embeddedMedia uploads the files in and below a directory of the program to the fake Telegram, with their covers.
+func embeddedMedia(ctx context.Context, control ControlAPI, files embed.FS, root string) ([]File, error) {
+	list, err := FindMedia(files, root, io.Discard, func(name string) (map[string]any, error) { return uploadBlob(ctx, control, files, name) })
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range list {
+		media := f.Message["media"].(map[string]any)
+		cover, err := uploadBlob(ctx, control, coverPictures, fmt.Sprintf("covers/%s.jpg", media["file_name"]))
+		if err == nil {
+			media["thumb"] = cover
+		} else if !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
+	}
+	return list, nil
 }
 
 // uploadBlob uploads a file that is embedded in the program to the fake Telegram. It returns the

@@ -22,6 +22,7 @@ import (
 type demoProcess struct {
 	Node
 	*childProcess
+	start func() (*childProcess, error) // starts another process with the same settings
 }
 
 // addresses returns the addresses of the demo's nodes for browsers: the first node listens at
@@ -135,12 +136,17 @@ func (d *demo) startNode(ctx context.Context, tg FakeReady, listen, secret strin
 	if d.command.NoLimits {
 		args = append(args, "--no-limits")
 	}
+	if d.tour != nil {
+		// With filling, the whole film would be at home after a minute, and no seek could show Telegram.
+		args, env = append(args, "--tour="+d.tour.url), append(env, "FILL=off")
+	}
 	// The node runs in its data directory, so that it does not read the file .env in the directory of the demo.
-	c, err := startChild(name, d.program.Stderr, env, dir, nil, args...)
+	start := func() (*childProcess, error) { return startChild(name, d.program.Stderr, env, dir, nil, args...) }
+	c, err := start()
 	if err != nil {
 		return err
 	}
-	d.nodes = append(d.nodes, &demoProcess{Node{name, url, "http://" + metrics, c.cmd.Process.Pid}, c})
+	d.nodes = append(d.nodes, &demoProcess{Node{name, url, "http://" + metrics, c.cmd.Process.Pid}, c, start})
 	return nil
 }
 

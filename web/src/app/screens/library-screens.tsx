@@ -119,7 +119,24 @@ function ByKey({ kind }: { kind: 'series' | 'album' }) {
 export const loadListScreens = () => import('./list-screens')
 export const loadSettingsScreens = () => import('./settings-screens')
 
-export const Home = () => <HomePage admin={useQuery(meQuery).data?.admin === true} />
+// Home is complete without this part, so it stays if the part cannot be loaded.
+const ForAdmins = lazy(() =>
+  import('./for-admins').then(
+    ({ ForAdmins }) => ({ default: ForAdmins }),
+    () => ({ default: () => <></> }),
+  ),
+)
+
+export function Home() {
+  const admin = useQuery(meQuery).data?.admin === true
+  const tv = useTvLayout()
+  return (
+    <HomePage admin={admin}>
+      <Suspense>{admin && !tv && <ForAdmins />}</Suspense>
+    </HomePage>
+  )
+}
+
 export const Films = () => <WallPage kind="film" me={useQuery(meQuery).data} />
 export const Series = () => <WallPage kind="series" me={useQuery(meQuery).data} />
 export const SeriesByKey = () => <ByKey kind="series" />

@@ -15,3 +15,6 @@ export const loadWatchScreen = () => import('./watch-screen')
 export function away(): never {
   throw unreachable()
 }
+
+/** True if the page is from a node of "teleplay demo --tour". */
+export const hasTour = 'tour' in document.documentElement.dataset

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
 import { LostChannelNotice, LostStorageNotice } from '@/components/ui/lost-channel-notice'
 import { Page } from '@/components/ui/page'
 import { paths, ROOT } from '@/config/paths'
@@ -33,8 +34,8 @@ const favouriteFilesQuery = filesQuery({
   per_page: ROW_LENGTH,
 })
 
-/** What to watch next, and what is new. */
-export function HomePage({ admin }: { admin: boolean }) {
+/** What to watch next, and what is new. The children stand above it, below the alarms. */
+export function HomePage({ admin, children }: { admin: boolean; children?: ReactNode }) {
   const home = useQuery(homeQuery)
   const favourites = useQuery(listRowQuery(FAVOURITES, { limit: ROW_LENGTH }))
   const lacksLists = useQuery(lacksListsQuery).data === true
@@ -106,6 +107,7 @@ export function HomePage({ admin }: { admin: boolean }) {
         ))}
         <OfflineNotice channelLost={losses?.channel_lost} />
         <ChannelNotice channels={scanning} />
+        {children}
         {featured && !tv && <Featured work={featured} />}
         <ShortRows>{drawn.slice(0, 2)}</ShortRows>
         <ShortRows>{drawn.slice(2, 6)}</ShortRows>
