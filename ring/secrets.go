@@ -17,7 +17,7 @@ const minSecret = 32
 // alone. Secrets never appear in logs.
 //
 // While the operator changes the secret, some nodes have the old one and some the new one, and they
-// must understand each other. So there can be two secrets; see docs/OPERATE.md.
+// must understand each other. So there can be two secrets; see docs/HOUSES.md.
 type Secrets struct{ list []string } // the first secret encrypts; data that was encrypted with any of them can be decrypted
 
 // NewSecrets checks CLUSTER_SECRET and CLUSTER_SECRET_NEXT, and returns both as Secrets. Both may

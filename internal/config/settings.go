@@ -52,7 +52,7 @@ type Settings struct {
 	DataDir      filePath   `env:"DATA_DIR" envDefault:"./data" about:"the directory for all data of the node"`
 	DatabaseURL  catalogURL `env:"DATABASE_URL" file:"yes" about:"postgres://USER:PASSWORD@HOST/NAME, a UTF-8 database only for TelePlay, or sqlite:///PATH; default: an SQLite file in DATA_DIR"`
 
-	_ struct{} `part:"HTTPS at home. The Server page saves these by itself; see docs/INSTALL.md"`
+	_ struct{} `part:"HTTPS at home. The Server page saves these by itself; see docs/HTTPS.md"`
 
 	HTTPSName    duckName    `env:"HTTPS_NAME" about:"this node's own name at duckdns.org, like example.duckdns.org; it turns on HTTPS beside plain HTTP, and accepts the terms of Let's Encrypt"`
 	DuckToken    duckToken   `env:"DUCKDNS_TOKEN" file:"yes" about:"the token of your account at duckdns.org"`

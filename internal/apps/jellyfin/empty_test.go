@@ -21,7 +21,7 @@ import (
 
 // documentedEmptyRoutes returns the paths in the manual's table, in lower case.
 func documentedEmptyRoutes(t *testing.T) map[string]bool {
-	page, err := os.ReadFile(apitest.InRepository("docs/DEVICES.md"))
+	page, err := os.ReadFile(apitest.InRepository("docs/JELLYFIN.md"))
 	check.OK(t, err)
 	_, table, _ := strings.Cut(string(page), "| always empty | reason |\n|---|---|\n")
 	table, _, _ = strings.Cut(table, "\n\n")
@@ -100,14 +100,14 @@ func TestManualListsEachEmptyRouteOfJellyfin(t *testing.T) {
 		case !answers:
 			t.Errorf("%s %s refuses each request. Let tryRoute send what it needs.", m.Method, m.Path)
 		case !hasResult && !documented[m.Path]:
-			t.Errorf("%s %s is always empty. Give the reason in docs/DEVICES.md, or add what it lists to newFullLibrary.", m.Method, m.Path)
+			t.Errorf("%s %s is always empty. Give the reason in docs/JELLYFIN.md, or add what it lists to newFullLibrary.", m.Method, m.Path)
 		case !hasResult:
 			empty[m.Path] = true
 		}
 	}
 	for path := range documented {
 		if !empty[path] {
-			t.Errorf("docs/DEVICES.md says that %s is always empty, but it has results or does not exist", path)
+			t.Errorf("docs/JELLYFIN.md says that %s is always empty, but it has results or does not exist", path)
 		}
 	}
 }

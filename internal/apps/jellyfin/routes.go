@@ -130,7 +130,7 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata", getUserData)
 	write("POST", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata", setUserData)
 
-	// docs/DEVICES.md has the reason for each route whose result is always empty.
+	// docs/JELLYFIN.md has the reason for each route whose result is always empty.
 	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /shows/upcoming /studios /artists/{id}/similar
 		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
 		constant(object{"Items": []any{}, "TotalRecordCount": 0, "StartIndex": 0}))

@@ -3,7 +3,7 @@
 //
 // A source is the path from which a user has sent a file. The catalog records it with the file's size and
 // fingerprint, once for each login that has the file, and keeps the record when the file is moved or deleted. It finds
-// the candidates for each file of a client, and Match chooses among them. docs/USE.md has the rules for users.
+// the candidates for each file of a client, and Match chooses among them. docs/UPLOADS.md has the rules for users.
 package sources
 
 import (

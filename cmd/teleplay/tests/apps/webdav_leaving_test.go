@@ -57,7 +57,7 @@ func checkLeaving(f *proctest.Fixture, tree, password string) {
 
 // runLeavingRecipe returns the directory in which the commands have run. The last one must report a failed file.
 func runLeavingRecipe(f *proctest.Fixture, password string) (dir string) {
-	section := proctest.FindAll(f.T, `(?s)# Leave Telegram\n(.*?)(?:\n#|$)`, proctest.ReadRepoFile(f.T, "docs/OPERATE.md"), 1)[0]
+	section := proctest.FindAll(f.T, `(?s)# Leave Telegram\n(.*?)(?:\n#|$)`, proctest.ReadRepoFile(f.T, "docs/MOVING.md"), 1)[0]
 	script := proctest.FindAll(f.T, `((?:\n {4}rclone .*)+)`, section, 1)[0]
 	ctx, cancel := context.WithTimeout(f.T.Context(), wait.Limit)
 	defer cancel()

@@ -19,7 +19,10 @@ import (
 
 // The tests in this file check that the pages for operators name only things that exist.
 
-var operatorPages = []string{"docs/INSTALL.md", "docs/UPGRADE.md", "docs/OPERATE.md", "docs/TROUBLESHOOTING.md", "docs/SECURITY.md"}
+var operatorPages = []string{
+	"docs/INSTALL.md", "docs/HTTPS.md", "docs/UPGRADE.md", "docs/OPERATE.md", "docs/BACKUPS.md", "docs/MOVING.md", "docs/HOUSES.md",
+	"docs/TROUBLESHOOTING.md", "docs/SECURITY.md",
+}
 
 // operatorCode returns the code of the pages for operators, one command or name in each line.
 func operatorCode(t *testing.T) string {
