@@ -69,10 +69,25 @@ func (t *fakeTelegram) fetchedBytesWhenIdle(ctx context.Context) (int64, error) 
 	}
 }
 
+// fetchedDuring calls the function read, and then waits until the bots fetch nothing more from the
+// fake Telegram. It returns how many bytes of files they have fetched since the call of read.
+func (t *fakeTelegram) fetchedDuring(ctx context.Context, read func() error) (n int64, err error) {
+	before, err := t.fetchedBytesWhenIdle(ctx)
+	if err != nil {
+		return 0, err
+	}
+	if err := read(); err != nil {
+		return 0, err
+	}
+	after, err := t.fetchedBytesWhenIdle(ctx)
+	return after - before, err
+}
+
 // download is a getFile call that has ended.
 type download struct {
 	arrived  time.Time
 	document string
+	offset   int64
 	bytes    int64
 }
 
@@ -86,6 +101,7 @@ func (t *fakeTelegram) newDownloads(ctx context.Context) (list []download, err e
 				Bytes int64     `json:"bytes"`
 				Args  struct {
 					Document string `json:"document_id"`
+					Offset   int64  `json:"offset"`
 				} `json:"args"`
 			} `json:"calls"`
 			LastSeq int64 `json:"last_seq"`
@@ -102,7 +118,7 @@ func (t *fakeTelegram) newDownloads(ctx context.Context) (list []download, err e
 			if err != nil {
 				return nil, err
 			}
-			list = append(list, download{c.Date.Add(-took), c.Args.Document, c.Bytes})
+			list = append(list, download{c.Date.Add(-took), c.Args.Document, c.Args.Offset, c.Bytes})
 		}
 	}
 }

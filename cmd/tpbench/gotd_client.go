@@ -34,7 +34,7 @@ type gotdClient struct {
 // newGotdClient connects gotd's client to the fake Telegram. The client gets its own bot and its
 // own film. If lanes > 0, the client also has a pool with that many connections. close ends the
 // client.
-func (t *fakeTelegram) newGotdClient(ctx context.Context, lanes int, seed uint32) (_ *gotdClient, err error) {
+func (t *fakeTelegram) newGotdClient(ctx context.Context, lanes int, seed uint32) (*gotdClient, error) {
 	bots, err := t.unusedBots(ctx, 1)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,20 @@ func (t *fakeTelegram) newGotdClient(ctx context.Context, lanes int, seed uint32
 	if err != nil {
 		return nil, err
 	}
-	k, _ := t.keys.Key(bots[0].ID, t.HomeDC)
+	g, err := t.connectGotd(ctx, bots[0], lanes)
+	if err != nil {
+		return nil, err
+	}
+	g.film = f
+	if g.location, err = g.locate(ctx, t.Channels[0].ID, f.message); err != nil {
+		return nil, errors.Join(err, g.close())
+	}
+	return g, nil
+}
+
+// connectGotd returns a client without a film, for a bot whose auth key is in t.keys.
+func (t *fakeTelegram) connectGotd(ctx context.Context, b bot, lanes int) (*gotdClient, error) {
+	k, _ := t.keys.Key(b.ID, t.HomeDC)
 	key := crypto.Key(k.Value).WithID()
 	storage := new(session.StorageMemory)
 	if err := (&session.Loader{Storage: storage}).Save(ctx, &session.Data{
@@ -59,7 +72,7 @@ func (t *fakeTelegram) newGotdClient(ctx context.Context, lanes int, seed uint32
 	if err != nil {
 		return nil, err
 	}
-	g := &gotdClient{film: f, clock: receiveClock{start: time.Now()}, runResult: make(chan error, 1)}
+	g := &gotdClient{clock: receiveClock{start: time.Now()}, runResult: make(chan error, 1)}
 	c := gotd.NewClient(1, "fake", gotd.Options{
 		// TelePlay's own connections are obfuscated, too, so the comparison is fair.
 		Resolver:   dcs.Plain(dcs.PlainOptions{Dial: g.clock.dial, Obfuscated: true}),
@@ -72,7 +85,11 @@ func (t *fakeTelegram) newGotdClient(ctx context.Context, lanes int, seed uint32
 	ready := make(chan error, 1)
 	go func() {
 		g.runResult <- c.Run(run, func(ctx context.Context) error {
-			ready <- g.findFilm(ctx, c, t.Channels[0].ID, lanes)
+			var err error
+			if lanes > 0 {
+				g.pool, err = c.Pool(int64(lanes))
+			}
+			ready <- err
 			<-ctx.Done()
 			return nil
 		})
@@ -91,36 +108,31 @@ func (t *fakeTelegram) newGotdClient(ctx context.Context, lanes int, seed uint32
 	return g, nil
 }
 
-// findFilm gets the file reference that this bot needs to download the film. If lanes > 0, it also
-// opens a pool with that many connections.
-func (g *gotdClient) findFilm(ctx context.Context, c *gotd.Client, channel int64, lanes int) error {
+// locate returns the location, with the file reference, that this bot needs to download the film in a message.
+func (g *gotdClient) locate(ctx context.Context, channel int64, message int32) (tg.InputFileLocationClass, error) {
 	response, err := g.api.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{
-		Channel: &tg.InputChannel{ChannelID: channel}, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: int(g.film.message)}},
+		Channel: &tg.InputChannel{ChannelID: channel}, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: int(message)}},
 	})
 	if err != nil {
-		return err
+		return nil, err
 	}
 	found, ok := response.(*tg.MessagesChannelMessages)
 	if !ok || len(found.Messages) != 1 {
-		return errors.New("gotd's client did not get the film's message from the storage channel")
+		return nil, errors.New("gotd's client did not get the film's message from the storage channel")
 	}
 	m, _ := found.Messages[0].(*tg.Message)
 	if m == nil {
-		return errors.New("the film's message in the storage channel is empty")
+		return nil, errors.New("the film's message in the storage channel is empty")
 	}
 	media, _ := m.Media.(*tg.MessageMediaDocument)
 	if media == nil {
-		return errors.New("the film's message in the storage channel has no document")
+		return nil, errors.New("the film's message in the storage channel has no document")
 	}
 	d, ok := media.Document.AsNotEmpty()
 	if !ok {
-		return errors.New("the response has no data about the film's file (documentEmpty)")
+		return nil, errors.New("the response has no data about the film's file (documentEmpty)")
 	}
-	g.location = d.AsInputDocumentFileLocation("")
-	if lanes > 0 {
-		g.pool, err = c.Pool(int64(lanes))
-	}
-	return err
+	return d.AsInputDocumentFileLocation(""), nil
 }
 
 func (g *gotdClient) close() error {
@@ -144,7 +156,7 @@ func (g *gotdClient) timeCall(ctx context.Context, length int) (took, arrived ti
 		return 0, 0, err
 	}
 	began := time.Now()
-	b, err := g.getFile(ctx, g.api, id, length)
+	b, err := getFile(ctx, g.api, g.location, id.Offset(), length, length)
 	took, arrived = time.Since(began), g.clock.lastReceived().Sub(began)
 	if err != nil {
 		return 0, 0, err
@@ -152,15 +164,15 @@ func (g *gotdClient) timeCall(ctx context.Context, length int) (took, arrived ti
 	return took, arrived, g.film.seed.check(id.Offset(), b)
 }
 
-// getFile reads the first length bytes of a chunk with one upload.getFile call.
-func (g *gotdClient) getFile(ctx context.Context, api *tg.Client, id teleplay.ChunkID, length int) ([]byte, error) {
-	response, err := api.UploadGetFile(ctx, &tg.UploadGetFileRequest{Precise: true, Location: g.location, Offset: id.Offset(), Limit: length})
+// getFile asks for limit bytes with one upload.getFile call. It fails unless it gets length bytes, which are fewer at the end of a file.
+func getFile(ctx context.Context, api *tg.Client, location tg.InputFileLocationClass, offset int64, limit, length int) ([]byte, error) {
+	response, err := api.UploadGetFile(ctx, &tg.UploadGetFileRequest{Precise: true, Location: location, Offset: offset, Limit: limit})
 	if err != nil {
 		return nil, err
 	}
 	file, ok := response.(*tg.UploadFile)
 	if !ok || len(file.Bytes) != length {
-		return nil, fmt.Errorf("chunk %v: Telegram's response does not have the requested %d bytes", id, length)
+		return nil, fmt.Errorf("offset %d: Telegram's response does not have the expected %d bytes", offset, length)
 	}
 	return file.Bytes, nil
 }
@@ -192,7 +204,7 @@ func (g *gotdClient) readChunks(ctx context.Context, n, lanes int) ([]gotdChunk,
 		workers.Go(func() {
 			for chunk := range next {
 				var err error
-				if chunk.data, err = g.getFile(ctx, api, chunk.id, teleplay.ChunkSize); err != nil {
+				if chunk.data, err = getFile(ctx, api, g.location, chunk.id.Offset(), teleplay.ChunkSize, teleplay.ChunkSize); err != nil {
 					cancel(err)
 					return
 				}

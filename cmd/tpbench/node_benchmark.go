@@ -104,16 +104,6 @@ func (r *nodeRun) uploadNewFile(ctx context.Context, size int64) (*libraryFile, 
 	return r.uploadFile(ctx, r.seed, size)
 }
 
-// fetchedDuring calls the function read, and then waits until the nodes fetch nothing more from the
-// fake Telegram. It returns how many bytes of files all nodes have fetched since the call of read.
-func (r *nodeRun) fetchedDuring(ctx context.Context, read func() error) (n int64, err error) {
-	before, err := r.telegram.fetchedBytesWhenIdle(ctx)
-	if err != nil {
-		return 0, err
-	}
-	if err := read(); err != nil {
-		return 0, err
-	}
-	after, err := r.telegram.fetchedBytesWhenIdle(ctx)
-	return after - before, err
+func (r *nodeRun) fetchedDuring(ctx context.Context, read func() error) (int64, error) {
+	return r.telegram.fetchedDuring(ctx, read)
 }

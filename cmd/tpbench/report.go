@@ -32,10 +32,8 @@ func (o outputFlags) withTimeout(ctx context.Context) (context.Context, context.
 // remain when measure fails. Before measure returns, it must stop all processes and goroutines that
 // it has started.
 func (o outputFlags) runAndReport(ctx context.Context, measure func(context.Context) (*report, error)) error {
-	if o.JSON != "" {
-		if err := os.Remove(o.JSON); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return err
-		}
+	if err := removeOldOutput(o.JSON); err != nil {
+		return err
 	}
 	ctx, stop := o.withTimeout(ctx)
 	defer stop()
@@ -44,6 +42,17 @@ func (o outputFlags) runAndReport(ctx context.Context, measure func(context.Cont
 		return errors.Join(err, context.Cause(ctx)) // after the time limit, err often only says that a connection is closed
 	}
 	return r.write(os.Stdout, o)
+}
+
+// removeOldOutput deletes the file of an earlier run, if there is one. name may be "".
+func removeOldOutput(name string) error {
+	if name == "" {
+		return nil
+	}
+	if err := os.Remove(name); !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	return nil
 }
 
 // report has the results of one run of a benchmark. The flag --json writes them to a file in this
