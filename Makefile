@@ -57,8 +57,8 @@ SOAKS := soak-contract soak-race soak-long soak-e2e soak-android
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
 # nginx is a part of serve, and screens-sqlite one of screens.
-bench: BENCHES := storm cluster nginx upload small screens-sqlite
-bench-all: BENCHES := fake cold sustained cpu trouble storm memory cluster serve evening small upload policy settle catalog screens go processes browser android
+bench: BENCHES := proxy storm cluster nginx upload small screens-sqlite
+bench-all: BENCHES := fake cold sustained cpu trouble proxy storm memory cluster serve evening small upload policy settle catalog screens go processes browser android
 
 help: ## prints this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -330,6 +330,9 @@ bench-nginx:
 	@.ci/deps.sh nginx iproute2
 	@bin/tpbench serve plain --json bin/bench/nginx.json
 
+bench-proxy:
+	@bin/tpbench proxy --json bin/bench/proxy.json --chart bin/bench/proxy.svg
+
 bench-settle:
 	@.ci/deps.sh sqlite3
 	@bin/tpbench settle --json bin/bench/settle.json
@@ -343,7 +346,7 @@ bin/teleplay-released:
 	@cd bin/released && $(GO) build -gcflags=all=-dwarf=false -buildvcs=false -ldflags="-s -w" -o ../teleplay-released ./cmd/teleplay
 	@rm -rf bin/released
 
-.PHONY: bench-all bench-nginx bench-screens-sqlite bench-settle
+.PHONY: bench-all bench-nginx bench-proxy bench-screens-sqlite bench-settle
 
 bench-%:
 	@bin/tpbench $* --json bin/bench/$*.json

@@ -27,6 +27,7 @@ const (
 	ofBareCall    = "× a bare call to Telegram"
 	ofGotd        = "× gotd's client"
 	ofPlainServer = "× the plain server"
+	ofProxy       = "× the plain proxy"
 	ofRelay       = "× the TLS relay"
 	ofAPIStream   = "× /api/stream"
 	ofSliceCache  = "× nginx's slice cache"
@@ -41,6 +42,8 @@ const (
 //
 // cpu_of_stock, serve_uncached and serve_without_disk depend on the processor. Their limits are for a Xeon without SHA instructions.
 // Both uploaders of upload_of_gotd fill the line, so their ratio is near 1.
+//
+// proxy_baseline is the time of the plain proxy's seek. Its limit shows that nothing slowed the baseline down.
 //
 // The limits that end in _filled show that the site was filling while the other viewer was measured.
 var limits = map[string]figureLimit{
@@ -61,6 +64,11 @@ var limits = map[string]figureLimit{
 	"trouble_wrong_bytes":          {limit: 0, unit: "B"},
 	"fake_timing_warm":             {limit: 0.2, unit: roundTrips},
 	"fake_timing_idle":             {limit: 0.2, unit: roundTrips},
+	"proxy_wrong_bytes":            {limit: 0, unit: "B"},
+	"proxy_first_seek":             {limit: 0.35, unit: ofProxy},
+	"proxy_repeated_seek":          {limit: 0.7, unit: "% of the plain proxy's time"},
+	"proxy_three_viewers":          {limit: 1.05, unit: "× the film"},
+	"proxy_baseline":               {limit: 1.3, unit: ofConnections},
 	"storm_wrong_bytes":            {limit: 0, unit: "B"},
 	"storm_cached_first_byte_p95":  {limit: 2.3, unit: ofPlainServer},
 	"storm_cold_first_byte_p50":    {limit: 1.11, unit: ofBareCall},

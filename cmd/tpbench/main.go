@@ -3,8 +3,8 @@
 //
 // The benchmark policy only simulates reads of a cache. All other benchmarks start a fake Telegram
 // as a separate process. The benchmarks cold, sustained, cpu and trouble run TelePlay's download
-// code (telegram.Pool) in the process of tpbench. The benchmarks storm, memory, cluster, serve, evening, small, settle and
-// upload start complete nodes as processes. The benchmarks cold, sustained, cpu, fake and upload also use the
+// code (telegram.Pool) in the process of tpbench. The benchmarks proxy, storm, memory, cluster, serve, evening, small, settle and
+// upload start complete nodes as processes. The benchmarks cold, sustained, cpu, fake, proxy and upload also use the
 // client of the Telegram library gotd.
 //
 // A benchmark prints a table of its figures. A run with at least the default load also compares
@@ -27,6 +27,7 @@ type commands struct {
 	Sustained sustainedCommand `cmd:"" help:"Measures the throughput of a long download from Telegram, also relative to the rate of the connections."`
 	CPU       cpuCommand       `cmd:"" name:"cpu" help:"Measures the CPU time and allocated memory for each byte that is downloaded from Telegram, on a network without delays."`
 	Trouble   troubleCommand   `cmd:"" help:"Measures the longest pause in a stream while Telegram's file references expire and Telegram tells a bot to wait."`
+	Proxy     proxyCommand     `cmd:"" help:"Compares a node with a plain proxy that has no cache: a first seek, the same seek again, and what three viewers of one film fetch."`
 	Storm     stormCommand     `cmd:"" help:"Measures a node with many viewers: seeks, uncached films that several viewers read at once, throughput from memory, and a restart."`
 	Memory    memoryCommand    `cmd:"" help:"Measures a node's memory while viewers pause or stop reading and while its cache is full, and when the node stops downloading after a viewer has left."`
 	Cluster   clusterCommand   `cmd:"" help:"Measures several nodes: what they fetch from Telegram, how fast they read from each other, and how much their caches hold together."`
