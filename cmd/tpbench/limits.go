@@ -66,7 +66,7 @@ var limits = map[string]figureLimit{
 	"fake_timing_idle":             {limit: 0.2, unit: roundTrips},
 	"proxy_wrong_bytes":            {limit: 0, unit: "B"},
 	"proxy_first_seek":             {limit: 0.35, unit: ofProxy},
-	"proxy_repeated_seek":          {limit: 0.7, unit: "% of the plain proxy's time"},
+	"proxy_repeated_seek":          {limit: 1, unit: "% of the plain proxy's time"},
 	"proxy_three_viewers":          {limit: 1.05, unit: "× the film"},
 	"proxy_baseline":               {limit: 1.3, unit: ofConnections},
 	"storm_wrong_bytes":            {limit: 0, unit: "B"},

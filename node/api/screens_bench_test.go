@@ -48,8 +48,10 @@ type screen struct {
 }
 
 // BenchmarkScreens sends the requests of each screen to two servers in turn, whose libraries have 10,000 and 100,000 files.
-// It measures the CPU time of client, server and database together, without garbage collection. A cell is a screen for
-// one person after one kind of change. This measures four cells, and builds the libraries only in its first run:
+// It measures the CPU time of client, server and database together, without garbage collection and without the grouping that
+// follows a change. The screens are those of the web app, the Android app, Jellyfin's apps, Stremio and WebDAV. A cell is a screen for
+// an adult, a member or a child with an age limit: unchanged, or after a saved position, a new film or a move.
+// This measures four cells, and builds the libraries only in its first run:
 //
 //	go test ./node/api -run '^$' -benchtime 1x -bench Screens/sqlite/home/child -screen-libraries /var/tmp/screens
 func BenchmarkScreens(b *testing.B) {
