@@ -211,11 +211,12 @@ func (r *proxyRun) addResults() {
 }
 
 func (r *proxyRun) chart() barChart {
+	picture := fmt.Sprintf("time to the first %d KiB", pictureBytes>>10)
 	return barChart{
 		title: "TelePlay and a plain proxy without a cache (shorter is better)",
 		names: [2]string{r.node.name, r.proxy.name},
 		groups: []barGroup{
-			{"First seek", fmt.Sprintf("time to the first %d KiB", pictureBytes>>10), "ms", [2]float64{r.node.firstSeeks.median(), r.proxy.firstSeeks.median()}},
+			{"First seek", picture, "ms", [2]float64{r.node.firstSeeks.median(), r.proxy.firstSeeks.median()}},
 			{"The same seek again", "a few seconds later", "ms", [2]float64{r.node.repeatedSeeks.median(), r.proxy.repeatedSeeks.median()}},
 			{"Three viewers, one film", "fetched from Telegram", "× the film", [2]float64{r.node.fetched, r.proxy.fetched}},
 		},

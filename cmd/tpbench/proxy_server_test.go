@@ -52,7 +52,8 @@ func TestProxyFetchesTheWholeChunksOfARange(t *testing.T) {
 		}
 		slices.Sort(chunks)
 		if w.Code != status || int64(w.Body.Len()) != c.to-c.from || !slices.Equal(chunks, c.chunks) {
-			t.Errorf("%q: got status %d and %d bytes of the chunks %v, want %d and %d of %v", c.header, w.Code, w.Body.Len(), chunks, status, c.to-c.from, c.chunks)
+			t.Errorf("%q: got status %d and %d bytes of the chunks %v, want %d and %d of %v",
+				c.header, w.Code, w.Body.Len(), chunks, status, c.to-c.from, c.chunks)
 		}
 		if err := seed.check(c.from, w.Body.Bytes()); err != nil {
 			t.Errorf("%q: %v", c.header, err)
