@@ -130,12 +130,11 @@ func readText(t *testing.T, file string) string {
 func TestPagesAreShort(t *testing.T) {
 	inRoot(t)
 	const maxWords = 2_500
-	exempt := []string{"docs/USE.md", "docs/OPERATE.md"} // until they are split by task
 	for _, page := range projectFiles(t, `\.md$`) {
 		if strings.HasSuffix(page, "/README.md") {
 			continue // a reference beside its code
 		}
-		if words := len(strings.Fields(readText(t, page))); words > maxWords && !slices.Contains(exempt, page) {
+		if words := len(strings.Fields(readText(t, page))); words > maxWords {
 			t.Errorf("%s has %d words, want at most %d: remove a topic, or give it a page of its own", page, words, maxWords)
 		}
 	}
