@@ -102,6 +102,14 @@ demo: ## starts a tour of a sample library, with three nodes and a fake Telegram
 	@$(COMPILE) ./cmd/teleplay
 	@bin/teleplay demo --tour
 
+ANDROID_PICTURES := tv-library-home:tv-home tv-library-series:tv-series 360x780-library-home:phone
+
+pictures: build programs ## draws the pictures in docs/ again, from the demo
+	@cd web && $(NPM) exec -- playwright test --config e2e/pictures
+	@$(MAVEN) --quiet --projects tools,sim --also-make -Dpictures package -Dsurefire.failIfNoSpecifiedTests=false \
+	  '-Dtest=LooksTest#pictures of a television+pictures of a phone'
+	@for pair in $(ANDROID_PICTURES); do cp "android/sim/target/screens/$${pair%:*}.png" "docs/android-$${pair#*:}.png"; done
+
 texts: ## collects all texts for the translations, lists the missing translations, and checks the others
 	@$(GO) run ./internal/texts/maketexts
 
@@ -354,7 +362,7 @@ bench-%:
 clean: ## removes all build output
 	@rm -rf bin .venv web/node_modules android/*/target && find web/dist -mindepth 1 ! -name .gitkeep -delete
 
-.PHONY: test-platforms platforms-webkit lint-windows
+.PHONY: pictures test-platforms platforms-webkit lint-windows
 .PHONY: lint-workflows test-media test-honesty check-android check-android-nodes format-android apk apk-test android-preview web-archive package package-test image-test
 .PHONY: goflags web test-android soak-contract soak-race soak-long soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean

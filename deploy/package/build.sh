@@ -52,7 +52,7 @@ for platform; do
     -ldflags="-s -w -X main.packageVersion=v$version" -o "$files/$program" ./cmd/teleplay
   programs+=("$files/$program")
   "${target[@]}" node deploy/package/licenses.mjs "$source" >"$files/THIRD-PARTY-LICENSES.txt"
-  install -m 0644 LICENSE README.md docs/{INSTALL,USE}.md "$files"
+  install -m 0644 LICENSE README.md docs/{START,INSTALL,USE,ADD,FAMILY}.md "$files"
   install -m 0644 .env.example "$files/env.example"
   [ ! -f "$apk" ] || install -m 0644 "$apk" "$files"
   if [ "$os" = windows ]; then
