@@ -4,13 +4,18 @@ import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { Demo, SAMPLES } from '../demo'
 import { LoneNode } from '../lone-node'
-import { pictures, plays } from '../screen'
+import { plays } from '../screen'
 
 // Draws the pictures of README and the manual into docs/.
 
 async function save(page: Page, name: string) {
   await expect(page.locator('main[aria-busy=true]')).toHaveCount(0)
-  await expect.poll(() => pictures(page)).toBe(true)
+  await page.waitForFunction(() =>
+    Array.from(document.images).every((image) => {
+      const { top, bottom, left } = image.getBoundingClientRect()
+      return image.complete || bottom < 0 || top > innerHeight || left > innerWidth
+    }),
+  )
   const path = join(import.meta.dirname, '../../../docs', `${name}.png`)
   await page.screenshot({ path, animations: 'disabled' })
 }
@@ -53,7 +58,7 @@ test('the tour, the library, the Server page, the bot and a television', async (
     await page.goto(`${url}/series`)
     await poster('Northern Waters').click()
     await expect(page.getByText('The Lighthouse').first()).toBeVisible()
-    await expect(page.locator('[data-blurred]')).toHaveCount(0) // the backdrop is read last
+    await expect(page.locator('main img[src*=backdrop]')).toBeVisible() // it is read last
     await save(page, 'series')
 
     await page.goto(`${url}/films`)
@@ -67,10 +72,11 @@ test('the tour, the library, the Server page, the bot and a television', async (
     await save(page, 'phone')
 
     await page.setViewportSize({ width: 480, height: 800 })
-    await demo.say('night tram')
+    await demo.say('slow orbit')
     await page.goto(new URL(control_url).origin)
     await page.getByRole('button', { name: '@teleplay_bot' }).click()
-    await expect(page.locator('.msg').last()).toContainText('Night Tram (2023)')
+    await expect(page.locator('.msg').last()).toContainText('Slow Orbit (2022)')
+    await page.mouse.move(0, 0)
     await save(page, 'bot')
 
     await page.setViewportSize({ width: 1280, height: 720 })

@@ -5,7 +5,7 @@ import { otherNodesQuery } from '@/lib/other-nodes'
 
 /** Lets the app and its player use another node, as they would after a failure. */
 export async function goToNode(client: QueryClient, url: string): Promise<void> {
-  await client.fetchQuery(otherNodesQuery) // the login for other nodes
+  await client.query(otherNodesQuery) // the login for other nodes
   nodes.be(url === location.origin ? HOME : url)
 }
 

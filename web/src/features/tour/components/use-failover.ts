@@ -26,13 +26,13 @@ export function useFailover(
 ): Failover {
   const [state, setState] = useState<Failover>({})
   const client = useQueryClient()
-  const run = useEffectEvent(async (signal: AbortSignal) => {
+  const run = useEffectEvent(async (signal: AbortSignal, show: (state: Failover) => void) => {
     await afterPlaying(media, SECONDS_BEFORE, signal)
     const meter = new StandMeter(media.currentTime, performance.now())
     const timer = setInterval(() => meter.note(media.currentTime, performance.now()), 20)
     try {
       await killFollower(client)
-      setState({ killed: true })
+      show({ killed: true })
       await afterPlaying(media, SECONDS_AFTER, signal)
       onSeek(media.currentTime + JUMP)
       while (media.currentSrc.startsWith(`${url}/`)) await pause(50, signal)
@@ -40,11 +40,11 @@ export function useFailover(
     } finally {
       clearInterval(timer)
     }
-    setState({ killed: true, moved: { node: await nameOfNode(signal), stood: meter.longest } })
+    show({ killed: true, moved: { node: await nameOfNode(signal), stood: meter.longest } })
   })
   useEffect(() => {
     const left = new AbortController()
-    run(left.signal).catch((error: unknown) => left.signal.aborted || toastError(error))
+    run(left.signal, setState).catch((error: unknown) => left.signal.aborted || toastError(error))
     return () => left.abort()
   }, [])
   return state
