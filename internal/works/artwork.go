@@ -2,9 +2,11 @@ package works
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works/title"
@@ -48,6 +50,14 @@ func readArtwork(stem string) artwork {
 		return artwork{of: stem, label: ArtworkPoster}
 	}
 	return artwork{}
+}
+
+// IsLogo reports whether a picture's name is that of the title of a whole work as artwork, such as "clearlogo.png"
+// or "Heat (1995)-logo.png". Other formats than PNG are usually not transparent.
+func IsLogo(name string) bool {
+	stem, _ := splitExtension(name)
+	a := readArtwork(stem)
+	return strings.EqualFold(path.Ext(name), ".png") && (a.word == "clearlogo" || a.word == "logo") && !seasonName.MatchString(a.of)
 }
 
 // lastRank is the rank of pictures that count only if no other one has their label.

@@ -24,6 +24,7 @@ type Work struct {
 	AudienceRating float64 // up to 10; 0 = unknown
 
 	Poster, Backdrop string // ETags of the pictures; "" = the work has none
+	Logo             string // the same for its title as a picture
 	Cover            int32  // id of one of its playable files that has a thumbnail; 0 = none has
 
 	Favorite, WatchLater bool // true = that list of the user has the work

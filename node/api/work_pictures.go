@@ -26,6 +26,9 @@ func (workDetailRoutes) serveWorkPicture(ctx context.Context, q *request, id int
 		cacheControl = "private, max-age=604800"
 	}
 	sendJPEG(q, picture, cacheControl)
+	if name == details.Logo && q.Response.StatusCode() == 200 {
+		q.SetContentType("image/png")
+	}
 	return nil
 }
 

@@ -11,6 +11,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 func TestPicturesOfWorks(t *testing.T) {
@@ -30,6 +32,18 @@ func TestPicturesOfWorks(t *testing.T) {
 	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: work + "/pictures/backdrop", Token: token})
 	srv.WantError(404, "not_found", apitest.Call{Method: "GET", Path: url, Token: srv.Login(srv.Bob).AccessToken})
 	srv.WantError(401, "unauthenticated", apitest.Call{Method: "GET", Path: url})
+}
+
+func TestLogoOfAWork(t *testing.T) {
+	srv := newTestServer(t)
+	token, id := srv.Login(srv.Ada).AccessToken, srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000}))
+	r := details.Result{Pictures: []details.Picture{{Name: details.Logo, Origin: "test", JPEG: []byte("png")}}}
+	check.OK(t, srv.DB.Works().Details().Store(t.Context(), details.Task{Work: id}, r))
+	url := apitest.Decode[struct {
+		URL string `json:"logo_url"`
+	}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/works/" + apitest.Itoa(id), Token: token})).URL
+	got := srv.WantStatus(200, apitest.Call{Method: "GET", Path: url, Token: token})
+	check.Equal(t, string(got.Bytes)+" "+got.Header.Get("Content-Type"), "png image/png")
 }
 
 func TestAgeOfAWork(t *testing.T) {

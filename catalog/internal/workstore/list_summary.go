@@ -165,6 +165,8 @@ func (r workReader) addDetails(rows []works.Work, private map[int32]bool) error 
 			byID[id].Poster = value
 		case name == "backdrop":
 			byID[id].Backdrop = value
+		case name == "logo":
+			byID[id].Logo = value
 		case name == "rating":
 			byID[id].AudienceRating = number
 		default:
@@ -173,7 +175,7 @@ func (r workReader) addDetails(rows []works.Work, private map[int32]bool) error 
 		return id, err
 	}, `SELECT work_id, 'genre', genre, position FROM work_genres WHERE `+listed+`
 		UNION ALL SELECT id, 'rating', '', audience_rating FROM works WHERE audience_rating > 0 AND `+r.t.DB.Dialect.InList("id", "$1")+`
-		UNION ALL SELECT work_id, name, etag, 0 FROM work_pictures WHERE `+listed+` AND name IN ('poster', 'backdrop') ORDER BY 4`,
+		UNION ALL SELECT work_id, name, etag, 0 FROM work_pictures WHERE `+listed+` AND name IN ('poster', 'backdrop', 'logo') ORDER BY 4`,
 		sqldb.JSONList(workIDs(rows)...))
 	if err != nil {
 		return err

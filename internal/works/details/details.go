@@ -53,6 +53,7 @@ const (
 const (
 	Poster   = "poster"
 	Backdrop = "backdrop"
+	Logo     = "logo" // the title as a transparent PNG
 )
 
 // Lookup asks providers. Only one goroutine of the worker calls it.

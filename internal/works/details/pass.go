@@ -198,6 +198,11 @@ func limited[T any](ctx context.Context, f func(context.Context) (T, error)) (_ 
 
 // companions returns the files with this role that belong to the whole work; those of one of its videos come first.
 func (p *pass) companions(role teleplay.Role) []File {
+	return p.ofWholeWork(func(f File) bool { return f.Place.Role == role && f.Place.Label != works.ArtworkOther })
+}
+
+// ofWholeWork does the same for any condition.
+func (p *pass) ofWholeWork(wanted func(File) bool) []File {
 	isFilm := map[int32]bool{}
 	for _, f := range p.task.Files {
 		isFilm[f.ID] = f.Place.Role == teleplay.RoleVersion || f.Place.Role == teleplay.RolePart
@@ -205,7 +210,7 @@ func (p *pass) companions(role teleplay.Role) []File {
 	var ofVideo, ofWork []File
 	for _, f := range p.task.Files {
 		switch {
-		case f.Place.Role != role || f.Place.Label == works.ArtworkOther:
+		case !wanted(f):
 		case isFilm[f.Place.Of]:
 			ofVideo = append(ofVideo, f)
 		case f.Place.Of == 0:

@@ -32,7 +32,15 @@ type wantedPicture struct {
 	urlFirst bool
 }
 
-// workPictures returns where the poster and the backdrop may come from.
+// scaled returns the picture as it is stored.
+func (w wantedPicture) scaled(ctx context.Context, data []byte) ([]byte, error) {
+	if w.name == Logo {
+		return scaledLogo(data, w.side)
+	}
+	return thumbnail.Scaled(ctx, data, w.side, maxPictureBytes)
+}
+
+// workPictures returns where the poster, the backdrop and the logo may come from.
 func (p *pass) workPictures(found Details) (wanted []wantedPicture) {
 	byLabel := map[string][]File{}
 	for _, f := range p.companions(teleplay.RoleArtwork) {
@@ -52,6 +60,7 @@ func (p *pass) workPictures(found Details) (wanted []wantedPicture) {
 		want(Poster, posterSide, posters)
 	}
 	want(Backdrop, backdropSide, slices.Concat(byLabel[works.ArtworkBackdrop], byLabel[works.ArtworkThumb]))
+	want(Logo, logoSide, p.logos())
 	return wanted
 }
 
@@ -112,7 +121,7 @@ func (p *pass) picture(ctx context.Context, w wantedPicture) (_ Picture, ok bool
 				data, err = p.ReadFile(ctx, f.File)
 			}
 			if err == nil {
-				if data, err = thumbnail.Scaled(ctx, data, w.side, maxPictureBytes); err != nil {
+				if data, err = w.scaled(ctx, data); err != nil {
 					err = wording.Fail(teleplay.ErrInvalid, "", wording.Sentences(texts.FromKey(err.Error()), adviceReplace))
 				}
 			}

@@ -97,7 +97,7 @@ type Text struct {
 type Picture struct {
 	Name   string
 	Origin string // the file or the URL from which it is made; Task.Origins has the stored ones by their names
-	JPEG   []byte // nil = the stored picture stays
+	JPEG   []byte // a PNG for Logo; nil = the stored picture stays
 }
 
 // EpisodePicture returns the name of the picture for the file of an episode.

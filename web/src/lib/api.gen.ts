@@ -1025,6 +1025,8 @@ export interface Schemas {
     duration: number | null
     poster_url: string | null
     backdrop_url: string | null
+    /** The title as a transparent picture, from a file such as clearlogo.png. Absent if the work has none. */
+    logo_url?: string
     /** A frame of a video, or the cover of a song. */
     thumbnail_url: string | null
     /** What the file to play contains. */
@@ -1112,6 +1114,8 @@ export interface Schemas {
     duration: number | null
     poster_url: string | null
     backdrop_url: string | null
+    /** The title as a transparent picture, from a file such as clearlogo.png. Absent if the work has none. */
+    logo_url?: string
     /** A frame of a video, or the cover of a song. */
     thumbnail_url: string | null
     /** What the file to play contains. */
@@ -2780,7 +2784,7 @@ export interface Operations {
     body: Schemas['DescribeWork']
     answer: undefined
   }
-  /** Get a picture of a work. Take its URL from poster_url, backdrop_url or picture_url. */
+  /** Get a picture of a work. Take its URL from poster_url, backdrop_url, logo_url or picture_url. */
   'GET /api/works/{id}/pictures/{name}': {
     path: { id: number; name: string }
     query: { v?: string }

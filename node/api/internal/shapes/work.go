@@ -22,6 +22,7 @@ type Work struct {
 	Duration        *float64          `json:"duration"`
 	PosterURL       *string           `json:"poster_url"`
 	BackdropURL     *string           `json:"backdrop_url"`
+	LogoURL         *string           `json:"logo_url,omitempty"`
 	ThumbnailURL    *string           `json:"thumbnail_url"`
 	Media           *media            `json:"media"`
 	AudienceRating  float64           `json:"audience_rating"`
@@ -51,6 +52,7 @@ func (m Maker) Work(w works.Work) Work {
 		AudienceRating:  w.AudienceRating,
 		PosterURL:       WorkPicturePath(w.ID, "poster", w.Poster),
 		BackdropURL:     WorkPicturePath(w.ID, "backdrop", w.Backdrop),
+		LogoURL:         WorkPicturePath(w.ID, "logo", w.Logo),
 		Watched:         w.Watched,
 		Favorite:        w.Favorite,
 		WatchLater:      w.WatchLater,
