@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { expect } from '@playwright/test'
 import { button, household, test } from './app'
 import { check } from './axe'
-import { SAMPLES } from './demo'
+import { encode, SAMPLES } from './demo'
 import { film, sentFile } from './household'
 import { Media } from './media'
 
@@ -11,10 +11,14 @@ test.afterAll(() => media.remove())
 
 const home = household(async ({ owner }) => {
   const nfo = '<episodedetails><title>Roots</title><playcount>1</playcount></episodedetails>'
+  const logo = join(media.dir, 'clearlogo.png')
+  const bar = 'color=orange:s=600x160,format=rgba,pad=800:310:100:76:black@0'
+  encode(logo, `-v error -f lavfi -i ${bar} -frames:v 1`.split(' '))
   const files = [
     ...['S01E01', 'S01E02', 'S02E01'].map((number) => film(`Moss ${number}.mp4`)),
     sentFile(media.write('Moss S01E01.nfo', nfo)),
     sentFile(join(SAMPLES, 'Pictures/Dusk.jpg'), 'poster.jpg'),
+    sentFile(logo),
   ]
   await owner.send(files, await owner.addFolder('Moss'))
   await expect
@@ -39,4 +43,15 @@ test('a person takes over a watched mark, and the bot offers the next episode', 
   expect(JSON.stringify(card)).toContain('▶ Play S1 E2')
   await demo.press(card, 'S2')
   await expect.poll(async () => JSON.stringify(await demo.again(card))).toContain('S2 E1')
+})
+
+test('the logo of a series stands for its title, on Home and on its page', async ({ page }) => {
+  await home().owner.open(page, '/')
+  const logo = (level: number) => page.getByRole('heading', { name: 'Moss', level }).locator('img')
+  await expect(logo(2)).toBeVisible()
+  await check(page, 'Home with a logo')
+  await page.getByRole('link', { name: 'More info' }).click()
+  await expect(logo(1)).toBeVisible()
+  await expect(logo(1)).toHaveJSProperty('naturalWidth', 600)
+  await check(page, 'series with a logo')
 })

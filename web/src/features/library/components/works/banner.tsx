@@ -14,10 +14,11 @@ import { lossMarkOf } from '@/lib/storage'
 import { cardTexts, seriesTexts } from '@/lib/texts/library'
 import { workTexts as texts } from '@/lib/texts/works'
 import { workEntry } from '../../core/item'
-import { lengthOf, titleOfWork, type Work } from '../../core/work'
+import { lengthOf, type Work } from '../../core/work'
 import { WorkPoster } from '../cards/work-poster'
 import { useTools } from '../tools/tools'
 import tvStyles from './tv-banner.module.css'
+import { WorkTitle } from './work-title'
 import styles from './works.module.css'
 
 /** A dark panel with the backdrop of a work. Without one, it has the colours of another picture. */
@@ -51,7 +52,6 @@ interface PosterBannerProps {
 
 /** The top of a work's page: the backdrop with the poster or the cover, and the title. */
 export function PosterBanner({ work, children }: PosterBannerProps) {
-  const title = titleOfWork(work)
   const { cards } = useTools()
   const tv = useTvLayout()
   const poster = (
@@ -63,9 +63,7 @@ export function PosterBanner({ work, children }: PosterBannerProps) {
   )
   const about = (
     <div className={styles.about}>
-      <h1 className={styles.title} data-long={title.length > 32 || undefined}>
-        <bdi>{title}</bdi>
-      </h1>
+      <WorkTitle work={work} heading="h1" />
       {children}
     </div>
   )

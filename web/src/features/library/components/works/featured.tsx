@@ -8,6 +8,7 @@ import { workQuery } from '../../api/works'
 import { type Work, workAddress } from '../../core/work'
 import { WorkPoster } from '../cards/work-poster'
 import { Banner, PlayLink, WorkFacts } from './banner'
+import { WorkTitle } from './work-title'
 import styles from './works.module.css'
 
 /** The banner of Home. Its height does not depend on the plot, which arrives later. */
@@ -17,9 +18,7 @@ export function Featured({ work }: { work: Work }) {
     <Banner work={work} className={styles.featured} aria-label={texts.featured}>
       <div className={styles.about}>
         <p className={styles.newest}>{texts.newest[work.kind]}</p>
-        <h2 className={styles.title} data-long={work.title.length > 32 || undefined}>
-          <bdi>{work.title}</bdi>
-        </h2>
+        <WorkTitle work={work} heading="h2" />
         <WorkFacts work={work} />
         {plot && (
           <p className={styles.plot} dir="auto" data-clamped>
