@@ -143,3 +143,30 @@ test('a long wall and its dialog pass axe, and lead to the look-ups @long', asyn
   await page.getByRole('link', { name: 'Get posters' }).click()
   await expect(button(page, 'Set up look-ups')).toBeFocused()
 })
+
+test.describe('in Russian on a phone', () => {
+  test.use({ locale: 'ru-RU', viewport: { width: 390, height: 844 } })
+
+  test('no button runs under the bar, and all letters have one font @long', async ({ page }) => {
+    const json = { genres: ['Драма'], years: [2001] }
+    await page.route('**/api/works/filters?*', (route) => route.fulfill({ json }))
+    await home().owner.open(page, '/films')
+    await expect(button(page, 'Жанр')).toBeVisible()
+    await expect(page.getByRole('slider')).toBeVisible()
+    const bar = await page.getByRole('slider').boundingBox()
+    const ends = await page
+      .locator('[data-one-line] > *')
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().right))
+    expect(Math.max(...ends)).toBeLessThanOrEqual(bar?.x ?? 0)
+
+    await page.evaluate(() => document.fonts.ready)
+    const tools = await page.context().newCDPSession(page)
+    await tools.send('DOM.enable')
+    await tools.send('CSS.enable')
+    const { root } = await tools.send('DOM.getDocument')
+    const title = await tools.send('DOM.querySelector', { nodeId: root.nodeId, selector: 'h1' })
+    const { fonts } = await tools.send('CSS.getPlatformFontsForNode', title)
+    expect(fonts).toMatchObject([{ isCustomFont: true, glyphCount: 'Фильмы'.length }])
+    await check(page, 'long wall in Russian')
+  })
+})
