@@ -12,7 +12,7 @@ import { player } from '../engine/player'
 import styles from './skip-offer.module.css'
 import { useCountdown } from './use-countdown'
 
-/** Offers to skip the intro or the credits while they play, and with the credits the next episode. */
+/** Offers to skip the intro or the credits while they play. If nothing follows the credits, it offers the next episode instead. */
 export function SkipOffer({ hidden }: { hidden: boolean }) {
   const { time } = useStore(player.state)
   const { skips } = useStore(player.film)
@@ -26,28 +26,25 @@ export function SkipOffer({ hidden }: { hidden: boolean }) {
 function Offer({ skip, onDecline }: { skip: Skip; onDecline: () => void }) {
   const { time, duration, playing, opened } = useStore(player.state)
   const film = useStore(player.film)
-  const next = opened && isClosing([skip], time, duration) ? film.next : undefined
+  const ends = opened && isClosing([skip], time, duration) && !hasSceneAfter(skip, duration)
+  const next = ends ? film.next : undefined
   const label = film.listed ? texts.nextInList : texts.nextEpisode
-  const leaves = next !== undefined && !hasSceneAfter(skip, duration)
-  const left = useCountdown(leaves && playing)
+  const left = useCountdown(next !== undefined && playing)
 
   // One press of OK takes the offer. A person who is using another control keeps the focus.
   const main = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (playing && document.activeElement?.matches('body, [data-first-focus], [data-offer] *'))
       main.current?.focus({ preventScroll: true })
-  }, [playing, leaves, next])
+  }, [playing, next])
   const first = { ref: main, look: 'chosen', 'data-resting-focus': true } as const
 
-  const skipButton = (
-    <Button {...(leaves ? {} : first)} onClick={() => player.seek(skip.end)}>
-      {texts.skip[skip.kind]}
-    </Button>
-  )
   if (!next)
     return (
       <div className={styles.offer} data-offer data-covers data-arrows-seek>
-        {skipButton}
+        <Button {...first} onClick={() => player.seek(skip.end)}>
+          {texts.skip[skip.kind]}
+        </Button>
       </div>
     )
   return (
@@ -67,11 +64,10 @@ function Offer({ skip, onDecline }: { skip: Skip; onDecline: () => void }) {
       </p>
       <h2 dir="auto">{film.listed ? headingOf(next) : titleInWork(next)}</h2>
       <Buttons>
-        <Button {...(leaves ? first : {})} onClick={() => player.next()}>
+        <Button {...first} onClick={() => player.next()}>
           <Play size={18} fill="currentColor" aria-hidden="true" />
           <span>{texts.playNow}</span>
         </Button>
-        {skipButton}
         <IconButton label={texts.watchCredits} onClick={onDecline}>
           <X size={18} />
         </IconButton>
