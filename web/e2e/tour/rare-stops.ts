@@ -77,7 +77,7 @@ async function dialogs(tour: Tour, at: RareLibrary) {
   await tour.opened('separate', 'Separate “{name}”?')
   await choose('Keep at home')
   await tour.opened('no room', '“{name}” does not fit')
-  await choose('More', 'Move to…')
+  await choose('Move to…')
   await page.locator('dialog').getByText('Attic').click()
   await tour.opened('give', 'Give “{name}” to {person}?')
 }

@@ -39,6 +39,7 @@ function situationOf(item: Item, count = 1): Situation {
   const entry = { key: '', title: '', item }
   return { actions: {} as Actions, me: 7, keeps: [], list: {} as List, entry, target }
 }
+const inFolder = (item: Item) => ({ ...situationOf(item), list: { folder: 0 } as List })
 const labelsOf = (menu: { label: string }[]) => menu.map(({ label }) => label)
 const flat = (menu: MenuItem[]) => labelsOf(menu.flatMap((one) => one.items ?? one)).sort()
 const menuOf = (item: Item) => menuItemsOf(situationOf(item))
@@ -50,6 +51,7 @@ test.each(Object.entries(items))(
       situationOf(item),
       situationOf(item, 2),
       { ...situationOf(item), me: 8 },
+      inFolder(item),
     ])
       for (const first of [[], [{ label: 'Remove from this list' }]]) {
         const menu = menuItemsOf(situation, { first, more: [] })
@@ -99,3 +101,11 @@ test('the entry of a list says that Delete and Move change the library, and show
   expect(menu.some((one) => one.shortcut)).toBe(false)
   expect(menuOf(items.film).some((one) => one.shortcut)).toBe(true)
 })
+
+test.each(['fileOfFilm', 'folderOfFilm', 'photo', 'folder'] as const)(
+  'in a folder, %s has Copy link, Rename, Move and Delete without a submenu',
+  (name) => {
+    const direct = labelsOf(menuItemsOf(inFolder(items[name])).filter((one) => !one.items))
+    expect(direct.join()).toMatch(/^Open,.*Copy link,.*Rename.*,Move.*,Delete/)
+  },
+)

@@ -29,10 +29,14 @@ const FOR_WATCHING = [
   'stop-keeping',
   'show-keeps',
 ]
+/** A folder's menus have room for fewer of them, and begin with these. */
+const FIRST_IN_FOLDERS = ['open', 'open-film', 'play', 'keep', 'stop-keeping', 'show-keeps']
 /** These stand after Share in Continue watching and Next up. */
 const FOR_OFFERS = ['forget-position', 'dismiss-next']
 /** These stand after Share for a selection, and for an item that does not play. */
 const FOR_SORTING = ['download', 'rename', 'move', 'delete', 'leave']
+/** These stand after Share for an item that plays, if it is shown in its folder. */
+const FOR_FOLDERS = ['rename', 'move', 'delete', 'leave']
 /** A line stands above these commands. */
 const SEPARATED = ['rename', 'delete', 'leave']
 
@@ -64,16 +68,21 @@ export function menuItemsOf(situation: Situation, added?: ScreenItems): MenuItem
     }))
   const among = (ids: string[]) => all.filter(({ id }) => ids.includes(id)).map(itemOf)
   const offers = item?.type === 'file' && item.offer ? FOR_OFFERS : []
-  const last = item && plays(item) ? offers : FOR_SORTING
-  const sharing = among(SHARING)
+  // People open folders to sort and pass on files, so these commands need no submenu there.
+  const inFolder = situation.list?.folder !== undefined
+  const last = item && plays(item) ? (inFolder ? FOR_FOLDERS : offers) : FOR_SORTING
+  const link = inFolder ? ['copy-link'] : []
+  const sharing = among(SHARING.filter((id) => !link.includes(id)))
   const afterWatching = [
+    ...among(link),
     ...(sharing.length > 0
       ? [{ label: commandTexts.sharing, icon: <Share2 size={18} />, items: sharing }]
       : []),
     ...among(last),
     ...(added?.first ?? []),
   ]
-  const watching = among(FOR_WATCHING)
+  const leading = inFolder ? FIRST_IN_FOLDERS : []
+  const watching = [...among(leading), ...among(FOR_WATCHING.filter((id) => !leading.includes(id)))]
   const room = MOST_ENTRIES - afterWatching.length
   const placed = [...FOR_WATCHING, ...SHARING, ...last]
   const more = [
