@@ -38,16 +38,26 @@ export function songsOf(album: { files: MediaFile[]; thumbnail_url: string | nul
   )
 }
 
-type Named = Pick<MediaFile, 'label' | 'file_name'>
+type Named = Pick<MediaFile, 'label' | 'file_name'> & Partial<Pick<MediaFile, 'folder_id'>>
+
+/** Returns the names of the folders from the top down to one; undefined while they are not known. */
+export type PathOf = (folder: number | null | undefined) => string[] | undefined
 
 /**
  * The names that the cards of a list show. Files with the same label also show the words in which their file names
- * differ. If that does not tell them apart, they show their file names, and equal file names are numbered.
+ * differ, or else their folders. If that does not tell them apart, they show their file names, and equal file names
+ * are numbered.
  */
-export function cardTitles(files: Named[]): string[] {
+export function cardTitles(files: Named[], pathOf?: PathOf): string[] {
   let titles = files.map((file) => file.label)
   const better: ((same: Named[]) => string[])[] = [
     withDifferingWords,
+    (same) => {
+      const places = differingFolders(same.map((file) => pathOf?.(file.folder_id)))
+      return same.map((file, i) =>
+        [titles[files.indexOf(file)], places[i]].filter(Boolean).join(' · '),
+      )
+    },
     (same) => same.map((file) => file.file_name),
     (same) => same.map((file, i) => `${file.file_name} (${i + 1})`),
   ]
@@ -60,6 +70,12 @@ export function cardTitles(files: Named[]): string[] {
     titles = files.map((file, i) => chosen.get(file) ?? titles[i] ?? '')
   }
   return titles
+}
+
+/** Returns the highest folder of each path that not all paths have. For an attached channel, that is its own folder. */
+function differingFolders(paths: (string[] | undefined)[]): (string | undefined)[] {
+  if (paths.includes(undefined)) return []
+  return paths.map((path) => path?.find((name, i) => paths.some((other) => other?.[i] !== name)))
 }
 
 /** The groups of two or more files whose titles look the same. */

@@ -150,6 +150,7 @@ export const homeTexts = {
   // Translators: plural.
   series: t('New series'),
   albums: t('New albums'),
+  books: t('New audiobooks'),
   scrollLeft: t('Scroll left'),
   scrollRight: t('Scroll right'),
   all: t('See all'),

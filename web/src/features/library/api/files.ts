@@ -1,8 +1,10 @@
-import { queryOptions } from '@tanstack/react-query'
+import { queryOptions, skipToken } from '@tanstack/react-query'
 import { ROOT } from '@/config/paths'
 import { call } from '@/lib/http'
 import type { FileQuery } from '@/lib/neighbours'
+import { readTracks } from '@/lib/tracks'
 import { libraryKey } from '@/lib/library-key'
+import type { MediaFile } from '@/lib/media-file'
 import { queryOf } from '../core/view'
 
 export const PAGE_SIZE = 100
@@ -36,4 +38,11 @@ export const fileIdsQuery = (query: FileQuery) =>
       (await call('GET /api/files', { query: { ...query, fields: 'id' }, signal })).ids ?? [],
     gcTime: 60_000,
     meta: { stored: false },
+  })
+
+/** The chapters inside an audio file. */
+export const chaptersQuery = (file: MediaFile | undefined) =>
+  queryOptions({
+    queryKey: ['chapters', file?.id, file?.etag],
+    queryFn: file ? async ({ signal }) => (await readTracks(file, signal)).chapters : skipToken,
   })

@@ -1,23 +1,38 @@
-import { cardTitles, type MediaFile } from '@/lib/media-file'
-import { type Entry, fileEntry, type Offer, type Series, seriesEntry } from './item'
-import { titleWithWork } from './work'
+import { cardTitles, type MediaFile, type PathOf } from '@/lib/media-file'
+import { type Entry, fileEntry, type Offer, type Series, seriesEntry, workEntry } from './item'
+import { titleWithWork, type Work } from './work'
 
 /** A row of Home has so many cards at most. */
 export const ROW_LENGTH = 20
 
-export function fileEntries(files: MediaFile[], labelOf = titleWithWork): Entry[] {
-  const titles = cardTitles(files.map((file) => ({ ...file, label: labelOf(file) })))
+export function fileEntries(files: MediaFile[], labelOf = titleWithWork, pathOf?: PathOf): Entry[] {
+  const titles = cardTitles(
+    files.map((file) => ({ ...file, label: labelOf(file) })),
+    pathOf,
+  )
   return files.map((file, i) => fileEntry(file, titles[i]))
 }
 
 /** Returns cards that show a length and a plot instead of a size and a date. */
-export function watchEntries(files: MediaFile[], labelOf = titleWithWork): Entry[] {
-  return fileEntries(files, labelOf).map((entry, i) => ({ ...entry, plot: files[i]?.plot ?? '' }))
+export function watchEntries(
+  files: MediaFile[],
+  labelOf = titleWithWork,
+  pathOf?: PathOf,
+): Entry[] {
+  return fileEntries(files, labelOf, pathOf).map((entry, i) => ({
+    ...entry,
+    plot: files[i]?.plot ?? '',
+  }))
 }
 
 /** Returns the cards of Continue watching or of Next up. */
 export function offerEntries(files: MediaFile[], offer: Offer): Entry[] {
   return watchEntries(files).map((entry) => ({ ...entry, item: { ...entry.item, offer } }))
+}
+
+/** Returns the cards of the albums with music, or of the audiobooks. */
+export function albumEntries(albums: Work[] | undefined, of: 'music' | 'books'): Entry[] {
+  return (albums ?? []).filter(({ book }) => of === (book ? 'books' : 'music')).map(workEntry)
 }
 
 /** Returns the cards of new files. Several new episodes of one series are one card. */

@@ -1,11 +1,12 @@
 import { X } from 'lucide-react'
 import { memo, useEffect, useRef, useSyncExternalStore } from 'react'
 import { IconButton } from '@/components/ui/button'
+import { ChapterRows } from '@/components/ui/chapter-rows'
 import { SongCover, SongRow } from '@/components/ui/song'
+import { chapterAt } from '@/lib/chapters'
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts, trackTexts } from '@/lib/texts/player'
-import { chapterAt } from '../core/chapters'
 import { withoutSong } from '../core/queue'
 import { isSameBook } from '../engine/audio'
 import { player } from '../engine/player'
@@ -34,22 +35,7 @@ export const SongView = memo(function SongView({ file }: { file: MediaFile }) {
       </div>
       {songs.length === 1 && chapters.length > 0 && (
         <ol ref={list} className={styles.queue} aria-label={trackTexts.chapters}>
-          {chapters.map(({ start, title }, i) => {
-            const end = chapters[i + 1]?.start ?? file.duration
-            return (
-              <SongRow
-                key={i}
-                file={file}
-                chapter={{
-                  title: title ?? trackTexts.chapter(i + 1),
-                  duration: end && end - start,
-                }}
-                number={i + 1}
-                current={i === chapter}
-                onPlay={() => player.seek(start)}
-              />
-            )
-          })}
+          <ChapterRows {...{ file, chapters }} current={chapter} onPlay={(at) => player.seek(at)} />
         </ol>
       )}
       {songs.length > 1 && (

@@ -1,9 +1,9 @@
+import type { Chapter } from '@/lib/chapters'
 import { isBook, type MediaFile } from '@/lib/media-file'
 import { preferences } from '@/lib/preferences'
 import { Store } from '@/lib/store'
 import { readTracks } from '@/lib/tracks'
 import { persist } from '../api/persist'
-import type { Chapter } from '../core/chapters'
 import { speeds } from '../core/keymap'
 
 /** The chapters inside the audio file that plays: none, or at least two. */

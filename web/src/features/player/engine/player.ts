@@ -1,4 +1,5 @@
 import { toast } from '@/components/ui/toast'
+import { chapterAt } from '@/lib/chapters'
 import { isBook, type MediaFile, titleOf } from '@/lib/media-file'
 import { running } from '@/lib/running'
 import { onViewerLeave } from '@/lib/session'
@@ -7,7 +8,7 @@ import { playerTexts } from '@/lib/texts/player'
 import type { AudioTrack } from '@/lib/tracks'
 import { readPlaybackSettings } from '../api/playback-settings'
 import { songsAround } from '../api/songs'
-import { chapterAt, playsIntoChapter } from '../core/chapters'
+import { playsIntoChapter } from '../core/chapters'
 import { isLaterPart, isSameEpisode } from '../core/episodes'
 import { type Playback, startOf } from '../core/playback'
 import {
@@ -92,8 +93,8 @@ class Player {
     )
   }
 
-  /** Replaces the queue. Without `at`, the songs are shuffled. */
-  playSongs(songs: MediaFile[], at?: number): void {
+  /** Replaces the queue. Without `at`, the songs are shuffled. `start` is a second of the first one to play. */
+  playSongs(songs: MediaFile[], at?: number, start?: number): void {
     if (isBook(songs[0])) this.places.clear() // the book may have continued on another device
     const queue = queueOf(
       songs,
@@ -101,7 +102,7 @@ class Player {
       this.queue.get().repeat,
     )
     this.queue.set(at === undefined ? toggleShuffle(queue, Math.random) : queue)
-    this.jumpTo(this.queue.get().at)
+    this.jumpTo(this.queue.get().at, start)
   }
 
   /** Plays films and songs one after the other. Songs that follow each other form the queue. */
@@ -138,7 +139,10 @@ class Player {
     this.queue.set({ ...queue, at })
     if (!isBook(file) || this.current.get()?.file.id !== file.id || this.isOver())
       this.play(file, start ?? this.placeIn(file))
-    else if (!this.state.get().playing) this.toggle()
+    else {
+      if (start !== undefined) this.seek(start)
+      if (!this.state.get().playing) this.toggle()
+    }
     this.onAdvance?.(file)
   }
 

@@ -1,10 +1,10 @@
 import { ListOrdered, Moon } from 'lucide-react'
 import { Menu } from '@/components/ui/menu'
+import { chapterAt } from '@/lib/chapters'
 import { formatTime } from '@/lib/format'
 import { isBook, type MediaFile, titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { sleepTexts as texts, trackTexts } from '@/lib/texts/player'
-import { chapterAt } from '../core/chapters'
 import { player } from '../engine/player'
 import styles from './controls.module.css'
 

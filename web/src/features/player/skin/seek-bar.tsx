@@ -6,10 +6,10 @@ import {
   useRef,
   useState,
 } from 'react'
+import { type Chapter, chapterAt } from '@/lib/chapters'
 import { formatTime, spokenTime } from '@/lib/format'
 import { playerTexts } from '@/lib/texts/player'
 import type { Previews } from '../api/previews'
-import { type Chapter, chapterAt } from '../core/chapters'
 import { bytesIn, stretchesOf, type Supply } from '../core/supply'
 import { Preview } from './preview'
 import styles from './seek-bar.module.css'

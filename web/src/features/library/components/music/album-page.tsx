@@ -1,16 +1,20 @@
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { Play, Shuffle } from 'lucide-react'
 import { Button } from '@/components/ui/button'
+import { ChapterRows } from '@/components/ui/chapter-rows'
 import { Meter } from '@/components/ui/meter'
 import { Buttons, Page } from '@/components/ui/page'
 import { SongRow } from '@/components/ui/song'
 import { paths } from '@/config/paths'
+import { chapterAt } from '@/lib/chapters'
 import { joinFacts } from '@/lib/language/lists'
 import { type MediaFile, songsOf, titleOf } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import { musicTexts as texts } from '@/lib/texts/music'
 import { workTexts } from '@/lib/texts/works'
 import { usePendingChanges } from '../../api/changes'
+import { chaptersQuery } from '../../api/files'
 import { filesAfter } from '../../core/change'
 import { fileEntry } from '../../core/item'
 import { artistOf, lengthOf, resumeIndexOf, titleOfWork, type WorkDetails } from '../../core/work'
@@ -42,9 +46,14 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
   const position = book ? (files[at]?.start_at ?? 0) : 0
   const begun = at > 0 || position > 0
   const heard = files.slice(0, at).reduce((sum, file) => sum + (file.duration ?? 0), position)
+  // A book or an album in one file lists the chapters inside it, as the player does.
+  const only = files.length === 1 ? files[0] : undefined
+  const chapters = useQuery(chaptersQuery(only)).data ?? []
+  const divided = only !== undefined && chapters.length > 1
+  const count = divided ? chapters.length : album.songs
   const facts = [
     album.year,
-    book ? album.songs > 1 && texts.chapters(album.songs) : texts.songs(album.songs),
+    book ? count > 1 && texts.chapters(count) : texts.songs(count),
     lengthOf(duration),
     begun
       ? duration && cardTexts.left(Math.max(1, Math.round((duration - heard) / 60)))
@@ -53,17 +62,26 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
 
   const list = (label: string, songs: MediaFile[]) => (
     <ol aria-label={label}>
-      {songs.map((file, i) => (
-        <SongRow
-          key={file.id}
-          file={file}
-          number={file.song?.track ?? i + 1}
-          current={file.id === playing || (begun && playing === undefined && file === files[at])}
-          onPlay={() => tools.music.playSongs(files, files.indexOf(file))}
-        >
-          <ActionsButton entry={fileEntry(file, titleOf(file))} />
-        </SongRow>
-      ))}
+      {divided ? (
+        <ChapterRows
+          file={only}
+          chapters={chapters}
+          current={begun && playing === undefined ? chapterAt(chapters, position) : -1}
+          onPlay={(start) => tools.music.playSongs(files, 0, start)}
+        />
+      ) : (
+        songs.map((file, i) => (
+          <SongRow
+            key={file.id}
+            file={file}
+            number={file.song?.track ?? i + 1}
+            current={file.id === playing || (begun && playing === undefined && file === files[at])}
+            onPlay={() => tools.music.playSongs(files, files.indexOf(file))}
+          >
+            <ActionsButton entry={fileEntry(file, titleOf(file))} />
+          </SongRow>
+        ))
+      )}
     </ol>
   )
 

@@ -1,7 +1,7 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { http } from 'msw'
 import { expect, test } from 'vitest'
-import { aFile } from '@/testing/fixtures'
+import { aFile, aWork } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
 import { answer, server } from '@/testing/server'
 
@@ -31,4 +31,19 @@ test('a second viewing is in both rows, and leaves each before the server has an
     await waitFor(() => expect(screen.queryByRole('region', { name })).toBeNull())
   }
   await waitFor(() => expect(dismissed).toEqual(['1', '2']))
+})
+
+test('audiobooks have a row of their own', async () => {
+  const works = [aWork(1, { kind: 'album' }), aWork(2, { kind: 'album', book: true })]
+  server.use(
+    answer('GET /api/works', ({ query }) => ({
+      works: query.get('kind') === 'album' ? works : [],
+      next_cursor: null,
+    })),
+  )
+  renderApp('/')
+  for (const [i, name] of ['New albums', 'New audiobooks'].entries()) {
+    const row = within(await screen.findByRole('region', { name }))
+    expect(row.getByRole('listitem')).toHaveTextContent(`Work ${i + 1}`)
+  }
 })

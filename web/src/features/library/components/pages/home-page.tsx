@@ -15,7 +15,7 @@ import { homeQuery } from '../../api/home'
 import { lacksListsQuery, listRowQuery } from '../../api/lists'
 import { newWorksQuery } from '../../api/works'
 import { filesAfter, foldersAfter, offersAfter } from '../../core/change'
-import { fileEntries, offerEntries, ROW_LENGTH } from '../../core/home-rows'
+import { albumEntries, fileEntries, offerEntries, ROW_LENGTH } from '../../core/home-rows'
 import { folderEntry, isReceived, workEntry } from '../../core/item'
 import { FAVOURITES, listEntries, WATCH_LATER } from '../../core/lists'
 import { childrenOf } from '../../core/tree'
@@ -77,7 +77,8 @@ export function HomePage({ admin, children }: { admin: boolean; children?: React
       all: paths.series,
       view: { sort: 'new' },
     },
-    { title: texts.albums, entries: albums.data?.map(workEntry) ?? [], all: paths.music },
+    { title: texts.albums, entries: albumEntries(albums.data, 'music'), all: paths.music },
+    { title: texts.books, entries: albumEntries(albums.data, 'books'), all: paths.music },
     // The files of works are in the rows above.
     {
       title: texts.recent,
@@ -110,8 +111,8 @@ export function HomePage({ admin, children }: { admin: boolean; children?: React
         {children}
         {featured && !tv && <Featured work={featured} />}
         <ShortRows>{drawn.slice(0, 2)}</ShortRows>
-        <ShortRows>{drawn.slice(2, 6)}</ShortRows>
-        {drawn.slice(6)}
+        <ShortRows>{drawn.slice(2, 7)}</ShortRows>
+        {drawn.slice(7)}
         {rows.every((row) => row.entries.length === 0) && <EmptyFolder />}
       </Loaded>
     </Page>

@@ -56,8 +56,8 @@ import type { ScreenItems } from './menu-items'
 
 /** What the library needs of the player. */
 export interface MusicPlayer {
-  /** Replaces the queue. Without `at`, the songs are shuffled. */
-  playSongs: (songs: MediaFile[], at?: number) => void
+  /** Replaces the queue. Without `at`, the songs are shuffled. `start` is a second of the first one to play. */
+  playSongs: (songs: MediaFile[], at?: number, start?: number) => void
   /** Plays films and songs one after the other, from the place `at`. */
   playList: (files: MediaFile[], at: number) => void
   addSongs: (songs: MediaFile[], where: 'next' | 'last') => void
