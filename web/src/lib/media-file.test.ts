@@ -29,3 +29,14 @@ test('cards of different files have different titles', () => {
     'Le\u0301on.mkv (2)',
   ])
 })
+
+test('equal copies show their folders, and numbers only within one folder', () => {
+  const files = [1, 2, 3, 3].map((folder_id) => ({ label: 'Up', file_name: 'Up.mkv', folder_id }))
+  const paths = [[], ['Club'], ['Cinema', 'Up'], ['Own']]
+  expect(cardTitles(files, (id) => paths[id ?? 0])).toEqual([
+    'Up · Club',
+    'Up · Cinema',
+    'Up.mkv (1)',
+    'Up.mkv (2)',
+  ])
+})

@@ -1,9 +1,10 @@
 import { type QueryClient, queryOptions, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useMemo } from 'react'
+import { useCallback, useMemo } from 'react'
+import { ROOT } from '@/config/paths'
 import { distinct, foldersKey, foldersQuery } from '@/lib/folders'
 import { call } from '@/lib/http'
 import { libraryKey } from '@/lib/library-key'
-import type { Folder } from '@/lib/media-file'
+import type { Folder, MediaFile, PathOf } from '@/lib/media-file'
 import { foldersAfter } from '../core/change'
 import { pathTo } from '../core/tree'
 import { usePendingChanges } from './changes'
@@ -58,4 +59,16 @@ export function usePath(id: number) {
     [query.data, client, changes, id],
   )
   return { query, path }
+}
+
+/** Reads the folders of the files that have a copy with the same name in another folder. `cardTitles` shows them. */
+export function usePathsOfCopies(files: MediaFile[]): PathOf {
+  const ids = useMemo(() => {
+    const first = new Map(files.map((file) => [file.file_name, file.folder_id]))
+    return files.flatMap(({ file_name, folder_id }) =>
+      first.get(file_name) === folder_id ? [] : [folder_id, first.get(file_name)],
+    )
+  }, [files])
+  const { data } = useQuery({ ...foldersQuery(ids), enabled: ids.length > 0 })
+  return useCallback((id) => data && pathTo(data, id ?? ROOT)?.map(({ name }) => name), [data])
 }

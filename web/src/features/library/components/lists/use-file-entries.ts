@@ -5,6 +5,7 @@ import { cardTitles, type MediaFile } from '@/lib/media-file'
 import { useDebounced } from '@/lib/use-debounced'
 import { usePendingChanges } from '../../api/changes'
 import { filesQuery, PAGE_SIZE } from '../../api/files'
+import { usePathsOfCopies } from '../../api/folders'
 import { fileAfter } from '../../core/change'
 import { type Entry, fileEntry } from '../../core/item'
 import type { FileQuery } from '@/lib/neighbours'
@@ -60,6 +61,10 @@ export function useFileEntries(query: FileQuery | undefined, wanted: string, byF
     combine,
   })
 
+  const pathOf = usePathsOfCopies(
+    useMemo(() => pages.flatMap((page) => page?.files ?? []), [pages]),
+  )
+
   const entries = useMemo(() => {
     if (query === undefined) return []
     if (pages[0] === undefined) return undefined
@@ -77,14 +82,14 @@ export function useFileEntries(query: FileQuery | undefined, wanted: string, byF
         return []
       }),
     )
-    const titles = byFileName ? files.map((file) => file.file_name) : cardTitles(files)
+    const titles = byFileName ? files.map((file) => file.file_name) : cardTitles(files, pathOf)
     const all = Array<Entry | undefined>(pages[0].total).fill(undefined)
     files.forEach((file, i) => {
       const place = places.get(file.id) ?? 0
       if (place < all.length) all[place] = entryOf(file, titles[i])
     })
     return leaving.size > 0 ? all.filter((_, place) => !leaving.has(place)) : all
-  }, [query, pages, changes, byFileName])
+  }, [query, pages, changes, byFileName, pathOf])
 
   return { entries, error }
 }

@@ -12,6 +12,7 @@ import { cardTexts } from '@/lib/texts/library'
 import { trackTexts } from '@/lib/texts/player'
 import { workTexts as texts } from '@/lib/texts/works'
 import { usePendingChanges } from '../../api/changes'
+import { usePathsOfCopies } from '../../api/folders'
 import { filesAfter } from '../../core/change'
 import { watchEntries } from '../../core/home-rows'
 import type { Item } from '../../core/item'
@@ -32,6 +33,7 @@ export function FilmPage({ work, source }: { work: WorkDetails; source: Source }
   const [play] = filesAfter(work.play ? [work.play] : [], changes)
   const left = play && leftOf(play)
   const versions = withRole(files, 'version', 'part')
+  const pathOf = usePathsOfCopies(versions)
   return (
     <Page name={work.title}>
       <WorkHeader work={work} buttons={play && <FilmButtons work={work} file={play} />}>
@@ -48,7 +50,7 @@ export function FilmPage({ work, source }: { work: WorkDetails; source: Source }
         {versions.length > 1 && (
           <CardRow
             title={withRole(versions, 'version').length > 0 ? texts.versions : texts.parts}
-            entries={watchEntries(versions, titleInWork)}
+            entries={watchEntries(versions, titleInWork, pathOf)}
           />
         )}
         <CardRow
