@@ -86,7 +86,7 @@ func TestTypedTitleIsASearch(t *testing.T) {
 			}
 		}
 		for from, text := range map[int64]string{bob: "night ferry", ann: strings.Repeat("night ferry ", 100)} {
-			if m := h.say(from, text); len(m.Buttons) != 0 || !strings.Contains(m.Text, "matches no file") {
+			if m := h.say(from, text); len(m.Buttons) != 0 || !strings.HasPrefix(m.Text, "Nothing found.") {
 				t.Errorf("the answer to %q is %+v", text, m)
 			}
 		}

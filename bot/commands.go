@@ -33,8 +33,7 @@ func (b *Bot) answerText(ctx context.Context, user viewer, text string) (m telep
 	}
 	m, found, err := b.find(ctx, user, text)
 	if errors.Is(err, teleplay.ErrInvalid) || err == nil && !found { // the text was probably no title
-		return say(user.T("Send me a video, music, a photo or any other file, and I'll add it to your library. Or send a title to search for it. " +
-			"Your last message matches no file. Send /help to see what else I can do.")), question, nil
+		return say(user.T("Nothing found. Send a part of a title to search again, or /help to see what else I can do.")), question, nil
 	}
 	return m, question, err
 }
@@ -67,7 +66,7 @@ func (b *Bot) runCommand(ctx context.Context, user viewer, word, rest string, as
 	case "/start":
 		switch {
 		case rest == "", strings.HasPrefix(rest, teleplay.SetupStart):
-			return b.withWaitingNote(ctx, user, b.welcome(user.Language, user.FirstName))
+			return b.withWaitingNote(ctx, user, b.welcome(user.Language, user.FirstName, b.isAdmin(user)))
 		case rest == "web":
 			return teleplay.Outgoing{WebLink: true}, nil
 		}
@@ -132,14 +131,17 @@ func (b *Bot) runCommand(ctx context.Context, user viewer, word, rest string, as
 // say returns a message that has only text.
 func say(text string) teleplay.Outgoing { return teleplay.Outgoing{Text: text} }
 
-func (b *Bot) welcome(l *texts.Language, firstName string) teleplay.Outgoing {
+func (b *Bot) welcome(l *texts.Language, firstName string, admin bool) teleplay.Outgoing {
 	hello := l.T("Hello there!")
 	if name := safeText(firstName); name != "" {
 		hello = l.T("Hello {name}!", texts.Values{"name": name})
 	}
+	start := l.T("Open the library to watch and listen, or send me a title to search for it. Send /help to see what else I can do.")
+	if admin { // an administrator fills the library, and most members only watch
+		start = l.T("Send me a film, music, a photo or any other file. Seconds later you can open it in your browser or on your TV.") + b.channelHint(l)
+	}
 	return b.withLink(l, teleplay.Outgoing{
-		Text: hello + "\n\n" + l.T("Send me a film, music, a photo or any other file. Seconds later you can open it in your browser or on your TV.") +
-			b.channelHint(l),
+		Text: hello + "\n\n" + start,
 		Buttons: [][]teleplay.Button{
 			{{Text: l.T("My files"), Data: "show_files"}, {Text: l.T("Folders"), Data: "back_folders"}},
 			{{Text: l.T("Log in to the web app"), Data: "get_web_link"}},

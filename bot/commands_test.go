@@ -20,7 +20,7 @@ func TestCommands(t *testing.T) {
 			{"/newfolder films", "already"},
 			{"/folders", "1 folder"},
 			{"/nonsense", "/help"},
-			{"good evening", "Send me"},
+			{"good evening", "Nothing found"},
 			{"/search", "/search night"},
 			{"/search films", "Found"},
 			{"/search nothing", "No results for nothing"},

@@ -22,7 +22,7 @@ func TestAllowOffersTheFolders(t *testing.T) {
 
 		offer = h.tap(ann, h.tap(ann, offer, "📁 Films"), "View and add")
 		h.wantButtons(offer, "✅ Films: may view and add", "✅ Music: may view (shared with everybody)", "📁 Taxes", "All people")
-		h.wantText(h.telegram.last(t, carol).m, "You may now use this library", "/saveto")
+		h.wantText(h.telegram.last(t, carol).m, "You may now use this library")
 		h.wantButtons(h.say(carol, "/folders"), "📁 Cooking (Bob)", "📁 Films (Ann)", "📁 Music (Ann)", "New folder", "Open the library")
 		h.tap(ann, h.tap(ann, offer, "✅ Films"), "Stop sharing")
 

@@ -331,3 +331,17 @@ func TestButtonsOfTheWelcomeWorkAtOnce(t *testing.T) {
 		h.wantText(h.tap(carol, h.telegram.last(t, carol).m, "My files"), "Your library is empty")
 	}, annAndBob)
 }
+
+func TestOnlyAdministratorsAreWelcomedWithUploads(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.wantText(h.say(ann, "/start"), "Send me a film")
+		h.say(carol, "/start")
+		h.tap(ann, h.telegram.last(t, ann).m, "Allow")
+		for _, m := range []teleplay.Outgoing{h.telegram.last(t, carol).m, h.say(carol, "/start")} {
+			h.wantText(m, "Open the library to watch")
+			if strings.Contains(m.Text, "file") || strings.Contains(m.Text, "/saveto") || strings.Contains(m.Text, "channel") {
+				t.Errorf("a member's welcome is about adding files: %q", m.Text)
+			}
+		}
+	}, annAndBob)
+}

@@ -86,7 +86,7 @@ func TestQuestionEnds(t *testing.T) {
 		} {
 			h.press(ann, "renamefolder:"+films)
 			end()
-			if m := h.say(ann, "Cinema"); !strings.HasPrefix(m.Text, "Send me a video") || folders() != "Films Series " {
+			if m := h.say(ann, "Cinema"); !strings.HasPrefix(m.Text, "Nothing found.") || folders() != "Films Series " {
 				t.Errorf("after %s the next text got the answer %q, and the folders are %s; want the question closed", name, m.Text, folders())
 			}
 		}
@@ -106,7 +106,7 @@ func TestQuestionEnds(t *testing.T) {
 				m.Text, folders())
 		}
 		h.press(ann, "create_folder")
-		if m := h.say(bob, "Bob's"); !strings.HasPrefix(m.Text, "Send me a video") {
+		if m := h.say(bob, "Bob's"); !strings.HasPrefix(m.Text, "Nothing found.") {
 			t.Errorf("Bob's text got the answer %q, though the bot had asked Ann", m.Text)
 		}
 		if h.say(ann, "New"); folders() != "New Series " {

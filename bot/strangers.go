@@ -49,12 +49,7 @@ func countWaiting(requests []teleplay.JoinRequest) (n int) {
 func (b *Bot) ownRequest(l *texts.Language, r teleplay.JoinRequest) teleplay.Outgoing {
 	switch r.State {
 	case teleplay.JoinAllowed:
-		m := withHeading(l.T("You may now use this library.")+"\n", b.welcome(l, r.Person.FirstName))
-		if !b.lacks.botFolders {
-			m.Text += "\n\n" + l.T("Folders that others share with you appear under Folders. Your own files are private. "+
-				"To send them into a shared folder instead, choose it with /saveto.")
-		}
-		return m
+		return withHeading(l.T("You may now use this library.")+"\n", b.welcome(l, r.Person.FirstName, false))
 	case teleplay.JoinRefused:
 		return say(l.T("An administrator has decided that you may not use this library. If this is a mistake, ask the owner of the library."))
 	}

@@ -128,6 +128,8 @@ func playLabel(l *texts.Language, f teleplay.File) string {
 	switch {
 	case episode == "" && begun:
 		return l.T("Resume")
+	case episode == "" && f.Kind == teleplay.Video:
+		return l.TIn("a film", "Play")
 	case episode == "":
 		return l.TIn("verb", "Play")
 	case begun:
