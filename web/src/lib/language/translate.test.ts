@@ -52,3 +52,8 @@ test('the types demand exactly the placeholders of a text', () => {
   // @ts-expect-error -- the text has no title
   expect(t('Hello {name}!', { name: 'Ann', title: '' })).toBe('Hello Ann!')
 })
+
+test('Russian starts a film and an episode with the same verb', () => {
+  speak('ru', translationsOf('ru'))
+  expect(t('Play {episode}', { episode: '' })).toContain(tIn('a film', 'Play'))
+})

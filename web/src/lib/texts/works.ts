@@ -51,7 +51,8 @@ export const workTexts = {
   changeAge: (years: number) => t('{age}, change the age rating', { age: `${years}+` }),
   spokenAge: (years: number) =>
     years === 0 ? t('For all ages') : plural(years, 'From age {count}', 'From age {count}'),
-  play: tIn('verb', 'Play'),
+  // Translators: use the same verb as in "Play {episode}".
+  play: tIn('a film', 'Play'),
   resume: t('Resume'),
   // Translators: {episode} is like S1 E2.
   playEpisode: (episode: string) => t('Play {episode}', { episode }),
