@@ -38,7 +38,7 @@ test('W1: the navigation is a rail, on a phone a bottom bar; a breadcrumb leads 
   await expect(heading(page, 'Films')).toBeVisible()
 
   const tabs = ['Home', 'Films', 'Series', 'Music']
-  const more = ['Photos', 'Library', 'Favourites', 'Trash', 'Settings']
+  const more = ['Photos', 'Library', 'Favourites', 'Lists', 'Trash', 'Settings']
   await expect(rail(page).getByRole('link')).toHaveText([...tabs, ...more])
   expect(await rail(page).boundingBox()).toMatchObject({ x: 12 })
   await page.setViewportSize({ width: 639, height: 800 })

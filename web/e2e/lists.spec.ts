@@ -101,7 +101,9 @@ test('films wait in Watch later and play in its order; an .m3u plays and becomes
 
   await go('Favourites')
   await expect(titles(row(page, 'Series and albums'))).toHaveText(['Tides'])
-  await check(page, 'favourites and lists')
+  await check(page, 'favourites')
+  await go('Lists')
+  await check(page, 'lists')
   await page.getByRole('link', { name: /^Journey/ }).click()
   await expect(heading(page, 'Journey')).toBeVisible()
   await page.goBack()
@@ -110,7 +112,7 @@ test('films wait in Watch later and play in its order; an .m3u plays and becomes
   await button(page, 'Actions for Journey').click()
   await page.getByRole('menuitem', { name: 'Delete list' }).click()
   await button(page, 'Delete list').click()
-  await expect(row(page, 'Lists').getByRole('link')).toHaveCount(2)
+  await expect(page.getByRole('list', { name: 'Lists' }).getByRole('link')).toHaveCount(2)
   // The event of the deletion may let the page ask for its list once more.
   forgiveFailedRequests(faults)
 })

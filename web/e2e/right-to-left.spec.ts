@@ -106,7 +106,7 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
     '/series': '/series/',
     '/music': '/music/',
     '/photos': '/watch/',
-    '/favourites': '/favourites/lists/',
+    '/lists': '/lists/',
     '/library': '/folder/',
     '/search': '',
     '/settings': '',

@@ -34,6 +34,7 @@ const LISTS = [
   '/library',
   '/recent',
   '/favourites',
+  '/lists',
   '/search?q=the',
   '/trash',
   '/duplicates',

@@ -296,8 +296,6 @@ test('the palette runs commands and finds folders; ? lists the keys; single keys
   await expect(tile(page, 'Lamp').getByRole('img', { name: 'Favourite' })).toBeVisible()
   await press(page, 'g', 'f')
   await expect(heading(page, 'Favourites')).toBeVisible()
-  await expect(page.getByRole('link', { name: /^Watch later/ })).toBeFocused()
-  await press(page, 'ArrowDown')
   await expect(card(page, 'Lamp')).toBeFocused()
   await expect(titles(page)).toHaveText(['Lamp'])
   await press(page, 'f')

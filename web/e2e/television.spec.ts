@@ -79,7 +79,7 @@ for (const viewer of VIEWERS) {
     await page.setViewportSize({ width: 1920, height: 1080 })
     await switchOn(page, viewer)
     for (const path of [
-      ...['/', '/films', filmPage, seriesPage, '/music', '/favourites', '/favourites/lists/1'],
+      ...['/', '/films', filmPage, seriesPage, '/music', '/favourites', '/lists', '/lists/1'],
       ...['/library', '/search?q=the', '/settings'],
     ]) {
       await visit(page, path)

@@ -106,7 +106,7 @@ export async function fillForTour(home: Household, media: Media) {
     film: `/films/${await workOf(movie)}`,
     series: `/series/work/${await workOf(episode)}`,
     album: `/music/work/${await workOf(song)}`,
-    list: `/favourites/lists/${list.id}`,
+    list: `/lists/${list.id}`,
     playlist: `/playlist/${playlist}`,
     episode: `/watch/${episode}`,
     unplayable: `/watch/${movie}`,

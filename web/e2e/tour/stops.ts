@@ -28,13 +28,7 @@ export async function emptyLibrary(tour: Tour) {
     '/settings/at-home',
   ])
     await tour.visit(`empty ${nameOf(path)}`, path)
-  for (const path of [
-    '/folder/999',
-    '/films/999',
-    '/favourites/lists/999',
-    '/watch/999',
-    '/nowhere',
-  ])
+  for (const path of ['/folder/999', '/films/999', '/lists/999', '/watch/999', '/nowhere'])
     await tour.visit(`missing ${nameOf(path)}`, path)
 }
 
@@ -62,6 +56,7 @@ async function works(tour: Tour, at: TourLibrary) {
   await tour.openMenus()
   await tour.visit('search', '/search?q=Fog')
   await tour.visit('favourites', '/favourites')
+  await tour.visit('lists', '/lists')
   await tour.open('New list')
   await tour.visit('list', at.list)
   await tour.open(ACTIONS, 'Delete list')
@@ -158,6 +153,7 @@ async function settings(tour: Tour, at: TourLibrary) {
   await tour.openMenus()
   for (const dialog of ['Choose folders', 'Choose a folder']) await tour.open(dialog)
   await tour.visit('account', '/settings/account')
+  await tour.open('More')
   await tour.open('Log out everywhere')
   await tour.press('New app password')
   await page.locator('dialog input').fill('Zulu')
@@ -195,7 +191,7 @@ export async function devices(tour: Tour, which: 'first' | 'all') {
 async function television(tour: Tour, at: TourLibrary) {
   await tour.page.evaluate(() => localStorage.setItem('teleplay-preferences', '{"layout":"tv"}'))
   await tour.page.reload()
-  for (const path of ['/', '/films', '/library', '/favourites', '/search', '/settings'])
+  for (const path of ['/', '/films', '/library', '/favourites', '/lists', '/search', '/settings'])
     await tour.visit(`tv ${nameOf(path)}`, path)
   for (const name of ['album', 'list', 'series', 'film'] as const)
     await tour.visit(`tv one ${name}`, at[name])

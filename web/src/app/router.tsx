@@ -9,7 +9,7 @@ import {
   type RouterHistory,
 } from '@tanstack/react-router'
 import { Toasts } from '@/components/ui/toast'
-import { paths } from '@/config/paths'
+import { listPath, paths } from '@/config/paths'
 import { parseView } from '@/features/library/core/view'
 import { nodes } from '@/lib/nodes'
 import { running } from '@/lib/running'
@@ -103,7 +103,7 @@ const folder = createRoute({
   component: libraryScreen('Folder'),
 })
 
-const listScreen = (name: 'Favourites' | 'List' | 'PlaylistFile') =>
+const listScreen = (name: 'Favourites' | 'Lists' | 'List' | 'PlaylistFile') =>
   lazyRouteComponent(
     () =>
       loadLibraryScreens()
@@ -116,6 +116,21 @@ const favourites = createRoute({
   getParentRoute: () => shell,
   path: paths.favourites,
   component: listScreen('Favourites'),
+})
+
+const lists = createRoute({
+  getParentRoute: () => shell,
+  path: paths.lists,
+  component: listScreen('Lists'),
+})
+
+/** Bookmarks may have this earlier address of a list. */
+const oldList = createRoute({
+  getParentRoute: () => shell,
+  path: '/favourites/lists/$id',
+  beforeLoad: ({ params }) => {
+    throw redirect({ href: listPath(Number(params.id)), replace: true })
+  },
 })
 
 const list = createRoute({
@@ -179,7 +194,9 @@ const tree = root.addChildren([
       settings(paths.server, 'Server'),
       folder,
       favourites,
+      lists,
       list,
+      oldList,
       playlistFile,
     ]),
     watch,

@@ -6,6 +6,7 @@ import {
   House,
   Images,
   Library,
+  ListVideo,
   Music,
   Settings,
   Trash2,
@@ -28,28 +29,28 @@ const SCREENS = [
   ['photos', Images],
   ['library', Library],
   ['favourites', Heart],
+  ['lists', ListVideo],
   ['trash', Trash2],
   ['settings', Settings],
 ] as const
-
-function useScreens() {
-  return useWatchOnly() ? SCREENS.filter(([screen]) => screen !== 'trash') : SCREENS
-}
 
 /** A phone has tabs for the first screens, and one with a menu of the others. */
 const PHONE_TABS = 4
 
 interface ShellFrameProps {
+  /** The screens that get no tab. */
+  without?: string[]
   tree?: ReactNode
   bar?: ReactNode
   children: ReactNode
 }
 
 /** The navigation at the side and the bar at the top. */
-export function ShellFrame({ tree, bar, children }: ShellFrameProps) {
+export function ShellFrame({ without = [], tree, bar, children }: ShellFrameProps) {
   const matches = useMatchRoute()
   const inLibrary = [paths.folder, paths.recent].some((to) => matches({ to }) !== false)
-  const screens = useScreens()
+  const hidden = useWatchOnly() ? [...without, 'trash'] : without
+  const screens = SCREENS.filter(([screen]) => !hidden.includes(screen))
   return (
     <div className={styles.shell}>
       <aside className={styles.rail} data-region="rail">
@@ -79,7 +80,7 @@ export function ShellFrame({ tree, bar, children }: ShellFrameProps) {
               <span>{screenNames[screen]}</span>
             </Link>
           ))}
-          <MoreTab />
+          <MoreTab screens={screens.slice(PHONE_TABS)} />
         </nav>
         {tree}
       </aside>
@@ -93,9 +94,8 @@ export function ShellFrame({ tree, bar, children }: ShellFrameProps) {
   )
 }
 
-function MoreTab() {
+function MoreTab({ screens }: { screens: (typeof SCREENS)[number][] }) {
   const navigate = useNavigate()
-  const screens = useScreens()
   const [anchor, setAnchor] = useState<HTMLElement>()
   return (
     <>
@@ -113,7 +113,7 @@ function MoreTab() {
         <MenuPanel
           label={appTexts.more}
           anchor={anchor}
-          items={screens.slice(PHONE_TABS).map(([screen, Icon]) => ({
+          items={screens.map(([screen, Icon]) => ({
             label: screenNames[screen],
             icon: <Icon size={18} />,
             onSelect: () => void navigate({ to: paths[screen] }),

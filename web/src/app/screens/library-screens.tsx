@@ -4,6 +4,7 @@ import { lazy, Suspense } from 'react'
 import { paths, ROOT } from '@/config/paths'
 import { meQuery } from '@/features/auth/api/me'
 import { AccountMenu } from '@/features/auth/components/account-menu'
+import { useEmptyScreens } from '@/features/library/api/empty-screens'
 import { knownFolders } from '@/features/library/api/folders'
 import { MusicPage } from '@/features/library/components/music/music-page'
 import { AllFilesPage } from '@/features/library/components/pages/all-files-page'
@@ -52,13 +53,14 @@ export function Shell() {
   const sorting = WITH_TREE.some((screen) => matches({ to: paths[screen] }) !== false)
   const watchOnly = useWatchOnly()
   const tv = useTvLayout()
+  const empty = useEmptyScreens(me)
   if (me === undefined) return null
   if (tv)
     return (
       <WatchOnly value>
         <LibraryTools me={me.id} music={player}>
           <Suspense>
-            <TvFrame me={me}>
+            <TvFrame me={me} without={empty}>
               <Outlet />
             </TvFrame>
           </Suspense>
@@ -70,6 +72,7 @@ export function Shell() {
   return (
     <LibraryTools me={me.id} music={player}>
       <ShellFrame
+        without={empty}
         tree={sorting && !isTelevision(navigator.userAgent) && <FolderTree />}
         bar={
           <>

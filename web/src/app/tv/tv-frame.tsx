@@ -10,15 +10,31 @@ import { appTexts, screenNames } from '@/lib/texts/common'
 import styles from './tv-frame.module.css'
 import { useFocusInSight } from './use-focus-in-sight'
 
-const TABS = ['home', 'films', 'series', 'music', 'photos', 'favourites', 'library'] as const
+const TABS = [
+  'home',
+  'films',
+  'series',
+  'music',
+  'photos',
+  'favourites',
+  'lists',
+  'library',
+] as const
 
 const ICONS = [
   ['search', Search],
   ['settings', Settings],
 ] as const
 
+interface TvFrameProps {
+  me: Schemas['User']
+  /** The screens that get no tab. */
+  without: string[]
+  children: ReactNode
+}
+
 /** The frame of the TV layout: a backdrop over the whole screen, and tabs that fade when the screen scrolls. */
-export function TvFrame({ me, children }: { me: Schemas['User']; children: ReactNode }) {
+export function TvFrame({ me, without, children }: TvFrameProps) {
   const frame = useRef<HTMLDivElement>(null)
   const matches = useMatchRoute()
   const isAt = (screen: keyof typeof paths) => matches({ to: paths[screen] }) !== false
@@ -27,7 +43,7 @@ export function TvFrame({ me, children }: { me: Schemas['User']; children: React
     <div ref={frame} className={styles.frame} data-rows={isAt('home') || undefined}>
       <header className={styles.bar} data-region="bar">
         <nav aria-label={appTexts.navigation} className={styles.tabs}>
-          {TABS.map((screen) => (
+          {TABS.filter((screen) => !without.includes(screen)).map((screen) => (
             <Link
               key={screen}
               to={paths[screen]}

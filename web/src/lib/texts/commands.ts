@@ -48,6 +48,7 @@ export const commandTexts = {
     photos: t('Go to Photos'),
     recent: t('Go to Recent'),
     favourites: t('Go to Favourites'),
+    lists: t('Go to Lists'),
     trash: t('Go to Trash'),
     duplicates: t('Go to Duplicates'),
     settings: t('Go to Settings'),

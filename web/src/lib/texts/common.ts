@@ -58,6 +58,7 @@ export const screenNames = {
   // Translators: the screen with the newest files.
   recent: t('Recent'),
   favourites: t('Favourites'),
+  lists: t('Lists'),
   trash: t('Trash'),
   settings: t('Settings'),
   // Translators: a noun: the name of a screen.

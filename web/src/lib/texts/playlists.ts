@@ -2,8 +2,6 @@ import { plural, t } from '../language/translate'
 import type { What } from './values'
 
 export const playlistTexts = {
-  lists: t('Lists'),
-  allFavourites: t('All favourites'),
   favouriteWorks: t('Series and albums'),
   favouriteFiles: t('Films, songs and other files'),
   newList: t('New list'),

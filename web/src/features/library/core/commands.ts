@@ -61,6 +61,7 @@ const screenKeys = {
   photos: ['g p'],
   recent: ['g r'],
   favourites: ['g f'],
+  lists: ['g a'],
   trash: ['g t'],
   duplicates: ['g d'],
   settings: ['g s'],

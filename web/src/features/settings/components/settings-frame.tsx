@@ -1,15 +1,19 @@
-import { Link, Navigate } from '@tanstack/react-router'
+import { Link, Navigate, useNavigate } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { buttonClass } from '@/components/ui/button'
+import { Menu } from '@/components/ui/menu'
 import { Buttons, Page, PageHeader } from '@/components/ui/page'
 import { paths } from '@/config/paths'
-import { screenNames } from '@/lib/texts/common'
+import { appTexts, screenNames } from '@/lib/texts/common'
 import { settingsTexts as texts } from '@/lib/texts/settings'
 import { useWatchOnly } from '@/lib/viewer'
 
 export type SettingsTab = keyof typeof texts.tabs
 
-const OWN: SettingsTab[] = ['settings', 'profiles', 'account', 'channels', 'links', 'keeps']
+const FOR_WATCHING: SettingsTab[] = ['settings', 'profiles', 'account']
+/** Most members never need these, and find them under More. */
+const FOR_COLLECTING: SettingsTab[] = ['channels', 'links', 'keeps']
+const OWN = [...FOR_WATCHING, ...FOR_COLLECTING]
 const FOR_ADMINS: SettingsTab[] = ['people', 'server']
 
 interface SettingsFrameProps {
@@ -21,6 +25,8 @@ interface SettingsFrameProps {
 /** A screen of the settings, with the links to the others. A login that can only watch has just the first. */
 export function SettingsFrame({ tab, admin, children }: SettingsFrameProps) {
   const tabs = admin ? [...OWN, ...FOR_ADMINS] : OWN
+  const more = admin ? [] : FOR_COLLECTING.filter((one) => one !== tab)
+  const navigate = useNavigate()
   const watchOnly = useWatchOnly()
   if (watchOnly && tab !== 'settings') return <Navigate to={paths.settings} replace />
   return (
@@ -29,17 +35,31 @@ export function SettingsFrame({ tab, admin, children }: SettingsFrameProps) {
         {!watchOnly && (
           <nav aria-label={screenNames.settings}>
             <Buttons>
-              {tabs.map((one) => (
-                <Link
-                  key={one}
-                  to={paths[one]}
-                  activeOptions={{ exact: true }}
-                  className={buttonClass({ look: one === tab ? 'chosen' : 'quiet' })}
-                  data-first-focus={one === tab || undefined}
+              {tabs
+                .filter((one) => !more.includes(one))
+                .map((one) => (
+                  <Link
+                    key={one}
+                    to={paths[one]}
+                    activeOptions={{ exact: true }}
+                    className={buttonClass({ look: one === tab ? 'chosen' : 'quiet' })}
+                    data-first-focus={one === tab || undefined}
+                  >
+                    {texts.tabs[one]}
+                  </Link>
+                ))}
+              {more.length > 0 && (
+                <Menu
+                  look="quiet"
+                  label={appTexts.more}
+                  items={more.map((one) => ({
+                    label: texts.tabs[one],
+                    onSelect: () => void navigate({ to: paths[one] }),
+                  }))}
                 >
-                  {texts.tabs[one]}
-                </Link>
-              ))}
+                  {appTexts.more}
+                </Menu>
+              )}
             </Buttons>
           </nav>
         )}

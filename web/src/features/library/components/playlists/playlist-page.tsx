@@ -14,6 +14,7 @@ import { isNotFound } from '@/lib/api-error'
 import { keepState } from '@/lib/keeps'
 import { joinFacts } from '@/lib/language/lists'
 import type { MediaFile } from '@/lib/media-file'
+import { screenNames } from '@/lib/texts/common'
 import { keepTexts } from '@/lib/texts/keeps'
 import { cardTexts, dialogTexts, listTexts } from '@/lib/texts/library'
 import { playlistTexts as texts } from '@/lib/texts/playlists'
@@ -37,8 +38,8 @@ export function PlaylistPage({ id, playing }: { id: number; playing?: MediaFile 
   const list = query.data?.pages[0]
   const items = query.data?.pages.flatMap((page) => page.items) ?? []
   return (
-    <Page name={list?.name ?? texts.lists} busy={isLoading([query])}>
-      {list ? <Header list={list} /> : <h1 className="visually-hidden">{texts.lists}</h1>}
+    <Page name={list?.name ?? screenNames.lists} busy={isLoading([query])}>
+      {list ? <Header list={list} /> : <h1 className="visually-hidden">{screenNames.lists}</h1>}
       <Loaded sources={[query]}>
         {list &&
           (list.count > 0 ? (
@@ -92,7 +93,7 @@ function PlaylistMenu({ list: { id, name } }: { list: Schemas['List'] }) {
   const onClose = () => ask(undefined)
   function remove() {
     onClose()
-    const leave = () => navigate({ to: paths.favourites, replace: true })
+    const leave = () => navigate({ to: paths.lists, replace: true })
     changeLists(client, () => deleteList(id).then(leave)).catch(toastError)
   }
   return (

@@ -54,7 +54,7 @@ function serveList(more: Partial<Schemas['List']> = {}, perPage = 100) {
 test('Escape cancels a move, and a refused move is taken back', async () => {
   serveList()
   server.use(failing('PATCH /api/lists/{id}/items', 400, 'invalid'))
-  const { user } = renderApp('/favourites/lists/5')
+  const { user } = renderApp('/lists/5')
   const grip = await button('Move Work 1')
   grip.focus()
   await user.keyboard('{Enter}{End}')
@@ -68,7 +68,7 @@ test('Escape cancels a move, and a refused move is taken back', async () => {
 
 test('Undo puts a removed entry back at its place', async () => {
   serveList()
-  const app = renderApp('/favourites/lists/5')
+  const app = renderApp('/lists/5')
   await chooseAction(app.user, 'Work 2', 'Remove from this list')
   expect(order()).toBe('1,3')
   await app.user.click(await button('Undo'))
@@ -84,7 +84,7 @@ test('an entry moves to the end of a page that is not loaded yet', async () => {
     },
   )
   serveList({}, 2)
-  const app = renderApp('/favourites/lists/5')
+  const app = renderApp('/lists/5')
   await chooseAction(app.user, 'Work 1', 'Move to the end')
   await waitFor(() => expect(order()).toBe('2,3'))
   await app.user.click(await button('Show more'))
@@ -93,7 +93,7 @@ test('an entry moves to the end of a page that is not loaded yet', async () => {
 
 test('a collection cannot be edited', async () => {
   serveList({ id: -4, kind: 'collection' })
-  const { user } = renderApp('/favourites/lists/-4')
+  const { user } = renderApp('/lists/-4')
   await user.click(await button('Actions for Work 2'))
   expect(screen.getByRole('menu')).not.toHaveTextContent('Remove')
   await user.click(screen.getByRole('menuitem', { name: 'More' }))
@@ -122,9 +122,26 @@ test('Favourites works with a leader that has no lists', async () => {
     failing('GET /api/lists', 404, 'not_found'),
     failing('GET /api/lists/{id}', 404, 'not_found'),
   )
-  renderApp('/favourites')
+  renderApp('/lists')
   await screen.findByText('No favourites yet')
   expect(screen.queryByText('New list')).toBeNull()
+})
+
+test('lists have a screen of their own, and Favourites has none of them', async () => {
+  server.use(answer('GET /api/lists', { lists: [NIGHT] }))
+  const { user } = renderApp('/favourites')
+  await screen.findByText('No favourites yet')
+  expect(screen.queryByText(/Night|New list/)).toBeNull()
+  await user.click(screen.getByRole('link', { name: 'Lists' }))
+  expect(await screen.findByRole('link', { name: /^Night/ })).toHaveAttribute('href', '/lists/5')
+  await button('New list')
+})
+
+test('the earlier address of a list still opens it', async () => {
+  serveList()
+  const { router } = renderApp('/favourites/lists/-4')
+  await screen.findByRole('heading', { name: 'Night' })
+  expect(router.state.location.pathname).toBe('/lists/-4')
 })
 
 test('with such a leader, a series has no heart and no lists', async () => {
