@@ -106,6 +106,7 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
     '/series': '/series/',
     '/music': '/music/',
     '/photos': '/watch/',
+    '/favourites': '',
     '/lists': '/lists/',
     '/library': '/folder/',
     '/search': '',
@@ -116,11 +117,7 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
     await open('ArrowLeft', tab)
     if (card === '') continue
     await expect.poll(() => tv.evaluate(() => [...document.links].join()), OFTEN).toContain(card)
-    if (tab === '/favourites') {
-      // The lists stand above the files.
-      await pressUntil('ArrowDown', async () => (await focusedLink()).startsWith('/watch/'))
-      await open('ArrowUp', card)
-    } else await open('ArrowDown', card)
+    await open('ArrowDown', card)
     await leaveBy('Backspace')
     await isAt(tab)
   }
@@ -133,8 +130,20 @@ async function reachEveryScreen(tv: Remote, inspect: (path: string) => Promise<v
   await isAt('/settings')
   await pressUntil('ArrowUp', async () => (await focusedLink()).startsWith('/settings'))
   await pressUntil('ArrowRight', async () => (await focusedLink()) === '/settings')
-  for (const page of ['profiles', 'account', 'channels', 'links', 'at-home'])
-    await open('ArrowLeft', `/settings/${page}`)
+  for (const page of ['profiles', 'account']) await open('ArrowLeft', `/settings/${page}`)
+  // More has the other pages, without the one that is open.
+  for (const page of ['channels', 'links', 'at-home']) {
+    await pressUntil('ArrowLeft', () =>
+      tv.evaluate(() => !!document.querySelector('main nav [aria-haspopup]:focus')),
+    )
+    await tv.press('Enter')
+    await expect
+      .poll(() => tv.evaluate(() => !!document.querySelector('[role=menu] :focus')), OFTEN)
+      .toBe(true)
+    if (page === 'at-home') await tv.press('ArrowDown')
+    await leaveBy('Enter')
+    await look(`/settings/${page}`)
+  }
   await pressUntil('ArrowRight', () =>
     tv.evaluate(() => !!document.querySelector('[data-region=rail] :focus')),
   )

@@ -134,8 +134,8 @@ test('Home describes the focused work, its tabs give way, and the desktop layout
     await press(page, 'Escape')
   })
 
-  await visit(page, '/favourites')
-  await expect(row(page, 'Lists').getByRole('link').first()).toBeFocused()
+  await visit(page, '/lists')
+  await expect(page.getByRole('link', { name: /^Watch later/ })).toBeFocused()
 
   await tab('Search').press('Enter')
   await expect(page.getByRole('searchbox')).toBeFocused()

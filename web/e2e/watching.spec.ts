@@ -174,7 +174,7 @@ test('W13: chapters, media keys, picture in picture and the mini player', async 
   await plays(page, 29.5)
   await mediaKey('pause')
   await choose(page, 'Chapters', '5:30 · Credits')
-  await expect(button(page, 'Skip credits')).toBeVisible()
+  await expect(button(page, 'Play now')).toBeVisible()
   await mediaKey('seekbackward')
   await expect.poll(() => time(page)).toBeCloseTo(320, 0)
   expect(
