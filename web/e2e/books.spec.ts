@@ -91,6 +91,8 @@ test('a book resumes, keeps its speed and stops for sleep; an album in one file 
   await page.keyboard.press('Escape')
   await rail(page).getByRole('link', { name: 'Music' }).click()
   await page.getByRole('link', { name: 'Road' }).click()
+  await button(page, /Dusk/).click()
+  await now().toEqual({ minute: 2, paused: false, speed: 1 })
   await button(page, 'Play').click()
   await button(page, 'Next song').click()
   await now().toEqual({ minute: 1, paused: false, speed: 1 })
