@@ -1,13 +1,15 @@
-import { statSync } from 'node:fs'
+import { rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { Demo } from './demo'
+import { Person } from './household'
 import { plays, video } from './screen'
 
+const FILM = 'A Day at Sea (2026).mp4'
 let demo: Demo
 
 test.beforeAll(async () => {
-  demo = await Demo.start(1, ['--tour'], { FFMPEG_PATH: 'off' })
+  demo = await Demo.start(1, ['--tour', '--no-limits'], { FFMPEG_PATH: 'off' })
 })
 
 test.afterAll(() => demo.stop())
@@ -35,7 +37,7 @@ test('the tour shows four things with one press each, and undoes them', async ({
   const follower = demo.ready.nodes[1]?.url
 
   expect(demo.ready.nodes).toHaveLength(3)
-  expect(statSync(join(demo.data, 'A Day at Sea (2026).mp4')).size).toBeGreaterThan(500 * 2 ** 20)
+  expect(statSync(join(demo.data, FILM)).size).toBeGreaterThan(500 * 2 ** 20)
   await page.goto(demo.ready.login_url)
   await page.getByRole('button', { name: /log in as/i }).click()
   await expect(page.getByText('Telegram is simulated, with a round trip of 60 ms')).toBeVisible()
@@ -63,7 +65,7 @@ test('the tour shows four things with one press each, and undoes them', async ({
   await test.step('stop the follower that sends the film', async () => {
     await press('Stop node-2')
     await expect(page.locator('video')).toHaveAttribute('src', new RegExp(`^${follower}/`))
-    await expect(panel).toContainText(/The film continues from node-[13]\.The picture stood for/)
+    await expect(panel).toContainText(/The film continues from node-[13]\.The picture froze for/)
     expect(await answers(follower)).toBe(false)
     const { time = 0 } = (await video(page)) ?? {}
     await expect.poll(async () => (await video(page))?.time).toBeGreaterThan(time + 0.5)
@@ -94,7 +96,41 @@ test('the tour shows four things with one press each, and undoes them', async ({
     await expect(page.getByRole('link', { name: /Second Moon/ })).toBeVisible()
     await shot('channel')
     await backToHome(page)
+    await expect(page.getByRole('link', { name: /Second Moon/ }).first()).toBeVisible()
     await undo('Detach it')
     await expect(page.getByRole('link', { name: /Second Moon/ })).toHaveCount(0)
   })
+
+  await test.step('without its film, a step says so and cuts nothing', async () => {
+    const owner = await Person.logIn(demo, demo.ready.user)
+    const { files } = await owner.call<{ files: { id: number }[] }>(
+      'GET /api/files?search=Into+the+Set&file_type=video',
+    )
+    await owner.call(`DELETE /api/files/${files[0]?.id}`)
+    await press('Cut Telegram off')
+    await expect(page.getByText(/is deleted. Restore it from the trash/)).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Reconnect' })).toHaveCount(0)
+    // The tour's own login is like this one, and cannot be renewed while Telegram is cut off.
+    const key = (await owner.loginLink()).split('#k=')[1]
+    const login = await owner.call<{ expires_in: number }>('POST /api/auth/web-link', { key })
+    expect(login.expires_in).toBe(24 * 3_600)
+    await owner.api.dispose()
+  })
+})
+
+test('a second start draws the film again, and a node that the tour has started ends with it @long', async ({
+  page,
+}) => {
+  await demo.interrupt()
+  rmSync(join(demo.data, FILM))
+  await demo.run()
+  await page.goto(demo.ready.login_url)
+  await page.getByRole('button', { name: /log in as/i }).click()
+  await page.getByRole('button', { name: 'Stop node-2' }).click()
+  await page.getByRole('button', { name: 'Start node-2 again' }).click()
+  await plays(page, 600)
+  const follower = demo.ready.nodes[1]?.url
+  await expect.poll(() => answers(follower)).toBe(true)
+  await demo.interrupt()
+  expect(await answers(follower)).toBe(false)
 })

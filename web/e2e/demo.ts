@@ -76,10 +76,15 @@ export class Demo {
     await ended
   }
 
-  async stop(): Promise<void> {
+  /** Ends the program, and keeps its data. */
+  async interrupt(): Promise<void> {
     const ended = this.ended()
     this.process.kill('SIGTERM')
     await ended
+  }
+
+  async stop(): Promise<void> {
+    await this.interrupt()
     rmSync(this.data, { recursive: true })
   }
 

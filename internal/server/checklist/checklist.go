@@ -31,6 +31,7 @@ type List struct {
 type Step struct {
 	Name string `json:"name"`
 	Done bool   `json:"done"`
+	Busy bool   `json:"busy,omitempty"` // the nodes are doing the rest
 	// Folder is the next folder with photos that should be kept at home.
 	Folder *Folder `json:"folder,omitempty"`
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// sample is how many of the newest films, series and photos are looked at, so that a large library costs no more.
+// sample is how many of the newest films, series and photos are looked at.
 const sample = 20
 
 func (s Service) view() *library.View { return s.Library.Unprepared().View(s.person()) }
@@ -40,7 +40,7 @@ func (s Service) hasPosters(ctx context.Context, films []works.Work) (bool, erro
 	return consent.Releases || len(consent.Folders) > 0, err
 }
 
-// photos is done if there are photos, no folder of photos is unkept, and the newest ones are kept wherever they lie.
+// photos is done if there are photos, no folder of photos is unkept, and the newest ones are kept and at home, wherever they lie.
 func (s Service) photos(ctx context.Context) (Step, error) {
 	step := Step{Name: "photos"}
 	newest, err := s.view().Files(ctx, teleplay.FileQuery{Photos: true, PerPage: sample, WithoutTotal: true})
@@ -53,7 +53,11 @@ func (s Service) photos(ctx context.Context) (Step, error) {
 		return step, err
 	}
 	badges := s.Parts.Keeper.Badges(ctx, s.view().Person(""))
-	step.Done = !slices.ContainsFunc(newest.Files, func(f teleplay.File) bool { return f.User == s.Viewer.User.ID && !badges.KeepsFile(f) })
+	all := func(are func(teleplay.File) bool) bool {
+		return !slices.ContainsFunc(newest.Files, func(f teleplay.File) bool { return f.User == s.Viewer.User.ID && !are(f) })
+	}
+	kept, atHome := all(badges.KeepsFile), all(badges.AtHome)
+	step.Done, step.Busy = kept && atHome, kept && !atHome
 	return step, err
 }
 

@@ -27,7 +27,7 @@ async function logIn(page: Page, controlUrl: string) {
 }
 
 test('the tour, the library, the Server page, the bot and a television', async ({ page }) => {
-  const demo = await Demo.start(1, ['--tour'])
+  const demo = await Demo.start(1, ['--tour', '--no-limits'])
   const { url, control_url } = demo.ready
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
   const poster = (name: string) => page.getByRole('link', { name }).first()
@@ -42,7 +42,7 @@ test('the tour, the library, the Server page, the bot and a television', async (
       await expect(page.getByRole('complementary').getByRole('listitem')).toHaveCount(count + 1)
       await plays(
         page,
-        1 + (await page.locator('video').evaluate((one: HTMLVideoElement) => one.currentTime)),
+        3 + (await page.locator('video').evaluate((one: HTMLVideoElement) => one.currentTime)),
       )
       if (next) await press(next)
     }

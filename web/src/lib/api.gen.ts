@@ -328,6 +328,8 @@ export interface Schemas {
   ChecklistStep: {
     name: 'recovery_key' | 'films' | 'photos' | 'posters' | 'television' | 'family'
     done: boolean
+    /** Only for photos: they are kept, but not all are at home yet. */
+    busy?: boolean
     /** Only for photos: the next folder that should be kept at home. */
     folder?: {
       id: number

@@ -138,7 +138,8 @@ func (d *demo) startNode(ctx context.Context, tg FakeReady, listen, secret strin
 	}
 	if d.tour != nil {
 		// With filling, the whole film would be at home after a minute, and no seek could show Telegram.
-		args, env = append(args, "--tour="+d.tour.url), append(env, "FILL=off")
+		// Tokens last a day, because the tour cannot log in again while Telegram is cut off.
+		args, env = append(args, "--tour="+d.tour.url), append(env, "FILL=off", "JWT_EXPIRY_MINUTES=1440")
 	}
 	// The node runs in its data directory, so that it does not read the file .env in the directory of the demo.
 	start := func() (*childProcess, error) { return startChild(name, d.program.Stderr, env, dir, nil, args...) }

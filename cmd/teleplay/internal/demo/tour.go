@@ -6,7 +6,6 @@ import (
 	"embed"
 	"errors"
 	"fmt"
-	"io/fs"
 	"net"
 	"net/http"
 	"os"
@@ -14,6 +13,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"sync"
+	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo/longfilm"
 	"github.com/teleplay/teleplay/internal/sleep"
@@ -66,17 +66,13 @@ func newTour(ctx context.Context, data string) (*tour, error) {
 	return t, nil
 }
 
-// drawFilm keeps the film of an earlier start, because the fake Telegram refuses a file that has changed.
+// drawFilm gives the file the same date at each start, because the fake Telegram refuses a file whose date has changed.
 func (t *tour) drawFilm() error {
-	if _, err := os.Stat(t.filmFile); !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	unfinished := t.filmFile + ".part"
-	if err := longfilm.Write(t.life, unfinished, longfilm.Seconds); err != nil {
-		os.Remove(unfinished)
+	if err := longfilm.Write(t.life, t.filmFile, longfilm.Seconds); err != nil {
+		os.Remove(t.filmFile)
 		return fmt.Errorf("cannot write the tour's film, which needs 600 MB; choose another disk with --data: %w", err)
 	}
-	return os.Rename(unfinished, t.filmFile)
+	return os.Chtimes(t.filmFile, time.Time{}, time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
 }
 
 // prepare adds the films, slows the line down unless flags have done so, and begins to answer the nodes.
@@ -90,13 +86,10 @@ func (t *tour) prepare(ctx context.Context, tg FakeReady, nodes []*demoProcess, 
 	if t.state.KeptFilm, err = t.addFilm(ctx, keptFilmName, t.keptFilm); err != nil {
 		return err
 	}
-	if err := t.admin.API(ctx, http.MethodPost, "/api/keeps", map[string]any{"file_id": t.state.KeptFilm}, nil); err != nil {
-		return err
-	}
 	if t.state.Film, err = t.addFilm(ctx, longFilmName, t.longFilm); err != nil {
 		return err
 	}
-	if err := t.waitFor(ctx, fmt.Sprint("/api/files/", t.state.KeptFilm), "at_home"); err != nil {
+	if err := t.keepFilm(ctx); err != nil {
 		return err
 	}
 	if err := t.shapeLine(ctx, flags); err != nil {
@@ -156,17 +149,17 @@ func (t *tour) shapeLine(ctx context.Context, flags networkFlags) error {
 	return t.admin.Control.Do(ctx, http.MethodGet, "/network", nil, &struct{ Default *line }{&t.state.Line})
 }
 
-// waitFor asks the leader until a field of its answer is true.
-func (t *tour) waitFor(ctx context.Context, path, field string) error {
+// waitFor asks the leader until a field of its answer is true. problem says what it means if that takes too long.
+func (t *tour) waitFor(ctx context.Context, problem, path, field string) error {
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
 	for {
 		var answer map[string]any
-		if err := t.admin.API(ctx, http.MethodGet, path, nil, &answer); err != nil || answer[field] == true {
-			return err
+		if t.admin.API(ctx, http.MethodGet, path, nil, &answer) == nil && answer[field] == true {
+			return nil
 		}
-		if sleep.For(ctx, 4*readyInterval) != nil {
-			return fmt.Errorf("the field %s of %s is still not true", field, path)
+		if sleep.For(ctx, time.Second/4) != nil { // the requests count towards the administrator's rate limit
+			return fmt.Errorf("%s. Try again", problem)
 		}
 	}
 }

@@ -36,13 +36,14 @@ func (t *tour) handler() http.Handler {
 	mux := http.NewServeMux()
 	for name, steps := range map[string][]step{
 		"look":             {},
-		"mend":             {t.connectTelegram, t.startFollower},
+		"prepare-seek":     {t.checkFilm(t.state.Film, longFilmName), t.connectTelegram},
+		"prepare-follower": {t.checkFilm(t.state.Film, longFilmName), t.connectTelegram, t.startFollower},
 		"stop-follower":    {t.killFollower},
 		"start-follower":   {t.startFollower},
-		"cut-telegram":     {t.startFollower, t.cutTelegram},
+		"cut-telegram":     {t.checkFilm(t.state.KeptFilm, keptFilmName), t.startFollower, t.keepFilm, t.cutTelegram},
 		"connect-telegram": {t.connectTelegram},
 		"attach-channel":   {t.connectTelegram, t.attachChannel},
-		"detach-channel":   {t.detachChannel},
+		"detach-channel":   {t.connectTelegram, t.detachChannel},
 	} {
 		mux.HandleFunc("POST "+t.path+"/"+name, func(w http.ResponseWriter, _ *http.Request) {
 			state, err := t.run(steps)
@@ -68,9 +69,11 @@ func (t *tour) run(steps []step) (tourState, error) {
 			return tourState{}, err
 		}
 	}
-	channel, err := t.findChannel(t.life)
-	t.state.Follower.Stopped, t.state.ChannelFolder = t.follower.hasEnded(), channel.Folder
-	return t.state, err
+	t.state.Follower.Stopped = t.follower.hasEnded()
+	if channel, err := t.findChannel(t.life); err == nil { // a failure must not hide the buttons that undo a step
+		t.state.ChannelFolder = channel.Folder
+	}
+	return t.state, nil
 }
 
 // explain returns a sentence for the administrator: that of the node, if it has refused something.
@@ -79,7 +82,26 @@ func explain(err error) string {
 	if status, ok := errors.AsType[*httpcall.StatusError](err); ok && json.Unmarshal([]byte(status.Body), &refusal) == nil && refusal.Detail != "" {
 		return refusal.Detail
 	}
-	return fmt.Sprintf("This step has failed: %v. Try again, or start the demo again.", err)
+	return fmt.Sprintf("This step has failed: %v.", err)
+}
+
+// checkFilm fails if somebody has deleted a film of the tour.
+func (t *tour) checkFilm(id int, name string) step {
+	return func(ctx context.Context) error {
+		err := t.admin.API(ctx, http.MethodGet, fmt.Sprint("/api/files/", id), nil, nil)
+		if status, ok := errors.AsType[*httpcall.StatusError](err); ok && status.StatusCode == http.StatusNotFound {
+			return fmt.Errorf("the film %q is deleted. Restore it from the trash, or start the demo again", name)
+		}
+		return err
+	}
+}
+
+// keepFilm returns when the short film is kept and at home. Somebody may have stopped keeping it.
+func (t *tour) keepFilm(ctx context.Context) error {
+	if err := t.admin.API(ctx, http.MethodPost, "/api/keeps", map[string]any{"file_id": t.state.KeptFilm}, nil); err != nil {
+		return err
+	}
+	return t.waitFor(ctx, "the kept film is not at home yet", fmt.Sprint("/api/files/", t.state.KeptFilm), "at_home")
 }
 
 // killFollower gives it no time to hand anything over, like a power cut.
@@ -113,7 +135,7 @@ func (t *tour) connectTelegram(ctx context.Context) error {
 		return err
 	}
 	t.state.CutOff = false
-	return t.waitFor(ctx, "/api/connection", "telegram")
+	return t.waitFor(ctx, "the nodes do not reach Telegram yet", "/api/connection", "telegram")
 }
 
 func (t *tour) setDataCentres(ctx context.Context, state map[string]any) error {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/teleplay/teleplay/internal/server/checklist"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -64,8 +65,17 @@ func TestChecklistTicksItselfOff(t *testing.T) {
 		var key map[string]any
 		n.call(token, "GET", "/api/admin/backup/new-key", nil, &key)
 		n.call(token, "PUT", "/api/admin/backup/key", map[string]any{"recovery_key": key["recovery_key"]}, nil)
-		send("IMG_0002.jpg", 700)
+		second := send("IMG_0002.jpg", 700)
 		wantDone("films television family")
+
+		// A home video that is kept, but that has not arrived, is not safe yet.
+		large := send("IMG_0003.mov", 40<<20)
+		n.control("PUT", "/dcs/2", map[string]any{"up": false, "how": "refuse", "for": (joinTime + time.Second).String()}, nil)
+		for _, id := range []int32{second, large} {
+			n.call(token, "POST", "/api/keeps", map[string]any{"file_id": id}, nil)
+		}
+		wantDone("films television family")
+		check.Equal(t, list.Steps[2].Busy, true)
 
 		n.call(token, "PATCH", "/api/admin/checklist", map[string]any{"dismissed": true}, nil)
 		n.stop()

@@ -4,8 +4,9 @@ import { isNotFound } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 
-/** In ms. No event reports a new device or person. */
-const POLL = 15_000
+/** In ms. No event reports a new device or person, and the server counts all files for the photos. */
+const POLL = 30_000
+const POLL_BUSY = 3_000
 
 /** null if the leader is too old to have a list. */
 export const checklistQuery = queryOptions({
@@ -16,7 +17,10 @@ export const checklistQuery = queryOptions({
       throw error
     }),
   staleTime: ({ state }) => (state.data?.dismissed === false ? 0 : Infinity),
-  refetchInterval: ({ state }) => state.data?.dismissed === false && POLL,
+  refetchInterval: ({ state }) => {
+    const open = state.data?.steps.filter(({ done }) => !done) ?? []
+    return open.length > 0 && (open.some(({ busy }) => busy) ? POLL_BUSY : POLL)
+  },
 })
 
 export function useChangeChecklist() {

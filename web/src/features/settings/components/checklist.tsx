@@ -45,9 +45,9 @@ export function Checklist() {
             key={step.name}
             icon={step.done ? CircleCheck : Circle}
             name={texts.steps[step.name].title}
-            facts={[step.done ? texts.done : texts.steps[step.name].why]}
+            facts={[step.done ? texts.done : step.busy ? texts.busy : texts.steps[step.name].why]}
           >
-            {!step.done && <Action step={step} />}
+            {!step.done && !step.busy && <Action step={step} />}
           </Row>
         ))}
       </Rows>

@@ -18,10 +18,10 @@ export interface Tour {
   channel_folder: number
 }
 
-/** "mend" connects Telegram and starts the follower. */
+/** A step that prepares undoes the earlier steps that are in its way. */
 export type Step =
   | 'look'
-  | 'mend'
+  | `prepare-${'seek' | 'follower'}`
   | 'start-follower'
   | `${'cut' | 'connect'}-telegram`
   | `${'attach' | 'detach'}-channel`

@@ -84,7 +84,7 @@ function useCards({ film, kept_film, follower, cut_off, channel_folder }: Tour):
       icon: FastForward,
       words: texts.seek,
       begin: async () => {
-        await step('connect-telegram')
+        await step('prepare-seek')
         plan.set('seek')
         await watch(film, 0)
       },
@@ -94,7 +94,7 @@ function useCards({ film, kept_film, follower, cut_off, channel_folder }: Tour):
       icon: ServerOff,
       words: texts.follower(follower.name),
       begin: async () => {
-        await step('mend')
+        await step('prepare-follower')
         await goToNode(client, follower.url)
         plan.set('follower')
         await watch(film, 0)

@@ -64,7 +64,7 @@ function Seeks(props: Playing & { tour: Tour; atOnce: boolean }) {
   useEffect(() => {
     const left = new AbortController()
     if (atOnce)
-      afterPlaying(media, 1, left.signal).then(
+      afterPlaying(media, 3, left.signal).then(
         () => onSeek(anywhere(media)),
         () => undefined,
       )
@@ -96,11 +96,11 @@ function Seeks(props: Playing & { tour: Tour; atOnce: boolean }) {
 
 function Failover({ tour: { follower }, media, onSeek }: Playing & { tour: Tour }) {
   const words = texts.follower(follower.name)
-  const { killed, moved } = useFailover(media, follower.url, onSeek)
+  const { elsewhere, killed, moved } = useFailover(media, follower.url, onSeek)
   return (
     <Panel title={words.title}>
       <ol aria-live="polite">
-        <li>{words.sends}</li>
+        <li>{elsewhere ? words.elsewhere : words.sends}</li>
         {killed && <li>{words.killed}</li>}
         {moved && (
           <li>

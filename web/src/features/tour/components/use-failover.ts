@@ -8,6 +8,8 @@ import { StandMeter } from '../core/stand'
 import { afterPlaying } from './use-seeks'
 
 interface Failover {
+  /** The film does not come from the follower, so killing that would show nothing. */
+  elsewhere?: true
   killed?: true
   /** The node that sends the film now, and the ms for which the picture stood. */
   moved?: { node: string; stood: number }
@@ -28,6 +30,11 @@ export function useFailover(
   const client = useQueryClient()
   const run = useEffectEvent(async (signal: AbortSignal, show: (state: Failover) => void) => {
     await afterPlaying(media, SECONDS_BEFORE, signal)
+    const isFromFollower = () => media.currentSrc.startsWith(`${url}/`)
+    if (!isFromFollower()) {
+      show({ elsewhere: true })
+      return
+    }
     const meter = new StandMeter(media.currentTime, performance.now())
     const timer = setInterval(() => meter.note(media.currentTime, performance.now()), 20)
     try {
@@ -35,7 +42,7 @@ export function useFailover(
       show({ killed: true })
       await afterPlaying(media, SECONDS_AFTER, signal)
       onSeek(media.currentTime + JUMP)
-      while (media.currentSrc.startsWith(`${url}/`)) await pause(50, signal)
+      while (isFromFollower()) await pause(50, signal)
       await afterPlaying(media, 1, signal)
     } finally {
       clearInterval(timer)

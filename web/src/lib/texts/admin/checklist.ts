@@ -4,6 +4,7 @@ export const checklistTexts = {
   title: 'Finish setting up',
   count: (done: number, all: number) => `${done} of ${all} done. Only you see this list.`,
   done: 'Done',
+  busy: 'They are kept. Some have not arrived at home yet.',
   steps: {
     recovery_key: {
       title: 'Save the recovery key',
@@ -17,7 +18,7 @@ export const checklistTexts = {
     },
     photos: {
       title: 'Keep the photos at home',
-      why: 'They then outlive the channel. Put them into a folder, and choose “Keep at home” for it.',
+      why: 'They are then safe if the channel is lost. Put them into a folder, and choose “Keep at home” for it.',
       action: 'Open Library',
     },
     posters: {
@@ -26,7 +27,7 @@ export const checklistTexts = {
       action: 'Set up look-ups',
     },
     television: {
-      title: 'Connect a television',
+      title: 'Connect a television or an app',
       why: 'Use its browser, the Android app, Kodi, Stremio or an app for Jellyfin.',
       action: 'Show the steps',
     },

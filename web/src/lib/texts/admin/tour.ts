@@ -9,7 +9,7 @@ export const tourTexts = {
   busy: 'One moment…',
   seek: {
     title: 'Seek anywhere',
-    text: 'A film of 30 minutes and over 500 MB lies in Telegram. See how long a seek takes, and where its bytes come from.',
+    text: 'A film of 30 minutes and over 500 MB is stored in Telegram. See how long a seek takes, and where its bytes come from.',
     begin: 'Play and seek',
     undo: 'Forget my place',
   },
@@ -21,7 +21,7 @@ export const tourTexts = {
     disk: ownCache,
     '': ownCache,
   },
-  fromBrowser: 'The browser had the bytes already.',
+  fromBrowser: 'No node reports a request for it. The browser had the bytes.',
   seekAgain: 'Seek again',
   nextNode: 'Change the node',
   follower: (name: string) => ({
@@ -30,10 +30,11 @@ export const tourTexts = {
     begin: `Stop ${name}`,
     undo: `Start ${name} again`,
     sends: `${name} sends this film. It will be killed in a few seconds.`,
+    elsewhere: `This page cannot play from ${name}, so nothing was stopped. Reload Home, and try again.`,
     killed: `${name} is dead. Now the film jumps ten minutes ahead, past all that the browser has loaded.`,
   }),
   continues: (node: string) => `The film continues from ${node}.`,
-  stood: (ms: number) => `The picture stood for ${(ms / 1000).toFixed(1)} s, with the jump.`,
+  stood: (ms: number) => `The picture froze for ${(ms / 1000).toFixed(1)} s, including the jump.`,
   telegram: {
     title: 'Lose the internet',
     text: 'Telegram is cut off. A film that is kept at home plays all the same.',

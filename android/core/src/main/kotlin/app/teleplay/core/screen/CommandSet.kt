@@ -111,7 +111,9 @@ private fun playTitle(file: MediaFile, started: Boolean): String {
         // Translators: {episode} is like "S1 E2".
         episode != null -> if (started) t("Resume {episode}", "episode" to episode) else t("Play {episode}", "episode" to episode)
 
-        else -> if (started) t("Resume") else tIn("verb", "Play")
+        started -> t("Resume")
+
+        else -> if (file.fileType == FileType.Video) tIn("a film", "Play") else tIn("verb", "Play")
     }
 }
 
