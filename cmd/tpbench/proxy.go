@@ -213,7 +213,7 @@ func (r *proxyRun) addResults() {
 func (r *proxyRun) chart() barChart {
 	picture := fmt.Sprintf("time to the first %d KiB", pictureBytes>>10)
 	return barChart{
-		title: "TelePlay and a proxy that fetches whole MiBs and keeps none (less is better)",
+		title: "Against a proxy that fetches whole MiBs and keeps none",
 		names: [2]string{r.node.name, r.proxy.name},
 		groups: []barGroup{
 			{"First seek", picture, "ms", [2]float64{r.node.firstSeeks.median(), r.proxy.firstSeeks.median()}},

@@ -1,6 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { Circle, CircleCheck } from 'lucide-react'
+import { useEffect } from 'react'
 import { Button, buttonClass } from '@/components/ui/button'
 import { Buttons } from '@/components/ui/page'
 import { Group, Row, Rows } from '@/components/ui/rows'
@@ -10,6 +11,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { saveResponse } from '@/lib/download'
 import { call } from '@/lib/http'
 import { checklistTexts as texts } from '@/lib/texts/admin/checklist'
+import { useDebounced } from '@/lib/use-debounced'
 import { checklistQuery, useChangeChecklist } from '../api/checklist'
 import { useKeepSuggested } from '../api/storage'
 
@@ -23,9 +25,18 @@ const places = {
   family: { to: paths.people },
 }
 
-/** For administrators, on Home: what is left to do after the set-up. */
-export function Checklist() {
+/** In ms. During an upload or a scan, the list is read again only when the library rests. */
+const AFTER_CHANGES = 1_500
+
+/** For administrators, on Home: what is left to do after the set-up. `revision` is the library's. */
+export function Checklist({ revision = 0 }: { revision?: number }) {
+  const client = useQueryClient()
   const list = useQuery(checklistQuery).data
+  const rested = useDebounced(revision, AFTER_CHANGES)
+  useEffect(() => {
+    // A dismissed list is never stale.
+    void client.refetchQueries({ ...checklistQuery, stale: true }, { cancelRefetch: false })
+  }, [client, rested])
   const change = useChangeChecklist()
   if (!list || list.dismissed) return null
   const steps = list.steps.filter(({ name }) => name in texts.steps) // a later leader may know more
