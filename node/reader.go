@@ -54,7 +54,7 @@ type Reader struct {
 	supplier playing.Cause    // where that chunk came from
 	failure  playing.Cause    // why the last attempt has failed; "" = bytes were read since
 	sources  playing.Sources
-	start    *playing.Start // from the first bytes until TakeSupply has named it
+	start    playing.Start // from the first bytes until TakeSupply has named it
 }
 
 // piece is the part of a chunk between the offsets from and to. It is in memory, or in a checked file.

@@ -13,8 +13,11 @@ import (
 func (r *Reader) TakeSupply() playing.Supply {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s := playing.Supply{Sent: r.sources, Waits: r.failure, Failed: r.failure != "", Start: r.start}
-	r.sources, r.start = playing.Sources{}, nil
+	s := playing.Supply{Sent: r.sources, Waits: r.failure, Failed: r.failure != ""}
+	if !r.start.At.IsZero() {
+		s.Start = new(r.start)
+	}
+	r.sources, r.start = playing.Sources{}, playing.Start{}
 	switch pos := r.Position(); {
 	case s.Failed, pos == r.span.End():
 	case r.check != nil:
@@ -52,7 +55,7 @@ func (r *Reader) countSource(id teleplay.ChunkID, n int) {
 	}
 	r.sources.Count(from, int64(n))
 	if r.sent.Load() == int64(n) {
-		r.start = &playing.Start{Offset: r.span.Start, From: from, At: time.Now()}
+		r.start = playing.Start{Offset: r.span.Start, From: from, At: time.Now()}
 	}
 	r.failure = ""
 }
