@@ -35,6 +35,7 @@ var withoutIdempotencyKey = map[string]string{
 	"POST /api/admin/nodes/{node}/drain":    "a node that is shutting down continues to do so",
 	"POST /api/admin/nodes/{node}/remove":   "a removal that has begun continues",
 	"POST /api/admin/settings":              "the node restarts, and the same change has no second effect",
+	"PATCH /api/admin/checklist":            "setting the current values changes nothing",
 	"POST /api/admin/invitations":           "its line must not be stored, and an unused invitation expires",
 	"DELETE /api/admin/invitations/{id}":    "a withdrawn invitation stays so",
 	"POST /api/files/{id}/ticket":           "it changes nothing in the library",
