@@ -92,17 +92,13 @@ test('W3, 2,000 small files: the end is one key away, and a change reads only th
   await expect(focused).toBeInViewport()
 })
 
-test('W3: a new card does not make the browser compute the styles of the others @long', async ({
+test('W3: a new card does not make the browser compute the styles of the others', async ({
   page,
 }) => {
   await home().owner.open(page, '/library?sort=name&view=grid&density=small')
   await expect(card(page, 'Note 80')).toBeAttached()
   await expect(loadingCards(page)).toHaveCount(0)
-  // The rules of the player count, too. The app loads them a little later.
-  await page.waitForFunction(() =>
-    [...document.styleSheets].some((sheet) => sheet.href?.includes('watch-screen')),
-  )
-  await page.evaluate(() => document.body.offsetHeight)
+  await page.evaluate(() => document.fonts.ready.then(() => document.body.offsetHeight))
   const browser = page.context().browser()
   await browser?.startTracing(page, { categories: ['devtools.timeline'] })
   const added = await tile(page, 'Note 40').evaluate((card) => {
