@@ -51,6 +51,9 @@ async function holdOk(page: Page) {
   await page.keyboard.up('Enter')
 }
 
+/** The title of a card has the focus, but the ring is around the whole card. */
+const focusRing = (page: Page) => page.locator('li:has([data-card]:focus), :focus').first()
+
 const explore = (page: Page) => page.evaluate(exploreArrows)
 
 test('TV browser, arrow keys: each screen has a first focus, and arrows reach all and lead back @long', async ({
@@ -65,7 +68,7 @@ test('TV browser, arrow keys: each screen has a first focus, and arrows reach al
     ...['/', '/library', `/folder/${sample.classics}?view=list&type=video`, '/favourites'],
     ...[`/series/${series.key}`, '/search?q=salt', '/search', '/trash', '/duplicates'],
     ...['/films', `/films/${(await owner.file(sample.filmIds[0])).work?.id ?? 0}`, '/series'],
-    ...['/photos', '/settings', '/folder/999', '/nowhere'],
+    ...['/photos', '/lists', '/settings', '/folder/999', '/nowhere'],
   ]
   for (const layout of ['tv', 'desktop']) {
     if (layout === 'desktop') await chooseDesktopLayout(page)
@@ -73,7 +76,7 @@ test('TV browser, arrow keys: each screen has a first focus, and arrows reach al
       await test.step(`${layout} ${path}`, async () => {
         await owner.open(page, path)
         await expect(page.locator('main:not([aria-busy=true]) h1')).toBeAttached()
-        await expect(page.locator(':focus')).toBeInViewport()
+        await expect(focusRing(page)).toBeInViewport()
         expect(await explore(page)).toEqual(WELL)
       })
   }

@@ -67,7 +67,7 @@ test('W17: axe finds nothing on empty screens, on errors and on the logins @long
   }
 
   const failure = { status: 500, json: { code: 'internal', detail: 'x', request_id: 'r-7' } }
-  await page.route(/\/api\/(files|series|trash|tv|albums|links|works)/, (route) =>
+  await page.route(/\/api\/(files|series|trash|tv|albums|links|lists|works)/, (route) =>
     route.fulfill(failure),
   )
   await page.evaluate(() => void indexedDB.deleteDatabase('keyval-store'))
