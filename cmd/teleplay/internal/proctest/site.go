@@ -27,6 +27,7 @@ type HomeSite struct {
 type HomeNode struct {
 	*Process
 	Name, URL string
+	Data      string // its data directory
 	before    string // shell commands that run before the node starts
 	Env       []string
 }
@@ -51,7 +52,7 @@ func (s *HomeSite) Join(before string) *HomeNode {
 	s.T.Helper()
 	host, port, dir := fmt.Sprint("127.0.0.", 2+len(s.Followers)), freeport.For(s.T), s.T.TempDir()
 	s.Telegram.StoreKeys(s.T, dir)
-	n := &HomeNode{Name: fmt.Sprint("follower", 1+len(s.Followers)), URL: fmt.Sprint("http://127.0.0.1:", port), before: before}
+	n := &HomeNode{Name: fmt.Sprint("follower", 1+len(s.Followers)), URL: fmt.Sprint("http://127.0.0.1:", port), Data: dir, before: before}
 	cluster := ClusterSettings(fmt.Sprint(host, ":", freeport.For(s.T)), "NODE_NAME="+n.Name, "CLUSTER_SEEDS="+s.LeaderAddress)
 	n.Env = slices.Concat(s.Telegram.machineSettings(dir, port), cluster, s.Settings)
 	s.Followers = append(s.Followers, n)

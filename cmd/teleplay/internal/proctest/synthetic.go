@@ -1,11 +1,17 @@
 package proctest
 
 import (
+	"bytes"
+	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"hash"
 	"io"
+	"net/http"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 )
 
 // SendSynthetic sends a file to the bot and returns the file's id in the library. The content of
@@ -82,4 +88,29 @@ type SyntheticFilm struct {
 	ID   string
 	Seed uint32
 	Size int64
+}
+
+var ErrWrongBytes = errors.New("the film has wrong bytes")
+
+// CompareRange reads a range of a synthetic film from a URL that needs no login. It also compares the bytes of a response that breaks off.
+func CompareRange(ctx context.Context, url string, seed uint32, from, end int64) error {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Range", fmt.Sprintf("bytes=%d-%d", from, end-1))
+	res, err := (&http.Client{Timeout: httpcall.Timeout}).Do(req)
+	if err != nil {
+		return err
+	}
+	defer res.Body.Close()
+	if res.StatusCode != http.StatusPartialContent {
+		return errors.New(res.Status)
+	}
+	got, err := io.ReadAll(res.Body)
+	want, _ := io.ReadAll(&SyntheticReader{Seed: seed, At: from, End: end})
+	if !bytes.HasPrefix(want, got) || err == nil && len(got) != len(want) {
+		return ErrWrongBytes
+	}
+	return err
 }

@@ -151,8 +151,7 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 		})
 	})
 
-	dataDir := other.Env[slices.IndexFunc(other.Env, func(s string) bool { return strings.HasPrefix(s, "DATA_DIR=") })]
-	fragments := filepath.Join(strings.TrimPrefix(dataDir, "DATA_DIR="), "converted", "*.m4s")
+	fragments := filepath.Join(other.Data, "converted", "*.m4s")
 	wait.Until(t, "there are files like "+fragments, func() bool {
 		p.load(uris[71])
 		files, _ := filepath.Glob(fragments)

@@ -147,10 +147,6 @@ func (s *lossSite) wantPostedOnce(channel int64, files []*lossFile) {
 	}
 }
 
-func dataDir(n *proctest.HomeNode) string {
-	return strings.TrimPrefix(n.Env[slices.IndexFunc(n.Env, func(v string) bool { return strings.HasPrefix(v, "DATA_DIR=") })], "DATA_DIR=")
-}
-
 // TestLossOfChannelBotAndLeader leaves only two followers and the recovery key.
 func TestLossOfChannelBotAndLeader(t *testing.T) {
 	t.Parallel()
@@ -180,7 +176,7 @@ func TestLossOfChannelBotAndLeader(t *testing.T) {
 	}), "restore")}
 	restore.Stdin.Close()
 	restore.WantEnd(0, "it moves the files there")
-	s.Data, s.URL, next.Env = dataDir(next), next.URL, append(next.Env, "WEB_BASE_URL="+next.URL)
+	s.Data, s.URL, next.Env = next.Data, next.URL, append(next.Env, "WEB_BASE_URL="+next.URL)
 
 	start := func(n *proctest.HomeNode) { n.Process = proctest.StartProcess(t, n.Env, "serve", "--no-limits") }
 	for _, method := range []string{"messages.sendMedia", "messages.uploadMedia"} { // Telegram does it, but the leader never learns that
@@ -230,7 +226,7 @@ func TestLossOfChannelBotAndLeader(t *testing.T) {
 
 	for _, n := range s.site.Followers {
 		n.Kill()
-		s.Must(os.Rename(filepath.Join(dataDir(n), "cache"), filepath.Join(t.TempDir(), "cache")))
+		s.Must(os.Rename(filepath.Join(n.Data, "cache"), filepath.Join(t.TempDir(), "cache")))
 	}
 	start(next)
 	start(other)

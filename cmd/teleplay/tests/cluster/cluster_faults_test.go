@@ -1,7 +1,6 @@
 package cluster_test
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -157,12 +156,12 @@ func (c *chaosTest) seekUntilOver(random *rand.Rand) {
 		i, film, from := random.IntN(3), random.IntN(len(c.tickets)), random.Int64N(chaosFilmSize-1)
 		end := min(chaosFilmSize, from+1+random.Int64N(2<<20))
 		before := c.faults[i].Load()
-		err := c.readRange(c.nodes[i], film, from, end)
+		err := proctest.CompareRange(c.t.Context(), c.nodes[i].url()+"/api/stream/"+c.tickets[film], uint32(film), from, end)
 		after := c.faults[i].Load()
 		switch {
 		case err == nil:
 			c.seeks.Add(1)
-		case errors.Is(err, errWrongBytes) || before == after && before%2 == 0:
+		case errors.Is(err, proctest.ErrWrongBytes) || before == after && before%2 == 0:
 			c.t.Errorf("%s has no fault, but a request for bytes %d to %d of film %d failed, or its bytes are wrong: %v", c.nodes[i].name, from, end, film, err)
 			return
 		default:
@@ -170,30 +169,6 @@ func (c *chaosTest) seekUntilOver(random *rand.Rand) {
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
-}
-
-var errWrongBytes = errors.New("the film has wrong bytes")
-
-func (c *chaosTest) readRange(at *testNode, film int, from, end int64) error {
-	req, err := http.NewRequestWithContext(c.t.Context(), http.MethodGet, at.url()+"/api/stream/"+c.tickets[film], nil)
-	if err != nil {
-		return err
-	}
-	req.Header.Set("Range", fmt.Sprintf("bytes=%d-%d", from, end-1))
-	res, err := (&http.Client{Timeout: httpcall.Timeout}).Do(req)
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	if res.StatusCode != http.StatusPartialContent {
-		return errors.New(res.Status)
-	}
-	got, err := io.ReadAll(res.Body)
-	want, _ := io.ReadAll(&proctest.SyntheticReader{Seed: uint32(film), At: from, End: end})
-	if !bytes.Equal(got, want[:min(len(got), len(want))]) || err == nil && len(got) != len(want) {
-		return errWrongBytes
-	}
-	return err
 }
 
 // maxMetric returns the highest value of a metric on all nodes.
