@@ -44,7 +44,9 @@ func (e *evening) seek(ctx context.Context, random *rand.Rand, f film) {
 
 		wasUp = stayUp(at, e.nodes[0])
 		place := map[string]any{"position": 1 + from*1000/f.Size, "duration": 1200}
-		err = retry(ctx, wasUp, func() error { return httpcall.JSON(ctx, http.MethodPut, at.url+"/api/files/"+f.ID+"/progress", e.Token, place, nil) })
+		err = retry(ctx, wasUp, func() error {
+			return httpcall.JSON(ctx, http.MethodPut, at.url+"/api/files/"+f.ID+"/progress", e.Token, place, nil)
+		})
 		e.judge(ctx, "saving the place at "+at.name, err, wasUp(), new(atomic.Int64))
 	}
 }
@@ -94,7 +96,9 @@ func (e *evening) sendFilmsToConvert() (ids []string) {
 func (e *evening) watchConverted(ctx context.Context, random *rand.Rand, ids []string) {
 	for i := 0; sleep.For(ctx, 10*time.Second) == nil && !e.T.Failed(); i++ {
 		at, wereUp := e.nodes[random.IntN(len(e.nodes))], stayUp(e.nodes...)
-		err := retry(ctx, wereUp, func() error { return e.playFragment(ctx, random, at.url+"/api/files/"+ids[i%len(ids)]+"/converted/copy-stereo0/") })
+		err := retry(ctx, wereUp, func() error {
+			return e.playFragment(ctx, random, at.url+"/api/files/"+ids[i%len(ids)]+"/converted/copy-stereo0/")
+		})
 		e.judge(ctx, "a converted film at "+at.name, err, wereUp(), &e.fragments)
 	}
 }
