@@ -51,9 +51,6 @@ async function holdOk(page: Page) {
   await page.keyboard.up('Enter')
 }
 
-/** The title of a card has the focus, but the ring is around the whole card. */
-const focusRing = (page: Page) => page.locator('li:has([data-card]:focus), :focus').first()
-
 const explore = (page: Page) => page.evaluate(exploreArrows)
 
 test('TV browser, arrow keys: each screen has a first focus, and arrows reach all and lead back @long', async ({
@@ -76,7 +73,7 @@ test('TV browser, arrow keys: each screen has a first focus, and arrows reach al
       await test.step(`${layout} ${path}`, async () => {
         await owner.open(page, path)
         await expect(page.locator('main:not([aria-busy=true]) h1')).toBeAttached()
-        await expect(focusRing(page)).toBeInViewport()
+        await expect(page.locator(':focus')).toBeInViewport()
         expect(await explore(page)).toEqual(WELL)
       })
   }
