@@ -38,6 +38,12 @@ log_in() {
 api() { http -H "Authorization: Bearer $token" "$url/api/$1" "${@:2}"; }
 file_id() { api files | jq -er --arg name "$1" '.files[] | select(.file_name == $name) | .id'; }
 
+# play_film seeks in the library's film.mp4 and decodes the rest, as a player does.
+play_film() {
+  expect "a player seeks in the film and plays it" '*frame=[1-9]*progress=end' "$(no_proxy='*' ffmpeg -nostdin -v error -xerror -progress - \
+    -headers "Authorization: Bearer $token"$'\r\n' -ss 1 -i "$url/api/stream/$(file_id film.mp4)" -f null - || echo failed)"
+}
+
 # check_web_app URL checks that the node serves the library page and the script that it names.
 check_web_app() {
   local script

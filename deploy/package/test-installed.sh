@@ -119,6 +119,7 @@ expect "the settings are kept" "$(sha256sum <settings.before)" "$(sha256sum <$se
 check_film "the access token and the film are kept"
 token=$(post $url/api/auth/refresh "$(jq '{refresh_token}' <<<"$login")" | jq -er .access_token)
 check_film "the login can be renewed"
+play_film
 check_large_file
 check_web_app $url
 [ ! -f /test/teleplay.apk ] || expect "the node offers the Android app" "$(sha256sum </test/teleplay.apk)" "$(http $url/app | sha256sum)"
