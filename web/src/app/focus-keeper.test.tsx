@@ -1,5 +1,5 @@
 import { fireEvent, waitFor } from '@testing-library/react'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { startFocusKeeper } from './focus-keeper'
 
 function card(name: string) {
@@ -23,4 +23,23 @@ test('the neighbour of a deleted card gets the focus, also if it was drawn late'
   deleted.item.remove()
   await waitFor(() => expect(document.activeElement).not.toBe(document.body))
   expect(document.activeElement).toBe(neighbour.link)
+})
+
+test.each([
+  { input: 'keyDown', scrolls: 1 },
+  { input: 'pointerDown', scrolls: 0 },
+] as const)('after $input, a new screen scrolls $scrolls times to its focus', async (one) => {
+  onTestFinished(startFocusKeeper(() => 'entry'))
+  fireEvent.keyDown(document.body, { key: 'Tab' })
+  fireEvent[one.input](document.body)
+  const { item, link } = card('first')
+  vi.spyOn(link, 'getClientRects').mockReturnValue({ length: 1 } as DOMRectList)
+  const scroll = vi.fn<() => void>()
+  item.scrollIntoView = scroll
+  const screen = document.body.appendChild(document.createElement('main'))
+  onTestFinished(() => screen.remove())
+  screen.append(item)
+
+  await waitFor(() => expect(document.activeElement).toBe(link))
+  expect(scroll).toHaveBeenCalledTimes(one.scrolls)
 })

@@ -1,4 +1,5 @@
-import { firstFocus, keepFocus } from '@/lib/focus'
+import { firstFocus, focusAndShow, keepFocus } from '@/lib/focus'
+import { isTelevision } from '@/lib/preferences'
 
 /** For so many entries of the history, the card that had the focus is remembered. */
 const REMEMBERED = 100
@@ -15,6 +16,8 @@ export function startFocusKeeper(entry: () => string): () => void {
   const cards = new Map<string, string>()
   let holder: HTMLElement | undefined
   let giveBack = () => false
+  let usesKeys = isTelevision(navigator.userAgent)
+  const onPointerDown = () => (usesKeys = false)
 
   function onFocus({ target }: FocusEvent) {
     if (!(target instanceof HTMLElement)) return
@@ -31,6 +34,7 @@ export function startFocusKeeper(entry: () => string): () => void {
 
   // Cards can be drawn after their neighbour has got the focus.
   function onKeyDown({ target }: KeyboardEvent) {
+    usesKeys = true
     if (target === holder) giveBack = keepFocus()
   }
 
@@ -41,7 +45,10 @@ export function startFocusKeeper(entry: () => string): () => void {
     if (document.querySelector('main[aria-busy=true]') || giveBack()) return
     const all = [...document.querySelectorAll<HTMLElement>('[data-card], [data-remember]')]
     const remembered = all.find((one) => nameOf(one) === cards.get(entry()))
-    ;(remembered ?? firstFocus() ?? outsideScreen())?.focus({ preventScroll: true })
+    const next = remembered ?? firstFocus() ?? outsideScreen()
+    // A screen that was seen before keeps its place, and with a pointer a new one starts at its top.
+    if (next && usesKeys && !cards.has(entry())) focusAndShow(next)
+    else next?.focus({ preventScroll: true })
   }
 
   const observer = new MutationObserver(onChange)
@@ -53,10 +60,12 @@ export function startFocusKeeper(entry: () => string): () => void {
   })
   document.addEventListener('focusin', onFocus)
   document.addEventListener('keydown', onKeyDown, true)
+  document.addEventListener('pointerdown', onPointerDown, true)
   return () => {
     observer.disconnect()
     document.removeEventListener('focusin', onFocus)
     document.removeEventListener('keydown', onKeyDown, true)
+    document.removeEventListener('pointerdown', onPointerDown, true)
   }
 }
 
