@@ -50,7 +50,7 @@ func (ss *sharedSettings) handleSetup(context.Context, [32]byte, []byte) ([]byte
 func (ss *sharedSettings) receiveSettings(ctx context.Context, own *config.Settings) (config.Settings, error) {
 	logged := false
 	for started := time.Now(); ; {
-		shared, err := ss.requestSettings(ctx)
+		shared, _, err := ss.requestSettings(ctx)
 		if err == nil {
 			ss.saveCopy(own, shared)
 			return own.Merge(shared)
@@ -80,12 +80,17 @@ func (ss *sharedSettings) receiveSettings(ctx context.Context, own *config.Setti
 // started.
 func (ss *sharedSettings) updateSettings(ctx context.Context, own, s *config.Settings, apiServer *api.API) {
 	options := SharedOptions(s)
-	for last := []byte(nil); ctx.Err() == nil; {
+	var last []byte
+	for lastLeader := ""; ctx.Err() == nil; {
 		changed := ss.cluster.ring.Changed()
-		if shared, err := ss.requestSettings(ctx); err == nil && !bytes.Equal(shared, last) {
-			last = shared
-			options = ss.changedOptions(own, s, shared, options)
-			apiServer.ChangeOptions(options)
+		if shared, leader, err := ss.requestSettings(ctx); err == nil {
+			if !bytes.Equal(shared, last) {
+				// If several nodes may lead, the values may differ between them, and films must not pause when another one takes over.
+				mayRestart := leader == lastLeader || !ss.cluster.severalMayLead()
+				options = ss.changedOptions(own, s, shared, options, mayRestart)
+				apiServer.ChangeOptions(options)
+			}
+			last, lastLeader = shared, leader
 		}
 		select {
 		case <-changed:
@@ -98,7 +103,7 @@ func (ss *sharedSettings) updateSettings(ctx context.Context, own, s *config.Set
 // changedOptions returns the options of the API that follow from the leader's new settings. If this
 // node cannot use some of these settings, only the list of allowed users changes, so that removed
 // users lose their access.
-func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte, current api.SharedOptions) api.SharedOptions {
+func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte, current api.SharedOptions, mayRestart bool) api.SharedOptions {
 	next, err := own.Merge(shared)
 	if err != nil {
 		ss.cluster.log.Error(
@@ -113,8 +118,7 @@ func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte,
 	names := s.NeedRestart(&next)
 	isOnPage := func(name string) bool { _, ok := findPageSetting(name); return ok }
 	isSaved := bytes.Equal(own.ReadLeaderCopy(), shared) // a node that starts with an older copy would restart again and again
-	// If several nodes may lead, the values may differ between them, and films must not pause when another one takes over.
-	if isSaved && slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel && !ss.cluster.severalMayLead() {
+	if mayRestart && isSaved && slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel {
 		ss.cluster.log.Info("this node starts again, because the leader has new settings", "settings", names)
 		_ = ss.cluster.restartWith(func() (config.Settings, error) { // it fails only during a restart
 			ss.cluster.trial.leaderValues.try(names, s, &next)
@@ -130,7 +134,7 @@ func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte,
 // If DifferentAccess finds differences, this raises the alarm "settings".
 func (ss *sharedSettings) compareSettings(ctx context.Context, s *config.Settings) {
 	for ; ctx.Err() == nil; sleep.For(ctx, settingsInterval) {
-		if shared, err := ss.requestSettings(ctx); err == nil {
+		if shared, _, err := ss.requestSettings(ctx); err == nil {
 			names := s.DifferentAccess(shared)
 			ss.different.Store(&names)
 		}
@@ -145,18 +149,18 @@ func SharedOptions(s *config.Settings) api.SharedOptions {
 	}
 }
 
-func (ss *sharedSettings) requestSettings(ctx context.Context) ([]byte, error) {
+func (ss *sharedSettings) requestSettings(ctx context.Context) (shared []byte, leader string, err error) {
 	if own := ss.offered.Load(); own != nil {
-		return *own, nil
+		return *own, ss.cluster.self, nil
 	}
 	leader, ok := ss.cluster.leader()
 	if !ok {
-		return nil, errors.New("no node leads")
+		return nil, "", errors.New("no node leads")
 	}
 	ctx, cancel := context.WithTimeout(ctx, settingsTimeout)
 	defer cancel()
-	shared, err := ss.cluster.wire.Call(ctx, leader, "setup", nil)
-	return ss.cluster.trial.leaderValues.usable(shared), err
+	shared, err = ss.cluster.wire.Call(ctx, leader, "setup", nil)
+	return ss.cluster.trial.leaderValues.usable(shared), leader, err
 }
 
 func (ss *sharedSettings) saveCopy(own *config.Settings, shared []byte) {

@@ -118,6 +118,20 @@ func TestSettingsChangeThroughAFollower(t *testing.T) {
 	})
 }
 
+func TestSettingsReachAFollowerAfterTheLeaderHasMoved(t *testing.T) {
+	onSettingsPage(t, func(t *testing.T, leader settingsPage) {
+		p := settingsPage{leader.addFollower(), leader.token}
+		p.wait(joinTime)
+		leader.stop()
+		check.OK(t, os.Remove(filepath.Join(leader.data, "node.key"))) // the follower sees another machine
+		leader.start()
+		p.wait(time.Minute)
+		leader.change(appsOn)
+		p.wait(restartTime)
+		p.wantApps("on", setting.Done, "")
+	})
+}
+
 func TestSettingsAddAndRemoveAHelperBot(t *testing.T) {
 	onSettingsPage(t, func(t *testing.T, p settingsPage) {
 		var bot struct {
