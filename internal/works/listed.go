@@ -132,6 +132,7 @@ type Outline struct {
 // Step is a film, an episode or a song, or one part of it.
 type Step struct {
 	Files                 []int32 // its versions, in an order that does not depend on the user
+	Available             int     // how many of the first ones Play may choose; the others cannot play now, or are doubtful
 	Role                  teleplay.Role
 	Season, Episode, Part int
 	LastEpisode           int    // the highest of its files; 0 = each has at most one episode

@@ -170,7 +170,7 @@ func (r workReader) stepDetails(ids []int32) (map[int32]stepDetail, error) {
 func (s step) outline(details map[int32]stepDetail) works.Step {
 	first := s[0]
 	return works.Step{
-		Files: store.PlayableIDs(s), Role: first.Role, Season: first.Season, Episode: first.Episode, Part: first.Part,
+		Files: store.PlayableIDs(s), Available: len(s.available()), Role: first.Role, Season: first.Season, Episode: first.Episode, Part: first.Part,
 		LastEpisode: slices.MaxFunc(s, func(a, b store.Playable) int { return a.LastEpisode - b.LastEpisode }).LastEpisode,
 		Title:       details[first.ID].title, Duration: first.Duration, Added: details[first.ID].added,
 		Favorite: slices.ContainsFunc(s, func(f store.Playable) bool { return details[f.ID].favorite }), Watched: s.completed(), Played: s.played(),

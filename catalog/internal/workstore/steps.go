@@ -64,6 +64,14 @@ func allSteps(files []store.Playable) (all steps) {
 	return all
 }
 
+// available leaves out the versions that cannot play or are doubtful, unless there are no others.
+func (s step) available() step {
+	for s[len(s)-1].Where < s[0].Where {
+		s = s[:len(s)-1]
+	}
+	return s
+}
+
 // index returns the position of the step with a file, or -1.
 func (all steps) index(id int32) int {
 	return slices.IndexFunc(all, func(s step) bool { return slices.ContainsFunc(s, func(f store.Playable) bool { return f.ID == id }) })
@@ -161,10 +169,7 @@ func (s step) preferred(last store.Playable) store.Playable {
 // in its cut, and in the very file that was played last, unless a better one in its language has arrived since. The parts
 // of a film continue in the language and in about the size of that file.
 func (s step) choose(last store.Playable) store.Playable {
-	for s[len(s)-1].Where < s[0].Where { // it cannot play, or is doubtful
-		s = s[:len(s)-1]
-	}
-	if len(s) == 1 {
+	if s = s.available(); len(s) == 1 {
 		return s[0]
 	}
 	if slices.ContainsFunc(s, isStarted) { // a short look at another cut does not count

@@ -280,6 +280,9 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 			e.files, versions = append(e.files, id), append(versions, other.File)
 		}
 	}
+	if slices.Index(step.Files, f.ID) >= step.Available { // apps play the first source
+		e.files, versions = append(e.files[1:], f.ID), append(versions[1:], f.File)
+	}
 	if w.ID != 0 {
 		e = e.withMarksOf([]works.Step{step})
 		e.work, e.favorite = &w.Work, e.favorite || e.kind == typeMovie && w.Favorite
