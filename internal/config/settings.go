@@ -312,11 +312,11 @@ func (s *Settings) BotTokens() (tokens []string) {
 	return tokens
 }
 
-// ForBackup returns the settings that a copy of the catalog contains: those of the library, and not those of
-// this machine. The values are in base64, because a secret from a file may be no text.
+// ForBackup returns the settings that a copy of the catalog contains: those of the library, and of this
+// machine only its house. The values are in base64, because a secret from a file may be no text.
 func (s *Settings) ForBackup() map[string]string {
 	values := map[string]string{}
-	for _, name := range append(slices.Collect(maps.Keys(s.ForFollowers)), "TELEGRAM_BOT_TOKEN", "CLUSTER_SECRET") {
+	for _, name := range append(slices.Collect(maps.Keys(s.ForFollowers)), "TELEGRAM_BOT_TOKEN", "CLUSTER_SECRET", "SITE") {
 		if value := s.Vars[name]; value != "" && name != "TELEGRAM_DC_ADDR" && name != sharedPublicKeys {
 			values[name] = base64.StdEncoding.EncodeToString([]byte(value))
 		}

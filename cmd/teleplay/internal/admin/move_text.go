@@ -12,6 +12,8 @@ import (
 	"github.com/teleplay/teleplay/internal/move"
 )
 
+const nodesThatAreOff = "If a node that is switched off has such a file, the file moves when that node starts.\n"
+
 func movePreviewText(channel int64, p move.Preview) string {
 	var b strings.Builder
 	line := func(fate string, a move.Amount) {
@@ -21,6 +23,9 @@ func movePreviewText(channel int64, p move.Preview) string {
 	line("posted again, without an upload:", p.Reposted)
 	line("sent from the disks at home:", p.FromHome)
 	line("missing until you upload the originals:", p.Lost)
+	if p.Lost.Files > 0 {
+		b.WriteString(nodesThatAreOff)
+	}
 	if p.Lost.Files > 0 && p.Reposted.Files == 0 {
 		b.WriteString("If the old channel still exists, first add the bot to it again. Its files then move too.\n")
 	}
@@ -56,5 +61,6 @@ func writeLostFiles(out io.Writer, files []move.LostFile) error {
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", cli.Printable(f.Owner), teleplay.FormatSize(f.Size), cli.Printable(f.Path), cmp.Or(cli.Printable(f.Source), "-"))
 	}
 	fmt.Fprintln(table, "\nThey return to their places when each owner sends the originals: teleplay upload FOLDER")
+	fmt.Fprint(table, nodesThatAreOff)
 	return table.Flush()
 }

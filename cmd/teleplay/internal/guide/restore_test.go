@@ -40,6 +40,21 @@ func TestPeopleOfARestoredLibrary(t *testing.T) {
 	}
 }
 
+func TestRestoreGivesOnlyANewMachineTheLeadersHouse(t *testing.T) {
+	secret := strings.Repeat("s", 43)
+	old := config.Settings{Vars: map[string]string{"SITE": "Lake house", "CLUSTER_SECRET": secret}}
+	for env, want := range map[string]string{"": "Lake house", "SITE=Town": "Town", "CLUSTER_SECRET=" + secret: "default"} {
+		dir := t.TempDir()
+		s, _, _ := config.Read(strings.Fields(env), dir)
+		fixed, _ := config.ReadOperatorVars(strings.Fields(env), dir)
+		g := newGuide(s, fixed)
+		g.bot, g.restoring = &listeningBot{}, &guidedRestore{}
+		r := g.restoreSettings(backup.Key{})
+		check.OK(t, r.AddFromBackup(old.ForBackup()))
+		check.Equal(t, r.Settings.Site, want)
+	}
+}
+
 func TestReadmeHasTheTerms(t *testing.T) {
 	text := check.Must(os.ReadFile("../../../../README.md"))(t)
 	readme := strings.Join(strings.Fields(regexp.MustCompile(`\[|\]\(.*?\)`).ReplaceAllString(string(text), "")), " ")

@@ -238,7 +238,8 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	for _, f := range missing {
 		state := "is in the library, but does not play unless a node still has it on its disk"
 		if isKept[f.ID] {
-			state = "is kept at home. What the nodes have stored of it still plays, and is its last copy"
+			state = "is kept at home. It plays only while a node with its last copy runs. " +
+				"If that was an earlier machine, do not erase it before the file is back"
 		}
 		fmt.Fprintf(w, "  %q %s. Run teleplay upload again, or send it to the bot again.\n", f.Name, state)
 	}

@@ -181,6 +181,9 @@ func (r *RestoreSettings) AddFromBackup(encoded map[string]string) error {
 	if own["AUTH_USERS"] != "" && own["AUTH_USERS"] != values["AUTH_USERS"] { // the old administrators may not be among these people
 		delete(values, "ADMIN_USERS")
 	}
+	if own["CLUSTER_SECRET"] != "" { // a node of the cluster stays in its house; only a new machine takes the place of the old leader
+		delete(values, "SITE")
+	}
 	maps.DeleteFunc(values, func(name, value string) bool {
 		_, answered := r.Added[name] // the answer may have been empty
 		return own[name] != "" || answered || value == ""
