@@ -38,7 +38,7 @@ type keepJSON struct {
 
 func (q *request) keepJSON(s athome.Status) keepJSON {
 	t := s.Target
-	if t.ListUser != q.viewer.Watcher() { // the ID would mean another list
+	if t.Watcher != q.viewer.Watcher() { // the ID would mean another list
 		t.List = 0
 	}
 	return keepJSON{
@@ -118,7 +118,7 @@ func (keepRoutes) addKeep(ctx context.Context, q *request, k *athome.Keeper) err
 		if *in.List == 0 || in.File != nil || in.Folder != nil || in.Series != nil {
 			return invalidField("list_id", "list_id must be the ID of a list, without file_id, folder_id and series_key")
 		}
-		t.List, t.ListUser = *in.List, q.viewer.Watcher()
+		t.List, t.Watcher = *in.List, q.viewer.Watcher()
 	case in.File != nil && in.Folder == nil && in.Series == nil:
 		if t.File = *in.File; t.File < 1 {
 			return invalidField("file_id", "file_id must be the ID of a file")
@@ -137,8 +137,11 @@ func (keepRoutes) addKeep(ctx context.Context, q *request, k *athome.Keeper) err
 			return invalidField("season", "season must be 1 or more, and needs series_key")
 		}
 	}
-	if in.OneVersion && in.Series == nil {
-		return invalidField("one_version", "one_version needs series_key")
+	if in.OneVersion && in.Series == nil && in.File == nil {
+		return invalidField("one_version", "one_version needs series_key or file_id")
+	}
+	if in.OneVersion && q.viewer.Watcher() != q.person().User {
+		t.Watcher = q.viewer.Watcher()
 	}
 	s, err := k.Add(ctx, q.person(), t)
 	return q.respond(201, q.keepJSON(s), err)

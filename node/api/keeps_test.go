@@ -132,5 +132,16 @@ func TestKeepOfOneVersion(t *testing.T) {
 	srv.WantFields(ada, "/api/keeps", "keeps.0.size", "300")
 	addKeep(srv, ada, map[string]any{"series_key": "ZGFyaw", "one_version": true})
 	srv.WantFields(ada, "/api/keeps", "keeps.# keeps.0.one_version keeps.0.size", "1 true 200")
-	srv.WantStatus(422, apitest.Call{Method: "POST", Path: "/api/keeps", Token: ada, Body: map[string]any{"file_id": f.ID, "one_version": true}})
+	srv.WantStatus(422, apitest.Call{Method: "POST", Path: "/api/keeps", Token: ada, Body: map[string]any{"folder_id": f.ID, "one_version": true}})
+}
+
+func TestKeptFilmHasTheVersionOfTheProfile(t *testing.T) {
+	srv := newTestServer(t)
+	ada := srv.Login(srv.Ada).AccessToken
+	german := srv.Add(srv.Ada, teleplay.File{Name: "Heat (1995) - 720p German.mkv", Size: 100})
+	english := srv.Add(srv.Ada, teleplay.File{Name: "Heat (1995) - 1080p English.mkv", Size: 200})
+	mum := srv.SwitchTo(srv.Login(srv.Ada).AccessToken, srv.AddProfile(ada, `{"name":"Mum"}`), "").AccessToken
+	srv.Do(apitest.Call{Method: "PUT", Path: "/api/languages", Token: mum, Body: `{"audio":["de"],"subtitles":[],"subtitle_mode":"always"}`})
+	addKeep(srv, mum, map[string]any{"file_id": english.ID, "one_version": true})
+	srv.WantFields(ada, "/api/keeps", "keeps.# keeps.0.file_id keeps.0.size", "1 "+apitest.Itoa(german.ID)+" 100")
 }

@@ -32,7 +32,7 @@ type activeKeep struct {
 	position    int64
 	places      []teleplay.File // the owners and folders of the target; a person who sees one of them sees the target
 
-	ids       []int32    // the file, the episodes or the files of the list, and their companions
+	ids       []int32    // the files of the film, the episodes or the files of the list, and their companions
 	folders   store.Part // the folder and all folders below it
 	inFolders int        // number of files in them
 
@@ -40,6 +40,7 @@ type activeKeep struct {
 	renamed    bool    // true = the row has another name
 	unrecorded []int32 // the episodes that are not in the table keep_episodes
 
+	film     keptFilm
 	work     int32        // the series; 0 = none
 	parts    []seriesPart // the further series that have no keeps of their own yet
 	versions keptVersions
@@ -112,7 +113,7 @@ func keepsOfUser(t *store.Tx, user int32) (*userKeeps, error) {
 	}
 	rows, err := store.List(t, func(s store.Scanner) (k keepRow, err error) {
 		err = s.Scan(&k.id, &k.position, (*sqldb.NullID)(&k.target.File), (*sqldb.NullID)(&k.target.Folder), &k.series, &k.target.Season,
-			(*sqldb.NullID)(&k.target.ListUser), &k.target.List, &k.target.Site, &k.target.OneVersion)
+			(*sqldb.NullID)(&k.target.Watcher), &k.target.List, &k.target.Site, &k.target.OneVersion)
 		return k, err
 	}, `SELECT id, position, file_id, folder_id, series, season, list_user, list_id, site, one_version FROM keeps
 		WHERE user_id = $1 ORDER BY position, id`, user)
@@ -176,12 +177,7 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, sta
 	if err != nil {
 		return nil, nil, err
 	}
-	var ids []int32
-	for _, row := range rows {
-		ids = append(ids, row.target.File)
-	}
-	files, err := store.List(t, store.ScanBareFile, store.SelectBareFile+`WHERE f.deleted_at IS NULL
-		AND `+t.DB.Dialect.InList("f.id", "$1")+` ORDER BY f.id`, sqldb.JSONList(ids...))
+	files, err := readKeptFiles(t, v, rows)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -189,15 +185,12 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, sta
 		k := &activeKeep{Keep: athome.Keep{ID: row.id, User: teleplay.User{ID: user}, Kind: row.target.Kind(), Target: row.target}, position: row.position}
 		switch k.Kind {
 		case athome.File:
-			compareID := func(f store.BareFile, id int32) int { return cmp.Compare(f.ID, id) }
-			if i, found := slices.BinarySearchFunc(files, row.target.File, compareID); found && v.Sees(files[i].File) {
-				k.Name, k.ids, k.places = files[i].Label(), []int32{files[i].ID}, []teleplay.File{files[i].File}
-			}
+			err = files.add(t, v, k)
 		case athome.Folder:
 			err = addKeptFolders(t, v, k)
 		case athome.List:
 			var l liststore.Kept
-			if l, err = liststore.ToKeep(t, row.target.ListUser, row.target.List, maxKeptFiles); l.Name != "" {
+			if l, err = liststore.ToKeep(t, row.target.Watcher, row.target.List, maxKeptFiles); l.Name != "" {
 				k.Name, k.series, k.ids, k.places = l.Name, l.Name, l.Files, []teleplay.File{{User: user}}
 			}
 			stamps = append(stamps, l.Stamp)

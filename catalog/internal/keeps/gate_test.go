@@ -96,13 +96,13 @@ func testSideEffectsReleaseNoLastCopy(t *testing.T, tc *catalogtest.Catalog) {
 		},
 		"Removed Profile (2002).mkv": func(f teleplay.File, lose func()) {
 			profile := tc.NewProfile(t, tc.A, nil)
-			tc.Keep(t, tc.A, athome.Target{List: tc.ListOfWorks(t, profile, f), ListUser: profile})
+			tc.Keep(t, tc.A, athome.Target{List: tc.ListOfWorks(t, profile, f), Watcher: profile})
 			lose()
 			check.OK(t, tc.Profiles().Delete(ctx, tc.A, profile))
 		},
 		"Removed List (2003).mkv": func(f teleplay.File, lose func()) {
 			list := tc.ListOfWorks(t, tc.A, f)
-			tc.Keep(t, tc.A, athome.Target{List: list, ListUser: tc.A})
+			tc.Keep(t, tc.A, athome.Target{List: list, Watcher: tc.A})
 			lose()
 			check.OK(t, tc.Parts().Lists.Delete(ctx, tc.A, list))
 		},
@@ -244,7 +244,7 @@ func testVersionsThatPlay(t *testing.T, tc *catalogtest.Catalog) {
 	c.Post(catalogtest.ChannelPost(1, "Tide (2001) 1080p.mkv", 50))
 	large, small := c.Want("Tide (2001) 1080p.mkv")[0], tc.AddAt(t, tc.A, "Tide (2001) 720p.mkv")
 	s, list := surround(t, tc, small), tc.ListOfWorks(t, tc.A, small)
-	tc.Keep(t, tc.A, athome.Target{List: list, ListUser: tc.A})
+	tc.Keep(t, tc.A, athome.Target{List: list, Watcher: tc.A})
 	want := func(plays teleplay.File, kept ...teleplay.File) {
 		t.Helper()
 		check.Equal(t, catalogtest.FileNames(check.Must(tc.Parts().Lists.Queue(ctx, tc.A, list, lists.Order{}))(t)), []string{plays.Name})

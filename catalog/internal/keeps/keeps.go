@@ -147,7 +147,7 @@ func (k *activeKeep) insert(t *store.Tx) (err error) {
 	if _, err := t.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, list_user, list_id, site, one_version, position)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
 		k.ID, k.User.ID, sqldb.NullID(k.Target.File), sqldb.NullID(k.Target.Folder), k.series, k.Target.Season,
-		sqldb.NullID(k.Target.ListUser), k.Target.List, k.Target.Site, k.Target.OneVersion); err != nil {
+		sqldb.NullID(k.Target.Watcher), k.Target.List, k.Target.Site, k.Target.OneVersion); err != nil {
 		return err
 	}
 	if err := t.NoteUrgent(); err != nil { // without the channel, only a backup says which files the kept chunks are
@@ -192,21 +192,26 @@ func keepWithID(t *store.Tx, user, id int32, everybody bool) (*activeKeep, error
 	return keeps[i], nil
 }
 
-// EndOfProfile does what End does, for a person's keeps of the lists of one profile.
+// EndOfProfile does what End does, for a person's keeps of the lists of one profile. Its other keeps get the person's versions.
 func EndOfProfile(t *store.Tx, user, profile int32) error {
 	own, err := keepsOfUser(t, user)
 	if err != nil {
 		return err
 	}
 	for _, k := range own.keeps {
-		if k.Target.ListUser != profile {
-			continue
+		switch {
+		case k.Target.Watcher != profile:
+		case k.Kind == athome.List:
+			err = k.end(t)
+		default:
+			err = k.announce(t)
 		}
-		if err := k.end(t); err != nil {
+		if err != nil {
 			return err
 		}
 	}
-	return nil
+	_, err = t.Exec(`UPDATE keeps SET list_user = NULL WHERE user_id = $1 AND list_user = $2 AND list_id = 0`, user, profile)
+	return err
 }
 
 func (k *activeKeep) end(t *store.Tx) error {
@@ -219,7 +224,7 @@ func (k *activeKeep) end(t *store.Tx) error {
 // announce stores events for the user of a keep that was added or removed. They also end the user's cached keeps.
 func (k *activeKeep) announce(t *store.Tx) error {
 	if k.Kind == athome.List {
-		if err := t.AddOwnEvents(k.Target.ListUser, "list", "changed", k.Target.List); err != nil {
+		if err := t.AddOwnEvents(k.Target.Watcher, "list", "changed", k.Target.List); err != nil {
 			return err
 		}
 	}

@@ -61,9 +61,9 @@ func testLastCopiesOfADeletedProfile(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, profile := t.Context(), tc.NewProfile(t, tc.A, nil)
 	tide, heat := tc.AddAt(t, tc.A, "Tide (2001).mkv"), tc.AddAt(t, tc.A, "Heat (1995).mkv")
 	for range 2 {
-		tc.Keep(t, tc.A, athome.Target{List: tc.ListOfWorks(t, profile, tide, heat), ListUser: profile})
+		tc.Keep(t, tc.A, athome.Target{List: tc.ListOfWorks(t, profile, tide, heat), Watcher: profile})
 	}
-	tc.Keep(t, tc.A, athome.Target{List: tc.ListOfWorks(t, tc.A, heat), ListUser: tc.A})
+	tc.Keep(t, tc.A, athome.Target{List: tc.ListOfWorks(t, tc.A, heat), Watcher: tc.A})
 	check.OK(t, tc.MarkMissing(ctx, []int32{tide.Message, heat.Message}, nil))
 	check.OK(t, tc.Profiles().Delete(ctx, tc.A, profile))
 	kept, others, err := tc.Parts().Keeps.Gone(ctx)

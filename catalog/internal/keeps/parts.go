@@ -91,8 +91,9 @@ func (k *activeKeep) splitOff(t *store.Tx, part seriesPart, all []*activeKeep) e
 	if err != nil {
 		return err
 	}
-	if _, err := t.Exec(`INSERT INTO keeps (id, user_id, series, season, site, one_version, position)
-		SELECT $2, user_id, $3, season, site, one_version, position FROM keeps WHERE id = $1`, k.ID, id, cmp.Or(part.title, k.series)); err != nil {
+	if _, err := t.Exec(`INSERT INTO keeps (id, user_id, series, season, site, one_version, list_user, position)
+		SELECT $2, user_id, $3, season, site, one_version, list_user, position FROM keeps WHERE id = $1`,
+		k.ID, id, cmp.Or(part.title, k.series)); err != nil {
 		return err
 	}
 	_, err = t.Exec(`UPDATE keep_episodes SET keep_id = $3`+ofPart, k.ID, part.work, id)

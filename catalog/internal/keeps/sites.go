@@ -3,6 +3,7 @@ package keeps
 import (
 	"slices"
 
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 )
@@ -38,7 +39,8 @@ func (k *activeKeep) insertOrReplace(t *store.Tx) error {
 		}
 		if k.ID == 0 {
 			k.ID = old.ID
-			err = t.NoteUrgentIf(t.Exec(`UPDATE keeps SET site = $2, one_version = $3 WHERE id = $1`, k.ID, k.Target.Site, k.Target.OneVersion))
+			err = t.NoteUrgentIf(t.Exec(`UPDATE keeps SET site = $2, one_version = $3, list_user = $4, file_id = $5 WHERE id = $1`,
+				k.ID, k.Target.Site, k.Target.OneVersion, sqldb.NullID(k.Target.Watcher), sqldb.NullID(k.Target.File)))
 		} else {
 			err = old.end(t)
 		}

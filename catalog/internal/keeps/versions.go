@@ -8,12 +8,13 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/workstore"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 )
 
 // keptVersions says which files a keep with Target.OneVersion does without. Each list has ids in ascending order.
 type keptVersions struct {
-	hasChoice    bool // an episode has several versions
+	hasChoice    bool // the film or an episode has several versions
 	leftOut      []int32
 	replacements []int32 // chosen versions for which an earlier one still waits
 	unrecorded   []int32 // the files for which the column left_out says the opposite
@@ -54,6 +55,13 @@ func (k *activeKeep) chooseVersions(t *store.Tx, v *store.View) (c keptVersions,
 // otherVersions returns for each of the keep's files that Play would not start the file that it starts instead.
 func (k *activeKeep) otherVersions(t *store.Tx, v *store.View) (map[int32]int32, error) {
 	chosenFor, covered := map[int32]int32{}, store.Union(k.ids, k.versions.leftOut)
+	if k.Kind == athome.File {
+		return k.otherVersionsOfFilm(t, v)
+	}
+	v, err := k.watcherView(t, v)
+	if err != nil {
+		return nil, err
+	}
 	for _, part := range append([]seriesPart{{work: k.work}}, k.parts...) {
 		episodes, err := workstore.Episodes(t, v, part.work)
 		if err != nil {
@@ -69,6 +77,18 @@ func (k *activeKeep) otherVersions(t *store.Tx, v *store.View) (map[int32]int32,
 		}
 	}
 	return chosenFor, nil
+}
+
+// watcherView returns the view whose Play chooses the versions. v is that of the keep's person.
+func (k *activeKeep) watcherView(t *store.Tx, v *store.View) (*store.View, error) {
+	if k.Target.Watcher == 0 {
+		return v, nil
+	}
+	own, err := t.View(k.Target.Watcher)
+	if err != nil || own.Child != nil { // the profile has become a child's, and may not see the target
+		return v, err
+	}
+	return own, nil
 }
 
 // awaits reports whether one of the keep's sites has the old version but not all of the chosen one. If the keep has had the old

@@ -85,7 +85,7 @@ func TestKeptListAwaitsItsReplacement(t *testing.T) {
 	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
 		old := tc.NewFile(t, tc.A, small, 0)
 		s := surround(t, tc, old)
-		tc.Keep(t, tc.A, athome.Target{ListUser: tc.A, List: tc.ListOfWorks(t, tc.A, old)})
+		tc.Keep(t, tc.A, athome.Target{Watcher: tc.A, List: tc.ListOfWorks(t, tc.A, old)})
 		better := tc.NewFile(t, tc.A, large, 0)
 		wantKeptAfterSweep(t, tc, small, large)
 		s.copies[better.Message] = whereabouts.Kept

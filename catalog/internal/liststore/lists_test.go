@@ -162,7 +162,7 @@ func testKeptLists(t *testing.T, tc *catalogtest.Catalog) {
 	tc.AddAt(t, tc.A, "Tide (2001) 720p.mkv")
 	id := tc.ListOfWorks(t, profile)
 	for _, list := range []int32{lists.WatchLater, id} {
-		tc.Keep(t, tc.A, athome.Target{List: list, ListUser: profile})
+		tc.Keep(t, tc.A, athome.Target{List: list, Watcher: profile})
 		tc.WantKept(t)
 	}
 	check.OK(t, tc.Parts().Lists.Add(ctx, profile, id, tc.WorkRefs(t, tide, kite)...))
@@ -173,7 +173,7 @@ func testKeptLists(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, check.Must(tc.Keeps().List(ctx, tc.B, true))(t)[1].Name, "")
 	ofTwoHouses := tc.ListOfWorks(t, tc.A)
 	for _, site := range []string{"town", "cabin"} {
-		tc.Keep(t, tc.A, athome.Target{List: ofTwoHouses, ListUser: tc.A, Site: site})
+		tc.Keep(t, tc.A, athome.Target{List: ofTwoHouses, Watcher: tc.A, Site: site})
 	}
 	check.OK(t, tc.Parts().Lists.Delete(ctx, tc.A, ofTwoHouses))
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM keeps WHERE site <> ''`), int32(0))
@@ -245,6 +245,6 @@ func testCollectionAsList(t *testing.T, tc *catalogtest.Catalog) {
 	check.Error(t, tc.Parts().Lists.Remove(ctx, tc.B, id, refs[0]), teleplay.ErrNotFound, "")
 	check.OK(t, tc.SetShares(ctx, tc.A, later.Folder, []teleplay.Share{{Member: tc.B}}))
 	tc.WantList(t, tc.B, id, "Ebb")
-	tc.Keep(t, tc.B, athome.Target{List: id, ListUser: tc.B})
+	tc.Keep(t, tc.B, athome.Target{List: id, Watcher: tc.B})
 	tc.WantKept(t, later.Name)
 }

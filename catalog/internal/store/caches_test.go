@@ -65,7 +65,7 @@ func newChangingLibrary(n *catalogtest.Library, seed uint64) *changingLibrary {
 		}
 	}
 	n.Keep(t, n.B, athome.Target{Folder: l.folders[sharedFolder]})
-	n.Keep(t, n.A, athome.Target{List: lists.WatchLater, ListUser: n.A})
+	n.Keep(t, n.A, athome.Target{List: lists.WatchLater, Watcher: n.A})
 	return l
 }
 

@@ -174,7 +174,11 @@ func (t *Tx) DeleteFileRows(user int32, ids []int32) error {
 	if err := t.NoteKnownPosts(ids...); err != nil {
 		return err
 	}
+	otherVersion := `SELECT min(o.id) FROM files v CROSS JOIN files o` + t.DB.Dialect.IndexedBy("files_work_roles") + `WHERE v.id = keeps.file_id
+		AND v.` + IsFilmRole + ` AND o.work_id = v.work_id AND o.` + IsFilmRole + ` AND o.deleted_at IS NULL AND NOT ` + t.DB.Dialect.InList("o.id", "$2")
 	for _, query := range []string{
+		// The keep of a film outlives one of its versions.
+		`UPDATE keeps SET file_id = coalesce((` + otherVersion + `), file_id) WHERE one_version AND file_id IN (SELECT id` + fromFiles + `)`,
 		// The condition matches the JSON that StoredReply has for a single file.
 		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`,
 		`DELETE FROM links WHERE user_id = $1 AND file_id IN (SELECT id` + fromFiles + `)`,

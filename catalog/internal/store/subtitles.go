@@ -38,7 +38,7 @@ type companion struct {
 
 const (
 	IsCompanionRole = `role IN ('subtitle', 'artwork', 'nfo', 'sound')`
-	isFilmRole      = `role IN ('version', 'part')`
+	IsFilmRole      = `role IN ('version', 'part')`
 )
 
 // isTrack reports whether players offer a companion with this role as a track.
@@ -71,7 +71,7 @@ func (t *Tx) companionsOf(ids []int32) (found []companion, err error) {
 	}, `WITH pair AS (`+t.selectCompanionCopies()+`) `+columns+`FROM pair CROSS JOIN files v
 		CROSS JOIN files c`+d.IndexedBy("files_companions")+`WHERE v.id = pair.video AND c.companion_of = pair.other`+usable+`
 		UNION `+columns+`FROM pair CROSS JOIN files v CROSS JOIN files o CROSS JOIN files c`+d.IndexedBy("files_work")+`
-			WHERE v.id = pair.video AND o.id = pair.other AND o.`+isFilmRole+` AND c.work_id = o.work_id
+			WHERE v.id = pair.video AND o.id = pair.other AND o.`+IsFilmRole+` AND c.work_id = o.work_id
 			AND c.companion_of IS NULL`+usable+` ORDER BY 1, 8`, sqldb.JSONList(ids...))
 	units := NewUnitFinder(t)
 	for _, r := range rows {
@@ -129,8 +129,8 @@ func (t *Tx) followingCompanions(ids []int32) (map[int32]companion, error) {
 	d := t.DB.Dialect
 	videos, err := List(t, ScanID, `SELECT other FROM (`+t.selectCompanionCopies()+`) pair
 		UNION SELECT o.id FROM files v CROSS JOIN files o`+d.IndexedBy("files_work")+`
-		WHERE `+d.InList("v.id", "$1")+` AND v.`+isFilmRole+` AND o.work_id = v.work_id
-		AND `+WithoutIndex(`o.deleted_at IS NULL AND o.`+isFilmRole), sqldb.JSONList(ids...))
+		WHERE `+d.InList("v.id", "$1")+` AND v.`+IsFilmRole+` AND o.work_id = v.work_id
+		AND `+WithoutIndex(`o.deleted_at IS NULL AND o.`+IsFilmRole), sqldb.JSONList(ids...))
 	if err != nil {
 		return nil, err
 	}
@@ -336,7 +336,7 @@ func (d *DB) TrashedSubtitles(ctx context.Context, user, video int32) (ids []int
 		// Files in the trash are not grouped, so after an upgrade or a restore only their names can tell.
 		ids, err = List(t, ScanID, `SELECT f.id FROM files v CROSS JOIN files f`+d.Dialect.IndexedBy("files_trash")+`WHERE v.user_id = $1 AND v.id = $2
 			AND f.user_id = $1 AND f.deleted_at = v.deleted_at AND (f.`+IsCompanionRole+`
-			AND (f.companion_of = v.id OR f.companion_of IS NULL AND f.work_id = v.work_id AND v.`+isFilmRole+`)
+			AND (f.companion_of = v.id OR f.companion_of IS NULL AND f.work_id = v.work_id AND v.`+IsFilmRole+`)
 				OR f.folder_id IS NOT DISTINCT FROM v.folder_id AND v.film_key BETWEEN f.subtitle_base AND f.subtitle_key
 				AND substr(f.subtitle_key, 1, length(v.film_key)) = v.film_key)
 			ORDER BY 1`, user, video)

@@ -10,8 +10,8 @@ import (
 
 // IsOtherVersion is an SQL condition: the file o is another version of the video v, and not in the trash.
 const IsOtherVersion = `o.work_id = v.work_id AND o.id <> v.id AND o.deleted_at IS NULL AND o.role = v.role AND o.part = v.part
-	AND o.work_order >= CASE WHEN v.` + isFilmRole + ` THEN -9223372036854775807 ELSE v.work_order END
-	AND o.work_order <= CASE WHEN v.` + isFilmRole + ` THEN 9223372036854775807 ELSE v.work_order END
+	AND o.work_order >= CASE WHEN v.` + IsFilmRole + ` THEN -9223372036854775807 ELSE v.work_order END
+	AND o.work_order <= CASE WHEN v.` + IsFilmRole + ` THEN 9223372036854775807 ELSE v.work_order END
 	AND v.role IN ('version', 'part', 'episode', 'special')`
 
 // tracksOf returns the subtitle and sound files of some videos, in the order of their ids. A video also gets the subtitles of

@@ -234,7 +234,7 @@ func TestJellyfinPlaylists(t *testing.T) {
 	send(404, "GET /Playlists/{Mix}/Items", "")
 	send(200, "GET /Items/{Tide}", "")
 
-	_, err = app.DB.Keeps().Add(t.Context(), app.Ada.ID, athome.Target{List: lists.WatchLater, ListUser: app.Ada.ID})
+	_, err = app.DB.Keeps().Add(t.Context(), app.Ada.ID, athome.Target{List: lists.WatchLater, Watcher: app.Ada.ID})
 	check.OK(t, err)
 	app.wantFields(ids, "/Playlists/{Watch later}/Users/me", "CanEdit", "false")
 	send(403, "DELETE /Playlists/{Watch later}/Items?EntryIds={Sunrise}", "")

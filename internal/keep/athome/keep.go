@@ -30,10 +30,13 @@ type Target struct {
 	Series string // see teleplay.Series.Key
 	Season int    // 0 = the whole series; season 1 includes the episodes without a season
 
-	OneVersion bool // of each episode of the series: the one that Play starts
+	List int32
 
-	List     int32
-	ListUser int32 // the person who keeps the list, or the profile of theirs that has it
+	// OneVersion keeps only the version that Play starts: of each episode of the series, or of the film of File. The keep of a
+	// film follows its versions, and File then names the present one.
+	OneVersion bool
+	// Watcher is the person who keeps, or one of their profiles. It has the list, or its Play chooses the one version; 0 = the person's.
+	Watcher int32
 
 	Site string // that keeps it; "" = all sites
 }
@@ -47,6 +50,9 @@ func (t Target) At(site string) Target {
 // Subject returns what is kept, without where and in which versions.
 func (t Target) Subject() Target {
 	t.Site, t.OneVersion = "", false
+	if t.List == 0 {
+		t.Watcher = 0
+	}
 	return t
 }
 

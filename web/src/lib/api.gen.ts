@@ -744,7 +744,7 @@ export interface Schemas {
     list_id?: number
     /** The site that keeps it; absent = all sites. */
     site?: string
-    /** It has only one version of each episode. */
+    /** It has only one version of the film, or of each episode. */
     one_version?: boolean
     /** It is only for another site than that of the node that was asked. */
     elsewhere?: boolean
@@ -792,7 +792,10 @@ export interface Schemas {
       }
     | {
         site?: string
+        /** A part of a film or an episode is kept with its other parts. */
         file_id: number
+        /** If the file is a film, keep the version of it that the user is offered, now and later. The keep's file_id names that version. */
+        one_version?: boolean
       }
     | {
         site?: string

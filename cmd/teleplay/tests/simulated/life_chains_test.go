@@ -47,6 +47,8 @@ func lifeChains() []lifeChain {
 			attachChannel, postedFilm, keepFile, takeFromChild, replacePostsFile),
 		chain("a new version has the former name of a rated film", 3,
 			uploadChildsFilm, storedFilm, rate, renameFile, addBetterVersion),
+		chain("a kept film gets another version, and loses the kept one", 3,
+			uploadChildsFilm, storedFilm, keepPoster, addBetterVersion, wantPosterAtHome, deleteFocused, wantPosterAtHome),
 		chain("the keep of an unnoticed last copy is narrowed, and its house leaves", 2,
 			uploadTitle, storedFilm, keepIn(""), deletePost, keepIn(secondHouse), awaitReleases, removeFollower, awaitReleases),
 		chain("only the second house has a last copy, and leaves", 2,
@@ -97,6 +99,14 @@ func (h *household) isInFocus(f *lifeFile) bool {
 
 func (h *household) isPostInFocus(p *lifePost) bool {
 	return h.focus == nil || slices.ContainsFunc(h.filesOf(p), h.isInFocus)
+}
+
+// deleteFocused deletes the version in focus, unless it is gone already.
+func deleteFocused(h *household, a *adult) bool {
+	if h.focus.isLive() {
+		h.removeVersion(a, h.focus)
+	}
+	return true
 }
 
 func awaitReleases(h *household, a *adult) bool {

@@ -11,7 +11,7 @@ import (
 
 // These actions and promises are about the files that people keep at home.
 
-// lifeKeep is a wish of an adult: for a file, or for a list with its film.
+// lifeKeep is a wish of an adult: for a file, or for its film, also in a list.
 type lifeKeep struct {
 	id    int32
 	step  int
@@ -81,6 +81,27 @@ func keepPlaylist(h *household, a *adult) bool {
 		h.addKeep(lifeKeep{adult: a, file: f, work: f.work}, map[string]any{"list_id": h.newList(a, map[string]any{"work_id": f.work})})
 	}
 	return ok
+}
+
+// keepPoster keeps a film from its poster. Only chains do that, because the model's keeps end with their file.
+func keepPoster(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, (*lifeFile).isFilm)
+	if ok {
+		h.say(a, "keeps the film of %v at home", f)
+		h.addKeep(lifeKeep{adult: a, file: f, work: f.work}, map[string]any{"file_id": f.id, "one_version": true})
+	}
+	return ok
+}
+
+// wantPosterAtHome: whatever Play starts for the film in focus is on the disks.
+func wantPosterAtHome(h *household, a *adult) bool {
+	h.wait(keepTime)
+	var film struct{ Play struct{ ID int32 } }
+	h.call(a.token, "GET", fmt.Sprint("/api/works/", h.focus.work), nil, &film)
+	if !slices.ContainsFunc(h.liveFiles(), func(f *lifeFile) bool { return f.id == film.Play.ID && h.disksKeep(f) }) {
+		h.t.Errorf("the film of %v is kept, but Play starts the file %d, which is not at home", h.focus, film.Play.ID)
+	}
+	return true
 }
 
 func (h *household) newList(a *adult, entry map[string]any) int32 {

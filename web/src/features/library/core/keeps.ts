@@ -10,13 +10,15 @@ export function keepableOf(item: Item): Keepable | undefined {
     return { folder_id: item.folder.id }
   if (item.type === 'series') return { series_key: item.series.key }
   if (item.type === 'work' && item.work.series_key) return { series_key: item.work.series_key }
-  return file && { file_id: file.id }
+  // A poster stands for its film, whichever version that has later.
+  return file && { file_id: file.id, ...(item.type === 'work' && { one_version: true }) }
 }
 
 /** Returns what a keep names, to make it again. */
-export function keepableIn({ file_id, folder_id, series_key, season, list_id }: Keep): Keepable {
+export function keepableIn(keep: Keep): Keepable {
+  const { file_id, folder_id, series_key, season, list_id, one_version } = keep
   if (list_id !== undefined) return { list_id }
-  if (file_id !== null) return { file_id }
+  if (file_id !== null) return { file_id, one_version }
   if (folder_id !== null) return { folder_id }
   return { series_key: series_key ?? '', season: season ?? undefined }
 }

@@ -121,7 +121,7 @@ test('an administrator sees for whom, and why a keep waits, and is asked before 
 })
 
 test('the limit: a wrong size is named, a low one warns, and the shown maximum is accepted', async () => {
-  const list = { ...aKeepList([]), used: 20 * GB, max_limit: 199.75 * GB }
+  const list = { ...aKeepList([]), used: 20 * GB, max_limit: 199.75 * GB, site: 'cabin' }
   const saved: number[] = []
   server.use(
     answer('GET /api/auth/me', { ...aUser, admin: true }),
@@ -142,6 +142,7 @@ test('the limit: a wrong size is named, a low one warns, and the shown maximum i
   await type('10')
   expect(screen.getByRole('dialog')).toHaveTextContent('20 GB are kept now.')
   expect(screen.getByRole('dialog')).toHaveTextContent('at most 200 GB.')
+  expect(screen.getByRole('dialog')).toHaveTextContent('The limit applies in each house')
   await type('200 gb{Enter}')
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
   expect(saved).toEqual([list.max_limit])

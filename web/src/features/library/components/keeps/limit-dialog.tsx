@@ -63,6 +63,7 @@ export function LimitDialog({ list, onClose }: { list: Schemas['KeepList']; onCl
       <p className={styles.hint}>
         {texts.limitHint(formatSize(default_limit), formatSize(max_limit))}
       </p>
+      {list.site !== undefined && <p className={styles.hint}>{texts.inEachHouse}</p>}
       <p role="status" className={styles.problem}>
         {size !== undefined && size < used && typed !== shown && texts.belowUsed(formatSize(used))}
       </p>

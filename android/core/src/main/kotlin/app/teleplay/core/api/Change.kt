@@ -75,7 +75,7 @@ internal fun Change.toCall(): Call {
 
         is Change.KeepAtHome -> post("keeps") {
             for ((name, value) in json.encodeToJsonElement(target).jsonObject) put(name, value)
-            if (target.seriesKey != null) put("one_version", true)
+            if (target.seriesKey != null || target.wholeFilm) put("one_version", true)
         }
 
         is Change.StopKeeping -> Call("DELETE", "/api/keeps/$keep")

@@ -5,6 +5,7 @@ import app.teleplay.core.text.t
 import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
 import kotlinx.serialization.Transient
+import kotlinx.serialization.Transient
 
 @Serializable
 enum class WorkKind {
@@ -145,9 +146,17 @@ data class WorkFilter(
     val person: String? = null,
 )
 
-/** What the server can keep on its disks. Exactly one field is set besides [site], without which all houses keep it. */
+/** What the server can keep on its disks. Exactly one field is set besides [site], without which all houses keep it, and [wholeFilm]. */
 @Serializable
-data class KeepTarget(val fileId: Int? = null, val folderId: Int? = null, val seriesKey: String? = null, val listId: Int? = null, val site: String? = null)
+data class KeepTarget(
+    val fileId: Int? = null,
+    val folderId: Int? = null,
+    val seriesKey: String? = null,
+    val listId: Int? = null,
+    val site: String? = null,
+    /** Whether the file stands for its film, whichever version that has later. */
+    @Transient val wholeFilm: Boolean = false,
+)
 
 /** Something that a person keeps at home. [stored] of its [size] bytes have arrived, and [problem] says why the rest does not. */
 @Serializable
@@ -169,5 +178,5 @@ data class Keep(
 ) {
     val isComplete: Boolean get() = stored >= size
 
-    fun isOf(target: KeepTarget) = !elsewhere && season == null && target == KeepTarget(fileId, folderId, seriesKey, listId)
+    fun isOf(target: KeepTarget) = !elsewhere && season == null && target == KeepTarget(fileId, folderId, seriesKey, listId, wholeFilm = target.wholeFilm)
 }

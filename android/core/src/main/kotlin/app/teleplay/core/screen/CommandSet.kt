@@ -56,7 +56,7 @@ internal fun AppState.workCommands(work: Work, version: MediaFile? = null, place
     val files = version?.let(::listOf) ?: work.mainFiles
     val first = work.mainFiles.firstOrNull()?.takeIf { work.book } ?: file
     val keep = work.seriesKey?.let { keepItem(KeepTarget(seriesKey = it), work.title) }
-        ?: keepItem(KeepTarget(fileId = file.id), work.title, file.kept).takeIf { isFilm && file.work?.role != "part" }
+        ?: keepItem(KeepTarget(fileId = file.id, wholeFilm = version == null), work.title, file.kept).takeIf { isFilm }
     val wanted = if (file.work?.role == "version") listOf(file) else work.chosenFiles(file).filter { work.kind == WorkKind.Album || !it.completed }
     val usual = playItems(file, first, if (work.book) work.timeLeftFrom(file) else file.timeLeft) + placeItems(place) + listOf(
         version?.let { selectItem(it) },

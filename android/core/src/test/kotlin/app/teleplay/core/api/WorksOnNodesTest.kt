@@ -69,9 +69,12 @@ class WorksOnNodesTest {
     }
 
     @Test
-    fun `only the keep of a series asks for one version`() {
-        val bodies = listOf(KeepTarget(seriesKey = "harbour"), KeepTarget(folderId = 2)).map { Change.KeepAtHome(it).toCall().body.toString() }
-        assertEquals(listOf("""{"series_key":"harbour","one_version":true}""", """{"folder_id":2}"""), bodies)
+    fun `only the keeps of a series and of a whole film ask for one version`() {
+        fun bodyOf(target: KeepTarget) = Change.KeepAtHome(target).toCall().body.toString()
+        assertEquals("""{"series_key":"harbour","one_version":true}""", bodyOf(KeepTarget(seriesKey = "harbour")))
+        assertEquals("""{"file_id":3,"one_version":true}""", bodyOf(KeepTarget(fileId = 3, wholeFilm = true)))
+        assertEquals("""{"file_id":3}""", bodyOf(KeepTarget(fileId = 3)))
+        assertEquals("""{"folder_id":2}""", bodyOf(KeepTarget(folderId = 2)))
     }
 
     @Test

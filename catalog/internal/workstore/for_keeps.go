@@ -1,6 +1,8 @@
 package workstore
 
 import (
+	"slices"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
@@ -9,6 +11,26 @@ import (
 type Episode struct {
 	Chosen   store.Playable // the one that Play starts
 	Versions []store.Playable
+}
+
+// PartsWith returns the parts of the film or the episode that has one part, in the versions that play with it.
+func PartsWith(t *store.Tx, v *store.View, work, id int32) (parts []int32, err error) {
+	byWork, err := workReader{t: t, view: v, forKeeping: true}.filesOf(work)
+	files := byWork[work]
+	at := slices.IndexFunc(files, func(f store.Playable) bool { return f.ID == id })
+	if err != nil || at < 0 {
+		return []int32{id}, err
+	}
+	own := files[at]
+	for _, s := range stepsOf(own.Role, files) {
+		switch first := s[0]; {
+		case areVersions(first, own):
+			parts = append(parts, id)
+		case first.Part > 0 && first.Season == own.Season && first.Episode == own.Episode:
+			parts = append(parts, s.choose(own).ID)
+		}
+	}
+	return parts, nil
 }
 
 // Episodes returns the episodes and then the specials that a user sees of a series. An outage of Telegram changes no choice.
