@@ -86,7 +86,7 @@ func (ss *sharedSettings) updateSettings(ctx context.Context, own, s *config.Set
 		if shared, leader, err := ss.requestSettings(ctx); err == nil {
 			if !bytes.Equal(shared, last) {
 				// If several nodes may lead, the values may differ between them, and films must not pause when another one takes over.
-				mayRestart := leader == lastLeader || !ss.cluster.severalMayLead()
+				mayRestart := leader == lastLeader && differOnPage(own, last, shared) || !ss.cluster.severalMayLead()
 				options = ss.changedOptions(own, s, shared, options, mayRestart)
 				apiServer.ChangeOptions(options)
 			}
@@ -98,6 +98,18 @@ func (ss *sharedSettings) updateSettings(ctx context.Context, own, s *config.Set
 		case <-ctx.Done():
 		}
 	}
+}
+
+func isOnPage(name string) bool {
+	_, ok := findPageSetting(name)
+	return ok
+}
+
+// differOnPage reports whether two answers of a leader differ in a setting of the Server page that needs a restart.
+func differOnPage(own *config.Settings, earlier, later []byte) bool {
+	before, _ := own.Merge(earlier) // changedOptions reports values that cannot be used
+	after, _ := own.Merge(later)
+	return slices.ContainsFunc(before.NeedRestart(&after), isOnPage)
 }
 
 // changedOptions returns the options of the API that follow from the leader's new settings. If this
@@ -116,7 +128,6 @@ func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte,
 	}
 	ss.saveCopy(own, shared)
 	names := s.NeedRestart(&next)
-	isOnPage := func(name string) bool { _, ok := findPageSetting(name); return ok }
 	isSaved := bytes.Equal(own.ReadLeaderCopy(), shared) // a node that starts with an older copy would restart again and again
 	if mayRestart && isSaved && slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel {
 		ss.cluster.log.Info("this node starts again, because the leader has new settings", "settings", names)

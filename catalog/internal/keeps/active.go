@@ -198,13 +198,13 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, sta
 			series.addEpisodes(row, k)
 		}
 		if err == nil && k.Kind == athome.List {
-			k.versions.awaited, err = k.awaitedInList(t, v)
+			k.versions.awaited, err = k.awaitedFor(t, v, k.ids)
 			k.ids = slices.Concat(k.versions.awaited, k.ids)
 		}
 		if err == nil && len(k.ids) > 0 {
 			k.ids, err = withCompanions(t, v, k.ids)
 		}
-		if err == nil && k.Target.OneVersion { // the subtitles of all versions stay
+		if err == nil && k.Target.OneVersion && (k.Kind != athome.File || k.film.work != 0) { // the subtitles of all versions stay
 			k.versions, err = k.chooseVersions(t, v)
 			k.ids = slices.DeleteFunc(k.ids, func(id int32) bool { return has(k.versions.leftOut, id) })
 		}

@@ -1,6 +1,7 @@
 package keeps
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/teleplay/teleplay"
@@ -10,131 +11,185 @@ import (
 )
 
 // The keep of a file also covers the other parts of its film or episode. With Target.OneVersion it stands for the film that
-// the file is a version of, also while this file is in the trash. It records the film's files as a series does its episodes.
+// the file is a version of, also while this file is in the trash. Its row then goes over to the version that it keeps.
+// These keeps record their files as a series does its episodes, because after a restore no file is grouped.
 
 // keptFilm is the film of a keep with Target.OneVersion.
 type keptFilm struct {
-	work  int32   // 0 = the keep is for no film
-	files []int32 // all versions and parts that the person sees
+	work  int32           // 0 = the keep is for no film
+	parts map[int32]int32 // the numbers of all versions and parts that the person sees; 0 = a whole version
+	inRow int32           // the file in the keep's row
 }
 
-// fileInWork says where the file of a keep belongs.
+// fileInWork says where a file belongs.
 type fileInWork struct {
-	work           int32
-	isFilm, isPart bool
+	work, part int32
+	role       teleplay.Role // "" = it is not grouped yet
+}
+
+func (f fileInWork) isFilm() bool {
+	return f.role == teleplay.RoleVersion || f.role == teleplay.RolePart
+}
+
+func (f fileInWork) isPart() bool {
+	return f.role == teleplay.RolePart || f.part > 0 && store.IsEpisodeRole(f.role)
 }
 
 // keptFiles has what is needed to complete some keeps of files.
 type keptFiles struct {
-	places   map[int32]fileInWork    // of the keeps' own files
-	seen     map[int32]teleplay.File // these files and those of their films, as far as the person sees them
-	ofFilm   map[int32][]int32       // the seen files of each film
-	recorded map[[2]int32]bool       // the pairs of a keep and a file in the table keep_episodes
+	places   map[int32]fileInWork      // of the keeps' own and recorded files, and of those of their films
+	seen     map[int32]teleplay.File   // these files, as far as the person sees them
+	ofFilm   map[int32]map[int32]int32 // keptFilm.parts of each film
+	recorded map[int32]map[int32]bool  // the files of each keep in the table keep_episodes; false = it is left out
 }
 
 func readKeptFiles(t *store.Tx, v *store.View, rows []keepRow) (k keptFiles, err error) {
-	k = keptFiles{map[int32]fileInWork{}, map[int32]teleplay.File{}, map[int32][]int32{}, map[[2]int32]bool{}}
-	var ids, ofFilms, filmKeeps []int32
+	k = keptFiles{map[int32]fileInWork{}, map[int32]teleplay.File{}, map[int32]map[int32]int32{}, map[int32]map[int32]bool{}}
+	var ids, ofFilms []int32
 	for _, row := range rows {
-		if row.target.File == 0 {
-			continue
+		if row.target.File != 0 {
+			ids, k.recorded[row.id] = append(ids, row.target.File), map[int32]bool{}
 		}
-		ids = append(ids, row.target.File)
-		if row.target.OneVersion {
-			ofFilms, filmKeeps = append(ofFilms, row.target.File), append(filmKeeps, row.id)
+		if row.target.File != 0 && row.target.OneVersion {
+			ofFilms = append(ofFilms, row.target.File)
 		}
 	}
 	if len(ids) == 0 {
 		return k, nil
 	}
 	d := t.DB.Dialect
+	recorded, err := store.List(t, func(s store.Scanner) (id int32, err error) {
+		var keep int32
+		var isKept bool
+		if err = s.Scan(&keep, &id, &isKept); err == nil {
+			k.recorded[keep][id] = isKept
+		}
+		return id, err
+	}, `SELECT keep_id, file_id, NOT left_out FROM keep_episodes WHERE `+d.InList("keep_id", "$1"), sqldb.JSONList(slices.Sorted(maps.Keys(k.recorded))...))
+	if err != nil {
+		return k, err
+	}
+	versions, err := store.List(t, store.ScanID, `SELECT id FROM files`+d.IndexedBy("files_work_roles")+`WHERE deleted_at IS NULL AND `+store.IsFilmRole+`
+		AND work_id IN (SELECT work_id FROM files WHERE `+d.InList("id", "$1")+`)`, sqldb.JSONList(ofFilms...))
+	if err != nil {
+		return k, err
+	}
+	return k, k.read(t, v, store.Union(ids, recorded, versions))
+}
+
+func (k keptFiles) read(t *store.Tx, v *store.View, ids []int32) error {
 	var live []int32
-	_, err = store.List(t, func(s store.Scanner) (id int32, err error) {
+	_, err := store.List(t, func(s store.Scanner) (id int32, err error) {
 		var f fileInWork
 		var inTrash bool
-		err = s.Scan(&id, (*sqldb.NullID)(&f.work), &f.isFilm, &f.isPart, &inTrash)
+		err = s.Scan(&id, (*sqldb.NullID)(&f.work), &f.part, &f.role, &inTrash)
 		k.places[id] = f
 		if !inTrash {
 			live = append(live, id)
 		}
 		return id, err
-	}, `SELECT id, work_id, `+store.IsFilmRole+`, part > 0 AND role IN ('part', 'episode', 'special'), deleted_at IS NOT NULL FROM files
-		WHERE `+d.InList("id", "$1")+` OR id IN (SELECT id FROM files`+d.IndexedBy("files_work_roles")+`WHERE deleted_at IS NULL AND `+store.IsFilmRole+`
-			AND work_id IN (SELECT work_id FROM files WHERE `+d.InList("id", "$2")+`))`, sqldb.JSONList(ids...), sqldb.JSONList(ofFilms...))
+	}, `SELECT id, work_id, part, role, deleted_at IS NOT NULL FROM files WHERE `+t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(ids...))
 	if err != nil {
-		return k, err
+		return err
 	}
-	if err := t.EachBareFile("f.id", live, func(f store.BareFile) { k.note(v, f.File) }); err != nil {
-		return k, err
-	}
-	_, err = store.List(t, func(s store.Scanner) (pair [2]int32, err error) {
-		err = s.Scan(&pair[0], &pair[1])
-		k.recorded[pair] = true
-		return pair, err
-	}, `SELECT keep_id, file_id FROM keep_episodes WHERE `+d.InList("keep_id", "$1"), sqldb.JSONList(filmKeeps...))
-	return k, err
+	return t.EachBareFile("f.id", live, func(f store.BareFile) {
+		if !v.Sees(f.File) {
+			return
+		}
+		k.seen[f.ID] = f.File
+		if place := k.places[f.ID]; place.isFilm() {
+			if k.ofFilm[place.work] == nil {
+				k.ofFilm[place.work] = map[int32]int32{}
+			}
+			k.ofFilm[place.work][f.ID] = place.part
+		}
+	})
 }
 
-func (k keptFiles) note(v *store.View, f teleplay.File) {
-	if !v.Sees(f) {
-		return
-	}
-	k.seen[f.ID] = f
-	if place := k.places[f.ID]; place.isFilm {
-		k.ofFilm[place.work] = store.Union(k.ofFilm[place.work], []int32{f.ID})
-	}
-}
-
-// add completes the keep of a file if the person sees the file, or something of its film.
+// add completes the keep of a file if the person sees the file. For a stored keep of a film, another version is enough.
 func (files keptFiles) add(t *store.Tx, v *store.View, k *activeKeep) (err error) {
 	place := files.places[k.Target.File]
-	if k.Target.OneVersion && place.isFilm {
-		return files.addFilm(t, v, k, place.work)
-	}
 	f, seen := files.seen[k.Target.File]
-	if !seen {
-		return nil
+	switch {
+	case k.Target.OneVersion && place.isFilm() && (seen || k.ID != 0):
+		f, err = files.addFilm(t, v, k, place.work)
+	case seen && place.isPart():
+		err = k.addParts(t, v, place.work)
+	case seen:
+		k.ids = []int32{f.ID}
 	}
-	k.Name, k.ids, k.places = f.Label(), []int32{f.ID}, []teleplay.File{f}
-	if place.isPart {
-		k.ids, err = workstore.PartsWith(t, v, place.work, f.ID)
+	if err != nil || f.ID == 0 {
+		return err
 	}
+	k.Name, k.Target.File, k.places = f.Label(), f.ID, []teleplay.File{f}
+	recorded := files.recorded[k.ID]
+	if k.film.work != 0 || place.isPart() {
+		k.unrecorded = slices.DeleteFunc(slices.Clone(k.ids), func(id int32) bool { _, has := recorded[id]; return has })
+	}
+	for _, id := range slices.Sorted(maps.Keys(recorded)) {
+		if _, seen := files.seen[id]; seen && recorded[id] && id != f.ID && files.places[id].role == "" {
+			k.ids = append(k.ids, id)
+		}
+	}
+	return nil
+}
+
+func (k *activeKeep) addParts(t *store.Tx, v *store.View, work int32) error {
+	parts, err := workstore.PartsWith(t, v, work, k.Target.File)
+	if err != nil {
+		return err
+	}
+	others := slices.DeleteFunc(slices.Clone(parts), func(id int32) bool { return id == k.Target.File })
+	k.versions.awaited, err = k.awaitedFor(t, v, others)
+	k.ids = slices.Concat(k.versions.awaited, parts)
 	return err
 }
 
-func (files keptFiles) addFilm(t *store.Tx, v *store.View, k *activeKeep, work int32) error {
-	k.film = keptFilm{work, files.ofFilm[work]}
+// addFilm returns the file that Play starts, or none if the person sees nothing of the film.
+func (files keptFiles) addFilm(t *store.Tx, v *store.View, k *activeKeep, work int32) (teleplay.File, error) {
+	k.film = keptFilm{work, files.ofFilm[work], k.Target.File}
 	chosen, err := k.filmToPlay(t, v)
 	if err != nil || len(chosen) == 0 {
-		return err
+		return teleplay.File{}, err
 	}
-	first := files.seen[chosen[0]]
-	k.Name, k.Target.File, k.ids, k.places = first.Label(), first.ID, k.film.files, []teleplay.File{first}
-	k.unrecorded = slices.DeleteFunc(slices.Clone(k.ids), func(id int32) bool { return files.recorded[[2]int32{k.ID, id}] })
-	return nil
+	k.ids = slices.Sorted(maps.Keys(k.film.parts))
+	return files.seen[chosen[0]], nil
 }
 
 // filmToPlay returns the version of the keep's film that Play starts, or its parts.
 func (k *activeKeep) filmToPlay(t *store.Tx, v *store.View) ([]int32, error) {
-	if len(k.film.files) < 2 {
-		return k.film.files, nil
+	if len(k.film.parts) < 2 {
+		return slices.Collect(maps.Keys(k.film.parts)), nil
 	}
 	v, err := k.watcherView(t, v)
 	if err != nil {
 		return nil, err
 	}
 	runs, err := workstore.Runs(t, v, []int32{k.film.work}, workstore.RunOptions{ForKeeping: true})
-	return slices.DeleteFunc(slices.Concat(runs[k.film.work]...), func(id int32) bool { return !has(k.film.files, id) }), err
+	return slices.Concat(runs[k.film.work]...), err
 }
 
-// otherVersionsOfFilm is otherVersions for a film. The others wait for the last chosen part, which is fetched last.
+// otherVersionsOfFilm is otherVersions for a film. If the film changes between whole and parts, the old files wait for
+// the last chosen one, which is fetched last.
 func (k *activeKeep) otherVersionsOfFilm(t *store.Tx, v *store.View) (map[int32]int32, error) {
 	chosen, err := k.filmToPlay(t, v)
+	if len(chosen) == 0 {
+		return nil, err
+	}
 	chosenFor := map[int32]int32{}
-	for _, id := range k.film.files {
-		if len(chosen) > 0 && !slices.Contains(chosen, id) {
-			chosenFor[id] = chosen[len(chosen)-1]
+	for id, part := range k.film.parts {
+		instead := chosen[len(chosen)-1]
+		if i := slices.IndexFunc(chosen, func(c int32) bool { return k.film.parts[c] == part }); i >= 0 {
+			instead = chosen[i]
+		}
+		if !slices.Contains(chosen, id) {
+			chosenFor[id] = instead
 		}
 	}
 	return chosenFor, err
+}
+
+// hasLeftItsFile reports whether the keep of a film no longer keeps the file in its row.
+func (k *activeKeep) hasLeftItsFile() bool {
+	return k.film.work != 0 && !slices.Contains(k.ids, k.film.inRow)
 }

@@ -1,6 +1,8 @@
 package keeps_test
 
 import (
+	"errors"
+	"slices"
 	"testing"
 
 	"github.com/teleplay/teleplay"
@@ -61,10 +63,66 @@ func testKeptFilmOutlivesItsVersion(t *testing.T, tc *catalogtest.Catalog) {
 	tc.WantKept(t, largeFilm)
 	check.OK(t, tc.TrashFile(t.Context(), tc.A, kept.ID))
 	tc.WantKept(t, smallFilm)
+	_, err := tc.Keeps().Add(t.Context(), tc.A, filmOf(kept))
+	check.Equal(t, errors.Is(err, teleplay.ErrNotFound), true)
 	check.OK(t, tc.PurgeFile(t.Context(), tc.A, kept.ID))
 	wantKeptAfterSweep(t, tc, smallFilm)
 	check.OK(t, tc.PurgeFile(t.Context(), tc.A, other.ID))
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM keeps`), int32(0))
+}
+
+func TestKeptFilmStaysWhenItsFirstFileLeaves(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		old := tc.NewFile(t, tc.A, smallFilm, 0)
+		s := surround(t, tc, old)
+		tc.Keep(t, tc.A, filmOf(old))
+		s.copies[tc.NewFile(t, tc.A, largeFilm, 0).Message] = whereabouts.Kept
+		wantKeptAfterSweep(t, tc, largeFilm)
+		tc.RenameTo(t, old, "Ronin (1998).mkv")
+		wantKeptAfterSweep(t, tc, largeFilm)
+	})
+}
+
+func TestKeptPartAwaitsItsReplacement(t *testing.T) {
+	const first, second = "Long (1962) 720p cd1.mkv", "Long (1962) 720p cd2.mkv"
+	for better, oneVersion := range map[string]bool{"Long (1962) 1080p cd1.mkv": true, "Long (1962) 1080p cd2.mkv": false} {
+		t.Run(better, func(t *testing.T) {
+			catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
+				f := tc.NewFile(t, tc.A, first, 0)
+				surround(t, tc, f, tc.NewFile(t, tc.A, second, 0))
+				tc.Keep(t, tc.A, athome.Target{File: f.ID, OneVersion: oneVersion})
+				tc.WatchUntil(t, tc.A, tc.NewFile(t, tc.A, better, 0).ID, 600)
+				check.OK(t, tc.Keeps().RecordEpisodes(t.Context()))
+				check.Equal(t, keptNames(t, tc), slices.Sorted(slices.Values([]string{better, first, second})))
+			})
+		})
+	}
+}
+
+func keptNames(t *testing.T, tc *catalogtest.Catalog) []string {
+	return slices.Sorted(slices.Values(catalogtest.FileNames(check.Must(tc.Keeps().Files(t.Context()))(t))))
+}
+
+func TestKeptPartsStayWhileTheyAreNotGrouped(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		parts := []string{"Long (1962) cd1.mkv", "Long (1962) cd2.mkv"}
+		tc.Keep(t, tc.A, athome.Target{File: tc.AddPaths(t, tc.A, parts...)[parts[0]]})
+		catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET role = '', part = 0`) // as after a restore
+		catalogtest.Exec(t, tc.OpenRaw(t), `DELETE FROM changed_folders`)
+		tc.DropCaches()
+		wantKeptAfterSweep(t, tc, parts...)
+	})
+}
+
+func TestKeepsOfMergedFilmsBecomeOne(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		misnamed := tc.NewFile(t, tc.A, "Ronin (1998).mkv", 0)
+		tc.Keep(t, tc.A, filmOf(misnamed))
+		tc.Keep(t, tc.A, filmOf(tc.NewFile(t, tc.A, largeFilm, 0)))
+		tc.RenameTo(t, misnamed, smallFilm)
+		check.OK(t, tc.Keeps().RecordEpisodes(t.Context()))
+		check.Equal(t, len(check.Must(tc.Keeps().List(t.Context(), tc.A, false))(t)), 1)
+	})
 }
 
 func TestKeptVersionIsThatOfTheProfile(t *testing.T) {

@@ -34,17 +34,22 @@ func otherParts(t *store.Tx, row keepRow, main int32, recorded []store.BareFile)
 		sqldb.JSONList(store.Union(others)...), row.id, row.series)
 }
 
-// reunitedParts returns for each keep that is needless after a merge of series the id of the keep that stays.
+// reunitedParts returns for each keep that is needless after a merge of series or films the id of the keep that stays.
 func reunitedParts(keeps []*activeKeep) map[int32]int32 {
 	type origin struct {
+		user     int32
 		position int64
 		target   athome.Target
 	}
 	first, reunited := map[origin]int32{}, map[int32]int32{}
 	for _, k := range keeps {
-		if o := (origin{k.position, k.Target}); first[o] == 0 {
+		o := origin{k.User.ID, k.position, k.Target}
+		if k.film.work != 0 { // the keeps of two posters have different positions
+			o.position = 0
+		}
+		if first[o] == 0 {
 			first[o] = k.ID
-		} else if k.work != 0 {
+		} else if k.work != 0 || k.film.work != 0 {
 			reunited[k.ID] = first[o]
 		}
 	}

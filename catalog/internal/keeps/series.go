@@ -146,13 +146,18 @@ func (Keeps) Targets(f teleplay.File) []athome.Target {
 	return targets
 }
 
-// recordEpisodes stores the new episodes and the present name of a series.
+// recordEpisodes stores the new episodes and the present name of a series, or the present files of a film.
 func (k *activeKeep) recordEpisodes(t *store.Tx) error {
 	if !k.hasNews() {
 		return nil
 	}
 	if _, err := t.Exec(`UPDATE keeps SET series = $2 WHERE id = $1`, k.ID, k.series); err != nil {
 		return err
+	}
+	if k.hasLeftItsFile() {
+		if _, err := t.Exec(`UPDATE keeps SET file_id = $2 WHERE id = $1`, k.ID, k.Target.File); err != nil {
+			return err
+		}
 	}
 	_, err := t.Exec(`INSERT INTO keep_episodes (keep_id, file_id) SELECT $1, id FROM files
 		WHERE `+t.DB.Dialect.InList("id", "$2")+` ON CONFLICT DO NOTHING`, k.ID, sqldb.JSONList(k.unrecorded...))
@@ -163,7 +168,7 @@ func (k *activeKeep) recordEpisodes(t *store.Tx) error {
 }
 
 func (k *activeKeep) hasNews() bool {
-	return k.renamed || len(k.unrecorded)+len(k.parts)+len(k.versions.unrecorded) > 0
+	return k.renamed || k.hasLeftItsFile() || len(k.unrecorded)+len(k.parts)+len(k.versions.unrecorded) > 0
 }
 
 // RecordEpisodes stores the later episodes and the new names of kept series, so that a keep still finds its

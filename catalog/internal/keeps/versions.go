@@ -18,7 +18,7 @@ type keptVersions struct {
 	leftOut      []int32
 	replacements []int32 // chosen versions for which an earlier one still waits
 	unrecorded   []int32 // the files for which the column left_out says the opposite
-	awaited      []int32 // only for a list; see awaitedInList
+	awaited      []int32 // only for a list, and for the parts of a file; see awaitedFor
 }
 
 func has(ascending []int32, id int32) bool {
@@ -54,10 +54,10 @@ func (k *activeKeep) chooseVersions(t *store.Tx, v *store.View) (c keptVersions,
 
 // otherVersions returns for each of the keep's files that Play would not start the file that it starts instead.
 func (k *activeKeep) otherVersions(t *store.Tx, v *store.View) (map[int32]int32, error) {
-	chosenFor, covered := map[int32]int32{}, store.Union(k.ids, k.versions.leftOut)
 	if k.Kind == athome.File {
 		return k.otherVersionsOfFilm(t, v)
 	}
+	chosenFor, covered := map[int32]int32{}, store.Union(k.ids, k.versions.leftOut)
 	v, err := k.watcherView(t, v)
 	if err != nil {
 		return nil, err
@@ -103,10 +103,10 @@ func (k *activeKeep) awaits(disks whereabouts.Home, old, chosen teleplay.File, w
 	return false
 }
 
-// awaitedInList returns the versions that a kept list has at home and would no longer choose, until it has the chosen ones.
-func (k *activeKeep) awaitedInList(t *store.Tx, v *store.View) (awaited []int32, err error) {
+// awaitedFor returns the other versions of some chosen files that are at home, until the chosen ones are there too.
+func (k *activeKeep) awaitedFor(t *store.Tx, v *store.View, ids []int32) (awaited []int32, err error) {
 	d, chosenFor := t.DB.Dialect, map[int32]int32{}
-	chosen := store.Union(k.ids)
+	chosen := store.Union(ids)
 	others, err := store.List(t, func(s store.Scanner) (other int32, err error) {
 		var id int32
 		err = s.Scan(&id, &other)

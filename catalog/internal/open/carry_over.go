@@ -29,9 +29,9 @@ func (p *Parts) CarryOver(ctx context.Context, other *Parts, made time.Time, bac
 
 // keptFiles returns the ids of the files of all active keeps.
 func (p *Parts) keptFiles(ctx context.Context) (map[int32]bool, error) {
-	var needsWorks bool // a copy does not say which files are the episodes of a series
-	err := p.DB.Read(ctx, "look for kept series and lists", func(t *store.Tx) (err error) {
-		needsWorks, err = t.Exists(`SELECT 1 FROM keeps WHERE series <> '' LIMIT 1`)
+	var needsWorks bool // a copy does not say which files are the episodes of a series, or the parts of a film
+	err := p.DB.Read(ctx, "look for keeps that need works", func(t *store.Tx) (err error) {
+		needsWorks, err = t.Exists(`SELECT 1 FROM keeps WHERE series <> '' OR file_id IS NOT NULL LIMIT 1`)
 		return err
 	})
 	if err == nil && needsWorks {

@@ -5,7 +5,6 @@ import app.teleplay.core.text.t
 import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
 import kotlinx.serialization.Transient
-import kotlinx.serialization.Transient
 
 @Serializable
 enum class WorkKind {
