@@ -30,7 +30,7 @@ func TestRemovedUserInOwnSettings(t *testing.T) {
 			t.Fatal(err)
 		}
 		return (&sharedSettings{cluster: &cluster{log: slog.New(slog.DiscardHandler)}}).changedOptions(own,
-			&s, shared, api.SharedOptions{JWTSecret: []byte("old"), AuthUsers: []int64{1, 2}})
+			&s, shared, api.SharedOptions{JWTSecret: []byte("old"), AuthUsers: []int64{1, 2}}, true)
 	}
 	leader["AUTH_USERS"] = "2"
 	if o := options(); !slices.Equal(o.AuthUsers, []int64{2}) || string(o.JWTSecret) != testSecret {
@@ -43,6 +43,12 @@ func TestRemovedUserInOwnSettings(t *testing.T) {
 			"after the leader sent a value that the node does not know, the node allows the users %v and has the JWT_SECRET %q, want user 3 and the old secret",
 			o.AuthUsers, o.JWTSecret)
 	}
+}
+
+func TestOnlyAChangeOnThePageRestartsAFollower(t *testing.T) {
+	own, earlier := joiningSettings(t, t.TempDir()), []byte(`{"AUTH_USERS":"1","JELLYFIN_APPS":"on"}`)
+	check.Equal(t, differOnPage(own, earlier, []byte(`{"AUTH_USERS":"1,2","JELLYFIN_APPS":"on"}`)), false)
+	check.Equal(t, differOnPage(own, earlier, []byte(`{"AUTH_USERS":"1","JELLYFIN_APPS":"off"}`)), true)
 }
 
 // TestSettingsArriveInAMinute checks that a change of the leader's settings reaches a node within a
@@ -68,7 +74,7 @@ func TestFollowerRestartsOnlyWithACopyOfTheNewSettings(t *testing.T) {
 			t.Fatal(err)
 		}
 		c.stop, c.trial = func(error) {}, new(trial)
-		(&sharedSettings{cluster: c}).changedOptions(own, &s, []byte(`{"AUTH_USERS":"1","JELLYFIN_APPS":"on"}`), api.SharedOptions{})
+		(&sharedSettings{cluster: c}).changedOptions(own, &s, []byte(`{"AUTH_USERS":"1","JELLYFIN_APPS":"on"}`), api.SharedOptions{}, true)
 		check.Equal(t, c.restart.settings() != nil, canSave)
 	}
 }
