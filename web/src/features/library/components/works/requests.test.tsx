@@ -189,7 +189,7 @@ test('the poster of a film has commands of its file', async () => {
   await user.click(await button('Actions for Work 1'))
   expect(screen.getByRole('menuitem', { name: 'Add to favourites' })).toBeInTheDocument()
   await user.click(screen.getByRole('menuitem', { name: 'Keep at home' }))
-  await waitFor(() => expect(kept).toEqual({ file_id: 11 }))
+  await waitFor(() => expect(kept).toEqual({ file_id: 11, one_version: true }))
 })
 
 test('the poster of a series keeps it by the key that the server gives it', async () => {
