@@ -78,22 +78,20 @@ func readKeptFiles(t *store.Tx, v *store.View, rows []keepRow) (k keptFiles, err
 }
 
 func (k keptFiles) read(t *store.Tx, v *store.View, ids []int32) error {
-	var live []int32
+	inTrash := map[int32]bool{}
 	_, err := store.List(t, func(s store.Scanner) (id int32, err error) {
 		var f fileInWork
-		var inTrash bool
-		err = s.Scan(&id, (*sqldb.NullID)(&f.work), &f.part, &f.role, &inTrash)
-		k.places[id] = f
-		if !inTrash {
-			live = append(live, id)
-		}
+		var deleted bool
+		err = s.Scan(&id, (*sqldb.NullID)(&f.work), &f.part, &f.role, &deleted)
+		k.places[id], inTrash[id] = f, deleted
 		return id, err
 	}, `SELECT id, work_id, part, role, deleted_at IS NOT NULL FROM files WHERE `+t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(ids...))
 	if err != nil {
 		return err
 	}
-	return t.EachBareFile("f.id", live, func(f store.BareFile) {
-		if !v.Sees(f.File) {
+	// It asks for all ids, so that another user's file needs the same queries as a missing one.
+	return t.EachBareFile("f.id", ids, func(f store.BareFile) {
+		if inTrash[f.ID] || !v.Sees(f.File) {
 			return
 		}
 		k.seen[f.ID] = f.File
