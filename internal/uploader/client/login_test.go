@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -211,6 +212,31 @@ func TestLoginWithAllRightsIsNotOffered(t *testing.T) {
 	s := &loginServer{dir: t.TempDir()}
 	if err := s.command().LogIn(t.Context(), "test", client.Retry{}, func(client.Code) { t.Error("a code was shown") }); !errors.Is(err, client.ErrTooOld) {
 		t.Errorf("a server without scopes gives %v", err)
+	}
+}
+
+// flakyNetwork fails the first requests, each after the same time.
+type flakyNetwork struct {
+	failures int
+	after    time.Duration
+}
+
+func (n *flakyNetwork) RoundTrip(r *http.Request) (*http.Response, error) {
+	if n.failures--; n.failures >= 0 {
+		time.Sleep(n.after)
+		return nil, io.ErrUnexpectedEOF
+	}
+	return handler(func(w http.ResponseWriter, _ *http.Request) { answer(w, 401, `{"code":"unauthenticated"}`) }).RoundTrip(r)
+}
+
+func TestProbeRepeatsOnlyQuickFailures(t *testing.T) {
+	for network, succeeds := range map[flakyNetwork]bool{{2, 0}: true, {3, 0}: false, {1, 10 * time.Second}: false} {
+		synctest.Test(t, func(t *testing.T) {
+			left := network
+			if err := client.New(client.Options{Server: address, Transport: &left}).Probe(t.Context()); (err == nil) != succeeds {
+				t.Errorf("%+v gives %v", network, err)
+			}
+		})
 	}
 }
 

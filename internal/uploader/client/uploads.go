@@ -18,6 +18,7 @@ import (
 
 const (
 	checkPath = "/api/uploads/check"
+	maxProbes = 3
 	// pieceTimeout is how long a piece may make no progress. It includes the time in which the buffers of the
 	// network and of the node have the last bytes: the first pieces need 67 s at 0.5 Mbit/s.
 	pieceTimeout = 3 * time.Minute
@@ -51,7 +52,17 @@ func (u Upload) MissingBytes() (n int64) {
 }
 
 // Probe checks that the server is a TelePlay that can serve this client. It sends no login.
+// A quick failure is tried again without a pause, because a bad network may have cut or changed one request.
 func (c *Client) Probe(ctx context.Context) error {
+	began := time.Now()
+	for tries := 1; ; tries++ {
+		if err := c.probeOnce(ctx); err == nil || tries == maxProbes || time.Since(began) >= connectTimeout {
+			return err
+		}
+	}
+}
+
+func (c *Client) probeOnce(ctx context.Context) error {
 	err := c.send(ctx, request{method: "POST", path: checkPath, json: struct{}{}, timeout: connectTimeout}, "", nil)
 	e, answered := errors.AsType[*StatusError](err)
 	_, badCertificate := errors.AsType[*tls.CertificateVerificationError](err)
