@@ -16,7 +16,7 @@ import (
 )
 
 // machineCallTimeout limits a call about addresses or ports.
-const machineCallTimeout = 8 * time.Second
+const machineCallTimeout = network.TestTimeout + 4*time.Second
 
 // machineCalls implements machines.Cluster, and answers its calls on the other nodes.
 type machineCalls struct {

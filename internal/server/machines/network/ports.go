@@ -18,8 +18,9 @@ import (
 // answers a test packet. The answer is no longer than the packet, and gets no answer itself.
 const testPrefix, answerPrefix = "teleplay port test?", "teleplay port test!"
 
-// A port counts as blocked after testTimeout. The test packet is repeated every packetInterval.
-const testTimeout, packetInterval = 4 * time.Second, 250 * time.Millisecond
+// A port counts as blocked after TestTimeout, which is more than the 5 s after which WireGuard repeats a lost handshake.
+// The test packet is repeated every packetInterval.
+const TestTimeout, packetInterval = 7 * time.Second, 250 * time.Millisecond
 
 // RequestPort returns where the node with this address for gossip answers requests.
 func RequestPort(gossip netip.AddrPort) netip.AddrPort {
@@ -42,7 +43,7 @@ func AnswerTest(packet []byte) []byte {
 // Blocked returns those PortNames of a node that this machine does not reach. An older node answers no test packet, so
 // its UDP port is left out.
 func Blocked(ctx context.Context, gossip netip.AddrPort, older bool) (blocked []string) {
-	ctx, cancel := context.WithTimeout(ctx, testTimeout)
+	ctx, cancel := context.WithTimeout(ctx, TestTimeout)
 	defer cancel()
 	var open [3]bool
 	var tests sync.WaitGroup
