@@ -58,12 +58,17 @@ func (c *ScannedChannel) Attach() {
 	c.f.Call("POST", "/api/channels", map[string]any{"channel_id": c.Peer}, &c.Status)
 }
 
+// WaitUntil waits for as long as the scan advances, because a large channel takes long on a busy machine.
 func (c *ScannedChannel) WaitUntil(what string, ok func(ChannelStatus) bool) {
 	c.f.T.Helper()
-	wait.Until(c.f.T, what, func() bool {
-		c.f.Call("GET", fmt.Sprint("/api/channels/", c.Status.ID), nil, &c.Status)
-		return ok(c.Status)
-	})
+	for done := false; !done; {
+		before := c.Status.Scanned
+		wait.Until(c.f.T, what, func() bool {
+			c.f.Call("GET", fmt.Sprint("/api/channels/", c.Status.ID), nil, &c.Status)
+			done = ok(c.Status)
+			return done || c.Status.Scanned > before
+		})
+	}
 }
 
 func (c *ScannedChannel) WaitFor(state string, files int) {

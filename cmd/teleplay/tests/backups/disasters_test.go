@@ -108,11 +108,15 @@ func survive(f *proctest.BackupFixture, d disaster) {
 	f.DeletePost(int32(post))
 	goneSize, _ := strconv.Atoi(gone[1])
 
-	nth, executed := 1+f.Random.IntN(20), f.Random.IntN(2) == 0
-	method := []string{"messages.sendMedia", "messages.sendMessage"}[f.Random.IntN(2)]
+	const files = 20
+	method, calls := "messages.sendMedia", files
+	if f.Random.IntN(2) == 0 {
+		method, calls = "messages.sendMessage", len(f.People) // the bot may report all files of a person in one reply
+	}
+	nth, executed := 1+f.Random.IntN(calls), f.Random.IntN(2) == 0
 	f.T.Logf("%s, at call %d of %s (executed: %v)", d.name, nth, method, executed)
 	waitHeld := f.HoldCall(method, nth, executed)
-	since := f.Send(20)
+	since := f.Send(files)
 	waitHeld()
 	f.Node.Kill()
 	stored := f.Rows(fmt.Sprintf(`SELECT file_size FROM files WHERE file_size >= %d`, since[0]))

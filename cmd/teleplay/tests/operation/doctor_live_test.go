@@ -104,8 +104,9 @@ func TestLiveCheckWithRunningAndStoppedNode(t *testing.T) {
 	var stats, want struct {
 		Totals struct{ Exchanges, Logins, Floods int }
 	}
-	if needs.LongVariant() { // the node has then logged its two bots in by itself
-		want.Totals.Exchanges, want.Totals.Logins = 2, 2
+	// The node has then logged its two bots in by itself. The first check has added one auth key for another data centre.
+	if needs.LongVariant() {
+		want.Totals.Exchanges, want.Totals.Logins = 3, 2
 	}
 	if f.InTelegram("GET", "/stats", nil, &stats); stats != want {
 		t.Errorf("after the live checks Telegram has counted %+v, want %+v", stats.Totals, want.Totals)
