@@ -52,7 +52,7 @@ DEVICE ?= tv
 FUZZTIME ?= 30s
 CASES := 3000
 SOAK_CASES ?= 100000
-SOAKS := soak-contract soak-race soak-long soak-simulated soak-evening soak-e2e soak-android
+SOAKS := soak-contract soak-race soak-long soak-processes soak-simulated soak-evening soak-e2e soak-android
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
@@ -287,11 +287,15 @@ soak-contract: contract
 soak-race:
 	@$(GO_TEST_RACE) -parallel 3 $(PACKAGES)
 
+WHOLE_NODES := ./cmd/teleplay/tests/%
 EVENING := ./cmd/teleplay/tests/evening
 SIMULATED := ./cmd/teleplay/tests/simulated
 
-soak-long: kodi
-	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(filter-out $(EVENING) $(SIMULATED),$(PACKAGES))
+soak-long: programs
+	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(filter-out $(WHOLE_NODES),$(PACKAGES))
+
+soak-processes: kodi
+	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(filter-out $(EVENING) $(SIMULATED),$(filter $(WHOLE_NODES),$(PACKAGES)))
 
 soak-simulated:
 	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(SIMULATED)
@@ -373,5 +377,5 @@ clean: ## removes all build output
 
 .PHONY: pictures test-platforms platforms-webkit lint-windows
 .PHONY: lint-workflows test-media test-honesty check-android check-android-nodes format-android apk apk-test android-preview web-archive package package-test image-test
-.PHONY: goflags web test-android soak-contract soak-race soak-long soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
+.PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean
