@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
@@ -21,6 +22,15 @@ type missingFile struct {
 	until time.Time
 	// copy is the latest address of ours with which the file was opened. Another one means that it was posted again.
 	copy posts.Address
+}
+
+// preferMissing corrects the error of a download. Telegram says only that a channel is closed, but the library may know
+// that the file is missing, as after a move. Then it does not help to wait.
+func preferMissing(f teleplay.File, err error) error {
+	if attach.IsUnavailable(err) && !f.Missing.IsZero() {
+		return teleplay.Fail(teleplay.ErrNotFound, "file_missing", "Telegram no longer has this file. Upload the original again.")
+	}
+	return err
 }
 
 // noteMissing is called when a fetch has failed with err. If err says that the file is missing in

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
@@ -62,6 +63,25 @@ func TestDeletedFileWithCachedBeginning(t *testing.T) {
 		deleted, f.Address.Message = false, 9
 		if _, err := play(f, whole(f)); err != nil {
 			t.Errorf("the file was posted again, but its stream fails: %v", err)
+		}
+	})
+}
+
+// A move marks the files that it finds nowhere. Their posts stay in the lost channel.
+func TestClosedChannelIsNoSlowLine(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e := engine(t, &source{fetch: func(context.Context, call) error { return attach.ErrUnavailable }})
+		for code, missing := range map[string]time.Time{"channel_unavailable": {}, "file_missing": time.Now()} {
+			f := file(mib)
+			f.Missing = missing
+			reader := e.Open(f, whole(f))
+			if err, _ := errors.AsType[*teleplay.Error](reader.Ready(t.Context())); err == nil || err.Code != code {
+				t.Errorf("the stream fails with %v, want %s", err, code)
+			}
+			reader.Close()
+			if cause := reader.TakeSupply().Waits; cause != "" {
+				t.Errorf("after %s, the player is said to wait for %s", code, cause)
+			}
 		}
 	})
 }

@@ -209,6 +209,7 @@ func (r *Reader) next(ctx context.Context) (piece, error) {
 				r.release()
 				continue
 			}
+			err = preferMissing(r.file, err)
 			r.noteFailure(f, err)
 		}
 		delay, ok := retry.next(err)

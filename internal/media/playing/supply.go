@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 )
 
 // Cause says why a player waits; "" = it does not wait.
@@ -40,7 +41,7 @@ func CauseOf(err error, asked Cause) Cause {
 		return FloodWait
 	case ok && asked == Converter && strings.HasPrefix(e.Code, "upstream_"):
 		return Telegram
-	case errors.Is(err, teleplay.ErrUnavailable), errors.Is(err, context.DeadlineExceeded):
+	case errors.Is(err, teleplay.ErrUnavailable) && !attach.IsUnavailable(err), errors.Is(err, context.DeadlineExceeded):
 		return asked
 	}
 	return "" // the player has left, or waiting does not help
