@@ -52,7 +52,7 @@ DEVICE ?= tv
 FUZZTIME ?= 30s
 CASES := 3000
 SOAK_CASES ?= 100000
-SOAKS := soak-contract soak-race soak-long soak-processes soak-simulated soak-evening soak-e2e soak-android
+SOAKS := soak-contract soak-race soak-long soak-processes soak-apps soak-simulated soak-evening soak-e2e soak-android
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
@@ -276,8 +276,9 @@ fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
 	@git grep --untracked -oE '^func Fuzz[A-Za-z0-9_]*' '*_test.go' | while IFS=': ' read -r file _ target; do \
 	  .ci/announce.sh "$$target in $$file" $(GO) test -vet=off -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10x "./$$(dirname $$file)"; done
 
+# The parts run one at a time. A node gives ffmpeg a low priority, so beside a part that computes, films are converted too late.
 soak: toolchain ## runs SOAKS (all): the race detector on all packages, long variants, SOAK_CASES (100000) requests
-	@.ci/parts.sh soak '$(MAKE)' '2 deps build' '2 $(SOAKS)'
+	@.ci/parts.sh soak '$(MAKE)' '2 deps build' '1 $(SOAKS)'
 
 soak-%: TIMEOUT := 120m
 
@@ -288,14 +289,18 @@ soak-race:
 	@$(GO_TEST_RACE) -parallel 3 $(PACKAGES)
 
 WHOLE_NODES := ./cmd/teleplay/tests/%
+APPS := ./cmd/teleplay/tests/apps
 EVENING := ./cmd/teleplay/tests/evening
 SIMULATED := ./cmd/teleplay/tests/simulated
 
 soak-long: programs
 	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(filter-out $(WHOLE_NODES),$(PACKAGES))
 
-soak-processes: kodi
-	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(filter-out $(EVENING) $(SIMULATED),$(filter $(WHOLE_NODES),$(PACKAGES)))
+soak-processes: programs
+	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(filter-out $(APPS) $(EVENING) $(SIMULATED),$(filter $(WHOLE_NODES),$(PACKAGES)))
+
+soak-apps: kodi
+	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 2 $(APPS)
 
 soak-simulated:
 	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(SIMULATED)
@@ -377,5 +382,5 @@ clean: ## removes all build output
 
 .PHONY: pictures test-platforms platforms-webkit lint-windows
 .PHONY: lint-workflows test-media test-honesty check-android check-android-nodes format-android apk apk-test android-preview web-archive package package-test image-test
-.PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
+.PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-apps soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean

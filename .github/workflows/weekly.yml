@@ -20,6 +20,7 @@ jobs:
           - soak SOAKS=soak-race
           - soak SOAKS=soak-long
           - soak SOAKS=soak-processes
+          - soak SOAKS=soak-apps
           - soak SOAKS=soak-simulated
           - soak SOAKS=soak-evening
           - soak SOAKS=soak-e2e

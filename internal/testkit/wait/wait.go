@@ -1,7 +1,10 @@
 // Package wait lets a test wait for other goroutines and processes without depending on the machine's speed.
 package wait
 
-import "time"
+import (
+	"math"
+	"time"
+)
 
 // Limit is the time limit for whatever a test waits for. It only ends a hang, so it is long enough for a busy machine.
 const Limit = 3 * time.Minute
@@ -23,6 +26,19 @@ func Until(t T, what string, ok func() bool) {
 			return
 		}
 		<-time.After(pause)
+	}
+}
+
+// WhileAdvancing is Until for long work. Limit begins again whenever step reports more progress than before.
+func WhileAdvancing(t T, what string, step func() (progress int, done bool)) {
+	t.Helper()
+	progress, done := step()
+	for before := math.MinInt; !done && progress > before; {
+		before = progress
+		Until(t, what, func() bool {
+			progress, done = step()
+			return done || progress > before
+		})
 	}
 }
 

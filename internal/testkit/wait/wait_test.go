@@ -30,3 +30,19 @@ func TestWaitsEndWithTheEventOrAtTheLimit(t *testing.T) {
 		}
 	}
 }
+
+func TestLongWorkMayTakeLongerThanTheLimitWhileItAdvances(t *testing.T) {
+	for _, stopsAt := range []int{3, 10} {
+		synctest.Test(t, func(t *testing.T) {
+			var r recorder
+			started := time.Now()
+			WhileAdvancing(&r, "ten steps are done", func() (int, bool) {
+				steps := min(int(time.Since(started)/time.Minute), stopsAt)
+				return steps, steps == 10
+			})
+			if r.failed != (stopsAt < 10) {
+				t.Errorf("work that stops after %d steps has failed: %t", stopsAt, r.failed)
+			}
+		})
+	}
+}

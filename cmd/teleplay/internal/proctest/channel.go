@@ -61,14 +61,10 @@ func (c *ScannedChannel) Attach() {
 // WaitUntil waits for as long as the scan advances, because a large channel takes long on a busy machine.
 func (c *ScannedChannel) WaitUntil(what string, ok func(ChannelStatus) bool) {
 	c.f.T.Helper()
-	for done := false; !done; {
-		before := c.Status.Scanned
-		wait.Until(c.f.T, what, func() bool {
-			c.f.Call("GET", fmt.Sprint("/api/channels/", c.Status.ID), nil, &c.Status)
-			done = ok(c.Status)
-			return done || c.Status.Scanned > before
-		})
-	}
+	wait.WhileAdvancing(c.f.T, what, func() (int, bool) {
+		c.f.Call("GET", fmt.Sprint("/api/channels/", c.Status.ID), nil, &c.Status)
+		return c.Status.Scanned, ok(c.Status)
+	})
 }
 
 func (c *ScannedChannel) WaitFor(state string, files int) {

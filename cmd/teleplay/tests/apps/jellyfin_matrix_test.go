@@ -77,13 +77,13 @@ func TestFivePlayersGetWhatTheirProfilesAllow(t *testing.T) {
 	login := newJellyfinApp(f, f.URL, "Matrix", quotedHeader)
 	login.quickConnect()
 	ids := map[string]string{}
-	wait.Until(t, "all films are listed with their lengths", func() bool {
+	wait.WhileAdvancing(t, "all films are listed with their lengths", func() (int, bool) {
 		for _, it := range login.list("/Items?recursive=true&includeItemTypes=Movie,Video") {
 			if it.RunTimeTicks > 0 {
 				ids[strings.Fields(it.Name)[0]] = it.ID
 			}
 		}
-		return len(ids) == len(films)
+		return len(ids), len(ids) == len(films)
 	})
 	counts := map[bool]int{}
 	for i, c := range films {

@@ -66,16 +66,15 @@ func TestFilmSurvivesKills(t *testing.T) {
 	backup := filepath.Join(t.TempDir(), "backup")
 
 	parts := film.size / (512 << 10)
-	// A film of 9 GB takes longer than wait.Limit, so the limit begins again with each part.
 	waitWhileUploading := func(what string, ok func() bool) {
 		t.Helper()
-		for !ok() {
-			before := f.Telegram.CountCalls(t, savePart)
-			if int64(before) > 10*parts {
-				t.Fatalf("the node has sent %d parts of a film that has %d", before, parts)
+		wait.WhileAdvancing(t, what, func() (int, bool) {
+			sent := f.Telegram.CountCalls(t, savePart)
+			if int64(sent) > 10*parts {
+				t.Fatalf("the node has sent %d parts of a film that has %d", sent, parts)
 			}
-			wait.Until(t, what, func() bool { return ok() || f.Telegram.CountCalls(t, savePart) > before })
-		}
+			return sent, ok()
+		})
 	}
 	// hold lets Telegram answer so many more calls of a method, and then none. waitHeld returns at the first call without an answer.
 	hold := func(method string, calls int64) (waitHeld func()) {
