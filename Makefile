@@ -52,7 +52,7 @@ DEVICE ?= tv
 FUZZTIME ?= 30s
 CASES := 3000
 SOAK_CASES ?= 100000
-SOAKS := soak-contract soak-race soak-long soak-processes soak-apps soak-simulated soak-evening soak-e2e soak-android
+SOAKS := soak-contract soak-race soak-long soak-processes soak-apps soak-backups soak-simulated soak-evening soak-e2e soak-android
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
@@ -288,25 +288,23 @@ soak-contract: contract
 soak-race:
 	@$(GO_TEST_RACE) -parallel 3 $(PACKAGES)
 
-WHOLE_NODES := ./cmd/teleplay/tests/%
-APPS := ./cmd/teleplay/tests/apps
-EVENING := ./cmd/teleplay/tests/evening
-SIMULATED := ./cmd/teleplay/tests/simulated
+WHOLE_NODES := ./cmd/teleplay/tests
+GO_TEST_LONG = TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on
 
 soak-long: programs
-	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(filter-out $(WHOLE_NODES),$(PACKAGES))
+	@$(GO_TEST_LONG) -parallel 4 $(filter-out $(WHOLE_NODES)/%,$(PACKAGES))
 
 soak-processes: programs
-	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(filter-out $(APPS) $(EVENING) $(SIMULATED),$(filter $(WHOLE_NODES),$(PACKAGES)))
+	@$(GO_TEST_LONG) -parallel 4 $(filter-out $(addprefix %/,apps backups simulated evening),$(filter $(WHOLE_NODES)/%,$(PACKAGES)))
 
 soak-apps: kodi
-	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 2 $(APPS)
+	@$(GO_TEST_LONG) -parallel 2 $(WHOLE_NODES)/apps
 
-soak-simulated:
-	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(SIMULATED)
+soak-backups soak-simulated: soak-%: programs
+	@$(GO_TEST_LONG) -parallel 4 $(WHOLE_NODES)/$*
 
 soak-evening: programs
-	@TELEPLAY_SOAK=1 $(GO_TEST) -count=1 -v $(EVENING) | $(PASSED)
+	@$(GO_TEST_LONG) -count=1 -v $(WHOLE_NODES)/evening | $(PASSED)
 
 soak-e2e: export TELEPLAY_SOAK := 1
 soak-e2e: firefox e2e
@@ -382,5 +380,5 @@ clean: ## removes all build output
 
 .PHONY: pictures test-platforms platforms-webkit lint-windows
 .PHONY: lint-workflows test-media test-honesty check-android check-android-nodes format-android apk apk-test android-preview web-archive package package-test image-test
-.PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-apps soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
+.PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-apps soak-backups soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean

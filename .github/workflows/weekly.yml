@@ -21,6 +21,7 @@ jobs:
           - soak SOAKS=soak-long
           - soak SOAKS=soak-processes
           - soak SOAKS=soak-apps
+          - soak SOAKS=soak-backups
           - soak SOAKS=soak-simulated
           - soak SOAKS=soak-evening
           - soak SOAKS=soak-e2e
