@@ -24,6 +24,9 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
+// maxUnreadLines is more than a long upload prints. A process must be able to end although its test reads no line.
+const maxUnreadLines = 1 << 15
+
 // Process is a running teleplay process.
 type Process struct {
 	T      *testing.T
@@ -51,7 +54,7 @@ func StartProcessUnder(t *testing.T, before string, env []string, args ...string
 	if before != ":" { // Windows has no such shell
 		command = append([]string{"/bin/sh", "-c", before + `; exec "$0" "$@"`}, command...)
 	}
-	p := &Process{T: t, Cmd: exec.Command(command[0], command[1:]...), Lines: make(chan []byte, 64), Ended: make(chan struct{})}
+	p := &Process{T: t, Cmd: exec.Command(command[0], command[1:]...), Lines: make(chan []byte, maxUnreadLines), Ended: make(chan struct{})}
 	p.Cmd.Env = slices.Concat(cleanEnv(), []string{"FFMPEG_PATH=off"}, env) // a node with ffmpeg first tries its encoder for seconds
 	p.Cmd.Dir = t.TempDir()
 	p.Cmd.Stderr = writerFunc(func(b []byte) (int, error) {
@@ -72,7 +75,12 @@ func StartProcessUnder(t *testing.T, before string, env []string, args ...string
 	go func() {
 		s := bufio.NewScanner(stdout)
 		for s.Scan() {
-			p.Lines <- append([]byte(nil), s.Bytes()...)
+			select {
+			case p.Lines <- bytes.Clone(s.Bytes()):
+			default:
+				t.Errorf("%s has printed more than %d lines that the test has not read", args, maxUnreadLines)
+				p.Cmd.Process.Kill()
+			}
 		}
 		p.Cmd.Wait()
 		close(p.Ended)

@@ -111,3 +111,10 @@ func TestFakeTelegramNetwork(t *testing.T) {
 		t.Errorf("the fake Telegram simulates the network %v, want %v", got.Default, want)
 	}
 }
+
+func TestLongOutputNeedsNoReader(t *testing.T) {
+	p := proctest.StartProcess(t, nil, "--help")
+	if status := p.WaitExit(); status != 0 || len(p.Lines) < 70 {
+		t.Errorf("teleplay --help has the exit code %d and %d lines, want 0 and at least 70", status, len(p.Lines))
+	}
+}
