@@ -20,10 +20,7 @@ type delegate struct {
 }
 
 // NodeMeta returns this node's meta, the data that describes it to all nodes, in encoded form.
-func (g delegate) NodeMeta(int) (b []byte) {
-	g.members.editSelf(func(n *memberRecord) { b = n.encode() })
-	return b
-}
+func (g delegate) NodeMeta(int) []byte { return g.members.ownMeta() }
 
 // AckPayload returns the data that this node adds to its answer to a ping: a hash of which node
 // owns which extents, as computed by this node.

@@ -66,6 +66,12 @@ func (r *memberTable) editSelf(f func(*memberRecord)) {
 	f(r.byID[r.self])
 }
 
+// ownMeta returns this node's meta in encoded form.
+func (r *memberTable) ownMeta() (b []byte) {
+	r.editSelf(func(n *memberRecord) { b = n.encode() })
+	return b
+}
+
 // markOthersGone marks all other members as gone, because this node has shut down its own
 // memberlist. It does not add this to their departures, because they have not left the cluster.
 func (r *memberTable) markOthersGone(now time.Time) {

@@ -1,6 +1,7 @@
 package ring
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -103,9 +104,7 @@ func (r *Ring) sendChanges(ctx context.Context, list *memberlist.Memberlist, at 
 		case <-ctx.Done():
 			return nil
 		case <-r.metaChanged:
-			// UpdateNode always queues the change for all members. The short timeout only ends its
-			// wait until the change has been sent, so its error can be ignored.
-			_ = list.UpdateNode(time.Millisecond)
+			r.sendMeta(list)
 		case <-r.reportChanged:
 			if due == nil {
 				due = time.After(time.Until(last.Add(reportInterval)))
@@ -118,6 +117,22 @@ func (r *Ring) sendChanges(ctx context.Context, list *memberlist.Memberlist, at 
 				return errAddressLost
 			}
 		}
+	}
+}
+
+// metaSender is the part of memberlist that sendMeta uses.
+type metaSender interface {
+	UpdateNode(timeout time.Duration) error
+	LocalNode() *memberlist.Node
+}
+
+// sendMeta queues this node's meta for all members. memberlist drops it without an error if it refutes a message about this
+// node at the same moment, as it often does right after a restart. Then sendMeta asks for another try.
+func (r *Ring) sendMeta(list metaSender) {
+	_ = list.UpdateNode(time.Millisecond) // the timeout only ends its wait until the change has been sent
+	// Only UpdateNode writes that field, so it can be read without memberlist's lock.
+	if !bytes.Equal(list.LocalNode().Meta, r.members.ownMeta()) {
+		signal(r.metaChanged)
 	}
 }
 
