@@ -28,7 +28,7 @@ type missingFile struct {
 // that the file is missing, as after a move. Then it does not help to wait.
 func preferMissing(f teleplay.File, err error) error {
 	if attach.IsUnavailable(err) && !f.Missing.IsZero() {
-		return teleplay.Fail(teleplay.ErrNotFound, "file_missing", "Telegram no longer has this file. Upload the original again.")
+		return teleplay.Fail(teleplay.ErrNotFound, "file_missing", "Telegram no longer has this file.")
 	}
 	return err
 }
