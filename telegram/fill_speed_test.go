@@ -187,7 +187,7 @@ func TestFillingOnOtherNetworks(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 2, Network: c.network}, func(t *testing.T, w *testTelegram) {
 				p := w.connectedPool(1, nil)
 				fill := w.startLoad(p, fillChunks, teleplay.Fill)
-				time.Sleep(time.Minute) // a slow server gets its last lane after up to 50 s
+				time.Sleep(30 * time.Second)
 				if rate := p.LineRate(); rate < c.least || fill.errors.Load() > 0 {
 					t.Errorf("filling has %d bytes/s and %d errors, want at least %d and none", rate, fill.errors.Load(), c.least)
 				}

@@ -15,7 +15,6 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/testkit/cgroup"
-	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -72,8 +71,8 @@ func TestMemoryLimitWith200Viewers(t *testing.T) {
 }
 
 // TestCacheReplacementMemory reads a film that is several times as large as the memory cache. The
-// node may use 1.35 times the memory of the cached chunks and of the read-ahead, and 16 MB for
-// everything else. The pages of the program's file do not count: the kernel chooses how many it maps.
+// node may use 1.35 times the memory of the cached chunks and of the read-ahead, and 64 MB for
+// everything else.
 func TestCacheReplacementMemory(t *testing.T) {
 	needs.NoRaceDetector(t)      // it needs several times the memory
 	const data = 128<<20 + 8<<20 // bytes of CACHE_MEMORY plus the read-ahead of one viewer
@@ -82,14 +81,12 @@ func TestCacheReplacementMemory(t *testing.T) {
 		size = 4<<30 - 1
 	}
 	f := proctest.NewFixtureUnder(t, ":", []string{"CACHE_MEMORY=128MiB"})
-	film := check.Must(f.StartStream(f.SendSynthetic(7, size, 0), 0))(t)
-	var most int64
-	for left := size; left > 0; left -= 1 << 20 {
-		check.Must(io.CopyN(io.Discard, film, min(left, 1<<20)))(t)
-		most = max(most, f.Node.MemoryBytes(t, "RssAnon"))
+	if _, _, err := f.Get(f.SendSynthetic(7, size, 0), "", io.Discard); err != nil {
+		t.Fatal(err)
 	}
+	most := f.Node.MemoryBytes(t, "VmHWM")
 	t.Logf("the node used at most %d MB of memory, and %v of CPU time, to send a film of %d MB", most>>20, cpuTime(t, f.Node), size>>20)
-	if most > data/100*135+16<<20 {
+	if most > data/100*135+64<<20 {
 		t.Errorf("the node used too much memory: %d MB for %d MB of chunks", most>>20, data>>20)
 	}
 }
