@@ -19,7 +19,7 @@ const (
 	// before Go collects garbage, in percent of the memory in use. With Go's default of 100 %, a
 	// full memory cache whose chunks are replaced could take twice the memory of its chunks. Chunks
 	// contain no pointers, so frequent collections are cheap.
-	minGCPercent = 15
+	minGCPercent = 10
 )
 
 // TuneGC adapts how often Go collects garbage to the size of the heap, until ctx ends. It also sets
