@@ -7,8 +7,10 @@ import (
 	"net/http"
 	"net/netip"
 	"os"
+	"os/exec"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -20,6 +22,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // Two houses have the same home range. Each node has a network namespace, and a line to the "internet", which has only
@@ -48,7 +51,7 @@ for host in nas pi hut; do
 	wg set wg-$host listen-port 51820 private-key /run/$host.key
 	ip -n $host address add 10.9.0.$n/24 dev wg-$host; ip -n $host link set wg-$host up
 done
-peer() { wg set wg-$1 peer $(wg pubkey </run/$2.key) allowed-ips $3 endpoint $4 persistent-keepalive 25; }
+peer() { wg set wg-$1 peer $(wg pubkey </run/$2.key) allowed-ips $3 endpoint $4; }
 peer nas pi 10.9.0.2 192.168.1.11:51820; peer pi nas 10.9.0.1 192.168.1.10:51820
 peer nas hut 10.9.0.3 203.0.113.1:5001; peer hut nas 10.9.0.1 203.0.113.1:5001
 peer pi hut 10.9.0.3 203.0.113.1:5002; peer hut pi 10.9.0.2 203.0.113.1:5002`
@@ -123,6 +126,18 @@ func (l *slowLink) relay(conn *net.UDPConn, a netip.AddrPort) {
 	}
 }
 
+// connectVPN opens the tunnels of one host after the other. If both ends begin a handshake at the same time, both handshakes fail,
+// and the tunnel can stay closed for 20 s. The link must be running.
+func connectVPN(t *testing.T) {
+	for _, device := range []string{"wg-nas", "wg-pi", "wg-hut"} {
+		proctest.Shell(t, fmt.Sprintf(`for key in $(wg show %[1]s peers); do wg set %[1]s peer $key persistent-keepalive 25; done`, device))
+		wait.Until(t, device+" has had a handshake with each peer", func() bool {
+			times := check.Must(exec.Command("wg", "show", device, "latest-handshakes").Output())(t)
+			return !slices.Contains(strings.Fields(string(times)), "0")
+		})
+	}
+}
+
 // onTelevision opens a socket in the namespace tv. The thread ends with its goroutine.
 func onTelevision[Socket any](open func() (Socket, error)) (s Socket, err error) {
 	namespace, err := os.Open("/run/netns/tv")
@@ -163,6 +178,7 @@ func newHouses(t *testing.T, leaderSettings ...string) *houses {
 	f := &proctest.Fixture{T: t, Telegram: tg, URL: houseA, Data: t.TempDir()}
 	f.Client = demo.Client{Control: tg.Control, Node: houseA, User: tg.Users[0].ID, Bot: tg.Bots[0].ID}
 	h := &houses{&proctest.HomeSite{Fixture: f}, startLink(t), map[string][]string{}}
+	connectVPN(t)
 	for host, dir := range map[string]string{"nas": f.Data, "pi": t.TempDir(), "hut": t.TempDir()} {
 		h.env[host] = []string{"NODE_NAME=" + host, "DATA_DIR=" + dir, "CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=256MiB"}
 	}
