@@ -72,8 +72,9 @@ func TestScanSurvivesKillsAndAFloodWait(t *testing.T) {
 	before := c.Status.Scanned
 	c.WaitUntil("the scan continues", func(s proctest.ChannelStatus) bool { return s.Scanned > before })
 	flood := map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_4"}}
-	c.Control("POST", "/faults", map[string]any{"method": "channels.getMessages", "do": flood}, nil)
-	wait.Until(t, "the scan waits", func() bool { return strings.Contains(f.Node.Log(), "read posts of a channel: Telegram limits") })
+	c.Control("POST", "/faults", map[string]any{"method": "channels.getMessages", "account": f.Bot, "channel": c.ID, "do": flood}, nil)
+	// The bot also asks for the channel's state with this method, so either request may get the wait.
+	wait.Until(t, "the scan waits", func() bool { return strings.Contains(f.Node.Log(), "of a channel: Telegram limits") })
 	f.Node.Kill()
 	f.Start()
 	c.WaitFor("ready", films)
