@@ -180,7 +180,8 @@ func (f *filler) addResponse(req *partRequest, now time.Time) {
 	f.lastResponse = now
 	if req.fills && !req.unwatched {
 		_, lasting := req.lane.fillResponses.Add(now.Sub(req.sentAt), now)
-		f.window.AddResponse(lasting, req.sentAt, now)
+		// A large response takes longer than the lane's first small ones, also if it waits in no queue.
+		f.window.AddResponse(lasting-f.pool.lineRate.TimeFor(req.bytes, now), req.sentAt, now)
 	}
 }
 

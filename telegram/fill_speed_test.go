@@ -181,15 +181,17 @@ func TestFillingOnOtherNetworks(t *testing.T) {
 		"slow line":        {withDownlink(250_000), 225_000},
 		"slow connections": {fake.Shape{RTT: 100 * ms, Rate: 5e5, SlowStart: true}, 700_000},
 		"jitter":           {fake.Shape{RTT: 100 * ms, Jitter: 20 * ms, Rate: 1e6, SlowStart: true}, 600_000},
-		"slow server":      {fake.Shape{RTT: 120 * ms, Think: 200 * ms, Rate: 1e6, SlowStart: true}, 2e6},
-	}, "slow line") {
+		"slow server":      {fake.Shape{RTT: 120 * ms, Think: 200 * ms, Rate: 1e6, SlowStart: true}, 4e6},
+	}, "slow line", "slow server") {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 2, Network: c.network}, func(t *testing.T, w *testTelegram) {
 				p := w.connectedPool(1, nil)
 				fill := w.startLoad(p, fillChunks, teleplay.Fill)
 				time.Sleep(30 * time.Second)
-				if rate := p.LineRate(); rate < c.least || fill.errors.Load() > 0 {
-					t.Errorf("filling has %d bytes/s and %d errors, want at least %d and none", rate, fill.errors.Load(), c.least)
+				rate := p.LineRate()
+				t.Logf("filling has %d bytes/s and %d errors", rate, fill.errors.Load())
+				if rate < c.least || fill.errors.Load() > 0 {
+					t.Errorf("want at least %d and none", c.least)
 				}
 			})
 		})
