@@ -20,7 +20,7 @@ import (
 // chunks, and the storage channel has another film with the same message id and size. A current follower is asked too.
 func testUpgradeWithAttachedFiles(t *testing.T, old release) {
 	s := proctest.NewHomeSite(t, ":", 1, "JELLYFIN_APPS=on")
-	older, current := s.Join(old.instead()), s.Join(":")
+	older, current := s.Join(old.instead(t)), s.Join(":")
 	s.WaitOwners(3)
 	stored := s.SendVideo("Stored.mkv", proctest.EpisodeSize)
 	channel := proctest.NewScannedChannel(s.Fixture, "Films")
@@ -80,8 +80,8 @@ func testUpgradeWithAttachedFiles(t *testing.T, old release) {
 
 // testUpgradeWithALostChannel upgrades only the leader, after a kept film has lost its attached channel.
 func testUpgradeWithALostChannel(t *testing.T, old release) {
-	s := proctest.NewHomeSite(t, old.instead(), 1)
-	older, current := s.Join(old.instead()), s.Join(":")
+	s := proctest.NewHomeSite(t, old.instead(t), 1)
+	older, current := s.Join(old.instead(t)), s.Join(":")
 	s.WaitOwners(3)
 	channel := proctest.NewScannedChannel(s.Fixture, "Films")
 	channel.Post(false, proctest.EpisodePost("Single.mkv", 101))

@@ -13,7 +13,7 @@ import (
 // testRestoreOfAReleasedBackup restores a backup and later posts of the released program with the current version. The
 // machine is lost after the bot has posted a file, and before the library has it.
 func testRestoreOfAReleasedBackup(t *testing.T, old release) {
-	f := proctest.NewBackupFixtureUnder(t, old.instead(), 1, "")
+	f := proctest.NewBackupFixtureUnder(t, old.instead(t), 1, "")
 	f.SendAndWait(20)
 	f.Organize(2)
 	member := f.People[1]
@@ -28,7 +28,7 @@ func testRestoreOfAReleasedBackup(t *testing.T, old release) {
 	}
 	f.SendAndWait(3)
 	post := "messages.sendMedia"
-	if old.commit == secondRelease.commit {
+	if old == secondRelease {
 		post = "messages.forwardMessages"
 	}
 	waitHeld := f.HoldCall(post, 1, true)

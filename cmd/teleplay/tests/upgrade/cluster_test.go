@@ -79,7 +79,7 @@ func testUpgradeOfACluster(t *testing.T, old release) {
 	}
 	checkCarolPlays(f.URL, joined)
 	checkNarrowScopes(f, url, shared.ID)
-	checkSharedTicket(carol, f, url, joined, old.commit == firstRelease.commit)
+	checkSharedTicket(carol, f, url, joined, old == firstRelease)
 	checkChildProfile(f, url, shared.ID)
 
 	if schema := schemaOf(t, server); schema <= old.schema {

@@ -15,7 +15,8 @@ import (
 // TestUploadsWithTheReleaseWithoutHashes mixes the command and the node of the last release that stored no hashes with today's.
 func TestUploadsWithTheReleaseWithoutHashes(t *testing.T) {
 	needs.Soak(t)
-	old := thirdRelease.built(t)
+	old := thirdRelease
+	old.build(t)
 	f, dir, date := newReleasedFixture(t, old), filepath.Join(t.TempDir(), "Films"), time.Unix(1e9, 0)
 	write := func(name, content string) {
 		name, date = filepath.Join(dir, name), date.Add(time.Hour)
@@ -33,7 +34,7 @@ func TestUploadsWithTheReleaseWithoutHashes(t *testing.T) {
 	film := strings.Repeat("film", 200_000)
 	write("a.zip", film+"a")
 	write("b.zip", film+"bb")
-	upload(old.instead()).WantEnd(0, "Sent: 2 files")
+	upload(old.instead(t)).WantEnd(0, "Sent: 2 files")
 	write("b.zip", film+"bbb")
 	write("c.zip", film+"cccc")
 	upload(today).WantEnd(0, "Sent: 2 files", "Replaced Films/b.zip")
@@ -55,7 +56,7 @@ func TestUploadsWithTheReleaseWithoutHashes(t *testing.T) {
 	// The released command still replaces, but the node keeps the good copy of a damaged file.
 	write("a.zip", film[:4096])
 	write("b.zip", film+"bbbbb")
-	upload(old.instead()).WantEnd(0, "Replaced Films/b.zip", "stays")
+	upload(old.instead(t)).WantEnd(0, "Replaced Films/b.zip", "stays")
 	var library struct{ Total int }
 	if err := f.API(t.Context(), "GET", "/api/files?recursive=1&folder_id=0", nil, &library); err != nil || library.Total != 4 {
 		t.Errorf("the library has %d files (%v), want 4", library.Total, err)

@@ -15,7 +15,7 @@ import (
 // share of the chunks. That node cannot keep anything, so the leader must store the whole season. Both play it.
 func testKeepingWithAReleasedFollower(t *testing.T, old release) {
 	s := proctest.NewHomeSite(t, ":", 1)
-	follower := s.Join(old.instead())
+	follower := s.Join(old.instead(t))
 	s.WaitOwners(2)
 	episodes := s.SendSeason()
 	s.KeepSeason()
@@ -35,7 +35,7 @@ func testKeepingWithAReleasedFollower(t *testing.T, old release) {
 // testReleasedLeaderWithAnOwnerWithoutBot adds a follower of the current version, which owns a share of the chunks
 // although it has no bot. The released leader knows no such owners. Both must play films and save progress.
 func testReleasedLeaderWithAnOwnerWithoutBot(t *testing.T, old release) {
-	s := proctest.NewHomeSite(t, old.instead(), 0)
+	s := proctest.NewHomeSite(t, old.instead(t), 0)
 	follower := s.Join(":")
 	s.WaitOwners(2)
 	first, second := s.SendVideo("First.mkv", 24<<20), s.SendVideo("Second.mkv", 24<<20)
@@ -49,10 +49,10 @@ func testReleasedLeaderWithAnOwnerWithoutBot(t *testing.T, old release) {
 
 // testTwoHousesWithAReleasedFollower upgrades only the leader. The follower in the other house keeps what it has kept.
 func testTwoHousesWithAReleasedFollower(t *testing.T, old release) {
-	s := proctest.NewHomeSite(t, old.instead(), 1, "KEEP_WAIT=1m")
+	s := proctest.NewHomeSite(t, old.instead(t), 1, "KEEP_WAIT=1m")
 	common, disk := s.Settings, t.TempDir()
 	s.Settings = append(slices.Clip(common), "SITE=cabin", "CACHE_DISK_DIR="+disk)
-	follower := s.Join(old.instead())
+	follower := s.Join(old.instead(t))
 	s.Settings = common
 	there := *s.Fixture
 	there.Client.Node = follower.URL

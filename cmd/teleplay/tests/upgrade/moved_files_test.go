@@ -14,7 +14,7 @@ import (
 func testUpgradeWithMovedFiles(t *testing.T, old release) {
 	s := proctest.NewHomeSite(t, ":", 1, "CACHE_DISK_SIZE=0", "RING_WEIGHT=0")
 	s.Settings = s.Settings[:len(s.Settings)-2]
-	older := s.Join(old.instead())
+	older := s.Join(old.instead(t))
 	s.WaitOwners(1)
 	m := proctest.NewMovingSite(s, 5)
 	kept, ofOldTicket := m.Take(), m.Take()

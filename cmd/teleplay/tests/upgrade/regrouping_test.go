@@ -35,7 +35,7 @@ func testUpgradeRegroups(t *testing.T, old release) {
 		season, adult  = "Fair Winds S03 1080p.mkv", "Brother (1997).mkv"
 		corrected      = "Cold Quay 02E04.mkv"
 	)
-	s := proctest.NewHomeSite(t, old.instead(), 1)
+	s := proctest.NewHomeSite(t, old.instead(t), 1)
 	channel, names := proctest.NewScannedChannel(s.Fixture, "Films"), []string{silver, golden, first, second, season, adult, corrected}
 	for i, name := range names {
 		post := proctest.EpisodePost(name, uint32(101+i))

@@ -52,7 +52,7 @@ func testUpgradeWithSegments(t *testing.T, old release) {
 		t.Fatalf("rebuild ended with exit code %d", status)
 	}
 	f.Start(settings...)
-	follower := f.JoinWithSecret(old.instead(), seed)
+	follower := f.JoinWithSecret(old.instead(t), seed)
 
 	get := func(method, path string, header ...string) (*http.Response, []byte) {
 		t.Helper()
@@ -106,7 +106,7 @@ func testUpgradeWithSegments(t *testing.T, old release) {
 		t.Errorf("a grant for segments gives HTTP status %d, want 503", res.StatusCode)
 	}
 	res, body := get(http.MethodGet, "/api/archive?file_ids="+id, bearer...)
-	if old.commit == firstRelease.commit && res.StatusCode == http.StatusNotFound {
+	if old == firstRelease && res.StatusCode == http.StatusNotFound {
 		return // it has no such route
 	}
 	archive, err := zip.NewReader(bytes.NewReader(body), int64(len(body)))

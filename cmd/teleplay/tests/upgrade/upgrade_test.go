@@ -15,9 +15,8 @@ import (
 
 // release is a released version of the program. Its users upgrade to the current version, one node after the other.
 type release struct {
-	commit  string
-	schema  int    // the program cannot open a library with a later schema
-	program string // the path of the built program
+	commit string
+	schema int // the program cannot open a library with a later schema
 }
 
 var (
@@ -60,7 +59,7 @@ func TestUpgrade(t *testing.T) {
 		if old == secondRelease {
 			tests["first upload"] = testUploadAfterAnUpgrade
 		}
-		old = old.built(t)
+		old.build(t)
 		for name, test := range tests {
 			t.Run(old.commit[:7]+" "+name, func(t *testing.T) {
 				t.Parallel()
@@ -70,16 +69,15 @@ func TestUpgrade(t *testing.T) {
 	}
 }
 
-// built returns the release with its program. That stays beside the source, so Go links it again only for another compiler or other flags.
-func (r release) built(t *testing.T) release {
+// build builds the release's program. That stays beside the source, so Go links it again only for another compiler or other flags.
+func (r release) build(t *testing.T) {
 	t.Helper()
-	source := r.source(t)
-	r.program = filepath.Join(source, "bin", "teleplay")
 	// Only the release's own packages need compiling, which is faster without optimisation.
 	const flags = `-buildvcs=false -gcflags='./...=-N -l -dwarf=false' -ldflags='-s -w'`
-	proctest.Shell(t, fmt.Sprintf(`cd '%s' && GOGC=250 flock . go build %s -o '%s' ./cmd/teleplay`, source, flags, r.program))
-	return r
+	proctest.Shell(t, fmt.Sprintf(`cd '%s' && GOGC=250 flock . go build %s -o '%s' ./cmd/teleplay`, r.source(t), flags, r.program(t)))
 }
+
+func (r release) program(t *testing.T) string { return filepath.Join(r.source(t), "bin", "teleplay") }
 
 // source returns a directory with the source of the release, from the git history of this repository. It is always the
 // same directory in the user's cache, because Go would compile everything again in another one.
@@ -101,18 +99,18 @@ func (r release) source(t *testing.T) string {
 }
 
 // instead returns the shell commands that make StartProcessUnder start the release instead of the current version.
-func (r release) instead() string { return "exec '" + r.program + `' "$@"` }
+func (r release) instead(t *testing.T) string { return "exec '" + r.program(t) + `' "$@"` }
 
 // newReleasedFixture starts a fake Telegram and a node of the released program.
 func newReleasedFixture(t *testing.T, old release, settings ...string) *proctest.Fixture {
 	t.Helper()
-	return proctest.NewFixtureUnder(t, old.instead(), settings, "--bots=2")
+	return proctest.NewFixtureUnder(t, old.instead(t), settings, "--bots=2")
 }
 
 // newReleasedFixtureWithLogins lets the release log its bots in and store their keys itself, which takes seconds.
 func newReleasedFixtureWithLogins(t *testing.T, old release, settings ...string) *proctest.Fixture {
 	t.Helper()
-	f := &proctest.Fixture{T: t, Telegram: proctest.StartTelegram(t, "--bots=2"), Data: t.TempDir(), Port: freeport.For(t), Before: old.instead()}
+	f := &proctest.Fixture{T: t, Telegram: proctest.StartTelegram(t, "--bots=2"), Data: t.TempDir(), Port: freeport.For(t), Before: old.instead(t)}
 	f.StartAndLogIn(settings...)
 	return f
 }
