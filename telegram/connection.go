@@ -67,6 +67,7 @@ type lane struct {
 	close  func()
 	calls  sync.WaitGroup // counts the running requests, so that run can wait for them; call Add only while mu is held and conn is not nil
 
+	bypass wire.Bypass
 	laneTraffic
 }
 
@@ -216,7 +217,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	// Begin to check for silence only now, because nothing was sent on the connection while the lane waited for
 	// permission to make an auth key.
 	watching.Go(func() { conn.EndWhenSilent(ctx, end, l.isUploading) })
-	var cipher mtproto.Cipher = wire.Cipher{Rand: connector.Rand}
+	cipher := l.bypass.Cipher(wire.Cipher{Rand: connector.Rand})
 	capture := &keyCapture{Cipher: cipher, store: func(k Key) error {
 		defer release()
 		l.setKey(k)

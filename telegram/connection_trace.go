@@ -29,7 +29,7 @@ func (l *lane) invoke(ctx context.Context, conn *mtproto.Conn, updates bool, req
 		sent = withoutUpdates(request)
 	}
 	call, began := l.connector.Trace.Begin(r), time.Now()
-	err := conn.Invoke(ctx, sent, response)
+	err := l.bypass.Invoke(ctx, conn, sent, response)
 	if err != nil {
 		l.connector.Trace.End(call, tracedCallError(err, time.Since(began)))
 		return err

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"math/bits"
+	"slices"
 	"sync"
 
 	"github.com/gotd/td/bin"
@@ -16,10 +17,9 @@ import (
 // maxFrame is the length in bytes of the longest MTProto frame that gotd accepts.
 const maxFrame = 1 << 24
 
-// FramePool reuses memory for received MTProto frames. gotd copies each response out of its frame
-// before decoding it. A PartDecoder gives this copy to the FramePool when the file bytes in it have
-// been passed on, and a later frame of similar size is read into this memory. The memory of the
-// frames themselves is not reused, because gotd does not report when it has finished with a frame.
+// FramePool reuses memory for received MTProto frames. When a PartDecoder has passed on its file bytes, it gives
+// their memory to the FramePool: the frame from a Bypass, or else gotd's copy of the response. A later frame of similar
+// size is read into it. Other frames are not reused, because gotd does not report when it has finished with them.
 // The zero value is ready, and any goroutine may call all methods.
 type FramePool struct {
 	sizes [bits.UintSize + 1]sync.Pool // unused buffers (*[]byte); index i holds those whose capacity, written in binary, has i digits
@@ -30,7 +30,7 @@ func (p *FramePool) get(n int) []byte {
 	if p, ok := p.sizes[bits.Len(uint(n))].Get().(*[]byte); ok && cap(*p) >= n {
 		return (*p)[:n]
 	}
-	return make([]byte, n)
+	return slices.Grow([]byte(nil), n)[:n] // unlike make, this rounds the capacity up, so that a frame with more padding fits too
 }
 
 // put keeps the buffer b for reuse. The caller must not use b any more.

@@ -24,8 +24,10 @@ func (*PartDecoder) TypeName() string { return "upload.file" }
 // Decode decodes the response in b and passes its file bytes to Put. It returns an error if b
 // contains anything after the response. Nobody else may use the memory of b, because Decode gives
 // it away for reuse. Decode may run long after the request has timed out.
-func (p *PartDecoder) Decode(b *bin.Buffer) error {
-	whole := b.Buf
+func (p *PartDecoder) Decode(b *bin.Buffer) error { return p.decodeIn(b.Buf, b) }
+
+// decodeIn is Decode for a response that lies in a larger piece of memory. It gives all of that away.
+func (p *PartDecoder) decodeIn(memory []byte, b *bin.Buffer) error {
 	switch id, err := b.PeekID(); {
 	case err != nil:
 		return fmt.Errorf("%w: the response has only %d bytes", errpolicy.ErrMalformed, b.Len())
@@ -49,7 +51,7 @@ func (p *PartDecoder) Decode(b *bin.Buffer) error {
 		return fmt.Errorf("%w: received %d bytes, expected %d", errpolicy.ErrLength, len(got), p.Length)
 	}
 	p.Put(got)
-	p.Frames.put(whole)
+	p.Frames.put(memory)
 	return nil
 }
 

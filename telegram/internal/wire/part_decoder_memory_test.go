@@ -14,7 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-// TestDownloadAllocatesOneCopy: on its way from the connection to the Sink, a downloaded part needs
+// TestDownloadAllocatesOneCopy: without a Bypass, a downloaded part needs
 // new memory only for gotd's copy of the response.
 func TestDownloadAllocatesOneCopy(t *testing.T) {
 	needs.NoRaceDetector(t)

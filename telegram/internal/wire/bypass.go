@@ -1,0 +1,118 @@
+package wire
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"slices"
+	"sync"
+
+	"github.com/gotd/td/bin"
+	"github.com/gotd/td/crypto"
+	"github.com/gotd/td/mtproto"
+	"github.com/gotd/td/proto"
+	"github.com/gotd/td/tg"
+)
+
+// A message with a response begins with the type rpc_result and the id of the request. The response's own type follows.
+const resultHeader = bin.Word + 8
+
+// Bypass takes file bytes from their frame to their PartDecoder. gotd would copy them, which doubles the garbage of a download.
+//
+// gotd gets the message without the file bytes. It still checks and acknowledges the message, and the PartDecoder runs only if
+// gotd has accepted it. A response in a container, or a compressed one, goes through gotd as a whole. The zero value is ready.
+type Bypass struct {
+	mu    sync.Mutex
+	calls []*partCall // those that wait in Invoke
+}
+
+// partCall is a request for file bytes, and the decoder of its response. Bypass.mu guards the fields from id on.
+type partCall struct {
+	bin.Encoder
+	bypass  *Bypass
+	decoder *PartDecoder
+
+	id              requestID
+	frame, response []byte // the response lies in the frame; nil = it has not arrived
+}
+
+type requestID struct{ session, message int64 }
+
+// Invoke sends any request on a connection that has the Cipher of this Bypass.
+func (p *Bypass) Invoke(ctx context.Context, conn tg.Invoker, request bin.Encoder, response bin.Decoder) error {
+	decoder, ok := response.(*PartDecoder)
+	if !ok {
+		return conn.Invoke(ctx, request, response)
+	}
+	call := &partCall{Encoder: request, bypass: p, decoder: decoder}
+	p.mu.Lock()
+	p.calls = append(p.calls, call)
+	p.mu.Unlock()
+	defer func() {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.calls = slices.DeleteFunc(p.calls, func(other *partCall) bool { return other == call })
+	}()
+	return conn.Invoke(ctx, call, call)
+}
+
+// hold gives a response to the call that waits for it. It returns false if there is none, or if the call has a response already.
+func (p *Bypass) hold(id requestID, frame, response []byte) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, call := range p.calls {
+		if call.id == id && call.frame == nil {
+			call.frame, call.response = frame, response
+			return true
+		}
+	}
+	return false
+}
+
+// Decode decodes the held response if gotd brings only its type, and otherwise what gotd brings.
+func (c *partCall) Decode(b *bin.Buffer) error {
+	c.bypass.mu.Lock()
+	frame, response := c.frame, c.response
+	c.frame, c.response = nil, nil
+	c.bypass.mu.Unlock()
+	if frame == nil || !bytes.Equal(b.Buf, response[:bin.Word]) {
+		return c.decoder.Decode(b)
+	}
+	return c.decoder.decodeIn(frame, &bin.Buffer{Buf: response})
+}
+
+// Cipher adds the Bypass to a cipher. The connection must not compress its requests, because that hides their types.
+func (p *Bypass) Cipher(c Cipher) mtproto.Cipher { return bypassCipher{c, p} }
+
+type bypassCipher struct {
+	cipher Cipher
+	bypass *Bypass
+}
+
+func (c bypassCipher) Encrypt(key crypto.AuthKey, data crypto.EncryptedMessageData, b *bin.Buffer) error {
+	if call, ok := data.Message.(*partCall); ok {
+		c.bypass.mu.Lock()
+		call.id = requestID{data.SessionID, data.MessageID}
+		c.bypass.mu.Unlock()
+	}
+	return c.cipher.Encrypt(key, data, b)
+}
+
+func (c bypassCipher) DecryptFromBuffer(key crypto.AuthKey, b *bin.Buffer) (*crypto.EncryptedMessageData, error) {
+	frame := b.Buf
+	m, err := c.cipher.DecryptFromBuffer(key, b)
+	if err != nil || !isFileResponse(m.Data()) {
+		return m, err
+	}
+	shortened := bytes.Clone(m.Data()[:resultHeader+bin.Word]) // gotd must keep nothing of a frame that will be reused
+	id := requestID{m.SessionID, int64(binary.LittleEndian.Uint64(shortened[bin.Word:]))}
+	if c.bypass.hold(id, frame, m.Data()[resultHeader:]) {
+		m.MessageDataWithPadding, m.MessageDataLen = shortened, int32(len(shortened))
+	}
+	return m, nil
+}
+
+func isFileResponse(message []byte) bool {
+	return len(message) >= resultHeader+bin.Word && binary.LittleEndian.Uint32(message) == proto.ResultTypeID &&
+		binary.LittleEndian.Uint32(message[resultHeader:]) == tg.UploadFileTypeID
+}
