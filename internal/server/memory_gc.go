@@ -20,6 +20,9 @@ const (
 	// full memory cache whose chunks are replaced could take twice the memory of its chunks. Chunks
 	// contain no pointers, so frequent collections are cheap.
 	minGCPercent = 10
+	// A collection takes time for pointers, and hardly any for chunks. So a heap that is chunkRatio times as large as its objects
+	// with pointers gets savedGarbage bytes less. That keeps a node with a small cache within 1.35 times its chunks plus 64 MiB.
+	chunkRatio, savedGarbage = 20, minGarbage / 2
 )
 
 // TuneGC adapts how often Go collects garbage to the size of the heap, until ctx ends. It also sets
@@ -36,10 +39,10 @@ func TuneGC(ctx context.Context) {
 	}
 	percent := 100
 	defer debug.SetGCPercent(debug.SetGCPercent(percent))
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/heap:bytes"}}
 	for next := notifyGC(ctx); ; {
-		metrics.Read(live)
-		if p := gcPercent(live[0].Value.Uint64()); p != percent {
+		metrics.Read(heap)
+		if p := gcPercent(heap[0].Value.Uint64(), heap[1].Value.Uint64()); p != percent {
 			percent = p
 			debug.SetGCPercent(p)
 		}
@@ -72,6 +75,11 @@ func notifyGC(ctx context.Context) <-chan struct{} {
 	return events
 }
 
-func gcPercent(live uint64) int {
-	return int(max(minGCPercent, minGarbage*100/max(live, minGarbage)))
+func gcPercent(live, withPointers uint64) int {
+	size := max(live, minGarbage)
+	percent := max(minGCPercent, minGarbage*100/size)
+	if live > chunkRatio*withPointers {
+		percent -= savedGarbage * 100 / size
+	}
+	return int(percent)
 }
