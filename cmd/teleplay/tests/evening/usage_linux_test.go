@@ -56,12 +56,16 @@ func (n *node) sample() map[string]float64 {
 	return values
 }
 
+// countFiles leaves out the cache, and the files of conversions that may still be running.
 func countFiles(dir string) (count float64) {
 	_ = filepath.WalkDir(dir, func(path string, _ fs.DirEntry, _ error) error { // files come and go meanwhile
 		if path == filepath.Join(dir, "cache") {
 			return fs.SkipDir
 		}
-		count++
+		info, err := os.Lstat(path)
+		if err == nil && (filepath.Dir(path) != filepath.Join(dir, "converted") || time.Since(info.ModTime()) > conversionLife) {
+			count++
+		}
 		return nil
 	})
 	return count

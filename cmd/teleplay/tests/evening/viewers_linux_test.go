@@ -20,6 +20,11 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 )
 
+const (
+	filmPause      = 10 * time.Second // between two converted films
+	conversionLife = 3 * time.Minute  // a node keeps the files of a conversion for two minutes after the last request
+)
+
 type film struct {
 	proctest.SyntheticFilm
 	path string // with a ticket
@@ -81,7 +86,7 @@ func (e *evening) sendFilmsToConvert() (ids []string) {
 	clip := clips.Clip{
 		File: "Film.mkv", Size: "160x90", Rate: strconv.Itoa(frameRate), Seconds: 400, Args: "-c:v libx264 -preset ultrafast -g 10 -c:a ac3 -b:a 32k",
 	}.Make(e.T)
-	for i := range 6 {
+	for i := range int(conversionLife / filmPause) { // so each conversion has ended when its film is played again
 		media := map[string]any{"kind": "video", "file_name": fmt.Sprintf("Surround %c.mkv", 'A'+i), "source": map[string]any{"path": clip}}
 		id, err := e.SendFile(e.T.Context(), map[string]any{"media": media})
 		if err != nil {
@@ -94,7 +99,7 @@ func (e *evening) sendFilmsToConvert() (ids []string) {
 
 // watchConverted plays a piece of one film after the other. It leaves without saying so, as a television does that is switched off.
 func (e *evening) watchConverted(ctx context.Context, random *rand.Rand, ids []string) {
-	for i := 0; sleep.For(ctx, 10*time.Second) == nil && !e.T.Failed(); i++ {
+	for i := 0; sleep.For(ctx, filmPause) == nil && !e.T.Failed(); i++ {
 		at, wereUp := e.nodes[random.IntN(len(e.nodes))], stayUp(e.nodes...)
 		err := retry(ctx, wereUp, func() error {
 			return e.playFragment(ctx, random, at.url+"/api/files/"+ids[i%len(ids)]+"/converted/copy-stereo0/")
