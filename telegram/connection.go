@@ -228,8 +228,9 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	}
 	options := mtproto.Options{
 		DC: l.dc, PublicKeys: connector.serverKeys, Random: connector.Rand, Clock: connector.clock, Cipher: cipher,
-		Handler: mtprotoHandler{l}, CompressThreshold: -1, PingInterval: dial.PingInterval, PingTimeout: dial.PingTimeout,
+		Handler: mtprotoHandler{l}, PingInterval: dial.PingInterval, PingTimeout: dial.PingTimeout,
 		ExchangeTimeout: exchangeTimeout, MessageID: connector.clock.NewMessageIDs(),
+		CompressThreshold: -1, // the wire.Bypass needs this
 	}
 	if l.forUploads { // gotd would fill a slow line with copies of each part that has no acknowledgement after 5 s
 		options.RetryInterval, options.PingTimeout = time.Hour, uploadPingTimeout

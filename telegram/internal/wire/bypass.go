@@ -19,7 +19,7 @@ const resultHeader = bin.Word + 8
 
 // Bypass takes file bytes from their frame to their PartDecoder. gotd would copy them, which doubles the garbage of a download.
 //
-// gotd gets the message without the file bytes. It still checks and acknowledges the message, and the PartDecoder runs only if
+// gotd gets the message with a placeholder. It still checks and acknowledges the message, and the PartDecoder runs only if
 // gotd has accepted it. A response in a container, or a compressed one, goes through gotd as a whole. The zero value is ready.
 type Bypass struct {
 	mu    sync.Mutex
@@ -33,7 +33,7 @@ type partCall struct {
 	decoder *PartDecoder
 
 	id              requestID
-	frame, response []byte // the response lies in the frame; nil = it has not arrived
+	frame, response []byte // the response lies in the frame; nil = none is held
 }
 
 type requestID struct{ session, message int64 }
@@ -69,19 +69,19 @@ func (p *Bypass) hold(id requestID, frame, response []byte) bool {
 	return false
 }
 
-// Decode decodes the held response if gotd brings only its type, and otherwise what gotd brings.
+// Decode decodes the held response if b is its placeholder, and otherwise b.
 func (c *partCall) Decode(b *bin.Buffer) error {
 	c.bypass.mu.Lock()
 	frame, response := c.frame, c.response
 	c.frame, c.response = nil, nil
 	c.bypass.mu.Unlock()
-	if frame == nil || !bytes.Equal(b.Buf, response[:bin.Word]) {
+	if frame == nil || !bytes.Equal(b.Buf, placeholder(frame)) {
 		return c.decoder.Decode(b)
 	}
 	return c.decoder.decodeIn(frame, &bin.Buffer{Buf: response})
 }
 
-// Cipher adds the Bypass to a cipher. The connection must not compress its requests, because that hides their types.
+// Cipher adds the Bypass to a cipher. The connection must not compress its requests, or Encrypt would not see the partCall.
 func (p *Bypass) Cipher(c Cipher) mtproto.Cipher { return bypassCipher{c, p} }
 
 type bypassCipher struct {
@@ -104,12 +104,17 @@ func (c bypassCipher) DecryptFromBuffer(key crypto.AuthKey, b *bin.Buffer) (*cry
 	if err != nil || !isFileResponse(m.Data()) {
 		return m, err
 	}
-	shortened := bytes.Clone(m.Data()[:resultHeader+bin.Word]) // gotd must keep nothing of a frame that will be reused
+	shortened := slices.Concat(m.Data()[:resultHeader], placeholder(frame)) // gotd must keep nothing of a frame that will be reused
 	id := requestID{m.SessionID, int64(binary.LittleEndian.Uint64(shortened[bin.Word:]))}
 	if c.bypass.hold(id, frame, m.Data()[resultHeader:]) {
 		m.MessageDataWithPadding, m.MessageDataLen = shortened, int32(len(shortened))
 	}
 	return m, nil
+}
+
+// placeholder stands for the response in a frame. It has the frame's header, so it fits no other frame.
+func placeholder(frame []byte) []byte {
+	return append(binary.LittleEndian.AppendUint32(nil, tg.UploadFileTypeID), frame[:frameHeader]...)
 }
 
 func isFileResponse(message []byte) bool {

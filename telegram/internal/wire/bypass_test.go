@@ -137,13 +137,18 @@ func TestBypassUsesNoMessageThatGotdRejects(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			withBypass(t, func(t *testing.T, s *bypassTest) {
-				id, done := s.request([]byte("right"))
-				rejected := s.response(id, fileWith([]byte("wrong")))
-				spoil(&rejected)
-				s.deliver(rejected)
-				check.Equal(t, len(done), 0)
-				s.deliver(s.response(id, fileWith([]byte("right"))))
-				check.OK(t, <-done)
+				whole := s.encode(fileWith([]byte("right")))
+				for length, want := range map[int]error{len(whole): nil, bin.Word: errpolicy.ErrMalformed} {
+					id, done := s.request([]byte("right"))
+					rejected := s.response(id, fileWith([]byte("wrong")))
+					spoil(&rejected)
+					s.deliver(rejected)
+					check.Equal(t, len(done), 0)
+					s.deliver(s.response(id, raw(whole[:length])))
+					if err := <-done; !errors.Is(err, want) {
+						t.Errorf("the next response has %d bytes and gives %v, want %v", length, err, want)
+					}
+				}
 			})
 		})
 	}

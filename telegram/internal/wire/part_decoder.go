@@ -26,7 +26,7 @@ func (*PartDecoder) TypeName() string { return "upload.file" }
 // it away for reuse. Decode may run long after the request has timed out.
 func (p *PartDecoder) Decode(b *bin.Buffer) error { return p.decodeIn(b.Buf, b) }
 
-// decodeIn is Decode for a response that lies in a larger piece of memory. It gives all of that away.
+// decodeIn is Decode for a response that lies in a larger piece of memory. On success, the FramePool gets all of that memory.
 func (p *PartDecoder) decodeIn(memory []byte, b *bin.Buffer) error {
 	switch id, err := b.PeekID(); {
 	case err != nil:
