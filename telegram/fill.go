@@ -168,7 +168,7 @@ func (f *filler) ping(now time.Time) {
 		f.pinging = false
 		if err == nil {
 			now := time.Now()
-			latest, lasting := l.pings.Add(took, now)
+			latest, lasting := l.pings.AddPing(took, now)
 			f.window.AddPing(latest, lasting, now)
 			p.schedule(now)
 		}
@@ -179,9 +179,8 @@ func (f *filler) ping(now time.Time) {
 func (f *filler) addResponse(req *partRequest, now time.Time) {
 	f.lastResponse = now
 	if req.fills && !req.unwatched {
-		_, lasting := req.lane.fillResponses.Add(now.Sub(req.sentAt), now)
-		// A large response takes longer than the lane's first small ones, also if it waits in no queue.
-		f.window.AddResponse(lasting-f.pool.lineRate.TimeFor(req.bytes, now), req.sentAt, now)
+		lasting := req.lane.fillResponses.AddResponse(now.Sub(req.sentAt), req.bytes, f.pool.lineRate.Rate(now), now)
+		f.window.AddResponse(lasting, req.sentAt, now)
 	}
 }
 

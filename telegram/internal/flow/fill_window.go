@@ -2,7 +2,6 @@ package flow
 
 import (
 	"math/bits"
-	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -71,7 +70,7 @@ func (w *FillWindow) AddRequest(inFlight int, now time.Time) {
 	w.bytes, w.used, w.lastRequest = w.Size(now), max(w.used, inFlight), now
 }
 
-// AddPing takes the delays that DelayMeter.Add has returned for a ping.
+// AddPing takes the delays that DelayMeter.AddPing has returned.
 func (w *FillWindow) AddPing(latest, lasting time.Duration, now time.Time) {
 	switch {
 	case lasting > maxPingDelay:
@@ -95,31 +94,4 @@ func (w *FillWindow) AddResponse(lasting time.Duration, sent, now time.Time) {
 	if w.late = lasting > maxResponseDelay; w.late && sent.After(w.halvedAt) {
 		w.bytes, w.halvedAt, w.unsteadyAt = max(w.bytes/2, fillWindowMin), now, now
 	}
-}
-
-// delayPeriod is how long a DelayMeter remembers its shortest time at least, and half of the most.
-// So a route that has become longer does not slow filling down for ever.
-const delayPeriod = 2 * time.Minute
-
-// DelayMeter finds how much longer than on the idle line the answers on one lane take. The zero
-// value is ready.
-type DelayMeter struct {
-	shortest [2]time.Duration // in the previous and in the current period
-	began    time.Time        // when the current period began
-	recent   [3]time.Duration // the last delays, the latest first
-}
-
-// Add records how long an answer took. latest is its delay, and lasting is the shortest of the last
-// three delays, which ignores an answer that was late by chance.
-func (m *DelayMeter) Add(took time.Duration, now time.Time) (latest, lasting time.Duration) {
-	switch {
-	case m.began.IsZero():
-		m.shortest, m.began = [2]time.Duration{took, took}, now
-	case now.Sub(m.began) > delayPeriod:
-		m.shortest, m.began = [2]time.Duration{m.shortest[1], took}, now
-	}
-	m.shortest[1] = min(m.shortest[1], took)
-	latest = took - slices.Min(m.shortest[:])
-	m.recent = [3]time.Duration{latest, m.recent[0], m.recent[1]}
-	return latest, slices.Min(m.recent[:])
 }

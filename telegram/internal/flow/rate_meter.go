@@ -49,12 +49,3 @@ func (m *RateMeter) Rate(now time.Time) int64 {
 	}
 	return int64(m.bytes / m.seconds)
 }
-
-// TimeFor returns how long n bytes take at the measured rate; 0 = the rate is unknown.
-func (m *RateMeter) TimeFor(n int, now time.Time) time.Duration {
-	rate := m.Rate(now)
-	if rate == 0 {
-		return 0
-	}
-	return time.Duration(n) * time.Second / time.Duration(rate)
-}
