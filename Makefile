@@ -276,7 +276,7 @@ fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
 	@git grep --untracked -oE '^func Fuzz[A-Za-z0-9_]*' '*_test.go' | while IFS=': ' read -r file _ target; do \
 	  .ci/announce.sh "$$target in $$file" $(GO) test -vet=off -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10x "./$$(dirname $$file)"; done
 
-# The parts run one at a time. A node gives ffmpeg a low priority, so beside a part that computes, films are converted too late.
+# The parts run one at a time. A node gives ffmpeg a low priority, so while another part uses the CPU, films are converted too late.
 soak: toolchain ## runs SOAKS (all): the race detector on all packages, long variants, SOAK_CASES (100000) requests
 	@.ci/parts.sh soak '$(MAKE)' '2 deps build' '1 $(SOAKS)'
 

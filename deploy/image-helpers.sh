@@ -23,7 +23,7 @@ check_compose_files() {
   mkdir "$work/clone"
   cp -r docker-compose.yml deploy "$work/clone"
   for file in docker-compose.yml deploy/compose.*.yml; do
-    [[ $file == docker-compose.yml ]] || grep -q ^name: "$file" || file=docker-compose.yml:$file # an addition has no name
+    [[ $file == docker-compose.yml ]] || grep -q ^name: "$file" || file=docker-compose.yml:$file # an override file has no name
     printf '%s\n' "COMPOSE_FILE=$file" POSTGRES_PASSWORD=secret DOMAIN=films.example.org HOST_ADDRESS=192.168.1.20 \
       CLUSTER_ADVERTISE=192.168.1.20 TRASH_DAYS=7 >"$work/clone/.env"
     (cd "$work/clone" && "$compose" config) >"$work/config.yml"

@@ -130,7 +130,7 @@ type metaSender interface {
 // node at the same moment, as it often does right after a restart. Then sendMeta asks for another try.
 func (r *Ring) sendMeta(list metaSender) {
 	_ = list.UpdateNode(time.Millisecond) // the timeout only ends its wait until the change has been sent
-	// Only UpdateNode writes that field, so it can be read without memberlist's lock.
+	// Only UpdateNode writes the local node's Meta, so it can be read without memberlist's lock.
 	if !bytes.Equal(list.LocalNode().Meta, r.members.ownMeta()) {
 		signal(r.metaChanged)
 	}

@@ -15,13 +15,14 @@ const (
 	// program has allocated at least about minGarbage further bytes. Collections should not be more
 	// frequent, because each one takes CPU time, even with a small heap.
 	minGarbage = 16 << 20
-	// minGCPercent is the lowest value of GOGC that a node uses: how much a large heap may grow
+	// minGCPercent is the value of GOGC for a large heap: how much it may grow
 	// before Go collects garbage, in percent of the memory in use. With Go's default of 100 %, a
 	// full memory cache whose chunks are replaced could take twice the memory of its chunks. Chunks
 	// contain no pointers, so frequent collections are cheap.
 	minGCPercent = 10
 	// A collection takes time for pointers, and hardly any for chunks. So a heap that is chunkRatio times as large as its objects
-	// with pointers gets savedGarbage bytes less. That keeps a node with a small cache within 1.35 times its chunks plus 64 MiB.
+	// with pointers is collected savedGarbage bytes earlier than the two rules above say. That keeps a node with a small cache
+	// within 1.35 times its chunks plus 64 MiB.
 	chunkRatio, savedGarbage = 20, minGarbage / 2
 )
 
