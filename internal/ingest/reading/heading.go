@@ -72,7 +72,7 @@ func (r *captionReader) readUnlabelled(text string) {
 	c := readHeading(text)
 	if r.linked && !c.isSure() || r.lastLabel >= factLabel && r.lastLabel != versionLabel && c.rank < formal {
 		c.languages = nil // they are those of another channel, or a list continues
-	} else if text[0] != '#' && (c.title == "" || len(r.titles) > 0) {
+	} else if !strings.HasPrefix(text, "#") && (c.title == "" || len(r.titles) > 0) {
 		r.facts.languages = append(r.facts.languages, onlyLanguages(text)...)
 	}
 	name := digits.ReplaceAllString(c.title, " ")
@@ -86,7 +86,7 @@ func (r *captionReader) readUnlabelled(text string) {
 	case c.series && isOnly(c.title, bannerWords), c.rank < formal && isBanner && (hasWord(name) || c.year == 0):
 		c.title, c.year, c.published = "", findYear(text), count(text, genres)+count(text, leadingWords)+count(text, versionWords) > 0
 		c.series = c.series || count(text, seriesWords) > 0
-		if c.chatty && text[0] != '#' { // "Family" is a genre only in a list
+		if c.chatty && !strings.HasPrefix(text, "#") { // "Family" is a genre only in a list
 			c.published = count(text, genres) > 1
 		}
 		r.add(c)

@@ -3,6 +3,7 @@ package reading_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"runtime/debug"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -58,6 +59,11 @@ func FuzzReadPost(f *testing.F) {
 }
 
 func checkGivesFileNames(t *testing.T, name, caption, before, folder string) {
+	defer func() {
+		if p := recover(); p != nil {
+			t.Errorf("%q with the caption %q, after %q in %q: %v\n%s", name, caption, before, folder, p, debug.Stack())
+		}
+	}()
 	posts := []teleplay.Update{
 		{Message: 1, Text: before, Media: &teleplay.Media{Kind: teleplay.MediaPhoto}},
 		{Message: 2, Text: caption, Media: &teleplay.Media{Kind: teleplay.MediaVideo, FileName: name}},
@@ -66,6 +72,25 @@ func checkGivesFileNames(t *testing.T, name, caption, before, folder string) {
 	for _, u := range posts {
 		if got := ingest.ReadPost(u, posts, folder); len(got) > 255 || !utf8.ValidString(got) || strings.ContainsAny(got, "/\\\n\x00") {
 			t.Errorf("post %d reads as %q, which is no file name", u.Message, got)
+		}
+	}
+}
+
+func TestWordBeforeAColonNeedsNoValue(t *testing.T) {
+	const film = "Low Tide (2019)\nGenre: Drama"
+	read := func(caption string) string {
+		return ingest.ReadPost(teleplay.Update{Text: caption, Media: &teleplay.Media{Kind: teleplay.MediaVideo, FileName: "1.mp4"}}, nil, "Films")
+	}
+	for _, line := range []string{"By: @Tinvale", "by :", "on:", "The ："} {
+		for _, caption := range []string{line + "\n" + film, film + "\n" + line} {
+			if got := read(caption); got != "Low Tide (2019).mp4" {
+				t.Errorf("the caption %q reads as %q", caption, got)
+			}
+		}
+	}
+	for _, s := range readScenes(t, "testdata/kinds.txt") {
+		for word := range strings.FieldsSeq(strings.Join(s.lines, " ")) {
+			checkGivesFileNames(t, "1.mp4", word+":", "", "Films")
 		}
 	}
 }
