@@ -21,8 +21,7 @@ const (
 	// contain no pointers, so frequent collections are cheap.
 	minGCPercent = 10
 	// A collection takes time for pointers, and hardly any for chunks. So a heap that is chunkRatio times as large as its objects
-	// with pointers is collected savedGarbage bytes earlier than the two rules above say. That keeps a node with a small cache
-	// within 1.35 times its chunks plus 64 MiB.
+	// with pointers is collected savedGarbage bytes earlier than the two rules above say. That matters on a small machine.
 	chunkRatio, savedGarbage = 20, minGarbage / 2
 )
 
