@@ -149,6 +149,29 @@ func TestPushesNeedNoRequestAndLooksAreRare(t *testing.T) {
 	})
 }
 
+func TestOnlyAGapThatStaysNeedsARequest(t *testing.T) {
+	for name, isLost := range map[string]bool{"overtaken": false, "lost": true} {
+		t.Run(name, func(t *testing.T) {
+			run(t, func(f *fixture) {
+				f.attach(f.films)
+				before, deliver := len(f.tg.times("Changes")), f.tg.listener
+				var first attach.Event
+				f.tg.listener = func(e attach.Event) { first = e }
+				f.films.post(film("a.mkv"))
+				f.tg.listener = deliver
+				f.films.post(film("b.mkv"))
+				pass(500 * time.Millisecond)
+				if !isLost {
+					deliver(first)
+				}
+				pass(soon)
+				f.wantFiles("a.mkv", "b.mkv")
+				f.equal(len(f.tg.times("Changes")) > before, isLost)
+			})
+		})
+	}
+}
+
 func TestACatchUpFindsNewPostsAndALaterScanTheRest(t *testing.T) {
 	run(t, func(f *fixture) {
 		id := f.films.post(film("a.mkv"))

@@ -36,7 +36,8 @@ func (n *news) add(e attach.Event) (isFirst bool) {
 	return isFirst
 }
 
-// storePushes stores the pushes that follow the channel's pts. A gap or a failure leaves the rest to a look.
+// storePushes stores the pushes that follow the channel's pts. A failure leaves the rest to a look.
+// So does a gap that is still there at the next step: a push can overtake the one before it.
 func (s *schedule) storePushes(ctx context.Context, c attach.Followed, p *plan) error {
 	s.mu.Lock()
 	n := s.news[c.TelegramID]
@@ -46,12 +47,24 @@ func (s *schedule) storePushes(ctx context.Context, c attach.Followed, p *plan) 
 	s.mu.Unlock()
 	p.pushed = time.Now()
 	changes, gap := joinPushes(pushes, c.PTS)
+	if p.awaitsPush = gap && complete && mayStore && !p.awaitsPush; p.awaitsPush {
+		s.putBack(n, pushes)
+		return nil
+	}
 	var err error
 	if mayStore && changes.PTS != c.PTS {
 		err = s.storeChanges(ctx, c, changes)
 	}
 	p.lookAgain = p.lookAgain || gap || !complete || !mayStore || err != nil
 	return err
+}
+
+func (s *Service) putBack(n *news, pushes []attach.Push) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, push := range pushes {
+		n.add(attach.Event{Push: &push})
+	}
 }
 
 // joinPushes returns the last state of each post that the pushes after pts have changed, up to the first gap.

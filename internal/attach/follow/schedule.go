@@ -44,6 +44,7 @@ type plan struct {
 	allowed          bool      // Followed.Allowed at the last look
 	refused          time.Time // since when the channel refuses the bot; zero = it does not
 	lookAgain        bool
+	awaitsPush       bool // the last step with pushes has found a gap, and put them back
 	doubted, demoted bool // news.woken and news.demoted, until Telegram has answered
 
 	failedChanges int
