@@ -52,7 +52,7 @@ DEVICE ?= tv
 FUZZTIME ?= 30s
 CASES := 3000
 SOAK_CASES ?= 100000
-SOAKS := soak-contract soak-race soak-long soak-processes soak-apps soak-backups soak-simulated soak-model-1 soak-model-2 soak-evening soak-e2e soak-android
+SOAKS := soak-contract soak-race soak-long soak-processes soak-apps soak-backups soak-simulated soak-evening soak-e2e soak-android
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
@@ -300,18 +300,8 @@ soak-processes: programs
 soak-apps: kodi
 	@$(GO_TEST_LONG) -parallel 2 $(WHOLE_NODES)/apps
 
-soak-backups: programs
-	@$(GO_TEST_LONG) -parallel 4 $(WHOLE_NODES)/backups
-
-MODEL_TEST := ^TestLifeOfAHousehold$$
-
-soak-simulated: programs
-	@$(GO_TEST_LONG) -parallel 4 -skip '$(MODEL_TEST)' $(WHOLE_NODES)/simulated
-
-soak-model-1: LAST_DIGIT := [0-4]
-soak-model-2: LAST_DIGIT := [5-9]
-soak-model-1 soak-model-2:
-	@$(GO_TEST_LONG) -parallel 4 -v -run '$(MODEL_TEST)/$(LAST_DIGIT)$$' $(WHOLE_NODES)/simulated | $(PASSED)
+soak-backups soak-simulated: soak-%: programs
+	@$(GO_TEST_LONG) -parallel 4 $(WHOLE_NODES)/$*
 
 soak-evening: programs
 	@$(GO_TEST_LONG) -count=1 -v $(WHOLE_NODES)/evening | $(PASSED)
@@ -390,5 +380,5 @@ clean: ## removes all build output
 
 .PHONY: pictures test-platforms platforms-webkit lint-windows
 .PHONY: lint-workflows test-media test-honesty check-android check-android-nodes format-android apk apk-test android-preview web-archive package package-test image-test
-.PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-apps soak-backups soak-simulated soak-model-1 soak-model-2 soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
+.PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-apps soak-backups soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean

@@ -23,8 +23,6 @@ jobs:
           - soak SOAKS=soak-apps
           - soak SOAKS=soak-backups
           - soak SOAKS=soak-simulated
-          - soak SOAKS=soak-model-1
-          - soak SOAKS=soak-model-2
           - soak SOAKS=soak-evening
           - soak SOAKS=soak-e2e
           - soak SOAKS=soak-android
