@@ -60,6 +60,10 @@ func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 	if limit == 0 || inFlight > 0 && inFlight+r.Limit() > limit {
 		return false
 	}
+	if next := f.window.NextRequest(); next.After(now) {
+		p.wakeBy(next)
+		return false
+	}
 	c, ok := f.pickLane(r.Limit(), now)
 	if !ok {
 		for _, c := range p.candidates {
@@ -73,7 +77,7 @@ func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 	if req := p.request(j, r, c, false, now); req != nil {
 		req.fills, req.unwatched, f.lastRequest[c.helper] = true, unwatched > 0, now
 		if !req.unwatched {
-			f.window.AddRequest(inFlight+req.bytes, now)
+			f.window.AddRequest(req.bytes, inFlight+req.bytes, now)
 		}
 		f.pingLane = c.helper.lane(c.lane.dc)
 	}
@@ -169,7 +173,7 @@ func (f *filler) ping(now time.Time) {
 		if err == nil {
 			now := time.Now()
 			latest, lasting := l.pings.AddPing(took, now)
-			f.window.AddPing(latest, lasting, now)
+			f.window.AddPing(took, latest, lasting, now)
 			p.schedule(now)
 		}
 	})

@@ -31,9 +31,12 @@ type FillWindow struct {
 	bytes       int
 	used        int // most bytes in flight since the last ping
 	lastRequest time.Time
+	nextRequest time.Time
+	roundTrip   time.Duration // on the idle line; 0 = unknown
 	halvedAt    time.Time
 	late        bool      // whether the last responses were late
 	latePings   int       // how many pings in a row were late
+	earlyPings  int       // how many pings in a row were delayed by less than half of maxPingDelay
 	tooLarge    int       // the size at which pings last made the window shrink; 0 = they have not
 	unsteadyAt  time.Time // when the window last began, was halved, or grew to more than twice tooLarge
 }
@@ -62,21 +65,34 @@ func PartsWithin(bytes, most int) int {
 	return min(1<<max(bits.Len(uint(bytes/teleplay.PartSize))-1, 0), most)
 }
 
-// AddRequest records that a request was sent. inFlight includes its bytes.
-func (w *FillWindow) AddRequest(inFlight int, now time.Time) {
+// NextRequest returns the time before which no request may be sent. It spreads a window's requests over a round trip.
+// Requests that begin together also end together, again and again. Then the line is by turns idle and full:
+// most pings see no queue, but a seek can meet a long one.
+func (w *FillWindow) NextRequest() time.Time { return w.nextRequest }
+
+// AddRequest records that a request for so many bytes was sent. inFlight includes them.
+func (w *FillWindow) AddRequest(bytes, inFlight int, now time.Time) {
 	if now.Sub(w.lastRequest) > fillIdleTime {
 		w.unsteadyAt, w.tooLarge = now, 0
 	}
 	w.bytes, w.used, w.lastRequest = w.Size(now), max(w.used, inFlight), now
+	w.nextRequest = now.Add(w.roundTrip * time.Duration(bytes) / time.Duration(w.bytes))
 }
 
-// AddPing takes the delays that DelayMeter.AddPing has returned.
-func (w *FillWindow) AddPing(latest, lasting time.Duration, now time.Time) {
+// AddPing takes the time of a ping, and the delays that DelayMeter.AddPing has returned for it.
+func (w *FillWindow) AddPing(took, latest, lasting time.Duration, now time.Time) {
+	w.roundTrip = took - latest
+	w.earlyPings++
+	if latest >= maxPingDelay/2 {
+		w.earlyPings = 0
+	}
+	// Near a size that was too large, one early ping is not enough. It may have passed between two responses.
+	mayGrow := w.tooLarge == 0 || w.bytes < w.tooLarge*3/4 || w.earlyPings >= 3
 	switch {
 	case lasting > maxPingDelay:
 		w.bytes, w.tooLarge = max(w.bytes*3/4, fillWindowMin), w.bytes
 		// A window that is hardly used must not grow, because nothing has tested it.
-	case lasting < maxPingDelay/2 && latest < maxPingDelay && !w.late && w.bytes <= 6*w.used:
+	case mayGrow && lasting < maxPingDelay/2 && latest < maxPingDelay && !w.late && w.bytes <= 6*w.used:
 		if w.bytes += w.bytes / 8; w.bytes > 2*w.tooLarge {
 			w.unsteadyAt = now
 		}
