@@ -272,9 +272,14 @@ e2e: build deps web/node_modules/.package-lock.json ## the program in Chromium
 	@$(IS_X86) || echo old-browser.spec.ts >>$(SKIPPED)
 	cd web && $(NPM) run --silent e2e
 
-fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
-	@git grep --untracked -oE '^func Fuzz[A-Za-z0-9_]*' '*_test.go' | while IFS=': ' read -r file _ target; do \
-	  .ci/announce.sh "$$target in $$file" $(GO) test -vet=off -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10x "./$$(dirname $$file)"; done
+# "go test -fuzz" would count the branches of all libraries too. With those of gotd, it compiles for minutes and tries a tenth of the inputs.
+FUZZ = $(GO) test -vet=off -count=1 -v -timeout 0 -run '^$$' -gcflags='./...=-d=libfuzzer -dwarf=false'
+
+fuzz: toolchain ## fuzzes each parser of untrusted input for FUZZTIME (30s)
+	@git grep --untracked -oE '^func Fuzz[A-Za-z0-9_]*' '*_test.go' | { failed=; while IFS=': ' read -r file _ target; do \
+	  .ci/announce.sh "$$target in $$file" $(FUZZ) "./$$(dirname $$file)" -args -test.fuzz "^$$target\$$" -test.fuzztime $(FUZZTIME) \
+	    -test.fuzzminimizetime 10x -test.fuzzcachedir "$(CURDIR)/bin/fuzz/$$(dirname $$file)" || failed+=" $$target"; done; \
+	  [ -z "$$failed" ] || { echo "failed:$$failed"; exit 1; }; }
 
 # The parts run one at a time. A node gives ffmpeg a low priority, so while another part uses the CPU, films are converted too late.
 soak: toolchain ## runs SOAKS (all): the race detector on all packages, long variants, SOAK_CASES (100000) requests
