@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -34,7 +36,10 @@ func TestTwoLeadersMeet(t *testing.T) {
 	}
 	other, url := f.AddCandidate(dir)
 	wait.Until(t, "the other node leads", func() bool { return strings.Contains(other.Log(), "this node leads") })
+	// The other node is frozen until both lead, because a node that meets a leader during its start follows it.
+	check.OK(t, other.Cmd.Process.Signal(syscall.SIGSTOP))
 	f.Start(cluster...) // this node leads for the second time now, and the other one for the first time, so both must prefer this one
+	check.OK(t, other.Cmd.Process.Signal(syscall.SIGCONT))
 	f.Client.Node = url
 	wait.Until(t, "the other node serves the library of the preferred leader", func() bool {
 		return f.API(t.Context(), http.MethodGet, "/api/files/"+id, nil, nil) == nil
