@@ -273,11 +273,13 @@ e2e: build deps web/node_modules/.package-lock.json ## the program in Chromium
 	cd web && $(NPM) run --silent e2e
 
 # "go test -fuzz" would count the branches of all libraries too. With those of gotd, it compiles for minutes and tries a tenth of the inputs.
-FUZZ = $(GO) test -vet=off -count=1 -v -timeout 0 -run '^$$' -gcflags='./...=-d=libfuzzer -dwarf=false'
+# An interrupt ends the fuzzing, because Go 1.26 sometimes reports the end of -fuzztime as a failure.
+FUZZ = $(GO) test -vet=off -count=1 -v -timeout 0 -run '^$$' -gcflags='./...=-d=libfuzzer -dwarf=false' \
+	-exec 'timeout --foreground --preserve-status -s INT $(FUZZTIME)'
 
 fuzz: toolchain ## fuzzes each parser of untrusted input for FUZZTIME (30s)
 	@git grep --untracked -oE '^func Fuzz[A-Za-z0-9_]*' '*_test.go' | { failed=; while IFS=': ' read -r file _ target; do \
-	  .ci/announce.sh "$$target in $$file" $(FUZZ) "./$$(dirname $$file)" -args -test.fuzz "^$$target\$$" -test.fuzztime $(FUZZTIME) \
+	  .ci/announce.sh "$$target in $$file" $(FUZZ) "./$$(dirname $$file)" -args -test.fuzz "^$$target\$$" \
 	    -test.fuzzminimizetime 10x -test.fuzzcachedir "$(CURDIR)/bin/fuzz/$$(dirname $$file)" || failed+=" $$target"; done; \
 	  [ -z "$$failed" ] || { echo "failed:$$failed"; exit 1; }; }
 
