@@ -7,12 +7,13 @@ import (
 )
 
 // poolerScript starts PgBouncer in the directory $1. When the script's standard input ends, it
-// stops PgBouncer and deletes the directory.
+// stops PgBouncer and deletes the directory. It waits for a line in the log, because the
+// socket exists a moment before it accepts connections.
 const poolerScript = `
 cd "$1" || exit
 PATH=$PATH:/usr/sbin
 pgbouncer pgbouncer.ini >log 2>&1 &
-until [ -S .s.PGSQL.5432 ]; do
+until grep -qs 'process up' log; do
 	kill -0 $! || { cat log; exit 1; }
 	sleep 0.05
 done
