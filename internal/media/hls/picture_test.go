@@ -114,7 +114,8 @@ func TestSubtitlesAreBurntIn(t *testing.T) {
 	box := image.Rect(40, 60, 120, 90)
 	sup := filepath.Join(t.TempDir(), "a.sup")
 	os.WriteFile(sup, pgs.Encode(160, 96, []pgs.Cue{{Start: 1, End: 2.5, Box: box}, {Start: 7, End: 13, Box: box}}), 0o600)
-	film := plain("a.mkv", 16, "-vf lutyuv=y=16 -c:a flac").Make(t)
+	// With B-frames, ffmpeg changes a subtitle up to two frames late, depending on the number of its threads.
+	film := plain("a.mkv", 16, "-vf lutyuv=y=16 -bf 0 -c:a flac").Make(t)
 	for _, codec := range []string{"copy", "dvdsub"} {
 		t.Run(codec, func(t *testing.T) {
 			t.Parallel()
