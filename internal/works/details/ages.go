@@ -142,7 +142,7 @@ func ageOf(rating, country string) (age int, ok bool) {
 			age, ok = max(age, found), ok || i == 0 || found >= 12 || ratingWithAge.MatchString(word)
 		}
 	}
-	return age, ok
+	return min(age, MaxAge), ok // "R 99" names a higher age
 }
 
 func ageOfCode(code, country string) (age int, ok bool) {

@@ -33,7 +33,7 @@ func TestMinAge(t *testing.T) {
 		{"TV MA", "US", 17}, {"TVMA", "US", 17}, {"TV_14", "US", 14}, {"NC17", "US", 18},
 		{"NC 17", "US", 18}, {"PG13", "US", 13}, {"Ｒ１８＋", "JP", 18}, {"Adults only", "US", 18},
 		{"Portugal:M/6", "US", 6}, {"Canada:14A", "US", 14}, {"Finland:K-16", "US", 16},
-		{"Rated: R", "US", 17}, {"U/A 16+", "IN", 16}, {"G (all ages)", "US", 0},
+		{"Rated: R", "US", 17}, {"U/A 16+", "IN", 16}, {"G (all ages)", "US", 0}, {"R 99", "US", details.MaxAge},
 		{"FR-U", "US", 0}, {"NL-AL", "US", 0}, {"SE-Btl", "US", 0}, {"JP-G", "US", 0},
 		{"SG-PG", "US", 8}, {"UK U", "US", 0}, {"Australia G", "US", 0}, {"BBFC PG", "US", 8},
 		{"India A", "ES", 18}, {"New Zealand M", "US", 16}, {"Germany:o.Al.", "US", 0}, {"FSK o. A.", "DE", 0},
