@@ -120,10 +120,13 @@ func FuzzMessages(f *testing.F) {
 	m := someMeta()
 	s := gossipReport{number: 1, telegram: TelegramAccess{Blocked: []Blocked{{Bot: 1}}}}
 	f.Add(m.encode())
+	m.fingerprint = Fingerprint{} // the target decodes the descriptions of this node
+	f.Add(m.encode())
 	f.Add(s.encode(time.UnixMilli(0)))
 	f.Add([]byte{1, 255, 255, 255, 255, 255, 255, 255, 255, 255, 1})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if m, ok := decodeMeta(Fingerprint{}.ID(), b); ok {
+			m.weight = m.usedWeight() // a node sends only this one
 			if again, ok := decodeMeta(Fingerprint{}.ID(), m.encode()); !ok || again != m {
 				t.Errorf("the description of a node %+v changed to %+v when it was encoded and decoded again", m, again)
 			}
