@@ -58,6 +58,12 @@ func (s fileSet) add(f teleplay.File) {
 	}
 }
 
+// hasPost reports whether a post belongs to a file that is not missing.
+func (s fileSet) hasPost(number int32) bool {
+	f := s.byID[s.byPost[number]]
+	return f.ID != 0 && f.Missing.IsZero()
+}
+
 // carrier takes files from another catalog into a restored one.
 type carrier struct {
 	from, to        *store.Tx

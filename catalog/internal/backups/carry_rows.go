@@ -112,11 +112,37 @@ func (c *carrier) addAddresses(segments []teleplay.Segment) (bool, error) {
 // markLost marks a new file as missing. A restore reads no attached channel, so there the next scan decides.
 func (c *carrier) markLost(source, f teleplay.File) error {
 	if f.Address.Attached {
-		if err := c.attach(f); err != nil || source.Missing.IsZero() {
+		if err := c.attach(f); err != nil {
+			return err
+		}
+		if err := c.markReplaced(f); err != nil || source.Missing.IsZero() {
 			return err
 		}
 	}
 	return markMissing(c.to, numbersOf(f.Posts()))
+}
+
+// markReplaced is for a post that has had several documents. It marks the files of the earlier ones as missing,
+// because no scan can do that if the channel is lost.
+func (c *carrier) markReplaced(f teleplay.File) error {
+	var replaced []int32
+	for _, s := range f.Posts() {
+		numbers, err := store.List(c.to, store.ScanID, `SELECT number FROM post_addresses WHERE channel = $1 AND message = $2 AND attached`,
+			s.Address.Channel, s.Address.Message)
+		if err != nil {
+			return err
+		}
+		for _, number := range numbers {
+			switch holder := c.restored.byID[c.restored.byPost[number]]; {
+			case holder.ID == f.ID, !c.restored.hasPost(number):
+			case c.other.hasPost(number), holder.Updated.After(f.Updated): // a post can be edited back
+				replaced = append(replaced, s.Message)
+			default:
+				replaced = append(replaced, number)
+			}
+		}
+	}
+	return markMissing(c.to, replaced)
 }
 
 // attach makes a new file one of its attached channel, as it is in the other catalog.

@@ -303,6 +303,40 @@ func testRestoreKeepsJoinedFilesWhole(t *testing.T, tc *catalogtest.Catalog) {
 	}
 }
 
+// Only the catalogs know which document a post has, because the restore cannot read its channel.
+func TestRestoreMarksReplacedDocuments(t *testing.T) {
+	catalogtest.Run(t, testRestoreMarksReplacedDocuments)
+}
+
+func testRestoreMarksReplacedDocuments(t *testing.T, tc *catalogtest.Catalog) {
+	ctx, c := t.Context(), tc.AttachChannel(t)
+	check.OK(t, tc.Bind(ctx, 7, -1001700000001, nil))
+	first := catalogtest.ChannelPost(1, "First.mkv", 5)
+	c.Post(first)
+	backups := []*catalog.DB{tc.RestoredCopy(t), tc.RestoredCopy(t)}
+	wantMissing := func(restored *catalog.DB, want map[string]bool, newestFirst ...*catalog.DB) {
+		t.Helper()
+		for _, other := range newestFirst {
+			check.Must(restored.Parts().CarryOver(ctx, other.Parts(), time.Time{}, map[posts.Key]bool{}))(t)
+		}
+		missing := map[string]bool{}
+		for _, f := range check.Must(restored.Files(ctx, tc.A, teleplay.FileQuery{}))(t).Files {
+			missing[f.Name] = !f.Missing.IsZero()
+		}
+		check.Equal(t, missing, want)
+	}
+	c.Post(catalogtest.ChannelPost(1, "Second.mkv", 6))
+	keep := tc.Keep(t, tc.A, athome.Target{File: c.Want("Second.mkv")[0].ID})
+	withSecond := tc.RestoredCopy(t)
+	check.OK(t, tc.Keeps().Remove(ctx, tc.A, keep.ID, false))
+	c.Post(catalogtest.ChannelPost(1, "Third.mkv", 7))
+	tc.Keep(t, tc.A, athome.Target{File: c.Want("Third.mkv")[0].ID})
+	wantMissing(backups[0], map[string]bool{"First.mkv": true, "Second.mkv": true, "Third.mkv": false}, tc.RestoredCopy(t), withSecond)
+
+	c.Post(first) // edited back
+	wantMissing(backups[1], map[string]bool{"First.mkv": false, "Third.mkv": true}, tc.RestoredCopy(t))
+}
+
 // Neither a new name, nor a move to the same folder, nor a restore approves what an edit has put into a child's folder.
 func TestEditedFileStaysHidden(t *testing.T) { catalogtest.Run(t, testEditedFileStaysHidden) }
 
