@@ -71,6 +71,17 @@ func (m *lifeModel) namedItem(f *lifeFile) string {
 	return fmt.Sprint(f.user, name[1])
 }
 
+// followCorrections lets a new episode follow the others of its series, if people have corrected them all.
+func (m *lifeModel) followCorrections() {
+	for _, f := range where(m.fresh, func(f *lifeFile) bool { return f.video && f.title != nil && f.title.series }) {
+		others := where(m.liveFiles(), func(o *lifeFile) bool { return o.title == f.title && o.user == f.user && !slices.Contains(m.fresh, o) })
+		if slices.ContainsFunc(others, func(o *lifeFile) bool { return o.corrected }) &&
+			!slices.ContainsFunc(others, func(o *lifeFile) bool { return m.namedItem(o) != "" }) {
+			f.corrected = true
+		}
+	}
+}
+
 // namesMakeWorks: an owner's files are versions of each other exactly if they name the same film or episode.
 func namesMakeWorks(h *household) {
 	files := where(h.liveFiles(), func(f *lifeFile) bool { return h.namedItem(f) != "" })

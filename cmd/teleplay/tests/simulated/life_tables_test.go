@@ -28,6 +28,7 @@ func (h *household) observe() {
 	for _, l := range h.lists {
 		h.followVersions(l)
 	}
+	h.followCorrections()
 	h.concludeAges()
 	h.followKeeps()
 	h.followNews()
