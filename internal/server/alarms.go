@@ -81,7 +81,7 @@ var alarmRules = []alarmRule{
 	{AlarmChannelLost, 0, func(now, _ observation) string { return textIf(now.isChannelLost(), now.refusal.Alarm()) }},
 	{AlarmChannel, 0, func(now, _ observation) string {
 		hint, _, _ := strings.Cut(now.channel.Hint, "; Telegram said ") // the error's code is for the log
-		return textIf(now.channel.Problem != "", fmt.Sprintf("The bot %s. To solve this, %s.", now.channel.Problem, hint))
+		return textIf(now.channel.Problem != "", fmt.Sprintf("The bot %s. To solve this, %s.", now.channel.Problem, strings.TrimSuffix(hint, ".")))
 	}},
 	{AlarmAttachedLost, 0, func(now, _ observation) string {
 		return textIf(now.lostChannels > 0, fmt.Sprintf(

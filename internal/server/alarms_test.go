@@ -95,7 +95,7 @@ func TestAlarms(t *testing.T) {
 			s.wireStats.Peers = []peer.PeerStats{{Node: string(g.ids[1].ID()), Blocks: 1}}
 		}, 0, 1, "damaged"},
 		"channel": {func(_ *gossipNodes, s *observation, _ int) {
-			s.channel = telegram.Checkup{Problem: "is not in the storage channel", Hint: "make it an administrator; Telegram said CHANNEL_PRIVATE"}
+			s.channel = telegram.Checkup{Problem: "is not in the storage channel", Hint: "make it an administrator.; Telegram said CHANNEL_PRIVATE"}
 			s.backups.Failed = true
 		}, 0, 1, "make it an administrator."},
 		"channel_lost": {func(_ *gossipNodes, s *observation, _ int) {
@@ -144,8 +144,8 @@ func TestAlarms(t *testing.T) {
 					a.update(s, time.Now(), slog.New(slog.DiscardHandler))
 					for _, alarm := range a.list() {
 						kinds = append(kinds, alarm.Kind)
-						if alarm.Kind == kind && !strings.Contains(alarm.Text, c.says) {
-							t.Errorf("the alarm's text is %q, want %q in it", alarm.Text, c.says)
+						if alarm.Kind == kind && (!strings.Contains(alarm.Text, c.says) || strings.HasSuffix(alarm.Text, "..")) {
+							t.Errorf("the alarm's text is %q, want %q in it, and one full stop at its end", alarm.Text, c.says)
 						}
 					}
 					time.Sleep(alarmInterval)
