@@ -130,7 +130,9 @@ func renameFile(h *household, a *adult) bool {
 		name, _ := pick(h.random, []string{"scary one %d", "Other %d (1999)", "IMG_%04d"})
 		name = fmt.Sprintf(name, h.next()) + path.Ext(f.name)
 		h.say(a, "renames %v to %q", f, name)
-		f.renamed = h.try(a, "PATCH", f.path(), map[string]any{"file_name": name}) || f.renamed
+		if h.try(a, "PATCH", f.path(), map[string]any{"file_name": name}) {
+			f.given = append(slices.Clip(f.given), name)
+		}
 	}
 	return ok
 }
@@ -333,7 +335,7 @@ func rate(h *household, a *adult) bool {
 	}
 	for _, f := range ofWork {
 		f.unchecked = false
-		f.rated = !f.renamed && !f.corrected && f.isMain() && f.isLive()
+		f.rated = !f.isRenamed() && !f.corrected && f.isMain() && f.isLive()
 		if age <= childsLimit {
 			f.tooOldSince, f.byHand = 0, true
 		} else if f.doubtful = true; (f.video || f.poster > 0) && f.isLive() && f.tooOldSince == 0 {

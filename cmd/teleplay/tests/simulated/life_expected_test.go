@@ -124,6 +124,9 @@ func (h *household) compareFolders(before map[int32]lifeFolder) {
 	}
 	for id, w := range h.expectedFolders {
 		f := h.folders[id]
+		if f.trashed && before[id].shared && !before[id].trashed {
+			h.accessEndedAt = h.step // the trash ends the tickets of its share
+		}
 		if w.ofChannel != nil && w.ofChannel.attachment == 0 {
 			w.spot.allow(nowhere) // if it is empty; its files have their own spots
 		}
@@ -145,11 +148,18 @@ func (h *household) compareFiles(before map[*lifeFile]lifeRow) {
 		if f.exists {
 			got = spotOf(f.user, f.folder, f.deletedAt)
 		}
-		if f.exists && h.mayArrive(f, got) || got == nowhere && f.piece {
+		if f.exists && h.mayArrive(f, got) || got == nowhere && (f.piece || h.isRepairedByCopy(f)) {
 			f.spot.allow(got)
 		}
 		h.compareSpot(&f.spot, f, got, before[f].deletedAt)
 	}
+}
+
+// isRepairedByCopy reports whether a restore has given a file the posts of a newer copy, in place of its lost ones.
+// The model knows a file by its posts, so it takes the result for that copy.
+func (h *household) isRepairedByCopy(f *lifeFile) bool {
+	return h.restoring != 0 && f.postLost &&
+		slices.ContainsFunc(h.files, func(other *lifeFile) bool { return other.exists && other.id == f.id && other.content == f.content })
 }
 
 // mayArrive reports whether the node may put a file somewhere without a person's order.

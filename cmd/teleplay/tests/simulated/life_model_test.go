@@ -3,6 +3,7 @@ package simulated_test
 import (
 	"database/sql"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -95,7 +96,7 @@ type lifeFile struct {
 	exists   bool      // the library has the row
 	spot     expected[lifeSpot]
 	postLost bool      // a person has deleted or edited one of its posts, or lost their channel, and it has no new ones
-	renamed  bool      // a person has renamed it in the library
+	given    []string  // the names that people have given it in the library
 	atHome   bool      // somebody has kept it, the nodes have fetched it, and nobody has released it
 	failed   bool      // it did not play when somebody last tried
 	played   bool      // somebody has chosen this version
@@ -121,6 +122,9 @@ func (f *lifeFile) String() string {
 func (f *lifeFile) path() string   { return fmt.Sprint("/api/files/", f.id) }
 func (f *lifeFile) stream() string { return fmt.Sprint("/api/stream/", f.id) }
 func (f *lifeFile) isLive() bool   { return f.exists && !f.trashed }
+
+// isRenamed is false again if a restore has taken back all names that people have given the file.
+func (f *lifeFile) isRenamed() bool { return slices.Contains(f.given, f.name) }
 
 // isMain reports whether the file is a film or an episode.
 func (f *lifeFile) isMain() bool { return strings.HasPrefix(f.item, "work") }

@@ -237,7 +237,7 @@ func renameOriginal(h *household, a *adult) bool {
 	h.say(a, "renames %q on the disk to %q", o.path, name)
 	from := filepath.Join(a.disk, o.path)
 	h.must(os.Rename(from, filepath.Join(filepath.Dir(from), name)))
-	if o.path, o.sentAt = path.Dir(o.path)+"/"+name, h.step; !o.file.renamed {
+	if o.path, o.sentAt = path.Dir(o.path)+"/"+name, h.step; !o.file.isRenamed() {
 		want = name
 	}
 	if h.upload(a, lifeUpload{machine: o.machine}); o.file.name != want {

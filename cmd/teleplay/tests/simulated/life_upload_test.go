@@ -109,7 +109,7 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 			o.file.corrected = last.corrected
 		}
 		if (isNew || replaces) && last != nil && o.file != nil {
-			o.file.renamed = last.renamed
+			o.file.given = last.given
 		}
 	}, fails
 }
