@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // original is a file on a client that tells its login, its dates and its paths.
@@ -342,4 +343,18 @@ func testVersionsWithOneDate(t *testing.T, tc *catalogtest.Catalog) {
 	wantState(t, tc, tc.A, 0, o.File, needingHash(hashedPresent(good)))
 	wantState(t, tc, tc.A, 0, o.hashed(), hashedPresent(good))
 	wantState(t, tc, tc.A, 0, o.File, hashedPresent(good))
+}
+
+// A new episode would follow the other one, which the owner has called a home video.
+func TestReplacedEpisodeStaysInItsSeries(t *testing.T) {
+	catalogtest.Run(t, testReplacedEpisodeStaysInItsSeries)
+}
+
+func testReplacedEpisodeStaysInItsSeries(t *testing.T, tc *catalogtest.Catalog) {
+	clip := sendWithoutDoubt(t, tc, originalOf("Harbour/Harbour S01E01.mkv", 1))
+	series := tc.WorkID(t, sendWithoutDoubt(t, tc, originalOf("Harbour/Harbour S01E02.mkv", 2)))
+	tc.Correct(t, works.Correction{NoWork: true}, clip)
+	better := sendWithoutDoubt(t, tc, originalOf("Harbour/Harbour S01E02.mkv", 3))
+	wantTrash(t, tc, "Harbour S01E02.mkv*")
+	check.Equal(t, []int32{tc.WorkID(t, clip), tc.WorkID(t, better), tc.EpisodeNumber(t, better)}, []int32{0, series, 102})
 }

@@ -89,8 +89,9 @@ func (r replacer) replace(id int32) error {
 		`UPDATE sources SET replaced = true WHERE file_id = $1 AND user_id = (SELECT user_id FROM files WHERE id = $2)`,
 		`UPDATE links SET shared = false WHERE file_id = $2 AND EXISTS (SELECT 1 FROM links o WHERE o.file_id = $1 AND o.shared)`,
 		`UPDATE links SET file_id = $2 WHERE file_id = $1`,
+		// With its series, an episode does not count as a new one, which would follow the corrections of the others.
 		`UPDATE files AS f SET work_id = o.work_id, correction = o.correction FROM files o
-			WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND o.correction IS NOT NULL`,
+			WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND (o.correction IS NOT NULL OR f.role = '' AND o.role IN ('episode', 'special'))`,
 	}
 	for _, table := range []string{"favorites", "keeps"} {
 		statements = append(statements, `UPDATE `+table+` SET file_id = $2
