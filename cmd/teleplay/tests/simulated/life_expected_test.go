@@ -148,18 +148,20 @@ func (h *household) compareFiles(before map[*lifeFile]lifeRow) {
 		if f.exists {
 			got = spotOf(f.user, f.folder, f.deletedAt)
 		}
-		if f.exists && h.mayArrive(f, got) || got == nowhere && (f.piece || h.isRepairedByCopy(f)) {
+		if f.exists && h.mayArrive(f, got) || got == nowhere && (f.piece || h.hasGotKnownPosts(f)) {
 			f.spot.allow(got)
 		}
 		h.compareSpot(&f.spot, f, got, before[f].deletedAt)
 	}
 }
 
-// isRepairedByCopy reports whether a restore has given a file the posts of a newer copy, in place of its lost ones.
-// The model knows a file by its posts, so it takes the result for that copy.
-func (h *household) isRepairedByCopy(f *lifeFile) bool {
-	return h.restoring != 0 && f.postLost &&
-		slices.ContainsFunc(h.files, func(other *lifeFile) bool { return other.exists && other.id == f.id && other.content == f.content })
+// hasGotKnownPosts reports whether a restored file has got the posts of a newer file in place of its lost ones: those of
+// a copy, or its own post after an edit. The model knows a file by its posts, so it takes the result for that newer file.
+func (h *household) hasGotKnownPosts(f *lifeFile) bool {
+	return h.restoring != 0 && f.postLost && slices.ContainsFunc(h.files, func(other *lifeFile) bool {
+		isEdit := f.post != nil && other.post == f.post && !f.atHome && !f.stranded
+		return other.exists && other.id == f.id && (other.content == f.content || isEdit)
+	})
 }
 
 // mayArrive reports whether the node may put a file somewhere without a person's order.

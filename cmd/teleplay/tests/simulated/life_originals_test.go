@@ -168,6 +168,9 @@ func (h *household) change(a *adult, wanted func(*original) bool, otherMachine, 
 		return false
 	}
 	doubtful = doubtful || o.file.missing || o.file.isLastCopy()
+	if !doubtful && !otherMachine && o.file.postLost {
+		o.forgotten = true // the node may notice the lost post during the run, or later
+	}
 	h.write(a, o, newContent(o))
 	run := lifeUpload{machine: o.machine}
 	if o.undecided = doubtful || otherMachine; otherMachine {
