@@ -167,6 +167,9 @@ func (h *household) change(a *adult, wanted func(*original) bool, otherMachine, 
 	if !ok {
 		return false
 	}
+	for _, f := range where(h.liveFiles(), func(f *lifeFile) bool { return f.first == o.file.first && f.content == o.content }) {
+		o.file = f // a forward to the bot or a move may have given it new posts
+	}
 	doubtful = doubtful || o.file.missing || o.file.isLastCopy()
 	if !doubtful && !otherMachine && o.file.postLost {
 		o.forgotten = true // the node may notice the lost post during the run, or later
