@@ -48,11 +48,11 @@ func searchPart(t *store.Tx, r fileRequest, p store.Part) (ids []int32, total in
 	err = withSearcher(t, r.View, p, func(s searcher) {
 		found := s.find(r)
 		// The search index knows only when the owner has watched a file.
-		total, isPage = len(found), !s.isNewer && (r.Sort != "watched_at" || p.Owner == r.View.User)
+		total, isPage = int(found.Count()), !s.isNewer && (r.Sort != "watched_at" || p.Owner == r.View.User)
 		if isPage {
 			ids = s.page(found, r)
 		} else {
-			ids = s.appendIDs(nil, found)
+			ids = s.idsOf(found)
 		}
 	})
 	if err == nil && !isPage {
@@ -64,12 +64,12 @@ func searchPart(t *store.Tx, r fileRequest, p store.Part) (ids []int32, total in
 // find returns the entries of the files that meet the conditions of a request, and for which each search word is in the name,
 // the tags or the titles of the file, or in the name of a folder above it that the user sees. Without words it finds
 // nothing. The next search overwrites the result.
-func (s searcher) find(r fileRequest) []uint {
+func (s searcher) find(r fileRequest) *bitset.BitSet {
 	words := fulltext.Words(r.Search)
 	if len(words) == 0 {
-		return nil
+		return s.matches.ClearAll()
 	}
-	s.matches.ClearAll().InPlaceUnion(&s.current)
+	s.current.CopyFull(&s.matches)
 	for _, word := range words {
 		s.words.Find(word, r.Forgiving, s.withWord.ClearAll())
 		if named := s.foldersNamed(word, r.Forgiving); named != nil {
@@ -77,7 +77,7 @@ func (s searcher) find(r fileRequest) []uint {
 		}
 		s.matches.InPlaceIntersection(&s.withWord)
 		if s.matches.None() {
-			return nil
+			return &s.matches
 		}
 	}
 	within := s.shared
@@ -90,16 +90,16 @@ func (s searcher) find(r fileRequest) []uint {
 	if s.child != nil {
 		s.dropHiddenMatches()
 	}
-	s.found = s.matches.AppendTo(s.found[:0])
 	if classes == tree.All && within == nil && !hasFilters {
-		return s.found
+		return &s.matches
 	}
-	return slices.DeleteFunc(s.found, func(at uint) bool {
-		if !(tree.File{Class: s.classes[at]}).In(classes) || !within.has(s.inFolder[at]) {
-			return true
+	for at := range s.matches.EachSet() {
+		if !(tree.File{Class: s.classes[at]}).In(classes) || within != nil && !within.has(s.inFolder[at]) ||
+			hasFilters && !r.accepts(s.IDs[at], int64(s.sizes[at])) {
+			s.matches.Clear(at)
 		}
-		return hasFilters && !r.accepts(s.IDs[at], int64(s.sizes[at]))
-	})
+	}
+	return &s.matches
 }
 
 // childEntries remembers which entries of a search index a child sees. One letter finds most files, and asking the
@@ -156,9 +156,9 @@ func (s searcher) foldersNamed(word string, forgiving bool) (named folderSet) {
 	return named
 }
 
-func (n *searchIndex) appendIDs(ids []int32, entries []uint) []int32 {
-	ids = slices.Grow(ids, len(entries))
-	for _, at := range entries {
+func (n *searchIndex) idsOf(entries *bitset.BitSet) []int32 {
+	ids := make([]int32, 0, entries.Count())
+	for at := range entries.EachSet() {
 		ids = append(ids, n.IDs[at])
 	}
 	return ids
@@ -217,8 +217,8 @@ func SearchAll(t *store.Tx, v *store.View, search string, forgiving, withContent
 			contents = append(contents, s.newestContents(found)...)
 		}
 		for _, kind := range kinds {
-			filter, ofKind := tree.OfKind(kind), slices.Grow(ids[kind], len(found)/len(kinds))
-			for _, at := range found {
+			filter, ofKind := tree.OfKind(kind), slices.Grow(ids[kind], int(found.Count())/len(kinds))
+			for at := range found.EachSet() {
 				if (tree.File{Class: s.classes[at]}).In(filter) {
 					ofKind = append(ofKind, Hit{s.IDs[at], int32(at)})
 				}
@@ -238,15 +238,7 @@ func SearchContents(t *store.Tx, v *store.View, search string, forgiving bool) (
 	return ids, err
 }
 
-func (s searcher) newestContents(found []uint) []int32 {
-	var songs, episodes []uint
-	for _, at := range found {
-		if s.songs.Test(at) {
-			songs = append(songs, at)
-		} else if s.episodes.Test(at) {
-			episodes = append(episodes, at)
-		}
-	}
+func (s searcher) newestContents(found *bitset.BitSet) []int32 {
 	r := fileRequest{FileQuery: teleplay.FileQuery{Sort: "created_at"}, take: maxSearchedContents}
-	return append(s.page(songs, r), s.page(episodes, r)...)
+	return append(s.page(found.Intersection(&s.songs), r), s.page(found.Intersection(&s.episodes), r)...)
 }

@@ -64,7 +64,6 @@ type searchData struct {
 
 	// These are kept from one search to the next only to reuse their memory.
 	withWord, matches bitset.BitSet
-	found             []uint
 }
 
 // searchVersion has the numbers of an owner's newest event and newest change. Only events tell of titles and playback positions.

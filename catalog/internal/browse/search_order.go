@@ -3,10 +3,12 @@ package browse
 import (
 	"cmp"
 	"math"
+	"math/bits"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
@@ -82,7 +84,7 @@ func (n *searchIndex) nameRank(name string, id int32) float64 {
 }
 
 // page returns the ids of the search results on the page of a request.
-func (n *searchIndex) page(found []uint, r fileRequest) (ids []int32) {
+func (n *searchIndex) page(found *bitset.BitSet, r fileRequest) (ids []int32) {
 	var last *resultKey
 	if r.from != nil {
 		last = new(n.cursorKey(*r.from))
@@ -97,27 +99,20 @@ func (n *searchIndex) page(found []uint, r fileRequest) (ids []int32) {
 // firstResults returns the first search results in the order of q, at most count. If last is not
 // nil, they are those that follow it. It is faster than sorting all results: whenever it has collected
 // twice as many as needed, it drops the later half, and then skips all results that would be in that half.
-func (n *searchIndex) firstResults(found []uint, q teleplay.FileQuery, last *resultKey, count int) (first []resultKey) {
+func (n *searchIndex) firstResults(found *bitset.BitSet, q teleplay.FileQuery, last *resultKey, count int) (first []resultKey) {
 	compare, sign := resultKey.compare, 1.0
 	if !q.Asc {
 		compare, sign = func(a, b resultKey) int { return b.compare(a) }, -1
 	}
 	numbers, byName := n.sortNumbers(q.Sort), q.Sort == "name"
 	dropped, limit := false, math.Inf(1) // limit is sign times the number of the last result that was not dropped
-	for i := range found {
-		if !q.Asc { // results with equal numbers then come in the wanted order of their ids
-			i = len(found) - 1 - i
-		}
-		at := found[i]
-		if sign*numbers[at] > limit { // most results are skipped here
-			continue
-		}
+	offer := func(at int) {
 		key := resultKey{number: numbers[at], id: n.IDs[at]}
 		if byName {
 			key.name = n.names[at]
 		}
 		if dropped && compare(key, first[count-1]) > 0 || last != nil && compare(key, *last) <= 0 {
-			continue
+			return
 		}
 		first = append(first, key)
 		if len(first) == 2*count {
@@ -125,6 +120,36 @@ func (n *searchIndex) firstResults(found []uint, q teleplay.FileQuery, last *res
 			first, dropped, limit = first[:count], true, sign*first[count-1].number
 		}
 	}
+	blocks := found.Words()
+	for i := range blocks {
+		if !q.Asc { // most results with equal numbers then come in the wanted order of their ids
+			i = len(blocks) - 1 - i
+		}
+		if blocks[i] == 0 {
+			continue
+		}
+		for block := upToLimit(blocks[i], numbers[64*i:], sign, limit); block != 0; block &= block - 1 {
+			offer(64*i + bits.TrailingZeros64(block))
+		}
+	}
 	slices.SortFunc(first, compare)
 	return first[:min(count, len(first))]
+}
+
+// upToLimit takes a bit for each of the first 64 numbers. It keeps the bits whose number times sign is not above the limit.
+func upToLimit(block uint64, numbers []float64, sign, limit float64) (kept uint64) {
+	if bits.OnesCount64(block) > 32 { // reading all numbers in a row is then faster
+		for i, number := range numbers[:min(64, len(numbers))] {
+			if sign*number <= limit {
+				kept |= 1 << (i & 63)
+			}
+		}
+		return kept & block
+	}
+	for ; block != 0; block &= block - 1 {
+		if sign*numbers[bits.TrailingZeros64(block)] <= limit {
+			kept |= block & -block
+		}
+	}
+	return kept
 }

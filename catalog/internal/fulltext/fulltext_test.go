@@ -62,3 +62,29 @@ func TestIndexFindsExactlyTheNamesWithAWord(t *testing.T) {
 		}
 	}
 }
+
+func TestIndexForgivesWhatTheMatcherForgives(t *testing.T) {
+	random, names, forgiven := rand.New(rand.NewPCG(1, 2)), make([]string, 300), 0
+	var index fulltext.Index
+	for i := range names {
+		names[i] = fulltext.Text(randomText(random, "abcжд ", 30))
+		index.Add(names[i], int32(i))
+	}
+	for range 300 {
+		search, found := randomText(random, "abcжд", 7), new(bitset.BitSet)
+		index.Find(search, true, found)
+		matches := fulltext.Matcher(search, true)
+		for i, name := range names {
+			got := found.Test(uint(i))
+			if got != matches(name) {
+				t.Fatalf("the search %q finds %q: %v", search, name, got)
+			}
+			if got && !strings.Contains(name, search) {
+				forgiven++
+			}
+		}
+	}
+	if forgiven == 0 {
+		t.Error("no search has forgiven a letter")
+	}
+}
