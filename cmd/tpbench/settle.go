@@ -19,7 +19,7 @@ import (
 // settleCommand is the benchmark of the CPU time from an import, a restore or a scan until the node is quiet, with SQLite.
 // A cost for each file that grows with the library shows as more than ten times the CPU time for ten times the files.
 // The time is that of the command and the node. The small library's time varies by a fifth on a busy machine.
-// A whole run takes an hour; "tpbench settle import --files 10000" is a smaller one.
+// A whole run takes up to an hour; "tpbench settle import --files 10000" is a smaller one.
 type settleCommand struct {
 	nodeBenchmark
 	Parts  []string      `arg:"" optional:"" enum:"import,restore,scan" help:"The parts to run: ${enum}. A restore includes an import. Default: all."`
