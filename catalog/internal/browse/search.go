@@ -95,7 +95,7 @@ func (s searcher) find(r fileRequest) *bitset.BitSet {
 	}
 	for at := range s.matches.EachSet() {
 		if !(tree.File{Class: s.classes[at]}).In(classes) || within != nil && !within.has(s.inFolder[at]) ||
-			hasFilters && !r.accepts(s.IDs[at], int64(s.sizes[at])) {
+			hasFilters && !r.accepts(s.IDs[at], int64(s.sizes.numbers[at])) {
 			s.matches.Clear(at)
 		}
 	}

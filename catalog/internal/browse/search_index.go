@@ -42,18 +42,18 @@ type searchData struct {
 	words   fulltext.Index
 	folders searchFolders
 
-	// Each of these slices has one entry for each file. Everywhere else in the search index, a file is
+	// Each of these has one entry for each file. Everywhere else in the search index, a file is
 	// given as the index of its entry. When the words of a file change, it gets a new entry.
 	IDs       []int32
-	created   []float64 // when the file was added, in ms since 1970
-	watched   []float64 // when the owner last watched the file, in ms since 1970; 0 = never
-	inFolder  []int32   // the entry of the file's folder
+	created   numberColumn // when the file was added, in ms since 1970
+	watched   numberColumn // when the owner last watched the file, in ms since 1970; 0 = never
+	inFolder  []int32      // the entry of the file's folder
 	classes   []tree.Class
-	sizes     []float64
-	durations []float64
-	nameRanks []float64 // see searchIndex.nameRank
-	names     []string  // the file's sort key
-	hashes    []uint64  // of its words
+	sizes     numberColumn
+	durations numberColumn
+	nameRanks numberColumn // see searchIndex.nameRank
+	names     []string     // the file's sort key
+	hashes    []uint64     // of its words
 
 	ascending       int            // the ids of so many first entries ascend
 	later           map[int32]uint // by id, the newest entry of each file that has one after these

@@ -89,12 +89,15 @@ func (n *searchIndex) readFiles(t *store.Tx, where string, args ...any) ([]int32
 			text += " " + more
 		}
 		at, role := n.entryWith(id, name, text), teleplay.Role(role)
-		n.created[at], n.watched[at], n.sizes[at], n.durations[at] = float64(created), float64(max(0, watched)), float64(size), duration
+		n.created.set(at, float64(created))
+		n.watched.set(at, float64(max(0, watched)))
+		n.sizes.set(at, float64(size))
+		n.durations.set(at, duration)
 		n.inFolder[at], n.classes[at] = n.folders.entry(folder), tree.ClassOf(teleplay.FileKind(kind), role)
 		n.songs.SetTo(at, role == teleplay.RoleSong)
 		n.episodes.SetTo(at, role == teleplay.RoleEpisode || role == teleplay.RoleSpecial)
 		if !n.current.Test(at) {
-			n.nameRanks[at] = n.nameRank(name, id)
+			n.nameRanks.set(at, n.nameRank(name, id))
 			n.current.Set(at)
 		}
 		return id, nil
@@ -119,8 +122,5 @@ func (n *searchIndex) entryWith(id int32, name, text string) uint {
 	n.words.Add(text, int32(at))
 	n.IDs, n.names, n.hashes = append(n.IDs, id), append(n.names, name), append(n.hashes, hash)
 	n.inFolder, n.classes = append(n.inFolder, 0), append(n.classes, 0)
-	for _, numbers := range []*[]float64{&n.created, &n.watched, &n.sizes, &n.durations, &n.nameRanks} {
-		*numbers = append(*numbers, 0)
-	}
 	return uint(at)
 }

@@ -28,19 +28,19 @@ func (a resultKey) compare(b resultKey) int {
 	return cmp.Or(strings.Compare(a.name, b.name), cmp.Compare(a.id, b.id))
 }
 
-// sortNumbers returns, for each file, the number in its key for a sort order.
-func (n *searchIndex) sortNumbers(sort string) []float64 {
+// column returns, for each file, the number in its key for a sort order.
+func (n *searchIndex) column(sort string) *numberColumn {
 	switch sort {
 	case "name":
-		return n.nameRanks
+		return &n.nameRanks
 	case "size":
-		return n.sizes
+		return &n.sizes
 	case "duration":
-		return n.durations
+		return &n.durations
 	case "watched_at":
-		return n.watched
+		return &n.watched
 	}
-	return n.created
+	return &n.created
 }
 
 // cursorKey returns the key of the last file of the previous page.
@@ -66,8 +66,9 @@ func (n *searchIndex) rankNames() {
 	slices.SortFunc(n.byName, func(a, b int32) int {
 		return cmp.Or(strings.Compare(n.names[a], n.names[b]), cmp.Compare(n.IDs[a], n.IDs[b]))
 	})
+	n.nameRanks = numberColumn{}
 	for rank, at := range n.byName {
-		n.nameRanks[at] = float64(rank)
+		n.nameRanks.set(uint(at), float64(rank))
 	}
 }
 
@@ -104,10 +105,10 @@ func (n *searchIndex) firstResults(found *bitset.BitSet, q teleplay.FileQuery, l
 	if !q.Asc {
 		compare, sign = func(a, b resultKey) int { return b.compare(a) }, -1
 	}
-	numbers, byName := n.sortNumbers(q.Sort), q.Sort == "name"
+	column, byName := n.column(q.Sort), q.Sort == "name"
 	dropped, limit := false, math.Inf(1) // limit is sign times the number of the last result that was not dropped
 	offer := func(at int) {
-		key := resultKey{number: numbers[at], id: n.IDs[at]}
+		key := resultKey{number: column.numbers[at], id: n.IDs[at]}
 		if byName {
 			key.name = n.names[at]
 		}
@@ -128,28 +129,10 @@ func (n *searchIndex) firstResults(found *bitset.BitSet, q teleplay.FileQuery, l
 		if blocks[i] == 0 {
 			continue
 		}
-		for block := upToLimit(blocks[i], numbers[64*i:], sign, limit); block != 0; block &= block - 1 {
+		for block := column.upToLimit(i, blocks[i], sign, limit); block != 0; block &= block - 1 {
 			offer(64*i + bits.TrailingZeros64(block))
 		}
 	}
 	slices.SortFunc(first, compare)
 	return first[:min(count, len(first))]
-}
-
-// upToLimit takes a bit for each of the first 64 numbers. It keeps the bits whose number times sign is not above the limit.
-func upToLimit(block uint64, numbers []float64, sign, limit float64) (kept uint64) {
-	if bits.OnesCount64(block) > 32 { // reading all numbers in a row is then faster
-		for i, number := range numbers[:min(64, len(numbers))] {
-			if sign*number <= limit {
-				kept |= 1 << (i & 63)
-			}
-		}
-		return kept & block
-	}
-	for ; block != 0; block &= block - 1 {
-		if sign*numbers[bits.TrailingZeros64(block)] <= limit {
-			kept |= block & -block
-		}
-	}
-	return kept
 }

@@ -15,10 +15,13 @@ func TestFirstResultsBeginTheSortedResults(t *testing.T) {
 		var n searchIndex
 		var found bitset.BitSet
 		var want []resultKey
-		share := random.Float64() // few results and many are read in different ways
+		share := random.Float64()   // few results and many are read in different ways
+		slope := random.IntN(3) - 1 // whole blocks are skipped if the numbers rise or fall
 		for at, id := range random.Perm(random.IntN(400)) {
-			key := resultKey{number: float64(random.IntN(50)), id: int32(id)}
-			n.IDs, n.sizes = append(n.IDs, key.id), append(n.sizes, key.number)
+			key := resultKey{number: float64(random.IntN(50) + at*slope), id: int32(id)}
+			n.IDs = append(n.IDs, key.id)
+			n.sizes.set(uint(at), key.number+random.NormFloat64()) // the file changes
+			n.sizes.set(uint(at), key.number)
 			if random.Float64() < share {
 				found.Set(uint(at))
 				want = append(want, key)
