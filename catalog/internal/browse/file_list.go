@@ -200,7 +200,7 @@ func listFiles(t *store.Tx, user int32, q teleplay.FileQuery, from *cursor) (l t
 	}
 	// The inner query finds the ids of the files on this page. The outer query reads the other columns
 	// only for these files.
-	l.Files, err = store.List(t, store.ScanFile, v.SelectFile()+`WHERE f.id IN (`+ids+`)`+orderBy(t, q), args...)
+	l.Files, err = store.List(t, store.FileScan(), v.SelectFile()+`WHERE f.id IN (`+ids+`)`+orderBy(t, q), args...)
 	if err == nil && len(l.Files) > q.PerPage {
 		l.Files = l.Files[:q.PerPage]
 		l.NextCursor = cursorOf(l.Files[q.PerPage-1], q).String()

@@ -91,10 +91,10 @@ type Dialect interface {
 	// Unhex returns an SQL expression for the bytes that a hexadecimal text stands for. The parameter
 	// text is the SQL expression for this text.
 	Unhex(text string) string
-	// JoinNewest returns SQL that joins each folder d with its newest files f, at most n files for
-	// each folder. It leaves out files in subfolders. The clause where must select files f of one owner
-	// outside the trash. The database reads them from the end of the index files_shelf.
-	JoinNewest(n int, where string) string
+	// SelectNewest returns a query for the folder, id and time of the n newest files directly in each of
+	// some folders of the owner $1. $2 is a JSON object with a time for the id of each folder, in ms
+	// since 1970. The query may leave out files that were added before that time.
+	SelectNewest(n int) string
 	// UpdateStatistics returns SQL statements that update the statistics of the query planner after
 	// an import. It returns none for SQLite.
 	UpdateStatistics() []string

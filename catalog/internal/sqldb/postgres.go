@@ -152,13 +152,14 @@ func (Postgres) Check(ctx context.Context, db *sql.DB) error {
 	return nil
 }
 
-// JoinNewest uses a lateral join, which SQLite does not have. With SQLite's form of the query,
+// SelectNewest uses a lateral join, which SQLite does not have. With SQLite's form of the query,
 // PostgreSQL would check every file for every folder. The ORDER BY matches only the index
 // files_shelf, so that PostgreSQL does not choose the index files_newest, which contains all files
-// of the user.
-func (Postgres) JoinNewest(n int, where string) string {
-	return fmt.Sprintf(`CROSS JOIN LATERAL (SELECT f.id, f.created_at FROM files f %s AND coalesce(f.folder_id, 0) BETWEEN d.id AND d.id
-		ORDER BY coalesce(f.folder_id, 0) DESC, f.created_at DESC, f.id DESC LIMIT %d) f`, where, n)
+// of the user. It ignores the times, with which PostgreSQL would read on to a folder's oldest file.
+func (Postgres) SelectNewest(n int) string {
+	return fmt.Sprintf(`SELECT d.id, f.id, f.created_at FROM (SELECT id::integer FROM json_object_keys($2::text::json) id) d
+		CROSS JOIN LATERAL (SELECT f.id, f.created_at FROM files f WHERE f.user_id = $1 AND f.deleted_at IS NULL
+		AND coalesce(f.folder_id, 0) BETWEEN d.id AND d.id ORDER BY coalesce(f.folder_id, 0) DESC, f.created_at DESC, f.id DESC LIMIT %d) f`, n)
 }
 
 // UpdateStatistics returns the statement ANALYZE, without a time limit. The PostgreSQL server would

@@ -183,11 +183,12 @@ func (s SQLite) OpenForCheck(ctx context.Context) (db *sql.DB, taken bool, err e
 	return db, taken, err
 }
 
-// JoinNewest compares with +d.id instead of d.id. SQLite uses the index files_shelf only if the
-// other side of the comparison has no column affinity, and the plus sign removes it.
-func (SQLite) JoinNewest(n int, where string) string {
-	return fmt.Sprintf(`CROSS JOIN files f ON f.id IN (SELECT f.id FROM files f INDEXED BY files_shelf %s AND coalesce(f.folder_id, 0) = +d.id
-		ORDER BY f.created_at DESC, f.id DESC LIMIT %d)`, where, n)
+// SelectNewest compares with +CAST. SQLite uses the index files_shelf only if the other side of the
+// comparison has no column affinity, and the plus sign removes it.
+func (SQLite) SelectNewest(n int) string {
+	return fmt.Sprintf(`SELECT CAST(d.key AS INTEGER), f.id, f.created_at FROM json_each($2) d CROSS JOIN files f ON f.id IN (
+		SELECT f.id FROM files f INDEXED BY files_shelf WHERE f.user_id = $1 AND f.deleted_at IS NULL
+		AND coalesce(f.folder_id, 0) = +CAST(d.key AS INTEGER) AND f.created_at >= d.value ORDER BY f.created_at DESC, f.id DESC LIMIT %d)`, n)
 }
 
 func (SQLite) UpdateStatistics() []string { return nil }

@@ -6,6 +6,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/teleplay/teleplay"
@@ -42,10 +43,11 @@ const (
 
 // selectFileWork selects the columns of teleplay.FileWork.
 const selectFileWork = `wk.id, wk.kind, wk.title, coalesce(wk.year, 0), f.role, f.season, f.episode_number, f.last_episode, f.part,
-	coalesce((SELECT nullif(e.title, '') FROM work_episodes e WHERE e.file_id = f.id AND e.work_id = f.work_id), ` + ShownLabel + `), ` + IsBook + `,
-	(SELECT etag FROM work_pictures WHERE f.role = 'song' AND work_id = f.work_id AND name = 'poster'),
-	(SELECT etag FROM work_pictures WHERE work_id = f.work_id AND name = 'backdrop'),
-	(SELECT etag FROM work_pictures WHERE work_id = f.work_id AND name = 'file' || f.id)`
+	coalesce(CASE WHEN wk.id IS NOT NULL THEN (SELECT nullif(e.title, '') FROM work_episodes e WHERE e.file_id = f.id AND e.work_id = f.work_id) END,
+	` + ShownLabel + `), ` + IsBook + `,
+	CASE WHEN f.role = 'song' THEN (SELECT etag FROM work_pictures WHERE work_id = f.work_id AND name = 'poster') END,
+	CASE WHEN wk.id IS NOT NULL THEN (SELECT etag FROM work_pictures WHERE work_id = f.work_id AND name = 'backdrop') END,
+	CASE WHEN wk.id IS NOT NULL THEN (SELECT etag FROM work_pictures WHERE work_id = f.work_id AND name = 'file' || f.id) END`
 
 // selectState selects the columns of progress.State that lists need.
 const selectState = `coalesce(p.position, 0), coalesce(p.duration, 0), coalesce(p.completed, false), coalesce(p.again, false), p.updated_at`
@@ -210,13 +212,16 @@ func (t *Tx) filesByID(user int32, ids []int32) (map[int32]teleplay.File, error)
 
 // FilesByID is Tx.FilesByID for a person or a profile.
 func (v *View) FilesByID(t *Tx, ids []int32) (map[int32]teleplay.File, error) {
-	files := map[int32]teleplay.File{}
-	err := t.inBatches(ids, func(in string, args []any) error {
-		found, err := List(t, ScanFile, v.SelectFile()+`WHERE f.id IN `+in, args...)
-		for _, f := range found {
+	files, scan := make(map[int32]teleplay.File, len(ids)), FileScan()
+	for some := range slices.Chunk(Union(ids), BatchSize) {
+		_, err := List(t, func(s Scanner) (int32, error) {
+			f, err := scan(s)
 			files[f.ID] = f
+			return f.ID, err
+		}, v.SelectFile()+`WHERE `+t.DB.Dialect.InList("f.id", "$2"), v.User, sqldb.JSONList(some...))
+		if err != nil {
+			return nil, err
 		}
-		return err
-	}, v.User)
-	return files, err
+	}
+	return files, nil
 }

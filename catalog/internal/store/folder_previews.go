@@ -66,13 +66,19 @@ func (t *Tx) FillFolders(v *View, folders []teleplay.Folder) error {
 
 // addPreviews sets the previews of folders in the tree tr. Each folder gets at most each previews.
 func (t *Tx) addPreviews(v *View, tr *FolderTree, folders []*teleplay.Folder, each int) error {
-	var all, want []int32
+	var want []int32
+	wantedSince := map[int32]int64{}
 	top, shown := make([][]int32, len(folders)), make([][]int32, len(folders))
 	for i, f := range folders {
-		top[i] = tr.Folder(f.ID).NewestFolders(each)
-		all = append(all, top[i]...)
+		var since int64
+		top[i], since = tr.Folder(f.ID).NewestFolders(each)
+		for _, id := range top[i] {
+			if other, known := wantedSince[id]; !known || since < other {
+				wantedSince[id] = since
+			}
+		}
 	}
-	newest, err := t.newestIn(v, tr, Union(all), each)
+	newest, err := t.newestIn(v, tr, wantedSince, each)
 	if err != nil {
 		return err
 	}
@@ -97,11 +103,12 @@ func (t *Tx) addPreviews(v *View, tr *FolderTree, folders []*teleplay.Folder, ea
 	return nil
 }
 
-// newestIn returns the n newest files directly in each of some folders.
-func (t *Tx) newestIn(v *View, tr *FolderTree, folders []int32, n int) (map[int32][]tree.Position, error) {
-	newest, d := map[int32][]tree.Position{}, t.DB.Dialect
+// newestIn returns the n newest files directly in each of some folders. It may leave out those that were added before the
+// time which the map has for their folder.
+func (t *Tx) newestIn(v *View, tr *FolderTree, folders map[int32]int64, n int) (map[int32][]tree.Position, error) {
+	newest := map[int32][]tree.Position{}
 	if v.Child != nil || len(folders) == 0 {
-		for _, id := range folders {
+		for id := range folders {
 			newest[id] = tr.Newest(v.Part(tr.Owner, id).Area(), tree.Page{Filter: tree.All, Size: n})
 		}
 		return newest, nil
@@ -111,7 +118,6 @@ func (t *Tx) newestIn(v *View, tr *FolderTree, folders []int32, n int) (map[int3
 		err = s.Scan(&folder, &p.ID, (*sqldb.Millis)(&p.Time))
 		newest[folder] = append(newest[folder], p)
 		return folder, err
-	}, `SELECT d.id, f.id, f.created_at FROM (SELECT CAST(CAST(j.value AS TEXT) AS INTEGER) AS id FROM `+d.JSONRows("$2")+`) d
-		`+d.JoinNewest(n, `WHERE f.user_id = $1 AND f.deleted_at IS NULL`), tr.Owner, sqldb.JSONList(folders...))
+	}, t.DB.Dialect.SelectNewest(n), tr.Owner, sqldb.AsJSON(&folders))
 	return newest, err
 }

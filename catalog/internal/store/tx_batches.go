@@ -22,21 +22,3 @@ func (t *Tx) InsertRows(before string, rows [][]any, after string) error {
 	}
 	return nil
 }
-
-// inBatches calls f with the ids in batches that fit into one SQL query. It leaves out repeated
-// ids. f gets the list of placeholders "($2,$3,…)" and the arguments of the query, which are the
-// user and the ids.
-func (t *Tx) inBatches(ids []int32, f func(in string, args []any) error, user int32) error {
-	ids = slices.Clone(ids)
-	slices.Sort(ids)
-	for batch := range slices.Chunk(slices.Compact(ids), 500) {
-		args := []any{user}
-		for _, id := range batch {
-			args = append(args, id)
-		}
-		if err := f("("+sqldb.Placeholders(2, len(batch))+")", args); err != nil {
-			return err
-		}
-	}
-	return nil
-}

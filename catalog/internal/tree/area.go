@@ -146,8 +146,9 @@ func (p Page) rank(files []File, r *ranking) {
 	}
 }
 
-// NewestFolders returns the n folders with the newest files, among f and those below it. The tree needs no files for that.
-func (f *Folder) NewestFolders(n int) []int32 {
+// NewestFolders returns the n folders with the newest files, among f and those below it. The n newest files are in these
+// folders, and none of them was added before since. The tree needs no files for that.
+func (f *Folder) NewestFolders(n int) (ids []int32, since int64) {
 	r := ranking{size: n, floor: Never}
 	var enter func(*Folder)
 	enter = func(f *Folder) {
@@ -162,7 +163,11 @@ func (f *Folder) NewestFolders(n int) []int32 {
 		}
 	}
 	enter(f)
-	return IDs(r.cut())
+	newest := r.cut()
+	if len(newest) < max(n, 1) {
+		return IDs(newest), Never
+	}
+	return IDs(newest), newest[n-1].Time
 }
 
 func IDs(positions []Position) []int32 {

@@ -58,7 +58,7 @@ func (l library) applyTo(tr *Tree) *Tree {
 func describe(tr *Tree) (all []any) {
 	for _, id := range tr.Subtree(0) {
 		f := tr.Folder(id)
-		all = append(all, id, f.Parent, f.Row, f.Sums, f.NewestFolders(2))
+		all = append(all, id, f.Parent, f.Row, f.Sums, fmt.Sprint(f.NewestFolders(2)))
 	}
 	for id := range int32(fileIDs + 1) {
 		all = append(all, tr.HasFile(id), tr.HasWork(id))
@@ -98,6 +98,10 @@ func TestTreeFollowsChanges(t *testing.T) {
 			same("the count", tr.Count(area, page.Filter), len(want))
 			want = slices.DeleteFunc(want, func(p Position) bool { return p.Compare(*page.Before) >= 0 })
 			same("the page", tr.Newest(area, page), want[:min(len(want), page.Size)])
+
+			_, since := tr.Folder(0).NewestFolders(3)
+			newest := l.newest(Area{Tops: []int32{0}}, Page{Filter: All}, limits)
+			same("a newest file is too old", slices.ContainsFunc(newest[:min(len(newest), 3)], func(p Position) bool { return p.Time < since }), false)
 		}
 	}
 }
