@@ -43,6 +43,19 @@ func asTyped(r rune) rune {
 	return r
 }
 
+// Initials has a bit for the first byte of each word; some bytes share a bit. A title that lacks one of a search's initials
+// has the rank NoBeginning. Checking that is much faster than reading the title.
+type Initials uint64
+
+func (w Words) Initials() (set Initials) {
+	for i := 1; i < len(w); i++ {
+		if w[i-1] == ' ' {
+			set |= 1 << (w[i] % 64)
+		}
+	}
+	return set
+}
+
 // Rank compares a title with this search. The search may leave out a leading article.
 func (search Words) Rank(title Words) Rank {
 	wanted, whole := string(search), string(title)

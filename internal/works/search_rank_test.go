@@ -23,5 +23,8 @@ func TestRank(t *testing.T) {
 		if got := WordsOf(c.search).Rank(WordsOf(c.title)); got != c.want {
 			t.Errorf("the search %q gives %q the rank %d, want %d", c.search, c.title, got, c.want)
 		}
+		if lacks := WordsOf(c.search).Initials()&^WordsOf(c.title).Initials() != 0; lacks != (c.want == NoBeginning) {
+			t.Errorf("the initials of %q and %q do not fit the rank %d", c.search, c.title, c.want)
+		}
 	}
 }

@@ -88,6 +88,7 @@ func WorkOf(w *works.Work) *Work {
 // Name is a text with the key by which it is sorted.
 type Name struct {
 	head      uint64 // the first bytes of key; they decide most comparisons
+	initials  works.Initials
 	key, Text string
 	words     works.Words
 }
@@ -129,7 +130,8 @@ func nameSortedAs(text, sorted string) Name {
 	c.buffer.Reset()
 	key, head := c.KeyFromString(&c.buffer, sorted), [8]byte{}
 	copy(head[:], key)
-	return Name{binary.BigEndian.Uint64(head[:]), string(key), text, works.WordsOf(text)}
+	words := works.WordsOf(text)
+	return Name{binary.BigEndian.Uint64(head[:]), words.Initials(), string(key), text, words}
 }
 
 // TypeOf returns 0 for a file that apps cannot show.

@@ -13,13 +13,14 @@ import (
 // Selector counts the entries that match a query, and finds those of its page. It sorts only the page, so most
 // entries cost one comparison.
 type Selector struct {
-	q     Query
-	seed  maphash.Seed
-	total int
-	tally Tally
-	run   int32
-	rows  []row // the candidates for the page and for those before it
-	bound row   // entries after it cannot be on the page; zero = not known yet
+	q        Query
+	seed     maphash.Seed
+	initials works.Initials // of q.BestFor
+	total    int
+	tally    Tally
+	run      int32
+	rows     []row // the candidates for the page and for those before it
+	bound    row   // entries after it cannot be on the page; zero = not known yet
 
 	work        *Work // the last one that Takes has checked
 	workMatches bool
@@ -44,7 +45,9 @@ type row struct {
 const minSurplus = 64
 
 // NewSelector returns a selector without entries.
-func NewSelector(q Query) *Selector { return &Selector{q: q, seed: maphash.MakeSeed()} }
+func NewSelector(q Query) *Selector {
+	return &Selector{q: q, seed: maphash.MakeSeed(), initials: q.BestFor.Initials()}
+}
 
 // Add offers the next entry of the source.
 func (s *Selector) Add(e *Entry) {
@@ -88,7 +91,9 @@ func (s *Selector) add(r row) {
 	if q.Tally {
 		s.tally.add(r.Entry)
 	}
-	if q.BestFor != "" {
+	if s.initials&^r.Name.initials != 0 {
+		r.rank = works.NoBeginning
+	} else if q.BestFor != "" {
 		r.rank = q.BestFor.Rank(r.Name.words)
 	}
 	if q.Limit == 0 || s.bound.Entry != nil && s.compare(r, s.bound) > 0 {
