@@ -1,4 +1,4 @@
-import { useMatchRoute, useNavigate } from '@tanstack/react-router'
+import { useMatchRoute, useNavigate, useRouter } from '@tanstack/react-router'
 import { Search } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { paths } from '@/config/paths'
@@ -15,12 +15,23 @@ const PAUSE = 150
 /** The search field of the top bar. Its words are in the address of the search screen. */
 export function SearchField() {
   const navigate = useNavigate()
+  const router = useRouter()
   const searching = useMatchRoute()({ to: paths.search }) !== false
   const { view } = useView()
   /** What has been typed and is not in the address yet. */
   const [typed, setTyped] = useState<string>()
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => () => clearTimeout(timer.current), [])
+  // A search that has not started yet must not take the viewer away from another screen.
+  useEffect(
+    () =>
+      router.subscribe('onBeforeNavigate', ({ pathChanged, toLocation }) => {
+        if (!pathChanged || toLocation.pathname === paths.search) return
+        clearTimeout(timer.current)
+        setTyped(undefined)
+      }),
+    [router],
+  )
   const words = typed ?? view.q ?? ''
 
   async function search(text: string) {
