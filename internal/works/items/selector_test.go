@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
 
@@ -34,5 +35,19 @@ func TestPageIsPartOfTheSortedList(t *testing.T) {
 		if got.Total != len(want) || !slices.Equal(got.Entries, rest[:min(q.Limit, len(rest))]) {
 			t.Fatalf("seed %d: %+v selects the wrong %d of %d entries; %d match", seed, q, len(got.Entries), got.Total, len(want))
 		}
+	}
+}
+
+func TestBestTitlesComeFirst(t *testing.T) {
+	s := items.NewSelector(items.Query{Types: items.Film, BestFor: works.WordsOf("night t"), Limit: 10})
+	for _, title := range []string{"Midnight Tram", "Tram at Night", "Last Night Tram", "Night Tram", "Night T"} {
+		s.Add(&items.Entry{Type: items.Film, Name: items.TitleOf(title)})
+	}
+	var got []string
+	for _, e := range s.Page().Entries {
+		got = append(got, e.Name.Text)
+	}
+	if want := []string{"Night T", "Night Tram", "Last Night Tram", "Midnight Tram", "Tram at Night"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
