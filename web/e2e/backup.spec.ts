@@ -38,6 +38,7 @@ test('the recovery key changes only when the administrator has kept the new one'
   await expect(dialog.getByText(/TELEGRAM_BOT_TOKEN, JWT_SECRET/)).toBeVisible()
   await check(page, 'change the recovery key')
   await button(page, 'Cancel').click()
+  await expect(dialog).toHaveCount(0) // it shows a second key
   await expect(page.getByText(anyKey)).toHaveText(old)
 
   await button(page, 'Change key').click()
@@ -45,6 +46,7 @@ test('the recovery key changes only when the administrator has kept the new one'
   expect(next).not.toBe(old)
   await button(page, 'I have kept it').click()
   await expect(page.getByText(/^The key is changed/)).toBeVisible()
+  await expect(dialog).toHaveCount(0)
   await expect(page.getByText(anyKey)).toHaveText(next)
   await check(page, 'the recovery key is changed')
 

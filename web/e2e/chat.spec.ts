@@ -118,9 +118,10 @@ test('an evening in the chat: drop files, press buttons, see edits and answers',
 
   await test.step('the channel has both files, stored by the bot', async () => {
     await page.getByRole('button', { name: 'TelePlay storage' }).click()
+    // The chat can stay for a moment after the click, and its messages are articles too.
+    const posts = page.getByRole('article', { name: /^Post \d+$/ })
     for (const name of ['Evening.mp4', 'Sunset.jpg']) {
-      const post = page.getByRole('article').filter({ hasText: name })
-      await expect(post).toContainText('stored by @teleplay_bot')
+      await expect(posts.filter({ hasText: name })).toContainText('stored by @teleplay_bot')
     }
   })
 

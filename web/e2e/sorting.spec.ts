@@ -324,7 +324,7 @@ test('duplicates: keep one of them', async ({ page }) => {
   const [kept] = await owner.sendTwice(note('Poster.txt'), folder)
   await owner.open(page, '/settings#lookups')
   await page.getByRole('link', { name: 'Find duplicates' }).click()
-  await expect(page.getByRole('heading', { level: 2 })).toContainText('2 copies')
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText([/2 copies/])
   await button(page, /^Keep only this/)
     .first()
     .click()
