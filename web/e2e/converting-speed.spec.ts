@@ -17,7 +17,7 @@ const media = new Media()
 let node: LoneNode
 test.beforeAll(async () => {
   const settings = { PATH: process.env.PATH ?? '', CACHE_MEMORY: '2GiB', CACHE_DISK_SIZE: '0' }
-  node = new LoneNode(media.dir, settings, ['--no-limits'])
+  node = new LoneNode(media.dir, settings)
   await node.start()
 })
 test.afterAll(async () => {

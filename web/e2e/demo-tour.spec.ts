@@ -9,7 +9,7 @@ const FILM = 'A Day at Sea (2026).mp4'
 let demo: Demo
 
 test.beforeAll(async () => {
-  demo = await Demo.start(1, ['--tour', '--no-limits'], { FFMPEG_PATH: 'off' })
+  demo = await Demo.start(1, ['--tour'], { FFMPEG_PATH: 'off' })
 })
 
 test.afterAll(() => demo.stop())

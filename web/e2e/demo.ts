@@ -29,6 +29,9 @@ interface Ready {
 
 export const SAMPLES = join(import.meta.dirname, '../../cmd/teleplay/internal/demo/sample')
 
+/** Tests press faster than people. On a fast machine, they would reach the node's rate limits. */
+export const NO_LIMITS = '--no-limits'
+
 /** The real program: a fake Telegram and a node, with the person who talks to the bot. */
 export class Demo {
   readonly data = mkdtempSync(join(tmpdir(), 'teleplay-e2e-'))
@@ -42,9 +45,18 @@ export class Demo {
     private readonly settings: Record<string, string>,
   ) {}
 
-  /** Without flags, the library has only the sample album, because all samples take seconds. */
-  static async start(nodes = 1, flags = [`--library=${SAMPLES}/Music`], settings = {}) {
-    const demo = new Demo(await Promise.all([freePort(), freePort()]), nodes, flags, settings)
+  /**
+   * Without flags, the library has only the sample album, because all samples take seconds.
+   * The rate limits are off unless `limited` is set.
+   */
+  static async start(
+    nodes = 1,
+    flags = [`--library=${SAMPLES}/Music`],
+    settings = {},
+    { limited = false } = {},
+  ) {
+    const ports = await Promise.all([freePort(), freePort()])
+    const demo = new Demo(ports, nodes, limited ? flags : [...flags, NO_LIMITS], settings)
     await demo.run()
     return demo
   }

@@ -12,7 +12,7 @@ import { plays } from './screen'
 // Follows docs/START.md from its third part on. setup.spec.ts has the first two.
 
 const dir = mkdtempSync(join(tmpdir(), 'teleplay-first-evening-'))
-const node = new LoneNode(dir, { FFMPEG_PATH: 'off' }, ['--no-limits'])
+const node = new LoneNode(dir, { FFMPEG_PATH: 'off' })
 test.beforeAll(() => node.start())
 test.afterAll(async () => {
   await node.stop()

@@ -18,8 +18,8 @@ export class Household {
   ) {}
 
   /**
-   * Tests press faster than people, so the rate limits are off unless `limited` is set. The node has no ffmpeg
-   * unless `ffmpeg` is set, because it would try its encoder and examine each synthetic film.
+   * The node has no ffmpeg unless `ffmpeg` is set, because it would try its encoder and examine
+   * each synthetic film.
    */
   static async start({
     limited = false,
@@ -31,9 +31,10 @@ export class Household {
     const nothing = mkdtempSync(join(tmpdir(), 'teleplay-empty-'))
     const demo = await Demo.start(
       nodes,
-      [`--library=${nothing}`, `--profile=${profile}`, ...(limited ? [] : ['--no-limits'])],
+      [`--library=${nothing}`, `--profile=${profile}`],
       // The default number of pictures depends on how busy the machine is at the start.
       { ...(ffmpeg ? { CONVERT_PICTURES: '4' } : { FFMPEG_PATH: 'off' }), ...settings },
+      { limited },
     )
     rmSync(nothing, { recursive: true })
     return new Household(demo, await Person.logIn(demo, demo.ready.user))

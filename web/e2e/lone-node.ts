@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect } from '@playwright/test'
-import { freePort } from './demo'
+import { freePort, NO_LIMITS } from './demo'
 import { Person } from './household'
 
 interface Bot {
@@ -33,7 +33,6 @@ export class LoneNode {
   constructor(
     private readonly dir: string,
     private readonly moreSettings: Record<string, string> = {},
-    private readonly flags: string[] = [],
   ) {}
 
   get pid(): number {
@@ -137,7 +136,7 @@ export class LoneNode {
 
   /** Starts the node, and waits until it answers at this path. */
   async serve(path = '/ready'): Promise<void> {
-    const child = launch(this.dir, this.settings, ['serve', ...this.flags])
+    const child = this.launch(['serve'])
     child.stdout.resume()
     this.node = child
     await answers(this.url + path)
@@ -158,10 +157,11 @@ export class LoneNode {
   }
 }
 
-/** Starts the program with only these settings. */
+/** Starts the program with only these settings. A node gets no rate limits. */
 export function launch(cwd: string, env: Record<string, string>, args: string[]) {
   const program = join(import.meta.dirname, '../../bin/teleplay')
-  return spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  const all = args[0] === 'serve' ? [...args, NO_LIMITS] : args
+  return spawn(program, all, { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
 }
 
 /** Waits until a request to this address succeeds. */

@@ -13,11 +13,11 @@ import { plays } from './screen'
 
 const media = new Media()
 const films = new Films()
-const node = new LoneNode(
-  media.dir,
-  { NODE_NAME: 'nas', FFMPEG_PATH: 'off', CACHE_DISK_SIZE: '256MiB' },
-  ['--no-limits'],
-)
+const node = new LoneNode(media.dir, {
+  NODE_NAME: 'nas',
+  FFMPEG_PATH: 'off',
+  CACHE_DISK_SIZE: '256MiB',
+})
 test.beforeAll(() => node.start())
 test.afterAll(async () => {
   await node.stop()

@@ -9,7 +9,7 @@ import { LoneNode } from './lone-node'
 import { Media } from './media'
 
 const media = new Media()
-const node = new LoneNode(media.dir, { FFMPEG_PATH: 'off' }, ['--no-limits'])
+const node = new LoneNode(media.dir, { FFMPEG_PATH: 'off' })
 test.beforeAll(() => node.start())
 test.afterAll(async () => {
   await node.stop()

@@ -10,7 +10,7 @@ import { plays } from './screen'
 
 const films = new Films()
 const media = new Media()
-const node = new LoneNode(media.dir, { FFMPEG_PATH: 'off', FILL: 'off' }, ['--no-limits'])
+const node = new LoneNode(media.dir, { FFMPEG_PATH: 'off', FILL: 'off' })
 test.use({ locale: 'ru-RU' })
 test.beforeAll(() => node.start())
 test.afterAll(async () => {

@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline'
 import { expect, test } from '@playwright/test'
 import { check } from './axe'
 import { Films, freePort } from './demo'
-import { answers } from './lone-node'
+import { answers, launch } from './lone-node'
 import { plays } from './screen'
 
 interface Telegram {
@@ -37,16 +37,15 @@ async function kill(child: ChildProcess | undefined) {
 }
 
 /** Starts the program in the empty folder. */
-function launch(args: string[], env: Record<string, string>) {
-  const program = join(import.meta.dirname, '../../bin/teleplay')
-  const child = spawn(program, args, { cwd: dir, env, stdio: ['ignore', 'pipe', 'inherit'] })
+function run(args: string[], env: Record<string, string>) {
+  const child = launch(dir, env, args)
   running.push(child)
   return child
 }
 
 /** Starts the program, and returns what it prints up to a certain line. */
 async function start(args: string[], last: RegExp, env: Record<string, string> = {}) {
-  const child = launch(args, env)
+  const child = run(args, env)
   let text = ''
   for await (const line of createInterface(child.stdout)) {
     text += `${line}\n`
@@ -243,7 +242,7 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
   await test.step('the bot is deleted, and a new one asks for Start', async () => {
     await setRole(0, { revoked: true })
     await kill(running.pop())
-    launch(['serve'], { ...machine, TELEGRAM_BOT_TOKEN: bots[2].token })
+    run(['serve'], { ...machine, TELEGRAM_BOT_TOKEN: bots[2].token })
     const request = page.getByText('Press Start in @teleplay_helper2_bot')
     await answers(`${address}/ready`)
     await page.goto(address)

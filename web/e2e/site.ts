@@ -7,8 +7,6 @@ import { expect } from '@playwright/test'
 import { freePort } from './demo'
 import { answers, launch, LoneNode } from './lone-node'
 
-const FLAGS = ['--no-limits']
-
 /** A leader and a follower without a bot, which can both be restarted while their fake Telegram keeps running. */
 export class Site {
   private process?: ChildProcess
@@ -30,7 +28,7 @@ export class Site {
       CLUSTER_ADVERTISE: '127.0.0.1',
     }
     const own = { NODE_NAME: 'nas', CLUSTER_BIND: `127.0.0.1:${seed}` }
-    const leader = new LoneNode(dir, { ...common, ...own }, FLAGS)
+    const leader = new LoneNode(dir, { ...common, ...own })
     await leader.start()
     const follower = {
       ...common,
@@ -83,7 +81,7 @@ export class Site {
   }
 
   private async startFollower(): Promise<void> {
-    const child = launch(this.dir, this.follower, ['serve', ...FLAGS])
+    const child = launch(this.dir, this.follower, ['serve'])
     child.stdout.resume()
     this.process = child
     await answers(`${this.followerUrl}/health`)

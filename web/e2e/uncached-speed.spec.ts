@@ -28,7 +28,7 @@ let node: LoneNode
 test.beforeAll(async () => {
   // Without a disk cache, a restart leaves nothing of a film.
   const settings = { PATH: process.env.PATH ?? '', CACHE_DISK_SIZE: '0' }
-  node = new LoneNode(media.dir, settings, ['--no-limits'])
+  node = new LoneNode(media.dir, settings)
   await node.start()
 })
 test.afterAll(async () => {

@@ -27,7 +27,7 @@ async function logIn(page: Page, controlUrl: string) {
 }
 
 test('the tour, the library, the Server page, the bot and a television', async ({ page }) => {
-  const demo = await Demo.start(1, ['--tour', '--no-limits'])
+  const demo = await Demo.start(1, ['--tour'])
   const { url, control_url } = demo.ready
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
   const poster = (name: string) => page.getByRole('link', { name }).first()
