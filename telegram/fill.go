@@ -33,23 +33,20 @@ const (
 
 // filler sends the requests for the chunks with the urgency Fill. Pool.mu guards it.
 type filler struct {
-	pool         *Pool
-	window       flow.FillWindow
-	lastResponse time.Time                // when Telegram last sent file bytes, for any chunk
-	lastRequest  map[*botClient]time.Time // when each bot last sent a request for filling
-	pingLane     *lane                    // first lane of the bot and data centre of the last request; nil = there was none
-	pinging      bool                     // whether a ping is on its way
-	pingedAt     time.Time
-	viewerAt     time.Time // when filling last noticed a viewer
+	pool        *Pool
+	window      flow.FillWindow
+	lastRequest map[*botClient]time.Time // when each bot last sent a request for filling
+	pingLane    *lane                    // first lane of the bot and data centre of the last request; nil = there was none
+	pinging     bool                     // whether a ping is on its way
+	pingedAt    time.Time
+	viewerAt    time.Time // when filling last noticed a viewer
 }
 
 // request sends the next request for the wanted parts of j's chunk on one of the pool's candidates,
 // which must not be empty. It returns false if no request may be sent now.
 func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 	p := f.pool
-	if len(j.requests) == 0 { // a chunk may wait for its turn as long as Telegram responds
-		j.lastProgress = later(j.lastProgress, f.lastResponse)
-	}
+	p.waitForTurn(j)
 	limit := f.limit(now)
 	parts, unwatched := flow.FillParts(limit), f.unwatchedLimit(now)
 	if unwatched > 0 {
@@ -181,7 +178,6 @@ func (f *filler) ping(now time.Time) {
 
 // addResponse records that Telegram has sent the bytes of a request with any urgency.
 func (f *filler) addResponse(req *partRequest, now time.Time) {
-	f.lastResponse = now
 	if req.fills && !req.unwatched {
 		lasting := req.lane.fillResponses.AddResponse(now.Sub(req.sentAt), req.bytes, f.pool.lineRate.Rate(now), now)
 		f.window.AddResponse(lasting, req.sentAt, now)

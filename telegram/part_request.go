@@ -129,7 +129,7 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 	if err == nil {
 		p.noteResponse(req, now)
 		p.filler.addResponse(req, now)
-		p.lineRate.Add(req.bytes, now)
+		p.noteBytes(req, now)
 		req.doc.worked.Store(true)
 		p.hedger.Record(hedge.KeyOf(req.lane.dc, req.parts), now.Sub(req.sentAt))
 		if req.isHedge {

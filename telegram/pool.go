@@ -43,6 +43,8 @@ type Pool struct {
 	hedger          hedge.Policy
 	filler          filler
 	lineRate        flow.RateMeter
+	lastBytesAt     time.Time // when Telegram last sent file bytes, for any chunk
+	lateBytesAt     time.Time // when it last sent those of a request that had timed out
 	routes          map[int]*flow.Route
 	referenceLife   time.Duration // age at which file references are renewed, as learned at the time referenceLifeAt
 	referenceLifeAt time.Time     // when referenceLife was last learned from an expired file reference; zero = never

@@ -1,0 +1,75 @@
+package telegram_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/telegram/fake"
+)
+
+// TestASlowLineIsNotWasted: readers want more at once than the line delivers within the time limit
+// of a request.
+func TestASlowLineIsNotWasted(t *testing.T) {
+	needs.NoRaceDetector(t)
+	for name, c := range testVariants(map[string]struct {
+		line    int64
+		bots    int
+		readers int
+		urgency teleplay.Urgency
+	}{
+		"reading ahead":    {170_000, 1, 8, teleplay.ReadAhead},
+		"two players":      {170_000, 1, 2, teleplay.Urgent},
+		"three bots":       {500_000, 3, 2, teleplay.Urgent},
+		"a very slow line": {64_000, 1, 8, teleplay.ReadAhead},
+	}, "reading ahead", "two players") {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, fake.Options{Bots: 1 + c.bots, Network: withDownlink(c.line)}, func(t *testing.T, w *testTelegram) {
+				p := w.connectedPool(c.bots, nil)
+				load := w.startLoad(p, c.readers, c.urgency)
+				time.Sleep(time.Minute) // at first, the pool does not know the line
+				late, failed := p.Stats().TimedOut, load.errors.Load()
+				const chunks = 16
+				got := load.bytesIn(time.Duration(chunks*mib/c.line)*time.Second) / mib
+				late, failed = p.Stats().TimedOut-late, load.errors.Load()-failed
+				t.Logf("%d chunks have arrived and %d have failed; %d requests have timed out", got, failed, late)
+				// A request can still be late by chance, behind others on its lane. Without a limit, hundreds are.
+				if got < chunks-3 || late > 20 || failed > 0 {
+					t.Errorf("want at least %d chunks, no failure, and at most 20 timeouts", chunks-3)
+				}
+			})
+		})
+	}
+}
+
+// TestASlowServerIsNotTakenForASlowLine: if each response takes long, only many requests at once give a good rate.
+func TestASlowServerIsNotTakenForASlowLine(t *testing.T) {
+	needs.NoRaceDetector(t)
+	network := fake.Shape{RTT: 100 * time.Millisecond, Think: 3 * time.Second, Rate: 5e6}
+	inBubble(t, fake.Options{Bots: 2, Network: network}, func(t *testing.T, w *testTelegram) {
+		load := w.startLoad(w.connectedPool(1, nil), 8, teleplay.ReadAhead)
+		time.Sleep(30 * time.Second)
+		if rate := load.bytesIn(20*time.Second) / 20; rate < 1e6 {
+			t.Errorf("the download has %d bytes/s, want at least 1 MB/s", rate)
+		}
+	})
+}
+
+// TestTheLimitOfASlowLineGrowsWithTheLine: the limit is still on when the line becomes 18 times as fast.
+func TestTheLimitOfASlowLineGrowsWithTheLine(t *testing.T) {
+	needs.NoRaceDetector(t)
+	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(170_000)}, func(t *testing.T, w *testTelegram) {
+		p := w.connectedPool(1, nil)
+		load := w.startLoad(p, 2, teleplay.Urgent)
+		time.Sleep(30 * time.Second)
+		if p.Stats().TimedOut == 0 {
+			t.Fatal("no request has timed out, so the limit is not on")
+		}
+		w.control("PATCH", "/network", jsonObject{"default": jsonObject{"downlink": narrowLine}}, nil)
+		time.Sleep(4 * time.Second)
+		if rate := load.bytesIn(4*time.Second) / 4; rate < narrowLine*3/4 {
+			t.Errorf("the download has %d bytes/s, want at least 75 %% of %d", rate, narrowLine)
+		}
+	})
+}
