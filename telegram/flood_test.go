@@ -109,8 +109,9 @@ func TestAFloodHalvesTheLanes(t *testing.T) {
 			t.Errorf("the bot has %d connections after the flood error, want 4, half of those before", n)
 		}
 		waitWithin(t, time.Minute, "another lane", func() bool { return p.Stats().Lanes > 4 })
-		if d := time.Since(start); d < 30*time.Second || d > 31*time.Second {
-			t.Errorf("the bot opened its next connection %v after the flood error, want 30 s", d)
+		// The bot opens it with the next response, and 128 KiB take 1.6 s here.
+		if d := time.Since(start); d < 30*time.Second || d > 32*time.Second {
+			t.Errorf("the bot opened its next connection %v after the flood error, want 30 to 32 s", d)
 		}
 		l.stop()
 	})

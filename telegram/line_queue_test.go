@@ -56,6 +56,22 @@ func TestASlowServerIsNotTakenForASlowLine(t *testing.T) {
 	})
 }
 
+// TestSlowConnectionsAreNotTakenForASlowLine: requests time out here too, but each further lane adds to the rate.
+func TestSlowConnectionsAreNotTakenForASlowLine(t *testing.T) {
+	needs.NoRaceDetector(t)
+	const each = 80_000
+	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: each}}, func(t *testing.T, w *testTelegram) {
+		p := w.connectedPool(1, nil)
+		w.startLoad(p, 3, teleplay.Urgent)
+		time.Sleep(time.Minute)
+		s, rate := p.Stats(), p.LineRate()
+		t.Logf("%d bytes/s on %d lanes, after %d timeouts", rate, s.Lanes, s.TimedOut)
+		if rate < 6*each {
+			t.Errorf("want the rate of at least six lanes, %d bytes/s", 6*each)
+		}
+	})
+}
+
 // TestTheLimitOfASlowLineGrowsWithTheLine: the limit is still on when the line becomes 18 times as fast.
 func TestTheLimitOfASlowLineGrowsWithTheLine(t *testing.T) {
 	needs.NoRaceDetector(t)

@@ -102,16 +102,12 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 		return p.filler.request(j, wanted, now)
 	}
 	urgent, edge := u == teleplay.Urgent, u == teleplay.Urgent && j.plan.InLeadingEdge()
-	if !edge && len(p.candidates) > 0 && p.lineIsFull(u, now) {
-		p.waitForTurn(j)
-		return false
-	}
 	r, _ := j.plan.Next(wanted, len(p.candidates), p.idleLanes(now) > 1)
 	c, start, ok := p.fastest(r, edge, now, nil, nil)
-	if !ok {
+	if !ok || !edge && p.lineIsFull(u, now) {
 		if len(p.candidates) > 0 {
 			p.waitForTurn(j)
-			p.growLanes(u, now)
+			p.growLanes(u, now) // also if the line seems full, because each connection may be slow instead
 		}
 		p.handleNoCandidate(j, o, now)
 		return false
