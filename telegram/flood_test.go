@@ -108,10 +108,11 @@ func TestAFloodHalvesTheLanes(t *testing.T) {
 		if n := p.Stats().Lanes; n != 4 {
 			t.Errorf("the bot has %d connections after the flood error, want 4, half of those before", n)
 		}
+		// A bot opens a lane only when a response arrives. At the first rate, responses can be 1.6 s apart.
+		w.control("PATCH", "/network", jsonObject{"default": jsonObject{"rate": 400_000}}, nil)
 		waitWithin(t, time.Minute, "another lane", func() bool { return p.Stats().Lanes > 4 })
-		// The bot opens it with the next response, and 128 KiB take 1.6 s here.
-		if d := time.Since(start); d < 30*time.Second || d > 32*time.Second {
-			t.Errorf("the bot opened its next connection %v after the flood error, want 30 to 32 s", d)
+		if d := time.Since(start); d < 30*time.Second || d > 31*time.Second {
+			t.Errorf("the bot opened its next connection %v after the flood error, want 30 s", d)
 		}
 		l.stop()
 	})
