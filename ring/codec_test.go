@@ -56,16 +56,17 @@ func TestMetaSaysWhatANodeConverts(t *testing.T) {
 	}
 }
 
-// TestReleasedFormat checks that gossip messages are encoded exactly as in released versions, so
-// that nodes with different versions understand each other.
+// TestReleasedFormat checks that gossip messages are encoded exactly as in released versions. Nodes of all
+// protocols must see each other's leader.
 func TestReleasedFormat(t *testing.T) {
 	now := time.UnixMilli(1_800_000_000_000)
-	m := someMeta()
+	m, excluded := someMeta(), meta{excluded: true, weight: 6, protocol: 1}
 	s := gossipReport{number: 7, measuredAt: now.Add(-time.Second), lead: Leadership{Epoch: 12, Catalog: "a catalog"},
 		telegram: TelegramAccess{Lanes: 8, QueueTime: 300 * time.Millisecond, Blocked: []Blocked{{Bot: 8_000_000_000, Until: now.Add(30 * time.Second)}}}}
 	for _, c := range []struct{ got, want string }{
 		{hex.EncodeToString(m.encode()),
 			"01010203000000000000000000000000000000000000000000000000000000000004686f6d6507746865204e415317687474703a2f2f3139322e3136382e312e353a383030300676312e322e338b3e060201"},
+		{hex.EncodeToString(excluded.encode()), "01" + strings.Repeat("00", 32+7) + "808804"},
 		{hex.EncodeToString(s.encode(now)), "07e8070c096120636174616c6f6708ac020180a0d9e61db0ea01"},
 	} {
 		if c.got != c.want {

@@ -49,7 +49,7 @@ func (r *memberTable) withBots(match func(*memberRecord) bool) (list []string) {
 	defer r.mu.Unlock()
 	for id, n := range r.byID {
 		access := n.report.telegram
-		if n.present && !n.wrongLibrary && match(n) && (n.mayLead || access.Lanes > 0 || len(access.Blocked) > 0) {
+		if n.present && !r.isExcluded(n) && match(n) && (n.mayLead || access.Lanes > 0 || len(access.Blocked) > 0) {
 			list = append(list, string(id))
 		}
 	}

@@ -24,7 +24,10 @@ func (g delegate) NodeMeta(int) []byte { return g.members.ownMeta() }
 
 // AckPayload returns the data that this node adds to its answer to a ping: a hash of which node
 // owns which extents, as computed by this node.
-func (g delegate) AckPayload() []byte { return binary.BigEndian.AppendUint64(nil, g.Snapshot().Hash()) }
+func (g delegate) AckPayload() []byte {
+	hash, _ := g.RingAndEpoch()
+	return binary.BigEndian.AppendUint64(nil, hash)
+}
 
 // memberlist calls NotifyPingComplete when another node has answered a ping.
 func (g delegate) NotifyPingComplete(n *memberlist.Node, rtt time.Duration, payload []byte) {

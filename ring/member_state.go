@@ -31,6 +31,7 @@ type Member struct {
 	Site        string
 	URL         string // address at which browsers and apps reach the member
 	Build       string
+	Protocol    int
 	State       State
 	Since       time.Time // when the member joined or, if it is gone, when it left
 	Gossip      netip.AddrPort
@@ -53,8 +54,10 @@ type Member struct {
 	Converts       Converts
 	ScalesPhotos   bool // whether the node has vips
 	Programs       Programs
-	WrongLibrary   bool // see Ring.SetWrongLibrary
-	Drained        bool // whether the member has called Ring.Drain; it stays true when the member is gone
+	// Excluded says that the member has another protocol than this node, or has called Ring.SetExcluded. It then has neither
+	// a Weight nor TelegramAccess.
+	Excluded bool
+	Drained  bool // whether the member has called Ring.Drain; it stays true when the member is gone
 }
 
 // list returns all present members of the cluster and those that left in the last 10 minutes,
@@ -92,18 +95,21 @@ func (r *memberTable) list(now time.Time) []Member {
 			Peer:         netip.AddrPortFrom(n.gossipAddress.Addr(), n.peerPort),
 			Fingerprint:  n.fingerprint,
 			MayLead:      n.mayLead,
-			Weight:       int(n.usedWeight()),
+			Protocol:     n.protocol,
 			RingHash:     n.ringHash,
 			RTT:          n.rtt,
 			Leadership:   n.report.lead,
 			Converts:     n.converts,
 			ScalesPhotos: n.scalesPhotos,
 			Programs:     n.programs,
-			WrongLibrary: n.wrongLibrary,
+			Excluded:     r.isExcluded(n),
 			Drained:      n.draining || !n.present && n.report.drained,
 		}
-		if now.Sub(n.report.measuredAt) <= telegramTTL {
-			m.TelegramAccess = n.report.telegram
+		if !m.Excluded {
+			m.Weight = int(n.weight)
+			if now.Sub(n.report.measuredAt) <= telegramTTL {
+				m.TelegramAccess = n.report.telegram
+			}
 		}
 		if n.sameKeyLast.Sub(n.sameKeySince) >= sameKeyAfter && now.Sub(n.sameKeyLast) < forgetSameKey {
 			m.SameKeyAt = n.sameKeyAt

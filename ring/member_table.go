@@ -134,13 +134,13 @@ func (r *memberTable) ringMembers(now time.Time) (sites map[string][]ringMember,
 			}
 			continue
 		}
-		if n.placement != placement {
+		if n.placement != placement && !r.isExcluded(n) {
 			// All nodes use the default placement until all of them are configured for the same
 			// other placement, so that extents move only once while the nodes are restarted one by
 			// one.
 			placement = bounded.id
 		}
-		if n.usedWeight() == 0 || n.draining {
+		if n.weight == 0 || n.draining || r.isExcluded(n) {
 			n.ownsSince = time.Time{}
 			continue
 		}

@@ -7,6 +7,8 @@ const (
 	// maxMeta is the maximum size of an encoded meta in bytes. memberlist panics above 512 bytes,
 	// and later versions of this program need room for more fields.
 	maxMeta = 400
+	// protocolShift is the first bit of the protocol in the flags.
+	protocolShift = 16
 )
 
 // meta describes a node to all other nodes. It contains only what changes rarely, because after
@@ -23,7 +25,8 @@ type meta struct {
 	scalesPhotos      bool
 	programs          Programs
 	addresses         bool // see Ring.KnowsAddresses
-	wrongLibrary      bool
+	excluded          bool
+	protocol          int
 	fromZero          bool // see Ring.KnowsFromZero
 }
 
@@ -47,12 +50,30 @@ func (r *Ring) SetConverts(c Converts) { r.editMeta(func(m *meta) { m.converts =
 // SetScalesPhotos tells the other nodes that this node has vips.
 func (r *Ring) SetScalesPhotos() { r.editMeta(func(m *meta) { m.scalesPhotos = true }) }
 
-// SetWrongLibrary tells the other nodes whether this node belongs to another library than the leader. Such a node owns no extents.
-func (r *Ring) SetWrongLibrary(wrong bool) { r.editMeta(func(m *meta) { m.wrongLibrary = wrong }) }
+// SetExcluded tells the other nodes whether this node has another library or protocol than the leader. Such a node owns no extents.
+func (r *Ring) SetExcluded(excluded bool) { r.editMeta(func(m *meta) { m.excluded = excluded }) }
 
-// usedWeight returns the weight that counts now. It is also the one in gossip, so older nodes compute the same owners.
+// Protocol returns Options.Protocol.
+func (r *Ring) Protocol() int { return r.o.Protocol }
+
+// ProtocolOf returns the Options.Protocol of a member, and 0 for any other node.
+func (r *Ring) ProtocolOf(id NodeID) int {
+	r.members.mu.Lock()
+	defer r.members.mu.Unlock()
+	if n := r.members.byID[id]; n != nil {
+		return n.protocol
+	}
+	return 0
+}
+
+// isExcluded reports whether this node must not work with a member. The caller holds the lock.
+func (r *memberTable) isExcluded(n *memberRecord) bool {
+	return n.excluded || n.protocol != r.byID[r.self].protocol
+}
+
+// usedWeight returns the weight that counts now. It is also the one in gossip.
 func (m *meta) usedWeight() uint8 {
-	if m.wrongLibrary {
+	if m.excluded {
 		return 0
 	}
 	return m.weight
@@ -76,9 +97,9 @@ func (r *Ring) KnowsFromZero(node string) bool {
 }
 
 func (m *meta) encode() []byte {
-	flags, hasPrograms := uint64(0), m.programs != Programs{}
+	flags, hasPrograms := uint64(m.protocol)<<protocolShift, m.programs != Programs{}
 	c := m.converts
-	bits := []bool{m.mayLead, m.draining, c.Sound, c.Picture, c.ToneMap, m.scalesPhotos, hasPrograms, m.addresses, c.Songs, c.MP3, m.wrongLibrary, m.fromZero}
+	bits := []bool{m.mayLead, m.draining, c.Sound, c.Picture, c.ToneMap, m.scalesPhotos, hasPrograms, m.addresses, c.Songs, c.MP3, m.excluded, m.fromZero}
 	for bit, set := range bits {
 		if set {
 			flags |= 1 << bit
@@ -111,7 +132,8 @@ func decodeMeta(id NodeID, b []byte) (m meta, ok bool) {
 	m.peerPort, m.weight, m.placement = uint16(r.number()), uint8(min(r.number(), maxWeight)), uint8(r.number())
 	flags := r.number()
 	m.mayLead, m.draining, m.scalesPhotos, m.addresses = flags&1 != 0, flags&2 != 0, flags&32 != 0, flags&128 != 0
-	m.wrongLibrary, m.fromZero = flags&1024 != 0, flags&2048 != 0
+	m.excluded, m.fromZero = flags&1024 != 0, flags&2048 != 0
+	m.protocol = int(uint16(flags >> protocolShift))
 	if flags&4 != 0 {
 		m.converts = Converts{Sound: true, Picture: flags&8 != 0, ToneMap: flags&16 != 0, Speed: uint16(r.number())}
 		m.converts.Songs, m.converts.MP3 = flags&256 != 0, flags&512 != 0

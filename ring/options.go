@@ -38,6 +38,7 @@ type Options struct {
 	Name     string // display name of this node; the default is its id
 	URL      string // URL at which browsers and apps reach this node
 	Build    string // version of this program, for display
+	Protocol int    // members with another number own none of this node's extents, but may lead; at most 65535
 	PeerPort uint16 // port on which this node answers requests of other nodes; the default is the port after Bind's
 	MayLead  bool   // whether this node can become the leader, which needs the token of the main bot
 	// Placement is the method to choose the owners of extents: "consistent" (the default) or
@@ -105,7 +106,7 @@ func New(o Options) (*Ring, error) {
 	if err := m.check(); err != nil {
 		return nil, err
 	}
-	m.addresses, m.fromZero = true, true // after the check, because their byte must not make the settings of a running node too long
+	m.addresses, m.fromZero, m.protocol = true, true, o.Protocol // after the check, because their bytes must not make the settings of a running node too long
 	path := ""
 	if o.Dir != "" {
 		path = filepath.Join(o.Dir, peersFile)

@@ -178,7 +178,7 @@ func (r *Ring) Stats() Stats {
 			continue
 		}
 		s.Members++
-		if m.RingHash != 0 && m.RingHash != hash && m.Site == r.o.Site {
+		if m.RingHash != 0 && m.RingHash != hash && m.Site == r.o.Site && !m.Excluded {
 			s.OtherRing++
 		}
 	}

@@ -11,13 +11,16 @@ import (
 const syncInterval = 5 * time.Second
 
 // RingAndEpoch returns the hash of the owners of all extents, as this node has computed them, and
-// the highest leader epoch that this node knows.
+// the highest leader epoch that this node knows. The hash of an excluded node is 0, so that no node compares it.
 func (r *Ring) RingAndEpoch() (ring, epoch uint64) {
 	r.members.mu.Lock()
 	defer r.members.mu.Unlock()
 	epoch = r.members.maxEpoch
 	for _, n := range r.members.byID {
 		epoch = max(epoch, n.report.lead.Epoch)
+	}
+	if r.members.byID[r.members.self].excluded {
+		return 0, epoch
 	}
 	return r.Snapshot().Hash(), epoch
 }
@@ -47,7 +50,9 @@ func (r *memberTable) needsSync(f Fingerprint, ring, epoch, mine, known uint64, 
 	}
 	n.ringHash = ring
 	r.maxEpoch = max(r.maxEpoch, epoch)
-	differs := epoch > known || ring != mine && n.site == r.byID[r.self].site
+	self := r.byID[r.self]
+	sharesRing := n.site == self.site && !self.excluded && !r.isExcluded(n)
+	differs := epoch > known || (sharesRing && ring != mine)
 	if !differs || now.Sub(r.lastSync) < syncInterval {
 		return address, false
 	}

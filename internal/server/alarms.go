@@ -67,13 +67,17 @@ func (o observation) isCovered(kind string) bool {
 		return o.isChannelLost()
 	case "backup", "old_key", "channel_size", AlarmAutoDelete:
 		return o.isChannelLost() || o.channel.Problem == posts.NotInStorage
+	case "views":
+		return o.otherVersion != "" || o.wrongLibrary != ""
 	}
 	return false
 }
 
 // isHeld reports whether an alarm stays for alarmHold. The advice about a channel would mislead after a move or a restore.
 func isHeld(kind string) bool {
-	endAtOnce := []string{AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmUnreachable, alarmHTTPS}
+	endAtOnce := []string{
+		AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmOtherVersion, AlarmUnreachable, alarmHTTPS,
+	}
 	return !slices.Contains(endAtOnce, kind)
 }
 
@@ -155,6 +159,7 @@ var alarmRules = []alarmRule{
 		return ""
 	}},
 	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
+	{AlarmOtherVersion, 0, func(now, _ observation) string { return now.otherVersion }},
 	{AlarmUnreachable, 0, func(now, _ observation) string { return now.unreachable }},
 	{AlarmStalls, 0, func(now, _ observation) string { return now.stalls }},
 	{"old_settings", 0, func(now, _ observation) string { return now.oldSettings }},

@@ -86,10 +86,11 @@ func TestAlarms(t *testing.T) {
 			g.rings[1].SetLeadership(ring.Leadership{Epoch: 2, Catalog: "b"})
 		}, 0, 5, "DATABASE_URL"},
 		"wrong_library": {func(g *gossipNodes, s *observation, _ int) {
-			library := libraryIdentity{cluster: &cluster{ring: g.rings[0]}}
-			library.open(&config.Settings{Channel: -1001})
-			library.noteLeader(-1002)
-			s.wrongLibrary = library.problem()
+			c := &cluster{ring: g.rings[0]}
+			c.gate.cluster, c.library.cluster = c, c
+			c.library.open(&config.Settings{Channel: -1001})
+			c.library.noteLeader(-1002)
+			s.wrongLibrary = c.library.problem()
 		}, 0, 1, "TELEGRAM_STORAGE_CHANNEL_ID=-1002"},
 		"sums": {func(g *gossipNodes, s *observation, _ int) {
 			s.wireStats.Peers = []peer.PeerStats{{Node: string(g.ids[1].ID()), Blocks: 1}}

@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"net"
 	"net/netip"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -42,6 +41,7 @@ type cluster struct {
 	inventory atomic.Pointer[inventory.Index] // the inventory is nil while this node is starting
 	stop      context.CancelCauseFunc         // stops this node as the signal SIGTERM does; see apiparts.ErrRestart
 
+	gate     gate
 	handover handover
 	hold     evictionHold
 	https    automaticHTTPS
@@ -69,7 +69,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster, c.converts.cluster = c, c, c, c, c
 	c.backups = &homecopy.Leader{Dir: homecopy.In(string(s.DataDir)), Node: s.Name(), State: c.backupState}
 	c.storage.cluster, c.storage.changed = c, make(chan struct{}, 1)
-	c.hold.cluster, c.library.cluster, c.removed.cluster, c.unreachable.cluster = c, c, c, c
+	c.gate.cluster, c.hold.cluster, c.library.cluster, c.removed.cluster, c.unreachable.cluster = c, c, c, c, c
 	c.machines.cluster, c.machines.settings = c, *s
 	c.https.open(c, *s, network)
 	if s.ClusterSecret == "" {
@@ -102,6 +102,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 		Name:      s.Name(),
 		URL:       s.URL(),
 		Build:     version,
+		Protocol:  teleplay.Protocol,
 		MayLead:   s.BotToken != "",
 		Placement: string(s.RingPlacement),
 		Announce:  announcement(s),
@@ -116,7 +117,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 		GetChunk: c.shareChunk,
 		IsFar:    func(node string) bool { return c.siteOf(node) != c.machines.settings.Site },
 		Posts:    &c.posts.book,
-		Library:  &c.library,
+		Gate:     &c.gate,
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.ring.Snapshot().Owners(id)
@@ -160,6 +161,8 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 		Guests:  c.machines.handleGuest,
 		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},
 		API:     api.ForwardedHandler(c.api), Grace: requestGrace, Dial: network.Dial, Log: log,
+
+		OtherProtocolAPI: api.RefusingHandler(c.api, c.gate.refusalFor),
 	})
 	return c, nil
 }
@@ -199,6 +202,7 @@ func (c *cluster) run(ctx context.Context) error {
 	failed := make(chan error, 2)
 	tasks.Go(func() { failed <- withName("cluster", c.ring.Run(ctx)) })
 	tasks.Go(func() { failed <- withName("port for other nodes", c.wire.Run(ctx, c.listener)) })
+	tasks.Go(func() { c.gate.run(ctx) })
 	tasks.Go(func() { c.fetchBackups(ctx) })
 	tasks.Go(func() { c.unreachable.run(ctx) })
 	tasks.Go(func() { c.posts.reportMissing(ctx) })
@@ -228,7 +232,7 @@ func (c *cluster) addPeers(o api.Options) api.Options {
 	if c.ring != nil {
 		o.Peers = &api.Peers{
 			Leader: c.leader, Forward: c.wire.Forward, Call: c.wire.Call, Others: c.otherNodes,
-			CheckLibrary: c.library.check, SiteOf: c.siteOf,
+			CheckServing: c.gate.check, SiteOf: c.siteOf,
 		}
 		o.Grace, o.Drain = streamGrace, c.drain
 	}
@@ -368,7 +372,7 @@ func (c *cluster) drain(ctx context.Context, node string) error {
 		c.stop(nil)
 		return nil
 	}
-	if !slices.ContainsFunc(c.ring.Members(), func(m ring.Member) bool { return string(m.ID) == node && m.State != ring.Gone }) {
+	if !c.isRunning(node) {
 		return teleplay.Fail(teleplay.ErrNotFound, "", "There is no running node with this id.")
 	}
 	if err := c.call(ctx, node, "drain", struct{}{}, nil); err != nil {

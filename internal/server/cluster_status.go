@@ -25,7 +25,8 @@ import (
 // status of the cluster shows only what gossip says about that node.
 const reportTimeout = time.Second
 
-// nodeReport is what a node reports about itself to other nodes.
+// nodeReport is what a node reports about itself to other nodes. Nodes of all protocols read it, so a field never changes
+// its name or type.
 type nodeReport struct {
 	api.Node
 	Views    clusterView `json:"views"`
@@ -68,11 +69,15 @@ func (m *monitor) report(ctx context.Context) nodeReport {
 
 // handleStatus answers another node that asks for the status report of this node.
 func (c *cluster) handleStatus(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) {
-	mon := c.monitor.Load()
-	if mon == nil {
-		return nil, errStarting
+	if mon := c.monitor.Load(); mon != nil {
+		return json.Marshal(mon.report(ctx))
 	}
-	return json.Marshal(mon.report(ctx))
+	if text := c.gate.problem(); text != "" { // this node waits for settings that its leader does not give it
+		since := api.Time{Time: c.member(c.self).Since}
+		alarm := api.Alarm{Kind: AlarmOtherVersion, Text: text, Since: since}
+		return json.Marshal(nodeReport{Node: api.Node{Started: since, Bots: []api.Bot{}, Alarms: []api.Alarm{alarm}}})
+	}
+	return nil, errStarting
 }
 
 // clusterStatus returns the status of the cluster as this node sees it. It asks the other nodes for
@@ -101,6 +106,9 @@ func (m *monitor) clusterStatus(ctx context.Context) api.Status {
 		view := clusterView{Ring: cmp.Or(member.RingHash, own.Views.Ring), Epoch: own.Views.Epoch}
 		if r := reports[i]; r != nil {
 			n.Node, view = &r.Node, r.Views
+			if member.Protocol != members[0].Protocol { // its alarms would repeat the leader's or this node's, or name consequences
+				n.Alarms = []api.Alarm{}
+			}
 			if n.Leads {
 				s.Database, s.Jobs = r.Database, r.Jobs
 				if r.Lease > 0 {
@@ -108,7 +116,8 @@ func (m *monitor) clusterStatus(ctx context.Context) api.Status {
 				}
 			}
 		}
-		n.Agrees = view.matches(own.Views, member.Site == members[0].Site) && member.WrongLibrary == members[0].WrongLibrary
+		isAlike := member.Protocol == members[0].Protocol && member.Excluded == members[0].Excluded
+		n.Agrees = isAlike && view.matches(own.Views, member.Site == members[0].Site)
 		if member.State != ring.Gone {
 			s.Cluster.Here++
 			s.Cluster.Agree = s.Cluster.Agree && n.Agrees
@@ -158,7 +167,7 @@ func (c *cluster) members(name, url string) []ring.Member {
 // clientNodes returns the nodes of the cluster in the form in which the API sends them to clients.
 func (m *monitor) clientNodes() (list []api.Member) {
 	for i, member := range m.cluster.members(m.name, m.url) {
-		if i == 0 || !member.WrongLibrary {
+		if i == 0 || !member.Excluded {
 			list = append(list, apiMember(member))
 		}
 	}

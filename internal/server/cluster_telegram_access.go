@@ -32,7 +32,7 @@ func (c *cluster) announceTelegramAccess(ctx context.Context, pool *telegram.Poo
 			}
 		}
 		access := telegramAccess(pool.Status(), time.Now())
-		if c.library.IsWrong() { // no node may count on its bots, or hand it the lead
+		if c.gate.IsExcluded() { // no node may count on its bots, or hand it the lead
 			access = ring.TelegramAccess{}
 		}
 		if now := access.Lanes > 0; now != able || time.Since(announced) >= accessInterval {

@@ -27,7 +27,7 @@ const (
 // evictionHold stops the eviction from this node's disk while a storage channel may be lost. A node cannot tell which
 // of its chunks complete a file, so it holds all of them; new chunks that find no room only pass through the memory.
 //
-// A hold begins when the node starts, and when the bots of any node are refused. Only the leader ends it.
+// A hold begins when the node starts, and when the bots of any node are refused. Only the leader ends it. An excluded node holds too.
 type evictionHold struct {
 	cluster *cluster
 	pool    *telegram.Pool // set by open
@@ -53,7 +53,7 @@ func (h *evictionHold) isOn() bool {
 	refused := haveLostStorage(h.pool.Status())
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return !h.safe || refused && !h.reported
+	return !h.safe || (refused && !h.reported) || h.cluster.gate.IsExcluded()
 }
 
 // run follows this node's bots and the leader until ctx ends.

@@ -16,7 +16,7 @@ import (
 func (c *cluster) openInventory(s *config.Settings, disk *cache.Disk) *inventory.Index {
 	o := inventory.Options{Self: inventory.Member{ID: c.self, Name: s.Name(), Site: s.Site}, Disk: disk, KeepSize: s.KeepLimit(), Log: c.log}
 	if c.ring != nil {
-		o.Members = c.runningMembers
+		o.Members, o.IsAlive = c.runningMembers, c.isRunning
 		o.Call = func(ctx context.Context, node string, body []byte) ([]byte, error) {
 			return c.wire.Call(ctx, node, "inventory", body)
 		}

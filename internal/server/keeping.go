@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"path/filepath"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -14,7 +13,6 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/node"
-	"github.com/teleplay/teleplay/ring"
 )
 
 // keepCalls passes the planner's orders to the workers of this node and of the others.
@@ -55,9 +53,7 @@ func (k *keepCalls) plannerOptions(s *config.Settings, index *inventory.Index) k
 	if r := k.cluster.ring; r != nil {
 		o.Owner = func(site string, id teleplay.ChunkID) string { return string(r.Snapshot().OwnerAt(site, id)) }
 		o.KnowsAddresses, o.Silent, o.Spares = r.KnowsAddresses, k.cluster.silentAt, true
-		o.Fills = func(node string) bool {
-			return slices.ContainsFunc(r.Members(), func(m ring.Member) bool { return string(m.ID) == node && m.Weight > 0 })
-		}
+		o.Fills = func(node string) bool { return k.cluster.member(node).Weight > 0 }
 	}
 	return o
 }

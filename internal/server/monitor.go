@@ -48,6 +48,7 @@ type observation struct {
 	// and the leader; empty = no difference is known.
 	differentSettings []string
 	wrongLibrary      string // see libraryIdentity.problem
+	otherVersion      string // see gate.problem
 	unreachable       string // see unreachableNodes.problem
 	stalls            string // see playing.Tracker.Problem
 	https             string // see certificates.Service.Problem
@@ -108,6 +109,7 @@ func (m *monitor) observe() (s observation) {
 		id, lead, _ := m.cluster.ring.Leader()
 		s.leader = currentLeader{string(id), lead.Epoch}
 		s.wrongLibrary, s.unreachable = m.cluster.library.problem(), m.cluster.unreachable.problem()
+		s.otherVersion = m.cluster.gate.problem()
 		if t := m.cluster.trial; t != nil {
 			s.oldSettings = t.leaderValues.problem()
 		}

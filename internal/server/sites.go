@@ -9,14 +9,7 @@ import (
 )
 
 // siteOf implements api.Peers.SiteOf.
-func (c *cluster) siteOf(node string) string {
-	for _, m := range c.ring.Members() {
-		if string(m.ID) == node {
-			return m.Site
-		}
-	}
-	return ""
-}
+func (c *cluster) siteOf(node string) string { return c.member(node).Site }
 
 // siteURL returns where browsers reach a running node of another site, or "". It is the same node as long as that one
 // runs, because a browser is logged in for each address by itself.

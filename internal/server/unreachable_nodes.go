@@ -100,7 +100,7 @@ func (c *cluster) inventoryOf(id ring.NodeID) inventory.Node {
 // silentAt implements keep.Options.Silent.
 func (c *cluster) silentAt(site string) string {
 	for _, m := range c.members("", "")[1:] {
-		if n := c.inventoryOf(m.ID); m.Site == site && !m.WrongLibrary && !n.Present && !n.HasInventory {
+		if n := c.inventoryOf(m.ID); m.Site == site && !m.Excluded && !n.Present && !n.HasInventory {
 			return m.Name
 		}
 	}

@@ -59,8 +59,8 @@ type Peers struct {
 	Call func(ctx context.Context, node, name string, body []byte) ([]byte, error)
 	// Others returns the IDs of the other running nodes. If it is nil, they learn of changed profiles up to 20 s later.
 	Others func() []string
-	// CheckLibrary fails while the leader has another library than this node. Clients then get its error.
-	CheckLibrary func() error
+	// CheckServing fails while the leader has another protocol or library than this node. Clients then get its error.
+	CheckServing func() error
 	// SiteOf returns the site of the node with this ID, or "". If it is nil, nodes of different sites need different URLs.
 	SiteOf func(node string) string
 }
@@ -73,12 +73,12 @@ func (p *Peers) siteOf(node string) string {
 	return p.SiteOf(node)
 }
 
-// checkLibrary calls CheckLibrary if it is set. p may be nil.
-func (p *Peers) checkLibrary() error {
-	if p == nil || p.CheckLibrary == nil {
+// checkServing calls CheckServing if it is set. p may be nil.
+func (p *Peers) checkServing() error {
+	if p == nil || p.CheckServing == nil {
 		return nil
 	}
-	return p.CheckLibrary()
+	return p.CheckServing()
 }
 
 // callOthers sends all other nodes a call without a body, and waits until they have answered or ctx ends. It ignores
@@ -105,7 +105,7 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 		}
 		return err
 	}
-	if err := a.o.Peers.checkLibrary(); err != nil {
+	if err := a.o.Peers.checkServing(); err != nil {
 		return err
 	}
 	if q.route.fileID != nil {
@@ -227,7 +227,7 @@ func (a *API) tryForward(ctx context.Context, q *request, client string) error {
 	if a.leader.Load() != nil {
 		return errThisNodeLeads
 	}
-	if err := a.o.Peers.checkLibrary(); err != nil {
+	if err := a.o.Peers.checkServing(); err != nil {
 		return err
 	}
 	node, ok := a.currentLeader()
@@ -287,7 +287,7 @@ func (a *API) callLeader(ctx context.Context, name string, body []byte, response
 // checkLeader returns an error if no node of the cluster leads this node's library now.
 func (a *API) checkLeader(context.Context) error {
 	if _, ok := a.currentLeader(); ok || a.leader.Load() != nil {
-		return a.o.Peers.checkLibrary()
+		return a.o.Peers.checkServing()
 	}
 	return errNoLeader
 }

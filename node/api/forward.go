@@ -188,6 +188,7 @@ type forwardedClient struct {
 	// older version forwarded the request.
 	origin   string
 	grantKey string // ID of the keys with which the leader must encrypt a ticket for the node that forwarded the request; "" = that node wants no ticket
+	refusal  error  // the answer to each request; see RefusingHandler
 }
 
 // forwardedClientKey is the key under which a request from another node stores its forwardedClient.
@@ -204,6 +205,11 @@ func (q *request) forwardedClient() (forwardedClient, bool) {
 // say about the client. If this node does not lead, the status of the response is 421. current
 // returns this node's API, or nil if the API has not started yet; the status is then 421 too.
 func ForwardedHandler(current func() *API) fasthttp.RequestHandler {
+	return RefusingHandler(current, func(string) error { return nil })
+}
+
+// RefusingHandler is a ForwardedHandler that answers with the error that refusal returns for the ID of the other node.
+func RefusingHandler(current func() *API, refusal func(node string) error) fasthttp.RequestHandler {
 	return func(rc *fasthttp.RequestCtx) {
 		a := current()
 		if a == nil {
@@ -212,10 +218,12 @@ func ForwardedHandler(current func() *API) fasthttp.RequestHandler {
 		}
 		scheme, rest, _ := strings.Cut(string(rc.Request.Header.Peek(headerClient)), " ")
 		address, node, _ := strings.Cut(rest, " ")
+		sender := string(rc.Request.Header.Peek(headerNode))
 		c := forwardedClient{
+			refusal:  refusal(sender),
 			https:    scheme == "https",
 			nodeURL:  node,
-			site:     a.o.Peers.siteOf(string(rc.Request.Header.Peek(headerNode))),
+			site:     a.o.Peers.siteOf(sender),
 			origin:   string(rc.Request.Header.Peek(headerOrigin)),
 			grantKey: string(rc.Request.Header.Peek(headerGrant)),
 		}

@@ -49,9 +49,9 @@ func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 			defer cancel()
 		}
 		err = a.recoverPanic(ctx, q)
-		_, forwarded := q.forwardedClient()
+		client, forwarded := q.forwardedClient()
 		switch {
-		case err != nil && forwarded && a.notLeading(q, err):
+		case err != nil && forwarded && client.refusal == nil && a.notLeading(q, err):
 			rc.SetStatusCode(fasthttp.StatusMisdirectedRequest)
 		case errors.Is(err, errClientGone) && forwarded:
 			// The connection to the node that forwarded the request stays open; that node closes its own connection to the
@@ -102,7 +102,13 @@ func (a *API) recoverPanic(ctx context.Context, q *request) (err error) {
 // Otherwise it calls serveAsFollower. If another node forwarded the request to this node, which
 // does not lead, dispatch returns errNoLeader, so that no request is forwarded twice.
 func (a *API) dispatch(ctx context.Context, q *request) error {
-	_, forwarded := q.forwardedClient()
+	client, forwarded := q.forwardedClient()
+	if client.refusal != nil {
+		if q.route.auth == authRefresh {
+			return errClientGone
+		}
+		return client.refusal
+	}
 	// Routes with these rules do not need the library, so they also work while no node leads.
 	if rule := q.route.auth; rule == authUnlimited || rule == authUserAnyNode {
 		return a.authorize(ctx, q)

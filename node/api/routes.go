@@ -287,7 +287,7 @@ func (a *API) handler() fasthttp.RequestHandler {
 	other := func(h handler) fasthttp.RequestHandler {
 		return a.responses.count("", "", a.handleRequest(&route{auth: authUnlimited, effect: Reads, handle: h}))
 	}
-	web := &webApp{files: a.o.Web, styleHashes: a.o.StyleHashes, members: a.o.Members, automatic: a.o.HTTPS}
+	web := &webApp{files: a.o.Web, styleHashes: a.o.StyleHashes, members: a.o.Members, automatic: a.o.HTTPS, checkServing: a.o.Peers.checkServing}
 	r.NotFound = other(web.serveWebApp)
 	r.MethodNotAllowed = other(notAllowed)
 	r.GlobalOPTIONS = other(func(_ context.Context, q *request) error {

@@ -20,11 +20,12 @@ import (
 
 // webApp serves the files of the web app.
 type webApp struct {
-	files       fs.FS
-	styleHashes []string
-	members     func() []Member
-	automatic   apiparts.HTTPS
-	compressed  sync.Map // for the name of an asset, a func() []byte that compresses it once
+	files        fs.FS
+	styleHashes  []string
+	members      func() []Member
+	automatic    apiparts.HTTPS
+	checkServing func() error // see Peers.CheckServing
+	compressed   sync.Map     // for the name of an asset, a func() []byte that compresses it once
 }
 
 // serveWebApp handles requests for paths that belong to no route of the API. For a path below /api
@@ -65,6 +66,10 @@ func (w *webApp) serveWebApp(_ context.Context, q *request) error {
 	}
 	if !strings.Contains(name, "/") && path.Ext(name) != ".html" && filetype.OfWebApp(name) != "" {
 		return errNotFound // browsers guess names such as favicon.ico, and would take the page for that file
+	}
+	if err := w.checkServing(); err != nil { // the app could not even log in
+		q.Response.Header.Set("Retry-After", "10")
+		return writeLinkPage(q, 503, "excluded", detailText(err))
 	}
 	b, err := fs.ReadFile(w.files, "index.html")
 	if err != nil {

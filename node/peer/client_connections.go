@@ -87,7 +87,7 @@ func (p *peer) roundTrip(ctx context.Context, patient bool, readTimeout time.Dur
 	if patient {
 		timeout = dialTimeout
 	}
-	if err := p.wire.nameLibrary(req); err != nil {
+	if err := p.wire.passGate(p.node, req); err != nil {
 		return nil, err
 	}
 	req.Header.Set(headerHop, "1")

@@ -104,9 +104,9 @@ func (b *forwardedBody) Close() error {
 }
 
 // serveForwarded handles a client's request that another node has forwarded to this node: it passes
-// the request to the API, with the original path.
-func (w *Wire) serveForwarded(rc *fasthttp.RequestCtx) {
-	if w.o.API == nil {
+// the request to api, with the original path.
+func (w *Wire) serveForwarded(rc *fasthttp.RequestCtx, c *serverConn, api fasthttp.RequestHandler) {
+	if api == nil {
 		writeError(rc, errNotLeader)
 		return
 	}
@@ -116,7 +116,9 @@ func (w *Wire) serveForwarded(rc *fasthttp.RequestCtx) {
 		return
 	}
 	rc.Request.SetRequestURI(strings.TrimPrefix(string(uri), "/"+otherPaths))
-	w.o.API(rc)
+	rc.Request.Header.Set(headerNode, c.peerID)
+	api(rc)
+	c.lingers.Store(rc.Response.ConnectionClose())
 }
 
 // otherPaths is put before a client's path that is not below /api/, so that it names no call between nodes.

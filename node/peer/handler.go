@@ -81,8 +81,8 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 		return
 	}
 	forwarded := bytes.HasPrefix(path, []byte("api/")) || bytes.HasPrefix(path, []byte(otherPaths+"/"))
-	if !w.admitsLibrary(&rc.Request, path) {
-		refuseLibrary(rc, c, forwarded)
+	if !w.admits(c.peerID, &rc.Request, path) {
+		w.refuse(rc, c, forwarded)
 		return
 	}
 	if rest, ok := bytes.CutPrefix(path, []byte("chunks/")); ok && (rc.IsGet() || rc.IsHead()) {
@@ -90,9 +90,7 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 		return
 	}
 	if forwarded {
-		rc.Request.Header.Set(headerNode, c.peerID)
-		w.serveForwarded(rc)
-		c.lingers.Store(rc.Response.ConnectionClose())
+		w.serveForwarded(rc, c, w.o.API)
 		return
 	}
 	if handler := w.o.Streams[string(path)]; handler != nil {

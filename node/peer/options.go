@@ -40,8 +40,8 @@ type Options struct {
 	// Posts gives the addresses that this node sends with its requests for chunks, and gets those that other nodes
 	// send. It may be nil.
 	Posts postBook
-	// Library keeps the nodes of different libraries apart. nil = this node works with all nodes.
-	Library libraryBorder
+	// Gate keeps nodes with different protocols or libraries apart. nil = this node works with all nodes.
+	Gate gate
 
 	// RingAndEpoch returns the hash of this node's ring and the highest leader epoch that this node
 	// knows. If the function is not set, both count as 0.
@@ -60,6 +60,8 @@ type Options struct {
 	// API handles clients' requests that other nodes forward. The header Tp-Client contains what
 	// the other node has passed to Forward as client. nil = forwarded requests are refused.
 	API fasthttp.RequestHandler
+	// OtherProtocolAPI replaces API for a node with another protocol, which passes the answer on to its client.
+	OtherProtocolAPI fasthttp.RequestHandler
 
 	// Grace is how long running responses to other nodes may take to finish after Run's context has
 	// ended. The default is 30 s.

@@ -75,6 +75,7 @@ const (
 	headerRing     = "Tp-Ring"     // in requests and responses: hash of the sender's ring, in hex
 	headerEpoch    = "Tp-Epoch"    // in requests and responses: highest leader epoch that the sender knows
 	headerHop      = "Tp-Hop"      // in requests: always 1; nodes refuse other values
+	headerProtocol = "Tp-Protocol" // in requests: the sender's teleplay.Protocol
 	headerLibrary  = "Tp-Library"  // in requests: the first storage channel of the sender's library; 0 = it has none yet
 	headerUrgency  = "Tp-Urgency"  // in requests for chunks: how urgent the chunks are, as a teleplay.Urgency, at most HandOver
 	headerFill     = "Tp-Fill"     // in requests for chunks: 1 = the urgency is Fill, which older nodes would refuse in Tp-Urgency

@@ -1,11 +1,15 @@
 package migrations
 
 import (
+	"fmt"
+	"io/fs"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/pressly/goose/v3"
+
+	"github.com/teleplay/teleplay"
 )
 
 // PostgreSQL cancels a statement of TelePlay after 2 s. If creating an index in a large library
@@ -27,6 +31,16 @@ func TestIndexMigrationsHaveNoTimeout(t *testing.T) {
 	}
 	if !existingTables["files"] {
 		t.Fatal("found no migration that creates the table with the name files")
+	}
+}
+
+// Otherwise a standby with the former protocol could take the lease, and lead nodes that refuse it.
+func TestEachProtocolHasAMigration(t *testing.T) {
+	for protocol := 1; protocol <= teleplay.Protocol; protocol++ {
+		pattern := fmt.Sprintf("*_protocol_%d.sql", protocol)
+		if names, _ := fs.Glob(files, pattern); len(names) != 1 {
+			t.Errorf("the migrations %s are %v: add one, even an empty one", pattern, names)
+		}
 	}
 }
 

@@ -147,6 +147,25 @@ func TestAbsentNodesAreRemembered(t *testing.T) {
 	})
 }
 
+// A node with another version runs, but is no member.
+func TestARunningNodeIsNeverForgotten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t)
+		c.excluded = "cabin"
+		a, cabin := c.start("a", nil), c.start("cabin", nil)
+		cabin.put(id(7, 0), teleplay.ClassKept)
+		wait(time.Second)
+		cabin.leave()
+		wait(40 * 24 * time.Hour)
+		want(t, "kept chunks after 40 days", a.Kept("cabin"), id(7, 0))
+		a.leave()
+		c.excluded = ""
+		a = c.start("a", nil)
+		wait(24 * time.Hour)
+		want(t, "kept chunks while both machines are upgraded", a.Kept("cabin"), id(7, 0))
+	})
+}
+
 // TestAnEndedAbsenceIsForgotten: the file is written during a long absence, because a third node keeps a
 // new chunk. After the absent node has come back, a restart does not count that absence.
 func TestAnEndedAbsenceIsForgotten(t *testing.T) {

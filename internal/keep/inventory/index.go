@@ -51,6 +51,8 @@ type Options struct {
 	// Members returns the running nodes, and a channel that is closed when they change. nil = this
 	// node has no cluster, and Call and File are not used.
 	Members func() ([]Member, <-chan struct{})
+	// IsAlive reports whether a node runs, also one that Members leaves out. nil = only the members run.
+	IsAlive func(node string) bool
 	// Call returns what Index.Handle of another node returns for body. It fails with ErrNotFound if
 	// that node has an older version.
 	Call func(ctx context.Context, node string, body []byte) ([]byte, error)

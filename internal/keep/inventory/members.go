@@ -100,6 +100,9 @@ func (x *Index) setMembers(members []Member) {
 		changed = changed || n.running
 		n.setPresent(false)
 		n.running, n.Pending, n.Draining = false, false, false
+		if n.now().Absent > forgetAfter/2 && x.o.IsAlive != nil && x.o.IsAlive(n.ID) {
+			n.Absent, n.absentSince = forgetAfter/2, time.Now() // it keeps its chunks, also while it restarts for an upgrade
+		}
 		expired := n.removed || n.now().Absent > forgetAfter
 		x.unsaved, changed = x.unsaved || expired, changed || expired
 		return expired || !n.chunks.hasKept()

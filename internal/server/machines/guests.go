@@ -20,6 +20,7 @@ func (s *Service) AnswerGuest(ctx context.Context, body []byte) ([]byte, error) 
 	} else if err != nil {
 		return nil, err
 	}
+	a.Protocol = teleplay.Protocol
 	return json.Marshal(a)
 }
 
@@ -30,6 +31,9 @@ func (s *Service) answerGuest(ctx context.Context, body []byte) (a invitation.An
 	}
 	if a.Site, err = s.o.Catalog.CheckInvitation(ctx, r.Token.Hash(s.o.Secret), false); err != nil {
 		return a, err
+	}
+	if refusal := invitation.CheckProtocols(r.Protocol, teleplay.Protocol); refusal != "" {
+		return a, conflict("", "%s", refusal)
 	}
 	settings, err := s.o.Cluster.SettingsFor(r.Address.Addr())
 	if err != nil {

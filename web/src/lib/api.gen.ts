@@ -1837,6 +1837,7 @@ export interface Schemas {
         | 'hops'
         | 'catalogs'
         | 'wrong_library'
+        | 'other_version'
         | 'unreachable'
         | 'sums'
         | 'renewals'

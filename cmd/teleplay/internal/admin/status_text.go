@@ -159,7 +159,9 @@ var spacesAtEnd = regexp.MustCompile(`(?m) +$`)
 
 func clusterSummary(c api.ClusterStatus, nodes []api.NodeStatus) string {
 	switch {
-	case !c.Agree && slices.ContainsFunc(nodes, hasWrongLibrary):
+	case !c.Agree && hasAlarm(nodes, server.AlarmOtherVersion):
+		return "The nodes have different versions of TelePlay."
+	case !c.Agree && hasAlarm(nodes, server.AlarmWrongLibrary):
 		return "The nodes belong to different libraries."
 	case c.Known == 1:
 		return "This is the only node."
@@ -171,8 +173,10 @@ func clusterSummary(c api.ClusterStatus, nodes []api.NodeStatus) string {
 	return fmt.Sprintf("All %d nodes agree about the cluster.", c.Known)
 }
 
-func hasWrongLibrary(n api.NodeStatus) bool {
-	return n.Node != nil && slices.ContainsFunc(n.Alarms, func(a api.Alarm) bool { return a.Kind == server.AlarmWrongLibrary })
+func hasAlarm(nodes []api.NodeStatus, kind string) bool {
+	return slices.ContainsFunc(nodes, func(n api.NodeStatus) bool {
+		return n.Node != nil && slices.ContainsFunc(n.Alarms, func(a api.Alarm) bool { return a.Kind == kind })
+	})
 }
 
 func leaderSummary(nodes []api.NodeStatus) string {

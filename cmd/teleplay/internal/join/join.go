@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
@@ -36,7 +37,7 @@ func Run(ctx context.Context, s *config.Settings, text string) (string, error) {
 	if err := CheckMachine(s); err != nil {
 		return "", err
 	}
-	request := invitation.Request{Token: line.Token}
+	request := invitation.Request{Protocol: teleplay.Protocol, Token: line.Token}
 	if request.Address, err = ownAddress(s, line); err != nil {
 		return "", err
 	}
@@ -91,6 +92,9 @@ func testPorts(ctx context.Context, s *config.Settings, line invitation.Line, r 
 	a, err := ask(ctx, line, r)
 	if err != nil {
 		return a, err
+	}
+	if refusal := invitation.CheckProtocols(r.Protocol, a.Protocol); refusal != "" {
+		return a, setup.Refusal(refusal)
 	}
 	problems := make([]string, len(a.Nodes))
 	var tests sync.WaitGroup

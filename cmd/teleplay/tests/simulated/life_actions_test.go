@@ -13,7 +13,7 @@ import (
 func lifeActions() []lifeTopic {
 	return []lifeTopic{
 		{"machines", []lifeAction{
-			{1, restart, inAny}, {2, crash, inAny}, {3, switchFollower, inScan}, {1, evict, 0}, {2, backUp, 0},
+			{1, restart, inAny}, {2, crash, inAny}, {3, switchFollower, inScan}, {1, runOtherVersion, 0}, {1, evict, 0}, {2, backUp, 0},
 			{1, loseMachine, 0}, {3, restoreOlderBackup, 0}, {2, putBackDatabase, 0}, {2, rebuildLibrary, 0}, {2, startNewLibrary, 0},
 			{2, sendToBot, inMove}, {2, forwardToBot, 0}, {1, deleteMessage, inAny},
 		}},

@@ -76,6 +76,24 @@ func switchFollower(h *household, a *adult) bool {
 	return true
 }
 
+// runOtherVersion: meanwhile the follower serves nothing, and it loses nothing.
+func runOtherVersion(h *household, a *adult) bool {
+	if len(h.runningNodes()) < 2 {
+		return false
+	}
+	h.say(a, "runs another version on the follower for a minute")
+	h.follower.restartAs(1)
+	h.wait(time.Minute)
+	if status, body := h.follower.request(a.token, "GET", "/api/files", nil); status != 503 || !bytes.Contains(body, []byte("must upgrade")) {
+		h.t.Errorf("a follower with another version answers %d %.200s", status, body)
+	}
+	h.follower.restartAs(0)
+	h.followerIsStale = false
+	clear(h.opened)
+	h.awaitCluster()
+	return true
+}
+
 // evict does what other films do in time: it leaves only the kept chunks on the nodes.
 func evict(h *household, a *adult) bool {
 	h.say(a, "empties the caches but for kept files")

@@ -29,7 +29,8 @@ type simulatedMachine struct {
 	host    netip.Addr
 	power   context.Context // ends with a crash
 
-	wrapListener func(net.Listener) net.Listener // may be nil
+	wrapListener  func(net.Listener) net.Listener // may be nil
+	laterProtocol int
 }
 
 func (m simulatedMachine) serverNetwork() server.Network {
@@ -46,6 +47,7 @@ func (m simulatedMachine) serverNetwork() server.Network {
 		},
 		NewRing: func(o ring.Options) (*ring.Ring, error) {
 			o.Listen = m.network.Listen
+			o.Protocol += m.laterProtocol
 			return ring.New(o)
 		},
 	}

@@ -37,7 +37,8 @@ type simulatedNode struct {
 	env       []string // further settings for each start
 	follows   bool     // it has no bot, and gets its settings from the leader
 
-	wrapListener func(net.Listener) net.Listener // changes the ports that the node opens by itself; may be nil
+	wrapListener  func(net.Listener) net.Listener // changes the ports that the node opens by itself; may be nil
+	laterProtocol int                             // is added to teleplay.Protocol
 }
 
 func newSimulatedNode(t *testing.T, env ...string) *simulatedNode {
@@ -72,7 +73,8 @@ func (n *simulatedNode) start(env ...string) { n.must(n.tryStart(time.Second, en
 
 // tryStart returns the error of a node that ends within some time.
 func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
-	s, machine := n.connectedSettings(env...), simulatedMachine{network: n.network, host: n.host, wrapListener: n.wrapListener}
+	s := n.connectedSettings(env...)
+	machine := simulatedMachine{network: n.network, host: n.host, wrapListener: n.wrapListener, laterProtocol: n.laterProtocol}
 	machine.power, n.cutPower = context.WithCancel(context.Background())
 	address := netip.AddrPortFrom(n.host, netip.MustParseAddrPort(simulatedAddress).Port())
 	ln, err := n.network.ListenStream(address)

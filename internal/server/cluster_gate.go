@@ -1,0 +1,147 @@
+package server
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// AlarmOtherVersion is the kind of alarm about a node with another teleplay.Protocol than the leader. Both nodes raise it.
+const AlarmOtherVersion = "other_version"
+
+// gate excludes this node while its leader has another protocol or another library. An excluded node serves only the
+// reason, to clients and to other nodes. It keeps all that it has, and the leader counts it as absent.
+//
+// That lasts until a leader fits, so also while no node leads.
+type gate struct {
+	cluster     *cluster
+	otherLeader atomic.Pointer[ring.Member] // the last leader; nil = it has the protocol of this node
+
+	mu        sync.Mutex
+	announced bool // whether gossip says that this node is excluded
+}
+
+// Protocol, ProtocolOf, Library and IsExcluded implement peer.Options.Gate.
+func (g *gate) Protocol() int              { return g.cluster.ring.Protocol() }
+func (g *gate) ProtocolOf(node string) int { return g.cluster.ring.ProtocolOf(ring.NodeID(node)) }
+func (g *gate) Library() int64             { return g.cluster.library.ID() }
+func (g *gate) IsExcluded() bool           { return g.otherLeader.Load() != nil || g.cluster.library.isWrong() }
+
+// run follows the leader's protocol until ctx ends.
+func (g *gate) run(ctx context.Context) {
+	for {
+		changed := g.cluster.ring.Changed()
+		if id, ok := g.cluster.leader(); ok {
+			if leader := g.cluster.member(id); leader.ID != "" && leader.State != ring.Gone {
+				g.noteLeader(leader)
+			}
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+func (g *gate) noteLeader(leader ring.Member) {
+	defer g.announce()
+	if leader.Protocol == g.Protocol() {
+		g.otherLeader.Store(nil)
+	} else if g.otherLeader.Swap(&leader) == nil && g.cluster.monitor.Load() == nil {
+		g.cluster.log.Error(g.problem()) // a node that waits for its settings has neither alarms nor pages
+	}
+}
+
+// announce keeps gossip in step with IsExcluded.
+func (g *gate) announce() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if r, excluded := g.cluster.ring, g.IsExcluded(); r != nil && excluded != g.announced {
+		g.announced = excluded
+		r.SetExcluded(excluded)
+	}
+}
+
+// check implements api.Peers.CheckServing.
+func (g *gate) check() error {
+	if leader := g.otherLeader.Load(); leader != nil {
+		return upgradeError(g.cluster.member(g.cluster.self), *leader)
+	}
+	if g.cluster.library.isWrong() {
+		return errWrongLibrary
+	}
+	return nil
+}
+
+// refusalFor returns the answer for the clients of a node with another protocol.
+func (g *gate) refusalFor(node string) error {
+	return upgradeError(g.cluster.member(node), g.cluster.member(g.cluster.self))
+}
+
+func upgradeError(follower, leader ring.Member) error {
+	earlier, later := byProtocol(follower, leader)
+	return wording.Fail(teleplay.ErrUnavailable, "no_leader", texts.New(
+		"An administrator must upgrade TelePlay on the machine {machine}, because {other} has a later version.",
+		texts.Values{"machine": earlier.Name, "other": later.Name}))
+}
+
+func byProtocol(a, b ring.Member) (earlier, later ring.Member) {
+	if a.Protocol > b.Protocol {
+		return b, a
+	}
+	return a, b
+}
+
+// problem returns the text of AlarmOtherVersion, or "". The leader takes it from gossip, because a follower may not know.
+func (g *gate) problem() string {
+	c := g.cluster
+	if leader := g.otherLeader.Load(); leader != nil {
+		return upgradeText(c.member(c.self), *leader)
+	}
+	if c.leading() == nil {
+		return ""
+	}
+	var problems []string
+	members := c.members("", "")
+	for _, m := range members {
+		if m.State != ring.Gone && m.Protocol != g.Protocol() {
+			problems = append(problems, upgradeText(m, members[0]))
+		}
+	}
+	slices.Sort(problems)
+	return strings.Join(problems, " ")
+}
+
+func upgradeText(follower, leader ring.Member) string {
+	earlier, later := byProtocol(follower, leader)
+	return fmt.Sprintf("Upgrade TelePlay on %s to the version of %s. Until then, %s serves nothing, and its cached and kept files stay on its disk.",
+		earlier.Name, later.Name, follower.Name)
+}
+
+// servesLibrary reports whether a member runs and works with this node for the leader's library.
+func servesLibrary(m ring.Member) bool { return m.State != ring.Gone && !m.Excluded }
+
+// isRunning reports whether gossip lists a node as running, also an excluded one.
+func (c *cluster) isRunning(node string) bool {
+	_, _, ok := c.ring.Find(node)
+	return ok
+}
+
+// member returns what gossip says about a node, or the zero value.
+func (c *cluster) member(node string) ring.Member {
+	for _, m := range c.ring.Members() {
+		if string(m.ID) == node {
+			return m
+		}
+	}
+	return ring.Member{}
+}
