@@ -161,10 +161,7 @@ type Want struct {
 	// to such a Peek is worth waiting for.
 	Listed bool
 	// Asker is the id of the node that has asked this node for the chunk; "" = none or unknown.
-	// OlderAsker is true if its version asks only the chunk's owner and successor, also when neither
-	// of them has a bot.
-	Asker      string
-	OlderAsker bool
+	Asker string
 
 	// state has the current values of From, Urgency and Shared. All copies of this Want have the
 	// same state. nil = the Want never changes.

@@ -22,8 +22,7 @@ const (
 	// it has counted 200 requests (hedgeWindow), it halves both counts. So it cannot save up many
 	// hedged requests.
 	hedgeRatio, hedgeMin, hedgeWindow = 10, 2, 200
-	// guessTimeout is how long a node that only may have a chunk can take for its first part. An
-	// older node also promises a chunk that it is about to request from this node.
+	// guessTimeout is how long a node that only may have a chunk can take for its first part.
 	guessTimeout = 2 * time.Second
 )
 

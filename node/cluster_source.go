@@ -37,7 +37,7 @@ type Owners struct {
 type Inventory interface {
 	// Holders returns the nodes that have the chunk.
 	Holders(id teleplay.ChunkID) []string
-	// Unlisted returns the nodes whose chunks the inventory does not list: older nodes, nodes without
+	// Unlisted returns the nodes whose chunks the inventory does not list: nodes without
 	// a disk, and nodes that have not sent their list yet.
 	Unlisted() []string
 }

@@ -11,15 +11,10 @@ var errNotHere = teleplay.Fail(teleplay.ErrNotFound, "here", "This node does not
 // does not wait until a third node has fetched the chunk: otherwise two nodes that disagree about
 // which node must store a chunk could wait for each other. If w.Peek is set and the chunk is
 // neither cached nor being downloaded, ChunkForPeer returns ErrNotFound with the code "here".
-//
-// Exception: if neither this node nor an older asker can reach Telegram, this node gets the chunk as
-// it would for its own viewer, because the asker would not find a node with a bot.
 func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, error) {
 	w.Shared = true
-	if c, ok := e.source.(relayer); ok && c.refusesFill(w) {
+	if c, ok := e.source.(peerSource); ok && c.refusesFill(w) {
 		return nil, nil, errTooManyFills
-	} else if ok && c.relays(w) {
-		w.Shared, w.Peek = false, false
 	}
 	if w.Last {
 		if ch := readSlowDisk(e.disk, w); ch != nil {
@@ -46,16 +41,15 @@ func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, 
 	return nil, &PendingChunk{e, f}, nil
 }
 
-// relayer is a Source that asks other nodes: a ClusterSource, or a type that embeds it.
-type relayer interface {
-	relays(teleplay.Want) bool
+// peerSource is a Source that asks other nodes: a ClusterSource, or a type that embeds it.
+type peerSource interface {
 	refusesFill(teleplay.Want) bool
 }
 
 // mayWaitForPeers returns whether a fetch waits for another node, or has not chosen its source yet.
 // The caller holds Engine.mu.
 func (f *fetch) mayWaitForPeers(s Source) bool {
-	_, inCluster := s.(relayer)
+	_, inCluster := s.(peerSource)
 	return f.queued != nil || !f.isDone() && (f.buffer.origin.waitsForPeers() || inCluster && !f.buffer.origin.telegram.Load())
 }
 

@@ -169,13 +169,6 @@ func peeksThenTelegram(list []candidate) []candidate {
 	return list
 }
 
-// relays returns whether this node gets a chunk from a third node for the node that has asked for it.
-// The asker cannot be that third node, because it cannot reach Telegram.
-// Older nodes need this: they ask only the owner and the successor, which always had bots in their version.
-func (c *ClusterSource) relays(w teleplay.Want) bool {
-	return w.OlderAsker && w.Asker != "" && w.Urgency < teleplay.HandOver && !c.canReachTelegram(c.Self) && !c.canReachTelegram(w.Asker)
-}
-
 // usable returns whether node is another node that may get requests now.
 func (c *ClusterSource) usable(node string) bool {
 	return node != "" && node != c.Self && c.Peers.Ready(node)

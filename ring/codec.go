@@ -3,8 +3,8 @@ package ring
 import "encoding/binary"
 
 // Gossip messages are sequences of numbers and texts. Each text has its length in front. Later
-// versions of this program may append fields: an older node ignores them, and a field that a
-// message lacks is read as zero.
+// versions of this program may append fields: a node ignores those that it does not know, and
+// reads a field that a message lacks as zero.
 
 func appendText(b []byte, s string) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(s))), s...)

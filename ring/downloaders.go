@@ -17,14 +17,14 @@ import (
 // The members of other sites follow if this site has none. They also follow for a chunk with a tag, because only their
 // bots may be in its channel.
 func (r *Ring) Downloaders(id teleplay.ChunkID) []string {
-	list := r.downloadersWhere(id, func(n *memberRecord) bool { return n.site == r.o.Site && (id.Tag == 0 || n.addresses) })
+	list := r.downloadersWhere(id, func(n *memberRecord) bool { return n.site == r.o.Site })
 	if id.Tag == 0 && len(list) > 0 {
 		return list
 	}
 	owners := r.Snapshot()
 	for _, owns := range []bool{true, false} { // an owner shares the download and its memory with its own site
 		list = append(list, r.downloadersWhere(id, func(n *memberRecord) bool {
-			return n.site != r.o.Site && n.addresses && owns == (owners.OwnerAt(n.site, id) == n.fingerprint.ID())
+			return n.site != r.o.Site && owns == (owners.OwnerAt(n.site, id) == n.fingerprint.ID())
 		})...)
 	}
 	return list

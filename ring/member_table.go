@@ -153,7 +153,7 @@ func (r *memberTable) ringMembers(now time.Time) (sites map[string][]ringMember,
 		if n.ownsSince.IsZero() {
 			n.ownsSince = now
 		}
-		sites[n.site] = append(sites[n.site], ringMember{weightedNode{id, int(n.weight)}, n.ownsSince, n.addresses})
+		sites[n.site] = append(sites[n.site], ringMember{weightedNode{id, int(n.weight)}, n.ownsSince})
 	}
 	return sites, placement, next
 }
@@ -161,8 +161,7 @@ func (r *memberTable) ringMembers(now time.Time) (sites map[string][]ringMember,
 // ringMember is a node that owns extents, with the time since when it owns them.
 type ringMember struct {
 	weightedNode
-	since     time.Time
-	addresses bool // see Ring.KnowsAddresses
+	since time.Time
 }
 
 // gossipAddresses returns the current addresses of the other members and the last addresses of

@@ -24,21 +24,19 @@ type meta struct {
 	converts          Converts
 	scalesPhotos      bool
 	programs          Programs
-	addresses         bool // see Ring.KnowsAddresses
 	excluded          bool
 	protocol          int
-	fromZero          bool // see Ring.KnowsFromZero
 }
 
-// Converts says what a node can do with ffmpeg. The zero value means nothing; older nodes announce it.
+// Converts says what a node can do with ffmpeg.
 type Converts struct {
 	Sound, Picture, ToneMap bool   // each needs the one before
 	Speed                   uint16 // of its encoder, in percent of the speed at which a film plays
-	Songs, MP3              bool   // it converts songs; it encodes MP3. Both need Sound
+	MP3                     bool   // needs Sound
 }
 
 // Programs has ids for the ffmpeg and the vips of a node, which change when the program does. 0 means that the node
-// lacks the program, or has an older version.
+// lacks the program.
 type Programs struct{ FFmpeg, Vips uint32 }
 
 // SetPrograms tells the other nodes which programs this node has.
@@ -79,27 +77,12 @@ func (m *meta) usedWeight() uint8 {
 	return m.weight
 }
 
-// KnowsAddresses reports whether a member's version can read posts outside the first storage channel. Other members
-// cannot even name a chunk that has a tag, and are never its owners or Downloaders.
-func (r *Ring) KnowsAddresses(node string) bool {
-	r.members.mu.Lock()
-	defer r.members.mu.Unlock()
-	n := r.members.byID[NodeID(node)]
-	return n != nil && n.addresses
-}
-
-// KnowsFromZero reports whether a member's version knows the converted films whose times begin at zero.
-func (r *Ring) KnowsFromZero(node string) bool {
-	r.members.mu.Lock()
-	defer r.members.mu.Unlock()
-	n := r.members.byID[NodeID(node)]
-	return n != nil && n.fromZero
-}
-
 func (m *meta) encode() []byte {
 	flags, hasPrograms := uint64(m.protocol)<<protocolShift, m.programs != Programs{}
 	c := m.converts
-	bits := []bool{m.mayLead, m.draining, c.Sound, c.Picture, c.ToneMap, m.scalesPhotos, hasPrograms, m.addresses, c.Songs, c.MP3, m.excluded, m.fromZero}
+	bits := []bool{ // nodes of all protocols read these, so a bit never gets another meaning; 7, 8 and 11 are used up
+		0: m.mayLead, 1: m.draining, 2: c.Sound, 3: c.Picture, 4: c.ToneMap, 5: m.scalesPhotos, 6: hasPrograms, 9: c.MP3, 10: m.excluded,
+	}
 	for bit, set := range bits {
 		if set {
 			flags |= 1 << bit
@@ -131,12 +114,10 @@ func decodeMeta(id NodeID, b []byte) (m meta, ok bool) {
 	m.site, m.name, m.url, m.build = string(r.text()), string(r.text()), string(r.text()), string(r.text())
 	m.peerPort, m.weight, m.placement = uint16(r.number()), uint8(min(r.number(), maxWeight)), uint8(r.number())
 	flags := r.number()
-	m.mayLead, m.draining, m.scalesPhotos, m.addresses = flags&1 != 0, flags&2 != 0, flags&32 != 0, flags&128 != 0
-	m.excluded, m.fromZero = flags&1024 != 0, flags&2048 != 0
+	m.mayLead, m.draining, m.scalesPhotos, m.excluded = flags&1 != 0, flags&2 != 0, flags&32 != 0, flags&1024 != 0
 	m.protocol = int(uint16(flags >> protocolShift))
 	if flags&4 != 0 {
-		m.converts = Converts{Sound: true, Picture: flags&8 != 0, ToneMap: flags&16 != 0, Speed: uint16(r.number())}
-		m.converts.Songs, m.converts.MP3 = flags&256 != 0, flags&512 != 0
+		m.converts = Converts{Sound: true, Picture: flags&8 != 0, ToneMap: flags&16 != 0, MP3: flags&512 != 0, Speed: uint16(r.number())}
 	}
 	if flags&64 != 0 {
 		m.programs = Programs{FFmpeg: uint32(r.number()), Vips: uint32(r.number())}

@@ -17,9 +17,6 @@ const (
 
 // ownersOf returns the nodes whose task is to store the extent of the chunk at this site.
 func (s siteRing) ownersOf(id teleplay.ChunkID) Owners {
-	if id.Tag != 0 && s.tagged != nil {
-		s = *s.tagged
-	}
 	h := extentHash(id)
 	owner, successor := s.owners[h%partitions], s.successors[h%partitions]
 	if owner == noNode {

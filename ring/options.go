@@ -106,7 +106,7 @@ func New(o Options) (*Ring, error) {
 	if err := m.check(); err != nil {
 		return nil, err
 	}
-	m.addresses, m.fromZero, m.protocol = true, true, o.Protocol // after the check, because their bytes must not make the settings of a running node too long
+	m.protocol = o.Protocol // after the check, because its bytes must not make the settings of a running node too long
 	path := ""
 	if o.Dir != "" {
 		path = filepath.Join(o.Dir, peersFile)

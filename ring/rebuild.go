@@ -73,23 +73,16 @@ func (r *Ring) rebuild() (next time.Time) {
 	return next
 }
 
-// ringOf returns the ring of a site with these members. It reuses the tables of the ring before, which may be nil, if the
+// ringOf returns the ring of a site with these members. It reuses the table of the ring before, which may be nil, if the
 // nodes and their weights have not changed.
 func (p placement) ringOf(members []ringMember, before *siteRing) (r siteRing) {
 	before = cmp.Or(before, &siteRing{})
 	var weighted []weightedNode
-	var withAddresses []ringMember
 	for _, m := range members {
 		weighted, r.since = append(weighted, m.weightedNode), append(r.since, m.since)
-		if m.addresses {
-			withAddresses = append(withAddresses, m)
-		}
 	}
 	if r.ownerTable = before.ownerTable; r.ownerTable == nil || r.hash != p.hash(limitWeights(weighted)) {
 		r.ownerTable = p.build(weighted)
-	}
-	if len(withAddresses) < len(members) {
-		r.tagged = new(p.ringOf(withAddresses, before.tagged))
 	}
 	return r
 }

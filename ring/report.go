@@ -42,7 +42,7 @@ type gossipReport struct {
 	lead       Leadership
 	telegram   TelegramAccess
 	measuredAt time.Time // when the node last called SetTelegramAccess
-	// drained repeats meta.draining, because memberlist drops an unsent meta when the node leaves. Older nodes ignore it.
+	// drained repeats meta.draining, because memberlist drops an unsent meta when the node leaves.
 	drained bool
 }
 

@@ -28,8 +28,6 @@ type Snapshot struct {
 type siteRing struct {
 	*ownerTable
 	since []time.Time // for each node, when it began to own extents; zero = more than previousOwnerTime ago
-	// tagged has the owners of the chunks with a tag while some owners do not know addresses, and is nil otherwise.
-	tagged *siteRing
 }
 
 // Owners returns the owner and the successor of the extent that contains the chunk, for this node's

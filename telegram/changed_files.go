@@ -21,7 +21,7 @@ var errUnchecked = teleplay.Fail(teleplay.ErrUnavailable, "no_leader",
 // checkOriginal returns errpolicy.ErrNoFile if somebody has put this document into a storage message in place
 // of the library's file. Only an edit can do that, so other messages need no library. Nor does a
 // message that still has the document that was accepted before.
-// The check is here because all reads pass here: chunks, thumbnails and tags, also for old tickets and older nodes.
+// The check is here because all reads pass here: chunks, thumbnails and tags.
 func (c *connector) checkOriginal(ctx context.Context, found tg.MessageClass, document int64) error {
 	m, ok := found.(*tg.Message)
 	if !ok || c.IsOriginal == nil {

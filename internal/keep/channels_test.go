@@ -2,7 +2,6 @@ package keep
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -27,32 +26,6 @@ func TestAPostWithAForgottenNumberIsAnotherPost(t *testing.T) {
 			s.wantKeptChunks(20)
 		}
 		s.wantDownloads(40)
-	})
-}
-
-func TestOlderNodesGetNoOrdersForAttachedPosts(t *testing.T) {
-	simulate(t, equalNodes(2, 200, 40), func(s *simulation) {
-		s.options.KnowsAddresses = func(node string) bool { return node == "a" }
-		s.options.Send = func(ctx context.Context, node string, o Order) (Result, error) {
-			var released struct {
-				Protect, Release []struct{ Post uint32 }
-				Fill             struct{ Post uint32 }
-			}
-			if b, _ := json.Marshal(o); node == "b" && json.Unmarshal(b, &released) != nil {
-				s.t.Errorf("the older node cannot read %s", b)
-			}
-			return s.send(ctx, node, o)
-		}
-		watched := []Stretch{stretchOf(attachedFile(-3, 1, 30*mib), 0, 30, Soon), stretchOf(fileOf(3, 30*mib), 0, 30, Soon)}
-		tooMuch := attachedFile(-2, 1, 30*mib)
-		s.keep(attachedFile(-1, 1, 30*mib), tooMuch, fileOf(1, 20*mib))
-		s.wish(Wish{Stretches: watched})
-		s.start()
-		s.wait(time.Minute)
-		s.wantKept(-1, 1)
-		s.wantCached(watched[0])
-		s.wantCached(watched[1])
-		s.wantProblem("node b has an earlier version", tooMuch)
 	})
 }
 

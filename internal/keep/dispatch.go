@@ -228,12 +228,9 @@ func (p *Planner) protectAndRelease(ctx context.Context, s *site, n *node) {
 		return
 	}
 	n.busy, n.releasing = true, o.Release != nil
-	id, addresses, began := n.ID, n.addresses, time.Now()
+	id, began := n.ID, time.Now()
 	p.calls.Go(func() {
 		sent := o
-		if !addresses {
-			sent = o.withoutTags()
-		}
 		var unconfirmed error
 		sent.Release, unconfirmed = p.releasable(ctx, s, sent.Release)
 		_, err := p.o.Send(ctx, id, sent)

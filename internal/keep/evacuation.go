@@ -30,7 +30,7 @@ func (p *Planner) Evacuate(ctx context.Context, from string, f teleplay.File) (s
 
 // Answers reports whether all chunks of a node are known now.
 func (p *Planner) Answers(node string) bool {
-	return slices.ContainsFunc(p.o.Inventory.Nodes(), func(n inventory.Node) bool { return n.ID == node && n.Present && n.HasInventory })
+	return slices.ContainsFunc(p.o.Inventory.Nodes(), func(n inventory.Node) bool { return n.ID == node && n.Present })
 }
 
 // KeptOnlyOn returns the posts of which a node keeps chunks that no other present node keeps.
@@ -65,9 +65,9 @@ func (p *Planner) copyChunk(ctx context.Context, f Fill, failed map[string]bool)
 		return cmp.Or(compareBool(has(b), has(a)), compareBool(b.Site == source.Site, a.Site == source.Site), cmp.Compare(room(b), room(a)))
 	})
 	for _, n := range nodes {
-		order, older := f, p.o.KnowsAddresses != nil && !p.o.KnowsAddresses(n.ID)
+		order := f
 		switch {
-		case n.ID == f.From, !n.Present, n.Draining, older, failed[n.ID], room(n) < f.bytes():
+		case n.ID == f.From, !n.Present, n.Draining, failed[n.ID], room(n) < f.bytes():
 			continue
 		case has(n):
 			order.From = ""

@@ -2,7 +2,6 @@ package keep
 
 import (
 	"iter"
-	"slices"
 	"time"
 
 	"github.com/bits-and-blooms/bitset"
@@ -19,18 +18,6 @@ type Order struct {
 	Protect *[]Span `json:"protect,omitempty"`
 	Release []Span  `json:"release,omitempty"` // chunks that the node no longer keeps
 	Fill    *Fill   `json:"fill,omitempty"`
-}
-
-// withoutTags returns the order for a node that does not know addresses. It would refuse the whole order for one tag.
-func (o Order) withoutTags() Order {
-	untagged := func(spans []Span) []Span {
-		return slices.DeleteFunc(slices.Clone(spans), func(s Span) bool { return s.Post.Tag != 0 })
-	}
-	if o.Protect != nil {
-		o.Protect = new(untagged(*o.Protect))
-	}
-	o.Release = untagged(o.Release)
-	return o
 }
 
 // Fill names chunks of one extent that a node must put on its disk.

@@ -10,8 +10,8 @@
 //     files, then for the night.
 //
 // A missing chunk goes to a node that has it in its cache, else to its owner, else to the node with most room. So the room
-// of the nodes adds up, and a change of the ring moves nothing. Older nodes have no inventory and get no orders. Without a
-// leader nothing is fetched for later, but all that is stored still plays.
+// of the nodes adds up, and a change of the ring moves nothing. Without a leader nothing
+// is fetched for later, but all that is stored still plays.
 //
 // The planner reacts to changes like this; throttle.go handles flood waits and failed downloads:
 //
@@ -78,8 +78,6 @@ type Options struct {
 	Owner func(site string, id teleplay.ChunkID) string
 	// Fills reports whether a node stores filled chunks for its site. nil = all do.
 	Fills func(node string) bool
-	// KnowsAddresses reports whether a node can store posts that have an address. nil = all can.
-	KnowsAddresses func(node string) bool
 	// Silent returns the name of a node of a site that has not told its room, because it does not answer; "" or nil = there is none.
 	Silent func(site string) string
 	Send   func(ctx context.Context, node string, o Order) (Result, error)

@@ -24,7 +24,7 @@ type shortfall struct {
 	noRoom                 int   // number of files
 	noRoomBytes            int64
 	unplaced, failed, gone bool
-	lost, addresses        bool  // whether the channel of a missing post is lost, and whether one has an address
+	lost                   bool  // whether the channel of a missing post is lost
 	download               int64 // bytes that the site must download until it has the files
 }
 
@@ -90,7 +90,7 @@ func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing 
 	f, failed := s.throttle.failed[post.Key()]
 	lack.failed, lack.gone = lack.failed || failed && !f.gone, lack.gone || f.gone
 	lack.unplaced = lack.unplaced || s.keeping.unplaced[post.Key()]
-	lack.lost, lack.addresses = lack.lost || s.throttle.isLost(post.Address.Channel), lack.addresses || !post.Address.IsZero()
+	lack.lost = lack.lost || s.throttle.isLost(post.Address.Channel)
 	lack.download = max(lack.download, max(s.keeping.before[post.Key()]-s.keeping.started, 0)+missing)
 	return stored, missing
 }
@@ -98,15 +98,13 @@ func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing 
 // problem returns a message for people that says why the site does not have all of the kept files yet. If lack holds
 // several reasons, the first case below decides. It is zero if nothing hinders the download.
 func (p *Planner) problem(s *site, lack shortfall) texts.Message {
-	var full, away, older *node
+	var full, away *node
 	for _, n := range s.nodes {
 		switch {
 		case n.Present && (n.Room.Full || n.noKeeping.active()):
 			full = n
 		case !n.Present || n.pause.length > 0:
 			away = n
-		case !n.addresses:
-			older = n
 		}
 	}
 	silent := p.o.Silent(s.name)
@@ -122,9 +120,6 @@ func (p *Planner) problem(s *site, lack shortfall) texts.Message {
 		return texts.New("The disk of {node} is full. Free some space there, or stop keeping other files.", texts.Values{"node": full.Name})
 	case lack.unplaced && away != nil:
 		return texts.New("Only {node} has room for the rest, and it does not answer. Check that it is running.", texts.Values{"node": away.Name})
-	case lack.unplaced && lack.addresses && older != nil:
-		return texts.New("{node} has an earlier version of TelePlay, which cannot keep these files, and no other node has room. Upgrade it.",
-			texts.Values{"node": older.Name})
 	case lack.unplaced:
 		return texts.New("The disks are too full for the rest. Free some space, or stop keeping other files.")
 	case lack.lost:

@@ -205,9 +205,6 @@ func (s *simulation) send(ctx context.Context, to string, o Order) (Result, erro
 		s.counts.orders++
 		n = *s.nodes[slices.IndexFunc(s.nodes, func(n *simNode) bool { return n.ID == to })]
 	})
-	if !n.HasInventory {
-		s.t.Errorf("the older node %s got an order", to)
-	}
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	if sleep.For(ctx, time.Millisecond) != nil || !n.Present {

@@ -68,7 +68,7 @@ type node struct {
 }
 
 // usable says which orders a node may get now.
-type usable struct{ reachable, keeps, fills, addresses bool }
+type usable struct{ reachable, keeps, fills bool }
 
 // job is a Fill for a node.
 type job struct {
@@ -98,10 +98,9 @@ func (s *site) update(states []inventory.Node) {
 			n = before[i]
 		}
 		var u usable
-		u.reachable = state.Present && state.HasInventory && state.Room.Size > 0 && !n.pause.active()
+		u.reachable = state.Present && state.Room.Size > 0 && !n.pause.active()
 		u.keeps = u.reachable && !state.Draining && !n.noKeeping.active()
 		u.fills = u.reachable && !state.Draining && !n.noFilling.active() && (s.o.Fills == nil || s.o.Fills(state.ID))
-		u.addresses = s.o.KnowsAddresses == nil || s.o.KnowsAddresses(state.ID)
 		changed = changed || n.ID != state.ID || u != n.usable || state.Present != n.Present || state.Pending != n.Pending ||
 			state.Room.FilledLimit != n.Room.FilledLimit
 		// The free space matters only if something has no room.
@@ -229,7 +228,7 @@ func (s *site) place(post teleplay.Segment, index uint, room []int64) int {
 	best := -1
 	for i, n := range s.nodes {
 		switch {
-		case room[i] <= 0, !n.addresses && !post.Address.IsZero():
+		case room[i] <= 0:
 		case n.ID == owner:
 			return i
 		case best < 0 || room[i]/extentUnit > room[best]/extentUnit:

@@ -23,8 +23,7 @@ func (s *site) makesSpares() bool {
 	return s.o.Spares && s.nextSpare.IsZero() && len(s.nodes) > 1 && s.nodes[0].ID == s.o.Inventory.Self()
 }
 
-// takesSpares is false for an older node, which would ignore Fill.From and might download the chunks.
-func (n *node) takesSpares() bool { return n.keeps && n.addresses && len(n.release) == 0 }
+func (n *node) takesSpares() bool { return n.keeps && len(n.release) == 0 }
 
 // planSpares finds nodes for spares of at most budget bytes. room has the bytes that each node has left.
 func (s *site) planSpares(room []int64, budget int64) {

@@ -202,9 +202,9 @@ func TestEachSiteHasItsOwnCopy(t *testing.T) {
 	})
 }
 
-func TestOlderNodesAndLaptopsGetNoChunks(t *testing.T) {
+func TestNodesWithoutADiskAndLaptopsGetNoChunks(t *testing.T) {
 	nodes := equalNodes(4, 400, 100)
-	nodes[2] = inventory.Node{Member: nodes[2].Member, Present: true}
+	nodes[2] = inventory.Node{Member: nodes[2].Member, Present: true, HasInventory: true}
 	nodes[3].KeepSize, nodes[3].KeepSizeSet = 0, true
 	simulate(t, nodes, func(s *simulation) {
 		s.options.Fills = func(node string) bool { return node != "d" }
@@ -216,8 +216,8 @@ func TestOlderNodesAndLaptopsGetNoChunks(t *testing.T) {
 		s.wantCached(stretchOf(film, 0, 300, Rest))
 		s.wantKept(2)
 		s.wantDownloads(500)
-		if older, laptop := len(s.nodes[2].chunks), len(s.nodes[3].chunks); older+laptop > 0 {
-			t.Errorf("the older node has %d chunks and the laptop %d, want none", older, laptop)
+		if diskless, laptop := len(s.nodes[2].chunks), len(s.nodes[3].chunks); diskless+laptop > 0 {
+			t.Errorf("the node without a disk has %d chunks and the laptop %d, want none", diskless, laptop)
 		}
 	})
 }

@@ -3,42 +3,13 @@ package server
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/telegram"
 )
-
-// mixedPeers asks no older node to download a post that may have an address. Such a node counts as one whose bots
-// are not in the post's channel. It still sends the chunks that it has from before a post was moved.
-type mixedPeers struct {
-	node.Peers
-	cluster *cluster
-}
-
-func (p mixedPeers) Fetch(ctx context.Context, node string, w teleplay.Want, s teleplay.Sink, late func()) error {
-	calls := &p.cluster.posts
-	switch {
-	case p.cluster.ring.KnowsAddresses(node), w.Peek && w.ID.Tag == 0:
-		return p.Peers.Fetch(ctx, node, w, s, late)
-	case !calls.mayHaveAddress(w.ID):
-		err := p.Peers.Fetch(ctx, node, w, s, late)
-		if !errors.Is(err, teleplay.ErrNotFound) || calls.book.Relocate(ctx, w.ID.Key(), calls.locateIfLed).Address.IsZero() {
-			return err
-		}
-	case w.Listed && w.ID.Tag == 0:
-		w.Peek = true
-		if p.Peers.Fetch(ctx, node, w, s, late) == nil {
-			return nil
-		}
-	}
-	return attach.ErrUnavailable
-}
 
 // downloaders is ring.Ring.Downloaders, which knows a post with an address only by its tag.
 func (p *postCalls) downloaders(id teleplay.ChunkID) []string {
@@ -48,15 +19,10 @@ func (p *postCalls) downloaders(id teleplay.ChunkID) []string {
 	return p.cluster.ring.Downloaders(id)
 }
 
-// mayHaveAddress is like hasAddress, but is true for all posts of a library that has moved.
+// mayHaveAddress is true for a post whose address this node knows, and for all posts of a library that has moved.
 func (p *postCalls) mayHaveAddress(id teleplay.ChunkID) bool {
 	storage, _ := p.cluster.storage.get()
-	return len(storage.Later) > 0 || p.hasAddress(id)
-}
-
-// hasAddress reports whether this node knows that the post of a chunk has an address.
-func (p *postCalls) hasAddress(id teleplay.ChunkID) bool {
-	return id.Tag != 0 || !p.book.Find(id.Key()).Address.IsZero()
+	return len(storage.Later) > 0 || !p.book.Find(id.Key()).Address.IsZero()
 }
 
 // haveLostStorage reports whether all bots that can log in are refused in the storage channel.
@@ -83,14 +49,14 @@ func (l *LeaderTasks) botsWithoutAccess(ctx context.Context, channel int64) []in
 // channelCallTimeout is how long another node may take to check the access of its bots.
 const channelCallTimeout = 3 * time.Second
 
-// otherBotsWithoutAccess asks all other nodes at once. It leaves out those that are older or do not answer.
+// otherBotsWithoutAccess asks all other nodes at once. It leaves out those that do not answer.
 func (c *cluster) otherBotsWithoutAccess(ctx context.Context, channel int64) []int64 {
 	if c.ring == nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, channelCallTimeout)
 	defer cancel()
-	nodes := slices.DeleteFunc(c.otherNodes(), func(node string) bool { return !c.ring.KnowsAddresses(node) })
+	nodes := c.otherNodes()
 	answers := make([][]int64, len(nodes))
 	var calls sync.WaitGroup
 	for i, node := range nodes {

@@ -342,7 +342,7 @@ func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {
 // telegram is the source that downloads with the bots of this node. openInventory must be called first.
 func (c *cluster) openSource(telegram node.Source) *node.ClusterSource {
 	c.source = &node.ClusterSource{
-		Self: c.self, Peers: mixedPeers{c.wire, c}, TelegramSource: telegram, Offer: c.handover.sendOffer,
+		Self: c.self, Peers: c.wire, TelegramSource: telegram, Offer: c.handover.sendOffer,
 		Inventory: c.inventory.Load().ForReaders(), Downloaders: c.posts.downloaders,
 		CanFetch: func(node string) bool { return c.ring.CanFetch(ring.NodeID(node)) },
 		Owners: func(id teleplay.ChunkID) node.Owners {

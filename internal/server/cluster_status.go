@@ -45,14 +45,13 @@ type nodeReport struct {
 // cluster. Two nodes agree if they have the same Library and Epoch and, if they are at the same site, also the
 // same Ring.
 type clusterView struct {
-	Ring  uint64 `json:"ring,string"` // hash of the ring, which determines which chunks each node of a site must store
-	Epoch uint64 `json:"epoch"`       // highest epoch of a leader that the node knows
-	// Library is the first storage channel; 0 = the node has an older version.
-	Library int64 `json:"library,omitempty"`
+	Ring    uint64 `json:"ring,string"` // hash of the ring, which determines which chunks each node of a site must store
+	Epoch   uint64 `json:"epoch"`       // highest epoch of a leader that the node knows
+	Library int64  `json:"library"`     // the first storage channel
 }
 
 func (v clusterView) matches(other clusterView, sameSite bool) bool {
-	return (v.Library == 0 || v.Library == other.Library) && v.Epoch == other.Epoch && (!sameSite || v.Ring == other.Ring)
+	return v.Library == other.Library && v.Epoch == other.Epoch && (!sameSite || v.Ring == other.Ring)
 }
 
 func (m *monitor) report(ctx context.Context) nodeReport {
@@ -103,7 +102,7 @@ func (m *monitor) clusterStatus(ctx context.Context) api.Status {
 	for i, member := range members {
 		n := apiNodeStatus(member, connections[string(member.ID)])
 		n.Leads = member.State != ring.Gone && (string(member.ID) == leader || m.cluster.ring == nil)
-		view := clusterView{Ring: cmp.Or(member.RingHash, own.Views.Ring), Epoch: own.Views.Epoch}
+		view := clusterView{Ring: cmp.Or(member.RingHash, own.Views.Ring), Epoch: own.Views.Epoch, Library: own.Views.Library}
 		if r := reports[i]; r != nil {
 			n.Node, view = &r.Node, r.Views
 			if member.Protocol != members[0].Protocol { // its alarms would repeat the leader's or this node's, or name consequences

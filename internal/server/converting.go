@@ -105,7 +105,7 @@ func (k *convertCalls) programID(fingerprint string) uint32 {
 func (k *convertCalls) announce(c convert.Can) {
 	if r := k.cluster.ring; r != nil {
 		speed := uint16(min(math.Ceil(100*c.Speed), math.MaxUint16))
-		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: speed, Songs: c.Sound, MP3: c.MP3})
+		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: speed, MP3: c.MP3})
 	}
 }
 
@@ -115,10 +115,8 @@ func (k *convertCalls) Others() (list []convert.Node) {
 		c := m.Converts
 		if servesLibrary(m) && string(m.ID) != k.cluster.self {
 			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100, Photos: m.ScalesPhotos}
-			can.Programs, can.NoSongs, can.MP3 = convert.ProgramIDs(m.Programs), c.Sound && !c.Songs, c.MP3
-			n := convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, Can: can}
-			n.NoAddresses, n.NoFromZero = !k.cluster.ring.KnowsAddresses(n.ID), !k.cluster.ring.KnowsFromZero(n.ID)
-			list = append(list, n)
+			can.Programs, can.MP3 = convert.ProgramIDs(m.Programs), c.MP3
+			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, Can: can})
 		}
 	}
 	return list

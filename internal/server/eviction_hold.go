@@ -3,11 +3,9 @@ package server
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/move/refusal"
@@ -89,11 +87,8 @@ func (h *evictionHold) askLeader(ctx context.Context, held bool) (safe bool) {
 	if leader, ok := c.leader(); ok && leader != c.self {
 		ctx, cancel := context.WithTimeout(ctx, channelCallTimeout)
 		defer cancel()
-		switch err := c.call(ctx, leader, "safe", nil, &safe); {
-		case err == nil:
+		if c.call(ctx, leader, "safe", nil, &safe) == nil {
 			return safe
-		case errors.Is(err, teleplay.ErrNotFound): // an older leader lacks this call
-			return !haveLostStorage(h.pool.Status())
 		}
 	}
 	return !held && c.checkTelegram(h.pool) == nil

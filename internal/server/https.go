@@ -20,7 +20,7 @@ import (
 )
 
 // A node with automatic HTTPS tells the others its origin, so that a page with HTTPS can play from each such node. NODE_URL and
-// gossip keep the plain address, which works without the internet. Older nodes refuse the call.
+// gossip keep the plain address, which works without the internet.
 
 // originInterval is the longest pause between two such calls. A node forgets an origin after originLife without one.
 const originInterval, originLife = 15 * time.Second, time.Minute

@@ -52,7 +52,7 @@ func (k *keepCalls) plannerOptions(s *config.Settings, index *inventory.Index) k
 	}
 	if r := k.cluster.ring; r != nil {
 		o.Owner = func(site string, id teleplay.ChunkID) string { return string(r.Snapshot().OwnerAt(site, id)) }
-		o.KnowsAddresses, o.Silent, o.Spares = r.KnowsAddresses, k.cluster.silentAt, true
+		o.Silent, o.Spares = k.cluster.silentAt, true
 		o.Fills = func(node string) bool { return k.cluster.member(node).Weight > 0 }
 	}
 	return o

@@ -152,7 +152,7 @@ func (l *LeaderTasks) addKeeping() error {
 		Site:        l.o.Settings.Site,
 		Sites:       l.sites,
 	})
-	return required.Check(planning, "Owner", "Fills", "KnowsAddresses", "Silent", "Send", "Log") // these come with the cluster
+	return required.Check(planning, "Owner", "Fills", "Silent", "Send", "Log") // these come with the cluster
 }
 
 // addChatBot adds the part that answers people in their chats.

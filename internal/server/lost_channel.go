@@ -109,7 +109,7 @@ func askBots(ctx context.Context, pool *telegram.Pool, channel int64) refusal.An
 	return answers
 }
 
-// askOtherBots adds the answers of the other nodes' bots. It leaves out nodes that are older or do not answer.
+// askOtherBots adds the answers of the other nodes' bots. It leaves out nodes that do not answer.
 func (c *cluster) askOtherBots(ctx context.Context, channel int64, answers refusal.Answers) {
 	var mu sync.Mutex
 	c.withOtherNodes(ctx, func(ctx context.Context, node string) {

@@ -84,7 +84,7 @@ func (m *machineCalls) UseAddress(ctx context.Context, node string, at netip.Add
 
 func (m *machineCalls) TestPorts(ctx context.Context, node string, newNode netip.AddrPort) (blocked []string, err error) {
 	if node == m.cluster.self {
-		return network.Blocked(ctx, newNode, false), nil
+		return network.Blocked(ctx, newNode), nil
 	}
 	err = m.call(ctx, node, "ports", newNode, &blocked)
 	return blocked, err
@@ -136,7 +136,7 @@ func (m *machineCalls) handlePorts(ctx context.Context, _ [32]byte, body []byte)
 	if json.Unmarshal(body, &at) != nil || !at.IsValid() {
 		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be an address with a port.")
 	}
-	return json.Marshal(network.Blocked(ctx, at, false))
+	return json.Marshal(network.Blocked(ctx, at))
 }
 
 // handleGuest answers an invited machine. If another node has become the leader since, it passes the request on.

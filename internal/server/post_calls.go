@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -83,13 +82,9 @@ func (p *postCalls) locateIfLed(ctx context.Context, key posts.Key) (teleplay.Se
 	return p.locateInLibrary(ctx, key)
 }
 
-// locateInLibrary asks the library, on this node or on the leader, where a post is. Only the library's own answer is
-// ErrNotFound, which makes a file missing, and not that of an older leader without this call.
+// locateInLibrary asks the library, on this node or on the leader, where a post is. Its ErrNotFound makes a file missing.
 func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s teleplay.Segment, err error) {
 	err = p.callLeader(ctx, "locate", p.handleLocate, key, &s)
-	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Code != errNoSuchPost.Code {
-		return s, fmt.Errorf("ask the leader: %v", err)
-	}
 	return s, err
 }
 
@@ -110,9 +105,6 @@ func (p *postCalls) isOriginal(ctx context.Context, post int32, document int64) 
 // documentIn asks the library, on this node or on the leader, which document it has stored in a post.
 func (p *postCalls) documentIn(ctx context.Context, post int32) (document int64, err error) {
 	err = p.callLeader(ctx, "document", p.handleDocument, posts.Key{Number: post}, &document)
-	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Kind == teleplay.ErrNotFound && e.Code != errNoSuchPost.Code {
-		return 0, nil // a leader with an older version does not have this call
-	}
 	return document, err
 }
 

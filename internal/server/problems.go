@@ -22,11 +22,8 @@ const (
 	ProblemBotResting  = "bot_resting"
 )
 
-// Problems returns all that is wrong in a status. It makes the list only if the status has none, as that of an older node.
+// Problems returns all that is wrong in a status.
 func Problems(s api.Status) []api.Problem {
-	if s.Problems != nil {
-		return s.Problems
-	}
 	list := []api.Problem{}
 	hasStorageAlarm := slices.ContainsFunc(s.Nodes, func(n api.NodeStatus) bool { return hasAlarm(n, AlarmChannel, AlarmChannelLost) })
 	for _, name := range slices.Sorted(maps.Keys(s.Checks)) {

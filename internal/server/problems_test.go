@@ -39,8 +39,6 @@ func TestProblemsNameEachCauseOnce(t *testing.T) {
 		"not_ready//catalog", "channel_lost/nas/", "disk_full/nas/", "stalls/attic/", "disk_paused/attic/", "bot_out/attic/7", "bot_resting/attic/8",
 		"node_silent/laptop/", "node_stopped/pi/", "node_silent/frozen/", "node_missing//10.0.0.9:7946",
 	})
-	s.Problems = []api.Problem{{Kind: "of a newer node"}}
-	check.Equal(t, Problems(s), s.Problems)
 }
 
 func TestWhichProblemsTheBotTells(t *testing.T) {

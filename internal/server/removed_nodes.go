@@ -3,7 +3,6 @@ package server
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -57,7 +56,7 @@ func (r *removedNodes) take(list []machines.Removed) {
 	}
 }
 
-// tellAll is called on the leader. An older node cannot remember that it is out, so it is stopped whenever it appears.
+// tellAll is called on the leader.
 func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed) {
 	c := r.cluster
 	if c.machines.settings.UsesSQLite() { // if this node is in the list, a person has restored the library here
@@ -68,11 +67,7 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed) {
 	defer calls.Wait()
 	for _, m := range c.ring.Members() {
 		if node := string(m.ID); node != c.self && m.State != ring.Gone {
-			calls.Go(func() {
-				if err := c.machines.call(ctx, node, "removed", list, nil); errors.Is(err, teleplay.ErrNotFound) && r.has(m.ID) {
-					_ = c.machines.call(ctx, node, "drain", struct{}{}, nil) // the leader repeats this call
-				}
-			})
+			calls.Go(func() { _ = c.machines.call(ctx, node, "removed", list, nil) }) // the leader repeats this call
 		}
 	}
 }

@@ -86,19 +86,13 @@ func (sc *settingCalls) listOwn(withShared bool) (list []setting.Setting) {
 
 // listOf returns the settings of another node, without values if it does not tell them.
 func (sc *settingCalls) listOf(ctx context.Context, m machines.Machine) (list []setting.Setting) {
-	why := "This machine does not respond now."
-	if m.Running {
-		switch err := sc.cluster.call(ctx, m.ID, "settings", nil, &list); {
-		case err == nil:
-			return list
-		case errors.Is(err, teleplay.ErrNotFound):
-			why = "This machine has an older version of TelePlay. Upgrade it first."
-		}
+	if m.Running && sc.cluster.call(ctx, m.ID, "settings", nil, &list) == nil {
+		return list
 	}
 	for _, p := range pageSettings {
 		if !config.IsShared(p.name) {
 			row := p.row(m.ID, m.Name)
-			row.Fixed = why
+			row.Fixed = "This machine does not respond now."
 			list = append(list, row)
 		}
 	}

@@ -3,7 +3,6 @@ package server
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -154,9 +153,7 @@ func (sc *storageChannels) askLeader(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, postCallTimeout)
 	defer cancel()
 	var storage posts.Storage
-	if err := sc.cluster.call(ctx, leader, "storage", nil, &storage); errors.Is(err, teleplay.ErrNotFound) {
-		storage, _ = sc.get() // an older leader lacks this call, and moves no library
-	} else if err != nil {
+	if err := sc.cluster.call(ctx, leader, "storage", nil, &storage); err != nil {
 		return err
 	}
 	return sc.follow(storage)

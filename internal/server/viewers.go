@@ -21,7 +21,7 @@ func (c *cluster) reportViewers(ctx context.Context, readings []keep.Reading) {
 		ctx, cancel := context.WithTimeout(ctx, viewersTimeout)
 		defer cancel()
 		if err := c.call(ctx, leader, "viewers", readings, nil); err != nil {
-			c.log.Debug("reporting viewers to the leader failed", "err", err) // a leader with an older version does not have this call
+			c.log.Debug("reporting viewers to the leader failed", "err", err)
 		}
 	}
 }

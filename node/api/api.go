@@ -48,7 +48,7 @@ type API struct {
 	*origins
 	*lifetime
 	disconnects *disconnects
-	heldPieces  limits.Slots // see httpbody.Request.HoldPiece
+
 	streams     *streamRoutes
 	subtitles   *httpbody.Subtitles
 	openSockets sync.RWMutex // each open WebSocket holds a read lock, so that Run can wait for them

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"net"
 	"net/netip"
 	"slices"
@@ -51,7 +50,7 @@ var proxyHeaders = []string{"X-Forwarded-For", "X-Forwarded-Proto", "X-Forwarded
 //     configured address works elsewhere too. By default, nginx asks such an address.
 func (o *origins) clientOrigin(q *request) string {
 	if c, ok := q.forwardedClient(); ok {
-		return cmp.Or(c.origin, q.origin(string(q.Host())))
+		return c.origin
 	}
 	if o.isOwnOrigin(q) {
 		return string(q.Request.Header.Peek("Origin"))

@@ -39,15 +39,6 @@ func (noConverter) Get(context.Context, convert.Request) (convert.Response, erro
 func (noConverter) Leave(string)                          {}
 func (noConverter) Converters(string) playback.Converters { return playback.Converters{} }
 
-// convertersFor says what the client of a request can get through the node that it has asked.
-func convertersFor(q *request, converter Converter) playback.Converters {
-	c := converter.Converters(q.site())
-	if _, forwarded := q.forwardedClient(); forwarded && len(q.Request.Header.Peek(headerVersions)) == 0 {
-		c.OlderFollower, c.MP3 = true, false
-	}
-	return c
-}
-
 // convertedRoutes send the converted versions of films. Followers use them too.
 type convertedRoutes struct {
 	*streamRoutes

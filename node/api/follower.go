@@ -82,7 +82,7 @@ func (p *Peers) checkServing() error {
 }
 
 // callOthers sends all other nodes a call without a body, and waits until they have answered or ctx ends. It ignores
-// errors, because a node with an older version may not know the call. p may be nil.
+// errors, because a node that misses the call asks by itself. p may be nil.
 func (p *Peers) callOthers(ctx context.Context, name string) {
 	if p == nil || p.Others == nil {
 		return
@@ -174,11 +174,6 @@ func (q *request) hasLogin() bool {
 // forwardToLeader sends a request to the leader, and waits for a leader if the request may wait. It
 // returns errThisNodeLeads if this node has become the leader.
 func (a *API) forwardToLeader(ctx context.Context, q *request) error {
-	release, err := q.body.HoldPiece(q.RequestCtx, a.heldPieces)
-	defer release()
-	if err != nil {
-		return err
-	}
 	rule, writes := q.route.auth, q.route.effect == Writes
 	scheme := "http"
 	if q.https {
@@ -186,7 +181,6 @@ func (a *API) forwardToLeader(ctx context.Context, q *request) error {
 	}
 	client := scheme + " " + a.clientAddress(q).String() + " " + a.o.Members()[0].URL
 	q.Request.Header.Set(headerOrigin, a.clientOrigin(q))
-	q.Request.Header.Set(headerVersions, "1")
 	if writes {
 		q.Request.Header.Set(headerWrites, "1")
 	}

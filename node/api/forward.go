@@ -39,8 +39,6 @@ const (
 	headerNode   = "Tp-Node"   // header of a forwarded request: the ID of the node that the client asked
 	headerWrites = "Tp-Writes" // header of a forwarded request that must not be repeated, whatever its method is
 	headerOrigin = "Tp-Origin" // header of a forwarded request: the origin at which the client reaches the node that it asked
-	// headerVersions is on the requests that a follower forwards, unless it is a playback.Converters.OlderFollower.
-	headerVersions = "Tp-Versions"
 )
 
 // forwardedBody is the body of a response from another node, which this node passes on to the
@@ -184,8 +182,7 @@ type forwardedClient struct {
 	https   bool
 	nodeURL string // URL of the node that the client asked, as the other nodes know it
 	site    string // of that node; "" = unknown
-	// origin is where the client reaches the node that it asked, for URLs in the response; "" = a node with an
-	// older version forwarded the request.
+	// origin is where the client reaches the node that it asked, for URLs in the response.
 	origin   string
 	grantKey string // ID of the keys with which the leader must encrypt a ticket for the node that forwarded the request; "" = that node wants no ticket
 	refusal  error  // the answer to each request; see RefusingHandler

@@ -41,8 +41,8 @@ type linkPlayer struct {
 // planLinkPlayer returns the player for a page. It fails only for invalid parameters.
 func (rt convertedRoutes) planLinkPlayer(ctx context.Context, q *request, page filePage) (linkPlayer, error) {
 	number, minute := q.queryInt("step", 0, 0, 99), q.queryInt("minute", 0, 0, maxFilmTime/60)
-	converters := convertersFor(q, rt.converter)
-	if q.invalid != nil || page.Kind != teleplay.Video && (page.Kind != teleplay.Audio || !converters.Songs()) || !converters.Sound {
+	converters := rt.converter.Converters(q.site())
+	if q.invalid != nil || (page.Kind != teleplay.Video && page.Kind != teleplay.Audio) || !converters.Sound {
 		return linkPlayer{}, q.invalid
 	}
 	link := func(path string, query url.Values) string {

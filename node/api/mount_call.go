@@ -64,7 +64,7 @@ func (c Call) Origin() string { return c.api.clientOrigin(c.q) }
 func (c Call) Site() string   { return c.q.site() }
 
 // Converters says what the nodes can convert for the client.
-func (c Call) Converters() playback.Converters { return convertersFor(c.q, c.api.o.Converter) }
+func (c Call) Converters() playback.Converters { return c.api.o.Converter.Converters(c.q.site()) }
 
 // ETag returns the ETag with which ServeFile sends a file, in quotes.
 func (c Call) ETag(f teleplay.File) string { return headers.FileETag(c.api.streams.channel, f, "") }

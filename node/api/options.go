@@ -192,7 +192,7 @@ func New(o Options) *API {
 		log:           o.Log,
 	}
 	maps.Copy(a.node.checks, o.Checks)
-	a.heldPieces, a.subtitles = make(limits.Slots, httpbody.MaxHeldPieces), &httpbody.Subtitles{}
+	a.subtitles = &httpbody.Subtitles{}
 	a.responses.counts = map[ResponseKind]int64{}
 	a.handle = a.handler()
 	return a

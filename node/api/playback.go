@@ -90,7 +90,7 @@ func (rt convertedRoutes) getPlan(ctx context.Context, q *request, id int32) err
 		return err
 	}
 	q.library().HeadStart(film, nil)
-	p, err := q.library().Plan(ctx, q.viewer, id, playback.ParseClient(can), choice, convertersFor(q, rt.converter))
+	p, err := q.library().Plan(ctx, q.viewer, id, playback.ParseClient(can), choice, rt.converter.Converters(q.site()))
 	return q.respond(200, playbackPlan(p), err)
 }
 

@@ -28,8 +28,8 @@ type ProxyReport struct {
 	Trusted   bool   `json:"trusted"`   // true = the connection comes from one of Options.TrustedProxies
 	Forwarded bool   `json:"forwarded"` // true = the request has an X-Forwarded-For header, or the one in Options.ClientIPHeader
 	HTTPS     bool   `json:"https"`     // true = the client has used HTTPS, as far as the node can tell
-	Origin    string `json:"origin"`    // the origin of the URLs that the node would send to this client; "" from older nodes
-	Client    string `json:"client"`    // the IP address that the node takes for the client's; "" from older nodes
+	Origin    string `json:"origin"`    // the origin of the URLs that the node would send to this client
+	Client    string `json:"client"`    // the IP address that the node takes for the client's
 }
 
 // proxyCheckLife is how much the clocks of "teleplay doctor" and the node may differ. For the same

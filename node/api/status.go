@@ -19,7 +19,7 @@ type Status struct {
 	// of the checks on which this depends. The node also returns both for GET /ready.
 	Ready  bool             `json:"ready"`
 	Checks map[string]Check `json:"checks"`
-	// Problems lists all that is wrong; nil = the node has an earlier version.
+	// Problems lists all that is wrong.
 	Problems []Problem `json:"problems,omitzero"`
 }
 
@@ -121,10 +121,10 @@ type Node struct {
 	Bots         []Bot   `json:"bots"`
 	Alarms       []Alarm `json:"alarms"`
 
-	// Nodes of earlier versions do not report these two. A node without a disk cache has no DiskUse.
+	// A node without a disk cache has no DiskUse, and one that waits for its settings has neither of these.
 	DiskUse *DiskUse `json:"disk_use,omitempty"`
 	Sent    *Sent    `json:"sent,omitempty"`
-	// Converter is nil if the node has no ffmpeg, or an earlier version.
+	// Converter is nil if the node has no ffmpeg.
 	Converter *convert.Status `json:"converter,omitempty"`
 }
 

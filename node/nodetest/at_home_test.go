@@ -166,12 +166,10 @@ func TestAnyHolderServes(t *testing.T) {
 		hasDisk bool
 		before  func(viewer, holder *member)
 	}{
-		"slow":             {machine{}, true, (*member).makeSlow},
-		"failed":           {machine{noBot: true}, true, (*member).makeFailed},
-		"in another site":  {machine{site: "cabin"}, true, nil},
-		"older and slow":   {machine{older: true}, true, (*member).makeSlow},
-		"older and failed": {machine{older: true}, true, (*member).makeFailed},
-		"without a disk":   {machine{site: "cabin"}, false, nil},
+		"slow":            {machine{}, true, (*member).makeSlow},
+		"failed":          {machine{noBot: true}, true, (*member).makeFailed},
+		"in another site": {machine{site: "cabin"}, true, nil},
+		"without a disk":  {machine{site: "cabin"}, false, nil},
 	}
 	for fault, begin := range faults {
 		for kind, h := range holders {

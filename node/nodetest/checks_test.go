@@ -16,7 +16,7 @@ import (
 
 // checkedWire sends the requests of a simulated node to other nodes. The test fails if the node
 // asks another node to fetch a chunk of a film that no client of this node has opened. It may only
-// ask whether the other node already has the chunk (Peek), or fetch for an older node without a bot.
+// ask whether the other node already has the chunk (Peek).
 type checkedWire struct {
 	*peer.Wire
 	m *member
@@ -25,7 +25,7 @@ type checkedWire struct {
 func (s checkedWire) Fetch(ctx context.Context, to string, w teleplay.Want, sink teleplay.Sink, late func()) error {
 	m := s.m
 	m.mu.Lock()
-	if !w.Peek && !m.opened[w.ID.Message] && !m.relays() {
+	if !w.Peek && !m.opened[w.ID.Message] {
 		m.c.t.Errorf("node %d asks another node for chunk %v, but none of its own clients has opened the film, so it must not ask a third node", m.number, w.ID)
 	}
 	m.mu.Unlock()

@@ -142,7 +142,7 @@ func (c *cluster) alive() (list []*member) {
 }
 
 // haveOneRing returns whether the running nodes of each site have the same ring, and all see exactly each other.
-// Each of them must own extents, except older nodes without a bot.
+// Each of them must own extents.
 func (c *cluster) haveOneRing() bool {
 	list := c.alive()
 	for _, m := range list {
@@ -151,7 +151,7 @@ func (c *cluster) haveOneRing() bool {
 			return false
 		}
 		for _, o := range m.Members() {
-			if o.State != ring.Gone && o.Share == 0 && c.member(string(o.ID)).ownsExtents() {
+			if o.State != ring.Gone && o.Share == 0 {
 				return false
 			}
 		}

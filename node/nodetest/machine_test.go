@@ -18,9 +18,6 @@ type machine struct {
 	disk   string // directory of the disk cache; "" = there is none
 	site   string // "" = the default site
 	memory int64  // the engine's memory budget; 0 = the default
-	// older makes the node act like the version before the inventory: it asks only the owner and the
-	// successor of a chunk, does not know the urgency Fill, and owns no extents without a bot.
-	older bool
 }
 
 // noBots is the source of a node without bots.
@@ -29,8 +26,6 @@ type noBots struct{}
 func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {
 	return teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "This node has no bots.").After(time.Second)
 }
-
-func (m *member) ownsExtents() bool { return !m.machine.older || !m.machine.noBot }
 
 // member returns the latest run of the node with this id.
 func (c *cluster) member(id string) *member {
@@ -75,28 +70,7 @@ func (m *member) openDisk() {
 
 // calls returns the node's handlers for calls from other nodes.
 func (m *member) calls() map[string]peer.CallHandler {
-	if m.machine.older {
-		return nil
-	}
 	return map[string]peer.CallHandler{"inventory": func(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
 		return m.inventory.Handle(ctx, body)
 	}}
-}
-
-// received returns another node's request as this node understands it, if one of the two is older.
-func (m *member) received(w teleplay.Want) teleplay.Want {
-	w.OlderAsker = !m.machine.older && m.c.member(w.Asker).machine.older
-	if m.machine.older {
-		m.mu.Lock()
-		defer m.mu.Unlock()
-		// An older node also answers a peek with a chunk that it is requesting from another node.
-		w.Peek = w.Peek && m.loads[w.ID] == nil
-		w.Urgency, w.Asker = min(w.Urgency, teleplay.HandOver), ""
-	}
-	return w
-}
-
-// relays returns whether this node must fetch chunks for an older node, because neither has a bot.
-func (m *member) relays() bool {
-	return m.machine.noBot && slices.ContainsFunc(m.c.alive(), func(o *member) bool { return !o.ownsExtents() })
 }

@@ -116,9 +116,7 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 	if m.machine.noBot {
 		m.cluster.TelegramSource, readAhead = noBots{}, node.DefaultReadAhead
 	}
-	if !m.machine.older {
-		m.cluster.Downloaders, m.cluster.Inventory = m.Downloaders, m.inventory.ForReaders()
-	}
+	m.cluster.Downloaders, m.cluster.Inventory = m.Downloaders, m.inventory.ForReaders()
 	m.engine = node.New(node.Options{
 		Source: checkedSource{m.cluster, m},
 		Cache:  m.chunks, Disk: m.disk, ReadAhead: readAhead, MemoryBudget: m.machine.memory, Log: c.log(i),
@@ -132,15 +130,11 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 	m.run.Go(func() { m.checkEnded("gossip", m.Ring.Run(life)) })
 	m.run.Go(func() { m.checkEnded("the protocol between nodes", m.wire.Run(life, ln)) })
 	m.run.Go(func() { m.reportTelegram(life) })
-	if !m.machine.older {
-		m.run.Go(func() { m.inventory.Run(life) })
-	}
+	m.run.Go(func() { m.inventory.Run(life) })
 	var candidacy context.Context
 	candidacy, m.resign = context.WithCancel(life)
 	m.run.Go(func() { m.runForLeader(candidacy) })
-	if m.ownsExtents() {
-		m.SetWeight(1)
-	}
+	m.SetWeight(1)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.members[i], c.lives = m, append(c.lives, m)
@@ -172,7 +166,7 @@ func (m *member) checkEnded(what string, err error) {
 
 // share answers another node's request for a chunk. If corrupt is set, it damages a complete chunk.
 func (m *member) share(w teleplay.Want) (*teleplay.Chunk, peer.PendingChunk, error) {
-	ch, pending, err := m.engine.ChunkForPeer(m.received(w))
+	ch, pending, err := m.engine.ChunkForPeer(w)
 	if f := m.corrupt.Load(); f != nil && ch != nil {
 		ch = (*f)(ch)
 	}

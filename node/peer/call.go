@@ -82,7 +82,7 @@ func (w *Wire) serveCall(rc *fasthttp.RequestCtx, from [32]byte, name string) {
 	}
 	handler := w.o.Calls[name]
 	if handler == nil {
-		rc.SetStatusCode(fasthttp.StatusNotFound)
+		rc.SetStatusCode(fasthttp.StatusNotImplemented) // ErrNotFound must come only from a handler
 		return
 	}
 	w.answerCall(rc, from, name, handler)

@@ -44,8 +44,8 @@ func TestCalls(t *testing.T) {
 		if _, err := a.Call(t.Context(), "bravo", "setup", nil); !errors.Is(err, teleplay.ErrConflict) || errorCode(err) != "not_leader" {
 			t.Errorf("a call to a node that is not the leader returned %v, want ErrConflict with the code \"not_leader\"", err)
 		}
-		if _, err := a.Call(t.Context(), "bravo", "unheard-of", nil); !errors.Is(err, teleplay.ErrNotFound) {
-			t.Errorf("a call that no handler answers returned %v, want ErrNotFound", err)
+		if _, err := a.Call(t.Context(), "bravo", "unheard-of", nil); !errors.Is(err, teleplay.ErrUnavailable) {
+			t.Errorf("a call that no handler answers returned %v, want ErrUnavailable", err)
 		}
 		if _, err := a.Call(t.Context(), "bravo", "large", nil); errorCode(err) != "wrong" {
 			t.Errorf("a call with a response of 5 MiB returned %v, want an error with the code \"wrong\", because at most 4 MiB are allowed", err)
@@ -94,9 +94,9 @@ func TestLoops(t *testing.T) {
 			{"GET /peer/v1/chunks/1000/0?want=1 HTTP/1.1\r\nTp-Hop: 2", "508"},
 			{"GET /peer/v1/api/files HTTP/1.1\r\nTp-Hop: 2", "508"},
 			{"GET /peer/v1/api/files HTTP/1.1\r\nTp-Hop: 1", "421"},
-			{"GET /peer/v1/chunks/1000/0?want=1 HTTP/1.1\r\nTp-Urgency: 5", "400"},
+			{"GET /peer/v1/chunks/1000/0?want=1 HTTP/1.1\r\nTp-Urgency: 6", "400"},
 			{"GET /peer/v1/chunks/1000/0 HTTP/1.1", "400"},
-			{"POST /peer/v1/chunks/1000/0?want=1 HTTP/1.1", "404"},
+			{"POST /peer/v1/chunks/1000/0?want=1 HTTP/1.1", "501"},
 			{"GET /api/files HTTP/1.1", "404"},
 		} {
 			raw, err := b.ln.Dial()

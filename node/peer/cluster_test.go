@@ -106,6 +106,8 @@ func (f *partialChunk) Arrived() (uint64, <-chan struct{}, error) {
 
 func (f *partialChunk) Chunk() *teleplay.Chunk { return f.ch }
 
+func (*partialChunk) Cached() bool { return false }
+
 func (f *partialChunk) Leave() {
 	f.mu.Lock()
 	defer f.mu.Unlock()

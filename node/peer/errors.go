@@ -24,7 +24,7 @@ var (
 )
 
 // statusFloodWait is the status of an error for which teleplay.IsFloodWait is true. Telegram uses
-// the same number. Older nodes read each status that they do not know as ErrUnavailable.
+// the same number.
 const statusFloodWait = 420
 
 // encodeError returns how an error is sent to another node: as HTTP status, error code, and wait

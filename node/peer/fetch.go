@@ -185,12 +185,11 @@ func (r *request) query() chunkQuery {
 	return q
 }
 
-// reportDownloads tells the Sinks whose chunks the other node must download. An older node does not
-// say which chunks these are: it downloads none for a peek, and otherwise may download all.
+// reportDownloads tells the Sinks whose chunks the other node must download.
 func (r *request) reportDownloads(resp *fasthttp.Response) {
-	cached := parseNumber(resp.Header.Peek(headerCached), 1<<extentChunks-1)
+	cached := max(parseNumber(resp.Header.Peek(headerCached), 1<<extentChunks-1), 0)
 	for slot, f := range r.fetches {
-		if f == nil || cached < 0 && r.key.peek || cached >= 0 && cached>>slot&1 == 1 {
+		if f == nil || cached>>slot&1 == 1 {
 			continue
 		}
 		if s, ok := f.sink.(interface{ PeerDownloads() }); ok {

@@ -128,10 +128,7 @@ func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, c *serverConn, path []byte) 
 			_ = body.Close()
 		}
 	}()
-	want := teleplay.Want{
-		Urgency: u, Peek: q.peek || spare, Last: len(rc.Request.Header.Peek(headerLast)) > 0,
-		Asker: c.peerID, OlderAsker: len(rc.Request.Header.Peek(headerDirect)) == 0,
-	}
+	want := teleplay.Want{Urgency: u, Peek: q.peek || spare, Last: len(rc.Request.Header.Peek(headerLast)) > 0, Asker: c.peerID}
 	err := body.load(q, want, w.o.GetChunk)
 	if spare && (err != nil || body.cached() != 1<<extentChunks-1) {
 		err = errBusy

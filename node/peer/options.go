@@ -72,8 +72,7 @@ type Options struct {
 	Log *slog.Logger
 }
 
-// PendingChunk is a chunk that another node has requested and that this node is still loading. If
-// it also has a method Cached that returns true, the other node learns that no download is needed.
+// PendingChunk is a chunk that another node has requested and that this node is still loading.
 type PendingChunk interface {
 	// Arrived returns the parts of the chunk that can be read: bit i stands for part i. more is
 	// closed when more parts have arrived or the load has ended. If err is set, it says why nobody
@@ -82,6 +81,8 @@ type PendingChunk interface {
 	// Chunk returns the memory for the chunk's bytes and checksums. Only parts that have arrived
 	// may be read.
 	Chunk() *teleplay.Chunk
+	// Cached reports whether the chunk needs no download.
+	Cached() bool
 	// Leave must be called once, when the chunk is no longer needed. A load that has already
 	// requested data continues.
 	Leave()

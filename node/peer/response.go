@@ -111,8 +111,7 @@ func (r *responseBody) contentLength() (length int, ok bool) {
 // cached returns the chunks of the extent that are not being downloaded: bit i stands for chunk i.
 func (r *responseBody) cached() (set int) {
 	for slot := range r.chunks {
-		loading := r.chunks[slot].loading
-		if c, ok := loading.(interface{ Cached() bool }); loading == nil || ok && c.Cached() {
+		if loading := r.chunks[slot].loading; loading == nil || loading.Cached() {
 			set |= 1 << slot
 		}
 	}

@@ -46,8 +46,8 @@ func TestStreamMayBeSlowAndLarge(t *testing.T) {
 		if nodes.dials != 1 {
 			t.Errorf("two calls used %d connections, want 1", nodes.dials)
 		}
-		if _, err := a.Stream(t.Context(), "bravo", "unknown", []byte("1")); !errors.Is(err, teleplay.ErrNotFound) {
-			t.Errorf("a call without a handler returned %v, want ErrNotFound", err)
+		if _, err := a.Stream(t.Context(), "bravo", "unknown", []byte("1")); !errors.Is(err, teleplay.ErrUnavailable) {
+			t.Errorf("a call without a handler returned %v, want ErrUnavailable", err)
 		}
 	})
 }

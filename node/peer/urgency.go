@@ -9,25 +9,17 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// setUrgency sets the headers that say how urgent a request for chunks is.
 func setUrgency(req *fasthttp.Request, u teleplay.Urgency) {
-	req.Header.Set(headerUrgency, strconv.Itoa(int(min(u, teleplay.HandOver))))
-	req.Header.Set(headerDirect, "1")
-	if u == teleplay.Fill {
-		req.Header.Set(headerFill, "1")
-	}
+	req.Header.Set(headerUrgency, strconv.Itoa(int(u)))
 }
 
 // parseUrgency returns the urgency of a request for chunks, and false if it is invalid.
 func parseUrgency(req *fasthttp.Request) (teleplay.Urgency, bool) {
 	text := req.Header.Peek(headerUrgency)
-	switch {
-	case string(req.Header.Peek(headerFill)) == "1":
-		return teleplay.Fill, true
-	case len(text) == 0:
+	if len(text) == 0 {
 		return teleplay.Urgent, true
 	}
-	u := parseNumber(text, int(teleplay.HandOver))
+	u := parseNumber(text, int(teleplay.Fill))
 	return teleplay.Urgency(u), u >= 0
 }
 

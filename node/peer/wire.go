@@ -77,10 +77,8 @@ const (
 	headerHop      = "Tp-Hop"      // in requests: always 1; nodes refuse other values
 	headerProtocol = "Tp-Protocol" // in requests: the sender's teleplay.Protocol
 	headerLibrary  = "Tp-Library"  // in requests: the first storage channel of the sender's library; 0 = it has none yet
-	headerUrgency  = "Tp-Urgency"  // in requests for chunks: how urgent the chunks are, as a teleplay.Urgency, at most HandOver
-	headerFill     = "Tp-Fill"     // in requests for chunks: 1 = the urgency is Fill, which older nodes would refuse in Tp-Urgency
-	headerDirect   = "Tp-Direct"   // in requests for chunks: 1 = the sender itself finds a node with a bot; older nodes do not
-	headerLast     = "Tp-Last"     // in requests for chunks: 1 = teleplay.Want.Last is set; older nodes ignore it
+	headerUrgency  = "Tp-Urgency"  // in requests for chunks: how urgent the chunks are, as a teleplay.Urgency
+	headerLast     = "Tp-Last"     // in requests for chunks: 1 = teleplay.Want.Last is set
 	headerDeadline = "Tp-Deadline" // in requests for chunks: how many milliseconds the sender waits for the chunks
 	headerPost     = "Tp-Post"     // in requests for chunks: their post as a teleplay.Segment in JSON, if the sender knows an address for it
 	headerDocument = "Tp-Document" // in requests for chunks without Tp-Post: the document of their post, if the sender knows it
@@ -91,7 +89,7 @@ const (
 	// loaded or cannot be sent).
 	headerState = "Tp-State"
 	// headerCached is in responses with the state filling. It has the chunks that need no download, bit i for chunk i
-	// of the extent. Older nodes do not send it.
+	// of the extent.
 	headerCached = "Tp-Cached"
 
 	headerNotOwned = "Tp-Wrong" // in responses with chunks: 1 = the node is neither owner nor successor of the chunks, but sends them nevertheless

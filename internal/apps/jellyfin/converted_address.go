@@ -43,8 +43,6 @@ func (p player) setAddress(out *mediaSource, c course, first bool) error {
 	switch {
 	case !p.device.TakesHLS():
 		part, out.TranscodingSubProtocol = wholePart, "http"
-	case p.q.Converters().OlderFollower:
-		part = mediaPart
 	case hasRenditions:
 		query.Set("MediaSourceId", c.id)
 		query.Set("SubtitleMethod", deliverInPlaylist)

@@ -179,7 +179,7 @@ func (q *request) sendSong(ctx context.Context, p *device.Profile, r device.Song
 	if err != nil || q.invalid != nil {
 		return nil, err
 	}
-	if p == nil || !q.Converters().Songs() {
+	if p == nil || !q.Converters().Sound {
 		return sent{}, q.ServeFile(ctx, id, false)
 	}
 	find := q.Library().FileToSend

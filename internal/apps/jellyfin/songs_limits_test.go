@@ -7,15 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/valyala/fasthttp"
-
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
-func TestJellyfinSongsAndFilmsThroughAnOlderFollower(t *testing.T) {
+func TestJellyfinSongsAndFilmsThroughAFollower(t *testing.T) {
 	change := func(o *apitest.Options) {
 		withJellyfin(o)
 		o.StoredFacts = func(_ context.Context, _ int32, f teleplay.File) (found facts.Facts, _ error) {
@@ -28,25 +26,15 @@ func TestJellyfinSongsAndFilmsThroughAnOlderFollower(t *testing.T) {
 	srv := apitest.New(t, change)
 	addMusic(srv, 0, "Ash/Night/Owls/Folk")
 	srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).avi", Kind: teleplay.Video, Size: 1000})
-	older := srv.AnotherNode(change, func(o *apitest.Options) {
-		leader, _, _ := srv.Run(*o)
-		o.Catalog, o.Peers = nil, apitest.ConnectToLeader(t, leader)
-		forward := o.Peers.Forward
-		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
-			req.Header.Del("Tp-Versions")
-			return forward(ctx, node, client, req, resp)
-		}
-	})
 	app := quickConnect(srv, srv.Ada, 0, "tv")
 	ids := app.ids()
 	const kodi = `{"DeviceProfile": {"Name": "Kodi", "DirectPlayProfiles": [{"Type": "Video", "Container": "mp4"}],
 		"TranscodingProfiles": [{"Type": "Video", "Protocol": "hls", "Container": "ts", "VideoCodec": "h264"}]}}`
-	for node, want := range map[*apitest.Server][2]string{older: {"200 fLaC", "/index.m3u8"}, srv.FollowerOverNetwork(change): {"302", "/master.m3u8"}} {
-		song := answerTo(node, app.request("GET", "/Audio/"+ids["Ash"]+"/universal?Container=aac", nil))
-		film := decodeRaw[jellyfinItem](node, app.request("POST", "/Items/"+ids["Tide"]+"/PlaybackInfo", kodi)).MediaSources[0].TranscodingURL
-		if !strings.HasPrefix(song, want[0]) || !strings.Contains(film, want[1]) {
-			t.Errorf("got %.20q and %.60q, want %q", song, film, want)
-		}
+	node := srv.FollowerOverNetwork(change)
+	song := answerTo(node, app.request("GET", "/Audio/"+ids["Ash"]+"/universal?Container=aac", nil))
+	film := decodeRaw[jellyfinItem](node, app.request("POST", "/Items/"+ids["Tide"]+"/PlaybackInfo", kodi)).MediaSources[0].TranscodingURL
+	if !strings.HasPrefix(song, "302") || !strings.Contains(film, "/master.m3u8") {
+		t.Errorf("got %.20q and %.60q, want a redirect and the multivariant playlist", song, film)
 	}
 }
 

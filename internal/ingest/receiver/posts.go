@@ -13,7 +13,7 @@ import (
 const (
 	// quickPost is how long a request waits for a post that its client can also wait for later.
 	quickPost = 5 * time.Second
-	// longPost is how long a request waits for the last post. Older followers give up after 30 s.
+	// longPost is how long a request waits for the last post. Many proxies and clients give up after 30 s.
 	longPost = 20 * time.Second
 	// postTimeout limits the wait of one post in the queue of posts.
 	postTimeout = 15 * time.Minute

@@ -19,9 +19,8 @@ const (
 	maxWait = 20 * time.Second
 	// callPause is the time between two calls to a node, so that one answer has many changes.
 	callPause = 200 * time.Millisecond
-	// startingPause is the time between two calls to a node that is starting or stopping, and
-	// oldNodePause that for a node with an older version, which may have been upgraded.
-	startingPause, oldNodePause = 500 * time.Millisecond, 10 * time.Second
+	// startingPause is the time between two calls to a node that is starting or stopping.
+	startingPause = 500 * time.Millisecond
 	// failurePause is the time between two calls that get no answer. After three of them in 5 s,
 	// a node that restarts would get no requests for chunks for some seconds.
 	failurePause = 3 * time.Second
@@ -31,14 +30,11 @@ const (
 	pageSize = 512 << 10
 )
 
-// request asks a node for its changes. Nodes send requests and answers to each other as JSON, so
-// the names in the field tags must not change.
+// request asks a node for its changes.
 type request struct {
 	Run     string `json:"run"`     // from the last answer; another value asks for all buckets
 	Version uint64 `json:"version"` // from the last answer
 	Wait    bool   `json:"wait"`    // whether the answer may wait for a change
-	// Tags says that the answer may have posts with tags. An older node would refuse such an answer as a whole.
-	Tags bool `json:"tags"`
 }
 
 // answer has the buckets that have changed since the request's version, the oldest change first.
@@ -76,13 +72,13 @@ func (x *Index) Handle(ctx context.Context, body []byte) ([]byte, error) {
 			return nil, ctx.Err()
 		}
 	}
-	a := x.changesSince(r.Version, r.Tags)
+	a := x.changesSince(r.Version)
 	a.room = x.ownRoom()
 	return json.Marshal(a)
 }
 
 // changesSince returns copies of this node's buckets that have changed since a version.
-func (x *Index) changesSince(version uint64, withTags bool) answer {
+func (x *Index) changesSince(version uint64) answer {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	var changed []int
@@ -99,10 +95,8 @@ func (x *Index) changesSince(version uint64, withTags bool) answer {
 		}
 		a.Buckets[i], a.Version = bucket{}, x.versions[i]
 		for key, p := range x.self.chunks[i] {
-			if withTags || key.Tag == 0 {
-				a.Buckets[i][key] = slices.Clone(p)
-				size += 16 + len(p)*4/3
-			}
+			a.Buckets[i][key] = slices.Clone(p)
+			size += 16 + len(p)*4/3
 		}
 	}
 	return a
@@ -124,10 +118,6 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 			// After a restart, a node with much on its disk sends several answers.
 			n.setPresent(!a.More || n.Present && a.Run == r.Run)
 			r = request{Run: a.Run, Version: a.Version, Wait: n.Present}
-		case errors.Is(err, teleplay.ErrNotFound):
-			x.unsaved = x.unsaved || n.HasInventory
-			n.Node, n.chunks = Node{Member: n.Member, Present: true}, chunks{}
-			r, pause = request{}, oldNodePause
 		default:
 			x.o.Log.Debug("asking a node for its chunks failed", "peer", id, "err", err)
 			n.setPresent(false)
@@ -154,7 +144,6 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 
 // ask makes one call. It returns the zero answer with an error.
 func (x *Index) ask(ctx context.Context, id string, r request) (answer, error) {
-	r.Tags = true
 	body, err := json.Marshal(r)
 	if err == nil {
 		body, err = x.o.Call(ctx, id, body)

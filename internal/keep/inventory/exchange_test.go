@@ -188,7 +188,7 @@ func TestAnEndedAbsenceIsForgotten(t *testing.T) {
 	})
 }
 
-func TestStartingAndOlderNodes(t *testing.T) {
+func TestStartingAndFailingNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t)
 		c.set("b", failWith(teleplay.Fail(teleplay.ErrUnavailable, "busy", "").After(time.Second)))
@@ -198,10 +198,10 @@ func TestStartingAndOlderNodes(t *testing.T) {
 		want(t, "a node that never answers", a.Nodes()[1:], inventory.Node{Member: member("b"), Absent: time.Minute})
 		c.set("b", failWith(teleplay.ErrNotFound))
 		wait(time.Second)
-		want(t, "an older node", a.Nodes()[1:], inventory.Node{Member: member("b"), Present: true})
+		want(t, "a node that answers with another error", a.Nodes()[1:], inventory.Node{Member: member("b"), Absent: time.Minute + time.Second})
 		c.start("b", nil)
 		wait(10 * time.Second)
-		want(t, "an upgraded node", a.Nodes()[1:], inventory.Node{Member: member("b"), Present: true, HasInventory: true})
+		want(t, "a node that answers", a.Nodes()[1:], inventory.Node{Member: member("b"), Present: true, HasInventory: true})
 	})
 }
 
@@ -250,7 +250,7 @@ func TestNodesAgreeAfterRandomChanges(t *testing.T) {
 	}
 }
 
-// The JSON of an answer and of the saved file must not change, because released nodes use it.
+// The JSON of the saved file must not change, because released versions have written it.
 const (
 	goodAnswer = `{"room":{"size":1,"filled_limit":2,"kept_limit":3,"read":4,"filled":5,"kept":6,"free":7,"full":true},"keep_size":8,"keep_size_set":true,` +
 		`"run":"r","version":9,"buckets":{"7":{"1031":"OQ=="}},"more":false}`
@@ -326,7 +326,7 @@ func TestWhatAnotherNodeKeepsIsSavedAtOnce(t *testing.T) {
 	})
 }
 
-func TestOnlyNewerNodesHearOfTags(t *testing.T) {
+func TestChunksWithTagsAreToldAndSaved(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t)
 		a, b := c.start("a", nil), c.start("b", nil)
@@ -338,11 +338,5 @@ func TestOnlyNewerNodesHearOfTags(t *testing.T) {
 		want(t, "kept chunks", a.Kept("b"), chunks...)
 		restarted := inventory.New(inventory.Options{Self: member("a"), Members: c.members, File: c.file("a")})
 		want(t, "saved chunks", restarted.Kept("b"), chunks...)
-
-		var released struct{ Buckets map[int]map[int32][]byte }
-		answer, _ := b.Handle(t.Context(), []byte(`{"run":"","version":0,"wait":false}`))
-		if err := json.Unmarshal(answer, &released); err != nil || len(released.Buckets[7]) != 1 {
-			t.Errorf("an older node reads the posts %v, with the error %v", released.Buckets[7], err)
-		}
 	})
 }

@@ -32,8 +32,7 @@ type Node struct {
 	Present bool          // whether the node runs and answers
 	Pending bool          // whether the node has just appeared and not answered yet, so that its chunks are unknown
 	Absent  time.Duration // how long the node has not been present, counted only while this node runs
-	// HasInventory is false for a node with an older version, or that has never answered. Its chunks
-	// and its room are unknown.
+	// HasInventory is false for a node that has never answered. Its chunks and its room are unknown.
 	HasInventory bool
 	Room         cache.Room // the zero value for a node without a disk cache
 	// KeepSize is the node's share of the default limit for kept files, in bytes: half of the disk
@@ -53,8 +52,7 @@ type Options struct {
 	Members func() ([]Member, <-chan struct{})
 	// IsAlive reports whether a node runs, also one that Members leaves out. nil = only the members run.
 	IsAlive func(node string) bool
-	// Call returns what Index.Handle of another node returns for body. It fails with ErrNotFound if
-	// that node has an older version.
+	// Call returns what Index.Handle of another node returns for body.
 	Call func(ctx context.Context, node string, body []byte) ([]byte, error)
 	File string // where the kept chunks of the other nodes are saved; "" = nowhere
 	Log  *slog.Logger

@@ -17,13 +17,13 @@ func (r Readers) Holders(id teleplay.ChunkID) (list []string) {
 }
 
 // Unlisted returns the other running nodes that may have chunks which the Index does not list,
-// because they have an older version, have not answered yet, or have only a memory cache.
+// because they have not answered yet, or have only a memory cache.
 func (r Readers) Unlisted() (list []string) {
 	x := r.index
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	for _, n := range x.nodes {
-		if n != x.self && n.running && x.inSite(n, "") && (!n.Present || !n.HasInventory || n.Room.Size == 0) {
+		if n != x.self && n.running && x.inSite(n, "") && (!n.Present || n.Room.Size == 0) {
 			list = append(list, n.ID)
 		}
 	}

@@ -21,9 +21,5 @@ func TestReplacedSoundFileGetsAJobOfItsOwn(t *testing.T) {
 		if _, err := pi.Get(t.Context(), r); !HasCode(err, ErrOutputChanged) {
 			t.Errorf("got %v, want ErrOutputChanged", err)
 		}
-		desktop.older, laptop.older = true, true
-		if _, err := pi.Get(t.Context(), r); err != errOlderNode {
-			t.Errorf("got %v, want errOlderNode", err)
-		}
 	})
 }

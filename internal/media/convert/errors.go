@@ -30,10 +30,6 @@ var (
 var (
 	errNoEncoder = wording.Reword(ErrNoConverter, texts.New(
 		"The picture of this film must be converted, but no node does that. Install an ffmpeg that has libx264, and do not set CONVERT_PICTURES to 0."))
-	errNoReader = wording.Reword(ErrNoConverter, texts.New(
-		"The nodes that could convert this file have an earlier version of TelePlay, which cannot read it. Upgrade them."))
-	errOlderNode = wording.Reword(ErrNoConverter, texts.New(
-		"The nodes that convert films have an older version of TelePlay, which lacks songs, MPEG-TS or tracks in separate files. Update them."))
 	errPersonBusy = wording.Reword(ErrBusy, texts.New(
 		"You are playing as many converted films as one person may. Stop one of them."))
 	errGuestsBusy = wording.Reword(ErrBusy, texts.New(

@@ -111,7 +111,6 @@ type testNode struct {
 	site      *testCluster
 	abilities ffmpeg.Abilities
 	dead      chan struct{}
-	older     bool // it knows neither addresses nor the names of versions with MPEG-TS or other files
 
 	mu            sync.Mutex
 	running, most int   // processes
@@ -190,8 +189,7 @@ func (c *testCluster) add(name string, changes ...func(*testNode, *Options)) *te
 func (n *testNode) Others() (list []Node) {
 	for _, other := range n.site.nodes {
 		if other != n {
-			list = append(list, Node{ID: other.o.Name, Site: other.o.Site, NoAddresses: other.older, NoFromZero: other.older, Can: other.Can()})
-			list[len(list)-1].NoSongs = other.older
+			list = append(list, Node{ID: other.o.Name, Site: other.o.Site, Can: other.Can()})
 		}
 	}
 	return list
@@ -199,11 +197,6 @@ func (n *testNode) Others() (list []Node) {
 
 func (n *testNode) Send(ctx context.Context, node string, message []byte) (io.ReadCloser, error) {
 	to := n.site.nodes[slices.IndexFunc(n.site.nodes, func(n *testNode) bool { return n.o.Name == node })]
-	if to.older {
-		message = bytes.Replace(message, []byte("stereo0of"), []byte("unknown"), 1)
-		message = bytes.Replace(message, []byte(`-ts"`), []byte(`-unknown"`), 1)
-		message = bytes.Replace(message, []byte(`-zero"`), []byte(`-unknown"`), 1)
-	}
 	isDead := func() bool {
 		select {
 		case <-to.dead:

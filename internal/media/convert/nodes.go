@@ -6,7 +6,6 @@ import (
 	"io"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
@@ -20,18 +19,16 @@ type Cluster interface {
 
 // Node is a member of the cluster.
 type Node struct {
-	ID          string // "" = this node
-	Site        string
-	Draining    bool
-	NoAddresses bool // true = its version cannot read posts that have an address
-	NoFromZero  bool // see playback.Converters
+	ID       string // "" = this node
+	Site     string
+	Draining bool
 	Can
 }
 
-// Can lists the abilities that a node announces. The zero value is a node without ffmpeg and vips, or with an older version.
+// Can lists the abilities that a node announces. The zero value is a node without ffmpeg and vips.
 type Can struct {
 	Sound, Picture, ToneMap bool    // see playback.Converters
-	NoSongs, MP3            bool    // likewise
+	MP3                     bool    // likewise
 	Speed                   float64 // see ffmpeg.Abilities
 	Photos                  bool    // whether the node has vips
 	Programs                ProgramIDs
@@ -50,17 +47,6 @@ func (s *Service) Can() Can {
 }
 
 func (c Can) does(r Request) bool { return c.Sound && (c.Picture || r.Version.Height == 0) }
-
-// readersOf returns those of the nodes that can read a file, and fails if there are none.
-func readersOf(f teleplay.File, nodes []Node) ([]Node, error) {
-	if slices.ContainsFunc(f.Posts(), func(s teleplay.Segment) bool { return !s.Address.IsZero() }) {
-		nodes = slices.DeleteFunc(nodes, func(n Node) bool { return n.NoAddresses })
-	}
-	if len(nodes) == 0 {
-		return nil, errNoReader
-	}
-	return nodes, nil
-}
 
 func (s *Service) nodes() []Node {
 	list := []Node{{Site: s.o.Site, Can: s.Can()}}
@@ -113,8 +99,6 @@ func trueFirst(a, b bool) int {
 func (s *Service) Converters(site string) (c playback.Converters) {
 	nodes := slices.DeleteFunc(s.converters(cmp.Or(site, s.o.Site)), func(n Node) bool { return n.Draining })
 	c.Sound, c.MP3 = len(nodes) > 0, slices.ContainsFunc(nodes, func(n Node) bool { return n.MP3 })
-	c.NoSongs = c.Sound && !slices.ContainsFunc(nodes, func(n Node) bool { return !n.NoSongs })
-	c.NoFromZero = c.Sound && slices.ContainsFunc(s.nodes(), func(n Node) bool { return n.NoFromZero })
 	for _, n := range nodes {
 		if n.Picture { // this node gets the pictures while it has room
 			c.Picture, c.ToneMap, c.MaxHeight = true, n.ToneMap, maxHeight(n.Speed)

@@ -50,7 +50,7 @@ type remoteError struct {
 	Detail    string        `json:"detail"`
 	Retry     time.Duration `json:"retry_ns"`
 	FloodWait bool          `json:"flood_wait"`
-	Message   texts.Message `json:"detail_text,omitzero"` // older nodes send none
+	Message   texts.Message `json:"detail_text,omitzero"`
 }
 
 func newRemoteError(err error) *remoteError {

@@ -38,10 +38,7 @@ func (s *Service) Get(ctx context.Context, r Request) (_ Response, failure error
 			return Response{}, wording.Reword(ErrBusy, wording.OfError(errAbandoned)).After(time.Second)
 		case !isNodesFault(err):
 			return response, err
-		// An older node does not know the names of these versions.
-		case (r.Version.TS || r.Version.FromZero || r.Version.NeedsFiles() || r.Version.IsSong()) && HasCode(err, ErrNoConverter):
-			failure = cmp.Or[error](failure, errOlderNode)
-		case failure == nil || failure == errSilent || failure == errOlderNode || HasCode(err, ErrOutputChanged): // the player can cure this one
+		case failure == nil || failure == errSilent || HasCode(err, ErrOutputChanged): // the player can cure this one
 			failure = err
 		}
 	}
@@ -54,7 +51,7 @@ func (s *Service) Get(ctx context.Context, r Request) (_ Response, failure error
 func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
 	if r.Kind.isPhoto() {
 		if nodes := s.photoNodes(); len(nodes) > 0 {
-			return readersOf(r.File, nodes)
+			return nodes, nil
 		}
 		return nil, errNoVips
 	}
@@ -64,10 +61,6 @@ func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
 	}
 	if nodes = slices.DeleteFunc(nodes, func(n Node) bool { return !n.does(r) }); len(nodes) == 0 {
 		return nil, errNoEncoder
-	}
-	nodes, err := readersOf(r.File, nodes)
-	if err != nil {
-		return nil, err
 	}
 	if needsMP3 := r.Version.Song.Codec == "mp3" || r.Version.Sound == playback.MP3; needsMP3 {
 		slices.SortStableFunc(nodes, func(a, b Node) int { return trueFirst(a.MP3, b.MP3) })

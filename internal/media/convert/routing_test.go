@@ -196,17 +196,14 @@ func FuzzHandle(f *testing.F) {
 	})
 }
 
-func TestAttachedFilmsGoToNewerNodesWithTheirTags(t *testing.T) {
+func TestAttachedFilmsWithOtherTagsShareNoJob(t *testing.T) {
 	inCluster(t, func(t *testing.T, pi, desktop, laptop *testNode) {
 		attached := func(name string, tag uint16) *player {
 			p := pi.player(name, -7, converted)
 			p.File.Address = posts.Address{Channel: -1001, Message: 1, Tag: tag}
 			return p
 		}
-		desktop.older = true
-		attached("a", 1).open(0).wantNode(0, 1, "laptop")
-		attached("b", 2).wantError(0, ErrBusy) // it is another film, so it cannot share the job
-		laptop.older = true
-		attached("c", 1).wantError(0, errNoReader)
+		attached("a", 1).open(0).wantNode(0, 1, "desktop")
+		attached("b", 2).open(0).wantNode(0, 1, "laptop") // the desktop has room for one picture
 	})
 }

@@ -28,19 +28,17 @@ func TestSkippedSongsMakeRoomAndLeaveFilmsTheirPlaces(t *testing.T) {
 	})
 }
 
-func TestSongsNeedANewNodeAndMP3ItsEncoder(t *testing.T) {
+func TestMP3NeedsItsEncoder(t *testing.T) {
 	c := &testCluster{t: t}
 	pi := c.add("pi", withoutFFmpeg)
-	want := func(songs, mp3 bool) {
+	want := func(mp3 bool) {
 		t.Helper()
-		if got := pi.Converters(""); !got.Sound || got.Songs() != songs || got.MP3 != mp3 {
-			t.Errorf("got %+v, want songs: %v, MP3: %v", got, songs, mp3)
+		if got := pi.Converters(""); !got.Sound || got.MP3 != mp3 {
+			t.Errorf("got %+v, want sound, and MP3: %v", got, mp3)
 		}
 	}
-	c.add("old").older = true
-	want(false, false)
 	c.add("small")
-	want(true, false)
+	want(false)
 	c.add("whole").abilities.MP3 = true
-	want(true, true)
+	want(true)
 }

@@ -22,16 +22,3 @@ func TestBothContainersShareAJob(t *testing.T) {
 		roku.wantNode(6, 7, "laptop")
 	})
 }
-
-// The older node is the ablest, and it has the job.
-func TestOlderNodesLeaveMPEGTSToTheOthers(t *testing.T) {
-	inCluster(t, func(t *testing.T, pi, desktop, laptop *testNode) {
-		desktop.older = true
-		pi.player("browser", 1, converted).open(0).wantNode(0, 1, "desktop")
-		roku := pi.player("roku", 1, convertedTS)
-		roku.wantNode(0, 3, "laptop")
-		pi.player("second", 2, convertedTS).wantError(0, ErrBusy)
-		laptop.older = true
-		roku.wantError(4, errOlderNode)
-	})
-}

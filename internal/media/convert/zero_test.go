@@ -15,15 +15,3 @@ func TestAReleasedVersionKeepsItsBytesInAJobWithFromZero(t *testing.T) {
 		desktop.want(1, 0)
 	})
 }
-
-func TestFromZeroNeedsANewReleaseOnEachNode(t *testing.T) {
-	inCluster(t, func(t *testing.T, pi, desktop, laptop *testNode) {
-		for _, pi.older = range []bool{true, false} { // it has no ffmpeg, but a player may ask it
-			if got := laptop.Converters("").NoFromZero; got != pi.older {
-				t.Errorf("NoFromZero is %v, want %v", got, pi.older)
-			}
-		}
-		desktop.older, laptop.older = true, true
-		pi.player("phone", 1, convertedFromZero).wantError(0, errOlderNode)
-	})
-}

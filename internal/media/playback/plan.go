@@ -270,7 +270,7 @@ func (p planner) pictureSteps(problem texts.Message) (steps []Step) {
 // numbers in the plan change when files come and go.
 func (p planner) version(height int, sound Sound, burn int) *Version {
 	v := Version{Height: height, Audio: p.wish.Audio, Sound: sound, Burn: burn, TS: p.client.takesTS()}
-	v.FromZero = p.client.can("zero-segments") && !v.TS && !p.converters.NoFromZero && !p.converters.OlderFollower
+	v.FromZero = p.client.can("zero-segments") && !v.TS
 	if p.audio.File != 0 {
 		v.AudioFile, v.Audio = p.audio.File, p.audio.Number
 	}

@@ -179,15 +179,6 @@ func TestWordsOfDeviceProfiles(t *testing.T) {
 	}
 }
 
-func TestOlderNodesGetReleasedNames(t *testing.T) {
-	f := film("mkv", "h264", "", 0)
-	for _, c := range []playback.Converters{{Sound: true, NoFromZero: true}, {Sound: true, OlderFollower: true}} {
-		if got := steps(playback.NewPlan(f, playback.ParseClient("hls,h264,zero-segments"), plain(f), c)); got != "copy" {
-			t.Errorf("%+v: got %q, want copy", c, got)
-		}
-	}
-}
-
 func TestASecondSoundInABroadcastNeedsAClientThatChoosesTracks(t *testing.T) {
 	f := film("ts", "h264", "aac", 2, noIndex, func(f *facts.Facts) { f.Audio = append(f.Audio, f.Audio[0]) })
 	for can, want := range map[string]string{android: "direct 1080-stereo1", oldTV + ",ts": "1080-stereo1"} {

@@ -129,12 +129,9 @@ func CommonSong(t facts.Track) Version {
 	return NewSong("aac", t, SongLimits{Bitrate: 256_000}).Version(false)
 }
 
-// Songs reports whether the client can get converted songs.
-func (c Converters) Songs() bool { return c.Sound && !c.NoSongs && !c.OlderFollower }
-
 // CanConvertSong reports whether a node can make a Song of an audio file.
 func (c Converters) CanConvertSong(f facts.Facts) bool {
-	return c.Songs() && len(f.Audio) > 0 && f.Duration > 0 && !f.Audio[0].NoDecoder
+	return c.Sound && len(f.Audio) > 0 && f.Duration > 0 && !f.Audio[0].NoDecoder
 }
 
 // SongPlan returns the plan for an audio file. The file itself comes first, because the words of a Client do not cover the

@@ -37,12 +37,11 @@ type Version struct {
 	Sound  Sound
 	Burn   int  // the subtitle track that is drawn into the converted picture, or None
 	TS     bool // true = the fragments are MPEG-TS, and not fragmented MP4
-	// FromZero is true if the fragments have the film's own times, and not 10 s more. It excludes TS. Older nodes refuse its name.
+	// FromZero is true if the fragments have the film's own times, and not 10 s more. It excludes TS.
 	FromZero bool
 	// AudioFile and BurnFile are the ids of the files beside the film in which Audio and Burn count; 0 = the film itself.
-	// Older nodes refuse the name of such a version.
 	AudioFile, BurnFile int32
-	// Song is zero for a film. Otherwise only TS counts beside it. Older nodes refuse its name too.
+	// Song is zero for a film. Otherwise only TS counts beside it.
 	Song Song
 }
 

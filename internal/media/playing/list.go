@@ -171,7 +171,7 @@ func (t *Tracker) ask(ctx context.Context, node string, q Question) List {
 	return last.list
 }
 
-// collect joins the Lists of all nodes. Older nodes do not know the question.
+// collect joins the Lists of all nodes.
 func (t *Tracker) collect(ctx context.Context, q Question) List {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()

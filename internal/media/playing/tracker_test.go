@@ -38,7 +38,7 @@ func pass(seconds float64) {
 	synctest.Wait()
 }
 
-// twoNodes also know an older node and one that never answers.
+// twoNodes also know a node that fails and one that never answers.
 type twoNodes struct {
 	*Tracker
 	steadyStream
@@ -53,7 +53,7 @@ func onTwoNodes(t *testing.T, name, version string, test func(*twoNodes)) {
 		synctest.Test(t, func(t *testing.T) {
 			n := &twoNodes{t: t}
 			o := Options{
-				ID: "a", Name: "nas", Others: func() []string { return []string{"pi", "older", "dead"} },
+				ID: "a", Name: "nas", Others: func() []string { return []string{"pi", "failing", "dead"} },
 				Telegram: func() (bool, bool) { return !n.offline.Load(), n.floodWait.Load() },
 				Ask: func(ctx context.Context, node string, q Question) (List, error) {
 					switch node {
@@ -62,7 +62,7 @@ func onTwoNodes(t *testing.T, name, version string, test func(*twoNodes)) {
 					case "dead":
 						<-ctx.Done()
 					}
-					return List{}, teleplay.ErrNotFound
+					return List{}, teleplay.ErrUnavailable
 				},
 			}
 			n.Tracker = New(o)

@@ -19,7 +19,7 @@ const askInterval, maxPause = 2 * time.Second, 15 * time.Minute
 type Follower struct {
 	Dir  Dir
 	Node string // the name of this node
-	// Call reaches Leader.Handle. It fails if no other node leads, or if that node has an older version.
+	// Call reaches Leader.Handle. It fails if no other node leads.
 	Call func(ctx context.Context, body []byte) ([]byte, error)
 	Log  *slog.Logger
 }

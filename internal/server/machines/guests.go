@@ -68,8 +68,8 @@ func (s *Service) testPorts(ctx context.Context, newNode netip.AddrPort) ([]invi
 	var tests sync.WaitGroup
 	for i, m := range running {
 		tests.Go(func() {
-			if blocked, err := s.o.Cluster.TestPorts(ctx, m.ID, newNode); err == nil || errors.Is(err, teleplay.ErrNotFound) {
-				nodes[i] = invitation.Node{Name: m.Name, Address: m.Address, Older: err != nil, Blocked: blocked}
+			if blocked, err := s.o.Cluster.TestPorts(ctx, m.ID, newNode); err == nil {
+				nodes[i] = invitation.Node{Name: m.Name, Address: m.Address, Blocked: blocked}
 			}
 		})
 	}

@@ -3,7 +3,6 @@ package machines
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"net/netip"
 	"regexp"
@@ -118,7 +117,7 @@ func (s *Service) planAddresses(ctx context.Context, all []Machine, given string
 func (s *Service) movesIntoVPN(ctx context.Context, followers []Machine) (changes []addressChange, _ error) {
 	for _, m := range followers {
 		switch a, err := s.o.Cluster.Addresses(ctx, m.ID); {
-		case errors.Is(err, teleplay.ErrNotFound), a.Fixed:
+		case a.Fixed:
 		case err != nil:
 			return nil, conflict("", "%s does not answer, and may need another address for a second house. Start it, or remove it.", m.Name)
 		case len(a.VPN) == 0:

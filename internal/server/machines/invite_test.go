@@ -45,7 +45,7 @@ func TestInvitationsChooseAddresses(t *testing.T) {
 		"a cluster is asked":     {same, cabin, "pi (10.9.0.2), nas (10.9.0.1)", ""},
 		"it has agreed":          {same, agreed, "cabin 10.9.0.1:7946", "pi 10.9.0.2, nas 10.9.0.1"},
 		"two houses work":        {func(c cluster) { c.Nodes[1].Site = "boat" }, agreed, "cabin 192.168.1.10:7946", ""},
-		"an older follower":      {func(c cluster) { delete(c.Known, "pi") }, agreed, "cabin 10.9.0.1:7946", "nas 10.9.0.1"},
+		"a silent follower":      {func(c cluster) { delete(c.Known, "pi") }, agreed, "pi does not answer", ""},
 		"a fixed follower":       {edit("pi", fixed), agreed, "cabin 10.9.0.1:7946", "nas 10.9.0.1"},
 		"a forbidden network":    {func(c cluster) { c.Refused = c.Known["nas"].VPN[0] }, agreed, "refused address", ""},
 		"a fixed leader":         {edit("nas", fixed), machines.Wish{Address: "10.9.0.1"}, "Change it there", ""},

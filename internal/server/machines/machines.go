@@ -27,7 +27,7 @@ type Machine struct {
 	Address netip.AddrPort `json:"-"` // for gossip; it may be invalid
 }
 
-// Cluster is the nodes, as the leader sees them. A call to an older node fails with ErrNotFound.
+// Cluster is the nodes, as the leader sees them.
 type Cluster interface {
 	Machines() []Machine // this one first
 	IsAlone() bool       // whether this node has no CLUSTER_SECRET

@@ -80,7 +80,7 @@ func fetchStatus(ctx context.Context, at string) (s server.Status, raw json.RawM
 		err = json.Unmarshal(raw, &s)
 	}
 	if err == nil && len(s.Nodes) == 0 {
-		err = errors.New("the response is from an older version of TelePlay, or from another program")
+		err = errors.New("the response is not from a node of TelePlay")
 	}
 	if err != nil {
 		return s, nil, cli.Exit(1, fmt.Sprintf(

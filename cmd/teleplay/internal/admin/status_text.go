@@ -76,7 +76,7 @@ func statusText(s server.Status, now time.Time) string {
 }
 
 // writeDiskUse writes a table that says what each node has on its disk, and how much of what it has
-// sent came from a cache. It leaves out nodes of earlier versions, which report neither.
+// sent came from a cache. It leaves out nodes that report neither.
 func writeDiskUse(b *strings.Builder, nodes []api.NodeStatus) {
 	nodes = slices.DeleteFunc(slices.Clone(nodes), func(n api.NodeStatus) bool { return n.Node == nil || n.Sent == nil })
 	if len(nodes) == 0 {
@@ -262,7 +262,7 @@ func durationText(d time.Duration) string {
 
 // problemLines returns a line of text for each problem that the operator may have to solve.
 func problemLines(s server.Status, now time.Time) (list []string) {
-	for _, p := range server.Problems(s.Status) {
+	for _, p := range s.Problems {
 		line := cli.Printable(p.Text)
 		switch {
 		case p.Kind == server.ProblemNotReady:

@@ -33,6 +33,7 @@ func threeNodeStatus(now time.Time) (s server.Status) {
 	s.Cluster.Incidents = []api.Incident{
 		{At: at(5 * time.Minute), Kind: "node", Text: "laptop is gone."}, {At: at(3 * time.Hour), Kind: "leader", Text: "nas leads in epoch 3."},
 	}
+	s.Problems = server.Problems(s.Status)
 	return s
 }
 
@@ -92,14 +93,14 @@ nas     31    copy-stereo1  1        1
 	}
 }
 
-// TestStatusTextOfOtherNodes checks the table of the disks for a node of an earlier version, and
+// TestStatusTextOfOtherNodes checks the table of the disks for a node that waits for its settings, and
 // for a node without a disk cache that has sent nothing.
 func TestStatusTextOfOtherNodes(t *testing.T) {
 	now := time.Now()
 	s := threeNodeStatus(now)
 	s.Nodes[0].DiskUse, s.Nodes[0].Sent = nil, nil
 	if got := statusText(s, now); strings.Contains(got, "ON DISK") {
-		t.Errorf("the status text of an earlier version has a table of the disks:\n%s", got)
+		t.Errorf("the status text of a waiting node has a table of the disks:\n%s", got)
 	}
 	s.Nodes[1].Node = &api.Node{Sent: &api.Sent{}}
 	want := "SENT FROM CACHE\nattic    -     -       -     -     -\n\n"

@@ -97,13 +97,10 @@ func routeFinding(base string, seen api.ProxyReport, direct, https bool, ipHeade
 	case https && !seen.HTTPS:
 		return Finding{"address", StateFault, "the proxy at " + proxy + " does not say that clients use HTTPS, so browsers get no secure cookies",
 			"make the proxy send X-Forwarded-Proto; in nginx: proxy_set_header X-Forwarded-Proto $scheme;"}
-	case seen.Origin != "" && api.BrowserOrigin(seen.Origin) != api.BrowserOrigin(base):
+	case api.BrowserOrigin(seen.Origin) != api.BrowserOrigin(base):
 		return Finding{"address", StateWarning, "the proxy at " + proxy + " hides the address that clients use, so URLs for players lead to " + seen.Origin,
 			"make the proxy keep the Host header; in nginx: proxy_set_header Host $http_host;"}
 	}
-	text := "the node can be reached at " + base + ", through the proxy at " + proxy
-	if seen.Client != "" {
-		text += ", which says that this check comes from " + seen.Client
-	}
+	text := "the node can be reached at " + base + ", through the proxy at " + proxy + ", which says that this check comes from " + seen.Client
 	return Finding{"address", StateOK, text, ""}
 }

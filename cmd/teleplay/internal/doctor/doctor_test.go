@@ -35,7 +35,6 @@ func TestRouteFinding(t *testing.T) {
 		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true}, false, false, StateFault, "TRUSTED_PROXIES=172.18.0.3/32"},
 		{api.ProxyReport{Peer: "[fd00::3]:4000", Forwarded: true}, false, false, StateFault, "TRUSTED_PROXIES=fd00::3/128"},
 		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true}, false, true, StateFault, "X-Forwarded-Proto"},
-		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true, HTTPS: true}, false, true, StateOK, ""},
 		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true, HTTPS: true, Origin: "https://films.example"}, false, true, StateOK, ""},
 		{api.ProxyReport{Peer: "172.18.0.3:4000", Forwarded: true, Trusted: true, HTTPS: true, Origin: "https://node:9000"},
 			false, true, StateWarning, "Host $http_host"},
@@ -52,6 +51,7 @@ func TestDoctorReportsAlarms(t *testing.T) {
 	s, _, _ := config.Read(nil, t.TempDir())
 	alarms := []api.Alarm{{Kind: "renewals", Text: "The database took 3.0 s."}, {Kind: server.AlarmChannel, Text: "doctor checks this itself"}}
 	status := server.Status{DataDir: config.RealPath(s.DataDir), Status: api.Status{Nodes: []api.NodeStatus{{Node: &api.Node{Alarms: alarms}}}}}
+	status.Problems = server.Problems(status.Status)
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(w).Encode(status) })
 	node := httptest.NewServer(mux)

@@ -143,7 +143,7 @@ func (d *doctor) askNode(ctx context.Context) {
 		return
 	}
 	d.node = s
-	for _, p := range server.Problems(s.Status) {
+	for _, p := range s.Problems {
 		d.reportProblem(p)
 	}
 	d.ok("node", fmt.Sprintf("the node has been running since %s, version %s", s.Started.Local().Format(time.DateTime), s.Version))

@@ -42,7 +42,7 @@ func (d *doctor) nodeReport(ctx context.Context) (r bugreport.Report, situation 
 		return r, "a process uses DATA_DIR, but no node with that directory responds at the address in PRIVATE_BIND"
 	}
 	if httpcall.JSON(ctx, http.MethodGet, d.metricsURL(server.BugReportPath), "", nil, &r) != nil {
-		return bugreport.Report{}, "the running node has sent no report; it may have an older version"
+		return bugreport.Report{}, "the running node has sent no report"
 	}
 	return r, "it has the data directory of node 1"
 }

@@ -101,7 +101,7 @@ func testPorts(ctx context.Context, s *config.Settings, line invitation.Line, r 
 	for i, n := range a.Nodes {
 		tests.Go(func() {
 			problems[i] = blockedText(n.Name, "this machine", r.Address, n.Blocked) +
-				blockedText("This machine", n.Name, n.Address, network.Blocked(ctx, n.Address, n.Older))
+				blockedText("This machine", n.Name, n.Address, network.Blocked(ctx, n.Address))
 		})
 	}
 	tests.Wait()

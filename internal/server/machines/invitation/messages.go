@@ -47,6 +47,5 @@ func CheckProtocols(machine, leader int) (refusal string) {
 type Node struct {
 	Name    string         `json:"name"`
 	Address netip.AddrPort `json:"address"`
-	Older   bool           `json:"older"`   // it can neither test ports nor answer a test packet
 	Blocked []string       `json:"blocked"` // the ports of the new node that it does not reach
 }

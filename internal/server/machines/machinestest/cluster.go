@@ -19,7 +19,7 @@ import (
 // Cluster implements machines.Cluster without nodes. Its fields must not change while a Service uses it.
 type Cluster struct {
 	Nodes   []machines.Machine
-	Known   map[string]network.Addresses // by node; any other node is an older one
+	Known   map[string]network.Addresses // by node; any other node does not answer
 	Alone   bool
 	Refused netip.Addr // by SettingsFor
 
@@ -53,7 +53,7 @@ func (c *Cluster) Addresses(_ context.Context, node string) (network.Addresses, 
 	if a, ok := c.Known[node]; ok {
 		return a, nil
 	}
-	return network.Addresses{}, teleplay.ErrNotFound
+	return network.Addresses{}, teleplay.ErrUnavailable
 }
 
 func (c *Cluster) UseAddress(_ context.Context, node string, at netip.Addr) error {
@@ -70,9 +70,9 @@ func (c *Cluster) Restarts() string {
 	return strings.Join(c.restarts, ", ")
 }
 
-// TestPorts answers as older nodes do, and sends nothing.
+// TestPorts finds all ports open, and sends nothing.
 func (*Cluster) TestPorts(context.Context, string, netip.AddrPort) ([]string, error) {
-	return nil, teleplay.ErrNotFound
+	return nil, nil
 }
 
 func (c *Cluster) SettingsFor(at netip.Addr) (map[string]string, error) {

@@ -40,14 +40,13 @@ func AnswerTest(packet []byte) []byte {
 	return nil
 }
 
-// Blocked returns those PortNames of a node that this machine does not reach. An older node answers no test packet, so
-// its UDP port is left out.
-func Blocked(ctx context.Context, gossip netip.AddrPort, older bool) (blocked []string) {
+// Blocked returns those PortNames of a node that this machine does not reach.
+func Blocked(ctx context.Context, gossip netip.AddrPort) (blocked []string) {
 	ctx, cancel := context.WithTimeout(ctx, TestTimeout)
 	defer cancel()
 	var open [3]bool
 	var tests sync.WaitGroup
-	tests.Go(func() { open[0] = older || answers(ctx, gossip) })
+	tests.Go(func() { open[0] = answers(ctx, gossip) })
 	tests.Go(func() { open[1] = accepts(ctx, gossip) })
 	tests.Go(func() { open[2] = accepts(ctx, RequestPort(gossip)) })
 	tests.Wait()

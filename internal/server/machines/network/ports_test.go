@@ -29,7 +29,7 @@ func TestPortIsOpenAlthoughTheVPNLosesAHandshake(t *testing.T) {
 		}
 	})
 	at := conn.LocalAddr().(*net.UDPAddr).AddrPort()
-	if blocked := Blocked(t.Context(), at, false); slices.Contains(blocked, PortNames(at.Port())[0]) {
+	if blocked := Blocked(t.Context(), at); slices.Contains(blocked, PortNames(at.Port())[0]) {
 		t.Errorf("%q count as blocked", blocked)
 	}
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
@@ -146,8 +145,7 @@ func (b *Request) Read(p []byte) (n int, err error) {
 }
 
 // Close deals with what the handler has left of the body. It reads a short rest, so that the connection can
-// carry another request; older followers also read no response before they have sent everything. After a long
-// rest, the connection is closed.
+// carry another request. After a long rest, the connection is closed.
 func (b *Request) Close(q *fasthttp.RequestCtx) {
 	if b.err == nil && b.length-b.read <= MaxRequest {
 		b.until = time.Now().Add(ReadTimeout)
@@ -160,29 +158,4 @@ func (b *Request) Close(q *fasthttp.RequestCtx) {
 	if c := clientconn.Find(q.Conn()); c != nil && b.err != ErrSlowRequest {
 		c.Linger()
 	}
-}
-
-const (
-	// A follower holds up to MaxHeldPieces pieces at the same time, and waits holdTimeout for each.
-	MaxHeldPieces = 16
-	holdTimeout   = 2 * time.Minute
-)
-
-// HoldPiece reads a PATCH of at most 1 MiB completely before a follower forwards it, because an older leader allows
-// each request only 10 s. If no slot is free, the body stays a stream. The caller must call release, also after an
-// error.
-func (b *Request) HoldPiece(q *fasthttp.RequestCtx, slots limits.Slots) (release func(), err error) {
-	if !b.streamed || !q.Request.Header.IsPatch() || b.length <= 0 || b.length > MaxRequest || b.read > 0 {
-		return func() {}, nil
-	}
-	select {
-	case slots <- struct{}{}:
-	default:
-		return func() {}, nil
-	}
-	b.until = time.Now().Add(holdTimeout)
-	data := make([]byte, b.length)
-	_, err = io.ReadFull(b, data)
-	q.Request.SetBodyStream(bytes.NewReader(data), len(data))
-	return func() { <-slots }, err
 }
