@@ -165,7 +165,7 @@ func TestBodiesNeverBecomeRequests(t *testing.T) {
 			}
 			text := head + []string{
 				fmt.Sprintf("Content-Length: %d\r\n\r\n%s", len(body), body),
-				fmt.Sprintf("Tp-Length: 3\r\nContent-Length: %d\n\n%s", len(body), body),
+				fmt.Sprintf("Tp-Length: 3\r\nContent-Length: %d\r\n\r\n%s", len(body), body),
 				fmt.Sprintf("Transfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n0\r\n\r\n", len(body), body),
 			}[random.IntN(3)] + healthRequest
 			cut := random.IntN(len(text))
@@ -173,6 +173,13 @@ func TestBodiesNeverBecomeRequests(t *testing.T) {
 			c.send("%s", text[cut:])
 			c.want(status)
 			c.want(200)
+		}
+		for _, end := range []string{"\n\n", "\r\n\n", "\n\r\n"} { // a proxy may see another end of such headers
+			c := newPlainClient(srv, t)
+			c.send("%sContent-Length: %d%s%s", patchHead(token, path, 0), len(body), end, body)
+			if !c.want(400).Close {
+				t.Errorf("the connection stays open after headers that end with %q", end)
+			}
 		}
 	})
 }

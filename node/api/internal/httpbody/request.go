@@ -47,9 +47,6 @@ func HidePiece(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
 	if h.ContentLength() == -1 {
 		h.Set(headerLength, "") // fasthttp would otherwise return a trailer of this name, which the client has written
 	}
-	if !bytes.HasSuffix(h.RawHeaders(), []byte("\r\n\r\n")) {
-		return fasthttp.RequestConfig{} // fasthttp has read on after such headers, so it must read the body too
-	}
 	if length := h.ContentLength(); (length > 0 || length == -1) && isBelowUploads(h) && (h.IsPatch() || h.IsPut() || OverriddenMethod(h) == "PATCH") {
 		h.Set(headerLength, strconv.Itoa(length))
 		h.SetContentLength(0)
