@@ -24,13 +24,14 @@ var (
 	secondRelease = release{commit: "a36416a53332c65d7c46035c3bae849899ddcdb8", schema: 14}
 	thirdRelease  = release{commit: "19e464d5bc0225090c792d6ba95cea2b671e744d", schema: 36}
 	fourthRelease = release{commit: "60cee5311878a4b6675fa1f45baef2d792e7ea33", schema: 61}
+	fifthRelease  = release{commit: "115b31b78ba1972daea3446bbf63620f4e8ed4f4", schema: 72}
 )
 
 // TestUpgrade builds the releases, and upgrades their nodes to the current version. Only "make soak" builds the first one.
 func TestUpgrade(t *testing.T) {
 	needs.Processes(t)
 	t.Parallel()
-	releases := []release{fourthRelease, thirdRelease, secondRelease}
+	releases := []release{fifthRelease, fourthRelease, thirdRelease, secondRelease}
 	if needs.LongVariant() {
 		releases = append(releases, firstRelease)
 	}
