@@ -15,8 +15,7 @@ import (
 const (
 	accessType     = "at+jwt"
 	accessAudience = "teleplay-api"
-	// scopedAudience replaces accessAudience in tokens whose scope is not all, such as a child's. Nodes that know no scopes
-	// would ignore the claim and give such a token all rights. They refuse this audience.
+	// scopedAudience is only accepted, never issued. Devices have stored tokens with it, for scopes other than all.
 	scopedAudience = "teleplay-api-scoped"
 	// clockLeeway is how much the clocks of two nodes, or of a node and Telegram, may differ. So an
 	// access token is accepted until 60 s after it has expired.
@@ -55,14 +54,10 @@ func (k keySet) accessToken(user teleplay.User, s teleplay.Session, issued time.
 }
 
 func newAccessClaims(user teleplay.User, s teleplay.Session, issued time.Time, life time.Duration) accessClaims {
-	audience, scope := accessAudience, teleplay.Scope("")
-	if ScopeOf(s) != teleplay.ScopeAll {
-		audience, scope = scopedAudience, ScopeOf(s)
-	}
 	claims := accessClaims{
 		RegisteredClaims: jwt.RegisteredClaims{
 			Subject:   strconv.Itoa(int(user.ID)),
-			Audience:  jwt.ClaimStrings{audience},
+			Audience:  jwt.ClaimStrings{accessAudience},
 			IssuedAt:  jwt.NewNumericDate(issued),
 			ExpiresAt: jwt.NewNumericDate(issued.Add(life)),
 		},
@@ -70,9 +65,11 @@ func newAccessClaims(user teleplay.User, s teleplay.Session, issued time.Time, l
 		LoginVersion: user.Version,
 		TelegramID:   user.TelegramID,
 		OldApp:       s.Kind == teleplay.BareCode,
-		Scope:        scope,
 		Profile:      s.Profile,
 		Child:        s.Child,
+	}
+	if scope := ScopeOf(s); scope != teleplay.ScopeAll {
+		claims.Scope = scope
 	}
 	if claims.TokenID != s.ID {
 		claims.Session = s.ID
@@ -238,8 +235,6 @@ func (c *Checker) userFromToken(ctx context.Context, id int32, claims accessClai
 	switch {
 	case c.ended.has(claims.TokenID):
 		return teleplay.User{}, ErrSessionEnded
-	case claims.TelegramID == 0: // access tokens that an older version of the server has created contain no Telegram ID
-		return teleplay.User{}, ErrTokenExpired
 	case !c.IsAllowed(user):
 		return teleplay.User{}, errUserNotAllowed
 	}

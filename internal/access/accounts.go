@@ -16,8 +16,8 @@ import (
 // The viewers that its methods take must have a login session.
 type Accounts struct {
 	Logins   Logins
-	Profiles *Profiles // nil = the catalog has no profiles
-	Apps     *Apps     // nil = the catalog has no logins of other apps
+	Profiles *Profiles
+	Apps     *Apps
 
 	checker *Checker
 	catalog Catalog

@@ -215,11 +215,8 @@ func (a *Apps) noteUse(s teleplay.Session, now time.Time) {
 }
 
 // extendUsed stores the uses that ByToken has noted. If that fails, the next request of each app notes its use
-// again. a may be nil.
+// again.
 func (a *Apps) extendUsed(ctx context.Context) {
-	if a == nil {
-		return
-	}
 	a.mu.Lock()
 	used := a.used
 	a.used = nil

@@ -22,7 +22,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
-// Options configure the Checker of one node. Only Library, BotToken, NoBareCodes and EndedSessionsFile may be missing.
+// Options configure the Checker of one node. Only BotToken, NoBareCodes and EndedSessionsFile may be missing.
 type Options struct {
 	Settings
 	Library           int64         // the first storage channel; tickets that name another one are refused
@@ -111,20 +111,14 @@ func (c *Checker) OtherAdmins(u teleplay.User) []int64 {
 
 // hasLostAccess reports whether the user of an open request is no longer allowed. It returns
 // false if this node does not know the Telegram account. This is so for forwarded requests, whose
-// login the leader checks, and for public links that a leader with an older version has checked.
+// login the leader checks.
 func (c *Checker) hasLostAccess(u teleplay.User) bool { return u.TelegramID != 0 && !c.IsAllowed(u) }
 
 // Lead makes the Checker read the access lists from a catalog, until end is called. It fails if it cannot
-// read them now, because it could not refuse the tokens of ended login sessions and of removed people. profiles
-// and apps may be nil.
+// read them now, because it could not refuse the tokens of ended login sessions and of removed people.
 func (c *Checker) Lead(ctx context.Context, catalog Catalog, profiles ProfileStore, apps AppStore) (accounts *Accounts, end func(), err error) {
 	accounts = &Accounts{checker: c, catalog: catalog, users: map[int32]teleplay.User{}}
-	if profiles != nil {
-		accounts.Profiles = &Profiles{accounts, profiles}
-	}
-	if apps != nil {
-		accounts.Apps = &Apps{accounts: accounts, store: apps}
-	}
+	accounts.Profiles, accounts.Apps = &Profiles{accounts, profiles}, &Apps{accounts: accounts, store: apps}
 	accounts.Logins = Logins{c, catalog, accounts.Profiles}
 	if err := c.readLists(ctx, accounts); err != nil {
 		return nil, nil, err

@@ -21,11 +21,11 @@ const (
 // Grant is the leader's permission for a follower to send a file to a client.
 type Grant struct {
 	Ticket  string
-	LinkUse string // "" = no public link, or a leader with an older version
+	LinkUse string // "" = no public link
 	// These are properties of the response to the client.
 	Download, CrossOrigin bool
 
-	content Ticket
+	content ticket
 }
 
 // use returns what the follower must ask the leader about while it has the grant; "" = nothing.
@@ -37,7 +37,7 @@ func (g Grant) use() linkUse {
 }
 
 // MayBeOutdated reports whether the grant is for an attached file, whose bytes the channel's owner can replace at any time.
-func (g Grant) MayBeOutdated() bool { return g.content.Address.Attached }
+func (g Grant) MayBeOutdated() bool { return g.content.Posts[0].Address.Attached }
 
 // Grants makes grants on the leader, and stores those that a follower has recently got.
 type Grants struct {
@@ -49,8 +49,8 @@ type Grants struct {
 type RequestHash [sha256.Size]byte
 
 // New returns a grant for a file that a viewer may open. keyID names the keys for the ticket: the follower
-// may know only the previous keys, because it learns of a new JWT_SECRET later than the leader. For a
-// follower with an older version, which sends no valid ID, the current keys are used.
+// may know only the previous keys, because it learns of a new JWT_SECRET later than the leader. For an
+// unknown ID the current keys are used, so that the follower can tell its client that the secrets differ.
 func (g *Grants) New(v Viewer, f teleplay.File, keyID string) (Grant, error) {
 	t := g.checker.newTicket(v, f, g.checker.o.Now().Add(2*grantLife))
 	if v.Link != nil {
@@ -61,7 +61,7 @@ func (g *Grants) New(v Viewer, f teleplay.File, keyID string) (Grant, error) {
 	if !known {
 		k = keys[0]
 	}
-	sealed, err := k.sealTicket(ticketPrefix, t)
+	sealed, err := k.sealTicket(t)
 	return Grant{Ticket: sealed, LinkUse: string(v.useOf(f))}, err
 }
 

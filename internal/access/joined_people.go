@@ -16,10 +16,6 @@ import (
 // allowed in the chat with the bot. The library stores them. Each node has a list of their Telegram
 // IDs, which it updates together with its list of ended login sessions. It also stores the list in
 // an encrypted file, so that it can check their tickets after a start while no node leads.
-//
-// The list is no part of the settings that the leader shares. A follower with an older version reads
-// those only when it starts, so it would not notice a removal. Without the list, such a follower
-// asks the leader about each ticket of these people.
 
 const (
 	joinedFile = "people" // name of the file with the list, in the directory of Options.EndedSessionsFile

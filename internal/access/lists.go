@@ -168,9 +168,6 @@ func (a *Accounts) joinedPeople(ctx context.Context) ([]int64, error) {
 
 func (call leaderCalls) joinedPeople(ctx context.Context) (ids []int64, err error) {
 	err = call(ctx, "people", nil, &ids)
-	if errors.Is(err, teleplay.ErrNotFound) { // a leader with an older version does not know this call, and allows only the users in AUTH_USERS
-		return nil, nil
-	}
 	return ids, err
 }
 
@@ -191,9 +188,6 @@ func (call leaderCalls) endedLinks(ctx context.Context, uses []linkUse) (ended [
 	body, err := json.Marshal(uses)
 	if err == nil {
 		err = call(ctx, "links", body, &ended)
-	}
-	if errors.Is(err, teleplay.ErrNotFound) { // a node with an older version has become the leader
-		return nil, nil
 	}
 	return ended, err
 }

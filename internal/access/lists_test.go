@@ -2,9 +2,16 @@ package access_test
 
 import (
 	"context"
+	"encoding/json"
+	"errors"
 	"sync"
 	"testing"
 	"testing/synctest"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // The clock stands still in this test, so the regular update of the access lists cannot make it pass.
@@ -27,4 +34,25 @@ func TestLeaderNoticesAnEndedSessionAtOnce(t *testing.T) {
 			t.Error("the leader still accepts a login session that has ended in the library")
 		}
 	})
+}
+
+func TestFollowerKeepsTheAllowedPeopleAfterAnError(t *testing.T) {
+	var failure error
+	follower := access.New(access.Options{
+		Settings: access.Settings{Users: []int64{1}}, Now: func() time.Time { return time.Unix(1e9, 0) },
+		CallLeader: func(_ context.Context, name string, _ []byte, response any) error {
+			if name != "people" {
+				return nil
+			} else if failure != nil {
+				return failure
+			}
+			return json.Unmarshal([]byte("[2]"), response)
+		},
+	})
+	check.OK(t, follower.Refresh(t.Context()))
+	for _, failure = range []error{teleplay.ErrNotFound, teleplay.ErrUnavailable} {
+		if err := follower.Refresh(t.Context()); !errors.Is(err, failure) || !follower.IsAllowed(teleplay.User{TelegramID: 2}) {
+			t.Errorf("after the leader's error %q, the update gives %v, or the person is no longer allowed", failure, err)
+		}
+	}
 }

@@ -12,9 +12,9 @@ import (
 
 // The tokens and tickets of a login session name its profile, so no request has to look it up. They also contain
 // the session's token ID, which the list of ended sessions is about. When the session gets another profile, it
-// gets a new token ID, and the old one is added to that list. So all nodes, also those with an older version,
-// refuse the earlier tokens and tickets and stop their streams. The refresh token stays valid, so a client
-// that has missed the change gets the new tokens with its next refresh.
+// gets a new token ID, and the old one is added to that list. So all nodes refuse the earlier tokens and
+// tickets and stop their streams. The refresh token stays valid, so a client that has missed the change
+// gets the new tokens with its next refresh.
 
 // ProfileStore stores profiles, the profile of each login session, and PINs.
 type ProfileStore interface {
@@ -52,9 +52,6 @@ func (p *Profiles) Current(ctx context.Context, v Viewer) (*teleplay.Profile, er
 func (p *Profiles) find(ctx context.Context, user, id int32) (*teleplay.Profile, error) {
 	if id == 0 {
 		return nil, nil
-	}
-	if p == nil {
-		return nil, teleplay.ErrNotFound
 	}
 	profile, err := p.store.Get(ctx, user, id)
 	return &profile, err

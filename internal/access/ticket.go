@@ -7,12 +7,10 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // A ticket is the permission to read one file for some hours. It is for players that cannot log in,
@@ -21,18 +19,8 @@ import (
 // the catalog is unavailable.
 
 const (
-	// A client's ticket for a shared file begins with sharedTicketPrefix. Nodes of the first release
-	// would not notice the end of its share. They do not know this prefix, so they ask the leader.
-	ticketPrefix, sharedTicketPrefix = "tpt1", "tpt2"
-	// Each ticket for a file with several segments begins with segmentsTicketPrefix. Older nodes would take the
-	// first post for the whole file. They do not know this prefix either.
-	segmentsTicketPrefix = "tpt3"
-	// A child's ticket begins with childTicketPrefix, unless it has segments. Older nodes would not ask whether the
-	// child still sees the file.
-	childTicketPrefix = "tpt4"
-	// Each ticket for a file of which a post has an address begins with addressesTicketPrefix, whatever else it has.
-	// Older nodes would look for that post in the storage channel.
-	addressesTicketPrefix = "tpt5"
+	// ticketPrefix begins each ticket. Its digit names the format, and must change with it.
+	ticketPrefix = "tpt6"
 	// minTicketLife is how long a ticket that a client gets is valid at least. The ticket for a
 	// long film is valid for twice the length of the film, but at most for MaxTicketLife. If the
 	// length is unknown, it is valid for MaxTicketLife.
@@ -43,9 +31,9 @@ const (
 	MaxTicketLife = maxAccessLife
 )
 
-// Ticket is the content of a ticket before encryption. The JSON names are short, because the ticket
+// ticket is the content of a ticket before encryption. The JSON names are short, because the ticket
 // is part of a URL.
-type Ticket struct {
+type ticket struct {
 	User       int32   `json:"u"`
 	TelegramID int64   `json:"p"`           // ID of the user's Telegram account; the ticket is refused if this account is not allowed
 	TokenID    int32   `json:"s"`           // token ID of the login session that created the ticket, or the negative of the ID of an app password
@@ -53,9 +41,6 @@ type Ticket struct {
 	Share      int32   `json:"h,omitempty"` // ID of the share through which the user sees the file; 0 = the user is the owner
 	Expires    int64   `json:"e"`           // when the ticket expires, in seconds since 1970
 	File       int32   `json:"f"`
-	Message    int32   `json:"m"`           // number of the file's first post
-	Document   int64   `json:"o,omitempty"` // Telegram's ID of the file's content; 0 = unknown
-	Size       int64   `json:"z"`
 	Date       int64   `json:"d"` // date of the file in seconds since 1970; used in the Last-Modified header
 	Duration   float64 `json:"l,omitempty"`
 	Name       string  `json:"n"`
@@ -65,104 +50,69 @@ type Ticket struct {
 	Profile int32 `json:"r,omitempty"`
 	Child   bool  `json:"c,omitempty"`
 
-	// Older nodes neither write nor read these.
-	Library   int64  `json:"b,omitempty"` // the first storage channel
-	Documents []byte `json:"g,omitempty"` // see packDocuments
+	Library int64 `json:"b"` // the first storage channel
 
-	// These are packed, after the JSON and a line break.
-	Address  posts.Address      `json:"-"`
-	Segments []teleplay.Segment `json:"-"`
+	Posts []teleplay.Segment `json:"-"` // at least one; they are packed, after the JSON and a line break
 }
 
-func (t Ticket) file() teleplay.File {
+func (t ticket) file() teleplay.File {
 	return teleplay.File{
 		ID:       t.File,
 		User:     t.User,
-		Message:  t.Message,
-		Document: t.Document,
-		Address:  t.Address,
-		Segments: t.Segments,
-		Size:     t.Size,
 		Date:     time.Unix(t.Date, 0),
 		Duration: t.Duration,
 		Name:     t.Name,
 		MIME:     t.MIME,
 		Share:    t.Share,
-	}
+	}.WithSegments(t.Posts)
 }
 
-func (t Ticket) viewer() Viewer {
+func (t ticket) viewer() Viewer {
 	return Viewer{
 		User: teleplay.User{ID: t.User, TelegramID: t.TelegramID}, Session: cmp.Or(t.Session, t.TokenID), token: t.TokenID,
 		Profile: t.Profile, Child: t.Child, Ticket: new(t.file()),
 	}
 }
 
-// sealTicket encrypts a ticket and returns "prefix.kid.ciphertext". kid is the ID of the keys in k. A ticket with
-// addresses or segments always gets the prefix for these.
-func (k keySet) sealTicket(prefix string, t Ticket) (string, error) {
-	if len(t.Segments) > 0 && !HasAddresses(t.file()) {
-		t.Documents = packDocuments(t.Segments[1:])
-	}
+// sealTicket encrypts a ticket and returns "prefix.kid.ciphertext". kid is the ID of the keys in k.
+func (k keySet) sealTicket(t ticket) (string, error) {
 	b, err := json.Marshal(t)
 	if err != nil {
 		return "", err
 	}
-	if f := t.file(); HasAddresses(f) {
-		prefix, b = addressesTicketPrefix, appendPosts(append(b, '\n'), f.Posts())
-	} else if len(t.Segments) > 0 {
-		prefix, b = segmentsTicketPrefix, appendSegments(append(b, '\n'), t.Segments)
-	}
-	head := prefix + "." + k.id
+	b = appendPosts(append(b, '\n'), t.Posts)
+	head := ticketPrefix + "." + k.id
 	return head + "." + base64.RawURLEncoding.EncodeToString(k.ticket.Seal(nil, nil, b, []byte(head))), nil
 }
 
-// IsTicket reports whether a text begins like a ticket.
+// IsTicket reports whether a text begins like a ticket of any format.
 func IsTicket(s string) bool {
 	prefix, _, ok := strings.Cut(s, ".")
-	return ok && slices.Contains([]string{ticketPrefix, sharedTicketPrefix, segmentsTicketPrefix, childTicketPrefix, addressesTicketPrefix}, prefix)
+	return ok && len(prefix) == len(ticketPrefix) && strings.HasPrefix(prefix, "tpt")
 }
 
-// openTicket decrypts a ticket. ok is false if the ticket was not made with the current or the
+// openTicket decrypts a ticket. ok is false if the ticket has another format, or was not made with the current or the
 // previous JWT_SECRET.
-func (r Keyring) openTicket(s string) (t Ticket, ok bool) {
-	part := strings.Split(s, ".")
-	if len(part) != 3 || !IsTicket(s) {
+func (r Keyring) openTicket(s string) (t ticket, ok bool) {
+	prefix, rest, _ := strings.Cut(s, ".")
+	id, text, _ := strings.Cut(rest, ".")
+	k, known := r.byID(id)
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if prefix != ticketPrefix || !known || err != nil {
 		return t, false
 	}
-	k, known := r.byID(part[1])
-	b, err := base64.RawURLEncoding.DecodeString(part[2])
-	if !known || err != nil {
-		return t, false
-	}
-	b, err = k.ticket.Open(nil, nil, b, []byte(part[0]+"."+part[1]))
+	b, err = k.ticket.Open(nil, nil, b, []byte(prefix+"."+id))
 	b, packed, _ := bytes.Cut(b, []byte{'\n'})
 	if err != nil || json.Unmarshal(b, &t) != nil {
 		return t, false
 	}
-	switch part[0] {
-	case segmentsTicketPrefix:
-		if t.Segments, ok = unpackSegments(packed); !ok {
-			return t, false
-		}
-		t.Segments[0].Document = t.Document
-		unpackDocuments(t.Documents, t.Segments[1:])
-	case addressesTicketPrefix:
-		list, ok := unpackPosts(packed)
-		if !ok {
-			return t, false
-		}
-		f := t.file().WithSegments(list)
-		t.Address, t.Segments = f.Address, f.Segments
-	}
-	return t, true
+	t.Posts, ok = unpackPosts(packed)
+	return t, ok
 }
 
-// isOwn reports whether a ticket may be of this node's library. Another library has other files under the same keys,
+// isOwn reports whether a ticket is of this node's library. Another library has other files under the same keys,
 // and often the same JWT_SECRET.
-func (c *Checker) isOwn(t Ticket) bool {
-	return t.Library == c.o.Library || t.Library == 0 || c.o.Library == 0
-}
+func (c *Checker) isOwn(t ticket) bool { return t.Library == c.o.Library }
 
 // NewTicket creates a ticket for a file. until is how many seconds the client needs to play or
 // download the file. The ticket is valid for twice this time, but at least for minTicketLife and at
@@ -176,13 +126,7 @@ func (c *Checker) NewTicket(v Viewer, f teleplay.File, until float64) (sealed st
 	if !v.openUntil.IsZero() && v.openUntil.Before(expires) {
 		expires = v.openUntil
 	}
-	prefix := ticketPrefix
-	if v.Child {
-		prefix = childTicketPrefix
-	} else if f.Share != 0 {
-		prefix = sharedTicketPrefix
-	}
-	sealed, err = c.Keys()[0].sealTicket(prefix, c.newTicket(v, f, expires))
+	sealed, err = c.Keys()[0].sealTicket(c.newTicket(v, f, expires))
 	return sealed, expires, err
 }
 
@@ -195,8 +139,8 @@ func PlayingTime(f teleplay.File) float64 {
 	return f.Duration
 }
 
-func (c *Checker) newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket {
-	t := Ticket{
+func (c *Checker) newTicket(v Viewer, f teleplay.File, expires time.Time) ticket {
+	t := ticket{
 		Library:    c.o.Library,
 		User:       v.User.ID,
 		TelegramID: v.User.TelegramID,
@@ -206,11 +150,7 @@ func (c *Checker) newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket
 		Share:      f.Share,
 		Expires:    expires.Unix(),
 		File:       f.ID,
-		Message:    f.Message,
-		Document:   f.Document,
-		Address:    f.Address,
-		Segments:   f.Segments,
-		Size:       f.Size,
+		Posts:      ticketPosts(f),
 		Date:       f.Date.Unix(),
 		Duration:   f.Duration,
 		Name:       f.Name,
@@ -223,7 +163,11 @@ func (c *Checker) newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket
 }
 
 // ByTicket returns the viewer who may read a file with this ticket. accounts is nil if this node does not lead.
+// A ticket of another format counts as expired.
 func (c *Checker) ByTicket(ctx context.Context, accounts *Accounts, sealed string, id int32) (Viewer, error) {
+	if IsTicket(sealed) && !strings.HasPrefix(sealed, ticketPrefix) { // apps then fetch a new one
+		return Viewer{}, ErrTokenExpired
+	}
 	t, ok := c.Keys().openTicket(sealed)
 	if !ok || !c.isOwn(t) || id != t.File || t.Link != 0 { // only nodes may use tickets that name a public link, not clients
 		return Viewer{}, ErrUnauthenticated

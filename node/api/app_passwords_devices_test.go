@@ -95,9 +95,6 @@ func TestAppPasswordsFollowTheirProfile(t *testing.T) {
 		t.Errorf("wrong list of app passwords: %+v", list)
 	}
 	ticket := f.Ticket(made.Password, f.cartoon.ID, "").Ticket
-	if !strings.HasPrefix(ticket, "tpt4.") {
-		t.Errorf("nodes would not ask whether the child still sees the file of the ticket %.5s", ticket)
-	}
 	cartoon := []apitest.Call{
 		apitest.GetWith(made.Password, "/api/stream/%d", f.cartoon.ID), apitest.GetWith("", "/api/stream/%d?ticket=%s", f.cartoon.ID, ticket),
 	}

@@ -2,7 +2,6 @@ package api_test
 
 import (
 	"fmt"
-	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -25,9 +24,6 @@ func TestTicketWithAddressesEndsWithItsRight(t *testing.T) {
 		f.SwitchTo(f.Login(f.Ada).AccessToken, f.child, "").AccessToken: f.cartoon,
 	} {
 		ticket := issuer.Ticket(token, file.ID, "").Ticket
-		if !strings.HasPrefix(ticket, "tpt5.") {
-			t.Fatalf("the ticket begins with %.5s", ticket)
-		}
 		stream := apitest.GetWith("", "/api/stream/%d?ticket=%s", file.ID, ticket)
 		f.follower.WantStatus(200, stream)
 		streams = append(streams, stream)

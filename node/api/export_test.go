@@ -113,9 +113,6 @@ func UpdateJoinedPeople(a *API, ctx context.Context, read func(context.Context) 
 	return err
 }
 
-// Ticket has the fields of a ticket before the API encrypts them.
-type Ticket = access.Ticket
-
 // WaitForSlowClients makes the API wait for clients that do not read. A test on a busy machine may need longer than
 // responseStall before it reads a response.
 func WaitForSlowClients(a *API) { a.responseStall = time.Hour }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 )
 
@@ -12,10 +11,6 @@ const (
 	// headerGrant is the header with which a follower asks the leader for a ticket for a file: the request contains
 	// the ID of the keys that must encrypt the ticket, and the response contains the ticket.
 	headerGrant = "Tp-Grant"
-	// headerSegments is the header with which a follower says that it can send a file that has several segments.
-	headerSegments = "Tp-Segments"
-	// headerAddresses says the same about a file whose posts have addresses.
-	headerAddresses = "Tp-Addresses"
 	// headerDownload is the header that the leader adds to a response with a ticket if the client wants to save the
 	// file instead of playing it.
 	headerDownload = "Tp-Save"
@@ -25,18 +20,10 @@ const (
 
 // askForGrant forwards a request for a file to the leader. If the grant's Ticket is "", q has the leader's response.
 func (a *API) askForGrant(ctx context.Context, q *request) (access.Grant, error) {
-	for name, value := range map[string]string{headerGrant: a.access.Keys().ID(), headerSegments: "1", headerAddresses: "1"} {
-		q.Request.Header.Set(name, value)
-		defer q.Request.Header.Del(name)
-	}
+	q.Request.Header.Set(headerGrant, a.access.Keys().ID())
+	defer q.Request.Header.Del(headerGrant)
 	err := a.forwardToLeader(ctx, q)
 	return readGrant(q), err
-}
-
-// followerCanSend reports whether the follower that has forwarded a request can read a grant for this file.
-func followerCanSend(q *request, f teleplay.File) bool {
-	knows := func(header string) bool { return len(q.Request.Header.Peek(header)) > 0 }
-	return (len(f.Segments) == 0 || knows(headerSegments)) && (!access.HasAddresses(f) || knows(headerAddresses))
 }
 
 // writeGrant responds to a follower that has forwarded a request for a file. It sends a ticket

@@ -172,7 +172,6 @@ func TestOlderListOfPeopleIsIgnored(t *testing.T) {
 	node.WantError(403, "forbidden", film)
 }
 
-// The call "people" has a fixed form, and a leader with an older version does not know it.
 func TestCallForPeople(t *testing.T) {
 	srv := newTestServer(t)
 	for state, want := range map[teleplay.JoinState]string{teleplay.JoinRefused: "[]", teleplay.JoinAllowed: "[700000002]"} {
@@ -181,15 +180,4 @@ func TestCallForPeople(t *testing.T) {
 			t.Errorf("the leader answers %s (error %v), want %s", b, err, want)
 		}
 	}
-	refreshLists(srv.AnotherNode(func(o *apitest.Options) {
-		o.Catalog, o.Peers = nil, &api.Peers{
-			Leader: func() (string, bool) { return "leader", true },
-			Call: func(ctx context.Context, node, name string, body []byte) ([]byte, error) {
-				if name != "ended" {
-					return nil, teleplay.ErrNotFound
-				}
-				return srv.CallLeader(ctx, node, name, body)
-			},
-		}
-	}))
 }

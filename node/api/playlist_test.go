@@ -80,7 +80,7 @@ func TestPlaylist(t *testing.T) {
 		return string(a.Bytes)
 	}
 	list := get(fmt.Sprintf("/api/folders/%d/playlist.m3u8?recursive=1", folder.ID))
-	entry := regexp.MustCompile(`\A#EXTINF:(-1|\d+),(.*)\nhttp://` + regexp.QuoteMeta(srv.Addr) + `/api/stream/\d+/[!-~]+\?ticket=tpt1\.[\w.-]+\n`)
+	entry := regexp.MustCompile(`\A#EXTINF:(-1|\d+),(.*)\nhttp://` + regexp.QuoteMeta(srv.Addr) + `/api/stream/\d+/[!-~]+\?ticket=tpt6\.[\w.-]+\n`)
 	var seen []string
 	for rest := strings.TrimPrefix(list, "#EXTM3U\n"); rest != ""; {
 		m := entry.FindStringSubmatch(rest)

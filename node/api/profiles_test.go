@@ -288,9 +288,6 @@ func TestChildLosesAFilm(t *testing.T) {
 		}
 	}
 	ticket := f.Ticket(token, f.film.ID, "").Ticket
-	if !strings.HasPrefix(ticket, "tpt4.") {
-		t.Errorf("older nodes would accept the child's ticket %.5s", ticket)
-	}
 	f.asAda(200, "PATCH", fmt.Sprint("/api/profiles/", f.child), `{"folder_ids":[],"max_age":6}`)()
 	close(f.rest)
 	for _, a := range streams {

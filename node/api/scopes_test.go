@@ -1,7 +1,6 @@
 package api_test
 
 import (
-	"errors"
 	"net/http"
 	"strings"
 	"testing"
@@ -88,16 +87,14 @@ func TestNarrowLoginGetsNoWiderToken(t *testing.T) {
 	srv.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/uploads", Token: failover.AccessToken})
 }
 
-// A follower that knows no scopes checks the tokens for administration itself. It requires this audience.
-func TestOlderNodesRefuseNarrowTokens(t *testing.T) {
+func TestStoredTokensWithTheScopedAudienceKeepTheirScope(t *testing.T) {
 	srv := newTestServer(t)
-	for _, scope := range scopes {
-		_, err := jwt.Parse(srv.LoginWithScope(srv.Ada, scope).AccessToken,
-			func(*jwt.Token) (any, error) { return apitest.DerivedKey("access/1"), nil }, jwt.WithAudience("teleplay-api"))
-		if scope == "all" && err != nil || scope != "all" && !errors.Is(err, jwt.ErrTokenInvalidAudience) {
-			t.Errorf("an older node gets the error %v for a token with the scope %s", err, scope)
-		}
-	}
+	now := srv.Clock.Now()
+	token := apitest.SignToken(t, jwt.SigningMethodHS256, apitest.DerivedKey("access/1"), map[string]any{"typ": "at+jwt", "kid": apitest.KeyID()},
+		map[string]any{"sub": apitest.Itoa(srv.Ada.ID), "aud": "teleplay-api-scoped", "scope": "upload",
+			"sid": srv.Login(srv.Ada).SessionID, "ver": 1, "iat": now.Unix(), "exp": now.Unix() + 60})
+	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/uploads", Token: token})
+	srv.WantError(403, "forbidden", apitest.Call{Method: "GET", Path: "/api/files", Token: token})
 }
 
 func TestUnknownScopeAllowsNothing(t *testing.T) {

@@ -3,22 +3,18 @@ package api_test
 import (
 	"archive/zip"
 	"bytes"
-	"context"
 	"fmt"
 	"io/fs"
 	"net/http"
 	"strings"
 	"testing"
 
-	"github.com/valyala/fasthttp"
-
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
-// Each way to a file with several segments gives its bytes and the same ETag, at the leader, at a follower, and at a
-// follower that does not say that it knows segments.
+// Each way to a file with several segments gives its bytes and the same ETag, at the leader and at a follower.
 func TestFileOfSegments(t *testing.T) {
 	srv := newTestServer(t)
 	segments := []teleplay.Segment{{Message: 9, Size: 70_001}, {Message: 3, Size: 1}, {Message: 5, Size: 9000}}
@@ -29,28 +25,12 @@ func TestFileOfSegments(t *testing.T) {
 	}
 	token := srv.Login(srv.Ada).AccessToken
 	ticket := srv.Ticket(token, f.ID, "play").Ticket
-	if !strings.HasPrefix(ticket, "tpt3.") {
-		t.Errorf("older nodes would accept the ticket %s", ticket)
-	}
 	_, link := srv.AddLink(token, map[string]any{"file_id": f.ID})
 	playlist := string(srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: "/api/folders/0/playlist.m3u8"}).Bytes)
 	stream := fmt.Sprintf("/api/stream/%d", f.ID)
 
-	older := srv.AnotherNode(func(o *apitest.Options) {
-		leader, _, _ := srv.Run(*o)
-		o.Catalog, o.Peers = nil, apitest.ConnectToLeader(t, leader)
-		forward := o.Peers.Forward
-		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
-			req.Header.Del("Tp-Segments")
-			err := forward(ctx, node, client, req, resp)
-			if len(resp.Header.Peek("Tp-Grant")) > 0 {
-				t.Error("an older follower has got a grant that it cannot read")
-			}
-			return err
-		}
-	})
 	etags := map[string]bool{}
-	for name, node := range map[string]*apitest.Server{"leader": srv, "follower": srv.FollowerOverNetwork(func(*apitest.Options) {}), "older follower": older} {
+	for name, node := range map[string]*apitest.Server{"leader": srv, "follower": srv.FollowerOverNetwork(func(*apitest.Options) {})} {
 		for way, c := range map[string]apitest.Call{
 			"login":    {Path: stream, Token: token},
 			"ticket":   {Path: stream + "?ticket=" + ticket},

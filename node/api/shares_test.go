@@ -99,8 +99,6 @@ func TestLeaderRefusesTicketOfFileThatLeftItsShare(t *testing.T) {
 	f := srv.Add(srv.Ada, teleplay.File{Folder: srv.ShareWithBob(), Size: 10})
 	c := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.Ticket(srv.Login(srv.Bob).AccessToken, f.ID, "").Ticket)}
 	srv.WantStatus(200, c)
-	// a node of the first release must not accept it either
-	srv.WantStatus(401, apitest.Call{Method: "GET", Path: strings.Replace(c.Path, "tpt2.", "tpt1.", 1)})
 	_, err := srv.DB.ChangeFile(t.Context(), srv.Ada.ID, f.ID, teleplay.FileChange{Folder: new(int32)})
 	check.OK(t, err)
 	srv.WantError(404, "not_found", c)

@@ -84,9 +84,6 @@ func (rt *streamRoutes) grant(q *request, f teleplay.File, download bool) (grant
 	if c.grantKey == "" || q.route.effect != Streams { // for other routes, the header can only come from the client
 		return false, nil
 	}
-	if !followerCanSend(q, f) { // an older follower passes any other response on
-		return false, nil
-	}
 	g, err := rt.grants.New(q.viewer, f, c.grantKey)
 	if err == nil {
 		writeGrant(q, g, download)

@@ -3,11 +3,9 @@ package api_test
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/netip"
-	"reflect"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -40,22 +38,6 @@ func (l *offlineLibrary) User(ctx context.Context, id int32) (teleplay.User, err
 		return teleplay.User{}, apitest.ErrOffline
 	}
 	return l.Library.User(ctx, id)
-}
-
-// The format of the tickets for playing files must not change: players use tickets during an
-// upgrade, and nodes with two versions exchange tickets.
-func TestTicketFormat(t *testing.T) {
-	ticket := api.Ticket{
-		User: 1, TelegramID: 2, TokenID: 3, Link: 4, Expires: 5, File: 6, Message: 7, Size: 8, Date: 9, Duration: 10.5, Name: "Film.mp4", MIME: "video/mp4",
-	}
-	const form = `{"u":1,"p":2,"s":3,"k":4,"e":5,"f":6,"m":7,"z":8,"d":9,"l":10.5,"n":"Film.mp4","t":"video/mp4"}`
-	if b, err := json.Marshal(ticket); err != nil || string(b) != form {
-		t.Errorf("wrong JSON of a ticket (error: %v):\n%s\nwant\n%s", err, b, form)
-	}
-	var got api.Ticket
-	if err := json.Unmarshal([]byte(form), &got); err != nil || !reflect.DeepEqual(got, ticket) {
-		t.Errorf("wrong ticket after decoding its JSON (error: %v): %+v", err, got)
-	}
 }
 
 // Everybody who has a URL with a ticket can play the ticket's file, on any node and without the

@@ -21,8 +21,8 @@ test.afterAll(async () => {
   media.remove()
 })
 
-/** Uploads a film as a tus client does, and returns the id of its file. */
-async function upload(path: string): Promise<number> {
+/** Uploads a film as a tus client does, and checks that it needs several posts. */
+async function upload(path: string): Promise<void> {
   const { owner } = node
   const film = readFileSync(path)
   const begun = await owner.api.post('/api/uploads', {
@@ -32,18 +32,18 @@ async function upload(path: string): Promise<number> {
     },
   })
   const url = begun.headers().location ?? ''
+  const { posts_left } = await owner.call<Schemas['Upload']>(`GET ${url}`)
+  expect(posts_left).toBeGreaterThan(1)
   const headers = { 'Upload-Offset': '0', 'Content-Type': 'application/offset+octet-stream' }
   expect((await owner.api.patch(url, { headers, data: film })).status()).toBe(204)
-  return (await owner.call<{ file_id: number }>(`GET ${url}`)).file_id
+  expect((await owner.call<Schemas['Upload']>(`GET ${url}`)).file_id).not.toBeNull()
 }
 
 test('a film of many segments plays across their borders, also after a seek @long', async ({
   page,
 }) => {
   const [, indexLast = ''] = films.daybreak()
-  const id = await upload(indexLast)
-  const { ticket } = await node.owner.call<Schemas['Ticket']>(`POST /api/files/${id}/ticket`, {})
-  expect(ticket).toMatch(/^tpt3\./)
+  await upload(indexLast)
 
   await node.owner.open(page, '/')
   await page.getByRole('link', { name: 'Daybreak', exact: true }).first().click()
