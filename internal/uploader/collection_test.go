@@ -63,7 +63,7 @@ func TestDryRunOnlyAsks(t *testing.T) {
 		f.write("new.mkv", 2*part)
 		f.setDate("new.mkv", 0)
 		f.before = func(r *http.Request) (*http.Response, error) {
-			if r.Method != "GET" && r.URL.Path != "/api/uploads/check" {
+			if r.Header.Get("Authorization") != "" && r.Method != "GET" && r.URL.Path != "/api/uploads/check" {
 				t.Errorf("a dry run has sent %s %s", r.Method, r.URL)
 			}
 			return nil, nil
@@ -224,7 +224,11 @@ func TestFileThatChangesOnItsWayIsSentAgain(t *testing.T) {
 }
 
 func TestNextRunContinuesOnlyTheSameVersion(t *testing.T) {
-	for _, changes := range []bool{false, true} {
+	for _, c := range []struct {
+		changes   bool
+		hashAfter time.Duration
+		parts     int64
+	}{{false, 0, 4}, {true, 0, 12}, {false, time.Minute, 4}, {true, time.Minute, 12}, {false, time.Hour, 12}} {
 		test(t, func(f *fixture) {
 			f.speed = part
 			f.write("a", 12*part)
@@ -232,14 +236,12 @@ func TestNextRunContinuesOnlyTheSameVersion(t *testing.T) {
 			pass(8500 * time.Millisecond)
 			stop()
 			wait(1, "Sent: 0 files", "Not finished: 1 file", "interrupted")
-			want := int64(4 * part)
-			if f.received = 0; changes {
+			if f.received, f.hashesFrom = 0, time.Now().Add(c.hashAfter); c.changes {
 				f.overwrite("a", betweenSamples)
-				want = 12 * part
 			}
 			f.run(0)
 			f.wantLibrary("a")
-			f.wantReceived(want)
+			f.wantReceived(c.parts * part)
 		})
 	}
 }
@@ -311,7 +313,7 @@ func TestFilesAreReadBackInTurn(t *testing.T) {
 		f.command.Verify = uploader.VerifyTelegram
 		var reading, most int
 		f.before = func(r *http.Request) (*http.Response, error) {
-			if !strings.HasSuffix(r.URL.Path, "/read-back") {
+			if r.Header.Get("Authorization") == "" || !strings.HasSuffix(r.URL.Path, "/read-back") {
 				return nil, nil
 			}
 			f.locked(func() { reading, most = reading+1, max(most, reading+1) })

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"sync"
 	"time"
 
@@ -53,15 +52,8 @@ func newRun(s settings, sys System) *run {
 	r.waits.display = r.display
 	r.retry = client.Retry{Forever: s.Watch, OnWait: r.waits.show}
 	r.client = client.New(client.Options{Server: s.server, Token: s.token, Logins: client.Logins{Dir: s.dir}, Transport: sys.Transport})
-	r.sender = transfer.New(transfer.Options{Client: r.client, Server: s.server, Retry: r.retry, Limit: s.limit, NotesDir: r.notesDir()})
+	r.sender = transfer.New(transfer.Options{Client: r.client, Retry: r.retry, Limit: s.limit})
 	return r
-}
-
-func (r *run) notesDir() string {
-	if r.dir == "" {
-		return ""
-	}
-	return filepath.Join(r.dir, "unfinished")
 }
 
 // execute returns an error if a file is missing in the library at the end.
@@ -73,9 +65,6 @@ func (r *run) execute(ctx context.Context) error {
 	}
 	if connectErr != nil {
 		return connectErr
-	}
-	if !r.DryRun {
-		transfer.RemoveOldNotes(r.notesDir())
 	}
 	began := time.Now()
 	var shown sync.WaitGroup

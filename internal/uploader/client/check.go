@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"fmt"
-	"net/http"
 )
 
 // File describes a file to the server. docs/API.md explains the fields.
@@ -28,7 +27,7 @@ const (
 	Changed State = "changed" // the library has another content from this source
 )
 
-// Finding is what the server says about a File. Older servers send only the first three fields.
+// Finding is what the server says about a File.
 type Finding struct {
 	State     State
 	FileID    int32 `json:"file_id"`
@@ -56,10 +55,8 @@ type Earlier struct {
 // the sources of the files that it has.
 func (c *Client) Check(ctx context.Context, files []File, dryRun bool) ([]Finding, error) {
 	var out struct{ Files []Finding }
-	err := c.call(ctx, request{method: "POST", path: checkPath, json: map[string]any{"folder_id": 0, "files": files, "dry_run": dryRun}}, &out)
-	if HasStatus(err, http.StatusMethodNotAllowed) {
-		return nil, ErrTooOld // the leader is older than the node that has answered Probe
-	} else if err == nil && len(out.Files) != len(files) {
+	err := c.call(ctx, request{method: "POST", path: "/api/uploads/check", json: map[string]any{"folder_id": 0, "files": files, "dry_run": dryRun}}, &out)
+	if err == nil && len(out.Files) != len(files) {
 		err = fmt.Errorf("the server has answered for %d files instead of %d", len(out.Files), len(files))
 	}
 	return out.Files, err
@@ -72,6 +69,6 @@ func (c *Client) ReadBack(ctx context.Context, file int32) (bytes int64, done bo
 		Bytes int64
 		Done  bool
 	}
-	err = c.call(ctx, request{method: "POST", path: "/api/uploads/read-back", json: map[string]any{"file_id": file}}, &out)
+	err = c.call(ctx, request{method: "POST", path: readBackPath, json: map[string]any{"file_id": file}}, &out)
 	return out.Bytes, out.Done, err
 }

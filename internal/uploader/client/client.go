@@ -27,7 +27,7 @@ const (
 	connectTimeout = 10 * time.Second
 	// maxResponse is the size of the longest response that is read, in bytes.
 	maxResponse = 32 << 20
-	// headerChecksums protects requests and responses from damage on the way. Older servers neither read nor send it.
+	// headerChecksums protects requests and responses from damage on the way.
 	headerChecksums = "Upload-Checksums"
 )
 

@@ -15,7 +15,6 @@ var (
 	ErrTokenRefused = errors.New(
 		"the server refuses TELEPLAY_TOKEN: it is wrong, has expired or was deleted; create an app password for uploads in the web app's settings")
 	ErrLoginFile = errors.New("the login cannot be saved")
-	ErrTooOld    = errors.New("the server is too old for this command: upgrade TelePlay on all nodes")
 )
 
 // errNotTelePlay is the cause of a NetworkError if something else has answered, such as the login page of a Wi-Fi.
@@ -31,7 +30,7 @@ func IsDamage(err error) bool {
 
 // IsFatal reports whether no further request can succeed after err.
 func IsFatal(err error) bool {
-	return errors.Is(err, ErrNotLoggedIn) || errors.Is(err, ErrTokenRefused) || errors.Is(err, ErrLoginFile) || errors.Is(err, ErrTooOld)
+	return errors.Is(err, ErrNotLoggedIn) || errors.Is(err, ErrTokenRefused) || errors.Is(err, ErrLoginFile)
 }
 
 // NetworkError means that a request got no response from the server.

@@ -44,8 +44,7 @@ func (c *Client) LogIn(ctx context.Context, device string, retry Retry, show fun
 	var begun struct {
 		Code
 		DeviceCode string `json:"device_code"`
-		Scope      string
-		Interval   int32 // seconds from one request about the code to the next
+		Interval   int32  // seconds from one request about the code to the next
 	}
 	in := map[string]any{"device_name": device, "client": "upload", "scope": scope}
 	err := retry.Do(ctx, func() error {
@@ -53,8 +52,6 @@ func (c *Client) LogIn(ctx context.Context, device string, retry Retry, show fun
 	})
 	if err != nil {
 		return err
-	} else if begun.Scope != scope {
-		return ErrTooOld // it would give this machine all rights
 	}
 	show(begun.Code)
 	for in = map[string]any{"device_code": begun.DeviceCode, "wait": 25}; ; {

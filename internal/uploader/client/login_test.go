@@ -38,8 +38,7 @@ func answer(w http.ResponseWriter, status int, format string, args ...any) {
 
 // loginServer has one login. Like a node, it ends the login if it gets a refresh token that it has replaced.
 type loginServer struct {
-	dir   string
-	scope string
+	dir string
 
 	mu         sync.Mutex
 	polls      []time.Time
@@ -66,7 +65,7 @@ func (s *loginServer) serve(w http.ResponseWriter, r *http.Request) {
 	}
 	switch path := r.URL.Path; {
 	case path == "/api/auth/code/generate":
-		answer(w, 200, `{"code":"123456","match":"42","device_code":"d","interval":5,"scope":%q}`, s.scope)
+		answer(w, 200, `{"code":"123456","match":"42","device_code":"d","interval":5}`)
 	case path == "/api/auth/code/verify":
 		if s.polls = append(s.polls, time.Now()); len(s.polls) == 1 {
 			answer(w, 202, `{"status":"pending"}`)
@@ -89,7 +88,7 @@ func (s *loginServer) command() *client.Client {
 }
 
 func loggedIn(t *testing.T) *loginServer {
-	s := &loginServer{dir: filepath.Join(t.TempDir(), "new"), scope: "upload"}
+	s := &loginServer{dir: filepath.Join(t.TempDir(), "new")}
 	var shown client.Code
 	if err := s.command().LogIn(t.Context(), "test", client.Retry{}, func(c client.Code) { shown = c }); err != nil ||
 		shown.Code != "123456" || shown.Match != "42" {
@@ -208,13 +207,6 @@ func TestEndedOrDamagedLoginIsForgotten(t *testing.T) {
 	}
 }
 
-func TestLoginWithAllRightsIsNotOffered(t *testing.T) {
-	s := &loginServer{dir: t.TempDir()}
-	if err := s.command().LogIn(t.Context(), "test", client.Retry{}, func(client.Code) { t.Error("a code was shown") }); !errors.Is(err, client.ErrTooOld) {
-		t.Errorf("a server without scopes gives %v", err)
-	}
-}
-
 // flakyNetwork fails the first requests, each after the same time.
 type flakyNetwork struct {
 	failures int
@@ -253,7 +245,7 @@ func TestProbeSaysWhatIsWrong(t *testing.T) {
 		{401, `<html>`, "", "is not a TelePlay server"},
 		{200, `<html>`, "", "is not a TelePlay server"},
 		{502, `<html>`, "", "behind the proxy"},
-		{308, ``, "https://localhost/api/uploads/check", "redirects to https://localhost: "},
+		{308, ``, "https://localhost/api/uploads/read-back", "redirects to https://localhost: "},
 	} {
 		err := client.New(client.Options{Server: address, Token: "secret", Transport: handler(func(w http.ResponseWriter, r *http.Request) {
 			if r.Header.Get("Authorization") != "" {

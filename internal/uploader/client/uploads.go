@@ -17,8 +17,9 @@ import (
 )
 
 const (
-	checkPath = "/api/uploads/check"
-	maxProbes = 3
+	// readBackPath is the newest route that this client needs, so Probe asks for it.
+	readBackPath = "/api/uploads/read-back"
+	maxProbes    = 3
 	// pieceTimeout is how long a piece may make no progress. It includes the time in which the buffers of the
 	// network and of the node have the last bytes: the first pieces need 67 s at 0.5 Mbit/s.
 	pieceTimeout = 3 * time.Minute
@@ -63,7 +64,7 @@ func (c *Client) Probe(ctx context.Context) error {
 }
 
 func (c *Client) probeOnce(ctx context.Context) error {
-	err := c.send(ctx, request{method: "POST", path: checkPath, json: struct{}{}, timeout: connectTimeout}, "", nil)
+	err := c.send(ctx, request{method: "POST", path: readBackPath, json: struct{}{}, timeout: connectTimeout}, "", nil)
 	e, answered := errors.AsType[*StatusError](err)
 	_, badCertificate := errors.AsType[*tls.CertificateVerificationError](err)
 	switch {
@@ -72,11 +73,11 @@ func (c *Client) probeOnce(ctx context.Context) error {
 	case err != nil && !answered:
 		return fmt.Errorf("%w; check that TelePlay runs at %s, or give another --server", err, c.o.Server)
 	case answered && lacksRoute(e):
-		return ErrTooOld
+		return fmt.Errorf("the server at %s is too old for this command: upgrade TelePlay there", c.o.Server)
 	case answered && e.Code != "":
 		return nil
 	case answered && e.Location != "":
-		return fmt.Errorf("%s redirects to %s: if that is your TelePlay, give it as --server", c.o.Server, strings.TrimSuffix(e.Location, checkPath))
+		return fmt.Errorf("%s redirects to %s: if that is your TelePlay, give it as --server", c.o.Server, strings.TrimSuffix(e.Location, readBackPath))
 	case IsOutage(err):
 		return fmt.Errorf("%w; check that TelePlay runs behind the proxy at %s", err, c.o.Server)
 	}
