@@ -12,7 +12,7 @@ import (
 )
 
 func TestLibrariesOfOlderVersionsKeepTheirProgress(t *testing.T) {
-	for _, schema := range []int64{9, 14} {
+	for _, schema := range []int64{9, 14, 36, 61, 72} {
 		t.Run(fmt.Sprint("schema ", schema), func(t *testing.T) {
 			catalogtest.RunWithoutTables(t, func(t *testing.T, p catalogtest.Database, dialect goose.Dialect) {
 				ctx, raw := t.Context(), p.OpenRaw(t)

@@ -3,20 +3,25 @@ package upgrade_test
 import (
 	"bytes"
 	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/jackc/pgx/v5"
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -24,20 +29,19 @@ import (
 // testUpgradeOfData checks that the current version finds everything that a user has stored with
 // the released program.
 func testUpgradeOfData(t *testing.T, old release) {
-	f := newReleasedFixtureWithLogins(t, old, diskCacheSettings...)
-	d := storeData(f)
+	f := newReleasedFixtureWithLogins(t, old, dataSettings...)
+	d := storeData(f, old)
 	f.Node.Stop()
 	f.Before = ":"
-	f.Start(diskCacheSettings...)
+	f.Start(dataSettings...)
 	d.check()
 }
 
-// diskCacheSettings are settings that turn on the disk cache and make the user an administrator.
-var diskCacheSettings = []string{"CACHE_DISK_SIZE=256MiB", "ADMIN_USERS=777000001"}
+// dataSettings turn on the disk cache, make the user an administrator, and split small uploads into segments.
+var dataSettings = []string{"CACHE_DISK_SIZE=256MiB", "ADMIN_USERS=777000001", "UPLOAD_SEGMENT_SIZE=1MiB"}
 
 // testUpgradeOfDataInPostgreSQL does what testUpgradeOfData does, for a node of a cluster. Before
-// the database is available, the node must play cached films. But it must refuse tickets of a login
-// that has ended.
+// the database is available, the node must know from its files which logins have ended.
 func testUpgradeOfDataInPostgreSQL(t *testing.T, old release) {
 	needs.Program(t, "PostgreSQL")
 	server, err := pgtest.Start()
@@ -45,17 +49,19 @@ func testUpgradeOfDataInPostgreSQL(t *testing.T, old release) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = server.Close() })
-	settings := append(slices.Clone(diskCacheSettings), "DATABASE_URL="+server.URL("postgres"), "CLUSTER_SECRET="+proctest.ClusterSecret,
+	settings := append(slices.Clone(dataSettings), "DATABASE_URL="+server.URL("postgres"), "CLUSTER_SECRET="+proctest.ClusterSecret,
 		fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t)), "CLUSTER_ADVERTISE=127.0.0.1")
 	f := newReleasedFixtureWithLogins(t, old, settings...)
-	d, id := storeData(f), ownStatus(f).ID
+	d, id := storeData(f, old), ownStatus(f).ID
+	check.Equal(t, schemaOf(t, server), old.schema)
 	f.Node.Stop()
 	if err := server.Crash(); err != nil {
 		t.Fatal(err)
 	}
 	f.Node = proctest.StartProcess(t, append(f.Telegram.NodeSettings(f.Data, f.Port), settings...), "serve", "--no-limits")
 	wait.Until(t, "the node responds", func() bool { return httpcall.JSON(t.Context(), http.MethodGet, f.URL+"/health", "", nil, nil) == nil })
-	d.checkTickets()
+	check.OK(t, httpcall.JSON(t.Context(), http.MethodGet, f.URL+"/api/cluster", d.active.Access, nil, nil))
+	d.wantRefused(f.URL+"/api/cluster", d.ended.Access, "session_revoked")
 	if err := server.StartAgain(); err != nil {
 		t.Fatal(err)
 	}
@@ -64,13 +70,33 @@ func testUpgradeOfDataInPostgreSQL(t *testing.T, old release) {
 	if now := ownStatus(f).ID; id == "" || now != id {
 		t.Errorf("the id of node %q is %q after the upgrade", id, now)
 	}
+	migrations := check.Must(filepath.Glob(proctest.Root + "/catalog/internal/migrations/*.sql"))(t)
+	check.Equal(t, schemaOf(t, server), len(migrations))
+}
+
+func schemaOf(t *testing.T, server *pgtest.Server) (version int) {
+	t.Helper()
+	db := check.Must(pgx.Connect(t.Context(), server.URL("postgres")))(t)
+	defer db.Close(t.Context())
+	check.OK(t, db.QueryRow(t.Context(), `SELECT max(version_id) FROM goose_db_version`).Scan(&version))
+	return version
+}
+
+// ownStatus returns the status of the fixture's own node, as this node reports it.
+func ownStatus(f *proctest.Fixture) (n proctest.NodeInStatus) {
+	if list := f.StatusNodes(f.URL); len(list) > 0 {
+		n = list[0]
+	}
+	return n
 }
 
 // userData is what a user has stored with the released program.
 type userData struct {
 	*proctest.Fixture
-	film          string         // id of the film in the library
-	want          []byte         // SHA-256 of the film
+	film          string // id of the film in the library
+	want          []byte // SHA-256 of the film
+	uploaded      string // id of a file with uploadedBytes; "" = the release took no uploads
+	rights        []right
 	link          string         // URL of a public link to the film
 	active, ended login          // logins of two devices; the second one has logged out
 	answers       map[string]any // responses of the released program, by the path of the API request
@@ -94,7 +120,7 @@ type telegramUse struct {
 // cache, the cache would be smaller than that.
 const filmSize = 10 << 20
 
-func storeData(f *proctest.Fixture) *userData {
+func storeData(f *proctest.Fixture, old release) *userData {
 	t := f.T
 	t.Helper()
 	film, err := f.SendFile(t.Context(), map[string]any{"media": map[string]any{
@@ -122,17 +148,70 @@ func storeData(f *proctest.Fixture) *userData {
 	}
 	d.checkPlays(d.active.ticket)
 	wait.Until(t, "the film is in the disk cache", func() bool { return ownStatus(f).Disk.Bytes >= filmSize })
-	d.checkTickets()
-	for _, path := range []string{
+	d.wantRefused(d.ended.ticket, "", "session_revoked")
+	paths := []string{
 		"/api/folders/tree", "/api/files?file_type=video", "/api/files/" + film, "/api/files/" + film + "/progress", "/api/files/continue-watching",
 		"/api/links", "/api/trash",
-	} {
+	}
+	if old.schema >= secondRelease.schema {
+		d.upload(old)
+	}
+	if old.schema >= thirdRelease.schema {
+		d.storeNarrowLogins(old, noir.ID)
+		paths = append(paths, "/api/profiles")
+	}
+	if old.schema >= fifthRelease.schema {
+		paths = append(paths, d.describeWork()...)
+	}
+	for _, path := range paths {
 		var answer any
 		d.request(http.MethodGet, path, nil, &answer)
 		d.answers[path] = answer
 	}
 	d.used = d.countTelegramUse()
 	return d
+}
+
+func uploadedBytes() []byte { return proctest.EpisodeBytes(6)[:2<<20+77] }
+
+// upload sends a file as a tus client does. Since the third release, it has three segments.
+func (d *userData) upload(old release) {
+	t, content := d.T, uploadedBytes()
+	res, _ := proctest.SendWithToken(t, d.Token, "POST", d.URL+"/api/uploads", nil,
+		"Upload-Length", strconv.Itoa(len(content)), "Upload-Metadata", "filename YS5iaW4=")
+	check.Equal(t, res.StatusCode, http.StatusCreated)
+	path := res.Header.Get("Location")
+	if old.schema >= thirdRelease.schema {
+		var begun struct {
+			Posts int `json:"posts_left"`
+		}
+		d.request(http.MethodGet, path, nil, &begun)
+		check.Equal(t, begun.Posts, 3)
+	}
+	for offset := 0; offset < len(content); offset += 1 << 20 {
+		res, _ := proctest.SendWithToken(t, d.Token, "PATCH", d.URL+path, content[offset:min(offset+1<<20, len(content))],
+			"Upload-Offset", strconv.Itoa(offset), "Content-Type", "application/offset+octet-stream")
+		check.Equal(t, res.StatusCode, http.StatusNoContent)
+	}
+	var list struct{ Files []struct{ ID json.Number } }
+	d.request(http.MethodGet, "/api/files?search=a.bin", nil, &list)
+	check.Equal(t, len(list.Files), 1)
+	d.uploaded = list.Files[0].ID.String()
+}
+
+// describeWork gives the film a plot and puts it on a list. It returns the paths that show this.
+func (d *userData) describeWork() []string {
+	var file groupedFile
+	wait.Until(d.T, "the film is grouped", func() bool {
+		d.request(http.MethodGet, "/api/files/"+d.film, nil, &file)
+		return file.Work.ID != 0
+	})
+	work := fmt.Sprint("/api/works/", file.Work.ID)
+	d.request(http.MethodPatch, work, map[string]any{"plot": "It rains."}, nil)
+	var list struct{ ID int32 }
+	d.request(http.MethodPost, "/api/lists", map[string]any{"name": "Next"}, &list)
+	d.request(http.MethodPost, fmt.Sprintf("/api/lists/%d/items", list.ID), map[string]any{"work_id": file.Work.ID}, nil)
+	return []string{work, fmt.Sprintf("/api/lists/%d/queue", list.ID)}
 }
 
 func (d *userData) request(method, path string, in, out any) {
@@ -190,13 +269,15 @@ func (d *userData) checkPlays(url string) {
 	}
 }
 
-// checkTickets checks that the ticket of the active login plays the film, and that the ticket of
-// the ended login does not.
-func (d *userData) checkTickets() {
+// wantRefused checks that a request gets the HTTP status 401 with this error code. The access token may be empty.
+func (d *userData) wantRefused(url, token, code string) {
 	d.T.Helper()
-	d.checkPlays(d.active.ticket)
-	if err := httpcall.JSON(d.T.Context(), http.MethodGet, d.ended.ticket, "", nil, nil); !hasStatus(err, http.StatusUnauthorized) {
-		d.T.Errorf("the ticket of the ended login must be refused with HTTP status 401, but the result is %v", err)
+	var header []string
+	if token != "" {
+		header = []string{"Authorization", "Bearer " + token}
+	}
+	if res, body := d.GetWith(url, header...); res.StatusCode != http.StatusUnauthorized || !bytes.Contains(body, []byte(code)) {
+		d.T.Errorf("%.60s gives the HTTP status %d and %.200s, want 401 and %s", url, res.StatusCode, body, code)
 	}
 }
 
@@ -218,8 +299,11 @@ func (d *userData) check() {
 			t.Errorf("the response to %s has changed with the upgrade (-released +today)\n%s", path, cmp.Diff(want, got))
 		}
 	}
-	d.checkTickets()
+	d.wantRefused(d.active.ticket, "", "token_expired") // so an app fetches a new one
+	d.wantRefused(d.ended.ticket, "", "token_expired")
+	d.checkPlays(d.URL + d.TicketPath(d.film))
 	d.checkPlays(d.link)
+	d.checkRights()
 	refresh := func(l login) error {
 		return httpcall.JSON(t.Context(), http.MethodPost, d.URL+"/api/auth/refresh", "", map[string]any{"refresh_token": l.Refresh}, nil)
 	}
@@ -234,6 +318,11 @@ func (d *userData) check() {
 	}
 	if now := d.countTelegramUse(); now != d.used {
 		t.Errorf("the upgraded node must not use Telegram for stored data, but Telegram counted %+v before the upgrade and %+v after it", d.used, now)
+	}
+	if d.uploaded != "" {
+		if res, body := d.GetWith(d.URL + d.TicketPath(d.uploaded)); !bytes.Equal(body, uploadedBytes()) {
+			t.Errorf("the uploaded file has wrong bytes; HTTP status %d", res.StatusCode)
+		}
 	}
 	d.SendSynthetic(7, 1000, 0) // the bot must still save files after the upgrade
 }

@@ -1,5 +1,5 @@
 // These tests start real processes.
-// They are about upgrades: the releases are built from the git history, and meet this version.
+// They are about upgrades: the releases are built from the git history, and this version opens what they have stored.
 package upgrade_test
 
 import (

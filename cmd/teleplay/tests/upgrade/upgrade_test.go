@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-// release is a released version of the program. Its users upgrade to the current version, one node after the other.
+// release is a released version of the program. Its users upgrade to the current version.
 type release struct {
 	commit string
 	schema int // the program cannot open a library with a later schema
@@ -36,28 +36,28 @@ func TestUpgrade(t *testing.T) {
 		releases = append(releases, firstRelease)
 	}
 	for _, old := range releases {
-		tests := map[string]func(*testing.T, release){"SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL}
-		if old.schema < thirdRelease.schema { // these tests are about nodes that lack its features
-			tests["node by node"] = testUpgradeOfACluster
-			tests["changed posts"] = testUpgradeWithChangedPosts
-			tests["segments"] = testUpgradeWithSegments
-			tests["keeping"] = testKeepingWithAReleasedFollower
-			tests["owner without a bot"] = testReleasedLeaderWithAnOwnerWithoutBot
+		tests := map[string]func(*testing.T, release){
+			"SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL, "cluster": testUpgradeOfACluster,
 		}
-		if old != firstRelease { // it made no backups, and took no uploads
+		if old.schema >= secondRelease.schema {
 			tests["backup"] = testRestoreOfAReleasedBackup
 		}
-		if old == fourthRelease {
-			tests["last copies"] = testUpgradeWithALostChannel
-			tests["regrouping"] = testUpgradeRegroups
-			tests["two houses"] = testTwoHousesWithAReleasedFollower
-		}
-		if old == thirdRelease {
+		if old.schema >= fourthRelease.schema {
 			tests["attached files"] = testUpgradeWithAttachedFiles
-			tests["progress"] = testUpgradeOfProgress
 			tests["moved files"] = testUpgradeWithMovedFiles
+			tests["two houses"] = testUpgradeOfTwoHouses
 		}
-		if old == secondRelease {
+		switch old {
+		case fifthRelease:
+			tests["hashes"] = testUpgradeOfHashes
+			tests["machines"] = testUpgradeOfMachines
+			tests["certificate"] = testUpgradeOfACertificate
+		case fourthRelease:
+			tests["regrouping"] = testUpgradeRegroups
+		case thirdRelease:
+			tests["progress"] = testUpgradeOfProgress
+			tests["without hashes"] = testUpgradeWithoutHashes
+		case secondRelease:
 			tests["first upload"] = testUploadAfterAnUpgrade
 		}
 		old.build(t)
