@@ -10,7 +10,7 @@
 set -euo pipefail
 . deploy/package/test-helpers.sh
 
-released=22dfa01 # the commit from which an upgrade must keep everything
+releases=(22dfa01 115b31b7) # the commits from which an upgrade must keep everything
 packages=$(realpath "$1")
 apk=$(sha256sum 2>/dev/null <bin/teleplay.apk || true) # empty if the files are built without the Android app
 arch=$(go env GOHOSTARCH)
@@ -54,24 +54,27 @@ for rpm in *.rpm; do
 done
 cd - >/dev/null
 
-mkdir "$work/source" "$work/layers"
-git archive $released | tar -x -C "$work/source"
-deploy/package/build.sh "$work/source" "$work/old" 0.0.0 "linux/$arch" >/dev/null
+for released in "${releases[@]}"; do
+  rm -rf "$work/source" "$work/old"
+  mkdir -p "$work/source" "$work/layers"
+  git archive "$released" | tar -x -C "$work/source"
+  deploy/package/build.sh "$work/source" "$work/old" 0.0.0 "linux/$arch" >/dev/null
 
-# shellcheck disable=SC2016
-unshare --mount --net --pid --fork --kill-child bash -euc '
-  work=$1 packages=$2 root=$1/layers/root
-  mount -t tmpfs layers "$work/layers"
-  mkdir "$work"/layers/{root,changes,work}
-  mount -t overlay root -o "lowerdir=/,upperdir=$work/layers/changes,workdir=$work/layers/work" "$root"
-  mount -t proc proc "$root/proc"
-  mount -t tmpfs -o mode=755 run "$root/run"
-  mount --rbind /dev "$root/dev"
-  mkdir "$root/test"
-  cp -r "$work/old" deploy/package/test-*.sh "$root/test"
-  cp -r "$packages" "$root/test/new"
-  [ ! -f bin/teleplay.apk ] || cp bin/teleplay.apk "$root/test"
-  cp "cmd/teleplay/internal/demo/sample/Films/Into the Set (2024)/Into the Set (2024).mp4" "$root/test/film.mp4"
-  ip link set lo up
-  exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin "$(command -v chroot)" "$root" bash /test/test-installed.sh "$3"
-' - "$work" "$packages" "$arch"
+  # shellcheck disable=SC2016
+  unshare --mount --net --pid --fork --kill-child bash -euc '
+    work=$1 packages=$2 root=$1/layers/root
+    mount -t tmpfs layers "$work/layers"
+    mkdir "$work"/layers/{root,changes,work}
+    mount -t overlay root -o "lowerdir=/,upperdir=$work/layers/changes,workdir=$work/layers/work" "$root"
+    mount -t proc proc "$root/proc"
+    mount -t tmpfs -o mode=755 run "$root/run"
+    mount --rbind /dev "$root/dev"
+    mkdir "$root/test"
+    cp -r "$work/old" deploy/package/test-*.sh "$root/test"
+    cp -r "$packages" "$root/test/new"
+    [ ! -f bin/teleplay.apk ] || cp bin/teleplay.apk "$root/test"
+    cp "cmd/teleplay/internal/demo/sample/Films/Into the Set (2024)/Into the Set (2024).mp4" "$root/test/film.mp4"
+    ip link set lo up
+    exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin "$(command -v chroot)" "$root" bash /test/test-installed.sh "$3"
+  ' - "$work" "$packages" "$arch"
+done
