@@ -36,8 +36,9 @@ func TestUpgrade(t *testing.T) {
 		releases = append(releases, firstRelease)
 	}
 	for _, old := range releases {
-		tests := map[string]func(*testing.T, release){
-			"SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL, "cluster": testUpgradeOfACluster,
+		tests := map[string]func(*testing.T, release){"SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL}
+		if old == fifthRelease || old == secondRelease || needs.LongVariant() { // it is the slowest test
+			tests["cluster"] = testUpgradeOfACluster
 		}
 		if old.schema >= secondRelease.schema {
 			tests["backup"] = testRestoreOfAReleasedBackup
