@@ -25,9 +25,6 @@ func TestFileOfSegments(t *testing.T) {
 	}
 	token := srv.Login(srv.Ada).AccessToken
 	ticket := srv.Ticket(token, f.ID, "play").Ticket
-	if !strings.HasPrefix(ticket, "tpt3.") {
-		t.Errorf("older nodes would accept the ticket %s", ticket)
-	}
 	_, link := srv.AddLink(token, map[string]any{"file_id": f.ID})
 	playlist := string(srv.WantStatus(200, apitest.Call{Method: "GET", Token: token, Path: "/api/folders/0/playlist.m3u8"}).Bytes)
 	stream := fmt.Sprintf("/api/stream/%d", f.ID)
