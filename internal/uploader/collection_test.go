@@ -224,11 +224,7 @@ func TestFileThatChangesOnItsWayIsSentAgain(t *testing.T) {
 }
 
 func TestNextRunContinuesOnlyTheSameVersion(t *testing.T) {
-	for _, c := range []struct {
-		changes   bool
-		hashAfter time.Duration
-		parts     int64
-	}{{false, 0, 4}, {true, 0, 12}, {false, time.Minute, 4}, {true, time.Minute, 12}, {false, time.Hour, 12}} {
+	for _, changes := range []bool{false, true} {
 		test(t, func(f *fixture) {
 			f.speed = part
 			f.write("a", 12*part)
@@ -236,12 +232,14 @@ func TestNextRunContinuesOnlyTheSameVersion(t *testing.T) {
 			pass(8500 * time.Millisecond)
 			stop()
 			wait(1, "Sent: 0 files", "Not finished: 1 file", "interrupted")
-			if f.received, f.hashesFrom = 0, time.Now().Add(c.hashAfter); c.changes {
+			want := int64(4 * part)
+			if f.received = 0; changes {
 				f.overwrite("a", betweenSamples)
+				want = 12 * part
 			}
 			f.run(0)
 			f.wantLibrary("a")
-			f.wantReceived(c.parts * part)
+			f.wantReceived(want)
 		})
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"sync"
 	"time"
 
@@ -52,8 +53,15 @@ func newRun(s settings, sys System) *run {
 	r.waits.display = r.display
 	r.retry = client.Retry{Forever: s.Watch, OnWait: r.waits.show}
 	r.client = client.New(client.Options{Server: s.server, Token: s.token, Logins: client.Logins{Dir: s.dir}, Transport: sys.Transport})
-	r.sender = transfer.New(transfer.Options{Client: r.client, Retry: r.retry, Limit: s.limit})
+	r.sender = transfer.New(transfer.Options{Client: r.client, Server: s.server, Retry: r.retry, Limit: s.limit, NotesDir: r.notesDir()})
 	return r
+}
+
+func (r *run) notesDir() string {
+	if r.dir == "" {
+		return ""
+	}
+	return filepath.Join(r.dir, "unfinished")
 }
 
 // execute returns an error if a file is missing in the library at the end.
@@ -65,6 +73,9 @@ func (r *run) execute(ctx context.Context) error {
 	}
 	if connectErr != nil {
 		return connectErr
+	}
+	if !r.DryRun {
+		transfer.RemoveOldNotes(r.notesDir())
 	}
 	began := time.Now()
 	var shown sync.WaitGroup

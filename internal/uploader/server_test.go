@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 )
@@ -25,10 +24,9 @@ const part = teleplay.UploadPartSize
 // server stands for a node, without a socket, so that tests can use the clock of testing/synctest. The tests in
 // cmd/teleplay/tests use a real node.
 type server struct {
-	maxSize    int64
-	speed      float64       // bytes per second from the node to Telegram, for all uploads together; 0 = no limit
-	rtt        time.Duration // to Telegram
-	hashesFrom time.Time     // until then, the hash of the received parts is unknown
+	maxSize int64
+	speed   float64       // bytes per second from the node to Telegram, for all uploads together; 0 = no limit
+	rtt     time.Duration // to Telegram
 	// before may answer a request in the server's place. It is called without the lock.
 	before func(r *http.Request) (*http.Response, error)
 
@@ -54,19 +52,6 @@ type upload struct {
 	replace bool
 	parts   [][]byte // nil = missing
 	done    bool
-}
-
-func (u *upload) receivedHash() string {
-	var sums []fingerprint.Sum
-	for _, b := range u.parts {
-		if b != nil {
-			sums = append(sums, fingerprint.SumOf(b))
-		}
-	}
-	if sums == nil {
-		return ""
-	}
-	return fingerprint.Hash(sums)
 }
 
 func reply(status int, body any, header ...string) *http.Response {
@@ -110,12 +95,7 @@ func (s *server) RoundTrip(r *http.Request) (*http.Response, error) {
 	case route == "POST /api/uploads/check":
 		return s.check(r), nil
 	case route == "POST /api/uploads":
-		u := s.begin(r)
-		state := s.state(u)
-		if !time.Now().Before(s.hashesFrom) {
-			state["received_hash"] = u.receivedHash()
-		}
-		return reply(201, state), nil
+		return reply(201, s.state(s.begin(r))), nil
 	case id == 0 || s.uploads[id-1] == nil:
 		return refuse(404, "There is no such upload."), nil
 	case r.Method == "DELETE":

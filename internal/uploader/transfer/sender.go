@@ -25,9 +25,6 @@ const (
 	slowLimit = 256 << 10
 	// maxCopies is how many times its size a file may send, so that it ends if its parts always expire.
 	maxCopies = 5
-	// hashWait is how long a file waits for the hash of the bytes that an earlier run has sent. After a cut connection,
-	// a node may need a minute to store that. Without the hash, the upload begins again.
-	hashWait = 90 * time.Second
 )
 
 var (
@@ -35,14 +32,15 @@ var (
 	errOtherBytes  = errors.New("the library has got other bytes than the file has: run the command again with --verify")
 	// errNotPosted stands for an answer to Finish that has neither a file nor missing bytes.
 	errNotPosted = &client.StatusError{Status: http.StatusServiceUnavailable, Detail: "The file waits for its post."}
-	errNoHashYet = &client.StatusError{Status: http.StatusServiceUnavailable, Detail: "The server still stores what an earlier run has sent."}
 )
 
 // Options configure a Sender.
 type Options struct {
-	Client *client.Client
-	Retry  client.Retry // each file uses a copy
-	Limit  int64        // bytes per second for all files together; 0 = no limit
+	Client   *client.Client
+	Server   string       // the address of Client's server
+	Retry    client.Retry // each file uses a copy
+	Limit    int64        // bytes per second for all files together; 0 = no limit
+	NotesDir string       // a directory for the sender's notes about unfinished uploads; "" = none
 }
 
 // Job is a file to send.
@@ -58,6 +56,7 @@ type Job struct {
 type Sender struct {
 	o       Options
 	line    *line
+	notes   notes
 	limiter *rate.Limiter
 	slots   *semaphore.Weighted // one for each piece on its way
 	// A file has the turn until its last piece is on its way. So large files are sent one after another, and
@@ -75,7 +74,7 @@ func New(o Options) *Sender {
 		slots = 1
 	}
 	return &Sender{
-		o: o, line: newLine(),
+		o: o, line: newLine(), notes: notes{o.NotesDir, o.Server},
 		limiter: rate.NewLimiter(limit, max(readSize, int(o.Limit/20))), slots: semaphore.NewWeighted(slots), turn: semaphore.NewWeighted(1),
 	}
 }
@@ -101,6 +100,7 @@ func (s *Sender) Send(ctx context.Context, job Job) (client.Upload, error) {
 			return t.upload, t.giveUp(ctx, stop, err)
 		}
 	}
+	s.notes.remove(job.File)
 	return t.upload, t.compareResult(ctx)
 }
 
@@ -128,7 +128,6 @@ type transfer struct {
 
 	begun            bool // false = the library had the file already
 	hadTurn, hasTurn bool
-	hashDeadline     time.Time // see awaitHash
 }
 
 // try continues the upload until the file is in the library or a request fails.
@@ -176,6 +175,7 @@ func (t *transfer) load(ctx context.Context) error {
 	}
 	if err == nil {
 		t.begun = true
+		t.notes.write(t.job.File)
 	}
 	return t.accept(u, err)
 }
@@ -184,27 +184,13 @@ func (t *transfer) load(ctx context.Context) error {
 func (t *transfer) hasSameVersion(ctx context.Context, u client.Upload) (bool, error) {
 	f := t.job.File
 	if u.ReceivedHash == "" {
-		if u.MissingBytes() == f.Size || fingerprint.CoversAll(f.Size) {
-			return true, nil
-		}
-		return false, t.awaitHash()
+		return u.MissingBytes() == f.Size || fingerprint.CoversAll(f.Size) || t.notes.confirm(f), nil
 	}
 	received := slices.DeleteFunc(slices.Collect(originals.Parts(0, f.Size)), func(offset int64) bool {
 		return slices.ContainsFunc(u.Missing, func(r client.Range) bool { return r.Start <= offset && offset < r.End })
 	})
 	sums, err := t.sums.Of(ctx, slices.Values(received))
 	return fingerprint.Hash(sums) == u.ReceivedHash, err
-}
-
-// awaitHash returns an error after which Send asks again, until hashWait has passed since its first call.
-func (t *transfer) awaitHash() error {
-	if t.hashDeadline.IsZero() {
-		t.hashDeadline = time.Now().Add(hashWait)
-	}
-	if time.Now().Before(t.hashDeadline) {
-		return errNoHashYet
-	}
-	return nil
 }
 
 // accept takes the result of a request as the state of the upload, unless it is an error.
@@ -236,8 +222,8 @@ func (t *transfer) giveUp(ctx context.Context, stop, cause error) error {
 	}
 	if changed != nil && !client.IsFatal(stop) {
 		// If this fails, load still keeps the bytes of two versions apart.
-		if t.upload.ID != 0 {
-			_ = t.o.Client.Cancel(ctx, t.upload.ID)
+		if t.upload.ID != 0 && t.o.Client.Cancel(ctx, t.upload.ID) == nil {
+			t.notes.remove(t.job.File)
 		}
 		return changed
 	}

@@ -81,7 +81,7 @@ func (c *collection) rot(name string, offsets ...int) []byte {
 	return content
 }
 
-// execute runs the command with a new home directory, so that it knows nothing of earlier runs.
+// execute runs the command with a new home directory, so that it has no notes of earlier runs.
 func (c *collection) execute(ctx context.Context, flags string) (status int, output string) {
 	var command uploader.Command
 	_, err := kong.Must(&command).Parse(append(strings.Fields(flags), c.path(""), "--server", "http://"+simulatedAddress))
