@@ -13,7 +13,7 @@ func TestRecoveryAdoptsMovedPosts(t *testing.T) {
 	for channel, wantMissing := range map[int64]int{testKey.Channel: 1, testKey.Channel - 1: 0} {
 		l, ctx := newLibrary(t, &memoryChannel{posts: map[int32]teleplay.Post{}, last: 1010}), t.Context()
 		l.addFiles(2)
-		check(t, l.Parts().SwitchChannel(ctx, channel))
+		check(t, l.SwitchChannel(ctx, channel))
 		post := func(number int32, size int64) {
 			_, err := l.channel.change(0, func(p *teleplay.Post) {
 				p.Date = time.Now()
@@ -31,7 +31,7 @@ func TestRecoveryAdoptsMovedPosts(t *testing.T) {
 			check(t, err)
 			missing, err := l.MissingFiles(ctx)
 			check(t, err)
-			moved, err := l.Parts().Locate(ctx, posts.Key{Number: 1001})
+			moved, err := l.Locate(ctx, posts.Key{Number: 1001})
 			check(t, err)
 			if result.WithSender != wantAdded || len(missing) != wantMissing || moved.Address != (posts.Address{Channel: channel, Message: 1011}) {
 				t.Errorf("in the channel %d the result is %+v, %d files are missing, and the post is at %+v", channel, result, len(missing), moved.Address)
@@ -45,7 +45,7 @@ func TestRecoveryTrustsDocumentsMoreThanMessageIDs(t *testing.T) {
 	l, ctx := newLibrary(t, &memoryChannel{}), t.Context()
 	for move := range int64(2) {
 		l.channel = &memoryChannel{posts: map[int32]teleplay.Post{}}
-		check(t, l.Parts().SwitchChannel(ctx, testKey.Channel-move))
+		check(t, l.SwitchChannel(ctx, testKey.Channel-move))
 		for i, name := range []string{"a.zip", "b.zip", "c.zip"}[:2+move] {
 			_, err := l.channel.change(0, func(p *teleplay.Post) {
 				p.Date, p.Media = time.Now(), &teleplay.Media{Document: int64(100 + i), Size: 5, FileName: name}
@@ -60,7 +60,7 @@ func TestRecoveryTrustsDocumentsMoreThanMessageIDs(t *testing.T) {
 		}
 	}
 	for number, document := range map[int32]int64{1: 100, 2: 101} {
-		s, err := l.Parts().Locate(ctx, posts.Key{Number: number})
+		s, err := l.Locate(ctx, posts.Key{Number: number})
 		if check(t, err); s.Document != document || s.Address.Channel != testKey.Channel-1 {
 			t.Errorf("post %d is %+v, want the document %d in the second channel", number, s, document)
 		}

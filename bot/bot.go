@@ -14,6 +14,9 @@ package bot
 
 import (
 	"context"
+	"crypto/rand"
+	"log/slog"
+	"strings"
 	"sync"
 	"time"
 
@@ -21,14 +24,13 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/server/required"
 )
 
 // Bot handles the private chats with the bot. Make one with New.
 type Bot struct {
-	o               botparts.Parts
-	lacks           missingParts
-	incomplete      error // Run returns it
-	storeThumbnails func(context.Context)
+	o          botparts.Parts
+	incomplete error // Run returns it
 
 	joined      joinedPeople
 	buttonLinks bool // whether the bot's messages may have buttons that open the web app; Telegram refuses them for some addresses, such as localhost
@@ -65,20 +67,19 @@ type Bot struct {
 }
 
 // New makes a bot. The bot sends and reads nothing before Run is called.
-func New(options Options) *Bot {
-	o, missing, err := options.parts()
+func New(o botparts.Parts) *Bot {
+	o = withDefaults(o)
+	err := required.Check(o)
 	o.Talk = newHouseTalk(o)
 	b := &Bot{
-		o:               o,
-		lacks:           missing,
-		incomplete:      err,
-		storeThumbnails: options.thumbnailLoop(o),
-		buttonLinks:     buttonCanOpen(o.WebBase),
-		duplicates:      make(chan duplicateToKeep, maxParallelPresses),
-		recent:          recentMessages{},
-		partsSent:       map[messageKey]int{},
-		earlyAnswers:    map[messageKey]teleplay.Outgoing{},
-		stored:          map[int64]teleplay.Stored{},
+		o:            o,
+		incomplete:   err,
+		buttonLinks:  buttonCanOpen(o.WebBase),
+		duplicates:   make(chan duplicateToKeep, maxParallelPresses),
+		recent:       recentMessages{},
+		partsSent:    map[messageKey]int{},
+		earlyAnswers: map[messageKey]teleplay.Outgoing{},
+		stored:       map[int64]teleplay.Stored{},
 	}
 	b.languages = newChatLanguages(o.ChatLanguage)
 	b.sender = &sender{talk: o.Talk, languages: b.languages, now: o.Now, log: o.Log}
@@ -96,8 +97,23 @@ func New(options Options) *Bot {
 	return b
 }
 
+func withDefaults(p botparts.Parts) botparts.Parts {
+	if p.Now == nil {
+		p.Now = time.Now
+	}
+	if p.Rand == nil {
+		p.Rand = func(b []byte) { rand.Read(b) }
+	}
+	if p.Log == nil {
+		p.Log = slog.New(slog.DiscardHandler)
+	}
+	p.Admins = teleplay.Administrators(p.Admins, p.Allowed)
+	p.WebBase = strings.TrimSuffix(p.WebBase, "/")
+	return p
+}
+
 // Run serves all chats with the bot until ctx ends. It returns nil when all its goroutines have
-// ended.
+// ended. It fails at once if the bot lacks a part.
 func (b *Bot) Run(ctx context.Context) error {
 	if b.incomplete != nil {
 		return b.incomplete
@@ -109,7 +125,6 @@ func (b *Bot) Run(ctx context.Context) error {
 	g.Go(func() error { return b.processOutbox(ctx, "ask about logins", b.askAboutTypedCodes) })
 	g.Go(func() error { return b.processOutbox(ctx, "delete from the channel", b.deleteFromChannel) })
 	g.Go(func() error { return b.processOutbox(ctx, "send summaries", b.summaries.send) })
-	g.Go(func() error { b.storeThumbnails(ctx); return nil })
 	g.Go(func() error { return b.watchJoinRequests(ctx) })
 	g.Go(func() error { return b.setCommands(ctx) })
 	return g.Wait()

@@ -12,9 +12,6 @@ import (
 
 // askBotFolder answers /saveto with one page of the folders.
 func (b *Bot) askBotFolder(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
-	if b.lacks.botFolders {
-		return say(whereFilesGo(user.Language, teleplay.BotFolder{})), nil
-	}
 	chosen, err := b.o.BotFolders.Get(ctx, user.ID)
 	if err != nil {
 		return teleplay.Outgoing{}, err
@@ -25,9 +22,6 @@ func (b *Bot) askBotFolder(ctx context.Context, user viewer, page int) (teleplay
 }
 
 func (b *Bot) chooseBotFolder(ctx context.Context, user viewer, folder int32) (teleplay.Outgoing, error) {
-	if b.lacks.botFolders {
-		return teleplay.Outgoing{}, unknownButton
-	}
 	if b.summaries.bursts.hasWaiting(user.TelegramID) { // they may be private, and the new folder shared
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrConflict, "",
 			"I'm still saving files that you sent before. Choose the folder when they are saved.")

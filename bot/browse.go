@@ -19,7 +19,7 @@ func (b *Bot) newestFiles(ctx context.Context, user viewer, page int) (teleplay.
 		return teleplay.Outgoing{}, err
 	}
 	if l.Total == 0 {
-		return say(user.T("Your library is empty. Send me a video, music, a photo or any other file.") + b.channelHint(user.Language)), nil
+		return say(user.T("Your library is empty. Send me a video, music, a photo or any other file.") + channelHint(user.Language)), nil
 	}
 	text, seen := user.T("Your newest files:"), (page-1)*newestFilesPerPage+len(l.Files)
 	if l.Total > newestFilesPerPage {

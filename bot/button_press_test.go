@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -80,7 +81,7 @@ func (h *testBot) createObjects(who int64) (o ownedObjects) {
 	}
 	add(1)
 	o.file, o.folder = h.files(who)[0].ID, folder("Films")
-	keep, err := h.db.Keeps().Add(ctx, user.ID, athome.Target{File: o.file})
+	keep, err := h.db.Keeps.Add(ctx, user.ID, athome.Target{File: o.file})
 	h.noError(err)
 	o.keep = keep.ID
 	o.message = add(1) // id of a message with a file that the user already has
@@ -121,7 +122,7 @@ func (h *testBot) snapshot(who int64) []any {
 	h.noError(err)
 	code, err := h.db.Code(ctx, teleplay.CodeClaim{DeviceHash: fmt.Append(nil, who)})
 	h.noError(err)
-	kept, err := h.db.Keeps().Covered(ctx, user.ID)
+	kept, err := h.db.Keeps.Covered(ctx, user.ID)
 	h.noError(err)
 	return []any{user.Version, kept, h.files(who), folders, trash, sessions, asked, code.State, len(h.telegram.texts(who))}
 }
@@ -273,7 +274,7 @@ func TestPressIsAnsweredWithinASecond(t *testing.T) {
 }
 
 // slowLibrary is a library that needs three seconds to return a file.
-type slowLibrary struct{ bot.Library }
+type slowLibrary struct{ botparts.Library }
 
 func (s slowLibrary) File(ctx context.Context, user, id int32) (teleplay.File, error) {
 	time.Sleep(3 * time.Second)

@@ -17,10 +17,7 @@ const maxChannelOffers = 10
 const channelsPerPage = 10
 
 // channelHint returns a sentence for the end of a text about adding files.
-func (b *Bot) channelHint(l *texts.Language) string {
-	if b.lacks.channels {
-		return ""
-	}
+func channelHint(l *texts.Language) string {
 	return " " + l.T("If your films are in a Telegram channel already, add me to it as an administrator.")
 }
 
@@ -53,9 +50,6 @@ func channelData(word string, channel int64) string {
 func channelOfButton(n []int32) int64 { return -(int64(n[0])*nineDigits + int64(n[1])) }
 
 func (b *Bot) attachChannel(ctx context.Context, user viewer, channel int64) (teleplay.Outgoing, error) {
-	if b.lacks.channels {
-		return teleplay.Outgoing{}, unknownButton
-	}
 	c, err := b.o.Channels.Attach(ctx, user.User, attach.Request{TelegramID: channel})
 	// The reason stays in the chat while the person changes the channel. A second tap must not replace the confirmation.
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Detail != "" && e.Code != "already_attached" && !errors.Is(err, teleplay.ErrUnavailable) {
@@ -88,9 +82,6 @@ func (b *Bot) channelSummary(l *texts.Language, c attach.Channel) teleplay.Outgo
 
 // showChannels lists the channels that the user can attach, and then the attached ones.
 func (b *Bot) showChannels(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
-	if b.lacks.channels {
-		return say(user.T("This server cannot attach channels.")), nil
-	}
 	channels, candidates, err := b.o.Channels.List(ctx, user.User)
 	if err != nil {
 		return teleplay.Outgoing{}, err

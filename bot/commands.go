@@ -138,7 +138,7 @@ func (b *Bot) welcome(l *texts.Language, firstName string, admin bool) teleplay.
 	}
 	start := l.T("Open the library to watch and listen, or send me a title to search for it. Send /help to see what else I can do.")
 	if admin { // an administrator fills the library, and most members only watch
-		start = l.T("Send me a film, music, a photo or any other file. Seconds later you can open it in your browser or on your TV.") + b.channelHint(l)
+		start = l.T("Send me a film, music, a photo or any other file. Seconds later you can open it in your browser or on your TV.") + channelHint(l)
 	}
 	return b.withLink(l, teleplay.Outgoing{
 		Text: hello + "\n\n" + start,

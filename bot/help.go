@@ -16,7 +16,7 @@ func (b *Bot) help(l *texts.Language) teleplay.Outgoing {
 	few := slices.DeleteFunc(menu(l), func(c teleplay.Command) bool { return !slices.Contains(viewerCommands, c.Name) })
 	return teleplay.Outgoing{
 		Text: l.T("Send me a title, an artist or an album to search for it, or any file to add it to your library.") +
-			b.channelHint(l) + "\n" + commandLines(few),
+			channelHint(l) + "\n" + commandLines(few),
 		Buttons: [][]teleplay.Button{{{Text: l.T("All commands"), Data: "help_commands"}, {Text: l.T("Install the app"), Data: "help_app"}}},
 	}
 }

@@ -26,7 +26,7 @@ func TestLinksAndKeepsBelongToThePersonsHouse(t *testing.T) {
 			card := h.sendFilm(bob, "Dark.mkv", 20)
 			shown(card, cabin+"/watch/")
 			h.follow(bob, h.follow(bob, card, "Keep at home"), "Show the file", "Stop keeping")
-			files, sites, err := h.db.Parts().Keeps.FilesAndSites(t.Context())
+			files, sites, err := h.db.Keeps.FilesAndSites(t.Context())
 			check.OK(t, err)
 			check.Equal(t, sites[files[0].ID], []string{"cabin"})
 			_, shared := h.press(bob, fmt.Sprint("sharefile:", files[0].ID))

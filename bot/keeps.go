@@ -34,9 +34,6 @@ func (b *Bot) addFileKeeps(ctx context.Context, user viewer, m teleplay.Outgoing
 
 // addKeeps does that for the targets of any file or folder, which has the id item.
 func (b *Bot) addKeeps(ctx context.Context, user viewer, m teleplay.Outgoing, item int32, targets []athome.Target) (teleplay.Outgoing, error) {
-	if b.lacks.keeper {
-		return m, nil
-	}
 	own, err := b.o.Keeper.List(ctx, athome.Person{User: user.ID, Site: b.o.HouseOf(ctx, user.TelegramID).Site})
 	own = slices.DeleteFunc(own, func(s athome.Status) bool { return s.Elsewhere || !slices.Contains(targets, s.Target.Subject()) })
 	for _, s := range own {
@@ -67,9 +64,6 @@ func keepButtons(l *texts.Language, item int32, targets []athome.Target, kept []
 }
 
 func (b *Bot) runKeepButton(ctx context.Context, user viewer, word string, n int32) (teleplay.Outgoing, error) {
-	if b.lacks.keeper {
-		return teleplay.Outgoing{}, unknownButton
-	}
 	switch word {
 	case "kept":
 		s, err := b.findKeep(ctx, user, n)
@@ -173,9 +167,6 @@ func lastRow(l *texts.Language, buttons []teleplay.Button) [][]teleplay.Button {
 
 // showKeeps returns a message with one page of the user's keeps, or of everybody's for an administrator.
 func (b *Bot) showKeeps(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
-	if b.lacks.keeper {
-		return say(user.T("This server cannot keep files at home.")), nil
-	}
 	all, err := b.o.Keeper.List(ctx, b.keepingPerson(ctx, user))
 	if err != nil {
 		return teleplay.Outgoing{}, err

@@ -84,14 +84,14 @@ func TestKeepEpisodesInTheChat(t *testing.T) {
 		h.follow(bob, episode, "Keep at home", "Dark · S2 E1 is kept at home for you.")
 		h.follow(bob, episode, "Stop keeping season 2", "Dark, season 2 is no longer kept at home for you.")
 		h.follow(bob, season, "Stop keeping", "This is no longer kept at home.")
-		if kept, err := h.db.Keeps().Files(t.Context()); err != nil || len(kept) != 1 || kept[0].Name != "Dark S02E01.mkv" {
+		if kept, err := h.db.Keeps.Files(t.Context()); err != nil || len(kept) != 1 || kept[0].Name != "Dark S02E01.mkv" {
 			t.Errorf("the kept files are %v (error %v), want the one episode", kept, err)
 		}
 
 		last := h.files(bob)[0]
 		_, err := h.db.ChangeFile(t.Context(), last.User, last.ID, teleplay.FileChange{Name: new("Alien.mkv")})
 		h.noError(err)
-		h.noError(h.db.Works().Regroup(t.Context()))
+		h.noError(h.db.Regroup(t.Context()))
 		h.follow(bob, saved, "Keep season 2", "no longer named as an episode")
 	}, annAndBob)
 }
@@ -139,7 +139,7 @@ func TestTheBotWarnsBeforeItReleasesALastCopy(t *testing.T) {
 		h.follow(bob, h.follow(ann, anns, "Stop keeping", "they will be lost."), "Stop keeping", "This is no longer kept at home.")
 		h.follow(bob, warning, "Cancel", "is kept at home for you")
 		h.follow(bob, warning, "Stop keeping", "no longer kept at home")
-	}, annAndBob, func(o *options) { o.Library.(*catalog.DB).Parts().Disks = fullDisks{} })
+	}, annAndBob, func(o *options) { o.Library.(*catalog.DB).Disks = fullDisks{} })
 }
 
 func TestTheBotKeepsOneVersion(t *testing.T) {
@@ -147,7 +147,7 @@ func TestTheBotKeepsOneVersion(t *testing.T) {
 		h.sendFilm(ann, "Dark S01E01 1080p.mkv", 20)
 		h.sendFilm(ann, "Dark S01E01 720p.mkv", 10)
 		h.press(ann, "keepseries:"+id(h.files(ann)[0].ID))
-		if kept, err := h.db.Keeps().Files(t.Context()); err != nil || len(kept) != 1 || kept[0].Name != "Dark S01E01 1080p.mkv" {
+		if kept, err := h.db.Keeps.Files(t.Context()); err != nil || len(kept) != 1 || kept[0].Name != "Dark S01E01 1080p.mkv" {
 			t.Errorf("the kept files are %v (%v), want only the better version", kept, err)
 		}
 	})

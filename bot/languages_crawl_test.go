@@ -105,7 +105,7 @@ func (c *crawler) crawlLibrary() {
 func (c *crawler) crawlLastCopy(user teleplay.User) {
 	c.sendPiece("Копия.mkv", "", 9, 0)
 	f := c.files(ann)[0]
-	keep, err := c.db.Keeps().Add(c.t.Context(), user.ID, athome.Target{File: f.ID})
+	keep, err := c.db.Keeps.Add(c.t.Context(), user.ID, athome.Target{File: f.ID})
 	c.noError(err)
 	c.noError(c.db.MarkMissing(c.t.Context(), []int32{f.Message}, nil))
 	_, warning := c.press(ann, "unkeep:"+id(keep.ID))
@@ -170,10 +170,10 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		c, channels := &crawler{testBot: h, pressed: map[string]bool{}, words: map[string]int{}}, &testChannels{}
 		h.stop()
 		o := &h.options
-		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps(), Whereabouts: h.db.Parts().Whereabouts, Planner: roomyPlanner{}})
+		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps, Whereabouts: h.db.Whereabouts, Planner: roomyPlanner{}})
 		o.Allowed, o.WebBase = []int64{bob, ann}, "http://localhost"
 		o.Channels, o.ChannelMessages = channels, &botparts.ChannelMessages{}
-		o.Rescue, h.db.Parts().Disks = &testRescue{trashed: 1}, fullDisks{}
+		o.Rescue, h.db.Disks = &testRescue{trashed: 1}, fullDisks{}
 		user := h.setTelegramLanguage(ann, textstest.Tag)
 		h.addFolder(bob, "Общая", teleplay.Share{Member: user.ID})
 		h.run()

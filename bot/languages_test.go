@@ -57,9 +57,9 @@ func TestLanguageIsTheChosenOneOrTelegrams(t *testing.T) {
 		h.run()
 		h.wantText(h.say(ann, "/trash"), ukrainian)
 		user := h.setTelegramLanguage(ann, "uk")
-		h.noError(h.db.Parts().SetTextLanguage(t.Context(), user.ID, "en"))
+		h.noError(h.db.SetTextLanguage(t.Context(), user.ID, "en"))
 		h.wantText(h.sayIn(ann, "uk", "/trash"), english)
-		h.noError(h.db.Parts().SetTextLanguage(t.Context(), user.ID, ""))
+		h.noError(h.db.SetTextLanguage(t.Context(), user.ID, ""))
 		h.wantText(h.say(ann, "/trash"), ukrainian)
 	})
 }

@@ -42,7 +42,7 @@ func (b *Bot) askAboutCode(ctx context.Context, user viewer, text string, byLink
 		m, err := b.answerLogin(ctx, user, c.ID, -1, false)
 		m.Text += "\n\n" + user.T("This app's code came in a link. I accept it only if you type the six digits yourself.")
 		return m.Outgoing, err
-	case c.Kind == teleplay.AppCode && !b.lacks.appLogins:
+	case c.Kind == teleplay.AppCode:
 		return b.appLoginQuestion(ctx, user.Language, c)
 	}
 	return b.loginQuestion(user.Language, c), nil
@@ -127,7 +127,7 @@ func (b *Bot) loginQuestion(l *texts.Language, c teleplay.LoginCode) teleplay.Ou
 	}
 	m.Buttons = [][]teleplay.Button{full}
 	// The bot offers this for each device, because a name does not tell whether it is a television.
-	if !b.lacks.watchLogins && cmp.Or(c.Scope, teleplay.ScopeAll) == teleplay.ScopeAll {
+	if cmp.Or(c.Scope, teleplay.ScopeAll) == teleplay.ScopeAll {
 		m.Text += "\n\n" + l.T("For a television that others use too, choose \"only watch\". It can then play your files, but not change or delete them.")
 		m.Buttons = append(m.Buttons, watch)
 	}

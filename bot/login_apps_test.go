@@ -23,7 +23,7 @@ func (h *testBot) newAppCode() teleplay.LoginCode {
 
 func (h *testBot) wantAppCode(c teleplay.LoginCode, state teleplay.CodeState, profile int32) {
 	h.t.Helper()
-	c, err := h.db.Apps().Code(h.t.Context(), c.DeviceHash)
+	c, err := h.db.Apps.Code(h.t.Context(), c.DeviceHash)
 	h.noError(err)
 	if c.State != state || c.Profile != profile {
 		h.t.Errorf("the code is %s for the profile %d, want %s for %d", c.State, c.Profile, state, profile)
@@ -34,7 +34,7 @@ func (h *testBot) addProfile(who int64, name string) teleplay.Profile {
 	h.t.Helper()
 	user, err := h.db.SaveUser(h.t.Context(), person(who))
 	h.noError(err)
-	p, err := h.db.Profiles().Add(h.t.Context(), teleplay.Profile{User: user.ID, Name: name, MaxAge: new(6)})
+	p, err := h.db.Profiles.Add(h.t.Context(), teleplay.Profile{User: user.ID, Name: name, MaxAge: new(6)})
 	h.noError(err)
 	return p
 }
@@ -90,7 +90,7 @@ func TestAppLoginButtons(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		deleted, foreign, code := h.addProfile(ann, "Mia"), h.addProfile(bob, "Tom"), h.newAppCode()
 		question := h.say(ann, code.Code)
-		h.noError(h.db.Profiles().Delete(t.Context(), deleted.User, deleted.ID))
+		h.noError(h.db.Profiles.Delete(t.Context(), deleted.User, deleted.ID))
 		for _, c := range []struct {
 			from    int64
 			profile int32

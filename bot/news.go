@@ -13,9 +13,6 @@ const maxAnnouncedSeries, maxAnnouncedTitle = 8, 100
 
 // announcement returns the message about new episodes. It has no text if nothing is left to tell.
 func (b *Bot) announcement(ctx context.Context, l *texts.Language, o teleplay.Owed) (m teleplay.Outgoing, err error) {
-	if b.lacks.works {
-		return m, nil
-	}
 	user, err := b.o.Library.UserByTelegram(ctx, o.Chat)
 	if err != nil {
 		return m, err
@@ -46,9 +43,6 @@ func (b *Bot) announcement(ctx context.Context, l *texts.Language, o teleplay.Ow
 }
 
 func (b *Bot) showNewsSetting(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
-	if b.lacks.works {
-		return say(user.T("I don't know this command. Send /help to see what I can do.")), nil
-	}
 	wanted, err := b.o.News.Wanted(ctx, user.ID)
 	return newsSetting(user.Language, wanted), err
 }
@@ -68,9 +62,6 @@ func newsSetting(l *texts.Language, wanted bool) teleplay.Outgoing {
 
 // runNewsButton turns announcements on or off. An announcement keeps its Play buttons, so its answer is a new message.
 func (b *Bot) runNewsButton(ctx context.Context, user viewer, word string) (teleplay.Outgoing, error) {
-	if b.lacks.works {
-		return teleplay.Outgoing{}, unknownButton
-	}
 	wanted := word == "news_on"
 	m := newsSetting(user.Language, wanted)
 	if err := b.o.News.SetWanted(ctx, user.ID, wanted); err != nil || word != "news_stop" {

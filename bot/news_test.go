@@ -17,13 +17,13 @@ func (h *testBot) announce(names ...string) []teleplay.Outgoing {
 		h.noError(err)
 	}
 	time.Sleep(time.Hour)
-	h.db.Parts().Sweep(ctx)
+	h.db.Sweep(ctx)
 	for _, name := range names {
 		h.sendFilm(ann, name, 20)
 	}
 	before := len(h.chat(ann))
 	time.Sleep(time.Hour)
-	h.db.Parts().Sweep(ctx)
+	h.db.Sweep(ctx)
 	h.waitIdle()
 	return h.chat(ann)[before:]
 }

@@ -113,7 +113,7 @@ func TestAllowAndRemove(t *testing.T) {
 // lostCommit is a library whose first AddJoinRequest stores the request but reports an error, as if
 // the database's response were lost.
 type lostCommit struct {
-	bot.Library
+	botparts.Library
 	lost bool
 }
 

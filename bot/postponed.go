@@ -19,9 +19,6 @@ const (
 
 // postpone stores a message for a later attempt, and tells its sender. It returns false if it could not store it.
 func (b *Bot) postpone(ctx context.Context, u teleplay.Update, cause error) bool {
-	if b.lacks.postponed {
-		return false
-	}
 	now := b.o.Now()
 	if err := b.o.Postponed.Postpone(ctx, u, now, now.Add(postponeMin)); err != nil {
 		b.o.Log.Warn("postponing a file failed, so later messages wait", "user", u.From.ID, "message", u.Message, "err", err)

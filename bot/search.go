@@ -110,7 +110,7 @@ func (b *Bot) searchLibrary(ctx context.Context, user viewer, text string) (*sea
 
 // findWorks adds the works to r. files are the files that match its text.
 func (b *Bot) findWorks(ctx context.Context, user viewer, r *searchResults, files []teleplay.File) error {
-	if b.lacks.works || plainWords(r.text) == "" {
+	if plainWords(r.text) == "" {
 		return nil
 	}
 	all, err := b.o.Works.All(ctx, user.ID, "", r.text) // one page might lack a short title such as "It"

@@ -19,7 +19,7 @@ import (
 func withWorks(t *testing.T, paths []string, test func(*testing.T, *testBot, map[string]teleplay.File)) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.stop()
-		ctx, db := t.Context(), h.db.Parts()
+		ctx, db := t.Context(), h.db
 		h.options.ReplyInterval, h.idleTime, h.pts = time.Second, time.Minute, len(paths)
 		user, err := db.SaveUser(ctx, person(ann))
 		h.noError(err)
@@ -46,8 +46,8 @@ func withWorks(t *testing.T, paths []string, test func(*testing.T, *testBot, map
 }
 
 func (h *testBot) addPosters(ctx context.Context) {
-	h.noError(h.db.Works().Regroup(ctx))
-	for d := h.db.Parts().WorkDetails; ; {
+	h.noError(h.db.Regroup(ctx))
+	for d := h.db.WorkDetails; ; {
 		task, _, err := d.Next(ctx, true)
 		h.noError(err)
 		if task.Work == 0 {

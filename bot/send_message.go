@@ -9,6 +9,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 )
 
 // sendMessage sends a message from the bot to a person. With the same random id Telegram sends it
@@ -22,7 +23,7 @@ func (b *Bot) sendMessage(ctx context.Context, chat int64, m teleplay.Outgoing, 
 
 // sender sends and edits messages. It makes no call for a chat while Telegram asks it to wait.
 type sender struct {
-	talk       Talk
+	talk       botparts.Talk
 	languages  *chatLanguages
 	now        func() time.Time
 	log        *slog.Logger

@@ -61,21 +61,10 @@ func (b *Bot) endSession(ctx context.Context, user viewer, session int32) (telep
 	return withHeading(user.T("Logged out."), m), err
 }
 
-// AppPasswords lists and deletes the app passwords of a user. If the Library has these methods too,
-// /logout_all offers to delete the app passwords.
-type AppPasswords interface {
-	AppPasswords(ctx context.Context, user int32) ([]teleplay.AppPassword, error)
-	DropAppPassword(ctx context.Context, user, id int32) error
-}
-
 // withPasswordOffer adds to a message that the user has app passwords, if so, and a button that logs
 // out everywhere and deletes them.
 func (b *Bot) withPasswordOffer(ctx context.Context, user viewer, m teleplay.Outgoing) (teleplay.Outgoing, error) {
-	l, ok := b.o.Library.(AppPasswords)
-	if !ok {
-		return m, nil
-	}
-	passwords, err := l.AppPasswords(ctx, user.ID)
+	passwords, err := b.o.Library.AppPasswords(ctx, user.ID)
 	if len(passwords) > 0 {
 		m.Text += "\n\n" + user.Plural(len(passwords),
 			"You have {count} app password for players and other programs. An app password works until you delete it.",
@@ -103,16 +92,12 @@ func (b *Bot) logOutAll(ctx context.Context, user viewer) (teleplay.Outgoing, er
 // logOutAllWithPasswords also deletes the user's app passwords. The sessions end first, so that none
 // of them can make a new password.
 func (b *Bot) logOutAllWithPasswords(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
-	l, ok := b.o.Library.(AppPasswords)
-	if !ok {
-		return teleplay.Outgoing{}, unknownButton
-	}
 	if err := b.o.Library.EndSessions(ctx, user.ID); err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	passwords, err := l.AppPasswords(ctx, user.ID)
+	passwords, err := b.o.Library.AppPasswords(ctx, user.ID)
 	for _, p := range passwords {
-		if err := l.DropAppPassword(ctx, user.ID, p.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
+		if err := b.o.Library.DropAppPassword(ctx, user.ID, p.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 			return teleplay.Outgoing{}, err
 		}
 	}

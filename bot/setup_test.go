@@ -41,24 +41,8 @@ type testBot struct {
 	idleTime time.Duration // how much time of the fake clock waitIdle lets pass; 0 = 10 minutes
 }
 
-// options has the parts that the server gives the bot, and what only other programs give it.
-type options struct {
-	botparts.Parts
-	Thumbs   bot.Thumbs
-	ReadFile func(context.Context, teleplay.File) ([]byte, error)
-	released bool // true = the bot gets the released fields instead of Parts, so some may be nil
-}
-
-func (o options) forBot() bot.Options {
-	if !o.released {
-		return bot.Options{Parts: o.Parts, Thumbs: o.Thumbs, ReadFile: o.ReadFile}
-	}
-	return bot.Options{
-		Feed: o.Feed, Talk: o.Talk, Storage: o.Storage, Library: o.Library, Share: o.Share, WebBase: o.WebBase, Thumbs: o.Thumbs, ReadFile: o.ReadFile,
-		Postponed: o.Postponed, Summaries: o.Summaries, SegmentSets: o.SegmentSets, BotFolders: o.BotFolders, AppLogins: o.AppLogins, Keeper: o.Keeper,
-		AnswerCodeToWatch: o.AnswerCodeToWatch, EmptyTrash: o.EmptyTrash, Allowed: o.Allowed, ReplyInterval: o.ReplyInterval, Rand: o.Rand,
-	}
-}
+// options has the parts that the server gives the bot.
+type options = botparts.Parts
 
 // withBot runs a test function with a running bot and an empty catalog. The change functions can
 // change the bot's options before the bot starts.
@@ -76,16 +60,15 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 		defer db.Close()
 		c := newFakeTelegram()
 		seed := byte(0)
-		h := &testBot{t: t, telegram: c, db: db, options: options{Thumbs: c}}
-		parts := db.Parts()
-		h.options.Parts = catalogparts.ForBot(db, botparts.Parts{
+		h := &testBot{t: t, telegram: c, db: db}
+		h.options = catalogparts.ForBot(db, botparts.Parts{
 			HouseOf:     func(context.Context, int64) botparts.House { return botparts.House{} },
 			HTTPSOrigin: func() string { return "" },
 			Feed:        c, Talk: c, Storage: c, Library: db, WebBase: "https://tv.example",
 			Channels: &testChannels{}, ChannelMessages: &botparts.ChannelMessages{}, Rescue: &testRescue{},
 			Keeper: athome.New(athome.Options{
 				Sites:   func() []string { return []string{"cabin", "town"} },
-				Catalog: parts.Keeps, Whereabouts: parts.Whereabouts, Planner: halfPlanner{}}),
+				Catalog: db.Keeps, Whereabouts: db.Whereabouts, Planner: halfPlanner{}}),
 			SetCommandsIn: func(context.Context, string, []teleplay.Command) error { return nil },
 			StoreFile: func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
 				return c.Store(ctx, chat, f.Message, f.Document, f.Random)
@@ -115,7 +98,7 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 func (h *testBot) run() {
 	ctx, cancel := context.WithCancel(h.t.Context())
 	done := make(chan error, 1)
-	b := bot.New(h.options.forBot())
+	b := bot.New(h.options)
 	b.AddLanguages(testLanguages)
 	h.running = b
 	go func() { done <- b.Run(ctx) }()
@@ -226,7 +209,7 @@ func buttonData(m teleplay.Outgoing) (list []string) {
 // unavailableLibrary is a library whose methods can be made to fail: offline makes Received and
 // Advance fail, and noNewFiles makes AddFile fail.
 type unavailableLibrary struct {
-	bot.Library
+	botparts.Library
 	offline, noNewFiles atomic.Bool
 }
 

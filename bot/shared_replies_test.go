@@ -1,6 +1,7 @@
 package bot_test
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 )
 
 // sendFiles sends n files of one person to the bot without a pause. The parameter album is the id
@@ -54,7 +56,7 @@ func fileNames(n int) (list []string) {
 
 // If a person sends many files in a short time, the bot sends only a few replies, at least a second
 // apart. The replies mention each file once. A command after the files is answered within a second,
-// before the last reply about files. That is for a bot without summaries.
+// before the last reply about files. That is for files that get no summary.
 func TestManyFilesShareReplies(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		for range 30 {
@@ -81,8 +83,13 @@ func TestManyFilesShareReplies(t *testing.T) {
 		if d := sent[5].at.Sub(asked); !strings.Contains(sent[5].m.Text, "/myfiles") || d > time.Second {
 			t.Errorf("%v after /help the bot said %q, want the help within a second", d, sent[5].m.Text)
 		}
-	}, func(o *options) { o.ReplyInterval, o.Summaries, o.released = time.Second, nil, true })
+	}, func(o *options) { o.ReplyInterval, o.Summaries = time.Second, noBursts{o.Summaries} })
 }
+
+// noBursts begins no summary.
+type noBursts struct{ botparts.Summaries }
+
+func (noBursts) Begin(context.Context, int64, int32) (bool, error) { return false, nil }
 
 // Even if Telegram's responses are lost and the bot restarts, the bot's replies mention each saved
 // file exactly once.

@@ -31,7 +31,7 @@ func (b *Bot) explainPiecesWith(ctx context.Context, l *texts.Language, m telepl
 	var seen []pieces.Name
 	for _, f := range files {
 		name, isPiece := pieces.Parse(f.Name)
-		if !isPiece || b.lacks.segmentSets || slices.ContainsFunc(seen, name.SameSet) || !pieces.IsPiece(f.Name) {
+		if !isPiece || slices.ContainsFunc(seen, name.SameSet) || !pieces.IsPiece(f.Name) {
 			continue
 		}
 		if seen = append(seen, name); len(seen) > maxExplainedSets {
@@ -94,7 +94,7 @@ func joinedNames(l *texts.Language, files []teleplay.File) string {
 // isMetadata reports whether the file in u is the metadata file of pieces that the user has, or of pieces among
 // earlier, which the bot will store before it.
 func (b *Bot) isMetadata(ctx context.Context, user viewer, u teleplay.Update, earlier []teleplay.Forward) (bool, error) {
-	if b.lacks.segmentSets || u.Media.Size > pieces.MaxMetadata {
+	if u.Media.Size > pieces.MaxMetadata {
 		return false, nil
 	}
 	for _, f := range earlier {

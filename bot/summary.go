@@ -45,7 +45,7 @@ func (s *summaries) setWaiting(updates []teleplay.Update) {
 
 // count is called before the bot stores or refuses the file in u. It begins a summary if the file belongs to a burst.
 func (s *summaries) count(ctx context.Context, u teleplay.Update) error {
-	if s.lacks.summaries || s.retrying != nil {
+	if s.retrying != nil {
 		return nil
 	}
 	return s.bursts.add(u, s.groups.hasUnsent(u.From.ID), s.o.Now(), func(first int32) (bool, error) {

@@ -92,9 +92,6 @@ func (b *Bot) withTrashWarning(ctx context.Context, user viewer, m teleplay.Outg
 
 // emptyTrash empties the user's trash. It asks again if the trash no longer has the number of items that the user has seen.
 func (b *Bot) emptyTrash(ctx context.Context, user viewer, seen int) (teleplay.Outgoing, error) {
-	if b.lacks.emptyTrash {
-		return say(user.T("Empty the trash in the web app. /web opens it.")), nil
-	}
 	_, total, err := b.o.Library.Trash(ctx, user.ID, 1, 1)
 	if err != nil || total != seen {
 		return b.askEmptyTrash(ctx, user)

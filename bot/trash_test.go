@@ -38,7 +38,7 @@ func TestOwnerDecidesAboutTheRestoredTrash(t *testing.T) {
 		defer restored.Close()
 		h.stop()
 		h.db, h.options.Library = restored, restored
-		h.options.Parts = catalogparts.ForBot(restored, h.options.Parts)
+		h.options = catalogparts.ForBot(restored, h.options)
 		h.restartWith(nil)
 		defer h.stop()
 		h.noError(restored.SweepTrash(ctx))

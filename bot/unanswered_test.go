@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/internal/texts/textstest"
@@ -25,7 +26,7 @@ func testUnanswered(t *testing.T, l *texts.Language) {
 		return teleplay.ChatMessage{Update: teleplay.Update{From: teleplay.Person{ID: 1}, Text: withDirection(l, m).Text, ReplyTo: m.ReplyTo}, FromBot: true}
 	}
 	card := func(to int32) teleplay.ChatMessage {
-		return reply(New(Options{Library: struct{ Library }{}}).savedCard(viewer{Language: l}, teleplay.File{Name: "a.zip"}, to))
+		return reply(New(botparts.Parts{}).savedCard(viewer{Language: l}, teleplay.File{Name: "a.zip"}, to))
 	}
 	cards := func(to int32) teleplay.ChatMessage { return reply(savedCards(l, make([]teleplay.File, 2), to)) }
 	type chats = []teleplay.ChatMessage

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
@@ -71,7 +72,7 @@ const maxCommandDelay = 5 * time.Second
 
 // addArrived adds the updates to list that the bot can read without waiting. They tell it that a burst of files
 // begins, before it has answered the first ones.
-func addArrived(list []teleplay.Update, feed Feed) []teleplay.Update {
+func addArrived(list []teleplay.Update, feed botparts.Feed) []teleplay.Update {
 	for len(list) < maxWaitingUpdates {
 		select {
 		case u := <-feed.Updates():

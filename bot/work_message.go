@@ -30,9 +30,6 @@ var (
 // runWorkButton handles the buttons of works. Those that begin with "send" answer with a new message, because
 // an edited message would keep its poster and the limit for a caption.
 func (b *Bot) runWorkButton(ctx context.Context, user viewer, word string, n []int32) (m teleplay.Outgoing, err error) {
-	if b.lacks.works {
-		return m, unknownButton
-	}
 	switch word {
 	case "episodes":
 		return b.workCard(ctx, user, n[0], int(n[1]))
@@ -161,7 +158,7 @@ func (b *Bot) workFiles(ctx context.Context, user viewer, work int32, page int) 
 
 // poster returns the poster of a work, or else the thumbnail of one of its files, or nil.
 func (b *Bot) poster(ctx context.Context, chat int64, work int32) ([]byte, error) {
-	if work == 0 || b.lacks.works {
+	if work == 0 {
 		return nil, nil
 	}
 	user, err := b.o.Library.UserByTelegram(ctx, chat)

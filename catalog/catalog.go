@@ -17,10 +17,10 @@
 //   - Events for the user's apps and replies that the bot has to send are stored in the transaction
 //     of the change that they report, so neither exists without the other.
 //
-// This package has only the names that were released. The code is in its folder internal, whose packages docs/ARCHITECTURE.md lists.
-// The comment of internal/store explains the caches.
+// This package opens the catalog, connects its parts, preloads their indexes, and deletes what has expired in any of them. The parts
+// are in its folder internal, and docs/ARCHITECTURE.md lists them. The comment of internal/store explains the caches.
 //
-// Each part has its tests in its folder; see internal/catalogtest. This folder has those of opening, leases and upgrades, and benchmarks.
+// Each part has its tests in its folder; see internal/catalogtest. This folder has those that concern all parts, and benchmarks.
 package catalog
 
 import (
@@ -29,7 +29,6 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/teleplay/teleplay/catalog/internal/open"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
@@ -95,22 +94,6 @@ func (o Options) forStore() store.Options {
 	}
 }
 
-// DB is an open catalog. Its methods are safe for concurrent use; released_methods.go lists most of them.
-type DB struct {
-	releasedMethods
-	parts *open.Parts
-}
-
-// Parts is how TelePlay itself reaches the catalog. Other programs must not use it, because its result changes with each version.
-func (d *DB) Parts() *open.Parts { return d.parts }
-
-func newDB(parts *open.Parts, err error) (*DB, error) {
-	if err != nil {
-		return nil, err
-	}
-	return &DB{parts, parts}, nil
-}
-
 // Open opens the catalog, creates or migrates its tables, and makes this process the leader. The
 // leader is the only TelePlay process that can write to the database, until it closes the catalog
 // or loses its lease (see Lost).
@@ -120,19 +103,15 @@ func newDB(parts *open.Parts, err error) (*DB, error) {
 // be used, for example because a newer version of TelePlay has written it. It never replaces an
 // existing database.
 func Open(ctx context.Context, o Options) (*DB, error) {
-	return newDB(open.Catalog(ctx, o.forStore()))
+	return open(ctx, o.forStore())
 }
 
-// Lead opens the catalog as Open does. While another process leads or the PostgreSQL server cannot
-// be reached, Lead waits and tries again until ctx ends. After the leader has closed its catalog, a
-// waiting process takes over at once on PostgreSQL, and within about 2 s on SQLite. After a crash
-// of the leader on PostgreSQL, it takes over when the lease has expired, within about
-// lease.Duration.
-//
-// Lead fails if the PostgreSQL database is read-only. But if it becomes read-only while Lead waits,
-// Lead continues to wait, because another database server may be taking over.
-func Lead(ctx context.Context, o Options) (*DB, error) {
-	return newDB(open.AsLeader(ctx, o.forStore()))
+func open(ctx context.Context, o store.Options) (*DB, error) {
+	db, err := store.Open(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	return newDB(db), nil
 }
 
 // CheckURL returns the URL of a database with a plain scheme: sqlite, postgres or postgresql. The
@@ -141,11 +120,10 @@ func Lead(ctx context.Context, o Options) (*DB, error) {
 func CheckURL(url string) (string, error) { return sqldb.CheckURL(url) }
 
 // Checkup has what Check has found out about a database.
-type Checkup store.Checkup
+type Checkup = store.Checkup
 
 // Check inspects a database without changing its data. It fails if it finds a reason why Open could
 // not use the database. Unlike Open, it succeeds while another process leads.
 func Check(ctx context.Context, url string) (Checkup, error) {
-	c, err := store.Check(ctx, url)
-	return Checkup(c), err
+	return store.Check(ctx, url)
 }

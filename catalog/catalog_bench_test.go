@@ -168,7 +168,7 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 		}
 		episode = cmp.Or(episode, f.ID)
 	}
-	if err := db.Works().Regroup(ctx); err != nil {
+	if err := db.Regroup(ctx); err != nil {
 		b.Fatal(err)
 	}
 	if strings.HasPrefix(p.URL, "postgres:") {
@@ -253,7 +253,7 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 			}
 			return err
 		}},
-		{"file", 1.4, func() error { db.Parts().SignalChange(); _, err := db.File(ctx, u, file); return err }},
+		{"file", 1.4, func() error { db.SignalChange(); _, err := db.File(ctx, u, file); return err }},
 		{"upload", 1.5, upload},
 		{"upload-and-search", 4.4, func() error {
 			err := upload()

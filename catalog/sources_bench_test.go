@@ -65,7 +65,7 @@ func newCheck(b *testing.B, p catalogtest.Database, size int) func() error {
 			}
 			files = append(files, f)
 		}
-		results, err := db.Sources().Check(b.Context(), user.ID, 0, files, false)
+		results, err := db.Sources.Check(b.Context(), user.ID, 0, files, false)
 		for i, r := range results {
 			if (r.State == sources.Present) == ((from+i)%everyNew == 0) {
 				return fmt.Errorf("%s is %s", files[i].Source, r.State)

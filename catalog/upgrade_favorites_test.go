@@ -31,6 +31,6 @@ func testFavoritesOfJellyfinApps(t *testing.T, tc *catalogtest.Catalog) {
 	added := tc.WorkRefs(t, files[:2]...)
 	catalogtest.Exec(t, raw, `DELETE FROM goose_db_version WHERE version_id = 58`)
 	check.Must(check.Must(migrations.NewProvider(check.Must(sqldb.DialectOf(tc.URL))(t).Goose(), raw))(t).Up(ctx))(t)
-	check.Equal(t, check.Must(tc.Parts().Lists.Refs(ctx, tc.A, lists.Favorites))(t), marked) // the person has no such app
-	check.Equal(t, check.Must(tc.Parts().Lists.Refs(ctx, profile, lists.Favorites))(t), append(marked, added...))
+	check.Equal(t, check.Must(tc.Lists.Refs(ctx, tc.A, lists.Favorites))(t), marked) // the person has no such app
+	check.Equal(t, check.Must(tc.Lists.Refs(ctx, profile, lists.Favorites))(t), append(marked, added...))
 }

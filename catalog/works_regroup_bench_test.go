@@ -29,9 +29,9 @@ func BenchmarkChangeAmongManyFolders(b *testing.B) {
 		_, err := db.AddFolder(b.Context(), user.ID, fmt.Sprintf("The Last Lighthouse %d (2019)", i), films.ID)
 		check(err)
 	}
-	check(db.Works().Regroup(b.Context()))
+	check(db.Regroup(b.Context()))
 	for b.Loop() {
 		catalogtest.Exec(b, raw, `INSERT INTO changed_folders (user_id, folder_id, started) VALUES ($1, $2, false)`, user.ID, films.ID)
-		db.Works().CatchUp(b.Context())
+		db.CatchUp(b.Context())
 	}
 }

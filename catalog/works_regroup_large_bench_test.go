@@ -121,7 +121,7 @@ func (f *flatFolder) open() {
 func (f *flatFolder) timed(change func(), then ...func()) float64 {
 	began := time.Now()
 	change()
-	f.check(f.db.Works().Regroup(f.b.Context()))
+	f.check(f.db.Regroup(f.b.Context()))
 	for _, step := range then {
 		step()
 	}
@@ -130,7 +130,7 @@ func (f *flatFolder) timed(change func(), then ...func()) float64 {
 
 // add adds files in one transaction.
 func (f *flatFolder) add(names ...string) {
-	f.check(f.db.Parts().Write(f.b.Context(), "add files", func(t *store.Tx) (err error) {
+	f.check(f.db.Write(f.b.Context(), "add files", func(t *store.Tx) (err error) {
 		for _, name := range names {
 			var u teleplay.Upload
 			if f.folder != 0 {
@@ -168,7 +168,7 @@ func (f *flatFolder) scan(files int) (took []float64) {
 
 // describe computes details until no work is due.
 func (f *flatFolder) describe() {
-	w := details.New(details.Options{Catalog: f.db.Works().Details(), ReadFile: func(context.Context, teleplay.File) ([]byte, error) { return nil, nil }})
+	w := details.New(details.Options{Catalog: f.db.WorkDetails, ReadFile: func(context.Context, teleplay.File) ([]byte, error) { return nil, nil }})
 	for worked := true; worked; {
 		var err error
 		worked, _, err = w.Step(f.b.Context())
@@ -179,7 +179,7 @@ func (f *flatFolder) describe() {
 // list returns a step that lists the works, of which that of a file name must be the first.
 func (f *flatFolder) list(order, name string) func() {
 	return func() {
-		page, err := f.db.WorkLists().List(f.b.Context(), f.user, works.Query{Sort: order})
+		page, err := f.db.WorkLists.List(f.b.Context(), f.user, works.Query{Sort: order})
 		if f.check(err); !strings.HasPrefix(name, page.Works[0].Title+" ") {
 			f.b.Fatalf("the first work is %q, want that of %q", page.Works[0].Title, name)
 		}

@@ -34,7 +34,7 @@ type leader struct {
 
 // flakyStore counts writes, and can make calls fail.
 type flakyStore struct {
-	catalog.Apps
+	access.AppStore
 	writes            atomic.Int32
 	offline, readOnly bool
 }
@@ -43,26 +43,26 @@ func (s *flakyStore) ByToken(ctx context.Context, hash []byte) (teleplay.Session
 	if s.offline {
 		return teleplay.Session{}, teleplay.ErrUnavailable
 	}
-	return s.Apps.ByToken(ctx, hash)
+	return s.AppStore.ByToken(ctx, hash)
 }
 
 func (s *flakyStore) ByDevice(ctx context.Context, device int32) (teleplay.Session, error) {
 	if s.offline {
 		return teleplay.Session{}, teleplay.ErrUnavailable
 	}
-	return s.Apps.ByDevice(ctx, device)
+	return s.AppStore.ByDevice(ctx, device)
 }
 
 func (s *flakyStore) Extend(ctx context.Context, expires map[int32]time.Time) error {
 	if s.writes.Add(1); s.readOnly {
 		return teleplay.ErrUnavailable
 	}
-	return s.Apps.Extend(context.WithoutCancel(ctx), expires) // without the time limit, which a busy machine may exceed
+	return s.AppStore.Extend(context.WithoutCancel(ctx), expires) // without the time limit, which a busy machine may exceed
 }
 
 func (s *flakyStore) Open(ctx context.Context, session int32, files []int32, until time.Time) error {
 	s.writes.Add(1)
-	return s.Apps.Open(ctx, session, files, until)
+	return s.AppStore.Open(ctx, session, files, until)
 }
 
 func newLeader(t testing.TB) *leader {
@@ -74,7 +74,7 @@ func newLeader(t testing.TB) *leader {
 	t.Cleanup(func() { l.db.Close() })
 	l.owner.User, err = l.db.SaveUser(t.Context(), teleplay.Person{ID: 1})
 	l.ok(err)
-	l.store = &flakyStore{Apps: l.db.Apps()}
+	l.store = &flakyStore{AppStore: l.db.Apps}
 	l.start(2)
 	return l
 }
@@ -86,7 +86,7 @@ func (l *leader) start(seed byte) {
 		Now: l.now, Rand: rand.NewChaCha8([32]byte{seed}), Log: slog.New(slog.DiscardHandler),
 	})
 	var err error
-	l.Accounts, _, err = l.checker.Lead(l.Context(), l.db, l.db.Profiles(), l.store)
+	l.Accounts, _, err = l.checker.Lead(l.Context(), l.db, l.db.Profiles, l.store)
 	l.ok(err)
 }
 

@@ -28,7 +28,7 @@ func TestQuickConnect(t *testing.T) {
 	_, err = l.db.ClaimCode(ctx, code.Code, l.owner.User.ID)
 	l.ok(err)
 	l.want(access.ErrUnauthenticated, errorOf(l.Apps.ByCode(ctx, secret, tv)))
-	l.ok(errorOf(l.db.Apps().Approve(ctx, code.ID, l.owner.User.ID, child.ID)))
+	l.ok(errorOf(l.db.Apps.Approve(ctx, code.ID, l.owner.User.ID, child.ID)))
 
 	_, ours, err := l.Logins.AddCode(ctx, tv.Device, teleplay.ScopeAll, true)
 	l.ok(err)

@@ -18,12 +18,12 @@ func unreadHomeVideo(context.Context, int32) (photodate.State, error) {
 }
 
 func (p photoLibrary) dates() ingest.Dates {
-	return ingest.Dates{Skim: p.skim, State: p.Parts().Dates.State, Store: p.Parts().Dates.Set}
+	return ingest.Dates{Skim: p.skim, State: p.Dates.State, Store: p.Dates.Set}
 }
 
 // group gives the files their roles, and lets the jobs finish.
 func (l *library) group() {
-	l.Works().CatchUp(l.t.Context())
+	l.CatchUp(l.t.Context())
 	l.after(time.Minute)
 }
 

@@ -20,7 +20,7 @@ func TestFilmsWithoutAThumbnailGetAFrame(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
 		var installed atomic.Bool
 		var during func(teleplay.File)
-		job := ingest.Frames{HasConverter: installed.Load, Catalog: l.Frames(), Frame: func(_ context.Context, f teleplay.File) ([]byte, error) {
+		job := ingest.Frames{HasConverter: installed.Load, Catalog: l.Frames, Frame: func(_ context.Context, f teleplay.File) ([]byte, error) {
 			l.note(f.Name)
 			if during != nil {
 				during(f)

@@ -52,7 +52,7 @@ func (l *library) Skim(_ context.Context, f teleplay.File, _ int) *seekable.File
 
 func TestContents(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
-		size, contents := int64(len(mp4)), ingest.Contents{Files: l, Catalog: l.Parts()}
+		size, contents := int64(len(mp4)), ingest.Contents{Files: l, Catalog: l.DB}
 		old := l.add("old", teleplay.Media{Kind: teleplay.MediaVideo, Size: size})
 		l.add("photo", teleplay.Media{Kind: teleplay.MediaPhoto, Size: size})
 		if _, found, err := contents.Stored(t.Context(), l.user, old.ID); found || err != nil {
@@ -116,7 +116,7 @@ func (p *prober) runs() string {
 func TestFilmsAreProbedWhenFFprobeAppears(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
 		p := &prober{library: l}
-		contents, video := ingest.Contents{Files: l, Catalog: l.Parts(), Prober: p}, teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))}
+		contents, video := ingest.Contents{Files: l, Catalog: l.DB, Prober: p}, teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))}
 		want := func(when, runs string) {
 			t.Helper()
 			if got := p.runs(); got != runs {
@@ -160,7 +160,7 @@ func TestFilmsAreProbedWhenFFprobeAppears(t *testing.T) {
 // Upgraded libraries and old backups have the results of version 1.
 func TestOldContentsServeUntilTheFilmIsReadAgain(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
-		contents := ingest.Contents{Files: l, Catalog: l.Parts()}
+		contents := ingest.Contents{Files: l, Catalog: l.DB}
 		stop := l.lead(ingest.Job{
 			Name: "contents", Version: 1, Kinds: []teleplay.FileKind{teleplay.Video}, Run: func(context.Context, teleplay.File) (string, error) {
 				return `{"Tracks":[{"Kind":"video","Codec":"old","Language":"","Title":""}],"Chapters":[{"Start":2,"Title":"Intro"}]}`, nil
@@ -196,7 +196,7 @@ func TestFactsOfTheReleaseAreCompletedWithoutAScan(t *testing.T) {
 		film := l.add("film", teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))})
 		l.want(time.Hour)
 		stop()
-		contents := ingest.Contents{Files: l, Catalog: l.Parts()}
+		contents := ingest.Contents{Files: l, Catalog: l.DB}
 		defer l.lead(contents.Job())()
 		l.want(24 * time.Hour)
 		for _, c := range []struct {

@@ -100,7 +100,7 @@ func TestPhotosGetAThumbnailInAnyWay(t *testing.T) {
 		}
 
 		var installed atomic.Bool
-		defer l.lead(p.thumbnails().Job(), ingest.Photos{Thumbnails: p.thumbnails(), HasVips: installed.Load, Catalog: l.Frames(),
+		defer l.lead(p.thumbnails().Job(), ingest.Photos{Thumbnails: p.thumbnails(), HasVips: installed.Load, Catalog: l.Frames,
 			Scale: func(context.Context, teleplay.File) ([]byte, error) {
 				if !installed.Load() {
 					return nil, nil
@@ -208,7 +208,7 @@ func TestPreviewsOfRawAndDamagedPhotos(t *testing.T) {
 		binary.BigEndian.AppendUint32([]byte{1, 0x17, 0, 4, 0, 0, 0, 1}, uint32(len(preview))), make([]byte, 4), preview)
 	withLibrary(t, func(t *testing.T, l *library) {
 		p := photoLibrary{l, map[string][]byte{"a.CR2": raw, "damaged.jpg": hugeJPEG(160)}}
-		defer l.lead(p.thumbnails().Job(), ingest.Photos{Thumbnails: p.thumbnails(), HasVips: func() bool { return true }, Catalog: l.Frames(),
+		defer l.lead(p.thumbnails().Job(), ingest.Photos{Thumbnails: p.thumbnails(), HasVips: func() bool { return true }, Catalog: l.Frames,
 			Scale: func(context.Context, teleplay.File) ([]byte, error) { return nil, teleplay.ErrInvalid }}.Job())()
 		rawFile, damaged := p.addFile("a.CR2", "image/x-canon-cr2"), p.addFile("damaged.jpg", "image/jpeg")
 		l.after(time.Minute)

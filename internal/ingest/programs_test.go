@@ -28,8 +28,8 @@ func TestFailedThumbnailsAreTriedOnceWithEachProgram(t *testing.T) {
 			lead := func(programs ingest.Programs) (stop func()) {
 				installed := func() bool { return true }
 				return l.lead(p.thumbnails().Job(),
-					ingest.Photos{Thumbnails: p.thumbnails(), HasVips: installed, Scale: picture, Catalog: l.Frames(), Programs: programs}.Job(),
-					ingest.Frames{HasConverter: installed, Frame: picture, Catalog: l.Frames(), Programs: programs}.Job())
+					ingest.Photos{Thumbnails: p.thumbnails(), HasVips: installed, Scale: picture, Catalog: l.Frames, Programs: programs}.Job(),
+					ingest.Frames{HasConverter: installed, Frame: picture, Catalog: l.Frames, Programs: programs}.Job())
 			}
 			wantTries := func(when string, want int) {
 				t.Helper()
@@ -48,7 +48,7 @@ func TestFailedThumbnailsAreTriedOnceWithEachProgram(t *testing.T) {
 			stop()
 
 			ids.Store(&[]uint32{1})
-			programs := ingest.Programs{IDs: func() []uint32 { return *ids.Load() }, RepeatFailed: l.Parts().Frames.RepeatFailed}
+			programs := ingest.Programs{IDs: func() []uint32 { return *ids.Load() }, RepeatFailed: l.Frames.RepeatFailed}
 			stop = lead(programs)
 			wantTries("after the upgrade", 2)
 			readable.Store("good modern")

@@ -7,8 +7,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 )
 
-// Catalog is api.Library. Package api has released these interfaces, so they get no new methods: Options
-// has a field for each further need.
+// Catalog has the basic methods of the catalog that the Library calls. Queries has the others.
 type Catalog interface {
 	access.Catalog
 	AllUsers

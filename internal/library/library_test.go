@@ -3,12 +3,15 @@ package library_test
 import (
 	"context"
 	"errors"
+	"reflect"
 	"slices"
 	"testing"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -98,8 +101,20 @@ type failingStream struct {
 func (s failingStream) Ready(context.Context) error { return s.err }
 func (failingStream) Close() error                  { return nil }
 
-// newLibrary returns a library whose other services do nothing.
+// newLibrary returns a library that may send each file and has no stored facts, unless o says otherwise.
 func newLibrary(o library.Options) *library.Library {
-	o.Services = o.WithDefaults(o.Catalog)
+	idle := reflect.ValueOf(library.Services{
+		Opened:           func(context.Context, teleplay.File) {},
+		Watched:          func(string, keep.Viewer, teleplay.ProgressUpdate) {},
+		Available:        func(context.Context, teleplay.File) error { return nil },
+		AddImportDetails: func(_ context.Context, f teleplay.File) teleplay.File { return f },
+		StoredContents:   func(context.Context, int32, int32) (media.Contents, bool, error) { return media.Contents{}, false, nil },
+		StoredFacts:      func(context.Context, int32, teleplay.File) (facts.Facts, error) { return facts.Facts{}, nil },
+	})
+	for field, service := range reflect.ValueOf(&o.Services).Elem().Fields() {
+		if service.IsZero() {
+			service.Set(idle.FieldByIndex(field.Index))
+		}
+	}
 	return library.New(o)
 }

@@ -33,7 +33,7 @@ func TestProfilesEdit(t *testing.T) {
 		teleplay.Upload{File: teleplay.File{User: user.ID, Folder: folder.ID, Message: 1, Name: "a.mkv", Kind: teleplay.Video}, Chat: 1, Source: 1})
 	ok(nil, err)
 	viewer := func(folders ...int32) access.Viewer {
-		p, err := db.Profiles().Add(ctx, teleplay.Profile{User: user.ID, Name: "Mia", Folders: folders})
+		p, err := db.Profiles.Add(ctx, teleplay.Profile{User: user.ID, Name: "Mia", Folders: folders})
 		ok(nil, err)
 		return access.Viewer{User: user, Session: 1, Scope: teleplay.ScopeAll, Profile: p.ID, Child: p.IsChild()}
 	}

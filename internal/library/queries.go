@@ -8,8 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// Queries has further methods of the catalog, which describes them. No other program implements it, so a new query
-// needs only a line here. Its route needs needsAllParts in node/api/routes.go.
+// Queries has further methods of the catalog, which describes them. A new query needs only a line here.
 type Queries interface {
 	Started(ctx context.Context, user int32, limit int) ([]teleplay.File, error)
 	Dismiss(ctx context.Context, user, file int32) error

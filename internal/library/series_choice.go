@@ -30,7 +30,7 @@ func seriesOf(f teleplay.File) int32 {
 // does nothing, because a file may have left its series while it played.
 func (l *Library) ChooseForSeries(ctx context.Context, v access.Viewer, id int32, change TrackChange) error {
 	episode, err := l.File(ctx, v, id)
-	if err != nil || seriesOf(episode) == 0 || !l.o.storesLanguages() {
+	if err != nil || seriesOf(episode) == 0 {
 		return err
 	}
 	chosen, err := l.nameTracks(ctx, v, episode, change)

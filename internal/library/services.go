@@ -21,7 +21,7 @@ import (
 )
 
 // Services are the parts of the leader that the Library calls, besides the catalog. A node does not start to lead
-// without all of them. released_services.go has what other programs get.
+// without all of them.
 type Services struct {
 	// Prepare loads the beginning and the index of a film into the cache, in the background. at is the byte
 	// at which the player will start; if it is above 0, Prepare also loads the chunks around it.

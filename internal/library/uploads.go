@@ -2,7 +2,6 @@ package library
 
 import (
 	"context"
-	"io"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
@@ -85,52 +84,4 @@ func (up Uploader) Put(ctx context.Context, id int32, p receiver.Piece) (receive
 
 func (up Uploader) Finish(ctx context.Context, id int32) (receiver.Status, error) {
 	return up.receiver.Finish(ctx, up.user, id)
-}
-
-// SequentialReceiver is the Receiver of a program that gives the API only a function WriteUpload.
-type SequentialReceiver struct {
-	Catalog Uploads
-	Write   func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
-}
-
-const maxSequentialPiece = 1 << 20
-
-var errLargePiece = teleplay.Fail(teleplay.ErrInvalid, "too_large", "This server takes pieces of at most 1 MiB.")
-
-func (SequentialReceiver) Sizes() receiver.Sizes { return receiver.Sizes{Post: teleplay.MaxUploadSize} }
-
-func (SequentialReceiver) Stop(user, id int32) {}
-
-// Status lets the client send the last part again until the file is in the library, because only a piece finishes
-// an upload.
-func (SequentialReceiver) Status(u teleplay.ResumableUpload) receiver.Status {
-	s := receiver.StoredStatus(u)
-	s.Offset = s.Received
-	if u.File == 0 {
-		s.Missing = []teleplay.Range{{Start: s.Offset, Length: u.Size - s.Offset}}
-	}
-	return s
-}
-
-func (r SequentialReceiver) Append(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error) {
-	data, err := io.ReadAll(io.LimitReader(p.Body, maxSequentialPiece+1))
-	if err != nil {
-		return receiver.Status{}, err
-	}
-	if len(data) > maxSequentialPiece {
-		return receiver.Status{}, errLargePiece
-	}
-	u, err := r.Write(ctx, user, id, p.Offset, data)
-	if err != nil {
-		return receiver.Status{}, err
-	}
-	return r.Status(u), nil
-}
-
-func (r SequentialReceiver) Put(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error) {
-	return r.Append(ctx, user, id, p)
-}
-
-func (r SequentialReceiver) Finish(ctx context.Context, user, id int32) (receiver.Status, error) {
-	return Uploader{catalog: r.Catalog, receiver: r, user: user}.Status(ctx, id)
 }

@@ -24,8 +24,7 @@ func (e *Editor) SetWorkAge(ctx context.Context, work int32, age *int) error {
 	return e.library.o.WorkDetails.SetAge(ctx, e.user, work, age)
 }
 
-// WorkChoices has what owners set for their works; catalog/internal/workstore describes the methods. WorkDetails cannot
-// have them, because other programs implement it.
+// WorkChoices has what owners set for their works; catalog/internal/workstore describes the methods.
 type WorkChoices interface {
 	Choose(ctx context.Context, user, work int32, c details.Choice) error
 	SetAges(ctx context.Context, user int32, ids, files []int32, age int) ([]int32, error)

@@ -39,7 +39,7 @@ func (r chatRescue) StartMove(ctx context.Context, person, channel int64) error 
 }
 
 func (r chatRescue) SendLastCopies(ctx context.Context, user teleplay.User) (int, error) {
-	copies, err := r.l.DB.Parts().Keeps.LastCopies(ctx, user.ID, 0)
+	copies, err := r.l.DB.Keeps.LastCopies(ctx, user.ID, 0)
 	if err != nil {
 		return 0, err
 	}
@@ -47,6 +47,6 @@ func (r chatRescue) SendLastCopies(ctx context.Context, user teleplay.User) (int
 }
 
 func (r chatRescue) CountTrashedLastCopies(ctx context.Context, user int32) (int, error) {
-	copies, err := r.l.DB.Parts().Keeps.LastCopies(ctx, user, 0)
+	copies, err := r.l.DB.Keeps.LastCopies(ctx, user, 0)
 	return len(copies.InTrash), err
 }

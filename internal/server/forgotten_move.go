@@ -35,7 +35,7 @@ func ForgottenMoves(saved, inCatalog posts.Storage) []int64 {
 
 // CheckKnowsMoves fails if the data directory knows of a move that the catalog lacks.
 func CheckKnowsMoves(ctx context.Context, s *config.Settings, db *catalog.DB) error {
-	storage, err := db.Parts().Storage(ctx)
+	storage, err := db.Storage(ctx)
 	if saved := s.Storage(); err == nil && len(ForgottenMoves(saved, storage)) > 0 {
 		return forgottenMove(saved.Current())
 	}

@@ -12,7 +12,7 @@ import (
 
 // tellProblems lets the bot tell the administrators about the problems in the status, until ctx ends.
 func (l *LeaderTasks) tellProblems(ctx context.Context) {
-	nodes, s := l.DB.Parts().Nodes, l.o.Settings
+	nodes, s := l.DB.Nodes, l.o.Settings
 	alerts.Run(ctx, alerts.Options{
 		Look: l.lookForProblems,
 		Load: nodes.Alerts,
@@ -31,7 +31,7 @@ func (l *LeaderTasks) lookForProblems(ctx context.Context) (alerts.Look, bool) {
 	if !l.bot.Ready() {
 		return look, false
 	}
-	removed, err := l.DB.Parts().Nodes.Removed(ctx)
+	removed, err := l.DB.Nodes.Removed(ctx)
 	for _, r := range removed {
 		look.Left = append(look.Left, r.Node)
 	}

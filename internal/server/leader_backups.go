@@ -9,11 +9,11 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
-	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -23,7 +23,7 @@ import (
 // NewScheduler returns the scheduler for the backups of a library.
 func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot, log *slog.Logger) *backup.Scheduler {
 	return backup.NewScheduler(backup.Options{
-		Channel: backupChannel{mainBot}, Catalog: db, Store: db.Parts(),
+		Channel: backupChannel{mainBot}, Catalog: db, Store: db,
 		Settings: s.ForBackup(), Secrets: s.SecretsInBackup(), DataDir: string(s.DataDir), Node: s.Name(),
 		Admins: teleplay.Administrators(s.AdminUsers, s.AuthUsers), Now: mainBot.WaitServerTime, Log: log,
 	})
@@ -129,7 +129,7 @@ func (c keyChanger) ChangeKey(ctx context.Context, text string) error {
 // soleStorage is the storage channel as the bot uses it. While the library has two leaders, none of them
 // deletes files, and the one that has started later stores none. Its bot handles them when the other one has stopped.
 type soleStorage struct {
-	bot.Storage
+	botparts.Storage
 	backups *backup.Scheduler
 }
 

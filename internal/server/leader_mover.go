@@ -18,7 +18,7 @@ import (
 func (l *LeaderTasks) addMover() {
 	s := l.o.Settings
 	l.mover = mover.New(mover.Options{
-		Catalog:       l.DB.Parts().Moves,
+		Catalog:       l.DB.Moves,
 		Telegram:      soleReposts{l.bot.Uploads().Reposts(), l.Backups},
 		Uploads:       soleUploads{l.bot, l.Backups},
 		Home:          homeDisks{l.o.Inventory, l.o.Engine, time.Now(), s.ClusterSecret != ""},

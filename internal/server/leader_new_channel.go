@@ -22,7 +22,7 @@ var errUncheckedChannel = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy"
 func (l *LeaderTasks) CheckChannel(ctx context.Context, channel int64) (title string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, channelCheckTimeout)
 	defer cancel()
-	if err := l.DB.Parts().CanSwitchChannel(ctx, channel); err != nil {
+	if err := l.DB.CanSwitchChannel(ctx, channel); err != nil {
 		return "", err
 	}
 	mainBot := l.Current().bot
@@ -73,7 +73,7 @@ func unsuitableChannel(text string) error {
 // That setting is for a library that has lost both: a new bot cannot join a deleted channel. It has its own name, because
 // a new bot with another TELEGRAM_STORAGE_CHANNEL_ID may as well be the settings of another library.
 func (l *LeaderTasks) bind(ctx context.Context) error {
-	db, s, tg := l.DB.Parts(), l.o.Settings, l.o.Telegram
+	db, s, tg := l.DB, l.o.Settings, l.o.Telegram
 	if err := CheckKnowsMoves(ctx, s, l.DB); err != nil {
 		return err
 	}

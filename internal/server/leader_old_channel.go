@@ -23,7 +23,7 @@ const newPostsWait = 5 * time.Second
 
 // followedChannel returns the attachment of a channel if it can be read, and otherwise the zero value.
 func (l *LeaderTasks) followedChannel(ctx context.Context, channel int64) (attach.Followed, error) {
-	all, err := l.DB.Parts().Channels.Followed(ctx)
+	all, err := l.DB.Channels.Followed(ctx)
 	for _, c := range all {
 		if c.TelegramID == channel && !c.Detached && (c.State == attach.Ready || c.State == attach.Scanning) {
 			return c, err

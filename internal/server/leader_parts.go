@@ -28,7 +28,6 @@ import (
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
-	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/tags"
 	"github.com/teleplay/teleplay/telegram"
 )
@@ -51,13 +50,13 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 		return err
 	}
 	l.database = l.DB.Name()
-	l.DB.Parts().ProcessMemory = config.MemoryLimit()
+	l.DB.ProcessMemory = config.MemoryLimit()
 	return nil
 }
 
 // applySettings binds the library to the bot and the channel, and tells the catalog the other settings.
 func (l *LeaderTasks) applySettings(ctx context.Context) error {
-	db := l.DB.Parts()
+	db := l.DB
 	s := l.o.Settings
 	if err := l.bind(ctx); err != nil {
 		return err
@@ -73,7 +72,7 @@ func (l *LeaderTasks) applySettings(ctx context.Context) error {
 
 // addMainBot adds the connection for messages and posts. It completes l.o.Telegram from the catalog.
 func (l *LeaderTasks) addMainBot(ctx context.Context) (err error) {
-	db := l.DB.Parts()
+	db := l.DB
 	if l.storage, err = l.readStorage(ctx); err != nil {
 		return err
 	}
@@ -94,7 +93,7 @@ func (l *LeaderTasks) addBackups() {
 
 // addChannels adds the part that scans and follows attached channels.
 func (l *LeaderTasks) addChannels(ctx context.Context) error {
-	db := l.DB.Parts()
+	db := l.DB
 	l.channels = follow.New(follow.Options{
 		Offer: func(ctx context.Context, p teleplay.Person, c attach.Candidate) error {
 			return l.channelMessages.Offer(ctx, p, c)
@@ -120,7 +119,7 @@ func (l *LeaderTasks) addChannels(ctx context.Context) error {
 
 // addPostChecks adds the parts that find posts that have lost their files.
 func (l *LeaderTasks) addPostChecks() {
-	db := l.DB.Parts()
+	db := l.DB
 	l.posts = postcheck.NewChecker(l.bot, db, l.o.Log)
 	l.posts.Addressed = postcheck.Addressed{
 		Addresses: db.PostChecks.Addresses, Posts: l.channels.Telegram().Posts, Surveys: l.surveys, Storage: l.storage.Current(),
@@ -132,7 +131,7 @@ func (l *LeaderTasks) addPostChecks() {
 
 // addKeeping adds the parts that decide which files are on the disks at home.
 func (l *LeaderTasks) addKeeping() error {
-	db := l.DB.Parts()
+	db := l.DB
 	db.Disks, db.Telegram = l.o.Inventory, observedTelegram{l}
 	planning, log := l.o.Planning, l.o.Log
 	l.Watchers = keep.NewWatchers(watchedFilms{db, l.noteOpened}, log)
@@ -163,7 +162,7 @@ func (l *LeaderTasks) addChatBot() {
 		// The server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages.
 		replyInterval = 0
 	}
-	l.chatBot = bot.New(bot.Options{Parts: catalogparts.ForBot(l.DB, botparts.Parts{
+	l.chatBot = bot.New(catalogparts.ForBot(l.DB, botparts.Parts{
 		Feed:            l.bot,
 		Talk:            l.bot,
 		Storage:         soleStorage{l.bot, l.Backups},
@@ -187,12 +186,12 @@ func (l *LeaderTasks) addChatBot() {
 		NoCodes:       s.LegacyApps&config.AllowBareCode == 0,
 		ReplyInterval: replyInterval,
 		Log:           l.o.Log,
-	})})
+	}))
 }
 
 // addIngest adds the jobs that read each new file.
 func (l *LeaderTasks) addIngest() {
-	db := l.DB.Parts()
+	db := l.DB
 	l.contents = ingest.Contents{Files: l.o.Engine, Catalog: db, Prober: l.o.Converter}
 	attached := ingest.AttachedThumbnails{
 		Catalog:  db.Unopened,
@@ -211,7 +210,7 @@ func (l *LeaderTasks) addIngest() {
 }
 
 func (l *LeaderTasks) ingestJobs() []ingest.Job {
-	db := l.DB.Parts()
+	db := l.DB
 	pool, engine, converter := l.o.Pool, l.o.Engine, l.o.Converter
 	thumbnails := ingest.Thumbnails{
 		Download: pool.Thumb,
@@ -246,7 +245,7 @@ func (l *LeaderTasks) ingestJobs() []ingest.Job {
 
 // addWorkDetails adds the parts that find the posters and texts of works.
 func (l *LeaderTasks) addWorkDetails() {
-	db := l.DB.Parts()
+	db := l.DB
 	s := l.o.Settings
 	l.lookups = lookup.New(lookup.Options{
 		Catalog:    db.Lookups,
@@ -264,13 +263,13 @@ func (l *LeaderTasks) addWorkDetails() {
 
 // addSkips adds the part that finds the intros and credits of episodes.
 func (l *LeaderTasks) addSkips() {
-	db := l.DB.Parts()
+	db := l.DB
 	l.skips = finder.New(finder.Options{Catalog: db.Sounds, Changed: db.Changed, Inventory: l.o.Inventory, Decoder: l.o.Converter, Log: l.o.Log})
 }
 
 // addUploads adds the parts that take uploads and read them back from Telegram.
 func (l *LeaderTasks) addUploads() {
-	db := l.DB.Parts()
+	db := l.DB
 	s, log := l.o.Settings, l.o.Log
 	l.uploadStates.Catalog = db
 	l.Uploads = receiver.New(receiver.Options{
@@ -298,7 +297,7 @@ func (l *LeaderTasks) addUploads() {
 
 // serveAPI makes the API handle all requests with the parts of this leader.
 func (l *LeaderTasks) serveAPI(ctx context.Context) error {
-	end, err := l.o.API.Lead(ctx, api.Leader{Parts: catalogparts.ForAPI(l.DB, apiparts.Parts{
+	end, err := l.o.API.Lead(ctx, catalogparts.ForAPI(l.DB, apiparts.Parts{
 		Services:     l.libraryServices(),
 		Bot:          l.botAccount,
 		TrashLife:    time.Duration(l.o.Settings.TrashDays),
@@ -308,7 +307,7 @@ func (l *LeaderTasks) serveAPI(ctx context.Context) error {
 		RecoveryKeys: keyChanger{l.o.Settings, l.Backups},
 		Lookups:      l.lookups,
 		Keeper:       l.keeper,
-	})})
+	}))
 	if err != nil {
 		return err
 	}
@@ -346,7 +345,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 func (l *LeaderTasks) readyChecks() map[string]func(context.Context) error {
 	return map[string]func(context.Context) error{
 		"catalog": func(ctx context.Context) error {
-			_, _, err := l.DB.Parts().Mark(ctx)
+			_, _, err := l.DB.Mark(ctx)
 			return err
 		},
 		"bot": func(context.Context) error {

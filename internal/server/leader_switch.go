@@ -49,7 +49,7 @@ func (l *LeaderTasks) Current() *LeaderTasks {
 // SwitchChannel makes a channel that CheckChannel has accepted the storage channel. It returns when that is stored, and
 // Current has the new parts. A switch that has begun continues when ctx ends.
 func (l *LeaderTasks) SwitchChannel(ctx context.Context, channel int64) error {
-	if err := l.DB.Parts().CanSwitchChannel(ctx, channel); err != nil {
+	if err := l.DB.CanSwitchChannel(ctx, channel); err != nil {
 		return err
 	}
 	request := channelSwitch{channel, make(chan error, 1)}
@@ -76,7 +76,7 @@ func (l *LeaderTasks) runStorageChannels(ctx context.Context) error {
 			return err
 		}
 		l.Current().uploadStates.close()
-		refusal := l.DB.Parts().SwitchChannel(ctx, request.channel)
+		refusal := l.DB.SwitchChannel(ctx, request.channel)
 		// A commit can succeed although it reports an error, so the new parts ask the catalog for their channel.
 		err = l.Current().replace(ctx)
 		if ctx.Err() != nil {
@@ -132,7 +132,7 @@ func (l *LeaderTasks) replace(ctx context.Context) error {
 
 // readStorage reads the storage channels from the catalog, and tells the nodes.
 func (l *LeaderTasks) readStorage(ctx context.Context) (posts.Storage, error) {
-	storage, err := l.DB.Parts().Storage(ctx)
+	storage, err := l.DB.Storage(ctx)
 	if err != nil {
 		return storage, err
 	}

@@ -18,7 +18,7 @@ import (
 
 // addRefusals adds the part that notices the loss of a storage channel.
 func (l *LeaderTasks) addRefusals() {
-	db := l.DB.Parts()
+	db := l.DB
 	l.refusals = refusal.New(refusal.Options{
 		Storage: l.storage,
 		MainBot: l.mainBotAnswer,
@@ -40,7 +40,7 @@ func (l *LeaderTasks) addRefusals() {
 // addSurveys adds the part that notices when most posts of any channel have lost their files.
 func (l *LeaderTasks) addSurveys() {
 	l.surveys = &postcheck.Surveys{
-		Sample: l.DB.Parts().PostChecks.Sample,
+		Sample: l.DB.PostChecks.Sample,
 		Posts: func(ctx context.Context, channel int64, ids []int32) ([]teleplay.Post, int32, error) {
 			return l.channels.Telegram().Posts(ctx, channel, ids)
 		},

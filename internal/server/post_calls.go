@@ -99,7 +99,7 @@ func (p *postCalls) handleLocate(ctx context.Context, _ [32]byte, body []byte) (
 	if err != nil {
 		return nil, err
 	}
-	return postAnswer(l.DB.Parts().Locate(ctx, post))
+	return postAnswer(l.DB.Locate(ctx, post))
 }
 
 // isOriginal implements telegram.Options.IsOriginal.

@@ -19,7 +19,7 @@ import (
 // file's length yet, it finds it at once. Screens prepare the files that they only show, so it skips unopened ones.
 func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at int64) {
 	return func(f teleplay.File, at int64) {
-		if unopened, err := db.Parts().Unopened.Has(context.Background(), f); unopened || err != nil {
+		if unopened, err := db.Unopened.Has(context.Background(), f); unopened || err != nil {
 			return
 		}
 		var store func(teleplay.Detected)
@@ -49,7 +49,7 @@ func (l *LeaderTasks) noteOpened(ctx context.Context, f teleplay.File) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)
 	defer cancel()
-	if err := l.DB.Parts().Unopened.Open(ctx, f); err != nil {
+	if err := l.DB.Unopened.Open(ctx, f); err != nil {
 		l.o.Log.Debug("cannot record that a file was opened, trying again at its next request", "file", f.ID, "err", err)
 	}
 }

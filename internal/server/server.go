@@ -16,7 +16,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/apps/apk"
@@ -25,6 +24,7 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/tour"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
 	"github.com/teleplay/teleplay/internal/server/setting"
@@ -55,10 +55,10 @@ type Options struct {
 var (
 	_ node.Source         = (*telegram.Pool)(nil)
 	_ node.RequestChecker = (*telegram.Pool)(nil)
-	_ bot.Feed            = (*telegram.MainBot)(nil)
-	_ bot.Talk            = (*telegram.MainBot)(nil)
-	_ bot.Storage         = (*telegram.MainBot)(nil)
-	_ bot.Library         = preparingCatalog{}
+	_ botparts.Feed       = (*telegram.MainBot)(nil)
+	_ botparts.Talk       = (*telegram.MainBot)(nil)
+	_ botparts.Storage    = (*telegram.MainBot)(nil)
+	_ botparts.Library    = preparingCatalog{}
 	_ telegram.StateStore = (*catalog.DB)(nil)
 )
 

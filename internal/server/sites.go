@@ -38,7 +38,7 @@ func (l *LeaderTasks) houseOf(ctx context.Context, chat int64) botparts.House {
 	if len(sites) < 2 {
 		return botparts.House{}
 	}
-	site, _ := l.DB.Parts().LoginSite(ctx, chat)
+	site, _ := l.DB.LoginSite(ctx, chat)
 	if !slices.Contains(sites, site) {
 		site = l.o.Settings.Site
 	}
@@ -47,7 +47,7 @@ func (l *LeaderTasks) houseOf(ctx context.Context, chat int64) botparts.House {
 
 // addMachines adds the part that invites and removes machines.
 func (l *LeaderTasks) addMachines() {
-	db := l.DB.Parts()
+	db := l.DB
 	l.machines = machines.New(machines.Options{
 		Cluster: l.o.Cluster, Catalog: db.Nodes, Disks: l.Planner, Secret: string(l.o.Settings.JWTSecret), Log: l.o.Log,
 		Releasable: db.Keeps.Releasable, Irreplaceable: db.Keeps.Irreplaceable,

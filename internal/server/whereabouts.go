@@ -41,7 +41,7 @@ func (o observedTelegram) Confirm(ctx context.Context, numbers []int32) error {
 
 // isForbidden implements keep.Options.Forbidden.
 func (l *LeaderTasks) isForbidden(ctx context.Context, key posts.Key) bool {
-	db := l.DB.Parts()
+	db := l.DB
 	post, err := db.Locate(ctx, key)
 	if err != nil || !post.Address.Attached {
 		return false
@@ -60,7 +60,7 @@ func (l *LeaderTasks) checkUploads(ctx context.Context, user, folder int32, file
 	if stored, _ := (observedTelegram{l}).Trouble(); stored[l.storage.Current()].Refuses {
 		return nil, errStorageRefused
 	}
-	results, err := l.DB.Parts().Sources.Check(ctx, user, folder, files, dryRun)
+	results, err := l.DB.Sources.Check(ctx, user, folder, files, dryRun)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func (l *LeaderTasks) confirmReplaceable(ctx context.Context, results []sources.
 	if len(ids) == 0 {
 		return nil
 	}
-	files, err := l.DB.Parts().Moves.Files(ctx, ids)
+	files, err := l.DB.Moves.Files(ctx, ids)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ const carePause, carePausePerFile = 2 * time.Second, time.Millisecond
 
 // careForLastCopies runs until ctx ends.
 func (l *LeaderTasks) careForLastCopies(ctx context.Context) {
-	db := l.DB.Parts()
+	db := l.DB
 	for pause := carePause; sleep.For(ctx, pause) == nil; {
 		catalogChanged, disksChanged := db.Changed(), l.o.Inventory.Changed()
 		looked, err := db.Keeps.CareForLastCopies(ctx)

@@ -53,8 +53,8 @@ func TestAlbumInFolder(t *testing.T) {
 		check.OK(t, srv.DB.SetTags(ctx, songs[i], teleplay.FileTags{Song: teleplay.Tags{Album: "Day", Track: i + 1}}))
 	}
 	srv.Add(srv.Ada, teleplay.File{Name: "cover.jpg", Kind: teleplay.Image, Folder: folder, Size: 100})
-	check.OK(t, srv.DB.Works().Regroup(ctx))
-	_, _, err := details.New(details.Options{Catalog: srv.DB.Works().Details(), ReadFile: func(context.Context, teleplay.File) ([]byte, error) {
+	check.OK(t, srv.DB.Regroup(ctx))
+	_, _, err := details.New(details.Options{Catalog: srv.DB.WorkDetails, ReadFile: func(context.Context, teleplay.File) ([]byte, error) {
 		var b bytes.Buffer
 		err := png.Encode(&b, image.NewGray(image.Rect(0, 0, 16, 16)))
 		return b.Bytes(), err

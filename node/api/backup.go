@@ -29,9 +29,6 @@ func (backupRoutes) startBackup(ctx context.Context, q *request) error {
 
 // getNewKey handles GET /api/admin/backup/new-key.
 func (backupRoutes) getNewKey(_ context.Context, q *request) error {
-	if q.leader.parts.RecoveryKeys == nil {
-		return errNotFound
-	}
 	key, secrets := q.leader.parts.RecoveryKeys.NewKey()
 	q.writeJSON(200, struct {
 		RecoveryKey string   `json:"recovery_key"`
@@ -42,9 +39,6 @@ func (backupRoutes) getNewKey(_ context.Context, q *request) error {
 
 // changeKey handles PUT /api/admin/backup/key.
 func (backupRoutes) changeKey(ctx context.Context, q *request) error {
-	if q.leader.parts.RecoveryKeys == nil {
-		return errNotFound
-	}
 	var in struct {
 		RecoveryKey string `json:"recovery_key"`
 	}

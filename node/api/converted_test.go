@@ -11,8 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/valyala/fasthttp"
-
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
@@ -45,27 +43,6 @@ func TestEachNodeSendsConvertedFilms(t *testing.T) {
 				asked[1].Version.String() != "copy-stereo0" || len(asked[1].File.Segments) != 2 {
 				t.Errorf("the converter got %+v", asked)
 			}
-		}
-	}
-}
-
-// An older leader does not know the routes. Tickets work without it, and other requests get status 404, after which
-// players play the file directly.
-func TestConvertedFilmsBehindAnOlderLeader(t *testing.T) {
-	srv := newTestServer(t)
-	token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10})
-	follower := followerWith(srv, func(n int, leader fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error {
-		req.SetRequestURI(strings.NewReplacer("/converted/", "/unknown/", "playback-plan", "unknown").Replace(string(req.RequestURI())))
-		return forwardDirectly(n, leader, req, resp)
-	})
-	for path, want := range map[string]int{
-		fmt.Sprintf("/api/files/%d/playback-plan", f.ID):                           404,
-		convertedPath(f.ID) + "0.m4s":                                              404,
-		convertedPath(f.ID) + "0.m4s?ticket=" + srv.Ticket(token, f.ID, "").Ticket: 200,
-		fmt.Sprintf("/api/stream/%d", f.ID):                                        200,
-	} {
-		if got := follower.Do(apitest.Call{Method: "GET", Path: path, Token: token}).StatusCode; got != want {
-			t.Errorf("%.60s: got status %d, want %d", path, got, want)
 		}
 	}
 }

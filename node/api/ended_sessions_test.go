@@ -10,13 +10,14 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 // libraryWithoutSessions is a library that cannot list the ended login sessions.
-type libraryWithoutSessions struct{ api.Library }
+type libraryWithoutSessions struct{ apiparts.Catalog }
 
 func (libraryWithoutSessions) Revoked(context.Context, time.Time) ([]teleplay.Session, error) {
 	return nil, teleplay.ErrUnavailable
@@ -61,7 +62,7 @@ func TestTicketsWithoutCatalog(t *testing.T) {
 	second(keep, cut).WantError(503, "no_leader", good)
 }
 
-type libraryWithUnreadableSessions struct{ api.Library }
+type libraryWithUnreadableSessions struct{ apiparts.Catalog }
 
 func (libraryWithUnreadableSessions) Revoked(context.Context, time.Time) ([]teleplay.Session, error) {
 	return nil, teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "The library is not available.")

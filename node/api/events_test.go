@@ -14,6 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -251,7 +252,7 @@ func TestEventsOfOneObjectAreMerged(t *testing.T) {
 }
 
 // libraryWithoutOldEvents is a library that has deleted the events for which a client asks.
-type libraryWithoutOldEvents struct{ api.Library }
+type libraryWithoutOldEvents struct{ apiparts.Catalog }
 
 func (libraryWithoutOldEvents) Events(context.Context, int32, int64, int) ([]teleplay.Event, bool, error) {
 	return nil, false, nil
@@ -307,7 +308,7 @@ func TestEventStreamLimit(t *testing.T) {
 }
 
 // libraryWithoutEvents is a library that never has new events.
-type libraryWithoutEvents struct{ api.Library }
+type libraryWithoutEvents struct{ apiparts.Catalog }
 
 func (libraryWithoutEvents) Changed() <-chan struct{} { return nil }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
@@ -24,16 +25,6 @@ func Routes() []string {
 	for _, r := range New(Options{}).routes() {
 		for _, p := range r.paths {
 			out = append(out, r.method+" "+p)
-		}
-	}
-	return out
-}
-
-// RoutesThatNeedAllParts lists those Routes that other programs do not get.
-func RoutesThatNeedAllParts() (out []string) {
-	for _, r := range New(Options{}).routes() {
-		if r.allParts {
-			out = append(out, r.method+" "+r.paths[0])
 		}
 	}
 	return out
@@ -60,9 +51,9 @@ func StallTimeouts(a *API) (list []time.Duration) {
 
 // EventStream returns a reader of the bytes that a client of GET /api/events gets for the events
 // after revision rev, without an HTTP request.
-func EventStream(lib Library, rev int64) io.Reader {
+func EventStream(lib apiparts.Catalog, rev int64) io.Reader {
 	a, viewer := New(Options{}), access.Viewer{User: teleplay.User{ID: 1}, Session: 1}
-	view := library.New(library.Options{Catalog: lib, Access: a.access, Services: library.Services{}.WithDefaults(lib)}).View(viewer)
+	view := library.New(library.Options{Catalog: lib, Access: a.access, Services: library.Services{}}).View(viewer)
 	routes := eventRoutes{converter: converter{access: a.access}, lifetime: a.lifetime, heartbeat: &a.heartbeatInterval}
 	return &eventStream{eventRoutes: routes, view: view, viewer: viewer,
 		leader: &leaderState{whileLeading: context.Background()}, ctx: context.Background(), lastRevision: rev}
@@ -70,7 +61,7 @@ func EventStream(lib Library, rev int64) io.Reader {
 
 // withLists is a library whose access lists are empty, but for the result of people.
 type withLists struct {
-	Library
+	apiparts.Catalog
 	people func(context.Context) ([]int64, error)
 }
 
@@ -89,9 +80,9 @@ func (l withLists) JoinRequests(ctx context.Context) (requests []teleplay.JoinRe
 
 // RefreshWithoutCatalog tries to refresh a login with the library lib, which must be unavailable,
 // and returns the error.
-func RefreshWithoutCatalog(lib Library) error {
+func RefreshWithoutCatalog(lib apiparts.Catalog) error {
 	a := New(Options{SharedOptions: SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}})
-	accounts, _, err := a.access.Lead(context.Background(), withLists{Library: lib}, nil, nil)
+	accounts, _, err := a.access.Lead(context.Background(), withLists{Catalog: lib}, nil, nil)
 	if err == nil {
 		_, err = accounts.Logins.Refresh(context.Background(), context.Background(), "tpr1."+a.access.Keys().ID()+".1.1.mac")
 	}

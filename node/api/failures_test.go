@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -73,7 +74,7 @@ func TestLogContainsNoSecrets(t *testing.T) {
 
 // hangingLibrary is a library whose File method waits until its context ends.
 type hangingLibrary struct {
-	api.Library
+	apiparts.Catalog
 	asked chan context.Context
 }
 
@@ -140,7 +141,7 @@ func (panickingStream) Ready(context.Context) error { panic("ready") }
 func (panickingStream) Close() error                { return nil }
 
 // libraryWithoutSessionLookup is a library that cannot read login sessions.
-type libraryWithoutSessionLookup struct{ api.Library }
+type libraryWithoutSessionLookup struct{ apiparts.Catalog }
 
 func (libraryWithoutSessionLookup) Session(context.Context, int32) (teleplay.Session, error) {
 	return teleplay.Session{}, teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "The library is not available.")

@@ -10,16 +10,16 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
-	"github.com/teleplay/teleplay/node/api"
 )
 
 // undatedLibrary is a library in which files have no date, like files that an import has just
 // added.
-type undatedLibrary struct{ api.Library }
+type undatedLibrary struct{ apiparts.Catalog }
 
 func (u undatedLibrary) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	f, err := u.Library.File(ctx, user, id)
+	f, err := u.Catalog.File(ctx, user, id)
 	f.Date = time.Time{}
 	return f, err
 }
@@ -78,15 +78,15 @@ func TestTicketOfFileWithoutDate(t *testing.T) {
 
 // completingLibrary is a library in which files have no date until known is true.
 type completingLibrary struct {
-	api.Library
+	apiparts.Catalog
 	known *atomic.Bool
 }
 
 func (c completingLibrary) File(ctx context.Context, user, id int32) (teleplay.File, error) {
 	if c.known.Load() {
-		return c.Library.File(ctx, user, id)
+		return c.Catalog.File(ctx, user, id)
 	}
-	return undatedLibrary{c.Library}.File(ctx, user, id)
+	return undatedLibrary{c.Catalog}.File(ctx, user, id)
 }
 
 // Creating a playlist does not ask Telegram for the dates of imported files. The date of such a

@@ -39,9 +39,7 @@ const (
 )
 
 var (
-	errNoLeader    = access.ErrNoLeader
-	errOlderLeader = teleplay.Fail(teleplay.ErrNotFound, "not_found",
-		"The leader has an earlier version of TelePlay, which cannot do this. Upgrade that node.")
+	errNoLeader = access.ErrNoLeader
 	// errThisNodeLeads is only for use inside the API: clients never get it.
 	errThisNodeLeads = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "This node has become the leader and handles the request itself.")
 )
@@ -247,10 +245,6 @@ func (a *API) tryForward(ctx context.Context, q *request, client string) error {
 	switch q.Response.StatusCode() {
 	case fasthttp.StatusMisdirectedRequest:
 		a.resetResponse(q)
-		if q.route.recent && a.callLeader(ctx, "ended", nil, new(json.RawMessage)) == nil {
-			// A node that does lead gives this status for routes that it does not know.
-			return errOlderLeader
-		}
 		return errNoLeader
 	case statusClientGone:
 		a.resetResponse(q)

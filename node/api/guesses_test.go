@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/api"
@@ -56,7 +57,7 @@ func TestOnlyWrongPasswordsAreGuesses(t *testing.T) {
 // slowCodes is a library that checks login codes only when all expected requests have arrived. As the
 // API's source of randomness, it is read once for the ID of each request.
 type slowCodes struct {
-	api.Library
+	apiparts.Catalog
 	expected sync.WaitGroup
 }
 
@@ -67,14 +68,14 @@ func (l *slowCodes) Read(p []byte) (int, error) {
 
 func (l *slowCodes) EnterCode(ctx context.Context, c teleplay.CodeClaim, device string) (bool, error) {
 	l.expected.Wait()
-	return l.Library.EnterCode(ctx, c, device)
+	return l.Catalog.EnterCode(ctx, c, device)
 }
 
 func TestParallelCodeGuessesAreLimited(t *testing.T) {
 	needs.RaceDetector(t)
 	slow := &slowCodes{}
 	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.WrongCodes, l.AllWrong = 3, 5 }), func(o *apitest.Options) {
-		slow.Library, o.Catalog, o.Rand = o.Catalog, slow, slow
+		slow.Catalog, o.Catalog, o.Rand = o.Catalog, slow, slow
 	})
 	guess := func(i, address int) apitest.Call {
 		return apitest.Call{Method: "POST", Path: "/api/auth/code", Body: map[string]any{"code": fmt.Sprintf("%06d", i)},
@@ -97,13 +98,13 @@ func TestRightLinkWorksAfterWrongOnes(t *testing.T) {
 
 // countedLinks is a library that counts the queries for public links.
 type countedLinks struct {
-	api.Library
+	apiparts.Catalog
 	queries *atomic.Int32
 }
 
 func (l countedLinks) Link(ctx context.Context, hash []byte) (teleplay.Link, error) {
 	l.queries.Add(1)
-	return l.Library.Link(ctx, hash)
+	return l.Catalog.Link(ctx, hash)
 }
 
 func TestQueriesForLinksAreLimited(t *testing.T) {

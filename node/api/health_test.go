@@ -40,7 +40,7 @@ func TestNodeThatBeginsToLeadDuringReadyChecksItsBot(t *testing.T) {
 		parts.Checks = map[string]func(context.Context) error{"bot": func(context.Context) error { return teleplay.ErrUnavailable }}
 		o.Catalog = nil
 		o.Options.Checks = map[string]func(context.Context) error{"slow": func(context.Context) error {
-			_, err := (<-started).Lead(t.Context(), api.Leader{Parts: parts})
+			_, err := (<-started).Lead(t.Context(), parts)
 			return err
 		}}
 	})

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -76,7 +77,7 @@ func TestAllowedPersonHasAccess(t *testing.T) {
 }
 
 // unannouncedLibrary announces no commit, so a node does not read its access lists again by itself.
-type unannouncedLibrary struct{ api.Library }
+type unannouncedLibrary struct{ apiparts.Catalog }
 
 func (unannouncedLibrary) Changed() <-chan struct{} { return nil }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"math"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -80,9 +79,6 @@ func (q *request) person() athome.Person { return q.view().Person(q.site()) }
 // withKeeper returns a handler that calls h with the leader's Keeper.
 func withKeeper(h func(context.Context, *request, *athome.Keeper) error) handler {
 	return func(ctx context.Context, q *request) error {
-		if q.leader.parts.Keeper == nil {
-			return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot keep files at home.")
-		}
 		return h(ctx, q, q.leader.parts.Keeper)
 	}
 }

@@ -101,11 +101,6 @@ func TestInvalidKeeps(t *testing.T) {
 	}
 	srv.WantError(404, "not_found", apitest.Call{Method: "POST", Path: "/api/keeps", Token: token, Body: `{"series_key":""}`})
 	srv.WantFields(token, "/api/keeps", "keeps.#", "0")
-
-	without := srv.AnotherNode(onlyALibrary)
-	without.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/api/keeps", Token: token})
-	without.WantFields(token, "/api/files?at_home=1", "total", "0")
-	without.WantFields(token, "/api/series", "0.at_home_episodes", "0")
 }
 
 func TestKeptFilesComeFirstAtHome(t *testing.T) {

@@ -55,7 +55,7 @@ func TestTracksAreRememberedForEachPersonAndSeries(t *testing.T) {
 		t.Helper()
 		srv.WantFields(token, fmt.Sprintf("/api/files/%d/playback-plan", id), "chosen_audio chosen_subtitle_file", want)
 	}
-	check.OK(t, srv.DB.Works().Regroup(t.Context()))
+	check.OK(t, srv.DB.Regroup(t.Context()))
 
 	srv.WantStatus(204, choose(first, `{"audio":1}`))
 	srv.WantStatus(204, choose(first, fmt.Sprintf(`{"subtitle_file":%d}`, firstFile)))

@@ -6,18 +6,19 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 // afterLookup is a library that calls a function, once, after it has found a file.
 type afterLookup struct {
-	api.Library
+	apiparts.Catalog
 	then *atomic.Pointer[func()]
 }
 
 func (l afterLookup) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	f, err := l.Library.File(ctx, user, id)
+	f, err := l.Catalog.File(ctx, user, id)
 	if then := l.then.Swap(nil); then != nil {
 		(*then)()
 	}

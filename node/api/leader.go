@@ -8,24 +8,23 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/internal/server/required"
 )
 
 // leaderState is what the API has only while this node leads. The leaderState of a request does not
 // change while its handler runs.
 type leaderState struct {
 	parts        apiparts.Parts // has no Catalog or Services, because handlers must ask library or accounts
-	hasAllParts  bool           // false = another program leads, with the released fields of Leader
 	library      *library.Library
 	accounts     *access.Accounts
 	whileLeading context.Context
 }
 
-// Lead makes this node handle all requests itself, with the library of l, until end is called. Lead
-// fails if l lacks a required part, or if it cannot read the access lists from l: without them, the API could not refuse the
-// tokens of ended login sessions and of removed people.
-func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
-	parts, err := l.parts()
-	if err != nil {
+// Lead makes this node handle all requests itself, with these parts, until end is called. Lead fails if a part is nil, or if
+// it cannot read the access lists from the catalog: without them, the API could not refuse the tokens of ended login
+// sessions and of removed people.
+func (a *API) Lead(ctx context.Context, parts apiparts.Parts) (end func(), err error) {
+	if err := required.Check(parts); err != nil {
 		return nil, err
 	}
 	accounts, endAccess, err := a.access.Lead(ctx, parts.Catalog, parts.Profiles, parts.Apps)
@@ -42,7 +41,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 	})
 	parts.Catalog, parts.Services = nil, library.Services{}
 	life, cancel := context.WithCancel(a.whileRunning)
-	state := &leaderState{parts, !l.isReleased(), lib, accounts, life}
+	state := &leaderState{parts, lib, accounts, life}
 	a.leader.Store(state)
 	return func() {
 		a.leader.CompareAndSwap(state, nil)

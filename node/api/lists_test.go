@@ -74,13 +74,3 @@ func TestKeptFavouritesNeedTheScopeAll(t *testing.T) {
 	mark(200, parent, "favorite")
 	srv.WantFields(tv, "/api/keeps", "keeps.0.files", "1")
 }
-
-func TestServerWithoutLists(t *testing.T) {
-	srv := newTestServer(t, onlyALibrary)
-	tv, film := srv.LoginWithScope(srv.Ada, teleplay.ScopeWatch).AccessToken, srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv"}).ID
-	for _, path := range []string{"/api/lists", "/api/lists/1", "/api/lists/1/queue"} {
-		srv.WantStatus(404, apitest.Call{Method: "GET", Path: path, Token: tv})
-	}
-	srv.WantStatus(404, apitest.Call{Method: "POST", Path: "/api/lists/1/items", Token: tv, Body: map[string]any{"file_id": film}})
-	srv.WantStatus(200, apitest.Call{Method: "PATCH", Path: "/api/files/" + apitest.Itoa(film), Token: tv, Body: `{"favorite":true}`})
-}

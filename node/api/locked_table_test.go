@@ -28,7 +28,7 @@ func TestLockedTable(t *testing.T) {
 	t.Cleanup(func() { _ = server.Close() })
 	srv := newTestServerWithDB(t, server.URL("postgres"), func(o *apitest.Options) { o.Limits.Off = true })
 	f := srv.Add(srv.Ada, teleplay.File{Size: 1000})
-	check.OK(t, srv.DB.Works().Regroup(t.Context())) // grouping would wait for the table on the only connection for writing
+	check.OK(t, srv.DB.Regroup(t.Context())) // grouping would wait for the table on the only connection for writing
 	session := srv.Login(srv.Ada)
 	ticket := srv.Ticket(session.AccessToken, f.ID, "").Ticket
 	raw, err := sql.Open("pgx", server.URL("postgres"))

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -18,9 +17,6 @@ type lookupRoutes struct{}
 
 func withLookups(h func(context.Context, *request, *lookup.Service) error) handler {
 	return func(ctx context.Context, q *request) error {
-		if q.leader.parts.Lookups == nil {
-			return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot look up films and series.")
-		}
 		return h(ctx, q, q.leader.parts.Lookups)
 	}
 }

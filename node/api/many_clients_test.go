@@ -16,6 +16,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -47,7 +48,7 @@ func newManyClients(t *testing.T) *manyClients {
 	t.Cleanup(func() { c.engine.Close(); c.chunks.Close() })
 	c.Server = newTestServer(t, func(o *apitest.Options) {
 		o.Limits.Off = true
-		o.Catalog = &fileCache{Library: o.Catalog}
+		o.Catalog = &fileCache{Catalog: o.Catalog}
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 			return pauseCountingStream{c.engine.View(client, f, r), &c.paused}
 		}
@@ -84,7 +85,7 @@ func (c *manyClients) requestStream(f teleplay.File, from int64) *net.TCPConn {
 // fileCache is a library that reads each film only once from the catalog. A thousand queries would
 // take a minute with the race detector.
 type fileCache struct {
-	api.Library
+	apiparts.Catalog
 	films sync.Map
 }
 
@@ -92,7 +93,7 @@ func (r *fileCache) File(ctx context.Context, user, id int32) (teleplay.File, er
 	if f, ok := r.films.Load(id); ok {
 		return f.(teleplay.File), nil
 	}
-	f, err := r.Library.File(ctx, user, id)
+	f, err := r.Catalog.File(ctx, user, id)
 	if err == nil {
 		r.films.Store(id, f)
 	}

@@ -176,8 +176,5 @@ func (a *API) authorize(ctx context.Context, q *request) (err error) {
 	if err != nil {
 		return err
 	}
-	if q.route.allParts && !q.leader.hasAllParts {
-		return errNotFound
-	}
 	return h(ctx, q)
 }

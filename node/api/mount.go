@@ -64,7 +64,7 @@ type Mount struct {
 }
 
 func (a *API) mountRoute(p *Protocol, m Mount) *route {
-	r := &route{protocol: p, method: m.Method, auth: authMounted, right: access.Watch, effect: m.Effect, takesGrants: m.OnFollowers, recent: true}
+	r := &route{protocol: p, method: m.Method, auth: authMounted, right: access.Watch, effect: m.Effect, takesGrants: m.OnFollowers}
 	r.handle = func(ctx context.Context, q *request) error {
 		if m.OnFollowers && m.Login != ByTicket { // the grant only says who the viewer is
 			if granted, err := a.streams.grant(q, teleplay.File{}, false); granted {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -72,7 +73,7 @@ func TestManyThumbnailsAtOnce(t *testing.T) {
 // slowSaveLibrary is a library that saves watch progress only after the channel disconnected was
 // closed.
 type slowSaveLibrary struct {
-	api.Library
+	apiparts.Catalog
 	started, disconnected chan struct{}
 	saved                 chan error
 }
@@ -80,7 +81,7 @@ type slowSaveLibrary struct {
 func (l slowSaveLibrary) SaveProgress(ctx context.Context, user, file int32, p teleplay.ProgressUpdate) (teleplay.Progress, error) {
 	close(l.started)
 	<-l.disconnected
-	out, err := l.Library.SaveProgress(ctx, user, file, p)
+	out, err := l.Catalog.SaveProgress(ctx, user, file, p)
 	l.saved <- err
 	return out, err
 }
@@ -89,7 +90,7 @@ func (l slowSaveLibrary) SaveProgress(ctx context.Context, user, file int32, p t
 // the user closes them.
 func TestSaveAfterClientDisconnects(t *testing.T) {
 	l := slowSaveLibrary{started: make(chan struct{}), disconnected: make(chan struct{}), saved: make(chan error, 1)}
-	srv := newTestServer(t, func(o *apitest.Options) { l.Library, o.Catalog = o.Catalog, &l })
+	srv := newTestServer(t, func(o *apitest.Options) { l.Catalog, o.Catalog = o.Catalog, &l })
 	f := srv.NewObject(srv.Ada, "file")
 	c, err := net.Dial("tcp", srv.Addr)
 	check.OK(t, err)

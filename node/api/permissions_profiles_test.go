@@ -88,7 +88,7 @@ func TestPermissionsOfProfiles(t *testing.T) {
 					}
 				}
 			})
-			check.OK(t, h.DB.Works().Regroup(t.Context()))
+			check.OK(t, h.DB.Regroup(t.Context()))
 			before := h.Rows(watcher)
 			operationsWithLogin(t, func(method, path string, op *openapi3.Operation) {
 				if path == "/api/auth/logout" || path == "/api/auth/profile" { // they change only the login itself; other tests cover them

@@ -152,15 +152,15 @@ func readObject(srv *apitest.Server, user teleplay.User, kind string, id int32) 
 	case "session":
 		v, err = srv.DB.Session(srv.T.Context(), id)
 	case "profile":
-		v, err = srv.DB.Profiles().Get(srv.T.Context(), user.ID, id)
+		v, err = srv.DB.Profiles.Get(srv.T.Context(), user.ID, id)
 	case "upload":
 		v, err = srv.DB.Upload(srv.T.Context(), user.ID, id)
 	case "channel":
 		v, err = srv.Channels.Channel(srv.T.Context(), user, id)
 	case "list":
-		v, err = srv.DB.Parts().Lists.Page(srv.T.Context(), user.ID, id, lists.Query{Limit: 10})
+		v, err = srv.DB.Lists.Page(srv.T.Context(), user.ID, id, lists.Query{Limit: 10})
 	case "keep":
-		v, err = srv.DB.Keeps().List(srv.T.Context(), user.ID, false)
+		v, err = srv.DB.Keeps.List(srv.T.Context(), user.ID, false)
 	case "link":
 		v, err = srv.DB.Links(srv.T.Context(), user.ID)
 	}

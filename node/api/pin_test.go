@@ -57,7 +57,7 @@ func TestGuessesOfThePINAreLimited(t *testing.T) {
 	// The first waits, of a few minutes, could pass on a busy machine. So the test begins with so many wrong guesses
 	// that each further one must wait an hour.
 	for range 20 {
-		_, _, err := srv.DB.Profiles().CountGuess(t.Context(), srv.Ada.ID, func(int) time.Duration { return 0 })
+		_, _, err := srv.DB.Profiles.CountGuess(t.Context(), srv.Ada.ID, func(int) time.Duration { return 0 })
 		check.OK(t, err)
 	}
 	srv.Clock.Advance(time.Hour)

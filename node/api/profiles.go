@@ -79,9 +79,6 @@ func (o *optional[T]) UnmarshalJSON(b []byte) error {
 // withProfiles returns a handler that calls h with the leader's profiles.
 func withProfiles(h func(context.Context, *request, *access.Profiles) error) handler {
 	return func(ctx context.Context, q *request) error {
-		if q.accounts().Profiles == nil {
-			return teleplay.Fail(teleplay.ErrNotFound, "", "This server has no profiles.")
-		}
 		return h(ctx, q, q.accounts().Profiles)
 	}
 }

@@ -34,8 +34,6 @@ type route struct {
 	fileID       func(*request) (int32, error)                          // returns the file that a ticket must be for; nil = the route takes no tickets
 	rewriteError func(*request, error)                                  // replaces the JSON of an error response; nil = it stays
 	streamsBody  bool                                                   // true = the body may have any length, and the handler reads it as it arrives
-	recent       bool                                                   // true = a leader with an earlier version does not know the route
-	allParts     bool                                                   // true = the released fields of Leader are not enough for the route
 	protocol     *Protocol                                              // nil = the route belongs to the API
 	login        func(context.Context, *request) (access.Viewer, error) // checks the login if auth is authMounted
 	takesGrants  bool                                                   // true = a follower calls handle with a grant, too; otherwise it sends the file itself
@@ -53,22 +51,10 @@ func (r route) takesTickets() route {
 	return r
 }
 
-// isRecent returns the route as one that an earlier leader does not know.
-func (r route) isRecent() route {
-	r.recent = true
-	return r
-}
-
-// needsAllParts returns a recent route that answers 404 in other programs, which cannot give the API what it calls.
-func (r route) needsAllParts() route {
-	r.allParts = true
-	return r.isRecent()
-}
-
 // fromFile returns the route with a handler that makes its response from the file in the path, on the node that
 // the client has asked. The route must have the effect Streams.
 func (r route) fromFile(streams *streamRoutes, h func(context.Context, *request, teleplay.File) error) route {
-	r.takesGrants, r.recent = true, true
+	r.takesGrants = true
 	r.handle = withID(func(ctx context.Context, q *request, id int32) error {
 		f, err := q.library().FileToSend(ctx, q.viewer, id)
 		if err != nil {

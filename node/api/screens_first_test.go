@@ -40,7 +40,7 @@ func compareFirstRequests(b *testing.B, results *screenResults, l screenLibrary)
 
 			for range 60 {
 				ahead.Add(int64(time.Minute))
-				s.db.Parts().Sweep(b.Context())
+				s.db.Sweep(b.Context())
 			}
 			runtime.GC()
 			results.compareFirst(b, "quiet-hour", s, person)
@@ -52,7 +52,7 @@ func compareFirstRequests(b *testing.B, results *screenResults, l screenLibrary)
 func (s *screenServer) lead(b *testing.B, now func() time.Time) {
 	db, err := catalog.Lead(b.Context(), catalog.Options{URL: s.url, Now: now})
 	noError(b, err)
-	s.db, db.Parts().ProcessMemory = db, 512<<20
+	s.db, db.ProcessMemory = db, 512<<20
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- db.Run(ctx) }()

@@ -99,7 +99,7 @@ func buildLibrary(b *testing.B, d benchDatabase, files int) screenLibrary {
 	})
 	l.IDs = writeCollection(b, d, l.Users["adult"], files)
 	d.analyze(b)
-	withCatalog(func(db *catalog.DB) { noError(b, db.Works().Regroup(ctx)) })
+	withCatalog(func(db *catalog.DB) { noError(b, db.Regroup(ctx)) })
 	writeDetails(b, d)
 	d.analyze(b)
 	withCatalog(func(db *catalog.DB) {
@@ -120,7 +120,7 @@ func (l screenLibrary) giveAccess(b *testing.B, db *catalog.DB) {
 		}
 		noError(b, db.SetShares(b.Context(), l.Users["adult"], l.IDs[folder], shares))
 	}
-	child, err := db.Parts().Profiles.Add(b.Context(),
+	child, err := db.Profiles.Add(b.Context(),
 		teleplay.Profile{User: l.Users["adult"], Name: "Child", MaxAge: new(6), Folders: []int32{l.IDs["Music"], l.IDs["Photos"]}})
 	noError(b, err)
 	l.Users["child"] = child.ID
@@ -142,7 +142,7 @@ func (l screenLibrary) addHistory(b *testing.B, db *catalog.DB, person string) {
 		}
 	}
 	noError(b, db.MarkFiles(ctx, user, films, teleplay.Marks{Favorite: new(true)}))
-	noError(b, db.Parts().Lists.Add(ctx, user, lists.WatchLater, later...))
+	noError(b, db.Lists.Add(ctx, user, lists.WatchLater, later...))
 	if person != memberOfFilms {
 		l.Playlists[person] = l.addPlaylist(b, db, person, 100)
 	}
@@ -155,10 +155,10 @@ func (l screenLibrary) addPlaylist(b *testing.B, db *catalog.DB, person string, 
 			songs = append(songs, lists.Ref{File: l.IDs[f.path]})
 		}
 	}
-	list, err := db.Parts().Lists.Create(b.Context(), l.Users[person], fmt.Sprint(size, " songs"))
+	list, err := db.Lists.Create(b.Context(), l.Users[person], fmt.Sprint(size, " songs"))
 	noError(b, err)
 	for some := range slices.Chunk(songs[:size], 1000) {
-		noError(b, db.Parts().Lists.Add(b.Context(), l.Users[person], list.ID, some...))
+		noError(b, db.Lists.Add(b.Context(), l.Users[person], list.ID, some...))
 	}
 	return list.ID
 }

@@ -38,7 +38,7 @@ func newScreenServer(b *testing.B, l screenLibrary) *screenServer {
 	db, err := catalog.Open(b.Context(), catalog.Options{URL: l.url})
 	noError(b, err)
 	b.Cleanup(func() { _ = db.Close() })
-	noError(b, db.Works().Regroup(b.Context())) // a migration may have asked for it
+	noError(b, db.Regroup(b.Context())) // a migration may have asked for it
 	l.analyze(b)
 	s := &screenServer{screenLibrary: l, db: db, clients: map[string]*screenClient{}}
 	s.serve(b)
@@ -56,7 +56,7 @@ func (s *screenServer) serve(b *testing.B) {
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- server.Run(ctx, ln) }()
-	end, err := server.Lead(ctx, api.Leader{Parts: apitest.LeaderParts(b, s.db)})
+	end, err := server.Lead(ctx, apitest.LeaderParts(b, s.db))
 	noError(b, err)
 	b.Cleanup(func() { stop(); <-done; end() })
 	s.address = "http://" + ln.Addr().String()
@@ -77,7 +77,7 @@ func (s *screenServer) change(b *testing.B, change, person string) {
 		s.newFilms = append(s.newFilms, folder.ID)
 		_, err = s.db.AddFile(ctx, teleplay.Upload{Chat: 2, Source: message,
 			File: teleplay.File{User: owner, Folder: folder.ID, Message: message, Name: name + ".mkv", Kind: teleplay.Video, Duration: 6000}})
-		noError(b, errors.Join(err, s.db.Works().Regroup(ctx)))
+		noError(b, errors.Join(err, s.db.Regroup(ctx)))
 	case "move":
 		s.move(b, 0)
 	case otherMove:
@@ -97,7 +97,7 @@ func (s *screenServer) move(b *testing.B, film int) {
 		parent = []string{"Unshared", "Inbox"}[film]
 	}
 	noError(b, s.db.MoveFolders(b.Context(), s.Users["adult"], []int32{s.IDs[folder]}, s.IDs[parent]))
-	noError(b, s.db.Works().Regroup(b.Context()))
+	noError(b, s.db.Regroup(b.Context()))
 }
 
 // undoChanges gives the next screen the same files.
@@ -111,7 +111,7 @@ func (s *screenServer) undoChanges(b *testing.B) {
 			s.move(b, film)
 		}
 	}
-	noError(b, s.db.Works().Regroup(b.Context()))
+	noError(b, s.db.Regroup(b.Context()))
 }
 
 // screenClient has the logins of one person.

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -58,7 +59,7 @@ func TestShutdown(t *testing.T) {
 
 // pollNotifyingLibrary sends a value to polls for each query about a login code.
 type pollNotifyingLibrary struct {
-	api.Library
+	apiparts.Catalog
 	polls chan<- context.Context
 }
 
@@ -67,7 +68,7 @@ func (p pollNotifyingLibrary) Code(ctx context.Context, c teleplay.CodeClaim) (t
 	case p.polls <- ctx:
 	default:
 	}
-	return p.Library.Code(ctx, c)
+	return p.Catalog.Code(ctx, c)
 }
 
 // When the API shuts down, the stream of a file can still finish within Options.Grace.

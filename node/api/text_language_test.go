@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/valyala/fasthttp"
-
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
@@ -62,10 +60,5 @@ func TestTextLanguageOnAFollower(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.Login(srv.Ada).AccessToken
 	followerWith(srv, forwardDirectly).WantStatus(200, chooseLanguage(token, "ru"))
-	ofOlderLeader := followerWith(srv, func(n int, leader fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error {
-		req.SetRequestURI(strings.Replace(string(req.RequestURI()), "/language", "/unknown", 1))
-		return forwardDirectly(n, leader, req, resp)
-	})
-	ofOlderLeader.WantError(404, "not_found", chooseLanguage(token, "es"))
 	srv.WantFields(token, "/api/auth/me", "language", `"ru"`)
 }

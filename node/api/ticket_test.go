@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
@@ -24,7 +25,7 @@ import (
 // offlineLibrary is a library that cannot read files and users while offline is true. It can still
 // list the ended login sessions.
 type offlineLibrary struct {
-	api.Library
+	apiparts.Catalog
 	offline atomic.Bool
 }
 
@@ -32,14 +33,14 @@ func (l *offlineLibrary) File(ctx context.Context, user, id int32) (teleplay.Fil
 	if l.offline.Load() {
 		return teleplay.File{}, apitest.ErrOffline
 	}
-	return l.Library.File(ctx, user, id)
+	return l.Catalog.File(ctx, user, id)
 }
 
 func (l *offlineLibrary) User(ctx context.Context, id int32) (teleplay.User, error) {
 	if l.offline.Load() {
 		return teleplay.User{}, apitest.ErrOffline
 	}
-	return l.Library.User(ctx, id)
+	return l.Catalog.User(ctx, id)
 }
 
 // The format of the tickets for playing files must not change: players use tickets during an
@@ -64,7 +65,7 @@ func TestTicketFormat(t *testing.T) {
 func TestTicketPlaysWithoutCatalog(t *testing.T) {
 	library := &offlineLibrary{}
 	srv := newTestServer(t, sameMachine, func(o *apitest.Options) {
-		library.Library = o.Catalog
+		library.Catalog = o.Catalog
 		o.Catalog = library
 	})
 	token := srv.Login(srv.Ada).AccessToken

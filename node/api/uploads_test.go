@@ -1,7 +1,6 @@
 package api_test
 
 import (
-	"bytes"
 	"encoding/base64"
 	"fmt"
 	"net/http"
@@ -10,9 +9,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
-	"github.com/teleplay/teleplay/internal/testkit/check"
-	"github.com/teleplay/teleplay/node/api"
-	"github.com/teleplay/teleplay/upload"
 )
 
 const pieceType = "application/offset+octet-stream"
@@ -39,56 +35,6 @@ func uploadFile(srv *apitest.Server, token, name string, data []byte) int32 {
 		srv.WantStatus(200,
 			apitest.Call{Method: "GET", Path: "/api/files?search=" + url.QueryEscape(name) + "&max_size=" +
 				fmt.Sprint(len(data)) + "&min_size=" + fmt.Sprint(len(data)), Token: token})).Files[0].ID
-}
-
-// sequentialNode starts a node as other programs do, which have only the exported names.
-func sequentialNode(srv *apitest.Server) *apitest.Server {
-	r := &upload.Receiver{Channel: srv.Posts, Catalog: srv.DB, Added: func(teleplay.File) {}}
-	return srv.AnotherNode(func(o *apitest.Options) { o.Released = &api.Leader{Library: srv.DB, WriteUpload: r.Write} })
-}
-
-func TestSequentialUploadContinues(t *testing.T) {
-	srv := sequentialNode(newTestServer(t))
-	token, film := srv.Login(srv.Ada).AccessToken, apitest.FileBytes(1, 0, 1_600_000)
-	begin := beginUpload(token, `C:\Films\video.mp4`, int64(len(film)), ",fingerprint MTIz")
-	path := srv.WantStatus(201, begin).Header.Get("Location")
-	wantOffset := func(want, status int, c apitest.Call) {
-		t.Helper()
-		if got := srv.WantStatus(status, c).Header.Get("Upload-Offset"); got != fmt.Sprint(want) {
-			t.Fatalf("%s: the offset is %s, want %d", c.Method, got, want)
-		}
-	}
-	const part = teleplay.UploadPartSize
-	wantOffset(part, 204, piece(token, path, 0, film[:part+1000])) // only whole parts count
-	srv.WantError(409, "wrong_offset", piece(token, path, 0, film[:part]))
-	srv.WantError(422, "invalid", piece(token, path, part, film[part:part+1000]))
-
-	srv = sequentialNode(srv)
-	wantOffset(part, 200, apitest.Call{Method: "HEAD", Path: path, Token: token})
-	wantOffset(part, 201, begin)
-	if list := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/uploads", Token: token}).Bytes; !bytes.Contains(list,
-		[]byte(`"file_name":"video.mp4"`)) {
-		t.Errorf("the list of unfinished uploads is %s", list)
-	}
-	wantOffset(3*part, 204, piece(token, path, part, film[part:3*part]))
-	srv.WantError(422, "invalid", piece(token, path, 3*part, film[:part]))
-
-	clear(srv.Posts.Files) // Telegram loses the parts
-	srv.WantError(409, "wrong_offset", piece(token, path, 3*part, film[3*part:]))
-	wantOffset(0, 201, begin)
-	wantOffset(2*part, 204, piece(token, path, 0, film[:2*part]))
-	wantOffset(len(film), 204, piece(token, path, 2*part, film[2*part:]))
-	wantOffset(len(film), 201, begin)
-
-	list, err := srv.DB.Files(t.Context(), srv.Ada.ID, teleplay.FileQuery{})
-	check.OK(t, err)
-	if len(list.Files) != 1 || list.Files[0].Name != "video.mp4" || list.Files[0].Kind != teleplay.Video {
-		t.Fatalf("the library has %+v", list.Files)
-	}
-	if got := srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/stream/" + apitest.Itoa(list.Files[0].ID), Token: token}).Bytes; !bytes.Equal(got,
-		film) {
-		t.Error("the file has other bytes than were uploaded")
-	}
 }
 
 func TestUploadIsRefusedAtOnce(t *testing.T) {

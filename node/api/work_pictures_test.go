@@ -38,7 +38,7 @@ func TestLogoOfAWork(t *testing.T) {
 	srv := newTestServer(t)
 	token, id := srv.Login(srv.Ada).AccessToken, srv.WorkOf(srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000}))
 	r := details.Result{Pictures: []details.Picture{{Name: details.Logo, Origin: "test", JPEG: []byte("png")}}}
-	check.OK(t, srv.DB.Works().Details().Store(t.Context(), details.Task{Work: id}, r))
+	check.OK(t, srv.DB.WorkDetails.Store(t.Context(), details.Task{Work: id}, r))
 	url := apitest.Decode[struct {
 		URL string `json:"logo_url"`
 	}](t, srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/works/" + apitest.Itoa(id), Token: token})).URL

@@ -17,9 +17,9 @@ import (
 // walk returns the paths of all files below a folder, and checks that each of them leads to its file.
 func walk(t *testing.T, tc *catalogtest.Catalog, user int32, folder ...string) (files []string) {
 	t.Helper()
-	for _, e := range check.Must(tc.Paths().List(t.Context(), user, folder))(t)[1:] {
+	for _, e := range check.Must(tc.Paths.List(t.Context(), user, folder))(t)[1:] {
 		p := append(slices.Clone(folder), e.Name)
-		found := check.Must(tc.Paths().Find(t.Context(), user, p))(t)
+		found := check.Must(tc.Paths.Find(t.Context(), user, p))(t)
 		if check.Equal(t, found, e); e.Folder != nil {
 			files = append(files, walk(t, tc, user, p...)...)
 		} else {
@@ -33,7 +33,7 @@ func walk(t *testing.T, tc *catalogtest.Catalog, user int32, folder ...string) (
 // fileAt returns the id of the file at a path, or 0.
 func fileAt(t *testing.T, tc *catalogtest.Catalog, user int32, p string) int32 {
 	t.Helper()
-	e, err := tc.Paths().Find(t.Context(), user, strings.Split(p, "/"))
+	e, err := tc.Paths.Find(t.Context(), user, strings.Split(p, "/"))
 	if err != nil {
 		check.Error(t, err, teleplay.ErrNotFound, "")
 		return 0
@@ -69,7 +69,7 @@ func testPathsOfFamily(t *testing.T, tc *catalogtest.Catalog) {
 	}
 	check.Equal(t, fileAt(t, tc, tc.A, "open/PIPPI (1969).mkv"), f.IDs["Friend/Open/Pippi (1969).mkv"])
 	for _, p := range [][]string{{"open/PIPPI (1969).mkv"}, {""}} {
-		_, err := tc.Paths().Find(t.Context(), tc.A, p)
+		_, err := tc.Paths.Find(t.Context(), tc.A, p)
 		check.Error(t, err, teleplay.ErrNotFound, "")
 	}
 	tc.Share(t, tc.B, f.IDs["Friend/Open"])
@@ -90,7 +90,7 @@ func testPathsWithSameName(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, walk(t, tc, tc.A), []string{ofShare, ofOlder, fmt.Sprintf("Films/Été [id%d].mp4", first)})
 	check.Equal(t, fileAt(t, tc, tc.A, "Films/ÉTÉ.mp4"), first)
 	find := func() *teleplay.File {
-		return check.Must(tc.Paths().Find(ctx, tc.A, []string{"Films", "Été.mp4"}))(t).File
+		return check.Must(tc.Paths.Find(ctx, tc.A, []string{"Films", "Été.mp4"}))(t).File
 	}
 	if once, again := find(), find(); once != again {
 		t.Error("the second request for a path has asked the database again")
@@ -145,8 +145,8 @@ func BenchmarkPaths(b *testing.B) {
 			})
 		}
 		for _, name := range []string{"Film 7.mkv", "Film 7 [id7].mkv"} {
-			run(name, func() error { _, err := db.Paths().Find(b.Context(), user.ID, []string{"Films", name}); return err })
+			run(name, func() error { _, err := db.Paths.Find(b.Context(), user.ID, []string{"Films", name}); return err })
 		}
-		run("list", func() error { _, err := db.Paths().List(b.Context(), user.ID, []string{"Films"}); return err })
+		run("list", func() error { _, err := db.Paths.List(b.Context(), user.ID, []string{"Films"}); return err })
 	}
 }

@@ -207,7 +207,7 @@ func testSearchAfterManyChanges(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.MarkFiles(ctx, tc.A, ids, teleplay.Marks{Favorite: new(true), Watched: new(true)}))
 	check.OK(t, tc.SetThumb(ctx, ids[1], teleplay.Thumb{Bytes: []byte("x")}))
 	check.Equal(t, found(), 220)
-	check.Equal(t, len(browse.IndexEntries(tc.Parts().DB, tc.A)), 221)
+	check.Equal(t, len(browse.IndexEntries(tc.DB.DB, tc.A)), 221)
 	check.Must(tc.TrashFiles(ctx, tc.A, ids[:201], false))(t)
 	check.Equal(t, found(), 19)
 }

@@ -26,7 +26,7 @@ func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
 		for i := range 30 {
 			tc.NewFile(t, tc.B, fmt.Sprintf("Tide (%d).mkv", 1970+i), 0)
 		}
-		tc.Parts().ProcessMemory = 16_000 // enough for one film with extra caches, or for two without
+		tc.ProcessMemory = 16_000 // enough for one film with extra caches, or for two without
 		ctx, stop := context.WithCancel(t.Context())
 		done := make(chan error)
 		go func() { done <- tc.Run(ctx) }()
@@ -38,13 +38,13 @@ func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
 			tc.Clock.Advance(wait)
 			time.Sleep(wait) // on the simulated clock
 			synctest.Wait()
-			return [2]int{len(browse.IndexEntries(tc.Parts().DB, tc.A)), len(browse.IndexEntries(tc.Parts().DB, tc.B))}
+			return [2]int{len(browse.IndexEntries(tc.DB.DB, tc.A)), len(browse.IndexEntries(tc.DB.DB, tc.B))}
 		}
 		check.Equal(t, indexedAfter(0), [2]int{0, 0})
 		check.Equal(t, indexedAfter(10*time.Second), [2]int{1, 0})
 		check.Equal(t, tc.Found(t, tc.B, "1971"), "Tide (1971).mkv")
 		check.Equal(t, indexedAfter(5*time.Minute), [2]int{1, 30})
-		extra := func() *extraCache { return store.Cached[extraCache](tc.Parts().DB, tc.A) }
+		extra := func() *extraCache { return store.Cached[extraCache](tc.DB.DB, tc.A) }
 		extra().filled = true
 		check.Equal(t, indexedAfter(time.Hour), [2]int{1, 0})
 		check.Equal(t, extra().filled, true)
@@ -53,7 +53,7 @@ func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
 		tc.NewFile(t, tc.A, "Ran (1985).mkv", 0)
 		check.Equal(t, indexedAfter(10*time.Second), [2]int{1, 0})
 		catalogtest.Exec(t, tc.OpenRaw(t), "BEGIN;"+strings.Repeat(fmt.Sprintf("UPDATE files SET width = width + 1 WHERE id = %d;", small.ID), 200)+"COMMIT")
-		tc.Parts().SignalChange()
+		tc.SignalChange()
 		check.Equal(t, indexedAfter(10*time.Second), [2]int{2, 0})
 		check.Equal(t, indexedAfter(11*time.Minute), [2]int{2, 0})
 		check.Equal(t, extra().filled, false)

@@ -318,8 +318,8 @@ func testSearchForWorks(t *testing.T, tc *catalogtest.Catalog) {
 // loadSearchIndex loads a user's search index two names at a time, and calls between after each of its
 // transactions.
 func loadSearchIndex(ctx context.Context, d *catalog.DB, user int32, between func()) error {
-	return browse.LoadIndex(d.Parts().DB, user, 2, func(f func(*store.Tx) error) error {
+	return browse.LoadIndex(d.DB, user, 2, func(f func(*store.Tx) error) error {
 		defer between()
-		return d.Parts().Read(ctx, "load the search index", f)
+		return d.Read(ctx, "load the search index", f)
 	})
 }

@@ -6,7 +6,7 @@
 //
 //	func testNotes(t *testing.T, tc *catalogtest.Catalog) {
 //		film := tc.AddAt(t, tc.A, "Films/Tide (2001).mkv")
-//		check.OK(t, tc.Parts().Notes.Set(t.Context(), tc.A, film.ID, "Good"))
+//		check.OK(t, tc.Notes.Set(t.Context(), tc.A, film.ID, "Good"))
 //	}
 //
 // "go test -run /SQLite" leaves out PostgreSQL. A function belongs here only if the tests of several parts need it.

@@ -29,7 +29,7 @@ type Attached struct {
 
 func (tc *Catalog) AttachChannel(t *testing.T) Attached {
 	t.Helper()
-	part := tc.Parts().Channels
+	part := tc.Channels
 	return Attached{check.Must(part.Attach(t.Context(), tc.A, attach.Request{TelegramID: ForeignChannel}, "Films"))(t), part, t, tc}
 }
 

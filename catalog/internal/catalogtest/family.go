@@ -54,7 +54,7 @@ func NewFamily(t *testing.T, tc *Catalog) Family {
 	song := teleplay.Tags{Title: "Song", Artist: "Owls", Album: "Night Songs"}
 	check.OK(t, tc.SetTags(ctx, f.IDs["Home/Kids/Night Songs/night.mp3"], teleplay.FileTags{Song: song}))
 	for _, user := range []int32{tc.A, tc.B} {
-		for _, w := range check.Must(tc.WorkLists().List(ctx, user, works.Query{}))(t).Works {
+		for _, w := range check.Must(tc.WorkLists.List(ctx, user, works.Query{}))(t).Works {
 			f.WorkIDs[w.Title] = w.ID
 		}
 	}
@@ -68,8 +68,8 @@ func NewFamily(t *testing.T, tc *Catalog) Family {
 
 func (f Family) Rate(t *testing.T, title string, age *int) {
 	t.Helper()
-	if f.Works().Details().SetAge(t.Context(), f.A, f.WorkIDs[title], age) != nil {
-		check.OK(t, f.Works().Details().SetAge(t.Context(), f.B, f.WorkIDs[title], age))
+	if f.WorkDetails.SetAge(t.Context(), f.A, f.WorkIDs[title], age) != nil {
+		check.OK(t, f.WorkDetails.SetAge(t.Context(), f.B, f.WorkIDs[title], age))
 	}
 }
 

@@ -132,7 +132,7 @@ func (tc *Catalog) AddPaths(t *testing.T, user int32, paths ...string) map[strin
 		}
 		ids[p] = check.Must(tc.AddFile(t.Context(), u))(t).ID
 	}
-	check.OK(t, tc.Works().Regroup(t.Context()))
+	check.OK(t, tc.Regroup(t.Context()))
 	return ids
 }
 

@@ -87,11 +87,11 @@ func (n *Library) Add(paths ...string) {
 // Settle groups the library, and computes details until no work is due.
 func (n *Library) Settle() {
 	n.T.Helper()
-	service := lookup.New(lookup.Options{Catalog: n.Works().Lookups(), TMDB: "http://tmdb.test", TVmaze: "http://tvmaze.test", Transport: n.Fake})
+	service := lookup.New(lookup.Options{Catalog: n.Lookups, TMDB: "http://tmdb.test", TVmaze: "http://tvmaze.test", Transport: n.Fake})
 	read := func(_ context.Context, f teleplay.File) ([]byte, error) { return []byte(n.Texts[f.ID]), nil }
-	w := details.New(details.Options{Catalog: n.Works().Details(), Lookup: service, ReadFile: read})
+	w := details.New(details.Options{Catalog: n.WorkDetails, Lookup: service, ReadFile: read})
 	for range 100 {
-		check.OK(n.T, n.Works().Regroup(n.T.Context()))
+		check.OK(n.T, n.Regroup(n.T.Context()))
 		if worked, _, err := w.Step(n.T.Context()); !worked {
 			check.OK(n.T, err)
 			return
@@ -126,7 +126,7 @@ func (n *Library) Sees(want ...string) {
 func (n *Library) View(p string) works.View { return n.ViewOfWork(n.T, n.Added[p]) }
 
 func (n *Library) SetAge(p string, age *int) {
-	check.OK(n.T, n.Works().Details().SetAge(n.T.Context(), n.Added[p].User, n.View(p).ID, age))
+	check.OK(n.T, n.WorkDetails.SetAge(n.T.Context(), n.Added[p].User, n.View(p).ID, age))
 	n.Settle()
 }
 

@@ -36,7 +36,7 @@ func (tc *Catalog) AppSession(device string) teleplay.Session {
 
 func (tc *Catalog) AppLogin(t *testing.T, user, profile int32, device string) teleplay.Session {
 	t.Helper()
-	c := check.Must(tc.Apps().Approve(t.Context(), tc.AskedAppCode(t, user).ID, user, profile))(t)
+	c := check.Must(tc.Apps.Approve(t.Context(), tc.AskedAppCode(t, user).ID, user, profile))(t)
 	return check.Must(tc.SpendCode(t.Context(), c.ID, tc.AppSession(device)))(t)
 }
 
@@ -68,12 +68,12 @@ func (tc *Catalog) SampleSession() teleplay.Session {
 
 func (tc *Catalog) NewProfile(t *testing.T, user int32, maxAge *int, folders ...int32) int32 {
 	t.Helper()
-	return check.Must(tc.Profiles().Add(t.Context(), teleplay.Profile{User: user, Name: "Mia", Folders: folders, MaxAge: maxAge}))(t).ID
+	return check.Must(tc.Profiles.Add(t.Context(), teleplay.Profile{User: user, Name: "Mia", Folders: folders, MaxAge: maxAge}))(t).ID
 }
 
 func (tc *Catalog) ChangeProfile(t *testing.T, user, id int32, c teleplay.ProfileChange) teleplay.Profile {
 	t.Helper()
-	return check.Must(tc.Profiles().Change(t.Context(), user, id, c))(t)
+	return check.Must(tc.Profiles.Change(t.Context(), user, id, c))(t)
 }
 
 // SampleLink returns a new public link of a user to a file or folder, to be added to the catalog. Its

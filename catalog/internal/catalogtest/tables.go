@@ -55,20 +55,20 @@ func FillLibrary(t testing.TB, p Database, user int32, folders, from, to, order 
 }
 
 // DropCaches makes the catalog read everything from the tables again.
-func (tc *Catalog) DropCaches() { tc.Parts().DropCaches(math.MinInt64, nil) }
+func (tc *Catalog) DropCaches() { tc.DB.DropCaches(math.MinInt64, nil) }
 
 // RefreshKeys computes the keys of all files and folders again, for tests that have written rows
 // without keys.
 func RefreshKeys(ctx context.Context, d *catalog.DB) error {
-	if _, err := d.Parts().Writer.ExecContext(ctx, `UPDATE stored_keys SET version = 0`); err != nil {
+	if _, err := d.Writer.ExecContext(ctx, `UPDATE stored_keys SET version = 0`); err != nil {
 		return err
 	}
-	return d.Parts().RefreshKeys(ctx)
+	return d.RefreshKeys(ctx)
 }
 
 func (tc *Catalog) InTransaction(t *testing.T, f func(*store.Tx) error) {
 	t.Helper()
-	check.OK(t, tc.Parts().Write(t.Context(), "test", f))
+	check.OK(t, tc.Write(t.Context(), "test", f))
 }
 
 // AddMissingPlays adds the plays for rows that a test has written into watch_progress.
@@ -79,6 +79,6 @@ const AddMissingPlays = `INSERT INTO plays (id, user_id, origin_id, file_id, pos
 
 func (tc *Catalog) StoredNumber(t *testing.T, query string, args ...any) (n int32) {
 	t.Helper()
-	check.OK(t, tc.Parts().Reader.QueryRow(query, args...).Scan(&n))
+	check.OK(t, tc.Reader.QueryRow(query, args...).Scan(&n))
 	return n
 }

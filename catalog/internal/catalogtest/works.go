@@ -26,7 +26,7 @@ var LookupsOn = lookup.Settings{Enabled: true, Key: lookuptest.Key, Language: "e
 func LookUp(t *testing.T, db *catalog.DB, fake *lookuptest.Fake) {
 	t.Helper()
 	for range 100 {
-		check.OK(t, db.Works().Regroup(t.Context()))
+		check.OK(t, db.Regroup(t.Context()))
 		if !LookUpNext(t, db, fake) {
 			return
 		}
@@ -38,9 +38,9 @@ func LookUp(t *testing.T, db *catalog.DB, fake *lookuptest.Fake) {
 func LookUpNext(t *testing.T, db *catalog.DB, fake *lookuptest.Fake) (worked bool) {
 	t.Helper()
 	service := lookup.New(lookup.Options{
-		Catalog: db.Works().Lookups(), TMDB: "http://tmdb.test", TVmaze: "http://tvmaze.test", Transport: fake, Timeout: time.Hour,
+		Catalog: db.Lookups, TMDB: "http://tmdb.test", TVmaze: "http://tvmaze.test", Transport: fake, Timeout: time.Hour,
 	})
-	worked, _, err := details.New(details.Options{Catalog: db.Works().Details(), Lookup: service}).Step(t.Context())
+	worked, _, err := details.New(details.Options{Catalog: db.WorkDetails, Lookup: service}).Step(t.Context())
 	check.OK(t, err)
 	return worked
 }
@@ -60,20 +60,20 @@ func (tc *Catalog) Correct(t *testing.T, c works.Correction, files ...teleplay.F
 	for _, f := range files {
 		c.Files = append(c.Files, f.ID)
 	}
-	return check.Must(tc.Works().Correct(t.Context(), tc.A, c))(t)
+	return check.Must(tc.DB.Correct(t.Context(), tc.A, c))(t)
 }
 
 // EpisodeNumber returns 100 × the season plus the episode of a file.
 func (tc *Catalog) EpisodeNumber(t *testing.T, f teleplay.File) int32 {
 	t.Helper()
-	tc.Works().CatchUp(t.Context())
+	tc.CatchUp(t.Context())
 	return tc.StoredNumber(t, `SELECT 100 * season + episode_number FROM files WHERE id = $1`, f.ID)
 }
 
 // Describe groups the library, and runs the worker until no work is due. Files that are not in texts are pictures.
 func (tc *Catalog) Describe(t *testing.T, texts map[string]string) {
 	t.Helper()
-	w := details.New(details.Options{Catalog: tc.Works().Details(), ReadFile: func(_ context.Context, f teleplay.File) ([]byte, error) {
+	w := details.New(details.Options{Catalog: tc.WorkDetails, ReadFile: func(_ context.Context, f teleplay.File) ([]byte, error) {
 		if filepath.Ext(f.Name) == ".nfo" {
 			return []byte(texts[f.Name]), nil
 		}
@@ -82,7 +82,7 @@ func (tc *Catalog) Describe(t *testing.T, texts map[string]string) {
 		return b.Bytes(), err
 	}})
 	for range 50 {
-		check.OK(t, tc.Works().Regroup(t.Context()))
+		check.OK(t, tc.Regroup(t.Context()))
 		worked, _, err := w.Step(t.Context())
 		check.OK(t, err)
 		if !worked {
@@ -94,15 +94,15 @@ func (tc *Catalog) Describe(t *testing.T, texts map[string]string) {
 
 func (tc *Catalog) ViewOfWork(t *testing.T, f teleplay.File) works.View {
 	t.Helper()
-	check.OK(t, tc.Works().Regroup(t.Context()))
-	return check.Must(tc.WorkLists().View(t.Context(), f.User, check.Must(tc.File(t.Context(), f.User, f.ID))(t).Work.ID))(t)
+	check.OK(t, tc.Regroup(t.Context()))
+	return check.Must(tc.WorkLists.View(t.Context(), f.User, check.Must(tc.File(t.Context(), f.User, f.ID))(t).Work.ID))(t)
 }
 
 // ListedWorks returns the titles on all pages of a list of works.
 func (tc *Catalog) ListedWorks(t *testing.T, user int32, q works.Query) (titles []string) {
 	t.Helper()
 	for {
-		page := check.Must(tc.WorkLists().List(t.Context(), user, q))(t)
+		page := check.Must(tc.WorkLists.List(t.Context(), user, q))(t)
 		for _, w := range page.Works {
 			titles = append(titles, w.Title)
 		}
@@ -119,7 +119,7 @@ func (tc *Catalog) WorkOfFile(t *testing.T, user, file int32) works.View {
 	if f.Work == nil {
 		t.Fatalf("%s belongs to no work", f.Name)
 	}
-	return check.Must(tc.WorkLists().View(t.Context(), user, f.Work.ID))(t)
+	return check.Must(tc.WorkLists.View(t.Context(), user, f.Work.ID))(t)
 }
 
 // WatchUntil saves a position in a file of two hours, in seconds.
@@ -132,8 +132,8 @@ func (tc *Catalog) WatchUntil(t *testing.T, user, file int32, position float64) 
 // StoredWorks describes the user's works that have files outside the trash, with the roles of these files.
 func (tc *Catalog) StoredWorks(t *testing.T, user int32) map[string]string {
 	t.Helper()
-	tc.Works().CatchUp(t.Context())
-	rows := check.Must(tc.Parts().Reader.Query(`SELECT w.id, w.kind, w.title, w.year, f.role FROM works w JOIN files f ON f.work_id = w.id
+	tc.CatchUp(t.Context())
+	rows := check.Must(tc.Reader.Query(`SELECT w.id, w.kind, w.title, w.year, f.role FROM works w JOIN files f ON f.work_id = w.id
 		WHERE w.user_id = $1 AND f.deleted_at IS NULL ORDER BY f.role`, user))(t)
 	defer rows.Close()
 	all, ids := map[string]string{}, map[string]int{}
@@ -154,6 +154,6 @@ func (tc *Catalog) StoredWorks(t *testing.T, user int32) map[string]string {
 // WorkID returns the id of a file's work, or 0.
 func (tc *Catalog) WorkID(t *testing.T, f teleplay.File) int32 {
 	t.Helper()
-	tc.Works().CatchUp(t.Context())
+	tc.CatchUp(t.Context())
 	return tc.StoredNumber(t, `SELECT coalesce(work_id, 0) FROM files WHERE id = $1`, f.ID)
 }

@@ -32,14 +32,14 @@ func testAttachedBesideStored(t *testing.T, tc *catalogtest.Catalog) {
 	stored := tc.NewFile(t, tc.A, "film.mkv", 0)
 	check.Equal(t, stored.Message, attached.Address.Message)
 	check.Equal(t, len(check.Must(tc.Duplicates(ctx, tc.A, 1, 9))(t)), 0)
-	checks := tc.Parts().PostChecks
+	checks := tc.PostChecks
 	check.Equal(t, check.Must(checks.PostsFrom(ctx, 1, 9))(t), []int32{502})
 	check.Equal(t, check.Must(checks.Addresses(ctx, []int32{502, attached.Message}))(t), map[int32]posts.Address{attached.Message: attached.Address})
 	check.Must(tc.ComparePosts(ctx, 1, 999, nil))(t)
 	check.Equal(t, check.Must(tc.File(ctx, tc.A, attached.ID))(t).Missing.IsZero(), true)
 
 	check.OK(t, tc.MarkMissing(ctx, []int32{502, attached.Message}, []teleplay.Post{postWith(502, 9)}))
-	_, lastCopies, err := tc.Parts().Keeps.Gone(ctx)
+	_, lastCopies, err := tc.Keeps.Gone(ctx)
 	check.OK(t, err)
 	check.Equal(t, lastCopies[0].Posts(), attached.Posts())
 
@@ -65,11 +65,11 @@ func testAttachedPieces(t *testing.T, tc *catalogtest.Catalog) {
 	piece := add("Film.mkv.001", first)
 	add("Film.mkv.002", foreign)
 	tc.NewFile(t, tc.A, "Film.mkv.002", 0)
-	check.Equal(t, len(check.Must(tc.Parts().SegmentSets.Of(ctx, tc.A, piece.ID))(t).Files), 1)
+	check.Equal(t, len(check.Must(tc.SegmentSets.Of(ctx, tc.A, piece.ID))(t).Files), 1)
 
 	joined := add("Film.mkv.002", last)
 	check.Equal(t, joined.Segments, []teleplay.Segment{first, last})
-	for i, piece := range check.Must(tc.Parts().SegmentSets.Separate(ctx, tc.A, joined.ID))(t) {
+	for i, piece := range check.Must(tc.SegmentSets.Separate(ctx, tc.A, joined.ID))(t) {
 		check.Equal(t, check.Must(tc.File(ctx, tc.A, piece.ID))(t).Posts(), joined.Segments[i:i+1])
 		check.OK(t, tc.PurgeFile(ctx, tc.A, piece.ID))
 	}
@@ -81,7 +81,7 @@ func testAttachedPieces(t *testing.T, tc *catalogtest.Catalog) {
 func TestUnopenedFiles(t *testing.T) { catalogtest.Run(t, testUnopenedFiles) }
 
 func testUnopenedFiles(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, unopened, videos := t.Context(), tc.Parts().Unopened, []teleplay.FileKind{teleplay.Video}
+	ctx, unopened, videos := t.Context(), tc.Unopened, []teleplay.FileKind{teleplay.Video}
 	jobsIn := func(queue tasks.Tasks) (jobs string) {
 		for _, job := range []string{"contents", "frame", "thumbnail"} {
 			f, _, _, err := queue.NextTask(ctx, job, true)
@@ -94,26 +94,26 @@ func testUnopenedFiles(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.RegisterJob(ctx, "contents", 1, videos))
 	f := tc.FileOfPosts(t, "film.mkv", tc.NumberedPost(t, catalogtest.ForeignChannel, 1, 9))
 	check.OK(t, tc.RegisterJob(ctx, "frame", 1, videos))
-	check.OK(t, tc.Parts().Frames.RepeatFailed(ctx, "frame", 1))
+	check.OK(t, tc.Frames.RepeatFailed(ctx, "frame", 1))
 	check.Equal(t, len(check.Must(unopened.ThumbsDue(ctx, []int64{catalogtest.ForeignChannel}, 9))(t)), 0)
 	due := check.Must(unopened.ThumbsDue(ctx, nil, 9))(t)
 	check.OK(t, unopened.SetThumbs(ctx, due, [][]byte{[]byte("jpeg")}))
 	check.Equal(t, string(check.Must(tc.Thumb(ctx, tc.A, f.ID))(t).Bytes), "jpeg")
-	check.Equal(t, jobsIn(tc.Parts().Tasks), "")
+	check.Equal(t, jobsIn(tc.Tasks), "")
 
 	path := filepath.Join(t.TempDir(), "copy")
 	check.OK(t, tc.WriteCopy(ctx, path, teleplay.CopyInfo{}))
 	restored, _ := tc.RestoreCopy(t, path)
-	check.Equal(t, jobsIn(restored.Parts().Tasks), "")
-	check.Equal(t, check.Must(restored.Parts().Unopened.ThumbsDue(ctx, nil, 9))(t), due)
+	check.Equal(t, jobsIn(restored.Tasks), "")
+	check.Equal(t, check.Must(restored.Unopened.ThumbsDue(ctx, nil, 9))(t), due)
 	check.Equal(t, check.Must(restored.File(ctx, tc.A, f.ID))(t).Posts(), f.Posts())
 
 	check.OK(t, unopened.Open(ctx, f))
-	check.Equal(t, jobsIn(tc.Parts().Tasks), "contents;frame;")
+	check.Equal(t, jobsIn(tc.Tasks), "contents;frame;")
 	check.OK(t, unopened.SetThumbs(ctx, due, [][]byte{[]byte("too late")}))
 	check.Equal(t, string(check.Must(tc.Thumb(ctx, tc.A, f.ID))(t).Bytes), "jpeg")
-	check.OK(t, restored.Parts().Unopened.Open(ctx, f))
-	check.Equal(t, jobsIn(restored.Parts().Tasks), "thumbnail;")
+	check.OK(t, restored.Unopened.Open(ctx, f))
+	check.Equal(t, jobsIn(restored.Tasks), "thumbnail;")
 }
 
 // A rebuild takes three posts for a person's. One is purged, and one turns out to be the bot's.
@@ -151,6 +151,6 @@ func testUploadIgnoresAttachedFile(t *testing.T, tc *catalogtest.Catalog) {
 	tc.FileOfPosts(t, "attached.mkv", tc.NumberedPost(t, catalogtest.ForeignChannel, 1, 9))
 	stored := tc.NewFile(t, tc.A, "stored.mkv", 0)
 	originals := []sources.File{{Source: "attached.mkv", Size: stored.Size}, {Source: "stored.mkv", Size: stored.Size}}
-	results := check.Must(tc.Parts().Sources.Check(t.Context(), tc.A, 0, originals, false))(t)
+	results := check.Must(tc.Sources.Check(t.Context(), tc.A, 0, originals, false))(t)
 	check.Equal(t, []int32{results[0].File, results[1].File}, []int32{0, stored.ID})
 }

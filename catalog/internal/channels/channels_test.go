@@ -77,7 +77,7 @@ func TestReplacedPosts(t *testing.T) { catalogtest.Run(t, testReplacedPosts) }
 func testReplacedPosts(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, c := t.Context(), tc.AttachChannel(t)
 	atPath := func() teleplay.File {
-		return *check.Must(tc.Parts().Paths.Find(ctx, tc.A, []string{"Films", "a.mkv"}))(t).File
+		return *check.Must(tc.Paths.Find(ctx, tc.A, []string{"Films", "a.mkv"}))(t).File
 	}
 	c.Post(catalogtest.ChannelPost(1, "a.mkv", 5), catalogtest.ChannelPost(2, "a.mkv", 5), catalogtest.ChannelPost(3, "a.mkv", 5))
 	first := atPath()
@@ -87,7 +87,7 @@ func testReplacedPosts(t *testing.T, tc *catalogtest.Catalog) {
 	second := check.Must(tc.File(ctx, tc.A, atPath().ID))(t)
 	check.Equal(t, []any{second.ID, second.Size, second.ThumbETag}, []any{first.ID, int64(6), ""})
 	check.Equal(t, second.Message != first.Message && second.Date.After(first.Date), true)
-	check.Equal(t, len(check.Must(tc.Parts().Unopened.ThumbsDue(ctx, nil, 9))(t)), 3)
+	check.Equal(t, len(check.Must(tc.Unopened.ThumbsDue(ctx, nil, 9))(t)), 3)
 
 	check.OK(t, tc.TrashFile(ctx, tc.A, first.ID))
 	c.Post(catalogtest.ChannelPost(1, "a.mp3", 5))
@@ -116,7 +116,7 @@ func testPiecesInChannel(t *testing.T, tc *catalogtest.Catalog) {
 	got := c.Want("a.mkv")[0]
 	check.Equal(t, []any{got.ID, got.Size, got.Kind, got.Missing.IsZero()}, []any{joined.ID, int64(24000), teleplay.Video, false})
 
-	check.Must(tc.Parts().SegmentSets.Separate(t.Context(), tc.A, joined.ID))(t)
+	check.Must(tc.SegmentSets.Separate(t.Context(), tc.A, joined.ID))(t)
 	c.Post(pieces...)
 	c.Want("a.mkv.001", "a.mkv.002", "a.mkv.003")
 	c.Detach()
@@ -215,7 +215,7 @@ func testChannelPosition(t *testing.T, tc *catalogtest.Catalog) {
 	saved, file := c.Followed(), c.Want("a")[0]
 	check.Equal(t, []any{saved.State, saved.Scanned, saved.PTS}, []any{attach.Scanning, int32(200), int32(900)})
 	check.Error(t, c.Part.Available(ctx, file), teleplay.ErrUnavailable, "channel_unavailable")
-	check.Equal(t, len(check.Must(tc.Parts().Unopened.ThumbsDue(ctx, nil, 9))(t)), 0)
+	check.Equal(t, len(check.Must(tc.Unopened.ThumbsDue(ctx, nil, 9))(t)), 0)
 	check.OK(t, tc.PurgeFile(ctx, tc.A, file.ID))
 	flood := attach.FloodWait{End: tc.Clock.Now(), ForPosts: true}
 	check.OK(t, c.Part.SetFloodWait(ctx, flood))
@@ -234,7 +234,7 @@ func testChannelPosition(t *testing.T, tc *catalogtest.Catalog) {
 func TestChannelCandidates(t *testing.T) { catalogtest.Run(t, testChannelCandidates) }
 
 func testChannelCandidates(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, part := t.Context(), tc.Parts().Channels
+	ctx, part := t.Context(), tc.Channels
 	for i := range int64(260) {
 		person := 5000 + i
 		if i < 55 {

@@ -26,18 +26,18 @@ func wantPictures(n *catalogtest.Library, want ...string) {
 		}
 		for _, photos := range []bool{true, false} { // as Jellyfin's apps ask
 			from := items.Source{Folder: new(int32), Recursive: true, Photos: photos}
-			page := check.Must(n.Parts().WorkLists.Items(n.T.Context(), user, from, items.Query{Types: items.Photo, Limit: 10}))(n.T)
+			page := check.Must(n.WorkLists.Items(n.T.Context(), user, from, items.Query{Types: items.Photo, Limit: 10}))(n.T)
 			check.Equal(n.T, len(page.Entries), len(want))
 		}
 	}
 }
 
 func onlyChannel(n *catalogtest.Library) attach.Channel {
-	return check.Must(n.Parts().Channels.List(n.T.Context(), n.A))(n.T)[0]
+	return check.Must(n.Channels.List(n.T.Context(), n.A))(n.T)[0]
 }
 
 func setContent(n *catalogtest.Library, content attach.Content) {
-	check.OK(n.T, n.Parts().Channels.SetContent(n.T.Context(), n.A, onlyChannel(n).ID, content))
+	check.OK(n.T, n.Channels.SetContent(n.T.Context(), n.A, onlyChannel(n).ID, content))
 }
 
 func TestAdvertsStayInTheirFolder(t *testing.T) {
@@ -56,7 +56,7 @@ func testAdvertsStay(n *catalogtest.Library) {
 	n.RestoreItself(n.T)
 	wantPictures(n)
 
-	check.Error(n.T, n.Parts().Channels.SetContent(ctx, n.B, c.ID, attach.Photos), teleplay.ErrNotFound, "")
+	check.Error(n.T, n.Channels.SetContent(ctx, n.B, c.ID, attach.Photos), teleplay.ErrNotFound, "")
 	rev := n.RevOf(n.T, n.A)
 	setContent(n, attach.Photos)
 	check.Equal(n.T, n.RevOf(n.T, n.A), rev+1)

@@ -23,12 +23,12 @@ func channelOfChild(n *catalogtest.Library) (post func(...attach.Post)) {
 	c := n.AttachChannel(n.T)
 	check.Must(n.ChangeFolder(n.T.Context(), n.A, c.Folder, teleplay.FolderChange{Parent: new(n.FolderAt(n.A, "Kids"))}))(n.T)
 	return func(posts ...attach.Post) {
-		c.Part = n.Parts().Channels // a restore opens another catalog
+		c.Part = n.Channels // a restore opens another catalog
 		c.Post(posts...)
 		for _, f := range check.Must(n.Files(n.T.Context(), n.A, teleplay.FileQuery{PerPage: 100}))(n.T).Files {
 			n.Added[f.Name] = f
 		}
-		n.Works().CatchUp(n.T.Context())
+		n.CatchUp(n.T.Context())
 	}
 }
 
@@ -45,7 +45,7 @@ func testPostedAgeHides(n *catalogtest.Library) {
 	n.SetAge(film, new(6))
 	post(describedPost(1, film, "A ferry is late.", "18+"))
 	n.Sees(film, version)
-	check.OK(n.T, n.Works().Details().SetAge(n.T.Context(), n.A, n.WorkID(n.T, n.Added[film]), nil))
+	check.OK(n.T, n.WorkDetails.SetAge(n.T.Context(), n.A, n.WorkID(n.T, n.Added[film]), nil))
 	n.SeesNow()
 
 	n.RestoreItself(n.T)
@@ -62,8 +62,8 @@ func TestPostedAgeAdmitsNothing(t *testing.T) {
 
 func testPostedAgeAdmitsNothing(n *catalogtest.Library) {
 	n.Fake.TMDB = []lookuptest.Entry{{ID: 1, Title: "Fog", Year: 2005, Ratings: map[string]string{"US": "R"}}}
-	check.OK(n.T, n.Works().Lookups().SetSettings(n.T.Context(), catalogtest.LookupsOn))
-	check.OK(n.T, n.Works().Lookups().SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Kids")}}))
+	check.OK(n.T, n.Lookups.SetSettings(n.T.Context(), catalogtest.LookupsOn))
+	check.OK(n.T, n.Lookups.SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Kids")}}))
 	post := channelOfChild(n)
 	post(describedPost(1, "Fog (2005).mkv", "", "0+"), describedPost(2, "Up (2009).mkv", "", "0+"))
 	post(describedPost(3, "Fog (2005) 720p.mkv", ""))
@@ -100,7 +100,7 @@ func testSongsFollowTheirPosts(n *catalogtest.Library) {
 	}
 	played := n.Added[names[0]].ID
 	check.OK(n.T, n.SetTags(n.T.Context(), played, teleplay.FileTags{Song: teleplay.Tags{Album: "North", Track: 1}}))
-	n.Works().CatchUp(n.T.Context())
+	n.CatchUp(n.T.Context())
 	check.Equal(n.T, n.NextName(n.T, played), names[1])
 	check.Equal(n.T, n.NextName(n.T, n.Added[names[2]].ID), names[3])
 }

@@ -54,7 +54,7 @@ func testEditOfKeptFile(t *testing.T, tc *catalogtest.Catalog) {
 	for _, before := range []func(){
 		func() {},
 		func() { c.Post(catalogtest.ChannelPost(1, "Tax.pdf", 8)) },
-		func() { tc.RestoreItself(t); c.Part = tc.Parts().Channels },
+		func() { tc.RestoreItself(t); c.Part = tc.Channels },
 		func() { c.Detach(); c = tc.AttachChannel(t) },
 	} {
 		before()
@@ -297,7 +297,7 @@ func testRestoreKeepsJoinedFilesWhole(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Keep(t, tc.A, athome.Target{File: f.ID})
 	present := tc.RestoredCopy(t)
 	for _, restored := range backups {
-		check.Must(restored.Parts().CarryOver(ctx, present.Parts(), time.Time{}, map[posts.Key]bool{}))(t)
+		check.Must(restored.CarryOver(ctx, present, time.Time{}, map[posts.Key]bool{}))(t)
 		files := check.Must(restored.Files(ctx, tc.A, teleplay.FileQuery{}))(t).Files
 		check.Equal(t, []any{catalogtest.FileNames(files), files[0].Segments}, []any{[]string{"a.mkv"}, f.Segments})
 	}
@@ -317,7 +317,7 @@ func testRestoreMarksReplacedDocuments(t *testing.T, tc *catalogtest.Catalog) {
 	wantMissing := func(restored *catalog.DB, want map[string]bool, newestFirst ...*catalog.DB) {
 		t.Helper()
 		for _, other := range newestFirst {
-			check.Must(restored.Parts().CarryOver(ctx, other.Parts(), time.Time{}, map[posts.Key]bool{}))(t)
+			check.Must(restored.CarryOver(ctx, other, time.Time{}, map[posts.Key]bool{}))(t)
 		}
 		missing := map[string]bool{}
 		for _, f := range check.Must(restored.Files(ctx, tc.A, teleplay.FileQuery{}))(t).Files {
@@ -328,7 +328,7 @@ func testRestoreMarksReplacedDocuments(t *testing.T, tc *catalogtest.Catalog) {
 	c.Post(catalogtest.ChannelPost(1, "Second.mkv", 6))
 	keep := tc.Keep(t, tc.A, athome.Target{File: c.Want("Second.mkv")[0].ID})
 	withSecond := tc.RestoredCopy(t)
-	check.OK(t, tc.Keeps().Remove(ctx, tc.A, keep.ID, false))
+	check.OK(t, tc.Keeps.Remove(ctx, tc.A, keep.ID, false))
 	c.Post(catalogtest.ChannelPost(1, "Third.mkv", 7))
 	tc.Keep(t, tc.A, athome.Target{File: c.Want("Third.mkv")[0].ID})
 	wantMissing(backups[0], map[string]bool{"First.mkv": true, "Second.mkv": true, "Third.mkv": false}, tc.RestoredCopy(t), withSecond)
@@ -354,14 +354,14 @@ func testEditedFileStaysHidden(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, seen(tc.DB), 0)
 
 	c.MoveToStorage(c.Want("Not for children.mkv")[0], 9)
-	check.OK(t, restored.Parts().Write(ctx, "recover the new post", func(t *store.Tx) error {
+	check.OK(t, restored.Write(ctx, "recover the new post", func(t *store.Tx) error {
 		back := teleplay.File{ID: f.ID + 1, User: tc.A, Folder: kids, Message: 9, Document: 6, Size: 6, Name: "Gore.mkv", Kind: teleplay.Video}
 		back.Date, back.Created, back.Updated = t.Now, t.Now, t.Now
 		_, err := t.InsertFile(back, teleplay.Upload{Document: 6})
 		return err
 	}))
 	check.Equal(t, seen(restored), 2)
-	check.Must(restored.Parts().CarryOver(ctx, tc.RestoredCopy(t).Parts(), time.Time{}, map[posts.Key]bool{}))(t)
+	check.Must(restored.CarryOver(ctx, tc.RestoredCopy(t), time.Time{}, map[posts.Key]bool{}))(t)
 	_, err := restored.File(ctx, child, f.ID+1)
 	check.Error(t, err, teleplay.ErrNotFound, "")
 }

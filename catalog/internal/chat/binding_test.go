@@ -22,9 +22,9 @@ func testBind(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	check.OK(t, tc.Bind(ctx, oldBot, ownChannel-2, nil))
 	secret := check.Must(tc.BackupState(ctx))(t).Secret
-	id, err := tc.DB.Parts().LibraryID(ctx)
+	id, err := tc.DB.LibraryID(ctx)
 	defer func() {
-		if later, _ := tc.DB.Parts().LibraryID(ctx); id == "" || later != id {
+		if later, _ := tc.DB.LibraryID(ctx); id == "" || later != id {
 			t.Errorf("the library had the id %q (%v) and now has %q, want one that stays", id, err, later)
 		}
 	}()

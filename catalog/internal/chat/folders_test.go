@@ -13,7 +13,7 @@ import (
 // wantTarget sends a file of the user to the bot, and checks its owner and its folder.
 func wantTarget(t *testing.T, tc *catalogtest.Catalog, user, owner, folder int32, unavailable bool) teleplay.File {
 	t.Helper()
-	f, c := tc.NewFile(t, user, "sent.mp4", 0), check.Must(tc.BotFolders().Get(t.Context(), user))(t)
+	f, c := tc.NewFile(t, user, "sent.mp4", 0), check.Must(tc.BotFolders.Get(t.Context(), user))(t)
 	check.Equal(t, []any{f.User, f.Folder, c.ID, c.Unavailable}, []any{owner, folder, folder, unavailable})
 	check.Must(tc.File(t.Context(), user, f.ID))(t)
 	return f
@@ -22,7 +22,7 @@ func wantTarget(t *testing.T, tc *catalogtest.Catalog, user, owner, folder int32
 func TestOwnBotFolder(t *testing.T) { catalogtest.Run(t, testOwnBotFolder) }
 
 func testOwnBotFolder(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, choices := t.Context(), tc.BotFolders()
+	ctx, choices := t.Context(), tc.BotFolders
 	check.OK(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
 	check.Must(tc.BackupState(ctx))(t)
 	films := tc.NewFolder(t, tc.A, "Films", 0)
@@ -35,7 +35,7 @@ func testOwnBotFolder(t *testing.T, tc *catalogtest.Catalog) {
 	path := filepath.Join(t.TempDir(), "copy")
 	check.OK(t, tc.WriteCopy(ctx, path, teleplay.CopyInfo{Made: tc.Clock.Now()}))
 	restored, _ := tc.RestoreCopy(t, path)
-	check.Equal(t, check.Must(restored.BotFolders().Get(ctx, tc.A))(t), teleplay.BotFolder{ID: inner, Name: "New"})
+	check.Equal(t, check.Must(restored.BotFolders.Get(ctx, tc.A))(t), teleplay.BotFolder{ID: inner, Name: "New"})
 	check.Equal(t, check.Must(restored.AddFile(ctx, tc.NextUpload(tc.A, "later.mp4")))(t).Folder, inner)
 
 	check.OK(t, tc.TrashFolder(ctx, tc.A, films, nil))
@@ -56,7 +56,7 @@ func testOwnBotFolder(t *testing.T, tc *catalogtest.Catalog) {
 func TestSharedBotFolder(t *testing.T) { catalogtest.Run(t, testSharedBotFolder) }
 
 func testSharedBotFolder(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, choices := t.Context(), tc.BotFolders()
+	ctx, choices := t.Context(), tc.BotFolders
 	films := tc.NewFolder(t, tc.A, "Films", 0)
 	tc.NewFile(t, tc.A, "private.mp4", 0) // all files of this test have the document 9
 	tc.Share(t, tc.A, films, teleplay.Share{Member: tc.B})
@@ -90,10 +90,10 @@ func testSharedBotFolder(t *testing.T, tc *catalogtest.Catalog) {
 func TestPiecesInSharedBotFolder(t *testing.T) { catalogtest.Run(t, testPiecesInSharedBotFolder) }
 
 func testPiecesInSharedBotFolder(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, sets := t.Context(), tc.SegmentSets()
+	ctx, sets := t.Context(), tc.SegmentSets
 	films := tc.NewFolder(t, tc.B, "Films", 0)
 	tc.Share(t, tc.B, films, teleplay.Share{CanAdd: true})
-	check.OK(t, tc.BotFolders().Set(ctx, tc.A, films))
+	check.OK(t, tc.BotFolders.Set(ctx, tc.A, films))
 	check.Must(tc.AddFile(ctx, tc.SentPiece(1, "Dune.mkv.rclone_chunk.001", 9)))(t)
 	f := check.Must(tc.AddFile(ctx, tc.SentPiece(2, "Dune.mkv.rclone_chunk.002", 4)))(t)
 	check.Equal(t, []any{f.Name, f.User, f.Folder}, []any{"Dune.mkv", tc.B, films})
@@ -103,17 +103,17 @@ func testPiecesInSharedBotFolder(t *testing.T, tc *catalogtest.Catalog) {
 	piece := check.Must(tc.AddFile(ctx, tc.SentPiece(4, "Kite.mkv.002", 9)))(t)
 	check.Equal(t, check.Must(sets.Of(ctx, tc.B, piece.ID))(t).State, pieces.Unsure)
 	other := tc.NewUser(t, 1003)
-	check.OK(t, tc.BotFolders().Set(ctx, other, films))
+	check.OK(t, tc.BotFolders.Set(ctx, other, films))
 	_, err := sets.Join(ctx, other, piece.ID, 2)
 	check.Error(t, err, teleplay.ErrDenied, "")
 	f = check.Must(sets.Join(ctx, tc.A, piece.ID, 2))(t)
 	check.Equal(t, []any{f.Name, f.User, f.Folder}, []any{"Kite.mkv", tc.B, films})
 
 	burst := teleplay.Summary{Chat: 1001, First: 1, Last: 4}
-	check.Equal(t, catalogtest.FileNames(check.Must(tc.Summaries().Files(ctx, burst))(t)), []string{"Dune.mkv", "Kite.mkv"})
-	check.Equal(t, check.Must(tc.Summaries().Move(ctx, burst, 0))(t), 0)
+	check.Equal(t, catalogtest.FileNames(check.Must(tc.Summaries.Files(ctx, burst))(t)), []string{"Dune.mkv", "Kite.mkv"})
+	check.Equal(t, check.Must(tc.Summaries.Move(ctx, burst, 0))(t), 0)
 	tc.Share(t, tc.B, films)
-	check.Equal(t, len(check.Must(tc.Summaries().Files(ctx, burst))(t)), 0)
+	check.Equal(t, len(check.Must(tc.Summaries.Files(ctx, burst))(t)), 0)
 }
 
 func TestSharesOnAllow(t *testing.T) { catalogtest.Run(t, testSharesOnAllow) }

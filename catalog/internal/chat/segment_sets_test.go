@@ -28,7 +28,7 @@ func wantFiles(t *testing.T, tc *catalogtest.Catalog, want ...string) {
 func TestJoinPieces(t *testing.T) { catalogtest.Run(t, testJoinPieces) }
 
 func testJoinPieces(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, sets := t.Context(), tc.SegmentSets()
+	ctx, sets := t.Context(), tc.SegmentSets
 	check.OK(t, tc.RegisterJob(ctx, "films", 1, []teleplay.FileKind{teleplay.Video}))
 	third := check.Must(tc.AddFile(ctx, tc.SentPiece(1, "Größe.mkv.003", 4)))(t)
 	check.Must(tc.AddFile(ctx, tc.SentPiece(2, "Größe.mkv.001", 9)))(t)
@@ -93,7 +93,7 @@ func testSetsThatStayApart(t *testing.T, tc *catalogtest.Catalog) {
 		return check.Must(tc.AddFile(ctx, u))(t)
 	}
 	send("a.mkv.001", 9, func(u *teleplay.Upload) { u.Chat = 1002 })
-	check.Equal(t, len(check.Must(tc.SegmentSets().Of(ctx, tc.A, send("a.mkv.002", 4, nil).ID))(t).Files), 1)
+	check.Equal(t, len(check.Must(tc.SegmentSets.Of(ctx, tc.A, send("a.mkv.002", 4, nil).ID))(t).Files), 1)
 	send("b.mkv.001", 9, func(u *teleplay.Upload) { u.File.Folder = tc.NewFolder(t, tc.A, "Other", 0) })
 	send("b.mkv.002", 4, nil)
 	send("c.mkv.001", 9, nil)
@@ -117,7 +117,7 @@ func testLaterPieceExtendsFile(t *testing.T, tc *catalogtest.Catalog) {
 		return check.Must(tc.AddFile(ctx, tc.SentPiece(n, name, size)))(t)
 	}
 	send(1, "a.mkv.001", 9)
-	early := check.Must(tc.SegmentSets().Join(ctx, tc.A, send(2, "a.mkv.002", 9).ID, 2))(t)
+	early := check.Must(tc.SegmentSets.Join(ctx, tc.A, send(2, "a.mkv.002", 9).ID, 2))(t)
 	send(3, "a.mkv.004", 4)
 	wantFiles(t, tc, "a.mkv.001 1", "a.mkv.002 2", "a.mkv.004 3")
 	send(4, "a.mkv.003", 9)

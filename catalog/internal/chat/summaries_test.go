@@ -11,7 +11,7 @@ import (
 func TestSummaries(t *testing.T) { catalogtest.Run(t, testSummaries) }
 
 func testSummaries(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, s := t.Context(), tc.Summaries()
+	ctx, s := t.Context(), tc.Summaries
 	const chat = 1001
 	send := func(message int32) {
 		f := teleplay.File{User: tc.A, Message: message, Name: "a.txt", Kind: teleplay.Document}

@@ -63,7 +63,7 @@ func testKeptFilmOutlivesItsVersion(t *testing.T, tc *catalogtest.Catalog) {
 	tc.WantKept(t, largeFilm)
 	check.OK(t, tc.TrashFile(t.Context(), tc.A, kept.ID))
 	tc.WantKept(t, smallFilm)
-	_, err := tc.Keeps().Add(t.Context(), tc.A, filmOf(kept))
+	_, err := tc.Keeps.Add(t.Context(), tc.A, filmOf(kept))
 	check.Equal(t, errors.Is(err, teleplay.ErrNotFound), true)
 	check.OK(t, tc.PurgeFile(t.Context(), tc.A, kept.ID))
 	wantKeptAfterSweep(t, tc, smallFilm)
@@ -92,7 +92,7 @@ func TestKeptPartAwaitsItsReplacement(t *testing.T) {
 				surround(t, tc, f, tc.NewFile(t, tc.A, second, 0))
 				tc.Keep(t, tc.A, athome.Target{File: f.ID, OneVersion: oneVersion})
 				tc.WatchUntil(t, tc.A, tc.NewFile(t, tc.A, better, 0).ID, 600)
-				check.OK(t, tc.Keeps().RecordEpisodes(t.Context()))
+				check.OK(t, tc.Keeps.RecordEpisodes(t.Context()))
 				check.Equal(t, keptNames(t, tc), slices.Sorted(slices.Values([]string{better, first, second})))
 			})
 		})
@@ -100,7 +100,7 @@ func TestKeptPartAwaitsItsReplacement(t *testing.T) {
 }
 
 func keptNames(t *testing.T, tc *catalogtest.Catalog) []string {
-	return slices.Sorted(slices.Values(catalogtest.FileNames(check.Must(tc.Keeps().Files(t.Context()))(t))))
+	return slices.Sorted(slices.Values(catalogtest.FileNames(check.Must(tc.Keeps.Files(t.Context()))(t))))
 }
 
 func TestKeptPartsStayWhileTheyAreNotGrouped(t *testing.T) {
@@ -120,8 +120,8 @@ func TestKeepsOfMergedFilmsBecomeOne(t *testing.T) {
 		tc.Keep(t, tc.A, filmOf(misnamed))
 		tc.Keep(t, tc.A, filmOf(tc.NewFile(t, tc.A, largeFilm, 0)))
 		tc.RenameTo(t, misnamed, smallFilm)
-		check.OK(t, tc.Keeps().RecordEpisodes(t.Context()))
-		check.Equal(t, len(check.Must(tc.Keeps().List(t.Context(), tc.A, false))(t)), 1)
+		check.OK(t, tc.Keeps.RecordEpisodes(t.Context()))
+		check.Equal(t, len(check.Must(tc.Keeps.List(t.Context(), tc.A, false))(t)), 1)
 	})
 }
 
@@ -137,10 +137,10 @@ func TestKeptVersionIsThatOfTheProfile(t *testing.T) {
 					target = oneVersionOf(t, tc, f)
 				}
 				target.Watcher = tc.NewProfile(t, tc.A, nil)
-				check.OK(t, tc.Parts().Languages.Set(t.Context(), target.Watcher, playback.Languages{Audio: []string{"de"}}))
+				check.OK(t, tc.Languages.Set(t.Context(), target.Watcher, playback.Languages{Audio: []string{"de"}}))
 				tc.Keep(t, tc.A, target)
 				wantKeptAfterSweep(t, tc, german)
-				check.OK(t, tc.Profiles().Delete(t.Context(), tc.A, target.Watcher))
+				check.OK(t, tc.Profiles.Delete(t.Context(), tc.A, target.Watcher))
 				wantKeptAfterSweep(t, tc, english)
 			})
 		})

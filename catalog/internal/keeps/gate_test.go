@@ -34,7 +34,7 @@ func surround(t *testing.T, tc *catalogtest.Catalog, kept ...teleplay.File) *sur
 	for _, f := range kept {
 		s.copies[f.Message] = whereabouts.Kept
 	}
-	tc.Parts().Disks, tc.Parts().Telegram = s, s
+	tc.Disks, tc.Telegram = s, s
 	return s
 }
 
@@ -61,7 +61,7 @@ func (s *surroundings) Confirm(ctx context.Context, _ []int32) error {
 }
 
 func (s *surroundings) releases(f teleplay.File) bool {
-	return len(check.Must(s.tc.Parts().Keeps.Releasable(s.t.Context(), []posts.Key{f.Posts()[0].Key()}))(s.t)) > 0
+	return len(check.Must(s.tc.Keeps.Releasable(s.t.Context(), []posts.Key{f.Posts()[0].Key()}))(s.t)) > 0
 }
 
 // care returns the keeps of the user a afterwards, and the number of new notices.
@@ -69,9 +69,9 @@ func (s *surroundings) care() (keeps []athome.Keep, notices int) {
 	ctx := s.t.Context()
 	before := check.Must(s.tc.Jobs(ctx))(s.t).Replies
 	for range 2 { // the second call must find nothing to do
-		check.Must(s.tc.Parts().Keeps.CareForLastCopies(ctx))(s.t)
+		check.Must(s.tc.Keeps.CareForLastCopies(ctx))(s.t)
 	}
-	return check.Must(s.tc.Keeps().List(ctx, s.tc.A, false))(s.t), check.Must(s.tc.Jobs(ctx))(s.t).Replies - before
+	return check.Must(s.tc.Keeps.List(ctx, s.tc.A, false))(s.t), check.Must(s.tc.Jobs(ctx))(s.t).Replies - before
 }
 
 func setRefusal(c catalogtest.Attached, refusal attach.State) {
@@ -98,16 +98,16 @@ func testSideEffectsReleaseNoLastCopy(t *testing.T, tc *catalogtest.Catalog) {
 			profile := tc.NewProfile(t, tc.A, nil)
 			tc.Keep(t, tc.A, athome.Target{List: tc.ListOfWorks(t, profile, f), Watcher: profile})
 			lose()
-			check.OK(t, tc.Profiles().Delete(ctx, tc.A, profile))
+			check.OK(t, tc.Profiles.Delete(ctx, tc.A, profile))
 		},
 		"Removed List (2003).mkv": func(f teleplay.File, lose func()) {
 			list := tc.ListOfWorks(t, tc.A, f)
 			tc.Keep(t, tc.A, athome.Target{List: list, Watcher: tc.A})
 			lose()
-			check.OK(t, tc.Parts().Lists.Delete(ctx, tc.A, list))
+			check.OK(t, tc.Lists.Delete(ctx, tc.A, list))
 		},
 		"Stopped Without Warning (2004).mkv": func(f teleplay.File, _ func()) {
-			check.OK(t, tc.Keeps().Remove(ctx, tc.A, tc.Keep(t, tc.A, athome.Target{File: f.ID}).ID, false))
+			check.OK(t, tc.Keeps.Remove(ctx, tc.A, tc.Keep(t, tc.A, athome.Target{File: f.ID}).ID, false))
 		},
 	} {
 		f := tc.AddAt(t, tc.A, name)
@@ -121,7 +121,7 @@ func testSideEffectsReleaseNoLastCopy(t *testing.T, tc *catalogtest.Catalog) {
 		if released || len(keeps) != 1 || keeps[0].Target.File != f.ID || notices != 1 {
 			t.Fatalf("%s: released = %v, and the owner has %d notices and the keeps %v", name, released, notices, keeps)
 		}
-		check.OK(t, tc.Keeps().Remove(ctx, tc.A, keeps[0].ID, false))
+		check.OK(t, tc.Keeps.Remove(ctx, tc.A, keeps[0].ID, false))
 		keeps, _ = s.care()
 		check.Equal(t, []any{len(keeps), s.releases(f)}, []any{0, true})
 	}
@@ -138,7 +138,7 @@ func testLastCopiesOfALostChannel(t *testing.T, tc *catalogtest.Catalog) {
 	wantHeld := func(want ...teleplay.File) {
 		t.Helper()
 		_, notices := s.care()
-		held, _, err := tc.Parts().Keeps.Gone(ctx)
+		held, _, err := tc.Keeps.Gone(ctx)
 		check.Equal(t, []any{catalogtest.FileNames(held), notices, err}, []any{catalogtest.FileNames(want), 0, nil})
 	}
 	setRefusal(c, attach.NoAccess)
@@ -147,11 +147,11 @@ func testLastCopiesOfALostChannel(t *testing.T, tc *catalogtest.Catalog) {
 	wantHeld(files[0])
 	check.OK(t, c.Part.Available(ctx, files[0]))
 	check.Error(t, c.Part.Available(ctx, files[2]), teleplay.ErrUnavailable, "channel_unavailable")
-	check.Equal(t, check.Must(tc.Parts().Keeps.LastCopies(ctx, tc.A, c.Folder))(t).Bytes, int64(11))
-	check.Equal(t, check.Must(tc.Parts().Keeps.LastCopies(ctx, tc.B, 0))(t).Bytes, int64(0))
+	check.Equal(t, check.Must(tc.Keeps.LastCopies(ctx, tc.A, c.Folder))(t).Bytes, int64(11))
+	check.Equal(t, check.Must(tc.Keeps.LastCopies(ctx, tc.B, 0))(t).Bytes, int64(0))
 
 	check.Equal(t, s.releases(files[1]), false)
-	check.OK(t, tc.Keeps().Remove(ctx, tc.A, keep.ID, false))
+	check.OK(t, tc.Keeps.Remove(ctx, tc.A, keep.ID, false))
 	check.Equal(t, s.releases(files[1]), true)
 	setRefusal(c, "")
 	wantHeld()
@@ -159,7 +159,7 @@ func testLastCopiesOfALostChannel(t *testing.T, tc *catalogtest.Catalog) {
 
 	setRefusal(c, attach.NoAccess) // the release counted only for the first loss
 	check.OK(t, tc.TrashFile(ctx, tc.A, files[1].ID))
-	check.Equal(t, check.Must(tc.Parts().Keeps.LastCopies(ctx, tc.A, 0))(t).InTrash, []int32{files[1].ID})
+	check.Equal(t, check.Must(tc.Keeps.LastCopies(ctx, tc.A, 0))(t).InTrash, []int32{files[1].ID})
 	check.Equal(t, s.releases(files[1]), false)
 	check.OK(t, tc.PurgeFile(ctx, tc.A, files[1].ID))
 	check.Equal(t, s.releases(files[1]), true)
@@ -184,7 +184,7 @@ func testDetachLeavesLastCopies(t *testing.T, tc *catalogtest.Catalog) {
 	c.Detach()
 	check.Equal(t, c.Want("deleted")[0].ID, files[0].ID)
 	check.Equal(t, catalogtest.FileNames(check.Must(tc.Files(ctx, tc.B, teleplay.FileQuery{}))(t).Files), []string{"given away"})
-	check.Equal(t, check.Must(tc.Parts().Keeps.LastCopies(ctx, tc.B, gifts))(t).Bytes, int64(6))
+	check.Equal(t, check.Must(tc.Keeps.LastCopies(ctx, tc.B, gifts))(t).Bytes, int64(6))
 	keeps, notices := s.care()
 	check.Equal(t, []any{len(keeps), notices, s.releases(files[0]), s.releases(files[1]), s.releases(files[3])}, []any{1, 2, false, false, true})
 	check.Must(tc.RestoredCopy(t).File(ctx, tc.A, files[0].ID))(t)
@@ -215,12 +215,12 @@ func testProtectionOutlivesItsChannel(t *testing.T, tc *catalogtest.Catalog) {
 	c.Post(catalogtest.ChannelPost(1, "kept", 5))
 	f := c.Want("kept")[0]
 	surround(t, tc, f)
-	check.OK(t, tc.Parts().Moves.Ask(ctx, f.ID))
+	check.OK(t, tc.Moves.Ask(ctx, f.ID))
 	for _, event := range []func(){func() { setRefusal(c, attach.Protected) }, func() { setRefusal(c, attach.NoAccess) }, c.Detach} {
 		event()
 		check.Error(t, c.Part.Available(ctx, f), teleplay.ErrUnavailable, "channel_unavailable")
-		check.Equal(t, check.Must(tc.Parts().Keeps.LastCopies(ctx, tc.A, 0))(t).Bytes, int64(0))
-		check.Equal(t, check.Must(tc.Parts().Moves.Files(ctx, []int32{f.ID}))(t)[0].Channel.ForbidsSaving, true)
+		check.Equal(t, check.Must(tc.Keeps.LastCopies(ctx, tc.A, 0))(t).Bytes, int64(0))
+		check.Equal(t, check.Must(tc.Moves.Files(ctx, []int32{f.ID}))(t)[0].Channel.ForbidsSaving, true)
 	}
 }
 
@@ -247,8 +247,8 @@ func testVersionsThatPlay(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Keep(t, tc.A, athome.Target{List: list, Watcher: tc.A})
 	want := func(plays teleplay.File, kept ...teleplay.File) {
 		t.Helper()
-		check.Equal(t, catalogtest.FileNames(check.Must(tc.Parts().Lists.Queue(ctx, tc.A, list, lists.Order{}))(t)), []string{plays.Name})
-		check.Equal(t, catalogtest.FileNames(check.Must(tc.Keeps().Files(ctx))(t)), catalogtest.FileNames(kept))
+		check.Equal(t, catalogtest.FileNames(check.Must(tc.Lists.Queue(ctx, tc.A, list, lists.Order{}))(t)), []string{plays.Name})
+		check.Equal(t, catalogtest.FileNames(check.Must(tc.Keeps.Files(ctx))(t)), catalogtest.FileNames(kept))
 	}
 	s.outage = true
 	want(small, small, large)
@@ -300,13 +300,13 @@ func testGateInAnEarlierDatabase(t *testing.T, tc *catalogtest.Catalog) {
 	files := c.Want("deleted", "edited", "given up")
 	check.OK(t, tc.PurgeFile(t.Context(), tc.A, files[2].ID))
 	tc.Keep(t, tc.A, athome.Target{Folder: c.Folder})
-	check.OK(t, tc.Parts().Write(t.Context(), "make the recovery key", (*store.Tx).AddBackupState))
+	check.OK(t, tc.Write(t.Context(), "make the recovery key", (*store.Tx).AddBackupState))
 	tc.RestoreItself(t)
-	check.OK(t, tc.Parts().Keeps.ForgetGivenUpPosts(t.Context()))
+	check.OK(t, tc.Keeps.ForgetGivenUpPosts(t.Context()))
 	s := surround(t, tc)
 	check.Equal(t, s.releases(files[2]), false)
 
-	c.Part, s.deleted = tc.Parts().Channels, []int32{files[0].Message}
+	c.Part, s.deleted = tc.Channels, []int32{files[0].Message}
 	c.Post(catalogtest.ChannelPost(2, "other", 8))
 	c.Detach()
 	c.WantSame(files[0], true)

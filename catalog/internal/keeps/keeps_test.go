@@ -16,7 +16,7 @@ import (
 func wantKeeps(t *testing.T, tc *catalogtest.Catalog, user int32, everybody bool, want ...string) {
 	t.Helper()
 	var got []string
-	for _, k := range check.Must(tc.Keeps().List(t.Context(), user, everybody))(t) {
+	for _, k := range check.Must(tc.Keeps.List(t.Context(), user, everybody))(t) {
 		got = append(got, fmt.Sprintf("%s %s %d", k.Kind, k.Name, len(k.Files)))
 	}
 	if !slices.Equal(got, want) {
@@ -39,7 +39,7 @@ func rename(t *testing.T, tc *catalogtest.Catalog, f teleplay.File, name string)
 func TestKeeps(t *testing.T) { catalogtest.Run(t, testKeeps) }
 
 func testKeeps(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, keeps := t.Context(), tc.Keeps()
+	ctx, keeps := t.Context(), tc.Keeps
 	films := tc.NewFolder(t, tc.A, "Films", 0)
 	old := tc.NewFolder(t, tc.A, "Old", films)
 	alien, heat := tc.NewFile(t, tc.A, "Alien.mkv", old), check.Must(tc.AddSegmented(t, tc.A, "Heat.mkv", catalogtest.SegmentsFrom(900, 3)))(t)
@@ -87,7 +87,7 @@ func testKeepsAndTrash(t *testing.T, tc *catalogtest.Catalog) {
 	films, shows := tc.NewFolder(t, tc.A, "Films", 0), tc.NewFolder(t, tc.A, "Shows", 0)
 	tc.NewFile(t, tc.A, "Alien.mkv", films)
 	heat, episode := tc.NewFile(t, tc.A, "Heat.mkv", 0), tc.NewFile(t, tc.A, "Dark S01E01.mkv", shows)
-	for _, target := range []athome.Target{{Folder: films}, {File: heat.ID}, tc.Keeps().Targets(episode)[2]} {
+	for _, target := range []athome.Target{{Folder: films}, {File: heat.ID}, tc.Keeps.Targets(episode)[2]} {
 		tc.Keep(t, tc.A, target)
 	}
 	check.OK(t, tc.TrashFile(ctx, tc.A, heat.ID))
@@ -112,11 +112,11 @@ func testKeepsOfMembers(t *testing.T, tc *catalogtest.Catalog) {
 		tc.A, "Dark S01E01.mkv", shared), tc.NewFile(t, tc.A, "Dark S01E02.mkv", 0)
 	tc.Share(t, tc.A, shared, teleplay.Share{Member: tc.B})
 	own := tc.Keep(t, tc.A, athome.Target{File: film.ID})
-	for _, target := range []athome.Target{{File: film.ID}, tc.Keeps().Targets(episode)[2], {Folder: shared}} {
+	for _, target := range []athome.Target{{File: film.ID}, tc.Keeps.Targets(episode)[2], {Folder: shared}} {
 		tc.Keep(t, tc.B, target)
 	}
 	tc.WantKept(t, "Alien.mkv", "Dark S01E01.mkv")
-	check.OK(t, tc.Keeps().Remove(ctx, tc.B, own.ID, true))
+	check.OK(t, tc.Keeps.Remove(ctx, tc.B, own.ID, true))
 	tc.WantKept(t, "Alien.mkv", "Dark S01E01.mkv")
 
 	tc.Share(t, tc.A, shared)
@@ -128,10 +128,10 @@ func testKeepsOfMembers(t *testing.T, tc *catalogtest.Catalog) {
 	tc.WantKept(t)
 
 	// An administrator sees the keeps of others, but no names or ids of private files.
-	tc.Keep(t, tc.A, tc.Keeps().Targets(private)[1])
+	tc.Keep(t, tc.A, tc.Keeps.Targets(private)[1])
 	tc.Keep(t, tc.A, athome.Target{Folder: shared})
 	wantKeeps(t, tc, tc.B, true, "folder Shared 0", "season  2", "folder Shared 0")
-	check.Equal(t, check.Must(tc.Keeps().List(ctx, tc.B, true))(t)[1].Target, athome.Target{})
+	check.Equal(t, check.Must(tc.Keeps.List(ctx, tc.B, true))(t)[1].Target, athome.Target{})
 }
 
 func TestKeepsOfRemovedPeople(t *testing.T) { catalogtest.Run(t, testKeepsOfRemovedPeople) }
@@ -167,7 +167,7 @@ func testKeptSeries(t *testing.T, tc *catalogtest.Catalog) {
 	keep := tc.Keep(t, tc.A, athome.Target{Series: check.Must(tc.Series(ctx, tc.A, nil))(t)[0].Key})
 	later := tc.NewFile(t, tc.A, "Dark S02E01.mkv", tc.NewFolder(t, tc.A, "Season 2", 0))
 	tc.WantKept(t, "Dark S01E01.mkv", "Dark S01E02.mkv", "Dark S01E10.mkv", "Dark S02E01.mkv")
-	check.OK(t, tc.Keeps().RecordEpisodes(ctx))
+	check.OK(t, tc.Keeps.RecordEpisodes(ctx))
 
 	// One episode with the name of another series does not add that series.
 	rename(t, tc, first, "Lost S01E09.mkv")
@@ -177,15 +177,15 @@ func testKeptSeries(t *testing.T, tc *catalogtest.Catalog) {
 	for i, f := range []teleplay.File{first, second, tenth, later} {
 		rename(t, tc, f, fmt.Sprintf("Dunkel S01E0%d.mkv", i+1))
 		check.Must(tc.MoveFiles(ctx, tc.A, []int32{f.ID}, 0, true))(t)
-		check.Equal(t, len(check.Must(tc.Keeps().Files(ctx))(t)), 4)
+		check.Equal(t, len(check.Must(tc.Keeps.Files(ctx))(t)), 4)
 	}
 	check.OK(t, tc.PurgeFolder(ctx, tc.A, folder, nil))
 	key := check.Must(tc.Series(ctx, tc.A, nil))(t)[0].Key
-	check.Equal(t, check.Must(tc.Keeps().Covered(ctx, tc.A))(t).Series, map[string]bool{key: true})
+	check.Equal(t, check.Must(tc.Keeps.Covered(ctx, tc.A))(t).Series, map[string]bool{key: true})
 	check.Equal(t, tc.Keep(t, tc.A, athome.Target{Series: key}).ID, keep.ID)
-	check.OK(t, tc.Keeps().RecordEpisodes(ctx))
+	check.OK(t, tc.Keeps.RecordEpisodes(ctx))
 	changed := tc.Changed()
-	check.OK(t, tc.Keeps().RecordEpisodes(ctx))
+	check.OK(t, tc.Keeps.RecordEpisodes(ctx))
 	check.Equal(t, tc.Changed() == changed, true) // without news, nothing is written
 
 	for _, f := range []teleplay.File{first, second, tenth, later} {
@@ -209,7 +209,7 @@ func testKeptSeriesOfFolder(t *testing.T, tc *catalogtest.Catalog) {
 	tc.NewFile(t, tc.A, "02 - Storm.mkv", ids["Kite/Season 2"])
 	tc.WantKept(t, "01 - Return.mkv", "02 - Storm.mkv")
 	wantKeeps(t, tc, tc.A, false, "season Kite 2")
-	_, err := tc.Keeps().Add(t.Context(), tc.B, athome.Target{Series: key})
+	_, err := tc.Keeps.Add(t.Context(), tc.B, athome.Target{Series: key})
 	check.Error(t, err, teleplay.ErrNotFound, "")
 }
 
@@ -218,18 +218,18 @@ func TestKeptSeason(t *testing.T) { catalogtest.Run(t, testKeptSeason) }
 func testKeptSeason(t *testing.T, tc *catalogtest.Catalog) {
 	first, second := tc.NewFile(t, tc.A, "Dark S01E01.mkv", 0), tc.NewFile(t, tc.A, "Dark S02E01.mkv", 0)
 	special := tc.NewFile(t, tc.A, "Dark S00E01.mkv", 0)
-	season := tc.Keeps().Targets(second)[1]
-	check.Equal(t, []int{season.Season, tc.Keeps().Targets(special)[1].Season,
-		len(tc.Keeps().Targets(teleplay.File{Name: "Toy Story 2.mkv", Kind: teleplay.Video}))}, []int{2, 1, 1})
+	season := tc.Keeps.Targets(second)[1]
+	check.Equal(t, []int{season.Season, tc.Keeps.Targets(special)[1].Season,
+		len(tc.Keeps.Targets(teleplay.File{Name: "Toy Story 2.mkv", Kind: teleplay.Video}))}, []int{2, 1, 1})
 	tc.Keep(t, tc.A, season)
 	tc.NewFile(t, tc.A, "Dark S02E02.mkv", 0)
 	tc.NewFile(t, tc.A, "Dark S03E01.mkv", 0)
 	tc.WantKept(t, "Dark S02E01.mkv", "Dark S02E02.mkv")
-	check.Equal(t, check.Must(tc.Keeps().Covered(t.Context(), tc.A))(t).Series, map[string]bool{})
-	tc.Keep(t, tc.A, tc.Keeps().Targets(first)[1])
+	check.Equal(t, check.Must(tc.Keeps.Covered(t.Context(), tc.A))(t).Series, map[string]bool{})
+	tc.Keep(t, tc.A, tc.Keeps.Targets(first)[1])
 	tc.WantKept(t, "Dark S02E01.mkv", "Dark S02E02.mkv", "Dark S00E01.mkv", "Dark S01E01.mkv")
 	season.Season = 4
-	_, err := tc.Keeps().Add(t.Context(), tc.A, season)
+	_, err := tc.Keeps.Add(t.Context(), tc.A, season)
 	check.Error(t, err, teleplay.ErrNotFound, "")
 }
 
@@ -241,9 +241,9 @@ func testKeepsInCopy(t *testing.T, tc *catalogtest.Catalog) {
 	tc.NewFile(t, tc.A, "Alien.mkv", folder)
 	tc.Share(t, tc.A, folder, teleplay.Share{})
 	episode := tc.NewFile(t, tc.A, "Dark S01E01.mkv", 0)
-	keeps := []athome.Keep{tc.Keep(t, tc.B, athome.Target{Folder: folder}), tc.Keep(t, tc.A, tc.Keeps().Targets(episode)[2])}
+	keeps := []athome.Keep{tc.Keep(t, tc.B, athome.Target{Folder: folder}), tc.Keep(t, tc.A, tc.Keeps.Targets(episode)[2])}
 	rename(t, tc, episode, "Dunkel S01E01.mkv")
-	check.OK(t, tc.Keeps().SetLimit(ctx, 5<<40))
+	check.OK(t, tc.Keeps.SetLimit(ctx, 5<<40))
 	path := filepath.Join(t.TempDir(), "copy")
 	check.OK(t, tc.WriteCopy(ctx, path, teleplay.CopyInfo{Made: tc.Clock.Now()}))
 	restore := func() {
@@ -253,17 +253,17 @@ func testKeepsInCopy(t *testing.T, tc *catalogtest.Catalog) {
 		tc.Open(t)
 	}
 
-	check.OK(t, tc.Keeps().Remove(ctx, tc.B, keeps[0].ID, false))
-	check.OK(t, tc.Keeps().SetLimit(ctx, 0))
+	check.OK(t, tc.Keeps.Remove(ctx, tc.B, keeps[0].ID, false))
+	check.OK(t, tc.Keeps.SetLimit(ctx, 0))
 	restore()
 	tc.NewFile(t, tc.A, "Dunkel S01E02.mkv", 0)
 	tc.WantKept(t, "Alien.mkv", "Dunkel S01E01.mkv", "Dunkel S01E02.mkv")
-	check.Equal(t, check.Must(tc.Keeps().Limit(ctx))(t), int64(5<<40))
+	check.Equal(t, check.Must(tc.Keeps.Limit(ctx))(t), int64(5<<40))
 
 	check.OK(t, catalogtest.MakeCopyOlder(ctx, path, 24))
 	restore()
 	tc.WantKept(t)
-	check.Equal(t, check.Must(tc.Keeps().Limit(ctx))(t), int64(0))
+	check.Equal(t, check.Must(tc.Keeps.Limit(ctx))(t), int64(0))
 	tc.Keep(t, tc.A, athome.Target{Folder: folder})
 	tc.WantKept(t, "Alien.mkv")
 }
@@ -313,6 +313,6 @@ func testPostFilter(t *testing.T, tc *catalogtest.Catalog) {
 	series := check.Must(tc.Series(ctx, tc.A, nil))(t)
 	for _, posts := range [][]int32{filter.Posts, filter.Posts[len(filter.Posts)-2:]} { // more posts than episodes, and fewer
 		stored := &teleplay.PostFilter{Posts: posts, Matches: func(f teleplay.File) bool { return slices.Contains(posts, f.Message) }}
-		check.Equal(t, check.Must(tc.Keeps().CountEpisodes(ctx, series, stored))(t), []int{1})
+		check.Equal(t, check.Must(tc.Keeps.CountEpisodes(ctx, series, stored))(t), []int{1})
 	}
 }

@@ -18,7 +18,7 @@ func testLastCopies(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	wantIn := func(db *catalog.DB, want string) {
 		t.Helper()
-		kept, others, err := db.Parts().Keeps.Gone(ctx)
+		kept, others, err := db.Keeps.Gone(ctx)
 		check.OK(t, err)
 		check.Equal(t, fmt.Sprint(catalogtest.FileNames(kept), catalogtest.FileNames(others)), want)
 	}
@@ -34,12 +34,12 @@ func testLastCopies(t *testing.T, tc *catalogtest.Catalog) {
 	wantIn(tc.RestoredCopy(t), "[Alien] []")
 
 	own := tc.Keep(t, tc.A, athome.Target{File: film.ID})
-	check.OK(t, tc.Keeps().Remove(ctx, tc.A, own.ID, false))
+	check.OK(t, tc.Keeps.Remove(ctx, tc.A, own.ID, false))
 	want("[Alien] []")
 	tc.Share(t, tc.A, shared)
 	want("[] [Alien]")
 	tc.Share(t, tc.A, shared, teleplay.Share{})
-	check.OK(t, tc.Keeps().Remove(ctx, tc.B, folder.ID, false))
+	check.OK(t, tc.Keeps.Remove(ctx, tc.B, folder.ID, false))
 	want("[] []")
 	wantIn(tc.RestoredCopy(t), "[] []")
 
@@ -65,8 +65,8 @@ func testLastCopiesOfADeletedProfile(t *testing.T, tc *catalogtest.Catalog) {
 	}
 	tc.Keep(t, tc.A, athome.Target{List: tc.ListOfWorks(t, tc.A, heat), Watcher: tc.A})
 	check.OK(t, tc.MarkMissing(ctx, []int32{tide.Message, heat.Message}, nil))
-	check.OK(t, tc.Profiles().Delete(ctx, tc.A, profile))
-	kept, others, err := tc.Parts().Keeps.Gone(ctx)
+	check.OK(t, tc.Profiles.Delete(ctx, tc.A, profile))
+	kept, others, err := tc.Keeps.Gone(ctx)
 	check.OK(t, err)
 	check.Equal(t, fmt.Sprint(catalogtest.FileNames(kept), catalogtest.FileNames(others)), "[Heat (1995).mkv] [Tide (2001).mkv]")
 }

@@ -27,13 +27,13 @@ func testSafety(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Keep(t, tc.A, athome.Target{Folder: add(tc.A, "Kept", clip).Folder})
 
 	amount := func(files int) move.Amount { return move.Amount{Files: files, Bytes: int64(files) << 20} }
-	check.Equal(t, check.Must(tc.Parts().Keeps.Safety(t.Context(), tc.A, atHome))(t), move.Safety{
+	check.Equal(t, check.Must(tc.Keeps.Safety(t.Context(), tc.A, atHome))(t), move.Safety{
 		All: amount(5), AtHome: amount(3), RoomNeeded: 2 << 20,
 		Irreplaceable: []move.Folder{{ID: holiday, Name: "Holiday", Amount: amount(2)}},
 	})
-	check.Equal(t, len(check.Must(tc.Parts().Keeps.UnmovedChannels(t.Context()))(t)), 0)
+	check.Equal(t, len(check.Must(tc.Keeps.UnmovedChannels(t.Context()))(t)), 0)
 
-	f, db := add(tc.A, "Lost", clip), tc.Parts()
+	f, db := add(tc.A, "Lost", clip), tc.DB
 	wantUnsent := func(err error, want bool) {
 		t.Helper()
 		check.Equal(t, err, nil)

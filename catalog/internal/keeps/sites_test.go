@@ -12,7 +12,7 @@ import (
 
 func TestKeepsForSites(t *testing.T) {
 	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
-		ctx, keeps := t.Context(), tc.Parts().Keeps
+		ctx, keeps := t.Context(), tc.Keeps
 		folder := tc.NewFolder(t, tc.A, "Films", 0)
 		f := tc.NewFile(t, tc.A, "Alien.mkv", folder)
 		keepAt := func(site string) int32 { return tc.Keep(t, tc.A, athome.Target{File: f.ID, Site: site}).ID }
@@ -47,7 +47,7 @@ func TestIrreplaceableFilesOfOthersHaveNoNames(t *testing.T) {
 		lost, private := tc.NewFile(t, tc.A, "Lost.mkv", 0), tc.NewFile(t, tc.B, "Private.mkv", 0)
 		tc.NewFile(t, tc.A, "Fine.mkv", 0)
 		check.OK(t, tc.MarkMissing(t.Context(), []int32{lost.Message}, nil))
-		files := check.Must(tc.Parts().Keeps.Irreplaceable(t.Context(), tc.A, []posts.Key{lost.Posts()[0].Key(), private.Posts()[0].Key()}))(t)
+		files := check.Must(tc.Keeps.Irreplaceable(t.Context(), tc.A, []posts.Key{lost.Posts()[0].Key(), private.Posts()[0].Key()}))(t)
 		check.Equal(t, catalogtest.FileNames(files), []string{"Lost.mkv", ""})
 	})
 }

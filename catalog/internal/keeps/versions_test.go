@@ -18,10 +18,10 @@ func oneVersionOf(t *testing.T, tc *catalogtest.Catalog, f teleplay.File) athome
 
 func wantKeptAfterSweep(t *testing.T, tc *catalogtest.Catalog, want ...string) {
 	t.Helper()
-	check.OK(t, tc.Keeps().RecordEpisodes(t.Context()))
+	check.OK(t, tc.Keeps.RecordEpisodes(t.Context()))
 	tc.WantKept(t, want...)
 	changed := tc.Changed()
-	check.OK(t, tc.Keeps().RecordEpisodes(t.Context()))
+	check.OK(t, tc.Keeps.RecordEpisodes(t.Context()))
 	check.Equal(t, tc.Changed() == changed, true)
 }
 

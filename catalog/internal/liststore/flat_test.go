@@ -14,7 +14,7 @@ import (
 func TestFlatLists(t *testing.T) { catalogtest.Run(t, testFlatLists) }
 
 func testFlatLists(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, ls := t.Context(), tc.Parts().Lists
+	ctx, ls := t.Context(), tc.Lists
 	film, first, second := tc.AddAt(t, tc.A, "Tide (2001).mkv"), tc.AddAt(t, tc.A, "Kite S01E01.mkv"), tc.AddAt(t, tc.A, "Kite S01E02.mkv")
 	hidden, song := tc.AddAt(t, tc.A, "Ebb (2005).mkv"), tc.AddAt(t, tc.A, "a.mp3")
 	id := tc.ListOfWorks(t, tc.A, hidden, film, first)

@@ -20,7 +20,7 @@ import (
 func TestListOrder(t *testing.T) { catalogtest.Run(t, testListOrder) }
 
 func testListOrder(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, ls, r := t.Context(), tc.Parts().Lists, rand.New(rand.NewPCG(1, 1))
+	ctx, ls, r := t.Context(), tc.Lists, rand.New(rand.NewPCG(1, 1))
 	refs := tc.WorkRefs(t, tc.AddAt(t, tc.A, "Heat (1995).mkv"), tc.AddAt(t, tc.A, "Kite S01E01.mkv"))
 	refs = append(refs, lists.Ref{File: tc.AddAt(t, tc.A, "a.mp3").ID}, lists.Ref{File: tc.AddAt(t, tc.A, "b.mp3").ID})
 	for _, id := range []int32{lists.Favorites, tc.ListOfWorks(t, tc.A)} {
@@ -69,13 +69,13 @@ func testListsFollowWorks(t *testing.T, tc *catalogtest.Catalog) {
 func TestHiddenEntries(t *testing.T) { catalogtest.Run(t, testHiddenEntries) }
 
 func testHiddenEntries(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, ls := t.Context(), tc.Parts().Lists
+	ctx, ls := t.Context(), tc.Lists
 	heat, tide := tc.AddAt(t, tc.A, "Films/Heat (1995).mkv"), tc.AddAt(t, tc.A, "Films/Tide (2001).mkv")
 	share := func(with ...teleplay.Share) { check.OK(t, tc.SetShares(ctx, tc.A, heat.Folder, with)) }
 	share(teleplay.Share{Member: tc.B})
 	refs := tc.WorkRefs(t, heat, tide)
 	for _, ref := range refs {
-		check.OK(t, tc.Parts().WorkDetails.SetAge(ctx, tc.A, ref.Work, new(6)))
+		check.OK(t, tc.WorkDetails.SetAge(ctx, tc.A, ref.Work, new(6)))
 	}
 	child := tc.NewProfile(t, tc.B, new(8))
 	members, childs := tc.ListOfWorks(t, tc.B, heat, tide), tc.ListOfWorks(t, child, heat, tide)
@@ -83,7 +83,7 @@ func testHiddenEntries(t *testing.T, tc *catalogtest.Catalog) {
 	tc.WantList(t, child, childs, "Heat", "Tide")
 	check.Error(t, ls.Add(ctx, child, members, refs...), teleplay.ErrNotFound, "")
 
-	check.OK(t, tc.Parts().WorkDetails.SetAge(ctx, tc.A, refs[0].Work, new(16)))
+	check.OK(t, tc.WorkDetails.SetAge(ctx, tc.A, refs[0].Work, new(16)))
 	tc.WantList(t, child, childs, "Tide")
 	check.Error(t, ls.Add(ctx, child, childs, refs[0]), teleplay.ErrNotFound, "")
 	check.Equal(t, check.Must(ls.All(ctx, child, refs[0]))(t)[2].Contains, false)
@@ -100,7 +100,7 @@ func testHiddenEntries(t *testing.T, tc *catalogtest.Catalog) {
 func TestFavoritesList(t *testing.T) { catalogtest.Run(t, testFavoritesList) }
 
 func testFavoritesList(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, ls := t.Context(), tc.Parts().Lists
+	ctx, ls := t.Context(), tc.Lists
 	small, large := tc.AddAt(t, tc.A, "Heat (1995) 720p.mkv"), tc.AddAt(t, tc.A, "Heat (1995) 2160p.mkv")
 	kite, photo := tc.AddAt(t, tc.A, "Kite S01E01.mkv"), tc.AddAt(t, tc.A, "Beach.jpg")
 	refs := tc.WorkRefs(t, small, kite)
@@ -130,7 +130,7 @@ func testFavoritesList(t *testing.T, tc *catalogtest.Catalog) {
 func TestPlayingLists(t *testing.T) { catalogtest.Run(t, testPlayingLists) }
 
 func testPlayingLists(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, ls := t.Context(), tc.Parts().Lists
+	ctx, ls := t.Context(), tc.Lists
 	one, two := tc.AddAt(t, tc.A, "Heat (1995) CD1.avi"), tc.AddAt(t, tc.A, "Heat (1995) CD2.avi")
 	first, second := tc.AddAt(t, tc.A, "Kite S01E01.mkv"), tc.AddAt(t, tc.A, "Kite S01E02.mkv")
 	check.OK(t, ls.Add(ctx, tc.A, lists.WatchLater, tc.WorkRefs(t, one, first)...))
@@ -165,19 +165,19 @@ func testKeptLists(t *testing.T, tc *catalogtest.Catalog) {
 		tc.Keep(t, tc.A, athome.Target{List: list, Watcher: profile})
 		tc.WantKept(t)
 	}
-	check.OK(t, tc.Parts().Lists.Add(ctx, profile, id, tc.WorkRefs(t, tide, kite)...))
+	check.OK(t, tc.Lists.Add(ctx, profile, id, tc.WorkRefs(t, tide, kite)...))
 	tc.WantKept(t, tide.Name, kite.Name)
 	tc.RestoreItself(t)
 	later := tc.AddAt(t, tc.A, "Kite S01E02.mkv")
 	tc.WantKept(t, tide.Name, kite.Name, later.Name)
-	check.Equal(t, check.Must(tc.Keeps().List(ctx, tc.B, true))(t)[1].Name, "")
+	check.Equal(t, check.Must(tc.Keeps.List(ctx, tc.B, true))(t)[1].Name, "")
 	ofTwoHouses := tc.ListOfWorks(t, tc.A)
 	for _, site := range []string{"town", "cabin"} {
 		tc.Keep(t, tc.A, athome.Target{List: ofTwoHouses, Watcher: tc.A, Site: site})
 	}
-	check.OK(t, tc.Parts().Lists.Delete(ctx, tc.A, ofTwoHouses))
+	check.OK(t, tc.Lists.Delete(ctx, tc.A, ofTwoHouses))
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM keeps WHERE site <> ''`), int32(0))
-	check.OK(t, tc.Profiles().Delete(ctx, tc.A, profile))
+	check.OK(t, tc.Profiles.Delete(ctx, tc.A, profile))
 	tc.WantKept(t)
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM (SELECT 1 FROM list_entries UNION ALL SELECT 1 FROM playlists) remaining`), int32(0))
 }
@@ -197,7 +197,7 @@ func testPlaylistPaths(t *testing.T, tc *catalogtest.Catalog) {
 		entries, _ := m3u.Read([]byte(line))
 		for _, user := range []int32{tc.A, tc.B} {
 			got, want := int32(0), ids[path]
-			if f := check.Must(tc.Parts().Lists.Find(t.Context(), user, ids[list], entries))(t)[0]; f != nil {
+			if f := check.Must(tc.Lists.Find(t.Context(), user, ids[list], entries))(t)[0]; f != nil {
 				got = f.ID
 			}
 			if user == tc.B && path == private {
@@ -213,7 +213,7 @@ func testPlaylistPaths(t *testing.T, tc *catalogtest.Catalog) {
 func TestFullList(t *testing.T) { catalogtest.Run(t, testFullList) }
 
 func testFullList(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, ls := t.Context(), tc.Parts().Lists
+	ctx, ls := t.Context(), tc.Lists
 	old, song := tc.AddAt(t, tc.A, "a.mp3"), lists.Ref{File: tc.AddAt(t, tc.A, "b.mp3").ID}
 	const numbers = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d) `
 	raw := tc.OpenRaw(t)
@@ -238,11 +238,11 @@ func testCollectionAsList(t *testing.T, tc *catalogtest.Catalog) {
 	for _, ref := range refs {
 		var r details.Result
 		r.Collection = "Sea"
-		check.OK(t, tc.Parts().WorkDetails.Store(ctx, details.Task{Work: ref.Work}, r))
+		check.OK(t, tc.WorkDetails.Store(ctx, details.Task{Work: ref.Work}, r))
 	}
 	tc.WantList(t, tc.A, id, "Tide", "Ebb")
-	check.Error(t, tc.Parts().Lists.Remove(ctx, tc.A, id, refs[0]), teleplay.ErrDenied, "forbidden")
-	check.Error(t, tc.Parts().Lists.Remove(ctx, tc.B, id, refs[0]), teleplay.ErrNotFound, "")
+	check.Error(t, tc.Lists.Remove(ctx, tc.A, id, refs[0]), teleplay.ErrDenied, "forbidden")
+	check.Error(t, tc.Lists.Remove(ctx, tc.B, id, refs[0]), teleplay.ErrNotFound, "")
 	check.OK(t, tc.SetShares(ctx, tc.A, later.Folder, []teleplay.Share{{Member: tc.B}}))
 	tc.WantList(t, tc.B, id, "Ebb")
 	tc.Keep(t, tc.B, athome.Target{List: id, Watcher: tc.B})

@@ -15,20 +15,20 @@ import (
 // watchPassword adds an app password of user a, whose hash is its name.
 func watchPassword(t *testing.T, tc *catalogtest.Catalog, name string, profile int32) teleplay.AppPassword {
 	t.Helper()
-	return check.Must(tc.Apps().AddPassword(t.Context(),
+	return check.Must(tc.Apps.AddPassword(t.Context(),
 		teleplay.AppPassword{User: tc.A, Name: name, Scope: teleplay.ScopeWatch, Profile: profile}, []byte(name)))(t)
 }
 
 func passwordLogin(t *testing.T, tc *catalogtest.Catalog, password, device string) teleplay.Session {
 	t.Helper()
-	return check.Must(tc.Apps().LogIn(t.Context(), []byte(password), tc.AppSession(device)))(t)
+	return check.Must(tc.Apps.LogIn(t.Context(), []byte(password), tc.AppSession(device)))(t)
 }
 
 // hasDevice reports for each session whether its device id leads to it.
 func hasDevice(t *testing.T, tc *catalogtest.Catalog, sessions ...teleplay.Session) (has []bool) {
 	t.Helper()
 	for _, s := range sessions {
-		found, err := tc.Apps().ByDevice(t.Context(), s.Device)
+		found, err := tc.Apps.ByDevice(t.Context(), s.Device)
 		if !errors.Is(err, teleplay.ErrNotFound) {
 			check.OK(t, err)
 		}
@@ -45,9 +45,9 @@ func isRevoked(t *testing.T, tc *catalogtest.Catalog, id int32) bool {
 func TestAppCodes(t *testing.T) { catalogtest.Run(t, testAppCodes) }
 
 func testAppCodes(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, apps := t.Context(), tc.Apps()
-	child := check.Must(tc.Profiles().Add(ctx, teleplay.Profile{User: tc.A, Name: "Mia", MaxAge: new(6)}))(t)
-	foreign := check.Must(tc.Profiles().Add(ctx, teleplay.Profile{User: tc.B, Name: "Tom"}))(t)
+	ctx, apps := t.Context(), tc.Apps
+	child := check.Must(tc.Profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: "Mia", MaxAge: new(6)}))(t)
+	foreign := check.Must(tc.Profiles.Add(ctx, teleplay.Profile{User: tc.B, Name: "Tom"}))(t)
 	code, ours := tc.AskedAppCode(t, tc.A), check.Must(tc.AddCode(ctx, tc.DeviceCode("TV")))(t)
 	check.Must(tc.ClaimCode(ctx, ours.Code, tc.A))(t)
 	check.Equal(t, check.Must(apps.Code(ctx, code.DeviceHash))(t), code)
@@ -82,7 +82,7 @@ func TestAppDevices(t *testing.T) { catalogtest.Run(t, testAppDevices) }
 
 func testAppDevices(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
-	profile := check.Must(tc.Profiles().Add(ctx, teleplay.Profile{User: tc.A, Name: "Ben"}))(t).ID
+	profile := check.Must(tc.Profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: "Ben"}))(t).ID
 	first := tc.AppLogin(t, tc.A, 0, "tv")
 	others := []teleplay.Session{tc.AppLogin(t, tc.A, profile, "tv"), tc.AppLogin(t, tc.B, 0, "tv"), tc.AppLogin(t, tc.A, 0, ""), tc.AppLogin(t, tc.A, 0, "")}
 	password := watchPassword(t, tc, "p", 0)
@@ -102,7 +102,7 @@ func testAppDevices(t *testing.T, tc *catalogtest.Catalog) {
 		func() { check.OK(t, tc.EndSessions(ctx, tc.A)) },
 		func() {
 			tc.Clock.Advance(90 * 24 * time.Hour)
-			check.OK(t, tc.Apps().Extend(ctx, map[int32]time.Time{last.ID: tc.Clock.Now().Add(time.Hour)}))
+			check.OK(t, tc.Apps.Extend(ctx, map[int32]time.Time{last.ID: tc.Clock.Now().Add(time.Hour)}))
 		},
 	} {
 		end()
@@ -132,7 +132,7 @@ func testAppLimits(t *testing.T, tc *catalogtest.Catalog) {
 	p := watchPassword(t, tc, "p", 0)
 	used, idle := passwordLogin(t, tc, "p", ""), passwordLogin(t, tc, "p", "")
 	tc.Clock.Advance(time.Second)
-	check.OK(t, tc.Apps().Extend(ctx, map[int32]time.Time{used.ID: used.Expires}))
+	check.OK(t, tc.Apps.Extend(ctx, map[int32]time.Time{used.ID: used.Expires}))
 	for range 49 {
 		passwordLogin(t, tc, "p", "")
 	}
@@ -144,7 +144,7 @@ func testAppLimits(t *testing.T, tc *catalogtest.Catalog) {
 		SELECT i, user_id, salt, 0, CAST(CAST(i AS TEXT) AS BYTEA), '[]', '', '', '', kind, created_at, last_seen, expires_at, revoked_at, %d FROM n, sessions WHERE id = %d`,
 		p.ID, idle.ID))
 	passwordLogin(t, tc, "p", "")
-	_, err := tc.Apps().LogIn(ctx, []byte("p"), tc.AppSession(""))
+	_, err := tc.Apps.LogIn(ctx, []byte("p"), tc.AppSession(""))
 	check.Error(t, err, teleplay.ErrUnavailable, "rate_limited")
 	tc.AppLogin(t, tc.A, 0, "")
 	tc.Clock.Advance(24 * time.Hour)
@@ -154,22 +154,22 @@ func testAppLimits(t *testing.T, tc *catalogtest.Catalog) {
 func TestAppProfiles(t *testing.T) { catalogtest.Run(t, testAppProfiles) }
 
 func testAppProfiles(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, profiles := t.Context(), tc.Profiles()
+	ctx, profiles := t.Context(), tc.Profiles
 	setAge := func(id int32, age *int) {
 		check.Must(profiles.Change(ctx, tc.A, id, teleplay.ProfileChange{MaxAge: &age}))(t)
 	}
 	approved := func(profile int32) int32 {
-		return check.Must(tc.Apps().Approve(ctx, tc.AskedAppCode(t, tc.A).ID, tc.A, profile))(t).ID
+		return check.Must(tc.Apps.Approve(ctx, tc.AskedAppCode(t, tc.A).ID, tc.A, profile))(t).ID
 	}
 	foreign := check.Must(profiles.Add(ctx, teleplay.Profile{User: tc.B, Name: "Tom"}))(t).ID
-	_, err := tc.Apps().AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "x", Profile: foreign}, []byte("x"))
+	_, err := tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "x", Profile: foreign}, []byte("x"))
 	check.Error(t, err, teleplay.ErrNotFound, "")
 
 	mia := check.Must(profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: "Mia"}))(t).ID
 	own, before, code := watchPassword(t, tc, "own", 0), watchPassword(t, tc, "mia", mia), approved(mia)
 	login := passwordLogin(t, tc, "mia", "tv")
 	setAge(mia, new(6))
-	after, now := check.Must(tc.AppPassword(ctx, []byte("mia")))(t), check.Must(tc.Apps().ByDevice(ctx, login.Device))(t)
+	after, now := check.Must(tc.AppPassword(ctx, []byte("mia")))(t), check.Must(tc.Apps.ByDevice(ctx, login.Device))(t)
 	check.Equal(t, []any{after.Profile, after.Child, isRevoked(t, tc, -before.ID), isRevoked(t, tc, -after.ID)}, []any{mia, true, true, false})
 	check.Equal(t, []any{now.ID, now.Child, isRevoked(t, tc, login.ID), isRevoked(t, tc, now.TokenID)}, []any{login.ID, true, true, false})
 	check.Equal(t, check.Must(tc.SpendCode(ctx, code, tc.AppSession("")))(t).Child, true)
@@ -205,21 +205,21 @@ func TestOpenedFiles(t *testing.T) { catalogtest.Run(t, testOpenedFiles) }
 func testOpenedFiles(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	isOpen := func(session, file int32) bool {
-		return !check.Must(tc.Apps().OpenUntil(ctx, session, file))(t).IsZero()
+		return !check.Must(tc.Apps.OpenUntil(ctx, session, file))(t).IsZero()
 	}
 	until := tc.Clock.Now().Add(time.Hour)
-	check.OK(t, tc.Apps().Open(ctx, 1, []int32{7, 7, 8}, until))
-	check.OK(t, tc.Apps().Open(ctx, 2, []int32{7}, until))
+	check.OK(t, tc.Apps.Open(ctx, 1, []int32{7, 7, 8}, until))
+	check.OK(t, tc.Apps.Open(ctx, 2, []int32{7}, until))
 	check.OK(t, tc.Close())
 	tc.Open(t)
-	check.Equal(t, check.Must(tc.Apps().OpenUntil(ctx, 1, 7))(t), until)
+	check.Equal(t, check.Must(tc.Apps.OpenUntil(ctx, 1, 7))(t), until)
 	check.Equal(t, isOpen(2, 8), false)
 
 	many := []int32{8}
 	for i := range int32(1500) {
 		many = append(many, 100+i)
 	}
-	check.OK(t, tc.Apps().Open(ctx, 1, many, until.Add(time.Hour)))
+	check.OK(t, tc.Apps.Open(ctx, 1, many, until.Add(time.Hour)))
 	check.Equal(t, []bool{isOpen(1, 7), isOpen(1, 8), isOpen(1, 1098), isOpen(1, 1099), isOpen(2, 7)}, []bool{false, true, true, false, true})
 	tc.Clock.Advance(90 * time.Minute)
 	check.OK(t, tc.SweepCodes(ctx))
@@ -230,15 +230,15 @@ func TestRestoredApps(t *testing.T) { catalogtest.Run(t, testRestoredApps) }
 
 func testRestoredApps(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
-	child := check.Must(tc.Profiles().Add(ctx, teleplay.Profile{User: tc.A, Name: "Mia", MaxAge: new(6)}))(t).ID
+	child := check.Must(tc.Profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: "Mia", MaxAge: new(6)}))(t).ID
 	watchPassword(t, tc, "mia", child)
 	login := passwordLogin(t, tc, "mia", "tv")
-	check.OK(t, tc.Apps().Open(ctx, login.ID, []int32{7}, tc.Clock.Now().Add(24*time.Hour)))
+	check.OK(t, tc.Apps.Open(ctx, login.ID, []int32{7}, tc.Clock.Now().Add(24*time.Hour)))
 	tc.BackUp(t)()
 
-	_, err := tc.Apps().ByToken(ctx, login.Hash)
+	_, err := tc.Apps.ByToken(ctx, login.Hash)
 	check.Error(t, err, teleplay.ErrNotFound, "")
-	check.Equal(t, check.Must(tc.Apps().OpenUntil(ctx, login.ID, 7))(t), time.Time{})
+	check.Equal(t, check.Must(tc.Apps.OpenUntil(ctx, login.ID, 7))(t), time.Time{})
 	again := passwordLogin(t, tc, "mia", "tv")
 	check.Equal(t, []any{again.Profile, again.Child, again.Device == login.Device}, []any{child, true, false})
 	check.Equal(t, hasDevice(t, tc, login), []bool{false})

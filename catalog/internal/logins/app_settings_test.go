@@ -13,7 +13,7 @@ import (
 func TestAppSettings(t *testing.T) { catalogtest.Run(t, testAppSettings) }
 
 func testAppSettings(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, settings, profile := t.Context(), tc.Parts().Preferences, tc.NewProfile(t, tc.A, nil)
+	ctx, settings, profile := t.Context(), tc.Preferences, tc.NewProfile(t, tc.A, nil)
 	of := func(user int32, kind, name string) string {
 		return check.Must(settings.AppSetting(ctx, user, kind, name))(t)
 	}
@@ -30,7 +30,7 @@ func testAppSettings(t *testing.T, tc *catalogtest.Catalog) {
 		[]string{"changed", "", "old", "of another kind", "of the person"})
 	check.Error(t, settings.SetAppSetting(ctx, profile, "app", "1", strings.Repeat("x", 64<<10+1)), teleplay.ErrInvalid, "")
 
-	check.OK(t, tc.Parts().Profiles.Delete(ctx, tc.A, profile))
+	check.OK(t, tc.Profiles.Delete(ctx, tc.A, profile))
 	check.Error(t, settings.SetAppSetting(ctx, profile, "app", "1", "late"), teleplay.ErrNotFound, "")
 	var rows int
 	check.OK(t, tc.OpenRaw(t).QueryRowContext(ctx, `SELECT count(*) FROM app_settings`).Scan(&rows))

@@ -17,7 +17,7 @@ import (
 func TestProfiles(t *testing.T) { catalogtest.Run(t, testProfiles) }
 
 func testProfiles(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, profiles := t.Context(), tc.Profiles()
+	ctx, profiles := t.Context(), tc.Profiles
 	own, shared, foreign := tc.NewFolder(t, tc.A, "Own", 0), tc.NewFolder(t, tc.B, "Shared", 0), tc.NewFolder(t, tc.B, "Foreign", 0)
 	tc.Share(t, tc.B, shared, teleplay.Share{})
 	mia := check.Must(profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: " Mia ", Folders: []int32{own, shared, own}, MaxAge: new(0)}))(t)
@@ -74,19 +74,19 @@ func testProfilesAreNoPeople(t *testing.T, tc *catalogtest.Catalog) {
 		revs := []int64{tc.RevOf(t, tc.A), tc.RevOf(t, tc.B)}
 		failed := func(_ any, err error) error { return err }
 		for name, err := range map[string]error{
-			"Add":          failed(tc.Profiles().Add(ctx, teleplay.Profile{User: id, Name: "x"})),
+			"Add":          failed(tc.Profiles.Add(ctx, teleplay.Profile{User: id, Name: "x"})),
 			"AddFolder":    failed(tc.AddFolder(ctx, id, "x", theirs["Open"])),
 			"AddUpload":    failed(tc.AddUpload(ctx, teleplay.ResumableUpload{User: id, Folder: theirs["Open"], Name: "x", Size: 1})),
 			"AddLink":      failed(tc.AddLink(ctx, tc.SampleLink("x", id, file, 0))),
 			"ChangeFile":   failed(tc.ChangeFile(ctx, id, file, teleplay.FileChange{Name: new("x")})),
 			"ChangeFolder": failed(tc.ChangeFolder(ctx, id, folder, teleplay.FolderChange{Name: new("x")})),
 			"MoveFiles":    failed(tc.MoveFiles(ctx, id, []int32{file}, 0, false)),
-			"Keep":         failed(tc.Keeps().Add(ctx, id, athome.Target{Folder: folder})),
+			"Keep":         failed(tc.Keeps.Add(ctx, id, athome.Target{Folder: folder})),
 			"TrashFile":    tc.TrashFile(ctx, id, file),
 			"PurgeFolder":  tc.PurgeFolder(ctx, id, folder, nil),
 			"leave":        tc.TrashFolder(ctx, id, theirs["Open"], nil),
 			"SetShares":    tc.SetShares(ctx, id, folder, []teleplay.Share{{}}),
-			"SetAge":       tc.Works().Details().SetAge(ctx, id, tc.WorkOfFile(t, id, file).ID, new(0)),
+			"SetAge":       tc.WorkDetails.SetAge(ctx, id, tc.WorkOfFile(t, id, file).ID, new(0)),
 		} {
 			if err == nil {
 				t.Errorf("%s succeeds for a profile", name)
@@ -96,7 +96,7 @@ func testProfilesAreNoPeople(t *testing.T, tc *catalogtest.Catalog) {
 		check.Equal(t, []int64{tc.RevOf(t, tc.A), tc.RevOf(t, tc.B)}, revs)
 		check.Equal(t, len(check.Must(tc.Usage(ctx, id))(t)), 0)
 
-		check.OK(t, tc.Profiles().Delete(ctx, tc.A, id))
+		check.OK(t, tc.Profiles.Delete(ctx, tc.A, id))
 		_, err = tc.File(ctx, id, theirs["Open/Kite (2002).mkv"]) // a share for everybody is not for a deleted profile
 		check.Error(t, err, teleplay.ErrNotFound, "")
 	}
@@ -108,8 +108,8 @@ func markEpisode(t *testing.T, tc *catalogtest.Catalog, user, episode int32, pos
 	ctx := t.Context()
 	tc.WatchUntil(t, user, episode, position)
 	check.OK(t, tc.MarkFiles(ctx, user, []int32{episode}, teleplay.Marks{Favorite: new(true)}))
-	check.OK(t, tc.Languages().Set(ctx, user, playback.Languages{Audio: []string{language}}))
-	check.OK(t, tc.Languages().ChangeSeries(ctx, user, tc.WorkOfFile(t, user, episode).ID, func(c *playback.SeriesChoice) { c.SubtitlesOff = true }))
+	check.OK(t, tc.Languages.Set(ctx, user, playback.Languages{Audio: []string{language}}))
+	check.OK(t, tc.Languages.ChangeSeries(ctx, user, tc.WorkOfFile(t, user, episode).ID, func(c *playback.SeriesChoice) { c.SubtitlesOff = true }))
 	check.Must(tc.Once(ctx, user, "key", []byte("x"), func(context.Context) ([]byte, error) { return []byte("y"), nil }))(t)
 }
 
@@ -118,7 +118,7 @@ func marksOf(t *testing.T, tc *catalogtest.Catalog, user, episode int32) string 
 	ctx := t.Context()
 	return fmt.Sprint(check.Must(tc.Progress(ctx, user, episode))(t).Position,
 		tc.Listed(t, user, teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true)}}),
-		check.Must(tc.Languages().Of(ctx, user))(t).Audio, check.Must(tc.Languages().OfSeries(ctx, user, tc.WorkOfFile(t, user, episode).ID))(t).SubtitlesOff,
+		check.Must(tc.Languages.Of(ctx, user))(t).Audio, check.Must(tc.Languages.OfSeries(ctx, user, tc.WorkOfFile(t, user, episode).ID))(t).SubtitlesOff,
 		catalogtest.FileNames(check.Must(tc.NextUp(ctx, user, 5))(t)))
 }
 
@@ -140,7 +140,7 @@ func testMarksOfProfiles(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, marksOf(t, tc, adult, first), noMarks)
 	check.Equal(t, tc.RevOf(t, adult), rev)
 	check.Equal(t, marksOf(t, tc, child, first), "7200 [Kite S01E01.mkv] [de] true [Kite S01E02.mkv]")
-	check.OK(t, tc.Profiles().Delete(t.Context(), tc.A, child))
+	check.OK(t, tc.Profiles.Delete(t.Context(), tc.A, child))
 	check.Equal(t, marksOf(t, tc, tc.A, first), "3000 [Kite S01E01.mkv] [fr] true []")
 }
 
@@ -152,13 +152,13 @@ func testProfilesInCopy(t *testing.T, tc *catalogtest.Catalog) {
 	f := catalogtest.NewFamily(t, tc)
 	episode := f.IDs["Home/Kids/Kite S01E01.mkv"]
 	markEpisode(t, tc, f.Child, episode, 7200, "de")
-	check.OK(t, tc.Parts().SetAppSetting(ctx, f.Child, "app", "theme", "dark"))
-	profiles, marks := check.Must(tc.Profiles().List(ctx, tc.A))(t), marksOf(t, tc, f.Child, episode)
-	check.OK(t, tc.Profiles().SetPIN(ctx, tc.A, "hash"))
+	check.OK(t, tc.SetAppSetting(ctx, f.Child, "app", "theme", "dark"))
+	profiles, marks := check.Must(tc.Profiles.List(ctx, tc.A))(t), marksOf(t, tc, f.Child, episode)
+	check.OK(t, tc.Profiles.SetPIN(ctx, tc.A, "hash"))
 	path := filepath.Join(t.TempDir(), "copy")
 	check.OK(t, tc.WriteCopy(ctx, path, teleplay.CopyInfo{Made: tc.Clock.Now()}))
-	check.OK(t, tc.Profiles().Delete(ctx, tc.A, f.Child))
-	check.OK(t, tc.Profiles().SetPIN(ctx, tc.A, ""))
+	check.OK(t, tc.Profiles.Delete(ctx, tc.A, f.Child))
+	check.OK(t, tc.Profiles.SetPIN(ctx, tc.A, ""))
 	tc.NewProfile(t, tc.A, nil)
 
 	restored, _ := tc.RestoreCopy(t, path)
@@ -167,9 +167,9 @@ func testProfilesInCopy(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Open(t)
 	_, err := tc.File(ctx, f.Child, f.IDs["Home/Kids/Night (1979).en.srt"])
 	check.Error(t, err, teleplay.ErrNotFound, "")
-	check.Equal(t, check.Must(tc.Profiles().List(ctx, tc.A))(t), profiles)
+	check.Equal(t, check.Must(tc.Profiles.List(ctx, tc.A))(t), profiles)
 	check.Equal(t, marksOf(t, tc, f.Child, episode), marks)
-	check.Equal(t, check.Must(tc.Parts().AppSetting(ctx, f.Child, "app", "theme"))(t), "dark")
+	check.Equal(t, check.Must(tc.AppSetting(ctx, f.Child, "app", "theme"))(t), "dark")
 	check.Equal(t, tc.Listed(t, f.Child, teleplay.FileQuery{}), catalogtest.BaseNames(catalogtest.SeenByChild))
 	check.Equal(t, len(check.Must(tc.OtherUsers(ctx, tc.A))(t)), 1)
 	check.Equal(t, check.Must(tc.User(ctx, tc.A))(t).HasPIN, true)

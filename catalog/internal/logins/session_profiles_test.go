@@ -14,7 +14,7 @@ import (
 func TestSessionProfiles(t *testing.T) { catalogtest.Run(t, testSessionProfiles) }
 
 func testSessionProfiles(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, profiles := t.Context(), tc.Profiles()
+	ctx, profiles := t.Context(), tc.Profiles
 	child := check.Must(profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: "Mia", MaxAge: new(6)}))(t)
 	foreign := check.Must(profiles.Add(ctx, teleplay.Profile{User: tc.B, Name: "Tom"}))(t)
 	checkEnded := func(want ...int32) {
@@ -53,7 +53,7 @@ func testSessionProfiles(t *testing.T, tc *catalogtest.Catalog) {
 func TestPINs(t *testing.T) { catalogtest.Run(t, testPINs) }
 
 func testPINs(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, profiles := t.Context(), tc.Profiles()
+	ctx, profiles := t.Context(), tc.Profiles
 	guess := func(user int32, wantHash string, wantLeft time.Duration) {
 		t.Helper()
 		hash, left, err := profiles.CountGuess(ctx, user, func(guesses int) time.Duration { return time.Duration(guesses) * time.Minute })

@@ -15,7 +15,7 @@ import (
 
 func chatLanguage(t *testing.T, tc *catalogtest.Catalog, chat int64) string {
 	t.Helper()
-	chosen, telegram, err := tc.Parts().ChatLanguage(t.Context(), chat)
+	chosen, telegram, err := tc.ChatLanguage(t.Context(), chat)
 	check.OK(t, err)
 	return chosen + "/" + telegram
 }
@@ -24,21 +24,21 @@ func TestTextLanguages(t *testing.T) { catalogtest.Run(t, testTextLanguages) }
 
 func testTextLanguages(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, profile := t.Context(), tc.NewProfile(t, tc.A, nil)
-	of := func(user int32) string { return check.Must(tc.Parts().TextLanguage(ctx, user))(t) }
+	of := func(user int32) string { return check.Must(tc.TextLanguage(ctx, user))(t) }
 	chat := check.Must(tc.User(ctx, tc.A))(t).TelegramID
 	check.Must(tc.SaveUser(ctx, teleplay.Person{ID: chat, Language: "de"}))(t)
-	check.OK(t, tc.Parts().SetTextLanguage(ctx, profile, "ar"))
+	check.OK(t, tc.SetTextLanguage(ctx, profile, "ar"))
 	check.Equal(t, chatLanguage(t, tc, chat), "/de")
-	check.OK(t, tc.Parts().SetTextLanguage(ctx, tc.A, "ru"))
+	check.OK(t, tc.SetTextLanguage(ctx, tc.A, "ru"))
 	path := filepath.Join(t.TempDir(), "copy")
 	check.OK(t, tc.WriteCopy(ctx, path, teleplay.CopyInfo{Made: tc.Clock.Now()}))
 
-	check.OK(t, tc.Parts().Profiles.Delete(ctx, tc.A, profile))
-	check.Error(t, tc.Parts().SetTextLanguage(ctx, profile, "es"), teleplay.ErrNotFound, "")
+	check.OK(t, tc.Profiles.Delete(ctx, tc.A, profile))
+	check.Error(t, tc.SetTextLanguage(ctx, profile, "es"), teleplay.ErrNotFound, "")
 	check.Equal(t, of(tc.NewProfile(t, tc.A, nil)), "")
 	check.Must(tc.SaveUser(ctx, teleplay.Person{ID: chat, Language: "fr"}))(t)
 	check.Equal(t, chatLanguage(t, tc, chat), "ru/fr")
-	check.OK(t, tc.Parts().SetTextLanguage(ctx, tc.A, ""))
+	check.OK(t, tc.SetTextLanguage(ctx, tc.A, ""))
 
 	restored, _ := tc.RestoreCopy(t, path)
 	check.OK(t, tc.Overwrite(ctx, restored))
@@ -82,13 +82,13 @@ func testNoticeLanguages(t *testing.T, tc *catalogtest.Catalog) {
 		chat, f := check.Must(tc.User(ctx, user))(t).TelegramID, tc.NewFile(t, user, "film", 0)
 		check.Must(tc.SaveUser(ctx, teleplay.Person{ID: chat, Language: "ru"}))(t)
 		if tag != "ru" {
-			check.OK(t, tc.Parts().SetTextLanguage(ctx, user, tag))
+			check.OK(t, tc.SetTextLanguage(ctx, user, tag))
 		}
 		check.OK(t, tc.MarkMissing(ctx, []int32{f.Message}, nil))
-		check.OK(t, tc.Parts().Moves.GiveUp(ctx, f, notSent))
+		check.OK(t, tc.Moves.GiveUp(ctx, f, notSent))
 		want[chat] = []string{tag, languages.For(tag).Text(notSent)}
 	}
-	check.OK(t, tc.Parts().PostChecks.TellOwners(ctx, 0, 0, 1, func(l *texts.Language, _ []string, _ int) string { return l.Tag() }))
+	check.OK(t, tc.PostChecks.TellOwners(ctx, 0, 0, 1, func(l *texts.Language, _ []string, _ int) string { return l.Tag() }))
 	got := map[int64][]string{}
 	for _, r := range check.Must(tc.UnsentReplies(ctx, 100))(t) {
 		if r.Reply.Text != "" {

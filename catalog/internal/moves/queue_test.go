@@ -13,7 +13,7 @@ func TestFilesWaitAfterASwitch(t *testing.T) { catalogtest.Run(t, testFilesWaitA
 
 func testFilesWaitAfterASwitch(t *testing.T, tc *catalogtest.Catalog) {
 	const first, second = -1001700000001, -1001700000002
-	ctx, moves := t.Context(), tc.Parts().Moves
+	ctx, moves := t.Context(), tc.Moves
 	wantWaiting := func(inTrash, alsoLost bool, files ...int32) {
 		t.Helper()
 		check.OK(t, moves.Refresh(ctx))
@@ -24,7 +24,7 @@ func testFilesWaitAfterASwitch(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.TrashFile(ctx, tc.A, trashed.ID))
 	wantWaiting(false, true)
 
-	check.OK(t, tc.Parts().SwitchChannel(ctx, second))
+	check.OK(t, tc.SwitchChannel(ctx, second))
 	tc.AddAt(t, tc.A, "Later.mkv")
 	wantWaiting(false, false, lost.ID, other.ID)
 	wantWaiting(true, false, trashed.ID)

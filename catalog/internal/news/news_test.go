@@ -35,7 +35,7 @@ func (l library) add(name string) teleplay.File { return l.NewFile(l.t, l.A, nam
 
 func (l library) wait(d time.Duration) {
 	l.Clock.Advance(d)
-	check.OK(l.t, l.Parts().News.Announce(l.t.Context()))
+	check.OK(l.t, l.News.Announce(l.t.Context()))
 }
 
 // wantAfter empties the outbox as the bot does, and checks its announcements.
@@ -50,7 +50,7 @@ func (l library) wantAfter(d time.Duration, want ...string) {
 			continue
 		}
 		user, text := check.Must(l.UserByTelegram(ctx, o.Chat))(t).ID, ""
-		for _, n := range check.Must(l.Parts().News.Describe(ctx, user, o.NewEpisodes))(t) {
+		for _, n := range check.Must(l.News.Describe(ctx, user, o.NewEpisodes))(t) {
 			text += fmt.Sprintf(", %d from %s", n.Episodes, n.First.Name)
 		}
 		if text != "" {
@@ -146,7 +146,7 @@ func TestScansAndRestoresAreNoNews(t *testing.T) {
 		l.want("B, 3 from Dark S01E03.mkv")
 
 		restore()
-		c.Part = l.Parts().Channels
+		c.Part = l.Channels
 		c.Post(afterBackup)
 		l.want()
 		c.Post(post(6))
@@ -163,7 +163,7 @@ func TestWaitingAnnouncementFollowsChanges(t *testing.T) {
 		},
 		"played": func(t *testing.T, l library, f teleplay.File) { l.WatchUntil(t, l.B, f.ID, 600) },
 		"turned off": func(t *testing.T, l library, _ teleplay.File) {
-			check.OK(t, l.Parts().News.SetWanted(t.Context(), l.B, false))
+			check.OK(t, l.News.SetWanted(t.Context(), l.B, false))
 		},
 		"removed person": func(t *testing.T, l library, _ teleplay.File) {
 			check.OK(t, l.Close())

@@ -19,7 +19,7 @@ func TestMain(m *testing.M) { catalogtest.Main(m) }
 
 func TestInvitations(t *testing.T) {
 	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
-		ctx, n, ids := t.Context(), tc.Parts().Nodes, map[string]int32{}
+		ctx, n, ids := t.Context(), tc.Nodes, map[string]int32{}
 		for _, token := range []string{"used", "withdrawn", "expired"} {
 			ids[token] = check.Must(n.AddInvitation(ctx, token, "cabin", time.Hour))(t).ID
 		}
@@ -53,15 +53,15 @@ func TestRemovedNodes(t *testing.T) {
 	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
 		removed := machines.Removed{Node: "ABC", Address: "10.0.0.2:7946"}
 		for range 2 {
-			check.OK(t, tc.Parts().Nodes.AddRemoved(t.Context(), removed))
+			check.OK(t, tc.Nodes.AddRemoved(t.Context(), removed))
 		}
-		check.Equal(t, check.Must(tc.Parts().Nodes.Removed(t.Context()))(t), []machines.Removed{removed})
+		check.Equal(t, check.Must(tc.Nodes.Removed(t.Context()))(t), []machines.Removed{removed})
 	})
 }
 
 func TestAlertsAreStoredWithTheirMessages(t *testing.T) {
 	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
-		ctx, n := t.Context(), tc.Parts().Nodes
+		ctx, n := t.Context(), tc.Nodes
 		check.Equal(t, check.Must(n.Alerts(ctx))(t), alerts.State{})
 		for name, chats := range map[string][]int64{"attic": nil, "cellar": {7, 8}} {
 			s := alerts.State{Nodes: map[string]string{"a": name}}

@@ -163,7 +163,7 @@ func (s *storyRun) do(verb string, args []string) {
 	case "forget":
 		check.OK(t, tc.ForgetProgress(ctx, s.viewer, ids[0]))
 	case "dismiss":
-		check.OK(t, tc.Parts().Dismiss(ctx, s.viewer, ids[0]))
+		check.OK(t, tc.Dismiss(ctx, s.viewer, ids[0]))
 	case "rename":
 		check.Must(tc.ChangeFile(ctx, tc.A, ids[0], teleplay.FileChange{Name: &rest}))(t)
 	case "trash":
@@ -187,13 +187,13 @@ func (s *storyRun) do(verb string, args []string) {
 func (s *storyRun) check(verb string, args []string) (got []string, isCheck bool) {
 	t, tc, ctx := s.t, s.tc, s.t.Context()
 	playOf := func(id int32) int32 {
-		return check.Must(tc.WorkLists().View(ctx, s.viewer, tc.WorkOfFile(t, tc.A, id).ID))(t).Play.ID
+		return check.Must(tc.WorkLists.View(ctx, s.viewer, tc.WorkOfFile(t, tc.A, id).ID))(t).Play.ID
 	}
 	switch verb {
 	case "shows":
 		got = s.shown()
 	case "home": // Continue watching | Next up
-		for _, row := range [][]teleplay.File{check.Must(tc.Parts().Started(ctx, s.viewer, 20))(t), check.Must(tc.NextUp(ctx, s.viewer, 20))(t)} {
+		for _, row := range [][]teleplay.File{check.Must(tc.Started(ctx, s.viewer, 20))(t), check.Must(tc.NextUp(ctx, s.viewer, 20))(t)} {
 			got = append(got, "|")
 			for _, f := range row {
 				check.Equal(t, playOf(f.ID), f.ID)
@@ -206,7 +206,7 @@ func (s *storyRun) check(verb string, args []string) (got []string, isCheck bool
 	case "next":
 		got = []string{args[0], s.names[check.Must(tc.Next(ctx, s.viewer, s.files[args[0]]))(t).ID]}
 	case "version":
-		got = []string{args[0], s.names[check.Must(tc.Parts().ChosenVersion(ctx, s.viewer, s.files[args[0]]))(t).ID]}
+		got = []string{args[0], s.names[check.Must(tc.ChosenVersion(ctx, s.viewer, s.files[args[0]]))(t).ID]}
 	case "events":
 		for _, e := range tc.EventsSince(t, s.viewer, s.rev) {
 			got = append(got, s.names[e.ID])
@@ -250,7 +250,7 @@ func testProgressAfterARestore(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.WriteCopy(t.Context(), copied, teleplay.CopyInfo{Made: tc.Clock.Now()}))
 	s.run(`forget b2`)
 	restored, _ := tc.RestoreCopy(t, copied)
-	check.OK(t, tc.Parts().Overwrite(t.Context(), restored.Parts().DB))
+	check.OK(t, tc.Overwrite(t.Context(), restored))
 	check.OK(t, tc.Close())
 	tc.Open(t)
 	s.run(`home b2 |; add b Tide (2001) 1080p.mkv; add b1 Moss S01E01 1080p.mkv; shows b@900 b1* b2@600; home b2 b |`)

@@ -21,11 +21,11 @@ func someSound() *skips.Sound {
 func TestLifeOfSkips(t *testing.T) { catalogtest.Run(t, testLifeOfSkips) }
 
 func testLifeOfSkips(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, sounds := t.Context(), tc.Parts().Sounds
+	ctx, sounds := t.Context(), tc.Sounds
 	_, seen, err := sounds.Regrouped(ctx, nil)
 	check.OK(t, err)
 	f, film := check.Must(tc.AddSegmented(t, tc.A, "Show S01E01.mkv", catalogtest.SegmentsFrom(900, 3)))(t), tc.NewFile(t, tc.A, "Heat (1995).mkv", 0)
-	tc.Parts().CatchUp(ctx)
+	tc.CatchUp(ctx)
 	series, _, err := sounds.Regrouped(ctx, seen)
 	check.OK(t, err)
 	check.Equal(t, check.Must(sounds.SeriesOf(ctx, []int32{f.Segments[2].Message, film.Message}))(t), series)
@@ -38,7 +38,7 @@ func testLifeOfSkips(t *testing.T, tc *catalogtest.Catalog) {
 	listed, stored := check.Must(sounds.Episodes(ctx, series[0]))(t)[0], check.Must(sounds.Sound(ctx, f))(t)
 	check.Equal(t, []any{listed.Result, listed.Known, stored.Known(), stored.Tracks[1].Print == nil}, []any{result, 8, 8, true})
 
-	restored := tc.RestoredCopy(t).Parts().Sounds
+	restored := tc.RestoredCopy(t).Sounds
 	check.Equal(t, []any{check.Must(restored.Skips(ctx, f))(t), check.Must(restored.Sound(ctx, f))(t) == nil}, []any{result.Skips, true})
 
 	tc.InTransaction(t, func(tx *store.Tx) error { return tx.SetPosts(tc.A, f.ID, catalogtest.SegmentsFrom(950, 3)) })
@@ -51,7 +51,7 @@ func testLifeOfSkips(t *testing.T, tc *catalogtest.Catalog) {
 func TestOldestSoundsGo(t *testing.T) { catalogtest.Run(t, testOldestSoundsGo) }
 
 func testOldestSoundsGo(t *testing.T, tc *catalogtest.Catalog) {
-	sounds, sound := tc.Parts().Sounds, someSound()
+	sounds, sound := tc.Sounds, someSound()
 	var files []teleplay.File
 	for i := range 201 {
 		files = append(files, tc.NewFile(t, tc.A, fmt.Sprint(i, ".mkv"), 0))

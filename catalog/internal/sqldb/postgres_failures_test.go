@@ -348,7 +348,7 @@ func (w writer) Write(b []byte) (int, error) { return w(b) }
 // readFilesTable reads the table of files. It calls around for each attempt, and around must call
 // read.
 func readFilesTable(ctx context.Context, tc *catalogtest.Catalog, around func(read func() error) error) error {
-	return tc.Parts().Read(ctx, "read files", func(t *store.Tx) error {
+	return tc.Read(ctx, "read files", func(t *store.Tx) error {
 		return around(func() error {
 			_, err := t.Exists(`SELECT 1 FROM files`)
 			return err
@@ -359,7 +359,7 @@ func readFilesTable(ctx context.Context, tc *catalogtest.Catalog, around func(re
 // setTimeouts sets how long a call of the catalog waits for a database connection, and how long it
 // may take in all. Use setTimeouts only while no other call of the catalog is running.
 func setTimeouts(tc *catalogtest.Catalog, wait, total time.Duration) {
-	tc.Parts().Dialect = slowDialect{tc.Parts().Dialect, wait, total}
+	tc.Dialect = slowDialect{tc.Dialect, wait, total}
 }
 
 type slowDialect struct {

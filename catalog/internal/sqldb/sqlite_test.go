@@ -158,7 +158,7 @@ func TestSQLiteNeedsNoTemporaryFile(t *testing.T) {
 	}
 	inherited := openAndDeleted()
 	tc := catalogtest.New(t, catalogtest.SQLite(t, true))
-	rows := check.Must(tc.Parts().Reader.Query(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)
+	rows := check.Must(tc.Reader.Query(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)
 		SELECT hex(randomblob(500)) AS text FROM n ORDER BY text`))(t)
 	defer rows.Close()
 	if !rows.Next() { // SQLite has sorted all rows when it returns the first one
@@ -174,6 +174,6 @@ func TestSQLiteNeedsNoTemporaryFile(t *testing.T) {
 // limitPages simulates a full disk: the file of the SQLite database can grow only to n pages of 4
 // KiB.
 func limitPages(tc *catalogtest.Catalog, n int) error {
-	_, err := tc.Parts().Writer.Exec("PRAGMA max_page_count = " + strconv.Itoa(n))
+	_, err := tc.Writer.Exec("PRAGMA max_page_count = " + strconv.Itoa(n))
 	return err
 }

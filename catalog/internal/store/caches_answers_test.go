@@ -21,7 +21,7 @@ import (
 func (l *changingLibrary) compare(person int) {
 	t, user := l.T, l.people[person]
 	cached := l.answers(t.Context(), user)
-	store.WithoutCaches(l.Parts().DB, func() {
+	store.WithoutCaches(l.DB.DB, func() {
 		fresh := l.answers(t.Context(), user)
 		for _, question := range slices.Sorted(maps.Keys(fresh)) {
 			if cached[question] != fresh[question] {
@@ -34,7 +34,7 @@ func (l *changingLibrary) compare(person int) {
 
 // answers asks each cache, and returns JSON by question.
 func (l *changingLibrary) answers(ctx context.Context, user int32) map[string]string {
-	db, all := l.Parts(), map[string]string{}
+	db, all := l.DB, map[string]string{}
 	note := func(question ...any) func(any, error) {
 		return func(answer any, err error) {
 			if l.refused(err) {
@@ -109,7 +109,7 @@ func (l *changingLibrary) compareWithQueries(user int32) {
 	seen := l.seenBy(user)
 	check.Equal(t, check.Must(l.FolderView(ctx, user, 0, teleplay.FolderQuery{PerPage: 1}))(t).Folder.Total, len(seen))
 	from := oneOf(l, items.Source{}, items.Source{Search: "i"}, items.Source{Folder: new(int32), Recursive: true})
-	for _, e := range check.Must(l.Parts().WorkLists.Items(ctx, user, from, items.Query{Types: ^items.Type(0), Limit: 1000}))(t).Entries {
+	for _, e := range check.Must(l.WorkLists.Items(ctx, user, from, items.Query{Types: ^items.Type(0), Limit: 1000}))(t).Entries {
 		if slices.ContainsFunc(e.Files, func(id int32) bool { return !slices.Contains(seen, id) }) {
 			t.Fatalf("the item %q has a file that the user does not see", e.Name.Text)
 		}
@@ -125,7 +125,7 @@ func (l *changingLibrary) compareCounts() {
 			`SELECT user_id, file_type, deleted_at IS NOT NULL, count(*), sum(file_size) FROM files GROUP BY 1, 2, 3`},
 	} {
 		var differs bool
-		check.OK(l.T, l.Parts().Reader.QueryRow(fmt.Sprintf(`SELECT EXISTS (%s EXCEPT %s) OR EXISTS (%[2]s EXCEPT %[1]s)`, pair[0], pair[1])).Scan(&differs))
+		check.OK(l.T, l.Reader.QueryRow(fmt.Sprintf(`SELECT EXISTS (%s EXCEPT %s) OR EXISTS (%[2]s EXCEPT %[1]s)`, pair[0], pair[1])).Scan(&differs))
 		if differs {
 			l.T.Fatalf("%s does not match the files", pair[0])
 		}

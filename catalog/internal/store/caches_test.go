@@ -56,12 +56,12 @@ func newChangingLibrary(n *catalogtest.Library, seed uint64) *changingLibrary {
 	n.Share(t, n.A, l.folders[sharedFolder], teleplay.Share{CanAdd: true})
 	n.Share(t, n.B, n.AddAt(t, n.B, "Back/Elm (1999).mkv").Folder, teleplay.Share{})
 	l.people = []int32{n.A, n.B, n.NewProfile(t, n.A, new(8), l.folders[kidsFolder]), n.NewProfile(t, n.B, new(8), l.folders[sharedKidsFolder])}
-	check.OK(t, n.Parts().Lookups.SetSettings(ctx, catalogtest.LookupsOn))
-	check.OK(t, n.Parts().Lookups.SetConsent(ctx, n.A, lookup.Consent{Folders: []int32{l.folders[firstMovedFolder]}}))
+	check.OK(t, n.Lookups.SetSettings(ctx, catalogtest.LookupsOn))
+	check.OK(t, n.Lookups.SetConsent(ctx, n.A, lookup.Consent{Folders: []int32{l.folders[firstMovedFolder]}}))
 	n.Settle()
 	for _, user := range l.people {
 		for _, id := range l.seenBy(user) {
-			l.refused(n.Parts().Lists.Add(ctx, user, lists.WatchLater, lists.Ref{File: id}))
+			l.refused(n.Lists.Add(ctx, user, lists.WatchLater, lists.Ref{File: id}))
 		}
 	}
 	n.Keep(t, n.B, athome.Target{Folder: l.folders[sharedFolder]})
@@ -92,13 +92,13 @@ func (l *changingLibrary) run() {
 		l.story = append(l.story, name)
 		for tries := 0; tries < 5 && l.refused(changes[name]()); tries++ {
 		}
-		check.OK(l.T, l.Parts().Regroup(l.T.Context()))
+		check.OK(l.T, l.Regroup(l.T.Context()))
 		l.compareCounts()
 		for _, person := range l.random.Perm(len(l.people))[:2] { // the caches of the others get several changes at once
 			l.compare(person)
 		}
 	}
-	check.Equal(l.T, store.CacheNames(l.Parts().DB), []string{
+	check.Equal(l.T, store.CacheNames(l.DB.DB), []string{
 		"cachedContents", "childTrees", "itemIndex", "ownerTrees", "peopleIndex", "searchIndex", "seenCollections", "seenIndex", "userKeeps", "workIndex",
 	})
 }
@@ -132,7 +132,7 @@ func (l *changingLibrary) addFile(ctx context.Context, sender, folder int32, nam
 }
 
 func (l *changingLibrary) changes(ctx context.Context) map[string]func() error {
-	db, owner := l.Parts(), l.A
+	db, owner := l.DB, l.A
 	file := func() int32 { return oneOf(l, l.files...) }
 	folder := func() int32 { return oneOf(l, l.folders...) }
 	moved := func() int32 { return oneOf(l, l.folders[firstMovedFolder:]...) }

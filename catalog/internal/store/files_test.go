@@ -152,10 +152,10 @@ func BenchmarkFile(b *testing.B) {
 // parseFile reads a file like DB.File, but the database parses and plans the query at each call.
 func parseFile(ctx context.Context, d *catalog.DB, user, id int32) (f teleplay.File, err error) {
 	args := []any{user, id}
-	if _, ok := d.Parts().Dialect.(sqldb.Postgres); ok {
+	if _, ok := d.Dialect.(sqldb.Postgres); ok {
 		args = []any{pgx.QueryExecModeExec, user, id}
 	}
-	err = d.Parts().Read(ctx, "read file", func(t *store.Tx) error {
+	err = d.Read(ctx, "read file", func(t *store.Tx) error {
 		f, err = store.ScanFile(t.QueryRowContext(ctx, store.SelectUserFile+" -- "+rand.Text(), args...))
 		return err
 	})

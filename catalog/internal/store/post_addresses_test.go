@@ -45,9 +45,9 @@ func testFilesHaveAddresses(t *testing.T, tc *catalogtest.Catalog) {
 		check.Equal(t, files[i].Address, segments[0].Address)
 		for _, s := range segments {
 			s.Size = 0
-			check.Equal(t, check.Must(tc.Parts().Locate(ctx, s.Key()))(t), s)
-			check.Equal(t, check.Must(tc.Parts().Locate(ctx, posts.Key{Number: s.Message}))(t), s)
-			_, err := tc.Parts().Locate(ctx, posts.Key{Number: s.Message, Tag: s.Address.Tag + 1})
+			check.Equal(t, check.Must(tc.Locate(ctx, s.Key()))(t), s)
+			check.Equal(t, check.Must(tc.Locate(ctx, posts.Key{Number: s.Message}))(t), s)
+			_, err := tc.Locate(ctx, posts.Key{Number: s.Message, Tag: s.Address.Tag + 1})
 			check.Error(t, err, teleplay.ErrNotFound, "")
 		}
 	}
@@ -55,6 +55,6 @@ func testFilesHaveAddresses(t *testing.T, tc *catalogtest.Catalog) {
 	replacement := []teleplay.Segment{tc.NumberedPost(t, catalogtest.ForeignChannel, 501, 10)}
 	tc.InTransaction(t, func(tx *store.Tx) error { return tx.SetPosts(tc.A, files[0].ID, replacement) })
 	check.Equal(t, check.Must(tc.File(ctx, tc.A, files[0].ID))(t).Posts(), replacement)
-	_, err := tc.Parts().Locate(ctx, want[0][0].Key())
+	_, err := tc.Locate(ctx, want[0][0].Key())
 	check.Error(t, err, teleplay.ErrNotFound, "")
 }

@@ -31,7 +31,7 @@ func testReadsAsOfFilm(t *testing.T, tc *catalogtest.Catalog) {
 	id := tc.WorkID(t, film)
 	found := func() []int {
 		return []int{check.Must(tc.Files(ctx, tc.A, teleplay.FileQuery{Search: "harbour"}))(t).Total,
-			len(check.Must(tc.WorkLists().List(ctx, tc.A, works.Query{Search: "harbour"}))(t).Works)}
+			len(check.Must(tc.WorkLists.List(ctx, tc.A, works.Query{Search: "harbour"}))(t).Works)}
 	}
 	check.Equal(t, found(), []int{0, 0})
 	setReadsAs(t, tc, film, "Harbour (2017).mp4")
@@ -70,8 +70,8 @@ func testReadsAsOfPieces(t *testing.T, tc *catalogtest.Catalog) {
 	check.Must(tc.AddFile(t.Context(), first))(t)
 	joined := check.Must(tc.AddFile(t.Context(), tc.SentPiece(2, "rip.mkv.002", 4)))(t)
 	check.Equal(t, tc.StoredWorks(t, tc.A), map[string]string{"film Heat 1995": "version"})
-	pieces := check.Must(tc.SegmentSets().Separate(t.Context(), tc.A, joined.ID))(t)
-	check.Must(tc.SegmentSets().Join(t.Context(), tc.A, pieces[0].ID, 2))(t)
+	pieces := check.Must(tc.SegmentSets.Separate(t.Context(), tc.A, joined.ID))(t)
+	check.Must(tc.SegmentSets.Join(t.Context(), tc.A, pieces[0].ID, 2))(t)
 	check.Equal(t, tc.StoredWorks(t, tc.A), map[string]string{"film Heat 1995": "version"})
 }
 

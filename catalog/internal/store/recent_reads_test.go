@@ -33,7 +33,7 @@ func testRecentReads(t *testing.T, tc *catalogtest.Catalog) {
 			check.Must(tc.AppPassword(ctx, []byte("hash")))(t).Name, check.Must(tc.Link(ctx, []byte("token")))(t).Password,
 		}, []string{name, name, name, name})
 	}
-	check.OK(t, tc.Works().Regroup(ctx))
+	check.OK(t, tc.Regroup(ctx))
 	rename("1.mp4")
 	wantNames("1.mp4")
 	rename("2.mp4")

@@ -167,5 +167,5 @@ func testSegmentSentAgain(t *testing.T, tc *catalogtest.Catalog) {
 
 // setPosts gives a file other posts.
 func setPosts(ctx context.Context, d *catalog.DB, user, file int32, segments []teleplay.Segment) error {
-	return d.Parts().Write(ctx, "set posts", func(t *store.Tx) error { return t.SetPosts(user, file, segments) })
+	return d.Write(ctx, "set posts", func(t *store.Tx) error { return t.SetPosts(user, file, segments) })
 }

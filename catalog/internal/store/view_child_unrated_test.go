@@ -28,7 +28,7 @@ func testChildWaitsForNFO(t *testing.T, tc *catalogtest.Catalog) {
 			return []byte("<movie><title>Tide</title></movie>"), failure
 		}
 		for range 3 {
-			_, _, err := details.New(details.Options{Catalog: tc.Works().Details(), ReadFile: read}).Step(t.Context())
+			_, _, err := details.New(details.Options{Catalog: tc.WorkDetails, ReadFile: read}).Step(t.Context())
 			check.OK(t, err)
 		}
 		check.Equal(t, tc.Listed(t, child, teleplay.FileQuery{Kind: teleplay.Video}), want)
@@ -44,9 +44,9 @@ func TestChildWaitsForLookup(t *testing.T) { catalogtest.Run(t, testChildWaitsFo
 func testChildWaitsForLookup(t *testing.T, tc *catalogtest.Catalog) {
 	ids := tc.AddPaths(t, tc.A, "Kids/Films/Fog (2018).mkv", "Kids/Films/Tide (2001).mkv", "Kids/Elm.2006.1080p.BluRay.mkv", "Kids/Oak (2005).mkv")
 	child := tc.NewProfile(t, tc.A, new(6), ids["Kids"])
-	check.OK(t, tc.Works().Lookups().SetConsent(t.Context(), tc.A, lookup.Consent{Releases: true, Folders: []int32{ids["Kids/Films"]}}))
+	check.OK(t, tc.Lookups.SetConsent(t.Context(), tc.A, lookup.Consent{Releases: true, Folders: []int32{ids["Kids/Films"]}}))
 	check.Equal(t, len(tc.Listed(t, child, teleplay.FileQuery{})), 4)
-	check.OK(t, tc.Works().Lookups().SetSettings(t.Context(), catalogtest.LookupsOn))
+	check.OK(t, tc.Lookups.SetSettings(t.Context(), catalogtest.LookupsOn))
 	check.Equal(t, tc.Listed(t, child, teleplay.FileQuery{}), []string{"Oak (2005).mkv"})
 	catalogtest.LookUp(t, tc.DB, &lookuptest.Fake{
 		TMDB: []lookuptest.Entry{{ID: 1, Title: "Tide", Year: 2001, Ratings: map[string]string{"US": "PG-13"}}, {ID: 2, Title: "Fog", Year: 2018}},
@@ -68,7 +68,7 @@ func testChildWaitsForNFODuringImport(t *testing.T, tc *catalogtest.Catalog) {
 		INSERT INTO changed_folders (user_id, folder_id) SELECT u.id, n.id FROM n, users u WHERE u.id = $1`, tc.B))(t)
 
 	var seen []string
-	db := tc.Parts().WorkLists.DB
+	db := tc.WorkLists.DB
 	db.Now = func() time.Time { // each transaction reads the clock when it begins
 		var left int
 		check.OK(t, raw.QueryRowContext(t.Context(), `SELECT count(*) FROM changed_folders`).Scan(&left))
@@ -79,7 +79,7 @@ func testChildWaitsForNFODuringImport(t *testing.T, tc *catalogtest.Catalog) {
 		}
 		return tc.Clock.Now()
 	}
-	check.OK(t, tc.Works().Regroup(t.Context()))
+	check.OK(t, tc.Regroup(t.Context()))
 	check.Equal(t, seen, []string{"Oak (2005).mkv"})
 }
 

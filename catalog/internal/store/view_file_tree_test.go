@@ -15,8 +15,8 @@ func fileTreeIn(t *testing.T, tx *store.Tx, user, owner int32) *store.FolderTree
 }
 
 func fileTree(t *testing.T, tc *catalogtest.Catalog, user int32) (tr *store.FolderTree) {
-	check.OK(t, tc.Works().Regroup(t.Context()))
-	check.OK(t, tc.Parts().Read(t.Context(), "read a tree", func(tx *store.Tx) error {
+	check.OK(t, tc.Regroup(t.Context()))
+	check.OK(t, tc.Read(t.Context(), "read a tree", func(tx *store.Tx) error {
 		tr = fileTreeIn(t, tx, user, tc.A)
 		return nil
 	}))
@@ -34,12 +34,12 @@ func testTreeSnapshots(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, fileTree(t, tc, child) == first, true)
 
 	undone := errors.New("undone")
-	check.Equal(t, errors.Is(tc.Parts().Write(ctx, "delete a file", func(tx *store.Tx) error {
+	check.Equal(t, errors.Is(tc.Write(ctx, "delete a file", func(tx *store.Tx) error {
 		check.OK(t, tx.TrashFile(tc.A, up))
 		check.Equal(t, fileTreeIn(t, tx, child, tc.A).HasFile(up), false)
 		return undone
 	}), undone), true)
-	check.OK(t, tc.Parts().Read(ctx, "read a tree late", func(tx *store.Tx) error {
+	check.OK(t, tc.Read(ctx, "read a tree late", func(tx *store.Tx) error {
 		check.Must(tx.Rev(tc.A))(t)
 		check.OK(t, tc.TrashFile(ctx, tc.A, oak))
 		now := fileTree(t, tc, child)

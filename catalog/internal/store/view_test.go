@@ -71,26 +71,26 @@ func readAll(t *testing.T, f catalogtest.Family, user int32) (answers []string) 
 		note("folder view", id)(v, err)
 		note("only folders", id)(f.FolderView(ctx, user, id, teleplay.FolderQuery{OnlyFolders: true}))
 		note("folder", id)(f.Folder(ctx, user, id))
-		note("page of folders", id)(f.Parts().FolderPages.In(ctx, user, id, "", 1, 2))
-		note("named folder", id)(f.Parts().FolderPages.In(ctx, user, f.IDs[path.Dir(p)], path.Base(p), 0, 9))
-		note("folder with parents", id)(f.Parts().FolderPages.WithParents(ctx, user, []int32{id}))
-		note("page of series", id)(f.Parts().SeriesPages.SeriesIn(ctx, user, id, 0, 1))
+		note("page of folders", id)(f.FolderPages.In(ctx, user, id, "", 1, 2))
+		note("named folder", id)(f.FolderPages.In(ctx, user, f.IDs[path.Dir(p)], path.Base(p), 0, 9))
+		note("folder with parents", id)(f.FolderPages.WithParents(ctx, user, []int32{id}))
+		note("page of series", id)(f.SeriesPages.SeriesIn(ctx, user, id, 0, 1))
 		note("found folders", id)(f.FindFolders(ctx, user, path.Base(p), 10))
-		note("films in folders", id)(f.WorkLists().FilmsIn(ctx, user, v.Subfolders))
+		note("films in folders", id)(f.WorkLists.FilmsIn(ctx, user, v.Subfolders))
 		note("playlist", id)(f.Playlist(ctx, user, id, true, 100))
 	}
 	for _, id := range slices.Sorted(maps.Values(f.WorkIDs)) {
-		note("work", id)(f.WorkLists().View(ctx, user, id))
-		note("poster", id)(f.Works().Details().Picture(ctx, user, id, "poster"))
+		note("work", id)(f.WorkLists.View(ctx, user, id))
+		note("poster", id)(f.WorkDetails.Picture(ctx, user, id, "poster"))
 		note("album", id)(f.AlbumSongs(ctx, user, fmt.Sprint(id)))
 		note("one series", id)(f.SeriesFiles(ctx, user, base64.RawURLEncoding.EncodeToString(fmt.Append(nil, "#", id))))
 	}
 	for i, q := range []works.Query{{}, {Search: "night"}, {Search: "nightfall"}, {Search: "nigth"}, {Posts: cached}, {Sort: "added", Limit: 2}} {
-		note("works", i)(f.WorkLists().List(ctx, user, q))
+		note("works", i)(f.WorkLists.List(ctx, user, q))
 	}
-	note("highest folders")(f.Parts().FolderPages.Highest(ctx, user, 5))
-	note("cached series")(f.Parts().SeriesPages.SeriesWith(ctx, user, cached, 0, 9))
-	note("filters")(f.WorkLists().Filters(ctx, user, ""))
+	note("highest folders")(f.FolderPages.Highest(ctx, user, 5))
+	note("cached series")(f.SeriesPages.SeriesWith(ctx, user, cached, 0, 9))
+	note("filters")(f.WorkLists.Filters(ctx, user, ""))
 	note("next up")(f.NextUp(ctx, user, 20))
 	note("albums")(f.Albums(ctx, user))
 	revision, err := f.Revision(ctx, user)
@@ -129,7 +129,7 @@ func testChildsView(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, f := t.Context(), catalogtest.NewFamily(t, tc)
 	addPictures(t, f)
 	// The profile has watched everything, and filled all caches, before it gets its limits.
-	limits := check.Must(tc.Profiles().Get(ctx, tc.A, f.Child))(t)
+	limits := check.Must(tc.Profiles.Get(ctx, tc.A, f.Child))(t)
 	tc.ChangeProfile(t, tc.A, f.Child, teleplay.ProfileChange{MaxAge: new(new(18)), Folders: &[]int32{f.IDs["Home"]}})
 	check.OK(t, tc.MarkFiles(ctx, f.Child, slices.Collect(maps.Values(f.IDs)), teleplay.Marks{Favorite: new(true)}))
 	for p, position := range map[string]float64{
@@ -166,7 +166,7 @@ func testChildsView(t *testing.T, tc *catalogtest.Catalog) {
 // titlesOfChild returns the titles of the works that the child sees.
 func titlesOfChild(t *testing.T, f catalogtest.Family) string {
 	var all []string
-	for _, w := range check.Must(f.WorkLists().List(t.Context(), f.Child, works.Query{}))(t).Works {
+	for _, w := range check.Must(f.WorkLists.List(t.Context(), f.Child, works.Query{}))(t).Works {
 		all = append(all, w.Title)
 	}
 	return strings.Join(all, " ")
@@ -238,7 +238,7 @@ func testChildAfterChanges(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.PurgeFolder(ctx, tc.A, f.IDs["Home/Kids"], new(int32(0))))
 	want("", "0")
 	// An app sends the folders back with a new name.
-	p := check.Must(tc.Profiles().Get(ctx, tc.A, f.Child))(t)
+	p := check.Must(tc.Profiles.Get(ctx, tc.A, f.Child))(t)
 	check.Equal(t, tc.ChangeProfile(t, tc.A, f.Child, teleplay.ProfileChange{Name: new("Maja"), Folders: &p.Folders}).IsChild(), true)
 	want("", "0")
 }

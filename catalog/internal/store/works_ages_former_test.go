@@ -100,7 +100,7 @@ func testAgeAfterDetach(n *catalogtest.Library) {
 
 func hasPoster(n *catalogtest.Library, user int32, video string) bool {
 	n.Describe(n.T, nil)
-	_, err := n.Works().Details().Picture(n.T.Context(), user, n.View(video).ID, details.Poster)
+	_, err := n.WorkDetails.Picture(n.T.Context(), user, n.View(video).ID, details.Poster)
 	return err == nil
 }
 
@@ -179,8 +179,8 @@ func TestEditToAnotherFilm(t *testing.T) {
 func testEditToAnotherFilm(n *catalogtest.Library) {
 	const film = "Up (2009).mkv"
 	n.Fake.TMDB = []lookuptest.Entry{{ID: 1, Title: "Fog", Year: 2005, Ratings: map[string]string{"US": "R"}}}
-	check.OK(n.T, n.Works().Lookups().SetSettings(n.T.Context(), catalogtest.LookupsOn))
-	check.OK(n.T, n.Works().Lookups().SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Kids")}}))
+	check.OK(n.T, n.Lookups.SetSettings(n.T.Context(), catalogtest.LookupsOn))
+	check.OK(n.T, n.Lookups.SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Kids")}}))
 	c := attachIn(n, "Kids", film)
 	n.RenameTo(n.T, n.Added[film], "Oben (2009).mkv")
 	n.SetAge(film, new(6))

@@ -110,13 +110,13 @@ func testAgeAfterReplacement(n *catalogtest.Library) {
 
 	// The pieces of a joined file, and the file that they become again
 	n.Add("Kids/Grim (2019).mkv.001", "Kids/Grim (2019).mkv.002")
-	joined := check.Must(n.SegmentSets().Join(n.T.Context(), n.A, n.Added["Kids/Grim (2019).mkv.001"].ID, 2))(n.T)
+	joined := check.Must(n.SegmentSets.Join(n.T.Context(), n.A, n.Added["Kids/Grim (2019).mkv.001"].ID, 2))(n.T)
 	n.Added["joined"] = joined
 	n.SetAge("joined", new(18))
-	pieces := check.Must(n.SegmentSets().Separate(n.T.Context(), n.A, joined.ID))(n.T)
+	pieces := check.Must(n.SegmentSets.Separate(n.T.Context(), n.A, joined.ID))(n.T)
 	n.Added["piece"] = pieces[0]
 	n.Sees()
-	n.Added["joined"] = check.Must(n.SegmentSets().Join(n.T.Context(), n.A, pieces[0].ID, 2))(n.T)
+	n.Added["joined"] = check.Must(n.SegmentSets.Join(n.T.Context(), n.A, pieces[0].ID, 2))(n.T)
 	n.Sees()
 }
 
@@ -129,8 +129,8 @@ func testStrictestRating(n *catalogtest.Library) {
 		{ID: 1, Title: "Fog", Year: 2005, Ratings: map[string]string{"US": "R"}}, {ID: 2, Title: "Gale", Year: 2006, Ratings: map[string]string{"US": "G"}},
 		{ID: 3, Title: "Hail", Year: 2007, Ratings: map[string]string{"US": "Q"}},
 	}
-	check.OK(n.T, n.Works().Lookups().SetSettings(n.T.Context(), catalogtest.LookupsOn))
-	check.OK(n.T, n.Works().Lookups().SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Kids/Found")}}))
+	check.OK(n.T, n.Lookups.SetSettings(n.T.Context(), catalogtest.LookupsOn))
+	check.OK(n.T, n.Lookups.SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Kids/Found")}}))
 	n.Add("Kids/Ash (2001).mkv", "Kids/Ash (2001).nfo=PG / R", "Kids/Bay (2002).mkv",
 		"Kids/Bay (2002).nfo=<movie><mpaa>G</mpaa><certification>Australia:MA</certification></movie>",
 		"Kids/Cod (2003)/Cod.mkv", "Kids/Cod (2003)/Cod.nfo=G", "Kids/Cod (2003)/movie.nfo=Rated M",
@@ -139,7 +139,7 @@ func testStrictestRating(n *catalogtest.Library) {
 		"Kids/Kite/tvshow.nfo=TV-Y", "Kids/Kite/Kite S01E01.mkv", "Kids/Kite/Kite S01E02.mkv",
 		"Kids/Kite/Kite S01E02.en.srt", "Kids/Kite/Kite S01E02.nfo=TV-14")
 	n.Sees("Kids/Kite/Kite S01E01.mkv")
-	check.OK(n.T, n.Works().Lookups().SetSettings(n.T.Context(), lookup.Settings{Language: "en", Country: "US"}))
+	check.OK(n.T, n.Lookups.SetSettings(n.T.Context(), lookup.Settings{Language: "en", Country: "US"}))
 	n.Sees("Kids/Kite/Kite S01E01.mkv")
 }
 
@@ -243,7 +243,7 @@ func testDescribedVideos(n *catalogtest.Library) {
 	n.Sees(described...)
 	frozen := n.View("Adults/Frozen.mkv")
 	check.Equal(n.T, len(frozen.Notes), 2)
-	check.Equal(n.T, check.Must(n.WorkLists().View(n.T.Context(), n.Child, frozen.ID))(n.T).Play.Folder, n.Added[described[0]].Folder)
+	check.Equal(n.T, check.Must(n.WorkLists.View(n.T.Context(), n.Child, frozen.ID))(n.T).Play.Folder, n.Added[described[0]].Folder)
 
 	n.Purge("Movies/Frozen (2013)/movie.nfo")
 	n.Settle()
@@ -259,12 +259,12 @@ func testVideosOfLookups(n *catalogtest.Library) {
 		{ID: 1, Title: "Frozen", Year: 2013, Ratings: map[string]string{"US": "G"}}, {ID: 2, Title: "Up", Year: 2009, Ratings: map[string]string{"US": "G"}},
 		{ID: 3, Title: "Cars", Year: 2006, Ratings: map[string]string{"US": "G"}}, {ID: 4, Title: "Heidi", Year: 1937, Ratings: map[string]string{"US": "G"}},
 	}
-	check.OK(n.T, n.Works().Lookups().SetSettings(n.T.Context(), catalogtest.LookupsOn))
-	check.OK(n.T, n.Works().Lookups().SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Movies")}}))
+	check.OK(n.T, n.Lookups.SetSettings(n.T.Context(), catalogtest.LookupsOn))
+	check.OK(n.T, n.Lookups.SetConsent(n.T.Context(), n.A, lookup.Consent{Folders: []int32{n.FolderAt(n.A, "Movies")}}))
 	n.Add("Movies/Frozen (2013).mkv", "Movies/Frozen.mkv", "Movies/Thrillers/Frozen.mkv", "Private/Frozen (2013).mkv",
 		"Movies/Oben (2009).mkv", "Movies/Oben (2009).nfo=<movie><tmdbid>2</tmdbid></movie>", "Movies/Old/Oben (2009).mkv", "Movies/Old/Oben.mkv")
 	n.Sees("Movies/Frozen (2013).mkv", "Movies/Oben (2009).mkv")
-	check.OK(n.T, n.Works().Lookups().SetMatch(n.T.Context(), n.A, n.View("Movies/Frozen.mkv").ID, lookup.NoMatch))
+	check.OK(n.T, n.Lookups.SetMatch(n.T.Context(), n.A, n.View("Movies/Frozen.mkv").ID, lookup.NoMatch))
 	n.Settle()
 	n.Sees("Movies/Oben (2009).mkv")
 
@@ -317,7 +317,7 @@ func testRatingsOfMembers(n *catalogtest.Library) {
 
 	for p, want := range map[string]string{"Shared/Secret (2020).mkv": "[]", "Shared/Tide (2001).mkv": "Water.[]"} {
 		w := n.WorkOfFile(n.T, n.B, n.Added[p].ID)
-		outline := check.Must(n.WorkLists().Outlines(ctx, n.B, []int32{w.ID}))(n.T)[w.ID]
+		outline := check.Must(n.WorkLists.Outlines(ctx, n.B, []int32{w.ID}))(n.T)[w.ID]
 		check.Equal(n.T, []string{fmt.Sprint(w.Plot, w.Genres), fmt.Sprint(outline.Plot, outline.Genres)}, []string{want, want})
 	}
 

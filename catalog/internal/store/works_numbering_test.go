@@ -27,7 +27,7 @@ func testLabelsAndOrder(t *testing.T, tc *catalogtest.Catalog) {
 		var files []teleplay.File
 		for _, episode := range series {
 			files = append(files, tc.AddAt(t, tc.A, episode[0]))
-			tc.Works().CatchUp(t.Context())
+			tc.CatchUp(t.Context())
 		}
 		for i, f := range files {
 			check.Equal(t, check.Must(tc.File(t.Context(), tc.A, f.ID))(t).Label(), series[i][1])
@@ -56,7 +56,7 @@ func testLongCorrection(t *testing.T, tc *catalogtest.Catalog) {
 	tc.RestoreItself(t)
 	check.Equal(t, tc.NextName(t, first.ID), second.Name)
 	c.Files, c.Episode = []int32{second.ID}, new(2_100_000_000)
-	_, err := tc.Works().Correct(t.Context(), tc.A, c)
+	_, err := tc.DB.Correct(t.Context(), tc.A, c)
 	check.Error(t, err, teleplay.ErrInvalid, "")
 }
 

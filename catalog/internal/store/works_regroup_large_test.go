@@ -22,7 +22,7 @@ func enlarge(t *testing.T, tc *catalogtest.Catalog, beside teleplay.File) {
 		INSERT INTO files (id, user_id, folder_id, channel_message_id, file_name, name_key, name_sort, file_size, mime_type, file_type, duration, width, height, created_at, updated_at)
 		SELECT i, user_id, folder_id, 90000 + i, '._' || i, name_key, name_sort, 1, '', 'document', 0, 0, 0, created_at, updated_at FROM n, files WHERE id = $1`,
 		beside.ID)
-	check.OK(t, tc.Works().Regroup(t.Context()))
+	check.OK(t, tc.Regroup(t.Context()))
 }
 
 func TestChangeInLargeUnit(t *testing.T) { catalogtest.Run(t, testChangeInLargeUnit) }
@@ -37,7 +37,7 @@ func testChangeInLargeUnit(t *testing.T, tc *catalogtest.Catalog) {
 	groupsAll := func(change func()) bool {
 		catalogtest.Exec(t, raw, `UPDATE files SET label = 'wrong' WHERE id = 1`)
 		change()
-		check.OK(t, tc.Works().Regroup(t.Context()))
+		check.OK(t, tc.Regroup(t.Context()))
 		return tc.StoredNumber(t, `SELECT count(*) FROM files WHERE label = 'wrong'`) == 0
 	}
 	check.Equal(t, groupsAll(func() {
@@ -100,7 +100,7 @@ func testRandomChangesInLargeUnit(t *testing.T, tc *catalogtest.Catalog, seed ui
 		if user == tc.A {
 			enlarge(t, tc, files[0])
 		}
-		check.OK(t, tc.Works().Regroup(ctx))
+		check.OK(t, tc.Regroup(ctx))
 		numbers := map[string]int{}
 		for range steps {
 			id := files[random.IntN(len(files))].ID
@@ -117,17 +117,17 @@ func testRandomChangesInLargeUnit(t *testing.T, tc *catalogtest.Catalog, seed ui
 			case action == 3:
 				setReadsAs(t, tc, f, name(path.Ext(f.Name)))
 			case action == 4 && f.Work != nil && works.IsMain(f.Work.Role):
-				err = tc.Works().Details().SetAge(ctx, user, f.Work.ID, new(random.IntN(19)))
+				err = tc.WorkDetails.SetAge(ctx, user, f.Work.ID, new(random.IntN(19)))
 			case action <= 6 && f.Kind == teleplay.Video:
 				c := []works.Correction{{NoWork: true}, {Automatic: true}, {Kind: teleplay.WorkFilm, Title: "One"}, {Kind: teleplay.WorkFilm, Title: "Two"},
 					{Kind: teleplay.WorkSeries, Title: "Three"}}[random.IntN(5)]
 				c.Files = []int32{id}
-				_, err = tc.Works().Correct(ctx, user, c)
+				_, err = tc.DB.Correct(ctx, user, c)
 			default:
 				files = append(files, tc.AddAt(t, user, top+name("")))
 			}
 			check.OK(t, err)
-			check.OK(t, tc.Works().Regroup(ctx))
+			check.OK(t, tc.Regroup(ctx))
 			stories[i] = append(stories[i], storedPlaces(t, tc, user, numbers))
 		}
 	}

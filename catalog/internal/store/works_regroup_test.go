@@ -117,11 +117,11 @@ func testSeriesTracksInCopy(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Share(t, tc.A, episode.Folder, teleplay.Share{})
 	choices := map[int32]playback.SeriesChoice{tc.A: {Audio: &playback.TrackName{Language: "de"}}, tc.B: {SubtitlesOff: true}}
 	for user, choice := range choices {
-		check.OK(t, tc.Languages().ChangeSeries(t.Context(), user, tc.WorkID(t, episode), func(c *playback.SeriesChoice) { *c = choice }))
+		check.OK(t, tc.Languages.ChangeSeries(t.Context(), user, tc.WorkID(t, episode), func(c *playback.SeriesChoice) { *c = choice }))
 	}
 	tc.RestoreItself(t)
 	for user, choice := range choices {
-		check.Equal(t, check.Must(tc.Languages().OfSeries(t.Context(), user, tc.WorkID(t, episode)))(t), choice)
+		check.Equal(t, check.Must(tc.Languages.OfSeries(t.Context(), user, tc.WorkID(t, episode)))(t), choice)
 	}
 }
 

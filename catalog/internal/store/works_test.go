@@ -19,7 +19,7 @@ func testWorksInAnyOrder(t *testing.T, tc *catalogtest.Catalog) {
 		user, random := tc.NewUser(t, 2000+int64(seed)), rand.New(rand.NewPCG(seed, 1))
 		for _, i := range random.Perm(len(paths)) {
 			if tc.AddAt(t, user, paths[i]); random.IntN(3) > 0 {
-				tc.Works().CatchUp(t.Context())
+				tc.CatchUp(t.Context())
 			}
 		}
 		check.Equal(t, tc.StoredWorks(t, user), map[string]string{"series Doctor Who 1963": "episode", "series Doctor Who 2005": "episode",
@@ -65,7 +65,7 @@ func testWorksInTrash(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.WorkID(t, old), id)
 	check.OK(t, tc.PurgeFile(ctx, tc.A, old.ID))
 	check.OK(t, tc.PurgeFile(ctx, tc.A, better.ID))
-	check.OK(t, tc.Works().Regroup(ctx))
+	check.OK(t, tc.Regroup(ctx))
 	check.Equal(t, tc.StoredNumber(t, `SELECT (SELECT count(*) FROM works) + (SELECT count(*) FROM work_keys) + (SELECT count(*) FROM changed_folders)`),
 		int32(0))
 
@@ -97,7 +97,7 @@ func testLargeUnit(t *testing.T, tc *catalogtest.Catalog) {
 	tc.AddAt(t, tc.A, "Heat (1995).mkv")
 	check.Equal(t, tc.StoredWorks(t, tc.A), map[string]string{"film Heat 1995": "version"})
 	rev := tc.RevOf(t, tc.A)
-	check.OK(t, tc.Works().Regroup(t.Context()))
+	check.OK(t, tc.Regroup(t.Context()))
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM files WHERE work_id = $1`, tc.WorkID(t, first)), int32(files))
 	check.Equal(t, tc.RevOf(t, tc.A), rev+files) // apps have seen the files without their roles
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM changed_folders`), int32(0))
@@ -122,9 +122,9 @@ func TestRegroupEndsWhileLargeUnitKeepsChanging(t *testing.T) {
 	testManyMarksOfLargeUnit(t, tc)
 	// The marks of the large unit stay, as they do if its folders change while it is grouped.
 	catalogtest.Exec(t, tc.OpenRaw(t), `CREATE TRIGGER keep_marks BEFORE DELETE ON changed_folders WHEN OLD.started BEGIN SELECT RAISE(IGNORE); END`)
-	check.OK(t, tc.Works().Regroup(t.Context()))
+	check.OK(t, tc.Regroup(t.Context()))
 	tc.AddAt(t, tc.B, "Later/Alien (1979).mkv")
-	check.OK(t, tc.Works().Regroup(t.Context()))
+	check.OK(t, tc.Regroup(t.Context()))
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM files WHERE work_id IS NULL`), int32(0))
 	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM changed_folders`), int32(202))
 }
@@ -149,7 +149,7 @@ func testWorksInCopy(t *testing.T, tc *catalogtest.Catalog) {
 	film, one, two := tc.AddAt(t, tc.A, "Heat (1995).mkv"), tc.AddAt(t, tc.A, "a.mp3"), tc.AddAt(t, tc.A, "b.mp3")
 	readTags := func() {
 		check.OK(t, tc.SetTags(t.Context(), one.ID, teleplay.FileTags{Song: teleplay.Tags{Album: "Blue", Artist: "Ann"}}))
-		tc.Works().CatchUp(t.Context())
+		tc.CatchUp(t.Context())
 		check.OK(t, tc.SetTags(t.Context(), two.ID, teleplay.FileTags{Song: teleplay.Tags{Album: "Red", Artist: "Bob"}}))
 	}
 	ids := func() []int32 { return []int32{tc.WorkID(t, film), tc.WorkID(t, one), tc.WorkID(t, two)} }

@@ -38,7 +38,7 @@ func addDated(t *testing.T, tc *catalogtest.Catalog, folder int32, d datedFile, 
 	}
 	f := tc.AddTagged(t, d.name, kind, folder, nil)
 	f.Size = int64(len(text))
-	job := ingest.Dates{State: tc.Parts().Dates.State, Store: tc.Parts().Dates.Set, Skim: func(context.Context, teleplay.File, int) *seekable.File {
+	job := ingest.Dates{State: tc.Dates.State, Store: tc.Dates.Set, Skim: func(context.Context, teleplay.File, int) *seekable.File {
 		return seekable.New(f, strings.NewReader(text).ReadAt)
 	}}
 	check.Must(job.Job().Run(t.Context(), f))(t)

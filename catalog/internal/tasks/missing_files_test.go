@@ -56,7 +56,7 @@ func testMissingFiles(t *testing.T, tc *catalogtest.Catalog) {
 func TestPostRound(t *testing.T) { catalogtest.Run(t, testPostRound) }
 
 func testPostRound(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, checks := t.Context(), tc.DB.Parts().PostChecks
+	ctx, checks := t.Context(), tc.DB.PostChecks
 	first, trashed := tc.NewFile(t, tc.A, "first", 0), tc.NewFile(t, tc.B, "trashed", 0)
 	film := check.Must(tc.AddSegmented(t, tc.A, "Heat.mkv", catalogtest.SegmentsFrom(900, 3)))(t)
 	check.OK(t, tc.TrashFile(ctx, tc.B, trashed.ID))
@@ -80,7 +80,7 @@ func testPostRound(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, []any{began.IsZero(), next, err}, []any{true, int32(0), nil})
 	check.OK(t, checks.SetRound(ctx, first.Created, 5))
 	check.OK(t, checks.SetRound(ctx, first.Created, 901))
-	began, next, err = tc.RestoredCopy(t).Parts().PostChecks.Round(ctx)
+	began, next, err = tc.RestoredCopy(t).PostChecks.Round(ctx)
 	check.Equal(t, []any{began.Equal(first.Created), next, err}, []any{true, int32(901), nil})
 }
 
@@ -94,7 +94,7 @@ func testMissingNotices(t *testing.T, tc *catalogtest.Catalog) {
 	after := func(d time.Duration, want ...string) {
 		t.Helper()
 		tc.Clock.Advance(d)
-		check.OK(t, tc.DB.Parts().PostChecks.TellOwners(ctx, time.Hour, 2*time.Hour, 2,
+		check.OK(t, tc.DB.PostChecks.TellOwners(ctx, time.Hour, 2*time.Hour, 2,
 			func(_ *texts.Language, names []string, count int) string { return fmt.Sprint(count, names) }))
 		var got []string
 		for _, r := range check.Must(tc.UnsentReplies(ctx, 100))(t) {

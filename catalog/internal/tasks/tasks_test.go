@@ -98,11 +98,11 @@ func testFailedTasksAreRepeated(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, path := t.Context(), filepath.Join(t.TempDir(), "copy")
 	check.OK(t, tc.RegisterJob(ctx, "job", 1, films))
 	fileOfKind(t, tc, "failed", teleplay.Video, false)
-	check.OK(t, tc.Frames().Store(ctx, fileOfKind(t, tc, "done", teleplay.Video, false).ID, teleplay.Thumb{Bytes: []byte("jpeg")}))
+	check.OK(t, tc.Frames.Store(ctx, fileOfKind(t, tc, "done", teleplay.Video, false).ID, teleplay.Thumb{Bytes: []byte("jpeg")}))
 	finishTasks(t, tc, "job", 1, true)
 	repeat := func(job string, program uint32, want ...string) {
 		t.Helper()
-		check.OK(t, tc.Parts().Frames.RepeatFailed(ctx, job, program))
+		check.OK(t, tc.Frames.RepeatFailed(ctx, job, program))
 		check.Equal(t, [][]string{finishTasks(t, tc, "job", 1, false), finishTasks(t, tc, "job", 1, true)}, [][]string{nil, want})
 	}
 	repeat("other job", 1<<32-1)
@@ -143,8 +143,8 @@ func testRestoredTasks(t *testing.T, tc *catalogtest.Catalog) {
 		check.Equal(t, finishTasks(t, tc, "thumbnail", 1, false), []string{"film", "photo"})
 		check.Equal(t, slices.Sorted(slices.Values(finishTasks(t, tc, "tags", 1, false))), []string{"photo", "song"})
 	}
-	check.OK(t, tc.Parts().ReplaceTaskResult(ctx, "job", tc.A, film.ID, "film", "completed"))
-	check.OK(t, tc.Parts().ReplaceTaskResult(ctx, "job", tc.A, film.ID, "film", "too late"))
+	check.OK(t, tc.ReplaceTaskResult(ctx, "job", tc.A, film.ID, "film", "completed"))
+	check.OK(t, tc.ReplaceTaskResult(ctx, "job", tc.A, film.ID, "film", "too late"))
 	check.Equal(t, check.Must(tc.TaskResult(ctx, "job", tc.A, film.ID))(t), "completed")
 	restore("film")
 	check.OK(t, catalogtest.MakeCopyOlder(ctx, path, 16))

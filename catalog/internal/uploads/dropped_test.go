@@ -13,7 +13,7 @@ import (
 func TestDroppedUploads(t *testing.T) { catalogtest.Run(t, testDroppedUploads) }
 
 func testDroppedUploads(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, abandoned := t.Context(), tc.AbandonedDocuments()
+	ctx, abandoned := t.Context(), tc.AbandonedDocuments
 	u := check.Must(tc.AddUpload(ctx, teleplay.ResumableUpload{User: tc.A, Name: "a.mkv", Size: 9, SegmentSize: 3}))(t)
 	u.Segments = []teleplay.UploadSegment{
 		{Document: teleplay.UploadedDocument{ID: 1}, Message: 901}, {Document: teleplay.UploadedDocument{ID: 2, After: 900}}, {Parts: []byte{1}},

@@ -17,7 +17,7 @@ func testUnsentFilesAreUnsafe(t *testing.T, tc *catalogtest.Catalog) {
 	o := originalOf("a.mkv", 1)
 	f := sendWithoutDoubt(t, tc, o)
 	check.OK(t, tc.MarkMissing(t.Context(), []int32{f.Message}, nil))
-	check.OK(t, tc.Parts().Moves.Ask(t.Context(), f.ID))
+	check.OK(t, tc.Moves.Ask(t.Context(), f.ID))
 	wantState(t, tc, tc.A, 0, o.File, sources.Result{State: sources.Present, File: f.ID, HasHash: true, Unsafe: true})
 }
 
@@ -45,7 +45,7 @@ func testMissingFileReturnsToItsPlace(t *testing.T, tc *catalogtest.Catalog) {
 		t.Errorf("the file that was sent again is %+v", again)
 	}
 	check.Equal(t, check.Must(tc.Links(ctx, tc.A))(t)[0].File, f.ID)
-	check.Equal(t, check.Must(tc.Keeps().Files(ctx))(t)[0].Message, again.Message)
+	check.Equal(t, check.Must(tc.Keeps.Files(ctx))(t)[0].Message, again.Message)
 	check.Equal(t, check.Must(tc.ChannelDeletes(ctx, 10))(t), []int32{1})
 	wantState(t, tc, tc.A, 0, o.File, hashedPresent(f))
 

@@ -25,7 +25,7 @@ func testRenamedOriginals(t *testing.T, tc *catalogtest.Catalog) {
 	wantState(t, tc, tc.A, 0, renamed.from(2).hashed(), isNew)
 	wantState(t, tc, tc.A, 0, renamed.File, moved(needingHash(hashedPresent(f))))
 	wantState(t, tc, tc.A, 0, renamed.changedBetweenSamples(1).hashed(), offered)
-	check.Equal(t, check.Must(tc.Sources().Check(t.Context(), tc.A, 0, []sources.File{renamed.hashed()}, true))(t), []sources.Result{moved(hashedPresent(f))})
+	check.Equal(t, check.Must(tc.Sources.Check(t.Context(), tc.A, 0, []sources.File{renamed.hashed()}, true))(t), []sources.Result{moved(hashedPresent(f))})
 	wantPaths(t, tc, tc.A, o.Source)
 
 	wantState(t, tc, tc.A, 0, renamed.hashed(), moved(hashedPresent(f)))

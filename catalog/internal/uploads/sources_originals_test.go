@@ -173,10 +173,10 @@ func testFileWithoutHash(t *testing.T, tc *catalogtest.Catalog) {
 	other := o.changedBetweenSamples(2)
 	wantState(t, tc, tc.A, 0, other.hashed(), present(f))
 
-	check.Equal(t, check.Must(tc.Parts().Sources.SetHash(t.Context(), f, o.hashed().Hash))(t), "")
+	check.Equal(t, check.Must(tc.Sources.SetHash(t.Context(), f, o.hashed().Hash))(t), "")
 	wantState(t, tc, tc.A, 0, other.hashed(), doubted(changed(f), sources.SameDate))
 	f.Message++ // the file has got another post while it was read
-	_, err := tc.Parts().Sources.SetHash(t.Context(), f, other.hashed().Hash)
+	_, err := tc.Sources.SetHash(t.Context(), f, other.hashed().Hash)
 	check.Error(t, err, teleplay.ErrNotFound, "")
 }
 
@@ -335,11 +335,11 @@ func testVersionsWithOneDate(t *testing.T, tc *catalogtest.Catalog) {
 	// What was read from Telegram counts until the original has been compared with it.
 	o = originalOf("b.mkv", 1).with([]byte("short"), 1)
 	good = sendWithoutDoubt(t, tc, o)
-	check.Must(tc.Parts().Sources.SetHash(t.Context(), good, originalOf("", 2).hashed().Hash))(t)
+	check.Must(tc.Sources.SetHash(t.Context(), good, originalOf("", 2).hashed().Hash))(t)
 	wantState(t, tc, tc.A, 0, o.File, needingHash(hashedPresent(good)))
 	o = originalOf("c.mkv", 1)
 	good = tc.Send(t, tc.A, 0, o.File)
-	check.Must(tc.Parts().Sources.SetHash(t.Context(), good, o.hashed().Hash))(t)
+	check.Must(tc.Sources.SetHash(t.Context(), good, o.hashed().Hash))(t)
 	wantState(t, tc, tc.A, 0, o.File, needingHash(hashedPresent(good)))
 	wantState(t, tc, tc.A, 0, o.hashed(), hashedPresent(good))
 	wantState(t, tc, tc.A, 0, o.File, hashedPresent(good))

@@ -27,7 +27,7 @@ func changedButStays(f teleplay.File) sources.Result {
 
 func checkSources(t *testing.T, tc *catalogtest.Catalog, user, folder int32, files ...sources.File) []sources.Result {
 	t.Helper()
-	return check.Must(tc.Sources().Check(t.Context(), user, folder, files, false))(t)
+	return check.Must(tc.Sources.Check(t.Context(), user, folder, files, false))(t)
 }
 
 func wantState(t *testing.T, tc *catalogtest.Catalog, user, folder int32, f sources.File, want sources.Result) {
@@ -123,7 +123,7 @@ func testMembersLearnNothing(t *testing.T, tc *catalogtest.Catalog) {
 	wantState(t, tc, tc.B, family, catalogtest.Original("b.mkv", "22"), changedButStays(other))
 	wantState(t, tc, tc.A, family, catalogtest.Original("a.mkv", "1"), present(film)) // the member's fingerprint does not count for the owner
 	for _, folder := range []int32{private, 77} {
-		_, err := tc.Sources().Check(ctx, tc.B, folder, nil, false)
+		_, err := tc.Sources.Check(ctx, tc.B, folder, nil, false)
 		check.Error(t, err, teleplay.ErrNotFound, "")
 	}
 	check.Must(tc.ChangeFile(ctx, tc.A, film.ID, teleplay.FileChange{Folder: &private}))(t)
@@ -135,7 +135,7 @@ func TestInvalidSources(t *testing.T) { catalogtest.Run(t, testInvalidSources) }
 
 func testInvalidSources(t *testing.T, tc *catalogtest.Catalog) {
 	for _, source := range []string{"", "/a", "a/", "a//b", "../a", "a/./b", "a/.."} {
-		_, err := tc.Sources().Check(t.Context(), tc.A, 0, []sources.File{catalogtest.Original(source, "1")}, false)
+		_, err := tc.Sources.Check(t.Context(), tc.A, 0, []sources.File{catalogtest.Original(source, "1")}, false)
 		check.Error(t, err, teleplay.ErrInvalid, "")
 	}
 	addFromBot(t, tc, tc.A, tc.NewFolder(t, tc.A, "a", 0), "b", "1")

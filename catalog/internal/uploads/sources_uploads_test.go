@@ -168,7 +168,7 @@ func testChangedFileReplaces(t *testing.T, tc *catalogtest.Catalog) {
 		}
 	}
 	check.Equal(t, check.Must(tc.Links(ctx, tc.A))(t)[0].File, fresh.ID)
-	check.Equal(t, check.Must(tc.Keeps().Files(ctx))(t)[0].ID, fresh.ID)
+	check.Equal(t, check.Must(tc.Keeps.Files(ctx))(t)[0].ID, fresh.ID)
 	wantPaths(t, tc, tc.A, "Family/Alien.mkv")
 	check.Equal(t, len(check.Must(tc.Folders(ctx, tc.A, nil))(t)), 1)
 	wantState(t, tc, tc.A, 0, v1, changed(fresh)) // the client may return to the first version

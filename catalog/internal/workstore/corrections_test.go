@@ -75,7 +75,7 @@ func testInvalidCorrections(t *testing.T, tc *catalogtest.Catalog) {
 	film, song, foreign := tc.AddAt(t, tc.A, "A/Heat (1995).mkv"), tc.AddAt(t, tc.A, "Blue/a.mp3"), tc.AddAt(t, tc.B, "B/Alien (1979).mkv")
 	id, ids := tc.WorkID(t, film), []int32{film.ID}
 	try := func(c works.Correction) error {
-		_, err := tc.Works().Correct(t.Context(), tc.A, c)
+		_, err := tc.DB.Correct(t.Context(), tc.A, c)
 		return err
 	}
 	for _, c := range []works.Correction{
@@ -189,7 +189,7 @@ func testChoicesAfterMerge(t *testing.T, tc *catalogtest.Catalog) {
 			files = append(files, tc.AddAt(t, tc.A, fmt.Sprintf("%s S01E0%d.mkv", old, n+1)))
 		}
 		id := tc.WorkID(t, files[0])
-		check.OK(t, tc.Works().Details().SetAge(ctx, tc.A, id, new(16)))
+		check.OK(t, tc.WorkDetails.SetAge(ctx, tc.A, id, new(16)))
 		catalogtest.Exec(t, tc.OpenRaw(t), fmt.Sprintf(`INSERT INTO series_choices (user_id, work_id, choice) VALUES (%d, %d, '{}')`, tc.A, id))
 		if c.trash {
 			check.OK(t, tc.TrashFile(ctx, tc.A, files[2].ID))

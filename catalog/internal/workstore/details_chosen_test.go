@@ -13,14 +13,14 @@ import (
 
 func choose(t *testing.T, tc *catalogtest.Catalog, f teleplay.File, plot, poster string) {
 	t.Helper()
-	check.OK(t, tc.Parts().WorkDetails.Choose(t.Context(), tc.A, tc.ViewOfWork(t, f).ID, details.Choice{Plot: &plot, Poster: new([]byte(poster))}))
+	check.OK(t, tc.WorkDetails.Choose(t.Context(), tc.A, tc.ViewOfWork(t, f).ID, details.Choice{Plot: &plot, Poster: new([]byte(poster))}))
 }
 
 func wantChosen(t *testing.T, tc *catalogtest.Catalog, f teleplay.File) {
 	t.Helper()
 	w := tc.ViewOfWork(t, f)
-	poster := check.Must(tc.Parts().WorkDetails.Picture(t.Context(), tc.A, w.ID, details.Poster))(t)
-	outline := check.Must(tc.Parts().WorkLists.Outlines(t.Context(), tc.A, []int32{w.ID}))(t)[w.ID]
+	poster := check.Must(tc.WorkDetails.Picture(t.Context(), tc.A, w.ID, details.Poster))(t)
+	outline := check.Must(tc.WorkLists.Outlines(t.Context(), tc.A, []int32{w.ID}))(t)[w.ID]
 	check.Equal(t, []any{w.Plot, outline.Plot, string(poster.Bytes), w.Poster, outline.Poster, w.PosterChosen},
 		[]any{"Mine.", "Mine.", "jpeg", poster.ETag, poster.ETag, true})
 }
@@ -28,7 +28,7 @@ func wantChosen(t *testing.T, tc *catalogtest.Catalog, f teleplay.File) {
 func TestChosenDetailsWin(t *testing.T) { catalogtest.Run(t, testChosenDetailsWin) }
 
 func testChosenDetailsWin(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, d, texts := t.Context(), tc.Parts().WorkDetails, map[string]string{"movie.nfo": `<movie><plot>Water.</plot></movie>`}
+	ctx, d, texts := t.Context(), tc.WorkDetails, map[string]string{"movie.nfo": `<movie><plot>Water.</plot></movie>`}
 	film := tc.AddAt(t, tc.A, "Tide (2001)/Tide (2001).mkv")
 	tc.AddAt(t, tc.A, "Tide (2001)/movie.nfo")
 	tc.AddAt(t, tc.A, "Tide (2001)/poster.png")
@@ -59,10 +59,10 @@ func testChosenDetailsLast(t *testing.T, tc *catalogtest.Catalog) {
 		func() { tc.RenameTo(t, film, "Low Tide (2002).mkv") },
 		func() { tc.RenameTo(t, film, "Fog (2005) 720p.mkv") },
 		func() {
-			check.Must(tc.Parts().Correct(t.Context(), tc.A, works.Correction{Files: []int32{film.ID, other.ID}, Kind: teleplay.WorkSeries, Title: "Ebb"}))(t)
+			check.Must(tc.DB.Correct(t.Context(), tc.A, works.Correction{Files: []int32{film.ID, other.ID}, Kind: teleplay.WorkSeries, Title: "Ebb"}))(t)
 		},
 		func() {
-			check.Must(tc.Parts().Correct(t.Context(), tc.A, works.Correction{Files: []int32{film.ID, other.ID}, Kind: teleplay.WorkFilm, Title: "Ebb"}))(t)
+			check.Must(tc.DB.Correct(t.Context(), tc.A, works.Correction{Files: []int32{film.ID, other.ID}, Kind: teleplay.WorkFilm, Title: "Ebb"}))(t)
 		},
 		func() { tc.RestoreItself(t) },
 	} {
@@ -78,16 +78,16 @@ func TestChosenDetailsForMembers(t *testing.T) {
 
 func testChosenDetailsForMembers(n *catalogtest.Library) {
 	const film = "Own/Tide (2001).mkv"
-	t, ctx, d := n.T, n.T.Context(), n.Parts().WorkDetails
+	t, ctx, d := n.T, n.T.Context(), n.WorkDetails
 	n.Add(film)
 	work := n.View(film).ID
 	choose(t, n.Catalog, n.Added[film], "Mine.", "jpeg")
 	check.Error(t, d.Choose(ctx, n.B, work, details.Choice{}), teleplay.ErrNotFound, "")
 	n.Share(t, n.A, n.FolderAt(n.A, "Shared"), teleplay.Share{Member: n.B})
 	n.AddFrom(n.B, n.A, "Shared/Tide (2001) 720p.mkv")
-	check.Equal(t, check.Must(n.Parts().WorkLists.View(ctx, n.B, work))(t).Plot, "")
+	check.Equal(t, check.Must(n.WorkLists.View(ctx, n.B, work))(t).Plot, "")
 	n.Move(film, n.FolderAt(n.A, "Shared"))
-	check.Equal(t, check.Must(n.Parts().WorkLists.View(ctx, n.B, work))(t).Plot, "Mine.")
+	check.Equal(t, check.Must(n.WorkLists.View(ctx, n.B, work))(t).Plot, "Mine.")
 	check.Equal(t, d.Choose(ctx, n.B, work, details.Choice{}) == teleplay.ErrOwnerOnly, true)
 }
 
@@ -109,7 +109,7 @@ func TestUnratedWorksGetAges(t *testing.T) {
 
 func testUnratedWorksGetAges(n *catalogtest.Library) {
 	const film, episode, rated, poster = "Kids/Tide (2001).mkv", "Kids/Kite/Kite S01E01.mkv", "Kids/Up (2009).mkv", "Kids/Up (2009)-poster.jpg"
-	t, ctx, d := n.T, n.T.Context(), n.Parts().WorkDetails
+	t, ctx, d := n.T, n.T.Context(), n.WorkDetails
 	n.Add(film, "Kids/Tide (2001) 720p.mkv", episode, "Kids/Kite/Kite S01E02.mkv", rated, poster, "Kids/Up (2009).nfo=G", "Fog (2005).mkv")
 	folders := []int32{n.FolderAt(n.A, "Kids"), n.FolderAt(n.A, "Kids/Kite")}
 	check.Equal(t, check.Must(d.Unrated(ctx, n.B, folders))(t), works.Unrated{})

@@ -30,7 +30,7 @@ func testDetailsOfFilm(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Describe(t, texts)
 	w := tc.ViewOfWork(t, film)
 	check.Equal(t, fmt.Sprintln(w.Title, w.Year, w.Plot, w.Genres, w.Rating, *w.MinAge, w.Source.Provider), "Flut 2002 Water. [Drama Comedy] PG-13 13 nfo\n")
-	check.Equal(t, check.Must(tc.Works().Details().Picture(ctx, tc.A, w.ID, "poster"))(t).ETag, w.Poster)
+	check.Equal(t, check.Must(tc.WorkDetails.Picture(ctx, tc.A, w.ID, "poster"))(t).ETag, w.Poster)
 	check.Equal(t, tc.RevOf(t, tc.A), rev+1)
 
 	check.OK(t, tc.PurgeFile(ctx, tc.A, nfo.ID))
@@ -45,7 +45,7 @@ func testDetailsOfFilm(t *testing.T, tc *catalogtest.Catalog) {
 func TestDetailsForMembers(t *testing.T) { catalogtest.Run(t, testDetailsForMembers) }
 
 func testDetailsForMembers(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, d := t.Context(), tc.Works().Details()
+	ctx, d := t.Context(), tc.WorkDetails
 	first, second := tc.AddAt(t, tc.A, "Kite/Season 1/Kite S01E01.mkv"), tc.AddAt(t, tc.A, "Kite/Season 2/Kite S02E01.mkv")
 	for _, name := range []string{"poster.png", "Season 1/Kite S01E01-thumb.png", "Season 1/Kite S01E01.nfo", "Season 2/Kite S02E01-thumb.png"} {
 		tc.AddAt(t, tc.A, "Kite/"+name)
@@ -80,7 +80,7 @@ func testAgesOfWorks(t *testing.T, tc *catalogtest.Catalog) {
 	film := tc.AddAt(t, tc.A, "Tide (2001)/Tide (2001).mkv")
 	id := tc.ViewOfWork(t, film).ID
 	check.OK(t, tc.Bind(ctx, 7000001, -1001700000001, nil)) // without it, no change is urgent
-	check.OK(t, tc.Works().Details().SetAge(ctx, tc.A, id, new(6)))
+	check.OK(t, tc.WorkDetails.SetAge(ctx, tc.A, id, new(6)))
 	tc.AddAt(t, tc.A, "Tide (2001)/movie.nfo")
 	tc.AddAt(t, tc.A, "Tide (2001)/poster.png")
 	texts := map[string]string{"movie.nfo": "<movie><mpaa>GB:15 / R</mpaa></movie>"}
@@ -95,15 +95,15 @@ func testAgesOfWorks(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.Close())
 	tc.Open(t)
 	check.Equal(t, tc.ViewOfWork(t, film).Poster, "")
-	check.OK(t, tc.Works().Details().SetAge(ctx, tc.A, id, nil))
+	check.OK(t, tc.WorkDetails.SetAge(ctx, tc.A, id, nil))
 	check.Equal(t, tc.ViewOfWork(t, film).MinAge, new(17)) // the NFO file is not read yet
-	check.OK(t, tc.Works().Details().SetAge(ctx, tc.A, id, new(6)))
+	check.OK(t, tc.WorkDetails.SetAge(ctx, tc.A, id, new(6)))
 	tc.Describe(t, texts)
 	w := tc.ViewOfWork(t, film)
 	check.Equal(t, fmt.Sprint(*w.MinAge, w.Poster != ""), "6 true")
-	check.OK(t, tc.Works().Details().SetAge(ctx, tc.A, id, nil))
+	check.OK(t, tc.WorkDetails.SetAge(ctx, tc.A, id, nil))
 	check.Equal(t, tc.ViewOfWork(t, film).MinAge, new(17))
-	check.OK(t, tc.Works().Lookups().SetSettings(ctx, lookup.Settings{Language: "en", Country: "CA"}))
+	check.OK(t, tc.Lookups.SetSettings(ctx, lookup.Settings{Language: "en", Country: "CA"}))
 	tc.Describe(t, texts)
 	check.Equal(t, tc.ViewOfWork(t, film).MinAge, new(18))
 }
@@ -114,7 +114,7 @@ func testWorksWithOneID(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	a, b := tc.AddAt(t, tc.A, "Tide (2001)/Tide (2001).mkv"), tc.AddAt(t, tc.A, "Flut (2001)/Flut (2001).mkv")
 	tc.AddAt(t, tc.A, "Tide (2001)/Tide (2001) - 720p.mkv") // this work has more files, and keeps its id
-	check.OK(t, tc.Works().Details().SetAge(ctx, tc.A, tc.ViewOfWork(t, b).ID, new(6)))
+	check.OK(t, tc.WorkDetails.SetAge(ctx, tc.A, tc.ViewOfWork(t, b).ID, new(6)))
 	tc.AddAt(t, tc.A, "Tide (2001)/movie.nfo")
 	tc.AddAt(t, tc.A, "Flut (2001)/movie.nfo")
 	tc.Describe(t, map[string]string{"movie.nfo": "<movie><title>Tide</title><mpaa>R</mpaa><tmdbid>7</tmdbid></movie>"})
@@ -125,9 +125,9 @@ func testWorksWithOneID(t *testing.T, tc *catalogtest.Catalog) {
 func TestDueDetails(t *testing.T) { catalogtest.Run(t, testDueDetails) }
 
 func testDueDetails(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, d := t.Context(), tc.Works().Details()
+	ctx, d := t.Context(), tc.WorkDetails
 	next := func(onlyChanged bool) (details.Task, time.Duration) {
-		check.OK(t, tc.Works().Regroup(ctx))
+		check.OK(t, tc.Regroup(ctx))
 		task, wait, err := d.Next(ctx, onlyChanged)
 		check.OK(t, err)
 		return task, wait
@@ -135,7 +135,7 @@ func testDueDetails(t *testing.T, tc *catalogtest.Catalog) {
 	film := tc.AddAt(t, tc.A, "Tide (2001)/Tide (2001).mkv")
 	old, _ := next(false)
 	tc.AddAt(t, tc.A, "Tide (2001)/poster.png")
-	check.OK(t, tc.Works().Regroup(ctx))
+	check.OK(t, tc.Regroup(ctx))
 	check.OK(t, d.Store(ctx, old, details.Result{Details: details.Details{Title: "Flut", MinAge: new(12)}}))
 	task, _ := next(true)
 	check.Equal(t, len(task.Files), 2) // the work has changed during the task
@@ -158,7 +158,7 @@ func testDueDetails(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, wait, time.Minute)
 
 	check.OK(t, tc.PurgeFolder(ctx, tc.A, film.Folder, nil))
-	check.OK(t, tc.Works().Regroup(ctx))
+	check.OK(t, tc.Regroup(ctx))
 	check.OK(t, d.Postpone(ctx, task, time.Minute))
 	check.OK(t, d.Store(ctx, task, details.Result{Details: details.Details{Genres: []string{"Drama"}}}))
 }

@@ -35,7 +35,7 @@ func TestOlderSnapshotKeepsTargetOfMoveComplete(t *testing.T) {
 	}
 	wantItems := func(from items.Source, want int) {
 		t.Helper()
-		page, err := db.Parts().WorkLists.Items(ctx, user.ID, from, items.Query{Types: items.Photo, Limit: 10})
+		page, err := db.WorkLists.Items(ctx, user.ID, from, items.Query{Types: items.Photo, Limit: 10})
 		ok(err)
 		if len(page.Entries) != want {
 			t.Fatalf("got %d items, want %d", len(page.Entries), want)
@@ -43,9 +43,9 @@ func TestOlderSnapshotKeepsTargetOfMoveComplete(t *testing.T) {
 	}
 	moved := add(1, "oak.jpg", 0)
 	add(2, "elm.jpg", target.ID)
-	ok(db.Works().Regroup(ctx))
+	ok(db.Regroup(ctx))
 
-	ok(db.Parts().Read(ctx, "read a folder late", func(older *store.Tx) error {
+	ok(db.Read(ctx, "read a folder late", func(older *store.Tx) error {
 		_, err := older.Rev(user.ID) // the first query takes the snapshot
 		ok(err)
 		_, err = db.ChangeFile(ctx, user.ID, moved, teleplay.FileChange{Folder: &target.ID})

@@ -28,7 +28,7 @@ func testListsFollowChanges(t *testing.T, tc *catalogtest.Catalog) {
 		folders = append(folders, n.FolderAt(tc.A, dir))
 	}
 	check.OK(t, tc.SetShares(ctx, tc.A, folders[0], []teleplay.Share{{Member: tc.B}}))
-	child := check.Must(tc.Parts().Profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: "Child", MaxAge: new(8), Folders: folders[2:3]}))(t).ID
+	child := check.Must(tc.Profiles.Add(ctx, teleplay.Profile{User: tc.A, Name: "Child", MaxAge: new(8), Folders: folders[2:3]}))(t).ID
 	name := func(i int) string {
 		patterns := []string{"Tide %d (2001) %d0p.mkv", "Kite S01E0%d %d0p.mkv", "0%d Title %d.mp3", "IMG_%d%d.jpg"}
 		return fmt.Sprintf(patterns[i%4], 1+random.IntN(3), 72+36*random.IntN(2))
@@ -67,14 +67,14 @@ func testListsFollowChanges(t *testing.T, tc *catalogtest.Catalog) {
 		case 8:
 			_, _, err = tc.Restore(ctx, tc.A, nil, folders[3:])
 		case 9:
-			films := check.Must(tc.WorkLists().List(ctx, tc.A, works.Query{}))(t).Works
+			films := check.Must(tc.WorkLists.List(ctx, tc.A, works.Query{}))(t).Works
 			films = slices.DeleteFunc(films, func(w works.Work) bool { return w.Kind == teleplay.WorkAlbum })
-			err = tc.Works().Details().SetAge(ctx, tc.A, films[random.IntN(len(films))].ID, new(6+10*(step/10%2)))
+			err = tc.WorkDetails.SetAge(ctx, tc.A, films[random.IntN(len(films))].ID, new(6+10*(step/10%2)))
 		}
 		if !errors.Is(err, teleplay.ErrNotFound) {
 			check.OK(t, err)
 		}
-		check.OK(t, tc.Works().Regroup(ctx))
+		check.OK(t, tc.Regroup(ctx))
 		updated := allLists(n, users, folders)
 		tc.DropCaches()
 		if check.Equal(t, updated, allLists(n, users, folders)); t.Failed() {
@@ -85,7 +85,7 @@ func testListsFollowChanges(t *testing.T, tc *catalogtest.Catalog) {
 
 // allLists describes the lists of works and items of some users. It also checks that these can open each listed file.
 func allLists(n *catalogtest.Library, users, folders []int32) (lines []string) {
-	ctx, lists := n.T.Context(), n.Parts().WorkLists
+	ctx, lists := n.T.Context(), n.WorkLists
 	sources := []items.Source{{}, {Search: "i"}, {Folder: new(int32)}, {Folder: new(int32), Recursive: true}, {Folder: &folders[0]}}
 	for _, user := range users {
 		for _, q := range []works.Query{{Sort: "length", Sections: true}, {Kind: teleplay.WorkFilm, Sort: "added", Sections: true}} {

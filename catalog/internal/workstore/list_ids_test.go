@@ -24,12 +24,12 @@ func TestWorksByIMDb(t *testing.T) {
 			for _, f := range files {
 				ids = append(ids, tc.WorkID(t, f))
 			}
-			check.Equal(t, fmt.Sprint(check.Must(tc.Parts().WorksByIMDb(t.Context(), user, teleplay.WorkFilm, id))(t)), fmt.Sprint(ids))
+			check.Equal(t, fmt.Sprint(check.Must(tc.WorksByIMDb(t.Context(), user, teleplay.WorkFilm, id))(t)), fmt.Sprint(ids))
 		}
 		want(tc.B, "tt0000001", film)
 		want(tc.A, "tt0000002", hidden)
 		want(tc.B, "tt0000002")
-		check.Equal(t, check.Must(tc.Parts().KindOfWork(t.Context(), tc.B, tc.WorkID(t, film)))(t), teleplay.WorkFilm)
+		check.Equal(t, check.Must(tc.KindOfWork(t.Context(), tc.B, tc.WorkID(t, film)))(t), teleplay.WorkFilm)
 
 		// A member who adds a file with the name of a hidden film must not learn what its NFO file says.
 		guess := tc.NewFile(t, tc.A, hidden.Name, film.Folder)

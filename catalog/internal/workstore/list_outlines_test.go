@@ -13,7 +13,7 @@ import (
 func TestOutlines(t *testing.T) { catalogtest.Run(t, testOutlines) }
 
 func testOutlines(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, lists := t.Context(), tc.WorkLists()
+	ctx, lists := t.Context(), tc.WorkLists
 	const first, other, special, private = "Kite/Season 1/Kite S01E01 Wind 1080p.mkv",
 		"Kite/Season 1/Kite S01E01 Wind 720p.mkv", "Kite/Specials/Kite S00E01 Bonus.mkv", "Tide (2001).mkv"
 	ids := tc.AddPaths(t, tc.A, first, other, special, private)

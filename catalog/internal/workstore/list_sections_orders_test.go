@@ -17,12 +17,12 @@ func sections(t *testing.T, tc *catalogtest.Catalog, user int32, q works.Query) 
 	q.Limit = 2
 	byCursor := tc.ListedWorks(t, user, q)
 	q.Sections = true
-	page := check.Must(tc.WorkLists().List(t.Context(), user, q))(t)
+	page := check.Must(tc.WorkLists.List(t.Context(), user, q))(t)
 	check.Equal(t, page.Total, len(byCursor))
 	var texts, byOffset []string
 	for _, s := range page.Sections {
 		q.Sections, q.Offset, q.Limit = false, s.Offset, s.Count
-		for _, w := range check.Must(tc.WorkLists().List(t.Context(), user, q))(t).Works {
+		for _, w := range check.Must(tc.WorkLists.List(t.Context(), user, q))(t).Works {
 			byOffset = append(byOffset, w.Title)
 		}
 		texts = append(texts, s.Label+": "+strings.Join(byOffset[s.Offset:], ", "))
@@ -60,13 +60,13 @@ func testSectionsInOrders(t *testing.T, tc *catalogtest.Catalog) {
 	catalogtest.Exec(t, raw, `UPDATE files SET duration = 9100 WHERE id = $1`, own["Море (2001).mkv"])
 	check.Equal(t, sections(t, tc, tc.A, works.Query{Sort: "length"}), "240: Ärger; 150: Море; 120: Kite, Mist, The Moon")
 
-	ranked := check.Must(tc.WorkLists().List(ctx, tc.A, works.Query{Search: "moon", Sections: true}))(t)
+	ranked := check.Must(tc.WorkLists.List(ctx, tc.A, works.Query{Search: "moon", Sections: true}))(t)
 	check.Equal(t, []int{ranked.Total, len(ranked.Sections)}, []int{1, 0})
 	check.Equal(t, len(tc.ListedWorks(t, tc.A, works.Query{Offset: 99})), 0)
-	cursor := check.Must(tc.WorkLists().List(ctx, tc.A, works.Query{Offset: 2, Limit: 1}))(t).NextCursor
+	cursor := check.Must(tc.WorkLists.List(ctx, tc.A, works.Query{Offset: 2, Limit: 1}))(t).NextCursor
 	check.Equal(t, tc.ListedWorks(t, tc.A, works.Query{Cursor: cursor}), []string{"The Moon", "Море"})
 	for _, q := range []works.Query{{Offset: -1}, {Offset: 1, Cursor: cursor}, {Sections: true, Cursor: cursor}} {
-		_, err := tc.WorkLists().List(ctx, tc.A, q)
+		_, err := tc.WorkLists.List(ctx, tc.A, q)
 		check.Error(t, err, teleplay.ErrInvalid, "")
 	}
 }

@@ -57,15 +57,15 @@ func testListWorks(t *testing.T, tc *catalogtest.Catalog) {
 			}
 		}
 	}
-	check.Equal(t, check.Must(tc.WorkLists().Filters(ctx, tc.A, ""))(t),
+	check.Equal(t, check.Must(tc.WorkLists.Filters(ctx, tc.A, ""))(t),
 		works.Filters{Genres: []string{"Comedy", "Drama"}, Years: []int{2010, 2005, 2001, 1999}})
 	check.OK(t, tc.TrashFile(ctx, tc.A, own["Tide (2001).mkv"]))
-	check.Equal(t, check.Must(tc.WorkLists().Filters(ctx, tc.A, teleplay.WorkFilm))(t),
+	check.Equal(t, check.Must(tc.WorkLists.Filters(ctx, tc.A, teleplay.WorkFilm))(t),
 		works.Filters{Genres: []string{"Comedy"}, Years: []int{2010, 2005, 1999}})
 	for _, q := range []works.Query{
 		{Sort: "size"}, {Limit: 101}, {Limit: -1}, {Cursor: "?"}, {Cursor: "e30"}, {Cursor: "eyJzIjoieWVhciIsInciOjF9", OnePerArtist: true},
 	} {
-		_, err := tc.WorkLists().List(ctx, tc.A, q)
+		_, err := tc.WorkLists.List(ctx, tc.A, q)
 		check.Error(t, err, teleplay.ErrInvalid, "")
 	}
 }
@@ -80,8 +80,8 @@ func testVisibleWorks(t *testing.T, tc *catalogtest.Catalog) {
 	id := tc.WorkOfFile(t, tc.A, ids["Kite/Season 1/Kite S01E01.mkv"]).ID
 	wantVisible := func(when string, episodes int, files ...string) {
 		t.Helper()
-		w, err := tc.WorkLists().View(ctx, tc.B, id)
-		listed := check.Must(tc.WorkLists().List(ctx, tc.B, works.Query{}))(t).Works
+		w, err := tc.WorkLists.View(ctx, tc.B, id)
+		listed := check.Must(tc.WorkLists.List(ctx, tc.B, works.Query{}))(t).Works
 		var names []string
 		for _, f := range w.Files {
 			names = append(names, f.Name)
@@ -90,7 +90,7 @@ func testVisibleWorks(t *testing.T, tc *catalogtest.Catalog) {
 			t.Fatalf("%s: seen = %t, %d works, %d episodes, files %q; want %d episodes, files %q", when, seen, len(listed), w.Episodes, names, episodes, files)
 		}
 		if episodes == 0 {
-			_, unknown := tc.WorkLists().View(ctx, tc.B, 77)
+			_, unknown := tc.WorkLists.View(ctx, tc.B, 77)
 			check.Error(t, err, teleplay.ErrNotFound, "")
 			check.Equal(t, err.Error(), unknown.Error())
 		}
@@ -125,7 +125,7 @@ func testHomeAfterManyMarks(t *testing.T, tc *catalogtest.Catalog) {
 	catalogtest.Exec(t, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 50, 100, file_type = 'video', created_at, `+
 		tc.SQLTime("4000000000000")+`, false FROM files WHERE channel_message_id > 10000`)
 	catalogtest.Exec(t, raw, catalogtest.AddMissingPlays)
-	check.Equal(t, catalogtest.FileNames(check.Must(tc.Parts().Started(ctx, tc.A, 20))(t)), []string{"Tide (2001).mkv"})
+	check.Equal(t, catalogtest.FileNames(check.Must(tc.Started(ctx, tc.A, 20))(t)), []string{"Tide (2001).mkv"})
 	if next := catalogtest.FileNames(check.Must(tc.NextUp(ctx, tc.A, 20))(t)); !slices.Contains(next, "Kite S01E02.mkv") {
 		t.Errorf("the next episodes are %q, want Kite S01E02.mkv among them", next)
 	}
@@ -151,7 +151,7 @@ func testArtists(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.ListedWorks(t, tc.A, works.Query{Artist: new("kites")}), []string{"Air", "String", "Wind"})
 	check.Equal(t, tc.ListedWorks(t, tc.A, works.Query{Artist: new("")}), []string{"Tapes"})
 	check.Equal(t, tc.ListedWorks(t, tc.A, works.Query{OnePerArtist: true, Limit: 1}), []string{"Wind", "Rope", "Tapes"})
-	check.Equal(t, check.Must(tc.WorkLists().List(t.Context(), tc.A, works.Query{OnePerArtist: true, Limit: 1}))(t).Works[0].ArtistAlbums, 3)
+	check.Equal(t, check.Must(tc.WorkLists.List(t.Context(), tc.A, works.Query{OnePerArtist: true, Limit: 1}))(t).Works[0].ArtistAlbums, 3)
 }
 
 // The lists in memory follow each change: they equal those that are read from the tables again.
@@ -166,8 +166,8 @@ func testWorkListsFollowChanges(t *testing.T, tc *catalogtest.Catalog) {
 	names := []string{"Tide (2001).mkv", "Moon (2005).mkv", "Kite S01E02.mkv", "Coast (1999).mkv", "notes.mkv"}
 	lists := func() (all []any) {
 		for _, user := range []int32{tc.A, tc.B} {
-			all = append(all, check.Must(tc.WorkLists().List(ctx, user, works.Query{Sort: "added"}))(t),
-				check.Must(tc.WorkLists().Filters(ctx, user, ""))(t), check.Must(tc.Folders(ctx, user, nil))(t))
+			all = append(all, check.Must(tc.WorkLists.List(ctx, user, works.Query{Sort: "added"}))(t),
+				check.Must(tc.WorkLists.Filters(ctx, user, ""))(t), check.Must(tc.Folders(ctx, user, nil))(t))
 		}
 		return all
 	}

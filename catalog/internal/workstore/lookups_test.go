@@ -26,7 +26,7 @@ func wantPlot(t *testing.T, tc *catalogtest.Catalog, file int32, want string) wo
 func TestLookupConsent(t *testing.T) { catalogtest.Run(t, testLookupConsent) }
 
 func testLookupConsent(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, lookups := t.Context(), tc.Works().Lookups()
+	ctx, lookups := t.Context(), tc.Lookups
 	ids := tc.AddPaths(t, tc.A, "Films/Old/Tide (2001).mkv", "Other/Box/Fog (2018).mkv",
 		"Oak.2005.1080p.BluRay.mkv", "Elm (2006).mkv", "Films/VID_20150704_120000.mp4")
 	tide, fog, oak, elm := ids["Films/Old/Tide (2001).mkv"], ids["Other/Box/Fog (2018).mkv"], ids["Oak.2005.1080p.BluRay.mkv"], ids["Elm (2006).mkv"]
@@ -82,8 +82,8 @@ func TestLookupAfterLength(t *testing.T) { catalogtest.Run(t, testLookupAfterLen
 
 func testLookupAfterLength(t *testing.T, tc *catalogtest.Catalog) {
 	fake := &lookuptest.Fake{TMDB: []lookuptest.Entry{{ID: 1, Title: "Tide", Year: 2001, Minutes: 90}, {ID: 2, Title: "TIDE", Year: 2001, Minutes: 120}}}
-	check.OK(t, tc.Works().Lookups().SetSettings(t.Context(), catalogtest.LookupsOn))
-	check.OK(t, tc.Works().Lookups().SetConsent(t.Context(), tc.A, lookup.Consent{Releases: true}))
+	check.OK(t, tc.Lookups.SetSettings(t.Context(), catalogtest.LookupsOn))
+	check.OK(t, tc.Lookups.SetConsent(t.Context(), tc.A, lookup.Consent{Releases: true}))
 	u := tc.NextUpload(tc.A, "Tide.2001.BluRay.mkv")
 	u.File.Kind, u.File.Duration = teleplay.Video, 0
 	f := check.Must(tc.AddFile(t.Context(), u))(t)
@@ -103,8 +103,8 @@ func testLookupJoinsWorks(t *testing.T, tc *catalogtest.Catalog) {
 	}}
 	ids := tc.AddPaths(t, tc.A, "A/Paper House S01E01.mkv", "A/Casa de Papel S02E01.mkv",
 		"A/Tide Part 1 (2010) 720p.mkv", "A/Tide Part 1 (2010) 2160p.mkv", "A/Tide Part 2 (2011).mkv")
-	check.OK(t, tc.Works().Lookups().SetSettings(t.Context(), catalogtest.LookupsOn))
-	check.OK(t, tc.Works().Lookups().SetConsent(t.Context(), tc.A, lookup.Consent{Folders: []int32{ids["A"]}}))
+	check.OK(t, tc.Lookups.SetSettings(t.Context(), catalogtest.LookupsOn))
+	check.OK(t, tc.Lookups.SetConsent(t.Context(), tc.A, lookup.Consent{Folders: []int32{ids["A"]}}))
 	catalogtest.LookUp(t, tc.DB, fake)
 	if w := wantPlot(t, tc, ids["A/Casa de Papel S02E01.mkv"], "About Paper House."); w.Seasons != 2 || w.Files[1].Plot != "It goes on." {
 		t.Errorf("got %+v, want both seasons with their texts", w)
@@ -118,7 +118,7 @@ func testLookupJoinsWorks(t *testing.T, tc *catalogtest.Catalog) {
 func TestChosenMatch(t *testing.T) { catalogtest.Run(t, testChosenMatch) }
 
 func testChosenMatch(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, lookups := t.Context(), tc.Works().Lookups()
+	ctx, lookups := t.Context(), tc.Lookups
 	fake := &lookuptest.Fake{TMDB: []lookuptest.Entry{
 		{ID: 1, Title: "Tide", Year: 2001}, {ID: 2, Title: "Ebb", Year: 1950, Ratings: map[string]string{"US": "R"}}, {ID: 3, Title: "Fog", Year: 2018},
 	}}
@@ -151,17 +151,17 @@ func testChosenMatch(t *testing.T, tc *catalogtest.Catalog) {
 		for range 2 {
 			catalogtest.LookUpNext(t, restored, fake)
 		}
-		if w := check.Must(restored.WorkLists().View(ctx, tc.A, work))(t); w.MinAge == nil || *w.MinAge != 17 {
+		if w := check.Must(restored.WorkLists.View(ctx, tc.A, work))(t); w.MinAge == nil || *w.MinAge != 17 {
 			t.Errorf("after a restore, while TMDB fails, the work is %+v, want the age 17", w)
 		}
 	}
 	fake.Intercept = nil
 	restored = tc.RestoredCopy(t)
 	catalogtest.LookUp(t, restored, fake)
-	if w := check.Must(restored.WorkLists().View(ctx, tc.A, work))(t); w.Plot != "About Ebb." || w.Source.DecidedBy != details.ByPerson {
+	if w := check.Must(restored.WorkLists.View(ctx, tc.A, work))(t); w.Plot != "About Ebb." || w.Source.DecidedBy != details.ByPerson {
 		t.Errorf("after a restore the work is %+v, want the chosen match", w)
 	}
-	if w := check.Must(restored.Works().Lookups().Work(ctx, tc.A, tc.WorkOfFile(t, tc.A, fog).ID))(t); w.Match != lookup.NoMatch || !w.InChosenFolder {
+	if w := check.Must(restored.Lookups.Work(ctx, tc.A, tc.WorkOfFile(t, tc.A, fog).ID))(t); w.Match != lookup.NoMatch || !w.InChosenFolder {
 		t.Errorf("after a restore the other work is %+v, want no match in a chosen folder", w)
 	}
 }

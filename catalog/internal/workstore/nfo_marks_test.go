@@ -22,8 +22,8 @@ const (
 func takeOver(n *catalogtest.Library, user int32, want int) {
 	n.T.Helper()
 	for _, want := range []int{want, 0} {
-		check.Equal(n.T, check.Must(n.Parts().NFOMarks.Count(n.T.Context(), user))(n.T), want)
-		check.Equal(n.T, check.Must(n.Parts().NFOMarks.TakeOver(n.T.Context(), user))(n.T), want)
+		check.Equal(n.T, check.Must(n.NFOMarks.Count(n.T.Context(), user))(n.T), want)
+		check.Equal(n.T, check.Must(n.NFOMarks.TakeOver(n.T.Context(), user))(n.T), want)
 	}
 }
 
@@ -114,8 +114,8 @@ func testNFOMarksInBatches(n *catalogtest.Library) {
 			}
 		}
 	}
-	ctx, d := n.T.Context(), n.Parts().WorkDetails
-	check.OK(n.T, n.Works().Regroup(ctx))
+	ctx, d := n.T.Context(), n.WorkDetails
+	check.OK(n.T, n.Regroup(ctx))
 	for range series {
 		task, _, err := d.Next(ctx, true)
 		check.OK(n.T, err)

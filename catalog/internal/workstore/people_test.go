@@ -89,10 +89,10 @@ func testPeopleOfHiddenWorks(t *testing.T, tc *catalogtest.Catalog) {
 		} {
 			wantTitlesOf(t, tc, user, q, "")
 			q.Sections = true
-			check.Equal(t, check.Must(tc.WorkLists().List(t.Context(), user, q))(t).Total, 0)
+			check.Equal(t, check.Must(tc.WorkLists.List(t.Context(), user, q))(t).Total, 0)
 		}
-		check.Equal(t, check.Must(tc.WorkLists().Filters(t.Context(), user, ""))(t).Genres, []string{"Drama"})
-		for _, w := range check.Must(tc.WorkLists().All(t.Context(), user, teleplay.WorkFilm, ""))(t) {
+		check.Equal(t, check.Must(tc.WorkLists.Filters(t.Context(), user, ""))(t).Genres, []string{"Drama"})
+		for _, w := range check.Must(tc.WorkLists.All(t.Context(), user, teleplay.WorkFilm, ""))(t) {
 			check.Equal(t, slices.Contains(w.Genres, "Horror"), false)
 		}
 		tc.WantList(t, user, tide.Collection.ID, "Tide")
@@ -110,17 +110,17 @@ func testPeopleOfHiddenWorks(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Clock.Advance(time.Hour)
 	own := tc.AddAt(t, tc.A, "Open/Ebb (2010).mkv")
 	catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET source_chat = (SELECT telegram_id FROM users WHERE id = $1) WHERE id = $2`, tc.B, own.ID)
-	w := check.Must(tc.WorkLists().View(t.Context(), tc.B, ebb.ID))(t)
+	w := check.Must(tc.WorkLists.View(t.Context(), tc.B, ebb.ID))(t)
 	check.Equal(t, fmt.Sprint(w.People, w.AudienceRating, w.Collection), "[] 0 {0 }")
 	wantHidden(tc.B, "Oak, Night, Ash")
 	wantTitlesOf(t, tc, tc.B, works.Query{Search: "ebb"}, "Ebb")
 	check.Equal(t, []string{tc.Found(t, tc.A, "reflux"), tc.Found(t, tc.B, "reflux")}, []string{"Ebb (2010).mkv", ""})
 	wantTitlesOf(t, tc, tc.A, works.Query{Genre: "Horror", Search: "reflux"}, "Ebb")
 	wantTitlesOf(t, tc, tc.B, works.Query{Sort: "added", YearFrom: 2005}, "Ebb, Oak")
-	check.Equal(t, check.Must(tc.WorkLists().All(t.Context(), tc.B, teleplay.WorkFilm, "ebb"))(t)[0].Added.Equal(own.Created), true)
+	check.Equal(t, check.Must(tc.WorkLists.All(t.Context(), tc.B, teleplay.WorkFilm, "ebb"))(t)[0].Added.Equal(own.Created), true)
 	catalogtest.Exec(t, tc.OpenRaw(t), `INSERT INTO work_episodes (file_id, work_id, title, plot) VALUES ($1, $2, '', 'Secret')`, own.ID, ebb.ID)
 	for user, plot := range map[int32]string{tc.A: "Secret", tc.B: ""} {
-		check.Equal(t, check.Must(tc.WorkLists().Files(t.Context(), user, []int32{own.ID}))(t)[own.ID].Plot, plot)
+		check.Equal(t, check.Must(tc.WorkLists.Files(t.Context(), user, []int32{own.ID}))(t)[own.ID].Plot, plot)
 	}
 
 	// The details are open while the member sees their NFO file.
@@ -134,7 +134,7 @@ func testPeopleOfHiddenWorks(t *testing.T, tc *catalogtest.Catalog) {
 // wantNoItemsOf checks that a user's items have the details of only one of two works of a collection.
 func wantNoItemsOf(t *testing.T, tc *catalogtest.Catalog, user int32, hidden, seen works.View) {
 	t.Helper()
-	ctx, l := t.Context(), tc.Parts().WorkLists
+	ctx, l := t.Context(), tc.WorkLists
 	check.Equal(t, check.Must(l.Collections(ctx, user))(t)[seen.Collection.ID].Works, []int32{seen.ID})
 	check.Equal(t, check.Must(l.Items(ctx, user, items.Source{}, items.Query{Types: items.Person}))(t).Total, len(seen.People))
 	check.Equal(t, len(check.Must(l.People(ctx, user, []items.PersonID{items.PersonNamed(hidden.People[0].Name)}))(t)), 0)
@@ -152,7 +152,7 @@ func TestSearchBeginsWithTheBestTitles(t *testing.T) {
 		}
 		wantTitlesOf(t, tc, tc.A, works.Query{Search: "night"}, want)
 
-		page, err := tc.Parts().WorkLists.Items(t.Context(), tc.A, items.Source{Search: "night"}, items.Query{Types: items.Film, Limit: 9})
+		page, err := tc.WorkLists.Items(t.Context(), tc.A, items.Source{Search: "night"}, items.Query{Types: items.Film, Limit: 9})
 		check.OK(t, err)
 		var names []string
 		for _, e := range page.Entries {

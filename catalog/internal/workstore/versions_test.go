@@ -40,12 +40,12 @@ func (v viewer) save(u teleplay.Upload) teleplay.File {
 }
 
 func (v viewer) play(name string, position float64) {
-	check.OK(v.t, v.Parts().RememberVersion(v.t.Context(), v.A, v.files[name].ID))
+	check.OK(v.t, v.RememberVersion(v.t.Context(), v.A, v.files[name].ID))
 	v.WatchUntil(v.t, v.A, v.files[name].ID, position)
 }
 
 func (v viewer) prefer(languages ...string) {
-	check.OK(v.t, v.Languages().Set(v.t.Context(), v.A, playback.Languages{Audio: languages}))
+	check.OK(v.t, v.Languages.Set(v.t.Context(), v.A, playback.Languages{Audio: languages}))
 }
 
 func (v viewer) wantPlay(name string) {
@@ -56,7 +56,7 @@ func (v viewer) wantPlay(name string) {
 	if w.Play.Work.IsEpisode() {
 		episodes = []int32{w.Play.ID}
 	}
-	offers := check.Must(v.Parts().Offers(v.t.Context(), v.A, w.ID, episodes))(v.t)
+	offers := check.Must(v.Offers(v.t.Context(), v.A, w.ID, episodes))(v.t)
 	first := slices.IndexFunc(offers, func(o works.FileVersion) bool { return o.File.Work.Part == w.Play.Work.Part })
 	check.Equal(v.t, offers[first].File.Name, w.Play.Name)
 }
@@ -76,7 +76,7 @@ func TestVersionsFollowTheLanguage(t *testing.T) {
 		work := v.WorkID(t, v.files["E01.720p.Hindi"])
 		v.prefer("ta", "hi", "en")
 		v.wantPlay("E02.1080p.Hindi")
-		forApps := check.Must(v.Parts().WorkLists.Outlines(t.Context(), v.A, []int32{work}))(t)[work]
+		forApps := check.Must(v.WorkLists.Outlines(t.Context(), v.A, []int32{work}))(t)[work]
 		check.Equal(t, forApps.Steps[0].Files[0], v.files["E01.1080p.English"].ID)
 	})
 }
@@ -161,7 +161,7 @@ func TestEqualCutsShareSubtitles(t *testing.T) {
 		v.Share(t, v.A, shared.Folder, teleplay.Share{})
 		check.Equal(t, len(subtitles(v.A, shared)), 2)
 		check.Equal(t, len(subtitles(v.B, shared)), 0)
-		check.Equal(t, len(check.Must(v.Parts().Versions(t.Context(), v.B, shared.ID))(t)), 0)
+		check.Equal(t, len(check.Must(v.Versions(t.Context(), v.B, shared.ID))(t)), 0)
 	})
 }
 

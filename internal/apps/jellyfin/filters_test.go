@@ -46,7 +46,7 @@ func newRatedLibrary(t *testing.T, change ...func(*apitest.Options)) ratedLibrar
 		"1.mp3":                {Genres: []string{"Folk"}},
 	} {
 		poster := []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("poster")}}
-		check.OK(t, l.DB.Works().Details().Store(t.Context(), details.Task{Work: l.WorkOf(l.file[name])}, details.Result{Details: d, Pictures: poster}))
+		check.OK(t, l.DB.WorkDetails.Store(t.Context(), details.Task{Work: l.WorkOf(l.file[name])}, details.Result{Details: d, Pictures: poster}))
 	}
 	for name, size := range map[string]string{
 		"Ash (2001).mkv": "4K", "Ash (2001)-trailer.mkv": "SD", "Birch (2002).mkv": "720p", "Cedar (2003) CD1.mkv": "SD",
@@ -169,9 +169,9 @@ func TestJellyfinAlbumsHaveTheGenresOfLateTags(t *testing.T) {
 	l.wantParts(l.id, map[string]string{jazz: `"Genres":["Jazz"]`})
 	tag("3.mp3", "Noon", "jazz")
 	l.wantLists(l.id, map[string]string{jazz: "Day|Noon"})
-	menu, err := l.DB.Parts().WorkLists.Filters(t.Context(), l.Ada.ID, teleplay.WorkAlbum)
+	menu, err := l.DB.WorkLists.Filters(t.Context(), l.Ada.ID, teleplay.WorkAlbum)
 	check.OK(t, err)
-	found, err := l.DB.Parts().WorkLists.List(t.Context(), l.Ada.ID, works.Query{Genre: "Jazz"})
+	found, err := l.DB.WorkLists.List(t.Context(), l.Ada.ID, works.Query{Genre: "Jazz"})
 	if !slices.Equal(menu.Genres, []string{"Folk", "Jazz"}) || len(found.Works) != 2 {
 		t.Errorf("our own apps get the genres %q and %d albums (%v), want Jazz once with both albums", menu.Genres, len(found.Works), err)
 	}
@@ -193,7 +193,7 @@ func TestJellyfinPeopleAndCollectionsFollowChanges(t *testing.T) {
 	}
 	describeCedar := func(collection, actor string) {
 		d := details.Details{Collection: collection, People: []works.Person{{Name: actor, Job: works.Actor}}}
-		check.OK(t, l.DB.Works().Details().Store(t.Context(), details.Task{Work: l.WorkOf(l.file["Cedar (2003) CD1.mkv"])}, details.Result{Details: d}))
+		check.OK(t, l.DB.WorkDetails.Store(t.Context(), details.Task{Work: l.WorkOf(l.file["Cedar (2003) CD1.mkv"])}, details.Result{Details: d}))
 	}
 	want("Trees|Lead", "Ash|Birch")
 	describeCedar("Woods", "Guest")

@@ -53,7 +53,7 @@ func quickConnect(srv *apitest.Server, user teleplay.User, profile int32, device
 	srv.WantRaw(401, logIn)
 	c, err := srv.DB.ClaimCode(srv.T.Context(), code.Code, user.ID)
 	check.OK(srv.T, err)
-	_, err = srv.DB.Apps().Approve(srv.T.Context(), c.ID, user.ID, profile)
+	_, err = srv.DB.Apps.Approve(srv.T.Context(), c.ID, user.ID, profile)
 	check.OK(srv.T, err)
 	if !decodeRaw[struct{ Authenticated bool }](srv, apitest.Call{Method: "GET", Path: "/jellyfin/QuickConnect/Connect?Secret=" + code.Secret}).Authenticated {
 		srv.T.Fatal("the code is confirmed, but Quick Connect does not say so")
@@ -127,7 +127,7 @@ func newJellyfinLibrary(t *testing.T, change ...func(*apitest.Options)) (jellyfi
 				teleplay.FileTags{Song: teleplay.Tags{Title: []string{"Sunrise", "Dawn"}[n-1], Artist: "The Owls", Album: "Night", Track: n}}))
 		}
 	}
-	check.OK(t, srv.DB.Works().Details().Store(t.Context(), details.Task{Work: srv.WorkOf(teleplay.File{User: srv.Ada.ID, ID: files["Écho (1999).mp4"]})},
+	check.OK(t, srv.DB.WorkDetails.Store(t.Context(), details.Task{Work: srv.WorkOf(teleplay.File{User: srv.Ada.ID, ID: files["Écho (1999).mp4"]})},
 		details.Result{
 			Details: details.Details{Genres: []string{"Drama"}}, Pictures: []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("poster")}},
 		}))

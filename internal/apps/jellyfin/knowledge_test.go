@@ -57,7 +57,7 @@ func TestJellyfinPeopleAndCollections(t *testing.T) {
 		work := app.WorkOf(teleplay.File{User: app.Ada.ID, ID: files[file]})
 		task := details.Task{Work: work, Files: []details.File{{Place: works.Place{Role: teleplay.RoleVersion}}}}
 		pictures := []details.Picture{{Name: details.Poster, Origin: file, JPEG: []byte(file)}}
-		check.OK(t, app.DB.Parts().WorkDetails.Store(t.Context(), task, details.Result{Details: d, Pictures: pictures}))
+		check.OK(t, app.DB.WorkDetails.Store(t.Context(), task, details.Result{Details: d, Pictures: pictures}))
 	}
 	lead, maker := works.Person{Name: "Léad One", Job: works.Actor, Role: "Keeper"}, works.Person{Name: "Maker Two", Job: works.Director}
 	describe("Zone 9 (2010) CD1.avi", details.Details{Collection: "Seas", People: []works.Person{{Name: lead.Name, Job: works.Director}, lead}})
@@ -176,7 +176,7 @@ func TestJellyfinFavoritesAreThoseOfOurApps(t *testing.T) {
 // wantOwnList checks a list of Ada as our own apps show it.
 func (a jellyfinApp) wantOwnList(id int32, want string) {
 	a.T.Helper()
-	l, err := a.DB.Parts().Lists.Page(a.T.Context(), a.Ada.ID, id, lists.Query{Limit: 50})
+	l, err := a.DB.Lists.Page(a.T.Context(), a.Ada.ID, id, lists.Query{Limit: 50})
 	check.OK(a.T, err)
 	var got []string
 	for _, e := range l.Entries {
@@ -195,10 +195,10 @@ func TestJellyfinPlaylists(t *testing.T) {
 		app.WantRaw(status, app.request(method, fillIDs(path, ids), fillIDs(body, ids)))
 	}
 	send(200, "POST /Playlists", `{"Name":"Mix","Ids":["{Tide}","{Night}"],"IsPublic":true}`)
-	stored, err := app.DB.Parts().Lists.PlaylistIDs(t.Context(), app.Ada.ID)
+	stored, err := app.DB.Lists.PlaylistIDs(t.Context(), app.Ada.ID)
 	check.OK(t, err)
 	app.wantOwnList(stored[0], "Tide|Night")
-	check.OK(t, app.DB.Parts().Lists.Add(t.Context(), app.Ada.ID, lists.WatchLater, lists.Ref{File: files["1.mp3"]}))
+	check.OK(t, app.DB.Lists.Add(t.Context(), app.Ada.ID, lists.WatchLater, lists.Ref{File: files["1.mp3"]}))
 	ids = app.idsWithSets()
 	app.wantFields(ids, "/Items?ParentId={Playlists}", "Name MediaType ChildCount CanDelete", "Mix|Video|3|true|Watch later|Audio|1|false")
 	app.wantFields(ids, "/Items?IncludeItemTypes=Playlist&MediaTypes=Audio&Recursive=true", "Name", "Watch later")
@@ -234,7 +234,7 @@ func TestJellyfinPlaylists(t *testing.T) {
 	send(404, "GET /Playlists/{Mix}/Items", "")
 	send(200, "GET /Items/{Tide}", "")
 
-	_, err = app.DB.Keeps().Add(t.Context(), app.Ada.ID, athome.Target{List: lists.WatchLater, Watcher: app.Ada.ID})
+	_, err = app.DB.Keeps.Add(t.Context(), app.Ada.ID, athome.Target{List: lists.WatchLater, Watcher: app.Ada.ID})
 	check.OK(t, err)
 	app.wantFields(ids, "/Playlists/{Watch later}/Users/me", "CanEdit", "false")
 	send(403, "DELETE /Playlists/{Watch later}/Items?EntryIds={Sunrise}", "")

@@ -65,7 +65,7 @@ func TestJellyfinPagesReadLittle(t *testing.T) {
 	for i := range films {
 		srv.Add(srv.Ada, teleplay.File{Name: fmt.Sprintf("Tide (%d).mkv", 1920+i), Duration: 6000})
 	}
-	check.OK(t, srv.DB.Works().Regroup(t.Context()))
+	check.OK(t, srv.DB.Regroup(t.Context()))
 	app := quickConnect(srv, srv.Ada, 0, "tv")
 	wantRead := func(query string, want int32) []jellyfinItem {
 		t.Helper()
@@ -99,7 +99,7 @@ func TestJellyfinScansGetStoredTracksAndThePreferredSound(t *testing.T) {
 	})
 	srv.Add(srv.Ada, teleplay.File{Name: "Tide (2001).mkv", Size: 1000})
 	srv.Add(srv.Ada, teleplay.File{Name: "Unread (2002).mkv", Size: 1})
-	check.OK(t, srv.DB.Languages().Set(t.Context(), srv.Ada.ID, playback.Languages{Audio: []string{"ja"}}))
+	check.OK(t, srv.DB.Languages.Set(t.Context(), srv.Ada.ID, playback.Languages{Audio: []string{"ja"}}))
 	app, before := quickConnect(srv, srv.Ada, 0, "tv"), srv.Engine.Stats()
 	ids := app.ids()
 	app.WantRaw(200, app.request("GET", "/Items/"+ids["Unread"]+"/PlaybackInfo", nil))

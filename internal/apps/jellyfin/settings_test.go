@@ -30,7 +30,7 @@ func (a jellyfinApp) wantSettings(path string, pieces ...string) {
 
 func TestJellyfinSavesTheProfilesLanguages(t *testing.T) {
 	srv := apitest.New(t, withJellyfin)
-	app, stored := quickConnect(srv, srv.Ada, 0, "tv"), srv.DB.Parts().Languages
+	app, stored := quickConnect(srv, srv.Ada, 0, "tv"), srv.DB.Languages
 	want := func(want string) {
 		t.Helper()
 		if l, err := stored.Of(t.Context(), srv.Ada.ID); err != nil || fmt.Sprintf("%v %v %s", l.Audio, l.Subtitles, l.Mode) != want {

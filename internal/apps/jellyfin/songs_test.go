@@ -151,7 +151,7 @@ func TestJellyfinSongsArriveAsTheAppAsks(t *testing.T) {
 
 // storingFacts starts a node that stores the facts of the files which are added later, but runs no job.
 func storingFacts(srv *apitest.Server) *apitest.Server {
-	tasks := srv.DB.Parts().Tasks
+	tasks := srv.DB.Tasks
 	contents := ingest.Contents{Catalog: tasks}
 	job := contents.Job()
 	check.OK(srv.T, tasks.RegisterJob(srv.T.Context(), job.Name, job.Version, job.Kinds))

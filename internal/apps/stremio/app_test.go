@@ -126,5 +126,5 @@ func addVideos(srv *apitest.Server, user teleplay.User, folder int32, names ...s
 func describe(srv *apitest.Server, f teleplay.File, r details.Result) {
 	task := details.Task{Work: srv.WorkOf(f), Files: []details.File{{}}}
 	task.Files[0].Place.Role = teleplay.RoleVersion
-	check.OK(srv.T, srv.DB.Works().Details().Store(srv.T.Context(), task, r))
+	check.OK(srv.T, srv.DB.WorkDetails.Store(srv.T.Context(), task, r))
 }

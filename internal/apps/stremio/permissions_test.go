@@ -105,7 +105,7 @@ func TestPermissionsOfAChildsAndAMembersKey(t *testing.T) {
 		if f.Kind == teleplay.Video && f.Work.Kind == teleplay.WorkFilm {
 			imdbIDs[id] = fmt.Sprint("tt000000", i)
 			r := details.Result{Details: details.Details{IDs: teleplay.ProviderIDs{IMDb: imdbIDs[id]}, Genres: []string{f.Name}}}
-			if w, err := h.DB.Parts().WorkLists.View(t.Context(), f.User, f.Work.ID); err == nil && w.MinAge != nil {
+			if w, err := h.DB.WorkLists.View(t.Context(), f.User, f.Work.ID); err == nil && w.MinAge != nil {
 				r.MinAge, r.Ages.Described = w.MinAge, []int32{id}
 			}
 			describe(h.Server, f, r)

@@ -40,7 +40,7 @@ func TestVersionsAreLabelledAndInTheOrderOfPlay(t *testing.T) {
 		if diff := cmp.Diff(labels, labelsOf(streams)); diff != "" {
 			t.Errorf("the streams differ (-want +got):\n%s", diff)
 		}
-		w, err := srv.DB.Parts().WorkLists.View(t.Context(), srv.Ada.ID, work)
+		w, err := srv.DB.WorkLists.View(t.Context(), srv.Ada.ID, work)
 		check.OK(t, err)
 		if first := streams[0].BehaviorHints; first.Filename != w.Play.Name || first.VideoSize != 2048 {
 			t.Errorf("the first stream has %+v, but Play takes %s", first, w.Play.Name)

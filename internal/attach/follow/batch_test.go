@@ -15,7 +15,7 @@ func poster(caption string) teleplay.Update {
 
 // readings returns the name and the ReadsAs of each file that has a post, in the order of the posts.
 func (f *fixture) readings() (all [][2]string) {
-	rows := must(f.db.Parts().Reader.Query(`SELECT file_name, reads_as FROM files JOIN post_addresses ON number = channel_message_id
+	rows := must(f.db.Reader.Query(`SELECT file_name, reads_as FROM files JOIN post_addresses ON number = channel_message_id
 		WHERE missing_at IS NULL ORDER BY message`))(f)
 	defer rows.Close()
 	for rows.Next() {

@@ -62,7 +62,7 @@ func (f *fixture) newChannel(title string) *channel {
 func (f *fixture) start() {
 	f.db = must(catalog.Open(f.ctx, f.options))(f)
 	f.Service = follow.New(follow.Options{
-		Catalog: f.db.Parts().Channels, Changed: f.db.Changed, Telegram: f.tg, Storage: f.storage.id,
+		Catalog: f.db.Channels, Changed: f.db.Changed, Telegram: f.tg, Storage: f.storage.id,
 		Summary: func(l *texts.Language, c attach.Channel) teleplay.Outgoing {
 			return teleplay.Outgoing{Text: fmt.Sprint(c.Title, ": ", c.Files, " in ", l.Tag())}
 		},

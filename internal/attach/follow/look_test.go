@@ -65,14 +65,14 @@ func TestLostAccess(t *testing.T) {
 				f.rescan(c)
 				f.wantState(c, loss.state)
 				f.wantFiles("a.mkv")
-				f.wantCode(f.db.Parts().Channels.Available(f.ctx, f.files()[0]), "channel_unavailable")
+				f.wantCode(f.db.Channels.Available(f.ctx, f.files()[0]), "channel_unavailable")
 				f.equal(must(f.Channel(f.ctx, f.ann, c.ID))(f).Title == "Secret", loss.state == attach.Protected)
 
 				loss.set(f, false)
 				pass(time.Minute)
 				f.wantState(c, attach.Ready)
 				f.wantFiles("a.mkv", "b.mkv")
-				f.ok(f.db.Parts().Channels.Available(f.ctx, f.files()[0]))
+				f.ok(f.db.Channels.Available(f.ctx, f.files()[0]))
 			})
 		})
 	}
@@ -116,7 +116,7 @@ func TestPurgingTheFolderDetachesUnlessFilesAreLeft(t *testing.T) {
 func TestAChannelThatHasLostItsPositionIsScannedAgain(t *testing.T) {
 	run(t, func(f *fixture) {
 		c := f.attach(f.films)
-		f.ok(f.db.Parts().Channels.Apply(f.ctx, f.ann.ID, c.ID, attach.Batch{}))
+		f.ok(f.db.Channels.Apply(f.ctx, f.ann.ID, c.ID, attach.Batch{}))
 		f.films.post(film("New.mkv"))
 		pass(soon)
 		f.wantFiles("New.mkv")
@@ -185,7 +185,7 @@ func TestACatchUpFindsNewPostsAndALaterScanTheRest(t *testing.T) {
 		f.films.post(film("c.mkv"))
 		pass(2 * soon)
 		f.wantFiles("a.mkv", "b.mkv", "c.mkv")
-		f.equal(must(f.db.Parts().Channels.Followed(f.ctx))(f)[0].PTS, int32(len(f.films.log)))
+		f.equal(must(f.db.Channels.Followed(f.ctx))(f)[0].PTS, int32(len(f.films.log)))
 		pass(10 * time.Minute)
 		f.wantProblem(c, "")
 		f.films.fail("", nil)

@@ -189,7 +189,7 @@ func (f *fixture) must(err error) {
 
 func (f *fixture) start(db *catalog.DB) {
 	f.db = &database{DB: db}
-	r := receiver.New(receiver.Options{Channel: f.tg, Catalog: f.db, SegmentSize: f.segmentSize, Abandoned: db.AbandonedDocuments(), FindPost: f.tg.findPost,
+	r := receiver.New(receiver.Options{Channel: f.tg, Catalog: f.db, SegmentSize: f.segmentSize, Abandoned: db.AbandonedDocuments, FindPost: f.tg.findPost,
 		TempDir: f.tempDir, Thumbnail: func(ctx context.Context, _ teleplay.File, content *io.SectionReader) (teleplay.Thumb, error) {
 			return f.thumbnail(ctx, content)
 		}})

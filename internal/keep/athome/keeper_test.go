@@ -18,7 +18,9 @@ var errNoRoom = teleplay.Fail(teleplay.ErrConflict, "no_room", "")
 // slowPlanner has room for one file. It answers only when the test lets it.
 type slowPlanner struct {
 	athome.Planner
-	keeps  catalog.Keeps
+	keeps interface {
+		Files(context.Context) ([]teleplay.File, error)
+	}
 	answer chan struct{}
 }
 
@@ -48,8 +50,8 @@ func TestTwoKeepsAtOnceDoNotExceedTheLimit(t *testing.T) {
 		db, err := catalog.Open(ctx, catalog.Options{URL: url})
 		must(t, err)
 		defer db.Close()
-		planner := slowPlanner{keeps: db.Keeps(), answer: make(chan struct{})}
-		keeper, results := athome.New(athome.Options{Catalog: db.Keeps(), Whereabouts: db.Parts().Whereabouts, Planner: planner}), make(chan error)
+		planner := slowPlanner{keeps: db.Keeps, answer: make(chan struct{})}
+		keeper, results := athome.New(athome.Options{Catalog: db.Keeps, Whereabouts: db.Whereabouts, Planner: planner}), make(chan error)
 		for n := int32(1); n <= 2; n++ {
 			user, err := db.SaveUser(ctx, teleplay.Person{ID: int64(n)})
 			must(t, err)

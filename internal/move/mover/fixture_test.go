@@ -79,8 +79,8 @@ func inDatabase(t *testing.T, url string, test func(*world)) {
 	}
 	w.db = must(catalog.Open(t.Context(), catalog.Options{URL: url}))
 	defer w.db.Close()
-	check(w.db.Parts().Bind(t.Context(), 1, first, nil))
-	w.user = must(w.db.Parts().SaveUser(t.Context(), teleplay.Person{ID: person})).ID
+	check(w.db.Bind(t.Context(), 1, first, nil))
+	w.user = must(w.db.SaveUser(t.Context(), teleplay.Person{ID: person})).ID
 	w.mu.Lock()
 	w.restart()
 	defer func() { w.stop() }()
@@ -90,7 +90,7 @@ func inDatabase(t *testing.T, url string, test func(*world)) {
 func (w *world) restart() {
 	w.stop()
 	m := mover.New(mover.Options{
-		Catalog: w.db.Parts().Moves, Telegram: w, Uploads: w, Home: w, Watched: func() bool { return false }, BackUpSoon: func() {},
+		Catalog: w.db.Moves, Telegram: w, Uploads: w, Home: w, Watched: func() bool { return false }, BackUpSoon: func() {},
 		Refusing:     func() []int64 { return w.emptied },
 		BackUp:       func(ctx context.Context) error { return w.request(ctx, "backup", func() {}) },
 		CheckChannel: func(context.Context, int64) (string, error) { return "New", nil },
@@ -98,7 +98,7 @@ func (w *world) restart() {
 			w.stop()
 			defer w.restart()
 			w.current = channel
-			return w.db.Parts().SwitchChannel(ctx, channel)
+			return w.db.SwitchChannel(ctx, channel)
 		},
 		Admins: []int64{person}, MaxPost: maxPost, Log: slog.New(slog.NewTextHandler(w.t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn})),
 	})
@@ -231,8 +231,8 @@ func (w *world) add(sizes ...int64) teleplay.File {
 		segments, content = append(segments, teleplay.Segment{Message: w.addPost(document, ""), Document: document, Size: size}), append(content, b...)
 	}
 	f := teleplay.File{User: w.user, Name: fmt.Sprint(len(w.contents), ".zip"), Kind: "document", MIME: "application/zip"}.WithSegments(segments)
-	f = must(w.db.Parts().AddFile(w.t.Context(), teleplay.Upload{File: f, Document: f.Document, Chat: person, Source: f.Message, Random: f.Document}))
-	must(w.db.Parts().Sources.SetHash(w.t.Context(), f, hashOf(content)))
+	f = must(w.db.AddFile(w.t.Context(), teleplay.Upload{File: f, Document: f.Document, Chat: person, Source: f.Message, Random: f.Document}))
+	must(w.db.Sources.SetHash(w.t.Context(), f, hashOf(content)))
 	w.contents[f.ID] = content
 	return f
 }
@@ -253,7 +253,7 @@ func (w *world) keep(f teleplay.File) teleplay.File {
 func (w *world) deletePost(channel int64, message int32) { w.channels[channel][message-1].Media = nil }
 
 func (w *world) now(f teleplay.File) teleplay.File {
-	return must(w.db.Parts().Moves.Files(w.t.Context(), []int32{f.ID}))[0].File
+	return must(w.db.Moves.Files(w.t.Context(), []int32{f.ID}))[0].File
 }
 
 func (w *world) start(channel int64) { check(w.Start(w.t.Context(), channel)) }
@@ -270,7 +270,7 @@ func (w *world) wantStatus(state move.State, moved, left, lost int) move.Status 
 // wantPosted checks that the current channel has exactly the posts of these files, with their bytes and captions.
 func (w *world) wantPosted(files ...teleplay.File) {
 	w.t.Helper()
-	for _, message := range must(w.db.Parts().ChannelDeletes(w.t.Context(), 100)) {
+	for _, message := range must(w.db.ChannelDeletes(w.t.Context(), 100)) {
 		w.deletePost(w.current, message)
 	}
 	unused := len(slices.DeleteFunc(slices.Clone(w.channels[w.current]), func(p teleplay.Post) bool { return p.Media == nil }))
@@ -300,8 +300,8 @@ func (w *world) wantPosted(files ...teleplay.File) {
 
 func (w *world) wantNotices(count int) {
 	w.t.Helper()
-	check(w.db.Parts().PostChecks.TellOwners(w.t.Context(), 0, 0, 1, func(*texts.Language, []string, int) string { return "missing" }))
-	notices := slices.DeleteFunc(must(w.db.Parts().UnsentReplies(w.t.Context(), 100)), func(o teleplay.Owed) bool { return o.Message > 0 })
+	check(w.db.PostChecks.TellOwners(w.t.Context(), 0, 0, 1, func(*texts.Language, []string, int) string { return "missing" }))
+	notices := slices.DeleteFunc(must(w.db.UnsentReplies(w.t.Context(), 100)), func(o teleplay.Owed) bool { return o.Message > 0 })
 	if len(notices) != count {
 		w.t.Errorf("the bot has the notices %+v, want %d", notices, count)
 	}

@@ -64,7 +64,7 @@ func TestRefusedUploadIsSentWithoutItsTypeOrGivenUp(t *testing.T) {
 
 func TestNewPostsRepeatTasksThatMayHaveFailed(t *testing.T) {
 	inWorld(t, func(w *world) {
-		ctx, db := w.t.Context(), w.db.Parts()
+		ctx, db := w.t.Context(), w.db
 		// finish does the due tasks of a job, and returns their files.
 		finish := func(job string, version int) (files []int32) {
 			for {

@@ -26,7 +26,7 @@ func TestCrashAtEachStepLeavesOnePostEach(t *testing.T) {
 	for step, crashed := 1, true; crashed && !t.Failed(); step++ {
 		inWorld(t, func(w *world) {
 			trashed, plain, mixed, lost := w.add(5), w.add(2*maxPost), w.keep(w.add(7, maxPost+1, 9)), w.add(6)
-			check(w.db.Parts().TrashFile(w.t.Context(), w.user, trashed.ID))
+			check(w.db.TrashFile(w.t.Context(), w.user, trashed.ID))
 			for _, message := range []int32{mixed.Segments[1].Message, mixed.Segments[2].Message, lost.Message} {
 				w.deletePost(first, message)
 			}
@@ -60,7 +60,7 @@ func TestPurgedFileLeavesNoPost(t *testing.T) {
 				purged, other := w.add(5, 6), w.add(7)
 				w.on(step, func() error {
 					w.at = nil
-					check(w.db.Parts().PurgeFile(w.t.Context(), w.user, purged.ID))
+					check(w.db.PurgeFile(w.t.Context(), w.user, purged.ID))
 					return result
 				})
 				w.start(second)
@@ -88,7 +88,7 @@ func TestOutagesAndWaitsAreNoLoss(t *testing.T) {
 		if s := w.wantStatus(move.Moving, 0, 1, 0); requests != 1 || !strings.Contains(s.Problem, "wait") {
 			t.Errorf("%d requests during a flood wait, and the problem %q", requests, s.Problem)
 		}
-		must(w.db.Parts().ChangeFile(w.t.Context(), w.user, f.ID, teleplay.FileChange{Name: new("renamed.zip")}))
+		must(w.db.ChangeFile(w.t.Context(), w.user, f.ID, teleplay.FileChange{Name: new("renamed.zip")}))
 		w.on("backup", func() error { return errOutage })
 		w.wait(2 * time.Minute)
 		w.wantStatus(move.Moving, 1, 0, 0)

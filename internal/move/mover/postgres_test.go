@@ -16,7 +16,7 @@ func TestMoveWithPostgres(t *testing.T) {
 	server := must(pgtest.Start())
 	defer server.Close()
 	inDatabase(t, server.URL("postgres"), func(w *world) {
-		ctx, db := t.Context(), w.db.Parts()
+		ctx, db := t.Context(), w.db
 		plain, mixed, lost := w.add(5), w.keep(w.add(6, maxPost+1)), w.add(7, 8)
 		w.deletePost(first, mixed.Segments[1].Message)
 		w.deletePost(first, lost.Message)

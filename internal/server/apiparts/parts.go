@@ -1,5 +1,4 @@
-// Package apiparts lists what the server gives the HTTP API while its node leads. Other programs cannot import
-// it, so a new field adds no public name. The interfaces get no new methods, because other programs implement them.
+// Package apiparts lists what the server gives the HTTP API while its node leads.
 package apiparts
 
 import (
@@ -14,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
-// Parts is the field Parts of api.Leader. Package catalogparts fills what the catalog provides, and
+// Parts is what API.Lead takes. Package catalogparts fills what the catalog provides, and
 // internal/server/leader_parts.go the rest. API.Lead fails if a part is nil.
 type Parts struct {
 	Catalog Catalog
@@ -32,7 +31,6 @@ type Parts struct {
 	Backup    func(context.Context) (BackupStatus, error)
 	BackUpNow func()
 
-	// Each of these parts has its own routes, which refuse all requests if the released fields of api.Leader leave it out.
 	RecoveryKeys RecoveryKeys
 	Profiles     access.ProfileStore
 	Apps         access.AppStore

@@ -77,6 +77,12 @@ type Sessions interface {
 	EndSessions(ctx context.Context, user int32) error
 }
 
+// AppPasswords lists and deletes the app passwords of a user.
+type AppPasswords interface {
+	AppPasswords(ctx context.Context, user int32) ([]teleplay.AppPassword, error)
+	DropAppPassword(ctx context.Context, user, id int32) error
+}
+
 // Duplicates finds the file that a user already has when the user sends it again.
 type Duplicates interface {
 	Duplicate(ctx context.Context, user int32, document int64) (teleplay.File, error)
@@ -108,12 +114,6 @@ type Codes interface {
 	TypedCodes(ctx context.Context, limit int) ([]teleplay.Typed, error)
 }
 
-// ThumbStore stores the thumbnails of files.
-type ThumbStore interface {
-	ThumbsDue(ctx context.Context, limit int) ([]teleplay.File, error)
-	SetThumb(ctx context.Context, file int32, t teleplay.Thumb) error
-}
-
 // Library has all methods of the catalog that the bot uses.
 type Library interface {
 	Inbox
@@ -128,5 +128,5 @@ type Library interface {
 	JoinRequests
 	Sessions
 	Codes
-	ThumbStore
+	AppPasswords
 }

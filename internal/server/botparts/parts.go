@@ -1,5 +1,4 @@
-// Package botparts lists what the server gives the bot. Other programs cannot import it, so a new field adds
-// no public name. The interfaces get no new methods, because other programs implement them.
+// Package botparts lists what the server gives the bot.
 package botparts
 
 import (
@@ -14,9 +13,8 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// Parts is the field Parts of bot.Options. Package catalogparts fills what the catalog provides, and
-// internal/server/leader_parts.go the rest. Bot.Run fails if a part is nil. Other programs cannot set a new field,
-// so bot/released_options.go must say what their bot does without it.
+// Parts is what bot.New takes. Package catalogparts fills what the catalog provides, and
+// internal/server/leader_parts.go the rest. Bot.Run fails if a part is nil, except Now, Rand and Log, which have defaults.
 type Parts struct {
 	Feed        Feed
 	Talk        Talk

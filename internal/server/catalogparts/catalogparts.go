@@ -9,13 +9,12 @@ import (
 )
 
 // ForAPI returns p with all the parts that the catalog provides.
-func ForAPI(c *catalog.DB, p apiparts.Parts) apiparts.Parts {
-	db := c.Parts()
+func ForAPI(db *catalog.DB, p apiparts.Parts) apiparts.Parts {
 	p.Catalog = db
 	p.Queries = db
 	p.JoinRequests = db
 	p.Apps = db.Apps
-	p.Available = db.Available
+	p.Available = db.Channels.Available
 	p.BotFolders = db.BotFolders
 	p.Corrections = db.Corrections
 	p.FolderPages = db.FolderPages
@@ -36,8 +35,7 @@ func ForAPI(c *catalog.DB, p apiparts.Parts) apiparts.Parts {
 }
 
 // ForBot is like ForAPI. It leaves out p.Library, to which the server adds the preparing of new files.
-func ForBot(c *catalog.DB, p botparts.Parts) botparts.Parts {
-	db := c.Parts()
+func ForBot(db *catalog.DB, p botparts.Parts) botparts.Parts {
 	p.AddNotice = db.AddNotice
 	p.AnswerCodeToWatch = db.AnswerCodeToWatch
 	p.AppLogins = db.Apps

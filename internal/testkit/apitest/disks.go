@@ -16,13 +16,13 @@ import (
 // MemoryDisks is the planner and the inventory of a test server. It has the posts that the test has put
 // there, and refuses a keep that is larger than the limit.
 type MemoryDisks struct {
-	keeps catalog.Keeps
+	db    *catalog.DB
 	mu    sync.Mutex
 	posts map[string][]int32 // by site
 }
 
-func (d *MemoryDisks) keeper(db *catalog.DB) *athome.Keeper {
-	return athome.New(athome.Options{Catalog: d.keeps, Planner: d, Inventory: d, Whereabouts: db.Parts().Whereabouts, Site: "default", Sites: d.sites})
+func (d *MemoryDisks) keeper() *athome.Keeper {
+	return athome.New(athome.Options{Catalog: d.db.Keeps, Planner: d, Inventory: d, Whereabouts: d.db.Whereabouts, Site: "default", Sites: d.sites})
 }
 
 // sites returns the leader's site, and the others that have a file.
@@ -66,7 +66,7 @@ func (d *MemoryDisks) CopiesBySite(f teleplay.File) map[string]whereabouts.Copy 
 
 func (d *MemoryDisks) Limit(ctx context.Context, _ string) (l athome.Limit, err error) {
 	l.Default, l.Max = 1<<40, 2<<40
-	if l.Bytes, err = d.keeps.Limit(ctx); l.Bytes == 0 {
+	if l.Bytes, err = d.db.Keeps.Limit(ctx); l.Bytes == 0 {
 		l.Bytes = l.Default
 	}
 	return l, err

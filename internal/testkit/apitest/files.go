@@ -66,14 +66,14 @@ func (srv *Server) ShareWithBob() int32 {
 func (srv *Server) GivePoster(work int32) int32 {
 	srv.T.Helper()
 	r := details.Result{Details: details.Details{MinAge: new(12)}, Pictures: []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("jpeg")}}}
-	check.OK(srv.T, srv.DB.Works().Details().Store(srv.T.Context(), details.Task{Work: work}, r))
+	check.OK(srv.T, srv.DB.WorkDetails.Store(srv.T.Context(), details.Task{Work: work}, r))
 	return work
 }
 
 // WorkOf groups the library, and returns the id of a file's work.
 func (srv *Server) WorkOf(f teleplay.File) int32 {
 	srv.T.Helper()
-	check.OK(srv.T, srv.DB.Works().Regroup(srv.T.Context()))
+	check.OK(srv.T, srv.DB.Regroup(srv.T.Context()))
 	f, err := srv.DB.File(srv.T.Context(), f.User, f.ID)
 	check.OK(srv.T, err)
 	if f.Work == nil {

@@ -61,7 +61,7 @@ func NewHousehold(t *testing.T) *Household {
 		_, err = h.DB.SaveProgress(t.Context(), h.Ada.ID, id, teleplay.ProgressUpdate{Position: 900})
 		check.OK(t, err)
 	}
-	_, err = h.DB.Keeps().Add(t.Context(), h.Ada.ID, athome.Target{File: h.Hidden["file"][0]})
+	_, err = h.DB.Keeps.Add(t.Context(), h.Ada.ID, athome.Target{File: h.Hidden["file"][0]})
 	check.OK(t, err)
 	for field, id := range map[string]int32{"folder_id": h.Chosen, "file_id": h.Seen["file"][0]} {
 		_, path := h.AddLink(parent, map[string]any{field: id})
@@ -107,7 +107,7 @@ func (h *Household) Film(owner teleplay.User, name string, folder int32, age int
 	}
 	task := details.Task{Work: h.note(name, "work", h.WorkOf(f))}
 	check.OK(h.T, h.Tables.QueryRowContext(h.T.Context(), `SELECT details_due FROM works WHERE id = $1`, task.Work).Scan(&task.Changes))
-	check.OK(h.T, h.DB.Works().Details().Store(h.T.Context(), task, r))
+	check.OK(h.T, h.DB.WorkDetails.Store(h.T.Context(), task, r))
 	return h.note(name, "file", f.ID)
 }
 

@@ -55,15 +55,15 @@ func LeaderParts(t testing.TB, db *catalog.DB) apiparts.Parts { return withDoubl
 // withDoubles returns a server that has only its catalog, and what replaces Telegram and the disks.
 func withDoubles(db *catalog.DB) *Server {
 	srv := &Server{DB: db, Clock: &Clock{}, Posts: &MemoryChannel{Files: map[int64][]byte{}, saved: map[int64]map[int64]int{}}}
-	srv.Disks = &MemoryDisks{keeps: srv.DB.Keeps(), posts: map[string][]int32{}}
-	srv.DB.Parts().Disks = srv.Disks
+	srv.Disks = &MemoryDisks{db: db, posts: map[string][]int32{}}
+	srv.DB.Disks = srv.Disks
 	srv.Channels = &MemoryChannels{db: srv.DB}
 	return srv
 }
 
 // parts connects the catalog as the program does. It lists only the parts that need Telegram, disks or ffmpeg there.
 func (srv *Server) parts(t testing.TB) apiparts.Parts {
-	contents := ingest.Contents{Catalog: srv.DB.Parts()}
+	contents := ingest.Contents{Catalog: srv.DB}
 	return catalogparts.ForAPI(srv.DB, apiparts.Parts{
 		Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
@@ -73,7 +73,7 @@ func (srv *Server) parts(t testing.TB) apiparts.Parts {
 		BackUpNow:    func() {},
 		RecoveryKeys: fixedKeys{},
 		Lookups:      srv.lookups(),
-		Keeper:       srv.Disks.keeper(srv.DB),
+		Keeper:       srv.Disks.keeper(),
 		Services: library.Services{
 			Prepare:          func(teleplay.File, int64) {},
 			HeadStart:        func(teleplay.File, float64) {},
@@ -87,7 +87,7 @@ func (srv *Server) parts(t testing.TB) apiparts.Parts {
 			FoundSkips:       func(context.Context, teleplay.File) ([]skips.Skip, error) { return nil, nil },
 			Prober:           noProber{},
 			Receiver:         srv.Receiver(t, 0),
-			CheckUploads:     srv.DB.Parts().Sources.Check,
+			CheckUploads:     srv.DB.Sources.Check,
 			ReadBack:         readAtOnce,
 			ChannelRefused:   func() (time.Time, bool) { return time.Time{}, false },
 			StorageLoss:      func() attach.Loss { return attach.Loss{} },
@@ -96,7 +96,7 @@ func (srv *Server) parts(t testing.TB) apiparts.Parts {
 			Channels:         srv.Channels,
 			Mover:            &MemoryMover{},
 			ServerSettings:   settingtest.Service{},
-			Machines:         machinestest.New().Service(srv.DB.Parts().Nodes),
+			Machines:         machinestest.New().Service(srv.DB.Nodes),
 		},
 	})
 }
@@ -121,13 +121,13 @@ func newProviders() *lookuptest.Fake {
 // lookups returns a service whose requests stay in the process.
 func (srv *Server) lookups() *lookup.Service {
 	return lookup.New(lookup.Options{
-		Catalog: srv.DB.Works().Lookups(), TMDB: "http://tmdb.test", TVmaze: "http://tvmaze.test", Transport: newProviders(), Timeout: time.Hour,
+		Catalog: srv.DB.Lookups, TMDB: "http://tmdb.test", TVmaze: "http://tvmaze.test", Transport: newProviders(), Timeout: time.Hour,
 	})
 }
 
 func (srv *Server) SwitchLookupsOn() {
 	srv.T.Helper()
-	check.OK(srv.T, srv.DB.Works().Lookups().SetSettings(srv.T.Context(), lookup.Settings{Enabled: true, Key: lookuptest.Key, Language: "en", Country: "US"}))
+	check.OK(srv.T, srv.DB.Lookups.SetSettings(srv.T.Context(), lookup.Settings{Enabled: true, Key: lookuptest.Key, Language: "en", Country: "US"}))
 }
 
 // readAtOnce stands for a readback.Reader.

@@ -30,7 +30,7 @@ func (srv *Server) NewObject(user teleplay.User, kind string) int32 {
 	case "work":
 		return srv.GivePoster(srv.WorkOf(srv.Add(user, teleplay.File{Name: fmt.Sprintf("Tide%d (2001).mkv", srv.Objects), Duration: 6000})))
 	case "list":
-		l, err := srv.DB.Parts().Lists.Create(srv.T.Context(), user.ID, name)
+		l, err := srv.DB.Lists.Create(srv.T.Context(), user.ID, name)
 		check.OK(srv.T, err)
 		return l.ID
 	case "playlist file":
@@ -52,12 +52,12 @@ func (srv *Server) NewObject(user teleplay.User, kind string) int32 {
 		check.OK(srv.T, err)
 		return u.ID
 	case "profile":
-		all, err := srv.DB.Profiles().List(srv.T.Context(), user.ID)
+		all, err := srv.DB.Profiles.List(srv.T.Context(), user.ID)
 		check.OK(srv.T, err)
 		if len(all) > 12 { // the number of profiles is limited; the first one may be in use
-			check.OK(srv.T, srv.DB.Profiles().Delete(srv.T.Context(), user.ID, all[1].ID))
+			check.OK(srv.T, srv.DB.Profiles.Delete(srv.T.Context(), user.ID, all[1].ID))
 		}
-		p, err := srv.DB.Profiles().Add(srv.T.Context(), teleplay.Profile{User: user.ID, Name: name})
+		p, err := srv.DB.Profiles.Add(srv.T.Context(), teleplay.Profile{User: user.ID, Name: name})
 		check.OK(srv.T, err)
 		return p.ID
 	case "session":
@@ -67,7 +67,7 @@ func (srv *Server) NewObject(user teleplay.User, kind string) int32 {
 		check.OK(srv.T, err)
 		return u.ID
 	case "invitation":
-		return check.Must(srv.DB.Parts().Nodes.AddInvitation(srv.T.Context(), name, "default", 0))(srv.T).ID
+		return check.Must(srv.DB.Nodes.AddInvitation(srv.T.Context(), name, "default", 0))(srv.T).ID
 	case "join request":
 		return srv.AskToJoin("U")
 	case "channel":
@@ -75,7 +75,7 @@ func (srv *Server) NewObject(user teleplay.User, kind string) int32 {
 		check.OK(srv.T, err)
 		return c.ID
 	case "keep":
-		k, err := srv.DB.Keeps().Add(srv.T.Context(), user.ID, athome.Target{File: srv.NewObject(user, "file")})
+		k, err := srv.DB.Keeps.Add(srv.T.Context(), user.ID, athome.Target{File: srv.NewObject(user, "file")})
 		check.OK(srv.T, err)
 		return k.ID
 	case "link":
@@ -111,6 +111,6 @@ func (srv *Server) AddJoined(user teleplay.User, name string) teleplay.File {
 func (srv *Server) AddMissing(user teleplay.User, f teleplay.File) teleplay.File {
 	srv.T.Helper()
 	f = srv.Add(user, f)
-	check.OK(srv.T, srv.DB.Parts().MarkMissing(srv.T.Context(), []int32{f.Message}, nil))
+	check.OK(srv.T, srv.DB.MarkMissing(srv.T.Context(), []int32{f.Message}, nil))
 	return f
 }

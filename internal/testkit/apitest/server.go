@@ -4,7 +4,6 @@
 package apitest
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"math/rand/v2"
@@ -121,8 +120,6 @@ func (srv *Server) AnotherNode(change ...func(*Options)) *Server {
 type Options struct {
 	api.Options
 	apiparts.Parts // without a Catalog, the node does not lead
-	// Released replaces Parts, for a test of what other programs get.
-	Released *api.Leader
 }
 
 func (srv *Server) start(change []func(*Options)) {
@@ -185,7 +182,7 @@ func (srv *Server) Run(o Options) (server *api.API, addr string, stopServer func
 	end := func() {}
 	if o.Catalog != nil {
 		check.OK(srv.T, required.Check(o.Parts)) // some tests want Lead to fail for another reason
-		if end, err = server.Lead(ctx, *cmp.Or(o.Released, &api.Leader{Parts: o.Parts})); err != nil {
+		if end, err = server.Lead(ctx, o.Parts); err != nil {
 			end = func() {}
 		}
 	}

@@ -125,7 +125,7 @@ func (g *guide) attachChannel(ctx context.Context, db *catalog.DB, user int32) {
 	if g.titleToAttach == "" {
 		return
 	}
-	if _, err := db.Parts().Channels.Attach(ctx, user, attach.Request{TelegramID: int64(g.settings.Channel)}, g.titleToAttach); err != nil {
+	if _, err := db.Channels.Attach(ctx, user, attach.Request{TelegramID: int64(g.settings.Channel)}, g.titleToAttach); err != nil {
 		g.outcome += fmt.Sprintf(" Adding the files of the channel has failed (%v). See Settings, Channels.", err)
 		return
 	}

@@ -75,7 +75,7 @@ func (r *rebuild) run(ctx context.Context) error {
 // lost one that can name no further one, the library continues there.
 func (r *rebuild) skipLostChannel(ctx context.Context) error {
 	given := int64(r.settings.Channel)
-	storage, err := r.db.Parts().Storage(ctx)
+	storage, err := r.db.Storage(ctx)
 	if err != nil || storage.First == 0 || storage.Has(given) {
 		return err
 	}
@@ -122,7 +122,7 @@ func (r *rebuild) disconnect() {
 
 // step reads the catalog's storage channel, and switches to the next one if there is one.
 func (r *rebuild) step(ctx context.Context) (more bool, err error) {
-	storage, err := r.db.Parts().Storage(ctx)
+	storage, err := r.db.Storage(ctx)
 	if err != nil {
 		return false, err
 	}
@@ -131,7 +131,7 @@ func (r *rebuild) step(ctx context.Context) (more bool, err error) {
 		err = r.readPosts(ctx)
 	} else if lacksRights(err) && len(ahead) > 0 {
 		fmt.Fprintf(r.program.Stdout, "The bot cannot use the former channel %d, so only the files that have moved come back.\n", from)
-		err = r.db.Parts().MarkChannelMissing(ctx, from)
+		err = r.db.MarkChannelMissing(ctx, from)
 	}
 	if err != nil {
 		return false, err
@@ -153,7 +153,7 @@ func (r *rebuild) step(ctx context.Context) (more bool, err error) {
 		}
 	}
 	fmt.Fprintf(r.program.Stdout, movedText, from, ahead[0])
-	return true, r.db.Parts().SwitchChannel(ctx, ahead[0])
+	return true, r.db.SwitchChannel(ctx, ahead[0])
 }
 
 // movedTo returns the channel that the lists of backups name; 0 = none. The lost library had another key, and this one

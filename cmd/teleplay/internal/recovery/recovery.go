@@ -90,7 +90,7 @@ func withLibrary(ctx context.Context, s *config.Settings, log *slog.Logger, whil
 		return fmt.Errorf("%w%s", err, whileRunning)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	storage, err := db.Parts().Storage(ctx)
+	storage, err := db.Storage(ctx)
 	if err != nil {
 		return err
 	}
@@ -148,12 +148,12 @@ func (b *Bot) recoverPosts(ctx context.Context, s *config.Settings, db *catalog.
 	if admins := teleplay.Administrators(s.AdminUsers, s.AuthUsers); len(admins) > 0 {
 		r.Admin = admins[0]
 	}
-	if storage, err := db.Parts().Storage(ctx); err != nil {
+	if storage, err := db.Storage(ctx); err != nil {
 		return backup.Result{}, err
 	} else if storage.Current() != b.Options.Channel { // its message ids would name other files
 		return backup.Result{}, fmt.Errorf("the database is for the storage channel %d, not for %d", storage.Current(), b.Options.Channel)
 	}
-	r.Channel, r.Library = b, db.Parts()
+	r.Channel, r.Library = b, db
 	result, err := r.Run(ctx)
 	if err != nil {
 		return result, err
@@ -208,7 +208,7 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	}
 	all := len(missing)
 	missing = slices.DeleteFunc(missing, func(f teleplay.File) bool { return f.Address.Attached })
-	kept, _, err := db.Parts().Keeps.Gone(ctx)
+	kept, _, err := db.Keeps.Gone(ctx)
 	if err != nil {
 		return err
 	}

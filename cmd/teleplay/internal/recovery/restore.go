@@ -201,7 +201,7 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 // store saves the settings, and copies db into the node's database.
 func (r *Restore) store(ctx context.Context, db *catalog.DB) error {
 	s := &r.Settings.Settings
-	storage, err := db.Parts().Storage(ctx)
+	storage, err := db.Storage(ctx)
 	if err != nil {
 		return err
 	}
@@ -222,7 +222,7 @@ func (r *Restore) store(ctx context.Context, db *catalog.DB) error {
 // compareChannels takes the library from the channel of its backup to the target. If the target refuses the bot, its
 // files stay as they are. Those in an earlier channel that does so are missing, unless a later one has them.
 func (r *Restore) compareChannels(ctx context.Context, db *catalog.DB, made time.Time, newBot bool) (all backup.Result, err error) {
-	storage, err := db.Parts().Storage(ctx)
+	storage, err := db.Storage(ctx)
 	if err != nil {
 		return all, err
 	}
@@ -230,7 +230,7 @@ func (r *Restore) compareChannels(ctx context.Context, db *catalog.DB, made time
 		if c.refusal == nil {
 			continue
 		}
-		if err := db.Parts().MarkChannelMissing(ctx, c.ID); err != nil {
+		if err := db.MarkChannelMissing(ctx, c.ID); err != nil {
 			return all, err
 		}
 	}
@@ -239,7 +239,7 @@ func (r *Restore) compareChannels(ctx context.Context, db *catalog.DB, made time
 		if c.ID != storage.Current() && storage.Has(c.ID) {
 			continue
 		}
-		if err := db.Parts().SwitchChannel(ctx, c.ID); err != nil {
+		if err := db.SwitchChannel(ctx, c.ID); err != nil {
 			return all, err
 		}
 		if c.refusal != nil {

@@ -101,7 +101,7 @@ func (r *Restore) laterChannels(ctx context.Context, isOlder bool) ([]int64, err
 		return later, nil
 	}
 	err := r.eachNewerBackup(ctx, r.found.made, func(newer *catalog.DB) error {
-		storage, err := newer.Parts().Storage(ctx)
+		storage, err := newer.Storage(ctx)
 		if len(storage.Later) > len(later) {
 			later = storage.Later
 		}

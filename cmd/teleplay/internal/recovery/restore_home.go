@@ -65,7 +65,7 @@ func (r *Restore) ReadFile(ctx context.Context, path string, before time.Time) e
 	if err != nil {
 		return err
 	}
-	storage, err := db.Parts().Storage(ctx)
+	storage, err := db.Storage(ctx)
 	if err = errors.Join(err, db.Close()); err != nil || !r.prefers(info.Made, before) {
 		return err
 	}

@@ -22,7 +22,7 @@ import (
 func (r *Restore) carryOver(ctx context.Context, db *catalog.DB, made time.Time) error {
 	added, back := 0, map[posts.Key]bool{}
 	carry := func(other *catalog.DB) error {
-		n, err := db.Parts().CarryOver(ctx, other.Parts(), made, back)
+		n, err := db.CarryOver(ctx, other, made, back)
 		added += n
 		return err
 	}

@@ -68,7 +68,7 @@ func TestSkipsFollowTheBytesAtHome(t *testing.T) {
 	h.want(first, "intro 5-20 ")
 	h.unreadable = 0
 	h.want(first, bothSkips)
-	h.check(h.db.Parts().TrashFile(t.Context(), h.user, first.ID))
+	h.check(h.db.TrashFile(t.Context(), h.user, first.ID))
 	h.want(second, bothSkips)
 }
 

@@ -52,7 +52,7 @@ func newHome(t *testing.T) *home {
 		},
 	})
 	t.Cleanup(decoder.Close)
-	h.user, h.Finder = user.ID, New(Options{Catalog: h.db.Parts().Sounds, Changed: h.db.Changed, Inventory: h.disk.Index, Decoder: decoder})
+	h.user, h.Finder = user.ID, New(Options{Catalog: h.db.Sounds, Changed: h.db.Changed, Inventory: h.disk.Index, Decoder: decoder})
 	return h
 }
 
@@ -96,7 +96,7 @@ func (h *home) fetch(f teleplay.File, share float64) {
 
 // settle ends the finder's pauses, and lets it do all that is due.
 func (h *home) settle() {
-	h.db.Parts().CatchUp(h.t.Context())
+	h.db.CatchUp(h.t.Context())
 	h.looked, h.nextScan = time.Time{}, time.Time{}
 	clear(h.paused)
 	for _, series := range h.due {

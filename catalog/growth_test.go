@@ -1,4 +1,4 @@
-package open_test
+package catalog_test
 
 import (
 	"context"
@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/oldimport"
-	"github.com/teleplay/teleplay/catalog/internal/open"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/attach"
@@ -74,7 +74,7 @@ func wantGrowth(t *testing.T, what string, before, after steps, factor int) {
 
 // growingLibrary gets portions of files that differ only in their names. A member and a child see the imported ones.
 type growingLibrary struct {
-	*open.Parts
+	*catalog.DB
 	t                   *testing.T
 	user, member, child int32
 	portions            int
@@ -88,14 +88,14 @@ var jobKinds = map[string][]teleplay.FileKind{
 
 func countedDir(t *testing.T) string { return check.Must(os.MkdirTemp(t.TempDir(), countedName))(t) }
 
-func countedOptions(url string) store.Options {
+func countedOptions(url string) catalog.Options {
 	now := time.Unix(2e9, 0)
-	return store.Options{URL: url, Rand: rand.NewChaCha8([32]byte{}), Now: func() time.Time { now = now.Add(time.Millisecond); return now }}
+	return catalog.Options{URL: url, Rand: rand.NewChaCha8([32]byte{}), Now: func() time.Time { now = now.Add(time.Millisecond); return now }}
 }
 
 func newGrowingLibrary(t *testing.T) *growingLibrary {
 	ctx, l := t.Context(), &growingLibrary{t: t, oldIDs: map[string]int{}}
-	l.Parts = check.Must(open.Catalog(ctx, countedOptions(check.Must(sqlitetest.Create(countedDir(t)))(t))))(t)
+	l.DB = check.Must(catalog.Open(ctx, countedOptions(check.Must(sqlitetest.Create(countedDir(t)))(t))))(t)
 	t.Cleanup(func() { check.OK(t, l.Close()) })
 	check.OK(t, l.Bind(ctx, 7, -1001700000001, nil))
 	l.user, l.member = check.Must(l.SaveUser(ctx, teleplay.Person{ID: 1}))(t).ID, check.Must(l.SaveUser(ctx, teleplay.Person{ID: 2}))(t).ID
@@ -175,7 +175,7 @@ func (l *growingLibrary) restore() {
 	ctx, t, dir, restored := l.t.Context(), l.t, countedDir(l.t), *l
 	check.OK(t, l.WriteCopy(ctx, dir+"/copy", teleplay.CopyInfo{}))
 	var err error
-	restored.Parts, _, err = open.Copy(ctx, dir+"/copy", countedOptions("sqlite:///"+dir+"/restored"))
+	restored.DB, _, err = catalog.OpenCopy(ctx, dir+"/copy", countedOptions("sqlite:///"+dir+"/restored"))
 	check.OK(t, err)
 	restored.workUntilQuiet()
 	check.OK(t, restored.Close())
@@ -210,7 +210,7 @@ func (l *growingLibrary) workUntilQuiet() {
 	}
 	l.lookForWork()
 	for _, user := range []int32{l.user, l.member, l.child} {
-		check.OK(t, open.Preload(ctx, l.Parts, user))
+		check.OK(t, l.Preload(ctx, user))
 	}
 }
 

@@ -1,4 +1,4 @@
-package open
+package catalog
 
 import (
 	"context"
@@ -12,39 +12,39 @@ import (
 
 // CarryOver gives a restored library what another catalog with the same first channel knows about last copies, and returns
 // the number of added files. Both must come from Copy. made is the time of the restored backup. back is OtherCatalog.Back.
-func (p *Parts) CarryOver(ctx context.Context, other *Parts, made time.Time, back map[posts.Key]bool) (added int, err error) {
+func (d *DB) CarryOver(ctx context.Context, other *DB, made time.Time, back map[posts.Key]bool) (added int, err error) {
 	from := backups.OtherCatalog{DB: other.DB, Back: back}
 	if from.Kept, err = other.keptFiles(ctx); err != nil {
 		return 0, err
 	}
-	if added, err = p.CarryFiles(ctx, from, made); err != nil || len(from.Kept) == 0 {
+	if added, err = d.CarryFiles(ctx, from, made); err != nil || len(from.Kept) == 0 {
 		return added, err
 	}
-	kept, err := p.keptFiles(ctx)
+	kept, err := d.keptFiles(ctx)
 	if err != nil {
 		return added, err
 	}
-	return added, p.CarryKeeps(ctx, from, kept)
+	return added, d.CarryKeeps(ctx, from, kept)
 }
 
 // keptFiles returns the ids of the files of all active keeps.
-func (p *Parts) keptFiles(ctx context.Context) (map[int32]bool, error) {
+func (d *DB) keptFiles(ctx context.Context) (map[int32]bool, error) {
 	var needsWorks bool // a copy does not say which files are the episodes of a series, or the parts of a film
-	err := p.DB.Read(ctx, "look for keeps that need works", func(t *store.Tx) (err error) {
+	err := d.DB.Read(ctx, "look for keeps that need works", func(t *store.Tx) (err error) {
 		needsWorks, err = t.Exists(`SELECT 1 FROM keeps WHERE series <> '' OR file_id IS NOT NULL LIMIT 1`)
 		return err
 	})
 	if err == nil && needsWorks {
-		err = p.Regroup(ctx)
+		err = d.Regroup(ctx)
 	}
 	if err != nil {
 		return nil, err
 	}
-	files, err := p.Keeps.Files(ctx)
+	files, err := d.Keeps.Files(ctx)
 	if err != nil {
 		return nil, err
 	}
-	gone, _, err := p.Keeps.Gone(ctx)
+	gone, _, err := d.Keeps.Gone(ctx)
 	kept := map[int32]bool{}
 	for _, f := range slices.Concat(files, gone) {
 		kept[f.ID] = true

@@ -1,4 +1,4 @@
-package open
+package catalog
 
 import (
 	"context"
@@ -9,8 +9,8 @@ import (
 )
 
 // CanSwitchChannel returns the error with which SwitchChannel would refuse a channel.
-func (p *Parts) CanSwitchChannel(ctx context.Context, channel int64) error {
-	return p.DB.Read(ctx, "check a new storage channel", func(t *store.Tx) error {
+func (d *DB) CanSwitchChannel(ctx context.Context, channel int64) error {
+	return d.DB.Read(ctx, "check a new storage channel", func(t *store.Tx) error {
 		_, err := isNewChannel(t, channel)
 		return err
 	})
@@ -20,8 +20,8 @@ func (p *Parts) CanSwitchChannel(ctx context.Context, channel int64) error {
 // Tx.MovePost gives them new ones. Nothing may use the storage channel meanwhile, because all message ids change their meaning.
 //
 // It fails with ErrConflict for an earlier storage channel (former_channel) and for an attached one (channel_attached).
-func (p *Parts) SwitchChannel(ctx context.Context, channel int64) error {
-	return p.DB.Write(ctx, "change the storage channel", func(t *store.Tx) error {
+func (d *DB) SwitchChannel(ctx context.Context, channel int64) error {
+	return d.DB.Write(ctx, "change the storage channel", func(t *store.Tx) error {
 		if isNew, err := isNewChannel(t, channel); err != nil || !isNew {
 			return err
 		}

@@ -1,4 +1,4 @@
-package open_test
+package catalog_test
 
 import (
 	"math"
@@ -25,7 +25,7 @@ func postedFile(t *testing.T, tc *catalogtest.Catalog, name string, message int3
 }
 
 func movePostTo(t *testing.T, tc *catalogtest.Catalog, number, message int32, document int64) error {
-	return tc.Parts().Write(t.Context(), "test", func(tx *store.Tx) error { return tx.MovePost(number, message, document) })
+	return tc.Write(t.Context(), "test", func(tx *store.Tx) error { return tx.MovePost(number, message, document) })
 }
 
 func messagesOf(t *testing.T, tc *catalogtest.Catalog, query func(string) string) (ids []int32) {
@@ -39,7 +39,7 @@ func messagesOf(t *testing.T, tc *catalogtest.Catalog, query func(string) string
 func TestSwitchChannel(t *testing.T) { catalogtest.Run(t, testSwitchChannel) }
 
 func testSwitchChannel(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, db := t.Context(), tc.Parts()
+	ctx, db := t.Context(), tc.DB
 	check.OK(t, tc.Bind(ctx, 7, firstStorage, nil))
 	check.OK(t, tc.SetBackupPosts(ctx, teleplay.BackupPosts{List: 3, Copies: []int32{4}, Made: tc.Clock.Now()}))
 	before, changes := check.Must(tc.BackupState(ctx))(t), check.Must(tc.UnsavedChanges(ctx))(t)
@@ -61,7 +61,7 @@ func testSwitchChannel(t *testing.T, tc *catalogtest.Catalog) {
 func TestEqualMessageIDs(t *testing.T) { catalogtest.Run(t, testEqualMessageIDs) }
 
 func testEqualMessageIDs(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, db := t.Context(), tc.Parts()
+	ctx, db := t.Context(), tc.DB
 	check.OK(t, tc.Bind(ctx, 7, firstStorage, nil))
 	stays, moves, replaced := postedFile(t, tc, "stays", 1), postedFile(t, tc, "moves", 2), postedFile(t, tc, "replaced", 9000)
 	check.OK(t, tc.PurgeFile(ctx, tc.A, postedFile(t, tc, "purged", 3).ID))
@@ -118,7 +118,7 @@ func testMovedWithinChannel(t *testing.T, tc *catalogtest.Catalog) {
 func TestUploadsAcrossSwitch(t *testing.T) { catalogtest.Run(t, testUploadsAcrossSwitch) }
 
 func testUploadsAcrossSwitch(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, db := t.Context(), tc.Parts()
+	ctx, db := t.Context(), tc.DB
 	check.OK(t, tc.Bind(ctx, 7, firstStorage, nil))
 	var u teleplay.ResumableUpload
 	for _, dropped := range []bool{true, false} {
@@ -147,7 +147,7 @@ func testUploadsAcrossSwitch(t *testing.T, tc *catalogtest.Catalog) {
 func TestMovedAttachedFiles(t *testing.T) { catalogtest.Run(t, testMovedAttachedFiles) }
 
 func testMovedAttachedFiles(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, db := t.Context(), tc.Parts()
+	ctx, db := t.Context(), tc.DB
 	check.OK(t, tc.Bind(ctx, 7, firstStorage, nil))
 	all := []attach.Post{catalogtest.ChannelPost(1, "a.mkv", 5), catalogtest.ChannelPost(2, "b.mkv", 6),
 		catalogtest.ChannelPost(3, "c.mkv.001", 1<<20), catalogtest.ChannelPost(4, "c.mkv.002", 7)}

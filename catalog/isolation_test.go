@@ -1,4 +1,4 @@
-package open_test
+package catalog_test
 
 import (
 	"context"
@@ -31,7 +31,7 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 	link := check.Must(tc.AddLink(ctx, tc.SampleLink("private", tc.A, file.ID, 0)))(t)
 	session, password := tc.LogIn(t, tc.A), check.Must(tc.AddAppPassword(ctx, tc.A, "x", []byte("x")))(t)
 	upload := check.Must(tc.AddUpload(ctx, teleplay.ResumableUpload{User: tc.A, Name: "x", Size: 1}))(t)
-	keep := check.Must(tc.Keeps().Add(ctx, tc.A, athome.Target{File: file.ID}))(t)
+	keep := check.Must(tc.Keeps.Add(ctx, tc.A, athome.Target{File: file.ID}))(t)
 	own, ownFolder := tc.NewFile(t, tc.B, "own", 0), tc.NewFolder(t, tc.B, "own", 0)
 	deletedFile, deletedFolder := tc.NewFile(t, tc.B, "deleted", 0).ID, tc.NewFolder(t, tc.B, "deleted", 0)
 	check.OK(t, tc.PurgeFile(ctx, tc.B, deletedFile))
@@ -46,7 +46,7 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 	}
 	calls := map[string][]call{
 		"File":            {{"file", func(id int32) error { _, err := tc.File(ctx, tc.B, id); return err }}},
-		"TrackFiles":      {{"file", func(id int32) error { _, err := tc.Parts().TrackFiles(ctx, tc.B, id); return err }}},
+		"TrackFiles":      {{"file", func(id int32) error { _, err := tc.TrackFiles(ctx, tc.B, id); return err }}},
 		"Subtitles":       {{"file", func(id int32) error { _, err := tc.Subtitles(ctx, tc.B, id); return err }}},
 		"Upload":          {{"upload", func(id int32) error { _, err := tc.Upload(ctx, tc.B, id); return err }}},
 		"DropUpload":      {{"upload", func(id int32) error { return tc.DropUpload(ctx, tc.B, id) }}},
@@ -57,15 +57,15 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"PurgeFile":       {{"purge file", func(id int32) error { return tc.PurgeFile(ctx, tc.B, id) }}},
 		"Progress":        {{"file", func(id int32) error { _, err := tc.Progress(ctx, tc.B, id); return err }}},
 		"Complete":        {{"file", func(id int32) error { _, err := tc.Complete(ctx, tc.B, id, teleplay.Media{}, time.Now()); return err }}},
-		"Dismiss":         {{"file", func(id int32) error { return tc.Parts().Dismiss(ctx, tc.B, id) }}},
-		"ChosenVersion":   {{"file", func(id int32) error { _, err := tc.Parts().ChosenVersion(ctx, tc.B, id); return err }}},
-		"Versions":        {{"file", func(id int32) error { _, err := tc.Parts().Versions(ctx, tc.B, id); return err }}},
-		"Offers":          {{"work", func(id int32) error { _, err := tc.Parts().Offers(ctx, tc.B, id, nil); return err }}},
-		"KindOfWork":      {{"work", func(id int32) error { _, err := tc.Parts().KindOfWork(ctx, tc.B, id); return err }}},
-		"RememberVersion": {{"file", func(id int32) error { return tc.Parts().RememberVersion(ctx, tc.B, id) }}},
+		"Dismiss":         {{"file", func(id int32) error { return tc.Dismiss(ctx, tc.B, id) }}},
+		"ChosenVersion":   {{"file", func(id int32) error { _, err := tc.ChosenVersion(ctx, tc.B, id); return err }}},
+		"Versions":        {{"file", func(id int32) error { _, err := tc.Versions(ctx, tc.B, id); return err }}},
+		"Offers":          {{"work", func(id int32) error { _, err := tc.Offers(ctx, tc.B, id, nil); return err }}},
+		"KindOfWork":      {{"work", func(id int32) error { _, err := tc.KindOfWork(ctx, tc.B, id); return err }}},
+		"RememberVersion": {{"file", func(id int32) error { return tc.RememberVersion(ctx, tc.B, id) }}},
 		"ForgetProgress":  {{"file", func(id int32) error { return tc.ForgetProgress(ctx, tc.B, id) }}},
 		"ReplaceTaskResult": {{"file", func(id int32) error {
-			return tc.Parts().ReplaceTaskResult(ctx, "tags", tc.B, id, "", "new")
+			return tc.ReplaceTaskResult(ctx, "tags", tc.B, id, "", "new")
 		}}},
 		"SaveProgress": {{"file", func(id int32) error {
 			_, err := tc.SaveProgress(ctx, tc.B, id, teleplay.ProgressUpdate{Position: 99})
@@ -130,21 +130,21 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		},
 		"ShareFile": {{"file", func(id int32) error { _, err := tc.ShareFile(ctx, tc.SampleLink("x", tc.B, id, 0), true); return err }}},
 		"Keeps": {
-			{"file", func(id int32) error { _, err := tc.Keeps().Find(ctx, tc.B, athome.Target{File: id}); return err }},
-			{"file", func(id int32) error { _, err := tc.Keeps().Add(ctx, tc.B, athome.Target{File: id}); return err }},
-			{"folder", func(id int32) error { _, err := tc.Keeps().Find(ctx, tc.B, athome.Target{Folder: id}); return err }},
-			{"folder", func(id int32) error { _, err := tc.Keeps().Add(ctx, tc.B, athome.Target{Folder: id}); return err }},
-			{"keep", func(id int32) error { return tc.Keeps().Remove(ctx, tc.B, id, false) }},
+			{"file", func(id int32) error { _, err := tc.Keeps.Find(ctx, tc.B, athome.Target{File: id}); return err }},
+			{"file", func(id int32) error { _, err := tc.Keeps.Add(ctx, tc.B, athome.Target{File: id}); return err }},
+			{"folder", func(id int32) error { _, err := tc.Keeps.Find(ctx, tc.B, athome.Target{Folder: id}); return err }},
+			{"folder", func(id int32) error { _, err := tc.Keeps.Add(ctx, tc.B, athome.Target{Folder: id}); return err }},
+			{"keep", func(id int32) error { return tc.Keeps.Remove(ctx, tc.B, id, false) }},
 		},
-		"BotFolders":        {{"folder", func(id int32) error { return tc.BotFolders().Set(ctx, tc.B, id) }}},
-		"WatchLogins":       {{"code", func(id int32) error { _, err := tc.WatchLogins().AnswerCode(ctx, id, tc.B, 47); return err }}},
-		"Apps":              {{"code", func(id int32) error { _, err := tc.Apps().Approve(ctx, id, tc.B, 0); return err }}},
+		"BotFolders":        {{"folder", func(id int32) error { return tc.BotFolders.Set(ctx, tc.B, id) }}},
+		"WatchLogins":       {{"code", func(id int32) error { _, err := tc.AnswerCodeToWatch(ctx, id, tc.B, 47); return err }}},
+		"Apps":              {{"code", func(id int32) error { _, err := tc.Apps.Approve(ctx, id, tc.B, 0); return err }}},
 		"EndSession":        {{"session", func(id int32) error { return tc.EndSession(ctx, tc.B, id) }}},
 		"DropAppPassword":   {{"password", func(id int32) error { return tc.DropAppPassword(ctx, tc.B, id) }}},
 		"AnswerCode":        {{"code", func(id int32) error { _, err := tc.AnswerCode(ctx, id, tc.B, 47); return err }}},
-		"AnswerCodeToWatch": {{"code", func(id int32) error { _, err := tc.Parts().AnswerCodeToWatch(ctx, id, tc.B, 47); return err }}},
+		"AnswerCodeToWatch": {{"code", func(id int32) error { _, err := tc.AnswerCodeToWatch(ctx, id, tc.B, 47); return err }}},
 		"Correct": {{"file", func(id int32) error {
-			_, err := tc.Parts().Correct(ctx, tc.B, works.Correction{Files: []int32{id}})
+			_, err := tc.DB.Correct(ctx, tc.B, works.Correction{Files: []int32{id}})
 			return err
 		}}},
 		"ClaimCode": {{"", func(int32) error { _, err := tc.ClaimCode(ctx, code.Code, tc.B); return err }}},
@@ -173,7 +173,7 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"WorksByIMDb": nil, // TestWorksByIMDb checks that it finds no work of another user
 		"DocumentIn":  nil, // takes the id of a post, from a node
 	}
-	for m := range reflect.TypeOf(tc.Parts()).Methods() {
+	for m := range reflect.TypeOf(tc.DB).Methods() {
 		for i := range m.Type.NumIn() {
 			if _, listed := calls[m.Name]; !listed && m.Type.In(i) == reflect.TypeFor[int32]() && m.Name != "Received" && m.Name != "ReplySent" {
 				t.Errorf("%s takes an id, but TestIsolation does not check it", m.Name)

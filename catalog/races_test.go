@@ -1,4 +1,4 @@
-package open_test
+package catalog_test
 
 import (
 	"encoding/base64"

@@ -1,4 +1,4 @@
-package open
+package catalog
 
 import (
 	"context"
@@ -6,13 +6,20 @@ import (
 	"log/slog"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
-	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/lease"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
-// AsLeader calls Catalog until this process leads; see catalog.Lead.
-func AsLeader(ctx context.Context, o store.Options) (*Parts, error) {
+// Lead opens the catalog as Open does. While another process leads or the PostgreSQL server cannot
+// be reached, Lead waits and tries again until ctx ends. After the leader has closed its catalog, a
+// waiting process takes over at once on PostgreSQL, and within about 2 s on SQLite. After a crash
+// of the leader on PostgreSQL, it takes over when the lease has expired, within about
+// lease.Duration.
+//
+// Lead fails if the PostgreSQL database is read-only. But if it becomes read-only while Lead waits,
+// Lead continues to wait, because another database server may be taking over.
+func Lead(ctx context.Context, options Options) (*DB, error) {
+	o := options.forStore()
 	sqlDialect, err := sqldb.DialectOf(o.URL)
 	if err != nil {
 		return nil, err
@@ -20,7 +27,7 @@ func AsLeader(ctx context.Context, o store.Options) (*Parts, error) {
 	o.SetDefaults()
 	logged := ""
 	for {
-		db, err := Catalog(ctx, o)
+		db, err := open(ctx, o)
 		inUse := errors.Is(err, sqldb.ErrInUse)
 		becameReadOnly := logged != "" && errors.Is(err, sqldb.ErrReadOnly)
 		if err == nil || ctx.Err() != nil || !inUse && !becameReadOnly && !sqlDialect.Unreachable(err) {

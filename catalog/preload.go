@@ -1,4 +1,4 @@
-package open
+package catalog
 
 import (
 	"cmp"
@@ -33,7 +33,7 @@ const (
 	// userCacheIdle is how long the cached data of other users is kept after its last use.
 	userCacheIdle = 10 * time.Minute
 
-	// Preloading fills at most a sixth of Parts.ProcessMemory. Chunks take up to half of it.
+	// Preloading fills at most a sixth of DB.ProcessMemory. Chunks take up to half of it.
 	preloadShare, defaultProcessMemory = 6, 1 << 30
 	// These are estimates in bytes: for the indexes of an owner, and for what each user of them adds.
 	bytesPerFile, bytesPerFolder, bytesPerWork = 260, 700, 900
@@ -66,20 +66,20 @@ type librarySize struct {
 
 // preloader has what preloading remembers from one round to the next.
 type preloader struct {
-	*Parts
+	*DB
 	sizes  map[int32]librarySize  // by owner
 	loaded map[int32]preloadState // by user
 }
 
-func (p *Parts) runPreloading(ctx context.Context) {
-	l := preloader{Parts: p}
+func (d *DB) runPreloading(ctx context.Context) {
+	l := preloader{DB: d}
 	for pause := preloadDelay; sleep.For(ctx, pause) == nil; {
-		changed, began := p.Changed(), time.Now()
+		changed, began := d.Changed(), time.Now()
 		postponed, err := l.round(ctx)
 		pause = max(preloadPause, preloadRest*time.Since(began))
 		if err != nil && ctx.Err() == nil {
 			pause = max(pause, sweepEvery)
-			p.Log.Warn("loading the library into memory failed, retrying", "retry_in", pause, "err", err)
+			d.Log.Warn("loading the library into memory failed, retrying", "retry_in", pause, "err", err)
 		}
 		if err != nil || postponed {
 			continue
@@ -250,6 +250,6 @@ func (l *preloader) updateSizes(t *store.Tx, users []preloadedUser) error {
 }
 
 // dropIdleCaches drops the cached data that is neither preloaded nor in use.
-func (p *Parts) dropIdleCaches() {
-	p.DropCaches(userCacheIdle, *cmp.Or(p.preloaded.Load(), new(map[int32]store.Retention)))
+func (d *DB) dropIdleCaches() {
+	d.DropCaches(userCacheIdle, *cmp.Or(d.preloaded.Load(), new(map[int32]store.Retention)))
 }

@@ -1,4 +1,4 @@
-package open
+package catalog
 
 import (
 	"context"
@@ -19,42 +19,42 @@ const sweepEvery = time.Minute
 
 // Run calls Sweep once a minute, groups changed files into works, and preloads indexes. It returns nil when ctx ends or
 // when this process is no longer the leader.
-func (p *Parts) Run(ctx context.Context) error {
+func (d *DB) Run(ctx context.Context) error {
 	var running sync.WaitGroup
 	defer running.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	running.Go(func() { p.RunGrouping(ctx) })
-	running.Go(func() { p.runPreloading(ctx) })
+	running.Go(func() { d.RunGrouping(ctx) })
+	running.Go(func() { d.runPreloading(ctx) })
 	tick := time.NewTicker(sweepEvery)
 	defer tick.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-p.Lost():
+		case <-d.Lost():
 			return nil
 		case <-tick.C:
-			p.Sweep(ctx)
+			d.Sweep(ctx)
 		}
 	}
 }
 
 // Sweep deletes what has expired: login codes, login links, public links, and files and folders in the trash.
 // It also drops cached data of inactive users, and calls Keeps.RecordEpisodes and News.Announce. It logs its errors.
-func (p *Parts) Sweep(ctx context.Context) {
-	p.dropIdleCaches()
-	if err := p.Keeps.RecordEpisodes(ctx); err != nil && ctx.Err() == nil {
-		p.Log.Warn("recording new episodes of kept series failed, retrying in a minute", "err", err)
+func (d *DB) Sweep(ctx context.Context) {
+	d.dropIdleCaches()
+	if err := d.Keeps.RecordEpisodes(ctx); err != nil && ctx.Err() == nil {
+		d.Log.Warn("recording new episodes of kept series failed, retrying in a minute", "err", err)
 	}
-	if err := p.News.Announce(ctx); err != nil && ctx.Err() == nil {
-		p.Log.Warn("announcing new episodes failed, retrying in a minute", "err", err)
+	if err := d.News.Announce(ctx); err != nil && ctx.Err() == nil {
+		d.Log.Warn("announcing new episodes failed, retrying in a minute", "err", err)
 	}
-	if err := p.SweepCodes(ctx); err != nil && ctx.Err() == nil {
-		p.Log.Warn("deleting expired login codes and links failed, retrying in a minute", "err", err)
+	if err := d.SweepCodes(ctx); err != nil && ctx.Err() == nil {
+		d.Log.Warn("deleting expired login codes and links failed, retrying in a minute", "err", err)
 	}
-	if err := p.SweepTrash(ctx); err != nil && ctx.Err() == nil {
-		p.Log.Warn("deleting expired files from the trash failed, retrying in a minute", "err", err)
+	if err := d.SweepTrash(ctx); err != nil && ctx.Err() == nil {
+		d.Log.Warn("deleting expired files from the trash failed, retrying in a minute", "err", err)
 	}
 }
 
@@ -62,8 +62,8 @@ func (p *Parts) Sweep(ctx context.Context) {
 // links, hashes of used Telegram login data, questions of the bot, uploads, opened files and public links that expired at
 // least 10 minutes ago, responses to requests with an Idempotency-Key after a day, and app passwords,
 // logins of other apps, the ids of shares and token IDs 48 hours after their end. Run calls SweepCodes once a minute.
-func (p *Parts) SweepCodes(ctx context.Context) error {
-	return p.Write(ctx, "delete expired login codes and links", func(t *store.Tx) error {
+func (d *DB) SweepCodes(ctx context.Context) error {
+	return d.Write(ctx, "delete expired login codes and links", func(t *store.Tx) error {
 		if err := logins.ExpireCodes(t); err != nil {
 			return err
 		}
@@ -104,28 +104,28 @@ func (p *Parts) SweepCodes(ctx context.Context) error {
 // The clock of a small computer may be far ahead after a start, which would make everything in the
 // trash expire. So SweepTrash uses the earlier one of two clocks, Options.Now and
 // Options.TrustedTime. Nothing in the trash expires until TrustedTime knows the time.
-func (p *Parts) SweepTrash(ctx context.Context) error {
+func (d *DB) SweepTrash(ctx context.Context) error {
 	before := store.PurgeAtOnce
-	now, trusted := p.Now(), p.TrustedNow()
+	now, trusted := d.Now(), d.TrustedNow()
 	if !trusted.IsZero() {
 		if now.After(trusted) {
 			now = trusted
 		}
-		if due := now.Add(-p.TrashLife); due.After(before) {
+		if due := now.Add(-d.TrashLife); due.After(before) {
 			before = due
 		}
 	}
-	return errors.Join(p.NotifyOfRestoredTrash(ctx), p.purgeExpired(ctx, before))
+	return errors.Join(d.NotifyOfRestoredTrash(ctx), d.purgeExpired(ctx, before))
 }
 
 // purgeExpired deletes for good what went to the trash up to a time, without the restored parts of the trash.
-func (p *Parts) purgeExpired(ctx context.Context, before time.Time) error {
+func (d *DB) purgeExpired(ctx context.Context, before time.Time) error {
 	type owner struct {
 		id            int32
 		restoredUntil time.Time
 	}
 	var owners []owner
-	err := p.Read(ctx, "read trash", func(t *store.Tx) (err error) {
+	err := d.Read(ctx, "read trash", func(t *store.Tx) (err error) {
 		owners, err = store.List(t, func(s store.Scanner) (o owner, err error) {
 			err = s.Scan(&o.id, (*sqldb.Time)(&o.restoredUntil))
 			return o, err
@@ -138,9 +138,9 @@ func (p *Parts) purgeExpired(ctx context.Context, before time.Time) error {
 	for _, o := range owners {
 		var e error
 		if o.restoredUntil.IsZero() {
-			e = p.Purge(ctx, o.id, store.BeforeAll, before)
+			e = d.Purge(ctx, o.id, store.BeforeAll, before)
 		} else {
-			e = errors.Join(p.Purge(ctx, o.id, store.BeforeAll, store.PurgeAtOnce), p.Purge(ctx, o.id, o.restoredUntil, before))
+			e = errors.Join(d.Purge(ctx, o.id, store.BeforeAll, store.PurgeAtOnce), d.Purge(ctx, o.id, o.restoredUntil, before))
 		}
 		if e != nil {
 			err = errors.Join(err, fmt.Errorf("delete expired files in the trash of user %d for good: %w", o.id, e))

@@ -1,11 +1,8 @@
-// Package open opens the catalog, connects its parts, preloads their indexes, and deletes what has expired in any of them.
-package open
+package catalog
 
 import (
-	"context"
 	"sync/atomic"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/backups"
 	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/channels"
@@ -24,9 +21,9 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/workstore"
 )
 
-// Parts is an open catalog. It embeds the core and the parts that the API and the bot use together, so it fits their interfaces.
-// So a new method of an embedded part needs no wiring.
-type Parts struct {
+// DB is an open catalog. Its methods are safe for concurrent use. It embeds the core and the parts that the API and the bot
+// use together, so it fits their interfaces, and a new method of an embedded part needs no wiring.
+type DB struct {
 	*store.DB
 	backups.Backups
 	browse.Browser
@@ -71,8 +68,8 @@ type Parts struct {
 	preloaded     atomic.Pointer[map[int32]store.Retention] // by user
 }
 
-func partsOf(db *store.DB) *Parts {
-	return &Parts{
+func newDB(db *store.DB) *DB {
+	return &DB{
 		DB:          db,
 		Backups:     backups.Backups{DB: db},
 		Browser:     browse.Browser{DB: db},
@@ -112,27 +109,4 @@ func partsOf(db *store.DB) *Parts {
 		WorkDetails:        workstore.Details{DB: db},
 		WorkLists:          workstore.Lists{DB: db},
 	}
-}
-
-// Available fails while the bytes of a file may not be sent. Package api also finds it for programs that give it only a catalog.DB.
-func (p *Parts) Available(ctx context.Context, f teleplay.File) error {
-	return p.Channels.Available(ctx, f)
-}
-
-// Catalog opens the catalog; see catalog.Open.
-func Catalog(ctx context.Context, o store.Options) (*Parts, error) {
-	db, err := store.Open(ctx, o)
-	if err != nil {
-		return nil, err
-	}
-	return partsOf(db), nil
-}
-
-// Copy makes a library from a copy, and opens it; see backups.OpenCopy.
-func Copy(ctx context.Context, path string, o store.Options) (*Parts, teleplay.CopyInfo, error) {
-	db, info, err := backups.OpenCopy(ctx, path, o)
-	if err != nil {
-		return nil, info, err
-	}
-	return partsOf(db), info, nil
 }
