@@ -32,7 +32,7 @@ var dependencyUsers = map[string][]string{
 	"github.com/bep/imagemeta":          {"tags"},
 	"golang.org/x/image":                {"thumbnail"},
 	"github.com/caarlos0/env":           {"internal/config"},
-	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/teleplay-upload", "cmd/tpbench", "internal/uploader"},
+	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/tpbench", "internal/uploader"},
 	"github.com/vbauerster":             {"internal/uploader/console"},
 	"github.com/gofrs/flock":            {"internal/config/system", "internal/uploader/client"},
 	"github.com/caddyserver/certmagic":  {"internal/server/certificates"},
@@ -83,10 +83,9 @@ func TestBinaryDoesNotLinkTesting(t *testing.T) {
 	}
 }
 
-// TestNoNewTopFolders checks that new packages go where other programs cannot import them, because an
-// importable name must be kept for ever. Folders without Go files are not checked.
+// TestNoNewTopFolders keeps the top of the repository short enough to read. Folders without Go files are not checked.
 func TestNoNewTopFolders(t *testing.T) {
-	top := strings.Fields("atomicfile backup bot cache catalog cmd deploy freeport internal node privilege ring subtitle tags telegram thumbnail upload web")
+	top := strings.Fields("atomicfile backup bot cache catalog cmd deploy freeport internal node privilege ring subtitle tags telegram thumbnail web")
 	inRoot := 0
 	for _, s := range sourceFiles(t) {
 		if folder, _, _ := strings.Cut(s.pkg, "/"); folder == "" {

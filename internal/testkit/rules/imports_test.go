@@ -53,9 +53,9 @@ var bans = []ban{
 		reason: "the fake cannot find a fault of the client if it has the same code",
 	},
 	{
-		from:   "cmd/teleplay-upload internal/uploader/...",
+		from:   "internal/uploader/...",
 		to:     "node/... cache/... ring/... catalog/... telegram/...",
-		reason: "the upload command is also a small program of its own, which compiles quickly",
+		reason: "the upload command runs on other machines: it reaches the library only through the HTTP API",
 	},
 }
 
