@@ -227,13 +227,3 @@ type Proven interface {
 	// checksums, 8 bytes for each part in b.
 	PutProven(part int, b, sums []byte)
 }
-
-// Hurried is a Sink whose chunk may have become more urgent than the Want says. telegram.Pool asks
-// the Sink once, when it receives the Want.
-//
-// Deprecated: use Want.Now, which reports each change.
-type Hurried interface {
-	// Haste returns the current urgency of the chunk, and the offset in the chunk of the first byte
-	// that a player waits for. ok is false if both are still the same as in the Want.
-	Haste() (u Urgency, from int, ok bool)
-}

@@ -9,24 +9,6 @@ import (
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 
-// Title is what a video's file name says about the video. It is only a guess.
-type Title title.Title
-
-// IsEpisode reports whether the file name has an episode number.
-func (t Title) IsEpisode() bool { return title.Title(t).IsEpisode() }
-
-// Label returns a title for people, such as "Total Recall (1990) CD1".
-func (t Title) Label() string { return title.Title(t).Label() }
-
-// ParseTitle reads the title, the series, the season, the episode and the year from a video's file name.
-func ParseTitle(name string) Title { return Title(title.Parse(name)) }
-
-// DescribesFile reports whether a word of a file name describes the file and not the film, as "1080p" does.
-func DescribesFile(word string) bool { return title.DescribesFile(word) }
-
-// IsSplitFile reports whether a file name is that of one piece of a split file, as "Film.mkv.001" is.
-func IsSplitFile(name string) bool { return title.IsSplitFile(name) }
-
 // KindByName returns the kind of file that the extension of a file name stands for. If the extension
 // is unknown, it returns "" and false.
 func KindByName(name string) (kind FileKind, known bool) {
@@ -36,16 +18,16 @@ func KindByName(name string) (kind FileKind, known bool) {
 
 // Title returns what the name of a video says about it. Where the name says too little, as "S01E02.mkv" and
 // "movie.mkv" do, the file's work completes it.
-func (f File) Title() Title {
-	t, w := ParseTitle(f.Name), f.Work
+func (f File) Title() title.Title {
+	t, w := title.Parse(f.Name), f.Work
 	switch {
 	case w == nil:
 	case w.IsEpisode() && t.Series == "" && w.Episode > 0:
-		t = Title{Series: w.Title, Season: w.Season, Episode: w.Episode, Title: w.Label, Year: w.Year, Between: t.Between}
+		t = title.Title{Series: w.Title, Season: w.Season, Episode: w.Episode, Title: w.Label, Year: w.Year, Between: t.Between}
 	case w.Role == RoleVersion && t.Year == 0 && w.Year > 0:
-		t = Title{Title: w.Title, Year: w.Year}
+		t = title.Title{Title: w.Title, Year: w.Year}
 	case w.Role == RolePart && t.Year == 0 && w.Year > 0:
-		t = Title{Title: w.Title, Year: w.Year, Rest: fmt.Sprint("Part ", w.Part)}
+		t = title.Title{Title: w.Title, Year: w.Year, Rest: fmt.Sprint("Part ", w.Part)}
 	}
 	return t
 }
@@ -54,7 +36,7 @@ func (f File) Title() Title {
 // otherwise the file name without its extension. For a piece of a split file, it is the whole file
 // name. Two files can have the same label.
 func (f File) Label() string {
-	if IsSplitFile(f.Name) {
+	if title.IsSplitFile(f.Name) {
 		return f.Name
 	}
 	if f.Kind == Video {
@@ -62,7 +44,7 @@ func (f File) Label() string {
 		if f.Work != nil && f.Work.Episode == t.Episode {
 			last = f.Work.LastEpisode
 		}
-		if label := title.Title(t).LabelUpTo(last); label != "" {
+		if label := t.LabelUpTo(last); label != "" {
 			return label
 		}
 	}

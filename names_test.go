@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // The label of a piece of a split file is its whole name, so that the pieces can be told apart.
@@ -18,7 +19,7 @@ func TestLabelOfPiece(t *testing.T) {
 		}
 	}
 	for _, name := range strings.Split("Shoah.Part1.mkv, Film.rar, Film.mkv, Kite.E02, Film.2023, Match.ts, Film.tar.gz, Show.S01E01, film.en.srt", ", ") {
-		if teleplay.IsSplitFile(name) {
+		if title.IsSplitFile(name) {
 			t.Errorf("IsSplitFile(%q) returned true, though this is the name of a whole file", name)
 		}
 	}

@@ -27,10 +27,7 @@ func (s *Scheduler) CheckRoom(ctx context.Context) error {
 }
 
 func (s *Scheduler) readNewestPost(ctx context.Context) error {
-	if s.o.Store == nil {
-		return nil
-	}
-	id, err := s.o.Store.NewestFilePost(ctx)
+	id, err := s.o.Catalog.NewestFilePost(ctx)
 	s.update(func(status *Status) { status.NewestPost = max(status.NewestPost, id) })
 	return err
 }

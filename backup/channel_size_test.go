@@ -10,7 +10,7 @@ import (
 
 func TestChannelSize(t *testing.T) {
 	l := newLibrary(t, nil)
-	k := NewScheduler(Options{Store: l})
+	k := NewScheduler(Options{Catalog: l})
 	for _, c := range []struct {
 		post int32
 		text string

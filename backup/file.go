@@ -24,6 +24,7 @@ const workFactor = 10
 // Copier writes a copy of the catalog into a new SQLite file.
 type Copier interface {
 	WriteCopy(ctx context.Context, path string, info teleplay.CopyInfo) error
+	BackupState(ctx context.Context) (teleplay.BackupState, error)
 }
 
 // Write writes a backup file to w. dir is a private directory for the copy before its encryption.
@@ -62,13 +63,7 @@ var errKeyChanged = teleplay.Fail(teleplay.ErrConflict, "", "The recovery key wa
 
 // checkKeyIsCurrent fails if key has been replaced. The copy may then contain the new key, which the old one must not open.
 func checkKeyIsCurrent(ctx context.Context, from Copier, key Key) error {
-	catalog, ok := from.(interface {
-		BackupState(context.Context) (teleplay.BackupState, error)
-	})
-	if !ok {
-		return nil
-	}
-	state, err := catalog.BackupState(ctx)
+	state, err := from.BackupState(ctx)
 	if IsFormerKey(state, key) {
 		return errKeyChanged
 	}

@@ -7,19 +7,11 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// BoundedChannel is a Channel that knows how high the ids of its posts can be.
-type BoundedChannel interface {
-	// PostIDBound returns a number that no id of a post exceeds.
-	PostIDBound(ctx context.Context) (int32, error)
-}
-
-// NewestPost returns a number that no id of a post of the channel exceeds. Bots cannot ask for the highest id. Only if the
-// channel is no BoundedChannel, or Telegram makes the bot wait for the bound, NewestPost makes a post and deletes it.
+// NewestPost returns a number that no id of a post of the channel exceeds. Bots cannot ask for the highest id. Only if
+// Telegram makes the bot wait for the bound, NewestPost makes a post and deletes it.
 func NewestPost(ctx context.Context, channel Channel) (int32, error) {
-	if bounded, ok := channel.(BoundedChannel); ok {
-		if bound, err := bounded.PostIDBound(ctx); floodWait(err) == 0 {
-			return bound, err
-		}
+	if bound, err := channel.PostIDBound(ctx); floodWait(err) == 0 {
+		return bound, err
 	}
 	id, err := channel.WriteText(ctx, 0, "TelePlay is reading this channel. You can delete this post.")
 	if err == nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move/homecopy"
 )
 
-type lostChannel struct{ Channel }
+type lostChannel struct{ LeaderChannel }
 
 func (lostChannel) PinnedPost(context.Context) (int32, error) { return 0, teleplay.ErrDenied }
 
@@ -28,7 +28,7 @@ func TestBackupsAreSavedAtHome(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			l, data := newLibrary(t, &memoryChannel{posts: map[int32]teleplay.Post{}}), t.TempDir()
 			l.addFiles(1)
-			k, _ := l.leadWith(t.Context(), func(o *Options) { o.DataDir, o.Store = data, l; change(o) })
+			k, _ := l.leadWith(t.Context(), func(o *Options) { o.DataDir = data; change(o) })
 			home, key := homecopy.In(data), NewKey(testKey.Channel)
 			if pass(startPause + checkInterval); len(home.All()) != 1 {
 				t.Fatalf("%s: the node has the backups %v, want one", name, home.All())

@@ -60,7 +60,7 @@ func (s *Scheduler) ChangeKey(ctx context.Context, key Key) error {
 	case s.Status().OtherLeader:
 		return teleplay.Fail(teleplay.ErrConflict, "other_leader", "Another machine runs this library, too, and would keep the old key. Stop it first.")
 	}
-	if err := s.o.Store.ReplaceKey(ctx, state.Secret, key.Secret, KeyOf(state).library()); err != nil {
+	if err := s.o.Catalog.ReplaceKey(ctx, state.Secret, key.Secret, KeyOf(state).library()); err != nil {
 		return err
 	}
 	s.o.Log.Info("the recovery key was changed; the backups of the old key are removed after the next backup")
@@ -89,7 +89,7 @@ const searchRequests = 100
 
 // continueKeyChange does a part of the last step of a change. asked = it does not wait for retryPause after a failure.
 func (s *Scheduler) continueKeyChange(ctx context.Context, now time.Time, asked bool) {
-	if !s.state.ChangingKey || s.o.Store == nil || s.state.Made.IsZero() || s.Status().OtherLeader ||
+	if !s.state.ChangingKey || s.state.Made.IsZero() || s.Status().OtherLeader ||
 		now.Before(s.search.wait) || now.Before(s.search.retryAt) && !asked {
 		return
 	}
@@ -121,7 +121,7 @@ func (s *Scheduler) retireFormerKeys(ctx context.Context) error {
 	if err != nil || s.search.unread > 0 {
 		return err
 	}
-	return s.o.Store.RetireKeys(ctx, s.search.keys, s.o.Admins,
+	return s.o.Catalog.RetireKeys(ctx, s.search.keys, s.o.Admins,
 		"The recovery key was changed, and the old one opens nothing in the storage channel any more. The web app shows the new key under Settings. "+
 			OldKeyText(s.o.Secrets))
 }
@@ -161,17 +161,13 @@ func (s *Scheduler) removeFound(ctx context.Context) error {
 	if s.search.found = idsOf(copiesIn(posts, s.state.FormerKeys...)); deleteErr != nil || len(s.search.found) == 0 {
 		return deleteErr
 	}
-	channel := s.state.Channel
-	if moved, ok := s.o.Store.(storageChannels); ok {
-		storage, err := moved.Storage(ctx)
-		if err != nil {
-			return err
-		}
-		channel = storage.Current()
+	storage, err := s.o.Catalog.Storage(ctx)
+	if err != nil {
+		return err
 	}
 	return teleplay.Fail(teleplay.ErrDenied, "", fmt.Sprintf(
 		"Telegram lets the bot neither delete nor replace these posts, so delete them yourself: https://t.me/c/%d/%s",
-		channelOffset-channel, strings.ReplaceAll(idsText(s.search.found), " ", ", ")))
+		channelOffset-storage.Current(), strings.ReplaceAll(idsText(s.search.found), " ", ", ")))
 }
 
 // deletePosts sits out short waits, because Telegram allows only about one edit a second. It gives up when the waits

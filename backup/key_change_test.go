@@ -102,8 +102,8 @@ func (c *fileChannel) clone() *fileChannel {
 }
 
 // leadOn is like lead, with all features and this channel.
-func (l *library) leadOn(channel Channel) (k *Scheduler, stop func()) {
-	return l.leadWith(l.t.Context(), func(o *Options) { o.Channel, o.Store, o.Secrets = channel, l, []string{"JWT_SECRET"} })
+func (l *library) leadOn(channel LeaderChannel) (k *Scheduler, stop func()) {
+	return l.leadWith(l.t.Context(), func(o *Options) { o.Channel, o.Secrets = channel, []string{"JWT_SECRET"} })
 }
 
 func (l *library) state() teleplay.BackupState {
@@ -168,7 +168,7 @@ func TestCrashDuringKeyChange(t *testing.T) {
 			c := before.clone()
 			l := c.restore(t, old)
 			ctx, crash := context.WithCancel(t.Context())
-			k, stop := l.leadWith(ctx, func(o *Options) { o.Channel, o.Store, o.Secrets = c, l, []string{"JWT_SECRET"} })
+			k, stop := l.leadWith(ctx, func(o *Options) { o.Channel, o.Secrets = c, []string{"JWT_SECRET"} })
 			pass(time.Second)
 			c.crashIn, c.crash = moment, crash
 			check(t, k.ChangeKey(t.Context(), nextKey))

@@ -56,6 +56,10 @@ func TestKeyWithAMistake(t *testing.T) {
 // fixedCopy is a Copier whose copy is its bytes.
 type fixedCopy []byte
 
+func (fixedCopy) BackupState(context.Context) (teleplay.BackupState, error) {
+	return teleplay.BackupState{}, nil
+}
+
 func (c fixedCopy) WriteCopy(_ context.Context, path string, _ teleplay.CopyInfo) error {
 	return os.WriteFile(path, c, 0o600)
 }

@@ -8,18 +8,12 @@ import (
 	"strconv"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // A former storage channel keeps its backups, and the recovery key still names it. So the last change of its list says
 // where the library has gone. Otherwise a restore would silently take an outdated backup.
 
 const movedField = "Moved to"
-
-// storageChannels is a Store whose library can move.
-type storageChannels interface {
-	Storage(ctx context.Context) (posts.Storage, error)
-}
 
 func movedLine(channel int64) string {
 	if channel == 0 {
@@ -36,8 +30,9 @@ func (l list) movedTo() int64 {
 	return 0
 }
 
-// moveChecker is a Channel whose bot can look into other channels.
-type moveChecker interface {
+// LeaderChannel is the Channel of a Scheduler. Its bot can also look into other channels.
+type LeaderChannel interface {
+	Channel
 	// CheckUnmoved returns nil if the library has provably not moved to a channel. It fails with ErrConflict if it has,
 	// or if nobody can tell any more.
 	CheckUnmoved(ctx context.Context, channel int64) error
@@ -50,12 +45,7 @@ func (s *Scheduler) checkMoved(ctx context.Context, l list) error {
 	if to == 0 || to == s.movingTo.Load() {
 		return nil
 	}
-	checker, ok := s.o.Channel.(moveChecker)
-	if !ok {
-		s.movingTo.Store(to) // the line stays
-		return nil
-	}
-	err := checker.CheckUnmoved(ctx, to)
+	err := s.o.Channel.CheckUnmoved(ctx, to)
 	if errors.Is(err, teleplay.ErrConflict) {
 		s.outdated = err
 		s.update(func(status *Status) { status.Failed, status.Cause = true, causeOf(err) })

@@ -54,9 +54,6 @@ func OtherLibraryText(newest time.Time) string {
 
 // watchOtherLibrary updates the status, and tells the administrators once about another library.
 func (s *Scheduler) watchOtherLibrary(ctx context.Context) error {
-	if s.o.Store == nil {
-		return nil
-	}
 	l, err := readUnknownList(ctx, s.o.Channel, s.state)
 	if err != nil {
 		return err
@@ -73,7 +70,7 @@ func (s *Scheduler) watchOtherLibrary(ctx context.Context) error {
 	case s.state.OtherList:
 		return nil
 	case 0:
-		return s.o.Store.SetOtherList(ctx, 0, nil, "")
+		return s.o.Catalog.SetOtherList(ctx, 0, nil, "")
 	}
-	return s.o.Store.SetOtherList(ctx, id, s.o.Admins, OtherLibraryText(newest))
+	return s.o.Catalog.SetOtherList(ctx, id, s.o.Admins, OtherLibraryText(newest))
 }

@@ -17,6 +17,8 @@ import (
 type Channel interface {
 	// Posts returns those of up to 200 posts that exist, in the order of their ids.
 	Posts(ctx context.Context, ids []int32) ([]teleplay.Post, error)
+	// PostIDBound returns a number that no id of a post exceeds.
+	PostIDBound(ctx context.Context) (int32, error)
 	PinnedPost(ctx context.Context) (int32, error)
 	Pin(ctx context.Context, id int32) error
 	// WriteText and WriteFile replace a post, or make a new one if id is 0. They return the post's id.

@@ -17,11 +17,13 @@ type Library interface {
 	ComparePosts(ctx context.Context, first, last int32, files []teleplay.Post) (unknown []teleplay.Post, err error)
 	AddRecovered(ctx context.Context, files []teleplay.Recovered, admin int64) (isNew []bool, err error)
 	HasDocument(ctx context.Context, person, document int64) (isUser, has bool, err error)
+	// MarkOnceAttached notes that these stored files were attached. No rating opens them to a child.
+	MarkOnceAttached(ctx context.Context, messages []int32) error
 }
 
 // Recovery compares a library with all posts of its channel.
 type Recovery struct {
-	Channel Channel
+	Channel RecoveryChannel
 	Library Library
 	Admin   int64 // Telegram id of the person who gets the files whose senders are not known; 0 = the first user
 	// Received are the messages with files that people have sent to the bot, oldest first. A post of an earlier

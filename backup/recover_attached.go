@@ -45,11 +45,6 @@ func (pp *peoplesPosts) readNearby(ctx context.Context) error {
 	return err
 }
 
-// attachedMarker is a Library that remembers which stored files were attached. No rating opens these to a child.
-type attachedMarker interface {
-	MarkOnceAttached(ctx context.Context, messages []int32) error
-}
-
 // markOnceAttached is for posts that have got their files.
 func (r Recovery) markOnceAttached(ctx context.Context, page []teleplay.Post) error {
 	var messages []int32
@@ -58,8 +53,8 @@ func (r Recovery) markOnceAttached(ctx context.Context, page []teleplay.Post) er
 			messages = append(messages, p.Message)
 		}
 	}
-	if library, ok := r.Library.(attachedMarker); ok && len(messages) > 0 {
-		return library.MarkOnceAttached(ctx, messages)
+	if len(messages) > 0 {
+		return r.Library.MarkOnceAttached(ctx, messages)
 	}
 	return nil
 }

@@ -1,7 +1,6 @@
 package backup
 
 import (
-	"context"
 	"testing"
 	"time"
 
@@ -16,18 +15,6 @@ func (l *library) filesOf(person int64) []teleplay.File {
 	return list.Files
 }
 
-type channelWithChat struct {
-	*memoryChannel
-	chat []teleplay.ChatMessage
-}
-
-func (c *channelWithChat) ChatMessages(_ context.Context, _ int32, f func(teleplay.ChatMessage)) error {
-	for _, m := range c.chat {
-		f(m)
-	}
-	return nil
-}
-
 // Each letter of a story takes a second, and all files have the same document.
 //
 //	s  a person sends the file to the bot     h  the person posts it by hand
@@ -38,8 +25,7 @@ func TestOnlyTheBotsPostsBecomeStoredFiles(t *testing.T) {
 	for _, story := range []string{"h", "sh", "hsnq", "snqh", "shnq", "snqsha", "sqha", "sah", "sfq", "s.fa", "sfha", "hsfq", "sfqsf", "sfq.sh"} {
 		t.Run(story, func(t *testing.T) {
 			l := newLibrary(t, &memoryChannel{posts: map[int32]teleplay.Post{}})
-			channel := &channelWithChat{memoryChannel: l.channel}
-			r := Recovery{Channel: channel, Library: l, Admin: admin, Progress: func(_, _ int32) error { return nil }}
+			r := Recovery{Channel: l.channel, Library: l, Admin: admin, Progress: func(_, _ int32) error { return nil }}
 			media := &teleplay.Media{Kind: teleplay.MediaDocument, Document: 7, FileName: "a.zip", Size: 1}
 			now, sent, byHand := time.Unix(1e9, 0), int32(0), []bool{}
 			for i, event := range story {
@@ -54,7 +40,7 @@ func TestOnlyTheBotsPostsBecomeStoredFiles(t *testing.T) {
 					u.ReplyTo = sent
 					fallthrough
 				case 'a':
-					channel.chat = append(channel.chat, teleplay.ChatMessage{Update: u, FromBot: true})
+					l.channel.chat = append(l.channel.chat, teleplay.ChatMessage{Update: u, FromBot: true})
 				case 'n':
 					u.Text, _ = teleplay.PostNote{Sender: admin, Owner: admin, Document: 7, Message: sent}.Caption("")
 					fallthrough

@@ -12,8 +12,9 @@ import (
 // a message with its document proves little: the person may have posted the film and also sent it to the bot. A purge
 // deletes the post of a stored file, so in doubt a post is the person's.
 
-// chatReader is a Channel whose bot can also read its chats, as telegram.MainBot can.
-type chatReader interface {
+// RecoveryChannel is the Channel of a Recovery. Its bot can also read its chats.
+type RecoveryChannel interface {
+	Channel
 	ChatMessages(ctx context.Context, after int32, f func(teleplay.ChatMessage)) error
 }
 
@@ -28,7 +29,7 @@ type forwards struct {
 	firstNote int32                // from this post on, the bot has written notes; 0 = never
 	surplus   map[int64]int        // for each document that was sent: its posts without a note, minus its messages that no note names
 
-	// When the bot has last quoted each message, and what it has last written in each chat; nil = the chats cannot be read.
+	// When the bot has last quoted each message, and what it has last written in each chat.
 	quoted    map[int32]time.Time
 	lastWords map[int64]teleplay.Update
 	proven    time.Time // the date of the last post that an answer has proved to be the bot's
@@ -55,12 +56,8 @@ func (r Recovery) readForwards(ctx context.Context, newest int32) (*forwards, er
 			f.surplus[u.Media.Document]--
 		}
 	}
-	chats, ok := r.Channel.(chatReader)
-	if !ok {
-		return f, nil
-	}
 	f.quoted, f.lastWords = map[int32]time.Time{}, map[int64]teleplay.Update{}
-	return f, chats.ChatMessages(ctx, r.Received[0].Message, func(m teleplay.ChatMessage) {
+	return f, r.Channel.ChatMessages(ctx, r.Received[0].Message, func(m teleplay.ChatMessage) {
 		if m.FromBot {
 			f.quoted[m.ReplyTo], f.lastWords[m.From.ID] = m.Date, m.Update
 		}
@@ -75,8 +72,6 @@ func (f *forwards) made(p teleplay.Post, u teleplay.Update, senderHas bool) bool
 		return false
 	case f.surplus[p.Media.Document] > 0 && (senderHas || p.Date.Sub(u.Date) >= usualDelay): // a person has made one of its posts
 		return false
-	case f.quoted == nil:
-		return true
 	}
 	// The bot answers after it has made the post. One answer may be about many files, and the oldest version quoted none.
 	answered, ok := f.quoted[u.Message]

@@ -12,32 +12,32 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Catalog has the methods of the catalog that a Scheduler uses.
 type Catalog interface {
 	Copier
-	BackupState(ctx context.Context) (teleplay.BackupState, error)
 	SetBackupPosts(ctx context.Context, p teleplay.BackupPosts) error
 	CheckLead(ctx context.Context) error
 	HasFiles(ctx context.Context) (bool, error)
 	ChangesSince(ctx context.Context, since time.Time, limit int) (int, error)
 	Notify(ctx context.Context, chats []int64, text string) error
-}
-
-// Store has the methods of the catalog for changing the key, and for watching the channel's size and other libraries.
-type Store interface {
+	// UnsavedChanges counts the changes that a restore must not undo, such as an ended share. It returns 0 if the newest
+	// copy has all of them, and otherwise a number for ChangesSaved.
+	UnsavedChanges(ctx context.Context) (last int64, err error)
+	ChangesSaved(ctx context.Context, last int64) error
+	Storage(ctx context.Context) (posts.Storage, error)
 	ReplaceKey(ctx context.Context, old, next [16]byte, oldName string) error
 	RetireKeys(ctx context.Context, n int, chats []int64, notice string) error
 	SetOtherList(ctx context.Context, post int32, chats []int64, notice string) error
 	NewestFilePost(ctx context.Context) (int32, error)
 }
 
-// Options configures a Scheduler. All fields but Store and Secrets are required.
+// Options configures a Scheduler. All fields but Secrets are required.
 type Options struct {
-	Channel  Channel
+	Channel  LeaderChannel
 	Catalog  Catalog
-	Store    Store             // nil = the Scheduler only makes copies and watches for a second leader
 	Settings map[string]string // the settings that each copy contains
 	Secrets  []string          // the names of those Settings that are secret
 	DataDir  string
@@ -217,7 +217,7 @@ func (s *Scheduler) isDue(ctx context.Context, now time.Time) (bool, error) {
 	case now.Sub(s.state.Made) < urgentPause:
 		return false, nil
 	}
-	if unsaved, err := s.unsavedChanges(ctx); err != nil || unsaved != 0 || now.Sub(s.state.Made) < changePause {
+	if unsaved, err := s.o.Catalog.UnsavedChanges(ctx); err != nil || unsaved != 0 || now.Sub(s.state.Made) < changePause {
 		return unsaved != 0, err
 	}
 	changes, err := s.o.Catalog.ChangesSince(ctx, s.state.Made, bigChange)

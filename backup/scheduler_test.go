@@ -27,6 +27,7 @@ type memoryChannel struct {
 	writeErr  error         // the error of WriteFile
 	writeTime time.Duration // how long WriteFile takes
 	noEdits   bool          // WriteFile refuses to edit posts
+	chat      []teleplay.ChatMessage
 }
 
 func (c *memoryChannel) Posts(_ context.Context, ids []int32) (posts []teleplay.Post, _ error) {
@@ -49,6 +50,21 @@ func (c *memoryChannel) PinnedPost(context.Context) (newest int32, _ error) {
 		}
 	}
 	return newest, nil
+}
+
+func (c *memoryChannel) PostIDBound(context.Context) (int32, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.last, nil
+}
+
+func (c *memoryChannel) CheckUnmoved(context.Context, int64) error { return nil }
+
+func (c *memoryChannel) ChatMessages(_ context.Context, _ int32, f func(teleplay.ChatMessage)) error {
+	for _, m := range c.chat {
+		f(m)
+	}
+	return nil
 }
 
 func (c *memoryChannel) change(id int32, f func(*teleplay.Post)) (int32, error) {

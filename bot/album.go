@@ -24,7 +24,7 @@ const albumReplyDelay = 3 * time.Second
 func (b *Bot) forwardAlbum(ctx context.Context, u teleplay.Update, waiting []teleplay.Update) []teleplay.Update {
 	// A file that does not belong to the album ends the wait for further files. The call of
 	// StoreAlbum contains only the files before it, because the storage channel must have the
-	// copies in the order in which the library gets the files: only then can Storage.Store find a
+	// copies in the order in which the library gets the files: only then can StoreFile find a
 	// copy if Telegram's response was lost.
 	outside := func(o teleplay.Update) bool { return b.addsFile(o) && o.Album != u.Album }
 	pause := time.NewTimer(albumGap)

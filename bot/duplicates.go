@@ -72,7 +72,7 @@ func (b *Bot) answerDuplicate(ctx context.Context, user viewer, u teleplay.Updat
 }
 
 // keepDuplicate tells handleUpdates to store a file a second time, although the library already has
-// it. Only handleUpdates stores files, one after the other: after a lost response Storage.Store
+// it. Only handleUpdates stores files, one after the other: after a lost response StoreFile
 // looks for the copy only among the storage channel's messages after the newest stored file.
 func (b *Bot) keepDuplicate(ctx context.Context, user viewer, message int32) (teleplay.Outgoing, error) {
 	if _, err := b.o.Library.DuplicateUpload(ctx, user.ID, user.TelegramID, message); errors.Is(err, teleplay.ErrNotFound) {

@@ -17,7 +17,7 @@ func TestLogOutAllOffersToDeleteAppPasswords(t *testing.T) {
 		for i, who := range []int64{ann, ann, bob} {
 			user, err := h.db.SaveUser(t.Context(), person(who))
 			h.noError(err)
-			_, err = h.db.AddAppPassword(t.Context(), user.ID, "Kodi", []byte{byte(i)})
+			_, err = h.db.Apps.AddPassword(t.Context(), teleplay.AppPassword{User: user.ID, Name: "Kodi", Scope: teleplay.ScopePlaylists}, []byte{byte(i)})
 			h.noError(err)
 			users[who] = user
 		}

@@ -56,7 +56,7 @@ func (b *Bot) handleUpload(ctx context.Context, user viewer, u teleplay.Update) 
 		b.groups.remove(messageKey{u.From.ID, u.Message})
 	}
 	if errors.Is(err, teleplay.ErrConflict) {
-		// Another file in the library already uses the copy that Storage.Store has found in the
+		// Another file in the library already uses the copy that StoreFile has found in the
 		// storage channel.
 		b.o.Log.Error("file that a user sent was not stored", "user", u.From.ID, "message", u.Message, "err", err)
 		return b.saveReply(ctx, u, teleplay.Outgoing{Text: notStoredText(user.Language, err), ReplyTo: u.Message})
@@ -69,12 +69,6 @@ func (b *Bot) handleUpload(ctx context.Context, user viewer, u teleplay.Update) 
 		}
 	}
 	return err
-}
-
-// UploadOf describes a file that is in the storage channel already, as the bot would have described it.
-// The result has no owner and no source. nearby are the messages around u, for the captions of albums.
-func UploadOf(u teleplay.Update, stored teleplay.Stored, nearby []teleplay.Update) teleplay.Upload {
-	return ingest.UploadAmong(u, stored, nearby)
 }
 
 // forwardOf returns the request that posts the file of a message. Its random id is another one in each storage

@@ -16,10 +16,7 @@ func OpenCopy(ctx context.Context, path string, o Options) (*DB, teleplay.CopyIn
 	return newDB(db), info, nil
 }
 
-// ErrHasFiles means that a library cannot be replaced, because it has files.
-var ErrHasFiles = backups.ErrHasFiles
-
-// Replace replaces this library by one that OpenCopy has returned. It fails with ErrHasFiles if this library has a file.
+// Replace replaces this library by one that OpenCopy has returned. It fails with ErrConflict if this library has a file.
 func (d *DB) Replace(ctx context.Context, restored *DB) error {
 	return d.Backups.Replace(ctx, restored.DB)
 }

@@ -45,10 +45,9 @@ type Options struct {
 	// address of a connection pooler that shares connections between its clients, because some
 	// connections hold a lock or wait for notifications.
 	URL string
-	// Holder is the id or name of this node, and Address is its address; TelePlay does not set
-	// Address yet. Both are stored with the lease. On PostgreSQL, the error of another process that
-	// cannot open the catalog names the node that leads.
-	Holder, Address string
+	// Holder is the id or name of this node, which is stored with the lease. On PostgreSQL, the error
+	// of another process that cannot open the catalog names the node that leads.
+	Holder string
 	// LeaseFile is the path of a file in which this node stores the last lease that it has taken on
 	// PostgreSQL. Only one process at a time may use the file. After a crash the node finds its own
 	// lease there and leads again at once, instead of waiting until the lease expires. "" = no
@@ -79,7 +78,6 @@ func (o Options) forStore() store.Options {
 	return store.Options{
 		LeaseOptions: sqldb.LeaseOptions{
 			Holder:     o.Holder,
-			Address:    o.Address,
 			LeaseFile:  o.LeaseFile,
 			KnownEpoch: o.KnownEpoch,
 			Life:       o.life,

@@ -29,7 +29,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 	code := check.Must(tc.AddCode(ctx, tc.DeviceCode("TV")))(t)
 	check.Must(tc.ClaimCode(ctx, code.Code, tc.A))(t)
 	link := check.Must(tc.AddLink(ctx, tc.SampleLink("private", tc.A, file.ID, 0)))(t)
-	session, password := tc.LogIn(t, tc.A), check.Must(tc.AddAppPassword(ctx, tc.A, "x", []byte("x")))(t)
+	session := tc.LogIn(t, tc.A)
+	password := check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "x", Scope: teleplay.ScopePlaylists}, []byte("x")))(t)
 	upload := check.Must(tc.AddUpload(ctx, teleplay.ResumableUpload{User: tc.A, Name: "x", Size: 1}))(t)
 	keep := check.Must(tc.Keeps.Add(ctx, tc.A, athome.Target{File: file.ID}))(t)
 	own, ownFolder := tc.NewFile(t, tc.B, "own", 0), tc.NewFolder(t, tc.B, "own", 0)
@@ -150,7 +151,7 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"ClaimCode": {{"", func(int32) error { _, err := tc.ClaimCode(ctx, code.Code, tc.B); return err }}},
 		// The following methods take no id except that of the user.
 		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil,
-		"AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil, "AddScopedAppPassword": nil,
+		"AddBotCode": nil, "Sessions": nil, "AppPasswords": nil,
 		"Duplicates": nil, "NextUp": nil, "Started": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
 		"AppSetting": nil, "SetAppSetting": nil, "PlaybackSettings": nil, "ChangePlaybackSettings": nil, "TextLanguage": nil, "SetTextLanguage": nil,
 		"SetLoginSite": nil,
@@ -162,10 +163,10 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"MarkFiles": nil,                         // testMarks checks that MarkFiles ignores ids of other users
 		"Restore":   nil,                         // testTrash checks that Restore ignores ids of other users
 		"Duplicate": nil, "DuplicateUpload": nil, // Duplicate and DuplicateUpload take no ids of files or folders; testDuplicateUpload checks them
-		// SetThumb, SetTags, TagsDue, Session, RotateSession, EndStolen and SpendCode get no ids from users: their
+		// SetThumb, SetTags, Session, RotateSession, EndStolen and SpendCode get no ids from users: their
 		// callers take the id from a job of the bot, or from a token or login code that they have
 		// checked.
-		"SetThumb": nil, "SetTags": nil, "TagsDue": nil, "Session": nil, "RotateSession": nil, "EndStolen": nil, "SpendCode": nil,
+		"SetThumb": nil, "SetTags": nil, "Session": nil, "RotateSession": nil, "EndStolen": nil, "SpendCode": nil,
 		"ComparePosts": nil, "SetRebuiltTo": nil, // these take ids of posts, from the commands restore and rebuild
 		"ReadAgain": nil, "SetOtherList": nil, // these take the id of a message or a post, from a restore or the backups
 		"SetReadsAs": nil,                    // it takes the id of a file that the bot has just added

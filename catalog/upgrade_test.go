@@ -55,7 +55,7 @@ func TestUpgrade(t *testing.T) {
 		check.OK(t, raw.QueryRow(`SELECT given FROM given_ids WHERE kind = 'files'`).Scan(&given))
 		check.Equal(t, given, 11)
 
-		check.Equal(t, check.Must(tc.ThumbsDue(ctx, 9))(t)[0].ID, int32(2000010))
+		check.Equal(t, tc.ThumbsDue(t)[0].ID, int32(2000010))
 		check.Equal(t, check.Must(tc.Progress(ctx, tc.A, 2000003))(t).Position, 5.0)
 		check.Equal(t, check.Must(tc.Series(ctx, tc.A, nil))(t)[0].Files, []int32{2000003, 2000005})
 		tc.Share(t, tc.A, root.Subfolders[1].ID, teleplay.Share{})

@@ -17,6 +17,11 @@ type holderOfAll string
 
 func (h holderOfAll) Holders(teleplay.ChunkID) []string { return []string{string(h)} }
 func (holderOfAll) Unlisted() []string                  { return nil }
+func (holderOfAll) IsFar(string) bool                   { return false }
+
+func (h holderOfAll) Everywhere(id teleplay.ChunkID) (holders, others []string) {
+	return h.Holders(id), nil
+}
 
 // busyPeers refuses all requests until a time, like a node that has too many.
 type busyPeers struct {

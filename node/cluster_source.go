@@ -35,6 +35,11 @@ type Owners struct {
 // Inventory knows which chunks the present nodes of this node's site have on their disks. Its
 // methods are called for each fetch, so they must not wait.
 type Inventory interface {
+	// Everywhere also knows the other sites, and the nodes that have stopped answering. It returns the other running
+	// nodes, those of this site first. holders were last known to have the chunk on their disks.
+	Everywhere(id teleplay.ChunkID) (holders, others []string)
+	// IsFar returns whether a node is at another site.
+	IsFar(node string) bool
 	// Holders returns the nodes that have the chunk.
 	Holders(id teleplay.ChunkID) []string
 	// Unlisted returns the nodes whose chunks the inventory does not list: older nodes, nodes without

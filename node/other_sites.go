@@ -34,8 +34,7 @@ type farLink struct {
 
 // isFar returns whether a node is at another site.
 func (c *ClusterSource) isFar(node string) bool {
-	all, ok := c.Inventory.(clusterInventory)
-	return ok && node != "" && all.IsFar(node)
+	return c.Inventory != nil && node != "" && c.Inventory.IsFar(node)
 }
 
 // enter counts a request to a far node until leave is called. It returns nil for a fill that must wait.

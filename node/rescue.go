@@ -20,26 +20,13 @@ const (
 	lateTime = 5 * time.Second
 )
 
-// clusterInventory is an Inventory that also knows the other sites, and the nodes that have stopped answering.
-type clusterInventory interface {
-	// Everywhere returns the other running nodes, those of this site first. holders were last known to have the
-	// chunk on their disks.
-	Everywhere(id teleplay.ChunkID) (holders, others []string)
-	// IsFar returns whether a node is at another site.
-	IsFar(node string) bool
-}
-
 // everywhere returns the nodes that are listed with a chunk, and other nodes, which may have it in memory.
 func (c *ClusterSource) everywhere(id teleplay.ChunkID) (holders, others []string) {
-	if all, ok := c.Inventory.(clusterInventory); ok {
-		return all.Everywhere(id)
+	if c.Inventory != nil {
+		return c.Inventory.Everywhere(id)
 	}
 	k := c.Owners(id)
-	others = []string{k.Owner, k.Successor}
-	if c.Inventory != nil {
-		holders, others = c.Inventory.Holders(id), append(others, c.Inventory.Unlisted()...)
-	}
-	return holders, others
+	return nil, []string{k.Owner, k.Successor}
 }
 
 // isStored returns whether a node is known to have the chunk on its disk.

@@ -20,6 +20,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/media"
@@ -264,7 +265,8 @@ func TestRarerFormats(t *testing.T) {
 	} {
 		file, data := makeSong(t, name, append(c.args, metadata...)...)
 		got := read(data, teleplay.Audio)
-		length, _ := media.Detect(bytes.NewReader(data), int64(len(data)))
+		found, _ := length.Find(bytes.NewReader(data), teleplay.File{Size: int64(len(data))}, nil)
+		length := found.Detected
 		if c.probeLength {
 			out, _ := exec.Command("ffprobe", append([]string{file}, facts.FFprobeArgs...)...).Output()
 			probed, _ := facts.FromFFprobe(out)

@@ -5,15 +5,12 @@ import (
 	"context"
 	"encoding/binary"
 	"io"
-	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -98,70 +95,21 @@ func FuzzRead(f *testing.F) {
 	})
 }
 
-// library is a Catalog and a Source. The message of a file is its id.
-type library struct {
-	mu         sync.Mutex
-	files      map[int32][]byte
-	failures   map[int32]error
-	stored     map[int32]string
-	downloaded int
+// countingReader counts the bytes that are read.
+type countingReader struct {
+	io.ReaderAt
+	bytes int
 }
 
-func (l *library) Changed() <-chan struct{} { return nil }
+func (r *countingReader) ReadAt(b []byte, at int64) (int, error) {
+	r.bytes += len(b)
+	return r.ReaderAt.ReadAt(b, at)
+}
 
-func (l *library) TagsDue(_ context.Context, after int32, _ int) (due []teleplay.File, _ error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for id := after + 1; l.files[id] != nil; id++ {
-		if _, done := l.stored[id]; !done {
-			due = append(due, teleplay.File{ID: id, Message: id, Size: int64(len(l.files[id])), Kind: teleplay.Audio})
-		}
+func TestTagAtTheEndNeedsFewBytes(t *testing.T) {
+	song := id3v1(5<<20+60, "Caf\xe9")
+	r := &countingReader{ReaderAt: bytes.NewReader(song)}
+	if got := Read(t.Context(), io.NewSectionReader(r, 0, int64(len(song))), teleplay.Audio); got.Song.Title != "Café" || r.bytes > 128<<10 {
+		t.Errorf("the title is %q after %d bytes were read", got.Song.Title, r.bytes)
 	}
-	return due, nil
-}
-
-func (l *library) SetTags(_ context.Context, file int32, found teleplay.FileTags) error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.stored[file] = found.Song.Title
-	return nil
-}
-
-func (l *library) Fetch(_ context.Context, w teleplay.Want, sink teleplay.Sink) error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	chunk := l.files[w.ID.Message][w.ID.Offset():][:w.Size]
-	for part := 0; l.failures[w.ID.Message] == nil && sink.Missing() != 0; part++ {
-		if sink.Missing()&(1<<part) != 0 {
-			sink.Put(part, chunk[part*teleplay.PartSize:min(len(chunk), (part+1)*teleplay.PartSize)])
-			l.downloaded += teleplay.PartSize
-		}
-	}
-	return l.failures[w.ID.Message]
-}
-
-func TestJobContinuesAfterFailures(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		l := &library{
-			files:    map[int32][]byte{1: id3v1(200, "Late"), 2: id3v1(200, "Deleted"), 3: id3v1(5<<20+60, "Caf\xe9")},
-			failures: map[int32]error{1: teleplay.ErrUnavailable, 2: teleplay.ErrNotFound}, stored: map[int32]string{},
-		}
-		go Job{l, l, slog.New(slog.DiscardHandler)}.Run(t.Context())
-		after := func(d time.Duration, want ...string) {
-			t.Helper()
-			time.Sleep(d) // simulated time, in synctest
-			synctest.Wait()
-			l.mu.Lock()
-			defer l.mu.Unlock()
-			if got := []string{l.stored[1], l.stored[3]}; !slices.Equal(got, want) {
-				t.Errorf("the titles are %q, want %q", got, want)
-			}
-			delete(l.failures, 1)
-		}
-		after(30*time.Second, "", "Café")
-		after(30*time.Second, "Late", "Café")
-		if len(l.stored) != 3 || l.downloaded > 3*128<<10 {
-			t.Errorf("%d files have tags after %d bytes were downloaded", len(l.stored), l.downloaded)
-		}
-	})
 }

@@ -51,7 +51,7 @@ func TestAutoDelete(t *testing.T) {
 		set("168h")
 		id := w.userSends(jsonObject{"media": syntheticFile(1, 10)})
 		u := in.next(t)
-		stored, err := b.Store(t.Context(), u.From.ID, id, u.Media.Document, 1)
+		stored, err := store(t.Context(), b, u.From.ID, id, u.Media.Document, 1)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -108,7 +108,7 @@ func TestDeleteRefusedForOneMessage(t *testing.T) {
 	in := newInbox(t, b)
 	other := w.storeFiles(syntheticFile(1, 10))[0]
 	id := w.userSends(jsonObject{"media": syntheticFile(2, 10)})
-	own, err := b.Store(t.Context(), w.info.Users[0].ID, id, in.next(t).Media.Document, 1)
+	own, err := store(t.Context(), b, w.info.Users[0].ID, id, in.next(t).Media.Document, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

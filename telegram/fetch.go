@@ -69,12 +69,6 @@ func (p *Pool) addJob(w teleplay.Want, post locatedPost, sink teleplay.Sink) (j 
 	case p.ended:
 		return nil, nil, p.fetchError(w.ID, errpolicy.ErrClosed)
 	}
-	//lint:ignore SA1019 sinks of other programs may still have it
-	if s, ok := sink.(teleplay.Hurried); ok {
-		if u, from, ok := s.Haste(); ok && u < w.Urgency {
-			w.Urgency, w.From = u, from
-		}
-	}
 	j = newJob(w, post, sink, now)
 	j.changed = changed
 	p.jobs = slices.Insert(p.jobs, placeOf(j, p.jobs), j)

@@ -48,15 +48,11 @@ type liveBot struct {
 // CheckLive posts a test file in the storage channel, repeats that call, reads the file with each bot, and logs in at
 // another data centre. It tries the calls for attached channels. Then it edits the post, replaces its file by a large one,
 // and deletes it. It calls report after each step. The pool must be running, and its first bot must be the main bot.
+// It also sends a message to the person with the Telegram id person; 0 = to nobody.
 //
 // CheckLive sends one request at a time, except for the parts of the large file. It asks for no updates, so it does
 // not disturb a running node. If ctx ends, CheckLive still deletes the post before it returns.
-func (p *Pool) CheckLive(ctx context.Context, report func(LiveResult)) {
-	p.CheckLiveFor(ctx, 0, report)
-}
-
-// CheckLiveFor is like CheckLive, and also sends a message to the person with this Telegram id; 0 = to nobody.
-func (p *Pool) CheckLiveFor(ctx context.Context, person int64, report func(LiveResult)) {
+func (p *Pool) CheckLive(ctx context.Context, person int64, report func(LiveResult)) {
 	c := &liveCheck{pool: p, person: person, report: report}
 	if p.err != nil || len(p.helpers) == 0 {
 		report(LiveResult{Step: "telegram", Failed: true, Text: "the settings for Telegram are not valid"})

@@ -21,7 +21,7 @@ func (w *testTelegram) checkLive(ctx context.Context, o telegram.Options, each f
 	w.t.Helper()
 	p := telegram.NewPool(o, w.tokens(0, len(w.info.Bots)))
 	defer runInBackground(w.t, "pool", p.Run)()
-	p.CheckLive(ctx, func(r telegram.LiveResult) {
+	p.CheckLive(ctx, 0, func(r telegram.LiveResult) {
 		if results = append(results, r); r.Failed || r.Warning {
 			problems = append(problems, strings.TrimSuffix(r.Text+"; "+r.Hint, "; "))
 		}

@@ -159,16 +159,16 @@ func TestStore(t *testing.T) {
 			user := w.info.Users[0].ID
 			id := w.userSends(jsonObject{"media": syntheticFile(1000, 5000)})
 			u := in.next(t)
-			stored, err := b.Store(t.Context(), user, id, u.Media.Document, 77)
+			stored, err := store(t.Context(), b, user, id, u.Media.Document, 77)
 			if err != nil || stored.Message != 1 || stored.Date.IsZero() {
 				t.Fatalf("Store returned the copy %+v and error %v, want the first message of the storage channel", stored, err)
 			}
-			again, err := b.Store(t.Context(), user, id, u.Media.Document, 77)
+			again, err := store(t.Context(), b, user, id, u.Media.Document, 77)
 			if err != nil || !cmp.Equal(again, stored) {
 				t.Errorf("a repeated Store with the same random id returned the copy %+v and error %v, want the first copy", again, err)
 			}
 			fresh, _ := w.runMainBot(fixedState{}) // as after a crash: a new main bot whose library does not contain the file yet
-			again, err = fresh.Store(t.Context(), user, id, u.Media.Document, 77)
+			again, err = store(t.Context(), fresh, user, id, u.Media.Document, 77)
 			if err != nil || !cmp.Equal(again, stored) {
 				t.Errorf("Store after a restart returned the copy %+v and error %v, want the copy from before", again, err)
 			}
@@ -182,7 +182,7 @@ func TestStore(t *testing.T) {
 			if _, err := b.Delete(t.Context(), []int32{stored.Message, stored.Message + 50}); err != nil {
 				t.Error(err)
 			}
-			_, err = b.Store(t.Context(), user, id+100, 1, 78)
+			_, err = store(t.Context(), b, user, id+100, 1, 78)
 			if !errors.Is(err, teleplay.ErrNotFound) {
 				t.Errorf("Store returned error %v for a message that does not exist, want ErrNotFound", err)
 			}
@@ -224,7 +224,7 @@ func TestStoreAlbum(t *testing.T) {
 				if i == 0 {
 					continue
 				}
-				if again, err := fresh.Store(t.Context(), u.From.ID, u.Message, u.Media.Document, int64(i+1)); err != nil || !cmp.Equal(again, s) {
+				if again, err := store(t.Context(), fresh, u.From.ID, u.Message, u.Media.Document, int64(i+1)); err != nil || !cmp.Equal(again, s) {
 					t.Errorf("Store after a restart returned for file %d of the album the copy %+v and error %v, want the copy %+v", i+1, again, err, s)
 				}
 			}
@@ -246,13 +246,13 @@ func TestRefusedByTelegram(t *testing.T) {
 	}
 	id := w.userSends(jsonObject{"media": syntheticFile(1, 10), "protected": true})
 	u := in.next(t)
-	if _, err := b.Store(t.Context(), user, id, u.Media.Document, 1); code(err) != "protected" {
+	if _, err := store(t.Context(), b, user, id, u.Media.Document, 1); code(err) != "protected" {
 		t.Errorf("Store returned error %v for a message that its sender has protected, want the code protected", err)
 	}
 	w.control("PATCH", fmt.Sprintf("/bots/%d", w.info.Bots[0].ID), jsonObject{"rights": []string{}}, nil)
 	id = w.userSends(jsonObject{"media": syntheticFile(2, 10)})
 	u = in.next(t)
-	if _, err := b.Store(t.Context(), user, id, u.Media.Document, 2); code(err) != "channel_admin_required" {
+	if _, err := store(t.Context(), b, user, id, u.Media.Document, 2); code(err) != "channel_admin_required" {
 		t.Errorf("Store returned error %v for a bot without rights in the storage channel, want the code channel_admin_required", err)
 	}
 	w.control("PATCH", w.chatPath(), jsonObject{"blocked": true}, nil)
@@ -275,7 +275,7 @@ func TestStoreFindsCopyAfterDeletedMessages(t *testing.T) {
 	in := newInbox(t, b)
 	id := w.userSends(jsonObject{"media": syntheticFile(7, 5000)})
 	u := in.next(t)
-	old, err := b.Store(t.Context(), u.From.ID, id, u.Media.Document, 1)
+	old, err := store(t.Context(), b, u.From.ID, id, u.Media.Document, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -283,13 +283,13 @@ func TestStoreFindsCopyAfterDeletedMessages(t *testing.T) {
 		m := w.storeFiles(syntheticFile(uint32(i), 10))[0]
 		w.control("DELETE", fmt.Sprintf("/channels/%d/messages/%d", w.info.Channels[0].ID, m), nil, nil)
 	}
-	copy, err := b.Store(t.Context(), u.From.ID, id, u.Media.Document, 2)
+	copy, err := store(t.Context(), b, u.From.ID, id, u.Media.Document, 2)
 	if err != nil {
 		t.Fatal(err)
 	}
 	fresh := telegram.NewMainBot(w.options(w.keys(1)), w.info.Bots[0].Token, fixedState{newestStored: old.Message})
 	runInBackground(t, "main bot", fresh.Run)
-	again, err := fresh.Store(t.Context(), u.From.ID, id, u.Media.Document, 2)
+	again, err := store(t.Context(), fresh, u.From.ID, id, u.Media.Document, 2)
 	if err != nil || again.Message != copy.Message {
 		t.Errorf("Store after a restart returned the copy %+v and error %v, want the copy %+v", again, err, copy)
 	}
@@ -300,7 +300,7 @@ func TestStoreFindsCopyAfterDeletedMessages(t *testing.T) {
 	gone := telegram.NewMainBot(w.options(w.keys(1)), w.info.Bots[0].Token, fixedState{newestStored: old.Message})
 	runInBackground(t, "main bot", gone.Run)
 	before := len(w.calls("messages.sendMedia"))
-	_, err = gone.Store(t.Context(), u.From.ID, id, u.Media.Document, 2)
+	_, err = store(t.Context(), gone, u.From.ID, id, u.Media.Document, 2)
 	var e *teleplay.Error
 	if !errors.As(err, &e) || e.Code != "copy_not_found" {
 		t.Errorf("Store returned error %v for a file whose copy was deleted, want copy_not_found", err)
@@ -308,4 +308,9 @@ func TestStoreFindsCopyAfterDeletedMessages(t *testing.T) {
 	if n := len(w.calls("messages.sendMedia")) - before; n != 1 {
 		t.Errorf("Store sent %d messages.sendMedia requests for a file whose copy was deleted, want 1", n)
 	}
+}
+
+// store posts a file without a name.
+func store(ctx context.Context, b *telegram.MainBot, chat int64, message int32, document, random int64) (teleplay.Stored, error) {
+	return b.StoreFile(ctx, chat, teleplay.Forward{Message: message, Document: document, Random: random})
 }

@@ -59,7 +59,7 @@ func TestTwoProgramsWithOneBot(t *testing.T) {
 			id := w.userSends(jsonObject{"media": syntheticFile(uint32(random), 10)})
 			for _, in := range []*inbox{fastInbox, slowInbox} {
 				u := in.next(t)
-				if s, err := in.bot.Store(t.Context(), u.From.ID, id, u.Media.Document, random); err != nil || s.Message == 0 {
+				if s, err := store(t.Context(), in.bot, u.From.ID, id, u.Media.Document, random); err != nil || s.Message == 0 {
 					t.Fatalf("Store returned %+v and error %v, want the id of the stored message", s, err)
 				}
 			}
@@ -92,11 +92,11 @@ func TestOwnForwardIsNoOtherProgram(t *testing.T) {
 		u := in.next(t)
 		w.addFault(jsonObject{"method": "messages.sendMedia", "count": 1, "executed": true,
 			"do": jsonObject{"error": jsonObject{"code": 500, "message": "RPC_CALL_FAIL"}}})
-		if _, err := b.Store(t.Context(), u.From.ID, id, u.Media.Document, 1); err == nil {
+		if _, err := store(t.Context(), b, u.From.ID, id, u.Media.Document, 1); err == nil {
 			t.Fatal("the first call of Store succeeded, want an error because Telegram's response was lost")
 		}
 		for range 2 {
-			if s, err := b.Store(t.Context(), u.From.ID, id, u.Media.Document, 1); err != nil || s.Message == 0 {
+			if s, err := store(t.Context(), b, u.From.ID, id, u.Media.Document, 1); err != nil || s.Message == 0 {
 				t.Errorf("the repeated call of Store returned %+v and error %v, want the id of the stored message", s, err)
 			}
 		}

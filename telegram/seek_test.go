@@ -140,39 +140,28 @@ func TestRaisedChunkWithLostResponses(t *testing.T) {
 	})
 }
 
-// hurriedSink is a Sink that implements teleplay.Hurried: when a fetch begins, it can say that its
-// chunk is more urgent than the Want says.
-type hurriedSink struct {
-	*timedSink
-	urgency teleplay.Urgency
-	from    int
-	ok      bool
-}
-
-func (s hurriedSink) Haste() (teleplay.Urgency, int, bool) { return s.urgency, s.from, s.ok }
-
-// TestHurriedSink: if the Sink of a read-ahead says that a player waits for a byte, the first
+// TestReadAheadThatHasBecomeUrgent: if a player waits for a byte when the fetch begins, the first
 // request fetches only the 16 KiB part that contains this byte. The next three requests fetch the
 // 16, 32 and 64 KiB after it.
-func TestHurriedSink(t *testing.T) {
+func TestReadAheadThatHasBecomeUrgent(t *testing.T) {
 	const from, k = 32*teleplay.PartSize + 100, 1 << 10
 	for name, c := range map[string]struct {
-		sink  hurriedSink
+		now   teleplay.Want
 		hurry bool
 	}{
-		"haste":   {hurriedSink{urgency: teleplay.Urgent, from: from, ok: true}, true},
-		"as told": {hurriedSink{}, false},
-		"less":    {hurriedSink{urgency: teleplay.HandOver, from: from, ok: true}, false},
+		"haste":   {teleplay.Want{Urgency: teleplay.Urgent, From: from}, true},
+		"as told": {teleplay.Want{Urgency: teleplay.ReadAhead}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 2, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
 				p := w.connectedPool(1, withLanes(1))
 				message := w.warmFilm(p)
 				before := len(w.calls("upload.getFile"))
-				s := c.sink
-				s.timedSink = &timedSink{chunkSink: newChunkSink(mib), from: from, started: time.Now()}
+				s := &timedSink{chunkSink: newChunkSink(mib), from: from, started: time.Now()}
 				id := teleplay.ChunkID{Message: message, Index: 50}
-				if err := p.Fetch(t.Context(), teleplay.Want{ID: id, Size: mib, Urgency: teleplay.ReadAhead}, s); err != nil {
+				want, change := teleplay.Want{ID: id, Size: mib, Urgency: teleplay.ReadAhead}.Changeable()
+				change(c.now)
+				if err := p.Fetch(t.Context(), want, s); err != nil {
 					t.Fatal(err)
 				}
 				limits := map[int64]int64{} // for each offset in the chunk at which a request began, the number of requested bytes

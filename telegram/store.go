@@ -40,11 +40,6 @@ func (b *MainBot) StoreFile(ctx context.Context, chat int64, f teleplay.Forward)
 	return stored, err
 }
 
-// Store does what StoreFile does, for a file without a name.
-func (b *MainBot) Store(ctx context.Context, chat int64, message int32, document, random int64) (teleplay.Stored, error) {
-	return b.StoreFile(ctx, chat, teleplay.Forward{Message: message, Document: document, Random: random})
-}
-
 // maxAlbum is how many files one album can have.
 const maxAlbum = 10
 

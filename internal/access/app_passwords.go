@@ -45,18 +45,7 @@ func (a *Accounts) AddAppPassword(ctx context.Context, v Viewer, p teleplay.AppP
 		return p, "", fmt.Errorf("create an app password: %w", err)
 	}
 	p.User = v.User.ID
-	switch scoped, hasScopes := a.catalog.(scopedAppPasswords); {
-	case p.Profile != 0 && a.Apps == nil:
-		err = teleplay.Fail(teleplay.ErrInvalid, "", "This library stores no app passwords with a profile.")
-	case p.Profile != 0:
-		p, err = a.Apps.store.AddPassword(ctx, p, passwordHash(password))
-	case hasScopes:
-		p, err = scoped.AddScopedAppPassword(ctx, p.User, p.Name, p.Scope, passwordHash(password))
-	case p.Scope == teleplay.ScopePlaylists:
-		p, err = a.catalog.AddAppPassword(ctx, p.User, p.Name, passwordHash(password))
-	default:
-		err = teleplay.Fail(teleplay.ErrInvalid, "", "This library stores only app passwords with the scope playlists.")
-	}
+	p, err = a.Apps.store.AddPassword(ctx, p, passwordHash(password))
 	return p, password, err
 }
 

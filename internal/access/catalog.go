@@ -7,8 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// Catalog has the methods of the catalog that Accounts uses. Package api has released these interfaces, so
-// they get no new methods.
+// Catalog has the methods of the catalog that Accounts uses.
 type Catalog interface {
 	Users
 	PublicLinks
@@ -48,17 +47,11 @@ type LoginCodes interface {
 	SpendCode(ctx context.Context, id int32, s teleplay.Session) (teleplay.Session, error)
 }
 
-// AppPasswords stores the SHA-256 of app passwords. AddAppPassword gives them the scope playlists.
+// AppPasswords lists, deletes and finds app passwords, which are stored as their SHA-256.
 type AppPasswords interface {
 	AppPasswords(ctx context.Context, user int32) ([]teleplay.AppPassword, error)
-	AddAppPassword(ctx context.Context, user int32, name string, hash []byte) (teleplay.AppPassword, error)
 	DropAppPassword(ctx context.Context, user, id int32) error
 	AppPassword(ctx context.Context, hash []byte) (teleplay.AppPassword, error)
-}
-
-// scopedAppPasswords is a Catalog that also stores app passwords with other scopes.
-type scopedAppPasswords interface {
-	AddScopedAppPassword(ctx context.Context, user int32, name string, scope teleplay.Scope, hash []byte) (teleplay.AppPassword, error)
 }
 
 // OneTimeKeys stores what can be used for only one login: the SHA-256 of the key in each login link from

@@ -15,7 +15,7 @@ type Frames struct {
 	Programs     Programs
 	// Frame returns a JPEG, or no bytes if the film has no frame that is worth showing.
 	Frame   func(ctx context.Context, f teleplay.File) ([]byte, error)
-	Catalog interface { // catalog.Frames
+	Catalog interface { // catalog.DB.Frames
 		Wanted(ctx context.Context, file int32) (bool, error)
 		Store(ctx context.Context, file int32, t teleplay.Thumb) error
 	}

@@ -21,7 +21,7 @@ type Photos struct {
 	Programs   Programs
 	// Scale returns a small JPEG, or no bytes if no node has vips.
 	Scale   func(ctx context.Context, f teleplay.File) ([]byte, error)
-	Catalog interface { // catalog.Frames
+	Catalog interface { // catalog.DB.Frames
 		Wanted(ctx context.Context, file int32) (bool, error)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"image/jpeg"
 	"image/png"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -76,6 +77,27 @@ func TestAPhotoWithALargePreviewIsNotDownloaded(t *testing.T) {
 		f := p.addFile("a.jpg", "image/jpeg")
 		l.want(time.Minute)
 		p.wantWidth(f, 320)
+	})
+}
+
+// A damaged photo is read once, one that does not arrive 18 times, and a huge one never.
+func TestHowOftenAPhotoIsDownloaded(t *testing.T) {
+	withLibrary(t, func(t *testing.T, l *library) {
+		p, reads := photoLibrary{l, map[string][]byte{"huge.png": make([]byte, 40<<20)}}, map[string]int{}
+		thumbnails := p.thumbnails()
+		thumbnails.ReadFile = func(_ context.Context, f teleplay.File) ([]byte, error) {
+			reads[f.Name]++
+			return nil, map[string]error{"slow.png": teleplay.ErrUnavailable}[f.Name]
+		}
+		stop := l.lead(thumbnails.Job())
+		for _, name := range []string{"slow.png", "damaged.png", "huge.png"} {
+			p.addFile(name, "image/png")
+		}
+		l.after(100 * time.Hour)
+		stop()
+		if want := map[string]int{"slow.png": 18, "damaged.png": 1}; !maps.Equal(reads, want) {
+			t.Errorf("the job has read the photos %v times, want %v", reads, want)
+		}
 	})
 }
 

@@ -9,7 +9,7 @@ import (
 type Programs struct {
 	// IDs returns an id for the ffmpeg or vips of each node. It changes when that program is upgraded or replaced.
 	IDs func() []uint32
-	// RepeatFailed is catalog.Frames.RepeatFailed.
+	// RepeatFailed is catalog.DB.Frames.RepeatFailed.
 	RepeatFailed func(ctx context.Context, job string, program uint32) error
 }
 

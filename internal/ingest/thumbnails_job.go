@@ -20,8 +20,8 @@ const goodPreviewSide = 320
 // other files are shown without one.
 type Thumbnails struct {
 	Download func(ctx context.Context, message int32) ([]byte, error)
-	ReadFile func(ctx context.Context, f teleplay.File) ([]byte, error) // nil = no thumbnails are made
-	// Skim lets the job use the preview in a photo, and so download only its beginning. It may be nil.
+	ReadFile func(ctx context.Context, f teleplay.File) ([]byte, error)
+	// Skim lets the job use the preview in a photo, and so download only its beginning.
 	Skim  func(ctx context.Context, f teleplay.File, limit int) *seekable.File
 	Store func(ctx context.Context, file int32, t teleplay.Thumb) error
 }
@@ -40,7 +40,7 @@ func (t Thumbnails) run(ctx context.Context, f teleplay.File) (_ string, err err
 	if errors.Is(err, teleplay.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
 		return "", errors.Join(err, ctx.Err())
 	}
-	if len(thumb.Bytes) == 0 && t.ReadFile != nil && thumbnail.IsPhoto(f) {
+	if len(thumb.Bytes) == 0 && thumbnail.IsPhoto(f) {
 		if thumb, err = t.fromPhoto(ctx, f); err != nil {
 			return "", err
 		}
@@ -60,7 +60,7 @@ func downloadThumb(ctx context.Context, download func(context.Context, int32) ([
 func (t Thumbnails) fromPhoto(ctx context.Context, f teleplay.File) (thumb teleplay.Thumb, err error) {
 	download, cancel := context.WithTimeout(ctx, photoTimeout)
 	defer cancel()
-	if t.Skim != nil && f.Size > 4*thumbnail.HeadSize {
+	if f.Size > 4*thumbnail.HeadSize {
 		head, err := readHead(download, t.Skim, f)
 		if err != nil {
 			return thumb, err

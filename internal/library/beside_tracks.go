@@ -59,7 +59,7 @@ func (l *Library) withDecoders(ctx context.Context, film teleplay.File, f facts.
 		return !slices.Contains(usualSounds, t.Codec) && (t.Codec != "pcm" || f.Container == "mp4")
 	}
 	var found facts.Facts
-	if l.o.Prober != nil && len(f.Video) > 0 && slices.ContainsFunc(f.Audio, isUnusual) {
+	if len(f.Video) > 0 && slices.ContainsFunc(f.Audio, isUnusual) {
 		found = l.probed(ctx, film, func(ctx context.Context) (facts.Facts, error) { return l.o.Prober.Probe(ctx, film, false) })
 	}
 	f.Audio = slices.Clone(f.Audio)

@@ -32,7 +32,7 @@ func (l *Library) audioChapters(ctx context.Context, v access.Viewer, f teleplay
 	}
 	list, err := l.cueTracks(ctx, v, f)
 	hasComments := slices.Contains([]string{".opus", ".ogg", ".oga", ".flac"}, strings.ToLower(path.Ext(f.Name)))
-	if err == nil && list == nil && hasComments && f.Work != nil && f.Work.Book && l.o.Prober != nil {
+	if err == nil && list == nil && hasComments && f.Work != nil && f.Work.Book {
 		probed, _ := l.o.Prober.Probe(ctx, f, false) // the book also plays without chapters
 		list = probed.Chapters
 	}

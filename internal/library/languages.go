@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// LanguageStore stores the languages that each user prefers; catalog.Languages implements it.
+// LanguageStore stores the languages that each user prefers; catalog.DB.Languages implements it.
 type LanguageStore interface {
 	Of(ctx context.Context, user int32) (playback.Languages, error)
 	Set(ctx context.Context, user int32, to playback.Languages) error

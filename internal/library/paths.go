@@ -6,7 +6,7 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/paths"
 )
 
-// Paths shows what a user sees as a file system; catalog.Paths implements it.
+// Paths shows what a user sees as a file system; catalog.DB.Paths implements it.
 type Paths interface {
 	Find(ctx context.Context, user int32, path []string) (paths.Entry, error)
 	List(ctx context.Context, user int32, path []string) ([]paths.Entry, error)

@@ -23,7 +23,7 @@ import (
 // NewScheduler returns the scheduler for the backups of a library.
 func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot, log *slog.Logger) *backup.Scheduler {
 	return backup.NewScheduler(backup.Options{
-		Channel: backupChannel{mainBot}, Catalog: db, Store: db,
+		Channel: backupChannel{mainBot}, Catalog: db,
 		Settings: s.ForBackup(), Secrets: s.SecretsInBackup(), DataDir: string(s.DataDir), Node: s.Name(),
 		Admins: teleplay.Administrators(s.AdminUsers, s.AuthUsers), Now: mainBot.WaitServerTime, Log: log,
 	})
@@ -141,13 +141,6 @@ func mayPost(ctx context.Context, backups *backup.Scheduler) error {
 		return ErrYielding
 	}
 	return backups.CheckRoom(ctx)
-}
-
-func (s soleStorage) Store(ctx context.Context, chat int64, message int32, document, random int64) (teleplay.Stored, error) {
-	if err := mayPost(ctx, s.backups); err != nil {
-		return teleplay.Stored{}, err
-	}
-	return s.Storage.Store(ctx, chat, message, document, random)
 }
 
 func (s soleStorage) StoreAlbum(ctx context.Context, chat int64, list []teleplay.Forward) (map[int64]teleplay.Stored, error) {

@@ -36,7 +36,7 @@ import (
 )
 
 // Stream reads a range of a file; node.Reader implements it.
-type Stream library.Stream
+type Stream = library.Stream
 
 // API is the HTTP API of one node. Create it with New, and call Run once.
 type API struct {

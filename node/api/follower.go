@@ -44,7 +44,7 @@ var (
 	errThisNodeLeads = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "This node has become the leader and handles the request itself.")
 )
 
-// Peers gives the API access to the other nodes of the cluster. All fields but the last three are required.
+// Peers gives the API access to the other nodes of the cluster. All fields are required.
 type Peers struct {
 	// Leader returns the ID of the node that leads now; false = no node leads.
 	Leader func() (string, bool)
@@ -55,34 +55,34 @@ type Peers struct {
 	// Call calls the function with this name on another node and returns the response. peer.Wire
 	// implements Call.
 	Call func(ctx context.Context, node, name string, body []byte) ([]byte, error)
-	// Others returns the IDs of the other running nodes. If it is nil, they learn of changed profiles up to 20 s later.
+	// Others returns the IDs of the other running nodes.
 	Others func() []string
 	// CheckLibrary fails while the leader has another library than this node. Clients then get its error.
 	CheckLibrary func() error
-	// SiteOf returns the site of the node with this ID, or "". If it is nil, nodes of different sites need different URLs.
+	// SiteOf returns the site of the node with this ID, or "".
 	SiteOf func(node string) string
 }
 
-// siteOf calls SiteOf if it is set. p may be nil.
+// siteOf calls SiteOf. p is nil on a node that runs alone.
 func (p *Peers) siteOf(node string) string {
-	if p == nil || p.SiteOf == nil {
+	if p == nil {
 		return ""
 	}
 	return p.SiteOf(node)
 }
 
-// checkLibrary calls CheckLibrary if it is set. p may be nil.
+// checkLibrary calls CheckLibrary. p may be nil.
 func (p *Peers) checkLibrary() error {
-	if p == nil || p.CheckLibrary == nil {
+	if p == nil {
 		return nil
 	}
 	return p.CheckLibrary()
 }
 
 // callOthers sends all other nodes a call without a body, and waits until they have answered or ctx ends. It ignores
-// errors, because a node with an older version may not know the call. p may be nil.
+// errors, because each node also asks the leader regularly. p may be nil.
 func (p *Peers) callOthers(ctx context.Context, name string) {
-	if p == nil || p.Others == nil {
+	if p == nil {
 		return
 	}
 	var calls sync.WaitGroup

@@ -100,7 +100,7 @@ type Options struct {
 	Drain func(ctx context.Context, node string) error
 
 	// Checks are further checks of this node for GET /ready, by name. A check fails if its function
-	// returns an error. While this node leads, those in Leader.Checks are added.
+	// returns an error. While this node leads, those in apiparts.Parts.Checks are added.
 	Checks map[string]func(context.Context) error
 	Limits Limits
 	// Grace is how long requests and streams of files may continue after the context of API.Run has
@@ -142,7 +142,7 @@ func New(o Options) *API {
 	a := &API{
 		o:                 o,
 		lifetime:          &lifetime{},
-		limits:            limits.New(limits.Options(o.Limits), o.Now),
+		limits:            limits.New(o.Limits, o.Now),
 		csp:               headers.AppCSP(o.StyleHashes, nil, "'none'"),
 		leaderWait:        leaderWait,
 		refreshWait:       refreshWait,
@@ -174,8 +174,7 @@ func New(o Options) *API {
 		leader:    a.leader.Load,
 	}
 	a.disconnects = &disconnects{access: a.access}
-	open := func(client string, f teleplay.File, r teleplay.Range) library.Stream { return o.Open(client, f, r) }
-	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, clientconn.PauseAfter}
+	a.streams = &streamRoutes{a.lifetime, library.NewStreams(o.Open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, clientconn.PauseAfter}
 	a.streams.streams.Playing = o.Playing
 	a.streams.streams.Tracker = o.Tracker
 	cached := newCacheRoutes(o)
@@ -199,7 +198,7 @@ func New(o Options) *API {
 }
 
 // Limits are the rate limits of the API. If a field is 0, its default counts.
-type Limits limits.Options
+type Limits = limits.Options
 
 // SharedOptions are the options of the API that are the same on all nodes of a cluster and can
 // change while the API runs. JWTSecret and WebBase are required.

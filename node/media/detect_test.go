@@ -2,13 +2,20 @@ package media_test
 
 import (
 	"encoding/binary"
+	"io"
 	"math"
 	"strings"
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/node/media"
+	"github.com/teleplay/teleplay/internal/media/length"
 )
+
+// detect returns the type and the duration that the bytes of a file state.
+func detect(r io.ReaderAt, size int64) (teleplay.Detected, error) {
+	found, err := length.Find(r, teleplay.File{Size: size}, nil)
+	return found.Detected, err
+}
 
 // TestDetect checks types and lengths of files that the tests of FFmpeg's files do not have.
 func TestDetect(t *testing.T) {
@@ -52,8 +59,8 @@ func TestDetect(t *testing.T) {
 		{"transport stream", strings.Repeat("\x47"+strings.Repeat("\x00", 187), 5), teleplay.Detected{MIME: "video/mp2t"}},
 	} {
 		f := filmOf(c.file)
-		if got, err := media.Detect(f, f.size); err != nil || got != c.want {
-			t.Errorf("%s: Detect returned %+v and the error %v, want %+v", c.name, got, err, c.want)
+		if got, err := detect(f, f.size); err != nil || got != c.want {
+			t.Errorf("%s: detect returned %+v and the error %v, want %+v", c.name, got, err, c.want)
 		}
 	}
 }
@@ -64,8 +71,8 @@ func TestDetectShortFiles(t *testing.T) {
 		"\x00\x00\x01\x00moov", element(ebml) + body} {
 		for length := range len(start) + 60 {
 			f := filmOf((start + strings.Repeat("\x00", 60))[:length])
-			if got, err := media.Detect(f, f.size); err != nil || got.Duration != 0 {
-				t.Errorf("Detect returned %+v and the error %v for the first %d bytes of a file that begins with %q", got, err, length, start)
+			if got, err := detect(f, f.size); err != nil || got.Duration != 0 {
+				t.Errorf("detect returned %+v and the error %v for the first %d bytes of a file that begins with %q", got, err, length, start)
 			}
 		}
 	}

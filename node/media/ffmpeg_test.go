@@ -69,7 +69,7 @@ func TestFFmpegFiles(t *testing.T) {
 			if f.reads > 4 || c.ranges == 0 && f.reads > 1 {
 				t.Errorf("Index needed %d reads, want at most 4, or 1 if the file has no index", f.reads)
 			}
-			d, err := media.Detect(f, f.size)
+			d, err := detect(f, f.size)
 			if err != nil || d.MIME != c.mime || math.Abs(d.Duration-c.seconds) > 0.2 {
 				t.Errorf("Detect returned %+v and the error %v, want the type %s and a length of %v s", d, err, c.mime, c.seconds)
 			}

@@ -48,7 +48,7 @@ func FuzzIndex(f *testing.F) {
 			t.Fatalf("the ranges %v have %d bytes in total, more than MaxIndex", ranges, sum)
 		}
 		file.reads = 0
-		if d, err := media.Detect(file, file.size); err != nil || file.reads > media.MaxReads || !(d.Duration >= 0 && d.Duration < 1e9) {
+		if d, err := detect(file, file.size); err != nil || file.reads > media.MaxReads || !(d.Duration >= 0 && d.Duration < 1e9) {
 			t.Fatalf("Detect returned %+v and the error %v after %d reads", d, err, file.reads)
 		}
 	})

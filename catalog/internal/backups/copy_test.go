@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/backups"
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
@@ -37,7 +38,7 @@ func testCopy(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Clock.Advance(40 * 24 * time.Hour)
 	restored, gotInfo := tc.RestoreCopy(t, path)
 	check.Equal(t, gotInfo, info)
-	check.Equal(t, errors.Is(tc.Replace(ctx, restored), catalog.ErrHasFiles), true)
+	check.Equal(t, errors.Is(tc.Replace(ctx, restored), backups.ErrHasFiles), true)
 	check.OK(t, tc.PurgeFile(ctx, tc.A, film.ID))
 	check.OK(t, tc.PurgeFile(ctx, tc.B, trashed.ID))
 	check.OK(t, tc.Replace(ctx, restored))
@@ -50,7 +51,7 @@ func testCopy(t *testing.T, tc *catalogtest.Catalog) {
 		[]any{film.ID, film.Date, 42.5, "", 0})
 	check.Equal(t, check.Must(tc.Folder(ctx, tc.A, deepest))(t).Files, 1)
 	check.Equal(t, check.Must(tc.Link(ctx, link.Hash))(t).File, film.ID)
-	check.Equal(t, check.Must(tc.ThumbsDue(ctx, 9))(t)[0].ID, film.ID)
+	check.Equal(t, tc.ThumbsDue(t)[0].ID, film.ID)
 	check.Equal(t, check.Must(tc.BackupState(ctx))(t), state)
 	check.Equal(t, check.Must(tc.User(ctx, tc.A))(t).Version > 1000, true)
 	check.Equal(t, len(check.Must(tc.Sessions(ctx, tc.A))(t)), 0)

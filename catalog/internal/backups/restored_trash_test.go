@@ -123,7 +123,7 @@ func testRestoredIDs(t *testing.T, tc *catalogtest.Catalog) {
 	folder := tc.NewFolder(t, tc.A, "Films", 0)
 	film := tc.NewFile(t, tc.A, "film", folder)
 	check.OK(t, tc.SetShares(ctx, tc.A, folder, []teleplay.Share{{Member: tc.B}}))
-	check.Must(tc.AddScopedAppPassword(ctx, tc.A, "VLC", teleplay.ScopeUpload, []byte("hash")))(t)
+	check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "VLC", Scope: teleplay.ScopeUpload}, []byte("hash")))(t)
 	ids := func() []int32 {
 		return []int32{-check.Must(tc.File(ctx, tc.B, film.ID))(t).Share, -check.Must(tc.AppPassword(ctx, []byte("hash")))(t).ID}
 	}

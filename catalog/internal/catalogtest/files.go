@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
@@ -160,4 +161,15 @@ func (tc *Catalog) AddAt(t *testing.T, user int32, path string) teleplay.File {
 func (tc *Catalog) RenameTo(t *testing.T, f teleplay.File, name string) {
 	t.Helper()
 	check.Must(tc.ChangeFile(t.Context(), f.User, f.ID, teleplay.FileChange{Name: &name, WithSubtitles: true}))(t)
+}
+
+// ThumbsDue returns the opened files of all users whose thumbnails the node must still download or make, the oldest first.
+func (tc *Catalog) ThumbsDue(t *testing.T) (files []teleplay.File) {
+	t.Helper()
+	check.OK(t, tc.Read(t.Context(), "list missing thumbnails", func(tx *store.Tx) (err error) {
+		files, err = store.List(tx, store.ScanFile, store.SelectFileAsOwner+`WHERE f.id IN (SELECT file_id FROM thumbs WHERE bytes IS NULL)
+			AND NOT f.unopened ORDER BY f.created_at, f.id`)
+		return err
+	}))
+	return files
 }

@@ -148,7 +148,7 @@ func (ch Chat) ReplySent(ctx context.Context, chat int64, message int32) error {
 }
 
 // Jobs counts the tasks that the leader still has to do: replies to send (UnsentReplies, Summaries), messages to
-// delete from the storage channel (ChannelDeletes) and thumbnails to download (ThumbsDue).
+// delete from the storage channel (ChannelDeletes) and thumbnails to download.
 func (ch Chat) Jobs(ctx context.Context) (j teleplay.Jobs, err error) {
 	err = ch.DB.Read(ctx, "count the bot's pending tasks", func(t *store.Tx) error {
 		return t.Row(`SELECT (SELECT count(*) FROM bot_inbox WHERE owed IS NOT NULL) + (SELECT count(*) FROM bot_summaries),

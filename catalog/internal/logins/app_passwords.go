@@ -35,17 +35,6 @@ func (ls Logins) AppPasswords(ctx context.Context, user int32) (all []teleplay.A
 	return all, err
 }
 
-// AddAppPassword is AddScopedAppPassword with the scope playlists.
-func (ls Logins) AddAppPassword(ctx context.Context, user int32, name string, hash []byte) (p teleplay.AppPassword, err error) {
-	return ls.AddScopedAppPassword(ctx, user, name, teleplay.ScopePlaylists, hash)
-}
-
-// AddScopedAppPassword stores the hash of a new app password. The parameter name tells the user which
-// program the password is for.
-func (ls Logins) AddScopedAppPassword(ctx context.Context, user int32, name string, scope teleplay.Scope, hash []byte) (p teleplay.AppPassword, err error) {
-	return Apps(ls).AddPassword(ctx, teleplay.AppPassword{User: user, Name: name, Scope: scope}, hash)
-}
-
 // AddPassword stores the hash of a new app password with the User, Name, Scope and Profile of p.
 func (a Apps) AddPassword(ctx context.Context, p teleplay.AppPassword, hash []byte) (_ teleplay.AppPassword, err error) {
 	err = a.DB.Write(ctx, "add app password", func(t *store.Tx) error {

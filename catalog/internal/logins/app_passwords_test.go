@@ -14,10 +14,10 @@ func TestAppPasswords(t *testing.T) { catalogtest.Run(t, testAppPasswords) }
 
 func testAppPasswords(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
-	kodi := check.Must(tc.AddAppPassword(ctx, tc.A, "Kodi", []byte("1")))(t)
+	kodi := check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "Kodi", Scope: teleplay.ScopePlaylists}, []byte("1")))(t)
 	check.Equal(t, kodi, teleplay.AppPassword{ID: kodi.ID, User: tc.A, Name: "Kodi", Created: tc.Clock.Now(), Scope: teleplay.ScopePlaylists})
 	tc.Clock.Advance(time.Second)
-	vlc := check.Must(tc.AddScopedAppPassword(ctx, tc.A, "VLC", teleplay.ScopeWatch, []byte("2")))(t)
+	vlc := check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "VLC", Scope: teleplay.ScopeWatch}, []byte("2")))(t)
 	check.Equal(t, check.Must(tc.AppPassword(ctx, []byte("2")))(t).Scope, teleplay.ScopeWatch)
 	check.Equal(t, check.Must(tc.AppPasswords(ctx, tc.A))(t), []teleplay.AppPassword{vlc, kodi})
 	check.Equal(t, check.Must(tc.AppPasswords(ctx, tc.B))(t), []teleplay.AppPassword(nil))
@@ -34,11 +34,11 @@ func testAppPasswords(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.SweepCodes(ctx))
 	check.Equal(t, len(check.Must(tc.Revoked(ctx, time.Time{}))(t)), 0)
 	for i := range 49 {
-		check.Must(tc.AddAppPassword(ctx, tc.A, "x", fmt.Append(nil, "x", i)))(t)
+		check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "x", Scope: teleplay.ScopePlaylists}, fmt.Append(nil, "x", i)))(t)
 	}
-	_, err = tc.AddAppPassword(ctx, tc.A, "x", []byte("one more"))
+	_, err = tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "x", Scope: teleplay.ScopePlaylists}, []byte("one more"))
 	check.Error(t, err, teleplay.ErrConflict, "")
-	check.Must(tc.AddAppPassword(ctx, tc.B, "x", []byte("another's")))(t)
+	check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.B, Name: "x", Scope: teleplay.ScopePlaylists}, []byte("another's")))(t)
 }
 
 // TestTelegramLogin checks that a Mini App can log in only once with the same signed data from

@@ -164,7 +164,7 @@ func testImport(t *testing.T, tc *catalogtest.Catalog, old string) {
 		l.Shared || !l.Expires.Equal(tc.Clock.Now().Add(time.Hour)) {
 		t.Errorf("the imported public link is %+v, want one to Harbour Lights.mp4 that expires in an hour", l)
 	}
-	if due := check.Must(tc.ThumbsDue(ctx, 100))(t); len(due) != 7 {
+	if due := tc.ThumbsDue(t); len(due) != 7 {
 		t.Errorf("after the import, the bot must download %d thumbnails, want 7", len(due))
 	}
 	if n := len(tc.EventsSince(t, ada.ID, 0)); n != 13 {
@@ -343,7 +343,7 @@ func testComplete(t *testing.T, tc *catalogtest.Catalog) {
 			t.Errorf("Complete returned %+v, want the details of the first call", got)
 		}
 	}
-	if due := check.Must(tc.ThumbsDue(ctx, 100))(t); !slices.ContainsFunc(due, func(d teleplay.File) bool { return d.ID == f.ID }) {
+	if due := tc.ThumbsDue(t); !slices.ContainsFunc(due, func(d teleplay.File) bool { return d.ID == f.ID }) {
 		t.Error("ThumbsDue left out a file whose details Complete has just stored, want that the file is listed, so that its thumbnail is fetched")
 	}
 	if _, err := tc.Complete(ctx, tc.A, f.ID, m, date); !errors.Is(err, teleplay.ErrNotFound) {

@@ -112,9 +112,9 @@ type Dialect interface {
 
 // LeaseOptions has those options of the catalog that its lease needs. catalog.Options describes them.
 type LeaseOptions struct {
-	Holder, Address string
-	LeaseFile       string
-	KnownEpoch      func() uint64
-	Life            time.Duration // how long the lease lasts without a renewal
-	Log             *slog.Logger
+	Holder     string
+	LeaseFile  string
+	KnownEpoch func() uint64
+	Life       time.Duration // how long the lease lasts without a renewal
+	Log        *slog.Logger
 }

@@ -68,9 +68,9 @@ func (p Postgres) TakeLease(ctx context.Context, _ *sql.DB, o LeaseOptions) (*le
 // epoch, so it does not wait for write transactions.
 func (l *PostgresLease) Take(ctx context.Context) (epoch uint64, catalog string, err error) {
 	own, _ := os.ReadFile(l.Options.LeaseFile) // if the lease file cannot be read, this node must wait until the old lease has expired, like any other node
-	err = l.queryRow(ctx, `UPDATE lease SET epoch = greatest(epoch, $1) + 1, holder = $2, address = $3, expires_at = clock_timestamp() + $4
-		WHERE expires_at < clock_timestamp() OR concat(catalog, ' ', epoch) = $5 RETURNING epoch, catalog`,
-		[]any{l.Options.KnownEpoch(), l.Options.Holder, l.Options.Address, l.Options.Life, string(own)}, &epoch, &catalog)
+	err = l.queryRow(ctx, `UPDATE lease SET epoch = greatest(epoch, $1) + 1, holder = $2, expires_at = clock_timestamp() + $3
+		WHERE expires_at < clock_timestamp() OR concat(catalog, ' ', epoch) = $4 RETURNING epoch, catalog`,
+		[]any{l.Options.KnownEpoch(), l.Options.Holder, l.Options.Life, string(own)}, &epoch, &catalog)
 	if timedOut(err) {
 		return 0, "", ErrInUse
 	}
@@ -78,7 +78,7 @@ func (l *PostgresLease) Take(ctx context.Context) (epoch uint64, catalog string,
 		return epoch, catalog, err
 	}
 	var holder string
-	if err := l.queryRow(ctx, `SELECT concat_ws(' at ', nullif(holder, ''), nullif(address, '')) FROM lease`, nil, &holder); err != nil {
+	if err := l.queryRow(ctx, `SELECT holder FROM lease`, nil, &holder); err != nil {
 		return 0, "", err
 	}
 	if holder != "" {

@@ -108,8 +108,8 @@ func (s SQLite) Lock(ctx context.Context, migrate func(context.Context, *sql.DB,
 func (SQLite) TakeLease(ctx context.Context, writer *sql.DB, o LeaseOptions) (*lease.Lease, error) {
 	var epoch uint64
 	var catalog string
-	err := writer.QueryRowContext(ctx, `UPDATE lease SET epoch = max(epoch, $1) + 1, holder = $2, address = $3
-		RETURNING epoch, catalog`, o.KnownEpoch(), o.Holder, o.Address).Scan(&epoch, &catalog)
+	err := writer.QueryRowContext(ctx, `UPDATE lease SET epoch = max(epoch, $1) + 1, holder = $2
+		RETURNING epoch, catalog`, o.KnownEpoch(), o.Holder).Scan(&epoch, &catalog)
 	return lease.New(epoch, catalog), err
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
@@ -21,7 +20,7 @@ const SeasonStep, EpisodeStep = 100_000_000_000, 10
 // EpisodeOf returns the series to which a video belongs, and its place there. Videos with numbers
 // in their titles also form a series, for example "Toy Story 2" and "Toy Story 3", and so do the
 // shows of different days.
-func EpisodeOf(t teleplay.Title) (series string, episode int64, ok bool) {
+func EpisodeOf(t title.Title) (series string, episode int64, ok bool) {
 	if t.IsEpisode() {
 		episode = int64(t.Season)*SeasonStep + int64(t.Episode)*EpisodeStep
 		if t.Between {
@@ -67,7 +66,7 @@ var timeOfDay = regexp.MustCompile(`^(\d|(\pL{1,3} ){1,2}\d\d?[.:]\d\d)`)
 
 // isRecording reports whether a video with a date is a recording of a camera or a phone, which nobody
 // watches in order. Its name also has the time, or begins as such names do.
-func isRecording(t teleplay.Title) bool {
+func isRecording(t title.Title) bool {
 	rest := strings.TrimSpace(t.Rest[len(time.DateOnly):])
 	return timeOfDay.MatchString(rest) || title.IsCameraWord(t.Title)
 }

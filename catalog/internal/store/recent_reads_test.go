@@ -19,7 +19,7 @@ func testRecentReads(t *testing.T, tc *catalogtest.Catalog) {
 	link := tc.SampleLink("token", tc.A, file.ID, 0)
 	link.Expires = tc.Clock.Now().Add(1500 * time.Millisecond)
 	check.Must(tc.AddLink(ctx, link))(t)
-	check.Must(tc.AddAppPassword(ctx, tc.A, "1.mp4", []byte("hash")))(t)
+	check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "1.mp4", Scope: teleplay.ScopePlaylists}, []byte("hash")))(t)
 	raw := tc.OpenRaw(t)
 	rename := func(name string) {
 		for _, column := range []string{"files SET file_name", "app_passwords SET name", "links SET password_hash"} {

@@ -13,11 +13,12 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // keysVersion is the version of the functions in this file and in episode_keys.go, of fulltext.Text and of
 // subtitleKeys, whose results are stored with each file and folder. After a change of one of them, or of
-// teleplay.ParseTitle or teleplay.KindByName, it must be raised. The next start then computes all stored keys again.
+// title.Parse or teleplay.KindByName, it must be raised. The next start then computes all stored keys again.
 const keysVersion = 6
 
 // fileKeys are the columns of a file that are computed from its name.
@@ -42,13 +43,13 @@ func (k fileKeys) Values(id int32, more ...any) []any {
 }
 
 func KeysOf(name string, kind teleplay.FileKind) (k fileKeys) {
-	title := teleplay.ParseTitle(name)
-	k.Text, k.Sort = fulltext.Text(name+" "+title.Label()), FileSortKey(name)
-	if title.Season > 0 { // people search for an episode in any of these forms
-		k.Text += fmt.Sprintf(" s%[1]de%[2]d s%02[1]de%02[2]d %[1]dx%02[2]d", title.Season, title.Episode)
+	parsed := title.Parse(name)
+	k.Text, k.Sort = fulltext.Text(name+" "+parsed.Label()), FileSortKey(name)
+	if parsed.Season > 0 { // people search for an episode in any of these forms
+		k.Text += fmt.Sprintf(" s%[1]de%[2]d s%02[1]de%02[2]d %[1]dx%02[2]d", parsed.Season, parsed.Episode)
 	}
-	if series, episode, ok := EpisodeOf(title); ok && kind == teleplay.Video {
-		k.Series, k.Order, k.IsEpisode = &series, episode, title.IsEpisode() && series != ""
+	if series, episode, ok := EpisodeOf(parsed); ok && kind == teleplay.Video {
+		k.Series, k.Order, k.IsEpisode = &series, episode, parsed.IsEpisode() && series != ""
 	}
 	k.Film, k.Subtitle, k.Base = subtitleKeys(name, kind)
 	return k

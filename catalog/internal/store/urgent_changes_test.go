@@ -75,7 +75,7 @@ func testUrgentChanges(t *testing.T, tc *catalogtest.Catalog) {
 	step("delete a shared file for good", true, tc.PurgeFile(ctx, tc.A, tc.NewFile(t, tc.A, "shared", shared).ID))
 	step("start with other settings", true, tc.NoteSettings(ctx, map[string]string{"AUTH_USERS": "1", "B": "2"}))
 	step("start with the same settings", false, tc.NoteSettings(ctx, map[string]string{"B": "2", "AUTH_USERS": "1"}))
-	password, err := tc.AddAppPassword(ctx, tc.A, "VLC", []byte("hash"))
+	password, err := tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "VLC", Scope: teleplay.ScopePlaylists}, []byte("hash"))
 	step("add an app password", false, err)
 	step("delete an app password", true, tc.DropAppPassword(ctx, tc.A, password.ID))
 	step("ask to join", false, tc.AddJoinRequest(ctx, teleplay.Update{From: teleplay.Person{ID: 1003}, Message: 99}, nil))

@@ -8,18 +8,6 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-// TagsDue returns songs and photos of all users whose tags have not been read yet. They have ids above
-// after, and are sorted by id.
-func (ts Tasks) TagsDue(ctx context.Context, after int32, limit int) (files []teleplay.File, err error) {
-	err = ts.DB.Read(ctx, "list files with unread tags", func(t *store.Tx) error {
-		files, err = store.List(t, store.ScanFile, store.SelectFileAsOwner+`WHERE f.id IN (SELECT id FROM files`+ts.DB.Dialect.IndexedBy("files_tags_due")+`
-			WHERE tags IS NULL AND file_type IN ('audio', 'image') AND deleted_at IS NULL AND NOT unopened
-			AND id > $1 ORDER BY id LIMIT $2) ORDER BY f.id`, after, limit)
-		return err
-	})
-	return files, err
-}
-
 // SetTags stores what the node has read from a file. The cover counts only if the file has no thumbnail,
 // or if it must replace that. A photo without a date keeps the one that it has got from a sidecar.
 func (ts Tasks) SetTags(ctx context.Context, file int32, found teleplay.FileTags) error {

@@ -16,17 +16,11 @@ func TestTags(t *testing.T) { catalogtest.Run(t, testTags) }
 func testTags(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	song, photo := tc.AddTagged(t, "a.mp3", teleplay.Audio, 0, nil), tc.AddTagged(t, "b.jpg", teleplay.Image, 0, nil)
-	tc.AddTagged(t, "c.mp4", teleplay.Video, 0, nil)
-	check.OK(t, tc.TrashFile(ctx, tc.A, tc.AddTagged(t, "d.mp3", teleplay.Audio, 0, nil).ID))
-	due := check.Must(tc.TagsDue(ctx, 0, 9))(t)
-	if len(due) != 2 || len(check.Must(tc.TagsDue(ctx, due[0].ID, 9))(t)) != 1 {
-		t.Fatalf("tags are due for %+v", due)
-	}
 	check.OK(t, tc.SetThumb(ctx, song.ID, teleplay.Thumb{ETag: "telegram", Bytes: []byte("x")}))
 	check.OK(t, tc.SetTags(ctx, song.ID, teleplay.FileTags{Song: teleplay.Tags{Title: "Tide"}, Cover: teleplay.Thumb{Bytes: []byte("y")}}))
 	check.OK(t, tc.SetTags(ctx, photo.ID, teleplay.FileTags{}))
-	if f := check.Must(tc.File(ctx, tc.A, song.ID))(t); f.Tags.Title != "Tide" || f.ThumbETag != "telegram" || len(check.Must(tc.TagsDue(ctx, 0, 9))(t)) != 0 {
-		t.Errorf("the song is %+v, or tags are still due", f)
+	if f := check.Must(tc.File(ctx, tc.A, song.ID))(t); f.Tags.Title != "Tide" || f.ThumbETag != "telegram" {
+		t.Errorf("the song is %+v", f)
 	}
 }
 

@@ -106,14 +106,3 @@ func SetThumb(t *store.Tx, owner, file int32, th teleplay.Thumb) error {
 	}
 	return t.Announce(owner, "file", "changed", file)
 }
-
-// ThumbsDue returns files of all users whose thumbnails the node must still download or make, the oldest
-// file first. Images come last, because the node may have to download all of each one.
-func (ts Tasks) ThumbsDue(ctx context.Context, limit int) (files []teleplay.File, err error) {
-	err = ts.DB.Read(ctx, "list missing thumbnails", func(t *store.Tx) error {
-		files, err = store.List(t, store.ScanFile, store.SelectFileAsOwner+`WHERE f.id IN (SELECT file_id FROM thumbs WHERE bytes IS NULL)
-			AND NOT f.unopened ORDER BY f.file_type = 'image', f.created_at, f.id LIMIT $1`, limit)
-		return err
-	})
-	return files, err
-}

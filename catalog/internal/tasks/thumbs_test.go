@@ -21,12 +21,12 @@ func testThumbs(t *testing.T, tc *catalogtest.Catalog) {
 	tc.NewFile(t, tc.A, "none", 0)
 	due := func() (ids []int32) {
 		t.Helper()
-		for _, f := range check.Must(tc.ThumbsDue(ctx, 2))(t) {
+		for _, f := range tc.ThumbsDue(t) {
 			ids = append(ids, f.ID)
 		}
 		return ids
 	}
-	check.Equal(t, due(), []int32{files[0].ID, files[1].ID})
+	check.Equal(t, due(), []int32{files[0].ID, files[1].ID, files[2].ID})
 	_, err := tc.Thumb(ctx, tc.A, files[0].ID)
 	check.Error(t, err, teleplay.ErrNotFound, "")
 
@@ -71,7 +71,7 @@ func testFrames(t *testing.T, tc *catalogtest.Catalog) {
 		return string(check.Must(tc.Thumb(ctx, user, file))(t).Bytes)
 	}
 	check.Equal(t, send(tc.B, due, "early"), "")
-	check.Equal(t, len(check.Must(tc.ThumbsDue(ctx, 9))(t)), 1)
+	check.Equal(t, len(tc.ThumbsDue(t)), 1)
 	check.OK(t, tc.SetThumb(ctx, due, teleplay.Thumb{Bytes: []byte("Telegram's")}))
 	check.Equal(t, send(tc.A, due, "late"), "Telegram's")
 	check.Equal(t, []string{send(tc.B, without, "first"), send(tc.B, without, "second"), send(tc.A, without, "owner's")}, []string{"first", "first", "owner's"})

@@ -268,7 +268,7 @@ func TestTwoLoginsKeepTheirFiles(t *testing.T) { catalogtest.Run(t, testTwoLogin
 func testTwoLoginsKeepTheirFiles(t *testing.T, tc *catalogtest.Catalog) {
 	const source = "DCIM/IMG_0001.JPG"
 	ctx := t.Context()
-	password := -check.Must(tc.AddAppPassword(ctx, tc.A, "NAS", []byte("1")))(t).ID
+	password := -check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "NAS", Scope: teleplay.ScopePlaylists}, []byte("1")))(t).ID
 	laptop, nas := originalOf(source, 1), originalOf(source, 2).from(password)
 	first := sendWithoutDoubt(t, tc, laptop)
 	check.Must(tc.ChangeFile(ctx, tc.A, first.ID, teleplay.FileChange{Name: new("Garden.jpg")}))(t)

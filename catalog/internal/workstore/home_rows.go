@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // recentWorks is how many works and single files a row considers, and recentPlays how many plays it reads at most to find them.
@@ -134,7 +135,7 @@ func (c *rowCards) add(plays []progress.Play) error {
 // only their numbers connect, the one that was played last counts.
 func (c *rowCards) sequel(f teleplay.File, p progress.Play) (int32, error) {
 	name, err := c.t.ReadName(f)
-	series, _, ok := store.EpisodeOf(teleplay.ParseTitle(name))
+	series, _, ok := store.EpisodeOf(title.Parse(name))
 	if series = fmt.Sprint(f.Folder, "/", series); err != nil || !ok || c.numbered[series] {
 		return 0, err
 	}

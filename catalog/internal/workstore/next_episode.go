@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // maxQualities is how many files of the same numbered video Next compares.
@@ -151,15 +152,15 @@ func nextFile(t *store.Tx, user int32, f teleplay.File) (*teleplay.File, error) 
 	if err != nil {
 		return nil, err
 	}
-	title := teleplay.ParseTitle(name)
-	series, episode, ok := store.EpisodeOf(title)
+	parsed := title.Parse(name)
+	series, episode, ok := store.EpisodeOf(parsed)
 	switch {
-	case f.Kind == teleplay.Video && ok && (series != "" || title.IsEpisode()):
+	case f.Kind == teleplay.Video && ok && (series != "" || parsed.IsEpisode()):
 		id, err = nextEpisode(t, f, series, episode)
 	case f.Kind == teleplay.Video && ok: // after "1_Intro" comes "2_Setup", but after "12 Monkeys" not "21 Grams"
 		id, err = firstEpisode(t, f, f.Folder, series, `episode = $4`, episode+store.EpisodeStep)
-	case f.Kind == teleplay.Video && title.Title != "" && title.Rest == "":
-		id, err = firstEpisode(t, f, f.Folder, store.LettersOnly(title.Title), `episode = $4`, 2*store.EpisodeStep)
+	case f.Kind == teleplay.Video && parsed.Title != "" && parsed.Rest == "":
+		id, err = firstEpisode(t, f, f.Folder, store.LettersOnly(parsed.Title), `episode = $4`, 2*store.EpisodeStep)
 	case f.Kind == teleplay.Audio && f.Folder != 0:
 		id, err = nextTrack(t, f)
 	}

@@ -20,7 +20,7 @@ func newTestPage() *Page {
 	ask := func(string) Question { return Question{Title: "A question"} }
 	return &Page{
 		Access: &Access{Key: "key", Code: "012345"}, Web: fstest.MapFS{"index.html": {Data: []byte("the app")}}, LoginKey: func() string { return "login" },
-		Wizard: New(
+		Wizard: withSteps(
 			Step{ask, func(_ context.Context, a Answer) (string, error) {
 				if a.Values["v"] != "right" {
 					return "", errors.New("not right")
@@ -31,6 +31,8 @@ func newTestPage() *Page {
 		),
 	}
 }
+
+func withSteps(steps ...Step) *Wizard { return New(func() []Step { return steps }) }
 
 type testBrowser struct {
 	t       *testing.T
@@ -141,7 +143,7 @@ func TestWebAppFromArchive(t *testing.T) {
 
 func TestTerminal(t *testing.T) {
 	var out strings.Builder
-	w := New(Step{
+	w := withSteps(Step{
 		func(string) Question {
 			return Question{Waiting: "Waiting", Choices: []Choice{{"a", "Name\x1b[2J\nType 9"}, {"b", "Other"}}}
 		},

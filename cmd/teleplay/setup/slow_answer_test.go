@@ -32,7 +32,7 @@ func newSlowWizard(results <-chan error) *Wizard {
 		},
 	}
 	plain := Step{func(string) Question { return Question{NoBack: true} }, func(context.Context, Answer) (string, error) { return "done", nil }}
-	return NewPlanned(func() []Step {
+	return New(func() []Step {
 		if skipped {
 			return []Step{slow, plain}
 		}

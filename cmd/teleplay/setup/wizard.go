@@ -105,13 +105,9 @@ type Wizard struct {
 	problem string // why the last slow answer has failed
 }
 
-// New returns a Wizard that begins with the first step. The last step must save all values; the Wizard
-// accepts nothing after it.
-func New(steps ...Step) *Wizard { return NewPlanned(func() []Step { return steps }) }
-
-// NewPlanned is like New for steps that depend on the answers. plan returns all steps. An answer may change
-// only the steps after its own.
-func NewPlanned(plan func() []Step) *Wizard { return &Wizard{plan: plan, done: make(chan struct{})} }
+// New returns a Wizard that begins with the first step. plan returns all steps. An answer may change only the steps
+// after its own. The last step must save all values; the Wizard accepts nothing after it.
+func New(plan func() []Step) *Wizard { return &Wizard{plan: plan, done: make(chan struct{})} }
 
 // Done is closed when the last step has succeeded.
 func (w *Wizard) Done() <-chan struct{} { return w.done }

@@ -28,18 +28,19 @@ func (f *fixture) beginPhoto() upload {
 }
 
 // wantThumbnail sends the rest of a photo, and checks whether its post and its file have a thumbnail.
-func (u upload) wantThumbnail(want bool) {
+func (u upload) wantThumbnail(want bool) teleplay.File {
 	u.Helper()
 	file, err := u.db.File(u.Context(), u.user, u.succeeds(u.append(u.status().Offset, int64(len(u.data)))).File)
 	u.must(err)
-	due, err := u.db.ThumbsDue(u.Context(), 1)
+	due, err := u.db.Jobs(u.Context())
 	u.must(err)
-	if posted := u.tg.posts[file.Message-1].Document.Thumb; posted != want || (file.ThumbETag != "") != want || (len(due) == 0) != want {
-		u.Errorf("the post has a thumbnail: %v; the file has %q, and %d must be downloaded; want a thumbnail: %v", posted, file.ThumbETag, len(due), want)
+	if posted := u.tg.posts[file.Message-1].Document.Thumb; posted != want || (file.ThumbETag != "") != want || (due.Thumbs == 0) != want {
+		u.Errorf("the post has a thumbnail: %v; the file has %q, and %d must be downloaded; want a thumbnail: %v", posted, file.ThumbETag, due.Thumbs, want)
 	}
 	if left, _ := os.ReadDir(u.tempDir); len(left) > 0 {
 		u.Errorf("the copy has left %v", left)
 	}
+	return file
 }
 
 func TestPhotoIsPostedWithItsThumbnail(t *testing.T) {
@@ -97,10 +98,8 @@ func TestRoomForCopiesIsLimited(t *testing.T) {
 			large = f.beginNamed("large.tif", 64<<20)
 			large.succeeds(large.put(0, part))
 		}
-		f.beginPhoto().wantThumbnail(false)
-		waiting, err := f.db.ThumbsDue(f.Context(), 1)
-		f.must(err)
-		f.must(f.db.SetThumb(f.Context(), waiting[0].ID, teleplay.Thumb{}))
+		waiting := f.beginPhoto().wantThumbnail(false)
+		f.must(f.db.SetThumb(f.Context(), waiting.ID, teleplay.Thumb{}))
 		large.cancel()
 		f.beginPhoto().wantThumbnail(true)
 	})

@@ -42,7 +42,7 @@ type Catalog interface {
 	FinishUpload(ctx context.Context, u teleplay.ResumableUpload, posted teleplay.Upload) (teleplay.File, error)
 }
 
-// Abandoned has the documents of dropped uploads that may have a post; catalog.AbandonedDocuments implements it.
+// Abandoned has the documents of dropped uploads that may have a post; catalog.DB.AbandonedDocuments implements it.
 type Abandoned interface {
 	Due(ctx context.Context, limit int) ([]teleplay.UploadedDocument, error)
 	Resolve(ctx context.Context, document int64, message int32) error

@@ -72,6 +72,3 @@ func (r *Receiver) status(u *state) Status {
 	status.PostInterval = r.o.PostInterval()
 	return status
 }
-
-// StoredStatus returns the status of an upload that no Receiver is working on.
-func StoredStatus(u teleplay.ResumableUpload) Status { return newState(u).status() }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 
@@ -31,7 +30,7 @@ var UUID = regexp.MustCompile(`(?i)[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}`)
 // case.
 func isMeaningful(word string) bool {
 	letters := strings.TrimRightFunc(word, unicode.IsDigit)
-	return letters != "" && !fileWords[letters] && !teleplay.DescribesFile(word) && !isRandom(word) && !number.MatchString(word)
+	return letters != "" && !fileWords[letters] && !title.DescribesFile(word) && !isRandom(word) && !number.MatchString(word)
 }
 
 // number matches words that are little more than a number: those that cameras make, such as
@@ -48,7 +47,7 @@ func isRandom(word string) bool {
 		}
 		digit = unicode.IsDigit(r)
 	}
-	return changes >= 4 && teleplay.ParseTitle(word).Episode == 0
+	return changes >= 4 && title.Parse(word).Episode == 0
 }
 
 var (

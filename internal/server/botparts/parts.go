@@ -38,7 +38,8 @@ type Parts struct {
 
 	// Share returns the public link of a user's file. It makes the link if the file has none.
 	Share func(ctx context.Context, user, file int32) (url string, err error)
-	// StoreFile is like Storage.Store, and can write the file's name into the post.
+	// StoreFile posts the file of a message in the storage channel and returns this copy.
+	// Telegram posts only once for each random id; a repeated call looks for the first copy.
 	StoreFile func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error)
 	// AnswerCodeToWatch is Library.AnswerCode for a login that may only watch.
 	AnswerCodeToWatch func(ctx context.Context, id, user int32, match int) (teleplay.LoginCode, error)

@@ -23,11 +23,8 @@ type Talk interface {
 
 // Storage is the storage channel, which keeps the files.
 type Storage interface {
-	// Store posts the file of a message in the storage channel and returns this copy.
-	// Telegram posts only once for each random id; a repeated call looks for the first copy.
-	Store(ctx context.Context, chat int64, message int32, document, random int64) (teleplay.Stored, error)
 	// StoreAlbum posts the files of up to 100 messages in the storage channel and returns the
-	// copies by random id. Some copies may be missing in the result; Store finds them.
+	// copies by random id. Some copies may be missing in the result; Parts.StoreFile finds them.
 	StoreAlbum(ctx context.Context, chat int64, list []teleplay.Forward) (map[int64]teleplay.Stored, error)
 	// Keeps returns false if the message is no longer in the channel, or if Telegram will delete
 	// it.

@@ -56,6 +56,20 @@ func ConnectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 	return &api.Peers{Leader: func() (string, bool) { return "leader", true }, Call: call, Forward: from.Forward}
 }
 
+// completePeers fills what most tests leave out: the node knows no other followers and no sites, and may serve.
+func completePeers(p api.Peers) *api.Peers {
+	if p.Others == nil {
+		p.Others = func() []string { return nil }
+	}
+	if p.CheckLibrary == nil {
+		p.CheckLibrary = func() error { return nil }
+	}
+	if p.SiteOf == nil {
+		p.SiteOf = func(string) string { return "" }
+	}
+	return &p
+}
+
 // FollowerOverNetwork starts a new leader and a follower that forwards requests to it over real TLS
 // connections. change changes the options of both.
 func (srv *Server) FollowerOverNetwork(change func(*Options)) *Server {

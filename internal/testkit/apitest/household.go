@@ -50,7 +50,7 @@ func NewHousehold(t *testing.T) *Household {
 	h.Film(h.Ada, "Secret Diary (2007).mkv", h.Folder(h.Ada, "Secret papers", 0), 0)
 	h.Film(h.Bob, "Private Film (2008).mkv", 0, 6)
 	check.OK(t, h.DB.TrashFile(t.Context(), h.Ada.ID, h.Film(h.Ada, "Private Trash (2009).mkv", h.Chosen, 0)))
-	_, err = h.DB.AddAppPassword(t.Context(), h.Ada.ID, "Private password", []byte("x"))
+	_, err = h.DB.Apps.AddPassword(t.Context(), teleplay.AppPassword{User: h.Ada.ID, Name: "Private password", Scope: teleplay.ScopePlaylists}, []byte("x"))
 	check.OK(t, err)
 	_, err = h.DB.AddUpload(t.Context(), teleplay.ResumableUpload{User: h.Ada.ID, Name: "Private upload", Size: 4})
 	check.OK(t, err)

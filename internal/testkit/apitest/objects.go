@@ -44,7 +44,7 @@ func (srv *Server) NewObject(user teleplay.User, kind string) int32 {
 		check.OK(srv.T, err)
 		return f.ID
 	case "app password":
-		p, err := srv.DB.AddAppPassword(srv.T.Context(), user.ID, name, []byte(name))
+		p, err := srv.DB.Apps.AddPassword(srv.T.Context(), teleplay.AppPassword{User: user.ID, Name: name, Scope: teleplay.ScopePlaylists}, []byte(name))
 		check.OK(srv.T, err)
 		return p.ID
 	case "upload":

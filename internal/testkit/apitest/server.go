@@ -170,6 +170,9 @@ func (srv *Server) Run(o Options) (server *api.API, addr string, stopServer func
 			Call:   func(context.Context, string, string, []byte) ([]byte, error) { return nil, ErrOffline },
 		}
 	}
+	if o.Peers != nil {
+		o.Peers = completePeers(*o.Peers)
+	}
 	server = api.New(o.Options)
 	if srv.setup.Adjust != nil {
 		srv.setup.Adjust(server)

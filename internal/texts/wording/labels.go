@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 const factSeparator = " · "
@@ -19,7 +20,7 @@ func FileLabel(l *texts.Language, f teleplay.File, show func(title string) strin
 	if l == nil || f.Kind != teleplay.Video {
 		return show(label)
 	}
-	if film, ok := strings.CutSuffix(label, " "+t.Rest); ok && t != teleplay.ParseTitle(f.Name) && f.Work.Role == teleplay.RolePart {
+	if film, ok := strings.CutSuffix(label, " "+t.Rest); ok && t != title.Parse(f.Name) && f.Work.Role == teleplay.RolePart {
 		return l.Isolate(show(film)) + factSeparator + l.T("Part {number}", texts.Values{"number": f.Work.Part})
 	}
 	if !t.IsEpisode() {

@@ -89,7 +89,7 @@ func (d *doctor) checkLive(ctx context.Context, validSettings bool) {
 	pool := telegram.NewPool(o, d.settings.BotTokens())
 	// The post must be deleted after the end of ctx, too. Run fails only for wrong options, and CheckLive reports those.
 	defer cli.Background(context.WithoutCancel(ctx), pool.Run)()
-	pool.CheckLiveFor(ctx, firstAdministrator(&d.settings), func(r telegram.LiveResult) { d.report(liveFinding(r)) })
+	pool.CheckLive(ctx, firstAdministrator(&d.settings), func(r telegram.LiveResult) { d.report(liveFinding(r)) })
 }
 
 // firstAdministrator returns a Telegram id, or 0.
@@ -150,7 +150,7 @@ func LiveCheckHandler(version string, s config.Settings, pool *telegram.Pool) ht
 		default:
 			defer running.Unlock()
 			send(versionFinding(version, "the running node does the check"))
-			pool.CheckLiveFor(r.Context(), firstAdministrator(&s), func(r telegram.LiveResult) { send(liveFinding(r)) })
+			pool.CheckLive(r.Context(), firstAdministrator(&s), func(r telegram.LiveResult) { send(liveFinding(r)) })
 		}
 	}
 }

@@ -75,7 +75,7 @@ func newGuide(s config.Settings, fixed map[string]string) *guide {
 			g.loggedIn[config.BotToken(token).Bot()] = config.BotToken(token)
 		}
 	}
-	g.wizard = setup.NewPlanned(g.steps)
+	g.wizard = setup.New(g.steps)
 	return g
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/works/title"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
@@ -133,7 +134,7 @@ func (m Maker) File(f teleplay.File) File {
 			out.Media = &media{s.Resolution, s.HDR, s.Channels, strings.Fields(s.Languages)}
 		}
 	}
-	if out.Label == "" || teleplay.IsSplitFile(f.Name) || f.Work != nil && f.Work.LastEpisode > 0 {
+	if out.Label == "" || title.IsSplitFile(f.Name) || f.Work != nil && f.Work.LastEpisode > 0 {
 		out.Label = f.Label()
 	}
 	if p := f.Progress; p != nil {
