@@ -16,7 +16,8 @@ func TestUrgentChangeIsSavedWithinMinutes(t *testing.T) {
 		endPassword := func() {
 			user, err := l.UserByTelegram(t.Context(), admin)
 			check(t, err)
-			p, err := l.Apps.AddPassword(t.Context(), teleplay.AppPassword{User: user.ID, Name: "VLC", Scope: teleplay.ScopePlaylists}, []byte(time.Now().String()))
+			p, err := l.Apps.AddPassword(t.Context(), teleplay.AppPassword{User: user.ID, Name: "VLC", Scope: teleplay.ScopePlaylists},
+				[]byte(time.Now().String()))
 			check(t, err)
 			check(t, l.DropAppPassword(t.Context(), user.ID, p.ID))
 		}
