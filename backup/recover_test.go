@@ -38,6 +38,8 @@ func TestWhoGetsARecoveredFile(t *testing.T) {
 			r := Recovery{Channel: l.channel, Library: l, Admin: admin, Progress: func(_, _ int32) error { return nil }}
 			for i, m := range c.messages {
 				r.Received = append(r.Received, update(i, m))
+				answer := update(100+i, sent{from: m.from, second: 10_000}) // without a quote, after all posts
+				l.channel.chat = append(l.channel.chat, teleplay.ChatMessage{Update: answer, FromBot: true})
 			}
 			for i, p := range c.posts {
 				l.channel.change(0, func(post *teleplay.Post) { post.Update = update(i, p) })

@@ -222,7 +222,7 @@ func TestWhenCopiesAreMade(t *testing.T) {
 		}
 		l.channel.writeErr = nil
 		after(retryPause-time.Minute, 3, "soon after a failure")
-		if after(2*time.Minute, 4, "the next try"); k.Status() != (Status{Alone: true}) {
+		if after(2*time.Minute, 4, "the next try"); k.Status() != (Status{Alone: true, NewestPost: 1100}) {
 			t.Errorf("after a copy the status is %+v", k.Status())
 		}
 		copies, _ := l.find()

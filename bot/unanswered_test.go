@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
@@ -26,7 +27,7 @@ func testUnanswered(t *testing.T, l *texts.Language) {
 		return teleplay.ChatMessage{Update: teleplay.Update{From: teleplay.Person{ID: 1}, Text: withDirection(l, m).Text, ReplyTo: m.ReplyTo}, FromBot: true}
 	}
 	card := func(to int32) teleplay.ChatMessage {
-		return reply(New(botparts.Parts{}).savedCard(viewer{Language: l}, teleplay.File{Name: "a.zip"}, to))
+		return reply(New(botparts.Parts{Keeper: noTargets{}}).savedCard(viewer{Language: l}, teleplay.File{Name: "a.zip"}, to))
 	}
 	cards := func(to int32) teleplay.ChatMessage { return reply(savedCards(l, make([]teleplay.File, 2), to)) }
 	type chats = []teleplay.ChatMessage
@@ -63,3 +64,8 @@ func testUnanswered(t *testing.T, l *texts.Language) {
 		}
 	}
 }
+
+// noTargets offers nothing to keep.
+type noTargets struct{ botparts.Keeper }
+
+func (noTargets) Targets(teleplay.File) []athome.Target { return nil }

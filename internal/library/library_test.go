@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -110,6 +111,8 @@ func newLibrary(o library.Options) *library.Library {
 		AddImportDetails: func(_ context.Context, f teleplay.File) teleplay.File { return f },
 		StoredContents:   func(context.Context, int32, int32) (media.Contents, bool, error) { return media.Contents{}, false, nil },
 		StoredFacts:      func(context.Context, int32, teleplay.File) (facts.Facts, error) { return facts.Facts{}, nil },
+		Languages:        noLanguages{},
+		Queries:          noTrackFiles{},
 	})
 	for field, service := range reflect.ValueOf(&o.Services).Elem().Fields() {
 		if service.IsZero() {
@@ -117,4 +120,16 @@ func newLibrary(o library.Options) *library.Library {
 		}
 	}
 	return library.New(o)
+}
+
+type noLanguages struct{ library.LanguageStore }
+
+func (noLanguages) Of(context.Context, int32) (playback.Languages, error) {
+	return playback.Languages{}, nil
+}
+
+type noTrackFiles struct{ library.Queries }
+
+func (noTrackFiles) TrackFiles(context.Context, int32, int32) ([]teleplay.File, error) {
+	return nil, nil
 }
