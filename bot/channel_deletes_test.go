@@ -11,13 +11,8 @@ import (
 func TestPurgedFileIsDeletedFromTheChannel(t *testing.T) {
 	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
-		m := film()
-		m.Thumb = true
-		h.receive(teleplay.Update{From: person(ann), Message: 5, Media: m})
+		h.receive(teleplay.Update{From: person(ann), Message: 5, Media: film()})
 		f := h.files(ann)[0]
-		if h.telegram.count("thumb") != 1 || f.ThumbETag == "" {
-			t.Errorf("the thumbnail was fetched %d times and has the ETag %q, want 1 time and an ETag", h.telegram.count("thumb"), f.ThumbETag)
-		}
 		if err := h.db.PurgeFile(t.Context(), f.User, f.ID); err != nil {
 			t.Fatal(err)
 		}

@@ -2,7 +2,6 @@ package bot_test
 
 import (
 	"context"
-	"fmt"
 	"sync"
 	"testing"
 	"time"
@@ -188,16 +187,6 @@ func (c *fakeTelegram) Delete(_ context.Context, messages []int32) (gone []int32
 	}
 	c.deleted = append(c.deleted, gone...)
 	return gone, err
-}
-
-func (c *fakeTelegram) Thumb(_ context.Context, message int32) ([]byte, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.calls["thumb"]++
-	if err := nextError(c.fail, "thumb"); err != nil {
-		return nil, err
-	}
-	return fmt.Appendf(nil, "jpeg of %d", message), nil
 }
 
 // texts returns the texts of all messages that the bot has sent to a person, in order.
