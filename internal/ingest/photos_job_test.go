@@ -9,6 +9,7 @@ import (
 	"image/jpeg"
 	"image/png"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -79,6 +80,27 @@ func TestAPhotoWithALargePreviewIsNotDownloaded(t *testing.T) {
 	})
 }
 
+// A damaged photo is read once, one that does not arrive 18 times, and a huge one never.
+func TestHowOftenAPhotoIsDownloaded(t *testing.T) {
+	withLibrary(t, func(t *testing.T, l *library) {
+		p, reads := photoLibrary{l, map[string][]byte{"huge.png": make([]byte, 40<<20)}}, map[string]int{}
+		thumbnails := p.thumbnails()
+		thumbnails.ReadFile = func(_ context.Context, f teleplay.File) ([]byte, error) {
+			reads[f.Name]++
+			return nil, map[string]error{"slow.png": teleplay.ErrUnavailable}[f.Name]
+		}
+		stop := l.lead(thumbnails.Job())
+		for _, name := range []string{"slow.png", "damaged.png", "huge.png"} {
+			p.addFile(name, "image/png")
+		}
+		l.after(100 * time.Hour)
+		stop()
+		if want := map[string]int{"slow.png": 18, "damaged.png": 1}; !maps.Equal(reads, want) {
+			t.Errorf("the job has read the photos %v times, want %v", reads, want)
+		}
+	})
+}
+
 func TestPhotosGetAThumbnailInAnyWay(t *testing.T) {
 	var plain bytes.Buffer
 	check(t, png.Encode(&plain, image.NewGray(image.Rect(0, 0, 20, 10))))
@@ -100,7 +122,7 @@ func TestPhotosGetAThumbnailInAnyWay(t *testing.T) {
 		}
 
 		var installed atomic.Bool
-		defer l.lead(p.thumbnails().Job(), ingest.Photos{Thumbnails: p.thumbnails(), HasVips: installed.Load, Catalog: l.Frames(),
+		defer l.lead(p.thumbnails().Job(), ingest.Photos{Thumbnails: p.thumbnails(), HasVips: installed.Load, Catalog: l.Frames,
 			Scale: func(context.Context, teleplay.File) ([]byte, error) {
 				if !installed.Load() {
 					return nil, nil
@@ -208,7 +230,7 @@ func TestPreviewsOfRawAndDamagedPhotos(t *testing.T) {
 		binary.BigEndian.AppendUint32([]byte{1, 0x17, 0, 4, 0, 0, 0, 1}, uint32(len(preview))), make([]byte, 4), preview)
 	withLibrary(t, func(t *testing.T, l *library) {
 		p := photoLibrary{l, map[string][]byte{"a.CR2": raw, "damaged.jpg": hugeJPEG(160)}}
-		defer l.lead(p.thumbnails().Job(), ingest.Photos{Thumbnails: p.thumbnails(), HasVips: func() bool { return true }, Catalog: l.Frames(),
+		defer l.lead(p.thumbnails().Job(), ingest.Photos{Thumbnails: p.thumbnails(), HasVips: func() bool { return true }, Catalog: l.Frames,
 			Scale: func(context.Context, teleplay.File) ([]byte, error) { return nil, teleplay.ErrInvalid }}.Job())()
 		rawFile, damaged := p.addFile("a.CR2", "image/x-canon-cr2"), p.addFile("damaged.jpg", "image/jpeg")
 		l.after(time.Minute)

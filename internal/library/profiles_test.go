@@ -33,11 +33,11 @@ func TestProfilesEdit(t *testing.T) {
 		teleplay.Upload{File: teleplay.File{User: user.ID, Folder: folder.ID, Message: 1, Name: "a.mkv", Kind: teleplay.Video}, Chat: 1, Source: 1})
 	ok(nil, err)
 	viewer := func(folders ...int32) access.Viewer {
-		p, err := db.Profiles().Add(ctx, teleplay.Profile{User: user.ID, Name: "Mia", Folders: folders})
+		p, err := db.Profiles.Add(ctx, teleplay.Profile{User: user.ID, Name: "Mia", Folders: folders})
 		ok(nil, err)
 		return access.Viewer{User: user, Session: 1, Scope: teleplay.ScopeAll, Profile: p.ID, Child: p.IsChild()}
 	}
-	lib := newLibrary(library.Options{Catalog: db, Access: access.New(access.Options{})})
+	lib := newLibrary(library.Options{Catalog: db, Services: library.Services{Queries: db, Lists: db.Lists}, Access: access.New(access.Options{})})
 	adult, child := viewer(), viewer(folder.ID)
 
 	f, err := lib.Editor(adult).ChangeFile(ctx, file.ID, teleplay.FileChange{Name: new("b.mkv"), Favorite: new(true)})

@@ -1,5 +1,4 @@
-// Package botparts lists what the server gives the bot. Other programs cannot import it, so a new field adds
-// no public name. The interfaces get no new methods, because other programs implement them.
+// Package botparts lists what the server gives the bot.
 package botparts
 
 import (
@@ -14,9 +13,8 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// Parts is the field Parts of bot.Options. Package catalogparts fills what the catalog provides, and
-// internal/server/leader_parts.go the rest. Bot.Run fails if a part is nil. Other programs cannot set a new field,
-// so bot/released_options.go must say what their bot does without it.
+// Parts is what bot.New takes. Package catalogparts fills what the catalog provides, and
+// internal/server/leader_parts.go the rest. Bot.Run fails if a part is nil, except Now, Rand and Log, which have defaults.
 type Parts struct {
 	Feed        Feed
 	Talk        Talk
@@ -40,7 +38,8 @@ type Parts struct {
 
 	// Share returns the public link of a user's file. It makes the link if the file has none.
 	Share func(ctx context.Context, user, file int32) (url string, err error)
-	// StoreFile is like Storage.Store, and can write the file's name into the post.
+	// StoreFile posts the file of a message in the storage channel and returns this copy.
+	// Telegram posts only once for each random id; a repeated call looks for the first copy.
 	StoreFile func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error)
 	// AnswerCodeToWatch is Library.AnswerCode for a login that may only watch.
 	AnswerCodeToWatch func(ctx context.Context, id, user int32, match int) (teleplay.LoginCode, error)

@@ -50,7 +50,7 @@ func NewHousehold(t *testing.T) *Household {
 	h.Film(h.Ada, "Secret Diary (2007).mkv", h.Folder(h.Ada, "Secret papers", 0), 0)
 	h.Film(h.Bob, "Private Film (2008).mkv", 0, 6)
 	check.OK(t, h.DB.TrashFile(t.Context(), h.Ada.ID, h.Film(h.Ada, "Private Trash (2009).mkv", h.Chosen, 0)))
-	_, err = h.DB.AddAppPassword(t.Context(), h.Ada.ID, "Private password", []byte("x"))
+	_, err = h.DB.Apps.AddPassword(t.Context(), teleplay.AppPassword{User: h.Ada.ID, Name: "Private password", Scope: teleplay.ScopePlaylists}, []byte("x"))
 	check.OK(t, err)
 	_, err = h.DB.AddUpload(t.Context(), teleplay.ResumableUpload{User: h.Ada.ID, Name: "Private upload", Size: 4})
 	check.OK(t, err)
@@ -61,7 +61,7 @@ func NewHousehold(t *testing.T) *Household {
 		_, err = h.DB.SaveProgress(t.Context(), h.Ada.ID, id, teleplay.ProgressUpdate{Position: 900})
 		check.OK(t, err)
 	}
-	_, err = h.DB.Keeps().Add(t.Context(), h.Ada.ID, athome.Target{File: h.Hidden["file"][0]})
+	_, err = h.DB.Keeps.Add(t.Context(), h.Ada.ID, athome.Target{File: h.Hidden["file"][0]})
 	check.OK(t, err)
 	for field, id := range map[string]int32{"folder_id": h.Chosen, "file_id": h.Seen["file"][0]} {
 		_, path := h.AddLink(parent, map[string]any{field: id})
@@ -107,7 +107,7 @@ func (h *Household) Film(owner teleplay.User, name string, folder int32, age int
 	}
 	task := details.Task{Work: h.note(name, "work", h.WorkOf(f))}
 	check.OK(h.T, h.Tables.QueryRowContext(h.T.Context(), `SELECT details_due FROM works WHERE id = $1`, task.Work).Scan(&task.Changes))
-	check.OK(h.T, h.DB.Works().Details().Store(h.T.Context(), task, r))
+	check.OK(h.T, h.DB.WorkDetails.Store(h.T.Context(), task, r))
 	return h.note(name, "file", f.ID)
 }
 
