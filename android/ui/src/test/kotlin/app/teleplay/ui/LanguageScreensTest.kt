@@ -121,7 +121,6 @@ class LanguageScreensTest {
         val versions = PlayerEvent.VersionsFound(102, listOf(FileVersion(film(8), smaller = true)))
         fun playing() = driver().play(seriesWork.files[2]).send(credits, versions, PlayerEvent.NextFound(102, episode(3)))
         val drivers = listOf(
-            driver { Content(needsUpdate = true) },
             driver { null }.send(LibraryEvent.Answered(Query.Home, Answer(null, problem, 0))),
             driver().send(AppEvent.Notify(problem.shownMessage, undo = AppEvent.Tick), AccountEvent.Moved(sampleServer)),
             driver().send(AccountEvent.Shared(listOf(3_000_000_000))),

@@ -37,7 +37,6 @@ import app.teleplay.core.screen.PhotoScreen
 import app.teleplay.core.screen.PhotosScreen
 import app.teleplay.core.screen.Question
 import app.teleplay.core.screen.SearchScreen
-import app.teleplay.core.screen.SeriesScreen
 import app.teleplay.core.screen.ServerScreen
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.SleepDialog
@@ -119,7 +118,6 @@ class ScreensTest {
         Query.Keeps -> Content(keeps = listOf(Keep(1, 1, size = 100, stored = 42, seriesKey = "harbour")))
         is Query.Children -> Content(folders = sampleHome.folders, series = listOf(sampleSeries))
         is Query.Files -> Content(films)
-        is Query.Episodes -> Content((1..5).map { episode(it).copy(completed = it == 1) } + (1..3).map { episode(it, 2) }, series = listOf(sampleSeries))
         is Query.Search -> Content(films.take(5) + song(70), folders = sampleHome.folders, works = works.take(5))
         is Query.Album, is Query.Photos -> Content((1..9).map(::photo))
         else -> Content()
@@ -129,7 +127,6 @@ class ScreensTest {
         "home" to { this },
         "folder" to { open(FolderScreen(Folder(1, "Films"))) },
         "selection" to { open(FolderScreen(Folder(1, "Films"))).send(FolderEvent.Toggle(films[0]), FolderEvent.Toggle(films[2])) },
-        "series" to { open(SeriesScreen("harbour", "Harbour")) },
         "photos" to { open(PhotosScreen()) },
         "wall" to { open(WallScreen(WorkFilter(WorkKind.Film))) },
         "film" to { case -> open(WorkScreen(works[0].let { if (case == Case.Full) it else it.copy(play = null) })) },
@@ -258,7 +255,6 @@ class ScreensTest {
     fun `the page scrolls until the whole card with the focus is visible`() = table(
         "home" to "Down, Down, Right Right Right Right Right, Down Down, Down Down Down, Up Up Up, Up Up",
         "folder" to "Down Down, Down Down Down Down Down Down Down Down Down Down Down Down Down, Ok Back, Up Up Up Up Up Up Up Up Up",
-        "series" to "Down, Right Right Right, Down, Up",
         "wall" to "Right, Down, Down Down Down Down, Up Up Up",
         "seasons" to "Down Down, Right Right Right Right",
         "search" to "Right Right Right Right Right Right, Right Right Right Right, Down, Down, Down",

@@ -1,8 +1,6 @@
 package app.teleplay.core.api
 
 import app.teleplay.core.player.Chapter
-import app.teleplay.core.text.inEnglish
-import app.teleplay.core.text.t
 import kotlinx.coroutines.async
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.Flow
@@ -22,16 +20,13 @@ import java.text.Normalizer
 data class Ticket(val ticket: String, val urls: List<String>)
 
 @Serializable
-private class Episodes(val series: Series, val files: List<MediaFile>)
-
-@Serializable
 private class Node(val url: String)
 
 @Serializable
 private class FilmChapter(val start: Double, val title: String? = null)
 
 @Serializable
-private class FilmTracks(val chapters: List<FilmChapter>, val skips: List<Skippable>? = null)
+private class FilmTracks(val chapters: List<FilmChapter>, val skips: List<Skippable>)
 
 @Serializable
 private class Versions(val versions: List<FileVersion>)
@@ -43,20 +38,17 @@ private class Deleted(val ids: Set<Int>)
 private class Counted(val count: Int)
 
 @Serializable
-private class LastCopies(val files: Int = 0)
+private class LastCopies(val files: Int)
 
 /** The files come after the last subfolder. */
 @Serializable
-private class FolderView(val subfolders: List<Folder>, val files: List<MediaFile> = emptyList(), val nextCursor: String? = null, val folderCount: Int? = null)
+private class FolderView(val subfolders: List<Folder>, val files: List<MediaFile> = emptyList(), val nextCursor: String? = null)
 
 /** The library of one user. Each method fails with a [Problem]. */
 class Library(private val session: Session) {
     private val works = Works(session)
     private val lists = Lists(session)
     private val subfolders = CursorPages<Query.Children>()
-
-    /** An older server sends all series of a folder as each page. Its folders have no count of subfolders. */
-    @Volatile private var seriesHavePages = false
 
     /** Changes reach the server in their order, because a position in a list depends on the changes before it. */
     private val changing = Mutex()
@@ -73,19 +65,16 @@ class Library(private val session: Session) {
                 val favouriteWorks = async { lists.row(FAVOURITES, onlySeriesAndAlbums = true) }
                 session.read<Content>("tv/browse", mapOf("folder_limit" to ROW_LENGTH)).copy(
                     files = favourites.await().files,
-                    works = newest.await().orEmpty(),
-                    needsUpdate = newest.await() == null,
+                    works = newest.await(),
                     hasPhotos = photos.await().files.isNotEmpty(),
                     watchLater = later.await(),
-                    entries = favouriteWorks.await().orEmpty(),
+                    entries = favouriteWorks.await(),
                 )
             }
 
             is Query.Children -> children(query)
 
             is Query.Files -> files(inFolder(query.folder, query.order) + ("page" to query.page + 1))
-
-            is Query.Episodes -> session.read<Episodes>("series/${query.series}").let { Content(it.files, series = listOf(it.series)) }
 
             is Query.Search -> {
                 val text = query.text.take(MAX_SEARCH_LENGTH)
@@ -108,7 +97,7 @@ class Library(private val session: Session) {
 
             Query.Keeps -> works.keeps()
 
-            is Query.LastCopies -> Content(lastCopies = lastCopiesIn(query.folder))
+            is Query.LastCopies -> Content(lastCopies = session.read<LastCopies>("last-copies", mapOf("folder_id" to query.folder)).files)
 
             is Query.Similar -> Content(works = works.similar(query.work))
 
@@ -124,18 +113,15 @@ class Library(private val session: Session) {
         }
     }
 
-    private suspend fun lastCopiesIn(folder: Int) = unlessTooOld { session.read<LastCopies>("last-copies", mapOf("folder_id" to folder)).files } ?: 0
-
     /** The series follow the last folder. They are only asked for if the folder may have an episode. */
     private suspend fun children(query: Query.Children): Content = subfolders.page(query.copy(page = 0), query.page) { cursor ->
         if (cursor != null && cursor.startsWith(SERIES_CURSOR)) {
             return@page fillWithSeries(query.folder, emptyList(), cursor.removePrefix(SERIES_CURSOR).toInt())
         }
-        val view = unlessTooOld { session.read<FolderView>("folders/${query.folder}", mapOf("per_page" to PAGE_SIZE, "cursor" to cursor)) }
-        val folders: List<Folder> = view?.subfolders ?: session.read("folders", mapOf("parent_id" to query.folder, "limit" to PAGE_SIZE))
-        val mayHaveEpisodes = view == null || view.nextCursor != null || view.files.any { it.series != null || it.work?.kind == WorkKind.Series }
-        val next = view?.nextCursor?.takeIf { view.files.isEmpty() }
-        seriesHavePages = view?.folderCount != null
+        val view = session.read<FolderView>("folders/${query.folder}", mapOf("per_page" to PAGE_SIZE, "cursor" to cursor))
+        val folders = view.subfolders
+        val mayHaveEpisodes = view.nextCursor != null || view.files.any { it.series != null || it.work?.kind == WorkKind.Series }
+        val next = view.nextCursor.takeIf { view.files.isEmpty() }
         if (next == null && query.withSeries && mayHaveEpisodes) {
             fillWithSeries(query.folder, folders, 0)
         } else {
@@ -145,9 +131,8 @@ class Library(private val session: Session) {
 
     /** Returns a page of [folders] and the series from [offset] on, and the cursor of the next page. */
     private suspend fun fillWithSeries(folder: Int, folders: List<Folder>, offset: Int): Pair<Content, String?> {
-        val sent = session.read<List<Series>>("series", mapOf("folder_id" to folder, "limit" to PAGE_SIZE, "offset" to offset))
-        val rest = if (seriesHavePages) sent else sent.drop(offset)
-        val series = if (folders.size > PAGE_SIZE) rest else rest.take(PAGE_SIZE - folders.size)
+        val rest = session.read<List<Series>>("series", mapOf("folder_id" to folder, "limit" to PAGE_SIZE, "offset" to offset))
+        val series = rest.take(PAGE_SIZE - folders.size)
         val total = folders.size + series.size
         val next = if (total == PAGE_SIZE && rest.isNotEmpty()) SERIES_CURSOR + (offset + series.size) else null
         return Content(total = total, folders = folders, series = series) to next
@@ -187,33 +172,25 @@ class Library(private val session: Session) {
     /** Returns the next episode, or null. */
     suspend fun next(id: Int): MediaFile? = session.send(Call("GET", "/api/files/$id/next")).let { decodeOrNull(it.decodeToString()) }
 
-    /** Returns the versions of a film or an episode, with this file. There are none if it is the only one, or the server is too old. */
-    suspend fun versions(id: Int): List<FileVersion> = unlessTooOld { session.read<Versions>("files/$id/versions").versions }.orEmpty()
+    /** Returns the versions of a film or an episode, with this file. There are none if it is the only one. */
+    suspend fun versions(id: Int): List<FileVersion> = session.read<Versions>("files/$id/versions").versions
 
-    suspend fun subtitles(film: MediaFile): List<Subtitle> =
-        if (film.fileType != FileType.Video) emptyList() else unlessTooOld { session.read<List<Subtitle>>("files/${film.id}/subtitles") } ?: rawSubtitles(film)
+    suspend fun subtitles(film: MediaFile): List<Subtitle> = if (film.fileType != FileType.Video) emptyList() else session.read("files/${film.id}/subtitles")
 
-    private suspend fun rawSubtitles(film: MediaFile): List<Subtitle> {
-        val name = film.fileName.substringBeforeLast('.').take(MAX_SEARCH_LENGTH)
-        val found = files(mapOf("folder_id" to film.folderId, "file_type" to "document", "search" to name, "hide_subtitles" to 0))
-        return found.files.sortedBy { it.fileName }.mapNotNull { rawSubtitleOf(film, it) }
-    }
-
-    suspend fun bytes(subtitle: Subtitle): ByteArray = bytes(if (subtitle.rawType == null) "/api/subtitles/${subtitle.id}" else "/api/stream/${subtitle.id}")
+    suspend fun bytes(subtitle: Subtitle): ByteArray = bytes("/api/subtitles/${subtitle.id}")
 
     /** The plans of all episodes of the series then have these tracks, on all devices. */
     suspend fun chooseTracks(episode: Int, tracks: ChosenTracks) {
         changing.withLock { session.send(Call("PATCH", "/api/files/$episode/tracks", body = json.encodeToJsonElement(tracks).jsonObject)) }
     }
 
-    /** Returns null if the server is too old for plans. The server may have to read the film's head from Telegram first. */
-    suspend fun plan(id: Int, can: List<String>, wish: Wish): Plan? = unlessTooOld {
+    /** The server may have to read the film's head from Telegram first. */
+    suspend fun plan(id: Int, can: List<String>, wish: Wish): Plan {
         val query = mapOf("can" to can.joinToString(","), "audio" to wish.audio, "subtitle" to wish.subtitle, "quality" to wish.quality)
-        session.send(Call("GET", "/api/files/$id/playback-plan", query, timeoutMs = 35_000)).decode<Plan>()
+        return session.send(Call("GET", "/api/files/$id/playback-plan", query, timeoutMs = 35_000)).decode()
     }
 
-    /** The skips are null if the server is too old for them. */
-    suspend fun chaptersAndSkips(id: Int): Pair<List<Chapter>, List<Skippable>?> =
+    suspend fun chaptersAndSkips(id: Int): Pair<List<Chapter>, List<Skippable>> =
         session.read<FilmTracks>("files/$id/tracks").run { chapters.map { Chapter((it.start * 1_000).toLong(), it.title) } to skips }
 
     suspend fun playbackSettings(): PlaybackSettings = session.read("playback-settings")
@@ -250,21 +227,9 @@ class Library(private val session: Session) {
 
     /** Returns the change that undoes a deletion, and null for other changes. */
     suspend fun change(change: Change): Change? {
-        val response = try {
-            changing.withLock { session.send(change.toCall()) }
-        } catch (e: Problem) {
-            if (change is Change.Dismiss && e.kind == Problem.Kind.Gone) dismissOnOldServer(file(change.file.id)) else throw e
-        }
+        val response = changing.withLock { session.send(change.toCall()) }
         if (change is ListChange.Create && change.first != null) change(ListChange.Include(response.decode<MediaList>().id, change.first, true))
         return if (change is Change.Trash) Change.Restore(response.decode<Deleted>().ids) else null
-    }
-
-    /** An older server can only forget a position, and it forgets the watched mark with it. */
-    private suspend fun dismissOnOldServer(file: MediaFile): ByteArray {
-        if (file.completed || file.startAt == 0) {
-            throw Problem(Problem.Kind.Refused, inEnglish { t("The server cannot remove this. Update TelePlay on your server.") })
-        }
-        return session.send(Call("DELETE", "/api/files/${file.id}/progress"))
     }
 
     /** Only one node is asked at a time, because a second copy would slow down the first. */

@@ -12,10 +12,9 @@ private class PlaylistEntries(val entries: List<ListEntry>, val truncated: Boole
 internal class Lists(private val session: Session) {
     suspend fun all(item: Listed?): Content = session.read("lists", listOfNotNull(item?.parameter).toMap())
 
-    /** Returns the first entries of a list, or null if the server is too old for lists. */
-    suspend fun row(list: Int, onlySeriesAndAlbums: Boolean = false): List<ListEntry>? = unlessTooOld {
+    /** Returns the first entries of a list. */
+    suspend fun row(list: Int, onlySeriesAndAlbums: Boolean = false): List<ListEntry> =
         session.read<ListView>("lists/$list", mapOf("limit" to ROW_LENGTH, "series_and_albums" to true.takeIf { onlySeriesAndAlbums })).items
-    }
 
     /** The cursor of a list is a position, so any page takes one request. */
     suspend fun page(query: Query.Entries): Content {

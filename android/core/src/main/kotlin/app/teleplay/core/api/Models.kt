@@ -65,7 +65,7 @@ data class MediaFile(
     val atHome: Boolean = false,
     /** Whether one of the user's keeps covers the file. */
     val kept: Boolean = false,
-    /** "out_of_reach" or "gone". It is null if Telegram has the file. An older server only says [missing], from which the defaults follow. */
+    /** "out_of_reach" or "gone". It is null if Telegram has the file. A stored file may have only [missing], from which the defaults follow. */
     val where: String? = null,
     /** Whether neither Telegram nor the disks at home can give the file now. */
     val unplayable: Boolean = where == null && missing && !atHome,
@@ -123,20 +123,20 @@ data class Series(
     val watched: Int,
     val cover: MediaFile,
     val next: MediaFile? = null,
-    val workId: Int? = null,
+    val workId: Int,
 )
 
-/** [profile] and [scope] are those of the login. [hasPin] is null if the server is too old for profiles. */
+/** [profile] and [scope] are those of the login. */
 @Serializable
 data class User(
     val id: Int,
     val firstName: String? = null,
     val username: String? = null,
     val profile: Profile? = null,
-    val hasPin: Boolean? = null,
+    val hasPin: Boolean = false,
     val scope: String = "all",
     val admin: Boolean = false,
-    /** The profile's choice, or "" for none. It is null if the server is too old for languages. */
+    /** The profile's choice, or "" for none. It is null while the server's database does not answer. */
     val language: String? = null,
 )
 

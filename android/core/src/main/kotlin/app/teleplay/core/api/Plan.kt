@@ -31,8 +31,7 @@ data class Plan(
     /** What the server lacks to play the film properly. */
     val advice: String? = null,
     val video: PlanPicture? = null,
-    /** It is null if the server is too old for skips. */
-    val skips: List<Skippable>? = null,
+    val skips: List<Skippable> = emptyList(),
     val adviceText: Text? = null,
 ) {
     val shownAdvice: String? get() = advice?.let { translated(it, adviceText) }

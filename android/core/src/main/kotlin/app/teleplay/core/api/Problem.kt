@@ -88,11 +88,3 @@ inline fun <T> orNull(block: () -> T): T? = try {
 } catch (_: Problem) {
     null
 }
-
-/** Returns null if the server is too old for a route that [block] calls. */
-internal inline fun <T> unlessTooOld(block: () -> T): T? = try {
-    block()
-} catch (e: Problem) {
-    if (e.kind != Problem.Kind.Gone) throw e
-    null
-}

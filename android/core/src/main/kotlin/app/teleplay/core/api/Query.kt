@@ -48,13 +48,11 @@ enum class Filter(val parameters: Map<String, Any>) {
 sealed interface Query {
     data object Home : Query
 
-    /** One page of the folders in a folder, and then of its series. The first page is 0. An older server has all folders on it. */
+    /** One page of the folders in a folder, and then of its series. The first page is 0. */
     data class Children(val folder: Int, val page: Int = 0, val withSeries: Boolean = true) : Query
 
     /** One page of the other files in a folder. The first page is 0. */
     data class Files(val folder: Int, val order: Order, val page: Int) : Query
-
-    data class Episodes(val series: String) : Query
 
     data class Search(val text: String, val filter: Filter) : Query
 
@@ -66,7 +64,7 @@ sealed interface Query {
 
     data class FolderSearch(val text: String) : Query
 
-    /** One page of films, series or albums. The first page is 0; it has the total and the sections, unless the server is too old for them. */
+    /** One page of films, series or albums. The first page is 0; it has the total and the sections. */
     data class Wall(val filter: WorkFilter, val page: Int) : Query
 
     /** One work with its plot and its files. */
@@ -110,24 +108,21 @@ data class Content(
     /** Whether the server has more than this. */
     val more: Boolean = false,
     val genres: List<String> = emptyList(),
-    val keeps: List<Keep>? = null,
+    val keeps: List<Keep> = emptyList(),
     /** The house of the node, if there are several. */
     val site: String? = null,
-    /** Whether the server is too old for works. */
-    val needsUpdate: Boolean = false,
-    val sections: List<Section>? = null,
+    val sections: List<Section> = emptyList(),
     val lists: List<MediaList> = emptyList(),
     /** Home has the favourite series and albums here. */
     val entries: List<ListEntry> = emptyList(),
-    /** It is null if the server is too old for lists. */
-    val watchLater: List<ListEntry>? = null,
+    val watchLater: List<ListEntry> = emptyList(),
     /** Whether look-ups are off, and this person can switch them on. */
     val offersLookups: Boolean = false,
     val lastCopies: Int = 0,
     val hasPhotos: Boolean = false,
 ) {
     val allFiles: List<MediaFile>
-        get() = files + continueWatching + nextUp + recent + works.flatMap { it.files } + (entries + watchLater.orEmpty()).mapNotNull { it.file }
+        get() = files + continueWatching + nextUp + recent + works.flatMap { it.files } + (entries + watchLater).mapNotNull { it.file }
 
     /** Changes each file, and removes it if [change] returns null. */
     fun mapFiles(change: (MediaFile) -> MediaFile?): Content {
@@ -146,5 +141,5 @@ data class Content(
 
     fun mapWorks(change: (Work) -> Work) = copy(works = works.map(change)).mapEntries { it.copy(work = it.work?.let(change)) }
 
-    private fun mapEntries(change: (ListEntry) -> ListEntry?) = copy(entries = entries.mapNotNull(change), watchLater = watchLater?.mapNotNull(change))
+    private fun mapEntries(change: (ListEntry) -> ListEntry?) = copy(entries = entries.mapNotNull(change), watchLater = watchLater.mapNotNull(change))
 }

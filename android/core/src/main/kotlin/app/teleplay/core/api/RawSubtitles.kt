@@ -2,7 +2,7 @@ package app.teleplay.core.api
 
 import java.text.Normalizer
 
-// The server's first release neither lists nor converts subtitle files, and earlier apps have downloaded them unchanged. Only these need this file.
+// A stored download may have subtitle files that the server has not converted. Only such downloads need this file.
 
 private val subtitleTypes = mapOf("srt" to "application/x-subrip", "vtt" to "text/vtt", "ass" to "text/x-ssa", "ssa" to "text/x-ssa")
 private const val MAX_SUBTITLE_BYTES = 8 shl 20

@@ -19,8 +19,6 @@ data class Call(
     /** Whether two nodes may run the request at the same time. */
     val repeatable: Boolean = method == "GET",
     val timeoutMs: Long = 15_000,
-    /** Whether a 404 can only mean that the node is too old for the route. The next node is asked then. */
-    val skipsOldNodes: Boolean = false,
 ) {
     internal fun toRequest(node: String, token: String?): Request.Builder {
         val url = (node + path).toHttpUrl().newBuilder()
@@ -38,14 +36,10 @@ class Server(val http: Http, val nodes: Nodes) {
         return nodes.firstResponse(call.repeatable) { node ->
             val request = call.toRequest(node, token)
             if (!call.repeatable && call.method != "GET" && token != null) request.header("Idempotency-Key", key)
-            try {
-                http.send(request.build(), call.timeoutMs) { response ->
-                    val source = response.body.source()
-                    if (source.request(MAX_RESPONSE_BYTES)) throw Problem(Problem.Kind.Refused, inEnglish { t("The file is too large to show here.") })
-                    source.readByteArray()
-                }
-            } catch (e: Problem) {
-                throw if (call.skipsOldNodes && e.kind == Problem.Kind.Gone) Problem(Problem.Kind.Unavailable, e.message, e.code, text = e.text) else e
+            http.send(request.build(), call.timeoutMs) { response ->
+                val source = response.body.source()
+                if (source.request(MAX_RESPONSE_BYTES)) throw Problem(Problem.Kind.Refused, inEnglish { t("The file is too large to show here.") })
+                source.readByteArray()
             }
         }
     }

@@ -11,7 +11,7 @@ import kotlinx.serialization.Serializable
 import kotlinx.serialization.json.buildJsonObject
 import kotlinx.serialization.json.put
 
-/** The server's response with new tokens. [user] says for which profile they are. An older server leaves it out. */
+/** Tokens, as the server sends them. [user] says for which profile they are, and is null if that is unknown, as for stored tokens. */
 @Serializable
 class Grant(val accessToken: String, val refreshToken: String, val user: User? = null) {
     val tokens: Tokens get() = Tokens(accessToken, refreshToken)

@@ -6,7 +6,7 @@ import kotlinx.coroutines.coroutineScope
 import kotlinx.serialization.Serializable
 
 @Serializable
-private class WorkList(val works: List<Work>, val nextCursor: String? = null, val total: Int? = null, val sections: List<Section> = emptyList())
+private class WorkList(val works: List<Work>, val total: Int = works.size, val sections: List<Section> = emptyList())
 
 @Serializable
 private class KeepList(val keeps: List<Keep>, val site: String? = null)
@@ -16,41 +16,22 @@ private class Lookups(val tmdbLogoUrl: String? = null, val enabled: Boolean = fa
 
 /** Reads the films, series and albums of one user. Each method fails with a [Problem]. */
 internal class Works(private val session: Session) {
-    private val pages = CursorPages<WorkFilter>()
-
-    /** An older server ignores offsets, and sends no total. It is null until a first page has been read. */
-    @Volatile private var knowsOffsets: Boolean? = null
-
     @Volatile private var lookups: Lookups? = null
 
-    /** Returns null if the server is too old for works. */
-    private suspend fun list(query: Map<String, Any?>, limit: Int = ROW_LENGTH): List<Work>? =
-        unlessTooOld { session.read<WorkList>("works", query + ("limit" to limit)).works }
+    private suspend fun list(query: Map<String, Any?>, limit: Int = ROW_LENGTH) = session.read<WorkList>("works", query + ("limit" to limit)).works
 
-    /** Returns the newest works of each kind, or null if the server is too old for works. */
-    suspend fun newest(): List<Work>? = coroutineScope {
-        val lists = WorkKind.entries.map { async { list(mapOf("kind" to it.name.lowercase(), "sort" to "added")) } }.awaitAll()
-        if (null in lists) null else lists.filterNotNull().flatten()
+    /** Returns the newest works of each kind. */
+    suspend fun newest(): List<Work> = coroutineScope {
+        WorkKind.entries.map { async { list(mapOf("kind" to it.name.lowercase(), "sort" to "added")) } }.awaitAll().flatten()
     }
 
-    suspend fun search(text: String): List<Work> = list(mapOf("search" to text), MAX_FOUND).orEmpty()
+    suspend fun search(text: String): List<Work> = list(mapOf("search" to text), MAX_FOUND)
 
-    suspend fun similar(id: Int): List<Work> = list(mapOf("like" to id)).orEmpty()
+    suspend fun similar(id: Int): List<Work> = list(mapOf("like" to id))
 
     suspend fun page(query: Query.Wall): Content {
-        val parameters = parameters(query.filter)
-        if (query.page > 0 && knowsOffsets == null) page(query.copy(page = 0))
-        if (query.page > 0 && knowsOffsets == true) {
-            return Content(works = session.read<WorkList>("works", parameters + ("offset" to query.page * PAGE_SIZE)).works)
-        }
-        var total: Int? = null
-        val page = pages.page(query.filter, query.page) { cursor ->
-            val list = session.read<WorkList>("works", parameters + if (cursor == null) "sections" to 1 else "cursor" to cursor)
-            total = list.total
-            if (cursor == null) knowsOffsets = list.total != null
-            Content(total = list.works.size, works = list.works, sections = list.sections.takeIf { list.total != null }) to list.nextCursor
-        }
-        return page.copy(total = total ?: page.total)
+        val part = if (query.page == 0) "sections" to 1 else "offset" to query.page * PAGE_SIZE
+        return session.read<WorkList>("works", parameters(query.filter) + part).let { Content(total = it.total, works = it.works, sections = it.sections) }
     }
 
     private fun parameters(filter: WorkFilter) = mapOf(

@@ -120,8 +120,16 @@ class Downloads(
                 update(id) { it.copy(stored = end) }
             }
         }
-        val subtitles = source.subtitles(file).filter { downloadSubtitle(id, it) }
+        val subtitles = subtitlesOf(file).filter { downloadSubtitle(id, it) }
         update(id) { it.copy(state = DownloadState.Done, listedSubtitles = subtitles, rawSubtitles = emptyList()) }
+    }
+
+    /** A film that was deleted during its download has none. Its bytes have arrived, so it can still be watched. */
+    private suspend fun subtitlesOf(film: MediaFile): List<Subtitle> = try {
+        source.subtitles(film)
+    } catch (e: Problem) {
+        if (e.kind != Problem.Kind.Gone) throw e
+        emptyList()
     }
 
     /** Returns false if the subtitle file does not exist any more. */

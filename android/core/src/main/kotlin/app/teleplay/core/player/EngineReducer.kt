@@ -65,7 +65,7 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
     }
 }
 
-private fun Playback.withSkips(skips: List<Skippable>?) = copy(skipping = skipping.copy(fromServer = skips ?: skipping.fromServer))
+private fun Playback.withSkips(skips: List<Skippable>) = copy(skipping = skipping.copy(fromServer = skips))
 
 /** Sound that is passed to a receiver cannot change its speed. */
 internal fun AppState.passesSound(playback: Playback) =
@@ -77,8 +77,8 @@ private fun prepared(state: AppState, before: Playback, event: PlayerEvent.Prepa
     val ladder = playback.ladder
     val choiceChanged = if (planned == null) ladder.outdated && ladder.plan != null else planned.wish != ladder.wish
     if (choiceChanged) return state.step(state.prepare(playback, reload = false))
-    if (planned == null || planned.failed) return load(state, playback)
-    val current = playback.copy(ladder = ladder.copy(plan = planned.plan, outdated = false, busy = false)).withSkips(planned.plan?.skips)
+    val plan = planned?.plan ?: return load(state, playback)
+    val current = playback.copy(ladder = ladder.copy(plan = plan, outdated = false, busy = false)).withSkips(plan.skips)
     val choice = state.history.choiceFor(playback.file).let { if (playback.file.isEpisode) it.withoutSent() else it }
     val tracks = current.plannedTracks ?: return load(state, current)
     val chosen = current.copy(ladder = tracks.withRemembered(choice))
@@ -170,7 +170,7 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
     val flaw = skipped ?: found.ladder.step?.takeIf { it.flawed && !playback.recovery.silent }?.shownReason
     val streamed = t("The download does not play well on this device, so the server sends the film.")
         .takeIf { playback.isVideo && found.ladder.version != null && state.isDownloaded(playback.file.id) }
-    val note = (flaw ?: streamed)?.takeIf { playback.tracks == Tracks() }?.let { sentences(it, found.ladder.advice ?: state.updateAdvice(found)) }
+    val note = (flaw ?: streamed)?.takeIf { playback.tracks == Tracks() }?.let { sentences(it, found.ladder.advice) }
     val told = state.withPlayback(found).let {
         when {
             beginsAtZero && playback.positionMs > 0 -> it.tellUnseekable(found)
@@ -185,10 +185,6 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
     val subtitle = if (choice.subtitlesOff) EngineCommand.HideSubtitles else tracks.subtitles.matching(choice.subtitle)?.select()
     return told.step(audio, subtitle?.takeIf { playback.tracks.subtitles.size != tracks.subtitles.size })
 }
-
-/** The advice for a server that is too old to make plans, or null. */
-private fun AppState.updateAdvice(playback: Playback): String? = t("Update the server, so that it converts such films.")
-    .takeIf { playback.ladder.plan == null && !playback.ladder.outdated && !isDownloaded(playback.file.id) }
 
 internal fun AppState.isDownloaded(fileId: Int) = downloads.any { it.file.id == fileId && it.state == DownloadState.Done }
 
@@ -228,7 +224,7 @@ private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     val next = state.ladderAfter(playback, failure).takeUnless { mayPass || decodesSoundNow }
     if (next != null) return planAgain(next.step?.let { state.notify(noteFor(failure, it)) } ?: state, playback.copy(seek = null), next)
     val ladder = playback.ladder.run { if (failure == Failure.FileChanged) Ladder(quality = quality) else copy(outdated = outdated || decodesSoundNow) }
-    val advice = ladder.plan?.shownAdvice ?: state.updateAdvice(playback)
+    val advice = ladder.plan?.shownAdvice
     val recovery = playback.recovery.run { if (mayPass) tryAgain(failure, state.now, playback.positionMs) else after(failure, state.now, advice) }
     val givesUp = !state.visible && recovery.retries > RETRIES_IN_BACKGROUND
     val playing = playback.playing && !recovery.stopped && !givesUp

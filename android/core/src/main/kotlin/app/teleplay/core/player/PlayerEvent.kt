@@ -8,8 +8,8 @@ import app.teleplay.core.api.Subtitle
 import app.teleplay.core.api.Wish
 import app.teleplay.core.state.Event
 
-/** The answer to a [wish]. Older servers have no [plan]. If the request has [failed], the earlier plan stays. */
-data class Planned(val wish: Wish, val plan: Plan?, val failed: Boolean = false)
+/** The answer to a [wish]. [plan] is null if the request has failed. The earlier plan then stays. */
+data class Planned(val wish: Wish, val plan: Plan?)
 
 sealed interface PlayerEvent : Event {
     data class Play(val file: MediaFile, val startMs: Long) : PlayerEvent
@@ -94,7 +94,7 @@ sealed interface PlayerEvent : Event {
         override val fileId: Int get() = file.id
     }
 
-    data class ChaptersFound(override val fileId: Int, val chapters: List<Chapter>, val skips: List<Skippable>? = null) : Result
+    data class ChaptersFound(override val fileId: Int, val chapters: List<Chapter>, val skips: List<Skippable>) : Result
 
     data class EpisodeTitleFound(override val fileId: Int, val title: String) : Result
 

@@ -23,7 +23,7 @@ private const val MIN_SCENE_MS = 3_000
 
 /** What the player knows of the open file's intro and credits. */
 data class Skipping(
-    /** It is null until the server has answered, and if it is too old for skips. */
+    /** It is null until the server has answered. */
     val fromServer: List<Skippable>? = null,
     val requests: Int = 0,
     val nextRequestAt: Long = 0,

@@ -10,7 +10,6 @@ import app.teleplay.core.api.User
 import app.teleplay.core.api.decode
 import app.teleplay.core.api.orNull
 import app.teleplay.core.api.read
-import app.teleplay.core.api.unlessTooOld
 import app.teleplay.core.backoffMs
 import app.teleplay.core.screen.AccountsDialog
 import app.teleplay.core.screen.Information
@@ -111,23 +110,19 @@ internal class CurrentAccount(login: StoredLogin, private val server: Server, pr
         switching.withLock { stored?.takeIf { it != services.state.value.account }?.let { dispatch(AccountEvent.Updated(it)) } }
     }
 
-    private suspend fun storeFor(user: User, new: (Account) -> Account) =
-        change { if (it.account.profile?.id != user.profile?.id) it else it.copy(account = new(it.account)) }
+    private suspend fun storeFor(profile: Profile?, new: (Account) -> Account) =
+        change { if (it.account.profile?.id != profile?.id) it else it.copy(account = new(it.account)) }
 
-    /** If the server is too old to store a language, only this device remembers it. */
     suspend fun chooseLanguage(tag: String) = choosing.withLock {
-        val user = session.read<User>("auth/me")
-        val body = buildJsonObject { put("language", tag) }
-        unlessTooOld { session.send(Call("PUT", "/api/language", body = body, skipsOldNodes = user.language != null)) }
-        storeFor(user) { it.withLanguage(tag) }
+        session.send(Call("PUT", "/api/language", body = buildJsonObject { put("language", tag) }))
+        storeFor(account.profile) { it.withLanguage(tag) }
     }
 
     private suspend fun update() {
-        val user = choosing.withLock { session.read<User>("auth/me").also { user -> storeFor(user) { it.with(user) } } }
-        // An older follower forwards the user from a newer leader, but does not know the route of the profiles.
-        val profiles = if (user.hasPin == null) null else session.send(Call("GET", "/api/profiles", skipsOldNodes = true)).decode<List<Profile>>()
-        storeFor(user) { it.copy(profiles = profiles.orEmpty()) }
-        val names = profiles?.map { "${it.id}" } ?: return
+        val user = choosing.withLock { session.read<User>("auth/me").also { user -> storeFor(user.profile) { it.with(user) } } }
+        val profiles = session.read<List<Profile>>("profiles")
+        storeFor(user.profile) { it.copy(profiles = profiles) }
+        val names = profiles.map { "${it.id}" }
         withContext(services.threads.disk) {
             services.profilesDirectoryOf(account).listFiles().orEmpty().filter { it.name !in names }.forEach { it.deleteRecursively() }
         }

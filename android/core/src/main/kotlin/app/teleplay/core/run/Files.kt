@@ -101,9 +101,8 @@ internal class Files(
 
     /** A download waits only briefly, because the device may be far from its server. */
     private suspend fun plan(file: MediaFile, wish: Wish, passthrough: Boolean): Planned {
-        suspend fun ask() = orNull { Planned(wish, library.plan(file.id, services.decoders().can(passthrough), wish)) }
-        val answer = if (downloads.finished(file.id) == null) ask() else withTimeoutOrNull(DOWNLOAD_PATIENCE_MS) { ask() }
-        return answer ?: Planned(wish, plan = null, failed = true)
+        suspend fun ask() = orNull { library.plan(file.id, services.decoders().can(passthrough), wish) }
+        return Planned(wish, if (downloads.finished(file.id) == null) ask() else withTimeoutOrNull(DOWNLOAD_PATIENCE_MS) { ask() })
     }
 
     /** Tells the server when the player has left a converted film. The request outlives the connection. */

@@ -66,7 +66,7 @@ internal class TimelineLoader(private val state: StateFlow<AppState>, private va
     }
 
     private inner class Route(private val path: String) {
-        /** It is false once the server has said that it lacks the route or the file. */
+        /** It is false once the server has said that it has nothing for this file. */
         var exists = true
 
         /** Returns null if the server sends nothing. */

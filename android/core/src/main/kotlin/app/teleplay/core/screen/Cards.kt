@@ -149,7 +149,7 @@ internal fun folderCard(folder: Folder) = Item(
 
 internal fun seriesCard(series: Series) = Item(
     title = series.name,
-    event = AppEvent.Open(series.workId?.let { WorkScreen(Work(it, WorkKind.Series, series.name)) } ?: SeriesScreen(series.key, series.name)),
+    event = AppEvent.Open(WorkScreen(Work(series.workId, WorkKind.Series, series.name))),
     id = "series ${series.key}",
     icon = Icon.Series,
     detail = episodeCount(series.episodes),
@@ -217,7 +217,7 @@ internal fun AppState.tabs(current: Icon): PageRow {
     val walls = if (isTv) workKinds.map { tab(it.title, it.icon, WallScreen(WorkFilter(it))) } else emptyList()
     val items = listOf(tab(t("Home"), Icon.Home, HomeScreen)) + walls + listOfNotNull(
         tab(t("Photos"), Icon.Photo, PhotosScreen()).takeIf { isTv && content(Query.Home)?.hasPhotos == true },
-        tab(t("Lists"), Icon.Playlist, ListsScreen).takeIf { isTv && hasLists },
+        tab(t("Lists"), Icon.Playlist, ListsScreen).takeIf { isTv },
         tab(t("Library"), Icon.Folder, FolderScreen(rootFolder)),
         tab(t("Search"), Icon.Search, SearchScreen()),
         tab(t("Downloads"), Icon.Download, DownloadsScreen).takeUnless { isTv },

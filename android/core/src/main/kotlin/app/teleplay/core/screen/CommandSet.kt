@@ -61,7 +61,7 @@ internal fun AppState.workCommands(work: Work, version: MediaFile? = null, place
     val usual = playItems(file, first, if (work.book) work.timeLeftFrom(file) else file.timeLeft) + placeItems(place) + listOf(
         version?.let { selectItem(it) },
         laterItem(listed, work.watchLater),
-        favouriteItem(work, file),
+        favouriteItem(work.favorite, ListChange.Include(FAVOURITES, listed, !work.favorite)),
         watchedItem(work).takeIf { work.mainFiles.isNotEmpty() && work.kind != WorkKind.Album },
         playlistItem(listed),
         goToItem(work),
@@ -131,24 +131,15 @@ private fun placeItems(place: ListPlace?): List<Item?> {
 
 private fun playFromItem(place: ListPlace?) = place?.let { Item(t("Play the list from here"), it.play, "play-list", Icon.Playlist) }
 
-private fun AppState.laterItem(item: Listed, isIn: Boolean): Item? {
+private fun laterItem(item: Listed, isIn: Boolean): Item {
     val title = if (isIn) t("Remove from Watch later") else t("Watch later")
-    return Item(title, change(ListChange.Include(WATCH_LATER, item, !isIn)), listCommandId(WATCH_LATER), Icon.Later, selected = isIn).takeIf { hasLists }
+    return Item(title, change(ListChange.Include(WATCH_LATER, item, !isIn)), listCommandId(WATCH_LATER), Icon.Later, selected = isIn)
 }
 
-private fun AppState.playlistItem(item: Listed) =
-    Item(t("Add to a playlist"), AppEvent.Open(PlaylistsDialog(item)), "add-playlist", Icon.Playlist).takeIf { hasLists }
+private fun playlistItem(item: Listed) = Item(t("Add to a playlist"), AppEvent.Open(PlaylistsDialog(item)), "add-playlist", Icon.Playlist)
 
 private fun favouriteItem(isIn: Boolean, toggle: Change) =
     Item(if (isIn) t("Remove favourite") else tIn("verb", "Favourite"), change(toggle), listCommandId(FAVOURITES), Icon.Heart, selected = isIn)
-
-/** On a server without lists, only files are favourites. */
-private fun AppState.favouriteItem(work: Work, file: MediaFile): Item? {
-    if (hasLists) return favouriteItem(work.favorite, ListChange.Include(FAVOURITES, Listed(workId = work.id), !work.favorite))
-    val marked = work.mainFiles.filter { it.favorite }.map { it.id }.toSet()
-    return favouriteItem(marked.isNotEmpty(), Change.Favourite(marked.ifEmpty { setOf(file.id) }, marked.isEmpty()))
-        .takeIf { work.kind == WorkKind.Film && work.mainFiles.isNotEmpty() }
-}
 
 /** A [series] asks first, because the marks of its episodes cannot be restored. */
 private fun watchedItem(files: List<MediaFile>, watched: Boolean, series: String? = null): Item {

@@ -30,7 +30,7 @@ data object HomeScreen : Screen {
         val works = home.works.map { it.id }.toSet()
         fun strip(id: String, title: String, cards: List<Item>, shape: CardShape = CardShape.Wide) = PageRow(id, RowStyle.Strip, cards, title, shape = shape)
         fun newest(title: String, kind: WorkKind) = strip(kind.name, title, home.works.filter { it.kind == kind }.map(::workCard), kind.shape)
-        val later = home.watchLater.orEmpty()
+        val later = home.watchLater
         val laterShape = later.cardShape
         val rows = listOf(
             strip("continue", t("Continue watching"), home.continueWatching.map { card(state, it) }),
@@ -46,9 +46,7 @@ data object HomeScreen : Screen {
         )
         val advice = t("Send a film to {bot} in Telegram. It appears here within seconds.", "bot" to state.account?.server?.botHandle)
         val empty = message(t("The library is empty"), if (state.canChange) advice else t("Nothing can be watched with this login yet."))
-        val update = PageRow("update", RowStyle.Tools, emptyList(), text = t("Update TelePlay on your server to get posters, profiles and converted sound."))
-            .takeIf { home.needsUpdate }
-        val top = listOfNotNull(state.tabs(Icon.Home), update) + if (state.isTv) emptyList() else phoneRows(state, home)
+        val top = listOf(state.tabs(Icon.Home)) + if (state.isTv || state.content(Query.Home) == null) emptyList() else phoneRows(state, home)
         return Page(null, top + state.rowsOrMessage(listOf(Query.Home), empty, rows), describesFocus = state.isTv)
     }
 
@@ -62,7 +60,7 @@ data object HomeScreen : Screen {
     private fun phoneRows(state: AppState, home: Content): List<PageRow> {
         val walls = state.workKinds.map { Item(it.title, AppEvent.Open(WallScreen(WorkFilter(it))), it.name) } + listOfNotNull(
             Item(t("Photos"), AppEvent.Open(PhotosScreen()), "photos").takeIf { home.hasPhotos },
-            Item(t("Lists"), AppEvent.Open(ListsScreen), "lists").takeIf { state.hasLists },
+            Item(t("Lists"), AppEvent.Open(ListsScreen), "lists"),
         )
         val banners = home.works.filter { !state.isLow && !it.watched && it.play?.unplayable != true }
             .mapNotNull { work -> work.backdropUrl?.let { workCard(work).copy(picture = Picture(it)) } }

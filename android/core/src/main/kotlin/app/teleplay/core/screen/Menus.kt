@@ -42,7 +42,7 @@ data class WorkMenu(val work: Work, val version: MediaFile? = null, val place: L
 data class FileMenu(val file: MediaFile, val place: ListPlace? = null, val part: MenuPart = MenuPart.First) : Dialog {
     override fun queries(focus: Focus) = listOf(Query.Keeps)
 
-    override fun furtherQueries(state: AppState) = listOfNotNull(Query.AllLists(Listed(fileId = file.id)).takeIf { state.hasLists && file.playable })
+    override fun furtherQueries(state: AppState) = listOfNotNull(Query.AllLists(Listed(fileId = file.id)).takeIf { file.playable })
 
     override fun reduce(event: Event, state: AppState) = state.backTo(copy(part = MenuPart.First), event).takeIf { part == MenuPart.More }
 

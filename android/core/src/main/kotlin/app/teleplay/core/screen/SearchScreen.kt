@@ -90,10 +90,7 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All, 
         val searches = state.history.searches.map { Item(it, SearchEvent.SetText(it), it, Icon.Search) }
         return listOf(
             if (searches.isEmpty()) {
-                message(
-                    t("Search the library"),
-                    if (state.hasLists) t("Type or say a title, a person or a genre.") else t("Type or say a title, or words from the name of a file."),
-                )
+                message(t("Search the library"), t("Type or say a title, a person or a genre."))
             } else {
                 PageRow("recent", RowStyle.Menu, searches, t("Recent searches"))
             },

@@ -21,7 +21,7 @@ import app.teleplay.core.text.t
 import app.teleplay.core.text.tIn
 
 data object SettingsScreen : Screen {
-    override fun furtherQueries(state: AppState) = listOfNotNull(Query.NfoMarks.takeIf { state.hasLists && state.canChange })
+    override fun furtherQueries(state: AppState) = listOfNotNull(Query.NfoMarks.takeIf { state.canChange })
 
     override fun page(state: AppState): Page {
         val now = state.preferences

@@ -94,12 +94,9 @@ data class WallScreen(val filter: WorkFilter, val scrolledTo: Int = 0) : Screen 
         else -> workCard(work)
     }
 
-    /** It is null for a long wall on a server that is too old to count. */
-    private fun exactTotal(state: AppState) = state.content(first)?.takeIf { it.sections != null || !it.more }?.total
+    private fun total(state: AppState) = state.content(first)?.total ?: 0
 
-    private fun total(state: AppState) = exactTotal(state) ?: state.knownLength { it is Query.Wall && it.filter == filter }
-
-    private fun count(state: AppState) = exactTotal(state)?.takeIf { it > 0 }?.let {
+    private fun count(state: AppState) = total(state).takeIf { it > 0 }?.let {
         when (filter.kind) {
             WorkKind.Film -> plural(it, "{count} film", "{count} films")
             WorkKind.Series -> plural(it, "{count} series", "{count} series")
@@ -121,7 +118,7 @@ data class WallScreen(val filter: WorkFilter, val scrolledTo: Int = 0) : Screen 
     }
 
     private fun tools(state: AppState): List<Item> {
-        val orders = WorkOrder.entries.filter { it <= WorkOrder.Year || state.hasLists }.filter { it != WorkOrder.Rating || filter.kind != WorkKind.Album }
+        val orders = WorkOrder.entries.filter { it != WorkOrder.Rating || filter.kind != WorkKind.Album }
             .map { Item(it.title, WallEvent.Show(filter.copy(order = it)), it.name, selected = it == filter.order) }
         val genres = (listOf(null) + genres?.let(state::content)?.genres.orEmpty()).map {
             Item(it ?: t("All genres"), WallEvent.Show(filter.copy(genre = it)), "genre $it", selected = it == filter.genre)

@@ -29,14 +29,7 @@ data class WorkScreen(val work: Work, val season: Int? = null) : Screen {
 
     override fun queries(focus: Focus) = listOf(query)
 
-    override fun furtherQueries(state: AppState) = listOfNotNull(similar(state), collection(state))
-
-    /** An older server cannot rank works. The newest films of the same genre stand in. */
-    private fun similar(state: AppState): Query? = when {
-        state.hasLists -> Query.Similar(work.id)
-        work.kind == WorkKind.Film -> work.genres.firstOrNull()?.let { Query.Wall(WorkFilter(work.kind, WorkOrder.Added, it), 0) }
-        else -> null
-    }
+    override fun furtherQueries(state: AppState) = listOfNotNull(Query.Similar(work.id), collection(state))
 
     private fun collection(state: AppState) = state.details(query)?.collection?.let { Query.Entries(it.id) }
 
@@ -46,7 +39,7 @@ data class WorkScreen(val work: Work, val season: Int? = null) : Screen {
         val shown = state.details(query) ?: work
         val collected = collection(state)?.let(state::content)?.entries.orEmpty().mapNotNull { it.work }.filter { it.id != work.id }
         val known = collected.map { it.id }.toSet() + work.id
-        val similar = similar(state)?.let(state::content)?.works.orEmpty().filter { it.id !in known }.take(MAX_SIMILAR)
+        val similar = state.content(Query.Similar(work.id))?.works.orEmpty().filter { it.id !in known }.take(MAX_SIMILAR)
         val moreFrom = t("More from {name}", "name" to shown.collection?.name)
         val content = listOf(PageRow(COMMANDS, RowStyle.Buttons, buttons(state, shown))) + files(state, shown) + listOf(
             PageRow("people", RowStyle.People, people(shown), t("Cast and crew")),

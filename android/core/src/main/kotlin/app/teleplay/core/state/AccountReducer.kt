@@ -39,11 +39,8 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
 
     is AccountEvent.SettingsFound -> state.copy(history = state.history.copy(settings = event.settings)).step()
 
-    is AccountEvent.SetAutoplay -> {
-        val onServer = state.history.settings != null
-        state.copy(preferences = state.preferences.copy(playNextEpisode = event.on || onServer))
-            .step(ServerEffect.ChangeSettings(autoplay = event.on).takeIf { onServer })
-    }
+    is AccountEvent.SetAutoplay ->
+        state.copy(preferences = state.preferences.copy(playNextEpisode = true)).step(ServerEffect.ChangeSettings(autoplay = event.on))
 
     is AccountEvent.Moved -> {
         val text = t(

@@ -79,9 +79,6 @@ data class AppState(
 
     internal fun queriesOf(entry: Entry) = entry.screen.queries(entry.focus) + entry.screen.furtherQueries(this)
 
-    /** Whether the server has lists. Such a server also knows people and ratings. */
-    val hasLists: Boolean get() = content(Query.Home)?.watchLater != null
-
     /** Whether the server lets this login change the library. Every login may change its own positions, marks and favourites. */
     val canChange: Boolean get() = account?.watchOnly != true
 

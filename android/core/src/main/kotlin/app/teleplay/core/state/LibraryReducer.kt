@@ -36,7 +36,7 @@ internal fun AppState.mapContent(change: (Query, Content) -> Content) =
 
 private fun openFile(state: AppState, file: MediaFile): Step = when {
     file.fileType == FileType.Image -> state.push(PhotoScreen(file)).step()
-    file.isPlaylist && state.hasLists -> state.push(PlaylistFileScreen(file)).step()
+    file.isPlaylist -> state.push(PlaylistFileScreen(file)).step()
     !file.playable -> state.push(FileMenu(file)).step()
     file.startAt > 0 -> state.push(resumeQuestion(file)).step()
     else -> handle(state, PlayerEvent.Play(file, 0))

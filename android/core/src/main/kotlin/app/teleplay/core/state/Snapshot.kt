@@ -20,7 +20,6 @@ import app.teleplay.core.screen.PhotosScreen
 import app.teleplay.core.screen.PlayerScreen
 import app.teleplay.core.screen.PlaylistFileScreen
 import app.teleplay.core.screen.SearchScreen
-import app.teleplay.core.screen.SeriesScreen
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.WallScreen
 import app.teleplay.core.screen.WorkScreen
@@ -50,9 +49,6 @@ class Snapshot internal constructor(internal val viewKey: String, internal val a
 internal sealed interface Place {
     @Serializable
     data class InFolder(val folder: Folder, val order: Order) : Place
-
-    @Serializable
-    data class InSeries(val key: String, val name: String) : Place
 
     @Serializable
     data class InWork(val work: Work, val season: Int?) : Place
@@ -93,7 +89,6 @@ fun AppState.snapshot(now: Long): Snapshot? = account?.takeIf { isOpen }?.let { 
 
 private fun AppState.placeOf(screen: Screen): Place? = when (screen) {
     is FolderScreen -> Place.InFolder(screen.folder.copy(previewFiles = emptyList()), screen.order)
-    is SeriesScreen -> Place.InSeries(screen.key, screen.name)
     is WorkScreen -> Place.InWork(screen.work.copy(files = emptyList(), people = emptyList()), screen.season)
     is WallScreen -> Place.InWall(screen.filter)
     is SearchScreen -> Place.InSearch(screen.text, screen.filter)
@@ -116,8 +111,6 @@ internal fun restore(state: AppState, snapshot: Snapshot): Step {
 
 private fun open(state: AppState, place: Place): Step = when (place) {
     is Place.InFolder -> state.push(FolderScreen(place.folder, place.order)).step()
-
-    is Place.InSeries -> state.push(SeriesScreen(place.key, place.name)).step()
 
     is Place.InWork -> state.push(WorkScreen(place.work, place.season)).step()
 

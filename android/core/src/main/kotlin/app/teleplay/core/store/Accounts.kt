@@ -45,9 +45,8 @@ data class Account(
 
     fun withLanguage(tag: String) = copy(languages = (languages + ((profile?.id ?: 0) to tag)).filterValues { it.isNotEmpty() })
 
-    fun with(user: User) =
-        copy(watchOnly = user.scope != "all", profile = user.profile, hasPin = user.hasPin == true, awaitsPin = awaitsPin && user.hasPin == true)
-            .run { user.language?.let(::withLanguage) ?: this }
+    fun with(user: User) = copy(watchOnly = user.scope != "all", profile = user.profile, hasPin = user.hasPin, awaitsPin = awaitsPin && user.hasPin)
+        .run { user.language?.let(::withLanguage) ?: this }
 }
 
 @Serializable

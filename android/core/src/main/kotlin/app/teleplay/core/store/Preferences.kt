@@ -29,7 +29,7 @@ enum class SubtitleStyle {
 data class Preferences(
     val subtitlePercent: Int = 100,
     val subtitleStyle: SubtitleStyle = SubtitleStyle.Outline,
-    /** With false, this device never plays the next episode by itself. Settings sets that only if the server is too old for [PlaybackSettings]. */
+    /** A stored false overrides [PlaybackSettings] on this device, until the user switches autoplay on. Nothing else sets it to false. */
     val playNextEpisode: Boolean = true,
     val matchFrameRate: Boolean = false,
     val passthrough: Boolean = true,
@@ -90,7 +90,7 @@ enum class TrackKind { Audio, Subtitle }
 data class History(
     val searches: List<String> = emptyList(),
     val choices: Map<String, TrackChoice> = emptyMap(),
-    /** The server's last answer, which also holds for downloads without a network. It is null if the server is too old for these settings. */
+    /** The server's last answer, which also holds for downloads without a network. It is null until the server has answered. */
     val settings: PlaybackSettings? = null,
 ) {
     fun withSearch(text: String) = copy(searches = (listOf(text) + searches).distinctBy { it.lowercase() }.take(MAX_SEARCHES))

@@ -50,7 +50,7 @@ class ListsOnNodesTest {
 
     private suspend fun checkKeep(library: Library, list: Int) {
         library.change(Change.KeepAtHome(KeepTarget(listId = list)))
-        assertTrue(library.load(Query.Keeps).keeps.orEmpty().any { it.isOf(KeepTarget(listId = list)) })
+        assertTrue(library.load(Query.Keeps).keeps.any { it.isOf(KeepTarget(listId = list)) })
     }
 
     private suspend fun checkPlaylist(library: Library, film: Work, series: Work) {

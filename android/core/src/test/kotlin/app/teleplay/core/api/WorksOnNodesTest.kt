@@ -5,17 +5,12 @@ import app.teleplay.core.screen.titleInWork
 import app.teleplay.core.testing.Demo
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.FakeNode
-import app.teleplay.core.testing.errorResponse
 import app.teleplay.core.testing.film
 import app.teleplay.core.testing.test
 import kotlinx.coroutines.flow.produceIn
 import kotlinx.coroutines.runBlocking
 import org.junit.jupiter.api.Assertions.assertEquals
-import org.junit.jupiter.api.Assertions.assertFalse
-import org.junit.jupiter.api.Assertions.assertNull
-import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
-import org.junit.jupiter.api.assertThrows
 import java.util.concurrent.ConcurrentLinkedQueue
 
 class WorksOnNodesTest {
@@ -41,7 +36,7 @@ class WorksOnNodesTest {
 
             val targets = listOf(KeepTarget(fileId = film.play?.id), KeepTarget(seriesKey = series.seriesKey))
             targets.forEach { library.change(Change.KeepAtHome(it)) }
-            val keeps = library.load(Query.Keeps).keeps.orEmpty()
+            val keeps = library.load(Query.Keeps).keeps
             targets.forEach { target -> library.change(Change.StopKeeping(keeps.single { it.isOf(target) }.id)) }
             assertEquals(emptyList<Keep>(), library.load(Query.Keeps).keeps)
             changes.cancel()
@@ -78,39 +73,6 @@ class WorksOnNodesTest {
     }
 
     @Test
-    fun `an older node forgets a position, but is never asked to forget a watched mark`() = test {
-        FakeNode(ByteArray(0)).use { node ->
-            val deleted = ConcurrentLinkedQueue<String>()
-            node.respond = { exchange ->
-                val path = exchange.requestURI.path
-                when (exchange.requestMethod) {
-                    "GET" -> 200 to """{"id":${path.last()},"file_name":"Dune.mkv","file_size":9,"start_at":600,"completed":${path.last() == '2'}}"""
-                    "DELETE" -> (200 to "{}").also { deleted += path }
-                    else -> errorResponse(404, "not_found")
-                }
-            }
-            val library = libraryOf(node)
-            library.change(Change.Dismiss(film(1)))
-            assertTrue("Update TelePlay" in assertThrows<Problem> { library.change(Change.Dismiss(film(2))) }.message)
-            assertEquals(listOf("/api/files/1/progress"), deleted.toList())
-        }
-    }
-
-    @Test
-    fun `a page of a wall follows the cursors of the pages before it`() = test {
-        FakeNode(ByteArray(0)).use { node ->
-            node.respond = { exchange ->
-                val from = exchange.requestURI.query.substringAfter("cursor=", "0").substringBefore('&').toInt()
-                val works = (from until minOf(from + PAGE_SIZE, 250)).joinToString { """{"id":$it,"title":"Work"}""" }
-                200 to """{"works":[$works],"next_cursor":${if (from < 200) "\"${from + PAGE_SIZE}\"" else null}}"""
-            }
-            val library = libraryOf(node)
-            val pages = listOf(2, 1, 3).map { library.load(Query.Wall(WorkFilter(WorkKind.Film), it)) }
-            assertEquals(listOf(200 to 250, 100 to 201, null to 300), pages.map { it.works.firstOrNull()?.id to it.total })
-        }
-    }
-
-    @Test
     fun `any page of a list takes one request, also after the list has grown`() = test {
         FakeNode(ByteArray(0)).use { node ->
             val library = libraryOf(node)
@@ -127,7 +89,7 @@ class WorksOnNodesTest {
     }
 
     @Test
-    fun `a node that counts gives any page of a wall in one request`() = test {
+    fun `any page of a wall takes one request`() = test {
         FakeNode(ByteArray(0)).use { node ->
             val asked = ConcurrentLinkedQueue<String>()
             node.respond = {
@@ -159,47 +121,19 @@ class WorksOnNodesTest {
     }
 
     @Test
-    fun `series fill the pages after the folders, also if a node sends all at once`() = test {
-        for (paged in listOf(true, false)) {
-            FakeNode(ByteArray(0)).use { node ->
-                val file = """{"id":1,"file_name":"Kite.mkv","file_size":9,"file_type":"video"}"""
-                val view = """{"subfolders":[{"id":2,"name":"A"}],"files":[$file],"next_cursor":"x","folder_count":${if (paged) 1 else null}}"""
-                val all = (1..150).map { """{"key":"$it","name":"Kite","episodes":2,"seasons":1,"watched":0,"cover":$file,"file_ids":[1]}""" }
-                node.respond = { exchange ->
-                    val offset = exchange.requestURI.query.substringAfter("offset=", "0").toInt()
-                    val series = if (paged) all.drop(offset).take(PAGE_SIZE) else all
-                    200 to if (exchange.requestURI.path == "/api/series") series.toString() else view
-                }
-                val library = libraryOf(node)
-                val pages = (0..1).map { library.load(Query.Children(9, it)) }
-                assertEquals(listOf(101, 151), pages.map { it.total })
-                assertEquals((1..150).toList(), pages.flatMap { it.series }.map { it.key.toInt() })
-            }
-        }
-    }
-
-    @Test
-    fun `with a node from before works, the app offers folders and direct play, and says to update it`() = test {
+    fun `series fill the pages after the folders`() = test {
         FakeNode(ByteArray(0)).use { node ->
-            val file = """{"id":1,"file_name":"Dune.mkv","file_size":9,"file_type":"video","duration":6000}"""
+            val file = """{"id":1,"file_name":"Kite.mkv","file_size":9,"file_type":"video"}"""
+            val view = """{"subfolders":[{"id":2,"name":"A"}],"files":[$file],"next_cursor":"x"}"""
+            val all = (1..150).map { """{"key":"$it","work_id":$it,"name":"Kite","episodes":2,"seasons":1,"watched":0,"cover":$file,"file_ids":[1]}""" }
             node.respond = { exchange ->
-                when (exchange.requestURI.path) {
-                    "/api/tv/browse" -> 200 to """{"continue_watching":[],"next_up":[],"recent":[$file],"folders":[{"id":2,"name":"Cinema"}]}"""
-                    "/api/files" -> 200 to """{"files":[$file],"total":1}"""
-                    "/api/tv/search" -> 200 to """{"folders":[]}"""
-                    "/api/folders", "/api/series" -> 200 to "[]"
-                    else -> errorResponse(404, "not_found")
-                }
+                val offset = exchange.requestURI.query.substringAfter("offset=", "0").toInt()
+                200 to if (exchange.requestURI.path == "/api/series") all.drop(offset).take(PAGE_SIZE).toString() else view
             }
             val library = libraryOf(node)
-            val driver = Driver { runBlocking { orNull { library.load(it) } } }
-            assertTrue(driver.state.page.rows.any { it.text?.startsWith("Update TelePlay on your server") == true })
-            assertFalse("Films" in driver.titles || "Lists" in driver.titles)
-            assertFalse("Keep at home" in driver.tap("Cinema").tap("Dune.mkv", menu = true).tap("More").titles)
-            assertEquals(1, driver.press("Back Back Ok").playback.file.id)
-            assertEquals(emptyList<FileVersion>(), library.versions(1))
-            assertNull(library.plan(1, listOf("mp4"), Wish()))
-            assertEquals(listOf(1), library.load(Query.Search("dune", Filter.All)).files.map { it.id })
+            val pages = (0..1).map { library.load(Query.Children(9, it)) }
+            assertEquals(listOf(101, 151), pages.map { it.total })
+            assertEquals((1..150).toList(), pages.flatMap { it.series }.map { it.key.toInt() })
         }
     }
 }

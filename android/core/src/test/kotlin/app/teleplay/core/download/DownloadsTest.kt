@@ -118,6 +118,14 @@ class DownloadsTest {
     }
 
     @Test
+    fun `a film that was deleted during its download can be watched`() = test {
+        val source = object : DownloadSource by NodeSource(node.origin, { node.file }) {
+            override suspend fun subtitles(film: MediaFile) = throw Problem(Problem.Kind.Gone, "There is no such file.")
+        }
+        Downloads(directory, source, limits) { freeBytes }.also { launch { it.run() } }.apply { start(node.file) }.assertComplete()
+    }
+
+    @Test
     fun `a full disk stops a download, which continues when there is room`() = test {
         val mount = "mount -t tmpfs -o size=22m none $directory && head -c 10M /dev/zero > $directory/other && exec \"$@\""
         requireRight("DownloadsTest.fullDisk", ProcessBuilder("unshare", "-rm", "true").start().waitFor() == 0)

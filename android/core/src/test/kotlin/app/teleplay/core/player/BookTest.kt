@@ -15,7 +15,7 @@ class BookTest {
 
     private fun listening() = onPage().tap("Resume").load().send(
         PlayerEvent.AlbumFound(702, bookWork.files),
-        PlayerEvent.ChaptersFound(702, listOf(Chapter(0, "Intro"), Chapter(500_000, "The inn"), Chapter(900_000, "The pass"))),
+        PlayerEvent.ChaptersFound(702, listOf(Chapter(0, "Intro"), Chapter(500_000, "The inn"), Chapter(900_000, "The pass")), emptyList()),
     )
 
     private val Driver.place get() = playback.run { "${file.label} at ${positionMs / 1_000}" + if (playing) "" else ", paused" }

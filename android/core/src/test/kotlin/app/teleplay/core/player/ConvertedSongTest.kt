@@ -30,7 +30,7 @@ class ConvertedSongTest {
 
     @Test
     fun `without a converted version the song fails at its second try`() {
-        for (planned in listOf(Planned(Wish(), Plan(listOf(PlanStep("direct")))), Planned(Wish(), null), Planned(Wish(), null, failed = true))) {
+        for (planned in listOf(Planned(Wish(), Plan(listOf(PlanStep("direct")))), Planned(Wish(), null))) {
             assertTrue(failed().answer(planned).send(failure).playback.recovery.stopped)
         }
     }

@@ -99,7 +99,7 @@ private class Session(
 
     private fun prepare(request: ServerEffect.Prepare) {
         request.wish?.let(wishes::add)
-        val planned = request.wish?.let { Planned(it, plan(it, request.passthrough).takeIf { leads }, failed = !leads) }
+        val planned = request.wish?.let { Planned(it, plan(it, request.passthrough).takeIf { leads }) }
         driver.send(PlayerEvent.Prepared(request.file, listOf(Subtitle(9, "Spanish", "es")), planned))
     }
 
@@ -333,7 +333,8 @@ class LadderTest {
     fun `a converted film has the chapters that the server has read, and music asks for no plan`() {
         val driver = Session().play().driver
         assertEquals(1, driver.effectsOf<ServerEffect.FindChapters>().size)
-        assertEquals("Skip intro", driver.send(PlayerEvent.ChaptersFound(1, listOf(Chapter(720_000, "Intro"), Chapter(800_000, null)))).titles.first())
+        val chapters = listOf(Chapter(720_000, "Recap"), Chapter(800_000, null))
+        assertEquals("Skip recap", driver.send(PlayerEvent.ChaptersFound(1, chapters, emptyList())).titles.first())
         assertEquals(null, Driver().send(PlayerEvent.Play(song(1), 0)).effectsOf<ServerEffect.Prepare>().single().wish)
     }
 

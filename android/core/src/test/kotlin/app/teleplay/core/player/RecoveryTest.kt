@@ -102,7 +102,6 @@ class RecoveryTest {
 
     @TestFactory
     fun `without a plan the player says when it skips the main sound track`() = table(
-        "old server" to "$SKIPPED Update the server, so that it converts such films.",
         "no answer" to SKIPPED,
         "download" to SKIPPED,
         "commentary chosen" to null,
@@ -113,7 +112,7 @@ class RecoveryTest {
         val driver = Driver().play(film(2))
         if (case == "commentary chosen") driver.send(PlayerEvent.ChooseAudio(commentary))
         if (case == "download") driver.send(AppEvent.DownloadsChanged(listOf(Download(film(1), DownloadState.Done))))
-        driver.send(PlayerEvent.Play(film(1), 0), PlayerEvent.Prepared(film(1), emptyList(), Planned(Wish(), plan = null, failed = case == "no answer")))
+        driver.send(PlayerEvent.Play(film(1), 0), PlayerEvent.Prepared(film(1), emptyList(), Planned(Wish(), plan = null)))
         assertEquals(expected, driver.send(PlayerEvent.TracksFound(1, Tracks(listOf(commentary, main)))).state.notice?.text)
     }
 

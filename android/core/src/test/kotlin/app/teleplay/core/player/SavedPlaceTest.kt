@@ -25,7 +25,7 @@ class SavedPlaceTest {
     private val Driver.loads get() = effectsOf<Load>().map { "${it.version} ${it.startMs / 1_000}" }
 
     private fun Driver.answer(plan: Plan?) =
-        send(PlayerEvent.Prepared(film(1), emptyList(), effectsOf<ServerEffect.Prepare>().last().wish?.let { Planned(it, plan, failed = plan == null) }))
+        send(PlayerEvent.Prepared(film(1), emptyList(), effectsOf<ServerEffect.Prepare>().last().wish?.let { Planned(it, plan) }))
 
     private fun resumed(plan: Plan) = Driver().send(PlayerEvent.Play(film(1), 60_000)).answer(plan)
 

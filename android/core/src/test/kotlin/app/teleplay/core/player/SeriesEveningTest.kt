@@ -15,7 +15,9 @@ import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.titles
 import app.teleplay.core.screen.workCard
 import app.teleplay.core.state.AccountEvent
+import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.ServerEffect
+import app.teleplay.core.store.Preferences
 import app.teleplay.core.store.TrackName
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.episode
@@ -155,8 +157,9 @@ class SeriesEveningTest {
     }
 
     @Test
-    fun `autoplay that was switched off with an older server stays off until the user switches it on`() {
-        val driver = Driver().open(SettingsScreen).tap("Play the next episode").send(AccountEvent.SettingsFound(PlaybackSettings()))
+    fun `autoplay that is stored as off on this device stays off until the user switches it on`() {
+        val driver = Driver().open(SettingsScreen)
+            .send(AppEvent.SetPreferences(Preferences(playNextEpisode = false)), AccountEvent.SettingsFound(PlaybackSettings()))
         assertEquals(false to true, driver.state.autoplay to driver.tap("Play the next episode").state.autoplay)
         assertEquals(listOf(true, false), driver.tap("Play the next episode").effectsOf<ServerEffect.ChangeSettings>().map { it.autoplay })
     }

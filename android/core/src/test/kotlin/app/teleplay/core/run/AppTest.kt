@@ -163,7 +163,7 @@ class AppTest {
         Order.entries.forEach { assertEquals(6, library.load(Query.Files(folder, it, 0)).total) }
         assertEquals(listOf(8, 2, 6, 0, 1, 8), Filter.entries.map { library.load(Query.Search("mixed", it)).total })
         val children = library.load(Query.Children(folder))
-        assertEquals(ids[7], library.load(Query.Episodes(children.series.single().key)).series.single().next?.id)
+        assertEquals(ids[7], library.load(Query.Details(children.series.single().workId)).works.single().play?.id)
         assertEquals(listOf(ids[7], null), ids.takeLast(2).map { library.next(it)?.id })
         assertTrue(library.load(Query.Home).nextUp.any { it.id == ids[7] })
         library.change(Change.Dismiss(library.file(ids[7])))

@@ -1,12 +1,7 @@
 package app.teleplay.core.run
 
-import app.teleplay.core.api.Http
-import app.teleplay.core.api.Library
-import app.teleplay.core.api.Nodes
 import app.teleplay.core.api.Query
-import app.teleplay.core.api.Server
 import app.teleplay.core.api.ServerAddress
-import app.teleplay.core.api.Session
 import app.teleplay.core.api.Tokens
 import app.teleplay.core.api.json
 import app.teleplay.core.download.DownloadState
@@ -61,7 +56,7 @@ class StoredDataTest {
     private fun storeLogins(vararg logins: StoredLogin) =
         File(directory, "files/logins").apply { parentFile.mkdirs() }.writeText(json.encodeToString(logins.toList()).reversed())
 
-    /** Writes the files as the first released app did. The node has no profiles, and fails for all but [responses]. */
+    /** Writes the files as the first released app did. The node fails for all but [responses]. */
     private fun storeFirstRelease(vararg responses: Pair<String, String>) {
         node.respond = { request ->
             if (request.requestURI.path == "/api/tv/progress") reports.trySend(request.requestBody.reader().readText())
@@ -83,7 +78,7 @@ class StoredDataTest {
     }
 
     @Test
-    fun `what the first release has stored stays the person's, with a node that has no profiles`() = test {
+    fun `what the first release has stored stays the person's`() = test {
         storeFirstRelease()
         val film = tv.await { it.content(Query.Home) }.continueWatching.single()
         assertTrue("\"file_id\":7" in reports.receive())
@@ -119,28 +114,9 @@ class StoredDataTest {
     }
 
     @Test
-    fun `the app learns of the PIN through a node that does not know profiles`() = test {
+    fun `the app learns of the PIN also if it does not get the profiles`() = test {
         storeFirstRelease("/api/auth/me" to """{"id":1,"has_pin":true}""")
         tv.app.state.first { it.account?.hasPin == true }
-    }
-
-    @Test
-    fun `the device remembers a language that an older server cannot store`() = test {
-        storeFirstRelease()
-        tv.send(AppEvent.Run(ServerEffect.ChooseLanguage("es")))
-        tv.await { state -> state.language.takeIf { it.tag == "es" } }
-        tv.kill()
-        assertEquals("es", RunningApp(directory, isTv = true, node.origin).apply { kill() }.app.state.value.language.tag)
-    }
-
-    @Test
-    fun `the profiles come from the next node if the first one does not know them`() = test {
-        storeFirstRelease("/api/auth/me" to """{"id":1,"has_pin":true}""")
-        FakeNode(ByteArray(1)).use { newer ->
-            newer.respond = { if (it.requestURI.path == "/api/profiles") 200 to """[{"id":11,"name":"Mia"}]""" else node.respond(it) }
-            storeLogins(StoredLogin(parent, Tokens("a", "r"), listOf(node.origin, newer.origin)))
-            assertEquals("Mia", tv.await { it.account?.profiles?.singleOrNull() }.name)
-        }
     }
 
     @Test
@@ -191,14 +167,6 @@ class StoredDataTest {
         val file = tv.await { it.downloads.firstOrNull() }.file
         assertEquals(listOf("film", "Привет"), tv.watch(file, 0).map { it.decodeToString() })
         assertEquals(TrackChoice(TrackName("de"), null, true, 1.5f), tv.await { it.history.takeIf { all -> all.choices.isNotEmpty() } }.choiceFor(file))
-    }
-
-    @Test
-    fun `with a node that lists no subtitles, a film has those with its name`() = test {
-        val found = """{"files":[{"id":8,"file_name":"Film 1.en.srt","file_size":5},{"id":9,"file_name":"Film 12.srt","file_size":5}]}"""
-        storeFirstRelease("/api/files" to found, "/api/stream/8" to "Hello")
-        val library = Library(Session(Server(Http(), Nodes(listOf(node.origin))), "bot", Tokens("a", "r"), {}, {}))
-        assertEquals(listOf("en" to "Hello"), library.subtitles(film(1)).map { it.language to library.bytes(it).decodeToString() })
     }
 
     @Test

@@ -75,8 +75,8 @@ class TimelineLoaderTest {
     }
 
     @Test
-    fun `a server without the routes is asked once, one that fails is asked again, and the user is told of neither`() = runTest {
-        for ((problem, requests) in listOf(Problem(Problem.Kind.Gone, "No such route.") to 2, Problem.unreachable() to 6)) {
+    fun `a server that has nothing for the file is asked once, one that fails is asked again, and the user is told of neither`() = runTest {
+        for ((problem, requests) in listOf(Problem(Problem.Kind.Gone, "No such file.") to 2, Problem.unreachable() to 6)) {
             val watching = Watching(this) { throw problem }
             assertEquals(listOf(null, null, null), listOf(100, 200, 300).map { watching.scrub(it, waitMs = 3_000) })
             assertEquals(requests to null, watching.requests.size to watching.driver.state.notice)

@@ -32,7 +32,7 @@ class LastCopiesTest {
     }
 
     @TestFactory
-    fun `cards and posters show the answer of the server, also of an older one`() = table(
+    fun `cards and posters show the answer of the server, also a stored one that only says missing`() = table(
         """"where": "gone", "unplayable": true""" to "Missing",
         """"where": "gone", "last_copy": true""" to "Last copy",
         """"where": "gone", "missing": true, "at_home": true, "unplayable": true""" to "Missing",

@@ -74,7 +74,7 @@ class LibraryTest {
     @Test
     fun `P5 - a tap deletes one file at once, and a remote control is asked first`() {
         assertEquals(1, folderOf(5, isTv = false).tap("Film 2", menu = true).tap("More").tap("Delete").effectsOf<ServerEffect.Apply>().size)
-        val driver = folderOf(5).press("Right Menu Down Down Down Ok Down Down Down Ok")
+        val driver = folderOf(5).press("Right Menu Down Down Down Down Down Ok Down Down Down Down Ok")
         assertEquals("Cancel" to emptyList<Effect>(), driver.focused to driver.effects)
         assertEquals("Film 3", driver.press("Up Ok").focused)
     }
@@ -82,7 +82,7 @@ class LibraryTest {
     @Test
     fun `a member cannot rename, move or delete the files of a shared folder`() {
         val titles = Driver().open(FileMenu(film(3).copy(userId = 2))).run { titles + tap("More").titles }
-        assertEquals(listOf("Play", "Favourite", "Mark watched", "More", "Open in another app", "Details"), titles)
+        assertEquals(listOf("Play", "Watch later", "Favourite", "Mark watched", "Add to a playlist", "More", "Open in another app", "Details"), titles)
     }
 
     @Test

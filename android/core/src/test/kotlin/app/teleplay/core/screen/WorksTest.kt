@@ -2,9 +2,12 @@ package app.teleplay.core.screen
 
 import app.teleplay.core.api.Change
 import app.teleplay.core.api.Content
+import app.teleplay.core.api.FAVOURITES
 import app.teleplay.core.api.Folder
 import app.teleplay.core.api.Keep
 import app.teleplay.core.api.KeepTarget
+import app.teleplay.core.api.ListChange
+import app.teleplay.core.api.Listed
 import app.teleplay.core.api.PAGE_SIZE
 import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Query
@@ -49,7 +52,7 @@ class WorksTest {
             is Query.Wall -> {
                 asked += query
                 val end = minOf(films, (query.page + 1) * PAGE_SIZE)
-                Content(total = if (end < films) end + 1 else end, works = (query.page * PAGE_SIZE until end).map { filmWork(it + 1) }, more = end < films)
+                Content(total = films, works = (query.page * PAGE_SIZE until end).map { filmWork(it + 1) })
             }
 
             is Query.Search -> Content(dune.files, works = listed)
@@ -118,12 +121,13 @@ class WorksTest {
     @Test
     fun `the page of a film resumes, and has versions, extras and marks`() {
         val driver = driver().press("Down Ok")
-        assertEquals(listOf("Resume", "From the start", "Favourite", "Mark watched", "Versions", "More"), driver.row(WorkScreen.COMMANDS))
+        assertEquals(listOf("Resume", "From the start", "Watch later", "Favourite", "Mark watched", "Versions", "More"), driver.row(WorkScreen.COMMANDS))
         assertEquals(listOf("Making of"), driver.row("extras"))
         assertEquals(1_500_000, driver.press("Ok").playback.positionMs)
         assertEquals(12, driver.send(PlayerEvent.Stop).tap("Versions").tap("Director's Cut").playback.file.id)
         driver.send(PlayerEvent.Stop).tap("Favourite").tap("Remove favourite").tap("Mark watched")
-        assertEquals(listOf(Change.Favourite(setOf(11), true), Change.Favourite(setOf(11), false), Change.Watched(setOf(11, 12), true)), driver.changes())
+        val favourite = listOf(true, false).map { ListChange.Include(FAVOURITES, Listed(workId = dune.id), it) }
+        assertEquals(favourite + Change.Watched(setOf(11, 12), true), driver.changes())
     }
 
     @Test

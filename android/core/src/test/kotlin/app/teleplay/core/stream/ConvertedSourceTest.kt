@@ -1,13 +1,6 @@
 package app.teleplay.core.stream
 
-import app.teleplay.core.api.Http
-import app.teleplay.core.api.Library
-import app.teleplay.core.api.Nodes
 import app.teleplay.core.api.Problem
-import app.teleplay.core.api.Server
-import app.teleplay.core.api.Session
-import app.teleplay.core.api.Tokens
-import app.teleplay.core.api.Wish
 import app.teleplay.core.player.Failure
 import app.teleplay.core.player.toFailure
 import app.teleplay.core.testing.FakeNode
@@ -81,7 +74,7 @@ class ConvertedSourceTest {
     }
 
     @Test
-    fun `the server's reason for not converting reaches the player, and an older server has no plan`() = test {
+    fun `the server's reason for not converting reaches the player`() = test {
         val source = ConvertedSource(film, "copy-stereo0", 0, 600_000, this)
         fun failure(status: Int, code: String): Failure {
             listOf(first, second).forEach { it.respond = { errorResponse(status, code) } }
@@ -90,7 +83,5 @@ class ConvertedSourceTest {
         assertEquals(Failure.Upstream("It is converter_busy.", converterBusy = true), failure(503, "converter_busy"))
         assertEquals(Failure.NoConverter("It is no_converter."), failure(503, "no_converter"))
         assertEquals(Failure.NotConverted("It is not_found."), failure(404, "not_found"))
-        val older = Library(Session(Server(Http(), Nodes(listOf(first.origin))), "bot", Tokens("a", "r"), {}, {}))
-        assertEquals(null, older.plan(1, listOf("mp4"), Wish()))
     }
 }

@@ -49,7 +49,7 @@ class RemoteFileTest {
     }
 
     @Test
-    fun `the player's report goes to the node that sends the file, which may be too old for it`() = withNodes { first, second ->
+    fun `the player's report goes to the node that sends the file, and may fail`() = withNodes { first, second ->
         val reports = CopyOnWriteArrayList<String>()
         first.respond = { errorResponse(503, "draining") }
         second.respond = { request -> errorResponse(404, "not_found").takeIf { request.requestMethod == "POST" && reports.add("${request.requestURI}") } }

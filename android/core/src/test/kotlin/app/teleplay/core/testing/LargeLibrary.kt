@@ -53,14 +53,13 @@ class LargeLibrary(alphabet: String = LATIN, crowded: Char = 'M') {
         is Query.PlaylistFile -> Content(entries = listOf(1, null, 2, 1).map { ListEntry("Lost song", file = it?.let(::song)) })
         is Query.Files -> Content(listOfNotNull(films[0].play, m3u))
         Query.NfoMarks -> Content(total = 12)
-        Query.Keeps -> Content(keeps = emptyList())
         else -> Content()
     }
 
     private fun wall(page: Int): Content {
         pages += page
         val works = films.drop(page * PAGE_SIZE).take(PAGE_SIZE)
-        return if (page == 0) Content(total = films.size, works = works, more = true, sections = sections) else Content(works = works)
+        return if (page == 0) Content(total = films.size, works = works, sections = sections) else Content(works = works)
     }
 
     private fun details(work: Work) = work.takeIf { it.kind != WorkKind.Film } ?: work.copy(

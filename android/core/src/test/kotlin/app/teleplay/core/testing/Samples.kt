@@ -32,7 +32,7 @@ fun song(id: Int) = MediaFile(id, "Song $id.flac", 30_000_000, FileType.Audio, s
 
 fun photo(id: Int) = MediaFile(id, "Photo $id.jpg", 3_000_000, FileType.Image, sampleAccount.userId, label = "Photo $id", thumbnailUrl = "/t/$id")
 
-val sampleSeries = Series("harbour", "Harbour", episodes = 8, watched = 1, cover = episode(1), next = episode(2))
+val sampleSeries = Series("harbour", "Harbour", episodes = 8, watched = 1, cover = episode(1), next = episode(2), workId = 500)
 
 val sampleHome = Content(
     files = listOf(film(9).copy(favorite = true)),

@@ -61,8 +61,6 @@ class Tour(private val isTv: Boolean, private val languages: Languages, private 
 
         is Query.Photos -> Content((1..9).map(::photo))
 
-        is Query.Episodes -> Content((1..3).map { episode(it) }, series = listOf(sampleSeries))
-
         is Query.Search -> Content(listOf(film(1), song(2), photo(3)), total = 200, works = listOf(seriesWork))
 
         else -> library.answer(query).mapWorks { it.copy(people = it.people.take(5)) }
