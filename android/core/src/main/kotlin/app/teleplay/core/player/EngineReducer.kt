@@ -200,7 +200,7 @@ private fun withoutConverter(state: AppState, playback: Playback, failure: Failu
     val cheaper = ladder.copy(busy = true)
     // A film that has begun waits for its converter, so that its picture does not change.
     val busy = failure is Failure.Upstream && failure.converterBusy && playback.reportedAt == null
-    val unavailable = failure == Failure.Network || failure is Failure.NoConverter || failure is Failure.Refused
+    val unavailable = failure == Failure.Network || failure is Failure.NoLeader || failure is Failure.NoConverter || failure is Failure.Refused
     val impossible = failure is Failure.NotConverted && ladder.after(failure) == null
     return when {
         ladder.version == null -> null

@@ -15,6 +15,9 @@ sealed interface Failure {
     /** The server responds, but does not get the bytes from Telegram, or has no room to convert: then [converterBusy] is true. */
     data class Upstream(val message: String, val converterBusy: Boolean = false) : Failure
 
+    /** The nodes that respond cannot use the library now. [message] says why, and may say what the administrator must do. */
+    data class NoLeader(val message: String) : Failure
+
     /** A converted stream has broken, for example after a long pause. */
     data object Interrupted : Failure
 
@@ -53,6 +56,7 @@ fun Problem.toFailure(): Failure = when (code) {
     "no_version", "damaged_film", "convert_failed" -> Failure.NotConverted(shownMessage)
     "converter_busy" -> Failure.Upstream(shownMessage, converterBusy = true)
     "no_converter" -> Failure.NoConverter(shownMessage)
+    "no_leader" -> Failure.NoLeader(shownMessage)
     "channel_unavailable" -> Failure.Refused(shownMessage)
     else -> failureOfKind()
 }
@@ -105,6 +109,8 @@ data class Recovery(
             Failure.Network -> retry(t("The server does not respond. The player continues as soon as it does."), backoffMs(retries))
 
             is Failure.Upstream -> retry(sentences(withoutAdvice(failure.message), t("The player continues by itself.")), backoffMs(retries))
+
+            is Failure.NoLeader -> retry(sentences(failure.message, t("The player continues by itself.")), backoffMs(retries))
 
             Failure.Interrupted -> retry(t("Loading the film again…"), soon).copy(interruptions = interruptions + 1)
 

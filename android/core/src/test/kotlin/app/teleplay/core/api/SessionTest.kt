@@ -69,6 +69,19 @@ class SessionTest {
         assertEquals(ends, ended)
     }
 
+    @Test
+    fun `a node without a leader is passed over, and its text is shown if no other node responds`() = test {
+        node.respond = { errorResponse(503, "no_leader") }
+        FakeNode(ByteArray(1)).use { other ->
+            suspend fun ask(vararg nodes: FakeNode) = Server(Http(), Nodes(nodes.map { it.origin })).send(Call("POST", "/api/folders")).decodeToString()
+            other.respond = { 200 to "{}" }
+            assertEquals("{}", ask(node, other))
+            other.respond = { 502 to "<html>" }
+            assertEquals("It is no_leader.", assertThrows<Problem> { ask(node, other) }.shownMessage)
+            assertEquals("It is no_leader.", assertThrows<Problem> { ask(other, node) }.shownMessage)
+        }
+    }
+
     @TestFactory
     fun `the steps of a login, by the server's responses`() = table(
         "pending pending done" to "code 1, done",

@@ -117,6 +117,14 @@ class RecoveryTest {
     }
 
     @Test
+    fun `without a leader the player shows the server's whole text, and tries again`() {
+        val problem = Problem(Problem.Kind.Unavailable, "The node cabin has another version. Upgrade it.", "no_leader")
+        val driver = Driver().play(film(1)).send(PlayerEvent.Failed(1, problem.toFailure()))
+        assertEquals("${problem.message} The player continues by itself.", driver.playback.recovery.note)
+        assertEquals(1, driver.wait(60_000).effectsOf<ServerEffect.Prepare>().size)
+    }
+
+    @Test
     fun `a film that never starts leaves the saved position alone`() {
         val driver = Driver().send(PlayerEvent.Play(film(1, startAt = 900), 0), PlayerEvent.Failed(1, Failure.Unreadable)).press("Back")
         assertEquals(emptyList<Effect>(), driver.effectsOf<ServerEffect.SaveProgress>())
