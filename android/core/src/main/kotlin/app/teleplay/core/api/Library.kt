@@ -38,7 +38,7 @@ private class Deleted(val ids: Set<Int>)
 private class Counted(val count: Int)
 
 @Serializable
-private class LastCopies(val files: Int)
+internal class LastCopies(val files: Int)
 
 /** The files come after the last subfolder. */
 @Serializable

@@ -12,6 +12,7 @@ import app.teleplay.core.api.Query
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.after
 import app.teleplay.core.api.orNull
+import app.teleplay.core.api.serverNeedsUpdate
 import app.teleplay.core.api.shownLabel
 import app.teleplay.core.backoffMs
 import app.teleplay.core.player.PlayerEvent
@@ -165,6 +166,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         while (true) {
             orNull {
                 keepNodes(library.nodes())
+                orNull { checkServer() }
                 withTimeoutOrNull(NODES_INTERVAL_MS) {
                     library.changes().collect {
                         failures = 0
@@ -177,6 +179,9 @@ internal class Connection(login: StoredLogin, private val services: Services) {
             delay(backoffMs(failures++))
         }
     }
+
+    /** Returns whether the server needs an update. An update restarts the server, so [followServer] soon checks again. */
+    private suspend fun checkServer() = current.session.serverNeedsUpdate().also { dispatch(AccountEvent.ServerChecked(it)) }
 
     private fun keepNodes(origins: List<String>) {
         val nodes = server.nodes.replace(origins)
@@ -233,6 +238,8 @@ internal class Connection(login: StoredLogin, private val services: Services) {
             }
 
             ServerEffect.UpdateApp -> request { current.updateApp() }
+
+            ServerEffect.CheckServer -> request { AppEvent.Notify(t("The server has not been updated yet.")).takeIf { checkServer() } }
 
             is ServerEffect.Apply -> apply(effect.change)
 

@@ -204,9 +204,12 @@ internal fun AppState.rowsOrMessage(queries: List<Query>, empty: PageRow, rows: 
 
 private fun outdated(problem: Problem) = sentences(t("This may be outdated."), problem.shownMessage)
 
+internal fun AppState.openDownloadsItem() =
+    Item(t("Open downloads"), AppEvent.OpenTab(DownloadsScreen), "open-downloads").takeIf { downloads.isNotEmpty() }
+
 private fun AppState.retryButtons(problem: Problem) = listOfNotNull(
     Item(t("Try again"), LibraryEvent.Refresh, "try-again"),
-    Item(t("Open downloads"), AppEvent.OpenTab(DownloadsScreen), "open-downloads").takeIf { downloads.isNotEmpty() },
+    openDownloadsItem(),
     problem.requestId?.let { Information(t("Details"), t("The server's log has more about the request {id}.", "id" to it)) }
         ?.let { Item(it.title, AppEvent.Open(it), "details") },
 )
@@ -215,11 +218,13 @@ private fun AppState.retryButtons(problem: Problem) = listOfNotNull(
 internal fun AppState.tabs(current: Icon): PageRow {
     fun tab(title: String, icon: Icon, screen: Screen) = Item(title, AppEvent.OpenTab(screen), icon.name, icon, selected = icon == current)
     val walls = if (isTv) workKinds.map { tab(it.title, it.icon, WallScreen(WorkFilter(it))) } else emptyList()
-    val items = listOf(tab(t("Home"), Icon.Home, HomeScreen)) + walls + listOfNotNull(
+    val library = walls + listOfNotNull(
         tab(t("Photos"), Icon.Photo, PhotosScreen()).takeIf { isTv && content(Query.Home)?.hasPhotos == true },
         tab(t("Lists"), Icon.Playlist, ListsScreen).takeIf { isTv },
         tab(t("Library"), Icon.Folder, FolderScreen(rootFolder)),
         tab(t("Search"), Icon.Search, SearchScreen()),
+    )
+    val items = listOf(tab(t("Home"), Icon.Home, HomeScreen)) + library.takeUnless { serverNeedsUpdate }.orEmpty() + listOfNotNull(
         tab(t("Downloads"), Icon.Download, DownloadsScreen).takeUnless { isTv },
         tab(t("Settings"), Icon.Settings, SettingsScreen),
         // Translators: a short word for what is playing now.

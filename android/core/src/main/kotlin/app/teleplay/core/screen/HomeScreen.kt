@@ -25,6 +25,7 @@ data object HomeScreen : Screen {
     override fun queries(focus: Focus) = listOf(Query.Home)
 
     override fun page(state: AppState): Page {
+        if (state.serverNeedsUpdate) return updateServerPage(state)
         val home = state.content(Query.Home) ?: Content()
         val (own, shared) = home.folders.partition { it.ownerName == null }
         val works = home.works.map { it.id }.toSet()

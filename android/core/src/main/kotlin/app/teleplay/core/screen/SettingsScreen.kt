@@ -73,19 +73,21 @@ private fun setAutoplay(state: AppState) = when (state.history.settings?.canChan
     else -> AccountEvent.SetAutoplay(!state.autoplay)
 }
 
-private fun accountItems(state: AppState): List<Item> {
-    val count = state.downloads.size
+private fun accountItems(state: AppState) = listOfNotNull(
+    state.content(Query.NfoMarks)?.total?.takeIf { it > 0 }?.let(::nfoMarksItem),
+    Item(t("Switch or add a person"), AppEvent.Open(AccountsDialog), "switch-add"),
+    state.logOutItem(),
+    Item(t("About"), AppEvent.Run(ShowAbout), "about"),
+)
+
+internal fun AppState.logOutItem(): Item {
+    val count = downloads.size
     val lost = when {
-        state.account?.profiles.orEmpty().isNotEmpty() && !state.isTv -> t("This also deletes the downloads of all profiles from this device.")
+        account?.profiles.orEmpty().isNotEmpty() && !isTv -> t("This also deletes the downloads of all profiles from this device.")
         count > 0 -> plural(count, "This also deletes {count} download from this device.", "This also deletes {count} downloads from this device.")
         else -> null
     }
-    return listOfNotNull(
-        state.content(Query.NfoMarks)?.total?.takeIf { it > 0 }?.let(::nfoMarksItem),
-        Item(t("Switch or add a person"), AppEvent.Open(AccountsDialog), "switch-add"),
-        Item(t("Log out"), AppEvent.Open(Question(t("Log out?"), lost, t("Log out"), ProfileEvent.WithPin(AccountEvent.LogOut))), "log-out"),
-        Item(t("About"), AppEvent.Run(ShowAbout), "about"),
-    )
+    return Item(t("Log out"), AppEvent.Open(Question(t("Log out?"), lost, t("Log out"), ProfileEvent.WithPin(AccountEvent.LogOut))), "log-out")
 }
 
 private fun nfoMarksItem(count: Int): Item {

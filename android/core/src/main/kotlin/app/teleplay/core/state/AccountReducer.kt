@@ -29,6 +29,8 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
         state.copy(newerApp = event.version).let { if (tells) it.notify(t("The server has a newer app. You can install it in Settings.")) else it }.step()
     }
 
+    is AccountEvent.ServerChecked -> state.afterServerCheck(event.needsUpdate).step()
+
     is AccountEvent.TracksStored -> state.copy(history = state.history.withChoice(event.episode) { it.afterSending(event.tracks) }).step()
 
     is AccountEvent.Restored -> {
@@ -63,6 +65,14 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
     is AccountEvent.Shared -> state.push(shareDialog(state.account, event.sizes)).step()
 }
 
+/** A screen that needs the library makes way for Home, which says what to do. After the update, the library is loaded again. */
+private fun AppState.afterServerCheck(needsUpdate: Boolean): AppState {
+    if (needsUpdate == serverNeedsUpdate) return this
+    if (!needsUpdate) return copy(serverNeedsUpdate = false, version = version + 1)
+    val showsLibrary = (queriesOf(fullScreen) - Query.Home).isNotEmpty()
+    return copy(serverNeedsUpdate = true, stack = if (showsLibrary) stack.take(1) else stack)
+}
+
 /** Leaves nothing of the earlier account or profile in the state. */
 internal fun switchTo(state: AppState, account: Account?): Step = handle(state, PlayerEvent.Stop).then { stopped ->
     stopped.copy(
@@ -72,6 +82,7 @@ internal fun switchTo(state: AppState, account: Account?): Step = handle(state, 
         downloads = emptyList(),
         history = History(),
         notice = null,
+        serverNeedsUpdate = false,
     ).run { showOnly(firstScreen) }.followLanguage().step(AccountEffect.Connect(account))
 }
 

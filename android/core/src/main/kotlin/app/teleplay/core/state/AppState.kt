@@ -53,6 +53,8 @@ data class AppState(
     val seenAt: Long? = null,
     /** The version of the app that the server offers, if it is newer than this one. */
     val newerApp: String? = null,
+    /** Whether the server has said that it lacks a route which this app needs. */
+    val serverNeedsUpdate: Boolean = false,
     val languages: Languages = Languages.onlyEnglish,
     /** The tags of the device's languages, the preferred one first. */
     val deviceLanguages: List<String> = emptyList(),

@@ -39,6 +39,9 @@ sealed interface ServerEffect : Effect {
 
     data object UpdateApp : ServerEffect
 
+    /** Asks whether the server still needs an update, and tells the user if it does. */
+    data object CheckServer : ServerEffect
+
     data class Apply(val change: Change) : ServerEffect
 
     data class Warm(val file: MediaFile) : ServerEffect

@@ -79,6 +79,8 @@ sealed interface AccountEvent : Event {
     /** The server offers a newer app with this [version], or with null none. */
     data class AppOffered(val version: String?) : AccountEvent
 
+    data class ServerChecked(val needsUpdate: Boolean) : AccountEvent
+
     /** What was stored for the current profile has been read. */
     data class Restored(val history: History, val home: Content?) : AccountEvent
 

@@ -107,7 +107,7 @@ private fun press(state: AppState, key: Key): Step {
             else -> state.step(DeviceEffect.Exit)
         }
 
-        Key.Search -> handle(state, AppEvent.OpenTab(SearchScreen())).takeIf { state.isOpen && state.playback?.isVideo != true }
+        Key.Search -> handle(state, AppEvent.OpenTab(SearchScreen())).takeIf { state.isOpen && !state.serverNeedsUpdate && state.playback?.isVideo != true }
 
         else -> when {
             state.playback != null -> pressMediaKey(state, key)

@@ -94,6 +94,19 @@ class StoredDataTest {
     }
 
     @Test
+    fun `with a server that needs an update the downloads play, and Try again opens the library after the update`() = test {
+        storeFirstRelease("/api/cluster" to "[]")
+        val film = tv.await { state -> state.downloads.firstOrNull()?.takeIf { state.serverNeedsUpdate } }.file
+        assertEquals("film", tv.watch(film, 0).single().decodeToString())
+        tv.send(AppEvent.Run(ServerEffect.CheckServer))
+        assertEquals("The server has not been updated yet.", tv.await { it.notice }.text)
+        val respond = node.respond
+        node.respond = { if (it.requestURI.path == "/api/last-copies") 200 to """{"files":0}""" else respond(it) }
+        tv.send(AppEvent.Run(ServerEffect.CheckServer))
+        assertEquals(listOf(film.id), tv.app.state.first { !it.serverNeedsUpdate }.content(Query.Home)?.continueWatching?.map { it.id })
+    }
+
+    @Test
     fun `the app learns from the node of a newer app and of a login that can only watch`() = test {
         storeFirstRelease("/api/app" to """{"available":true,"version":"2.0","version_code":11}""", "/api/auth/me" to """{"id":1,"scope":"watch"}""")
         assertEquals("2.0", tv.await { it.newerApp })

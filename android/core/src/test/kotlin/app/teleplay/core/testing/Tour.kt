@@ -70,6 +70,7 @@ class Tour(private val isTv: Boolean, private val languages: Languages, private 
     fun ofAllScreens() = apply {
         from(driver().send(AccountEvent.SettingsFound(PlaybackSettings()), AccountEvent.AppOffered("2.0")).wait(60_000))
         from(driver(sampleFamily.copy(profile = sampleChild)))
+        from(driver().send(AccountEvent.ServerChecked(needsUpdate = true)))
         from(driver(account = null).send(ServerEvent.Found(sampleServer)))
     }
 
