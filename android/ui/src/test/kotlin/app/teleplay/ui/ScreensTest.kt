@@ -215,7 +215,7 @@ class ScreensTest {
         "book" to { open(WorkScreen(bookWork)) },
         "book-player" to { inBook().press("Down") },
         "sleep-timer" to { inBook().open(SleepDialog) },
-        "update-server" to { send(AppEvent.DownloadsChanged(listOf(Download(films[4], DownloadState.Done))), AccountEvent.ServerChecked(needsUpdate = true)) },
+        "update-server" to { send(AppEvent.DownloadsChanged(listOf(Download(films[4], DownloadState.Done))), AccountEvent.ServerChecked(true)) },
         "playback-settings" to { send(AccountEvent.SettingsFound(PlaybackSettings())).open(SettingsScreen) },
     )
 

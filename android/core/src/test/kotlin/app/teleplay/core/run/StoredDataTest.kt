@@ -56,17 +56,24 @@ class StoredDataTest {
     private fun storeLogins(vararg logins: StoredLogin) =
         File(directory, "files/logins").apply { parentFile.mkdirs() }.writeText(json.encodeToString(logins.toList()).reversed())
 
-    /** Writes the files as the first released app did. The node fails for all but [responses]. */
-    private fun storeFirstRelease(vararg responses: Pair<String, String>) {
+    private fun store(vararg files: Pair<String, String>) =
+        files.forEach { (name, text) -> File(directory, "files/$name").apply { parentFile.mkdirs() }.writeText(text) }
+
+    /** The node takes positions, and fails for all else but [responses]. */
+    private fun respondWith(vararg responses: Pair<String, String>) {
         node.respond = { request ->
             if (request.requestURI.path == "/api/tv/progress") reports.trySend(request.requestBody.reader().readText())
-            val known = mapOf("/api/auth/me" to """{"id":1,"first_name":"Parent"}""", "/api/tv/progress" to "{}") + responses
-            known[request.requestURI.path]?.let { 200 to it } ?: errorResponse(404, "not_found")
+            mapOf("/api/tv/progress" to "{}", *responses)[request.requestURI.path]?.let { 200 to it } ?: errorResponse(404, "not_found")
         }
+    }
+
+    /** Writes the files as the first released app did. The node knows the user, and has these [responses]. */
+    private fun storeFirstRelease(vararg responses: Pair<String, String>) {
+        respondWith("/api/auth/me" to """{"id":1,"first_name":"Parent"}""", *responses)
         val film = """{"id":7,"file_name":"Flight.mkv","file_size":4,"file_type":"video","start_at":60}"""
         val account = """{"server":{"origin":"${node.origin}","bot":"teleplay_bot"},"user_id":1,"name":"Parent"}"""
         val key = "1@teleplay_bot".encodeUtf8().sha256().hex().take(32)
-        mapOf(
+        store(
             "logins" to """[{"account":$account,"tokens":{"access_token":"a","refresh_token":"r"}}]""".reversed(),
             "preferences.json" to """{"subtitle_percent":150}""",
             "$key/home.json" to """{"continue_watching":[$film]}""",
@@ -74,7 +81,7 @@ class StoredDataTest {
             "$key/outbox.json" to """[{"file_id":7,"position":60.0,"at":"2026-01-01T00:00:00Z"}]""",
             "$key/downloads/downloads.json" to """[{"file":$film,"state":"Done","stored":4}]""",
             "$key/downloads/7.media" to "film",
-        ).forEach { (name, text) -> File(directory, "files/$name").apply { parentFile.mkdirs() }.writeText(text) }
+        )
     }
 
     @Test
@@ -180,6 +187,47 @@ class StoredDataTest {
         val file = tv.await { it.downloads.firstOrNull() }.file
         assertEquals(listOf("film", "Привет"), tv.watch(file, 0).map { it.decodeToString() })
         assertEquals(TrackChoice(TrackName("de"), null, true, 1.5f), tv.await { it.history.takeIf { all -> all.choices.isNotEmpty() } }.choiceFor(file))
+    }
+
+    @Test
+    fun `what the fifth release has stored for a profile opens whole`() = test {
+        // The app of commit 115b31b7 wrote these fields. Only the ids are shorter.
+        val film = """{"id":7,"file_name":"Flight S01E01.mkv","file_size":4,"file_type":"video","user_id":1,"label":"Flight · S1 E1",
+            "mime_type":"video/mp4","duration":6000.0,"etag":"\"EddgqF70sucLA6voXvWW\"","start_at":700,"series":"Flight","season":1,"episode":1,
+            "work":{"id":3,"kind":"series","title":"Flight","role":"episode","season":1,"episode":1},"at_home":true}"""
+        val account = """{"server":{"origin":"${node.origin}","bot":"teleplay_bot"},"user_id":1,"name":"User 1",
+            "profile":{"id":6,"name":"Grandpa"},"profiles":[{"id":6,"name":"Grandpa"}],"languages":{"6":"es"}}"""
+        val preferences = """{"subtitle_percent":150,"dolby_vision":false,"quality":720,"mobile_quality":480}"""
+        val home = """{"recent":[$film],"works":[{"id":3,"kind":"series","title":"Flight","duration":6000.0,"seasons":1,"episodes":2,"play":$film,
+            "series_key":"IzM4Mzk2NDI"}],"watch_later":[{"title":"Flight · S1 E1","file":$film}]}"""
+        val history = """{"choices":{"series flight":{"audio":{"language":"de"},"speed":1.5,"unsent":["Audio","Subtitle"]}},"settings":{"skip_intros":true}}"""
+        val report = """{"file_id":7,"position":700.0,"duration":6000.0,"at":"2027-01-05T08:29:19.803Z"}"""
+        val downloads = """[{"file":$film,"state":"Done","stored":4,
+            "listed_subtitles":[{"id":8,"label":"Russian","language":"ru","language_name":"Russian"}]}]"""
+        val subtitle = "WEBVTT\n\n00:00:01.000 --> 00:00:02.000\nПривет\n"
+        val profile = "${parent.key}/profiles/6"
+        respondWith()
+        store(
+            "logins" to """[{"account":$account,"tokens":{"access_token":"a","refresh_token":"r"}}]""".reversed(),
+            "preferences.json" to preferences,
+            "$profile/home.json" to home,
+            "$profile/history.json" to history,
+            "$profile/outbox.json" to "[$report]",
+            "$profile/downloads/downloads.json" to downloads,
+            "$profile/downloads/7.media" to "film",
+            "$profile/downloads/7.8.subtitle" to subtitle,
+        )
+        val state = tv.app.state.first { it.downloadsKnown && it.content(Query.Home) != null }
+        val opened = listOf(
+            json.encodeToString(state.account),
+            json.encodeToString(state.preferences),
+            json.encodeToString(state.content(Query.Home)),
+            json.encodeToString(state.history),
+            json.encodeToString(state.downloads),
+            reports.receive(),
+        )
+        assertEquals(listOf(account, preferences, home, history, downloads, report).map(json::parseToJsonElement), opened.map(json::parseToJsonElement))
+        assertEquals(listOf("film", subtitle), tv.watch(state.downloads.single().file, 0).map { it.decodeToString() })
     }
 
     @Test
