@@ -96,7 +96,7 @@ fun Change.applyTo(query: Query, content: Content): Content = when (this) {
     is Change.Trash -> content.mapFiles { it.takeUnless { it.id in ids } }
     is Change.RenameFolder -> content.copy(folders = content.folders.map { if (it.id == id) it.copy(name = name) else it })
     is Change.TrashFolder -> content.copy(folders = content.folders.filter { it.id != id })
-    is Change.StopKeeping -> content.copy(keeps = content.keeps?.filter { it.id != keep })
+    is Change.StopKeeping -> content.copy(keeps = content.keeps.filter { it.id != keep })
     is ListChange -> applyToLists(query, content)
     is Change.Restore, is Change.AddFolder, is Change.KeepAtHome, Change.TakeOverNfoMarks -> content
 }

@@ -116,15 +116,7 @@ data class Folder(
 )
 
 @Serializable
-data class Series(
-    val key: String,
-    val name: String,
-    val episodes: Int,
-    val watched: Int,
-    val cover: MediaFile,
-    val next: MediaFile? = null,
-    val workId: Int,
-)
+data class Series(val key: String, val name: String, val episodes: Int, val watched: Int, val cover: MediaFile, val next: MediaFile? = null, val workId: Int)
 
 /** [profile] and [scope] are those of the login. */
 @Serializable

@@ -14,7 +14,10 @@ internal suspend fun Session.serverNeedsUpdate(): Boolean = try {
 } catch (e: Problem) {
     when (e.code) {
         LACKS_ROUTE -> true
-        "forbidden" -> false // the route exists, but a login that can only watch may not use it
+
+        "forbidden" -> false
+
+        // the route exists, but a login that can only watch may not use it
         else -> throw e
     }
 }

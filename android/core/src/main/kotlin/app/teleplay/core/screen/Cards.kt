@@ -204,8 +204,7 @@ internal fun AppState.rowsOrMessage(queries: List<Query>, empty: PageRow, rows: 
 
 private fun outdated(problem: Problem) = sentences(t("This may be outdated."), problem.shownMessage)
 
-internal fun AppState.openDownloadsItem() =
-    Item(t("Open downloads"), AppEvent.OpenTab(DownloadsScreen), "open-downloads").takeIf { downloads.isNotEmpty() }
+internal fun AppState.openDownloadsItem() = Item(t("Open downloads"), AppEvent.OpenTab(DownloadsScreen), "open-downloads").takeIf { downloads.isNotEmpty() }
 
 private fun AppState.retryButtons(problem: Problem) = listOfNotNull(
     Item(t("Try again"), LibraryEvent.Refresh, "try-again"),

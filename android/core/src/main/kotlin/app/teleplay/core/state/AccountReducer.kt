@@ -3,6 +3,7 @@ package app.teleplay.core.state
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.originOf
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.Information
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.Question
@@ -70,7 +71,8 @@ private fun AppState.afterServerCheck(needsUpdate: Boolean): AppState {
     if (needsUpdate == serverNeedsUpdate) return this
     if (!needsUpdate) return copy(serverNeedsUpdate = false, version = version + 1)
     val showsLibrary = (queriesOf(fullScreen) - Query.Home).isNotEmpty()
-    return copy(serverNeedsUpdate = true, stack = if (showsLibrary) stack.take(1) else stack)
+    val open = if (showsLibrary) stack.take(1) else stack
+    return copy(serverNeedsUpdate = true, stack = open.map { if (it.screen == HomeScreen) it.copy(focus = Focus()) else it })
 }
 
 /** Leaves nothing of the earlier account or profile in the state. */

@@ -44,7 +44,7 @@ class ListsOnNodesTest {
         assertTrue(library.load(Query.Similar(film.id)).works.first().id in library.load(Query.Entries(collection)).entries.map { it.work?.id })
         checkKeep(library, collection)
         for (order in WorkOrder.entries) {
-            assertEquals(9 to 9, library.load(Query.Wall(WorkFilter(WorkKind.Film, order), 0)).run { total to sections?.sumOf { it.count } })
+            assertEquals(9 to 9, library.load(Query.Wall(WorkFilter(WorkKind.Film, order), 0)).run { total to sections.sumOf { it.count } })
         }
     }
 
@@ -58,7 +58,7 @@ class ListsOnNodesTest {
         library.change(ListChange.Create("Rain", Listed(workId = film.id)))
         val id = library.load(Query.AllLists(Listed(workId = film.id))).lists.single { it.name == "Rain" && it.contains }.id
         listOf(id, WATCH_LATER, FAVOURITES).forEach { library.change(ListChange.Include(it, show, true)) }
-        assertTrue(library.load(Query.Home).run { entries.any { it.listed == show } && watchLater.orEmpty().any { it.listed == show } })
+        assertTrue(library.load(Query.Home).run { entries.any { it.listed == show } && watchLater.any { it.listed == show } })
         library.change(ListChange.Move(id, show, 0))
         assertEquals(listOf(film.play?.id), library.queue(id, from = 1, shuffle = false).map { it.id })
         assertEquals(5, library.queue(id, from = 0, shuffle = true).size)

@@ -80,7 +80,7 @@ class NodeDecidesTest {
             send(PlayerEvent.Play(first, 0))
             send(PlayerEvent.ChooseAudio(await { it.playback?.audioTracks?.getOrNull(1) }))
             await { it.history.choiceFor(first).unsent?.takeIf { kinds -> TrackKind.Audio !in kinds } }
-            assertEquals(1, library.plan(library.find("Harbour S01E02").id, emptyList(), Wish())?.chosenAudio)
+            assertEquals(1, library.plan(library.find("Harbour S01E02").id, emptyList(), Wish()).chosenAudio)
         }
     }
 

@@ -23,7 +23,7 @@ class AccountTest {
 
     @Test
     fun `TV10 - two presses of OK switch to another account, and nothing of the first one stays on screen`() {
-        val driver = Driver(accounts = listOf(sampleAccount, other)) { null }.answer(Query.Home, sampleHome).press("Up Right Right Right Right Ok Ok")
+        val driver = Driver(accounts = listOf(sampleAccount, other)) { null }.answer(Query.Home, sampleHome).press("Up Right Right Right Right Right Ok Ok")
         assertEquals(other, driver.state.account)
         assertEquals(listOf(AccountEffect.Connect(other)), driver.effectsOf<AccountEffect>())
         assertFalse("Film 1" in driver.titles)

@@ -38,7 +38,7 @@ class FocusTest {
         "Down Down Down Down" to "Films",
         "Down Down Down Down Down Down Down" to "Film 9",
         "Up" to "Home",
-        "Up Up Right" to "Library",
+        "Up Up Right" to "Lists",
         "Right Up Right Down" to "Film 2",
         "Down Down Right Menu" to "Play",
         "Down Down Right Menu Down Back" to "Film 4",
@@ -81,7 +81,7 @@ class FocusTest {
     fun `TV1 - the first focus waits for the content, unless the user has moved it`() {
         assertEquals("Home", Driver { null }.focused)
         assertEquals("Film 1", Driver { null }.answer(Query.Home, sampleHome).focused)
-        assertEquals("Library", Driver { null }.press("Right").answer(Query.Home, sampleHome).focused)
+        assertEquals("Lists", Driver { null }.press("Right").answer(Query.Home, sampleHome).focused)
     }
 
     @Test
@@ -89,7 +89,7 @@ class FocusTest {
         val driver = Driver { query ->
             if (query is Query.Children) Content(folders = (1..3).map { (query.folder * 10 + it).let { id -> Folder(id, "Folder $id") } }) else Content()
         }
-        driver.press("Right Ok Right Ok Right Right Ok Ok")
+        driver.press("Right Right Ok Right Ok Right Right Ok Ok")
         assertEquals("Folder 231", driver.state.page.title)
         assertEquals(listOf("Folder 231", "Folder 23", "Folder 2", "Library", "Leave"), List(5) { driver.press("Back").focused })
         assertFalse(DeviceEffect.Exit in driver.effects)
