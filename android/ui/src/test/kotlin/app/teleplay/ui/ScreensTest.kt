@@ -330,7 +330,7 @@ class ScreensTest {
     fun `a tap opens a card, and a swipe turns a photo`() {
         onScene(Driver(isTv = false)) { scene ->
             scene.draw()
-            scene.touch(0.6f to 0.11f)
+            scene.touch(0.6f to 0.17f)
             assertEquals("Film 2", scene.driver.playback.file.label)
         }
         onScene(driver("photo", false, Case.Full)) { scene ->
