@@ -3,6 +3,7 @@ package app.teleplay.core.state
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.originOf
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.Information
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.Question
@@ -29,6 +30,8 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
         state.copy(newerApp = event.version).let { if (tells) it.notify(t("The server has a newer app. You can install it in Settings.")) else it }.step()
     }
 
+    is AccountEvent.ServerChecked -> state.afterServerCheck(event.needsUpdate).step()
+
     is AccountEvent.TracksStored -> state.copy(history = state.history.withChoice(event.episode) { it.afterSending(event.tracks) }).step()
 
     is AccountEvent.Restored -> {
@@ -39,11 +42,8 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
 
     is AccountEvent.SettingsFound -> state.copy(history = state.history.copy(settings = event.settings)).step()
 
-    is AccountEvent.SetAutoplay -> {
-        val onServer = state.history.settings != null
-        state.copy(preferences = state.preferences.copy(playNextEpisode = event.on || onServer))
-            .step(ServerEffect.ChangeSettings(autoplay = event.on).takeIf { onServer })
-    }
+    is AccountEvent.SetAutoplay ->
+        state.copy(preferences = state.preferences.copy(playNextEpisode = true)).step(ServerEffect.ChangeSettings(autoplay = event.on))
 
     is AccountEvent.Moved -> {
         val text = t(
@@ -66,6 +66,15 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
     is AccountEvent.Shared -> state.push(shareDialog(state.account, event.sizes)).step()
 }
 
+/** A screen that needs the library makes way for Home, which says what to do. After the update, the library is loaded again. */
+private fun AppState.afterServerCheck(needsUpdate: Boolean): AppState {
+    if (needsUpdate == serverNeedsUpdate) return this
+    if (!needsUpdate) return copy(serverNeedsUpdate = false, version = version + 1)
+    val showsLibrary = (queriesOf(fullScreen) - Query.Home).isNotEmpty()
+    val open = if (showsLibrary) stack.take(1) else stack
+    return copy(serverNeedsUpdate = true, stack = open.map { if (it.screen == HomeScreen) it.copy(focus = Focus()) else it })
+}
+
 /** Leaves nothing of the earlier account or profile in the state. */
 internal fun switchTo(state: AppState, account: Account?): Step = handle(state, PlayerEvent.Stop).then { stopped ->
     stopped.copy(
@@ -75,6 +84,7 @@ internal fun switchTo(state: AppState, account: Account?): Step = handle(state, 
         downloads = emptyList(),
         history = History(),
         notice = null,
+        serverNeedsUpdate = false,
     ).run { showOnly(firstScreen) }.followLanguage().step(AccountEffect.Connect(account))
 }
 

@@ -53,6 +53,8 @@ data class AppState(
     val seenAt: Long? = null,
     /** The version of the app that the server offers, if it is newer than this one. */
     val newerApp: String? = null,
+    /** Whether the server has said that it lacks a route which this app needs. */
+    val serverNeedsUpdate: Boolean = false,
     val languages: Languages = Languages.onlyEnglish,
     /** The tags of the device's languages, the preferred one first. */
     val deviceLanguages: List<String> = emptyList(),
@@ -78,9 +80,6 @@ data class AppState(
         }
 
     internal fun queriesOf(entry: Entry) = entry.screen.queries(entry.focus) + entry.screen.furtherQueries(this)
-
-    /** Whether the server has lists. Such a server also knows people and ratings. */
-    val hasLists: Boolean get() = content(Query.Home)?.watchLater != null
 
     /** Whether the server lets this login change the library. Every login may change its own positions, marks and favourites. */
     val canChange: Boolean get() = account?.watchOnly != true

@@ -1,12 +1,7 @@
 package app.teleplay.core.run
 
-import app.teleplay.core.api.Http
-import app.teleplay.core.api.Library
-import app.teleplay.core.api.Nodes
 import app.teleplay.core.api.Query
-import app.teleplay.core.api.Server
 import app.teleplay.core.api.ServerAddress
-import app.teleplay.core.api.Session
 import app.teleplay.core.api.Tokens
 import app.teleplay.core.api.json
 import app.teleplay.core.download.DownloadState
@@ -61,17 +56,24 @@ class StoredDataTest {
     private fun storeLogins(vararg logins: StoredLogin) =
         File(directory, "files/logins").apply { parentFile.mkdirs() }.writeText(json.encodeToString(logins.toList()).reversed())
 
-    /** Writes the files as the first released app did. The node has no profiles, and fails for all but [responses]. */
-    private fun storeFirstRelease(vararg responses: Pair<String, String>) {
+    private fun store(vararg files: Pair<String, String>) =
+        files.forEach { (name, text) -> File(directory, "files/$name").apply { parentFile.mkdirs() }.writeText(text) }
+
+    /** The node takes positions, and fails for all else but [responses]. */
+    private fun respondWith(vararg responses: Pair<String, String>) {
         node.respond = { request ->
             if (request.requestURI.path == "/api/tv/progress") reports.trySend(request.requestBody.reader().readText())
-            val known = mapOf("/api/auth/me" to """{"id":1,"first_name":"Parent"}""", "/api/tv/progress" to "{}") + responses
-            known[request.requestURI.path]?.let { 200 to it } ?: errorResponse(404, "not_found")
+            mapOf("/api/tv/progress" to "{}", *responses)[request.requestURI.path]?.let { 200 to it } ?: errorResponse(404, "not_found")
         }
+    }
+
+    /** Writes the files as the first released app did. The node knows the user, and has these [responses]. */
+    private fun storeFirstRelease(vararg responses: Pair<String, String>) {
+        respondWith("/api/auth/me" to """{"id":1,"first_name":"Parent"}""", *responses)
         val film = """{"id":7,"file_name":"Flight.mkv","file_size":4,"file_type":"video","start_at":60}"""
         val account = """{"server":{"origin":"${node.origin}","bot":"teleplay_bot"},"user_id":1,"name":"Parent"}"""
         val key = "1@teleplay_bot".encodeUtf8().sha256().hex().take(32)
-        mapOf(
+        store(
             "logins" to """[{"account":$account,"tokens":{"access_token":"a","refresh_token":"r"}}]""".reversed(),
             "preferences.json" to """{"subtitle_percent":150}""",
             "$key/home.json" to """{"continue_watching":[$film]}""",
@@ -79,11 +81,11 @@ class StoredDataTest {
             "$key/outbox.json" to """[{"file_id":7,"position":60.0,"at":"2026-01-01T00:00:00Z"}]""",
             "$key/downloads/downloads.json" to """[{"file":$film,"state":"Done","stored":4}]""",
             "$key/downloads/7.media" to "film",
-        ).forEach { (name, text) -> File(directory, "files/$name").apply { parentFile.mkdirs() }.writeText(text) }
+        )
     }
 
     @Test
-    fun `what the first release has stored stays the person's, with a node that has no profiles`() = test {
+    fun `what the first release has stored stays the person's`() = test {
         storeFirstRelease()
         val film = tv.await { it.content(Query.Home) }.continueWatching.single()
         assertTrue("\"file_id\":7" in reports.receive())
@@ -96,6 +98,19 @@ class StoredDataTest {
         )
         assertEquals("film", tv.watch(film, 70_000).single().decodeToString())
         assertEquals("teleplay://play?account=${state.account?.key}&file=7", tv.rows.mapNotNull { it.firstOrNull() }.first().link)
+    }
+
+    @Test
+    fun `with a server that needs an update the downloads play, and Try again opens the library after the update`() = test {
+        storeFirstRelease("/api/cluster" to "[]")
+        val film = tv.await { state -> state.downloads.firstOrNull()?.takeIf { state.serverNeedsUpdate } }.file
+        assertEquals("film", tv.watch(film, 0).single().decodeToString())
+        tv.send(AppEvent.Run(ServerEffect.CheckServer))
+        assertEquals("The server has not been updated yet.", tv.await { it.notice }.text)
+        val respond = node.respond
+        node.respond = { if (it.requestURI.path == "/api/last-copies") 200 to """{"files":0}""" else respond(it) }
+        tv.send(AppEvent.Run(ServerEffect.CheckServer))
+        assertEquals(listOf(film.id), tv.app.state.first { !it.serverNeedsUpdate }.content(Query.Home)?.continueWatching?.map { it.id })
     }
 
     @Test
@@ -119,28 +134,9 @@ class StoredDataTest {
     }
 
     @Test
-    fun `the app learns of the PIN through a node that does not know profiles`() = test {
+    fun `the app learns of the PIN also if it does not get the profiles`() = test {
         storeFirstRelease("/api/auth/me" to """{"id":1,"has_pin":true}""")
         tv.app.state.first { it.account?.hasPin == true }
-    }
-
-    @Test
-    fun `the device remembers a language that an older server cannot store`() = test {
-        storeFirstRelease()
-        tv.send(AppEvent.Run(ServerEffect.ChooseLanguage("es")))
-        tv.await { state -> state.language.takeIf { it.tag == "es" } }
-        tv.kill()
-        assertEquals("es", RunningApp(directory, isTv = true, node.origin).apply { kill() }.app.state.value.language.tag)
-    }
-
-    @Test
-    fun `the profiles come from the next node if the first one does not know them`() = test {
-        storeFirstRelease("/api/auth/me" to """{"id":1,"has_pin":true}""")
-        FakeNode(ByteArray(1)).use { newer ->
-            newer.respond = { if (it.requestURI.path == "/api/profiles") 200 to """[{"id":11,"name":"Mia"}]""" else node.respond(it) }
-            storeLogins(StoredLogin(parent, Tokens("a", "r"), listOf(node.origin, newer.origin)))
-            assertEquals("Mia", tv.await { it.account?.profiles?.singleOrNull() }.name)
-        }
     }
 
     @Test
@@ -194,11 +190,44 @@ class StoredDataTest {
     }
 
     @Test
-    fun `with a node that lists no subtitles, a film has those with its name`() = test {
-        val found = """{"files":[{"id":8,"file_name":"Film 1.en.srt","file_size":5},{"id":9,"file_name":"Film 12.srt","file_size":5}]}"""
-        storeFirstRelease("/api/files" to found, "/api/stream/8" to "Hello")
-        val library = Library(Session(Server(Http(), Nodes(listOf(node.origin))), "bot", Tokens("a", "r"), {}, {}))
-        assertEquals(listOf("en" to "Hello"), library.subtitles(film(1)).map { it.language to library.bytes(it).decodeToString() })
+    fun `what the fifth release has stored for a profile opens whole`() = test {
+        // The app of commit 115b31b7 wrote these fields. Only the ids are shorter.
+        val film = """{"id":7,"file_name":"Flight S01E01.mkv","file_size":4,"file_type":"video","user_id":1,"label":"Flight · S1 E1",
+            "mime_type":"video/mp4","duration":6000.0,"etag":"\"EddgqF70sucLA6voXvWW\"","start_at":700,"series":"Flight","season":1,"episode":1,
+            "work":{"id":3,"kind":"series","title":"Flight","role":"episode","season":1,"episode":1},"at_home":true}"""
+        val account = """{"server":{"origin":"${node.origin}","bot":"teleplay_bot"},"user_id":1,"name":"User 1",
+            "profile":{"id":6,"name":"Grandpa"},"profiles":[{"id":6,"name":"Grandpa"}],"languages":{"6":"es"}}"""
+        val preferences = """{"subtitle_percent":150,"dolby_vision":false,"quality":720,"mobile_quality":480}"""
+        val home = """{"recent":[$film],"works":[{"id":3,"kind":"series","title":"Flight","duration":6000.0,"seasons":1,"episodes":2,"play":$film,
+            "series_key":"IzM4Mzk2NDI"}],"watch_later":[{"title":"Flight · S1 E1","file":$film}]}"""
+        val history = """{"choices":{"series flight":{"audio":{"language":"de"},"speed":1.5,"unsent":["Audio","Subtitle"]}},"settings":{"skip_intros":true}}"""
+        val report = """{"file_id":7,"position":700.0,"duration":6000.0,"at":"2027-01-05T08:29:19.803Z"}"""
+        val downloads = """[{"file":$film,"state":"Done","stored":4,
+            "listed_subtitles":[{"id":8,"label":"Russian","language":"ru","language_name":"Russian"}]}]"""
+        val subtitle = "WEBVTT\n\n00:00:01.000 --> 00:00:02.000\nПривет\n"
+        val profile = "${parent.key}/profiles/6"
+        respondWith()
+        store(
+            "logins" to """[{"account":$account,"tokens":{"access_token":"a","refresh_token":"r"}}]""".reversed(),
+            "preferences.json" to preferences,
+            "$profile/home.json" to home,
+            "$profile/history.json" to history,
+            "$profile/outbox.json" to "[$report]",
+            "$profile/downloads/downloads.json" to downloads,
+            "$profile/downloads/7.media" to "film",
+            "$profile/downloads/7.8.subtitle" to subtitle,
+        )
+        val state = tv.app.state.first { it.downloadsKnown && it.content(Query.Home) != null }
+        val opened = listOf(
+            json.encodeToString(state.account),
+            json.encodeToString(state.preferences),
+            json.encodeToString(state.content(Query.Home)),
+            json.encodeToString(state.history),
+            json.encodeToString(state.downloads),
+            reports.receive(),
+        )
+        assertEquals(listOf(account, preferences, home, history, downloads, report).map(json::parseToJsonElement), opened.map(json::parseToJsonElement))
+        assertEquals(listOf("film", subtitle), tv.watch(state.downloads.single().file, 0).map { it.decodeToString() })
     }
 
     @Test
