@@ -21,16 +21,6 @@ function actAsIPhone() {
     type.includes('matroska') ? '' : canPlay(type)
 }
 
-/** Gets the plans of a cluster with an older node, which knows no version from zero. */
-function actAsWithOlderNode() {
-  const usual = fetch.bind(window)
-  window.fetch = (address, options) => {
-    if (typeof address !== 'string' || address.includes('-zero/'))
-      throw new Error('unexpected request')
-    return usual(address.replace('zero-segments', 'hls'), options)
-  }
-}
-
 /** While WebKitGTK is busy with painting, it reports no width for a film, and a canvas gets none of its frames. */
 function paintLess() {
   const sheet = new CSSStyleSheet()
@@ -47,7 +37,6 @@ test.beforeAll(async () => {
   await expect.poll(() => webkit.evaluate(() => document.querySelector('nav') !== null)).toBe(true)
   await webkit.evaluate(paintLess)
   if (hasOwnHLS()) await webkit.evaluate(actAsIPhone)
-  if (test.info().project.name === 'older node') await webkit.evaluate(actAsWithOlderNode)
 })
 
 test.afterEach(() => webkit.evaluate(() => history.pushState(null, '', '/trash')))

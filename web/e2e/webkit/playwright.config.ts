@@ -7,10 +7,6 @@ export default defineConfig({
   testDir: '.',
   testMatch: '*.journey.ts',
   outputDir: '../../test-results/webkit',
-  projects: [
-    { name: 'MediaSource' },
-    { name: 'own HLS' },
-    { name: 'older node', grep: /avi|dts|late-start/ },
-  ],
+  projects: [{ name: 'MediaSource' }, { name: 'own HLS' }],
   use: {},
 })

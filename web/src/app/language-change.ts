@@ -54,7 +54,7 @@ function rememberLanguage(client: QueryClient) {
   return client.getQueryCache().subscribe((event) => {
     if (event.type !== 'updated' || event.action.type !== 'success') return
     const me = client.getQueryData(meQuery.queryKey)
-    // An older server names no language, nor does one whose database is away.
+    // A server whose database is away names no language.
     if (me?.language === undefined || event.query.state.data !== me) return
     const language = me.language === '' ? undefined : me.language
     if (language !== preferences.get().language) prefer({ language })

@@ -41,12 +41,10 @@ export function Member() {
 /** The screens of a viewer. Before them, a person with profiles is asked who is watching. */
 function Viewer({ me }: { me: Schemas['User'] }) {
   const why = useStore(choosing)
-  // An older server has no profiles, and says nothing about a PIN.
-  const supported = me.has_pin !== undefined
-  const profiles = useQuery({ ...profilesQuery, enabled: supported })
+  const profiles = useQuery(profilesQuery)
   const starting = why === 'opened' || why === 'logged-in'
   const own = why === 'opened' && preferences.get().owner === viewerOf(me)
-  const none = !supported || profiles.data?.length === 0
+  const none = profiles.data?.length === 0
   // A first profile that is added later, or another setting, must not interrupt anybody.
   const settled = starting && (own || (none && !profiles.isFetching))
   useEffect(() => {

@@ -46,7 +46,7 @@ function family(start: { profile?: Profile; pin?: string; profiles?: Profile[] }
   const note = ({ request }: { request: Request }) =>
     void state.asked.push(new URL(request.url).pathname)
   server.events.on('request:start', note)
-  onTestFinished(() => void server.events.removeListener('request:start', note))
+  onTestFinished(() => server.events.removeListener('request:start', note))
   return state
 }
 
@@ -93,7 +93,7 @@ test('a PIN may be typed with Arabic or Hindi digits', async () => {
   await button('Account, Tom')
 })
 
-test('an older server offers no choice of a language', async () => {
+test('a server whose database is away offers no choice of a language', async () => {
   family({ profile: mia })
   const { client } = renderChosen('/settings')
   await heading('Settings')
@@ -281,7 +281,7 @@ test('a child needs a limit, and keeps a folder that is no longer available', as
   expect(screen.getByRole('alert')).toHaveTextContent('Enter an age from 0 to 21.')
   await user.keyboard('{Backspace}{Enter}')
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
-  expect(sent).toEqual([{ name: 'Mia', folder_ids: [99], max_age: 4 }])
+  expect(sent).toEqual([{ name: 'Mia', folder_ids: [99], max_age: 4, autoplay: false }])
 })
 
 test('a profile that becomes a child’s loses autoplay, unless the adult switches it on', async () => {

@@ -204,8 +204,8 @@ export interface Schemas {
     parent_id: number | null
     created_at: string
     updated_at: string
-    /** Number of subfolders on all pages. An older leader lacks it. */
-    folder_count?: number
+    /** Number of subfolders on all pages. */
+    folder_count: number
     /** Number of files directly in the folder. */
     file_count: number
     /** Number of files in the folder and its subfolders. */
@@ -273,8 +273,8 @@ export interface Schemas {
     problem?: 'not_followed' | 'scan_failing'
     /** Bots cannot read the message IDs up to this one, because the channel has more than a million. Absent otherwise. */
     out_of_reach?: number
-    /** What the channel is for, by its first 1000 files. Absent from an older leader. */
-    found_content?: 'films' | 'photos'
+    /** What the channel is for, by its first 1000 files. */
+    found_content: 'films' | 'photos'
     /** The user's correction. Absent if found_content counts. */
     chosen_content?: 'films' | 'photos'
     /** Telegram's IDs of the server's bots that are not in the channel, and so cannot download its files. */
@@ -861,8 +861,8 @@ export interface Schemas {
     /** In seconds; null = unknown, 0 = no position saved yet. */
     duration: number | null
     completed: boolean
-    /** The same as in File. Older servers leave it out. */
-    start_at?: number
+    /** The same as in File. */
+    start_at: number
     updated_at: string
   }
   Ticket: {
@@ -956,9 +956,9 @@ export interface Schemas {
     id: number
     name: string
     created_at: string
-    /** The profile that the password uses; null = the user themself. An older leader leaves it out. */
-    profile_id?: number | null
-    scope?: Schemas['AppPasswordScope']
+    /** The profile that the password uses; null = the user themself. */
+    profile_id: number | null
+    scope: Schemas['AppPasswordScope']
   }
   AddAppPassword: {
     /** What the password is for. Only the first 64 characters are stored. */
@@ -976,9 +976,9 @@ export interface Schemas {
     created_at: string
     /** "tpa1." and 32 letters and digits. A short one has the form abcd-efgh-ijkl-mnop, and also works with capitals, spaces or no dashes. */
     password: string
-    /** The profile that the password uses; null = the user themself. An older leader leaves it out. */
-    profile_id?: number | null
-    scope?: Schemas['AppPasswordScope']
+    /** The profile that the password uses; null = the user themself. */
+    profile_id: number | null
+    scope: Schemas['AppPasswordScope']
   }
   Session: {
     id: number
@@ -994,7 +994,7 @@ export interface Schemas {
     last_seen: string
     /** true for the session of this request. */
     current: boolean
-    scope?: Schemas['Scope']
+    scope: Schemas['Scope']
   }
   FilmSummary: {
     resolution: '4K' | '1080p' | '720p' | 'SD'
@@ -1025,7 +1025,7 @@ export interface Schemas {
     /** In years; null = unknown. */
     min_age: number | null
     /** 0 = unknown. */
-    audience_rating?: number
+    audience_rating: number
     /** In seconds: of the film, of all songs, or of one episode; null = unknown. */
     duration: number | null
     poster_url: string | null
@@ -1046,7 +1046,7 @@ export interface Schemas {
     seasons: number
     episodes: number
     watched_episodes: number
-    /** Of a series, for /api/keeps. An older leader lacks it. */
+    /** Of a series, for /api/keeps. */
     series_key?: string | null
     songs: number
     /** Only with group=artist: how many matching albums the artist has. */
@@ -1114,7 +1114,7 @@ export interface Schemas {
     /** In years; null = unknown. */
     min_age: number | null
     /** 0 = unknown. */
-    audience_rating?: number
+    audience_rating: number
     /** In seconds: of the film, of all songs, or of one episode; null = unknown. */
     duration: number | null
     poster_url: string | null
@@ -1143,10 +1143,10 @@ export interface Schemas {
     plot: string | null
     /** The age rating as its source wrote it, such as PG-13. */
     rating: string | null
-    tagline?: string | null
+    tagline: string | null
     /** At most 10 directors, and then the first 50 actors. */
-    people?: Array<Schemas['WorkPerson']>
-    collection?: Schemas['WorkCollection'] | null
+    people: Array<Schemas['WorkPerson']>
+    collection: Schemas['WorkCollection'] | null
     source: Schemas['WorkSource'] | null
     /** Problems with the NFO files and the artwork. Only the owner gets them. */
     notes: Array<string>
@@ -1230,8 +1230,8 @@ export interface Schemas {
     end: number
   }
   PlaybackPlan: {
-    /** In order. Older servers leave it out. */
-    skips?: Array<Schemas['Skip']>
+    /** In order. */
+    skips: Array<Schemas['Skip']>
     /** pending: the server cannot tell what the file contains, so the client can only try it. */
     probe: 'done' | 'pending' | 'damaged'
     /** In seconds. */
@@ -1287,11 +1287,11 @@ export interface Schemas {
     channels: number
     default: boolean
     /** true: the track is in a file beside the film, and only converted steps play it. Such tracks come last. */
-    external?: boolean
+    external: boolean
   }
   SubtitleTrack: {
     /** true: the track is a language of a VobSub file beside the film, which only a node can draw. Such tracks come last. */
-    external?: boolean
+    external: boolean
     codec: string
     /** A BCP 47 code. */
     language: string | null
@@ -1308,8 +1308,8 @@ export interface Schemas {
     bitrate: number
   }
   Tracks: {
-    /** In order. Older servers leave it out. */
-    skips?: Array<Schemas['Skip']>
+    /** In order. */
+    skips: Array<Schemas['Skip']>
     video: Array<Schemas['Track']>
     audio: Array<Schemas['Track']>
     chapters: Array<Schemas['Chapter']>
@@ -1441,8 +1441,8 @@ export interface Schemas {
     audio: Array<string>
     subtitles: Array<string>
     subtitle_mode: Schemas['SubtitleMode']
-    /** See SetLanguages. It is true until the user has chosen. Older servers leave it out. */
-    default_subtitles?: boolean
+    /** See SetLanguages. It is true until the user has chosen. */
+    default_subtitles: boolean
     /** The common languages and those of the user, sorted by their English names, for a menu. */
     offered: Array<{
       code: string
@@ -1629,8 +1629,8 @@ export interface Schemas {
     username: string
     name: string | null
     server_version: string
-    /** false = the server does not reach Telegram, so the bot confirms no login. Older servers do not say. */
-    telegram?: boolean
+    /** false = the server does not reach Telegram, so the bot confirms no login. */
+    telegram: boolean
   }
   Code: {
     /** Six digits. */
@@ -1648,8 +1648,8 @@ export interface Schemas {
     bot_name: string | null
     /** Opens the bot with this code. */
     link: string | null
-    /** What the login will be allowed to do. An older server omits it, and gives each login all rights. */
-    scope?: Schemas['Scope']
+    /** What the login will be allowed to do. */
+    scope: Schemas['Scope']
   }
   Pending: {
     status: 'pending'
@@ -1662,7 +1662,7 @@ export interface Schemas {
     token_type: 'bearer'
     /** Life of the access token, in seconds. */
     expires_in: number
-    user?: Schemas['User']
+    user: Schemas['User']
   }
   Pass: {
     access_token: string
@@ -1678,7 +1678,7 @@ export interface Schemas {
     expires_in: number
     user: Schemas['User']
     session_id: number
-    scope?: Schemas['Scope']
+    scope: Schemas['Scope']
   }
   /** The user whose account the link opens. */
   WebLinkPeek: {
@@ -1707,7 +1707,7 @@ export interface Schemas {
     /** warming: the node has just joined; suspect: it may be gone; draining: it is shutting down. */
     state: 'alive' | 'warming' | 'suspect' | 'draining'
   }
-  /** What a node can convert and is converting. Missing if the node has no ffmpeg or an earlier version. */
+  /** What a node can convert and is converting. Missing if the node has no ffmpeg. */
   Converter: {
     /** The version of ffmpeg. */
     ffmpeg: string
@@ -1803,7 +1803,7 @@ export interface Schemas {
     /** Number of chunks that wait to be loaded. */
     queued?: number
     converter?: Schemas['Converter']
-    /** Why the node has the data on its disk, in bytes of disk space. Missing if the node has no disk cache or an earlier version. */
+    /** Why the node has the data on its disk, in bytes of disk space. Missing if the node has no disk cache. */
     disk_use?: {
       /** Part of the disk cache that viewers have read. */
       read: number
@@ -1814,7 +1814,7 @@ export interface Schemas {
       /** Free space of the file system. */
       free: number
     }
-    /** Bytes of files that the node has sent to clients since its start. Missing if the node has an earlier version. */
+    /** Bytes of files that the node has sent to clients since its start. */
     sent?: {
       bytes: number
       /** Part of `bytes` that a cache of the site had before the stream asked for it. */
@@ -1902,7 +1902,7 @@ export interface Schemas {
     /** All nodes. The node that was asked is the first one. */
     nodes: Array<Schemas['NodeStatus']>
     cluster: Schemas['Cluster']
-    /** All that is wrong now. kind, node_id and subject identify a problem while it lasts. Earlier versions lack this field. */
+    /** All that is wrong now. kind, node_id and subject identify a problem while it lasts. */
     problems?: Array<{
       /** The kind of an alarm, or not_ready, node_silent, node_stopped, node_missing, disk_paused, bot_out or bot_resting. */
       kind: string
@@ -1958,8 +1958,8 @@ export interface Schemas {
     problem: string | null
     /** The storage channel may still have backups that an older key opens. */
     changing_key: boolean
-    /** The names of the nodes that have the newest backup on their disks. An older leader leaves it out. */
-    nodes?: Array<string>
+    /** The names of the nodes that have the newest backup on their disks. */
+    nodes: Array<string>
   }
   NewKey: {
     recovery_key: string

@@ -5,8 +5,7 @@ import type { Folder } from './media-file'
 import { useDebounced } from './use-debounced'
 import { wordsOf } from './words'
 
-// Each list here also has the folders above its folders. An older leader sends all folders instead,
-// so screens select from a list what they show.
+// Each list here also has the folders above its folders, so screens select from it what they show.
 
 export const foldersKey = [...libraryKey, 'folders'] as const
 

@@ -14,18 +14,14 @@ export const isCueSheet = (file: MediaFile) => /\.cue$/i.test(file.file_name)
 
 export const isPlayable = (file: MediaFile) => /video|audio/.test(file.file_type)
 
-// The node says where a file is. An older one has no `where`, and only says `missing`.
-
 /** Reports whether Telegram no longer has the file. */
-export const isGone = (file: MediaFile) => file.where === 'gone' || file.missing
+export const isGone = (file: MediaFile) => file.where === 'gone'
 
 /** Reports whether only the disks at home still have the file, and may send it again. */
-export const isLastCopy = (file: MediaFile) =>
-  file.last_copy ?? (!file.where && file.missing && file.at_home)
+export const isLastCopy = (file: MediaFile) => file.last_copy === true
 
 /** Reports whether neither Telegram nor the disks at home can give the file now. */
-export const isUnavailable = (file: MediaFile) =>
-  file.unplayable ?? (!file.where && file.missing && !file.at_home)
+export const isUnavailable = (file: MediaFile) => file.unplayable === true
 
 /** The picture in a song, or else the cover of its album. */
 export const coverOf = (file: MediaFile) => file.thumbnail_url ?? file.work?.cover_url ?? null

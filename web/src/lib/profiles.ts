@@ -1,20 +1,15 @@
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { Schemas } from './api.gen'
-import { isNotFound } from './api-error'
 import { call } from './http'
 import { readTab, writeTab } from './preferences'
 import { Store } from './store'
 
 export type Profile = Schemas['Profile']
 
-/** The person's profiles. An older leader has none. */
+/** The person's profiles. */
 export const profilesQuery = queryOptions({
   queryKey: ['profiles'],
-  queryFn: ({ signal }) =>
-    call('GET /api/profiles', { signal }).catch((error: unknown): Profile[] => {
-      if (isNotFound(error)) return []
-      throw error
-    }),
+  queryFn: ({ signal }) => call('GET /api/profiles', { signal }),
   staleTime: 60_000,
 })
 

@@ -34,7 +34,7 @@ export function renewSession(): Promise<void> {
     .then((tokens) => {
       keepSession(tokens.expires_in)
       nodes.be(HOME)
-      if (tokens.user) preferViewer(viewerOf(tokens.user))
+      preferViewer(viewerOf(tokens.user))
     })
     .catch((error: unknown) => {
       if (isSignedOut(error)) {

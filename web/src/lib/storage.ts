@@ -1,5 +1,4 @@
 import { queryOptions } from '@tanstack/react-query'
-import { isNotFound } from './api-error'
 import type { Schemas } from './api.gen'
 import { call } from './http'
 import { libraryKey, refreshLibrary } from './library-key'
@@ -14,7 +13,7 @@ const ASK_AGAIN = 30_000
 const countOf = ({ channel_lost, lost_channels = [] }: Losses) =>
   Number(channel_lost) + lost_channels.length
 
-/** Which channels are lost. A leader of an older version does not say. A change also renews the cards. */
+/** Which channels are lost. A change also renews the cards. */
 export const lossesQuery = queryOptions({
   queryKey: ['storage-channel'],
   queryFn: async ({ signal, client, queryKey }) => {
@@ -24,7 +23,7 @@ export const lossesQuery = queryOptions({
     return losses
   },
   gcTime: 0,
-  refetchInterval: ({ state }) => !isNotFound(state.error) && ASK_AGAIN,
+  refetchInterval: ASK_AGAIN,
 })
 
 /** Counts the person's own last copies. */
@@ -32,7 +31,7 @@ export const lastCopiesQuery = queryOptions({
   queryKey: [...libraryKey, 'last-copies'],
   queryFn: ({ signal }) => call('GET /api/last-copies', { signal }),
   gcTime: 0,
-  refetchInterval: ({ state }) => !isNotFound(state.error) && ASK_AGAIN,
+  refetchInterval: ASK_AGAIN,
   meta: { stored: false },
 })
 

@@ -6,7 +6,7 @@ import { chooseSubtitle, chosenSubtitle, subtitlesOf } from './subtitles'
 
 const english = { codec: 'srt', language: 'en', language_name: 'English', title: null }
 const track = (more: Partial<Plan['subtitles'][0]> = {}): Plan['subtitles'][0] => ({
-  ...{ ...english, kind: 'text', default: false, forced: false },
+  ...{ ...english, kind: 'text', default: false, forced: false, external: false },
   ...more,
 })
 const german = { id: 9, label: 'German', language: 'de', forced: false, url: '/api/subtitles/9' }

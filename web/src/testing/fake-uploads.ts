@@ -29,7 +29,7 @@ interface FakeUpload {
 
 type Hook = (request: string, bytes: number) => Promise<Response | undefined> | Response | undefined
 
-/** The routes for uploads, by the contract. An older server knows only tus. */
+/** The routes for uploads, by the contract. */
 export class FakeUploads {
   readonly uploads = new Map<number, FakeUpload>()
   /** Such as "POST", "PUT 1/pieces/0" or "DELETE 1". */
@@ -55,7 +55,7 @@ export class FakeUploads {
   private running = 0
   private lastId = 0
 
-  constructor(private readonly older = false) {
+  constructor() {
     server.use(
       http.all(/\/api\/uploads/, async ({ request }) => {
         const path = new URL(request.url).pathname.slice('/api/uploads/'.length)
@@ -112,19 +112,16 @@ export class FakeUploads {
       if (headers.get('Upload-Checksums') !== checksumOf(covered)) return damaged()
       const upload = this.begin(Number(headers.get('Upload-Length')), about)
       if (about.confirmed) upload.about = about
-      const received = upload.parts.size > 0 && !upload.done && !this.older
+      const received = upload.parts.size > 0 && !upload.done
       const hash = received && { received_hash: hashOf(this.bytesOf(upload.id)) }
       return HttpResponse.json({ ...this.json(upload), ...hash })
     }
-    if (this.older && method !== 'PATCH' && method !== 'DELETE') return refusal(405)
     if (line === 'POST check') {
       const { files } = JSON.parse(body.toString()) as Check['body']
       if (files.some(({ source }) => source.includes('..'))) return refusal(422)
       return HttpResponse.json({ files: files.map((file) => this.check(file)) })
     }
-    const [id = 0, offset = Number(headers.get('Upload-Offset'))] = (line.match(/\d+/g) ?? []).map(
-      Number,
-    )
+    const [id = 0, offset = 0] = (line.match(/\d+/g) ?? []).map(Number)
     const upload = this.uploads.get(id)
     if (upload === undefined) return refusal(404)
     if (method === 'DELETE') {
@@ -138,9 +135,7 @@ export class FakeUploads {
     }
     for (const [i, part] of partsOf(body).entries()) upload.parts.set(offset + i * PART, part)
     if (method !== 'GET') upload.done = upload.parts.size === Math.ceil(upload.size / PART)
-    const json = this.json(upload)
-    if (method !== 'PATCH') return HttpResponse.json(json)
-    return new HttpResponse(null, { status: 204, headers: { 'Upload-Offset': `${json.offset}` } })
+    return HttpResponse.json(this.json(upload))
   }
 
   private check({ source, hash }: Check['body']['files'][number]) {
@@ -164,7 +159,7 @@ export class FakeUploads {
     return {
       ...{ id, file_size: size, file_name: about.filename, fingerprint: about.fingerprint },
       ...{ folder_id: Number(about.folder_id), offset: missing[0]?.start ?? size },
-      ...(!this.older && { missing, file_id: done ? id : 0, posts_left: 1, seconds_per_post: 0 }),
+      ...{ missing, file_id: done ? id : 0, posts_left: 1, seconds_per_post: 0 },
       ...(done && !about.confirmed && { doubt: this.lateDoubts.get(about.source ?? '') }),
     }
   }

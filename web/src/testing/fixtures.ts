@@ -20,9 +20,10 @@ export const tokens: Schemas['Tokens'] = {
   refresh_token: 'r',
   token_type: 'bearer',
   expires_in: 900,
+  user: aUser,
 }
 
-export const anAuth: Schemas['Auth'] = { ...tokens, user: aUser, session_id: 3 }
+export const anAuth: Schemas['Auth'] = { ...tokens, session_id: 3, scope: 'all' }
 
 export const aNode: Schemas['Node'] = {
   name: 'nas',
@@ -41,6 +42,7 @@ export const aBot: Schemas['BotInfo'] = {
   username: 'teleplay_bot',
   name: 'TelePlay',
   server_version: '1',
+  telegram: true,
 }
 
 export const aCode: Schemas['Code'] = {
@@ -53,6 +55,7 @@ export const aCode: Schemas['Code'] = {
   bot_username: 'teleplay_bot',
   bot_name: 'TelePlay',
   link: 'https://t.me/teleplay_bot?start=482913',
+  scope: 'all',
 }
 
 export function aFile(id: number, more: Partial<MediaFile> = {}): MediaFile {
@@ -117,6 +120,7 @@ export function aChannel(more: Partial<Schemas['Channel']> = {}): Schemas['Chann
     bots_without_access: [],
     scanned: 0,
     scan_end: 0,
+    found_content: 'photos',
     ...more,
   }
 }
@@ -163,6 +167,10 @@ export function aWork(id: number, more: Partial<Schemas['WorkView']> = {}): Sche
     original_title: null,
     plot: null,
     rating: null,
+    audience_rating: 0,
+    tagline: null,
+    people: [],
+    collection: null,
     source: null,
     notes: [],
     can_change: true,
@@ -174,7 +182,7 @@ export function aWork(id: number, more: Partial<Schemas['WorkView']> = {}): Sche
 
 /** The plan of a film with H.264 and AAC. Its steps are "direct", or a kind and a version such as "sound copy-stereo0". */
 export function aPlan(steps: string[], more: Partial<Plan> = {}): Plan {
-  const track = { codec: 'aac', title: null, channels: 2, default: false }
+  const track = { codec: 'aac', title: null, channels: 2, default: false, external: false }
   return {
     probe: 'done',
     duration: 600,
@@ -189,6 +197,7 @@ export function aPlan(steps: string[], more: Partial<Plan> = {}): Plan {
     chosen_subtitle: null,
     chosen_subtitle_file: null,
     qualities: [],
+    skips: [],
     steps: [...steps, 'external'].map((step) => {
       const [kind, version = null] = step.split(' ') as [Plan['steps'][0]['kind'], string?]
       return { kind, version, reason: `The reason for ${kind}.`, flawed: false }

@@ -18,6 +18,7 @@ export function progressKept() {
       file_id: 1,
       duration: null,
       completed: false,
+      start_at: 0,
       updated_at: '',
       position: 0,
     }

@@ -71,8 +71,3 @@ export function once(pattern: RegExp, respond: () => Response | undefined) {
     return respond()
   }
 }
-
-/** Replaces the server by one of an older version. */
-export function serveAsOlderLeader() {
-  fake = new FakeUploads(true)
-}

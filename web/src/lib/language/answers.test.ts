@@ -16,7 +16,7 @@ test('each sentence with a Text is translated, at any depth', () => {
   })
 })
 
-test('a sentence stays English if a part has no translation, or the server is older', () => {
+test('a sentence stays English if a part has no translation, or it comes without its key', () => {
   speak('ru', sentence)
   expect(translateAnswer([keep(), { problem: 'Old' }])).toEqual([keep(), { problem: 'Old' }])
 })

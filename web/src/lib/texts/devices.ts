@@ -35,7 +35,7 @@ export const deviceTexts = {
       'This app cannot connect yet. An administrator must turn on Jellyfin’s apps on the Server page.',
     ),
     unserved: t(
-      'This app cannot connect yet. The administrator must upgrade TelePlay, and let the proxy pass {path} on to it.',
+      'This app cannot connect yet. The administrator must let the proxy pass {path} on to TelePlay.',
       { path: typed('/jellyfin') },
     ),
   },
@@ -79,7 +79,6 @@ export const stremioTexts = {
     'Stremio needs an address with HTTPS. An administrator can turn on HTTPS on the Server page.',
   ),
   onlyHere: t('Until then, the add-on works only in Stremio on this computer.'),
-  olderServer: t('For Stremio, upgrade the server first.'),
 }
 
 export const wayTexts = {

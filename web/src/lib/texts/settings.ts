@@ -209,8 +209,6 @@ export const accountTexts = {
   uploadHint: t('Set TELEPLAY_TOKEN to it, and upload a folder with:'),
   davHint: t('Open this address by WebDAV, with any user name:'),
   bearerHint: t('The program sends it in this header:'),
-  olderServer: t('This password opens only playlists. For other rights, upgrade the server first.'),
-  noProfile: t('For an app password with a profile, upgrade the server first.'),
   space: t('Your files'),
   spaceOf: {
     video: (size: string) => t('Videos {size}', { size }),

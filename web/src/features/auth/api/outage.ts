@@ -9,7 +9,7 @@ export const outageQuery = queryOptions({
   queryKey: ['outage'],
   queryFn: ({ signal }) =>
     call('GET /api/auth/bot-info', { signal }).then(
-      ({ telegram }) => telegram === false,
+      ({ telegram }) => !telegram,
       (error: unknown) => error instanceof ApiError && error.code === 'upstream_busy',
     ),
   gcTime: 0,

@@ -70,11 +70,7 @@ async function changeFiles(change: Change, ids: number[]): Promise<number[]> {
       await call('PUT /api/files/{id}/progress', { path, body: { position: change.position } })
       break
     case 'dismiss':
-      await call('POST /api/files/{id}/dismiss', { path }).catch((error: unknown) => {
-        if (!isNotFound(error) || !change.started) throw error
-        // An older leader lacks the route. There, a started file has no mark to lose.
-        return call('POST /api/files/batch-mark', { body: { ids, watched: false } })
-      })
+      await call('POST /api/files/{id}/dismiss', { path })
       break
     case 'separate':
       await call('POST /api/files/{id}/separate', { path })

@@ -10,7 +10,7 @@ import { pathTo } from '../core/tree'
 import { usePendingChanges } from './changes'
 import { PAGE_SIZE } from './files'
 
-/** The folders in a folder by name, from any place on. An older leader sends all of them. */
+/** The folders in a folder by name, from any place on. */
 export const subfoldersQuery = (parent_id: number, offset = 0, limit = PAGE_SIZE) =>
   queryOptions({
     queryKey: [...foldersKey, 'in', parent_id, offset, limit],
@@ -29,7 +29,7 @@ export function useFirstSubfolders(id: number) {
     queryKey: [...libraryKey, 'folder-count', id],
     queryFn: async ({ signal }) =>
       (await call('GET /api/folders/{id}', { path: { id }, query: { per_page: 1 }, signal }))
-        .folder_count ?? PAGE_SIZE,
+        .folder_count,
     enabled: length === PAGE_SIZE,
   })
   return { first, total: length === PAGE_SIZE ? count : { data: length, error: null } }

@@ -1,5 +1,4 @@
 import { queryOptions } from '@tanstack/react-query'
-import { isNotFound } from '@/lib/api-error'
 import { call } from '@/lib/http'
 import type { Ids } from '../core/target'
 
@@ -9,7 +8,7 @@ export interface Deletion {
   inTrash?: boolean
 }
 
-/** Counts the last copies in a deletion. The count is null if the leader is too old to tell. */
+/** Counts the last copies in a deletion. */
 export const lastCopiesInQuery = (deletion: Deletion) =>
   queryOptions({
     queryKey: ['last-copies-in', deletion],
@@ -17,19 +16,15 @@ export const lastCopiesInQuery = (deletion: Deletion) =>
     gcTime: 0,
   })
 
-async function count({ ids, inTrash }: Deletion, signal: AbortSignal): Promise<number | null> {
+async function count({ ids, inTrash }: Deletion, signal: AbortSignal): Promise<number> {
   const read = (query: { ids?: boolean; folder_id?: number }) =>
-    call('GET /api/last-copies', { query, signal }).catch((error: unknown) => {
-      if (isNotFound(error)) return null
-      throw error
-    })
+    call('GET /api/last-copies', { query, signal })
   const place = inTrash ? 'in_trash' : 'files'
   const all = await read(ids?.files.length ? { ids: true } : {})
-  if (!all) return null
   if (!ids) return all[place]
   const lastCopies = new Set(all.file_ids)
   let found = ids.files.filter((id) => lastCopies.has(id)).length
   for (const folder_id of ids.folders)
-    if (found < all[place]) found += (await read({ folder_id }))?.[place] ?? 0
+    if (found < all[place]) found += (await read({ folder_id }))[place]
   return found
 }

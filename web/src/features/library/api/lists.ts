@@ -1,40 +1,16 @@
 import { type QueryClient, queryOptions } from '@tanstack/react-query'
 import type { Operations, Schemas } from '@/lib/api.gen'
-import { isNotFound } from '@/lib/api-error'
 import { call } from '@/lib/http'
 import { libraryKey, refreshLibrary } from '@/lib/library-key'
-import { FAVOURITES, type Listed, WATCH_LATER } from '../core/lists'
+import { FAVOURITES, type Listed } from '../core/lists'
 import { batches } from './changes'
-
-/** An older leader lacks the routes for lists, and the screens work without them. */
-export function noneIfNotFound(error: unknown): never[] {
-  if (!isNotFound(error)) throw error
-  return []
-}
-
-/** Whether the leader is such an older one. */
-export const lacksListsQuery = queryOptions({
-  queryKey: ['lacks-lists'],
-  queryFn: async ({ signal }) => {
-    const list = call('GET /api/lists/{id}', {
-      path: { id: WATCH_LATER },
-      query: { limit: 1 },
-      signal,
-    })
-    return Array.isArray(await list.catch(noneIfNotFound))
-  },
-  staleTime: 10 * 60_000,
-})
 
 /** The first entries of a list, for a row of cards. */
 export const listRowQuery = (id: number, query: Operations['GET /api/lists/{id}']['query']) =>
   queryOptions({
     queryKey: [...libraryKey, 'list-row', id, query],
-    queryFn: ({ signal }): Promise<Schemas['ListItem'][]> =>
-      call('GET /api/lists/{id}', { path: { id }, query, signal }).then(
-        ({ items }) => items,
-        noneIfNotFound,
-      ),
+    queryFn: async ({ signal }) =>
+      (await call('GET /api/lists/{id}', { path: { id }, query, signal })).items,
   })
 
 export const favouriteWorksQuery = listRowQuery(FAVOURITES, { limit: 100, series_and_albums: true })

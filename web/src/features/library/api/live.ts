@@ -33,7 +33,7 @@ export class LiveLibrary {
    * The start and the end of a file change lists and counts. Between them only its position
    * changes, and the cards get that from the event.
    */
-  onProgress({ file_id, position, completed, start_at = 0 }: Schemas['Progress']): void {
+  onProgress({ file_id, position, completed, start_at }: Schemas['Progress']): void {
     const now = Date.now()
     for (const [id, at] of this.playing) if (now - at > STILL_PLAYING) this.playing.delete(id)
     const played = this.playing.delete(file_id)

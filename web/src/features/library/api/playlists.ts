@@ -3,14 +3,12 @@ import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 import { libraryKey } from '@/lib/library-key'
 import type { Listed } from '../core/lists'
-import { noneIfNotFound } from './lists'
 
 export const PAGE_SIZE = 100
 
 export const listsQuery = queryOptions({
   queryKey: [...libraryKey, 'lists'],
-  queryFn: ({ signal }): Promise<Schemas['List'][]> =>
-    call('GET /api/lists', { signal }).then(({ lists }) => lists, noneIfNotFound),
+  queryFn: async ({ signal }) => (await call('GET /api/lists', { signal })).lists,
 })
 
 /** The lists to choose from. With an entry, each says whether it contains that. */

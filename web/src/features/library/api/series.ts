@@ -13,11 +13,7 @@ export const seriesListQuery = (folder_id: number) =>
     queryFn: ({ pageParam: offset, signal }) =>
       call('GET /api/series', { query: { folder_id, offset, limit: PAGE_SIZE }, signal }),
     initialPageParam: 0,
-    // An older leader sends the whole list as each page.
-    getNextPageParam: (page, pages, offset) =>
-      page.length === PAGE_SIZE && page[0]?.key !== pages.at(-2)?.[0]?.key
-        ? offset + PAGE_SIZE
-        : null,
+    getNextPageParam: (page, _, offset) => (page.length === PAGE_SIZE ? offset + PAGE_SIZE : null),
     select: allOf,
   })
 

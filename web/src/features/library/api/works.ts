@@ -1,5 +1,4 @@
-import { infiniteQueryOptions, type QueryClient, queryOptions } from '@tanstack/react-query'
-import { isNotFound } from '@/lib/api-error'
+import { type QueryClient, queryOptions } from '@tanstack/react-query'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 import { libraryKey, refreshLibrary } from '@/lib/library-key'
@@ -10,25 +9,13 @@ import type { Target } from '../core/target'
 import type { Work, WorkQuery } from '../core/work'
 import { PAGE_SIZE } from './files'
 
-/** The start of a list of works, with its total. Without a total, it is read page after page. */
+/** The start of a list of works, with its total and its sections. */
 export const worksQuery = (query: WorkQuery) =>
-  infiniteQueryOptions({
+  queryOptions({
     queryKey: [...libraryKey, 'works', query],
-    queryFn: ({ pageParam: cursor, signal }) =>
-      call('GET /api/works', {
-        query: { ...query, limit: PAGE_SIZE, cursor, sections: cursor ? undefined : '1' },
-        signal,
-      }),
-    initialPageParam: undefined as string | undefined,
-    getNextPageParam: (page) => (page.total === undefined ? page.next_cursor : null),
-    select: allOf,
+    queryFn: ({ signal }) =>
+      call('GET /api/works', { query: { ...query, limit: PAGE_SIZE, sections: '1' }, signal }),
   })
-
-/** Two pages that were read at different times may have the same work. */
-function allOf({ pages }: { pages: Schemas['WorkList'][] }) {
-  const byId = new Map(pages.flatMap((page) => page.works).map((one) => [one.id, one]))
-  return { works: [...byId.values()], total: pages[0]?.total, sections: pages[0]?.sections }
-}
 
 /** The works of a list from any place on. */
 export const worksFromQuery = (query: WorkQuery, offset: number, limit = PAGE_SIZE) =>
@@ -40,18 +27,11 @@ export const worksFromQuery = (query: WorkQuery, offset: number, limit = PAGE_SI
     },
   })
 
-/** The first works of a list. A leader of an older version has none, and the screen works without them. */
+/** The first works of a list. */
 const firstWorksQuery = (query: WorkQuery) =>
   queryOptions({
     queryKey: [...libraryKey, 'first-works', query],
-    queryFn: ({ signal }) =>
-      call('GET /api/works', { query, signal }).then(
-        (page) => page.works,
-        (error: unknown): Work[] => {
-          if (isNotFound(error)) return []
-          throw error
-        },
-      ),
+    queryFn: async ({ signal }) => (await call('GET /api/works', { query, signal })).works,
   })
 
 /** The works that were added last, for one row. */

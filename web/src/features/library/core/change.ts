@@ -11,7 +11,7 @@ export type Change = Ids &
     | { do: 'mark'; favorite?: boolean; watched?: boolean }
     | { do: 'set-position'; position: number }
     /** Takes a work out of Continue watching and Next up. */
-    | { do: 'dismiss'; started: boolean }
+    | { do: 'dismiss' }
     | { do: 'delete'; keepSubtitles?: boolean }
     | { do: 'purge' | 'restore' | 'separate' }
   )

@@ -50,8 +50,6 @@ export interface Situation {
   me: number
   /** The login can only watch. */
   watchOnly?: boolean
-  /** The leader is too old for lists, and so for favourite series and albums. */
-  lacksLists?: boolean
   /** The work whose page is open, if it is the target. */
   shown?: number
   /** What this person keeps at home. */

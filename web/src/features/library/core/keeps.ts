@@ -30,7 +30,7 @@ export function findKeep(keeps: Keep[], wanted?: Partial<Keep>): Keep | undefine
   return keeps.find((keep) => fields.every((field) => keep[field] === (wanted[field] ?? null)))
 }
 
-/** Reports whether a keep covers the item. Undefined for a work that is no film, and if the leader is too old to keep files. */
+/** Reports whether a keep covers the item. Undefined for a work that is no film. */
 export function isKept(item: Item): boolean | undefined {
   if (item.type === 'folder') return fileOf(item)?.kept === true || item.folder.kept
   return item.type === 'series' ? item.series.kept : fileOf(item)?.kept

@@ -19,7 +19,7 @@ import { songsOf } from '@/lib/media-file'
 import { commandTexts as texts } from '@/lib/texts/commands'
 import { keepTexts } from '@/lib/texts/keeps'
 import { trackTexts } from '@/lib/texts/player'
-import { type Command, type InGroup, onFile, onItem, onTarget, type Situation } from './command'
+import { type Command, type InGroup, onFile, onItem, onTarget } from './command'
 import {
   addressOf,
   fileOf,
@@ -40,8 +40,8 @@ const isSeries = (item: Item) => workOf(item)?.kind === 'series'
 const isMusicAlbum = (item: Item) =>
   item.type === 'work' && item.work.kind === 'album' && !item.work.book
 
-const canBeFavourite = (target: Target, { lacksLists }: Situation) =>
-  target.items.every((item) => fileOf(item) ?? (!lacksLists && seriesOrAlbumOf(item)))
+const canBeFavourite = (target: Target) =>
+  target.items.every((item) => fileOf(item) ?? seriesOrAlbumOf(item))
 const allFavourites = (target: Target) =>
   target.unloaded.length === 0 &&
   target.items.every((item) => workOf(item)?.favorite ?? fileOf(item)?.favorite)
@@ -160,7 +160,7 @@ export const watchCommands: InGroup[] = [
     keys: ['f'],
     icon: Heart,
     when: onTarget(
-      (target, situation) => canBeFavourite(target, situation) && !allFavourites(target),
+      (target) => canBeFavourite(target) && !allFavourites(target),
       (target, actions) => actions.mark(target, { favorite: true }),
     ),
   },
@@ -170,7 +170,7 @@ export const watchCommands: InGroup[] = [
     keys: ['f'],
     icon: HeartOff,
     when: onTarget(
-      (target, situation) => canBeFavourite(target, situation) && allFavourites(target),
+      (target) => canBeFavourite(target) && allFavourites(target),
       (target, actions) => actions.mark(target, { favorite: false }),
     ),
   },
@@ -179,7 +179,7 @@ export const watchCommands: InGroup[] = [
     label: texts.addToList,
     icon: ListPlus,
     when: onTarget(
-      (target, { lacksLists }) => !lacksLists && target.items.every(listedAs),
+      (target) => target.items.every(listedAs),
       (target, actions) => actions.ask({ ask: 'list', target }),
     ),
   },

@@ -11,8 +11,7 @@ const ANSWER_WITHIN = 5_000
 /** Asks the server what it has of a file, and passes each answer on; undefined = there was none. */
 export class SupplyWatch {
   private readonly meter = new SupplyMeter()
-  /** The file is gone, or the leader is too old to tell. */
-  private refused = false
+  private gone = false
 
   constructor(
     private readonly id: number,
@@ -22,13 +21,13 @@ export class SupplyWatch {
 
   async read(): Promise<Supply | undefined> {
     const { id, signal } = this
-    if (this.refused) return undefined
+    if (this.gone) return undefined
     let supply: Supply | undefined
     try {
       const input = { path: { id }, signal, within: ANSWER_WITHIN }
       supply = this.meter.add(await call('GET /api/files/{id}/cached', input), performance.now())
     } catch (error) {
-      this.refused = isNotFound(error)
+      this.gone = isNotFound(error)
     }
     if (!signal.aborted) this.tell(supply)
     return supply
@@ -36,7 +35,7 @@ export class SupplyWatch {
 
   /** Reads again and again, until the signal. */
   async follow(): Promise<void> {
-    while (!this.signal.aborted && !this.refused) {
+    while (!this.signal.aborted && !this.gone) {
       const supply = await this.read()
       await pause(supply && isWhole(supply) ? WHOLE_EVERY : EVERY, this.signal).catch(
         () => undefined,

@@ -58,8 +58,8 @@ test('direct play does not wait for the plan', async () => {
   expect(media).toHaveAttribute('src', '/api/stream/1')
 })
 
-test.each([404, 500])('a film plays directly if its plan fails with %d', async (status) => {
-  server.use(failing(PLAN, status, 'x'))
+test('a film plays directly if its plan fails', async () => {
+  server.use(failing(PLAN, 500, 'internal'))
   const { media } = await open(aFile(1, { mime_type: 'video/x-msvideo' }))
   await waitFor(() => expect(media).toHaveAttribute('data-step', 'direct'))
   expect(media.getAttribute('src')).toMatch(/^\/api\/stream\/1/)
@@ -316,7 +316,7 @@ test('subtitles that nobody can draw are explained, also late in a film', async 
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true })
   const name = { language: 'en', language_name: 'English', title: null }
   const subtitles: Plan['subtitles'] = [
-    { ...name, codec: 'vobsub', kind: 'picture', default: false, forced: false },
+    { ...name, codec: 'vobsub', kind: 'picture', default: false, forced: false, external: false },
   ]
   await playing((query) =>
     query.has('subtitle') ? flawed('No VobSub.', { subtitles }) : aPlan(['direct'], { subtitles }),

@@ -229,14 +229,6 @@ test('without Telegram, the player says so and marks what is at home', async () 
   await screen.findByText(/^TelePlay can’t reach Telegram\..*marked under the timeline/)
 })
 
-test('a leader that does not know the route is no deleted file', async () => {
-  server.use(failing('GET /api/files/{id}/cached', 404, 'not_found'), stream(206))
-  const { load, play, breaks } = await open(aFile(1))
-  play()
-  breaks(2)
-  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
-})
-
 test('a slow line: the player names the wait, pauses for it, and offers to keep the film', async () => {
   server.use(firstTenth({ rate: 1 }))
   const { play, opens, at, fire, user } = await open(aFile(1, { file_size: 1_000 }))

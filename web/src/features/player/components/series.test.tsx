@@ -150,7 +150,11 @@ const secondPart = answer('GET /api/files/{id}/next', anEpisode(2, { episode: 1,
 test.each([
   ['without autoplay, the next episode waits', [withSettings(false)], 1],
   ['without autoplay, a second part follows', [withSettings(false), secondPart], 2],
-  ['an older leader has autoplay', [failing('GET /api/playback-settings', 404, 'not_found')], 2],
+  [
+    'without its settings, the player waits',
+    [failing('GET /api/playback-settings', 500, 'internal')],
+    1,
+  ],
 ])('%s', async (_, handlers, id) => {
   const { fire } = await watch(...handlers)
   fire('ended')
@@ -179,7 +183,12 @@ test('the list has one row for each episode of the season, and resumes the chose
   const files = [
     anEpisode(11, { episode: 1 }),
     { ...anEpisode(1), version_of: 11 },
-    { ...anEpisode(12, { episode: 2, last_episode: 3 }), missing: true, version_of: 2 },
+    {
+      ...anEpisode(12, { episode: 2, last_episode: 3 }),
+      where: 'gone' as const,
+      unplayable: true,
+      version_of: 2,
+    },
     { ...anEpisode(2, { last_episode: 3 }), completed: true, start_at: 150 },
     anEpisode(4, { season: 2 }),
     anEpisode(5, { role: 'subtitle' }),

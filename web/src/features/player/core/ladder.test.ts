@@ -127,9 +127,6 @@ test('only a film that has not begun takes another step for a busy converter', (
 })
 
 test.each([
-  ['720-stereo0', false, 10],
-  ['720-stereo0', true, 9.85],
-  ['720-stereo0-zero', true, 0],
-])('the offset of %s, in WebKit %s, is %d s', (version, inWebKit, offset) =>
-  expect(offsetOf(version, inWebKit)).toBe(offset),
-)
+  ['720-stereo0', 10],
+  ['720-stereo0-zero', 0],
+])('the offset of %s is %d s', (version, offset) => expect(offsetOf(version)).toBe(offset))

@@ -18,14 +18,8 @@ export interface Step {
 
 export const DIRECT: Step = { kind: 'direct', version: null }
 
-/**
- * Returns the seconds that the player subtracts from the times in a version's segments. Older nodes make them 10 s later
- * than the film's. WebKitGTK shows a still picture if the first decode times become negative, so its films begin a little late.
- */
-export function offsetOf(version: string, inWebKit: boolean): number {
-  if (version.endsWith('-zero')) return 0
-  return inWebKit ? 9.85 : 10
-}
+/** Returns the seconds that the player subtracts from the times in a version's segments. */
+export const offsetOf = (version: string) => (version.endsWith('-zero') ? 0 : 10)
 
 /** Why a step does not work. */
 export type Cause = Verdict | MotionVerdict | 'cannot-decode' | 'damaged' | 'not-converted' | 'busy'

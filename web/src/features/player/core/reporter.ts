@@ -39,7 +39,6 @@ export class Reporter {
     const begun = this.keptAlive === -Infinity
     if (this.last.at === -Infinity || (!begun && quiet < 10_000)) return
     this.keptAlive = this.clock()
-    // An older server saves it too. With its old time, it does not replace that of another device.
     this.send({ ...this.reportOf(place), keepalive: true })
   }
 

@@ -92,9 +92,8 @@ export class Film {
     this.subtitles = new Subtitles(file, media, this.ladder, signal, (state) => this.change(state))
     const tracks = persist(() => readTracks(file, signal), signal).then(
       (tracks) => {
-        this.changeWithAudio({ tracks, skips: tracks.skips ?? [] })
-        // An older leader has no skips.
-        if (tracks.skips && isEpisode(file)) this.awaitSkips(media).catch(() => undefined)
+        this.changeWithAudio({ tracks, skips: tracks.skips })
+        if (isEpisode(file)) this.awaitSkips(media).catch(() => undefined)
       },
       () => undefined,
     )
@@ -103,7 +102,7 @@ export class Film {
     )
     if (rest) this.change({ next: rest[0], listed: true })
     if (!rest || (rest[0] && isEpisode(file))) this.readNext(rest?.[0]).catch(() => undefined)
-    if (file.work) this.readVersions().catch(() => undefined) // an older leader has none
+    if (file.work) this.readVersions().catch(() => undefined)
     void readPlaybackSettings(signal).then((settings) => this.change({ settings }))
     if (!mayPlayDirectly(file))
       this.ready = Promise.race([
@@ -177,7 +176,7 @@ export class Film {
       if (media.paused) continue
       asked++
       const tracks = await readTracks(this.file, signal).catch(() => undefined)
-      if (tracks?.skips) this.change({ skips: tracks.skips })
+      if (tracks) this.change({ skips: tracks.skips })
     }
   }
 

@@ -28,7 +28,7 @@ export const remembered: { quality?: number; faults: Fault[] } = { faults: [] }
 
 /** Asks for the plan of a film, and chooses its step. */
 export class Ladder {
-  /** The first plan; undefined = the server has none. */
+  /** The first plan; undefined = it could not be read. */
   readonly planned: Promise<Plan | undefined>
 
   private wishes: Wish = { quality: remembered.quality }

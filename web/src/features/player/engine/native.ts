@@ -1,7 +1,6 @@
 import { hlsPlayer } from '@/lib/abilities'
 import { noTelegram, unreachable } from '@/lib/api-error'
 import { serverNow } from '@/lib/clock'
-import { isWebKit } from '@/lib/device'
 import { probe, read } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
 import { nodes } from '@/lib/nodes'
@@ -170,7 +169,7 @@ export function playNative(
       return
     }
     const onFailure = () => send({ type: 'broke', code: DECODE })
-    const [start, offset] = [state.time, offsetOf(version, isWebKit())]
+    const [start, offset] = [state.time, offsetOf(version)]
     module.playHLS(media, { playlist, playlistBytes, start, offset, converted, onFailure, signal })
     if (state.playing) play()
   }

@@ -61,7 +61,7 @@ class Scripts {
     private readonly signal: AbortSignal,
   ) {}
 
-  /** Reads a track inside the film. An older node sends WebVTT instead. */
+  /** Reads a track inside the film. The node sends WebVTT instead of a damaged script. */
   follow(urlOf: (span: Span) => string): void {
     const show = (all: SubtitleWindow[]) => {
       const texts = all.map(({ body }) => new TextDecoder().decode(body))

@@ -1,9 +1,7 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { toastError } from '@/components/ui/toast'
-import { ApiError } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
-import { accountTexts } from '@/lib/texts/settings'
 
 // The browser keeps these only while they are shown.
 
@@ -25,16 +23,10 @@ export const storageQuery = queryOptions({
   gcTime: 0,
 })
 
-/** Creates an app password. An older leader ignores the profile, so that password is deleted again. */
 export function useAddAppPassword() {
   const client = useQueryClient()
   return useMutation({
-    mutationFn: async (body: Schemas['AddAppPassword']) => {
-      const added = await call('POST /api/auth/app-passwords', { body })
-      if (!body.profile_id || added.profile_id === body.profile_id) return added
-      await call('DELETE /api/auth/app-passwords/{id}', { path: { id: added.id } })
-      throw new ApiError(400, 'invalid', accountTexts.noProfile)
-    },
+    mutationFn: (body: Schemas['AddAppPassword']) => call('POST /api/auth/app-passwords', { body }),
     onSettled: () => client.invalidateQueries(appPasswordsQuery),
     gcTime: 0,
   })

@@ -1,6 +1,5 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { toastError } from '@/components/ui/toast'
-import { isNotFound } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 
@@ -8,14 +7,9 @@ import { call } from '@/lib/http'
 const POLL = 30_000
 const POLL_BUSY = 3_000
 
-/** null if the leader is too old to have a list. */
 export const checklistQuery = queryOptions({
   queryKey: ['checklist'],
-  queryFn: ({ signal }) =>
-    call('GET /api/admin/checklist', { signal }).catch((error: unknown) => {
-      if (isNotFound(error)) return null
-      throw error
-    }),
+  queryFn: ({ signal }) => call('GET /api/admin/checklist', { signal }),
   staleTime: ({ state }) => (state.data?.dismissed === false ? 0 : Infinity),
   refetchInterval: ({ state }) => {
     const open = state.data?.steps.filter(({ done }) => !done) ?? []
@@ -28,6 +22,6 @@ export function useChangeChecklist() {
   return useMutation({
     mutationFn: (body: Schemas['ChangeChecklist']) => call('PATCH /api/admin/checklist', { body }),
     onSuccess: (list) => client.setQueryData(checklistQuery.queryKey, list),
-    onError: (error) => isNotFound(error) || toastError(error),
+    onError: toastError,
   })
 }

@@ -17,7 +17,7 @@ export const jellyfinAppsQuery = queryOptions({
     try {
       const init = { signal, cache: 'no-store' } as const
       const { headers } = await ask('/jellyfin/System/Info/Public', init, { home: true })
-      // An older node, or a proxy that does not know the path, sends the web app's page.
+      // A proxy that does not know the path sends the web app's page.
       return headers.get('Content-Type')?.includes('json') ? 'on' : 'unserved'
     } catch (error) {
       if (isNotFound(error)) return 'off'
@@ -27,13 +27,9 @@ export const jellyfinAppsQuery = queryOptions({
   gcTime: 0,
 })
 
-/** The address with HTTPS: null if there is none, and undefined on an older node, which has no add-on for Stremio. */
+/** The address with HTTPS: null if there is none. */
 export const httpsOriginQuery = queryOptions({
   queryKey: ['settings', 'https-origin'],
-  queryFn: ({ signal }): Promise<{ origin?: string | null }> =>
-    call('GET /api/https', { signal }).catch((error: unknown) => {
-      if (isNotFound(error)) return {}
-      throw error
-    }),
+  queryFn: ({ signal }) => call('GET /api/https', { signal }),
   gcTime: 0,
 })

@@ -40,7 +40,7 @@ export function Account({ me, onLoggedOut }: { me: Schemas['User']; onLoggedOut:
                         current ? texts.thisBrowser : sayDay(texts.lastSeen, last_seen, new Date()),
                         sayDay(texts.loggedIn, created_at, new Date()),
                         address,
-                        scope && scope !== 'all' && texts.scopeFacts[scope],
+                        scope !== 'all' && texts.scopeFacts[scope],
                       ]}
                     >
                       {!current && (
@@ -72,7 +72,7 @@ export function Account({ me, onLoggedOut }: { me: Schemas['User']; onLoggedOut:
         <Answered query={appPasswords}>
           {(passwords) => (
             <Rows>
-              {passwords.map(({ id, name, created_at, scope = 'playlists', profile_id }) => (
+              {passwords.map(({ id, name, created_at, scope, profile_id }) => (
                 <Row
                   key={id}
                   icon={KeyRound}

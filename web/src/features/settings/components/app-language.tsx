@@ -13,7 +13,7 @@ import styles from './settings-page.module.css'
 /** Lets each viewer choose the language of the app. The icon is for those who cannot read the present one. */
 export function AppLanguage({ me }: { me: Schemas['User'] }) {
   const { mutate } = useSetAppLanguage(viewerOf(me))
-  // An older server stores no language.
+  // A server whose database is away names no language.
   if (me.language === undefined) return null
   const automatic = { tag: '', name: texts.automatic }
   const chosen = languages.find(({ tag }) => tag === me.language) ?? automatic

@@ -31,8 +31,7 @@ export function AppPasswordDialog({ me, onClose }: { me: Schemas['User']; onClos
   const [profile, setProfile] = useState(me.profile?.id ?? null)
   const add = useAddAppPassword()
   const password = add.data?.password
-  const given = add.data?.scope ?? 'playlists' // an older leader ignores the scope
-  const [hint, line] = usage(given)
+  const [hint, line] = usage(add.data?.scope ?? scope)
   return (
     <Dialog
       title={texts.newPassword}
@@ -77,7 +76,6 @@ export function AppPasswordDialog({ me, onClose }: { me: Schemas['User']; onClos
         <div role="status" className={styles.secret}>
           <p>{texts.shownOnce}</p>
           <code className={styles.key}>{password}</code>
-          {given !== scope && <p>{texts.olderServer}</p>}
           <p>{hint}</p>
           <code className={styles.key}>{line}</code>
         </div>

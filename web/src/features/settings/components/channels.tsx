@@ -11,7 +11,6 @@ import { Buttons } from '@/components/ui/page'
 import { Group, Rows } from '@/components/ui/rows'
 import { paths } from '@/config/paths'
 import { type Channel, channelsQuery, isScanning, POLL_CHANNELS } from '@/lib/channels'
-import { lastCopiesQuery } from '@/lib/storage'
 import { channelTexts as texts } from '@/lib/texts/channels'
 import { useChannelContent, useDetachChannel, useScanChannel } from '../api/channels'
 import { AttachChannel } from './attach-channel'
@@ -45,8 +44,6 @@ function Attached({ channel }: { channel: Channel }) {
   const { title, folder_id } = channel
   const scan = useScanChannel(channel)
   const detach = useDetachChannel(channel)
-  // An older leader lacks this route, and its detach drops last copies.
-  const savesLastCopies = useQuery(lastCopiesQuery).isSuccess
   const [asking, setAsking] = useState(false)
   return (
     <ChannelRow channel={channel} below={<Content channel={channel} />}>
@@ -88,18 +85,17 @@ function Attached({ channel }: { channel: Channel }) {
             detach.mutate()
           }}
         >
-          {savesLastCopies && <p>{texts.lastCopiesStay}</p>}
+          <p>{texts.lastCopiesStay}</p>
         </ConfirmDialog>
       )}
     </ChannelRow>
   )
 }
 
-/** Says where the pictures of a channel appear, and lets the owner correct that. An older leader does not know it. */
+/** Says where the pictures of a channel appear, and lets the owner correct that. */
 function Content({ channel }: { channel: Channel }) {
   const { title, found_content, chosen_content } = channel
   const change = useChannelContent(channel)
-  if (found_content === undefined) return null
   return (
     <div className={styles.content}>
       <Choice<keyof typeof texts.contents>

@@ -28,6 +28,7 @@ function serveList() {
       busy: false,
       problem: null,
       changing_key: false,
+      nodes: [],
     }),
   )
 }

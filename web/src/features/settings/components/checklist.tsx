@@ -39,7 +39,7 @@ export function Checklist({ revision = 0 }: { revision?: number }) {
   }, [client, rested])
   const change = useChangeChecklist()
   if (!list || list.dismissed) return null
-  const steps = list.steps.filter(({ name }) => name in texts.steps) // a later leader may know more
+  const { steps } = list
   const dismiss = async () => {
     await change.mutateAsync({ dismissed: true })
     const run = () => change.mutate({ dismissed: false })

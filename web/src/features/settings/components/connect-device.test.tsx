@@ -21,7 +21,7 @@ const jellyfinOn = jellyfin(() => HttpResponse.json({ ProductName: 'Jellyfin Ser
 beforeEach(() => server.use(hanging('GET /api/languages')))
 
 /** A person with the profile Mia. Returns the requests for app passwords. */
-function family({ olderLeader = false } = {}) {
+function family() {
   const asked: Schemas['AddAppPassword'][] = []
   const stored: Schemas['AppPassword'][] = []
   choosing.set('chosen')
@@ -30,19 +30,14 @@ function family({ olderLeader = false } = {}) {
     answer('GET /api/profiles', [mia]),
     answer('GET /api/auth/app-passwords', () => stored),
     answer('POST /api/auth/app-passwords', ({ body }) => {
-      const { name, scope, profile_id = null } = body
+      const { name, scope = 'playlists', profile_id = null } = body
       const id = asked.push(body)
-      const row = { id, name, scope, created_at: aUser.created_at }
-      const added = olderLeader ? row : { ...row, profile_id }
+      const added = { id, name, scope, profile_id, created_at: aUser.created_at }
       stored.push(added)
       return { ...added, password: SECRET }
     }),
-    http.delete('/api/auth/app-passwords/1', () => {
-      stored.length = 0
-      return HttpResponse.json({ message: 'Deleted.' })
-    }),
   )
-  return { asked, stored }
+  return { asked }
 }
 
 async function open(device: string) {
@@ -126,16 +121,6 @@ test('a refusal is shown, and the button can be pressed again', async () => {
   await button('Create an app password')
 })
 
-test('a child gets no password from an older leader, which would ignore the profile', async () => {
-  const { asked, stored } = family({ olderLeader: true })
-  const { user, dialog } = await open('Kodi')
-  await user.click(await button('Mia'))
-  await user.click(await button('Create an app password'))
-  expect(await within(dialog).findByRole('alert')).toHaveTextContent('upgrade the server')
-  expect([asked.length, stored.length]).toEqual([1, 0])
-  expect(dialog).not.toHaveTextContent(SECRET)
-})
-
 test('a login that can only watch is not offered a password', async () => {
   server.use(answer('GET /api/auth/me', { ...aUser, scope: 'watch' }))
   const { dialog } = await open('Kodi')
@@ -158,16 +143,11 @@ test('Stremio gets an address with HTTPS and a key for a profile', async () => {
   expect(dialog).not.toHaveTextContent('needs an address with HTTPS')
 })
 
-test('without HTTPS, Stremio works only on this computer, and an older server cannot serve it', async () => {
+test('without HTTPS, Stremio works only on this computer', async () => {
   server.use(answer('GET /api/https', { origin: null }))
-  const { user, dialog } = await open('Stremio')
+  const { dialog } = await open('Stremio')
   await button('Create the address')
   expect(dialog).toHaveTextContent(/needs an address with HTTPS.*only in Stremio on this computer/)
-  await user.click(await button('Close'))
-  server.use(failing('GET /api/https', 404, 'not_found'))
-  await user.click(await button('Stremio'))
-  await screen.findByText('For Stremio, upgrade the server first.')
-  expect(screen.queryByRole('button', { name: 'Create the address' })).toBeNull()
 })
 
 test('the account offers a profile only for the scope watch, and lists it', async () => {

@@ -35,14 +35,12 @@ export function Languages() {
               <h3>{texts.mode}</h3>
               <Choice<keyof typeof texts.modes>
                 label={texts.mode}
-                options={optionsOf(texts.modes).slice(default_subtitles === undefined ? 1 : 0)}
+                options={optionsOf(texts.modes)}
                 value={default_subtitles ? 'marked' : subtitle_mode}
                 onChange={(mode) =>
                   change({
                     subtitle_mode: mode === 'marked' ? 'forced' : mode,
-                    // An older server lacks the first mode.
-                    default_subtitles:
-                      default_subtitles === undefined ? undefined : mode === 'marked',
+                    default_subtitles: mode === 'marked',
                   })
                 }
               />

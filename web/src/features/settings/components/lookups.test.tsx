@@ -9,6 +9,7 @@ const languages = answer('GET /api/languages', {
   audio: [],
   subtitles: [],
   subtitle_mode: 'forced',
+  default_subtitles: true,
   offered: [],
 })
 

@@ -13,7 +13,7 @@ import { machinesQuery } from '../api/admin'
 import { InviteDialog } from './invite-dialog'
 import { RemovalRow, RemoveButton } from './machine-removal'
 
-/** The machines and the open invitations. An older leader has no such list. */
+/** The machines and the open invitations. */
 export function Machines() {
   const list = useQuery(machinesQuery).data
   const change = useChange()

@@ -10,6 +10,7 @@ test('after a failure, Settings offers the remaining watched marks', async () =>
       audio: [],
       subtitles: [],
       subtitle_mode: 'forced',
+      default_subtitles: true,
       offered: [],
     }),
     answer('GET /api/progress/from-nfo', () => ({ count })),

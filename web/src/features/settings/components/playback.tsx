@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Answered } from '@/components/ui/answered'
 import { Choice, optionsOf } from '@/components/ui/choice'
-import { isNotFound } from '@/lib/api-error'
 import { playbackTexts as texts, settingsTexts } from '@/lib/texts/settings'
 import { playbackQuery, useChangePlayback } from '../api/playback'
 import { Entry } from './entry'
@@ -12,7 +11,6 @@ export function Playback() {
   // While the entry is closed, nothing reads the data, so its arrival would not be noticed.
   const query = useQuery({ ...playbackQuery, notifyOnChangeProps: 'all' })
   const change = useChangePlayback()
-  if (isNotFound(query.error)) return null // an older leader
   return (
     <Entry title={texts.playback} hash="playback">
       <div className={styles.setting}>

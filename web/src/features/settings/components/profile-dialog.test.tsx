@@ -1,10 +1,12 @@
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { choosing } from '@/lib/profiles'
 import { renderApp } from '@/testing/render-app'
 import { answer, server } from '@/testing/server'
 
 test('a child’s dialog counts the unrated works in the chosen folders', async () => {
   const mia = { id: 9, name: 'Mia', child: true, folder_ids: [5, 6], max_age: 7 }
+  choosing.set('chosen')
   server.use(
     answer('GET /api/profiles', [{ ...mia, id: 1, name: 'Ada', child: false }, mia]),
     answer('GET /api/works/unrated', ({ query }) => ({

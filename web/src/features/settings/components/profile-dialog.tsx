@@ -40,8 +40,9 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
   const [chosen, setChosen] = useState(profile?.folder_ids ?? [])
   const named = useQuery({ ...foldersQuery(chosen), placeholderData: keepPreviousData })
   const [switched, setSwitched] = useState<boolean>()
-  // Until somebody switches it, autoplay follows the kind of the profile. An older leader has none.
-  const autoplay = switched ?? (child === profile?.child ? profile.autoplay : !child)
+  // Until somebody switches it, autoplay follows the kind of the profile.
+  const saved = child === profile?.child ? profile.autoplay : undefined
+  const autoplay = switched ?? saved ?? !child
   const [tried, setTried] = useState(false)
   const save = useProfileChange()
 
@@ -99,11 +100,9 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
             onChange={(kind) => setChild(kind === 'child')}
           />
         </div>
-        {autoplay !== undefined && (
-          <div className={styles.rows}>
-            <OnOrOff label={playbackTexts.autoplay} value={autoplay} onChange={setSwitched} />
-          </div>
-        )}
+        <div className={styles.rows}>
+          <OnOrOff label={playbackTexts.autoplay} value={autoplay} onChange={setSwitched} />
+        </div>
         {child && (
           <>
             <Field

@@ -19,7 +19,7 @@ const LONGEST_RESTART_MS = 180_000
 
 const icons = { switch: ToggleRight, address: Globe, size: HardDrive, bots: Bot, https: Lock }
 
-/** The settings that the nodes list. An older leader has no such list. */
+/** The settings that the nodes list. */
 export function ServerSettings() {
   const settings = useQuery(serverSettingsQuery).data?.settings
   if (!settings?.length) return null

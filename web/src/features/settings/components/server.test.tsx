@@ -105,8 +105,8 @@ test('each player has its rates, its sources and the cause of its stall', async 
   screen.getByText(/4 s · User 2 · TV · through pi/)
 })
 
-test('with an older leader the page does not claim that nobody watches', async () => {
-  server.use(failing('GET /api/admin/playing', 404, 'not_found'))
+test('without a leader the page does not claim that nobody watches', async () => {
+  server.use(failing('GET /api/admin/playing', 503, 'no_leader'))
   renderApp('/settings/server')
   expect(await rows('list', 'cabin')).toEqual(['piFrom Telegram: nothing'])
   expect(screen.queryByText('Now playing')).toBeNull()

@@ -178,7 +178,10 @@ test('only a missing file that is at home can be sent again', async () => {
   server.use(
     answer(
       'GET /api/files',
-      aList([aFile(1, { missing: true }), aFile(2, { missing: true, at_home: true })]),
+      aList([
+        aFile(1, { where: 'gone', unplayable: true }),
+        aFile(2, { where: 'gone', last_copy: true }),
+      ]),
     ),
     answer('POST /api/files/{id}/send-again', {}, 202),
   )

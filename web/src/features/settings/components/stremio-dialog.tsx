@@ -36,7 +36,6 @@ export function StremioDialog({ me, onClose }: { me: Schemas['User']; onClose: (
         <Answered query={useQuery(httpsOriginQuery)}>
           {({ origin }) => {
             if (isWatchOnly(me)) return <p className={styles.summary}>{deviceTexts.cannotCreate}</p>
-            if (origin === undefined) return <p className={styles.summary}>{texts.olderServer}</p>
             const usable = origin ?? localOrigin(location)
             return (
               <>

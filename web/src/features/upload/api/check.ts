@@ -4,8 +4,8 @@ import type { Target } from '../core/upload'
 import { QUICK } from './requests'
 import { hasStatus } from './retries'
 
-/** What the server says about a file, or its reason for refusing it. `unknown`: it is too old to tell. */
-export type Finding = Omit<Schemas['CheckedFile'], 'file_id'> | 'unknown' | Error
+/** What the server says about a file, or its reason for refusing it. */
+export type Finding = Omit<Schemas['CheckedFile'], 'file_id'> | Error
 
 /** Asks what the library has of files for one folder. Returns a finding for each. */
 export async function check(targets: Target[], signal: AbortSignal): Promise<Finding[]> {
@@ -23,7 +23,6 @@ export async function check(targets: Target[], signal: AbortSignal): Promise<Fin
     const answer = await call('POST /api/uploads/check', { body, signal, within: QUICK })
     return answer.files
   } catch (error) {
-    if (hasStatus(error, 405)) return targets.map(() => 'unknown')
     if (!hasStatus(error, 413, 422)) throw error
     if (targets.length === 1) return [error as Error]
     // One bad path must not stop the other files.

@@ -7,7 +7,6 @@ import { fingerprintOf } from '../core/fingerprint'
 import { hashOf } from '../core/hash'
 import { isActive, isOutdatedBy, isUnfinished, type Upload } from '../core/upload'
 import { check, type Finding } from './check'
-import { FolderMaker } from './folders'
 import { drop, QUICK } from './requests'
 import { Retries } from './retries'
 
@@ -29,7 +28,6 @@ interface List {
 export class Checker {
   private batch: Upload[] = []
   private readonly retries: Retries
-  private readonly folders = new Map<number, FolderMaker>()
 
   constructor(
     private readonly list: List,
@@ -162,7 +160,6 @@ export class Checker {
     const toCompare = []
     for (const [i, upload] of uploads.entries()) {
       const finding = findings[i] ?? { state: 'new' }
-      if (finding === 'unknown') await this.makeFolders(upload)
       if (needsHash(finding) && upload.target.hash === undefined) toCompare.push(upload)
       else Object.assign(upload, { checked: true, note: undefined }, changeFor(finding))
     }
@@ -182,27 +179,16 @@ export class Checker {
     }
     await this.ask(uploads.filter(({ target }) => target.hash !== undefined))
   }
-
-  /** Makes the folders of a file, which an older server does not do. */
-  private async makeFolders(upload: Upload): Promise<void> {
-    const { source = '', ...target } = upload.target
-    const maker = this.folders.get(target.folder) ?? new FolderMaker(target.folder)
-    this.folders.set(target.folder, maker)
-    this.signal.throwIfAborted()
-    const folder = await this.retries.of(() => maker.folderAt(source.split('/').slice(0, -1)))
-    upload.target = { ...target, folder }
-  }
 }
 
 function changeFor(finding: Finding): Partial<Upload> {
   if (finding instanceof Error) return { state: 'refused', note: errorLine(finding) }
-  if (finding === 'unknown' || finding.state === 'new') return {}
+  if (finding.state === 'new') return {}
   if (finding.state === 'present' && finding.unsafe) return { state: 'unsafe' }
   return finding.doubt ? doubted(finding.doubt) : { state: finding.state, stays: finding.stays }
 }
 
-const needsHash = (finding: Finding) =>
-  finding !== 'unknown' && !(finding instanceof Error) && finding.needs_hash
+const needsHash = (finding: Finding) => !(finding instanceof Error) && finding.needs_hash
 
 /** Returns the change of a row that lets the person decide about a doubt. */
 export const doubted = (doubt: Schemas['Doubt']): Partial<Upload> => ({

@@ -10,40 +10,28 @@ import { fetchWithProgress } from './fetch-with-progress'
 export const QUICK = 45_000
 const SILENCE = 170_000
 
-const TUS = { 'Tus-Resumable': '1.0.0' }
-
 /** What the server knows about an upload. */
 export interface Status {
   id: number
   missing: Range[]
   done: boolean
-  /** The server is older, and takes one piece at a time with the protocol tus. */
-  tus: boolean
-  postsLeft?: number
-  secondsPerPost?: number
+  postsLeft: number
+  secondsPerPost: number
   /** The hash of the parts that are not missing, if the upload was begun again. */
   receivedHash?: string
   /** Why the finished file has not replaced its earlier version. */
   doubt?: Schemas['Doubt']
 }
 
-/** An older server sends only these fields. */
-type Answer = Pick<Schemas['Upload'], 'id' | 'offset' | 'file_size'> & Partial<Schemas['Upload']>
-
-export function statusOf(answer: Answer): Status {
-  const { id, missing, file_id, offset, file_size } = answer
-  if (missing === undefined) {
-    const done = offset >= file_size
-    return { id, done, missing: done ? [] : [{ start: offset, end: file_size }], tus: true }
-  }
-  const { posts_left: postsLeft, seconds_per_post: secondsPerPost } = answer
-  const { received_hash: receivedHash, doubt } = answer
-  const done = Boolean(file_id)
-  return { id, missing, done, tus: false, postsLeft, secondsPerPost, receivedHash, doubt }
+export function statusOf(upload: Schemas['Upload']): Status {
+  const { id, missing, file_id, received_hash: receivedHash, doubt } = upload
+  const { posts_left: postsLeft, seconds_per_post: secondsPerPost } = upload
+  return { id, missing, done: Boolean(file_id), postsLeft, secondsPerPost, receivedHash, doubt }
 }
 
 async function parse(response: Response): Promise<Status> {
-  return statusOf((await response.json().catch(() => Promise.reject(unreachable()))) as Answer)
+  const upload: unknown = await response.json().catch(() => Promise.reject(unreachable()))
+  return statusOf(upload as Schemas['Upload'])
 }
 
 /** Begins an upload, or finds the one that exists. It cannot be aborted: cancelling needs its id. */
@@ -63,7 +51,7 @@ export async function begin(target: Target, type: string): Promise<Status> {
   const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)))
   const metadata = Object.entries(about).map(([name, value]) => `${name} ${base64(value)}`)
   const headers = {
-    ...TUS,
+    'Tus-Resumable': '1.0.0',
     'Upload-Length': String(size),
     'Upload-Metadata': metadata.join(),
     'Upload-Checksums': checksumOfText(`${size} ${metadata.join()}`),
@@ -98,26 +86,12 @@ interface Body {
   onSent: (bytes: number) => void
 }
 
-/** Sends a piece of a file with `size` bytes. */
 export async function sendPiece(
-  { id, tus }: Status,
-  size: number,
+  id: number,
   { start, body, checksums, signal, onSent }: Body,
 ): Promise<Status> {
+  const headers = { 'Content-Type': 'application/octet-stream', 'Upload-Checksums': checksums }
+  const init = { method: 'PUT', headers, body, signal }
   const terms = { fetch: fetchWithProgress(SILENCE, onSent) }
-  if (!tus) {
-    const headers = { 'Content-Type': 'application/octet-stream', 'Upload-Checksums': checksums }
-    const init = { method: 'PUT', headers, body, signal }
-    return parse(await request(`/api/uploads/${id}/pieces/${start}`, init, terms))
-  }
-  const headers = {
-    ...TUS,
-    'Upload-Offset': String(start),
-    'Content-Type': 'application/offset+octet-stream',
-  }
-  const init = { method: 'PATCH', headers, body, signal }
-  const response = await request(`/api/uploads/${id}`, init, terms)
-  const offset = Number(response.headers.get('Upload-Offset'))
-  if (!(offset > start)) throw unreachable()
-  return statusOf({ id, offset, file_size: size })
+  return parse(await request(`/api/uploads/${id}/pieces/${start}`, init, terms))
 }

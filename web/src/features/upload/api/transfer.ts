@@ -1,7 +1,6 @@
 import { restOf, unreachable } from '@/lib/api-error'
 import { fingerprintOf, readBytes, UnreadableError } from '../core/fingerprint'
 import { checksumsOf, hashOf } from '../core/hash'
-import { SAFE } from '../core/piece-size'
 import { type Piece, Pieces } from '../core/pieces'
 import type { Target } from '../core/upload'
 import { CONNECTIONS, type Line } from './line'
@@ -26,7 +25,7 @@ interface Options {
   signal: AbortSignal
   /** Gets the id of the upload, even after the signal has ended the transfer. */
   onBegin: (id: number) => void
-  onProgress: (sent: number, postsLeft?: number) => void
+  onProgress: (sent: number, postsLeft: number) => void
   /** The transfer waits after this failure, and then continues by itself. */
   onWait: (why: unknown) => void
 }
@@ -65,7 +64,7 @@ export class Transfer {
           await drop(status.id, signal)
           continue
         }
-        id = status.tus ? undefined : status.id
+        id = status.id
         await this.complete(status)
         return status.doubt ?? this.doubt
       } catch (error) {
@@ -103,16 +102,15 @@ export class Transfer {
     const failures: unknown[] = []
     let done = false
     const report = () => {
-      line.secondsPerPost = status.secondsPerPost ?? 0
+      line.secondsPerPost = status.secondsPerPost
       onProgress(this.file.size - pieces.unsent, status.postsLeft)
     }
     const hasWork = () => pieces.hasNext && !done && failures.length === 0
     const sendNext = async () => {
-      const size = Math.min(line.pieceSize.bytes, status.tus ? SAFE : Infinity)
-      const piece = hasWork() ? pieces.next(size) : undefined
+      const piece = hasWork() ? pieces.next(line.pieceSize.bytes) : undefined
       if (piece === undefined) return
       try {
-        status = await this.send(status, piece, report)
+        status = await this.send(status.id, piece, report)
       } catch (error) {
         failures.push(error)
         return
@@ -126,12 +124,12 @@ export class Transfer {
       while (hasWork()) await line.use(signal, sendNext)
     }
     report()
-    await Promise.all(Array.from({ length: status.tus ? 1 : CONNECTIONS }, work))
+    await Promise.all(Array.from({ length: CONNECTIONS }, work))
     if (failures.length > 0) throw failures.sort((a, b) => restOf(b) - restOf(a))[0]
     return done
   }
 
-  private async send(status: Status, piece: Piece, report: () => void): Promise<Status> {
+  private async send(id: number, piece: Piece, report: () => void): Promise<Status> {
     const { line, signal } = this.options
     const { start, end } = piece
     const isLast = end === this.file.size
@@ -150,13 +148,7 @@ export class Transfer {
       report()
     }
     try {
-      const answer = await sendPiece(status, this.file.size, {
-        start,
-        body,
-        checksums,
-        signal,
-        onSent,
-      })
+      const answer = await sendPiece(id, { start, body, checksums, signal, onSent })
       // The last piece also waits for the post, so it says little about the line.
       if (!isLast) line.pieceSize.measured(end - start, performance.now() - began)
       this.taken.set(start, times + 1)

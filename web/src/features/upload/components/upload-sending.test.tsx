@@ -1,19 +1,8 @@
 import { HttpResponse } from 'msw'
 import { expect, test, vi } from 'vitest'
-import {
-  database,
-  fake,
-  hold,
-  MB,
-  once,
-  openTab,
-  pauses,
-  serveAsOlderLeader,
-} from '@/testing/upload-tab'
+import { database, fake, hold, MB, once, openTab, pauses } from '@/testing/upload-tab'
 import { bytes, chosen } from '@/testing/chosen-files'
 import { refusal } from '@/testing/fake-uploads'
-import { aFolder } from '@/testing/fixtures'
-import { answer, server } from '@/testing/server'
 
 test('a file goes in three pieces at once, and arrives whole', async () => {
   const [tab, pieces] = [openTab(), hold(/^PUT/)]
@@ -100,17 +89,6 @@ test('after status 413 the pieces are smaller', async () => {
   expect(refused).toBeGreaterThan(0)
   expect(fake.bytesOf(1).equals(bytes(5 * MB))).toBe(true)
   expect(pauses).toEqual([])
-})
-
-test('an older server gets its folders, and the file by tus', async () => {
-  serveAsOlderLeader()
-  server.use(answer('POST /api/folders', aFolder(9, 'Films')))
-  const tab = openTab()
-  tab.add([chosen('Films/Alien.mkv', 3 * MB + 1, 'a')])
-  await tab.shows('1 of 1 file uploaded')
-  expect(fake.bytesOf(1).equals(bytes(3 * MB + 1))).toBe(true)
-  expect([fake.stored, fake.uploads.get(1)?.about.folder_id]).toEqual([['Alien.mkv'], '9'])
-  expect(fake.mostAtOnce).toBe(1)
 })
 
 test('a file that changes while it is sent is not completed; its new content replaces the upload', async () => {

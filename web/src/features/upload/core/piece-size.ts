@@ -2,8 +2,8 @@
 export const PART = 512 << 10
 /** The largest piece. */
 export const LARGEST = 16 * PART
-/** Older nodes and proxies with default settings take no larger piece. */
-export const SAFE = 2 * PART
+/** Proxies with default settings take no larger piece. */
+const SAFE = 2 * PART
 /** In ms. A piece should take so long: a longer one loses more when it fails. */
 const DURATION = 3_000
 

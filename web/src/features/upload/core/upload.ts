@@ -3,7 +3,7 @@ import type { Schemas } from '@/lib/api.gen'
 /** What the server is told about a file when its upload begins. */
 export interface Target {
   folder: number
-  /** The path below the folder, with the file's name. An older server gets none. */
+  /** The path below the folder, with the file's name. An upload whose fingerprint is a date has none. */
   source?: string
   name: string
   size: number

@@ -61,7 +61,7 @@ const LAYOUTS: Partial<Record<number, string>> = { 6: '5.1', 7: '6.1', 8: '7.1' 
 
 /** Returns what is special about the picture and the sound of a film, and its languages. */
 export function trackFactsOf({ media }: Pick<MediaFile, 'media'>): string[] {
-  if (!media) return [] // an older leader does not send the field
+  if (!media) return []
   const codes = [...new Set(media.languages.map((tag) => tag.replace(/-.*/, '').toUpperCase()))]
   const more = codes.splice(MAX_LANGUAGES).length
   return [

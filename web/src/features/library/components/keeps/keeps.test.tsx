@@ -4,7 +4,7 @@ import { beforeEach, expect, test, vi } from 'vitest'
 import { type Keep, keepProgress, keepsQuery } from '@/lib/keeps'
 import { aFile, aFolder, aKeep, aKeepList, aList, aUser } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
-import { answer, failing, server } from '@/testing/server'
+import { answer, server } from '@/testing/server'
 import { connectionQuery } from '../../api/connection'
 
 // web/e2e/at-home.spec.ts keeps files with the real server. These tests have the states that pass quickly there.
@@ -86,17 +86,6 @@ test('only a person’s own keep of exactly this file can be stopped in its menu
   expect(await menuOf(user, 'Film 1.mp4')).toEqual(['Stop keeping'])
   expect(await menuOf(user, 'Film 2.mp4')).toEqual(['Show what is kept'])
   expect(await menuOf(user, 'Film 3.mp4')).toEqual(['Keep at home'])
-})
-
-test('with a leader that cannot keep files, the library works and offers nothing', async () => {
-  const old = { ...aFile(1), kept: undefined, at_home: undefined }
-  server.use(
-    http.get('/api/files', () => HttpResponse.json({ ...aList([]), files: [old], total: 1 })),
-    failing('GET /api/keeps', 404, 'not_found'),
-  )
-  const { user } = renderApp('/library')
-  await user.click(await button('Actions for Film 1.mp4'))
-  expect(screen.queryByRole('menuitem', { name: /keep|kept/i })).toBeNull()
 })
 
 test('an administrator sees for whom, and why a keep waits, and is asked before stopping it', async () => {

@@ -5,7 +5,7 @@ import { lossMarkOf } from '@/lib/storage'
 import { aFile, aFolder, aKeep, aKeepList, aList, aWork } from '@/testing/fixtures'
 import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
-import { answer, failing, hanging, server } from '@/testing/server'
+import { answer, hanging, server } from '@/testing/server'
 
 const button = (name: string) => screen.findByRole('button', { name })
 const dialog = async () => within(await screen.findByRole('dialog'))
@@ -42,8 +42,6 @@ test.each<[Partial<MediaFile>, string | undefined, boolean]>([
   [{ where: 'out_of_reach', unplayable: true }, undefined, true],
   [{ where: 'gone', last_copy: true }, 'Last copy', false],
   [{ where: 'gone', missing: true, at_home: true, unplayable: true }, 'Missing', true],
-  [{ missing: true }, 'Missing', true],
-  [{ missing: true, at_home: true }, 'Last copy', false],
 ])('a file with %o has the mark %s', (fields, mark, unavailable) => {
   const file = aFile(1, fields)
   expect([lossMarkOf(file), isUnavailable(file)]).toEqual([mark, unavailable])
@@ -116,13 +114,9 @@ test.each([
   expect((await dialog()).queryByRole('alert')?.textContent.match(/\d/)?.[0]).toBe(count)
 })
 
-test('deleting for good waits for the count, except with an older leader', async () => {
+test('deleting for good waits for the count', async () => {
   server.use(hanging('GET /api/last-copies'))
   const { user } = renderApp('/trash')
   await user.click(await button('Delete Wedding for good'))
   expect(await button('Delete for good')).toBeDisabled()
-  await user.click(await button('Cancel'))
-  server.use(failing('GET /api/last-copies', 404, 'not_found'))
-  await user.click(await button('Delete Old for good'))
-  await waitFor(async () => expect(await button('Delete for good')).toBeEnabled())
 })

@@ -45,7 +45,7 @@ export function usePlaces<T extends { id: number }>(
   if (offsets.length > passed.length) setPassed(offsets)
   const { pages, error } = useQueries({
     queries: offsets
-      .filter((offset) => offset >= (first?.length ?? 0) && offset < (total ?? 0))
+      .filter((offset) => offset < (total ?? 0))
       .map((offset): UseQueryOptions<Page> => ({
         ...pageAt(offset),
         enabled: settled.includes(offset),

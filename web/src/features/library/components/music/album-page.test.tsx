@@ -19,7 +19,7 @@ test('a book in one file lists its chapters, marks the begun one, and plays the 
       'GET /api/works/{id}',
       aWork(1, { kind: 'album', book: true, songs: 1, play: file, files: [file] }),
     ),
-    answer('GET /api/files/{id}/tracks', { video: [], audio: [], chapters }),
+    answer('GET /api/files/{id}/tracks', { video: [], audio: [], chapters, skips: [] }),
   )
   const playSongs = vi.spyOn(player, 'playSongs').mockReturnValue()
   const { user } = renderApp('/music/work/1')

@@ -10,16 +10,14 @@ import { lossesQuery } from '@/lib/storage'
 import { screenNames } from '@/lib/texts/common'
 import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
-import { filesQuery } from '../../api/files'
 import { homeQuery } from '../../api/home'
-import { lacksListsQuery, listRowQuery } from '../../api/lists'
+import { listRowQuery } from '../../api/lists'
 import { newWorksQuery } from '../../api/works'
 import { filesAfter, foldersAfter, offersAfter } from '../../core/change'
 import { albumEntries, fileEntries, offerEntries, ROW_LENGTH } from '../../core/home-rows'
 import { folderEntry, isReceived, workEntry } from '../../core/item'
 import { FAVOURITES, listEntries, WATCH_LATER } from '../../core/lists'
 import { childrenOf } from '../../core/tree'
-import { queryOf } from '../../core/view'
 import { CardRow, ShortRows } from '../cards/card-row'
 import { EmptyFolder } from '../lists/empty'
 import { isLoading, Loaded } from '../lists/loaded'
@@ -27,19 +25,10 @@ import { Featured } from '../works/featured'
 import { ChannelNotice } from './channel-notice'
 import { OfflineNotice } from './offline-notice'
 
-const favouriteFilesQuery = filesQuery({
-  ...queryOf({ favourite: true }, 'new'),
-  folder_id: ROOT,
-  recursive: '1',
-  per_page: ROW_LENGTH,
-})
-
 /** What to watch next, and what is new. The children stand above it, below the alarms. */
 export function HomePage({ admin, children }: { admin: boolean; children?: ReactNode }) {
   const home = useQuery(homeQuery)
   const favourites = useQuery(listRowQuery(FAVOURITES, { limit: ROW_LENGTH }))
-  const lacksLists = useQuery(lacksListsQuery).data === true
-  const favouriteFiles = useQuery({ ...favouriteFilesQuery, enabled: lacksLists })
   const later = useQuery(listRowQuery(WATCH_LATER, { limit: ROW_LENGTH }))
   const films = useQuery(newWorksQuery('film'))
   const series = useQuery(newWorksQuery('series'))
@@ -52,7 +41,6 @@ export function HomePage({ admin, children }: { admin: boolean; children?: React
 
   const started = offersAfter(home.data?.continue_watching ?? [], changes)
   const nextUp = offersAfter(home.data?.next_up ?? [], changes)
-  const liked = filesAfter(favouriteFiles.data?.files ?? [], changes)
   const newest = filesAfter(home.data?.recent ?? [], changes)
   const playable = [...(films.data ?? []), ...(series.data ?? [])].filter(
     ({ play }) => !(play && isUnavailable(play)),
@@ -86,13 +74,7 @@ export function HomePage({ admin, children }: { admin: boolean; children?: React
       all: paths.recent,
     },
     { title: texts.shared, entries: top.filter(({ item }) => isReceived(item)) },
-    {
-      title: texts.favourites,
-      entries: lacksLists
-        ? fileEntries(liked.filter((one) => one.favorite))
-        : listEntries(favourites.data ?? []),
-      all: paths.favourites,
-    },
+    { title: texts.favourites, entries: listEntries(favourites.data ?? []), all: paths.favourites },
   ]
   const drawn = rows.map((row) => (
     <CardRow key={row.title} {...row} entries={row.entries.slice(0, ROW_LENGTH)} />

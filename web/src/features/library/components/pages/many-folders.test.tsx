@@ -7,13 +7,6 @@ import { answer, server } from '@/testing/server'
 
 const folders = Array.from({ length: 150 }, (_, i) => aFolder(i + 1, `Shelf ${i + 1}`))
 
-test('an older leader sends all folders as the first page', async () => {
-  server.use(answer('GET /api/folders', folders))
-  renderApp('/library')
-  await screen.findByText('150 items')
-  await screen.findByText('110 more')
-})
-
 test('Enter waits for the search of a folder, and creates no second one', async () => {
   let to: unknown
   server.use(
@@ -36,10 +29,7 @@ test('Enter waits for the search of a folder, and creates no second one', async 
   await waitFor(() => expect(to).toMatchObject({ folder_id: 140 }))
 })
 
-test.each([
-  ['in pages', 130, true],
-  ['whole', 100, false],
-])('a folder shows all series that a leader sends %s', async (_, length, paged) => {
+test.each([100, 130])('a folder shows all of its %d series', async (length) => {
   const counts = { episodes: 2, seasons: 1, watched: 0, at_home_episodes: 0, kept: false }
   const all = folders.slice(0, length).map(({ id, name }) => {
     return {
@@ -53,9 +43,7 @@ test.each([
     }
   })
   server.use(
-    answer('GET /api/series', ({ query }) =>
-      all.slice(paged ? Number(query.get('offset')) : 0).slice(0, 100),
-    ),
+    answer('GET /api/series', ({ query }) => all.slice(Number(query.get('offset'))).slice(0, 100)),
   )
   const { user } = renderApp('/library')
   // jsdom has no layout, so the screen gives no card the focus.

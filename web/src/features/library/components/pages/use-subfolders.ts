@@ -44,8 +44,6 @@ export function useSubfolders(id: number, asFilms: boolean) {
 
   async function readUnloaded(places: number[]) {
     const read = [...items]
-    // An older leader has sent all folders, and ignores an offset.
-    if (!read.includes(undefined)) return entries
     for (const offset of offsetsOf(pagesWith(places.filter((place) => place < items.length))))
       for (const [i, folder] of (await client.query(pageAt(offset))).items.entries())
         read[offset + i] = folder

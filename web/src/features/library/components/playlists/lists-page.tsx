@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { Link, Navigate } from '@tanstack/react-router'
+import { Link } from '@tanstack/react-router'
 import { Plus } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
@@ -20,8 +20,6 @@ import styles from './playlists.module.css'
 export function ListsPage() {
   const query = useQuery(listsQuery)
   const [naming, setNaming] = useState(false)
-  // An older leader has only favourites.
-  if (query.data?.length === 0) return <Navigate to={paths.favourites} replace />
   return (
     <Page name={screenNames.lists} busy={isLoading([query])}>
       <PageHeader title={screenNames.lists}>

@@ -117,16 +117,6 @@ test('a ticked list loses the entry, and Home shows that', async () => {
   expect(ids).toEqual([1, 3])
 })
 
-test('Favourites works with a leader that has no lists', async () => {
-  server.use(
-    failing('GET /api/lists', 404, 'not_found'),
-    failing('GET /api/lists/{id}', 404, 'not_found'),
-  )
-  renderApp('/lists')
-  await screen.findByText('No favourites yet')
-  expect(screen.queryByText('New list')).toBeNull()
-})
-
 test('lists have a screen of their own, and Favourites has none of them', async () => {
   server.use(answer('GET /api/lists', { lists: [NIGHT] }))
   const { user } = renderApp('/favourites')
@@ -142,18 +132,6 @@ test('the earlier address of a list still opens it', async () => {
   const { router } = renderApp('/favourites/lists/-4')
   await screen.findByRole('heading', { name: 'Night' })
   expect(router.state.location.pathname).toBe('/lists/-4')
-})
-
-test('with such a leader, a series has no heart and no lists', async () => {
-  server.use(
-    failing('GET /api/lists/{id}', 404, 'not_found'),
-    answer('GET /api/works/{id}', aWork(1, { kind: 'series' })),
-  )
-  const { user } = renderApp('/series/work/1')
-  const menu = await button('Actions for Work 1')
-  await waitFor(() => expect(screen.queryByRole('button', { name: 'Favourite' })).toBeNull())
-  await user.click(menu)
-  expect(screen.getByRole('menu')).not.toHaveTextContent(/favourites|list/)
 })
 
 test('the file of a film is listed as the film, an extra as itself, and a photo not at all', () => {

@@ -6,7 +6,6 @@ import { useStore } from '@/lib/store'
 import { cardTexts, listTexts } from '@/lib/texts/library'
 import { useWatchOnly } from '@/lib/viewer'
 import { useKeepProgress } from '../../api/keeps'
-import { lacksListsQuery } from '../../api/lists'
 import { trashDaysQuery } from '../../api/trash'
 import { describe } from '../../core/target'
 import { OpenDialog } from '../dialogs/open-dialog'
@@ -31,8 +30,7 @@ export function LibraryTools({ me, music, children }: LibraryToolsProps) {
     () => new Tools(client, me, watchOnly, (address) => history.push(address), music),
     [client, me, watchOnly, history, music],
   )
-  // Commands read these from the cache.
-  useQuery({ ...lacksListsQuery, notifyOnChangeProps: [] })
+  // Commands read this from the cache.
   useQuery({ ...trashDaysQuery, enabled: !watchOnly, notifyOnChangeProps: [] })
 
   useEffect(() => {

@@ -23,7 +23,7 @@ import { applyChange } from '../../api/changes'
 import { downloadAll } from '../../api/download-all'
 import { knownFolders } from '../../api/folders'
 import { removeKeep } from '../../api/keeps'
-import { lacksListsQuery, markFavouriteWorks } from '../../api/lists'
+import { markFavouriteWorks } from '../../api/lists'
 import { trashDaysQuery } from '../../api/trash'
 import { workQuery } from '../../api/works'
 import type { Change } from '../../core/change'
@@ -108,7 +108,6 @@ export class Tools implements Actions {
       actions: this,
       me: this.me,
       watchOnly: this.watchOnly,
-      lacksLists: this.client.getQueryData(lacksListsQuery.queryKey),
       keeps: keepsHereOf(this.me, keeps),
       entry,
       target: list?.selecting ? undefined : (list?.selection ?? (entry && this.targetOf(entry))),
@@ -255,7 +254,7 @@ export class Tools implements Actions {
   dismiss({ id, label, last_pos }: MediaFile, offer: Offer): void {
     const started = offer === 'started'
     this.change(
-      { do: 'dismiss', started, files: [id], folders: [] },
+      { do: 'dismiss', files: [id], folders: [] },
       toastTexts[started ? 'positionForgotten' : 'nextDismissed'](label),
       started ? (ids) => ({ do: 'set-position', position: last_pos ?? 0, ...ids }) : undefined,
     )

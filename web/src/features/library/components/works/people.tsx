@@ -19,7 +19,7 @@ function initialsOf(name: string) {
 }
 
 /** The directors and actors of a work. Each leads to their works. */
-export function People({ work: { people = [] } }: { work: WorkDetails }) {
+export function People({ work: { people } }: { work: WorkDetails }) {
   const id = useId()
   const [open, setOpen] = useState(false)
   const firstAdded = useRef<HTMLAnchorElement>(null)

@@ -18,8 +18,7 @@ export function RelatedWorks({ work }: { work: WorkDetails }) {
       .slice(0, ROW_LENGTH)
       .map(workEntry)
 
-  // A leader of an older version sends no people, and would list all works as similar.
-  const comparable = people !== undefined && people.length + genres.length > 0
+  const comparable = people.length + genres.length > 0
   const ranked = useQuery({ ...similarWorksQuery(id), enabled: comparable })
   const similar = others(ranked.data)
   const showNewest = kind === 'film' && !ranked.isLoading && similar.length === 0

@@ -5,7 +5,7 @@ import { FakeNews } from '@/testing/fake-news'
 import { aFile, aFolder, aList, aWork } from '@/testing/fixtures'
 import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
-import { answer, failing, hanging, server } from '@/testing/server'
+import { answer, hanging, server } from '@/testing/server'
 
 // What the screens with works ask the server for, and when.
 
@@ -89,15 +89,6 @@ test.each(['first', 'second'])('during a %s viewing, Home reads only its rows', 
   ])
   report(6_000, true)
   await waitFor(() => expect(screen.queryByText('Continue watching')).toBeNull())
-})
-
-test('Home works with a leader that has no works yet', async () => {
-  server.use(
-    failing('GET /api/works', 404, 'not_found'),
-    answer('GET /api/tv/browse', { ...nothing, recent: [aFile(5)] }),
-  )
-  renderApp('/')
-  await link('Film 5')
 })
 
 test('a search shows works first, and then what is not named like them', async () => {

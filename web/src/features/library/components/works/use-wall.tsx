@@ -1,13 +1,13 @@
-import { useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { ALargeSmall } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { wallTexts } from '@/lib/texts/works'
 import { fold } from '@/lib/words'
-import { worksFromQuery } from '../../api/works'
+import { worksFromQuery, worksQuery } from '../../api/works'
 import { type Entry, workEntry } from '../../core/item'
 import type { Work, WorkQuery } from '../../core/work'
-import { useWallPages } from './use-wall-pages'
+import { usePlaces } from '../lists/use-places'
 
 /** A wall with more works than this has a bar of letters. */
 const SHORT_WALL = 60
@@ -15,7 +15,15 @@ const SHORT_WALL = 60
 /** A list of works. `list` has the properties for a ListPage, and `jumpButton` is for its header. */
 export function useWall(wanted: WorkQuery, entryOf: (work: Work) => Entry = workEntry) {
   const client = useQueryClient()
-  const { works, total, sections, olderServer, ...paging } = useWallPages(wanted)
+  const first = useQuery(worksQuery(wanted))
+  const { data, dataUpdatedAt } = first
+  const pageAt = (offset: number) => worksFromQuery(wanted, offset)
+  const {
+    items: works,
+    source,
+    onPlaces,
+  } = usePlaces(data?.works, dataUpdatedAt, data?.total, pageAt)
+  const sections = data?.sections ?? []
   const leading = useMemo(() => works.map((work) => work && entryOf(work)), [works, entryOf])
   const [choosing, setChoosing] = useState(false)
   const long =
@@ -30,7 +38,7 @@ export function useWall(wanted: WorkQuery, entryOf: (work: Work) => Entry = work
       ({ label }) => label.localeCompare(start, 'en', { numeric: true, sensitivity: 'base' }) < 0,
     )
     const { offset } = before?.pop() ?? section
-    const page = await client.query(worksFromQuery(wanted, offset))
+    const page = await client.query(pageAt(offset))
     const found = page.items.findIndex((work) =>
       fold(entryOf(work).title)
         .replace(/^(the|an?) /, '')
@@ -40,9 +48,8 @@ export function useWall(wanted: WorkQuery, entryOf: (work: Work) => Entry = work
   }
 
   return {
-    total,
+    total: data && works.length,
     works,
-    olderServer,
     jumpButton: long && (
       <Button aria-label={wallTexts.jump} aria-haspopup="dialog" onClick={() => setChoosing(true)}>
         <ALargeSmall size={16} aria-hidden="true" />
@@ -50,7 +57,8 @@ export function useWall(wanted: WorkQuery, entryOf: (work: Work) => Entry = work
       </Button>
     ),
     list: {
-      ...paging,
+      sources: [first, source],
+      onPlaces,
       leading,
       findUnloaded,
       part: JSON.stringify(wanted),

@@ -25,7 +25,7 @@ type Kind = 'film' | 'series'
 export function WallPage({ kind, me }: { kind: Kind; me?: Schemas['User'] }) {
   const { view, changeView } = useView()
   const query = wallQueryOf(kind, view)
-  const { list, total, works, jumpButton, olderServer } = useWall(query)
+  const { list, total, works, jumpButton } = useWall(query)
   const texts = wallTexts[kind]
   const name = kind === 'film' ? screenNames.films : screenNames.series
   const Icon = kind === 'film' ? Clapperboard : Tv
@@ -64,7 +64,7 @@ export function WallPage({ kind, me }: { kind: Kind; me?: Schemas['User'] }) {
           {(filtered || total !== 0) && (
             <>
               {jumpButton}
-              <WallButtons {...{ kind, olderServer }} />
+              <WallButtons kind={kind} />
               {works.length > 1 && <SurpriseButton {...{ query, works }} />}
             </>
           )}
@@ -77,14 +77,11 @@ export function WallPage({ kind, me }: { kind: Kind; me?: Schemas['User'] }) {
 const spanName = (from: number, to?: number) =>
   from === to ? String(from) : wallTexts.decade(from)
 
-function WallButtons({ kind, olderServer }: { kind: Kind; olderServer: boolean }) {
+function WallButtons({ kind }: { kind: Kind }) {
   const { view, changeView } = useView()
   const { genres = [], years = [] } = useQuery(workFiltersQuery(kind)).data ?? {}
   const sort = wallSortOf(view)
   const unwatched = view.watched === 'no'
-  const sorts = optionsOf(wallTexts.sorts).filter(
-    ({ value }) => !olderServer || (value !== 'rating' && value !== 'length'),
-  )
   return (
     <>
       <Filter
@@ -110,7 +107,7 @@ function WallButtons({ kind, olderServer }: { kind: Kind; olderServer: boolean }
         className={styles.filter}
         look="quiet"
         label={listTexts.sort(wallTexts.sorts[sort])}
-        items={sorts.map(({ value, text }) => ({
+        items={optionsOf(wallTexts.sorts).map(({ value, text }) => ({
           label: text,
           checked: value === sort,
           onSelect: () => changeView({ sort: value }),

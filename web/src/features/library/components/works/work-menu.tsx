@@ -1,8 +1,6 @@
-import { useQuery } from '@tanstack/react-query'
 import { Heart } from 'lucide-react'
 import { IconButton } from '@/components/ui/button'
 import { cardTexts } from '@/lib/texts/library'
-import { lacksListsQuery } from '../../api/lists'
 import { workEntry } from '../../core/item'
 import type { WorkDetails } from '../../core/work'
 import { ActionsButton } from '../tools/actions-button'
@@ -16,7 +14,6 @@ export function WorkMenu({ work }: { work: WorkDetails }) {
 /** The heart of a series or an album. */
 export function FavouriteButton({ work }: { work: WorkDetails }) {
   const tools = useTools()
-  if (useQuery(lacksListsQuery).data) return null
   const target = { items: [workEntry(work).item], unloaded: [] }
   return (
     <IconButton

@@ -44,19 +44,6 @@ test('a file with several episodes names the first and the last', () => {
   expect(titleInWork(file)).toBe('S1 E1–3')
 })
 
-test('a wall reads its next page when the end is near, and then knows its size', async () => {
-  server.use(
-    answer('GET /api/works', ({ query }) =>
-      query.get('cursor') === 'c'
-        ? listOf(aWork(2), aWork(3))
-        : { works: [aWork(1), aWork(2)], next_cursor: 'c' },
-    ),
-  )
-  renderApp('/films')
-  expect(await link('Work 3')).toHaveAttribute('href', '/films/3')
-  expect(screen.getByText('3 films')).toBeInTheDocument()
-})
-
 test('a wall is filtered by genre, decade and unwatched', async () => {
   let asked = {}
   const years = Array.from({ length: 20 }, (_, i) => 2005 - i)
@@ -118,7 +105,12 @@ test('deleting a poster asks first, and takes all files of its film', async () =
 })
 
 test('the page of a film has its plot as text, age, versions, tracks, extras and Resume', async () => {
-  server.use(answer('GET /api/works/{id}', film), answer('GET /api/works', listOf(film, aWork(2))))
+  server.use(
+    answer('GET /api/works/{id}', film),
+    answer('GET /api/works', ({ query }) =>
+      query.has('like') ? listOf() : listOf(film, aWork(2)),
+    ),
+  )
   renderApp('/films/1')
   expect(await link('Resume')).toHaveAttribute('href', '/watch/11')
   expect(await link('From the start')).toHaveAttribute('href', '/watch/11?t=0')
