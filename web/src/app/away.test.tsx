@@ -40,3 +40,20 @@ test('one tab too many: says so, and does not ask without end', async () => {
   expect(await screen.findByText(/open in many tabs/)).toBeInTheDocument()
   expect(asked).toBe(1)
 })
+
+const UPGRADE = 'Upgrade TelePlay on the machine nas.'
+const withoutLeader = (path: string) =>
+  http.get(path, () => HttpResponse.json({ code: 'no_leader', detail: UPGRADE }, { status: 503 }))
+
+test('an open tab shows why its node has no leader', async () => {
+  server.use(withoutLeader('/api/events'))
+  renderApp('/')
+  await screen.findByRole('heading', { name: 'Your library is empty' })
+  expect(await screen.findByText(UPGRADE)).toHaveRole('status')
+})
+
+test('a screen that cannot load shows that too', async () => {
+  server.use(withoutLeader('/api/auth/me'))
+  renderApp('/')
+  expect(await screen.findByRole('alert')).toHaveTextContent(UPGRADE)
+})

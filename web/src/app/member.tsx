@@ -110,11 +110,16 @@ function Live({ viewer }: { viewer: string }) {
       </OwnHistory>
       {lost && (
         <p role="status" className={styles.lost}>
-          {refused instanceof ApiError && refused.status === 429
-            ? appTexts.manyTabs
-            : appTexts.reconnecting}
+          {whyLost(refused)}
         </p>
       )}
     </>
   )
+}
+
+/** Says why no news arrive. Only the node knows why it has no leader, for example that a machine needs an upgrade. */
+function whyLost(refused: unknown): string {
+  if (!(refused instanceof ApiError)) return appTexts.reconnecting
+  if (refused.status === 429) return appTexts.manyTabs
+  return refused.code === 'no_leader' ? refused.detail : appTexts.reconnecting
 }

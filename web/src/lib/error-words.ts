@@ -44,6 +44,8 @@ function words(error: ApiError): ErrorWords {
       return errorTexts.channelUnavailable
     case 'no_room':
       return errorTexts.noRoom(error.detail)
+    case 'no_leader':
+      return { ...errorTexts.server, next: error.detail }
     case 'provider_down':
       return errorTexts.refused(error.detail)
     case 'not_found':
