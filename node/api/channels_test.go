@@ -15,7 +15,7 @@ func TestChannelRoutes(t *testing.T) {
 	srv := newTestServer(t)
 	token, parent := srv.Login(srv.Ada).AccessToken, srv.NewObject(srv.Ada, "folder")
 	const form = `{"id":3000001,"channel_id":-1002000000001,"title":"Films","folder_id":%d,"state":%q,"files":0,"bots_without_access":[],"scanned":%d,` +
-		`"scan_end":%d}`
+		`"scan_end":%d,"found_content":"photos"}`
 	ready, scanning := fmt.Sprintf(form, parent, "ready", 0, 0), fmt.Sprintf(form, parent, "scanning", 200, 900)
 	for _, step := range []struct {
 		method, path string

@@ -44,7 +44,10 @@ func (m *MemoryChannels) Attach(ctx context.Context, user teleplay.User, r attac
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	c := attach.Channel{ID: firstChannel + int32(len(m.channels)), User: user.ID, TelegramID: r.TelegramID, Title: r.Name, State: attach.Ready}
+	c := attach.Channel{
+		ID: firstChannel + int32(len(m.channels)), User: user.ID, TelegramID: r.TelegramID, Title: r.Name,
+		State: attach.Ready, FoundContent: attach.Photos,
+	}
 	c.Folder = max(r.Parent, 1)
 	m.channels = append(m.channels, c)
 	return c, nil
