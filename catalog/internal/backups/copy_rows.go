@@ -116,10 +116,6 @@ func convertValue(v any, columnType string) any {
 		if columnType == "BYTEA" {
 			return []byte(v)
 		}
-	case []byte:
-		if v == nil { // the SQLite driver returns an empty value like this, and would store it as NULL
-			return []byte{}
-		}
 	}
 	return v
 }
