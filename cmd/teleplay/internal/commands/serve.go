@@ -65,7 +65,7 @@ func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 	}
 	// Streams continue for a while after ctx has ended.
 	defer cli.Background(context.WithoutCancel(ctx), func(ctx context.Context) error { server.TuneGC(ctx); return nil })()
-	started := func() { systemd.NotifyStarted(&s) }
+	started := systemd.NotifyStarted
 	return server.Run(ctx, s, ln, server.Options{Version: p.Version, NoLimits: c.NoLimits, Tour: c.Tour, LiveCheck: liveCheck, Started: started, Log: log})
 }
 

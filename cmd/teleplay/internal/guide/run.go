@@ -82,7 +82,7 @@ func InBrowser(ctx context.Context, p *cli.Program, s config.Settings) error {
 	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), server.SettingsFact(&s)), &g.trace
 	return g.run(ctx, p, page.Handler(), func() error {
 		printInvitation(&s, p.Stdout, page.Access)
-		systemd.NotifyStarted(&s)
+		systemd.NotifyStarted()
 		select {
 		case <-g.wizard.Done():
 			fmt.Fprintf(p.Stdout, "%s\n", g.outcome)
