@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+	"golang.org/x/time/rate"
 )
 
 // DataCentre is what all connections of this process to one data centre share, whichever bot opens
@@ -17,7 +18,8 @@ import (
 // the server may still have open use IPv4, or all use IPv6. The zero value is ready.
 type DataCentre struct {
 	mu           sync.Mutex
-	nextConnect  time.Time            // no connection to this data centre is opened before this time
+	turns        *rate.Limiter        // one for each new connection; nil until it is needed
+	pausedUntil  time.Time            // no connection to this data centre is opened before this time
 	refusalWait  time.Duration        // length of the last wait after Telegram refused a connection (transport error −429)
 	refusedUntil time.Time            // when the wait after Telegram's last refusal of a connection ends
 	failedAt     map[string]time.Time // for each server address, when a connection to it last failed

@@ -4,6 +4,8 @@ import (
 	"context"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
@@ -22,21 +24,40 @@ const (
 // WaitTurn waits until the caller may open a connection to the data centre. It returns false if ctx
 // ended first.
 func (d *DataCentre) WaitTurn(ctx context.Context) bool {
-	for {
-		d.mu.Lock()
-		now := time.Now()
-		wait := d.nextConnect.Sub(now)
-		if wait <= 0 {
-			d.nextConnect = later(d.nextConnect, now.Add(-(connectBurst-1)*connectInterval)).Add(connectInterval)
-		}
-		d.mu.Unlock()
-		if wait <= 0 {
-			return true
-		}
+	for wait := d.takeTurn(); wait > 0; wait = d.takeTurn() {
 		if sleep.For(ctx, wait) != nil {
 			return false
 		}
 	}
+	return true
+}
+
+// takeTurn returns 0 if the caller may connect now, and otherwise when to ask again. It keeps no later turn
+// for the caller, because a pause may begin before that turn.
+func (d *DataCentre) takeTurn() time.Duration {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	now := time.Now()
+	if now.Before(d.pausedUntil) {
+		return d.pausedUntil.Sub(now)
+	}
+	if d.turns == nil {
+		d.turns = newTurns()
+	}
+	turn := d.turns.ReserveN(now, 1)
+	wait := turn.DelayFrom(now)
+	if wait > 0 {
+		turn.CancelAt(now)
+	}
+	return wait
+}
+
+func newTurns() *rate.Limiter { return rate.NewLimiter(rate.Every(connectInterval), connectBurst) }
+
+// pause allows no connection before end, and only one at end: a burst could be refused again. The caller holds d.mu.
+func (d *DataCentre) pause(end time.Time) {
+	d.pausedUntil, d.turns = later(d.pausedUntil, end), newTurns()
+	d.turns.ReserveN(d.pausedUntil, connectBurst-1)
 }
 
 // ConnectFailed is called when an attempt to connect to the data centre failed, or when a new
@@ -44,7 +65,7 @@ func (d *DataCentre) WaitTurn(ctx context.Context) bool {
 func (d *DataCentre) ConnectFailed() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.nextConnect = later(d.nextConnect, time.Now().Add(reconnectInterval))
+	d.pause(time.Now().Add(reconnectInterval))
 }
 
 // ConnectRefused is called after Telegram has refused a connection with transport error −429,
@@ -63,5 +84,5 @@ func (d *DataCentre) ConnectRefused() {
 	}
 	d.refusalWait = sleep.NextBackoff(d.refusalWait, MinRefusalBackoff, MaxRefusalBackoff)
 	d.refusedUntil = now.Add(d.refusalWait)
-	d.nextConnect = later(d.nextConnect, d.refusedUntil)
+	d.pause(d.refusedUntil)
 }
