@@ -1,8 +1,6 @@
 package tags
 
 import (
-	"bytes"
-	"encoding/binary"
 	"io"
 	"slices"
 	"strings"
@@ -32,9 +30,6 @@ func readTaken(r io.ReadSeeker, head string) time.Time {
 	}
 	for _, source := range []imagemeta.Source{imagemeta.EXIF, imagemeta.XMP} { // one after the other, because one may be damaged
 		texts := map[timeTag]string{}
-		if source == imagemeta.XMP && format == imagemeta.PNG {
-			r, format = xmpAsJPEG(r), imagemeta.JPEG
-		}
 		_, _ = r.Seek(0, io.SeekStart)
 		_, _ = imagemeta.Decode(imagemeta.Options{ // the times before a damaged part still count
 			R: r, ImageFormat: format, Sources: source,
@@ -51,16 +46,6 @@ func readTaken(r io.ReadSeeker, head string) time.Time {
 		}
 	}
 	return time.Time{}
-}
-
-// xmpAsJPEG returns a JPEG that has only the XMP data at the beginning of a PNG, where imagemeta does not read it.
-func xmpAsJPEG(png io.ReadSeeker) io.ReadSeeker {
-	const maxHead = 60_000 // fits into a section of a JPEG
-	_, _ = png.Seek(0, io.SeekStart)
-	head, _ := io.ReadAll(io.LimitReader(png, maxHead))
-	_, xmp, _ := bytes.Cut(head, []byte("iTXtXML:com.adobe.xmp\x00\x00\x00\x00\x00"))
-	section := append([]byte("http://ns.adobe.com/xap/1.0/\x00"), xmp...) // the reader stops at the end of the XML
-	return bytes.NewReader(append(binary.BigEndian.AppendUint16([]byte("\xff\xd8\xff\xe1"), uint16(2+len(section))), section...))
 }
 
 func imageFormat(head string) (_ imagemeta.ImageFormat, ok bool) {
