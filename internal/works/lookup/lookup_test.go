@@ -143,6 +143,13 @@ func TestDetails(t *testing.T) {
 			t.Errorf("got %+v\n%s", d, diff)
 		}
 	})
+	run(t, "of untranslated episodes", func(t *testing.T, s setup) {
+		s.TMDB = []entry{{ID: 7, Title: "Tide", Year: 2001, Seasons: []int{1}}}
+		s.catalog.settings.Language = "zh"
+		if got := s.find(series("Tide", 0, 1)).Episodes; len(got) != 2 || got[0].Title != "Part 1 of 1" || got[1].Title != "Part 2 of 1" {
+			t.Errorf("got %+v, want the English titles", got)
+		}
+	})
 	run(t, "of a daily show at TVmaze", func(t *testing.T, s setup) {
 		s.TVmaze = []entry{{ID: 7, Title: "Tide", Year: 2001, TVDB: 70, Seasons: []int{2023, 2024}}}
 		const pictures = "http://tvmaze.test/uploads/images/"

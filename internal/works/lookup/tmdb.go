@@ -249,8 +249,7 @@ func (t tmdb) season(ctx context.Context, id, season int, language string) (all 
 	}
 	err = t.get(ctx, fmt.Sprint(t.path(id), "/season/", season), url.Values{"language": {language}}, &answer)
 	for _, e := range answer.Episodes {
-		// An episode without a translation has a name such as "Folge 5".
-		if _, number, _ := strings.Cut(e.Name, " "); e.Overview == "" && number == strconv.Itoa(e.Number) {
+		if e.Overview == "" && onlyCounts(e.Name, e.Number) {
 			e.Name = ""
 		}
 		episode := details.Episode{

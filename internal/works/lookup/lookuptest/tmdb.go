@@ -148,13 +148,16 @@ func (e Entry) tmdbDetails(language string, appended []string) object {
 	return o
 }
 
-// tmdbSeason has a translation only for the first episode.
+// tmdbSeason has a translation only for the first episode, and none in Chinese.
 func (e Entry) tmdbSeason(language string, season int) object {
 	var episodes []object
 	for n := 1; n <= 2; n++ {
 		title, plot := fmt.Sprintf("Part %d of %d", n, season), "It goes on."
 		if language != "en" {
 			title, plot = []string{"Anfang", "Folge 2"}[n-1], []string{"Es beginnt.", ""}[n-1]
+		}
+		if language == "zh" {
+			title, plot = fmt.Sprintf("第 %d 集", n), ""
 		}
 		episodes = append(episodes, object{
 			"season_number": season, "episode_number": n, "name": title, "overview": plot, "air_date": e.aired(season, n),
