@@ -73,29 +73,16 @@ func TestCapRoverOverride(t *testing.T) {
 	}
 }
 
-// TestRailwaySteps checks that the docs ask for what railway.json has, because new services do not read this file.
+// TestRailwaySteps checks that the docs ask for all that a node needs there, because Railway reads no settings from a JSON or TOML file.
 func TestRailwaySteps(t *testing.T) {
 	_, steps, _ := strings.Cut(readFile(t, "../docs/INSTALL.md"), "\n### Railway\n")
 	steps, _, _ = strings.Cut(steps, "\n### ")
-	for _, want := range []string{"`" + dataDir + "`", "`" + healthPath + "`", "RAILWAY_DEPLOYMENT_DRAINING_SECONDS=60\n", "Serverless"} {
+	for _, want := range []string{
+		"`Dockerfile`", "`" + dataDir + "`", "`" + healthPath + "`", "Serverless", "On Failure", "RAILWAY_RUN_UID=0\n", "RAILWAY_DEPLOYMENT_DRAINING_SECONDS=60\n",
+	} {
 		if !strings.Contains(steps, want) {
 			t.Errorf("the steps for Railway lack %q", want)
 		}
-	}
-}
-
-func TestRailway(t *testing.T) {
-	var c struct {
-		Build  struct{ Builder, DockerfilePath string }
-		Deploy struct {
-			NumReplicas                        int
-			RequiredMountPath, HealthcheckPath string
-		}
-	}
-	decode(t, "../railway.json", json.Unmarshal, &c)
-	if c.Build.Builder != "DOCKERFILE" || filepath.Clean(c.Build.DockerfilePath) != "Dockerfile" ||
-		c.Deploy.NumReplicas != 1 || c.Deploy.RequiredMountPath != dataDir || c.Deploy.HealthcheckPath != healthPath {
-		t.Errorf("railway.json has %+v, want the Dockerfile, one node, a volume at %s and a check of %s", c, dataDir, healthPath)
 	}
 }
 
