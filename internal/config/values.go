@@ -229,6 +229,7 @@ var sizeUnits = map[string]int64{"": 1, "B": 1, "KIB": 1 << 10, "MIB": 1 << 20, 
 
 // parseSize returns the number of bytes that a text like 512MiB means. The units are B, KiB, MiB
 // and GiB; without a unit the number means bytes.
+// RAMInBytes of docker/go-units would read "0.5" as 0, which clears the cache, and "8Mb" as 8 MiB.
 func parseSize(s string) (int64, error) {
 	s = strings.TrimSpace(s)
 	digits := len(s) - len(strings.TrimLeft(s, "0123456789"))

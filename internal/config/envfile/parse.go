@@ -1,5 +1,8 @@
 // Package envfile reads settings as people and their editors save them: the lines of a file .env,
 // and the value of a single setting.
+//
+// It has its own parser, because libraries would change stored settings: godotenv and Compose's parser
+// take the "$Word" in "pa$Word" for a variable, damage "D:\TelePlay\new", and refuse a byte order mark.
 package envfile
 
 import (

@@ -1,5 +1,7 @@
 // Package recent has a map that forgets: it has a size limit, and its entries can expire.
 // It starts no goroutine and no timer, so it needs no Close, and works with any clock.
+//
+// Reading must never extend an entry's life, or a grant that is in use would never end. ttlcache does that by default.
 package recent
 
 import (

@@ -8,6 +8,7 @@ import (
 
 // ContentDisposition returns the value of the Content-Disposition header (RFC 6266). It contains
 // the file name twice: in ASCII for old clients, and in percent-encoded UTF-8.
+// mime.FormatMediaType would leave out the ASCII form of a name with other letters, and "curl -OJ" reads only that.
 func ContentDisposition(name string, inline bool) string {
 	name = library.SafeFileName(name)
 	kind := "attachment"
