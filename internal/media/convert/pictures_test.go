@@ -62,15 +62,16 @@ func TestFrameLooksAsInAPlayer(t *testing.T) {
 		"HDR10": {film: pictureClip(t, "a.mkv", hdr+"smpte2084,format=yuv420p10le", wide+"smpte2084"), size: image.Pt(160, 90), hdr: true},
 		"HLG":   {film: pictureClip(t, "a.mp4", hdr+"arib-std-b67,format=yuv420p10le", wide+"arib-std-b67"), size: image.Pt(160, 90), hdr: true},
 	} {
-		picture := newPictureNode(t, c.film).picture(Request{Kind: Frame})
-		if picture == nil || picture.Bounds().Size() != c.size {
-			t.Errorf("%s: there is no frame of the size %v", name, c.size)
-			continue
-		}
-		first, second := colourAt(picture, 0.25, 0.25), colourAt(picture, 0.75, 0.75)
-		if c.hdr && !isMapped(first) || !c.hdr && !isOrange(first, 6) || second[2] <= second[0] {
-			t.Errorf("%s: the colours are %v and %v, want orange and blue", name, first, second)
-		}
+		t.Run(name, func(t *testing.T) {
+			picture := newPictureNode(t, c.film).picture(Request{Kind: Frame})
+			if picture == nil || picture.Bounds().Size() != c.size {
+				t.Fatalf("there is no frame of the size %v", c.size)
+			}
+			first, second := colourAt(picture, 0.25, 0.25), colourAt(picture, 0.75, 0.75)
+			if c.hdr && !isMapped(first) || !c.hdr && !isOrange(first, 6) || second[2] <= second[0] {
+				t.Errorf("the colours are %v and %v, want orange and blue", first, second)
+			}
+		})
 	}
 }
 

@@ -51,10 +51,10 @@ func play(t *testing.T, mp4 []byte, rotation int, hasSound bool) played {
 	t.Helper()
 	const samplesPerSecond = 8000
 	turn := map[int]string{90: "transpose=cclock,", 270: "transpose=clock,"}[rotation]
-	bars := fmt.Sprintf("-map 0:v -fps_mode passthrough -enc_time_base -1 -vf %sscale=%d:4:flags=area,format=gray,crop=iw:1:0:0", turn, clips.Bars)
+	bars := fmt.Sprintf("-map 0:v -fps_mode passthrough -enc_time_base 1/90000 -vf %sscale=%d:4:flags=area,format=gray,crop=iw:1:0:0", turn, clips.Bars)
 	args := bars + " -f rawvideo bars " + bars + " -f framecrc frames -map 0 -c copy -f framecrc packets"
 	if hasSound {
-		args += fmt.Sprintf(" -map 0:a -af asetpts=N/SR/TB -ac 1 -ar %d -f s16le sound", samplesPerSecond)
+		args += fmt.Sprintf(" -map 0:a -af asetpts=N/SR/TB -ac 1 -ar %d -f s16le sound -map 0:a -f framecrc decoded", samplesPerSecond)
 	}
 	dir := ffmpegOn(t, mp4, args)
 	file := func(name string) []byte { return must(os.ReadFile(filepath.Join(dir, name)))(t) }
@@ -75,9 +75,11 @@ func play(t *testing.T, mp4 []byte, rotation int, hasSound bool) played {
 	if p.sound = packets(string(file("packets")), 1); hasSound && len(p.sound) > 0 {
 		samples := make([]int16, len(file("sound"))/2)
 		binary.Decode(file("sound"), binary.LittleEndian, samples)
+		// This may be later than the first packet: only some versions of ffmpeg drop the samples that an edit list skips.
+		start := packets(string(file("decoded")), 0)[0].time
 		loud, last := slices.Max(samples)/3*2, math.Inf(-1)
 		for i, sample := range samples {
-			if at := p.sound[0].time + float64(i)/samplesPerSecond; sample > loud && loud > 500 && at > last+0.5 {
+			if at := start + float64(i)/samplesPerSecond; sample > loud && loud > 500 && at > last+0.5 {
 				p.beeps, last = append(p.beeps, at), at
 			}
 		}

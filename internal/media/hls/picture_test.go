@@ -70,7 +70,7 @@ func TestHDRIsMappedToSDR(t *testing.T) {
 	needs.Program(t, "ffmpeg")
 	t.Parallel()
 	// 58 % of the signal of PQ is the white of paper. Without mapping it stays grey.
-	c := plain("a.mkv", 3, "-vf lutyuv=y=143 -pix_fmt yuv420p10le -color_primaries bt2020 -color_trc smpte2084 -colorspace bt2020nc")
+	c := plain("a.mkv", 3, "-vf lutyuv=y=143,setparams=color_primaries=bt2020:color_trc=smpte2084:colorspace=bt2020nc -pix_fmt yuv420p10le")
 	s := open(t, c.Make(t))
 	out := s.join(t, s.film(t, "360"), 0, 1)
 	if white := brightness(t, out.bytes(), "8:8")[0]; white < 165 {

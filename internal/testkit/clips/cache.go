@@ -72,8 +72,8 @@ func encodeOnce(name string, args []string) (string, error) {
 	}
 	defer os.RemoveAll(dir)
 	path := filepath.Join(dir, name)
-	if out, err := exec.Command("ffmpeg", slices.Concat([]string{"-nostdin", "-v", "error"}, args, []string{path})...).CombinedOutput(); err != nil {
-		return "", fmt.Errorf("%w\n%s", err, out)
+	if err := runFFmpeg(append(slices.Clone(args), path)); err != nil {
+		return "", err
 	}
 	return kept, os.Rename(path, kept)
 }
