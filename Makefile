@@ -325,6 +325,23 @@ kodi: programs
 firefox: programs
 	@.ci/deps.sh firefox-esr pulseaudio
 
+audit-go: toolchain ## looks for known vulnerabilities in the Go code that TelePlay calls
+	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+
+audit-web: toolchain ## looks for known vulnerabilities in the web app's packages
+	cd web && $(NPM) audit
+
+# These tests map HDR to SDR. They are left out only if the ffmpeg lacks zscale, and a test that skips itself is a failure.
+NEED_ZSCALE := ^TestHDRIsMappedToSDR$$|^TestFrameLooksAsInAPlayer$$/^(HDR10|HLG)$$
+# Debian's ffmpeg makes the clips for which conda-forge's has no encoder.
+newest-ffmpeg: toolchain ## runs the media tests, also the long ones, with conda-forge's newest ffmpeg; needs micromamba
+	@.ci/deps.sh ffmpeg libvips-tools
+	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT; \
+	  micromamba create --yes --quiet --prefix "$$dir/env" --override-channels --channel conda-forge ffmpeg; \
+	  export PATH="$$dir/env/bin:$$PATH"; ffmpeg -version | sed -n 1p; skip=; \
+	  [[ $$(ffmpeg -hide_banner -filters) == *' zscale '* ]] || { skip='$(NEED_ZSCALE)'; echo "left out, because it lacks zscale: $$skip"; }; \
+	  $(GO_TEST_LONG) -count=1 -v -skip "$$skip" $(MEDIA) | sed 's/^ *--- SKIP: /--- SKIP: /' | $(PASSED)
+
 bench: ## runs the main benchmarks, or those in BENCHES, and checks their limits; needs an idle machine
 bench-all: ## runs all benchmarks, which takes hours
 
@@ -370,9 +387,10 @@ bench-settle:
 
 bench-serve: bin/teleplay-released
 
-RELEASE := a36416a53332c65d7c46035c3bae849899ddcdb8
+# RELEASE is the last release. The program is built again after a change of this file, which may name another one.
+RELEASE := 115b31b78ba1972daea3446bbf63620f4e8ed4f4
 
-bin/teleplay-released:
+bin/teleplay-released: Makefile
 	@rm -rf bin/released && mkdir -p bin/released && git archive $(RELEASE) | tar -x -C bin/released
 	@cd bin/released && $(GO) build -gcflags=all=-dwarf=false -buildvcs=false -ldflags="-s -w" -o ../teleplay-released ./cmd/teleplay
 	@rm -rf bin/released
@@ -385,7 +403,7 @@ bench-%:
 clean: ## removes all build output
 	@rm -rf bin .venv web/node_modules android/*/target && find web/dist -mindepth 1 ! -name .gitkeep -delete
 
-.PHONY: pictures test-platforms platforms-webkit lint-windows
+.PHONY: audit-go audit-web newest-ffmpeg pictures test-platforms platforms-webkit lint-windows
 .PHONY: lint-workflows test-media test-honesty check-android check-android-nodes format-android apk apk-test android-preview web-archive package package-test image-test
 .PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-apps soak-backups soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean

@@ -40,7 +40,7 @@ const (
 // as a ratio to a baseline, so that the limit does not depend on the machine's speed.
 // Set a new limit about a third above the measured ratio.
 //
-// cpu_of_stock, serve_uncached and serve_without_disk depend on the processor. Their limits are for a Xeon without SHA instructions.
+// cpu_of_stock and serve_without_disk depend on the processor. Their limits are for a Xeon without SHA instructions.
 // Both uploaders of upload_of_gotd fill the line, so their ratio is near 1.
 //
 // proxy_baseline is the time of the plain proxy's seek. Its limit shows that nothing slowed the baseline down.
@@ -96,8 +96,8 @@ var limits = map[string]figureLimit{
 	"serve_first_byte_p99":         {goal: 1.25, limit: 2.15, unit: ofSliceCache},
 	"serve_first_byte_p99_reno":    {goal: 1.25, limit: 2.15, unit: ofSliceCache},
 	"serve_tls":                    {limit: 0.8, unit: "× nginx"},
-	"serve_uncached":               {goal: 0.6, limit: 1.05, unit: ofRelease},
-	"serve_first_from_disk":        {limit: 0.7, unit: ofRelease},
+	"serve_uncached":               {limit: 1.1, unit: ofRelease},
+	"serve_first_from_disk":        {limit: 1.1, unit: ofRelease},
 	"serve_webdav":                 {limit: 1.1, unit: ofAPIStream},
 	"serve_jellyfin_token":         {limit: 1.1, unit: ofAPIStream},
 	"serve_jellyfin_id":            {limit: 1.1, unit: ofAPIStream},
