@@ -21,7 +21,7 @@ jobs:
     container:
       image: golang:1.26-bookworm
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the version comes from the tags
           persist-credentials: false
@@ -34,7 +34,7 @@ jobs:
           TELEPLAY_KEYSTORE: /tmp/release.p12
           TELEPLAY_KEYSTORE_PASS: ${{ secrets.ANDROID_KEYSTORE_PASS }}
         run: printenv KEYSTORE | base64 -d >"$TELEPLAY_KEYSTORE" && make apk
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: apk
           path: |

@@ -27,15 +27,15 @@ jobs:
       image: golang:1.26-bookworm
       options: --privileged --init
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tests of upgrades build an older commit
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
       # The caches have downloads, compiled code and test films. Maven uses root's home directory, and the others use $HOME.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             /go/pkg/mod
@@ -50,3 +50,17 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: go clean -testcache
       - run: .ci/run AREA=${{ matrix.area }}
+
+  # The README promises that this version builds the web app.
+  oldest-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '20.19'
+      - run: npm ci --no-audit --no-fund && npm run build
+        working-directory: web

@@ -23,31 +23,34 @@ env:
   GOFLAGS: -gcflags=all=-dwarf=false
   TELEPLAY_TEST_BACKUP: ${{ github.workspace }}/bin/backup
 
+# setup-go forbids Go to fetch a newer toolchain. Without check-latest, the runner's own Go may be too old for go.mod.
 jobs:
   lint:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.26'
+          check-latest: true
       - run: make lint-windows
 
   backup:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.26'
+          check-latest: true
       - run: go test -vet=off -count=1 -run Restore ./cmd/teleplay/tests/platforms
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: test-backup
           path: bin/backup/
@@ -68,13 +71,14 @@ jobs:
       TELEPLAY_TEST_PROGRAM: ${{ github.workspace }}/bin/${{ matrix.program }}
       TELEPLAY_TEST_SERVICE: '1'
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.26'
-      - uses: actions/download-artifact@v4
+          check-latest: true
+      - uses: actions/download-artifact@v8
         with:
           name: test-backup
           path: bin/backup

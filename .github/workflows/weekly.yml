@@ -1,4 +1,5 @@
-# Runs the tests that take too long for each change, in one job for each part. Start it by hand before a release.
+# Runs the tests that take too long for each change, and those that news from outside can fail, in one job for each part.
+# Start it by hand before a release.
 name: Weekly
 
 on:
@@ -31,6 +32,9 @@ jobs:
           - apk-test
           - package-test
           - image-test
+          - audit-go
+          - audit-web
+          - newest-ffmpeg
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     # The tests install Debian's programs. They need root, and the right to create networks and mounts.
@@ -38,17 +42,21 @@ jobs:
       image: golang:1.26-bookworm
       options: --privileged --init
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tests of upgrades build older commits
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
+      - if: matrix.goal == 'newest-ffmpeg'
+        uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make ${{ matrix.goal }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: failure-${{ strategy.job-index }}
           # A fuzz target saves the input that has failed in its testdata.
