@@ -37,7 +37,7 @@ func TestConversionAllocatesLittle(t *testing.T) {
 		data := largest(c[0], c[1])
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		out := ToVTT("a.en.srt", data)
+		out := fileToVTT(t, "a.en.srt", data)
 		runtime.ReadMemStats(&after)
 		if bytes := after.TotalAlloc - before.TotalAlloc; bytes > limit || len(out) > MaxSize {
 			t.Errorf("%s: allocated %d MiB for a result of %d MiB, want at most %d and %d", name, bytes>>20, len(out)>>20, limit>>20, MaxSize>>20)

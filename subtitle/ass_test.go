@@ -41,7 +41,7 @@ func TestASSAsPlainText(t *testing.T) {
 		"braces in SubRip":         {srtTimes + `{sighs} {*} {C:\films}`, `1-2 {sighs} {*} {C:\films}`},
 		"codes left in SubRip":     {srtTimes + `E{*\c&H20&}xit` + "\n" + srtTimes + `{\bord0}Exit`, "1-2 Exit"},
 	} {
-		if got := short.Replace(strings.TrimSpace(string(ToVTT("a.ass", []byte(c[0]))))); got != c[1] {
+		if got := short.Replace(strings.TrimSpace(string(fileToVTT(t, "a.ass", []byte(c[0]))))); got != c[1] {
 			t.Errorf("%s: got %q, want %q", name, got, c[1])
 		}
 	}

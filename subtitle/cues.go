@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/media/ass"
+	"github.com/teleplay/teleplay/internal/media/charset"
 )
 
 // Cue is a subtitle from a track inside a film, where its times are not part of its text.
@@ -21,7 +22,7 @@ func CuesToVTT(list []Cue) []byte {
 		if len(c.Text) > maxCueSize {
 			continue
 		}
-		text := strings.TrimSpace(normalize(decode(c.Text, "")))
+		text := strings.TrimSpace(normalize(charset.Decode(c.Text, charset.Hints{MaxBytes: maxText})))
 		if c.ASS {
 			dialogues = append(dialogues, ass.Dialogue{Start: c.Start, End: c.End, Text: text})
 		} else {

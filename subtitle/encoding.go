@@ -2,7 +2,8 @@ package subtitle
 
 import "github.com/teleplay/teleplay/internal/media/charset"
 
-// decode returns the text of a file in this language; "" = the language is unknown.
-func decode(data []byte, language string) string {
-	return charset.Decode(data, charset.Hints{Language: language, Frequent: ':', MaxBytes: maxText}) // each time has colons
+// Decode returns the text of a subtitle file. Its name may tell the language, which helps to find an old encoding.
+// It fails with charset.ErrZeroBytes.
+func Decode(name string, data []byte) (string, error) {
+	return charset.DecodeFile(data, charset.Hints{Language: charset.LanguageAtEnd(name, Language), MaxBytes: maxText})
 }

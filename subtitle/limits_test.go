@@ -21,7 +21,7 @@ func TestLimitsKeepOtherCues(t *testing.T) {
 		"many tags": {srtTimes + strings.Repeat("<i>", 500) + "a<br>b\n" + next,
 			"\n00:00:01.000 --> 00:00:02.000\n" + strings.Repeat("<i>", 100) + "a\nb\n"},
 	} {
-		if got := string(ToVTT("a.srt", []byte(c[0]))); got != "WEBVTT\n"+c[1]+want {
+		if got := string(fileToVTT(t, "a.srt", []byte(c[0]))); got != "WEBVTT\n"+c[1]+want {
 			t.Errorf("%s: got %.500q", name, got)
 		}
 	}
@@ -38,7 +38,7 @@ func TestRandomMarkup(t *testing.T) {
 		for range 40 {
 			file += parts[random.IntN(len(parts))]
 		}
-		got := string(ToVTT("a.srt", []byte(file)))
+		got := string(fileToVTT(t, "a.srt", []byte(file)))
 		if !utf8.ValidString(got) || strings.Count(got, "-->") != strings.Count(got, "\n\n") || strings.ContainsAny(allowed.Replace(got), "<>") {
 			t.Fatalf("%q became %q", file, got)
 		}

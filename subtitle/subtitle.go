@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/media/ass"
-	"github.com/teleplay/teleplay/internal/media/charset"
 )
 
 // MaxSize is the size in bytes of the largest subtitle file.
@@ -43,13 +42,10 @@ type cue struct {
 	text       string
 }
 
-// ToVTT converts a subtitle file. Its name may tell the language, which helps to find an old encoding.
-// The result has no cues if the file has none. It has at most MaxSize bytes; later cues are left out.
-func ToVTT(name string, data []byte) []byte { return ToVTTFrom(name, data, 0) }
-
-// ToVTTFrom does what ToVTT does, for a player whose time 0 is at start in the film.
-func ToVTTFrom(name string, data []byte, start time.Duration) []byte {
-	text := normalize(decode(data, charset.LanguageAtEnd(name, Language)))
+// ToVTT converts a text from Decode, for a player whose time 0 is at start in the film.
+// The result has no cues if the text has none. It has at most MaxSize bytes; later cues are left out.
+func ToVTT(text string, start time.Duration) []byte {
+	text = normalize(text)
 	if dialogues := parseASS(text); len(dialogues) > 0 {
 		return writeVTT(plainCues(dialogues), start)
 	}

@@ -7,7 +7,6 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/htmlindex"
-	"golang.org/x/text/encoding/unicode/utf32"
 )
 
 const two = "WEBVTT\n\n00:00:01.000 --> 00:00:02.500\nOne\nline\n\n01:00:03.000 --> 01:00:04.000\n42\n"
@@ -53,7 +52,7 @@ var conversions = map[string][2]string{
 
 func TestToVTT(t *testing.T) {
 	for name, c := range conversions {
-		if got := string(ToVTT("a.srt", []byte(c[0]))); got != c[1] {
+		if got := string(fileToVTT(t, "a.srt", []byte(c[0]))); got != c[1] {
 			t.Errorf("%s: got %q, want %q", name, got, c[1])
 		}
 	}
@@ -83,18 +82,19 @@ func TestEncodings(t *testing.T) {
 		{"a.srt", "windows-1252", "Það er gott að sjá þig, ég vil fá köku með þér í kvöld."},
 		{"a.srt", "windows-1252", "Não sei o que você está fazendo, mas a situação é difícil, então vá lá até às três, irmão."},
 		{"a.srt", "windows-1252", german}, {"a.srt", "windows-1252", "Café"}, {"a.de.srt", "windows-1252", "Grüße"}, {"a.srt", "utf-8", russian},
-		{"a.srt", "utf-16le", "\ufeff" + russian}, {"a.srt", "utf-16le", german}, {"a.srt", "utf-16be", chinese}, {"a.srt", "utf-32", german},
+		{"a.srt", "utf-16le", russian}, {"a.srt", "utf-16le", german}, {"a.srt", "utf-16be", chinese},
 		{"a.srt", "windows-1251", russian}, {"a.srt", "koi8-r", russian}, {"a.ru.srt", "koi8-r", russian}, {"a.2019.rus.srt", "windows-1251", "Да"},
 		{"a.srt", "windows-1250", polish}, {"a.Polish.srt", "windows-1250", "Dzięki"}, {"a.srt", "gb18030", chinese}, {"a.th.srt", "windows-874", "สวัสดี"},
 		{"a.srt", "shift_jis", "今日はとてもいい天気ですね。いっしょに映画を見に行きませんか。"},
 		{"a.srt", "windows-1253", "Καλημέρα, τι κάνεις; Θα πάμε στον κινηματογράφο το απόγευμα και μετά στο σπίτι."},
 	} {
-		e, err := htmlindex.Get(c[1])
-		if err != nil {
-			e = utf32.UTF32(utf32.LittleEndian, utf32.UseBOM)
+		e, _ := htmlindex.Get(c[1])
+		file := "1\r\n00:00:01,000 --> 00:00:02,000\r\n" + c[2] + "\r\n"
+		if strings.HasPrefix(c[1], "utf-16") {
+			file = "\ufeff" + file
 		}
-		data, err := e.NewEncoder().String("1\r\n00:00:01,000 --> 00:00:02,000\r\n" + c[2] + "\r\n")
-		if got := string(ToVTT(c[0], []byte(data))); err != nil || !strings.HasSuffix(got, "\n"+strings.TrimPrefix(c[2], "\ufeff")+"\n") {
+		data, err := e.NewEncoder().String(file)
+		if got := string(fileToVTT(t, c[0], []byte(data))); err != nil || !strings.HasSuffix(got, "\n"+c[2]+"\n") {
 			t.Errorf("%s in %s: got %q (%v)", c[0], c[1], got, err)
 		}
 	}
@@ -109,10 +109,19 @@ func TestEncodingsOfLongFiles(t *testing.T) {
 			fmt.Fprintf(&file, "%d\r\n00:%02d:%02d,000 --> 00:%02[2]d:%02d,900\r\n%s\r\n\r\n", i+1, i/60, i%60, text)
 		}
 		data, err := e.NewEncoder().String(file.String())
-		if got := string(ToVTT("Film.srt", []byte(data))); err != nil || strings.Count(got, text) != 600 {
+		if got := string(fileToVTT(t, "Film.srt", []byte(data))); err != nil || strings.Count(got, text) != 600 {
 			t.Errorf("%s: got %.200q (%v)", name, got, err)
 		}
 	}
+}
+
+func fileToVTT(t *testing.T, name string, data []byte) []byte {
+	t.Helper()
+	text, err := Decode(name, data)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return ToVTT(text, 0)
 }
 
 func TestDescribe(t *testing.T) {
@@ -150,7 +159,8 @@ func FuzzToVTT(f *testing.F) {
 		f.Add("a.ru.srt", []byte(c[0]))
 	}
 	f.Fuzz(func(t *testing.T, name string, data []byte) {
-		got := string(ToVTT(name, data))
+		text, _ := Decode(name, data)
+		got := string(ToVTT(text, 0))
 		if !utf8.ValidString(got) || strings.Count(got, "-->") != strings.Count(got, "\n\n") {
 			t.Errorf("the result is not UTF-8, or a text ends its cue: %q", got)
 		}

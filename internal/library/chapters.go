@@ -2,6 +2,7 @@ package library
 
 import (
 	"context"
+	"errors"
 	"io"
 	"path"
 	"slices"
@@ -32,14 +33,17 @@ func (l *Library) audioChapters(ctx context.Context, v access.Viewer, f teleplay
 	}
 	list, err := l.cueTracks(ctx, v, f)
 	hasComments := slices.Contains([]string{".opus", ".ogg", ".oga", ".flac"}, strings.ToLower(path.Ext(f.Name)))
-	if err == nil && list == nil && hasComments && f.Work != nil && f.Work.Book && l.o.Prober != nil {
+	if (err == nil || errors.Is(err, teleplay.ErrInvalid)) && list == nil && hasComments && f.Work != nil && f.Work.Book && l.o.Prober != nil {
 		probed, _ := l.o.Prober.Probe(ctx, f, false) // the book also plays without chapters
-		list = probed.Chapters
+		if len(probed.Chapters) > 0 {
+			return probed.Chapters, nil
+		}
 	}
 	return list, err
 }
 
 // cueTracks returns the tracks that a cue sheet in the folder of an audio file lists for it.
+// It fails with ErrInvalid if no sheet lists any, and one that must be meant for this file is unreadable.
 func (l *Library) cueTracks(ctx context.Context, v access.Viewer, f teleplay.File) ([]facts.Chapter, error) {
 	sheets, err := l.sheetsBeside(ctx, v, f)
 	if err != nil || len(sheets) == 0 {
@@ -49,6 +53,8 @@ func (l *Library) cueTracks(ctx context.Context, v access.Viewer, f teleplay.Fil
 	if err != nil {
 		return nil, err
 	}
+	isOnly := len(audio.Files) == 1
+	var unreadable error
 	for _, listed := range sheets {
 		sheet, err := l.FileToSend(ctx, v, listed.ID)
 		if err != nil || !sheet.Missing.IsZero() {
@@ -58,11 +64,14 @@ func (l *Library) cueTracks(ctx context.Context, v access.Viewer, f teleplay.Fil
 		if err != nil {
 			return nil, err
 		}
-		if tracks := chapters.ParseSheet(sheet.Name, data).TracksOf(f.Name, f.Duration, len(audio.Files) == 1); tracks != nil {
+		parsed, err := chapters.ParseSheet(sheet.Name, data)
+		if err != nil && (isOnly || chapters.IsNamedAfter(sheet.Name, f.Name)) {
+			unreadable = notUsed(sheet, err)
+		} else if tracks := parsed.TracksOf(f.Name, f.Duration, isOnly); tracks != nil {
 			return tracks, nil
 		}
 	}
-	return nil, nil
+	return nil, unreadable
 }
 
 // sheetsBeside returns the cue sheets that are named after an audio file. If there is none, it returns all of its folder, unless they are many.

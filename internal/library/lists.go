@@ -157,7 +157,10 @@ func (l *Lists) ReadFile(ctx context.Context, s *Streams, id int32) (all []Playl
 	if _, err := io.ReadFull(s.Seekable(ctx, f), data); err != nil {
 		return nil, false, err
 	}
-	entries, more := m3u.Read(data)
+	entries, more, err := m3u.Read(data)
+	if err != nil {
+		return nil, false, notUsed(f, err)
+	}
 	files, err := l.store.Find(ctx, l.view.user, id, entries)
 	for i, file := range files {
 		e := PlaylistEntry{entries[i].Title, file}

@@ -5,18 +5,16 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/ass"
-	"github.com/teleplay/teleplay/internal/media/charset"
 	"github.com/teleplay/teleplay/subtitle"
 )
 
 // StyledSubtitles returns a subtitle file as ASS if it has styles and dialogues, and otherwise as WebVTT.
 func (s *Streams) StyledSubtitles(ctx context.Context, f teleplay.File) ([]byte, error) {
-	return s.convertSubtitles(ctx, f, func(data []byte) []byte {
-		hints := charset.Hints{Language: charset.LanguageAtEnd(f.Name, subtitle.Language), Frequent: ':', MaxBytes: 2 * subtitle.MaxSize}
-		script := ass.Parse(charset.Decode(data, hints))
+	return s.convertSubtitles(ctx, f, func(text string) []byte {
+		script := ass.Parse(text)
 		if body := script.Bytes(); body != nil && script.HasDialogues() {
 			return body
 		}
-		return subtitle.ToVTT(f.Name, data)
+		return subtitle.ToVTT(text, 0)
 	})
 }

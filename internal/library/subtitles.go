@@ -83,10 +83,10 @@ var ErrLargeSubtitle = teleplay.Fail(teleplay.ErrInvalid, "", "a subtitle file m
 
 // WebVTT converts a subtitle file, for a player whose time 0 is at start in the film.
 func (s *Streams) WebVTT(ctx context.Context, f teleplay.File, start time.Duration) ([]byte, error) {
-	return s.convertSubtitles(ctx, f, func(data []byte) []byte { return subtitle.ToVTTFrom(f.Name, data, start) })
+	return s.convertSubtitles(ctx, f, func(text string) []byte { return subtitle.ToVTT(text, start) })
 }
 
-func (s *Streams) convertSubtitles(ctx context.Context, f teleplay.File, convert func(data []byte) []byte) ([]byte, error) {
+func (s *Streams) convertSubtitles(ctx context.Context, f teleplay.File, convert func(text string) []byte) ([]byte, error) {
 	if f.Size > subtitle.MaxSize {
 		return nil, ErrLargeSubtitle
 	}
@@ -103,5 +103,9 @@ func (s *Streams) convertSubtitles(ctx context.Context, f teleplay.File, convert
 	if _, err := io.ReadFull(s.Seekable(ctx, f), data); err != nil {
 		return nil, err
 	}
-	return convert(data), nil
+	text, err := subtitle.Decode(f.Name, data)
+	if err != nil {
+		return nil, notUsed(f, err)
+	}
+	return convert(text), nil
 }

@@ -194,7 +194,7 @@ func testPlaylistPaths(t *testing.T, tc *catalogtest.Catalog) {
 		"file:///D:/Songs/%C3%89t%C3%A9/01%20Wind.mp3": song, "file://nas/" + private: private, "file:///other/b.mp3": "",
 		"Été/01 Wind.mp3": song, song: song, `..\Songs\Été\01 Wind.mp3`: song, private: private, "other/b.mp3": "", "01 Wind.mp3": "", "../b.mp3": "",
 	} {
-		entries, _ := m3u.Read([]byte(line))
+		entries, _, _ := m3u.Read([]byte(line))
 		for _, user := range []int32{tc.A, tc.B} {
 			got, want := int32(0), ids[path]
 			if f := check.Must(tc.Parts().Lists.Find(t.Context(), user, ids[list], entries))(t)[0]; f != nil {

@@ -27,9 +27,9 @@ func xmpField(name string) *regexp.Regexp {
 	return regexp.MustCompile(`:` + name + `\s*(?:=\s*["']|>)\s*(\d[^"'<]*)`)
 }
 
-// ReadSidecar reads a sidecar in any encoding.
+// ReadSidecar reads a sidecar in any encoding that charset.Decode reads.
 func ReadSidecar(data []byte) Found {
-	text := strings.Trim(charset.Decode(data, charset.Hints{Frequent: ':', MaxBytes: 3 * MaxSize}), "\ufeff\x00")
+	text := strings.Trim(charset.Decode(data, charset.Hints{MaxBytes: 3 * MaxSize}), "\x00")
 	var takeout struct {
 		Title          string
 		PhotoTakenTime struct{ Timestamp json.Number }

@@ -36,8 +36,13 @@ type sheetFile struct {
 	tracks []facts.Chapter
 }
 
-// ParseSheet reads the cue sheet with this file name, in any encoding. It ignores the lines that it does not understand.
-func ParseSheet(name string, data []byte) Sheet {
+// ParseSheet reads the cue sheet with this file name, in any usual encoding. It ignores the lines that it does not understand.
+// It fails with charset.ErrZeroBytes.
+func ParseSheet(name string, data []byte) (Sheet, error) {
+	text, err := charset.DecodeFile(data, charset.Hints{MaxBytes: 4 * MaxSheetSize})
+	if err != nil {
+		return Sheet{}, err
+	}
 	s := Sheet{name: name}
 	var file sheetFile
 	var track *facts.Chapter // nil = outside an audio track
@@ -55,7 +60,6 @@ func ParseSheet(name string, data []byte) Sheet {
 			s.files = append(s.files, sheetFile{file.name, cleaned(file.tracks)})
 		}
 	}
-	text := charset.Decode(data, charset.Hints{Frequent: ' ', MaxBytes: 4 * MaxSheetSize})
 	for line := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
 		m := command.FindStringSubmatch(line)
 		if m == nil {
@@ -81,7 +85,7 @@ func ParseSheet(name string, data []byte) Sheet {
 		}
 	}
 	endFile()
-	return s
+	return s, nil
 }
 
 func number(digits string) float64 {

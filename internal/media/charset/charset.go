@@ -1,4 +1,7 @@
 // Package charset decodes texts whose encoding is unknown, such as subtitles, NFO files and old tags of songs.
+//
+// It guesses old code pages itself, because the detectors in libraries read ordinary files wrongly: gogs/chardet those in Hebrew,
+// Thai, Lithuanian and Greek, wlynxg/chardet those in Arabic, Polish, Czech and Turkish, and x/net even UTF-8 with a late first accent.
 package charset
 
 import (
@@ -9,52 +12,54 @@ import (
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/htmlindex"
-	"golang.org/x/text/encoding/unicode/utf32"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
+	"github.com/teleplay/teleplay"
 )
 
 // Hints say what is known about a file.
 type Hints struct {
 	Language string // "" = unknown
 	Declared string // the encoding that the file names; editors leave that name when they save it as UTF-8
-	Frequent byte   // an ASCII character that the format has often; zero bytes beside it show UTF-16 and UTF-32
 	MaxBytes int    // of a text that must be converted, only so many bytes are returned
 }
 
-// Decode returns the text of a file as valid UTF-8. A byte order mark stays in it.
+// ErrZeroBytes is the error of DecodeFile. Its text calls the file "it".
+var ErrZeroBytes = teleplay.Fail(teleplay.ErrInvalid, "",
+	"It has zero bytes between its letters, so it is probably in UTF-32, or in UTF-16 without a byte order mark. Save it as UTF-8.")
+
+// DecodeFile is Decode for a whole file. It fails with ErrZeroBytes if zero bytes follow many of its ASCII characters.
+// A file with a few stray zeros, or with a block of them, is still readable.
+func DecodeFile(data []byte, h Hints) (string, error) {
+	text, zeros := Decode(data, h), 0
+	for i := 1; i < len(text); i++ {
+		if text[i] == 0 && text[i-1] >= ' ' && text[i-1] < utf8.RuneSelf {
+			zeros++
+		}
+	}
+	if zeros > 1+len(text)/200 {
+		return "", ErrZeroBytes
+	}
+	return text, nil
+}
+
+// Decode returns a text as valid UTF-8, without its byte order mark. It reads UTF-16 only with such a mark.
 func Decode(data []byte, h Hints) string {
-	e := encodingOf(data, h)
-	if e == nil {
+	data = bytes.TrimPrefix(data, []byte("\ufeff")) // some programs write the mark of UTF-8 before a text in an old code page
+	mayHaveMark := len(data) > 0 && data[0] >= 0xfe // UTF-8 never has these bytes
+	if !mayHaveMark && isMostlyUTF8(data) {
 		return strings.ToValidUTF8(string(data), "\ufffd")
+	}
+	old := named(h.Declared)
+	if old == nil || strings.HasPrefix(strings.ToLower(h.Declared), "utf") {
+		old = Guess(data, h.Language)
 	}
 	var text strings.Builder
 	text.Grow(min(3*len(data), h.MaxBytes)) // a character has up to 3 bytes for each byte of data
 	// These decoders replace what they cannot read.
-	_, _ = io.CopyN(&text, e.NewDecoder().Reader(bytes.NewReader(data)), int64(h.MaxBytes))
+	_, _ = io.CopyN(&text, transform.NewReader(bytes.NewReader(data), unicode.BOMOverride(old.NewDecoder())), int64(h.MaxBytes))
 	return strings.ToValidUTF8(text.String(), "\ufffd")
-}
-
-// encodingOf returns nil for UTF-8.
-func encodingOf(data []byte, h Hints) encoding.Encoding {
-	c := string(h.Frequent)
-	mostly := func(form string) bool { return bytes.Count(data, []byte(form)) > bytes.Count(data, []byte(c))/2 }
-	begins := func(start string) bool { return bytes.HasPrefix(data, []byte(start)) }
-	switch {
-	case mostly(c+"\x00\x00\x00") || mostly("\x00\x00\x00"+c):
-		order := utf32.LittleEndian
-		if data[0] == 0 {
-			order = utf32.BigEndian
-		}
-		return utf32.UTF32(order, utf32.IgnoreBOM)
-	case begins("\xfe\xff"), begins("\x00") && mostly("\x00"+c+"\x00"):
-		return named("utf-16be")
-	case begins("\xff\xfe"), mostly("\x00" + c + "\x00"):
-		return named("utf-16le")
-	case isMostlyUTF8(data):
-		return nil
-	case named(h.Declared) != nil && !strings.HasPrefix(strings.ToLower(h.Declared), "utf"):
-		return named(h.Declared)
-	}
-	return Guess(data, h.Language)
 }
 
 // named returns nil for an unknown name.

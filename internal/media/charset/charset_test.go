@@ -5,6 +5,10 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/encoding/unicode/utf32"
 )
 
 // shortTexts has titles, and titles with artists, by their encodings. A vertical bar separates them.
@@ -60,14 +64,46 @@ func TestLanguageDecidesOnlyDoubtfulTexts(t *testing.T) {
 		{"No\xe6", "", "Noæ"}, {"No\xe6", "hr", "Noć"}, {"\xc4\xe0", "bg", "Да"},
 		{"\xc3\xe4\xe5 \xf2\xfb \xe1\xfb\xeb \xe2\xf7\xe5\xf0\xe0?", "no", "Где ты был вчера?"},
 	} {
-		if got := Decode([]byte(c.raw), Hints{Language: c.language, Frequent: ':', MaxBytes: 99}); got != c.want {
+		if got := Decode([]byte(c.raw), Hints{Language: c.language, MaxBytes: 99}); got != c.want {
 			t.Errorf("%q in the language %q is read as %q, want %q", c.raw, c.language, got, c.want)
 		}
 	}
 }
 
+func TestWideTextsNeedTheMarkOfUTF16(t *testing.T) {
+	for _, text := range []string{"a.mp3", "月亮代表我的心.mp3\n", strings.Repeat("1\r\n00:00:01,000 --> 00:00:02,000\r\nГде ты был вчера?\r\n", 99)} {
+		for e, wantErr := range map[encoding.Encoding]error{
+			unicode.UTF8BOM: nil,
+			unicode.UTF16(unicode.LittleEndian, unicode.UseBOM):    nil,
+			unicode.UTF16(unicode.BigEndian, unicode.UseBOM):       nil,
+			unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM): ErrZeroBytes,
+			unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM):    ErrZeroBytes,
+			utf32.UTF32(utf32.LittleEndian, utf32.UseBOM):          ErrZeroBytes,
+			utf32.UTF32(utf32.BigEndian, utf32.UseBOM):             ErrZeroBytes,
+			utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM):       ErrZeroBytes,
+		} {
+			data, _ := e.NewEncoder().Bytes([]byte(text))
+			if got, err := DecodeFile(data, Hints{Declared: "koi8-r", MaxBytes: 1 << 20}); err != wantErr || err == nil && got != text {
+				t.Errorf("%.20q in %v is read as %.20q, %v; want the error %v", text, e, got, err, wantErr)
+			}
+		}
+	}
+}
+
+func TestDamagedFilesStayReadable(t *testing.T) {
+	block, lines := strings.Repeat("\x00", 4096), strings.Repeat("A line of a text.\n", 30)
+	for _, text := range []string{"a" + block, "a" + block + "b", lines + "a\x00b\x00" + lines + "c\x00"} {
+		if got, err := DecodeFile([]byte(text), Hints{MaxBytes: 1 << 20}); got != text || err != nil {
+			t.Errorf("%.20q is read as %.20q, %v", text, got, err)
+		}
+	}
+	if got := Decode([]byte("\ufeffMot\xf6rhead"), Hints{MaxBytes: 99}); got != "Motörhead" {
+		t.Errorf("an old code page behind the mark of UTF-8 is read as %q", got)
+	}
+}
+
 func checkDecode(t *testing.T, data []byte) {
-	if got := Decode(data, Hints{Frequent: ':', MaxBytes: 50}); !utf8.ValidString(got) || len(got) > max(3*len(data), 53) {
+	if got := Decode(data, Hints{MaxBytes: 50}); !utf8.ValidString(got) || len(got) > max(3*len(data), 53) {
 		t.Errorf("%q is read as %q", data, got)
 	}
 }

@@ -11,8 +11,7 @@ import (
 	"golang.org/x/text/encoding"
 )
 
-// Detectors such as chardet need whole sentences, and lack Thai and the Baltic languages. So this file reads a text
-// in each encoding of each language, and takes the reading that costs the fewest bits.
+// Guess reads a text in each encoding of each language, and takes the reading that costs the fewest bits.
 const (
 	asciiCost       = 4.5 // of any ASCII character
 	firstGroupCost  = 3.5 // of a letter in the first group of a language

@@ -54,7 +54,7 @@ func Read(r io.Reader) (Index, error) {
 	if err != nil {
 		return Index{}, err
 	}
-	text := strings.ToLower(charset.Decode(data, charset.Hints{Language: "en", Frequent: ':', MaxBytes: maxSize}))
+	text := strings.ToLower(charset.Decode(data, charset.Hints{Language: "en", MaxBytes: maxSize}))
 	var x Index
 	var streams [maxStreams]Track
 	var track *Track

@@ -92,7 +92,10 @@ func readText(path string) (string, error) {
 		return "", err
 	}
 	data, err := io.ReadAll(io.LimitReader(file, maxIgnoreFile))
-	return strings.TrimPrefix(charset.Decode(data, charset.Hints{Frequent: '*', MaxBytes: maxIgnoreFile}), "\ufeff"), err
+	if err != nil {
+		return "", err
+	}
+	return charset.DecodeFile(data, charset.Hints{MaxBytes: maxIgnoreFile})
 }
 
 func parsePatterns(text string, depth int) (patterns []pattern) {

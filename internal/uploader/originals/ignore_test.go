@@ -61,6 +61,14 @@ func TestIgnoreFiles(t *testing.T) {
 	}
 }
 
+func TestAFolderWithAnUnreadableIgnoreFileIsNotSent(t *testing.T) {
+	tree(t, ignorable...)
+	must(t, os.WriteFile("F/.plexignore", []byte("*\x00.\x00i\x00s\x00o\x00"), 0o600))
+	if got, _ := find(t, originals.Search{Paths: []string{"F"}}); len(got) != 1 || !strings.Contains(got[0], ".plexignore are unknown: It has zero bytes") {
+		t.Errorf("found %q, want only the folder's problem", got)
+	}
+}
+
 func TestFurtherPatternsLeaveOutNoFewerFiles(t *testing.T) {
 	tree(t, ignorable...)
 	random, words := rand.New(rand.NewPCG(1, 1)), []string{"*", "**", "/", "/", "S", "Extras", ".mkv", "?", "[", "]", "\\", " "}

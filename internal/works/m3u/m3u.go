@@ -2,7 +2,6 @@
 package m3u
 
 import (
-	"bytes"
 	"cmp"
 	"net/url"
 	"path"
@@ -48,13 +47,13 @@ var (
 	info    = regexp.MustCompile(`^(?i:#EXTINF):(?:[^",]|"[^"]*")*,`) // the title follows
 )
 
-// Read returns the entries of a playlist. more is true if it has more than MaxEntries.
-func Read(data []byte) (entries []Entry, more bool) {
-	lineEnd := byte('\n')
-	if bytes.IndexByte(data, lineEnd) < 0 {
-		lineEnd = '\r'
+// Read returns the entries of a playlist. more is true if it has more than MaxEntries. Read fails with charset.ErrZeroBytes.
+func Read(data []byte) (entries []Entry, more bool, err error) {
+	text, err := charset.DecodeFile(data, charset.Hints{MaxBytes: 3 * MaxSize})
+	if err != nil {
+		return nil, false, err
 	}
-	text, title := charset.Decode(data, charset.Hints{Frequent: lineEnd, MaxBytes: 3 * MaxSize}), ""
+	title := ""
 	for line := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
 		line = strings.TrimFunc(line, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\ufeff' })
 		switch start := info.FindString(line); {
@@ -62,14 +61,14 @@ func Read(data []byte) (entries []Entry, more bool) {
 			title = cleanTitle(line[len(start):])
 		case line == "" || line[0] == '#':
 		case len(entries) == MaxEntries:
-			return entries, true
+			return entries, true, nil
 		default:
 			e := entryOf(line)
 			e.Title, title = cmp.Or(title, cleanTitle(e.Title)), ""
 			entries = append(entries, e)
 		}
 	}
-	return entries, false
+	return entries, false, nil
 }
 
 func entryOf(line string) Entry {

@@ -23,12 +23,12 @@ func TestSavedForms(t *testing.T) {
 			{Title: "b.mp3", Paths: []m3u.Path{{Up: 1, Names: []string{"b.mp3"}}}},
 		}
 		for _, e := range []encoding.Encoding{unicode.UTF8, unicode.UTF8BOM, old, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
-			unicode.UTF16(unicode.BigEndian, unicode.UseBOM), unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)} {
+			unicode.UTF16(unicode.BigEndian, unicode.UseBOM)} {
 			for _, text := range []string{
 				clean, strings.NewReplacer("\n", "\r\n", "/", `\`).Replace(clean) + "\r\n\x1a", strings.ReplaceAll(clean, "\n", "\r"),
 			} {
 				data, err := e.NewEncoder().Bytes([]byte(text))
-				if got, _ := m3u.Read(data); err != nil || !cmp.Equal(got, want) {
+				if got, _, _ := m3u.Read(data); err != nil || !cmp.Equal(got, want) {
 					t.Errorf("%q in %v gives %v, %v", text, e, got, err)
 				}
 			}
@@ -43,7 +43,7 @@ func TestPaths(t *testing.T) {
 		"https://radio.invalid/a.mp3": "[]", "/../a.mp3": "[]", "..": "[]", "/": "[]", "file:///../a.mp3": "[]", "file://": "[]",
 		"file:///C:/M/a%20b.mp3": "[{true 0 [C: M a%20b.mp3]} {true 0 [C: M a b.mp3]}]", `FILE:\\nas\a.mp3`: "[{true 0 [nas a.mp3]}]",
 	} {
-		if got, _ := m3u.Read([]byte(line)); len(got) != 1 || fmt.Sprint(got[0].Paths) != want {
+		if got, _, _ := m3u.Read([]byte(line)); len(got) != 1 || fmt.Sprint(got[0].Paths) != want {
 			t.Errorf("%s gives %v, want %s", line, got, want)
 		}
 	}
@@ -51,14 +51,14 @@ func TestPaths(t *testing.T) {
 
 func TestLongPlaylist(t *testing.T) {
 	for extra := range 2 {
-		if got, more := m3u.Read([]byte(strings.Repeat("a.mp3\n", m3u.MaxEntries+extra))); len(got) != m3u.MaxEntries || more != (extra > 0) {
+		if got, more, _ := m3u.Read([]byte(strings.Repeat("a.mp3\n", m3u.MaxEntries+extra))); len(got) != m3u.MaxEntries || more != (extra > 0) {
 			t.Errorf("%d lines too many give %d entries, more = %v", extra, len(got), more)
 		}
 	}
 }
 
 func checkEntries(t *testing.T, data []byte) {
-	entries, _ := m3u.Read(data)
+	entries, _, _ := m3u.Read(data)
 	badName := func(name string) bool {
 		return name == "" || name == "." || name == ".." || strings.Contains(name, "/")
 	}

@@ -67,7 +67,7 @@ var (
 	lineBreaks = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
 )
 
-// Parse returns the entries of a file in any encoding. A file for several episodes has one for each, and text
+// Parse returns the entries of a file in any usual encoding. A file for several episodes has one for each, and text
 // without a link has none. Parse fails with ErrInvalid, whose text says what is wrong with "it", the file.
 func Parse(data []byte) (entries []Entry, err error) {
 	if len(data) > MaxSize {
@@ -102,11 +102,15 @@ func Parse(data []byte) (entries []Entry, err error) {
 
 // textOf decodes a file, and removes the characters that XML forbids.
 func textOf(data []byte) (string, error) {
-	hints := charset.Hints{Frequent: '/', MaxBytes: 3 * MaxSize}
+	hints := charset.Hints{MaxBytes: 3 * MaxSize}
 	if m := declaredEncoding.FindSubmatch(data); m != nil {
 		hints.Declared = string(m[1])
 	}
-	text := strings.TrimRight(charset.Decode(data, hints), "\x00") // some programs fill the last block
+	text, err := charset.DecodeFile(data, hints)
+	if err != nil {
+		return "", err
+	}
+	text = strings.TrimRight(text, "\x00") // some programs fill the last block
 	controls := 0
 	text = strings.Map(func(r rune) rune {
 		if r < ' ' && !unicode.IsSpace(r) {

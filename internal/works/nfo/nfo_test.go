@@ -14,7 +14,6 @@ import (
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/encoding/unicode/utf32"
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/teleplay/teleplay"
@@ -73,9 +72,6 @@ func TestFilesAsWindowsAndEditorsSaveThem(t *testing.T) {
 		"CDATA":                     strings.NewReplacer("<plot>", "<plot><![CDATA[", "</plot>", "]]></plot>").Replace(clean),
 		"UTF-16 LE":                 encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), clean),
 		"UTF-16 BE":                 encoded(t, unicode.UTF16(unicode.BigEndian, unicode.UseBOM), clean),
-		"UTF-16 LE without a mark":  encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), clean),
-		"UTF-16 BE without a mark":  encoded(t, unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), clean),
-		"UTF-32":                    encoded(t, utf32.UTF32(utf32.LittleEndian, utf32.UseBOM), clean),
 		"ANSI that declares UTF-8":  encoded(t, charmap.Windows1252, clean),
 		"ANSI that says so":         encoded(t, charmap.Windows1252, strings.Replace(clean, "UTF-8", "ISO-8859-1", 1)),
 		"UTF-8 that declares ANSI":  strings.Replace(clean, "UTF-8", "windows-1252", 1),
@@ -144,11 +140,12 @@ func TestBrokenFilesGetAReason(t *testing.T) {
 		strings.Repeat("\x00", 99): "empty",
 		clean[:strings.Index(clean, "the water")]: "cut off in line 9",
 		clean[:30]: "no element <movie>",
-		strings.Replace(clean, "</title>", "", 1):         "damaged or cut off in line 5",
-		"<html><title>Not found</title></html>":           "no element <movie>",
-		strings.Repeat("\x89PNG\x01\x02\x03\x00\x10", 50): "not a text file",
-		clean + strings.Repeat(" ", nfo.MaxSize):          "larger than 1 MiB",
-		"<movie>" + strings.Repeat("<a>", 20_000):         "cut off in line 1",
+		encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), clean): "without a byte order mark",
+		strings.Replace(clean, "</title>", "", 1):                                 "damaged or cut off in line 5",
+		"<html><title>Not found</title></html>":                                   "no element <movie>",
+		strings.Repeat("\x89PNG\x01\x02\x03\x00\x10", 50):                         "not a text file",
+		clean + strings.Repeat(" ", nfo.MaxSize):                                  "larger than 1 MiB",
+		"<movie>" + strings.Repeat("<a>", 20_000):                                 "cut off in line 1",
 	} {
 		got, err := nfo.Parse([]byte(text))
 		if !errors.Is(err, teleplay.ErrInvalid) || !strings.Contains(err.Error(), want) || got != nil {

@@ -2603,7 +2603,7 @@ export interface Operations {
     body: Schemas['SetLanguages']
     answer: Schemas['Languages']
   }
-  /** Get a subtitle file of at most 8 MB as WebVTT, whichever format and encoding it has. */
+  /** Get a subtitle file of at most 8 MB as WebVTT, whichever format it has. UTF-32, and UTF-16 without a byte order mark, get 422. */
   'GET /api/subtitles/{id}': {
     path: { id: number }
     query: { start?: number; styled?: '0' | '1' }

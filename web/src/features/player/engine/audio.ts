@@ -1,3 +1,5 @@
+import { toastError } from '@/components/ui/toast'
+import { ApiError } from '@/lib/api-error'
 import type { Chapter } from '@/lib/chapters'
 import { isBook, type MediaFile } from '@/lib/media-file'
 import { preferences } from '@/lib/preferences'
@@ -20,7 +22,10 @@ export class AudioChapters extends Store<Chapter[]> {
       ({ chapters }) => {
         if (!signal.aborted && chapters.length > 1) this.set(chapters)
       },
-      () => undefined, // the file plays without them
+      (error: unknown) => {
+        // The file plays without chapters. Only an unreadable cue sheet is something that a person can mend.
+        if (!signal.aborted && error instanceof ApiError && error.status === 422) toastError(error)
+      },
     )
   }
 }

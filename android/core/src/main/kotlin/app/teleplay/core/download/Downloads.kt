@@ -124,12 +124,12 @@ class Downloads(
         update(id) { it.copy(state = DownloadState.Done, listedSubtitles = subtitles, rawSubtitles = emptyList()) }
     }
 
-    /** Returns false if the subtitle file does not exist any more. */
+    /** Returns false if the subtitle file does not exist any more, or the server cannot read it. */
     private suspend fun downloadSubtitle(film: Int, subtitle: Subtitle): Boolean = try {
         subtitlePath(film, subtitle.id).writeBytes(source.bytes(subtitle))
         true
     } catch (e: Problem) {
-        if (e.kind != Problem.Kind.Gone) throw e
+        if (e.kind != Problem.Kind.Gone && e.kind != Problem.Kind.Refused) throw e
         false
     }
 

@@ -102,6 +102,18 @@ class DownloadsTest {
     }
 
     @Test
+    fun `a subtitle file that the server cannot read does not fail the download`() = test {
+        val source = object : DownloadSource by NodeSource(node.origin, { node.file }) {
+            override suspend fun subtitles(film: MediaFile) = listOf(Subtitle(2))
+
+            override suspend fun bytes(subtitle: Subtitle): ByteArray = throw Problem(Problem.Kind.Refused, "It has zero bytes.")
+        }
+        val downloads = Downloads(directory, source, limits) { freeBytes }
+        launch { downloads.run() }
+        downloads.apply { start(node.file) }.assertComplete()
+    }
+
+    @Test
     fun `a hidden download comes back, and is deleted only if it stays hidden for a day`() = test {
         val day = 86_400_000L
         startDownloads().apply { start(node.file) }.assertComplete()

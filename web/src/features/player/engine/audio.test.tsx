@@ -1,0 +1,12 @@
+import { waitFor } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { toasts } from '@/components/ui/toast'
+import { aFile } from '@/testing/fixtures'
+import { failing, server } from '@/testing/server'
+import { AudioChapters } from './audio'
+
+test('the player says why it cannot read a cue sheet', async () => {
+  server.use(failing('GET /api/files/{id}/tracks', 422, 'unreadable'))
+  new AudioChapters([]).follow(aFile(1, { file_type: 'audio' }))
+  await waitFor(() => expect(toasts.get()).toMatchObject([{ text: 'It is unreadable.' }]))
+})
