@@ -1,6 +1,7 @@
 package ffmpeg
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -47,6 +48,22 @@ func (l *lastLines) Write(b []byte) (int, error) {
 	l.b = append(l.b, b[max(0, len(b)-keptBytes):]...)
 	l.b = l.b[max(0, len(l.b)-keptBytes):]
 	return len(b), nil
+}
+
+// queueIsFull is ffmpeg's message when one track has waited too long for the first packet of another. ffmpeg then fails, but version 9 may never exit.
+const queueIsFull = "Too many packets buffered"
+
+// watchedLines keeps the end of stderr, and kills a process that has reported queueIsFull.
+type watchedLines struct {
+	*lastLines
+	kill func(error)
+}
+
+func (w watchedLines) Write(b []byte) (int, error) {
+	if bytes.Contains(append(w.b, b...), []byte(queueIsFull)) {
+		w.kill(errors.New("ffmpeg has failed: " + queueIsFull))
+	}
+	return w.lastLines.Write(b)
 }
 
 // text returns the lines as one, with "film" in place of url, and without control characters, because they may quote the film.

@@ -64,7 +64,7 @@ func (l launch) start(ctx context.Context) (*Process, error) {
 	ctx, kill := context.WithCancelCause(ctx)
 	var stderr lastLines
 	cmd := exec.CommandContext(ctx, l.program, l.args...)
-	cmd.Dir, cmd.Env, cmd.Stdin, cmd.Stdout, cmd.Stderr = dir, append(environment(), l.env...), l.stdin, childStdout, &stderr
+	cmd.Dir, cmd.Env, cmd.Stdin, cmd.Stdout, cmd.Stderr = dir, append(environment(), l.env...), l.stdin, childStdout, watchedLines{&stderr, kill}
 	cmd.WaitDelay = time.Minute // a child of a wrapper script may keep stderr open
 	isolate(cmd)
 	process := &Process{stdout: stdout, maxWait: l.maxWait, kill: kill, ended: make(chan struct{})}

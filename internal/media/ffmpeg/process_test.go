@@ -133,6 +133,13 @@ func TestSilentProcessIsKilledWithItsChildren(t *testing.T) {
 	}
 }
 
+func TestProcessThatHangsAfterAFullQueueIsKilled(t *testing.T) {
+	p := find(t, ffmpeg.Options{Path: standIn(t, "9.0", "", "echo '[SchMux] Too many packets buffered for output stream.' >&2; exec sleep 3600")})
+	if _, err := run(t, p, listPackets(inputOf(nil))); err == nil || !strings.Contains(err.Error(), "Too many packets buffered") {
+		t.Errorf("got %v, want ffmpeg's message", err)
+	}
+}
+
 func TestInputNeedsTheSecret(t *testing.T) {
 	p := find(t, ffmpeg.Options{Path: standIn(t, "7.1", "", `while [ "$1" != -i ]; do shift; done; echo "$2"; exec sleep 3600`)})
 	process := start(t, p, listPackets(inputOf([]byte("0123456789"))))

@@ -59,7 +59,8 @@ func (f *Film) waitArgs(a attempt) []string {
 	}
 	wait := longestSilence + soundLead
 	if !f.copiesPicture() {
-		args := strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0",
+		// The frames must have 1 MB, too: since version 7, ffmpeg encodes hundreds of small ones while the encoder of the sound starts.
+		args := strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 1000000",
 			(wait+2)*1e6, wait*f.picture.rate.perSecond()))
 		if f.convertsSound() { // the last moof of a picture that ends early must not wait for all the remaining sound
 			args = append(args, "-frag_duration", fmt.Sprintf("%.0f", 1.5*convertedLength*1e6))

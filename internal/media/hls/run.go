@@ -23,7 +23,7 @@ const (
 )
 
 // noSoundMessages are those of a process that got no sound. The filter abuffer fails if only packets could have told the format.
-var noSoundMessages = regexp.MustCompile(`Too many packets buffered|Cannot write moov atom before E?AC3 packets|\[abuffer @`)
+var noSoundMessages = regexp.MustCompile(`Too many packets buffered|Cannot write moov atom before E?AC3 packets|\[abuffer @|Neither number of channels`)
 
 var noDecoderMessages = regexp.MustCompile(`Decoder \(codec .*\) not found|no decoder found`)
 
