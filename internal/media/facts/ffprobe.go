@@ -145,6 +145,9 @@ func (s ffprobeStream) track() Track {
 func (s ffprobeStream) picture(t Track) Track {
 	t.Width, t.Height, t.PixelAspect = s.Width, s.Height, s.PixelAspect.value()
 	t.FrameRate = cmp.Or(s.AverageRate.value(), s.BaseRate.value())
+	if t.FrameRate > 1000 { // for DV, ffprobe 9 gives the rate of its clock as the average
+		t.FrameRate = s.BaseRate.value()
+	}
 	t.Level = s.Level
 	if !strings.Contains(s.Tag, "[") { // ffprobe writes other bytes than letters like [27]
 		t.Tag = s.Tag

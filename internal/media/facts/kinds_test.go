@@ -73,7 +73,8 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 			sounds + "-c:a:0 pcm_s16be -c:a:1 pcm_s24le -ar:a:1 96000 -ac:a:1 4 -c:a:2 aac -aac_coder fast -ac:a:2 6 -c:a:3 ac3 -ac:a:3 6 -c:a:4 alac",
 			6, true, `"channels":4,"sample_rate":96000`},
 		{"turned.mp4", base + "-c copy -metadata:s:v rotate=90 -aspect 2", 6, true, `"rotation":270`},
-		{"no edit list.mp4", base + "-c copy -use_editlist 0 -avoid_negative_ts disabled", 6.1, true, `"avc1.4d400a"`}, // ffmpeg 5 states 6.02 s, and 9 states 6.2
+		// In this file's header, ffmpeg 5 states 6.02 s and ffmpeg 9 states 6.2 s.
+		{"no edit list.mp4", base + "-c copy -use_editlist 0 -avoid_negative_ts disabled", 6.1, true, `"avc1.4d400a"`},
 		{"negative offsets.mp4", base + "-c copy -movflags negative_cts_offsets", 6, true, `"mp4a.40.2"`},
 		{"cut between keyframes.mp4", "-ss 1.7 " + base + "-c copy", 4.3, true, ""},
 		{"late.mp4", base + "-c copy -output_ts_offset 100", 6, true, `"start":99.9`},
@@ -91,7 +92,8 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 		{"HLG.mov", made + "-pix_fmt yuv420p10le " + x265 + ":transfer=arib-std-b67:sar=14", 6, true, `"hdr":"hlg"`},
 		{"VP9.webm", made + vp9 + "-pix_fmt yuv420p10le -vf setparams=color_trc=smpte2084 -color_trc smpte2084", 6, true, `"container":"webm"`},
 		{"VP9.mp4", made + vp9 + "-pix_fmt yuv444p", 6, true, `"chroma":"444"`},
-		{"AV1.mp4", made + "-c:v libaom-av1 -usage realtime -cpu-used 8 -pix_fmt yuv420p10le -vf setparams=color_trc=smpte2084 -color_trc smpte2084", 6, true, `"av01.0.00M.10"`},
+		{"AV1.mp4", made + "-c:v libaom-av1 -usage realtime -cpu-used 8 -pix_fmt yuv420p10le -vf setparams=color_trc=smpte2084 -color_trc smpte2084",
+			6, true, `"av01.0.00M.10"`},
 		{"MPEG-2.mkv", made + "-c:v mpeg2video -flags +ildct -vf setfield=tff", 6, true, `"interlaced":true`},
 		{"Video for Windows.mkv", sound + made + "-c:v msmpeg4 -c:a wmav2", 6, true, `"wmav2"`},
 	} {
@@ -103,6 +105,14 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 				t.Errorf("the facts are %s, want a duration of %v, indexed: %v, and %s", text, c.duration, c.indexed, c.shows)
 			}
 		})
+	}
+}
+
+func TestTheRateOfAClockIsNoFrameRate(t *testing.T) {
+	f, err := facts.FromFFprobe([]byte(`{"format": {"format_name": "dv"}, "streams": [
+		{"codec_type": "video", "codec_name": "dvvideo", "width": 720, "height": 576, "avg_frame_rate": "60000/1", "r_frame_rate": "25/1"}]}`))
+	if err != nil || len(f.Video) != 1 || f.Video[0].FrameRate != 25 {
+		t.Errorf("got %+v, %v; want 25 frames a second", f.Video, err)
 	}
 }
 
