@@ -331,16 +331,16 @@ audit-go: toolchain ## looks for known vulnerabilities in the Go code that TeleP
 audit-web: toolchain ## looks for known vulnerabilities in the web app's packages
 	cd web && $(NPM) audit
 
-# These tests map HDR to SDR. They are left out only if the ffmpeg lacks zscale, and a test that skips itself is a failure.
-NEED_ZSCALE := ^TestHDRIsMappedToSDR$$|^TestFrameLooksAsInAPlayer$$/^(HDR10|HLG)$$
+# ONLY_ZSCALE_SKIPS copies the output of "go test -v", and fails if a test was skipped for another reason than needs.Zscale.
+ONLY_ZSCALE_SKIPS := awk '{print} /^ *--- SKIP: /{n++} /: this ffmpeg lacks zscale$$/{n--} END{if (n) {print "a test was skipped"; exit 1}}'
 # Debian's ffmpeg makes the clips for which conda-forge's has no encoder.
 newest-ffmpeg: toolchain ## runs the media tests, also the long ones, with conda-forge's newest ffmpeg; needs micromamba
 	@.ci/deps.sh ffmpeg libvips-tools
 	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT; \
 	  micromamba create --yes --quiet --prefix "$$dir/env" --override-channels --channel conda-forge ffmpeg; \
-	  export PATH="$$dir/env/bin:$$PATH"; ffmpeg -version | sed -n 1p; skip=; \
-	  [[ $$(ffmpeg -hide_banner -filters) == *' zscale '* ]] || { skip='$(NEED_ZSCALE)'; echo "left out, because it lacks zscale: $$skip"; }; \
-	  $(GO_TEST_LONG) -count=1 -v -skip "$$skip" $(MEDIA) | sed 's/^ *--- SKIP: /--- SKIP: /' | $(PASSED)
+	  export PATH="$$dir/env/bin:$$PATH"; ffmpeg -version | sed -n 1p; \
+	  [[ $$(ffmpeg -hide_banner -filters) == *' zscale '* ]] || export TELEPLAY_NO_ZSCALE=1; \
+	  $(GO_TEST_LONG) -count=1 -v $(MEDIA) | $(ONLY_ZSCALE_SKIPS)
 
 bench: ## runs the main benchmarks, or those in BENCHES, and checks their limits; needs an idle machine
 bench-all: ## runs all benchmarks, which takes hours

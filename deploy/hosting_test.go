@@ -78,7 +78,8 @@ func TestRailwaySteps(t *testing.T) {
 	_, steps, _ := strings.Cut(readFile(t, "../docs/INSTALL.md"), "\n### Railway\n")
 	steps, _, _ = strings.Cut(steps, "\n### ")
 	for _, want := range []string{
-		"`Dockerfile`", "`" + dataDir + "`", "`" + healthPath + "`", "Serverless", "On Failure", "RAILWAY_RUN_UID=0\n", "RAILWAY_DEPLOYMENT_DRAINING_SECONDS=60\n",
+		"`Dockerfile`", "`" + dataDir + "`", "`" + healthPath + "`", "Serverless", "On Failure",
+		"RAILWAY_RUN_UID=0\n", "RAILWAY_DEPLOYMENT_DRAINING_SECONDS=60\n",
 	} {
 		if !strings.Contains(steps, want) {
 			t.Errorf("the steps for Railway lack %q", want)

@@ -6,6 +6,7 @@ import (
 	"image"
 	"math"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/teleplay/teleplay"
@@ -63,6 +64,9 @@ func TestFrameLooksAsInAPlayer(t *testing.T) {
 		"HLG":   {film: pictureClip(t, "a.mp4", hdr+"arib-std-b67,format=yuv420p10le", wide+"arib-std-b67"), size: image.Pt(160, 90), hdr: true},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if c.hdr {
+				needs.Zscale(t)
+			}
 			picture := newPictureNode(t, c.film).picture(Request{Kind: Frame})
 			if picture == nil || picture.Bounds().Size() != c.size {
 				t.Fatalf("there is no frame of the size %v", c.size)
@@ -145,6 +149,9 @@ func TestEachKindOfFilmHasPictures(t *testing.T) {
 	needs.Soak(t)
 	for _, clip := range clips.All() {
 		t.Run(clip.File, func(t *testing.T) {
+			if strings.Contains(clip.File, "-hdr-") {
+				needs.Zscale(t)
+			}
 			film, err := os.ReadFile(clip.Make(t))
 			if err != nil {
 				t.Fatal(err)

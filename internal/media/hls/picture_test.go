@@ -68,6 +68,7 @@ func brightness(t *testing.T, mp4 []byte, area string) []byte {
 
 func TestHDRIsMappedToSDR(t *testing.T) {
 	needs.Program(t, "ffmpeg")
+	needs.Zscale(t)
 	t.Parallel()
 	// 58 % of the signal of PQ is the white of paper. Without mapping it stays grey.
 	c := plain("a.mkv", 3, "-vf lutyuv=y=143,setparams=color_primaries=bt2020:color_trc=smpte2084:colorspace=bt2020nc -pix_fmt yuv420p10le")

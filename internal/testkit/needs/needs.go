@@ -38,6 +38,14 @@ func Program(t T, name string) {
 	leaveToTestAll(t, name)
 }
 
+// Zscale marks a test that maps HDR with this filter of ffmpeg. Only "make newest-ffmpeg" may leave it out.
+func Zscale(t T) {
+	t.Helper()
+	if os.Getenv("TELEPLAY_NO_ZSCALE") != "" {
+		t.Skipf("this ffmpeg lacks zscale")
+	}
+}
+
 // Processes marks a test that starts TelePlay as real processes, or builds a released version.
 func Processes(t T) {
 	t.Helper()
