@@ -298,7 +298,7 @@ type FileTags struct {
 	Song  Tags
 	Taken time.Time // see File.Taken
 	Cover Thumb     // thumbnail of the picture in a song; without bytes = none
-	// ReplacesThumb says that Cover also replaces a stored thumbnail, which an older node may have made from
+	// ReplacesThumb says that Cover also replaces a stored thumbnail, which an earlier release may have made from
 	// an earlier picture in the song, such as the back cover.
 	ReplacesThumb bool
 	Duration      float64 // of a song, in seconds; 0 = the stored one stays

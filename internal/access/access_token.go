@@ -13,10 +13,9 @@ import (
 )
 
 const (
-	accessType     = "at+jwt"
-	accessAudience = "teleplay-api"
-	// scopedAudience is only accepted, never issued. Devices have stored tokens with it, for scopes other than all.
-	scopedAudience = "teleplay-api-scoped"
+	accessType = "at+jwt"
+	// accessAudience tells a reader that it must obey the token's scope. Devices have also stored tokens with firstAudience.
+	accessAudience, firstAudience = "teleplay-api-scoped", "teleplay-api"
 	// clockLeeway is how much the clocks of two nodes, or of a node and Telegram, may differ. So an
 	// access token is accepted until 60 s after it has expired.
 	clockLeeway = 60 * time.Second
@@ -110,7 +109,7 @@ func (c *Checker) verifyAccessToken(keys Keyring, token string) (user int32, cla
 		}
 		return k.access, nil
 	},
-		jwt.WithValidMethods([]string{"HS256"}), jwt.WithAudience(accessAudience, scopedAudience), jwt.WithExpirationRequired(),
+		jwt.WithValidMethods([]string{"HS256"}), jwt.WithAudience(accessAudience, firstAudience), jwt.WithExpirationRequired(),
 		jwt.WithIssuedAt(), jwt.WithLeeway(clockLeeway), jwt.WithTimeFunc(c.o.Now))
 	// The JWT library returns one error for all invalid claims of a token. The result is
 	// ErrTokenExpired only if the expiry time is the only invalid claim.

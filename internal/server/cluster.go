@@ -372,7 +372,7 @@ func (c *cluster) drain(ctx context.Context, node string) error {
 		c.stop(nil)
 		return nil
 	}
-	if !c.isRunning(node) {
+	if _, _, running := c.ring.Find(node); !running {
 		return teleplay.Fail(teleplay.ErrNotFound, "", "There is no running node with this id.")
 	}
 	if err := c.call(ctx, node, "drain", struct{}{}, nil); err != nil {

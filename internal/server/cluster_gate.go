@@ -111,14 +111,16 @@ func (g *gate) problem() string {
 		return ""
 	}
 	var problems []string
-	members := c.members("", "")
-	for _, m := range members {
-		if m.State != ring.Gone && m.Protocol != g.Protocol() {
-			problems = append(problems, upgradeText(m, members[0]))
-		}
+	for _, m := range g.otherVersions() {
+		problems = append(problems, upgradeText(m, c.member(c.self)))
 	}
 	slices.Sort(problems)
 	return strings.Join(problems, " ")
+}
+
+// otherVersions returns the running nodes with another protocol than this one, without the removed ones.
+func (g *gate) otherVersions() []ring.Member {
+	return slices.DeleteFunc(g.cluster.members("", ""), func(m ring.Member) bool { return m.State == ring.Gone || m.Protocol == g.Protocol() })
 }
 
 func upgradeText(follower, leader ring.Member) string {
@@ -129,12 +131,6 @@ func upgradeText(follower, leader ring.Member) string {
 
 // servesLibrary reports whether a member runs and works with this node for the leader's library.
 func servesLibrary(m ring.Member) bool { return m.State != ring.Gone && !m.Excluded }
-
-// isRunning reports whether gossip lists a node as running, also an excluded one.
-func (c *cluster) isRunning(node string) bool {
-	_, _, ok := c.ring.Find(node)
-	return ok
-}
 
 // member returns what gossip says about a node, or the zero value.
 func (c *cluster) member(node string) ring.Member {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"slices"
 
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
@@ -16,7 +17,7 @@ import (
 func (c *cluster) openInventory(s *config.Settings, disk *cache.Disk) *inventory.Index {
 	o := inventory.Options{Self: inventory.Member{ID: c.self, Name: s.Name(), Site: s.Site}, Disk: disk, KeepSize: s.KeepLimit(), Log: c.log}
 	if c.ring != nil {
-		o.Members, o.IsAlive = c.runningMembers, c.isRunning
+		o.Members, o.Unasked = c.runningMembers, c.unaskedMembers
 		o.Call = func(ctx context.Context, node string, body []byte) ([]byte, error) {
 			return c.wire.Call(ctx, node, "inventory", body)
 		}
@@ -37,6 +38,15 @@ func (c *cluster) runningMembers() (list []inventory.Member, changed <-chan stru
 		}
 	}
 	return list, changed
+}
+
+// unaskedMembers implements inventory.Options.Unasked.
+func (c *cluster) unaskedMembers() (ids []string) {
+	for _, m := range c.gate.otherVersions() {
+		ids = append(ids, string(m.ID))
+	}
+	slices.Sort(ids)
+	return ids
 }
 
 // handleInventory tells another node how the chunks on this node's disk have changed.

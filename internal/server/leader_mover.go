@@ -65,7 +65,7 @@ func (h homeDisks) Open(ctx context.Context, f teleplay.File) io.ReaderAt {
 
 func (h homeDisks) Nodes() (ids []string, complete bool) {
 	waited := time.Since(h.started)
-	complete = waited >= joinTime || !h.inCluster && waited >= startTime
+	complete = (waited >= joinTime || (!h.inCluster && waited >= startTime)) && !h.index.HasUnasked()
 	for _, n := range h.index.Nodes() {
 		if n.Present {
 			ids = append(ids, n.ID)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -82,9 +83,13 @@ func (p *postCalls) locateIfLed(ctx context.Context, key posts.Key) (teleplay.Se
 	return p.locateInLibrary(ctx, key)
 }
 
-// locateInLibrary asks the library, on this node or on the leader, where a post is. Its ErrNotFound makes a file missing.
+// locateInLibrary asks the library, on this node or on the leader, where a post is. Only the library's own answer keeps its
+// kind, because the errors between nodes are not worded for viewers.
 func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s teleplay.Segment, err error) {
 	err = p.callLeader(ctx, "locate", p.handleLocate, key, &s)
+	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Code != errNoSuchPost.Code {
+		return s, fmt.Errorf("ask the leader: %v", err)
+	}
 	return s, err
 }
 

@@ -92,7 +92,7 @@ func (sc *settingCalls) listOf(ctx context.Context, m machines.Machine) (list []
 	for _, p := range pageSettings {
 		if !config.IsShared(p.name) {
 			row := p.row(m.ID, m.Name)
-			row.Fixed = "This machine does not respond now."
+			row.Fixed = "This machine does not respond now, or has another version."
 			list = append(list, row)
 		}
 	}

@@ -87,7 +87,7 @@ func TestNarrowLoginGetsNoWiderToken(t *testing.T) {
 	srv.WantError(401, "session_revoked", apitest.Call{Method: "GET", Path: "/api/uploads", Token: failover.AccessToken})
 }
 
-func TestStoredTokensWithTheScopedAudienceKeepTheirScope(t *testing.T) {
+func TestStoredTokensKeepTheirScope(t *testing.T) {
 	srv := newTestServer(t)
 	now := srv.Clock.Now()
 	token := apitest.SignToken(t, jwt.SigningMethodHS256, apitest.DerivedKey("access/1"), map[string]any{"typ": "at+jwt", "kid": apitest.KeyID()},

@@ -30,7 +30,7 @@ func (bs Backups) BackupState(ctx context.Context) (s teleplay.BackupState, err 
 // backupState reads the state from a database that has at least this schema.
 func backupState(ctx context.Context, t *sql.Tx, schema int64) (s teleplay.BackupState, err error) {
 	later := `former_keys, retired_keys, other_list`
-	if schema < keyChangesMigration { // a command reads the database of an older node
+	if schema < keyChangesMigration { // a command reads a database that is not migrated yet
 		later = `'[]', 0, 0`
 	}
 	var secret []byte

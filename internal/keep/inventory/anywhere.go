@@ -26,10 +26,13 @@ func (x *Index) HasAllAnywhere(f teleplay.File) bool {
 func (x *Index) CopyOf(f teleplay.File) whereabouts.Copy {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
+	if len(x.unasked) > 0 && f.Size > 0 {
+		return max(copyOn(x.nodes, f), whereabouts.Unknown)
+	}
 	return copyOn(x.nodes, f)
 }
 
-// CopiesBySite is CopyOf for each site by itself.
+// CopiesBySite returns what the nodes of each site are known to have of a file.
 func (x *Index) CopiesBySite(f teleplay.File) map[string]whereabouts.Copy {
 	x.mu.RLock()
 	defer x.mu.RUnlock()

@@ -19,9 +19,9 @@ type handler func(context.Context, []byte) ([]byte, error)
 
 // cluster connects indexes in memory.
 type cluster struct {
-	t        *testing.T
-	dir      string
-	excluded string // a node that is alive without being a member
+	t       *testing.T
+	dir     string
+	unasked []string
 
 	mu                    sync.Mutex
 	handlers              map[string]handler // of the members
@@ -93,8 +93,8 @@ type testNode struct {
 }
 
 func (c *cluster) start(id string, d *cache.Disk) testNode {
-	isAlive := func(node string) bool { return node == c.excluded }
-	x := inventory.New(inventory.Options{Self: member(id), Disk: d, Members: c.members, IsAlive: isAlive, Call: c.call, File: c.file(id)})
+	unasked := func() []string { return c.unasked }
+	x := inventory.New(inventory.Options{Self: member(id), Disk: d, Members: c.members, Unasked: unasked, Call: c.call, File: c.file(id)})
 	c.set(id, x.Handle)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})

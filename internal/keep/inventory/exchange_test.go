@@ -13,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -147,22 +148,24 @@ func TestAbsentNodesAreRemembered(t *testing.T) {
 	})
 }
 
-// A node with another version runs, but is no member.
-func TestARunningNodeIsNeverForgotten(t *testing.T) {
+func TestANodeWithAnotherVersionMayHaveAnything(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t)
-		c.excluded = "cabin"
+		c.unasked = []string{"cabin"}
 		a, cabin := c.start("a", nil), c.start("cabin", nil)
 		cabin.put(id(7, 0), teleplay.ClassKept)
 		wait(time.Second)
 		cabin.leave()
 		wait(40 * 24 * time.Hour)
 		want(t, "kept chunks after 40 days", a.Kept("cabin"), id(7, 0))
+		film := teleplay.File{Message: 8, Size: 1}
+		want(t, "a film that it may have in its cache", []whereabouts.Copy{a.CopyOf(film)}, whereabouts.Unknown)
 		a.leave()
-		c.excluded = ""
+		c.unasked = nil
 		a = c.start("a", nil)
 		wait(24 * time.Hour)
 		want(t, "kept chunks while both machines are upgraded", a.Kept("cabin"), id(7, 0))
+		want(t, "that film when the node is off", []whereabouts.Copy{a.CopyOf(film)}, whereabouts.Incomplete)
 	})
 }
 

@@ -50,8 +50,8 @@ type Options struct {
 	// Members returns the running nodes, and a channel that is closed when they change. nil = this
 	// node has no cluster, and Call and File are not used.
 	Members func() ([]Member, <-chan struct{})
-	// IsAlive reports whether a node runs, also one that Members leaves out. nil = only the members run.
-	IsAlive func(node string) bool
+	// Unasked returns the nodes that run but are no Members, because they have another version. nil = there are none.
+	Unasked func() []string
 	// Call returns what Index.Handle of another node returns for body.
 	Call func(ctx context.Context, node string, body []byte) ([]byte, error)
 	File string // where the kept chunks of the other nodes are saved; "" = nowhere
@@ -73,6 +73,7 @@ type Index struct {
 	version  uint64              // counts the changes of this node's chunks
 	versions [bucketCount]uint64 // the version of each bucket's last change; all differ
 	unsaved  bool                // whether Options.File is out of date
+	unasked  []string            // the last result of Options.Unasked
 	changed  signal              // any change
 	ownDisk  signal              // a change of this node's chunks
 }
@@ -91,6 +92,9 @@ type node struct {
 func New(o Options) *Index {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
+	}
+	if o.Unasked == nil {
+		o.Unasked = func() []string { return nil }
 	}
 	x := &Index{o: o, run: rand.Text(), stopped: make(chan struct{})}
 	x.self = x.add(o.Self)
@@ -157,6 +161,13 @@ func (x *Index) Nodes() []Node {
 		}
 	}
 	return list
+}
+
+// HasUnasked reports whether a node runs that cannot say which chunks it has, until it is upgraded.
+func (x *Index) HasUnasked() bool {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	return len(x.unasked) > 0
 }
 
 func (n *node) now() Node {

@@ -83,9 +83,11 @@ func (x *Index) startFollowing(ctx context.Context, id string) (stop func()) {
 // setMembers records which nodes are running. Of the others, it remembers only those that keep
 // chunks.
 func (x *Index) setMembers(members []Member) {
+	unasked := x.o.Unasked()
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	changed := false
+	changed := !slices.Equal(x.unasked, unasked)
+	x.unasked = unasked
 	for _, m := range members {
 		n := x.add(m)
 		if n.Member != m || !n.running {
@@ -100,7 +102,7 @@ func (x *Index) setMembers(members []Member) {
 		changed = changed || n.running
 		n.setPresent(false)
 		n.running, n.Pending, n.Draining = false, false, false
-		if n.now().Absent > forgetAfter/2 && x.o.IsAlive != nil && x.o.IsAlive(n.ID) {
+		if n.now().Absent > forgetAfter/2 && slices.Contains(unasked, n.ID) {
 			n.Absent, n.absentSince = forgetAfter/2, time.Now() // it keeps its chunks, also while it restarts for an upgrade
 		}
 		expired := n.removed || n.now().Absent > forgetAfter

@@ -88,7 +88,7 @@ func (s *Service) Handle(ctx context.Context, body []byte) io.ReadCloser {
 		out.Claim = s.jobs.claim(r)
 	case err == nil && m.Action == actionLeave:
 		s.jobs.leave(ctx, r.Viewer)
-	default: // the sender has a newer version
+	default:
 		err = ErrNoConverter
 	}
 	if err != nil {

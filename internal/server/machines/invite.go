@@ -119,7 +119,8 @@ func (s *Service) movesIntoVPN(ctx context.Context, followers []Machine) (change
 		switch a, err := s.o.Cluster.Addresses(ctx, m.ID); {
 		case a.Fixed:
 		case err != nil:
-			return nil, conflict("", "%s does not answer, and may need another address for a second house. Start it, or remove it.", m.Name)
+			return nil, conflict("", "%s does not answer, or has another version, and may need another address for a second house. "+
+				"Start it with the leader's version, or remove it.", m.Name)
 		case len(a.VPN) == 0:
 			return nil, conflict("", "With several houses every node runs the VPN, but %s has none. Start the VPN there.", m.Name)
 		case a.ForOtherHouses() != a.Used:
