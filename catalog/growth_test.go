@@ -132,7 +132,7 @@ func (l *growingLibrary) importFiles(paths []string) {
 	t, file := l.t, filepath.Join(l.t.TempDir(), "old.db")
 	db := check.Must(sql.Open("sqlite", "file:"+file+"?_pragma=synchronous(off)"))(t)
 	run := func(statement string, args ...any) { check.Must(db.Exec(statement, args...))(t) }
-	run(string(check.Must(os.ReadFile("../oldimport/testdata/old.sql"))(t)))
+	run(string(check.Must(os.ReadFile("internal/oldimport/testdata/old.sql"))(t)))
 	const date = "2024-01-02 03:04:05"
 	run(`INSERT INTO users VALUES (1, 1, '', '', '', 0, $1, $1)`, date)
 	id := func(p string) int {

@@ -156,6 +156,7 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"AppSetting": nil, "SetAppSetting": nil, "PlaybackSettings": nil, "ChangePlaybackSettings": nil, "TextLanguage": nil, "SetTextLanguage": nil,
 		"SetLoginSite": nil,
 		"Trash":        nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "CacheOf": nil, "ReadWithIndex": nil, "PreloadSearch": nil, "Purge": nil,
+		"Preload":          nil, // only tests have it
 		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user
 		// MoveFiles, TrashFiles, MoveFolders and TrashFolders take lists of ids. testBatch calls
 		// them with ids of another user.

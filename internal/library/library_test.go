@@ -3,6 +3,7 @@ package library_test
 import (
 	"context"
 	"errors"
+	"io"
 	"reflect"
 	"slices"
 	"testing"
@@ -111,6 +112,7 @@ func newLibrary(o library.Options) *library.Library {
 		AddImportDetails: func(_ context.Context, f teleplay.File) teleplay.File { return f },
 		StoredContents:   func(context.Context, int32, int32) (media.Contents, bool, error) { return media.Contents{}, false, nil },
 		StoredFacts:      func(context.Context, int32, teleplay.File) (facts.Facts, error) { return facts.Facts{}, nil },
+		CompleteFacts:    func(context.Context, int32, teleplay.File, io.ReaderAt) error { return nil },
 		Languages:        noLanguages{},
 		Queries:          noTrackFiles{},
 	})
