@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -31,6 +32,7 @@ func TestDuplicates(t *testing.T) {
 	once := func(user teleplay.User, document int64) int32 {
 		t.Helper()
 		srv.Uploads++
+		srv.Clock.Advance(time.Second) // files of the same millisecond have no order
 		f, err := srv.DB.AddFile(t.Context(),
 			teleplay.Upload{File: teleplay.File{User: user.ID, Message: 1000 + srv.Uploads, Name: "Film.mp4", Kind: teleplay.Video},
 				Document: document, Chat: 1, Source: srv.Uploads})
