@@ -53,8 +53,13 @@ func TestFillsForAnotherSiteGiveWayToViewers(t *testing.T) {
 			var filling sync.WaitGroup
 			filling.Go(func() { c.fill(kept, func(teleplay.ChunkID) *member { return filler }) })
 			settle()
+			var viewing sync.WaitGroup
+			viewing.Go(func() { c.download(c.members[viewer], film(2, 10)) })
+			if viewer != 0 { // the filler goes on until the viewer's first request has crossed the link
+				c.waitFor(time.Second, "the far node downloads for the viewer", func() bool { return c.members[2].engine.Holds([]teleplay.ChunkID{{Message: 2}})[0] })
+			}
 			before := stored()
-			c.download(c.members[viewer], film(2, 10))
+			viewing.Wait()
 			if before == 0 || stored() > before+2 {
 				t.Errorf("%d chunks were filled before the viewer and %d with them, want only the 2 more that were on their way", before, stored())
 			}
