@@ -55,8 +55,9 @@ func TestFillsForAnotherSiteGiveWayToViewers(t *testing.T) {
 			settle()
 			var viewing sync.WaitGroup
 			viewing.Go(func() { c.download(c.members[viewer], film(2, 10)) })
-			if viewer != 0 { // the filler goes on until the viewer's first request has crossed the link
-				c.waitFor(time.Second, "the far node downloads for the viewer", func() bool { return c.members[2].engine.Holds([]teleplay.ChunkID{{Message: 2}})[0] })
+			if viewer != 0 { // the filler continues until the viewer's first request has crossed the link
+				hasBegun := func() bool { return c.members[2].engine.Holds([]teleplay.ChunkID{{Message: 2}})[0] }
+				c.waitFor(time.Second, "the far node downloads for the viewer", hasBegun)
 			}
 			before := stored()
 			viewing.Wait()
