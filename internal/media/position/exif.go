@@ -120,7 +120,8 @@ func (e *exif) cleanDirectory(directory int64) {
 	var thumbnail, thumbnailLength int64
 	entries := e.entries(directory)
 	for entry := entries.at; entry < entries.end; entry += entrySize {
-		switch value, first := e.value(entry), e.number(entry+8, 4); e.number(entry, 2) {
+		value, first := e.value(entry), e.number(entry+8, 4)
+		switch e.number(entry, 2) {
 		case tagGPS:
 			if value.size() > 0 { // otherwise it points anywhere
 				e.emptyGPS(first)

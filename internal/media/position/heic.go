@@ -48,7 +48,8 @@ func (m *movie) cleanItem(kind string, pieces []span) {
 	case "Exif":
 		m.edit(func(b []byte) {
 			fields := container.Fields{Rest: b}
-			if fields.Bytes(fields.Number(4)); fields.Short { // what comes before its header
+			fields.Bytes(fields.Number(4)) // what comes before its header
+			if fields.Short {
 				clear(b)
 			}
 			cleanEXIF(fields.Rest)
@@ -76,7 +77,8 @@ func (m *movie) itemKinds(iinf box) map[int]string {
 		}
 		id := fields.Number(idSize)
 		fields.Number(2) // its protection
-		if kinds[id] = string(fields.Bytes(4)); version < 2 {
+		kinds[id] = string(fields.Bytes(4))
+		if version < 2 {
 			kinds[id] = "mime"
 		}
 	}

@@ -42,7 +42,8 @@ func (f *file) jpeg(s span) int64 {
 		}
 		length := int64(binary.BigEndian.Uint16(f.peek(next+2, 2)))
 		at = min(next+2+max(length, 2), s.end)
-		if inPicture = inPicture || marker == startOfScan; marker >= firstApplication {
+		inPicture = inPicture || marker == startOfScan
+		if marker >= firstApplication {
 			f.edit(func(b []byte) { cleanSegment(marker, b) }, span{next, at}.after(4))
 		}
 	}

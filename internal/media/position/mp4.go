@@ -75,7 +75,8 @@ func (f *file) mp4(s span) int64 {
 	m := &movie{file: f, whole: s, dataTracks: map[uint32]bool{}, sampleSizes: map[uint32]uint32{}}
 	rest, described := s, false
 	for b := f.box(rest); b.kind != "" && (b.kind != "ftyp" || !described); b = f.box(rest) {
-		switch rest.at = b.end; b.kind {
+		rest.at = b.end
+		switch b.kind {
 		case "ftyp", "styp", "mdat", "sidx", "ssix", "mfra", "pdin", "prft":
 		case "moov":
 			described = true
@@ -120,14 +121,16 @@ func (m *movie) inside(offset, n int64) span {
 func (m *movie) cleanMovie(moov box) {
 	end := moov.at
 	for b := range m.boxes(moov.span) {
-		switch end = b.end; b.kind {
+		end = b.end
+		switch b.kind {
 		case "mvhd", "iods", "ctab", "pssh":
 		case "trak":
 			m.cleanTrackBoxes(b, "mdia", "minf")
 			m.cleanSamples(b)
 		case "mvex":
 			for trex := range m.boxes(b.span) {
-				if fields := m.peek(trex.at, 20); trex.kind == "trex" {
+				if trex.kind == "trex" {
+					fields := m.peek(trex.at, 20)
 					m.sampleSizes[binary.BigEndian.Uint32(fields[4:])] = binary.BigEndian.Uint32(fields[16:])
 				}
 			}

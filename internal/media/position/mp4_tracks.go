@@ -57,7 +57,8 @@ func (m *movie) samples(stbl box) iter.Seq[span] {
 		sizes := m.find(stbl.span, "stsz")
 		missing := int64(binary.BigEndian.Uint32(m.peek(sizes.at+8, 4)))
 		for sample := range m.scanner.Samples(container.Span{At: stbl.start, Data: stbl.at, End: stbl.end}) {
-			if missing--; m.spend(1) || !yield(m.inside(sample.At, sample.Size)) {
+			missing--
+			if m.spend(1) || !yield(m.inside(sample.At, sample.Size)) {
 				return
 			}
 		}

@@ -10,8 +10,8 @@ import (
 
 var (
 	// placeName matches the names of fields that tell a place, or that hold other metadata or a whole photo as text.
-	placeName = regexp.MustCompile(`(?i)gps|latitude|longt?itude|altitude|location|xyz|geo(tag|:)|address|CiAdr|\bcity|(?-i:City)|:(lat|lon|lng|state|country\w*)$|` +
-		`^GImage:Data$|^Raw profile|^(exif|xmp)$`)
+	placeName = regexp.MustCompile(`(?i)gps|latitude|longt?itude|altitude|location|xyz|geo(tag|:)|address|CiAdr|\bcity|(?-i:City)|` +
+		`:(lat|lon|lng|state|country\w*)$|^GImage:Data$|^Raw profile|^(exif|xmp)$`)
 	// coordinates matches a position in free text: after a name, as in "geo:lat=48.1", or in the form of ISO 6709.
 	coordinates = regexp.MustCompile(`(?i)(?:\b|_)(?:lat|lon|lng|\w*latitude|\w*longt?itude)"?\s*[:=]\s*"?[-+]?\d+\.\d+|[-+]\d{2,6}\.\d+[-+]\d{3,7}\.\d+`)
 	attribute   = regexp.MustCompile(`([^\s=<]+)\s*=\s*("[^"]*"|'[^']*')`)
