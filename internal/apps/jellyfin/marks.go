@@ -13,6 +13,7 @@ func (s *server) reportProgress(ctx context.Context, q *request) (any, error) {
 }
 
 // reportStop marks a file as played if the report has no position, as Jellyfin does for players that cannot tell theirs.
+// A player that has told one keeps it.
 func (s *server) reportStop(ctx context.Context, q *request) (any, error) {
 	_, _ = stopConverting(ctx, q)
 	if q.flag("failed", false) {
@@ -25,7 +26,7 @@ func (s *server) reportStop(ctx context.Context, q *request) (any, error) {
 	if err = cmp.Or(q.invalid, err); err != nil {
 		return nil, err
 	}
-	if _, err := q.View.File(ctx, file); err != nil {
+	if _, err := q.View.File(ctx, file); err != nil || s.saved.Get(q.Viewer.Session).file == file {
 		return nil, err
 	}
 	return nil, q.Editor.MarkFiles(ctx, []int32{file}, teleplay.Marks{Watched: new(true)})

@@ -131,7 +131,7 @@ func TestPermissionsOfJellyfinSettings(t *testing.T) {
 	bob.WantRaw(404, bob.request("POST", hidden, nil))
 }
 
-func TestJellyfinStopWithoutAPositionMarksAsPlayed(t *testing.T) {
+func TestJellyfinStopWithoutAPositionMarksAsPlayedOnlyIfNoneWasTold(t *testing.T) {
 	app, ids, _ := newJellyfinLibrary(t)
 	for _, c := range []struct {
 		report string
@@ -142,11 +142,15 @@ func TestJellyfinStopWithoutAPositionMarksAsPlayed(t *testing.T) {
 		{"Progress?IsPaused=true", false, 9e9},
 		{"Stopped?PositionTicks=0", false, 9e9},
 		{"Stopped?Failed=true", false, 9e9},
-		{"Stopped?Failed=false", true, 0},
+		{"Stopped?Failed=false", false, 9e9},
 	} {
 		app.WantRaw(204, app.request("POST", "/Sessions/Playing/"+c.report+"&ItemId="+ids["Tide"], nil))
 		if got := app.item(ids["Tide"]).UserData; got.Played != c.played || got.PlaybackPositionTicks != c.ticks {
 			t.Errorf("after %s the film has %+v", c.report, got)
 		}
+	}
+	app.WantRaw(204, app.request("POST", "/Sessions/Playing/Stopped?ItemId="+ids["Écho"], nil))
+	if got := app.item(ids["Écho"]).UserData; !got.Played {
+		t.Errorf("after a player that tells no position, the film has %+v", got)
 	}
 }
