@@ -1,6 +1,9 @@
 package teleplay
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Scope says what a login or an app password may do. The catalog stores these texts.
 type Scope string
@@ -176,6 +179,7 @@ type JoinRequest struct {
 	Person    Person // the person's account, with the names that it had at the time of the request
 	State     JoinState
 	DecidedBy string // name of the administrator who has last changed State; "" = nobody has
+	Chosen    bool   // true = the person is allowed, and is People.Chosen
 }
 
 // JoinDecision is an administrator's change of the state of a JoinRequest.
@@ -191,21 +195,54 @@ type JoinDecision struct {
 	Shares map[int32]bool
 }
 
-// JoinedPeople returns the Telegram ids of the people whose requests are allowed.
-func JoinedPeople(requests []JoinRequest) (ids []int64) {
-	for _, r := range requests {
-		if r.State == JoinAllowed {
-			ids = append(ids, r.Person.ID)
-		}
-	}
-	return ids
+// Everybody is the only id in People.Users if AUTH_USERS is "*".
+const Everybody int64 = -1
+
+// People says who may use a library, and who administers it. All numbers are Telegram ids. The zero value admits nobody.
+type People struct {
+	Users  []int64 `json:"users"`  // AUTH_USERS
+	Admins []int64 `json:"admins"` // ADMIN_USERS
+	Joined []int64 `json:"joined"` // those whose join requests are allowed
+	// Chosen is the administrator while the settings name none: the creator of the storage channel, or the person
+	// who has sent the code from the log. 0 = not known yet.
+	Chosen int64 `json:"chosen"`
 }
 
-// Administrators returns the Telegram ids of the administrators: those in ADMIN_USERS, or the first
-// of AUTH_USERS if ADMIN_USERS is empty.
-func Administrators(adminUsers, authUsers []int64) []int64 {
-	if len(adminUsers) == 0 && len(authUsers) > 0 {
-		return authUsers[:1]
+// With returns the settings in p together with what a library's join requests say.
+func (p People) With(requests []JoinRequest) People {
+	p.Joined, p.Chosen = nil, 0
+	for _, r := range requests {
+		if r.State == JoinAllowed {
+			p.Joined = append(p.Joined, r.Person.ID)
+		}
+		if r.Chosen {
+			p.Chosen = r.Person.ID
+		}
 	}
-	return adminUsers
+	return p
 }
+
+// IsOpen reports whether everybody who finds the bot may use the library.
+func (p People) IsOpen() bool { return len(p.Users) > 0 && p.Users[0] == Everybody }
+
+// Allows reports whether a person may use the library.
+func (p People) Allows(account int64) bool {
+	return p.IsOpen() || slices.Contains(p.Users, account) || slices.Contains(p.Joined, account) ||
+		len(p.Users) == 0 && slices.Contains(p.Admins, account)
+}
+
+// Administrators returns those in ADMIN_USERS, or else the first of AUTH_USERS, or else the chosen one. It may be empty.
+func (p People) Administrators() []int64 {
+	switch {
+	case len(p.Admins) > 0:
+		return p.Admins
+	case len(p.Users) > 0 && !p.IsOpen():
+		return p.Users[:1]
+	case p.Chosen != 0:
+		return []int64{p.Chosen}
+	}
+	return nil
+}
+
+// IsAdmin reports whether a person is one of the Administrators.
+func (p People) IsAdmin(account int64) bool { return slices.Contains(p.Administrators(), account) }

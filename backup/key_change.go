@@ -121,7 +121,11 @@ func (s *Scheduler) retireFormerKeys(ctx context.Context) error {
 	if err != nil || s.search.unread > 0 {
 		return err
 	}
-	return s.o.Catalog.RetireKeys(ctx, s.search.keys, s.o.Admins,
+	admins, err := s.o.Admins(ctx)
+	if err != nil {
+		return err
+	}
+	return s.o.Catalog.RetireKeys(ctx, s.search.keys, admins,
 		"The recovery key was changed, and the old one opens nothing in the storage channel any more. The web app shows the new key under Settings. "+
 			OldKeyText(s.o.Secrets))
 }
@@ -211,7 +215,7 @@ func (s *Scheduler) noticeOlderKey(ctx context.Context, l list) error {
 	const text = "" +
 		"This library has an old recovery key again, because it comes from the time before the key was changed. Its next backups open only with that old key. Change the key again, in the web app under Settings."
 	s.o.Log.Warn(text)
-	err := s.o.Catalog.Notify(ctx, s.o.Admins, text)
+	err := s.notify(ctx, text)
 	s.toldOlderKey = err == nil
 	return err
 }

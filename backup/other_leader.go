@@ -41,7 +41,7 @@ func (s *Scheduler) watchLeaders(ctx context.Context, l list, now time.Time) err
 	if s.notified {
 		return nil
 	}
-	err := s.o.Catalog.Notify(ctx, s.o.Admins, OtherLeaderText(s.o.Node, yielding))
+	err := s.notify(ctx, OtherLeaderText(s.o.Node, yielding))
 	s.notified = err == nil
 	return err
 }
@@ -56,4 +56,13 @@ func OtherLeaderText(node string, yielding bool) string {
 		text += "The node " + node + " has started first, and continues to store new files. "
 	}
 	return text + "Stop TelePlay on the machine that you don't need, and restart it on the other one."
+}
+
+// notify stores a notice for the administrators.
+func (s *Scheduler) notify(ctx context.Context, text string) error {
+	admins, err := s.o.Admins(ctx)
+	if err != nil {
+		return err
+	}
+	return s.o.Catalog.Notify(ctx, admins, text)
 }

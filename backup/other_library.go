@@ -72,5 +72,9 @@ func (s *Scheduler) watchOtherLibrary(ctx context.Context) error {
 	case 0:
 		return s.o.Catalog.SetOtherList(ctx, 0, nil, "")
 	}
-	return s.o.Catalog.SetOtherList(ctx, id, s.o.Admins, OtherLibraryText(newest))
+	admins, err := s.o.Admins(ctx)
+	if err != nil {
+		return err
+	}
+	return s.o.Catalog.SetOtherList(ctx, id, admins, OtherLibraryText(newest))
 }

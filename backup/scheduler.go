@@ -41,8 +41,9 @@ type Options struct {
 	Settings map[string]string // the settings that each copy contains
 	Secrets  []string          // the names of those Settings that are secret
 	DataDir  string
-	Node     string  // the name of this node
-	Admins   []int64 // Telegram ids of the people who are told about a second leader or library, and about a new key
+	Node     string // the name of this node
+	// Admins returns the Telegram ids of the people who are told about a second leader or library, and about a new key.
+	Admins func(context.Context) ([]int64, error)
 	// Now waits until it knows Telegram's time, and returns it. All machines agree about this time, and a
 	// wrong clock cannot make an old copy look like the newest.
 	Now func(context.Context) (time.Time, error)

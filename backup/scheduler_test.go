@@ -160,8 +160,9 @@ func (l *library) lead() (k *Scheduler, stop func()) {
 // leadWith is like lead with changed options. The Scheduler also stops when ctx ends.
 func (l *library) leadWith(ctx context.Context, change func(*Options)) (k *Scheduler, stop func()) {
 	o := Options{
-		Channel: l.channel, Catalog: l, DataDir: l.t.TempDir(), Node: "nas", Admins: []int64{admin}, Log: slog.New(slog.DiscardHandler),
-		Now: func(context.Context) (time.Time, error) { passes.Load(); return time.Now(), nil },
+		Channel: l.channel, Catalog: l, DataDir: l.t.TempDir(), Node: "nas", Log: slog.New(slog.DiscardHandler),
+		Admins: func(context.Context) ([]int64, error) { return []int64{admin}, nil },
+		Now:    func(context.Context) (time.Time, error) { passes.Load(); return time.Now(), nil },
 	}
 	change(&o)
 	k = NewScheduler(o)

@@ -33,6 +33,7 @@ type Bot struct {
 	incomplete error // Run returns it
 
 	joined      joinedPeople
+	adminSearch adminSearch
 	buttonLinks bool // whether the bot's messages may have buttons that open the web app; Telegram refuses them for some addresses, such as localhost
 
 	sharing sync.Mutex // held while the shares of a folder are read and replaced, because presses are handled in parallel
@@ -107,7 +108,6 @@ func withDefaults(p botparts.Parts) botparts.Parts {
 	if p.Log == nil {
 		p.Log = slog.New(slog.DiscardHandler)
 	}
-	p.Admins = teleplay.Administrators(p.Admins, p.Allowed)
 	p.WebBase = strings.TrimSuffix(p.WebBase, "/")
 	return p
 }
@@ -126,6 +126,7 @@ func (b *Bot) Run(ctx context.Context) error {
 	g.Go(func() error { return b.processOutbox(ctx, "delete from the channel", b.deleteFromChannel) })
 	g.Go(func() error { return b.processOutbox(ctx, "send summaries", b.summaries.send) })
 	g.Go(func() error { return b.watchJoinRequests(ctx) })
+	g.Go(func() error { return b.findAdministrator(ctx) })
 	g.Go(func() error { return b.setCommands(ctx) })
 	return g.Wait()
 }

@@ -98,6 +98,7 @@ var buttons = map[string][]string{
 	"movelibrary":  {"digits", "digits"},
 	"people":       {"page"},
 	"person":       {"request"},
+	"keepperson":   {"request"},
 	"joinyes":      {"request"},
 	"joinno":       {"request"},
 	"allowperson":  {"request"},
@@ -200,7 +201,7 @@ func (b *Bot) runButton(ctx context.Context, user viewer, word string, n []int32
 		return b.logOutAllWithPasswords(ctx, user)
 	case "logout_all_cancel":
 		return say(user.T("You are still logged in.")), nil
-	case "people", "person", "joinyes", "joinno", "allowperson", "removeperson", "offer", "offerfolder", "offerview", "offeradd", "offerend":
+	case "people", "person", "keepperson", "joinyes", "joinno", "allowperson", "removeperson", "offer", "offerfolder", "offerview", "offeradd", "offerend":
 		return b.runPeopleButton(ctx, user, word, n)
 	}
 	return teleplay.Outgoing{}, unknownButton

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -20,7 +19,10 @@ const moveLabel = "Move the library here"
 func (b *Bot) tellStorageAlarm(ctx context.Context, text string) error {
 	m := say(text)
 	m.Buttons = [][]teleplay.Button{{{Text: "Move to a new channel", Data: "newchannels"}}}
-	for _, admin := range b.o.Admins {
+	if _, err := b.readJoinRequests(ctx); err != nil {
+		return err
+	}
+	for _, admin := range b.people().Administrators() {
 		if err := b.o.AddNotice(ctx, admin, m); err != nil {
 			return err
 		}
@@ -29,7 +31,7 @@ func (b *Bot) tellStorageAlarm(ctx context.Context, text string) error {
 }
 
 func (b *Bot) mayMove(ctx context.Context, person int64) bool {
-	return b.o.Rescue != nil && slices.Contains(b.o.Admins, person) && b.o.Rescue.IsStorageLost(ctx)
+	return b.o.Rescue != nil && b.people().IsAdmin(person) && b.o.Rescue.IsStorageLost(ctx)
 }
 
 // runMoveButton checks everything again, because buttons stay in the chat for ever.

@@ -14,18 +14,19 @@ import (
 
 // Only administrators see the lists and the requests of this file, so these are not translated.
 
-var everybodyAllowed = texts.New("AUTH_USERS is empty, so everybody who finds me may use this library. " +
-	"To decide who may join, put your Telegram id into AUTH_USERS and restart TelePlay.")
+var everybodyAllowed = texts.New("AUTH_USERS is *, so everybody who finds me may use this library. " +
+	"To decide who may join, remove that setting and restart TelePlay.")
 
 var noSuchRequest = teleplay.Fail(teleplay.ErrNotFound, "", "This request no longer exists. Send /people to see the current list.")
 
 // peopleCommand answers /people.
 func (b *Bot) peopleCommand(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
 	switch {
-	case len(b.o.Allowed) == 0:
+	case b.people().IsOpen():
 		return say(user.Text(everybodyAllowed)), nil
 	case !b.isAdmin(user):
-		return say(user.T("Only administrators can allow and remove people. To invite somebody, ask the person to send me /start.")), nil
+		m := say(user.T("Only administrators can allow and remove people. To invite somebody, ask the person to send me /start."))
+		return b.withAdminCodeNote(user.Language, m), nil
 	}
 	return b.showPeople(ctx, 1)
 }
@@ -37,12 +38,15 @@ func (b *Bot) runPeopleButton(ctx context.Context, user viewer, word string, arg
 	switch {
 	case !b.isAdmin(user):
 		return teleplay.Outgoing{}, unknownButton
-	case len(b.o.Allowed) == 0:
+	case b.people().IsOpen():
 		return say(user.Text(everybodyAllowed)), nil
 	}
 	switch word {
 	case "person":
 		return b.showPerson(ctx, n)
+	case "keepperson":
+		r, err := b.findRequest(ctx, n)
+		return decisionMessage(r), err
 	case "joinyes":
 		return b.decide(ctx, user, n, teleplay.JoinWaiting, teleplay.JoinAllowed)
 	case "joinno":
@@ -75,8 +79,11 @@ func (b *Bot) showPeople(ctx context.Context, page int) (teleplay.Outgoing, erro
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: fmt.Sprintf("%d. %s", from+i+1, personName(r.Person)), Data: "person:" + id(r.ID)}})
 	}
 	m.Buttons = append(m.Buttons, pageButtons(nil, "people", page, more)...)
-	always := strings.ReplaceAll(strings.Trim(fmt.Sprint(b.o.Allowed), "[]"), " ", ", ")
-	m.Text += fullNote(requests) + "\n\nAlways allowed, because they are in AUTH_USERS: " + always
+	always, why := b.o.Allowed, "in AUTH_USERS"
+	if len(always) == 0 {
+		always, why = b.people().Administrators(), "administrators"
+	}
+	m.Text += fullNote(requests) + "\n\nAlways allowed, because they are " + why + ": " + strings.ReplaceAll(strings.Trim(fmt.Sprint(always), "[]"), " ", ", ")
 	return m, nil
 }
 
@@ -99,10 +106,13 @@ func (b *Bot) findRequest(ctx context.Context, request int32) (teleplay.JoinRequ
 // decide changes the state of a join request, unless somebody has changed it since the bot showed
 // the button. In both cases the returned message says what counts now.
 func (b *Bot) decide(ctx context.Context, admin viewer, request int32, from, to teleplay.JoinState) (teleplay.Outgoing, error) {
+	if _, err := b.findRequest(ctx, request); err != nil { // an old button may be about a person who is an administrator by now
+		return teleplay.Outgoing{}, err
+	}
 	r, changed, err := b.o.Library.DecideJoinRequest(ctx, teleplay.JoinDecision{
 		Request: request, From: from, To: to,
 		By:     personName(teleplay.Person{FirstName: admin.FirstName, LastName: admin.LastName}),
-		Notify: slices.DeleteFunc(slices.Clone(b.o.Admins), func(id int64) bool { return id == admin.TelegramID }),
+		Notify: slices.DeleteFunc(slices.Clone(b.people().Administrators()), func(id int64) bool { return id == admin.TelegramID }),
 	})
 	switch {
 	case errors.Is(err, teleplay.ErrNotFound):
@@ -125,8 +135,8 @@ func (b *Bot) decide(ctx context.Context, admin viewer, request int32, from, to 
 // bot cannot write to an administrator who has never written to it, so the administrator may have
 // missed their requests.
 func (b *Bot) withWaitingNote(ctx context.Context, user viewer, m teleplay.Outgoing) (teleplay.Outgoing, error) {
-	if !b.isAdmin(user) || len(b.o.Allowed) == 0 {
-		return m, nil
+	if !b.isAdmin(user) || b.people().IsOpen() {
+		return b.withAdminCodeNote(user.Language, m), nil
 	}
 	requests, err := b.readJoinRequests(ctx)
 	if n := countWaiting(requests); n == 1 {
@@ -160,6 +170,14 @@ func personMessage(r teleplay.JoinRequest) teleplay.Outgoing {
 	case teleplay.JoinRefused:
 		m.Buttons = [][]teleplay.Button{{{Text: "Allow", Data: "allowperson:" + id(r.ID)}}}
 	}
+	return m
+}
+
+// admittedMessage returns the question to an administrator about a person whom an upgrade or an import has allowed.
+func admittedMessage(r teleplay.JoinRequest) teleplay.Outgoing {
+	m := describeRequest(r)
+	m.Text += "\n\nThis person came while the library was open to everybody. New people must now ask you. May this person stay? Remove deletes no files."
+	m.Buttons = [][]teleplay.Button{{{Text: "Keep", Data: "keepperson:" + id(r.ID)}, {Text: "Remove", Data: "removeperson:" + id(r.ID)}}}
 	return m
 }
 

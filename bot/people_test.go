@@ -17,7 +17,7 @@ import (
 )
 
 // adminButtons has the first words of the callback data of the buttons for administrators.
-var adminButtons = []string{"people", "person", "joinyes", "joinno", "allowperson", "removeperson", "offer", "offerfolder", "offerview", "offeradd", "offerend"}
+var adminButtons = []string{"people", "person", "keepperson", "joinyes", "joinno", "allowperson", "removeperson", "offer", "offerfolder", "offerview", "offeradd", "offerend"}
 
 // adminData returns the callback data of one of these buttons for a request.
 func adminData(word string, request int32) string {
@@ -281,22 +281,22 @@ func TestPeopleHasPages(t *testing.T) {
 	}, annAndBob)
 }
 
-// With an empty AUTH_USERS nobody is asked and everybody is served, whatever is stored.
-func TestEverybodyIsAllowedWithoutAList(t *testing.T) {
+// With AUTH_USERS=* nobody is asked and everybody is served, whatever is stored.
+func TestEverybodyIsAllowedInAnOpenLibrary(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.say(carol, "/start")
 		h.tap(ann, h.telegram.last(t, ann).m, "No")
 		h.stop()
-		h.options.Allowed, h.options.Admins = nil, []int64{ann}
+		h.options.Allowed, h.options.Admins = []int64{teleplay.Everybody}, []int64{ann}
 		h.run()
 		h.wantText(h.say(carol, "/start"), "Hello Carol")
 		h.wantText(h.say(carol+1, "/start"), "Hello")
 		if texts := h.telegram.texts(ann); len(texts) != 1 {
 			t.Errorf("the administrator got the messages %q, want only the question from before the restart", texts)
 		}
-		h.wantText(h.say(ann, "/people"), "AUTH_USERS is empty")
+		h.wantText(h.say(ann, "/people"), "AUTH_USERS is *")
 		_, edit := h.press(ann, "allowperson:"+id(h.request(carol).ID))
-		h.wantText(edit, "AUTH_USERS is empty")
+		h.wantText(edit, "AUTH_USERS is *")
 	}, annAndBob)
 }
 
@@ -308,7 +308,7 @@ type lateJoinRequests struct {
 
 func (l *lateJoinRequests) JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error) {
 	all, err := l.Library.JoinRequests(ctx)
-	if l.late.Load() && len(teleplay.JoinedPeople(all)) > 0 {
+	if l.late.Load() && len(teleplay.People{}.With(all).Joined) > 0 {
 		return nil, teleplay.ErrUnavailable
 	}
 	return all, err

@@ -63,6 +63,7 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 		h := &testBot{t: t, telegram: c, db: db}
 		h.options = catalogparts.ForBot(db, botparts.Parts{
 			HouseOf:     func(context.Context, int64) botparts.House { return botparts.House{} },
+			Creator:     func(context.Context) (teleplay.Person, error) { return person(ann), nil },
 			HTTPSOrigin: func() string { return "" },
 			Feed:        c, Talk: c, Storage: c, Library: db, WebBase: "https://tv.example",
 			Channels: &testChannels{}, ChannelMessages: &botparts.ChannelMessages{}, Rescue: &testRescue{},
@@ -87,6 +88,12 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 		})
 		for _, f := range change {
 			f(&h.options)
+		}
+		if h.options.Allowed == nil { // an open library, whose administrator takes no part in the test
+			h.options.Allowed = []int64{teleplay.Everybody}
+			if h.options.Admins == nil {
+				h.options.Admins = []int64{1}
+			}
 		}
 		h.run()
 		defer func() { h.stop() }()

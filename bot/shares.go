@@ -89,7 +89,7 @@ func (b *Bot) askAccess(ctx context.Context, user viewer, folder, who int32) (te
 		return teleplay.Outgoing{}, err
 	}
 	m := accessQuestion(user.Language, f, member, "share", ":"+id(folder)+":"+id(who), "sharefolder:"+id(folder))
-	if who == 0 && len(b.o.Allowed) == 0 {
+	if who == 0 && b.people().IsOpen() {
 		m.Text += "\n\n" + user.T("This library is open: everybody who finds this bot will see the folder.")
 	}
 	return m, nil

@@ -18,7 +18,7 @@ func (b *Bot) answerStranger(ctx context.Context, u teleplay.Update, requests []
 	l := b.languages.of(ctx, u.From)
 	own := slices.IndexFunc(requests, func(r teleplay.JoinRequest) bool { return r.Person.ID == u.From.ID })
 	if own < 0 && countWaiting(requests) < maxWaitingRequests {
-		err := b.o.Library.AddJoinRequest(ctx, u, b.o.Admins)
+		err := b.o.Library.AddJoinRequest(ctx, u, b.people().Administrators())
 		if err == nil {
 			b.strangerAnswers.add(u.From.ID)
 		}
@@ -53,8 +53,9 @@ func (b *Bot) ownRequest(l *texts.Language, r teleplay.JoinRequest) teleplay.Out
 	case teleplay.JoinRefused:
 		return say(l.T("An administrator has decided that you may not use this library. If this is a mistake, ask the owner of the library."))
 	}
-	return say(l.T("This library is private. I have passed on your request to join, and I'll tell you the answer here. Your Telegram id is {number}.",
-		texts.Values{"number": r.Person.ID}))
+	return b.withAdminCodeNote(l, say(l.T(
+		"This library is private. I have passed on your request to join, and I'll tell you the answer here. Your Telegram id is {number}.",
+		texts.Values{"number": r.Person.ID})))
 }
 
 // joinNotice returns the message about a join request for a chat. The chat belongs to the person
@@ -63,6 +64,9 @@ func (b *Bot) joinNotice(ctx context.Context, l *texts.Language, chat int64, r t
 	if chat == r.Person.ID {
 		_, err := b.readJoinRequests(ctx) // otherwise the bot might ignore a quick press of a new member
 		return b.ownRequest(l, r), err
+	}
+	if r.State == teleplay.JoinAllowed && r.DecidedBy == "" {
+		return admittedMessage(r), nil
 	}
 	if r.State != teleplay.JoinWaiting {
 		return decisionMessage(r), nil

@@ -157,6 +157,10 @@ func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 	if u.Message == 0 || u.Edited {
 		return b.o.Library.Advance(ctx, u.Mark)
 	}
+	_ = b.tryCreator(ctx, time.Minute) // this may be the creator's first message; findAdministrator reports errors
+	if handled, err := b.answerAdminCode(ctx, u); handled {
+		return err
+	}
 	if !b.isAllowed(u.From) {
 		requests, err := b.readJoinRequests(ctx) // an administrator may have allowed the person a moment ago
 		if err != nil {

@@ -10,9 +10,16 @@ import (
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
-// CarryOver gives a restored library what another catalog with the same first channel knows about last copies, and returns
+// CarryOver gives a restored library what another catalog with the same first channel knows about last copies and people, and returns
 // the number of added files. Both must come from Copy. made is the time of the restored backup. back is OtherCatalog.Back.
 func (d *DB) CarryOver(ctx context.Context, other *DB, made time.Time, back map[posts.Key]bool) (added int, err error) {
+	requests, err := other.JoinRequests(ctx)
+	if err == nil {
+		err = d.CarryPeople(ctx, requests)
+	}
+	if err != nil {
+		return 0, err
+	}
 	from := backups.OtherCatalog{DB: other.DB, Back: back}
 	if from.Kept, err = other.keptFiles(ctx); err != nil {
 		return 0, err

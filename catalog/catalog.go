@@ -57,9 +57,9 @@ type Options struct {
 	// node knows of. Open begins a higher one, even if the database was restored from an old copy.
 	// nil = the node knows of none.
 	KnownEpoch func() uint64
-	// Allowed has the Telegram ids of the people who may use the library without a join request; empty =
-	// everybody. The keeps of other people count only while an administrator allows them.
-	Allowed []int64
+	// Allowed reports whether the person with a Telegram id may use the library without a join request. The keeps of
+	// other people count only while an administrator allows them. nil = everybody's count.
+	Allowed func(account int64) bool
 	// TrashLife is how long files and folders must have been in the trash before SweepTrash deletes
 	// them for good. 0 = 30 days.
 	TrashLife time.Duration

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/telegram/internal/anychannel"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
@@ -19,6 +20,11 @@ import (
 
 // Channels reads the channels that the main bot is in. It needs no storage channel.
 func (b *MainBot) Channels() attach.Telegram { return &b.reader }
+
+// Creator returns the person who owns a channel, or the zero value if Telegram does not name this person.
+func (b *MainBot) Creator(ctx context.Context, channel int64) (teleplay.Person, error) {
+	return b.reader.Creator(ctx, channel)
+}
 
 // noteChannels gets all updates, pushed and missed ones, with the chats and users that have come with them.
 func (b *MainBot) noteChannels(updates []tg.UpdateClass, chats []tg.ChatClass, users []tg.UserClass) {

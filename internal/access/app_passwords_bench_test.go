@@ -26,7 +26,7 @@ func BenchmarkByAppPassword(b *testing.B) {
 	defer db.Close()
 	user, err := db.SaveUser(b.Context(), teleplay.Person{ID: 1})
 	check(err)
-	checker := access.New(access.Options{Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)})
+	checker := access.New(access.Options{Settings: access.Settings{Users: []int64{1}}, Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)})
 	accounts, end, err := checker.Lead(b.Context(), db, db.Profiles, db.Apps)
 	check(err)
 	defer end()

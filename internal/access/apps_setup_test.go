@@ -82,8 +82,9 @@ func newLeader(t testing.TB) *leader {
 // start replaces everything that the node has in memory.
 func (l *leader) start(seed byte) {
 	l.checker = access.New(access.Options{
-		Settings: access.Settings{Secret: []byte("a secret")}, NoBareCodes: true, Limits: limits.New(limits.Options{}, l.now),
-		Now: l.now, Rand: rand.NewChaCha8([32]byte{seed}), Log: slog.New(slog.DiscardHandler),
+		Settings: access.Settings{Secret: []byte("a secret"), Users: []int64{teleplay.Everybody}}, NoBareCodes: true,
+		Limits: limits.New(limits.Options{}, l.now),
+		Now:    l.now, Rand: rand.NewChaCha8([32]byte{seed}), Log: slog.New(slog.DiscardHandler),
 	})
 	var err error
 	l.Accounts, _, err = l.checker.Lead(l.Context(), l.db, l.db.Profiles, l.store)

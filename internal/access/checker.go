@@ -74,7 +74,7 @@ func New(o Options) *Checker {
 
 // Change replaces the settings, and stops the streams of users who are no longer allowed.
 func (c *Checker) Change(s Settings) {
-	s.Admins, s.keys = teleplay.Administrators(s.Admins, s.Users), newKeyring(s.Secret, s.PreviousSecret)
+	s.keys = newKeyring(s.Secret, s.PreviousSecret)
 	s.valid = new(validTokens)
 	s.valid.tokens.Max = maxValidTokens
 	c.settings.Store(&s)
@@ -88,25 +88,15 @@ func (c *Checker) Change(s Settings) {
 // previous one.
 func (c *Checker) Keys() Keyring { return c.settings.Load().keys }
 
-// IsAllowed reports whether a Telegram account may use the library: users, which is AUTH_USERS, is empty
-// or contains it, or it is among the people whom administrators have allowed.
-func IsAllowed(account int64, users, joined []int64) bool {
-	return len(users) == 0 || slices.Contains(users, account) || slices.Contains(joined, account)
-}
-
-// IsAllowed applies the function IsAllowed to this node's settings and access lists.
-func (c *Checker) IsAllowed(u teleplay.User) bool {
-	return IsAllowed(u.TelegramID, c.settings.Load().Users, c.joined.list())
-}
+// IsAllowed reports whether a user may use the library.
+func (c *Checker) IsAllowed(u teleplay.User) bool { return c.people().Allows(u.TelegramID) }
 
 // IsAdmin reports whether a user is an administrator.
-func (c *Checker) IsAdmin(u teleplay.User) bool {
-	return slices.Contains(c.settings.Load().Admins, u.TelegramID)
-}
+func (c *Checker) IsAdmin(u teleplay.User) bool { return c.people().IsAdmin(u.TelegramID) }
 
 // OtherAdmins returns the Telegram IDs of the administrators, without that of this user.
 func (c *Checker) OtherAdmins(u teleplay.User) []int64 {
-	return slices.DeleteFunc(slices.Clone(c.settings.Load().Admins), func(id int64) bool { return id == u.TelegramID })
+	return slices.DeleteFunc(slices.Clone(c.people().Administrators()), func(id int64) bool { return id == u.TelegramID })
 }
 
 // hasLostAccess reports whether the user of an open request is no longer allowed. It returns

@@ -2,58 +2,89 @@ package access
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"log/slog"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"sync"
 	"sync/atomic"
+
+	"github.com/teleplay/teleplay"
 )
 
-// Besides the users in AUTH_USERS, those people may use the library whom an administrator has
-// allowed in the chat with the bot. The library stores them. Each node has a list of their Telegram
-// IDs, which it updates together with its list of ended login sessions. It also stores the list in
-// an encrypted file, so that it can check their tickets after a start while no node leads.
+// The leader's settings and its library say who may use the library. Each node has a copy of the leader's
+// answer, which it updates together with its list of ended login sessions. It also stores the answer in
+// an encrypted file, so that it can check tickets after a start while no node leads.
 
 const (
 	joinedFile = "people" // name of the file with the list, in the directory of Options.EndedSessionsFile
 	joinedAAD  = "people/1"
 )
 
-// joinedPeople is this node's list of the people whom administrators have allowed.
+// joinedPeople is this node's list of the people who may use the library.
 type joinedPeople struct {
-	ids   atomic.Pointer[[]int64]
+	known atomic.Pointer[knownPeople]
 	reads atomic.Int64 // number of reads of the list from the library or the leader that have begun
 
 	mu        sync.Mutex
-	lastRead  int64  // number of the read that has returned ids; 0 = none; guarded by mu
-	savedWith string // ID of the keys with which ids is stored in the file; "" = the file is not up to date; guarded by mu
+	lastRead  int64  // number of the read that has returned known; 0 = none; guarded by mu
+	savedWith string // ID of the keys with which known is stored in the file; "" = the file is not up to date; guarded by mu
 }
 
-func (j *joinedPeople) list() []int64 {
-	if ids := j.ids.Load(); ids != nil {
-		return *ids
+// knownPeople is an answer of the leader, with the settings that this node had when it asked.
+type knownPeople struct {
+	Leader teleplay.People  `json:"leader"`
+	Own    *teleplay.People `json:"own"` // nil = the answer has no settings
+}
+
+// UnmarshalJSON also reads a file that has only the IDs of the people whom administrators have allowed.
+func (k *knownPeople) UnmarshalJSON(b []byte) error {
+	if json.Unmarshal(b, &k.Leader.Joined) == nil {
+		return nil
 	}
-	return nil
+	type plain knownPeople
+	return json.Unmarshal(b, (*plain)(k))
+}
+
+func (c *Checker) ownPeople() teleplay.People {
+	s := c.settings.Load()
+	return teleplay.People{Users: s.Users, Admins: s.Admins}
+}
+
+// people returns the leader's last answer. This node's own settings count only if they are newer.
+func (c *Checker) people() teleplay.People {
+	p, known := c.ownPeople(), c.joined.known.Load()
+	if known == nil {
+		return p
+	}
+	if known.Own != nil && slices.Equal(known.Own.Users, p.Users) && slices.Equal(known.Own.Admins, p.Admins) {
+		return known.Leader
+	}
+	p.Joined, p.Chosen = known.Leader.Joined, known.Leader.Chosen
+	return p
 }
 
 // updateJoinedPeople replaces the list of allowed people by the result of read, and closes the
 // streams of people who are no longer allowed. If several calls overlap, the one that began last
 // counts.
-func (c *Checker) updateJoinedPeople(ctx context.Context, read func(context.Context) ([]int64, error)) error {
+func (c *Checker) updateJoinedPeople(ctx context.Context, read func(context.Context) (teleplay.People, error)) error {
 	j := &c.joined
 	number := j.reads.Add(1)
-	ids, err := read(ctx)
+	known := &knownPeople{Own: new(c.ownPeople())}
+	var err error
+	known.Leader, err = read(ctx)
 	if err != nil {
 		return fmt.Errorf("read the list of allowed people: %w", err)
 	}
 	j.mu.Lock()
 	changed := false
 	if number > j.lastRead {
-		if changed = !slices.Equal(ids, j.list()); changed {
-			j.ids.Store(&ids)
+		if changed = !reflect.DeepEqual(known, j.known.Load()); changed {
+			j.known.Store(known)
 			j.savedWith = ""
 		}
 		j.lastRead = number
@@ -77,7 +108,7 @@ func (c *Checker) saveJoinedPeople() {
 	if c.o.EndedSessionsFile == "" || len(keys) == 0 || c.joined.savedWith == keys[0].id {
 		return
 	}
-	if err := keys.writeFile(c.joinedPath(), joinedAAD, c.joined.list()); err != nil {
+	if err := keys.writeFile(c.joinedPath(), joinedAAD, c.joined.known.Load()); err != nil {
 		c.o.Log.Warn("saving the list of allowed people failed, retrying", slog.Any("err", err))
 		return
 	}
@@ -92,9 +123,9 @@ func (c *Checker) loadJoinedPeople() {
 	if c.o.EndedSessionsFile == "" || c.joined.lastRead > 0 {
 		return
 	}
-	var ids []int64
-	if err := c.Keys().readFile(c.joinedPath(), joinedAAD, &ids); err == nil {
-		c.joined.ids.Store(&ids)
+	var known knownPeople
+	if err := c.Keys().readFile(c.joinedPath(), joinedAAD, &known); err == nil {
+		c.joined.known.Store(&known)
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		c.o.Log.Warn("saved list of allowed people cannot be read, ignoring it", slog.Any("err", err))
 	}

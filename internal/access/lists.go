@@ -12,7 +12,7 @@ import (
 )
 
 // A node checks tokens and tickets without the library, by two access lists: the ended login
-// sessions (ended_sessions.go) and the people whom administrators have allowed (joined_people.go).
+// sessions (ended_sessions.go) and the people who may use the library (joined_people.go).
 // This file keeps both up to date.
 
 const (
@@ -76,7 +76,7 @@ func (c *Checker) Run(ctx context.Context) {
 // listSource reads the access lists: from the library of this node, or from the leader.
 type listSource interface {
 	endedSessions(ctx context.Context, since time.Time) ([]teleplay.Session, error)
-	joinedPeople(ctx context.Context) ([]int64, error)
+	joinedPeople(ctx context.Context) (teleplay.People, error)
 	endedLinks(ctx context.Context, uses []linkUse) ([]linkUse, error)
 }
 
@@ -152,23 +152,23 @@ func (call leaderCalls) endedSessions(ctx context.Context, _ time.Time) (ended [
 	return ended, nil
 }
 
-// AnswerPeople answers the call "people": the Telegram IDs of the people whom administrators have allowed.
+// AnswerPeople answers the call "people": who may use the library, and who administers it.
 func (a *Accounts) AnswerPeople(ctx context.Context) ([]byte, error) {
-	ids, err := a.joinedPeople(ctx)
+	people, err := a.joinedPeople(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(append([]int64{}, ids...))
+	return json.Marshal(people)
 }
 
-func (a *Accounts) joinedPeople(ctx context.Context) ([]int64, error) {
+func (a *Accounts) joinedPeople(ctx context.Context) (teleplay.People, error) {
 	requests, err := a.catalog.JoinRequests(ctx)
-	return teleplay.JoinedPeople(requests), err
+	return a.checker.ownPeople().With(requests), err
 }
 
-func (call leaderCalls) joinedPeople(ctx context.Context) (ids []int64, err error) {
-	err = call(ctx, "people", nil, &ids)
-	return ids, err
+func (call leaderCalls) joinedPeople(ctx context.Context) (people teleplay.People, err error) {
+	err = call(ctx, "people", nil, &people)
+	return people, err
 }
 
 // AnswerLinks answers the call "links": which of the uses of public links in body have ended.

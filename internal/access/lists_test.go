@@ -46,7 +46,7 @@ func TestFollowerKeepsTheAllowedPeopleAfterAnError(t *testing.T) {
 			} else if failure != nil {
 				return failure
 			}
-			return json.Unmarshal([]byte("[2]"), response)
+			return json.Unmarshal([]byte(`{"joined":[2]}`), response)
 		},
 	})
 	check.OK(t, follower.Refresh(t.Context()))
@@ -54,5 +54,27 @@ func TestFollowerKeepsTheAllowedPeopleAfterAnError(t *testing.T) {
 		if err := follower.Refresh(t.Context()); !errors.Is(err, failure) || !follower.IsAllowed(teleplay.User{TelegramID: 2}) {
 			t.Errorf("after the leader's error %q, the update gives %v, or the person is no longer allowed", failure, err)
 		}
+	}
+}
+
+// A node that may lead has settings of its own, which may differ from those of the leader.
+func TestFollowerAgreesWithTheLeader(t *testing.T) {
+	for _, own := range [][]int64{nil, {teleplay.Everybody}, {3}} {
+		follower := access.New(access.Options{
+			Settings: access.Settings{Users: own}, Now: func() time.Time { return time.Unix(1e9, 0) },
+			CallLeader: func(_ context.Context, name string, _ []byte, response any) error {
+				if name != "people" {
+					return nil
+				}
+				return json.Unmarshal([]byte(`{"joined":[1,2],"chosen":1}`), response)
+			},
+		})
+		check.OK(t, follower.Refresh(t.Context()))
+		var got []bool
+		for id := range int64(3) {
+			user := teleplay.User{TelegramID: id + 1}
+			got = append(got, follower.IsAllowed(user), follower.IsAdmin(user))
+		}
+		check.Equal(t, got, []bool{true, true, true, false, false, false})
 	}
 }

@@ -10,7 +10,8 @@ import (
 )
 
 func nodeOfLibrary(library int64) *Checker {
-	c := New(Options{Library: library, Settings: Settings{Secret: []byte("a secret")}, Now: func() time.Time { return time.Unix(1e9, 0) }})
+	settings := Settings{Secret: []byte("a secret"), Users: []int64{teleplay.Everybody}}
+	c := New(Options{Library: library, Settings: settings, Now: func() time.Time { return time.Unix(1e9, 0) }})
 	c.ended.loaded = true
 	return c
 }

@@ -111,7 +111,7 @@ func TestMergeWhileFilesAreEdited(t *testing.T) {
 	for _, file := range []string{filepath.Join(dir, ".env"), cert} {
 		writeTestFile(t, file, "half of a li")
 	}
-	if s, err := own.Merge([]byte(`{"AUTH_USERS":"2"}`)); err != nil || !slices.Equal(s.AuthUsers, userIDs{2}) {
+	if s, err := own.Merge([]byte(`{"AUTH_USERS":"2"}`)); err != nil || !slices.Equal(s.AuthUsers, allowedIDs{2}) {
 		t.Errorf("the node allows the users %v (error %v), want user 2", s.AuthUsers, err)
 	}
 }

@@ -41,7 +41,7 @@ type Settings struct {
 
 	_ struct{} `part:"Common settings"`
 
-	AuthUsers    userIDs    `env:"AUTH_USERS" shared:"yes" about:"Telegram ids of the people who are always allowed, separated by commas; others can ask with /start; empty = everybody who finds the bot"`
+	AuthUsers    allowedIDs `env:"AUTH_USERS" shared:"yes" about:"Telegram ids of the people who are always allowed, separated by commas; others ask the administrator with /start; * = everybody who finds the bot"`
 	WebBase      Origin     `env:"WEB_BASE_URL" shared:"yes" envDefault:"http://localhost:8000" about:"the URL of the node in browsers, for links and cookies"`
 	HelperTokens BotTokens  `env:"TELEGRAM_HELPER_BOT_TOKENS" shared:"restart" file:"yes" about:"tokens of helper bots, separated by commas; all bots download in parallel"`
 	ProxyLink    proxyLink  `env:"TELEGRAM_PROXY" shared:"restart" file:"yes" about:"the proxy for all connections to Telegram: the link of an MTProxy or SOCKS5 proxy, like tg://proxy?server=… or https://t.me/socks?server=…, or socks5://USER:PASSWORD@HOST:PORT; off = none"`
@@ -69,7 +69,7 @@ type Settings struct {
 	CacheMemory byteSize      `env:"CACHE_MEMORY" about:"memory for cached files, like 2GiB; default: a quarter of the machine's memory or of the cgroup's limit. Go's variables GOMEMLIMIT and GOGC work, too"`
 	DiskDir     filePath      `env:"CACHE_DISK_DIR" about:"the directory of the disk cache; default: DATA_DIR/cache"`
 	DiskSize    diskSize      `env:"CACHE_DISK_SIZE" about:"the size of the disk cache, like 100GiB; default: a tenth of the free space, at most 32GiB; 0 = no disk cache"`
-	AdminUsers  userIDs       `env:"ADMIN_USERS" shared:"yes" about:"Telegram ids of the administrators, from AUTH_USERS; default: the first one there"`
+	AdminUsers  userIDs       `env:"ADMIN_USERS" shared:"yes" about:"Telegram ids of the administrators, from AUTH_USERS; default: the first one there, or else the creator of the storage channel"`
 	TrashDays   Days          `env:"TRASH_DAYS" shared:"yes" envDefault:"30" about:"days until a deleted file leaves the trash; 0 = there is no trash"`
 	LinkDays    Days          `env:"LINK_DAYS" shared:"yes" envDefault:"30" about:"days until a public link expires"`
 	SegmentSize segmentSize   `env:"UPLOAD_SEGMENT_SIZE" shared:"yes" about:"uploaded files above this size are stored in segments of this size, at most 256 for a file; a multiple of 512KiB. Default: files above 2000MiB get segments of 512MiB"`
@@ -241,7 +241,7 @@ func (s *Settings) checkTogether(vars map[string]string) (problems []string) {
 	// If the settings come from the leader, ADMIN_USERS may have an id that is missing in
 	// AUTH_USERS: the leader has removed this user, who can no longer log in, but the node's own
 	// ADMIN_USERS still has the id.
-	if s.local == nil && len(s.AuthUsers) > 0 && slices.ContainsFunc(s.AdminUsers, func(id int64) bool { return !slices.Contains(s.AuthUsers, id) }) {
+	if s.local == nil && slices.ContainsFunc(s.AdminUsers, func(id int64) bool { return !s.People().Allows(id) }) {
 		problems = append(problems, "ADMIN_USERS has an id that is missing in AUTH_USERS: add it there")
 	}
 	if _, set := vars["CLUSTER_SECRET"]; !set && len(s.ClusterSeeds)+len(s.ClusterNext) > 0 {

@@ -56,6 +56,9 @@ func TestWrongSettings(t *testing.T) {
 		{"AUTH_USERS", "1,x", "entry"},
 		{"AUTH_USERS", "1;2", "entry"},
 		{"AUTH_USERS", "0", "entry"},
+		{"AUTH_USERS", "*,1", "entry"},
+		{"AUTH_USERS", "-1", "entry"},
+		{"ADMIN_USERS", "*", "entry"},
 		{"ADMIN_USERS", "1,x", "entry"},
 		{"ADMIN_USERS", "1,2", "is missing in AUTH_USERS"},
 		{"SERVER_PORT", "70000", "port"},
@@ -178,8 +181,12 @@ func TestValidSettings(t *testing.T) {
 	}
 	delete(m, "AUTH_USERS")
 	m["PRIVATE_BIND"] = "127.0.0.1:8002"
-	if _, warnings, _ := Read(envList(m), dir); len(warnings) != 3 {
-		t.Errorf("the settings have the warnings %q, want three, one of them about the missing AUTH_USERS", warnings)
+	if s, warnings, _ := Read(envList(m), dir); len(warnings) != 2 || s.People().Allows(1) {
+		t.Errorf("without AUTH_USERS the settings say %+v and have the warnings %q, want nobody and two", s.People(), warnings)
+	}
+	m["AUTH_USERS"], m["ADMIN_USERS"] = "*", "5"
+	if s, warnings, problems := Read(envList(m), dir); len(warnings) != 3 || len(problems) > 0 || !s.People().Allows(1) {
+		t.Errorf("the settings have the warnings %q and the problems %q, want three warnings, one of them about the open library", warnings, problems)
 	}
 }
 

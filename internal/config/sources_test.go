@@ -56,7 +56,7 @@ func TestUnusualLines(t *testing.T) {
 	}
 	m := validSettings()
 	delete(m, "AUTH_USERS")
-	if s, _, problems := Read(envList(m), dir); len(problems) > 0 || !slices.Equal(s.AuthUsers, userIDs{1, 2}) || s.NodeName != "x" {
+	if s, _, problems := Read(envList(m), dir); len(problems) > 0 || !slices.Equal(s.AuthUsers, allowedIDs{1, 2}) || s.NodeName != "x" {
 		t.Errorf("the settings have the users %v, the name %q and the problems %q; want the users 1 and 2 and the name x", s.AuthUsers, s.NodeName, problems)
 	}
 }

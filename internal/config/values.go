@@ -147,7 +147,7 @@ func (v *catalogURL) UnmarshalText(b []byte) error {
 type userIDs []int64
 
 // UnmarshalText returns an error if any entry of the list is wrong. If it ignored wrong entries, a
-// typing error could make AUTH_USERS empty and so open the library to everybody.
+// typing error could lock somebody out, or make another person the administrator.
 func (v *userIDs) UnmarshalText(b []byte) error {
 	for part := range strings.SplitSeq(string(b), ",") {
 		n, err := strconv.ParseInt(strings.TrimSpace(part), 10, 64)

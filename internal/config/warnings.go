@@ -50,8 +50,8 @@ func (s *Settings) warnings(vars map[string]string, allowed map[string]bool) (wa
 	if s.TLSCert != "" && !s.HTTPS() {
 		warnings = append(warnings, "WEB_BASE_URL begins with http://, but the node uses HTTPS, so links from the bot do not work")
 	}
-	if _, set := vars["AUTH_USERS"]; !set && s.BotToken != "" {
-		warnings = append(warnings, "AUTH_USERS is empty: everybody who finds the bot may use this library")
+	if s.People().IsOpen() && s.BotToken != "" {
+		warnings = append(warnings, "AUTH_USERS is *: everybody who finds the bot may use this library")
 	}
 	if s.IPHeader != "" && len(s.Proxies) == 0 {
 		warnings = append(warnings, "CLIENT_IP_HEADER has no effect without TRUSTED_PROXIES")

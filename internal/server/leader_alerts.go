@@ -12,7 +12,7 @@ import (
 
 // tellProblems lets the bot tell the administrators about the problems in the status, until ctx ends.
 func (l *LeaderTasks) tellProblems(ctx context.Context) {
-	nodes, s := l.DB.Nodes, l.o.Settings
+	nodes := l.DB.Nodes
 	alerts.Run(ctx, alerts.Options{
 		Look: l.lookForProblems,
 		Load: nodes.Alerts,
@@ -20,7 +20,11 @@ func (l *LeaderTasks) tellProblems(ctx context.Context) {
 			if news.IsEmpty() {
 				return nodes.SetAlerts(ctx, state, nil, teleplay.Outgoing{})
 			}
-			return nodes.SetAlerts(ctx, state, teleplay.Administrators(s.AdminUsers, s.AuthUsers), l.channelMessages.Problems(news))
+			admins, err := l.administrators(ctx)
+			if err != nil {
+				return err
+			}
+			return nodes.SetAlerts(ctx, state, admins, l.channelMessages.Problems(news))
 		},
 		Log: l.o.Log,
 	})
@@ -28,7 +32,7 @@ func (l *LeaderTasks) tellProblems(ctx context.Context) {
 
 func (l *LeaderTasks) lookForProblems(ctx context.Context) (alerts.Look, bool) {
 	look := lookAt(l.o.API.Status(ctx), l.refusals.Record())
-	if !l.bot.Ready() {
+	if admins, _ := l.administrators(ctx); len(admins) == 0 || !l.bot.Ready() { // nobody could be told
 		return look, false
 	}
 	removed, err := l.DB.Nodes.Removed(ctx)

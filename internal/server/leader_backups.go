@@ -25,7 +25,7 @@ func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot,
 	return backup.NewScheduler(backup.Options{
 		Channel: backupChannel{mainBot}, Catalog: db,
 		Settings: s.ForBackup(), Secrets: s.SecretsInBackup(), DataDir: string(s.DataDir), Node: s.Name(),
-		Admins: teleplay.Administrators(s.AdminUsers, s.AuthUsers), Now: mainBot.WaitServerTime, Log: log,
+		Admins: func(ctx context.Context) ([]int64, error) { return Administrators(ctx, s, db) }, Now: mainBot.WaitServerTime, Log: log,
 	})
 }
 

@@ -28,7 +28,7 @@ func (l *LeaderTasks) addMover() {
 		BackUpSoon:    l.Backups.CopyNow,
 		CheckChannel:  l.CheckChannel,
 		SwitchChannel: l.SwitchChannel,
-		Admins:        teleplay.Administrators(s.AdminUsers, s.AuthUsers),
+		Admins:        l.administrators,
 		Log:           l.o.Log,
 	})
 }

@@ -38,7 +38,7 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 	s := l.o.Settings
 	l.DB, err = catalog.Lead(ctx, catalog.Options{
 		URL:         s.CatalogURL(),
-		Allowed:     s.AuthUsers,
+		Allowed:     s.People().Allows,
 		TrashLife:   time.Duration(s.TrashDays),
 		TrustedTime: func() time.Time { return l.Current().bot.ServerTime() },
 		Holder:      cmp.Or(l.o.Self, s.Name()),
@@ -61,7 +61,7 @@ func (l *LeaderTasks) applySettings(ctx context.Context) error {
 	if err := l.bind(ctx); err != nil {
 		return err
 	}
-	if err := db.DropJoinRequests(ctx, s.AuthUsers); err != nil {
+	if err := db.ApplyPeople(ctx, s.People()); err != nil {
 		return err
 	}
 	if err := db.Keeps.ForgetGivenUpPosts(ctx); err != nil {
@@ -175,6 +175,7 @@ func (l *LeaderTasks) addChatBot() {
 		ChannelMessages: &l.channelMessages,
 		SetCommandsIn:   l.bot.SetCommandsIn,
 		Share:           l.o.API.Share,
+		Creator:         l.creator,
 		HouseOf:         l.houseOf,
 		HTTPSOrigin:     l.o.HTTPS,
 

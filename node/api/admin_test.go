@@ -47,7 +47,7 @@ func TestAdminRoutesAreHidden(t *testing.T) {
 	if routes < 3 {
 		t.Errorf("only %d admin routes were tested, want at least 3", routes)
 	}
-	open := newTestServer(t) // without AUTH_USERS and ADMIN_USERS, everybody may log in and nobody is an administrator
+	open := newTestServer(t) // everybody may log in, and the administrator is not known
 	open.WantError(404, "not_found", apitest.Call{Method: "GET", Path: "/api/admin/status", Token: open.Login(open.Ada).AccessToken})
 }
 

@@ -42,7 +42,7 @@ func bobsFilm(srv *apitest.Server, size int64) apitest.Call {
 }
 
 // A person's login, ticket, app password and public link work only while the person's request is
-// allowed, and again after a removal was undone. With an empty AUTH_USERS they always work.
+// allowed, and again after a removal was undone. With AUTH_USERS=* they always work.
 func TestAllowedPersonHasAccess(t *testing.T) {
 	open := newTestServer(t)
 	token, f := open.Login(open.Bob).AccessToken, open.Add(open.Bob, teleplay.File{Size: 10})
@@ -124,7 +124,7 @@ func TestRemovedPersonLosesStreams(t *testing.T) {
 func TestAllowedPeopleWithoutLeader(t *testing.T) {
 	dir := t.TempDir()
 	first, second := []byte("a secret of at least thirty-two bytes"), []byte("another secret of at least 32 bytes")
-	srv := newTestServer(t)
+	srv := newTestServer(t, apitest.OnlyAda)
 	film := bobsFilm(srv.AnotherNode(func(o *apitest.Options) { o.JWTSecret = second }), 10)
 	start := func(peers *api.Peers, secret []byte) *apitest.Server {
 		node := srv.AnotherNode(apitest.OnlyAda, func(o *apitest.Options) {
@@ -138,7 +138,9 @@ func TestAllowedPeopleWithoutLeader(t *testing.T) {
 		decideAboutBob(srv, state)
 		node := start(&api.Peers{Leader: func() (string, bool) { return "leader", true }, Call: srv.CallLeader}, first)
 		node.WantStatus(200, apitest.Call{Method: "GET", Path: "/ready"})
-		node.API.ChangeOptions(api.SharedOptions{JWTSecret: second, JWTSecretPrevious: first, WebBase: "http://films.test"})
+		node.API.ChangeOptions(api.SharedOptions{
+			JWTSecret: second, JWTSecretPrevious: first, WebBase: "http://films.test", AuthUsers: []int64{srv.Ada.TelegramID},
+		})
 		refreshLists(node)
 		check.OK(t, node.Stop())
 	}
@@ -175,7 +177,8 @@ func TestOlderListOfPeopleIsIgnored(t *testing.T) {
 
 func TestCallForPeople(t *testing.T) {
 	srv := newTestServer(t)
-	for state, want := range map[teleplay.JoinState]string{teleplay.JoinRefused: "[]", teleplay.JoinAllowed: "[700000002]"} {
+	for state, joined := range map[teleplay.JoinState]string{teleplay.JoinRefused: "null", teleplay.JoinAllowed: "[700000002]"} {
+		want := `{"users":[-1],"admins":null,"joined":` + joined + `,"chosen":0}`
 		decideAboutBob(srv, state)
 		if b, err := srv.API.JoinedPeople(t.Context()); err != nil || string(b) != want {
 			t.Errorf("the leader answers %s (error %v), want %s", b, err, want)

@@ -82,7 +82,7 @@ func (a *API) EndedSessions(ctx context.Context) ([]byte, error) {
 func (a *API) RefreshAccess(ctx context.Context) error { return a.access.Refresh(ctx) }
 
 // JoinedPeople handles the call "people" from other nodes, which only the leader can answer. It
-// returns the Telegram IDs of the people whom administrators have allowed, as a JSON array.
+// returns teleplay.People as JSON.
 func (a *API) JoinedPeople(ctx context.Context) ([]byte, error) {
 	if l := a.leader.Load(); l != nil {
 		return l.accounts.AnswerPeople(ctx)

@@ -207,8 +207,8 @@ type SharedOptions struct {
 	JWTSecretPrevious []byte   // the previous JWTSecret; tokens that were made with it are still accepted; nil = there is none
 	WebBase           string   // address of the web app, for example https://films.example
 	CORSOrigins       []string // origins of other web pages that may send requests with cookies to the API (CORS)
-	AuthUsers         []int64  // Telegram IDs of the users who may log in, besides the people whom administrators have allowed; empty = everybody may
-	AdminUsers        []int64  // Telegram IDs of the administrators; default: only the first of AuthUsers
+	AuthUsers         []int64  // see teleplay.People.Users
+	AdminUsers        []int64  // see teleplay.People.Admins
 }
 
 // sharedState contains the current SharedOptions and values that are computed from them. Its fields

@@ -33,9 +33,10 @@ func TestRemovedUserLosesStreams(t *testing.T) {
 	}
 	adas, removed := watch(srv.Ada)
 	bobs, allowed := watch(srv.Bob)
-	other.API.ChangeOptions(api.SharedOptions{
+	onlyBob := api.SharedOptions{
 		JWTSecret: []byte("a secret of at least thirty-two bytes"), WebBase: "http://films.test", AuthUsers: []int64{srv.Bob.TelegramID},
-	})
+	}
+	other.API.ChangeOptions(onlyBob)
 	for i, a := range removed {
 		if n, err := io.Copy(io.Discard, a.Body); err == nil {
 			t.Errorf("stream %d of the removed user continued for %d bytes to its end", i, n)
@@ -46,6 +47,7 @@ func TestRemovedUserLosesStreams(t *testing.T) {
 			t.Errorf("stream %d of the other user ended after %d bytes: %v", i, n, err)
 		}
 	}
+	srv.API.ChangeOptions(onlyBob) // a follower has its settings from the leader, and asks it before a refusal
 	other.WantError(403, "forbidden", adas)
 	bobs.Method = "HEAD"
 	other.WantStatus(200, bobs)
@@ -66,7 +68,7 @@ func TestSecretChangesWhileRunning(t *testing.T) {
 	old, next := film(srv), film(leader)
 	node.WantStatus(200, old)
 	node.WantError(401, "unauthenticated", next)
-	node.API.ChangeOptions(api.SharedOptions{JWTSecret: after, JWTSecretPrevious: before, WebBase: "http://films.test"})
+	node.API.ChangeOptions(api.SharedOptions{JWTSecret: after, JWTSecretPrevious: before, WebBase: "http://films.test", AuthUsers: []int64{srv.Ada.TelegramID}})
 	node.WantStatus(200, old)
 	node.WantStatus(200, next)
 }

@@ -47,6 +47,7 @@ func newScreenServer(b *testing.B, l screenLibrary) *screenServer {
 
 func (s *screenServer) serve(b *testing.B) {
 	o := api.Options{SharedOptions: api.SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}, Channel: apitest.Channel}
+	o.AuthUsers = []int64{teleplay.Everybody}
 	began := time.Now()
 	o.Limits.Off, o.Now = true, func() time.Time { return began } // no token expires
 	o.Protocols = []api.Protocol{dav.Protocol(), jellyfin.Protocol(apitest.Channel), stremio.Protocol()}

@@ -48,7 +48,7 @@ type bot struct {
 }
 
 // inStorage returns the bot's role and rights in the storage channel.
-func (b bot) inStorage() membership { return membership{b.ChannelRole, b.Rights} }
+func (b bot) inStorage() membership { return membership{Role: b.ChannelRole, Rights: b.Rights} }
 
 func (w *world) users() []user {
 	w.mu.Lock()

@@ -28,6 +28,8 @@ type memberKey struct {
 type membership struct {
 	Role   string   `json:"role"`
 	Rights []string `json:"rights"`
+	// Anonymous hides a user who is an admin from the list of admins.
+	Anonymous bool `json:"anonymous,omitempty"`
 }
 
 func (m membership) hasRight(right string) bool {
@@ -77,7 +79,7 @@ func (w *world) membership(channel, account int64) membership {
 		return m
 	}
 	if account == w.owner(channel) {
-		return membership{roleAdmin, allRights()}
+		return membership{Role: roleAdmin, Rights: allRights()}
 	}
 	return membership{Role: roleNone}
 }

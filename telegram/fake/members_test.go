@@ -14,7 +14,7 @@ func channelWithBot(b *testWorld, r channelRequest) *tg.InputChannel {
 	b.t.Helper()
 	r.Title = "Films"
 	id := must(b.addChannel(r))(b.t).ID
-	setRole(b, id, mainBot, membership{roleAdmin, []string{}})
+	setRole(b, id, mainBot, membership{Role: roleAdmin, Rights: []string{}})
 	return &tg.InputChannel{ChannelID: id}
 }
 
@@ -84,7 +84,7 @@ func TestWritingNeedsRightsInThatChannel(t *testing.T) {
 		{rightDelete, &tg.ChannelsDeleteMessagesRequest{Channel: in, ID: []int{1}}},
 	} {
 		for _, rights := range [][]string{{}, {test.right}} {
-			setRole(b, in.ChannelID, mainBot, membership{roleAdmin, rights})
+			setRole(b, in.ChannelID, mainBot, membership{Role: roleAdmin, Rights: rights})
 			before, allowed := b.db.boxes.rows[in.ChannelID].PTS, len(rights) > 0
 			_, err := do[bin.Encoder](b, mainBot, 2, test.request)
 			if changed := b.db.boxes.rows[in.ChannelID].PTS > before; changed != allowed || (err == nil) != allowed {
@@ -172,7 +172,7 @@ func TestSilentChangesAreInTheDifference(t *testing.T) {
 func TestOnlyCopiesOutliveADeletedChannel(t *testing.T) {
 	b := newTestWorld(t, Options{DCs: []int{2}})
 	in := channelWithBot(b, channelRequest{})
-	setRole(b, in.ChannelID, mainBot, membership{roleAdmin, allRights()})
+	setRole(b, in.ChannelID, mainBot, membership{Role: roleAdmin, Rights: allRights()})
 	must(b.post(channelID, []item{{Media: film(1, 10)}}))(t)
 	old := channelDocument(b, mainBot, 1)
 	repost := &tg.MessagesSendMediaRequest{Peer: &tg.InputPeerChannel{ChannelID: in.ChannelID}, Media: &tg.InputMediaDocument{ID: old.AsInput()}, RandomID: 1}
@@ -190,4 +190,14 @@ func TestOnlyCopiesOutliveADeletedChannel(t *testing.T) {
 	refused(t, err, 400, "CHANNEL_PRIVATE")
 	copied := firstDocument(must(readFirstPost(b, mainBot, in))(t))
 	must(getFilePart(b, mainBot, 2, copied.AsInputDocumentFileLocation(""), 0, 4096))(t)
+}
+
+func TestAnonymousCreatorIsNotListed(t *testing.T) {
+	b := newTestWorld(t, Options{})
+	in := channelWithBot(b, channelRequest{Owner: testUser})
+	setRole(b, in.ChannelID, testUser, membership{Role: roleAdmin, Anonymous: true})
+	list := &tg.ChannelsGetParticipantsRequest{Channel: in, Filter: &tg.ChannelParticipantsAdmins{}, Limit: 200}
+	if got := must(do[*tg.ChannelsChannelParticipants](b, mainBot, 2, list))(t); len(got.Participants) != 1 || len(got.Users) != 1 {
+		t.Errorf("the admins are %v, want only the bot", got)
+	}
 }

@@ -109,7 +109,7 @@ func (w *world) getParticipant(c *call, r *tg.ChannelsGetParticipantRequest) (bi
 // maxParticipants is how many members one response to channels.getParticipants has at most.
 const maxParticipants = 200
 
-// getParticipants lists the admins of a channel. Other filters are not implemented.
+// getParticipants lists the admins of a channel that are not anonymous. Other filters are not implemented.
 func (w *world) getParticipants(c *call, r *tg.ChannelsGetParticipantsRequest) (bin.Encoder, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -125,10 +125,12 @@ func (w *world) getParticipants(c *call, r *tg.ChannelsGetParticipantsRequest) (
 	}
 	owner, joined := w.owner(channel), int(w.db.channels.rows[channel].Date)
 	var n peerSet
-	n.user(owner)
+	if !w.membership(channel, owner).Anonymous {
+		n.user(owner)
+	}
 	t := &tg.ChannelsChannelParticipants{}
 	for _, m := range w.members(channel) {
-		if m.Role != roleAdmin {
+		if m.Role != roleAdmin || m.Anonymous {
 			continue
 		}
 		if t.Count++; t.Count > r.Offset && len(t.Participants) < min(r.Limit, maxParticipants) {

@@ -84,6 +84,7 @@ func (w *world) tlParticipant(viewer int64, k memberKey, m membership, actor int
 func rightsOf(m membership) tg.ChatAdminRights {
 	return tg.ChatAdminRights{
 		Other: true, PostMessages: m.hasRight(rightPost), EditMessages: m.hasRight(rightEdit), DeleteMessages: m.hasRight(rightDelete),
+		Anonymous: m.Anonymous,
 	}
 }
 

@@ -204,7 +204,7 @@ func recoveredFolder(t *store.Tx, admin int64) (user, folder int32, err error) {
 	if admin != 0 {
 		user, err = userOf(t, teleplay.Person{ID: admin})
 	} else if err = t.Row(`SELECT id FROM ` + store.People + `ORDER BY created_at, id LIMIT 1`).Scan(&user); errors.Is(err, sql.ErrNoRows) {
-		err = teleplay.Fail(teleplay.ErrInvalid, "", "The recovered files need an owner. Set AUTH_USERS to your Telegram id, and try again.")
+		err = teleplay.Fail(teleplay.ErrInvalid, "", "The recovered files need an owner. Set ADMIN_USERS to your Telegram id, and try again.")
 	}
 	if err != nil {
 		return 0, 0, err

@@ -118,7 +118,7 @@ func withRights(t *store.Tx, c channel) (_ attach.Followed, err error) {
 }
 
 func isAllowed(t *store.Tx, person int64) (bool, error) {
-	if len(t.DB.Allowed) == 0 || slices.Contains(t.DB.Allowed, person) {
+	if t.DB.Allowed(person) {
 		return true, nil
 	}
 	return t.Exists(`SELECT 1 FROM join_requests WHERE telegram_id = $1 AND state = 'allowed'`, person)

@@ -41,7 +41,7 @@ func testChannelOfRemovedPerson(t *testing.T, tc *catalogtest.Catalog) {
 	check.Must(tc.ChangeFile(ctx, tc.A, given.ID, teleplay.FileChange{Folder: &shared}))(t)
 	check.Equal(t, c.Followed().Abandoned, false)
 
-	c.Part.DB.Allowed = []int64{check.Must(tc.User(ctx, tc.B))(t).TelegramID}
+	c.Part.DB.Allowed = teleplay.People{Users: []int64{check.Must(tc.User(ctx, tc.B))(t).TelegramID}}.Allows
 	check.Equal(t, c.Followed().Abandoned, true)
 	c.Channel = check.Must(c.Part.Attach(ctx, tc.B, attach.Request{TelegramID: catalogtest.ForeignChannel}, "Films"))(t)
 	c.Post(both...)

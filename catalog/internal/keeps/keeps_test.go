@@ -140,7 +140,7 @@ func testKeepsOfRemovedPeople(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Keep(t, tc.A, athome.Target{File: tc.NewFile(t, tc.A, "Alien.mkv", 0).ID})
 	tc.Keep(t, tc.B, athome.Target{File: tc.NewFile(t, tc.B, "Heat.mkv", 0).ID})
 	check.OK(t, tc.Close())
-	tc.Options.Allowed = []int64{1001}
+	tc.Options.Allowed = teleplay.People{Users: []int64{1001}}.Allows
 	tc.Open(t)
 	tc.WantKept(t, "Alien.mkv")
 	request := tc.AskToJoin(t, 1002)

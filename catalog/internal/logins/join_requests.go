@@ -12,10 +12,10 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-const selectJoinRequest = `SELECT id, telegram_id, username, first_name, last_name, state, decided_by FROM join_requests `
+const selectJoinRequest = `SELECT id, telegram_id, username, first_name, last_name, state, decided_by, chosen FROM join_requests `
 
 func scanJoinRequest(s store.Scanner) (r teleplay.JoinRequest, err error) {
-	err = s.Scan(&r.ID, &r.Person.ID, &r.Person.Username, &r.Person.FirstName, &r.Person.LastName, &r.State, &r.DecidedBy)
+	err = s.Scan(&r.ID, &r.Person.ID, &r.Person.Username, &r.Person.FirstName, &r.Person.LastName, &r.State, &r.DecidedBy, &r.Chosen)
 	return r, err
 }
 
@@ -71,7 +71,8 @@ func (ls Logins) AddJoinRequest(ctx context.Context, u teleplay.Update, admins [
 // possible, DecideJoinRequest fails and changes nothing.
 func (ls Logins) DecideJoinRequest(ctx context.Context, c teleplay.JoinDecision) (r teleplay.JoinRequest, changed bool, err error) {
 	err = ls.DB.Write(ctx, "decide join request", func(t *store.Tx) error {
-		n, err := t.Exec(`UPDATE join_requests SET state = $3, decided_by = $4 WHERE id = $1 AND state = $2`, c.Request, string(c.From), string(c.To), c.By)
+		const update = `UPDATE join_requests SET state = $3, decided_by = $4, chosen = false WHERE id = $1 AND state = $2`
+		n, err := t.Exec(update, c.Request, string(c.From), string(c.To), c.By)
 		if err != nil {
 			return err
 		}
@@ -126,20 +127,6 @@ func addMember(t *store.Tx, p teleplay.Person, c teleplay.JoinDecision) error {
 		}
 	}
 	return nil
-}
-
-// DropJoinRequests deletes the requests of the people with these Telegram ids. The leader calls it
-// with AUTH_USERS. Otherwise a person who was first allowed in the chat and then added to AUTH_USERS
-// would keep access after the operator has removed the person there.
-func (ls Logins) DropJoinRequests(ctx context.Context, people []int64) error {
-	return ls.DB.Write(ctx, "delete join requests", func(t *store.Tx) error {
-		for _, id := range people {
-			if _, err := t.Exec(`DELETE FROM join_requests WHERE telegram_id = $1`, id); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
 }
 
 // addJoinNotices stores one notice about a request for each of the chats.

@@ -107,7 +107,7 @@ func testJoinRequestList(t *testing.T, tc *catalogtest.Catalog) {
 		check.OK(t, err)
 	}
 	check.Equal(t, people(), []int64{1, 4, 2, 3})
-	check.OK(t, tc.DropJoinRequests(ctx, []int64{1, 2, 77}))
+	check.OK(t, tc.ApplyPeople(ctx, teleplay.People{Users: []int64{1, 2, 77}}))
 	check.Equal(t, people(), []int64{4, 3})
 	sent := sendJoinReplies(t, tc)
 	check.Equal(t, sent[1], []*teleplay.JoinRequest{nil})

@@ -167,7 +167,7 @@ func TestWaitingAnnouncementFollowsChanges(t *testing.T) {
 		},
 		"removed person": func(t *testing.T, l library, _ teleplay.File) {
 			check.OK(t, l.Close())
-			l.Options.Allowed = []int64{1001}
+			l.Options.Allowed = teleplay.People{Users: []int64{1001}}.Allows
 			l.Open(t)
 		},
 	} {

@@ -35,6 +35,9 @@ func (i *importRun) importUsers(ctx context.Context) error {
 					if u.ID, err = t.NewID("users"); err == nil {
 						err = t.UpsertUser(u)
 					}
+					if err == nil { // the next leader decides whether the person may stay
+						_, err = t.Exec(`UPDATE users SET standing = 'earlier' WHERE id = $1`, u.ID)
+					}
 					if err != nil {
 						return err
 					}

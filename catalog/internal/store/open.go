@@ -23,7 +23,7 @@ import (
 type Options struct {
 	sqldb.LeaseOptions
 	URL              string
-	Allowed          []int64
+	Allowed          func(account int64) bool
 	TrashLife        time.Duration
 	Now, TrustedTime func() time.Time
 	Rand             io.Reader
@@ -36,7 +36,7 @@ type DB struct {
 	rand            io.Reader
 	Log             *slog.Logger
 	TrashLife       time.Duration
-	Allowed         []int64
+	Allowed         func(account int64) bool
 	lock            io.Closer
 	Lease           *lease.Lease
 	Writer          *sql.DB // pool with the only connection for writing, so that writers wait for each other in Go and not in the database
@@ -61,6 +61,9 @@ func (o *Options) SetDefaults() {
 	}
 	if o.TrustedTime == nil {
 		o.TrustedTime = o.Now
+	}
+	if o.Allowed == nil {
+		o.Allowed = func(int64) bool { return true }
 	}
 	if o.Rand == nil {
 		o.Rand = rand.Reader

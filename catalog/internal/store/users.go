@@ -159,7 +159,7 @@ func (t *Tx) AllowedUsers(condition string) (ids []int32, err error) {
 		var account int64
 		var joined bool
 		err = s.Scan(&id, &account, &joined)
-		if len(t.DB.Allowed) == 0 || joined || slices.Contains(t.DB.Allowed, account) {
+		if joined || t.DB.Allowed(account) {
 			ids = append(ids, id)
 		}
 		return id, err

@@ -113,7 +113,7 @@ func TestPermissionsOfAChildsAndAMembersKey(t *testing.T) {
 	}
 	free := h.AnotherNode()
 	keys := []app{newApp(free, h.Ada, 0), newApp(free, h.Ada, h.Child), newApp(free, h.Bob, 0)}
-	for _, node := range leaderAndFollower(h.AnotherNode(func(o *apitest.Options) { o.AuthUsers = nil })) {
+	for _, node := range leaderAndFollower(h.AnotherNode(func(o *apitest.Options) { o.AuthUsers = []int64{teleplay.Everybody} })) {
 		parent, child, member := app{node, keys[0].key}, app{node, keys[1].key}, app{node, keys[2].key}
 		child.want("/catalog/movie/films/search=seen.json", "Seen Fable", "Seen Tale")
 		member.want("/catalog/movie/films/search=secret.json", "Secret War")

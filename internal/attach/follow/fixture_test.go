@@ -42,7 +42,7 @@ func run(t *testing.T, test func(*fixture)) {
 	}
 	synctest.Test(t, func(t *testing.T) {
 		f := &fixture{t: t, ctx: t.Context(), tg: &telegram{channels: map[int64]*channel{}}, offers: make(chan string, 100)}
-		f.options = catalog.Options{URL: url, Allowed: []int64{1, 2}}
+		f.options = catalog.Options{URL: url, Allowed: teleplay.People{Users: []int64{1, 2}}.Allows}
 		f.storage, f.films = f.newChannel("Storage"), f.newChannel("Films")
 		f.start()
 		defer func() { f.stop() }()

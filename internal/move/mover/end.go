@@ -33,8 +33,12 @@ func (w *worker) end(ctx context.Context) error {
 	if err := w.o.BackUp(ctx); err != nil {
 		return err
 	}
+	admins, err := w.o.Admins(ctx)
+	if err != nil {
+		return err
+	}
 	w.o.Log.Info("the library has moved to its new storage channel", "moved", s.Moved, "lost", s.Lost)
-	return w.o.Catalog.End(ctx, w.o.Admins, endText(s))
+	return w.o.Catalog.End(ctx, admins, endText(s))
 }
 
 // deleteStrays has the posts deleted whose files were deleted or replaced before they got them.

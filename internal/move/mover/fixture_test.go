@@ -100,7 +100,8 @@ func (w *world) restart() {
 			w.current = channel
 			return w.db.SwitchChannel(ctx, channel)
 		},
-		Admins: []int64{person}, MaxPost: maxPost, Log: slog.New(slog.NewTextHandler(w.t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn})),
+		Admins:  func(context.Context) ([]int64, error) { return []int64{person}, nil },
+		MaxPost: maxPost, Log: slog.New(slog.NewTextHandler(w.t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn})),
 	})
 	ctx, cancel := context.WithCancel(w.t.Context())
 	var running sync.WaitGroup

@@ -65,7 +65,7 @@ type Home interface {
 	Nodes() (ids []string, complete bool)
 }
 
-// Options configure a Mover. Only Admins and MaxPost may be zero.
+// Options configure a Mover. Only MaxPost may be zero.
 type Options struct {
 	Catalog  Catalog
 	Telegram repost.Telegram
@@ -79,8 +79,8 @@ type Options struct {
 	// CheckChannel fails if the library cannot move to a channel. SwitchChannel makes it the current one.
 	CheckChannel  func(ctx context.Context, channel int64) (title string, err error)
 	SwitchChannel func(ctx context.Context, channel int64) error
-	Admins        []int64 // Telegram ids
-	MaxPost       int64   // the most bytes that are uploaded for one post; 0 = teleplay.MaxUploadSize
+	Admins        func(context.Context) ([]int64, error) // returns Telegram ids
+	MaxPost       int64                                  // the most bytes that are uploaded for one post; 0 = teleplay.MaxUploadSize
 	Log           *slog.Logger
 }
 

@@ -104,6 +104,8 @@ type JoinRequests interface {
 	JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error)
 	AddJoinRequest(ctx context.Context, u teleplay.Update, admins []int64) error
 	DecideJoinRequest(ctx context.Context, d teleplay.JoinDecision) (r teleplay.JoinRequest, changed bool, err error)
+	ChooseCreator(ctx context.Context, settings teleplay.People, p teleplay.Person) (chosen bool, err error)
+	ChooseAdministrator(ctx context.Context, settings teleplay.People, p teleplay.Person) (chosen bool, err error)
 }
 
 // Codes handles login codes that the bot makes and that a user types on a device.

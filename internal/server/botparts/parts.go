@@ -51,6 +51,8 @@ type Parts struct {
 	AddNotice func(ctx context.Context, chat int64, m teleplay.Outgoing) error
 	// ChatLanguage returns the language that a person has chosen, and the last one that Telegram has named; "" = none.
 	ChatLanguage func(ctx context.Context, chat int64) (chosen, telegram string, err error)
+	// Creator returns the person who owns the storage channel, or the zero value if Telegram does not name this person.
+	Creator func(ctx context.Context) (teleplay.Person, error)
 	// HouseOf returns the house in which a person has logged in last.
 	HouseOf func(ctx context.Context, chat int64) House
 	// HTTPSOrigin returns where the leader's house opens the web app with automatic HTTPS, or "" while that does not work.
@@ -65,8 +67,8 @@ type Parts struct {
 
 	Node    string
 	WebBase string  // scheme and host of the web app, without a slash at the end
-	Allowed []int64 // Telegram ids of the people who may use the bot without asking an administrator; empty = everybody
-	Admins  []int64 // Telegram ids of the administrators, who decide whether other people may join; default: the first of Allowed
+	Allowed []int64 // see teleplay.People.Users
+	Admins  []int64 // see teleplay.People.Admins
 	// ReplyInterval is the shortest time between two replies to one chat. If files arrive faster,
 	// one reply can report several of them. 0 = no limit. Messages that the catalog does not store,
 	// such as notices about delays, do not wait.

@@ -132,6 +132,7 @@ func (srv *Server) start(change []func(*Options)) {
 			SharedOptions: api.SharedOptions{
 				JWTSecret: []byte("a secret of at least thirty-two bytes"),
 				WebBase:   "http://films.test",
+				AuthUsers: []int64{teleplay.Everybody},
 			},
 			Converter: &MemoryConverter{},
 			APKPlaces: []apk.Place{{Dir: SampleAPKDir()}},

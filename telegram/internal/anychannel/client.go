@@ -8,6 +8,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/membership"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
@@ -100,11 +101,30 @@ func (c Client) IsAdmin(ctx context.Context, person *tg.InputPeerUser) (bool, er
 	case !errpolicy.IsUnknownPerson(err):
 		return false, c.noteError(err)
 	}
+	admins, err := c.admins(ctx)
+	return slices.ContainsFunc(admins.Participants, administers), err
+}
+
+// Creator returns the person who owns the channel, or the zero value if Telegram hides this person or the account is deleted.
+func (c Client) Creator(ctx context.Context) (teleplay.Person, error) {
+	admins, err := c.admins(ctx)
+	people := tg.UserClassArray(admins.Users).UserToMap()
+	for _, p := range admins.Participants {
+		if creator, ok := p.(*tg.ChannelParticipantCreator); ok && (people[creator.UserID] == nil || !people[creator.UserID].Deleted) {
+			return personOf(creator.UserID, people), nil
+		}
+	}
+	return teleplay.Person{}, err
+}
+
+func (c Client) admins(ctx context.Context) (tg.ChannelsChannelParticipants, error) {
 	response, err := c.API.ChannelsGetParticipants(ctx, &tg.ChannelsGetParticipantsRequest{
 		Channel: c.input(),
 		Filter:  &tg.ChannelParticipantsAdmins{},
 		Limit:   maxAdmins,
 	})
-	admins, ok := response.(*tg.ChannelsChannelParticipants)
-	return ok && slices.ContainsFunc(admins.Participants, administers), c.noteError(err)
+	if admins, ok := response.(*tg.ChannelsChannelParticipants); ok {
+		return *admins, nil
+	}
+	return tg.ChannelsChannelParticipants{}, c.noteError(err)
 }

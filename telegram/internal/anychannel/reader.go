@@ -100,6 +100,14 @@ func (r *Reader) IsAdmin(ctx context.Context, channel, person int64) (admin bool
 	return admin, err
 }
 
+func (r *Reader) Creator(ctx context.Context, channel int64) (creator teleplay.Person, err error) {
+	err = r.call(ctx, "ask for the creator of a channel", channel, func(ctx context.Context, c Client) (err error) {
+		creator, err = c.Creator(ctx)
+		return err
+	})
+	return creator, err
+}
+
 // Posts returns only the pts if ids is empty.
 func (r *Reader) Posts(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error) {
 	asked := ids

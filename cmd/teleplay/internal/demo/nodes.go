@@ -103,7 +103,7 @@ func leaderSettings(tg FakeReady, url string) []string {
 		fmt.Sprintf("TELEGRAM_API_ID=%d", tg.APIID), "TELEGRAM_API_HASH=" + tg.APIHash,
 		fmt.Sprintf("TELEGRAM_STORAGE_CHANNEL_ID=%d", tg.ChannelID),
 		"TELEGRAM_BOT_TOKEN=" + tg.Bots[0].Token, "TELEGRAM_HELPER_BOT_TOKENS=" + strings.Join(helpers, ","),
-		"WEB_BASE_URL=" + url,
+		"WEB_BASE_URL=" + url, fmt.Sprintf("AUTH_USERS=%d,%d", tg.Users[0].ID, tg.Users[1].ID),
 	}
 }
 

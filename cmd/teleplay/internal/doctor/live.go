@@ -21,7 +21,6 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
@@ -94,7 +93,7 @@ func (d *doctor) checkLive(ctx context.Context, validSettings bool) {
 
 // firstAdministrator returns a Telegram id, or 0.
 func firstAdministrator(s *config.Settings) int64 {
-	return cmp.Or(teleplay.Administrators(s.AdminUsers, s.AuthUsers)...)
+	return cmp.Or(s.People().Administrators()...)
 }
 
 // versionFinding describes the program that runs the live check.

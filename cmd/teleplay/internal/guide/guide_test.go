@@ -38,6 +38,7 @@ func TestSetupAdministrator(t *testing.T) {
 	for _, c := range []struct{ env, saved, want string }{
 		{"", "", "[2]"}, {"", "1,3", "[2 3]"}, {"", "1,2", "[2 1]"}, {"ADMIN_USERS=1,2", "", "[2 1]"}, {"AUTH_USERS=2,1", "", "[2 1]"},
 		{"AUTH_USERS=1,2", "", "Put 2 first"}, {"AUTH_USERS=1", "", "Put 2 first"}, {"ADMIN_USERS=1", "", "Add 2 there"},
+		{"AUTH_USERS=*", "", "[-1] <nil> [2]"}, {"ADMIN_USERS=1,2", "*", "[-1] <nil> [2 1]"},
 	} {
 		dir := t.TempDir()
 		check.OK(t, os.Mkdir(filepath.Join(dir, "data"), 0o700))
@@ -47,7 +48,7 @@ func TestSetupAdministrator(t *testing.T) {
 		g := newGuide(s, fixed)
 		g.bot = &listeningBot{}
 		_, err := g.takeAccount(t.Context(), setup.Answer{Choice: "2"})
-		if got := fmt.Sprint(g.settings.AuthUsers, err); !strings.Contains(got, c.want) {
+		if got := fmt.Sprint(g.settings.AuthUsers, err, g.settings.AdminUsers); !strings.Contains(got, c.want) {
 			t.Errorf("with %+v, choosing the user 2 gave %s", c, got)
 		}
 	}

@@ -250,7 +250,11 @@ func (g *guide) inspectCopy(ctx context.Context, r *guidedRestore) (err error) {
 	} else if err != nil {
 		return err
 	}
-	for _, id := range teleplay.Administrators(s.AdminUsers, s.AuthUsers) {
+	admins, err := server.Administrators(ctx, s, db)
+	if err != nil {
+		return err
+	}
+	for _, id := range admins {
 		u, err := db.UserByTelegram(ctx, id)
 		if err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 			return err
@@ -299,6 +303,9 @@ func (g *guide) takeRestore(ctx context.Context, a setup.Answer) (string, error)
 	r := g.restoring
 	r.output.setProgress(a.Progress)
 	r.Settings = g.restoreSettings(r.Settings.Key)
+	if r.Settings.Settings.Vars["AUTH_USERS"] == "" && r.info.Settings["AUTH_USERS"] == "" {
+		r.Settings.Added["AUTH_USERS"] = "" // the list of an earlier set-up would name another administrator
+	}
 	earlier := r.output.report.Len()
 	if err := r.Finish(ctx); err != nil {
 		r.output.report.Truncate(earlier)

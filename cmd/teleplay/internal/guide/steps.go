@@ -286,6 +286,9 @@ func (g *guide) askAccount(string) setup.Question {
 // people returns who can be chosen as the administrator.
 func (g *guide) people() []teleplay.Person {
 	list, users := g.bot.people(), g.settings.AuthUsers
+	if g.settings.People().IsOpen() {
+		users = g.settings.People().Administrators()
+	}
 	if len(users) > 0 && !slices.ContainsFunc(list, func(p teleplay.Person) bool { return p.ID == users[0] }) {
 		list = slices.Insert(list, 0, teleplay.Person{ID: users[0]})
 	}
@@ -301,15 +304,19 @@ func describePerson(p teleplay.Person) string {
 }
 
 // takeAccount makes the chosen person the first of AUTH_USERS. The former first one is removed, because
-// the operator is correcting a mistake, unless the chosen person was in the list already.
+// the operator is correcting a mistake, unless the chosen person was in the list already. An open library stays open, and gets ADMIN_USERS.
 func (g *guide) takeAccount(_ context.Context, a setup.Answer) (string, error) {
 	id, _ := strconv.ParseInt(a.Choice, 10, 64) // the wizard accepts only the values of choices
-	users, admins := g.settings.AuthUsers, g.settings.AdminUsers
+	users, admins := g.settings.People().Users, g.settings.People().Admins
+	name := "AUTH_USERS"
+	if g.settings.People().IsOpen() {
+		name, users = "ADMIN_USERS", nil
+	}
 	known := slices.Contains(users, id)
 	switch {
 	case len(admins) > 0 && !slices.Contains(admins, id):
 		return "", setup.Refusef("The setting ADMIN_USERS lacks this account. Add %d there, or remove the setting, and start TelePlay again.", id)
-	case g.isFixed("AUTH_USERS") && (!known || len(admins) == 0 && users[0] != id):
+	case name == "AUTH_USERS" && g.isFixed(name) && (!known || len(admins) == 0 && users[0] != id):
 		return "", setup.Refusef(
 			"AUTH_USERS is set in the environment or in the file .env, and its first id is the administrator. Put %d first there, or remove the setting, and start TelePlay again.",
 			id)
@@ -320,7 +327,7 @@ func (g *guide) takeAccount(_ context.Context, a setup.Answer) (string, error) {
 			list = append(list, fmt.Sprint(other))
 		}
 	}
-	s, err := g.with("AUTH_USERS", strings.Join(list, ","))
+	s, err := g.with(name, strings.Join(list, ","))
 	if err != nil {
 		return "", err
 	}
@@ -330,7 +337,7 @@ func (g *guide) takeAccount(_ context.Context, a setup.Answer) (string, error) {
 			g.admin = p
 		}
 	}
-	g.choose(s, "AUTH_USERS")
+	g.choose(s, name)
 	return "Administrator: " + describePerson(g.admin), nil
 }
 

@@ -145,7 +145,9 @@ func (b *Bot) Download(ctx context.Context, file teleplay.File, f func(io.Reader
 
 // recoverPosts runs r with the channel of this bot and the library db. It leaves the files that nobody has answered to the node.
 func (b *Bot) recoverPosts(ctx context.Context, s *config.Settings, db *catalog.DB, r backup.Recovery) (backup.Result, error) {
-	if admins := teleplay.Administrators(s.AdminUsers, s.AuthUsers); len(admins) > 0 {
+	if admins, err := server.Administrators(ctx, s, db); err != nil {
+		return backup.Result{}, err
+	} else if len(admins) > 0 {
 		r.Admin = admins[0]
 	}
 	if storage, err := db.Storage(ctx); err != nil {

@@ -162,6 +162,9 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 	if err == nil {
 		err = r.carryOver(ctx, db, info.Made)
 	}
+	if err == nil {
+		err = db.SettleEarlierPeople(ctx, r.Settings.wasOpen(info.Settings))
+	}
 	if err != nil {
 		return fmt.Errorf("nothing was restored, so try again: %w", err)
 	}

@@ -178,7 +178,8 @@ func (r *RestoreSettings) AddFromBackup(encoded map[string]string) error {
 	if own["JWT_SECRET"] != "" && own["JWT_SECRET"] != values["JWT_SECRET"] { // the URLs of public links are computed from the old secret
 		values["JWT_SECRET_PREVIOUS"] = values["JWT_SECRET"]
 	}
-	if own["AUTH_USERS"] != "" && own["AUTH_USERS"] != values["AUTH_USERS"] { // the old administrators may not be among these people
+	// The old administrators may not be among this machine's people.
+	if own["AUTH_USERS"] != "" && own["AUTH_USERS"] != values["AUTH_USERS"] && !r.Settings.People().IsOpen() {
 		delete(values, "ADMIN_USERS")
 	}
 	if own["CLUSTER_SECRET"] != "" { // a node of the cluster stays in its house; only a new machine takes the place of the old leader
@@ -189,6 +190,12 @@ func (r *RestoreSettings) AddFromBackup(encoded map[string]string) error {
 		return own[name] != "" || answered || value == ""
 	})
 	return r.add(values)
+}
+
+// wasOpen reports whether the people of a copy from an earlier version stay: its AUTH_USERS was empty, and the operator has
+// not set a list since. The administrator whom the guided set-up has just asked for is no such list.
+func (r *RestoreSettings) wasOpen(inCopy map[string]string) bool {
+	return inCopy["AUTH_USERS"] == "" && (len(r.Settings.AuthUsers) == 0 || r.Added["AUTH_USERS"] != "")
 }
 
 // save stores the added settings in the data directory. A secret that a line cannot hold gets its own file.

@@ -95,7 +95,7 @@ func newKillTest(t *testing.T) *killTest {
 
 func (k *killTest) start() {
 	k.t.Helper()
-	k.node = proctest.StartProcess(k.t, k.tg.NodeSettings(k.dir, k.port), "serve")
+	k.node = proctest.StartProcess(k.t, append(k.tg.NodeSettings(k.dir, k.port), "AUTH_USERS=*"), "serve")
 	proctest.WaitNode(k.t, k.node, k.port)
 	if k.db == nil {
 		db, err := sql.Open("sqlite", "file:"+filepath.Join(k.dir, "teleplay.db")+"?mode=ro&_pragma=busy_timeout(5000)")

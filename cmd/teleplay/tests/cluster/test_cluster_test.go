@@ -146,7 +146,7 @@ func (n *testNode) start() {
 	n.node = proctest.StartProcessUnder(n.t, `exec ip netns exec `+n.name+` "$0" "$@"`, append(n.tg.NodeSettings(n.dir, 8000),
 		"CLUSTER_SECRET="+proctest.ClusterSecret, "CLUSTER_SEEDS="+strings.Join(seeds, ","), "CLUSTER_ADVERTISE="+n.address, "NODE_NAME="+n.name,
 		"DATABASE_URL=postgres://postgres@"+databaseAddress+"/postgres?application_name="+n.id,
-		"SERVER_HOST=0.0.0.0", "WEB_BASE_URL="+n.nodes[0].url(), "PRIVATE_BIND=0.0.0.0:8001",
+		"SERVER_HOST=0.0.0.0", "WEB_BASE_URL="+n.nodes[0].url(), "PRIVATE_BIND=0.0.0.0:8001", "AUTH_USERS=*",
 	), "serve", "--no-limits")
 	n.processes = append(n.processes, n.node)
 }

@@ -51,6 +51,7 @@ func TestUpgrade(t *testing.T) {
 		switch old {
 		case fifthRelease:
 			tests["hashes"] = testUpgradeOfHashes
+			tests["open library"] = testUpgradeOfAnOpenLibrary
 			tests["machines"] = testUpgradeOfMachines
 			tests["certificate"] = testUpgradeOfACertificate
 		case fourthRelease:
