@@ -17,7 +17,9 @@ import (
 )
 
 // adminButtons has the first words of the callback data of the buttons for administrators.
-var adminButtons = []string{"people", "person", "keepperson", "joinyes", "joinno", "allowperson", "removeperson", "offer", "offerfolder", "offerview", "offeradd", "offerend"}
+var adminButtons = []string{
+	"people", "person", "keepperson", "joinyes", "joinno", "allowperson", "removeperson", "offer", "offerfolder", "offerview", "offeradd", "offerend",
+}
 
 // adminData returns the callback data of one of these buttons for a request.
 func adminData(word string, request int32) string {

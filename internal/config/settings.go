@@ -41,7 +41,7 @@ type Settings struct {
 
 	_ struct{} `part:"Common settings"`
 
-	AuthUsers    allowedIDs `env:"AUTH_USERS" shared:"yes" about:"Telegram ids of the people who are always allowed, separated by commas; others ask the administrator with /start; * = everybody who finds the bot"`
+	AuthUsers    allowedIDs `env:"AUTH_USERS" shared:"yes" about:"Telegram ids of the people who are always allowed, separated by commas; the first is the administrator, whom others ask with /start; empty = the creator of the storage channel; * = everybody who finds the bot"`
 	WebBase      Origin     `env:"WEB_BASE_URL" shared:"yes" envDefault:"http://localhost:8000" about:"the URL of the node in browsers, for links and cookies"`
 	HelperTokens BotTokens  `env:"TELEGRAM_HELPER_BOT_TOKENS" shared:"restart" file:"yes" about:"tokens of helper bots, separated by commas; all bots download in parallel"`
 	ProxyLink    proxyLink  `env:"TELEGRAM_PROXY" shared:"restart" file:"yes" about:"the proxy for all connections to Telegram: the link of an MTProxy or SOCKS5 proxy, like tg://proxy?server=… or https://t.me/socks?server=…, or socks5://USER:PASSWORD@HOST:PORT; off = none"`

@@ -33,7 +33,8 @@ func start(t *testing.T, tc *catalogtest.Catalog, settings teleplay.People) (all
 }
 
 func refuse(t *testing.T, tc *catalogtest.Catalog, person int64) {
-	_, _, err := tc.DecideJoinRequest(t.Context(), teleplay.JoinDecision{Request: tc.AskToJoin(t, person).ID, From: teleplay.JoinWaiting, To: teleplay.JoinRefused})
+	request := tc.AskToJoin(t, person).ID
+	_, _, err := tc.DecideJoinRequest(t.Context(), teleplay.JoinDecision{Request: request, From: teleplay.JoinWaiting, To: teleplay.JoinRefused})
 	check.OK(t, err)
 }
 
@@ -59,7 +60,8 @@ func TestUpgradeOfAnOpenLibrary(t *testing.T) {
 		tc.AskToJoin(t, 2)
 		upgraded(t, tc, 1, 2, 3)
 		check.Equal(t, start(t, tc, teleplay.People{}), []int64{1, 2})
-		check.Equal(t, []bool{chooseCreator(t, tc, 3), chooseCreator(t, tc, 4), chooseCreator(t, tc, 1), chooseCreator(t, tc, 2)}, []bool{false, false, true, false})
+		check.Equal(t, []bool{chooseCreator(t, tc, 3), chooseCreator(t, tc, 4)}, []bool{false, false})
+		check.Equal(t, []bool{chooseCreator(t, tc, 1), chooseCreator(t, tc, 2)}, []bool{true, false})
 		check.Equal(t, askedAbout(t, tc, 1), map[int64]int{2: 1, 1001: 1, 1002: 1})
 
 		tc.NewUser(t, 4)
