@@ -47,9 +47,9 @@ func TestLostAccess(t *testing.T) {
 		"bot":        {attach.NoAccess, func(f *fixture, lost bool) { f.tg.set(func() { f.films.noBot = lost }) }},
 		"protection": {attach.Protected, func(f *fixture, lost bool) { f.tg.set(func() { f.films.Protected = lost }) }},
 		"role":       {attach.NoAccess, func(f *fixture, _ bool) { f.tg.set(func() { f.films.admins[0] ^= 8 }) }},
-		"library": {attach.NoAccess, func(f *fixture, _ bool) {
+		"library": {attach.NoAccess, func(f *fixture, lost bool) {
 			f.stop()
-			f.options.Allowed[0] ^= 8
+			f.options.Allowed = func(account int64) bool { return account == 2 || account == 1 && !lost }
 			f.start()
 		}},
 	} {
