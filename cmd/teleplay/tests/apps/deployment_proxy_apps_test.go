@@ -15,13 +15,27 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
+// The end of each proxy checks its log.
+func TestProxiesLogNoLinksAndTickets(t *testing.T) {
+	t.Parallel()
+	for _, c := range ourProxies() {
+		t.Run(c.name, func(t *testing.T) {
+			b := newProxyClient(t, c.start(t, fmt.Sprintf("http://127.0.0.1:%d", freeport.For(t))))
+			for _, path := range []string{"/api/public/", "/api/stream/7?ticket=", "/api/uploads/7?token=", "/jellyfin/Items?api_key="} {
+				b.text(b.send("GET", path+urlSecret, "", 502, "Referer", "http://"+publicHost+"/api/public/"+urlSecret,
+					"X-Emby-Token", urlSecret, "X-Emby-Authorization", urlSecret))
+			}
+		})
+	}
+}
+
 func TestProxiesTellAppsThatTheNodeIsAway(t *testing.T) {
 	t.Parallel()
 	for _, c := range ourProxies() {
 		t.Run(c.name, func(t *testing.T) {
 			b := newProxyClient(t, c.start(t, fmt.Sprintf("http://127.0.0.1:%d", freeport.For(t))))
 			for _, path := range strings.Fields(
-				"/stremio/" + stremioKey + "/manifest.json " +
+				"/stremio/" + urlSecret + "/manifest.json " +
 					"/app /APP /dav /dav/ /DAV/Films/a%20b.mkv /dav/index.html /jellyfin /jellyfin/ /Jellyfin/System/Info/Public /jellyfin/socket?api_key=a") {
 				for _, method := range []string{"GET", "HEAD", "PROPFIND", "OPTIONS", "POST"} {
 					if body := b.text(b.send(method, path, "", 502)); strings.Contains(body, "<script") {

@@ -42,7 +42,7 @@ func TestBehindProxies(t *testing.T) {
 }
 
 // TestProxiesForwardHeaders checks that the proxies keep the Host header, which the guided set-up
-// needs, and that a client cannot choose the headers that a node believes.
+// needs, and that a client cannot choose the host and the address that a node believes.
 func TestProxiesForwardHeaders(t *testing.T) {
 	t.Parallel()
 	for _, c := range ourProxies() {
@@ -55,9 +55,11 @@ func TestProxiesForwardHeaders(t *testing.T) {
 			b := newProxyClient(t, c.start(t, echo.URL))
 			got := b.text(b.send("POST", "/api/setup/", "{}", 200, "X-Forwarded-Host",
 				"other.example.org", "X-Forwarded-Proto", "https", "X-Forwarded-For", "192.0.2.1"))
-			if want := fmt.Sprintln(publicHost, publicHost, "http", clientAddress); got != want {
+			scheme := map[string]string{"nginx": "https", "Caddy": "http"}[c.name] // Caddy accepts HTTPS itself, but nginx may be behind a tunnel
+			if want := fmt.Sprintln(publicHost, publicHost, scheme, clientAddress); got != want {
 				t.Errorf("the proxy sent the Host and the forwarded host, protocol and address %q, want %q", got, want)
 			}
+			proctest.WantText(t, b.text(b.send("POST", "/api/setup/", "{}", 200)), " http ")
 		})
 	}
 }
@@ -90,8 +92,8 @@ func ourProxies() []reverseProxy {
 // The client of a proxy asks for publicHost, and connects from clientAddress.
 const publicHost, clientAddress = "films.example.org", "127.0.0.7"
 
-// stremioKey must be in the log of no proxy.
-const stremioKey = "tpa1.secretkeyofstremio"
+// urlSecret stands for a key of Stremio, a public link or a ticket. It must be in the log of no proxy.
+const urlSecret = "tpa1.secretofanaddress"
 
 const proxiedFileSize = 3 << 20
 
@@ -163,8 +165,8 @@ func (p reverseProxy) start(t *testing.T, url string) (address string) {
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill()
 		<-ended
-		if strings.Contains(output.String(), stremioKey) {
-			t.Error("the proxy has logged the key of Stremio")
+		if strings.Contains(output.String(), urlSecret) {
+			t.Error("the proxy has logged the secret of a URL")
 		}
 		if t.Failed() {
 			t.Logf("output of the proxy:\n%s", &output)
