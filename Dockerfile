@@ -26,6 +26,9 @@ COPY --from=build /out/teleplay* /usr/local/bin/
 # A new Docker volume at /data gets this owner. There is no VOLUME line, because Railway refuses it.
 COPY --from=build --chown=65532:65532 /out/data /data
 ENV PATH=/usr/local/bin DATA_DIR=/data
+# CapRover sets this argument. The node then refuses to begin a library without a persistent directory.
+ARG CAPROVER_GIT_COMMIT_SHA=
+ENV CAPROVER_GIT_COMMIT_SHA=$CAPROVER_GIT_COMMIT_SHA
 # RUN_AS=0:0 is for hosts that give the volume to root and offer no other way to choose the user.
 ARG RUN_AS=65532:65532
 USER $RUN_AS

@@ -146,7 +146,8 @@ type Command struct {
 // Post is a message in the storage channel. Its Update has no sender and no Mark.
 type Post struct {
 	Update
-	Pinned bool
+	Pinned  bool
+	Expires bool // Telegram will delete it, because the channel had an auto-delete period when it was made
 }
 
 // ChatMessage is a message in one of the main bot's private chats.

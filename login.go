@@ -47,6 +47,16 @@ const (
 	AppCode CodeKind = "app"
 )
 
+// Network says where a device is that wants to log in. The catalog stores these texts.
+type Network string
+
+const (
+	HomeNetwork   Network = ""       // a private network, a VPN, or the IPv6 network of the node
+	PublicNetwork Network = "public" // the internet
+	// With UnknownNetwork, the device is behind a proxy that is not trusted. It may be anywhere, and all such devices have the same address.
+	UnknownNetwork Network = "unknown"
+)
+
 // CodeState is the state of a login code.
 type CodeState string
 
@@ -79,6 +89,13 @@ type LoginCode struct {
 	Expires    time.Time
 	Scope      Scope // what the device asks for, or less if the user has chosen so; the catalog stores "" as ScopeAll
 	Profile    int32 // the profile that the user has chosen for an AppCode; 0 = the user themself
+
+	Network Network // of the device that has asked for a BareCode or a DeviceCode
+}
+
+// MayBeStranger reports whether the device is neither at home nor at an address from which the user has logged in before.
+func (c LoginCode) MayBeStranger() bool {
+	return c.Network == UnknownNetwork || c.Network == PublicNetwork && !c.KnownPlace
 }
 
 // Typed is a login code that the bot made for a user and that somebody has typed on a device. The

@@ -61,6 +61,7 @@ type Bot struct {
 	strangerAnswers    limiter // counts the answers to each stranger
 	allStrangerAnswers limiter // counts the answers to all strangers together, under the key 0
 	wrongCodes         limiter
+	digitNames         limiter // see isCodeNotName
 	channelOffers      limiter
 	// otherProgramNotices limits how often a person is told that another program uses the same bot.
 	otherProgramNotices limiter
@@ -87,6 +88,7 @@ func New(o botparts.Parts) *Bot {
 	b.strangerAnswers = limiter{limit: 1, length: strangerAnswerInterval, now: o.Now}
 	b.allStrangerAnswers = limiter{limit: maxStrangerAnswers, length: strangerAnswerInterval, now: o.Now}
 	b.otherProgramNotices = limiter{limit: 1, length: otherProgramInterval, now: o.Now}
+	b.digitNames = limiter{limit: maxWrongCodes, length: wrongCodeWindow, now: o.Now}
 	b.wrongCodes = limiter{limit: maxWrongCodes, length: wrongCodeWindow, now: o.Now}
 	b.channelOffers = limiter{limit: maxChannelOffers, length: time.Hour, now: o.Now}
 	if o.ChannelMessages != nil {

@@ -98,14 +98,8 @@ func (b *Bot) runPress(ctx context.Context, l *texts.Language, p teleplay.Press)
 		return pressResult{}, err
 	}
 	b.summaries.bursts.interrupt(p.From.ID)
-	// A pressed button ends the bot's open question in the chat, so the person's next text is no
-	// answer to this question.
-	if q, err := b.o.Library.Asked(ctx, user.TelegramID); err != nil {
+	if err := b.endQuestion(ctx, user.TelegramID); err != nil {
 		return pressResult{}, err
-	} else if q.Kind != "" {
-		if err := b.o.Library.Ask(ctx, user.TelegramID, teleplay.Question{}); err != nil {
-			return pressResult{}, err
-		}
 	}
 	if strings.HasPrefix(word, "login") {
 		return b.runLoginButton(ctx, viewer{user, l}, word, n)

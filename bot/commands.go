@@ -24,6 +24,12 @@ func (b *Bot) answerText(ctx context.Context, user viewer, text string) (m telep
 		return m, question, err
 	}
 	if q.Kind != "" {
+		if code, err := b.isCodeNotName(ctx, user, text); code || err != nil {
+			if err == nil {
+				m, err = b.askAboutCode(ctx, user, text, false)
+			}
+			return m, question, err
+		}
 		delete(b.recent, user.TelegramID) // a new name for one file does not announce the next one
 		return b.answerQuestion(ctx, user, q, text)
 	}

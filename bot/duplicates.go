@@ -53,7 +53,12 @@ func (b *Bot) answerDuplicate(ctx context.Context, user viewer, u teleplay.Updat
 		}
 		line, skipped.Reason = user.T("This file was in your trash. I restored it:"), user.T("Restored from your trash")
 	}
-	m, err := b.explainPieces(ctx, user.Language, withHeading(line, b.card(user, f)), f)
+	links, err := b.linksOf(ctx, user, f)
+	if err != nil {
+		return err
+	}
+	m, err := b.explainPieces(ctx, user.Language, withHeading(line, b.card(user, f, links)), f)
+	m.Text += b.describeLinks(user.Language, links)
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package bot
 
 import (
 	"context"
+	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
@@ -34,6 +35,10 @@ func (b *Bot) answerEarly(ctx context.Context, u teleplay.Update, before []telep
 	}
 	user, err := b.saveViewer(ctx, u.From)
 	if err != nil {
+		return
+	}
+	afterFile := slices.ContainsFunc(before, func(o teleplay.Update) bool { return o.From.ID == l.chat && o.Media != nil })
+	if afterFile && b.endQuestion(ctx, l.chat) != nil { // as the file will do in its turn
 		return
 	}
 	m, question, err := b.answerText(ctx, user, u.Text)

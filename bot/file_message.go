@@ -14,7 +14,11 @@ func (b *Bot) showFile(ctx context.Context, user viewer, n int32) (teleplay.Outg
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	m := b.card(user, f)
+	links, err := b.linksOf(ctx, user, f)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	m := b.card(user, f, links)
 	if f.Folder != 0 {
 		d, err := b.o.Library.Folder(ctx, user.ID, f.Folder)
 		if err != nil {
@@ -33,13 +37,14 @@ func (b *Bot) showFile(ctx context.Context, user viewer, n int32) (teleplay.Outg
 		}
 	}
 	m, err = b.addFileKeeps(ctx, user, m, f)
+	m.Text += b.describeLinks(user.Language, links)
 	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("My files"), Data: "show_files"}})
 	return m, err
 }
 
 // savedCard returns the bot's reply to a user's message that has brought one new file.
 func (b *Bot) savedCard(user viewer, f teleplay.File, message int32) teleplay.Outgoing {
-	m := withHeading(oneFileSaved.mark(user.Language, user.T("Saved")), b.card(user, f))
+	m := withHeading(oneFileSaved.mark(user.Language, user.T("Saved")), b.card(user, f, fileLinks{}))
 	m.ReplyTo, m.Buttons = message, append(m.Buttons, b.keepFileButtons(user.Language, f)...)
 	return m
 }
@@ -99,13 +104,13 @@ func kindName(l *texts.Language, kind teleplay.FileKind) string {
 
 // card returns a message that describes a file to a user. Its owner gets buttons to rename, move, share and
 // delete it.
-func (b *Bot) card(user viewer, f teleplay.File) teleplay.Outgoing {
+func (b *Bot) card(user viewer, f teleplay.File, links fileLinks) teleplay.Outgoing {
 	m := b.describe(user.Language, f)
 	if f.User != user.ID {
 		return m
 	}
 	share := teleplay.Button{Text: user.TIn("by a public link", "Share"), Data: "sharefile:" + id(f.ID)}
-	if f.Link != nil && f.Link.Expires.After(b.o.Now()) {
+	if len(links.own) > 0 || f.Link != nil && f.Link.Expires.After(b.o.Now()) {
 		share = teleplay.Button{Text: user.TIn("by a public link", "Stop sharing"), Data: "unsharefile:" + id(f.ID)}
 	}
 	m.Buttons = append(m.Buttons,
@@ -116,29 +121,6 @@ func (b *Bot) card(user viewer, f teleplay.File) teleplay.Outgoing {
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Separate"), Data: "separate:" + id(f.ID)}})
 	}
 	return m
-}
-
-// shareFile returns a message that describes a file and contains its public link. It makes the link
-// if the file has none.
-func (b *Bot) shareFile(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
-	url, err := b.o.Share(ctx, user.ID, file)
-	if err != nil {
-		return teleplay.Outgoing{}, err
-	}
-	m, err := b.showFile(ctx, user, file)
-	m.Text += "\n\n" + user.T("Anyone with this link can open the file without logging in:") + "\n" + url
-	return m, err
-}
-
-func (b *Bot) unshareFile(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
-	f, err := b.ownFile(ctx, user, file)
-	if err == nil && f.Link != nil {
-		err = b.o.Library.DropLink(ctx, user.ID, f.Link.ID)
-	}
-	if err != nil {
-		return teleplay.Outgoing{}, err
-	}
-	return b.showFile(ctx, user, file)
 }
 
 func (b *Bot) deleteFile(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {

@@ -33,7 +33,7 @@ func TestLinksAndKeepsBelongToThePersonsHouse(t *testing.T) {
 			shown(shared, base+"/api/public/a")
 		}, func(o *options) {
 			o.WebBase = base
-			o.Share = func(context.Context, int32, int32) (string, error) { return base + "/api/public/a", nil }
+			o.LinkURL = func(teleplay.Link) string { return base + "/api/public/a" }
 			o.HouseOf = func(_ context.Context, chat int64) botparts.House {
 				return map[int64]botparts.House{ann: {Site: "town"}, bob: {Site: "cabin", WebBase: cabin}}[chat]
 			}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -14,7 +15,7 @@ import (
 // askAboutCode handles a login code that a device shows and that the user has sent to the bot. The
 // bot always asks the user to confirm the login. Without this question an attacker could send
 // people a link with the login code of the attacker's device, and would get into their accounts
-// (RFC 8628 §5.4). byLink is true if the code came with /start, as it does from such a link.
+// (RFC 8628 §5.4). byLink is true if the code came with /start, as it does from such a link. A pasted link counts too.
 func (b *Bot) askAboutCode(ctx context.Context, user viewer, text string, byLink bool) (teleplay.Outgoing, error) {
 	code, ok := loginCode(text)
 	if !ok {
@@ -37,6 +38,7 @@ func (b *Bot) askAboutCode(ctx context.Context, user viewer, text string, byLink
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
+	byLink = byLink || strings.Contains(text, linkStart)
 	switch {
 	case c.Kind == teleplay.AppCode && byLink: // such an app shows no link, so somebody else has made it, and one tap would let them in
 		m, err := b.answerLogin(ctx, user, c.ID, -1, false)
@@ -44,6 +46,12 @@ func (b *Bot) askAboutCode(ctx context.Context, user viewer, text string, byLink
 		return m.Outgoing, err
 	case c.Kind == teleplay.AppCode:
 		return b.appLoginQuestion(ctx, user.Language, c)
+	case c.Kind == teleplay.BareCode && byLink && c.MayBeStranger(): // no number shows that the user sees the device
+		m := wantsToLogIn(user.Language, c, "")
+		m.Text += "\n\n" + user.T("This code came in a link, from a device that may be outside your home. If the device is in front of you, "+
+			"type the six digits from its screen and send them to me. If someone sent you the link, it is a trick: tap Not me.")
+		m.Buttons = [][]teleplay.Button{{{Text: user.T("Not me"), Data: "loginno:" + id(c.ID)}}}
+		return m, nil
 	}
 	return b.loginQuestion(user.Language, c), nil
 }

@@ -12,10 +12,13 @@ import (
 // three other signs in the middle, as in "482-913".
 var codeForm = regexp.MustCompile(`^\D*(\d( ?\d){5}|\d{3}[^\pL\d]{1,3}\d{3})\D*$`)
 
+// linkStart is what precedes the login code in a link to the bot.
+const linkStart = "?start="
+
 // loginCode returns the login code that a text contains, as "482 913", "Code: 482913" and the link
 // "https://t.me/name_of_bot?start=482913" do. The result ok is false if there is none.
 func loginCode(text string) (code string, ok bool) {
-	if _, payload, link := strings.Cut(text, "?start="); link {
+	if _, payload, link := strings.Cut(text, linkStart); link {
 		text = payload
 	}
 	found := codeForm.FindStringSubmatch(plainDigits(text))

@@ -68,6 +68,36 @@ func (b *Bot) askNewFolder(ctx context.Context, user viewer, parent int32) (tele
 	return b.askForName(ctx, user, newFolderQuestion, parent, text, back)
 }
 
+// endQuestion ends the open question of a chat, so that the person's next text is no answer to it.
+func (b *Bot) endQuestion(ctx context.Context, chat int64) error {
+	q, err := b.o.Library.Asked(ctx, chat)
+	if err != nil || q.Kind == "" {
+		return err
+	}
+	return b.o.Library.Ask(ctx, chat, teleplay.Question{})
+}
+
+// isCodeNotName reports whether a text that could answer a question is meant as a login code. Six digits that no device has
+// shown are a name, such as "202407". Such names have their own limit of guesses, so they cannot block the user's logins.
+func (b *Bot) isCodeNotName(ctx context.Context, user viewer, text string) (bool, error) {
+	code, ok := loginCode(text)
+	if !ok || strings.Contains(text, linkStart) {
+		return ok, nil
+	}
+	if _, full := b.digitNames.full(user.TelegramID); full {
+		return false, nil
+	}
+	_, err := b.o.Library.ClaimCode(ctx, code, user.ID)
+	switch {
+	case err == nil, hasCode(err, "rate_limited"), hasCode(err, "code_expired"):
+		return true, nil
+	case errors.Is(err, teleplay.ErrNotFound):
+		b.digitNames.add(user.TelegramID)
+		return false, nil
+	}
+	return false, err
+}
+
 // answerQuestion uses the user's text as the answer to the bot's question q, which asks for a name.
 // If the name is not allowed, the question stays open so that the user can send another name.
 func (b *Bot) answerQuestion(
@@ -79,10 +109,7 @@ func (b *Bot) answerQuestion(
 	case fileNameQuestion:
 		m, err = b.renameFile(ctx, user, q.Target, name)
 	case folderNameQuestion:
-		_, err = b.o.Library.ChangeFolder(ctx, user.ID, q.Target, teleplay.FolderChange{Name: &name})
-		if err == nil {
-			m, err = b.showFolder(ctx, user, q.Target, 1)
-		}
+		m, err = b.renameFolder(ctx, user, q.Target, name)
 	case newFolderQuestion:
 		m, err = b.createFolder(ctx, user, name, q.Target)
 	}
@@ -112,7 +139,26 @@ func (b *Bot) renameFile(ctx context.Context, user viewer, file int32, name stri
 	if _, err = b.o.Library.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Name: &name, WithSubtitles: true}); err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return b.showFile(ctx, user, file)
+	m, err := b.showFile(ctx, user, file)
+	return withOldName(user.Language, m, f.Name), err
+}
+
+func (b *Bot) renameFolder(ctx context.Context, user viewer, folder int32, name string) (teleplay.Outgoing, error) {
+	old, err := b.o.Library.Folder(ctx, user.ID, folder)
+	if err == nil {
+		_, err = b.o.Library.ChangeFolder(ctx, user.ID, folder, teleplay.FolderChange{Name: &name})
+	}
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	m, err := b.showFolder(ctx, user, folder, 1)
+	return withOldName(user.Language, m, old.Name), err
+}
+
+// withOldName lets a person undo a renaming that they did not mean.
+func withOldName(l *texts.Language, m teleplay.Outgoing, old string) teleplay.Outgoing {
+	m.Text += "\n\n" + l.T("Renamed. The old name was: {name}", texts.Values{"name": safeText(old)})
+	return m
 }
 
 // documentExtension matches names that end with an extension such as ".md", but not "Mr.Bean" and

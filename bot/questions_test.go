@@ -114,3 +114,33 @@ func TestQuestionEnds(t *testing.T) {
 		}
 	})
 }
+
+func TestQuestionsTakeNoTextsThatMeanSomethingElse(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.idleTime = time.Second
+		h.receive(teleplay.Update{From: person(ann), Message: 1, Media: film()})
+		f, code := h.files(ann)[0], h.newDeviceCode(teleplay.DeviceCode)
+		folder, err := h.db.AddFolder(t.Context(), f.User, "Films", 0)
+		h.noError(err)
+		questions := []string{"renamefile:" + id(f.ID), "renamefolder:" + id(folder.ID), "create_folder:" + id(folder.ID)}
+		for i, question := range questions {
+			h.press(ann, question)
+			if m := h.say(ann, code.Code); !strings.Contains(m.Text, "wants to log in") {
+				t.Errorf("after %s, a login code got the answer %q", question, m.Text)
+			}
+			h.press(ann, question)
+			h.receive(teleplay.Update{
+				From: person(ann), Message: int32(h.pts + 1), Media: &teleplay.Media{Kind: teleplay.MediaDocument, Document: int64(i + 900), FileName: "a.txt"},
+			})
+			if m := h.say(ann, "Something"); !strings.HasPrefix(m.Text, "Nothing found") {
+				t.Errorf("after %s and a new file, a text got the answer %q", question, m.Text)
+			}
+		}
+		for i, old := range []string{f.Name, "Films"} {
+			h.press(ann, questions[i])
+			if m := h.say(ann, "202407"); !strings.Contains(m.Text, "202407") || !strings.HasSuffix(m.Text, "The old name was: "+old) {
+				t.Errorf("six digits that are no code got the answer %q, want them as the name, and the old name %s", m.Text, old)
+			}
+		}
+	})
+}

@@ -78,6 +78,7 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 				_, err := db.ShareFile(ctx, l, false)
 				return "https://tv.example/api/public/" + id(file), err
 			},
+			LinkURL: func(l teleplay.Link) string { return "https://tv.example/api/public/" + string(l.Salt) },
 			Rand: func(b []byte) {
 				for i := range b {
 					seed = seed*5 + 37

@@ -177,6 +177,11 @@ func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 	if err != nil {
 		return err
 	}
+	if u.Media != nil && b.retrying == nil { // a text after a new file is about that file
+		if err := b.endQuestion(ctx, u.From.ID); err != nil {
+			return err
+		}
+	}
 	if u.Media != nil {
 		return b.handleUpload(ctx, user, u)
 	}

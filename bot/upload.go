@@ -113,7 +113,7 @@ func notStoredText(l *texts.Language, err error) string {
 		switch e.Code {
 		case "protected":
 			return l.T("Not saved: this message is protected, so I can't forward it. Download the file and send it to me yourself.")
-		case "channel_full":
+		case "channel_full", "unsafe_channel":
 			return l.T("Not saved.") + " " + errorText(l, err)
 		case "channel_admin_required":
 			return l.T("Not saved: I'm not allowed to post in the storage channel. " +

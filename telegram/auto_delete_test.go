@@ -38,7 +38,7 @@ func TestAutoDelete(t *testing.T) {
 		b, _ := w.runMainBot(fixedState{})
 		check := func(when string, want time.Duration) {
 			t.Helper()
-			if got := b.AutoDelete(); got != want {
+			if got := b.Safety().AutoDelete; got != want {
 				t.Errorf("%s, the main bot reports the storage channel's auto-delete period %v, want %v", when, got, want)
 			}
 		}

@@ -71,7 +71,7 @@ func Check(ctx context.Context, o Options, botToken string, main bool) Checkup {
 func (b *MainBot) Check(ctx context.Context) Checkup {
 	c := b.client.check(ctx, true)
 	if c.AutoDeleteUnchecked {
-		c.AutoDelete = b.AutoDelete()
+		c.AutoDelete = b.Safety().AutoDelete
 	}
 	return c
 }
@@ -121,7 +121,7 @@ func (b *botClient) checkIn(ctx context.Context, apiChannelID int64, main bool) 
 		c.Problem, c.Hint = "does not get posts that the other bots get", "remove the bot from the channel, and add it again as an administrator"
 	}
 	if main {
-		c.PublicChannel = channel.Username != "" || len(channel.Usernames) > 0
+		c.PublicChannel = isPublic(channel)
 		c.AutoDelete, err = readAutoDelete(ctx, api, channel.AsInput())
 		if c.AutoDeleteUnchecked = errpolicy.KindOf(err) == errpolicy.KindFlood; err != nil && !c.AutoDeleteUnchecked {
 			return b.explain(err)

@@ -69,10 +69,10 @@ type MainBot struct {
 	mu       sync.Mutex
 	loggedIn chan struct{} // this channel is closed while the bot is logged in; a new one replaces it when the login ends
 
-	channel    lazy.Value[*tg.InputChannel]
-	refused    chan struct{}                // brings the next check of the storage channel forward; one signal stands for any number
-	lastCheck  atomic.Pointer[channelCheck] // result of the last check of the storage channel; nil = none yet
-	autoDelete atomic.Int64                 // the storage channel's auto-delete period in ns; 0 = none, or not known yet
+	channel   lazy.Value[*tg.InputChannel]
+	refused   chan struct{}                // brings the next check of the storage channel forward; one signal stands for any number
+	lastCheck atomic.Pointer[channelCheck] // result of the last check of the storage channel; nil = none yet
+	safety    knownSafety
 }
 
 // NewMainBot creates the main bot. The bot is connected to Telegram only while Run is running.

@@ -51,7 +51,7 @@ func (b *MainBot) watchChannel(ctx context.Context) {
 		}
 		err := b.callOnce(ctx, "check the storage channel", b.checkChannel)
 		wait, early := channelInterval, b.refused
-		if err != nil || b.lastCheck.Load().Problem != "" {
+		if s := b.Safety(); err != nil || b.lastCheck.Load().Problem != "" || s.Public || s.AutoDelete > 0 {
 			wait, early = channelRetry, nil
 		}
 		refused := err != nil && !errors.Is(err, teleplay.ErrUnavailable) && ctx.Err() == nil
@@ -78,15 +78,11 @@ func (b *MainBot) checkChannel(ctx context.Context, api *tg.Client) error {
 	b.channel.Set(channel.AsInput())
 	rights, _ := channel.GetAdminRights()
 	b.lastCheck.Store(&channelCheck{b.client.checkRights(channel, true), channel.Creator || rights.PostMessages})
-	period, err := readAutoDelete(ctx, api, channel.AsInput())
-	if errpolicy.KindOf(err) == errpolicy.KindFlood { // the period stays as it was last read
-		return nil
+	b.noteType(channel)
+	if err := b.readPeriod(ctx, api, channel); errpolicy.KindOf(err) != errpolicy.KindFlood { // after a flood wait, the period stays as it was last read
+		return err
 	}
-	if err == nil && b.autoDelete.Swap(int64(period)) > 0 && period == 0 {
-		b.connector.Log.Warn("the auto-delete period of the storage channel is off, but Telegram will still delete the files that were added while it was on",
-			"hint", "send these files to the bot again")
-	}
-	return err
+	return nil
 }
 
 // checkRights reports whether the bot lacks a right in the storage channel. The main bot needs the
@@ -121,10 +117,6 @@ func (b *botClient) checkRights(channel *tg.Channel, main bool) Checkup {
 // the meantime. In their Telegram settings, people can choose a period for all new chats, so a
 // storage channel may have one from the start.
 
-// AutoDelete returns after how long Telegram deletes new messages of the storage channel. 0 means
-// never, or that the bot does not know it yet.
-func (b *MainBot) AutoDelete() time.Duration { return time.Duration(b.autoDelete.Load()) }
-
 // noteAutoDelete is called with Telegram's response after the bot has forwarded files to the
 // storage channel. If Telegram will delete the new messages automatically, noteAutoDelete logs a
 // warning for each of them and remembers the channel's auto-delete period.
@@ -136,7 +128,7 @@ func (b *MainBot) noteAutoDelete(u tg.UpdatesClass) {
 		}
 		if m, ok := n.Message.(*tg.Message); ok && m.TTLPeriod > 0 {
 			period := time.Duration(m.TTLPeriod) * time.Second
-			b.autoDelete.Store(int64(period))
+			b.notePeriod(period)
 			b.connector.Log.Warn("Telegram will delete a stored file, because the storage channel has an auto-delete period", "message", m.ID,
 				"deleted_at", time.Unix(int64(m.Date), 0).Add(period).UTC())
 		}

@@ -27,7 +27,7 @@ func (l *Logins) AddCode(ctx context.Context, d Device, scope teleplay.Scope, wi
 	}
 	c = teleplay.LoginCode{
 		Kind: teleplay.BareCode, Address: d.Address, UserAgent: d.UserAgent, DeviceName: d.Name, Client: d.Client,
-		State: teleplay.CodeWaiting, Expires: l.checker.o.Now().Add(bareCodeLife), Scope: scope,
+		State: teleplay.CodeWaiting, Expires: l.checker.o.Now().Add(bareCodeLife), Scope: scope, Network: d.Network,
 	}
 	if withSecret {
 		if secret, err = l.makeDeviceCode(&c); err != nil {

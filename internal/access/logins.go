@@ -27,7 +27,10 @@ type Logins struct {
 }
 
 // Device is where somebody logs in.
-type Device struct{ Address, UserAgent, Name, Client string }
+type Device struct {
+	Address, UserAgent, Name, Client string
+	Network                          teleplay.Network // only AddCode needs it
+}
 
 // Login is the result of a login or a token refresh.
 type Login struct {

@@ -86,6 +86,8 @@ type Settings struct {
 	DC          dcAddress     `env:"TELEGRAM_DC_ADDR" shared:"restart" about:"the address of another MTProto server instead of Telegram, as ID=HOST:PORT; for tests"`
 	PublicKey   publicKeys    `env:"TELEGRAM_PUBLIC_KEY_FILE" about:"the RSA public keys of the server in TELEGRAM_DC_ADDR, in PEM"`
 
+	PublicHTTPLogins onOff `env:"PUBLIC_HTTP_LOGINS" shared:"restart" envDefault:"off" about:"on = devices on the internet may log in without HTTPS, although others can then read their logins"`
+
 	JellyfinApps onOff `env:"JELLYFIN_APPS" shared:"restart" envDefault:"off" about:"on = Jellyfin's apps can log in and watch at /jellyfin, and find the node on UDP port 7359; see docs/DEVICES.md"`
 
 	Fill       onOff       `env:"FILL" envDefault:"on" about:"on = the leader lets the nodes download the rest of a film that somebody watches, and at night the next episodes; off = only files that people keep at home"`

@@ -61,9 +61,8 @@ func (s *Settings) warnings(vars map[string]string, allowed map[string]bool) (wa
 	} else if isUnknownZone(vars["TZ"]) {
 		warnings = append(warnings, "TZ is not the name of a time zone like Europe/Berlin, so TelePlay uses UTC")
 	}
-	volume := vars["RAILWAY_VOLUME_MOUNT_PATH"]
-	if vars["RAILWAY_DEPLOYMENT_ID"] != "" && (volume == "" || !strings.HasPrefix(RealPath(s.DataDir)+"/", RealPath(filePath(volume))+"/")) {
-		warnings = append(warnings, "DATA_DIR is on no Railway volume, so the next deployment deletes all its data: add a volume with the mount path /data")
+	if host := deletingHost(vars, string(s.DataDir), readMounts); host != "" {
+		warnings = append(warnings, "DATA_DIR is on no "+host+" volume, so the next deployment deletes all its data: add a volume with the mount path /data")
 	}
 	return warnings
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/posts"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
@@ -54,6 +55,9 @@ const alarmAttachedFailing, failingTime = "attached_failing", time.Minute
 // AlarmStalls says that a film stalls. The cause may be the Wi-Fi of one viewer, so it must wake nobody.
 const AlarmStalls = "stalls"
 
+// AlarmNoVolume says that the hosting platform will delete the library.
+const AlarmNoVolume = "no_volume"
+
 // alarmHTTPS says that automatic HTTPS does not work, or that its certificate will expire.
 const alarmHTTPS = "https"
 
@@ -65,8 +69,8 @@ func (o observation) isCovered(kind string) bool {
 	switch kind {
 	case AlarmChannel:
 		return o.isChannelLost()
-	case "backup", "old_key", "channel_size", AlarmAutoDelete:
-		return o.isChannelLost() || o.channel.Problem == posts.NotInStorage
+	case "backup", "old_key", "channel_size", AlarmAutoDelete, AlarmPublicChannel:
+		return o.isChannelLost() || o.channel.Problem == posts.NotInStorage || kind == "backup" && o.isPublic
 	case "views":
 		return o.otherVersion != "" || o.wrongLibrary != ""
 	}
@@ -77,6 +81,7 @@ func (o observation) isCovered(kind string) bool {
 func isHeld(kind string) bool {
 	endAtOnce := []string{
 		AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmOtherVersion, AlarmUnreachable, alarmHTTPS,
+		AlarmPublicChannel, AlarmAutoDelete,
 	}
 	return !slices.Contains(endAtOnce, kind)
 }
@@ -113,6 +118,12 @@ var alarmRules = []alarmRule{
 	{"channel_size", 0, func(now, _ observation) string { return backup.ChannelSizeText(now.backups.NewestPost) }},
 	{AlarmAutoDelete, 0, func(now, _ observation) string {
 		return textIf(now.autoDelete != 0, AutoDeleteProblem(now.autoDelete)+". "+AutoDeleteCure)
+	}},
+	{AlarmPublicChannel, 0, func(now, _ observation) string {
+		return textIf(now.isPublic, PublicChannelProblem+". "+PublicChannelCure)
+	}},
+	{AlarmNoVolume, 0, func(now, _ observation) string {
+		return textIf(now.noVolume != "", now.noVolume+". Save the recovery key, and make a backup. "+config.VolumeCure+" Then restore the library.")
 	}},
 	{"disk_full", 0, func(now, _ observation) string {
 		return textIf(now.disk.Full, fmt.Sprintf(
@@ -279,4 +290,4 @@ func AutoDeleteProblem(after time.Duration) string {
 // AutoDeleteCure tells the operator what to do if Telegram deletes the files in the storage
 // channel.
 const AutoDeleteCure = "In Telegram, open the channel's menu and turn off Auto-Delete. " +
-	"Then send the bot again all files that were added while it was on, because Telegram will still delete those."
+	"Until then, TelePlay stores no new files. It keeps those at home that Telegram will still delete: send them again when they are last copies."

@@ -111,6 +111,8 @@ func TestAlarms(t *testing.T) {
 		"other_library":    {func(_ *gossipNodes, s *observation, _ int) { s.backups.OtherLibrary = time.Now() }, 0, 1, "teleplay restore"},
 		"channel_size":     {func(_ *gossipNodes, s *observation, _ int) { s.backups.NewestPost = 500_000 }, 0, 1, "post 500000"},
 		"auto_delete":      {func(_ *gossipNodes, s *observation, _ int) { s.autoDelete = 7 * 24 * time.Hour }, 0, 1, "after 7 days"},
+		"public_channel":   {func(_ *gossipNodes, s *observation, _ int) { s.isPublic, s.backups.Failed = true, true }, 0, 1, "to private"},
+		"no_volume":        {func(_ *gossipNodes, s *observation, _ int) { s.noVolume = "The cause" }, 0, 1, "Add a volume"},
 		"disk_full":        {func(_ *gossipNodes, s *observation, _ int) { s.disk.Full = true }, 0, 1, "Free some space"},
 		"renewals":         {func(_ *gossipNodes, s *observation, _ int) { s.leaseRenewal = 1100 * time.Millisecond }, 0, 1, "1.1 s"},
 		"stalls":           {func(_ *gossipNodes, s *observation, _ int) { s.stalls = "The cause." }, 0, 1, "The cause."},

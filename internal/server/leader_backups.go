@@ -130,21 +130,22 @@ func (c keyChanger) ChangeKey(ctx context.Context, text string) error {
 // deletes files, and the one that has started later stores none. Its bot handles them when the other one has stopped.
 type soleStorage struct {
 	botparts.Storage
+	bot     *telegram.MainBot
 	backups *backup.Scheduler
 }
 
 var ErrYielding = wording.Fail(teleplay.ErrUnavailable, "other_leader", texts.New("Another machine runs this library, too.")).After(30 * time.Second)
 
-// mayPost fails if this leader must post no file: because it is the later of two, or because the channel is full.
-func mayPost(ctx context.Context, backups *backup.Scheduler) error {
+// mayPost fails if this leader must post no file: because it is the later of two, or because the channel is full or not safe.
+func mayPost(ctx context.Context, b *telegram.MainBot, backups *backup.Scheduler) error {
 	if backups.Status().Yielding {
 		return ErrYielding
 	}
-	return backups.CheckRoom(ctx)
+	return cmp.Or(backups.CheckRoom(ctx), b.CheckSafety(ctx, 0))
 }
 
 func (s soleStorage) StoreAlbum(ctx context.Context, chat int64, list []teleplay.Forward) (map[int64]teleplay.Stored, error) {
-	if err := mayPost(ctx, s.backups); err != nil {
+	if err := mayPost(ctx, s.bot, s.backups); err != nil {
 		return nil, err
 	}
 	return s.Storage.StoreAlbum(ctx, chat, list)
@@ -153,7 +154,7 @@ func (s soleStorage) StoreAlbum(ctx context.Context, chat int64, list []teleplay
 // soleStoreFile returns MainBot.StoreFile with the checks of soleStorage.
 func soleStoreFile(b *telegram.MainBot, backups *backup.Scheduler) func(context.Context, int64, teleplay.Forward) (teleplay.Stored, error) {
 	return func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
-		if err := mayPost(ctx, backups); err != nil {
+		if err := mayPost(ctx, b, backups); err != nil {
 			return teleplay.Stored{}, err
 		}
 		return b.StoreFile(ctx, chat, f)
@@ -174,13 +175,14 @@ func (s soleStorage) Delete(ctx context.Context, messages []int32) ([]int32, err
 // soleUploads is the storage channel as uploads use it. Like soleStorage, it posts no files on the later of two leaders.
 type soleUploads struct {
 	receiver.Channel
+	bot     *telegram.MainBot
 	backups *backup.Scheduler
 }
 
-// SaveParts refuses the first piece if the channel is full, so that nobody sends a whole file in vain.
+// SaveParts refuses the first piece if the channel is full or not safe, so that nobody sends a whole file in vain.
 func (s soleUploads) SaveParts(ctx context.Context, u teleplay.ResumableUpload, data []byte) error {
 	if u.Received == 0 {
-		if err := s.backups.CheckRoom(ctx); err != nil {
+		if err := cmp.Or(s.backups.CheckRoom(ctx), s.bot.CheckSafety(ctx, time.Minute)); err != nil {
 			return err
 		}
 	}
@@ -188,7 +190,7 @@ func (s soleUploads) SaveParts(ctx context.Context, u teleplay.ResumableUpload, 
 }
 
 func (s soleUploads) PostDocument(ctx context.Context, u teleplay.ResumableUpload) (teleplay.Stored, error) {
-	if err := mayPost(ctx, s.backups); err != nil {
+	if err := mayPost(ctx, s.bot, s.backups); err != nil {
 		return teleplay.Stored{}, err
 	}
 	return s.Channel.PostDocument(ctx, u)

@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move/mover"
 	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/node"
+	"github.com/teleplay/teleplay/telegram"
 )
 
 // addMover adds the part that gives files new posts.
@@ -19,8 +20,8 @@ func (l *LeaderTasks) addMover() {
 	s := l.o.Settings
 	l.mover = mover.New(mover.Options{
 		Catalog:       l.DB.Moves,
-		Telegram:      soleReposts{l.bot.Uploads().Reposts(), l.Backups},
-		Uploads:       soleUploads{l.bot, l.Backups},
+		Telegram:      soleReposts{l.bot.Uploads().Reposts(), l.bot, l.Backups},
+		Uploads:       soleUploads{l.bot, l.bot, l.Backups},
 		Home:          homeDisks{l.o.Inventory, l.o.Engine, time.Now(), s.ClusterSecret != ""},
 		Watched:       func() bool { return l.o.API.Stats().Streams > 0 || l.Watchers.Any() },
 		Refusing:      l.refusals.Refusing,
@@ -36,11 +37,12 @@ func (l *LeaderTasks) addMover() {
 // soleReposts makes no post when soleUploads makes none.
 type soleReposts struct {
 	repost.Telegram
+	bot     *telegram.MainBot
 	backups *backup.Scheduler
 }
 
 func (s soleReposts) Post(ctx context.Context, d repost.Draft, caption string) (int32, error) {
-	if err := mayPost(ctx, s.backups); err != nil {
+	if err := mayPost(ctx, s.bot, s.backups); err != nil {
 		return 0, err
 	}
 	return s.Telegram.Post(ctx, d, caption)

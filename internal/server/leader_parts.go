@@ -49,7 +49,7 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	l.database = l.DB.Name()
+	l.database, l.noVolume = l.DB.Name(), s.VolumeProblem()
 	l.DB.ProcessMemory = config.MemoryLimit()
 	return nil
 }
@@ -126,6 +126,7 @@ func (l *LeaderTasks) addPostChecks() {
 		Refused: l.channels.LookAt,
 	}
 	l.posts.AwaitTurn = l.bot.Channels().AwaitTurn
+	l.posts.KeepExpiring = db.Keeps.KeepExpiring
 	l.rounds = postcheck.NewRounds(l.posts, db.PostChecks)
 }
 
@@ -165,16 +166,17 @@ func (l *LeaderTasks) addChatBot() {
 	l.chatBot = bot.New(catalogparts.ForBot(l.DB, botparts.Parts{
 		Feed:            l.bot,
 		Talk:            l.bot,
-		Storage:         soleStorage{l.bot, l.Backups},
+		Storage:         soleStorage{l.bot, l.bot, l.Backups},
 		StorageChannels: l.storage,
 		StoreFile:       soleStoreFile(l.bot, l.Backups),
-		Library:         preparingCatalog{l.DB, l.o.Engine},
+		Library:         preparingCatalog{l.DB, l.fileAdded},
 		Keeper:          l.keeper,
 		Channels:        l.channels,
 		Rescue:          chatRescue{l},
 		ChannelMessages: &l.channelMessages,
 		SetCommandsIn:   l.bot.SetCommandsIn,
 		Share:           l.o.API.Share,
+		LinkURL:         l.o.API.LinkURL,
 		HouseOf:         l.houseOf,
 		HTTPSOrigin:     l.o.HTTPS,
 
@@ -273,7 +275,7 @@ func (l *LeaderTasks) addUploads() {
 	s, log := l.o.Settings, l.o.Log
 	l.uploadStates.Catalog = db
 	l.Uploads = receiver.New(receiver.Options{
-		Channel:      soleUploads{l.bot, l.Backups},
+		Channel:      soleUploads{l.bot, l.bot, l.Backups},
 		Catalog:      &l.uploadStates,
 		SegmentSize:  int64(s.SegmentSize),
 		PostInterval: l.bot.Uploads().PostInterval,
@@ -284,7 +286,7 @@ func (l *LeaderTasks) addUploads() {
 		Log:          log,
 		Added: func(f teleplay.File) {
 			log.Info("file added to the library", "user", f.User, "file", f.ID)
-			prepareNew(l.o.Engine, f)
+			l.fileAdded(f)
 		},
 	})
 	l.readBack = readback.New(readback.Options{

@@ -117,7 +117,7 @@ func (l *LeaderTasks) runUntilSwitch(ctx context.Context) (channelSwitch, error)
 // replace makes the successor of l, whose parts have stopped.
 func (l *LeaderTasks) replace(ctx context.Context) error {
 	next := &LeaderTasks{
-		o: l.o, term: l.term, DB: l.DB, database: l.database, headStarts: l.headStarts,
+		o: l.o, term: l.term, DB: l.DB, database: l.database, noVolume: l.noVolume, headStarts: l.headStarts,
 		Watchers: l.Watchers, Planner: l.Planner, keeper: l.keeper, contents: l.contents, lookups: l.lookups, machines: l.machines,
 	}
 	next.formerAccount, _ = l.botAccount()

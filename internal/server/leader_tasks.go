@@ -65,6 +65,7 @@ type LeaderTasks struct {
 	surveys         *postcheck.Surveys
 	refusals        *refusal.Watch
 	database        string // name of the database that people see in the status; it contains no password
+	noVolume        string // see config.Settings.VolumeProblem
 
 	// See leader_switch.go.
 	term          *term
@@ -210,6 +211,7 @@ func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
 	g.Go(func() error { l.readBack.Run(ctx); return nil })
 	g.Go(func() error { l.channels.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
+	g.Go(func() error { l.watchAutoDelete(ctx); return nil })
 	g.Go(func() error { l.refusals.Run(ctx); return nil })
 	g.Go(func() error { l.tellProblems(ctx); return nil })
 	g.Go(func() error { l.rounds.Run(ctx); return nil })

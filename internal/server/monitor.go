@@ -69,6 +69,8 @@ type observation struct {
 	backups      backup.Status    // the zero value if this node does not lead
 	name         string           // name of this node
 	autoDelete   time.Duration    // after how long Telegram deletes new files of the storage channel; 0 = never, or this node does not know it
+	isPublic     bool             // true = this node knows that the storage channel is public
+	noVolume     string           // see config.Settings.VolumeProblem
 }
 
 // currentLeader has the id of the leading node and the leader's epoch, a number that is higher for
@@ -123,7 +125,9 @@ func (m *monitor) observe() (s observation) {
 	s.stalls, s.https = m.tracker.Problem(), m.cluster.https.problem()
 	bots := m.pool.Status()
 	if l := m.leaderTasks.Load(); l != nil {
-		s.leaseRenewal, s.autoDelete = l.DB.RenewalTime(), l.bot.AutoDelete()
+		safety := l.bot.Safety()
+		s.leaseRenewal, s.autoDelete, s.isPublic = l.DB.RenewalTime(), safety.AutoDelete, safety.Public
+		s.noVolume = l.noVolume
 		s.channel, _ = l.bot.Channel()
 		s.refusal, s.lostChannels = l.refusals.Record(), l.channels.Alarms()
 		s.unfollowed = l.channels.Failing()

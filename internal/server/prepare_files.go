@@ -91,13 +91,13 @@ func prepareNew(engine *node.Engine, f teleplay.File) {
 // wait.
 type preparingCatalog struct {
 	*catalog.DB
-	engine *node.Engine
+	added func(teleplay.File)
 }
 
 func (c preparingCatalog) AddFile(ctx context.Context, u teleplay.Upload) (teleplay.File, error) {
 	f, err := c.DB.AddFile(ctx, u)
 	if err == nil {
-		prepareNew(c.engine, f)
+		c.added(f)
 	}
 	return f, err
 }

@@ -222,6 +222,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		TLS:               s.TLSConfig(log),
 		HTTPS:             &c.https,
 		NoBareCodes:       s.LegacyApps&config.AllowBareCode == 0,
+		PublicHTTPLogins:  bool(s.PublicHTTPLogins),
 		URLTokens:         s.LegacyApps&config.AllowURLToken != 0,
 		TrustedProxies:    s.Proxies,
 		ClientIPHeader:    string(s.IPHeader),

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/access/visitor"
 	"github.com/teleplay/teleplay/node/api/internal/addresses"
 )
 
@@ -36,10 +37,6 @@ func (o *origins) clientUsesHTTPS(q *request) bool {
 	return strings.EqualFold(proto, "https")
 }
 
-// proxyHeaders are the request headers that proxies add. A request with one of them has come through a
-// proxy.
-var proxyHeaders = []string{"X-Forwarded-For", "X-Forwarded-Proto", "X-Forwarded-Host", "X-Real-Ip", "Forwarded", "Via"}
-
 // clientOrigin returns the origin at which the client reaches this node, for URLs in responses. If a
 // page of this server has sent the request, that is the origin of the page. Otherwise it is the host
 // that the client has asked, except in two cases, in which it is the configured address of this node:
@@ -56,7 +53,7 @@ func (o *origins) clientOrigin(q *request) string {
 		return string(q.Request.Header.Peek("Origin"))
 	}
 	asked, own := o.askedOrigin(q), o.configuredOrigin()
-	replaced := slices.ContainsFunc(proxyHeaders, func(name string) bool { return len(q.Request.Header.Peek(name)) > 0 })
+	replaced := slices.ContainsFunc(visitor.ProxyHeaders, func(name string) bool { return len(q.Request.Header.Peek(name)) > 0 })
 	if local, ok := q.LocalAddr().(*net.TCPAddr); ok && o.leader() == nil {
 		replaced = replaced && (strings.HasSuffix(asked, ":"+strconv.Itoa(local.Port)) || strings.HasPrefix(own, asked+":"))
 	}

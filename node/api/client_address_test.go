@@ -62,7 +62,7 @@ func TestClientIPHeader(t *testing.T) {
 		{distrusting, []string{"203.0.113.7"}, "127.0.0.1"},
 	} {
 		a := c.srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": c.srv.Key(c.srv.Ada)},
-			Header: http.Header{"X-Real-Ip": c.values, "X-Forwarded-For": {"198.51.100.9"}}})
+			Header: http.Header{"X-Real-Ip": c.values, "X-Forwarded-For": {"198.51.100.9"}, "X-Forwarded-Proto": {"https"}}})
 		s, err := c.srv.DB.Session(t.Context(), apitest.Decode[apitest.Login](t, a).SessionID)
 		if check.OK(t, err); s.Address != c.want {
 			t.Errorf("X-Real-IP %q: the client address is %s, want %s", c.values, s.Address, c.want)

@@ -179,6 +179,9 @@ func (a *API) forwardToLeader(ctx context.Context, q *request) error {
 	}
 	client := scheme + " " + a.clientAddress(q).String() + " " + a.o.Members()[0].URL
 	q.Request.Header.Set(headerOrigin, a.clientOrigin(q))
+	if rule == authAnonymous {
+		q.Request.Header.Set(headerNetwork, a.loginNetwork(q).String())
+	}
 	if writes {
 		q.Request.Header.Set(headerWrites, "1")
 	}

@@ -39,6 +39,8 @@ const (
 	headerNode   = "Tp-Node"   // header of a forwarded request: the ID of the node that the client asked
 	headerWrites = "Tp-Writes" // header of a forwarded request that must not be repeated, whatever its method is
 	headerOrigin = "Tp-Origin" // header of a forwarded request: the origin at which the client reaches the node that it asked
+
+	headerNetwork = "Tp-Network" // header of a forwarded request that needs no login: its loginNetwork
 )
 
 // forwardedBody is the body of a response from another node, which this node passes on to the
@@ -180,6 +182,7 @@ func (r *forwardedBody) Close() error {
 type forwardedClient struct {
 	address netip.Addr
 	https   bool
+	login   loginNetwork
 	nodeURL string // URL of the node that the client asked, as the other nodes know it
 	site    string // of that node; "" = unknown
 	// origin is where the client reaches the node that it asked, for URLs in the response.
@@ -219,6 +222,7 @@ func RefusingHandler(current func() *API, refusal func(node string) error) fasth
 		c := forwardedClient{
 			refusal:  refusal(sender),
 			https:    scheme == "https",
+			login:    parseLoginNetwork(string(rc.Request.Header.Peek(headerNetwork))),
 			nodeURL:  node,
 			site:     a.o.Peers.siteOf(sender),
 			origin:   string(rc.Request.Header.Peek(headerOrigin)),

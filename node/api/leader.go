@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
@@ -65,6 +66,14 @@ func (a *API) Share(ctx context.Context, user, file int32) (string, error) {
 		return "", err
 	}
 	return a.linkURL(a.access.Keys().LinkToken(*f.Link)), nil
+}
+
+// LinkURL returns the address of a public link, or "" if the JWT_SECRET from which it was made is gone.
+func (a *API) LinkURL(l teleplay.Link) string {
+	if token := a.access.Keys().LinkToken(l); token != "" {
+		return a.linkURL(token)
+	}
+	return ""
 }
 
 // EndedSessions handles the call "ended" from other nodes, which only the leader can answer. It

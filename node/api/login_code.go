@@ -39,10 +39,14 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 	if in.DeviceName == nil && rt.isOwnOrigin(q) {
 		clearCookies(q) // to log out, the old web app only opens its login page, which requests a new code; it cannot delete the cookies itself
 	}
+	if err := rt.checkNewLogin(q); err != nil {
+		return err
+	}
 	if in.DeviceName == nil && rt.noBareCodes {
 		return invalidField("device_name", "the name of the device is required")
 	}
 	d := q.device(in.Client)
+	d.Network = rt.loginNetwork(q).network
 	if in.DeviceName != nil {
 		d.Name = cmp.Or(cleanText(*in.DeviceName, maxDeviceName), d.Name, wording.UnnamedDevice)
 	}

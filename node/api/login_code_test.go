@@ -297,7 +297,7 @@ func TestLoginWithoutOldApps(t *testing.T) {
 func TestCodeFromAnotherDevice(t *testing.T) {
 	srv := newTestServer(t, behindProxy(func(*api.Limits) {}))
 	as := func(address, agent string) http.Header {
-		return http.Header{"X-Forwarded-For": {address}, "User-Agent": {agent}}
+		return http.Header{"X-Forwarded-For": {address}, "X-Forwarded-Proto": {"https"}, "User-Agent": {agent}}
 	}
 	request := func(code string, h http.Header) apitest.Call {
 		return apitest.Call{Method: "POST", Path: apitest.Verify, Body: map[string]any{"code": code}, Header: h}

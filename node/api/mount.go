@@ -40,7 +40,7 @@ const (
 	ByPictureID                  // Protocol.Token, or the first of Mount.IDs while its device is logged in
 	ByFileID                     // Protocol.Token, or Mount.IDs if their device has recently opened the first one
 	ByTicket                     // a ticket for the file whose ID is the parameter id of the path
-	Anonymous                    // none; the leader responds, within a rate limit
+	Anonymous                    // none, for the steps of a new login; the leader responds, within a rate limit, if Call.CheckNewLogin agrees
 	AnyNode                      // none; each node responds itself
 	ByKey                        // Protocol.Token is an app password with the right WatchFilms
 )
@@ -80,7 +80,7 @@ func (a *API) mountRoute(p *Protocol, m Mount) *route {
 			r.auth, r.right = authUser, access.Change
 		}
 	case Anonymous:
-		r.auth = authAnonymous
+		r.auth, r.handle = authAnonymous, a.newLogin(r.handle)
 	case AnyNode:
 		r.auth = authUnlimited
 	case ByTicket:

@@ -57,6 +57,9 @@ func (c Call) Device(name, app string) access.Device {
 	return d
 }
 
+// CheckNewLogin says why this client cannot get a new login.
+func (c Call) CheckNewLogin() error { return c.api.checkNewLogin(c.q) }
+
 func (c Call) ClientAddress() netip.Addr { return c.api.clientAddress(c.q) }
 
 // Origin returns the origin at which the client reaches the node that it has asked, and Site the site of that node.

@@ -57,6 +57,8 @@ type Options struct {
 	// URLTokens is true if the setting LEGACY_APPS has "url-token". Then the URL of a file or
 	// thumbnail may contain an access token, as ?token=.
 	URLTokens bool
+	// PublicHTTPLogins is true if new logins may cross the internet by plain HTTP.
+	PublicHTTPLogins bool
 
 	// EndedSessionsFile is the path of a file in which the API stores the list of ended login
 	// sessions, encrypted. With this file, a node that starts while no node leads can check tickets
@@ -172,6 +174,8 @@ func New(o Options) *API {
 		automatic: o.HTTPS,
 		shared:    a.sharedState.Load,
 		leader:    a.leader.Load,
+
+		publicHTTPLogins: o.PublicHTTPLogins,
 	}
 	a.disconnects = &disconnects{access: a.access}
 	a.streams = &streamRoutes{a.lifetime, library.NewStreams(o.Open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, clientconn.PauseAfter}

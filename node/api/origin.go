@@ -18,6 +18,8 @@ type origins struct {
 	shared      func() *sharedState
 	leader      func() *leaderState
 	nodeOrigins sync.Map // set of origins of nodes of the cluster; isNodeOrigin remembers here each origin that it has accepted
+
+	publicHTTPLogins bool // as in Options
 }
 
 // BrowserOrigin returns the origin of a URL in the form that browsers send in the Origin header. For

@@ -56,7 +56,7 @@ func (rt nodeRoutes) answerProxyCheck(q *request) {
 	report, err := json.Marshal(ProxyReport{
 		Peer:      q.RemoteAddr().String(),
 		Trusted:   rt.proxies.Trusts(q.RequestCtx),
-		HTTPS:     q.https,
+		HTTPS:     q.https && rt.proxies.Visitor(q.RequestCtx).UsesHTTPS(),
 		Forwarded: len(q.Request.Header.Peek(cmp.Or(rt.proxies.ClientHeader, "X-Forwarded-For"))) > 0,
 		Origin:    rt.clientOrigin(q),
 		Client:    rt.clientAddress(q).String(),

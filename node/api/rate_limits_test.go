@@ -14,7 +14,10 @@ import (
 	"github.com/teleplay/teleplay/node/api"
 )
 
-func forwardedFor(address string) http.Header { return http.Header{"X-Forwarded-For": {address}} }
+// forwardedFor returns the headers of a proxy that has accepted HTTPS from an address.
+func forwardedFor(address string) http.Header {
+	return http.Header{"X-Forwarded-For": {address}, "X-Forwarded-Proto": {"https"}}
+}
 
 func behindProxy(change func(*api.Limits)) func(*apitest.Options) {
 	return func(o *apitest.Options) {

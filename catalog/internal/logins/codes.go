@@ -32,13 +32,13 @@ const (
 )
 
 const selectCode = `SELECT id, code, kind, device_hash, address, user_agent, device_name,
-	client, match, user_id, known_place, state, expires_at, scope, profile_id FROM login_codes `
+	client, match, user_id, known_place, state, expires_at, scope, profile_id, network FROM login_codes `
 
 // scanCode reads a login code from a row. A code whose time has passed is returned as expired, even
 // if the row does not say so yet.
 func scanCode(t *store.Tx, s store.Scanner) (c teleplay.LoginCode, err error) {
 	err = s.Scan(&c.ID, &c.Code, &c.Kind, &c.DeviceHash, &c.Address, &c.UserAgent, &c.DeviceName, &c.Client, &c.Match,
-		(*sqldb.NullID)(&c.User), &c.KnownPlace, &c.State, (*sqldb.Time)(&c.Expires), &c.Scope, (*sqldb.NullID)(&c.Profile))
+		(*sqldb.NullID)(&c.User), &c.KnownPlace, &c.State, (*sqldb.Time)(&c.Expires), &c.Scope, (*sqldb.NullID)(&c.Profile), &c.Network)
 	if isActive(c.State) && !c.Expires.After(t.Now) {
 		c.State = teleplay.CodeExpired
 	}
@@ -126,10 +126,10 @@ func insertCode(t *store.Tx, c teleplay.LoginCode) (_ teleplay.LoginCode, err er
 	c.State, c.KnownPlace, c.Scope = teleplay.CodeWaiting, false, cmp.Or(c.Scope, teleplay.ScopeAll)
 	c.Expires = c.Expires.UTC().Truncate(time.Millisecond)
 	_, err = t.Exec(`INSERT INTO login_codes (id, code, kind, device_hash, address, user_agent,
-		device_name, client, match, user_id, known_place, state, created_at, expires_at, scope)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)`,
+		device_name, client, match, user_id, known_place, state, created_at, expires_at, scope, network)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)`,
 		c.ID, c.Code, c.Kind, c.DeviceHash, c.Address, c.UserAgent, c.DeviceName, c.Client,
-		c.Match, sqldb.NullID(c.User), false, c.State, sqldb.Time(t.Now), sqldb.Time(c.Expires), c.Scope)
+		c.Match, sqldb.NullID(c.User), false, c.State, sqldb.Time(t.Now), sqldb.Time(c.Expires), c.Scope, c.Network)
 	return c, err
 }
 

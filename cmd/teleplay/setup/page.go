@@ -6,12 +6,14 @@ import (
 	"errors"
 	"io/fs"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"path"
 	"slices"
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access/visitor"
 	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 )
@@ -29,6 +31,9 @@ type Page struct {
 	Web    fs.FS // the files of the web app
 	// LoginKey returns the key of a login link for the operator, or "". It is called after the last step.
 	LoginKey func() string
+
+	Proxies    []netip.Prefix // TRUSTED_PROXIES
+	PublicHTTP bool           // PUBLIC_HTTP_LOGINS
 
 	// Facts and Trace go into the report for the developers. Both may be nil.
 	Facts []string
@@ -62,8 +67,25 @@ func (p *Page) Handler() http.Handler {
 		} {
 			w.Header().Set(name, value)
 		}
+		if strings.HasPrefix(r.URL.Path, "/api/setup/") && !p.PublicHTTP && p.isUnencrypted(r) {
+			writeError(w, errUnencrypted)
+			return
+		}
 		mux.ServeHTTP(w, r)
 	})
+}
+
+var errUnencrypted = teleplay.Fail(teleplay.ErrDenied, visitor.ErrUnencrypted.Code,
+	"This connection is not encrypted, so others on the internet could read your bot's token. Open this page with https://, or through a VPN or an SSH tunnel. "+
+		"docs/HTTPS.md shows how to get HTTPS. To accept the risk, set PUBLIC_HTTP_LOGINS=on and restart TelePlay.")
+
+func (p *Page) isUnencrypted(r *http.Request) bool {
+	peer, _ := netip.ParseAddrPort(r.RemoteAddr)
+	v := visitor.Request{Client: peer.Addr().Unmap(), TLS: r.TLS != nil, Header: r.Header.Values}
+	if hop := v.LastHop(); hop.IsValid() && slices.ContainsFunc(p.Proxies, func(n netip.Prefix) bool { return n.Contains(v.Client) }) {
+		v.Client, v.Named = hop, true
+	}
+	return v.IsUnencrypted()
 }
 
 func (p *Page) serveFile(w http.ResponseWriter, r *http.Request, name string) {

@@ -8,6 +8,7 @@ import (
 	"mime"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -49,6 +50,7 @@ func newBrowser(t *testing.T, p *Page) *testBrowser {
 func (b *testBrowser) want(path, body string, status int, text string) {
 	b.t.Helper()
 	r, w := httptest.NewRequest("GET", "http://films.test"+path, strings.NewReader(body)), httptest.NewRecorder()
+	r.RemoteAddr = "192.168.1.5:4000"
 	if body != "" {
 		r.Method = "POST"
 		r.Header.Set("Origin", b.origin)
@@ -190,4 +192,24 @@ func TestTypesOfFilesDoNotDependOnTheMachine(t *testing.T) {
 	response := httptest.NewRecorder()
 	p.Handler().ServeHTTP(response, httptest.NewRequest(http.MethodGet, "/assets/page.css", nil))
 	check.Equal(t, response.Header().Get("Content-Type"), "text/css; charset=utf-8")
+}
+
+func TestTheSetUpNeedsHTTPSOnTheInternet(t *testing.T) {
+	for _, c := range []struct {
+		peer, header, value string
+		allowed             bool
+		want                string
+	}{
+		{"203.0.113.7:1", "Accept", "*/*", false, "https_required"}, {"127.0.0.1:1", "X-Forwarded-For", "203.0.113.7", false, "https_required"},
+		{"203.0.113.7:1", "X-Forwarded-Proto", "https", false, "{}"}, {"203.0.113.7:1", "Accept", "*/*", true, "{}"},
+		{"100.64.0.1:1", "Accept", "*/*", false, "{}"},
+	} {
+		p := newTestPage()
+		p.Proxies, p.PublicHTTP = []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}, c.allowed
+		r, w := httptest.NewRequest("POST", "http://films.test/api/setup/open", strings.NewReader(`{"key":"key"}`)), httptest.NewRecorder()
+		r.RemoteAddr, r.Header = c.peer, http.Header{"Origin": {"http://films.test"}, c.header: {c.value}}
+		if p.Handler().ServeHTTP(w, r); !strings.Contains(w.Body.String(), c.want) {
+			t.Errorf("%+v: the response is %s", c, w.Body)
+		}
+	}
 }

@@ -36,7 +36,7 @@ func (s *server) routes() (all []api.Mount) {
 	public("GET HEAD", "/", welcome)
 	public("GET HEAD", "/system/info/public", s.publicInfo)
 	public("GET POST", "/system/ping", constant(productName))
-	public("GET", "/branding/configuration", constant(object{"SplashscreenEnabled": false}))
+	public("GET", "/branding/configuration", branding)
 	public("GET", "/users/public", constant([]any{}))
 	public("GET", "/quickconnect/enabled", constant(true))
 	logIn("GET POST", "/quickconnect/initiate", beginQuickConnect)

@@ -5,8 +5,11 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"io"
 	"net/netip"
+
+	"github.com/teleplay/teleplay"
 
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -20,6 +23,15 @@ func welcome(_ context.Context, q *request) (any, error) {
 	q.SetBodyString(
 		"Type this address into a Jellyfin app. Apps that load their screens from the server do not work: use TelePlay's web app, at this address without /jellyfin.\n")
 	return sent{}, nil
+}
+
+// branding has the text that apps show on their login screens. Most of them do not show why a login was refused.
+func branding(_ context.Context, q *request) (any, error) {
+	out := object{"SplashscreenEnabled": false}
+	if refusal, ok := errors.AsType[*teleplay.Error](q.CheckNewLogin()); ok {
+		out["LoginDisclaimer"] = refusal.Detail
+	}
+	return out, nil
 }
 
 func (s *server) identity() object {

@@ -42,6 +42,8 @@ type Checker struct {
 	Addressed Addressed // must be set before Run; without it, posts with an address are not checked
 	// AwaitTurn is attach.Telegram.AwaitTurn. It can be replaced before Run.
 	AwaitTurn func(ctx context.Context, ids int)
+	// KeepExpiring gets the posts that Telegram will delete. It can be set before Run.
+	KeepExpiring func(ctx context.Context, posts []int32) error
 
 	channel Channel
 	catalog Catalog
@@ -133,5 +135,5 @@ func (c *Checker) check(ctx context.Context, ids []int32) error {
 	if err != nil || len(ids) == 0 {
 		return err
 	}
-	return c.catalog.MarkMissing(ctx, ids, posts)
+	return errors.Join(c.catalog.MarkMissing(ctx, ids, posts), c.keepExpiring(ctx, posts))
 }

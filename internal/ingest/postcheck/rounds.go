@@ -100,7 +100,7 @@ func (r *Rounds) compareFrom(ctx context.Context, first int32) (next int32, err 
 		if err := sleep.For(ctx, roundPause); err != nil {
 			return 0, err
 		}
-		found, err := r.suspects(ctx, ids)
+		found, err := r.suspects(ctx, ids, true)
 		if err != nil && !errors.Is(err, attach.ErrNoAccess) { // an earlier storage channel may be gone for good
 			return 0, err
 		}
@@ -121,7 +121,7 @@ func (r *Rounds) compareFrom(ctx context.Context, first int32) (next int32, err 
 
 // suspects reads up to postsPerRequest posts, and returns those that seem to have lost their files and are not marked.
 // With attach.ErrNoAccess, the result is that of the other channels.
-func (r *Rounds) suspects(ctx context.Context, ids []int32) ([]int32, error) {
+func (r *Rounds) suspects(ctx context.Context, ids []int32, keepExpiring bool) ([]int32, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
@@ -131,6 +131,9 @@ func (r *Rounds) suspects(ctx context.Context, ids []int32) ([]int32, error) {
 		return nil, unread
 	}
 	suspects, err := r.library.Suspects(ctx, ids, posts)
+	if err == nil && keepExpiring {
+		err = r.checker.keepExpiring(ctx, posts)
+	}
 	return suspects, cmp.Or(err, unread)
 }
 
@@ -144,7 +147,7 @@ func (r *Rounds) Confirm(ctx context.Context, posts []int32) error {
 		if err != nil {
 			return err
 		}
-		suspects, err := r.suspects(ctx, unmarked)
+		suspects, err := r.suspects(ctx, unmarked, false) // a person may have just stopped keeping them
 		for _, id := range suspects {
 			r.checker.Report(id)
 			err = errSuspect

@@ -7,7 +7,7 @@ import (
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
-// Sweep has all posts compared with their files now, because a survey has found that most have changed. It does not block.
+// Sweep has all posts compared with their files now, because most have changed or some will expire. It does not block.
 func (r *Rounds) Sweep() {
 	select {
 	case r.hurry <- struct{}{}:

@@ -29,12 +29,19 @@ type Outbox interface {
 	Changed() <-chan struct{} // returns a channel that is closed at the catalog's next commit
 }
 
-// Files reads and changes the files of a user, and deletes their public links.
+// Files reads and changes the files of a user.
 type Files interface {
 	Files(ctx context.Context, user int32, q teleplay.FileQuery) (teleplay.FileList, error)
 	File(ctx context.Context, user, id int32) (teleplay.File, error)
 	ChangeFile(ctx context.Context, user, id int32, c teleplay.FileChange) (teleplay.File, error)
 	TrashFiles(ctx context.Context, user int32, ids []int32, subtitles bool) (teleplay.BatchResult, error)
+}
+
+// Links lists and deletes the public links of a user.
+type Links interface {
+	Links(ctx context.Context, user int32) ([]teleplay.Link, error)
+	// FileIn fails with ErrNotFound unless a link to the folder opens the file.
+	FileIn(ctx context.Context, user, folder, id int32) (teleplay.File, error)
 	DropLink(ctx context.Context, user, id int32) error
 }
 
@@ -119,6 +126,7 @@ type Library interface {
 	Inbox
 	Outbox
 	Files
+	Links
 	Folders
 	Shares
 	Trash

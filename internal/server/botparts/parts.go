@@ -38,6 +38,8 @@ type Parts struct {
 
 	// Share returns the public link of a user's file. It makes the link if the file has none.
 	Share func(ctx context.Context, user, file int32) (url string, err error)
+	// LinkURL returns the address of a public link; "" = the secret from which it was made is gone.
+	LinkURL func(teleplay.Link) string
 	// StoreFile posts the file of a message in the storage channel and returns this copy.
 	// Telegram posts only once for each random id; a repeated call looks for the first copy.
 	StoreFile func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error)

@@ -45,7 +45,7 @@ const EmptiedCaption = "Deleted"
 
 // PostOf converts a message of a channel. ok is false if the bot has emptied it.
 func PostOf(m *tg.Message) (p teleplay.Post, ok bool) {
-	p = teleplay.Post{Update: UpdateOf(m, teleplay.Person{}), Pinned: m.Pinned}
+	p = teleplay.Post{Update: UpdateOf(m, teleplay.Person{}), Pinned: m.Pinned, Expires: m.TTLPeriod > 0}
 	emptied := m.Message == EmptiedCaption && m.EditDate != 0 && p.Media != nil && p.Media.Size < 4<<10
 	return p, !emptied
 }

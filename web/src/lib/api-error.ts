@@ -54,3 +54,8 @@ export function isNotFound(error: unknown): boolean {
 export function isNotConverted(error: unknown): error is ApiError {
   return error instanceof ApiError && ['no_converter', 'damaged_photo'].includes(error.code)
 }
+
+/** The server allows no new login over this connection, and its detail says what to do. */
+export function needsHTTPS(error: unknown): error is ApiError {
+  return error instanceof ApiError && error.code === 'https_required'
+}

@@ -30,6 +30,9 @@ func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 	for _, path := range systemd.BlockedHere(&s) {
 		fmt.Fprintf(p.Stderr, "teleplay: %s. What to do: %s\n", path.Problem(), path.Cure())
 	}
+	if err := s.CheckVolume(); err != nil {
+		return err
+	}
 	if s.NeedsSetup(problems) || len(problems) == 0 && s.CheckNotRemoved() != nil {
 		for _, w := range warnings { // the name of a setting may be misspelled
 			fmt.Fprintln(p.Stderr, "teleplay:", w)

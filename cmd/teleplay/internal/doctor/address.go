@@ -95,7 +95,7 @@ func routeFinding(base string, seen api.ProxyReport, direct, https bool, ipHeade
 		return Finding{"address", StateFault, "the proxy at " + proxy + " is not trusted, so all clients share one rate limit",
 			fmt.Sprintf("set TRUSTED_PROXIES=%s/%d, or set it to the network of the proxy", proxy, bits)}
 	case https && !seen.HTTPS:
-		return Finding{"address", StateFault, "the proxy at " + proxy + " does not say that clients use HTTPS, so browsers get no secure cookies",
+		return Finding{"address", StateFault, "the proxy at " + proxy + " does not say that clients use HTTPS, so nobody can log in from outside",
 			"make the proxy send X-Forwarded-Proto; in nginx: proxy_set_header X-Forwarded-Proto $scheme;"}
 	case api.BrowserOrigin(seen.Origin) != api.BrowserOrigin(base):
 		return Finding{"address", StateWarning, "the proxy at " + proxy + " hides the address that clients use, so URLs for players lead to " + seen.Origin,

@@ -32,7 +32,7 @@ func (d *doctor) reportProblem(p api.Problem) {
 		return
 	}
 	switch p.Kind {
-	case server.AlarmChannel, server.AlarmAutoDelete, server.ProblemBotOut: // the doctor checks these itself, and finds their causes
+	case server.AlarmChannel, server.AlarmAutoDelete, server.AlarmPublicChannel, server.AlarmNoVolume, server.ProblemBotOut: // the doctor checks these itself
 	case server.AlarmChannelLost:
 		d.channelLost = true
 		d.fault("channel", text, "")

@@ -145,6 +145,9 @@ func (d *doctor) checkSettings(warnings, problems []string) bool {
 	if len(problems) == 0 {
 		d.ok("settings", "the settings are valid")
 	}
+	if problem := d.settings.VolumeProblem(); problem != "" {
+		d.fault("settings", problem, config.VolumeCure)
+	}
 	for _, w := range warnings {
 		d.warn("settings", w, "")
 	}

@@ -106,9 +106,7 @@ func (d *doctor) reportBot(b server.BotCheck) {
 		d.unchecked("channel", "whether the storage channel has Auto-Delete: Telegram makes the bot wait for the channel's settings", "")
 	}
 	if b.PublicChannel {
-		d.warn("channel",
-			"the storage channel is public, so everybody can see its files",
-			"change its type to private in the channel's settings")
+		d.fault("channel", server.PublicChannelProblem, server.PublicChannelCure)
 	}
 	name := "@" + b.Username
 	if b.Username == "" {

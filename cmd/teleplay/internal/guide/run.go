@@ -30,6 +30,9 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 	if problems = slices.DeleteFunc(problems, config.IsMissingRequired); len(problems) > 0 {
 		return config.Problems(problems)
 	}
+	if err := s.CheckVolume(); err != nil {
+		return err
+	}
 	fixed, _ := config.ReadOperatorVars(p.Env, ".")
 	if names := config.SetRequired(fixed); len(names) > 0 {
 		return cli.Exit(2, fmt.Sprintf(
@@ -79,6 +82,7 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 func InBrowser(ctx context.Context, p *cli.Program, s config.Settings) error {
 	g := newGuide(s, s.Vars)
 	page := setup.Page{Wizard: g.wizard, Access: setup.NewAccess(), Web: web.Files(), LoginKey: func() string { return g.loginKey }}
+	page.Proxies, page.PublicHTTP = s.Proxies, bool(s.PublicHTTPLogins)
 	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), server.SettingsFact(&s)), &g.trace
 	return g.run(ctx, p, page.Handler(), func() error {
 		printInvitation(&s, p.Stdout, page.Access)

@@ -104,6 +104,14 @@ func TestDoctorFindsProblems(t *testing.T) {
 		}
 	}
 	autoDelete := func(period string) func() { return func() { fix.setAutoDelete(t, period) } }
+	username := func(name any) func() {
+		path := fmt.Sprint("/channels/", -fix.ChannelID-1_000_000_000_000)
+		return func() {
+			if err := fix.Control.Do(t.Context(), http.MethodPatch, path, map[string]any{"username": name}, nil); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
 	clock := func(skew string) func() {
 		return func() {
 			if err := fix.Control.Do(t.Context(), http.MethodPut, "/clock", map[string]any{"skew": skew}, nil); err != nil {
@@ -144,6 +152,7 @@ func TestDoctorFindsProblems(t *testing.T) {
 			" (TELEGRAM_BOT_TOKEN) may not delete", "right", patch(0, map[string]any{"rights": []string{"post", "edit", "delete"}})},
 		{"a channel that deletes its files", autoDelete("24h"), "",
 			"deletes each new file in the storage channel after 1 day", "Auto-Delete", autoDelete("0s")},
+		{"a public channel", username("films"), "", "storage channel is public", "private", username(nil)},
 		{"a clock that is slow", clock("5m"), "", "5m0s slow", "set-ntp", clock("0s")},
 		{"a port that is taken", nil, "SERVER_PORT=" + taken, "in use by another program", "another port", nil},
 		{"no directory for the disk cache", nil, "CACHE_DISK_SIZE=1GiB\nCACHE_DISK_DIR=" + file, "CACHE_DISK_DIR", "CACHE_DISK_SIZE=0", nil},

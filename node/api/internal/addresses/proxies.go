@@ -2,12 +2,14 @@
 package addresses
 
 import (
+	"cmp"
 	"net"
 	"net/netip"
 	"strings"
 
 	"github.com/valyala/fasthttp"
 
+	"github.com/teleplay/teleplay/internal/access/visitor"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
@@ -46,6 +48,23 @@ func (p Proxies) Client(q *fasthttp.RequestCtx) netip.Addr {
 		}
 	}
 	return client
+}
+
+// Visitor describes a request for a login. The result is valid as long as q.
+func (p Proxies) Visitor(q *fasthttp.RequestCtx) visitor.Request {
+	r := visitor.Request{Client: p.Client(q), TLS: q.IsTLS(), Header: func(name string) (lines []string) {
+		for _, line := range q.Request.Header.PeekAll(name) {
+			if len(line) > 0 {
+				lines = append(lines, string(line))
+			}
+		}
+		return lines
+	}}
+	// If the first address is another one than that of the client, the client is itself a proxy, such as a tunnel in front of nginx.
+	first, _, _ := strings.Cut(string(q.Request.Header.Peek(cmp.Or(p.ClientHeader, "X-Forwarded-For"))), ",")
+	named, err := netip.ParseAddr(strings.TrimSpace(first))
+	r.Named = p.Trusts(q) && err == nil && named.Unmap() == r.Client
+	return r
 }
 
 // Trusts reports whether the connection of a request comes from a trusted proxy.

@@ -6,7 +6,7 @@ import { Button, buttonClass } from '@/components/ui/button'
 import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { WithCode } from '@/components/ui/with-code'
 import { paths } from '@/config/paths'
-import { ApiError } from '@/lib/api-error'
+import { ApiError, needsHTTPS } from '@/lib/api-error'
 import { errorLine } from '@/lib/error-words'
 import type { Schemas } from '@/lib/api.gen'
 import { authTexts } from '@/lib/texts/auth'
@@ -121,6 +121,7 @@ function DeadLink() {
 }
 
 function isDead(error: unknown): boolean {
+  if (needsHTTPS(error)) return false
   return (
     error instanceof ApiError && error.status >= 400 && error.status < 500 && error.status !== 429
   )

@@ -3,7 +3,7 @@ import { CloudOff, Smartphone, ShieldX, TimerReset, Unplug } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { Button } from '@/components/ui/button'
-import { Notice } from '@/components/ui/notice'
+import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { WithCode } from '@/components/ui/with-code'
 import { isInstalled, isPhone } from '@/lib/device'
 import { asSentence } from '@/lib/language/sentences'
@@ -50,7 +50,7 @@ export function LoginPage({ next }: { next?: string }) {
       ) : (
         <>
           <ShownCode state={state} short={short} onAgain={again} />
-          {short ? (
+          {state.step === 'unencrypted' ? null : short ? (
             <button type="button" className={styles.unfold} onClick={unfold}>
               {texts.otherWays}
             </button>
@@ -124,6 +124,8 @@ function ShownCode({ state, short, onAgain }: ShownCodeProps) {
           {texts.limited.text(<Countdown until={state.until} />)}
         </Notice>
       )
+    case 'unencrypted':
+      return <ErrorNotice heading="h1" error={state.error} onRetry={onAgain} />
     case 'away':
       return (
         <Notice heading="h1" role="alert" icon={<Unplug size={30} />} title={texts.away.title}>

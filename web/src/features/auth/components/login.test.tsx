@@ -223,3 +223,13 @@ test('the login leaves nothing behind that Back would lead to', async () => {
   expect(router.history.canGoBack()).toBe(false)
   server.events.removeAllListeners()
 })
+
+test.each([
+  ['/login', 'POST /api/auth/code/generate'],
+  ['/auth#k=KEY', 'POST /api/auth/web-link'],
+  ['/auth#tgWebAppData=new', 'POST /api/auth/telegram'],
+] as const)('plain HTTP from the internet: %s shows the server’s advice', async (path, call) => {
+  server.use(failing(call, 403, 'https_required'))
+  renderApp(path)
+  expect(await screen.findByText('It is https_required.')).toBeVisible()
+})

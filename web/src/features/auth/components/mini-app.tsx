@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react'
 import { buttonClass } from '@/components/ui/button'
 import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
-import { ApiError } from '@/lib/api-error'
+import { ApiError, needsHTTPS } from '@/lib/api-error'
 import { authTexts } from '@/lib/texts/auth'
 import { useMiniAppLogin } from '../api/mini-app'
 import { useEnter } from './use-enter'
@@ -21,7 +21,8 @@ export function MiniApp({ words }: { words: string }) {
     mutate(words)
   }, [mutate, words])
 
-  if (error instanceof ApiError && (error.status === 401 || error.status === 403)) {
+  const refused = error instanceof ApiError && (error.status === 401 || error.status === 403)
+  if (refused && !needsHTTPS(error)) {
     return (
       <Notice
         heading="h1"

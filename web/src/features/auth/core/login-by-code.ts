@@ -1,5 +1,5 @@
 import type { Schemas } from '@/lib/api.gen'
-import { ApiError, isTransient } from '@/lib/api-error'
+import { ApiError, isTransient, needsHTTPS } from '@/lib/api-error'
 
 type Code = Schemas['Code']
 type Auth = Schemas['Auth']
@@ -16,6 +16,8 @@ export type LoginState =
   /** Too many codes from here; another try follows at `until`. */
   | { step: 'limited'; until: number }
   | { step: 'away' }
+  /** No way of logging in works over this connection. */
+  | { step: 'unencrypted'; error: ApiError }
 
 /** What the conversation needs of the world. All of it gives up by throwing when the page is left. */
 export interface LoginWorld {
@@ -40,6 +42,7 @@ export async function loginByCode(
   show({ step: 'starting' })
   for (;;) {
     const code = await newCode(world, show)
+    if (!code) return undefined
     const end = await confirm(world, show, code)
     if (end === 'refused') {
       show({ step: 'refused' })
@@ -51,11 +54,18 @@ export async function loginByCode(
   }
 }
 
-async function newCode(world: LoginWorld, show: (state: LoginState) => void): Promise<Code> {
+async function newCode(
+  world: LoginWorld,
+  show: (state: LoginState) => void,
+): Promise<Code | undefined> {
   for (let pause = 1_000; ; pause = Math.min(pause * 2, LONGEST_PAUSE)) {
     try {
       return await world.generate()
     } catch (error) {
+      if (needsHTTPS(error)) {
+        show({ step: 'unencrypted', error })
+        return undefined
+      }
       if (!(error instanceof ApiError)) throw error
       if (error.status === 429) {
         const wait = (error.retryAfter ?? 60) * 1_000
