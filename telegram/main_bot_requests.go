@@ -60,10 +60,7 @@ func (b *MainBot) callError(ctx context.Context, what string, l *lane, err error
 	default:
 		if do.Action == errpolicy.ActionPauseBot {
 			b.channel.Forget()
-			select {
-			case b.refused <- struct{}{}:
-			default:
-			}
+			b.checkChannelSoon()
 		}
 		err = errpolicy.UserError(err)
 	}

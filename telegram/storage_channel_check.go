@@ -67,6 +67,14 @@ func (b *MainBot) watchChannel(ctx context.Context) {
 	}
 }
 
+// checkChannelSoon brings the next check forward, unless the checks are frequent already. It does not block.
+func (b *MainBot) checkChannelSoon() {
+	select {
+	case b.refused <- struct{}{}:
+	default:
+	}
+}
+
 func (b *MainBot) checkChannel(ctx context.Context, api *tg.Client) error {
 	channel, err := findChannel(ctx, api, b.connector.apiChannelID())
 	if err != nil {

@@ -51,6 +51,9 @@ func (b *MainBot) Safety() Safety {
 func (b *MainBot) noteType(channel *tg.Channel) {
 	b.safety.mu.Lock()
 	defer b.safety.mu.Unlock()
+	if isPublic(channel) && !b.safety.Public {
+		b.checkChannelSoon() // the frequent checks notice the cure
+	}
 	b.safety.Public, b.safety.typeRead = isPublic(channel), time.Now()
 }
 
@@ -59,6 +62,9 @@ func isPublic(channel *tg.Channel) bool { return channel.Username != "" || len(c
 func (b *MainBot) notePeriod(period time.Duration) {
 	b.safety.mu.Lock()
 	defer b.safety.mu.Unlock()
+	if b.safety.AutoDelete == 0 && period > 0 {
+		b.checkChannelSoon()
+	}
 	if b.safety.AutoDelete > 0 && period == 0 {
 		b.connector.Log.Warn("the auto-delete period of the storage channel is off, but Telegram will still delete the files that were added while it was on",
 			"hint", "TelePlay keeps them at home; send them again when they are marked as last copies")

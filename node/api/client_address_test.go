@@ -168,7 +168,8 @@ func TestProxyDropsPortOfFollower(t *testing.T) {
 	})
 	token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10})
 	a := srv.WantStatus(200,
-		apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: "two.test", Header: forwardedFor("203.0.113.7")})
+		apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: "two.test",
+			Header: http.Header{"X-Forwarded-For": {"203.0.113.7"}}})
 	if urls := apitest.Decode[apitest.CreatedTicket](t, a).URLs; !strings.HasPrefix(urls[0], "http://two.test:8080/") {
 		t.Errorf("the URLs with the ticket are %v, want first one at http://two.test:8080", urls)
 	}
