@@ -31,7 +31,8 @@ func TestTheBotShowsAndEndsAllLinksOfAFile(t *testing.T) {
 		h.press(ann, "sharefile:"+id(f.ID))
 		_, m = h.press(ann, "unsharefile:"+id(f.ID))
 		left, err := h.db.Links(t.Context(), f.User)
-		if h.noError(err); len(left) != 1 || left[0].Folder != folder.ID || !strings.Contains(m.Text, "folder Holiday") || strings.Contains(m.Text, "/public/") {
+		h.noError(err)
+		if len(left) != 1 || left[0].Folder != folder.ID || !strings.Contains(m.Text, "folder Holiday") || strings.Contains(m.Text, "/public/") {
 			t.Errorf("after Stop sharing, the links are %+v, and the bot says %q; want only the link of the folder in both", left, m.Text)
 		}
 	})

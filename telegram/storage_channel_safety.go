@@ -84,7 +84,8 @@ func (b *MainBot) CheckSafety(ctx context.Context, maxAge time.Duration) error {
 			if err != nil {
 				return err
 			}
-			if b.noteType(channel); askPeriod {
+			b.noteType(channel)
+			if askPeriod {
 				return b.readPeriod(ctx, api, channel)
 			}
 			return nil

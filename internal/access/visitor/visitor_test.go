@@ -20,7 +20,8 @@ func request(client, scheme, hops string) visitor.Request {
 	}
 	return visitor.Request{Client: netip.MustParseAddr(client), Header: h.Values, Own: func() ([]net.Addr, error) {
 		return []net.Addr{
-			&net.IPNet{IP: net.ParseIP("2001:db8:1:2::9"), Mask: net.CIDRMask(128, 128)}, &net.IPNet{IP: net.ParseIP("203.0.113.1"), Mask: net.CIDRMask(24, 32)},
+			&net.IPNet{IP: net.ParseIP("2001:db8:1:2::9"), Mask: net.CIDRMask(128, 128)},
+			&net.IPNet{IP: net.ParseIP("203.0.113.1"), Mask: net.CIDRMask(24, 32)},
 		}, nil
 	}}
 }

@@ -1845,6 +1845,8 @@ export interface Schemas {
         | 'channel'
         | 'same_bot'
         | 'auto_delete'
+        | 'public_channel'
+        | 'no_volume'
         | 'other_leader'
         | 'backup'
         | 'old_key'
