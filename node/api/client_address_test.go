@@ -93,11 +93,11 @@ func TestClientOrigin(t *testing.T) {
 		}{
 			{"no proxy", direct, "", "", "http://" + direct, "http://" + direct, "http://" + direct},
 			{"a proxy that sends no headers", srv.Addr, "", "", "", "", ""},
-			{"the proxy replaces the host by the node's address", srv.Addr, "203.0.113.7", "", "", "", ""},
-			{"the proxy replaces the host by the node's name", "node.lan:" + port, "203.0.113.7", "", "", "", ""},
-			{"the proxy drops the port", "192.168.1.20", "203.0.113.7", "", "", "", "http://192.168.1.20"},
-			{"the proxy keeps the host", "192.168.1.20", "203.0.113.7", "", "http://192.168.1.20", "", "http://192.168.1.20"},
-			{"the proxy sends the host in another header", srv.Addr, "203.0.113.7", "nas:8080, inner", "http://nas:8080", "", "http://nas:8080"},
+			{"the proxy replaces the host by the node's address", srv.Addr, "192.168.1.7", "", "", "", ""},
+			{"the proxy replaces the host by the node's name", "node.lan:" + port, "192.168.1.7", "", "", "", ""},
+			{"the proxy drops the port", "192.168.1.20", "192.168.1.7", "", "", "", "http://192.168.1.20"},
+			{"the proxy keeps the host", "192.168.1.20", "192.168.1.7", "", "http://192.168.1.20", "", "http://192.168.1.20"},
+			{"the proxy sends the host in another header", srv.Addr, "192.168.1.7", "nas:8080, inner", "http://nas:8080", "", "http://nas:8080"},
 		} {
 			page, want := cmp.Or(row.page, role.own), cmp.Or(row.leader, role.own)
 			if role.name == apitest.FollowerNode {
