@@ -62,7 +62,7 @@ func TestClientIPHeader(t *testing.T) {
 		{distrusting, []string{"203.0.113.7"}, "127.0.0.1"},
 	} {
 		a := c.srv.WantStatus(200, apitest.Call{Method: "POST", Path: "/api/auth/web-link", Body: map[string]any{"key": c.srv.Key(c.srv.Ada)},
-			Header: http.Header{"X-Real-Ip": c.values, "X-Forwarded-For": {"198.51.100.9"}}})
+			Header: http.Header{"X-Real-Ip": c.values, "X-Forwarded-For": {"198.51.100.9"}, "X-Forwarded-Proto": {"https"}}})
 		s, err := c.srv.DB.Session(t.Context(), apitest.Decode[apitest.Login](t, a).SessionID)
 		if check.OK(t, err); s.Address != c.want {
 			t.Errorf("X-Real-IP %q: the client address is %s, want %s", c.values, s.Address, c.want)
@@ -93,11 +93,11 @@ func TestClientOrigin(t *testing.T) {
 		}{
 			{"no proxy", direct, "", "", "http://" + direct, "http://" + direct, "http://" + direct},
 			{"a proxy that sends no headers", srv.Addr, "", "", "", "", ""},
-			{"the proxy replaces the host by the node's address", srv.Addr, "203.0.113.7", "", "", "", ""},
-			{"the proxy replaces the host by the node's name", "node.lan:" + port, "203.0.113.7", "", "", "", ""},
-			{"the proxy drops the port", "192.168.1.20", "203.0.113.7", "", "", "", "http://192.168.1.20"},
-			{"the proxy keeps the host", "192.168.1.20", "203.0.113.7", "", "http://192.168.1.20", "", "http://192.168.1.20"},
-			{"the proxy sends the host in another header", srv.Addr, "203.0.113.7", "nas:8080, inner", "http://nas:8080", "", "http://nas:8080"},
+			{"the proxy replaces the host by the node's address", srv.Addr, "192.168.1.7", "", "", "", ""},
+			{"the proxy replaces the host by the node's name", "node.lan:" + port, "192.168.1.7", "", "", "", ""},
+			{"the proxy drops the port", "192.168.1.20", "192.168.1.7", "", "", "", "http://192.168.1.20"},
+			{"the proxy keeps the host", "192.168.1.20", "192.168.1.7", "", "http://192.168.1.20", "", "http://192.168.1.20"},
+			{"the proxy sends the host in another header", srv.Addr, "192.168.1.7", "nas:8080, inner", "http://nas:8080", "", "http://nas:8080"},
 		} {
 			page, want := cmp.Or(row.page, role.own), cmp.Or(row.leader, role.own)
 			if role.name == apitest.FollowerNode {
@@ -168,7 +168,8 @@ func TestProxyDropsPortOfFollower(t *testing.T) {
 	})
 	token, f := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Size: 10})
 	a := srv.WantStatus(200,
-		apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: "two.test", Header: forwardedFor("203.0.113.7")})
+		apitest.Call{Method: "POST", Path: "/api/files/" + apitest.Itoa(f.ID) + "/ticket", Token: token, Host: "two.test",
+			Header: http.Header{"X-Forwarded-For": {"203.0.113.7"}}})
 	if urls := apitest.Decode[apitest.CreatedTicket](t, a).URLs; !strings.HasPrefix(urls[0], "http://two.test:8080/") {
 		t.Errorf("the URLs with the ticket are %v, want first one at http://two.test:8080", urls)
 	}
