@@ -44,6 +44,28 @@ func (s *Settings) Paths() (paths []Path) {
 	return paths
 }
 
+// PrivatePaths returns the absolute paths of the node's data and settings, which ffmpeg and vips must not read.
+func (s *Settings) PrivatePaths() (paths []string) {
+	names := []string{".env", ".env.txt", string(s.DiskDir)} // a cache that is turned off still has its files
+	for _, p := range s.Paths() {
+		if p.Setting != "FFMPEG_PATH" {
+			names = append(names, p.Name)
+		}
+	}
+	entries, _ := os.ReadDir(string(s.DataDir))
+	for _, e := range entries {
+		if e.Type()&fs.ModeSymlink != 0 { // a part of the data is on another disk
+			names = append(names, filepath.Join(string(s.DataDir), e.Name()))
+		}
+	}
+	for _, name := range names {
+		if abs, err := filepath.Abs(name); name != "" && err == nil {
+			paths = append(paths, abs)
+		}
+	}
+	return paths
+}
+
 // files returns the values of the settings whose names end with _FILE, by these names.
 func (s *Settings) files() map[string]string {
 	if s.local != nil {

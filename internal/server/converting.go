@@ -55,17 +55,21 @@ func (k *convertCalls) open(
 	if c.ring != nil {
 		o.Cluster = k
 	}
-	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: string(s.FFmpegPath), Dir: o.Dir, Log: c.log})
+	options := ffmpeg.Options{Path: string(s.FFmpegPath), Dir: o.Dir, Private: s.PrivatePaths(), Log: c.log}
+	programs, err := ffmpeg.Find(ctx, options)
 	switch {
 	case err == nil:
 		o.Abilities, o.Programs.FFmpeg = programs.Abilities, k.programID(programs.Fingerprint())
 		o.Start = func(ctx context.Context, c ffmpeg.Command) (io.ReadCloser, error) { return programs.Start(ctx, c) }
+		if why := programs.Unconfined(); why != nil {
+			c.log.Info("ffmpeg runs without a sandbox", "reason", why)
+		}
 	case errors.Is(err, ffmpeg.ErrMissing):
 		c.log.Info("this node converts no films, because ffmpeg is not installed")
 	case !errors.Is(err, ffmpeg.ErrOff) && ctx.Err() == nil:
 		c.log.Warn("this node converts no films, because its ffmpeg cannot be used", "err", err)
 	}
-	if vips, err := ffmpeg.FindVips(ffmpeg.Options{Path: string(s.FFmpegPath), Dir: o.Dir}); err == nil {
+	if vips, err := ffmpeg.FindVips(options); err == nil {
 		trial := vips.Trial(ctx)
 		if failure := cmp.Or(trial.HEIC, trial.AVIF); failure != nil && ctx.Err() == nil {
 			c.log.Warn("this node's vips cannot convert all photos; run teleplay doctor", "heic", trial.HEIC == nil, "avif", trial.AVIF == nil, "err", failure)

@@ -17,6 +17,8 @@ type Abilities struct {
 	MP3     bool    `json:"-"`                // ffmpeg has libmp3lame
 	// CardProblem says why the machine's graphics card has failed the trial; "" = it has none, or Encoder uses one.
 	CardProblem string `json:"-"`
+	// OnlyUnconfined is an encoder that is not used, because it passes the trial only outside the sandbox; "" = there is none.
+	OnlyUnconfined string `json:"-"`
 }
 
 // Pictures returns how many pictures the machine converts at once if the operator has set no limit. Each gets

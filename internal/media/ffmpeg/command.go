@@ -65,7 +65,10 @@ func (p *Programs) Start(ctx context.Context, c Command) (*Process, error) {
 	if c.Probe {
 		program = p.ffprobe
 	}
-	process, err := p.start(ctx, program, p.arguments(c, in.url), in, c.Background)
+	process, err := launch{
+		program: program, args: p.arguments(c, in.url), in: in, parent: p.options.Dir, maxWait: p.maxWait,
+		background: c.Background, confined: *p.confinement.Load(),
+	}.start(ctx)
 	if err != nil {
 		in.listener.Close()
 	}

@@ -68,6 +68,8 @@ func listen(inputs []Input) (*inputServer, error) {
 	return s, nil
 }
 
+func (s *inputServer) port() int { return s.listener.Addr().(*net.TCPAddr).Port }
+
 func (s *inputServer) url(input int) string {
 	return "http://" + s.listener.Addr().String() + s.inputs[input].path
 }

@@ -37,11 +37,6 @@ type Process struct {
 	cpu     time.Duration           // set before ended is closed
 }
 
-// start starts ffmpeg or ffprobe. in may be nil.
-func (p *Programs) start(ctx context.Context, program string, args []string, in *inputServer, background bool) (*Process, error) {
-	return launch{program: program, args: args, in: in, parent: p.options.Dir, maxWait: p.maxWait, background: background}.start(ctx)
-}
-
 // launch describes a process.
 type launch struct {
 	program    string
@@ -51,6 +46,7 @@ type launch struct {
 	parent     string       // of its working directory
 	maxWait    time.Duration
 	background bool // see Command
+	confined   confinement
 }
 
 func (l launch) start(ctx context.Context) (*Process, error) {
@@ -75,7 +71,7 @@ func (l launch) start(ctx context.Context) (*Process, error) {
 		defer kill(nil)
 		runtime.LockOSThread() // Linux kills the process when the thread that started it ends
 		defer runtime.UnlockOSThread()
-		if err := cmd.Start(); err != nil {
+		if err := l.confined.start(cmd, l.in); err != nil {
 			started <- err
 			return
 		}

@@ -2,7 +2,8 @@
 //
 // Anybody may have made a film, so a process gets as little as possible: no shell, none of the node's
 // settings, an empty directory, its inputs from a port of its own, only demuxers that open nothing else,
-// and limited memory, threads and time. It has a lower priority than the node, and ends with it.
+// and limited memory, threads and time. It has a lower priority than the node, and ends with it. Where
+// package sandbox works, it cannot read the node's data.
 package ffmpeg
 
 import (
@@ -41,6 +42,7 @@ type Options struct {
 	Log     *slog.Logger // nil = silent
 	Dir     string       // where each process gets its empty working directory; default: the directory for temporary files
 	Devices string       // the directory with the devices of graphics cards; default: /dev, or System32 with their drivers on Windows
+	Private []string     // the absolute paths of the node's data and settings, which no process may read
 }
 
 // Programs are an ffmpeg and an ffprobe that work. All methods may be called from any goroutine.
@@ -52,6 +54,7 @@ type Programs struct {
 	startCPU        time.Duration // the processor time that ffmpeg needs to load its libraries
 	maxWait         time.Duration
 	abilities       atomic.Pointer[Abilities]
+	confinement     atomic.Pointer[confinement]
 }
 
 // Find finds the programs and asks ffmpeg what it contains. It does not try encoders: see Programs.Trial.
@@ -64,12 +67,20 @@ func Find(ctx context.Context, o Options) (*Programs, error) {
 		return nil, err
 	}
 	var lists [3]string
-	for i, option := range []string{"-version", "-encoders", "-filters"} {
-		var err error
-		if lists[i], p.startCPU, err = p.output(ctx, "-hide_banner", option); err != nil {
-			return nil, fmt.Errorf("%s does not run: install ffmpeg again, or correct FFMPEG_PATH: %w", p.ffmpeg, err)
+	confined, err := newConfinement(o, p.ffmpeg, p.ffprobe).fit(func(c confinement) (err error) {
+		for i, option := range []string{"-version", "-encoders", "-filters"} {
+			if lists[i], p.startCPU, err = p.output(ctx, c, "-hide_banner", option); err != nil {
+				break
+			}
 		}
+		return err
+	})
+	if err != nil && confined.none == nil {
+		return nil, fmt.Errorf("%s does not run in the sandbox, where it can write no file: install ffmpeg again, or correct FFMPEG_PATH: %w", p.ffmpeg, err)
+	} else if err != nil {
+		return nil, fmt.Errorf("%s does not run: install ffmpeg again, or correct FFMPEG_PATH: %w", p.ffmpeg, err)
 	}
+	p.confinement.Store(&confined)
 	version, release := parseVersion(lists[0])
 	switch {
 	case version == "":
@@ -139,8 +150,8 @@ func absolute(program string) (path string, err error) {
 }
 
 // output runs ffmpeg without a film and returns what it prints and how much time of the processors it has used.
-func (p *Programs) output(ctx context.Context, args ...string) (out string, cpu time.Duration, err error) {
-	process, err := p.start(ctx, p.ffmpeg, args, nil, false)
+func (p *Programs) output(ctx context.Context, c confinement, args ...string) (out string, cpu time.Duration, err error) {
+	process, err := launch{program: p.ffmpeg, args: args, parent: p.options.Dir, maxWait: p.maxWait, confined: c}.start(ctx)
 	if err != nil {
 		return "", 0, err
 	}

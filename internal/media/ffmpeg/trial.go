@@ -1,6 +1,7 @@
 package ffmpeg
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,7 +25,7 @@ const (
 func (p *Programs) Trial(ctx context.Context) Abilities {
 	a := p.Abilities()
 	for _, c := range p.candidates() {
-		speed, err := p.try(ctx, c)
+		speed, err := p.tryConfined(ctx, c)
 		if ctx.Err() != nil {
 			return p.Abilities()
 		}
@@ -36,12 +37,32 @@ func (p *Programs) Trial(ctx context.Context) Abilities {
 			break
 		}
 		p.options.Log.Info("an encoder failed its trial", "encoder", c.Encoder, "device", c.Device, "err", err)
+		if errors.Is(err, errOnlyUnconfined) {
+			a.OnlyUnconfined = cmp.Or(a.OnlyUnconfined, c.Encoder)
+		}
 		if c.Encoder != software && a.CardProblem == "" {
 			a.CardProblem = fmt.Sprintf("%s has failed its trial: %v", c.Encoder, err)
 		}
 	}
 	p.abilities.Store(&a)
 	return a
+}
+
+// errOnlyUnconfined means that an encoder works, but is not used.
+var errOnlyUnconfined = errors.New("it works only outside the sandbox, where ffmpeg could read the node's data")
+
+// tryConfined does what try does, and keeps the confinement that the encoder needs.
+func (p *Programs) tryConfined(ctx context.Context, a Abilities) (speed float64, err error) {
+	try := func(c confinement) (err error) {
+		speed, err = p.try(ctx, c, a)
+		return err
+	}
+	confined, err := p.confinement.Load().fit(try)
+	p.confinement.Store(&confined)
+	if err != nil && a.Encoder != software && confined.none == nil && !hasHung(err) && try(confinement{none: errOnlyUnconfined}) == nil {
+		return 0, fmt.Errorf("%w: %v", errOnlyUnconfined, err)
+	}
+	return speed, err
 }
 
 // candidates returns the encoders that ffmpeg contains and for which the machine has a device, the preferred ones first.
@@ -77,7 +98,7 @@ func (p *Programs) candidates() (list []Abilities) {
 
 // try returns the speed of an encoder. It fails unless the encoder makes all frames and exactly the keyframes that were asked
 // for, because fragments are cut there.
-func (p *Programs) try(ctx context.Context, a Abilities) (speed float64, err error) {
+func (p *Programs) try(ctx context.Context, c confinement, a Abilities) (speed float64, err error) {
 	if a.Encoder != software {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, p.maxWait/trialShare)
@@ -88,7 +109,7 @@ func (p *Programs) try(ctx context.Context, a Abilities) (speed float64, err err
 		strings.Fields("-f lavfi -i testsrc2=size=1280x720:rate=25 -threads "+strconv.Itoa(threads())), []string{"-vf", e.Filter}, e.After,
 		strings.Fields(fmt.Sprintf("-frames:v %d -force_key_frames %g -f framecrc pipe:1", trialFrames, trialKeyframe/25.0)))
 	began := time.Now()
-	out, cpu, err := p.output(ctx, args...)
+	out, cpu, err := p.output(ctx, c, args...)
 	if err != nil {
 		return 0, err
 	}

@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync/atomic"
 )
 
 // ErrNoVips means that the node has no vips. The node then works without it.
@@ -28,7 +29,10 @@ const photoHeadSize = 1 << 20
 var photoFormats = regexp.MustCompile(`^(ffd8ff|89504e47|47494638|52494646.{8}57454250|49492a00|4d4d002a|.{8}66747970)`)
 
 // Vips is the program of libvips. It scales photos that the node cannot decode itself, under the same limits as ffmpeg.
-type Vips struct{ path, dir string }
+type Vips struct {
+	path, dir   string
+	confinement atomic.Pointer[confinement]
+}
 
 // FindVips looks for vips in PATH. It returns ErrOff if ffmpeg is turned off.
 func FindVips(o Options) (*Vips, error) {
@@ -39,7 +43,9 @@ func FindVips(o Options) (*Vips, error) {
 	if err != nil {
 		return nil, ErrNoVips
 	}
-	return &Vips{path, o.Dir}, nil
+	v := &Vips{path: path, dir: o.Dir}
+	v.confinement.Store(new(newConfinement(o, path)))
+	return v, nil
 }
 
 // Path returns the path of the program.
@@ -48,6 +54,10 @@ func (v *Vips) Path() string { return v.path }
 // Scale returns a photo as an upright JPEG without metadata, at most side pixels wide and high. It returns an error of
 // photo unchanged, and ErrDamaged if vips cannot read the photo. The end of ctx must end a waiting Read.
 func (v *Vips) Scale(ctx context.Context, photo io.Reader, side int) ([]byte, error) {
+	return v.scale(ctx, *v.confinement.Load(), photo, side)
+}
+
+func (v *Vips) scale(ctx context.Context, c confinement, photo io.Reader, side int) ([]byte, error) {
 	from := bufio.NewReaderSize(photo, photoHeadSize)
 	head, err := from.Peek(photoHeadSize)
 	if err != nil && err != io.EOF {
@@ -75,7 +85,7 @@ func (v *Vips) Scale(ctx context.Context, photo io.Reader, side int) ([]byte, er
 		return nil, fmt.Errorf("start vips: %w", err)
 	}
 	process, err := launch{
-		program: v.path, stdin: stdin, parent: v.dir, maxWait: maxWait, args: args,
+		program: v.path, stdin: stdin, parent: v.dir, maxWait: maxWait, args: args, confined: c,
 		env: []string{"VIPS_BLOCK_UNTRUSTED=1", "VIPS_WARNING=0", "VIPS_CONCURRENCY=" + strconv.Itoa(threads())},
 	}.start(ctx)
 	if err != nil {

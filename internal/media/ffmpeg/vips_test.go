@@ -2,7 +2,7 @@ package ffmpeg_test
 
 import (
 	"bytes"
-	"errors"
+	"encoding/base64"
 	"image"
 	"image/color"
 	"image/draw"
@@ -41,11 +41,10 @@ func printJPEG(t *testing.T, left, right color.Color) string {
 	draw.Draw(picture, picture.Rect, image.NewUniform(right), image.Point{}, draw.Src)
 	draw.Draw(picture, image.Rect(0, 0, 16, 32), image.NewUniform(left), image.Point{}, draw.Src)
 	var b bytes.Buffer
-	name := filepath.Join(t.TempDir(), "a.jpg")
-	if err := errors.Join(jpeg.Encode(&b, picture, nil), os.WriteFile(name, b.Bytes(), 0o600)); err != nil {
+	if err := jpeg.Encode(&b, picture, nil); err != nil {
 		t.Fatal(err)
 	}
-	return "cat '" + name + "'\n"
+	return "echo " + base64.StdEncoding.EncodeToString(b.Bytes()) + " | base64 -d\n"
 }
 
 // TestVipsGetsAFile: since version 8.16, vips cannot read a HEIC or AVIF from a pipe.

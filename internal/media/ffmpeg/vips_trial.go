@@ -33,17 +33,24 @@ const sampleTimeout = 30 * time.Second
 // PhotoTrial says why vips does not convert each format; nil = it does. Both need libraries that a vips may lack.
 type PhotoTrial struct{ HEIC, AVIF error }
 
-// Trial converts a small photo of each format.
+// Trial converts a small photo of each format, and keeps the confinement that vips needs for them.
 func (v *Vips) Trial(ctx context.Context) PhotoTrial {
-	return PhotoTrial{HEIC: v.try(ctx, sampleHEIC), AVIF: v.try(ctx, sampleAVIF)}
+	try := func(sample string) error {
+		confined, err := v.confinement.Load().fit(func(c confinement) error { return v.try(ctx, c, sample) })
+		v.confinement.Store(&confined)
+		return err
+	}
+	return PhotoTrial{HEIC: try(sampleHEIC), AVIF: try(sampleAVIF)}
 }
 
-func (v *Vips) try(ctx context.Context, sample string) error {
+func (v *Vips) try(ctx context.Context, c confinement, sample string) error {
 	ctx, cancel := context.WithTimeout(ctx, sampleTimeout)
 	defer cancel()
 	const side = 32
-	scaled, err := v.Scale(ctx, base64.NewDecoder(base64.StdEncoding, strings.NewReader(sample)), side)
-	if err != nil {
+	scaled, err := v.scale(ctx, c, base64.NewDecoder(base64.StdEncoding, strings.NewReader(sample)), side)
+	if hasHung(err) {
+		return err
+	} else if err != nil {
 		return errors.New(strings.TrimPrefix(err.Error(), ErrDamaged.Error()+": ")) // the sample is not damaged
 	}
 	picture, err := jpeg.Decode(bytes.NewReader(scaled))

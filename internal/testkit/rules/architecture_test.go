@@ -31,6 +31,7 @@ var dependencyUsers = map[string][]string{
 	"golang.org/x/crypto":               {"internal/access"},
 	"github.com/bep/imagemeta":          {"tags"},
 	"golang.org/x/image":                {"thumbnail"},
+	"github.com/landlock-lsm":           {"internal/media/sandbox"},
 	"github.com/caarlos0/env":           {"internal/config"},
 	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/tpbench", "internal/uploader"},
 	"github.com/vbauerster":             {"internal/uploader/console"},

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 )
@@ -18,7 +19,7 @@ func (d *doctor) checkFFmpeg(ctx context.Context) {
 			"put ffmpeg.exe and ffprobe.exe beside teleplay.exe, and run: teleplay service install")
 		return
 	}
-	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: path})
+	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: path, Private: d.settings.PrivatePaths()})
 	switch {
 	case ctx.Err() != nil:
 		return
@@ -36,6 +37,7 @@ func (d *doctor) checkFFmpeg(ctx context.Context) {
 		d.fault("ffmpeg", err.Error(), "")
 		return
 	}
+	defer d.checkSandbox("ffmpeg", programs.Unconfined())
 	found := fmt.Sprintf("ffmpeg %s (%s) converts sound and containers", programs.Abilities().Version, programs.Path())
 	limit := d.settings.PictureLimit()
 	if limit != nil && *limit == 0 {
@@ -54,6 +56,10 @@ func (d *doctor) checkFFmpeg(ctx context.Context) {
 		}
 		d.ok("ffmpeg", fmt.Sprintf("%s, and pictures with %s: 1080p at %.1f times real time, %d at once", found, a.Encoder, a.Speed, *limit))
 	}
+	if a.OnlyUnconfined != "" {
+		warn("the encoder "+a.OnlyUnconfined+" is not used, because it works only outside the sandbox that keeps ffmpeg from the node's data",
+			"use the ffmpeg and the driver of your distribution, without a wrapper script")
+	}
 	if a.CardProblem != "" {
 		d.ok("ffmpeg", "the graphics card is not used: "+a.CardProblem)
 	}
@@ -63,10 +69,23 @@ func (d *doctor) checkFFmpeg(ctx context.Context) {
 	}
 }
 
+// checkSandbox reports why a program is not confined, if it is not. Only on Linux can the operator change that.
+func (d *doctor) checkSandbox(program string, why error) {
+	if why == nil {
+		return
+	}
+	text := fmt.Sprintf("%s runs without a sandbox, so a file that exploits it could read the node's data: %v", program, why)
+	if runtime.GOOS != "linux" {
+		d.ok(program, text)
+		return
+	}
+	d.warn(program, text, "use Linux 5.13 or newer with landlock in its boot option lsm, Docker 23 or newer, and a program that is no snap")
+}
+
 // checkVips reports whether this node can show the photos of iPhones. Many households have none, so it warns only
 // about a vips that is installed and fails.
 func (d *doctor) checkVips(ctx context.Context) {
-	vips, err := ffmpeg.FindVips(ffmpeg.Options{Path: string(d.settings.FFmpegPath)})
+	vips, err := ffmpeg.FindVips(ffmpeg.Options{Path: string(d.settings.FFmpegPath), Private: d.settings.PrivatePaths()})
 	if errors.Is(err, ffmpeg.ErrNoVips) {
 		d.ok("vips", "vips is not installed, so this node converts no HEIC photos; the package libvips-tools has it")
 	}
@@ -77,6 +96,7 @@ func (d *doctor) checkVips(ctx context.Context) {
 		d.warn("vips", fmt.Sprintf("%s cannot convert %s photos: %v", vips.Path(), format, err),
 			"install a vips with libheif and "+library+", and restart the node")
 	}
+	defer d.checkSandbox("vips", vips.Unconfined())
 	trial := vips.Trial(ctx)
 	if ctx.Err() != nil {
 		return
