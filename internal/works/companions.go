@@ -153,7 +153,7 @@ func (c *content) find(d description) match {
 	}
 	if len(found) == 0 && d.form != title.SeasonAndEpisode {
 		for _, v := range c.byTitle[d.film] {
-			if sameOrUnknown(d.year, v.place.Work.Year) && sameOrUnknown(d.part, v.place.Part) && !contradict(d.ids, v.place.Work.IDs) {
+			if sameOrUnknown(d.year, v.place.Work.Year) && sameOrUnknown(d.part, v.place.Part) && !Contradict(d.ids, v.place.Work.IDs) {
 				found = append(found, v)
 			}
 		}

@@ -99,7 +99,7 @@ func (v *video) filmFolder() *folder {
 // isNamedBy reports whether the folder has the name of the video's film. alone says that the folder has no
 // video with another title. rest is the video's name without the title.
 func (v *video) isNamedBy(f *folder, alone bool) (rest string, ok bool) {
-	if f.general || f.key == "" || contradict(v.ids, f.ids) {
+	if f.general || f.key == "" || Contradict(v.ids, f.ids) {
 		return "", false
 	}
 	sameYear := v.Film.Year == 0 || f.Film.Year == 0 || v.Film.Year == f.Film.Year

@@ -51,7 +51,7 @@ func Join(names []Name) []int {
 			}
 		}
 		id := n.identity()
-		ids[id], differ[id] = MergeIDs(ids[id], n.IDs), differ[id] || contradict(ids[id], n.IDs)
+		ids[id], differ[id] = MergeIDs(ids[id], n.IDs), differ[id] || Contradict(ids[id], n.IDs)
 	}
 	for i, n := range names {
 		if !differ[n.identity()] || n.IDs == (teleplay.ProviderIDs{}) {
@@ -72,7 +72,7 @@ func Join(names []Name) []int {
 	}
 	var pairs [][2]int // are united only after all were found, so that their order does not matter
 	for i, n := range names {
-		if other, ok := withYear[n.identity()]; ok && other != several && !differ[n.identity()] && !contradict(names[root(i)].IDs, names[other].IDs) {
+		if other, ok := withYear[n.identity()]; ok && other != several && !differ[n.identity()] && !Contradict(names[root(i)].IDs, names[other].IDs) {
 			pairs = append(pairs, [2]int{i, other})
 		}
 	}
@@ -85,7 +85,8 @@ func Join(names []Name) []int {
 	return best
 }
 
-func contradict(a, b teleplay.ProviderIDs) bool { return MergeIDs(a, b) != MergeIDs(b, a) }
+// Contradict reports whether a and b have different ids of a provider.
+func Contradict(a, b teleplay.ProviderIDs) bool { return MergeIDs(a, b) != MergeIDs(b, a) }
 
 // MergeIDs returns a, with the ids of b for the providers that a lacks.
 func MergeIDs(a, b teleplay.ProviderIDs) teleplay.ProviderIDs {

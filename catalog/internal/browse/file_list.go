@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
@@ -205,7 +206,10 @@ func listFiles(t *store.Tx, user int32, q teleplay.FileQuery, from *cursor) (l t
 		l.Files = l.Files[:q.PerPage]
 		l.NextCursor = cursorOf(l.Files[q.PerPage-1], q).String()
 	}
-	return l, err
+	if err != nil {
+		return l, err
+	}
+	return l, v.HidePrivateDetails(t, slices.Values(l.Files))
 }
 
 // candidates returns the ids of the files that can be on the page, and the number of matching files on

@@ -94,6 +94,9 @@ func folderView(t *store.Tx, seen *store.View, id int32, from cursor, q teleplay
 	s := t.FilesIn(seen.User, seen.Part(tr.Owner, id), false).And(`(f.name_sort, f.id) > ($%d, $%d)`, from.key(), from.ID)
 	v.Files, err = store.ListSized(t, min(most, tr.Folder(id).Count)+1, store.FileScan(), seen.SelectFile()+s.Where+`
 		ORDER BY f.name_sort, f.id`+store.Limit(0, most+1), s.Args...)
+	if err == nil {
+		err = seen.HidePrivateDetails(t, slices.Values(v.Files))
+	}
 	if err == nil && len(v.Files) > most {
 		v.Files = v.Files[:most]
 		if most > 0 {

@@ -57,7 +57,7 @@ func (b Browser) Playlist(ctx context.Context, user, folder int32, deep bool, mo
 				break
 			}
 		}
-		return nil
+		return v.HidePrivateDetails(t, slices.Values(files))
 	})
 	return name, files, err
 }

@@ -72,6 +72,7 @@ func (s searcher) find(r fileRequest) *bitset.BitSet {
 	s.current.CopyFull(&s.matches)
 	for _, word := range words {
 		s.words.Find(word, r.Forgiving, s.withWord.ClearAll())
+		s.dropPrivateMatches(word, r.Forgiving)
 		if named := s.foldersNamed(word, r.Forgiving); named != nil {
 			s.withWord.InPlaceUnion(s.folders.withAllBelow(named).filesOf(s.inFolder))
 		}

@@ -59,8 +59,9 @@ type searchData struct {
 	later           map[int32]uint // by id, the newest entry of each file that has one after these
 	current         bitset.BitSet  // the newest entry of each file outside the trash
 	songs, episodes bitset.BitSet
-	byName          []int32      // the entries that Load has read, sorted by name
-	lastChild       childEntries // of the child who has searched last
+	byName          []int32         // the entries that Load has read, sorted by name
+	withoutTitles   map[uint]string // the words of the entries whose titles may be private, without these
+	lastChild       childEntries    // of the child who has searched last
 
 	// These are kept from one search to the next only to reuse their memory.
 	withWord, matches bitset.BitSet

@@ -66,29 +66,35 @@ const selectNames = `SELECT id, folder_id, created_at, name_key, name_sort, file
 			coalesce((SELECT e.title FROM work_episodes e WHERE e.file_id = files.id AND e.work_id = w.id), '')
 		FROM works w LEFT JOIN work_details d ON d.work_id = w.id
 		WHERE w.id = files.work_id AND (w.has_details OR d.provider <> '' OR files.correction IS NOT NULL)) END, ''),
-	(SELECT p.updated_at FROM watch_progress p WHERE p.user_id = files.user_id AND p.file_id = files.id)
+	(SELECT p.updated_at FROM watch_progress p WHERE p.user_id = files.user_id AND p.file_id = files.id), work_id
 	FROM files WHERE `
 
 // readFiles adds or updates the files that a condition selects, and returns their ids.
 func (n *searchIndex) readFiles(t *store.Tx, where string, args ...any) ([]int32, error) {
 	var (
-		id, folder                     int32
+		id, folder, work               int32
 		created, watched, size         int64
 		duration                       float64
 		text, name, kind, role, titles string
 		tags                           teleplay.Tags
 	)
 	into := []any{(*sqldb.NullID)(&id), (*sqldb.NullID)(&folder), (*sqldb.Millis)(&created), &text, &name, &size, &duration,
-		&kind, &role, sqldb.AsJSON(&tags), &titles, (*sqldb.Millis)(&watched)}
-	return store.List(t, func(s store.Scanner) (int32, error) {
+		&kind, &role, sqldb.AsJSON(&tags), &titles, (*sqldb.Millis)(&watched), (*sqldb.NullID)(&work)}
+	var titled []titledEntry
+	ids, err := store.List(t, func(s store.Scanner) (int32, error) {
 		tags = teleplay.Tags{}
 		if err := s.Scan(into...); err != nil {
 			return 0, err
 		}
+		own := text
 		if more := fulltext.Texts(tags.Title, tags.Artist, tags.AlbumArtist, tags.Album, titles); more != "" {
 			text += " " + more
 		}
 		at, role := n.entryWith(id, name, text), teleplay.Role(role)
+		delete(n.withoutTitles, at)
+		if titles != "" {
+			titled = append(titled, titledEntry{at, work, folder, own})
+		}
 		n.created.set(at, float64(created))
 		n.watched.set(at, float64(max(0, watched)))
 		n.sizes.set(at, float64(size))
@@ -102,6 +108,10 @@ func (n *searchIndex) readFiles(t *store.Tx, where string, args ...any) ([]int32
 		}
 		return id, nil
 	}, selectNames+where, args...)
+	if err != nil {
+		return nil, err
+	}
+	return ids, n.notePrivateTitles(t, titled)
 }
 
 var hashSeed = maphash.MakeSeed()

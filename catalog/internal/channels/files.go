@@ -104,7 +104,7 @@ func replaceDetails(t *store.Tx, f teleplay.File, u teleplay.Upload) error {
 	}
 	if _, err := t.Exec(`UPDATE files SET `+store.SetKeys+`, mime_type = $10, file_type = $11, duration = $12, width = $13, height = $14,
 		placeholder = $15, dc = $16, message_date = $17, updated_at = $18, unopened = true,
-		summary = NULL, tags = NULL, taken_at = NULL, content_hash = NULL, nfo_numbers = NULL, nfo_read = false WHERE id = $1`,
+		summary = NULL, tags = NULL, taken_at = NULL, content_hash = NULL, nfo_numbers = NULL, nfo_ids = NULL, nfo_read = false WHERE id = $1`,
 		store.KeysReadAs(f.Name, readsAs, f.Kind).Values(f.ID, to.MIME, to.Kind, to.Duration, to.Width, to.Height,
 			to.Placeholder, sqldb.NullIfZero(u.DC), sqldb.Time(date), sqldb.Time(f.Updated))...); err != nil {
 		return err

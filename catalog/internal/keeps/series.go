@@ -60,7 +60,11 @@ func readKeptSeries(t *store.Tx, v *store.View, rows []keepRow) (k keptSeries, e
 			if err := t.Row(`SELECT title FROM works WHERE id = $1`, work).Scan(&title); err != nil {
 				return k, err
 			}
-			k.titles[work] = title
+			names, err := v.PrivateNames(t, work)
+			if err != nil {
+				return k, err
+			}
+			k.titles[work] = cmp.Or(names[work].Title, title)
 			ofSeries := `WHERE f.work_id = $1 AND f.deleted_at IS NULL AND ` + store.IsEpisode + `
 			ORDER BY f.work_order, f.id` + store.Limit(0, store.MaxEpisodes)
 			if k.episodes[work], err = seen(ofSeries, work); err != nil {

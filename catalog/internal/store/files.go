@@ -6,6 +6,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -223,5 +224,5 @@ func (v *View) FilesByID(t *Tx, ids []int32) (map[int32]teleplay.File, error) {
 			return nil, err
 		}
 	}
-	return files, nil
+	return files, v.HidePrivateDetails(t, maps.Values(files))
 }

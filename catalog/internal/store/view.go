@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"database/sql"
 	"maps"
 	"slices"
 	"strings"
@@ -29,6 +30,8 @@ type View struct {
 	Trees     map[int32]*FolderTree // the folders of each owner who shares something with the person
 	seenTrees map[int32]*FolderTree // the results of View.Tree
 	fileTrees map[int32]*FolderTree // the results of View.FileTree
+
+	workChanges map[int32]int64 // for each owner in Trees, the newest number in work_changes
 }
 
 // FileRef has what decides who sees a file.
@@ -64,7 +67,8 @@ type place struct {
 }
 
 // selectView selects the person of the profile $1, or else the shares that the person $1 has given or got.
-const selectView = `SELECT p.user_id, s.id, s.user_id, s.folder_id, CASE WHEN can_add THEN 'add' ELSE 'view' END
+const selectView = `SELECT p.user_id, s.id, s.user_id, s.folder_id, CASE WHEN can_add THEN 'add' ELSE 'view' END,
+	CASE WHEN s.user_id <> $1 THEN (SELECT max(number) FROM work_changes c WHERE c.user_id = s.user_id) END
 	FROM users u LEFT JOIN profiles p ON p.id = u.id
 	LEFT JOIN shares s ON NOT u.is_profile AND (s.user_id = $1
 		OR coalesce(member_id, $1) = $1 AND NOT EXISTS (SELECT 1 FROM left_shares l WHERE l.folder_id = s.folder_id AND l.user_id = $1))
@@ -74,8 +78,16 @@ const selectView = `SELECT p.user_id, s.id, s.user_id, s.folder_id, CASE WHEN ca
 // query. An unknown id, such as that of a deleted profile, sees nothing.
 func (t *Tx) View(user int32) (*View, error) {
 	var person int32
+	var change sql.Null[int64]
+	var workChanges map[int32]int64
 	shares, err := List(t, func(s Scanner) (p place, err error) {
-		err = s.Scan((*sqldb.NullID)(&person), (*sqldb.NullID)(&p.Share), (*sqldb.NullID)(&p.Owner), (*sqldb.NullID)(&p.Top), &p.Access)
+		err = s.Scan((*sqldb.NullID)(&person), (*sqldb.NullID)(&p.Share), (*sqldb.NullID)(&p.Owner), (*sqldb.NullID)(&p.Top), &p.Access, &change)
+		if change.Valid {
+			if workChanges == nil {
+				workChanges = map[int32]int64{}
+			}
+			workChanges[p.Owner] = change.V
+		}
 		return p, err
 	}, selectView, user)
 	if err != nil {
@@ -84,7 +96,7 @@ func (t *Tx) View(user int32) (*View, error) {
 	if person != 0 {
 		return t.profileView(person, user)
 	}
-	v := &View{user, user, nil, map[int32]bool{}, map[int32]place{}, map[int32]*FolderTree{}, map[int32]*FolderTree{}, map[int32]*FolderTree{}}
+	v := &View{user, user, nil, map[int32]bool{}, map[int32]place{}, map[int32]*FolderTree{}, map[int32]*FolderTree{}, map[int32]*FolderTree{}, workChanges}
 	for _, s := range shares {
 		if s.Share == 0 { // the only row of a person without shares
 			break
@@ -359,12 +371,14 @@ func (t *Tx) VisibleFiles(user int32, ids []int32) ([]teleplay.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	files, err = v.SeenFiles(t, files)
+	if files, err = v.SeenFiles(t, files); err != nil {
+		return nil, err
+	}
 	for i, f := range files {
 		p, _ := v.Shared(f.Folder)
 		files[i].Share = p.Share
 	}
-	return files, err
+	return files, v.HidePrivateDetails(t, slices.Values(files))
 }
 
 // refuseSharedFiles is for ids that belong to no file of the user. It fails with ErrOwnerOnly if one of

@@ -29,6 +29,7 @@ type storedFile struct {
 	tagsRead  bool
 	workKind  teleplay.WorkKind
 	noPhoto   bool // see isFilmChannelPicture
+	separates bool // see isSeparatingNFO
 }
 
 // placeChange gives a file another place.
@@ -52,6 +53,11 @@ func (t *Tx) CatchUp() error {
 		owner := u.top.Owner
 		changes[owner] = append(changes[owner], placeChanges(files, works.Group(inputOf(files)))...)
 		folders[owner] = append(folders[owner], u.folders()...)
+		for _, f := range files {
+			if f.separates { // a video that is moved to it may keep its place
+				due.works[owner] = append(due.works[owner], f.filePlace.WorkID)
+			}
+		}
 		t.ResetTimeout()
 	}
 	for owner, small := range folders {
@@ -109,6 +115,7 @@ const selectStoredFile = `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.
 	f.work_id, coalesce((SELECT kind FROM works WHERE id = f.work_id), ''), f.work_name, f.role, f.companion_of, f.label,
 	f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers, f.reads_as, f.attached, f.created_at,
 	coalesce((SELECT name_key || ' ' || name_year FROM works WHERE id = f.work_id AND kind = 'series'), ''), ` + isFilmChannelPicture + `,
+	` + isSeparatingNFO + `,
 	CASE WHEN f.attached AND f.file_type = 'audio' THEN (SELECT message FROM post_addresses WHERE number = f.channel_message_id) END FROM files f`
 
 func (u unit) scanFile(s Scanner) (f storedFile, err error) {
@@ -118,7 +125,7 @@ func (u unit) scanFile(s Scanner) (f storedFile, err error) {
 		&f.tagsRead, (*sqldb.NullID)(&p.WorkID), &f.workKind, sqldb.AsJSON(&p.Work),
 		&p.Role, (*sqldb.NullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part,
 		&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached, (*sqldb.Time)(&f.added), &f.InSeries,
-		&f.noPhoto, (*sqldb.NullID)(&f.Message))
+		&f.noPhoto, &f.separates, (*sqldb.NullID)(&f.Message))
 	f.Path, p.File = u.paths[folder], f.ID
 	if !isTrack(p.Role) && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
 		p.Of, p.AgeOf = 0, p.Of

@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // workJoiner decides which names of one owner are the same work, and which id each work has. It reads only
@@ -31,13 +32,29 @@ type workFile struct {
 	trashed  bool
 	added    time.Time
 	next     int32 // its work after the change
+
+	// These are for addNFOIDs.
+	folder, of               int32  // of is the video of a companion
+	label                    string // of a part
+	member                   int64  // the Telegram id of the person who has added it; 0 = the owner
+	describesWork, hasNFOIDs bool   // it is the NFO file of a film or a series; it has been read
+	nfo                      details.NFOIDs
+	ids                      teleplay.ProviderIDs // they count as if they were in its name
+}
+
+// fullName returns the name with the ids from NFO files.
+func (f *workFile) fullName() works.Name {
+	n := f.name
+	n.IDs = cmp.Or(n.IDs, f.ids)
+	return n
 }
 
 // nameGroup has the files outside the trash whose names are one work.
 type nameGroup struct {
-	name  works.Name
-	files []*workFile
-	work  int32
+	name   works.Name
+	files  []*workFile
+	work   int32
+	oldest time.Time // when the first of the files was added
 }
 
 func newWorkJoiner(t *Tx, owner int32, due []int32) *workJoiner {
@@ -50,6 +67,9 @@ func newWorkJoiner(t *Tx, owner int32, due []int32) *workJoiner {
 
 func (j *workJoiner) run() error {
 	if err := j.read(); err != nil {
+		return err
+	}
+	if err := j.addNFOIDs(); err != nil {
 		return err
 	}
 	groups := j.groups()
@@ -80,11 +100,15 @@ func (j *workJoiner) groups() (groups []*nameGroup) {
 		if f.trashed || f.name.Kind == "" {
 			continue
 		}
-		if byName[f.name] == nil {
-			own = append(own, f.name)
+		name := f.fullName()
+		if byName[name] == nil {
+			own = append(own, name)
 		}
-		key := foundNameOf(f.name)
-		byName[f.name], found[key] = append(byName[f.name], f), cmp.Or(found[key], j.foundFor(f))
+		key := foundNameOf(name)
+		byName[name] = append(byName[name], f)
+		if ids := j.foundFor(f); !works.Contradict(ids, f.ids) { // these may have been found for the other film
+			found[key] = cmp.Or(found[key], ids)
+		}
 	}
 	for _, n := range own {
 		n.IDs = works.MergeIDs(found[foundNameOf(n)], n.IDs)
@@ -99,6 +123,9 @@ func (j *workJoiner) groups() (groups []*nameGroup) {
 		g := byBest[best]
 		g.name.IDs, g.name.Release = works.MergeIDs(g.name.IDs, own[i].IDs), g.name.Release || own[i].Release
 		g.files = append(g.files, byName[own[i]]...)
+	}
+	for _, g := range groups {
+		g.oldest = slices.MinFunc(g.files, func(a, b *workFile) int { return a.added.Compare(b.added) }).added
 	}
 	return groups
 }
@@ -146,7 +173,7 @@ func (j *workJoiner) votes(groups []*nameGroup) (votes []vote) {
 	}
 	slices.SortStableFunc(votes, func(a, b vote) int {
 		return cmp.Or(b.files-a.files, renamed(a)-renamed(b), a.work.added.Compare(b.work.added), cmp.Compare(a.work.ID, b.work.ID),
-			cmp.Compare(a.group.name.Key, b.group.name.Key), a.group.name.Year-b.group.name.Year)
+			cmp.Compare(a.group.name.Key, b.group.name.Key), a.group.name.Year-b.group.name.Year, a.group.oldest.Compare(b.group.oldest))
 	})
 	return votes
 }

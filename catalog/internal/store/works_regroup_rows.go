@@ -184,7 +184,8 @@ func (j *workJoiner) readFiles(column string, values []int32, names map[works.Na
 	_, err := List(j.t, func(s Scanner) (_ struct{}, err error) {
 		var f workFile
 		var text string
-		if err = s.Scan(&f.id, (*sqldb.NullID)(&f.work), (*sqldb.NullText)(&text), &f.role, &f.trashed, (*sqldb.Time)(&f.added)); err != nil {
+		if err = s.Scan(&f.id, (*sqldb.NullID)(&f.work), (*sqldb.NullText)(&text), &f.role, &f.trashed, (*sqldb.Time)(&f.added),
+			(*sqldb.NullID)(&f.folder), (*sqldb.NullID)(&f.of), &f.label, &f.member, &f.hasNFOIDs, sqldb.AsJSON(&f.nfo)); err != nil {
 			return
 		}
 		var known bool
@@ -192,9 +193,11 @@ func (j *workJoiner) readFiles(column string, values []int32, names map[works.Na
 			err = json.Unmarshal([]byte(text), &f.name)
 			parsed[text], names[f.name] = f.name, true
 		}
+		f.describesWork = f.role == teleplay.RoleNFO && f.label == "" && (f.of == 0 || f.name.Kind == teleplay.WorkFilm)
 		f.next, j.files[f.id] = f.work, &f
 		return
-	}, `SELECT id, work_id, work_name, role, deleted_at IS NOT NULL, created_at FROM files
+	}, `SELECT id, work_id, work_name, role, deleted_at IS NOT NULL, created_at, folder_id, CASE WHEN `+IsCompanionRole+` THEN companion_of END, label,
+		coalesce(nullif(source_chat, (SELECT telegram_id FROM users WHERE id = $1)), 0), nfo_ids IS NOT NULL, nfo_ids FROM files
 		WHERE user_id + 0 = $1 AND `+j.t.DB.Dialect.InList(column, "$2"), j.owner, sqldb.JSONList(values...))
 	return err
 }

@@ -309,13 +309,21 @@ func (r *itemReader) fileItems(ids []int32) ([]*fileItem, error) {
 func (r workReader) readFileItems(ids []int32) (map[int32]*fileItem, error) {
 	d, all, shared := r.t.DB.Dialect, map[int32]*fileItem{}, map[int32]*items.Work{}
 	var series []int32
-	_, err := store.List(r.t, func(s store.Scanner) (ref store.FileRef, err error) {
+	private, err := r.privateNamesOfFiles(ids)
+	if err != nil {
+		return nil, err
+	}
+	_, err = store.List(r.t, func(s store.Scanner) (ref store.FileRef, err error) {
 		e, f, w := &fileItem{}, teleplay.File{}, teleplay.FileWork{}
+		var ownLabel string
 		err = s.Scan(&ref.ID, &ref.Owner, (*sqldb.NullID)(&ref.Folder), &ref.ForChild, &f.Name, &f.Kind, sqldb.AsJSON(&f.Tags),
 			&e.Place, &e.Duration, (*sqldb.Millis)(&e.Added),
-			(*sqldb.NullID)(&w.ID), (*sqldb.NullText)(&w.Title), &w.Year, &w.Role, &w.Season, &w.Episode, &w.Part, &w.Label)
+			(*sqldb.NullID)(&w.ID), (*sqldb.NullText)(&w.Title), &w.Year, &w.Role, &w.Season, &w.Episode, &w.Part, &w.Label, &ownLabel)
 		if err != nil || !r.view.SeesFile(ref) {
 			return ref, err
+		}
+		if n, is := private[w.ID]; is {
+			w.Title, w.Year, w.Label = n.Title, n.Year, ownLabel
 		}
 		if w.ID != 0 {
 			if shared[w.ID] == nil || shared[w.ID].Artist.Text != f.Tags.AlbumArtist {
@@ -333,7 +341,7 @@ func (r workReader) readFileItems(ids []int32) (map[int32]*fileItem, error) {
 		e.set, all[e.ID] = fileSet{ref.Owner, ref.Folder}, e
 		return ref, nil
 	}, r.view.SelectRefs(`f.file_name, f.file_type, f.tags, f.name_sort, f.duration, f.created_at`,
-		`w.id, w.title, coalesce(w.year, 0), f.role, f.season, f.episode_number, f.part, coalesce(nullif(e.title, ''), f.label)`)+`
+		`w.id, w.title, coalesce(w.year, 0), f.role, f.season, f.episode_number, f.part, coalesce(nullif(e.title, ''), f.label), f.label`)+`
 		LEFT JOIN works w ON w.id = f.work_id LEFT JOIN work_episodes e ON e.file_id = f.id AND e.work_id = f.work_id
 		WHERE f.deleted_at IS NULL AND `+d.InList("f.id", "$1"), sqldb.JSONList(ids...))
 	if err != nil || series == nil {

@@ -55,6 +55,7 @@ func (n *itemIndex) dropFiles() {
 type libraryStamp struct {
 	rows, works int64             // see Tx.ChangesSince and changedWorks
 	tree        *store.FolderTree // the result of View.Tree
+	folders     *store.FolderTree // all folders of an owner who is not the user's person
 }
 
 // libraryChanges has ids, in any order and maybe repeated.
@@ -88,6 +89,7 @@ func (r *itemReader) addChanges(c *libraryChanges, owner int32, old libraryStamp
 	if now.tree, err = r.view.Tree(r.t, owner); err != nil {
 		return now, err
 	}
+	now.folders = r.view.Trees[owner]
 	if c.tooMany || old.tree == nil {
 		c.tooMany = true
 		if now.rows, err = r.t.LastChange(owner); err == nil {
@@ -105,14 +107,14 @@ func (r *itemReader) addChanges(c *libraryChanges, owner int32, old libraryStamp
 	}
 	now.rows, now.works = rows.Number, newest
 	c.works, c.files, c.folders = slices.Concat(c.works, changed, rows.Works()), append(c.files, rows.Files...), append(c.folders, rows.Folders...)
-	switch {
-	case r.view.Child != nil:
+	if r.view.Child != nil {
 		for f := range now.tree.ChangedFiles(old.tree) {
 			c.files, c.works = append(c.files, f.ID), append(c.works, f.Work)
 		}
-	case owner != r.view.Person: // a folder may have entered or left a share
+	}
+	if owner != r.view.Person { // a folder may have entered or left a share
 		var below []int32
-		below, err = r.idsInFolders(owner, now.tree.Subtree(now.tree.MovedFolders(old.tree)...))
+		below, err = r.idsInFolders(owner, now.folders.Subtree(now.folders.MovedFolders(old.folders)...))
 		c.files = append(c.files, below...)
 	}
 	c.tooMany = now.rows > old.rows && !rows.Complete || len(c.works)+len(c.files) > maxPatched

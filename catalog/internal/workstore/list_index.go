@@ -49,6 +49,7 @@ type indexedWork struct {
 	length                float64         // in seconds; only the copies that asSeen makes have it
 	titleLetter           string
 	artistLetter          string
+	isBare                bool // see bare
 }
 
 // sortedTitle returns the title without a leading article.

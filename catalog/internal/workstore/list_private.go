@@ -5,62 +5,88 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
-	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works"
 )
-
-// privateWorks does what View.PrivateDetails does, for all works that the user sees. Only a work of somebody else to which
-// the user has added a file can be private.
-func (r workReader) privateWorks() (map[int32]bool, error) {
-	if len(r.view.Trees) == 0 {
-		return nil, nil
-	}
-	// With "=", PostgreSQL reads all files if most of them come from one chat. It expects a range to be small.
-	const chat = `(SELECT telegram_id FROM users WHERE id = $1)`
-	ids, err := store.List(r.t, store.ScanID, `SELECT DISTINCT work_id + 0 FROM files
-		WHERE source_chat BETWEEN `+chat+` AND `+chat+` AND user_id + 0 <> $1 AND work_id + 0 > 0`, r.view.Person)
-	if err != nil {
-		return nil, err
-	}
-	return r.view.PrivateDetails(r.t, ids...)
-}
 
 // hidePrivateDetails puts a bare copy in the place of each private one among some works of an owner.
 // So no filter, order or search depends on details that the user must not get.
 func (r workReader) hidePrivateDetails(owner int32, all map[int32]*indexedWork) error {
-	if owner == r.view.Person || len(all) == 0 {
+	if owner == r.view.Person {
 		return nil
 	}
-	private, err := r.privateWorks()
-	maps.DeleteFunc(private, func(id int32, isPrivate bool) bool { return !isPrivate || all[id] == nil })
-	if err != nil || len(private) == 0 {
+	names, err := r.view.PrivateNames(r.t, slices.Collect(maps.Keys(all))...)
+	if err != nil {
 		return err
 	}
-	ids, names := slices.Sorted(maps.Keys(private)), map[int32]string{}
-	if _, err := store.List(r.t, func(s store.Scanner) (id int32, err error) {
-		var name string
-		err = s.Scan(&id, &name)
-		names[id] = name
-		return id, err
-	}, `SELECT id, name FROM works WHERE `+r.t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(ids...)); err != nil {
-		return err
-	}
-	files, err := r.filesOf(ids...)
-	for _, id := range ids {
-		all[id] = all[id].bare(names[id], files[id])
+	files, err := r.filesOf(slices.Sorted(maps.Keys(names))...)
+	for id, name := range names {
+		all[id] = all[id].bare(name, files[id])
 	}
 	return err
 }
 
-// bare returns a copy without details, and with the date of the seen files. name is the title in the names of the files.
-func (w *indexedWork) bare(name string, seen []store.Playable) *indexedWork {
-	b := *w
-	b.rating, b.genres, b.names, b.text = 0, nil, "", fulltext.Texts(w.title, name, w.artist)
-	b.collection, b.ageRating = "", ""
-	for i, f := range seen {
-		if i == 0 || f.Added.After(b.added) {
+// bare returns a copy with only what the seen files say: their name and their date.
+func (w *indexedWork) bare(name works.Name, seen []store.Playable) *indexedWork {
+	b := &indexedWork{id: w.id, owner: w.owner, kind: w.kind, files: w.files, lengths: w.lengths, isBare: true}
+	b.setName(name)
+	b.text = fulltext.Texts(b.title, b.artist)
+	b.sketch = fulltext.SketchOf(b.text)
+	for _, f := range seen {
+		if f.Added.After(b.added) {
 			b.added = f.Added
 		}
 	}
-	return &b
+	return b
+}
+
+// setName sets the title, the artist and the year, with all that sorts by them.
+func (w *indexedWork) setName(n works.Name) {
+	w.title, w.artist, w.year, w.titleWords = n.Title, n.Artist, n.Year, works.WordsOf(n.Title)
+	w.titleSort, w.artistSort = store.TextSortKey(w.sortedTitle()), store.TextSortKey(w.artist)
+	w.titleLetter, w.artistLetter = indexLetter(w.sortedTitle(), w.titleSort), indexLetter(w.artist, w.artistSort)
+}
+
+// hidePrivateNames gives the private ones among some works the names that the user gets, and no age.
+func (r workReader) hidePrivateNames(rows []works.Work) error {
+	names, err := r.view.PrivateNames(r.t, r.idsOfOthers(rows)...)
+	for i := range rows {
+		if n, private := names[rows[i].ID]; private {
+			rows[i].Title, rows[i].Year, rows[i].Artist, rows[i].MinAge = n.Title, n.Year, n.Artist, nil
+		}
+	}
+	return err
+}
+
+// privateNamesOfFiles is View.PrivateNames for the works of some files.
+func (r workReader) privateNamesOfFiles(files []int32) (map[int32]works.Name, error) {
+	if len(r.view.Trees) == 0 {
+		return nil, nil
+	}
+	ids, err := r.idsOfFiles("work_id", "id", files)
+	if err != nil {
+		return nil, err
+	}
+	return r.view.PrivateNames(r.t, ids...)
+}
+
+// idsOfOthers returns the ids of the works that are shared with the user.
+func (r workReader) idsOfOthers(rows []works.Work) (ids []int32) {
+	for i := range rows {
+		if rows[i].User != r.view.Person && len(r.view.Trees) > 0 {
+			ids = append(ids, rows[i].ID)
+		}
+	}
+	return ids
+}
+
+// changedPrivacy returns the works that are private, or were so.
+func (s *seenWorks) changedPrivacy(r workReader) (changed []int32, err error) {
+	names, err := r.view.PrivateNames(r.t, slices.Collect(maps.Keys(s.byID))...)
+	for id, w := range s.byID {
+		if _, private := names[id]; private || w.isBare {
+			changed = append(changed, id)
+		}
+	}
+	return changed, err
 }

@@ -35,7 +35,7 @@ type seenWorks struct {
 	change  int64                  // see changedWorks
 	files   *store.FolderTree      // nil = the user sees all works of the owner
 	byID    map[int32]*indexedWork // a work with private details is a bare copy
-	private map[int32]bool         // only for a child; see privateWorks
+	folders *store.FolderTree      // all folders of the owner, unless that is the user's person
 	lists   map[listKey]*sortedWorks
 }
 
@@ -95,13 +95,12 @@ func (s *seenWorks) update(r workReader, owner int32) error {
 			changed = append(changed, files.ChangedWorks(s.files)...)
 		}
 	}
-	var private map[int32]bool
-	if r.view.Child != nil && owner != r.view.Person { // this also depends on files that the child's tree lacks
-		if private, err = r.privateWorks(); err != nil {
+	if s.folders != nil && len(r.view.Trees[owner].MovedFolders(s.folders)) > 0 { // privacy also depends on files that the user does not see
+		more, err := s.changedPrivacy(r)
+		if err != nil {
 			return err
-		} else if !maps.Equal(private, s.private) {
-			changed = slices.AppendSeq(slices.AppendSeq(changed, maps.Keys(private)), maps.Keys(s.private))
 		}
+		changed = append(changed, more...)
 	}
 	if len(changed) > 0 {
 		current, err := indexedWorks(r.t, owner, changed)
@@ -119,7 +118,7 @@ func (s *seenWorks) update(r workReader, owner int32) error {
 		}
 		s.replace(changed, current)
 	}
-	s.change, s.files, s.private = change, files, private
+	s.change, s.files, s.folders = change, files, r.view.Trees[owner]
 	return nil
 }
 

@@ -63,13 +63,16 @@ func (r workReader) summariesByID(rows []works.Work) (map[int32]works.Work, erro
 // summarizeFrom does what summarize does, from only these files.
 func (r workReader) summarizeFrom(files map[int32][]store.Playable, rows ...works.Work) (seen []works.Work, err error) {
 	latest, err := r.t.Plays().Latest(r.view.User, workIDs(rows)...)
+	if err != nil {
+		return nil, err
+	}
 	for _, w := range rows {
 		if len(files[w.ID]) > 0 {
 			summarizeFiles(&w, files[w.ID], latest[w.ID])
 			seen = append(seen, w)
 		}
 	}
-	return seen, err
+	return seen, r.hidePrivateNames(seen)
 }
 
 // summarizeFiles sets the fields of a work that come from its files. Of Play, it sets only the id.
@@ -119,7 +122,7 @@ func summarizeFiles(w *works.Work, files []store.Playable, last progress.Play) {
 
 // complete adds the files to play, the genres, the audience ratings and the pictures to summarized works.
 func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
-	private, err := r.view.PrivateDetails(r.t, workIDs(rows)...)
+	private, err := r.view.PrivateDetails(r.t, r.idsOfOthers(rows)...)
 	if err != nil {
 		return nil, err
 	}

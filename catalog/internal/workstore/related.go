@@ -156,11 +156,7 @@ func (r workReader) similar(id int32, kind teleplay.WorkKind) (list []*indexedWo
 		UNION ALL SELECT b.work_id, 0, 1 FROM work_details a JOIN work_details b ON b.collection_id = a.collection_id WHERE a.work_id = $1`, id); err != nil {
 		return nil, nil, err
 	}
-	private, err := r.privateWorks()
-	if err != nil {
-		return nil, nil, err
-	}
-	others, err := r.sortedAfter(cmp.Or(kind, model.kind), workCursor{Sort: "title"}, func(w *indexedWork) bool { return w.id != id && !private[w.id] })
+	others, err := r.sortedAfter(cmp.Or(kind, model.kind), workCursor{Sort: "title"}, func(w *indexedWork) bool { return w.id != id && !w.isBare })
 	if err != nil {
 		return nil, nil, err
 	}

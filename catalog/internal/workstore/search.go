@@ -107,26 +107,31 @@ func (r workReader) contentTitles(files []int32) ([]workText, error) {
 	if len(files) == 0 {
 		return nil, nil
 	}
-	private, err := r.privateWorks()
-	if err != nil {
-		return nil, err
-	}
-	return store.List(r.t, func(s store.Scanner) (w workText, err error) {
-		var name, episode string
+	var ids []int32
+	all, err := store.List(r.t, func(s store.Scanner) (w workText, err error) {
+		var name, episode, label string
 		var tags teleplay.Tags
 		var role teleplay.Role
 		titles := make([]string, 4)
-		err = s.Scan(&w.work, &titles[0], &titles[1], &titles[2], &titles[3], &role, &name, sqldb.AsJSON(&tags), &episode)
-		if private[w.work] {
-			titles[2] = "" // the original title
-		}
+		err = s.Scan(&w.work, &titles[0], &titles[1], &titles[2], &titles[3], &role, &name, sqldb.AsJSON(&tags), &episode, &label)
+		ids, titles = append(ids, w.work), append(titles, episode, label)
 		if role == teleplay.RoleSong {
 			titles = append(titles, cmp.Or(tags.Title, strings.TrimSuffix(name, path.Ext(name))), tags.Artist)
 		}
-		w.titles = append(titles, episode)
+		w.titles = titles
 		return w, err
-	}, `SELECT w.id, `+selectWorkTitles+`, f.role, f.file_name, f.tags, coalesce(e.title || ' ', '') || `+store.ShownLabel+`
+	}, `SELECT w.id, `+selectWorkTitles+`, f.role, f.file_name, f.tags, coalesce(e.title, ''), `+store.ShownLabel+`
 		FROM files f JOIN works w ON w.id = f.work_id LEFT JOIN work_details d ON d.work_id = w.id
 		LEFT JOIN work_episodes e ON e.file_id = f.id AND e.work_id = w.id
 		WHERE `+r.t.DB.Dialect.InList("f.id", "$1")+` AND f.deleted_at IS NULL AND f.role IN ('episode', 'special', 'song')`, sqldb.JSONList(files...))
+	if err != nil {
+		return nil, err
+	}
+	names, err := r.view.PrivateNames(r.t, ids...)
+	for _, w := range all {
+		if n, private := names[w.work]; private {
+			copy(w.titles, []string{n.Title, "", "", n.Artist, ""})
+		}
+	}
+	return all, err
 }

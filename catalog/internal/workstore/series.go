@@ -67,6 +67,15 @@ func (r workReader) sortedWorks(files map[int32][]store.Playable, order func(a, 
 	if err != nil {
 		return nil, err
 	}
+	names, err := r.view.PrivateNames(r.t, slices.Collect(maps.Keys(files))...)
+	if err != nil {
+		return nil, err
+	}
+	for _, w := range all {
+		if name, private := names[w.id]; private {
+			w.setName(name)
+		}
+	}
 	slices.SortFunc(all, order)
 	for _, w := range all {
 		ids = append(ids, w.id)

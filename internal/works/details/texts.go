@@ -89,7 +89,7 @@ func (p *pass) readWorkNFOs(ctx context.Context) (d Details) {
 				Title: e.Title, OriginalTitle: e.OriginalTitle, Plot: e.Plot, Year: e.Year, Genres: e.Genres, IDs: e.IDs,
 				People: e.People, Tagline: e.Tagline, Collection: e.Collection, AudienceRating: e.AudienceRating,
 			}
-			if e.Title+e.Plot+e.Rating+e.Tagline+e.Collection == "" && len(e.Genres)+len(e.People) == 0 {
+			if isLink(e) {
 				links = append(links, one)
 			} else {
 				one.Source.Provider = FromNFO
@@ -105,6 +105,11 @@ func (p *pass) readWorkNFOs(ctx context.Context) (d Details) {
 		}
 	}
 	return d
+}
+
+// isLink reports whether an entry describes nothing, so that it can only have ids.
+func isLink(e nfo.Entry) bool {
+	return e.Title+e.Plot+e.Rating+e.Tagline+e.Collection == "" && len(e.Genres)+len(e.People) == 0
 }
 
 // merge returns the details of a work. Local files come first, unless a person has chosen the match, or the name

@@ -1,8 +1,10 @@
 package doctor
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -36,6 +38,7 @@ func TestDoctorConvertsPhotos(t *testing.T) {
 		var findings []Finding
 		s, _, _ := config.Read(nil, t.TempDir())
 		(&doctor{settings: s, report: func(f Finding) { findings = append(findings, f) }}).checkVips(t.Context())
+		findings = slices.DeleteFunc(findings, func(f Finding) bool { return strings.Contains(f.Text, "without a sandbox") }) // it depends on the kernel
 		for i, text := range words {
 			if len(findings) != len(words) || findings[i].State != want || !strings.Contains(findings[i].Text, text) {
 				t.Errorf("got %+v, want %s with %q", findings, want, text)
@@ -50,4 +53,14 @@ func TestDoctorConvertsPhotos(t *testing.T) {
 		t.Fatal(err)
 	}
 	check(StateWarning, "cannot convert HEIC photos: vips: exit status 1", "cannot convert AVIF")
+}
+
+func TestDoctorReportsAMissingSandbox(t *testing.T) {
+	var findings []Finding
+	d := &doctor{report: func(f Finding) { findings = append(findings, f) }}
+	d.checkSandbox("ffmpeg", nil)
+	d.checkSandbox("vips", errors.New("no Landlock"))
+	if len(findings) != 1 || !strings.Contains(findings[0].Text, "vips runs without a sandbox") || !strings.Contains(findings[0].Text, "no Landlock") {
+		t.Errorf("got %+v", findings)
+	}
 }
