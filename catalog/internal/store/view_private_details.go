@@ -104,9 +104,13 @@ func (v *View) HidePrivateDetails(t *Tx, files iter.Seq[teleplay.File]) error {
 func (w *spreadWork) nameFor(tr *FolderTree, sees func(folder int32) bool) (name works.Name, private bool) {
 	var seen, hidden []*workSource
 	for i := range w.sources {
-		if s := &w.sources[i]; !sees(s.folder) {
+		s := &w.sources[i]
+		if !sees(s.folder) {
 			hidden = append(hidden, s)
-		} else if seen = append(seen, s); name.Kind == "" || s.isVideo() && s.name.Year > name.Year {
+			continue
+		}
+		seen = append(seen, s)
+		if name.Kind == "" || s.isVideo() && s.name.Year > name.Year {
 			name = s.name
 		}
 	}

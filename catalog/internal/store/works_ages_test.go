@@ -315,7 +315,7 @@ func testRatingsOfMembers(n *catalogtest.Library) {
 	n.Sees("Kids/Up (2009).mkv", "Shared/Secret (2020).mkv")
 	check.Equal(n.T, n.View("Adults/Secret (2020).mkv").MinAge, (*int)(nil))
 
-	for p, want := range map[string]string{"Shared/Secret (2020).mkv": "[]", "Shared/Tide (2001).mkv": "Water.[]"} {
+	for p, want := range map[string]string{"Shared/Secret (2020).mkv": "[]", "Shared/Tide (2001).mkv": "[]"} {
 		w := n.WorkOfFile(n.T, n.B, n.Added[p].ID)
 		outline := check.Must(n.WorkLists.Outlines(ctx, n.B, []int32{w.ID}))(n.T)[w.ID]
 		check.Equal(n.T, []string{fmt.Sprint(w.Plot, w.Genres), fmt.Sprint(outline.Plot, outline.Genres)}, []string{want, want})

@@ -177,7 +177,8 @@ func (s *namesakes) idsOf(v *workFile) (ids teleplay.ProviderIDs) {
 	slices.SortStableFunc(shared, func(a, b *workFile) int { return s.closeness(b, v) - s.closeness(a, v) })
 	for _, links := range []bool{false, true} {
 		for _, n := range slices.Concat(own, shared) {
-			if unread = unread || !n.hasNFOIDs; n.nfo.IsLink == links && !hasID(ids) {
+			unread = unread || !n.hasNFOIDs
+			if n.nfo.IsLink == links && !hasID(ids) {
 				ids = n.nfo.ProviderIDs
 			}
 		}
