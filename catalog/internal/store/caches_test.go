@@ -99,7 +99,8 @@ func (l *changingLibrary) run() {
 		}
 	}
 	check.Equal(l.T, store.CacheNames(l.DB.DB), []string{
-		"cachedContents", "childTrees", "itemIndex", "ownerTrees", "peopleIndex", "searchIndex", "seenCollections", "seenIndex", "spreadCache", "userKeeps", "workIndex",
+		"cachedContents", "childTrees", "itemIndex", "ownerTrees", "peopleIndex", "searchIndex", "seenCollections", "seenIndex",
+		"spreadCache", "userKeeps", "workIndex",
 	})
 }
 
