@@ -37,7 +37,7 @@ func (d *doctor) checkFFmpeg(ctx context.Context) {
 		d.fault("ffmpeg", err.Error(), "")
 		return
 	}
-	defer d.checkSandbox("ffmpeg", programs.Unconfined())
+	defer d.reportUnconfined("ffmpeg", programs.Unconfined())
 	found := fmt.Sprintf("ffmpeg %s (%s) converts sound and containers", programs.Abilities().Version, programs.Path())
 	limit := d.settings.PictureLimit()
 	if limit != nil && *limit == 0 {
@@ -69,8 +69,8 @@ func (d *doctor) checkFFmpeg(ctx context.Context) {
 	}
 }
 
-// checkSandbox reports why a program is not confined, if it is not. Only on Linux can the operator change that.
-func (d *doctor) checkSandbox(program string, why error) {
+// reportUnconfined reports why a program is not confined, if it is not. Only on Linux can the operator change that.
+func (d *doctor) reportUnconfined(program string, why error) {
 	if why == nil {
 		return
 	}
@@ -96,7 +96,7 @@ func (d *doctor) checkVips(ctx context.Context) {
 		d.warn("vips", fmt.Sprintf("%s cannot convert %s photos: %v", vips.Path(), format, err),
 			"install a vips with libheif and "+library+", and restart the node")
 	}
-	defer d.checkSandbox("vips", vips.Unconfined())
+	defer d.reportUnconfined("vips", vips.Unconfined())
 	trial := vips.Trial(ctx)
 	if ctx.Err() != nil {
 		return

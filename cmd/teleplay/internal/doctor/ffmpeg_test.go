@@ -58,8 +58,8 @@ func TestDoctorConvertsPhotos(t *testing.T) {
 func TestDoctorReportsAMissingSandbox(t *testing.T) {
 	var findings []Finding
 	d := &doctor{report: func(f Finding) { findings = append(findings, f) }}
-	d.checkSandbox("ffmpeg", nil)
-	d.checkSandbox("vips", errors.New("no Landlock"))
+	d.reportUnconfined("ffmpeg", nil)
+	d.reportUnconfined("vips", errors.New("no Landlock"))
 	if len(findings) != 1 || !strings.Contains(findings[0].Text, "vips runs without a sandbox") || !strings.Contains(findings[0].Text, "no Landlock") {
 		t.Errorf("got %+v", findings)
 	}
