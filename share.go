@@ -17,6 +17,16 @@ const (
 	AccessView  Access = "view"  // the user may only see the folder
 )
 
+// AccessEnd says why somebody may no longer read a file that they have opened.
+type AccessEnd string
+
+const (
+	EndNotShared   AccessEnd = "not shared"    // no share or public link leads to the file any more
+	EndNotForChild AccessEnd = "not for child" // the person sees the file, but the child's profile does not
+	EndTrashed     AccessEnd = "trashed"
+	EndDeleted     AccessEnd = "deleted"
+)
+
 // ErrOwnerOnly is the error for a member who wants to change a shared file or folder.
 var ErrOwnerOnly = Fail(ErrDenied, "", "This belongs to somebody else and is only shared with you. Ask its owner to do this.")
 

@@ -170,6 +170,7 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 		"SetThumb": nil, "SetTags": nil, "Session": nil, "RotateSession": nil, "EndStolen": nil, "SpendCode": nil,
 		"ComparePosts": nil, "SetRebuiltTo": nil, // these take ids of posts, from the commands restore and rebuild
 		"ReadAgain": nil, "SetOtherList": nil, // these take the id of a message or a post, from a restore or the backups
+		"EndedReads": nil, "ReplacedFile": nil, // these take ids of files that the user was allowed to open
 		"SetReadsAs": nil,                    // it takes the id of a file that the bot has just added
 		"StartTask":  nil, "FinishTask": nil, // these take the id from NextTask
 		"WorksByIMDb": nil, // TestWorksByIMDb checks that it finds no work of another user

@@ -104,7 +104,7 @@ func TestEndsOfAnAppLogin(t *testing.T) {
 				l.want(want, errorOf(l.Apps.ByPictureID(ctx, l.fileID(login, film.ID))))
 				l.want(want, errorOf(l.Apps.ByFileID(ctx, l.fileID(login, film.ID))))
 				l.ok(l.checker.Refresh(ctx))
-				l.want(want, errorOf(l.checker.ByTicket(ctx, nil, ticket, film.ID)))
+				l.want(want, errorOf(l.checker.ByTicket(ctx, ticket, film.ID)))
 				if stopped != (want != nil) {
 					t.Errorf("the stream was stopped: %v", stopped)
 				}

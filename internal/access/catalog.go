@@ -15,7 +15,7 @@ type Catalog interface {
 	AppPasswords
 	OneTimeKeys
 	Sessions
-	File(ctx context.Context, user, id int32) (teleplay.File, error)
+	EndedReads(ctx context.Context, user, folder int32, ids []int32) (map[int32]teleplay.AccessEnd, error)
 	Changed() <-chan struct{}
 }
 

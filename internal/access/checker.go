@@ -58,6 +58,7 @@ type Checker struct {
 	ended         endedSessions
 	joined        joinedPeople
 	watched       permits
+	answers       answers
 	refusedApps   sync.Map                 // set of the IDs of login sessions whose app WarnAboutURLToken has already reported in the log
 	leader        atomic.Pointer[Accounts] // nil = this node does not lead
 	leaderChanged chan struct{}            // receives a value when this node has become the leader
@@ -68,6 +69,7 @@ func New(o Options) *Checker {
 	c := &Checker{o: o, leaderChanged: make(chan struct{}, 1)}
 	c.Grants = Grants{checker: c, byRequest: recent.Map[RequestHash, Grant]{Max: maxGrants, Now: o.Now}}
 	c.ended = endedSessions{now: o.Now, log: o.Log, filePath: o.EndedSessionsFile, keys: c.Keys, endedAt: map[int32]time.Time{}}
+	c.answers.due, c.answers.byUse.Max = make(chan struct{}, 1), maxAnswers
 	c.Change(o.Settings)
 	return c
 }

@@ -86,8 +86,16 @@ func (s *endedSessions) has(session int32) bool {
 	return dead
 }
 
-// hasShare reports whether a share is in this node's list of ended sessions; 0 = no share.
-func (s *endedSessions) hasShare(share int32) bool { return share != 0 && s.has(-share) }
+// shareEnd returns when a share has ended, if it is in this node's list; 0 = no share.
+func (s *endedSessions) shareEnd(share int32) (at time.Time, ended bool) {
+	if share == 0 {
+		return at, false
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	at, ended = s.endedAt[-share]
+	return at, ended
+}
 
 // CheckLoaded returns an error until this node has read the list of ended login sessions
 // for the first time.

@@ -41,6 +41,9 @@ var (
 	).After(2 * time.Second)
 )
 
+// IsUserNotAllowed reports whether err says that the Telegram account of a valid login may not use the library.
+func IsUserNotAllowed(err error) bool { return errors.Is(err, errUserNotAllowed) }
+
 // hasCode reports whether err has this error code of the API.
 func hasCode(err error, code string) bool {
 	e, ok := errors.AsType[*teleplay.Error](err)

@@ -3,18 +3,14 @@ package access
 import (
 	"context"
 	"crypto/sha256"
-	"slices"
-	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/recent"
 )
 
 const (
-	// grantLife is how long a follower uses a grant, which is a ticket from the leader, before it
-	// asks the leader again. So up to a minute after a file was deleted, a follower may still
-	// begin to send the file.
-	grantLife = 60 * time.Second
+	// grantLife is how long a follower uses a grant, which is a ticket from the leader, before it asks the leader again.
+	grantLife = answerLife
 	maxGrants = 4096
 )
 
@@ -28,13 +24,7 @@ type Grant struct {
 	content ticket
 }
 
-// use returns what the follower must ask the leader about while it has the grant; "" = nothing.
-func (g Grant) use() linkUse {
-	if t := g.content; t.Child {
-		return childUse(t.Profile, t.File)
-	}
-	return linkUse(g.LinkUse)
-}
+func (g Grant) use() use { return g.content.use(linkUse(g.LinkUse)) }
 
 // MayBeOutdated reports whether the grant is for an attached file, whose bytes the channel's owner can replace at any time.
 func (g Grant) MayBeOutdated() bool { return g.content.Posts[0].Address.Attached }
@@ -56,6 +46,7 @@ func (g *Grants) New(v Viewer, f teleplay.File, keyID string) (Grant, error) {
 	if v.Link != nil {
 		t.Link = v.Link.ID
 	}
+	g.checker.answers.need(v.use(f), g.checker.o.Now())
 	keys := g.checker.Keys()
 	k, known := keys.byID(keyID)
 	if !known {
@@ -68,8 +59,11 @@ func (g *Grants) New(v Viewer, f teleplay.File, keyID string) (Grant, error) {
 // Find returns the grant for a request, or false if the leader must be asked.
 func (g *Grants) Find(request RequestHash) (Grant, bool) {
 	found, ok := g.byRequest.Lookup(request)
-	// After the end of a share, the user may still see the file through another one.
-	return found, ok && !g.checker.ended.hasShare(found.content.Share)
+	if !ok {
+		return found, false
+	}
+	a, _ := g.checker.answers.need(found.use(), g.checker.o.Now())
+	return found, a.end == ""
 }
 
 // Forget removes the grant for a request that the leader has refused.
@@ -85,6 +79,9 @@ func (g *Grants) Add(ctx context.Context, request RequestHash, grant Grant) (Gra
 		return grant, ErrNoLeader
 	}
 	g.byRequest.PutFor(request, grant, grantLife)
+	now := c.o.Now()
+	c.answers.store(grant.use(), answer{asked: now}, now)
+	c.answers.need(grant.use(), now)
 	// The leader accepts the user, so an administrator may have allowed the user a moment ago.
 	if c.hasLostAccess(teleplay.User{TelegramID: grant.content.TelegramID}) {
 		c.refreshForRequest(ctx)
@@ -103,22 +100,4 @@ func (g *Grants) Viewer(grant Grant) (Viewer, error) {
 		v.Link, v.grantedUse = &teleplay.Link{ID: t.Link, User: t.User, File: t.File}, linkUse(grant.LinkUse)
 	}
 	return v, nil
-}
-
-// linkUses returns the uses of public links for which the follower has valid grants.
-func (g *Grants) linkUses() (uses []linkUse) {
-	for _, grant := range g.byRequest.All() {
-		if use := grant.use(); use != "" {
-			uses = append(uses, use)
-		}
-	}
-	return uses
-}
-
-func (g *Grants) forgetLinks(ended []linkUse) {
-	for request, grant := range g.byRequest.All() {
-		if slices.Contains(ended, grant.use()) {
-			g.Forget(request)
-		}
-	}
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"log/slog"
+	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -41,7 +41,11 @@ func (c *Checker) Load(ctx context.Context) {
 
 // Run updates the access lists until ctx ends: every 20 s, when this node becomes the
 // leader and, while it leads, at each commit of the library. The leader also extends the logins of apps that were used.
+// After each attempt, the answers about open files are renewed.
 func (c *Checker) Run(ctx context.Context) {
+	var renewals sync.WaitGroup
+	defer renewals.Wait()
+	renewals.Go(func() { c.runRenewals(ctx) })
 	level := slog.LevelWarn // the first of several failures in a row is logged as a warning, the others at debug level
 	for {
 		var changed <-chan struct{}
@@ -50,7 +54,7 @@ func (c *Checker) Run(ctx context.Context) {
 			changed = accounts.catalog.Changed()
 		}
 		next := accessRefresh
-		if err := c.Refresh(ctx); err == nil {
+		if err := c.refreshLists(ctx); err == nil {
 			level = slog.LevelWarn
 		} else if ctx.Err() == nil {
 			if !errors.Is(err, ErrNoLeader) {
@@ -59,6 +63,7 @@ func (c *Checker) Run(ctx context.Context) {
 			}
 			next = accessRetry
 		}
+		c.answers.renewSoon()
 		timer := time.NewTimer(next)
 		select {
 		case <-changed:
@@ -77,7 +82,7 @@ func (c *Checker) Run(ctx context.Context) {
 type listSource interface {
 	endedSessions(ctx context.Context, since time.Time) ([]teleplay.Session, error)
 	joinedPeople(ctx context.Context) ([]int64, error)
-	endedLinks(ctx context.Context, uses []linkUse) ([]linkUse, error)
+	endsOf(ctx context.Context, uses []use) ([]teleplay.AccessEnd, error)
 }
 
 func (c *Checker) listSource() listSource {
@@ -88,16 +93,20 @@ func (c *Checker) listSource() listSource {
 }
 
 // Refresh updates the access lists from this node's library if this node leads, and otherwise from
-// the leader. It stops the streams that are no longer allowed.
+// the leader. It also renews the answers about open files, and stops the streams that are no longer allowed.
 func (c *Checker) Refresh(ctx context.Context) error {
+	if err := c.refreshLists(ctx); err != nil {
+		return err
+	}
+	return c.renewAnswers(ctx)
+}
+
+func (c *Checker) refreshLists(ctx context.Context) error {
 	from := c.listSource()
 	if accounts, leads := from.(*Accounts); leads {
 		defer accounts.clearUsers()
 	}
-	if err := c.readLists(ctx, from); err != nil {
-		return err
-	}
-	return c.stopEndedLinks(ctx, from)
+	return c.readLists(ctx, from)
 }
 
 func (c *Checker) readLists(ctx context.Context, from listSource) error {
@@ -114,12 +123,12 @@ func (c *Checker) readLists(ctx context.Context, from listSource) error {
 func (c *Checker) refreshForRequest(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, accessTimeout)
 	defer cancel()
-	if err := c.Refresh(ctx); err != nil {
+	if err := c.refreshLists(ctx); err != nil {
 		c.o.Log.Debug("reading the ended login sessions and the allowed people failed, using the last known lists", slog.Any("err", err))
 	}
 }
 
-// Followers read the access lists with three calls to the leader. This file has both sides of each.
+// Followers read the access lists with two calls to the leader. This file has both sides of each.
 
 // leaderCalls reads the access lists with Options.CallLeader.
 type leaderCalls func(ctx context.Context, name string, body []byte, response any) error
@@ -169,25 +178,4 @@ func (a *Accounts) joinedPeople(ctx context.Context) ([]int64, error) {
 func (call leaderCalls) joinedPeople(ctx context.Context) (ids []int64, err error) {
 	err = call(ctx, "people", nil, &ids)
 	return ids, err
-}
-
-// AnswerLinks answers the call "links": which of the uses of public links in body have ended.
-func (a *Accounts) AnswerLinks(ctx context.Context, body []byte) ([]byte, error) {
-	var uses []linkUse
-	if err := json.Unmarshal(body, &uses); err != nil {
-		return nil, fmt.Errorf("%w: %w", teleplay.ErrInvalid, err)
-	}
-	ended, err := a.endedLinks(ctx, uses)
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(ended)
-}
-
-func (call leaderCalls) endedLinks(ctx context.Context, uses []linkUse) (ended []linkUse, err error) {
-	body, err := json.Marshal(uses)
-	if err == nil {
-		err = call(ctx, "links", body, &ended)
-	}
-	return ended, err
 }

@@ -1,8 +1,9 @@
 package access
 
 import (
-	"slices"
+	"context"
 	"sync"
+	"time"
 
 	"github.com/teleplay/teleplay"
 )
@@ -11,26 +12,19 @@ import (
 // The expiry of a token or ticket is not such an end, because a film may last longer.
 type permit struct {
 	user    teleplay.User
-	tokenID int32   // as in Viewer; 0 = the request continues when its login session ends
-	shares  []int32 // the shares through which the user sees the files
-	links   []linkUse
+	tokenID int32 // as in Viewer; 0 = the request continues when its login session ends
+	uses    []use
 	stop    func()
 }
 
 // Watch calls stop when a viewer may no longer read one of the files, maybe more than once, until remove is
-// called. It fails if that is so already.
+// called. It fails if the viewer's login has ended already. The caller has just checked the files.
 func (c *Checker) Watch(v Viewer, stop func(), files ...teleplay.File) (remove func(), err error) {
 	p := &permit{user: v.User, tokenID: v.tokenID(), stop: stop}
 	for _, f := range files {
-		if !slices.Contains(p.shares, f.Share) {
-			p.shares = append(p.shares, f.Share)
-		}
-		if use := v.useOf(f); use != "" {
-			p.links = append(p.links, use)
-		}
-	}
-	if v.Child && len(files) == 1 { // an archive has too many files to check them again after each commit
-		p.links = append(p.links, childUse(v.Profile, files[0].ID))
+		u := v.use(f)
+		p.uses = append(p.uses, u)
+		c.answers.need(u, c.o.Now())
 	}
 	remove = c.watched.add(p)
 	if err := c.checkPermit(p); err != nil { // this check must follow add, because stopRefused stops only the requests that are registered
@@ -40,21 +34,33 @@ func (c *Checker) Watch(v Viewer, stop func(), files ...teleplay.File) (remove f
 	return remove, nil
 }
 
+// CheckAgain fails if a viewer may no longer read a file that was checked a while ago. IsUseEnded is true for its errors.
+func (c *Checker) CheckAgain(ctx context.Context, v Viewer, f teleplay.File) error {
+	return c.checkUse(ctx, v.use(f), time.Time{}, f.Share, v.Child)
+}
+
+// HasJustRead reports whether a viewer has read a file in the last hour on any node, and was not refused since. Only the leader knows that.
+func (c *Checker) HasJustRead(v Viewer, file int32) bool {
+	s := &c.answers
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	a := s.byUse.Get(v.use(teleplay.File{ID: file}))
+	return a != nil && a.end == "" && c.o.Now().Sub(a.needed) < renewedFor
+}
+
 // WatchUser calls stop when a user is no longer allowed, until remove is called.
 func (c *Checker) WatchUser(u teleplay.User, stop func()) (remove func()) {
 	return c.watched.add(&permit{user: u, stop: stop})
 }
 
 // checkPermit returns an error if the access lists say that a permit has ended. They do not cover
-// public links, nor what a child sees; see stopEndedLinks.
+// its uses; see use_answers.go.
 func (c *Checker) checkPermit(p *permit) error {
 	switch {
 	case c.hasLostAccess(p.user):
 		return errUserNotAllowed
 	case c.ended.has(p.tokenID):
 		return ErrSessionEnded
-	case slices.ContainsFunc(p.shares, c.ended.hasShare):
-		return ErrNotShared
 	}
 	return nil
 }
@@ -72,9 +78,9 @@ func (w *permits) add(p *permit) (remove func()) {
 	return func() { w.open.Delete(p) }
 }
 
-func (w *permits) linkUses() (uses []linkUse) {
+func (w *permits) uses() (uses []use) {
 	for p := range w.open.Range {
-		uses = append(uses, p.(*permit).links...)
+		uses = append(uses, p.(*permit).uses...)
 	}
 	return uses
 }

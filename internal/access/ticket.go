@@ -40,6 +40,7 @@ type ticket struct {
 	Link       int32   `json:"k,omitempty"` // ID of the public link that the client used; only in tickets that the leader gives another node
 	Share      int32   `json:"h,omitempty"` // ID of the share through which the user sees the file; 0 = the user is the owner
 	Expires    int64   `json:"e"`           // when the ticket expires, in seconds since 1970
+	Issued     int64   `json:"a,omitempty"` // when the ticket was made, in seconds since 1970
 	File       int32   `json:"f"`
 	Date       int64   `json:"d"` // date of the file in seconds since 1970; used in the Last-Modified header
 	Duration   float64 `json:"l,omitempty"`
@@ -66,6 +67,8 @@ func (t ticket) file() teleplay.File {
 		Share:    t.Share,
 	}.WithSegments(t.Posts)
 }
+
+func (t ticket) watcher() int32 { return cmp.Or(t.Profile, t.User) }
 
 func (t ticket) viewer() Viewer {
 	return Viewer{
@@ -149,6 +152,7 @@ func (c *Checker) newTicket(v Viewer, f teleplay.File, expires time.Time) ticket
 		Child:      v.Child,
 		Share:      f.Share,
 		Expires:    expires.Unix(),
+		Issued:     c.o.Now().Unix(),
 		File:       f.ID,
 		Posts:      ticketPosts(f),
 		Date:       f.Date.Unix(),
@@ -162,9 +166,8 @@ func (c *Checker) newTicket(v Viewer, f teleplay.File, expires time.Time) ticket
 	return t
 }
 
-// ByTicket returns the viewer who may read a file with this ticket. accounts is nil if this node does not lead.
-// A ticket of another format counts as expired.
-func (c *Checker) ByTicket(ctx context.Context, accounts *Accounts, sealed string, id int32) (Viewer, error) {
+// ByTicket returns the viewer who may read a file with this ticket. A ticket of another format counts as expired.
+func (c *Checker) ByTicket(ctx context.Context, sealed string, id int32) (Viewer, error) {
 	if IsTicket(sealed) && !strings.HasPrefix(sealed, ticketPrefix) { // apps then fetch a new one
 		return Viewer{}, ErrTokenExpired
 	}
@@ -185,21 +188,8 @@ func (c *Checker) ByTicket(ctx context.Context, accounts *Accounts, sealed strin
 	if !c.IsAllowed(v.User) {
 		return Viewer{}, errUserNotAllowed
 	}
-	if c.ended.hasShare(t.Share) || t.Share != 0 && accounts.hides(ctx, t.User, t.File) || t.Child && c.hidesFromChild(ctx, t.Profile, t.File) {
-		return Viewer{}, ErrNotShared
+	if err := c.checkUse(ctx, t.use(""), time.Unix(t.Issued, 0), t.Share, t.Child); err != nil {
+		return Viewer{}, err
 	}
 	return v, nil
-}
-
-// hides reports whether the library says that a user cannot see a file. The list of ended shares does not
-// show that a single file has left a share. If this node does not lead, or the library does not respond in
-// time, the result is false, because tickets must also work then.
-func (a *Accounts) hides(ctx context.Context, user, file int32) bool {
-	if a == nil {
-		return false
-	}
-	ctx, cancel := context.WithTimeout(ctx, accessTimeout)
-	defer cancel()
-	_, err := a.catalog.File(ctx, user, file)
-	return errors.Is(err, teleplay.ErrNotFound)
 }

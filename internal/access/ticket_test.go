@@ -19,7 +19,7 @@ func TestTicketsHoldOnlyInTheirLibrary(t *testing.T) {
 	f := teleplay.File{ID: 1, Message: 2, Size: 3}
 	for library, valid := range map[int64]bool{-1001: true, 0: false, -1002: false} {
 		sealed, _, _ := nodeOfLibrary(library).NewTicket(Viewer{}, f, 0)
-		if _, err := nodeOfLibrary(-1001).ByTicket(t.Context(), nil, sealed, f.ID); (err == nil) != valid {
+		if _, err := nodeOfLibrary(-1001).ByTicket(t.Context(), sealed, f.ID); (err == nil) != valid {
 			t.Errorf("the ticket %s of library %d: error %v", sealed, library, err)
 		}
 		grant, _ := nodeOfLibrary(library).Grants.New(Viewer{}, f, "")
@@ -51,7 +51,7 @@ func TestTicketsOfOtherFormatsCountAsExpired(t *testing.T) {
 	check.OK(t, err)
 	for _, prefix := range []string{"tpt1", "tpt2", "tpt3", "tpt4", "tpt5"} {
 		other := prefix + sealed[len(ticketPrefix):]
-		if _, err := c.ByTicket(t.Context(), nil, other, f.ID); !IsTicket(other) || !errors.Is(err, ErrTokenExpired) {
+		if _, err := c.ByTicket(t.Context(), other, f.ID); !IsTicket(other) || !errors.Is(err, ErrTokenExpired) {
 			t.Errorf("a ticket with the prefix %s gives the error %v", prefix, err)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
@@ -75,10 +76,11 @@ func (v *View) ArchivePaths(ctx context.Context, files []teleplay.File) (Archive
 	return paths, nil
 }
 
-// Archive returns the transfer's files as one ZIP file, without compression. Files whose posts are gone are
-// left out, and a text file in the archive names them, in the language l. The caller must end ctx when it stops reading.
-func (t *Transfer) Archive(ctx context.Context, paths ArchivePaths, l *texts.Language) io.Reader {
-	b := &archive{transfer: t, ctx: ctx, files: t.files, paths: paths, language: l, names: map[string]bool{}}
+// Archive returns files as one ZIP file, without compression. The transfer must have begun with the first of them, and ends if the viewer
+// loses the file that is being sent. Files whose posts are gone, or which the viewer has lost before their turn, are left out. A text
+// file in the archive names them, in the language l. The caller must end ctx when it stops reading.
+func (t *Transfer) Archive(ctx context.Context, files []teleplay.File, paths ArchivePaths, l *texts.Language) io.Reader {
+	b := &archive{transfer: t, ctx: ctx, files: files, paths: paths, language: l, names: map[string]bool{}}
 	b.zip = zip.NewWriter(&b.ready)
 	return b
 }
@@ -91,7 +93,8 @@ type archive struct {
 	paths    ArchivePaths
 	language *texts.Language
 	names    map[string]bool // the names in the archive, in lower case
-	gone     []string        // the names of the files that were left out
+	gone     []string        // the names of the files whose posts are gone
+	lost     []string        // the names of the files that the viewer may no longer read
 
 	zip     *zip.Writer
 	ready   bytes.Buffer // what zip has written and the client has not read yet
@@ -131,24 +134,37 @@ func (b *archive) advance() (err error) {
 	return b.nextFile()
 }
 
-// nextFile closes the current file. After the last one, it ends the archive.
+// nextFile closes the current file, and goes to the next one that the viewer may still read. After the last one, it ends the archive.
 func (b *archive) nextFile() error {
 	b.release()
 	_ = b.source.Close()
 	last := b.files[0]
-	b.source, b.files = nil, b.files[1:]
-	if len(b.files) > 0 {
-		return nil
+	for b.source, b.files = nil, b.files[1:]; len(b.files) > 0; b.files = b.files[1:] {
+		f := b.files[0]
+		if err := b.transfer.watchOnly(b.ctx, f); !access.IsUseEnded(err) {
+			return err
+		}
+		b.lost = append(b.lost, b.paths[f.Folder]+DownloadName(f))
 	}
-	if len(b.gone) > 0 {
+	missing := listUnder(b.language.T("These files are no longer in Telegram:"), b.gone) +
+		listUnder(b.language.T("These files were deleted, or you no longer have access to them:"), b.lost)
+	if missing != "" {
 		name := b.language.TIn("name of a text file", "Missing files") + ".txt"
 		list, err := b.zip.CreateHeader(&zip.FileHeader{Name: b.uniqueName("", name), Modified: last.Created})
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(list, "%s\n%s\n", b.language.T("These files are no longer in Telegram:"), strings.Join(b.gone, "\n"))
+		fmt.Fprint(list, missing)
 	}
 	return b.zip.Close()
+}
+
+// listUnder returns the heading and the names, each on a line; "" if there are no names.
+func listUnder(heading string, names []string) string {
+	if len(names) == 0 {
+		return ""
+	}
+	return heading + "\n" + strings.Join(names, "\n") + "\n"
 }
 
 // uniqueName returns the path of a file, with a number if the archive has this path already.

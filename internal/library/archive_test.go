@@ -7,8 +7,11 @@ import (
 	"io"
 	"io/fs"
 	"testing"
+	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -57,10 +60,16 @@ func (f *sparseFile) ReadAt(p []byte, offset int64) (int, error) {
 // The size of the first file and the offset of the second do not fit into 32 bits.
 func TestArchiveWithAFileAbove4GiB(t *testing.T) {
 	needs.Soak(t)
-	streams := &Streams{open: func(_ string, _ teleplay.File, r teleplay.Range) Stream { return &zeroStream{left: r.Length} }}
-	transfer := &Transfer{streams: streams, files: []teleplay.File{{Name: "Film.mkv", Size: 4<<30 + 5}, {Name: "Film.srt", Size: 7}}}
+	open := func(_ string, _ teleplay.File, r teleplay.Range) Stream { return &zeroStream{left: r.Length} }
+	noLeader := func(context.Context, string, []byte, any) error { return access.ErrNoLeader }
+	streams := NewStreams(open, access.New(access.Options{Now: time.Now, CallLeader: noLeader}), limits.New(limits.Options{}, time.Now))
+	files := []teleplay.File{{Name: "Film.mkv", Size: 4<<30 + 5}, {Name: "Film.srt", Size: 7}}
+	transfer, err := streams.Begin(access.Viewer{}, "", func() {}, files[0])
+	if err != nil {
+		t.Fatal(err)
+	}
 	out := &sparseFile{writes: map[int64][]byte{}}
-	if _, err := io.Copy(out, transfer.Archive(t.Context(), nil, nil)); err != nil {
+	if _, err := io.Copy(out, transfer.Archive(t.Context(), files, nil, nil)); err != nil {
 		t.Fatal(err)
 	}
 	archive, err := zip.NewReader(out, out.size)

@@ -83,6 +83,9 @@ func (l *Library) fileToSend(ctx context.Context, v access.Viewer, id int32, ope
 		return *t, l.availableToTicket(ctx, *t)
 	}
 	f, err := l.File(ctx, v, id)
+	if errors.Is(err, teleplay.ErrNotFound) && l.o.Access.HasJustRead(v, id) {
+		f, err = l.replacedFilm(ctx, v, id, err)
+	}
 	if err != nil {
 		return f, err
 	}
@@ -90,6 +93,19 @@ func (l *Library) fileToSend(ctx context.Context, v access.Viewer, id int32, ope
 		l.o.Opened(ctx, f)
 	}
 	return l.withDate(ctx, f), err
+}
+
+// replacedFilm returns a film that was replaced while the viewer played it, so that players without a ticket can still seek.
+// For other files it fails with notFound.
+func (l *Library) replacedFilm(ctx context.Context, v access.Viewer, id int32, notFound error) (teleplay.File, error) {
+	f, err := l.o.Queries.ReplacedFile(ctx, v.Watcher(), id)
+	if err != nil && !errors.Is(err, teleplay.ErrNotFound) {
+		return teleplay.File{}, err
+	}
+	if err != nil || f.Kind != teleplay.Video || seesOnlyFilms(v) && !isOfFilm(f) || l.o.Access.CheckAgain(ctx, v, f) != nil {
+		return teleplay.File{}, notFound
+	}
+	return f, nil
 }
 
 // ticketCheckWait is how long a request with a ticket waits for the catalog.

@@ -13,6 +13,7 @@ type Queries interface {
 	Started(ctx context.Context, user int32, limit int) ([]teleplay.File, error)
 	Dismiss(ctx context.Context, user, file int32) error
 	TrackFiles(ctx context.Context, user, film int32) ([]teleplay.File, error)
+	ReplacedFile(ctx context.Context, user, id int32) (teleplay.File, error)
 	Versions(ctx context.Context, user, file int32) ([]works.FileVersion, error)
 	Offers(ctx context.Context, user, work int32, episodes []int32) ([]works.FileVersion, error)
 	WorksByIMDb(ctx context.Context, user int32, kind teleplay.WorkKind, id string) ([]int32, error)

@@ -84,12 +84,17 @@ func (s *Streams) Seekable(ctx context.Context, f teleplay.File) *seekable.File 
 
 // Transfer is one response that sends files to a viewer.
 type Transfer struct {
-	streams               *Streams
-	viewer                keep.Viewer // its Client is the same for all requests with the same login session or public link from the same address
-	files                 []teleplay.File
-	endAccess, endPlaying func() // endPlaying may be nil
-	key                   playing.Key
-	endMeasuring          func() // may be nil
+	streams             *Streams
+	viewer              keep.Viewer // its Client is the same for all requests with the same login session or public link from the same address
+	files               []teleplay.File
+	reader              access.Viewer
+	stop                func() // ends the response
+	release, endPlaying func() // endPlaying may be nil
+	key                 playing.Key
+	endMeasuring        func() // may be nil
+
+	mu           sync.Mutex
+	stopWatching func() // nil after End; guarded by mu
 }
 
 // End must be called when the response has ended. It may be called more than once.
@@ -100,7 +105,31 @@ func (t *Transfer) End() {
 	if t.endMeasuring != nil {
 		t.endMeasuring()
 	}
-	t.endAccess()
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.stopWatching != nil {
+		t.stopWatching()
+		t.release()
+		t.stopWatching = nil
+	}
+}
+
+// watchOnly makes the transfer depend on this file, and no longer on the earlier ones. It fails if the viewer may not read it.
+func (t *Transfer) watchOnly(ctx context.Context, f teleplay.File) error {
+	if err := t.streams.access.CheckAgain(ctx, t.reader, f); err != nil {
+		return err
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.stopWatching == nil {
+		return io.ErrClosedPipe
+	}
+	stopWatching, err := t.streams.access.Watch(t.reader, t.stop, f)
+	if err == nil {
+		t.stopWatching()
+		t.stopWatching = stopWatching
+	}
+	return err
 }
 
 // Begin is the check for each response with the bytes of files. It fails if the viewer may no longer read
@@ -121,15 +150,18 @@ func (s *Streams) Begin(v access.Viewer, address string, stop func(), files ...t
 		return nil, err
 	}
 	return &Transfer{
-		streams:   s,
-		viewer:    keep.Viewer{Client: client + "@" + address, User: v.User.ID, Guest: v.Link != nil},
-		files:     files,
-		key:       playKey(v, address),
-		endAccess: sync.OnceFunc(func() { stopWatching(); release() }),
+		streams:      s,
+		viewer:       keep.Viewer{Client: client + "@" + address, User: v.User.ID, Guest: v.Link != nil},
+		files:        files,
+		key:          playKey(v, address),
+		reader:       v,
+		stop:         stop,
+		release:      release,
+		stopWatching: stopWatching,
 	}, nil
 }
 
-// Open returns a range of the transfer's only file, in which the patches replace some bytes. Unless it is a download,
+// Open returns a range of the transfer's first file, in which the patches replace some bytes. Unless it is a download,
 // the client may be watching the file.
 func (t *Transfer) Open(r teleplay.Range, patches []media.Patch, download bool) Stream {
 	f, viewer := t.files[0], t.viewer

@@ -140,7 +140,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 			"inventory": c.handleInventory,
 			"keep":      c.keeping.handleOrder,
 			"backup":    c.backups.Handle,
-			"links":     c.handleLinks,
+			"uses":      c.handleUses,
 			"beside":    c.handleBeside,
 			"refresh":   c.handleRefresh,
 			"document":  c.posts.handleDocument,
@@ -272,10 +272,10 @@ func (c *cluster) handlePeople(ctx context.Context, _ [32]byte, _ []byte) ([]byt
 	return nil, errStarting
 }
 
-// handleLinks tells another node which of the public links that it is using have ended.
-func (c *cluster) handleLinks(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+// handleUses tells another node which of its viewers have lost the files that they read.
+func (c *cluster) handleUses(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
 	if apiServer := c.api(); apiServer != nil {
-		return apiServer.EndedLinks(ctx, body)
+		return apiServer.EndedUses(ctx, body)
 	}
 	return nil, errStarting
 }

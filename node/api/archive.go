@@ -40,13 +40,13 @@ func (rt *streamRoutes) downloadArchive(ctx context.Context, q *request) error {
 		return err
 	}
 	language := languages.Accepted(cmp.Or(chosen, string(q.Request.Header.Peek("Accept-Language"))))
-	transfer, err := rt.begin(q, files...)
+	transfer, err := rt.begin(q, files[0])
 	if err != nil {
 		return err
 	}
 	reading, cancel := context.WithCancel(rt.whileRunning)
 	stopWatching := rt.disconnects.watch(q, cancel)
-	b := archiveBody{transfer.Archive(reading, paths, language), sync.OnceFunc(func() { stopWatching(); cancel(); transfer.End() })}
+	b := archiveBody{transfer.Archive(reading, files, paths, language), sync.OnceFunc(func() { stopWatching(); cancel(); transfer.End() })}
 	if c := clientconn.Find(q.Conn()); c != nil {
 		c.SetStallTimeout(clientconn.StreamStall)
 	}

@@ -73,9 +73,11 @@ func (a *API) authByTicket(ctx context.Context, q *request) (access.Viewer, erro
 	id, err := q.route.fileID(q)
 	for _, name := range []string{"ticket", "token"} {
 		if s := q.queryParam(name); err == nil && s != nil && access.IsTicket(*s) {
-			v, err := a.access.ByTicket(ctx, q.accounts(), *s, id)
+			v, err := a.access.ByTicket(ctx, *s, id)
 			if err == nil {
 				q.allowOtherOrigins()
+			} else if access.IsUseEnded(err) {
+				q.useEnded = err
 			}
 			return v, err
 		}
@@ -157,7 +159,11 @@ func basicPassword(q *request) (password string, ok bool) {
 // count, because they are not guesses and their owners must learn that they have expired. Missing
 // thumbnails and login codes that are not confirmed yet do not count either. Nor does the request
 // that a client sends before it learns that it needs a password. For a Mount, only a wrong secret counts.
+// A valid ticket for a file that is gone is no guess: its player gets the reason, also if it has sent a login.
 func (a *API) countFailedAuth(q *request, err error) error {
+	if q.useEnded != nil && errors.Is(err, teleplay.ErrNotFound) {
+		return q.useEnded
+	}
 	rule := q.route.auth
 	code, _, _ := describeError(err)
 	if (code != "unauthenticated" && statusOfCode[code] != 404) || rule == authThumbnail || code == "authorization_pending" {

@@ -10,6 +10,7 @@ import (
 	"io"
 	"net/url"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -199,7 +200,8 @@ type conversion struct {
 // convert makes the checks of a stream, and waits for a converter's response until ctx ends. It adds the viewer to r.
 func (rt convertedRoutes) convert(ctx context.Context, q *request, r convert.Request) (*conversion, error) {
 	r.User, r.Guest = q.viewer.User.ID, q.viewer.Link != nil
-	transfer, err := rt.begin(q, r.File)
+	files := slices.DeleteFunc([]teleplay.File{r.File, r.Beside.Sound, r.Beside.Pictures}, func(f teleplay.File) bool { return f.ID == 0 })
+	transfer, err := rt.begin(q, files...)
 	if err != nil {
 		return nil, err
 	}

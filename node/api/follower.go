@@ -110,7 +110,7 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 		switch q.viewer, err = a.authByTicket(ctx, q); {
 		case err == nil:
 			return q.route.handle(ctx, q)
-		case (errors.Is(err, access.ErrSessionEnded) || errors.Is(err, access.ErrTokenExpired) || errors.Is(err, access.ErrNotShared)) && !q.hasLogin():
+		case (errors.Is(err, access.ErrSessionEnded) || errors.Is(err, access.ErrTokenExpired) || q.useEnded != nil) && !q.hasLogin():
 			return err
 		}
 	}

@@ -90,11 +90,11 @@ func (a *API) JoinedPeople(ctx context.Context) ([]byte, error) {
 	return nil, errNoLeader
 }
 
-// EndedLinks handles the call "links" from other nodes, which only the leader can answer. body is a
-// JSON array of the uses of public links at that node. The result has those that have ended.
-func (a *API) EndedLinks(ctx context.Context, body []byte) ([]byte, error) {
+// EndedUses handles the call "uses" from other nodes, which only the leader can answer. body says who reads
+// which files at that node. The result says which of them may no longer do so, and why.
+func (a *API) EndedUses(ctx context.Context, body []byte) ([]byte, error) {
 	if l := a.leader.Load(); l != nil {
-		return l.accounts.AnswerLinks(ctx, body)
+		return l.accounts.AnswerUses(ctx, body)
 	}
 	return nil, errNoLeader
 }

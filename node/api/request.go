@@ -34,6 +34,8 @@ type request struct {
 	invalid error         // the first invalid parameter that a handler has read; see parameters.go
 	viewer  access.Viewer // who sent the request; the zero value until the login is checked
 	granted bool          // true = this node has a grant for the request, and so waits for no leader
+
+	useEnded error // why the valid ticket in the request no longer opens its file, or nil
 }
 
 // library returns nil if q.leader is nil.

@@ -74,6 +74,16 @@ func (r route) withErrorPages() route {
 	return r
 }
 
+// clearsRefusedCookies returns the route with an error for a removed person that also deletes the cookies, so that their browser can log out.
+func (r route) clearsRefusedCookies() route {
+	r.rewriteError = func(q *request, err error) {
+		if access.IsUserNotAllowed(err) {
+			clearCookies(q)
+		}
+	}
+	return r
+}
+
 func (r route) purpose() access.Purpose {
 	switch r.auth {
 	case authStream:

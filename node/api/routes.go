@@ -60,7 +60,7 @@ func (a *API) routes() []route {
 		r("POST", p("/api/auth/telegram"), authAnonymous, access.NoLogin, Writes, logins.loginByMiniApp),
 		r("POST", p("/api/auth/refresh"), authRefresh, access.NoLogin, Writes, logins.refreshLogin),
 		r("POST", p("/api/auth/pass"), authAnonymous, access.NoLogin, Writes, logins.createFailoverToken),
-		r("POST", p("/api/auth/logout"), authUser, access.LogOut, Writes, accounts.logout),
+		r("POST", p("/api/auth/logout"), authUser, access.LogOut, Writes, accounts.logout).clearsRefusedCookies(),
 		r("POST", p("/api/auth/logout-all"), authUser, access.Manage, Writes, accounts.logoutAll),
 		r("GET", p("/api/auth/me"), authUser, access.OwnUser, Reads, accounts.currentUser),
 		r("GET", p("/api/auth/sessions"), authUser, access.Manage, Reads, accounts.listSessions),

@@ -14,12 +14,14 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// CallLeader returns the leader's list of ended login sessions or of allowed people when a follower
-// asks for it.
-func (srv *Server) CallLeader(ctx context.Context, _, name string, _ []byte) ([]byte, error) {
+// CallLeader returns the leader's answer to a follower's call about ended login sessions, allowed people or open files.
+func (srv *Server) CallLeader(ctx context.Context, _, name string, body []byte) ([]byte, error) {
 	ctx = context.WithoutCancel(ctx) // on a busy machine, the follower would take the leader for frozen
-	if name == "people" {
+	switch name {
+	case "people":
 		return srv.Leader.JoinedPeople(ctx)
+	case "uses":
+		return srv.Leader.EndedUses(ctx, body)
 	}
 	return srv.Leader.EndedSessions(ctx)
 }
@@ -43,7 +45,7 @@ func ConnectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 			"ended":  func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) },
 			"people": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.JoinedPeople(ctx) },
 			"beside": func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.FilesBeside(ctx, b) },
-			"links":  func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.EndedLinks(ctx, b) },
+			"uses":   func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.EndedUses(ctx, b) },
 		},
 	})
 	ctx, stop := context.WithCancel(context.Background())
