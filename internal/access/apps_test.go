@@ -91,7 +91,10 @@ func TestEndsOfAnAppLogin(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l, ctx := newLeader(t), t.Context()
-			login, film, stopped := l.logIn(tv), teleplay.File{ID: 7}, false
+			login, stopped := l.logIn(tv), false
+			posted := teleplay.File{User: l.owner.User.ID, Name: "Film.mp4", Kind: teleplay.Video, Message: 1, Size: 1}
+			film, err := l.db.AddFile(ctx, teleplay.Upload{File: posted, Document: 1, DC: 2, Chat: 1, Source: 1, Random: 1})
+			l.ok(err)
 			l.ok(l.Apps.NoteOpened(ctx, login.Viewer, film.ID))
 			v, err := l.Apps.ByFileID(ctx, l.fileID(login, film.ID))
 			l.ok(err)

@@ -129,7 +129,9 @@ func (c *Checker) NewTicket(v Viewer, f teleplay.File, until float64) (sealed st
 	if !v.openUntil.IsZero() && v.openUntil.Before(expires) {
 		expires = v.openUntil
 	}
-	sealed, err = c.Keys()[0].sealTicket(c.newTicket(v, f, expires))
+	t := c.newTicket(v, f, expires)
+	t.Issued = c.o.Now().Unix()
+	sealed, err = c.Keys()[0].sealTicket(t)
 	return sealed, expires, err
 }
 
@@ -152,7 +154,6 @@ func (c *Checker) newTicket(v Viewer, f teleplay.File, expires time.Time) ticket
 		Child:      v.Child,
 		Share:      f.Share,
 		Expires:    expires.Unix(),
-		Issued:     c.o.Now().Unix(),
 		File:       f.ID,
 		Posts:      ticketPosts(f),
 		Date:       f.Date.Unix(),

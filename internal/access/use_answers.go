@@ -26,8 +26,9 @@ const (
 	renewedFor = time.Hour
 	// renewalPause is the time between two renewals at least, because a busy leader commits many times a second.
 	renewalPause = time.Second
-	// silenceLife is how long requests do not wait for a leader that has failed to answer. Renewals continue to ask it.
-	silenceLife = 10 * time.Second
+	// silenceLife is how long requests do not wait for a leader that has failed to answer. A renewal asks it again within
+	// this time, and waits at most for renewalTimeout.
+	silenceLife, renewalTimeout = 10 * time.Second, 5 * time.Second
 	// maxAnswers is how many answers a node remembers, and maxUsesPerCall keeps a question far below the limit for calls.
 	maxAnswers, maxUsesPerCall = 8192, 1000
 )
@@ -196,7 +197,7 @@ func (c *Checker) runRenewals(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		limited, cancel := context.WithTimeout(ctx, accessRefresh)
+		limited, cancel := context.WithTimeout(ctx, renewalTimeout)
 		err := c.renewAnswers(limited)
 		cancel()
 		if err != nil && ctx.Err() == nil {

@@ -105,6 +105,9 @@ func (failingStream) Close() error                  { return nil }
 
 // newLibrary returns a library that may send each file and has no stored facts, unless o says otherwise.
 func newLibrary(o library.Options) *library.Library {
+	if o.Access == nil {
+		o.Access = access.New(access.Options{})
+	}
 	idle := reflect.ValueOf(library.Services{
 		Opened:           func(context.Context, teleplay.File) {},
 		Watched:          func(string, keep.Viewer, teleplay.ProgressUpdate) {},
