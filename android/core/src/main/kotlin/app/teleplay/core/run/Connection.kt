@@ -1,5 +1,6 @@
 package app.teleplay.core.run
 
+import app.teleplay.core.api.Access
 import app.teleplay.core.api.Change
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.Library
@@ -107,7 +108,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         scope.launch(threads.io) { services.removeFromWatchNext { !it.startsWith(playLinkStart(account)) } }
         scope.launch { downloads.list.collect { all -> dispatch(AppEvent.DownloadsChanged(all.filter { !it.isHidden })) } }
         scope.launch { TimelineLoader(services.state, library::bytes, dispatch).run() }
-        scope.launch { reportPlayer(services.state, files::reportPlayer) }
+        scope.launch { reportPlayer(services.state) { id, activity -> files.reportPlayer(id, activity)?.let { dispatch(it) } } }
         scope.launch(threads.io) { downloads.run() }
         scope.launch(threads.io) { outbox.run { scope.launch { if (!services.state.value.visible) dispatch(LibraryEvent.Refresh) } } }
         scope.launch(threads.io) { thumbnails.trim() }
@@ -165,7 +166,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         var failures = 0
         while (true) {
             orNull {
-                keepNodes(library.nodes())
+                keepNodes(current.noticingRemoval { library.nodes() })
                 orNull { checkServer() }
                 withTimeoutOrNull(NODES_INTERVAL_MS) {
                     library.changes().collect {
@@ -192,7 +193,16 @@ internal class Connection(login: StoredLogin, private val services: Services) {
     private suspend fun keepStored() = coroutineScope {
         val history = jsonFile<History>(File(directory, "history.json"))
         val home = jsonFile<Content>(File(directory, if (account.isChild) "home-${account.viewKey}.json" else "home.json"))
-        dispatch(withContext(threads.disk) { AccountEvent.Restored(history.read() ?: History(), home.read()) })
+        val stored = withContext(threads.disk) { AccountEvent.Restored(history.read() ?: History(), home.read()) }
+        // A share may have ended meanwhile. So a home screen with files of others appears only if the server does not respond.
+        val ofOthers = stored.home?.takeIf { it.folders.any { folder -> folder.access != Access.Owner } }
+        dispatch(if (ofOthers == null) stored else AccountEvent.Restored(stored.history, null))
+        if (ofOthers != null) {
+            launch {
+                val first = services.state.mapNotNull { it.answers[Query.Home] }.first()
+                if (first.problem?.kind == Problem.Kind.Unavailable) dispatch(AccountEvent.Restored(services.state.value.history, ofOthers))
+            }
+        }
         launch { services.state.map { it.history }.distinctUntilChanged().drop(1).collect { withContext(threads.disk) { history.write(it) } } }
         restored.complete(Unit)
         // Home changes with each report of a position. It is stored when the film has stopped. The titles in Watch Next also follow the language.

@@ -84,6 +84,22 @@ internal class CurrentAccount(login: StoredLogin, private val server: Server, pr
         offers.want(state.online.takeIf { state.visible })
     }
 
+    /** Runs a request. If it is forbidden, and the leader also refuses the account, the person was removed, and the app leaves the account. */
+    suspend fun <T> noticingRemoval(request: suspend () -> T): T = try {
+        request()
+    } catch (e: Problem) {
+        if (e.code == "forbidden") checkAccount()
+        throw e
+    }
+
+    private suspend fun checkAccount() {
+        try {
+            session.read<User>("auth/me")
+        } catch (e: Problem) {
+            if (e.code == "forbidden") dispatch(AccountEvent.AccessEnded(e.shownMessage))
+        }
+    }
+
     /** Returns the dialog that says why the update was not installed, or null. */
     suspend fun updateApp(): Event? {
         val installer = services.device.installer?.takeUnless { account.isChild || isUpdatingApp } ?: return null

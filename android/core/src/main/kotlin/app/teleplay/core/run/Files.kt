@@ -21,6 +21,7 @@ import app.teleplay.core.player.Phase
 import app.teleplay.core.player.Planned
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.toFailure
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Thumbnails
 import app.teleplay.core.stream.ConvertedFilm
@@ -114,8 +115,10 @@ internal class Files(
         converting = wanted
     }
 
-    suspend fun reportPlayer(fileId: Int, activity: String) {
-        lastPlayed.lastOrNull { it.file.id == fileId }?.remote?.reportPlayer(activity)
+    /** Returns the event that stops the player if the viewer has lost the file. A download plays on. */
+    suspend fun reportPlayer(fileId: Int, activity: String): PlayerEvent? {
+        val denial = lastPlayed.lastOrNull { it.file.id == fileId }?.remote?.reportPlayer(activity)
+        return denial?.takeIf { downloads.finished(fileId) == null }?.let { PlayerEvent.Failed(fileId, it.toFailure()) }
     }
 
     private suspend fun <T> soon(request: suspend () -> T): T? = withTimeoutOrNull(PATIENCE_MS) { orNull { request() } }

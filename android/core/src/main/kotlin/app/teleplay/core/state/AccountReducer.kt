@@ -56,10 +56,9 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
 
     AccountEvent.LogOut -> leave(state, everything = true)
 
-    // A switch to another account would have needed the PIN, which nobody can check any more.
-    AccountEvent.SessionEnded -> setLocked(state, state.account?.hasPin != false).then { leave(it, everything = false) }.then { left ->
-        (state.account?.let { left.push(LoginScreen(it.server)).notify(t("The login has ended. Log in again.")) } ?: left).step()
-    }
+    AccountEvent.SessionEnded -> endLogin(state) { it.notify(t("The login has ended. Log in again.")) }
+
+    is AccountEvent.AccessEnded -> endLogin(state) { it.push(Information(t("Your access has ended"), event.reason)) }
 
     is AccountEvent.OpenLink -> openLink(state, event.link)
 
@@ -94,6 +93,12 @@ private fun setLocked(state: AppState, locked: Boolean): Step {
     val accounts = state.accounts.map { it.copy(locked = locked) }
     return state.copy(accounts = accounts).step(AccountEffect.SetLocked(locked).takeIf { accounts != state.accounts })
 }
+
+/** A switch to another account would have needed the PIN, which nobody can check any more. */
+private fun endLogin(state: AppState, explain: (AppState) -> AppState): Step =
+    setLocked(state, state.account?.hasPin != false).then { leave(it, everything = false) }.then { left ->
+        (state.account?.let { explain(left.push(LoginScreen(it.server))) } ?: left).step()
+    }
 
 private fun leave(state: AppState, everything: Boolean): Step {
     val account = state.account ?: return state.step()

@@ -99,6 +99,9 @@ sealed interface AccountEvent : Event {
     /** The server has ended the session. */
     data object SessionEnded : AccountEvent
 
+    /** The person was removed from the library. [reason] is from the server. */
+    data class AccessEnded(val reason: String) : AccountEvent
+
     /** The app was opened with a link that begins with `teleplay://`. */
     data class OpenLink(val link: String) : AccountEvent
 

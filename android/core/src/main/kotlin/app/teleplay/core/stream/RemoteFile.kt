@@ -7,7 +7,6 @@ import app.teleplay.core.api.Problem
 import app.teleplay.core.api.SILENCE_MS
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.Ticket
-import app.teleplay.core.api.orNull
 import app.teleplay.core.text.inEnglish
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.ExperimentalCoroutinesApi
@@ -57,11 +56,18 @@ class RemoteFile(
 
     private fun url(node: String, ticket: Ticket) = "$node/api/stream/${file.id}?ticket=${ticket.ticket}"
 
-    /** Tells the node that sends the file what its player does. A file without a ticket was never asked for, such as a download. */
-    suspend fun reportPlayer(activity: String) {
-        val used = ticket ?: return
+    /**
+     * Tells the node that sends the file what its player does. Returns the node's reason if the viewer has lost the file, or else null.
+     * A file without a ticket was never asked for, such as a download.
+     */
+    suspend fun reportPlayer(activity: String): Problem? {
+        val used = ticket ?: return null
         val call = Call("POST", "/api/files/${file.id}/playing", mapOf("ticket" to used.ticket, "state" to activity))
-        orNull { server.http.send(call.toRequest(server.nodes.order(used.urls).first(), token = null).build(), REPORT_TIMEOUT_MS) { } }
+        return try {
+            server.http.send(call.toRequest(server.nodes.order(used.urls).first(), token = null).build(), REPORT_TIMEOUT_MS) { null }
+        } catch (e: Problem) {
+            e.takeIf { it.code == "not_found" || it.code == "forbidden" }
+        }
     }
 
     /** Returns a ticket other than [refused]. An old ticket is kept if no new one is available, because streams work without the leader. */

@@ -101,6 +101,28 @@ class StoredDataTest {
     }
 
     @Test
+    fun `a removed person is told so, and the app leaves the account`() = test {
+        storeFirstRelease()
+        node.respond = { errorResponse(403, "forbidden") }
+        val state = tv.await { it.takeIf { it.top.screen is Information } }
+        assertEquals(null to null, state.account to state.content(Query.Home))
+    }
+
+    @Test
+    fun `a stored home screen with files of others appears only without the server`() = test {
+        storeFirstRelease()
+        val key = "1@teleplay_bot".encodeUtf8().sha256().hex().take(32)
+        store("$key/home.json" to """{"folders":[{"id":3,"name":"Shared","access":"view"}]}""")
+        val answered = tv.await { it.takeIf { it.history.searches.isNotEmpty() && it.answers[Query.Home] != null } }
+        assertEquals(null, answered.content(Query.Home))
+        tv.kill()
+        node.respond = { errorResponse(503, "unavailable") }
+        val restarted = RunningApp(directory, isTv = true, node.origin)
+        assertEquals("Shared", restarted.await { it.content(Query.Home) }.folders.single().name)
+        restarted.kill()
+    }
+
+    @Test
     fun `with a server that needs an update the downloads play, and Try again opens the library after the update`() = test {
         storeFirstRelease("/api/cluster" to "[]")
         val film = tv.await { state -> state.downloads.firstOrNull()?.takeIf { state.serverNeedsUpdate } }.file

@@ -54,9 +54,9 @@ class RemoteFileTest {
         first.respond = { errorResponse(503, "draining") }
         second.respond = { request -> errorResponse(404, "not_found").takeIf { request.requestMethod == "POST" && reports.add("${request.requestURI}") } }
         val remote = RemoteFile(first.file, Server(Http(), Nodes(listOf(first.origin, second.origin))), realClock) { Ticket("t", emptyList()) }
-        remote.reportPlayer("playing")
+        assertEquals(null, remote.reportPlayer("playing"))
         remote.readAll()
-        remote.reportPlayer("stalled")
+        assertEquals("not_found", remote.reportPlayer("stalled")?.code)
         assertEquals(listOf("/api/files/${first.file.id}/playing?ticket=t&state=stalled"), reports)
     }
 
