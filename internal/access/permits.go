@@ -36,16 +36,16 @@ func (c *Checker) Watch(v Viewer, stop func(), files ...teleplay.File) (remove f
 
 // CheckAgain fails if a viewer may no longer read a file that was checked a while ago. IsUseEnded is true for its errors.
 func (c *Checker) CheckAgain(ctx context.Context, v Viewer, f teleplay.File) error {
-	return c.checkUse(ctx, v.use(f), time.Time{}, f.Share, v.Child)
+	return c.checkUse(ctx, v.use(f), time.Time{}, f.Share, true)
 }
 
-// HasJustRead reports whether a viewer has read a file in the last hour on any node, and was not refused since. Only the leader knows that.
+// HasJustRead reports whether a viewer has recently read a file on any node, and was not refused since. Only the leader knows that.
 func (c *Checker) HasJustRead(v Viewer, file int32) bool {
 	s := &c.answers
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	a := s.byUse.Get(v.use(teleplay.File{ID: file}))
-	return a != nil && a.end == "" && c.o.Now().Sub(a.needed) < renewedFor
+	return a != nil && a.end == "" && min(c.o.Now().Sub(a.needed), c.o.Now().Sub(a.asked)) < renewedFor
 }
 
 // WatchUser calls stop when a user is no longer allowed, until remove is called.

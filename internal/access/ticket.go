@@ -189,7 +189,8 @@ func (c *Checker) ByTicket(ctx context.Context, sealed string, id int32) (Viewer
 	if !c.IsAllowed(v.User) {
 		return Viewer{}, errUserNotAllowed
 	}
-	if err := c.checkUse(ctx, t.use(""), time.Unix(t.Issued, 0), t.Share, t.Child); err != nil {
+	strict := t.Share != 0 || t.Child // somebody else decides about the file
+	if err := c.checkUse(ctx, t.use(""), time.Unix(t.Issued, 0), t.Share, strict); err != nil {
 		return Viewer{}, err
 	}
 	return v, nil

@@ -112,8 +112,8 @@ func (s *answers) renewSoon() {
 // checkUse fails if a use has ended. issued is when the leader allowed it by making a ticket, and share is the share
 // through which the user saw the file then, or 0. If the leader does not answer, what this node has learnt last counts.
 //
-// Others decide about the files of members and children. So for these, the leader trusts an answer only until its next commit.
-func (c *Checker) checkUse(ctx context.Context, u use, issued time.Time, share int32, child bool) error {
+// If strict is true, the leader trusts no ticket, and an answer only until its next commit.
+func (c *Checker) checkUse(ctx context.Context, u use, issued time.Time, share int32, strict bool) error {
 	now := c.o.Now()
 	a, silent := c.answers.need(u, now)
 	if at, ended := c.ended.shareEnd(share); ended && !at.Before(a.asked) {
@@ -121,7 +121,7 @@ func (c *Checker) checkUse(ctx context.Context, u use, issued time.Time, share i
 	}
 	age := min(now.Sub(a.asked).Abs(), now.Sub(issued).Abs())
 	accounts := c.leader.Load()
-	outdated := accounts != nil && (share != 0 || child) && a.changed != accounts.catalog.Changed()
+	outdated := accounts != nil && strict && a.changed != accounts.catalog.Changed()
 	if a.end == "" && age < answerLife && !outdated {
 		if age > answerLife-accessRefresh { // the next regular renewal may come too late
 			c.answers.renewSoon()

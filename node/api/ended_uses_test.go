@@ -149,7 +149,8 @@ func TestArchiveLeavesOutFilesThatAreLostBeforeTheirTurn(t *testing.T) {
 		names = append(names, f.Name)
 	}
 	check.Equal(t, names, []string{v.film.Name, "Last.mp4", "Missing files.txt"})
-	check.Equal(t, string(check.Must(fs.ReadFile(archive, "Missing files.txt"))(t)), "These files were deleted, or you no longer have access to them:\nLost.mp4\n")
+	missing := check.Must(fs.ReadFile(archive, "Missing files.txt"))(t)
+	check.Equal(t, string(missing), "These files were deleted, or you no longer have access to them:\nLost.mp4\n")
 }
 
 func TestArchiveEndsWithItsCurrentFile(t *testing.T) {
