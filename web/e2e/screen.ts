@@ -102,6 +102,7 @@ export function isFault(message: ConsoleMessage): boolean {
   // The login page checks for a login, and gets a 401.
   const checksLogin = url.includes('/api/auth/')
   // A player's last report can arrive after its login has ended, or after its file is gone.
-  const isLateReport = url.includes('/playing?') && /status of (401|404|410)/.test(message.text())
+  const isLateReport =
+    url.includes('/playing?') && /status of (401|403|404|410)/.test(message.text())
   return /error|warning/.test(message.type()) && !checksLogin && !isLateReport
 }

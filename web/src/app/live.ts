@@ -1,6 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { LiveLibrary } from '@/features/library/api/live'
+import { isForbidden } from '@/lib/api-error'
 import { type LiveEvents, openLive } from '@/lib/events'
 import { call, read } from '@/lib/http'
 import { otherNodesQuery } from '@/lib/other-nodes'
@@ -31,7 +32,10 @@ export function useLive() {
       revision: async (signal) =>
         JSON.stringify(await call('GET /api/tv/revision', { signal, within: REVISION_WITHIN })),
       onConnected: setConnected,
-      onRefused: setRefused,
+      onRefused: (why) => {
+        setRefused(why)
+        if (isForbidden(why)) void client.invalidateQueries({ queryKey: ['me'] })
+      },
       onEvent: (kind, data) => news[kind](data),
     })
     return () => {

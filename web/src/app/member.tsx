@@ -4,8 +4,9 @@ import { lazy, Suspense, useEffect } from 'react'
 import { ErrorNotice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
 import { meQuery } from '@/features/auth/api/me'
+import { AccessEnded } from '@/features/auth/components/access-ended'
 import { LibrarySkeleton } from '@/features/library/components/lists/library-skeleton'
-import { ApiError, isSignedOut } from '@/lib/api-error'
+import { ApiError, isForbidden, isSignedOut } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { preferences, useTvLayout } from '@/lib/preferences'
 import { choosing, profilesQuery } from '@/lib/profiles'
@@ -35,6 +36,8 @@ export function Member() {
   useStore(shownViewer)
   if (me.error instanceof ApiError && me.error.code === 'setup_needed')
     return <Navigate to={paths.setup} replace />
+  if (me.error instanceof ApiError && isForbidden(me.error))
+    return <AccessEnded reason={me.error.detail} />
   return me.data ? <Viewer key={viewOf(me.data)} me={me.data} /> : <Unanswered query={me} />
 }
 

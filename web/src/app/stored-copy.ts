@@ -1,6 +1,8 @@
 import { dehydrate, type DehydratedState, hydrate, type QueryClient } from '@tanstack/react-query'
 import { del, get, set } from 'idb-keyval'
 import { meQuery } from '@/features/auth/api/me'
+import { isForbidden } from '@/lib/api-error'
+import type { Schemas } from '@/lib/api.gen'
 import { currentLanguage } from '@/lib/language/current'
 import { libraryKey } from '@/lib/library-key'
 import { preferences } from '@/lib/preferences'
@@ -11,7 +13,7 @@ import { viewOf } from './viewer-change'
 
 // The browser keeps a copy of the screens that were seen last, and shows it until the server has
 // answered. The copy belongs to one viewer and one build of the app, and is deleted when the
-// viewer leaves.
+// viewer leaves. It has no screen with files that somebody else can take away while the page is closed.
 
 const KEY = 'teleplay-library'
 /** The address of this script changes with each build. The server's sentences are stored translated. */
@@ -42,19 +44,27 @@ export async function keepStoredCopy(client: QueryClient): Promise<void> {
   client.getQueryCache().subscribe((event) => {
     const before = me
     me = meNow()
-    if (before && before !== me && viewOf(before) !== (me && viewOf(me))) {
+    const removed = isForbidden(client.getQueryState(meQuery.queryKey)?.error)
+    if (removed || (before && before !== me && viewOf(before) !== (me && viewOf(me)))) {
       void withDatabase(() => del(KEY))
     } else if (event.type === 'updated' && event.action.type === 'success') {
       timer ??= setTimeout(() => {
         timer = undefined
-        const viewer = me && viewerOf(me)
-        if (viewer !== undefined) void withDatabase(() => set(KEY, copyOf(client, viewer)))
+        const viewer = me
+        if (viewer) void withDatabase(() => set(KEY, copyOf(client, viewer)))
       }, SAVE_AFTER)
     }
   })
 }
 
-function copyOf(client: QueryClient, viewer: string): Copy {
+/** Reports whether an answer has a file, a folder or a work of another owner. */
+function hasOthers(value: unknown, me: Schemas['User']): boolean {
+  if (typeof value !== 'object' || value === null) return false
+  if ('user_id' in value && value.user_id !== me.id && value.user_id !== me.profile?.id) return true
+  return Object.values(value).some((inner) => hasOthers(inner, me))
+}
+
+function copyOf(client: QueryClient, me: Schemas['User']): Copy {
   const cache = client.getQueryCache()
   const newest = cache
     .findAll({ queryKey: libraryKey })
@@ -63,11 +73,13 @@ function copyOf(client: QueryClient, viewer: string): Copy {
   const kept = [
     ...cache.findAll({ queryKey: meQuery.queryKey }),
     ...cache.findAll({ queryKey: profilesQuery.queryKey }),
-    ...newest.slice(0, MOST_QUERIES),
+    ...newest
+      .slice(0, me.profile?.child ? 0 : MOST_QUERIES)
+      .filter(({ state }) => !hasOthers(state.data, me)),
   ]
   const state = dehydrate(client, {
     shouldDehydrateQuery: (query) => kept.includes(query) && query.state.status === 'success',
     shouldDehydrateMutation: () => false,
   })
-  return { build: BUILD, viewer, state }
+  return { build: BUILD, viewer: viewerOf(me), state }
 }

@@ -45,6 +45,11 @@ export function isSignedOut(error: unknown): boolean {
   return error instanceof ApiError && error.status === 401
 }
 
+/** True of a call that the login may not make. If even its own account is refused, the person was removed. */
+export function isForbidden(error: unknown): boolean {
+  return error instanceof ApiError && error.code === 'forbidden'
+}
+
 /** True where the thing asked for is not there, or not ours. */
 export function isNotFound(error: unknown): boolean {
   return error instanceof ApiError && error.status === 404

@@ -53,6 +53,7 @@ export const server = setupServer(
   }),
   answer('POST /api/files/{id}/prepare', { message: 'Preparing.' }),
   answer('POST /api/files/{id}/ticket', aTicket),
+  http.post('*/api/files/:id/playing', () => new HttpResponse(null, { status: 204 })),
   answer('GET /api/files/{id}/tracks', { video: [], audio: [], chapters: [], skips: [] }),
   // Without a plan, the player tries the file.
   failing('GET /api/files/{id}/playback-plan', 500, 'internal'),

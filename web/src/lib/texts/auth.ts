@@ -12,6 +12,7 @@ export const authTexts = {
   profileOf: (name?: string) =>
     name ? t('A profile of {name}', { name }) : t('One of your profiles'),
   logOut: t('Log out'),
+  accessEnded: t('Your access has ended'),
   logInWithCode: t('Log in with a code'),
   outage: t(
     'You can log in here when the connection is back. Devices that are logged in still play what is at home.',

@@ -101,7 +101,7 @@ export const playerTexts = {
     'not-converted': { title: t('This film cannot be played here now'), text: '' },
     gone: {
       title: t('This file is not here any more'),
-      text: t('It may have been moved to the trash.'),
+      text: t('It may be in the trash, or you no longer have access to it.'),
     },
     missing: {
       title: t('The stored copy of this file is gone'),

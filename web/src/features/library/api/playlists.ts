@@ -9,6 +9,8 @@ export const PAGE_SIZE = 100
 export const listsQuery = queryOptions({
   queryKey: [...libraryKey, 'lists'],
   queryFn: async ({ signal }) => (await call('GET /api/lists', { signal })).lists,
+  // A collection is named after films, which may be another owner's.
+  meta: { stored: false },
 })
 
 /** The lists to choose from. With an entry, each says whether it contains that. */

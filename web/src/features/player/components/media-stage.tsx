@@ -9,6 +9,7 @@ import { isEpisode } from '../core/episodes'
 import type { Command } from '../core/keymap'
 import { slowWay } from '../core/playback'
 import type { Verdict } from '../core/verdict'
+import { whyGone } from '../core/recovery'
 import { type Loaded, player } from '../engine/player'
 import { useThumbnail } from '../engine/use-thumbnail'
 import { run } from '../skin/commands'
@@ -124,6 +125,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
                 ? state.failure.detail
                 : undefined
           }
+          reason={whyGone(state)}
           file={file}
           onRetry={() => engine.send({ type: 'again' })}
         />

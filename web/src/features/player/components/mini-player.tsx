@@ -11,7 +11,7 @@ import { titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts } from '@/lib/texts/player'
 import { headingOf } from '../core/episodes'
-import { causeOf } from '../core/recovery'
+import { causeOf, whyGone } from '../core/recovery'
 import { unattended } from '../engine/attention'
 import { type Loaded, player } from '../engine/player'
 import { NextButton, PlayButton, PreviousButton } from '../skin/controls'
@@ -34,7 +34,7 @@ export function MiniPlayer() {
 }
 
 function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
-  const { time, duration, ended, trouble, why } = useStore(player.state)
+  const { time, duration, ended, trouble, failure, why } = useStore(player.state)
   const { next, listed } = useStore(player.film)
   const left = useCountdown(ended || !film)
   const chapters = useStore(player.chapters)
@@ -48,7 +48,7 @@ function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
 
   function state(): string {
     if (left !== undefined) return texts.startsIn(left, listed)
-    if (trouble) return texts.trouble[trouble].title
+    if (trouble) return whyGone({ trouble, failure }) ?? texts.trouble[trouble].title
     if (why !== undefined) return causeOf(why)
     if (ended && next && unattended.get()) return texts.stillWatching
     if (!film && next) return texts.upNext(headingOf(next))

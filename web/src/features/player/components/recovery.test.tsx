@@ -40,6 +40,17 @@ test('cannot decode: says so, offers the download, and stays', async () => {
   expect(screen.getByRole('button', { name: 'Try again' })).toBeInTheDocument()
 })
 
+test.each([
+  [404, 'not_found'],
+  [403, 'forbidden'],
+])('a report that gets %i %s stops the film, with the reason', async (status, code) => {
+  server.use(failing('POST /api/files/{id}/playing', status, code))
+  const { media, play } = await open(aFile(1))
+  play()
+  expect(await screen.findByText(`It is ${code}.`)).toBeInTheDocument()
+  expect(media).not.toHaveAttribute('src')
+})
+
 test('stored copy gone', async () => {
   server.use(stream(410))
   const { breaks } = await open(aFile(1))

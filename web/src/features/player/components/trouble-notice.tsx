@@ -15,12 +15,14 @@ interface TroubleNoticeProps {
   trouble: Trouble
   /** What the server says about it. */
   advice?: string | null
+  /** The server's own reason, which replaces the usual text. */
+  reason?: string
   file: MediaFile
   onRetry?: () => void
 }
 
 /** Why a file cannot be shown, and what to do. The player stays. */
-export function TroubleNotice({ trouble, advice, file, onRetry }: TroubleNoticeProps) {
+export function TroubleNotice({ trouble, advice, reason, file, onRetry }: TroubleNoticeProps) {
   const exists = isUnplayable(trouble)
   const { title, text } = wordsFor(trouble, file)
   const ref = useRef<HTMLDivElement>(null)
@@ -55,7 +57,7 @@ export function TroubleNotice({ trouble, advice, file, onRetry }: TroubleNoticeP
           </>
         }
       >
-        {text} {advice}
+        {reason ?? text} {advice}
       </Notice>
     </div>
   )

@@ -81,6 +81,8 @@ export type PlaybackEvent =
   | { type: 'tick'; converting?: boolean }
   /** A request for a converted film has failed. One that may succeed later is being repeated. */
   | { type: 'withheld'; failure: unknown }
+  /** The node says that the viewer has lost the file. */
+  | { type: 'denied'; failure: unknown }
   /** The app is with another node. */
   | { type: 'moved' }
   | { type: 'supply'; supply: Supply | undefined }
@@ -89,7 +91,7 @@ export type PlaybackEvent =
 
 /** What is to be done: with the element, or with the server. */
 export type Act =
-  | { do: 'load' | 'play' | 'pause' }
+  | { do: 'load' | 'unload' | 'play' | 'pause' }
   | { do: 'seek'; to: number }
   /** Tell the server the place. */
   | { do: 'report' }
@@ -256,6 +258,8 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
     }
     case 'withheld':
       return withheld(state, event.failure)
+    case 'denied':
+      return [fail(state, 'gone', event.failure), { do: 'unload' }]
     case 'supply':
       return supplied(state, event.supply)
     case 'moved':

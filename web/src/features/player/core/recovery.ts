@@ -1,4 +1,4 @@
-import { ApiError } from '@/lib/api-error'
+import { ApiError, isForbidden } from '@/lib/api-error'
 import { errorWords } from '@/lib/error-words'
 import { asHeading, firstSentence } from '@/lib/language/sentences'
 
@@ -13,9 +13,15 @@ export function troubleOf(failure: unknown): Trouble | undefined {
   if (failure.code === 'damaged_film') return 'damaged'
   if (failure.code === 'convert_failed') return 'not-converted'
   if (failure.code === 'channel_unavailable') return 'no-channel'
-  if (failure.status === 404) return 'gone'
+  if (failure.status === 404 || isForbidden(failure)) return 'gone'
   if (failure.status === 410) return 'missing'
   return undefined
+}
+
+/** Returns the node's reason why a file is gone for this viewer, if it has given one. */
+export function whyGone({ trouble, failure }: { trouble?: Trouble; failure?: unknown }) {
+  const said = trouble === 'gone' && failure instanceof ApiError && failure.code !== 'unknown'
+  return said ? failure.detail : undefined
 }
 
 /** Reports whether the file exists, so that another step or another program may play it. */

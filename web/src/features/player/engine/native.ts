@@ -87,7 +87,9 @@ export function playNative(
 
   const reporter = new Reporter((place) => saveProgress(file.id, place), serverNow)
   const activity = new ActivityReporter(film !== undefined, (now) =>
-    reportActivity(file.id, converted.ticket, now),
+    reportActivity(file.id, converted.ticket, now, (failure) => {
+      if (!signal.aborted) send({ type: 'denied', failure })
+    }),
   )
   const supplyWatch = new SupplyWatch(file.id, signal, (supply) => send({ type: 'supply', supply }))
   const look = () => {
@@ -117,6 +119,10 @@ export function playNative(
     switch (what.do) {
       case 'load':
         load()
+        return
+      case 'unload':
+        library?.abort()
+        empty()
         return
       case 'play':
         play()
