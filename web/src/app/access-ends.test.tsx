@@ -24,7 +24,15 @@ const stored = () => JSON.stringify([...database.values()])
 
 test('a removed person is told so, their titles are forgotten, and they can log out', async () => {
   const film = aFile(1, { file_name: 'Tide.mp4', user_id: aUser.id })
-  server.use(answer('GET /api/files', aList([film])))
+  server.use(
+    answer('GET /api/tv/browse', {
+      continue_watching: [],
+      next_up: [],
+      recent: [film],
+      folders: [],
+      rev: 1,
+    }),
+  )
   const { client, router, user } = renderApp('/')
   await keepStoredCopy(client)
   await waitFor(() => expect(stored()).toContain('Tide.mp4'))
@@ -33,7 +41,7 @@ test('a removed person is told so, their titles are forgotten, and they can log 
     http.get('/api/events', () => HttpResponse.json({ code: 'forbidden' }, { status: 403 })),
     failing('GET /api/auth/me', 403, 'forbidden'),
     failing('POST /api/auth/logout', 403, 'forbidden'),
-    hanging('POST /api/auth/generate-code'),
+    hanging('POST /api/auth/code/generate'),
   )
   FakeNews.latest.end()
   await screen.findByRole('heading', { name: 'Your access has ended' })
