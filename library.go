@@ -151,6 +151,7 @@ type Trashed struct {
 	// that it stays at least that long.
 	Restored bool
 	Replaced bool // true = a later version has put the file into the trash
+	Held     bool // true = that may have been another file with its name, so it does not expire, like a Restored item
 }
 
 // User is a person with a Telegram account who uses TelePlay.

@@ -35,7 +35,9 @@ type ResumableUpload struct {
 	// the file is doubtful, both stay unless the value is Confirmed.
 	Replace   bool
 	Confirmed bool   // true = a person has chosen Replace, or to keep both, also for a doubtful file
-	Doubt     string // why the finished file has not replaced its earlier version; "" = nothing is left to decide
+	Doubt     string // why the finished file has not replaced its earlier version; "" = it has, or there is none
+	// Length is that of a video whose posts are complete, in seconds; 0 = unknown. Only the catalog's FinishUpload reads it.
+	Length float64
 	// Original is what the client says about its file. While a post waits, and when the upload is finished, Hash is
 	// the one that the node has computed, if it can.
 	Original Original

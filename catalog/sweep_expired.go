@@ -129,7 +129,7 @@ func (d *DB) purgeExpired(ctx context.Context, before time.Time) error {
 		owners, err = store.List(t, func(s store.Scanner) (o owner, err error) {
 			err = s.Scan(&o.id, (*sqldb.Time)(&o.restoredUntil))
 			return o, err
-		}, `SELECT user_id, deleted_until FROM (SELECT user_id, deleted_at FROM files WHERE deleted_at <= $1
+		}, `SELECT user_id, deleted_until FROM (SELECT user_id, deleted_at FROM files WHERE deleted_at <= $1 AND `+store.Expires+`
 			UNION SELECT user_id, deleted_at FROM folders WHERE deleted_at <= $1) due
 			LEFT JOIN restored_trash USING (user_id) WHERE deleted_until IS NULL OR deleted_at > deleted_until
 			OR deleted_at <= $2 GROUP BY 1, 2 ORDER BY 1`, sqldb.Time(before), sqldb.Time(store.PurgeAtOnce))

@@ -90,6 +90,13 @@ func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
 	return string(result), err
 }
 
+// Detect returns the type and the length of a video while somebody waits, and stores nothing. They are zero if it cannot be read.
+func (c Contents) Detect(ctx context.Context, f teleplay.File) teleplay.Detected {
+	r := c.Files.Background(ctx, f)
+	found, _ := length.Find(r, f, func() (facts.Facts, error) { return c.readFacts(ctx, r, f, false) })
+	return found.Detected
+}
+
 func (c Contents) readFacts(ctx context.Context, r io.ReaderAt, f teleplay.File, background bool) (facts.Facts, error) {
 	if f.Kind != teleplay.Audio {
 		return facts.ReadOrProbe(ctx, r, f, c.Prober, background)

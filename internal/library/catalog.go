@@ -118,6 +118,9 @@ type Trash interface {
 	// restored.
 	Restore(ctx context.Context, user int32, files, folders []int32) (gotFiles, gotFolders []int32, err error)
 	EmptyTrash(ctx context.Context, user int32) error
+	// These two fail with ErrConflict for what is not in the trash.
+	PurgeTrashedFile(ctx context.Context, user, id int32) error
+	PurgeTrashedFolder(ctx context.Context, user, id int32) error
 }
 
 // ProgressStore stores how far each user has watched each file.

@@ -186,6 +186,16 @@ func (e *Editor) Restore(ctx context.Context, files, folders []int32) (gotFiles,
 	return e.catalog.Restore(ctx, e.user, files, folders)
 }
 
+// DeleteTrashedFile deletes a file for good, but only if it is in the trash.
+func (e *Editor) DeleteTrashedFile(ctx context.Context, id int32) error {
+	return e.catalog.PurgeTrashedFile(ctx, e.user, id)
+}
+
+// DeleteTrashedFolder does that for a folder.
+func (e *Editor) DeleteTrashedFolder(ctx context.Context, id int32) error {
+	return e.catalog.PurgeTrashedFolder(ctx, e.user, id)
+}
+
 func (e *Editor) EmptyTrash(ctx context.Context) error {
 	return e.catalog.EmptyTrash(ctx, e.user)
 }

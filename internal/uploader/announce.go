@@ -9,15 +9,20 @@ import (
 	"github.com/teleplay/teleplay/internal/uploader/originals"
 )
 
-// announce ends a file that was sent or decided, or would be in a dry run, and prints its line. If a doubt is left, the
-// file counts as a problem too.
+// announce ends a file that was sent or decided, or would be in a dry run, and prints its line. If a person must decide
+// about a doubt, the file counts as a problem too.
 func (r *run) announce(t *task, left doubt) {
 	verb, how, remark := r.verb("Sent", "Would send"), sent, ""
 	switch {
+	case left.meansOtherFile():
+		how, remark, left = beside, "; the old file stays, because "+left.Error(), ""
 	case r.wish(t).Replace && left == "":
 		verb, how, remark = r.verb("Replaced", "Would replace"), replaced, "; the old file goes to the trash"
 		if r.limits.NoTrash {
 			remark = "; the old file is deleted, because the server has no trash"
+		}
+		if kind, _ := teleplay.KindByName(t.Source); r.DryRun && !r.Replace && kind == teleplay.Video {
+			remark += " if their lengths are close"
 		}
 	case t.IsTaken():
 		remark = "; another person's file with this name stays"

@@ -85,7 +85,7 @@ func (r *run) check(ctx context.Context, files collection, todo *taskQueue) erro
 	}
 	tooMany := !r.Replace && !r.KeepBoth && r.changed.add(changed)
 	for _, t := range changed {
-		if tooMany && t.isReplaceable() {
+		if tooMany && t.mayBeVersion() {
 			r.drop(t, t.heldBack())
 		}
 		r.plan(t, todo)

@@ -37,8 +37,8 @@ type Command struct {
 	Watch       bool   `xor:"mode" help:"Keep running, and send new and changed files."`
 	DryRun      bool   `xor:"mode" help:"Only say what would be sent."`
 	Limit       string `placeholder:"RATE" help:"The highest speed, like 2MB/s or 20Mbit."`
-	KeepBoth    bool   `xor:"decision" help:"Keep the old file if a file has changed, instead of moving it to the trash."`
-	Replace     bool   `xor:"decision" help:"Replace the old file also if the new one is doubtful, or if many files have changed."`
+	KeepBoth    bool   `xor:"decision" help:"Keep the old file also if a changed one is a new version of it."`
+	Replace     bool   `xor:"decision" help:"Move the old file of each changed one to the trash, also if that may be another photo or film."`
 	Verify      Verify `help:"Compare each file in full, whatever its date is. --verify=telegram also reads it back from Telegram."`
 	SendDeleted bool   `help:"Also send the files that were sent before and then deleted in the library."`
 }

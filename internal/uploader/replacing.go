@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 )
@@ -25,6 +26,16 @@ type doubt string
 
 func (d doubt) Error() string {
 	switch d {
+	case "other_path":
+		return "it did not come from this path"
+	case "sorted":
+		return "it was renamed or moved in the library"
+	case "unidentified":
+		return "the name does not show that both are the same"
+	case "other_length":
+		return "its length differs"
+	case "unknown_length":
+		return "the lengths cannot be compared"
 	case "zeros":
 		return "the new file is mostly zeros"
 	case "smaller":
@@ -41,6 +52,9 @@ func (d doubt) Error() string {
 	return "the server has doubts about the new file (" + string(d) + ")"
 }
 
+// meansOtherFile reports whether both files stay, and nothing is left to decide.
+func (d doubt) meansOtherFile() bool { return sources.Doubt(d).MeansOtherFile() }
+
 // heldBack returns the error for a file that is not sent because too many have changed.
 func (t *task) heldBack() error {
 	if t.Doubt != "" {
@@ -55,7 +69,7 @@ type changedFiles struct{ sources recent.Map[string, bool] }
 // add counts the files that would replace others, and reports whether there are too many now.
 func (c *changedFiles) add(tasks []*task) (tooMany bool) {
 	for _, t := range tasks {
-		if t.isReplaceable() {
+		if t.mayBeVersion() {
 			c.sources.PutFor(t.Source, true, changedMemory)
 		}
 	}
@@ -63,6 +77,9 @@ func (c *changedFiles) add(tasks []*task) (tooMany bool) {
 }
 
 func (t *task) isReplaceable() bool { return t.State == client.Changed && !t.IsTaken() }
+
+// mayBeVersion reports whether the file would replace the old one, or wait for a decision.
+func (t *task) mayBeVersion() bool { return t.isReplaceable() && !doubt(t.Doubt).meansOtherFile() }
 
 // isUndecided reports whether the library has the file beside its earlier version, and waits for a decision.
 func (t *task) isUndecided() bool { return t.State == client.Present && t.Doubt != "" }

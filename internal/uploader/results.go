@@ -25,6 +25,7 @@ type outcome int
 const (
 	sent       outcome = iota
 	replaced           // sent in the place of an older file
+	beside             // sent beside an older file with its source, because it counts as another file
 	repaired           // sent in the place of a file whose post was gone
 	decided            // it was in the library beside an older file, and a flag has said what to do
 	present            // the library has it already
@@ -41,6 +42,7 @@ type results struct {
 	files           [outcomes]int
 	bytes           int64 // of the files that were sent
 	litter, ignored int
+	hidden          int
 	problems        map[string]problem // by the path of the file or folder
 }
 
@@ -54,7 +56,7 @@ func (r *results) count(f originals.File, how outcome) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.files[how]++
-	if how == sent || how == replaced || how == repaired {
+	if how == sent || how == replaced || how == beside || how == repaired {
 		r.bytes += f.Size
 	}
 	delete(r.problems, f.Path)
@@ -85,7 +87,7 @@ func (r *results) newSearch(found originals.Found) {
 	for _, p := range found.Problems {
 		keep(p.Path)
 	}
-	r.problems, r.litter, r.ignored = kept, found.Litter, found.Ignored
+	r.problems, r.litter, r.ignored, r.hidden = kept, found.Litter, found.Ignored, found.Hidden
 }
 
 // summarize prints the summary, and returns an error if a file is missing or needs a decision. open has the files that have
@@ -99,13 +101,14 @@ func (r *results) summarize(d *console.Display, open collection, dryRun, interru
 		}
 	}
 	d.Printf("")
-	n := r.files[sent] + r.files[replaced] + r.files[repaired]
+	n := r.files[sent] + r.files[replaced] + r.files[beside] + r.files[repaired]
 	if dryRun {
 		d.Printf("Would send: %s, %s", console.Files(n), teleplay.FormatSize(r.bytes))
 	} else {
 		d.Printf("Sent: %s, %s, in %s", console.Files(n), teleplay.FormatSize(r.bytes), console.Duration(took))
 	}
 	line(r.files[replaced], "Of these, in place of an older file: %s (--keep-both keeps the older files out of the trash)")
+	line(r.files[beside], "Of these, beside an older file with the same path: %s (a run with --replace would have replaced it)")
 	line(r.files[repaired], "Of these, because a post was gone: %s")
 	line(r.files[decided], "Decided: %s")
 	line(r.files[present]+r.files[verified]+r.files[unverified], "In the library already: %s")
@@ -114,6 +117,9 @@ func (r *results) summarize(d *console.Display, open collection, dryRun, interru
 	line(r.files[unverified], "Of these, not compared in full, because the library has no hash: %s (--verify=telegram compares them)")
 	line(r.files[deleted], "Skipped because they were deleted in the library: %s (--send-deleted sends them)")
 	line(r.litter, "Left out as system files or unfinished downloads: %s")
+	if r.hidden > 0 {
+		d.Printf("Hidden files and folders left out: %d (name one as an argument to send it)", r.hidden)
+	}
 	line(r.ignored, "Left out by .ignore or .plexignore: %s")
 
 	var unfinished, unsent, undecided []string

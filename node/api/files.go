@@ -102,12 +102,15 @@ func (rt fileRoutes) changeFile(ctx context.Context, q *request, id int32) error
 // deleteFile handles DELETE /api/files/{id}: it moves a file to the trash or deletes it
 // permanently.
 func (fileRoutes) deleteFile(ctx context.Context, q *request, id int32) error {
-	permanent := q.queryFlag("permanent")
+	permanent, fromTrash := q.queryFlag("permanent"), q.queryFlag("from_trash")
 	if q.invalid != nil {
 		return q.invalid
 	}
-	err := q.editor().DeleteFile(ctx, id, permanent)
-	return q.respond(200, messageJSON{"The file is deleted."}, err)
+	done := messageJSON{"The file is deleted."}
+	if fromTrash {
+		return q.respond(200, done, q.editor().DeleteTrashedFile(ctx, id))
+	}
+	return q.respond(200, done, q.editor().DeleteFile(ctx, id, permanent))
 }
 
 // separateFile handles POST /api/files/{id}/separate: it replaces a joined file by its pieces.

@@ -149,12 +149,15 @@ func (rt folderRoutes) changeFolder(ctx context.Context, q *request, id int32) e
 // deleteFolder handles DELETE /api/folders/{id}: it moves a folder with its contents to the trash
 // or deletes it permanently.
 func (folderRoutes) deleteFolder(ctx context.Context, q *request, id int32) error {
-	moveTo, permanent := q.queryFolder("move_files_to"), q.queryFlag("permanent")
+	moveTo, permanent, fromTrash := q.queryFolder("move_files_to"), q.queryFlag("permanent"), q.queryFlag("from_trash")
 	if q.invalid != nil {
 		return q.invalid
 	}
-	err := q.editor().DeleteFolder(ctx, id, moveTo, permanent)
-	return q.respond(200, messageJSON{"The folder is deleted."}, err)
+	done := messageJSON{"The folder is deleted."}
+	if fromTrash {
+		return q.respond(200, done, q.editor().DeleteTrashedFolder(ctx, id))
+	}
+	return q.respond(200, done, q.editor().DeleteFolder(ctx, id, moveTo, permanent))
 }
 
 // deleteFolders handles POST /api/folders/batch-delete: it moves several folders with their

@@ -22,6 +22,7 @@ type trashedJSON struct {
 	OwnerName  *string `json:"owner_name"`
 	FromBackup bool    `json:"from_backup,omitempty"`
 	Replaced   bool    `json:"replaced,omitempty"`
+	Held       bool    `json:"held,omitempty"`
 }
 
 type trashJSON struct {
@@ -57,6 +58,7 @@ func newTrashedJSON(i teleplay.Trashed) trashedJSON {
 		OwnerName:  shapes.NullIfEmpty(i.OwnerName),
 		FromBackup: i.Restored,
 		Replaced:   i.Replaced,
+		Held:       i.Held,
 	}
 	if i.Folder {
 		out.FolderID = &i.ID

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
@@ -35,7 +36,7 @@ func (d *DB) EmptyTrash(ctx context.Context, user int32) error {
 	}); err != nil || time.Time(newest).IsZero() {
 		return err
 	}
-	if err := d.Purge(ctx, user, BeforeAll, time.Time(newest)); err != nil {
+	if err := d.purge(ctx, user, BeforeAll, time.Time(newest), ""); err != nil {
 		return err
 	}
 	return d.Write(ctx, "empty trash", func(t *Tx) error {
@@ -45,11 +46,19 @@ func (d *DB) EmptyTrash(ctx context.Context, user int32) error {
 }
 
 // Purge deletes for good, batch by batch, the files and folders that a user has moved to the trash
-// after one time and up to another.
+// after one time and up to another. It leaves out the files that do not expire.
 func (d *DB) Purge(ctx context.Context, user int32, after, until time.Time) error {
+	return d.purge(ctx, user, after, until, ` AND `+Expires)
+}
+
+// Expires is the SQL condition for a file in the trash that is not held there until its owner decides.
+const Expires = `held_at IS DISTINCT FROM deleted_at`
+
+// purge does that for the files that also meet a condition.
+func (d *DB) purge(ctx context.Context, user int32, after, until time.Time, condition string) error {
 	for more := true; more; {
 		if err := d.Write(ctx, "delete files in the trash for good", func(t *Tx) (err error) {
-			more, err = t.purgeBatch(user, sqldb.Time(after), sqldb.Time(until))
+			more, err = t.purgeBatch(user, sqldb.Time(after), sqldb.Time(until), condition)
 			return err
 		}); err != nil {
 			return err
@@ -61,11 +70,11 @@ func (d *DB) Purge(ctx context.Context, user int32, after, until time.Time) erro
 // purgeBatch deletes a batch of a user's files in the trash for good. When no files are left, it
 // deletes folders, the deepest first. If something in such a folder must stay in the trash, it is
 // first assigned to the root folder.
-func (t *Tx) purgeBatch(user int32, after, until sqldb.Time) (more bool, err error) {
+func (t *Tx) purgeBatch(user int32, after, until sqldb.Time, condition string) (more bool, err error) {
 	const isDue = `deleted_at > $2 AND deleted_at <= $3`
 	const due = `SELECT id FROM folders WHERE user_id = $1 AND ` + isDue
 	limit := fmt.Sprintf(` LIMIT %d`, purgeBatchSize)
-	files, err := List(t, ScanID, `SELECT id FROM files WHERE user_id = $1 AND `+isDue+` ORDER BY deleted_at, id`+limit, user, after, until)
+	files, err := List(t, ScanID, `SELECT id FROM files WHERE user_id = $1 AND `+isDue+condition+` ORDER BY deleted_at, id`+limit, user, after, until)
 	if err != nil {
 		return false, err
 	}
@@ -109,15 +118,29 @@ func (t *Tx) deleteFiles(user int32, ids []int32) error {
 	return t.DeleteUnusedPosts(posts)
 }
 
+var errNotInTrash = teleplay.Fail(teleplay.ErrConflict, "", "This is no longer in the trash, so it was not deleted.")
+
 // PurgeFile deletes a file for good, whether it is in the trash or not. It also schedules the
 // deletion of the file's messages in the storage channel.
 func (d *DB) PurgeFile(ctx context.Context, user, id int32) error {
+	return d.purgeFile(ctx, user, id, false)
+}
+
+// PurgeTrashedFile does that for a file in the trash. It fails with ErrConflict if the file is in the library.
+func (d *DB) PurgeTrashedFile(ctx context.Context, user, id int32) error {
+	return d.purgeFile(ctx, user, id, true)
+}
+
+func (d *DB) purgeFile(ctx context.Context, user, id int32, onlyTrashed bool) error {
 	return d.Write(ctx, "delete file for good", func(t *Tx) error {
 		var trashed bool
 		err := t.Row(`SELECT deleted_at IS NOT NULL FROM files WHERE user_id = $1 AND id = $2`, user, id).Scan(&trashed)
 		if errors.Is(err, sql.ErrNoRows) {
 			_, err = t.OwnFile(user, id) // this returns why the user cannot delete the file
 			return err
+		}
+		if err == nil && !trashed && onlyTrashed {
+			return errNotInTrash
 		}
 		if err == nil && !trashed { // a restore would give the file its old place again if the owner sends it once more
 			err = t.NoteTrashed(user, []int32{id}, nil)
@@ -147,7 +170,7 @@ func (d *DB) PurgeFile(ctx context.Context, user, id int32) error {
 // SweepTrash continues. Inside a call of Once, PurgeFolder makes only the first step, and
 // SweepTrash does the rest.
 func (d *DB) PurgeFolder(ctx context.Context, user, id int32, moveFilesTo *int32) error {
-	err := d.Write(ctx, "delete folder for good", func(t *Tx) error {
+	return d.purgeFolder(ctx, user, func(t *Tx) error {
 		if err := t.RequireUser(user); err != nil {
 			return err
 		}
@@ -160,7 +183,24 @@ func (d *DB) PurgeFolder(ctx context.Context, user, id int32, moveFilesTo *int32
 		}
 		return t.RemoveFolder(user, id, moveFilesTo, PurgeAtOnce)
 	})
-	if err != nil {
+}
+
+// PurgeTrashedFolder does that for a folder of the user in the trash. It fails with ErrConflict if the folder is in the library.
+func (d *DB) PurgeTrashedFolder(ctx context.Context, user, id int32) error {
+	return d.purgeFolder(ctx, user, func(t *Tx) error {
+		var trashed bool
+		if err := t.Row(`SELECT deleted_at IS NOT NULL FROM folders WHERE user_id = $1 AND id = $2`, user, id).Scan(&trashed); err != nil {
+			return sqldb.MapNoRows(err, noFolder)
+		} else if !trashed {
+			return errNotInTrash
+		}
+		return t.RemoveFolder(user, id, nil, PurgeAtOnce)
+	})
+}
+
+// purgeFolder commits remove, and then deletes the rows of what that has marked with PurgeAtOnce.
+func (d *DB) purgeFolder(ctx context.Context, user int32, remove func(*Tx) error) error {
+	if err := d.Write(ctx, "delete folder for good", remove); err != nil {
 		return err
 	}
 	if d.outerTx(ctx) != nil {

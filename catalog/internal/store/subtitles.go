@@ -246,7 +246,7 @@ func (t *Tx) renameCompanions(companions map[int32]companion, video string, targ
 		wanted := c.nameBeside(video, target != nil)
 		name := wanted
 		for n := 2; n <= maxNumberedNames; n++ {
-			others, err := t.filesNamed(folder, name)
+			others, err := t.FilesNamed(folder, name)
 			if err != nil {
 				return err
 			}
@@ -267,8 +267,8 @@ func (t *Tx) renameCompanions(companions map[int32]companion, video string, targ
 	return nil
 }
 
-// filesNamed returns the files in a folder that have this name, or one that is sorted like it.
-func (t *Tx) filesNamed(folder FolderRef, name string) ([]int32, error) {
+// FilesNamed returns the files in a folder that have this name, or one that is sorted like it.
+func (t *Tx) FilesNamed(folder FolderRef, name string) ([]int32, error) {
 	return List(t, ScanID, `SELECT id FROM files f`+t.DB.Dialect.IndexedBy("files_name")+`WHERE user_id = $1
 		AND coalesce(folder_id, 0) = $2 AND name_sort = $3 AND deleted_at IS NULL`,
 		folder.Owner, folder.ID, FileSortKey(name))

@@ -36,14 +36,16 @@ func (d *DB) Trash(ctx context.Context, user int32, page, perPage int) (items []
 		var owners []int32
 		items, err = List(t, func(s Scanner) (i teleplay.Trashed, err error) {
 			owners = append(owners, 0)
-			err = s.Scan(&i.Folder, &i.ID, &owners[len(owners)-1], &i.Name, &i.Files, &i.Size, (*sqldb.Time)(&i.Deleted), &i.Replaced)
-			i.Purge = i.Deleted.Add(d.TrashLife)
+			err = s.Scan(&i.Folder, &i.ID, &owners[len(owners)-1], &i.Name, &i.Files, &i.Size, (*sqldb.Time)(&i.Deleted), &i.Replaced, &i.Held)
+			if i.Purge = i.Deleted.Add(d.TrashLife); i.Held {
+				i.Purge = t.Now.Add(d.TrashLife)
+			}
 			return i, err
 		}, `SELECT * FROM (
 				SELECT false AS folder, f.id AS id, f.user_id, f.file_name, 1, f.file_size,
-				f.deleted_at AS deleted_at, coalesce(f.replaced_at = f.deleted_at, false) `+trashedFile+`
-				UNION ALL SELECT true, f.id, f.user_id, f.name, 0, 0, f.deleted_at, false `+trashedFolder+`
-				UNION ALL SELECT true, f.id, f.user_id, f.name, 0, 0, l.deleted_at, false `+leftFolder+`) items
+				f.deleted_at AS deleted_at, coalesce(f.replaced_at = f.deleted_at, false), NOT (`+Expires+`) `+trashedFile+`
+				UNION ALL SELECT true, f.id, f.user_id, f.name, 0, 0, f.deleted_at, false, false `+trashedFolder+`
+				UNION ALL SELECT true, f.id, f.user_id, f.name, 0, 0, l.deleted_at, false, false `+leftFolder+`) items
 			ORDER BY deleted_at DESC, folder DESC, id LIMIT $4 OFFSET $5`, append(args, perPage, int64(page-1)*int64(perPage))...)
 		if err != nil {
 			return err

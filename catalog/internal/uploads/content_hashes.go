@@ -39,6 +39,7 @@ func partsOf(t *store.Tx, upload int32) ([]fingerprint.Part, error) {
 
 // content is what the node has learned from the bytes of an upload.
 type content struct {
+	received    bool   // true = the upload is being finished
 	hash        string // "" = an older version has received some parts
 	mostlyZeros bool
 }
@@ -64,6 +65,7 @@ func takeContent(t *store.Tx, u teleplay.ResumableUpload) (c content, err error)
 		return c, err
 	}
 	if c, err = contentOf(t, u); err == nil {
+		c.received = true
 		_, err = t.Exec(`DELETE FROM upload_parts WHERE upload_id = $1`, u.ID)
 	}
 	return c, err

@@ -110,16 +110,18 @@ func (l *sourceLookup) findRecords(wanted [][]any, condition string, found func(
 		)
 		if err := s.Scan(&i, &c.Source, &c.Folder, (*sqldb.NullID)(&c.File), &c.Size, &c.Fingerprint,
 			&c.Replaced, &c.Sent, &c.Login, &c.Path, &c.Modified, &c.Hash,
-			(*sqldb.NullID)(&file.User), (*sqldb.NullID)(&file.Folder), &c.Missing, &c.Undecided, &c.SentByOther, &c.Reread); err != nil {
+			(*sqldb.NullID)(&file.User), (*sqldb.NullID)(&file.Folder), &c.Missing, &c.Undecided, &c.SentByOther, &c.Reread,
+			&file.Name, &c.Role, &c.Length); err != nil {
 			return none, err
 		}
 		c.Visible = file.User != 0 && l.view.SeesFile(store.FileRef{ID: c.File, Owner: file.User, Folder: file.Folder})
 		c.OfOther = file.User != l.view.User
+		c.Sorted = file.Folder != c.Folder || file.Name != storedName(c.Source) && !hasUploadedName(file.Name, c.Source)
 		found(i, c)
 		return none, nil
 	}, `SELECT `+sqldb.JSONInt(0)+`, s.path, s.folder_id, s.file_id, s.file_size, s.fingerprint, s.replaced, s.sent, s.login, s.local_path, s.modified,
 			coalesce(f.content_hash, s.content_hash), f.user_id, f.folder_id, `+needsOriginal+`, `+selectDoubt("f.id")+`, `+isSentByOther+`,
-			coalesce(f.content_hash <> s.content_hash, false)
+			coalesce(f.content_hash <> s.content_hash, false), coalesce(f.file_name, ''), coalesce(f.role, ''), coalesce(f.duration, 0)
 		FROM `+l.DB.Dialect.JSONRows("$2")+` CROSS JOIN sources s LEFT JOIN files f ON f.id = s.file_id AND f.deleted_at IS NULL
 		WHERE s.user_id = $1 AND `+condition+` ORDER BY s.replaced, f.created_at DESC, f.id, s.path`, l.view.User, sqldb.JSONTable(wanted), sqldb.Time(l.Now))
 	return err
@@ -172,11 +174,11 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 		coalesce((SELECT s.fingerprint FROM sources s
 		WHERE s.file_id = f.id AND (s.sent OR s.user_id = $1) ORDER BY s.sent DESC, s.fingerprint DESC LIMIT 1), ''),
 		coalesce((SELECT min(CASE WHEN s.user_id = $1 THEN 1 WHEN s.sent THEN 2 END) FROM sources s WHERE s.file_id = f.id), 0), f.user_id <> $1,
-		` + needsOriginal + `, coalesce(f.content_hash, '') FROM `
+		` + needsOriginal + `, coalesce(f.content_hash, ''), f.role FROM `
 	d := l.DB.Dialect
 	found, err := store.List(l.Tx, func(s store.Scanner) (f namedFile, err error) {
 		var sender int
-		err = s.Scan(&f.File, &f.Folder, &f.name, &f.Size, &f.Visible, new(sqldb.Time), &f.Fingerprint, &sender, &f.OfOther, &f.Missing, &f.Hash)
+		err = s.Scan(&f.File, &f.Folder, &f.name, &f.Size, &f.Visible, new(sqldb.Time), &f.Fingerprint, &sender, &f.OfOther, &f.Missing, &f.Hash, &f.Role)
 		f.HasSource, f.FromOther = sender == 1, sender == 2
 		return f, err
 	}, columns+d.JSONRows("$2")+` CROSS JOIN files f`+d.IndexedBy("files_name")+`

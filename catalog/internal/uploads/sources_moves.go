@@ -115,7 +115,7 @@ func (m mover) moveFile(l *sourceLookup, f *sourceFile, staysInFolder bool) erro
 	if err != nil {
 		return err
 	}
-	if file.Name == storedName(f.Source) {
+	if was := storedName(f.Source); was != f.storedName() && sources.NumberOf(file.Name, was) > 0 {
 		if err := m.t.ChangeFile(m.user, file, teleplay.FileChange{Name: new(f.storedName())}); err == nil {
 			file.Name = f.storedName()
 		} else if unlessRefused(err) != nil {

@@ -21,7 +21,7 @@ type replacer struct {
 }
 
 // settle replaces the old file, or records the doubt about that. If the old file was doubtful itself, the file is then
-// compared with the one that has stayed for this reason.
+// compared with the one that has stayed for this reason, unless that is another file.
 func (r replacer) settle(q sources.Query, old int32, doubt sources.Doubt, confirmed bool) error {
 	for old != 0 && old != r.file {
 		if doubt != "" && !confirmed {
@@ -31,7 +31,7 @@ func (r replacer) settle(q sources.Query, old int32, doubt sources.Doubt, confir
 		if err != nil {
 			return err
 		}
-		if err := r.replace(old); err != nil {
+		if err := r.replace(old); err != nil || reason.MeansOtherFile() {
 			return err
 		}
 		old, doubt = older, reason
@@ -42,11 +42,12 @@ func (r replacer) settle(q sources.Query, old int32, doubt sources.Doubt, confir
 	return nil
 }
 
-// stayBeside records a doubt. The file may be the same film, so it is hidden from the same children.
+// stayBeside records a doubt. The file may be the same film, so it is hidden from the same children. If it counts as
+// another file, the age only hides it.
 func (r replacer) stayBeside(old int32, doubt sources.Doubt) error {
-	const update = `UPDATE files AS f SET min_age = o.min_age, age_inherited = o.age_inherited FROM files o
+	const update = `UPDATE files AS f SET min_age = o.min_age, age_inherited = (o.age_inherited OR $3) FROM files o
 		WHERE o.id = $1 AND f.id = $2 AND o.min_age > coalesce(f.min_age, -1)`
-	if _, err := r.t.Exec(update, old, r.file); err != nil {
+	if _, err := r.t.Exec(update, old, r.file, doubt.MeansOtherFile()); err != nil {
 		return err
 	}
 	_, err := r.t.Exec(`INSERT INTO doubts (file_id, old_id, reason) VALUES ($1, $2, $3)`, r.file, old, doubt)

@@ -33,8 +33,8 @@ type sourcedUpload struct {
 }
 
 // lookUpUpload fails if the user cannot add the file of an upload where its source leads.
-func lookUpUpload(t *store.Tx, u teleplay.ResumableUpload, mostlyZeros bool) (*sourcedUpload, error) {
-	file := sources.File{Source: u.Source, Size: u.Size, Original: u.Original, MostlyZeros: mostlyZeros}
+func lookUpUpload(t *store.Tx, u teleplay.ResumableUpload, c content) (*sourcedUpload, error) {
+	file := sources.File{Source: u.Source, Size: u.Size, Original: u.Original, Received: c.received, MostlyZeros: c.mostlyZeros, Length: u.Length}
 	if fingerprint.Valid(u.Fingerprint) {
 		file.Fingerprint = u.Fingerprint
 	}
@@ -46,7 +46,7 @@ func lookUpUpload(t *store.Tx, u teleplay.ResumableUpload, mostlyZeros bool) (*s
 	switch f := s.file; {
 	case f.dir == nil:
 		return nil, errSourceTooDeep
-	case s.repairs() && !f.OfOther, u.Replace && f.Replaceable() && (u.Confirmed || !file.IsOtherLogin(f.Candidate)):
+	case s.repairs() && !f.OfOther, u.Replace && f.Replaceable() && (u.Confirmed || !file.IsOtherLogin(f.Candidate) && !f.Doubt.MeansOtherFile()):
 		s.old, err = t.OwnFile(u.User, f.Candidate.File)
 		return s, err
 	}
@@ -74,7 +74,7 @@ func admitUpload(t *store.Tx, u teleplay.ResumableUpload) (sent int32, err error
 		_, err := t.TargetOwner(u.User, u.Folder)
 		return 0, err
 	}
-	s, err := lookUpUpload(t, u, false)
+	s, err := lookUpUpload(t, u, content{})
 	if err != nil || !s.isSent() {
 		return 0, err
 	}
@@ -94,11 +94,11 @@ type uploadPlace struct {
 // placeUpload returns the place for the file of an upload. The file belongs to the owner of its folder. If the user
 // can no longer add to that folder, it goes into the user's root folder. placeUpload makes the folders of the
 // source; in a read transaction it returns the nearest one that exists.
-func placeUpload(t *store.Tx, u teleplay.ResumableUpload, mostlyZeros bool) (p uploadPlace, err error) {
+func placeUpload(t *store.Tx, u teleplay.ResumableUpload, c content) (p uploadPlace, err error) {
 	if u.Source == "" {
 		p.folder = u.Folder
 		p.owner, err = t.TargetOwner(u.User, u.Folder)
-	} else if p.source, err = lookUpUpload(t, u, mostlyZeros); err == nil {
+	} else if p.source, err = lookUpUpload(t, u, c); err == nil {
 		p.owner, p.folder, err = p.source.place()
 	}
 	if errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied) || errors.Is(err, errSourceTooDeep) {
@@ -139,6 +139,10 @@ func (p uploadPlace) store(t *store.Tx, posted teleplay.Upload) (f teleplay.File
 	f.User, f.Folder, f.Created, f.Updated = p.owner, p.folder, t.Now, t.Now
 	if s != nil && s.old.ID != 0 {
 		f.Name = s.old.Name
+	} else if s != nil {
+		if f.Name, err = s.nameBeside(f); err != nil {
+			return f, err
+		}
 	}
 	if f.ID, err = t.NewID("files"); err != nil {
 		return f, err
@@ -150,6 +154,9 @@ func (p uploadPlace) store(t *store.Tx, posted teleplay.Upload) (f teleplay.File
 	}
 	if s != nil {
 		if err := s.record(f); err != nil {
+			return f, err
+		}
+		if err := s.fitSidecars(f); err != nil {
 			return f, err
 		}
 	}

@@ -150,7 +150,7 @@ func readUpload(t *store.Tx, user, id int32) (teleplay.ResumableUpload, error) {
 		}
 	}
 	u.Original.Hash = cmp.Or(c.hash, u.Original.Hash)
-	p, err := placeUpload(t, u, c.mostlyZeros)
+	p, err := placeUpload(t, u, c)
 	if err != nil {
 		return u, err
 	}
@@ -237,7 +237,7 @@ func (us Uploads) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, 
 			return err
 		}
 		u.Original.Hash, posted.Chat = c.hash, u.Sender
-		place, err := placeUpload(t, u, c.mostlyZeros)
+		place, err := placeUpload(t, u, c)
 		if err != nil {
 			return err
 		}

@@ -40,6 +40,9 @@ type Candidate struct {
 	Missing     bool   // one of its posts is gone
 	Kept        bool   // somebody keeps it at home; set only if it is Missing and has no hash
 	Reread      bool   // its hash was read from Telegram, and the record's original has not been compared with that
+	Sorted      bool   // its name or its folder is no longer the one that its source gives it
+	Role        teleplay.Role
+	Length      float64 // in seconds; 0 = unknown
 	// SentByOther says that the record's login has only found the file, and the one that has sent it is still in use.
 	SentByOther bool
 	Undecided   Doubt // why it has not replaced its earlier version, which is still in the library
@@ -87,7 +90,7 @@ func (d Decision) Result() Result {
 	case d.State == Deleted:
 		r.HasHash = d.Hash != ""
 	}
-	if d.State == Present && !d.OfOther {
+	if d.State == Present && !d.OfOther && !d.Undecided.MeansOtherFile() {
 		r.Doubt = d.Undecided
 	}
 	return r

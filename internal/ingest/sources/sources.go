@@ -19,7 +19,9 @@ type File struct {
 	Size        int64
 	Fingerprint string // "" = unknown
 	teleplay.Original
-	MostlyZeros bool // true = the node has received the file, and found that
+	Received    bool    // true = the node has all its bytes, and has set the next two fields
+	MostlyZeros bool    // true = more than half of the file is holes
+	Length      float64 // of a video, in seconds; 0 = unknown
 	// MovedFrom is an Earlier.Source at which the client no longer has this content; "" = none.
 	MovedFrom string
 	// Gone is the first folder in MovedFrom that no longer exists on the client, as a source; "" = all exist.
@@ -41,7 +43,7 @@ type Result struct {
 	State State
 	File  int32 // id of the file in the library; 0 unless the state is Present or Changed
 	Stays bool  // true = the state is Changed, but an upload does not replace the file by itself
-	// Doubt says why a Changed file stays, or why a Present or Missing one has not replaced its earlier version. A person must decide.
+	// Doubt says why a Changed file stays, or why a person must decide whether a Present or Missing one replaces its earlier version.
 	Doubt   Doubt
 	Missing bool // true = the state is New because the file's post is gone. An upload puts the file back in its place
 	Unsafe  bool // true = the state is Present, but its channel refuses the bots, or the file still waits to be sent from home

@@ -41,7 +41,7 @@ type Upload struct {
 	// ReceivedHash is the hash of the parts that are not missing. Only Begin returns it; "" = unknown.
 	ReceivedHash string `json:"received_hash"`
 	Hash         string // of the file in the library; "" = unknown
-	Doubt        string // why the file in the library has not replaced its earlier version; "" = nothing is left to decide
+	Doubt        string // why the file in the library has not replaced its earlier version; "" = it has, or there is none
 }
 
 // MissingBytes returns how many bytes the server lacks.

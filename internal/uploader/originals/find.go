@@ -42,11 +42,13 @@ type Found struct {
 	Problems []Problem
 	Litter   int      // number of files and folders that were left out
 	LeftOut  []string // those of them that are paths of the search
+	Hidden   int      // number of hidden files and folders that were left out
 	Ignored  int      // number of files that ignore files have left out
 }
 
 // Find returns all files below the paths, and follows links. Each path keeps its last name in the library, and
-// a path that is inside another one is found only there. Find fails only if ctx ends.
+// a path that is inside another one is found only there. Hidden files and folders are found only if they are among the paths.
+// Find fails only if ctx ends.
 func Find(ctx context.Context, s Search) (Found, error) {
 	w := walker{visited: map[string]bool{}, sources: map[string]string{}}
 	w.found.Places = Places{w.sources, map[string]string{}}
@@ -156,6 +158,8 @@ func (w *walker) visit(ctx context.Context, p place, name string, above []fs.Fil
 		}
 	case !isRoot && p.ignoring.ignores(isFolder):
 		w.ignore(ctx, p.path)
+	case !isRoot && (strings.HasPrefix(name, ".") || err == nil && hasHiddenFlag(info)):
+		w.found.Hidden++
 	case errors.Is(err, syscall.ELOOP) || isFolder && slices.ContainsFunc(above, same):
 		w.refuse(p.path, errLoop)
 	case errors.Is(err, fs.ErrNotExist) && exists(p.path):

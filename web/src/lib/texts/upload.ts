@@ -81,6 +81,11 @@ export const uploadTexts = {
       'It is not safe to replace the old versions of {count} files. Keep both, unless you are sure.',
     ),
   doubts: {
+    other_path: t('The old file came from another place, so it may be another file.'),
+    sorted: t('The old file was renamed or moved in the library, so it may be another file.'),
+    unidentified: t('Only its name is the same, so it may be another file.'),
+    other_length: t('Its length differs from that of the old video.'),
+    unknown_length: t('Its length cannot be compared with that of the old video.'),
     zeros: t('It is mostly zeros, so it may be damaged.'),
     smaller: t('It is much smaller than the old file, so it may be damaged.'),
     same_date: t('It differs although its date is the same, so it may be damaged.'),

@@ -79,7 +79,7 @@ async function changeFiles(change: Change, ids: number[]): Promise<number[]> {
       await call('POST /api/trash/restore', { body: { file_ids: ids } })
       break
     case 'purge':
-      await call('DELETE /api/files/{id}', { path, query: { permanent: '1' } }).catch(unlessGone)
+      await call('DELETE /api/files/{id}', { path, query: { from_trash: '1' } }).catch(unlessGone)
   }
   return ids
 }
@@ -96,7 +96,7 @@ async function changeFolders(change: Change, ids: number[]): Promise<unknown> {
     case 'restore':
       return call('POST /api/trash/restore', { body: { folder_ids: ids } })
     case 'purge':
-      return call('DELETE /api/folders/{id}', { path, query: { permanent: '1' } }).catch(unlessGone)
+      return call('DELETE /api/folders/{id}', { path, query: { from_trash: '1' } }).catch(unlessGone)
     default:
       return undefined
   }

@@ -113,7 +113,7 @@ function TrashRow({ trashed, onRestore, onDelete }: RowProps) {
       ? [formatSize(size), sayDay(replaced ? texts.replaced : texts.deleted, trashed_at, now)]
       : [cardTexts.from(owner_name), sayDay(texts.removed, trashed_at, now)]
   if (file_id === null) facts.unshift(cardTexts.files(files))
-  if (from_backup) facts.push(texts.staysUntilDecided)
+  if (from_backup || trashed.held) facts.push(texts.staysUntilDecided)
   return (
     <Row icon={Icon} name={name} facts={facts}>
       <Button aria-label={texts.restoreNamed(name)} data-item data-first-focus onClick={onRestore}>
