@@ -112,6 +112,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 			{"folder", func(id int32) error { return tc.TrashFolder(ctx, tc.B, id, nil) }},
 			{"folder", func(id int32) error { return tc.TrashFolder(ctx, tc.B, ownFolder, &id) }},
 		},
+		"PurgeTrashedFile":   {{"purge file", func(id int32) error { return tc.PurgeTrashedFile(ctx, tc.B, id) }}},
+		"PurgeTrashedFolder": {{"purge folder", func(id int32) error { return tc.PurgeTrashedFolder(ctx, tc.B, id) }}},
 		"PurgeFolder": {
 			{"purge folder", func(id int32) error { return tc.PurgeFolder(ctx, tc.B, id, nil) }},
 			{"folder", func(id int32) error { return tc.PurgeFolder(ctx, tc.B, ownFolder, &id) }},

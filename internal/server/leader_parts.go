@@ -271,7 +271,7 @@ func (l *LeaderTasks) addSkips() {
 func (l *LeaderTasks) addUploads() {
 	db := l.DB
 	s, log := l.o.Settings, l.o.Log
-	l.uploadStates.Catalog = measuringCatalog{db, &l.contents}
+	l.uploadStates.Catalog = measuringCatalog{db, &l.contents, l.o.NotePosts}
 	l.Uploads = receiver.New(receiver.Options{
 		Channel:      soleUploads{l.bot, l.Backups},
 		Catalog:      &l.uploadStates,

@@ -93,6 +93,8 @@ type LeaderOptions struct {
 
 	// Connection says how a site reaches Telegram; nil = all do.
 	Connection func(site string) api.Connection
+	// NotePosts tells this node where posts are that it is to read before a file has them.
+	NotePosts func(...teleplay.Segment)
 	// OnStorage gets the storage channels that the catalog has. It may be nil.
 	OnStorage func(posts.Storage) error
 	// OtherBotsWithoutAccess returns the bots of the other nodes that are not in a channel. It may be nil.

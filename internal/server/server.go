@@ -287,6 +287,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				Log:        log,
 
 				Connection:             c.connection(pool),
+				NotePosts:              c.posts.book.Add,
 				OnStorage:              c.storage.announce,
 				OtherBotsWithoutAccess: c.otherBotsWithoutAccess,
 				AskOtherBots:           c.askOtherBots,

@@ -16,7 +16,8 @@ const lengthTimeout = 25 * time.Second
 // another one, it reads them first. A length that cannot be read stays unknown, so both videos stay.
 type measuringCatalog struct {
 	*catalog.DB
-	contents *ingest.Contents
+	contents  *ingest.Contents
+	notePosts func(...teleplay.Segment)
 }
 
 func (c measuringCatalog) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, posted teleplay.Upload) (teleplay.File, error) {
@@ -25,6 +26,7 @@ func (c measuringCatalog) FinishUpload(ctx context.Context, u teleplay.Resumable
 		return teleplay.File{}, err
 	}
 	if old.ID != 0 {
+		c.notePosts(next.Posts()...) // no file has them yet
 		reading, cancel := context.WithTimeout(ctx, lengthTimeout)
 		defer cancel()
 		if u.Length = c.contents.Detect(reading, next).Duration; old.Duration == 0 && u.Length > 0 {

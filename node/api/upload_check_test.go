@@ -80,8 +80,8 @@ func TestUploadWithASource(t *testing.T) {
 	version := func(content, more string) (question, begin apitest.Call) {
 		sum, err := fingerprint.Of(strings.NewReader(content), int64(len(content)))
 		check.OK(t, err)
-		return checkCall(token, 0, map[string]any{"source": "Notes/Été/a.txt", "size": len(content), "fingerprint": sum}),
-			beginUpload(token, "a.txt", int64(len(content)), encoded("source", "Notes/Été/a.txt")+encoded("fingerprint", sum)+more)
+		return checkCall(token, 0, map[string]any{"source": "Notes/Été/a.srt", "size": len(content), "fingerprint": sum}),
+			beginUpload(token, "a.srt", int64(len(content)), encoded("source", "Notes/Été/a.srt")+encoded("fingerprint", sum)+more)
 	}
 	send := func(content, more string) int32 {
 		_, begin := version(content, more)
@@ -96,12 +96,12 @@ func TestUploadWithASource(t *testing.T) {
 	wantChecked(srv, checkTwo, checkedFile{"changed", first})
 	second := send("two", encoded("replace", "1"))
 	wantChecked(srv, checkTwo, checkedFile{"present", second})
-	list, err := srv.DB.Files(t.Context(), srv.Ada.ID, teleplay.FileQuery{Search: "a.txt"})
+	list, err := srv.DB.Files(t.Context(), srv.Ada.ID, teleplay.FileQuery{Search: "a.srt"})
 	if check.OK(t, err); len(list.Files) != 1 || list.Files[0].ID != second || list.Files[0].Folder == 0 {
 		t.Errorf("the library has the files %+v", list.Files)
 	}
-	for _, metadata := range []string{encoded("source", "../a.txt"), encoded("source", "/a.txt"), encoded("replace",
+	for _, metadata := range []string{encoded("source", "../a.srt"), encoded("source", "/a.srt"), encoded("replace",
 		"yes"), encoded("confirmed", "2"), encoded("modified", "today"), encoded("hash", "h1:0")} {
-		srv.WantError(422, "invalid", beginUpload(token, "a.txt", 1, metadata))
+		srv.WantError(422, "invalid", beginUpload(token, "a.srt", 1, metadata))
 	}
 }

@@ -49,10 +49,18 @@ func PostOf(u teleplay.ResumableUpload) teleplay.Upload {
 	return teleplay.Upload{File: teleplay.File{Name: u.Name, Kind: teleplay.Video, Size: u.Size, Message: u.ID, Date: time.Unix(1, 0)}}
 }
 
+// Finish adds the file of an upload. All videos have the same length.
 func (tc *Catalog) Finish(t *testing.T, u teleplay.ResumableUpload) teleplay.File {
 	t.Helper()
 	tc.Clock.Advance(time.Second)
-	return check.Must(tc.FinishUpload(t.Context(), u, PostOf(u)))(t)
+	posted := PostOf(u)
+	if kind, known := teleplay.KindByName(u.Name); known {
+		posted.File.Kind = kind
+	}
+	if posted.File.Kind == teleplay.Video {
+		u.Length, posted.File.Duration = 100, 100
+	}
+	return check.Must(tc.FinishUpload(t.Context(), u, posted))(t)
 }
 
 // Send uploads a file with its source, and lets it replace an earlier version.

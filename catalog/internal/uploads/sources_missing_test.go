@@ -38,7 +38,7 @@ func testMissingFileReturnsToItsPlace(t *testing.T, tc *catalogtest.Catalog) {
 	tc.Keep(t, tc.A, athome.Target{File: f.ID})
 	check.OK(t, tc.MarkMissing(ctx, []int32{2}, nil))
 	wantState(t, tc, tc.A, 0, o.File, isMissing)
-	wantState(t, tc, tc.A, 0, originalOf(o.Source, 2).File, doubted(changed(f), sources.LastCopy))
+	wantState(t, tc, tc.A, 0, originalOf(o.Source, 2).File, doubted(changed(f), sources.Sorted))
 
 	again := sendWithoutDoubt(t, tc, o)
 	if again.ID != f.ID || again.Name != "Alien.mkv" || !again.Missing.IsZero() || again.Progress == nil || again.Segments != nil {

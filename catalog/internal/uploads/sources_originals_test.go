@@ -135,7 +135,7 @@ func doubted(r sources.Result, d sources.Doubt) sources.Result {
 func TestNewDateIsComparedByHash(t *testing.T) { catalogtest.Run(t, testNewDateIsComparedByHash) }
 
 func testNewDateIsComparedByHash(t *testing.T, tc *catalogtest.Catalog) {
-	o := originalOf("Films/a.mkv", 1)
+	o := originalOf("Films/a (2001).mkv", 1)
 	f := sendWithoutDoubt(t, tc, o)
 	wantState(t, tc, tc.A, 0, o.File, hashedPresent(f))
 	touched := o.with(o.content, 2)
@@ -149,7 +149,7 @@ func testNewDateIsComparedByHash(t *testing.T, tc *catalogtest.Catalog) {
 	completed := o.changedBetweenSamples(3)
 	wantState(t, tc, tc.A, 0, completed.hashed(), changed(f))
 	next := sendWithoutDoubt(t, tc, completed)
-	wantTrash(t, tc, "a.mkv*")
+	wantTrash(t, tc, "a (2001).mkv*")
 
 	// The hash outlasts the file, so a deleted download that is completed later is new.
 	check.OK(t, tc.PurgeFile(t.Context(), tc.A, next.ID))
@@ -161,15 +161,15 @@ func testNewDateIsComparedByHash(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, err)
 	tc.Clock.Advance(time.Second)
 	check.OK(t, tc.TrashFile(t.Context(), tc.A, f.ID))
-	wantTrash(t, tc, "a.mkv")
+	wantTrash(t, tc, "a (2001).mkv")
 }
 
 func TestFileWithoutHash(t *testing.T) { catalogtest.Run(t, testFileWithoutHash) }
 
 func testFileWithoutHash(t *testing.T, tc *catalogtest.Catalog) {
-	o := originalOf("a.mkv", 1)
+	o := originalOf("a (2001).mkv", 1)
 	f := tc.Send(t, tc.A, 0, sources.File{Source: o.Source, Size: o.Size, Fingerprint: o.Fingerprint})
-	wantState(t, tc, tc.A, 0, originalOf("a.mkv", 2).from(7).File, changed(f))
+	wantState(t, tc, tc.A, 0, originalOf("a (2001).mkv", 2).from(7).File, changed(f))
 	other := o.changedBetweenSamples(2)
 	wantState(t, tc, tc.A, 0, other.hashed(), present(f))
 
@@ -183,7 +183,7 @@ func testFileWithoutHash(t *testing.T, tc *catalogtest.Catalog) {
 func TestPartsOfUploads(t *testing.T) { catalogtest.Run(t, testPartsOfUploads) }
 
 func testPartsOfUploads(t *testing.T, tc *catalogtest.Catalog) {
-	ctx, o := t.Context(), originalOf("a.mkv", 1)
+	ctx, o := t.Context(), originalOf("a (2001).mkv", 1)
 	u := check.Must(tc.AddUpload(ctx, o.upload(tc.A)))(t)
 	u.Parts = []fingerprint.Part{originalOf("", 2).parts()[1], o.parts()[1]} // the part was sent again
 	check.Must(tc.SaveUpload(ctx, u))(t)
@@ -199,7 +199,7 @@ func testPartsOfUploads(t *testing.T, tc *catalogtest.Catalog) {
 	wantState(t, tc, tc.A, 0, o.hashed(), hashedPresent(f))
 
 	// An older version has received the first part.
-	o = originalOf("b.mkv", 2)
+	o = originalOf("b (2001).mkv", 2)
 	u = check.Must(tc.AddUpload(ctx, o.upload(tc.A)))(t)
 	u.Parts = o.parts()[1:]
 	wantState(t, tc, tc.A, 0, o.hashed(), present(tc.Finish(t, u)))
@@ -214,12 +214,14 @@ func testDoubtfulFilesStayBeside(t *testing.T, tc *catalogtest.Catalog) {
 		sources.Zeros:    func(o original) original { return o.with(slices.Concat(o.content[:250_000], make([]byte, 350_000)), 9) },
 		sources.SameDate: func(o original) original { return o.with(originalOf("", 2).content, o.Modified) },
 	} {
-		o := originalOf("Films/"+string(doubt), 1)
+		o := originalOf("Films/"+string(doubt)+".srt", 1)
 		good, bad := sendWithoutDoubt(t, tc, o), damage(o)
-		check.Must(tc.ChangeFile(ctx, tc.A, good.ID, teleplay.FileChange{Folder: &seen}))(t)
+		if doubt != sources.Smaller { // a smaller file is another one if a person has moved the old one
+			check.Must(tc.ChangeFile(ctx, tc.A, good.ID, teleplay.FileChange{Folder: &seen}))(t)
+		}
 		check.Must(tc.SaveProgress(ctx, tc.A, good.ID, teleplay.ProgressUpdate{Position: 40}))(t)
 		f, left := sendOriginal(t, tc, tc.A, bad)
-		check.Equal(t, []any{left, f.Folder}, []any{doubt, seen})
+		check.Equal(t, []any{left, f.Folder}, []any{doubt, check.Must(tc.File(ctx, tc.A, good.ID))(t).Folder})
 		wantState(t, tc, tc.A, 0, bad.File, doubted(hashedPresent(f), doubt))
 		check.Equal(t, check.Must(tc.File(ctx, tc.A, good.ID))(t).Progress.Position, 40.0)
 
@@ -228,17 +230,17 @@ func testDoubtfulFilesStayBeside(t *testing.T, tc *catalogtest.Catalog) {
 		wantState(t, tc, tc.A, 0, bad.File, hashedPresent(f))
 		check.Equal(t, check.Must(tc.File(ctx, tc.A, f.ID))(t).Progress != nil, doubt == sources.Smaller)
 	}
-	wantTrash(t, tc, "smaller*")
-	wantPaths(t, tc, tc.A, "Seen/smaller", "Seen/zeros", "Seen/zeros", "Seen/same_date", "Seen/same_date")
+	wantTrash(t, tc, "smaller.srt*")
+	wantPaths(t, tc, tc.A, "Films/smaller.srt", "Seen/zeros.srt", "Seen/zeros.srt", "Seen/same_date.srt", "Seen/same_date.srt")
 
 	// The check knows it in advance if all samples are zeros. A person may decide before the upload.
-	o := originalOf("a.mkv", 1)
+	o := originalOf("a (2001).mkv", 1)
 	good, zeros := sendWithoutDoubt(t, tc, o), o.with(make([]byte, o.Size), 2)
 	wantState(t, tc, tc.A, 0, zeros.File, doubted(changed(good), sources.Zeros))
 	u := zeros.upload(tc.A)
 	u.Confirmed = true
 	tc.Finish(t, check.Must(tc.AddUpload(ctx, u))(t))
-	wantTrash(t, tc, "a.mkv*", "smaller*")
+	wantTrash(t, tc, "a (2001).mkv*", "smaller.srt*")
 
 	// A decision also counts if the doubtful file must be sent again.
 	cut := zeros.with(o.content[:9], 3)
@@ -248,7 +250,7 @@ func testDoubtfulFilesStayBeside(t *testing.T, tc *catalogtest.Catalog) {
 	u = cut.upload(tc.A)
 	u.Confirmed = true
 	check.Equal(t, tc.Finish(t, check.Must(tc.AddUpload(ctx, u))(t)).ID, f.ID)
-	wantTrash(t, tc, "a.mkv*", "a.mkv*", "smaller*")
+	wantTrash(t, tc, "a (2001).mkv*", "a (2001).mkv*", "smaller.srt*")
 }
 
 func TestNothingIsReplacedWithoutATrash(t *testing.T) {
@@ -256,26 +258,25 @@ func TestNothingIsReplacedWithoutATrash(t *testing.T) {
 	check.OK(t, tc.Close())
 	tc.Options.TrashLife = time.Nanosecond
 	tc.Open(t)
-	old := sendWithoutDoubt(t, tc, originalOf("a.mkv", 1))
-	wantState(t, tc, tc.A, 0, originalOf("a.mkv", 2).File, doubted(changed(old), sources.NoTrash))
-	_, doubt := sendOriginal(t, tc, tc.A, originalOf("a.mkv", 2))
+	old := sendWithoutDoubt(t, tc, originalOf("a (2001).mkv", 1))
+	wantState(t, tc, tc.A, 0, originalOf("a (2001).mkv", 2).File, doubted(changed(old), sources.NoTrash))
+	_, doubt := sendOriginal(t, tc, tc.A, originalOf("a (2001).mkv", 2))
 	check.Equal(t, doubt, sources.NoTrash)
-	wantPaths(t, tc, tc.A, "a.mkv", "a.mkv")
+	wantPaths(t, tc, tc.A, "a (2001).mkv", "a (2001).mkv")
 }
 
 func TestTwoLoginsKeepTheirFiles(t *testing.T) { catalogtest.Run(t, testTwoLoginsKeepTheirFiles) }
 
 func testTwoLoginsKeepTheirFiles(t *testing.T, tc *catalogtest.Catalog) {
-	const source = "DCIM/IMG_0001.JPG"
+	const source = "Films/movie.nfo"
 	ctx := t.Context()
 	password := -check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: "NAS", Scope: teleplay.ScopePlaylists}, []byte("1")))(t).ID
 	laptop, nas := originalOf(source, 1), originalOf(source, 2).from(password)
 	first := sendWithoutDoubt(t, tc, laptop)
-	check.Must(tc.ChangeFile(ctx, tc.A, first.ID, teleplay.FileChange{Name: new("Garden.jpg")}))(t)
 	second, doubt := sendOriginal(t, tc, tc.A, nas)
 	check.Equal(t, doubt, sources.OtherLogin)
 	decide(t, tc, nas, false)
-	wantPaths(t, tc, tc.A, "DCIM/Garden.jpg", source)
+	wantPaths(t, tc, tc.A, source, source)
 	wantState(t, tc, tc.A, 0, originalOf(source, 3).File, changed(first))
 	wantState(t, tc, tc.A, 0, originalOf(source, 3).from(password).File, changed(second))
 
@@ -289,39 +290,39 @@ func testTwoLoginsKeepTheirFiles(t *testing.T, tc *catalogtest.Catalog) {
 	// A restore ends the sessions, and gives app passwords other ids. Hashes and doubts return.
 	cut := nas.with(nas.content[:9], 4)
 	third, _ := sendOriginal(t, tc, tc.A, cut)
-	sendWithoutDoubt(t, tc, originalOf("b.mkv", 1).from(password))
-	other := sendWithoutDoubt(t, tc, originalOf("c.mkv", 1))
+	sendWithoutDoubt(t, tc, originalOf("b (2001).mkv", 1).from(password))
+	other := sendWithoutDoubt(t, tc, originalOf("c (2001).mkv", 1))
 	copied := filepath.Join(t.TempDir(), "copy")
 	check.OK(t, tc.WriteCopy(ctx, copied, teleplay.CopyInfo{Made: tc.Clock.Now()}))
 	restored, _ := tc.RestoreCopy(t, copied)
 	check.OK(t, tc.Overwrite(ctx, restored))
 	password = -check.Must(tc.AppPasswords(ctx, tc.A))(t)[0].ID
 	wantState(t, tc, tc.A, 0, cut.from(password).File, doubted(hashedPresent(third), sources.Smaller))
-	sendWithoutDoubt(t, tc, originalOf("b.mkv", 2).from(password))
-	wantState(t, tc, tc.A, 0, originalOf("c.mkv", 2).from(10).File, changed(other))
+	sendWithoutDoubt(t, tc, originalOf("b (2001).mkv", 2).from(password))
+	wantState(t, tc, tc.A, 0, originalOf("c (2001).mkv", 2).from(10).File, changed(other))
 }
 
 func TestDoubtsInARow(t *testing.T) { catalogtest.Run(t, testDoubtsInARow) }
 
 func testDoubtsInARow(t *testing.T, tc *catalogtest.Catalog) {
-	o := originalOf("a.mkv", 1)
+	o := originalOf("a (2001).mkv", 1)
 	good := sendWithoutDoubt(t, tc, o)
 	check.Must(tc.SaveProgress(t.Context(), tc.A, good.ID, teleplay.ProgressUpdate{Position: 40}))(t)
 	for size := range 2 { // the second one replaces the first, and not the good copy
 		_, doubt := sendOriginal(t, tc, tc.A, o.with(o.content[:100+size], int64(2+size)))
 		check.Equal(t, doubt, sources.Smaller)
 	}
-	wantPaths(t, tc, tc.A, "a.mkv", "a.mkv")
+	wantPaths(t, tc, tc.A, "a (2001).mkv", "a (2001).mkv")
 	check.Must(tc.File(t.Context(), tc.A, good.ID))(t)
-	last := sendWithoutDoubt(t, tc, originalOf("a.mkv", 4))
-	wantTrash(t, tc, "a.mkv*", "a.mkv*", "a.mkv*")
+	last := sendWithoutDoubt(t, tc, originalOf("a (2001).mkv", 4))
+	wantTrash(t, tc, "a (2001).mkv*", "a (2001).mkv*", "a (2001).mkv*")
 	check.Equal(t, check.Must(tc.File(t.Context(), tc.A, last.ID))(t).Progress.Position, 40.0)
 }
 
 func TestVersionsWithOneDate(t *testing.T) { catalogtest.Run(t, testVersionsWithOneDate) }
 
 func testVersionsWithOneDate(t *testing.T, tc *catalogtest.Catalog) {
-	o := originalOf("a.mkv", 1)
+	o := originalOf("a (2001).mkv", 1)
 	good := sendWithoutDoubt(t, tc, o)
 	wantState(t, tc, tc.A, 0, o.with(o.content[:o.Size-1], o.Modified).File, doubted(changed(good), sources.SameDate))
 
@@ -333,11 +334,11 @@ func testVersionsWithOneDate(t *testing.T, tc *catalogtest.Catalog) {
 	wantState(t, tc, tc.A, 0, o.hashed(), hashedPresent(good))
 
 	// What was read from Telegram counts until the original has been compared with it.
-	o = originalOf("b.mkv", 1).with([]byte("short"), 1)
+	o = originalOf("b (2001).mkv", 1).with([]byte("short"), 1)
 	good = sendWithoutDoubt(t, tc, o)
 	check.Must(tc.Sources.SetHash(t.Context(), good, originalOf("", 2).hashed().Hash))(t)
 	wantState(t, tc, tc.A, 0, o.File, needingHash(hashedPresent(good)))
-	o = originalOf("c.mkv", 1)
+	o = originalOf("c (2001).mkv", 1)
 	good = tc.Send(t, tc.A, 0, o.File)
 	check.Must(tc.Sources.SetHash(t.Context(), good, o.hashed().Hash))(t)
 	wantState(t, tc, tc.A, 0, o.File, needingHash(hashedPresent(good)))

@@ -51,7 +51,7 @@ func testFilesWithoutSource(t *testing.T, tc *catalogtest.Catalog) {
 	alien := addFromBot(t, tc, tc.A, films, "Alien.mkv", "1")
 	files, want := []sources.File{catalogtest.Original("Films/Alien.mkv", "22"), catalogtest.Original("Films/Aliens.mkv", "1"),
 		catalogtest.Original("Alien.mkv", "1"), catalogtest.Original("Other/Alien.mkv", "1")},
-		[]sources.Result{changed(alien), isNew, isNew, isNew}
+		[]sources.Result{doubted(changed(alien), sources.OtherPath), isNew, isNew, isNew}
 	for _, c := range []struct {
 		folder       int32
 		name, source string
@@ -73,7 +73,7 @@ func testFilesWithoutSource(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.RevOf(t, tc.A), rev)
 	check.Equal(t, len(check.Must(tc.Folders(t.Context(), tc.A, nil))(t)), 2)
 	wantState(t, tc, tc.A, films, catalogtest.Original("Alien.mkv", "1"), present(alien))
-	wantState(t, tc, tc.A, films, catalogtest.Original("Alien.mkv", "2"), changed(alien))
+	wantState(t, tc, tc.A, films, catalogtest.Original("Alien.mkv", "2"), doubted(changed(alien), sources.Unidentified))
 	wantState(t, tc, tc.A, films, sources.File{Source: "Alien.mkv", Size: 1}, present(alien))
 }
 

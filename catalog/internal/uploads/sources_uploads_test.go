@@ -135,7 +135,7 @@ func testSimilarSources(t *testing.T, tc *catalogtest.Catalog) {
 	files[9] = catalogtest.Original("D/x", "changed")
 	check.Equal(t, run(t, tc, tc.A, files...), 1)
 	check.Equal(t, run(t, tc, tc.A, files...), 0)
-	check.Equal(t, check.Must(tc.Files(t.Context(), tc.A, teleplay.FileQuery{}))(t).Total, len(files))
+	check.Equal(t, check.Must(tc.Files(t.Context(), tc.A, teleplay.FileQuery{}))(t).Total, len(files)+1) // the changed file stays
 
 	// A copy of a tree may encode its accents in another way.
 	tc.Send(t, tc.A, 0, catalogtest.Original("\u00dc/\u00e4.jpg", "1"))
@@ -146,7 +146,9 @@ func TestChangedFileReplaces(t *testing.T) { catalogtest.Run(t, testChangedFileR
 
 func testChangedFileReplaces(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, family := t.Context(), tc.NewFolder(t, tc.A, "Family", 0)
-	v1, v2, v3 := catalogtest.Original("Inbox/film.mkv", "1"), catalogtest.Original("Inbox/film.mkv", "2"), catalogtest.Original("Inbox/film.mkv", "3")
+	const source = "Inbox/film.mkv"
+	v1, v2, v3 := catalogtest.Original(source, "1"), catalogtest.Original(source, "2"), catalogtest.Original(source, "3")
+	sorted := func(f teleplay.File) sources.Result { return doubted(changed(f), sources.Sorted) }
 	old := tc.Send(t, tc.A, 0, v1)
 	check.Must(tc.ChangeFile(ctx, tc.A, old.ID, teleplay.FileChange{Name: new("Alien.mkv"), Folder: &family}))(t)
 	check.OK(t, tc.PurgeFolder(ctx, tc.A, old.Folder, nil))
@@ -157,8 +159,10 @@ func testChangedFileReplaces(t *testing.T, tc *catalogtest.Catalog) {
 		check.OK(t, tc.MarkFiles(ctx, user, []int32{old.ID}, teleplay.Marks{Favorite: new(true)}))
 	}
 	tc.Keep(t, tc.B, athome.Target{File: old.ID})
-	wantState(t, tc, tc.A, 0, v2, changed(old))
-	u, rev := check.Must(tc.AddUpload(ctx, catalogtest.UploadOf(tc.A, 0, v2)))(t), tc.RevOf(t, tc.B)
+	wantState(t, tc, tc.A, 0, v2, sorted(old))
+	asked := catalogtest.UploadOf(tc.A, 0, v2)
+	asked.Confirmed = true
+	u, rev := check.Must(tc.AddUpload(ctx, asked))(t), tc.RevOf(t, tc.B)
 	check.Must(tc.File(ctx, tc.A, old.ID))(t) // it stays until the new one is complete
 	fresh := tc.Finish(t, u)
 	check.Equal(t, tc.EventsSince(t, tc.B, rev), []teleplay.Event{{Kind: "file", Action: "removed", ID: old.ID}, {Kind: "file", Action: "added", ID: fresh.ID}})
@@ -171,14 +175,14 @@ func testChangedFileReplaces(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, check.Must(tc.Keeps.Files(ctx))(t)[0].ID, fresh.ID)
 	wantPaths(t, tc, tc.A, "Family/Alien.mkv")
 	check.Equal(t, len(check.Must(tc.Folders(ctx, tc.A, nil))(t)), 1)
-	wantState(t, tc, tc.A, 0, v1, changed(fresh)) // the client may return to the first version
+	wantState(t, tc, tc.A, 0, v1, sorted(fresh)) // the client may return to the first version
 
 	// The user prefers the old version.
 	_, _, err := tc.Restore(ctx, tc.A, []int32{old.ID}, nil)
 	check.OK(t, err)
-	check.Equal(t, checkSources(t, tc, tc.A, 0, v1, v2, v3), []sources.Result{present(old), present(fresh), changed(fresh)})
+	check.Equal(t, checkSources(t, tc, tc.A, 0, v1, v2, v3), []sources.Result{present(old), present(fresh), sorted(fresh)})
 	check.OK(t, tc.TrashFile(ctx, tc.A, fresh.ID))
-	check.Equal(t, checkSources(t, tc, tc.A, 0, v1, v2, v3), []sources.Result{present(old), isDeleted, changed(old)})
+	check.Equal(t, checkSources(t, tc, tc.A, 0, v1, v2, v3), []sources.Result{present(old), isDeleted, sorted(old)})
 }
 
 func TestWhatIsReplaced(t *testing.T) { catalogtest.Run(t, testWhatIsReplaced) }
@@ -198,7 +202,7 @@ func testWhatIsReplaced(t *testing.T, tc *catalogtest.Catalog) {
 	check.Must(tc.ChangeFile(ctx, tc.A, moved.ID, teleplay.FileChange{Folder: new(int32(0))}))(t)
 	wantState(t, tc, tc.A, 0, catalogtest.Original("moved.jpg", "2"), isNew)
 	tc.Send(t, tc.A, 0, catalogtest.Original("moved.jpg", "2"))
-	wantPaths(t, tc, tc.A, "bot.mkv", "kept.mkv", "kept.mkv", "moved.jpg", "moved.jpg")
+	wantPaths(t, tc, tc.A, "bot.mkv", "bot (2).mkv", "kept.mkv", "kept (2).mkv", "moved.jpg", "moved.jpg")
 }
 
 func TestSourcesOfMembers(t *testing.T) { catalogtest.Run(t, testSourcesOfMembers) }

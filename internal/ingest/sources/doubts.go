@@ -50,10 +50,10 @@ func (q Query) DoubtAbout(c Candidate) Doubt {
 	lengthsCount := q.Received && q.IsVideo()
 	lengthsAreKnown := q.Length > 0 && c.Length > 0
 	switch {
-	case !c.HasSource || c.Path != "" && c.Path != q.Path:
-		return OtherPath
 	case q.looksBlank():
 		return Zeros
+	case !c.HasSource || c.Path != "" && c.Path != q.Path:
+		return OtherPath
 	case q.Size <= c.Size && q.hasDateOf(c):
 		return SameDate
 	case c.Sorted:

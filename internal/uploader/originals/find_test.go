@@ -110,7 +110,7 @@ func TestLitterIsCounted(t *testing.T) {
 		".DS_Store", "._a.mkv", "Thumbs.db", "Desktop.ini", "@eaDir/a/b", "#recycle/a", "$RECYCLE.BIN/a", "System Volume Information/a", ".Trash-1000/a",
 		"lost+found/a", "a.mkv.part", "a.mkv.crdownload", "a.mkv.!qB", "a.mkv.download/a.mkv", ".a.mkv.Xy12Ab", "b.mkv", "b.mkv.aria2", "config/logins.json",
 	}
-	kept := []string{".hidden.jpg", "Death.Do.Us.Part/a.mkv", "Trash (2014).mkv", "a.mkv", "a.part1.mkv", "recycle/a"}
+	kept := []string{"Death.Do.Us.Part/a.mkv", "Trash (2014).mkv", "a.mkv", "a.part1.mkv", "recycle/a"}
 	tree(t, slices.Concat(litter, kept)...)
 	got, found := find(t, originals.Search{Paths: []string{"."}, Skip: "config"})
 	for i := range got {

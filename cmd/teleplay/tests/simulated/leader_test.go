@@ -63,6 +63,7 @@ func (l *simulatedLeader) start() {
 		Converter:  converter,
 		API:        api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}),
 		Inventory:  index,
+		NotePosts:  func(...teleplay.Segment) {},
 		Planning:   keep.Options{Inventory: index, NoFill: true},
 		Log:        l.log,
 	})

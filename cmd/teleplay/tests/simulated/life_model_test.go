@@ -57,6 +57,7 @@ type content struct {
 	video      bool
 	nfo        bool
 	broken     bool      // a damaged NFO file
+	length     float64   // that its header states, in seconds; 0 = none
 	damaged    bool      // a video that was cut, or filled with zeros
 	poster     int       // its number; 0 = it is none
 	original   *original // nil = it was on no disk

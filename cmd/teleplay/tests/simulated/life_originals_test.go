@@ -23,6 +23,7 @@ type original struct {
 	earlier   []*lifeFile // the files of its earlier versions, the newest last
 	undecided bool        // the library must keep this version and the last one until a person decides
 	machine   int         // which machine has sent it
+	folder    int32       // to which its path has led
 	sentAt    int         // the step
 	forgotten bool        // the library knows less of its upload than the model, for example after a restore
 }
@@ -56,7 +57,7 @@ func (h *household) addVideo(a *adult, name string, title *lifeTitle) {
 	if h.oneIn(12) {
 		size = largeVideo
 	}
-	h.write(a, &original{path: name}, h.newVideo(title, size))
+	h.write(a, &original{path: name}, h.newOriginalVideo(title, size, lifeLength))
 }
 
 func (h *household) addNFO(a *adult, dir string, title *lifeTitle) {
@@ -161,7 +162,7 @@ func addLateNFO(h *household, a *adult) bool {
 }
 
 // change gives an original a new content, and uploads from a machine. A content that is not doubtful replaces the old
-// file, unless another machine has sent that, or its post is gone.
+// file, unless another machine has sent that, its post is gone, or isOtherFile says so.
 func (h *household) change(a *adult, wanted func(*original) bool, otherMachine, doubtful bool, newContent func(*original) *content) bool {
 	o, ok := pick(h.random, where(a.originals, func(o *original) bool { return !o.undecided && wanted(o) }))
 	if !ok {
@@ -198,7 +199,7 @@ func improveOriginal(h *household, a *adult) bool {
 	large := h.oneIn(2)
 	return h.change(a, func(o *original) bool { return isGoodVideo(o) && large == (len(o.bytes) > largeVideo) }, false, false, func(o *original) *content {
 		if !large {
-			return h.newVideo(o.title, 20_000)
+			return h.newOriginalVideo(o.title, 20_000, o.length)
 		}
 		c := *o.content
 		c.bytes = slices.Clone(c.bytes)
@@ -220,7 +221,9 @@ func damageOriginal(h *household, a *adult) bool {
 
 // uploadFromOtherMachine sends another file with the same path, as two cameras do.
 func uploadFromOtherMachine(h *household, a *adult) bool {
-	return h.change(a, isGoodVideo, true, false, func(o *original) *content { return h.newVideo(o.title, len(o.bytes)/1000*1000) })
+	return h.change(a, isGoodVideo, true, false, func(o *original) *content {
+		return h.newOriginalVideo(o.title, len(o.bytes)/1000*1000, o.length)
+	})
 }
 
 func decide(h *household, a *adult) bool {

@@ -80,8 +80,15 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 	if o.file == nil && o.undecided && last != nil && !last.isLive() {
 		o.forgotten = true // there is no doubt about a deleted file, also if it returns from the trash
 	}
+	if o.file == nil && last != nil && !h.isCertain(a, o, last) && len(o.earlier) > 1 {
+		o.forgotten = true // a version that has stayed beside the last one takes its role
+	}
+	staysBeside := o.file == nil && last != nil && last.isLive() && h.isOtherFile(o, last)
+	if staysBeside {
+		o.undecided = false
+	}
 	isNew, certain := o.file == nil, h.isCertain(a, o, last) && (o.file == nil || h.isCertain(a, o, o.file))
-	replaces := isNew && !o.undecided || o.undecided && run.decision == "--replace"
+	replaces := isNew && !o.undecided && !staysBeside || o.undecided && run.decision == "--replace"
 	sendsAgain := h.isCertain(a, o, o.file) && o.file.missing && !h.mayAwaitMove(o)
 	if replaces || o.forgotten && (!o.undecided || run.decision == "--replace") {
 		for _, f := range where(o.earlier, func(f *lifeFile) bool { return f == last || o.forgotten }) {
@@ -96,6 +103,12 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 	fails = o.undecided && certain && !last.postLost
 	return func(output string) {
 		h.checkSent(a, o, run, sendsAgain)
+		if isNew && o.file != nil && (last == nil || o.file.folder != last.folder || staysBeside || !last.isLive() && !replaces) {
+			o.folder = o.file.folder
+		}
+		if staysBeside && certain && o.file != nil {
+			h.checkBothStay(last, o.file)
+		}
 		if fails && !strings.Contains(output, path.Base(o.path)) {
 			h.t.Errorf("the command does not name %q, which waits for a decision", o.path)
 		}
@@ -108,7 +121,7 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 			o.file.doubtful, o.file.byHand = o.file.doubtful || last.doubtful, o.file.byHand || last.byHand
 			o.file.corrected = last.corrected
 		}
-		if (isNew || replaces) && last != nil && o.file != nil {
+		if (isNew && !staysBeside || replaces) && last != nil && o.file != nil {
 			o.file.given = last.given
 		}
 	}, fails

@@ -17,16 +17,16 @@ import (
 
 func TestDamagedOriginalDoesNotReplaceItsCopy(t *testing.T) {
 	withCollection(t, func(c *collection) {
-		wedding, party := c.write("Wedding.zip", 600_000), c.write("Party.zip", 600_000)
+		wedding, party := c.write("Wedding.srt", 600_000), c.write("Party.zip", 600_000)
 		c.upload("", 0)
 		cut, zeros := wedding[:4096], slices.Concat(party[:70_000], make([]byte, 530_000))
-		c.put("Wedding.zip", cut)
+		c.put("Wedding.srt", cut)
 		c.put("Party.zip", zeros)
-		c.upload("--dry-run", 1, "Would send: 2 files", "Wedding.zip: the new file is much smaller")
-		c.upload("", 1, "Sent: 2 files", "Wedding.zip: the new file is much smaller", "Party.zip: the new file is mostly zeros")
+		c.upload("--dry-run", 1, "Would send: 2 files", "Wedding.srt: the new file is much smaller")
+		c.upload("", 1, "Sent: 2 files", "Wedding.srt: the new file is much smaller", "Party.zip: the new file is mostly zeros")
 		c.upload("", 1, "Sent: 0 files", "until you decide: 2 files")
 		c.wantContents(wedding, party, cut, zeros)
-		c.upload("--replace", 0, "Sent: 0 files", "Replaced Films/Wedding.zip")
+		c.upload("--replace", 0, "Sent: 0 files", "Replaced Films/Wedding.srt")
 		c.wantContents(cut, zeros)
 		var trash struct{ Items []struct{ Replaced bool } }
 		if c.call(c.token, "GET", "/api/trash", nil, &trash); fmt.Sprint(trash.Items) != "[{true} {true}]" {
@@ -34,9 +34,9 @@ func TestDamagedOriginalDoesNotReplaceItsCopy(t *testing.T) {
 		}
 
 		c.password = c.newPassword()
-		other := c.write("Wedding.zip", 4096)
-		c.upload("", 1, "Wedding.zip: the old file came from another login")
-		c.upload("--keep-both", 0, "Sent: 0 files", "Kept Films/Wedding.zip")
+		other := c.write("Wedding.srt", 4096)
+		c.upload("", 1, "Wedding.srt: the old file came from another login")
+		c.upload("--keep-both", 0, "Sent: 0 files", "Kept Films/Wedding.srt")
 		c.upload("", 0, "In the library already: 2 files")
 		c.wantContents(cut, zeros, other)
 	})
@@ -46,16 +46,16 @@ func TestUploadStopsBeforeItReplacesManyFiles(t *testing.T) {
 	withCollection(t, func(c *collection) {
 		writeAll := func(n int) (contents [][]byte) {
 			for i := range n {
-				contents = append(contents, c.write(fmt.Sprint(i, ".zip"), 100))
+				contents = append(contents, c.write(fmt.Sprint(i, ".srt"), 100))
 			}
 			return contents
 		}
 		good := writeAll(11)
 		c.upload("", 0)
 		writeAll(11)
-		c.write("7.zip", 10)
-		added := c.write("new.zip", 100)
-		c.upload("", 1, "Sent: 1 file", "Not sent: 11 files", "1.zip: more than 10 files have changed", "7.zip: the new file is much smaller")
+		c.write("7.srt", 10)
+		added := c.write("new.srt", 100)
+		c.upload("", 1, "Sent: 1 file", "Not sent: 11 files", "1.srt: more than 10 files have changed", "7.srt: the new file is much smaller")
 		c.wantContents(append(good, added)...)
 
 		// In a watch, the flag counts only for the files that exist at the start, and later changes add up.
@@ -65,9 +65,9 @@ func TestUploadStopsBeforeItReplacesManyFiles(t *testing.T) {
 		c.wait(time.Minute)
 		next := writeAll(10)
 		c.wait(time.Minute)
-		last, err := os.ReadFile(c.path("10.zip"))
+		last, err := os.ReadFile(c.path("10.srt"))
 		c.must(err)
-		c.write("10.zip", 100)
+		c.write("10.srt", 100)
 		c.wait(time.Minute)
 		stop()
 		watch.Wait()
@@ -77,24 +77,24 @@ func TestUploadStopsBeforeItReplacesManyFiles(t *testing.T) {
 
 func TestOriginalsAreComparedInFull(t *testing.T) {
 	withCollection(t, func(c *collection) {
-		film := c.write("Film.zip", 600_000)
+		film := c.write("Film.srt", 600_000)
 		c.upload("", 0)
 		c.traffic()
-		c.put("Film.zip", film)
+		c.put("Film.srt", film)
 		c.upload("", 0, "In the library already: 1 file")
 		c.upload("--verify", 0, "compared in full and equal: 1 file")
 		if uploaded, downloaded := c.traffic(); uploaded > 0 || downloaded > 10_000 {
 			t.Errorf("Telegram has got %d bytes, and sent %d", uploaded, downloaded)
 		}
 
-		completed := c.rot("Film.zip")
-		c.put("Film.zip", completed)
-		c.upload("", 0, "Replaced Films/Film.zip")
-		rotten := c.rot("Film.zip", betweenSamples+1)
+		completed := c.rot("Film.srt")
+		c.put("Film.srt", completed)
+		c.upload("", 0, "Replaced Films/Film.srt")
+		rotten := c.rot("Film.srt", betweenSamples+1)
 		c.upload("", 0, "In the library already: 1 file")
-		c.upload("--verify --dry-run", 1, "Film.zip: it differs")
+		c.upload("--verify --dry-run", 1, "Film.srt: it differs")
 		c.wantContents(completed)
-		c.upload("--verify", 1, "Film.zip: it differs")
+		c.upload("--verify", 1, "Film.srt: it differs")
 		c.wantContents(completed, rotten)
 	})
 }
@@ -184,8 +184,8 @@ func TestUploadNeverMixesTwoVersions(t *testing.T) {
 	}
 	t.Run("changed on its way", func(t *testing.T) {
 		withCollection(t, func(c *collection) {
-			film := c.write("Film.zip", size)
-			afterFirstPiece(c, func() { film = c.rot("Film.zip", size-betweenSamples) })
+			film := c.write("Film.srt", size)
+			afterFirstPiece(c, func() { film = c.rot("Film.srt", size-betweenSamples) })
 			c.upload("--limit 200KB/s", 0) // it sends one piece at a time
 			c.wantContents(film)
 		})
@@ -227,7 +227,7 @@ func TestFileThatCameAfterTheBackupKeepsItsHash(t *testing.T) {
 		key, err := backup.ParseKey(status.Key)
 		c.must(err)
 		c.write("Clip.zip", 400_000)
-		c.write("Film.zip", 1_100_000)
+		c.write("Film.srt", 1_100_000)
 		c.upload("", 0)
 		c.stop()
 		c.restore(key)
@@ -235,8 +235,8 @@ func TestFileThatCameAfterTheBackupKeepsItsHash(t *testing.T) {
 		c.token, _ = c.logIn(0)
 		c.password, c.network = c.newPassword(), c.transport
 		c.upload("--verify --dry-run", 0, "compared in full and equal: 2 files")
-		film := c.write("Film.zip", 1_100_000)
-		c.upload("", 0, "Replaced Films/Film.zip")
+		film := c.write("Film.srt", 1_100_000)
+		c.upload("", 0, "Replaced Films/Film.srt")
 		if !slices.ContainsFunc(c.list(), func(f listedFile) bool { return slices.Equal(c.stream(f), film) }) {
 			t.Error("the library lacks the new version")
 		}
