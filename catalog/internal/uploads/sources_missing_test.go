@@ -77,9 +77,9 @@ func TestUnprovenFileRepairsNoLastCopy(t *testing.T) {
 
 func testUnprovenFileRepairsNoLastCopy(t *testing.T, tc *catalogtest.Catalog) {
 	blank, kept := originalOf("blank.mkv", 0).with(make([]byte, 600_000), 1), originalOf("kept.mkv", 1)
-	for doubt, o := range map[sources.Doubt]original{sources.Zeros: blank, sources.LastCopy: kept} {
+	for doubt, o := range map[sources.Doubt]original{sources.Zeros: blank, sources.OtherPath: kept} {
 		old := addFromBot(t, tc, tc.A, 0, o.Source, string(kept.content))
-		if doubt == sources.LastCopy {
+		if doubt == sources.OtherPath {
 			tc.Keep(t, tc.A, athome.Target{File: old.ID})
 		}
 		check.OK(t, tc.MarkMissing(t.Context(), []int32{old.Message}, nil))

@@ -897,6 +897,8 @@ export interface Schemas {
     owner_name: string | null
     /** true if it was in the trash of a restored backup. The user may have taken it out since, so it does not expire: it stays until the user restores or deletes it, and purge_at moves on. */
     from_backup?: boolean
+    /** true if an upload has replaced the file while any file with the same name could do so. It does not expire: it stays until the user restores or deletes it, and purge_at moves on. */
+    held?: boolean
     /** true if the upload of a later version has put the file into the trash. Absent otherwise. */
     replaced?: boolean
   }
@@ -1494,8 +1496,19 @@ export interface Schemas {
     /** true = a file that is replaced is deleted for good. Absent otherwise. */
     no_trash?: boolean
   }
-  /** Why a file does not replace its earlier version until a person confirms it. zeros = more than half of it is blocks of zeros. smaller = it has less than half of the old size. same_date = it has changed or shrunk, but its date is the same. last_copy = the old file's post is gone, so a node may have its last copy. no_trash = TRASH_DAYS is 0. other_login = the old file came from another login. When that login has ended, a new one takes over the files that it has found unchanged. Files from the bot or an earlier version belong to the first login that finds or changes them; after a restore, so do those that were not sent with an app password. */
-  Doubt: 'zeros' | 'smaller' | 'same_date' | 'other_login' | 'last_copy' | 'no_trash'
+  /** Why a file does not replace its earlier version until a person confirms it. With the first five, it counts as another file, and a later check does not report them. other_path = the old file did not come from this local_path. sorted = a person has renamed or moved the old file. unidentified = it is no subtitle, NFO file or artwork, and no video whose name says which film or episode it is. other_length, unknown_length = the lengths of the videos differ by more than 2%, or one is unknown; only a finished upload has these. zeros = more than half of it is blocks of zeros. smaller = it has less than half of the old size. same_date = it has changed or shrunk, but its date is the same. last_copy = the old file's post is gone, so a node may have its last copy. no_trash = TRASH_DAYS is 0. other_login = the old file came from another login. When that login has ended, a new one takes over the files that it has found unchanged. Files from the bot or an earlier version belong to the first login that finds them; after a restore, so do those that were not sent with an app password. */
+  Doubt:
+    | 'other_path'
+    | 'sorted'
+    | 'unidentified'
+    | 'other_length'
+    | 'unknown_length'
+    | 'zeros'
+    | 'smaller'
+    | 'same_date'
+    | 'other_login'
+    | 'last_copy'
+    | 'no_trash'
   ReadBack: {
     bytes: number
     /** true = the library has the hash of what Telegram has, or has marked the file as missing. */
@@ -2460,7 +2473,7 @@ export interface Operations {
   /** Move a file to the trash, or delete it permanently. */
   'DELETE /api/files/{id}': {
     path: { id: number }
-    query: { permanent?: '0' | '1' }
+    query: { permanent?: '0' | '1'; from_trash?: '0' | '1' }
     body: undefined
     answer: Schemas['Message']
   }
@@ -3111,7 +3124,7 @@ export interface Operations {
   /** Move a folder with its contents to the trash, or delete it permanently. A member only takes the top folder of a share off their own list; /api/trash/restore puts it back. */
   'DELETE /api/folders/{id}': {
     path: { id: number }
-    query: { move_files_to?: number; permanent?: '0' | '1' }
+    query: { move_files_to?: number; permanent?: '0' | '1'; from_trash?: '0' | '1' }
     body: undefined
     answer: Schemas['Message']
   }

@@ -235,6 +235,7 @@ func TestFileThatCameAfterTheBackupKeepsItsHash(t *testing.T) {
 		c.token, _ = c.logIn(0)
 		c.password, c.network = c.newPassword(), c.transport
 		c.upload("--verify --dry-run", 0, "compared in full and equal: 2 files")
+		c.upload("", 0, "Sent: 0 files") // now the library knows their paths again
 		film := c.write("Film.srt", 1_100_000)
 		c.upload("", 0, "Replaced Films/Film.srt")
 		if !slices.ContainsFunc(c.list(), func(f listedFile) bool { return slices.Equal(c.stream(f), film) }) {

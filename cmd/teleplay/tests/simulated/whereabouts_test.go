@@ -115,11 +115,12 @@ func TestUploadReplacesNoUnnoticedLastCopy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := newRepostingNode(t)
 		dir, login := n.originals(1000), n.uploadLogin(n.token)
+		n.must(os.Rename(filepath.Join(dir, "1000.zip"), filepath.Join(dir, "1000.srt")))
 		n.tryUpload(login, dir)
 		n.call(n.token, "POST", "/api/keeps", map[string]any{"file_id": n.bySize(n.token)[1000].ID}, nil)
 		n.wait(10 * time.Second)
 		n.control("DELETE", proctest.ChannelPosts+"/1?silent=true", nil, nil)
-		name, date := filepath.Join(dir, "1000.zip"), time.Now().Add(-30*time.Minute)
+		name, date := filepath.Join(dir, "1000.srt"), time.Now().Add(-30*time.Minute)
 		n.must(os.WriteFile(name, contentOfSize(1001), 0o600))
 		n.must(os.Chtimes(name, date, date))
 		if status, output := n.tryUpload(login, dir); status != 1 || !strings.Contains(output, "last copy") || len(n.bySize(n.token)) != 2 {

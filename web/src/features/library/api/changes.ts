@@ -96,7 +96,9 @@ async function changeFolders(change: Change, ids: number[]): Promise<unknown> {
     case 'restore':
       return call('POST /api/trash/restore', { body: { folder_ids: ids } })
     case 'purge':
-      return call('DELETE /api/folders/{id}', { path, query: { from_trash: '1' } }).catch(unlessGone)
+      return call('DELETE /api/folders/{id}', { path, query: { from_trash: '1' } }).catch(
+        unlessGone,
+      )
     default:
       return undefined
   }
