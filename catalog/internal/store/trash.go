@@ -37,7 +37,8 @@ func (d *DB) Trash(ctx context.Context, user int32, page, perPage int) (items []
 		items, err = List(t, func(s Scanner) (i teleplay.Trashed, err error) {
 			owners = append(owners, 0)
 			err = s.Scan(&i.Folder, &i.ID, &owners[len(owners)-1], &i.Name, &i.Files, &i.Size, (*sqldb.Time)(&i.Deleted), &i.Replaced, &i.Held)
-			if i.Purge = i.Deleted.Add(d.TrashLife); i.Held {
+			i.Purge = i.Deleted.Add(d.TrashLife)
+			if i.Held {
 				i.Purge = t.Now.Add(d.TrashLife)
 			}
 			return i, err
