@@ -118,7 +118,7 @@ func (t *Tx) deleteFiles(user int32, ids []int32) error {
 	return t.DeleteUnusedPosts(posts)
 }
 
-var errNotInTrash = teleplay.Fail(teleplay.ErrConflict, "", "This is no longer in the trash, so it was not deleted.")
+var errNotInTrash = teleplay.Fail(teleplay.ErrConflict, "not_in_trash", "This is no longer in the trash, so it was not deleted.")
 
 // PurgeFile deletes a file for good, whether it is in the trash or not. It also schedules the
 // deletion of the file's messages in the storage channel.
