@@ -113,6 +113,7 @@ func unfilledSlots(srv *apitest.Server, user teleplay.User, method, path string,
 			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", "film.mp4")
 		case p.Value.Required:
 			query = append(query, p.Value.Name+"="+sampleValue(srv, s))
+		case p.Value.Name == "from_trash": // it needs an object in the trash; see TestTrashDeletesOnlyWhatIsInIt
 		case slices.Equal(s.Enum, []any{"0", "1"}):
 			flags = append(flags, p.Value.Name+"=1")
 		}

@@ -24,6 +24,7 @@ func TestTrashDeletesOnlyWhatIsInIt(t *testing.T) {
 		srv.WantStatus(200, call("GET", path, nil))
 
 		srv.WantStatus(200, call("DELETE", path, nil))
+		srv.WantStatus(404, apitest.Call{Method: "DELETE", Path: path + "?from_trash=1", Token: srv.Login(srv.Bob).AccessToken})
 		srv.WantStatus(200, call("DELETE", path+"?from_trash=1", nil))
 		srv.WantStatus(404, call("DELETE", path+"?from_trash=1", nil))
 	}
