@@ -252,6 +252,8 @@ type Owed struct {
 	// If Stolen is set, the reply tells the user that TelePlay has ended this login, because two
 	// clients used its refresh token.
 	Stolen *Session
+	// If Leave is set, the reply asks the user whether a login may leave a child's profile.
+	Leave *LeaveQuestion
 	// If Join is set, the reply tells the person who asks to join, or an administrator, the current
 	// state of this request.
 	Join *JoinRequest

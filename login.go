@@ -110,11 +110,47 @@ type Session struct {
 	Profile  int32     // the profile that the session uses; 0 = the user themself
 	Child    bool      // true = Profile is a child's, so the session can only watch, whatever its Scope is
 	TokenID  int32     // names the session in its access tokens and tickets, and changes with Profile or Child; 0 = the same as ID
+	AutoLock AutoLock
 
 	// Only sessions of the kind AppCode have these fields.
 	Device     int32  // names the device in the ids of items; the next login of the device takes it over
 	DeviceHash []byte // SHA-256 of the id that the app has sent for its device; nil = it has sent none
 	Password   int32  // the app password that began the session; 0 = a login code began it
+}
+
+// AutoLock says whether a login session locks by itself when it has no open page. It is "" until the session's app has said so.
+type AutoLock string
+
+const (
+	AutoLockOn  AutoLock = "on"
+	AutoLockOff AutoLock = "off"
+)
+
+// LeaveState says how a user has answered a LeaveRequest. The catalog stores these texts.
+type LeaveState string
+
+const (
+	LeaveAsked   LeaveState = "asked"
+	LeaveAllowed LeaveState = "allowed"
+	LeaveDenied  LeaveState = "denied"
+)
+
+// LeaveRequest is the request of a login session to leave a child's profile while its user has no PIN.
+type LeaveRequest struct {
+	Session int32
+	Number  int32 // counts the requests of the session, so that the button of an earlier question answers no later one
+	To      int32 // the wanted profile; 0 = the user themself
+	State   LeaveState
+	Expires time.Time
+}
+
+// LeaveQuestion is what the bot needs to ask about a LeaveRequest.
+type LeaveQuestion struct {
+	Session int32  `json:"session"`
+	Number  int32  `json:"number"`
+	Device  string `json:"device"`
+	From    string `json:"from"` // name of the child's profile
+	To      string `json:"to"`   // name of the wanted profile; "" = the user themself
 }
 
 // Profile is somebody who watches with the logins of a user, and has own progress, favourites and languages.

@@ -88,6 +88,8 @@ var buttons = map[string][]string{
 	"loginapp":             {"id", "profile"},
 	"loginno":              {"id"},
 	"endsession":           {"id"},
+	"leaveyes":             {"id", "count"}, // a login session, and the number of its request to leave a child's profile
+	"leaveno":              {"id", "count"},
 	"logout_all_confirm":   nil,
 	"logout_all_passwords": nil,
 	"logout_all_cancel":    nil,
@@ -194,6 +196,8 @@ func (b *Bot) runButton(ctx context.Context, user viewer, word string, n []int32
 		return b.chooseBotFolder(ctx, user, n[0])
 	case "endsession":
 		return b.endSession(ctx, user, n[0])
+	case "leaveyes", "leaveno":
+		return b.answerLeave(ctx, user, n[0], n[1], word == "leaveyes")
 	case "logout_all_confirm":
 		return b.logOutAll(ctx, user)
 	case "logout_all_passwords":

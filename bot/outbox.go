@@ -183,6 +183,8 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed, part int) error {
 		m = restoredTrashNotice(l)
 	case o.Stolen != nil:
 		m, purpose = stolenLoginNotice(l, *o.Stolen), "stolen"
+	case o.Leave != nil:
+		m = leaveQuestion(l, *o.Leave)
 	case o.Join != nil:
 		m, err = b.joinNotice(ctx, l, o.Chat, *o.Join)
 	}

@@ -17,6 +17,7 @@ import (
 type Accounts struct {
 	Logins   Logins
 	Profiles *Profiles
+	Locks    *Locks
 	Apps     *Apps
 
 	checker *Checker

@@ -56,6 +56,7 @@ type Checker struct {
 	o             Options // the current Settings are in settings
 	settings      atomic.Pointer[Settings]
 	ended         endedSessions
+	locked        lockedSessions
 	joined        joinedPeople
 	watched       permits
 	refusedApps   sync.Map                 // set of the IDs of login sessions whose app WarnAboutURLToken has already reported in the log
@@ -120,6 +121,10 @@ func (c *Checker) Lead(ctx context.Context, catalog Catalog, profiles ProfileSto
 	accounts = &Accounts{checker: c, catalog: catalog, users: map[int32]teleplay.User{}}
 	accounts.Profiles, accounts.Apps = &Profiles{accounts, profiles}, &Apps{accounts: accounts, store: apps}
 	accounts.Logins = Logins{c, catalog, accounts.Profiles}
+	accounts.Locks = newLocks(accounts, profiles)
+	if err := accounts.Locks.update(ctx); err != nil {
+		return nil, nil, err
+	}
 	if err := c.readLists(ctx, accounts); err != nil {
 		return nil, nil, err
 	}
@@ -149,6 +154,7 @@ type Viewer struct {
 
 	grantedUse linkUse   // what the leader has said about Link, together with Ticket
 	token      int32     // the token ID in the access token or ticket; 0 = the same as Session
+	issued     time.Time // when the access token was made
 	expires    time.Time // when the access token expires
 	failover   bool      // whether the access token is a failover token
 	byItemID   bool      // whether the viewer has sent only the id of an item

@@ -33,6 +33,7 @@ const accessListsFailed = "reading the ended login sessions and the allowed peop
 // ticket.
 func (c *Checker) Load(ctx context.Context) {
 	c.ended.load()
+	c.loadLocked()
 	c.loadJoinedPeople()
 	if err := c.Refresh(ctx); err != nil && ctx.Err() == nil && !errors.Is(err, ErrNoLeader) {
 		c.o.Log.Warn(accessListsFailed, slog.Any("err", err))
@@ -97,7 +98,7 @@ func (c *Checker) Refresh(ctx context.Context) error {
 	if err := c.readLists(ctx, from); err != nil {
 		return err
 	}
-	return c.stopEndedLinks(ctx, from)
+	return errors.Join(c.stopEndedLinks(ctx, from), c.updateLocked(ctx))
 }
 
 func (c *Checker) readLists(ctx context.Context, from listSource) error {

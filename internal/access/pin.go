@@ -21,11 +21,16 @@ const (
 	// maxPINWait. Trying all PINs of four digits then takes more than a year.
 	freeGuesses              = 5
 	firstPINWait, maxPINWait = time.Minute, time.Hour
+	// newLoginLife is how long a new login session may replace the PIN without the old one. Its user has just been
+	// confirmed by Telegram, so this cures a forgotten PIN.
+	newLoginLife = 10 * time.Minute
 )
 
 var (
-	errPINRequired = teleplay.Fail(teleplay.ErrDenied, "pin_required", "Enter the PIN to leave a child's profile.")
-	errWrongPIN    = teleplay.Fail(teleplay.ErrDenied, "wrong_pin",
+	errPINRequired    = teleplay.Fail(teleplay.ErrDenied, "pin_required", "Enter the PIN to open this profile.")
+	errOldPINRequired = teleplay.Fail(teleplay.ErrDenied, "pin_required",
+		"Enter the current PIN. If you have forgotten it, send /web to the bot, open its link, and set a new PIN within ten minutes.")
+	errWrongPIN = teleplay.Fail(teleplay.ErrDenied, "wrong_pin",
 		"The PIN is wrong. If you have forgotten it, send /web to the bot and set a new one in Settings.")
 )
 
@@ -34,14 +39,34 @@ func IsPIN(s string) bool {
 	return len(s) >= minPIN && len(s) <= maxPIN && strings.Trim(s, "0123456789") == ""
 }
 
-// SetPIN stores the PIN of the viewer's user, and forgets the wrong guesses; "" removes it.
-func (p *Profiles) SetPIN(ctx context.Context, v Viewer, pin string) error {
+// SetPIN stores the PIN of the viewer's user, and forgets the wrong guesses; "" removes it. old is the current
+// PIN, or "" if none was sent.
+func (p *Profiles) SetPIN(ctx context.Context, v Viewer, pin, old string) error {
+	if err := p.checkOldPIN(ctx, v, old); err != nil {
+		return err
+	}
 	hash, err := p.accounts.HashPassword(ctx, pin)
 	if err != nil {
 		return err
 	}
 	defer p.accounts.clearUsers()
 	return p.store.SetPIN(ctx, v.User.ID, hash)
+}
+
+// checkOldPIN returns nil if the viewer may replace the PIN.
+func (p *Profiles) checkOldPIN(ctx context.Context, v Viewer, old string) error {
+	s, err := p.accounts.sessionOf(ctx, v)
+	if err != nil {
+		return err
+	}
+	user, err := p.accounts.catalog.User(ctx, s.User) // the cached user may not know of a new PIN yet
+	switch {
+	case err != nil || !user.HasPIN || p.accounts.checker.o.Now().Sub(s.Created) <= newLoginLife:
+		return err
+	case old == "":
+		return errOldPINRequired
+	}
+	return p.checkPIN(ctx, user.ID, old)
 }
 
 // checkPIN returns nil if the PIN is right. It counts the guess before it checks it, so neither parallel

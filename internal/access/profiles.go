@@ -18,6 +18,9 @@ import (
 
 // ProfileStore stores profiles, the profile of each login session, and PINs.
 type ProfileStore interface {
+	LockStore
+	LeaveStore
+
 	List(ctx context.Context, user int32) ([]teleplay.Profile, error)
 	Get(ctx context.Context, user, id int32) (teleplay.Profile, error)
 	Add(ctx context.Context, p teleplay.Profile) (teleplay.Profile, error)
@@ -84,50 +87,101 @@ func (p *Profiles) Delete(ctx context.Context, v Viewer, id int32) error {
 var errSwitchInFailover = teleplay.Fail(teleplay.ErrDenied, "forbidden",
 	"The node of this page does not respond. To switch the profile, reload the page later, or open TelePlay at another node.")
 
-// Switch chooses the profile of the viewer's login session; 0 = the user themself. pin is "" if none was sent.
+// Choice is a request to switch the profile.
+type Choice struct {
+	Profile  int32  // 0 = the user themself
+	PIN      string // "" = none was sent
+	FromPage bool   // true = a page of this server has sent it
+}
+
+// Switch chooses the profile of the viewer's login session, and opens the session if it is locked. The result has a
+// refresh token only for an app that needs one; see replacesRefreshToken.
 //
 // The new access token expires no later than the one that the viewer has used. Otherwise a stolen access token
-// could be renewed forever without a token refresh, which is where the server notices a theft. For the same
-// reason a failover token cannot switch: the refresh token in the result would give the next failover token.
-func (p *Profiles) Switch(ctx context.Context, v Viewer, profile int32, pin string) (Login, error) {
+// could be renewed forever without a token refresh, which is where the server notices a theft. A failover token cannot
+// switch, because only the page's own node can replace its cookies.
+func (p *Profiles) Switch(ctx context.Context, v Viewer, c Choice) (Login, error) {
 	if v.failover {
 		return Login{}, errSwitchInFailover
 	}
 	a := p.accounts
-	s, err := a.catalog.Session(ctx, v.Session)
-	switch {
-	case errors.Is(err, teleplay.ErrNotFound), err == nil && !a.checker.isSessionAlive(s):
-		return Login{}, ErrSessionEnded
-	case err != nil:
+	s, err := a.sessionOf(ctx, v)
+	if err != nil {
 		return Login{}, err
-	case tokenIDOf(s) != v.tokenID():
-		return Login{}, errProfileChanged
+	}
+	withRefreshToken := replacesRefreshToken(s) && !c.FromPage
+	if withRefreshToken && a.checker.o.Now().Sub(v.issued) > rotationGrace {
+		return Login{}, errRefreshFirst
 	}
 	user, err := a.catalog.User(ctx, s.User) // the cached user may not know of a new PIN yet
 	if err != nil {
 		return Login{}, err
 	}
-	if _, err := p.find(ctx, s.User, profile); err != nil { // a request for a deleted profile must not count as a guess
+	locked, changes := a.Locks.has(s.ID), c.Profile != s.Profile
+	if err := p.checkChoice(ctx, user, s, locked, c); err != nil {
 		return Login{}, err
 	}
-	switch {
-	case user.HasPIN && pin != "":
-		err = p.checkPIN(ctx, user.ID, pin)
-	case user.HasPIN && s.Child && profile != s.Profile:
-		err = errPINRequired
+	if changes {
+		if s, err = p.store.Switch(ctx, s, c.Profile); err != nil {
+			return Login{}, err
+		}
+		a.checker.ended.add(v.tokenID())
+	}
+	// This comes second: a child's profile opens without the PIN, and the adult's tokens must have ended by then.
+	err = a.Locks.open(ctx, s.ID)
+	if changes || locked {
+		p.refreshAllNodes(ctx)
 	}
 	if err != nil {
 		return Login{}, err
 	}
-	if profile != s.Profile {
-		if s, err = p.store.Switch(ctx, s, profile); err != nil {
-			return Login{}, err
-		}
-		a.checker.ended.add(v.tokenID())
-		p.refreshAllNodes(ctx)
-	}
 	life := min(a.checker.o.AccessLife, max(0, v.expires.Sub(a.checker.o.Now())))
-	return a.Logins.loginFor(ctx, user, s, a.Logins.signingKeys(s), life)
+	login, err := a.Logins.loginFor(ctx, user, s, a.Logins.signingKeys(s), life)
+	if !withRefreshToken {
+		login.RefreshToken = ""
+	}
+	return login, err
+}
+
+// checkChoice returns nil if a login session may get the chosen profile.
+func (p *Profiles) checkChoice(ctx context.Context, user teleplay.User, s teleplay.Session, locked bool, c Choice) error {
+	to, err := p.find(ctx, s.User, c.Profile)
+	leavesChild := s.Child && c.Profile != s.Profile
+	switch {
+	case err != nil: // a request for a deleted profile must not count as a guess
+		return err
+	case user.HasPIN && c.PIN != "":
+		return p.checkPIN(ctx, user.ID, c.PIN)
+	case user.HasPIN && (leavesChild || locked && (to == nil || !to.IsChild())):
+		return errPINRequired
+	case leavesChild:
+		return p.checkLeave(ctx, s.ID, c.Profile)
+	}
+	return nil
+}
+
+var errRefreshFirst = teleplay.Fail(teleplay.ErrDenied, "token_expired", "Refresh the access token, and send this request again.")
+
+// replacesRefreshToken reports whether the app of a login session may replace its refresh token by the one from a switch,
+// and so needs one. Browsers have theirs in a cookie, and apps that report their pages keep theirs.
+//
+// The others get it only for an access token that was handed out with it a moment ago. An older one may be stolen. It is
+// refused as expired, so the app proves with a token refresh that it has the refresh token.
+func replacesRefreshToken(s teleplay.Session) bool {
+	inBrowser := s.Kind == "" || s.Client == "web"
+	return !inBrowser && s.AutoLock == ""
+}
+
+// sessionOf reads the login session of a viewer. It fails if the session has ended, or has got another profile.
+func (a *Accounts) sessionOf(ctx context.Context, v Viewer) (teleplay.Session, error) {
+	s, err := a.catalog.Session(ctx, v.Session)
+	switch {
+	case errors.Is(err, teleplay.ErrNotFound), err == nil && !a.checker.isSessionAlive(s):
+		err = ErrSessionEnded
+	case err == nil && tokenIDOf(s) != v.tokenID():
+		err = errProfileChanged
+	}
+	return s, err
 }
 
 // refreshAllNodes makes this node and the followers read the access lists now. A node that fails does so within

@@ -125,6 +125,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 		},
 		Calls: map[string]peer.CallHandler{
 			"ended":     c.handleEnded,
+			"locked":    c.handleLocked,
 			"people":    c.handlePeople,
 			"setup":     c.settings.handleSetup,
 			"settings":  c.handleSettings,
@@ -252,6 +253,14 @@ func (c *cluster) api() *api.API {
 func (c *cluster) handleEnded(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) {
 	if apiServer := c.api(); apiServer != nil {
 		return apiServer.EndedSessions(ctx)
+	}
+	return nil, errStarting
+}
+
+// handleLocked tells another node which login sessions are locked.
+func (c *cluster) handleLocked(context.Context, [32]byte, []byte) ([]byte, error) {
+	if apiServer := c.api(); apiServer != nil {
+		return apiServer.LockedSessions()
 	}
 	return nil, errStarting
 }

@@ -92,6 +92,7 @@ func (rt accountRoutes) currentUser(ctx context.Context, q *request) error {
 	}
 	me := rt.ownUserJSON(q.viewer.User, q.viewer.Scope, profile)
 	me.Admin = me.Admin && q.viewer.Has(access.Manage)
+	me.Locked = rt.access.IsLocked(q.viewer.Session)
 	language, err := q.view().TextLanguage(ctx)
 	if err != nil { // without a profile, the rest of the response needs no database
 		return q.respond(200, me, nil)

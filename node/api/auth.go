@@ -87,7 +87,7 @@ func (a *API) authByTicket(ctx context.Context, q *request) (access.Viewer, erro
 // LEGACY_APPS has "url-token".
 func (a *API) authByURLToken(ctx context.Context, q *request) (access.Viewer, error) {
 	if token := q.queryParam("token"); token != nil && a.o.URLTokens {
-		return a.access.ByAccessToken(ctx, q.accounts(), *token, q.route.purpose())
+		return a.authByAccessToken(ctx, q, *token)
 	} else if token != nil {
 		a.access.WarnAboutURLToken(*token)
 	}
@@ -107,7 +107,7 @@ func (a *API) authByHeader(ctx context.Context, q *request) (v access.Viewer, er
 		return q.accounts().ByAppPassword(ctx, bearer, q.address)
 	}
 	if bearer != "" {
-		v, err = a.access.ByAccessToken(ctx, q.accounts(), bearer, purpose)
+		v, err = a.authByAccessToken(ctx, q, bearer)
 		// If the token in the Authorization header is refused, the one in the cookie is tried for
 		// streams and thumbnails. For other requests, it is tried only if the token in the header
 		// has expired and both belong to the same login session; issueTokens explains why.
@@ -120,7 +120,7 @@ func (a *API) authByHeader(ctx context.Context, q *request) (v access.Viewer, er
 			// The request has a cookie but no Authorization header, so a page of another website may have sent it.
 			return v, errForeignOrigin
 		}
-		if v, c := a.access.ByAccessToken(ctx, q.accounts(), cookie, purpose); c == nil || bearer == "" {
+		if v, c := a.authByAccessToken(ctx, q, cookie); c == nil || bearer == "" {
 			return v, c
 		}
 	}

@@ -36,7 +36,9 @@ func (rt loginRoutes) setCookies(q *request, login access.Login) {
 		return
 	}
 	setCookie(q, accessCookieName(q.https), login.AccessToken, "/", login.AccessLife)
-	setCookie(q, refreshCookieName(q.https), login.RefreshToken, refreshPath, access.RefreshLife)
+	if login.RefreshToken != "" {
+		setCookie(q, refreshCookieName(q.https), login.RefreshToken, refreshPath, access.RefreshLife)
+	}
 }
 
 func clearCookies(q *request) {

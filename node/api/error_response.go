@@ -23,6 +23,7 @@ var statusOfCode = map[string]int{
 	"bad_request": 400, "name_taken": 400, "folder_cycle": 400, "wrong_checksum": 400,
 	"unauthenticated": 401, "token_expired": 401, "session_revoked": 401,
 	"forbidden": 403, "pin_required": 403, "wrong_pin": 403, "not_channel_admin": 403,
+	"login_locked": 403, "confirmation_required": 403,
 	"not_found": 404, "authorization_pending": 404,
 	"method_not_allowed": 405,
 	"timeout":            408,

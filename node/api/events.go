@@ -157,6 +157,9 @@ func (f *eventStream) waitForEvents() error {
 	timer := time.NewTimer(*f.heartbeat)
 	defer timer.Stop()
 	for {
+		if f.access.IsLocked(f.viewer.Session) { // unlike a film, this stream has no end, and tells of new files
+			return io.EOF
+		}
 		changed := f.view.Changed()
 		// HasEnded must be called before the query for new events: if the login session ended in between, the event
 		// stream would end without the event about it.

@@ -221,7 +221,7 @@ func TestSilentLeader(t *testing.T) {
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
 			Call: func(ctx context.Context, _, name string, _ []byte) ([]byte, error) {
-				if name == "ended" || name == "people" { // the leader answers only the calls for the access lists, for which a starting follower waits
+				if name == "ended" || name == "people" || name == "locked" { // a starting follower waits for the access lists
 					return []byte("null"), nil
 				}
 				<-ctx.Done()

@@ -29,6 +29,7 @@ var withoutIdempotencyKey = map[string]string{
 	"POST /api/auth/app-passwords":          "its response contains a password, which must not be stored",
 	"POST /api/auth/profile":                "choosing the current profile changes nothing",
 	"PUT /api/auth/pin":                     "setting the current PIN changes nothing",
+	"PUT /api/auth/lock":                    "each report of an open page counts",
 	"PATCH /api/profiles/{id}":              "setting the current values changes nothing",
 	"DELETE /api/profiles/{id}":             "a profile cannot be deleted twice",
 	"POST /api/admin/users/{id}/logout":     "sessions that have ended cannot end again",

@@ -55,7 +55,7 @@ func (c converter) userJSON(u teleplay.User) userJSON {
 
 type tokensJSON struct {
 	AccessToken  string `json:"access_token"`
-	RefreshToken string `json:"refresh_token"`
+	RefreshToken string `json:"refresh_token,omitempty"` // "" only after a switch of the profile
 	TokenType    string `json:"token_type"`
 	ExpiresIn    int    `json:"expires_in"`
 

@@ -51,6 +51,7 @@ func (rt loginRoutes) issueTokens(ctx context.Context, q *request, login access.
 		login.AccessToken, err = q.logins().FirstAccessToken(login)
 	}
 	user := rt.ownUserJSON(login.User, access.ScopeOf(login.Session), login.Profile)
+	user.Locked = rt.access.IsLocked(login.Session.ID)
 	if language, err := q.library().TextLanguageOfLogin(ctx, login); err == nil { // the client needs its new tokens in any case
 		user.Language = &language
 	}

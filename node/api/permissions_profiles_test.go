@@ -91,7 +91,7 @@ func TestPermissionsOfProfiles(t *testing.T) {
 			check.OK(t, h.DB.Regroup(t.Context()))
 			before := h.Rows(watcher)
 			operationsWithLogin(t, func(method, path string, op *openapi3.Operation) {
-				if path == "/api/auth/logout" || path == "/api/auth/profile" { // they change only the login itself; other tests cover them
+				if path == "/api/auth/logout" || path == "/api/auth/profile" || path == "/api/auth/lock" { // they change only the login itself
 					return
 				}
 				allowed := slices.Contains(scopesOf(op), teleplay.ScopeWatch) || role == "child" && path == "/api/languages"

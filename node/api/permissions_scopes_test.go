@@ -101,6 +101,7 @@ func TestNarrowScopesStayNarrow(t *testing.T) {
 			teleplay.ScopeUpload:    own || under("/api/uploads"),
 			teleplay.ScopePlaylists: logout || strings.HasPrefix(last, "playlist."),
 			teleplay.ScopeWatch: own || plays || under("/api/lists") || path == "/api/auth/profile" || path == "/api/playback-settings" ||
+				path == "/api/auth/lock" ||
 				path == "/api/language" || reads && last != "shares" && !under("/api/auth", "/api/admin", "/api/uploads", "/api/links",
 				"/api/trash", "/api/people", "/api/bot-folder", "/api/channels", "/api/lost-files", "/api/last-copies", "/api/works/unrated"),
 		}

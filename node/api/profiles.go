@@ -53,6 +53,7 @@ type ownUserJSON struct {
 	Scope    teleplay.Scope `json:"scope"`
 	Profile  *profileJSON   `json:"profile"`
 	HasPIN   bool           `json:"has_pin"`
+	Locked   bool           `json:"locked,omitempty"`
 	Language *string        `json:"language,omitempty"` // nil = the catalog has not answered
 }
 
@@ -167,11 +168,11 @@ func (rt profileRoutes) switchProfile(ctx context.Context, q *request, p *access
 	if id == nil {
 		id = new(int32)
 	}
-	pin, err := pinField(in.PIN)
+	pin, err := pinField("pin", in.PIN)
 	if err != nil {
 		return err
 	}
-	login, err := p.Switch(ctx, q.viewer, *id, pin)
+	login, err := p.Switch(ctx, q.viewer, access.Choice{Profile: *id, PIN: pin, FromPage: rt.logins.isOwnOrigin(q)})
 	if err != nil {
 		return err
 	}
@@ -182,6 +183,7 @@ func (rt profileRoutes) switchProfile(ctx context.Context, q *request, p *access
 func (profileRoutes) setPIN(ctx context.Context, q *request, p *access.Profiles) error {
 	var in struct {
 		PIN optional[string] `json:"pin"`
+		Old *string          `json:"old_pin"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
@@ -189,20 +191,24 @@ func (profileRoutes) setPIN(ctx context.Context, q *request, p *access.Profiles)
 	if !in.PIN.sent {
 		return invalidField("pin", "pin is required; null removes the PIN")
 	}
-	pin, err := pinField(in.PIN.value)
+	pin, err := pinField("pin", in.PIN.value)
 	if err != nil {
 		return err
 	}
-	return q.respondEmpty(p.SetPIN(ctx, q.viewer, pin))
+	old, err := pinField("old_pin", in.Old)
+	if err != nil {
+		return err
+	}
+	return q.respondEmpty(p.SetPIN(ctx, q.viewer, pin, old))
 }
 
 // pinField returns the PIN in a request, or "" for null.
-func pinField(pin *string) (string, error) {
+func pinField(name string, pin *string) (string, error) {
 	if pin == nil {
 		return "", nil
 	}
 	if !access.IsPIN(*pin) {
-		return "", invalidInput("pin", texts.New("a PIN must have 4 to 8 digits"))
+		return "", invalidInput(name, texts.New("a PIN must have 4 to 8 digits"))
 	}
 	return *pin, nil
 }

@@ -36,6 +36,7 @@ type route struct {
 	streamsBody  bool                                                   // true = the body may have any length, and the handler reads it as it arrives
 	protocol     *Protocol                                              // nil = the route belongs to the API
 	login        func(context.Context, *request) (access.Viewer, error) // checks the login if auth is authMounted
+	takesLocked  bool                                                   // true = a locked login may use it
 	takesGrants  bool                                                   // true = a follower calls handle with a grant, too; otherwise it sends the file itself
 }
 

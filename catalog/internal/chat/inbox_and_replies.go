@@ -68,6 +68,8 @@ func (ch Chat) UnsentReplies(ctx context.Context, limit int) (replies []teleplay
 				r.Owed.RestoredTrash = true
 			case r.StoredReply.NewEpisodes != nil:
 				r.Owed.NewEpisodes = r.StoredReply.NewEpisodes
+			case r.StoredReply.Leave != nil:
+				r.Owed.Leave = r.StoredReply.Leave
 			case r.StoredReply.Stolen != 0:
 				s, err := logins.ReadSession(t, r.StoredReply.Stolen)
 				if err != nil {

@@ -58,7 +58,7 @@ func (ps Profiles) Switch(ctx context.Context, s teleplay.Session, profile int32
 	return switched, err
 }
 
-// setProfile stores the profile of a login session, and replaces its token ID.
+// setProfile stores the profile of a login session, replaces its token ID, and ends its request to leave.
 func setProfile(t *store.Tx, s teleplay.Session, p teleplay.Profile) (_ teleplay.Session, err error) {
 	const insert = `INSERT INTO replaced_token_ids (id, session_id, replaced_at) VALUES ($1, $2, $3)
 		ON CONFLICT (id) DO UPDATE SET replaced_at = excluded.replaced_at`
@@ -69,7 +69,8 @@ func setProfile(t *store.Tx, s teleplay.Session, p teleplay.Profile) (_ teleplay
 		return s, err
 	}
 	s.Profile, s.Child = p.ID, p.IsChild()
-	_, err = t.Exec(`UPDATE sessions SET profile_id = $2, child = $3, token_id = $4 WHERE id = $1`, s.ID, sqldb.NullID(s.Profile), s.Child, s.TokenID)
+	_, err = t.Exec(`UPDATE sessions SET profile_id = $2, child = $3, token_id = $4, leave_state = '' WHERE id = $1`,
+		s.ID, sqldb.NullID(s.Profile), s.Child, s.TokenID)
 	return s, err
 }
 

@@ -26,7 +26,7 @@ const noSession = "There is no such session."
 
 const selectSession = `SELECT id, user_id, salt, generation, hash, rotated_at, device_name,
 	client, address, kind, created_at, last_seen, expires_at, revoked_at, scope,
-	profile_id, child, token_id, device_id, device_hash, password_id FROM sessions `
+	profile_id, child, token_id, device_id, device_hash, password_id, auto_lock FROM sessions `
 
 const selectSessionByID = selectSession + `WHERE id = $1`
 
@@ -34,7 +34,8 @@ func scanSession(s store.Scanner) (v teleplay.Session, err error) {
 	var rotated []int64
 	err = s.Scan(&v.ID, &v.User, &v.Salt, &v.Generation, &v.Hash, sqldb.AsJSON(&rotated), &v.DeviceName, &v.Client, &v.Address, &v.Kind,
 		(*sqldb.Time)(&v.Created), (*sqldb.Time)(&v.LastSeen), (*sqldb.Time)(&v.Expires), (*sqldb.Time)(&v.Revoked), &v.Scope,
-		(*sqldb.NullID)(&v.Profile), &v.Child, (*sqldb.NullID)(&v.TokenID), (*sqldb.NullID)(&v.Device), &v.DeviceHash, (*sqldb.NullID)(&v.Password))
+		(*sqldb.NullID)(&v.Profile), &v.Child, (*sqldb.NullID)(&v.TokenID), (*sqldb.NullID)(&v.Device), &v.DeviceHash, (*sqldb.NullID)(&v.Password),
+		&v.AutoLock)
 	for _, ms := range rotated {
 		v.Rotated = append(v.Rotated, time.UnixMilli(ms).UTC())
 	}

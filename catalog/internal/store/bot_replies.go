@@ -72,6 +72,8 @@ type StoredReply struct {
 	Stolen int32              `json:"stolen,omitempty"` // id of a login session that was ended because two clients used its refresh token
 	Join   int32              `json:"join,omitempty"`   // id of the join request that the reply is about
 
+	Leave *teleplay.LeaveQuestion `json:"leave,omitempty"`
+
 	RestoredTrash bool `json:"restored_trash,omitempty"` // the reply says that a part of the user's trash is from a restored backup
 
 	NewEpisodes []int32 `json:"new_episodes,omitempty"` // ids of the files that the reply announces

@@ -25,6 +25,7 @@ type Parts struct {
 	SegmentSets SegmentSets
 	BotFolders  BotFolders
 	AppLogins   AppLogins
+	Leaves      Leaves
 	Keeper      Keeper
 	Channels    Channels
 	Rescue      Rescue
@@ -125,6 +126,11 @@ type AppLogins interface {
 	Profiles(ctx context.Context, user int32) ([]teleplay.Profile, error)
 	// Approve confirms a login code for a profile, or for the user if profile is 0. The first answer counts.
 	Approve(ctx context.Context, code, user, profile int32) (teleplay.LoginCode, error)
+}
+
+// Leaves stores a user's answer to the request of a login session to leave a child's profile.
+type Leaves interface {
+	AnswerLeave(ctx context.Context, user, session, number int32, answer teleplay.LeaveState) error
 }
 
 // Keeper adds, lists and ends what people keep at home; athome.Keeper describes the methods.

@@ -39,6 +39,7 @@ func ForBot(db *catalog.DB, p botparts.Parts) botparts.Parts {
 	p.AddNotice = db.AddNotice
 	p.AnswerCodeToWatch = db.AnswerCodeToWatch
 	p.AppLogins = db.Apps
+	p.Leaves = db.Profiles
 	p.BotFolders = db.BotFolders
 	p.ChatLanguage = db.ChatLanguage
 	p.EmptyTrash = db.EmptyTrash

@@ -41,6 +41,7 @@ func ConnectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 		Certificate: leader.Certificate(), Trusted: trusted, Find: find, API: api.ForwardedHandler(func() *api.API { return leaderAPI }), Grace: time.Second,
 		Calls: map[string]peer.CallHandler{
 			"ended":  func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) },
+			"locked": func(context.Context, [32]byte, []byte) ([]byte, error) { return leaderAPI.LockedSessions() },
 			"people": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.JoinedPeople(ctx) },
 			"beside": func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.FilesBeside(ctx, b) },
 			"links":  func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.EndedLinks(ctx, b) },
