@@ -27,7 +27,9 @@ const (
 // ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary, TestTheBotWarnsBeforeItReleasesALastCopy,
 // TestSearchAnswersWithWorks, TestKeepEpisodesInTheChat and TestAppLoginButtons check who can use them. Package follow decides who may attach a channel.
 var ownTestButtons = []string{"attach", "sendcopies", "release", "totals", "moveall", "moveallto", "join", "joinin",
-	"separate", "keepseason", "keepseries", "loginapp", "news_stop", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile"}
+	"separate", "keepseason", "keepseries", "loginapp", "news_stop", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile",
+	"leaveyes", "leaveno", // see TestLeavingAChildsProfile
+}
 
 type ownedObjects struct {
 	file, folder, message, code, session, trashedFile, trashedFolder, keep int32

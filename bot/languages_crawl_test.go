@@ -114,7 +114,11 @@ func (c *crawler) crawlLastCopy(user teleplay.User) {
 
 func (c *crawler) crawlLogins(user teleplay.User) {
 	ctx, expires := c.t.Context(), time.Now().Add(1000*time.Hour)
-	c.addProfile(ann, "Миша")
+	child := c.addProfile(ann, "Миша")
+	for _, to := range []int32{0, child.ID} {
+		c.askToLeave(child, to)
+		c.visitNew()
+	}
 	for _, code := range []teleplay.LoginCode{
 		{Kind: teleplay.BareCode},
 		{Kind: teleplay.DeviceCode, DeviceHash: []byte{1}, Match: 47, DeviceName: "Chrome on an unknown system"},

@@ -22,11 +22,16 @@ func (offlineCatalog) Session(context.Context, int32) (teleplay.Session, error) 
 	return teleplay.Session{}, teleplay.ErrUnavailable
 }
 
+// noLocks is a library without locked logins.
+type noLocks struct{ access.ProfileStore }
+
+func (noLocks) Locks(context.Context) (map[int32]bool, error) { return nil, nil }
+
 // The context of a request ends when its node stops leading. The next leader must get the request soon.
 func TestRefreshEndsWithItsRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		checker := access.New(access.Options{Settings: access.Settings{Secret: []byte("a secret")}, Now: time.Now})
-		accounts, _, err := checker.Lead(t.Context(), offlineCatalog{}, nil, nil)
+		accounts, _, err := checker.Lead(t.Context(), offlineCatalog{}, noLocks{}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

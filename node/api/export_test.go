@@ -78,11 +78,16 @@ func (l withLists) JoinRequests(ctx context.Context) (requests []teleplay.JoinRe
 	return requests, err
 }
 
+// noLocks is a library without locked logins.
+type noLocks struct{ access.ProfileStore }
+
+func (noLocks) Locks(context.Context) (map[int32]bool, error) { return nil, nil }
+
 // RefreshWithoutCatalog tries to refresh a login with the library lib, which must be unavailable,
 // and returns the error.
 func RefreshWithoutCatalog(lib apiparts.Catalog) error {
 	a := New(Options{SharedOptions: SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}})
-	accounts, _, err := a.access.Lead(context.Background(), withLists{Catalog: lib}, nil, nil)
+	accounts, _, err := a.access.Lead(context.Background(), withLists{Catalog: lib}, noLocks{}, nil)
 	if err == nil {
 		_, err = accounts.Logins.Refresh(context.Background(), context.Background(), "tpr1."+a.access.Keys().ID()+".1.1.mac")
 	}
@@ -97,7 +102,7 @@ func RefreshAccessLists(ctx context.Context, a *API) error { return a.access.Ref
 
 // UpdateJoinedPeople replaces a node's list of allowed people by the result of read.
 func UpdateJoinedPeople(a *API, ctx context.Context, read func(context.Context) ([]int64, error)) error {
-	_, end, err := a.access.Lead(ctx, withLists{people: read}, nil, nil)
+	_, end, err := a.access.Lead(ctx, withLists{people: read}, noLocks{}, nil)
 	if err == nil {
 		end()
 	}

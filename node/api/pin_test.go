@@ -17,7 +17,7 @@ func TestLeavingAChildsProfileNeedsThePIN(t *testing.T) {
 	parent := srv.Login(srv.Ada).AccessToken
 	mia, teen, adult := srv.AddProfile(parent, `{"name":"Mia","max_age":6}`), srv.AddProfile(parent,
 		`{"name":"Max","max_age":16}`), srv.AddProfile(parent, `{"name":"Tom"}`)
-	tv := srv.SwitchTo(srv.SwitchTo(srv.Login(srv.Ada).AccessToken, mia, "").AccessToken, teen, "").AccessToken
+	tv := srv.SwitchTo(srv.Login(srv.Ada).AccessToken, teen, "").AccessToken
 	srv.SetPIN(parent, "0042")
 	if user, err := srv.DB.User(t.Context(), srv.Ada.ID); err != nil || !user.HasPIN {
 		t.Fatalf("the stored user is %+v, %v", user, err)
@@ -36,10 +36,10 @@ func TestLeavingAChildsProfileNeedsThePIN(t *testing.T) {
 	srv.WantError(403, "wrong_pin", apitest.SwitchCall(tv, 0, "1111"))
 	tv = srv.SwitchTo(tv, mia, "").AccessToken
 	srv.SetPIN(parent, nil)
-	srv.SwitchTo(tv, 0, "")
+	leaveChild(srv, tv, 0)
 
 	watching := srv.SwitchTo(srv.LoginWithScope(srv.Ada, teleplay.ScopeWatch).AccessToken, mia, "").AccessToken
-	if me := currentUser(srv, srv.SwitchTo(watching, 0, "").AccessToken); me.Scope != teleplay.ScopeWatch {
+	if me := currentUser(srv, leaveChild(srv, watching, 0)); me.Scope != teleplay.ScopeWatch {
 		t.Errorf("a login that could only watch is now %+v", me)
 	}
 }

@@ -170,7 +170,8 @@ func TestLostAnswerToASwitch(t *testing.T) {
 			!user.HasPIN || (user.Scope == teleplay.ScopeAll) != (profile == 0) {
 			t.Errorf("after the switch to profile %d, the refresh returns %+v", profile, user)
 		}
-		tv = f.SwitchTo(apitest.Decode[apitest.Login](t, a).AccessToken, profile, "")
+		tv = apitest.Decode[apitest.Login](t, a)
+		tv.AccessToken = f.SwitchTo(tv.AccessToken, profile, "").AccessToken
 	}
 }
 
@@ -184,7 +185,6 @@ func TestSwitchDoesNotExtendTheAccessToken(t *testing.T) {
 	srv.WantError(401, "token_expired", apitest.GetWith(token, "/api/auth/me"))
 }
 
-// A switch returns the refresh token, which gives a failover token. If that could switch again, a thief would never have to refresh.
 func TestFailoverTokenCannotSwitch(t *testing.T) {
 	for _, life := range []time.Duration{15 * time.Minute, 4 * time.Hour, 10 * time.Hour} {
 		srv := newTestServer(t, func(o *apitest.Options) { o.AccessLife = life })
@@ -207,7 +207,11 @@ func TestLoginsFollowTheirProfile(t *testing.T) {
 		return apitest.GetWith("", "/api/stream/%d?ticket=%s", f.film.ID, f.Ticket(l.AccessToken, f.film.ID, "").Ticket)
 	}
 	tom := f.AddProfile(f.token, `{"name":"Tom"}`)
-	tv := f.SwitchTo(f.Login(f.Ada).AccessToken, tom, "")
+	switched := func(l apitest.Login, profile int32) apitest.Login {
+		l.AccessToken = f.SwitchTo(l.AccessToken, profile, "").AccessToken
+		return l
+	}
+	tv := switched(f.Login(f.Ada), tom)
 	ticket := film(tv)
 	change(200, "PATCH", tom, `{"name":"Tommy"}`)
 	f.follower.WantStatus(200, ticket)
@@ -221,14 +225,14 @@ func TestLoginsFollowTheirProfile(t *testing.T) {
 	change(200, "PATCH", tom, `{"max_age":null}`)
 	f.WantError(401, "session_revoked", refreshCall(tv.RefreshToken))
 
-	tv = f.SwitchTo(f.Login(f.Ada).AccessToken, tom, "")
+	tv = switched(f.Login(f.Ada), tom)
 	change(204, "DELETE", tom, nil)
 	tv = apitest.Decode[apitest.Login](t, f.WantStatus(200, refreshCall(tv.RefreshToken)))
 	if me := currentUser(f.Server, tv.AccessToken); me.Profile.ID != 0 || me.Scope != teleplay.ScopeAll {
 		t.Errorf("after its adult's profile was deleted, the login is %+v", me)
 	}
 
-	tv = f.SwitchTo(tv.AccessToken, f.child, "")
+	tv = switched(tv, f.child)
 	ticket = apitest.GetWith("", "/api/stream/%d?ticket=%s", f.cartoon.ID, f.Ticket(tv.AccessToken, f.cartoon.ID, "").Ticket)
 	change(204, "DELETE", f.child, nil)
 	for _, c := range []apitest.Call{
@@ -304,16 +308,18 @@ func TestProfilesHaveTheirOwnState(t *testing.T) {
 	tom := f.AddProfile(f.token, `{"name":"Tom"}`)
 	progress := fmt.Sprintf("/api/files/%d/progress", f.cartoon.ID)
 	tv := f.LoginWithScope(f.Ada, teleplay.ScopeWatch).AccessToken
+	sendPageReport(f.Server, tv, chosenPage)
+	f.SetPIN(f.token, "2468")
 	languages := map[int32]string{f.child: "de", tom: "ja"}
 	for profile, language := range languages {
-		tv = f.SwitchTo(tv, profile, "").AccessToken
+		tv = f.SwitchTo(tv, profile, "2468").AccessToken
 		f.WantStatus(200, apitest.Call{Method: "PUT", Path: progress, Token: tv, Body: map[string]any{"position": profile % 1000}})
 		f.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: tv,
 			Body: map[string]any{"audio": []string{language}, "subtitles": []string{}, "subtitle_mode": "forced"}})
 	}
 	languages[0] = ""
 	for profile, language := range languages {
-		tv = f.SwitchTo(tv, profile, "").AccessToken
+		tv = f.SwitchTo(tv, profile, "2468").AccessToken
 		position := apitest.Decode[struct{ Position int32 }](t, f.WantStatus(200, apitest.GetWith(tv, "%s", progress))).Position
 		audio := apitest.Decode[struct{ Audio []string }](t, f.WantStatus(200, apitest.GetWith(tv, "/api/languages"))).Audio
 		if position != profile%1000 || strings.Join(audio, "") != language {

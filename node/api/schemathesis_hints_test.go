@@ -120,6 +120,8 @@ func newHints(srv *apitest.Server, path string) schemaHints {
 		}
 	case path == "/api/auth/profile":
 		known["body"] = []any{map[string]any{"profile_id": nil}}
+	case path == "/api/auth/lock":
+		known["body"] = []any{map[string]any{"auto_lock": false}}
 	case path == "/api/auth/app-passwords":
 		known["body"] = []any{map[string]any{"name": "TV"}, map[string]any{"name": "TV", "scope": "watch", "short": true}}
 	case path == "/api/auth/pin":

@@ -18,6 +18,9 @@ import (
 // asks for it.
 func (srv *Server) CallLeader(ctx context.Context, _, name string, _ []byte) ([]byte, error) {
 	ctx = context.WithoutCancel(ctx) // on a busy machine, the follower would take the leader for frozen
+	if name == "locked" {
+		return srv.Leader.LockedSessions()
+	}
 	if name == "people" {
 		return srv.Leader.JoinedPeople(ctx)
 	}

@@ -16,6 +16,7 @@ func lifeActions() []lifeTopic {
 			{1, restart, inAny}, {2, crash, inAny}, {3, switchFollower, inScan}, {1, runOtherVersion, 0}, {1, evict, 0}, {2, backUp, 0},
 			{1, loseMachine, 0}, {3, restoreOlderBackup, 0}, {2, putBackDatabase, 0}, {2, rebuildLibrary, 0}, {2, startNewLibrary, 0},
 			{2, sendToBot, inMove}, {2, forwardToBot, 0}, {1, deleteMessage, inAny},
+			{1, useTelevision, 0}, {2, leaveTelevision, 0}, {1, watchWithoutLeader, 0},
 		}},
 		{"moves", []lifeAction{
 			{3, leaveChannel, inScan}, {3, loseChannel, 0}, {4, uploadAgain, inLoss}, {2, uploadTitle, inMove}, {2, attachChannel, 0}, {1, crash, inAny},

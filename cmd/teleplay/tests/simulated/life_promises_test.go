@@ -28,6 +28,7 @@ var lifePromises = []func(*household){
 	eachPostIsOneFile,
 	leftChannelsStayUntouched,
 	eachViewerKeepsItsLanguage,
+	lockedLoginOpensNothing,
 	seenEpisodesAreAnnouncedOnce,
 }
 

@@ -62,6 +62,8 @@ type household struct {
 
 	childsKey, membersKey string // for Stremio; the member is the adult who is not the child's parent
 
+	television lifeTelevision
+
 	follower        *simulatedNode // nil = the leader is alone
 	twoHouses       bool           // the follower is in the second one
 	followerOff     bool
