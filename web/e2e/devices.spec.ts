@@ -17,6 +17,7 @@ test('the keyboard creates a password for a child in "Connect a device", and it 
   await owner.open(page, '/settings')
   await expect(heading(page, 'Who is watching?')).toBeVisible()
   await press(page, 'Enter')
+  await button(page, 'Not now').click()
 
   await button(page, 'Connect a device').press('Enter')
   await button(page, 'Kodi').press('Enter')

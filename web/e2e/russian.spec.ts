@@ -118,9 +118,9 @@ test('a Russian joins, logs in, watches, meets an outage, and her grandchild cho
   await test.step('a child has a language of its own, and nobody is asked twice', async () => {
     const headers = { Origin: url }
     const child = { name: 'Миша', folder_ids: [folder] }
-    await expect(await page.request.post(`${url}/api/profiles`, { headers, data: child })).toBeOK()
     const pin = '2468'
     await expect(await page.request.put(`${url}/api/auth/pin`, { headers, data: { pin } })).toBeOK()
+    await expect(await page.request.post(`${url}/api/profiles`, { headers, data: child })).toBeOK()
     await page.goto(`${url}/settings`)
     await button(page, /^Миша/).click()
     await page.locator('a[href="/settings"]').first().click()

@@ -3,12 +3,13 @@ import { Navigate, Outlet, useMatchRoute } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect } from 'react'
 import { ErrorNotice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
+import { hasPageKey, usePageReports } from '@/features/auth/api/lock'
 import { meQuery } from '@/features/auth/api/me'
 import { LibrarySkeleton } from '@/features/library/components/lists/library-skeleton'
 import { ApiError, isSignedOut } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { preferences, useTvLayout } from '@/lib/preferences'
-import { choosing, profilesQuery } from '@/lib/profiles'
+import { choosing, profilesQuery, useProfiles } from '@/lib/profiles'
 import { useStore } from '@/lib/store'
 import { appTexts } from '@/lib/texts/common'
 import { useDelayed } from '@/lib/use-delayed'
@@ -16,7 +17,13 @@ import { isWatchOnly, shownViewer, viewerOf, WatchOnly } from '@/lib/viewer'
 import { useLive } from './live'
 import styles from './member.module.css'
 import { OwnHistory } from './own-history'
-import { away, loadChooser, loadSettingsScreens, loadWatchScreen } from './screens/load'
+import {
+  away,
+  loadChooser,
+  loadPinOffer,
+  loadSettingsScreens,
+  loadWatchScreen,
+} from './screens/load'
 import { ShellFrame } from './shell'
 import { useFreshPage } from './use-fresh-page'
 import { viewOf } from './viewer-change'
@@ -26,6 +33,11 @@ const AT_LEISURE = 1_000
 
 const WhoIsWatching = lazy(async () => ({
   default: (await loadChooser().catch(away)).WhoIsWatching,
+}))
+
+// The library must stay open if this part does not come.
+const PinOffer = lazy(async () => ({
+  default: (await loadPinOffer().catch(() => undefined))?.PinOffer ?? (() => <></>),
 }))
 
 /** The screens of somebody who is logged in. A session that has ended leads to the login by itself. */
@@ -43,16 +55,20 @@ function Viewer({ me }: { me: Schemas['User'] }) {
   const why = useStore(choosing)
   const profiles = useQuery(profilesQuery)
   const starting = why === 'opened' || why === 'logged-in'
-  const own = why === 'opened' && preferences.get().owner === viewerOf(me)
+  const isOwner = preferences.get().owner === viewerOf(me)
+  const locked = me.locked === true && !hasPageKey()
+  const own = why === 'opened' && isOwner
   const none = profiles.data?.length === 0
   // A first profile that is added later, or another setting, must not interrupt anybody.
-  const settled = starting && (own || (none && !profiles.isFetching))
+  const settled = starting && !locked && (own || (none && !profiles.isFetching))
   useEffect(() => {
     if (settled) choosing.set(own ? 'chosen' : 'no-profiles')
   }, [settled, own])
+  const asks = locked || (starting ? !own && !none : why === 'switching' || why === 'logging-out')
+  usePageReports(!isOwner, why === 'logged-out' || (asks && !profiles.data) ? undefined : !asks)
 
   if (why === 'logged-out') return null
-  if (starting ? !own && !none : why === 'switching' || why === 'logging-out')
+  if (asks)
     return profiles.data ? (
       <Suspense>
         <WhoIsWatching me={me} profiles={profiles.data} />
@@ -63,7 +79,21 @@ function Viewer({ me }: { me: Schemas['User'] }) {
   return (
     <WatchOnly value={isWatchOnly(me)}>
       <Live viewer={viewerOf(me)} />
+      {me.has_pin === false && !isWatchOnly(me) && <AskForPin />}
     </WatchOnly>
+  )
+}
+
+/** Asks a parent for a PIN, but neither during a film nor where there is only a remote control. */
+function AskForPin() {
+  const child = useProfiles().find((profile) => profile.child)
+  const { askedForPin, layout } = useStore(preferences)
+  const watching = useMatchRoute()({ to: paths.watch })
+  if (child === undefined || child.id === askedForPin || watching || layout === 'tv') return null
+  return (
+    <Suspense>
+      <PinOffer child={child.id} />
+    </Suspense>
   )
 }
 

@@ -16,6 +16,7 @@ const tom: Profile = { id: 13, name: 'Tom', child: false, folder_ids: [], max_ag
 
 /** A server with one login, whose profile can be switched. Only adults see the folder "Horror". */
 function family(start: { profile?: Profile; pin?: string; profiles?: Profile[] }) {
+  prefer({ askedForPin: mia.id })
   const state = { profiles: [mia, tom], ...start, switches: [] as unknown[], asked: [] as string[] }
   const me = (): Schemas['User'] => ({
     ...aUser,
@@ -74,7 +75,7 @@ test('nothing of the library is read before the choice, and an adult needs the P
   await user.keyboard('9{Enter}')
   await screen.findByText('This PIN is wrong. Try again.')
   expect(new Set(state.asked)).toEqual(
-    new Set(['/api/auth/me', '/api/profiles', '/api/auth/profile']),
+    new Set(['/api/auth/me', '/api/profiles', '/api/auth/lock', '/api/auth/profile']),
   )
   for (const name of ['2', '4', '5', 'Delete the last digit', '6', '8', 'OK'])
     await user.click(await button(name))

@@ -45,6 +45,10 @@ export function isSignedOut(error: unknown): boolean {
   return error instanceof ApiError && error.status === 401
 }
 
+export function hasCode(error: unknown, code: string): boolean {
+  return error instanceof ApiError && error.code === code
+}
+
 /** True where the thing asked for is not there, or not ours. */
 export function isNotFound(error: unknown): boolean {
   return error instanceof ApiError && error.status === 404

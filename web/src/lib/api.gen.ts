@@ -43,6 +43,8 @@ export interface Schemas {
     scope?: Schemas['Scope']
     /** Only for the logged-in user: the profile that the login uses; null = the user themself. */
     profile?: Schemas['Profile'] | null
+    /** Only for the logged-in user, and only if true: the login is locked until a profile is chosen. */
+    locked?: boolean
     /** Only for the logged-in user: true = leaving a child's profile needs a PIN. */
     has_pin?: boolean
     /** Only for the logged-in user: the language that the login's profile has chosen, as in TextLanguage. It is missing while the database does not answer. */
@@ -948,9 +950,35 @@ export interface Schemas {
     profile_id: number | null
     pin?: string | null
   }
+  Switched: {
+    access_token: string
+    /** If it is missing, the client keeps its own. */
+    refresh_token?: string
+    token_type: 'bearer'
+    /** Life of the access token, in seconds. */
+    expires_in: number
+    user: Schemas['User']
+    session_id: number
+    scope: Schemas['Scope']
+  }
+  PageReport: {
+    /** true = the app asks who is watching when it is opened. */
+    auto_lock: boolean
+    /** true = somebody has chosen a profile on this page. A page that still asks does not keep the login open. */
+    open?: boolean
+    /** From the last response. It opens a login that was locked because the page's requests did not arrive. */
+    page_key?: string
+  }
+  Lock: {
+    locked: boolean
+    /** Only for an open page. Keep it in memory, and forget it when the page asks who is watching. */
+    page_key?: string
+  }
   SetPIN: {
     /** null removes the PIN. */
     pin: string | null
+    /** The current PIN. */
+    old_pin?: string | null
   }
   AppPassword: {
     id: number
@@ -2329,7 +2357,14 @@ export interface Operations {
     path: undefined
     query: undefined
     body: Schemas['SwitchProfile']
-    answer: Schemas['Auth']
+    answer: Schemas['Switched']
+  }
+  /** Say whether this login locks by itself, and that a page of it is open. */
+  'PUT /api/auth/lock': {
+    path: undefined
+    query: undefined
+    body: Schemas['PageReport']
+    answer: Schemas['Lock']
   }
   /** Set or remove the PIN that is needed to leave a child's profile. */
   'PUT /api/auth/pin': {

@@ -1,4 +1,4 @@
-import { isSignedOut, unreachable } from './api-error'
+import { hasCode, isSignedOut, unreachable } from './api-error'
 import { preferences } from './preferences'
 import {
   type Answer,
@@ -9,7 +9,7 @@ import {
   send,
   type Terms,
 } from './request'
-import { renewSession } from './session'
+import { renewSession, reopenLogin } from './session'
 
 /** Any longer and a server counts as one that does not answer; a stream's first byte may take 10 s. */
 const PROBE_WITHIN = 12_000
@@ -64,13 +64,19 @@ export function request(path: string, init: Asked, terms: Terms): Promise<Respon
 
 async function renewing<T>(send: () => Promise<T>): Promise<T> {
   const { viewer } = preferences.get()
-  try {
-    return await send()
-  } catch (error) {
-    if (!isSignedOut(error)) throw error
-    await renewSession()
+  const again = () => {
     // A request of one viewer is not repeated for another.
     if (viewer !== undefined && viewer !== preferences.get().viewer) throw unreachable()
     return send()
   }
+  return send()
+    .catch(async (error: unknown) => {
+      if (!isSignedOut(error)) throw error
+      await renewSession()
+      return again()
+    })
+    .catch(async (error: unknown) => {
+      if (!hasCode(error, 'login_locked') || !(await reopenLogin())) throw error
+      return again()
+    })
 }

@@ -47,6 +47,8 @@ export type Preferences = {
     others: Own[]
     /** The viewer who has said that nobody else uses this browser. */
     owner?: string
+    /** The child's profile for which this browser has asked a parent to set a PIN. */
+    askedForPin?: number
     /** The speed of audiobooks. */
     bookSpeed?: number
   }
@@ -78,6 +80,7 @@ export function parsePreferences(text: string | null, userAgent: string): Prefer
     ...parseOwn(stored),
     others: listOf(stored.others).map((one) => parseOwn({ ...(one as object) })),
     owner: typeof stored.owner === 'string' ? stored.owner : undefined,
+    askedForPin: typeof stored.askedForPin === 'number' ? stored.askedForPin : undefined,
     bookSpeed: typeof stored.bookSpeed === 'number' ? stored.bookSpeed : undefined,
   }
 }

@@ -21,6 +21,16 @@ export function onSessionEnd(listener: () => void): void {
   ended = listener
 }
 
+let reopen: (() => Promise<boolean>) | undefined
+
+/** Says what happens when the server refuses a request because the login is locked. */
+export function onLoginLocked(listener: typeof reopen): void {
+  reopen = listener
+}
+
+/** Returns whether a login that was locked is open again. */
+export const reopenLogin = async () => (await reopen?.()) ?? false
+
 const leaveListeners: (() => void)[] = []
 
 /** Calls a function each time that a viewer leaves: at a logout, and at a switch to another one. */

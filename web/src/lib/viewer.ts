@@ -19,7 +19,7 @@ export const shownViewer = new Store<string | undefined>(undefined)
 export const isWatchOnly = (user: User) => user.scope === 'watch'
 
 /** Reports whether the login needs the PIN to leave its profile. */
-export const isLocked = (user: User) => user.has_pin === true && user.profile?.child === true
+export const needsPinToLeave = (user: User) => user.has_pin === true && user.profile?.child === true
 
 export const WatchOnly = createContext(false)
 

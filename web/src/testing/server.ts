@@ -10,6 +10,7 @@ export const server = setupServer(
   answer('POST /api/auth/refresh', tokens),
   answer('GET /api/auth/bot-info', aBot),
   answer('GET /api/profiles', []),
+  answer('PUT /api/auth/lock', { locked: false }),
   answer('GET /api/cluster', [aNode]),
   answer('GET /api/trash', { items: [], total: 0, page: 1, per_page: 1, days: 30 }),
   answer('GET /api/folders', []),

@@ -9,6 +9,8 @@ export const loadSettingsScreens = () =>
 
 export const loadChooser = () => import('@/features/auth/components/who-is-watching')
 
+export const loadPinOffer = () => import('@/features/settings/components/pin-offer')
+
 export const loadWatchScreen = () => import('./watch-screen')
 
 /** A part of the app that did not come: the server is away. */

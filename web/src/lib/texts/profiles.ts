@@ -9,8 +9,9 @@ export const chooserTexts = {
   needsPin: t('Needs the PIN'),
   ownDevice: t('Only I use this device. Don’t ask again.'),
   setPin: t(
-    'Anybody can choose any profile. To prevent that, set a PIN on a phone or computer, in Settings, Profiles.',
+    'No PIN protects the adults’ profiles. Set one on a phone or computer, in Settings, Profiles.',
   ),
+  confirmInBot: (name: string) => t('Waiting for {name} to allow this in Telegram…', { name }),
   enterPin: t('Enter the PIN'),
   // Translators: stands below "Enter the PIN".
   toWatchAs: (name: string) => t('To watch as {name}', { name }),
@@ -101,8 +102,16 @@ export const profileTexts = {
   ),
   hasPin: t('A PIN is set'),
   noPin: t('No PIN is set'),
-  noPinAdvice: t('Anybody at your devices can choose any profile.'),
-  withoutPin: t('Children can then choose any profile, and see and change your whole library.'),
+  noPinAdvice: t('Leaving a child’s profile needs your confirmation in Telegram.'),
+  withoutPin: t(
+    'Without a PIN, anybody at a device can open your profile, unless it is in a child’s profile. To leave that, you confirm in Telegram.',
+  ),
+  whyPin: t(
+    'A PIN keeps children out of the adults’ profiles. Without one, you confirm in Telegram each time that a device leaves a child’s profile.',
+  ),
+  notNow: t('Not now'),
+  currentPin: t('Current PIN'),
+  withoutCurrentPin: t('You can leave it empty for ten minutes after a login.'),
   setPin: t('Set a PIN'),
   changePin: t('Change the PIN'),
   removePin: t('Remove the PIN'),

@@ -5,7 +5,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { knownName } from '@/lib/name-of'
 import { choosing, useProfiles } from '@/lib/profiles'
 import { authTexts } from '@/lib/texts/auth'
-import { isLocked } from '@/lib/viewer'
+import { needsPinToLeave } from '@/lib/viewer'
 import { useLogout } from '../api/logout'
 import styles from './account-menu.module.css'
 import { Avatar } from './avatar'
@@ -25,7 +25,7 @@ export function AccountMenu({ user }: { user: Schemas['User'] }) {
   const logOut = {
     label: authTexts.logOut,
     icon: <LogOut size={18} />,
-    onSelect: () => (isLocked(user) ? choosing.set('logging-out') : logout.mutate()),
+    onSelect: () => (needsPinToLeave(user) ? choosing.set('logging-out') : logout.mutate()),
   }
   return (
     <Menu

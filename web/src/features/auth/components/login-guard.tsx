@@ -6,7 +6,7 @@ import { paths } from '@/config/paths'
 import { isSignedOut } from '@/lib/api-error'
 import { preferences } from '@/lib/preferences'
 import { chooserTexts as texts } from '@/lib/texts/profiles'
-import { isLocked, isProfile } from '@/lib/viewer'
+import { needsPinToLeave, isProfile } from '@/lib/viewer'
 import { meQuery } from '../api/me'
 import { Entrance } from './entrance'
 import { PinCheck } from './pin-pad'
@@ -20,7 +20,7 @@ export function LoginGuard({ children }: { children: ReactNode }) {
 function Closed({ onOpen }: { onOpen: () => void }) {
   const me = useQuery(meQuery)
   const navigate = useNavigate()
-  const free = isSignedOut(me.error) || (me.data !== undefined && !isLocked(me.data))
+  const free = isSignedOut(me.error) || (me.data !== undefined && !needsPinToLeave(me.data))
   useEffect(() => {
     if (free) onOpen()
   }, [free, onOpen])

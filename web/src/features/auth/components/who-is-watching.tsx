@@ -1,8 +1,8 @@
 import { Check, Lock } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { ProfilePicture } from '@/components/ui/profile-picture'
-import { ApiError } from '@/lib/api-error'
+import { hasCode } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
 import { nameOf } from '@/lib/name-of'
@@ -12,7 +12,7 @@ import { useStore } from '@/lib/store'
 import { authTexts } from '@/lib/texts/auth'
 import { commonTexts } from '@/lib/texts/common'
 import { chooserTexts as texts } from '@/lib/texts/profiles'
-import { isLocked, isWatchOnly, viewerOf } from '@/lib/viewer'
+import { needsPinToLeave, isWatchOnly, viewerOf } from '@/lib/viewer'
 import { useLogout } from '../api/logout'
 import { useSwitchProfile } from '../api/switch-profile'
 import { Entrance } from './entrance'
@@ -23,6 +23,10 @@ import styles from './who-is-watching.module.css'
 
 /** A profile, or without an id the person. */
 type Viewer = Partial<Profile> & { name: string }
+
+/** In ms: how often, and for how long, the page asks whether the parent has allowed a switch. */
+const ASK_EVERY = 2_000
+const ASK_FOR = 5 * 60_000
 
 interface Props {
   me: Schemas['User']
@@ -38,10 +42,22 @@ export function WhoIsWatching({ me, profiles }: Props) {
   const logout = useLogout(useLoggedOut())
   const change = useSwitchProfile(enter)
 
-  const guarded = me.has_pin === true && (why !== 'logged-in' || isLocked(me))
+  const [chosenAt, setChosenAt] = useState(0)
+  const waiting = hasCode(change.error, 'confirmation_required')
+  const { mutate, variables, submittedAt } = change
+  useEffect(() => {
+    if (!waiting || variables === undefined || submittedAt - chosenAt > ASK_FOR) return
+    const timer = setTimeout(() => mutate(variables), ASK_EVERY)
+    return () => clearTimeout(timer)
+  }, [waiting, mutate, variables, submittedAt, chosenAt])
+  // The note stays while the request is repeated.
+  const repeating = change.isPending && asked === undefined && submittedAt - chosenAt >= ASK_EVERY
+
+  const locked = me.locked === true
+  const guarded = me.has_pin === true && (why !== 'logged-in' || locked || needsPinToLeave(me))
   // The server also asks for the PIN when a child chooses the profile of another child.
   const needsPin = ({ id, child }: Viewer) =>
-    guarded && (!child || (isLocked(me) && id !== me.profile?.id))
+    guarded && (!child || (needsPinToLeave(me) && id !== me.profile?.id))
 
   function enter(user: Schemas['User']) {
     if (own) prefer({ owner: viewerOf(user) })
@@ -51,16 +67,16 @@ export function WhoIsWatching({ me, profiles }: Props) {
   function choose(viewer: Viewer) {
     if (change.isPending) return
     setLast(viewer.id)
+    setChosenAt(() => Date.now())
     change.reset()
     if (needsPin(viewer)) setAsked(viewer)
-    else if (viewer.id === me.profile?.id) enter(me)
+    else if (viewer.id === me.profile?.id && !locked) enter(me)
     else
       change.mutate(
         { profile_id: viewer.id ?? null },
         {
           // The PIN may have been set a moment ago.
-          onError: (error) =>
-            error instanceof ApiError && error.code === 'pin_required' && setAsked(viewer),
+          onError: (error) => hasCode(error, 'pin_required') && setAsked(viewer),
         },
       )
   }
@@ -72,7 +88,7 @@ export function WhoIsWatching({ me, profiles }: Props) {
   }
 
   // Back returns to the library, unless that would be a way around the PIN.
-  const mayReturn = !guarded || isLocked(me) || preferences.get().owner === viewerOf(me)
+  const mayReturn = !guarded || needsPinToLeave(me) || preferences.get().owner === viewerOf(me)
   useKeys((key) => {
     if (key !== 'Escape' || asked !== undefined || why !== 'switching') return false
     if (mayReturn) choosing.set('chosen')
@@ -117,7 +133,11 @@ export function WhoIsWatching({ me, profiles }: Props) {
             </li>
           ))}
         </ul>
-        {change.error && <p role="alert">{errorLine(change.error)}</p>}
+        {waiting || repeating ? (
+          <p role="status">{texts.confirmInBot(person.name)}</p>
+        ) : (
+          change.error && <p role="alert">{errorLine(change.error)}</p>
+        )}
         <button
           type="button"
           role="checkbox"

@@ -26,7 +26,7 @@ function family() {
   const stored: Schemas['AppPassword'][] = []
   choosing.set('chosen')
   server.use(
-    answer('GET /api/auth/me', { ...aUser, profile: null, has_pin: false, scope: 'all' }),
+    answer('GET /api/auth/me', { ...aUser, profile: null, has_pin: true, scope: 'all' }),
     answer('GET /api/profiles', [mia]),
     answer('GET /api/auth/app-passwords', () => stored),
     answer('POST /api/auth/app-passwords', ({ body }) => {

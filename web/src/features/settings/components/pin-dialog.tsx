@@ -10,18 +10,33 @@ import { chooserTexts, profileTexts as texts } from '@/lib/texts/profiles'
 import { useProfileChange } from '../api/profiles'
 import styles from './settings-page.module.css'
 
-/** Asks for a new PIN twice, and stores it. */
-export function PinDialog({ title, onClose }: { title: string; onClose: () => void }) {
+interface Props {
+  title: string
+  text?: string
+  cancel?: string
+  /** What happens to the current PIN. Missing: there is none. */
+  current?: 'change' | 'remove'
+  onClose: () => void
+}
+
+const isPin = (text: string) => /^\d{4,8}$/.test(text)
+
+/** Sets, changes or removes the PIN. A new one is asked for twice. */
+export function PinDialog({ title, text, cancel = commonTexts.cancel, current, onClose }: Props) {
+  const [old, setOld] = useState('')
   const [pin, setPin] = useState('')
   const [again, setAgain] = useState('')
   const [tried, setTried] = useState(false)
   const save = useProfileChange()
-  const valid = /^\d{4,8}$/.test(pin)
+  const removes = current === 'remove'
+  // The server knows whether this login is new enough to need no current PIN.
+  const validOld = old === '' || isPin(old)
 
   function submit() {
     setTried(true)
-    if (valid && pin === again)
-      save.mutate(() => call('PUT /api/auth/pin', { body: { pin } }), { onSuccess: onClose })
+    if (save.isPending || !validOld || (!removes && (!isPin(pin) || pin !== again))) return
+    const body = { pin: removes ? null : pin, old_pin: old || undefined }
+    save.mutate(() => call('PUT /api/auth/pin', { body }), { onSuccess: onClose })
   }
 
   const field = (label: string, value: string, set: (value: string) => void, error?: string) => (
@@ -42,16 +57,27 @@ export function PinDialog({ title, onClose }: { title: string; onClose: () => vo
       onSubmit={submit}
       actions={
         <>
-          <Button onClick={onClose}>{commonTexts.cancel}</Button>
-          <Button look="primary" type="submit">
-            {texts.save}
+          <Button onClick={onClose}>{cancel}</Button>
+          <Button look={removes ? 'danger' : 'primary'} type="submit">
+            {removes ? texts.remove : texts.save}
           </Button>
         </>
       }
     >
       <div className={styles.form}>
-        {field(texts.newPin, pin, setPin, valid ? undefined : chooserTexts.tooShort)}
-        {field(texts.repeatPin, again, setAgain, pin === again ? undefined : texts.pinsDiffer)}
+        {text && <p>{text}</p>}
+        {current && (
+          <>
+            {field(texts.currentPin, old, setOld, validOld ? undefined : chooserTexts.tooShort)}
+            <p>{texts.withoutCurrentPin}</p>
+          </>
+        )}
+        {!removes && (
+          <>
+            {field(texts.newPin, pin, setPin, isPin(pin) ? undefined : chooserTexts.tooShort)}
+            {field(texts.repeatPin, again, setAgain, pin === again ? undefined : texts.pinsDiffer)}
+          </>
+        )}
         {save.error && (
           <p role="alert" className={styles.problem}>
             {errorLine(save.error)}

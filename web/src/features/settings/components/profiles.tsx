@@ -10,7 +10,8 @@ import { toastError } from '@/components/ui/toast'
 import { foldersQuery } from '@/lib/folders'
 import { call } from '@/lib/http'
 import type { Folder } from '@/lib/media-file'
-import { type Profile, profilesQuery } from '@/lib/profiles'
+import { prefer } from '@/lib/preferences'
+import { type Profile, profilesQuery, useProfiles } from '@/lib/profiles'
 import { profileTexts as texts } from '@/lib/texts/profiles'
 import { useProfileChange } from '../api/profiles'
 import { whatItSees } from '../core/profile-words'
@@ -95,8 +96,13 @@ function ProfileList({ profiles, folders }: { profiles: Profile[]; folders: Fold
 }
 
 function Pin({ hasPin }: { hasPin: boolean }) {
-  const [open, setOpen] = useState<'set' | 'remove'>()
-  const change = useProfileChange()
+  const [open, setOpen] = useState<'set' | 'change' | 'remove'>()
+  const child = useProfiles().find((profile) => profile.child)
+  function askToRemove() {
+    // A parent who removes the PIN is not asked for a new one.
+    prefer({ askedForPin: child?.id })
+    setOpen('remove')
+  }
   const onClose = () => setOpen(undefined)
   const title = hasPin ? texts.changePin : texts.setPin
   return (
@@ -107,28 +113,22 @@ function Pin({ hasPin }: { hasPin: boolean }) {
           name={hasPin ? texts.hasPin : texts.noPin}
           facts={[!hasPin && texts.noPinAdvice]}
         >
-          <Button onClick={() => setOpen('set')}>{title}</Button>
+          <Button onClick={() => setOpen(hasPin ? 'change' : 'set')}>{title}</Button>
           {hasPin && (
-            <IconButton label={texts.removePin} onClick={() => setOpen('remove')}>
+            <IconButton label={texts.removePin} onClick={askToRemove}>
               <Trash2 size={18} aria-hidden="true" />
             </IconButton>
           )}
         </Row>
       </Rows>
       {open === 'set' && <PinDialog title={title} onClose={onClose} />}
+      {open === 'change' && <PinDialog title={title} current={open} onClose={onClose} />}
       {open === 'remove' && (
-        <ConfirmDialog
-          danger
+        <PinDialog
           title={texts.removePinTitle}
           text={texts.withoutPin}
-          confirm={texts.remove}
+          current={open}
           onClose={onClose}
-          onConfirm={() => {
-            onClose()
-            change.mutate(() => call('PUT /api/auth/pin', { body: { pin: null } }), {
-              onError: toastError,
-            })
-          }}
         />
       )}
     </Group>
