@@ -49,11 +49,12 @@ class Problem(
         internal fun of(response: Response): Problem {
             val body = decodeOrNull<ErrorBody>(response.peekBody(MAX_ERROR_BYTES).string())
                 ?: return if (response.code >= 500) unreachable() else notTelePlay()
+            // What a locked login was refused works again when a profile is chosen, so downloads and positions must wait.
             val kind = when (response.code) {
                 401 -> Kind.Unauthorized
                 404, 410 -> Kind.Gone
                 429, in 500..599 -> Kind.Unavailable
-                else -> Kind.Refused
+                else -> if (body.code == "login_locked") Kind.Unavailable else Kind.Refused
             }
             val retryAfter = response.header("Retry-After")?.toLongOrNull()?.coerceIn(0, 3_600) ?: 0
             val error = body.errors.firstOrNull() ?: FieldError(body.detail, body.detailText)

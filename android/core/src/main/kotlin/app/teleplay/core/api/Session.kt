@@ -17,6 +17,10 @@ class Grant(val accessToken: String, val refreshToken: String, val user: User? =
     val tokens: Tokens get() = Tokens(accessToken, refreshToken)
 }
 
+/** The response to a switch of the profile. Without a [refreshToken], the earlier one stays valid. */
+@Serializable
+private class Switched(val accessToken: String, val refreshToken: String? = null, val user: User? = null)
+
 /**
  * Sends requests as one [profile] of a user of the server that has this [bot], and renews the access token when it has expired or is empty.
  *
@@ -57,7 +61,8 @@ class Session(
             put("profile_id", id)
             if (pin != null) put("pin", pin)
         }
-        return server.send(Call("POST", "/api/auth/profile", body = body), token).decode()
+        val switched = server.send(Call("POST", "/api/auth/profile", body = body), token).decode<Switched>()
+        return Grant(switched.accessToken, switched.refreshToken ?: grant.refreshToken, switched.user)
     }
 
     private fun isForOtherProfile(grant: Grant) = grant.user != null && grant.user.profile?.id != profile?.id

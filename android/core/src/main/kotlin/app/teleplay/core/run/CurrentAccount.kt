@@ -53,6 +53,8 @@ internal class CurrentAccount(login: StoredLogin, private val server: Server, pr
 
     val session = Session(server, account.server.bot, login.tokens, ::keep, { scope.launch { dispatch(AccountEvent.SessionEnded) } }, account.profile)
 
+    private val pageReports = PageReports(session, scope, { services.state.value }, dispatch)
+
     private val updates = KeyedJobs<Pair<Boolean, Boolean>>(scope) { (_, isShown) ->
         var failures = 0
         while (true) {
@@ -82,6 +84,7 @@ internal class CurrentAccount(login: StoredLogin, private val server: Server, pr
         val isShown = state.stack.any { it.screen is ProfilesScreen || it.screen == AccountsDialog || it.screen == SettingsScreen }
         updates.want((state.online to isShown).takeIf { state.visible })
         offers.want(state.online.takeIf { state.visible })
+        pageReports.follow(state)
     }
 
     /** Returns the dialog that says why the update was not installed, or null. */

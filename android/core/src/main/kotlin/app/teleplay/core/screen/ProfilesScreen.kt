@@ -59,7 +59,7 @@ data class ProfilesScreen(val opening: ProfileEvent.Choose? = null) : Screen {
         )
         val isUnprotected = account != null && !account.hasPin && account.profiles.any { it.child }
         val advice = when {
-            isUnprotected -> t("Without a PIN, a child can choose any profile. Set one in the web app's Settings.")
+            isUnprotected -> t("Without a PIN, leaving a child's profile needs a confirmation in Telegram. Set one in the web app's Settings.")
             else -> t("Add profiles and set the PIN in the web app's Settings.")
         }
         return Page(t("Who is watching?"), rows, advice)

@@ -157,6 +157,20 @@ class SessionTest {
     }
 
     @Test
+    fun `a switch without a refresh token keeps the earlier one`() = test {
+        node.respond = { 200 to """{"access_token":"new"}""" }
+        var kept: Tokens? = null
+        Session(Server(Http(), Nodes(listOf(node.origin))), "bot", Tokens("old", "first"), { kept = it.tokens }, {}).switchProfile(null, "2468")
+        assertEquals(Tokens("new", "first"), kept)
+    }
+
+    @Test
+    fun `a request of a locked login may be tried again`() = test {
+        node.respond = { errorResponse(403, "login_locked") }
+        assertEquals(Problem.Kind.Unavailable, assertThrows<Problem> { sessionOf(null, "of-null").send(report) }.kind)
+    }
+
+    @Test
     fun `a child's session narrows the login before its first request, and never uses the adult's token`() = test {
         val failures = ArrayDeque(listOf(errorResponse(503, "no_leader"), errorResponse(404, "not_found")))
         val reports = profileNode(serverHas = null) { failures.removeFirstOrNull() }

@@ -82,7 +82,8 @@ class FamilyTest {
     @Test
     fun `a child chooses its language, reads the server's errors in it, and has it at a start without the server`() = test {
         val child = json.parseToJsonElement("""{"name":"Mia","max_age":6}""").jsonObject
-        val mia = demo.logIn().send(Call("POST", "/api/profiles", body = child)).decode<Profile>()
+        val browser = demo.logIn()
+        val mia = browser.send(Call("POST", "/api/profiles", body = child)).decode<Profile>()
         restart(demo.origin).logIn(demo).run {
             await { it.top.screen as? ProfilesScreen }
             assertFalse(choose(mia.id).canChange)
@@ -90,7 +91,10 @@ class FamilyTest {
             await { state -> state.language.takeIf { it.tag == "ru" } }
             send(AppEvent.Run(ServerEffect.Play(999_999)))
             assertEquals("", await { it.notice }.text.filter { it in 'a'..'z' })
-            assertEquals(listOf("en", "ru"), listOf(null, mia.id).map { choose(it).language.tag })
+            browser.send(Call("PUT", "/api/auth/pin", body = json.parseToJsonElement("""{"pin":"2468"}""").jsonObject))
+            send(AppEvent.Visible(false), AppEvent.Visible(true))
+            await { state -> state.account?.takeIf { it.hasPin } }
+            assertEquals(listOf("en", "ru"), listOf(choose(null, "2468"), choose(mia.id)).map { it.language.tag })
         }
         assertEquals("ru", restart(deadNode.origin).app.state.value.language.tag)
     }
