@@ -1,6 +1,6 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query'
 import { Navigate, Outlet, useMatchRoute } from '@tanstack/react-router'
-import { lazy, Suspense, useEffect } from 'react'
+import { lazy, Suspense, useEffect, useSyncExternalStore } from 'react'
 import { ErrorNotice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
 import { hasPageKey, usePageReports } from '@/features/auth/api/lock'
@@ -40,6 +40,8 @@ const PinOffer = lazy(async () => ({
   default: (await loadPinOffer().catch(() => undefined))?.PinOffer ?? (() => <></>),
 }))
 
+const ownerOfBrowser = () => preferences.get().owner
+
 /** The screens of somebody who is logged in. A session that has ended leads to the login by itself. */
 export function Member() {
   const me = useQuery(meQuery)
@@ -55,7 +57,7 @@ function Viewer({ me }: { me: Schemas['User'] }) {
   const why = useStore(choosing)
   const profiles = useQuery(profilesQuery)
   const starting = why === 'opened' || why === 'logged-in'
-  const isOwner = preferences.get().owner === viewerOf(me)
+  const isOwner = useSyncExternalStore(preferences.subscribe, ownerOfBrowser) === viewerOf(me)
   const locked = me.locked === true && !hasPageKey()
   const own = why === 'opened' && isOwner
   const none = profiles.data?.length === 0
