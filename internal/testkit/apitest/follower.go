@@ -18,6 +18,8 @@ import (
 func (srv *Server) CallLeader(ctx context.Context, _, name string, body []byte) ([]byte, error) {
 	ctx = context.WithoutCancel(ctx) // on a busy machine, the follower would take the leader for frozen
 	switch name {
+	case "locked":
+		return srv.Leader.LockedSessions()
 	case "people":
 		return srv.Leader.JoinedPeople(ctx)
 	case "uses":
@@ -43,6 +45,7 @@ func ConnectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 		Certificate: leader.Certificate(), Trusted: trusted, Find: find, API: api.ForwardedHandler(func() *api.API { return leaderAPI }), Grace: time.Second,
 		Calls: map[string]peer.CallHandler{
 			"ended":  func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) },
+			"locked": func(context.Context, [32]byte, []byte) ([]byte, error) { return leaderAPI.LockedSessions() },
 			"people": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.JoinedPeople(ctx) },
 			"beside": func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.FilesBeside(ctx, b) },
 			"uses":   func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.EndedUses(ctx, b) },

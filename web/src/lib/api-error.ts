@@ -45,9 +45,13 @@ export function isSignedOut(error: unknown): boolean {
   return error instanceof ApiError && error.status === 401
 }
 
+export function hasCode(error: unknown, code: string): boolean {
+  return error instanceof ApiError && error.code === code
+}
+
 /** True of a call that the login may not make. If even its own account is refused, the person was removed. */
 export function isForbidden(error: unknown): boolean {
-  return error instanceof ApiError && error.code === 'forbidden'
+  return hasCode(error, 'forbidden')
 }
 
 /** True where the thing asked for is not there, or not ours. */
