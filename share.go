@@ -41,11 +41,14 @@ type Link struct {
 	Name     string // name of the file or folder; set only in a list of links
 	Created  time.Time
 	Expires  time.Time
+	// WithLocation is true if guests get the files as they are, with the positions at which they were made.
+	WithLocation bool
 }
 
 // LinkChange has what the owner may change about a public link. A nil field leaves the value
 // unchanged.
 type LinkChange struct {
-	Password *string // hash of the link's new password; "" removes the password
-	Expires  *time.Time
+	Password     *string // hash of the link's new password; "" removes the password
+	Expires      *time.Time
+	WithLocation *bool
 }

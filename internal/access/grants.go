@@ -101,6 +101,7 @@ func (g *Grants) Viewer(grant Grant) (Viewer, error) {
 	v := t.viewer()
 	if t.Link != 0 {
 		v.Link, v.grantedUse = &teleplay.Link{ID: t.Link, User: t.User, File: t.File}, linkUse(grant.LinkUse)
+		v.Link.WithLocation = v.grantedUse.withLocation()
 	}
 	return v, nil
 }

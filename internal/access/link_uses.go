@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/teleplay/teleplay"
 )
@@ -16,13 +17,15 @@ import (
 //
 // The same is done for children: a film can get a rating or be moved, and a profile can get other limits.
 
-// linkUse says on which terms a guest has got a file: "hash file password". hash is that of the
-// link's token, and password is a passwordStamp. Only the leader reads these parts. "" = no link.
+// linkUse says on which terms a guest has got a file: "hash file password location". hash is that of the
+// link's token, password is a passwordStamp, and location is Link.WithLocation. "" = no link.
 type linkUse string
 
 func newLinkUse(l teleplay.Link, file int32) linkUse {
-	return linkUse(fmt.Sprintf("%x %d %s", l.Hash, file, passwordStamp(l)))
+	return linkUse(fmt.Sprintf("%x %d %s %t", l.Hash, file, passwordStamp(l), l.WithLocation))
 }
+
+func (u linkUse) withLocation() bool { return strings.HasSuffix(string(u), " true") }
 
 // childFormat is the form of a linkUse that says which child's profile has got which file.
 const childFormat = "child %d %d"
@@ -48,7 +51,7 @@ func (a *Accounts) endedLinks(ctx context.Context, uses []linkUse) (ended []link
 	return ended, nil
 }
 
-// checkUse fails with ErrNotFound if the link no longer opens the file or has a new password, or if the child no
+// checkUse fails with ErrNotFound if the link no longer opens the file or has other terms, or if the child no
 // longer sees the file.
 func (a *Accounts) checkUse(ctx context.Context, use linkUse) error {
 	var profile, file int32
@@ -65,7 +68,7 @@ func (a *Accounts) checkUse(ctx context.Context, use linkUse) error {
 	if err == nil && link.Folder != 0 {
 		_, err = a.catalog.FileIn(ctx, link.User, link.Folder, file)
 	}
-	if err == nil && link.Password != "" && passwordStamp(link) != stamp {
+	if err == nil && (link.Password != "" && passwordStamp(link) != stamp || link.WithLocation != use.withLocation()) {
 		return teleplay.ErrNotFound
 	}
 	return err

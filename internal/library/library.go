@@ -120,7 +120,10 @@ func (l *Library) Thumb(ctx context.Context, v access.Viewer, id int32) (telepla
 	if errors.Is(err, teleplay.ErrNotFound) || err == nil && len(t.Bytes) == 0 {
 		err = teleplay.ErrNotFound
 	}
-	return t, err
+	if err != nil {
+		return t, err
+	}
+	return thumbFor(v, t)
 }
 
 // Contents returns the tracks and the chapters of a film or of audio. It reads them from the file if no tracks are

@@ -68,6 +68,7 @@ func (e *Editor) AddLink(ctx context.Context, file, folder int32, terms teleplay
 	if terms.Password != nil {
 		l.Password = *terms.Password
 	}
+	l.WithLocation = terms.WithLocation != nil && *terms.WithLocation
 	return e.catalog.AddLink(ctx, l)
 }
 
@@ -78,5 +79,6 @@ func (l *Library) LinkedFolder(ctx context.Context, v access.Viewer, id int32, q
 	if errors.Is(err, teleplay.ErrNotFound) || err == nil && !linked(folder.Folder) && !slices.ContainsFunc(folder.Path, linked) {
 		return teleplay.FolderView{}, teleplay.ErrNotFound // the same error in both cases, so that nobody can find out which folders exist
 	}
+	folder.Files = l.o.Streams.withoutSidecars(ctx, v, folder.Files)
 	return folder, err
 }

@@ -3,7 +3,6 @@ package library
 import (
 	"context"
 	"io"
-	"slices"
 	"strconv"
 	"sync"
 
@@ -17,7 +16,6 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // Stream reads a range of a file; node.Reader implements it. Any goroutine may call Close, also
@@ -54,6 +52,7 @@ type Streams struct {
 	uncompleted               recent.Map[seekable.Key, bool]        // see Library.completed
 	unreadSongs               recent.Map[seekable.Key, bool]        // see Library.SongFacts
 	beside                    recent.Map[BesideQuestion, playback.Beside]
+	copies                    *guestCopies
 }
 
 // maxRemembered is for how many files Streams remembers the facts, and the files beside them.
@@ -74,6 +73,7 @@ func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker
 		tracks:         recent.Map[trackKey, *embedded.Track]{Max: maxOpenTracks},
 		probed:         recent.Map[seekable.Key, facts.Facts]{Max: maxRemembered},
 		beside:         recent.Map[BesideQuestion, playback.Beside]{Max: maxRemembered},
+		copies:         newGuestCopies(),
 	}
 }
 
@@ -129,9 +129,9 @@ func (s *Streams) Begin(v access.Viewer, address string, stop func(), files ...t
 	}, nil
 }
 
-// Open returns a range of the transfer's only file, in which the patches replace some bytes. Unless it is a download,
+// Open returns a range of the transfer's only file, with some changes. Unless it is a download,
 // the client may be watching the file.
-func (t *Transfer) Open(r teleplay.Range, patches []media.Patch, download bool) Stream {
+func (t *Transfer) Open(r teleplay.Range, changes Changes, download bool) Stream {
 	f, viewer := t.files[0], t.viewer
 	s := t.streams.open(viewer.Client, f, r)
 	if p, ok := s.(interface{ Position() int64 }); ok && !download && t.streams.Playing != nil {
@@ -142,38 +142,8 @@ func (t *Transfer) Open(r teleplay.Range, patches []media.Patch, download bool) 
 	if measured, ok := s.(playing.Stream); ok && !download && r.Length > 1 && isPlayable(f) {
 		t.Measure("", measured)
 	}
-	if patches != nil {
-		return &patchedStream{s, r, patches}
+	if changes.touch(r.Start, r.Length) {
+		return &patchedStream{s, changes, r.Start}
 	}
 	return s
-}
-
-// patchedStream is a Stream in which some bytes are replaced.
-type patchedStream struct {
-	Stream
-	rest    teleplay.Range // what has not been read yet
-	patches []media.Patch
-}
-
-func (s *patchedStream) Read(p []byte) (int, error) {
-	n, err := s.Stream.Read(p)
-	for _, patch := range s.patches {
-		patch.Apply(p[:n], s.rest.Start)
-	}
-	s.rest.Start, s.rest.Length = s.rest.Start+int64(n), s.rest.Length-int64(n)
-	return n, err
-}
-
-// WriteTo copies the bytes up to the last patch, and leaves the others to the faster Stream.WriteTo.
-func (s *patchedStream) WriteTo(w io.Writer) (copied int64, err error) {
-	for _, p := range slices.Backward(s.patches) {
-		if end := p.At + int64(len(p.Bytes)); p.At < s.rest.End() && end > s.rest.Start {
-			if copied, err = io.CopyN(struct{ io.Writer }{w}, s, min(end, s.rest.End())-s.rest.Start); err != nil {
-				return copied, err
-			}
-			break
-		}
-	}
-	n, err := s.Stream.WriteTo(w)
-	return copied + n, err
 }

@@ -34,7 +34,7 @@ type Subtitle struct {
 func (l *Library) Subtitles(ctx context.Context, v access.Viewer, film teleplay.File) (list []Subtitle, err error) {
 	files, err := l.o.Catalog.Subtitles(ctx, v.Watcher(), film.ID)
 	count := map[string]int{}
-	for _, f := range files {
+	for _, f := range l.o.Streams.withoutSidecars(ctx, v, files) {
 		if !subtitle.IsText(f.Name) || f.Size > subtitle.MaxSize || isVobSub(f, files) {
 			continue
 		}
@@ -66,7 +66,20 @@ func isVobSub(f teleplay.File, others []teleplay.File) bool {
 }
 
 // SubtitleFile does what FileToSend does, but the public link of a film also opens the subtitles of that film.
+// Subtitles are converted whole, so a guest gets no file that has a position.
 func (l *Library) SubtitleFile(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {
+	f, err := l.subtitleFile(ctx, v, id)
+	if err != nil {
+		return f, err
+	}
+	patches, err := l.o.Streams.HidePositions(ctx, v, f)
+	if len(patches) > 0 {
+		err = teleplay.ErrNotFound
+	}
+	return f, err
+}
+
+func (l *Library) subtitleFile(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {
 	f, err := l.FileToSend(ctx, v, id)
 	if err == nil || v.Link == nil || v.Link.File == 0 {
 		return f, err

@@ -105,6 +105,10 @@ func (rt convertedRoutes) serveConverted(ctx context.Context, q *request, f tele
 	if q.invalid != nil {
 		return q.invalid
 	}
+	// A converter drops tags and tracks with positions, but may copy the pictures, into which camcorders write them.
+	if _, err := rt.hidePositions(q, f); err != nil {
+		return err
+	}
 	if r.Beside, err = rt.streams.FilesBeside(ctx, q.viewer, f.ID, version, rt.askBeside); err != nil {
 		return err
 	}

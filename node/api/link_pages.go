@@ -14,6 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/media/guestcopy"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/node/api/internal/pagewords"
@@ -82,7 +83,7 @@ func writeLinkError(q *request, err error) {
 	switch {
 	case errors.Is(err, access.ErrWrongPassword):
 		_ = writeLinkPage(q, status, "password", passwordPage{linkPath(q) + "/unlock", texts.New("This password is wrong. Try again.")})
-	case status == 404:
+	case status == 404 && !guestcopy.IsRefusal(err):
 		// Translators: "It" is a link.
 		_ = writeLinkPage(q, status, "problem", texts.New("It has expired, or its owner has removed it. Ask for a new link."))
 	default:
@@ -108,6 +109,9 @@ func (rt guestRoutes) serveLinkedFile(ctx context.Context, q *request, file int3
 	}
 	f, err := q.library().File(ctx, q.viewer, file)
 	if err != nil {
+		return err
+	}
+	if err := rt.streams.streams.Refusal(ctx, q.viewer, f); err != nil {
 		return err
 	}
 	base, id := linkPath(q), strconv.Itoa(int(f.ID))

@@ -36,25 +36,27 @@ func (rt linkRoutes) unshareFile(ctx context.Context, q *request, id int32) erro
 }
 
 type linkJSON struct {
-	ID          int32   `json:"id"`
-	URL         *string `json:"url"`
-	FileID      *int32  `json:"file_id"`
-	FolderID    *int32  `json:"folder_id"`
-	CreatedAt   string  `json:"created_at"`
-	ExpiresAt   string  `json:"expires_at"`
-	HasPassword bool    `json:"has_password"`
-	Name        string  `json:"name,omitempty"`
+	ID           int32   `json:"id"`
+	URL          *string `json:"url"`
+	FileID       *int32  `json:"file_id"`
+	FolderID     *int32  `json:"folder_id"`
+	CreatedAt    string  `json:"created_at"`
+	ExpiresAt    string  `json:"expires_at"`
+	HasPassword  bool    `json:"has_password"`
+	WithLocation bool    `json:"with_location"`
+	Name         string  `json:"name,omitempty"`
 }
 
 func (rt linkRoutes) linkJSON(l teleplay.Link) linkJSON {
 	out := linkJSON{
-		ID:          l.ID,
-		FileID:      shapes.NullIfZero(l.File),
-		FolderID:    shapes.NullIfZero(l.Folder),
-		CreatedAt:   shapes.Timestamp(l.Created),
-		ExpiresAt:   shapes.Timestamp(l.Expires),
-		HasPassword: l.Password != "",
-		Name:        l.Name,
+		ID:           l.ID,
+		FileID:       shapes.NullIfZero(l.File),
+		FolderID:     shapes.NullIfZero(l.Folder),
+		CreatedAt:    shapes.Timestamp(l.Created),
+		ExpiresAt:    shapes.Timestamp(l.Expires),
+		HasPassword:  l.Password != "",
+		WithLocation: l.WithLocation,
+		Name:         l.Name,
 	}
 	if token := rt.access.Keys().LinkToken(l); token != "" {
 		out.URL = shapes.NullIfEmpty(rt.linkURL(token))
@@ -73,13 +75,15 @@ func (rt linkRoutes) listLinks(ctx context.Context, q *request) error {
 const maxLinkSeconds = 10 * 365 * 24 * 3600
 
 // linkOptions are the properties that the creator of a public link can choose: how many seconds the
-// link is valid, and its password.
+// link is valid, its password, and whether it tells positions.
 type linkOptions struct {
-	ExpiresIn *int    `json:"expires_in"`
-	Password  *string `json:"password"`
+	ExpiresIn    *int    `json:"expires_in"`
+	Password     *string `json:"password"`
+	WithLocation *bool   `json:"with_location"`
 }
 
 func (rt linkRoutes) linkChange(ctx context.Context, q *request, in linkOptions) (c teleplay.LinkChange, err error) {
+	c.WithLocation = in.WithLocation
 	if s := in.ExpiresIn; s != nil {
 		if *s < 1 || *s > maxLinkSeconds {
 			return c, invalidField("expires_in", "expires_in must be a number of seconds from 1 to 315360000 (ten years)")
@@ -128,8 +132,7 @@ func (rt linkRoutes) addLink(ctx context.Context, q *request) error {
 	})(ctx, q)
 }
 
-// changeLink handles PATCH /api/links/{id}: it changes the expiry time or the password of a public
-// link.
+// changeLink handles PATCH /api/links/{id}: it changes the options of a public link that the request names.
 func (rt linkRoutes) changeLink(ctx context.Context, q *request, id int32) error {
 	var in linkOptions
 	if err := q.readBody(&in); err != nil {

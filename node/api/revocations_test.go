@@ -60,7 +60,11 @@ type viewing struct {
 func newViewing(t *testing.T) *viewing {
 	v := &viewing{rest: make(chan struct{})}
 	paced := func(o *apitest.Options) {
-		o.Open = func(_ string, _ teleplay.File, r teleplay.Range) api.Stream {
+		open := o.Open
+		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
+			if client == "" { // the node itself looks into the file
+				return open(client, f, r)
+			}
 			s := &pacedStream{size: r.Length, rest: v.rest}
 			s.closed, s.close = context.WithCancel(context.Background())
 			return s

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/position"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
@@ -36,13 +37,16 @@ var errStreamTimeout = teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout"
 // error with status 504.
 const firstByteTimeout = 10 * time.Second
 
-const mediaCacheControl = "private, max-age=86400, immutable, no-transform"
+const (
+	mediaCacheControl       = "private, max-age=86400, immutable, no-transform"
+	revalidatedCacheControl = "private, no-cache, no-transform"
+)
 
 // fileCacheControl returns the Cache-Control for the bytes of a file. A URL of another protocol may later lead to
 // another file, and an attached file keeps its URL when its post gets other bytes.
 func fileCacheControl(q *request, f teleplay.File) string {
 	if q.route.protocol != nil || f.Address.Attached {
-		return "private, no-cache, no-transform"
+		return revalidatedCacheControl
 	}
 	return mediaCacheControl
 }
@@ -94,21 +98,21 @@ func (rt *streamRoutes) grant(q *request, f teleplay.File, download bool) (grant
 // sendFile responds with the bytes of a file, or with the part in the Range header. It first
 // checks the conditional headers of the request, for example If-None-Match.
 func (rt *streamRoutes) sendFile(ctx context.Context, q *request, f teleplay.File, download bool) error {
-	patches, err := rt.audioPatches(ctx, q, f)
+	positions, err := rt.hidePositions(q, f)
 	if err != nil {
 		return err
 	}
-	variant := string(q.QueryArgs().Peek("audio"))
-	if q.viewer.Link != nil {
-		mime, _ := library.MediaType(f)
-		variant += headers.MediaCSP(mime)
+	audio, err := rt.audioPatches(ctx, q, f)
+	if err != nil {
+		return err
 	}
-	e := headers.Validators{ETag: headers.FileETag(rt.channel, f, variant), Modified: f.Date.UTC().Truncate(time.Second)}
+	changes := library.Changes{Audio: audio, Positions: positions}
+	e, cache := rt.validators(q, f, changes)
 	switch e.Evaluate(q.RequestCtx) {
 	case headers.PreconditionFailed:
 		return headers.ErrPreconditionFailed
 	case headers.NotModified:
-		e.Set(q.RequestCtx, fileCacheControl(q, f))
+		e.Set(q.RequestCtx, cache)
 		mime, _ := library.MediaType(f)
 		// Caches copy the headers of a response with status 304 to the stored file, so the Content-Security-Policy
 		// must be the right one for the file.
@@ -120,11 +124,30 @@ func (rt *streamRoutes) sendFile(ctx context.Context, q *request, f teleplay.Fil
 	if err != nil {
 		return err
 	}
-	body, err := rt.openStream(q, f, part, patches, download)
+	body, err := rt.openStream(q, f, part, changes, download)
 	if err == nil {
-		writeStream(q, f, body, e, part, status, download)
+		writeStream(q, f, body, part, status, download)
+		e.Set(q.RequestCtx, cache)
 	}
 	return err
+}
+
+// validators returns the validators and the Cache-Control of a response with the bytes of a file.
+func (rt *streamRoutes) validators(q *request, f teleplay.File, changes library.Changes) (e headers.Validators, cache string) {
+	variant := string(q.QueryArgs().Peek("audio"))
+	if q.viewer.Link != nil {
+		mime, _ := library.MediaType(f)
+		variant += headers.MediaCSP(mime)
+	}
+	if len(changes.Positions) > 0 { // the same URL can later give the original, which has the same date
+		return headers.Validators{ETag: headers.FileETag(rt.channel, f, variant+" without positions")}, revalidatedCacheControl
+	}
+	return headers.Validators{ETag: headers.FileETag(rt.channel, f, variant), Modified: f.Date.UTC().Truncate(time.Second)}, fileCacheControl(q, f)
+}
+
+// hidePositions calls library.Streams.HidePositions. Like a stream, it continues when this node stops leading.
+func (rt *streamRoutes) hidePositions(q *request, f teleplay.File) (position.Patches, error) {
+	return rt.streams.HidePositions(rt.whileRunning, q.viewer, f)
 }
 
 // audioPatches returns the changes to a film that the parameter audio asks for; nil = there are none.
@@ -137,7 +160,7 @@ func (rt *streamRoutes) audioPatches(ctx context.Context, q *request, f teleplay
 }
 
 // writeStream sets the headers and the body of a response with the bytes of a file. fasthttp closes the body.
-func writeStream(q *request, f teleplay.File, body io.ReadCloser, e headers.Validators, part teleplay.Range, status int, download bool) {
+func writeStream(q *request, f teleplay.File, body io.ReadCloser, part teleplay.Range, status int, download bool) {
 	if part.Length <= math.MaxInt {
 		q.Response.SetBodyStream(body, int(part.Length))
 	} else {
@@ -149,7 +172,6 @@ func writeStream(q *request, f teleplay.File, body io.ReadCloser, e headers.Vali
 	h.SetContentType(mime)
 	h.Set("Content-Disposition", headers.ContentDisposition(library.DownloadName(f), inline && !download))
 	h.Set("Content-Security-Policy", headers.MediaCSP(mime))
-	e.Set(q.RequestCtx, fileCacheControl(q, f))
 	h.Set("X-Accel-Buffering", "no") // without X-Accel-Buffering, nginx would buffer much of a film for a paused client
 	q.Response.ImmediateHeaderFlush = part.Length > smallBody
 }
@@ -169,7 +191,7 @@ func (rt *streamRoutes) begin(q *request, files ...teleplay.File) (*library.Tran
 
 // openStream waits for the first byte of the requested part of a file, and returns that part as the
 // body of the response. So an error can still change the status.
-func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Range, patches []media.Patch, download bool) (io.ReadCloser, error) {
+func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Range, changes library.Changes, download bool) (io.ReadCloser, error) {
 	if q.IsHead() || part.Length == 0 {
 		return io.NopCloser(bytes.NewReader(nil)), nil // fasthttp sends only the headers of a response to HEAD, so the body may be empty
 	}
@@ -184,7 +206,7 @@ func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Ra
 			_ = b.Close()
 		}
 	}()
-	b.Stream = transfer.Open(part, patches, download)
+	b.Stream = transfer.Open(part, changes, download)
 	conn := clientconn.Find(q.Conn())
 	if conn != nil && part.Length > smallBody {
 		b.writeDirectly(clientconn.NewStreamWriter(q.Conn(), rt.pauseAfter))

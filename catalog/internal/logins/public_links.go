@@ -12,7 +12,7 @@ import (
 
 const noLink = "There is no such link."
 
-const selectLink = `SELECT id, user_id, file_id, folder_id, salt, token_hash, password_hash, shared, created_at, expires_at FROM links `
+const selectLink = `SELECT id, user_id, file_id, folder_id, salt, token_hash, password_hash, shared, created_at, expires_at, with_location FROM links `
 
 const (
 	selectLinkByHash = selectLink + `WHERE token_hash = $1 AND expires_at > $2`
@@ -21,7 +21,7 @@ const (
 
 func scanLink(s store.Scanner) (l teleplay.Link, err error) {
 	err = s.Scan(&l.ID, &l.User, (*sqldb.NullID)(&l.File), (*sqldb.NullID)(&l.Folder), &l.Salt,
-		&l.Hash, &l.Password, &l.Shared, (*sqldb.Time)(&l.Created), (*sqldb.Time)(&l.Expires))
+		&l.Hash, &l.Password, &l.Shared, (*sqldb.Time)(&l.Created), (*sqldb.Time)(&l.Expires), &l.WithLocation)
 	return l, err
 }
 
@@ -78,9 +78,10 @@ func AddLink(t *store.Tx, l teleplay.Link) (_ teleplay.Link, err error) {
 		return l, err
 	}
 	l.Created, l.Expires = t.Now, l.Expires.UTC().Truncate(time.Millisecond)
-	_, err = t.Exec(`INSERT INTO links (id, user_id, file_id, folder_id, salt, token_hash, password_hash, shared, created_at, expires_at)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-		l.ID, l.User, sqldb.NullID(l.File), sqldb.NullID(l.Folder), l.Salt, l.Hash, l.Password, l.Shared, sqldb.Time(l.Created), sqldb.Time(l.Expires))
+	_, err = t.Exec(`INSERT INTO links (id, user_id, file_id, folder_id, salt, token_hash, password_hash, shared, created_at, expires_at, with_location)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)`,
+		l.ID, l.User, sqldb.NullID(l.File), sqldb.NullID(l.Folder), l.Salt, l.Hash, l.Password, l.Shared,
+		sqldb.Time(l.Created), sqldb.Time(l.Expires), l.WithLocation)
 	return l, err
 }
 
@@ -143,7 +144,7 @@ func (ls Logins) ChangeLink(ctx context.Context, user, id int32, c teleplay.Link
 		if l.Shared && (c.Expires != nil || c.Password != nil && *c.Password != "") {
 			return teleplay.Fail(teleplay.ErrConflict, "", "Players use this link, so it has no password and no fixed end. Create another link for this file.")
 		}
-		if c.Password != nil && *c.Password != "" || c.Expires != nil && c.Expires.Before(l.Expires) {
+		if c.Password != nil && *c.Password != "" || c.Expires != nil && c.Expires.Before(l.Expires) || c.WithLocation != nil && !*c.WithLocation {
 			if err := t.NoteUrgent(); err != nil {
 				return err
 			}
@@ -154,7 +155,11 @@ func (ls Logins) ChangeLink(ctx context.Context, user, id int32, c teleplay.Link
 		if c.Expires != nil {
 			l.Expires = c.Expires.UTC().Truncate(time.Millisecond)
 		}
-		_, err = t.Exec(`UPDATE links SET password_hash = $3, expires_at = $4 WHERE user_id = $1 AND id = $2`, user, id, l.Password, sqldb.Time(l.Expires))
+		if c.WithLocation != nil {
+			l.WithLocation = *c.WithLocation
+		}
+		_, err = t.Exec(`UPDATE links SET password_hash = $3, expires_at = $4, with_location = $5 WHERE user_id = $1 AND id = $2`,
+			user, id, l.Password, sqldb.Time(l.Expires), l.WithLocation)
 		return err
 	})
 	return l, err

@@ -34,6 +34,10 @@ func testLinks(t *testing.T, tc *catalogtest.Catalog) {
 	toFile.Password, toFile.Expires = "hashed", tc.Clock.Now().Add(2*time.Hour)
 	check.Equal(t, check.Must(tc.ChangeLink(ctx, tc.A, toFile.ID, teleplay.LinkChange{Password: &toFile.Password, Expires: &toFile.Expires}))(t), toFile)
 	check.Equal(t, check.Must(tc.Link(ctx, []byte("file")))(t), toFile)
+	toFile.WithLocation = true
+	check.Equal(t, check.Must(tc.ChangeLink(ctx, tc.A, toFile.ID, teleplay.LinkChange{WithLocation: new(true)}))(t), toFile)
+	check.Must(tc.ChangeLink(ctx, tc.A, toFile.ID, teleplay.LinkChange{Expires: &toFile.Expires}))(t)
+	check.Equal(t, check.Must(tc.Link(ctx, []byte("file")))(t), toFile)
 	check.OK(t, tc.TrashFile(ctx, tc.A, file.ID))
 	_, err = tc.Link(ctx, []byte("file"))
 	check.Error(t, err, teleplay.ErrNotFound, "")

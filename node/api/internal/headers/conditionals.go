@@ -77,7 +77,7 @@ func (e Validators) allowsRange(q *fasthttp.RequestCtx) bool {
 		return true
 	}
 	t, ok := parseDate(v)
-	return ok && t.Equal(e.Modified)
+	return ok && !e.Modified.IsZero() && t.Equal(e.Modified)
 }
 
 // MatchesETag reports whether a list of ETags from a request contains the ETag e.ETag, or is "*".
