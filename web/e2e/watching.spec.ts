@@ -315,7 +315,7 @@ test('W16, share a film: a page with a password and an end, until the link is re
   await command(page, card(page, FIRST), 'Public link…')
   await button(page, '1 day').click()
   await page.getByLabel('Password').fill('sésame')
-  await button(page, 'Create link').click()
+  await button(page, 'Create link').dblclick()
   const link = await page.getByText(/\/api\/public\//).innerText()
   await check(page, 'public link')
 

@@ -1564,6 +1564,8 @@ export interface Schemas {
     created_at: string
     expires_at: string
     has_password: boolean
+    /** true = guests get the files as they are. Otherwise positions are overwritten, and sidecars with positions are left out. */
+    with_location: boolean
   }
   Unlocked: {
     /** Add it as ?ticket= to the link's URLs. */
@@ -2125,6 +2127,8 @@ export interface Schemas {
         expires_in?: number
         /** Empty = no password. */
         password?: string
+        /** As in Link; default false. */
+        with_location?: boolean
       }
     | {
         folder_id: number
@@ -2132,10 +2136,14 @@ export interface Schemas {
         expires_in?: number
         /** Empty = no password. */
         password?: string
+        /** As in Link; default false. */
+        with_location?: boolean
       }
   ChangeLink: {
     /** In seconds from now. */
     expires_in?: number
+    /** As in Link. */
+    with_location?: boolean
     /** Empty = no password. */
     password?: string
   }
@@ -3304,7 +3312,7 @@ export interface Operations {
     body: Schemas['AddLink']
     answer: Schemas['Link']
   }
-  /** Change the expiry time or the password of a link. */
+  /** Change the expiry time, the password or with_location of a link. What the request leaves out stays. */
   'PATCH /api/links/{id}': {
     path: { id: number }
     query: undefined

@@ -1,5 +1,6 @@
-import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { classes } from '@/lib/classes'
+import { ignoreRestOfDoubleClick } from '@/lib/double-click'
 import { keepFocus } from '@/lib/focus'
 import styles from './dialog.module.css'
 
@@ -16,7 +17,8 @@ interface DialogProps {
 
 /**
  * A modal dialog while it is mounted. The browser's own dialog keeps the focus inside
- * and closes on Esc; afterwards the focus is where it was.
+ * and closes on Esc; afterwards the focus is where it was. A double click or a held Enter
+ * presses a button once. Only the buttons in a group, such as digits, take each click.
  */
 export function Dialog({ title, onClose, actions, children, onSubmit, wide }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null)
@@ -32,6 +34,10 @@ export function Dialog({ title, onClose, actions, children, onSubmit, wide }: Di
       giveBack()
     }
   }, [giveBack])
+
+  function closeIfOutside(event: MouseEvent) {
+    if (event.target === ref.current && outside(ref.current, event)) onClose()
+  }
 
   const inside = (
     <>
@@ -52,7 +58,19 @@ export function Dialog({ title, onClose, actions, children, onSubmit, wide }: Di
         onClose()
       }}
       onPointerDown={(event) => {
-        if (event.target === ref.current && outside(ref.current, event)) onClose()
+        if (event.pointerType !== 'mouse') closeIfOutside(event)
+      }}
+      onMouseDown={(event) => {
+        // Only this event counts clicks. A second press may be outside because the first has changed the dialog.
+        if (event.detail < 2) closeIfOutside(event)
+      }}
+      onClickCapture={({ target }) => {
+        const button = target instanceof Element && target.closest('button')
+        if (button && !button.closest('[role=group]')) ignoreRestOfDoubleClick()
+      }}
+      onKeyDownCapture={(event) => {
+        const inText = event.target instanceof HTMLTextAreaElement
+        if (event.key === 'Enter' && event.repeat && !inText) event.preventDefault()
       }}
     >
       {onSubmit ? (

@@ -14,7 +14,24 @@ export const linkTexts = {
   password: t('Password (optional)'),
   newPassword: t('New password (leave empty for no change)'),
   create: t('Create link'),
-  changeHint: t('The address stays the same. The time counts from now.'),
+  copyNew: t('Copy link'),
+  changeHint: t('The address stays the same. A new time counts from now.'),
+  // Translators: a choice beside 1 day, 7 days and so on.
+  sameLife: t('No change'),
+  removePassword: t('Remove the password'),
+  location: t('Where photos and videos were made'),
+  locations: { without: t('Without location'), with: t('With location') },
+  locationHints: {
+    without: t('TelePlay removes the location. If it cannot, guests do not get that file.'),
+    with: t('Guests get the original files, which can show where you live.'),
+  },
+  hasLocation: t('with location'),
+  created: {
+    today: t('Created today'),
+    yesterday: t('Created yesterday'),
+    // Translators: {date} is like "3 May".
+    on: (date: string) => t('Created {date}', { date }),
+  },
   hidden: t('The address cannot be shown any more, but it still works'),
   until: {
     today: t('Works until today'),

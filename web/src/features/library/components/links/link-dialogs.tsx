@@ -1,7 +1,8 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { Button } from '@/components/ui/button'
-import { Choice } from '@/components/ui/choice'
+import { Choice, optionsOf } from '@/components/ui/choice'
+import { copyAndSay } from '@/components/ui/copy'
 import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
 import { Rows } from '@/components/ui/rows'
@@ -31,8 +32,6 @@ export function AddLinkDialog({ item, onClose }: { item: Item; onClose: () => vo
     <LinkForm
       title={texts.title(nameOf(item))}
       hint={folder_id === undefined ? texts.fileHint : texts.folderHint}
-      passwordLabel={texts.password}
-      submit={texts.create}
       save={(terms) =>
         call('POST /api/links', {
           body:
@@ -63,10 +62,8 @@ export function ChangeLinkDialog({
     <LinkForm
       title={texts.change(link.name ?? '')}
       hint={texts.changeHint}
-      passwordLabel={texts.newPassword}
-      submit={dialogTexts.save}
+      link={link}
       save={(body) => call('PATCH /api/links/{id}', { path: { id: link.id }, body })}
-      onSaved={onClose}
       onClose={onClose}
     />
   )
@@ -75,41 +72,53 @@ export function ChangeLinkDialog({
 interface LinkFormProps {
   title: string
   hint: string
-  passwordLabel: string
-  submit: string
-  save: (terms: { expires_in: number; password?: string }) => Promise<unknown>
-  onSaved?: () => void
+  /** The link that is changed. Missing: one is created. */
+  link?: Schemas['Link']
+  /** Gets only the terms that the person has chosen. */
+  save: (terms: Schemas['ChangeLink']) => Promise<Schemas['Link']>
   onClose: () => void
   children?: ReactNode
 }
 
-function LinkForm({
-  title,
-  hint,
-  passwordLabel,
-  submit,
-  save,
-  onSaved,
-  onClose,
-  children,
-}: LinkFormProps) {
-  const [days, setDays] = useState(7)
+function LinkForm({ title, hint, link, save, onClose, children }: LinkFormProps) {
+  const [days, setDays] = useState(link ? undefined : 7)
   const [password, setPassword] = useState('')
+  const [removesPassword, setRemovesPassword] = useState(false)
+  const [withLocation, setWithLocation] = useState<boolean>()
+  const [saved, setSaved] = useState<{ terms: string; id: number }>()
   const change = useLinkChange()
-  const terms = { expires_in: days * DAY, password: password.trim() || undefined }
+  const terms = {
+    expires_in: days && days * DAY,
+    password: removesPassword ? '' : password.trim() || undefined,
+    with_location: withLocation,
+  }
+  const location = (withLocation ?? link?.with_location) ? 'with' : 'without'
+  // While the link with these terms exists, the button copies it and makes no second one.
+  const created = useQuery(linksQuery).data?.find(
+    ({ id }) => !link && id === saved?.id && saved.terms === JSON.stringify(terms),
+  )?.url
+
+  function submit() {
+    if (created) void copyAndSay(created, texts.copied)
+    else if (!change.isPending)
+      change.mutate(
+        async () => setSaved({ terms: JSON.stringify(terms), id: (await save(terms)).id }),
+        { onSuccess: link && onClose },
+      )
+  }
+
+  const lives = LIVES.map((value) => ({ value, text: texts.days(value) }))
   return (
     <Dialog
       wide
       title={title}
       onClose={onClose}
-      onSubmit={() => {
-        if (!change.isPending) change.mutate(() => save(terms), { onSuccess: onSaved })
-      }}
+      onSubmit={submit}
       actions={
         <>
           <Button onClick={onClose}>{commonTexts.close}</Button>
           <Button look="primary" type="submit">
-            {submit}
+            {link ? dialogTexts.save : created ? texts.copyNew : texts.create}
           </Button>
         </>
       }
@@ -120,18 +129,42 @@ function LinkForm({
           <p className={styles.label}>{texts.life}</p>
           <Choice
             label={texts.life}
-            options={LIVES.map((value) => ({ value, text: texts.days(value) }))}
+            options={link ? [{ value: undefined, text: texts.sameLife }, ...lives] : lives}
             value={days}
             onChange={setDays}
           />
         </div>
+        <div>
+          <p className={styles.label}>{texts.location}</p>
+          <Choice
+            label={texts.location}
+            options={optionsOf(texts.locations)}
+            value={location}
+            onChange={(chosen) => setWithLocation(chosen === 'with')}
+          />
+        </div>
+        <p className={styles.text} aria-live="polite">
+          {texts.locationHints[location]}
+        </p>
         <Field
-          label={passwordLabel}
-          value={password}
+          label={link ? texts.newPassword : texts.password}
+          value={removesPassword ? '' : password}
+          disabled={removesPassword}
           maxLength={64}
           error={change.error ? errorLine(change.error) : undefined}
           onChange={(event) => setPassword(event.target.value)}
         />
+        {link?.has_password && (
+          <div>
+            <Button
+              look={removesPassword ? 'chosen' : 'quiet'}
+              aria-pressed={removesPassword}
+              onClick={() => setRemovesPassword(!removesPassword)}
+            >
+              {texts.removePassword}
+            </Button>
+          </div>
+        )}
         {children}
       </div>
     </Dialog>

@@ -1,4 +1,5 @@
 import { Copy, File, Folder, PencilLine, Trash2 } from 'lucide-react'
+import { useState } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { copyAndSay } from '@/components/ui/copy'
 import { Row } from '@/components/ui/rows'
@@ -18,7 +19,8 @@ interface LinkRowProps {
 
 /** A public link, which can be copied and revoked. */
 export function LinkRow({ link, title, onChange }: LinkRowProps) {
-  const { id, url, name = '', file_id, has_password, expires_at } = link
+  const { id, url, name = '', file_id, has_password, with_location, created_at, expires_at } = link
+  const [now] = useState(() => new Date())
   const change = useLinkChange()
   const revoke = () =>
     change
@@ -28,8 +30,20 @@ export function LinkRow({ link, title, onChange }: LinkRowProps) {
     <Row
       icon={file_id === null ? Folder : File}
       name={title}
-      // oxlint-disable-next-line react/purity -- this text depends on the current date
-      facts={[sayDay(texts.until, expires_at, new Date()), has_password && texts.hasPassword]}
+      facts={[
+        sayDay(texts.created, created_at, now),
+        sayDay(texts.until, expires_at, now),
+        has_password && texts.hasPassword,
+        with_location && texts.hasLocation,
+      ]}
+      below={
+        url !== null &&
+        url !== title && (
+          <p>
+            <bdi>{url}</bdi>
+          </p>
+        )
+      }
     >
       {url !== null && (
         <IconButton label={texts.copy(name)} onClick={() => void copyAndSay(url, texts.copied)}>
