@@ -82,7 +82,8 @@ func TestGuestsGetNoPosition(t *testing.T) {
 			return node.WantStatus(status, apitest.Call{Method: "GET", Path: path, Header: header})
 		}
 		clean := get(200, path, nil)
-		for _, url := range []string{path, path + "?download=1", own, own + "/a.mp4", *shared.PublicStreamURL, photoPath, fmt.Sprint(h.link, "/thumbnail/", photo.ID)} {
+		thumbnail := fmt.Sprint(h.link, "/thumbnail/", photo.ID)
+		for _, url := range []string{path, path + "?download=1", own, own + "/a.mp4", *shared.PublicStreamURL, photoPath, thumbnail} {
 			if b := get(200, url, nil).Bytes; bytes.Contains(b, []byte(latitude)) || len(b) != len(original) && len(b) != int(photo.Size) {
 				t.Errorf("%s has the position, or another size", url)
 			}

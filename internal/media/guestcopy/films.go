@@ -49,7 +49,8 @@ type budget struct {
 }
 
 func (b budget) ReadAt(p []byte, at int64) (int, error) {
-	if b.chunks[at/teleplay.ChunkSize] = true; len(b.chunks) > maxFilmChunks {
+	b.chunks[at/teleplay.ChunkSize] = true
+	if len(b.chunks) > maxFilmChunks {
 		return 0, position.ErrDamaged
 	}
 	return b.r.ReadAt(p, at)

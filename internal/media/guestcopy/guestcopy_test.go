@@ -73,6 +73,7 @@ var samples = []struct {
 	// Damaged files.
 	{"Beach.mp4", short, fileType + box("mdat", "pictures"), refused},
 	{"Beach.mov", short, zeros(100<<10) + clip, refused},
+	{"IMG_0001.mp4", short, zeros(100), exact},
 	{"Beach.jpg", 0, zeros(100), refused},
 	{"Heat (1995).mp4", film, fileType + box("mdat", "pictures"), exact},
 	{"Wedding (2020).mp4", film, clip[:len(clip)-1], refused},

@@ -31,6 +31,9 @@ const (
 // positionTag matches a position as phones write it (ISO 6709), or after the name of a tag. Converters copy it to other containers.
 var positionTag = regexp.MustCompile(`[+-]\d\d?\.\d{2,}[+-]\d{1,3}\.\d\d|(?i:location|latitude|gps)\D{0,40}\d{1,3}[.,]\d{3}`)
 
+// describedExtensions has the formats that describe all their tags and tracks at their beginning or end.
+var describedExtensions = strings.Fields(".mp4 .mov .3gp .m4v .mkv .webm")
+
 func hasPositionTag(b []byte) bool {
 	return positionTag.Match(bytes.ReplaceAll(b, []byte{0}, nil)) // ASF has its tags in UTF-16
 }
@@ -50,6 +53,8 @@ func (f *file) isHomeVideo() bool {
 		return hasPositionTag(f.matroskaTags()) || f.hasPositionTrack()
 	case isText(f.head):
 		return false
+	case slices.Contains(describedExtensions, f.extension) && !f.isTransportStream() && !f.startsWith(8, "AVI "):
+		return f.hasTraceOfPosition() // its beginning is damaged, but the rest may still be read
 	case hasCameraName:
 		return true
 	case f.startsWith(8, "AVI "):
@@ -61,8 +66,7 @@ func (f *file) isHomeVideo() bool {
 	case f.startsWith(0, "\x30\x26\xb2\x75", "FLV\x01", "\x06\x0e\x2b\x34") || f.startsWith(28, "\x80theora"): // ASF, FLV, MXF, Ogg
 		return hasPositionTag(f.head)
 	}
-	// An MP4 whose beginning is damaged may still have its description at the end.
-	return slices.Contains([]string{".mp4", ".mov", ".3gp", ".m4v"}, f.extension) && hasPositionTag(f.tail())
+	return false
 }
 
 // isTransportStream reports whether the file has packets of 188 bytes, or of 192 as on discs and camcorders.

@@ -145,7 +145,7 @@ func TestStallsOfOtherAppsOnAFollower(t *testing.T) {
 		token := a.add("/jellyfin/Users/AuthenticateByName", map[string]any{"Pw": password}).AccessToken
 		var found struct{ Items []struct{ ID string } }
 		a.call("", "GET", "/jellyfin/Items?Recursive=true&MediaTypes=Video&api_key="+token, nil, &found)
-		link := a.add("/api/links", map[string]any{"file_id": a.film}).URL
+		link := a.add("/api/links", map[string]any{"file_id": a.film, "with_location": true}).URL // so that no search for positions waits first
 		a.floodWait()
 		for path, authorization := range map[string]string{
 			"/dav/Secret.mp4": "Bearer " + password,
