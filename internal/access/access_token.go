@@ -173,14 +173,10 @@ func (c *Checker) ByAccessToken(ctx context.Context, accounts *Accounts, token s
 	if err != nil {
 		return Viewer{}, err
 	}
-	var issued time.Time
-	if claims.IssuedAt != nil {
-		issued = claims.IssuedAt.Time
-	}
 	return Viewer{
 		User: user, Session: claims.session(), Scope: cmp.Or(claims.Scope, teleplay.ScopeAll), OldApp: claims.OldApp && !c.o.NoBareCodes,
 		Profile: claims.Profile, Child: claims.Child, token: claims.TokenID, expires: claims.ExpiresAt.Time,
-		issued: issued, failover: claims.Failover,
+		failover: claims.Failover,
 	}, nil
 }
 

@@ -146,7 +146,6 @@ type Viewer struct {
 
 	grantedUse linkUse   // what the leader has said about Link, together with Ticket
 	token      int32     // the token ID in the access token or ticket; 0 = the same as Session
-	issued     time.Time // when the access token was made
 	expires    time.Time // when the access token expires
 	failover   bool      // whether the access token is a failover token
 	byItemID   bool      // whether the viewer has sent only the id of an item

@@ -110,9 +110,6 @@ func (p *Profiles) Switch(ctx context.Context, v Viewer, c Choice) (Login, error
 		return Login{}, err
 	}
 	withRefreshToken := replacesRefreshToken(s) && !c.FromPage
-	if withRefreshToken && a.checker.o.Now().Sub(v.issued) > rotationGrace {
-		return Login{}, errRefreshFirst
-	}
 	user, err := a.catalog.User(ctx, s.User) // the cached user may not know of a new PIN yet
 	if err != nil {
 		return Login{}, err
@@ -160,13 +157,8 @@ func (p *Profiles) checkChoice(ctx context.Context, user teleplay.User, s telepl
 	return nil
 }
 
-var errRefreshFirst = teleplay.Fail(teleplay.ErrDenied, "token_expired", "Refresh the access token, and send this request again.")
-
 // replacesRefreshToken reports whether the app of a login session may replace its refresh token by the one from a switch,
 // and so needs one. Browsers have theirs in a cookie, and apps that report their pages keep theirs.
-//
-// The others get it only for an access token that was handed out with it a moment ago. An older one may be stolen. It is
-// refused as expired, so the app proves with a token refresh that it has the refresh token.
 func replacesRefreshToken(s teleplay.Session) bool {
 	inBrowser := s.Kind == "" || s.Client == "web"
 	return !inBrowser && s.AutoLock == ""

@@ -277,10 +277,8 @@ func TestSwitchGivesAStolenAccessTokenNoRefreshToken(t *testing.T) {
 		srv.WantStatus(200, refreshCall(l.RefreshToken))
 	}
 
-	// An installed app replaces both tokens, and refreshes them after status 401.
+	// An installed app replaces both tokens.
 	installed := byCode("android")
 	srv.Clock.Advance(time.Minute)
-	srv.WantError(401, "token_expired", apitest.SwitchCall(installed.AccessToken, 0, ""))
-	installed = apitest.Decode[apitest.Login](t, srv.WantStatus(200, refreshCall(installed.RefreshToken)))
 	srv.WantStatus(200, refreshCall(srv.SwitchTo(installed.AccessToken, 0, "").RefreshToken))
 }
