@@ -3,6 +3,7 @@ package bot
 import (
 	"context"
 	"crypto/subtle"
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -29,10 +31,11 @@ var noAdministrator = texts.New("This library has no administrator yet. If you r
 type adminSearch struct {
 	mu       sync.Mutex             // held while Telegram is asked
 	failedAt time.Time              // when that has last failed; guarded by mu
+	answered bool                   // Telegram has named no creator who can be the administrator; guarded by mu
 	code     atomic.Pointer[string] // nil = the log has none
 }
 
-// findAdministrator returns when the library has an administrator, when the log has a code, or when ctx ends.
+// findAdministrator returns when the library has an administrator, when only the code can choose one, or when ctx ends.
 func (b *Bot) findAdministrator(ctx context.Context) error {
 	var wait backoff
 	for try := 1; ; try++ {
@@ -55,7 +58,7 @@ func (b *Bot) tryCreator(ctx context.Context, rest time.Duration) error {
 	s := &b.adminSearch
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !b.lacksAdministrator() || s.code.Load() != nil {
+	if !b.lacksAdministrator() || s.answered {
 		return nil
 	}
 	if _, err := b.readJoinRequests(ctx); err != nil || !b.lacksAdministrator() || rest > 0 && b.o.Now().Sub(s.failedAt) < rest {
@@ -66,6 +69,9 @@ func (b *Bot) tryCreator(ctx context.Context, rest time.Duration) error {
 	creator, err := b.o.Creator(asking)
 	if err != nil {
 		s.failedAt = b.o.Now()
+		if errors.Is(err, attach.ErrNoAccess) { // a lost channel needs an administrator, who can move the library
+			b.logAdminCode()
+		}
 		return err
 	}
 	if creator.ID != 0 {
@@ -80,13 +86,22 @@ func (b *Bot) tryCreator(ctx context.Context, rest time.Duration) error {
 		b.o.Log.Info("the creator of the storage channel is the administrator", "user", creator.ID)
 		return nil
 	}
+	s.answered = true
+	b.logAdminCode()
+	return nil
+}
+
+// logAdminCode writes the code into the log, unless it is there. The caller must hold adminSearch.mu.
+func (b *Bot) logAdminCode() {
+	if b.adminSearch.code.Load() != nil {
+		return
+	}
 	random := make([]byte, 8)
 	b.o.Rand(random)
 	code := fmt.Sprintf("%x-%x-%x-%x", random[:2], random[2:4], random[4:6], random[6:])
-	s.code.Store(&code)
-	b.o.Log.Error("the library has no administrator, because the creator of the storage channel is hidden or does not use it: "+
+	b.adminSearch.code.Store(&code)
+	b.o.Log.Error("the library has no administrator, because the creator of the storage channel is not known or does not use it: "+
 		"to become the administrator, send this code to the bot", "code", code)
-	return nil
 }
 
 func (b *Bot) lacksAdministrator() bool { return len(b.people().Administrators()) == 0 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
@@ -58,6 +59,14 @@ func TestNobodyEntersWhileTelegramNamesNoCreator(t *testing.T) {
 		}
 		return 0, teleplay.ErrUnavailable
 	}))
+}
+
+func TestCodeChoosesTheAdministratorOfALostChannel(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.wantText(h.say(carol, "/start"), "no administrator yet")
+		h.receive(teleplay.Update{From: person(ann), Message: int32(h.pts + 1), Text: loggedCode})
+		check.Equal(t, []bool{h.isServed(carol), h.isServed(ann)}, []bool{false, true})
+	}, createdBy(func() (int64, error) { return 0, attach.ErrNoAccess }))
 }
 
 func TestCodeChoosesTheAdministrator(t *testing.T) {

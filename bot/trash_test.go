@@ -67,7 +67,9 @@ func TestTrashSaysWhatWasReplaced(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.sendDocument(ann, 1)
 		old := h.files(ann)[0]
-		u, err := h.db.AddUpload(t.Context(), teleplay.ResumableUpload{User: old.User, Name: old.Name, Source: old.Name, Size: old.Size + 1, Replace: true})
+		u, err := h.db.AddUpload(t.Context(), teleplay.ResumableUpload{
+			User: old.User, Name: old.Name, Source: old.Name, Size: old.Size + 1, Replace: true, Confirmed: true,
+		})
 		h.noError(err)
 		_, err = h.db.FinishUpload(t.Context(), u,
 			teleplay.Upload{File: teleplay.File{Name: u.Name, Kind: old.Kind, Size: u.Size, Message: old.Message + 1, Date: old.Date}})

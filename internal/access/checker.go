@@ -114,7 +114,7 @@ func (c *Checker) Lead(ctx context.Context, catalog Catalog, profiles ProfileSto
 	accounts.Profiles, accounts.Apps = &Profiles{accounts, profiles}, &Apps{accounts: accounts, store: apps}
 	accounts.Logins = Logins{c, catalog, accounts.Profiles}
 	accounts.Locks = newLocks(accounts, profiles)
-	if err := accounts.Locks.update(ctx); err != nil {
+	if err := accounts.Locks.begin(ctx); err != nil {
 		return nil, nil, err
 	}
 	if err := c.readLists(ctx, accounts); err != nil {

@@ -17,7 +17,8 @@ import (
 // again. A lock is no end of access: running streams and earlier tickets continue.
 //
 // A session locks by itself if its app has asked for that, and has reported no open page for lockAfter. The catalog
-// stores the lock. The times of the reports are only in the leader's memory, so a new leader counts from its start.
+// stores the lock. The times of the reports are only in the leader's memory, so a new leader counts from its start. But it
+// locks at once the sessions that have long fetched no access token, which an open page needs.
 //
 // Reports are lost while the leader is silent or out of reach, and it cannot tell that from a closed page. So an open
 // page gets a key, which it keeps only in its memory. A report with this key opens the session again.
@@ -49,6 +50,24 @@ type Locks struct {
 
 func newLocks(a *Accounts, store LockStore) *Locks {
 	return &Locks{accounts: a, store: store, since: a.checker.o.Now(), turn: make(limits.Slots, 1), lastPage: map[int32]time.Time{}}
+}
+
+// begin reads the locks for a new leader. The machine may have been off since the last page was closed.
+func (l *Locks) begin(ctx context.Context) error {
+	stored, err := l.store.Locks(ctx)
+	if err != nil {
+		return fmt.Errorf("read the locks of login sessions: %w", err)
+	}
+	for id, locked := range stored {
+		s, err := l.accounts.catalog.Session(ctx, id)
+		if err == nil && !locked && l.since.Sub(s.LastSeen) > l.accounts.checker.o.AccessLife+lockAfter {
+			err = l.store.SetLocked(ctx, id, true)
+		}
+		if err != nil {
+			return fmt.Errorf("lock an unused login session: %w", err)
+		}
+	}
+	return l.update(ctx)
 }
 
 // PageReport is what an app says about itself.

@@ -40,6 +40,9 @@ func withFollower(t *testing.T, test func(*follower)) {
 }
 
 func (f *follower) call(ctx context.Context, name string, body []byte, response any) error {
+	if people, ok := response.(*teleplay.People); ok {
+		*people = f.ownPeople()
+	}
 	if name != "uses" {
 		return nil
 	}

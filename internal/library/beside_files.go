@@ -45,7 +45,7 @@ func picturesOf(index teleplay.File, files []teleplay.File) teleplay.File {
 func (l *Library) FilesBeside(ctx context.Context, q BesideQuestion) (b playback.Beside, err error) {
 	files, err := l.trackFiles(ctx, q.Watcher, q.Film)
 	if errors.Is(err, teleplay.ErrNotFound) {
-		return b, nil
+		return playback.Beside{NoFilm: true}, nil
 	}
 	toRead := func(f teleplay.File) teleplay.File {
 		f = l.withDate(ctx, f)
@@ -62,7 +62,7 @@ func (l *Library) FilesBeside(ctx context.Context, q BesideQuestion) (b playback
 }
 
 // FilesBeside returns the files that a version of a film needs, if the viewer sees them. ask calls Library.FilesBeside
-// on the leader. While that fails, its last answer counts, so that films continue.
+// on the leader. While that fails, its last answer counts, so that films continue. So it does for a film that was replaced.
 func (s *Streams) FilesBeside(
 	ctx context.Context, v access.Viewer, film int32, version playback.Version, ask func(context.Context, BesideQuestion) (playback.Beside, error),
 ) (playback.Beside, error) {
@@ -79,10 +79,10 @@ func (s *Streams) FilesBeside(
 	}
 	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
-	if answer, err := ask(ctx, q); err == nil {
+	if answer, err := ask(ctx, q); err == nil && !answer.NoFilm {
 		b = answer
 		s.beside.PutFor(q, b, access.MaxTicketLife)
-	} else if !known {
+	} else if err != nil && !known {
 		return playback.Beside{}, err
 	}
 	if b.Sound.ID != q.Sound || b.Index.ID != q.Index {

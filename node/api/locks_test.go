@@ -177,6 +177,19 @@ func TestLockSurvivesItsLeader(t *testing.T) {
 	next.WantStatus(200, listFilesWith(watching))
 }
 
+func TestLoginIsLockedAfterANightWithoutTheNode(t *testing.T) {
+	srv := newTestServer(t)
+	withPIN(srv)
+	login := srv.Login(srv.Ada)
+	sendPageReport(srv, login.AccessToken, chosenPage)
+	check.OK(t, srv.Stop())
+	srv.Clock.Advance(8 * time.Hour)
+
+	next := srv.AnotherNode()
+	login = apitest.Decode[apitest.Login](t, next.WantStatus(200, refreshCall(login.RefreshToken)))
+	next.WantError(403, "login_locked", listFilesWith(login.AccessToken))
+}
+
 func TestPageThatStayedOpenNeedsNoPIN(t *testing.T) {
 	srv := newTestServer(t)
 	withPIN(srv)

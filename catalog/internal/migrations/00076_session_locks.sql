@@ -1,3 +1,4 @@
+{no timeout}
 -- A locked login session opens nothing until a profile is chosen.
 ALTER TABLE sessions ADD COLUMN locked BOOLEAN NOT NULL DEFAULT false;
 ALTER TABLE sessions ADD COLUMN auto_lock TEXT NOT NULL DEFAULT ''; -- 'on' or 'off'; '' = its app has never said

@@ -49,12 +49,13 @@ func testConstraints(t *testing.T, tc *catalogtest.Catalog) {
 		"a second bot state":                  {`INSERT INTO bot_state VALUES (2, 0, 0, 0, 0, '{}')`, nil},
 		"two active codes with the same digits": {
 			`INSERT INTO login_codes SELECT 9, code, 'bare', NULL, address, user_agent, device_name, client, 0, NULL, known_place, state, TIME, TIME, ` +
-				`scope, NULL FROM login_codes`, nil,
+				`scope, NULL, network FROM login_codes`, nil,
 		},
 		"a device code without a match": {`UPDATE login_codes SET match = 0`, nil},
 		"an id that is not positive":    {`UPDATE folders SET id = 0 WHERE id = $1`, []any{folderB}},
 		"a session of an unknown user": {
-			`INSERT INTO sessions VALUES (9, 77, '', 1, '', '[]', '', '', '', '', TIME, TIME, TIME, NULL, 'all', NULL, false, NULL, NULL, NULL, NULL)`, nil,
+			`INSERT INTO sessions VALUES (9, 77, '', 1, '', '[]', '', '', '', '', TIME, TIME, TIME, NULL, 'all', NULL, false, NULL, NULL, NULL, NULL, ` +
+				`false, '', 0, NULL, '', NULL)`, nil,
 		},
 	} {
 		query := strings.ReplaceAll(c.query, "TIME", tc.SQLTime("0"))

@@ -131,7 +131,9 @@ func TestReplacedFileKeepsCorrection(t *testing.T) {
 
 func testReplacedFileKeepsCorrection(t *testing.T, tc *catalogtest.Catalog) {
 	send := func(content string) teleplay.File {
-		f := tc.Send(t, tc.A, 0, catalogtest.Original("Inbox/finale.mkv", content))
+		u := catalogtest.UploadOf(tc.A, 0, catalogtest.Original("Inbox/finale.mkv", content))
+		u.Confirmed = true // the name identifies no episode
+		f := tc.Finish(t, check.Must(tc.AddUpload(t.Context(), u))(t))
 		catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET file_type = 'video'`)
 		return f
 	}

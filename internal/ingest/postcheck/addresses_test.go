@@ -26,6 +26,16 @@ func (s *emptyStorage) MarkMissing(_ context.Context, ids []int32, found []telep
 	return nil
 }
 
+func TestExpiringPostsOfALaterStorageChannelAreKept(t *testing.T) {
+	var kept []int32
+	c := NewChecker(nil, nil, nil)
+	c.KeepExpiring = func(_ context.Context, ids []int32) error { kept = ids; return nil }
+	err := c.keepExpiring(t.Context(), []teleplay.Post{{Update: teleplay.Update{Message: -1}, Expires: true}, {Update: teleplay.Update{Message: -2}}})
+	if err != nil || fmt.Sprint(kept) != "[-1]" {
+		t.Errorf("the posts %v are kept (%v), want -1", kept, err)
+	}
+}
+
 // The post −1 exists, −2 is in a lost channel, and −3 belongs to no file.
 func TestPostsAreReadInTheirOwnChannels(t *testing.T) {
 	storage := &emptyStorage{}

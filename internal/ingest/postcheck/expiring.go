@@ -10,7 +10,7 @@ import (
 func (c *Checker) keepExpiring(ctx context.Context, posts []teleplay.Post) error {
 	var expiring []int32
 	for _, p := range posts {
-		if p.Expires && p.Message > 0 { // attached posts have negative numbers
+		if p.Expires {
 			expiring = append(expiring, p.Message)
 		}
 	}

@@ -22,7 +22,11 @@ func needsLandlock(t *testing.T) {
 	if err := sandbox.Check(); err != nil {
 		t.Skip(err)
 	}
+	outsideDev(t)
 }
+
+// outsideDev keeps the test's files out of /dev/shm, because no wrapper can read /dev.
+func outsideDev(t *testing.T) { t.Setenv("TMPDIR", "/tmp") }
 
 // writeFile writes a file that can be run, with its directories.
 func writeFile(t *testing.T, path, text string) string {
@@ -131,6 +135,7 @@ for n in $(seq 0 49); do case $n in 0 | 20) echo "0, $n" ;; *) echo "0, $n, F=0x
 
 func TestRealProgramsWorkBehindWrappers(t *testing.T) {
 	needs.Program(t, "vips")
+	outsideDev(t)
 	real, elsewhere := programs(t).Path(), t.TempDir()
 	for _, program := range []string{real, filepath.Dir(real) + "/ffprobe", check.Must(exec.LookPath("vips"))(t)} {
 		writeFile(t, filepath.Join(elsewhere, filepath.Base(program)), "#!/bin/sh\nexec "+program+` "$@"`)

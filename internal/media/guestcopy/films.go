@@ -30,8 +30,8 @@ func (f *file) hasTraceOfPosition() bool {
 		searched = append(searched, f.read(int64(at)+int64(binary.BigEndian.Uint32(f.head[at:]))-headSize, 2*headSize)...)
 	}
 	const dataTrack = "\x00\x00\x00\x00meta\x00\x00\x00\x00"
-	return hasPositionTag(searched) ||
-		hasAny(searched, camcorderMark, "cmov\x00", "\xa9xyz", "\x00loci", dataTrack, "gpmd\x00", "camm\x00", "freeGPS ", "GoPro", "DJI.", "Exif\x00\x00")
+	return hasPositionTag(searched) || hasAny(searched, camcorderMark,
+		"cmov\x00", "\xa9xyz", "\x00loci", dataTrack, "gpmd\x00", "camm\x00", "freeGPS ", "GoPro", "DJI.", "Exif\x00\x00", "GPSLatitude")
 }
 
 // withinBudget returns the reader for position.Find.

@@ -68,9 +68,11 @@ func (f *file) check() (position.Patches, error) {
 	}
 	switch {
 	case errors.Is(err, position.ErrDamaged):
-		if !f.mayBeFilmOrSong() || f.hasTraceOfPosition() {
+		if !f.mayBeFilmOrSong() || f.isRecording() || f.hasTraceOfPosition() {
 			return nil, ErrNotCleanable
 		}
+	case err == nil && f.isMP4() && f.hasPositionTrack(patches): // a dashcam writes between its pictures, where no table points
+		return nil, ErrNotCleanable
 	case !errors.Is(err, position.ErrUnknownFormat):
 		return patches, err
 	case f.isSidecar():
@@ -116,7 +118,6 @@ func (f *file) isRawPhoto() bool {
 // isPhoto reports whether a file in a format that package position does not know is a photo, which may be damaged.
 // A drawing of Photoshop is a document, unless it has kept the position of a photo.
 func (f *file) isPhoto() bool {
-
 	byType := strings.HasPrefix(f.MIME, "image/") && filetype.Kind(f.Name) == "" && f.MIME != "image/svg+xml"
 	return byType || filetype.Kind(f.Name) == "image" || f.startsWith(4, "JXL \r\n", "jP  \r\n") || f.startsWith(6, "Exif\x00\x00") ||
 		f.startsWith(0, "8BPS") && hasAny(f.head, "GPSLatitude")

@@ -76,6 +76,8 @@ var samples = []struct {
 	{"IMG_0001.mp4", short, zeros(100), exact},
 	{"Beach.jpg", 0, zeros(100), refused},
 	{"Heat (1995).mp4", film, fileType + box("mdat", "pictures"), exact},
+	{"DJI_0001.MP4", film, fileType + box("mdat", "pictures"), refused},
+	{"Drive.mp4", short, fileType + box("mdat", zeros(1<<20), "freeGPS ") + box("moov", box("mvhd", zeros(100))), refused},
 	{"Wedding (2020).mp4", film, clip[:len(clip)-1], refused},
 	{"Party (2020).mp4", film, fileType + box("moov", box("mvhd", zeros(100<<10)), box("cmov")) + box("mdat", camcorder), refused},
 	{"Song.m4a", 200, "\x00\x00\x00\x10ftypM4A \x00\x00\x00\x00" + box("mdat", "sound"), exact},

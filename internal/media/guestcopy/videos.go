@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/media/position"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 
@@ -42,15 +43,20 @@ func (f *file) isLong() bool {
 	return f.Duration >= filmLength || f.Duration == 0 && f.Size >= filmSize
 }
 
+// isRecording reports whether the file has the name that a camera gives.
+func (f *file) isRecording() bool {
+	return title.IsRecording(strings.TrimSuffix(f.Name, path.Ext(f.Name)))
+}
+
 // isHomeVideo decides for a file in a format that package position does not know.
 func (f *file) isHomeVideo() bool {
 	isVideo := filetype.Kind(f.Name) == "video" || strings.HasPrefix(f.MIME, "video/")
-	hasCameraName := isVideo && (f.extension == ".mts" || !f.isLong() && title.IsRecording(strings.TrimSuffix(f.Name, path.Ext(f.Name))))
+	hasCameraName := isVideo && (f.extension == ".mts" || !f.isLong() && f.isRecording())
 	switch {
 	case hasAny(f.head, camcorderMark):
 		return true
 	case f.startsWith(0, container.EBMLHeader): // no camera writes Matroska, so only a converter can have brought a position
-		return hasPositionTag(f.matroskaTags()) || f.hasPositionTrack()
+		return hasPositionTag(f.matroskaTags()) || f.hasPositionTrack(nil)
 	case isText(f.head):
 		return false
 	case slices.Contains(describedExtensions, f.extension) && !f.isTransportStream() && !f.startsWith(8, "AVI "):
@@ -59,10 +65,10 @@ func (f *file) isHomeVideo() bool {
 		return true
 	case f.startsWith(8, "AVI "):
 		header := f.head[:max(bytes.Index(f.head, []byte("movi")), min(len(f.head), 4<<10))]
-		return hasAny(header, "vidsMJPG", "vidsmjpg", "vidsdvsd", "iavsdvsd", "ncdt") || hasPositionTag(header) || f.hasPositionTrack()
+		return hasAny(header, "vidsMJPG", "vidsmjpg", "vidsdvsd", "iavsdvsd", "ncdt") || hasPositionTag(header) || f.hasPositionTrack(nil)
 	case f.isTransportStream():
 		const droneTrack, dashcamTrack = "\x05\x04KLVA", "\x47\x43\x00\x10\x00\x00\x01\xbf"
-		return hasAny(f.head, droneTrack) || f.hasPositionTrack(dashcamTrack)
+		return hasAny(f.head, droneTrack) || f.hasPositionTrack(nil, dashcamTrack)
 	case f.startsWith(0, "\x30\x26\xb2\x75", "FLV\x01", "\x06\x0e\x2b\x34") || f.startsWith(28, "\x80theora"): // ASF, FLV, MXF, Ogg
 		return hasPositionTag(f.head)
 	}
@@ -76,12 +82,14 @@ func (f *file) isTransportStream() bool {
 		f.startsWith(4, sync) && f.startsWith(196, sync) && f.startsWith(388, sync)
 }
 
-// hasPositionTrack reports whether positions stand between the pictures, as a receiver of GPS or a drone writes them.
-func (f *file) hasPositionTrack(more ...string) bool {
-	start := f.head
+// hasPositionTrack reports whether positions stand between the pictures, as a receiver of GPS or a drone writes them,
+// and the patches leave them.
+func (f *file) hasPositionTrack(patches position.Patches, more ...string) bool {
+	start := slices.Clone(f.head)
 	if !f.isLong() {
 		start = f.read(0, firstSecond)
 	}
+	patches.Apply(start, 0)
 	return hasAny(start, append(more, "GPRMC,", "GNRMC,", "GPGGA,", "freeGPS ", "LIGOGPSINFO", "[latitude")...)
 }
 

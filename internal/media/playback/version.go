@@ -144,6 +144,7 @@ type Beside struct {
 	Sound    teleplay.File `json:"sound,omitzero"`
 	Index    teleplay.File `json:"index,omitzero"`    // the .idx file of VobSub, which Version.BurnFile names
 	Pictures teleplay.File `json:"pictures,omitzero"` // its .sub file
+	NoFilm   bool          `json:"no_film,omitempty"` // true = the viewer's library does not list the film, so nothing is known
 }
 
 // Files returns those that are not zero.

@@ -58,7 +58,9 @@ func (m *movie) cleanItem(kind string, pieces []span) {
 		m.edit(cleanXMP, pieces...)
 	default:
 		for _, picture := range pieces {
-			m.rest(picture)
+			if !m.spend(picture.size()) {
+				m.rest(picture)
+			}
 		}
 	}
 }

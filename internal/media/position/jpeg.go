@@ -13,7 +13,7 @@ var (
 	iptcStart = []byte("Photoshop 3.0\x00")
 
 	// pictureSegments begin the segments that say how to show a JPEG.
-	pictureSegments = []string{"JFIF\x00", "AVI1", "ICC_PROFILE\x00", "MPF\x00", "Adobe", "urn:iso:std:iso:ts:21496", "AROT\x00"}
+	pictureSegments = []string{"JFIF\x00", "AVI1", "ICC_PROFILE\x00", "MPF\x00", "Adobe", "Ducky", "urn:iso:std:iso:ts:21496", "AROT\x00"}
 )
 
 // These markers of a JPEG follow a byte 0xFF.

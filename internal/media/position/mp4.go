@@ -3,6 +3,7 @@ package position
 import (
 	"encoding/binary"
 	"iter"
+	"regexp"
 
 	"github.com/teleplay/teleplay/internal/media/container"
 )
@@ -62,10 +63,16 @@ func (f *file) find(s span, path ...string) box {
 	return box{}
 }
 
+// signature matches the line with which a program that writes films names itself in unused space.
+var signature = regexp.MustCompile(`^(IsoMedia File )?Produced (with|by) [ -~]*\x00*$`)
+
 // free turns a box into unused space. That can hold the metadata from before an edit, so it is overwritten too.
 func (f *file) free(b box) {
+	const longestSignature = 200
 	if b.kind != "free" && b.kind != "skip" && b.kind != "wide" {
 		f.write(b.start+4, []byte("free"))
+	} else if b.size() <= longestSignature && signature.Match(f.peek(b.at, b.size())) {
+		return
 	}
 	f.zero(b.span)
 }

@@ -3,10 +3,11 @@ package position
 import (
 	"encoding/binary"
 	"slices"
+	"strings"
 )
 
 // plainTags are the boxes of a udta, beside those that begin with ©, that hold titles, chapters and hints for players.
-var plainTags = []string{"name", "titl", "auth", "dscp", "cprt", "perf", "gnre", "albm", "yrrc", "date", "chpl", "kind", "tagc", "hnti", "hinf", "WLOC"}
+var plainTags = strings.Fields("name titl auth dscp cprt perf gnre albm yrrc date chpl kind tagc tags hnti hinf WLOC Xtra")
 
 func (m *movie) cleanUserData(udta box) {
 	for b := range m.boxes(udta.span) {
@@ -40,7 +41,7 @@ func (m *movie) cleanMeta(meta box) (pictures bool) {
 	}
 	for b := range m.boxes(content) {
 		switch b.kind {
-		case "hdlr", "keys", "mhdr", "ctry", "lang":
+		case "hdlr", "keys", "mhdr", "ctry", "lang", "ID32":
 		case "ilst":
 			m.cleanTags(b, places)
 		default:
@@ -63,7 +64,9 @@ func (m *movie) cleanTags(ilst box, places []bool) {
 			m.free(b)
 		case b.kind == "covr":
 			for picture := range m.boxes(b.span) {
-				m.rest(picture.after(8))
+				if content := picture.after(8); string(m.peek(content.at, 2)) != "BM" {
+					m.rest(content)
+				}
 			}
 		default:
 			m.edit(cleanText, b.span)

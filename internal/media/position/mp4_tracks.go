@@ -5,19 +5,18 @@ import (
 	"encoding/binary"
 	"iter"
 	"regexp"
-	"unicode/utf8"
+	"slices"
 
 	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 const (
 	sampleHead   = 4 << 10 // bytes of a sample that show what it is
-	firstSamples = 4       // of a track of text; each costs a read
 	scannerReads = 1024    // for the headers of the tables of all tracks
 )
 
-// readings matches the subtitles in which drones and dashcams note where they are.
-var readings = regexp.MustCompile(`(?i)\bGPS\s*[(:]|\bHOME\s*\(|G[PN](RMC|GGA)|gsensor|itude\s*[:=]|\d\.\d{4,}`)
+// readings matches the subtitles in which drones and dashcams note where they are. The time of a chapter is no position.
+var readings = regexp.MustCompile(`(?i)\bGPS\s*[(:]|\bHOME\s*\(|G[PN](RMC|GGA)|gsensor|itude\s*[:=]|(^|[^:\d]|[A-Z]:)\d+\.\d{4,}`)
 
 // cleanSamples overwrites the samples of a track that is not picture, sound or subtitles: action cameras, drones and
 // dashcams record their way in such tracks.
@@ -31,7 +30,7 @@ func (m *movie) cleanSamples(trak box) {
 			m.fail(ErrDamaged)
 		}
 		return
-	case "soun", "pict", "auxv", "tmcd", "clcp", "subp":
+	case "soun", "pict", "auxv", "tmcd", "clcp", "subp", "hint", "odsm", "sdsm":
 		return
 	case "text", "sbtl", "subt":
 		if m.areSubtitles(stbl, format) {
@@ -70,27 +69,23 @@ func (m *movie) samples(stbl box) iter.Seq[span] {
 	}
 }
 
-// areSubtitles reports whether a track of text begins with words. Without samples it has them in fragments, and may have anything.
+// areSubtitles reports whether a track of text has words. It looks at the first sample, and at the middle and the last one, because
+// a receiver of GPS needs a while. Without samples the track has them in fragments, and may have anything.
 func (m *movie) areSubtitles(stbl box, format string) bool {
-	seen := 0
+	var texts []span
 	for sample := range m.samples(stbl) {
-		if sample.size() <= 2 { // a pause
-			continue
-		}
-		text := m.load(span{sample.at, min(sample.end, sample.at+sampleHead)})
-		if readings.Match(text) {
-			return false
-		}
-		if format == "tx3g" || format == "text" {
-			if text = container.SampleText(text); !utf8.Valid(text) {
-				return false
-			}
-		}
-		if seen++; seen == firstSamples {
-			break
+		if sample.size() > 2 && !m.spend(16) { // a shorter one is a pause
+			texts = append(texts, span{sample.at, min(sample.end, sample.at+sampleHead)})
 		}
 	}
-	return seen > 0
+	if len(texts) == 0 {
+		return false
+	}
+	return !slices.ContainsFunc([]span{texts[0], texts[len(texts)/2], texts[len(texts)-1]}, func(s span) bool {
+		text := m.load(s)
+		isPlain := format == "tx3g" || format == "text"
+		return readings.Match(text) || isPlain && slices.ContainsFunc(container.SampleText(text), func(c byte) bool { return c > 0 && c < '\t' })
+	})
 }
 
 // picturesHavePositions reports whether a camcorder has written its position into the first picture, and so into each.

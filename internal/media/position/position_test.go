@@ -104,7 +104,13 @@ func TestFilesWithoutPositionsKeepTheirBytes(t *testing.T) {
 	if err := errors.Join(jpeg.Encode(&asJPEG, picture, nil), png.Encode(&asPNG, picture)); err != nil {
 		t.Fatal(err)
 	}
-	for name, b := range map[string][]byte{"JPEG": asJPEG.Bytes(), "PNG": asPNG.Bytes(), "MP4 with subtitles": sample(t, "plain.mp4")} {
+	film := sample(t, "plain.mp4")
+	for name, b := range map[string][]byte{
+		"JPEG": asJPEG.Bytes(), "PNG": asPNG.Bytes(), "MP4 with subtitles": film,
+		"MP4 with Latin-1":        bytes.Replace(film, []byte("Where"), []byte("O\xf9 \xe0 "), 1),
+		"MP4 with a time as text": bytes.Replace(film, []byte("Where are we?"), []byte("0:10:00.00000"), 1),
+		"MP4 with a signature":    slices.Concat(film, box("free", []byte("IsoMedia File Produced with GPAC 2.2\x00"))),
+	} {
 		if patches, err := find(b); err != nil || len(patches) > 0 {
 			t.Errorf("%s: %d patches, error %v", name, len(patches), err)
 		}
@@ -166,6 +172,10 @@ func TestTracksOfDataAreOverwritten(t *testing.T) {
 			t.Errorf("%s: other bytes were overwritten than those of the track", name)
 		}
 	}
+}
+
+func TestReadingsThatBeginLateAreOverwritten(t *testing.T) {
+	cleaned(t, bytes.Replace(sample(t, "drone.mp4"), []byte("GPS (11.5820, 48.1351, 19)"), []byte("Waiting for the satellites"), 1))
 }
 
 type brokenDisk struct{ error }

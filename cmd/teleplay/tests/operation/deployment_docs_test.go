@@ -76,7 +76,7 @@ func TestSymptomsAreRealMessages(t *testing.T) {
 	for _, name := range []string{"common", "player", "stats"} {
 		code.WriteString(proctest.ReadRepoFile(t, "web/src/lib/texts/"+name+".ts"))
 	}
-	for _, dir := range []string{"backup", "catalog", "cmd/teleplay", "internal", "node/api", "ring", "telegram"} {
+	for _, dir := range []string{"backup", "bot", "catalog", "cmd/teleplay", "internal", "node/api", "ring", "telegram"} {
 		err := filepath.WalkDir(filepath.Join(proctest.Root, dir), func(file string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") || strings.HasSuffix(filepath.Dir(file), "test") {
 				return err

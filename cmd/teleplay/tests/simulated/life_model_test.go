@@ -105,6 +105,8 @@ type lifeFile struct {
 	stranded bool      // it is a last copy of which a restored library may know nothing
 	first    *lifeFile // the file that it was before it got other posts, or itself
 	owners   []int     // each person who has owned it
+	replaced bool      // an upload may have put a new version in its place
+	viewers  []string  // who has played it
 	lifeAge
 }
 

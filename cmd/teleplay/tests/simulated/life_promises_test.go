@@ -124,9 +124,10 @@ func (h *household) checkViewer(who, token string, allowed func(*lifeFile) verdi
 		}
 		status, body := h.request(token, "GET", f.stream(), nil)
 		if listed {
-			f.failed = status != 200
+			f.failed, f.viewers = status != 200, append(f.viewers, who)
 		}
 		switch {
+		case !listed && f.replaced && slices.Contains(f.viewers, who) && bytes.Equal(body, f.bytes): // a replaced film plays to its end
 		case !listed && status != 404:
 			h.t.Errorf("%s does not list %v, but its stream has the status %d", who, f, status)
 		case !listed, status == 200 && bytes.Equal(body, f.bytes):

@@ -112,6 +112,9 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 		if fails && !strings.Contains(output, path.Base(o.path)) {
 			h.t.Errorf("the command does not name %q, which waits for a decision", o.path)
 		}
+		if last != nil && (replaces || o.forgotten) {
+			last.replaced = true
+		}
 		if replaces && certain && o.file != nil {
 			h.checkReplaced(last, o.file, isNew)
 		} else if last != nil && (replaces || o.forgotten) {

@@ -200,7 +200,8 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         if (ofOthers != null) {
             launch {
                 val first = services.state.mapNotNull { it.answers[Query.Home] }.first()
-                if (first.problem?.kind == Problem.Kind.Unavailable) dispatch(AccountEvent.Restored(services.state.value.history, ofOthers))
+                val isSilent = first.problem?.let { it.kind == Problem.Kind.Unavailable && it.code != "login_locked" } == true
+                if (isSilent) dispatch(AccountEvent.Restored(services.state.value.history, ofOthers))
             }
         }
         launch { services.state.map { it.history }.distinctUntilChanged().drop(1).collect { withContext(threads.disk) { history.write(it) } } }
