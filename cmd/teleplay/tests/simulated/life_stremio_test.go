@@ -35,6 +35,7 @@ func (h *household) checkAddOn(who, key string, allowed func(*lifeFile) verdict)
 		case url != "" && want == mustNotOpen, url == "" && want == mustOpen:
 			h.t.Errorf("Stremio offers %s %v: %v, want %v", who, f, url != "", url == "")
 		case !h.isDue(who+" in Stremio", f, url != ""), strings.HasSuffix(f.name, ".srt"):
+		case url == "" && f.replaced && f.viewers != nil: // it plays to its end, in each app of a viewer
 		case url == "":
 			if status, _ := h.request("", "HEAD", fmt.Sprintf("%s/video/%d/a", base, f.id), nil); status != 404 {
 				h.t.Errorf("Stremio does not offer %s %v, but its address has the status %d", who, f, status)
