@@ -13,7 +13,7 @@ var (
 	ErrSessionEnded    = teleplay.Fail(teleplay.ErrDenied, "session_revoked", "This login session has ended. Log in again.")
 	errProfileChanged  = teleplay.Fail(teleplay.ErrDenied, "token_expired", "The profile of this login has changed. Refresh the access token.")
 	errUserNotAllowed  = teleplay.Fail(teleplay.ErrDenied, "forbidden",
-		"This Telegram account may not use this library. Send /start to the bot to ask for access.")
+		"This Telegram account may not use this library. Ask its administrator for access.")
 	errSessionEndedForbidden = teleplay.Fail(teleplay.ErrDenied, "forbidden", "This login session has ended. Log in again.")
 	ErrNotShared             = teleplay.Fail(teleplay.ErrNotFound, "not_found", "This file is no longer shared with you.")
 )

@@ -8,12 +8,14 @@ import (
 	"encoding/base64"
 	"errors"
 	"html/template"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/guestcopy"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
@@ -83,7 +85,9 @@ func writeLinkError(q *request, err error) {
 	switch {
 	case errors.Is(err, access.ErrWrongPassword):
 		_ = writeLinkPage(q, status, "password", passwordPage{linkPath(q) + "/unlock", texts.New("This password is wrong. Try again.")})
-	case status == 404 && !guestcopy.IsRefusal(err):
+	case guestcopy.IsRefusal(err):
+		_ = writeLinkPage(q, status, "withheld", detailText(err))
+	case status == 404:
 		// Translators: "It" is a link.
 		_ = writeLinkPage(q, status, "problem", texts.New("It has expired, or its owner has removed it. Ask for a new link."))
 	default:
@@ -100,6 +104,14 @@ type filePage struct {
 	Expires     time.Time
 	Folder      string // path of the page of its folder; "" = the link is for this file
 	Player      linkPlayer
+}
+
+// RareType returns the media type of a photo that most browsers cannot show, if they can get its thumbnail instead.
+func (p filePage) RareType() string {
+	if t := library.ShownType(p.File); p.Poster != "" && slices.Contains([]string{"image/heic", "image/heif", "image/jxl", "image/tiff"}, t) {
+		return t
+	}
+	return ""
 }
 
 // serveLinkedFile sends a file behind a public link, or its page.

@@ -118,13 +118,24 @@ func TestGuestsGetNoFileThatCannotBeCleaned(t *testing.T) {
 			node.WantError(403, "location_not_removable", apitest.Call{Method: "GET", Path: path})
 		}
 		node.WantStatus(403, apitest.Call{Method: "HEAD", Path: raw})
-		if status, page := openPage(node, camcorder, nil); status != 403 || !strings.Contains(page, "turn on “With location”") {
+		if status, page := openPage(node, camcorder, nil); status != 403 || !strings.Contains(page, "turn on “With location”") ||
+			!strings.Contains(page, "leaves this file out") {
 			t.Errorf("the page has status %d, and lacks the remedy: %s", status, page)
 		}
 	}
 	h.allowLocation(true)
 	for _, node := range h.nodes {
 		node.WantStatus(200, apitest.Call{Method: "GET", Path: raw})
+	}
+}
+
+func TestPageOfAHEICPhotoHasAPictureForEachBrowser(t *testing.T) {
+	h := newHoliday(t)
+	photo, path := h.add("IMG_1.HEIC", teleplay.Image, photoWithPosition())
+	check.OK(t, h.DB.SetThumb(t.Context(), photo.ID, teleplay.Thumb{Bytes: photoWithPosition()}))
+	want := fmt.Sprintf("<source type=\"image/heic\" srcset=\"%s?download=0\">\n<img src=\"%s/thumbnail/%d\"", path, h.link, photo.ID)
+	if _, page := openPage(h.Server, path, nil); !strings.Contains(page, want) {
+		t.Errorf("the page lacks %s: %s", want, page)
 	}
 }
 

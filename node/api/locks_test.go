@@ -190,6 +190,15 @@ func TestLoginIsLockedAfterANightWithoutTheNode(t *testing.T) {
 	next.WantError(403, "login_locked", listFilesWith(login.AccessToken))
 }
 
+func TestLoginThatCanLockLeavesNoPhotoInTheCache(t *testing.T) {
+	srv := newTestServer(t)
+	withPIN(srv)
+	refreshLists(srv)
+	photo := srv.Add(srv.Ada, teleplay.File{Name: "Beach.jpg", Kind: teleplay.Image, Size: 10})
+	a := srv.WantStatus(200, apitest.GetWith(srv.Login(srv.Ada).AccessToken, "/api/stream/%d", photo.ID))
+	check.Equal(t, a.Header.Get("Cache-Control"), "private, no-cache, no-transform")
+}
+
 func TestPageThatStayedOpenNeedsNoPIN(t *testing.T) {
 	srv := newTestServer(t)
 	withPIN(srv)

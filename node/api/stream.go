@@ -43,9 +43,9 @@ const (
 )
 
 // fileCacheControl returns the Cache-Control for the bytes of a file. A URL of another protocol may later lead to
-// another file, and an attached file keeps its URL when its post gets other bytes.
+// another file, and an attached file keeps its URL when its post gets other bytes. A login that is locked must show no photo from its cache.
 func fileCacheControl(q *request, f teleplay.File) string {
-	if q.route.protocol != nil || f.Address.Attached {
+	if q.route.protocol != nil || f.Address.Attached || (f.Kind == teleplay.Image && q.viewer.User.HasPIN) {
 		return revalidatedCacheControl
 	}
 	return mediaCacheControl

@@ -24,7 +24,6 @@ export class Nginx {
       `listen 127.0.0.1:${port};`,
       `proxy_pass ${node};`,
       `proxy_pass ${node};`,
-      `proxy_pass ${node};`,
     ])
     writeFileSync(
       file,

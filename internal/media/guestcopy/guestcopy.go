@@ -77,7 +77,7 @@ func (f *file) check() (position.Patches, error) {
 		return patches, err
 	case f.isSidecar():
 		return nil, ErrSidecar
-	case f.isPhoto() || f.isHomeVideo():
+	case f.isPhoto() || f.isHomeVideo() || f.isArchiveOfPhotos():
 		return nil, ErrNotCleanable
 	}
 	return nil, nil

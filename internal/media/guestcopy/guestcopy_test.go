@@ -1,6 +1,7 @@
 package guestcopy_test
 
 import (
+	"archive/zip"
 	"bytes"
 	"encoding/binary"
 	"errors"
@@ -47,6 +48,15 @@ func packets(prefix, content string) string {
 }
 
 func utf16(s string) string { return "\xff\xfe" + strings.Join(strings.Split(s, ""), "\x00") + "\x00" }
+
+// archive returns a ZIP archive with one empty file.
+func archive(name string) string {
+	var b strings.Builder
+	w := zip.NewWriter(&b)
+	w.Create(name)
+	w.Close()
+	return b.String()
+}
 
 func cue(text string) string { return "1\n00:00:01,000 --> 00:00:02,000\n" + text + "\n\n" }
 
@@ -124,8 +134,19 @@ var samples = []struct {
 	{"DJI_1.SRT", 0, cue("[iso : 100] [latitude: 48.137100] [longitude: 11.575400]"), leftOut},
 	{"Flight.srt", 0, utf16(cue("F/2.8, GPS (11.5754, 48.1371, 19), D 24.26m")), leftOut},
 	{"Drive.vtt", 0, cue("N48.1371 E11.5754 50 km/h"), leftOut},
+	{"Flight.csv", 0, "time,latitude,longitude\n1,48.1371,11.5754", leftOut},
+	{"Picasa.ini", 0, "[IMG_1.jpg]\ngeotag=48.1371,11.5754", leftOut},
+	{"IMG_1.jpg.txt", 0, "GPS Latitude: 48.1371", leftOut},
+	{"Prices.csv", 0, "item,price\ntea,48.13", exact},
 	{"Heat.srt", 0, cue("Come home (10 minutes). GPS: 3 satellites."), exact},
 	{"Submarine.srt", 0, strings.Repeat(cue("Dive!"), 500) + cue("LATITUDE: 41.7325"), exact},
+
+	// Archives.
+	{"Photos.zip", 0, archive("Trip/IMG_1.JPG"), refused},
+	{"IMG_1.livp", 0, archive("IMG_1.heic"), refused},
+	{"Letters.zip", 0, archive("Letter.pdf"), exact},
+	{"Book.epub", 0, archive("cover.jpg"), exact},
+	{"Damaged.zip", 0, zeros(100), exact},
 
 	// Songs and documents.
 	{"Song.mp3", 200, "ID3\x04\x00", exact},

@@ -21,30 +21,33 @@ var (
 	// placeExtensions has the formats that are made for positions, or for all that a camera knows about a photo.
 	placeExtensions = strings.Fields(".xmp .gpx .kml .kmz .tcx .fit .nmea .geojson .gps .3gf .modd .moff")
 	// dataExtensions has the formats in which programs also write such notes.
-	dataExtensions = strings.Fields(".json .xml .yml .yaml .plist")
+	dataExtensions = strings.Fields(".json .xml .yml .yaml .plist .csv .ini")
 
 	// positionField matches a position as programs write it: `"latitude": 48.1`, `lat="48.1"`, `name="Latitude" value="48:8"`,
-	// `GPS(11.5,48.1)`, `N48.1371`, or a sentence of a GPS receiver.
-	positionField = regexp.MustCompile(`(?i:latitude\w{0,2}|\blat|gps_?(?:position|coordinates)|\bgps|\bhome)(?:" value|</key>\s*<real)?` +
+	// `GPS(11.5,48.1)`, `N48.1371`, a sentence of a GPS receiver, or the heading of a table.
+	positionField = regexp.MustCompile(`(?i:latitude\w{0,2}|\blat|gps_?(?:position|coordinates)|geotag|\bgps|\bhome)(?:" value|</key>\s*<real)?` +
 		`["']?\s*[:=(>][\s"'NSEW:+-]*(?:\d{1,3}[.,:;° ]+(?:deg )?\d|\d{7})` +
-		`|\b[NS]:? ?\d\d?\.\d{4}|\d\.\d{4,}°? ?[NS]\b|[+-]\d\d\.\d{2,}[+-]\d{3}\.\d|\$G[PN](?:RMC|GGA),\d|"coordinates"\s*:\s*\[|<coordinates>`)
+		`|\b[NS]:? ?\d\d?\.\d{4}|\d\.\d{4,}°? ?[NS]\b|[+-]\d\d\.\d{2,}[+-]\d{3}\.\d|\$G[PN](?:RMC|GGA),\d|"coordinates"\s*:\s*\[|<coordinates>|(?i:latitude[^\n]{0,40}[,;\t][^\n]{0,40}longitude[^\n]*\n)`)
 	// sidecarMarks show the format of a sidecar that has been renamed.
 	sidecarMarks = []string{"<gpx", "<kml", "<x:xmpmeta", "<TrainingCenterDatabase", "<NonRealTimeMeta", `"geoData"`, `"latitudeE7"`, "RMC,", "GGA,"}
 )
 
 // MayBeSidecar reports whether a list must ask Check before it shows a file with this name, which is not that of a sidecar.
 func MayBeSidecar(name string) bool {
-	return slices.Contains(dataExtensions, extensionOf(name)) || filetype.IsSubtitle(name)
+	return slices.Contains(dataExtensions, extensionOf(name)) || filetype.IsSubtitle(name) || extensionOf(name) == ".txt" && namesMedia(name)
+}
+
+// namesMedia reports whether a name has that of a photo or a video in it, as "IMG_1.jpg.txt" does.
+func namesMedia(name string) bool {
+	return slices.ContainsFunc(strings.Split(strings.ReplaceAll(name, "(", "."), ".")[1:], func(part string) bool {
+		return filetype.Kind("."+part) == "image" || filetype.Kind("."+part) == "video"
+	})
 }
 
 // IsSidecarName reports whether its name is enough to leave a file out. It knows "IMG_1.jpg.json" and
 // "IMG_1.jpg.supplemental-metadata(1).json", so that the list of a folder from Google Takeout reads none of them.
 func IsSidecarName(name string) bool {
-	parts := strings.Split(strings.ReplaceAll(name, "(", "."), ".")
-	isMedia := func(part string) bool {
-		return filetype.Kind("."+part) == "image" || filetype.Kind("."+part) == "video"
-	}
-	return slices.Contains(placeExtensions, extensionOf(name)) || extensionOf(name) == ".json" && slices.ContainsFunc(parts[1:], isMedia)
+	return slices.Contains(placeExtensions, extensionOf(name)) || extensionOf(name) == ".json" && namesMedia(name)
 }
 
 // isSidecar reports whether a file is a text with positions that a program has written. What a person has written is a document.

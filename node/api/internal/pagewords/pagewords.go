@@ -45,6 +45,7 @@ var plain = map[string]texts.Message{
 	"password": texts.New("Password"),
 	"open":     texts.NewIn("verb", "Open"),
 	"broken":   texts.New("This link cannot be opened"),
+	"withheld": texts.New("This link leaves this file out"),
 	"no app":   texts.New("This server cannot offer the Android app yet"),
 	"again":    texts.New("Try again"),
 	"app":      texts.New("TelePlay for Android"),
