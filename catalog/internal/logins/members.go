@@ -30,6 +30,11 @@ func (ls Logins) ApplyPeople(ctx context.Context, settings teleplay.People) erro
 				return err
 			}
 		}
+		if len(settings.Users) > 0 && !settings.IsOpen() { // the chosen administrator was allowed only because there was no list
+			if _, err := t.Exec(`DELETE FROM join_requests WHERE chosen`); err != nil {
+				return err
+			}
+		}
 		for _, id := range settings.Admins {
 			if _, err := t.Exec(`DELETE FROM join_requests WHERE telegram_id = $1 AND state = 'waiting'`, id); err != nil {
 				return err

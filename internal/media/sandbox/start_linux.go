@@ -34,7 +34,7 @@ func (p Policy) Start(cmd *exec.Cmd) error {
 	// The library's own calls confine all threads, and need packages that are initialised late: see package reexec.
 	fd, _, err := landlock.V10.BestEffort().NewRulesetFD(p.rules()...)
 	if err != nil || fd < 0 {
-		return errors.Join(errors.New("Landlock has not accepted the rules"), err)
+		return errors.Join(errors.New("the kernel has not accepted the rules for Landlock"), err)
 	}
 	ruleset := os.NewFile(uintptr(fd), "ruleset")
 	defer ruleset.Close()

@@ -20,7 +20,7 @@ func TestTheBotStoresNothingInAnUnsafeChannel(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		n := newSimulatedNode(t)
-		token, _ := n.logIn(0)
+		n.logIn(0)
 		n.send(0, 10, 0)
 		for _, c := range [][4]string{{"username", "films", "public_channel", "is public"}, {"auto_delete", "24h", "auto_delete", "has Auto-Delete"}} {
 			n.wait(time.Minute)
@@ -71,14 +71,14 @@ func TestAFileWhosePostExpiresStaysAtHome(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		n := newSimulatedNode(t)
-		token, _ := n.logIn(0)
+		n.logIn(0)
 		n.send(0, 10, 0)
 		n.wait(5 * time.Second)
 		n.breakMethod(n.info.Channels[0].Peer, "channels.getFullChannel", 420, "FLOOD_WAIT_3600")
 		n.setStorage("auto_delete", "10m")
 		n.send(0, 20, 0)
 		n.wait(12 * time.Minute)
-		token, _ = n.logIn(0)
+		token, _ := n.logIn(0)
 		var list struct{ Files []struct{ ID int32 } }
 		n.call(token, "GET", "/api/files", nil, &list)
 		n.wantPostedSizes(n.info.Channels[0].ID, 10)
