@@ -27,7 +27,8 @@ var (
 	// `GPS(11.5,48.1)`, `N48.1371`, a sentence of a GPS receiver, or the heading of a table.
 	positionField = regexp.MustCompile(`(?i:latitude\w{0,2}|\blat|gps_?(?:position|coordinates)|geotag|\bgps|\bhome)(?:" value|</key>\s*<real)?` +
 		`["']?\s*[:=(>][\s"'NSEW:+-]*(?:\d{1,3}[.,:;° ]+(?:deg )?\d|\d{7})` +
-		`|\b[NS]:? ?\d\d?\.\d{4}|\d\.\d{4,}°? ?[NS]\b|[+-]\d\d\.\d{2,}[+-]\d{3}\.\d|\$G[PN](?:RMC|GGA),\d|"coordinates"\s*:\s*\[|<coordinates>|(?i:latitude[^\n]{0,40}[,;\t][^\n]{0,40}longitude[^\n]*\n)`)
+		`|\b[NS]:? ?\d\d?\.\d{4}|\d\.\d{4,}°? ?[NS]\b|[+-]\d\d\.\d{2,}[+-]\d{3}\.\d|\$G[PN](?:RMC|GGA),\d|"coordinates"\s*:\s*\[|<coordinates>` +
+		`|(?i:latitude[^\n]{0,40}[,;\t][^\n]{0,40}longitude[^\n]*\n)`)
 	// sidecarMarks show the format of a sidecar that has been renamed.
 	sidecarMarks = []string{"<gpx", "<kml", "<x:xmpmeta", "<TrainingCenterDatabase", "<NonRealTimeMeta", `"geoData"`, `"latitudeE7"`, "RMC,", "GGA,"}
 )

@@ -20,7 +20,7 @@ func TestTheBotStoresNothingInAnUnsafeChannel(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		n := newSimulatedNode(t)
-		n.logIn(0)
+		token, _ := n.logIn(0)
 		n.send(0, 10, 0)
 		for _, c := range [][4]string{{"username", "films", "public_channel", "is public"}, {"auto_delete", "24h", "auto_delete", "has Auto-Delete"}} {
 			n.wait(time.Minute)
