@@ -98,8 +98,11 @@ func (s *endedSessions) shareEnd(share int32) (at time.Time, ended bool) {
 }
 
 // CheckLoaded returns an error until this node has read the list of ended login sessions
-// for the first time.
+// for the first time. Without AUTH_USERS it also needs the list of people, or it would refuse everybody.
 func (c *Checker) CheckLoaded(context.Context) error {
+	if c.joined.known.Load() == nil && len(c.ownPeople().Users) == 0 {
+		return ErrNotLoaded
+	}
 	s := &c.ended
 	s.mu.Lock()
 	defer s.mu.Unlock()

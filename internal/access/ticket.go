@@ -186,6 +186,9 @@ func (c *Checker) ByTicket(ctx context.Context, sealed string, id int32) (Viewer
 		return Viewer{}, ErrSessionEnded
 	}
 	v := t.viewer()
+	if !c.IsAllowed(v.User) && len(c.people().Administrators()) == 0 { // the list is from before the library had any member
+		c.refreshForRequest(ctx)
+	}
 	if !c.IsAllowed(v.User) {
 		return Viewer{}, errUserNotAllowed
 	}

@@ -67,6 +67,28 @@ func (f *follower) makeTicket() string {
 	return sealed
 }
 
+func TestNodeThatKnowsNoPeopleRefusesNobody(t *testing.T) {
+	var people *teleplay.People // nil = the leader does not answer
+	call := func(_ context.Context, name string, _ []byte, response any) error {
+		if name == "people" && people == nil {
+			return ErrNoLeader
+		} else if name == "people" {
+			*response.(*teleplay.People) = *people
+		}
+		return nil
+	}
+	now := func() time.Time { return time.Unix(1e9, 0) }
+	f := &follower{t: t, Checker: New(Options{Settings: Settings{Secret: []byte("a secret")}, Now: now, Log: slog.New(slog.DiscardHandler), CallLeader: call})}
+	f.Load(t.Context())
+	if _, err := f.ByTicket(t.Context(), f.makeTicket(), viewedFilm.ID); !errors.Is(err, ErrNotLoaded) {
+		t.Errorf("before the list of people: error %v", err)
+	}
+	people = &teleplay.People{}
+	check.OK(t, f.refreshLists(t.Context()))
+	people = &teleplay.People{Joined: []int64{7}, Chosen: 7}
+	check.Must(f.ByTicket(t.Context(), f.makeTicket(), viewedFilm.ID))(t)
+}
+
 // run starts the background work, which ends with the test.
 func (f *follower) run() {
 	var running sync.WaitGroup
