@@ -96,7 +96,7 @@ func TestStandbyOfAFormerLibrary(t *testing.T) {
 			fmt.Appendf(nil, `{"first":-1001000000009,"later":[%d]}`, f.Telegram.ChannelID), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		return f.StartCandidate(dir, database, "CLUSTER_SEEDS="+seed, fmt.Sprint("TELEGRAM_STORAGE_CHANNEL_ID=", channel))
+		return f.StartCandidate(dir, database, "ADMIN_USERS=777000001", "CLUSTER_SEEDS="+seed, fmt.Sprint("TELEGRAM_STORAGE_CHANNEL_ID=", channel))
 	}
 
 	standby, url := start(-1001000000009)
