@@ -83,6 +83,8 @@ type Options struct {
 	// Watched reports whether somebody may be watching a film over this line, also on another node. Only otherwise
 	// does a Pool fill with whole chunks. It must neither block nor call the Pool. nil means always.
 	Watched func() bool
+	// UploadLimit returns how many bytes a second a MainBot may upload; 0 = no limit. It must not block, and may be nil.
+	UploadLimit func() int64
 	// Library is the id of the library, which a MainBot writes into the posts of people's files. It never takes
 	// the post of another library for its own, unless the post is older than Restored. "" = it takes each post.
 	Library  string
