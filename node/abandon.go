@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -12,7 +13,7 @@ const leavingTime = time.Second
 
 // The engine calls abandon when nobody needs the chunk of a running fetch any more. abandon cancels
 // the fetch if the source has not requested any data of the chunk. Otherwise the fetch continues,
-// because players often come back, but is no more urgent than read-ahead until a reader needs the
+// because players often come back, but behind all read-ahead until a reader needs the
 // chunk again.
 //
 // If there are more abandoned downloads than one player leaves behind, abandon cancels them all.
@@ -26,7 +27,8 @@ func (e *Engine) abandon(f *fetch) {
 		cancel(f)
 		return
 	}
-	f.want.Urgency = max(f.want.Urgency, teleplay.ReadAhead)
+	f.want.Urgency = max(f.want.Urgency, teleplay.Prepare)
+	e.readAheads = slices.DeleteFunc(e.readAheads, func(o *fetch) bool { return o == f })
 	f.change(f.want)
 	if !f.isAbandonedDownload() {
 		return

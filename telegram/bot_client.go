@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
 )
 
@@ -47,6 +48,10 @@ type botClient struct {
 	disabled       bool                 // whether the bot cannot log in until its settings change
 	lastError      error                // the error that last ended runLogin; nil = runLogin has not ended yet
 	errorCounts    map[errpolicy.Kind]int64
+
+	// Pool.mu guards these.
+	budget flow.Budget
+	share  float64 // of the pool's recent requests
 
 	channel   lazy.Value[*tg.InputChannel]
 	documents documentCache
@@ -186,6 +191,9 @@ func (b *botClient) startLane(g *laneGroup, dc int) *lane {
 	first := len(g.lanes) == 0
 	if first && dc == b.homeDC {
 		l.onUpdates = b.onUpdates
+		if b.uploads != nil {
+			l.pace = b.uploads.pacer(nil)
+		}
 	}
 	l.onConnected = func() {
 		if first {

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
-	"github.com/teleplay/teleplay/telegram/internal/flow"
 )
 
 // candidate is a lane of a helper bot through which a part of a chunk could be requested, with what
@@ -13,6 +12,8 @@ type candidate struct {
 	helper *botClient
 	lane   *lane
 	doc    *document
+	// The lane is number place, from 0, of so many usable lanes of its bot.
+	place, lanes int
 }
 
 // obstacles says why some or all helper bots cannot be asked for the parts of a chunk.
@@ -91,7 +92,7 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 		if p.shouldRenew(h, post, d, now) {
 			p.startResolve(h, post, d)
 		}
-		connected := false
+		connected, first := false, len(p.candidates)
 		for _, l := range h.lanes(d.DC) {
 			if l.connected() {
 				connected = true
@@ -99,13 +100,16 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 					o.tried = true
 					continue
 				}
-				p.setRoute(l)
+				p.setRoute(l, now)
 				if l.maybeDead() {
-					p.deadCandidates = append(p.deadCandidates, candidate{h, l, d})
+					p.deadCandidates = append(p.deadCandidates, candidate{helper: h, lane: l, doc: d})
 				} else {
-					p.candidates = append(p.candidates, candidate{h, l, d})
+					p.candidates = append(p.candidates, candidate{helper: h, lane: l, doc: d, place: len(p.candidates) - first})
 				}
 			}
+		}
+		for k := first; k < len(p.candidates); k++ {
+			p.candidates[k].lanes = len(p.candidates) - first
 		}
 		o.connecting = o.connecting || !connected
 	}
@@ -156,20 +160,6 @@ func (p *Pool) stateOf(i int, post locatedPost) (s stateSnapshot) {
 	return s
 }
 
-// setRoute gives lane l the estimates that all lanes to its data centre share.
-func (p *Pool) setRoute(l *lane) {
-	if l.Route != nil {
-		return
-	}
-	route := p.routes[l.dc]
-	if route == nil {
-		route = &flow.Route{}
-		p.routes[l.dc] = route
-	}
-	route.AddRTT(time.Duration(l.firstRTT.Load()))
-	l.Route = route
-}
-
 // resolveByHelpers lets helper bots read the storage message of a download. At first only one bot
 // reads it, so that a message that does not exist costs only one request a minute. If that takes
 // too long, another bot reads the message too, and so on. Once a bot has found the file, all others
@@ -202,11 +192,10 @@ func (p *Pool) resolveByHelpers(j *job, o *obstacles, now time.Time) {
 	}
 }
 
-// handleNoCandidate decides what the download of a chunk waits for when no request for it can be
-// sent now.
+// handleNoCandidate decides what the download of a chunk waits for when no lane can be asked for it.
 func (p *Pool) handleNoCandidate(j *job, o obstacles, now time.Time) {
 	switch {
-	case len(p.candidates) > 0, !o.resolvingSince.IsZero(), j.hasOpenRequest():
+	case !o.resolvingSince.IsZero(), j.hasOpenRequest():
 		return // a response or a timeout will run the scheduler again
 	case o.tried:
 		p.backOff(j, now)

@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
@@ -51,28 +52,32 @@ type lane struct {
 	// key is new. If prepare returns an error, the lane closes the connection.
 	prepare func(ctx context.Context, call tg.Invoker, made bool) error
 
-	timeouts  atomic.Int32 // how many requests in a row have timed out, without any response on the lane in between
+	// pace returns when bytes of a large frame may be written, and how many of the n that remain. It may be nil.
+	pace func(n int) int
+
 	responses atomic.Int64 // number of responses so far, including late ones and errors
 	firstRTT  atomic.Int64 // duration of the first call on the latest connection in ns, which measures the round trip time
 
-	mu      sync.Mutex
-	key     [256]byte // auth key of the latest connection; zero = there was no connection yet
-	conn    *mtproto.Conn
-	endConn context.CancelCauseFunc
-	up      chan struct{} // this channel is closed while the lane is connected
-	pending int
-	retired bool // whether the lane closes as soon as no request waits for a response any more
+	mu       sync.Mutex
+	key      [256]byte // auth key of the latest connection; zero = there was no connection yet
+	conn     *mtproto.Conn
+	endConn  context.CancelCauseFunc
+	up       chan struct{} // this channel is closed while the lane is connected
+	pending  int
+	checking bool // whether checkAlive waits for its ping
+	retired  bool // whether the lane closes as soon as no request waits for a response any more
 
 	closed context.Context // this context ends when the lane is closed and will never connect again
 	close  func()
 	calls  sync.WaitGroup // counts the running requests, so that run can wait for them; call Add only while mu is held and conn is not nil
 
 	bypass wire.Bypass
+	meter  flow.LaneMeter
 	laneTraffic
 }
 
 func newLane(c *connector, bot int64, dc int) *lane {
-	l := &lane{connector: c, bot: bot, dc: dc, up: make(chan struct{})}
+	l := &lane{connector: c, bot: bot, dc: dc, up: make(chan struct{}), meter: flow.LaneMeter{Line: &c.meter}}
 	l.closed, l.close = context.WithCancel(context.Background())
 	return l
 }
@@ -193,6 +198,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	*conn.Large = wire.LargeFrames{Read: l.meter.Read, Pace: l.pace}
 	// After the end of ctx, gotd closes the connection only when all calls have returned. A call
 	// whose write hangs never returns, so the connection is closed here.
 	closed := make(chan struct{})
@@ -246,7 +252,6 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 		if err := l.initConnection(ctx, end, mtprotoConn, !known); err != nil {
 			return err
 		}
-		l.timeouts.Store(0)
 		up = true
 		traced.up()
 		l.mu.Lock()
@@ -299,7 +304,7 @@ func (l *lane) initConnection(ctx context.Context, end context.CancelCauseFunc, 
 	}
 	firstCall.Stop()
 	l.firstRTT.Store(int64(time.Since(began)))
-	l.responses.Add(1) // countTimeout then ignores requests of the previous connection that time out later
+	l.responses.Add(1) // so requests of the previous connection that time out later do not make this one seem dead
 	l.connector.dialer.LearnAddresses(&config)
 	if l.prepare == nil {
 		return nil

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 )
@@ -56,28 +55,20 @@ func (b *botClient) openKeptLanes(dc int) {
 	}
 }
 
-// grow opens an additional lane to data centre dc, because parts of files wait to be requested. If
-// a player waits for them, the bot may have up to Options.MaxLanes lanes there, otherwise up to
-// Options.Lanes, and fillLanes more for filling. grow does nothing if the bot has just opened another
-// lane, or soon after a flood error or a refused lane.
-func (b *botClient) grow(dc int, u teleplay.Urgency, now time.Time) {
+// grow opens an additional lane to data centre dc, up to Options.MaxLanes. It does nothing if the bot has just opened
+// another lane, or soon after a flood error or a refused lane.
+func (b *botClient) grow(dc int, now time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	g := b.groups[dc]
-	limit := b.connector.Lanes
-	switch u {
-	case teleplay.Urgent:
-		limit = b.connector.MaxLanes
-	case teleplay.Fill:
-		limit = min(limit+fillLanes, b.connector.MaxLanes)
-	}
-	if g != nil && now.Sub(g.refusedAt) > refusalMemory {
-		g.growPause = 0
-	}
-	if g == nil || !g.lanes[0].connected() || len(g.lanes) >= limit {
+	if g == nil || !g.lanes[0].connected() || len(g.lanes) >= b.connector.MaxLanes {
 		return
 	}
-	if now.Sub(g.calmSince) < calmBeforeGrowth || now.Sub(g.changedAt) < max(growInterval, g.growPause) {
+	pause := growInterval
+	if now.Sub(g.refusedAt) <= refusalMemory {
+		pause = max(pause, g.growPause)
+	}
+	if now.Sub(g.calmSince) < calmBeforeGrowth || now.Sub(g.changedAt) < pause {
 		return
 	}
 	g.keep = max(g.keep, min(len(g.lanes)+1, b.connector.Lanes))
@@ -118,6 +109,9 @@ func (b *botClient) laneRefused(l *lane, now time.Time) {
 	g := b.groups[l.dc]
 	if g == nil {
 		return
+	}
+	if now.Sub(g.refusedAt) > refusalMemory {
+		g.growPause = 0
 	}
 	if now.Sub(g.refusedAt) >= g.growPause {
 		g.growPause = sleep.NextBackoff(g.growPause, dial.MinRefusalBackoff, dial.MaxRefusalBackoff)

@@ -85,7 +85,6 @@ func (l *lane) waitUp(ctx context.Context, timeout <-chan time.Time) error {
 
 // exchange sends a request on the lane's present connection and waits for the response.
 func (l *lane) exchange(ctx context.Context, timeout <-chan time.Time, request bin.Encoder, response bin.Decoder) error {
-	responsesBefore := l.responses.Load()
 	done := make(chan error, 1)
 	if err := l.send(request, response, func(err error) { done <- err }); err != nil {
 		return err
@@ -94,7 +93,7 @@ func (l *lane) exchange(ctx context.Context, timeout <-chan time.Time, request b
 	case err := <-done:
 		return err
 	case <-timeout:
-		l.countTimeout(responsesBefore)
+		l.checkAlive(func() {})
 		return errpolicy.ErrTimeout
 	case <-ctx.Done():
 		return ctx.Err()
@@ -119,7 +118,6 @@ func (l *lane) send(request bin.Encoder, response bin.Decoder, done func(error))
 		err := l.invoke(context.Background(), conn, l.onUpdates != nil, request, response)
 		if errpolicy.GotResponse(err) {
 			l.responses.Add(1)
-			l.timeouts.Store(0)
 		}
 		if errpolicy.EndsConnection(err) {
 			endConn(err)
@@ -134,6 +132,8 @@ func (l *lane) send(request bin.Encoder, response bin.Decoder, done func(error))
 	return nil
 }
 
+const pingTimeout = 5 * time.Second
+
 // ping returns how long Telegram takes to answer a ping on the lane's present connection. A ping is
 // no API call, and Telegram answers it at once.
 func (l *lane) ping() (took time.Duration, err error) {
@@ -145,7 +145,7 @@ func (l *lane) ping() (took time.Duration, err error) {
 	}
 	ctx, cancel := context.WithCancel(l.closed) // without a deadline, which could interrupt a write
 	defer cancel()
-	defer time.AfterFunc(urgentTimeout, cancel).Stop()
+	defer time.AfterFunc(pingTimeout, cancel).Stop()
 	began := time.Now()
 	err = conn.Ping(ctx)
 	return time.Since(began), err

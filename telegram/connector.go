@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/membership"
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
@@ -22,6 +23,7 @@ type connector struct {
 	serverKeys []exchange.PublicKey // public keys of Telegram's servers; nil = those in gotd
 	firstDC    int                  // data centre for a bot whose home data centre is not known yet
 	frames     wire.FramePool
+	meter      flow.Meter
 	accepted   recent.Map[int32, int64]      // for each storage message, the document that checkOriginal has accepted
 	members    membership.Table              // for the posts that are elsewhere
 	moved      atomic.Pointer[posts.Storage] // from Pool.SetStorage; nil = Options.Channel is the only storage channel

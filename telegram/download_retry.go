@@ -59,12 +59,6 @@ func (p *Pool) applyError(h *botClient, l *lane, sent time.Time, err error) (wai
 		return true
 	}
 	h.applyError(methodGetFile, l, err)
-	if errpolicy.Decide(err).Action == errpolicy.ActionPauseMethod {
-		now := time.Now()
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		h.eachLane(func(l *lane) { l.AddFlood(now) })
-	}
 	return false
 }
 
@@ -94,8 +88,8 @@ const (
 	// The download of a chunk pauses when all helper bots that could be asked have failed to
 	// deliver it, and after an internal error of Telegram if no player waits for the chunk. The
 	// first pause lasts minRoundBackoff. Each further one is four times as long, up to
-	// maxRoundBackoff. After maxRounds pauses the download fails, unless the last error was a
-	// problem of the connection.
+	// maxRoundBackoff. After maxRounds pauses the download fails, unless the last error passes
+	// by itself: then its time limit ends it.
 	minRoundBackoff = 100 * time.Millisecond
 	maxRoundBackoff = 1600 * time.Millisecond
 	maxRounds       = 3
@@ -107,11 +101,11 @@ func (p *Pool) backOff(j *job, now time.Time) {
 	if j.retryAt.After(now) {
 		return
 	}
-	if j.rounds >= maxRounds && !errpolicy.IsConnectionError(j.lastError) {
+	if j.rounds >= maxRounds && !j.inTrouble() {
 		p.finishJob(j, p.fetchError(j.id, errors.Join(errTried, j.lastError)))
 		return
 	}
-	j.retryAt = now.Add(sleep.Backoff(2*j.rounds, minRoundBackoff, maxRoundBackoff))
+	j.retryAt = now.Add(sleep.Backoff(2*min(j.rounds, maxRounds), minRoundBackoff, maxRoundBackoff))
 	j.rounds++
 	clear(j.tried)
 	clear(j.avoidLanes)

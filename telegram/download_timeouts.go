@@ -10,15 +10,26 @@ import (
 )
 
 const (
-	urgentTimeout     = 5 * time.Second  // time limit for the response with a part of a file that a player waits for
-	backgroundTimeout = 15 * time.Second // time limit for the response with a part of a file that no player waits for
+	urgentTimeout     = 5 * time.Second  // after this silence, the parts that a player waits for are requested again
+	backgroundTimeout = 15 * time.Second // the same for other parts
+	lostTimeout       = 30 * time.Second // after this time, a request that was given up counts as lost
+
+	// A download fails without a new part for troubleTimeout. It fails sooner if Telegram answers nothing at all,
+	// neither with an error nor to a ping: for a player after urgentStallTimeout, which is before the player gives up,
+	// and otherwise after backgroundStallTimeout, so that another helper bot can still be asked.
+	troubleTimeout         = 30 * time.Second
+	urgentStallTimeout     = 10 * time.Second
+	backgroundStallTimeout = 25 * time.Second
 )
 
 // handleTimeouts ends downloads of chunks and requests for parts that take too long. It also sends
 // second requests for parts that are late.
 func (p *Pool) handleTimeouts(now time.Time) {
 	for _, j := range append([]*job(nil), p.jobs...) {
-		if end := later(j.lastProgress, j.raisedAt).Add(j.stallTimeout()); now.Before(end) {
+		if j.hasOpenRequest() {
+			j.noteLineIsBusy(p.lastBytesAt)
+		}
+		if end := j.deadline(); now.Before(end) {
 			p.wakeBy(end)
 		} else {
 			p.finishJob(j, p.fetchError(j.id, errors.Join(errpolicy.ErrTimeout, j.lastError)))
@@ -26,11 +37,10 @@ func (p *Pool) handleTimeouts(now time.Time) {
 	}
 	for i := 0; i < len(p.requests); i++ {
 		req := p.requests[i]
+		since := p.lateSince(req)
 		if req.timedOut {
-			// The request has timed out. If no response comes within 2 × backgroundTimeout, it was
-			// lost although the connection works. gotd would keep the request in memory as long as
-			// the connection exists, so the lane connects again.
-			if end := req.sentAt.Add(2 * backgroundTimeout); now.Before(end) {
+			// gotd would keep a lost request in memory as long as the connection exists, so the lane connects again.
+			if end := since.Add(lostTimeout); now.Before(end) {
 				p.wakeBy(end)
 			} else if !req.laneReplaced {
 				req.laneReplaced = true
@@ -38,25 +48,39 @@ func (p *Pool) handleTimeouts(now time.Time) {
 			}
 			continue
 		}
-		end := req.sentAt.Add(backgroundTimeout)
-		if u := req.urgentSince(); u.After(req.sentAt) || req.job.urgency == teleplay.Urgent {
-			end = earlier(end, u.Add(urgentTimeout))
+		end := since.Add(backgroundTimeout)
+		if req.job.urgency == teleplay.Urgent {
+			end = earlier(end, later(since, req.job.raisedAt).Add(urgentTimeout))
 		}
 		if now.Before(end) {
 			p.wakeBy(end)
 			p.hedge(req, now)
 			continue
 		}
-		req.timedOut = true
-		req.lane.Abandon(now, req.bytes)
+		p.giveUp(req)
 		req.lane.markOverdue(req.responsesBefore)
-		req.lane.countTimeout(req.responsesBefore)
+		req.lane.checkAlive(func() {
+			p.mu.Lock()
+			defer p.mu.Unlock()
+			req.lane.route.heardAt = time.Now()
+		})
 		p.stats.TimedOut++
-		req.job.plan.MarkFailed(req.parts)
 		if !req.job.finished {
 			p.avoidSource(req)
 		}
 	}
+}
+
+// deadline returns when the download of the chunk fails if no new part arrives.
+func (j *job) deadline() time.Time {
+	since, silence := later(j.lastProgress, j.raisedAt), backgroundStallTimeout
+	if j.urgency == teleplay.Urgent {
+		silence = urgentStallTimeout
+	}
+	if j.route == nil {
+		return since.Add(silence)
+	}
+	return earlier(since.Add(troubleTimeout), later(since, j.route.heardAt).Add(silence))
 }
 
 func later(a, b time.Time) time.Time {
@@ -71,32 +95,6 @@ func earlier(a, b time.Time) time.Time {
 		return b
 	}
 	return a
-}
-
-// urgentSince is for a request whose response a player waits for. It returns when this wait began:
-// when the request was sent, or when the player began to need the chunk, whichever is later.
-func (req *partRequest) urgentSince() time.Time {
-	if req.job.raisedAt.After(req.sentAt) {
-		return req.job.raisedAt
-	}
-	return req.sentAt
-}
-
-const (
-	// The download of a chunk that a player waits for fails if no part arrives for
-	// urgentStallTimeout. That is so short that the player gets an error before it gives up by
-	// itself. Other downloads fail after backgroundStallTimeout, so that a part that timed out can
-	// still be requested from another helper bot.
-	urgentStallTimeout     = 10 * time.Second
-	backgroundStallTimeout = 25 * time.Second
-)
-
-// stallTimeout returns after how long without a new part the download of the chunk fails.
-func (j *job) stallTimeout() time.Duration {
-	if j.urgency == teleplay.Urgent {
-		return urgentStallTimeout
-	}
-	return backgroundStallTimeout
 }
 
 // resolveDelay returns how long a helper bot may take to read a storage message before another

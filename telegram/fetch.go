@@ -21,8 +21,8 @@ import (
 // If Telegram rejects a request as invalid, Fetch returns Telegram's error. ErrUnavailable has
 // the code channel_unavailable if no bot may download from the post's channel. An id that no chunk can have gives ErrInvalid.
 //
-// A chunk with the urgency Fill gets only what viewers leave (fill.go). Each chunk may wait for its turn
-// as long as Telegram responds to other requests.
+// A chunk with the urgency Fill gets only what viewers leave (line.go). Each chunk may wait for its turn
+// as long as Telegram sends other bytes. Slow responses and Telegram's internal errors are waited out for 30 s.
 //
 // Fetch never cancels a request that was sent, because Telegram would send the response anyway. So
 // parts may arrive in sink after Fetch has returned.

@@ -173,7 +173,6 @@ func TestFillingYieldsTheLine(t *testing.T) {
 // TestFillingOnOtherNetworks: filling does not take a late answer for a full line.
 func TestFillingOnOtherNetworks(t *testing.T) {
 	needs.NoRaceDetector(t)
-	const ms = time.Millisecond
 	for name, c := range testVariants(map[string]struct {
 		network fake.Shape
 		least   int64

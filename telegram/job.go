@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
@@ -18,6 +19,7 @@ type job struct {
 	sink    *countedSink
 	urgency teleplay.Urgency
 	plan    plan.Chunk
+	route   *route // to the data centre of the file; nil = no lane was connected there yet
 
 	done     chan struct{}
 	finished bool
@@ -31,7 +33,7 @@ type job struct {
 	tried        map[*botClient]bool
 	avoidLanes   map[*lane]bool // lanes that get no further request for this chunk for now, because a request on them timed out
 	failures     map[*botClient]*botFailures
-	lastError    error
+	lastError    error // nil = none since the last response
 }
 
 // botFailures records how one helper bot has failed to deliver one chunk or thumbnail.
@@ -71,7 +73,8 @@ func newJob(w teleplay.Want, post locatedPost, sink teleplay.Sink, now time.Time
 // plans the next requests from that byte on.
 func (j *job) raise(w teleplay.Want, now time.Time) {
 	j.urgency, j.raisedAt = w.Urgency, now
-	j.plan = plan.Chunk{Size: j.size, From: w.From, Urgent: w.Urgency == teleplay.Urgent}
+	j.plan = plan.Chunk{Size: j.size, From: w.From, Soon: j.plan.Soon || w.Urgency == teleplay.FirstWindow}
+	j.plan.Seek = w.Urgency == teleplay.Urgent && j.plan.LacksFirstPart(j.wantedParts())
 }
 
 // applyWant applies the current urgency and first byte of the job's Want, if they have changed.
@@ -85,7 +88,7 @@ func (j *job) applyWant(now time.Time) {
 	case w.Urgency < j.urgency, w.Urgency == j.urgency && w.From != j.plan.From: // the chunk is more urgent now, or another byte of it is needed first
 		j.raise(w, now)
 	case w.Urgency > j.urgency: // the chunk is less urgent now: download the rest of it in large requests, after more urgent chunks
-		j.urgency, j.plan.Urgent = w.Urgency, false
+		j.urgency, j.plan.Seek, j.plan.Soon = w.Urgency, false, false
 	}
 }
 
@@ -141,6 +144,22 @@ func (j *job) hasOpenRequest() bool {
 		}
 	}
 	return false
+}
+
+// inTrouble reports whether the last request has failed in a way that passes by itself.
+func (j *job) inTrouble() bool {
+	if j.lastError == nil {
+		return false
+	}
+	kind := errpolicy.KindOf(j.lastError)
+	return kind == errpolicy.KindServerError || kind == errpolicy.KindTimeout || errpolicy.IsConnectionError(j.lastError)
+}
+
+// noteLineIsBusy keeps a download that only waits for its turn from failing, as long as Telegram sends other bytes.
+func (j *job) noteLineIsBusy(lastBytesAt time.Time) {
+	if !j.inTrouble() {
+		j.lastProgress = later(j.lastProgress, lastBytesAt)
+	}
 }
 
 // nextUrgency returns how urgent the next request for this chunk is. Parts before the player's

@@ -55,7 +55,7 @@ type Options struct {
 	// LoginBackoff after a login that lasted more than an hour. 0 means 30 s.
 	LoginBackoff time.Duration
 	// Lanes is how many connections each helper bot keeps open to each data centre that it uses.
-	// While players wait for data, the bot opens up to MaxLanes connections. 0 means 2 for Lanes
+	// While players wait, or connections are slower than the line, the bot opens up to MaxLanes. 0 means 2 for Lanes
 	// and 8 for MaxLanes. If MaxLanes is less than Lanes, the value of Lanes is used for both.
 	Lanes, MaxLanes int
 	// MaxReferenceAge is the age from which on a file reference is renewed when it is used, because
@@ -80,9 +80,6 @@ type Options struct {
 	// OnMissing gets the number of a post when a Pool finds that the post has lost its file. It must
 	// neither block nor call the Pool, and may be nil.
 	OnMissing func(message int32)
-	// Watched reports whether somebody may be watching a film over this line, also on another node. Only otherwise
-	// does a Pool fill with whole chunks. It must neither block nor call the Pool. nil means always.
-	Watched func() bool
 	// UploadLimit returns how many bytes a second a MainBot may upload; 0 = no limit. It must not block, and may be nil.
 	UploadLimit func() int64
 	// Library is the id of the library, which a MainBot writes into the posts of people's files. It never takes

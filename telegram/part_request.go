@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -9,7 +10,6 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
-	"github.com/teleplay/teleplay/telegram/internal/hedge"
 	"github.com/teleplay/teleplay/telegram/internal/plan"
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
@@ -24,20 +24,16 @@ type partRequest struct {
 	lane   *lane
 	doc    *document
 
-	sentAt time.Time
-	// lateSince is when the wait for the response began: at sentAt, or later, because time in which
-	// the response could not arrive does not count. If the response takes too long from then on,
-	// the part is requested a second time (second_requests.go).
-	lateSince       time.Time
-	expected        time.Duration
-	slowStart       bool  // whether the request was sent during TCP slow start, so that its response takes additional round trips
-	responsesBefore int64 // lane.responses when this request was sent; if it is still the same at the timeout, the connection may be dead
-	timedOut        bool  // whether the request timed out or its connection was lost, so that its parts may be requested again
-	laneReplaced    bool  // whether the lane was made to connect again, because the response to this request never came
-	hedged          bool  // whether the same parts were also requested on a second lane
-	fills           bool  // whether the chunk had the urgency Fill when the request was sent
-	unwatched       bool  // whether it fills while nobody watches, so that it says nothing about the flow.FillWindow
-	isHedge         bool  // whether this is the second request for the same parts, because the response to the first one was late
+	mark            flow.Mark // with the time at which the request was sent
+	slowStart       bool      // whether the request was sent during TCP slow start, so that its response takes additional round trips
+	responsesBefore int64     // lane.responses when this request was sent; if it is still the same at the timeout, the connection may be dead
+	passed          bool      // whether a later request has been answered
+	passedOnLane    bool      // whether a later request on the same lane has been answered
+	late            bool      // whether the response should have begun, so that its bytes leave their room in the window
+	timedOut        bool      // whether the request was given up, so that its parts may be requested again
+	laneReplaced    bool      // whether the lane was made to connect again, because the response to this request never came
+	hedged          bool      // whether its first part was also requested on a second lane
+	isHedge         bool      // whether this is the second request for the same parts, because the response to the first one was late
 }
 
 // request sends a request for the range r of parts of a chunk to Telegram. It returns nil if the
@@ -75,14 +71,9 @@ func (p *Pool) requestHalves(j *job, r plan.Range, lanes [2]candidate, now time.
 // send requests req.bytes bytes of a chunk from Telegram. offset is where they begin in the chunk.
 // send returns nil if the connection has just been lost.
 func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.PartDecoder, edge bool, now time.Time) *partRequest {
-	req.helper, req.lane, req.doc, req.sentAt, req.lateSince = c.helper, c.lane, c.doc, now, now
-	req.expected = c.lane.ExpectedTime(now, req.bytes)
+	req.helper, req.lane, req.doc = c.helper, c.lane, c.doc
 	req.slowStart = c.lane.NeedsSlowStart(now, req.bytes)
-	req.responsesBefore = c.lane.responses.Load()
-	if len(p.requests) == 0 {
-		p.lastResponse = now
-		p.lineRate.Begin(now)
-	}
+	req.responsesBefore, req.mark = c.lane.responses.Load(), p.mark(req, now)
 	j := req.job
 	err := c.lane.send(&tg.UploadGetFileRequest{
 		Precise: true, Location: c.doc.Location, Offset: j.id.Offset() + int64(offset), Limit: req.bytes,
@@ -90,7 +81,7 @@ func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.Par
 	if err != nil {
 		return nil
 	}
-	c.lane.AddRequest(now, req.bytes)
+	p.noteRequest(req, now)
 	if edge {
 		c.lane.notBefore = now.Add(burstGap)
 	}
@@ -99,7 +90,7 @@ func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.Par
 	p.hedger.CountRequest(now)
 	// Run the scheduler again when this request times out or its part may have to be requested a
 	// second time.
-	p.wakeBy(now.Add(min(p.hedger.Delay(hedge.KeyOf(req.lane.dc, req.parts), req.expected, req.slowStart), urgentTimeout)))
+	p.wakeBy(now.Add(min(p.hedger.Delay(c.lane.dc, c.lane.Route.Wait()), urgentTimeout)))
 	p.stats.Parts++
 	return req
 }
@@ -109,35 +100,33 @@ func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.Par
 func (p *Pool) handleResponse(req *partRequest, err error) {
 	if err != nil {
 		err = req.helper.noteDownloadError(req.job.post, err)
-		p.applyError(req.helper, req.lane, req.sentAt, err)
+		p.applyError(req.helper, req.lane, req.mark.At, err)
 	}
-	now := time.Now()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for i, other := range p.requests {
-		if other == req {
-			p.requests = append(p.requests[:i], p.requests[i+1:]...)
-			break
-		}
-	}
+	now, frame, place := time.Now(), req.lane.meter.Take(), slices.Index(p.requests, req)
+	p.requests = slices.Delete(p.requests, place, place+1)
 	req.job.removeRequest(req)
-	if req.timedOut {
-		// These bytes were subtracted when the request timed out, and addResponse subtracts them again.
-		req.lane.InFlight += req.bytes
+	if !req.timedOut {
+		req.lane.InFlight -= req.bytes
 	}
-	req.lane.AddResponse(now, req.sentAt, req.bytes, req.expected, err == nil)
+	req.lane.Arrived = 0
+	if errpolicy.GotResponse(err) {
+		req.lane.route.heardAt = now
+	}
 	if err == nil {
-		p.noteResponse(req, now)
-		p.filler.addResponse(req, now)
-		p.noteBytes(req, now)
+		p.notePassing(req, place)
+		p.noteBytes(req, frame, now)
 		req.doc.worked.Store(true)
-		p.hedger.Record(hedge.KeyOf(req.lane.dc, req.parts), now.Sub(req.sentAt))
 		if req.isHedge {
 			p.stats.HedgesWon++
 		}
-		req.job.lastProgress = now
+		if req.job.inTrouble() {
+			req.job.rounds = 0
+		}
+		req.job.lastProgress, req.job.lastError = now, nil
 	} else {
-		req.job.plan.MarkFailed(req.parts)
+		req.job.plan.MarkFailed(req.parts, req.job.urgency == teleplay.Urgent)
 		if errpolicy.IsConnectionError(err) {
 			p.abandonLane(req.lane)
 		}
@@ -179,9 +168,9 @@ const burstGap = 3 * time.Millisecond
 
 // laneTraffic holds the scheduler's data about one lane. Pool.mu guards it.
 type laneTraffic struct {
-	flow.Control
-	notBefore time.Time // no part of a file is requested on the lane before this time, except by second requests for late parts
-	overdue   int64     // 1 + the lane's number of responses when a response was last overdue; 0 = no response was overdue yet
-
-	pings, fillResponses flow.DelayMeter
+	flow.Lane
+	route       *route // nil = the lane has never been a candidate
+	lastBytesAt time.Time
+	notBefore   time.Time // no part of a file is requested on the lane before this time, except by second requests for late parts
+	overdue     int64     // 1 + the lane's number of responses when a response was last overdue; 0 = no response was overdue yet
 }

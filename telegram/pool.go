@@ -10,7 +10,6 @@ import (
 
 	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
-	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/hedge"
 )
 
@@ -39,19 +38,15 @@ type Pool struct {
 	expired         recent.Map[locatedPost, expiry]
 	prefetchQueue   []int32 // numbers of the posts whose file references prefetchLoop will fetch
 	prefetchSignal  chan struct{}
-	lastResponse    time.Time // since when the pool has been waiting for responses without getting one on any connection
+	awakeAt         time.Time // when this machine was last found to have been asleep or busy
 	hedger          hedge.Policy
-	filler          filler
-	lineRate        flow.RateMeter
-	lastBytesAt     time.Time // when Telegram last sent file bytes, for any chunk
-	lateBytesAt     time.Time // when it last sent those of a request that had timed out
-	routes          map[int]*flow.Route
 	referenceLife   time.Duration // age at which file references are renewed, as learned at the time referenceLifeAt
 	referenceLifeAt time.Time     // when referenceLife was last learned from an expired file reference; zero = never
 	rotation        int
 	timer           *time.Timer // runs the scheduler at the time wakeAt
 	wakeAt          time.Time   // when the scheduler has to run next; zero = it need not run by itself
 	stats           Stats
+	downlink
 	// The scheduler overwrites these slices each time it runs.
 	states         []stateSnapshot
 	candidates     []candidate
@@ -103,14 +98,6 @@ func (p *Pool) Stats() Stats {
 	return s
 }
 
-// LineRate returns how many bytes a second the downloads of all helper bots reach together while
-// they are not idle. It returns 0 if no download has lasted for 2 s in the last 10 minutes.
-func (p *Pool) LineRate() int64 {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.lineRate.Rate(time.Now())
-}
-
 // NewPool creates a pool that downloads with the bots that have these tokens. The pool works only
 // while Run is running.
 func NewPool(o Options, tokens []string) *Pool {
@@ -118,9 +105,8 @@ func NewPool(o Options, tokens []string) *Pool {
 		changed:        make(chan struct{}),
 		resolving:      map[resolveKey]time.Time{},
 		prefetchSignal: make(chan struct{}, 1),
-		routes:         map[int]*flow.Route{},
+		downlink:       downlink{routes: map[int]*route{}},
 	}
-	p.filler = filler{pool: p, lastRequest: map[*botClient]time.Time{}}
 	p.timer = time.AfterFunc(time.Hour, p.tick)
 	p.timer.Stop()
 	if p.connector, p.err = newConnector(o); p.err == nil {

@@ -1,43 +1,83 @@
 package telegram
 
 import (
+	"math/bits"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/hedge"
+	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
-// hedge sends a second request for the parts that req asked for, if a player has waited for them
-// too long. It asks another helper bot if possible, otherwise it uses another connection.
+// lateSince returns since when the response to a request could have come. A request that merely waits behind other
+// bytes is not late: behind those on its lane until a later request there is answered, and behind those on the
+// line until any later request is. Neither does the time count in which this machine was asleep or busy.
+func (p *Pool) lateSince(req *partRequest) time.Time {
+	since := later(req.mark.At, p.awakeAt)
+	if !req.passedOnLane {
+		since = later(since, req.lane.lastBytesAt)
+	}
+	if !req.passed {
+		since = later(since, p.lastBytesAt)
+	}
+	return since
+}
+
+// notePassing records that a request was answered before the earlier ones in p.requests[:place]. Telegram works on the
+// requests of a lane in parallel, so those of about the same time may still be behind it.
+func (p *Pool) notePassing(req *partRequest, place int) {
+	for _, other := range p.requests[:place] {
+		other.passed = true
+		other.passedOnLane = other.passedOnLane || other.lane == req.lane && req.mark.At.Sub(other.mark.At) >= hedge.MinDelay
+	}
+}
+
+// hedge acts if the response to a request is late. If a player waits for it, its first part is requested a second time:
+// from another helper bot if possible, otherwise on another connection. The whole request is repeated only when it has
+// been passed, because the whole line may have stopped.
 func (p *Pool) hedge(req *partRequest, now time.Time) {
 	j := req.job
-	if req.hedged || j.finished || j.urgency != teleplay.Urgent || j.sink.Missing()&req.parts.Mask() == 0 {
-		return
-	}
-	// If the connection has become slower since the request was sent, expect the response later.
-	expected := max(req.expected, req.lane.TransferTime(req.bytes))
-	due := req.lateSince.Add(p.hedger.Delay(hedge.KeyOf(req.lane.dc, req.parts), expected, req.slowStart))
-	// If the player has only just begun to wait for this part, send no second request yet.
-	due = later(due, j.raisedAt.Add(hedge.MinDelay))
-	if now.Before(due) {
+	due := p.lateSince(req).Add(p.hedger.Delay(req.lane.dc, req.lane.Route.Wait()))
+	if req.late = !now.Before(due); !req.late {
 		p.wakeBy(due)
 		return
 	}
 	req.lane.markOverdue(req.responsesBefore)
-	p.findCandidates(j, now)
-	if !p.isLaneSlow(req, now) {
-		p.wakeBy(now.Add(hedge.MinDelay))
+	if j.finished || j.urgency != teleplay.Urgent {
 		return
 	}
-	c, _, ok := p.fastest(req.parts, true, now, req.helper, nil)
+	if !req.hedged {
+		p.repeatFirstPart(req, now)
+	}
+	if req.hedged && req.passed && j.sink.Missing()&req.parts.Mask() != 0 && req.parts.Count > 1 {
+		p.giveUp(req)
+		for _, other := range p.requests {
+			if other.lane == req.lane && other.late && !other.timedOut {
+				p.giveUp(other)
+			}
+		}
+	}
+}
+
+func (p *Pool) repeatFirstPart(req *partRequest, now time.Time) {
+	j := req.job
+	missing := j.sink.Missing() & req.parts.Mask()
+	if tail := j.plan.Tail(missing); tail != 0 {
+		missing = tail
+	}
+	if missing == 0 {
+		return
+	}
+	p.findCandidates(j, now)
+	c, ok := p.fastest(now, func(c candidate) bool { return c.helper != req.helper })
 	if !ok {
-		c, _, ok = p.fastest(req.parts, true, now, nil, req.lane)
+		c, ok = p.fastest(now, func(c candidate) bool { return c.lane != req.lane })
 	}
 	if !ok || !p.hedger.Allowed(now) {
 		p.wakeBy(now.Add(hedge.MinDelay))
 		return
 	}
-	if second := p.request(j, req.parts, c, true, now); second != nil {
+	if second := p.request(j, plan.Range{First: bits.TrailingZeros64(missing), Count: 1}, c, true, now); second != nil {
 		p.hedger.CountHedge(now)
 		p.stats.Hedges++
 		second.isHedge = true
@@ -47,53 +87,9 @@ func (p *Pool) hedge(req *partRequest, now time.Time) {
 	}
 }
 
-// A second request for a part loads a busy machine or network even more, and its bytes are received
-// twice. So the wait for a response counts only while the response could arrive. It begins when the
-// earlier responses on the same connection have arrived. It pauses while this machine is asleep or
-// busy, and while nothing arrives on any connection.
-
-// noteResponse records that a response with file bytes has arrived. Requests that were sent on the
-// same connection at about the same time or later may have waited behind this response, so the time
-// until their responses count as late begins again. Requests that were sent long before the
-// answered one get no additional time.
-func (p *Pool) noteResponse(req *partRequest, now time.Time) {
-	p.shiftLateness(now.Sub(p.lastResponse)-req.lane.QuietTime(), now)
-	p.lastResponse = now
-	for _, other := range p.requests {
-		if other.lane == req.lane && req.sentAt.Before(other.sentAt.Add(hedge.MinDelay)) {
-			other.lateSince = now
-		}
-	}
-}
-
-// shiftLateness gives all requests in flight the time d more before their responses count as late.
-// It is called after a time in which no response could arrive, for example because this machine was
-// asleep.
-func (p *Pool) shiftLateness(d time.Duration, now time.Time) {
-	if d <= 0 {
-		return
-	}
-	for _, req := range p.requests {
-		req.lateSince = earlier(req.lateSince.Add(d), now)
-	}
-}
-
-// isLaneSlow reports whether a late response seems to be the fault of its own connection. That is
-// so if responses have just arrived on any connection, if another connection is idle, or if there
-// is no other connection.
-func (p *Pool) isLaneSlow(req *partRequest, now time.Time) bool {
-	if now.Sub(p.lastResponse) <= req.lane.QuietTime() {
-		return true
-	}
-	others := false
-	for _, c := range p.candidates {
-		if c.lane == req.lane {
-			continue
-		}
-		others = true
-		if c.lane.InFlight == 0 {
-			return true
-		}
-	}
-	return !others
+// giveUp lets the parts of a request be requested again. Its response is still stored if it comes.
+func (p *Pool) giveUp(req *partRequest) {
+	req.timedOut = true
+	req.lane.InFlight -= req.bytes
+	req.job.plan.MarkFailed(req.parts, req.job.urgency == teleplay.Urgent)
 }

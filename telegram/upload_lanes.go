@@ -29,8 +29,8 @@ const (
 type uploadLanes struct {
 	client *botClient
 
-	mu        sync.Mutex // locked before botClient.mu
-	window    flow.UploadWindow
+	mu sync.Mutex // locked before botClient.mu
+	uplink
 	lanes     []*uploadLane
 	waiting   []*partTurn
 	allowed   int // how many lanes the bot may have until refusalMemory after refusedAt; 0 = parts use the chat's lane
@@ -45,12 +45,12 @@ type uploadLane struct {
 
 // partTurn is a part's place in the queue. The fields after admitted are set when that channel is closed.
 type partTurn struct {
-	size     int
-	file     partedFile
-	admitted chan struct{}
-	lane     *uploadLane
-	flight   *flow.PartFlight
-	timeout  time.Duration
+	size         int
+	file         partedFile
+	admitted     chan struct{}
+	lane         *uploadLane
+	mark, oldest flow.Mark // of this part, and of the oldest one that was in flight with it
+	timeout      time.Duration
 }
 
 // admit waits until a part may be sent; the caller must then call release. It fails with errpolicy.ErrTimeout if there
@@ -70,7 +70,7 @@ func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*pa
 		case <-check.C:
 		}
 		u.update(func() {
-			if err == nil && u.window.InFlight == 0 {
+			if err == nil && u.inFlight == 0 {
 				err = errpolicy.ErrTimeout
 			}
 			if t.lane != nil {
@@ -88,7 +88,7 @@ func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*pa
 // release is called when a part has its response or will never get one.
 func (u *uploadLanes) release(t *partTurn, saved bool) {
 	u.update(func() {
-		u.window.Remove(t.flight, saved, time.Now())
+		u.land(t, saved, time.Now())
 		t.lane.unconfirmed -= t.size
 		if t.lane.idle != nil {
 			t.lane.idle.Reset(extraLaneIdleTime)
@@ -100,13 +100,13 @@ func (u *uploadLanes) release(t *partTurn, saved bool) {
 func (u *uploadLanes) confirmed() int64 {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return u.window.Confirmed
+	return u.delivered
 }
 
 // timedOut closes the connection of a part that has no response. The line may have become slow, so the window begins
 // again with one part.
 func (u *uploadLanes) timedOut(t *partTurn) {
-	u.update(func() { u.window.Rate = 0 })
+	u.update(func() { u.line = flow.Line{} })
 	t.lane.disconnect(errpolicy.ErrTimeout)
 }
 
@@ -131,9 +131,9 @@ func (u *uploadLanes) update(change func()) {
 			u.open(chat.dc)
 		}
 	}
-	for len(u.waiting) > 0 && u.window.Admits(u.waiting[0].size) {
+	for len(u.waiting) > 0 && u.admits(u.waiting[0].size) {
 		l := u.leastBusy()
-		if limit == 0 && chat != nil && u.window.InFlight == 0 {
+		if limit == 0 && chat != nil && u.inFlight == 0 {
 			l = &uploadLane{lane: chat}
 		}
 		if l == nil {
@@ -142,9 +142,8 @@ func (u *uploadLanes) update(change func()) {
 		t := u.waiting[0]
 		u.waiting = u.waiting[1:]
 		l.unconfirmed += t.size
-		u.window.RTT = time.Duration(l.firstRTT.Load())
-		t.lane, t.flight = l, u.window.Add(t.size, time.Now())
-		t.timeout = min(u.window.Timeout(), uploadPingTimeout)
+		t.lane, u.roundTrip = l, time.Duration(l.firstRTT.Load())
+		u.launch(t, time.Now())
 		close(t.admitted)
 	}
 }
@@ -164,12 +163,12 @@ func (u *uploadLanes) chatLane() *lane {
 // lanesNeeded returns one lane for each part that may soon be in flight. A large file opens all lanes with its first
 // part, so they are ready when the window opens.
 func (u *uploadLanes) lanesNeeded() int {
-	bytes := int64(u.window.InFlight)
+	bytes := int64(u.inFlight)
 	for _, t := range u.waiting {
 		bytes += t.file.size
 	}
-	if u.window.Rate > 0 {
-		bytes = min(bytes, int64(u.window.Size()))
+	if u.line.Known() {
+		bytes = min(bytes, int64(u.window()))
 	}
 	return int(max(1, min(bytes/teleplay.UploadPartSize, maxUploadLanes)))
 }
@@ -188,11 +187,12 @@ func (u *uploadLanes) open(dc int) {
 	b := u.client
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.groups == nil {
+	if b.groups[dc] == nil {
 		return
 	}
 	l := &uploadLane{lane: newLane(b.connector, b.bot, dc)}
 	l.forUploads, l.onConnected, l.mayReconnect = true, u.wake, func() bool { return false }
+	l.pace = u.pacer(b.groups[dc].lanes[0])
 	l.onRefused = func() {
 		u.update(func() {
 			if i := slices.Index(u.lanes, l); i >= 0 {

@@ -18,7 +18,6 @@ import (
 	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
-	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/postqueue"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
@@ -91,7 +90,7 @@ func (u *Uploads) upload(ctx context.Context, name string, content *io.SectionRe
 		return nil, fmt.Errorf("upload %s: %d bytes are more than Telegram accepts from a bot", name, f.size)
 	}
 	g, sending := errgroup.WithContext(ctx)
-	g.SetLimit(flow.MaxUploadWindow / teleplay.UploadPartSize)
+	g.SetLimit(maxUploadWindow / teleplay.UploadPartSize)
 	for i := 0; i < f.parts() && sending.Err() == nil; i++ {
 		g.Go(func() error {
 			offset := int64(i) * teleplay.UploadPartSize

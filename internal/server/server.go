@@ -159,7 +159,6 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	tg.Dial, tg.Locate, tg.IsOriginal, tg.OnMissing = o.Dial, c.posts.locate, c.posts.isOriginal, c.posts.noteMissing
 	tg.Relocate = c.posts.relocate
 	var apiServer *api.API
-	tg.Watched = func() bool { return c.ring != nil || apiServer.Stats().Streams > 0 } // a node does not know the viewers of other nodes
 	bots := s.BotTokens()
 	pool := telegram.NewPool(tg, bots)
 	c.library.open(&s)

@@ -8,10 +8,6 @@ import (
 	"time"
 )
 
-// downlinkQueue is how long before its turn on a limited downlink a byte may leave the server, as
-// into the queue of a router. Further bytes wait in the server.
-const downlinkQueue = 50 * time.Millisecond
-
 // downstream sends the queued frames of a connection to the client. It writes bytes to the socket
 // at the time at which the simulated network delivers them. Only the connection's writing goroutine
 // uses it.
@@ -129,8 +125,9 @@ func (d *downstream) leave(s Shape, at, now time.Time) {
 		if at.Before(now.Add(-maxLag)) {
 			at = now
 		}
+		d.c.server.network.downlink.addForeign(now, s.ForeignDown)
 		passed := d.c.server.network.downlink.reserve(at, n, s.Downlink).Add(transferTime(n, s.Downlink))
-		d.heldUntil = passed.Add(-downlinkQueue)
+		d.heldUntil = passed.Add(-s.queue(s.ForeignDown))
 		if left.Before(passed) {
 			left = passed
 		}

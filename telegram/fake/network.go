@@ -2,6 +2,7 @@ package fake
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"reflect"
 	"slices"
@@ -25,9 +26,15 @@ type Shape struct {
 	Uplink int64
 	// Downlink is the maximum number of bytes per second from the server to clients, on all connections with
 	// this limit together; 0 = no limit.
-	Downlink  int64
-	SlowStart bool          // a connection begins slowly and becomes faster with each round trip, like TCP's slow start; see network_bandwidth.go
-	Think     time.Duration // how long the server waits before it runs an RPC call
+	Downlink int64
+	// Queue is how long a byte may wait in the queue of the limited uplink or downlink, as in a router; 0 = 50 ms.
+	// Further bytes wait at their sender.
+	Queue time.Duration
+	// ForeignUp and ForeignDown add an endless transfer of somebody else to the limited uplink or downlink. It always has
+	// as many bytes in the queue as the line carries in this time.
+	ForeignUp, ForeignDown time.Duration
+	SlowStart              bool          // a connection begins slowly and becomes faster with each round trip, like TCP's slow start; see network_bandwidth.go
+	Think                  time.Duration // how long the server waits before it runs an RPC call
 }
 
 // Profile returns the simulated network with the given name: none or bench. none has no delays and
@@ -44,13 +51,15 @@ func Profile(name string) (s Shape, ok bool) {
 }
 
 const (
+	defaultQueue = 50 * time.Millisecond
 	maxShapeTime = time.Minute
 	minShapeRate = 100 // lowest rate that a Shape may have, in bytes per second
 )
 
 // Check returns an error if a value of the simulated network is out of range.
 func (s Shape) Check() error {
-	for name, d := range map[string]time.Duration{"rtt": s.RTT, "jitter": s.Jitter, "think": s.Think} {
+	for name, d := range map[string]time.Duration{"rtt": s.RTT, "jitter": s.Jitter, "think": s.Think,
+		"queue": s.Queue, "foreign_up": s.ForeignUp, "foreign_down": s.ForeignDown} {
 		if d < 0 || d > maxShapeTime {
 			return invalid("the simulated network's %s must be a duration from 0s to %v, not %v", name, maxShapeTime, d)
 		}
@@ -61,6 +70,11 @@ func (s Shape) Check() error {
 		}
 	}
 	return nil
+}
+
+// queue returns how long bytes may wait in a queue that has this much foreign traffic.
+func (s Shape) queue(foreign time.Duration) time.Duration {
+	return cmp.Or(s.Queue, defaultQueue) + foreign
 }
 
 // direct reports whether the server writes bytes for the client to the socket at once, because the
@@ -86,6 +100,9 @@ type partialShape struct {
 	AccountRate *int64        `json:"account_rate,omitempty"`
 	Uplink      *int64        `json:"uplink,omitempty"`
 	Downlink    *int64        `json:"downlink,omitempty"`
+	Queue       *jsonDuration `json:"queue,omitempty"`
+	ForeignUp   *jsonDuration `json:"foreign_up,omitempty"`
+	ForeignDown *jsonDuration `json:"foreign_down,omitempty"`
 	SlowStart   *bool         `json:"slow_start,omitempty"`
 	Think       *jsonDuration `json:"think,omitempty"`
 }
@@ -98,6 +115,9 @@ func (p partialShape) applyTo(s Shape) Shape {
 	setIfGiven(&s.AccountRate, p.AccountRate)
 	setIfGiven(&s.Uplink, p.Uplink)
 	setIfGiven(&s.Downlink, p.Downlink)
+	setIfGiven(&s.Queue, (*time.Duration)(p.Queue))
+	setIfGiven(&s.ForeignUp, (*time.Duration)(p.ForeignUp))
+	setIfGiven(&s.ForeignDown, (*time.Duration)(p.ForeignDown))
 	setIfGiven(&s.SlowStart, p.SlowStart)
 	setIfGiven(&s.Think, (*time.Duration)(p.Think))
 	return s
@@ -119,6 +139,9 @@ func (s Shape) allFields() partialShape {
 		AccountRate: &s.AccountRate,
 		Uplink:      &s.Uplink,
 		Downlink:    &s.Downlink,
+		Queue:       (*jsonDuration)(&s.Queue),
+		ForeignUp:   (*jsonDuration)(&s.ForeignUp),
+		ForeignDown: (*jsonDuration)(&s.ForeignDown),
 		SlowStart:   &s.SlowStart,
 		Think:       &think,
 	}

@@ -109,7 +109,8 @@ func pieceSize(rate int64) int {
 // sharedRate is a bandwidth that connections share: the account_rate of one account, the uplink or the downlink.
 type sharedRate struct {
 	mu       sync.Mutex
-	lastSent time.Time // when the last byte that is scheduled for these connections is sent
+	lastSent time.Time   // when the last byte that is scheduled for these connections is sent
+	foreign  []time.Time // when each piece of the foreign traffic in the queue has been sent, the earliest first
 }
 
 func (n *network) sharedRate(account int64) *sharedRate {
@@ -137,4 +138,19 @@ func (l *sharedRate) reserve(at time.Time, n int, rate int64) time.Time {
 	}
 	l.lastSent = at.Add(transferTime(n, rate))
 	return at
+}
+
+// addForeign adds what a foreign transfer has put into the queue until now: a new piece for each that has left it.
+// The line needs the time foreign for all its pieces.
+func (l *sharedRate) addForeign(now time.Time, foreign time.Duration) {
+	const pieces = 64
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.lastSent.Before(now) && foreign > 0 { // nobody has looked for a while
+		l.lastSent, l.foreign = now, nil
+	}
+	for foreign > 0 && (len(l.foreign) < pieces || !l.foreign[0].After(now)) {
+		l.lastSent = l.lastSent.Add(foreign / pieces)
+		l.foreign = append(l.foreign[len(l.foreign)/pieces:], l.lastSent)
+	}
 }

@@ -39,7 +39,8 @@ func TestNetworkSettings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const standard = `{"default":{"rtt":"40ms","jitter":"0s","rate":1000000,"account_rate":0,"uplink":0,"downlink":0,"slow_start":false,"think":"0s"},` +
+	const standard = `{"default":{"rtt":"40ms","jitter":"0s","rate":1000000,"account_rate":0,"uplink":0,"downlink":0,` +
+		`"queue":"0s","foreign_up":"0s","foreign_down":"0s","slow_start":false,"think":"0s"},` +
 		`"dcs":{},"places":{},"accounts":{}}`
 	if _, got := callControl(t, s, http.MethodGet, "/network", ""); got != standard {
 		t.Errorf("GET /network of a new server returned %s, want the network shape of its options", got)
@@ -187,14 +188,14 @@ func TestDownlink(t *testing.T) {
 		for _, c := range large {
 			wg.Go(func() {
 				want := 50*time.Millisecond + transferTime(2*size, rate)
-				if took, _ := c.part(size); (took - want).Abs() > 2*downlinkQueue {
+				if took, _ := c.part(size); (took - want).Abs() > 2*defaultQueue {
 					t.Errorf("one of two downloads took %v, want about %v", took, want)
 				}
 			})
 		}
 		time.Sleep(time.Second)
-		if took, _ := small.part(1024); took < 50*time.Millisecond+downlinkQueue || took > 65*time.Millisecond+downlinkQueue {
-			t.Errorf("a small download beside them took %v, want a little more than a round trip and %v", took, downlinkQueue)
+		if took, _ := small.part(1024); took < 50*time.Millisecond+defaultQueue || took > 65*time.Millisecond+defaultQueue {
+			t.Errorf("a small download beside them took %v, want a little more than a round trip and %v", took, defaultQueue)
 		}
 		wg.Wait()
 	})

@@ -95,8 +95,8 @@ func TestConnectionsShareTheUplink(t *testing.T) {
 			})
 		}
 		time.Sleep(time.Second)
-		if took := send(1); took < uplinkQueue || took > 2*uplinkQueue {
-			t.Errorf("a small call beside them took %v, want a little more than %v", took, uplinkQueue)
+		if took := send(1); took < defaultQueue || took > 2*defaultQueue {
+			t.Errorf("a small call beside them took %v, want a little more than %v", took, defaultQueue)
 		}
 		all.Wait()
 	})

@@ -14,10 +14,6 @@ import (
 // only clients that send more than 80 MB/s.
 const maxUpstream = 4 << 20
 
-// uplinkQueue is how long before its turn on a limited uplink a byte may be read from the socket, as into the queue
-// of a modem. The connections take turns, so a small message waits about this long behind the uploads of others.
-const uplinkQueue = 50 * time.Millisecond
-
 // upstream reads the bytes that a client sends, and delays them as the connection's simulated
 // network says. Until the network has a delay for the first time, upstream reads directly from the
 // socket. Only one goroutine may call Read.
@@ -96,11 +92,12 @@ func (u *upstream) send(b []byte, err error) {
 		next := u.uplink.next(line, at)
 		queued := next
 		if next.Equal(u.uplink.lastSent) { // other bytes must not reserve the uplink early, because it would be idle until then
-			queued = next.Add(-uplinkQueue)
+			queued = next.Add(-s.queue(s.ForeignUp))
 		}
 		if !u.waitUntil(queued) {
 			return
 		}
+		u.c.server.network.uplink.addForeign(time.Now(), s.ForeignUp)
 		var n int
 		n, at = u.uplink.reserve(line, len(b), next, time.Now(), &u.c.server.network.uplink)
 		u.deliver(s, b[:n], nil, at)

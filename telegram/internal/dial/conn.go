@@ -12,13 +12,15 @@ import (
 	"github.com/gotd/td/transport"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
 // Conn is a connection to Telegram that returns transport error −404 as errpolicy.ErrKeyUnknown, and
 // that can notice when nothing arrives any more.
 type Conn struct {
 	transport.Conn
-	MediaOnly bool // whether the connection leads to an address that is only for transferring files
+	MediaOnly bool              // whether the connection leads to an address that is only for transferring files
+	Large     *wire.LargeFrames // may be changed while the connection is neither read nor written
 	onClose   func()
 	sending   chan struct{} // has a value while a frame is written
 	received  atomic.Int64  // number of frames received on this connection

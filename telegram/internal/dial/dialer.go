@@ -157,7 +157,8 @@ func (d *Dialer) dialOne(ctx context.Context, shared *DataCentre, list []tg.DCOp
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	raw, err := d.open(ctx, address)
+	large := new(wire.LargeFrames)
+	raw, err := d.open(ctx, address, large)
 	if err != nil {
 		shared.addressFailed(address)
 		return nil, err
@@ -165,16 +166,16 @@ func (d *Dialer) dialOne(ctx context.Context, shared *DataCentre, list []tg.DCOp
 	if !shared.connected(address) {
 		return nil, errors.Join(errors.New("new connection closed: other connections to this data centre use the other IP version (IPv4 or IPv6)"), raw.Close())
 	}
-	conn := &Conn{Conn: raw, MediaOnly: address.MediaOnly, sending: make(chan struct{}, 1)}
+	conn := &Conn{Conn: raw, MediaOnly: address.MediaOnly, Large: large, sending: make(chan struct{}, 1)}
 	conn.onClose = sync.OnceFunc(func() { shared.disconnected(address, conn.received.Load() > 0) })
 	return conn, nil
 }
 
 // open connects to the server at an address.
-func (d *Dialer) open(ctx context.Context, address tg.DCOption) (transport.Conn, error) {
+func (d *Dialer) open(ctx context.Context, address tg.DCOption, large *wire.LargeFrames) (transport.Conn, error) {
 	conn, err := d.dialTCP(ctx, "tcp", hostPort(address))
 	if err != nil {
 		return nil, err
 	}
-	return wire.Handshake(ctx, conn, address, d.options.Rand, d.options.Frames)
+	return wire.Handshake(ctx, conn, address, d.options.Rand, d.options.Frames, large)
 }

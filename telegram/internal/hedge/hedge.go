@@ -1,12 +1,9 @@
-// Package hedge learns how long responses usually take, and limits the second requests for late ones.
+// Package hedge learns how long a lane is usually silent before a response, and limits the second requests for late ones.
 package hedge
 
 import (
-	"math/bits"
 	"slices"
 	"time"
-
-	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
 const (
@@ -18,11 +15,11 @@ const (
 	hedgeShare          = 10
 	hedgesAlwaysAllowed = 2
 
-	latencySamples    = 64 // number of response times that are kept for each request size and data centre
+	latencySamples    = 64 // number of response times that are kept for each data centre
 	latencyMinSamples = 16 // percentile95 is computed again after this many responses
 )
 
-// latencies holds how long the last responses took, for one request size and one data centre.
+// latencies holds how long the last responses of one data centre took to begin.
 type latencies struct {
 	samples      [latencySamples]time.Duration
 	count        int
@@ -42,42 +39,33 @@ func (l *latencies) add(took time.Duration) {
 	}
 }
 
-// Key names a data centre and a request size. Response times are compared only if both are
-// the same.
-type Key struct{ dc, size int }
-
-// KeyOf returns the key for a request for the range r to data centre dc.
-func KeyOf(dc int, r plan.Range) Key { return Key{dc, bits.Len(uint(r.Count))} }
-
 // Policy decides whether and when a part that a player waits for is requested a second time
 // (hedged), because its response is late. The zero value is ready. The caller's lock must guard it.
 type Policy struct {
-	latencies map[Key]*latencies
+	latencies map[int]*latencies
 	minute    int64 // the minute in which requests were last counted, as a number of minutes since 1970
 	requests  [2]int
 	hedged    [2]int // number of second requests (hedges) in the previous and in the current minute
 }
 
-// Record notes how long a response took.
-func (h *Policy) Record(key Key, took time.Duration) {
+// Record notes how long a lane to a data centre was silent before a response.
+func (h *Policy) Record(dc int, took time.Duration) {
 	if h.latencies == nil {
-		h.latencies = map[Key]*latencies{}
+		h.latencies = map[int]*latencies{}
 	}
-	l := h.latencies[key]
+	l := h.latencies[dc]
 	if l == nil {
 		l = &latencies{}
-		h.latencies[key] = l
+		h.latencies[dc] = l
 	}
 	l.add(took)
 }
 
-// Delay returns how long to wait for a response before the part is requested a second time: twice
-// the expected response time, but at least MinDelay. If the response times of earlier requests
-// are known, their 95th percentile replaces the expected time. During TCP slow start it does so
-// only if it is longer, because most of these times come from connections past slow start.
-func (h *Policy) Delay(key Key, expected time.Duration, slowStart bool) time.Duration {
-	if d := h.latencies[key]; d != nil && d.percentile95 > 0 && (!slowStart || d.percentile95 > expected) {
-		expected = d.percentile95
+// Delay returns after which silence a response is late: twice the expected time, or twice the 95th percentile of the
+// earlier ones if that is longer, but at least MinDelay.
+func (h *Policy) Delay(dc int, expected time.Duration) time.Duration {
+	if l := h.latencies[dc]; l != nil {
+		expected = max(expected, l.percentile95)
 	}
 	return max(MinDelay, 2*expected)
 }

@@ -29,53 +29,43 @@ func (r Range) Mask() uint64 { return (^uint64(0) >> (64 - r.Count)) << r.First 
 // length of the chunk in bytes.
 func (r Range) Length(size int) int { return min(r.Limit(), size-r.Offset()) }
 
-// AtMost shortens the range to so many parts, which must be a power of two.
-func (r Range) AtMost(parts int) Range { return Range{r.First, min(r.Count, parts)} }
-
 const (
-	edgeRanges         = 4  // number of small requests (the leading edge) that come first when a player waits for a chunk
-	UrgentMinParts     = 2  // 2 parts = 32 KiB: the size limit for the requests for a player that follow the first small ones is never lower
-	urgentMaxParts     = 8  // 8 parts = 128 KiB: largest request for a chunk that a player waits for
-	BackgroundMinParts = 8  // 8 parts = 128 KiB: the size limit for the requests on a connection past TCP slow start is never lower
-	BackgroundMaxParts = 32 // 32 parts = 512 KiB: largest request for a chunk that no player waits for
+	edgeRanges    = 4  // number of very small requests (the leading edge) with which a seek begins
+	MinSmallParts = 2  // 32 KiB: the size limit for the requests after the leading edge is never lower
+	seekMaxParts  = 8  // 128 KiB
+	soonMaxParts  = 16 // 256 KiB
 )
 
 // Chunk splits the missing parts of one chunk into ranges, one for each request. It begins with the
 // part that a player waits for, continues to the end of the chunk, and then takes the parts before
-// that one. If a player waits for the chunk, the plan begins with the leading edge: ranges of at
-// most 16, 16, 32 and 64 KiB, so that the first bytes arrive early. The ranges after the leading
-// edge are small enough to keep all connections busy to the end.
+// that one. A seek begins with the leading edge: ranges of at most 16, 16, 32 and 64 KiB, so that the
+// first bytes arrive early. The ranges after it are small enough to keep all connections busy to the end.
 type Chunk struct {
-	Size, From int // length of the chunk, and the player's position in it, both in bytes
-	Urgent     bool
-	requested  int // number of ranges requested from the player's position on; begins again at 0 if a request for that position fails
+	Size, From int  // length of the chunk, and the player's position in it, both in bytes
+	Seek       bool // whether a player began to wait at From before anything was requested there
+	Soon       bool // whether the chunk follows that of a seek, so that the player may need it for its first picture
+	requested  int  // number of requests of the leading edge so far
 }
 
 func (p *Chunk) firstPart() int { return min(p.From/teleplay.PartSize, teleplay.Parts(p.Size)-1) }
 
+// LacksFirstPart reports whether the part at the player's position is wanted.
+func (p *Chunk) LacksFirstPart(wanted uint64) bool { return wanted>>p.firstPart()&1 != 0 }
+
 // Tail returns the wanted parts from the player's position to the end of the chunk.
 func (p *Chunk) Tail(wanted uint64) uint64 { return wanted >> p.firstPart() << p.firstPart() }
 
-// Next returns the next range of parts to request. wanted is the set of parts that may be
-// requested; if it is empty, ok is false. lanes is the number of connections that can be used. idle
-// says that several of them were idle, so that each delivers little in its first round trip.
-func (p *Chunk) Next(wanted uint64, lanes int, idle bool) (r Range, ok bool) {
-	return p.NextWithin(wanted, p.maxParts(lanes, idle), p.evenParts(lanes))
-}
-
-// NextWithin is Next with the most parts for a range: limit from the player's position on, and before for the rest.
-func (p *Chunk) NextWithin(wanted uint64, limit, before int) (r Range, ok bool) {
+// Next returns the next range to request, with at most limit parts. wanted is the set of parts that may be
+// requested, and must not be empty.
+func (p *Chunk) Next(wanted uint64, limit int) Range {
 	parts := teleplay.Parts(p.Size)
 	all := ^uint64(0) >> (64 - parts)
 	wanted &= all
 	start := bits.TrailingZeros64(p.Tail(wanted))
 	if start >= parts {
-		if start = bits.TrailingZeros64(wanted); start >= parts {
-			return Range{}, false
-		}
-		limit = before
+		start = bits.TrailingZeros64(wanted)
 	}
-	r = Range{start, 1}
+	r := Range{start, 1}
 	for k := 2; k <= limit && start%k == 0; k *= 2 {
 		wider := Range{start, k}
 		inChunk := wider.Mask() & all // the parts of the range that exist, because the range may extend beyond the end of the chunk
@@ -87,51 +77,42 @@ func (p *Chunk) NextWithin(wanted uint64, limit, before int) (r Range, ok bool) 
 			break
 		}
 	}
-	return r, true
+	return r
 }
 
-// InLeadingEdge reports whether the next request belongs to the leading edge, the first small
-// requests for a player.
-func (p *Chunk) InLeadingEdge() bool { return p.Urgent && p.requested < edgeRanges }
+// IsSeek returns p.Seek.
+func (p *Chunk) IsSeek() bool { return p.Seek }
 
-// MarkRequested records that the request for a range was sent.
+// AtFirstPart reports whether the next request is the first one of a seek.
+func (p *Chunk) AtFirstPart() bool { return p.Seek && p.requested == 0 }
+
+// InLeadingEdge reports whether the next request belongs to the leading edge.
+func (p *Chunk) InLeadingEdge() bool { return p.Seek && p.requested < edgeRanges }
+
+// Small reports whether the chunk goes in small requests.
+func (p *Chunk) Small() bool { return p.Seek || p.Soon }
+
+// SmallParts returns how many parts the next small request may have at most. lanes is the number of usable connections.
+func (p *Chunk) SmallParts(lanes int) int {
+	switch {
+	case p.InLeadingEdge():
+		return 1 << max(p.requested-1, 0)
+	case p.Seek:
+		return max(MinSmallParts, min(teleplay.PartsPerChunk/(2*max(lanes, 1)), seekMaxParts))
+	}
+	return soonMaxParts
+}
+
+// MarkRequested records that the request for a range was sent. The leading edge ends with the chunk.
 func (p *Chunk) MarkRequested(r Range) {
-	if r.First >= p.firstPart() {
-		p.requested++
+	if p.requested++; r.First+r.Count >= teleplay.Parts(p.Size) {
+		p.requested = edgeRanges
 	}
 }
 
-// MarkFailed records that the request for a range failed. If the range began with the part at the
-// player's position, the next requests are a leading edge again: small and before all others.
-func (p *Chunk) MarkFailed(r Range) {
-	if r.First == p.firstPart() {
-		p.requested = 0
+// MarkFailed records that the request for a range failed. If a player waits for it, the next requests are those of a seek.
+func (p *Chunk) MarkFailed(r Range, playerWaits bool) {
+	if playerWaits && p.Tail(r.Mask()) != 0 {
+		p.Seek, p.requested = true, 0
 	}
-}
-
-func (p *Chunk) maxParts(lanes int, idle bool) int {
-	if p.Urgent {
-		if idle {
-			return 1
-		}
-		switch p.requested {
-		case 0, 1:
-			return 1
-		case 2:
-			return 2
-		case 3:
-			return 4
-		}
-	}
-	return p.evenParts(lanes)
-}
-
-// evenParts returns how many parts one request after the leading edge may have at most. If a player
-// waits for the chunk, its parts are spread evenly over all connections, so that the whole chunk
-// arrives soon.
-func (p *Chunk) evenParts(lanes int) int {
-	if !p.Urgent {
-		return BackgroundMaxParts
-	}
-	return max(UrgentMinParts, min(teleplay.PartsPerChunk/(2*max(lanes, 1)), urgentMaxParts))
 }

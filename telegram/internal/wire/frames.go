@@ -38,16 +38,52 @@ func (p *FramePool) put(b []byte) {
 	p.sizes[bits.Len(uint(cap(b)))].Put(&b)
 }
 
+// LargeFrames has the functions that see the frames with file bytes pass. Each may be nil.
+type LargeFrames struct {
+	// Read fills b with a frame of at least minReadFrame bytes, in place of io.ReadFull.
+	Read func(r io.Reader, b []byte) error
+	// Pace is called again and again while a frame of at least minPacedFrame bytes is written. It waits until the next
+	// bytes may be sent, and returns how many of the remaining n.
+	Pace func(n int) int
+}
+
+const minReadFrame, minPacedFrame = 1 << 10, 16 << 10
+
+// pacedWriter writes in the pieces that pace allows.
+type pacedWriter struct {
+	io.Writer
+	pace  func(n int) int
+	flush func() error
+}
+
+func (w pacedWriter) Write(b []byte) (written int, err error) {
+	if len(b) < minPacedFrame {
+		return w.Writer.Write(b)
+	}
+	for written < len(b) && err == nil {
+		var n int
+		n, err = w.Writer.Write(b[written:][:w.pace(len(b)-written)])
+		if written += n; err == nil {
+			err = w.flush()
+		}
+	}
+	return written, err
+}
+
 // frameCodec reads and writes the frames of MTProto's intermediate transport. Received frames are
 // read into memory from the FramePool.
 type frameCodec struct {
 	codec.TaggedCodec
 	padded bool // whether received frames may end with up to 15 bytes of padding
 	frames *FramePool
+	large  *LargeFrames
 	flush  func() error // sends the written frames, which are buffered until then
 }
 
 func (c frameCodec) Write(w io.Writer, b *bin.Buffer) error {
+	if c.large.Pace != nil {
+		w = pacedWriter{w, c.large.Pace, c.flush}
+	}
 	if err := c.TaggedCodec.Write(w, b); err != nil {
 		return err
 	}
@@ -66,7 +102,13 @@ func (c frameCodec) Read(r io.Reader, b *bin.Buffer) error {
 		return fmt.Errorf("received a frame with an invalid length of %d bytes", n)
 	}
 	b.Buf = c.frames.get(n)
-	if _, err := io.ReadFull(r, b.Buf); err != nil {
+	var err error
+	if c.large.Read != nil && n >= minReadFrame {
+		err = c.large.Read(r, b.Buf)
+	} else {
+		_, err = io.ReadFull(r, b.Buf)
+	}
+	if err != nil {
 		return fmt.Errorf("read a frame from Telegram: %w", err)
 	}
 	if c.padded {

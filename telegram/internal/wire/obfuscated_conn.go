@@ -22,7 +22,7 @@ import (
 //
 // Received frames use memory from pool. If Handshake fails, it closes conn.
 func Handshake(
-	ctx context.Context, conn net.Conn, address tg.DCOption, random io.Reader, pool *FramePool,
+	ctx context.Context, conn net.Conn, address tg.DCOption, random io.Reader, pool *FramePool, large *LargeFrames,
 ) (_ transport.Conn, err error) {
 	defer func() {
 		if err != nil {
@@ -34,7 +34,7 @@ func Handshake(
 		return nil, err
 	}
 	packets := &packetConn{Conn: conn, unsent: bufio.NewWriter(conn), opening: true}
-	frames := frameCodec{TaggedCodec: codec.Intermediate{}, frames: pool, flush: packets.unsent.Flush}
+	frames := frameCodec{TaggedCodec: codec.Intermediate{}, frames: pool, large: large, flush: packets.unsent.Flush}
 	obfuscate, secret := obfuscator.Obfuscated2, mtproxy.Secret{}
 	if len(address.Secret) > 0 {
 		if secret, err = mtproxy.ParseSecret(address.Secret); err != nil {
