@@ -113,7 +113,7 @@ func TestReferenceNeverAccepted(t *testing.T) {
 	}
 }
 
-// TestBadResponses: if a response has too few or too many bytes, or redirects to a CDN, its part is
+// TestBadResponses: if a response has too few or too many bytes, or redirects to a CDN, its parts are
 // requested once more. A response that arrives twice causes no further request. The file has the
 // right bytes.
 func TestBadResponses(t *testing.T) {
@@ -128,21 +128,23 @@ func TestBadResponses(t *testing.T) {
 				if got, want := hashFile(t, p, message, seed, size); got != want {
 					t.Fatal("the file has wrong bytes before any bad response")
 				}
-				before := p.Stats().Parts
 				again := int64(1)
 				if name == "twice" {
 					again = 0
 				}
-				if got, want := hashFile(t, p, message, seed, size); got != want {
-					t.Error("the second download of a file delivered wrong bytes, want the bytes of the file")
-				}
-				parts := p.Stats().Parts - before
+				before := len(w.calls("upload.getFile"))
 				w.addFault(jsonObject{"method": "upload.getFile", "nth": 7, "do": do})
 				if got, want := hashFile(t, p, message, seed, size); got != want {
 					t.Error("the download of a file delivered wrong bytes after one bad response, want the bytes of the file")
 				}
-				if n := p.Stats().Parts - before - 2*parts; n != again {
-					t.Errorf("the bad response caused %d additional requests, want one, or none for a response that arrived twice", n)
+				var good int64
+				for _, c := range w.calls("upload.getFile")[before:] {
+					if c.Fault == 0 || again == 0 {
+						good += c.Bytes
+					}
+				}
+				if good != size {
+					t.Errorf("the good responses have %d bytes, want the file's %d", good, size)
 				}
 				met := map[string]int64{}
 				for _, b := range w.info.Bots[1:] {
@@ -224,7 +226,7 @@ func TestBadRequestIsReported(t *testing.T) {
 
 // TestServerErrors: after an internal error of Telegram, a part that a player waits for is
 // requested from another bot at once. Other parts are requested again after 0.1 s, then after
-// another 0.4 s and 1.6 s.
+// another 0.4 s, and then every 1.6 s for 30 s.
 func TestServerErrors(t *testing.T) {
 	for _, f := range []jsonObject{errorFault(500, "RPC_CALL_FAIL"), errorFault(-500, "NO_WORKERS"), errorFault(400, "TIMEOUT")} {
 		t.Run(fmt.Sprint(f), func(t *testing.T) {
@@ -253,7 +255,10 @@ func TestServerErrors(t *testing.T) {
 				for _, c := range w.calls("upload.getFile")[2:] {
 					at = append(at, c.Date.Sub(start))
 				}
-				want := []time.Duration{0, 100 * time.Millisecond, 500 * time.Millisecond, 2100 * time.Millisecond}
+				want := []time.Duration{0, 100 * ms}
+				for at := 500 * ms; at < 30*time.Second; at += 1600 * ms {
+					want = append(want, at)
+				}
 				if diff := cmp.Diff(want, at); diff != "" {
 					t.Errorf("the requests came at wrong times (-want +got):\n%s", diff)
 				}
@@ -263,8 +268,8 @@ func TestServerErrors(t *testing.T) {
 }
 
 // TestRequestTimeouts: if no response arrives, a part that a player waits for is requested again
-// after 5 s, and any other part after 15 s. A connection is replaced after two such timeouts in a
-// row, and when one of its requests has had no response for 30 s.
+// after 5 s, and any other part after 15 s. A connection that answers pings is replaced only
+// when one of its requests has had no response for 30 s.
 func TestRequestTimeouts(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 2}, func(t *testing.T, w *testTelegram) {
 		var d dialLog
@@ -296,13 +301,9 @@ func TestRequestTimeouts(t *testing.T) {
 		}
 		read(teleplay.Urgent)
 		w.addFault(jsonObject{"method": "upload.getFile", "count": 2, "do": jsonObject{"drop": true}})
-		if err := readChunk(p, message, 0, smallSize); errorCode(err) != "upstream_timeout" {
-			t.Errorf("Fetch returned error %v, want upstream_timeout", err)
-		}
-		time.Sleep(time.Second)
 		read(teleplay.Urgent)
-		if n := d.between(start, time.Now()); len(n) != 2 || p.Stats().TimedOut != 4 {
-			t.Errorf("the bot opened %d new connections, want 2; %d requests timed out, want 4", len(n), p.Stats().TimedOut)
+		if n := d.between(start, time.Now()); len(n) != 1 || p.Stats().TimedOut != 4 {
+			t.Errorf("the bot opened %d new connections, want 1; %d requests timed out, want 4", len(n), p.Stats().TimedOut)
 		}
 	})
 }

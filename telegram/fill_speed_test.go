@@ -14,8 +14,7 @@ import (
 
 const narrowLine = 25_000_000 / 8
 
-// TestFillRate: one bot fills at 20 MB/s on the profile bench, with at most 7 lanes and 100
-// requests a second.
+// TestFillRate: one bot fills at 20 MB/s on the profile bench, with whole chunks.
 func TestFillRate(t *testing.T) {
 	needs.NoRaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
@@ -25,8 +24,8 @@ func TestFillRate(t *testing.T) {
 		parts := p.Stats().Parts
 		rate, s := fill.bytesIn(2*time.Second)/2, p.Stats()
 		t.Logf("%d bytes in the first 5 s, then %d bytes/s with %d requests/s on %d lanes", first, rate, (s.Parts-parts)/2, s.Lanes)
-		if first < 35e6 || rate < 20e6 || s.Parts-parts > 200 || s.Lanes > 7 {
-			t.Error("want at least 35 MB, then 20 MB/s with at most 100 requests/s on 7 lanes")
+		if first < 35e6 || rate < 20e6 || float64(s.Parts-parts)/2 > 1.2*float64(rate)/mib {
+			t.Error("want at least 35 MB, then 20 MB/s with at most 1.2 requests for each MiB")
 		}
 	})
 }

@@ -26,7 +26,8 @@ type downlink struct {
 	routes map[int]*route
 
 	// readMeters sets these in each run of the scheduler.
-	awaited     int // requested bytes that have not arrived, without those that are late
+	awaited     int  // requested bytes that have not arrived, without those that are late
+	full        bool // whether a request has found the window full; the less urgent ones then wait on every route
 	delivered   int64
 	lastBytesAt time.Time
 
@@ -60,7 +61,7 @@ func (p *Pool) readMeters() {
 		return
 	}
 	p.delivered, p.lastBytesAt = p.connector.meter.Delivered()
-	p.awaited = 0
+	p.awaited, p.full = 0, false
 	for i, req := range p.requests {
 		if l := req.lane; !slices.ContainsFunc(p.requests[:i], func(other *partRequest) bool { return other.lane == l }) {
 			l.Arrived, l.lastBytesAt = l.meter.Arrived()
@@ -81,9 +82,10 @@ func (p *Pool) hasRoom(j *job, u teleplay.Urgency, now time.Time) bool {
 		return false
 	}
 	size := p.largeParts(p.candidates[0].helper, u, now) * teleplay.PartSize
-	if j.plan.AtFirstPart() || p.awaited <= p.line.Window(&j.route.Route, size, now) {
+	if j.plan.AtFirstPart() || !p.full && p.awaited <= p.line.Window(&j.route.Route, size, now) {
 		return true
 	}
+	p.full = true
 	if u == teleplay.Urgent {
 		p.growLanes(now)
 	}

@@ -10,9 +10,9 @@
 //  2. The helper bot reads the storage message, the message in the storage channel that contains the
 //     file. Each bot must do this itself, because an access hash and a file reference are valid for
 //     one bot only.
-//  3. Pool.Fetch splits the missing parts of a chunk into ranges that upload.getFile accepts. It
-//     requests each range on the lane that will probably deliver it first. These lanes lead to the
-//     data centre that has the file.
+//  3. Pool.Fetch splits the missing parts of a chunk into ranges that upload.getFile accepts. When
+//     the line has room for a range (line.go), it is requested on the lane that will probably deliver it
+//     first (pick_lane.go). These lanes lead to the data centre that has the file.
 //  4. The received bytes go into the Sink of the caller, even if they arrive late.
 //  5. After an error, package errpolicy decides what happens.
 //
@@ -26,7 +26,7 @@
 //	dial       addresses, proxies, the pace of new connections, and Telegram's time
 //	wire       obfuscation, frames and their encryption
 //	plan       the ranges in which a chunk is requested
-//	flow       how many bytes of downloads and uploads may be in flight
+//	flow       the line's rate and delay, its window, the pace of background traffic, and a bot's budget of calls
 //	hedge      when a late part is requested a second time
 //	postqueue  the order and the pace of posts
 //	tgconv     messages, files and people in gotd's types and in those of TelePlay

@@ -15,7 +15,7 @@ import (
 // flow.Pace. The window only limits the memory and the time that parts in flight need.
 
 const (
-	maxUploadDelay = 60 * time.Millisecond   // how long the queue of the line may be during uploads
+	maxUploadDelay = 75 * time.Millisecond   // how long the queue of the line may be during uploads
 	unpacedBytes   = teleplay.UploadPartSize // the first bytes measure the line, and so give the first pace
 	// Bytes go to the socket in pieces that take pieceTime, but at least fill a packet.
 	pieceTime, minPiece = 5 * time.Millisecond, 1400
@@ -86,7 +86,7 @@ func (u *uploadLanes) land(t *partTurn, saved bool, now time.Time) {
 	}
 	u.delivered += int64(t.size)
 	if u.delivered-int64(t.size) < unpacedBytes && u.delivered >= unpacedBytes {
-		u.pace.Start(float64(u.delivered-t.oldest.Delivered) / max(now.Sub(t.oldest.At)-u.roundTrip, pieceTime).Seconds())
+		u.pace.Start(u.delivered-t.oldest.Delivered, now.Sub(t.oldest.At), u.roundTrip)
 	}
 	took, paced := now.Sub(t.oldest.At), min(u.pace.Rate(), cmp.Or(u.limit(), u.pace.Rate()))
 	t.oldest.Full = took > windowTime+windowTrips*u.roundTrip && float64(u.delivered-t.oldest.Delivered) < paced*took.Seconds()/2 ||

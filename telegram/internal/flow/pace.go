@@ -15,7 +15,7 @@ const (
 	maxLead = 8
 
 	// Each ping on a calm line raises the pace by a step, which grows from firstStep by stepGrowth up to maxStep.
-	// Below nearShare of the line's rate, it is at least farStep.
+	// Below nearShare of the line's rate, it is at least farStep if none of the last pings was late.
 	firstStep, stepGrowth, maxStep = 0.002, 1.25, 1
 	nearShare, farStep             = 0.8, 0.12
 	// The last len(Pace.delays) pings over the allowed delay multiply the pace by gentleCut, and the last heavyPings
@@ -24,7 +24,8 @@ const (
 	heavyDelay          = 100 * time.Millisecond
 	heavyPings          = 3
 
-	pingInterval = 200 * time.Millisecond
+	slowStartTrips = 6 // in so many round trips, a new connection sends the part of an upload
+	pingInterval   = 200 * time.Millisecond
 	// maxLag is how much time a sender may catch up after a late timer.
 	maxLag = 20 * time.Millisecond
 	// delayPeriod is how long a DelayMeter remembers its shortest time at least, and half of the most.
@@ -49,8 +50,14 @@ type Pace struct {
 // Rate returns the pace in bytes/s.
 func (p *Pace) Rate() float64 { return cmp.Or(p.rate, firstPace) }
 
-// Start sets the pace, from which it goes on rising.
-func (p *Pace) Start(rate float64) { p.rate = max(rate, leastPace) }
+// Start sets the first pace, from bytes that have passed the line in the time took. If that was only a few round trips,
+// TCP's slow start has held them back, so the pace goes on doubling.
+func (p *Pace) Start(bytes int64, took, roundTrip time.Duration) {
+	p.rate = max(float64(bytes)/max(took-roundTrip, minSampleTime).Seconds(), leastPace)
+	if took > slowStartTrips*roundTrip+time.Second/2 {
+		p.step = firstStep
+	}
+}
 
 // Wait returns how long a sender that has bytes must wait; 0 or less = it may send.
 func (p *Pace) Wait(now time.Time) time.Duration {
@@ -83,7 +90,7 @@ func (p *Pace) EndPing(delay, allowed time.Duration, line *Line, capacity float6
 	switch {
 	case delay <= allowed && p.limited && rate < maxLead*line.Rate():
 		step := cmp.Or(p.step, maxStep)
-		if rate < nearShare*line.Rate() && step < farStep {
+		if rate < nearShare*line.Rate() && step < farStep && slices.Max(p.delays[:]) <= allowed {
 			step = farStep
 		} else {
 			p.step = min(step*stepGrowth, maxStep)

@@ -3,39 +3,31 @@ package hedge
 import (
 	"testing"
 	"time"
-
-	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
 func TestHedgeDelay(t *testing.T) {
 	var h Policy
-	small, large := KeyOf(2, plan.Range{First: 0, Count: 1}), KeyOf(2, plan.Range{First: 0, Count: 32})
-	if small == large || small == KeyOf(4, plan.Range{First: 0, Count: 1}) {
-		t.Fatal("response times for different sizes or data centres are stored under the same key")
-	}
-	if d := h.Delay(small, 10*time.Millisecond, false); d != MinDelay {
+	const near, far = 2, 4
+	if d := h.Delay(near, 10*time.Millisecond); d != MinDelay {
 		t.Errorf("without measured response times, a second request is sent after %v, want %v", d, MinDelay)
 	}
-	if d := h.Delay(small, 400*time.Millisecond, false); d != 800*time.Millisecond {
+	if d := h.Delay(near, 400*time.Millisecond); d != 800*time.Millisecond {
 		t.Errorf("if a response is expected after 400 ms, a second request is sent after %v, want 800 ms", d)
 	}
 	for i := range 1000 {
-		h.Record(large, time.Duration(i%100)*10*time.Millisecond)
+		h.Record(far, time.Duration(i%100)*10*time.Millisecond)
 	}
-	if d := h.Delay(large, time.Millisecond, false); d < 1700*time.Millisecond || d > 2*time.Second {
+	if d := h.Delay(far, time.Millisecond); d < 1700*time.Millisecond || d > 2*time.Second {
 		t.Errorf("a second request is sent after %v, want twice the 95th percentile of the response times", d)
 	}
 	for range latencySamples + latencyMinSamples {
-		h.Record(large, 100*time.Millisecond)
+		h.Record(far, 100*time.Millisecond)
 	}
-	if d := h.Delay(large, time.Hour, false); d != 200*time.Millisecond {
+	if d := h.Delay(far, time.Millisecond); d != 200*time.Millisecond {
 		t.Errorf("a second request is sent after %v instead of 200 ms, so old response times still count", d)
 	}
-	if d := h.Delay(large, 300*time.Millisecond, true); d != 600*time.Millisecond {
-		t.Errorf("if a request needs TCP slow start and should take 300 ms, a second request is sent after %v, want 600 ms", d)
-	}
-	if d := h.Delay(large, time.Millisecond, true); d != 200*time.Millisecond {
-		t.Errorf("if a request needs TCP slow start and should take 1 ms, a second request is sent after %v, want 200 ms as for other requests", d)
+	if d := h.Delay(near, time.Millisecond); d != MinDelay {
+		t.Errorf("a second request is sent after %v, so the response times of another data centre count", d)
 	}
 }
 

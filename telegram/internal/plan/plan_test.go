@@ -13,7 +13,7 @@ import (
 func TestPlanRequestsEachMissingPartOnce(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		size := rapid.IntRange(1, teleplay.ChunkSize).Draw(t, "size")
-		p := Chunk{Size: size, From: rapid.IntRange(0, size-1).Draw(t, "from"), Urgent: rapid.Bool().Draw(t, "urgent")}
+		p := Chunk{Size: size, From: rapid.IntRange(0, size-1).Draw(t, "from"), Seek: rapid.Bool().Draw(t, "seek")}
 		lanes := rapid.IntRange(0, 40).Draw(t, "lanes")
 		parts := teleplay.Parts(size)
 		all := ^uint64(0) >> (64 - parts)
@@ -24,11 +24,8 @@ func TestPlanRequestsEachMissingPartOnce(t *testing.T) {
 			want = wanted
 		}
 		begin := bits.TrailingZeros64(want)
-		for cut := 0; ; cut++ {
-			r, ok := p.Next(wanted, lanes, rapid.Bool().Draw(t, "idle"))
-			if !ok {
-				break
-			}
+		for cut := 0; wanted != 0; cut++ {
+			r := p.Next(wanted, rapid.SampledFrom([]int{p.SmallParts(lanes), 3, teleplay.PartsPerChunk}).Draw(t, "limit"))
 			p.MarkRequested(r)
 			if cut == 0 && r.First != begin {
 				t.Fatalf("the first range of the plan begins with part %d, want %d", r.First, begin)
@@ -44,9 +41,6 @@ func TestPlanRequestsEachMissingPartOnce(t *testing.T) {
 			}
 			wanted &^= r.Mask()
 		}
-		if wanted != 0 {
-			t.Fatalf("the plan never requests the missing parts with the bits %x", wanted)
-		}
 	})
 }
 
@@ -59,30 +53,28 @@ func TestLeadingEdge(t *testing.T) {
 		8:  {1, 1, 2, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4},
 		16: {1, 1, 2, 4, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2},
 	} {
-		if got := rangeSizes(Chunk{Size: teleplay.ChunkSize, Urgent: true}, lanes); !cmp.Equal(got, want) {
+		if got := rangeSizes(Chunk{Size: teleplay.ChunkSize, Seek: true}, lanes); !cmp.Equal(got, want) {
 			t.Errorf("with %d connections, the ranges of an urgent chunk have %v parts, want %v", lanes, got, want)
 		}
 	}
-	from := Chunk{Size: teleplay.ChunkSize, From: teleplay.ChunkSize / 2, Urgent: true}
+	from := Chunk{Size: teleplay.ChunkSize, From: teleplay.ChunkSize / 2, Seek: true}
 	if got, want := rangeSizes(from, 2), []int{1, 1, 2, 4, 8, 8, 8, 8, 8, 8, 8}; !cmp.Equal(got, want) {
 		t.Errorf("for a player in the middle of the chunk, the ranges have %v parts, want %v", got, want)
 	}
-	if got, want := rangeSizes(Chunk{Size: teleplay.ChunkSize}, 2), []int{32, 32}; !cmp.Equal(got, want) {
-		t.Errorf("for read-ahead, the ranges of a chunk have %v parts, want %v", got, want)
+	late := Chunk{Size: teleplay.ChunkSize, From: teleplay.ChunkSize - 1, Seek: true}
+	if got, want := rangeSizes(late, 2), []int{1, 8, 8, 8, 8, 8, 8, 8, 4, 2, 1}; !cmp.Equal(got, want) {
+		t.Errorf("for a player at the end of the chunk, the ranges have %v parts, want %v", got, want)
 	}
 }
 
 // rangeSizes returns in which ranges a plan requests a chunk that is completely missing: the number
 // of parts of each range, in the order of the requests.
 func rangeSizes(p Chunk, lanes int) (lengths []int) {
-	wanted := ^uint64(0)
-	for {
-		r, ok := p.Next(wanted, lanes, false)
-		if !ok {
-			return lengths
-		}
+	for wanted := ^uint64(0); wanted != 0; {
+		r := p.Next(wanted, p.SmallParts(lanes))
 		p.MarkRequested(r)
 		wanted &^= r.Mask()
 		lengths = append(lengths, r.Count)
 	}
+	return lengths
 }

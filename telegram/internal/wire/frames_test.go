@@ -36,7 +36,7 @@ func TestFrameCodecSameAsGotd(t *testing.T) {
 		f := new(FramePool)
 		f.put(bytes.Repeat([]byte{0xff}, 15)) // memory with old content, which must not be visible in the frame that is read into it
 		left := bytes.NewReader(s)
-		err := frameCodec{frames: f}.Read(iotest.OneByteReader(left), &got)
+		err := frameCodec{large: new(LargeFrames), frames: f}.Read(iotest.OneByteReader(left), &got)
 		if (err == nil) != (refused == nil) {
 			t.Errorf("stream %q: frameCodec returned error %v, gotd returns %v", name, err, refused)
 			continue
@@ -94,7 +94,7 @@ func TestPaddedFrames(t *testing.T) {
 			stream.PutInt(len(message) + pad)
 			stream.Put(message)
 			stream.Put(bytes.Repeat([]byte{9}, pad))
-			err := frameCodec{frames: new(FramePool), padded: true}.Read(&stream, &got)
+			err := frameCodec{large: new(LargeFrames), frames: new(FramePool), padded: true}.Read(&stream, &got)
 			var code *codec.ProtocolErr
 			if len(message) == 4 {
 				if !errors.As(err, &code) || code.Code != 404 {

@@ -35,7 +35,7 @@ func TestDownloadAllocatesOneCopy(t *testing.T) {
 	one := func() {
 		var b bin.Buffer
 		var r proto.Result
-		if err := (frameCodec{frames: memory}).Read(bytes.NewReader(stream), &b); err != nil {
+		if err := (frameCodec{large: new(LargeFrames), frames: memory}).Read(bytes.NewReader(stream), &b); err != nil {
 			t.Fatal(err)
 		}
 		m, err := Cipher{}.DecryptFromBuffer(key, &b)

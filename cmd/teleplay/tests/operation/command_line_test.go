@@ -106,7 +106,8 @@ func TestFakeTelegramNetwork(t *testing.T) {
 	f := proctest.StartTelegram(t, "--profile=bench", "--rtt=80ms", "--account-rate=9000000", "--no-slow-start")
 	var got struct{ Default map[string]any }
 	f.GetJSON(t, "/network", &got)
-	want := map[string]any{"rtt": "80ms", "jitter": "0s", "rate": 5e6, "account_rate": 9e6, "uplink": 0.0, "downlink": 0.0, "slow_start": false, "think": "0s"}
+	want := map[string]any{"rtt": "80ms", "jitter": "0s", "rate": 5e6, "account_rate": 9e6, "uplink": 0.0, "downlink": 0.0,
+		"queue": "0s", "foreign_up": "0s", "foreign_down": "0s", "slow_start": false, "think": "0s"}
 	if !maps.Equal(got.Default, want) {
 		t.Errorf("the fake Telegram simulates the network %v, want %v", got.Default, want)
 	}

@@ -28,15 +28,11 @@ func TestASlowLineIsNotWasted(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 1 + c.bots, Network: withDownlink(c.line)}, func(t *testing.T, w *testTelegram) {
 				p := w.connectedPool(c.bots, nil)
 				load := w.startLoad(p, c.readers, c.urgency)
-				time.Sleep(time.Minute) // at first, the pool does not know the line
-				late, failed := p.Stats().TimedOut, load.errors.Load()
 				const chunks = 16
 				got := load.bytesIn(time.Duration(chunks*mib/c.line)*time.Second) / mib
-				late, failed = p.Stats().TimedOut-late, load.errors.Load()-failed
-				t.Logf("%d chunks have arrived and %d have failed; %d requests have timed out", got, failed, late)
-				// A request can still be late by chance, behind others on its lane. Without a limit, hundreds are.
-				if got < chunks-3 || late > 20 || failed > 0 {
-					t.Errorf("want at least %d chunks, no failure, and at most 20 timeouts", chunks-3)
+				s, failed := p.Stats(), load.errors.Load()
+				if got < chunks-3 || s.TimedOut+s.Hedges+failed > 0 {
+					t.Errorf("%d chunks have arrived and %d have failed, with %+v; want at least %d, and nothing requested twice", got, failed, s, chunks-3)
 				}
 			})
 		})
@@ -56,7 +52,7 @@ func TestASlowServerIsNotTakenForASlowLine(t *testing.T) {
 	})
 }
 
-// TestSlowConnectionsAreNotTakenForASlowLine: requests time out here too, but each further lane adds to the rate.
+// TestSlowConnectionsAreNotTakenForASlowLine: each further lane adds to the rate.
 func TestSlowConnectionsAreNotTakenForASlowLine(t *testing.T) {
 	needs.NoRaceDetector(t)
 	const each = 80_000
@@ -72,16 +68,13 @@ func TestSlowConnectionsAreNotTakenForASlowLine(t *testing.T) {
 	})
 }
 
-// TestTheLimitOfASlowLineGrowsWithTheLine: the limit is still on when the line becomes 18 times as fast.
-func TestTheLimitOfASlowLineGrowsWithTheLine(t *testing.T) {
+// TestTheWindowGrowsWithTheLine: the line becomes 18 times as fast.
+func TestTheWindowGrowsWithTheLine(t *testing.T) {
 	needs.NoRaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(170_000)}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
 		load := w.startLoad(p, 2, teleplay.Urgent)
 		time.Sleep(30 * time.Second)
-		if p.Stats().TimedOut == 0 {
-			t.Fatal("no request has timed out, so the limit is not on")
-		}
 		w.control("PATCH", "/network", jsonObject{"default": jsonObject{"downlink": narrowLine}}, nil)
 		time.Sleep(4 * time.Second)
 		if rate := load.bytesIn(4*time.Second) / 4; rate < narrowLine*3/4 {
