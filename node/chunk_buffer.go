@@ -6,6 +6,7 @@ import (
 	"os"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
@@ -30,6 +31,12 @@ type chunkBuffer struct {
 	origin chunkOrigin
 	// telegramErr says why Telegram has not delivered the chunk, if other nodes may still deliver it.
 	telegramErr atomic.Pointer[error]
+	// timedOut is true if the first download of the chunk has timed out, while other nodes may still deliver it.
+	timedOut atomic.Bool
+	// arrivals counts the calls of Put, together with those for all other chunks that this node downloads; nil = nobody counts.
+	arrivals atomic.Pointer[atomic.Int64]
+	// peerProgress is when the node that downloads the chunk has last got bytes from Telegram, of any chunk; nil = never.
+	peerProgress atomic.Pointer[time.Time]
 
 	mu      sync.Mutex
 	arrival chan struct{}
@@ -49,8 +56,12 @@ func (c *chunkBuffer) allocate() {
 // PeerDownloads is called when another node answers that it must download the chunk first.
 func (c *chunkBuffer) PeerDownloads() { c.origin.peerDownloads.Store(true) }
 
+// PeerProgresses is called when that node reports that bytes arrive on its line.
+func (c *chunkBuffer) PeerProgresses() { c.peerProgress.Store(new(time.Now())) }
+
 // useTelegram is called before this node asks Telegram for the chunk.
-func (c *chunkBuffer) useTelegram() {
+func (c *chunkBuffer) useTelegram(arrivals *atomic.Int64) {
+	c.arrivals.Store(arrivals)
 	c.origin.telegram.Store(true)
 	c.telegramErr.Store(nil)
 }
@@ -77,7 +88,12 @@ func (c *chunkBuffer) Missing() uint64 { return c.allParts() &^ c.claimed.Load()
 // Put copies those parts in b that the buffer still lacks, and calculates their checksums. The
 // parameter part is the number of the first part in b. If b reaches beyond the end of the chunk,
 // Put ignores all of b. If b ends in the middle of a part, Put ignores that part.
-func (c *chunkBuffer) Put(part int, b []byte) { c.PutProven(part, b, nil) }
+func (c *chunkBuffer) Put(part int, b []byte) {
+	if arrivals := c.arrivals.Load(); arrivals != nil {
+		arrivals.Add(1)
+	}
+	c.PutProven(part, b, nil)
+}
 
 // PutProven does what Put does, but the caller passes the checksums of the parts, so that they need
 // not be calculated again.

@@ -46,6 +46,13 @@ func (o *chunkOrigin) addAsker(node string) {
 	}
 }
 
+// wantedOnlyBy returns whether nobody but this other node has wanted the chunk.
+func (o *chunkOrigin) wantedOnlyBy(node string) bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return !o.ownReader.Load() && len(o.askers) == 1 && o.askers[0] == node
+}
+
 func (o *chunkOrigin) askedBy(node string) bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -15,7 +15,8 @@ const (
 	// If a player waits for a chunk, and other nodes have not delivered it after peerTimeout, this
 	// node also asks Telegram. It waits longer while the chunk arrives fast enough to be complete
 	// within another peerTimeout: if all nodes share a slow internet connection, a second download
-	// would only slow down the first. This is checked every checkInterval.
+	// would only slow down the first. For the same reason it waits while the node that downloads the
+	// chunk gets any bytes (line_progress.go). This is checked every checkInterval.
 	peerTimeout, checkInterval = 800 * time.Millisecond, peerTimeout / 4
 	// A hedged request asks a second source for a chunk because another node is late. This node may
 	// send 2 of them (hedgeMin), plus one for every 10 requests to other nodes (hedgeRatio). When
@@ -45,6 +46,8 @@ type clusterRequest struct {
 	hedges     int64
 	rescue     rescue
 	access     channelAccess
+	line       lineProgress
+	flood      floodWait
 }
 
 // result says how a request for the chunk to another node or to Telegram has ended.
@@ -78,6 +81,7 @@ func (r *clusterRequest) run(ctx context.Context) error {
 	for {
 		select {
 		case e := <-r.results:
+			r.noteTrouble(e)
 			r.remove(e.candidate)
 			if r.sink.Missing() == 0 {
 				r.countResult(e.candidate)
@@ -107,9 +111,9 @@ func (r *clusterRequest) run(ctx context.Context) error {
 				r.tracker.telegramFailed(e.err)
 			case len(r.active) > 0:
 			case telegram != nil:
-				return r.access.errorOr(telegram.err)
+				return r.failure(telegram.err)
 			default:
-				return r.access.errorOr(e.err)
+				return r.failure(e.err)
 			}
 		case <-r.late:
 			r.overdue = true
@@ -120,13 +124,14 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			if m := r.sink.Missing(); m != missing {
 				missing, progress = m, now
 			}
+			r.watchLine(progress == now)
 			if now.Sub(progress) < peerTimeout/2 && r.almostComplete(now.Sub(started)) || !r.urgent() || !r.playerWaits() {
 				continue
 			}
 			if now.Sub(started) >= rescueAfter {
 				r.rescueLate(ctx)
 			}
-			if now.Before(until) {
+			if now.Before(until) || r.peerProgresses() {
 				continue
 			}
 			if telegram != nil && (telegram.err == nil || errors.Is(telegram.err, teleplay.ErrUnavailable)) {
@@ -274,7 +279,7 @@ func (r *clusterRequest) start(ctx context.Context, w candidate) {
 	r.active = append(r.active, w)
 	want := r.want
 	if w.node == "" {
-		r.tracker.useTelegram()
+		r.tracker.useTelegram(&r.cluster.arrivals)
 	} else {
 		r.tracker.origin.peers.Store(true)
 	}

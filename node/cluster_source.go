@@ -11,7 +11,7 @@ import (
 // Peers fetches chunks from the other nodes of the cluster, which are identified by their ids.
 type Peers interface {
 	// Fetch requests a chunk from a node and puts its parts into s if their checksums are correct.
-	// It tells the node when w becomes more urgent, and returns at once when ctx ends. If late is
+	// It tells the node when the urgency of w changes, and returns at once when ctx ends. If late is
 	// not nil, Fetch calls it at most once, when the answer takes longer than is usual for that
 	// node. If w.Peek is set, the node sends the chunk only if it already has it or is loading it,
 	// so its answer counts as late much sooner. If w.Last is set, the node may not be Ready.
@@ -75,15 +75,18 @@ type ClusterSource struct {
 	Offer func(ctx context.Context, node string, list []Offer) int
 
 	peerRequests, hedges atomic.Int64
+	arrivals             atomic.Int64 // how often Telegram has sent this node parts of chunks
 	stats                struct{ nodes, telegram, strays, won, lost, given atomic.Int64 }
 	telegram             telegramSpeed
 	link                 farLink
 }
 
-// HasRequested returns false only if this node's request to Telegram for the chunk is still queued
-// and no part of the chunk has arrived. It returns true while only other nodes are asked, so that
-// these requests continue.
+// HasRequested returns false only if no part of the chunk has arrived, and this node's request to Telegram is still
+// queued or another node downloads the chunk. That node then decides itself whether its download continues.
 func (c *ClusterSource) HasRequested(id teleplay.ChunkID, s teleplay.Sink) bool {
+	if b, ok := s.(*chunkBuffer); ok && b.origin.peerDownloads.Load() && (!b.origin.telegram.Load() || b.telegramErr.Load() != nil) {
+		return b.arrived.Load() != 0
+	}
 	l, ok := c.TelegramSource.(RequestChecker)
 	return !ok || l.HasRequested(id, s)
 }
@@ -95,7 +98,7 @@ func (c *ClusterSource) Fetch(ctx context.Context, w teleplay.Want, s teleplay.S
 	ctx, cancel := context.WithCancel(ctx)
 	r := &clusterRequest{cluster: c, sink: s, started: time.Now(), results: make(chan result), late: make(chan struct{}, 1)}
 	r.want, r.changed = w.Now()
-	r.candidates = c.candidates(r.want)
+	r.candidates, r.line.arrivals = c.candidates(r.want), c.arrivals.Load()
 	var ok bool
 	if r.tracker, ok = s.(*chunkBuffer); !ok {
 		// This Sink does not need to know which sources are asked. So report them to a buffer that

@@ -13,8 +13,9 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// fetchTimeout is how long the fetch of one chunk may run. Its time in the queue does not count.
-const fetchTimeout = 30 * time.Second
+// fetchTimeout is how long the fetch of one chunk may run. Its time in the queue does not count. On a slow line a chunk may
+// wait minutes for its turn, and only the Source can tell that from an outage. So the Source ends a fetch that gets nowhere.
+const fetchTimeout = 10 * time.Minute
 
 var (
 	errDraining   = teleplay.Fail(teleplay.ErrUnavailable, "draining", "This node is shutting down.")
@@ -120,6 +121,7 @@ func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
 		}
 	}
 	e.raise(f, w)
+	f.lowerForAsker(w)
 	if f.queued != nil {
 		// A chunk in the disk cache need not wait in the queue behind chunks that must come from
 		// Telegram or from other nodes. If memory is full, neither need a chunk on another node's disk.
@@ -181,12 +183,12 @@ func (f *fetch) failed() bool    { return f.isDone() && f.err != nil }
 // one disk read serves all readers of the chunk, and the source delivers the parts that are damaged
 // on the disk.
 func (e *Engine) start(f *fetch) {
-	timeout, readDisk := fetchTimeout, e.disk.Read
+	readDisk := e.disk.Read
 	if f.want.Urgency == teleplay.Fill {
-		timeout, readDisk = fillTimeout, e.disk.Copy
+		readDisk = e.disk.Copy
 		e.queue.fills.count(f)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
 	f.cancel = cancel
 	f.refs++
 	e.held += int64(f.size)
@@ -247,6 +249,16 @@ func (e *Engine) raise(f *fetch, w teleplay.Want) {
 	}
 	f.want.Shared = f.want.Shared || shared
 	f.change(f.want)
+}
+
+// lowerForAsker makes a running fetch less urgent if the only node that wants it says so. The users of the fetch are then
+// itself, that node's request, and its notice. A further one would be a newer request, which the notice is not about.
+// The caller holds Engine.mu.
+func (f *fetch) lowerForAsker(w teleplay.Want) {
+	if w.Urgency > f.want.Urgency && w.Urgency < teleplay.Fill && f.cancel != nil && f.refs <= 3 && f.buffer.origin.wantedOnlyBy(w.Asker) {
+		f.want.Urgency = w.Urgency
+		f.change(f.want)
+	}
 }
 
 // load calls the source until the chunk is complete. It gives up if the chunk is still incomplete

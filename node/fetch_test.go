@@ -169,8 +169,8 @@ func TestRunningFetchContinuesWithoutReaders(t *testing.T) {
 	})
 }
 
-// TestFetchTimeout: a fetch that does not end is cancelled after 30 s. A reader that waits for its
-// first byte gives up after 10 s.
+// TestFetchTimeout: a fetch that does not end is cancelled after 10 minutes. A reader that waits for its
+// first byte gives up after 30 s.
 func TestFetchTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fetch, _ := gate()
@@ -181,17 +181,17 @@ func TestFetchTimeout(t *testing.T) {
 		begin := time.Now()
 		err := r.Ready(t.Context())
 		var fail *teleplay.Error
-		if !errors.As(err, &fail) || fail.Code != "upstream_timeout" || time.Since(begin) != 10*time.Second {
-			t.Errorf("after %v Ready returned %v, want a timeout after 10 s", time.Since(begin), err)
+		if !errors.As(err, &fail) || fail.Code != "upstream_timeout" || time.Since(begin) != 30*time.Second {
+			t.Errorf("after %v Ready returned %v, want a timeout after 30 s", time.Since(begin), err)
 		}
-		time.Sleep(19 * time.Second)
+		time.Sleep(10*time.Minute - 31*time.Second)
 		if s := e.Stats(); s.Running != 1 {
-			t.Errorf("after 29 s the fetch must still be running: %+v", s)
+			t.Errorf("just before its timeout the fetch must still be running: %+v", s)
 		}
 		time.Sleep(2 * time.Second)
 		synctest.Wait()
 		if s := e.Stats(); s.Running != 0 || s.Failed != 1 {
-			t.Errorf("after 31 s the fetch must have failed: %+v", s)
+			t.Errorf("after its timeout the fetch must have failed: %+v", s)
 		}
 	})
 }
@@ -208,7 +208,7 @@ func TestErrorAfterTheTimeoutIsATimeout(t *testing.T) {
 		f := file(mib)
 		first := e.Open(f, whole(f))
 		go first.Ready(context.Background())
-		time.Sleep(25 * time.Second)
+		time.Sleep(10*time.Minute - 5*time.Second)
 		first.Close()
 		r := e.Open(f, whole(f))
 		defer r.Close()

@@ -11,12 +11,8 @@ import (
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
-const (
-	// fillTimeout replaces fetchTimeout for a fill, which waits as long as viewers use the line.
-	fillTimeout = 10 * time.Minute
-	// busyRetry is how long a fill waits before it asks a node again that had too many requests.
-	busyRetry = 250 * time.Millisecond
-)
+// busyRetry is how long a fill waits before it asks a node again that had too many requests.
+const busyRetry = 250 * time.Millisecond
 
 var errNoDisk = teleplay.Fail(teleplay.ErrConflict, "no_disk", "This node has no disk cache, so it cannot store files for later.")
 

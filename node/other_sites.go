@@ -119,7 +119,7 @@ func (r *clusterRequest) crossesLink() bool {
 
 // mayRescueFromFar returns whether the rescue may ask a far node now. A node that has asked this one does so by itself.
 func (r *clusterRequest) mayRescueFromFar() bool {
-	late := time.Since(r.started) >= farRescueAfter || r.cluster.link.rescued.Get(r.want.ID.Key())
+	late := time.Since(r.started) >= farRescueAfter && !r.lineMoves() || r.cluster.link.rescued.Get(r.want.ID.Key())
 	return r.isForThisNode() && !r.crossesLink() && (late || !r.asksUsualSource())
 }
 

@@ -142,7 +142,7 @@ func TestPreparationsAreLimited(t *testing.T) {
 		fetch, open := gate()
 		defer open()
 		s := &source{fetch: fetch}
-		e := engine(t, s, func(o *node.Options) { o.ReadAhead = 100 })
+		e := engine(t, requestedBefore{s, 0}, func(o *node.Options) { o.ReadAhead = 100 })
 		for i := range 100 {
 			e.Prepare(teleplay.File{Message: int32(1 + i), Size: mib}, 0)
 		}

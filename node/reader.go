@@ -79,16 +79,15 @@ func (e *Engine) Open(f teleplay.File, r teleplay.Range) *Reader {
 	return reader
 }
 
-// Ready is called before the first read. It returns nil when the first byte of the range is
-// available, or when the range is empty. If the source fails, even temporarily, Ready returns the
-// error and does not try again, except once after a failed read-ahead. If a chunk of the range was
-// recently found to be missing in Telegram, and no node has it, Ready fails even if the first byte is cached. When ctx ends,
-// Ready returns and the fetch continues.
+// Ready returns nil when the next byte of the range is available, or when none is left. It is for callers that can
+// still report an error: it waits for a slow source and sits out short flood waits, but returns any other error and does
+// not try again, except once after a failed read-ahead. If a chunk of the range was recently found to be missing in
+// Telegram, and no node has it, Ready fails even if the first byte is cached. When ctx ends, Ready returns and the fetch continues.
 func (r *Reader) Ready(ctx context.Context) error {
 	if err := r.engine.missingError(r.file, r.span); err != nil {
 		return err
 	}
-	if _, err := r.next(ctx); err != io.EOF {
+	if _, err := r.next(ctx, false); err != io.EOF {
 		return err
 	}
 	return nil
@@ -101,7 +100,7 @@ func (r *Reader) Read(p []byte) (int, error) {
 		return 0, nil
 	}
 	r.useMemory()
-	next, err := r.next(context.Background())
+	next, err := r.next(context.Background(), r.pos > r.span.Start)
 	n := copy(p, next.bytes)
 	r.advance(n, true)
 	return n, err
@@ -116,7 +115,7 @@ func (r *Reader) WriteTo(w io.Writer) (int64, error) {
 	}
 	limit := newWriteLimit(r.file, w)
 	for written := int64(0); ; {
-		p, err := r.next(context.Background())
+		p, err := r.next(context.Background(), r.pos > r.span.Start)
 		if err == io.EOF {
 			return written, nil
 		}
@@ -171,8 +170,8 @@ func (r *Reader) Close() error {
 }
 
 // next waits until at least one byte at the Reader's position is available. It returns the
-// available bytes of the chunk, and does not change the position.
-func (r *Reader) next(ctx context.Context) (piece, error) {
+// available bytes of the chunk, and does not change the position. started is readRetry.started.
+func (r *Reader) next(ctx context.Context, started bool) (piece, error) {
 	if r.err != nil {
 		return piece{}, r.err
 	}
@@ -181,7 +180,7 @@ func (r *Reader) next(ctx context.Context) (piece, error) {
 	}
 	c := r.file.ChunkAt(r.pos)
 	from, to := c.Trim(teleplay.Range{Start: r.pos, Length: r.span.End() - r.pos})
-	retry, retriedUrgently := readRetry{started: r.pos > r.span.Start}, false
+	retry, retriedUrgently := readRetry{started: started}, false
 	for {
 		f, ch, check, err := r.acquire(c, from)
 		if ch != nil {
@@ -198,14 +197,14 @@ func (r *Reader) next(ctx context.Context) (piece, error) {
 			if b := f.buffer.readable(from, to); b != nil {
 				return piece{bytes: b, from: from, to: from + len(b)}, nil
 			}
-			if err = r.waitForByte(ctx, f, from, retry.deadline()); err == nil {
+			if err = r.waitForByte(ctx, f, from, &retry); err == nil {
 				continue
 			}
 			if f.failed() && f.startUrgency > teleplay.Urgent && !retriedUrgently && !errors.Is(err, errDraining) {
 				// The fetch started as read-ahead, before a player waited for the chunk, and has
 				// failed. The Reader tries an urgent fetch before it returns an error. Otherwise a
 				// seek to this chunk would fail without a request of its own.
-				retriedUrgently = true
+				retriedUrgently, retry.timedOut = true, retry.timedOut || isTimeout(err)
 				r.release()
 				continue
 			}
@@ -309,13 +308,17 @@ func (r *Reader) noteDownload(f *fetch) {
 // waitForByte waits for the byte at the offset from of the chunk that f loads, and returns nil when
 // it has arrived. It returns an error when the fetch fails, the deadline passes, the Reader is
 // closed or ctx ends.
-func (r *Reader) waitForByte(ctx context.Context, f *fetch, from int, deadline time.Time) error {
-	timeout := time.NewTimer(time.Until(deadline))
+func (r *Reader) waitForByte(ctx context.Context, f *fetch, from int, retry *readRetry) error {
+	timeout := time.NewTimer(time.Until(retry.deadline()))
 	defer timeout.Stop()
 	for {
 		arrival := f.buffer.changed()
 		if f.buffer.readable(from, from+1) != nil {
 			return nil
+		}
+		if !retry.timedOut && f.buffer.timedOut.Load() {
+			retry.timedOut = true
+			timeout.Reset(time.Until(retry.deadline()))
 		}
 		select {
 		case <-arrival:

@@ -9,15 +9,16 @@ import (
 )
 
 const (
-	// firstByteTimeout limits how long a reader waits for the first byte of a stream. It is shorter
-	// than stallTimeout, because the client can still get an error status.
-	firstByteTimeout = 10 * time.Second
-	// stallTimeout limits how long a reader waits for more bytes in the middle of a stream, with
-	// all retries.
+	// stallTimeout limits how long a reader waits for its next bytes, with all retries.
 	stallTimeout = 30 * time.Second
-	// After a failure in the middle of a stream, a reader waits before it tries again:
-	// minRetryDelay at first, then twice as long each time, up to maxRetryDelay. It waits longer if
-	// the source demands it. After errBusy it tries again at once.
+	// outageTimeout replaces it before the first byte of a stream if a download has timed out. The Source
+	// waits for a slow Telegram itself, so such an early timeout means that there is no connection.
+	outageTimeout = 10 * time.Second
+	// resumeTime is how long the bytes may take after a flood wait that ends just within stallTimeout.
+	resumeTime = 2 * time.Second
+	// After a failure, a reader waits before it tries again: minRetryDelay at first, then twice as
+	// long each time, up to maxRetryDelay. It waits as long as a flood wait lasts, or longer if the
+	// source demands it. After errBusy it tries again at once.
 	minRetryDelay = 250 * time.Millisecond
 	maxRetryDelay = 4 * time.Second
 )
@@ -26,27 +27,35 @@ const (
 // error. The zero value is for the first bytes of a stream.
 type readRetry struct {
 	started  bool // whether the client has already taken bytes of the stream
-	stallEnd time.Time
+	timedOut bool // whether a download of the chunk has timed out, and no flood wait has followed
+	began    time.Time
+	resumed  time.Time // the end of the latest flood wait
 	delay    time.Duration
 }
 
 // deadline returns when the reader stops waiting for its next bytes. The time starts with the first
 // call.
 func (r *readRetry) deadline() time.Time {
-	if r.stallEnd.IsZero() {
-		r.stallEnd = time.Now().Add(firstByteTimeout)
-		if r.started {
-			r.stallEnd = time.Now().Add(stallTimeout)
-		}
+	if r.began.IsZero() {
+		r.began = time.Now()
 	}
-	return r.stallEnd
+	if r.timedOut && !r.started {
+		return r.began.Add(outageTimeout)
+	}
+	return r.began.Add(max(stallTimeout, r.resumed.Add(resumeTime).Sub(r.began)))
 }
 
 // next returns how long the reader waits before it tries again after err, and whether it tries
-// again at all. The reader tries again only if the error is temporary, the client has already taken
+// again at all. It sits out each flood wait that ends within stallTimeout, because many players take an error
+// status for the end of the film. After another temporary error it tries again only if the client has already taken
 // bytes of the stream, and the wait ends before the deadline. It does not try again when this node
 // is shutting down.
 func (r *readRetry) next(err error) (time.Duration, bool) {
+	if teleplay.IsFloodWait(err) {
+		delay := max(retryAfter(err), minRetryDelay)
+		r.timedOut, r.resumed = false, time.Now().Add(delay)
+		return delay, r.resumed.Sub(r.began) <= stallTimeout
+	}
 	if !r.started || !errors.Is(err, teleplay.ErrUnavailable) || errors.Is(err, errDraining) {
 		return 0, false
 	}
@@ -55,10 +64,6 @@ func (r *readRetry) next(err error) (time.Duration, bool) {
 		return 0, !time.Now().After(r.deadline())
 	}
 	r.delay = sleep.NextBackoff(r.delay, minRetryDelay, maxRetryDelay)
-	delay := r.delay
-	var e *teleplay.Error
-	if errors.As(err, &e) {
-		delay = max(delay, e.Retry)
-	}
+	delay := max(r.delay, retryAfter(err))
 	return delay, !time.Now().Add(delay).After(r.deadline())
 }

@@ -18,7 +18,7 @@ import (
 
 var errFlooded = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "All bots are flooded.")
 
-// TestErrorBeforeTheFirstByte: before the first byte of a stream, a reader returns each error at
+// TestErrorBeforeTheFirstByte: before the first byte of a stream, a reader returns each error but a flood wait at
 // once and does not try again. The error must never look like the end of the file.
 func TestErrorBeforeTheFirstByte(t *testing.T) {
 	for name, row := range map[string]struct {
@@ -136,7 +136,7 @@ func TestLeavingDuringARetryDelay(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				f := file(2 * mib)
-				r := engine(t, failingFrom(1, 0, errFlooded.After(20*time.Second), time.Hour)).Open(f, whole(f))
+				r := engine(t, failingFrom(1, 0, floodWait(20*time.Second), time.Hour)).Open(f, whole(f))
 				defer r.Close()
 				readBytes(t, r, mib)
 				ctx, cancel := context.WithCancelCause(t.Context())

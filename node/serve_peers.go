@@ -44,6 +44,7 @@ func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, 
 // peerSource is a Source that asks other nodes: a ClusterSource, or a type that embeds it.
 type peerSource interface {
 	refusesFill(teleplay.Want) bool
+	countArrivals() int64
 }
 
 // mayWaitForPeers returns whether a fetch waits for another node, or has not chosen its source yet.
@@ -82,6 +83,14 @@ func (l *PendingChunk) Chunk() *teleplay.Chunk {
 
 // Cached returns whether this node has the chunk already, in memory or on its disk.
 func (l *PendingChunk) Cached() bool { return l.fetch.succeeded() || l.engine.onDisk(l.fetch.id) }
+
+// Progress returns a number that grows whenever Telegram sends this node parts of any chunk.
+func (l *PendingChunk) Progress() int64 {
+	if c, ok := l.engine.source.(peerSource); ok {
+		return c.countArrivals()
+	}
+	return 0
+}
 
 // Leave tells the engine that the other node does not need the chunk any more. The caller must call
 // it once. A fetch that has already requested data usually continues.

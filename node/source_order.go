@@ -121,9 +121,13 @@ func (s *sourceOrder) addDownloader(k Owners, able bool) {
 			added++
 		}
 	}
-	// No node reaches Telegram. A node with bots knows why, and may reach it again soon.
-	if i := slices.IndexFunc(list, c.usable); i >= 0 && !able && !s.asksForDownload() && !slices.Contains(list, c.Self) {
-		s.last = append(s.last, candidate{node: list[i]})
+	// No node reaches Telegram. The nodes with bots know why, and one may reach it again soon.
+	if !able && !s.asksForDownload() && !slices.Contains(list, c.Self) {
+		for _, node := range list {
+			if c.usable(node) {
+				s.last = append(s.last, candidate{node: node})
+			}
+		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"math/big"
 	"net"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -77,6 +78,9 @@ func newTestCluster(t *testing.T, n int, change ...func(*testNode)) *testCluster
 		h.peers = peer.New(peer.Options{
 			Certificate: tls.Certificate{Certificate: [][]byte{der}, PrivateKey: private},
 			Trusted:     func([32]byte) bool { return true }, Find: find, Grace: time.Second,
+			NodeID: func(key [32]byte) string {
+				return c.nodes[slices.IndexFunc(c.nodes, func(h *testNode) bool { return h.key == key })].name
+			},
 			Dial: func(_ context.Context, address string) (net.Conn, error) {
 				conn, err := c.node(address).ln.Dial()
 				return slowConn{conn, c, address}, err

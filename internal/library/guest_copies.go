@@ -20,8 +20,9 @@ import (
 const (
 	// maxGuestChecks is how many files are read at once for guests. A list or a page uses at most maxListChecks of them.
 	maxGuestChecks, maxListChecks = 32, 8
-	// checkWait is how long a request for bytes waits for the check. The next request finds what has been read in the cache.
-	checkWait = 10 * time.Second
+	// checkWait is how long a request for bytes waits for the check: longer than one read waits for Telegram. The next
+	// request finds what has been read in the cache.
+	checkWait = 35 * time.Second
 	// listCheckWait is how long a list or a page waits. It then names the file, and the file's own route decides.
 	listCheckWait = 3 * time.Second
 

@@ -24,13 +24,14 @@ func isPlayable(f teleplay.File) bool {
 	return strings.HasPrefix(mime, "video/") || strings.HasPrefix(mime, "audio/")
 }
 
-// ReportPlaying records what the viewer's player does with a file.
-func (s *Streams) ReportPlaying(v access.Viewer, address string, f teleplay.File, state playing.State) {
-	key := playKey(v, address)
-	if isPlayable(f) {
-		key.File = f.ID
-		s.Tracker.Report(key, f, state)
+// ReportPlaying records what the viewer's player does with a file, and returns the result of playing.Tracker.Report.
+func (s *Streams) ReportPlaying(v access.Viewer, address string, f teleplay.File, state playing.State) playing.Cause {
+	if !isPlayable(f) {
+		return ""
 	}
+	key := playKey(v, address)
+	key.File = f.ID
+	return s.Tracker.Report(key, f, state)
 }
 
 // Measure lists the viewer as playing the transfer's only file. Open calls it; version names what a converter sends instead.

@@ -16,7 +16,7 @@ import (
 
 // handlerTimeout is how long the handler of a request may take until the response begins. After
 // this time, the context of the handler ends, so that no request hangs forever. The longest normal
-// wait is 25 s: the server holds a request that asks whether a login code is confirmed. A request
+// wait is about 30 s: the server holds a request for bytes while Telegram is in trouble. A request
 // with a streamed body has no such limit, because each of its steps has one.
 const handlerTimeout = 40 * time.Second
 

@@ -17,7 +17,9 @@ func (rt *streamRoutes) reportPlaying(_ context.Context, q *request, f teleplay.
 	if q.invalid != nil {
 		return q.invalid
 	}
-	rt.streams.ReportPlaying(q.viewer, q.address, f, state)
+	if cause := rt.streams.ReportPlaying(q.viewer, q.address, f, state); cause != "" {
+		q.Response.Header.Set("Held-For", string(cause))
+	}
 	q.SetStatusCode(204)
 	return nil
 }

@@ -33,10 +33,6 @@ type streamRoutes struct {
 
 var errStreamTimeout = teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "The file did not arrive from Telegram in time. Try again.")
 
-// firstByteTimeout is how long a client waits for the first byte of a file. After that it gets an
-// error with status 504.
-const firstByteTimeout = 10 * time.Second
-
 const (
 	mediaCacheControl       = "private, max-age=86400, immutable, no-transform"
 	revalidatedCacheControl = "private, no-cache, no-transform"
@@ -212,8 +208,8 @@ func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Ra
 		b.writeDirectly(clientconn.NewStreamWriter(q.Conn(), rt.pauseAfter))
 	}
 	// The context of the request is not used here: it ends when this node stops leading, but the stream can still
-	// start then.
-	ctx, cancel := context.WithTimeout(rt.whileRunning, firstByteTimeout)
+	// start then. The stream decides how long it waits for Telegram.
+	ctx, cancel := context.WithTimeout(rt.whileRunning, handlerTimeout)
 	defer cancel()
 	gone := make(chan struct{})
 	// If the client disconnects at any time before the end of the response, this callback closes

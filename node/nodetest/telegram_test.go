@@ -2,6 +2,7 @@ package nodetest_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"maps"
 	"math/bits"
@@ -26,7 +27,11 @@ const (
 	telegramRate = 2 * 25e6
 	// partsPerPut is how many parts of a chunk arrive from Telegram at once.
 	partsPerPut = 8
+	// outageTime is how long a download without a connection to Telegram takes to fail.
+	outageTime = 10 * time.Second
 )
+
+var errNoAnswer = teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "Telegram does not answer.")
 
 // telegram simulates Telegram with a limited bandwidth. It refuses requests of bots that it has
 // told to wait, and counts the fetches of each chunk.
@@ -204,8 +209,7 @@ func (b *bots) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) erro
 	id, size := w.ID, w.Size
 	wait, incomplete, err := b.request(id)
 	if b.telegram.cutOff.Load() || b.telegram.silent.Load() {
-		<-ctx.Done()
-		return ctx.Err()
+		return cmp.Or(sleep(ctx, outageTime), error(errNoAnswer))
 	}
 	if err != nil {
 		return err
@@ -245,7 +249,7 @@ func (b *bots) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) erro
 		s.Put(part, *b)
 		buffers.Put(b)
 		if incomplete {
-			return teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "Telegram does not answer.")
+			return errNoAnswer
 		}
 	}
 }

@@ -106,7 +106,8 @@ func (f *partialChunk) Arrived() (uint64, <-chan struct{}, error) {
 
 func (f *partialChunk) Chunk() *teleplay.Chunk { return f.ch }
 
-func (*partialChunk) Cached() bool { return false }
+func (*partialChunk) Cached() bool    { return false }
+func (*partialChunk) Progress() int64 { return 0 }
 
 func (f *partialChunk) Leave() {
 	f.mu.Lock()

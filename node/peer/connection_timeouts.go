@@ -4,8 +4,6 @@ import (
 	"net"
 	"sync"
 	"time"
-
-	"github.com/teleplay/teleplay"
 )
 
 const (
@@ -16,28 +14,22 @@ const (
 	// farDialTimeout replaces both for a node at another site. A full home uplink delays each packet by up to seconds.
 	farDialTimeout = 5 * time.Second
 	// During a response with chunks, another node must send something at least every frameTimeout:
-	// a node that has no data to send sends a heartbeat each second. Each write to another node
+	// a node that has no data to send sends heartbeats. Each write to another node
 	// must also end within frameTimeout.
 	frameTimeout = 5 * time.Second
-	// callTimeout is how long another node may send no byte of its response to a call or to a
-	// forwarded client request. These responses have no heartbeats. callTimeout also limits how
-	// long a node works on a call.
+	// callTimeout is how long another node may send no byte of its response to a call. Such a
+	// response has no heartbeats. callTimeout also limits how long a node works on a call.
 	callTimeout = 30 * time.Second
-	// streamTimeout replaces frameTimeout and callTimeout for a request with a streamed body, because the other
+	// forwardTimeout is the same for a forwarded client request. It is longer than the leader may hold one for Telegram.
+	forwardTimeout = 45 * time.Second
+	// streamTimeout replaces frameTimeout and forwardTimeout for a request with a streamed body, because the other
 	// node takes an upload only as fast as Telegram does.
 	streamTimeout = 10 * time.Minute
 )
 
-// requestTimeout limits each request for chunks between nodes, and fillTimeout one with the urgency
-// Fill, which waits as long as viewers use the line. The header Tp-Deadline can set a shorter limit.
-const requestTimeout, fillTimeout = 30 * time.Second, 10 * time.Minute
-
-func timeoutOf(u teleplay.Urgency) time.Duration {
-	if u == teleplay.Fill {
-		return fillTimeout
-	}
-	return requestTimeout
-}
+// requestTimeout limits each request for chunks between nodes. The chunks may wait minutes for their turn on a slow line,
+// and the other node reports a download that fails. The header Tp-Deadline can set a shorter limit.
+const requestTimeout = 10 * time.Minute
 
 // deadlineConn is a connection between two nodes that sets a new deadline for each write, and
 // also for each read if readTimeout is set.

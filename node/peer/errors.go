@@ -61,14 +61,16 @@ func decodeError(code int, reason string, retry time.Duration) error {
 	switch code {
 	case fasthttp.StatusForbidden:
 		return errRefused
+	case statusFloodWait:
+		e := teleplay.Fail(kind, reason, "Telegram limits the number of requests. Try again later.")
+		e.Retry, e.FloodWait = retry, true
+		return e
 	case fasthttp.StatusNotFound:
 		kind = teleplay.ErrNotFound
 	case fasthttp.StatusMisdirectedRequest:
 		kind = teleplay.ErrConflict
 	}
-	e := teleplay.Fail(kind, reason, "The other node could not carry out the request.")
-	e.Retry, e.FloodWait = retry, code == statusFloodWait
-	return e
+	return teleplay.Fail(kind, reason, "The other node could not carry out the request.").After(retry)
 }
 
 // writeError sends an error to another node, as HTTP status and headers.

@@ -20,11 +20,12 @@ type request struct {
 	cancel context.CancelFunc
 	sealed chan struct{} // closed when no more fetches can join the request
 
-	// Wire.mu guards the fields from sent to deadline. After the request was sent, only the field
-	// waiting changes.
+	// Wire.mu guards the fields from sent to deadline. After the request was sent, only the fields
+	// waiting and abandoned change.
 	sent       bool
 	fetches    [extentChunks]*fetch
-	waiting    int // number of fetches in this request whose callers have not given up
+	waiting    int  // number of fetches in this request whose callers still wait
+	abandoned  bool // whether a caller has given up
 	urgency    teleplay.Urgency
 	lastResort bool
 	deadline   time.Time // the latest time until which a fetch of this request waits for its chunk
@@ -32,6 +33,7 @@ type request struct {
 	// The fields from startedAt on describe the progress of the other node's response.
 	startedAt time.Time
 	gotPart   bool
+	hit       bool // whether the other node has all chunks; set before gotHeader is closed
 	lateTimer *time.Timer
 	late      atomic.Bool
 	gotHeader chan struct{} // closed when the headers of a response with chunks have arrived; an error response does not close it
@@ -44,6 +46,8 @@ type fetch struct {
 	onLate func()     // called when the other node's response is late; may be nil
 	done   chan error // receives the result of the fetch: an error, or nil if the chunk is complete
 	ended  bool       // whether the result of the fetch was reported; used only by the request's goroutine
+
+	told chan struct{} // closed when the other node has got the latest change of the urgency; nil = there was none
 }
 
 // finish reports the result of a fetch to the waiting caller of Wire.Fetch. Later calls do nothing.
@@ -57,7 +61,7 @@ func (f *fetch) finish(err error) {
 // Fetch gets a chunk from another node. It checks the checksum of each part and puts the part into
 // s as soon as it arrives. It returns nil when all parts have arrived. Chunks of the same extent
 // that are needed at the same time can share a request. A second Fetch of the same chunk sends a
-// request of its own. When want becomes more urgent, Fetch tells the other node. Fetch returns at
+// request of its own. When the urgency of want changes, Fetch tells the other node. Fetch returns at
 // once when ctx ends, but parts may still arrive after that.
 //
 // Fetch calls late at most once, from another goroutine, when the other node takes longer than
@@ -65,7 +69,7 @@ func (f *fetch) finish(err error) {
 // node that has the chunk is late if its first part is late. A node that must load the chunk first
 // is late only if it does not say so in time. late may be nil, and may be called just after Fetch
 // has returned. If the other node must download the chunk and s has a method PeerDownloads, Fetch
-// calls it before the first part.
+// calls it before the first part. It calls a method PeerProgresses whenever that node reports bytes on its line.
 //
 // A node that is not Ready gets the request only if want.Last is set and the node is not blocked.
 //
@@ -86,7 +90,7 @@ func (w *Wire) Fetch(ctx context.Context, node string, want teleplay.Want, s tel
 	f := &fetch{want: want, sink: s, onLate: late, done: make(chan error, 1)}
 	deadline, ok := ctx.Deadline()
 	if !ok {
-		deadline = time.Now().Add(timeoutOf(want.Urgency))
+		deadline = time.Now().Add(requestTimeout)
 	}
 	r, err := w.join(p, f, deadline)
 	if err != nil {
@@ -95,29 +99,31 @@ func (w *Wire) Fetch(ctx context.Context, node string, want teleplay.Want, s tel
 	for {
 		select {
 		case err := <-f.done:
+			w.leave(r, f, false)
 			return err
 		case <-changed:
 			var now teleplay.Want
-			if now, changed = want.Now(); now.Urgency < want.Urgency {
+			if now, changed = want.Now(); now.Urgency != want.Urgency {
 				want = now
-				w.raiseUrgency(r, f, want)
+				w.changeUrgency(r, f, want)
 			}
 		case <-ctx.Done():
-			w.abandon(r, f)
+			w.leave(r, f, true)
 			return ctx.Err()
 		}
 	}
 }
 
-// abandon removes a fetch whose caller no longer waits for the chunk. When all fetches of the
-// request were abandoned, it cancels the request.
-func (w *Wire) abandon(r *request, f *fetch) {
+// leave removes a fetch whose caller no longer waits for the chunk. It cancels the request when only abandoned
+// chunks are left in it.
+func (w *Wire) leave(r *request, f *fetch, abandons bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if !r.sent {
 		r.fetches[f.want.ID.Index%extentChunks] = nil
 	}
-	if r.waiting--; r.waiting == 0 {
+	r.abandoned = r.abandoned || abandons
+	if r.waiting--; r.waiting == 0 && r.abandoned {
 		r.seal()
 		r.cancel()
 	}
@@ -194,6 +200,18 @@ func (r *request) reportDownloads(resp *fasthttp.Response) {
 		}
 		if s, ok := f.sink.(interface{ PeerDownloads() }); ok {
 			s.PeerDownloads()
+		}
+	}
+}
+
+// reportProgress tells the Sinks that bytes have arrived on the other node's line.
+func (r *request) reportProgress() {
+	for _, f := range r.fetches {
+		if f == nil {
+			continue
+		}
+		if s, ok := f.sink.(interface{ PeerProgresses() }); ok {
+			s.PeerProgresses()
 		}
 	}
 }

@@ -37,7 +37,7 @@ func (w *Wire) join(p *peer, f *fetch, deadline time.Time) (*request, error) {
 	r := w.pending[key]
 	if r == nil || !r.accepts(f) {
 		r = &request{peer: p, key: key, sealed: make(chan struct{}), gotHeader: make(chan struct{}), urgency: f.want.Urgency}
-		r.ctx, r.cancel = context.WithTimeout(w.ctx, timeoutOf(r.urgency))
+		r.ctx, r.cancel = context.WithTimeout(w.ctx, requestTimeout)
 		w.pending[key] = r
 		w.requests.Go(r.run)
 	}

@@ -127,6 +127,34 @@ func TestDeadline(t *testing.T) {
 	})
 }
 
+// TestRestOfARequestIsAbandoned: two chunks share a request. One arrives, and then the player leaves.
+func TestRestOfARequestIsAbandoned(t *testing.T) {
+	withFakeClock(t, func(t *testing.T) {
+		_, a, b := twoNodes(t)
+		first, second := chunk(id(0), mib), chunk(id(1), mib)
+		b.store(first)
+		loading := b.startLoad(second)
+		ctx, leave := context.WithCancel(t.Context())
+		for _, ch := range []*teleplay.Chunk{first, second} {
+			w := wantOf(ch)
+			w.Urgency = teleplay.ReadAhead
+			go a.Fetch(ctx, "bravo", w, newSink(t, ch), nil)
+		}
+		releasesAfter := func(d time.Duration) int {
+			time.Sleep(d)
+			loading.mu.Lock()
+			defer loading.mu.Unlock()
+			return loading.releases
+		}
+		if releasesAfter(time.Minute) != 0 || a.Stats().Peers[0].Requests != 1 {
+			t.Errorf("one request should wait for a minute: %+v", a.Stats())
+		}
+		if leave(); releasesAfter(110*time.Millisecond) != 1 {
+			t.Error("the other node still loads the chunk")
+		}
+	})
+}
+
 // TestPeek checks that the value of Want.Peek reaches the node that is asked for a chunk.
 func TestPeek(t *testing.T) {
 	withFakeClock(t, func(t *testing.T) {

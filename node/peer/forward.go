@@ -55,7 +55,7 @@ func (w *Wire) Forward(ctx context.Context, node, client string, req *fasthttp.R
 	cleanUp := func() { stop(); cancel() }
 	// Allow more time to connect to the leader, because only the leader can answer the client's
 	// request.
-	c, err := p.roundTrip(forwardCtx, true, callTimeout, out)
+	c, err := p.roundTrip(forwardCtx, true, forwardTimeout, out)
 	if err != nil {
 		cleanUp()
 		if ctx.Err() != nil {

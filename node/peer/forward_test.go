@@ -183,3 +183,17 @@ func TestForwardSlowConnection(t *testing.T) {
 		_ = r.CloseBodyStream()
 	})
 }
+
+// TestForwardOutlastsAHeldRequest: the leader may take 40 s, for example for subtitles during a flood wait.
+func TestForwardOutlastsAHeldRequest(t *testing.T) {
+	withFakeClock(t, func(t *testing.T) {
+		_, a, _ := twoNodes(t, func(o *peer.Options) { o.API = func(*fasthttp.RequestCtx) { time.Sleep(40 * time.Second) } })
+		var q fasthttp.Request
+		var r fasthttp.Response
+		q.SetRequestURI("/api/files/1/tracks")
+		if err := a.Forward(t.Context(), "bravo", "", &q, &r); err != nil {
+			t.Error(err)
+		}
+		_ = r.CloseBodyStream()
+	})
+}

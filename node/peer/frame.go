@@ -22,6 +22,8 @@ const (
 	// A frame of kind frameHeartbeat shows that a node is alive while it waits for parts of a
 	// chunk.
 	frameHeartbeat
+	// A frame of kind frameProgress replaces a heartbeat if the node has got bytes of any chunk from Telegram since the last one.
+	frameProgress
 
 	frameHeaderSize = 8
 	doneSize        = sum.Size + 4
@@ -51,8 +53,8 @@ func (f frame) append(b []byte) []byte {
 // this chunk may come, or it was not requested.
 func readFrame(b []byte, sizes *[extentChunks]int) (f frame, ok bool) {
 	f = frame{b[0], b[1], b[2], b[3], binary.BigEndian.Uint32(b[4:])}
-	if f.kind == frameHeartbeat {
-		return f, f == frame{kind: frameHeartbeat}
+	if f.kind == frameHeartbeat || f.kind == frameProgress {
+		return f, f == frame{kind: f.kind}
 	}
 	if f.slot >= extentChunks || sizes[f.slot] == 0 {
 		return f, false

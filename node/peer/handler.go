@@ -101,7 +101,7 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 }
 
 // serveChunks handles another node's request for chunks of one extent. Nodes send a HEAD request
-// only to make chunks more urgent that they have already requested.
+// only to change the urgency of chunks that they have already requested.
 func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, c *serverConn, path []byte) {
 	from := c.peerKey
 	q, ok := parseQuery(path, rc.QueryArgs())
@@ -118,8 +118,8 @@ func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, c *serverConn, path []byte) 
 	body := w.bodies.Get().(*responseBody)
 	body.wire, body.requester, body.urgency, body.spare = w, from, u, spare
 	body.urgent = u == teleplay.Urgent
-	body.deadline = time.Now().Add(timeoutOf(u))
-	if ms := parseNumber(rc.Request.Header.Peek(headerDeadline), int(timeoutOf(u).Milliseconds())); ms >= 0 {
+	body.deadline = time.Now().Add(requestTimeout)
+	if ms := parseNumber(rc.Request.Header.Peek(headerDeadline), int(requestTimeout.Milliseconds())); ms >= 0 {
 		body.deadline = time.Now().Add(time.Duration(ms) * time.Millisecond)
 	}
 	sent := false

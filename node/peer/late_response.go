@@ -43,6 +43,7 @@ func (r *request) startLateTimer() {
 // late any more: its bots download the chunk, and another source would only download it a second
 // time.
 func (r *request) headerArrived(hit bool) {
+	r.hit = hit
 	close(r.gotHeader)
 	if hit && !r.key.guess() {
 		return

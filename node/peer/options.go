@@ -83,6 +83,8 @@ type PendingChunk interface {
 	Chunk() *teleplay.Chunk
 	// Cached reports whether the chunk needs no download.
 	Cached() bool
+	// Progress returns a number that grows whenever this node gets bytes of any chunk from Telegram.
+	Progress() int64
 	// Leave must be called once, when the chunk is no longer needed. A load that has already
 	// requested data continues.
 	Leave()

@@ -34,7 +34,10 @@ func (r *request) readFrames(in *receiveBuffer, q chunkQuery, body io.Reader, hi
 		if !ok {
 			return errWrongData
 		}
-		if f.kind == frameHeartbeat {
+		if f.kind == frameProgress {
+			r.reportProgress()
+		}
+		if f.kind == frameHeartbeat || f.kind == frameProgress {
 			continue
 		}
 		target := r.fetches[f.slot]

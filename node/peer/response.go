@@ -13,8 +13,9 @@ import (
 
 const (
 	// While a node waits for parts of the requested chunks, it sends a heartbeat every
-	// heartbeatInterval.
-	heartbeatInterval = time.Second
+	// heartbeatInterval. Only a failed write tells it that the other node has left, and until then the chunks
+	// compete with those of the player's new position. Fills compete with nobody, and can wait for minutes.
+	heartbeatInterval, fillHeartbeatInterval = 50 * time.Millisecond, 250 * time.Millisecond
 	// firstPartPause is the delay between the part that a player waits for and the rest of the
 	// chunk. Without the pause, the rest would delay the first part.
 	firstPartPause = 100 * time.Microsecond
@@ -31,6 +32,9 @@ type responseBody struct {
 	firstSlot int  // index in the extent of the chunk that is sent first
 	urgent    bool // whether a player waits and no part of a chunk has been sent yet
 	chunks    [extentChunks]responseChunk
+
+	heartbeatAt time.Time // when the next heartbeat is due
+	progress    int64     // PendingChunk.Progress at the last heartbeat
 
 	out     io.Writer
 	written int64
@@ -122,6 +126,7 @@ func (r *responseBody) cached() (set int) {
 // arrive. It never copies their bytes.
 func (r *responseBody) WriteTo(out io.Writer) (int64, error) {
 	r.out = out
+	r.nextHeartbeat()
 	for {
 		var more [extentChunks]<-chan struct{}
 		unfinished := false
@@ -148,19 +153,18 @@ func (r *responseBody) WriteTo(out io.Writer) (int64, error) {
 // has passed. It sends heartbeats meanwhile.
 func (r *responseBody) waitForParts(more [extentChunks]<-chan struct{}) error {
 	for {
-		rest := time.Until(r.deadline)
-		timer := time.NewTimer(min(heartbeatInterval, max(rest, 0)))
+		timer := time.NewTimer(min(time.Until(r.heartbeatAt), time.Until(r.deadline)))
 		select {
 		case <-more[0]:
 		case <-more[1]:
 		case <-more[2]:
 		case <-more[3]:
 		case <-timer.C:
-			if rest <= heartbeatInterval {
+			if time.Until(r.deadline) <= 0 {
 				r.timeOut()
 				return nil
 			}
-			if err := r.write(frame{kind: frameHeartbeat}.append(r.buffer[:0])); err != nil {
+			if err := r.write(r.nextHeartbeat().append(r.buffer[:0])); err != nil {
 				return err
 			}
 			continue
@@ -168,6 +172,23 @@ func (r *responseBody) waitForParts(more [extentChunks]<-chan struct{}) error {
 		timer.Stop()
 		return nil
 	}
+}
+
+// nextHeartbeat returns the heartbeat to send now, and sets the time of the one after it.
+func (r *responseBody) nextHeartbeat() frame {
+	before, interval := r.progress, heartbeatInterval
+	if r.urgency == teleplay.Fill {
+		interval = fillHeartbeatInterval
+	}
+	for i := range r.chunks {
+		if loading := r.chunks[i].loading; loading != nil {
+			r.progress, r.heartbeatAt = loading.Progress(), time.Now().Add(interval)
+		}
+	}
+	if r.progress != before {
+		return frame{kind: frameProgress}
+	}
+	return frame{kind: frameHeartbeat}
 }
 
 // timeOut marks all unfinished chunks of the response as failed, because the deadline of the

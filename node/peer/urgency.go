@@ -23,9 +23,9 @@ func parseUrgency(req *fasthttp.Request) (teleplay.Urgency, bool) {
 	return teleplay.Urgency(u), u >= 0
 }
 
-// raiseUrgency tells the other node that a chunk that this node has requested has become more
-// urgent. It does not wait for the response.
-func (w *Wire) raiseUrgency(r *request, f *fetch, want teleplay.Want) {
+// changeUrgency tells the other node that a chunk that this node has requested has become more or less
+// urgent. It does not wait for the response. The changes of one chunk arrive in order.
+func (w *Wire) changeUrgency(r *request, f *fetch, want teleplay.Want) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
@@ -33,17 +33,27 @@ func (w *Wire) raiseUrgency(r *request, f *fetch, want teleplay.Want) {
 		f.want = want
 		r.raise(want.Urgency)
 	case !w.stopped:
-		w.requests.Go(func() { r.sendUrgency(want) })
+		previous, told := f.told, make(chan struct{})
+		f.told = told
+		w.requests.Go(func() {
+			defer close(told)
+			if previous != nil {
+				<-previous
+			}
+			r.sendUrgency(want)
+		})
 	}
 }
 
-// sendUrgency sends another node a HEAD request, which says that a chunk that this node has already
-// requested is more urgent now. sendUrgency first waits for the response headers of the original
-// request: if the HEAD request came first, its end would make the chunk less urgent again.
+// sendUrgency sends another node a HEAD request with the new urgency of a chunk that this node has already
+// requested. sendUrgency first waits for the response headers of the original
+// request: if the HEAD request came first, that request would undo it.
 func (r *request) sendUrgency(want teleplay.Want) {
 	select {
 	case <-r.gotHeader:
 	case <-r.ctx.Done():
+	}
+	if r.ctx.Err() != nil || r.hit {
 		return
 	}
 	ctx, cancel := context.WithTimeout(r.peer.wire.ctx, dialTimeout)

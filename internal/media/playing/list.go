@@ -80,13 +80,14 @@ type Input struct {
 	Version string  `json:"version"`
 	Sources Sources `json:"sources"`
 	Waits   Cause   `json:"waits"`
+	Flows   bool    `json:"flows"` // whether bytes have arrived within silenceTime
 }
 
 func inputOf(inputs []Input, file int32, version string) (sum Input) {
 	for _, in := range inputs {
 		if in.File == file && shareJob(in.Version, version) {
 			sum.Sources.add(in.Sources)
-			sum.Waits = cmp.Or(sum.Waits, in.Waits)
+			sum.Waits, sum.Flows = cmp.Or(sum.Waits, in.Waits), sum.Flows || in.Flows
 		}
 	}
 	return sum
@@ -124,7 +125,7 @@ func (t *Tracker) Answer(q Question) (l List) {
 		return List{Starts: t.startsOf(q.StartsOf)}
 	}
 	for _, p := range t.plays[Who{}] {
-		l.Inputs = append(l.Inputs, Input{p.key.File, p.key.Part, p.sentIn(sourcesTime), p.recentVotes().winner()})
+		l.Inputs = append(l.Inputs, Input{p.key.File, p.key.Part, p.sentIn(sourcesTime), p.recentVotes().winner(), time.Since(p.sent) < silenceTime})
 	}
 	if q.OnlyInputs {
 		return l

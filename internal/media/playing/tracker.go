@@ -25,6 +25,8 @@ const (
 	maxStalls           = 200
 	// alarmStall is how long a stall must have lasted to be a problem of the server.
 	alarmStall = 3 * time.Second
+	// silenceTime is how long Telegram must have sent nothing until a waiting player is told. A usual seek is shorter.
+	silenceTime = 3 * time.Second
 )
 
 // Options connect a Tracker with its node. All functions are required.
@@ -123,20 +125,30 @@ func (t *Tracker) AddInput(f teleplay.File, version string, s Stream) (end func(
 	return t.Add(Key{File: f.ID, Part: version}, f, "", s)
 }
 
-// Report records what a player says of itself.
-func (t *Tracker) Report(key Key, f teleplay.File, state State) {
+// Report records what a player says of itself. It returns FloodWait or Telegram if this node holds a request of the
+// player for that reason, and otherwise "".
+func (t *Tracker) Report(key Key, f teleplay.File, state State) Cause {
 	if t == nil {
-		return
+		return ""
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	p, now := t.find(key, f), time.Now()
-	if p != nil {
-		if p.report(now) != state {
-			p.changed = now
-		}
-		p.state, p.reported, p.listed = state, now, true
+	if p == nil {
+		return ""
 	}
+	if p.report(now) != state {
+		p.changed = now
+	}
+	p.state, p.reported, p.listed = state, now, true
+	if len(p.streams) == 0 || len(p.samples) == 0 {
+		return ""
+	}
+	silent := min(now.Sub(p.sent), now.Sub(p.changed)) >= silenceTime && !inputOf(t.inputs, key.File, p.version).Flows
+	if waits := p.samples[len(p.samples)-1].waits; waits == FloodWait || waits == Telegram && silent {
+		return waits
+	}
+	return ""
 }
 
 // Run measures until ctx ends. It sleeps while nothing plays.

@@ -172,6 +172,35 @@ func TestWhatIsAStall(t *testing.T) {
 	})
 }
 
+func TestReportSaysWhyARequestIsHeld(t *testing.T) {
+	onTwoNodes(t, "a file", "", func(n *twoNodes) {
+		for _, step := range []struct {
+			seconds, speed float64
+			waits, want    Cause
+		}{
+			{2, 0, Telegram, ""}, {2, 0, Telegram, Telegram}, {9, 0.1, Telegram, ""}, {0.25, 0, FloodWait, FloodWait}, {9, 0, Disk, ""}, {9, 0, "", ""},
+		} {
+			n.reports(Loading, step.seconds, step.speed, step.waits)
+			check.Equal(n.t, n.Report(player, film, Loading), step.want)
+		}
+		n.supply.Store(&Supply{Waits: FloodWait, Failed: true})
+		n.end()
+		pass(1)
+		check.Equal(n.t, n.Report(player, film, Loading), Cause(""))
+	})
+	onTwoNodes(t, "a film that another node converts", "720", func(n *twoNodes) {
+		var input steadyStream
+		n.other.AddInput(film, "720", &input)
+		n.reports(Loading, 1, 0, Converter)
+		input.flow(6, 0.1, Telegram)
+		check.Equal(n.t, n.Report(player, film, Loading), Cause(""))
+		input.flow(6, 0, Telegram)
+		check.Equal(n.t, n.Report(player, film, Loading), Telegram)
+		input.flow(4, 0, FloodWait)
+		check.Equal(n.t, n.Report(player, film, Loading), FloodWait)
+	})
+}
+
 func TestSilentPlayer(t *testing.T) {
 	onTwoNodes(t, "has left", "", func(n *twoNodes) {
 		n.reports(Stalled, 4, 0, Telegram)

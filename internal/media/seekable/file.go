@@ -13,7 +13,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"time"
 
 	"github.com/teleplay/teleplay"
 )
@@ -65,21 +64,17 @@ type Stream interface {
 	Ready(ctx context.Context) error
 }
 
-// streamTimeout is how long a person waits for one read.
-const streamTimeout = 10 * time.Second
-
-var errTimeout = teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "The file did not arrive from Telegram in time. Try again.")
-
-// Streamed returns a file that opens a stream for each read. open is node.Engine.View or api.Options.Open.
+// Streamed returns a file that opens a stream for each read. A read waits for Telegram as a request for bytes does.
+// open is node.Engine.View or api.Options.Open.
 func Streamed[S Stream](ctx context.Context, f teleplay.File, open func(client string, f teleplay.File, r teleplay.Range) S) *File {
 	return New(f, func(p []byte, offset int64) (n int, err error) {
-		ctx, cancel := context.WithTimeoutCause(ctx, streamTimeout, errTimeout)
-		defer cancel()
 		s := open("", f, teleplay.Range{Start: offset, Length: int64(len(p))})
 		defer s.Close()
 		defer context.AfterFunc(ctx, func() { _ = s.Close() })()
-		if err = s.Ready(ctx); err == nil {
-			n, err = io.ReadFull(s, p)
+		for more := 0; n < len(p) && err == nil; n += more {
+			if more, err = 0, s.Ready(ctx); err == nil { // Read alone would wait out an outage
+				more, err = io.ReadAtLeast(s, p[n:], 1)
+			}
 		}
 		if err != nil && ctx.Err() != nil {
 			err = context.Cause(ctx)

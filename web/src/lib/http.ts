@@ -11,8 +11,8 @@ import {
 } from './request'
 import { renewSession, reopenLogin } from './session'
 
-/** Any longer and a server counts as one that does not answer; a stream's first byte may take 10 s. */
-const PROBE_WITHIN = 12_000
+/** Any longer and a server counts as one that does not answer; it holds a stream's first byte for about 30 s. */
+const PROBE_WITHIN = 35_000
 
 /**
  * Calls the API for somebody who is logged in: a 401 is met by one renewal of the
@@ -27,11 +27,16 @@ export function call<K extends Operation>(operation: K, input: Input<K>): Promis
  * does. Elements do not tell why they fail; this throws why, and returns when there is
  * no reason left.
  */
-export async function probe(path: string, signal?: AbortSignal, byte = 0): Promise<void> {
+export async function probe(
+  path: string,
+  signal?: AbortSignal,
+  byte = 0,
+  within = PROBE_WITHIN,
+): Promise<void> {
   const headers = { Range: `bytes=${byte}-${byte}` }
   const response = await renewing(() =>
     // The browser would answer from its cache for a server that is gone.
-    ask(path, { headers, cache: 'no-store', signal }, { within: PROBE_WITHIN }),
+    ask(path, { headers, cache: 'no-store', signal }, { within }),
   )
   response.body?.cancel().catch(() => undefined)
 }

@@ -29,9 +29,9 @@ type playerFixture struct {
 
 // film is a film in the library that is also a file on the local disk.
 type film struct {
-	name, path string
-	url        string // the film's URL for programs that can send an Authorization header
-	proxyURL   string // the film's URL for programs that cannot send an Authorization header; a proxy adds the header
+	id, name, path string
+	url            string // the film's URL for programs that can send an Authorization header
+	proxyURL       string // the film's URL for programs that cannot send an Authorization header; a proxy adds the header
 }
 
 // TestRealClients runs players and download programs. Each must get the same data from the node as
@@ -65,17 +65,23 @@ func newPlayerFixture(t *testing.T) *playerFixture {
 		"-c:v", "mpeg4", "-b:v", "900k", "-g", "25", "-c:a", "aac", "-movflags", "+faststart", first)
 	runProgram(t, "ffmpeg", "-v", "error", "-i", first, "-c", "copy", last, "-c", "copy", mkv)
 
-	f := &playerFixture{Fixture: proctest.NewFixture(t)}
+	return sendFilms(t, proctest.NewFixture(t), first, last, mkv)
+}
+
+// sendFilms sends local files to the bot of a node.
+func sendFilms(t *testing.T, node *proctest.Fixture, files ...string) *playerFixture {
+	t.Helper()
+	f := &playerFixture{Fixture: node}
 	f.header = "Authorization: Bearer " + f.Token
 	signed := f.startAuthProxy()
-	for _, file := range []string{first, last, mkv} {
+	for _, file := range files {
 		name := filepath.Base(file)
 		id, err := f.SendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "video", "file_name": name, "source": map[string]any{"path": file}}})
 		if err != nil {
 			t.Fatal(err)
 		}
 		path := "/api/stream/" + id + "/" + name
-		f.films = append(f.films, film{name, file, f.URL + path, signed + path})
+		f.films = append(f.films, film{id, name, file, f.URL + path, signed + path})
 	}
 	return f
 }

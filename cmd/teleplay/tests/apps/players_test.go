@@ -70,31 +70,8 @@ func mpv(t *testing.T, fix *playerFixture) {
 // mpvPictures seeks in a film with mpv and returns the position and the picture after each seek.
 func mpvPictures(t *testing.T, film string, options ...string) (list []string) {
 	t.Helper()
-	dir := t.TempDir()
-	socket, picture := filepath.Join(dir, "mpv"), filepath.Join(dir, "picture.jpg")
-	cmd := exec.Command("mpv", append(options, "--no-config", "--vo=null", "--ao=null", "--idle", "--pause", "--input-ipc-server="+socket)...)
-	var output bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &output, &output
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	defer func() {
-		_, _ = cmd.Process.Kill(), cmd.Wait()
-		if t.Failed() {
-			t.Logf("output of mpv:\n%s", output.Bytes())
-		}
-	}()
-	m := mpvControl{t: t}
-	wait.Until(t, "mpv accepts connections", func() (ok bool) {
-		var err error
-		m.conn, err = net.Dial("unix", socket)
-		return err == nil
-	})
-	defer m.conn.Close()
-	_ = m.conn.SetDeadline(time.Now().Add(wait.Limit))
-	m.messages = json.NewDecoder(m.conn)
-	m.do("loadfile", film)
-	m.await(1)
+	m, picture := startMPV(t, film, options...), filepath.Join(t.TempDir(), "picture.jpg")
+	defer m.conn.Write([]byte("quit\n"))
 	for i := range 15 {
 		m.do("seek", i*17%59, "absolute+exact")
 		m.await(2 + i)
@@ -106,6 +83,36 @@ func mpvPictures(t *testing.T, film string, options ...string) (list []string) {
 		list = append(list, fmt.Sprintf("%v s: %x", m.do("get_property", "time-pos"), b))
 	}
 	return list
+}
+
+// startMPV returns when mpv has shown the first picture of a film. It is paused, and ends with the test.
+func startMPV(t *testing.T, film string, options ...string) *mpvControl {
+	t.Helper()
+	socket := filepath.Join(t.TempDir(), "mpv")
+	cmd := exec.Command("mpv", append(options, "--no-config", "--vo=null", "--ao=null", "--idle", "--pause", "--input-ipc-server="+socket)...)
+	var output bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &output, &output
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_, _ = cmd.Process.Kill(), cmd.Wait()
+		if t.Failed() {
+			t.Logf("output of mpv:\n%s", output.Bytes())
+		}
+	})
+	m := &mpvControl{t: t}
+	wait.Until(t, "mpv accepts connections", func() (ok bool) {
+		var err error
+		m.conn, err = net.Dial("unix", socket)
+		return err == nil
+	})
+	t.Cleanup(func() { _ = m.conn.Close() })
+	_ = m.conn.SetDeadline(time.Now().Add(wait.Limit))
+	m.messages = json.NewDecoder(m.conn)
+	m.do("loadfile", film)
+	m.await(1)
+	return m
 }
 
 // mpvControl sends commands to a running mpv with mpv's JSON IPC protocol.
@@ -155,22 +162,24 @@ func (m *mpvControl) await(shown int) {
 }
 
 // vlc plays three seconds of each film from 40 s on, and must get the same data as from the local
-// file. VLC refuses to run as root, so root runs it as another user.
+// file.
 func vlc(t *testing.T, fix *playerFixture) {
-	var credential *syscall.Credential
-	if os.Getuid() == 0 {
-		credential = &syscall.Credential{Uid: 65534, Gid: 65534}
-	}
 	for _, f := range fix.films {
-		play := func(at string) []byte {
-			return runProgramAs(t, credential, "cvlc", "-q", "--start-time=40", "--run-time=3",
-				"--no-sout-audio", "--sout=#std{access=file,mux=dummy,dst=-}", at, "vlc://quit")
-		}
-		got, want := play(f.proxyURL), play(f.path)
+		got, want := vlcPlays(t, f.proxyURL, 40), vlcPlays(t, f.path, 40)
 		if len(want) < 100_000 || !bytes.Equal(got, want) {
 			t.Errorf("%s: the player got %d bytes from the node and %d bytes from the local file, or wrong bytes", f.name, len(got), len(want))
 		}
 	}
+}
+
+// vlcPlays returns the pictures of three seconds of a film. VLC refuses to run as root, so root runs it as another user.
+func vlcPlays(t *testing.T, film string, second int) []byte {
+	var credential *syscall.Credential
+	if os.Getuid() == 0 {
+		credential = &syscall.Credential{Uid: 65534, Gid: 65534}
+	}
+	return runProgramAs(t, credential, "cvlc", "-q", fmt.Sprint("--start-time=", second), "--run-time=3",
+		"--no-sout-audio", "--sout=#std{access=file,mux=dummy,dst=-}", film, "vlc://quit")
 }
 
 // gstreamer plays each film and must get the same data as from the local file.

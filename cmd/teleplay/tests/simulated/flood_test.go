@@ -176,10 +176,9 @@ func (f *floodFixture) readFilm(file teleplay.File, seed uint32) (*checkingWrite
 	return v, err
 }
 
-// TestAllBotsFlooded makes Telegram rate-limit all bots. Cached films must play. A new film must
-// fail before its first byte, with the time to wait. A film that already plays must continue after
-// a rate limit of 20 s, and must end with an error during one of 60 s. Meanwhile the bots must send
-// no download requests.
+// TestAllBotsFlooded makes Telegram rate-limit all bots. Cached films must play. A new film and one that
+// already plays must continue after a rate limit of 20 s, and must end with an error during one of 60 s:
+// the new one before its first byte, with the time to wait. Meanwhile the bots must send no download requests.
 func TestAllBotsFlooded(t *testing.T) {
 	for _, c := range []struct {
 		wait  string
@@ -209,20 +208,20 @@ func TestAllBotsFlooded(t *testing.T) {
 				if _, err := s.readFilm(cached, 1); err != nil || time.Since(started) > 5*time.Second {
 					t.Errorf("while all bots are rate-limited, a cached film returned the error %v after %v", err, time.Since(started))
 				}
-				r := s.engine.Open(newFilm, teleplay.Range{Length: newFilm.Size})
-				err := r.Ready(t.Context())
-				r.Close()
-				var e *teleplay.Error
-				if !errors.Is(err, teleplay.ErrUnavailable) || !errors.As(err, &e) || e.Code != "upstream_busy" {
-					t.Fatalf("while all bots are rate-limited, a new film returned %v, want the code upstream_busy", err)
-				}
-				seconds, _ := strconv.Atoi(c.wait)
-				if least, most := time.Duration(seconds-5)*time.Second, time.Duration(seconds)*time.Second*11/10; e.Retry < least || e.Retry > most {
-					t.Errorf("the error of a new film says to retry after %v", e.Retry)
-				}
+				ready := make(chan error, 1)
+				go func() {
+					r := s.engine.Open(newFilm, teleplay.Range{Length: newFilm.Size})
+					defer r.Close()
+					ready <- r.Ready(t.Context())
+				}()
 				time.Sleep(12 * time.Second)
 				if n := s.requestCount() - before; n != 0 {
 					t.Errorf("the bots sent %d download requests while they were rate-limited", n)
+				}
+				err := <-ready
+				e, _ := errors.AsType[*teleplay.Error](err)
+				if c.plays && err != nil || !c.plays && (e == nil || e.Code != "upstream_busy" || e.Retry < 55*time.Second || e.Retry > 66*time.Second) {
+					t.Errorf("while all bots are rate-limited for %s s, a new film returned %#v", c.wait, e)
 				}
 				got := <-ended
 				if got.v.longestWait > 30*time.Second || (got.err == nil) != c.plays || c.plays != (got.v.n == running.Size) {

@@ -129,6 +129,21 @@ test.each(['Telegram limits the number of requests', 'This node is busy'])(
   },
 )
 
+test.each([
+  ['flood_wait', 'Telegram asks us to slow down'],
+  ['telegram', 'Telegram does not answer'],
+])('says why the node holds its request: %s', async (cause, words) => {
+  const held = () => new HttpResponse(null, { status: 204, headers: { 'Held-For': cause } })
+  server.use(http.post('*/api/files/:id/playing', held))
+  const { media, load, play } = await open(aFile(1))
+  play()
+  act(() => void media.dispatchEvent(new Event('waiting')))
+  expect(
+    await screen.findByText(`${words}. Your film will resume automatically.`),
+  ).toBeInTheDocument()
+  expect(load).not.toHaveBeenCalled()
+})
+
 test('a seek and a pause while the film is away hold', async () => {
   const { media, load, started, play, at, breaks, opens, user } = await open(aFile(1))
   play()

@@ -26,7 +26,7 @@ test.each<[string, Partial<Playback>[], string]>([
   let now = 0
   const reporter = new ActivityReporter(
     !name.includes('song'),
-    (activity) => sent.push(activity),
+    (activity) => Promise.resolve(sent.push(activity)),
     () => now,
   )
   for (const state of seconds) {
@@ -35,4 +35,17 @@ test.each<[string, Partial<Playback>[], string]>([
   }
   reporter.stop()
   expect(sent.join(' ')).toBe(wanted)
+})
+
+test('a waiting player asks each second, but only after an answer', async () => {
+  const answers: (() => void)[] = []
+  const reporter = new ActivityReporter(true, () => new Promise<void>((done) => answers.push(done)))
+  const waiting = { ...MOVING, waiting: true }
+  reporter.tick(waiting)
+  reporter.tick(waiting)
+  expect(answers).toHaveLength(1)
+  answers[0]?.()
+  await Promise.resolve()
+  reporter.tick(waiting)
+  expect(answers).toHaveLength(2)
 })

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { ApiError } from '@/lib/api-error'
 import { type Act, type Playback, type PlaybackEvent, startOf, step } from './playback'
+import { heldFor } from './recovery'
 
 const begun = startOf(600, 42)
 
@@ -49,6 +50,17 @@ test('an iPhone that loads nothing before a press: no spinner, no further load',
     expect(state.step).toBe(loaded.length > 0 ? 'here' : 'loading')
     expect(step(state, { type: 'toggle' })[1]).toEqual({ do: 'play' })
   }
+})
+
+test('a request that the node holds is not repeated, and the film says why it waits', () => {
+  const held: PlaybackEvent = { type: 'held', why: heldFor('flood_wait') }
+  const waited = [...moving, { type: 'waiting' } as const, ...ticks(30).flatMap((one) => [one, held])]
+  expect(after(...waited).state).toMatchObject({ step: 'here', tries: 0, why: held.why })
+  expect(after(...waited, { type: 'moving' }, held).state.why).toBeUndefined()
+  // The node has fallen silent.
+  expect(after(...waited, ...ticks(8)).acts).toEqual([ask(0)])
+  // Chromium would first wait for the held request.
+  expect(after(...waited, { type: 'seek', to: 9 }).acts).toEqual([{ do: 'load' }])
 })
 
 test('a server that is silent after the press does not answer', () => {

@@ -1,6 +1,6 @@
 import { isTransient, noTelegram, restOf } from '@/lib/api-error'
 import { retryPause } from '@/lib/pause'
-import { isNoTelegram, isOutputChanged, isUpstream, type Trouble, troubleOf } from './recovery'
+import { isHeld, isNoTelegram, isOutputChanged, isUpstream, type Trouble, troubleOf } from './recovery'
 import { bytesIn, cachedAhead, isCutOff, isLineTooSlow, type Supply, waitFor } from './supply'
 import type { Verdict } from './verdict'
 
@@ -30,7 +30,7 @@ export interface Playback extends Reading {
   ended: boolean
   /** It should move and does not: bytes are on their way. */
   waiting: boolean
-  /** Seconds of waiting without one byte. */
+  /** Seconds of waiting without one byte, and without the word of the node that it waits for Telegram. */
   still: number
   /** Where the last load or seek led to. */
   from: number
@@ -81,6 +81,8 @@ export type PlaybackEvent =
   | { type: 'tick'; converting?: boolean }
   /** A request for a converted film has failed. One that may succeed later is being repeated. */
   | { type: 'withheld'; failure: unknown }
+  /** The node holds a request until Telegram answers. A new one would only wait again. */
+  | { type: 'held'; why: unknown }
   /** The node says that the viewer has lost the file. */
   | { type: 'denied'; failure: unknown }
   /** The app is with another node. */
@@ -182,7 +184,8 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
       if (state.trouble === 'damaged' || state.trouble === 'not-converted')
         return load({ ...next, trouble: undefined })
       if (state.step === 'lost') return [next, seek, { do: 'ask', after: 0 }]
-      return state.waiting && isNoTelegram(state.why) ? load(next) : [next, seek]
+      const hangs = state.waiting && (isNoTelegram(state.why) || isHeld(state.why))
+      return hangs ? load(next) : [next, seek]
     }
     case 'again':
       return load({ ...steady(state), playing: true, holding: false, trouble: undefined })
@@ -258,6 +261,9 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
     }
     case 'withheld':
       return withheld(state, event.failure)
+    case 'held':
+      if (!state.waiting || isCutOff(state.supply)) return [state]
+      return [{ ...state, still: 0, why: event.why }]
     case 'denied':
       return [fail(state, 'gone', event.failure), { do: 'unload' }]
     case 'supply':

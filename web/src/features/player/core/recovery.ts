@@ -1,6 +1,7 @@
 import { ApiError, isForbidden } from '@/lib/api-error'
 import { errorWords } from '@/lib/error-words'
 import { asHeading, firstSentence } from '@/lib/language/sentences'
+import { errorTexts } from '@/lib/texts/common'
 
 type Unplayable = 'cannot-decode' | 'damaged' | 'not-converted'
 
@@ -53,8 +54,19 @@ export function isUpstream(failure: unknown): boolean {
   return failure instanceof ApiError && failure.code.startsWith('upstream_')
 }
 
+/** Returns the reason for which a node holds a request, from its header Held-For. */
+export function heldFor(cause: string): ApiError {
+  return new ApiError(204, 'held', cause)
+}
+
+export function isHeld(failure: unknown): failure is ApiError {
+  return failure instanceof ApiError && failure.code === 'held'
+}
+
 /** Returns why a film waits, without a full stop. Only the server knows who is busy: it or Telegram. */
 export function causeOf(failure: unknown): string {
+  if (isHeld(failure))
+    return (failure.detail === 'flood_wait' ? errorTexts.telegramBusy(0) : errorTexts.telegramSilent).title
   if (failure instanceof ApiError && failure.code === 'upstream_busy')
     return asHeading(firstSentence(failure.detail))
   return lacksConverter(failure) ? asHeading(failure.detail) : errorWords(failure).title

@@ -36,6 +36,9 @@ export interface Engine {
   leave: () => void
 }
 
+/** In ms: the time for a byte from a server that has not even said what it has of the file. */
+const SILENT_WITHIN = 12_000
+
 /** A converted version, or else the file with one of its audio tracks first. */
 interface Source {
   version: string | null
@@ -86,11 +89,10 @@ export function playNative(
   }
 
   const reporter = new Reporter((place) => saveProgress(file.id, place), serverNow)
-  const activity = new ActivityReporter(film !== undefined, (now) =>
-    reportActivity(file.id, converted.ticket, now, (failure) => {
-      if (!signal.aborted) send({ type: 'denied', failure })
-    }),
-  )
+  const activity = new ActivityReporter(film !== undefined, async (now) => {
+    const event = await reportActivity(file.id, converted.ticket, now)
+    if (event && !signal.aborted) send(event)
+  })
   const supplyWatch = new SupplyWatch(file.id, signal, (supply) => send({ type: 'supply', supply }))
   const look = () => {
     if (media.readyState > 0) send({ type: 'reading', reading: readingOf(media) })
@@ -211,7 +213,7 @@ export function playNative(
     const known = supply ?? { size: file.file_size, ranges: [] }
     // Nobody knows which bytes an element has lacked when it refuses a file.
     const byte = state.unreadable ? uncachedByte(known, Math.random()) : missingByte(known, state)
-    await probe(filePath(), asked, byte)
+    await probe(filePath(), asked, byte, supply ? undefined : SILENT_WITHIN)
     // Safari does not tell why it gets no playlist.
     if (loaded?.version && !library) await read(converted.start(loaded.version, state.time), asked)
   }

@@ -34,7 +34,7 @@ class Http(private val dns: Dns = Dns.SYSTEM, private val io: CoroutineDispatche
             .protocols(listOf(Protocol.HTTP_1_1))
             .followRedirects(false)
             .connectTimeout(5, TimeUnit.SECONDS)
-            .readTimeout(35, TimeUnit.SECONDS) // a node waits up to 30 seconds for Telegram
+            .readTimeout(45, TimeUnit.SECONDS) // a node waits about 30 seconds for Telegram, and may then have to convert the bytes
             .dns(dns)
             .build()
     }

@@ -57,6 +57,11 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
 
     is PlayerEvent.TracksFound -> if (playback.phase == Phase.Preparing) state.step() else tracksFound(state, playback, event.tracks)
 
+    is PlayerEvent.Held -> {
+        val waits = playback.phase == Phase.Buffering && playback.recovery.retryAt == null && !playback.recovery.stopped
+        (if (waits) state.withPlayback(playback.copy(recovery = playback.recovery.held(event.floodWait))) else state).step()
+    }
+
     is PlayerEvent.Failed -> {
         // While the next step is prepared, a failure belongs to the step before it.
         val hasSteps = playback.ladder.plan != null || playback.ladder.wantsPlan

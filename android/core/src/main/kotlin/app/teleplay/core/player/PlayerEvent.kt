@@ -117,5 +117,8 @@ sealed interface PlayerEvent : Event {
 
     class PreviewFound(override val fileId: Int, val jpeg: ByteArray?) : Result
 
+    /** The server holds a request for the file until Telegram answers, or until a [floodWait] ends. */
+    data class Held(override val fileId: Int, val floodWait: Boolean) : Result
+
     data class Failed(override val fileId: Int, val failure: Failure) : Result
 }

@@ -99,6 +99,12 @@ data class Recovery(
         triedAgain = triedAgain + (failure to positionMs),
     )
 
+    /** Says why the server holds the player's request. Nothing is loaded again. */
+    fun held(floodWait: Boolean): Recovery {
+        val cause = if (floodWait) withoutAdvice(t("Telegram limits the number of requests. Try again later.")) else t("Telegram does not answer.")
+        return copy(note = sentences(cause, t("The player continues by itself.")))
+    }
+
     /** [advice] says what the server lacks to convert the film. */
     fun after(failure: Failure, now: Long, advice: String? = null): Recovery {
         fun retry(note: String, inMs: Long) = copy(note = note, retryAt = now + inMs, retries = retries + 1)

@@ -115,10 +115,11 @@ internal class Files(
         converting = wanted
     }
 
-    /** Returns the event that stops the player if the viewer has lost the file. A download plays on. */
-    suspend fun reportPlayer(fileId: Int, activity: String): PlayerEvent? {
-        val denial = lastPlayed.lastOrNull { it.file.id == fileId }?.remote?.reportPlayer(activity)
-        return denial?.takeIf { downloads.finished(fileId) == null }?.let { PlayerEvent.Failed(fileId, it.toFailure()) }
+    /** Returns the event that says why the player waits, or that stops it if the viewer has lost the file. A download plays on. */
+    suspend fun reportPlayer(fileId: Int, activity: String): PlayerEvent? = try {
+        lastPlayed.lastOrNull { it.file.id == fileId }?.remote?.reportPlayer(activity)?.let { PlayerEvent.Held(fileId, floodWait = it == "flood_wait") }
+    } catch (denial: Problem) {
+        PlayerEvent.Failed(fileId, denial.toFailure()).takeIf { downloads.finished(fileId) == null }
     }
 
     private suspend fun <T> soon(request: suspend () -> T): T? = withTimeoutOrNull(PATIENCE_MS) { orNull { request() } }

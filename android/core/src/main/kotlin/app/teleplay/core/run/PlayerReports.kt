@@ -9,12 +9,16 @@ import kotlinx.coroutines.withTimeoutOrNull
 
 private const val REPEAT_MS = 10_000L
 
+/** The answers tell a player that waits why it does. */
+private const val WAITING_REPEAT_MS = 1_000L
+
 /** Tells the server what the player does, so that administrators see its stalls. One request runs at a time, so they arrive in order. */
 internal suspend fun reportPlayer(state: StateFlow<AppState>, send: suspend (fileId: Int, activity: String) -> Unit) {
     while (true) {
         val report = state.first { it.playerReport != null }.playerReport ?: continue
         send(report.fileId, report.activity)
-        withTimeoutOrNull(REPEAT_MS) { state.first { it.playerReport != report } }
+        val waits = report.activity == "loading" || report.activity == "stalled"
+        withTimeoutOrNull(if (waits) WAITING_REPEAT_MS else REPEAT_MS) { state.first { it.playerReport != report } }
         if (state.value.playerReport?.fileId != report.fileId) send(report.fileId, "stopped")
     }
 }

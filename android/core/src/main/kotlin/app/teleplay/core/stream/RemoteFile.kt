@@ -46,6 +46,10 @@ class RemoteFile(
     private var ticket: Ticket? = null
     private var renewAt = 0L
 
+    /** Until this time a silent node counts as one that waits for Telegram, because it has said so. */
+    @Volatile
+    private var heldUntil = Long.MIN_VALUE
+
     /** The node that has sent the latest bytes. */
     @Volatile
     var node: String? = null
@@ -57,16 +61,17 @@ class RemoteFile(
     private fun url(node: String, ticket: Ticket) = "$node/api/stream/${file.id}?ticket=${ticket.ticket}"
 
     /**
-     * Tells the node that sends the file what its player does. Returns the node's reason if the viewer has lost the file, or else null.
-     * A file without a ticket was never asked for, such as a download.
+     * Tells the node that sends the file what its player does. Returns why the node holds a request of the player, or null. It fails with
+     * a [Problem] only if the viewer has lost the file. A file without a ticket was never asked for, such as a download.
      */
-    suspend fun reportPlayer(activity: String): Problem? {
+    suspend fun reportPlayer(activity: String): String? {
         val used = ticket ?: return null
         val call = Call("POST", "/api/files/${file.id}/playing", mapOf("ticket" to used.ticket, "state" to activity))
         return try {
-            server.http.send(call.toRequest(server.nodes.order(used.urls).first(), token = null).build(), REPORT_TIMEOUT_MS) { null }
+            server.http.send(call.toRequest(server.nodes.order(used.urls).first(), token = null).build(), REPORT_TIMEOUT_MS) { it.header("Held-For") }
+                ?.also { heldUntil = clock.now() + HELD_MS }
         } catch (e: Problem) {
-            e.takeIf { it.code == "not_found" || it.code == "forbidden" }
+            if (e.code == "not_found" || e.code == "forbidden") throw e else null
         }
     }
 
@@ -117,7 +122,7 @@ class RemoteFile(
             val (attempt, result) = select<Pair<Attempt, Result<ByteArray>>?> {
                 running.forEach { attempt -> attempt.pieces.onReceive { attempt to it } }
                 onTimeout(silenceMs) {
-                    if (++silences in SILENCES_FOR_NEW_CONNECTIONS) startAgain()
+                    if (clock.now() >= heldUntil && ++silences in SILENCES_FOR_NEW_CONNECTIONS) startAgain()
                     null
                 }
             } ?: continue
@@ -201,10 +206,12 @@ class RemoteFile(
 private const val TICKET_RENEWAL_MS = 3 * 3_600_000L
 private const val TICKET_RETRY_MS = 60_000L
 private const val REPORT_TIMEOUT_MS = 5_000L
+private const val HELD_MS = 3_000L
 private const val COLLECT_MS = 20L
 
 /**
  * After about 8 seconds a connection counts as dead. That happens without any error when a phone changes its network. Later connections get
  * 12 seconds, because a node needs 10 seconds to say that Telegram does not answer. The read fails at the last of these numbers.
+ * Silences do not count while the node says that it holds the request.
  */
 private val SILENCES_FOR_NEW_CONNECTIONS = listOf(11, 28, 45)

@@ -153,6 +153,15 @@ class RecoveryTest {
     }
 
     @Test
+    fun `a held request is explained, and the film is not loaded again`() {
+        val driver = Driver().play(film(1)).send(PlayerEvent.Held(1, floodWait = true))
+        assertEquals(null, driver.playback.recovery.note)
+        driver.send(PlayerEvent.Status(1, Phase.Buffering, 9_000, 0)).send(PlayerEvent.Held(1, floodWait = true)).wait(30_000)
+        assertEquals(Recovery("Telegram limits the number of requests. The player continues by itself."), driver.playback.recovery)
+        assertEquals(null, driver.send(PlayerEvent.Status(1, Phase.Ready, 9_000, 0)).playback.recovery.note)
+    }
+
+    @Test
     fun `music in the background stops trying, and tries again when the app is opened`() {
         val driver = Driver().play(song(1)).send(AppEvent.Visible(false))
         repeat(30) { driver.send(PlayerEvent.Failed(1, Failure.Network)).wait(8_000) }

@@ -21,7 +21,7 @@ class PlayerReportsTest {
         val reports = ArrayList<String>()
         backgroundScope.launch { reportPlayer(state) { id, activity -> reports += "$id $activity" } }
 
-        suspend fun after(vararg events: Event, waitMs: Long = 1_000): String {
+        suspend fun after(vararg events: Event, waitMs: Long = 500): String {
             reports.clear()
             events.forEach { state.value = driver.send(it).state }
             delay(waitMs)
@@ -32,6 +32,7 @@ class PlayerReportsTest {
 
         assertEquals("1 playing, 1 playing", after(waitMs = 15_000))
         assertEquals("1 stalled", after(status(Phase.Buffering, 9_000)))
+        assertEquals("1 stalled, 1 stalled", after(waitMs = 2_000))
         assertEquals("1 paused", after(PlayerEvent.SetPlaying(false)))
         assertEquals("1 playing", after(PlayerEvent.SetPlaying(true), status(Phase.Ready, 9_000)))
         assertEquals("1 loading", after(PlayerEvent.SeekTo(90_000), status(Phase.Buffering, 90_000)))

@@ -1,5 +1,6 @@
 package app.teleplay.core.stream
 
+import app.teleplay.core.Clock
 import app.teleplay.core.api.Http
 import app.teleplay.core.api.Nodes
 import app.teleplay.core.api.Problem
@@ -13,6 +14,9 @@ import app.teleplay.core.testing.realClock
 import app.teleplay.core.testing.remoteFile
 import app.teleplay.core.testing.table
 import app.teleplay.core.testing.test
+import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.launch
+import kotlinx.coroutines.yield
 import org.junit.jupiter.api.Assertions.assertArrayEquals
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.TestFactory
 import org.junit.jupiter.api.assertThrows
 import java.io.ByteArrayOutputStream
 import java.util.concurrent.CopyOnWriteArrayList
+import java.util.concurrent.atomic.AtomicInteger
 
 class RemoteFileTest {
     private val bytes = randomBytes(4)
@@ -56,7 +61,7 @@ class RemoteFileTest {
         val remote = RemoteFile(first.file, Server(Http(), Nodes(listOf(first.origin, second.origin))), realClock) { Ticket("t", emptyList()) }
         assertEquals(null, remote.reportPlayer("playing"))
         remote.readAll()
-        assertEquals("not_found", remote.reportPlayer("stalled")?.code)
+        assertEquals("not_found", assertThrows<Problem> { remote.reportPlayer("stalled") }.code)
         assertEquals(listOf("/api/files/${first.file.id}/playing?ticket=t&state=stalled"), reports)
     }
 
@@ -106,6 +111,24 @@ class RemoteFileTest {
         node.respond = { null }
         node.freezeAt = 0
         assertEquals(Problem.Kind.Unavailable, assertThrows<Problem> { remote(silenceMs = 5).readAll() }.kind)
+    }
+
+    @Test
+    fun `a request that the node holds is not repeated`() = withNodes { node, _ ->
+        val looks = AtomicInteger()
+        // This clock stands still, so the node's word stays fresh. The reader looks at it after each silence.
+        val clock = Clock { 0L.also { looks.incrementAndGet() } }
+        val remote = RemoteFile(node.file, Server(Http(), Nodes(listOf(node.origin))), clock, silenceMs = 1) { Ticket("", emptyList()) }
+        node.freezeAt = 0
+        node.respond = { request -> (200 to "").takeIf { request.requestMethod == "POST" }?.also { request.responseHeaders.add("Held-For", "flood_wait") } }
+        remote.ticket()
+        assertEquals("flood_wait", remote.reportPlayer("loading"))
+        coroutineScope {
+            val reading = launch { remote.readAll() }
+            while (looks.get() < 100 || node.requested.isEmpty()) yield()
+            reading.cancel()
+        }
+        assertEquals(listOf(0), node.requested)
     }
 
     @Test
