@@ -1,7 +1,6 @@
 package node
 
 import (
-	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -28,7 +27,6 @@ func (e *Engine) abandon(f *fetch) {
 		return
 	}
 	f.want.Urgency = max(f.want.Urgency, teleplay.Prepare)
-	e.readAheads = slices.DeleteFunc(e.readAheads, func(o *fetch) bool { return o == f })
 	f.change(f.want)
 	if !f.isAbandonedDownload() {
 		return
@@ -40,8 +38,8 @@ func (e *Engine) abandon(f *fetch) {
 		}
 	}
 	now := time.Now()
-	// One player leaves its read-ahead behind, and the chunks before and after a seek.
-	if len(abandoned) > e.maxReadAhead+2 {
+	// One player leaves the read-ahead that has been requested behind, and the chunks before and after a seek.
+	if len(abandoned) > min(e.maxReadAhead, DefaultReadAhead)+2 {
 		e.cancelUntil = now.Add(leavingTime)
 	} else if now.After(e.cancelUntil) {
 		return

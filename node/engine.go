@@ -74,10 +74,9 @@ const (
 	// DefaultMemoryBudget is the default of Options.MemoryBudget in bytes: the memory budget for running
 	// fetches and read-ahead.
 	DefaultMemoryBudget = 256 << 20
-	// DefaultReadAhead is the default of Options.ReadAhead. Two chunks at the same time keep one
-	// bot busy. More would only delay the chunks that players wait for: at 5 MB/s, a seek took
-	// 1.3 s longer with 8 chunks at the same time than with 2, and the throughput was the same.
-	DefaultReadAhead = 2
+	// DefaultReadAhead is the default of Options.ReadAhead. Four chunks at the same time keep one
+	// bot busy on a line of 100 Mbit/s and 250 ms, although each takes one request.
+	DefaultReadAhead = 4
 )
 
 // Options configure an Engine. Source and Cache are required.

@@ -225,7 +225,7 @@ func (e *Engine) mayAskSource(f *fetch) bool {
 	if f.want.Urgency == teleplay.Urgent || f.want.Urgency == teleplay.Fill {
 		return true
 	}
-	if len(e.readAheads) >= e.maxReadAhead {
+	if !e.mayReadAhead() {
 		return false
 	}
 	e.readAheads = append(e.readAheads, f)

@@ -115,7 +115,7 @@ func TestOwnerFollowsThePlayer(t *testing.T) {
 		readBytes(t, r, 1)
 		wantRunning("while the film plays", map[uint16]teleplay.Urgency{0: teleplay.Urgent, 1: teleplay.FirstWindow, 2: teleplay.FirstWindow})
 		r.Close()
-		wantRunning("when the player has left", map[uint16]teleplay.Urgency{0: teleplay.ReadAhead})
+		wantRunning("when the player has left", map[uint16]teleplay.Urgency{0: teleplay.Prepare})
 		r = c.nodes[1].Open(f, teleplay.Range{Start: part, Length: part})
 		go r.Ready(t.Context())
 		wantRunning("when it is back", map[uint16]teleplay.Urgency{0: teleplay.Urgent})

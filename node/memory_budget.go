@@ -30,7 +30,19 @@ func (e *Engine) canStart(f *fetch) bool {
 	if f.want.Urgency == teleplay.Fill {
 		return e.queue.fills.canStart(e, f)
 	}
-	return (len(e.readAheads) < e.maxReadAhead || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
+	return (e.mayReadAhead() || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
+}
+
+// mayReadAhead returns whether one more fetch that no player waits for may ask the source. As many again may be
+// left over from before a seek: they wait behind the new ones, so they must not keep those from starting.
+func (e *Engine) mayReadAhead() bool {
+	wanted := 0
+	for _, f := range e.readAheads {
+		if !f.isAbandonedDownload() {
+			wanted++
+		}
+	}
+	return wanted < e.maxReadAhead && len(e.readAheads) < 2*e.maxReadAhead
 }
 
 // failForRoom fails a fetch that a player waits for and that has waited too long for free memory.

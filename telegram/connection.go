@@ -58,14 +58,13 @@ type lane struct {
 	responses atomic.Int64 // number of responses so far, including late ones and errors
 	firstRTT  atomic.Int64 // duration of the first call on the latest connection in ns, which measures the round trip time
 
-	mu       sync.Mutex
-	key      [256]byte // auth key of the latest connection; zero = there was no connection yet
-	conn     *mtproto.Conn
-	endConn  context.CancelCauseFunc
-	up       chan struct{} // this channel is closed while the lane is connected
-	pending  int
-	checking bool // whether checkAlive waits for its ping
-	retired  bool // whether the lane closes as soon as no request waits for a response any more
+	mu      sync.Mutex
+	key     [256]byte // auth key of the latest connection; zero = there was no connection yet
+	conn    *mtproto.Conn
+	endConn context.CancelCauseFunc
+	up      chan struct{} // this channel is closed while the lane is connected
+	pending int
+	retired bool // whether the lane closes as soon as no request waits for a response any more
 
 	closed context.Context // this context ends when the lane is closed and will never connect again
 	close  func()

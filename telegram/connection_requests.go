@@ -134,21 +134,25 @@ func (l *lane) send(request bin.Encoder, response bin.Decoder, done func(error))
 
 const pingTimeout = 5 * time.Second
 
-// ping returns how long Telegram takes to answer a ping on the lane's present connection. A ping is
-// no API call, and Telegram answers it at once.
-func (l *lane) ping() (took time.Duration, err error) {
+// ping measures how long Telegram takes to answer a ping on the lane's present connection. A ping is
+// no API call, and Telegram answers it at once. ping returns at once, and done gets the result in another goroutine.
+// If ping returns false, the lane is not connected, and done is never called.
+func (l *lane) ping(done func(took time.Duration, err error)) bool {
 	l.mu.Lock()
+	defer l.mu.Unlock()
 	conn := l.conn
-	l.mu.Unlock()
 	if conn == nil {
-		return 0, errpolicy.ErrClosed
+		return false
 	}
-	ctx, cancel := context.WithCancel(l.closed) // without a deadline, which could interrupt a write
-	defer cancel()
-	defer time.AfterFunc(pingTimeout, cancel).Stop()
-	began := time.Now()
-	err = conn.Ping(ctx)
-	return time.Since(began), err
+	l.calls.Go(func() {
+		ctx, cancel := context.WithCancel(l.closed) // without a deadline, which could interrupt a write
+		defer cancel()
+		defer time.AfterFunc(pingTimeout, cancel).Stop()
+		began := time.Now()
+		err := conn.Ping(ctx)
+		done(time.Since(began), err)
+	})
+	return true
 }
 
 // retire closes the lane as soon as it waits for no response any more.

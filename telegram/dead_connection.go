@@ -1,6 +1,10 @@
 package telegram
 
-import "github.com/teleplay/teleplay/telegram/internal/errpolicy"
+import (
+	"time"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+)
 
 func (l *lane) isUploading() bool {
 	l.mu.Lock()
@@ -12,21 +16,11 @@ func (l *lane) isUploading() bool {
 // lost with the connection. So checkAlive closes it only if a ping gets no answer either, and nothing else arrives.
 // Otherwise it calls alive. It returns at once.
 func (l *lane) checkAlive(alive func()) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.conn == nil || l.checking {
-		return
-	}
-	l.checking = true
-	endConn, responses := l.endConn, l.responses.Load()
+	responses := l.responses.Load()
 	_, heardAt := l.meter.Arrived()
-	l.calls.Go(func() {
-		_, err := l.ping()
-		l.mu.Lock()
-		l.checking = false
-		l.mu.Unlock()
+	l.ping(func(_ time.Duration, err error) {
 		if _, at := l.meter.Arrived(); err != nil && at.Equal(heardAt) && l.responses.Load() == responses {
-			endConn(errpolicy.ErrTimeout)
+			l.disconnect(errpolicy.ErrTimeout)
 		} else {
 			alive()
 		}

@@ -115,16 +115,15 @@ func (p *Pool) mayFill(c candidate, now time.Time) bool {
 		p.wakeBy(now.Add(wait))
 		return false
 	}
-	if !p.pace.BeginPing(now) {
-		return true
-	}
-	l, r := c.helper.lane(c.lane.dc), c.lane.Route
-	p.runInBackground(func() {
-		took, err := l.ping()
+	r := c.lane.Route
+	if !p.pace.PingIsDue(now) || !c.helper.lane(c.lane.dc).ping(func(took time.Duration, err error) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.pace.EndPing(pingDelay(&r.Pings, took, err), maxFillDelay, &p.line, r.Capacity(&p.line))
-	})
+	}) {
+		return true
+	}
+	p.pace.BeginPing(now)
 	p.fillFrom = now.Add(pingLead)
 	p.wakeBy(p.fillFrom)
 	return false
@@ -161,7 +160,7 @@ func (p *Pool) noteRequest(req *partRequest, now time.Time) {
 	case u <= teleplay.ReadAhead:
 		p.viewedAt = now
 	case u == teleplay.Fill:
-		p.pace.Spend(req.bytes, 0, now)
+		p.pace.Spend(req.bytes, p.pace.Rate(), now)
 	}
 }
 

@@ -51,17 +51,24 @@ func (u *uploadLanes) limit() float64 {
 	return 0
 }
 
+// allowedRate returns how many bytes a second the pace and the limit allow.
+func (u *uploadLanes) allowedRate() float64 {
+	return min(u.pace.Rate(), cmp.Or(u.limit(), u.pace.Rate()))
+}
+
 // rate returns how many bytes a second are being sent; 0 = unknown.
 func (u *uploadLanes) rate() float64 {
 	if !u.line.Known() {
 		return 0
 	}
-	return min(u.line.Rate(), u.pace.Rate(), cmp.Or(u.limit(), u.pace.Rate()))
+	return min(u.line.Rate(), u.allowedRate())
 }
+
+func (u *uploadLanes) period() time.Duration { return windowTime + windowTrips*u.roundTrip }
 
 // window returns how many bytes may be in flight.
 func (u *uploadLanes) window() int {
-	return int(min(teleplay.UploadPartSize+u.rate()*(windowTime+windowTrips*u.roundTrip).Seconds(), maxUploadWindow))
+	return int(min(teleplay.UploadPartSize+u.rate()*u.period().Seconds(), maxUploadWindow))
 }
 
 func (u *uploadLanes) admits(size int) bool {
@@ -78,47 +85,48 @@ func (u *uploadLanes) launch(t *partTurn, now time.Time) {
 }
 
 // land ends the flight of a part. Parts that share the line arrive together, so the rate is measured from the oldest one.
-// A low rate counts only if the parts took longer than the pace needs for them: small files do not fill the line.
+// A low rate is the line's if it is the first of a whole part, or has stayed far below the allowed one for long.
 func (u *uploadLanes) land(t *partTurn, saved bool, now time.Time) {
 	u.flights, u.inFlight = slices.DeleteFunc(u.flights, func(other *partTurn) bool { return other == t }), u.inFlight-t.size
 	if !saved {
 		return
 	}
 	u.delivered += int64(t.size)
+	bytes, took := u.delivered-t.oldest.Delivered, now.Sub(t.oldest.At)
 	if u.delivered-int64(t.size) < unpacedBytes && u.delivered >= unpacedBytes {
-		u.pace.Start(u.delivered-t.oldest.Delivered, now.Sub(t.oldest.At), u.roundTrip)
+		u.pace.Start(bytes, took, u.roundTrip)
+		u.pings.Delay(u.roundTrip, now)
 	}
-	took, paced := now.Sub(t.oldest.At), min(u.pace.Rate(), cmp.Or(u.limit(), u.pace.Rate()))
-	t.oldest.Full = took > windowTime+windowTrips*u.roundTrip && float64(u.delivered-t.oldest.Delivered) < paced*took.Seconds()/2 ||
-		!u.line.Known() && t.size == teleplay.UploadPartSize && u.limit() == 0
+	first := !u.line.Known() && t.size == teleplay.UploadPartSize
+	t.oldest.Full = first || took > u.period() && float64(bytes) < u.allowedRate()*took.Seconds()/2
 	u.line.Add(t.oldest, u.delivered, now)
 }
 
 // pacer returns a lane.pace that measures the line's delay on the chat's lane. For that lane itself, chat is nil.
 func (u *uploadLanes) pacer(chat *lane) func(int) int {
 	return func(remaining int) int {
-		u.mu.Lock()
-		now, limit := time.Now(), u.limit()
-		if u.delivered < unpacedBytes && limit == 0 {
-			u.mu.Unlock()
-			return remaining
-		}
-		rate := min(u.pace.Rate(), cmp.Or(limit, u.pace.Rate()))
-		n, wait := min(remaining, max(int(rate*pieceTime.Seconds()), minPiece)), u.pace.Wait(now)
-		u.pace.Spend(n, limit, now)
-		if chat != nil && u.pace.BeginPing(now) {
-			go u.measureDelay(chat)
-		}
-		u.mu.Unlock()
+		n, wait := u.nextPiece(remaining, chat, time.Now())
 		_ = sleep.For(context.Background(), wait)
 		return n
 	}
 }
 
-func (u *uploadLanes) measureDelay(chat *lane) {
-	took, err := chat.ping()
-	u.update(func() {
-		u.pings.Delay(time.Duration(chat.firstRTT.Load()), time.Now())
-		u.pace.EndPing(pingDelay(&u.pings, took, err), maxUploadDelay, &u.line, u.line.Rate())
-	})
+// nextPiece returns how many of the remaining bytes of a frame may be written next, and after which wait.
+func (u *uploadLanes) nextPiece(remaining int, chat *lane, now time.Time) (n int, wait time.Duration) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if u.delivered < unpacedBytes && u.limit() == 0 {
+		return remaining, 0
+	}
+	rate := u.allowedRate()
+	n, wait = min(remaining, max(int(rate*pieceTime.Seconds()), minPiece)), u.pace.Wait(now)
+	u.pace.Spend(n, rate, now)
+	if chat != nil && u.pace.PingIsDue(now) && chat.ping(u.addPing) {
+		u.pace.BeginPing(now)
+	}
+	return n, wait
+}
+
+func (u *uploadLanes) addPing(took time.Duration, err error) {
+	u.update(func() { u.pace.EndPing(pingDelay(&u.pings, took, err), maxUploadDelay, &u.line, u.line.Rate()) })
 }

@@ -11,6 +11,7 @@ const (
 	// requested.
 	tcpInitialWindow = 10 * 1460
 	slowStartDone    = math.MaxInt32 // value of Lane.firstRound once TCP slow start is over
+	slowStartBytes   = 64 << 20      // after so many bytes it is over on any line
 	idleTime         = time.Second
 )
 
@@ -117,6 +118,8 @@ func (l *Lane) AddRequest(now time.Time, size int) {
 
 // AddResponse records that size bytes have arrived. The caller takes them out of InFlight.
 func (l *Lane) AddResponse(now time.Time, size int) {
-	l.received += size
 	l.lastUsed = now
+	if l.received += size; l.received > slowStartBytes {
+		l.firstRound, l.received = slowStartDone, 0
+	}
 }

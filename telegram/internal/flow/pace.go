@@ -65,22 +65,19 @@ func (p *Pace) Wait(now time.Time) time.Duration {
 	return p.next.Sub(now)
 }
 
-// Spend records that bytes were sent. limit is a further limit in bytes/s; 0 = none.
-func (p *Pace) Spend(bytes int, limit float64, now time.Time) {
+// Spend records that bytes were sent at a rate, which is the pace or a lower limit.
+func (p *Pace) Spend(bytes int, rate float64, now time.Time) {
 	if earliest := now.Add(-maxLag); p.next.Before(earliest) {
 		p.next = earliest
 	}
-	p.next = p.next.Add(time.Duration(float64(bytes) / min(p.Rate(), cmp.Or(limit, p.Rate())) * float64(time.Second)))
+	p.next = p.next.Add(time.Duration(float64(bytes) / rate * float64(time.Second)))
 }
 
-// BeginPing reports whether the sender should send a ping now. If so, it must call EndPing.
-func (p *Pace) BeginPing(now time.Time) bool {
-	if p.pinging || now.Before(p.nextPing) {
-		return false
-	}
-	p.pinging, p.nextPing = true, now.Add(pingInterval)
-	return true
-}
+// PingIsDue reports whether a sender should send a ping now.
+func (p *Pace) PingIsDue(now time.Time) bool { return !p.pinging && !now.Before(p.nextPing) }
+
+// BeginPing records that a ping was sent. EndPing must follow.
+func (p *Pace) BeginPing(now time.Time) { p.pinging, p.nextPing = true, now.Add(pingInterval) }
 
 // EndPing takes how much longer than on the idle line the ping took, and how much is allowed. capacity is the line's.
 func (p *Pace) EndPing(delay, allowed time.Duration, line *Line, capacity float64) {
