@@ -55,7 +55,7 @@ func TestCallAfterLogin(t *testing.T) {
 	withServer(t, Options{}, func(t *testing.T, w *testServer) {
 		c := w.client(0)
 		w.orderFault(`{"method":"auth.importBotAuthorization","do":{"delay":"1s"}}`)
-		first := c.send(layered(228, w.login(0)))
+		first := c.send(layered(tg.Layer, w.login(0)))
 		var b bin.Buffer
 		b.PutID(tg.InvokeAfterMsgRequestTypeID)
 		b.PutLong(first)
@@ -75,7 +75,7 @@ func TestLoginWithFailedResponse(t *testing.T) {
 	withServer(t, Options{}, func(t *testing.T, w *testServer) {
 		c := w.client(0)
 		w.orderFault(`{"method":"auth.importBotAuthorization","executed":true,"do":{"error":{"code":500,"message":"INTERNAL"}}}`)
-		if got := c.result(c.send(layered(228, w.login(0)))); got != "INTERNAL" {
+		if got := c.result(c.send(layered(tg.Layer, w.login(0)))); got != "INTERNAL" {
 			t.Errorf("the login got the result %s, want INTERNAL", got)
 		}
 		if got := c.result(c.send(getStateCall)); got != "ok" {
@@ -114,7 +114,7 @@ func TestLoginAboveConnectionLimit(t *testing.T) {
 	withServer(t, Options{Limits: Limits{ConnectionsPerAccount: 1}}, func(t *testing.T, w *testServer) {
 		first := w.readyClient(mainBot)
 		c := w.client(0)
-		c.nearestDC(c.send(layered(228, nearest)))
+		c.nearestDC(c.send(layered(tg.Layer, nearest)))
 		query := c.send(w.login(0))
 		if _, _, err := c.recv(); protocolCode(err) != 429 {
 			t.Errorf("the connection above the account's limit got %v, want the transport error −429", err)
@@ -140,7 +140,7 @@ func TestLoginAboveConnectionLimit(t *testing.T) {
 func TestInvalidCallIsCounted(t *testing.T) {
 	withServer(t, Options{}, func(t *testing.T, w *testServer) {
 		c := w.readyClient(mainBot)
-		broken := layered(228, nearest)[:8]
+		broken := layered(tg.Layer, nearest)[:8]
 		if got := c.result(c.send(broken)); got != "INPUT_CONSTRUCTOR_INVALID" {
 			t.Errorf("a broken request got the result %s, want INPUT_CONSTRUCTOR_INVALID", got)
 		}

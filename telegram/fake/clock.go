@@ -34,9 +34,7 @@ func (c *clock) set(skew time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.skew = skew
-	// A msg_id contains the time in steps of 4 ns. Without rounding, gotd would give the same msg_id
-	// to two messages within one step.
-	c.ids = proto.NewMessageIDGen(func() time.Time { return c.trueTime().Add(skew).Truncate(4 * time.Nanosecond) })
+	c.ids = proto.NewMessageIDGen(func() time.Time { return c.trueTime().Add(skew) })
 }
 
 func (c *clock) now() time.Time {

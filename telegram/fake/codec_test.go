@@ -73,7 +73,7 @@ func TestCodecs(t *testing.T) {
 			plainly(t, conn, reqPQ(bin.Int128{}), &mt.ResPQ{})
 			k := must(w.keyring.newLoggedIn(4, 0))(t)
 			c := newClient(t, conn, k.key, k.salt(time.Now()))
-			c.nearestDC(c.send(layered(228, nearest)))
+			c.nearestDC(c.send(layered(tg.Layer, nearest)))
 			// Send a large frame, too: in the abridged transport its header differs from that of a
 			// small frame.
 			c.nearestDC(c.send(&tg.UploadSaveFilePartRequest{Bytes: make([]byte, 40_000)}))
@@ -106,7 +106,7 @@ func TestSilentClients(t *testing.T) {
 		w.dial(2)
 	}
 	c := w.client(0)
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 }
 
 func TestUnknownKey(t *testing.T) {
@@ -146,5 +146,5 @@ func TestReqPQOnly(t *testing.T) {
 	if err := c.c.Recv(context.Background(), &b); err != nil {
 		t.Fatal(err)
 	}
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/proto"
+	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -21,7 +22,7 @@ func TestMaxRunningCalls(t *testing.T) {
 	methods, runs, release := blockingMethods()
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	list := make([]bin.Encoder, 3*maxRunningCalls)
 	for i := range list {
 		list[i] = config

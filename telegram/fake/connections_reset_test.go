@@ -5,6 +5,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/gotd/td/tg"
 )
 
 // TestConnectionsResetAtOnce: as soon as POST /connections/reset has returned, the connections that
@@ -33,7 +35,7 @@ func TestConnectionsResetAtOnce(t *testing.T) {
 func TestLoginAfterConnectionReset(t *testing.T) {
 	withServer(t, Options{Network: Shape{Think: time.Second}}, func(t *testing.T, w *testServer) {
 		c := w.client(0)
-		c.send(layered(228, w.login(0)))
+		c.send(layered(tg.Layer, w.login(0)))
 		synctest.Wait()
 		w.control("POST", "/connections/reset", "{}", http.StatusOK)
 		time.Sleep(2 * time.Second)

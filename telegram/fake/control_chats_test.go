@@ -69,15 +69,15 @@ func runBot(t *testing.T, s *fake.Server, token string) {
 		if !ok || m.Out {
 			return nil
 		}
-		var b tg.KeyboardButtonClass = &tg.KeyboardButtonCallback{Text: "Press me", Data: []byte("press:1")}
+		b := tg.KeyboardInlineButton{Text: "Press me", Type: &tg.InlineButtonTypeCallback{Data: []byte("press:1")}}
 		if m.Message == "/web" {
-			b = &tg.KeyboardButtonURL{Text: "Open", URL: "http://127.0.0.1:8000/auth#k=1"}
+			b = tg.KeyboardInlineButton{Text: "Open", Type: &tg.InlineButtonTypeURL{URL: "http://127.0.0.1:8000/auth#k=1"}}
 		}
 		from := m.PeerID.(*tg.PeerUser).UserID
 		answers <- func() error {
 			_, err := client.API().MessagesSendMessage(ctx, &tg.MessagesSendMessageRequest{
 				Peer: &tg.InputPeerUser{UserID: from, AccessHash: e.Users[from].AccessHash}, Message: "you said " + m.Message, RandomID: int64(m.ID),
-				ReplyMarkup: &tg.ReplyInlineMarkup{Rows: []tg.KeyboardButtonRow{{Buttons: []tg.KeyboardButtonClass{b}}}},
+				ReplyMarkup: &tg.ReplyInlineMarkup{Rows: []tg.KeyboardInlineButtonRow{{Buttons: []tg.KeyboardInlineButton{b}}}},
 			})
 			return err
 		}

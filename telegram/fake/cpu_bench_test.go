@@ -49,7 +49,7 @@ func costOf(b *testing.B, size int) {
 	var requests bytes.Buffer
 	for lane := range drainConns {
 		c := w.clientAt(dcEndpoint{DC: 2, Addr: w.Addr(2)}, mainBot)
-		_, response := c.response(c.send(layered(228, &tg.ChannelsGetMessagesRequest{
+		_, response := c.response(c.send(layered(tg.Layer, &tg.ChannelsGetMessagesRequest{
 			Channel: &tg.InputChannel{ChannelID: channelID}, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: 1}},
 		})))
 		var m tg.MessagesChannelMessages

@@ -17,6 +17,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/testkit/wait"
+
+	"github.com/gotd/td/tg"
 )
 
 type warnings struct {
@@ -91,7 +93,7 @@ func TestRefusedConnections(t *testing.T) {
 		run := func(t *testing.T) {
 			w := startServer(t, Options{Memory: memory}, getFileMethods())
 			c := w.client(7)
-			c.nearestDC(c.send(layered(228, nearest)))
+			c.nearestDC(c.send(layered(tg.Layer, nearest)))
 			act(t, w.Server, "PUT", "/dcs/4", `{"up":false,"how":"refuse"}`, `{}`)
 			c.nearestDC(c.send(nearest))
 			if err := w.dials(2); err != nil {
@@ -107,7 +109,7 @@ func TestRefusedConnections(t *testing.T) {
 				}
 				act(t, w.Server, "PUT", "/dcs/2", `{"up":true}`, `{}`)
 				c = w.client(7)
-				c.nearestDC(c.send(layered(228, nearest)))
+				c.nearestDC(c.send(layered(tg.Layer, nearest)))
 			}
 		}
 		t.Run(fmt.Sprint("memory ", memory), func(t *testing.T) {
@@ -127,11 +129,11 @@ func TestBlackHole(t *testing.T) {
 		run := func(t *testing.T) {
 			w := startServer(t, Options{Memory: memory}, getFileMethods())
 			c := w.client(7)
-			c.nearestDC(c.send(layered(228, nearest)))
+			c.nearestDC(c.send(layered(tg.Layer, nearest)))
 			act(t, w.Server, "PUT", "/dcs/2", `{"up":false,"how":"blackhole"}`, `{}`)
 			id := c.send(nearest)
 			fresh := w.client(7)
-			first := fresh.send(layered(228, nearest))
+			first := fresh.send(layered(tg.Layer, nearest))
 			for _, silent := range []*client{c, fresh} {
 				raw := silent.c.(*testTransport).rw.(net.Conn)
 				_ = raw.SetReadDeadline(time.Now().Add(50 * time.Millisecond))

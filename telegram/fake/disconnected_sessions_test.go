@@ -7,6 +7,7 @@ import (
 
 	"github.com/gotd/td/proto"
 	gotdcodec "github.com/gotd/td/proto/codec"
+	"github.com/gotd/td/tg"
 )
 
 // TestResponsesWithoutConnection: for sessions without a connection, the server stores at most
@@ -18,7 +19,7 @@ func TestResponsesWithoutConnection(t *testing.T) {
 		f.Limit = 1 << 20
 		k := must(w.keyring.newLoggedIn(2, mainBot))(t)
 		hello := newClient(t, w.framed(2, gotdcodec.Intermediate{}), k.key, k.salt(time.Now()))
-		hello.nearestDC(hello.send(layered(228, nearest)))
+		hello.nearestDC(hello.send(layered(tg.Layer, nearest)))
 		const sessions, each = 30, 3
 		var list []*client
 		for range sessions {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/mt"
+	"github.com/gotd/td/tg"
 	"github.com/gotd/td/tgerr"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
@@ -33,7 +34,7 @@ func (s *Server) unwrapCall(k *authKey, body []byte) wrappedQuery {
 	if w.invalid != nil {
 		return w // an invalid call does not change what the server knows about the client
 	}
-	if w.layer != 0 && w.layer != newestLayer && w.layer != oldestLayer {
+	if w.layer != 0 && w.layer != tg.Layer && olderIDs[w.layer] == nil {
 		s.reportLayer(k, w.layer)
 	}
 	w.layer, w.inited = k.updateInit(w.layer, w.inited)

@@ -25,7 +25,7 @@ func TestHandlerErrors(t *testing.T) {
 	}
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	for _, test := range []struct {
 		name string
 		q    bin.Encoder
@@ -65,7 +65,7 @@ func TestInputPeerAsChannel(t *testing.T) {
 	_ = b.Encode(&tg.InputPeerChannel{ChannelID: 5, AccessHash: 6})
 	b.PutVectorHeader(1)
 	_ = b.Encode(&tg.InputMessageID{ID: 9})
-	_, response := c.response(c.send(layered(228, encodedQuery(b.Buf))))
+	_, response := c.response(c.send(layered(tg.Layer, encodedQuery(b.Buf))))
 	if id, _ := response.PeekID(); id != tg.BoolTrueTypeID {
 		t.Fatalf("the response to a request with an InputPeerChannel instead of an InputChannel has the type %x, want boolTrue", id)
 	}
@@ -85,7 +85,7 @@ func TestInputPeerInPlace(t *testing.T) {
 		methods[id] = func(_ *call, b *bin.Buffer) (bin.Encoder, error) { return &tg.BoolTrue{}, got.Decode(b) }
 	}
 	c := startServer(t, Options{}, methods).client(0)
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	for _, peer := range []tg.InputPeerClass{&tg.InputPeerSelf{}, user, channel} {
 		member := &tg.ChannelsGetParticipantRequest{}
 		got = member
@@ -132,7 +132,7 @@ func TestLayer227(t *testing.T) {
 		id, _ := b.PeekID()
 		return id
 	}
-	for layer, want := range map[int]uint32{227: user227, 228: tg.UserTypeID, 229: tg.UserTypeID} {
+	for layer, want := range map[int]uint32{227: user227, 228: tg.UserTypeID, tg.Layer: tg.UserTypeID, 229: tg.UserTypeID} {
 		if got := user(layer); got != want {
 			t.Errorf("a client with the API layer %d got a user of the type %x, want %x", layer, got, want)
 		}
@@ -193,7 +193,7 @@ func TestPush(t *testing.T) {
 	} {
 		c := w.client(test.login)
 		for _, q := range test.calls {
-			c.response(c.send(layered(228, q)))
+			c.response(c.send(layered(tg.Layer, q)))
 		}
 		w.push(7, 0, &tg.UpdatesTooLong{})
 		w.push(7, c.session, &tg.UpdatesTooLong{}) // this update is for all sessions of account 7 except the client's own, so the client must not get it

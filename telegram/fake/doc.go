@@ -25,7 +25,8 @@
 //   - Calls that transfer files do not subscribe their session to updates (Pyrogram).
 //   - An unsupported method gets the error 400 NOT_IMPLEMENTED_<id>, because clients repeat a
 //     call after an error 500.
-//   - The server supports the API layers 228 and 227 (PyroTGFork and Telethon 1.44 use 227).
+//   - Besides gotd's API layer, the server supports 228 (TDLib, Kurigram, TelePlay's first release)
+//     and 227 (PyroTGFork, Telethon 1.44).
 //
 // "make honesty" tests the fake server with clients of other projects: TDLib, Telethon, Kurigram
 // and PyroTGFork. Only this package's own Go tests check how the server treats wrong salts, msg_ids

@@ -111,7 +111,7 @@ func TestConnectionFaults(t *testing.T) {
 	c := w.client(otherBot)
 	raw := &countingConn{Conn: c.c.(*testTransport).rw.(net.Conn)}
 	c.c.(*testTransport).rw = raw
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	wait.Until(w.t, "the received bytes are counted", func() bool { return w.stats.view().Accounts[otherBot].BytesSent == raw.in.Load() })
 	before := raw.in.Load()
 	w.orderFault(`{"method":"upload.getFile","do":{"reset_after":200000}}`)
@@ -194,7 +194,7 @@ func TestFaultOnLogin(t *testing.T) {
 	w := startWithOptions(t, Options{Now: clock.now})
 	login := func(bot int) string {
 		c := w.client(0)
-		return c.result(c.send(layered(228, &tg.AuthImportBotAuthorizationRequest{APIID: 1, APIHash: "x", BotAuthToken: w.world.bots()[bot].Token})))
+		return c.result(c.send(layered(tg.Layer, &tg.AuthImportBotAuthorizationRequest{APIID: 1, APIHash: "x", BotAuthToken: w.world.bots()[bot].Token})))
 	}
 	id := w.orderFault(`{"method":"auth.importBotAuthorization","account":7000001,"do":{"error":{"code":420,"message":"FLOOD_WAIT_1000"}}}`)
 	for i, want := range []string{"ok", "FLOOD_WAIT_1000", "FLOOD_WAIT_990"} {

@@ -48,7 +48,7 @@ func (c *client) bytes(query int64) []byte {
 func (w *testServer) readyClient(account int64) *client {
 	w.t.Helper()
 	c := w.client(account)
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	return c
 }
 

@@ -59,7 +59,8 @@ const (
 	fileMethod = "upload.getFile"
 )
 
-var errorPattern = regexp.MustCompile(`^[A-Z][A-Z0-9_]*$`)
+// errorPattern fits the names of errors, and also the words that come with negative codes: −503 "Timeout", −500 "No workers running".
+var errorPattern = regexp.MustCompile(`^[A-Z][A-Za-z0-9_ ]*$`)
 
 // maxFaultTime is the longest duration in a fault. maxFaultBytes is how many bytes a fault can add
 // to a file part or remove from it.

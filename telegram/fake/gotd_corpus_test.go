@@ -28,6 +28,7 @@ import (
 func corpus(t *testing.T, name string, least int) [][]byte {
 	t.Helper()
 	dir, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "github.com/gotd/td").Output()
+	"github.com/gotd/td/tg"
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -121,7 +122,7 @@ func TestMessageCorpus(t *testing.T) {
 			if k, err = s.keyring.newLoggedIn(2, mainBot); err != nil {
 				t.Fatal(err)
 			}
-			k.updateInit(228, true)
+			k.updateInit(tg.Layer, true)
 		}
 		c := s.newConn(scriptedConn{bytes.NewReader(nil)}, dcEndpoint{DC: 2, Place: 1})
 		err := k.session(int64(i+1), s).receive(context.Background(), c, len(body), &crypto.EncryptedMessageData{

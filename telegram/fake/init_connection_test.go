@@ -38,11 +38,11 @@ func TestInitConnection(t *testing.T) {
 	}{
 		{initConnection(0, 1), "CONNECTION_LAYER_INVALID"},
 		{initConnection(-1, 1), "CONNECTION_LAYER_INVALID"},
-		{initConnection(228, 0), "CONNECTION_API_ID_INVALID"},
-		{initConnection(228, 1, ""), "CONNECTION_DEVICE_MODEL_EMPTY"},
-		{initConnection(228, 1, "x", ""), "CONNECTION_SYSTEM_EMPTY"},
-		{initConnection(228, 1, "x", "x", ""), "CONNECTION_APP_VERSION_EMPTY"},
-		{initConnection(228, 1, "x", "x", "x", ""), "CONNECTION_SYSTEM_LANG_CODE_EMPTY"},
+		{initConnection(tg.Layer, 0), "CONNECTION_API_ID_INVALID"},
+		{initConnection(tg.Layer, 1, ""), "CONNECTION_DEVICE_MODEL_EMPTY"},
+		{initConnection(tg.Layer, 1, "x", ""), "CONNECTION_SYSTEM_EMPTY"},
+		{initConnection(tg.Layer, 1, "x", "x", ""), "CONNECTION_APP_VERSION_EMPTY"},
+		{initConnection(tg.Layer, 1, "x", "x", "x", ""), "CONNECTION_SYSTEM_LANG_CODE_EMPTY"},
 		{encoded(nearest), "CONNECTION_NOT_INITED"}, // the server must not count the invalid calls above as an initConnection of this auth key
 		{encoded(encodedQuery{0x0d, 0x0d, 0x9b, 0xda, 0, 0, 0, 0}, nearest), "CONNECTION_LAYER_INVALID"},
 	} {
@@ -51,8 +51,8 @@ func TestInitConnection(t *testing.T) {
 		}
 	}
 	// This call is valid, because lang_pack and lang_code may be empty. It sets the API layer of
-	// the auth key to 228, so the next call needs no invokeWithLayer.
-	c.nearestDC(c.send(initConnection(228, 1, "x", "x", "x", "x", "", "")))
+	// the auth key, so the next call needs no invokeWithLayer.
+	c.nearestDC(c.send(initConnection(tg.Layer, 1, "x", "x", "x", "x", "", "")))
 	c.nearestDC(c.send(initConnection(0, 1)))
 	if v := w.stats.view(); v.Layers[-1] != 0 || v.Layers[0] != 0 {
 		t.Errorf("the statistics count calls in invalid API layers: %v", v.Layers)

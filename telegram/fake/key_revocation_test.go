@@ -215,7 +215,7 @@ func TestKeyUsedFromTwoIPs(t *testing.T) {
 			want        string
 		}{{false, false, "ok"}, {false, false, "ok"}, {true, true, "ok"}, {true, false, errDuplicated}} {
 			c := connect(step.ipv6, step.media)
-			if got := c.result(c.send(layered(228, config))); got != step.want {
+			if got := c.result(c.send(layered(tg.Layer, config))); got != step.want {
 				t.Errorf("a call on connection %d returned %s, want %s", i, got, step.want)
 			}
 		}

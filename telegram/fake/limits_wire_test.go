@@ -87,7 +87,7 @@ func TestLimitsOverControl(t *testing.T) {
 	}
 	file := w.postFile(mainBot, 2, 10_000)
 	c := w.client(mainBot)
-	if got := c.result(c.send(layered(228, file))); got != "ok" {
+	if got := c.result(c.send(layered(tg.Layer, file))); got != "ok" {
 		t.Fatalf("upload.getFile without limits returned %s, want ok", got)
 	}
 	want := strings.Replace(noLimits, `"probability":0,"error":"both","seconds":[1,3]`, `"probability":1,"error":"FLOOD_WAIT","seconds":[2,2]`, 1)
@@ -170,7 +170,7 @@ func TestLoginFlood(t *testing.T) {
 	w := startWithOptions(t, Options{Now: clock.now, Limits: Limits{Login: LoginLimit{Calls: 1, Per: jsonDuration(time.Hour), Seconds: 60}}})
 	login := func(bot int) string {
 		c := w.client(0)
-		return c.result(c.send(layered(228, &tg.AuthImportBotAuthorizationRequest{APIID: 1, APIHash: "x", BotAuthToken: w.world.bots()[bot].Token})))
+		return c.result(c.send(layered(tg.Layer, &tg.AuthImportBotAuthorizationRequest{APIID: 1, APIHash: "x", BotAuthToken: w.world.bots()[bot].Token})))
 	}
 	for i, want := range []string{"ok", "FLOOD_WAIT_60", "FLOOD_WAIT_60"} {
 		if got := login(0); got != want {
@@ -195,7 +195,7 @@ func TestSendFlood(t *testing.T) {
 	w := startWithOptions(t, Options{Now: clock.now, Limits: Limits{Send: SendLimits{Chat: 1}}})
 	must(w.world.sendToBot(testUser, mainBot, userMessage{Text: "hello"}))(t)
 	c := w.client(mainBot)
-	c.response(c.send(layered(228, nearest)))
+	c.response(c.send(layered(tg.Layer, nearest)))
 	random := int64(0)
 	text := func(p tg.InputPeerClass) string {
 		random++
@@ -225,11 +225,11 @@ func TestConnectionsPerAccount(t *testing.T) {
 	var list []*client
 	for range 2 {
 		c := w.client(mainBot)
-		c.nearestDC(c.send(layered(228, nearest)))
+		c.nearestDC(c.send(layered(tg.Layer, nearest)))
 		list = append(list, c)
 	}
 	over := w.client(mainBot)
-	over.send(layered(228, nearest))
+	over.send(layered(tg.Layer, nearest))
 	if _, _, err := over.recv(); protocolCode(err) != 429 {
 		t.Errorf("the connection above the limit got %v, want the transport error −429", err)
 	}
@@ -237,7 +237,7 @@ func TestConnectionsPerAccount(t *testing.T) {
 		t.Errorf("the server has not closed the connection above the limit: %v", err)
 	}
 	other := w.client(otherBot)
-	other.nearestDC(other.send(layered(228, nearest)))
+	other.nearestDC(other.send(layered(tg.Layer, nearest)))
 	list[0].nearestDC(list[0].send(nearest))
 	v := w.stats.view()
 	if n := v.Accounts[mainBot]; n.Connections != 2 || n.ConnectionsMax != 2 || n.Methods["help.getNearestDc"].Calls != 3 {
@@ -246,7 +246,7 @@ func TestConnectionsPerAccount(t *testing.T) {
 	_ = list[1].c.Close()
 	wait.Until(w.t, "the server has noticed that the client closed a connection", func() bool { return w.stats.view().Accounts[mainBot].Connections == 1 })
 	again := w.client(mainBot)
-	again.nearestDC(again.send(layered(228, nearest)))
+	again.nearestDC(again.send(layered(tg.Layer, nearest)))
 }
 
 // TestConnectLimit: one address of the server accepts only a limited number of new connections
@@ -257,7 +257,7 @@ func TestConnectLimit(t *testing.T) {
 	w := startWithOptions(t, Options{Now: clock.now, Limits: Limits{Connect: ConnectLimit{Connections: 2}}})
 	connect := func(account int64) int32 {
 		c := w.client(account)
-		c.send(layered(228, nearest))
+		c.send(layered(tg.Layer, nearest))
 		_, _, err := c.recv()
 		defer c.c.Close()
 		return protocolCode(err)

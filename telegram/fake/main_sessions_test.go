@@ -22,7 +22,7 @@ func TestMainSessionsAreLimited(t *testing.T) {
 			k := must(w.keyring.newLoggedIn(2, mainBot))(t)
 			for i, call := range []bin.Object{getStateCall, part, getStateCall, getStateCall}[:len(want)] {
 				c := newClient(t, w.framed(2, gotdcodec.Intermediate{}), k.key, k.salt(time.Now()))
-				c.nearestDC(c.send(layered(228, nearest)))
+				c.nearestDC(c.send(layered(tg.Layer, nearest)))
 				if got := c.result(c.send(call)); got != want[i] {
 					t.Errorf("with the settings %s, the call of session %d returned %s, want %s", settings, i, got, want[i])
 				}

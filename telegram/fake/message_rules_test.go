@@ -8,6 +8,7 @@ import (
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/proto"
+	"github.com/gotd/td/tg"
 )
 
 // refusal reads until the server refuses a message of the client. It returns the msg_id of the
@@ -34,7 +35,7 @@ func TestSeqnoRules(t *testing.T) {
 	w := startServer(t, Options{}, minimalMethods())
 	c := w.client(0)
 	first := c.id()
-	c.sendWith(first, 7777, layered(228, nearest))
+	c.sendWith(first, 7777, layered(tg.Layer, nearest))
 	c.nearestDC(first)
 	for _, test := range []struct {
 		seq  int32
@@ -117,7 +118,7 @@ func TestRepeatedMessages(t *testing.T) {
 	close(release)
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	first := c.send(layered(228, config))
+	first := c.send(layered(tg.Layer, config))
 	c.response(first)
 
 	ping := c.id()
@@ -158,14 +159,14 @@ func TestDestroyedSession(t *testing.T) {
 	close(release)
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	id := c.send(layered(228, config))
+	id := c.send(layered(tg.Layer, config))
 	c.response(id)
 	other := *c
 	other.session++
 	other.send(&mt.DestroySessionRequest{SessionID: c.session})
 	other.expect(&mt.NewSessionCreated{})
 	other.expect(&mt.DestroySessionOk{})
-	c.sendWith(id, 1, layered(228, config))
+	c.sendWith(id, 1, layered(tg.Layer, config))
 	if got, code := c.refusal(); got != id || code != 20 {
 		t.Errorf("after a query from before the session was destroyed the server sent error %d for message %d, want error 20 for message %d", code, got, id)
 	}
@@ -199,7 +200,7 @@ func TestRefusedMessageCreatesNoSession(t *testing.T) {
 	if n := count(); n != 0 || len(w.sessionLog.opened()) != 0 {
 		t.Errorf("refused messages have created %d sessions and %d entries of the session log, want none", n, len(w.sessionLog.opened()))
 	}
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	if n := count(); n != 1 {
 		t.Errorf("the auth key has %d sessions after a valid message, want 1", n)
 	}
@@ -251,9 +252,9 @@ func TestBytesAfterMessage(t *testing.T) {
 	if got, code := c.refusal(); got != id || code != 64 {
 		t.Errorf("after a ping with more bytes behind it the server sent error %d for message %d, want error 64 for message %d", code, got, id)
 	}
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	for name, q := range map[string]encodedQuery{
-		"plain": encoded(nearest, config), "layered": layered(228, encoded(nearest, config)), "packed": encoded(proto.GZIP{Data: encoded(nearest, config)}),
+		"plain": encoded(nearest, config), "layered": layered(tg.Layer, encoded(nearest, config)), "packed": encoded(proto.GZIP{Data: encoded(nearest, config)}),
 	} {
 		if got := c.failure(c.send(q)); got != "INPUT_REQUEST_TOO_LONG" {
 			t.Errorf("a %s query with more bytes behind it returned error %s, want INPUT_REQUEST_TOO_LONG", name, got)

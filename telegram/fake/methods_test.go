@@ -49,7 +49,7 @@ func TestNoUpdatesAtAnotherDC(t *testing.T) {
 			t.Fatalf("this test needs the media_only address of the bot's own DC, but has %+v", media)
 		}
 		client := w.clientAt(c.at, c.account)
-		if text := client.failure(client.send(layered(228, &tg.UpdatesGetStateRequest{}))); text != c.migrate {
+		if text := client.failure(client.send(layered(tg.Layer, &tg.UpdatesGetStateRequest{}))); text != c.migrate {
 			t.Errorf("case %s: updates.getState returned %q, want USER_MIGRATE with the id of the bot's DC", name, text)
 		}
 		must(w.world.sendToBot(testUser, c.account, userMessage{Text: "hello"}))(t)

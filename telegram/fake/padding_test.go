@@ -13,6 +13,7 @@ import (
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/proto"
 	gotdcodec "github.com/gotd/td/proto/codec"
+	"github.com/gotd/td/tg"
 	"github.com/gotd/td/transport"
 )
 
@@ -77,7 +78,7 @@ func TestFrameTooLong(t *testing.T) {
 	w := startServer(t, Options{}, minimalMethods())
 	c := w.client(0)
 	c.c = w.framed(2, surplus{})
-	c.send(layered(228, nearest))
+	c.send(layered(tg.Layer, nearest))
 	if _, _, err := c.recv(); protocolCode(err) != 404 {
 		t.Errorf("an encrypted message with 12 bytes behind it got %v, want the transport error −404", err)
 	}
@@ -95,7 +96,7 @@ func TestFrameTooLong(t *testing.T) {
 	conn = w.framed(2, twicePadded{})
 	c = w.client(0)
 	c.c = conn
-	c.send(layered(228, nearest))
+	c.send(layered(tg.Layer, nearest))
 	if _, _, err := c.recv(); protocolCode(err) != 404 {
 		t.Errorf("a message with 30 bytes behind it got %v, want the transport error −404", err)
 	}

@@ -41,7 +41,7 @@ func TestNoUploadsAtMediaOnlyAddress(t *testing.T) {
 	for _, r := range []bin.Object{
 		&tg.UploadSaveFilePartRequest{FileID: 1, Bytes: []byte("a")}, &tg.UploadSaveBigFilePartRequest{FileID: 1, FileTotalParts: 1, Bytes: []byte("a")},
 	} {
-		if text := client.failure(client.send(layered(228, r))); text != "ADDRESS_MEDIA_ONLY" {
+		if text := client.failure(client.send(layered(tg.Layer, r))); text != "ADDRESS_MEDIA_ONLY" {
 			t.Errorf("%T at a media_only address returned %q", r, text)
 		}
 	}

@@ -57,7 +57,7 @@ func TestResetOfServer(t *testing.T) {
 	w := startWithWorld(t)
 	extra := must(w.world.addBot(bot{}))(t)
 	c := w.client(extra.ID)
-	c.response(c.send(layered(228, &tg.UpdatesGetStateRequest{})))
+	c.response(c.send(layered(tg.Layer, &tg.UpdatesGetStateRequest{})))
 	answer := httptest.NewRecorder()
 	w.Handler().ServeHTTP(answer, httptest.NewRequest(http.MethodPost, "http://127.0.0.1/v1/reset", nil))
 	if answer.Code != http.StatusOK {

@@ -78,7 +78,7 @@ func TestResponseOrder(t *testing.T) {
 	w := startServer(t, Options{}, methods)
 	w.ackAfter = func() time.Duration { return time.Hour }
 	c := w.client(0)
-	small := c.send(layered(228, config))
+	small := c.send(layered(tg.Layer, config))
 	big := c.send(&tg.UploadGetFileRequest{Location: &tg.InputDocumentFileLocation{}, Limit: 4096})
 	wait.Until(w.t, "the big response is being sent", func() bool {
 		list := w.openConns()

@@ -19,7 +19,7 @@ func TestWaitRefused(t *testing.T) {
 	}
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	after := func(id int64) bin.Encoder { return &tg.InvokeAfterMsgRequest{MsgID: id, Query: object{nearest}} }
 
 	self := c.id()
@@ -65,7 +65,7 @@ func TestEndedQueries(t *testing.T) {
 	methods, _, let := blockingMethods()
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	long := c.send(layered(228, config))
+	long := c.send(layered(tg.Layer, config))
 	for range keptQueries + 100 {
 		c.response(c.send(nearest))
 	}

@@ -87,7 +87,7 @@ func (c *client) expectNoUpdate(query bin.Encoder) {
 func TestRevokedToken(t *testing.T) {
 	w := startWithWorld(t)
 	c := w.client(mainBot)
-	c.response(c.send(layered(228, &tg.UpdatesGetStateRequest{})))
+	c.response(c.send(layered(tg.Layer, &tg.UpdatesGetStateRequest{})))
 	if _, err := w.world.changeBot(mainBot, []byte(`{"revoked":true}`)); err != nil {
 		t.Fatal(err)
 	}
@@ -123,7 +123,7 @@ func startWithoutControl(t *testing.T) *testServer {
 func TestAckWhileWorldIsBusy(t *testing.T) {
 	w := startWithoutControl(t)
 	c := w.client(mainBot)
-	c.response(c.send(layered(228, nearest)))
+	c.response(c.send(layered(tg.Layer, nearest)))
 	if _, err := w.world.changeSettings([]byte(`{"ack_after":"30ms"}`)); err != nil {
 		t.Fatal(err)
 	}
@@ -168,7 +168,7 @@ func TestPanics(t *testing.T) {
 		return time.Now()
 	}}, methods)
 	c := w.client(0)
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	if got := c.failure(c.send(config)); got != "INTERNAL" {
 		t.Errorf("a call whose response panics returned %s, want INTERNAL", got)
 	}
@@ -181,7 +181,7 @@ func TestPanics(t *testing.T) {
 		t.Fatal("the server has not called the clock that panics, so this test has checked nothing")
 	}
 	d := w.client(0)
-	d.nearestDC(d.send(layered(228, nearest)))
+	d.nearestDC(d.send(layered(tg.Layer, nearest)))
 
 	var p *panicError
 	if err := catchPanic(func() error { panic(1) }); !errors.As(err, &p) {

@@ -42,7 +42,7 @@ var config = &tg.HelpGetConfigRequest{}
 func TestNewSession(t *testing.T) {
 	w := startServer(t, Options{}, minimalMethods())
 	c := w.client(0)
-	both := c.container(layered(228, nearest), proto.GZIP{Data: encoded(nearest)})
+	both := c.container(layered(tg.Layer, nearest), proto.GZIP{Data: encoded(nearest)})
 	first := both.Messages[0].ID
 	c.send(both)
 	var created mt.NewSessionCreated
@@ -69,14 +69,14 @@ func TestBadSalt(t *testing.T) {
 	c := w.client(0)
 	good := c.salt
 	c.salt = 0
-	id := c.send(layered(228, nearest))
+	id := c.send(layered(tg.Layer, nearest))
 	var bad mt.BadServerSalt
 	c.expect(&bad)
 	if bad.BadMsgID != id || bad.ErrorCode != 48 || bad.NewServerSalt != good {
 		t.Errorf("after a message with a wrong salt the server sent bad_server_salt %+v, want error 48 for this message and the right salt", bad)
 	}
 	c.salt = bad.NewServerSalt
-	c.nearestDC(c.send(layered(228, nearest)))
+	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 }
 
 func TestBadMessageID(t *testing.T) {
@@ -93,7 +93,7 @@ func TestBadMessageID(t *testing.T) {
 	} {
 		c := w.client(0)
 		id := int64(proto.NewMessageID(test.at, proto.MessageFromClient)) + test.bits
-		c.sendAs(id, layered(228, nearest))
+		c.sendAs(id, layered(tg.Layer, nearest))
 		var bad mt.BadMsgNotification
 		c.expect(&bad)
 		if bad.BadMsgID != id || bad.ErrorCode != test.want {
@@ -107,9 +107,9 @@ func TestRepeatedQuery(t *testing.T) {
 	w := startServer(t, Options{}, methods)
 	w.ackAfter = func() time.Duration { return time.Hour }
 	c := w.client(0)
-	id := c.send(layered(228, config))
+	id := c.send(layered(tg.Layer, config))
 	c.expect(&mt.NewSessionCreated{})
-	c.sendAs(id, layered(228, config))
+	c.sendAs(id, layered(tg.Layer, config))
 	var a mt.MsgsAck
 	c.expect(&a)
 	if !slices.Equal(a.MsgIDs, []int64{id}) {
@@ -117,7 +117,7 @@ func TestRepeatedQuery(t *testing.T) {
 	}
 	close(let)
 	c.response(id)
-	c.sendAs(id, layered(228, config))
+	c.sendAs(id, layered(tg.Layer, config))
 	c.expect(&mt.MsgsAck{})
 	if n := runs.Load(); n != 1 {
 		t.Errorf("the server executed the repeated query %d times, want once", n)
@@ -128,7 +128,7 @@ func TestInvokeAfter(t *testing.T) {
 	methods, _, let := blockingMethods()
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	first := c.send(layered(228, config))
+	first := c.send(layered(tg.Layer, config))
 	second := c.send(&tg.InvokeAfterMsgRequest{MsgID: first, Query: object{nearest}})
 	third := c.send(nearest)
 	c.nearestDC(third)
@@ -149,7 +149,7 @@ func TestAnswerOnNewConnection(t *testing.T) {
 	methods, runs, let := blockingMethods()
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	id := c.send(layered(228, config))
+	id := c.send(layered(tg.Layer, config))
 	c.expect(&mt.NewSessionCreated{})
 	_ = c.c.Close()
 	wait.Until(w.t, "the server has noticed that the client closed its connection", func() bool { return w.stats.connections.Load() == 0 })
@@ -179,7 +179,7 @@ func TestAnswerOnNewConnection(t *testing.T) {
 	c = w.reconnect(c)
 	c.send(&mt.PingRequest{PingID: 10})
 	c.expect(&mt.Pong{})
-	c.sendAs(id, layered(228, config))
+	c.sendAs(id, layered(tg.Layer, config))
 	c.expect(&mt.MsgsAck{})
 	if n := runs.Load(); n != 1 {
 		t.Errorf("the server executed the repeated query %d times, want once", n)
@@ -190,7 +190,7 @@ func TestDropAnswer(t *testing.T) {
 	methods, _, let := blockingMethods()
 	w := startServer(t, Options{}, methods)
 	c := w.client(0)
-	id := c.send(layered(228, config))
+	id := c.send(layered(tg.Layer, config))
 	for _, test := range []struct {
 		id   int64
 		want uint32

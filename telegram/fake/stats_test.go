@@ -58,7 +58,7 @@ func TestStats(t *testing.T) {
 		query bin.Encoder
 		want  string
 	}{
-		{layered(228, getStateCall), "AUTH_KEY_UNREGISTERED"}, {login, "ok"}, {getStateCall, "ok"},
+		{layered(tg.Layer, getStateCall), "AUTH_KEY_UNREGISTERED"}, {login, "ok"}, {getStateCall, "ok"},
 		{near, "ok"}, {near, "ok"}, {far, "FILE_MIGRATE_4"}, {&stale, "FILE_REFERENCE_EMPTY"},
 	} {
 		if got := c.result(c.send(test.query)); got != test.want {

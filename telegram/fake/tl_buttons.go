@@ -14,17 +14,16 @@ import (
 func tlButtons(rows [][]button) *tg.ReplyInlineMarkup {
 	t := &tg.ReplyInlineMarkup{}
 	for _, row := range rows {
-		var r tg.KeyboardButtonRow
+		var r tg.KeyboardInlineButtonRow
 		for _, b := range row {
 			style := tg.KeyboardButtonStyle{BgPrimary: b.Style == stylePrimary, BgDanger: b.Style == styleDanger, BgSuccess: b.Style == styleSuccess}
-			switch {
-			case b.URL != "":
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonURL{Style: style, Text: b.Text, URL: b.URL})
-			case b.WebApp != "":
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonWebView{Style: style, Text: b.Text, URL: b.WebApp})
-			default:
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonCallback{Style: style, Text: b.Text, Data: b.callbackData()})
+			var action tg.InlineButtonTypeClass = &tg.InlineButtonTypeCallback{Data: b.callbackData()}
+			if b.URL != "" {
+				action = &tg.InlineButtonTypeURL{URL: b.URL}
+			} else if b.WebApp != "" {
+				action = &tg.InlineButtonTypeWebView{URL: b.WebApp}
 			}
+			r.Buttons = append(r.Buttons, tg.KeyboardInlineButton{Style: style, Text: b.Text, Type: action})
 		}
 		t.Rows = append(t.Rows, r)
 	}
@@ -65,7 +64,7 @@ func (w *world) fromMarkup(m tg.ReplyMarkupClass, private bool) ([][]button, err
 		return nil, nil
 	}
 	inline, ok := m.(*tg.ReplyInlineMarkup)
-	if !ok {
+	if !ok || inline.ForceReply {
 		return nil, errNotImplemented
 	}
 	var rows [][]button
@@ -98,29 +97,29 @@ func (w *world) fromMarkup(m tg.ReplyMarkupClass, private bool) ([][]button, err
 	return rows, nil
 }
 
-func fromButton(b tg.KeyboardButtonClass) (button, error) {
-	switch b := b.(type) {
-	case *tg.KeyboardButtonCallback:
-		n := button{Text: b.Text, Data: string(b.Data)}
+func fromButton(b tg.KeyboardInlineButton) (button, error) {
+	switch action := b.Type.(type) {
+	case *tg.InlineButtonTypeCallback:
+		n := button{Text: b.Text, Data: string(action.Data)}
 		switch {
-		case b.RequiresPassword:
+		case action.RequiresPassword:
 			return n, errNotImplemented
-		case len(b.Data) == 0 || len(b.Data) > 64:
+		case len(action.Data) == 0 || len(action.Data) > 64:
 			return n, refuse(400, "BUTTON_DATA_INVALID")
-		case !utf8.Valid(b.Data):
-			n.Data, n.DataBase64 = "", b.Data
+		case !utf8.Valid(action.Data):
+			n.Data, n.DataBase64 = "", action.Data
 		}
 		return withStyle(n, b.Style)
-	case *tg.KeyboardButtonURL:
-		if err := checkURL(b.URL, false); err != nil {
+	case *tg.InlineButtonTypeURL:
+		if err := checkURL(action.URL, false); err != nil {
 			return button{}, err
 		}
-		return withStyle(button{Text: b.Text, URL: b.URL}, b.Style)
-	case *tg.KeyboardButtonWebView:
-		if err := checkURL(b.URL, true); err != nil {
+		return withStyle(button{Text: b.Text, URL: action.URL}, b.Style)
+	case *tg.InlineButtonTypeWebView:
+		if err := checkURL(action.URL, true); err != nil {
 			return button{}, err
 		}
-		return withStyle(button{Text: b.Text, WebApp: b.URL}, b.Style)
+		return withStyle(button{Text: b.Text, WebApp: action.URL}, b.Style)
 	}
 	return button{}, errNotImplemented
 }

@@ -66,11 +66,11 @@ func TestButtonColours(t *testing.T) {
 	if diff := cmp.Diff(want, must(b.chat(t.Context(), testUser, mainBot, 1, 0))(t).Messages[0].Buttons); diff != "" {
 		t.Errorf("wrong buttons in the chat (-want +got):\n%s", diff)
 	}
-	for i, k := range []tg.KeyboardButtonClass{
-		&tg.KeyboardButtonCallback{Text: "a", Data: []byte("x"), RequiresPassword: true},
-		&tg.KeyboardButtonCallback{Text: "a", Data: []byte("x"), Style: tg.KeyboardButtonStyle{Icon: 5}},
+	for i, k := range []tg.KeyboardInlineButton{
+		{Text: "a", Type: &tg.InlineButtonTypeCallback{Data: []byte("x"), RequiresPassword: true}},
+		{Text: "a", Type: &tg.InlineButtonTypeCallback{Data: []byte("x")}, Style: tg.KeyboardButtonStyle{Icon: 5}},
 	} {
-		_, err := say(int64(2+i), &tg.ReplyInlineMarkup{Rows: []tg.KeyboardButtonRow{{Buttons: []tg.KeyboardButtonClass{k}}}})
+		_, err := say(int64(2+i), &tg.ReplyInlineMarkup{Rows: []tg.KeyboardInlineButtonRow{{Buttons: []tg.KeyboardInlineButton{k}}}})
 		refused(t, err, 400, "NOT_IMPLEMENTED")
 	}
 }

@@ -83,7 +83,7 @@ func TestConnectionsShareTheUplink(t *testing.T) {
 		w := startServer(t, Options{Memory: true, Network: Shape{Uplink: rate}}, getFileMethods())
 		send := func(n int) time.Duration {
 			c, began := w.reader(7), time.Now()
-			c.failure(c.send(layered(228, &tg.UploadSaveFilePartRequest{Bytes: make([]byte, n)})))
+			c.failure(c.send(layered(tg.Layer, &tg.UploadSaveFilePartRequest{Bytes: make([]byte, n)})))
 			return time.Since(began)
 		}
 		var all sync.WaitGroup

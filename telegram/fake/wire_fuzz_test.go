@@ -93,8 +93,8 @@ func FuzzQuery(f *testing.F) {
 	channel := &tg.InputPeerChannel{ChannelID: channelID, AccessHash: w.accessHash(mainBot, "channel", channelID)}
 	user := &tg.InputPeerUser{UserID: testUser, AccessHash: w.accessHash(mainBot, "user", testUser)}
 	ids := []tg.InputMessageClass{&tg.InputMessageID{ID: 1}, &tg.InputMessageReplyTo{ID: 1}}
-	keyboard := &tg.ReplyInlineMarkup{Rows: []tg.KeyboardButtonRow{{Buttons: []tg.KeyboardButtonClass{
-		&tg.KeyboardButtonCallback{Text: "a", Data: []byte("a")}, &tg.KeyboardButtonURL{Text: "b", URL: "https://a.b"},
+	keyboard := &tg.ReplyInlineMarkup{Rows: []tg.KeyboardInlineButtonRow{{Buttons: []tg.KeyboardInlineButton{
+		{Text: "a", Type: &tg.InlineButtonTypeCallback{Data: []byte("a")}}, {Text: "b", Type: &tg.InlineButtonTypeURL{URL: "https://a.b"}},
 	}}}}
 	part := &tg.InputFile{ID: 5, Parts: 1, Name: "a.mp4"}
 	for _, q := range []bin.Encoder{
@@ -172,7 +172,7 @@ func FuzzConnection(f *testing.F) {
 	id := int64(proto.NewMessageID(fuzzTime, proto.MessageFromClient))
 	var sealed, plain bin.Buffer
 	if err := crypto.NewClientCipher(rand.Reader).Encrypt(k.key, crypto.EncryptedMessageData{Salt: 77, SessionID: 1, MessageID: id,
-		SeqNo: 1, Message: layered(228, nearest)}, &sealed); err != nil {
+		SeqNo: 1, Message: layered(tg.Layer, nearest)}, &sealed); err != nil {
 		f.Fatal(err)
 	}
 	_ = plain.Encode(proto.UnencryptedMessage{MessageID: 1, MessageData: encoded(reqPQ(bin.Int128{1}))})

@@ -69,16 +69,15 @@ func Buttons(rows [][]teleplay.Button) tg.ReplyMarkupClass {
 	}
 	m := &tg.ReplyInlineMarkup{}
 	for _, row := range rows {
-		var r tg.KeyboardButtonRow
+		var r tg.KeyboardInlineButtonRow
 		for _, b := range row {
-			switch {
-			case b.App:
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonWebView{Text: b.Text, URL: b.URL})
-			case b.URL != "":
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonURL{Text: b.Text, URL: b.URL})
-			default:
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonCallback{Text: b.Text, Data: []byte(b.Data)})
+			var action tg.InlineButtonTypeClass = &tg.InlineButtonTypeCallback{Data: []byte(b.Data)}
+			if b.App {
+				action = &tg.InlineButtonTypeWebView{URL: b.URL}
+			} else if b.URL != "" {
+				action = &tg.InlineButtonTypeURL{URL: b.URL}
 			}
+			r.Buttons = append(r.Buttons, tg.KeyboardInlineButton{Text: b.Text, Type: action})
 		}
 		m.Rows = append(m.Rows, r)
 	}
