@@ -162,7 +162,7 @@ func (b *botClient) explain(err error) Checkup {
 		c.Problem = "cannot log in: the server has an unexpected public key"
 	case errpolicy.KindKeyStore:
 		c.Problem = "cannot log in: its auth key cannot be stored on the disk"
-	case errpolicy.KindConnection, errpolicy.KindTimeout, errpolicy.KindClock:
+	case errpolicy.KindConnection, errpolicy.KindTimeout:
 		c.Problem = "gets no answer from Telegram"
 		if wait := b.loginFlood(); wait > 0 {
 			c.Problem = fmt.Sprintf("logged in too often: Telegram allows the next login in %v", wait.Round(time.Second))

@@ -12,7 +12,6 @@ import (
 	"github.com/gotd/td/mtproto"
 	"github.com/gotd/td/telegram"
 	"github.com/gotd/td/tg"
-	"github.com/gotd/td/transport"
 
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
@@ -53,7 +52,7 @@ type lane struct {
 
 	timeouts  atomic.Int32 // how many requests in a row have timed out, without any response on the lane in between
 	responses atomic.Int64 // number of responses so far, including late ones and errors
-	firstRTT  atomic.Int64 // duration of the first call on the latest connection in ns, which measures the round trip time
+	firstRTT  atomic.Int64 // how long a call took at the start of the latest connection in ns, which measures the round trip time
 
 	mu      sync.Mutex
 	key     [256]byte // auth key of the latest connection; zero = there was no connection yet
@@ -119,16 +118,12 @@ func (l *lane) run(ctx context.Context) error {
 			}
 		}
 		switch do.Action {
-		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes,
-			errpolicy.ActionPauseMethod, errpolicy.ActionSyncClock:
+		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes, errpolicy.ActionPauseMethod:
 		default:
 			return err
 		}
 		took := time.Since(began)
-		// Telegram often does not respond to messages with a wrong time, so a wrong local clock may
-		// be why the connection was lost. The next connection measures Telegram's time again, which
-		// takes one round trip.
-		l.connector.clock.Doubt()
+		l.connector.clock.Doubt() // a wrong time may be why the connection was lost
 		refused := do.Action == errpolicy.ActionFewerLanes
 		if refused {
 			shared.ConnectRefused()
@@ -229,19 +224,18 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	options := mtproto.Options{
 		DC: l.dc, PublicKeys: connector.serverKeys, Random: connector.Rand, Clock: connector.clock, Cipher: cipher,
 		Handler: mtprotoHandler{l}, PingInterval: dial.PingInterval, PingTimeout: dial.PingTimeout,
-		ExchangeTimeout: exchangeTimeout, MessageID: connector.clock.NewMessageIDs(),
+		ExchangeTimeout: exchangeTimeout, ServerTime: connector.clock.ServerTime(), RetryInterval: noResend, SaltFetchInterval: saltInterval,
 		CompressThreshold: -1, // the wire.Bypass needs this
 	}
-	if l.forUploads { // gotd would fill a slow line with copies of each part that has no acknowledgement after 5 s
-		options.RetryInterval, options.PingTimeout = time.Hour, uploadPingTimeout
-		options.RequestTimeout = uploadServiceTimeout
+	if l.forUploads {
+		options.PingTimeout, options.RequestTimeout = uploadPingTimeout, uploadServiceTimeout
 		defer connector.Keys.dataCentre(l.dc).MayStayOpen(dial.PingInterval + uploadPingTimeout)
 	}
 	if known {
 		l.setKey(key)
 		options.Key, options.Salt = key.auth(), key.Salt
 	}
-	mtprotoConn := mtproto.New(func(context.Context) (transport.Conn, error) { return conn, nil }, options)
+	mtprotoConn := wire.NewConn(conn, options)
 	err = mtprotoConn.Run(ctx, func(ctx context.Context) error {
 		if err := l.initConnection(ctx, end, mtprotoConn, !known); err != nil {
 			return err
@@ -255,6 +249,10 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 		l.mu.Unlock()
 		if l.onConnected != nil {
 			l.onConnected()
+		}
+		if began := time.Now(); mtprotoConn.Ping(ctx) == nil { // the first call often takes one more round trip, for a proxy or a salt
+			first, ping := l.firstRTT.Load(), int64(time.Since(began))
+			l.firstRTT.Store(min(first, max(ping, first-ping)))
 		}
 		<-ctx.Done()
 		return ctx.Err()
@@ -355,9 +353,17 @@ func (h mtprotoHandler) OnSession(m mtproto.Session) error {
 }
 
 const (
-	firstCallTimeout = 5 * time.Second  // time limit for the first call on a new connection; Telegram may ignore this call if the local clock is wrong
+	firstCallTimeout = 5 * time.Second  // time limit for the first call on a new connection
 	prepareTimeout   = 15 * time.Second // time limit for copying the bot's login to another data centre (lane.prepare)
 	exchangeTimeout  = 15 * time.Second // time limit for each message of the exchange that makes a new auth key
+)
+
+const (
+	// noResend is how long gotd waits for an acknowledgement before it sends a request again. TCP loses nothing, so a copy would
+	// only load a line that is slow already.
+	noResend = 24 * time.Hour
+	// saltInterval is how often gotd asks for the next salts. A salt lasts 30 more minutes at least; then Telegram refuses all requests with it.
+	saltInterval = 20 * time.Minute
 )
 
 // callTimeout is the time limit for requests that download nothing, including the wait for a

@@ -43,7 +43,6 @@ func newConnector(o Options) (*connector, error) {
 		Dial:       o.Dial,
 		Now:        o.Now,
 		Rand:       o.Rand,
-		Clock:      c.clock,
 		Frames:     &c.frames,
 		DataCentre: o.Keys.dataCentre,
 	})

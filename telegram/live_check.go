@@ -136,7 +136,7 @@ func (c *liveCheck) waitLogin(ctx context.Context, h *botClient) error {
 // mayLogInSoon reports whether a bot whose login has ended with err may soon be logged in again.
 func mayLogInSoon(err error) bool {
 	switch errpolicy.Decide(err).Action {
-	case errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionOtherHelper, errpolicy.ActionSyncClock:
+	case errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionOtherHelper:
 		return true
 	}
 	return false
@@ -205,7 +205,7 @@ func (b *botClient) liveProblem(err error) (problem, hint string) {
 	case do.Kind == errpolicy.KindBadBytes:
 		return "gets a response that does not have the requested bytes", ""
 	case fromTelegram, do.Kind == errpolicy.KindWrongServer, do.Kind == errpolicy.KindKeyStore,
-		do.Kind == errpolicy.KindConnection, do.Kind == errpolicy.KindTimeout, do.Kind == errpolicy.KindClock:
+		do.Kind == errpolicy.KindConnection, do.Kind == errpolicy.KindTimeout:
 		checkup := b.explain(err)
 		public := strings.NewReplacer()
 		if name := errpolicy.PublicName(err); name != "" {

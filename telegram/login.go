@@ -150,15 +150,14 @@ func (b *botClient) tryLogin(ctx context.Context) (done bool, err error) {
 }
 
 // afterLoginError decides what follows an error while a bot logs in. If Telegram names another home
-// data centre, the bot continues there. If the connection was lost or the clock was wrong, the bot
-// tries again soon. Any other error ends runLogin, and the next attempt comes later, because
-// Telegram blocks bots that log in too often.
+// data centre, the bot continues there. If the connection was lost, the bot tries again soon. Any other
+// error ends runLogin, and the next attempt comes later, because Telegram blocks bots that log in too often.
 func (b *botClient) afterLoginError(ctx context.Context, l *lane, err error) (bool, error) {
 	switch do := errpolicy.Decide(err); {
 	case do.Action == errpolicy.ActionMigrate:
 		b.moveHome(do.DC)
 		return false, nil
-	case do.Action == errpolicy.ActionSyncClock, do.Action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
+	case do.Action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
 		sleep.For(ctx, jitter(minReconnectBackoff))
 		return false, ctx.Err()
 	}

@@ -51,10 +51,9 @@ func (b *botClient) run(ctx context.Context, use func(context.Context) error) {
 			b.onChange()
 			<-ctx.Done()
 			return
-		// The bot's login is still valid after a lost connection, with a wrong clock or after a
+		// The bot's login is still valid after a lost connection or after a
 		// move to another data centre, so the bot waits only a few seconds.
-		case action == errpolicy.ActionSyncClock, action == errpolicy.ActionMigrate,
-			action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
+		case action == errpolicy.ActionMigrate, action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
 			wait = jitter(maxReconnectBackoff)
 		default:
 			backoff = sleep.NextBackoff(backoff, b.connector.LoginBackoff, maxLoginBackoff)

@@ -45,7 +45,7 @@ const (
 // that themselves.
 //
 // MainBot does not use gotd's telegram.Client, which ends for good on some errors. After others it
-// reconnects with the same clock and auth key, even if these caused the error. It also cannot
+// reconnects with the same auth key, even if that caused the error. It also cannot
 // replace its connection while its update handlers block, and the handlers of MainBot block until
 // the bot has processed earlier updates.
 type MainBot struct {

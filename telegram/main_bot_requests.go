@@ -55,7 +55,7 @@ func (b *MainBot) callError(ctx context.Context, what string, l *lane, err error
 		b.client.applyError("", l, err)
 		err = fmt.Errorf("%w: %w", errNoResponse, err)
 	case do.Action == errpolicy.ActionOtherHelper, do.Action == errpolicy.ActionRetryLater,
-		do.Action == errpolicy.ActionFewerLanes, do.Action == errpolicy.ActionSyncClock:
+		do.Action == errpolicy.ActionFewerLanes:
 		err = fmt.Errorf("%w: %w", errNoResponse, err)
 	default:
 		if do.Action == errpolicy.ActionPauseBot {

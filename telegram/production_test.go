@@ -184,7 +184,7 @@ func (c firstLine) Write(b []byte) (int, error) {
 
 // serveKeyExchange serves the first steps of a key exchange. It responds to req_pq_multi with the
 // fingerprint of a server key, and sends the fingerprint that the client then chooses to the
-// channel chosen. A client that does not know the server's time sends req_pq_multi twice.
+// channel chosen.
 func serveKeyExchange(ctx context.Context, conn transport.Conn, fingerprint int64, chosen chan<- int64) {
 	defer conn.Close()
 	ctx, cancel := context.WithTimeout(ctx, wait.Limit)

@@ -30,11 +30,11 @@ func Skew(ctx context.Context, o Options) (time.Duration, error) {
 		return 0, err
 	}
 	traced := c.traceConnection(0, c.firstDC)
-	conn, err := c.dialer.DialAny(ctx, c.firstDC)
+	skew, err := c.dialer.Skew(ctx, c.firstDC)
 	if err != nil {
 		traced.ended(ctx, err)
 		return 0, err
 	}
 	traced.up()
-	return c.clock.Skew(), conn.Close()
+	return skew, nil
 }

@@ -17,8 +17,7 @@ import (
 
 // difference is the API client that gotd's updates manager uses to get missed updates
 // (updates.getDifference). It delivers the missed messages and edits to the bot itself, and the
-// manager gets only the new position in the updates. The manager would lose edits, because by their
-// numbers (pts) they seem to follow a gap in the updates.
+// manager gets only the new position in the updates. So a Mark can follow them, and none passes them.
 type difference struct {
 	*tg.Client
 	feed *feed
@@ -35,8 +34,7 @@ func (d difference) UpdatesGetState(ctx context.Context) (*tg.UpdatesState, erro
 }
 
 // UpdatesGetDifference requests the missed updates until Telegram sends them, the bot's login ends
-// or ctx ends. If it returned other errors, gotd's updates manager would ask again only when the
-// next update arrives or after 15 minutes.
+// or ctx ends. After other errors, gotd's updates manager would wait up to 80 s before it asks again.
 func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDifferenceRequest) (tg.UpdatesDifferenceClass, error) {
 	client := d.feed.bot.client
 	if q.Date == 0 { // the zero Mark has no date, but Telegram demands one
@@ -73,13 +71,11 @@ func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDi
 		}
 		do := errpolicy.Decide(err)
 		switch do.Action {
-		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes,
-			errpolicy.ActionPauseMethod, errpolicy.ActionSyncClock:
+		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes, errpolicy.ActionPauseMethod:
 		case errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionMigrate:
 			client.applyError("", l, err)
 			return nil, err // stop requesting updates, because the bot's login has ended
 		default:
-			// gotd's updates manager would treat an error as "no updates", so request them again.
 			d.feed.bot.connector.Log.Error("requesting missed updates from Telegram failed, retrying", "err", err.Error())
 			backoff = maxReconnectBackoff
 		}

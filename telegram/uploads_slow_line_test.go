@@ -38,7 +38,7 @@ func TestUploadOnASlowLine(t *testing.T) {
 	}
 }
 
-// gotd asks for new salts each hour. That request waits behind a part, which must not end the connection.
+// gotd asks for new salts each 20 minutes. That request waits behind a part, which must not end the connection.
 func TestUploadOnASlowLineOutlastsTheRequestForSalts(t *testing.T) {
 	const rate, size = slowLine / 8, 5 * uploadPart // from minute 57 to minute 63
 	onUplink(t, rate, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {

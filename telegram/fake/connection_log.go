@@ -17,7 +17,7 @@ type sessionEntry struct {
 	session        *mtprotoSession
 	conn           *conn
 	opened         time.Time
-	calls          atomic.Int64
+	calls, copies  atomic.Int64
 	sent, received atomic.Int64
 }
 
@@ -36,6 +36,7 @@ type sessionView struct {
 	Closed        *jsonTime `json:"closed,omitempty"`
 	ClosedBy      string    `json:"closed_by,omitempty"`
 	Calls         int64     `json:"calls"`
+	Copies        int64     `json:"copies,omitempty"` // messages that came again with the same msg_id
 	BytesSent     int64     `json:"bytes_sent"`
 	BytesReceived int64     `json:"bytes_received"`
 }
@@ -99,7 +100,7 @@ func (e *sessionEntry) view() sessionView {
 	return sessionView{
 		Session: hexID(s.id), Key: hexID(s.key.key.IntID()), Account: s.key.lastAccount(), DC: c.dc, Place: c.place,
 		Remote: c.remote, Connection: c.id, Obfuscated: c.outCipher != nil, Updates: s.updates.Load(), Opened: jsonTime{e.opened},
-		Calls: e.calls.Load(), BytesSent: e.sent.Load(), BytesReceived: e.received.Load(),
+		Calls: e.calls.Load(), Copies: e.copies.Load(), BytesSent: e.sent.Load(), BytesReceived: e.received.Load(),
 	}
 }
 

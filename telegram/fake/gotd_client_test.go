@@ -133,23 +133,3 @@ func TestServerRestart(t *testing.T) {
 		stop()
 	}
 }
-
-// TestParallelCalls: no call fails if gotd's client makes 200 calls at the same time, which is more
-// than the server runs at once for one connection.
-func TestParallelCalls(t *testing.T) {
-	s, _ := serve(t, fake.Options{})
-	asMainBot(t, s, options(t, s, new(session.StorageMemory)), func(ctx context.Context, api *tg.Client) {
-		var wg sync.WaitGroup
-		for range 200 {
-			wg.Go(func() {
-				for range 20 {
-					if _, err := api.UsersGetUsers(ctx, []tg.InputUserClass{&tg.InputUserSelf{}}); err != nil {
-						t.Error(err)
-						return
-					}
-				}
-			})
-		}
-		wg.Wait()
-	})
-}

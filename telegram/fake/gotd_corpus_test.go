@@ -19,6 +19,7 @@ import (
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/proto"
 	gotdcodec "github.com/gotd/td/proto/codec"
+	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
@@ -28,7 +29,6 @@ import (
 func corpus(t *testing.T, name string, least int) [][]byte {
 	t.Helper()
 	dir, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "github.com/gotd/td").Output()
-	"github.com/gotd/td/tg"
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -64,7 +64,7 @@ func (w *testServer) reader(account int64) *reader {
 	f := c.c.(*testTransport)
 	r := &reader{c, &countingStream{ReadWriteCloser: f.rw}}
 	f.rw = r.in
-	r.nearestDC(r.send(layered(tg.Layer, nearest)))
+	r.nearestDC(r.send(layered(228, nearest)))
 	return r
 }
 
@@ -147,7 +147,7 @@ func TestConnecting(t *testing.T) {
 	inBubble(t, s, func(t *testing.T, w *testServer) {
 		begun := time.Now()
 		c := w.client(7)
-		c.nearestDC(c.send(layered(tg.Layer, nearest)))
+		c.nearestDC(c.send(layered(228, nearest)))
 		synctest.Wait()
 		var n int64
 		for _, e := range w.sessionLog.opened() {
@@ -159,7 +159,7 @@ func TestConnecting(t *testing.T) {
 		begun = time.Now()
 		c = w.client(7)
 		time.Sleep(s.RTT)
-		c.nearestDC(c.send(layered(tg.Layer, nearest)))
+		c.nearestDC(c.send(layered(228, nearest)))
 		sameDuration(t, "connecting, a pause of one RTT and the first call", time.Since(begun), s.RTT+expected(s, n, true))
 	})
 }

@@ -1,7 +1,6 @@
 package fake
 
 import (
-	"sync"
 	"time"
 
 	"github.com/gotd/td/bin"
@@ -14,8 +13,6 @@ import (
 type rpc struct {
 	msgID int64
 	done  chan struct{}
-
-	sealMu sync.Mutex // mutex that is held while the encoded response (plain) is encrypted, because only one goroutine at a time may encrypt it
 
 	// The mutex of the session guards the following fields.
 	finished bool
@@ -97,6 +94,8 @@ func (s *mtprotoSession) forgetQuery(id int64) {
 // session has a connection. It does neither if a fault suppresses the response, if the client has
 // cancelled it, or if the query counts as never received.
 func (s *mtprotoSession) finish(q *rpc, plain []byte, failed bool, how responseOptions) {
+	s.sendMu.Lock()
+	defer s.sendMu.Unlock()
 	s.mu.Lock()
 	q.finished, q.failed, q.lost = true, failed || q.notReceived, how.lost
 	close(q.done)
@@ -131,23 +130,21 @@ func (s *mtprotoSession) finish(q *rpc, plain []byte, failed bool, how responseO
 		s.server.disconnected.add(s)
 		return
 	}
-	q.sealMu.Lock()
 	s.sendEncrypted(c, q.head, plain, how)
 	if how.twice {
 		s.sendEncrypted(c, again, plain, responseOptions{ready: how.ready})
 	}
-	q.sealMu.Unlock()
 }
 
 // resend sends the stored response of a query to the client again.
 func (s *mtprotoSession) resend(c *conn, q *rpc) {
+	s.sendMu.Lock()
+	defer s.sendMu.Unlock()
 	s.mu.Lock()
 	plain := q.plain
 	s.mu.Unlock()
 	if plain != nil {
-		q.sealMu.Lock()
 		s.sendEncrypted(c, q.head, plain, responseOptions{})
-		q.sealMu.Unlock()
 	}
 }
 

@@ -38,6 +38,8 @@ type mtprotoSession struct {
 	updates atomic.Bool // whether the server pushes updates to this session
 	main    atomic.Bool // whether the session has made a call that only a main session makes
 
+	sendMu sync.Mutex // held from making a msg_id until its message is queued, so that msg_ids arrive in order; lock it before mu
+
 	mu             sync.Mutex
 	conn           *conn // the connection on which the client's last message in this session came; nil = disconnected
 	disconnectedAt time.Time
@@ -48,6 +50,9 @@ type mtprotoSession struct {
 	finished       []*rpc
 	unacked        []*rpc // queries whose responses the client has not acknowledged, so the server may have to send them again
 	unackedBytes   int
+
+	sentSmall, sentLarge int           // how many messages of each size were sent
+	lastContent          serverMessage // for the setting repeat_messages
 }
 
 // receive processes one decrypted message of the client. received is its encrypted length in bytes.
@@ -116,6 +121,7 @@ func (s *mtprotoSession) accept(c *conn, m mtprotoMessage, kind uint32, now time
 	case known && kind == proto.MessageContainerTypeID:
 		s.reject(c, m, badRepeated)
 	case known && m.seq&1 != 0:
+		c.sessions[s].copies.Add(1)
 		s.notify(c, ack(m.id))
 	case code != 0:
 		s.reject(c, m, code)
@@ -223,16 +229,19 @@ func (s *mtprotoSession) encodeAndSend(c *conn, t proto.MessageType, content boo
 		s.server.log.Error("encoding a message for a client failed", "err", err)
 		return
 	}
+	s.sendMu.Lock()
+	defer s.sendMu.Unlock()
 	s.mu.Lock()
 	e := s.nextHead(t, content)
 	s.mu.Unlock()
 	s.sendEncrypted(c, e, b.Buf, responseOptions{})
 }
 
-// sendEncrypted encrypts one message of the session and queues it on the connection.
+// sendEncrypted encrypts one message of the session and queues it on the connection. The caller must hold s.sendMu.
 func (s *mtprotoSession) sendEncrypted(c *conn, e messageHead, plain []byte, how responseOptions) {
-	e.salt = s.key.salt(s.server.opt.Now())
-	f, err := s.server.frames.encrypt(s.server.opt.Rand, &s.key.key, e, plain)
+	m := s.pack(serverMessage{e, plain})
+	m.head.salt = s.key.salt(s.server.opt.Now())
+	f, err := s.server.frames.encrypt(s.server.opt.Rand, &s.key.key, m.head, m.plain)
 	if err != nil {
 		s.server.log.Error("encrypting a message for a client failed", "err", err)
 		return

@@ -29,6 +29,7 @@ type settings struct {
 	SendTime          jsonDuration `json:"send_time,omitempty"`           // how long a call that sends a file runs before its message exists
 	TmpSessions       int          `json:"tmp_sessions,omitempty"`        // how many main sessions an auth key may have; 0 = clients are not told, which means 1
 	RefuseLinks       bool         `json:"refuse_links,omitempty"`        // each button with an address gets BUTTON_URL_INVALID
+	RepeatMessages    bool         `json:"repeat_messages,omitempty"`     // small messages come a second time, with the same msg_id, in the next container
 	LimitMainSessions bool         `json:"limit_main_sessions,omitempty"` // an auth key with more main sessions ends with AUTH_KEY_DUPLICATED
 }
 

@@ -117,6 +117,7 @@ type client struct {
 	seq     int32 // twice the number of content-related messages (those that need an acknowledgment) sent so far
 	ids     *proto.MessageIDGen
 	cipher  crypto.Cipher
+	unread  []proto.Message // the rest of the last container
 }
 
 func newClient(t testing.TB, c transport.Conn, key crypto.AuthKey, salt int64) *client {
@@ -185,8 +186,26 @@ func (c *client) sendWith(id int64, seq int32, m bin.Encoder) {
 	}
 }
 
-// recv waits for the next message from the server, and returns its msg_id and its decrypted body.
+// recv waits for the next message from the server, and returns its msg_id and its decrypted body. It opens containers,
+// and leaves out the acknowledgement that comes with a response.
 func (c *client) recv() (id int64, body *bin.Buffer, err error) {
+	c.t.Helper()
+	if len(c.unread) == 0 {
+		var container proto.MessageContainer
+		if id, body, err = c.recvFrame(); err != nil || container.Decode(&bin.Buffer{Buf: body.Buf}) != nil {
+			return id, body, err
+		}
+		if c.unread = container.Messages; len(c.unread) > 1 && binary.LittleEndian.Uint32(c.unread[0].Body) == mt.MsgsAckTypeID {
+			c.unread = c.unread[1:]
+		}
+	}
+	m := c.unread[0]
+	c.unread = c.unread[1:]
+	return m.ID, &bin.Buffer{Buf: m.Body}, nil
+}
+
+// recvFrame is like recv, but returns a container as it is.
+func (c *client) recvFrame() (id int64, body *bin.Buffer, err error) {
 	c.t.Helper()
 	var b bin.Buffer
 	if err := c.c.Recv(context.Background(), &b); err != nil {

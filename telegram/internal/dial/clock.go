@@ -1,121 +1,73 @@
 package dial
 
 import (
-	"context"
-	"fmt"
-	"io"
 	"sync/atomic"
 	"time"
 
-	"github.com/gotd/td/bin"
 	"github.com/gotd/td/clock"
-	"github.com/gotd/td/crypto"
-	"github.com/gotd/td/mt"
-	"github.com/gotd/td/proto"
-	"github.com/gotd/td/transport"
+	"github.com/gotd/td/mtproto"
 )
 
-// Clock estimates the time of Telegram's servers. They reject messages whose time is more
-// than 300 s in the past or 30 s in the future, often without a response, and the clocks of home
-// servers are sometimes wrong. After a measurement Clock follows the local monotonic clock,
-// so a change of the local time has no effect.
+// Clock estimates the time of Telegram's servers, because the clocks of home servers are sometimes wrong. gotd learns that time
+// from each received message. In between, Clock follows the local monotonic clock, so a change of the local time has no effect.
 type Clock struct {
 	clock.Clock
-	now      func() time.Time
-	measured atomic.Pointer[timePoint]
-	doubted  atomic.Bool // whether the next connection must measure Telegram's time again
+	local    steadyClock
+	server   atomic.Pointer[mtproto.ServerTime]
+	wasKnown atomic.Bool // whether an earlier value of server had Telegram's time
 }
 
-// timePoint holds the local time and Telegram's time of the same moment.
-type timePoint struct{ local, server time.Time }
-
-// Skew returns how far the local clock was behind Telegram's time at the last measurement.
-// Differences below 2 s count as 0. Before the first measurement Skew returns 0.
-func (c *Clock) Skew() time.Duration {
-	if p := c.measured.Load(); p != nil {
-		return p.server.Sub(p.local)
-	}
-	return 0
+// steadyClock shows the local time of its start, plus the monotonic time since.
+type steadyClock struct {
+	clock.Clock
+	now   func() time.Time
+	start time.Time
 }
 
-// NewClock returns a Clock that shows the local time from now until its first measurement.
+func (c steadyClock) Now() time.Time { return c.start.Add(c.now().Sub(c.start)) }
+
+// NewClock returns a Clock that shows the local time until a message from Telegram arrives.
 func NewClock(now func() time.Time) *Clock {
-	return &Clock{Clock: clock.System, now: now}
+	c := &Clock{Clock: clock.System, local: steadyClock{clock.System, now, now()}}
+	c.server.Store(mtproto.NewServerTime(c.local, 0))
+	return c
+}
+
+// ServerTime returns the estimate that a new connection uses and corrects.
+func (c *Clock) ServerTime() *mtproto.ServerTime { return c.server.Load() }
+
+// Doubt lets the next connection's first message set the time. Otherwise gotd would keep an estimate that is more than 300 s
+// ahead for ever, because it ignores all messages as too old, also those that report the mistake.
+func (c *Clock) Doubt() {
+	if old := c.server.Load(); old.Known() {
+		c.wasKnown.Store(true)
+		c.server.CompareAndSwap(old, mtproto.NewServerTime(c.local, old.Offset()))
+	}
+}
+
+// IsMeasured reports whether a connection has learned Telegram's time.
+func (c *Clock) IsMeasured() bool { return c.server.Load().Known() || c.wasKnown.Load() }
+
+// Skew returns how far the local clock is behind Telegram's time, or 0 if that time is unknown.
+func (c *Clock) Skew() time.Duration {
+	if !c.IsMeasured() {
+		return 0
+	}
+	return skewOf(c.server.Load().Now(), c.local.now())
 }
 
 // Now returns the estimated time of Telegram's servers.
 func (c *Clock) Now() time.Time {
-	now := c.now()
-	if p := c.measured.Load(); p != nil {
-		return p.server.Add(now.Sub(p.local))
+	if c.Skew() == 0 {
+		return c.local.now()
 	}
-	return now
+	return c.server.Load().Now()
 }
 
-// NewMessageIDs returns a generator for the message ids of one connection. A message id contains
-// the time in steps of 4 ns. If the time were not rounded to these steps, gotd would give the same
-// id to two messages within one step, and Telegram would ignore the second message.
-func (c *Clock) NewMessageIDs() *proto.MessageIDGen {
-	return proto.NewMessageIDGen(func() time.Time { return c.Now().Truncate(4 * time.Nanosecond) })
-}
-
-// maxClockDrift is how far the local wall clock and monotonic clock may drift apart before
-// Telegram's time is measured again. They drift apart while a machine sleeps, because its monotonic
-// clock stands still.
-const maxClockDrift = 2 * time.Second
-
-// needsMeasure reports whether the next connection has to measure Telegram's time again.
-func (c *Clock) needsMeasure() bool {
-	p := c.measured.Load()
-	if p == nil || c.doubted.Load() {
-		return true
+// skewOf counts differences below 2 s as 0, because the local clock is then more precise than a message that has crossed the network.
+func skewOf(server, local time.Time) time.Duration {
+	if skew := server.Round(0).Sub(local); skew.Abs() >= 2*time.Second { // Round(0) makes Sub compare the wall clocks
+		return skew
 	}
-	now := c.now()
-	// Round(0) removes the reading of the monotonic clock, so that wall clock times are compared.
-	return (now.Round(0).Sub(p.local.Round(0)) - now.Sub(p.local)).Abs() > maxClockDrift
-}
-
-// IsMeasured reports whether a connection has measured Telegram's time.
-func (c *Clock) IsMeasured() bool { return c.measured.Load() != nil }
-
-// Doubt makes the next connection measure Telegram's time again.
-func (c *Clock) Doubt() { c.doubted.Store(true) }
-
-// measure asks Telegram for its time with a request that needs no auth key (req_pq_multi). The
-// upper half of the response's message id is the server's time in seconds.
-func (c *Clock) measure(ctx context.Context, conn transport.Conn, random io.Reader) error {
-	nonce, err := crypto.RandInt128(random)
-	if err != nil {
-		return fmt.Errorf("make a random number to request Telegram's time: %w", err)
-	}
-	var b bin.Buffer
-	if err := b.Encode(&mt.ReqPqMultiRequest{Nonce: nonce}); err != nil {
-		return fmt.Errorf("encode the request for Telegram's time: %w", err)
-	}
-	request := proto.UnencryptedMessage{
-		MessageID:   int64(proto.NewMessageID(c.now(), proto.MessageFromClient)),
-		MessageData: b.Copy(),
-	}
-	b.Reset()
-	if err := request.Encode(&b); err != nil {
-		return fmt.Errorf("encode the request for Telegram's time: %w", err)
-	}
-	if err := conn.Send(ctx, &b); err != nil {
-		return fmt.Errorf("request Telegram's time: %w", err)
-	}
-	b.Reset()
-	if err := conn.Recv(ctx, &b); err != nil {
-		return fmt.Errorf("wait for Telegram's time: %w", err)
-	}
-	var response proto.UnencryptedMessage
-	if err := response.Decode(&b); err != nil {
-		return fmt.Errorf("decode Telegram's response with its time: %w", err)
-	}
-	p := &timePoint{local: c.now(), server: proto.MessageID(response.MessageID).Time()}
-	if p.server.Sub(p.local).Abs() < 2*time.Second {
-		p.server = p.local // if the difference to Telegram's time is small, the local clock is more precise
-	}
-	c.measured.Store(p)
-	c.doubted.Store(false)
-	return nil
+	return 0
 }

@@ -4,21 +4,22 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gotd/td/proto"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
-// TestMessageIDsIncrease: messages that are created only a nanosecond apart get different ids.
-// Telegram would ignore a second request with the same id.
-func TestMessageIDsIncrease(t *testing.T) {
+func TestClockShowsTheLocalTimeUntilTelegramAnswers(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
-	ids := NewClock(func() time.Time { return now }).NewMessageIDs()
-	var last int64
-	for range 100 {
-		now = now.Add(time.Nanosecond)
-		id := ids.New(proto.MessageFromClient)
-		if id <= last {
-			t.Fatalf("the message id %d follows %d, want a higher one", id, last)
-		}
-		last = id
+	c := NewClock(func() time.Time { return now })
+	c.Doubt()
+	now = now.Add(time.Hour)
+	check.Equal(t, c.IsMeasured(), false)
+	check.Equal(t, c.Skew(), time.Duration(0))
+	check.Equal(t, c.Now(), now)
+}
+
+func TestSmallSkewsCountAsNone(t *testing.T) {
+	local := time.Unix(1_800_000_000, 0)
+	for skew, want := range map[time.Duration]time.Duration{1999 * time.Millisecond: 0, -time.Second: 0, -2 * time.Second: -2 * time.Second} {
+		check.Equal(t, skewOf(local.Add(skew), local), want)
 	}
 }

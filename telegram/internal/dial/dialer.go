@@ -19,8 +19,7 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
-// dialTimeout is the time limit for one attempt to connect to a data centre, including the
-// measurement of Telegram's time.
+// dialTimeout is the time limit for one attempt to connect to a data centre.
 const dialTimeout = 10 * time.Second
 
 const (
@@ -35,7 +34,6 @@ type Options struct {
 	Dial    dialFunc         // opens the TCP connections to Telegram or to the proxy
 	Now     func() time.Time // returns the local time
 	Rand    io.Reader
-	Clock   *Clock // a new connection sets this clock if necessary
 	Frames  *wire.FramePool
 	// DataCentre returns the state that all Dialers of this process share for a data centre.
 	DataCentre func(dc int) *DataCentre
@@ -80,8 +78,7 @@ func (d *Dialer) LearnAddresses(config *tg.Config) {
 	d.addresses.Options = config.DCOptions
 }
 
-// Dial opens a connection to a data centre. If necessary, it also measures Telegram's time. With
-// preferMedia set it prefers addresses that are only for transferring files.
+// Dial opens a connection to a data centre. With preferMedia set it prefers addresses that are only for transferring files.
 func (d *Dialer) Dial(ctx context.Context, dc int, preferMedia bool) (*Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
@@ -90,31 +87,11 @@ func (d *Dialer) Dial(ctx context.Context, dc int, preferMedia bool) (*Conn, err
 	if err != nil {
 		return nil, fmt.Errorf("connect to data centre %d: %w", dc, err)
 	}
-	if d.options.Clock.needsMeasure() {
-		if err := d.options.Clock.measure(ctx, conn, d.options.Rand); err != nil {
-			if ctx.Err() != nil { // this has closed the connection, so err hides the cause
-				err = fmt.Errorf("connect to data centre %d: %w", dc, context.Cause(ctx))
-			}
-			return nil, errors.Join(err, conn.Close())
-		}
-	}
 	if !opened.keepOpen() {
 		_ = conn.Close()
 		return nil, fmt.Errorf("connect to data centre %d: %w", dc, context.Cause(ctx))
 	}
 	return conn, nil
-}
-
-// DialAny is like Dial, for callers that do not try again themselves: it tries until a connection
-// works, up to twice for each address of the data centre.
-func (d *Dialer) DialAny(ctx context.Context, dc int) (conn *Conn, err error) {
-	for range max(1, 2*len(d.addressesOf(dc, false))) {
-		if conn, err = d.Dial(ctx, dc, false); err == nil || ctx.Err() != nil {
-			break
-		}
-		d.options.DataCentre(dc).ConnectFailed()
-	}
-	return conn, err
 }
 
 func (d *Dialer) dialAddress(ctx context.Context, dc int, preferMedia bool) (*Conn, error) {

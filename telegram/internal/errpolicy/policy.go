@@ -75,7 +75,7 @@ const (
 	// KindBadRequest means that Telegram rejected a download request as invalid, which is a bug in
 	// this program. The error is logged, and the request is not repeated.
 	KindBadRequest Kind = "question"
-	// KindServerError is an internal error of Telegram. If a player waits for the requested part,
+	// KindServerError is an internal error of Telegram, such as 500 or −503. If a player waits for the part,
 	// another helper bot is asked at once. Otherwise the request is repeated after minRoundBackoff,
 	// then after 4 times and 16 times as long.
 	KindServerError Kind = "trouble"
@@ -93,9 +93,6 @@ const (
 	// are asked. If two bots, or the only one, see another size than the caller expects, the chunk
 	// counts as missing.
 	KindBadBytes Kind = "bytes"
-	// KindClock means that Telegram rejected the time of a message (bad_msg_notification 16 or 17),
-	// because the local clock is wrong. A new connection measures Telegram's time.
-	KindClock Kind = "clock"
 	// KindKeyStore means that the auth keys cannot be written to the disk. The bot is offline, and
 	// the log says what to do.
 	KindKeyStore Kind = "store"
@@ -128,7 +125,6 @@ const (
 	ActionMigrate // send the request to the data centre that Telegram named
 	ActionLogin
 	ActionNewKey
-	ActionSyncClock
 	ActionWaitForDisk // keep the bot offline until auth keys can be written to the disk
 	ActionMarkMissing // treat the file as missing, because its storage message does not exist or has no file
 	ActionPauseBot    // pause the bot for 5 minutes, because it has no access to the storage channel
@@ -169,7 +165,6 @@ var actions = map[Kind]Action{
 	KindTimeout:       ActionOtherHelper,
 	KindConnection:    ActionOtherHelper,
 	KindBadBytes:      ActionOtherHelper,
-	KindClock:         ActionSyncClock,
 	KindKeyStore:      ActionWaitForDisk,
 	KindMark:          ActionResetMark,
 	KindDone:          ActionSucceed,
@@ -268,8 +263,6 @@ func KindOf(err error) Kind {
 		return KindFlood
 	case errors.As(err, new(BusyError)):
 		return KindAllPaused
-	case isClockError(err):
-		return KindClock
 	case errors.Is(err, ErrKeyUnknown):
 		return KindKeyUnknown
 	case errors.Is(err, exchange.ErrKeyFingerprintNotFound):

@@ -65,8 +65,6 @@ func connectionText(err error, kind Kind) string {
 	network, _ := errors.AsType[net.Error](err)
 	operation, _ := errors.AsType[*net.OpError](err)
 	switch {
-	case kind == KindClock:
-		return "Telegram rejects the time of this machine"
 	case kind == KindWrongServer:
 		return "the server has an unexpected public key"
 	case errors.As(err, new(*bin.UnexpectedIDErr)), errors.As(err, new(*bin.InvalidLengthError)):

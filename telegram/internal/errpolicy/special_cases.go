@@ -11,21 +11,10 @@ import (
 )
 
 // EndsConnection reports whether a connection must be replaced after err, although it is still
-// open. A new connection measures Telegram's time and calls initConnection again.
+// open. A new connection calls initConnection again.
 func EndsConnection(err error) bool {
 	_, said := tgerr.As(err)
-	kind := KindOf(err)
-	return kind == KindClock || said && kind == KindConnection
-}
-
-// isClockError reports whether Telegram rejected the time of a message (bad_msg_notification 16 or
-// 17). It compares texts, because gotd does not export the type of these errors.
-func isClockError(err error) bool {
-	if err == nil {
-		return false
-	}
-	s := err.Error()
-	return strings.HasSuffix(s, "msg_id too low") || strings.HasSuffix(s, "msg_id too high")
+	return said && KindOf(err) == KindConnection
 }
 
 // IsStillPosting reports whether Telegram is still running an earlier call with the same random id. After that call
@@ -137,12 +126,9 @@ func GotResponse(err error) bool {
 	return err == nil || said || IsBadResponse(err)
 }
 
-// IsConnectionError reports whether err is a problem of the connection (lost, refused or with a
-// wrong time), so that the same request can succeed on another one.
+// IsConnectionError reports whether err is a problem of the connection (lost or refused),
+// so that the same request can succeed on another one.
 func IsConnectionError(err error) bool {
-	switch KindOf(err) {
-	case KindConnection, KindTooManyLanes, KindClock:
-		return true
-	}
-	return false
+	kind := KindOf(err)
+	return kind == KindConnection || kind == KindTooManyLanes
 }

@@ -20,7 +20,7 @@ const resultHeader = bin.Word + 8
 // Bypass takes file bytes from their frame to their PartDecoder. gotd would copy them, which doubles the garbage of a download.
 //
 // gotd gets the message with a placeholder. It still checks and acknowledges the message, and the PartDecoder runs only if
-// gotd has accepted it. A response in a container, or a compressed one, goes through gotd as a whole. The zero value is ready.
+// gotd has accepted it. A compressed response goes through gotd as a whole. The zero value is ready.
 type Bypass struct {
 	mu    sync.Mutex
 	calls []*partCall // those that wait in Invoke
@@ -32,9 +32,12 @@ type partCall struct {
 	bypass  *Bypass
 	decoder *PartDecoder
 
-	id              requestID
-	frame, response []byte // the response lies in the frame; nil = none is held
+	id   requestID
+	held heldResponse // zero = none is held
 }
+
+// heldResponse is a response that lies in a frame. memory is the part of that frame which belongs to nobody else.
+type heldResponse struct{ frame, memory, response []byte }
 
 type requestID struct{ session, message int64 }
 
@@ -56,29 +59,31 @@ func (p *Bypass) Invoke(ctx context.Context, conn tg.Invoker, request bin.Encode
 	return conn.Invoke(ctx, call, call)
 }
 
-// hold gives a response to the call that waits for it. It returns false if there is none, or if the call has a response already.
-func (p *Bypass) hold(id requestID, frame, response []byte) bool {
+// hold gives the file response in a message to the call that waits for it, and returns the message with a placeholder.
+// If no call waits, or if the call has a response already, it returns the message as it is.
+func (p *Bypass) hold(session int64, frame, memory, message []byte) []byte {
+	id := requestID{session, int64(binary.LittleEndian.Uint64(message[bin.Word:]))}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, call := range p.calls {
-		if call.id == id && call.frame == nil {
-			call.frame, call.response = frame, response
-			return true
+		if call.id == id && call.held.frame == nil {
+			call.held = heldResponse{frame, memory, message[resultHeader:]}
+			return slices.Concat(message[:resultHeader], placeholder(frame)) // gotd must keep nothing of a frame that will be reused
 		}
 	}
-	return false
+	return message
 }
 
 // Decode decodes the held response if b is its placeholder, and otherwise b.
 func (c *partCall) Decode(b *bin.Buffer) error {
 	c.bypass.mu.Lock()
-	frame, response := c.frame, c.response
-	c.frame, c.response = nil, nil
+	held := c.held
+	c.held = heldResponse{}
 	c.bypass.mu.Unlock()
-	if frame == nil || !bytes.Equal(b.Buf, placeholder(frame)) {
+	if held.frame == nil || !bytes.Equal(b.Buf, placeholder(held.frame)) {
 		return c.decoder.Decode(b)
 	}
-	return c.decoder.decodeIn(frame, &bin.Buffer{Buf: response})
+	return c.decoder.decodeIn(held.memory, &bin.Buffer{Buf: held.response})
 }
 
 // Cipher adds the Bypass to a cipher. The connection must not compress its requests, or Encrypt would not see the partCall.
@@ -101,14 +106,16 @@ func (c bypassCipher) Encrypt(key crypto.AuthKey, data crypto.EncryptedMessageDa
 func (c bypassCipher) DecryptFromBuffer(key crypto.AuthKey, b *bin.Buffer) (*crypto.EncryptedMessageData, error) {
 	frame := b.Buf
 	m, err := c.cipher.DecryptFromBuffer(key, b)
-	if err != nil || !isFileResponse(m.Data()) {
-		return m, err
+	if err != nil {
+		return nil, err
 	}
-	shortened := slices.Concat(m.Data()[:resultHeader], placeholder(frame)) // gotd must keep nothing of a frame that will be reused
-	id := requestID{m.SessionID, int64(binary.LittleEndian.Uint64(shortened[bin.Word:]))}
-	if c.bypass.hold(id, frame, m.Data()[resultHeader:]) {
-		m.MessageDataWithPadding, m.MessageDataLen = shortened, int32(len(shortened))
+	message := m.Data()
+	if isFileResponse(message) {
+		message = c.bypass.hold(m.SessionID, frame, frame, message)
+	} else {
+		message = c.bypass.holdInContainer(m.SessionID, frame, message)
 	}
+	m.MessageDataWithPadding, m.MessageDataLen = message, int32(len(message))
 	return m, nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -16,7 +17,6 @@ import (
 	"github.com/gotd/td/mtproto"
 	"github.com/gotd/td/proto"
 	"github.com/gotd/td/tg"
-	"github.com/gotd/td/transport"
 
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -32,13 +32,14 @@ type bypassTest struct {
 	ids      *proto.MessageIDGen
 	requests chan requestID
 	sent     chan []byte
+	delay    atomic.Int64 // how long the next decryption takes, in ns
 }
 
 func withBypass(t *testing.T, test func(*testing.T, *bypassTest)) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &bypassTest{t: t, ids: proto.NewMessageIDGen(time.Now), requests: make(chan requestID), sent: make(chan []byte)}
-		s.conn = mtproto.New(func(context.Context) (transport.Conn, error) { return s, nil },
-			mtproto.Options{Key: testKey(t), Salt: 1, Random: seededReader(2), CompressThreshold: -1, Cipher: s.bypass.Cipher(Cipher{zeros{}})})
+		s.conn = NewConn(s,
+			mtproto.Options{Key: testKey(t), Salt: 1, Random: seededReader(2), CompressThreshold: -1, Cipher: slowCipher{s.bypass.Cipher(Cipher{zeros{}}), &s.delay}})
 		var running sync.WaitGroup
 		t.Cleanup(running.Wait)
 		running.Go(func() {
@@ -137,6 +138,9 @@ func TestBypassUsesNoMessageThatGotdRejects(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			withBypass(t, func(t *testing.T, s *bypassTest) {
+				first, done := s.request(nil) // gotd takes the time from the first message
+				s.deliver(s.response(first, fileWith(nil)))
+				check.OK(t, <-done)
 				whole := s.encode(fileWith([]byte("right")))
 				for length, want := range map[int]error{len(whole): nil, bin.Word: errpolicy.ErrMalformed} {
 					id, done := s.request([]byte("right"))
@@ -159,22 +163,16 @@ func TestBypassLeavesOtherResponsesAsTheyAre(t *testing.T) {
 		content := []byte("right")
 		whole := s.encode(fileWith(content))
 		for name, c := range map[string]struct {
-			value       bin.Encoder
-			inContainer bool
-			want        error
+			value bin.Encoder
+			want  error
 		}{
-			"compressed":     {value: proto.GZIP{Data: whole}},
-			"in a container": {value: raw(whole), inContainer: true},
-			"only a type":    {value: raw(whole[:bin.Word]), want: errpolicy.ErrMalformed},
-			"too short":      {value: fileWith(content[1:]), want: errpolicy.ErrLength},
-			"a redirect":     {value: &tg.UploadFileCDNRedirect{}, want: errpolicy.ErrCDN},
+			"compressed":  {value: proto.GZIP{Data: whole}},
+			"only a type": {value: raw(whole[:bin.Word]), want: errpolicy.ErrMalformed},
+			"too short":   {value: fileWith(content[1:]), want: errpolicy.ErrLength},
+			"a redirect":  {value: &tg.UploadFileCDNRedirect{}, want: errpolicy.ErrCDN},
 		} {
 			id, done := s.request(content)
-			m := s.response(id, c.value)
-			if body := s.encode(m.Message); c.inContainer {
-				m.Message = &proto.MessageContainer{Messages: []proto.Message{{ID: m.MessageID, Bytes: len(body), Body: body}}}
-			}
-			s.deliver(m)
+			s.deliver(s.response(id, c.value))
 			if err := <-done; !errors.Is(err, c.want) {
 				t.Errorf("%s: got %v, want %v", name, err, c.want)
 			}
@@ -190,9 +188,13 @@ func TestBypassNeedsNoNewMemory(t *testing.T) {
 	withBypass(t, func(t *testing.T, s *bypassTest) {
 		const size, parts = 256 << 10, 32
 		content, allocated := make([]byte, size), uint64(0)
-		for range parts {
+		for i := range parts {
 			id, done := s.request(content)
-			frame := s.seal(s.response(id, fileWith(content)))
+			m := s.response(id, fileWith(content))
+			if i%2 == 1 {
+				m = s.container(m)
+			}
+			frame := s.seal(m)
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
 			s.sent <- frame
