@@ -19,6 +19,7 @@ import (
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/proto"
 	gotdcodec "github.com/gotd/td/proto/codec"
+	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
@@ -121,7 +122,7 @@ func TestMessageCorpus(t *testing.T) {
 			if k, err = s.keyring.newLoggedIn(2, mainBot); err != nil {
 				t.Fatal(err)
 			}
-			k.updateInit(228, true)
+			k.updateInit(tg.Layer, true)
 		}
 		c := s.newConn(scriptedConn{bytes.NewReader(nil)}, dcEndpoint{DC: 2, Place: 1})
 		err := k.session(int64(i+1), s).receive(context.Background(), c, len(body), &crypto.EncryptedMessageData{
