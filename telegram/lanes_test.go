@@ -124,18 +124,20 @@ func TestLateResponseIsStored(t *testing.T) {
 }
 
 // TestLanesGrowWhilePlayersWait: a bot opens more than the usual two connections (lanes) only while
-// players wait for data. It closes the additional connections when they were idle for a minute.
+// players wait for data, or connections are slower than the line. It closes the additional ones after an idle minute.
 func TestLanesGrowWhilePlayersWait(t *testing.T) {
 	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 200_000}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, func(o *telegram.Options) { o.Lanes, o.MaxLanes = 2, 6 })
 		lanes := func() int { return p.Stats().Lanes }
+		w.control("PATCH", "/network", jsonObject{"default": jsonObject{"downlink": 150_000}}, nil)
 		l := w.startLoad(p, 6, teleplay.ReadAhead)
 		time.Sleep(20 * time.Second)
-		if n := lanes(); n != 2 {
-			t.Errorf("the bot has %d connections for read-ahead, want 2", n)
+		if n := lanes(); n > 4 {
+			t.Errorf("the bot has %d connections for read-ahead on a full line, want at most 4", n)
 		}
 		l.stop()
+		time.Sleep(2 * time.Minute)
 		l = w.startLoad(p, 6, teleplay.Urgent)
 		start := time.Now()
 		for want := 3; want <= 6; want++ {

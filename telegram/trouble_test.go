@@ -20,7 +20,7 @@ func TestShortTroubleIsWaitedOut(t *testing.T) {
 		"answers take 8 s":  {jsonObject{"delay": "8s"}, 10 * time.Second, 19 * time.Second, 35},
 		"answers take 20 s": {jsonObject{"delay": "20s"}, time.Second, 21 * time.Second, 35},
 		"server errors":     {errorFault(500, "TIMEOUT"), 4 * time.Second, 7 * time.Second, 35},
-		"-503 for 25 s":     {errorFault(-503, "Timeout"), 25 * time.Second, 28 * time.Second, 50},
+		"-503 for 25 s":     {errorFault(-503, "Timeout"), 25 * time.Second, 28 * time.Second, 60},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 2, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
