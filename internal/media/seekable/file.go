@@ -71,9 +71,11 @@ func Streamed[S Stream](ctx context.Context, f teleplay.File, open func(client s
 		s := open("", f, teleplay.Range{Start: offset, Length: int64(len(p))})
 		defer s.Close()
 		defer context.AfterFunc(ctx, func() { _ = s.Close() })()
-		for more := 0; n < len(p) && err == nil; n += more {
-			if more, err = 0, s.Ready(ctx); err == nil { // Read alone would wait out an outage
+		for n < len(p) && err == nil {
+			if err = s.Ready(ctx); err == nil { // Read alone would wait out an outage
+				var more int
 				more, err = io.ReadAtLeast(s, p[n:], 1)
+				n += more
 			}
 		}
 		if err != nil && ctx.Err() != nil {

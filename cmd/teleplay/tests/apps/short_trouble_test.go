@@ -52,7 +52,7 @@ func TestPlayersPlayOnAfterShortTrouble(t *testing.T) {
 				if trouble.long {
 					needs.Soak(t)
 				}
-				f := sendFilms(t, proctest.NewFixtureUnder(t, ":", []string{"FILL=off", "FFMPEG_PATH="}, "--bots=1"), mp4, mkv)
+				f := sendFilms(t, proctest.NewFixtureUnder(t, ":", []string{"FILL=off", "FFMPEG_PATH=", "CONVERT_PICTURES=0"}, "--bots=1"), mp4, mkv)
 				trouble.fault["method"] = "upload.getFile"
 				seekTogether(t, f, func() {
 					check.OK(t, f.Telegram.Control.Do(t.Context(), http.MethodPost, "/faults", trouble.fault, nil))

@@ -22,7 +22,7 @@ func TestEachProtocolSitsOutAFloodWaitOnAFollower(t *testing.T) {
 		link := a.add("/api/links", map[string]any{"file_id": a.film, "with_location": true}).URL
 		ticket := a.add(fmt.Sprintf("/api/files/%d/ticket", a.film), map[string]any{}).Ticket
 		send := func(method, path string, header http.Header) *http.Response {
-			req, _ := http.NewRequestWithContext(t.Context(), method, "http://"+simulatedAddress+path, nil)
+			req, _ := http.NewRequestWithContext(a.t.Context(), method, "http://"+simulatedAddress+path, nil)
 			req.Header = header
 			resp, err := a.follower.transport.RoundTrip(req)
 			if err != nil {

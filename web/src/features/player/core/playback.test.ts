@@ -54,7 +54,11 @@ test('an iPhone that loads nothing before a press: no spinner, no further load',
 
 test('a request that the node holds is not repeated, and the film says why it waits', () => {
   const held: PlaybackEvent = { type: 'held', why: heldFor('flood_wait') }
-  const waited = [...moving, { type: 'waiting' } as const, ...ticks(30).flatMap((one) => [one, held])]
+  const waited = [
+    ...moving,
+    { type: 'waiting' } as const,
+    ...ticks(30).flatMap((one) => [one, held]),
+  ]
   expect(after(...waited).state).toMatchObject({ step: 'here', tries: 0, why: held.why })
   expect(after(...waited, { type: 'moving' }, held).state.why).toBeUndefined()
   // The node has fallen silent.

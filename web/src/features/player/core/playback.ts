@@ -1,6 +1,13 @@
 import { isTransient, noTelegram, restOf } from '@/lib/api-error'
 import { retryPause } from '@/lib/pause'
-import { isHeld, isNoTelegram, isOutputChanged, isUpstream, type Trouble, troubleOf } from './recovery'
+import {
+  isHeld,
+  isNoTelegram,
+  isOutputChanged,
+  isUpstream,
+  type Trouble,
+  troubleOf,
+} from './recovery'
 import { bytesIn, cachedAhead, isCutOff, isLineTooSlow, type Supply, waitFor } from './supply'
 import type { Verdict } from './verdict'
 

@@ -66,7 +66,9 @@ export function isHeld(failure: unknown): failure is ApiError {
 /** Returns why a film waits, without a full stop. Only the server knows who is busy: it or Telegram. */
 export function causeOf(failure: unknown): string {
   if (isHeld(failure))
-    return (failure.detail === 'flood_wait' ? errorTexts.telegramBusy(0) : errorTexts.telegramSilent).title
+    return (
+      failure.detail === 'flood_wait' ? errorTexts.telegramBusy(0) : errorTexts.telegramSilent
+    ).title
   if (failure instanceof ApiError && failure.code === 'upstream_busy')
     return asHeading(firstSentence(failure.detail))
   return lacksConverter(failure) ? asHeading(failure.detail) : errorWords(failure).title
