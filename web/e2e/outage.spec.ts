@@ -114,6 +114,24 @@ test('without Telegram, Home offers what is at home, and a film plays what is ca
   forgiveFailedRequests(faults)
 })
 
+test('a flood wait: the film names it, and resumes without a new load @long', async ({ page }) => {
+  const id = await start({ FILL: 'off' })
+  await cache(id, 3_000_000)
+  const error = { code: 420, message: 'FLOOD_WAIT_25' }
+  await control('POST', '/faults', { method: 'upload.getFile', do: { error } })
+  await open(page, id)
+  await plays(page)
+  await page.locator('video').evaluate((film: HTMLVideoElement) => {
+    film.addEventListener('emptied', () => (film.dataset.reloaded = 'yes'))
+  })
+  await press(page, '7')
+  const note = page.getByText('Telegram asks us to slow down. Your film will resume automatically.')
+  await expect(note).toBeVisible()
+  await expect.poll(() => time(page)).toBeGreaterThan(85)
+  await expect(note).toHaveCount(0)
+  await expect(page.locator('video')).not.toHaveAttribute('data-reloaded')
+})
+
 test('Telegram goes silent: the film runs out, names the cause, and resumes @long', async ({
   page,
   faults,
