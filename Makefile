@@ -57,8 +57,8 @@ SOAKS := soak-contract soak-race soak-long soak-processes soak-apps soak-backups
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
 # nginx is a part of serve, and screens-sqlite one of screens.
-bench: BENCHES := proxy storm cluster nginx upload small screens-sqlite
-bench-all: BENCHES := fake cold sustained cpu trouble proxy storm memory cluster serve evening small upload policy settle catalog screens go processes browser android
+bench: BENCHES := line proxy storm cluster nginx upload small screens-sqlite
+bench-all: BENCHES := line fake cold sustained cpu trouble proxy storm memory cluster serve evening small upload policy settle catalog screens go processes browser android
 
 help: ## prints this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -378,8 +378,9 @@ bench-nginx:
 	@.ci/deps.sh nginx iproute2
 	@bin/tpbench serve plain --json bin/bench/nginx.json
 
-bench-proxy:
-	@bin/tpbench proxy --json bin/bench/proxy.json --chart bin/bench/proxy.svg
+bench-line: bin/teleplay-released web/node_modules/.package-lock.json
+	@.ci/deps.sh chromium chromium-headless-shell ffmpeg iproute2
+	@bin/tpbench line --json bin/bench/line.json --chart bin/bench/line.svg
 
 bench-settle:
 	@.ci/deps.sh sqlite3
@@ -395,7 +396,7 @@ bin/teleplay-released: Makefile
 	@cd bin/released && $(GO) build -gcflags=all=-dwarf=false -buildvcs=false -ldflags="-s -w" -o ../teleplay-released ./cmd/teleplay
 	@rm -rf bin/released
 
-.PHONY: bench-all bench-nginx bench-proxy bench-screens-sqlite bench-settle
+.PHONY: bench-all bench-line bench-nginx bench-screens-sqlite bench-settle
 
 bench-%:
 	@bin/tpbench $* --json bin/bench/$*.json

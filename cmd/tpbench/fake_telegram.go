@@ -57,22 +57,22 @@ type jsonObject = map[string]any
 
 // startFakeTelegram starts a fake Telegram that simulates the given network. The fake Telegram has
 // a main bot and the given number of helper bots. close ends its process and deletes the temporary
-// files of the benchmark.
-func startFakeTelegram(ctx context.Context, stderr io.Writer, network networkProfile, bots int) (*fakeTelegram, error) {
+// files of the benchmark. flags are those of telegramCommand.
+func startFakeTelegram(ctx context.Context, stderr io.Writer, network networkProfile, bots int, flags ...string) (*fakeTelegram, error) {
 	dir, err := os.MkdirTemp("", "tpbench-")
 	if err != nil {
 		return nil, err
 	}
 	t := &fakeTelegram{usedBots: 1, tempDir: dir}
-	if err := t.start(ctx, stderr, network, bots); err != nil {
+	if err := t.start(ctx, stderr, network, bots, flags...); err != nil {
 		t.close()
 		return nil, err
 	}
 	return t, nil
 }
 
-func (t *fakeTelegram) start(ctx context.Context, stderr io.Writer, network networkProfile, bots int) error {
-	control, stop, err := startTelegramProcess(stderr, bots+1)
+func (t *fakeTelegram) start(ctx context.Context, stderr io.Writer, network networkProfile, bots int, flags ...string) error {
+	control, stop, err := startTelegramProcess(stderr, bots+1, flags...)
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,9 @@ import (
 // telegramCommand runs a fake Telegram until its standard input is closed. So the fake Telegram
 // also ends when the benchmark that started it is killed.
 type telegramCommand struct {
-	Bots int `default:"4"`
+	Bots      int    `default:"4"`
+	Listen    string `default:"127.0.0.1"`
+	Advertise string
 }
 
 // telegramReady is the line of JSON that the process of the fake Telegram prints when it accepts
@@ -32,7 +34,7 @@ func (c *telegramCommand) Run(ctx context.Context) error {
 		io.Copy(io.Discard, os.Stdin)
 		stop()
 	}()
-	s, err := fake.New(fake.Options{Listen: "127.0.0.1:0", Control: "127.0.0.1:0", Bots: c.Bots})
+	s, err := fake.New(fake.Options{Listen: c.Listen + ":0", Advertise: c.Advertise, Control: "127.0.0.1:0", Bots: c.Bots})
 	if err != nil {
 		return err
 	}
@@ -52,8 +54,8 @@ func (c *telegramCommand) Run(ctx context.Context) error {
 // startTelegramProcess starts a fake Telegram with the given number of bots as a separate process.
 // It returns the host and port of the fake Telegram's control API, and a function that ends the
 // process.
-func startTelegramProcess(stderr io.Writer, bots int) (control string, stop func(), err error) {
-	p, err := startSelf(stderr, "telegram", fmt.Sprintf("--bots=%d", bots))
+func startTelegramProcess(stderr io.Writer, bots int, flags ...string) (control string, stop func(), err error) {
+	p, err := startSelf(stderr, append([]string{"telegram", fmt.Sprintf("--bots=%d", bots)}, flags...)...)
 	if err != nil {
 		return "", nil, err
 	}

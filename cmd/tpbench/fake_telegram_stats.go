@@ -28,6 +28,7 @@ type telegramCounters struct {
 	BytesReceived   int64 `json:"bytes_received"`
 	BytesUploaded   int64 `json:"bytes_uploaded"`
 	Methods         map[string]struct {
+		Calls int64 `json:"calls"`
 		Bytes int64 `json:"bytes"`
 	} `json:"methods"`
 }

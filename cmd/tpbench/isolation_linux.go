@@ -7,19 +7,18 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"slices"
 	"strconv"
 	"syscall"
 
 	"golang.org/x/sys/unix"
 )
 
-// runIsolated runs the command line of this process again, on one CPU and in new namespaces: for the network, so that it
-// can change routes, and for process IDs, so that no child outlives it. The new process gets the number of another CPU
-// in the flag with the given name.
+// runIsolated runs the command line of this process again, on one CPU and in new namespaces. The new process gets the number
+// of another CPU in the flag with the given name.
 func runIsolated(ctx context.Context, flag string) error {
 	var allowed unix.CPUSet
-	self, err := os.Executable()
-	if err := errors.Join(err, unix.SchedGetaffinity(0, &allowed)); err != nil {
+	if err := unix.SchedGetaffinity(0, &allowed); err != nil {
 		return err
 	}
 	var cpus []string
@@ -31,8 +30,19 @@ func runIsolated(ctx context.Context, flag string) error {
 	if len(cpus) < 2 {
 		return errors.New("this benchmark needs two CPUs")
 	}
-	args := []string{"--cpu-list", cpus[0], "unshare", "--map-root-user", "--net", "--pid", "--mount-proc", "--fork", "--kill-child", self}
-	cmd := exec.CommandContext(ctx, "taskset", append(append(args, os.Args[1:]...), flag+"="+cpus[len(cpus)-1])...)
+	return runInNamespaces(ctx, []string{"taskset", "--cpu-list", cpus[0]}, flag+"="+cpus[len(cpus)-1])
+}
+
+// runInNamespaces runs the command line of this process again, with one more flag, in new namespaces: for the network, so that
+// it can change routes, and for process IDs, so that no child outlives it. launcher is a command that runs it; nil = none.
+func runInNamespaces(ctx context.Context, launcher []string, flag string) error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	unshare := []string{"unshare", "--map-root-user", "--net", "--pid", "--mount-proc", "--fork", "--kill-child", self}
+	args := slices.Concat(launcher, unshare, os.Args[1:], []string{flag})
+	cmd := exec.CommandContext(ctx, args[0], args[1:]...)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	cmd.Cancel, cmd.WaitDelay = func() error { return nil }, waitTimeout // the new process gets Ctrl-C too, and first deletes its files
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}

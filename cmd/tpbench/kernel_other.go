@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"os"
 )
 
 const congestion = "reno"
@@ -20,5 +21,8 @@ func unreadBytes(*net.TCPConn) (int64, error)   { return 0, errLinuxOnly }
 func dropFileCache(string) error                { return errLinuxOnly }
 func setCongestion(*net.TCPConn) error          { return errLinuxOnly }
 func (*process) cpuTime() (float64, error)      { return 0, errLinuxOnly }
+
+func runInNamespaces(context.Context, []string, string) error { return errLinuxOnly }
+func (*bottleneck) openDevice() (*os.File, error)             { return nil, errLinuxOnly }
 
 func (load) connectFast(context.Context, target) (runLoad, error) { return nil, errLinuxOnly }

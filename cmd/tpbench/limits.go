@@ -1,5 +1,7 @@
 package main
 
+import "strings"
+
 // figureLimit has the goal and the limit of a figure. The limit guards against getting worse, and a run fails if it is missed.
 // The goal is what TelePlay should reach, and a run only says if it is missed.
 type figureLimit struct {
@@ -15,6 +17,15 @@ func (l figureLimit) meets(value, bound float64) bool {
 		return value >= bound
 	}
 	return value <= bound
+}
+
+// limitOf returns the limit of a figure. Conditions may follow the figure's name, each after a space. The longest key in limits counts.
+func limitOf(name string) (figureLimit, bool) {
+	l, ok := limits[name]
+	if i := strings.LastIndexByte(name, ' '); !ok && i >= 0 {
+		return limitOf(name[:i])
+	}
+	return l, ok
 }
 
 // These are the baselines of times and rates. The first three are computed for the simulated network
@@ -33,6 +44,9 @@ const (
 	ofSliceCache  = "× nginx's slice cache"
 	ofRelease     = "× the last release"
 	ofTenth       = "× a tenth of the files"
+	ofLimit       = "× the limit"
+	ofLine        = "% of the line"
+	ofWebServer   = "× the web server"
 	ofFillOff     = "× FILL=off"
 )
 
@@ -129,6 +143,25 @@ var limits = map[string]figureLimit{
 	"upload_node_growth":           {limit: 64, unit: "MB"},
 	"upload_slow_bytes":            {limit: 1.1, unit: "× the file"},
 	"upload_slow_reply":            {limit: 10, unit: roundTrips},
+
+	"line_seek":                    {limit: 1.6, unit: ofLimit},
+	"line_seek_of_web":             {limit: 1, unit: ofWebServer},
+	"line_seek_of_web 8mbit/250ms": {limit: 0.75, unit: ofWebServer},
+	"line_busy_seek":               {limit: 2, unit: ofLimit},
+	"line_second_viewer":           {limit: 2.5, unit: ofLimit},
+	"line_fast_seek":               {limit: 1, unit: ofRelease},
+	"line_stalls":                  {limit: 1, unit: "stalls"},
+	"line_added_delay":             {limit: 100, unit: "ms"},
+	"line_free_share":              {isMinimum: true, limit: 80, unit: ofLine},
+	"line_rival_stalls":            {limit: 0, unit: "more than the last release"},
+	"line_rival_stalled":           {limit: 0, unit: "s more than the last release"},
+	"line_rival_share":             {isMinimum: true, limit: 10, unit: ofLine},
+	"line_fetched_twice":           {limit: 5, unit: "% of the bytes"},
+	"line_calls":                   {limit: 1, unit: "× 10 a second, or 1.2 a MiB"},
+	"line_flood_waits":             {limit: 2, unit: "waits"},
+	"line_player_errors":           {limit: 0, unit: "errors"},
+	"line_failed_cases":            {limit: 0, unit: "cases"},
+
 	// TelePlay's cache may fetch at most this many times as many chunks as a cache that uses S3-FIFO or LRU.
 	"policy_of_s3fifo":     {limit: 1.03, unit: "× S3-FIFO"},
 	"policy_of_lru":        {limit: 1, unit: "× LRU"},

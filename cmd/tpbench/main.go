@@ -3,7 +3,7 @@
 //
 // The benchmark policy only simulates reads of a cache. All other benchmarks start a fake Telegram
 // as a separate process. The benchmarks cold, sustained, cpu and trouble run TelePlay's download
-// code (telegram.Pool) in the process of tpbench. The benchmarks proxy, storm, memory, cluster, serve, evening, small, settle and
+// code (telegram.Pool) in the process of tpbench. The benchmarks line, proxy, storm, memory, cluster, serve, evening, small, settle and
 // upload start complete nodes as processes. The benchmarks cold, sustained, cpu, fake, proxy and upload also use the
 // client of the Telegram library gotd.
 //
@@ -28,6 +28,7 @@ type commands struct {
 	CPU       cpuCommand       `cmd:"" name:"cpu" help:"Measures the CPU time and allocated memory for each byte that is downloaded from Telegram, on a network without delays."`
 	Trouble   troubleCommand   `cmd:"" help:"Measures the longest pause in a stream while Telegram's file references expire and Telegram tells a bot to wait."`
 	Proxy     proxyCommand     `cmd:"" help:"Compares a node with a plain proxy that has no cache: a first seek, the same seek again, and what three viewers of one film fetch."`
+	Line      lineCommand      `cmd:"" set:"limit=30m" help:"Measures the web app behind a household's line, with real TCP: seeks, stalls, keeps, uploads and calls. Needs root."`
 	Storm     stormCommand     `cmd:"" help:"Measures a node with many viewers: seeks, uncached films that several viewers read at once, throughput from memory, and a restart."`
 	Memory    memoryCommand    `cmd:"" help:"Measures a node's memory while viewers pause or stop reading and while its cache is full, and when the node stops downloading after a viewer has left."`
 	Cluster   clusterCommand   `cmd:"" help:"Measures several nodes: what they fetch from Telegram, how fast they read from each other, and how much their caches hold together."`

@@ -157,22 +157,9 @@ func (n *nodeProcess) call(ctx context.Context, method, path string, in, out any
 
 // login gets a login link from the bot and logs a user in with it, as a browser would.
 func (n *nodeProcess) login(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimSuffix(n.telegram.controlURL, "/v1")+"/login", nil)
+	key, err := n.telegram.loginKey(ctx)
 	if err != nil {
 		return err
-	}
-	// RoundTrip does not follow redirects: the login link is the target of the redirect in the
-	// response.
-	resp, err := http.DefaultTransport.RoundTrip(req)
-	if err != nil {
-		return err
-	}
-	resp.Body.Close()
-	_, key, ok := strings.Cut(resp.Header.Get("Location"), "#k=")
-	if !ok {
-		return fmt.Errorf("the fake Telegram returned no login link of the bot: %s", resp.Status)
 	}
 	var out struct {
 		Token string `json:"access_token"`
@@ -180,4 +167,26 @@ func (n *nodeProcess) login(ctx context.Context) error {
 	err = n.call(ctx, http.MethodPost, "/api/auth/web-link", jsonObject{"key": key}, &out)
 	n.accessToken = out.Token
 	return err
+}
+
+// loginKey asks the bot for a login link, and returns the key in it.
+func (t *fakeTelegram) loginKey(ctx context.Context) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimSuffix(t.controlURL, "/v1")+"/login", nil)
+	if err != nil {
+		return "", err
+	}
+	// RoundTrip does not follow redirects: the login link is the target of the redirect in the
+	// response.
+	resp, err := http.DefaultTransport.RoundTrip(req)
+	if err != nil {
+		return "", err
+	}
+	resp.Body.Close()
+	_, key, ok := strings.Cut(resp.Header.Get("Location"), "#k=")
+	if !ok {
+		return "", fmt.Errorf("the fake Telegram returned no login link of the bot: %s", resp.Status)
+	}
+	return key, nil
 }

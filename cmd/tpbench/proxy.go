@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"time"
 
@@ -16,10 +15,7 @@ import (
 
 // proxyCommand is the benchmark that compares a node with a plainProxy. The node has its default settings. Both servers
 // use the same three bots of one fake Telegram, in turn, and their viewers read the same bytes of equal films.
-type proxyCommand struct {
-	nodeBenchmark
-	Chart string `help:"Also draw the figures into this file, as SVG." placeholder:"FILE" type:"path"`
-}
+type proxyCommand struct{ nodeBenchmark }
 
 // pictureBytes is how much a viewer reads after a seek in the benchmark proxy. It is one second of a film of 2 Mbit/s, and
 // stands for what a player needs to show a picture. No picture is decoded.
@@ -46,9 +42,6 @@ func (c *proxyCommand) Run(ctx context.Context) error {
 }
 
 func (c *proxyCommand) measure(ctx context.Context) (_ *report, err error) {
-	if err := removeOldOutput(c.Chart); err != nil {
-		return nil, err
-	}
 	run, err := c.newRun("proxy", profileBench.description())
 	if err != nil {
 		return nil, err
@@ -83,10 +76,7 @@ func (c *proxyCommand) measure(ctx context.Context) (_ *report, err error) {
 		return nil, err
 	}
 	r.addResults()
-	if c.Chart != "" {
-		err = os.WriteFile(c.Chart, []byte(r.chart().svg()), 0o644)
-	}
-	return r.report, err
+	return r.report, nil
 }
 
 // addFilm adds a video that has pictureBytes for each second.
@@ -208,18 +198,4 @@ func (r *proxyRun) addResults() {
 	r.checkLimit("proxy_three_viewers", r.node.fetched)
 	r.checkLimit("proxy_baseline", max(r.proxy.firstSeeks.median(), r.proxy.repeatedSeeks.median())/ms(warmCallTime(teleplay.ChunkSize)))
 	r.addWrongBytes(compared, wrong)
-}
-
-func (r *proxyRun) chart() barChart {
-	picture := fmt.Sprintf("time to the first %d KiB", pictureBytes>>10)
-	return barChart{
-		title: "Against a proxy that fetches whole MiBs and keeps none",
-		names: [2]string{r.node.name, r.proxy.name},
-		groups: []barGroup{
-			{"First seek", picture, "ms", [2]float64{r.node.firstSeeks.median(), r.proxy.firstSeeks.median()}},
-			{"The same seek again", "a few seconds later", "ms", [2]float64{r.node.repeatedSeeks.median(), r.proxy.repeatedSeeks.median()}},
-			{"Three viewers, one film", "fetched from Telegram", "× the film", [2]float64{r.node.fetched, r.proxy.fetched}},
-		},
-		footer: fmt.Sprintf("Telegram was simulated: %g ms round trip, %g MB/s for each connection", ms(benchRTT), inMB(benchRate)),
-	}
 }

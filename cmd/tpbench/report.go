@@ -99,7 +99,7 @@ func (c limitCheck) String() string {
 	} else if !c.GoalMet {
 		result = "goal missed"
 	}
-	if limits[c.Name].isMinimum {
+	if l, _ := limitOf(c.Name); l.isMinimum {
 		sign = "≥"
 	}
 	return fmt.Sprintf("%s\t%s %s\tgoal %s %s\tlimit %s %s\t%s", c.Name, c.Value, c.Unit, sign, c.Goal, sign, c.Limit, result)
@@ -142,7 +142,7 @@ func (r *report) addMeasurement(name, conditions, notes, unit string, s sample) 
 // checkLimit compares a measured figure with the limit that has this name in the map limits, and
 // adds the result to the report. A figure whose name has no limit counts as missed.
 func (r *report) checkLimit(name string, value float64) {
-	l, ok := limits[name]
+	l, ok := limitOf(name)
 	if !ok {
 		l.limit = math.NaN()
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -18,6 +19,9 @@ type siteOptions struct {
 	fillOff  bool       // true = the nodes have the setting FILL=off
 	downlink int        // bytes a second of the line that all nodes share; 0 = no limit
 	settings [][]string // additional settings of the first nodes, each as NAME=VALUE
+
+	bottleneck *bottleneck // the line to Telegram, which then simulates no network; nil = none
+	log        *os.File    // for the nodes' logs; nil = standard error
 }
 
 // withoutFilling returns the options of the baseline for a site.
@@ -34,8 +38,8 @@ func (o siteOptions) String() string {
 	return text
 }
 
-// site is a fake Telegram with the network profile "bench", and the nodes that use it. The first
-// node leads. A single node has no cluster secret.
+// site is a fake Telegram with the network profile "bench" or behind a bottleneck, and the nodes that use it.
+// The first node leads. A single node has no cluster secret.
 type site struct {
 	siteOptions
 	telegram *fakeTelegram
@@ -46,7 +50,12 @@ type site struct {
 // startSite starts a site, and waits until each of its nodes owns a share of the chunks.
 func (c *nodeBenchmark) startSite(ctx context.Context, o siteOptions) (_ *site, err error) {
 	s := &site{siteOptions: o, seed: c.Seed}
-	if s.telegram, err = startFakeTelegram(ctx, os.Stderr, profileBench, o.helpers); err != nil {
+	network, flags := profileBench, []string(nil)
+	if o.bottleneck != nil {
+		listen, dial := o.bottleneck.farHost()
+		network, flags = profileNone, []string{"--listen", listen, "--advertise", dial}
+	}
+	if s.telegram, err = startFakeTelegram(ctx, os.Stderr, network, o.helpers, flags...); err != nil {
 		return nil, err
 	}
 	defer func() {
@@ -75,7 +84,7 @@ func (c *nodeBenchmark) startSite(ctx context.Context, o siteOptions) (_ *site, 
 	if o.nodes == 1 {
 		leaderSettings = nil
 	}
-	leader, err := c.startNode(ctx, s.telegram, os.Stderr, append(leaderSettings, settings(0)...)...)
+	leader, err := c.startNode(ctx, s.telegram, cmp.Or(o.log, os.Stderr), append(leaderSettings, settings(0)...)...)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,323 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"net/http"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
+)
+
+// lineStep measures something in a home, or makes traffic there until ctx ends.
+type lineStep func(*lineHome, context.Context) error
+
+// lineCase is a situation that the benchmark line measures.
+type lineCase struct {
+	name           string
+	nodes, helpers int
+	measure        lineStep
+	timed          bool   // true = it times seeks, so it needs a machine that is not busy
+	released       bool   // true = the nodes run the last release
+	only           line   // the case's own line; zero = those of the command
+	baseline       string // the case with which it is compared
+	compared       []comparison
+}
+
+// comparison names a measurement of a case and of its baseline, and the limit for their medians.
+type comparison struct {
+	measurement, limit string
+	difference         bool // false = their ratio
+}
+
+// These are the names of measurements that are used again.
+const (
+	toPicture  = "until the picture moves"
+	stallCount = "stalls"
+	stallTime  = "time in stalls"
+)
+
+// lineCases returns all cases, the longest of each kind first.
+func lineCases() []lineCase {
+	beside := func(traffic, measure lineStep) lineStep {
+		return func(h *lineHome, ctx context.Context) error { return h.beside(ctx, traffic, measure) }
+	}
+	keeping, uploading, downloading := (*lineHome).keeping, (*lineHome).uploading, (*lineHome).downloading
+	slow, fast, busy := line{1, 250 * time.Millisecond}, line{50, 250 * time.Millisecond}, farSeeks("line_busy_seek")
+	return []lineCase{
+		{name: "stalls", nodes: 1, measure: (*lineHome).stallsAfterSeeks},
+		{name: "flood", nodes: 1, measure: (*lineHome).underCallLimit},
+		{name: "twice", nodes: 1, only: slow, measure: (*lineHome).fetchedTwice},
+		{name: "twice-two-nodes", nodes: 2, helpers: 1, only: slow, measure: (*lineHome).fetchedTwice},
+		{name: "rival-film", nodes: 1, measure: beside(downloading, (*lineHome).stallsOfFilm), baseline: "rival-film-released",
+			compared: []comparison{{stallCount, "line_rival_stalls", true}, {stallTime, "line_rival_stalled", true}}},
+		{name: "rival-film-released", nodes: 1, released: true, measure: beside(downloading, (*lineHome).stallsOfFilm)},
+		{name: "rival-keep", nodes: 1, measure: beside(downloading, beside(keeping, (*lineHome).shareOfKeep))},
+		{name: "play", nodes: 1, measure: (*lineHome).steadyPlaying},
+		{name: "keep", nodes: 1, measure: beside(keeping, func(h *lineHome, ctx context.Context) error {
+			return h.countingCalls(ctx, func() error { return h.useOfFreeLine(ctx, &h.down) })
+		})},
+		{name: "upload", nodes: 1, measure: beside(uploading, func(h *lineHome, ctx context.Context) error { return h.useOfFreeLine(ctx, &h.up) })},
+
+		{name: "skips", nodes: 1, timed: true, measure: (*lineHome).quickSkips},
+		{name: "second-node", nodes: 2, timed: true, measure: (*lineHome).secondViewer},
+		{name: "second-node-with-bot", nodes: 2, helpers: 1, timed: true, measure: (*lineHome).secondViewer},
+		{name: "second-viewer", nodes: 1, timed: true, measure: (*lineHome).secondViewer},
+		{name: "seek-upload", nodes: 1, timed: true, measure: beside(uploading, busy)},
+		{name: "seek-keep", nodes: 1, timed: true, measure: beside(keeping, busy)},
+		{name: "seek-scan", nodes: 1, timed: true, measure: beside((*lineHome).scanning, busy)},
+		{name: "seek", nodes: 1, timed: true, measure: farSeeks("line_seek"), baseline: "web", compared: []comparison{{toPicture, "line_seek_of_web", false}}},
+		{name: "web", timed: true, measure: (*lineHome).webServer},
+		{name: "fast", nodes: 1, timed: true, only: fast, measure: farSeeks(""), baseline: "fast-released",
+			compared: []comparison{{toPicture, "line_fast_seek", false}}},
+		{name: "fast-released", nodes: 1, timed: true, only: fast, released: true, measure: farSeeks("")},
+	}
+}
+
+const (
+	betweenSeeks = 6 * time.Second  // the film plays so long before a timed seek
+	steadyTime   = 30 * time.Second // rates and stalls are measured for so long
+)
+
+// seekTo seeks, waits for the picture, and lets the film play for a while.
+func (v browserViewer) seekTo(ctx context.Context, target float64, play time.Duration) error {
+	if err := v.do(ctx, "seek", jsonObject{"to": target}); err != nil {
+		return err
+	}
+	if _, err := v.picture(ctx); err != nil {
+		return err
+	}
+	return sleep.For(ctx, play)
+}
+
+// timeSeeks times far seeks of a viewer whose film plays. With skips, it times ten quick skips after each, from the last of them.
+// It checks their ratio to the computed limit, unless the name of that check is "".
+func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, skips bool, check string) error {
+	var took, limit, came, queue sample
+	var s seen
+	for i := range h.flags.Seeks {
+		if err := sleep.For(ctx, betweenSeeks); err != nil {
+			return err
+		}
+		action, target := "seek", farPlace(i, h.flags.Seeks)
+		order := jsonObject{"to": target}
+		if skips {
+			if err := v.seekTo(ctx, target, time.Second); err != nil {
+				return err
+			}
+			action, order, target = "skip", jsonObject{"to": keyframeEvery / 2.0, "group": keyframeEvery}, target+100+keyframeEvery
+		}
+		err := v.do(ctx, action, order)
+		if err != nil {
+			return err
+		}
+		before, delay := h.payload(), h.addedDelay()
+		if s, err = v.picture(ctx); err != nil {
+			return err
+		}
+		if miss := math.Abs(s.Target - target); miss > 0.01 && !skips || miss > 20 {
+			return fmt.Errorf("the player went to second %.2f instead of %.2f", s.Target, target)
+		}
+		took, limit = append(took, s.Took), append(limit, seekLimit(h.line, s.Target, len(h.viewers)-1))
+		came, queue = append(came, (h.payload()-before)/1e6), append(queue, ms(delay))
+	}
+	h.add(toPicture, fmt.Sprintf("the limit is %.2f s; each: %.2f", limit.median(), took), "s", took...)
+	h.add("… of the limit", fmt.Sprintf("%g stalls of %.1f s between the seeks", s.Stalls, s.Stalled), ofLimit, ratios(took, limit)...)
+	h.add("… came meanwhile", "all traffic", "MB", came...)
+	h.add("… queues at its start", "both directions", "ms", queue...)
+	if check != "" {
+		h.check(check, ratios(took, limit).median())
+	}
+	return nil
+}
+
+func farSeeks(check string) lineStep {
+	return func(h *lineHome, ctx context.Context) error {
+		v, err := h.watch(ctx, h.site.nodes[0], 0)
+		if err != nil {
+			return err
+		}
+		return h.timeSeeks(ctx, v, false, check)
+	}
+}
+
+func (h *lineHome) quickSkips(ctx context.Context) error {
+	v, err := h.watch(ctx, h.site.nodes[0], 0)
+	if err != nil {
+		return err
+	}
+	return h.timeSeeks(ctx, v, true, "line_busy_seek")
+}
+
+// secondViewer times seeks at the last node, while another film plays at the first one.
+func (h *lineHome) secondViewer(ctx context.Context) error {
+	first, err := h.watch(ctx, h.site.nodes[0], 1)
+	if err != nil {
+		return err
+	}
+	second, err := h.watch(ctx, h.site.lastNode(), 0)
+	if err != nil {
+		return err
+	}
+	if err := h.timeSeeks(ctx, second, false, "line_second_viewer"); err != nil {
+		return err
+	}
+	return h.addStalls(ctx, first, "of the first viewer")
+}
+
+// webServer times seeks of a bare video element, whose film comes from a plain web server behind the line.
+func (h *lineHome) webServer(ctx context.Context) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	address, err := h.serveFar(ctx, func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/film.mkv" {
+			http.ServeFile(w, r, h.film)
+			return
+		}
+		io.WriteString(w, `<!doctype html><video src="/film.mkv" autoplay></video>`)
+	})
+	if err != nil {
+		return err
+	}
+	v := h.newViewer()
+	if err := v.open(ctx, jsonObject{"url": "http://" + address}); err != nil {
+		return err
+	}
+	return h.timeSeeks(ctx, v, false, "")
+}
+
+func (h *lineHome) addStalls(ctx context.Context, v browserViewer, notes string) error {
+	s, err := v.picture(ctx)
+	h.add(stallCount, notes, "stalls", s.Stalls)
+	h.add(stallTime, notes, "s", s.Stalled)
+	return err
+}
+
+// playAfterSeeks plays a film for steadyTime after each of n far seeks, and reports its stalls.
+func (h *lineHome) playAfterSeeks(ctx context.Context, n int) error {
+	v, err := h.watch(ctx, h.site.nodes[0], 0)
+	for i := 0; i < n && err == nil; i++ {
+		err = v.seekTo(ctx, farPlace(i, n), steadyTime)
+	}
+	if err != nil {
+		return err
+	}
+	return h.addStalls(ctx, v, fmt.Sprintf("in the %v after each of %d seeks", steadyTime, n))
+}
+
+func (h *lineHome) stallsAfterSeeks(ctx context.Context) error {
+	err := h.playAfterSeeks(ctx, 2*h.flags.Seeks)
+	h.check("line_stalls", h.figures[stallCount].median())
+	return err
+}
+
+func (h *lineHome) stallsOfFilm(ctx context.Context) error { return h.playAfterSeeks(ctx, 2) }
+
+// useOfFreeLine measures how much of one direction the running traffic uses, and how much it delays all other traffic.
+func (h *lineHome) useOfFreeLine(ctx context.Context, d *direction) error {
+	var delays sample
+	before, began := d.delivered.Load(), time.Now()
+	for time.Since(began) < steadyTime {
+		delays = append(delays, ms(h.addedDelay()))
+		if err := sleep.For(ctx, 20*time.Millisecond); err != nil {
+			return err
+		}
+	}
+	share := 100 * float64(d.delivered.Load()-before) / d.rate / time.Since(began).Seconds()
+	h.add("added delay", "the queues of both directions", "ms", delays...)
+	h.add("used", "nothing else uses the line", ofLine, share)
+	h.check("line_added_delay", delays.median())
+	h.check("line_free_share", share)
+	return nil
+}
+
+func (h *lineHome) shareOfKeep(ctx context.Context) error {
+	n, err := h.site.fetchedDuring(ctx, func() error { return sleep.For(ctx, 2*steadyTime) })
+	share := 100 * float64(n) / (h.rate() * payloadPart) / (2 * steadyTime).Seconds()
+	h.add("used", "beside one endless download", ofLine, share)
+	h.check("line_rival_share", share)
+	return err
+}
+
+// countingCalls calls the function during, and reports the calls that the home's only bot has made meanwhile.
+func (h *lineHome) countingCalls(ctx context.Context, during func() error) error {
+	if err := h.site.telegram.call(ctx, http.MethodPost, "/stats/reset", jsonObject{}, nil); err != nil {
+		return err
+	}
+	began := time.Now()
+	if err := during(); err != nil {
+		return err
+	}
+	stats, err := h.site.telegram.stats(ctx)
+	methods, seconds := stats.Accounts[fmt.Sprint(h.site.telegram.Bots[0].ID)].Methods, time.Since(began).Seconds()
+	calls, mib := 0.0, float64(methods["upload.getFile"].Bytes)/teleplay.ChunkSize/seconds
+	for _, m := range methods {
+		calls += float64(m.Calls) / seconds
+	}
+	h.add("calls of the bot", fmt.Sprintf("for %.2f MiB/s", mib), "calls/s", calls)
+	h.check("line_calls", calls/max(10, 1.2*mib))
+	return err
+}
+
+func (h *lineHome) steadyPlaying(ctx context.Context) error {
+	if _, err := h.watch(ctx, h.site.nodes[0], 0); err != nil {
+		return err
+	}
+	if err := sleep.For(ctx, 10*time.Second); err != nil {
+		return err
+	}
+	return h.countingCalls(ctx, func() error { return sleep.For(ctx, steadyTime) })
+}
+
+// underCallLimit starts each film and seeks three times in it, while Telegram allows the bot 20 downloads a second.
+func (h *lineHome) underCallLimit(ctx context.Context) error {
+	const seeks, play = 3, 2 * time.Second
+	if err := h.site.telegram.call(ctx, http.MethodPatch, "/limits", jsonObject{"get_file": jsonObject{"account": jsonObject{"calls": 20}}}, nil); err != nil {
+		return err
+	}
+	v, err := h.watch(ctx, h.site.nodes[0], 0)
+	for film := 0; film < filmsOfHome && err == nil; film++ {
+		if film > 0 {
+			err = v.open(ctx, jsonObject{"url": h.filmPage(h.site.nodes[0], film)})
+		}
+		for i := 0; i < seeks && err == nil; i++ {
+			err = v.seekTo(ctx, farPlace(i, seeks), play)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	s, err1 := v.picture(ctx)
+	stats, err2 := h.site.telegram.stats(ctx)
+	h.add("flood waits", fmt.Sprintf("%d starts and %d seeks, at most 20 calls a second", filmsOfHome, filmsOfHome*seeks), "waits", float64(stats.Totals.Floods))
+	h.add("errors of the player", fmt.Sprintf("%.20q", s.Errors[:min(3, len(s.Errors))]), "errors", float64(len(s.Errors)))
+	h.check("line_flood_waits", float64(stats.Totals.Floods))
+	h.check("line_player_errors", float64(len(s.Errors)))
+	return errors.Join(err1, err2)
+}
+
+// fetchedTwice starts a film that is too fast for the line, seeks twice, and counts the bytes that Telegram has sent more than once.
+func (h *lineHome) fetchedTwice(ctx context.Context) error {
+	v, err := h.watch(ctx, h.site.lastNode(), 0)
+	for i := 0; i < 2 && err == nil; i++ {
+		err = v.seekTo(ctx, farPlace(i, 2), betweenSeeks)
+	}
+	if err != nil {
+		return err
+	}
+	calls, err := h.site.telegram.newDownloads(ctx)
+	all, different := 0, map[download]bool{}
+	for _, c := range calls {
+		for offset := c.offset; offset < c.offset+c.bytes; offset += 1024 { // Telegram's offsets are multiples of 1 KiB
+			all, different[download{document: c.document, offset: offset}] = all+1, true
+		}
+	}
+	twice := 100 * float64(all-len(different)) / float64(all)
+	h.add("fetched twice", fmt.Sprintf("of %.1f MB, for a start and two seeks", inMB(int64(all)<<10)), "% of the bytes", twice)
+	h.check("line_fetched_twice", twice)
+	return err
+}

@@ -1,0 +1,85 @@
+/** What a viewer has seen since the page was opened. Times are in seconds. */
+export interface Seen {
+  /** From the latest start or seek until the picture moved; 0 while it has not. */
+  took: number
+  /** Where that start or seek went. */
+  target: number
+  /** How often and how long the picture stood, apart from starts and seeks. */
+  stalls: number
+  stalled: number
+}
+
+export interface Watcher {
+  /** Says that a seek begins now. */
+  begin: () => void
+  /** Waits for at most some ms until the picture moves. */
+  seen: (patience: number) => Promise<Seen>
+}
+
+declare global {
+  var watcher: Watcher
+}
+
+/** Runs in the page before its own scripts, and watches its video element. */
+export function installWatcher(): void {
+  const seen: Seen = { took: 0, target: 0, stalls: 0, stalled: 0 }
+  let began = 0
+  let standsSince: number | undefined
+  let onMove: () => void = () => undefined
+  const now = () => performance.now() / 1000
+  const endStall = () => {
+    seen.stalled += now() - (standsSince ?? now())
+    standsSince = undefined
+  }
+  const on = (type: string, listener: (film: HTMLVideoElement) => void) =>
+    document.addEventListener(
+      type,
+      ({ target }) => {
+        if (target instanceof HTMLVideoElement) listener(target)
+      },
+      true,
+    )
+
+  let sought = true
+  let request = 0
+  const awaitPicture = (film: HTMLVideoElement) => {
+    if (seen.took > 0) return
+    sought = true
+    seen.target = film.currentTime
+    const shown: VideoFrameRequestCallback = (_, { mediaTime }) => {
+      // The picture of the target itself is shown before the film plays.
+      const played = mediaTime - seen.target
+      if (sought && !film.seeking && played > 0.02 && played < 5) {
+        seen.took = now() - began
+        onMove()
+      } else request = film.requestVideoFrameCallback(shown)
+    }
+    film.cancelVideoFrameCallback(request)
+    request = film.requestVideoFrameCallback(shown)
+  }
+  on('loadstart', awaitPicture)
+  on('seeking', awaitPicture)
+  on('playing', endStall)
+  on('waiting', () => {
+    if (seen.took === 0 || standsSince !== undefined) return
+    seen.stalls++
+    standsSince = now()
+  })
+
+  globalThis.watcher = {
+    begin() {
+      endStall()
+      sought = false
+      seen.took = 0
+      began = now()
+    },
+    async seen(patience) {
+      if (seen.took === 0)
+        await new Promise<void>((resolve) => {
+          onMove = resolve
+          setTimeout(resolve, patience)
+        })
+      return { ...seen, stalled: seen.stalled + now() - (standsSince ?? now()) }
+    },
+  }
+}
