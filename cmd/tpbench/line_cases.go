@@ -99,11 +99,14 @@ func (v browserViewer) seekTo(ctx context.Context, target float64, play time.Dur
 func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, skips bool, check string) error {
 	var took, limit, came, queue sample
 	var s seen
+	if err := v.seekTo(ctx, farPlace(0, h.flags.Seeks+1), 0); err != nil { // the first seek also reads the film's index
+		return err
+	}
 	for i := range h.flags.Seeks {
 		if err := sleep.For(ctx, betweenSeeks); err != nil {
 			return err
 		}
-		action, target := "seek", farPlace(i, h.flags.Seeks)
+		action, target := "seek", farPlace(i+1, h.flags.Seeks+1)
 		order := jsonObject{"to": target}
 		if skips {
 			if err := v.seekTo(ctx, target, time.Second); err != nil {

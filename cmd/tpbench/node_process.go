@@ -158,6 +158,9 @@ func (n *nodeProcess) call(ctx context.Context, method, path string, in, out any
 // login gets a login link from the bot and logs a user in with it, as a browser would.
 func (n *nodeProcess) login(ctx context.Context) error {
 	key, err := n.telegram.loginKey(ctx)
+	if err != nil { // a new bot misses a message that comes before it has asked for the state of its updates
+		key, err = n.telegram.loginKey(ctx)
+	}
 	if err != nil {
 		return err
 	}

@@ -27,8 +27,9 @@ export function installWatcher(): void {
   let standsSince: number | undefined
   let onMove: () => void = () => undefined
   const now = () => performance.now() / 1000
+  const standing = () => (standsSince === undefined ? 0 : now() - standsSince)
   const endStall = () => {
-    seen.stalled += now() - (standsSince ?? now())
+    seen.stalled += standing()
     standsSince = undefined
   }
   const on = (type: string, listener: (film: HTMLVideoElement) => void) =>
@@ -79,7 +80,7 @@ export function installWatcher(): void {
           onMove = resolve
           setTimeout(resolve, patience)
         })
-      return { ...seen, stalled: seen.stalled + now() - (standsSince ?? now()) }
+      return { ...seen, stalled: seen.stalled + standing() }
     },
   }
 }
