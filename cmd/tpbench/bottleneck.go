@@ -76,6 +76,8 @@ type bottleneck struct {
 	line
 	number   int
 	down, up direction
+
+	packets, lateness atomic.Int64 // delivered packets, and the sum of the nanoseconds by which they were late
 }
 
 func newBottleneck(number int, l line) *bottleneck {
@@ -94,6 +96,11 @@ func (b *bottleneck) payload() float64 { return float64(b.down.delivered.Load())
 func (b *bottleneck) addedDelay() time.Duration {
 	now := time.Now()
 	return b.down.queue(now) + b.up.queue(now)
+}
+
+// meanLateness returns by how much packets have arrived too late. More than a few milliseconds show that the machine was too busy.
+func (b *bottleneck) meanLateness() time.Duration {
+	return time.Duration(b.lateness.Load() / max(1, b.packets.Load()))
 }
 
 type packet struct {
@@ -115,6 +122,8 @@ func (b *bottleneck) carry(tun io.ReadWriter) {
 		wg.Go(func() {
 			for p := range wires[i] {
 				time.Sleep(time.Until(p.arrives))
+				b.packets.Add(1)
+				b.lateness.Add(int64(time.Since(p.arrives)))
 				d.delivered.Add(int64(len(p.data)))
 				tun.Write(p.data) // a failure is a lost packet
 			}

@@ -146,7 +146,8 @@ func runHomes(ctx context.Context, homes []*lineHome, timed bool, atOnce int) in
 				return nil
 			}
 			m := h.Measurements[0]
-			fmt.Fprintf(os.Stderr, "%s on %v: %v %s (the case took %.0f s)\n", m.Name, h.line, m.P50, m.Unit, time.Since(began).Seconds())
+			fmt.Fprintf(os.Stderr, "%s on %v: %v %s (the case took %.0f s; its packets were %.1f ms late)\n",
+				m.Name, h.line, m.P50, m.Unit, time.Since(began).Seconds(), ms(h.meanLateness()))
 			return nil
 		})
 	}

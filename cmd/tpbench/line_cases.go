@@ -103,19 +103,16 @@ func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, skips bool, c
 		return err
 	}
 	for i := range h.flags.Seeks {
-		if err := sleep.For(ctx, betweenSeeks); err != nil {
-			return err
+		var err error
+		target := farPlace(i+1, h.flags.Seeks+1)
+		action, order := "seek", jsonObject{"to": target}
+		if skips { // they begin halfway between the next two keyframes
+			err = v.seekTo(ctx, target, time.Second)
+			action, order, target = "skip", jsonObject{"to": keyframeEvery / 2.0, "group": keyframeEvery}, target+keyframeEvery+10*10
+		} else {
+			err = sleep.For(ctx, betweenSeeks)
 		}
-		action, target := "seek", farPlace(i+1, h.flags.Seeks+1)
-		order := jsonObject{"to": target}
-		if skips {
-			if err := v.seekTo(ctx, target, time.Second); err != nil {
-				return err
-			}
-			action, order, target = "skip", jsonObject{"to": keyframeEvery / 2.0, "group": keyframeEvery}, target+100+keyframeEvery
-		}
-		err := v.do(ctx, action, order)
-		if err != nil {
+		if err := errors.Join(err, v.do(ctx, action, order)); err != nil {
 			return err
 		}
 		before, delay := h.payload(), h.addedDelay()
@@ -296,9 +293,10 @@ func (h *lineHome) underCallLimit(ctx context.Context) error {
 	}
 	s, err1 := v.picture(ctx)
 	stats, err2 := h.site.telegram.stats(ctx)
-	h.add("flood waits", fmt.Sprintf("%d starts and %d seeks, at most 20 calls a second", filmsOfHome, filmsOfHome*seeks), "waits", float64(stats.Totals.Floods))
+	floods := float64(stats.Totals.Floods)
+	h.add("flood waits", fmt.Sprintf("%d starts and %d seeks, at most 20 calls a second", filmsOfHome, filmsOfHome*seeks), "waits", floods)
 	h.add("errors of the player", fmt.Sprintf("%.20q", s.Errors[:min(3, len(s.Errors))]), "errors", float64(len(s.Errors)))
-	h.check("line_flood_waits", float64(stats.Totals.Floods))
+	h.check("line_flood_waits", floods)
 	h.check("line_player_errors", float64(len(s.Errors)))
 	return errors.Join(err1, err2)
 }

@@ -137,7 +137,8 @@ func (h *lineHome) beside(ctx context.Context, traffic, measure lineStep) error 
 	running, stop := context.WithCancel(ctx)
 	defer stop()
 	g.Go(func() error {
-		if err := traffic(h, running); running.Err() == nil {
+		err := traffic(h, running)
+		if running.Err() == nil {
 			return errors.Join(errors.New("the traffic beside the measurement ended too early"), err)
 		}
 		return nil
