@@ -380,7 +380,7 @@ bench-nginx:
 
 bench-line: bin/teleplay-released web/node_modules/.package-lock.json
 	@.ci/deps.sh chromium chromium-headless-shell ffmpeg iproute2
-	@bin/tpbench line --json bin/bench/line.json --chart bin/bench/line.svg
+	@mkdir -p bin/bench && bin/tpbench line --json bin/bench/line.json --chart bin/bench/line.svg
 
 bench-settle:
 	@.ci/deps.sh sqlite3
