@@ -200,6 +200,3 @@ func nextFilm(ctx context.Context, films Films, user, id int32) (film, error) {
 	}
 	return withSubtitles(ctx, films, user, *next)
 }
-
-// Any reports whether somebody is watching, on any node.
-func (w *Watchers) Any() bool { return len(w.watching()) > 0 }

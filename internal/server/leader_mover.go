@@ -23,7 +23,6 @@ func (l *LeaderTasks) addMover() {
 		Telegram:      soleReposts{l.bot.Uploads().Reposts(), l.bot, l.Backups},
 		Uploads:       soleUploads{l.bot, l.bot, l.Backups},
 		Home:          homeDisks{l.o.Inventory, l.o.Engine, time.Now(), s.ClusterSecret != ""},
-		Watched:       func() bool { return l.o.API.Stats().Streams > 0 || l.Watchers.Any() },
 		Refusing:      l.refusals.Refusing,
 		BackUp:        l.backUp,
 		BackUpSoon:    l.Backups.CopyNow,

@@ -90,7 +90,7 @@ func inDatabase(t *testing.T, url string, test func(*world)) {
 func (w *world) restart() {
 	w.stop()
 	m := mover.New(mover.Options{
-		Catalog: w.db.Moves, Telegram: w, Uploads: w, Home: w, Watched: func() bool { return false }, BackUpSoon: func() {},
+		Catalog: w.db.Moves, Telegram: w, Uploads: w, Home: w, BackUpSoon: func() {},
 		Refusing:     func() []int64 { return w.emptied },
 		BackUp:       func(ctx context.Context) error { return w.request(ctx, "backup", func() {}) },
 		CheckChannel: func(context.Context, int64) (string, error) { return "New", nil },

@@ -71,7 +71,6 @@ type Options struct {
 	Telegram repost.Telegram
 	Uploads  Uploads
 	Home     Home
-	Watched  func() bool    // reports whether somebody is watching a film
 	Refusing func() []int64 // the storage channels that count as lost, even if they still answer
 	// BackUp returns when the channel has a backup that was begun after the call.
 	BackUp     func(context.Context) error

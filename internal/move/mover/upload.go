@@ -13,8 +13,8 @@ import (
 	"github.com/teleplay/teleplay/internal/move/repost"
 )
 
-// An upload has at most so many bytes in memory and on their way. The second limit holds while somebody watches a film.
-const maxSending, maxSendingWatched = 16 * teleplay.UploadPartSize, 2 * teleplay.UploadPartSize
+// An upload has at most so many bytes in memory and on their way.
+const maxSending = 16 * teleplay.UploadPartSize
 
 var (
 	errDamaged    = errors.New("the copy at home does not have the file's hash")
@@ -99,12 +99,8 @@ func (w *worker) uploadAs(ctx context.Context, u teleplay.ResumableUpload, p pla
 		}
 		return w.patiently(ctx, func() error { return w.o.Uploads.SaveParts(ctx, u, data) })
 	}
-	for start, length := int64(0), int64(0); start < u.Size; start += length {
-		length = maxSending
-		if w.o.Watched() {
-			length = maxSendingWatched
-		}
-		if err := send(start, length); err != nil {
+	for start := int64(0); start < u.Size; start += maxSending {
+		if err := send(start, maxSending); err != nil {
 			return d, err
 		}
 	}
