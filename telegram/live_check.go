@@ -34,6 +34,7 @@ const (
 type liveCheck struct {
 	pool      *Pool
 	person    int64
+	play      func(LiveFile)
 	report    func(LiveResult)
 	nextWrite time.Time // the post is not made or edited before this time
 }
@@ -47,13 +48,13 @@ type liveBot struct {
 
 // CheckLive posts a test file in the storage channel, repeats that call, reads the file with each bot, and logs in at
 // another data centre. It tries the calls for attached channels. Then it edits the post, replaces its file by a large one,
-// and deletes it. It calls report after each step. The pool must be running, and its first bot must be the main bot.
+// lets play read that, and deletes it. It calls report after each step. The pool must be running, and its first bot must be the main bot.
 // It also sends a message to the person with the Telegram id person; 0 = to nobody.
 //
 // CheckLive sends one request at a time, except for the parts of the large file. It asks for no updates, so it does
 // not disturb a running node. If ctx ends, CheckLive still deletes the post before it returns.
-func (p *Pool) CheckLive(ctx context.Context, person int64, report func(LiveResult)) {
-	c := &liveCheck{pool: p, person: person, report: report}
+func (p *Pool) CheckLive(ctx context.Context, person int64, play func(LiveFile), report func(LiveResult)) {
+	c := &liveCheck{pool: p, person: person, play: play, report: report}
 	if p.err != nil || len(p.helpers) == 0 {
 		report(LiveResult{Step: "telegram", Failed: true, Text: "the settings for Telegram are not valid"})
 		return

@@ -15,7 +15,7 @@ func TestLiveCheckTriesAttachedChannelsAndChat(t *testing.T) {
 		p := telegram.NewPool(w.options(w.keys(1)), w.tokens(0, 1))
 		defer runInBackground(t, "pool", p.Run)()
 		problems := func() (list []string) {
-			p.CheckLive(t.Context(), w.info.Users[0].ID, func(r telegram.LiveResult) {
+			p.CheckLive(t.Context(), w.info.Users[0].ID, func(telegram.LiveFile) {}, func(r telegram.LiveResult) {
 				if r.Failed || r.Warning {
 					list = append(list, fmt.Sprint(r.Step, " ", r.Failed, r.Text[strings.LastIndex(r.Text, " "):]))
 				}

@@ -24,6 +24,12 @@ const (
 	liveUploadTime = 4 * time.Minute
 )
 
+// LiveFile is the large test file. Download is Pool.Fetch for it, and ignores the post in the id of a chunk.
+type LiveFile struct {
+	Content  []byte
+	Download func(context.Context, teleplay.Want, teleplay.Sink) error
+}
+
 // uploadLarge sends the large file through upload lanes. It repeats a part only after a flood wait.
 func (c *liveCheck) uploadLarge(ctx context.Context, b liveBot) (partedFile, error) {
 	f, lanes := partedFile{id: rand.Int64(), name: "TelePlay test file.bin", size: liveLargeSize}, &uploadLanes{client: b.botClient}
@@ -66,7 +72,7 @@ func (c *liveCheck) uploadLarge(ctx context.Context, b liveBot) (partedFile, err
 	return f, err
 }
 
-// replace puts the large file into the post, as backups do.
+// replace puts the large file into the post, as backups do, and has it played.
 func (c *liveCheck) replace(ctx context.Context, b liveBot, id int32, f partedFile) error {
 	if err := c.write(ctx, b, "messages.editMessage", func() error {
 		_, err := b.api().MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{
@@ -75,7 +81,8 @@ func (c *liveCheck) replace(ctx context.Context, b liveBot, id int32, f partedFi
 	}); err != nil {
 		return err
 	}
-	switch post, err := c.readPost(ctx, b, id); {
+	post, err := c.readPost(ctx, b, id)
+	switch {
 	case err != nil:
 		return err
 	case post == nil || tgconv.MediaOf(post) == nil:
@@ -84,5 +91,10 @@ func (c *liveCheck) replace(ctx context.Context, b liveBot, id int32, f partedFi
 		return liveFault("finds a file of another size afterwards")
 	}
 	c.ok("replace", "%s has replaced the file of the post", b.label)
+	at := b.connector.newPost(id)
+	at.document = tgconv.MediaOf(post).Document // so no bot uses its reference to the small file
+	c.play(LiveFile{liveContent(liveLargeSize), func(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
+		return c.pool.fetchFrom(ctx, at, w, s)
+	}})
 	return nil
 }

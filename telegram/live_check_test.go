@@ -21,7 +21,7 @@ func (w *testTelegram) checkLive(ctx context.Context, o telegram.Options, each f
 	w.t.Helper()
 	p := telegram.NewPool(o, w.tokens(0, len(w.info.Bots)))
 	defer runInBackground(w.t, "pool", p.Run)()
-	p.CheckLive(ctx, 0, func(r telegram.LiveResult) {
+	p.CheckLive(ctx, 0, func(telegram.LiveFile) {}, func(r telegram.LiveResult) {
 		if results = append(results, r); r.Failed || r.Warning {
 			problems = append(problems, strings.TrimSuffix(r.Text+"; "+r.Hint, "; "))
 		}
@@ -80,10 +80,6 @@ func TestLiveCheck(t *testing.T) {
 				"lanes": "connections: 4"}[r.Step]; !strings.Contains(r.Text, want) {
 				t.Errorf("the result %q lacks %q", r.Text, want)
 			}
-			// 1 MiB takes one second and one round trip.
-			if r.Step == "read" && !strings.Contains(r.Text, "round trip 101 ms, 931 KB/s") {
-				t.Errorf("the result %q has another round trip or rate than the network", r.Text)
-			}
 		})
 		var steps []string
 		for _, r := range results {
@@ -99,8 +95,8 @@ func TestLiveCheck(t *testing.T) {
 			reads[c.Account]++
 		}
 		for _, b := range w.info.Bots {
-			if reads[b.ID] != 5 {
-				t.Errorf("the bots have sent %v requests for bytes, want 5 each", reads)
+			if reads[b.ID] != 1 {
+				t.Errorf("the bots have sent %v requests for bytes, want 1 each", reads)
 			}
 		}
 		if floods, _ := w.floodCounts(); floods != 0 || w.totals().Exchanges+w.totals().Logins != 0 ||

@@ -39,8 +39,8 @@ type Options struct {
 	Version  string // the version of TelePlay
 	NoLimits bool   // turns off the rate limits of the API
 	Tour     string // the URL at which the demo carries out the steps of its tour; "" = there is no tour
-	// LiveCheck returns the handler of the metrics port for LiveCheckPath. pool has the node's bots.
-	LiveCheck func(pool *telegram.Pool) http.Handler
+	// LiveCheck returns the handler of the metrics port for LiveCheckPath. pool has the node's bots, and trace their calls.
+	LiveCheck func(pool *telegram.Pool, trace *calltrace.Trace) http.Handler
 	// Started is called each time that the node has opened its parts, or begins to wait for a leader. It may be nil.
 	Started func()
 	// Dial opens the connections to Telegram; nil = the network.
@@ -189,7 +189,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	defer engine.Close()
 	defer c.keeping.openWorker(disk, engine)()
 	mon := &monitor{
-		collector: collector{nil, engine, chunks, disk, pool, tg.Keys, c.source}, mainBot: s.BotToken.Bot(), liveCheck: o.LiveCheck(pool),
+		collector: collector{nil, engine, chunks, disk, pool, tg.Keys, c.source}, mainBot: s.BotToken.Bot(), liveCheck: o.LiveCheck(pool, o.trace),
 		info:   Status{Version: o.Version, Started: time.Now(), DataDir: config.RealPath(s.DataDir), Address: ln.Addr().String()},
 		memory: s.MemoryCacheSize(), cluster: c, name: s.Name(), url: s.URL(), secret: string(s.JWTSecret),
 		trace: o.trace, settingsFact: SettingsFact(&s),

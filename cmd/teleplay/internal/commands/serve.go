@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/system"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -63,8 +64,8 @@ func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 		return err
 	}
 	defer ln.Close()
-	liveCheck := func(pool *telegram.Pool) http.Handler {
-		return doctor.LiveCheckHandler(p.Version, s, pool)
+	liveCheck := func(pool *telegram.Pool, trace *calltrace.Trace) http.Handler {
+		return doctor.LiveCheckHandler(p.Version, s, pool, trace)
 	}
 	// Streams continue for a while after ctx has ended.
 	defer cli.Background(context.WithoutCancel(ctx), func(ctx context.Context) error { server.TuneGC(ctx); return nil })()

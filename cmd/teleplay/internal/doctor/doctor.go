@@ -22,7 +22,7 @@ import (
 
 type Command struct {
 	JSON bool `name:"json" help:"Print only one line of JSON at the end."`
-	Live bool `help:"Instead of the other checks, post, read and delete a test file, and write to the first administrator. Prints no secrets or names."`
+	Live bool `help:"Instead of the other checks, post, play and delete a test file, and write to the first administrator. Prints no secrets or names."`
 	Yes  bool `help:"Do not ask before --live."`
 
 	Report string `placeholder:"FILE" help:"Also save a report for the developers here. It has no secrets, names, ids or addresses."`

@@ -27,6 +27,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/system"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -34,8 +35,8 @@ import (
 // both can contain names, paths and addresses. askDoctor leads to these details.
 const askDoctor = "run teleplay doctor without --live, which names the cause"
 
-const liveQuestion = `This check posts a test file of 1 MB in the storage channel, reads it with each bot, replaces it by one of 11 MB, and deletes the post.
-The bot also sends the first administrator a message.
+const liveQuestion = `This check posts a test file of 1 MB in the storage channel, reads it with each bot, replaces it by one of 11 MB,
+plays that, and deletes the post. It downloads up to about 100 MB. The bot also sends the first administrator a message.
 Type yes to continue`
 
 // confirmLive returns an error unless the operator agrees to the live check.
@@ -84,11 +85,10 @@ func (d *doctor) checkLive(ctx context.Context, validSettings bool) {
 		}
 		return
 	}
-	o.Lanes, o.MaxLanes = 1, 1
 	pool := telegram.NewPool(o, d.settings.BotTokens())
 	// The post must be deleted after the end of ctx, too. Run fails only for wrong options, and CheckLive reports those.
 	defer cli.Background(context.WithoutCancel(ctx), pool.Run)()
-	pool.CheckLive(ctx, firstAdministrator(&d.settings), func(r telegram.LiveResult) { d.report(liveFinding(r)) })
+	checkWithPool(ctx, pool, &d.trace, firstAdministrator(&d.settings), d.report)
 }
 
 // firstAdministrator returns a Telegram id, or 0.
@@ -127,7 +127,7 @@ func tokenHash(token string) string {
 }
 
 // LiveCheckHandler runs the live check with the node's pool. If doctor disconnects, the node deletes the post.
-func LiveCheckHandler(version string, s config.Settings, pool *telegram.Pool) http.HandlerFunc {
+func LiveCheckHandler(version string, s config.Settings, pool *telegram.Pool, trace *calltrace.Trace) http.HandlerFunc {
 	var running sync.Mutex
 	return func(w http.ResponseWriter, r *http.Request) {
 		file := filepath.Join(config.RealPath(s.DataDir), liveTokenFile)
@@ -149,7 +149,7 @@ func LiveCheckHandler(version string, s config.Settings, pool *telegram.Pool) ht
 		default:
 			defer running.Unlock()
 			send(versionFinding(version, "the running node does the check"))
-			pool.CheckLive(r.Context(), firstAdministrator(&s), func(r telegram.LiveResult) { send(liveFinding(r)) })
+			checkWithPool(r.Context(), pool, trace, firstAdministrator(&s), send)
 		}
 	}
 }

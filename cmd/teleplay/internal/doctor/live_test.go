@@ -16,7 +16,7 @@ import (
 func TestOnlyDoctorStartsLiveCheck(t *testing.T) {
 	dir := t.TempDir()
 	settings, _, _ := config.Read([]string{"DATA_DIR=" + dir}, dir)
-	s := httptest.NewServer(LiveCheckHandler("v1", settings, nil))
+	s := httptest.NewServer(LiveCheckHandler("v1", settings, nil, nil))
 	defer s.Close()
 	post := func(token string, want int) {
 		t.Helper()

@@ -72,8 +72,8 @@ func TestLiveCheckWithRunningAndStoppedNode(t *testing.T) {
 	}
 	for _, situation := range []string{"the running node does the check", "no node is running"} {
 		out := checkLive(f, 0)
-		for _, want := range []string{situation, "the main bot has read 5 ranges", "helper bot 1 has read 5 ranges", "with the first one",
-			"tmp_sessions", "has edited the post", "has replaced the file", "has deleted the post",
+		for _, want := range []string{situation, "the main bot has read the right bytes", "helper bot 1 has read the right bytes", "with the first one",
+			"tmp_sessions", "has edited the post", "has replaced the file", "after seeks", "helper bot 1: calls for bytes", "has deleted the post",
 			"has sent the first administrator a message", "No problems found."} {
 			proctest.WantText(t, out, want)
 		}

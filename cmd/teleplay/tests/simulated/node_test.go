@@ -19,6 +19,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/ring/ringtest"
 	"github.com/teleplay/teleplay/telegram"
 )
@@ -88,7 +89,8 @@ func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
 		defer close(ended)
 		defer ln.Close()
 		ended <- server.Run(ctx, s, ln, server.Options{
-			NoLimits: true, Network: machine.serverNetwork(), Log: n.log, LiveCheck: func(*telegram.Pool) http.Handler { return http.NotFoundHandler() },
+			NoLimits: true, Network: machine.serverNetwork(), Log: n.log,
+			LiveCheck: func(*telegram.Pool, *calltrace.Trace) http.Handler { return http.NotFoundHandler() },
 			Dial: func(ctx context.Context, network, address string) (net.Conn, error) {
 				return machine.connect(func() (net.Conn, error) { return n.fake.Dial(ctx, network, address) })
 			},

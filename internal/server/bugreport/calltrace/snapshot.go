@@ -62,12 +62,38 @@ func (t *Trace) Snapshot() (s Snapshot) {
 	for _, sum := range slices.SortedFunc(maps.Values(totals), func(a, b total) int { return cmp.Compare(a.first.number, b.first.number) }) {
 		s.Totals = append(s.Totals, Total{names.call(sum.latest), sum.first.at.UTC(), sum.calls, sum.ids, sum.sum / time.Duration(sum.calls), sum.longest})
 	}
-	slices.SortFunc(entries, func(a, b entry) int { return cmp.Compare(a.number, b.number) })
+	slices.SortFunc(entries, byNumber)
 	for _, e := range entries {
 		s.Calls = append(s.Calls, names.call(e))
 	}
 	return s
 }
+
+// Follow keeps the calls that begin from now on, many more than a Snapshot has. stop returns them in their order, also those
+// without a response yet. Only one caller may follow at a time.
+func (t *Trace) Follow() (stop func() []Call) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	before, ended := t.count, new(ring)
+	t.followed = ended
+	return func() (calls []Call) {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.followed = nil
+		for _, s := range t.open {
+			ended.entries = append(ended.entries, entry{Started: s})
+		}
+		names := labels{mainBot: t.mainBot, helpers: t.helpers}
+		for _, e := range slices.SortedFunc(slices.Values(ended.entries), byNumber) {
+			if e.number > before {
+				calls = append(calls, names.call(e))
+			}
+		}
+		return calls
+	}
+}
+
+func byNumber(a, b entry) int { return cmp.Compare(a.number, b.number) }
 
 // copy counts the overdue calls as failures.
 func (t *Trace) copy() ([]entry, map[totalKey]total, *labels) {

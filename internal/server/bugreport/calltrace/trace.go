@@ -13,6 +13,7 @@ const (
 	maxOthers    = 2000
 	maxOpen      = 1000 // further calls appear only when they end
 	maxTotals    = 1000 // the one that has not changed for the longest time is dropped
+	maxFollowed  = 20_000
 )
 
 // Request describes a call. Its texts must be fixed words.
@@ -99,6 +100,7 @@ type Trace struct {
 	count                       uint64
 	open                        map[uint64]Started
 	failures, transfers, others ring
+	followed                    *ring // see Follow
 	totals                      map[totalKey]*total
 	mainBot                     int64
 	helpers                     []int64
@@ -131,6 +133,9 @@ func (t *Trace) End(s Started, r Result) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	delete(t.open, s.number)
+	if t.followed != nil {
+		t.followed.add(e, maxFollowed)
+	}
 	switch {
 	case r.Failed:
 		t.failures.add(e, maxFailures)
