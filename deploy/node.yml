@@ -64,6 +64,8 @@ services:
       FILL:
       FILL_RATE:
       FILL_PER_DAY:
+      UPLOAD_RATE:
+      NIGHT_HOURS:
       KEEP_SIZE:
       KEEP_WAIT:
       FFMPEG_PATH:

@@ -8,17 +8,6 @@ func (v *onOff) UnmarshalText(b []byte) error {
 	return accept(v, string(b) == "on", string(b) == "on" || string(b) == "off", "must be on or off")
 }
 
-// fillLimit is a number of bytes that a site may download for later; 0 = no limit.
-type fillLimit int64
-
-func (v *fillLimit) UnmarshalText(b []byte) error {
-	n, err := parseSize(string(b))
-	if err != nil {
-		return err
-	}
-	return accept(v, fillLimit(n), n >= 16<<10, "is below 16KiB: write a size with its unit, like 2MiB, or remove the setting to have no limit")
-}
-
 // keepSize is the setting for the disk space of kept files.
 type keepSize struct {
 	n   int64

@@ -91,8 +91,10 @@ type Settings struct {
 	JellyfinApps onOff `env:"JELLYFIN_APPS" shared:"restart" envDefault:"off" about:"on = Jellyfin's apps can log in and watch at /jellyfin, and find the node on UDP port 7359; see docs/DEVICES.md"`
 
 	Fill       onOff       `env:"FILL" envDefault:"on" about:"on = the leader lets the nodes download the rest of a film that somebody watches, and at night the next episodes; off = only files that people keep at home"`
-	FillRate   fillLimit   `env:"FILL_RATE" about:"the most bytes a second that the leader lets a site download for later, also for kept files, like 2MiB; default: no limit"`
-	FillPerDay fillLimit   `env:"FILL_PER_DAY" about:"the most bytes a day that the leader lets a site download for later, also for kept files, like 20GiB; default: no limit"`
+	FillRate   byteLimit   `env:"FILL_RATE" about:"the most bytes a second that the leader lets a site download for later, also for kept files, like 2MiB; default: as on the Server page, at first no limit"`
+	FillPerDay byteLimit   `env:"FILL_PER_DAY" about:"the most bytes a day that the leader lets a site download for later, also for kept files, like 20GiB; default: as on the Server page, at first no limit"`
+	UploadRate uploadLimit `env:"UPLOAD_RATE" about:"the most bytes a second that the leader sends to Telegram for uploads, moves and backups, like 1MiB; default: as on the Server page, at first no limit"`
+	Night      hours       `env:"NIGHT_HOURS" envDefault:"2-6" about:"the hours in which the nodes download the next episodes, by the leader's clock, like 23-5; unless it is set here, the Server page can change it"`
 	KeepSize   keepSize    `env:"KEEP_SIZE" about:"the most disk space for kept files on this node, like 500GiB, in addition to CACHE_DISK_SIZE; default: half of the free space, which an administrator can change in the web app; 0 = this node keeps nothing"`
 	KeepWait   waitingTime `env:"KEEP_WAIT" envDefault:"6h" about:"how long the leader waits for a missing node before the other nodes download its kept files again, like 90m or 48h"`
 

@@ -79,6 +79,8 @@ func TestWrongSettings(t *testing.T) {
 		{"CONVERT_DISK_SIZE", "2", "with its unit"},
 		{"FFMPEG_PATH", "~/ffmpeg", "only a shell"},
 		{"FILL_RATE", "2", "with its unit"},
+		{"UPLOAD_RATE", "31KiB", "below 32KiB"},
+		{"NIGHT_HOURS", "2:00-6:00", "like 2-6"},
 		{"FILL_PER_DAY", "0", "remove the setting"},
 		{"KEEP_SIZE", "500", "with its unit"},
 		{"KEEP_SIZE", "half of it", "size"},

@@ -79,11 +79,11 @@ func (p *Planner) loadDay() {
 	p.day = d
 }
 
-// saveDay stores the count if it has changed, and was last stored at least interval ago.
+// saveDay stores the count if it has a limit, has changed, and was last stored at least interval ago.
 func (p *Planner) saveDay(interval time.Duration) {
 	p.mu.Lock()
 	var b []byte
-	if p.o.DayFile != "" && p.day.unsaved && time.Since(p.day.savedAt) >= interval {
+	if p.o.DayFile != "" && p.o.PerDay > 0 && p.day.unsaved && time.Since(p.day.savedAt) >= interval {
 		b, _ = json.Marshal(p.day) // strings and numbers cannot fail
 		p.day.unsaved, p.day.savedAt = false, time.Now()
 	}

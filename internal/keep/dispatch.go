@@ -157,8 +157,8 @@ func (p *Planner) finish(s *site, j *job, r Result) {
 	case DiskFull, DiskFailed:
 		p.diskFailed(j, r.Failure)
 	case FloodWait:
-		if !s.throttle.slow() {
-			p.o.Log.Warn("Telegram has asked a bot to wait, so downloads for later are slow for a while", "site", s.name, "slow_for", slowTime)
+		if !s.throttle.waits() {
+			p.o.Log.Warn("Telegram has asked a bot to wait, so downloads for later pause", "site", s.name, "retry_in", r.Retry)
 		}
 	case DownloadFailed, PostGone:
 		if j.From != "" {

@@ -10,8 +10,6 @@ import (
 )
 
 const (
-	// The night lasts from nightBegins to nightEnds o'clock in the leader's time zone.
-	nightBegins, nightEnds = 2, 6
 	// nightReadInterval is how often the list is read again.
 	nightReadInterval = 15 * time.Minute
 	// A film counts as started if it was played in the last startedAge. So does the episode before a next one.
@@ -40,14 +38,15 @@ type Profiles interface {
 type Night struct {
 	history  History
 	profiles Profiles
+	isNight  func(time.Time) bool
 	log      *slog.Logger
 	wishes   []Wish
 	rereadAt time.Time
 }
 
 // NewNight returns a Night. Its list is empty for the first minutes, which a new leader needs for other things.
-func NewNight(history History, profiles Profiles, log *slog.Logger) *Night {
-	return &Night{history: history, profiles: profiles, log: log, rereadAt: time.Now().Add(nightReadInterval)}
+func NewNight(history History, profiles Profiles, isNight func(time.Time) bool, log *slog.Logger) *Night {
+	return &Night{history: history, profiles: profiles, isNight: isNight, log: log, rereadAt: time.Now().Add(nightReadInterval)}
 }
 
 // Wishes returns a wish for each person and profile, which holds for every site, and whether it is night.
@@ -61,7 +60,7 @@ func (n *Night) Wishes(ctx context.Context) (wishes []Wish, fetch bool) {
 			n.log.Debug("cannot read which films people will watch next", "err", err)
 		}
 	}
-	return n.wishes, now.Hour() >= nightBegins && now.Hour() < nightEnds
+	return n.wishes, n.isNight(now)
 }
 
 func (n *Night) read(ctx context.Context) (wishes []Wish, err error) {

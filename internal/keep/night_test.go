@@ -25,7 +25,7 @@ func TestNightListsNextEpisodesAndStartedFilms(t *testing.T) {
 			8: {Start: 600, Updated: daysAgo(20)}, // given up
 			7: {Start: 600, Updated: daysAgo(1)},
 		}, chosen: map[int32]int32{7: 4}}
-		n := NewNight(c, someProfiles{}, slog.New(slog.DiscardHandler))
+		n := NewNight(c, someProfiles{}, isEarly, slog.New(slog.DiscardHandler))
 		want := []string{
 			"NextRest: file 4, 0-6 s",
 			"NextRest: file 4, 1194-1200 s",
@@ -81,10 +81,12 @@ func (h profileHistory) Files(ctx context.Context, user int32, q teleplay.FileQu
 func TestNightListsNextEpisodesOfProfiles(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &showCatalog{progress: map[int32]*teleplay.Progress{1: {Completed: true, Updated: time.Now()}}}
-		n := NewNight(profileHistory{c}, someProfiles{6, 7}, slog.New(slog.DiscardHandler))
+		n := NewNight(profileHistory{c}, someProfiles{6, 7}, isEarly, slog.New(slog.DiscardHandler))
 		time.Sleep(time.Hour) // on the simulated clock
 		if wishes, _ := n.Wishes(t.Context()); !slices.Contains(inSeconds(wishes), "NextRest: file 2, 0-1200 s") {
 			t.Errorf("the list is %q, want episode 2", inSeconds(wishes))
 		}
 	})
 }
+
+func isEarly(t time.Time) bool { return t.Hour() >= 2 && t.Hour() < 6 }

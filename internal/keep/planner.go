@@ -113,7 +113,7 @@ type Stats struct {
 	Missing      int64 // bytes of the kept files that have room and are not stored yet
 	NoRoom       int64 // bytes of the kept files that have no room
 	Running      int   // fills that are on their way
-	Slow         bool  // a site fills slowly after a flood wait
+	Slow         bool  // a site pauses for a flood wait
 	Failures     map[Failure]int64
 }
 
@@ -123,12 +123,19 @@ func New(o Options) *Planner {
 	if o.Silent == nil {
 		o.Silent = func(string) string { return "" }
 	}
-	if o.PerDay == 0 {
-		o.DayFile = ""
-	}
 	return &Planner{
 		o: o, list: listReader{keeps: o.Keeps, gone: o.Gone, changed: o.KeepsChanged, turn: make(chan struct{}, 1)},
 		sites: map[string]*site{}, stats: Stats{Failures: map[Failure]int64{}},
+	}
+}
+
+// SetLimits changes Options.Rate and Options.PerDay from the next pass on.
+func (p *Planner) SetLimits(rate, perDay int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.o.Rate, p.o.PerDay = rate, perDay
+	for _, s := range p.sites {
+		s.throttle.rate, s.throttle.next = rate, time.Now() // a pause for the old rate may last minutes
 	}
 }
 
@@ -215,7 +222,7 @@ func (p *Planner) Stats() Stats {
 		stats.Missing += s.keeping.missing - s.keeping.started
 		stats.NoRoom += s.keeping.noRoomBytes
 		stats.Running += len(s.running)
-		stats.Slow = stats.Slow || s.throttle.slow()
+		stats.Slow = stats.Slow || s.throttle.waits()
 	}
 	return stats
 }

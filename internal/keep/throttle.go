@@ -16,8 +16,6 @@ const (
 	// wish waits only for seconds.
 	minChunks, maxChunks = teleplay.ExtentChunks, 8 * teleplay.ExtentChunks
 	fastJob, slowJob     = 3 * time.Second, 6 * time.Second
-	// After a flood wait a site downloads at most slowRate bytes a second for slowTime.
-	slowRate, slowTime = 1 << 20, 30 * time.Minute
 	// The pause after a failure doubles from minPause to maxPause. If a disk has failed, it doubles to maxDiskPause,
 	// because each try wastes a download.
 	minPause, maxPause, maxDiskPause = time.Second, 30 * time.Second, 10 * time.Minute
@@ -38,7 +36,7 @@ type throttle struct {
 	rate      int64     // Options.Rate
 	chunks    int       // how many may be on their way
 	next      time.Time // when the rate allows the next download
-	slowUntil time.Time
+	waitUntil time.Time // the end of a flood wait
 
 	failed       map[posts.Key]failedPost
 	lost         map[int64]time.Time // when each lost channel is tried again; 0 = that of the posts without an address
@@ -68,19 +66,11 @@ func (t *throttle) noteAddress(post teleplay.Segment) {
 
 func (t *throttle) isLost(channel int64) bool { return !t.lost[channel].IsZero() }
 
-func (t *throttle) slow() bool { return time.Now().Before(t.slowUntil) }
-
-// limit returns the most bytes a second that the site may download now; 0 = no limit.
-func (t *throttle) limit() int64 {
-	if t.slow() && (t.rate == 0 || t.rate > slowRate) {
-		return slowRate
-	}
-	return t.rate
-}
+func (t *throttle) waits() bool { return time.Now().Before(t.waitUntil) }
 
 // allows reports whether a download may start while so many chunks are on their way.
 func (t *throttle) allows(running int) bool {
-	return running < t.chunks && !t.pause.active() && !time.Now().Before(t.next)
+	return running < t.chunks && !t.pause.active() && !t.waits() && !time.Now().Before(t.next)
 }
 
 func (t *throttle) mayRetry() bool { return t.retrying == nil && !t.retry.active() }
@@ -99,8 +89,8 @@ func (t *throttle) started(j *job, running int) {
 }
 
 func (t *throttle) charge(bytes int64) {
-	if rate := t.limit(); rate > 0 {
-		t.next = t.next.Add(time.Duration(float64(bytes) / float64(rate) * float64(time.Second)))
+	if t.rate > 0 {
+		t.next = t.next.Add(time.Duration(float64(bytes) / float64(t.rate) * float64(time.Second)))
 	}
 }
 
@@ -120,8 +110,7 @@ func (t *throttle) finished(j *job, r Result) (recovered bool) {
 		}
 		return retried
 	case FloodWait:
-		t.next = later(t.next, now.Add(max(r.Retry, minPause)))
-		t.slowUntil, t.chunks = t.next.Add(slowTime), minChunks
+		t.waitUntil = later(t.waitUntil, now.Add(max(r.Retry, minPause)))
 	case DiskFull, DiskFailed:
 		t.chunks = minChunks
 	case PostGone:
@@ -146,7 +135,7 @@ func (t *throttle) measure(j *job, downloaded int64) {
 	switch took := j.finished.Sub(j.started); {
 	case took > slowJob:
 		t.chunks = max(t.chunks-j.count(), minChunks)
-	case took < fastJob && !t.slow():
+	case took < fastJob:
 		t.chunks = min(t.chunks+j.count(), maxChunks)
 	}
 	if downloaded > 0 {
@@ -163,8 +152,8 @@ func (t *throttle) timeFor(bytes int64) time.Duration {
 		return 0
 	}
 	rate := t.bytes / t.seconds
-	if limit := t.limit(); limit > 0 {
-		rate = min(rate, float64(limit))
+	if t.rate > 0 {
+		rate = min(rate, float64(t.rate))
 	}
 	return time.Duration(min(math.Ceil(float64(bytes)/rate), 1e9)) * time.Second
 }

@@ -39,6 +39,25 @@ func TestTheRateLimitsWishesAndKeptFilesTogether(t *testing.T) {
 	}
 }
 
+func TestChangedLimitsHoldAtOnce(t *testing.T) {
+	simulate(t, equalNodes(1, 400, 2000), func(s *simulation) {
+		s.options.Rate = 16 << 10
+		s.keep(fileOf(1, 2000*mib))
+		s.start()
+		s.wait(10 * time.Second)
+		s.planner.SetLimits(2*mib, 0)
+		if n := s.downloadsIn(50 * time.Second); n < 96 || n > 108 {
+			t.Errorf("%d chunks were downloaded in 50 s, want 100", n)
+		}
+		s.planner.SetLimits(0, 200*mib)
+		s.wait(time.Minute)
+		s.wantDownloads(200)
+		s.planner.SetLimits(0, 0)
+		s.wait(5 * time.Minute)
+		s.wantKept(1)
+	})
+}
+
 func TestTheBytesOfADaySurviveARestart(t *testing.T) {
 	simulate(t, equalNodes(1, 400, 1000), func(s *simulation) {
 		s.options.PerDay, s.options.DayFile = 100*mib, filepath.Join(t.TempDir(), "day")
@@ -69,7 +88,7 @@ func TestTheBytesOfADaySurviveARestart(t *testing.T) {
 	})
 }
 
-func TestAFloodWaitSlowsFillingForALongWhile(t *testing.T) {
+func TestAFloodWaitOnlyPausesFilling(t *testing.T) {
 	simulate(t, equalNodes(2, 64, 4000), func(s *simulation) {
 		s.keep(fileOf(1, 4000*mib))
 		s.start()
@@ -82,10 +101,8 @@ func TestAFloodWaitSlowsFillingForALongWhile(t *testing.T) {
 		if n := s.downloadsIn(55 * time.Second); n > 0 || !s.planner.Stats().Slow {
 			t.Errorf("%d chunks were downloaded during the wait", n)
 		}
-		if n := s.downloadsIn(30 * time.Minute); n < 1700 || n > 1810 {
-			t.Errorf("%d chunks were downloaded in the half hour after the wait, want one a second", n)
-		}
-		if n := s.downloadsIn(time.Minute); n < 1200 {
+		s.wait(5 * time.Second)
+		if n := s.downloadsIn(time.Minute); n < 1200 || s.planner.Stats().Slow {
 			t.Errorf("%d chunks were downloaded in a minute after that, want the full rate again", n)
 		}
 	})

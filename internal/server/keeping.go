@@ -47,7 +47,7 @@ func (k *keepCalls) leaderEpoch() uint64 {
 func (k *keepCalls) plannerOptions(s *config.Settings, index *inventory.Index) keep.Options {
 	o := keep.Options{
 		Inventory: index, Send: k.send, Log: k.cluster.log,
-		NoFill: !bool(s.Fill), Rate: int64(s.FillRate), PerDay: int64(s.FillPerDay), Wait: time.Duration(s.KeepWait),
+		NoFill: !bool(s.Fill), Wait: time.Duration(s.KeepWait),
 		DayFile: filepath.Join(string(s.DataDir), "filled-today"),
 	}
 	if r := k.cluster.ring; r != nil {
@@ -92,7 +92,7 @@ func (s metricSink) planner(stats keep.Stats) {
 	s.counter("fill_bytes_total", downloaded, stats.Filled, "class", "filled")
 	s.counter("fill_bytes_total", downloaded, stats.Kept, "class", "kept")
 	s.gauge("fill_orders", "Orders of the leader to fetch an extent that are on their way.", int64(stats.Running))
-	s.boolGauge("fill_slow", "1 while downloads for later are slow because Telegram has asked a bot to wait.", stats.Slow)
+	s.boolGauge("fill_slow", "1 while downloads for later pause because Telegram has asked a bot to wait.", stats.Slow)
 	for _, f := range []keep.Failure{keep.DiskFull, keep.DiskFailed, keep.FloodWait, keep.PostGone, keep.DownloadFailed, keep.NodeFailed} {
 		s.counter("fill_failures_total", "Orders of the leader that have failed, by their reason.", stats.Failures[f], "reason", string(f))
 	}

@@ -139,8 +139,9 @@ func (l *LeaderTasks) addKeeping() error {
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = db.Keeps, db.Changed, db.Epoch()
 	planning.Gone, planning.Releasable = db.Keeps.Gone, db.Keeps.Releasable
 	planning.Forbidden = l.isForbidden
-	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, log).Wishes
+	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, l.limits.isNight, log).Wishes
 	l.Planner = keep.New(planning)
+	l.limits.planner = l.Planner
 	l.keeper = athome.New(athome.Options{
 		Catalog:   db.Keeps,
 		Planner:   homePlanner{l.Planner},
@@ -339,7 +340,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		ReadBack:         l.readBack.Read,
 		Channels:         l.channels,
 		Mover:            l.mover,
-		ServerSettings:   l.o.Changes,
+		ServerSettings:   l.limits,
 		Machines:         l.machines,
 	}
 }

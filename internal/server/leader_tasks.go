@@ -50,6 +50,7 @@ type LeaderTasks struct {
 	Uploads         *receiver.Receiver
 	Watchers        *keep.Watchers
 	Planner         *keep.Planner
+	limits          *lineLimits
 	keeper          *athome.Keeper
 	machines        *machines.Service
 	contents        ingest.Contents
@@ -122,6 +123,9 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 		}
 	}()
 	if err := l.applySettings(ctx); err != nil {
+		return nil, err
+	}
+	if err := l.addLimits(ctx); err != nil {
 		return nil, err
 	}
 	if err := l.addKeeping(); err != nil {

@@ -25,6 +25,7 @@ func TelegramOptions(s *config.Settings, keys *telegram.KeyStore, log *slog.Logg
 		APIID: int(s.APIID), APIHash: string(s.APIHash), Channel: s.Storage().Current(),
 		DC: string(s.DC), PublicKeys: s.PublicKey, Proxy: s.ProxyLink.Proxy, Dial: s.Dial, Keys: keys, Log: log,
 		Lanes: min(2, int(s.Concurrency)), MaxLanes: int(s.Concurrency),
+		UploadLimit: func() int64 { return int64(s.UploadRate) }, // a leader also knows the limit of the Server page
 	}
 }
 

@@ -1,4 +1,5 @@
-// Package nodes stores the invitations for new nodes, which nodes were removed, and which of their problems the bot has told.
+// Package nodes stores the invitations for new nodes, which nodes were removed, which of their problems the bot has told,
+// and the limits for their background traffic.
 package nodes
 
 import (

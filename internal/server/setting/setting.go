@@ -17,6 +17,11 @@ const (
 	Size    Kind = "size"    // a number of bytes; in a Change it may have a unit
 	Bots    Kind = "bots"    // it has no value, because tokens never leave the nodes
 	HTTPS   Kind = "https"   // the name at DuckDNS; "" = off
+
+	// These limit background traffic. A change needs no restart.
+	Rate   Kind = "rate"   // bytes a second; 0 = no limit
+	Amount Kind = "amount" // bytes a day; 0 = no limit
+	Hours  Kind = "hours"  // such as 23-5
 )
 
 // Setting is a setting of the library or of one node. Nodes and browsers get it as JSON.
@@ -67,22 +72,22 @@ type Bot struct {
 // Change is an administrator's request to change one setting.
 type Change struct {
 	Name      string `json:"name"`
-	Node      string `json:"node_id"`    // "" = the leader
-	Value     string `json:"value"`      // for Bots, a text with the tokens to add
-	RemoveBot int64  `json:"remove_bot"` // instead of Value
-	Confirmed bool   `json:"confirmed"`  // accepts an address at which no node answers
-	Origin    string `json:"-"`          // of the administrator's page
+	Node      string `json:"node_id"`       // "" = the leader
+	Value     string `json:"value"`         // for Bots, a text with the tokens to add
+	RemoveBot int64  `json:"remove_bot"`    // instead of Value
+	Confirmed bool   `json:"confirmed"`     // accepts an address at which no node answers
+	Off       bool   `json:"off,omitempty"` // instead of Value: it turns HTTPS off, and gives a limit its default
+	Origin    string `json:"-"`             // of the administrator's page
 
 	// These are only for the kind HTTPS.
 	Token   string `json:"token,omitempty"`   // "" = the present one
 	Address string `json:"address,omitempty"` // "" = the node finds its own
-	Off     bool   `json:"off,omitempty"`     // instead of Value
 }
 
 // Service lists and changes the settings of all nodes.
 type Service interface {
 	List(context.Context) []Setting
-	// Change checks a value, and lets the node restart with it. List then tells how that has ended.
+	// Change checks a value, and lets the node restart with it if that is needed. List then tells how that has ended.
 	Change(context.Context, Change) (Outcome, error)
 }
 

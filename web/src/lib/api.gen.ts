@@ -465,13 +465,13 @@ export interface Schemas {
   ServerSetting: {
     /** As in the environment. */
     name: string
-    kind: 'switch' | 'address' | 'size' | 'bots' | 'https'
+    kind: 'switch' | 'address' | 'size' | 'bots' | 'https' | 'rate' | 'amount' | 'hours'
     title: string
     about: string
     node_id: string
     /** Empty if the setting is for all nodes. */
     node_name: string
-    /** on or off, a URL, a number of bytes, or the name for HTTPS. Empty for bots, while HTTPS is off, and if the node does not respond. */
+    /** on or off, a URL, a number of bytes, the name for HTTPS, or hours such as 23-5. A rate has bytes a second, and an amount bytes a day; 0 is no limit. Empty for bots, while HTTPS is off, and if the node does not respond. */
     value: string
     bots?: Array<{
       id: number
@@ -508,7 +508,7 @@ export interface Schemas {
     token?: string
     /** For https, the IPv4 address to which the name points; default: the node finds its own. */
     address?: string
-    /** Turns https off, instead of value. */
+    /** Instead of value: turns https off, or gives a rate, an amount or hours their default. */
     off?: boolean
     confirmed?: boolean
   }

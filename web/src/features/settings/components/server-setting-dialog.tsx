@@ -10,6 +10,11 @@ import { useChangeSetting } from '../api/server-settings'
 import { HttpsFields } from './https-setting'
 import styles from './settings-page.module.css'
 
+/** A setting whose change restarts a node. */
+export type Setting = Schemas['ServerSetting'] & {
+  kind: 'switch' | 'address' | 'size' | 'bots' | 'https'
+}
+
 /** The button that an administrator has pressed. */
 export interface Intent {
   name: string
@@ -22,7 +27,7 @@ export interface Intent {
 export type Started = Schemas['SettingOutcome'] & { address?: string }
 
 interface Props {
-  setting: Schemas['ServerSetting']
+  setting: Setting
   intent: Intent
   onStarted: (started: Started) => void
   onClose: () => void

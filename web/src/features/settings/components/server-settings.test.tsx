@@ -170,3 +170,43 @@ test('a change of HTTPS keeps its token and its address, and turning it off warn
       { off: true },
     ])
 })
+
+const rate: Setting = { ...common, name: 'RATE', kind: 'rate', title: 'Speed', value: '0' }
+
+test('a speed is entered in either unit, and an empty one removes the limit', async () => {
+  const { asked, user, press, poll } = open(rate)
+  await screen.findByText('No limit')
+  await press('Change: Speed')
+  expect(screen.getByRole('dialog')).not.toHaveTextContent('restart')
+  await user.type(screen.getByLabelText('Highest speed in Mbit/s'), '1,000{Enter}')
+  expect(screen.getByRole('alert')).toHaveTextContent('Enter a number')
+  await user.clear(screen.getByRole('textbox'))
+  await user.type(screen.getByRole('textbox'), '2,5')
+  await press('MB/s')
+  await press('Save')
+  await poll(listing({ ...rate, value: '2500000' }))
+  await screen.findByText('20 Mbit/s (2.4 MB/s)')
+  await press('Change: Speed')
+  expect(screen.getByRole('textbox')).toHaveValue('20')
+  await user.clear(screen.getByRole('textbox'))
+  await press('Save')
+  await expect
+    .poll(() => asked)
+    .toEqual([
+      { name: 'RATE', value: '2621440' },
+      { name: 'RATE', off: true },
+    ])
+})
+
+test('the night has two hours, and a fixed limit has no button', async () => {
+  const { asked, user, press } = open(
+    { ...common, name: 'NIGHT', kind: 'hours', title: 'Night', value: '2-6' },
+    { ...rate, kind: 'amount', value: String(20 * 2 ** 30), fixed: 'It is in .env.' },
+  )
+  await screen.findByText('From 2:00 until 6:00')
+  screen.getByText('20 GB a day')
+  expect(screen.getAllByRole('button')).toHaveLength(1)
+  await press('Change: Night')
+  await user.type(screen.getByLabelText(/From/), '3{Enter}')
+  await expect.poll(() => asked).toEqual([{ name: 'NIGHT', value: '23-6' }])
+})

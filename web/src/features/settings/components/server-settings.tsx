@@ -9,28 +9,37 @@ import { serverSettingTexts as texts } from '@/lib/texts/admin/server-settings'
 import { useDelayed } from '@/lib/use-delayed'
 import { serverSettingsQuery } from '../api/server-settings'
 import { HttpsSteps } from './https-setting'
-import { type Intent, ServerSettingDialog, type Started } from './server-setting-dialog'
+import { isLimit, LineLimits } from './line-limits'
+import {
+  type Intent,
+  ServerSettingDialog,
+  type Setting,
+  type Started,
+} from './server-setting-dialog'
 import styles from './settings-page.module.css'
-
-type Setting = Schemas['ServerSetting']
 
 /** A node gives up a new value after two minutes, and then starts once more. */
 const LONGEST_RESTART_MS = 180_000
 
 const icons = { switch: ToggleRight, address: Globe, size: HardDrive, bots: Bot, https: Lock }
 
+const needsRestart = (setting: Schemas['ServerSetting']): setting is Setting => !isLimit(setting)
+
 /** The settings that the nodes list. */
 export function ServerSettings() {
   const settings = useQuery(serverSettingsQuery).data?.settings
   if (!settings?.length) return null
   return (
-    <Group title={texts.title} hint={texts.hint}>
-      <Rows>
-        {settings.map((setting) => (
-          <SettingRows key={setting.name + setting.node_id} setting={setting} />
-        ))}
-      </Rows>
-    </Group>
+    <>
+      <LineLimits limits={settings.filter(isLimit)} />
+      <Group title={texts.title} hint={texts.hint}>
+        <Rows>
+          {settings.filter(needsRestart).map((setting) => (
+            <SettingRows key={setting.name + setting.node_id} setting={setting} />
+          ))}
+        </Rows>
+      </Group>
+    </>
   )
 }
 

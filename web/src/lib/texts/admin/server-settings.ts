@@ -31,6 +31,23 @@ export const serverSettingTexts = {
   failed: (why: string) => `The last change has failed, so the old value is in force. ${why}`,
 }
 
+export const limitTexts = {
+  title: 'Limits for the line',
+  hint: 'Background traffic gives way to viewers by itself. A change here is in force at once.',
+  none: 'No limit',
+  rate: (megabits: string, size: string) => `${megabits} Mbit/s (${size}/s)`,
+  amount: (size: string) => `${size} a day`,
+  hours: (from: string, until: string) => `From ${from}:00 until ${until}:00`,
+  unit: 'Unit',
+  speedIn: (unit: string) => `Highest speed in ${unit}`,
+  amountIn: 'Most GB in a day',
+  from: 'From (hour, 0 to 23)',
+  until: 'Until (hour, 0 to 24)',
+  emptyIsNone: 'Leave it empty for no limit.',
+  notANumber: 'Enter a number, such as 20 or 2.5, or leave it empty.',
+  save: 'Save',
+}
+
 export const httpsTexts = {
   logIn: 'Log in, free of charge, at',
   site: 'duckdns.org',
