@@ -250,7 +250,8 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 		if l.onConnected != nil {
 			l.onConnected()
 		}
-		if began := time.Now(); mtprotoConn.Ping(ctx) == nil { // the first call often takes one more round trip, for a proxy or a salt
+		began := time.Now()
+		if mtprotoConn.Ping(ctx) == nil { // the first call often takes one more round trip, for a proxy or a salt
 			first, ping := l.firstRTT.Load(), int64(time.Since(began))
 			l.firstRTT.Store(min(first, max(ping, first-ping)))
 		}

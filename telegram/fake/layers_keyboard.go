@@ -72,12 +72,14 @@ func translateKeyboard228(in, out *bin.Buffer) error {
 func readButton228(in *bin.Buffer) (b tg.KeyboardInlineButton, err error) {
 	var flags bin.Fields
 	id, idErr := in.ID()
-	if err = flags.Decode(in); flags.Has(styleFlag) {
+	err = flags.Decode(in)
+	if flags.Has(styleFlag) {
 		err = b.Style.Decode(in)
 	}
 	text, textErr := in.String()
 	value, valueErr := in.String()
-	switch b.Text = text; id {
+	b.Text = text
+	switch id {
 	case callbackButton228:
 		b.Type = &tg.InlineButtonTypeCallback{RequiresPassword: flags.Has(passwordFlag), Data: []byte(value)}
 	case urlButton228:

@@ -254,7 +254,7 @@ func TestBytesAfterMessage(t *testing.T) {
 	}
 	c.nearestDC(c.send(layered(tg.Layer, nearest)))
 	for name, q := range map[string]encodedQuery{
-		"plain": encoded(nearest, config), "layered": layered(tg.Layer, encoded(nearest, config)), "packed": encoded(proto.GZIP{Data: encoded(nearest, config)}),
+		"plain": encoded(nearest, config), "layered": layered(228, encoded(nearest, config)), "packed": encoded(proto.GZIP{Data: encoded(nearest, config)}),
 	} {
 		if got := c.failure(c.send(q)); got != "INPUT_REQUEST_TOO_LONG" {
 			t.Errorf("a %s query with more bytes behind it returned error %s, want INPUT_REQUEST_TOO_LONG", name, got)

@@ -39,7 +39,8 @@ func withBypass(t *testing.T, test func(*testing.T, *bypassTest)) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &bypassTest{t: t, ids: proto.NewMessageIDGen(time.Now), requests: make(chan requestID), sent: make(chan []byte)}
 		s.conn = NewConn(s,
-			mtproto.Options{Key: testKey(t), Salt: 1, Random: seededReader(2), CompressThreshold: -1, Cipher: slowCipher{s.bypass.Cipher(Cipher{zeros{}}), &s.delay}})
+			mtproto.Options{Key: testKey(t), Salt: 1, Random: seededReader(2), CompressThreshold: -1,
+				Cipher: slowCipher{s.bypass.Cipher(Cipher{zeros{}}), &s.delay}})
 		var running sync.WaitGroup
 		t.Cleanup(running.Wait)
 		running.Go(func() {
