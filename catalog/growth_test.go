@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -57,6 +58,36 @@ func TestScreensDoNotGrowWithTheHistory(t *testing.T) {
 		})
 	}
 	wantGrowth(t, "the screens", screens(1), screens(5), 1)
+}
+
+func TestMoveChecksOnlyThePrivacyOfMovedWorks(t *testing.T) {
+	ctx, l := t.Context(), newGrowingLibrary(t)
+	child := check.Must(l.Profiles.Add(ctx, teleplay.Profile{User: l.member, Name: "Child", MaxAge: new(8), Folders: []int32{l.folderNamed("All")}}))(t).ID
+	l.importFiles([]string{"Moved/notes.txt", "Private/notes.txt"})
+	films := 0
+	listsAfterMove := func(more int, parent int32) steps {
+		var paths []string
+		for ; more > 0; more, films = more-1, films+1 {
+			paths = append(paths, fmt.Sprintf("All/Diary %c.mkv", 'a'+films), fmt.Sprintf("Private/Diary %c (2020).mkv", 'a'+films))
+		}
+		l.importFiles(paths)
+		l.workUntilQuiet()
+		lists := func() {
+			for _, user := range []int32{l.member, child} {
+				check.Equal(t, check.Must(l.WorkLists.List(ctx, user, works.Query{Limit: 1}))(t).Works[0].Year, 0)
+			}
+		}
+		lists()
+		check.OK(t, l.MoveFolders(ctx, l.user, []int32{l.folderNamed("Moved")}, parent))
+		check.OK(t, l.Regroup(ctx))
+		return stepsOf(lists)
+	}
+	wantGrowth(t, "the lists", listsAfterMove(2, l.folderNamed("Private")), listsAfterMove(20, 0), 1)
+}
+
+func (l *growingLibrary) folderNamed(name string) int32 {
+	all := check.Must(l.Folders(l.t.Context(), l.user, nil))(l.t)
+	return all[slices.IndexFunc(all, func(f teleplay.Folder) bool { return f.Name == name })].ID
 }
 
 // wantGrowth allows each statement half as many steps again as the factor says, and a few more.

@@ -80,13 +80,13 @@ func (r workReader) idsOfOthers(rows []works.Work) (ids []int32) {
 	return ids
 }
 
-// changedPrivacy returns the works that are private, or were so.
-func (s *seenWorks) changedPrivacy(r workReader) (changed []int32, err error) {
-	names, err := r.view.PrivateNames(r.t, slices.Collect(maps.Keys(s.byID))...)
-	for id, w := range s.byID {
-		if _, private := names[id]; private || w.isBare {
-			changed = append(changed, id)
-		}
+// movedWorks returns the works with a file below a folder that has another parent in an old tree of another person. The user need not see the file.
+func (r workReader) movedWorks(owner int32, old *store.FolderTree) ([]int32, error) {
+	now := r.view.Trees[owner]
+	files, err := r.idsInFolders(owner, now.Subtree(now.MovedFolders(old)...))
+	if err != nil {
+		return nil, err
 	}
-	return changed, err
+	ids, err := r.idsOfFiles("work_id", "id", files)
+	return store.Union(ids), err
 }

@@ -109,6 +109,19 @@ func TestPrivateAgeStillHidesAFileFromAChild(t *testing.T) {
 	})
 }
 
+func TestMovedFolderChangesWhatIsPrivateForAChild(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		ids := tc.AddPaths(t, tc.A, "Open/Kids/Diary.mkv", "Private/Old/Diary (2020).mkv")
+		tc.Share(t, tc.A, ids["Open"], teleplay.Share{Member: tc.B})
+		child := tc.NewProfile(t, tc.B, nil, ids["Open/Kids"])
+		wantTitlesOf(t, tc, child, works.Query{YearFrom: 2020}, "")
+		for _, c := range []struct{ parent, want string }{{"Open", "Diary"}, {"", ""}} {
+			check.Must(tc.ChangeFolder(t.Context(), tc.A, ids["Private"], teleplay.FolderChange{Parent: new(ids[c.parent])}))(t)
+			wantTitlesOf(t, tc, child, works.Query{YearFrom: 2020}, c.want)
+		}
+	})
+}
+
 func TestSharedFilesKeepTheirOwnDetails(t *testing.T) {
 	for name, paths := range map[string][]string{
 		"one season": {"Diary/Season 1/Diary S01E01.mkv", "Diary/tvshow.nfo", "Diary/poster.jpg", "Diary/Season 2/Diary S02E01.mkv"},

@@ -95,12 +95,12 @@ func (s *seenWorks) update(r workReader, owner int32) error {
 			changed = append(changed, files.ChangedWorks(s.files)...)
 		}
 	}
-	if s.folders != nil && len(r.view.Trees[owner].MovedFolders(s.folders)) > 0 { // privacy also depends on files that the user does not see
-		more, err := s.changedPrivacy(r)
+	if r.view.Child != nil && s.folders != nil { // privacy also depends on files that only the child's tree lacks
+		moved, err := r.movedWorks(owner, s.folders)
 		if err != nil {
 			return err
 		}
-		changed = append(changed, more...)
+		changed = append(changed, slices.DeleteFunc(moved, func(id int32) bool { return s.byID[id] == nil })...)
 	}
 	if len(changed) > 0 {
 		current, err := indexedWorks(r.t, owner, changed)
