@@ -46,6 +46,14 @@ func (n *itemIndex) dropWorks() {
 	n.works, n.workFeatures = map[int32]*workItems{}, map[int32]workFeatures{}
 }
 
+// dropEntries drops the entries of one work, also for the work that links to them.
+func (n *itemIndex) dropEntries(work int32) {
+	if w := n.works[work]; w != nil {
+		w.of, w.next = nil, nil
+		delete(n.works, work)
+	}
+}
+
 func (n *itemIndex) dropFiles() {
 	n.folders, n.files, n.sets = map[int32]*items.Entry{}, map[int32]*fileItem{}, map[fileSet][]*fileItem{}
 	n.byPlace, n.clipFeatures = nil, map[int32]items.Features{}
@@ -130,7 +138,7 @@ func (r *itemReader) applyChanges(c libraryChanges) error {
 	ofFiles, err := r.idsOfFiles("work_id", "id", c.files)
 	c.works = append(c.works, ofFiles...)
 	for _, id := range c.works {
-		delete(n.works, id)
+		n.dropEntries(id)
 		delete(n.workFeatures, id)
 	}
 	if err == nil {

@@ -21,7 +21,8 @@ var itemTypes = map[teleplay.WorkKind]struct{ work, step, all items.Type }{
 
 // workItems has the entries of a work. The fields after entry are set when a list needs the work's files.
 type workItems struct {
-	of             *indexedWork
+	of             *indexedWork // nil = the index has dropped these entries
+	next           *workItems   // those that followed in the last list; see itemsAfter
 	entry          items.Entry
 	steps, seasons []items.Entry
 	duration       float64 // for a user who has not played it
@@ -105,17 +106,25 @@ func (r *itemReader) matchingWorks(kind teleplay.WorkKind, matches func(*indexed
 	if err != nil {
 		return nil, err
 	}
-	onlyMarked := r.wantsOnlyMarked()
+	onlyMarked, known := r.wantsOnlyMarked(), &workItems{}
 	for w := range sorted {
 		if onlyMarked && !r.isMarked(w.id) {
 			continue
 		}
-		known := r.itemsOf(w)
+		known = r.itemsAfter(known, w)
 		if len(r.query.WorkConditions) == 0 || r.page.Takes(known.entry.Work) {
 			all = append(all, known)
 		}
 	}
 	return all, nil
+}
+
+// itemsAfter is itemsOf for the next work of a list. The order seldom changes, and a link is several times faster than the map.
+func (r *itemReader) itemsAfter(previous *workItems, w *indexedWork) *workItems {
+	if previous.next == nil || previous.next.of != w {
+		previous.next = r.itemsOf(w)
+	}
+	return previous.next
 }
 
 // itemsOf returns the entries of a work that the user sees.
@@ -124,6 +133,7 @@ func (r *itemReader) itemsOf(w *indexedWork) *workItems {
 	if known != nil && known.of == w {
 		return known
 	}
+	r.index.dropEntries(w.id)
 	work := &items.Work{
 		ID: w.id, Title: items.TitleOf(w.title), Artist: items.NameOf(w.artist), Year: w.year, Genres: w.genres,
 		Kind: w.kind, Rating: w.ageRating, AudienceRating: w.rating,
@@ -209,8 +219,8 @@ func (r *itemReader) addWorks(all []*workItems, kind teleplay.WorkKind, wanted i
 		for i := 0; wanted.Has(items.Season) && i < len(w.seasons); i++ {
 			r.page.Add(&w.seasons[i])
 		}
-		for i := 0; wantsSteps && i < len(w.steps); i++ {
-			r.page.Add(&w.steps[i])
+		if wantsSteps {
+			r.page.AddSteps(w.steps)
 		}
 	}
 	return err

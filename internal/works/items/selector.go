@@ -55,6 +55,36 @@ func (s *Selector) Add(e *Entry) {
 	s.add(row{Entry: e, run: s.run})
 }
 
+// AddSteps offers the episodes or the songs of one work. If the work alone puts them after the page, it only counts them.
+func (s *Selector) AddSteps(steps []Entry) {
+	q := &s.q
+	if len(steps) > 0 && q.Favorite == nil && q.Watched == nil && len(q.Conditions) == 0 && !q.Tally && s.isWorkAfterPage(&steps[0]) {
+		if q.Types.Has(steps[0].Type) && s.Takes(steps[0].Work) {
+			s.total += len(steps)
+		}
+		return
+	}
+	for i := range steps {
+		s.Add(&steps[i])
+	}
+}
+
+// isWorkAfterPage reports whether the first orders put all steps of a step's work after the page.
+func (s *Selector) isWorkAfterPage(step *Entry) bool {
+	for _, o := range s.q.Orders {
+		if s.bound.Entry == nil || !slices.Contains(keysOfWork, o.Key) {
+			break
+		}
+		if c := s.compareBy(o.Key, step, s.bound.Entry); c != 0 {
+			return c > 0 != o.Descending
+		}
+	}
+	return false
+}
+
+// keysOfWork are the keys by which all steps of a work are equal.
+var keysOfWork = []Key{ByNameOrWork, ByWork, ByArtist, ByYear, ByMinAge, ByAudienceRating}
+
 // NextRun returns a function that offers the next entries of the source. It takes them in any order.
 func (s *Selector) NextRun(order SourceOrder) func(*Entry) {
 	s.run++

@@ -38,6 +38,43 @@ func TestPageIsPartOfTheSortedList(t *testing.T) {
 	}
 }
 
+func TestStepsOfAWorkCountAsSingleEntries(t *testing.T) {
+	for seed := range uint64(500) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		order := func() items.Order {
+			return items.Order{Key: items.Key(random.IntN(int(items.AtRandom))), Descending: random.IntN(2) == 0}
+		}
+		q := items.Query{Types: items.Song, Orders: []items.Order{order(), order()}, Offset: random.IntN(9), Limit: random.IntN(9)}
+		switch seed % 8 {
+		case 0:
+			q.Favorite = new(true)
+		case 1:
+			q.Watched = new(false)
+		case 2:
+			q.Conditions = append(q.Conditions, func(e *items.Entry) bool { return e.Number > 1 })
+		case 3:
+			q.WorkConditions = append(q.WorkConditions, func(w *items.Work) bool { return w.Year > 1 })
+		case 4:
+			q.Tally = true
+		}
+		name := func() items.Name { return items.NameOf(string(rune('a' + random.IntN(5)))) }
+		single, together := items.NewSelector(q), items.NewSelector(q)
+		for range 150 {
+			w := &items.Work{Title: name(), Artist: name(), Year: random.IntN(5), MinAge: random.IntN(5), AudienceRating: random.Float64()}
+			steps, of := make([]items.Entry, random.IntN(8)), []items.Type{items.Song, items.Song, items.Episode}[random.IntN(3)]
+			for i := range steps {
+				steps[i] = items.Entry{Type: of, Work: w, Name: name(), Number: random.Int32N(5), Favorite: random.IntN(2) == 0, Watched: i%2 == 0}
+				single.Add(&steps[i])
+			}
+			together.AddSteps(steps)
+		}
+		got, want := together.Page(), single.Page()
+		if got.Total != want.Total || !slices.Equal(got.Entries, want.Entries) || got.Tally.Count(items.Song) != want.Tally.Count(items.Song) {
+			t.Fatalf("seed %d: %+v selects the wrong entries, or counts %d instead of %d", seed, q, got.Total, want.Total)
+		}
+	}
+}
+
 func TestBestTitlesComeFirst(t *testing.T) {
 	s := items.NewSelector(items.Query{Types: items.Film, BestFor: works.WordsOf("night t"), Limit: 10})
 	for _, title := range []string{"Midnight Tram", "Tram at Night", "Last Night Tram", "Night Tram", "Night T"} {
