@@ -13,7 +13,7 @@
 //  5. When the client has taken the first bytes, the Reader starts to read ahead (read_ahead.go).
 //  6. The complete chunk is cached. Exception: if it came from another node that stores it and is
 //     not slow, this node caches it only when it fetches it a second time within some minutes
-//     (fetch_result_caching.go). If the Source fails for a while in the middle of a stream, the
+//     (fetch_result_caching.go). If the Source fails for a while, the
 //     Reader tries again (reader_timeouts_and_retries.go).
 //  7. Reader.Close cancels each fetch that nobody else needs and that has not requested any data
 //     yet. The other fetches continue.
@@ -53,7 +53,7 @@ type Source interface {
 	// player needs them. The urgency of w may change during the call: w.Now returns the current
 	// values and reports changes. Fetch returns when no more parts will come, or at once when ctx
 	// ends. If Fetch returns nil although parts are missing, the engine calls it again, as long as
-	// each call delivers some parts. Fetch must be safe for concurrent use.
+	// each call delivers some parts. Fetch must itself end a download that is stuck, and be safe for concurrent use.
 	//
 	// An error that wraps teleplay.ErrUnavailable means a temporary failure; Error.Retry then says
 	// how long to wait before the next try, if that is known. context.DeadlineExceeded, io.EOF and

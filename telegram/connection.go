@@ -216,7 +216,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	}
 	// Begin to check for silence only now, because nothing was sent on the connection while the lane waited for
 	// permission to make an auth key.
-	watching.Go(func() { conn.EndWhenSilent(ctx, end, l.isUploading) })
+	watching.Go(func() { conn.EndWhenSilent(ctx, end, l.isInFrame) })
 	cipher := l.bypass.Cipher(wire.Cipher{Rand: connector.Rand})
 	capture := &keyCapture{Cipher: cipher, store: func(k Key) error {
 		defer release()

@@ -6,10 +6,12 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
-func (l *lane) isUploading() bool {
+// isInFrame reports whether the lane sends the part of an upload, or has just read bytes of a response. Both can take long.
+func (l *lane) isInFrame() bool {
+	_, heardAt := l.meter.Arrived()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.forUploads && l.pending > 0
+	return l.forUploads && l.pending > 0 || time.Since(heardAt) < pingTimeout
 }
 
 // checkAlive is called when a request on the lane has timed out. Telegram may only be slow, and the responses would be

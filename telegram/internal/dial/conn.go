@@ -75,8 +75,8 @@ const (
 )
 
 // EndWhenSilent closes the connection by calling end when nothing has arrived on it for
-// silenceTimeout. The time in which uploading returns true does not count, because parts have their own time limits.
-func (c *Conn) EndWhenSilent(ctx context.Context, end context.CancelCauseFunc, uploading func() bool) {
+// silenceTimeout. The time in which inFrame returns true does not count, because parts have their own time limits.
+func (c *Conn) EndWhenSilent(ctx context.Context, end context.CancelCauseFunc, inFrame func() bool) {
 	tick := time.NewTicker(silenceCheckInterval)
 	defer tick.Stop()
 	for last, silent := int64(0), time.Duration(0); silent < silenceTimeout; {
@@ -86,7 +86,7 @@ func (c *Conn) EndWhenSilent(ctx context.Context, end context.CancelCauseFunc, u
 			return
 		}
 		silent += silenceCheckInterval
-		if now := c.received.Load(); now != last || uploading() {
+		if now := c.received.Load(); now != last || inFrame() {
 			last, silent = now, 0
 		}
 	}
