@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"cmp"
 	"sync/atomic"
 	"time"
 
@@ -181,4 +182,13 @@ func placeOf(j *job, jobs []*job) int {
 		}
 	}
 	return len(jobs)
+}
+
+// longestWaitFirst orders the downloads that players wait for, and leaves the others as they are. By their age, all chunks
+// that were read ahead for one player would come before the next chunk of another.
+func longestWaitFirst(a, b *job) int {
+	if a.urgency == teleplay.Urgent && b.urgency == teleplay.Urgent {
+		return a.raisedAt.Compare(b.raisedAt)
+	}
+	return cmp.Compare(min(a.urgency, teleplay.FirstWindow), min(b.urgency, teleplay.FirstWindow))
 }

@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -27,6 +28,7 @@ func (p *Pool) schedule(now time.Time) {
 	for _, j := range p.jobs { // apply a changed Want now, even if the goroutine of Fetch has not seen the change yet
 		j.applyWant(now)
 	}
+	slices.SortStableFunc(p.jobs, longestWaitFirst)
 	for i, h := range p.helpers {
 		if p.states[i].state, p.states[i].until = h.state(); p.states[i].state == botPaused {
 			p.noteFloodWait(h, now)
@@ -59,7 +61,7 @@ func (p *Pool) wakeBy(t time.Time) {
 	}
 }
 
-// requestAll requests parts for all chosen downloads whose next request has urgency u, the oldest download first.
+// requestAll requests parts for all chosen downloads whose next request has urgency u, in the order of p.jobs.
 func (p *Pool) requestAll(u teleplay.Urgency, chosen func(*plan.Chunk) bool, now time.Time) {
 	for i := 0; i < len(p.jobs); {
 		j := p.jobs[i]
