@@ -133,6 +133,9 @@ const (
 	Fill                       // the chunk is stored on a disk for later, and uses only the time that all other chunks leave
 )
 
+// IsAhead reports whether the chunk is loaded ahead of a player.
+func (u Urgency) IsAhead() bool { return u == FirstWindow || u == ReadAhead }
+
 // ChunkClass says why a chunk is on a node's disk, and so how long it stays there.
 type ChunkClass uint8
 
@@ -149,7 +152,10 @@ type Want struct {
 	Size    int // size of the chunk in bytes
 	From    int // offset in the chunk of the first byte that a player is waiting for
 	Urgency Urgency
-	Peek    bool // true = the other node returns the chunk only if it has cached the chunk or is already loading it, and starts no download
+	// Ahead is FirstWindow or ReadAhead if this node has wanted the chunk as such before. It tells a player that has
+	// caught up with its read-ahead from a seek.
+	Ahead Urgency
+	Peek  bool // true = the other node returns the chunk only if it has cached the chunk or is already loading it, and starts no download
 	// Last is true for the last requests to other nodes: a player waits, and the usual sources of the
 	// chunk are late or have failed. Such a request also goes to a node that has not responded before,
 	// may wait longer for a new connection, and also reads a disk that has been too slow.

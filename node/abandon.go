@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -47,6 +48,25 @@ func (e *Engine) abandon(f *fetch) {
 	for _, other := range abandoned {
 		cancel(other)
 	}
+}
+
+// leaveToFills makes a fetch a fill again when its viewers have left. The planner fills just ahead of a viewer, so these
+// chunks would otherwise come before those of the viewer's new place. The caller holds Engine.mu.
+func (e *Engine) leaveToFills(f *fetch) {
+	users := f.refs
+	if f.cancel != nil {
+		users-- // the running fetch itself
+	}
+	if f.isDone() || f.fills < users || f.want.Urgency == teleplay.Fill {
+		return
+	}
+	if f.queued != nil {
+		e.queue.remove(f)
+		defer e.queue.push(f)
+	}
+	e.readAheads = slices.DeleteFunc(e.readAheads, func(o *fetch) bool { return o == f })
+	f.want.Urgency = teleplay.Fill
+	f.change(f.want)
 }
 
 // isAbandonedDownload returns whether Telegram is sending the chunk, to this node or to another one,

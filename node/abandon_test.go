@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -60,4 +61,37 @@ func TestManyAbandonedDownloadsAreCancelled(t *testing.T) {
 		read(mib).Close()
 		wantRunning("one has left later", 1+finished+1)
 	})
+}
+
+// TestLeftChunkIsAFillAgain: a chunk that was being filled must not stay ahead of the viewer's new place.
+func TestLeftChunkIsAFillAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, f := &wantsSource{wants: make(chan teleplay.Want, 1)}, file(mib)
+		chunks := cache.Open(cache.Options{})
+		defer chunks.Close()
+		e := node.New(node.Options{Source: s, Cache: chunks})
+		defer e.Close()
+		_, fill, err := e.ChunkForPeer(teleplay.Want{ID: f.ChunkAt(0).ID, Size: mib, Urgency: teleplay.Fill})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer fill.Leave()
+		want, r := <-s.wants, e.Open(f, whole(f))
+		go r.Ready(t.Context())
+		synctest.Wait()
+		waited, _ := want.Now()
+		r.Close()
+		if left, _ := want.Now(); waited.Urgency != teleplay.Urgent || left.Urgency != teleplay.Fill {
+			t.Errorf("the chunk has the urgency %d while a player waits, and %d after it has left", waited.Urgency, left.Urgency)
+		}
+	})
+}
+
+// wantsSource passes each Want on, and delivers nothing.
+type wantsSource struct{ wants chan teleplay.Want }
+
+func (s *wantsSource) Fetch(ctx context.Context, w teleplay.Want, _ teleplay.Sink) error {
+	s.wants <- w
+	<-ctx.Done()
+	return ctx.Err()
 }

@@ -45,7 +45,8 @@ type fetch struct {
 	change func(teleplay.Want)
 	// refs is the number of users of the fetch: the callers of join that have not called leave, and
 	// the fetch itself while it runs.
-	refs int
+	refs  int
+	fills int // how many of the users have joined with the urgency Fill
 	// wasRead says whether a player of this node has waited for the chunk, or another node has requested it for
 	// its players; false = the chunk was only fetched in advance.
 	wasRead   bool
@@ -101,6 +102,11 @@ func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
 		e.queue.push(f)
 	}
 	f.refs++
+	if u == teleplay.Fill {
+		f.fills++
+	} else if u.IsAhead() {
+		f.want.Ahead = u
+	}
 	f.buffer.origin.addAsker(w.Asker)
 	if !other {
 		f.buffer.origin.ownReader.Store(true)
@@ -147,10 +153,22 @@ func (e *Engine) leave(f *fetch) {
 	e.dispatch()
 }
 
+// leaveAs is leave for a caller that may have joined with the urgency Fill.
+func (e *Engine) leaveAs(f *fetch, u teleplay.Urgency) {
+	e.mu.Lock()
+	if u == teleplay.Fill {
+		f.fills--
+	}
+	e.mu.Unlock()
+	e.leave(f)
+}
+
 func (e *Engine) release(f *fetch) {
 	if f.refs--; f.refs > 0 {
 		if f.refs == 1 && f.cancel != nil && !f.isDone() {
 			e.abandon(f)
+		} else {
+			e.leaveToFills(f)
 		}
 		return
 	}
@@ -225,7 +243,7 @@ func (e *Engine) mayAskSource(f *fetch) bool {
 	if f.want.Urgency == teleplay.Urgent || f.want.Urgency == teleplay.Fill {
 		return true
 	}
-	if !e.mayReadAhead() {
+	if !e.mayReadAhead(f) {
 		return false
 	}
 	e.readAheads = append(e.readAheads, f)

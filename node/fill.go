@@ -39,7 +39,7 @@ func (e *Engine) Fill(ctx context.Context, id teleplay.ChunkID, size int, class 
 	}
 	f, ch, err := e.join(id, size, 0, teleplay.Fill)
 	if f != nil {
-		defer e.leave(f) // until the chunk is on the disk, other readers get it from the fetch
+		defer e.leaveAs(f, teleplay.Fill) // until the chunk is on the disk, other readers get it from the fetch
 		running := !f.isDone()
 		select {
 		case <-f.done:

@@ -30,19 +30,19 @@ func (e *Engine) canStart(f *fetch) bool {
 	if f.want.Urgency == teleplay.Fill {
 		return e.queue.fills.canStart(e, f)
 	}
-	return (e.mayReadAhead() || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
+	return (e.mayReadAhead(f) || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
 }
 
-// mayReadAhead returns whether one more fetch that no player waits for may ask the source. As many again may be
-// left over from before a seek: they wait behind the new ones, so they must not keep those from starting.
-func (e *Engine) mayReadAhead() bool {
-	wanted := 0
-	for _, f := range e.readAheads {
-		if !f.isAbandonedDownload() {
-			wanted++
+// mayReadAhead returns whether a fetch that no player waits for may ask the source. Fetches that wait behind it there
+// must not keep it from starting, so up to as many again of those do not count.
+func (e *Engine) mayReadAhead(f *fetch) bool {
+	before := 0
+	for _, other := range e.readAheads {
+		if other.want.Urgency <= f.want.Urgency {
+			before++
 		}
 	}
-	return wanted < e.maxReadAhead && len(e.readAheads) < 2*e.maxReadAhead
+	return before < e.maxReadAhead && len(e.readAheads) < 2*e.maxReadAhead
 }
 
 // failForRoom fails a fetch that a player waits for and that has waited too long for free memory.

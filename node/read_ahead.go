@@ -89,7 +89,7 @@ func (w *window) advance(r *Reader, now teleplay.FileChunk) {
 // chunk now and continues into the next segment.
 func (w *window) requestAhead(r *Reader, now teleplay.FileChunk) {
 	u := teleplay.ReadAhead
-	if w.size == firstWindowChunks {
+	if w.size == firstWindowChunks && w.chunksTaken < 0 {
 		u = teleplay.FirstWindow
 	}
 	r.engine.mu.Lock()

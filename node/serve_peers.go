@@ -30,15 +30,15 @@ func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, 
 	case ch != nil:
 		return ch, nil, nil
 	case f.size != w.Size:
-		e.leave(f)
+		e.leaveAs(f, w.Urgency)
 		return nil, nil, sizeMismatch(w.ID, w.Size)
 	}
 	if err := e.reserve(f); err != nil {
-		e.leave(f)
+		e.leaveAs(f, w.Urgency)
 		return nil, nil, err
 	}
 	f.buffer.setSize(f.id, f.size)
-	return nil, &PendingChunk{e, f}, nil
+	return nil, &PendingChunk{e, f, w.Urgency}, nil
 }
 
 // peerSource is a Source that asks other nodes: a ClusterSource, or a type that embeds it.
@@ -56,8 +56,9 @@ func (f *fetch) mayWaitForPeers(s Source) bool {
 
 // PendingChunk is the fetch of a chunk that another node wants.
 type PendingChunk struct {
-	engine *Engine
-	fetch  *fetch
+	engine  *Engine
+	fetch   *fetch
+	urgency teleplay.Urgency
 }
 
 // Arrived returns which parts of the chunk can be read: bit i of parts stands for part i. more is
@@ -94,7 +95,7 @@ func (l *PendingChunk) Progress() int64 {
 
 // Leave tells the engine that the other node does not need the chunk any more. The caller must call
 // it once. A fetch that has already requested data usually continues.
-func (l *PendingChunk) Leave() { l.engine.leave(l.fetch) }
+func (l *PendingChunk) Leave() { l.engine.leaveAs(l.fetch, l.urgency) }
 
 // has returns whether a chunk is in memory, on the disk or being fetched.
 func (e *Engine) has(id teleplay.ChunkID) bool {

@@ -19,6 +19,8 @@ type job struct {
 	changed <-chan struct{} // this channel is closed when want changes; applyWant then replaces it
 	sink    *countedSink
 	urgency teleplay.Urgency
+	ahead   teleplay.Urgency // see Want.Ahead
+	soonAt  time.Time        // for a small plan, when its seek began
 	plan    plan.Chunk
 	route   *route // to the data centre of the file; nil = no lane was connected there yet
 
@@ -66,6 +68,7 @@ func (s *countedSink) Put(part int, b []byte) {
 func newJob(w teleplay.Want, post locatedPost, sink teleplay.Sink, now time.Time) *job {
 	j := &job{id: w.ID, post: post, size: w.Size, want: w, sink: &countedSink{Sink: sink}, done: make(chan struct{}), lastProgress: now,
 		tried: map[*botClient]bool{}, avoidLanes: map[*lane]bool{}, failures: map[*botClient]*botFailures{}}
+	j.ahead = w.Ahead
 	j.raise(w, now)
 	return j
 }
@@ -73,9 +76,16 @@ func newJob(w teleplay.Want, post locatedPost, sink teleplay.Sink, now time.Time
 // raise sets how urgent the download of the chunk is and which of its bytes is needed first, and
 // plans the next requests from that byte on.
 func (j *job) raise(w teleplay.Want, now time.Time) {
+	if w.Urgency != teleplay.Urgent || !j.plan.Soon {
+		j.soonAt = now
+	}
 	j.urgency, j.raisedAt = w.Urgency, now
-	j.plan = plan.Chunk{Size: j.size, From: w.From, Soon: j.plan.Soon || w.Urgency == teleplay.FirstWindow}
-	j.plan.Seek = w.Urgency == teleplay.Urgent && j.plan.LacksFirstPart(j.wantedParts())
+	if w.Urgency.IsAhead() {
+		j.ahead = w.Urgency
+	}
+	j.plan = plan.Chunk{Size: j.size, From: w.From, Soon: j.ahead == teleplay.FirstWindow}
+	caughtUp := w.From == 0 && j.ahead.IsAhead()
+	j.plan.Seek = w.Urgency == teleplay.Urgent && !caughtUp && j.plan.LacksFirstPart(j.wantedParts())
 }
 
 // applyWant applies the current urgency and first byte of the job's Want, if they have changed.
@@ -184,11 +194,18 @@ func placeOf(j *job, jobs []*job) int {
 	return len(jobs)
 }
 
-// longestWaitFirst orders the downloads that players wait for, and leaves the others as they are. By their age, all chunks
-// that were read ahead for one player would come before the next chunk of another.
-func longestWaitFirst(a, b *job) int {
-	if a.urgency == teleplay.Urgent && b.urgency == teleplay.Urgent {
-		return a.raisedAt.Compare(b.raisedAt)
+// playersFirst orders the downloads that players wait for, and leaves the others as they are. The latest seek comes
+// first, because earlier ones may have been left. Then the players that only continue take turns.
+func playersFirst(a, b *job) int {
+	switch {
+	case a.urgency != teleplay.Urgent || b.urgency != teleplay.Urgent:
+		return cmp.Compare(min(a.urgency, teleplay.FirstWindow), min(b.urgency, teleplay.FirstWindow))
+	case a.plan.Small() && b.plan.Small():
+		return b.soonAt.Compare(a.soonAt)
+	case a.plan.Small():
+		return -1
+	case b.plan.Small():
+		return 1
 	}
-	return cmp.Compare(min(a.urgency, teleplay.FirstWindow), min(b.urgency, teleplay.FirstWindow))
+	return a.raisedAt.Compare(b.raisedAt)
 }

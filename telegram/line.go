@@ -27,7 +27,7 @@ type downlink struct {
 
 	// readMeters sets these in each run of the scheduler.
 	awaited     int  // requested bytes that have not arrived, without those that are late
-	full        bool // whether a request has found the window full; the less urgent ones then wait on every route
+	full        bool // whether a request waits for the window or a moment; the less urgent ones then wait too, on every route
 	delivered   int64
 	lastBytesAt time.Time
 
@@ -77,7 +77,7 @@ func (p *Pool) readMeters() {
 func (p *Pool) hasRoom(j *job, u teleplay.Urgency, now time.Time) bool {
 	// The next chunks of a seek are requested only after its first bytes, and must find the line free.
 	if u >= teleplay.Prepare && slices.ContainsFunc(p.jobs, func(other *job) bool {
-		return other.plan.IsSeek() || u == teleplay.Fill && other.urgency <= teleplay.FirstWindow
+		return other.plan.Seek || u == teleplay.Fill && other.urgency <= teleplay.FirstWindow
 	}) {
 		return false
 	}

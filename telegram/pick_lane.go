@@ -27,8 +27,8 @@ func (p *Pool) pickLane(j *job, wanted uint64, u teleplay.Urgency, now time.Time
 		p.hold(j, now)
 	case start.After(now):
 		p.wakeBy(start)
-		ok = false
-	case j.plan.IsSeek() && best.lane.InFlight > 0, u == teleplay.Fill && best.place < p.connector.Lanes:
+		p.full, ok = true, false
+	case j.plan.Seek && best.lane.InFlight > 0, u == teleplay.Fill && best.place < p.connector.Lanes:
 		p.growLanes(now)
 	}
 	return best, r, ok

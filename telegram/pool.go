@@ -32,7 +32,7 @@ type Pool struct {
 	ended      bool
 	background sync.WaitGroup // goroutines that read storage messages or copy logins; call Go only while mu is held and ended is false
 
-	jobs            []*job         // the running calls of Fetch, in the order of placeOf and longestWaitFirst
+	jobs            []*job         // the running calls of Fetch, in the order of placeOf and playersFirst
 	requests        []*partRequest // requests for parts of chunks without a response so far, in the order in which they were sent
 	resolving       map[resolveKey]time.Time
 	expired         recent.Map[locatedPost, expiry]

@@ -28,7 +28,7 @@ func (p *Pool) schedule(now time.Time) {
 	for _, j := range p.jobs { // apply a changed Want now, even if the goroutine of Fetch has not seen the change yet
 		j.applyWant(now)
 	}
-	slices.SortStableFunc(p.jobs, longestWaitFirst)
+	slices.SortStableFunc(p.jobs, playersFirst)
 	for i, h := range p.helpers {
 		if p.states[i].state, p.states[i].until = h.state(); p.states[i].state == botPaused {
 			p.noteFloodWait(h, now)
@@ -43,7 +43,6 @@ func (p *Pool) schedule(now time.Time) {
 		}
 	}
 	p.requestAll(teleplay.Urgent, (*plan.Chunk).InLeadingEdge, now)
-	p.requestAll(teleplay.Urgent, (*plan.Chunk).IsSeek, now)
 	for u := teleplay.Urgent; u <= teleplay.Fill; u++ {
 		p.requestAll(u, func(*plan.Chunk) bool { return true }, now)
 	}

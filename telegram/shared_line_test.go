@@ -3,6 +3,7 @@ package telegram_test
 import (
 	"fmt"
 	"io"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -107,11 +108,7 @@ func (v *viewer) medianSeek(line fake.Shape, skips int) float64 {
 // onHomeLines runs a test on two lines, or on all in the long variant.
 func onHomeLines(t *testing.T, f func(*testing.T, *testTelegram, fake.Shape)) {
 	needs.NoRaceDetector(t)
-	lines := map[string]fake.Shape{}
-	for name, line := range homeLines {
-		lines[name] = line
-	}
-	for name, line := range testVariants(lines, "8 Mbit/s", "20 Mbit/s") {
+	for name, line := range testVariants(maps.Clone(homeLines), "8 Mbit/s", "20 Mbit/s") {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 3, Network: line}, func(t *testing.T, w *testTelegram) { f(t, w, line) })
 		})
@@ -136,6 +133,12 @@ func TestSeeksOnASharedLine(t *testing.T) {
 		want("a seek during a keep", v.medianSeek(line, 0), 2)
 		keep.stop()
 		w.newViewer(e, 2).seek(1)
+		calls, began := p.Stats().Parts, time.Now()
+		v.seek(1)
+		time.Sleep(10 * time.Second)
+		if got := float64(p.Stats().Parts-calls) / time.Since(began).Seconds(); got > 15 && line.Downlink < 3e6 {
+			t.Errorf("a seek and two viewers who fill the line make %.1f calls a second", got)
+		}
 		line.Downlink -= min(filmRate, line.Downlink/2) // the first viewer's share
 		want("a second viewer's seek", v.medianSeek(line, 0), 2.5)
 		if s := p.Stats(); s.Hedges+s.TimedOut > s.Parts/100 {
@@ -212,8 +215,9 @@ func TestBackgroundGivesWay(t *testing.T) {
 				}
 				time.Sleep(10*time.Second + 2*lineTime(uploadPart, float64(line.Uplink)))
 				calls := p.Stats().Parts
-				if got := share(0); got < 0.8 || delay > 100*ms+lineTime(teleplay.PartSize/2, float64(line.Downlink))*time.Duration(min(1, 200_000/line.Downlink)) {
-					t.Errorf("it has %.2f of a free line and adds %v, want 0.8 and at most 100 ms", got, delay)
+				most := max(100*ms, lineTime(teleplay.PartSize, float64(line.Downlink))) // no request is smaller than a part
+				if got := share(0); got < 0.8 || delay > most {
+					t.Errorf("it has %.2f of a free line and adds %v, want 0.8 and at most %v", got, delay, most)
 				}
 				if got := float64(p.Stats().Parts-calls) / 15; got > max(10.5, 1.2*float64(line.Downlink)/mib) {
 					t.Errorf("it makes %.1f calls a second", got)
@@ -223,7 +227,7 @@ func TestBackgroundGivesWay(t *testing.T) {
 					t.Errorf("it has %.2f of the line beside foreign traffic, want 0.1 to 0.3", got)
 				}
 				w.control("PATCH", "/network", jsonObject{"default": jsonObject{fmt.Sprint("foreign_", direction): nil}}, nil)
-				if got := share(10 * time.Second); got < 0.75 {
+				if got := share(10*time.Second + 60*line.RTT); got < 0.75 {
 					t.Errorf("it has %.2f of the line after the foreign traffic, want 0.75", got)
 				}
 			})

@@ -80,9 +80,6 @@ func (p *Chunk) Next(wanted uint64, limit int) Range {
 	return r
 }
 
-// IsSeek returns p.Seek.
-func (p *Chunk) IsSeek() bool { return p.Seek }
-
 // AtFirstPart reports whether the next request is the first one of a seek.
 func (p *Chunk) AtFirstPart() bool { return p.Seek && p.requested == 0 }
 
