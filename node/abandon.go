@@ -39,8 +39,8 @@ func (e *Engine) abandon(f *fetch) {
 		}
 	}
 	now := time.Now()
-	// One player leaves the read-ahead that has been requested behind, and the chunks before and after a seek.
-	if len(abandoned) > min(e.maxReadAhead, DefaultReadAhead)+2 {
+	// One player leaves its read-ahead behind, and the chunks before and after a seek.
+	if len(abandoned) > e.maxReadAhead+2 {
 		e.cancelUntil = now.Add(leavingTime)
 	} else if now.After(e.cancelUntil) {
 		return

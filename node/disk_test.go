@@ -21,7 +21,7 @@ func runWithDisk(t *testing.T, dir string, s node.Source, f func(*node.Engine, *
 		t.Fatal(err)
 	}
 	chunks := cache.Open(cache.Options{})
-	e := node.New(node.Options{Source: s, Cache: chunks, Disk: disk, ReadAhead: 2})
+	e := node.New(node.Options{Source: s, Cache: chunks, Disk: disk})
 	f(e, disk)
 	e.Close()
 	chunks.Close()

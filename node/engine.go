@@ -74,9 +74,9 @@ const (
 	// DefaultMemoryBudget is the default of Options.MemoryBudget in bytes: the memory budget for running
 	// fetches and read-ahead.
 	DefaultMemoryBudget = 256 << 20
-	// DefaultReadAhead is the default of Options.ReadAhead. Four chunks at the same time keep one
-	// bot busy on a line of 100 Mbit/s and 250 ms, although each takes one request.
-	DefaultReadAhead = 4
+	// DefaultReadAhead is the default of Options.ReadAhead. Two chunks beside the one that a player waits
+	// for keep one bot busy. On the link to another site, more would delay a seek.
+	DefaultReadAhead = 2
 )
 
 // Options configure an Engine. Source and Cache are required.

@@ -243,7 +243,7 @@ func (e *Engine) mayAskSource(f *fetch) bool {
 	if f.want.Urgency == teleplay.Urgent || f.want.Urgency == teleplay.Fill {
 		return true
 	}
-	if !e.mayReadAhead(f) {
+	if len(e.readAheads) >= e.maxReadAhead {
 		return false
 	}
 	e.readAheads = append(e.readAheads, f)

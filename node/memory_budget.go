@@ -33,12 +33,12 @@ func (e *Engine) canStart(f *fetch) bool {
 	return (e.mayReadAhead(f) || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
 }
 
-// mayReadAhead returns whether a fetch that no player waits for may ask the source. Fetches that wait behind it there
-// must not keep it from starting, so up to as many again of those do not count.
+// mayReadAhead returns whether a fetch that no player waits for may ask the source. Up to maxReadAhead running ones do
+// not count: those that a player waits for by now, and those that were left or are only prepared, if f is more urgent.
 func (e *Engine) mayReadAhead(f *fetch) bool {
 	before := 0
 	for _, other := range e.readAheads {
-		if other.want.Urgency <= f.want.Urgency {
+		if u := other.want.Urgency; u.IsAhead() || u != teleplay.Urgent && u <= f.want.Urgency {
 			before++
 		}
 	}

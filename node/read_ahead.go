@@ -89,7 +89,7 @@ func (w *window) advance(r *Reader, now teleplay.FileChunk) {
 // chunk now and continues into the next segment.
 func (w *window) requestAhead(r *Reader, now teleplay.FileChunk) {
 	u := teleplay.ReadAhead
-	if w.size == firstWindowChunks && w.chunksTaken < 0 {
+	if w.size == firstWindowChunks {
 		u = teleplay.FirstWindow
 	}
 	r.engine.mu.Lock()

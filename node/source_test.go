@@ -199,9 +199,6 @@ func engine(t testing.TB, s node.Source, change ...func(*node.Options)) *node.En
 	if o.Cache == nil {
 		o.Cache = cache.Open(cache.Options{})
 	}
-	if o.ReadAhead == 0 {
-		o.ReadAhead = 2
-	}
 	e := node.New(o)
 	t.Cleanup(func() {
 		e.Close()

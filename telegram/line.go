@@ -119,7 +119,7 @@ func (p *Pool) mayFill(c candidate, now time.Time) bool {
 	if !p.pace.PingIsDue(now) || !c.helper.lane(c.lane.dc).ping(func(took time.Duration, err error) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.pace.EndPing(pingDelay(&r.Pings, took, err), maxFillDelay, &p.line, r.Capacity(&p.line))
+		p.pace.EndPing(pingDelay(&r.Pings, took, err), maxFillDelay, p.line.Rate(), r.Capacity(&p.line))
 	}) {
 		return true
 	}

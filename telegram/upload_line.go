@@ -17,6 +17,7 @@ import (
 const (
 	maxUploadDelay = 75 * time.Millisecond   // how long the queue of the line may be during uploads
 	unpacedBytes   = teleplay.UploadPartSize // the first bytes measure the line, and so give the first pace
+	meanShare      = 0.85                    // parts are confirmed seldom, so they measure the mean of the rising and falling pace: this share of the line
 	// Bytes go to the socket in pieces that take pieceTime, but at least fill a packet.
 	pieceTime, minPiece = 5 * time.Millisecond, 1400
 
@@ -128,5 +129,8 @@ func (u *uploadLanes) nextPiece(remaining int, chat *lane, now time.Time) (n int
 }
 
 func (u *uploadLanes) addPing(took time.Duration, err error) {
-	u.update(func() { u.pace.EndPing(pingDelay(&u.pings, took, err), maxUploadDelay, &u.line, u.line.Rate()) })
+	u.update(func() {
+		rate := u.line.Rate() / meanShare
+		u.pace.EndPing(pingDelay(&u.pings, took, err), maxUploadDelay, rate, rate)
+	})
 }

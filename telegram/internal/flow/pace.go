@@ -79,15 +79,16 @@ func (p *Pace) PingIsDue(now time.Time) bool { return !p.pinging && !now.Before(
 // BeginPing records that a ping was sent. EndPing must follow.
 func (p *Pace) BeginPing(now time.Time) { p.pinging, p.nextPing = true, now.Add(pingInterval) }
 
-// EndPing takes how much longer than on the idle line the ping took, and how much is allowed. capacity is the line's.
-func (p *Pace) EndPing(delay, allowed time.Duration, line *Line, capacity float64) {
+// EndPing takes how much longer than on the idle line the ping took, and how much is allowed. lineRate is what
+// the line carries for us, and capacity what it would without foreign traffic, both in bytes/s.
+func (p *Pace) EndPing(delay, allowed time.Duration, lineRate, capacity float64) {
 	copy(p.delays[1:], p.delays[:])
 	p.delays[0] = delay
 	rate := p.Rate()
 	switch {
-	case delay <= allowed && p.limited && rate < maxLead*line.Rate():
+	case delay <= allowed && p.limited && rate < maxLead*lineRate:
 		step := cmp.Or(p.step, maxStep)
-		if rate < nearShare*line.Rate() && step < farStep && slices.Max(p.delays[:]) <= allowed {
+		if rate < nearShare*lineRate && step < farStep && slices.Max(p.delays[:]) <= allowed {
 			step = farStep
 		} else {
 			p.step = min(step*stepGrowth, maxStep)
@@ -98,9 +99,9 @@ func (p *Pace) EndPing(delay, allowed time.Duration, line *Line, capacity float6
 		}
 	case delay <= allowed, delay < p.delays[1]*9/10: // if the queue is shrinking, the last cut was enough
 	case slices.Min(p.delays[:heavyPings]) > heavyDelay:
-		rate, p.step = min(rate, line.Rate())*heavyCut, firstStep
+		rate, p.step = min(rate, lineRate)*heavyCut, firstStep
 	case slices.Min(p.delays[:]) > allowed:
-		rate, p.step = min(rate, line.Rate())*gentleCut, firstStep
+		rate, p.step = min(rate, lineRate)*gentleCut, firstStep
 	}
 	p.rate, p.pinging, p.limited = max(rate, capacity*leastShare, leastPace), false, false
 }

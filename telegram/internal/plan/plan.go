@@ -102,7 +102,8 @@ func (p *Chunk) SmallParts(lanes int) int {
 
 // MarkRequested records that the request for a range was sent. The leading edge ends with the chunk.
 func (p *Chunk) MarkRequested(r Range) {
-	if p.requested++; r.First+r.Count >= teleplay.Parts(p.Size) {
+	p.requested++
+	if r.First+r.Count >= teleplay.Parts(p.Size) {
 		p.requested = edgeRanges
 	}
 }

@@ -63,7 +63,8 @@ func (w pacedWriter) Write(b []byte) (written int, err error) {
 	for written < len(b) && err == nil {
 		var n int
 		n, err = w.Writer.Write(b[written:][:w.pace(len(b)-written)])
-		if written += n; err == nil {
+		written += n
+		if err == nil {
 			err = w.flush()
 		}
 	}
