@@ -103,7 +103,9 @@ func (w *Wire) Fetch(ctx context.Context, node string, want teleplay.Want, s tel
 			return err
 		case <-changed:
 			var now teleplay.Want
-			if now, changed = want.Now(); now.Urgency != want.Urgency {
+			now, changed = want.Now()
+			// Only a download gains from a lower urgency, and the news may need a new connection.
+			if now.Urgency < want.Urgency || now.Urgency > want.Urgency && !want.Peek && s.Missing() != 0 {
 				want = now
 				w.changeUrgency(r, f, want)
 			}
