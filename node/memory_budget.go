@@ -33,16 +33,17 @@ func (e *Engine) canStart(f *fetch) bool {
 	return (e.mayReadAhead(f) || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
 }
 
-// mayReadAhead returns whether a fetch that no player waits for may ask the source. Up to maxReadAhead running ones do
-// not count: those that a player waits for by now, and those that were left or are only prepared, if f is more urgent.
+// mayReadAhead returns whether a fetch that no player waits for may ask the source. Up to maxReadAhead running ones do not
+// count, because Telegram's scheduler orders them: those that a player waits for by now, and those that would come after f.
 func (e *Engine) mayReadAhead(f *fetch) bool {
-	before := 0
+	counted := 0
 	for _, other := range e.readAheads {
-		if u := other.want.Urgency; u.IsAhead() || u != teleplay.Urgent && u <= f.want.Urgency {
-			before++
+		u := other.want.Urgency
+		if u.IsAhead() || u != teleplay.Urgent && u <= f.want.Urgency || other.buffer.origin.waitsForPeers() {
+			counted++
 		}
 	}
-	return before < e.maxReadAhead && len(e.readAheads) < 2*e.maxReadAhead
+	return counted < e.maxReadAhead && len(e.readAheads) < 2*e.maxReadAhead
 }
 
 // failForRoom fails a fetch that a player waits for and that has waited too long for free memory.

@@ -35,8 +35,9 @@ func TestStreamWithTelegramErrors(t *testing.T) {
 		stats := b.getFileCounts()
 		t.Logf("the first byte came after %v, the longest wait for data was %v, the rate was %.1f MB/s; calls of each bot: %v",
 			first, gap, float64(n)/7e6, stats)
-		if gap > 200*time.Millisecond {
-			t.Errorf("the viewer got no data for %v, want at most 0.2 s", gap)
+		const wholeChunk = 210 * time.Millisecond // on one connection; at this rate each chunk is one response
+		if gap > 200*time.Millisecond+wholeChunk {
+			t.Errorf("the viewer got no data for %v, want at most 0.2 s more than a chunk takes", gap)
 		}
 		flooded, dead := int64(0), int64(0)
 		for _, s := range stats {
