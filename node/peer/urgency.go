@@ -53,7 +53,8 @@ func (r *request) sendUrgency(want teleplay.Want) {
 	case <-r.gotHeader:
 	case <-r.ctx.Done():
 	}
-	if r.ctx.Err() != nil || r.hit {
+	// Also for a chunk that it has, a higher urgency tells a node of another site that the viewer still needs the link.
+	if r.ctx.Err() != nil || r.hit && want.Urgency > teleplay.ReadAhead {
 		return
 	}
 	ctx, cancel := context.WithTimeout(r.peer.wire.ctx, dialTimeout)
