@@ -74,9 +74,11 @@ const (
 	// DefaultMemoryBudget is the default of Options.MemoryBudget in bytes: the memory budget for running
 	// fetches and read-ahead.
 	DefaultMemoryBudget = 256 << 20
-	// DefaultReadAhead is the default of Options.ReadAhead. Two chunks beside the one that a player waits
-	// for keep one bot busy. On the link to another site, more would delay a seek.
+	// DefaultReadAhead is the default of Options.ReadAhead. On the link to another site, more chunks at
+	// the same time would delay a seek.
 	DefaultReadAhead = 2
+	// ReadAheadPerBot chunks at the same time keep one bot busy, although a whole chunk may be one request.
+	ReadAheadPerBot = 3
 )
 
 // Options configure an Engine. Source and Cache are required.
@@ -94,7 +96,7 @@ type Options struct {
 	// any node may exceed it by an eighth, or by one chunk.
 	MemoryBudget int64
 	// ReadAhead is how many fetches that no player waits for may ask Source at once; 0 means
-	// DefaultReadAhead. To keep all bots busy, set it to DefaultReadAhead times the number of bots.
+	// DefaultReadAhead. To keep all bots busy, set it to ReadAheadPerBot times the number of bots.
 	ReadAhead int
 	// When the engine has fetched the beginning and the index of a film in advance and pinned them
 	// in the cache, it calls Pinned with those chunks that were not pinned before. Pinned must not

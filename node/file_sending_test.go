@@ -130,6 +130,7 @@ func TestSendingContinuesAfterAFileHasStopped(t *testing.T) {
 func TestChunksInMemoryDoNotWaitForTheDisk(t *testing.T) {
 	withFilmOnDisk(t, nil, func(t *testing.T, e *node.Engine, d *cache.Disk, _ *source, f teleplay.File) {
 		check(t, e, f, whole(f))
+		synctest.Wait() // until the chunks are cached
 		for i, want := range []struct{ fromFiles, checks int64 }{{0, 0}, {0, 3}, {3 * mib, 3}} {
 			if n := new(fileClient).send(t, e, f, teleplay.Range{Length: 3 * mib}); n != want.fromFiles ||
 				d.Stats().Checked != want.checks || d.Stats().Read != 5 {

@@ -33,13 +33,12 @@ func (e *Engine) canStart(f *fetch) bool {
 	return (e.mayReadAhead(f) || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
 }
 
-// mayReadAhead returns whether a fetch that no player waits for may ask the source. Up to maxReadAhead running ones do not
-// count, because Telegram's scheduler orders them: those that a player waits for by now, and those that would come after f.
+// mayReadAhead returns whether a fetch that no player waits for may ask the source. Those that were left at a seek wait
+// behind a viewer's there, so up to maxReadAhead of them must not keep it from starting.
 func (e *Engine) mayReadAhead(f *fetch) bool {
 	counted := 0
 	for _, other := range e.readAheads {
-		u := other.want.Urgency
-		if u.IsAhead() || u != teleplay.Urgent && u <= f.want.Urgency || other.buffer.origin.waitsForPeers() {
+		if other.want.Urgency <= max(f.want.Urgency, teleplay.ReadAhead) {
 			counted++
 		}
 	}

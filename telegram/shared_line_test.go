@@ -48,7 +48,7 @@ type viewer struct {
 
 func (w *testTelegram) newEngine(p *telegram.Pool) *node.Engine {
 	chunks := cache.Open(cache.Options{Memory: 16 * mib})
-	e := node.New(node.Options{Source: p, Cache: chunks})
+	e := node.New(node.Options{Source: p, Cache: chunks, ReadAhead: node.ReadAheadPerBot})
 	w.t.Cleanup(func() { e.Close(); chunks.Close() })
 	return e
 }

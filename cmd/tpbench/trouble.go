@@ -161,7 +161,7 @@ func serveFilm(pool *poolClient) (url string, stop func(), err error) {
 		return "", nil, err
 	}
 	chunks := cache.Open(cache.Options{})
-	engine := node.New(node.Options{Source: pool, Cache: chunks, ReadAhead: node.DefaultReadAhead * pool.poolSize.bots()})
+	engine := node.New(node.Options{Source: pool, Cache: chunks, ReadAhead: node.ReadAheadPerBot * pool.poolSize.bots()})
 	file := teleplay.File{Message: pool.film.message, Size: teleplay.MaxFileSize}
 	server := &http.Server{ReadHeaderTimeout: waitTimeout, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		reader := engine.Open(file, teleplay.Range{Length: file.Size})

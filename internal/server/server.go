@@ -183,7 +183,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	}
 	engine := node.New(node.Options{
 		Source: source, Cache: chunks, Disk: disk, MemoryBudget: s.MemoryCacheSize(),
-		ReadAhead: node.DefaultReadAhead * max(1, len(bots)), Pinned: c.handover.queuePins, Log: log,
+		ReadAhead: node.ReadAheadPerBot * len(bots), Pinned: c.handover.queuePins, Log: log,
 	})
 	defer engine.Close()
 	defer c.keeping.openWorker(disk, engine)()

@@ -72,7 +72,7 @@ func (p livePlayer) playAndSeek(ctx context.Context) error {
 	defer cancel()
 	chunks := cache.Open(cache.Options{Memory: 16 << 20})
 	defer chunks.Close()
-	engine := node.New(node.Options{Source: p, Cache: chunks, MemoryBudget: 64 << 20, ReadAhead: node.DefaultReadAhead * len(p.Status())})
+	engine := node.New(node.Options{Source: p, Cache: chunks, MemoryBudget: 64 << 20, ReadAhead: node.ReadAheadPerBot * len(p.Status())})
 	defer engine.Close()
 	parts := make([]teleplay.Segment, filmParts)
 	for i := range parts {

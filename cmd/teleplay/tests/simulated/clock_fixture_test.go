@@ -76,7 +76,7 @@ func newClockFixture(t *testing.T, o fake.Options, lanes int) *clockFixture {
 	}, tokens[1:])
 	b.run("pool", b.pool.Run)
 	chunks := cache.Open(cache.Options{Memory: 64 << 20})
-	b.engine = node.New(node.Options{Source: b.pool, Cache: chunks, ReadAhead: node.DefaultReadAhead * len(tokens[1:])})
+	b.engine = node.New(node.Options{Source: b.pool, Cache: chunks, ReadAhead: node.ReadAheadPerBot * len(tokens[1:])})
 	t.Cleanup(func() { b.engine.Close(); chunks.Close() })
 	return b
 }
