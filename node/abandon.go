@@ -64,6 +64,10 @@ func (e *Engine) leaveToFills(f *fetch) {
 		e.queue.remove(f)
 		defer e.queue.push(f)
 	}
+	if f.roomTimer != nil {
+		f.roomTimer.Stop()
+		f.roomTimer = nil
+	}
 	e.readAheads = slices.DeleteFunc(e.readAheads, func(o *fetch) bool { return o == f })
 	f.want.Urgency = teleplay.Fill
 	f.change(f.want)

@@ -269,7 +269,7 @@ func TestServerErrors(t *testing.T) {
 
 // TestRequestTimeouts: if no response arrives, a part that a player waits for is requested again
 // after 5 s, and any other part after 15 s. A connection that answers pings is replaced only
-// when one of its requests has had no response for 30 s.
+// when one of its requests has had no response for 40 s.
 func TestRequestTimeouts(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 2}, func(t *testing.T, w *testTelegram) {
 		var d dialLog
@@ -293,7 +293,7 @@ func TestRequestTimeouts(t *testing.T) {
 			}
 		}
 		if n := d.between(start, time.Now()); len(n) != 0 {
-			t.Errorf("the bot opened %d new connections after single lost responses, want none before 30 s", len(n))
+			t.Errorf("the bot opened %d new connections after single lost responses, want none before 40 s", len(n))
 		}
 		time.Sleep(30 * time.Second)
 		if n := d.between(start, time.Now()); len(n) != 1 {

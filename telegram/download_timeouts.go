@@ -12,7 +12,7 @@ import (
 const (
 	urgentTimeout     = 5 * time.Second  // after this silence, the parts that a player waits for are requested again
 	backgroundTimeout = 15 * time.Second // the same for other parts
-	lostTimeout       = 30 * time.Second // after this time, a request that was given up counts as lost
+	lostTimeout       = 40 * time.Second // after this time, a request that was given up counts as lost
 
 	// A download fails without a new part for troubleTimeout. It fails sooner if Telegram answers nothing at all,
 	// neither with an error nor to a ping: for a player after urgentStallTimeout, which is before the player gives up,

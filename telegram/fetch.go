@@ -51,6 +51,7 @@ func (p *Pool) fetchFrom(ctx context.Context, post locatedPost, w teleplay.Want,
 			p.mu.Lock()
 			defer p.mu.Unlock()
 			p.finishJob(j, context.Canceled)
+			p.schedule(time.Now()) // less urgent downloads may have waited for this one
 			return fmt.Errorf("download chunk %v from Telegram: %w", w.ID, ctx.Err())
 		}
 	}
@@ -59,10 +60,10 @@ func (p *Pool) fetchFrom(ctx context.Context, post locatedPost, w teleplay.Want,
 // addJob starts the download of a chunk for a call of Fetch. The channel changed is closed when w
 // changes.
 func (p *Pool) addJob(w teleplay.Want, post locatedPost, sink teleplay.Sink) (j *job, changed <-chan struct{}, err error) {
-	now := time.Now()
 	w, changed = w.Now()
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	now := time.Now()
 	switch {
 	case p.isMissing(post):
 		return nil, nil, errpolicy.FileMissing()
@@ -79,9 +80,9 @@ func (p *Pool) addJob(w teleplay.Want, post locatedPost, sink teleplay.Sink) (j 
 // replan applies the changed Want of the download j and runs the scheduler. The returned channel is
 // closed at the next change of the Want.
 func (p *Pool) replan(j *job) (changed <-chan struct{}) {
-	now := time.Now()
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	now := time.Now()
 	j.applyWant(now)
 	p.schedule(now)
 	return j.changed

@@ -131,6 +131,7 @@ func TestAllBotsFlooded(t *testing.T) {
 		for _, b := range w.info.Bots[1:] {
 			w.addFault(jsonObject{"method": "upload.getFile", "account": b.ID, "do": errorFault(420, "FLOOD_WAIT_20")})
 		}
+		time.Sleep(10 * time.Millisecond) // a lane takes no request for a moment after the first ones of a seek
 		start := time.Now()
 		for i := range uint16(10) {
 			err := readChunk(p, message, i+1, size)

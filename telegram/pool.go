@@ -38,7 +38,7 @@ type Pool struct {
 	expired         recent.Map[locatedPost, expiry]
 	prefetchQueue   []int32 // numbers of the posts whose file references prefetchLoop will fetch
 	prefetchSignal  chan struct{}
-	awakeAt         time.Time // when this machine was last found to have been asleep or busy
+	busyAt, awakeAt time.Time // when this machine was last found to have been busy, and asleep
 	hedger          hedge.Policy
 	referenceLife   time.Duration // age at which file references are renewed, as learned at the time referenceLifeAt
 	referenceLifeAt time.Time     // when referenceLife was last learned from an expired file reference; zero = never

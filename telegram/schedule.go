@@ -8,7 +8,9 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
-const maxTimerLag = 10 * time.Millisecond // if the scheduler runs this much later than planned, the machine counts as busy
+// If the scheduler runs busyLag later than planned, the machine counts as busy, and after asleepLag as having slept.
+// It may not have read responses yet that arrived in time.
+const busyLag, asleepLag = 10 * time.Millisecond, time.Second
 
 // schedule sends all requests for parts of chunks that can be sent now, the most urgent first. Then
 // it sets the timer for its next run. Each change that may allow another request must be followed
@@ -21,8 +23,11 @@ func (p *Pool) schedule(now time.Time) {
 	if p.ended {
 		return
 	}
-	if !p.wakeAt.IsZero() && now.Sub(p.wakeAt) >= maxTimerLag {
-		p.awakeAt = now // this machine was busy or asleep, and may not have read responses yet that arrived in time
+	if lag := now.Sub(p.wakeAt); !p.wakeAt.IsZero() && lag >= busyLag {
+		p.busyAt = now
+		if lag >= asleepLag {
+			p.awakeAt = now
+		}
 	}
 	p.wakeAt = time.Time{}
 	for _, j := range p.jobs { // apply a changed Want now, even if the goroutine of Fetch has not seen the change yet
@@ -108,6 +113,9 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 	j.route = p.candidates[0].lane.route
 	j.noteLineIsBusy(p.lastBytesAt)
 	if !p.hasRoom(j, u, now) {
+		if u != teleplay.Urgent && len(j.requests) == 0 { // even after an error, it only waits for its turn
+			j.lastProgress = later(j.lastProgress, p.lastBytesAt)
+		}
 		return false
 	}
 	c, r, ok := p.pickLane(j, wanted, u, now)

@@ -11,7 +11,7 @@ import (
 
 // lateSince returns since when the response to a request could have come. A request that merely waits behind other
 // bytes is not late: behind those on its lane until a later request there is answered, and behind those on the
-// line until any later request is. Neither does the time count in which this machine was asleep or busy.
+// line until any later request is. Neither does the time count in which this machine was asleep.
 func (p *Pool) lateSince(req *partRequest) time.Time {
 	since := later(req.mark.At, p.awakeAt)
 	if !req.passedOnLane {
@@ -37,7 +37,7 @@ func (p *Pool) notePassing(req *partRequest, place int) {
 // been passed, because the whole line may have stopped.
 func (p *Pool) hedge(req *partRequest, now time.Time) {
 	j := req.job
-	due := p.lateSince(req).Add(p.hedger.Delay(req.lane.dc, req.lane.Route.Wait()))
+	due := later(p.lateSince(req), p.busyAt).Add(p.hedger.Delay(req.lane.dc, req.lane.Route.Wait()))
 	if req.late = !now.Before(due); !req.late {
 		p.wakeBy(due)
 		return

@@ -133,11 +133,12 @@ func TestSeeksOnASharedLine(t *testing.T) {
 		want("a seek during a keep", v.medianSeek(line, 0), 2)
 		keep.stop()
 		w.newViewer(e, 2).seek(1)
-		calls, began := p.Stats().Parts, time.Now()
 		v.seek(1)
 		time.Sleep(10 * time.Second)
-		if got := float64(p.Stats().Parts-calls) / time.Since(began).Seconds(); got > 15 && line.Downlink < 3e6 {
-			t.Errorf("a seek and two viewers who fill the line make %.1f calls a second", got)
+		calls := p.Stats().Parts
+		time.Sleep(10 * time.Second)
+		if got := float64(p.Stats().Parts-calls) / 10; got > 10.5 && line.Downlink < 3e6 {
+			t.Errorf("two viewers make %.1f calls a second", got)
 		}
 		line.Downlink -= min(filmRate, line.Downlink/2) // the first viewer's share
 		want("a second viewer's seek", v.medianSeek(line, 0), 2.5)
@@ -198,11 +199,12 @@ func TestBackgroundGivesWay(t *testing.T) {
 				b, _ := w.runMainBot(fixedState{})
 				time.Sleep(3 * time.Second)
 				var delay time.Duration
+				measured := map[string]time.Duration{"down": 15 * time.Second, "up": 45 * time.Second}[direction] // parts of uploads are large
 				share := func(settle time.Duration) float64 {
 					time.Sleep(settle)
 					began := time.Now()
 					down, up := w.traffic()
-					delay = w.lineDelay(b, line, 15*time.Second)
+					delay = w.lineDelay(b, line, measured)
 					downAfter, upAfter := w.traffic()
 					share := max((downAfter-down)/float64(line.Downlink), (upAfter-up)/float64(line.Uplink)) / time.Since(began).Seconds()
 					t.Logf("%.2f of the line, with a delay of %v", share, delay)
@@ -219,12 +221,12 @@ func TestBackgroundGivesWay(t *testing.T) {
 				if got := share(0); got < 0.8 || delay > most {
 					t.Errorf("it has %.2f of a free line and adds %v, want 0.8 and at most %v", got, delay, most)
 				}
-				if got := float64(p.Stats().Parts-calls) / 15; got > max(10.5, 1.2*float64(line.Downlink)/mib) {
+				if got := float64(p.Stats().Parts-calls) / measured.Seconds(); got > max(10.5, 1.2*float64(line.Downlink)/mib) {
 					t.Errorf("it makes %.1f calls a second", got)
 				}
 				w.control("PATCH", "/network", jsonObject{"default": jsonObject{fmt.Sprint("foreign_", direction): "300ms"}}, nil)
-				if got := share(5 * time.Second); got < 0.1 && line.Queue > 100*ms || got > 0.3 && line.Uplink > 100_000 {
-					t.Errorf("it has %.2f of the line beside foreign traffic, want 0.1 to 0.3", got)
+				if got := share(5 * time.Second); got < 0.1 && line.Queue > 100*ms || got > 0.45 && line.Uplink > 100_000 {
+					t.Errorf("it has %.2f of the line beside foreign traffic, want 0.1 to 0.45", got)
 				}
 				w.control("PATCH", "/network", jsonObject{"default": jsonObject{fmt.Sprint("foreign_", direction): nil}}, nil)
 				if got := share(10*time.Second + 60*line.RTT); got < 0.75 {

@@ -18,6 +18,7 @@ const (
 	maxUploadDelay = 75 * time.Millisecond   // how long the queue of the line may be during uploads
 	unpacedBytes   = teleplay.UploadPartSize // the first bytes measure the line, and so give the first pace
 	meanShare      = 0.85                    // parts are confirmed seldom, so they measure the mean of the rising and falling pace: this share of the line
+	minChatRate    = 64 << 10                // a slower part would hold up the pings of the chat's lane until that counts as dead
 	// Bytes go to the socket in pieces that take pieceTime, but at least fill a packet.
 	pieceTime, minPiece = 5 * time.Millisecond, 1400
 
@@ -103,7 +104,7 @@ func (u *uploadLanes) land(t *partTurn, saved bool, now time.Time) {
 	u.line.Add(t.oldest, u.delivered, now)
 }
 
-// pacer returns a lane.pace that measures the line's delay on the chat's lane. For that lane itself, chat is nil.
+// pacer returns a lane.pace that measures the line's delay on the chat's lane. For that lane itself, chat is nil: it keeps only to the limit.
 func (u *uploadLanes) pacer(chat *lane) func(int) int {
 	return func(remaining int) int {
 		n, wait := u.nextPiece(remaining, chat, time.Now())
@@ -116,10 +117,13 @@ func (u *uploadLanes) pacer(chat *lane) func(int) int {
 func (u *uploadLanes) nextPiece(remaining int, chat *lane, now time.Time) (n int, wait time.Duration) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	if u.delivered < unpacedBytes && u.limit() == 0 {
+	if (u.delivered < unpacedBytes || chat == nil) && u.limit() == 0 {
 		return remaining, 0
 	}
 	rate := u.allowedRate()
+	if chat == nil {
+		rate = max(u.limit(), minChatRate)
+	}
 	n, wait = min(remaining, max(int(rate*pieceTime.Seconds()), minPiece)), u.pace.Wait(now)
 	u.pace.Spend(n, rate, now)
 	if chat != nil && u.pace.PingIsDue(now) && chat.ping(u.addPing) {
@@ -130,7 +134,6 @@ func (u *uploadLanes) nextPiece(remaining int, chat *lane, now time.Time) (n int
 
 func (u *uploadLanes) addPing(took time.Duration, err error) {
 	u.update(func() {
-		rate := u.line.Rate() / meanShare
-		u.pace.EndPing(pingDelay(&u.pings, took, err), maxUploadDelay, rate, rate)
+		u.pace.EndPing(pingDelay(&u.pings, took, err), maxUploadDelay, u.line.Rate()/meanShare, u.line.Rate())
 	})
 }

@@ -11,11 +11,12 @@ import (
 const (
 	// After its first flood wait, a bot makes firstCalls a second, or nearly as many as it has fetched whole chunks.
 	// Each further wait halves that, to between leastCalls and firstCalls.
-	firstCalls, leastCalls = 8, 4
+	firstCalls, leastCalls = 8, 2
 	// The budget doubles in each doublingTime, and ends when it reaches endlessCalls.
 	doublingTime, endlessCalls = time.Hour, 128
-	// A seek may make seekCalls at once, for which other requests leave room. They plan with steadyShare of the budget.
-	seekCalls, steadyShare = 9, 0.8
+	// The calls of burstTime may be made at once. Other requests leave all but steadyBurst of them to a seek, and plan
+	// with steadyShare of the budget.
+	burstTime, steadyBurst, steadyShare = 1400 * time.Millisecond, 2, 0.8
 )
 
 // Budget limits the download calls of a bot that has had a flood wait. The zero value has no limit.
@@ -32,9 +33,10 @@ func (b *Budget) AddWait(end time.Time, chunks float64, now time.Time) {
 	case now.Before(b.waitEnd):
 	case calls == 0:
 		b.calls = min(max(firstCalls, 0.9*chunks), endlessCalls/2)
-		b.tokens = rate.NewLimiter(rate.Limit(b.calls), seekCalls+2)
+		b.tokens = rate.NewLimiter(rate.Limit(b.calls), b.burst())
 	default:
 		b.calls = min(max(calls/2, leastCalls), firstCalls)
+		b.tokens.SetBurstAt(now, b.burst())
 	}
 	b.waitEnd = end
 }
@@ -45,6 +47,8 @@ func (b *Budget) rate(now time.Time) float64 {
 	}
 	return 0
 }
+
+func (b *Budget) burst() int { return int(math.Round(min(b.calls, firstCalls) * burstTime.Seconds())) }
 
 // SteadyCalls returns with how many calls a second the size of requests is planned; 0 = there is no limit.
 func (b *Budget) SteadyCalls(now time.Time) float64 { return b.rate(now) * steadyShare }
@@ -57,7 +61,7 @@ func (b *Budget) Wait(forPlayer bool, now time.Time) time.Duration {
 		return 0
 	}
 	if !forPlayer {
-		needed += seekCalls
+		needed += float64(b.burst() - steadyBurst)
 	}
 	b.tokens.SetLimitAt(now, rate.Limit(calls))
 	return time.Duration((needed - b.tokens.TokensAt(now)) / calls * float64(time.Second))

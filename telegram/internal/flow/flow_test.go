@@ -68,14 +68,14 @@ func TestBudget(t *testing.T) {
 	end := start.Add(2 * time.Second)
 	b.AddWait(end, 1, start)
 	b.AddWait(end, 1, start.Add(time.Second))
-	if others, seek := burst(false, end), burst(true, end); others != 2 || seek != seekCalls || b.rate(end) != firstCalls {
+	if others, seek := burst(false, end), burst(true, end); others != 2 || seek != 9 || b.rate(end) != firstCalls {
 		t.Errorf("after a wait, others may make %d calls, a seek %d, and then %v a second", others, seek, b.rate(end))
 	}
 	if hour, day := b.rate(end.Add(time.Hour)), b.rate(end.Add(24*time.Hour)); hour != 2*firstCalls || day != 0 {
 		t.Errorf("the budget is %v after an hour and %v after a day, want twice the first and none", hour, day)
 	}
-	if b.AddWait(end.Add(time.Second), 100, end); b.rate(end) != leastCalls {
-		t.Errorf("the budget is %v after a second wait, want %v", b.rate(end), leastCalls)
+	if b.AddWait(end.Add(time.Second), 100, end); b.rate(end) != firstCalls/2 {
+		t.Errorf("the budget is %v after a second wait, want %v", b.rate(end), firstCalls/2)
 	}
 }
 
@@ -101,6 +101,14 @@ func TestLaneMeter(t *testing.T) {
 	err := l.Read(bytes.NewReader(sent[:7]), got)
 	if arrived, _ := l.Arrived(); err != io.EOF || arrived != 0 {
 		t.Errorf("a cut frame gave the error %v and left %d bytes", err, arrived)
+	}
+}
+
+func TestLaneTakesAnEarlierTime(t *testing.T) {
+	l := Lane{Route: &Route{wait: 10 * time.Millisecond}}
+	l.AddRequest(start, 1<<20)
+	if earlier := start.Add(-time.Second); l.SoonBytes(earlier) != l.SoonBytes(start) || !l.NeedsSlowStart(earlier, 1) {
+		t.Error("a time before the request must count as that of the request")
 	}
 }
 

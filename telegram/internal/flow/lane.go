@@ -69,7 +69,7 @@ func (l *Lane) slowStart(now time.Time) (first int, roundsDone float64) {
 	switch {
 	case l.InFlight > 0:
 		full := math.Log2(float64(l.received+l.InFlight)/float64(l.firstRound) + 1)
-		return l.firstRound, min(float64(now.Sub(l.busySince))/float64(l.Route.Wait()), full)
+		return l.firstRound, min(float64(max(now.Sub(l.busySince), 0))/float64(l.Route.Wait()), full)
 	case l.Idle(now):
 		return tcpInitialWindow, 0
 	case l.firstRound < slowStartDone && 2*l.received >= l.firstRound:

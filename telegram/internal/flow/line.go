@@ -108,5 +108,8 @@ func RequestParts(rate, calls float64) int {
 	if calls > 0 {
 		bytes = max(bytes, rate/calls)
 	}
+	if calls > 0 && calls < firstCalls*steadyShare { // after several flood waits, these are why the rate is low
+		bytes = max(bytes, rateGuess/calls)
+	}
 	return min(1<<bits.Len(uint(bytes/teleplay.PartSize)), teleplay.PartsPerChunk)
 }

@@ -22,6 +22,8 @@ const (
 	// over heavyDelay by heavyCut. Fewer may have met a single response.
 	gentleCut, heavyCut = 0.88, 0.7
 	heavyDelay          = 100 * time.Millisecond
+	shrinking           = 10 * time.Millisecond // a queue that has lost so much since the last ping needs no further cut
+	calmDelay           = 25 * time.Millisecond
 	heavyPings          = 3
 
 	slowStartTrips = 6 // in so many round trips, a new connection sends the part of an upload
@@ -86,7 +88,7 @@ func (p *Pace) EndPing(delay, allowed time.Duration, lineRate, capacity float64)
 	p.delays[0] = delay
 	rate := p.Rate()
 	switch {
-	case delay <= allowed && p.limited && rate < maxLead*lineRate:
+	case delay <= min(allowed, calmDelay) && p.limited && rate < maxLead*lineRate:
 		step := cmp.Or(p.step, maxStep)
 		if rate < nearShare*lineRate && step < farStep && slices.Max(p.delays[:]) <= allowed {
 			step = farStep
@@ -97,7 +99,7 @@ func (p *Pace) EndPing(delay, allowed time.Duration, lineRate, capacity float64)
 		if step == maxStep {
 			p.nextPing = time.Time{}
 		}
-	case delay <= allowed, delay < p.delays[1]*9/10: // if the queue is shrinking, the last cut was enough
+	case delay <= allowed, delay < p.delays[1]-shrinking:
 	case slices.Min(p.delays[:heavyPings]) > heavyDelay:
 		rate, p.step = min(rate, lineRate)*heavyCut, firstStep
 	case slices.Min(p.delays[:]) > allowed:
