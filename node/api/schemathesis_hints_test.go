@@ -158,6 +158,8 @@ func newHints(srv *apitest.Server, path string) schemaHints {
 		if strings.Contains(path, "{version}") { // all four values in the path must fit
 			known["token"], known["file"] = known["token"][:1], known["file"][:1]
 		}
+	case path == "/api/works/unrated":
+		known["folder_ids"] = []any{fmt.Sprint(known["folder"][0])}
 	case strings.Contains(path, "{offset}"):
 		known["offset"] = []any{0}
 	case strings.Contains(path, "{album}"):

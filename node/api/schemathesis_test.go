@@ -34,7 +34,11 @@ func TestSchemathesis(t *testing.T) {
 	cases = cmp.Or(cases, casesPerRun)
 	seed, _ := strconv.Atoi(os.Getenv("TELEPLAY_SEED"))
 	seen := map[string]bool{}
-	for seed = max(1, seed); cases > 0; seed++ {
+	seed = max(1, seed)
+	for spareRuns := 2; cases > 0 || spareRuns > 0 && len(unseenSuccesses(t, seen)) > 0; seed++ {
+		if cases <= 0 { // some successes need several generated values to fit at once
+			spareRuns--
+		}
 		t.Run(fmt.Sprintf("TELEPLAY_SEED=%d", seed), func(t *testing.T) {
 			n := runSchemathesis(t, seed, seen)
 			if n < casesPerRun/2 {
@@ -47,17 +51,24 @@ func TestSchemathesis(t *testing.T) {
 			return
 		}
 	}
+	for _, success := range unseenSuccesses(t, seen) {
+		t.Errorf("%s, add the values that it needs to newHints", success)
+	}
+}
+
+func unseenSuccesses(t *testing.T, seen map[string]bool) (unseen []string) {
 	doc, err := apitest.OpenAPISpec()
 	check.OK(t, err)
 	for path, item := range doc.Paths.Map() {
 		for method, op := range item.Operations() {
 			for status := range op.Responses.Map() {
 				if strings.HasPrefix(status, "2") && !seen[op.OperationID+" "+status] && !slices.Contains(skippedPaths, path) {
-					t.Errorf("%s %s never returned status %s, add the values that it needs to newHints", method, path, status)
+					unseen = append(unseen, fmt.Sprintf("%s %s never returned status %s", method, path, status))
 				}
 			}
 		}
 	}
+	return unseen
 }
 
 // skippedPaths are the paths that schemathesis does not test: an event stream has no end, and the
