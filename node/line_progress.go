@@ -16,7 +16,7 @@ const (
 	maxLineGap   = 3 * time.Second
 )
 
-// lineProgress is what a clusterRequest has seen of this node's line.
+// lineProgress records for a clusterRequest when bytes last arrived on this node's line.
 type lineProgress struct {
 	arrivals int64     // ClusterSource.arrivals at the last check
 	movedAt  time.Time // zero = nothing has arrived yet

@@ -19,7 +19,7 @@ const (
 	pingLead = time.Millisecond
 )
 
-// downlink is what a Pool knows of the line. Pool.mu guards it.
+// downlink has a Pool's estimates of the line. Pool.mu guards it.
 type downlink struct {
 	line   flow.Line
 	pace   flow.Pace
@@ -36,7 +36,7 @@ type downlink struct {
 	fillFrom time.Time // no request for filling is sent before this time
 }
 
-// route is what a Pool knows of the way to one data centre.
+// route has a Pool's estimates for one data centre.
 type route struct {
 	flow.Route
 	heardAt time.Time // when Telegram last answered anything there

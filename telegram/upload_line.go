@@ -33,7 +33,7 @@ const (
 	minUploadRate  = 16 << 10
 )
 
-// uplink is what a MainBot knows of the line to Telegram. It measures only parts that Telegram has confirmed,
+// uplink has a MainBot's estimates of the line to Telegram. It measures only parts that Telegram has confirmed,
 // because a write returns when the bytes are in the socket's buffer. uploadLanes.mu guards it.
 type uplink struct {
 	line      flow.Line

@@ -53,7 +53,7 @@ type Pace struct {
 func (p *Pace) Rate() float64 { return cmp.Or(p.rate, firstPace) }
 
 // Start sets the first pace, from bytes that have passed the line in the time took. If that was only a few round trips,
-// TCP's slow start has held them back, so the pace goes on doubling.
+// TCP's slow start has held them back, so the pace continues to double.
 func (p *Pace) Start(bytes int64, took, roundTrip time.Duration) {
 	p.rate = max(float64(bytes)/max(took-roundTrip, minSampleTime).Seconds(), leastPace)
 	if took > slowStartTrips*roundTrip+time.Second/2 {
