@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"net/http"
+	"strings"
 	"time"
 )
 
@@ -63,8 +64,8 @@ func (w *world) requestLoginLink(ctx context.Context, userID, botID int64) (stri
 			}
 			for _, row := range m.Buttons {
 				for _, b := range row {
-					if m.From == botID && url == "" {
-						url = b.URL + b.WebApp
+					if link := b.URL + b.WebApp; m.From == botID && url == "" && strings.Contains(link, "#k=") { // the bot also sends other links unasked
+						url = link
 					}
 				}
 			}
@@ -72,7 +73,7 @@ func (w *world) requestLoginLink(ctx context.Context, userID, botID int64) (stri
 		return url != ""
 	})
 	if url == "" {
-		return "", fmt.Errorf("the bot sent no button with a URL after /web: %w", errTimeout)
+		return "", fmt.Errorf("the bot sent no button with a login link after /web: %w", errTimeout)
 	}
 	return url, nil
 }
