@@ -32,6 +32,7 @@ type downlink struct {
 	lastBytesAt time.Time
 
 	heldAt   time.Time // when a request last had to wait for the line or for a lane
+	spanFrom time.Time // when the latest answered request was sent, or the first one after the line was empty
 	viewedAt time.Time // when a request was last sent for a viewer
 	fillFrom time.Time // no request for filling is sent before this time
 }
@@ -82,7 +83,7 @@ func (p *Pool) hasRoom(j *job, u teleplay.Urgency, now time.Time) bool {
 		return false
 	}
 	size := p.largeParts(p.candidates[0].helper, u, now) * teleplay.PartSize
-	if j.plan.AtFirstPart() || !p.full && p.awaited <= p.line.Window(&j.route.Route, size, now) {
+	if j.plan.AtFirstPart() || !p.full && p.awaited <= p.line.Window(&j.route.Route, size, u <= teleplay.FirstWindow, now) {
 		return true
 	}
 	p.full = true
@@ -144,7 +145,10 @@ const shareWeight = 1.0 / 8
 func (p *Pool) mark(req *partRequest, now time.Time) flow.Mark {
 	wait := req.lane.Route.Wait()
 	flowing := now.Sub(p.heldAt) <= wait+req.lane.Route.CheckInterval() && now.Sub(p.lastBytesAt) <= wait
-	return flow.Mark{At: now, Delivered: p.delivered, Full: flowing && !req.slowStart}
+	if p.awaited <= 0 {
+		p.spanFrom = now
+	}
+	return flow.Mark{At: now, Delivered: p.delivered, Full: flowing && !req.slowStart, Span: now.Sub(p.spanFrom)}
 }
 
 // noteRequest records that a request was sent.
@@ -168,6 +172,7 @@ func (p *Pool) noteRequest(req *partRequest, now time.Time) {
 func (p *Pool) noteBytes(req *partRequest, f flow.Frame, now time.Time) {
 	delivered, _ := p.connector.meter.Delivered()
 	p.line.Add(req.mark, delivered, now)
+	p.spanFrom = later(p.spanFrom, req.mark.At)
 	req.lane.AddResponse(now, req.bytes)
 	if f.Size > 0 && !f.Began.Before(req.mark.At) {
 		req.lane.Route.AddFrame(f, req.mark.At, req.slowStart, &p.line)
@@ -188,4 +193,25 @@ func (p *Pool) LineRate() int64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.line.MeasuredRate(time.Now())
+}
+
+// Received returns how many bytes of downloads have arrived so far, including those of unfinished responses.
+func (p *Pool) Received() int64 {
+	if p.connector == nil { // the options are wrong
+		return 0
+	}
+	n, _ := p.connector.meter.Delivered()
+	return n
+}
+
+// HasSlowLine reports whether further bots could not download more over this node's line.
+func (p *Pool) HasSlowLine() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, r := range p.routes {
+		if p.line.IsSlow(&r.Route, time.Now()) {
+			return true
+		}
+	}
+	return false
 }

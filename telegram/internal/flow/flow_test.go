@@ -3,6 +3,7 @@ package flow
 import (
 	"bytes"
 	"io"
+	"math"
 	"testing"
 	"testing/iotest"
 	"time"
@@ -24,6 +25,45 @@ func TestLineFollowsOnlyAFullLineDown(t *testing.T) {
 	}
 	if high, idle, low := send(2e6, false), send(1e5, false), send(1e5, true); high != 2e6 || idle != 2e6 || low > 1.1e5 {
 		t.Errorf("the rates are %v, %v and %v, want 2 MB/s twice and then 100 kB/s", high, idle, low)
+	}
+}
+
+// steadyLine returns a full line of 1 MB/s with its route, on which one connection carries laneRate.
+func steadyLine(laneRate float64) (l *Line, r *Route, now time.Time) {
+	l, r, now = &Line{}, &Route{wait: 250 * time.Millisecond, leastWait: 250 * time.Millisecond, laneRate: laneRate}, start
+	for range 20 {
+		l.Add(Mark{At: now, Full: true}, 250e3, now.Add(250*time.Millisecond))
+		now = now.Add(250 * time.Millisecond)
+	}
+	return l, r, now
+}
+
+// TestBytesAfterALostPacketRaiseNoRate: TCP hands over at once what has waited behind the gap.
+func TestBytesAfterALostPacketRaiseNoRate(t *testing.T) {
+	l, r, now := steadyLine(1e6)
+	l.Add(Mark{At: now, Full: true, Span: 800 * time.Millisecond}, 750e3, now.Add(250*time.Millisecond))
+	r.AddFrame(Frame{Size: 128 << 10, Began: now.Add(time.Second), Ended: now.Add(time.Second)}, now, false, l)
+	if l.Rate() != 1e6 || r.LaneRate() != 1e6 {
+		t.Errorf("the rates of the line and of a lane are %v and %v, want 1 MB/s as before", l.Rate(), r.LaneRate())
+	}
+}
+
+func TestWaitingPlayerWinsBackALostShare(t *testing.T) {
+	for laneRate, want := range map[float64]float64{1e6: 1, 1.2e6: 1, 1.5e6: 1.5, 3e6: 2} {
+		l, r, now := steadyLine(laneRate)
+		if got := float64(l.Window(r, 0, true, now)) / float64(l.Window(r, 0, false, now)); math.Abs(got-want) > 0.01 {
+			t.Errorf("with 1 MB/s of %v, a waiting player has %.2f times the window, want %v", laneRate, got, want)
+		}
+	}
+}
+
+// TestSlowLine: further bots help if a connection is the limit, or the server, whose responses then arrive fast.
+func TestSlowLine(t *testing.T) {
+	for laneRate, want := range map[float64]bool{2e5: false, 1e6: true, 2e6: true, 5e6: false} {
+		l, r, now := steadyLine(laneRate)
+		if got, later := l.IsSlow(r, now), l.IsSlow(r, now.Add(time.Hour)); got != want || later {
+			t.Errorf("with 1 MB/s, and %v on a lane, the line is slow: %v, and an hour later: %v; want %v and false", laneRate, got, later, want)
+		}
 	}
 }
 

@@ -24,6 +24,7 @@ const (
 	// growthTrips round trips after the rate has risen by the factor growth, it has growingGain times as many.
 	steadyGain, growingGain = 1.25, 2
 	growth, growthTrips     = 1.2, 3
+	lostShare               = 1.3                   // a capacity of so many times our rate is no error of measurement
 	slack                   = 20 * time.Millisecond // covers the time in which this machine sends the next request
 
 	// requestTime is how long a request should take at least. Sizes are powers of two, so it takes up to twice as long.
@@ -49,13 +50,19 @@ type Mark struct {
 	At        time.Time
 	Delivered int64 // bytes that had passed the line
 	Full      bool  // whether more bytes waited than could be sent, so that a low rate is the line's fault
+	// Span is the time over which the bytes on the line were requested. They cannot have passed it faster, even if TCP
+	// hands them over at once after it has repeated a lost packet.
+	Span time.Duration
 }
 
 // Add measures the rate between a Mark and the response to its request. delivered counts the bytes of all lanes.
 func (l *Line) Add(m Mark, delivered int64, now time.Time) {
-	sample := float64(delivered-m.Delivered) / max(now.Sub(m.At), minSampleTime).Seconds()
-	if sample > l.rate {
-		l.rate = sample
+	bytes, took := float64(delivered-m.Delivered), max(now.Sub(m.At), minSampleTime)
+	if sample := bytes / took.Seconds(); sample > l.rate {
+		if l.tested && now.Sub(l.grownAt) > fadeTime { // while the rate grows, a short request among long ones shows it first
+			took = max(took, m.Span)
+		}
+		l.rate = max(l.rate, bytes/took.Seconds())
 	} else if m.Full {
 		l.rate += (sample - l.rate) * min(now.Sub(l.sampledAt).Seconds()/fadeTime.Seconds(), maxFade)
 	}
@@ -90,15 +97,28 @@ func (l *Line) MeasuredRate(now time.Time) int64 {
 	return int64(l.rate)
 }
 
+// IsSlow reports whether the line has lately been full, although a single connection of a route carried most of it
+// at less than its usual rate. Neither connections nor bots are the limit then.
+func (l *Line) IsSlow(r *Route, now time.Time) bool {
+	return l.tested && l.MeasuredRate(now) > 0 && r.Capacity(l) < laneRateGuess && r.LaneRate() > l.rate/2
+}
+
 // Window returns up to how many missing bytes on all lanes together a further request may be sent on a route. size is
 // that of a usual request. If connections are slower than the line, each further one needs a request of its own.
-func (l *Line) Window(r *Route, size int, now time.Time) int {
+//
+// Beside foreign traffic, a window that only keeps our rate would never win back a share that was lost. So while a
+// player waits, the window is that of a free line, up to twice our rate.
+func (l *Line) Window(r *Route, size int, playerWaits bool, now time.Time) int {
+	rate := l.Rate()
+	if playerWaits && r.Capacity(l) > lostShare*rate {
+		rate = min(r.Capacity(l), 2*rate)
+	}
 	gain := steadyGain
 	if l.rate == 0 || now.Sub(l.grownAt) < growthTrips*r.Wait() {
 		gain = growingGain
 	}
 	furtherLanes := max(l.Rate()/r.LaneRate()-1, 0)
-	return int(l.Rate()*(gain*r.Wait().Seconds()+slack.Seconds()) + furtherLanes*float64(size))
+	return int(rate*(gain*r.Wait().Seconds()+slack.Seconds()) + furtherLanes*float64(size))
 }
 
 // RequestParts returns the size in parts of a bot's requests at a rate in bytes/s. calls is how many of them the bot may

@@ -55,6 +55,7 @@ func (r *Route) AddFrame(f Frame, sent time.Time, slowStart bool, line *Line) {
 	case r.laneRate == 0 && !slowStart:
 		r.laneRate = rate
 	case r.laneRate == 0:
+	case took < minFrameTime && f.Began.Sub(sent) > 2*r.Wait()+slack: // it may have waited there for a lost packet
 	case rate > r.laneRate:
 		r.laneRate += (min(rate, 2*r.laneRate) - r.laneRate) / 4
 	case slowStart || took < minFrameTime:
