@@ -60,8 +60,8 @@ type ClusterSource struct {
 	Owners         func(teleplay.ChunkID) Owners
 	Peers          Peers
 	TelegramSource Source // fetches chunks from Telegram with the bots of this node
-	// CanFetch returns whether a node can fetch from Telegram now; the node may be this one. A node
-	// that cannot is normally asked only for chunks that it already has: any other request would
+	// CanFetch returns whether a node, which may be this one, can fetch from Telegram now and does not leave that to
+	// another. A node that cannot is normally asked only for chunks that it already has: any other request would
 	// cost a round trip or wait for its bots. A nil CanFetch means that all nodes can.
 	CanFetch func(node string) bool
 	// Downloaders returns the nodes that have bots, those of this site first, in the order in which they download a
@@ -98,7 +98,7 @@ func (c *ClusterSource) Fetch(ctx context.Context, w teleplay.Want, s teleplay.S
 	ctx, cancel := context.WithCancel(ctx)
 	r := &clusterRequest{cluster: c, sink: s, started: time.Now(), results: make(chan result), late: make(chan struct{}, 1)}
 	r.want, r.changed = w.Now()
-	r.candidates, r.line.arrivals = c.candidates(r.want), c.arrivals.Load()
+	r.candidates, r.line.arrivals = c.candidates(r.want), c.countArrivals()
 	var ok bool
 	if r.tracker, ok = s.(*chunkBuffer); !ok {
 		// This Sink does not need to know which sources are asked. So report them to a buffer that

@@ -18,11 +18,18 @@ const (
 
 // lineProgress records for a clusterRequest when bytes last arrived on this node's line.
 type lineProgress struct {
-	arrivals int64     // ClusterSource.arrivals at the last check
+	arrivals int64     // ClusterSource.countArrivals at the last check
 	movedAt  time.Time // zero = nothing has arrived yet
 }
 
-func (c *ClusterSource) countArrivals() int64 { return c.arrivals.Load() }
+// countArrivals returns a number that rises whenever Telegram sends this node something. On a slow line, whole parts
+// can be a second apart, so it also counts bytes if the source does.
+func (c *ClusterSource) countArrivals() int64 {
+	if s, ok := c.TelegramSource.(interface{ Received() int64 }); ok {
+		return c.arrivals.Load() + s.Received()
+	}
+	return c.arrivals.Load()
+}
 
 // isRecent returns whether a line on which bytes have arrived at this time still counts as moving.
 func (c *ClusterSource) isRecent(at time.Time) bool {

@@ -3,6 +3,7 @@ package ring
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -28,6 +29,29 @@ func (r *Ring) Downloaders(id teleplay.ChunkID) []string {
 		})...)
 	}
 	return list
+}
+
+// Downloads reports whether a member downloads the chunks that it owns. It does if it can, unless it leaves a slow line to
+// another member of its site. Two nodes on one line cannot put a seek before each other's requests.
+func (r *Ring) Downloads(id NodeID) bool {
+	return r.CanFetch(id) && !r.members.leavesLine(id, time.Now())
+}
+
+// leavesLine reports whether a member has a slow line, and so has one of its site with a lower id that reaches Telegram.
+func (r *memberTable) leavesLine(id NodeID, now time.Time) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	isSlow := func(n *memberRecord) bool {
+		return n != nil && n.present && n.report.telegram.SlowLine && n.report.telegram.Lanes > 0 && now.Sub(n.report.measuredAt) <= telegramTTL
+	}
+	if n := r.byID[id]; isSlow(n) {
+		for otherID, other := range r.byID {
+			if otherID < id && other.site == n.site && isSlow(other) && !other.draining && !r.isExcluded(other) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func (r *Ring) downloadersWhere(id teleplay.ChunkID, match func(*memberRecord) bool) []string {

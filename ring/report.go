@@ -22,6 +22,8 @@ type TelegramAccess struct {
 	// cannot reach Telegram.
 	Lanes     int
 	QueueTime time.Duration // how long a new request to Telegram has to wait; always 0, because no node measures this yet
+	// SlowLine says that the node's line limits its downloads, so that those of a second node on it would add nothing.
+	SlowLine bool
 	// Blocked has the bots that Telegram told this node to pause. It does not repeat the pauses
 	// that other nodes have reported, because such reports would circulate forever.
 	Blocked []Blocked
@@ -46,6 +48,9 @@ type gossipReport struct {
 	drained bool
 }
 
+// A report may end with one of these bytes. Nobody leaves the line to a drained node, so it needs only the first.
+const reportDrained, reportSlowLine = 1, 2
+
 func (s *gossipReport) encode(now time.Time) []byte {
 	b := binary.AppendUvarint(nil, s.number)
 	b = binary.AppendUvarint(b, uint64(now.Sub(s.measuredAt)/time.Millisecond))
@@ -59,7 +64,9 @@ func (s *gossipReport) encode(now time.Time) []byte {
 		b = binary.AppendUvarint(b, uint64(max(bot.Until.Sub(now), 0)/time.Millisecond))
 	}
 	if s.drained {
-		b = append(b, 1)
+		b = append(b, reportDrained)
+	} else if s.telegram.SlowLine {
+		b = append(b, reportSlowLine)
 	}
 	return b
 }
@@ -73,7 +80,9 @@ func decodeReport(b []byte, now time.Time) (s gossipReport, ok bool) {
 	for n := r.number(); n > 0 && len(r.rest) > 0 && len(s.telegram.Blocked) < maxBlocked; n-- {
 		s.telegram.Blocked = append(s.telegram.Blocked, Blocked{int64(r.number()), now.Add(r.duration())})
 	}
-	s.drained = len(r.rest) > 0 && r.rest[0] == 1
+	if len(r.rest) > 0 {
+		s.drained, s.telegram.SlowLine = r.rest[0] == reportDrained, r.rest[0] == reportSlowLine
+	}
 	return s, !r.failed
 }
 

@@ -1,7 +1,10 @@
 package ring_test
 
 import (
+	"cmp"
+	"fmt"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -156,5 +159,31 @@ func TestReachesTelegram(t *testing.T) {
 		}
 		time.Sleep(11 * time.Second)
 		c.within(0, "a report that is more than 10 seconds old is ignored", able(true))
+	})
+}
+
+func TestOneNodeDownloadsOnASlowLine(t *testing.T) {
+	runCluster(t, 3, func(t *testing.T, c *cluster) {
+		c.within(2*time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
+		nodes := slices.SortedFunc(slices.Values(c.nodes), func(a, b *node) int { return cmp.Compare(a.id, b.id) })
+		slow, fast, waiting := ring.TelegramAccess{Lanes: 4, SlowLine: true}, ring.TelegramAccess{Lanes: 4}, ring.TelegramAccess{SlowLine: true}
+		for _, tc := range []struct {
+			access    [3]ring.TelegramAccess
+			downloads [3]bool
+		}{
+			{[3]ring.TelegramAccess{slow, slow, slow}, [3]bool{true, false, false}},
+			{[3]ring.TelegramAccess{waiting, slow, slow}, [3]bool{false, true, false}},
+			{[3]ring.TelegramAccess{fast, slow, slow}, [3]bool{true, true, false}},
+			{[3]ring.TelegramAccess{slow, fast, fast}, [3]bool{true, true, true}},
+		} {
+			for i, n := range nodes {
+				n.SetTelegramAccess(tc.access[i])
+			}
+			c.within(3*time.Second, fmt.Sprintf("with %+v, the nodes download: %v", tc.access, tc.downloads), func() bool {
+				return !slices.ContainsFunc(nodes, func(n *node) bool {
+					return [3]bool{n.Downloads(nodes[0].id), n.Downloads(nodes[1].id), n.Downloads(nodes[2].id)} != tc.downloads
+				})
+			})
+		}
 	})
 }

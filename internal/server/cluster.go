@@ -121,7 +121,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.ring.Snapshot().Owners(id)
-			return string(p.Owner) == c.self || string(p.Successor) == c.self || !c.ring.CanFetch(p.Owner) // any node may have to download for such an owner
+			return string(p.Owner) == c.self || string(p.Successor) == c.self || !c.ring.Downloads(p.Owner) // any node may have to download for such an owner
 		},
 		Calls: map[string]peer.CallHandler{
 			"ended":     c.handleEnded,
@@ -353,7 +353,7 @@ func (c *cluster) openSource(telegram node.Source) *node.ClusterSource {
 	c.source = &node.ClusterSource{
 		Self: c.self, Peers: c.wire, TelegramSource: telegram, Offer: c.handover.sendOffer,
 		Inventory: c.inventory.Load().ForReaders(), Downloaders: c.posts.downloaders,
-		CanFetch: func(node string) bool { return c.ring.CanFetch(ring.NodeID(node)) },
+		CanFetch: func(node string) bool { return c.ring.Downloads(ring.NodeID(node)) },
 		Owners: func(id teleplay.ChunkID) node.Owners {
 			p := c.ring.Snapshot().Owners(id)
 			return node.Owners{Owner: string(p.Owner), Successor: string(p.Successor), NewOwner: p.NewOwner}

@@ -22,7 +22,7 @@ const accessInterval = 4 * time.Second
 // this node also pauses its downloads by that bot.
 func (c *cluster) announceTelegramAccess(ctx context.Context, pool *telegram.Pool, weight int) {
 	c.ring.SetWeight(weight)
-	able, announced := false, time.Time{}
+	last, announced := ring.TelegramAccess{}, time.Time{}
 	for ; ctx.Err() == nil; sleep.For(ctx, time.Second) {
 		for _, m := range c.ring.Members() {
 			for _, b := range m.TelegramAccess.Blocked {
@@ -32,11 +32,12 @@ func (c *cluster) announceTelegramAccess(ctx context.Context, pool *telegram.Poo
 			}
 		}
 		access := telegramAccess(pool.Status(), time.Now())
+		access.SlowLine = pool.HasSlowLine()
 		if c.gate.IsExcluded() { // no node may count on its bots, or hand it the lead
 			access = ring.TelegramAccess{}
 		}
-		if now := access.Lanes > 0; now != able || time.Since(announced) >= accessInterval {
-			able, announced = now, time.Now()
+		if (access.Lanes > 0) != (last.Lanes > 0) || access.SlowLine != last.SlowLine || time.Since(announced) >= accessInterval {
+			last, announced = access, time.Now()
 			c.ring.SetTelegramAccess(access)
 		}
 	}
