@@ -22,6 +22,7 @@ import { hasAirPlay } from './elements'
 import type { Film } from './film'
 import { Judge } from './judge'
 import { readingOf } from './reading'
+import { Seeker } from './seeker'
 import { SongFallback } from './song'
 
 export interface Engine {
@@ -94,8 +95,10 @@ export function playNative(
     if (event && !signal.aborted) send(event)
   })
   const supplyWatch = new SupplyWatch(file.id, signal, (supply) => send({ type: 'supply', supply }))
+  const seeker = new Seeker(media)
   const look = () => {
-    if (media.readyState > 0) send({ type: 'reading', reading: readingOf(media) })
+    const aimed = seeker.aim === undefined ? {} : { time: seeker.aim, buffered: seeker.aim }
+    if (media.readyState > 0) send({ type: 'reading', reading: { ...readingOf(media), ...aimed } })
   }
   const report = () => reporter.now(placeOf(state))
   const leaving = () => {
@@ -135,7 +138,7 @@ export function playNative(
       case 'seek':
         // hls.js would first wait for the segment of the earlier position.
         if (library && state.step === 'loading') load()
-        else media.currentTime = what.to
+        else seeker.seek(what.to)
         return
       case 'report':
         report()
@@ -147,6 +150,7 @@ export function playNative(
 
   function load() {
     judge = new Judge(media)
+    seeker.cancel()
     countMove()
     library?.abort()
     library = undefined
@@ -183,6 +187,7 @@ export function playNative(
   }
 
   function empty() {
+    seeker.cancel()
     media.removeAttribute('src')
     media.load()
   }

@@ -14,7 +14,7 @@ export function readingOf(media: HTMLMediaElement): Partial<Reading> {
 }
 
 /** The end of the buffered range that holds `time`. */
-function bufferedEnd(ranges: TimeRanges, time: number): number {
+export function bufferedEnd(ranges: TimeRanges, time: number): number {
   for (let n = 0; n < ranges.length; n++)
     if (ranges.start(n) <= time + 0.1 && ranges.end(n) >= time) return ranges.end(n)
   return time

@@ -1,0 +1,43 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { Seeker } from './seeker'
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+/** Skips 200 ms apart in an element that has the first 25 seconds. `visited` gets its seeks. */
+function skipTo(...places: number[]) {
+  const visited: number[] = []
+  const seeker = new Seeker({
+    buffered: { length: 1, start: () => 0, end: () => 25 },
+    set currentTime(to: number) {
+      visited.push(to)
+    },
+  })
+  for (const [n, to] of places.entries()) {
+    if (n > 0) vi.advanceTimersByTime(200)
+    seeker.seek(to)
+  }
+  return { seeker, visited }
+}
+
+test('a single seek begins at once, and so does a later one', () => {
+  const { seeker, visited } = skipTo(600)
+  expect(visited).toEqual([600])
+  vi.advanceTimersByTime(250)
+  seeker.seek(900)
+  expect(visited).toEqual([600, 900])
+})
+
+test('a series shows the buffered places, and loads only its last one', () => {
+  const { seeker, visited } = skipTo(10, 20, 30, 40, 50)
+  expect([visited, seeker.aim]).toEqual([[10, 20], 50])
+  vi.advanceTimersByTime(250)
+  expect([visited, seeker.aim]).toEqual([[10, 20, 50], undefined])
+})
+
+test('a series that returns to the buffer, or is cancelled, loads nothing', () => {
+  const [returned, cancelled] = [skipTo(20, 30, 20), skipTo(20, 30)]
+  cancelled.seeker.cancel()
+  vi.runAllTimers()
+  expect([returned.visited, cancelled.visited]).toEqual([[20, 20], [20]])
+})
