@@ -23,7 +23,8 @@ func (e *Engine) abandon(f *fetch) {
 		delete(e.fetches, f.id)
 		f.cancel()
 	}
-	if l, ok := e.source.(RequestChecker); ok && !l.HasRequested(f.id, &f.buffer) {
+	begun := f.buffer.origin.disk.Load() || f.buffer.origin.source.Load()
+	if l, ok := e.source.(RequestChecker); !begun || ok && !l.HasRequested(f.id, &f.buffer) {
 		cancel(f)
 		return
 	}

@@ -30,7 +30,19 @@ func (e *Engine) canStart(f *fetch) bool {
 	if f.want.Urgency == teleplay.Fill {
 		return e.queue.fills.canStart(e, f)
 	}
-	return (len(e.readAheads) < e.maxReadAhead || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
+	return (e.mayReadAhead(f) || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
+}
+
+// mayReadAhead returns whether a fetch that no player waits for may ask the source. Those that were left at a seek wait
+// behind a viewer's there, so up to maxReadAhead of them must not keep it from starting.
+func (e *Engine) mayReadAhead(f *fetch) bool {
+	counted := 0
+	for _, other := range e.readAheads {
+		if other.want.Urgency <= max(f.want.Urgency, teleplay.ReadAhead) {
+			counted++
+		}
+	}
+	return counted < e.maxReadAhead && len(e.readAheads) < 2*e.maxReadAhead
 }
 
 // failForRoom fails a fetch that a player waits for and that has waited too long for free memory.
