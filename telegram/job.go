@@ -65,11 +65,17 @@ func (s *countedSink) Put(part int, b []byte) {
 	s.Sink.Put(part, b)
 }
 
+// gatherTime is how long a chunk after that of a seek waits for the others, so that the nearest takes the window (placeOf).
+const gatherTime = 2 * time.Millisecond
+
 func newJob(w teleplay.Want, post locatedPost, sink teleplay.Sink, now time.Time) *job {
 	j := &job{id: w.ID, post: post, size: w.Size, want: w, sink: &countedSink{Sink: sink}, done: make(chan struct{}), lastProgress: now,
 		tried: map[*botClient]bool{}, avoidLanes: map[*lane]bool{}, failures: map[*botClient]*botFailures{}}
 	j.ahead = w.Ahead
 	j.raise(w, now)
+	if w.Urgency == teleplay.FirstWindow {
+		j.retryAt = now.Add(gatherTime)
+	}
 	return j
 }
 
