@@ -97,8 +97,8 @@ export function playNative(
   const supplyWatch = new SupplyWatch(file.id, signal, (supply) => send({ type: 'supply', supply }))
   const seeker = new Seeker(media)
   const look = () => {
-    const aimed = seeker.aim === undefined ? {} : { time: seeker.aim, buffered: seeker.aim }
-    if (media.readyState > 0) send({ type: 'reading', reading: { ...readingOf(media), ...aimed } })
+    if (media.readyState > 0 && seeker.aim === undefined)
+      send({ type: 'reading', reading: readingOf(media) })
   }
   const report = () => reporter.now(placeOf(state))
   const leaving = () => {

@@ -7,17 +7,19 @@ afterEach(() => void vi.useRealTimers())
 /** Skips 200 ms apart in an element that has the first 25 seconds. `visited` gets its seeks. */
 function skipTo(...places: number[]) {
   const visited: number[] = []
-  const seeker = new Seeker({
+  const media = {
+    playbackRate: 1.5,
     buffered: { length: 1, start: () => 0, end: () => 25 },
     set currentTime(to: number) {
       visited.push(to)
     },
-  })
+  }
+  const seeker = new Seeker(media)
   for (const [n, to] of places.entries()) {
     if (n > 0) vi.advanceTimersByTime(200)
     seeker.seek(to)
   }
-  return { seeker, visited }
+  return { seeker, media, visited }
 }
 
 test('a single seek begins at once, and so does a later one', () => {
@@ -29,10 +31,10 @@ test('a single seek begins at once, and so does a later one', () => {
 })
 
 test('a series shows the buffered places, and loads only its last one', () => {
-  const { seeker, visited } = skipTo(10, 20, 30, 40, 50)
-  expect([visited, seeker.aim]).toEqual([[10, 20], 50])
+  const { seeker, media, visited } = skipTo(10, 20, 30, 40, 50)
+  expect([visited, seeker.aim, media.playbackRate]).toEqual([[10, 20], 50, 0])
   vi.advanceTimersByTime(250)
-  expect([visited, seeker.aim]).toEqual([[10, 20, 50], undefined])
+  expect([visited, seeker.aim, media.playbackRate]).toEqual([[10, 20, 50], undefined, 1.5])
 })
 
 test('a series that returns to the buffer, or is cancelled, loads nothing', () => {
@@ -40,4 +42,5 @@ test('a series that returns to the buffer, or is cancelled, loads nothing', () =
   cancelled.seeker.cancel()
   vi.runAllTimers()
   expect([returned.visited, cancelled.visited]).toEqual([[20, 20], [20]])
+  expect([returned.media.playbackRate, cancelled.media.playbackRate]).toEqual([1.5, 1.5])
 })
