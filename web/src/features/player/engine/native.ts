@@ -138,7 +138,8 @@ export function playNative(
       case 'seek':
         // hls.js would first wait for the segment of the earlier position.
         if (library && state.step === 'loading') load()
-        else seeker.seek(what.to)
+        else if (film && loaded?.version === null && !hasAirPlay()) seeker.seek(what.to)
+        else media.currentTime = what.to
         return
       case 'report':
         report()
@@ -288,7 +289,9 @@ export function playNative(
     // At the end and after an error an element pauses by itself.
     if (!media.ended && !media.error) send({ type: 'paused' })
   })
-  tell('ended', { type: 'ended' })
+  on(['ended'], () => {
+    if (seeker.aim === undefined) send({ type: 'ended' })
+  })
   on(['error'], () => send({ type: 'broke', code: media.error?.code ?? 0 }))
   on(['timeupdate'], () => {
     if (media.paused || state.step !== 'here') return
