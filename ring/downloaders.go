@@ -37,21 +37,28 @@ func (r *Ring) Downloads(id NodeID) bool {
 	return r.CanFetch(id) && !r.members.leavesLine(id, time.Now())
 }
 
-// leavesLine reports whether a member has a slow line, and so has one of its site with a lower id that reaches Telegram.
+// leavesLine reports whether a member has a slow line, and another one of its site takes it. That is the first by its id
+// of those that have at least half the best rate: two nodes on one line each measure a share, and one may be on weak Wi-Fi.
 func (r *memberTable) leavesLine(id NodeID, now time.Time) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	isSlow := func(n *memberRecord) bool {
-		return n != nil && n.present && n.report.telegram.SlowLine && n.report.telegram.Lanes > 0 && now.Sub(n.report.measuredAt) <= telegramTTL
+	n := r.byID[id]
+	rate := func(m *memberRecord) int64 {
+		if !m.present || m.draining || m.site != n.site || r.isExcluded(m) || m.report.telegram.Lanes == 0 || now.Sub(m.report.measuredAt) > telegramTTL {
+			return 0
+		}
+		return m.report.telegram.SlowLine
 	}
-	if n := r.byID[id]; isSlow(n) {
-		for otherID, other := range r.byID {
-			if otherID < id && other.site == n.site && isSlow(other) && !other.draining && !r.isExcluded(other) {
-				return true
-			}
+	if n == nil || rate(n) == 0 {
+		return false
+	}
+	var best, bestEarlier int64
+	for otherID, other := range r.byID {
+		if best = max(best, rate(other)); otherID < id {
+			bestEarlier = max(bestEarlier, rate(other))
 		}
 	}
-	return false
+	return 2*rate(n) < best || 2*bestEarlier >= best
 }
 
 func (r *Ring) downloadersWhere(id teleplay.ChunkID, match func(*memberRecord) bool) []string {

@@ -2,6 +2,7 @@ package ring
 
 import (
 	"encoding/binary"
+	"math"
 	"slices"
 	"time"
 )
@@ -22,8 +23,8 @@ type TelegramAccess struct {
 	// cannot reach Telegram.
 	Lanes     int
 	QueueTime time.Duration // how long a new request to Telegram has to wait; always 0, because no node measures this yet
-	// SlowLine says that the node's line limits its downloads, so that those of a second node on it would add nothing.
-	SlowLine bool
+	// SlowLine is the rate of the node's line in bytes/s, if a second node on it could download no more; otherwise 0.
+	SlowLine int64
 	// Blocked has the bots that Telegram told this node to pause. It does not repeat the pauses
 	// that other nodes have reported, because such reports would circulate forever.
 	Blocked []Blocked
@@ -48,7 +49,7 @@ type gossipReport struct {
 	drained bool
 }
 
-// A report may end with one of these bytes. Nobody leaves the line to a drained node, so it needs only the first.
+// A report may end with one of these bytes; a rate follows the second. Nobody leaves the line to a drained node, so it needs only the first.
 const reportDrained, reportSlowLine = 1, 2
 
 func (s *gossipReport) encode(now time.Time) []byte {
@@ -65,8 +66,8 @@ func (s *gossipReport) encode(now time.Time) []byte {
 	}
 	if s.drained {
 		b = append(b, reportDrained)
-	} else if s.telegram.SlowLine {
-		b = append(b, reportSlowLine)
+	} else if s.telegram.SlowLine > 0 {
+		b = binary.AppendUvarint(append(b, reportSlowLine), uint64(s.telegram.SlowLine))
 	}
 	return b
 }
@@ -81,7 +82,10 @@ func decodeReport(b []byte, now time.Time) (s gossipReport, ok bool) {
 		s.telegram.Blocked = append(s.telegram.Blocked, Blocked{int64(r.number()), now.Add(r.duration())})
 	}
 	if len(r.rest) > 0 {
-		s.drained, s.telegram.SlowLine = r.rest[0] == reportDrained, r.rest[0] == reportSlowLine
+		end := r.number()
+		if s.drained = end == reportDrained; end == reportSlowLine {
+			s.telegram.SlowLine = int64(min(r.number(), math.MaxInt32))
+		}
 	}
 	return s, !r.failed
 }

@@ -166,12 +166,14 @@ func TestOneNodeDownloadsOnASlowLine(t *testing.T) {
 	runCluster(t, 3, func(t *testing.T, c *cluster) {
 		c.within(2*time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
 		nodes := slices.SortedFunc(slices.Values(c.nodes), func(a, b *node) int { return cmp.Compare(a.id, b.id) })
-		slow, fast, waiting := ring.TelegramAccess{Lanes: 4, SlowLine: true}, ring.TelegramAccess{Lanes: 4}, ring.TelegramAccess{SlowLine: true}
+		slow, weak := ring.TelegramAccess{Lanes: 4, SlowLine: 3e6}, ring.TelegramAccess{Lanes: 4, SlowLine: 1e6}
+		fast, waiting := ring.TelegramAccess{Lanes: 4}, ring.TelegramAccess{SlowLine: 3e6}
 		for _, tc := range []struct {
 			access    [3]ring.TelegramAccess
 			downloads [3]bool
 		}{
 			{[3]ring.TelegramAccess{slow, slow, slow}, [3]bool{true, false, false}},
+			{[3]ring.TelegramAccess{weak, weak, slow}, [3]bool{false, false, true}},
 			{[3]ring.TelegramAccess{waiting, slow, slow}, [3]bool{false, true, false}},
 			{[3]ring.TelegramAccess{fast, slow, slow}, [3]bool{true, true, false}},
 			{[3]ring.TelegramAccess{slow, fast, fast}, [3]bool{true, true, true}},

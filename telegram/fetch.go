@@ -33,7 +33,13 @@ func (p *Pool) Fetch(ctx context.Context, w teleplay.Want, sink teleplay.Sink) e
 	if !w.ID.Key().Valid() {
 		return fmt.Errorf("download chunk %v from Telegram: %w", w.ID, errInvalidKey)
 	}
-	return p.withPost(ctx, w.ID.Key(), func(post locatedPost) error { return p.fetchFrom(ctx, post, w, sink) })
+	err := p.withPost(ctx, w.ID.Key(), func(post locatedPost) error { return p.fetchFrom(ctx, post, w, sink) })
+	if err != nil && ctx.Err() == nil && !errors.Is(err, teleplay.ErrNotFound) {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.failedAt = time.Now()
+	}
+	return err
 }
 
 func (p *Pool) fetchFrom(ctx context.Context, post locatedPost, w teleplay.Want, sink teleplay.Sink) error {

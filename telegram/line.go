@@ -21,9 +21,10 @@ const (
 
 // downlink has a Pool's estimates of the line. Pool.mu guards it.
 type downlink struct {
-	line   flow.Line
-	pace   flow.Pace
-	routes map[int]*route
+	line      flow.Line
+	pace      flow.Pace
+	routes    map[int]*route
+	lastRoute *flow.Route // of the last response
 
 	// readMeters sets these in each run of the scheduler.
 	awaited     int  // requested bytes that have not arrived, without those that are late
@@ -33,6 +34,7 @@ type downlink struct {
 
 	heldAt   time.Time // when a request last had to wait for the line or for a lane
 	spanFrom time.Time // when the latest answered request was sent, or the first one after the line was empty
+	failedAt time.Time // when a download last failed
 	viewedAt time.Time // when a request was last sent for a viewer
 	fillFrom time.Time // no request for filling is sent before this time
 }
@@ -172,7 +174,7 @@ func (p *Pool) noteRequest(req *partRequest, now time.Time) {
 func (p *Pool) noteBytes(req *partRequest, f flow.Frame, now time.Time) {
 	delivered, _ := p.connector.meter.Delivered()
 	p.line.Add(req.mark, delivered, now)
-	p.spanFrom = later(p.spanFrom, req.mark.At)
+	p.spanFrom, p.lastRoute = later(p.spanFrom, req.mark.At), req.lane.Route
 	req.lane.AddResponse(now, req.bytes)
 	if f.Size > 0 && !f.Began.Before(req.mark.At) {
 		req.lane.Route.AddFrame(f, req.mark.At, req.slowStart, &p.line)
@@ -204,14 +206,14 @@ func (p *Pool) Received() int64 {
 	return n
 }
 
-// HasSlowLine reports whether further bots could not download more over this node's line.
-func (p *Pool) HasSlowLine() bool {
+// SlowLineRate is LineRate if further bots could not download more over this node's line, and otherwise 0. They might
+// if a download has failed in the last minute.
+func (p *Pool) SlowLineRate() int64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, r := range p.routes {
-		if p.line.IsSlow(&r.Route, time.Now()) {
-			return true
-		}
+	now := time.Now()
+	if p.lastRoute == nil || !p.line.IsSlow(p.lastRoute) || now.Sub(p.failedAt) < time.Minute {
+		return 0
 	}
-	return false
+	return p.line.MeasuredRate(now)
 }

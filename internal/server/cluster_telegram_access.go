@@ -32,11 +32,11 @@ func (c *cluster) announceTelegramAccess(ctx context.Context, pool *telegram.Poo
 			}
 		}
 		access := telegramAccess(pool.Status(), time.Now())
-		access.SlowLine = pool.HasSlowLine()
+		access.SlowLine = pool.SlowLineRate()
 		if c.gate.IsExcluded() { // no node may count on its bots, or hand it the lead
 			access = ring.TelegramAccess{}
 		}
-		if (access.Lanes > 0) != (last.Lanes > 0) || access.SlowLine != last.SlowLine || time.Since(announced) >= accessInterval {
+		if (access.Lanes > 0) != (last.Lanes > 0) || (access.SlowLine > 0) != (last.SlowLine > 0) || time.Since(announced) >= accessInterval {
 			last, announced = access, time.Now()
 			c.ring.SetTelegramAccess(access)
 		}

@@ -18,12 +18,17 @@ func (c *cluster) connection(pool *telegram.Pool) func(site string) api.Connecti
 }
 
 // siteConnection returns how a site reaches Telegram; "" is the site of this node, which is the first
-// of the members and has the connection own. Only the rate of this node's line is known.
+// of the members and has the connection own. Of other nodes, only the rate of a slow line is known.
 // A site without a bot reaches Telegram through the others.
 func siteConnection(site string, own api.Connection, members []ring.Member) (c api.Connection) {
 	site = cmp.Or(site, members[0].Site)
 	if site == members[0].Site {
 		c = own
+	}
+	for _, m := range members {
+		if m.Site == site && reachesTelegram(m) {
+			c.Rate = max(c.Rate, m.TelegramAccess.SlowLine)
+		}
 	}
 	hasBot := slices.ContainsFunc(members, func(m ring.Member) bool {
 		return m.Site == site && servesLibrary(m) && (m.MayLead || reachesTelegram(m))

@@ -21,6 +21,8 @@ func TestSiteConnection(t *testing.T) {
 		{"no node is connected", "", offline, ring.Member{Site: "home"}, offline},
 		{"only the other node is connected", "", offline, ring.Member{Site: "home", TelegramAccess: connected}, online},
 		{"its bot is told to wait", "", offline, ring.Member{Site: "home", TelegramAccess: ring.TelegramAccess{Blocked: []ring.Blocked{{Bot: 1}}}}, online},
+		{"it takes the slow line", "", online, ring.Member{Site: "home", TelegramAccess: ring.TelegramAccess{Lanes: 2, SlowLine: 900}},
+			api.Connection{Telegram: true, Rate: 900}},
 		{"it has left", "", offline, ring.Member{Site: "home", State: ring.Gone, TelegramAccess: connected}, offline},
 		{"it is at another site", "", offline, ring.Member{Site: "cabin", TelegramAccess: connected}, offline},
 		{"the client is at that site", "cabin", offline, ring.Member{Site: "cabin", TelegramAccess: connected}, api.Connection{Telegram: true}},

@@ -59,10 +59,9 @@ func TestWaitingPlayerWinsBackALostShare(t *testing.T) {
 
 // TestSlowLine: further bots help if a connection is the limit, or the server, whose responses then arrive fast.
 func TestSlowLine(t *testing.T) {
-	for laneRate, want := range map[float64]bool{2e5: false, 1e6: true, 2e6: true, 5e6: false} {
-		l, r, now := steadyLine(laneRate)
-		if got, later := l.IsSlow(r, now), l.IsSlow(r, now.Add(time.Hour)); got != want || later {
-			t.Errorf("with 1 MB/s, and %v on a lane, the line is slow: %v, and an hour later: %v; want %v and false", laneRate, got, later, want)
+	for laneRate, want := range map[float64]bool{0: false, 2e5: false, 1e6: true, 2e6: true, 5e6: false} {
+		if l, r, _ := steadyLine(laneRate); l.IsSlow(r) != want {
+			t.Errorf("with 1 MB/s, and %v on a lane, the line is slow: %v, want %v", laneRate, !want, want)
 		}
 	}
 }

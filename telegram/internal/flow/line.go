@@ -97,10 +97,10 @@ func (l *Line) MeasuredRate(now time.Time) int64 {
 	return int64(l.rate)
 }
 
-// IsSlow reports whether the line has lately been full, although a single connection of a route carried most of it
+// IsSlow reports whether the line has been full, although a single connection of a route carried most of it
 // at less than its usual rate. Neither connections nor bots are the limit then.
-func (l *Line) IsSlow(r *Route, now time.Time) bool {
-	return l.tested && l.MeasuredRate(now) > 0 && r.Capacity(l) < laneRateGuess && r.LaneRate() > l.rate/2
+func (l *Line) IsSlow(r *Route) bool {
+	return l.tested && r.Capacity(l) < laneRateGuess && r.laneRate > l.rate/2
 }
 
 // Window returns up to how many missing bytes on all lanes together a further request may be sent on a route. size is
