@@ -54,7 +54,8 @@ func (r *memberTable) leavesLine(id NodeID, now time.Time) bool {
 	}
 	var best, bestEarlier int64
 	for otherID, other := range r.byID {
-		if best = max(best, rate(other)); otherID < id {
+		best = max(best, rate(other))
+		if otherID < id {
 			bestEarlier = max(bestEarlier, rate(other))
 		}
 	}

@@ -83,7 +83,8 @@ func decodeReport(b []byte, now time.Time) (s gossipReport, ok bool) {
 	}
 	if len(r.rest) > 0 {
 		end := r.number()
-		if s.drained = end == reportDrained; end == reportSlowLine {
+		s.drained = end == reportDrained
+		if end == reportSlowLine {
 			s.telegram.SlowLine = int64(min(r.number(), math.MaxInt32))
 		}
 	}

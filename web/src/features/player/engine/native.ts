@@ -58,7 +58,7 @@ interface Options {
  */
 export function playNative(
   media: HTMLMediaElement,
-  file: Pick<MediaFile, 'id' | 'stream_url' | 'file_size'> & { completed?: boolean },
+  file: Pick<MediaFile, 'id' | 'stream_url' | 'file_size' | 'mime_type'> & { completed?: boolean },
   start: Playback,
   show: (state: Playback) => void,
   { whenSeen, film }: Options,
@@ -138,7 +138,7 @@ export function playNative(
       case 'seek':
         // hls.js would first wait for the segment of the earlier position.
         if (library && state.step === 'loading') load()
-        else if (film && loaded?.version === null && !hasAirPlay()) seeker.seek(what.to)
+        else if (readsMatroska()) seeker.seek(what.to)
         else media.currentTime = what.to
         return
       case 'report':
@@ -147,6 +147,12 @@ export function playNative(
       case 'ask':
         void ask(what.after)
     }
+  }
+
+  /** Safari is left out, because it may take a speed of 0 for a pause. */
+  function readsMatroska() {
+    const isMatroska = /matroska|webm/.test(file.mime_type ?? '')
+    return film !== undefined && loaded?.version === null && isMatroska && !hasAirPlay()
   }
 
   function load() {

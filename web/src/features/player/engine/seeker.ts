@@ -15,7 +15,9 @@ export class Seeker {
   private speed = 1
   private series: ReturnType<typeof setTimeout> | undefined
 
-  constructor(private readonly media: Pick<HTMLMediaElement, 'currentTime' | 'buffered' | 'playbackRate'>) {}
+  constructor(
+    private readonly media: Pick<HTMLMediaElement, 'currentTime' | 'buffered' | 'playbackRate'>,
+  ) {}
 
   seek(to: number): void {
     const waits = this.series !== undefined && bufferedEnd(this.media.buffered, to) <= to
