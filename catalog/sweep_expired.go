@@ -108,6 +108,9 @@ func (d *DB) SweepTrash(ctx context.Context) error {
 	before := store.PurgeAtOnce
 	now, trusted := d.Now(), d.TrustedNow()
 	if !trusted.IsZero() {
+		if err := d.ConfirmTrashTimes(ctx, trusted); err != nil {
+			return err
+		}
 		if now.After(trusted) {
 			now = trusted
 		}

@@ -18,6 +18,9 @@ func keepRestoredTrash(t *store.Tx) error {
 	if _, err := t.Exec(`DELETE FROM restored_trash`); err != nil {
 		return err
 	}
+	if _, err := t.Exec(`DELETE FROM unconfirmed_times`); err != nil { // a later time would take a file out of this part
+		return err
+	}
 	_, err := t.Exec(`INSERT INTO restored_trash (user_id, deleted_until, notified) SELECT user_id, max(deleted_at), false FROM (
 		SELECT user_id, deleted_at FROM files WHERE deleted_at > $1
 		UNION ALL SELECT user_id, deleted_at FROM folders WHERE deleted_at > $1) trashed GROUP BY user_id`, sqldb.Time(store.PurgeAtOnce))

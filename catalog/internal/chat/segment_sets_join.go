@@ -181,7 +181,7 @@ func trashMetadata(t *store.Tx, f teleplay.File, sender int64) error {
 	if _, err := t.Exec(`UPDATE bot_inbox SET owed = NULL WHERE owed = $1`, sqldb.AsJSON(&store.StoredReply{File: ids[0]})); err != nil {
 		return err
 	}
-	if err := t.UpdateRows(f.User, ids, `UPDATE files SET deleted_at = $3`, sqldb.Time(t.Now)); err != nil {
+	if err := t.UpdateRows(f.User, ids, `UPDATE files SET deleted_at = $3`, sqldb.Time(t.TrashTime())); err != nil {
 		return err
 	}
 	return t.Announce(f.User, "file", "removed", ids...)

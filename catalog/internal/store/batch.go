@@ -100,7 +100,7 @@ func (d *DB) TrashFiles(ctx context.Context, user int32, ids []int32, subtitles 
 			}
 			r.Changed = withCompanions(r.Changed, companions)
 		}
-		if err := t.UpdateRows(user, r.Changed, `UPDATE files SET deleted_at = $3`, sqldb.Time(t.Now)); err != nil {
+		if err := t.UpdateRows(user, r.Changed, `UPDATE files SET deleted_at = $3`, sqldb.Time(t.TrashTime())); err != nil {
 			return err
 		}
 		if err := t.NoteTrashed(user, r.Changed, nil); err != nil {
@@ -171,10 +171,10 @@ func (d *DB) TrashFolders(ctx context.Context, user int32, ids []int32) error {
 		if err != nil {
 			return err
 		}
-		if _, err := t.leaveShares(user, Without(ids, existing), t.Now); err != nil {
+		if _, err := t.leaveShares(user, Without(ids, existing), t.TrashTime()); err != nil {
 			return err
 		}
-		if err := t.setDeleted(user, existing, t.Now); err != nil {
+		if err := t.setDeleted(user, existing, t.TrashTime()); err != nil {
 			return err
 		}
 		return t.Announce(user, "folder", "removed", existing...)

@@ -83,7 +83,7 @@ func (d *DB) TrashFile(ctx context.Context, user, id int32) error {
 }
 
 func (t *Tx) TrashFile(user, id int32) error {
-	n, err := t.Exec(`UPDATE files SET deleted_at = $3 WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL`, user, id, sqldb.Time(t.Now))
+	n, err := t.Exec(`UPDATE files SET deleted_at = $3 WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL`, user, id, sqldb.Time(t.TrashTime()))
 	if err != nil {
 		return err
 	}
@@ -111,11 +111,11 @@ func (d *DB) TrashFolder(ctx context.Context, user, id int32, moveFilesTo *int32
 			return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
 		}
 		if err := t.RequireFolder(user, id); errors.Is(err, teleplay.ErrNotFound) {
-			return t.leaveShare(user, id, moveFilesTo, t.Now)
+			return t.leaveShare(user, id, moveFilesTo, t.TrashTime())
 		} else if err != nil {
 			return err
 		}
-		return t.RemoveFolder(user, id, moveFilesTo, t.Now)
+		return t.RemoveFolder(user, id, moveFilesTo, t.TrashTime())
 	})
 }
 

@@ -24,6 +24,8 @@ type Tx struct {
 	Writes bool
 	// caughtUp is true if Read has just grouped the changed files; see errUngrouped.
 	caughtUp bool
+	// unconfirmed is true if TrashTime has had only the node's own clock.
+	unconfirmed bool
 	// ResetTimeout restarts the time limit of the transaction. Long operations call it after each
 	// batch, because the limit is only meant for a database that has stopped responding.
 	ResetTimeout func()
@@ -49,7 +51,11 @@ func (d *DB) Write(ctx context.Context, what string, f func(*Tx) error) error {
 		if err := t.fence(); err != nil {
 			return err
 		}
-		return f(t)
+		if err := f(t); err != nil || !t.unconfirmed {
+			return err
+		}
+		_, err := t.Exec(`INSERT INTO unconfirmed_times VALUES ($1) ON CONFLICT DO NOTHING`, sqldb.Time(t.Now))
+		return err
 	})
 	if err == nil {
 		d.SignalChange()
