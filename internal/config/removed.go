@@ -27,7 +27,7 @@ func (s *Settings) CheckNotRemoved() error {
 	if !exists(s.inDataDir(removedFile)) {
 		return nil
 	}
-	return teleplay.Fail(teleplay.ErrConflict, "removed", fmt.Sprintf("An administrator has removed this machine from its library. "+
+	return teleplay.Fail(teleplay.ErrConflict, "removed", fmt.Sprintf("An administrator has removed this machine from its library, or has not invited it. "+
 		"Its cached and kept files are still on its disk. It can join again with a new invitation. For any other use, delete the file %s.",
 		s.inDataDir(removedFile)))
 }

@@ -31,11 +31,7 @@ func (s *Settings) IsFixed(name string) bool {
 // addSavedSettings adds the saved settings to vars, except those that vars has. dir is the working
 // directory.
 func addSavedSettings(vars map[string]string, dir string) (problems []string) {
-	dataDir := cmp.Or(vars["DATA_DIR"], "data")
-	if !filepath.IsAbs(dataDir) {
-		dataDir = filepath.Join(dir, dataDir)
-	}
-	path := filepath.Join(dataDir, SavedFile)
+	path := pathInDataDir(vars, dir, SavedFile)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrPermission) && len(SetRequired(vars)) == 0 && !IsSet(vars, "CLUSTER_SECRET") {
 		return []string{"this user may not open DATA_DIR, which may have the settings: run the command as the user who owns that directory"}
 	} else if err != nil {
@@ -54,6 +50,15 @@ func addSavedSettings(vars map[string]string, dir string) (problems []string) {
 		}
 	}
 	return problems
+}
+
+// pathInDataDir is for the time before the settings are parsed. dir is the working directory.
+func pathInDataDir(vars map[string]string, dir, name string) string {
+	dataDir := cmp.Or(vars["DATA_DIR"], "data")
+	if !filepath.IsAbs(dataDir) {
+		dataDir = filepath.Join(dir, dataDir)
+	}
+	return filepath.Join(dataDir, name)
 }
 
 // IsSet reports whether vars has a setting, or the name of a file with its value.

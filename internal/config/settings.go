@@ -144,6 +144,9 @@ func Read(environ []string, dir string) (s Settings, warnings, problems []string
 	own, problems := ReadOperatorVars(environ, dir)
 	vars := maps.Clone(own)
 	problems = append(problems, addSavedSettings(vars, dir)...)
+	if exists(pathInDataDir(own, dir, followerFile)) {
+		dropLeaderSettings(vars)
+	}
 	s, warnings, problems = Parse(vars, problems, nil)
 	s.operatorVars = own
 	return s, warnings, problems

@@ -3,6 +3,7 @@ package server
 import (
 	"fmt"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"strconv"
 
@@ -25,6 +26,22 @@ func CheckDiskCache(s *config.Settings, inUse bool, log *slog.Logger) error {
 		return err
 	}
 	return disk.Close()
+}
+
+// MayKeepFiles reports whether the disk cache of a stopped node has kept chunks, or cannot tell, as when its disk is not mounted.
+func MayKeepFiles(s *config.Settings) bool {
+	if _, _, on := s.DiskCache(); !on {
+		return false
+	}
+	if _, err := os.Stat(channelCacheDir(s)); err != nil {
+		return true
+	}
+	disk, err := OpenDiskCache(s, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return true
+	}
+	defer disk.Close()
+	return disk.Room().Kept > 0
 }
 
 // channelCacheDir returns the directory of the storage channel: the cache finds files by their message ids, and another channel

@@ -77,7 +77,7 @@ func (m *machineCalls) UseAddress(ctx context.Context, node string, at netip.Add
 	}
 	err := m.cluster.restartWith(func() (config.Settings, error) { return m.settings.SaveClusterAddress(at) })
 	if err == nil {
-		m.cluster.log.Info("this node starts again, so that a new machine can reach it", "address", at)
+		m.cluster.log.Info("this node starts again, because an invitation has changed its address", "address", at)
 	}
 	return err
 }
@@ -109,8 +109,8 @@ func (m *machineCalls) checkAllowed(at netip.Addr) error {
 		fmt.Sprintf("CLUSTER_CIDRS of %s does not contain the address %v. Add its network there, and restart that node.", m.settings.Name(), at))
 }
 
-func (m *machineCalls) Exclude(ctx context.Context, all []machines.Removed) {
-	m.cluster.removed.tellAll(ctx, all)
+func (m *machineCalls) Exclude(ctx context.Context, removed []machines.Removed, admitted []string) {
+	m.cluster.removed.tellAll(ctx, removed, admitted)
 }
 
 func (m *machineCalls) call(ctx context.Context, node, name string, request, response any) error {
@@ -125,8 +125,8 @@ func (m *machineCalls) handleAddresses(context.Context, [32]byte, []byte) ([]byt
 
 func (m *machineCalls) handleReaddress(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
 	var at netip.Addr
-	if json.Unmarshal(body, &at) != nil || !m.settings.Addresses().IsVPN(at) {
-		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be an address of this machine in a VPN.")
+	if own := m.settings.Addresses(); json.Unmarshal(body, &at) != nil || !at.IsValid() || !own.IsVPN(at) && at != own.Home {
+		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be an address of this machine, at home or in a VPN.")
 	}
 	return nil, m.UseAddress(ctx, m.cluster.self, at)
 }

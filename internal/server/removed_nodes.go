@@ -17,6 +17,8 @@ import (
 type removedNodes struct {
 	cluster *cluster
 	list    atomic.Pointer[[]machines.Removed]
+	// admitted has the only nodes that this one trusts while it leads; nil, also as a list = all.
+	admitted atomic.Pointer[[]string]
 }
 
 func (r *removedNodes) contains(match func(machines.Removed) bool) bool {
@@ -25,7 +27,12 @@ func (r *removedNodes) contains(match func(machines.Removed) bool) bool {
 }
 
 func (r *removedNodes) has(id ring.NodeID) bool {
-	return string(id) != r.cluster.self && r.contains(func(n machines.Removed) bool { return n.Node == string(id) })
+	return string(id) != r.cluster.self && (r.isUninvited(id) || r.contains(func(n machines.Removed) bool { return n.Node == string(id) }))
+}
+
+func (r *removedNodes) isUninvited(id ring.NodeID) bool {
+	admitted := r.admitted.Load()
+	return admitted != nil && *admitted != nil && r.cluster.leading() != nil && !slices.Contains(*admitted, string(id))
 }
 
 // hadAddress reports whether an address for gossip was that of a removed node, and is that of no other one.
@@ -45,7 +52,7 @@ func (r *removedNodes) take(list []machines.Removed) {
 	r.list.Store(&list)
 	for _, n := range list {
 		if n.Node == c.self {
-			c.log.Warn("this node stops, because an administrator has removed it from the library")
+			c.log.Warn("this node stops, because an administrator has removed it from the library, or has not invited it")
 			if err := c.machines.settings.MarkRemoved(); err != nil {
 				c.log.Warn("cannot note the removal in the data directory, so the leader will stop this node at each start", "err", err)
 			}
@@ -57,10 +64,16 @@ func (r *removedNodes) take(list []machines.Removed) {
 }
 
 // tellAll is called on the leader.
-func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed) {
+func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, admitted []string) {
 	c := r.cluster
 	if c.machines.settings.UsesSQLite() { // if this node is in the list, a person has restored the library here
 		list = slices.DeleteFunc(list, func(n machines.Removed) bool { return n.Node == c.self })
+	}
+	r.admitted.Store(&admitted)
+	for _, m := range c.ring.Members() {
+		if string(m.ID) != c.self && r.isUninvited(m.ID) {
+			list = append(list, machines.Removed{Node: string(m.ID), Address: m.Gossip.String(), Uninvited: true})
+		}
 	}
 	r.take(list)
 	var calls sync.WaitGroup
@@ -73,10 +86,15 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed) {
 }
 
 // handle takes the leader's list.
-func (r *removedNodes) handle(_ context.Context, _ [32]byte, body []byte) ([]byte, error) {
+func (r *removedNodes) handle(_ context.Context, from [32]byte, body []byte) ([]byte, error) {
 	var list []machines.Removed
 	if json.Unmarshal(body, &list) != nil {
 		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be a list of nodes.")
+	}
+	// A former leader does not know the machine on which the library was restored, nor those that it has invited.
+	leader, _ := r.cluster.leader()
+	if s := &r.cluster.machines.settings; leader != string(ring.Fingerprint(from).ID()) || !s.JoinsCluster() && s.UsesSQLite() && s.HasLibrary() {
+		list = slices.DeleteFunc(list, func(n machines.Removed) bool { return n.Uninvited })
 	}
 	r.take(list)
 	return nil, nil

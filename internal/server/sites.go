@@ -40,9 +40,10 @@ func (l *LeaderTasks) houseOf(ctx context.Context, chat int64) botparts.House {
 
 // addMachines adds the part that invites and removes machines.
 func (l *LeaderTasks) addMachines() {
-	db := l.DB
+	db, s := l.DB, l.o.Settings
 	l.machines = machines.New(machines.Options{
-		Cluster: l.o.Cluster, Catalog: db.Nodes, Disks: l.Planner, Secret: string(l.o.Settings.JWTSecret), Log: l.o.Log,
+		Cluster: l.o.Cluster, Catalog: db.Nodes, Disks: l.Planner, Secret: string(s.JWTSecret), Log: l.o.Log,
+		ClusterSecrets: [2]string{string(s.ClusterSecret), string(s.ClusterNext)}, Library: int64(s.Channel),
 		Releasable: db.Keeps.Releasable, Irreplaceable: db.Keeps.Irreplaceable,
 	})
 }

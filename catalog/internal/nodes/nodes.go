@@ -1,4 +1,4 @@
-// Package nodes stores the invitations for new nodes, which nodes were removed, which of their problems the bot has told,
+// Package nodes stores the invitations for new nodes, which nodes were admitted and removed, which of their problems the bot has told,
 // and the limits for their background traffic.
 package nodes
 
@@ -92,7 +92,7 @@ func (n Nodes) CheckInvitation(ctx context.Context, tokenHash string, use bool) 
 		case !t.Now.Before(expires):
 			return refuse("has expired, because it works only for a day")
 		case use:
-			_, err = t.Exec(`UPDATE invitations SET state = 'used' WHERE token_hash = $1`, tokenHash)
+			_, err = t.Exec(`UPDATE invitations SET readdressing = '', state = CASE WHEN token_hash = $1 THEN 'used' ELSE state END`, tokenHash)
 		}
 		return err
 	})

@@ -40,15 +40,18 @@ func (s *Service) answerGuest(ctx context.Context, body []byte) (a invitation.An
 		return a, err
 	}
 	if !r.Accept {
-		a.Nodes, err = s.testPorts(ctx, r.Address)
+		a.Library, a.SecretHash = s.o.Library, SecretHash(settings["CLUSTER_SECRET"])
+		if a.Nodes, err = s.testPorts(ctx, r.Address); err != nil {
+			return a, err
+		}
+		removed, err := s.o.Catalog.Removed(ctx)
+		for _, r := range removed {
+			a.Removed = append(a.Removed, r.Node)
+		}
 		return a, err
 	}
-	removed, err := s.o.Catalog.Removed(ctx)
-	if err != nil {
+	if err := s.o.Catalog.Admit(ctx, []string{r.Node}, nil); err != nil {
 		return a, err
-	}
-	for _, r := range removed {
-		a.Removed = append(a.Removed, r.Node)
 	}
 	if _, err := s.o.Catalog.CheckInvitation(ctx, r.Token.Hash(s.o.Secret), true); err != nil {
 		return a, err
@@ -69,7 +72,7 @@ func (s *Service) testPorts(ctx context.Context, newNode netip.AddrPort) ([]invi
 	for i, m := range running {
 		tests.Go(func() {
 			if blocked, err := s.o.Cluster.TestPorts(ctx, m.ID, newNode); err == nil {
-				nodes[i] = invitation.Node{Name: m.Name, Address: m.Address, Blocked: blocked}
+				nodes[i] = invitation.Node{ID: m.ID, Name: m.Name, Address: m.Address, Blocked: blocked}
 			}
 		})
 	}

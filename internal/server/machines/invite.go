@@ -32,12 +32,6 @@ type Wish struct {
 	ChangeAddresses bool
 }
 
-// addressChange is a node that restarts with this address.
-type addressChange struct {
-	Machine
-	to netip.Addr
-}
-
 // Invite makes an invitation. If addresses must change and the wish does not allow that, it fails with the code
 // "addresses_change", and names them.
 func (s *Service) Invite(ctx context.Context, w Wish) (Invitation, error) {
@@ -52,7 +46,7 @@ func (s *Service) Invite(ctx context.Context, w Wish) (Invitation, error) {
 		return Invitation{}, err
 	}
 	for _, change := range changes {
-		if _, err := c.SettingsFor(change.to); err != nil { // the leader would refuse that node afterwards
+		if _, err := c.SettingsFor(change.To); err != nil { // the leader would refuse that node afterwards
 			return Invitation{}, err
 		}
 	}
@@ -65,11 +59,14 @@ func (s *Service) Invite(ctx context.Context, w Wish) (Invitation, error) {
 	}
 	rand.Read(line.Token[:])
 	made, err := s.o.Catalog.AddInvitation(ctx, line.Token.Hash(s.o.Secret), site, invitationLife)
+	if err == nil && len(changes) > 0 {
+		err = s.o.Catalog.NoteReaddressing(ctx, made.ID, Readdressing{changes, idsOf(all)})
+	}
 	if err != nil {
 		return Invitation{}, err
 	}
 	for _, change := range changes {
-		if err := c.UseAddress(ctx, change.ID, change.to); err != nil {
+		if err := c.UseAddress(ctx, change.Node, change.To); err != nil {
 			_ = s.Withdraw(ctx, made.ID) // nobody has its line
 			return Invitation{}, conflict("", "%s cannot save its settings: %v", change.Name, err)
 		}
@@ -79,11 +76,8 @@ func (s *Service) Invite(ctx context.Context, w Wish) (Invitation, error) {
 	return made, nil
 }
 
-// Withdraw ends an open invitation.
-func (s *Service) Withdraw(ctx context.Context, id int32) error { return s.o.Catalog.Withdraw(ctx, id) }
-
 // planAddresses returns the leader's address for an invitation, and the nodes that must restart, the leader last.
-func (s *Service) planAddresses(ctx context.Context, all []Machine, given string, secondHouse bool) (at netip.Addr, changes []addressChange, _ error) {
+func (s *Service) planAddresses(ctx context.Context, all []Machine, given string, secondHouse bool) (at netip.Addr, changes []AddressChange, _ error) {
 	own, err := s.o.Cluster.Addresses(ctx, all[0].ID)
 	if err != nil {
 		return at, nil, err
@@ -108,13 +102,13 @@ func (s *Service) planAddresses(ctx context.Context, all []Machine, given string
 		}
 	}
 	if at != own.Used || s.o.Cluster.IsAlone() {
-		changes = append(changes, addressChange{all[0], at})
+		changes = append(changes, AddressChange{all[0].ID, all[0].Name, own.Used, at})
 	}
 	return at, changes, nil
 }
 
 // movesIntoVPN leaves out the nodes that only their operators can change. The test of the ports names them if they must.
-func (s *Service) movesIntoVPN(ctx context.Context, followers []Machine) (changes []addressChange, _ error) {
+func (s *Service) movesIntoVPN(ctx context.Context, followers []Machine) (changes []AddressChange, _ error) {
 	for _, m := range followers {
 		switch a, err := s.o.Cluster.Addresses(ctx, m.ID); {
 		case a.Fixed:
@@ -124,16 +118,16 @@ func (s *Service) movesIntoVPN(ctx context.Context, followers []Machine) (change
 		case len(a.VPN) == 0:
 			return nil, conflict("", "With several houses every node runs the VPN, but %s has none. Start the VPN there.", m.Name)
 		case a.ForOtherHouses() != a.Used:
-			changes = append(changes, addressChange{m, a.ForOtherHouses()})
+			changes = append(changes, AddressChange{m.ID, m.Name, a.Used, a.ForOtherHouses()})
 		}
 	}
 	return changes, nil
 }
 
-func askForChanges(changes []addressChange) error {
+func askForChanges(changes []AddressChange) error {
 	var list []string
 	for _, c := range changes {
-		list = append(list, fmt.Sprintf("%s (%v)", c.Name, c.to))
+		list = append(list, fmt.Sprintf("%s (%v)", c.Name, c.To))
 	}
 	return conflict("addresses_change", "These nodes must restart with new addresses for the other nodes: %s. "+
 		"Browsers and televisions keep the addresses that they use.", strings.Join(list, ", "))

@@ -21,6 +21,8 @@ func (anyCatalog) AddInvitation(_ context.Context, _, site string, _ time.Durati
 	return machines.Invitation{Site: site}, nil
 }
 
+func (anyCatalog) NoteReaddressing(context.Context, int32, machines.Readdressing) error { return nil }
+
 func TestInvitationsChooseAddresses(t *testing.T) {
 	type cluster = *machinestest.Cluster
 	edit := func(node string, change func(*network.Addresses)) func(cluster) {

@@ -1,8 +1,10 @@
 // Package machines lets machines join and leave the cluster. It runs on the leader.
 //
 //  1. invite.go makes an invitation. For that a single node becomes a cluster, and for a second house the nodes move into the VPN.
+//     readdress.go undoes that if the invitation ends unused.
 //  2. guests.go answers the invited machine: it tests the ports, and hands out the secret once.
 //  3. removal.go copies what only one node has, and then tells all nodes that this one is out.
+//     admission.go keeps it from returning as a new node.
 package machines
 
 import (
@@ -41,8 +43,8 @@ type Cluster interface {
 	TestPorts(ctx context.Context, node string, newNode netip.AddrPort) (blocked []string, err error)
 	// SettingsFor returns invitation.Answer.Settings. It fails if no node may have this address.
 	SettingsFor(newNode netip.Addr) (map[string]string, error)
-	// Exclude tells all nodes which ones are out.
-	Exclude(ctx context.Context, all []Removed)
+	// Exclude tells all nodes which ones are out: the removed ones, and those that are not admitted, unless that list is nil.
+	Exclude(ctx context.Context, removed []Removed, admitted []string)
 }
 
 // Catalog stores invitations and removed nodes; catalog/internal/nodes describes the methods.
@@ -50,6 +52,10 @@ type Catalog interface {
 	AddInvitation(ctx context.Context, tokenHash, site string, life time.Duration) (Invitation, error)
 	OpenInvitations(ctx context.Context) ([]Invitation, error)
 	Withdraw(ctx context.Context, id int32) error
+	NoteReaddressing(ctx context.Context, invitation int32, r Readdressing) error
+	UndoReaddressings(ctx context.Context, undo func([]Readdressing) error) error
+	Admit(ctx context.Context, ids, exposed []string) error
+	Admitted(ctx context.Context, secrets []string) ([]string, error)
 	CheckInvitation(ctx context.Context, tokenHash string, use bool) (site string, err error)
 	AddRemoved(ctx context.Context, r Removed) error
 	Removed(ctx context.Context) ([]Removed, error)
@@ -62,6 +68,9 @@ type Options struct {
 	Disks   Disks
 	// Secret is JWT_SECRET. A new one ends all invitations, because whoever knew the old one may have made some.
 	Secret string
+	// ClusterSecrets are CLUSTER_SECRET and CLUSTER_SECRET_NEXT.
+	ClusterSecrets [2]string
+	Library        int64 // its first channel
 	// catalog/internal/keeps describes these two.
 	Releasable    func(context.Context, []posts.Key) ([]posts.Key, error)
 	Irreplaceable func(ctx context.Context, user int32, held []posts.Key) ([]teleplay.File, error)

@@ -28,6 +28,8 @@ type Disks interface {
 type Removed struct {
 	Node    string `json:"node"`
 	Address string `json:"address"` // for gossip; "" = unknown
+	// Uninvited is true for a node that nobody has removed, but that is not admitted.
+	Uninvited bool `json:"uninvited,omitempty"`
 }
 
 // RemovalState says how far a Removal is.
@@ -85,13 +87,14 @@ func (s *Service) Remove(user int32, node string, consent Consent) error {
 	return nil
 }
 
-// Run carries out removals, and keeps removed nodes out, until ctx ends.
+// Run carries out removals, keeps removed nodes out, and undoes the addresses of expired invitations, until ctx ends.
 func (s *Service) Run(ctx context.Context) {
 	var excluding sync.WaitGroup
 	defer excluding.Wait()
 	excluding.Go(func() {
 		for !s.o.Cluster.IsAlone() && ctx.Err() == nil {
 			s.exclude(ctx)
+			s.restoreAddresses(ctx)
 			sleep.For(ctx, excludeInterval)
 		}
 	})
@@ -108,12 +111,6 @@ func (s *Service) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-	}
-}
-
-func (s *Service) exclude(ctx context.Context) {
-	if all, err := s.o.Catalog.Removed(ctx); err == nil && len(all) > 0 { // after an error, the next call makes up for it
-		s.o.Cluster.Exclude(ctx, all)
 	}
 }
 
@@ -149,8 +146,11 @@ func (s *Service) remove(ctx context.Context, r removalRequest) (RemovalState, e
 	if found := s.lastRemoval(); found.Lost > int(r.MayLose) || found.Silent && !r.Silent {
 		return WouldLose, nil
 	}
+	if err := s.o.Catalog.Admit(ctx, idsOf(s.o.Cluster.Machines()), s.secretHashes()); err != nil {
+		return Failed, err
+	}
 	address, _ := r.Address.MarshalText() // it never fails
-	if err := s.o.Catalog.AddRemoved(ctx, Removed{r.ID, string(address)}); err != nil {
+	if err := s.o.Catalog.AddRemoved(ctx, Removed{Node: r.ID, Address: string(address)}); err != nil {
 		return Failed, err
 	}
 	s.o.Log.Info("an administrator has removed a node", "node", r.ID, "name", r.Name)

@@ -53,6 +53,12 @@ func (n *leavingNode) AddRemoved(context.Context, machines.Removed) error {
 func (*leavingNode) Removed(context.Context) ([]machines.Removed, error)            { return nil, nil }
 func (*leavingNode) OpenInvitations(context.Context) ([]machines.Invitation, error) { return nil, nil }
 
+func (*leavingNode) Admit(context.Context, []string, []string) error { return nil }
+
+func (*leavingNode) UndoReaddressings(context.Context, func([]machines.Readdressing) error) error {
+	return nil
+}
+
 func TestRemoval(t *testing.T) {
 	fine, down := func(int) error { return nil }, func(int) error { return teleplay.ErrUnavailable }
 	flood := func(d time.Duration) func(int) error {

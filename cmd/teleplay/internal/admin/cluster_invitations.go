@@ -24,7 +24,7 @@ type inviteCommand struct {
 	Yes     bool   `help:"Do not ask before nodes restart with other addresses."`
 }
 
-// restartLimit is how long teleplay cluster invite waits for a leader that restarts.
+// restartLimit is how long a command waits for a leader that restarts.
 const restartLimit = time.Minute
 
 // Run prints only the line to stdout.
@@ -57,10 +57,15 @@ func (c *inviteCommand) Run(ctx context.Context, p *cli.Program) error {
 	} else if made.Site != before.Machines[0].Site && !before.HasVPN {
 		fmt.Fprintln(p.Stderr, "This machine has no VPN. Unless the other house reaches it anyway, start one on all nodes, and invite again.")
 	}
-	for began := time.Now(); ; {
-		err := leader(ctx, http.MethodGet, "overview", nil)
-		if err == nil || time.Since(began) > restartLimit || sleep.For(ctx, 200*time.Millisecond) != nil {
-			return nil // the line also works if another node leads by now
+	awaitRestart(ctx, leader)
+	return nil // the line also works if another node leads by now
+}
+
+// awaitRestart waits for a leader that may be restarting with another address.
+func awaitRestart(ctx context.Context, leader leaderCall) {
+	for began := time.Now(); leader(ctx, http.MethodGet, "overview", nil) != nil; {
+		if time.Since(began) > restartLimit || sleep.For(ctx, 200*time.Millisecond) != nil {
+			return
 		}
 	}
 }
@@ -87,12 +92,14 @@ func (withdrawCommand) Run(ctx context.Context, p *cli.Program) error {
 			return err
 		}
 	}
+	awaitRestart(ctx, leader)
 	fmt.Fprintln(p.Stdout, "Invitations withdrawn:", len(o.Invitations))
 	return nil
 }
 
 type joinCommand struct {
 	Line []string `arg:"" help:"The invitation."` // a mail program may have broken it
+	Yes  bool     `help:"Do not ask before a machine with kept files changes its house."`
 }
 
 func (c *joinCommand) Run(ctx context.Context, p *cli.Program) error {
@@ -110,7 +117,16 @@ func (c *joinCommand) Run(ctx context.Context, p *cli.Program) error {
 		return err
 	}
 	defer unlock()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	result, err := join.Run(ctx, &s, strings.Join(c.Line, ""))
+	if errors.As(err, new(join.HouseChange)) {
+		fmt.Fprintln(p.Stderr, err)
+		if !c.Yes && !agrees(ctx, p, "Type yes to change the house") {
+			return cli.Exit(2, "\nteleplay: nothing was changed, and the invitation still works. In a script, add --yes to agree.")
+		}
+		result, err = join.RunAgreed(ctx, &s, strings.Join(c.Line, ""))
+	}
 	if err == nil {
 		fmt.Fprintf(p.Stdout, "%s\nStart the service, or run: teleplay serve\n", result)
 	}

@@ -55,6 +55,7 @@ type guide struct {
 	restoring *guidedRestore // nil unless a recovery key has opened a backup
 
 	channelWarning string // what the set-up could not check in the chosen channel
+	toOtherHouse   string // the invitation that waits for houseChoice
 	titleToAttach  string // of that channel; "" = its files are not added
 
 	restored     bool          // true when a restored library is stored

@@ -2,6 +2,7 @@ package guide
 
 import (
 	"context"
+	"errors"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/join"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
@@ -9,6 +10,9 @@ import (
 
 // joinChoice leads from the first step to the only other one that an invited machine needs.
 var joinChoice = setup.Choice{Value: "join", Label: "Join an existing TelePlay"}
+
+// houseChoice agrees to a join.HouseChange.
+var houseChoice = setup.Choice{Value: "move", Label: "Move"}
 
 func (g *guide) askFirst(origin string) setup.Question {
 	q := g.askApp(origin)
@@ -32,8 +36,12 @@ func (g *guide) askInvitation(string) setup.Question {
 			"An administrator of the library makes it under Settings, Server, Add a machine. It is one long word.",
 			"If the library is in another house, start the VPN on this machine first.",
 		},
-		Fields: []setup.Field{{Name: "invitation", Label: "Invitation", Secret: true}},
-		Button: "Join",
+		Fields:   []setup.Field{{Name: "invitation", Label: "Invitation", Secret: true}},
+		Button:   "Join",
+		Changing: g.removed != nil || g.initial.HasLibrary(), // it may get houseChoice
+	}
+	if g.toOtherHouse != "" {
+		q.Other = &houseChoice
 	}
 	if g.removed != nil {
 		q.Warning = g.removed.Error()
@@ -42,6 +50,14 @@ func (g *guide) askInvitation(string) setup.Question {
 }
 
 func (g *guide) takeInvitation(ctx context.Context, a setup.Answer) (_ string, err error) {
-	g.outcome, err = join.Run(ctx, &g.initial, a.Values["invitation"])
+	if a.Choice == houseChoice.Value && g.toOtherHouse != "" {
+		g.outcome, err = join.RunAgreed(ctx, &g.initial, g.toOtherHouse)
+		return g.outcome, err
+	}
+	g.toOtherHouse = ""
+	if g.outcome, err = join.Run(ctx, &g.initial, a.Values["invitation"]); errors.As(err, new(join.HouseChange)) {
+		g.toOtherHouse = a.Values["invitation"]
+		return "", setup.Refusef("%v Otherwise choose or type %q.", err, houseChoice.Label)
+	}
 	return g.outcome, err
 }

@@ -40,6 +40,9 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 			strings.Join(names, ", ")))
 	}
 	follows := s.JoinsCluster() && s.CheckNotRemoved() == nil
+	if follows && s.IsFormerLeader() {
+		return cli.Exit(2, "teleplay: this node has joined another leader, and needs no set-up. To let it lead again, run: teleplay restore")
+	}
 	if follows && !hasHomeBackups(&s) { // with backups, it can take the place of a lost leader
 		return cli.Exit(2,
 			"teleplay: this node has CLUSTER_SECRET and no bot, so it gets its settings from the leader and needs no set-up. For a first node, set CLUSTER_SECRET after the set-up.")

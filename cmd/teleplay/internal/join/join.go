@@ -14,27 +14,30 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/machines/invitation"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
 	"github.com/teleplay/teleplay/ring"
 )
 
-// CheckMachine fails if joining would put a library of this machine out of use. A follower may join again, as after a change of the secret.
-func CheckMachine(s *config.Settings) error {
-	if s.BotToken != "" || s.HasLibrary() && !s.JoinsCluster() && s.CheckNotRemoved() == nil {
-		return setup.Refusal("This machine has its own bot or library. To join another one, use an empty DATA_DIR, and no TELEGRAM_BOT_TOKEN.")
-	}
-	return nil
+// Run tests the ports, accepts the invitation and saves the settings. It returns a sentence about the result. If it fails
+// before the last step, the invitation still works; so it does after a HouseChange. A former leader keeps its chunks and
+// its database, but no longer uses that. The caller has locked the data directory.
+func Run(ctx context.Context, s *config.Settings, text string) (string, error) {
+	return run(ctx, s, text, false)
 }
 
-// Run tests the ports, accepts the invitation and saves the settings. It returns a sentence about the result. If it fails
-// before the last step, the invitation still works. The caller has locked the data directory.
-func Run(ctx context.Context, s *config.Settings, text string) (string, error) {
+// RunAgreed is Run after a person has agreed to a HouseChange.
+func RunAgreed(ctx context.Context, s *config.Settings, text string) (string, error) {
+	return run(ctx, s, text, true)
+}
+
+func run(ctx context.Context, s *config.Settings, text string, mayChangeHouse bool) (string, error) {
 	line, err := invitation.Parse(text)
 	if err != nil {
 		return "", err
 	}
-	if err := CheckMachine(s); err != nil {
+	if err := CheckMachine(s); err != nil && s.OwnLibrary() == 0 {
 		return "", err
 	}
 	request := invitation.Request{Protocol: teleplay.Protocol, Token: line.Token}
@@ -45,12 +48,20 @@ func Run(ctx context.Context, s *config.Settings, text string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	values := s.AddressSettings(request.Address.Addr())
+	follower := *s
+	follower.BotToken = "" // its WEB_BASE_URL may lead to the new leader by now
+	values := follower.AddressSettings(request.Address.Addr())
+	if machines.SecretHash(string(s.ClusterSecret)) == tested.SecretHash {
+		values["CLUSTER_SECRET"] = string(s.ClusterSecret)
+	}
 	values["SITE"], values["CLUSTER_SEEDS"] = tested.Site, line.Leader.String()
 	if name := freeName(s.Name(), tested.Nodes); name != s.Name() {
 		values["NODE_NAME"] = name
 	}
-	if err := checkSaving(s, values); err != nil {
+	if err := cmp.Or(checkSaving(s, values), checkAnswer(s, tested, mayChangeHouse)); err != nil {
+		return "", err
+	}
+	if request.Node, err = ownID(s, tested); err != nil {
 		return "", err
 	}
 	request.Accept = true
@@ -61,7 +72,7 @@ func Run(ctx context.Context, s *config.Settings, text string) (string, error) {
 	for _, name := range []string{"CLUSTER_SECRET", "CLUSTER_SECRET_NEXT", "RING_PLACEMENT"} {
 		values[name] = accepted.Settings[name]
 	}
-	if err := save(s, values, accepted.Removed); err != nil {
+	if err := save(s, values); err != nil {
 		return "", setup.Refusef("The settings cannot be saved: %v. Correct that, and ask for a new invitation.", err)
 	}
 	return fmt.Sprintf("This machine has joined the library of %s. The settings are saved in %s.", cli.Printable(tested.Nodes[0].Name), s.SavedPath()), nil
@@ -151,17 +162,31 @@ func checkValues(values map[string]string) error {
 	return nil
 }
 
-// save also gives up the id of a node that was removed while it was off.
-func save(s *config.Settings, values map[string]string, removed []string) error {
-	if err := checkValues(values); err != nil {
-		return err
-	}
-	if err := config.Save(s.SavedPath(), values); err != nil {
-		return err
-	}
+// ownID returns the id with which this machine joins. It takes a new one if it was removed while it was off, or if its data
+// directory is a copy of a running node's.
+func ownID(s *config.Settings, a invitation.Answer) (string, error) {
 	identity, err := ring.OpenIdentity(string(s.DataDir))
-	if err == nil && slices.Contains(removed, string(identity.ID())) {
-		err = s.MarkRemoved()
+	if err != nil {
+		return "", err
+	}
+	id := string(identity.ID())
+	if !slices.Contains(a.Removed, id) && !slices.ContainsFunc(a.Nodes, func(n invitation.Node) bool { return n.ID == id }) {
+		return id, nil
+	}
+	if err := s.ForgetIdentity(); err != nil {
+		return "", err
+	}
+	return ownID(s, invitation.Answer{})
+}
+
+// save sets a library aside first, so that no crash leaves it in use within the other leader's cluster.
+func save(s *config.Settings, values map[string]string) error {
+	err := checkValues(values)
+	if err == nil && CheckMachine(s) != nil {
+		err = s.SetLibraryAside()
+	}
+	if err == nil {
+		err = config.Save(s.SavedPath(), values)
 	}
 	if err != nil {
 		return err

@@ -60,6 +60,9 @@ func withCatalogReader(ctx context.Context, p *cli.Program, f func(*config.Setti
 	if len(problems) > 0 {
 		return config.Problems(problems)
 	}
+	if s.IsFormerLeader() {
+		return cli.Exit(2, "teleplay: this node has joined another leader, so its own database is outdated. Run the command on the node that leads.")
+	}
 	library, err := catalog.OpenReader(ctx, s.CatalogURL())
 	if err != nil {
 		return err

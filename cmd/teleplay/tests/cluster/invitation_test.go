@@ -206,5 +206,4 @@ func TestARemovedNodeNeitherLeadsNorKeepsItsID(t *testing.T) {
 	other, _ = f.StartCandidate(dir, database)
 	check.Equal(t, other.WaitExit(), 0)
 	proctest.WantText(t, other.Log(), "an administrator has removed it")
-	wantRefusal(t, line.String(), "its own bot", "DATA_DIR="+dir, "TELEGRAM_BOT_TOKEN="+f.Telegram.Bots[0].Token)
 }

@@ -17,6 +17,7 @@ type Request struct {
 	Token    Token          `json:"token"`
 	Address  netip.AddrPort `json:"address"` // of the new node, for gossip
 	Accept   bool           `json:"accept"`
+	Node     string         `json:"node"` // the id of the new node; only with Accept
 }
 
 // Answer answers a Request.
@@ -24,10 +25,14 @@ type Answer struct {
 	Protocol int    `json:"protocol"`          // the leader's
 	Refusal  string `json:"refusal,omitempty"` // the reason, for people
 	Site     string `json:"site"`
-	Nodes    []Node `json:"nodes"` // the running ones, the leader first; only without Accept
 	// Settings has the secrets of the cluster, by the names of their settings; only with Accept.
 	Settings map[string]string `json:"settings"`
-	Removed  []string          `json:"removed"` // the ids that the new node must not have; only with Accept
+
+	// These are set only without Accept.
+	Nodes      []Node   `json:"nodes"`       // the running ones, the leader first
+	Removed    []string `json:"removed"`     // the ids of the removed ones
+	Library    int64    `json:"library"`     // its first channel
+	SecretHash string   `json:"secret_hash"` // of CLUSTER_SECRET
 }
 
 // CheckProtocols returns the refusal for a new machine and a leader with different protocols, or "". Both check, because a
@@ -45,6 +50,7 @@ func CheckProtocols(machine, leader int) (refusal string) {
 
 // Node is a node of the cluster that the new one must reach.
 type Node struct {
+	ID      string         `json:"id"`
 	Name    string         `json:"name"`
 	Address netip.AddrPort `json:"address"`
 	Blocked []string       `json:"blocked"` // the ports of the new node that it does not reach

@@ -43,13 +43,15 @@ func (c *Cluster) Service(catalog machines.Catalog) *machines.Service {
 	return machines.New(machines.Options{Cluster: c, Catalog: catalog, Log: slog.New(slog.DiscardHandler)})
 }
 
-func (c *Cluster) Machines() []machines.Machine              { return slices.Clone(c.Nodes) }
-func (c *Cluster) IsAlone() bool                             { return c.Alone }
-func (c *Cluster) GossipPort() uint16                        { return c.Nodes[0].Address.Port() }
-func (c *Cluster) Key() ([32]byte, error)                    { return [32]byte{}, nil }
-func (*Cluster) Exclude(context.Context, []machines.Removed) {}
+func (c *Cluster) Machines() []machines.Machine                        { return slices.Clone(c.Nodes) }
+func (c *Cluster) IsAlone() bool                                       { return c.Alone }
+func (c *Cluster) GossipPort() uint16                                  { return c.Nodes[0].Address.Port() }
+func (c *Cluster) Key() ([32]byte, error)                              { return [32]byte{}, nil }
+func (*Cluster) Exclude(context.Context, []machines.Removed, []string) {}
 
 func (c *Cluster) Addresses(_ context.Context, node string) (network.Addresses, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if a, ok := c.Known[node]; ok {
 		return a, nil
 	}
@@ -59,6 +61,9 @@ func (c *Cluster) Addresses(_ context.Context, node string) (network.Addresses, 
 func (c *Cluster) UseAddress(_ context.Context, node string, at netip.Addr) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	a := c.Known[node]
+	a.Used = at
+	c.Known[node] = a
 	c.restarts = append(c.restarts, fmt.Sprint(node, " ", at))
 	return nil
 }
