@@ -151,7 +151,11 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 	if r.found.file != "" && !r.OnlyFile {
 		fmt.Fprintf(out, "It is the file %s.\n", r.found.file)
 	}
-	if err := r.Settings.AddFromBackup(info.Settings); err != nil {
+	settings, err := r.keepAccessEnded(ctx, db, info)
+	if err != nil {
+		return fmt.Errorf("nothing was restored, so try again: %w", err)
+	}
+	if err := r.Settings.AddFromBackup(settings); err != nil {
 		return err
 	}
 	newBot := false
@@ -190,7 +194,7 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 		fmt.Fprintln(out, "Important:", warning)
 	}
 	fmt.Fprintln(out,
-		"Changes since the backup are lost: moves, new names, playback positions, shares, links, and people who were allowed or removed. Everybody must log in again.")
+		"Changes since the backup are lost: moves, new names, playback positions, and new shares, links and people. Everybody must log in again.")
 	fmt.Fprintln(out, "Attached channels catch up when the node starts. Attach those again that were attached after the backup.")
 	if newBot {
 		fmt.Fprintf(out,
@@ -219,7 +223,10 @@ func (r *Restore) store(ctx context.Context, db *catalog.DB) error {
 	if r.Replaced.HasFiles {
 		replace = target.Overwrite
 	}
-	return errors.Join(replace(ctx, db), target.Close())
+	if err := errors.Join(replace(ctx, db), target.Close()); err != nil {
+		return err
+	}
+	return s.TakeLibraryBack()
 }
 
 // compareChannels takes the library from the channel of its backup to the target. If the target refuses the bot, its

@@ -22,6 +22,7 @@ type VisitedChannel struct {
 	ID      int64
 	refusal error // why the bot cannot use it; nil = it can
 	posts   teleplay.BackupPosts
+	copies  []backup.Copy
 	oldest  time.Time // of the key's backups
 	movedTo int64
 }
@@ -171,7 +172,7 @@ func (r *Restore) visit(ctx context.Context, id int64, before time.Time) (c Visi
 	}
 	var copies []backup.Copy
 	if !r.OnlyFile || id == r.Settings.Named {
-		progress := cli.ProgressLines(r.Program.Stderr, "looking for the backups: read %d of %d posts")
+		progress := cli.ProgressLines(r.Program.Stderr, searchProgress)
 		if copies, c.posts.List, err = backup.Find(ctx, r.Bot, r.Settings.Key, progress); err != nil {
 			return c, err
 		}
@@ -181,6 +182,7 @@ func (r *Restore) visit(ctx context.Context, id int64, before time.Time) (c Visi
 			fmt.Fprintf(r.Program.Stdout, "Telegram does not tell whether the library has moved (%v). If it has, restore again with its new channel.\n", err)
 		}
 	}
+	c.copies = copies
 	for _, b := range copies {
 		c.posts.Copies, c.oldest = append(c.posts.Copies, b.Message), b.Made
 		if !r.OnlyFile && r.prefers(b.Made, before) {
@@ -197,7 +199,7 @@ func (r *Restore) readPost(ctx context.Context, c backup.Copy) error {
 	err := r.Bot.Download(ctx, c.File, r.readCandidate)
 	if err == nil {
 		return r.takeCandidate(foundBackup{made: c.Made})
-	} else if !errors.Is(err, backup.ErrDamaged) && !errors.Is(err, backup.ErrOtherKey) && !errors.Is(err, teleplay.ErrNotFound) {
+	} else if !isUnreadable(err) {
 		return fmt.Errorf("download the backup: %w", err)
 	}
 	fmt.Fprintf(r.Program.Stdout, "The backup of %s is damaged.\n", cli.LocalTime(c.Made))

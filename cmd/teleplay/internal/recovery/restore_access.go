@@ -1,0 +1,85 @@
+package recovery
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/internal/move/homecopy"
+)
+
+// keepAccessEnded takes from the restored library db the access that the newest backup or the present library lacks, and lists it.
+// It returns the settings of the newest backup, because they say who is allowed, and may have replaced a leaked secret.
+func (r *Restore) keepAccessEnded(ctx context.Context, db *catalog.DB, info teleplay.CopyInfo) (settings map[string]string, _ error) {
+	end := func(later *catalog.DB) error {
+		ended, err := db.KeepAccessEnded(ctx, later.DB)
+		for _, what := range ended {
+			fmt.Fprintf(r.Program.Stdout, "Ended since the backup, and not restored: %s\n", cli.Printable(what))
+		}
+		return err
+	}
+	newest, later, err := r.openNewest(ctx, info.Made)
+	if newest != nil {
+		info, err = later, errors.Join(end(newest), newest.Close())
+	}
+	if err == nil {
+		_, err = r.withPresentLibrary(ctx, end)
+	}
+	return info.Settings, err
+}
+
+// openNewest opens the newest readable backup in DATA_DIR and the channels. It returns nil if none was made after a time.
+func (r *Restore) openNewest(ctx context.Context, after time.Time) (_ *catalog.DB, none teleplay.CopyInfo, err error) {
+	type source struct {
+		made time.Time
+		read func() error // to candidatePath
+	}
+	var all []source
+	home := homecopy.In(string(r.Settings.Settings.DataDir))
+	for _, c := range home.All() {
+		all = append(all, source{c.Made, func() error { return r.readCandidateFile(home.Path(c.Name)) }})
+	}
+	for _, c := range slices.Backward(r.channels) {
+		if c.refusal != nil {
+			continue
+		}
+		if err = r.connect(ctx, c.ID); err == nil && r.OnlyFile && c.copies == nil {
+			c.copies, _, err = backup.Find(ctx, r.Bot, r.Settings.Key, cli.ProgressLines(r.Program.Stderr, searchProgress))
+		}
+		if err != nil {
+			return nil, none, err
+		}
+		for _, b := range c.copies {
+			all = append(all, source{b.Made, func() error { return r.Bot.Download(ctx, b.File, r.readCandidate) }})
+		}
+		if len(c.copies) > 0 {
+			break
+		}
+	}
+	all = slices.DeleteFunc(all, func(b source) bool { return !b.made.Truncate(time.Millisecond).After(after) })
+	slices.SortStableFunc(all, func(a, b source) int { return b.made.Compare(a.made) })
+	for _, b := range all {
+		if err := b.read(); isUnreadable(err) {
+			continue
+		} else if err != nil {
+			return nil, none, fmt.Errorf("read the newest backup: %w", err)
+		}
+		if db, info, err := openCopyIn(ctx, filepath.Join(r.Dir, "newer"), r.candidatePath()); !errors.Is(err, teleplay.ErrConflict) { // of a later version
+			return db, info, err
+		}
+	}
+	return nil, none, nil
+}
+
+const searchProgress = "looking for the backups: read %d of %d posts"
+
+func isUnreadable(err error) bool {
+	return errors.Is(err, backup.ErrDamaged) || errors.Is(err, backup.ErrOtherKey) || errors.Is(err, teleplay.ErrNotFound)
+}
