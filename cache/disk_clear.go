@@ -36,6 +36,7 @@ func ClearDisk(dir string) error {
 			remove(path)
 		}
 	}
+	remove(dir, idFile)
 	remove(dir, orderFile)
 	remove(dir, orderFile+tempSuffix)
 	if err := errors.Join(faults...); err != nil {

@@ -69,6 +69,7 @@ func (d *Disk) discardMissing() {
 	if len(incomplete) == 0 {
 		return
 	}
+	d.checkID()
 	n := d.index.discardWhere(func(e *diskEntry) bool { return incomplete[folderOf(e.id)] && !present[e.id.Uint64()] })
 	if n > 0 {
 		d.log.Warn("chunk files of the disk cache were deleted by another program", "chunks", n)

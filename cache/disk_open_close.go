@@ -65,6 +65,8 @@ type Disk struct {
 	renaming                   sync.Mutex    // held while the name of a chunk's file differs from that in the index
 	local                      bool          // the result of isLocal
 	folders                    folderCheck
+	id                         atomic.Pointer[string]
+	replaced                   atomic.Bool  // whether checkID has changed the id
 	space                      atomic.Int64 // free bytes of the file system plus those of all chunks, as last measured
 	// closing is closed when Close is called, and writerDone when the goroutine that writes chunks
 	// to the disk has stopped.
@@ -105,6 +107,7 @@ func OpenDisk(o DiskOptions) (*Disk, error) {
 	if err := d.loadIndex(); err != nil {
 		return nil, err
 	}
+	d.loadID()
 	d.local = isLocal(d.dir)
 	s := d.Stats()
 	d.log.Info("disk cache opened", "dir", d.dir, "size", d.size, "chunks", s.Chunks, "bytes", s.Bytes)

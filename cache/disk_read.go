@@ -195,6 +195,9 @@ func (d *Disk) openFile(e *diskEntry) (*os.File, error) {
 // discard tells the goroutine that writes to the disk to delete a chunk file. It returns false if
 // the file was already to be deleted.
 func (d *Disk) discard(e *diskEntry) bool {
+	if d.index.current(e).class == teleplay.ClassKept {
+		d.checkID()
+	}
 	first := d.index.discard(e)
 	d.wakeWriter()
 	return first

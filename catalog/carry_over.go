@@ -17,6 +17,9 @@ func (d *DB) CarryOver(ctx context.Context, other *DB, made time.Time, back map[
 	if err == nil {
 		err = d.CarryPeople(ctx, requests)
 	}
+	if err == nil {
+		err = d.Keeps.CarryNotes(ctx, other.Keeps)
+	}
 	if err != nil {
 		return 0, err
 	}

@@ -81,7 +81,7 @@ func (o observation) isCovered(kind string) bool {
 func isHeld(kind string) bool {
 	endAtOnce := []string{
 		AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmOtherVersion, AlarmUnreachable, alarmHTTPS,
-		AlarmPublicChannel, AlarmAutoDelete,
+		AlarmPublicChannel, AlarmAutoDelete, alarmCacheLost,
 	}
 	return !slices.Contains(endAtOnce, kind)
 }
@@ -130,6 +130,7 @@ var alarmRules = []alarmRule{
 			"The disk of the cache is full: %s are free, and TelePlay leaves %s free. Films still play and kept files stay, but this node stores nothing new. Free some space on that disk, or stop keeping some files. The cache is in CACHE_DISK_DIR, or else in DATA_DIR.",
 			teleplay.FormatSize(now.disk.Free), teleplay.FormatSize(cache.DefaultDiskFree)))
 	}},
+	{alarmCacheLost, 0, func(now, _ observation) string { return now.lostCache }},
 	{"ids", 0, func(now, _ observation) string {
 		for _, m := range now.members {
 			if m.SameKeyAt.IsValid() {

@@ -114,6 +114,7 @@ func TestAlarms(t *testing.T) {
 		"public_channel":   {func(_ *gossipNodes, s *observation, _ int) { s.isPublic, s.backups.Failed = true, true }, 0, 1, "to private"},
 		"no_volume":        {func(_ *gossipNodes, s *observation, _ int) { s.noVolume = "The cause" }, 0, 1, "Add a volume"},
 		"disk_full":        {func(_ *gossipNodes, s *observation, _ int) { s.disk.Full = true }, 0, 1, "Free some space"},
+		"cache_lost":       {func(_ *gossipNodes, s *observation, _ int) { s.lostCache = lostCacheProblem([]string{"nas"}, nil) }, 0, 1, "Mount its disk"},
 		"renewals":         {func(_ *gossipNodes, s *observation, _ int) { s.leaseRenewal = 1100 * time.Millisecond }, 0, 1, "1.1 s"},
 		"stalls":           {func(_ *gossipNodes, s *observation, _ int) { s.stalls = "The cause." }, 0, 1, "The cause."},
 		"old_settings":     {func(_ *gossipNodes, s *observation, _ int) { s.oldSettings = "The cause." }, 0, 1, "The cause."},

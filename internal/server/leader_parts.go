@@ -137,7 +137,7 @@ func (l *LeaderTasks) addKeeping() error {
 	planning, log := l.o.Planning, l.o.Log
 	l.Watchers = keep.NewWatchers(watchedFilms{db, l.noteOpened}, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = db.Keeps, db.Changed, db.Epoch()
-	planning.Gone, planning.Releasable = db.Keeps.Gone, db.Keeps.Releasable
+	planning.Gone, planning.Releasable = db.Keeps.Gone, l.releasable
 	planning.Forbidden = l.isForbidden
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, l.limits.isNight, log).Wishes
 	l.Planner = keep.New(planning)

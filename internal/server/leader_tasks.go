@@ -128,6 +128,9 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 	if err := l.addLimits(ctx); err != nil {
 		return nil, err
 	}
+	if err := l.loadNotes(ctx); err != nil {
+		return nil, err
+	}
 	if err := l.addKeeping(); err != nil {
 		return nil, err
 	}
@@ -200,6 +203,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.headStarts.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })
 	g.Go(func() error { l.machines.Run(ctx); return nil })
+	g.Go(func() error { l.noteCopies(ctx); return nil })
 	g.Go(func() error { l.careForLastCopies(ctx); return nil })
 	g.Go(func() error { return l.runStorageChannels(ctx) })
 	return g.Wait()

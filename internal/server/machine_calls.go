@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -25,7 +26,18 @@ type machineCalls struct {
 
 }
 
-func (m *machineCalls) Machines() (list []machines.Machine) {
+func (m *machineCalls) Machines() []machines.Machine {
+	list := m.nodes()
+	for _, n := range m.cluster.inventory.Load().Notes() {
+		if !m.cluster.removed.has(ring.NodeID(n.ID)) && !slices.ContainsFunc(list, func(known machines.Machine) bool { return known.ID == n.ID }) {
+			list = append(list, machines.Machine{ID: n.ID, Name: n.Name, Site: cmp.Or(n.Site, m.settings.Site), Address: n.Address, OnlyNoted: true})
+		}
+	}
+	return list
+}
+
+// nodes returns the machines that this node has met itself.
+func (m *machineCalls) nodes() (list []machines.Machine) {
 	c := m.cluster
 	for _, n := range c.members(m.settings.Name(), "") {
 		list = append(list, machines.Machine{ID: string(n.ID), Name: n.Name, Site: n.Site, Running: n.State != ring.Gone, Address: n.Gossip})

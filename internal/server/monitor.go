@@ -52,6 +52,7 @@ type observation struct {
 	unreachable       string // see unreachableNodes.problem
 	stalls            string // see playing.Tracker.Problem
 	https             string // see certificates.Service.Problem
+	lostCache         string // see lostCacheProblem
 	oldSettings       string // see leaderValues.problem
 
 	members      []ring.Member
@@ -127,7 +128,7 @@ func (m *monitor) observe() (s observation) {
 	if l := m.leaderTasks.Load(); l != nil {
 		safety := l.bot.Safety()
 		s.leaseRenewal, s.autoDelete, s.isPublic = l.DB.RenewalTime(), safety.AutoDelete, safety.Public
-		s.noVolume = l.noVolume
+		s.noVolume, s.lostCache = l.noVolume, lostCacheProblem(l.o.Inventory.Losses())
 		s.channel, _ = l.bot.Channel()
 		s.refusal, s.lostChannels = l.refusals.Record(), l.channels.Alarms()
 		s.unfollowed = l.channels.Failing()

@@ -31,7 +31,7 @@ func (r *removedNodes) has(id ring.NodeID) bool {
 // hadAddress reports whether an address for gossip was that of a removed node, and is that of no other one.
 func (r *removedNodes) hadAddress(address string) bool {
 	return r.contains(func(n machines.Removed) bool { return n.Address == address }) &&
-		!slices.ContainsFunc(r.cluster.machines.Machines(), func(m machines.Machine) bool { return m.Address.String() == address })
+		!slices.ContainsFunc(r.cluster.machines.nodes(), func(m machines.Machine) bool { return m.Address.String() == address })
 }
 
 // trusts is ring.Ring.Trusted. The leader also refuses a removed node, which it may be unable to reach and stop.
@@ -63,6 +63,9 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed) {
 		list = slices.DeleteFunc(list, func(n machines.Removed) bool { return n.Node == c.self })
 	}
 	r.take(list)
+	if c.ring == nil {
+		return
+	}
 	var calls sync.WaitGroup
 	defer calls.Wait()
 	for _, m := range c.ring.Members() {

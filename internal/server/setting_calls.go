@@ -45,7 +45,7 @@ type settingCalls struct {
 func (sc *settingCalls) List(ctx context.Context) []setting.Setting {
 	ctx, cancel := context.WithTimeout(ctx, settingListTimeout)
 	defer cancel()
-	all := sc.cluster.machines.Machines()
+	all := sc.cluster.machines.nodes()
 	slices.SortFunc(all[1:], func(a, b machines.Machine) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
 	lists := make([][]setting.Setting, len(all))
 	var calls sync.WaitGroup
@@ -109,7 +109,7 @@ func (sc *settingCalls) whyFixed(name string) string {
 // severalMayLead reports whether more than one node has the main bot. With PostgreSQL, a node that gossip has forgotten may have it.
 func (c *cluster) severalMayLead() bool {
 	members := c.members("", "")
-	if !c.machines.settings.UsesSQLite() && len(c.machines.Machines()) > len(members) {
+	if !c.machines.settings.UsesSQLite() && len(c.machines.nodes()) > len(members) {
 		return true
 	}
 	return len(slices.DeleteFunc(members, func(m ring.Member) bool { return !m.MayLead })) > 1

@@ -84,7 +84,7 @@ func (l *LeaderTasks) confirmReplaceable(ctx context.Context, results []sources.
 		return err
 	}
 	for _, f := range files {
-		if l.o.Inventory.CopyOf(f.File) != whereabouts.Kept {
+		if c := l.o.Inventory.CopyOf(f.File); c != whereabouts.Kept && c != whereabouts.Unknown {
 			continue
 		}
 		for _, post := range f.Posts() {

@@ -68,6 +68,11 @@ func prepareRestored(t *store.Tx) error {
 	if err := tasks.RepeatRestoredTasks(t); err != nil {
 		return err
 	}
+	// A copy without notes does not say which machines have the files that are kept in all houses; see inventory.Note.
+	if _, err := t.Exec(`INSERT INTO noted_machines SELECT 'house-' || id, 'The machines before the restore', '', '', '', false FROM keeps
+		WHERE site = '' AND NOT EXISTS (SELECT 1 FROM noted_machines WHERE node NOT LIKE 'house-%' OR site = '') ORDER BY id LIMIT 1`); err != nil {
+		return err
+	}
 	return noteRestore(t)
 }
 

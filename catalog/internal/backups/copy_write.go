@@ -48,6 +48,8 @@ var columnsInCopy = map[string]map[string]string{
 	"moves":       {"saved": noFileLeft, "told": "told OR " + noFileLeft},
 	"thumbs":      {"etag": "", "bytes": ""},
 	"stored_keys": {"version": "0"},
+
+	"noted_machines": {"reported": "false"}, // each may keep more after the copy
 }
 
 // noFileLeft is true in the copy that ends a move.

@@ -14,12 +14,10 @@ import (
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
-// This file is the one gate through which kept bytes leave the disks. They pass if Telegram has just confirmed their post,
-// or if a person has released them: by stopping the last keep of a file that is gone, or by deleting the file for good.
-// Code that removes a file or replaces its posts as a side effect asks Kept first.
+// This file is the one gate through which kept bytes leave the disks. The package comment lists what it demands.
 
 // unknownPostLife is how long kept chunks stay if the catalog has never known their post. The library was then put back to
-// an earlier state, and a newer backup may still say which file they are.
+// an earlier state, and a newer backup may still say which file they are. Only Telegram's clock counts.
 const unknownPostLife = 30 * 24 * time.Hour
 
 // gate has what one transaction needs to judge files.
@@ -152,17 +150,21 @@ func (g gate) addUnused(v *verdict, key posts.Key) error {
 	switch {
 	case !givenUp && heldUntil.IsZero():
 		v.unknown = append(v.unknown, key)
-	case givenUp, g.t.Now.After(heldUntil) && len(g.Stored) == 0:
+	case givenUp, g.t.DB.TrustedNow().After(heldUntil) && len(g.Stored) == 0:
 		v.free = append(v.free, key)
 	}
 	return err
 }
 
 func (k Keeps) holdUnknown(ctx context.Context, keys []posts.Key) error {
+	now := k.DB.TrustedNow()
+	if now.IsZero() { // the planner asks again
+		return nil
+	}
 	return k.DB.Write(ctx, "note kept chunks that belong to no file", func(t *store.Tx) error {
 		var rows [][]any
 		for _, key := range keys {
-			rows = append(rows, []any{key.Number, sqldb.Time(t.Now.Add(unknownPostLife))})
+			rows = append(rows, []any{key.Number, sqldb.Time(now.Add(unknownPostLife))})
 		}
 		return t.InsertRows(`INSERT INTO unused_posts (number, held_until) VALUES `, rows, ` ON CONFLICT DO NOTHING`)
 	})
@@ -205,14 +207,7 @@ func keptOr(t *store.Tx, ids []int32, counts func(gate, judgedFile) bool) (map[i
 	if err != nil || len(files) == 0 {
 		return nil, err
 	}
-	// A restored leader may not have met the node that has a file.
-	mayLackNodes, err := t.Exists(`SELECT 1 FROM backups WHERE restored_at > $1`, sqldb.Time(t.Now.Add(-unknownPostLife)))
-	if err != nil {
-		return nil, err
-	}
-	files = slices.DeleteFunc(files, func(f judgedFile) bool {
-		return f.released || !mayLackNodes && t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete
-	})
+	files = slices.DeleteFunc(files, func(f judgedFile) bool { return f.released || t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete })
 	if len(files) == 0 {
 		return nil, nil
 	}
@@ -230,48 +225,4 @@ func keptOr(t *store.Tx, ids []int32, counts func(gate, judgedFile) bool) (map[i
 // For a lost storage channel, the nodes stop all eviction instead.
 func (g gate) needsRescue(f judgedFile) bool {
 	return f.where.IsLastCopy() && !f.where.Channel.LostAt.IsZero() && g.IsOutsideStorage(f.File)
-}
-
-// release is for a keep that a person stops. It releases the files that are gone, unless another keep covers them.
-func release(t *store.Tx, k *activeKeep) error {
-	g, err := openGate(t)
-	if err != nil {
-		return err
-	}
-	whole, err := withFiles(t, k)
-	if err != nil {
-		return err
-	}
-	keeps, err := everybodysKeeps(t)
-	if err != nil {
-		return err
-	}
-	elsewhere := coveredBy(slices.DeleteFunc(keeps, func(other *activeKeep) bool { return other.ID == k.ID }))
-	byLoss := map[time.Time][]int32{}
-	for _, f := range slices.Concat(whole.Files, whole.Gone) {
-		if a := g.Of(f); a.Reach == whereabouts.Gone && !elsewhere.Has(f) {
-			byLoss[a.GoneAt] = append(byLoss[a.GoneAt], f.ID)
-		}
-	}
-	for loss, ids := range byLoss {
-		if err := setReleased(t, ids, loss); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// setReleased releases files for the loss with this time, so a file that is lost again starts afresh; zero = for none.
-func setReleased(t *store.Tx, ids []int32, loss time.Time) error {
-	update := `UPDATE files SET released_missing_at = $2 WHERE ` + t.DB.Dialect.InList("id", "$1")
-	if loss.IsZero() {
-		update += ` AND released_missing_at IS NOT NULL`
-	}
-	for batch := range slices.Chunk(ids, store.FilesPerQuery) {
-		if _, err := t.Exec(update, sqldb.JSONList(batch...), sqldb.Time(loss)); err != nil {
-			return err
-		}
-		t.ResetTimeout()
-	}
-	return nil
 }

@@ -291,7 +291,7 @@ func testKeepsHaveCompanions(t *testing.T, tc *catalogtest.Catalog) {
 	}
 }
 
-// The node that keeps the files is switched off, and the restored leader has never met it.
+// The node that keeps the files is switched off, and the backup has no notes.
 func TestGateInAnEarlierDatabase(t *testing.T) { catalogtest.Run(t, testGateInAnEarlierDatabase) }
 
 func testGateInAnEarlierDatabase(t *testing.T, tc *catalogtest.Catalog) {
@@ -304,6 +304,7 @@ func testGateInAnEarlierDatabase(t *testing.T, tc *catalogtest.Catalog) {
 	tc.RestoreItself(t)
 	check.OK(t, tc.Keeps.ForgetGivenUpPosts(t.Context()))
 	s := surround(t, tc)
+	leadOn(t, tc.DB, elsewhere)
 	check.Equal(t, s.releases(files[2]), false)
 
 	c.Part, s.deleted = tc.Channels, []int32{files[0].Message}

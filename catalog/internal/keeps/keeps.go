@@ -1,9 +1,9 @@
-// Package keeps stores what people have chosen to keep at home, and finds the files of each keep. internal/keep fetches them.
 package keeps
 
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -75,7 +75,7 @@ func (k Keeps) FilesAndSites(ctx context.Context) (files []teleplay.File, sites 
 }
 
 // List returns the active keeps of a user or of everybody, the oldest first. A keep whose target the
-// user does not see has no target and no name.
+// user does not see has no target and no name. Everybody's keeps end with those of leftBehind.
 func (k Keeps) List(ctx context.Context, user int32, everybody bool) (all []athome.Keep, err error) {
 	k.DB.CatchUp(ctx)
 	err = k.DB.Read(ctx, "list keeps", func(t *store.Tx) error {
@@ -98,7 +98,12 @@ func (k Keeps) List(ctx context.Context, user int32, everybody bool) (all []atho
 			}
 			all = append(all, whole)
 		}
-		return nil
+		if !everybody {
+			return nil
+		}
+		left, err := leftBehind(t)
+		all = append(all, left...)
+		return err
 	})
 	return all, err
 }
@@ -159,15 +164,18 @@ func (k *activeKeep) insert(t *store.Tx) (err error) {
 	return k.announce(t)
 }
 
-// Remove deletes an active keep of a user or, with everybody, of any user. It releases the last copies that no other keep covers.
+// Remove deletes an active keep of a user or, with everybody, of any user. It releases the user's own last copies that no other keep covers.
 func (k Keeps) Remove(ctx context.Context, user, id int32, everybody bool) error {
 	k.DB.CatchUp(ctx)
 	return k.DB.Write(ctx, "remove keep", func(t *store.Tx) error {
 		keep, err := keepWithID(t, user, id, everybody)
+		if errors.Is(err, errNoKeep) && everybody {
+			return releaseLeftBehind(t, id)
+		}
 		if err != nil {
 			return err
 		}
-		if err := release(t, keep); err != nil {
+		if err := releaseOwn(t, keep, user); err != nil {
 			return err
 		}
 		return keep.end(t)

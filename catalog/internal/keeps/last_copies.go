@@ -8,6 +8,8 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 )
 
 const isMissingOrNoted = `f.id IN (SELECT id FROM files WHERE missing_at IS NOT NULL UNION ALL SELECT file_id FROM last_copies)`
@@ -62,7 +64,7 @@ func (g gate) candidates() ([]judgedFile, error) {
 	if err != nil || g.IsCalm() {
 		return files, err
 	}
-	numbers := g.t.DB.Disks.PostsAnywhere()
+	numbers := g.Home.PostsAnywhere()
 	if len(g.Stored) == 0 { // attached posts have negative numbers
 		numbers = slices.DeleteFunc(numbers, func(number int32) bool { return number > 0 })
 	}
@@ -99,4 +101,39 @@ func (k Keeps) LastCopies(ctx context.Context, user, folder int32) (c athome.Las
 		return err
 	})
 	return c, err
+}
+
+// AllLastCopies returns everybody's files that are gone and that a keep or a note has, also those in the trash. It needs no running node.
+func (k Keeps) AllLastCopies(ctx context.Context) (all []athome.LastCopy, err error) {
+	notes, err := k.Notes(ctx)
+	if err != nil {
+		return nil, err
+	}
+	noted := inventory.New(inventory.Options{})
+	noted.SetNotes(notes)
+	k.DB.CatchUp(ctx)
+	err = k.readAtGate(ctx, "list everybody's last copies", func(g gate) error {
+		all, g.Home = nil, noted
+		files, err := g.candidates()
+		if err != nil {
+			return err
+		}
+		keeps, err := everybodysKeeps(g.t)
+		covered := coveredBy(keeps)
+		for _, f := range files {
+			if f.where.Reach != whereabouts.Gone || f.released || !f.where.AtHome && !f.told && !f.rescued && !covered.Has(f.File) {
+				continue
+			}
+			c := athome.LastCopy{File: f.File}
+			for house, has := range noted.CopiesBySite(f.File) {
+				if has == whereabouts.Kept {
+					c.Houses = append(c.Houses, house)
+				}
+			}
+			slices.Sort(c.Houses)
+			all = append(all, c)
+		}
+		return err
+	})
+	return all, err
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
-// Only the end of the last keep, or deleting the file for good, releases a last copy.
+// Only the owner's end of the last keep, or deleting the file for good, releases a last copy.
 func TestLastCopies(t *testing.T) { catalogtest.Run(t, testLastCopies) }
 
 func testLastCopies(t *testing.T, tc *catalogtest.Catalog) {
@@ -26,6 +26,7 @@ func testLastCopies(t *testing.T, tc *catalogtest.Catalog) {
 	shared := tc.NewFolder(t, tc.A, "Shared", 0)
 	film := tc.NewFile(t, tc.A, "Alien", shared)
 	tc.NewFile(t, tc.A, "Heat", shared)
+	surround(t, tc, film)
 	tc.Share(t, tc.A, shared, teleplay.Share{})
 	folder := tc.Keep(t, tc.B, athome.Target{Folder: shared})
 	want("[] []")
@@ -40,6 +41,8 @@ func testLastCopies(t *testing.T, tc *catalogtest.Catalog) {
 	want("[] [Alien]")
 	tc.Share(t, tc.A, shared, teleplay.Share{})
 	check.OK(t, tc.Keeps.Remove(ctx, tc.B, folder.ID, false))
+	want("[] [Alien]")
+	check.OK(t, tc.Keeps.Remove(ctx, tc.A, tc.Keep(t, tc.A, own.Target).ID, false))
 	want("[] []")
 	wantIn(tc.RestoredCopy(t), "[] []")
 

@@ -96,7 +96,7 @@ func (k *Keeper) OwnSite(p Person) string {
 type Status struct {
 	Keep
 	Progress
-	LastCopies int  // how many of its files only the disks at home have, also those of a node that is switched off
+	LastCopies int  // how many of its files only the disks at home have or may have, also those of a node that is switched off
 	Elsewhere  bool // it is only for another site than the person's
 }
 
@@ -117,7 +117,17 @@ func (k *Keeper) status(ctx context.Context, p Person, keep Keep) Status {
 			"Files that are gone from Telegram and have their last copy at home: {number}. Send them again before you stop keeping them.",
 			texts.Values{"number": s.LastCopies}))
 	}
-	if n := keep.Missing - len(atHome); n > 0 {
+	unsure := slices.DeleteFunc(slices.Concat(keep.Files, keep.Gone), func(f teleplay.File) bool {
+		a := where.Of(f)
+		return a.Reach != whereabouts.Gone || !a.Unsure
+	})
+	if len(unsure) > 0 {
+		s.LastCopies += len(unsure)
+		s.Problem = wording.Sentences(s.Problem, texts.New(
+			"Files that are gone from Telegram and may have their last copy on a machine that has not answered yet: {number}.",
+			texts.Values{"number": len(unsure)}))
+	}
+	if n := keep.Missing - len(atHome) - len(unsure); n > 0 {
 		s.Problem = wording.Sentences(s.Problem, texts.New(
 			"Files that are missing in the storage channel cannot be kept: {number}.",
 			texts.Values{"number": n}))
@@ -158,7 +168,7 @@ func (k *Keeper) Add(ctx context.Context, p Person, t Target) (Status, error) {
 	return k.status(ctx, p, keep), nil
 }
 
-// Remove ends a keep of the person. An administrator may end anybody's.
+// Remove ends a keep of the person. An administrator may end anybody's. Only a file's owner releases its last copy.
 func (k *Keeper) Remove(ctx context.Context, p Person, id int32) error {
 	return k.o.Catalog.Remove(ctx, p.User, id, p.Admin)
 }

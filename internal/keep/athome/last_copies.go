@@ -15,6 +15,12 @@ type LastCopies struct {
 	InTrash []int32         // the ids of the others
 }
 
+// LastCopy is a file that Telegram no longer has, and that is kept at home.
+type LastCopy struct {
+	teleplay.File
+	Houses []string // that are noted to keep all of it, sorted; there may be none
+}
+
 // LastCopiesNotice tells an owner that some files, at least one, are kept for them. It names the largest.
 func LastCopiesNotice(l *texts.Language, files []teleplay.File) string {
 	largest := slices.MaxFunc(files, func(a, b teleplay.File) int { return cmp.Compare(a.Size, b.Size) })

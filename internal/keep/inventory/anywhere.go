@@ -22,41 +22,53 @@ func (x *Index) HasAllAnywhere(f teleplay.File) bool {
 	return f.Size > 0
 }
 
-// CopyOf returns what the nodes of all sites have of a file.
+// CopyOf returns what the nodes and the noted machines of all sites have of a file.
 func (x *Index) CopyOf(f teleplay.File) whereabouts.Copy {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if len(x.unasked) > 0 && f.Size > 0 {
-		return max(copyOn(x.nodes, f), whereabouts.Unknown)
+		return max(copyOn(x.nodes, x.notes, f), whereabouts.Unknown)
 	}
-	return copyOn(x.nodes, f)
+	return copyOn(x.nodes, x.notes, f)
 }
 
 // CopiesBySite returns what the nodes of each site are known to have of a file.
 func (x *Index) CopiesBySite(f teleplay.File) map[string]whereabouts.Copy {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	nodes, copies := map[string][]*node{}, map[string]whereabouts.Copy{}
+	nodes, notes, copies := map[string][]*node{}, map[string][]Note{}, map[string]whereabouts.Copy{}
 	for _, n := range x.nodes {
-		nodes[n.Site] = append(nodes[n.Site], n)
+		nodes[n.Site], copies[n.Site] = append(nodes[n.Site], n), whereabouts.Incomplete
 	}
-	for site := range nodes {
-		copies[site] = copyOn(nodes[site], f)
+	for _, n := range x.notes {
+		if n.Site != "" {
+			notes[n.Site], copies[n.Site] = append(notes[n.Site], n), whereabouts.Incomplete
+		}
+	}
+	for site := range copies {
+		copies[site] = copyOn(nodes[site], notes[site], f)
 	}
 	return copies
 }
 
-func copyOn(nodes []*node, f teleplay.File) whereabouts.Copy {
+func copyOn(nodes []*node, notes []Note, f teleplay.File) whereabouts.Copy {
 	if f.Size <= 0 {
 		return whereabouts.Incomplete
 	}
+	least := whereabouts.Incomplete
+	if slices.ContainsFunc(nodes, func(n *node) bool { return n.Pending }) || slices.ContainsFunc(notes, func(n Note) bool { return !n.Reported }) {
+		least = whereabouts.Unknown
+	}
 	whole := whereabouts.Kept
 	for c := range f.Chunks(teleplay.Range{Length: f.Size}) {
-		best := whereabouts.Incomplete
+		best := least
 		for _, n := range nodes {
 			best = max(best, n.copyOf(c.ID))
 		}
-		if whole = min(whole, best); whole == whereabouts.Incomplete {
+		if best != whereabouts.Kept && slices.ContainsFunc(notes, func(n Note) bool { return n.keeps(c.ID) }) {
+			best = whereabouts.Kept
+		}
+		if whole = min(whole, best); whole == least {
 			break
 		}
 	}
@@ -69,11 +81,18 @@ func (n *node) copyOf(id teleplay.ChunkID) whereabouts.Copy {
 		return whereabouts.Kept
 	case stored && n.Present:
 		return whereabouts.Cached
-	case n.Pending:
-		return whereabouts.Unknown
 	}
 	return whereabouts.Incomplete
 }
 
-// PostsAnywhere is like Posts for the nodes of all sites, also the absent ones.
-func (x *Index) PostsAnywhere() []int32 { return x.postsOn(func(*node) bool { return true }) }
+// PostsAnywhere is like Posts for the nodes of all sites, also the absent ones and the noted ones.
+func (x *Index) PostsAnywhere() []int32 {
+	list := x.postsOn(func(*node) bool { return true })
+	for _, n := range x.Notes() {
+		for key := range n.Kept {
+			list = append(list, key.Number)
+		}
+	}
+	slices.Sort(list)
+	return slices.Compact(list)
+}

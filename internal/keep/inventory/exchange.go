@@ -184,7 +184,9 @@ func (x *Index) apply(n *node, a answer) {
 	n.HasInventory = true
 	a.copyTo(&n.Node)
 	for i, b := range a.Buckets {
-		x.unsaved = x.unsaved || !b.kept().equal(n.chunks[i].kept())
+		if !b.kept().equal(n.chunks[i].kept()) {
+			x.unsaved, n.keptPosts = true, nil
+		}
 		if len(b) == 0 {
 			b = nil
 		}

@@ -141,10 +141,10 @@ func TestAbsentNodesAreRemembered(t *testing.T) {
 		}
 		laptop.leave()
 		d.Close()
-		wait(29 * 24 * time.Hour)
-		want(t, "kept chunks after 29 days", a.Kept("laptop"), id(7, 0))
-		wait(25 * time.Hour)
-		want(t, "kept chunks after 30 days", a.Kept("laptop"))
+		wait(40 * 24 * time.Hour)
+		want(t, "kept chunks after 40 days", a.Kept("laptop"), id(7, 0))
+		a.Forget("laptop")
+		want(t, "kept chunks after its removal", a.Kept("laptop"))
 	})
 }
 

@@ -1,6 +1,7 @@
 // Package inventory knows which chunks each node of the cluster has on its disk, and how much room
 // the nodes have. It follows this node's disk directly, and asks each other node for its changes.
-// It remembers what absent nodes keep, also across restarts.
+// It remembers what absent nodes keep, also across restarts. On the leader it also counts what the catalog has
+// noted, and decides when these notes change.
 package inventory
 
 import (
@@ -15,6 +16,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Member is a running node of the cluster.
@@ -34,6 +36,7 @@ type Node struct {
 	Absent  time.Duration // how long the node has not been present, counted only while this node runs
 	// HasInventory is false for a node that has never answered. Its chunks and its room are unknown.
 	HasInventory bool
+	Cache        string     // see cache.Disk.ID; "" = it has no disk cache, or has not said which
 	Room         cache.Room // the zero value for a node without a disk cache
 	// KeepSize is the node's share of the default limit for kept files, in bytes: half of the disk
 	// space that is free or has chunks. It may exceed Room.KeptLimit.
@@ -74,6 +77,9 @@ type Index struct {
 	versions [bucketCount]uint64 // the version of each bucket's last change; all differ
 	unsaved  bool                // whether Options.File is out of date
 	unasked  []string            // the last result of Options.Unasked
+	removed  map[string]bool     // see Forget
+	notes    []Note              // as the catalog has them; never modified, only replaced
+	released map[posts.Key]bool  // see ExpectRelease
 	changed  signal              // any change
 	ownDisk  signal              // a change of this node's chunks
 }
@@ -82,9 +88,9 @@ type Index struct {
 type node struct {
 	Node
 	running     bool // whether the node is among Options.Members
-	removed     bool // see Forget
 	absentSince time.Time
 	chunks      chunks
+	keptPosts   map[posts.Key]Post // a copy of the kept chunks for the notes; nil = they have changed
 }
 
 // New returns an Index that follows o.Disk and has the nodes in o.File. It calls other nodes only
@@ -96,7 +102,7 @@ func New(o Options) *Index {
 	if o.Unasked == nil {
 		o.Unasked = func() []string { return nil }
 	}
-	x := &Index{o: o, run: rand.Text(), stopped: make(chan struct{})}
+	x := &Index{o: o, run: rand.Text(), stopped: make(chan struct{}), removed: map[string]bool{}, released: map[posts.Key]bool{}}
 	x.self = x.add(o.Self)
 	x.self.Present, x.self.HasInventory = true, true
 	for i := range x.versions {
@@ -117,11 +123,18 @@ func New(o Options) *Index {
 func (x *Index) setOwnChunk(id teleplay.ChunkID, class teleplay.ChunkClass, present bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.self.chunks.set(id, class, present)
+	x.self.set(id, class, present)
 	x.version++
 	x.versions[bucketOf(id.Key())] = x.version
 	x.ownDisk.send()
 	x.changed.send()
+}
+
+func (n *node) set(id teleplay.ChunkID, class teleplay.ChunkClass, present bool) {
+	if old, _ := n.chunks.post(id.Key()).Class(id.Index); old == teleplay.ClassKept || class == teleplay.ClassKept {
+		n.keptPosts = nil
+	}
+	n.chunks.set(id, class, present)
 }
 
 // find returns the node with this id, or nil. The caller holds the lock.
@@ -183,9 +196,12 @@ type room struct {
 	Room        cache.Room `json:"room"`
 	KeepSize    int64      `json:"keep_size"`
 	KeepSizeSet bool       `json:"keep_size_set"`
+	Cache       string     `json:"cache,omitempty"`
 }
 
-func (r room) copyTo(n *Node) { n.Room, n.KeepSize, n.KeepSizeSet = r.Room, r.KeepSize, r.KeepSizeSet }
+func (r room) copyTo(n *Node) {
+	n.Room, n.KeepSize, n.KeepSizeSet, n.Cache = r.Room, r.KeepSize, r.KeepSizeSet, r.Cache
+}
 
 // ownRoom must be called without the lock, because the disk cache calls setOwnChunk with its own.
 func (x *Index) ownRoom() room {
@@ -194,9 +210,9 @@ func (x *Index) ownRoom() room {
 	}
 	r := x.o.Disk.Room()
 	if x.o.KeepSize != nil {
-		return room{r, *x.o.KeepSize, true}
+		return room{r, *x.o.KeepSize, true, x.o.Disk.ID()}
 	}
-	return room{r, (r.Free + r.Read + r.Filled + r.Kept) / 2, false}
+	return room{r, (r.Free + r.Read + r.Filled + r.Kept) / 2, false, x.o.Disk.ID()}
 }
 
 // Changed returns a channel that is closed at the next change of a node or of its chunks. To miss

@@ -11,8 +11,6 @@ const (
 	// second are written. It is never out of date for longer than saveInterval.
 	minSaveDelay, saveInterval = time.Second, 30 * time.Second
 	saveRate                   = 4 << 10
-	// forgetAfter is how long a node must be absent until it is forgotten with its kept chunks.
-	forgetAfter = 30 * 24 * time.Hour
 )
 
 // Run follows the other nodes until ctx ends.
@@ -102,29 +100,24 @@ func (x *Index) setMembers(members []Member) {
 		changed = changed || n.running
 		n.setPresent(false)
 		n.running, n.Pending, n.Draining = false, false, false
-		if n.now().Absent > forgetAfter/2 && slices.Contains(unasked, n.ID) {
-			n.Absent, n.absentSince = forgetAfter/2, time.Now() // it keeps its chunks, also while it restarts for an upgrade
-		}
-		expired := n.removed || n.now().Absent > forgetAfter
-		x.unsaved, changed = x.unsaved || expired, changed || expired
-		return expired || !n.chunks.hasKept()
+		x.unsaved = x.unsaved || x.removed[n.ID]
+		return x.removed[n.ID] || !n.chunks.hasKept()
 	})
 	if changed {
 		x.changed.send()
 	}
 }
 
-// Forget forgets a node with its kept chunks, as soon as it does not run.
+// Forget forgets a removed machine: its note at the next UpdateNotes, and its node as soon as that does not run.
 func (x *Index) Forget(id string) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	n := x.find(id)
-	if n == nil || n == x.self {
+	if id == x.Self() || x.removed[id] {
 		return
 	}
-	n.removed = true
-	if !n.running {
+	x.removed[id] = true
+	if n := x.find(id); n != nil && !n.running {
 		x.nodes, x.unsaved = slices.DeleteFunc(x.nodes, func(other *node) bool { return other == n }), true
-		x.changed.send()
 	}
+	x.changed.send()
 }

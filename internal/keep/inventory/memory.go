@@ -26,12 +26,12 @@ func (m Memory) SetNode(to Node) {
 
 // Put adds a chunk to a node, or changes its class. It does not change the node's Room.
 func (m Memory) Put(nodeID string, id teleplay.ChunkID, class teleplay.ChunkClass) {
-	m.edit(nodeID, func(n *node) { n.chunks.set(id, class, true) })
+	m.edit(nodeID, func(n *node) { n.set(id, class, true) })
 }
 
 // Remove removes a chunk from a node. It does not change the node's Room.
 func (m Memory) Remove(nodeID string, id teleplay.ChunkID) {
-	m.edit(nodeID, func(n *node) { n.chunks.set(id, 0, false) })
+	m.edit(nodeID, func(n *node) { n.set(id, 0, false) })
 }
 
 func (m Memory) edit(id string, change func(*node)) {

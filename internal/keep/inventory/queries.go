@@ -2,6 +2,7 @@ package inventory
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/teleplay/teleplay"
@@ -100,23 +101,24 @@ func (x *Index) postsOn(counts func(*node) bool) (list []int32) {
 	return slices.Compact(list)
 }
 
-// Chunks returns which chunks of a post a node has. Of an absent node it returns only the kept ones.
+// Chunks returns which chunks of a post a node has. Of an absent node it returns only the kept ones, also from its note.
 func (x *Index) Chunks(node string, key posts.Key) Post {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	switch n := x.find(node); {
 	case n == nil:
-		return nil
+		return slices.Clone(x.notedOf(node)[key])
 	case n.Present:
 		return slices.Clone(n.chunks.post(key))
 	default:
-		return n.chunks.post(key).kept()
+		return n.chunks.post(key).kept().or(x.notedOf(node)[key])
 	}
 }
 
 // KeptPosts returns the posts of which a node keeps chunks, in order. The node may be absent.
 func (x *Index) KeptPosts(node string) (list []posts.Key) {
 	x.mu.RLock()
+	list = slices.Collect(maps.Keys(x.notedOf(node)))
 	if n := x.find(node); n != nil {
 		for key, p := range n.chunks.posts() {
 			if p.Count(teleplay.ClassKept) > 0 {
@@ -126,5 +128,5 @@ func (x *Index) KeptPosts(node string) (list []posts.Key) {
 	}
 	x.mu.RUnlock()
 	slices.SortFunc(list, posts.Key.Compare)
-	return list
+	return slices.Compact(list)
 }

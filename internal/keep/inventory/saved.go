@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
+	"math"
 	"os"
 	"time"
 
@@ -43,7 +44,7 @@ func (x *Index) load() {
 		}
 		n := x.add(s.Member)
 		s.copyTo(&n.Node)
-		n.HasInventory, n.Absent = true, time.Duration(min(max(s.AbsentSeconds, 0), int64(forgetAfter/time.Second)))*time.Second
+		n.HasInventory, n.Absent = true, time.Duration(min(max(s.AbsentSeconds, 0), math.MaxInt32))*time.Second
 		for i, b := range s.Kept {
 			n.chunks[i] = b
 		}
@@ -86,7 +87,7 @@ func (x *Index) savedNodes() []savedNode {
 			continue
 		}
 		if kept := n.chunks.kept(); len(kept) > 0 {
-			list = append(list, savedNode{n.Member, room{n.Room, n.KeepSize, n.KeepSizeSet}, int64(n.now().Absent / time.Second), kept})
+			list = append(list, savedNode{n.Member, room{n.Room, n.KeepSize, n.KeepSizeSet, n.Cache}, int64(n.now().Absent / time.Second), kept})
 		}
 	}
 	return list

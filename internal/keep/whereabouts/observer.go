@@ -11,7 +11,7 @@ type Copy int
 
 const (
 	Incomplete Copy = iota
-	Unknown         // a node that has not answered yet may have the rest
+	Unknown         // a machine that has not answered yet, or not since a restore, may have the rest
 	Cached          // they have all of it, but may evict some
 	Kept
 )
@@ -21,7 +21,7 @@ type Home interface {
 	HasAllAnywhere(teleplay.File) bool // only on nodes that answer
 	CopyOf(teleplay.File) Copy
 	CopiesBySite(teleplay.File) map[string]Copy
-	PostsAnywhere() []int32 // the numbers of the posts of which any node has a chunk
+	PostsAnywhere() []int32 // the numbers of the posts of which any node has a chunk, in order
 }
 
 // Telegram is what the leader observes of Telegram.

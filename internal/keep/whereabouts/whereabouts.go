@@ -50,6 +50,7 @@ type Answer struct {
 	GoneAt  time.Time // tells one loss of the file from the next
 	Channel Refusal   // the worst of its posts' channels
 	AtHome  bool      // the disks have all its bytes; looked up only for a file that is not InTelegram
+	Unsure  bool      // they may have them, on a machine that has not answered; only a lasting map says so
 	// Doubtful means that it may be a damaged copy of another file, and that nobody has decided yet. Only the catalog sets it.
 	Doubtful bool
 }
@@ -73,7 +74,8 @@ func (m Map) Of(f teleplay.File) (a Answer) {
 	switch {
 	case a.Reach == InTelegram, m.Home == nil:
 	case m.lasting:
-		a.AtHome = m.Home.CopyOf(f) >= Cached
+		c := m.Home.CopyOf(f)
+		a.AtHome, a.Unsure = c >= Cached, c == Unknown
 	default:
 		a.AtHome = m.Home.HasAllAnywhere(f)
 	}

@@ -46,6 +46,7 @@ func (s *Service) Invite(ctx context.Context, w Wish) (Invitation, error) {
 	if err != nil {
 		return Invitation{}, err
 	}
+	all = slices.DeleteFunc(all, func(m Machine) bool { return m.OnlyNoted }) // their addresses say nothing about those of today
 	secondHouse := site != all[0].Site && len(Sites(all)) == 1
 	at, changes, err := s.planAddresses(ctx, all, w.Address, secondHouse)
 	if err != nil {

@@ -18,13 +18,15 @@ import (
 	"github.com/teleplay/teleplay/internal/server/machines/network"
 )
 
-// Machine is a node that runs, has just left, or is known to keep chunks.
+// Machine is a node that runs, has just left, or is known to keep chunks; or a machine that the catalog has noted.
 type Machine struct {
 	ID      string         `json:"id"`
 	Name    string         `json:"name"`
 	Site    string         `json:"site"`
 	Running bool           `json:"running"`
 	Address netip.AddrPort `json:"-"` // for gossip; it may be invalid
+
+	OnlyNoted bool `json:"-"` // this leader has not met it, or has forgotten it
 }
 
 // Cluster is the nodes, as the leader sees them.
