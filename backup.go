@@ -19,10 +19,24 @@ type BackupPosts struct {
 	Made   time.Time // when the newest copy was made; zero = a copy is due
 }
 
+// Lineage tells the databases of one library apart. A restored library begins a new generation when it first leads, and no
+// node leads or follows an earlier one. A copy of a database has the same generation, and differs in its runs.
+type Lineage struct {
+	// Generation is 0 until the first restore. Then it is at least Telegram's time in microseconds, and its last three
+	// digits are a random id. The epochs of its leaders begin there.
+	Generation  uint64
+	Provisional bool     // the library has not led since its restore, and gets its final Generation then
+	Runs        []string // the last terms of leaders that the database has met in the pinned list, or written into it
+	Changes     int64    // counts the changes that a restore must not undo, such as taking a file out of the trash
+	ListKey     []byte   // the key of the list's MAC; it outlasts changes of the recovery key
+}
+
 // CopyInfo has the time and the settings that are stored in each copy of the catalog.
 type CopyInfo struct {
 	Made     time.Time
 	Settings map[string]string // the leader's settings with their secrets, by name
+	// Generation is that of the copied library. Only a reader of the copy gets it.
+	Generation uint64
 }
 
 // Recovered is a post of the storage channel for which the library has no file.

@@ -6,7 +6,8 @@
 // and a pinned post lists them.
 //
 // key.go has the recovery key, file.go the format of a copy, and posts.go the texts of the posts. scheduler.go
-// makes copies as schedule.go says, list.go writes the pinned post, and other_leader.go notices a second leader.
+// makes copies as schedule.go says, list.go writes the pinned post, generations.go notices that the database is outdated,
+// and other_leader.go notices a second leader.
 // key_change.go replaces the key. other_library.go notices the backups of an earlier library, and channel_size.go a channel
 // that gets too long. find.go and recover.go are for the commands restore and rebuild. home.go saves copies on the
 // leader's disk, and moved.go leads from a former channel to the next one.

@@ -28,6 +28,9 @@ func (s *Scheduler) readPosts(ctx context.Context) (list, error) {
 	s.copies = slices.DeleteFunc(copiesIn(posts, KeyOf(s.state).library()), func(c Copy) bool { return c.Message == s.abandoned })
 	s.formerCopies = copiesIn(posts, s.state.FormerKeys...)
 	s.readings++
+	if err := s.checkGeneration(l); err != nil {
+		return l, err
+	}
 	return l, s.checkMoved(ctx, l)
 }
 
@@ -48,6 +51,10 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := s.checkRun(ctx, l, now); err != nil {
+		return err
+	}
+	s.noteChecked()
 	if err := errors.Join(s.watchLeaders(ctx, l, now), s.noticeOlderKey(ctx, l)); err != nil {
 		return err
 	}
@@ -60,7 +67,7 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 	if len(s.copies) == 0 || s.copies[0].Made.Before(posts.Made) { // somebody has deleted the newest copy, or changed the key
 		posts.Made = time.Time{}
 	}
-	if text := listText(s.state, posts.Copies, s.own) + movedLine(s.movingTo.Load()); text != l.Text {
+	if text := listText(s.state, posts.Copies, s.own, sealedLine(s.lineage, s.own.id)) + movedLine(s.movingTo.Load()); text != l.Text {
 		if posts.List, err = s.replacePost(ctx, l.Message, func(id int32) (int32, error) { return s.o.Channel.WriteText(ctx, id, text) }); err != nil {
 			return err
 		}

@@ -62,7 +62,7 @@ func (s *Scheduler) AnnounceMove(ctx context.Context, channel int64) error {
 		return err
 	}
 	l, err := readList(ctx, s.o.Channel, state.List)
-	text := listText(state, l.copies, l.leader) + movedLine(channel)
+	text := listText(state, l.copies, l.leader, l.sealed) + movedLine(channel)
 	if err != nil || text == l.Text {
 		return err
 	}

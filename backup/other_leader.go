@@ -8,7 +8,8 @@ import (
 )
 
 // Each leader writes its run into the list, and writes it again whenever it finds another one there. The run
-// that it finds at its start is that of its predecessor. Any later one comes from a second leader.
+// that it finds at its start is that of its predecessor. Any later one comes from a second leader: one with a
+// copy of the database, or one of an earlier generation that has not stopped yet.
 
 // run is one term of a leader.
 type run struct {
@@ -36,7 +37,8 @@ func (s *Scheduler) watchLeaders(ctx context.Context, l list, now time.Time) err
 		return nil
 	}
 	s.otherSeen = now
-	yielding := cmp.Or(l.leader.since.Compare(s.own.since), strings.Compare(l.leader.id, s.own.id)) < 0
+	listed, _ := l.lineage(s.lineage.ListKey)
+	yielding := listed.Generation == s.lineage.Generation && cmp.Or(l.leader.since.Compare(s.own.since), strings.Compare(l.leader.id, s.own.id)) < 0
 	s.update(func(status *Status) { status.OtherLeader, status.Yielding, status.Alone = true, yielding, false })
 	if s.notified {
 		return nil
@@ -48,12 +50,11 @@ func (s *Scheduler) watchLeaders(ctx context.Context, l list, now time.Time) err
 
 // OtherLeaderText tells the operator of a node that the library has a second leader.
 func OtherLeaderText(node string, yielding bool) string {
-	text :=
-		"Two machines run this library, each with its own database, so the two will differ. Probably it was restored or copied while the old machine still ran. "
+	text := "Two machines run this library, each with its own database, so the two will differ. Probably its data directory was copied. "
 	if yielding {
 		text += "The node " + node + " has started later, so it stores no new files. "
 	} else {
-		text += "The node " + node + " has started first, and continues to store new files. "
+		text += "The node " + node + " has started first, or has the restored library, and continues to store new files. "
 	}
 	return text + "Stop TelePlay on the machine that you don't need, and restart it on the other one."
 }

@@ -58,7 +58,7 @@ func (s *Scheduler) watchOtherLibrary(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if l.library == libraryName(s.state) && l.movedTo() != 0 { // the catalog is older than its first list
+	if l.library == libraryName(s.state) { // the catalog is older than its first list
 		s.state.List = l.Message
 	}
 	id, newest, err := otherLibraryOf(ctx, s.o.Channel, s.state, l)

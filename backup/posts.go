@@ -55,6 +55,7 @@ func fieldsOf(p teleplay.Post, heading string) map[string]string {
 type Copy struct {
 	teleplay.File // only Message, Size and Date are set
 	Made          time.Time
+	Generation    uint64 // of the copied library
 	weekly        bool
 }
 
@@ -63,7 +64,8 @@ func (c Copy) caption(key Key) string {
 	if c.weekly {
 		kind = "weekly"
 	}
-	return fmt.Sprintf("%s\nLibrary: %s\nKind: %s\nMade: %s", copyHeading, key.library(), kind, c.Made.UTC().Format(time.RFC3339Nano))
+	return fmt.Sprintf("%s\nLibrary: %s\nKind: %s\n%s: %d\nMade: %s",
+		copyHeading, key.library(), kind, generationField, c.Generation, c.Made.UTC().Format(time.RFC3339Nano))
 }
 
 func (c Copy) fileName() string { return "teleplay-" + c.Made.Format(time.DateOnly) + ".backup" }
@@ -75,7 +77,8 @@ func copyOf(p teleplay.Post) (c Copy, name string) {
 	if err != nil || p.Media == nil {
 		return Copy{}, ""
 	}
-	return Copy{teleplay.File{Message: p.Message, Size: p.Media.Size, Date: p.Date}, made, fields["Kind"] == "weekly"}, fields["Library"]
+	generation, _ := strconv.ParseUint(fields[generationField], 10, 64)
+	return Copy{teleplay.File{Message: p.Message, Size: p.Media.Size, Date: p.Date}, made, generation, fields["Kind"] == "weekly"}, fields["Library"]
 }
 
 // copiesIn returns the copies among posts that one of the keys with these names opens, newest first.
@@ -117,11 +120,15 @@ type list struct {
 	key           string  // the name of its current key; "" = the key was never changed
 	copies        []int32 // ids of the posts with the copies
 	leader        run     // the leader that has written the list last
+	sealed        string  // see sealedLine
 }
 
-func listText(s teleplay.BackupState, copies []int32, leader run) string {
+func listText(s teleplay.BackupState, copies []int32, leader run, sealed string) string {
 	text := fmt.Sprintf("%s\nLibrary: %s\nPosts: %s\nRun: %s\nSince: %s",
 		listHeading, libraryName(s), idsText(copies), leader.id, leader.since.UTC().Format(time.RFC3339Nano))
+	if sealed != "" {
+		text += "\n" + generationField + ": " + sealed
+	}
 	if len(s.FormerKeys) > 0 {
 		text += "\nKey: " + KeyOf(s).library()
 	}
@@ -136,7 +143,7 @@ func listOf(p teleplay.Post) list {
 	if fields["Library"] == "" {
 		return list{}
 	}
-	l := list{Post: p, library: fields["Library"], key: fields["Key"], leader: run{id: fields["Run"]}}
+	l := list{Post: p, library: fields["Library"], key: fields["Key"], leader: run{id: fields["Run"]}, sealed: fields[generationField]}
 	l.leader.since, _ = time.Parse(time.RFC3339Nano, fields["Since"])
 	for _, text := range strings.Fields(fields["Posts"]) {
 		if id, err := strconv.ParseInt(text, 10, 32); err == nil {

@@ -32,6 +32,9 @@ type Catalog interface {
 	RetireKeys(ctx context.Context, n int, chats []int64, notice string) error
 	SetOtherList(ctx context.Context, post int32, chats []int64, notice string) error
 	NewestFilePost(ctx context.Context) (int32, error)
+	Lineage(ctx context.Context) (teleplay.Lineage, error)
+	AddRuns(ctx context.Context, runs ...string) error
+	HoldDeletions(ctx context.Context) error
 }
 
 // Options configures a Scheduler. All fields but Secrets are required.
@@ -65,6 +68,8 @@ type Status struct {
 	OtherLeader, Yielding bool
 	// Alone is true when another leader would have been noticed by now, or cannot be noticed, because the library has no list.
 	Alone bool
+	// Doubt tells the operator why this leader has held its deletions in the last day; "" = it has not.
+	Doubt string
 }
 
 // Scheduler makes the copies of a leader's catalog, and watches the pinned post for another leader.
@@ -74,11 +79,15 @@ type Scheduler struct {
 	refused  chan struct{} // see NoteRefusal
 	movingTo atomic.Int64  // see AnnounceMove
 
+	checked     chan struct{} // see Checked
+	noteChecked func()
+
 	mu     sync.Mutex
 	status Status
 
 	// Only Run uses these fields.
 	state        teleplay.BackupState
+	lineage      teleplay.Lineage
 	copies       []Copy // the copies in the channel at the last check, newest first
 	formerCopies []Copy // those that a former key opens
 	abandoned    int32  // a post that could not be edited, so that a new one has taken its place
@@ -87,20 +96,23 @@ type Scheduler struct {
 	homeAt       time.Time // before it, copyAtHome makes no copy by itself
 	listFailed   bool      // the last check of the list has failed
 	search       copySearch
-	own          run
+	own          run // its id never changes, so all goroutines may read it
+	doubtedAt    time.Time
 	signedAt     time.Time // when this leader has first written its run into the list; zero = not yet
 	otherSeen    time.Time // when the list last had another leader's run
 	notified     bool      // the administrators know about the other leader
 	pinRefused   bool
 	toldOlderKey bool
-	outdated     error // see checkMoved
+	outdated     error // see checkGeneration and checkMoved
 	readings     int   // how often the channel has answered readPosts
 	newLists     unreadPosts
 	newCopies    unreadPosts
 }
 
 func NewScheduler(o Options) *Scheduler {
-	return &Scheduler{o: o, asked: make(chan struct{}, 1), refused: make(chan struct{}, 1)}
+	s := &Scheduler{o: o, asked: make(chan struct{}, 1), refused: make(chan struct{}, 1), checked: make(chan struct{}), own: run{id: rand.Text()[:12]}}
+	s.noteChecked = sync.OnceFunc(func() { close(s.checked) })
+	return s
 }
 
 func (s *Scheduler) Status() Status {
@@ -129,7 +141,8 @@ func (s *Scheduler) CopyNow() {
 // checkInterval is the time between two readings of the pinned post.
 const checkInterval = time.Minute
 
-// Run makes copies until ctx ends. It fails if the library has moved to a channel of which the catalog does not know.
+// Run makes copies until ctx ends. It fails if the library has a later generation, or has moved to a channel of which the
+// catalog does not know.
 func (s *Scheduler) Run(ctx context.Context) error {
 	tick := time.NewTicker(checkInterval)
 	defer tick.Stop()
@@ -163,14 +176,19 @@ func (s *Scheduler) step(ctx context.Context, asked, refused bool) {
 	if err != nil {
 		return
 	}
-	if s.own.id == "" {
-		s.own = run{rand.Text()[:12], now}
+	if s.own.since.IsZero() {
+		s.own.since = now
 	}
 	due := asked
-	if s.state, err = s.o.Catalog.BackupState(ctx); err == nil {
+	lineage, err := s.o.Catalog.Lineage(ctx)
+	if err == nil {
+		s.lineage = lineage
+		s.state, err = s.o.Catalog.BackupState(ctx)
+	}
+	if err == nil {
 		defer s.continueKeyChange(ctx, now, asked)
 		s.warn(ctx, "checking the storage channel failed, retrying in a minute", errors.Join(s.readNewestPost(ctx), s.watchOtherLibrary(ctx)))
-		if s.state.List == 0 && len(s.state.Copies) == 0 {
+		if !s.needsList(ctx) {
 			s.update(func(status *Status) { status.Alone = true })
 		} else {
 			s.checkList(ctx)
@@ -178,6 +196,7 @@ func (s *Scheduler) step(ctx context.Context, asked, refused bool) {
 		if s.outdated != nil {
 			return
 		}
+		s.noteChecked()
 		if due = due || s.state.ChangingKey && s.state.Made.IsZero() && !now.Before(s.retryAt); !due {
 			due, err = s.isDue(ctx, now)
 		}
@@ -233,6 +252,7 @@ func (s *Scheduler) makeCopy(ctx context.Context, now time.Time) error {
 		return err
 	}
 	next, state := nextCopy(s.copies, now.Local()), s.state
+	next.Generation = s.lineage.Generation
 	var id int32
 	done := make(chan error, 1)
 	go func() {

@@ -16,6 +16,11 @@ func OpenCopy(ctx context.Context, path string, o Options) (*DB, teleplay.CopyIn
 	return newDB(db), info, nil
 }
 
+// ReadCopyInfo describes the copy in the file at path, without the cost of OpenCopy.
+func ReadCopyInfo(ctx context.Context, path string) (teleplay.CopyInfo, error) {
+	return backups.ReadCopyInfo(ctx, path)
+}
+
 // Replace replaces this library by one that OpenCopy has returned. It fails with ErrConflict if this library has a file.
 func (d *DB) Replace(ctx context.Context, restored *DB) error {
 	return d.Backups.Replace(ctx, restored.DB)

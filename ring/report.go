@@ -40,6 +40,7 @@ type Blocked struct {
 type gossipReport struct {
 	number     uint64
 	lead       Leadership
+	generation uint64 // see SetGeneration
 	telegram   TelegramAccess
 	measuredAt time.Time // when the node last called SetTelegramAccess
 	// drained repeats meta.draining, because memberlist drops an unsent meta when the node leaves.
@@ -58,22 +59,26 @@ func (s *gossipReport) encode(now time.Time) []byte {
 		b = binary.AppendUvarint(b, uint64(bot.Bot))
 		b = binary.AppendUvarint(b, uint64(max(bot.Until.Sub(now), 0)/time.Millisecond))
 	}
+	var drained byte
 	if s.drained {
-		b = append(b, 1)
+		drained = 1
 	}
-	return b
+	return binary.AppendUvarint(binary.AppendUvarint(append(b, drained), s.generation), s.lead.Generation)
 }
 
 func decodeReport(b []byte, now time.Time) (s gossipReport, ok bool) {
 	r := decoder{rest: b}
 	s.number = r.number()
 	s.measuredAt = now.Add(-r.duration())
-	s.lead = Leadership{r.number(), string(r.text())}
+	s.lead = Leadership{Epoch: r.number(), Catalog: string(r.text())}
 	s.telegram = TelegramAccess{Lanes: int(r.number()), QueueTime: r.duration()}
 	for n := r.number(); n > 0 && len(r.rest) > 0 && len(s.telegram.Blocked) < maxBlocked; n-- {
 		s.telegram.Blocked = append(s.telegram.Blocked, Blocked{int64(r.number()), now.Add(r.duration())})
 	}
-	s.drained = len(r.rest) > 0 && r.rest[0] == 1
+	s.drained = len(r.rest) > 0 && r.number() == 1
+	if len(r.rest) > 0 { // nodes of all protocols read each other's reports, so the fields at the end are optional
+		s.generation, s.lead.Generation = r.number(), r.number()
+	}
 	return s, !r.failed
 }
 
@@ -94,7 +99,7 @@ func (o TelegramAccess) limited() TelegramAccess {
 }
 
 // storeReport stores a report about the node with this id. isNew means that the report must be
-// forwarded to other nodes. leadChanged means that the node's claim to lead has changed. outdated
+// forwarded to other nodes. leadChanged means that the node's claim to lead or its generation has changed. outdated
 // means that other nodes still have a report about this node from before its restart, so it must
 // send a new one with a higher number.
 func (r *memberTable) storeReport(id NodeID, s gossipReport) (isNew, leadChanged, outdated bool) {
@@ -114,7 +119,7 @@ func (r *memberTable) storeReport(id NodeID, s gossipReport) (isNew, leadChanged
 	if s.number <= n.report.number {
 		return false, false, false
 	}
-	leadChanged = n.report.lead != s.lead
+	leadChanged = n.report.lead != s.lead || n.report.generation != s.generation
 	n.report = s
 	return true, leadChanged, false
 }

@@ -31,6 +31,25 @@ func TestPresentLeaderIsPreferredToALostOne(t *testing.T) {
 	})
 }
 
+func TestNobodyFollowsAnEarlierGeneration(t *testing.T) {
+	runCluster(t, 3, func(t *testing.T, c *cluster) {
+		old, restored, follower := c.nodes[0], c.nodes[1], c.nodes[2]
+		c.within(2*time.Second, "all nodes know each other", allSeeAll(c.nodes...))
+		old.SetLeadership(ring.Leadership{Epoch: 9000})
+		restored.SetLeadership(ring.Leadership{Epoch: 2001, Generation: 2000})
+		c.within(time.Second, "the later generation leads", func() bool {
+			id, _, _ := follower.Leader()
+			return id == restored.id && follower.LeadsEarlierGeneration(old.id) && !follower.LeadsEarlierGeneration(restored.id)
+		})
+		follower.SetGeneration(2000)
+		restored.SetLeadership(ring.Leadership{})
+		c.within(time.Second, "nobody leads, and the old leader knows why", func() bool {
+			_, _, ok := old.Leader()
+			return !ok && old.Generation() == 2000
+		})
+	})
+}
+
 // TestLeader checks that all nodes agree on the leader when several nodes claim to lead, when these
 // claims end, and after a restart.
 func TestLeader(t *testing.T) {

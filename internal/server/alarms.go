@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -108,7 +109,7 @@ var alarmRules = []alarmRule{
 		)
 	}},
 	{"other_leader", 0, func(now, _ observation) string {
-		return textIf(now.backups.OtherLeader, backup.OtherLeaderText(now.name, now.backups.Yielding))
+		return cmp.Or(textIf(now.backups.OtherLeader, backup.OtherLeaderText(now.name, now.backups.Yielding)), now.backups.Doubt)
 	}},
 	{"backup", 0, func(now, _ observation) string { return backupProblem(now.backups) }},
 	{"old_key", 0, func(now, _ observation) string { return oldKeyProblem(now.backups) }},
@@ -158,7 +159,7 @@ var alarmRules = []alarmRule{
 		var first *ring.Member
 		for i, m := range now.members {
 			switch {
-			case m.State == ring.Gone || m.Leadership.Epoch == 0:
+			case !claimsLead(m):
 			case first == nil:
 				first = &now.members[i]
 			case first.Leadership.Catalog != m.Leadership.Catalog:
@@ -167,7 +168,8 @@ var alarmRules = []alarmRule{
 					first.Name, m.Name)
 			}
 		}
-		return ""
+		return textIf(now.unusedLibrary, "This node has a library of its own, but follows another node that was leading already. "+
+			"If this node has the right library, stop the other one and restart this one. Otherwise remove TELEGRAM_BOT_TOKEN from its settings, or invite it.")
 	}},
 	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
 	{AlarmOtherVersion, 0, func(now, _ observation) string { return now.otherVersion }},

@@ -54,6 +54,7 @@ type cluster struct {
 	backups  *homecopy.Leader
 
 	machines    machineCalls
+	generations generations
 	removed     removedNodes
 	unreachable unreachableNodes
 
@@ -74,6 +75,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 	c.https.open(c, *s, network)
 	if s.ClusterSecret == "" {
 		c.announcer = newAnnouncer(s, version, log)
+		c.generations.open(c, s)
 		return c, nil
 	}
 	identity, err := ring.OpenIdentity(string(s.DataDir))
@@ -111,6 +113,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 	if err != nil {
 		return nil, errors.Join(err, c.listener.Close())
 	}
+	c.generations.open(c, s)
 	c.wire = peer.New(peer.Options{
 		Certificate: identity.Certificate(),
 		Trusted:     c.removed.trusts, Find: c.ring.Find, RingAndEpoch: c.ring.RingAndEpoch, ComparePeer: c.ring.ComparePeer,
@@ -123,7 +126,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 			p := c.ring.Snapshot().Owners(id)
 			return string(p.Owner) == c.self || string(p.Successor) == c.self || !c.ring.CanFetch(p.Owner) // any node may have to download for such an owner
 		},
-		Calls: map[string]peer.CallHandler{
+		Calls: c.generations.guard(map[string]peer.CallHandler{
 			"ended":     c.handleEnded,
 			"locked":    c.handleLocked,
 			"people":    c.handlePeople,
@@ -158,7 +161,7 @@ func openCluster(s *config.Settings, version string, network Network, log *slog.
 			"ports":     c.machines.handlePorts,
 			"guest":     c.machines.handleGuestAsLeader,
 			"removed":   c.removed.handle,
-		},
+		}),
 		Guests:  c.machines.handleGuest,
 		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},
 		API:     api.ForwardedHandler(c.api), Grace: requestGrace, Dial: network.Dial, Log: log,
@@ -204,6 +207,7 @@ func (c *cluster) run(ctx context.Context) error {
 	tasks.Go(func() { failed <- withName("cluster", c.ring.Run(ctx)) })
 	tasks.Go(func() { failed <- withName("port for other nodes", c.wire.Run(ctx, c.listener)) })
 	tasks.Go(func() { c.gate.run(ctx) })
+	tasks.Go(func() { c.generations.run(ctx) })
 	tasks.Go(func() { c.fetchBackups(ctx) })
 	tasks.Go(func() { c.unreachable.run(ctx) })
 	tasks.Go(func() { c.posts.reportMissing(ctx) })
@@ -313,15 +317,6 @@ func (c *cluster) leading() *LeaderTasks {
 		return mon.leaderTasks.Load()
 	}
 	return nil
-}
-
-// knownEpoch returns the highest epoch of a leader that this node has heard of. A new leader must
-// use a higher one.
-func (c *cluster) knownEpoch() (epoch uint64) {
-	if c.ring != nil {
-		_, epoch = c.ring.RingAndEpoch()
-	}
-	return epoch
 }
 
 // shareChunk returns a chunk that another node has requested. If this node must load the chunk

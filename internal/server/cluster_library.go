@@ -24,6 +24,7 @@ type libraryIdentity struct {
 	joined  bool         // whether this node has its settings from the leader; set by open
 	own     atomic.Int64 // 0 until open is called
 	other   atomic.Int64 // the last leader's library; 0 = it is this node's
+	unused  atomic.Bool  // this node does not lead, although its SQLite database has files
 }
 
 // open must be called before the node has any chunk.

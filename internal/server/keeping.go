@@ -34,13 +34,14 @@ func (k *keepCalls) openWorker(disk *cache.Disk, engine *node.Engine) (closeWork
 	return w.Close
 }
 
-// leaderEpoch returns the epoch of the node that leads according to gossip; 0 = none does.
+// leaderEpoch returns the epoch of the node that leads according to gossip. If none does, it returns where the epochs of
+// the latest generation begin.
 func (k *keepCalls) leaderEpoch() uint64 {
 	if k.cluster.ring == nil {
 		return 0
 	}
 	_, lead, _ := k.cluster.ring.Leader()
-	return lead.Epoch
+	return max(lead.Epoch, k.cluster.ring.Generation())
 }
 
 // plannerOptions returns the options of the planner that do not depend on the catalog.

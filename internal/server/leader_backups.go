@@ -130,8 +130,7 @@ func (c keyChanger) ChangeKey(ctx context.Context, text string) error {
 // deletes files, and the one that has started later stores none. Its bot handles them when the other one has stopped.
 type soleStorage struct {
 	botparts.Storage
-	bot     *telegram.MainBot
-	backups *backup.Scheduler
+	leader *LeaderTasks
 }
 
 var ErrYielding = wording.Fail(teleplay.ErrUnavailable, "other_leader", texts.New("Another machine runs this library, too.")).After(30 * time.Second)
@@ -145,7 +144,7 @@ func mayPost(ctx context.Context, b *telegram.MainBot, backups *backup.Scheduler
 }
 
 func (s soleStorage) StoreAlbum(ctx context.Context, chat int64, list []teleplay.Forward) (map[int64]teleplay.Stored, error) {
-	if err := mayPost(ctx, s.bot, s.backups); err != nil {
+	if err := mayPost(ctx, s.leader.bot, s.leader.Backups); err != nil {
 		return nil, err
 	}
 	return s.Storage.StoreAlbum(ctx, chat, list)
@@ -162,14 +161,24 @@ func soleStoreFile(b *telegram.MainBot, backups *backup.Scheduler) func(context.
 }
 
 // Delete waits until this leader knows that it is the only one. An old machine that starts again may have files in
-// its trash that the other one still needs.
+// its trash that the other one still needs. If the catalog has dropped the deletions meanwhile, they count as done.
 func (s soleStorage) Delete(ctx context.Context, messages []int32) ([]int32, error) {
-	for !s.backups.Status().Alone {
+	l := s.leader
+	for !l.Backups.Status().Alone || l.o.EarlierLeads() {
 		if sleep.For(ctx, time.Second) != nil {
 			return nil, ctx.Err()
 		}
 	}
-	return s.Storage.Delete(ctx, messages)
+	if err := l.Backups.CheckBeforeDeleting(ctx); err != nil {
+		return nil, err
+	}
+	due, err := l.DB.ChannelDeletes(ctx, len(messages))
+	if err != nil {
+		return nil, err
+	} else if len(due) == 0 {
+		return messages, nil
+	}
+	return s.Storage.Delete(ctx, due)
 }
 
 // soleUploads is the storage channel as uploads use it. Like soleStorage, it posts no files on the later of two leaders.

@@ -15,7 +15,7 @@ func TestNoDeletesBeforeALeaderIsAlone(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		defer cancel()
-		storage := soleStorage{backups: backup.NewScheduler(backup.Options{})} // it has no channel, so a deletion would panic
+		storage := soleStorage{leader: &LeaderTasks{Backups: backup.NewScheduler(backup.Options{})}} // it has no channel, so a deletion would panic
 		if gone, err := storage.Delete(ctx, []int32{1}); len(gone) > 0 || !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("Delete returns %v and the error %v, want that it waits", gone, err)
 		}

@@ -5,15 +5,20 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/ring"
 )
@@ -32,6 +37,8 @@ type election struct {
 	// handedOverAt is when this node last gave up the lead because its main bot could not reach
 	// Telegram. Zero means never.
 	handedOverAt time.Time
+	// generation is that of this node's database. No leader of an earlier one keeps this node from leading.
+	generation atomic.Uint64
 }
 
 // runLeadership makes this node lead whenever no other node does, until ctx ends. If the library is
@@ -42,19 +49,45 @@ func (e *election) runLeadership(ctx context.Context) error {
 	if !e.settings.UsesSQLite() {
 		return e.leadRepeatedly(ctx)
 	}
-	if !e.mayLead(ctx) {
-		return nil
+	own := inspectLibrary(ctx, e.settings)
+	if e.generation.Store(own.Generation); own.Provisional {
+		e.generation.Store(math.MaxUint64)
+	} else if !e.mayLead(ctx) {
+		return e.follow(ctx, own)
 	}
-	ctx, stop := context.WithCancel(ctx)
+	leading, stop := context.WithCancel(ctx)
 	var watchers sync.WaitGroup
 	watchers.Go(func() {
-		if e.waitPreferredLeader(ctx) {
+		if e.waitPreferredLeader(leading) {
 			stop()
 		}
 	})
-	err := e.leadRepeatedly(ctx)
+	err := e.leadRepeatedly(leading)
 	stop()
 	watchers.Wait()
+	if err != nil || ctx.Err() != nil {
+		return err
+	}
+	return e.follow(ctx, inspectLibrary(ctx, e.settings))
+}
+
+// follow lets the node run without its own library, until ctx ends or that library is superseded.
+func (e *election) follow(ctx context.Context, own catalog.Checkup) (err error) {
+	e.cluster.library.unused.Store(own.HasFiles)
+	e.cluster.waitGossip(ctx, func() bool {
+		err = checkGeneration(own, e.cluster.generations.latest())
+		return err != nil
+	})
+	return err
+}
+
+// stopIfSuperseded returns the result of the election. If that is a later generation, the node remembers it. Its streams end
+// early, because the shares that allowed them may have ended.
+func (e *election) stopIfSuperseded(err error) error {
+	if later, ok := errors.AsType[backup.SupersededError](err); ok {
+		e.cluster.log.Error("this node stops, because its library was restored elsewhere", "generation", e.cluster.generations.learn(later.Generation))
+		e.cluster.stop(apiparts.ErrRestart)
+	}
 	return err
 }
 
@@ -71,6 +104,9 @@ func (e *election) leadRepeatedly(ctx context.Context) error {
 				return l.Close()
 			}
 			return nil
+		}
+		if isSuperseded(err) {
+			return err
 		}
 		if errors.Is(err, teleplay.ErrUnavailable) { // the database stopped responding while this node was taking the lead
 			e.cluster.log.Warn("this node cannot lead yet, retrying", "err", err)
@@ -99,12 +135,17 @@ func (e *election) leadRepeatedly(ctx context.Context) error {
 // leadOnce makes this node lead until ctx ends or the node has to stop leading. again is true if
 // the node may lead again later. shared has the settings for the nodes that join the cluster.
 func (e *election) leadOnce(ctx context.Context, l *LeaderTasks, shared []byte) (again bool, err error) {
+	generations := &e.cluster.generations
+	e.generation.Store(l.generation)
+	if latest := generations.learn(l.generation); latest > l.generation {
+		return false, errors.Join(backup.SupersededError{Generation: latest}, l.Close())
+	}
 	e.cluster.log.Info("this node leads", "epoch", l.DB.Epoch())
 	mon := e.cluster.monitor.Load()
 	mon.leaderTasks.Store(l)
 	l.term.replaced = mon.leaderTasks.Store
 	e.cluster.settings.offered.Store(&shared)
-	e.announceLead(ring.Leadership{Epoch: uint64(l.DB.Epoch()), Catalog: l.DB.Catalog()})
+	e.announceLead(ring.Leadership{Epoch: l.DB.Epoch(), Catalog: l.DB.Catalog(), Generation: l.generation})
 	termCtx, stop := context.WithCancel(ctx)
 	var watchers sync.WaitGroup
 	watchers.Go(func() {
@@ -120,6 +161,15 @@ func (e *election) leadOnce(ctx context.Context, l *LeaderTasks, shared []byte) 
 			stop()
 		}
 	})
+	watchers.Go(func() {
+		// The leader of an earlier generation may compare only epochs. This node then leads again, with a higher one.
+		isOver := func() bool {
+			return generations.latest() > l.generation || generations.earlierLeader().Leadership.Epoch >= l.DB.Epoch()
+		}
+		if e.cluster.waitGossip(termCtx, isOver) {
+			stop()
+		}
+	})
 	err = l.Run(termCtx)
 	stop()
 	watchers.Wait()
@@ -128,6 +178,12 @@ func (e *election) leadOnce(ctx context.Context, l *LeaderTasks, shared []byte) 
 	l.term.stopServing()
 	e.announceLead(ring.Leadership{})
 	err = errors.Join(err, l.DB.Close())
+	if latest := generations.latest(); latest > l.generation {
+		err = errors.Join(err, backup.SupersededError{Generation: latest})
+	}
+	if isSuperseded(err) {
+		return false, err
+	}
 	select {
 	case <-l.DB.Lost(): // errors after a loss of the lease are normal: this node continues and may lead again
 	default:
@@ -223,7 +279,7 @@ func (e *election) mayLead(ctx context.Context) bool {
 const deathNoticeTime = 30 * time.Second
 
 // hasDied waits until a node responds or counts as gone. Gossip still names a leader for some seconds after its
-// death, and its library may have been restored on this node meanwhile.
+// death, and its database may have been copied to this node meanwhile.
 func (e *election) hasDied(ctx context.Context, id ring.NodeID) bool {
 	ctx, cancel := context.WithTimeout(ctx, deathNoticeTime)
 	defer cancel()
@@ -246,45 +302,31 @@ func (e *election) waitPreferredLeader(ctx context.Context) bool {
 	})
 }
 
-// waitOtherLeader returns true when another node leads and accept returns true for its id. It
+// waitOtherLeader returns true when another node leads the latest generation and accept returns true for its id. It
 // returns false when ctx ends.
 func (e *election) waitOtherLeader(ctx context.Context, accept func(ring.NodeID) bool) bool {
-	for {
-		changed := e.cluster.ring.Changed()
+	return e.cluster.waitGossip(ctx, func() bool {
+		latest := max(e.generation.Load(), e.cluster.generations.latest())
 		for _, m := range e.cluster.ring.Members() {
-			if string(m.ID) != e.cluster.self && m.State != ring.Gone && m.Leadership.Epoch > 0 && accept(m.ID) {
+			if string(m.ID) != e.cluster.self && claimsLead(m) && m.Leadership.Generation >= latest && accept(m.ID) {
 				e.cluster.log.Error("another node already leads, so the library of this node is not used: "+
 					"remove TELEGRAM_BOT_TOKEN from the settings of this node, or set the same PostgreSQL database in DATABASE_URL of both", "leader", m.Name)
 				return true
 			}
 		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return false
-		}
-	}
+		return false
+	})
 }
 
 // otherLeads reports whether another node leads. It waits up to discoveryTime, because a node that
 // has just started may not know the leader yet.
 func (e *election) otherLeads(ctx context.Context) bool {
-	if e.cluster.ring == nil {
-		return false
-	}
 	ctx, cancel := context.WithTimeout(ctx, discoveryTime)
 	defer cancel()
-	for {
-		changed := e.cluster.ring.Changed()
-		if other, there := e.cluster.leader(); there && other != e.cluster.self {
-			return true
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return false
-		}
-	}
+	return e.cluster.ring != nil && e.cluster.waitGossip(ctx, func() bool {
+		other, there := e.cluster.leader()
+		return there && other != e.cluster.self
+	})
 }
 
 func (e *election) announceLead(l ring.Leadership) {

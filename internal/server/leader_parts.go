@@ -43,7 +43,7 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 		TrustedTime: func() time.Time { return l.Current().bot.ServerTime() },
 		Holder:      cmp.Or(l.o.Self, s.Name()),
 		LeaseFile:   filepath.Join(string(s.DataDir), config.LeaseFile),
-		KnownEpoch:  l.o.KnownEpoch,
+		KnownEpoch:  func() uint64 { return max(l.o.KnownEpoch(), l.generation) },
 		Log:         l.o.Log,
 	})
 	if err != nil {
@@ -167,7 +167,7 @@ func (l *LeaderTasks) addChatBot() {
 	l.chatBot = bot.New(catalogparts.ForBot(l.DB, botparts.Parts{
 		Feed:            l.bot,
 		Talk:            l.bot,
-		Storage:         soleStorage{l.bot, l.bot, l.Backups},
+		Storage:         soleStorage{l.bot, l},
 		StorageChannels: l.storage,
 		StoreFile:       soleStoreFile(l.bot, l.Backups),
 		Library:         preparingCatalog{l.DB, l.fileAdded},

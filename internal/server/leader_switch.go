@@ -119,7 +119,7 @@ func (l *LeaderTasks) replace(ctx context.Context) error {
 	next := &LeaderTasks{
 		o: l.o, term: l.term, DB: l.DB, database: l.database, noVolume: l.noVolume, headStarts: l.headStarts,
 		Watchers: l.Watchers, Planner: l.Planner, keeper: l.keeper, contents: l.contents, lookups: l.lookups, machines: l.machines,
-		limits: l.limits,
+		limits: l.limits, generation: l.generation,
 	}
 	next.formerAccount, _ = l.botAccount()
 	if err := next.addChannelParts(ctx); err != nil {

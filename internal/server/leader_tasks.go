@@ -42,6 +42,7 @@ import (
 type LeaderTasks struct {
 	o               LeaderOptions
 	DB              *catalog.DB
+	generation      uint64 // of the library in DB
 	bot             *telegram.MainBot
 	channels        *follow.Service
 	chatBot         *bot.Bot
@@ -93,6 +94,10 @@ type LeaderOptions struct {
 	Planning   keep.Options             // those options of the planner that need no catalog
 	Log        *slog.Logger
 
+	// Generation returns the latest generation of the library that this node knows.
+	Generation func() uint64
+	// EarlierLeads reports whether a running node of the cluster still leads an earlier generation.
+	EarlierLeads func() bool
 	// Connection says how a site reaches Telegram; nil = all do.
 	Connection func(site string) api.Connection
 	// NotePosts tells this node where posts are that it is to read before a file has them.
@@ -114,7 +119,7 @@ type LeaderOptions struct {
 func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error) {
 	l := &LeaderTasks{o: o, term: &term{switches: make(chan channelSwitch), ended: make(chan struct{})}}
 	l.term.current.Store(l)
-	if err := l.openCatalog(ctx); err != nil {
+	if err := l.openGeneration(ctx); err != nil {
 		return nil, err
 	}
 	defer func() {
@@ -209,7 +214,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return withName("main bot", l.bot.Run(ctx)) })
-	g.Go(func() error { return withName("bot", l.chatBot.Run(ctx)) })
+	g.Go(func() error { return withName("bot", l.runChatBot(ctx)) })
 	g.Go(func() error { return withName("backups", l.Backups.Run(ctx)) })
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
 	g.Go(func() error { l.announceEarlierMoves(ctx); return nil })

@@ -71,6 +71,8 @@ type observation struct {
 	autoDelete   time.Duration    // after how long Telegram deletes new files of the storage channel; 0 = never, or this node does not know it
 	isPublic     bool             // true = this node knows that the storage channel is public
 	noVolume     string           // see config.Settings.VolumeProblem
+
+	unusedLibrary bool // this node follows another one, although its own database has files
 }
 
 // currentLeader has the id of the leading node and the leader's epoch, a number that is higher for
@@ -111,7 +113,7 @@ func (m *monitor) observe() (s observation) {
 		id, lead, _ := m.cluster.ring.Leader()
 		s.leader = currentLeader{string(id), lead.Epoch}
 		s.wrongLibrary, s.unreachable = m.cluster.library.problem(), m.cluster.unreachable.problem()
-		s.otherVersion = m.cluster.gate.problem()
+		s.otherVersion, s.unusedLibrary = m.cluster.gate.problem(), m.cluster.library.unused.Load()
 		if t := m.cluster.trial; t != nil {
 			s.oldSettings = t.leaderValues.problem()
 		}

@@ -64,7 +64,8 @@ var (
 
 // Run connects this node to the other nodes, receives the settings from the leader if this node
 // has no TELEGRAM_BOT_TOKEN, and runs the node until ctx ends. The node stays connected to the
-// other nodes until its last stream to a client has ended.
+// other nodes until its last stream to a client has ended. Run fails with backup.ErrSuperseded
+// when the library has a later generation than this node's database.
 func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) error {
 	o.trace = cmp.Or(o.trace, new(calltrace.Trace))
 	if o.Started == nil {
@@ -74,7 +75,7 @@ func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) err
 }
 
 func runRepeatedly(ctx context.Context, s config.Settings, ln net.Listener, o Options, t *trial) error {
-	if err := s.CheckNotRemoved(); err != nil {
+	if err := cmp.Or(s.CheckNotRemoved(), CheckCurrent(ctx, &s)); err != nil {
 		return err
 	}
 	next, err := t.run(ctx, func(ctx context.Context) (*config.Settings, error) { return runOnce(ctx, s, ln, o, t) })
@@ -292,12 +293,14 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				OtherBotsWithoutAccess: c.otherBotsWithoutAccess,
 				AskOtherBots:           c.askOtherBots,
 				NodesWithBackup:        c.backups.Nodes,
+				Generation:             c.generations.latest,
+				EarlierLeads:           func() bool { return c.generations.earlierLeader().ID != "" },
 			})
 		}}
 		if c.ring == nil && s.UsesSQLite() { // no other node can take over the library, so this node continues to lead until the last stream has ended
-			streamTasks.Go(func() error { return e.leadRepeatedly(streamCtx) })
+			streamTasks.Go(func() error { return e.stopIfSuperseded(e.leadRepeatedly(streamCtx)) })
 		} else {
-			g.Go(func() error { return e.runLeadership(ctx) })
+			g.Go(func() error { return e.stopIfSuperseded(e.runLeadership(ctx)) })
 		}
 	}
 	log.Info("this node is ready for requests", "address", ln.Addr().String(), "node", s.Name(), "version", o.Version)

@@ -28,10 +28,9 @@ func OpenCopy(ctx context.Context, path string, o store.Options) (_ *store.DB, i
 		return nil, info, err
 	}
 	defer source.Close()
-	var schema int64
-	if err := source.QueryRowContext(ctx, `SELECT schema_version, made_at, settings FROM copy_info`).
-		Scan(&schema, (*sqldb.Time)(&info.Made), sqldb.AsJSON(&info.Settings)); err != nil {
-		return nil, info, fmt.Errorf("read the copy of the catalog: %w", err)
+	schema, info, err := readCopyInfo(ctx, source)
+	if err != nil {
+		return nil, info, err
 	}
 	db, err := target.Open(true)
 	if err != nil {
@@ -51,6 +50,28 @@ func OpenCopy(ctx context.Context, path string, o store.Options) (_ *store.DB, i
 		return nil, info, errors.Join(err, d.Close())
 	}
 	return d, info, nil
+}
+
+// ReadCopyInfo describes the copy in the file at path, without the cost of OpenCopy.
+func ReadCopyInfo(ctx context.Context, path string) (teleplay.CopyInfo, error) {
+	source, err := OpenCopyFile(path, "mode=ro&immutable=1")
+	if err != nil {
+		return teleplay.CopyInfo{}, err
+	}
+	_, info, err := readCopyInfo(ctx, source)
+	return info, errors.Join(err, source.Close())
+}
+
+func readCopyInfo(ctx context.Context, source *sql.DB) (schema int64, info teleplay.CopyInfo, err error) {
+	err = source.QueryRowContext(ctx, `SELECT schema_version, made_at, settings FROM copy_info`).
+		Scan(&schema, (*sqldb.Time)(&info.Made), sqldb.AsJSON(&info.Settings))
+	if err == nil && schema >= store.GenerationsMigration {
+		err = source.QueryRowContext(ctx, `SELECT coalesce(max(generation), 0) FROM backups`).Scan(&info.Generation)
+	}
+	if err != nil {
+		err = fmt.Errorf("read the copy of the catalog: %w", err)
+	}
+	return schema, info, err
 }
 
 // prepareRestored changes what is not safe in a library that is older than the world around it, and asks for what the copy lacks.

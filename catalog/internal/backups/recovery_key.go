@@ -25,7 +25,8 @@ func (bs Backups) ReplaceKey(ctx context.Context, old, next [16]byte, oldName st
 			return errKeyReplaced
 		}
 		former := append(s.FormerKeys, oldName)
-		_, err = t.Exec(`UPDATE backups SET secret = $1, former_keys = $2, made_at = NULL`, next[:], sqldb.AsJSON(&former))
+		_, err = t.Exec(`UPDATE backups SET secret = $1, former_keys = $2, made_at = NULL, list_key = coalesce(list_key, $3)`,
+			next[:], sqldb.AsJSON(&former), listKey(old[:]))
 		return err
 	})
 }

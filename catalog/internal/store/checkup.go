@@ -21,6 +21,9 @@ type Checkup struct {
 	ReplacedBots []int64 // ids of the bots that the library once belonged to
 	// LaterChannels are the channels to which the library has moved from Channel. The last one is in use.
 	LaterChannels []int64
+	// Generation and Provisional are those of teleplay.Lineage.
+	Generation  uint64
+	Provisional bool
 }
 
 // Check inspects a database without changing its data. It fails if it finds a reason why Open could
@@ -67,6 +70,12 @@ func (c *Checkup) inspect(ctx context.Context, sqlDialect sqldb.Dialect) (err er
 			c.Channel, c.LaterChannels = s.First, s.Later
 		}
 	}
+	if have >= GenerationsMigration && c.Bot != 0 {
+		err := db.QueryRowContext(ctx, `SELECT generation, provisional FROM backups`).Scan(&c.Generation, &c.Provisional)
+		if err != nil && !errors.Is(err, sql.ErrNoRows) {
+			return err
+		}
+	}
 	if err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM files)`).Scan(&c.HasFiles); err != nil || have < BackupsMigration {
 		return err
 	}
@@ -92,3 +101,6 @@ func BoundTo(ctx context.Context, db interface {
 
 // BackupsMigration is the number of the migration that creates the table backups.
 const BackupsMigration = 13
+
+// GenerationsMigration is the number of the migration that adds the generation to that table.
+const GenerationsMigration = 83

@@ -2,10 +2,12 @@ package commands
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
 
+	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/doctor"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/guide"
@@ -27,6 +29,15 @@ func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 	if c.UntilEOF {
 		ctx = cli.UntilEOF(ctx, p.Stdin)
 	}
+	err := c.serve(ctx, p, false)
+	for errors.Is(err, backup.ErrSuperseded) && ctx.Err() == nil {
+		err = c.serve(ctx, p, true)
+	}
+	return err
+}
+
+// serve runs the set-up page if the node needs it, and then the node.
+func (c *serveCommand) serve(ctx context.Context, p *cli.Program, superseded bool) error {
 	s, warnings, problems := config.Read(p.Env, ".")
 	for _, path := range systemd.BlockedHere(&s) {
 		fmt.Fprintf(p.Stderr, "teleplay: %s. What to do: %s\n", path.Problem(), path.Cure())
@@ -34,11 +45,11 @@ func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 	if err := s.CheckVolume(); err != nil {
 		return err
 	}
-	if s.NeedsSetup(problems) || len(problems) == 0 && s.CheckNotRemoved() != nil {
+	if s.NeedsSetup(problems) || len(problems) == 0 && (superseded || s.CheckNotRemoved() != nil) {
 		for _, w := range warnings { // the name of a setting may be misspelled
 			fmt.Fprintln(p.Stderr, "teleplay:", w)
 		}
-		if err := guide.InBrowser(ctx, p, s); err != nil || ctx.Err() != nil {
+		if err := guide.InBrowser(ctx, p, s, superseded); err != nil || ctx.Err() != nil {
 			return err
 		}
 		s, warnings, problems = config.Read(p.Env, ".")

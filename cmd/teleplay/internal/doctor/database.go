@@ -31,6 +31,9 @@ func (d *doctor) checkDatabase(ctx context.Context) {
 		d.faultOf("database", err, "check DATABASE_URL, and that the database is running")
 	case c.InUse && !d.dirInUse:
 		d.fault("database", "another TelePlay process uses the database "+c.Name, "stop that process, or give this node its own database")
+	case server.CheckCurrent(ctx, &d.settings) != nil:
+		d.fault("database", "the library was restored elsewhere, so this database no longer leads",
+			"run teleplay setup, and join by invitation or make this library current")
 	case slices.Contains(c.ReplacedBots, d.settings.BotToken.Bot()):
 		d.fault("database",
 			fmt.Sprintf("the library in the database belongs to the bot %d, which has replaced the one in TELEGRAM_BOT_TOKEN",

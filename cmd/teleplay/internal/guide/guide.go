@@ -33,8 +33,8 @@ const (
 	loginKeyLife = 10 * time.Minute // how long the operator's first login link works
 )
 
-// guide has the values that the guided set-up has collected. Its steps are in steps.go, restore.go, join.go and
-// address.go; the last one, which saves the values, is in this file.
+// guide has the values that the guided set-up has collected. Its steps are in steps.go, restore.go, join.go,
+// superseded.go and address.go; the last one, which saves the values, is in this file.
 type guide struct {
 	wizard   *setup.Wizard
 	id       string            // tells this process from other servers in the test of the address
@@ -45,6 +45,9 @@ type guide struct {
 	removed  error             // says that this machine was removed from a library; it can then only join
 	joins    bool
 	trace    calltrace.Trace
+
+	superseded bool     // this machine has led, but its library has a later generation
+	report     []string // of making its library current
 
 	newSecret bool               // true if JWT_SECRET is from this set-up
 	keys      *telegram.KeyStore // nil before the first connection to Telegram
@@ -84,6 +87,9 @@ func (g *guide) steps() []setup.Step {
 	first, invited := setup.Step{Ask: g.askFirst, Take: g.takeFirst}, setup.Step{Ask: g.askInvitation, Take: g.takeInvitation}
 	if g.removed != nil {
 		return []setup.Step{invited}
+	}
+	if g.superseded {
+		return g.supersededSteps()
 	}
 	if g.joins {
 		return []setup.Step{first, invited}

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/systemd"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
@@ -34,7 +35,8 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 		return err
 	}
 	fixed, _ := config.ReadOperatorVars(p.Env, ".")
-	if names := config.SetRequired(fixed); len(names) > 0 {
+	superseded := server.CheckCurrent(ctx, &s) != nil
+	if names := config.SetRequired(fixed); len(names) > 0 && !superseded {
 		return cli.Exit(2, fmt.Sprintf(
 			"teleplay: the environment or the file .env sets %s, and has priority over the set-up. Remove it there, or set all settings there and check them with: teleplay doctor",
 			strings.Join(names, ", ")))
@@ -54,6 +56,7 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	terminal, g := setup.NewTerminal(ctx, p.Stdin, p.Stdout), newGuide(s, fixed)
+	g.superseded = superseded
 	err := g.run(ctx, p, http.NotFoundHandler(), func() error { return terminal.Run(ctx, g.wizard) })
 	switch {
 	case err != nil && g.restored:
@@ -78,14 +81,16 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 	return serve(ctx, p)
 }
 
-// InBrowser serves the set-up page until it has saved the settings or ctx ends.
-func InBrowser(ctx context.Context, p *cli.Program, s config.Settings) error {
+// InBrowser serves the set-up page until it has saved the settings or ctx ends. superseded says that the node has stopped
+// with backup.ErrSuperseded.
+func InBrowser(ctx context.Context, p *cli.Program, s config.Settings, superseded bool) error {
 	g := newGuide(s, s.Vars)
+	g.superseded = superseded
 	page := setup.Page{Wizard: g.wizard, Access: setup.NewAccess(), Web: web.Files(), LoginKey: func() string { return g.loginKey }}
 	page.Proxies, page.PublicHTTP = s.Proxies, bool(s.PublicHTTPLogins)
 	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), server.SettingsFact(&s)), &g.trace
 	return g.run(ctx, p, page.Handler(), func() error {
-		printInvitation(&s, p.Stdout, page.Access)
+		g.printInvitation(p.Stdout, page.Access)
 		systemd.NotifyStarted()
 		select {
 		case <-g.wizard.Done():
@@ -96,14 +101,17 @@ func InBrowser(ctx context.Context, p *cli.Program, s config.Settings) error {
 	})
 }
 
-func printInvitation(s *config.Settings, w io.Writer, a *setup.Access) {
+func (g *guide) printInvitation(w io.Writer, a *setup.Access) {
+	s := &g.initial
 	addresses := ownAddresses(s)
 	if s.Vars["WEB_BASE_URL"] != "" {
 		addresses = slices.Compact(append([]string{string(s.WebBase)}, addresses...))
 	}
 	state := "TelePlay is not set up yet."
-	if removed := s.CheckNotRemoved(); removed != nil {
-		state = removed.Error()
+	if g.removed != nil {
+		state = g.removed.Error()
+	} else if g.superseded {
+		state = backup.ErrSuperseded.Error()
 	}
 	fmt.Fprintln(w, state, "Open this link in a browser:")
 	for i, address := range addresses {

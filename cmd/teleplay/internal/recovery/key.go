@@ -41,7 +41,7 @@ func changeKey(ctx context.Context, p *cli.Program, s *config.Settings) error {
 	const useWebApp = "\nteleplay: while a node runs, an administrator changes the key in the web app under Settings"
 	log := cli.Log(p, s)
 	return withLibrary(ctx, s, log, useWebApp, func(db *catalog.DB, o telegram.Options) error {
-		if err := server.CheckKnowsMoves(ctx, s, db); err != nil {
+		if err := errors.Join(server.CheckCurrent(ctx, s), server.CheckKnowsMoves(ctx, s, db)); err != nil {
 			return err
 		}
 		bot, err := StartBot(ctx, o, s.BotToken)

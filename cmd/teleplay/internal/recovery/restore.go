@@ -40,6 +40,8 @@ type Restore struct {
 	found    foundBackup
 	channels []VisitedChannel // in the order in which the library has used them
 	Replaced PresentLibrary
+
+	ownDatabase bool // see MakeCurrent
 }
 
 func (c *RestoreCommand) Run(ctx context.Context, p *cli.Program) error {
@@ -164,6 +166,9 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 	}
 	if err == nil {
 		err = db.SettleEarlierPeople(ctx, r.Settings.wasOpen(info.Settings))
+	}
+	if err == nil {
+		err = r.markGeneration(ctx, db)
 	}
 	if err != nil {
 		return fmt.Errorf("nothing was restored, so try again: %w", err)

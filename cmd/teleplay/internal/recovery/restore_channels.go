@@ -183,7 +183,7 @@ func (r *Restore) visit(ctx context.Context, id int64, before time.Time) (c Visi
 	}
 	for _, b := range copies {
 		c.posts.Copies, c.oldest = append(c.posts.Copies, b.Message), b.Made
-		if !r.OnlyFile && r.prefers(b.Made, before) {
+		if !r.OnlyFile && r.prefers(b.Generation, b.Made, before) {
 			if err := r.readPost(ctx, b); err != nil {
 				return c, err
 			}
@@ -196,7 +196,7 @@ func (r *Restore) visit(ctx context.Context, id int64, before time.Time) (c Visi
 func (r *Restore) readPost(ctx context.Context, c backup.Copy) error {
 	err := r.Bot.Download(ctx, c.File, r.readCandidate)
 	if err == nil {
-		return r.takeCandidate(foundBackup{made: c.Made})
+		return r.takeCandidate(foundBackup{made: c.Made, generation: c.Generation})
 	} else if !errors.Is(err, backup.ErrDamaged) && !errors.Is(err, backup.ErrOtherKey) && !errors.Is(err, teleplay.ErrNotFound) {
 		return fmt.Errorf("download the backup: %w", err)
 	}

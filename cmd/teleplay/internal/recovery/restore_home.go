@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,14 +12,16 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config/system"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
-// foundBackup describes the backup at restore.CopyPath, which is the newest one so far.
+// foundBackup describes the backup at restore.CopyPath, which is the best one so far.
 type foundBackup struct {
-	made time.Time // zero = none was found yet
+	made       time.Time // zero = none was found yet
+	generation uint64
 	// These are set only for a backup from this machine.
 	file     string
 	storage  posts.Storage
@@ -34,9 +37,11 @@ func (r *Restore) readCandidate(content io.Reader) error {
 	return backup.Read(content, r.Settings.Key, r.candidatePath())
 }
 
-// prefers reports whether a backup of this time is better than the one that was found.
-func (r *Restore) prefers(made, before time.Time) bool {
-	return made.Truncate(time.Millisecond).After(r.found.made) && (before.IsZero() || made.Before(before))
+// prefers reports whether a backup of this generation and time is better than the one that was found. A former leader that
+// is cut off still makes backups, so the generation comes first.
+func (r *Restore) prefers(generation uint64, made, before time.Time) bool {
+	order := cmp.Or(cmp.Compare(generation, r.found.generation), made.Truncate(time.Millisecond).Compare(r.found.made))
+	return order > 0 && (before.IsZero() || made.Before(before))
 }
 
 func (r *Restore) takeCandidate(b foundBackup) error {
@@ -61,25 +66,28 @@ func (r *Restore) ReadFile(ctx context.Context, path string, before time.Time) e
 	if err := r.readCandidateFile(path); err != nil {
 		return err
 	}
-	db, info, err := r.OpenCopy(ctx, r.candidatePath())
+	info, err := catalog.ReadCopyInfo(ctx, r.candidatePath())
+	if err != nil || !r.prefers(info.Generation, info.Made, before) {
+		return err
+	}
+	db, _, err := r.OpenCopy(ctx, r.candidatePath())
 	if err != nil {
 		return err
 	}
 	storage, err := db.Storage(ctx)
-	if err = errors.Join(err, db.Close()); err != nil || !r.prefers(info.Made, before) {
+	if err = errors.Join(err, db.Close()); err != nil {
 		return err
 	}
-	return r.takeCandidate(foundBackup{info.Made, path, storage, info.Settings})
+	return r.takeCandidate(foundBackup{info.Made, info.Generation, path, storage, info.Settings})
 }
 
-// ReadHome takes the newest backup in DATA_DIR that the key opens, if there is one.
+// ReadHome takes the best backup in DATA_DIR that the key opens, if there is one.
 func (r *Restore) ReadHome(ctx context.Context, before time.Time) error {
 	home := homecopy.In(string(r.Settings.Settings.DataDir))
 	for _, c := range home.All() {
-		if !c.Made.IsZero() && !r.prefers(c.Made, before) {
-			continue
-		}
+		isNeedless := !c.Made.IsZero() && !r.prefers(r.found.generation, c.Made, before) // unless it has a later generation, which only its content tells
 		switch err := r.ReadFile(ctx, home.Path(c.Name), before); {
+		case isNeedless:
 		case errors.Is(err, backup.ErrDamaged):
 			fmt.Fprintf(r.Program.Stdout, "The backup %s is damaged.\n", home.Path(c.Name))
 		case errors.Is(err, backup.ErrOtherKey):

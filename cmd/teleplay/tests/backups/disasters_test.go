@@ -244,20 +244,25 @@ func TestCrashDuringBackup(t *testing.T) {
 	crashAt("messages.updatePinnedMessage", 1)
 }
 
-// TestTwoMachinesWithOneLibrary restores a library while its old machine still runs.
+// TestTwoMachinesWithOneLibrary starts a copy of a data directory while the original runs.
 func TestTwoMachinesWithOneLibrary(t *testing.T) {
 	t.Parallel()
 	older := proctest.NewBackupFixture(t, 1, "")
 	older.SendAndWait(3)
+	older.BackUp()
+	older.Node.Kill()
+	copied := t.TempDir()
+	older.Must(os.CopyFS(copied, os.DirFS(older.Data)))
+	older.Serve()
 	older.BackUp()
 	list := func() string {
 		return slices.DeleteFunc(older.Posts(), func(p proctest.ChannelPost) bool { return !p.Pinned })[0].Text
 	}
 	olderList := list()
 	admin, port := *older.People[0], older.Port+2
-	younger := &proctest.BackupFixture{Fixture: &proctest.Fixture{T: t, Telegram: older.Telegram, Port: port}, Key: older.Key,
+	younger := &proctest.BackupFixture{Fixture: &proctest.Fixture{T: t, Telegram: older.Telegram, Data: copied, Port: port}, Key: older.Key,
 		BotToken: older.Telegram.Bots[1].Token, Random: older.Random, Sent: older.Sent, People: []*demo.Client{&admin}}
-	younger.RestoreOnNewMachine()
+	saveSettings(younger, []string{"TELEGRAM_BOT_TOKEN=" + younger.BotToken, "TELEGRAM_HELPER_BOT_TOKENS="})
 	admin.Node, admin.Bot = fmt.Sprintf("http://127.0.0.1:%d", port), older.Telegram.Bots[1].ID
 	younger.Serve()
 	younger.Must(admin.Login(t.Context()))

@@ -66,6 +66,9 @@ func (l *simulatedLeader) start() {
 		NotePosts:  func(...teleplay.Segment) {},
 		Planning:   keep.Options{Inventory: index, NoFill: true},
 		Log:        l.log,
+
+		Generation:   s.KnownGeneration,
+		EarlierLeads: func() bool { return false },
 	})
 	l.must(err)
 	var running sync.WaitGroup

@@ -40,6 +40,7 @@ type simulatedNode struct {
 
 	wrapListener  func(net.Listener) net.Listener // changes the ports that the node opens by itself; may be nil
 	laterProtocol int                             // is added to teleplay.Protocol
+	offline       bool                            // the next start does not reach Telegram
 }
 
 func newSimulatedNode(t *testing.T, env ...string) *simulatedNode {
@@ -84,7 +85,7 @@ func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
 		return n.network.Dial(ctx, n.host, address.String())
 	}}
 	ctx, cancel := context.WithCancel(context.Background())
-	ended := make(chan error, 1)
+	ended, offline := make(chan error, 1), n.offline
 	go func() {
 		defer close(ended)
 		defer ln.Close()
@@ -92,6 +93,9 @@ func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
 			NoLimits: true, Network: machine.serverNetwork(), Log: n.log,
 			LiveCheck: func(*telegram.Pool, *calltrace.Trace) http.Handler { return http.NotFoundHandler() },
 			Dial: func(ctx context.Context, network, address string) (net.Conn, error) {
+				if offline {
+					return nil, net.ErrClosed
+				}
 				return machine.connect(func() (net.Conn, error) { return n.fake.Dial(ctx, network, address) })
 			},
 		})

@@ -1,0 +1,60 @@
+package guide
+
+import (
+	"context"
+	"strings"
+
+	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+)
+
+// This file has the steps for a former leader whose library has a later generation.
+
+var joinInstead = &setup.Choice{Value: "join", Label: "Join by invitation"}
+
+func (g *guide) supersededSteps() []setup.Step {
+	next := setup.Step{Ask: g.askCurrentStart, Take: g.takeCurrentStart}
+	if g.joins {
+		next = setup.Step{Ask: g.askInvitation, Take: g.takeInvitation}
+	}
+	return []setup.Step{{Ask: g.askSuperseded, Take: g.takeSuperseded}, next}
+}
+
+func (g *guide) askSuperseded(string) setup.Question {
+	return setup.Question{
+		Title: "The library was restored",
+		Text: []string{
+			"If the restored library is the one that you use, let this machine join it. Its kept files then play again.",
+			"If the restore was only a trial, make this machine's library current. The other machine then stops. " +
+				"Files that were stored there stay, but its folders, names, progress and shares are lost. Everybody must log in again.",
+		},
+		Warning: backup.ErrSuperseded.Error(),
+		Button:  "Make this library current", Slow: "Comparing the library with the channel",
+		Other: joinInstead, OtherFirst: true,
+	}
+}
+
+func (g *guide) takeSuperseded(ctx context.Context, a setup.Answer) (string, error) {
+	if g.joins = a.Choice == joinInstead.Value; g.joins {
+		return joinInstead.Label, nil
+	}
+	output := &restoreOutput{progress: a.Progress}
+	if err := recovery.MakeCurrent(ctx, output.program(), g.initial, output.log()); err != nil {
+		return "", setup.Refusef("The library was not made current: %v.", strings.TrimSuffix(strings.TrimSpace(err.Error()), "."))
+	}
+	g.restored, g.report = true, strings.Split(strings.TrimSpace(output.report.String()), "\n")
+	return "Library: current", nil
+}
+
+func (g *guide) askCurrentStart(string) setup.Question {
+	return setup.Question{
+		Title: "This library is current", Button: "Start", NoBack: true, Report: g.report,
+		Text: []string{"The other machine stops leading when this one has started."},
+	}
+}
+
+func (g *guide) takeCurrentStart(context.Context, setup.Answer) (string, error) {
+	g.outcome = "This machine leads the library again."
+	return g.outcome, nil
+}

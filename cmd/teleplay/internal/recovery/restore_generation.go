@@ -1,0 +1,81 @@
+package recovery
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"strings"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server"
+)
+
+// markGeneration gives the restored library db a provisional generation. It is above all that this machine can see
+// now, because the node may first lead without the internet.
+func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB) error {
+	above, now := max(r.Settings.Settings.KnownGeneration(), r.Replaced.Generation), time.Time{}
+	if r.Bot != nil {
+		state, stateErr := db.BackupState(ctx)
+		own, err := db.Lineage(ctx)
+		if err := errors.Join(stateErr, err); err != nil {
+			return err
+		}
+		above, now = max(above, backup.ListedGeneration(ctx, r.Bot, state, own)), r.Bot.ServerTime()
+	}
+	if r.ownDatabase {
+		if err := db.HoldDeletions(ctx); err != nil {
+			return err
+		}
+	}
+	return db.BeginGeneration(ctx, above, now, true)
+}
+
+// MakeCurrent restores the library from the node's own database, which then begins the latest generation. The caller has
+// locked the data directory.
+func MakeCurrent(ctx context.Context, p *cli.Program, s config.Settings, log *slog.Logger) (err error) {
+	settings := &RestoreSettings{Settings: s, Added: map[string]string{}, messages: p.Stderr}
+	settings.terminal = setup.NewTerminal(ctx, strings.NewReader(""), io.Discard) // nobody can answer a question
+	r := &Restore{Program: p, Settings: settings, Log: log, OnlyFile: true, ownDatabase: true}
+	if r.Replaced, err = CheckRestoreTarget(ctx, &s); err != nil {
+		return err
+	}
+	if r.Telegram, err = server.OpenTelegram(&s, log); err != nil {
+		return err
+	}
+	if r.Dir, err = backup.TempDir(string(s.DataDir)); err != nil {
+		return err
+	}
+	defer r.Close()
+	if err := r.readOwnDatabase(ctx); err != nil {
+		return err
+	}
+	if err := r.ReadChannel(ctx, time.Time{}); err != nil && !(lacksRights(err) && r.MayGoWithoutChannel()) {
+		return err
+	}
+	return r.Finish(ctx)
+}
+
+// readOwnDatabase takes a copy of the node's database as the backup, and its recovery key as the key.
+func (r *Restore) readOwnDatabase(ctx context.Context) (err error) {
+	s := &r.Settings.Settings
+	library, err := catalog.OpenReader(ctx, s.CatalogURL())
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, library.Close()) }()
+	state, err := library.BackupState(ctx)
+	if err != nil {
+		return err
+	}
+	r.Settings.Key = backup.KeyOf(state)
+	info := teleplay.CopyInfo{Made: time.Now(), Settings: s.ForBackup()}
+	r.found = foundBackup{made: info.Made, settings: info.Settings}
+	return errors.Join(library.WriteCopy(ctx, r.CopyPath(), info), r.Settings.UseChannelOfKey())
+}
