@@ -29,7 +29,7 @@ type machineCalls struct {
 func (m *machineCalls) Machines() []machines.Machine {
 	list := m.nodes()
 	for _, n := range m.cluster.inventory.Load().Notes() {
-		if !m.cluster.removed.has(ring.NodeID(n.ID)) && !slices.ContainsFunc(list, func(known machines.Machine) bool { return known.ID == n.ID }) {
+		if !m.cluster.removed.byPerson(n.ID) && !slices.ContainsFunc(list, func(known machines.Machine) bool { return known.ID == n.ID }) {
 			list = append(list, machines.Machine{ID: n.ID, Name: n.Name, Site: cmp.Or(n.Site, m.settings.Site), Address: n.Address, OnlyNoted: true})
 		}
 	}

@@ -30,6 +30,11 @@ func (r *removedNodes) has(id ring.NodeID) bool {
 	return string(id) != r.cluster.self && (r.isUninvited(id) || r.contains(func(n machines.Removed) bool { return n.Node == string(id) }))
 }
 
+// byPerson leaves out the uninvited nodes. Only a person ends the note of a machine's copies.
+func (r *removedNodes) byPerson(id string) bool {
+	return r.contains(func(n machines.Removed) bool { return n.Node == id && !n.Uninvited })
+}
+
 func (r *removedNodes) isUninvited(id ring.NodeID) bool {
 	admitted := r.admitted.Load()
 	return admitted != nil && *admitted != nil && r.cluster.leading() != nil && !slices.Contains(*admitted, string(id))
@@ -57,7 +62,7 @@ func (r *removedNodes) take(list []machines.Removed) {
 				c.log.Warn("cannot note the removal in the data directory, so the leader will stop this node at each start", "err", err)
 			}
 			c.stop(nil)
-		} else if index := c.inventory.Load(); index != nil {
+		} else if index := c.inventory.Load(); index != nil && !n.Uninvited {
 			index.Forget(n.Node)
 		}
 	}
@@ -69,6 +74,10 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, adm
 	if c.machines.settings.UsesSQLite() { // if this node is in the list, a person has restored the library here
 		list = slices.DeleteFunc(list, func(n machines.Removed) bool { return n.Node == c.self })
 	}
+	if c.ring == nil {
+		r.take(list)
+		return
+	}
 	r.admitted.Store(&admitted)
 	for _, m := range c.ring.Members() {
 		if string(m.ID) != c.self && r.isUninvited(m.ID) {
@@ -76,9 +85,6 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, adm
 		}
 	}
 	r.take(list)
-	if c.ring == nil {
-		return
-	}
 	var calls sync.WaitGroup
 	defer calls.Wait()
 	for _, m := range c.ring.Members() {

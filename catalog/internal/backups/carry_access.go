@@ -70,14 +70,15 @@ var endings = []string{
 func (bs Backups) KeepAccessEnded(ctx context.Context, other *store.DB) (ended []string, err error) {
 	err = bs.withOther(ctx, "keep access ended", OtherCatalog{DB: other}, func(from, to *store.Tx) error {
 		var changes int64
-		var firstUser string
-		const state = `SELECT coalesce(max(urgent_changes), 0) AS changes,
-			coalesce((SELECT id || ' ' || created_at FROM users ORDER BY created_at, id LIMIT 1), '') AS first_user FROM backups`
-		if err := from.Row(state).Scan(&changes, &firstUser); err != nil {
+		var person string // the ids of users are random, so no other library has this one
+		const people = `SELECT id || ' ' || created_at FROM users WHERE NOT is_profile`
+		if err := to.Row(`SELECT coalesce((` + people + `), '')`).Scan(&person); err != nil {
 			return err
 		}
-		const catchUp = `UPDATE backups SET urgent_changes = $1 WHERE EXISTS (SELECT 1 FROM (` + state + `) WHERE changes < $1 AND first_user = $2)`
-		if n, err := to.Exec(catchUp, changes, firstUser); err != nil || n == 0 {
+		if err := from.Row(`SELECT coalesce(max(urgent_changes), 0) FROM backups WHERE $1 IN (`+people+`)`, person).Scan(&changes); err != nil {
+			return err
+		}
+		if n, err := to.Exec(`UPDATE backups SET urgent_changes = $1 WHERE urgent_changes < $1`, changes); err != nil || n == 0 {
 			return err
 		}
 		for table, query := range laterTables {

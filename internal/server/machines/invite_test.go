@@ -35,6 +35,7 @@ func TestInvitationsChooseAddresses(t *testing.T) {
 	same, alone := func(cluster) {}, func(c cluster) { c.Nodes, c.Alone = c.Nodes[:1], true }
 	fixed, noVPN := func(a *network.Addresses) { a.Fixed = true }, func(a *network.Addresses) { a.VPN = nil }
 	container := edit("nas", func(a *network.Addresses) { *a = network.Addresses{} })
+	restored := func(c cluster) { c.Nodes[1] = machines.Machine{ID: "hut", Site: "Lake house", OnlyNoted: true} }
 	cabin, agreed := machines.Wish{Site: "cabin"}, machines.Wish{Site: "cabin", ChangeAddresses: true}
 	for name, c := range map[string]struct {
 		before         func(cluster)
@@ -47,6 +48,7 @@ func TestInvitationsChooseAddresses(t *testing.T) {
 		"a cluster is asked":     {same, cabin, "pi (10.9.0.2), nas (10.9.0.1)", ""},
 		"it has agreed":          {same, agreed, "cabin 10.9.0.1:7946", "pi 10.9.0.2, nas 10.9.0.1"},
 		"two houses work":        {func(c cluster) { c.Nodes[1].Site = "boat" }, agreed, "cabin 192.168.1.10:7946", ""},
+		"after a restore":        {restored, machines.Wish{Site: "lake  house", ChangeAddresses: true}, "Lake house 10.9.0.1:7946", "nas 10.9.0.1"},
 		"a silent follower":      {func(c cluster) { delete(c.Known, "pi") }, agreed, "pi does not answer", ""},
 		"a fixed follower":       {edit("pi", fixed), agreed, "cabin 10.9.0.1:7946", "nas 10.9.0.1"},
 		"a forbidden network":    {func(c cluster) { c.Refused = c.Known["nas"].VPN[0] }, agreed, "refused address", ""},

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
@@ -146,8 +147,10 @@ func (s *Service) remove(ctx context.Context, r removalRequest) (RemovalState, e
 	if found := s.lastRemoval(); found.Lost > int(r.MayLose) || found.Silent && !r.Silent {
 		return WouldLose, nil
 	}
-	if err := s.o.Catalog.Admit(ctx, idsOf(s.o.Cluster.Machines()), s.secretHashes()); err != nil {
-		return Failed, err
+	if inventory.IsNodeID(r.ID) { // a lost disk knows no secret
+		if err := s.o.Catalog.Admit(ctx, idsOf(s.o.Cluster.Machines()), s.secretHashes()); err != nil {
+			return Failed, err
+		}
 	}
 	address, _ := r.Address.MarshalText() // it never fails
 	if err := s.o.Catalog.AddRemoved(ctx, Removed{Node: r.ID, Address: string(address)}); err != nil {

@@ -38,7 +38,7 @@ func (g *guide) askInvitation(string) setup.Question {
 		},
 		Fields:   []setup.Field{{Name: "invitation", Label: "Invitation", Secret: true}},
 		Button:   "Join",
-		Changing: g.removed != nil || g.initial.HasLibrary(), // it may get houseChoice
+		Changing: g.removed != nil || g.superseded, // it may get houseChoice
 	}
 	if g.toOtherHouse != "" {
 		q.Other = &houseChoice

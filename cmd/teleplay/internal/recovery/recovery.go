@@ -3,6 +3,7 @@
 package recovery
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -210,7 +212,7 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	}
 	all := len(missing)
 	missing = slices.DeleteFunc(missing, func(f teleplay.File) bool { return f.Address.Attached })
-	kept, _, err := db.Keeps.Gone(ctx)
+	lastCopies, err := db.Keeps.AllLastCopies(ctx)
 	if err != nil {
 		return err
 	}
@@ -234,16 +236,12 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	}
 	fmt.Fprintf(w, "Files that the channel no longer has: %d\n", len(missing)+len(result.NotInChannel)+len(result.Incomplete))
 	isKept := map[int32]bool{}
-	for _, f := range kept {
-		isKept[f.ID] = true
+	for _, c := range lastCopies {
+		isKept[c.ID] = true
 	}
-	for _, f := range missing {
-		state := "is in the library, but does not play unless a node still has it on its disk"
-		if isKept[f.ID] {
-			state = "is kept at home. It plays only while a node with its last copy runs. " +
-				"If that was an earlier machine, do not erase it before the file is back"
-		}
-		fmt.Fprintf(w, "  %q %s. Run teleplay upload again, or send it to the bot again.\n", f.Name, state)
+	for _, f := range slices.DeleteFunc(missing, func(f teleplay.File) bool { return isKept[f.ID] }) {
+		fmt.Fprintf(w, "  %q is in the library, but does not play unless a node still has it on its disk. "+
+			"Run teleplay upload again, or send it to the bot again.\n", f.Name)
 	}
 	for _, u := range result.NotInChannel {
 		fmt.Fprintf(w, "  %q, sent on %s, is not in the library. Somebody has deleted it, or the bot has refused it.\n",
@@ -253,6 +251,13 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 		fmt.Fprintf(w,
 			"  %q, uploaded on %s, is not in the library. The channel has only %d of its %d segments. Upload it again.\n",
 			f.Name, cli.LocalTime(f.Date), f.Found, f.Count)
+	}
+	if len(lastCopies) > 0 {
+		fmt.Fprintf(w, "Files that only the disks at home have: %d. Do not erase an earlier machine. Invite it, so that its files play again.\n", len(lastCopies))
+	}
+	for _, c := range lastCopies {
+		fmt.Fprintf(w, "  %q is kept at home, and plays only while a node with its last copy runs. Houses that have it: %s\n",
+			c.Name, cli.Printable(cmp.Or(strings.Join(c.Houses, ", "), "unknown")))
 	}
 	return nil
 }

@@ -25,18 +25,19 @@ func (r *Restore) keepAccessEnded(ctx context.Context, db *catalog.DB, info tele
 		}
 		return err
 	}
-	newest, later, err := r.openNewest(ctx, info.Made)
+	newest, later, err := r.openNewest(ctx, info.Made, info.Generation)
 	if newest != nil {
 		info, err = later, errors.Join(end(newest), newest.Close())
 	}
-	if err == nil {
+	if err == nil && r.Replaced.Generation >= info.Generation { // a former leader lacks what was shared after its time
 		_, err = r.withPresentLibrary(ctx, end)
 	}
 	return info.Settings, err
 }
 
 // openNewest opens the newest readable backup in DATA_DIR and the channels. It returns nil if none was made after a time.
-func (r *Restore) openNewest(ctx context.Context, after time.Time) (_ *catalog.DB, none teleplay.CopyInfo, err error) {
+// It leaves out those of an earlier generation than the latest, because a former leader that is cut off still makes backups.
+func (r *Restore) openNewest(ctx context.Context, after time.Time, generation uint64) (_ *catalog.DB, none teleplay.CopyInfo, err error) {
 	type source struct {
 		made time.Time
 		read func() error // to candidatePath
@@ -57,6 +58,7 @@ func (r *Restore) openNewest(ctx context.Context, after time.Time) (_ *catalog.D
 			return nil, none, err
 		}
 		for _, b := range c.copies {
+			generation = max(generation, b.Generation)
 			all = append(all, source{b.Made, func() error { return r.Bot.Download(ctx, b.File, r.readCandidate) }})
 		}
 		if len(c.copies) > 0 {
@@ -70,6 +72,9 @@ func (r *Restore) openNewest(ctx context.Context, after time.Time) (_ *catalog.D
 			continue
 		} else if err != nil {
 			return nil, none, fmt.Errorf("read the newest backup: %w", err)
+		}
+		if info, err := catalog.ReadCopyInfo(ctx, r.candidatePath()); err == nil && info.Generation < generation {
+			continue
 		}
 		if db, info, err := openCopyIn(ctx, filepath.Join(r.Dir, "newer"), r.candidatePath()); !errors.Is(err, teleplay.ErrConflict) { // of a later version
 			return db, info, err

@@ -41,7 +41,7 @@ func TestAFormerLeaderJoinsWithItsLastCopy(t *testing.T) {
 
 	s.Data, s.Port = t.TempDir(), freeport.For(t)
 	report := proctest.StartProcess(t, s.Telegram.NodeSettings(s.Data, s.Port), "restore", file).Finish(0, key+"\n")
-	proctest.WantText(t, report, "Harbour.mkv")
+	proctest.WantText(t, report, `"Harbour.mkv" is kept at home`, "Houses that have it: default")
 	s.Telegram.StoreKeys(t, s.Data)
 	s.StartAndLogIn(people, disk, fmt.Sprint("CLUSTER_BIND=127.0.0.1:", freeport.For(t)))
 	leader := invitingNode{s.Fixture}

@@ -1,0 +1,66 @@
+package simulated_test
+
+import (
+	"database/sql"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/move/homecopy"
+	"github.com/teleplay/teleplay/internal/testkit/check"
+)
+
+// The former leader has the newest backup and more urgent changes, but knows nothing of what was allowed after its time.
+func TestAFormerLeaderEndsNoAccessOfALaterGeneration(t *testing.T) {
+	inTwoGenerations(t, func(g *twoGenerations) {
+		oldToken, _ := g.logIn(0)
+		g.follower.stop()
+		g.stop()
+		restored := g.thirdMachine()
+		g.restoreOn(restored)
+		restored.start()
+		token, _ := restored.logIn(0)
+		restored.call(token, "POST", "/api/auth/app-passwords", map[string]any{"name": "Kodi"}, nil)
+		restored.backUpNow(token)
+		restored.stop()
+
+		g.withoutInternet(func() { g.start() })
+		g.wait(joinTime)
+		for range 9 {
+			var made struct{ ID int32 }
+			g.call(oldToken, "POST", "/api/auth/app-passwords", map[string]any{"name": "Trial"}, &made)
+			g.call(oldToken, "DELETE", fmt.Sprint("/api/auth/app-passwords/", made.ID), nil, nil)
+		}
+		g.backUpNow(oldToken)
+		g.wait(time.Minute)
+		g.stop()
+		home := homecopy.In(g.data)
+		newest := home.All()[0].Name
+		check.OK(g.t, os.Link(home.Path(newest), filepath.Join(string(homecopy.In(restored.data)), newest)))
+		for _, n := range []*simulatedNode{g.simulatedNode, restored} {
+			g.restoreOn(n)
+			check.Equal(g.t, n.livePasswords(), 1)
+		}
+	})
+}
+
+func (n *simulatedNode) livePasswords() (count int) {
+	db := check.Must(sql.Open("sqlite", filepath.Join(n.data, config.DefaultDatabase)))(n.t)
+	defer db.Close()
+	n.must(db.QueryRow(`SELECT count(*) FROM app_passwords WHERE revoked_at IS NULL`).Scan(&count))
+	return count
+}
+
+func TestARestoreNamesTheHouseOfALastCopy(t *testing.T) {
+	inTwoHouses(t, func(h *twoHouses) {
+		key := h.backUpNow(h.token)
+		h.cabin.stop()
+		h.stop()
+		h.data = h.t.TempDir()
+		proctest.WantText(h.t, check.Must(h.restoreHere(key, ""))(h.t), "at home have: 1.", `"2097153.zip" is kept at home`, "Houses that have it: "+secondHouse+"\n")
+	})
+}
