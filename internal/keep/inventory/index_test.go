@@ -108,12 +108,12 @@ func TestIndexFollowsItsOwnDisk(t *testing.T) {
 		synctest.Wait()
 		time.Sleep(time.Second)
 		r := d.Room()
-		want(t, "nodes", x.Nodes(), inventory.Node{Present: true, HasInventory: true, Room: r, KeepSize: (r.Free + 2*cache.SpaceFor(4)) / 2})
+		want(t, "nodes", x.Nodes(), inventory.Node{Present: true, HasInventory: true, Cache: d.ID(), Room: r, KeepSize: (r.Free + 2*cache.SpaceFor(4)) / 2})
 		if !closed(changed) || closed(x.Changed()) {
 			t.Error("Changed must be closed by a change, and only by a change")
 		}
 		none := inventory.New(inventory.Options{Disk: d, KeepSize: new(int64(0))})
-		want(t, "a node that keeps nothing", none.Nodes(), inventory.Node{Present: true, HasInventory: true, Room: r, KeepSizeSet: true})
+		want(t, "a node that keeps nothing", none.Nodes(), inventory.Node{Present: true, HasInventory: true, Cache: d.ID(), Room: r, KeepSizeSet: true})
 		noDisk := inventory.New(inventory.Options{KeepSize: new(int64(mib))})
 		want(t, "a node without a disk cache", noDisk.Nodes(), inventory.Node{Present: true, HasInventory: true})
 	})

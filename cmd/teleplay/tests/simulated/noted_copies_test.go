@@ -69,8 +69,8 @@ func TestAKeepWarnsOfACopyThatIsNewerThanTheBackup(t *testing.T) {
 		h.wantInKeeps(h.token, "may have their last copy on a machine that has not answered yet: 1.")
 		h.call(h.token, "DELETE", fmt.Sprint("/api/keeps/", keep.ID), nil, nil)
 		h.cabin.start()
-		h.wantKept(0, lostChunks+2)
-		h.wantInKeeps(h.token, `"name":"77.zip"`)
+		h.wantKept(1, lostChunks+2) // the owner has got a keep for all houses
+		h.wantInKeeps(h.token, `"name":"77"`)
 	})
 }
 
