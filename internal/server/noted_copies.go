@@ -37,7 +37,8 @@ func (l *LeaderTasks) loadNotes(ctx context.Context) error {
 	for _, r := range removed {
 		l.o.Inventory.Forget(r.Node)
 	}
-	return l.updateNotes(ctx)
+	_ = l.updateNotes(ctx) // noteCopies tries again, and a full disk must not keep the node from leading
+	return nil
 }
 
 func (l *LeaderTasks) updateNotes(ctx context.Context) error {

@@ -58,7 +58,8 @@ func (x *Index) reports() (list []report, notes []Note) {
 				maps.Copy(n.keptPosts, b)
 			}
 		}
-		if n.HasInventory && !x.removed[n.ID] {
+		isHalfRead := n.Pending && n.Cache != ""
+		if n.HasInventory && !isHalfRead && !x.removed[n.ID] {
 			list = append(list, report{n.Node, n.keptPosts})
 		}
 	}

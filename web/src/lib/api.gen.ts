@@ -765,7 +765,7 @@ export interface Schemas {
     size: number
     /** The bytes that are on the disks of the site. */
     stored: number
-    /** How many of its files only the disks at home have; absent = none. Ending the last keep of such a file releases it. */
+    /** How many of its files only the disks at home have, or may have; absent = none. If the owner of such a file ends its last keep, that releases it. */
     last_copies?: number
     /** null = unknown, or nothing is left. */
     seconds_left: number | null
@@ -1896,6 +1896,7 @@ export interface Schemas {
         | 'other_library'
         | 'channel_size'
         | 'disk_full'
+        | 'cache_lost'
         | 'channel_lost'
         | 'attached_lost'
         | 'attached_failing'
