@@ -17,7 +17,7 @@ import (
 func diskUsage(t testing.TB, dir string) (sum int64, files int) {
 	t.Helper()
 	err := filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error {
-		if err != nil || e.IsDir() || e.Name() == "order" {
+		if err != nil || e.IsDir() || e.Name() == "order" || e.Name() == "id" {
 			return err
 		}
 		i, err := e.Info()

@@ -182,7 +182,7 @@ func TestKeepingOnAFullDisk(t *testing.T) {
 		for ; err == nil && n < 50; n++ {
 			err = d.Store(t.Context(), testChunk(id(1, n), mib), kept)
 		}
-		if r := d.Room(); !errors.Is(err, cache.ErrDiskFull) || r.Kept != 31*fullFileSize || r.KeptLimit != 32*mib || r.Full {
+		if r := d.Room(); !errors.Is(err, cache.ErrDiskFull) || r.Kept != 31*fullFileSize || r.KeptLimit != 32*mib-int64(os.Getpagesize()) || r.Full { // the id takes a page
 			t.Fatalf("keeping ended with the error %v, want ErrDiskFull after 31 chunks: %+v", err, r)
 		}
 		if err := d.Close(); err != nil {
