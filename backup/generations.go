@@ -49,19 +49,9 @@ func (l list) lineage(key []byte) (listed teleplay.Lineage, sealed bool) {
 	return listed, true
 }
 
-// readOwnList returns the library's list if it is pinned or the catalog knows it, and otherwise the zero value.
-func readOwnList(ctx context.Context, channel Channel, state teleplay.BackupState) (list, error) {
-	pinned, err := channel.PinnedPost(ctx)
-	if err != nil && state.List == 0 { // a list that the catalog knows is enough
-		return list{}, err
-	}
-	posts, err := readByID(ctx, channel, []int32{pinned, state.List})
-	return listIn(posts, libraryName(state)), err
-}
-
-// ListedGeneration returns the generation that the library's list names; 0 = none, or the list cannot be read.
-func ListedGeneration(ctx context.Context, channel Channel, state teleplay.BackupState, own teleplay.Lineage) uint64 {
-	l, _ := readOwnList(ctx, channel, state)
+// ListedGeneration returns the generation that the list in a post names; 0 = none, or the post cannot be read.
+func ListedGeneration(ctx context.Context, channel Channel, listID int32, own teleplay.Lineage) uint64 {
+	l, _ := readList(ctx, channel, listID)
 	listed, _ := l.lineage(own.ListKey)
 	return listed.Generation
 }
@@ -114,7 +104,8 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 		doubt = outdatedText
 	}
 	if doubt != "" {
-		if err := s.holdDeletions(ctx, doubt+heldText, now); err != nil {
+		isEmptied := l.Message == 0 && len(s.copies) == 0 // the alarms about the backups and the channel report that
+		if err := s.holdDeletions(ctx, doubt+heldText, now, isEmptied); err != nil {
 			return err
 		}
 	} else if now.Sub(s.doubtedAt) > doubtTime {
@@ -130,8 +121,8 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 	return nil
 }
 
-func (s *Scheduler) holdDeletions(ctx context.Context, text string, now time.Time) error {
-	if err := s.o.Catalog.HoldDeletions(ctx); err != nil {
+func (s *Scheduler) holdDeletions(ctx context.Context, text string, now time.Time, quiet bool) error {
+	if err := s.o.Catalog.HoldDeletions(ctx); err != nil || quiet {
 		return err
 	}
 	if s.Status().Doubt == "" {
@@ -153,8 +144,12 @@ func (s *Scheduler) CheckBeforeDeleting(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	l, err := readOwnList(ctx, s.o.Channel, state)
-	if err == nil && l.leader.id != s.own.id && (l.Message != 0 || state.List != 0) {
+	pinned, err := s.o.Channel.PinnedPost(ctx)
+	if err != nil && state.List == 0 { // a list that the catalog knows is enough
+		return err
+	}
+	posts, err := readByID(ctx, s.o.Channel, []int32{pinned, state.List})
+	if l := listIn(posts, libraryName(state)); err == nil && l.leader.id != s.own.id && (l.Message != 0 || state.List != 0) {
 		return errListNotOwn
 	}
 	return err

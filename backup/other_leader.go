@@ -50,11 +50,12 @@ func (s *Scheduler) watchLeaders(ctx context.Context, l list, now time.Time) err
 
 // OtherLeaderText tells the operator of a node that the library has a second leader.
 func OtherLeaderText(node string, yielding bool) string {
-	text := "Two machines run this library, each with its own database, so the two will differ. Probably its data directory was copied. "
+	text :=
+		"Two machines run this library, each with its own database, so the two will differ. Probably it was restored or copied while the old machine still ran. "
 	if yielding {
 		text += "The node " + node + " has started later, so it stores no new files. "
 	} else {
-		text += "The node " + node + " has started first, or has the restored library, and continues to store new files. "
+		text += "The node " + node + " has started first, and continues to store new files. "
 	}
 	return text + "Stop TelePlay on the machine that you don't need, and restart it on the other one."
 }

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"cmp"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -109,8 +108,9 @@ var alarmRules = []alarmRule{
 		)
 	}},
 	{"other_leader", 0, func(now, _ observation) string {
-		return cmp.Or(textIf(now.backups.OtherLeader, backup.OtherLeaderText(now.name, now.backups.Yielding)), now.backups.Doubt)
+		return textIf(now.backups.OtherLeader, backup.OtherLeaderText(now.name, now.backups.Yielding))
 	}},
+	{"other_database", 0, func(now, _ observation) string { return now.backups.Doubt }},
 	{"backup", 0, func(now, _ observation) string { return backupProblem(now.backups) }},
 	{"old_key", 0, func(now, _ observation) string { return oldKeyProblem(now.backups) }},
 	{"other_library", 0, func(now, _ observation) string {

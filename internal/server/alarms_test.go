@@ -105,6 +105,7 @@ func TestAlarms(t *testing.T) {
 		"attached_failing": {func(_ *gossipNodes, s *observation, _ int) { s.unfollowed = 2 }, 60, 61, "Reading 2 of"},
 		"attached_lost":    {func(_ *gossipNodes, s *observation, _ int) { s.lostChannels = 2 }, 0, 1, "2 of the attached"},
 		"same_bot":         {func(_ *gossipNodes, s *observation, _ int) { s.otherProgram = true }, 0, 1, "Stop TelePlay there"},
+		"other_database":   {func(_ *gossipNodes, s *observation, _ int) { s.backups.Doubt = "Another database" }, 0, 1, "Another database"},
 		"other_leader":     {func(_ *gossipNodes, s *observation, _ int) { s.backups.OtherLeader = true }, 0, 1, "Two machines"},
 		"backup":           {func(_ *gossipNodes, s *observation, _ int) { s.backups.Failed = true }, 0, 1, "backup of the library has failed"},
 		"old_key":          {func(_ *gossipNodes, s *observation, _ int) { s.backups.OldKeyCause = "The cause." }, 0, 1, "The cause."},

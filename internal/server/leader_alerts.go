@@ -66,7 +66,7 @@ func lookAt(s api.Status, storage refusal.Record) alerts.Look {
 			key += p.NodeID
 		case AlarmChannelLost:
 			skip, told = !storage.Told, true
-		case "other_leader", "other_library", "same_bot": // these cannot wait for minutes
+		case "other_leader", "other_database", "other_library", "same_bot": // these cannot wait for minutes
 			told = true
 		}
 		if !skip {

@@ -1891,6 +1891,7 @@ export interface Schemas {
         | 'public_channel'
         | 'no_volume'
         | 'other_leader'
+        | 'other_database'
         | 'backup'
         | 'old_key'
         | 'other_library'

@@ -27,7 +27,7 @@ func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB) error {
 		if err := errors.Join(stateErr, err); err != nil {
 			return err
 		}
-		above, now = max(above, backup.ListedGeneration(ctx, r.Bot, state, own)), r.Bot.ServerTime()
+		above, now = max(above, backup.ListedGeneration(ctx, r.Bot, state.List, own)), r.Bot.ServerTime()
 	}
 	if r.ownDatabase {
 		if err := db.HoldDeletions(ctx); err != nil {

@@ -110,7 +110,7 @@ func TestTheOldLeaderReturns(t *testing.T) {
 		next.Call(admin, "GET", "/api/folders", nil, &folders)
 		next.Call(admin, "GET", shares, nil, &shared)
 		proctest.WantText(t, string(folders), "Later")
-		proctest.WantText(t, string(shared), `"shares":[]`)
+		check.Equal(t, string(shared), "[]")
 		check.Equal(t, slices.Contains(old.Posts(), tapePost), true)
 		check.Equal(t, old.Contents(), oldContents)
 	}
