@@ -21,7 +21,8 @@ func (s *Settings) generationScope() string {
 func (s *Settings) KnownGeneration() (generation uint64) {
 	text, _ := os.ReadFile(s.inDataDir(generationFile)) // the pinned list and the other nodes know it, too
 	var scope string
-	if _, _ = fmt.Sscan(string(text), &generation, &scope); scope != s.generationScope() {
+	_, _ = fmt.Sscan(string(text), &generation, &scope) // a damaged file has no scope
+	if scope != s.generationScope() {
 		return 0
 	}
 	return generation

@@ -50,7 +50,8 @@ func (e *election) runLeadership(ctx context.Context) error {
 		return e.leadRepeatedly(ctx)
 	}
 	own := inspectLibrary(ctx, e.settings)
-	if e.generation.Store(own.Generation); own.Provisional {
+	e.generation.Store(own.Generation)
+	if own.Provisional {
 		e.generation.Store(math.MaxUint64)
 	} else if !e.mayLead(ctx) {
 		return e.follow(ctx, own)
