@@ -40,10 +40,12 @@ const (
 // endings take away what the later library does not allow. Each returns a line for each change that people must know. $1 is the time.
 var endings = []string{
 	`DELETE FROM links WHERE expires_at > $1 AND ` + linkAccess + ` NOT IN later_access RETURNING ` + linkText,
-	`UPDATE links SET password_hash = coalesce(nullif(password, ''), password_hash), expires_at = min(expires_at, until), with_location = with_location AND location
+	`UPDATE links SET password_hash = coalesce(nullif(password, ''), password_hash), expires_at = min(expires_at, until),
+		with_location = with_location AND location
 		FROM later_links WHERE link = token_hash AND (password NOT IN ('', password_hash) OR until < expires_at OR with_location > location)
 		RETURNING 'the earlier settings of ' || ` + linkText,
-	`UPDATE app_passwords SET revoked_at = $1 WHERE revoked_at IS NULL AND ` + passwordAccess + ` NOT IN later_access RETURNING 'the app password ' || quote(name)`,
+	`UPDATE app_passwords SET revoked_at = $1 WHERE revoked_at IS NULL AND ` + passwordAccess + ` NOT IN later_access
+		RETURNING 'the app password ' || quote(name)`,
 	`DELETE FROM shares WHERE ` + shareAccess + ` NOT IN later_access AND ` + sharedWithAll + ` NOT IN later_access RETURNING ` + shareText,
 	`UPDATE shares SET can_add = false WHERE can_add AND ` + shareAccess + ` NOT IN later_adders AND ` + sharedWithAll + ` NOT IN later_adders
 		RETURNING 'adding files to ' || ` + shareText,

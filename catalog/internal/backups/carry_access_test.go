@@ -25,7 +25,8 @@ func TestARestoreReopensNoAccess(t *testing.T) {
 			folders[name] = tc.NewFolder(t, tc.A, name, 0)
 			tc.Share(t, tc.A, folders[name], teleplay.Share{Member: tc.B, CanAdd: true})
 			links[name] = check.Must(tc.AddLink(ctx, tc.SampleLink(name, tc.A, tc.NewFile(t, tc.A, name, 0).ID, 0)))(t).ID
-			passwords[name] = check.Must(tc.Apps.AddPassword(ctx, teleplay.AppPassword{User: tc.A, Name: name, Scope: teleplay.ScopeUpload}, []byte(name)))(t).ID
+			password := teleplay.AppPassword{User: tc.A, Name: name, Scope: teleplay.ScopeUpload}
+			passwords[name] = check.Must(tc.Apps.AddPassword(ctx, password, []byte(name)))(t).ID
 		}
 		child, guest := tc.NewProfile(t, tc.A, new(12), folders["ended"], folders["stays"]), tc.AskToJoin(t, 3003)
 		decide := func(from, to teleplay.JoinState) {

@@ -14,7 +14,8 @@ const clockTolerance = 10 * time.Minute
 // would expire as soon as the clock is corrected. If the trusted time is unknown, ConfirmTrashTimes makes up for that.
 func (t *Tx) TrashTime() time.Time {
 	trusted := t.DB.TrustedNow()
-	if t.unconfirmed = t.unconfirmed || trusted.IsZero(); trusted.Sub(t.Now) > clockTolerance {
+	t.unconfirmed = t.unconfirmed || trusted.IsZero()
+	if trusted.Sub(t.Now) > clockTolerance {
 		return trusted.UTC().Truncate(time.Millisecond)
 	}
 	return t.Now

@@ -24,8 +24,8 @@ func CheckMachine(s *config.Settings) error {
 type HouseChange struct{ From, To string }
 
 func (c HouseChange) Error() string {
-	return cli.Printable(fmt.Sprintf("This machine keeps files for the house %q, but the invitation is for %q. There it gives up the files that only %[1]q keeps. "+
-		"If the machine has not moved, ask for an invitation to %[1]q.", c.From, c.To))
+	return cli.Printable(fmt.Sprintf("This machine keeps files for the house %q, but the invitation is for %q. "+
+		"There it gives up the files that only %[1]q keeps. If the machine has not moved, ask for an invitation to %[1]q.", c.From, c.To))
 }
 
 // checkAnswer fails if this machine must not accept the invitation, or not without a question.

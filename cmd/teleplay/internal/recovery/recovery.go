@@ -253,7 +253,8 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 			f.Name, cli.LocalTime(f.Date), f.Found, f.Count)
 	}
 	if len(lastCopies) > 0 {
-		fmt.Fprintf(w, "Files that only the disks at home have: %d. Do not erase an earlier machine. Invite it, so that its files play again.\n", len(lastCopies))
+		fmt.Fprintf(w, "Files that only the disks at home have: %d. Do not erase an earlier machine. Invite it, so that its files play again.\n",
+			len(lastCopies))
 	}
 	for _, c := range lastCopies {
 		fmt.Fprintf(w, "  %q is kept at home, and plays only while a node with its last copy runs. Houses that have it: %s\n",

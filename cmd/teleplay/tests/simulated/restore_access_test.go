@@ -61,6 +61,7 @@ func TestARestoreNamesTheHouseOfALastCopy(t *testing.T) {
 		h.cabin.stop()
 		h.stop()
 		h.data = h.t.TempDir()
-		proctest.WantText(h.t, check.Must(h.restoreHere(key, ""))(h.t), "at home have: 1.", `"2097153.zip" is kept at home`, "Houses that have it: "+secondHouse+"\n")
+		report := check.Must(h.restoreHere(key, ""))(h.t)
+		proctest.WantText(h.t, report, "at home have: 1.", `"2097153.zip" is kept at home`, "Houses that have it: "+secondHouse+"\n")
 	})
 }
