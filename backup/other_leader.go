@@ -8,7 +8,8 @@ import (
 )
 
 // Each leader writes its run into the list, and writes it again whenever it finds another one there. The run
-// that it finds at its start is that of its predecessor. Any later one comes from a second leader.
+// that it finds at its start is that of its predecessor. Any later one comes from a second leader: one with a
+// copy of the database, or one of an earlier generation that has not stopped yet.
 
 // run is one term of a leader.
 type run struct {
@@ -36,7 +37,8 @@ func (s *Scheduler) watchLeaders(ctx context.Context, l list, now time.Time) err
 		return nil
 	}
 	s.otherSeen = now
-	yielding := cmp.Or(l.leader.since.Compare(s.own.since), strings.Compare(l.leader.id, s.own.id)) < 0
+	listed, _ := l.lineage(s.lineage.ListKey)
+	yielding := listed.Generation == s.lineage.Generation && cmp.Or(l.leader.since.Compare(s.own.since), strings.Compare(l.leader.id, s.own.id)) < 0
 	s.update(func(status *Status) { status.OtherLeader, status.Yielding, status.Alone = true, yielding, false })
 	if s.notified {
 		return nil

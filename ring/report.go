@@ -43,14 +43,12 @@ type Blocked struct {
 type gossipReport struct {
 	number     uint64
 	lead       Leadership
+	generation uint64 // see SetGeneration
 	telegram   TelegramAccess
 	measuredAt time.Time // when the node last called SetTelegramAccess
 	// drained repeats meta.draining, because memberlist drops an unsent meta when the node leaves.
 	drained bool
 }
-
-// A report may end with one of these bytes; a rate follows the second. Nobody leaves the line to a drained node, so it needs only the first.
-const reportDrained, reportSlowLine = 1, 2
 
 func (s *gossipReport) encode(now time.Time) []byte {
 	b := binary.AppendUvarint(nil, s.number)
@@ -64,10 +62,15 @@ func (s *gossipReport) encode(now time.Time) []byte {
 		b = binary.AppendUvarint(b, uint64(bot.Bot))
 		b = binary.AppendUvarint(b, uint64(max(bot.Until.Sub(now), 0)/time.Millisecond))
 	}
+	// Nodes of all protocols read each other's reports, so further fields are at the end, where zeros are left out.
+	optional := []uint64{0, uint64(s.telegram.SlowLine), s.generation, s.lead.Generation}
 	if s.drained {
-		b = append(b, reportDrained)
-	} else if s.telegram.SlowLine > 0 {
-		b = binary.AppendUvarint(append(b, reportSlowLine), uint64(s.telegram.SlowLine))
+		optional[0] = 1
+	}
+	for i, n := range optional {
+		if slices.Max(optional[i:]) > 0 {
+			b = binary.AppendUvarint(b, n)
+		}
 	}
 	return b
 }
@@ -76,18 +79,17 @@ func decodeReport(b []byte, now time.Time) (s gossipReport, ok bool) {
 	r := decoder{rest: b}
 	s.number = r.number()
 	s.measuredAt = now.Add(-r.duration())
-	s.lead = Leadership{r.number(), string(r.text())}
+	s.lead = Leadership{Epoch: r.number(), Catalog: string(r.text())}
 	s.telegram = TelegramAccess{Lanes: int(r.number()), QueueTime: r.duration()}
 	for n := r.number(); n > 0 && len(r.rest) > 0 && len(s.telegram.Blocked) < maxBlocked; n-- {
 		s.telegram.Blocked = append(s.telegram.Blocked, Blocked{int64(r.number()), now.Add(r.duration())})
 	}
-	if len(r.rest) > 0 {
-		end := r.number()
-		s.drained = end == reportDrained
-		if end == reportSlowLine {
-			s.telegram.SlowLine = int64(min(r.number(), math.MaxInt32))
-		}
+	var optional [4]uint64
+	for i := 0; i < len(optional) && len(r.rest) > 0; i++ {
+		optional[i] = r.number()
 	}
+	s.drained, s.telegram.SlowLine = optional[0] == 1, int64(min(optional[1], math.MaxInt32))
+	s.generation, s.lead.Generation = optional[2], optional[3]
 	return s, !r.failed
 }
 
@@ -108,7 +110,7 @@ func (o TelegramAccess) limited() TelegramAccess {
 }
 
 // storeReport stores a report about the node with this id. isNew means that the report must be
-// forwarded to other nodes. leadChanged means that the node's claim to lead has changed. outdated
+// forwarded to other nodes. leadChanged means that the node's claim to lead or its generation has changed. outdated
 // means that other nodes still have a report about this node from before its restart, so it must
 // send a new one with a higher number.
 func (r *memberTable) storeReport(id NodeID, s gossipReport) (isNew, leadChanged, outdated bool) {
@@ -128,7 +130,7 @@ func (r *memberTable) storeReport(id NodeID, s gossipReport) (isNew, leadChanged
 	if s.number <= n.report.number {
 		return false, false, false
 	}
-	leadChanged = n.report.lead != s.lead
+	leadChanged = n.report.lead != s.lead || n.report.generation != s.generation
 	n.report = s
 	return true, leadChanged, false
 }

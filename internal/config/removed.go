@@ -27,14 +27,14 @@ func (s *Settings) CheckNotRemoved() error {
 	if !exists(s.inDataDir(removedFile)) {
 		return nil
 	}
-	return teleplay.Fail(teleplay.ErrConflict, "removed", fmt.Sprintf("An administrator has removed this machine from its library. "+
+	return teleplay.Fail(teleplay.ErrConflict, "removed", fmt.Sprintf("An administrator has removed this machine from its library, or has not invited it. "+
 		"Its cached and kept files are still on its disk. It can join again with a new invitation. For any other use, delete the file %s.",
 		s.inDataDir(removedFile)))
 }
 
 // ForgetCluster deletes what the data directory has of an earlier cluster, except the chunks. secret is that of the new one.
 func (s *Settings) ForgetCluster(secret string) error {
-	names := []string{"peers.json", settingsCopyFile}
+	names := []string{"peers.json", settingsCopyFile, generationFile}
 	if s.JWTSecret == "" && secret != string(s.ClusterSecret) { // the old secret has encrypted it
 		names = append(names, KeyStoreFile)
 	}

@@ -81,7 +81,7 @@ func (o observation) isCovered(kind string) bool {
 func isHeld(kind string) bool {
 	endAtOnce := []string{
 		AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmOtherVersion, AlarmUnreachable, alarmHTTPS,
-		AlarmPublicChannel, AlarmAutoDelete,
+		AlarmPublicChannel, AlarmAutoDelete, alarmCacheLost,
 	}
 	return !slices.Contains(endAtOnce, kind)
 }
@@ -110,6 +110,7 @@ var alarmRules = []alarmRule{
 	{"other_leader", 0, func(now, _ observation) string {
 		return textIf(now.backups.OtherLeader, backup.OtherLeaderText(now.name, now.backups.Yielding))
 	}},
+	{"other_database", 0, func(now, _ observation) string { return now.backups.Doubt }},
 	{"backup", 0, func(now, _ observation) string { return backupProblem(now.backups) }},
 	{"old_key", 0, func(now, _ observation) string { return oldKeyProblem(now.backups) }},
 	{"other_library", 0, func(now, _ observation) string {
@@ -130,6 +131,7 @@ var alarmRules = []alarmRule{
 			"The disk of the cache is full: %s are free, and TelePlay leaves %s free. Films still play and kept files stay, but this node stores nothing new. Free some space on that disk, or stop keeping some files. The cache is in CACHE_DISK_DIR, or else in DATA_DIR.",
 			teleplay.FormatSize(now.disk.Free), teleplay.FormatSize(cache.DefaultDiskFree)))
 	}},
+	{alarmCacheLost, 0, func(now, _ observation) string { return now.lostCache }},
 	{"ids", 0, func(now, _ observation) string {
 		for _, m := range now.members {
 			if m.SameKeyAt.IsValid() {
@@ -158,7 +160,7 @@ var alarmRules = []alarmRule{
 		var first *ring.Member
 		for i, m := range now.members {
 			switch {
-			case m.State == ring.Gone || m.Leadership.Epoch == 0:
+			case !claimsLead(m):
 			case first == nil:
 				first = &now.members[i]
 			case first.Leadership.Catalog != m.Leadership.Catalog:
@@ -167,7 +169,8 @@ var alarmRules = []alarmRule{
 					first.Name, m.Name)
 			}
 		}
-		return ""
+		return textIf(now.unusedLibrary, "This node has a library of its own, but follows another node that was leading already. "+
+			"If this node has the right library, stop the other one and restart this one. Otherwise remove TELEGRAM_BOT_TOKEN from its settings, or invite it.")
 	}},
 	{AlarmWrongLibrary, 0, func(now, _ observation) string { return now.wrongLibrary }},
 	{AlarmOtherVersion, 0, func(now, _ observation) string { return now.otherVersion }},

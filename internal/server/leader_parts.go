@@ -43,7 +43,7 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 		TrustedTime: func() time.Time { return l.Current().bot.ServerTime() },
 		Holder:      cmp.Or(l.o.Self, s.Name()),
 		LeaseFile:   filepath.Join(string(s.DataDir), config.LeaseFile),
-		KnownEpoch:  l.o.KnownEpoch,
+		KnownEpoch:  func() uint64 { return max(l.o.KnownEpoch(), l.generation) },
 		Log:         l.o.Log,
 	})
 	if err != nil {
@@ -137,7 +137,7 @@ func (l *LeaderTasks) addKeeping() error {
 	planning, log := l.o.Planning, l.o.Log
 	l.Watchers = keep.NewWatchers(watchedFilms{db, l.noteOpened}, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = db.Keeps, db.Changed, db.Epoch()
-	planning.Gone, planning.Releasable = db.Keeps.Gone, db.Keeps.Releasable
+	planning.Gone, planning.Releasable = db.Keeps.Gone, l.releasable
 	planning.Forbidden = l.isForbidden
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, l.limits.isNight, log).Wishes
 	l.Planner = keep.New(planning)
@@ -167,7 +167,7 @@ func (l *LeaderTasks) addChatBot() {
 	l.chatBot = bot.New(catalogparts.ForBot(l.DB, botparts.Parts{
 		Feed:            l.bot,
 		Talk:            l.bot,
-		Storage:         soleStorage{l.bot, l.bot, l.Backups},
+		Storage:         soleStorage{l.bot, l},
 		StorageChannels: l.storage,
 		StoreFile:       soleStoreFile(l.bot, l.Backups),
 		Library:         preparingCatalog{l.DB, l.fileAdded},

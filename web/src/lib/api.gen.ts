@@ -765,7 +765,7 @@ export interface Schemas {
     size: number
     /** The bytes that are on the disks of the site. */
     stored: number
-    /** How many of its files only the disks at home have; absent = none. Ending the last keep of such a file releases it. */
+    /** How many of its files only the disks at home have, or may have; absent = none. If the owner of such a file ends its last keep, that releases it. */
     last_copies?: number
     /** null = unknown, or nothing is left. */
     seconds_left: number | null
@@ -1891,11 +1891,13 @@ export interface Schemas {
         | 'public_channel'
         | 'no_volume'
         | 'other_leader'
+        | 'other_database'
         | 'backup'
         | 'old_key'
         | 'other_library'
         | 'channel_size'
         | 'disk_full'
+        | 'cache_lost'
         | 'channel_lost'
         | 'attached_lost'
         | 'attached_failing'
