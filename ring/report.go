@@ -59,11 +59,16 @@ func (s *gossipReport) encode(now time.Time) []byte {
 		b = binary.AppendUvarint(b, uint64(bot.Bot))
 		b = binary.AppendUvarint(b, uint64(max(bot.Until.Sub(now), 0)/time.Millisecond))
 	}
-	var drained byte
+	hasGeneration := s.generation != 0 || s.lead.Generation != 0
 	if s.drained {
-		drained = 1
+		b = append(b, 1)
+	} else if hasGeneration {
+		b = append(b, 0)
 	}
-	return binary.AppendUvarint(binary.AppendUvarint(append(b, drained), s.generation), s.lead.Generation)
+	if hasGeneration { // nodes of all protocols read each other's reports, so later fields are at the end, and optional
+		b = binary.AppendUvarint(binary.AppendUvarint(b, s.generation), s.lead.Generation)
+	}
+	return b
 }
 
 func decodeReport(b []byte, now time.Time) (s gossipReport, ok bool) {
@@ -75,10 +80,8 @@ func decodeReport(b []byte, now time.Time) (s gossipReport, ok bool) {
 	for n := r.number(); n > 0 && len(r.rest) > 0 && len(s.telegram.Blocked) < maxBlocked; n-- {
 		s.telegram.Blocked = append(s.telegram.Blocked, Blocked{int64(r.number()), now.Add(r.duration())})
 	}
-	s.drained = len(r.rest) > 0 && r.number() == 1
-	if len(r.rest) > 0 { // nodes of all protocols read each other's reports, so the fields at the end are optional
-		s.generation, s.lead.Generation = r.number(), r.number()
-	}
+	s.drained = r.number() == 1
+	s.generation, s.lead.Generation = r.number(), r.number()
 	return s, !r.failed
 }
 
