@@ -88,7 +88,7 @@ func (d *DB) SweepCodes(ctx context.Context) error {
 		if _, err := t.Exec(`DELETE FROM replaced_token_ids WHERE replaced_at <= $1`, sqldb.Time(t.Now.Add(-logins.ReplacedTokenIDKept))); err != nil {
 			return err
 		}
-		const remove = `DELETE FROM sessions WHERE kind = 'app' AND coalesce(revoked_at, expires_at) <= $1`
+		const remove = `DELETE FROM sessions WHERE kind = 'app' AND coalesce(revoked_at, CASE WHEN device_hash IS NULL THEN expires_at END) <= $1`
 		if _, err := t.Exec(remove, sqldb.Time(t.Now.Add(-logins.EndedAppLoginKept))); err != nil {
 			return err
 		}

@@ -203,7 +203,7 @@ func appViewer(user teleplay.User, s teleplay.Session) Viewer {
 
 func (a *Apps) noteUse(s teleplay.Session, now time.Time) {
 	expires := now.Add(RefreshLife)
-	if last := s.Created.AddDate(maxSessionYears, 0, 0); expires.After(last) { // the catalog must not give the device id of such an old session to the next one
+	if last := s.Created.AddDate(maxSessionYears, 0, 0); expires.After(last) { // the catalog would list it as logged in
 		expires = last
 	}
 	a.mu.Lock()

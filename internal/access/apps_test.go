@@ -151,9 +151,12 @@ func TestUseExtendsAnAppLogin(t *testing.T) {
 	}
 	l.advance(9 * day) // a year after the login
 	l.want(access.ErrSessionEnded, errorOf(l.Apps.ByToken(ctx, login.Token)))
-	if l.logIn(tv).Viewer.Device == login.Viewer.Device {
-		t.Error("the ids of an expired login work again")
+	l.want(access.ErrSessionEnded, errorOf(l.Apps.ByPictureID(ctx, l.fileID(login, 7))))
+	if l.logIn(tv).Viewer.Device != login.Viewer.Device {
+		t.Error("the next login of the device has other ids")
 	}
+	l.ok(errorOf(l.Apps.ByPictureID(ctx, l.fileID(login, 7))))
+	l.want(access.ErrSessionEnded, errorOf(l.Apps.ByToken(ctx, login.Token)))
 }
 
 func TestRunExtendsAppLogins(t *testing.T) {

@@ -16,17 +16,20 @@ import (
 
 // The login of another project's app is a login session of the kind AppCode. It has a random device id, which is
 // part of the ids of the items that the app gets. If the same device logs in again with the same user and
-// profile, the new session ends the earlier one and takes its device id over. When a session ends in any other
-// way, no session has its device id any more, and so the ids of its items open nothing.
+// profile, the new session ends the earlier one and takes its device id over, also if that has expired: apps
+// delete what they have stored under other ids. When a session ends in any other way, no session has its device id any
+// more, and so the ids of its items open nothing.
 
 // The first two limits count for each app password, and for all login codes of a user together. So somebody
 // who knows one app password can neither end nor prevent the logins by others through these limits.
 const (
-	// maxAppDevices is how many devices may be logged in. A further login ends the one that was used longest ago.
+	// maxAppDevices is how many devices may be logged in, or have expired logins. A further login ends an expired one,
+	// or else the one that was used longest ago.
 	maxAppDevices = 50
 	// maxAppLogins is how many logins may begin in a day, because each node has all ended ones in memory.
 	maxAppLogins = 500
-	// EndedAppLoginKept is how long an ended login is stored: longer than any of its tickets is valid.
+	// EndedAppLoginKept is how long an ended login is stored: longer than any of its tickets is valid. An expired one stays
+	// if its device can return.
 	EndedAppLoginKept = 48 * time.Hour
 	// maxOpened is how many opened files a login may have. A further one replaces the oldest.
 	maxOpened = 1000
@@ -108,14 +111,14 @@ func addAppSession(t *store.Tx, s teleplay.Session) (_ teleplay.Session, err err
 		return s, teleplay.Fail(teleplay.ErrUnavailable, "rate_limited",
 			"Apps have logged in too often today. Try again later, or use a new app password.").After(time.Hour)
 	}
-	active, err := store.List(t, scanSession, selectSession+`WHERE user_id = $1 AND kind = 'app'
-		AND revoked_at IS NULL AND expires_at > $2 ORDER BY last_seen DESC, id`, s.User, sqldb.Time(t.Now))
+	earlier, err := store.List(t, scanSession, selectSession+`WHERE user_id = $1 AND kind = 'app'
+		AND revoked_at IS NULL AND (expires_at > $2 OR device_hash IS NOT NULL) ORDER BY expires_at <= $2, last_seen DESC, id`, s.User, sqldb.Time(t.Now))
 	if err != nil {
 		return s, err
 	}
 	s.Device = 0
 	devices := 1
-	for _, old := range active {
+	for _, old := range earlier {
 		switch {
 		case s.DeviceHash != nil && bytes.Equal(old.DeviceHash, s.DeviceHash) && old.Profile == s.Profile:
 			if old.Password == 0 || old.Password == s.Password { // the ids that somebody has got with an app password must end with it

@@ -102,7 +102,7 @@ func testAppDevices(t *testing.T, tc *catalogtest.Catalog) {
 		func() { check.OK(t, tc.EndSessions(ctx, tc.A)) },
 		func() {
 			tc.Clock.Advance(90 * 24 * time.Hour)
-			check.OK(t, tc.Apps.Extend(ctx, map[int32]time.Time{last.ID: tc.Clock.Now().Add(time.Hour)}))
+			check.OK(t, tc.EndSessions(ctx, tc.A))
 		},
 	} {
 		end()
@@ -114,7 +114,7 @@ func testAppDevices(t *testing.T, tc *catalogtest.Catalog) {
 	}
 	ours := tc.LogIn(t, tc.A)
 	check.OK(t, tc.EndSessions(ctx, tc.A))
-	for _, want := range []int{3, 0} { // two have just expired, and one was just ended
+	for _, want := range []int{3, 1} { // two were just ended, and that of user B waits for its device
 		check.OK(t, tc.SweepCodes(ctx))
 		var left int
 		check.OK(t, tc.OpenRaw(t).QueryRow(`SELECT count(*) FROM sessions WHERE kind = 'app'`).Scan(&left))
@@ -122,6 +122,33 @@ func testAppDevices(t *testing.T, tc *catalogtest.Catalog) {
 		tc.Clock.Advance(48 * time.Hour)
 	}
 	check.Must(tc.Session(ctx, ours.ID))(t)
+}
+
+func TestExpiredLoginHandsItsDeviceOn(t *testing.T) {
+	catalogtest.Run(t, testExpiredLoginHandsItsDeviceOn)
+}
+
+func testExpiredLoginHandsItsDeviceOn(t *testing.T, tc *catalogtest.Catalog) {
+	ctx, profile := t.Context(), tc.NewProfile(t, tc.A, nil)
+	password := watchPassword(t, tc, "p", 0)
+	tv, phone, nameless := tc.AppLogin(t, tc.A, 0, "tv"), passwordLogin(t, tc, "p", "phone"), tc.AppLogin(t, tc.A, 0, "")
+	tc.Clock.Advance(3 * 365 * 24 * time.Hour)
+	check.OK(t, tc.Apps.Extend(ctx, map[int32]time.Time{tv.ID: tc.Clock.Now().Add(time.Hour)}))
+	check.OK(t, tc.SweepCodes(ctx))
+	check.Equal(t, len(check.Must(tc.Sessions(ctx, tc.A))(t)), 0)
+	_, err := tc.Session(ctx, nameless.ID)
+	check.Error(t, err, teleplay.ErrNotFound, "")
+
+	for _, other := range []teleplay.Session{tc.AppLogin(t, tc.A, profile, "tv"), tc.AppLogin(t, tc.B, 0, "tv"), tc.AppLogin(t, tc.A, 0, "box")} {
+		check.Equal(t, other.Device == tv.Device, false)
+	}
+	again := tc.AppLogin(t, tc.A, 0, "tv")
+	check.Equal(t, []int32{again.Device, passwordLogin(t, tc, "p", "phone").Device}, []int32{tv.Device, phone.Device})
+	check.Equal(t, hasDevice(t, tc, tv, again), []bool{false, true})
+
+	tc.Clock.Advance(100 * 24 * time.Hour)
+	check.OK(t, tc.DropAppPassword(ctx, tc.A, password.ID))
+	check.Equal(t, tc.AppLogin(t, tc.A, 0, "phone").Device == phone.Device, false)
 }
 
 func TestAppLimits(t *testing.T) { catalogtest.Run(t, testAppLimits) }
