@@ -27,7 +27,8 @@ func itemOf(file string) string {
 
 // bestVersion returns an SQL expression for the id of a file v that meets a condition and is outside the trash, or NULL.
 func bestVersion(condition string) string {
-	return `(SELECT v.id FROM files v WHERE v.deleted_at IS NULL AND ` + condition + ` ORDER BY v.missing_at IS NOT NULL, v.created_at DESC, v.id LIMIT 1)`
+	return `(SELECT v.id FROM files v WHERE v.deleted_at IS NULL AND ` + condition + `
+		ORDER BY v.missing_at IS NOT NULL, v.file_size DESC, v.created_at DESC, v.id LIMIT 1)`
 }
 
 // passOn moves the entries of those files f among $1 that are deleted, to versions v that stay. Both are SQL conditions. It

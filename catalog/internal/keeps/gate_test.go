@@ -241,7 +241,7 @@ func TestVersionsThatPlay(t *testing.T) { catalogtest.Run(t, testVersionsThatPla
 
 func testVersionsThatPlay(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, c := t.Context(), tc.AttachChannel(t)
-	c.Post(catalogtest.ChannelPost(1, "Tide (2001) 1080p.mkv", 50))
+	c.Post(catalogtest.ChannelPost(1, "Tide (2001) 1080p.mkv", 2<<20))
 	large, small := c.Want("Tide (2001) 1080p.mkv")[0], tc.AddAt(t, tc.A, "Tide (2001) 720p.mkv")
 	s, list := surround(t, tc, small), tc.ListOfWorks(t, tc.A, small)
 	tc.Keep(t, tc.A, athome.Target{List: list, Watcher: tc.A})
@@ -267,7 +267,7 @@ func TestPartsThatPlay(t *testing.T) { catalogtest.Run(t, testPartsThatPlay) }
 
 func testPartsThatPlay(t *testing.T, tc *catalogtest.Catalog) {
 	ctx, c := t.Context(), tc.AttachChannel(t)
-	c.Post(catalogtest.ChannelPost(1, "Tide (2001).mkv", 50))
+	c.Post(catalogtest.ChannelPost(1, "Tide (2001).mkv", 2<<20))
 	whole, first, second := c.Want("Tide (2001).mkv")[0], tc.AddAt(t, tc.A, "Tide (2001) cd1.mkv"), tc.AddAt(t, tc.A, "Tide (2001) cd2.mkv")
 	check.Equal(t, tc.ViewOfWork(t, first).Play.ID, whole.ID)
 	setRefusal(c, attach.NoAccess)

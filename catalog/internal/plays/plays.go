@@ -65,13 +65,13 @@ func (t Tables) execRows(before string, rows [][]any, after string) error {
 }
 
 const playColumns = `p.id, p.origin_id, p.file_id, p.position, p.duration, p.completed, p.ended, p.again, p.dismissed, p.client_at, p.updated_at,
-	p.work_id, p.kind, p.season, p.episode, p.last_episode, p.half, p.name, p.part, p.parts, p.length, p.part_start, p.whole_length, p.file_name`
+	p.work_id, p.kind, p.season, p.episode, p.last_episode, p.half, p.name, p.part, p.parts, p.length, p.part_start, p.whole_length, p.file_name, p.size`
 
 // fieldsOf returns the fields for playColumns, to read or to write them.
 func fieldsOf(p *progress.Play) []any {
 	return []any{&p.ID, (*sqldb.NullID)(&p.Origin), (*sqldb.NullID)(&p.File), &p.Position, &p.Duration, &p.Completed, &p.Ended, &p.Again, &p.Dismissed,
 		(*sqldb.Time)(&p.Reported), (*sqldb.Time)(&p.Updated), (*sqldb.NullID)(&p.Work), (*string)(&p.Kind),
-		&p.Season, &p.First, &p.Last, &p.Half, &p.Name, &p.Part, &p.Parts, &p.Length, &p.Start, &p.Whole, &p.FileName}
+		&p.Season, &p.First, &p.Last, &p.Half, &p.Name, &p.Part, &p.Parts, &p.Length, &p.Start, &p.Whole, &p.FileName, &p.Size}
 }
 
 // read returns the plays p that meet a condition, by their users. f is the file of a play, unless it is gone.

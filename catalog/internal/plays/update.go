@@ -100,10 +100,11 @@ func (t Tables) filesOf(user int32, s Scope) (files []progress.File, err error) 
 		work   sqldb.NullID
 		name   string
 		length float64
+		size   int64
 	)
-	err = t.each([]any{&p.File, &work, &p.Role, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &p.Label, &name, &length},
-		func() { files = append(files, progress.NewFile(int32(work), p, name, length)) },
-		`SELECT id, work_id, role, season, episode_number, last_episode, part, work_order, label, file_name, duration FROM files
+	err = t.each([]any{&p.File, &work, &p.Role, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &p.Label, &name, &length, &size},
+		func() { files = append(files, progress.NewFile(int32(work), p, name, length, size)) },
+		`SELECT id, work_id, role, season, episode_number, last_episode, part, work_order, label, file_name, duration, file_size FROM files
 		WHERE id IN (SELECT id FROM files WHERE `+in("id", "$1")+` UNION ALL `+ofWorks+`) AND deleted_at IS NULL AND (role <> '' OR $3)
 		ORDER BY role <> 'special', work_order, part, name_sort, id`, args...)
 	return files, err

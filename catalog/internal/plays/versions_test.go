@@ -69,6 +69,19 @@ var progressStories = map[string]string{
 	"cuts": `add a Tide (2001) - 720p.mkv; length 1520; add b Tide (2001) - 1080p.mkv; length 0; add long Tide (2001) - Extended.mkv
 		play a 600; detect long 1900; shows a@600 b@600; late b 300; play long 900; shows a@600 b@600 long@900; home long |
 		play long 1900; shows a* b* long*; home |; starts b; forget a; shows`,
+	"clip": `add a Tide (2001) 720p.mkv; length 40; add c Tide (2001) 1080p.mkv; starts a; play a 600; play c 40; shows a@600 c*; home a |
+		trash c; shows a@600; purge c; shows a@600; home a |`,
+	"clip of an episode": `add 1 Moss S01E01 720p.mkv; add 2 Moss S01E02 720p.mkv; length 40; add c Moss S01E02 1080p.mkv
+		play 1 1500; next 1 2; mark c; shows 1* c*; home | 2`,
+	"clip before its film":   `length 40; add c Tide (2001) 1080p.mkv; play c 40; purge c; length 1500; add a Tide (2001) 720p.mkv; shows`,
+	"clip that is read late": `add a Tide (2001) 720p.mkv; length 0; add c Tide (2001) 1080p.mkv; play a 600; mark c; detect c 40; shows a@600 c*`,
+	"clip of a film in parts": `add 1 Tide (2001) CD1.avi; add 2 Tide (2001) CD2.avi; length 1600; add c Tide (2001) 1080p.mkv; starts 1
+		play 1 600; length 40; add d Tide (2001) 720p.mkv; play d 40; shows 1@600 d*; home 1 |`,
+	"clip as a last part": `add a Tide (2001).mkv; length 40; add 1 Tide (2001) CD1.avi; add 2 Tide (2001) CD2.avi
+		play a 600; play 1 40; play 2 40; shows 1* 2* a@600; home a |`,
+	"clip of a film with a sequel": `add a Toys 2 (1999).mkv; add b Toys 3 (2010).mkv; length 40; add c Toys 2 (1999) 1080p.mkv; play c 40; home |`,
+	"tiny file": `size 900000000; add a Tide (2001) 720p.mkv; size 262144; add c Tide (2001) 1080p.mkv; starts a; play a 600; play c 1500
+		shows a@600 c*; home a |; purge c; shows a@600`,
 	"false versions": `add a Tide (2001) 480p.mkv; add b Tide (2001) 720p.mkv; add c Tide (2001) 1080p.mkv; play a 1500; play b 600
 		shows a*@600 b*@600 c*@600; rename c Moss S01E03.mkv; trash a; shows b*@600; restore a; rename b Moss S01E02.mkv; shows a* b@600`,
 	"parts": `add 1 Tide (2001) CD1.avi; add 2 Tide (2001) CD2.avi; play 1 1500; shows 1*; home | 2; play 2 600
@@ -103,13 +116,15 @@ type storyRun struct {
 	tc             *catalogtest.Catalog
 	viewer         int32
 	length         float64
+	size           int64
 	files, folders map[string]int32
 	names          map[int32]string
 	rev            int64 // before the last play
 }
 
 func newStoryRun(t *testing.T, tc *catalogtest.Catalog) *storyRun {
-	return &storyRun{t: t, tc: tc, viewer: tc.A, length: 1500, files: map[string]int32{}, folders: map[string]int32{".": 0}, names: map[int32]string{}}
+	return &storyRun{t: t, tc: tc, viewer: tc.A, length: 1500, size: 1 << 20,
+		files: map[string]int32{}, folders: map[string]int32{".": 0}, names: map[int32]string{}}
 }
 
 func (s *storyRun) run(story string) {
@@ -142,9 +157,12 @@ func (s *storyRun) do(verb string, args []string) {
 	switch verb {
 	case "length":
 		s.length = seconds
+	case "size":
+		s.size = int64(seconds)
 	case "add":
 		u := tc.NextUpload(tc.A, path.Base(rest))
 		u.File.Folder, u.File.MIME, u.File.Duration, u.File.Height = s.folder(path.Dir(rest)), "", s.length, 0
+		u.File.Size = s.size
 		u.File.Kind, _ = teleplay.KindByName(rest)
 		id := check.Must(tc.AddFile(ctx, u))(t).ID
 		s.files[args[0]], s.names[id] = id, args[0]
@@ -187,6 +205,7 @@ func (s *storyRun) do(verb string, args []string) {
 func (s *storyRun) check(verb string, args []string) (got []string, isCheck bool) {
 	t, tc, ctx := s.t, s.tc, s.t.Context()
 	playOf := func(id int32) int32 {
+		tc.CatchUp(ctx)
 		return check.Must(tc.WorkLists.View(ctx, s.viewer, tc.WorkOfFile(t, tc.A, id).ID))(t).Play.ID
 	}
 	switch verb {

@@ -115,7 +115,9 @@ func (h *History) fileOf(p Play) *File {
 	if !p.Gone || p.Work == 0 {
 		return h.files[p.File]
 	}
-	left := slices.DeleteFunc(slices.Clone(h.versions[p.Item]), func(f *File) bool { return f.Part != p.Part && f.Part != 0 || p.isOtherEpisode(f) })
+	left := slices.DeleteFunc(slices.Clone(h.versions[p.Item]), func(f *File) bool {
+		return f.Part != p.Part && f.Part != 0 || p.isOtherEpisode(f) || p.isOfClip(f)
+	})
 	if len(left) == 1 && (p.hasVersions() || left[0].Length > 0 && SameCut(p.Length, left[0].Length)) {
 		return left[0]
 	}
@@ -172,7 +174,7 @@ func (h *History) playsOf(f *File) []*Play {
 		all = append(all, h.byEpisode[e]...)
 	}
 	all = slices.DeleteFunc(all, func(p *Play) bool {
-		return !h.plays[p] || p.File != f.ID && p.Part > 0 && f.Part > 0 && p.Part != f.Part || p.isOtherEpisode(f)
+		return !h.plays[p] || p.File != f.ID && p.Part > 0 && f.Part > 0 && p.Part != f.Part || p.isOtherEpisode(f) || p.isOfClip(f)
 	})
 	slices.SortFunc(all, func(a, b *Play) int { return a.Compare(*b) })
 	return slices.Compact(all)

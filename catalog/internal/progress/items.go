@@ -56,6 +56,7 @@ func (a Item) episodes() (all []Item) {
 type Extent struct {
 	Part, Parts  int // 0 = the file has the whole item
 	Length       float64
+	Size         int64   // in bytes; 0 = unknown
 	Start, Whole float64 // only for a part or a chapter: the length of those before it, and of all
 }
 
@@ -68,8 +69,8 @@ type File struct {
 }
 
 // NewFile returns the file that grouping has given the place p in a work.
-func NewFile(work int32, p works.Place, name string, length float64) File {
-	f := File{ID: p.File, FileName: name, Extent: Extent{Length: length}}
+func NewFile(work int32, p works.Place, name string, length float64, size int64) File {
+	f := File{ID: p.File, FileName: name, Extent: Extent{Length: length, Size: size}}
 	switch {
 	case work == 0:
 	case p.Role == teleplay.RoleVersion, p.Role == teleplay.RolePart:

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/entries"
@@ -25,10 +26,14 @@ func (d *DB) MarkFiles(ctx context.Context, user int32, ids []int32, m teleplay.
 		case err != nil || m.Watched == nil:
 			return err
 		case *m.Watched:
-			if err := t.Plays().Change(user, withVersions(files...), func(h *progress.History, ids []int32) { h.MarkWatched(ids, t.Now) }); err != nil {
+			var played []int32
+			if err := t.Plays().Change(user, withVersions(files...), func(h *progress.History, ids []int32) {
+				h.MarkWatched(ids, t.Now)
+				played = slices.DeleteFunc(ids, h.IsClip)
+			}); err != nil {
 				return err
 			}
-			return t.Entries().Played(user, ids...)
+			return t.Entries().Played(user, played...)
 		}
 		return t.Plays().Change(user, withVersions(files...), (*progress.History).Forget)
 	})

@@ -66,7 +66,7 @@ type Playable struct {
 	summary sqldb.NullText
 
 	// These are set only for a file with other versions.
-	Where                  int // see whereabouts.Answer.Rank
+	Where                  int // see whereabouts.Answer.Rank; far lower for a clip
 	Lines                  int
 	Languages              []string // of its sound; none = unknown
 	SoundRank, QualityRank int      // how well it suits the user; lower is better

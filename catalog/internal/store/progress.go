@@ -105,13 +105,15 @@ func (d *DB) SaveProgress(ctx context.Context, user, file int32, u teleplay.Prog
 		}
 	}
 	err = d.writeProgress(ctx, "store playback position", user, file, func(t *Tx, f teleplay.File) error {
-		s, changed := withVersions(f), false
+		s, changed, isClip := withVersions(f), false, false
 		s.OneEpisode = f.Work != nil && f.Work.IsEpisode()
 		latest, err := t.Plays().Latest(user, s.Works...)
 		if err != nil {
 			return err
 		}
-		if err := t.Plays().Change(user, s, func(h *progress.History, _ []int32) { changed = h.Report(file, u, latest, t.Now) }); err != nil {
+		if err := t.Plays().Change(user, s, func(h *progress.History, _ []int32) {
+			changed, isClip = h.Report(file, u, latest, t.Now), h.IsClip(file)
+		}); err != nil {
 			return err
 		}
 		// A player can report too short a length at first, for example for an MP4 film in fragments.
@@ -122,7 +124,7 @@ func (d *DB) SaveProgress(ctx context.Context, user, file int32, u teleplay.Prog
 		}
 		f, err = t.File(user, file)
 		p = progressOf(user, f)
-		if err == nil && changed && p.Completed {
+		if err == nil && changed && p.Completed && !isClip {
 			return t.Entries().Played(user, file)
 		}
 		return err

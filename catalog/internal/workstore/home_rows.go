@@ -117,6 +117,7 @@ func (c *rowCards) add(plays []progress.Play) error {
 		switch i := slices.IndexFunc(files, func(f teleplay.File) bool { return f.ID == p.File }); {
 		case o.row == c.row:
 			id = o.play.ID
+		case o.play.ID != 0 && isClip(playedFile(ofWorks[p.Work], p)):
 		case i >= 0 && c.row == nextUp:
 			if id, err = c.sequel(files[i], p); err != nil {
 				return err

@@ -258,7 +258,8 @@ func (w *workItems) setSteps(kind teleplay.WorkKind, files []store.Playable, det
 	for i, s := range all {
 		f := s[0]
 		w.steps[i] = items.Entry{
-			Type: itemTypes[kind].step, ID: f.ID, Work: w.entry.Work, Name: itemTypes[kind].step.Name(details[f.ID].title), Files: store.PlayableIDs(s),
+			Type: itemTypes[kind].step, ID: f.ID, Work: w.entry.Work, Name: itemTypes[kind].step.Name(details[f.ID].title),
+			Files: store.PlayableIDs(s.withoutClips()),
 			Added: f.Added.UnixMilli(), Season: int32(f.Part), Number: int32(f.Episode), Duration: f.Duration, Book: f.Book,
 		}
 		if kind == teleplay.WorkSeries {

@@ -97,7 +97,7 @@ func summarizeFiles(w *works.Work, files []store.Playable, last progress.Play) {
 		for _, s := range all {
 			w.Duration += s.choose(next).Duration
 		}
-		w.Watched = w.Watched || slices.ContainsFunc(files, func(f store.Playable) bool { return f.Role == teleplay.RoleVersion && f.Completed })
+		w.Watched = w.Watched || slices.ContainsFunc(files, func(f store.Playable) bool { return f.Role == teleplay.RoleVersion && f.Completed && !isClip(f) })
 		return
 	}
 	finished, seasons := map[[2]int64]bool{}, map[int]bool{}

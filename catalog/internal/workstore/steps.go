@@ -64,7 +64,7 @@ func allSteps(files []store.Playable) (all steps) {
 	return all
 }
 
-// available leaves out the versions that cannot play or are doubtful, unless there are no others.
+// available leaves out the versions that cannot play, are doubtful or are clips, unless there are no others.
 func (s step) available() step {
 	for s[len(s)-1].Where < s[0].Where {
 		s = s[:len(s)-1]
@@ -133,7 +133,7 @@ func (all steps) playedLast(except int) int {
 }
 
 func (s step) completed() bool {
-	return slices.ContainsFunc(s, func(f store.Playable) bool { return f.Completed })
+	return slices.ContainsFunc(s.withoutClips(), func(f store.Playable) bool { return f.Completed })
 }
 
 // played returns when the user last played a version; zero = never.

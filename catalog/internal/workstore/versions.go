@@ -19,8 +19,12 @@ func areVersions(a, b store.Playable) bool {
 func (r workReader) sortVersions(byWork map[int32][]store.Playable) error {
 	var choices steps
 	var ids []int32
+	var twoForms [][]store.Playable
 	for _, files := range byWork {
 		inBothForms := isWholeAndInParts(files)
+		if inBothForms {
+			twoForms = append(twoForms, files)
+		}
 		for len(files) > 0 {
 			n := 1
 			for n < len(files) && areVersions(files[0], files[n]) {
@@ -52,9 +56,13 @@ func (r workReader) sortVersions(byWork map[int32][]store.Playable) error {
 		for i, f := range versions {
 			versions[i].Where, versions[i].Lines = answers[f.ID].Rank(), linesOf(f)
 		}
+		versions.rankClips()
 		slices.SortStableFunc(versions, func(a, b store.Playable) int { return slices.Compare(quality(b), quality(a)) })
 		versions.readLanguages()
 		tastes[versions[0].Work].rank(versions)
+	}
+	for _, files := range twoForms {
+		rankClipsOfOtherForm(files)
 	}
 	return err
 }

@@ -121,9 +121,10 @@ func (r workReader) tasteOnPlaying(f teleplay.File) (*taste, error) {
 		return nil, err
 	}
 	s, offered, err := r.stepOf(f)
-	if err != nil || s == nil {
+	if err != nil || s == nil || isClip(s.file(f.ID)) {
 		return nil, err
 	}
+	s = s.withoutClips()
 	tastes, err := r.tastes(f.Work.ID)
 	switch t := tastes[f.Work.ID]; {
 	case offered.ID != f.ID:
