@@ -115,7 +115,7 @@ func replaceRows(ctx context.Context, c rowCopier, target sqldb.Dialect) error {
 	if err != nil {
 		return err
 	}
-	referenced := []string{"users", "folders", "works", "files", "keeps"} // foreign keys lead only to these tables
+	referenced := []string{"users", "folders", "works", "files", "keeps", "work_choices"} // foreign keys lead only to these tables
 	tables = append(referenced, slices.DeleteFunc(tables, func(table string) bool { return slices.Contains(referenced, table) })...)
 	tables = slices.DeleteFunc(tables, func(table string) bool { return slices.Contains(ownTables, table) || !slices.Contains(given, table) })
 	for _, table := range slices.Backward(tables) {

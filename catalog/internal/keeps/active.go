@@ -116,7 +116,7 @@ func keepsOfUser(t *store.Tx, user int32) (*userKeeps, error) {
 			(*sqldb.NullID)(&k.target.Watcher), &k.target.List, &k.target.Site, &k.target.OneVersion)
 		return k, err
 	}, `SELECT id, position, file_id, folder_id, series, season, list_user, list_id, site, one_version FROM keeps
-		WHERE user_id = $1 ORDER BY position, id`, user)
+		WHERE user_id = $1 AND season >= 0 ORDER BY position, id`, user) // the others wait for their films
 	if err != nil {
 		return nil, err
 	}

@@ -187,6 +187,14 @@ func (k *activeKeep) otherVersionsOfFilm(t *store.Tx, v *store.View) (map[int32]
 	return chosenFor, err
 }
 
+// followFilm lets the stored keep of a film follow its files and wait for its name. Another keep stays with its target.
+func (k *activeKeep) followFilm(t *store.Tx) error {
+	if _, err := t.Exec(`DELETE FROM work_choices WHERE keep_id = $1`, k.ID); err != nil || k.film.work == 0 {
+		return err
+	}
+	return t.NoteChoice(k.film.work, store.ChosenKeep, k.ID)
+}
+
 // hasLeftItsFile reports whether the keep of a film no longer keeps the file in its row.
 func (k *activeKeep) hasLeftItsFile() bool {
 	return k.film.work != 0 && !slices.Contains(k.ids, k.film.inRow)

@@ -2,6 +2,7 @@ package keeps_test
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 
@@ -68,7 +69,20 @@ func testKeptFilmOutlivesItsVersion(t *testing.T, tc *catalogtest.Catalog) {
 	check.OK(t, tc.PurgeFile(t.Context(), tc.A, kept.ID))
 	wantKeptAfterSweep(t, tc, smallFilm)
 	check.OK(t, tc.PurgeFile(t.Context(), tc.A, other.ID))
-	check.Equal(t, tc.StoredNumber(t, `SELECT count(*) FROM keeps`), int32(0))
+	wantKeptAfterSweep(t, tc)
+	check.Equal(t, len(check.Must(tc.Keeps.List(t.Context(), tc.A, false))(t)), 0)
+
+	tc.RestoreItself(t)
+	tc.AddPaths(t, tc.A, "Heat (2020).mkv", "Heat S01E01.mkv")
+	tc.NewFile(t, tc.B, smallFilm, 0)
+	wantKeptAfterSweep(t, tc)
+	better := tc.NewFile(t, tc.A, "Heat.1995.2160p.mkv", 0)
+	wantKeptAfterSweep(t, tc, better.Name)
+
+	check.OK(t, tc.Keeps.Remove(t.Context(), tc.A, tc.Keep(t, tc.A, filmOf(better)).ID, false))
+	check.OK(t, tc.PurgeFile(t.Context(), tc.A, better.ID))
+	tc.NewFile(t, tc.A, largeFilm, 0)
+	wantKeptAfterSweep(t, tc)
 }
 
 func TestKeptFilmStaysWhenItsFirstFileLeaves(t *testing.T) {
@@ -123,6 +137,27 @@ func TestKeepsOfMergedFilmsBecomeOne(t *testing.T) {
 		check.OK(t, tc.Keeps.RecordEpisodes(t.Context()))
 		check.Equal(t, len(check.Must(tc.Keeps.List(t.Context(), tc.A, false))(t)), 1)
 	})
+}
+
+func TestKeepsReturnWithTheirFilms(t *testing.T) {
+	const diary, toon = "Diary (2019) 720p.mkv", "Toon (2001) 1080p.mkv"
+	for _, kept := range [][]string{{diary}, {toon}, {diary, toon}} {
+		for _, merged := range []string{"Toon (2001) 480p.mkv", "Toon (2001) 2160p.mkv"} {
+			story := func(t *testing.T, tc *catalogtest.Catalog) {
+				files := map[string]teleplay.File{diary: tc.NewFile(t, tc.A, diary, 0), toon: tc.NewFile(t, tc.A, toon, 0)}
+				for _, name := range kept {
+					tc.Keep(t, tc.A, filmOf(files[name]))
+				}
+				tc.RenameTo(t, files[diary], merged)
+				check.OK(t, tc.Keeps.RecordEpisodes(t.Context()))
+				check.Equal(t, len(keptNames(t, tc)), 1)
+				tc.RenameTo(t, files[diary], diary)
+				check.OK(t, tc.Keeps.RecordEpisodes(t.Context()))
+				check.Equal(t, keptNames(t, tc), kept)
+			}
+			t.Run(fmt.Sprint(kept, merged), func(t *testing.T) { catalogtest.Run(t, story) })
+		}
+	}
 }
 
 func TestKeptVersionIsThatOfTheProfile(t *testing.T) {

@@ -156,6 +156,9 @@ func (k *activeKeep) insert(t *store.Tx) (err error) {
 	if err := k.recordEpisodes(t); err != nil {
 		return err
 	}
+	if err := k.followFilm(t); err != nil {
+		return err
+	}
 	return k.announce(t)
 }
 

@@ -73,6 +73,9 @@ func (k *activeKeep) followSeries(t *store.Tx, into int32, all []*activeKeep) er
 			WHERE keep_id = $1 ON CONFLICT DO NOTHING`, k.ID, into); err != nil {
 			return err
 		}
+		if _, err := t.Exec(`UPDATE work_choices SET keep_id = $2 WHERE keep_id = $1`, k.ID, into); err != nil {
+			return err
+		}
 		return k.end(t)
 	case len(k.versions.unrecorded) > 0:
 		return t.AddEvents(k.User.ID, "file", "changed", k.versions.unrecorded...)

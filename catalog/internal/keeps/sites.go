@@ -51,5 +51,8 @@ func (k *activeKeep) insertOrReplace(t *store.Tx) error {
 	if k.ID == 0 {
 		return k.insert(t)
 	}
+	if err := k.followFilm(t); err != nil {
+		return err
+	}
 	return k.announce(t)
 }

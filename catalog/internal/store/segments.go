@@ -179,6 +179,9 @@ func (t *Tx) DeleteFileRows(user int32, ids []int32) error {
 	for _, query := range []string{
 		// The keep of a film outlives one of its versions.
 		`UPDATE keeps SET file_id = coalesce((` + otherVersion + `), file_id) WHERE one_version AND file_id IN (SELECT id` + fromFiles + `)`,
+		// After the last version it waits for the next one; see works_choices_follow.go.
+		`UPDATE keeps SET file_id = NULL, series = 'waiting', season = -1
+			WHERE file_id IN (SELECT id` + fromFiles + `) AND EXISTS (SELECT 1 FROM work_choices c WHERE c.keep_id = keeps.id)`,
 		// The condition matches the JSON that StoredReply has for a single file.
 		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`,
 		`DELETE FROM links WHERE user_id = $1 AND file_id IN (SELECT id` + fromFiles + `)`,

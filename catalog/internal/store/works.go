@@ -165,10 +165,14 @@ func (t *Tx) RaiseWorksRevision(owner int32) error {
 func (t *Tx) giveWorks(user, owner int32, files []int32) error {
 	for batch := range slices.Chunk(files, BatchSize) {
 		given := t.DB.Dialect.InList("id", "$3")
+		ofGiven := `user_id + 0 = $1 AND work_id IN (SELECT w.id FROM files f CROSS JOIN works w WHERE ` + t.DB.Dialect.InList("f.id", "$3") + `
+			AND w.id = f.work_id AND w.user_id + 0 = $2)`
 		for _, statement := range []string{
 			`UPDATE works SET user_id = $2, age_chosen = false, chosen_plot = NULL, chosen_poster = NULL, details_due = details_due + 1
 				WHERE id IN (SELECT work_id FROM files WHERE ` + given + `)
 				AND NOT EXISTS (SELECT 1 FROM files f WHERE f.work_id = works.id AND f.user_id = $1)`,
+			`DELETE FROM work_choices AS o WHERE ` + hasChosenDescription + ` AND ` + ofGiven,
+			`UPDATE work_choices SET user_id = $2 WHERE ` + ofGiven,
 			`UPDATE files SET work_id = NULL, work_name = NULL, correction = NULL, role = '' WHERE user_id = $2 AND ` + given + `
 				AND EXISTS (SELECT 1 FROM works w WHERE w.id = files.work_id AND w.user_id = $1)`,
 			`UPDATE files SET age_basis = '' WHERE age_basis <> '' AND user_id + 0 IN ($1, $2) AND ` + given,

@@ -6,7 +6,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
-	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
 // Correction has the owner's choice of role for a video. The video stays in the work that its row has, under any
@@ -128,6 +127,7 @@ func follow(p works.Place, video FilePlace) FilePlace {
 }
 
 // KeepChoices copies what people have chosen for a work to the work into which it is merged. Of their ages, the stricter counts.
+// For the choices that can return with their files, see works_choices_follow.go.
 func (t *Tx) KeepChoices(from, to int32) error {
 	if _, err := t.Exec(`INSERT INTO series_choices (user_id, work_id, choice) SELECT user_id, CAST($2 AS INTEGER), choice FROM series_choices
 		WHERE work_id = $1 ON CONFLICT DO NOTHING`, from, to); err != nil {
@@ -139,30 +139,10 @@ func (t *Tx) KeepChoices(from, to int32) error {
 	if err := t.Entries().Merge(from, to); err != nil {
 		return err
 	}
-	if err := t.keepDescription(from, to); err != nil {
-		return err
-	}
-	if err := t.keepMatch(from, to); err != nil {
-		return err
-	}
 	_, err := t.Exec(`UPDATE works AS w SET min_age = o.min_age, age_chosen = o.age_chosen FROM works o
 		WHERE o.id = $1 AND w.id = $2 AND (w.min_age IS NULL OR o.min_age > w.min_age OR o.min_age = w.min_age AND o.age_chosen)`, from, to)
 	return err
 }
 
-// keepDescription passes a chosen plot and poster on to the work into which their work is merged, unless that has its own.
-func (t *Tx) keepDescription(from, to int32) error {
-	_, err := t.Exec(`UPDATE works AS w SET chosen_plot = coalesce(w.chosen_plot, o.chosen_plot), chosen_poster = coalesce(w.chosen_poster, o.chosen_poster),
-		details_due = w.details_due + 1 FROM works o WHERE o.id = $1 AND w.id = $2 AND `+hasChosenDescription, from, to)
-	return err
-}
-
 // hasChosenDescription is an SQL condition: the owner has set the plot or the poster of the work o.
 const hasChosenDescription = `(o.chosen_plot IS NOT NULL OR o.chosen_poster IS NOT NULL)`
-
-// keepMatch passes a chosen match on to the work into which its work is merged, unless that has one.
-func (t *Tx) keepMatch(from, to int32) error {
-	_, err := t.Exec(`UPDATE works AS w SET chosen_match = o.chosen_match FROM works o
-		WHERE o.id = $1 AND w.id = $2 AND w.kind = o.kind AND w.chosen_match = $3`, from, to, string(lookup.Automatic))
-	return err
-}

@@ -90,6 +90,7 @@ func (r replacer) replace(id int32) error {
 		`UPDATE sources SET replaced = true WHERE file_id = $1 AND user_id = (SELECT user_id FROM files WHERE id = $2)`,
 		`UPDATE links SET shared = false WHERE file_id = $2 AND EXISTS (SELECT 1 FROM links o WHERE o.file_id = $1 AND o.shared)`,
 		`UPDATE links SET file_id = $2 WHERE file_id = $1`,
+		`INSERT INTO work_choice_files SELECT choice_id, $2, is_first, has_left FROM work_choice_files WHERE file_id = $1 ON CONFLICT DO NOTHING`,
 		// With its series, an episode does not count as a new one, which would follow the corrections of the others.
 		`UPDATE files AS f SET work_id = o.work_id, correction = o.correction FROM files o
 			WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND (o.correction IS NOT NULL OR f.role = '' AND o.role IN ('episode', 'special'))`,

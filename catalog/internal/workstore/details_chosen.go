@@ -59,14 +59,20 @@ func (d Details) Choose(ctx context.Context, user, work int32, c details.Choice)
 
 func choosePlot(t *store.Tx, work int32, plot string) error {
 	n, err := t.Exec(`UPDATE works SET chosen_plot = nullif($2, '') WHERE id = $1 AND coalesce(chosen_plot, '') <> $2`, work, plot)
-	if n > 0 && err == nil {
-		_, err = t.Exec(`UPDATE work_details SET plot = $2 WHERE work_id = $1`, work, plot)
+	if n == 0 || err != nil {
+		return err
 	}
-	return err
+	if _, err := t.Exec(`UPDATE work_details SET plot = $2 WHERE work_id = $1`, work, plot); err != nil {
+		return err
+	}
+	return t.NoteChoice(work, store.ChosenPlot, plot)
 }
 
 func choosePoster(t *store.Tx, work int32, jpeg []byte) error {
 	if len(jpeg) == 0 {
+		if err := t.NoteChoice(work, store.ChosenPoster, ""); err != nil {
+			return err
+		}
 		n, err := t.Exec(`UPDATE works SET chosen_poster = NULL WHERE id = $1 AND chosen_poster IS NOT NULL`, work)
 		if n > 0 && err == nil {
 			_, err = t.Exec(`DELETE FROM work_pictures WHERE work_id = $1 AND name = $2`, work, details.Poster)
@@ -74,6 +80,9 @@ func choosePoster(t *store.Tx, work int32, jpeg []byte) error {
 		return err
 	}
 	if _, err := t.Exec(`UPDATE works SET chosen_poster = $2 WHERE id = $1`, work, jpeg); err != nil {
+		return err
+	}
+	if err := t.NoteChoice(work, store.ChosenPoster, jpeg); err != nil {
 		return err
 	}
 	return storePicture(t, work, chosenPoster(jpeg))

@@ -156,6 +156,9 @@ func (l Lookups) SetMatch(ctx context.Context, user, work int32, m lookup.Match)
 		if _, err := t.Exec(`UPDATE works SET chosen_match = $2 WHERE id = $1`, work, string(m)); err != nil {
 			return err
 		}
+		if err := t.NoteChoice(work, store.ChosenMatch, string(m)); err != nil {
+			return err
+		}
 		return lookUpAgain(t, `id = $1`, work)
 	})
 }
