@@ -19,7 +19,7 @@ func TestVersionsOfAnEpisode(t *testing.T) {
 		return apitest.Call{Method: "GET", Path: fmt.Sprintf(path, id), Token: token}
 	}
 	best, small := add("E02.1080p.Hindi", 900, 600), add("E02.720p.Hindi", 400, 601)
-	english, long := add("E02.480p.English", 200, 600), add("E02.360p.Hindi", 100, 900)
+	english, long := add("E02.480p.English", 300, 600), add("E02.360p.Hindi", 250, 900)
 	laterBest, laterSmall := add("E04.1080p.Hindi", 900, 600), add("E04.720p.Hindi", 400, 600)
 
 	type file struct {

@@ -16,6 +16,15 @@ type lifePlace struct {
 	start   int
 	step    int  // of the last change
 	carried bool // it has followed a file from another film or episode
+	size    int  // of the smallest file that it comes from
+}
+
+// in returns the place in one version. Beside a much larger one, the model's videos are clips, which pass nothing on.
+func (p lifePlace) in(f *lifeFile) lifePlace {
+	if len(f.bytes) > 4*p.size {
+		return lifePlace{}
+	}
+	return p
 }
 
 type lifePlaceKey struct {
@@ -40,11 +49,15 @@ func noPlaceIsLost(h *household) {
 }
 
 func (m *lifeModel) placeOf(a *adult, f *lifeFile) lifePlace {
-	return m.places[lifePlaceKey{a.person, f.item}]
+	return m.places[lifePlaceKey{a.person, f.item}].in(f)
 }
 
 func (m *lifeModel) setPlace(a *adult, f *lifeFile, start int, watched bool) {
-	m.places[lifePlaceKey{a.person, f.item}] = lifePlace{known: true, watched: watched || m.placeOf(a, f).watched, start: start, step: m.step}
+	old, size := m.placeOf(a, f), len(f.bytes)
+	if old.known {
+		size = min(size, old.size)
+	}
+	m.places[lifePlaceKey{a.person, f.item}] = lifePlace{known: true, watched: watched || old.watched, start: start, step: m.step, size: size}
 }
 
 // movePlaces is for a file that now belongs to another film or episode. The only version takes the place with it.
