@@ -103,7 +103,7 @@ func (s checkedSource) watch(w teleplay.Want) {
 	if before == 0 || w.Urgency > teleplay.FirstWindow {
 		return
 	}
-	time.AfterFunc(peerTimeout+s.m.c.lineTime, func() {
+	time.AfterFunc(peerTimeout, func() {
 		if now, _ := w.Now(); now.Urgency > teleplay.FirstWindow {
 			return // the player no longer waits for the chunk
 		}

@@ -34,8 +34,6 @@ var lan = ringtest.Link{Delay: 500 * time.Microsecond, Jitter: 500 * time.Micros
 
 // cluster has several nodes that share one simulated Telegram. It runs in the bubble of a synctest.
 type cluster struct {
-	// lineTime is how much longer a node may wait for another one that has reported bytes on its line.
-	lineTime time.Duration
 	t        *testing.T
 	net      *ringtest.Network
 	seed     uint64

@@ -32,7 +32,6 @@ func TestSlowNode(t *testing.T) {
 func TestDistantNode(t *testing.T) {
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		before := c.members[0].Snapshot().Hash()
-		c.lineTime = peerTimeout // such a report can come just before a lost packet
 		c.net.SetDefaultLink(ringtest.Link{Delay: 200 * time.Millisecond, Loss: 0.05})
 		took := c.seeks(c.members, time.Second, 10*time.Minute, new(newFilms).next)
 		t.Logf("time of a seek with nodes that are 200 ms apart: %v", took)

@@ -16,6 +16,9 @@ const (
 	// heartbeatInterval. Only a failed write tells it that the other node has left, and until then the chunks
 	// compete with those of the player's new position. Fills compete with nobody, and can wait for minutes.
 	heartbeatInterval, fillHeartbeatInterval = 50 * time.Millisecond, 250 * time.Millisecond
+	// progressAfter is how long a response waits before it reports progress. On a fast line it has its chunk by then. If
+	// the link to the other node is slow, an earlier report would arrive late, and keep that node from asking Telegram.
+	progressAfter = 400 * time.Millisecond
 	// firstPartPause is the delay between the part that a player waits for and the rest of the
 	// chunk. Without the pause, the rest would delay the first part.
 	firstPartPause = 100 * time.Microsecond
@@ -33,8 +36,9 @@ type responseBody struct {
 	urgent    bool // whether a player waits and no part of a chunk has been sent yet
 	chunks    [extentChunks]responseChunk
 
-	heartbeatAt time.Time // when the next heartbeat is due
-	progress    int64     // PendingChunk.Progress at the last heartbeat
+	waitingSince time.Time // when the first heartbeat was sent
+	heartbeatAt  time.Time // when the next heartbeat is due
+	progress     int64     // PendingChunk.Progress at the last heartbeat
 
 	out     io.Writer
 	written int64
@@ -185,7 +189,10 @@ func (r *responseBody) nextHeartbeat() frame {
 			r.progress, r.heartbeatAt = loading.Progress(), time.Now().Add(interval)
 		}
 	}
-	if r.progress != before {
+	if r.waitingSince.IsZero() {
+		r.waitingSince = time.Now()
+	}
+	if r.progress != before && time.Since(r.waitingSince) >= progressAfter {
 		return frame{kind: frameProgress}
 	}
 	return frame{kind: frameHeartbeat}
