@@ -29,7 +29,7 @@ func (s checkedWire) Fetch(ctx context.Context, to string, w teleplay.Want, sink
 		m.c.t.Errorf("node %d asks another node for chunk %v, but none of its own clients has opened the film, so it must not ask a third node", m.number, w.ID)
 	}
 	m.mu.Unlock()
-	err := s.Wire.Fetch(ctx, to, w, sink, func() {
+	err := s.Wire.Fetch(ctx, to, w, progressSink{sink, m, w.ID}, func() {
 		m.countPeerFailure(w.ID)
 		late()
 	})
@@ -42,6 +42,28 @@ func (s checkedWire) Fetch(ctx context.Context, to string, w teleplay.Want, sink
 	return err
 }
 
+// progressSink notes when another node reports that a chunk only waits for its turn on the line.
+type progressSink struct {
+	teleplay.Sink
+	m  *member
+	id teleplay.ChunkID
+}
+
+func (s progressSink) PeerDownloads() {
+	if sink, ok := s.Sink.(interface{ PeerDownloads() }); ok {
+		sink.PeerDownloads()
+	}
+}
+
+func (s progressSink) PeerProgresses() {
+	s.m.mu.Lock()
+	s.m.progressAt[s.id] = time.Now()
+	s.m.mu.Unlock()
+	if sink, ok := s.Sink.(interface{ PeerProgresses() }); ok {
+		sink.PeerProgresses()
+	}
+}
+
 // countPeerFailure counts a request for a chunk to another node that failed or was late. For each
 // such request, the cluster may fetch the chunk once more from Telegram.
 func (m *member) countPeerFailure(id teleplay.ChunkID) {
@@ -50,7 +72,7 @@ func (m *member) countPeerFailure(id teleplay.ChunkID) {
 	m.peerFailures[id]++
 }
 
-// peerTimeout is how long a player may wait without getting any part of its chunk from other nodes.
+// peerTimeout is how long a player may wait without any part of its chunk from other nodes, or a report of their progress.
 // By then, the player's own node must have asked Telegram for the chunk.
 const peerTimeout = time.Second
 
@@ -103,7 +125,16 @@ func (s checkedSource) watch(w teleplay.Want) {
 	if before == 0 || w.Urgency > teleplay.FirstWindow {
 		return
 	}
+	began := time.Now()
 	time.AfterFunc(peerTimeout, func() {
+		s.m.mu.Lock()
+		reported := !s.m.progressAt[w.ID].Before(began)
+		s.m.mu.Unlock()
+		if reported {
+			now, _ := w.Now()
+			s.watch(now)
+			return
+		}
 		if now, _ := w.Now(); now.Urgency > teleplay.FirstWindow {
 			return // the player no longer waits for the chunk
 		}

@@ -53,6 +53,7 @@ type member struct {
 	opened       map[int32]bool                     // for the message id of each film, whether a client has opened the film at this node
 	loads        map[teleplay.ChunkID]teleplay.Sink // for each chunk that is being fetched, the Sink that receives it
 	peerFailures map[teleplay.ChunkID]int           // for each chunk, the number of requests to other nodes that failed or were late
+	progressAt   map[teleplay.ChunkID]time.Time     // for each chunk, when another node last reported bytes on its line
 }
 
 // corruption changes a chunk before a node sends it to others.
@@ -81,6 +82,7 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 		c: c, number: i, id: string(id.ID()), identity: id, chunks: cache.Open(cache.Options{Memory: 2 << 30}), bots: c.telegram.bots(i),
 		machine: c.machines[i], ended: make(chan struct{}),
 		opened: map[int32]bool{}, loads: map[teleplay.ChunkID]teleplay.Sink{}, peerFailures: map[teleplay.ChunkID]int{},
+		progressAt: map[teleplay.ChunkID]time.Time{},
 	}
 	if m.Ring, err = ring.New(o); err != nil {
 		c.t.Fatal(err)
