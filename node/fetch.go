@@ -287,7 +287,7 @@ func (f *fetch) load(ctx context.Context, s Source, w teleplay.Want) error {
 		var err error
 		before := f.buffer.Missing()
 		w, changed := w.Now()
-		if before != 0 {
+		if before != 0 && ctx.Err() == nil {
 			f.buffer.origin.source.Store(true)
 			err = s.Fetch(ctx, w, &f.buffer)
 		}
