@@ -135,13 +135,15 @@ func TestFilmsOnSharedLine(t *testing.T) {
 				alone := fill.bytesIn(4*time.Second) / 4
 				const playTime = 15 * time.Second
 				var all sync.WaitGroup
-				for bitrate, p := range map[int64]*telegram.Pool{4_800_000: filling, 8_000_000: viewed} {
+				for i, p := range []*telegram.Pool{filling, viewed} {
+					bitrate := []int64{4_800_000, 8_000_000}[i]
 					film := w.storeFiles(syntheticFile(1, filmSize))[0]
 					all.Go(func() {
 						if stood := playSteadily(t, p, film, bitrate, playTime); stood > 0 {
 							t.Errorf("the film of %d bit/s stood for %v", bitrate, stood)
 						}
 					})
+					time.Sleep(100 * ms) // so that the films begin in the same order in each run
 				}
 				beside := fill.bytesIn(playTime) / int64(playTime.Seconds())
 				all.Wait()
