@@ -22,6 +22,9 @@ type Access struct {
 	Key  string // 128 random bits, for the fragment of a link
 	Code string // six digits to type
 
+	// IsRecoveryKey is set on a former leader, whose operator may be unable to read its log. The key then counts as the code.
+	IsRecoveryKey func(text string) bool
+
 	mu         sync.Mutex
 	wrongCodes int
 	session    string // the secret in the cookie of the first browser; "" = no browser has opened the page yet
@@ -55,6 +58,7 @@ func (a *Access) open(key, code, origin string) (session string, err error) {
 	case key != "" && !equal(key, a.Key):
 		return "", errKey
 	case key != "", len(code) >= len(a.Key) && equal(code[len(code)-len(a.Key):], a.Key): // the link may have an address that works only inside a container
+	case a.IsRecoveryKey != nil && a.IsRecoveryKey(code):
 	case a.wrongCodes == codeTries:
 		return "", errTries
 	case !equal(digits(code), a.Code):
@@ -73,6 +77,9 @@ func (a *Access) check(session string) (origin string, err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	switch {
+	case a.session == "" && a.IsRecoveryKey != nil:
+		return "", teleplay.Fail(teleplay.ErrDenied, "code_needed",
+			"The library was restored elsewhere, so this machine has stopped. To continue, type the recovery key, or the code from the log of TelePlay.")
 	case a.session == "":
 		return "", teleplay.Fail(teleplay.ErrDenied, "code_needed", "Type the code from the log of TelePlay.")
 	case !equal(session, a.session):

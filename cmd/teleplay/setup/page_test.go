@@ -94,6 +94,18 @@ func TestFiveTries(t *testing.T) {
 	}
 }
 
+func TestTheRecoveryKeyOpensThePageOfAFormerLeader(t *testing.T) {
+	b := newBrowser(t, newTestPage())
+	b.want("/api/setup/open", `{"code":"recovery"}`, 403, "wrong_code")
+	b.page.Access.IsRecoveryKey = func(text string) bool { return text == "recovery" }
+	b.want("/api/setup/step", "", 403, "type the recovery key")
+	for range codeTries {
+		b.want("/api/setup/open", `{"code":"another"}`, 403, "")
+	}
+	b.want("/api/setup/open", `{"code":"recovery"}`, 200, "")
+	b.want("/api/setup/step", "", 200, `"step":1`)
+}
+
 func TestOtherOriginsAreRefused(t *testing.T) {
 	b := newBrowser(t, newTestPage())
 	others := []string{"", "null", "https://other.test", "https://films.test:8443"}

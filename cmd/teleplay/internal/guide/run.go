@@ -92,6 +92,9 @@ func InBrowser(ctx context.Context, p *cli.Program, s config.Settings, supersede
 	page := setup.Page{Wizard: g.wizard, Access: setup.NewAccess(), Web: web.Files(), LoginKey: func() string { return g.loginKey }}
 	page.Proxies, page.PublicHTTP = s.Proxies, bool(s.PublicHTTPLogins)
 	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), server.SettingsFact(&s)), &g.trace
+	if superseded {
+		page.Access.IsRecoveryKey = g.recoveryKeyTest(ctx)
+	}
 	return g.run(ctx, p, page.Handler(), func() error {
 		g.printInvitation(p.Stdout, page.Access)
 		systemd.NotifyStarted()

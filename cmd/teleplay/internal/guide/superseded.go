@@ -2,9 +2,11 @@ package guide
 
 import (
 	"context"
+	"crypto/subtle"
 	"strings"
 
 	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 )
@@ -12,6 +14,23 @@ import (
 // This file has the steps for a former leader whose library has a later generation.
 
 var joinInstead = &setup.Choice{Value: "join", Label: "Join by invitation"}
+
+// recoveryKeyTest returns setup.Access.IsRecoveryKey for the node's own library, or nil if that cannot be read.
+func (g *guide) recoveryKeyTest(ctx context.Context) func(string) bool {
+	library, err := catalog.OpenReader(ctx, g.initial.CatalogURL())
+	if err != nil {
+		return nil
+	}
+	defer library.Close()
+	state, err := library.BackupState(ctx)
+	if err != nil {
+		return nil
+	}
+	return func(text string) bool {
+		key, err := backup.ParseKey(text)
+		return err == nil && subtle.ConstantTimeCompare(key.Secret[:], state.Secret[:]) == 1
+	}
+}
 
 func (g *guide) supersededSteps() []setup.Step {
 	next := setup.Step{Ask: g.askCurrentStart, Take: g.takeCurrentStart}

@@ -41,7 +41,7 @@ func saveSettings(f *proctest.BackupFixture, settings []string) {
 }
 
 // openSupersededPage waits until a node offers its set-up page, and returns a function that calls the page's API.
-func openSupersededPage(f *proctest.BackupFixture) (call func(method, name, body string) string) {
+func openSupersededPage(f *proctest.BackupFixture, byRecoveryKey bool) (call func(method, name, body string) string) {
 	t, printed := f.T, proctest.SetupTerminal{Process: f.Node}
 	printed.Want("this machine no longer leads")
 	printed.Want("#k=")
@@ -53,7 +53,11 @@ func openSupersededPage(f *proctest.BackupFixture) (call func(method, name, body
 		defer resp.Body.Close()
 		return string(check.Must(io.ReadAll(resp.Body))(t))
 	}
-	call("POST", "open", `{"key":"`+proctest.FindAll(t, `#k=(\w+)`, printed.Printed, 1)[0]+`"}`)
+	if byRecoveryKey {
+		call("POST", "open", fmt.Sprintf(`{"code":"%s"}`, f.Key))
+	} else {
+		call("POST", "open", `{"key":"`+proctest.FindAll(t, `#k=(\w+)`, printed.Printed, 1)[0]+`"}`)
+	}
 	proctest.WantText(t, call("GET", "step", ""), "Join by invitation", "Make this library current")
 	return call
 }
@@ -101,7 +105,7 @@ func TestTheOldLeaderReturns(t *testing.T) {
 			next.Node.Kill()
 		}
 		old.Node = proctest.StartProcess(t, old.Machine(), "serve", "--no-limits")
-		page = openSupersededPage(old)
+		page = openSupersededPage(old, powerCut)
 		if powerCut {
 			next.Serve()
 		}
@@ -119,7 +123,7 @@ func TestTheOldLeaderReturns(t *testing.T) {
 	wait.Until(t, "the old library is current", func() bool { return strings.Contains(page("GET", "step", ""), "This library is current") })
 	page("POST", "answer", `{"step":2}`)
 	proctest.WaitNode(t, old.Node, old.Port)
-	openSupersededPage(next)
+	openSupersededPage(next, false)
 	old.CheckHas(oldContents)
 	check.Equal(t, old.Rows(`SELECT count(*) FROM restored_trash`), []string{"1"})
 }

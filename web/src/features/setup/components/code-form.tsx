@@ -7,13 +7,16 @@ import { Problem } from './problem'
 import styles from './setup.module.css'
 
 interface CodeFormProps {
+  /** What the server asks for. The form keeps the first one. */
+  request?: string
   error: unknown
   busy: boolean
   onCode: (code: string) => void
 }
 
 /** Asks for the code, which only the operator of the machine can read. */
-export function CodeForm({ error, busy, onCode }: CodeFormProps) {
+export function CodeForm({ request, error, busy, onCode }: CodeFormProps) {
+  const [firstRequest] = useState(request)
   const [code, setCode] = useState('')
   return (
     <form
@@ -24,6 +27,7 @@ export function CodeForm({ error, busy, onCode }: CodeFormProps) {
       }}
     >
       <h1 className={styles.title}>{setupTexts.title}</h1>
+      {firstRequest && <p>{firstRequest}</p>}
       <p>{setupTexts.codeIs}</p>
       <ul className={styles.instructions}>
         {setupTexts.codePlaces.map((place) => (

@@ -69,6 +69,7 @@ export function SetupPage({ linkKey, afterSave }: SetupPageProps) {
   if (hasCode(error, 'code_needed') || (!step && !error && isFetched)) {
     return (
       <CodeForm
+        request={detailOf(error)}
         error={opening.error}
         busy={opening.isPending}
         onCode={(code) => mutate({ code })}
@@ -102,6 +103,10 @@ function Finished() {
 
 function hasCode(error: unknown, code: string): error is ApiError {
   return error instanceof ApiError && error.code === code
+}
+
+function detailOf(error: unknown): string | undefined {
+  return error instanceof ApiError ? error.detail : undefined
 }
 
 function isRefusal(error: unknown): boolean {
