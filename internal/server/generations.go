@@ -148,4 +148,14 @@ func CheckCurrent(ctx context.Context, s *config.Settings) error {
 	return nil
 }
 
+// IsLedAgain reports whether another node has made the PostgreSQL database of a superseded node current, and leads it.
+func IsLedAgain(ctx context.Context, s *config.Settings) bool {
+	return !s.UsesSQLite() && isLedAgain(inspectLibrary(ctx, s), s.KnownGeneration())
+}
+
+// isLedAgain is false while this node itself stores a restored library.
+func isLedAgain(c catalog.Checkup, latest uint64) bool {
+	return c.InUse && !c.Provisional && c.Generation >= latest
+}
+
 func isSuperseded(err error) bool { return errors.Is(err, backup.ErrSuperseded) }

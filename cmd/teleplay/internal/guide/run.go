@@ -84,8 +84,11 @@ func InTerminal(ctx context.Context, p *cli.Program, serve func(context.Context,
 	return serve(ctx, p)
 }
 
-// InBrowser serves the set-up page until it has saved the settings or ctx ends. superseded says that the node has stopped
-// with backup.ErrSuperseded.
+// databaseInterval is how often a superseded node looks whether another one has made their common database current.
+const databaseInterval = 10 * time.Second
+
+// InBrowser serves the set-up page until it has saved the settings, is no longer needed, or ctx ends. superseded says that
+// the node has stopped with backup.ErrSuperseded.
 func InBrowser(ctx context.Context, p *cli.Program, s config.Settings, superseded bool) error {
 	g := newGuide(s, s.Vars)
 	g.superseded = superseded
@@ -98,10 +101,15 @@ func InBrowser(ctx context.Context, p *cli.Program, s config.Settings, supersede
 	return g.run(ctx, p, page.Handler(), func() error {
 		g.printInvitation(p.Stdout, page.Access)
 		systemd.NotifyStarted()
-		select {
-		case <-g.wizard.Done():
-			fmt.Fprintf(p.Stdout, "%s\n", g.outcome)
-		case <-ctx.Done():
+		for !superseded || !server.IsLedAgain(ctx, &s) {
+			select {
+			case <-g.wizard.Done():
+				fmt.Fprintf(p.Stdout, "%s\n", g.outcome)
+				return nil
+			case <-ctx.Done():
+				return nil
+			case <-time.After(databaseInterval):
+			}
 		}
 		return nil
 	})
