@@ -62,9 +62,13 @@ func (bs Backups) BeginGeneration(ctx context.Context, above uint64, now time.Ti
 	})
 }
 
-// AdoptGeneration is for a new library. It continues the generation of its node, so that the other nodes follow it.
+// AdoptGeneration must come before the first Bind. A new library continues the generation of its node, so that this node
+// leads it, and the others follow. It does nothing to an existing library.
 func (bs Backups) AdoptGeneration(ctx context.Context, generation uint64) error {
 	return bs.DB.Write(ctx, "store the generation of a new library", func(t *store.Tx) error {
+		if exists, err := t.Exists(`SELECT 1 FROM backups`); err != nil || exists {
+			return err
+		}
 		if err := t.AddBackupState(); err != nil {
 			return err
 		}

@@ -53,6 +53,9 @@ func (c *ImportCommand) Run(ctx context.Context, p *cli.Program) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+	if err := db.AdoptGeneration(ctx, s.KnownGeneration()); err != nil {
+		return err
+	}
 	if err := db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { return acceptBot(ctx, &s, log) }); err != nil {
 		return err
 	}

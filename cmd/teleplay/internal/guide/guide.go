@@ -244,6 +244,9 @@ func (g *guide) prepareLibrary(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+	if err := db.AdoptGeneration(ctx, s.KnownGeneration()); err != nil {
+		return err
+	}
 	if err := db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { return nil }); err != nil { // the set-up has checked the bot's rights
 		return err
 	}

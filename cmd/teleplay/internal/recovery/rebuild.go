@@ -54,6 +54,9 @@ func (r *rebuild) run(ctx context.Context) error {
 	if err := r.connect(ctx, s.Storage().Current()); err != nil {
 		return err
 	}
+	if err := r.chooseGeneration(ctx); err != nil {
+		return err
+	}
 	if err := r.bot.bind(ctx, s, r.db); err != nil {
 		return err
 	}
@@ -69,6 +72,17 @@ func (r *rebuild) run(ctx context.Context) error {
 	fmt.Fprintln(out, "A rebuild reads only the storage channel. If a lost library had attached other channels, attach them again under Settings.")
 	fmt.Fprintln(out, "The library has each file of the channel. Start the node with: teleplay serve")
 	return nil
+}
+
+// chooseGeneration lets a new library lead. Other nodes may remember a later generation of the lost one than this machine does.
+func (r *rebuild) chooseGeneration(ctx context.Context) error {
+	if own, err := r.db.Lineage(ctx); err != nil || own.ListKey != nil {
+		return err
+	}
+	if err := r.db.AdoptGeneration(ctx, r.settings.KnownGeneration()); err != nil || r.settings.ClusterSecret == "" {
+		return err
+	}
+	return r.db.BeginGeneration(ctx, 0, r.bot.ServerTime(), true)
 }
 
 // skipLostChannel is for settings with a channel that the catalog does not know. If the catalog's channel names that one, or a

@@ -233,3 +233,19 @@ func TestACopiedDirectoryNeverFollowsSilently(t *testing.T) {
 		proctest.WantText(t, string(status), "This node has a library of its own, but follows another node")
 	})
 }
+
+func TestARebuiltLibraryLeadsAfterAnEarlierRestore(t *testing.T) {
+	inTwoGenerations(t, func(g *twoGenerations) {
+		g.stop()
+		g.restoreOn(g.simulatedNode)
+		g.start()
+		g.wait(joinTime)
+		for _, data := range []string{g.data, g.t.TempDir()} { // this machine knows the generation, or only the follower does
+			g.stop()
+			g.data = data
+			(&proctest.BackupFixture{Fixture: &proctest.Fixture{T: g.t, Data: data}}).DeleteDatabase()
+			check.Must(g.rebuild())(g.t)
+			g.must(g.tryStart(time.Minute))
+		}
+	})
+}
