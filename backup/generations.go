@@ -97,7 +97,8 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 	case l.Message == 0 && s.state.List == 0, sealed && listed.Generation < own.Generation:
 		found = s.own.id
 	case !sealed:
-		if found = "unsealed " + cmp.Or(found, s.own.id); len(own.Runs) > 0 && !slices.Contains(own.Runs, found) {
+		isUpgrade := len(own.Runs) == 0 && l.sealed == "" // a released list has no line
+		if found = "unsealed " + cmp.Or(found, s.own.id); !isUpgrade && !slices.Contains(own.Runs, found) {
 			doubt = unsealedText
 		}
 	case !slices.Contains(own.Runs, found), listed.Changes > own.Changes && s.signedAt.IsZero() && s.doubtedAt.IsZero():

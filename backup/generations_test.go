@@ -133,6 +133,17 @@ func TestAChangedListDeposesNobody(t *testing.T) {
 	}
 }
 
+// The other database has changed its recovery key before the upgrade, so its MAC has another key.
+func TestAWrongLineHoldsTheDeletionsOfAnUpgradedDatabase(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, c := withDeletions(t)
+		c.editList(t, `Generation: .*`, "Generation: 0 0 abcdef")
+		_, err := l.Writer.Exec(`UPDATE backups SET runs = '[]'`)
+		check(t, err)
+		l.wantHeld(l.runOnce(), unsealedText)
+	})
+}
+
 func TestRestartsAndUpgradesHoldNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, c := withDeletions(t)
