@@ -3,6 +3,7 @@ package server
 import (
 	"testing"
 
+	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
 )
 
@@ -20,5 +21,12 @@ func TestAStandbyReturnsWhenItsDatabaseIsCurrentAgain(t *testing.T) {
 		if got := isLedAgain(test.database, latest); got != test.want {
 			t.Errorf("isLedAgain(%+v) = %v", test.database, got)
 		}
+	}
+}
+
+func TestNoTrashExpiresBeforeTheListIsRead(t *testing.T) {
+	l := &LeaderTasks{Backups: backup.NewScheduler(backup.Options{})} // it has no bot, so asking for Telegram's time would panic
+	if now := l.trustedTime(); !now.IsZero() {
+		t.Errorf("the catalog gets the time %v", now)
 	}
 }

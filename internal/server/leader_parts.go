@@ -40,7 +40,7 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 		URL:         s.CatalogURL(),
 		Allowed:     s.People().Allows,
 		TrashLife:   time.Duration(s.TrashDays),
-		TrustedTime: func() time.Time { return l.Current().bot.ServerTime() },
+		TrustedTime: func() time.Time { return l.Current().trustedTime() },
 		Holder:      cmp.Or(l.o.Self, s.Name()),
 		LeaseFile:   filepath.Join(string(s.DataDir), config.LeaseFile),
 		KnownEpoch:  func() uint64 { return max(l.o.KnownEpoch(), l.generation) },
