@@ -24,6 +24,8 @@ var laterTables = map[string]string{
 	"later_links":    `SELECT token_hash AS link, password_hash AS password, expires_at AS until, with_location AS location FROM links`,
 	"later_adders":   `SELECT name FROM lost_access EXCEPT SELECT ` + shareAccess + ` FROM shares UNION SELECT ` + shareAccess + ` FROM shares WHERE can_add`,
 	"later_profiles": `SELECT id AS profile, max_age AS age FROM profiles`,
+	"later_children": `SELECT folder_id, profile_id FROM profile_folders`,
+	"later_ages":     `SELECT id AS file, min_age AS age FROM files WHERE min_age IS NOT NULL`,
 	"later_users":    `SELECT telegram_id AS person, pin_hash AS pin, standing FROM users`,
 	"later_requests": `SELECT * FROM join_requests`,
 	"later_removed":  `SELECT * FROM removed_nodes`,
@@ -53,7 +55,13 @@ var endings = []string{
 		WHERE s.folder_id = left_shares.folder_id AND coalesce(s.member_id, left_shares.user_id) = left_shares.user_id)`,
 	`DELETE FROM profile_folders WHERE profile_id IN (SELECT profile FROM later_profiles) AND ` + childAccess + ` NOT IN later_access
 		RETURNING 'the folder ' || coalesce(` + folderName + `, 'that is gone') || ' for ' || (SELECT p.name FROM profiles p WHERE p.id = profile_id)`,
+	// Without a folder, the profile might be an adult's.
+	`INSERT INTO profile_folders (folder_id, profile_id) SELECT folder_id, profile_id FROM later_children
+		WHERE profile_id IN (SELECT id FROM profiles EXCEPT SELECT profile_id FROM profile_folders)`,
 	`UPDATE profiles SET max_age = age FROM later_profiles WHERE profile = id AND age IS NOT max_age RETURNING 'the earlier age limit of ' || name`,
+	`UPDATE files SET min_age = age FROM later_ages
+		WHERE file = id AND EXISTS (SELECT 1 FROM profiles WHERE max_age >= coalesce(min_age, 0) AND max_age < age)
+		RETURNING 'the lower age of ' || quote(file_name)`,
 	`UPDATE users SET pin_hash = pin FROM later_users WHERE person = telegram_id AND pin NOT IN ('', pin_hash)`,
 	`DELETE FROM join_requests WHERE state = 'allowed' AND (telegram_id IN (SELECT telegram_id FROM later_requests WHERE state = 'refused')
 		OR telegram_id IN (SELECT person FROM later_users WHERE standing = 'unlisted' EXCEPT SELECT telegram_id FROM later_requests))

@@ -67,6 +67,30 @@ func TestARestoreReopensNoAccess(t *testing.T) {
 	})
 }
 
+func TestARestoreShowsAChildNoMore(t *testing.T) {
+	catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		ctx := t.Context()
+		check.OK(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
+		first, second := tc.NewFolder(t, tc.A, "First", 0), tc.NewFolder(t, tc.A, "Second", 0)
+		profiles := []int32{tc.NewProfile(t, tc.A, nil, first), tc.NewProfile(t, tc.A, nil)}
+		tc.NewProfile(t, tc.A, new(12))
+		film := tc.NewFile(t, tc.A, "Film.mkv", 0)
+		restored := tc.RestoredCopy(t)
+
+		for _, id := range profiles {
+			tc.ChangeProfile(t, tc.A, id, teleplay.ProfileChange{Folders: &[]int32{second}})
+		}
+		catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET min_age = 16`)
+		check.Equal(t, keepEnded(t, restored, tc.RestoredCopy(t)), []string{"the folder 'First' for Mia", "the lower age of 'Film.mkv'"})
+		for _, id := range profiles {
+			check.Equal(t, check.Must(restored.Profiles.Get(ctx, tc.A, id))(t).Folders, []int32{second})
+		}
+		var age int
+		check.OK(t, restored.Reader.QueryRowContext(ctx, `SELECT min_age FROM files WHERE id = $1`, film.ID).Scan(&age))
+		check.Equal(t, age, 16)
+	})
+}
+
 func TestOnlyALaterStateOfTheLibraryEndsAccess(t *testing.T) {
 	catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
 		ctx := t.Context()
