@@ -2,6 +2,7 @@ package backups
 
 import (
 	"context"
+	"slices"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -30,6 +31,7 @@ var laterTables = map[string]string{
 	"later_requests": `SELECT * FROM join_requests`,
 	"later_removed":  `SELECT * FROM removed_nodes`,
 	"later_admitted": `SELECT * FROM admitted_nodes`,
+	"later_restored": `SELECT name FROM restored_access`,
 	"later_exposed":  `SELECT * FROM exposed_secrets`,
 }
 
@@ -70,14 +72,46 @@ var endings = []string{
 	`INSERT OR IGNORE INTO removed_nodes SELECT * FROM later_removed RETURNING 'the access of the machine ' || node`,
 	`INSERT OR IGNORE INTO admitted_nodes SELECT * FROM later_admitted`,
 	`INSERT OR IGNORE INTO exposed_secrets SELECT * FROM later_exposed`,
+}
+
+// notingLosses follow the endings in an earlier state of the library.
+var notingLosses = []string{
 	`DELETE FROM lost_access`,
 	`INSERT INTO lost_access SELECT name FROM later_access EXCEPT SELECT name FROM (` + allAccess + `)`,
+}
+
+// sparing comes before the endings in a library that has gone on beside the later one. It keeps what that has never had, and its own secrets.
+var sparing = []string{
+	`INSERT INTO later_access SELECT name FROM (` + allAccess + `) EXCEPT SELECT name FROM later_restored`,
+	`INSERT INTO later_adders SELECT name FROM (` + allAccess + `) EXCEPT SELECT name FROM later_restored`,
+	`UPDATE later_profiles SET age = (SELECT coalesce(min(age, max_age), max_age, age) FROM profiles WHERE id = profile)`,
+	`UPDATE later_users SET pin = '' WHERE person IN (SELECT telegram_id FROM users WHERE pin_hash <> '')`,
+	`UPDATE later_links SET password = '' WHERE link IN (SELECT token_hash FROM links WHERE password_hash <> '')`,
+}
+
+// NoteRestoredAccess stores for KeepEndedSinceRestore which access a library from OpenCopy begins with.
+func (bs Backups) NoteRestoredAccess(ctx context.Context) error {
+	return bs.DB.Write(ctx, "note the restored access", func(t *store.Tx) error {
+		_, err := t.Exec(`INSERT OR IGNORE INTO restored_access ` + allAccess)
+		return err
+	})
+}
+
+// KeepEndedSinceRestore is KeepAccessEnded for the library of a former leader, and a later generation. Both may have changed
+// since that was restored, so it takes only what people have ended there.
+func (bs Backups) KeepEndedSinceRestore(ctx context.Context, later *store.DB) ([]string, error) {
+	return bs.endAccess(ctx, later, true, slices.Concat(sparing, endings))
 }
 
 // KeepAccessEnded takes the access from a restored library that a later state of it lacks, and describes what it has taken.
 // Both must come from OpenCopy. It does nothing if other is a new library in the same channel, or no later state: each end
 // of access is an urgent change, and their number needs no clock.
-func (bs Backups) KeepAccessEnded(ctx context.Context, other *store.DB) (ended []string, err error) {
+func (bs Backups) KeepAccessEnded(ctx context.Context, other *store.DB) ([]string, error) {
+	return bs.endAccess(ctx, other, false, slices.Concat(endings, notingLosses))
+}
+
+// endAccess runs statements that use laterTables. isLater says that other counts whatever its number of urgent changes is.
+func (bs Backups) endAccess(ctx context.Context, other *store.DB, isLater bool, statements []string) (ended []string, err error) {
 	err = bs.withOther(ctx, "keep access ended", OtherCatalog{DB: other}, func(from, to *store.Tx) error {
 		var changes int64
 		var person string // the ids of users are random, so no other library has this one
@@ -88,7 +122,8 @@ func (bs Backups) KeepAccessEnded(ctx context.Context, other *store.DB) (ended [
 		if err := from.Row(`SELECT coalesce(max(urgent_changes), 0) FROM backups WHERE $1 IN (`+people+`)`, person).Scan(&changes); err != nil {
 			return err
 		}
-		if n, err := to.Exec(`UPDATE backups SET urgent_changes = $1 WHERE urgent_changes < $1`, changes); err != nil || n == 0 {
+		n, err := to.Exec(`UPDATE backups SET urgent_changes = $1 WHERE urgent_changes < $1`, changes)
+		if err != nil || changes == 0 || n == 0 && !isLater {
 			return err
 		}
 		for table, query := range laterTables {
@@ -99,7 +134,7 @@ func (bs Backups) KeepAccessEnded(ctx context.Context, other *store.DB) (ended [
 				return err
 			}
 		}
-		for _, statement := range endings {
+		for _, statement := range statements {
 			lines, err := store.List(to, store.ScanText, statement, sqldb.Time(to.Now))
 			if err != nil {
 				return err

@@ -120,3 +120,32 @@ func TestOnlyALaterStateOfTheLibraryEndsAccess(t *testing.T) {
 		check.Equal(t, len(check.Must(march.Shares(ctx, tc.A, folder))(t)), 1)
 	})
 }
+
+func TestAFormerLeaderLosesOnlyTheAccessThatWasEndedElsewhere(t *testing.T) {
+	catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		ctx, passwords := t.Context(), map[string]int32{}
+		check.OK(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
+		add := func(name string) {
+			password := teleplay.AppPassword{User: tc.A, Name: name, Scope: teleplay.ScopeUpload}
+			passwords[name] = check.Must(tc.Apps.AddPassword(ctx, password, []byte(name)))(t).ID
+		}
+		add("ended there")
+		add("ended here")
+		add("stays")
+		child := tc.NewProfile(t, tc.A, new(12))
+		later := tc.RestoredCopy(t)
+		check.OK(t, later.NoteRestoredAccess(ctx))
+		check.OK(t, later.DropAppPassword(ctx, tc.A, passwords["ended there"]))
+
+		add("new here")
+		check.OK(t, tc.DropAppPassword(ctx, tc.A, passwords["ended here"]))
+		tc.ChangeProfile(t, tc.A, child, teleplay.ProfileChange{MaxAge: new(new(6))})
+		own := tc.RestoredCopy(t)
+		check.Equal(t, check.Must(own.KeepEndedSinceRestore(ctx, later.DB))(t), []string{"the app password 'ended there'"})
+		for name := range passwords {
+			_, err := own.AppPassword(ctx, []byte(name))
+			check.Equal(t, []any{name, err == nil}, []any{name, name == "stays" || name == "new here"})
+		}
+		check.Equal(t, *check.Must(own.Profiles.Get(ctx, tc.A, child))(t).MaxAge, 6)
+	})
+}

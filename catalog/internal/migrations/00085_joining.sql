@@ -10,3 +10,5 @@ CREATE TABLE unconfirmed_times (deleted_at {time} NOT NULL PRIMARY KEY);
 
 -- The access that the library lacks because an older backup was restored, and not because somebody has ended it (backups/carry_access.go).
 CREATE TABLE lost_access (name {key} PRIMARY KEY);
+-- The access that the library had after its restores. If it lacks some of that, somebody has ended it since.
+CREATE TABLE restored_access (name {key} PRIMARY KEY);

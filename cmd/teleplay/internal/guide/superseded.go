@@ -46,7 +46,8 @@ func (g *guide) askSuperseded(string) setup.Question {
 		Text: []string{
 			"If the restored library is the one that you use, let this machine join it. Its kept files then play again.",
 			"If the restore was only a trial, make this machine's library current. The other machine then stops. " +
-				"Files that were stored there stay, but its folders, names, progress and shares are lost. Everybody must log in again.",
+				"Files that were stored there stay, but its new folders, names, progress and shares are lost. " +
+				"Access that was ended there stays ended. Everybody must log in again.",
 		},
 		Warning: backup.ErrSuperseded.Error(),
 		Button:  "Make this library current", Slow: "Comparing the library with the channel",

@@ -18,14 +18,19 @@ import (
 // keepAccessEnded takes from the restored library db the access that the newest backup or the present library lacks, and lists it.
 // It returns the settings of the newest backup, because they say who is allowed, and may have replaced a leaked secret.
 func (r *Restore) keepAccessEnded(ctx context.Context, db *catalog.DB, info teleplay.CopyInfo) (settings map[string]string, _ error) {
+	keep := db.KeepAccessEnded
 	end := func(later *catalog.DB) error {
-		ended, err := db.KeepAccessEnded(ctx, later.DB)
+		ended, err := keep(ctx, later.DB)
 		for _, what := range ended {
 			fmt.Fprintf(r.Program.Stdout, "Ended since the backup, and not restored: %s\n", cli.Printable(what))
 		}
 		return err
 	}
 	newest, later, err := r.openNewest(ctx, info.Made, info.Generation)
+	if newest != nil && r.ownDatabase && later.Generation > info.Generation { // the settings of this machine stay
+		keep = db.KeepEndedSinceRestore
+		return info.Settings, errors.Join(end(newest), newest.Close())
+	}
 	if newest != nil {
 		info, err = later, errors.Join(end(newest), newest.Close())
 	}
@@ -35,7 +40,7 @@ func (r *Restore) keepAccessEnded(ctx context.Context, db *catalog.DB, info tele
 	return info.Settings, err
 }
 
-// openNewest opens the newest readable backup in DATA_DIR and the channels. It returns nil if none was made after a time.
+// openNewest opens the newest readable backup in DATA_DIR and the channels. It returns nil if none is later than a time and a generation.
 // It leaves out those of an earlier generation than the latest, because a former leader that is cut off still makes backups.
 func (r *Restore) openNewest(ctx context.Context, after time.Time, generation uint64) (_ *catalog.DB, none teleplay.CopyInfo, err error) {
 	type source struct {
@@ -58,7 +63,9 @@ func (r *Restore) openNewest(ctx context.Context, after time.Time, generation ui
 			return nil, none, err
 		}
 		for _, b := range c.copies {
-			generation = max(generation, b.Generation)
+			if b.Generation > generation {
+				generation, after = b.Generation, time.Time{}
+			}
 			all = append(all, source{b.Made, func() error { return r.Bot.Download(ctx, b.File, r.readCandidate) }})
 		}
 		if len(c.copies) > 0 {

@@ -34,7 +34,7 @@ func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB) error {
 			return err
 		}
 	}
-	return db.BeginGeneration(ctx, above, now, true)
+	return errors.Join(db.NoteRestoredAccess(ctx), db.BeginGeneration(ctx, above, now, true))
 }
 
 // MakeCurrent restores the library from the node's own database, which then begins the latest generation. The caller has

@@ -3,12 +3,15 @@ package simulated_test
 import (
 	"database/sql"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -45,6 +48,33 @@ func TestAFormerLeaderEndsNoAccessOfALaterGeneration(t *testing.T) {
 			g.restoreOn(n)
 			check.Equal(g.t, n.livePasswords(), 1)
 		}
+	})
+}
+
+func TestMakingALibraryCurrentReopensNoAccess(t *testing.T) {
+	inTwoGenerations(t, func(g *twoGenerations) {
+		token, _ := g.logIn(0)
+		g.call(token, "POST", "/api/auth/app-passwords", map[string]any{"name": "Ended"}, nil)
+		g.backUpNow(token)
+		for _, name := range []string{"Kodi", "Phone"} { // no backup has these
+			g.call(token, "POST", "/api/auth/app-passwords", map[string]any{"name": name}, nil)
+		}
+		g.follower.stop()
+		g.stop()
+		restored := g.thirdMachine()
+		g.restoreOn(restored)
+		restored.start()
+		token, _ = restored.logIn(0)
+		var ended int32
+		db := check.Must(sql.Open("sqlite", filepath.Join(restored.data, config.DefaultDatabase)))(g.t)
+		g.must(db.QueryRow(`SELECT id FROM app_passwords WHERE revoked_at IS NULL`).Scan(&ended)) // a restore renews it
+		g.must(db.Close())
+		restored.call(token, "DELETE", fmt.Sprint("/api/auth/app-passwords/", ended), nil, nil)
+		restored.backUpNow(token)
+		restored.stop()
+
+		g.must(recovery.MakeCurrent(g.t.Context(), &cli.Program{Stdout: io.Discard, Stderr: io.Discard}, g.connectedSettings(), g.log))
+		check.Equal(g.t, g.livePasswords(), 2)
 	})
 }
 
