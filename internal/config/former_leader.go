@@ -2,6 +2,7 @@ package config
 
 import (
 	"encoding/json"
+	"errors"
 	"os"
 	"reflect"
 	"slices"
@@ -24,8 +25,10 @@ func (s *Settings) SetLibraryAside() error {
 	return atomicfile.Write(s.inDataDir(followerFile), []byte(text))
 }
 
-// TakeLibraryBack undoes SetLibraryAside.
-func (s *Settings) TakeLibraryBack() error { return os.RemoveAll(s.inDataDir(followerFile)) }
+// TakeLibraryBack undoes SetLibraryAside and MarkRemoved, because a person has restored the library on this machine.
+func (s *Settings) TakeLibraryBack() error {
+	return errors.Join(os.RemoveAll(s.inDataDir(followerFile)), os.RemoveAll(s.inDataDir(removedFile)))
+}
 
 // dropLeaderSettings removes what lets a node lead, and the shared settings: one that the new leader does not have would
 // stay in force, such as an old list of people. JWT_SECRET stays, because it has encrypted the bots' auth keys.

@@ -23,6 +23,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
@@ -252,6 +253,11 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 			"  %q, uploaded on %s, is not in the library. The channel has only %d of its %d segments. Upload it again.\n",
 			f.Name, cli.LocalTime(f.Date), f.Found, f.Count)
 	}
+	printLastCopies(w, lastCopies)
+	return nil
+}
+
+func printLastCopies(w io.Writer, lastCopies []athome.LastCopy) {
 	if len(lastCopies) > 0 {
 		fmt.Fprintf(w, "Files that only the disks at home have: %d. Do not erase an earlier machine. Invite it, so that its files play again.\n",
 			len(lastCopies))
@@ -260,7 +266,6 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 		fmt.Fprintf(w, "  %q is kept at home, and plays only while a node with its last copy runs. Houses that have it: %s\n",
 			c.Name, cli.Printable(cmp.Or(strings.Join(c.Houses, ", "), "unknown")))
 	}
-	return nil
 }
 
 // findMissedFiles returns the ids of the received messages whose files were neither stored nor answered, and makes the

@@ -15,6 +15,8 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -194,6 +196,10 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 		if err := printRecovered(ctx, out, db, result); err != nil {
 			return err
 		}
+	} else if lastCopies, err := db.Keeps.AllLastCopies(ctx); err != nil {
+		return err
+	} else {
+		printLastCopies(out, lastCopies)
 	}
 	if warning := r.ChannelWarning(); warning != "" {
 		fmt.Fprintln(out, "Important:", warning)
@@ -231,7 +237,24 @@ func (r *Restore) store(ctx context.Context, db *catalog.DB) error {
 	if err := errors.Join(replace(ctx, db), target.Close()); err != nil {
 		return err
 	}
+	if err := r.dropRemovedID(ctx, db); err != nil {
+		return err
+	}
 	return s.TakeLibraryBack()
+}
+
+// dropRemovedID gives this machine a new id if the restored library db has removed it. It would stop as soon as it leads.
+func (r *Restore) dropRemovedID(ctx context.Context, db *catalog.DB) error {
+	s := &r.Settings.Settings
+	removed, err := db.Nodes.Removed(ctx)
+	if err != nil || len(removed) == 0 {
+		return err
+	}
+	identity, err := ring.OpenIdentity(string(s.DataDir))
+	if err != nil || !slices.ContainsFunc(removed, func(n machines.Removed) bool { return n.Node == string(identity.ID()) }) {
+		return err
+	}
+	return s.MarkRemoved() // it takes the key away, and TakeLibraryBack deletes the mark
 }
 
 // compareChannels takes the library from the channel of its backup to the target. If the target refuses the bot, its

@@ -232,6 +232,7 @@ func (r *Restore) ChannelWarning() string {
 	case t.refusal != nil:
 		return fmt.Sprintf("The bot is not in the storage channel %d, or that channel was deleted. So only the files at home play, "+
 			"and files that were added after the backup are in the library only if this machine knows them. "+
+			"Do not erase an earlier machine: invite it, so that its files play again. "+
 			"If the channel exists, make the bot its administrator, and restore again. "+
 			"If the library has moved, restore again with the new channel. "+
 			"Otherwise create a new channel with the bot as its administrator, and move the library there on the Server page.", t.ID)

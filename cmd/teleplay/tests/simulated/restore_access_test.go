@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -93,5 +94,17 @@ func TestARestoreNamesTheHouseOfALastCopy(t *testing.T) {
 		h.data = h.t.TempDir()
 		report := check.Must(h.restoreHere(key, ""))(h.t)
 		proctest.WantText(h.t, report, "at home have: 1.", `"2097153.zip" is kept at home`, "Houses that have it: "+secondHouse+"\n")
+	})
+}
+
+func TestARestoreWithoutAChannelNamesTheLastCopies(t *testing.T) {
+	inTwoHouses(t, func(h *twoHouses) {
+		key := h.backUpNow(h.token)
+		h.stop()
+		check.Must(h.restoreHere(key, ""))(h.t) // it finds that the post is gone
+		h.control("DELETE", fmt.Sprint("/channels/", h.info.Channels[0].ID), nil, nil)
+		var report strings.Builder
+		h.must(recovery.MakeCurrent(h.t.Context(), &cli.Program{Stdout: &report, Stderr: io.Discard}, h.connectedSettings(), h.log))
+		proctest.WantText(h.t, report.String(), `"2097153.zip" is kept at home`, "Do not erase an earlier machine")
 	})
 }

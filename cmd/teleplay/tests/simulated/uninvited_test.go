@@ -34,3 +34,16 @@ func TestARemovedMachineNeedsAnInvitationUntilTheSecretChanges(t *testing.T) {
 		check.Equal(h.t, status, 200)
 	})
 }
+
+func TestARemovedMachineLeadsWhenTheLibraryIsRestoredThere(t *testing.T) {
+	inTwoGenerations(t, func(g *twoGenerations) {
+		token, _ := g.logIn(0)
+		check.Equal(g.t, g.removeSecondNode(token, 0).State, machines.Done)
+		g.follower.stop()
+		g.backUpNow(token)
+		g.stop()
+		g.restoreOn(g.follower)
+		g.must(g.follower.tryStart(time.Minute))
+		g.wantTapeAt(g.follower, g.rescueOn(g.follower))
+	})
+}
