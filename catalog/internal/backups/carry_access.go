@@ -80,7 +80,7 @@ var notingLosses = []string{
 	`INSERT INTO lost_access SELECT name FROM later_access EXCEPT SELECT name FROM (` + allAccess + `)`,
 }
 
-// sparing comes before the endings in a library that has gone on beside the later one. It keeps what that has never had, and its own secrets.
+// sparing comes before the endings in a library that has changed beside the later one. It keeps what that has never had, and its own secrets.
 var sparing = []string{
 	`INSERT INTO later_access SELECT name FROM (` + allAccess + `) EXCEPT SELECT name FROM later_restored`,
 	`INSERT INTO later_adders SELECT name FROM (` + allAccess + `) EXCEPT SELECT name FROM later_restored`,
@@ -116,7 +116,7 @@ func (bs Backups) endAccess(ctx context.Context, other *store.DB, isLater bool, 
 		var changes int64
 		var person string // the ids of users are random, so no other library has this one
 		const people = `SELECT id || ' ' || created_at FROM users WHERE NOT is_profile`
-		if err := to.Row(`SELECT coalesce((` + people + `), '')`).Scan(&person); err != nil {
+		if err := to.Row(`SELECT coalesce((` + people + ` ORDER BY created_at), '')`).Scan(&person); err != nil {
 			return err
 		}
 		if err := from.Row(`SELECT coalesce(max(urgent_changes), 0) FROM backups WHERE $1 IN (`+people+`)`, person).Scan(&changes); err != nil {

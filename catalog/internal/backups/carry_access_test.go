@@ -135,7 +135,8 @@ func TestAFormerLeaderLosesOnlyTheAccessThatWasEndedElsewhere(t *testing.T) {
 		child := tc.NewProfile(t, tc.A, new(12))
 		later := tc.RestoredCopy(t)
 		check.OK(t, later.NoteRestoredAccess(ctx))
-		check.OK(t, later.DropAppPassword(ctx, tc.A, passwords["ended there"]))
+		renewed := check.Must(later.AppPassword(ctx, []byte("ended there")))(t)
+		check.OK(t, later.DropAppPassword(ctx, tc.A, renewed.ID))
 
 		add("new here")
 		check.OK(t, tc.DropAppPassword(ctx, tc.A, passwords["ended here"]))
