@@ -2,6 +2,7 @@ package backups
 
 import (
 	"context"
+	"slices"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -24,10 +25,13 @@ var laterTables = map[string]string{
 	"later_links":    `SELECT token_hash AS link, password_hash AS password, expires_at AS until, with_location AS location FROM links`,
 	"later_adders":   `SELECT name FROM lost_access EXCEPT SELECT ` + shareAccess + ` FROM shares UNION SELECT ` + shareAccess + ` FROM shares WHERE can_add`,
 	"later_profiles": `SELECT id AS profile, max_age AS age FROM profiles`,
+	"later_children": `SELECT folder_id, profile_id FROM profile_folders`,
+	"later_ages":     `SELECT id AS file, min_age AS age FROM files WHERE min_age IS NOT NULL`,
 	"later_users":    `SELECT telegram_id AS person, pin_hash AS pin, standing FROM users`,
 	"later_requests": `SELECT * FROM join_requests`,
 	"later_removed":  `SELECT * FROM removed_nodes`,
 	"later_admitted": `SELECT * FROM admitted_nodes`,
+	"later_restored": `SELECT name FROM restored_access`,
 	"later_exposed":  `SELECT * FROM exposed_secrets`,
 }
 
@@ -53,7 +57,13 @@ var endings = []string{
 		WHERE s.folder_id = left_shares.folder_id AND coalesce(s.member_id, left_shares.user_id) = left_shares.user_id)`,
 	`DELETE FROM profile_folders WHERE profile_id IN (SELECT profile FROM later_profiles) AND ` + childAccess + ` NOT IN later_access
 		RETURNING 'the folder ' || coalesce(` + folderName + `, 'that is gone') || ' for ' || (SELECT p.name FROM profiles p WHERE p.id = profile_id)`,
+	// Without a folder, the profile might be an adult's.
+	`INSERT INTO profile_folders (folder_id, profile_id) SELECT folder_id, profile_id FROM later_children
+		WHERE profile_id IN (SELECT id FROM profiles EXCEPT SELECT profile_id FROM profile_folders)`,
 	`UPDATE profiles SET max_age = age FROM later_profiles WHERE profile = id AND age IS NOT max_age RETURNING 'the earlier age limit of ' || name`,
+	`UPDATE files SET min_age = age FROM later_ages
+		WHERE file = id AND EXISTS (SELECT 1 FROM profiles WHERE max_age >= coalesce(min_age, 0) AND max_age < age)
+		RETURNING 'the lower age of ' || quote(file_name)`,
 	`UPDATE users SET pin_hash = pin FROM later_users WHERE person = telegram_id AND pin NOT IN ('', pin_hash)`,
 	`DELETE FROM join_requests WHERE state = 'allowed' AND (telegram_id IN (SELECT telegram_id FROM later_requests WHERE state = 'refused')
 		OR telegram_id IN (SELECT person FROM later_users WHERE standing = 'unlisted' EXCEPT SELECT telegram_id FROM later_requests))
@@ -62,25 +72,58 @@ var endings = []string{
 	`INSERT OR IGNORE INTO removed_nodes SELECT * FROM later_removed RETURNING 'the access of the machine ' || node`,
 	`INSERT OR IGNORE INTO admitted_nodes SELECT * FROM later_admitted`,
 	`INSERT OR IGNORE INTO exposed_secrets SELECT * FROM later_exposed`,
+}
+
+// notingLosses follow the endings in an earlier state of the library.
+var notingLosses = []string{
 	`DELETE FROM lost_access`,
 	`INSERT INTO lost_access SELECT name FROM later_access EXCEPT SELECT name FROM (` + allAccess + `)`,
+}
+
+// sparing comes before the endings in a library that has changed beside the later one. It keeps what that has never had, and its own secrets.
+var sparing = []string{
+	`INSERT INTO later_access SELECT name FROM (` + allAccess + `) EXCEPT SELECT name FROM later_restored`,
+	`INSERT INTO later_adders SELECT name FROM (` + allAccess + `) EXCEPT SELECT name FROM later_restored`,
+	`UPDATE later_profiles SET age = (SELECT coalesce(min(age, max_age), max_age, age) FROM profiles WHERE id = profile)`,
+	`UPDATE later_users SET pin = '' WHERE person IN (SELECT telegram_id FROM users WHERE pin_hash <> '')`,
+	`UPDATE later_links SET password = '' WHERE link IN (SELECT token_hash FROM links WHERE password_hash <> '')`,
+}
+
+// NoteRestoredAccess stores for KeepEndedSinceRestore which access a library from OpenCopy begins with.
+func (bs Backups) NoteRestoredAccess(ctx context.Context) error {
+	return bs.DB.Write(ctx, "note the restored access", func(t *store.Tx) error {
+		_, err := t.Exec(`INSERT OR IGNORE INTO restored_access ` + allAccess)
+		return err
+	})
+}
+
+// KeepEndedSinceRestore is KeepAccessEnded for the library of a former leader, and a later generation. Both may have changed
+// since that was restored, so it takes only what people have ended there.
+func (bs Backups) KeepEndedSinceRestore(ctx context.Context, later *store.DB) ([]string, error) {
+	return bs.endAccess(ctx, later, true, slices.Concat(sparing, endings))
 }
 
 // KeepAccessEnded takes the access from a restored library that a later state of it lacks, and describes what it has taken.
 // Both must come from OpenCopy. It does nothing if other is a new library in the same channel, or no later state: each end
 // of access is an urgent change, and their number needs no clock.
-func (bs Backups) KeepAccessEnded(ctx context.Context, other *store.DB) (ended []string, err error) {
+func (bs Backups) KeepAccessEnded(ctx context.Context, other *store.DB) ([]string, error) {
+	return bs.endAccess(ctx, other, false, slices.Concat(endings, notingLosses))
+}
+
+// endAccess runs statements that use laterTables. isLater says that other counts whatever its number of urgent changes is.
+func (bs Backups) endAccess(ctx context.Context, other *store.DB, isLater bool, statements []string) (ended []string, err error) {
 	err = bs.withOther(ctx, "keep access ended", OtherCatalog{DB: other}, func(from, to *store.Tx) error {
 		var changes int64
 		var person string // the ids of users are random, so no other library has this one
 		const people = `SELECT id || ' ' || created_at FROM users WHERE NOT is_profile`
-		if err := to.Row(`SELECT coalesce((` + people + `), '')`).Scan(&person); err != nil {
+		if err := to.Row(`SELECT coalesce((` + people + ` ORDER BY created_at), '')`).Scan(&person); err != nil {
 			return err
 		}
 		if err := from.Row(`SELECT coalesce(max(urgent_changes), 0) FROM backups WHERE $1 IN (`+people+`)`, person).Scan(&changes); err != nil {
 			return err
 		}
-		if n, err := to.Exec(`UPDATE backups SET urgent_changes = $1 WHERE urgent_changes < $1`, changes); err != nil || n == 0 {
+		n, err := to.Exec(`UPDATE backups SET urgent_changes = $1 WHERE urgent_changes < $1`, changes)
+		if err != nil || changes == 0 || n == 0 && !isLater {
 			return err
 		}
 		for table, query := range laterTables {
@@ -91,7 +134,7 @@ func (bs Backups) KeepAccessEnded(ctx context.Context, other *store.DB) (ended [
 				return err
 			}
 		}
-		for _, statement := range endings {
+		for _, statement := range statements {
 			lines, err := store.List(to, store.ScanText, statement, sqldb.Time(to.Now))
 			if err != nil {
 				return err

@@ -3,12 +3,16 @@ package simulated_test
 import (
 	"database/sql"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -48,6 +52,33 @@ func TestAFormerLeaderEndsNoAccessOfALaterGeneration(t *testing.T) {
 	})
 }
 
+func TestMakingALibraryCurrentReopensNoAccess(t *testing.T) {
+	inTwoGenerations(t, func(g *twoGenerations) {
+		token, _ := g.logIn(0)
+		g.call(token, "POST", "/api/auth/app-passwords", map[string]any{"name": "Ended"}, nil)
+		g.backUpNow(token)
+		for _, name := range []string{"Kodi", "Phone"} { // no backup has these
+			g.call(token, "POST", "/api/auth/app-passwords", map[string]any{"name": name}, nil)
+		}
+		g.follower.stop()
+		g.stop()
+		restored := g.thirdMachine()
+		g.restoreOn(restored)
+		restored.start()
+		token, _ = restored.logIn(0)
+		var ended int32
+		db := check.Must(sql.Open("sqlite", filepath.Join(restored.data, config.DefaultDatabase)))(g.t)
+		g.must(db.QueryRow(`SELECT id FROM app_passwords WHERE revoked_at IS NULL`).Scan(&ended)) // a restore renews it
+		g.must(db.Close())
+		restored.call(token, "DELETE", fmt.Sprint("/api/auth/app-passwords/", ended), nil, nil)
+		restored.backUpNow(token)
+		restored.stop()
+
+		g.must(recovery.MakeCurrent(g.t.Context(), &cli.Program{Stdout: io.Discard, Stderr: io.Discard}, g.connectedSettings(), g.log))
+		check.Equal(g.t, g.livePasswords(), 2)
+	})
+}
+
 func (n *simulatedNode) livePasswords() (count int) {
 	db := check.Must(sql.Open("sqlite", filepath.Join(n.data, config.DefaultDatabase)))(n.t)
 	defer db.Close()
@@ -63,5 +94,17 @@ func TestARestoreNamesTheHouseOfALastCopy(t *testing.T) {
 		h.data = h.t.TempDir()
 		report := check.Must(h.restoreHere(key, ""))(h.t)
 		proctest.WantText(h.t, report, "at home have: 1.", `"2097153.zip" is kept at home`, "Houses that have it: "+secondHouse+"\n")
+	})
+}
+
+func TestARestoreWithoutAChannelNamesTheLastCopies(t *testing.T) {
+	inTwoHouses(t, func(h *twoHouses) {
+		key := h.backUpNow(h.token)
+		h.stop()
+		check.Must(h.restoreHere(key, ""))(h.t) // it finds that the post is gone
+		h.control("DELETE", fmt.Sprint("/channels/", h.info.Channels[0].ID), nil, nil)
+		var report strings.Builder
+		h.must(recovery.MakeCurrent(h.t.Context(), &cli.Program{Stdout: &report, Stderr: io.Discard}, h.connectedSettings(), h.log))
+		proctest.WantText(h.t, report.String(), `"2097153.zip" is kept at home`, "Do not erase an earlier machine")
 	})
 }
