@@ -174,6 +174,7 @@ func (s step) outline(details map[int32]stepDetail) works.Step {
 		LastEpisode: slices.MaxFunc(s, func(a, b store.Playable) int { return a.LastEpisode - b.LastEpisode }).LastEpisode,
 		Title:       details[first.ID].title, Duration: first.Duration, Added: details[first.ID].added,
 		Favorite: slices.ContainsFunc(s, func(f store.Playable) bool { return details[f.ID].favorite }), Watched: s.completed(), Played: s.played(),
+		Clips: store.PlayableIDs(s[len(s.withoutClips()):]),
 	}
 }
 

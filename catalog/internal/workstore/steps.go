@@ -61,6 +61,9 @@ func allSteps(files []store.Playable) (all steps) {
 	for _, role := range []teleplay.Role{teleplay.RoleVersion, teleplay.RolePart, teleplay.RoleEpisode, teleplay.RoleSpecial, teleplay.RoleSong} {
 		all = append(all, stepsOf(role, files)...)
 	}
+	if len(all) > 0 && isClip(all[0][0]) { // the first step stands for a film, which is then in parts
+		return slices.Concat(all[1:], all[:1])
+	}
 	return all
 }
 

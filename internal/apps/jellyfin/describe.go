@@ -289,7 +289,7 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 	}
 	out := d.newItem(e)
 	out.ParentID, out.CanDownload, out.Path, out.Width, out.Height = d.id(folderItem(f.Folder)), true, "/"+f.Name, f.Width, f.Height
-	out.UserData.addPosition(versions)
+	out.UserData.addPosition(versions, step.Clips)
 	out.setPictures(thumbnailOf(f.File), picture{})
 	switch {
 	case w.ID == 0:
@@ -340,11 +340,11 @@ func (d *describer) addFilm(out *item, w works.Outline, step works.Step) {
 	}
 }
 
-// addPosition adds where the version that was played last continues.
-func (u *userData) addPosition(versions []teleplay.File) {
+// addPosition adds where the version that was played last continues. Clips do not count.
+func (u *userData) addPosition(versions []teleplay.File, clips []int32) {
 	var last teleplay.File
 	for _, f := range versions {
-		if f.Progress != nil && (last.Progress == nil || f.Progress.Updated.After(last.Progress.Updated)) {
+		if f.Progress != nil && !slices.Contains(clips, f.ID) && (last.Progress == nil || f.Progress.Updated.After(last.Progress.Updated)) {
 			last = f
 		}
 	}

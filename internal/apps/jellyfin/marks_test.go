@@ -44,6 +44,21 @@ func TestJellyfinMarksOfGroupsAndVersions(t *testing.T) {
 	app.wantLists(ids, map[string]string{"/UserItems/Resume": ""})
 }
 
+func TestAClipTakesNeitherThePositionNorThePlaceOfItsFilm(t *testing.T) {
+	app, ids, files := newJellyfinLibrary(t)
+	for _, c := range [][3]string{{"Tide", "Tide (2001) 1080p.mkv", "Tide (2001) 720p.mkv"}, {"Zone 9", "Zone 9 (2010) CD1.avi", "Zone 9 (2010) 720p.mkv"}} {
+		title, film := c[0], files[c[1]]
+		clip := app.Add(app.Ada, teleplay.File{Name: c[2], Kind: teleplay.Video, Size: 1000, Duration: 40})
+		app.WorkOf(clip)
+		check.Must(app.DB.SaveProgress(t.Context(), app.Ada.ID, film, teleplay.ProgressUpdate{Position: 3000}))(t)
+		app.Clock.Advance(time.Minute)
+		check.Must(app.DB.SaveProgress(t.Context(), app.Ada.ID, clip.ID, teleplay.ProgressUpdate{Position: 40}))(t)
+		check.Equal(t, app.ids()[title], ids[title])
+		data := app.item(ids[title]).UserData
+		check.Equal(t, []any{title, data.PlaybackPositionTicks, data.Played}, []any{title, int64(3000e7), false})
+	}
+}
+
 // countedOutlines counts the works whose outlines are read, and fails on demand.
 type countedOutlines struct {
 	library.ItemLists
