@@ -2,6 +2,7 @@ package logins
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -122,7 +123,7 @@ func addAppSession(t *store.Tx, s teleplay.Session) (_ teleplay.Session, err err
 		switch {
 		case s.DeviceHash != nil && bytes.Equal(old.DeviceHash, s.DeviceHash) && old.Profile == s.Profile:
 			if old.Password == 0 || old.Password == s.Password { // the ids that somebody has got with an app password must end with it
-				s.Device = old.Device
+				s.Device = cmp.Or(s.Device, old.Device) // the app has the ids of its latest login
 			}
 			err = revokeSession(t, old)
 		case old.Password == s.Password:

@@ -151,6 +151,18 @@ func testExpiredLoginHandsItsDeviceOn(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.AppLogin(t, tc.A, 0, "phone").Device == phone.Device, false)
 }
 
+func TestTheLatestLoginHandsItsDeviceOn(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		profile := tc.NewProfile(t, tc.A, nil)
+		tc.AppLogin(t, tc.A, profile, "tv")
+		tc.Clock.Advance(100 * 24 * time.Hour)
+		latest := tc.AppLogin(t, tc.A, 0, "tv")
+		check.OK(t, tc.Profiles.Delete(t.Context(), tc.A, profile)) // its expired login is now the user's
+		tc.Clock.Advance(100 * 24 * time.Hour)
+		check.Equal(t, tc.AppLogin(t, tc.A, 0, "tv").Device, latest.Device)
+	})
+}
+
 func TestAppLimits(t *testing.T) { catalogtest.Run(t, testAppLimits) }
 
 func testAppLimits(t *testing.T, tc *catalogtest.Catalog) {
