@@ -263,7 +263,7 @@ func keepFile(from, to *store.Tx, f teleplay.File) error {
 	if _, err := to.Exec(`UPDATE files SET released_missing_at = NULL WHERE id = $1`, f.ID); err != nil {
 		return err
 	}
-	const needless = `SELECT 1 FROM keeps WHERE user_id = $1 GROUP BY user_id
+	const needless = `SELECT 1 FROM keeps WHERE user_id = $1 AND season >= 0 GROUP BY user_id
 		HAVING count(*) >= $4 OR count(*) FILTER (WHERE file_id = $2 OR folder_id = $3) > 0`
 	if skip, err := to.Exists(needless, f.User, file, folder, maxCarriedKeeps); err != nil || skip {
 		return err

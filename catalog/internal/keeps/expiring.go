@@ -38,7 +38,8 @@ func (k Keeps) KeepExpiring(ctx context.Context, posts []int32) error {
 // keepForOwner stores a keep unless the owner has one or too many, and adds a kept folder to covered.
 func keepForOwner(t *store.Tx, f teleplay.File, covered athome.Covered) error {
 	var count, own int
-	err := t.Row(`SELECT count(*), count(CASE WHEN file_id = $2 THEN 1 END) FROM keeps WHERE user_id = $1`, f.User, f.ID).Scan(&count, &own)
+	err := t.Row(`SELECT count(*), count(CASE WHEN file_id = $2 THEN 1 END) FROM keeps
+		WHERE user_id = $1 AND season >= 0`, f.User, f.ID).Scan(&count, &own)
 	if err != nil || own > 0 || count >= maxKeeps {
 		return err
 	}

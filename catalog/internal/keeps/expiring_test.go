@@ -15,6 +15,8 @@ func testKeepExpiring(t *testing.T, tc *catalogtest.Catalog) {
 	covered, expiring := tc.NewFile(t, tc.A, "covered", folder), tc.NewFile(t, tc.A, "expiring", 0)
 	tc.NewFile(t, tc.A, "lasting", 0)
 	tc.Keep(t, tc.A, athome.Target{Folder: folder})
+	catalogtest.Exec(t, tc.OpenRaw(t), `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1000)
+		INSERT INTO keeps (id, user_id, series, season, position) SELECT i, CAST($1 AS INTEGER), 'waiting', -1, 0 FROM n`, tc.A) // of deleted films
 	for range 2 {
 		check.OK(t, tc.Keeps.KeepExpiring(t.Context(), []int32{covered.Message, expiring.Message, 99_999}))
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// maxKeeps is how many keeps one user can have.
+// maxKeeps is how many keeps one user can have. Those that wait for a deleted film do not count, because nobody can stop them.
 const maxKeeps = 1000
 
 var errNoKeep = teleplay.Fail(teleplay.ErrNotFound, "", "This is not kept at home.")

@@ -92,7 +92,8 @@ func (k *activeKeep) splitOff(t *store.Tx, part seriesPart, all []*activeKeep) e
 		_, err := t.Exec(`DELETE FROM keep_episodes`+ofPart, k.ID, part.work)
 		return err
 	}
-	if full, err := t.Exists(`SELECT 1 FROM keeps WHERE user_id = $1 GROUP BY user_id HAVING count(*) >= $2`, k.User.ID, maxKeeps); err != nil || full {
+	const isFull = `SELECT 1 FROM keeps WHERE user_id = $1 AND season >= 0 GROUP BY user_id HAVING count(*) >= $2`
+	if full, err := t.Exists(isFull, k.User.ID, maxKeeps); err != nil || full {
 		return err
 	}
 	id, err := t.NewID("keeps")
