@@ -47,7 +47,12 @@ func (l *LeaderTasks) updateNotes(ctx context.Context) error {
 
 // noteCopies runs until ctx ends.
 func (l *LeaderTasks) noteCopies(ctx context.Context) {
+	var doubt string
 	for pause := time.Duration(0); sleep.For(ctx, pause) == nil; {
+		before := doubt
+		if doubt = l.Current().Backups.Status().Doubt; doubt != "" && before == "" {
+			l.o.Inventory.DoubtNotes()
+		}
 		changed := l.o.Inventory.Changed()
 		if err := l.updateNotes(ctx); err != nil && ctx.Err() == nil {
 			pause = noteInterval / 6

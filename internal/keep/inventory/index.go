@@ -79,6 +79,7 @@ type Index struct {
 	unasked  []string            // the last result of Options.Unasked
 	removed  map[string]bool     // see Forget
 	notes    []Note              // as the catalog has them; never modified, only replaced
+	doubted  bool                // see DoubtNotes
 	released map[posts.Key]bool  // see ExpectRelease
 	changed  signal              // any change
 	ownDisk  signal              // a change of this node's chunks

@@ -96,6 +96,17 @@ func TestAfterARestoreEachMachineMustReportOrBeRemoved(t *testing.T) {
 	check.Equal(t, l.CopyOf(otherFilm), whereabouts.Incomplete)
 }
 
+func TestInAnEarlierDatabaseEachMachineMustReportAgain(t *testing.T) {
+	l := lead(t, present("a", "town", "A"), notesOfTwoHouses(t))
+	l.SetNode(present("b", "cabin", "B"))
+	l.keep("b", 0).DoubtNotes()
+	l = lead(t, present("a", "town", "A"), l.note())
+	check.Equal(t, []whereabouts.Copy{l.CopyOf(notedFilm), l.CopyOf(otherFilm)}, []whereabouts.Copy{whereabouts.Kept, whereabouts.Unknown})
+	l.SetNode(present("c", "cabin", "C"))
+	l.keep("c", 1).want(whereabouts.Kept, 3, 0, 0)
+	check.Equal(t, l.CopyOf(otherFilm), whereabouts.Incomplete)
+}
+
 func TestAReportCountsOnlyFromTheSameCache(t *testing.T) {
 	for _, node := range []string{"", "a"} {
 		synctest.Test(t, func(t *testing.T) {

@@ -38,7 +38,7 @@ func (x *Index) UpdateNotes(store func(before, after []Note) error) error {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.notes = after
+	x.notes, x.doubted = after, false
 	if changed {
 		x.changed.send()
 		maps.DeleteFunc(x.released, func(key posts.Key, _ bool) bool {
@@ -46,6 +46,14 @@ func (x *Index) UpdateNotes(store func(before, after []Note) error) error {
 		})
 	}
 	return nil
+}
+
+// DoubtNotes is for a catalog that may be outdated. From the next UpdateNotes on, each node must report again, as after a restore.
+// Only the goroutine of UpdateNotes may call it.
+func (x *Index) DoubtNotes() {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.doubted = true
 }
 
 // reports returns the reports and the notes of the machines that are not removed.
@@ -64,6 +72,9 @@ func (x *Index) reports() (list []report, notes []Note) {
 		}
 	}
 	notes = slices.DeleteFunc(slices.Clone(x.notes), func(n Note) bool { return x.removed[n.ID] })
+	for i, n := range notes {
+		notes[i].Reported = n.Reported && !(x.doubted && IsNodeID(n.ID))
+	}
 	x.mu.Unlock()
 	for i := range list {
 		list[i].Draining = false
