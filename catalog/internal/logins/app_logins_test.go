@@ -153,11 +153,11 @@ func testExpiredLoginHandsItsDeviceOn(t *testing.T, tc *catalogtest.Catalog) {
 
 func TestTheLatestLoginHandsItsDeviceOn(t *testing.T) {
 	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
-		profile := tc.NewProfile(t, tc.A, nil)
-		tc.AppLogin(t, tc.A, profile, "tv")
+		tc.AppLogin(t, tc.A, 0, "earlier")
 		tc.Clock.Advance(100 * 24 * time.Hour)
 		latest := tc.AppLogin(t, tc.A, 0, "tv")
-		check.OK(t, tc.Profiles.Delete(t.Context(), tc.A, profile)) // its expired login is now the user's
+		// An upgraded database can have an expired login beside the next one of its device.
+		catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE sessions SET device_hash = $1 WHERE kind = 'app'`, []byte("tv"))
 		tc.Clock.Advance(100 * 24 * time.Hour)
 		check.Equal(t, tc.AppLogin(t, tc.A, 0, "tv").Device, latest.Device)
 	})
