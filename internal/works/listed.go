@@ -133,7 +133,7 @@ type Outline struct {
 type Step struct {
 	Files                 []int32 // its versions, in an order that does not depend on the user
 	Available             int     // how many of the first ones Play may choose; the others cannot play now, or are doubtful
-	Clips                 []int32 // those of them that are only clips of the film
+	Clips                 []int32 // those of Files that are only clips of the film
 	Role                  teleplay.Role
 	Season, Episode, Part int
 	LastEpisode           int    // the highest of its files; 0 = each has at most one episode

@@ -18,7 +18,7 @@
 //   - uploads.repair: a missing file has got new posts with its content, so its remaining old ones go.
 //   - uploads.sourcedUpload.storeInFoundFile: the library has this upload already, so the new posts go.
 //   - uploads.deleteAbandonedPost: the post has the document of an upload that was dropped.
-//   - moves.Moves.DropDraft: the post was made for a file that no longer waits for it, or Telegram has refused it.
+//   - moves.Moves.DropDraft: the post was made for a file that no longer waits for it.
 //
 // These delete or overwrite posts that are no files:
 //
