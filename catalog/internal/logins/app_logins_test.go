@@ -151,6 +151,18 @@ func testExpiredLoginHandsItsDeviceOn(t *testing.T, tc *catalogtest.Catalog) {
 	check.Equal(t, tc.AppLogin(t, tc.A, 0, "phone").Device == phone.Device, false)
 }
 
+func TestTheLatestLoginHandsItsDeviceOn(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		tc.AppLogin(t, tc.A, 0, "earlier")
+		tc.Clock.Advance(100 * 24 * time.Hour)
+		latest := tc.AppLogin(t, tc.A, 0, "tv")
+		// An upgraded database can have an expired login beside the next one of its device.
+		catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE sessions SET device_hash = $1 WHERE kind = 'app'`, []byte("tv"))
+		tc.Clock.Advance(100 * 24 * time.Hour)
+		check.Equal(t, tc.AppLogin(t, tc.A, 0, "tv").Device, latest.Device)
+	})
+}
+
 func TestAppLimits(t *testing.T) { catalogtest.Run(t, testAppLimits) }
 
 func testAppLimits(t *testing.T, tc *catalogtest.Catalog) {
