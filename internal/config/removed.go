@@ -34,7 +34,7 @@ func (s *Settings) CheckNotRemoved() error {
 
 // ForgetCluster deletes what the data directory has of an earlier cluster, except the chunks. secret is that of the new one.
 func (s *Settings) ForgetCluster(secret string) error {
-	names := []string{"peers.json", settingsCopyFile, generationFile}
+	names := []string{"peers.json", settingsCopyFile, generationFile, lastLeaderFile}
 	if s.JWTSecret == "" && secret != string(s.ClusterSecret) { // the old secret has encrypted it
 		names = append(names, KeyStoreFile)
 	}

@@ -57,6 +57,7 @@ type cluster struct {
 	generations generations
 	removed     removedNodes
 	unreachable unreachableNodes
+	lastLeader  atomic.Pointer[config.LastLeader] // nil until rememberLeader runs
 
 	restart restart
 	trial   *trial
@@ -208,6 +209,7 @@ func (c *cluster) run(ctx context.Context) error {
 	tasks.Go(func() { failed <- withName("port for other nodes", c.wire.Run(ctx, c.listener)) })
 	tasks.Go(func() { c.gate.run(ctx) })
 	tasks.Go(func() { c.generations.run(ctx) })
+	tasks.Go(func() { c.rememberLeader(ctx) })
 	tasks.Go(func() { c.fetchBackups(ctx) })
 	tasks.Go(func() { c.unreachable.run(ctx) })
 	tasks.Go(func() { c.posts.reportMissing(ctx) })
@@ -237,7 +239,7 @@ func (c *cluster) addPeers(o api.Options) api.Options {
 	if c.ring != nil {
 		o.Peers = &api.Peers{
 			Leader: c.leader, Forward: c.wire.Forward, Call: c.wire.Call, Others: c.otherNodes,
-			CheckServing: c.gate.check, SiteOf: c.siteOf,
+			CheckServing: c.gate.check, SiteOf: c.siteOf, AbsentLeader: c.absentLeader,
 		}
 		o.Grace, o.Drain = streamGrace, c.drain
 	}

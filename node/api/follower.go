@@ -13,6 +13,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
 // One node of a cluster, the leader, has the library. The other nodes, the followers, handle the
@@ -61,6 +63,22 @@ type Peers struct {
 	CheckServing func() error
 	// SiteOf returns the site of the node with this ID, or "".
 	SiteOf func(node string) string
+	// AbsentLeader is called when a request has reached no leader. It returns the name of the machine that has led last,
+	// or "" if that is unknown, or if that machine runs without leading.
+	AbsentLeader func() string
+}
+
+// nameAbsentLeader tells a viewer which machine to look at, instead of errNoLeader. It returns other errors unchanged. p may be nil.
+func (p *Peers) nameAbsentLeader(err error) error {
+	if p == nil || !errors.Is(err, errNoLeader) {
+		return err
+	}
+	name := p.AbsentLeader()
+	if name == "" {
+		return err
+	}
+	return wording.Reword(errNoLeader, texts.New(
+		"The machine {machine} has the library, but is off or out of reach. Check that it is on and connected.", texts.Values{"machine": name}))
 }
 
 // siteOf calls SiteOf. p is nil on a node that runs alone.

@@ -52,7 +52,7 @@ func TestNoLeader(t *testing.T) {
 				}
 				return "leader", hasLeader.Load()
 			},
-			Call: srv.CallLeader,
+			Call: srv.CallLeader, AbsentLeader: func() string { return "nas" },
 			Forward: func(_ context.Context, _, _ string, _ *fasthttp.Request, resp *fasthttp.Response) error {
 				resp.SetStatusCode(200)
 				resp.SetBodyString("the leader's word")
@@ -72,6 +72,9 @@ func TestNoLeader(t *testing.T) {
 		a := other.WantStatus(503, apitest.Call{Method: method, Path: path, Token: token})
 		if !strings.Contains(string(a.Bytes), `"no_leader"`) || a.Header.Get("Retry-After") != "2" {
 			t.Errorf("%s without a leader: got %s %v, want no_leader and Retry-After: 2", method, a.Bytes, a.Header)
+		}
+		if !strings.Contains(string(a.Bytes), "The machine nas has the library") {
+			t.Errorf("%s without a leader: got %s, want the name of its machine", method, a.Bytes)
 		}
 	}
 	res, err := other.Client.Post("http://"+other.Addr+"/api/auth/refresh", "application/json", strings.NewReader(`{"refresh_token":"x"}`))

@@ -72,6 +72,9 @@ func completePeers(p api.Peers) *api.Peers {
 	if p.SiteOf == nil {
 		p.SiteOf = func(string) string { return "" }
 	}
+	if p.AbsentLeader == nil {
+		p.AbsentLeader = func() string { return "" }
+	}
 	return &p
 }
 
