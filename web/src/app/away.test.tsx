@@ -57,3 +57,12 @@ test('a screen that cannot load shows that too', async () => {
   renderApp('/')
   expect(await screen.findByRole('alert')).toHaveTextContent(UPGRADE)
 })
+
+test('the first screen names the machine that is off', async () => {
+  const name = 'The machine nas.local has the library, but is off or out of reach'
+  const body = { code: 'no_leader', detail: `${name}. Check that it is on and connected.` }
+  server.use(http.get('/api/auth/me', () => HttpResponse.json(body, { status: 503 })))
+  renderApp('/')
+  expect(await screen.findByRole('heading', { level: 1, name })).toBeInTheDocument()
+  expect(screen.getByText('Check that it is on and connected.')).toBeInTheDocument()
+})

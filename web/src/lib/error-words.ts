@@ -1,5 +1,5 @@
 import { ApiError } from './api-error'
-import { asSentence } from './language/sentences'
+import { asHeading, asSentence, firstSentence } from './language/sentences'
 import { errorTexts } from './texts/common'
 
 /** What a person reads: what happened, what comes next, and the id that finds it in the log. */
@@ -45,11 +45,18 @@ function words(error: ApiError): ErrorWords {
     case 'no_room':
       return errorTexts.noRoom(error.detail)
     case 'no_leader':
-      return { ...errorTexts.server, next: error.detail }
+      return withoutLeader(error.detail)
     case 'provider_down':
       return errorTexts.refused(error.detail)
     case 'not_found':
       return errorTexts.notFound
   }
   return error.status >= 500 ? errorTexts.server : errorTexts.refused(error.detail)
+}
+
+/** Only the node knows the cause, such as a machine that is off. It is the title if advice follows, because a waiting player shows no more. */
+function withoutLeader(detail: string): ErrorWords {
+  const cause = firstSentence(detail)
+  const next = detail.slice(cause.length).trim()
+  return next === '' ? { ...errorTexts.server, next: detail } : { title: asHeading(cause), next }
 }

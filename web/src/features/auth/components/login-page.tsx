@@ -129,7 +129,7 @@ function ShownCode({ state, short, onAgain }: ShownCodeProps) {
     case 'away':
       return (
         <Notice heading="h1" role="alert" icon={<Unplug size={30} />} title={texts.away.title}>
-          {texts.away.text}
+          {state.reason ?? texts.away.text}
         </Notice>
       )
   }

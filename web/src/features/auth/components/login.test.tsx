@@ -44,6 +44,12 @@ test.each([
   expect(await screen.findByRole('alert')).toHaveTextContent(/can’t reach Telegram.*still play/)
 })
 
+test('says why a node without a leader gives no code', async () => {
+  server.use(failing('POST /api/auth/code/generate', 503, 'no_leader'))
+  renderApp('/login')
+  expect(await screen.findByRole('alert')).toHaveTextContent('It is no_leader.')
+})
+
 test('tells the server what this device is called', async () => {
   let body: unknown
   server.use(

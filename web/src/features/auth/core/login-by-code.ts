@@ -15,7 +15,8 @@ export type LoginState =
   | { step: 'expired' }
   /** Too many codes from here; another try follows at `until`. */
   | { step: 'limited'; until: number }
-  | { step: 'away' }
+  /** reason: why a node that answers has no library. */
+  | { step: 'away'; reason?: string }
   /** No way of logging in works over this connection. */
   | { step: 'unencrypted'; error: ApiError }
 
@@ -72,7 +73,7 @@ async function newCode(
         show({ step: 'limited', until: world.now() + wait })
         await world.pause(wait)
       } else {
-        show({ step: 'away' })
+        show({ step: 'away', reason: error.code === 'no_leader' ? error.detail : undefined })
         await world.pause(pause)
       }
     }
