@@ -20,7 +20,7 @@ import java.text.Normalizer
 data class Ticket(val ticket: String, val urls: List<String>)
 
 @Serializable
-private class Node(val url: String)
+private class Node(val url: String, val site: String = "")
 
 @Serializable
 private class FilmChapter(val start: Double, val title: String? = null)
@@ -235,7 +235,11 @@ class Library(private val session: Session) {
     /** Only one node is asked at a time, because a second copy would slow down the first. */
     suspend fun bytes(path: String): ByteArray = session.send(Call("GET", path, repeatable = false, timeoutMs = 60_000))
 
-    suspend fun nodes(): List<String> = session.read<List<Node>>("cluster").map { it.url }
+    /** Returns the nodes in the house of the one that responds. An address of another house may belong to any device in this one. */
+    suspend fun nodes(): List<String> {
+        val all = session.read<List<Node>>("cluster")
+        return all.filter { it.site == all.first().site }.map { it.url }
+    }
 
     /** Emits when the connection is open, and after each change of the library. It ends when the connection ends. */
     fun changes(): Flow<Unit> = channelFlow {

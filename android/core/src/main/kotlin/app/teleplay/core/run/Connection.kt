@@ -161,7 +161,9 @@ internal class Connection(login: StoredLogin, private val services: Services) {
     /** Keeps the list of nodes and the screens current. While the server is away, it also looks for it at a new address on the home network. */
     private suspend fun followServer(): Unit = coroutineScope {
         val search = KeyedJobs<Unit>(this) {
-            services.discover { if (it.bot == account.server.bot && offered.add(it.origin) && server.nodes.isNew(it.origin)) dispatch(AccountEvent.Moved(it)) }
+            services.discover(services.accounts.find(account)?.uncheckedNodes.orEmpty()) {
+                if (it.bot == account.server.bot && offered.add(it.origin) && server.nodes.isNew(it.origin)) dispatch(AccountEvent.Moved(it))
+            }
         }
         var failures = 0
         while (true) {
@@ -186,7 +188,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
 
     private fun keepNodes(origins: List<String>) {
         val nodes = server.nodes.replace(origins)
-        onDisk { services.accounts.update(account) { it.copy(nodes = nodes) } }
+        onDisk { services.accounts.update(account) { it.copy(nodes = nodes, uncheckedNodes = emptyList()) } }
     }
 
     /** Restores the history and the last home screen, and stores them after each change. */

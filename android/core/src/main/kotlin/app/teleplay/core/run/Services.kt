@@ -12,6 +12,8 @@ import app.teleplay.core.store.Account
 import app.teleplay.core.store.Accounts
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.StateFlow
+import kotlinx.coroutines.flow.asFlow
+import kotlinx.coroutines.flow.merge
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.sync.Mutex
 import kotlinx.coroutines.sync.withLock
@@ -44,8 +46,8 @@ internal class Services(
         device.watchNext?.let { row -> row.read().filter { removes(it.link) }.forEach { row.delete(it.rowId) } }
     }
 
-    /** Calls [onFound] for each node of the home network that responds, until it is cancelled. */
-    suspend fun discover(onFound: (ServerAddress) -> Unit) = coroutineScope {
-        device.discover().collect { origin -> launch { orNull { findServer(http, origin) }?.let(onFound) } }
+    /** Calls [onFound] for each node that responds on the home network or at one of the [candidates], until it is cancelled. It sends no token. */
+    suspend fun discover(candidates: List<String> = emptyList(), onFound: (ServerAddress) -> Unit) = coroutineScope {
+        merge(candidates.asFlow(), device.discover()).collect { origin -> launch { orNull { findServer(http, origin) }?.let(onFound) } }
     }
 }

@@ -4,6 +4,7 @@ import app.teleplay.core.api.Profile
 import app.teleplay.core.api.ServerAddress
 import app.teleplay.core.api.Tokens
 import app.teleplay.core.api.User
+import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
 import java.io.File
 
@@ -50,7 +51,14 @@ data class Account(
 }
 
 @Serializable
-data class StoredLogin(val account: Account, val tokens: Tokens, val nodes: List<String> = listOf(account.server.origin))
+data class StoredLogin(
+    val account: Account,
+    val tokens: Tokens,
+    /** The addresses that get the tokens: those that the user has chosen, and the other nodes of that house. */
+    @SerialName("house_nodes") val nodes: List<String> = listOf(account.server.origin),
+    /** Stored addresses that may be those of any house. One gets the tokens only after it has answered for this server, and the user has agreed. */
+    @SerialName("nodes") val uncheckedNodes: List<String> = emptyList(),
+)
 
 /** The logins on this device, encrypted. The one that was used last comes first. */
 class Accounts(file: File, secrets: SecretStore) {

@@ -82,6 +82,13 @@ class SessionTest {
         }
     }
 
+    @Test
+    fun `the nodes of another house are left out`() = test {
+        val session = session()
+        node.respond = { 200 to """[{"url":"http://a","site":"cabin"},{"url":"http://b","site":"town"},{"url":"http://c","site":"cabin"}]""" }
+        assertEquals(listOf("http://a", "http://c"), Library(session).nodes())
+    }
+
     @TestFactory
     fun `the steps of a login, by the server's responses`() = table(
         "pending pending done" to "code 1, done",

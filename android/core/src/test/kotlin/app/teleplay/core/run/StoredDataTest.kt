@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.extension.ExtendWith
 import org.junit.jupiter.api.io.TempDir
 import java.io.File
+import java.util.concurrent.CopyOnWriteArrayList
 import java.util.concurrent.CountDownLatch
 
 /** The whole core against a node that only has fixed responses. */
@@ -98,6 +99,27 @@ class StoredDataTest {
         )
         assertEquals("film", tv.watch(film, 70_000).single().decodeToString())
         assertEquals("teleplay://play?account=${state.account?.key}&file=7", tv.rows.mapNotNull { it.firstOrNull() }.first().link)
+    }
+
+    @Test
+    fun `a stored address that may be of another house gets the token only after the user has agreed`() = test {
+        FakeNode(ByteArray(1)).use { other ->
+            val tokens = CopyOnWriteArrayList<String>()
+            node.respond = { errorResponse(503, "no_leader") }
+            other.respond = { request ->
+                request.requestHeaders.getFirst("Authorization")?.let { tokens.add(it) }
+                if (request.requestURI.path == "/api/auth/bot/info") 200 to """{"username":"teleplay_bot"}""" else errorResponse(404, "not_found")
+            }
+            val account = """{"server":{"origin":"${node.origin}","bot":"teleplay_bot"},"user_id":1,"name":"Parent"}"""
+            val nodes = """["${node.origin}","${other.origin}"]"""
+            store("logins" to """[{"account":$account,"tokens":{"access_token":"a","refresh_token":"r"},"nodes":$nodes}]""".reversed())
+            assertEquals("It is no_leader.", tv.await { it.answers[Query.Home]?.problem }.shownMessage)
+            assertTrue(other.origin in tv.await { it.top.screen as? Question }.text.orEmpty())
+            assertEquals(emptyList<String>(), tokens.toList())
+            tv.send(AppEvent.Close, AppEvent.Run(ServerEffect.UseAddress(other.origin)))
+            tv.app.state.first { it.answers[Query.Home]?.problem?.code == "not_found" }
+            assertEquals(setOf("Bearer a"), tokens.toSet())
+        }
     }
 
     @Test
