@@ -12,6 +12,7 @@ import android.net.wifi.WifiManager
 import android.os.Build
 import android.util.Log
 import androidx.core.content.pm.PackageInfoCompat
+import app.teleplay.core.api.HomeNetwork
 import app.teleplay.core.run.AppVersion
 import app.teleplay.core.run.Device
 import app.teleplay.core.run.Installer
@@ -48,6 +49,8 @@ class AndroidDevice(private val context: Context, override val secrets: SecretSt
     }
 
     override fun discover(): Flow<String> = discoverNodes(context.getSystemService(NsdManager::class.java), context.getSystemService(WifiManager::class.java))
+
+    override fun homeNetwork(): HomeNetwork? = findHomeNetwork(context.getSystemService(ConnectivityManager::class.java))
 }
 
 private val televisionFeatures = listOf(PackageManager.FEATURE_LEANBACK, "android.hardware.hdmi.cec", "amazon.hardware.fire_tv")
@@ -61,7 +64,7 @@ private fun isTelevision(context: Context): Boolean {
         (configuration.touchscreen == Configuration.TOUCHSCREEN_NOTOUCH && !has("android.hardware.type.pc"))
 }
 
-/** Reports whether the device has a network, and whether that is free of charge like Wi-Fi. A home network counts even without the internet. */
+/** Reports whether the device has a default network, with or without the internet, and whether that is free of charge like Wi-Fi. */
 internal fun watchNetwork(context: Context, send: (Event) -> Unit) {
     val manager = context.getSystemService(ConnectivityManager::class.java)
     val followsDefault = Build.VERSION.SDK_INT >= 24

@@ -26,20 +26,22 @@ import javax.net.ssl.SSLPeerUnverifiedException
 
 /**
  * Sends requests. Android must allow plain HTTP for all hosts or for none, so this class refuses it outside the home network.
- * It uses HTTP/1.1, because parallel ranges need connections of their own.
+ * It uses HTTP/1.1, because parallel ranges need connections of their own. It asks [home] for each new connection.
  */
-class Http(private val dns: Dns = Dns.SYSTEM, private val io: CoroutineDispatcher = Dispatchers.IO) {
+class Http(dns: Dns = Dns.SYSTEM, private val io: CoroutineDispatcher = Dispatchers.IO, private val home: () -> HomeNetwork? = { null }) {
+    private val names = HomeDns(dns, home)
     private val secure by lazy {
         OkHttpClient.Builder()
             .protocols(listOf(Protocol.HTTP_1_1))
             .followRedirects(false)
             .connectTimeout(5, TimeUnit.SECONDS)
             .readTimeout(45, TimeUnit.SECONDS) // a node waits about 30 seconds for Telegram, and may then have to convert the bytes
-            .dns(dns)
+            .dns(names)
+            .socketFactory(HomeSockets(home))
             .build()
     }
     private val plain by lazy {
-        secure.newBuilder().proxy(Proxy.NO_PROXY).dns { host -> dns.lookup(host).filter(::isLocal).ifEmpty { throw PublicHost() } }.build()
+        secure.newBuilder().proxy(Proxy.NO_PROXY).dns { host -> names.lookup(host).filter(::isLocal).ifEmpty { throw PublicHost() } }.build()
     }
 
     private class PublicHost : UnknownHostException()

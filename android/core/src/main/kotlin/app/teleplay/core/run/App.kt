@@ -75,7 +75,7 @@ class App(
         lastError = Incident(clock.now(), line)
         device.log(line)
     }
-    private val http = Http(io = threads.io)
+    private val http = Http(io = threads.io, home = device::homeNetwork)
     private val accounts = Accounts(File(device.filesDirectory, "logins"), device.secrets)
     private val preferences = device.preferencesFile()
     private val current = MutableStateFlow(

@@ -1,5 +1,6 @@
 package app.teleplay.core.run
 
+import app.teleplay.core.api.HomeNetwork
 import app.teleplay.core.state.DeviceEffect
 import app.teleplay.core.state.StoredEntry
 import app.teleplay.core.state.WatchNextEntry
@@ -46,6 +47,9 @@ interface Device {
 
     /** Searches the home network by mDNS while it is collected, and emits the origin of each node. */
     fun discover(): Flow<String>
+
+    /** Returns null while the default network is the right one for private addresses. Any thread may call this. */
+    fun homeNetwork(): HomeNetwork? = null
 
     /** The television's row "Watch Next". It is null on other devices. */
     val watchNext: WatchNextRow?
