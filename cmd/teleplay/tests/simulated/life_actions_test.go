@@ -243,11 +243,15 @@ func endShare(h *household, a *adult) bool {
 func (h *household) trash(a *adult, wanted func(*lifeFile) bool) bool {
 	f, ok := h.ownFile(a, wanted)
 	if ok {
-		h.say(a, "moves %v to the trash", f)
-		h.call(a.token, "DELETE", f.path(), nil, nil)
-		f.spot.set(trashOf(a.user))
+		h.moveToTrash(a, f)
 	}
 	return ok
+}
+
+func (h *household) moveToTrash(a *adult, f *lifeFile) {
+	h.say(a, "moves %v to the trash", f)
+	h.call(a.token, "DELETE", f.path(), nil, nil)
+	f.spot.set(trashOf(a.user))
 }
 
 func trashFile(h *household, a *adult) bool { return h.trash(a, anyFile) }
@@ -311,11 +315,15 @@ func correct(h *household, a *adult) bool {
 		choices = append(choices, map[string]any{"work_id": other.work})
 	}
 	to, _ := pick(h.random, choices)
+	h.regroup(a, f, to)
+	return true
+}
+
+func (h *household) regroup(a *adult, f *lifeFile, to any) {
 	h.say(a, "says that %v belongs to %v", f, to)
 	if h.try(a, "POST", "/api/works/regroup", map[string]any{"file_ids": []int32{f.id}, "to": to}) {
 		f.corrected = true
 	}
-	return true
 }
 
 func rate(h *household, a *adult) bool {

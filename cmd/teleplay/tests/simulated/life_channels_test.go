@@ -106,9 +106,13 @@ func (h *household) filesOf(p *lifePost) []*lifeFile {
 
 func attachChannel(h *household, a *adult) bool {
 	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.attachment == 0 && !c.isLost() }))
-	if !ok {
-		return false
+	if ok {
+		h.attach(a, c)
 	}
+	return ok
+}
+
+func (h *household) attach(a *adult, c *lifeChannel) {
 	for len(c.posts) < 2 {
 		h.addPost(c)
 	}
@@ -130,14 +134,17 @@ func attachChannel(h *household, a *adult) bool {
 		h.meanwhile(inScan)
 	}
 	h.wait(h.scanTime())
-	return true
 }
 
 func detachChannel(h *household, a *adult) bool {
 	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.attachment != 0 }))
-	if !ok {
-		return false
+	if ok {
+		h.detach(a, c)
 	}
+	return ok
+}
+
+func (h *household) detach(a *adult, c *lifeChannel) {
 	h.say(a, "detaches channel %d", c.id)
 	files := where(h.files, func(f *lifeFile) bool { return f.exists && f.post != nil && f.post.channel == c })
 	h.doubtLinks(func(l *lifeLink) bool { return slices.Contains(files, l.file) })
@@ -158,7 +165,6 @@ func detachChannel(h *household, a *adult) bool {
 			f.spot.allow(nowhere)
 		}
 	}
-	return true
 }
 
 // changeChannel makes a call of the fake, sometimes without an update, and gives the node the time to follow.

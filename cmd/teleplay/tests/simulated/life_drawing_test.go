@@ -97,15 +97,19 @@ func (h *household) act() {
 		if h.oneIn(4) {
 			topic, _ = pick(h.random, lifeActions())
 		}
-		var weighted []lifeAction
-		for _, action := range topic.actions {
-			weighted = append(weighted, slices.Repeat([]lifeAction{action}, action.weight)...)
-		}
-		action, _ := pick(h.random, weighted)
-		if action.amid&h.events == h.events && h.letOneDo(action.do) {
+		if action := h.drawAction(topic.actions); action.amid&h.events == h.events && h.letOneDo(action.do) {
 			return
 		}
 	}
+}
+
+func (h *household) drawAction(actions []lifeAction) lifeAction {
+	var weighted []lifeAction
+	for _, action := range actions {
+		weighted = append(weighted, slices.Repeat([]lifeAction{action}, action.weight)...)
+	}
+	action, _ := pick(h.random, weighted)
+	return action
 }
 
 func (h *household) letOneDo(do func(*household, *adult) bool) bool {

@@ -87,19 +87,35 @@ func keepPlaylist(h *household, a *adult) bool {
 func keepPoster(h *household, a *adult) bool {
 	f, ok := h.ownFile(a, (*lifeFile).isFilm)
 	if ok {
-		h.say(a, "keeps the film of %v at home", f)
-		h.addKeep(lifeKeep{adult: a, file: f, work: f.work}, map[string]any{"file_id": f.id, "one_version": true})
+		h.keepFilm(a, f)
 	}
 	return ok
+}
+
+func (h *household) keepFilm(a *adult, f *lifeFile) lifeKeep {
+	h.say(a, "keeps the film of %v at home", f)
+	h.addKeep(lifeKeep{adult: a, file: f, work: f.work}, map[string]any{"file_id": f.id, "one_version": true})
+	return h.keeps[len(h.keeps)-1]
+}
+
+// playOf returns the id of the file that Play starts for the film of a file.
+func (h *household) playOf(a *adult, f *lifeFile) int32 {
+	var film struct{ Play struct{ ID int32 } }
+	h.call(a.token, "GET", fmt.Sprint("/api/works/", f.work), nil, &film)
+	return film.Play.ID
+}
+
+// playsFromHome reports whether the disks keep whatever Play starts for the film of a file.
+func (h *household) playsFromHome(a *adult, f *lifeFile) bool {
+	id := h.playOf(a, f)
+	return slices.ContainsFunc(h.liveFiles(), func(v *lifeFile) bool { return v.id == id && h.disksKeep(v) })
 }
 
 // wantPosterAtHome: whatever Play starts for the film in focus is on the disks.
 func wantPosterAtHome(h *household, a *adult) bool {
 	h.wait(keepTime)
-	var film struct{ Play struct{ ID int32 } }
-	h.call(a.token, "GET", fmt.Sprint("/api/works/", h.focus.work), nil, &film)
-	if !slices.ContainsFunc(h.liveFiles(), func(f *lifeFile) bool { return f.id == film.Play.ID && h.disksKeep(f) }) {
-		h.t.Errorf("the film of %v is kept, but Play starts the file %d, which is not at home", h.focus, film.Play.ID)
+	if !h.playsFromHome(a, h.focus) {
+		h.t.Errorf("the film of %v is kept, but Play starts the file %d, which is not at home", h.focus, h.playOf(a, h.focus))
 	}
 	return true
 }
@@ -113,14 +129,69 @@ func (h *household) newList(a *adult, entry map[string]any) int32 {
 
 func stopKeeping(h *household, a *adult) bool {
 	k, ok := pick(h.random, where(h.keeps, func(k lifeKeep) bool { return k.adult == a }))
-	if !ok {
-		return false
+	if ok {
+		h.endKeep(k)
 	}
-	h.say(a, "stops keeping %v", k.file)
-	h.call(a.token, "DELETE", fmt.Sprint("/api/keeps/", k.id), nil, nil)
+	return ok
+}
+
+// endKeep releases no last copy of another person.
+func (h *household) endKeep(k lifeKeep) {
+	h.say(k.adult, "stops keeping %v", k.file)
+	h.call(k.adult.token, "DELETE", fmt.Sprint("/api/keeps/", k.id), nil, nil)
 	h.keeps = where(h.keeps, func(other lifeKeep) bool { return other.id != k.id })
 	for _, f := range where(h.files, func(f *lifeFile) bool { return f == k.file || f.nfo || k.work != 0 && f.work == k.work }) {
-		f.atHome = f.atHome && h.isWished(f)
+		f.atHome = f.atHome && (h.isWished(f) || f.isLastCopy() && f.user != k.adult.user)
+	}
+}
+
+func (h *household) otherAdult(a *adult) *adult { return h.adults[1-a.person] }
+
+// shareWithMember lets the other adult see one of the adult's files.
+func shareWithMember(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return f.folder != 0 })
+	if ok && !h.sees(h.otherAdult(a), f) {
+		h.say(a, "shares %v", h.folders[f.folder])
+		h.setShared(a, f.folder, true)
+	}
+	return ok
+}
+
+// letMemberKeep lets the other adult keep one of the adult's files.
+func letMemberKeep(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return h.sees(h.otherAdult(a), f) && f.inTelegram() && !f.atHome })
+	if ok {
+		h.keep(h.otherAdult(a), f)
+	}
+	return ok
+}
+
+// letMemberStop lets the other adult stop keeping one of the adult's last copies.
+func letMemberStop(h *household, a *adult) bool {
+	k, ok := pick(h.random, where(h.keeps, func(k lifeKeep) bool { return k.adult != a && k.file.user == a.user && k.file.isLastCopy() }))
+	if ok {
+		h.endKeep(k)
+	}
+	return ok
+}
+
+// lookAtKeeps: the keep of a missing file warns of its last copy, also if the machine with that copy is off.
+func lookAtKeeps(h *household, a *adult) bool {
+	keeps := where(h.keeps, func(k lifeKeep) bool { return k.adult == a && k.work == 0 && k.file.atHome && k.file.postLost && k.file.missing })
+	if len(keeps) == 0 {
+		return false
+	}
+	h.say(a, "looks at what is kept at home")
+	type entry struct {
+		ID         int32
+		LastCopies int `json:"last_copies"`
+	}
+	var list struct{ Keeps []entry }
+	h.call(a.token, "GET", "/api/keeps", nil, &list)
+	for _, k := range keeps {
+		if !slices.ContainsFunc(list.Keeps, func(e entry) bool { return e.ID == k.id && e.LastCopies > 0 }) {
+			h.t.Errorf("the keep %d has the last copy of %v, but the list does not warn of it: %+v", k.id, k.file, list.Keeps)
+		}
 	}
 	return true
 }
@@ -253,6 +324,9 @@ func playGivesGoodBytes(h *household) {
 
 func (h *household) checkOffer(a *adult, offered *lifeFile) {
 	for _, good := range where(h.files, func(f *lifeFile) bool { return f != offered && f.item == offered.item && h.sees(a, f) && h.mustPlay(f) }) {
+		if good.clip { // it comes after a film that does not play
+			continue
+		}
 		if h.isDoubtfulBeside(offered, good) {
 			h.t.Errorf("Play starts the damaged %v instead of %v", offered, good)
 		} else if offered.failed {

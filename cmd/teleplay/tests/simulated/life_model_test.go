@@ -36,6 +36,10 @@ type lifeModel struct {
 	opened          map[string]string    // see isDue
 	byAddress       map[string]*lifeFile // by each of their present and former addresses
 
+	restores    int // each has begun a generation
+	oldMachines []oldMachine
+	dataCopies  []dataCopy
+
 	db         *sql.DB
 	statements map[string]*sql.Stmt
 	observed   time.Time
@@ -59,6 +63,7 @@ type content struct {
 	broken     bool      // a damaged NFO file
 	length     float64   // that its header states, in seconds; 0 = none
 	damaged    bool      // a video that was cut, or filled with zeros
+	clip       bool      // it has the name of a film, but is much shorter or smaller
 	poster     int       // its number; 0 = it is none
 	original   *original // nil = it was on no disk
 	senders    []*adult  // who have sent it to the bot

@@ -21,7 +21,7 @@ type lifePlace struct {
 
 // in returns the place in one version. Beside a much larger one, the model's videos are clips, which pass nothing on.
 func (p lifePlace) in(f *lifeFile) lifePlace {
-	if len(f.bytes) > 4*p.size {
+	if f.clip || len(f.bytes) > 4*p.size {
 		return lifePlace{}
 	}
 	return p
@@ -97,7 +97,7 @@ func (m *lifeModel) doubtPlaces(which func(lifePlace) bool) {
 }
 
 func (h *household) seenVideo(a *adult, wanted func(lifePlace) bool) (*lifeFile, bool) {
-	return pick(h.random, where(h.files, func(f *lifeFile) bool { return f.video && h.sees(a, f) && wanted(h.placeOf(a, f)) }))
+	return pick(h.random, where(h.files, func(f *lifeFile) bool { return f.video && !f.clip && h.sees(a, f) && wanted(h.placeOf(a, f)) }))
 }
 
 // lifeLength is the length that players report for each video, in seconds.
@@ -183,11 +183,16 @@ func addBetterVersion(h *household, a *adult) bool {
 	o, ok := pick(h.random, where(a.originals, func(o *original) bool {
 		return o.title != nil && o.file != nil && o.file.isLive() && o.file.isMain() && o.file.user == a.user && !o.undecided
 	}))
-	if !ok {
-		return false
+	if ok {
+		h.addVersion(a, o, h.random.IntN(3))
 	}
+	return ok
+}
+
+// addVersion returns the new file, or nil. when says when the old one is deleted: 0 = before, 1 = afterwards, 2 = never.
+func (h *household) addVersion(a *adult, o *original, when int) *lifeFile {
 	stem, _, _ := strings.Cut(strings.TrimSuffix(o.path, path.Ext(o.path)), " - ")
-	old, when := o.file, h.random.IntN(3)
+	old := o.file
 	if !h.placeOf(a, old).known {
 		h.watch(a, old)
 	}
@@ -196,7 +201,8 @@ func addBetterVersion(h *household, a *adult) bool {
 	}
 	h.addVideo(a, fmt.Sprintf("%s - [WEBDL-1080p]-G%d.mkv", stem, h.next()), o.title)
 	h.upload(a, lifeUpload{})
-	if next := a.originals[len(a.originals)-1].file; next != nil && old.tooOldSince > 0 && old.rated {
+	next := a.originals[len(a.originals)-1].file
+	if next != nil && old.tooOldSince > 0 && old.rated {
 		if next.item == old.item || next.user == old.user && old.isFilm() && h.namedItem(next) != "" && !next.byHand {
 			next.tooOldSince = h.step
 		}
@@ -204,7 +210,7 @@ func addBetterVersion(h *household, a *adult) bool {
 	if when == 1 && old.isLive() {
 		h.removeVersion(a, old)
 	}
-	return true
+	return next
 }
 
 func deleteVersion(h *household, a *adult) bool {

@@ -94,6 +94,7 @@ func loseMachine(h *household, a *adult) bool {
 	}
 	h.say(a, "loses the machine, and restores")
 	h.crashLeader()
+	h.putMachineAside()
 	h.awaitCluster()
 	for _, f := range where(h.files, func(f *lifeFile) bool { return (f.atHome || f.stranded) && !h.keepAllOf(f, h.nodes()[1:]) }) {
 		f.atHome, f.stranded = false, false
@@ -117,9 +118,10 @@ func (h *household) loseDatabase(b lifeBackup) {
 	}
 }
 
-// restoreFile runs teleplay restore. The operator names the current channel only if nothing else can.
-func (h *household) restoreFile(file string) {
+// restoreFile runs teleplay restore, and returns its report. The operator names the current channel only if nothing else can.
+func (h *household) restoreFile(file string) string {
 	h.accessEndedAt = h.step
+	h.restores++
 	var env []string
 	if h.hasLostItsWay() {
 		env = []string{fmt.Sprint("TELEGRAM_STORAGE_CHANNEL_ID=", h.channels[0].peer)}
@@ -127,6 +129,7 @@ func (h *household) restoreFile(file string) {
 	report, err := h.restoreHere(*h.key, file, env...)
 	fmt.Fprint(h.t.Output(), report)
 	h.must(err)
+	return report
 }
 
 // olderBackup picks a backup from after a step. People use none of the later ones afterwards.

@@ -14,7 +14,7 @@ import (
 )
 
 // TestLifeOfAHousehold lets two adults and a child use one or two whole nodes, in one or two houses, at random. It checks
-// each of lifePromises after each of the lifeActions. At the end the machine is lost.
+// each of lifePromises after each of the lifeActions and agingActions. At the end the machine is lost, and an old one returns.
 // "make soak" runs 1,000 seeds, and TELEPLAY_SEED runs one.
 func TestLifeOfAHousehold(t *testing.T) {
 	t.Parallel()
@@ -28,7 +28,7 @@ func TestLifeOfAHousehold(t *testing.T) {
 	for seed := first; seed <= last; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
-			synctest.Test(t, func(t *testing.T) { newHousehold(t, seed).live() })
+			synctest.Test(t, func(t *testing.T) { newHousehold(t, seed).live(seed) })
 		})
 	}
 }
@@ -85,12 +85,14 @@ type adult struct {
 	originals []*original
 }
 
+func hasTwoHouses(seed uint64) bool { return seed%4 == 2 }
+
 func newHousehold(t *testing.T, seed uint64) *household {
 	h := &household{simulatedNode: newSimulatedNode(t, "KEEP_WAIT=1m"), lifeModel: newLifeModel(), source: rand.NewPCG(seed, 0), topics: topicsOf(seed)}
 	h.random = rand.New(h.source)
 	t.Cleanup(h.closeDatabase)
 	if seed%2 == 0 {
-		h.twoHouses = seed%4 == 2
+		h.twoHouses = hasTwoHouses(seed)
 		h.follower = h.addFollower("SITE=" + h.sites()[len(h.sites())-1])
 		h.awaitCluster()
 	}
@@ -140,23 +142,32 @@ func (h *household) setUp() {
 	h.observe()
 }
 
-func (h *household) live() {
+func (h *household) live(seed uint64) {
 	steps := 12 + h.random.IntN(12)
 	backupAt := 3 + h.random.IntN(steps/2)
+	aging, agingAt := h.agingChainOf(seed, steps)
 	h.beginning = *h.source
 	for h.step = 1; h.step <= steps; h.step++ {
-		if h.step == backupAt {
+		if backupAt > 0 && h.step >= backupAt {
 			backUp(h, h.adults[0])
+			backupAt = 0
 		}
-		if h.step <= len(h.adults) { // most actions need a film
+		switch {
+		case h.step <= len(h.adults): // most actions need a film
 			uploadTitle(h, h.adults[h.step-1])
-		} else if !h.needsChannel() || !h.letOneDo(attachChannel) {
+		case h.step == agingAt:
+			h.goThrough(aging, aging.seed != seed)
+		case h.needsChannel() && h.letOneDo(attachChannel):
+		case h.oneIn(agingOdds) && h.ageOnce():
+		default:
 			h.act()
 		}
-		h.settle()
-		h.checkPromises()
+		h.checkpoint()
 	}
 	h.endWithLoss()
+	if startOldMachine(h, h.adults[0]) {
+		h.checkpoint()
+	}
 }
 
 func (h *household) ownerOf(f *lifeFile) *adult {
@@ -180,6 +191,22 @@ func (h *household) checkPromises() {
 	if h.t.Failed() {
 		h.t.FailNow()
 	}
+}
+
+// checkpoint ends a step, or a part of a long one.
+func (h *household) checkpoint() {
+	h.settle()
+	h.checkPromises()
+}
+
+// comesTrue reports whether a condition holds within some time.
+func (h *household) comesTrue(within time.Duration, holds func() bool) bool {
+	for began := time.Now(); !holds(); h.wait(time.Second) {
+		if time.Since(began) > within {
+			return false
+		}
+	}
+	return true
 }
 
 // say logs what an adult does. A failed test prints this story.

@@ -78,18 +78,23 @@ func (n *simulatedNode) crash() {
 	n.must(os.Rename(disk, n.data))
 }
 
+func clusterSettings(own netip.Addr, others ...netip.Addr) []string {
+	var seeds []string
+	for _, other := range others {
+		seeds = append(seeds, fmt.Sprintf("%v:7946", other))
+	}
+	return []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, fmt.Sprintf("CLUSTER_BIND=%v:7946", own),
+		"CLUSTER_SEEDS=" + strings.Join(seeds, ","), fmt.Sprint("NODE_NAME=", own)}
+}
+
 // addFollower restarts the node as the leader of a cluster, and returns a second node, which has no bots.
 func (n *simulatedNode) addFollower(env ...string) *simulatedNode {
 	machine := *n.simulatedTelegram
 	machine.data = n.t.TempDir()
 	f := &simulatedNode{simulatedTelegram: &machine, network: n.network, host: n.host.Next(), follows: true}
 	f.log = n.log.With("node", "follower")
-	cluster := func(own, other netip.Addr) []string {
-		return []string{"CLUSTER_SECRET=" + proctest.ClusterSecret, fmt.Sprintf("CLUSTER_BIND=%v:7946", own),
-			fmt.Sprintf("CLUSTER_SEEDS=%v:7946", other), fmt.Sprint("NODE_NAME=", own)}
-	}
-	f.env = slices.Concat(n.env, cluster(f.host, n.host), env)
-	n.env = append(n.env, cluster(n.host, f.host)...)
+	f.env = slices.Concat(n.env, clusterSettings(f.host, n.host), env)
+	n.env = append(n.env, clusterSettings(n.host, f.host)...)
 	n.stop()
 	n.start()
 	f.start()

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -13,9 +14,11 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
@@ -41,6 +44,7 @@ type simulatedNode struct {
 	wrapListener  func(net.Listener) net.Listener // changes the ports that the node opens by itself; may be nil
 	laterProtocol int                             // is added to teleplay.Protocol
 	offline       bool                            // the next start does not reach Telegram
+	superseded    *atomic.Bool                    // is set when the node ends with backup.ErrSuperseded; nil = that is an error
 }
 
 func newSimulatedNode(t *testing.T, env ...string) *simulatedNode {
@@ -89,7 +93,7 @@ func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
 	go func() {
 		defer close(ended)
 		defer ln.Close()
-		ended <- server.Run(ctx, s, ln, server.Options{
+		err := server.Run(ctx, s, ln, server.Options{
 			NoLimits: true, Network: machine.serverNetwork(), Log: n.log,
 			LiveCheck: func(*telegram.Pool, *calltrace.Trace) http.Handler { return http.NotFoundHandler() },
 			Dial: func(ctx context.Context, network, address string) (net.Conn, error) {
@@ -99,6 +103,11 @@ func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
 				return machine.connect(func() (net.Conn, error) { return n.fake.Dial(ctx, network, address) })
 			},
 		})
+		if n.superseded != nil && errors.Is(err, backup.ErrSuperseded) {
+			n.superseded.Store(true)
+			err = nil
+		}
+		ended <- err
 	}()
 	n.stop = sync.OnceFunc(func() {
 		n.transport.CloseIdleConnections()
