@@ -118,9 +118,10 @@ func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, c *serverConn, path []byte) 
 	body := w.bodies.Get().(*responseBody)
 	body.wire, body.requester, body.urgency, body.spare = w, from, u, spare
 	body.urgent = u == teleplay.Urgent
-	body.deadline = time.Now().Add(requestTimeout)
+	body.began = time.Now()
+	body.deadline = body.began.Add(requestTimeout)
 	if ms := parseNumber(rc.Request.Header.Peek(headerDeadline), int(requestTimeout.Milliseconds())); ms >= 0 {
-		body.deadline = time.Now().Add(time.Duration(ms) * time.Millisecond)
+		body.deadline = body.began.Add(time.Duration(ms) * time.Millisecond)
 	}
 	sent := false
 	defer func() {

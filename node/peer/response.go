@@ -31,14 +31,14 @@ type responseBody struct {
 	requester [32]byte // fingerprint of the key of the node that sent the request
 	urgency   teleplay.Urgency
 	spare     bool // whether the request has one of the places of maxSpares
+	began     time.Time
 	deadline  time.Time
 	firstSlot int  // index in the extent of the chunk that is sent first
 	urgent    bool // whether a player waits and no part of a chunk has been sent yet
 	chunks    [extentChunks]responseChunk
 
-	waitingSince time.Time // when the first heartbeat was sent
-	heartbeatAt  time.Time // when the next heartbeat is due
-	progress     int64     // PendingChunk.Progress at the last heartbeat
+	heartbeatAt time.Time // when the next heartbeat is due
+	progress    int64     // PendingChunk.Progress at the last heartbeat
 
 	out     io.Writer
 	written int64
@@ -189,10 +189,7 @@ func (r *responseBody) nextHeartbeat() frame {
 			r.progress, r.heartbeatAt = loading.Progress(), time.Now().Add(interval)
 		}
 	}
-	if r.waitingSince.IsZero() {
-		r.waitingSince = time.Now()
-	}
-	if r.progress != before && time.Since(r.waitingSince) >= progressAfter {
+	if r.progress != before && time.Since(r.began) >= progressAfter {
 		return frame{kind: frameProgress}
 	}
 	return frame{kind: frameHeartbeat}
