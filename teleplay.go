@@ -15,4 +15,4 @@ package teleplay
 // What nodes need to notice the difference never changes: the label and the keys of gossip, a node's meta, the leader's
 // report, the path /peer/v1, the refusal, and the calls pulse, status, drain and removed. A node that did not see a
 // leader would lead too.
-const Protocol = 3
+const Protocol = 4

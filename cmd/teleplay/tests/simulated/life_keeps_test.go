@@ -177,7 +177,9 @@ func letMemberStop(h *household, a *adult) bool {
 
 // lookAtKeeps: the keep of a missing file warns of its last copy, also if the machine with that copy is off.
 func lookAtKeeps(h *household, a *adult) bool {
-	keeps := where(h.keeps, func(k lifeKeep) bool { return k.adult == a && k.work == 0 && k.file.atHome && k.file.postLost && k.file.missing })
+	keeps := where(h.keeps, func(k lifeKeep) bool {
+		return k.adult == a && k.work == 0 && k.file.atHome && k.file.postLost && k.file.missing
+	})
 	if len(keeps) == 0 {
 		return false
 	}
