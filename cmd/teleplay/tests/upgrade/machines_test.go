@@ -18,7 +18,8 @@ import (
 func testUpgradeOfMachines(t *testing.T, old release) {
 	s := newReleasedSite(t, old)
 	removed := s.Followers[0]
-	s.Call(http.MethodPost, "/api/admin/nodes/"+s.StatusNodes(s.URL)[1].ID+"/remove", map[string]any{}, nil)
+	// The follower has just started, so the leader may have no report of its disk yet.
+	s.Call(http.MethodPost, "/api/admin/nodes/"+s.StatusNodes(s.URL)[1].ID+"/remove", map[string]any{"silent": true}, nil)
 	check.Equal(t, removed.WaitExit(), 0)
 	var invitation struct{ Line string }
 	s.Call(http.MethodPost, "/api/admin/invitations", map[string]any{}, &invitation)
