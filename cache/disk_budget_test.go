@@ -1,8 +1,10 @@
 package cache_test
 
 import (
+	"fmt"
 	"io/fs"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"runtime"
 	"sync"
@@ -166,7 +168,7 @@ func TestChunkLargerThanTheDiskBudget(t *testing.T) {
 // the cache then uses some of the disk.
 func TestDefaultDiskSize(t *testing.T) {
 	dir := t.TempDir()
-	tmpfs(t, dir, "size=100m")
+	tmpfs(t, dir, fmt.Sprint("size=", 100*mib+os.Getpagesize())) // the id takes a page
 	var sizes []int64
 	for range 2 {
 		d := openDisk(t, cache.DiskOptions{Dir: dir})

@@ -171,10 +171,10 @@ func TestReleasedChunksLeaveFirst(t *testing.T) {
 	})
 }
 
-// TestKeepingOnAFullDisk uses a disk of 40 MiB with a reserve of 4 MiB.
+// TestKeepingOnAFullDisk uses a disk of 40 MiB and a page for the id, with a reserve of 4 MiB.
 func TestKeepingOnAFullDisk(t *testing.T) {
 	dir := t.TempDir()
-	tmpfs(t, dir, "size=40m")
+	tmpfs(t, dir, fmt.Sprint("size=", 40*mib+os.Getpagesize()))
 	synctest.Test(t, func(t *testing.T) {
 		o := cache.DiskOptions{Dir: dir, Free: 4 * mib}
 		d := openDisk(t, o)
@@ -182,7 +182,7 @@ func TestKeepingOnAFullDisk(t *testing.T) {
 		for ; err == nil && n < 50; n++ {
 			err = d.Store(t.Context(), testChunk(id(1, n), mib), kept)
 		}
-		if r := d.Room(); !errors.Is(err, cache.ErrDiskFull) || r.Kept != 31*fullFileSize || r.KeptLimit != 32*mib-int64(os.Getpagesize()) || r.Full { // the id takes a page
+		if r := d.Room(); !errors.Is(err, cache.ErrDiskFull) || r.Kept != 31*fullFileSize || r.KeptLimit != 32*mib || r.Full {
 			t.Fatalf("keeping ended with the error %v, want ErrDiskFull after 31 chunks: %+v", err, r)
 		}
 		if err := d.Close(); err != nil {

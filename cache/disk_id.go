@@ -22,7 +22,7 @@ func (d *Disk) loadID() {
 	if len(id) != len(rand.Text()) {
 		id = rand.Text()
 		if err == nil || errors.Is(err, fs.ErrNotExist) {
-			_ = writeFile(name, false, func(f *os.File) error { _, err := f.WriteString(id); return err })
+			_ = writeFile(name, true, func(f *os.File) error { _, err := f.WriteString(id); return err })
 		}
 	}
 	d.id.Store(&id)

@@ -18,6 +18,7 @@ func (d *Disk) loadIndex() error {
 	if err := d.checkWritable(); err != nil {
 		return fmt.Errorf("open disk cache: %w", err)
 	}
+	d.loadID()
 	d.index.entries = map[uint64]*diskEntry{}
 	d.index.maxPinned = 1<<63 - 1 // pinned chunks have no limit until the size of the disk cache is known
 	found, err := d.findChunks()

@@ -107,7 +107,6 @@ func OpenDisk(o DiskOptions) (*Disk, error) {
 	if err := d.loadIndex(); err != nil {
 		return nil, err
 	}
-	d.loadID()
 	d.local = isLocal(d.dir)
 	s := d.Stats()
 	d.log.Info("disk cache opened", "dir", d.dir, "size", d.size, "chunks", s.Chunks, "bytes", s.Bytes)
