@@ -36,6 +36,23 @@ func TestCopiedDirectory(t *testing.T) {
 	})
 }
 
+func TestACopyTakesThePlaceOfItsOriginal(t *testing.T) {
+	runCluster(t, 2, func(t *testing.T, c *cluster) {
+		other, original := c.nodes[0], c.nodes[1]
+		o := original.o
+		o.Bind, o.Dir = address(9), ""
+		copied := c.start(o)
+		c.within(time.Minute, "the other node reports the copy", func() bool { return other.member(copied.id).SameKeyAt == copied.at })
+		original.end(t)
+		copied.end(t)
+		copied = c.start(o)
+		c.within(time.Minute, "the other node knows the copy's address", func() bool { return other.member(copied.id).Gossip == copied.at })
+		if at := other.member(copied.id).SameKeyAt; at.IsValid() {
+			t.Errorf("a second process is still reported at %v, which is the node's own address", at)
+		}
+	})
+}
+
 // TestAddressChanges starts a node on a laptop without a network address. The laptop then gets an
 // address, and later another one. After each change all nodes must see each other.
 func TestAddressChanges(t *testing.T) {

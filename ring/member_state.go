@@ -111,7 +111,7 @@ func (r *memberTable) list(now time.Time) []Member {
 				m.TelegramAccess = n.report.telegram
 			}
 		}
-		if n.sameKeyLast.Sub(n.sameKeySince) >= sameKeyAfter && now.Sub(n.sameKeyLast) < forgetSameKey {
+		if n.sameKeyLast.Sub(n.sameKeySince) >= sameKeyAfter && now.Sub(n.sameKeyLast) < forgetSameKey && n.sameKeyAt != n.gossipAddress {
 			m.SameKeyAt = n.sameKeyAt
 		}
 		heard := n.changedAt

@@ -28,13 +28,14 @@ func CheckDiskCache(s *config.Settings, inUse bool, log *slog.Logger) error {
 	return disk.Close()
 }
 
-// MayKeepFiles reports whether the disk cache of a stopped node has kept chunks, or cannot tell, as when its disk is not mounted.
-func MayKeepFiles(s *config.Settings) bool {
+// MayKeepFiles reports whether the disk cache of a stopped node has kept chunks, or cannot tell. If the node has run and
+// its cache is missing, the disk may not be mounted.
+func MayKeepFiles(s *config.Settings, hasRun bool) bool {
 	if _, _, on := s.DiskCache(); !on {
 		return false
 	}
 	if _, err := os.Stat(channelCacheDir(s)); err != nil {
-		return true
+		return hasRun
 	}
 	disk, err := OpenDiskCache(s, slog.New(slog.DiscardHandler))
 	if err != nil {

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"errors"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 func TestOpenDiskCache(t *testing.T) {
@@ -43,6 +45,19 @@ func TestOpenDiskCache(t *testing.T) {
 		!strings.Contains(err.Error(), "CACHE_DISK_DIR") || !strings.Contains(err.Error(), string(s.DiskDir)) {
 		t.Errorf("CACHE_DISK_DIR is a file, but the error does not say so: %v", err)
 	}
+}
+
+func TestMayKeepFiles(t *testing.T) {
+	s := joiningSettings(t, t.TempDir())
+	answers := func() []bool { return []bool{MayKeepFiles(s, false), MayKeepFiles(s, true)} }
+	check.Equal(t, answers(), []bool{false, true})
+	check.OK(t, check.Must(OpenDiskCache(s, slog.New(slog.DiscardHandler)))(t).Close())
+	check.Equal(t, answers(), []bool{false, false})
+
+	d := check.Must(OpenDiskCache(s, slog.New(slog.DiscardHandler)))(t)
+	chunk := &teleplay.Chunk{ID: teleplay.ChunkID{Message: 7}, Bytes: []byte("film"), Sums: make([]byte, 8)}
+	check.OK(t, errors.Join(d.Store(t.Context(), chunk, teleplay.ClassKept), d.Close()))
+	check.Equal(t, answers(), []bool{true, true})
 }
 
 func TestFullDiskRaisesAnAlarm(t *testing.T) {

@@ -107,12 +107,13 @@ func (sc *settingCalls) whyFixed(name string) string {
 }
 
 // severalMayLead reports whether more than one node has the main bot. With PostgreSQL, a node that gossip has forgotten may have it.
+// With SQLite, one that is off is a former leader.
 func (c *cluster) severalMayLead() bool {
-	members := c.members("", "")
-	if !c.machines.settings.UsesSQLite() && len(c.machines.nodes()) > len(members) {
+	members, usesSQLite := c.members("", ""), c.machines.settings.UsesSQLite()
+	if !usesSQLite && len(c.machines.nodes()) > len(members) {
 		return true
 	}
-	return len(slices.DeleteFunc(members, func(m ring.Member) bool { return !m.MayLead })) > 1
+	return len(slices.DeleteFunc(members, func(m ring.Member) bool { return !m.MayLead || usesSQLite && m.State == ring.Gone })) > 1
 }
 
 // changeAnswer has the refusal as text, because errors between nodes lose theirs.

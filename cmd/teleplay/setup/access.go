@@ -22,7 +22,8 @@ type Access struct {
 	Key  string // 128 random bits, for the fragment of a link
 	Code string // six digits to type
 
-	// IsRecoveryKey is set on a former leader, whose operator may be unable to read its log. The key then counts as the code.
+	// IsRecoveryKey is set on a former leader, whose operator may be unable to read its log. The key then counts as the code,
+	// also in a further browser, which replaces the first.
 	IsRecoveryKey func(text string) bool
 
 	mu         sync.Mutex
@@ -44,6 +45,8 @@ var (
 		"Another browser has opened the set-up. Continue there, or restart TelePlay to get a new link and code.")
 	errKey = teleplay.Fail(teleplay.ErrDenied, "wrong_key",
 		"This link is incomplete, or from an earlier start of TelePlay. Use the newest link or code in its log.")
+	errRecoveryKey = teleplay.Fail(teleplay.ErrDenied, "wrong_code",
+		"This is not the recovery key that this machine knows. If the key was changed after the restore, type the earlier one.")
 	errTries = teleplay.Fail(teleplay.ErrDenied, "no_more_tries",
 		"Too many wrong codes were typed. Copy the whole link from the log of TelePlay and paste it here, or restart TelePlay to get a new code.")
 )
@@ -53,14 +56,16 @@ func (a *Access) open(key, code, origin string) (session string, err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	switch {
+	case a.IsRecoveryKey != nil && a.IsRecoveryKey(code):
 	case a.session != "":
 		return "", errTaken
 	case key != "" && !equal(key, a.Key):
 		return "", errKey
 	case key != "", len(code) >= len(a.Key) && equal(code[len(code)-len(a.Key):], a.Key): // the link may have an address that works only inside a container
-	case a.IsRecoveryKey != nil && a.IsRecoveryKey(code):
 	case a.wrongCodes == codeTries:
 		return "", errTries
+	case a.IsRecoveryKey != nil && len(strings.TrimSpace(code)) > 2*len(a.Code):
+		return "", errRecoveryKey
 	case !equal(digits(code), a.Code):
 		if a.wrongCodes++; a.wrongCodes == codeTries {
 			return "", errTries
@@ -77,7 +82,7 @@ func (a *Access) check(session string) (origin string, err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	switch {
-	case a.session == "" && a.IsRecoveryKey != nil:
+	case a.IsRecoveryKey != nil && (a.session == "" || !equal(session, a.session)):
 		return "", teleplay.Fail(teleplay.ErrDenied, "code_needed",
 			"The library was restored elsewhere, so this machine has stopped. To continue, type the recovery key, or the code from the log of TelePlay.")
 	case a.session == "":

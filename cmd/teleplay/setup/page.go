@@ -59,7 +59,11 @@ func (p *Page) Handler() http.Handler {
 			http.Redirect(w, r, "/setup", http.StatusFound)
 			return
 		}
-		writeError(w, teleplay.Fail(teleplay.ErrUnavailable, "setup_needed", "TelePlay is not set up yet. Open the page /setup."))
+		state := "TelePlay is not set up yet."
+		if p.Access.IsRecoveryKey != nil {
+			state = "The library was restored elsewhere, so this machine has stopped."
+		}
+		writeError(w, teleplay.Fail(teleplay.ErrUnavailable, "setup_needed", state+" Open the page /setup."))
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		for name, value := range map[string]string{

@@ -99,11 +99,19 @@ func TestTheRecoveryKeyOpensThePageOfAFormerLeader(t *testing.T) {
 	b.want("/api/setup/open", `{"code":"recovery"}`, 403, "wrong_code")
 	b.page.Access.IsRecoveryKey = func(text string) bool { return text == "recovery" }
 	b.want("/api/setup/step", "", 403, "type the recovery key")
+	b.want("/api/files", "", 503, "was restored elsewhere")
+	b.want("/api/setup/open", `{"code":"that of a later day"}`, 403, "type the earlier one")
 	for range codeTries {
 		b.want("/api/setup/open", `{"code":"another"}`, 403, "")
 	}
 	b.want("/api/setup/open", `{"code":"recovery"}`, 200, "")
 	b.want("/api/setup/step", "", 200, `"step":1`)
+
+	second := newBrowser(t, b.page)
+	second.want("/api/setup/step", "", 403, "type the recovery key")
+	second.want("/api/setup/open", `{"code":"recovery"}`, 200, "")
+	second.want("/api/setup/step", "", 200, `"step":1`)
+	b.want("/api/setup/step", "", 403, "code_needed")
 }
 
 func TestOtherOriginsAreRefused(t *testing.T) {

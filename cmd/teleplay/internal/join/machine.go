@@ -33,10 +33,11 @@ func checkAnswer(s *config.Settings, a invitation.Answer, mayChangeHouse bool) e
 	if err := CheckMachine(s); err != nil && s.OwnLibrary() != a.Library {
 		return err
 	}
-	if mayChangeHouse || a.Site == s.Site || s.ReadLeaderCopy() == nil && !s.HasLibrary() { // a new machine keeps nothing
+	if mayChangeHouse || a.Site == s.Site {
 		return nil
 	}
-	if joined, _ := s.With(map[string]string{"TELEGRAM_STORAGE_CHANNEL_ID": strconv.FormatInt(a.Library, 10)}); server.MayKeepFiles(&joined) {
+	joined, _ := s.With(map[string]string{"TELEGRAM_STORAGE_CHANNEL_ID": strconv.FormatInt(a.Library, 10)})
+	if server.MayKeepFiles(&joined, s.ReadLeaderCopy() != nil || s.HasLibrary()) {
 		return HouseChange{s.Site, a.Site}
 	}
 	return nil

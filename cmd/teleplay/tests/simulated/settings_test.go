@@ -115,6 +115,9 @@ func TestSettingsChangeThroughAFollower(t *testing.T) {
 		proctest.WantText(t, leader.rows(helpersSetting)[0].Fixed, "Several machines may lead")
 		leader.wantRefused(setting.Change{Name: appsSetting, Value: "off"}, "Several machines may lead")
 		check.Equal(t, leader.rows(sizeSetting)[0].Fixed, "")
+		p.stop()
+		p.wait(restartTime)
+		check.Equal(t, leader.rows(appsSetting)[0].Fixed, "")
 	})
 }
 
