@@ -207,14 +207,20 @@ func keptOr(t *store.Tx, ids []int32, counts func(gate, judgedFile) bool) (map[i
 	if err != nil || len(files) == 0 {
 		return nil, err
 	}
-	files = slices.DeleteFunc(files, func(f judgedFile) bool { return f.released || t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete })
+	unreported, err := t.Exists(`SELECT 1 FROM noted_machines WHERE NOT reported`) // such a machine may keep any file
+	if err != nil {
+		return nil, err
+	}
+	files = slices.DeleteFunc(files, func(f judgedFile) bool {
+		return f.released || !unreported && t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete
+	})
 	if len(files) == 0 {
 		return nil, nil
 	}
 	keeps, err := everybodysKeeps(t)
 	covered, kept := coveredBy(keeps), map[int32]bool{}
 	for _, f := range files {
-		if covered.Has(f.File) || f.told || f.waiting || counts(g, f) || t.DB.Disks.CopyOf(f.File) == whereabouts.Kept {
+		if unreported || covered.Has(f.File) || f.told || f.waiting || counts(g, f) || t.DB.Disks.CopyOf(f.File) == whereabouts.Kept {
 			kept[f.ID] = true
 		}
 	}
