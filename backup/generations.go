@@ -158,3 +158,10 @@ func (s *Scheduler) CheckBeforeDeleting(ctx context.Context) error {
 
 // Checked is closed when Run has first tried to read the list, and has found no reason to stop.
 func (s *Scheduler) Checked() <-chan struct{} { return s.checked }
+
+// KnowsList reports whether Run has read the list in the last minutes and has found no reason to stop, or the library has none.
+func (s *Scheduler) KnowsList() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return time.Since(s.listRead) < noticeTime
+}

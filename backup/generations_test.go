@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"context"
 	"database/sql"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -179,6 +181,33 @@ func TestAnEarlierDatabaseHoldsItsDeletions(t *testing.T) {
 			}
 		})
 	}
+}
+
+// silentChannel is a channel whose posts cannot always be read.
+type silentChannel struct {
+	*fileChannel
+	answers atomic.Bool
+}
+
+func (c *silentChannel) Posts(ctx context.Context, ids []int32) ([]teleplay.Post, error) {
+	if !c.answers.Load() {
+		return nil, teleplay.ErrUnavailable
+	}
+	return c.fileChannel.Posts(ctx, ids)
+}
+
+func TestOnlyARecentReadingCountsAsKnowingTheList(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, posts := libraryWithCopies(t)
+		c := &silentChannel{fileChannel: posts}
+		k, _ := l.leadOn(c)
+		for _, answers := range []bool{false, true, false, true} {
+			c.answers.Store(answers)
+			if pass(3*checkInterval + time.Second); k.KnowsList() != answers {
+				t.Errorf("the channel answers: %v, but the leader knows the list: %v", answers, !answers)
+			}
+		}
+	})
 }
 
 func TestSealedLineIsReadBack(t *testing.T) {

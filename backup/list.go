@@ -54,6 +54,7 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 	if err := s.checkRun(ctx, l, now); err != nil {
 		return err
 	}
+	s.update(func(*Status) { s.listRead = time.Now() })
 	s.noteChecked()
 	if err := errors.Join(s.watchLeaders(ctx, l, now), s.noticeOlderKey(ctx, l)); err != nil {
 		return err

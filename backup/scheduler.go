@@ -82,8 +82,9 @@ type Scheduler struct {
 	checked     chan struct{} // see Checked
 	noteChecked func()
 
-	mu     sync.Mutex
-	status Status
+	mu       sync.Mutex
+	status   Status
+	listRead time.Time // by the machine's clock; see KnowsList
 
 	// Only Run uses these fields.
 	state        teleplay.BackupState
@@ -189,7 +190,7 @@ func (s *Scheduler) step(ctx context.Context, asked, refused bool) {
 		defer s.continueKeyChange(ctx, now, asked)
 		s.warn(ctx, "checking the storage channel failed, retrying in a minute", errors.Join(s.readNewestPost(ctx), s.watchOtherLibrary(ctx)))
 		if !s.needsList(ctx) {
-			s.update(func(status *Status) { status.Alone = true })
+			s.update(func(status *Status) { status.Alone, s.listRead = true, time.Now() })
 		} else {
 			s.checkList(ctx)
 		}

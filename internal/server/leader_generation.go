@@ -61,15 +61,13 @@ func (l *LeaderTasks) telegramTime(ctx context.Context) time.Time {
 	return time.Now().Add(skew)
 }
 
-// trustedTime implements catalog.Options.TrustedTime. It is unknown until this leader has tried to read the list, so that no
+// trustedTime implements catalog.Options.TrustedTime. It is unknown while this leader cannot read the list, so that no
 // trash expires which the list would hold.
 func (l *LeaderTasks) trustedTime() time.Time {
-	select {
-	case <-l.Backups.Checked():
-		return l.bot.ServerTime()
-	default:
+	if !l.Backups.KnowsList() {
 		return time.Time{}
 	}
+	return l.bot.ServerTime()
 }
 
 // listTimeout is how long the bot waits for the pinned list. It must also answer while the channel does not.

@@ -14,7 +14,7 @@
 //
 //   - store.Tx.deleteFiles: the owner has deleted the file for good, or its time in the trash is over by the node's clock and
 //     by Telegram's. The owner has put it there, by hand or by an upload that replaces it. A trash that is restored or held
-//     does not expire.
+//     does not expire, nor does any while the leader cannot read the pinned list.
 //   - uploads.repair: a missing file has got new posts with its content, so its remaining old ones go.
 //   - uploads.sourcedUpload.storeInFoundFile: the library has this upload already, so the new posts go.
 //   - uploads.deleteAbandonedPost: the post has the document of an upload that was dropped.
@@ -42,8 +42,7 @@
 //
 //   - It is deleted for good, as above.
 //   - Its attached post is edited or its pieces are replaced, and Kept says that no known or noted machine keeps it. After a restore
-//     and in an outdated database, a file counts as kept until each noted machine has reported or was removed, but only if a keep
-//     covers it, or it is known as a last copy.
+//     and in an outdated database, each file counts as kept until each noted machine has reported or was removed.
 //   - Its channel is detached, and KeptOrLast says the same, or Telegram has just shown its posts.
 //   - It gets other posts with its content: by a move, by being sent again, or by a restore. An upload repairs a kept file only
 //     with the same hash.
