@@ -81,7 +81,8 @@ const doubtTime = 24 * time.Hour
 
 const (
 	outdatedText = "The library has run with another database than this one. Probably this is a copy of DATA_DIR or an earlier teleplay.db, " +
-		"or such a copy has run elsewhere. If the other database is the better one, stop this node and use that one."
+		"or such a copy has run elsewhere. If the other database is the better one, stop this node and use that one. " +
+		"If that has made the newest backup, this node makes none for a day, unless you ask for one."
 	unsealedText = "The pinned list of backups was deleted or changed, so TelePlay cannot tell whether the library was restored on another machine. " +
 		"It writes the list again. Make sure that only one machine runs this library."
 	heldText = " What is in the trash now no longer expires, and the posts that were waiting for their deletion stay in the channel."
@@ -134,6 +135,15 @@ func (s *Scheduler) holdDeletions(ctx context.Context, text string, now time.Tim
 	s.doubtedAt = now
 	s.update(func(status *Status) { status.Doubt = text })
 	return nil
+}
+
+// isBehind reports whether another database has made the newest copy, while Status.Doubt asks a person to choose between
+// the two. A restore would prefer a newer copy of this one.
+func (s *Scheduler) isBehind() bool {
+	if s.Status().Doubt == "" || len(s.copies) == 0 {
+		return false
+	}
+	return s.copies[0].Generation == s.lineage.Generation && s.copies[0].Made.Truncate(time.Millisecond).After(s.state.Made)
 }
 
 var errListNotOwn = teleplay.Fail(teleplay.ErrUnavailable, "other_leader", "Another machine runs this library, too.").After(checkInterval)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/move/homecopy"
 )
 
 // withDeletions returns a stopped library with backups, a file in its trash, and a post that waits for its deletion.
@@ -178,6 +179,30 @@ func TestAnEarlierDatabaseHoldsItsDeletions(t *testing.T) {
 			earlier.wantHeld(k.Status(), outdatedText)
 			if pass(doubtTime); k.Status().Doubt != "" || !k.Status().Alone {
 				t.Errorf("after a day the status is %+v", k.Status())
+			}
+		})
+	}
+}
+
+func TestAnEarlierDatabaseMakesNoBackupForADay(t *testing.T) {
+	for _, asked := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			l, c := libraryWithCopies(t)
+			earlier := l.copyDatabase()
+			_, stop := l.leadOn(c)
+			pass(25 * time.Hour)
+			stop()
+			began := time.Now()
+			k, _ := earlier.leadOn(c)
+			if asked {
+				k.CopyNow()
+			}
+			for _, want := range []bool{asked, true} {
+				pass(doubtTime - time.Hour)
+				inChannel, atHome := !earlier.state().Made.Before(began), len(homecopy.In(k.o.DataDir).All()) > 0
+				if inChannel != want || atHome != want {
+					t.Errorf("asked: %v; after %v the channel has a backup: %v, and the node: %v", asked, time.Since(began), inChannel, atHome)
+				}
 			}
 		})
 	}

@@ -49,7 +49,7 @@ func (s *Scheduler) NoteRefusal() {
 // copyAtHome makes a backup that is not posted: if one was asked for, if the key has none at home, and every
 // retryPause while the channel cannot be used. The leader's disk may be the next thing that is lost.
 func (s *Scheduler) copyAtHome(ctx context.Context, now time.Time, asked, noChannel bool) {
-	if s.outdated != nil || s.Status().Yielding || !asked && time.Now().Before(s.homeAt) {
+	if s.outdated != nil || s.Status().Yielding || !asked && (time.Now().Before(s.homeAt) || s.isBehind()) {
 		return
 	}
 	state, err := s.o.Catalog.BackupState(ctx)

@@ -229,7 +229,7 @@ func (s *Scheduler) warn(ctx context.Context, message string, err error) {
 
 func (s *Scheduler) isDue(ctx context.Context, now time.Time) (bool, error) {
 	switch {
-	case now.Sub(s.own.since) < startPause, now.Before(s.retryAt), now.Before(s.newCopies.retryAt):
+	case now.Sub(s.own.since) < startPause, now.Before(s.retryAt), now.Before(s.newCopies.retryAt), s.isBehind():
 		return false, nil
 	case s.Status().Failed:
 		return true, nil
