@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -68,13 +69,14 @@ type Peers struct {
 	AbsentLeader func() string
 }
 
-// nameAbsentLeader tells a viewer which machine to look at, instead of errNoLeader. It returns other errors unchanged. p may be nil.
-func (p *Peers) nameAbsentLeader(err error) error {
-	if p == nil || !errors.Is(err, errNoLeader) {
+// nameAbsentLeader tells a viewer which machine to look at, instead of errNoLeader. It returns other errors unchanged.
+// Outside the home, the viewer needs an access token. It may have expired, because only a leader renews it.
+func (a *API) nameAbsentLeader(q *request, err error) error {
+	if a.o.Peers == nil || !errors.Is(err, errNoLeader) {
 		return err
 	}
-	name := p.AbsentLeader()
-	if name == "" {
+	name, token := a.o.Peers.AbsentLeader(), cmp.Or(bearerToken(q), string(q.Request.Header.Cookie(accessCookieName(q.https))))
+	if name == "" || !a.access.IsSameSession(token, token) && a.loginNetwork(q).network != teleplay.HomeNetwork {
 		return err
 	}
 	return wording.Reword(errNoLeader, texts.New(

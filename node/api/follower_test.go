@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -75,6 +76,14 @@ func TestNoLeader(t *testing.T) {
 		}
 		if !strings.Contains(string(a.Bytes), "The machine nas has the library") {
 			t.Errorf("%s without a leader: got %s, want the name of its machine", method, a.Bytes)
+		}
+	}
+	for _, login := range []string{token, token + "x", ""} {
+		for _, public := range []http.Header{nil, {"X-Forwarded-For": {"203.0.113.7"}}} {
+			a := other.WantStatus(503, apitest.Call{Method: "POST", Path: "/api/folders", Token: login, Header: public})
+			if strings.Contains(string(a.Bytes), "machine nas") != (login == token || public == nil) {
+				t.Errorf("with the token %q and %v: got %s, want the machine's name only at home or with a login", login, public, a.Bytes)
+			}
 		}
 	}
 	res, err := other.Client.Post("http://"+other.Addr+"/api/auth/refresh", "application/json", strings.NewReader(`{"refresh_token":"x"}`))

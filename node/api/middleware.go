@@ -62,7 +62,7 @@ func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 			rc.SetConnectionClose()
 			rc.SetStatusCode(statusClientGone)
 		case err != nil:
-			err = a.o.Peers.nameAbsentLeader(a.countFailedAuth(q, err))
+			err = a.nameAbsentLeader(q, a.countFailedAuth(q, err))
 			a.writeError(q, err)
 			if r.rewriteError != nil {
 				r.rewriteError(q, err)
