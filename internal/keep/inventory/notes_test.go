@@ -96,6 +96,24 @@ func TestAfterARestoreEachMachineMustReportOrBeRemoved(t *testing.T) {
 	check.Equal(t, l.CopyOf(otherFilm), whereabouts.Incomplete)
 }
 
+func TestAMachineWithANewKeyTakesItsNote(t *testing.T) {
+	for _, hasAll := range []bool{true, false} { // otherwise it may be an older copy of the directory
+		l, old := lead(t, present("a", "town", "A"), nil), present("b", "cabin", "B")
+		l.SetNode(old)
+		l.keep("b", 0, 1).note()
+		old.Present = false
+		l.SetNode(old)
+		l.SetNode(present("new key", "cabin", "B"))
+		machines := 3
+		if l.keep("new key", 0); hasAll {
+			l.keep("new key", 1)
+			machines = 2
+		}
+		l.want(whereabouts.Kept, machines, 0, 0)
+		check.Equal(t, len(l.Nodes()), machines)
+	}
+}
+
 func TestInAnEarlierDatabaseEachMachineMustReportAgain(t *testing.T) {
 	l := lead(t, present("a", "town", "A"), notesOfTwoHouses(t))
 	l.SetNode(present("b", "cabin", "B"))

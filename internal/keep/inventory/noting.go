@@ -71,6 +71,10 @@ func (x *Index) reports() (list []report, notes []Note) {
 			list = append(list, report{n.Node, n.keptPosts})
 		}
 	}
+	for _, id := range formerIDs(list, x.notes) { // nextNotes then gives its note to the new id
+		list = slices.DeleteFunc(list, func(r report) bool { return r.ID == id })
+		x.nodes, x.unsaved = slices.DeleteFunc(x.nodes, func(n *node) bool { return n.ID == id && !n.running }), true
+	}
 	notes = slices.DeleteFunc(slices.Clone(x.notes), func(n Note) bool { return x.removed[n.ID] })
 	for i, n := range notes {
 		notes[i].Reported = n.Reported && !(x.doubted && IsNodeID(n.ID))
@@ -83,6 +87,22 @@ func (x *Index) reports() (list []report, notes []Note) {
 		}
 	}
 	return list, notes
+}
+
+// formerIDs returns the absent nodes whose machines have returned with a new key. A copied directory has the same cache id,
+// so the new node must have all that the absent one keeps.
+func formerIDs(reports []report, notes []Note) (ids []string) {
+	for _, r := range reports {
+		if !r.Present || r.Cache == "" || slices.ContainsFunc(notes, func(n Note) bool { return n.ID == r.ID }) {
+			continue
+		}
+		for _, old := range reports {
+			if !old.Present && old.Cache == r.Cache && (Note{Kept: r.kept}).with(old.kept).equal(Note{Kept: r.kept}) {
+				ids = append(ids, old.ID)
+			}
+		}
+	}
+	return ids
 }
 
 func (x *Index) nextNotes(reports []report, rest []Note) (notes []Note) {
