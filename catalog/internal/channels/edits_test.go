@@ -62,6 +62,7 @@ func testEditOfKeptFile(t *testing.T, tc *catalogtest.Catalog) {
 		check.Equal(t, c.Want("Tax.pdf", "Wedding.mp4")[0].Size, int64(7))
 		c.WantSame(f, true)
 	}
+	catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE noted_machines SET reported = true`) // since the restore, each file has counted as kept
 	c.Post(film)
 	c.Want("Wedding.mp4")
 	c.WantSame(f, false)

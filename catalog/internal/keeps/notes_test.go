@@ -80,24 +80,26 @@ func TestNotedFilesOutliveEditsAndDetaching(t *testing.T) {
 
 // The cabin has kept the files after the backup, so the restored library has neither a keep nor a note of them.
 func TestAfterARestoreEachFileCountsAsKeptUntilAllHaveReported(t *testing.T) {
-	for _, reports := range []bool{false, true} {
-		catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
-			channel := tc.AttachChannel(t)
-			channel.Post(catalogtest.ChannelPost(1, "deleted", 5), catalogtest.ChannelPost(2, "edited", 6), catalogtest.ChannelPost(3, "cached", 7))
-			files := channel.Want("cached", "deleted", "edited")
-			leadOn(t, tc.DB, twoHouses)
-			tc.RestoreItself(t)
-			s, disks := surround(t, tc), leadOn(t, tc.DB, map[bool][]inventory.Node{false: town, true: twoHouses}[reports])
-			for c := range files[0].Chunks(teleplay.Range{Length: files[0].Size}) {
-				disks.Put("a", c.ID, teleplay.ClassRead)
-			}
-			channel.Part, s.deleted = tc.Channels, []int32{files[1].Message}
-			channel.Post(catalogtest.ChannelPost(2, "other", 8), catalogtest.ChannelPost(3, "another", 9))
-			channel.Detach()
-			for _, f := range files {
-				_, err := tc.File(t.Context(), tc.A, f.ID)
-				check.Equal(t, []any{f.Name, err != nil, s.releases(f)}, []any{f.Name, reports, reports})
-			}
+	for name, reports := range map[string]bool{"the cabin is off": false, "the cabin reports": true} {
+		t.Run(name, func(t *testing.T) {
+			catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+				channel := tc.AttachChannel(t)
+				channel.Post(catalogtest.ChannelPost(1, "deleted", 5), catalogtest.ChannelPost(2, "edited", 6), catalogtest.ChannelPost(3, "cached", 7))
+				files := channel.Want("cached", "deleted", "edited")
+				leadOn(t, tc.DB, twoHouses)
+				tc.RestoreItself(t)
+				s, disks := surround(t, tc), leadOn(t, tc.DB, map[bool][]inventory.Node{false: town, true: twoHouses}[reports])
+				for c := range files[0].Chunks(teleplay.Range{Length: files[0].Size}) {
+					disks.Put("a", c.ID, teleplay.ClassRead)
+				}
+				channel.Part, s.deleted = tc.Channels, []int32{files[1].Message}
+				channel.Post(catalogtest.ChannelPost(2, "other", 8), catalogtest.ChannelPost(3, "another", 9))
+				channel.Detach()
+				for _, f := range files {
+					_, err := tc.File(t.Context(), tc.A, f.ID)
+					check.Equal(t, []any{f.Name, err != nil, s.releases(f)}, []any{f.Name, reports, reports})
+				}
+			})
 		})
 	}
 }
