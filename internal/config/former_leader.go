@@ -43,6 +43,19 @@ func dropLeaderSettings(vars map[string]string) {
 	}
 }
 
+// ReplaceableSettings returns the names of the settings that a former leader takes from a backup of a later generation. The
+// others are its own, or have just let it reach Telegram.
+func ReplaceableSettings() (names []string) {
+	for f := range reflect.TypeFor[Settings]().Fields() {
+		name, _, _ := strings.Cut(f.Tag.Get("env"), ",")
+		isOwn := name == "WEB_BASE_URL" || strings.HasPrefix(name, "TELEGRAM_") && name != "TELEGRAM_HELPER_BOT_TOKENS"
+		if f.Tag.Get("shared") != "" && !isOwn || name == "CLUSTER_SECRET" {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 // OwnLibrary returns the first channel of the library that this node has led, also if its settings are gone; 0 = unknown.
 func (s *Settings) OwnLibrary() int64 {
 	var storage posts.Storage

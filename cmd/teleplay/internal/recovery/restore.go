@@ -43,7 +43,8 @@ type Restore struct {
 	channels []VisitedChannel // in the order in which the library has used them
 	Replaced PresentLibrary
 
-	ownDatabase bool // see MakeCurrent
+	ownDatabase bool        // see MakeCurrent
+	newest      *catalog.DB // a backup that is newer than the restored one, during Finish; nil = there is none
 }
 
 func (c *RestoreCommand) Run(ctx context.Context, p *cli.Program) error {
@@ -155,11 +156,19 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 	if r.found.file != "" && !r.OnlyFile {
 		fmt.Fprintf(out, "It is the file %s.\n", r.found.file)
 	}
-	settings, err := r.keepAccessEnded(ctx, db, info)
+	newest, err := r.keepAccessEnded(ctx, db, info)
+	if r.newest != nil {
+		defer r.newest.Close()
+	}
 	if err != nil {
 		return fmt.Errorf("nothing was restored, so try again: %w", err)
 	}
-	if err := r.Settings.AddFromBackup(settings); err != nil {
+	if s.IsFormerLeader() || r.Replaced.Channel == r.Settings.Key.Channel && r.Replaced.Generation < newest.Generation {
+		for _, name := range r.Settings.dropOutdated(newest.Settings) {
+			fmt.Fprintf(out, "Important: the environment or the file .env sets %s, but the library has had another value since. Check it.\n", name)
+		}
+	}
+	if err := r.Settings.AddFromBackup(newest.Settings); err != nil {
 		return err
 	}
 	newBot := false

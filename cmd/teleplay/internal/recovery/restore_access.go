@@ -16,28 +16,27 @@ import (
 )
 
 // keepAccessEnded takes from the restored library db the access that the newest backup or the present library lacks, and lists it.
-// It returns the settings of the newest backup, because they say who is allowed, and may have replaced a leaked secret.
-func (r *Restore) keepAccessEnded(ctx context.Context, db *catalog.DB, info teleplay.CopyInfo) (settings map[string]string, _ error) {
-	keep := db.KeepAccessEnded
-	end := func(later *catalog.DB) error {
-		ended, err := keep(ctx, later.DB)
-		for _, what := range ended {
-			fmt.Fprintf(r.Program.Stdout, "Ended since the backup, and not restored: %s\n", cli.Printable(what))
-		}
-		return err
+// It describes the newest backup, because its settings say who is allowed, and may have replaced a leaked secret.
+func (r *Restore) keepAccessEnded(ctx context.Context, db *catalog.DB, info teleplay.CopyInfo) (later teleplay.CopyInfo, err error) {
+	switch r.newest, later, err = r.openNewest(ctx, info.Made, info.Generation); {
+	case r.newest == nil:
+		later = info
+	case r.ownDatabase && later.Generation > info.Generation: // the settings of this machine stay
+		return info, r.listEnded(db.KeepEndedSinceRestore(ctx, r.newest.DB))
+	default:
+		err = r.listEnded(db.KeepAccessEnded(ctx, r.newest.DB))
 	}
-	newest, later, err := r.openNewest(ctx, info.Made, info.Generation)
-	if newest != nil && r.ownDatabase && later.Generation > info.Generation { // the settings of this machine stay
-		keep = db.KeepEndedSinceRestore
-		return info.Settings, errors.Join(end(newest), newest.Close())
+	if err == nil && r.Replaced.Generation >= later.Generation { // a former leader lacks what was shared after its time
+		_, err = r.withPresentLibrary(ctx, func(present *catalog.DB) error { return r.listEnded(db.KeepAccessEnded(ctx, present.DB)) })
 	}
-	if newest != nil {
-		info, err = later, errors.Join(end(newest), newest.Close())
+	return later, err
+}
+
+func (r *Restore) listEnded(ended []string, err error) error {
+	for _, what := range ended {
+		fmt.Fprintf(r.Program.Stdout, "Ended since the backup, and not restored: %s\n", cli.Printable(what))
 	}
-	if err == nil && r.Replaced.Generation >= info.Generation { // a former leader lacks what was shared after its time
-		_, err = r.withPresentLibrary(ctx, end)
-	}
-	return info.Settings, err
+	return err
 }
 
 // openNewest opens the newest readable backup in DATA_DIR and the channels. It returns nil if none is later than a time and a generation.
@@ -83,7 +82,7 @@ func (r *Restore) openNewest(ctx context.Context, after time.Time, generation ui
 		if info, err := catalog.ReadCopyInfo(ctx, r.candidatePath()); err == nil && info.Generation < generation {
 			continue
 		}
-		if db, info, err := openCopyIn(ctx, filepath.Join(r.Dir, "newer"), r.candidatePath()); !errors.Is(err, teleplay.ErrConflict) { // of a later version
+		if db, info, err := openCopyIn(ctx, filepath.Join(r.Dir, "newest"), r.candidatePath()); !errors.Is(err, teleplay.ErrConflict) { // of a later version
 			return db, info, err
 		}
 	}

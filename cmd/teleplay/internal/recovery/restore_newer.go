@@ -18,7 +18,8 @@ import (
 // A file that is newer than the backup comes back from its post. If that is gone, the nodes may have its last copy, and
 // only the present library or a newer backup can say which file these chunks are.
 
-// carryOver gives the restored library db the files that only other catalogs of this machine know. made is the time of its backup.
+// carryOver gives the restored library db the files that only other catalogs of this machine know, and the places
+// that hide files from others. made is the time of its backup.
 func (r *Restore) carryOver(ctx context.Context, db *catalog.DB, made time.Time) error {
 	added, back := 0, map[posts.Key]bool{}
 	carry := func(other *catalog.DB) error {
@@ -26,7 +27,14 @@ func (r *Restore) carryOver(ctx context.Context, db *catalog.DB, made time.Time)
 		added += n
 		return err
 	}
-	since, err := r.withPresentLibrary(ctx, carry)
+	if r.newest != nil {
+		if err := r.listEnded(db.KeepOutOfSight(ctx, r.newest.DB)); err != nil {
+			return err
+		}
+	}
+	since, err := r.withPresentLibrary(ctx, func(present *catalog.DB) error {
+		return errors.Join(r.listEnded(db.KeepOutOfSight(ctx, present.DB)), carry(present))
+	})
 	if err != nil {
 		return fmt.Errorf("read the present library: %w", err)
 	}

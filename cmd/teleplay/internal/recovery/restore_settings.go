@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -33,6 +34,7 @@ type RestoreSettings struct {
 	Key      backup.Key
 	Named    int64             // a channel other than that of the key, which the operator has named; 0 = none
 	Added    map[string]string // the settings that this machine did not have
+	outdated map[string]string // see dropOutdated; the values are empty
 	terminal *setup.Terminal
 	messages io.Writer
 }
@@ -192,6 +194,24 @@ func (r *RestoreSettings) AddFromBackup(encoded map[string]string) error {
 	return r.add(values)
 }
 
+// dropOutdated is for a former leader, before AddFromBackup. It drops the saved settings that differ from those of a later
+// generation, such as a removed person or a leaked secret. It returns the names of those that the environment sets.
+func (r *RestoreSettings) dropOutdated(later map[string]string) (fixed []string) {
+	r.outdated = map[string]string{}
+	for _, name := range config.ReplaceableSettings() {
+		own := r.Settings.Vars[name]
+		switch isSame := base64.StdEncoding.EncodeToString([]byte(own)) == later[name]; {
+		case own != "" && isSame, r.Added[name] != "", name == "CLUSTER_SECRET" && later[name] == "":
+		case r.Settings.IsFixed(name):
+			fixed = append(fixed, name)
+		default: // also without a value, because a former leader that has joined ignores its saved ones
+			r.outdated[name] = ""
+			delete(r.Settings.Vars, name)
+		}
+	}
+	return fixed
+}
+
 // wasOpen reports whether the people of a copy from an earlier version stay: its AUTH_USERS was empty, and the operator has
 // not set a list since. The administrator whom the guided set-up has just asked for is no such list.
 func (r *RestoreSettings) wasOpen(inCopy map[string]string) bool {
@@ -201,6 +221,12 @@ func (r *RestoreSettings) wasOpen(inCopy map[string]string) bool {
 // save stores the added settings in the data directory. A secret that a line cannot hold gets its own file.
 func (r *RestoreSettings) save() error {
 	dir, lines := config.RealPath(r.Settings.DataDir), map[string]string{}
+	maps.Copy(lines, r.outdated)
+	if _, ok := r.outdated["JWT_SECRET"]; ok { // it has encrypted the bots' auth keys
+		if err := os.RemoveAll(filepath.Join(dir, config.KeyStoreFile)); err != nil {
+			return err
+		}
+	}
 	for name, value := range r.Added {
 		if utf8.ValidString(value) && !strings.ContainsFunc(value, func(c rune) bool { return c == '\'' || unicode.IsControl(c) }) {
 			lines[name] = value

@@ -44,3 +44,32 @@ func TestAnOlderBackupReopensNoAccess(t *testing.T) {
 		t.Errorf("the people of the older backup are back:\n%s", saved)
 	}
 }
+
+// On the second machine, people and secrets have changed.
+func TestAFormerLeaderTakesTheSettingsOfTheLaterGeneration(t *testing.T) {
+	t.Parallel()
+	f := proctest.NewBackupFixture(t, 1, "")
+	owner, old := f.People[0], f.Data
+	f.SendAndWait(1)
+	f.BackUp()
+	f.Node.Stop()
+	outdated := map[string]string{
+		"AUTH_USERS": fmt.Sprint(owner.User, ",4711"), "CORS_ORIGINS": "https://old.example", "JWT_SECRET": strings.Repeat("leaked", 8),
+	}
+	f.Must(config.Save(filepath.Join(old, config.SavedFile), outdated))
+
+	f.RestoreOnNewMachine()
+	f.Must(config.Save(filepath.Join(f.Data, config.SavedFile), map[string]string{"AUTH_USERS": fmt.Sprint(owner.User)}))
+	f.Serve()
+	f.Must(owner.Login(t.Context()))
+	f.BackUp()
+	f.Node.Stop()
+
+	f.Data = old
+	f.Run(0, f.Key+"\ny\n", "restore")
+	saved, _, _ := config.Read(f.Machine(), t.TempDir())
+	check.Equal(t, []string{saved.Vars["AUTH_USERS"], saved.Vars["CORS_ORIGINS"], saved.Vars["JWT_SECRET"]},
+		[]string{fmt.Sprint(owner.User), "", proctest.Secret})
+	_, err := os.Stat(filepath.Join(old, config.KeyStoreFile))
+	check.Equal(t, os.IsNotExist(err), true)
+}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
@@ -76,6 +77,34 @@ func TestMakingALibraryCurrentReopensNoAccess(t *testing.T) {
 
 		g.must(recovery.MakeCurrent(g.t.Context(), &cli.Program{Stdout: io.Discard, Stderr: io.Discard}, g.connectedSettings(), g.log))
 		check.Equal(g.t, g.livePasswords(), 2)
+	})
+}
+
+// One file is in the restored backup. The other is newer, and its post names the shared folder.
+func TestARestorePutsNoFileBackIntoASharedFolder(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		n := newRepostingNode(t)
+		n.uploadFolder(n.token, n.originals(1000))
+		folder := n.bySize(n.token)[1000].Folder
+		n.call(n.token, "PUT", fmt.Sprintf("/api/folders/%d/shares", folder),
+			map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
+		key, home, older := n.backUpNow(n.token), homecopy.In(n.data), filepath.Join(t.TempDir(), "older.backup")
+		n.must(os.Link(home.Path(home.All()[0].Name), older))
+		n.uploadFolder(n.token, n.originals(2000))
+		files := n.bySize(n.token)
+		check.Equal(t, files[2000].Folder, folder)
+		n.call(n.token, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{files[1000].ID, files[2000].ID}, "folder_id": nil}, nil)
+		for _, data := range []string{n.data, t.TempDir()} { // only the replaced database knows, or only the channel's newest backup
+			n.stop()
+			n.data = data
+			check.Equal(t, strings.Count(check.Must(n.restoreHere(key, older))(t), "not restored: the earlier place of"), 2)
+			n.start()
+			token, _ := n.logIn(0)
+			files = n.bySize(token)
+			check.Equal(t, []any{len(files), files[1000].Folder, files[2000].Folder}, []any{2, int32(0), int32(0)})
+			n.backUpNow(token)
+		}
 	})
 }
 

@@ -1,0 +1,74 @@
+package backups_test
+
+import (
+	"path"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
+)
+
+// placesIn returns the paths of a user's files; "" = the file is in the trash.
+func placesIn(t *testing.T, db *catalog.DB, user int32, files ...int32) (paths []string) {
+	for _, id := range files {
+		f, _ := db.File(t.Context(), user, id)
+		for f.Folder != 0 {
+			above := check.Must(db.Folder(t.Context(), user, f.Folder))(t)
+			f.Name, f.Folder = path.Join(above.Name, f.Name), above.Parent
+		}
+		paths = append(paths, f.Name)
+	}
+	return paths
+}
+
+func TestARestorePutsNothingBackIntoSight(t *testing.T) {
+	for name, show := range map[string]func(*testing.T, *catalogtest.Catalog, int32){
+		"share": func(t *testing.T, tc *catalogtest.Catalog, folder int32) { tc.Share(t, tc.A, folder, teleplay.Share{}) },
+		"child": func(t *testing.T, tc *catalogtest.Catalog, folder int32) { tc.NewProfile(t, tc.A, nil, folder) },
+		"link": func(t *testing.T, tc *catalogtest.Catalog, folder int32) {
+			check.Must(tc.AddLink(t.Context(), tc.SampleLink("folder", tc.A, 0, folder)))(t)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
+				ctx, seen, private := t.Context(), tc.NewFolder(t, tc.A, "Seen", 0), tc.NewFolder(t, tc.A, "Private", 0)
+				check.OK(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
+				inner, album := tc.NewFolder(t, tc.A, "Inner", seen), tc.NewFolder(t, tc.A, "Album", seen)
+				show(t, tc, seen)
+				var files []int32
+				add := func(name string, folder int32) int32 {
+					files = append(files, tc.NewFile(t, tc.A, name, folder).ID)
+					return files[len(files)-1]
+				}
+				moved, inside, entering := add("moved", inner), add("inside", inner), add("entering", private)
+				trashed := []int32{add("trashed", seen), add("linked", private), add("unseen", private)}
+				add("photo", album)
+				check.Must(tc.AddLink(ctx, tc.SampleLink("file", tc.A, trashed[1], 0)))(t)
+				tc.Clock.Advance(time.Hour)
+				restored, earlier := tc.RestoredCopy(t), tc.RestoredCopy(t)
+
+				tc.Clock.Advance(time.Hour)
+				for file, folder := range map[int32]int32{moved: tc.NewFolder(t, tc.A, "New", private), inside: seen, entering: seen} {
+					check.Must(tc.MoveFiles(ctx, tc.A, []int32{file}, folder, false))(t)
+				}
+				check.OK(t, tc.MoveFolders(ctx, tc.A, []int32{album}, private))
+				check.Must(tc.TrashFiles(ctx, tc.A, trashed, false))(t)
+				tc.Clock.Advance(time.Hour)
+				later := tc.RestoredCopy(t)
+
+				check.Equal(t, slices.Sorted(slices.Values(check.Must(restored.KeepOutOfSight(ctx, later.DB))(t))), []string{
+					"the access to 'linked', which is in the trash", "the access to 'trashed', which is in the trash",
+					"the earlier place of 'moved'", "the earlier place of the folder 'Album'",
+				})
+				check.Equal(t, placesIn(t, restored, tc.A, files...),
+					[]string{"Private/New/moved", "Seen/Inner/inside", "Private/entering", "", "", "Private/unseen", "Private/Album/photo"})
+				check.Equal(t, check.Must(restored.RestoredTrashFiles(ctx))(t), 2)
+				check.Equal(t, check.Must(later.KeepOutOfSight(ctx, earlier.DB))(t), []string(nil))
+			})
+		})
+	}
+}
