@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"context"
 	"database/sql"
 	"errors"
 	"fmt"
@@ -8,12 +9,14 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/move/homecopy"
 )
 
 // withDeletions returns a stopped library with backups, a file in its trash, and a post that waits for its deletion.
@@ -179,6 +182,57 @@ func TestAnEarlierDatabaseHoldsItsDeletions(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAnEarlierDatabaseMakesNoBackupForADay(t *testing.T) {
+	for _, asked := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			l, c := libraryWithCopies(t)
+			earlier := l.copyDatabase()
+			_, stop := l.leadOn(c)
+			pass(25 * time.Hour)
+			stop()
+			began := time.Now()
+			k, _ := earlier.leadOn(c)
+			if asked {
+				k.CopyNow()
+			}
+			for _, want := range []bool{asked, true} {
+				pass(doubtTime - time.Hour)
+				inChannel, atHome := !earlier.state().Made.Before(began), len(homecopy.In(k.o.DataDir).All()) > 0
+				if inChannel != want || atHome != want {
+					t.Errorf("asked: %v; after %v the channel has a backup: %v, and the node: %v", asked, time.Since(began), inChannel, atHome)
+				}
+			}
+		})
+	}
+}
+
+// silentChannel is a channel whose posts cannot always be read.
+type silentChannel struct {
+	*fileChannel
+	answers atomic.Bool
+}
+
+func (c *silentChannel) Posts(ctx context.Context, ids []int32) ([]teleplay.Post, error) {
+	if !c.answers.Load() {
+		return nil, teleplay.ErrUnavailable
+	}
+	return c.fileChannel.Posts(ctx, ids)
+}
+
+func TestOnlyARecentReadingCountsAsKnowingTheList(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, posts := libraryWithCopies(t)
+		c := &silentChannel{fileChannel: posts}
+		k, _ := l.leadOn(c)
+		for _, answers := range []bool{false, true, false, true} {
+			c.answers.Store(answers)
+			if pass(3*checkInterval + time.Second); k.KnowsList() != answers {
+				t.Errorf("the channel answers: %v, but the leader knows the list: %v", answers, !answers)
+			}
+		}
+	})
 }
 
 func TestSealedLineIsReadBack(t *testing.T) {
