@@ -29,7 +29,9 @@ func agingActions() []lifeAction {
 
 // agingChains have seeds of the default run, which go through them early and undisturbed. All other seeds draw one.
 func agingChains() []lifeChain {
-	storedFile := focusOn(func(f *lifeFile) bool { return f.post == nil && f.inTelegram() && !f.atHome })
+	storedFile := func(h *household, a *adult) bool { // what an adult uploads into a shared folder belongs to its owner
+		return focusOn(func(f *lifeFile) bool { return f.post == nil && f.inTelegram() && !f.atHome })(h, a) || uploadFilm(privateTop)(h, a)
+	}
 	postedFilm := focusOn(func(f *lifeFile) bool { return f.isPostedFilm() && !f.atHome })
 	return []lifeChain{
 		chain("the old machine returns after a power cut", 4,
@@ -72,7 +74,7 @@ func (h *household) agingChainOf(seed uint64, steps int) (lifeChain, int) {
 	return c, first + h.random.IntN(steps-first)
 }
 
-// goThrough lets one adult go through a chain, as far as that is possible. If it is disturbed, people do other things in between.
+// goThrough lets one adult go through a chain. If it is disturbed, people do other things in between, which may end it early.
 func (h *household) goThrough(c lifeChain, disturbed bool) {
 	const draws = 12 // an action may draw a kind of file that does not fit
 	a := h.adults[h.random.IntN(len(h.adults))]
@@ -86,7 +88,9 @@ func (h *household) goThrough(c lifeChain, disturbed bool) {
 		}
 		began := time.Now()
 		for draw := 1; !do(h, a); draw++ {
-			if draw == draws {
+			if draw == draws && !disturbed {
+				h.t.Fatalf("action %d cannot be done, so the chain needs another seed", i+1)
+			} else if draw == draws {
 				fmt.Fprintf(h.t.Output(), "the chain ends before its action %d\n", i+1)
 				return
 			}
