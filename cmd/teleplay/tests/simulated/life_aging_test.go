@@ -70,7 +70,8 @@ func (h *household) agingChainOf(seed uint64, steps int) (lifeChain, int) {
 	if i := slices.IndexFunc(all, func(c lifeChain) bool { return c.seed == seed }); i >= 0 {
 		return all[i], first
 	}
-	c, _ := pick(h.random, all)
+	ofTwoHouses := where(all, func(c lifeChain) bool { return hasTwoHouses(c.seed) }) // only one seed in four can draw these
+	c, _ := pick(h.random, slices.Concat(all, slices.Repeat(ofTwoHouses, 5)))
 	return c, first + h.random.IntN(steps-first)
 }
 
