@@ -75,6 +75,8 @@ var progressStories = map[string]string{
 		play 1 1500; next 1 2; mark c; shows 1* c*; home | 2`,
 	"clip before its film":   `length 40; add c Tide (2001) 1080p.mkv; play c 40; purge c; length 1500; add a Tide (2001) 720p.mkv; shows`,
 	"clip that is read late": `add a Tide (2001) 720p.mkv; length 0; add c Tide (2001) 1080p.mkv; play a 600; mark c; detect c 40; shows a@600 c*`,
+	"clip beside an unread version": `add a Tide (2001) 720p.mkv; length 40; add c Tide (2001) 1080p.mkv; play c 40
+		length 0; add b Tide (2001) 480p.mkv; shows c*; play a 600; purge c; shows a@600 b@600; purge a; shows b@600`,
 	"clip of a film in parts": `add 1 Tide (2001) CD1.avi; add 2 Tide (2001) CD2.avi; length 1600; add c Tide (2001) 1080p.mkv; starts 1
 		play 1 600; length 40; add d Tide (2001) 720p.mkv; play d 40; shows 1@600 d*; home 1 |`,
 	"clip as a last part": `add a Tide (2001).mkv; length 40; add 1 Tide (2001) CD1.avi; add 2 Tide (2001) CD2.avi

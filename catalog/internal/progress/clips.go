@@ -81,7 +81,24 @@ func (p *Play) isOfClip(f *File) bool {
 func (h *History) IsClip(id int32) bool {
 	f := h.files[id]
 	p := Play{Origin: id, Item: f.Item, Extent: f.Extent, FileName: f.FileName}
-	return f.hasVersions() && slices.ContainsFunc(h.versions[f.Item], func(o *File) bool {
-		return (o.Part == 0 || f.Part == 0 || o.Part == f.Part) && p.isOfClip(o)
-	})
+	return p.isOfClipAmong(h.versions[f.Item])
+}
+
+func (p *Play) isOfClipAmong(files []*File) bool {
+	return slices.ContainsFunc(files, func(o *File) bool { return (o.Part == 0 || p.Part == 0 || o.Part == p.Part) && p.isOfClip(o) })
+}
+
+// withoutClips removes the plays of clips from those of a file. If its length is unknown, the other versions tell what a clip
+// is, also the deleted ones that were played.
+func (h *History) withoutClips(plays []*Play, f *File) []*Play {
+	var full []*File
+	if f.Length == 0 && f.hasVersions() && len(plays) > 0 {
+		full = slices.Clone(h.versions[f.Item])
+		for _, p := range plays {
+			played := File{ID: -1, FileName: p.FileName, Item: p.Item, Extent: p.Extent}
+			played.Length = cmp.Or(p.Length, p.Duration)
+			full = append(full, &played)
+		}
+	}
+	return slices.DeleteFunc(plays, func(p *Play) bool { return p.isOfClip(f) || p.Origin != f.ID && p.isOfClipAmong(full) })
 }

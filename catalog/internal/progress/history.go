@@ -174,10 +174,10 @@ func (h *History) playsOf(f *File) []*Play {
 		all = append(all, h.byEpisode[e]...)
 	}
 	all = slices.DeleteFunc(all, func(p *Play) bool {
-		return !h.plays[p] || p.File != f.ID && p.Part > 0 && f.Part > 0 && p.Part != f.Part || p.isOtherEpisode(f) || p.isOfClip(f)
+		return !h.plays[p] || p.File != f.ID && p.Part > 0 && f.Part > 0 && p.Part != f.Part || p.isOtherEpisode(f)
 	})
 	slices.SortFunc(all, func(a, b *Play) int { return a.Compare(*b) })
-	return slices.Compact(all)
+	return h.withoutClips(slices.Compact(all), f)
 }
 
 // State returns what apps show for one of the files.
