@@ -46,6 +46,14 @@ func (h *household) write(a *adult, o *original, c *content) {
 // largeVideo is the size of a video that has two segments, and bytes between the samples of its fingerprint.
 const largeVideo = 520 << 10
 
+// roughSize is the size for another video in the place of this one.
+func (c *content) roughSize() int {
+	if len(c.bytes) > largeVideo {
+		return largeVideo
+	}
+	return len(c.bytes) / 1000 * 1000
+}
+
 func (h *household) newVideo(title *lifeTitle, size int) *content {
 	b := make([]byte, size+h.next())
 	proctest.FillSynthetic(b, uint32(len(b)+h.libraries<<24), 0)
@@ -222,7 +230,7 @@ func damageOriginal(h *household, a *adult) bool {
 // uploadFromOtherMachine sends another file with the same path, as two cameras do.
 func uploadFromOtherMachine(h *household, a *adult) bool {
 	return h.change(a, isGoodVideo, true, false, func(o *original) *content {
-		return h.newOriginalVideo(o.title, len(o.bytes)/1000*1000, o.length)
+		return h.newOriginalVideo(o.title, o.roughSize(), o.length)
 	})
 }
 

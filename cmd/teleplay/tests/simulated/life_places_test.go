@@ -1,6 +1,7 @@
 package simulated_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -14,10 +15,14 @@ type lifePlace struct {
 	known   bool // false = files have joined or left, and have brought or taken their own progress
 	watched bool // false = the model knows of no mark
 	start   int
-	step    int  // of the last change
-	carried bool // it has followed a file from another film or episode
-	size    int  // of the smallest file that it comes from
+	step    int     // of the last change
+	carried bool    // it has followed a file from another film or episode
+	size    int     // of the smallest file that it comes from
+	length  float64 // of the file that was played last
 }
+
+// isCutOf is false for a version with another length. That shares only the mark, and may have a position of its own.
+func (p lifePlace) isCutOf(f *lifeFile) bool { return p.length == cmp.Or(f.length, lifeLength) }
 
 // in returns the place in one version. Beside a much larger one, the model's videos are clips, which pass nothing on.
 func (p lifePlace) in(f *lifeFile) lifePlace {
@@ -41,7 +46,7 @@ func noPlaceIsLost(h *household) {
 				Start     int `json:"start_at"`
 			}
 			h.call(a.token, "GET", f.path(), nil, &got)
-			if want := h.placeOf(a, f); got.Start != want.start || want.watched && !got.Completed {
+			if want := h.placeOf(a, f); got.Start != want.start && want.isCutOf(f) || want.watched && !got.Completed {
 				h.t.Errorf("adult %d has %+v in %v, want %+v", a.person, got, f, want)
 			}
 		}
@@ -57,7 +62,9 @@ func (m *lifeModel) setPlace(a *adult, f *lifeFile, start int, watched bool) {
 	if old.known {
 		size = min(size, old.size)
 	}
-	m.places[lifePlaceKey{a.person, f.item}] = lifePlace{known: true, watched: watched || old.watched, start: start, step: m.step, size: size}
+	m.places[lifePlaceKey{a.person, f.item}] = lifePlace{
+		known: true, watched: watched || old.watched, start: start, step: m.step, size: size, length: cmp.Or(f.length, lifeLength),
+	}
 }
 
 // movePlaces is for a file that now belongs to another film or episode. The only version takes the place with it.

@@ -32,7 +32,7 @@ func (h *household) newOriginalVideo(title *lifeTitle, size int, seconds float64
 func recutOriginal(h *household, a *adult) bool {
 	return h.change(a, isGoodVideo, false, false, func(o *original) *content {
 		seconds, _ := pick(h.random, []float64{0, o.length + 600})
-		return h.newOriginalVideo(o.title, len(o.bytes)/1000*1000, seconds)
+		return h.newOriginalVideo(o.title, o.roughSize(), seconds)
 	})
 }
 
