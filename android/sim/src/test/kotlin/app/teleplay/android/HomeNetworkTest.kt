@@ -37,7 +37,7 @@ class HomeNetworkTest {
     /** Robolectric's device has two networks. */
     @Suppress("DEPRECATION")
     private fun usesOther(active: NetworkCapabilities, other: NetworkCapabilities): Boolean {
-        val manager = application.getSystemService(ConnectivityManager::class.java)
+        val manager = checkNotNull(application.getSystemService(ConnectivityManager::class.java))
         val shadow = Shadow.extract<ShadowConnectivityManager>(manager)
         manager.allNetworks.forEach { shadow.setNetworkCapabilities(it, if (it == manager.activeNetwork) active else other) }
         return application.device.homeNetwork() != null
