@@ -74,12 +74,13 @@ func (r *rebuild) run(ctx context.Context) error {
 	return nil
 }
 
-// chooseGeneration lets a new library lead. Other nodes may remember a later generation of the lost one than this machine does.
+// chooseGeneration lets a new library lead. Other nodes may remember a later generation of the lost one than this command can
+// see. So may this node, if only its service has CLUSTER_SECRET.
 func (r *rebuild) chooseGeneration(ctx context.Context) error {
 	if own, err := r.db.Lineage(ctx); err != nil || own.ListKey != nil {
 		return err
 	}
-	if err := r.db.AdoptGeneration(ctx, r.settings.KnownGeneration()); err != nil || r.settings.ClusterSecret == "" {
+	if err := r.db.AdoptGeneration(ctx, r.settings.KnownGeneration()); err != nil {
 		return err
 	}
 	return r.db.BeginGeneration(ctx, 0, r.bot.ServerTime(), true)
