@@ -230,6 +230,11 @@ func (h *household) noteLoss() atLoss {
 	for _, f := range where(h.files, func(f *lifeFile) bool { return len(h.formerChannels) > 0 && !h.hasPostIn(l.channel, f) }) {
 		l.allowed[f.content]++ // it may move again from where the backup has it
 	}
+	for _, c := range h.formerChannels {
+		for _, p := range c.posts { // a restore also finds what a person has posted there, and moves it
+			l.allowed[p.content] = max(l.allowed[p.content], 1)
+		}
+	}
 	handled := map[int32]bool{}
 	h.eachRow(`SELECT source_message FROM bot_inbox WHERE owed IS NULL`, func(rows *sql.Rows) {
 		var id int32
