@@ -26,7 +26,7 @@ type Lineage struct {
 	// digits are a random id. The epochs of its leaders begin there.
 	Generation  uint64
 	Provisional bool     // the library has not led since its restore, and gets its final Generation then
-	Runs        []string // the last terms of leaders that the database has met in the pinned list, or written into it
+	Runs        []string // the last terms of leaders that the database has met in the pinned list, or written into it; see also backup.ComparedRun
 	Changes     int64    // counts the changes that a restore must not undo, such as taking a file out of the trash
 	ListKey     []byte   // the key of the list's MAC; it outlasts changes of the recovery key
 }

@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -18,6 +19,8 @@ import (
 //   - An earlier generation, or a run that its catalog knows: it writes its own.
 //   - Anything else: its database may be outdated, or somebody has changed the list. It holds its deletions, raises the
 //     alarm, and writes its own. Everybody who may edit the channel can cause that, so it stops nobody.
+//
+// But if another database has sealed the list and made the newest copy, a leader that has just started first catches up; see ErrBehind.
 
 // SupersededError says that the library has a later generation than the database of this node.
 type SupersededError struct{ Generation uint64 }
@@ -28,7 +31,30 @@ func (SupersededError) Unwrap() error { return ErrSuperseded }
 
 // ErrSuperseded is what each SupersededError wraps.
 var ErrSuperseded = teleplay.Fail(teleplay.ErrConflict, "superseded",
-	"The library was restored, and this database is older, so this machine no longer leads. Its database and its kept files are still on its disk.")
+	"The library was restored elsewhere, so this machine no longer leads. Its database and its kept files are still on its disk.")
+
+// ErrBehind asks the caller to take the ended access and the newer files from the newest copy, and to start the node again.
+var ErrBehind = teleplay.Fail(teleplay.ErrConflict, "behind", "Another database of this library has made the newest backup.")
+
+// StopIfBehind lets Run fail with ErrBehind. It must be called before Run.
+func (s *Scheduler) StopIfBehind() { s.stopsIfBehind = true }
+
+const comparedPrefix = "compared "
+
+// ComparedRun returns the entry for Lineage.Runs which says that the database was compared with the copy of this time.
+func ComparedRun(made time.Time) string { return fmt.Sprint(comparedPrefix, made.UnixMilli()) }
+
+func isLeadersRun(run string) bool { return !strings.HasPrefix(run, comparedPrefix) }
+
+// lacksNewestCopy reports whether this database has not made the newest copy.
+func (s *Scheduler) lacksNewestCopy() bool {
+	return len(s.copies) > 0 && s.copies[0].Made.Truncate(time.Millisecond).After(s.state.Made)
+}
+
+// mustCatchUp is for a list that another database has sealed.
+func (s *Scheduler) mustCatchUp() bool {
+	return s.stopsIfBehind && s.signedAt.IsZero() && s.lacksNewestCopy() && !slices.Contains(s.lineage.Runs, ComparedRun(s.copies[0].Made))
+}
 
 const generationField = "Generation"
 
@@ -81,7 +107,8 @@ const doubtTime = 24 * time.Hour
 
 const (
 	outdatedText = "The library has run with another database than this one. Probably this is a copy of DATA_DIR or an earlier teleplay.db, " +
-		"or such a copy has run elsewhere. If the other database is the better one, stop this node and use that one. " +
+		"or such a copy has run elsewhere. This database may lack its changes, so check the shares, links and app passwords. " +
+		"If the other database is the better one, stop this node, and use that one or restore its backup. " +
 		"If that has made the newest backup, this node makes none for a day, unless you ask for one."
 	unsealedText = "The pinned list of backups was deleted or changed, so TelePlay cannot tell whether the library was restored on another machine. " +
 		"It writes the list again. Make sure that only one machine runs this library."
@@ -98,12 +125,16 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 	case l.Message == 0 && s.state.List == 0, sealed && listed.Generation < own.Generation:
 		found = s.own.id
 	case !sealed:
-		isUpgrade := len(own.Runs) == 0 && l.sealed == "" // a released list has no line
+		isUpgrade := !slices.ContainsFunc(own.Runs, isLeadersRun) && l.sealed == "" // a released list has no line
 		if found = "unsealed " + cmp.Or(found, s.own.id); !isUpgrade && !slices.Contains(own.Runs, found) {
 			doubt = unsealedText
 		}
 	case !slices.Contains(own.Runs, found), listed.Changes > own.Changes && s.signedAt.IsZero() && s.doubtedAt.IsZero():
-		doubt = outdatedText
+		doubt = outdatedText + s.newestCopyText()
+	}
+	if sealed && (doubt != "" || listed.Generation < own.Generation) && s.mustCatchUp() {
+		s.outdated = ErrBehind
+		return s.outdated
 	}
 	if doubt != "" {
 		isEmptied := l.Message == 0 && len(s.copies) == 0 // the alarms about the backups and the channel report that
@@ -123,6 +154,18 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 	return nil
 }
 
+// newestCopyText helps a person to choose between two databases.
+func (s *Scheduler) newestCopyText() string {
+	if len(s.copies) == 0 {
+		return ""
+	}
+	maker := "the database of the node " + s.o.Node
+	if s.lacksNewestCopy() {
+		maker = "the other database, and not from " + maker
+	}
+	return fmt.Sprintf(" The newest backup, of %s, is from %s.", s.copies[0].Made.Local().Format("2006-01-02 15:04"), maker)
+}
+
 func (s *Scheduler) holdDeletions(ctx context.Context, text string, now time.Time, quiet bool) error {
 	if err := s.o.Catalog.HoldDeletions(ctx); err != nil || quiet {
 		return err
@@ -140,10 +183,7 @@ func (s *Scheduler) holdDeletions(ctx context.Context, text string, now time.Tim
 // isBehind reports whether another database has made the newest copy, while Status.Doubt asks a person to choose between
 // the two. A restore would prefer a newer copy of this one.
 func (s *Scheduler) isBehind() bool {
-	if s.Status().Doubt == "" || len(s.copies) == 0 {
-		return false
-	}
-	return s.copies[0].Generation == s.lineage.Generation && s.copies[0].Made.Truncate(time.Millisecond).After(s.state.Made)
+	return s.Status().Doubt != "" && s.lacksNewestCopy() && s.copies[0].Generation == s.lineage.Generation
 }
 
 var errListNotOwn = teleplay.Fail(teleplay.ErrUnavailable, "other_leader", "Another machine runs this library, too.").After(checkInterval)

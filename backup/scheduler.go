@@ -79,6 +79,8 @@ type Scheduler struct {
 	refused  chan struct{} // see NoteRefusal
 	movingTo atomic.Int64  // see AnnounceMove
 
+	stopsIfBehind bool
+
 	checked     chan struct{} // see Checked
 	noteChecked func()
 
@@ -104,7 +106,7 @@ type Scheduler struct {
 	notified     bool      // the administrators know about the other leader
 	pinRefused   bool
 	toldOlderKey bool
-	outdated     error // see checkGeneration and checkMoved
+	outdated     error // see checkGeneration, checkMoved and ErrBehind
 	readings     int   // how often the channel has answered readPosts
 	newLists     unreadPosts
 	newCopies    unreadPosts

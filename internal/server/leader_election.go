@@ -88,6 +88,8 @@ func (e *election) stopIfSuperseded(err error) error {
 	if later, ok := errors.AsType[backup.SupersededError](err); ok {
 		e.cluster.log.Error("this node stops, because its library was restored elsewhere", "generation", e.cluster.generations.learn(later.Generation))
 		e.cluster.stop(apiparts.ErrRestart)
+	} else if errors.Is(err, backup.ErrBehind) {
+		e.cluster.stop(apiparts.ErrRestart)
 	}
 	return err
 }

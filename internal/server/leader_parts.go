@@ -89,6 +89,9 @@ func (l *LeaderTasks) addMainBot(ctx context.Context) (err error) {
 
 func (l *LeaderTasks) addBackups() {
 	l.Backups = NewScheduler(l.o.Settings, l.DB, l.bot, l.o.Log)
+	if l.o.CatchesUp {
+		l.Backups.StopIfBehind()
+	}
 }
 
 // addChannels adds the part that scans and follows attached channels.

@@ -98,6 +98,7 @@ type LeaderOptions struct {
 	Generation func() uint64
 	// EarlierLeads reports whether a running node of the cluster still leads an earlier generation.
 	EarlierLeads func() bool
+	CatchesUp    bool // see Options
 	// Connection says how a site reaches Telegram; nil = all do.
 	Connection func(site string) api.Connection
 	// NotePosts tells this node where posts are that it is to read before a file has them.

@@ -39,6 +39,8 @@ type Options struct {
 	Version  string // the version of TelePlay
 	NoLimits bool   // turns off the rate limits of the API
 	Tour     string // the URL at which the demo carries out the steps of its tour; "" = there is no tour
+	// CatchesUp lets Run fail with backup.ErrBehind, if the library is an SQLite file. In PostgreSQL another node would take over.
+	CatchesUp bool
 	// LiveCheck returns the handler of the metrics port for LiveCheckPath. pool has the node's bots, and trace their calls.
 	LiveCheck func(pool *telegram.Pool, trace *calltrace.Trace) http.Handler
 	// Started is called each time that the node has opened its parts, or begins to wait for a leader. It may be nil.
@@ -294,6 +296,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				AskOtherBots:           c.askOtherBots,
 				NodesWithBackup:        c.backups.Nodes,
 				Generation:             c.generations.latest,
+				CatchesUp:              o.CatchesUp && s.UsesSQLite(),
 				EarlierLeads:           func() bool { return c.generations.earlierLeader().ID != "" },
 			})
 		}}

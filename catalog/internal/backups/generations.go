@@ -57,7 +57,10 @@ func (bs Backups) BeginGeneration(ctx context.Context, above uint64, now time.Ti
 			return err
 		}
 		tick := max(max(l.Generation, above)/generationIDs+1, uint64(max(0, now.UnixMilli())))
-		_, err = t.Exec(`UPDATE backups SET generation = $1, provisional = $2, runs = '[]'`, int64(tick*generationIDs+id), provisional)
+		if !l.Provisional || provisional { // the first leader keeps what the restore has noted
+			l.Runs = []string{}
+		}
+		_, err = t.Exec(`UPDATE backups SET generation = $1, provisional = $2, runs = $3`, int64(tick*generationIDs+id), provisional, sqldb.AsJSON(&l.Runs))
 		return err
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/doctor"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/guide"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/systemd"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/system"
@@ -23,21 +24,24 @@ type serveCommand struct {
 	UntilEOF bool   `name:"until-eof" hidden:"" help:"End when standard input ends."`
 	NoLimits bool   `name:"no-limits" hidden:"" help:"Turn off the rate limits of the API."`
 	Tour     string `hidden:"" help:"Offer the tour of the demo that answers at this URL."`
+
+	hasCaughtUp bool // it is tried once, so that the node never restarts without end
 }
 
 func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 	if c.UntilEOF {
 		ctx = cli.UntilEOF(ctx, p.Stdin)
 	}
-	err := c.serve(ctx, p, false)
-	for errors.Is(err, backup.ErrSuperseded) && ctx.Err() == nil {
-		err = c.serve(ctx, p, true)
+	err := c.serve(ctx, p, nil)
+	for (errors.Is(err, backup.ErrSuperseded) || errors.Is(err, backup.ErrBehind)) && ctx.Err() == nil {
+		err = c.serve(ctx, p, err)
 	}
 	return err
 }
 
-// serve runs the set-up page if the node needs it, and then the node.
-func (c *serveCommand) serve(ctx context.Context, p *cli.Program, superseded bool) error {
+// serve runs the set-up page if the node needs it, and then the node. last is the error with which the node has stopped before.
+func (c *serveCommand) serve(ctx context.Context, p *cli.Program, last error) error {
+	superseded := errors.Is(last, backup.ErrSuperseded)
 	s, warnings, problems := config.Read(p.Env, ".")
 	for _, path := range systemd.BlockedHere(&s) {
 		fmt.Fprintf(p.Stderr, "teleplay: %s. What to do: %s\n", path.Problem(), path.Cure())
@@ -70,6 +74,15 @@ func (c *serveCommand) serve(ctx context.Context, p *cli.Program, superseded boo
 	if w := config.DataDirWarning(string(s.DataDir)); w != "" {
 		log.Warn(w)
 	}
+	if errors.Is(last, backup.ErrBehind) {
+		c.hasCaughtUp = true
+		log.Warn("another database of this library has made the newest backup, so this node takes the ended access and the newer files from it")
+		if err := recovery.CatchUp(ctx, p, s, log); ctx.Err() != nil {
+			return nil
+		} else if err != nil {
+			log.Error("this node leads without catching up, so ended access may work again: stop it, and run teleplay restore", "err", err)
+		}
+	}
 	ln, err := config.Listen(s.Address())
 	if err != nil {
 		return err
@@ -81,7 +94,9 @@ func (c *serveCommand) serve(ctx context.Context, p *cli.Program, superseded boo
 	// Streams continue for a while after ctx has ended.
 	defer cli.Background(context.WithoutCancel(ctx), func(ctx context.Context) error { server.TuneGC(ctx); return nil })()
 	started := systemd.NotifyStarted
-	return server.Run(ctx, s, ln, server.Options{Version: p.Version, NoLimits: c.NoLimits, Tour: c.Tour, LiveCheck: liveCheck, Started: started, Log: log})
+	return server.Run(ctx, s, ln, server.Options{
+		Version: p.Version, NoLimits: c.NoLimits, Tour: c.Tour, LiveCheck: liveCheck, Started: started, Log: log, CatchesUp: !c.hasCaughtUp,
+	})
 }
 
 type setupCommand struct{}

@@ -47,7 +47,9 @@ func (g *guide) askSuperseded(string) setup.Question {
 			"If the restored library is the one that you use, let this machine join it. Its kept files then play again.",
 			"If the restore was only a trial, make this machine's library current. The other machine then stops. " +
 				"Files that were stored there stay, but its new folders, names, progress and shares are lost. " +
-				"Access that was ended there stays ended. Everybody must log in again.",
+				"Everybody must log in again.",
+			"First press Back up now on the other machine. Access that was ended there stays ended, and its last copies stay, " +
+				"only if its newest backup has them, and its recovery key was not changed.",
 		},
 		Warning: backup.ErrSuperseded.Error(),
 		Button:  "Make this library current", Slow: "Comparing the library with the channel",

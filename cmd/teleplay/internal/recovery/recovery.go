@@ -259,7 +259,7 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 
 func printLastCopies(w io.Writer, lastCopies []athome.LastCopy) {
 	if len(lastCopies) > 0 {
-		fmt.Fprintf(w, "Files that only the disks at home have: %d. Do not erase an earlier machine. Invite it, so that its files play again.\n",
+		fmt.Fprintf(w, "Files that only the disks at home have: %d. Do not erase an earlier machine that has them. If it has not joined, invite it.\n",
 			len(lastCopies))
 	}
 	for _, c := range lastCopies {

@@ -44,6 +44,8 @@ type Restore struct {
 	Replaced PresentLibrary
 
 	ownDatabase bool        // see MakeCurrent
+	catchesUp   bool        // see CatchUp
+	compared    time.Time   // when the newest backup in the channel was made; zero = Finish has seen none
 	newest      *catalog.DB // a backup that is newer than the restored one, during Finish; nil = there is none
 }
 
@@ -152,7 +154,9 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
 	out, s := r.Program.Stdout, &r.Settings.Settings
-	fmt.Fprintf(out, "Restoring the backup of %s.\n", cli.LocalTime(info.Made))
+	if !r.ownDatabase {
+		fmt.Fprintf(out, "Restoring the backup of %s.\n", cli.LocalTime(info.Made))
+	}
 	if r.found.file != "" && !r.OnlyFile {
 		fmt.Fprintf(out, "It is the file %s.\n", r.found.file)
 	}
@@ -212,6 +216,10 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 	}
 	if warning := r.ChannelWarning(); warning != "" {
 		fmt.Fprintln(out, "Important:", warning)
+	}
+	if r.ownDatabase {
+		fmt.Fprintln(out, ownDatabaseText)
+		return nil
 	}
 	fmt.Fprintln(out,
 		"Changes since the backup are lost: moves, new names, playback positions, and new shares, links and people. Everybody must log in again.")

@@ -18,18 +18,39 @@ import (
 // keepAccessEnded takes from the restored library db the access that the newest backup or the present library lacks, and lists it.
 // It describes the newest backup, because its settings say who is allowed, and may have replaced a leaked secret.
 func (r *Restore) keepAccessEnded(ctx context.Context, db *catalog.DB, info teleplay.CopyInfo) (later teleplay.CopyInfo, err error) {
-	switch r.newest, later, err = r.openNewest(ctx, info.Made, info.Generation); {
-	case r.newest == nil:
+	if r.ownDatabase { // the settings of this machine stay
+		return info, r.endAsInOtherDatabase(ctx, db, info)
+	}
+	if r.newest, later, err = r.openNewest(ctx, info.Made, info.Generation); r.newest == nil {
 		later = info
-	case r.ownDatabase && later.Generation > info.Generation: // the settings of this machine stay
-		return info, r.listEnded(db.KeepEndedSinceRestore(ctx, r.newest.DB))
-	default:
+	} else {
 		err = r.listEnded(db.KeepAccessEnded(ctx, r.newest.DB))
 	}
 	if err == nil && r.Replaced.Generation >= later.Generation { // a former leader lacks what was shared after its time
 		_, err = r.withPresentLibrary(ctx, func(present *catalog.DB) error { return r.listEnded(db.KeepAccessEnded(ctx, present.DB)) })
 	}
 	return later, err
+}
+
+// endAsInOtherDatabase is keepAccessEnded for the node's own database. It says up to which time it knows the other one.
+func (r *Restore) endAsInOtherDatabase(ctx context.Context, db *catalog.DB, own teleplay.CopyInfo) (err error) {
+	if r.catchesUp {
+		own = teleplay.CopyInfo{}
+	}
+	var other teleplay.CopyInfo
+	if r.newest, other, err = r.openNewest(ctx, own.Made, own.Generation); err != nil {
+		return err
+	} else if r.newest == nil {
+		fmt.Fprintln(r.Program.Stdout, "Important: the other database has no backup that this recovery key opens. "+
+			"So all access that was ended there works again, and its last copies are not in this library. Check the shares, links, app passwords and profiles.")
+		return nil
+	}
+	fmt.Fprintf(r.Program.Stdout, "The other database has made its last backup on %s. Access that was ended there later works again.\n",
+		cli.LocalTime(other.Made))
+	if !r.catchesUp && other.Generation > own.Generation {
+		return r.listEnded(db.KeepEndedSinceRestore(ctx, r.newest.DB))
+	}
+	return r.listEnded(db.KeepAccessEnded(ctx, r.newest.DB))
 }
 
 func (r *Restore) listEnded(ended []string, err error) error {
@@ -49,7 +70,9 @@ func (r *Restore) openNewest(ctx context.Context, after time.Time, generation ui
 	var all []source
 	home := homecopy.In(string(r.Settings.Settings.DataDir))
 	for _, c := range home.All() {
-		all = append(all, source{c.Made, func() error { return r.readCandidateFile(home.Path(c.Name)) }})
+		if !r.catchesUp { // otherwise the outdated database may have made it without the internet
+			all = append(all, source{c.Made, func() error { return r.readCandidateFile(home.Path(c.Name)) }})
+		}
 	}
 	for _, c := range slices.Backward(r.channels) {
 		if c.refusal != nil {
@@ -68,6 +91,7 @@ func (r *Restore) openNewest(ctx context.Context, after time.Time, generation ui
 			all = append(all, source{b.Made, func() error { return r.Bot.Download(ctx, b.File, r.readCandidate) }})
 		}
 		if len(c.copies) > 0 {
+			r.compared = c.copies[0].Made
 			break
 		}
 	}

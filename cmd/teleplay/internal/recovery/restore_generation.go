@@ -34,19 +34,36 @@ func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB) error {
 			return err
 		}
 	}
-	return errors.Join(db.NoteRestoredAccess(ctx), db.BeginGeneration(ctx, above, now, true))
+	if !r.catchesUp {
+		if err := errors.Join(db.NoteRestoredAccess(ctx), db.BeginGeneration(ctx, above, now, true)); err != nil {
+			return err
+		}
+	}
+	return db.AddRuns(ctx, backup.ComparedRun(r.compared))
+}
+
+const ownDatabaseText = "The other database's moves, new names, playback positions, and new shares, links and people are not in this library. " +
+	"Everybody must log in again."
+
+// CatchUp follows backup.ErrBehind. It is MakeCurrent without a new generation, so that an outdated copy deposes nobody.
+func CatchUp(ctx context.Context, p *cli.Program, s config.Settings, log *slog.Logger) error {
+	return (&Restore{Program: p, Log: log, catchesUp: true}).fromOwnDatabase(ctx, s)
 }
 
 // MakeCurrent restores the library from the node's own database, which then begins the latest generation. The caller has
 // locked the data directory.
-func MakeCurrent(ctx context.Context, p *cli.Program, s config.Settings, log *slog.Logger) (err error) {
-	settings := &RestoreSettings{Settings: s, Added: map[string]string{}, messages: p.Stderr}
-	settings.terminal = setup.NewTerminal(ctx, strings.NewReader(""), io.Discard) // nobody can answer a question
-	r := &Restore{Program: p, Settings: settings, Log: log, OnlyFile: true, ownDatabase: true}
+func MakeCurrent(ctx context.Context, p *cli.Program, s config.Settings, log *slog.Logger) error {
+	return (&Restore{Program: p, Log: log}).fromOwnDatabase(ctx, s)
+}
+
+func (r *Restore) fromOwnDatabase(ctx context.Context, s config.Settings) (err error) {
+	r.Settings = &RestoreSettings{Settings: s, Added: map[string]string{}, messages: r.Program.Stderr}
+	r.Settings.terminal = setup.NewTerminal(ctx, strings.NewReader(""), io.Discard) // nobody can answer a question
+	r.OnlyFile, r.ownDatabase = true, true
 	if r.Replaced, err = CheckRestoreTarget(ctx, &s); err != nil {
 		return err
 	}
-	if r.Telegram, err = server.OpenTelegram(&s, log); err != nil {
+	if r.Telegram, err = server.OpenTelegram(&s, r.Log); err != nil {
 		return err
 	}
 	if r.Dir, err = backup.TempDir(string(s.DataDir)); err != nil {

@@ -32,6 +32,11 @@ func (r *Restore) carryOver(ctx context.Context, db *catalog.DB, made time.Time)
 			return err
 		}
 	}
+	if r.newest != nil && r.ownDatabase {
+		if err := carry(r.newest); err != nil {
+			return err
+		}
+	}
 	since, err := r.withPresentLibrary(ctx, func(present *catalog.DB) error {
 		return errors.Join(r.listEnded(db.KeepOutOfSight(ctx, present.DB)), carry(present))
 	})

@@ -44,6 +44,7 @@ type simulatedNode struct {
 	wrapListener  func(net.Listener) net.Listener // changes the ports that the node opens by itself; may be nil
 	laterProtocol int                             // is added to teleplay.Protocol
 	offline       bool                            // the next start does not reach Telegram
+	catchesUp     bool                            // see server.Options
 	superseded    *atomic.Bool                    // is set when the node ends with backup.ErrSuperseded; nil = that is an error
 }
 
@@ -89,12 +90,12 @@ func (n *simulatedNode) tryStart(within time.Duration, env ...string) error {
 		return n.network.Dial(ctx, n.host, address.String())
 	}}
 	ctx, cancel := context.WithCancel(context.Background())
-	ended, offline := make(chan error, 1), n.offline
+	ended, offline, catchesUp := make(chan error, 1), n.offline, n.catchesUp
 	go func() {
 		defer close(ended)
 		defer ln.Close()
 		err := server.Run(ctx, s, ln, server.Options{
-			NoLimits: true, Network: machine.serverNetwork(), Log: n.log,
+			NoLimits: true, Network: machine.serverNetwork(), Log: n.log, CatchesUp: catchesUp,
 			LiveCheck: func(*telegram.Pool, *calltrace.Trace) http.Handler { return http.NotFoundHandler() },
 			Dial: func(ctx context.Context, network, address string) (net.Conn, error) {
 				if offline {
