@@ -77,9 +77,11 @@ func (c *serveCommand) serve(ctx context.Context, p *cli.Program, last error) er
 	if errors.Is(last, backup.ErrBehind) {
 		c.hasCaughtUp = true
 		log.Warn("another database of this library has made the newest backup, so this node takes the ended access and the newer files from it")
-		if err := recovery.CatchUp(ctx, p, s, log); ctx.Err() != nil {
+		err := recovery.CatchUp(ctx, p, s, log)
+		if ctx.Err() != nil {
 			return nil
-		} else if err != nil {
+		}
+		if err != nil {
 			log.Error("this node leads without catching up, so ended access may work again: stop it, and run teleplay restore", "err", err)
 		}
 	}

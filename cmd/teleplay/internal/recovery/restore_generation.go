@@ -3,6 +3,7 @@ package recovery
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"strings"
@@ -34,12 +35,22 @@ func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB) error {
 			return err
 		}
 	}
-	if !r.catchesUp {
-		if err := errors.Join(db.NoteRestoredAccess(ctx), db.BeginGeneration(ctx, above, now, true)); err != nil {
-			return err
-		}
+	if r.catchesUp {
+		return errors.Join(r.tellOfCatchingUp(ctx, db), db.AddRuns(ctx, backup.ComparedRun(r.compared)))
 	}
-	return db.AddRuns(ctx, backup.ComparedRun(r.compared))
+	return errors.Join(db.NoteRestoredAccess(ctx), db.BeginGeneration(ctx, above, now, true), db.AddRuns(ctx, backup.ComparedRun(r.compared)))
+}
+
+// tellOfCatchingUp stores a notice for the administrators, because nobody may be watching the node's start.
+func (r *Restore) tellOfCatchingUp(ctx context.Context, db *catalog.DB) error {
+	s := &r.Settings.Settings
+	admins, err := server.Administrators(ctx, s, db)
+	if err != nil {
+		return err
+	}
+	return db.Notify(ctx, admins, fmt.Sprintf(
+		"The database of the node %s was older than the backup of %s, and has caught up with its ended access and its files. %s",
+		s.Name(), cli.LocalTime(r.compared), ownDatabaseText))
 }
 
 const ownDatabaseText = "The other database's moves, new names, playback positions, and new shares, links and people are not in this library. " +

@@ -98,6 +98,7 @@ func TestARestoreThatStartsLateCatchesUp(t *testing.T) {
 		f.stop()
 		f.catchUp()
 		f.wantCurrent()
+		proctest.WantText(f.t, f.botTexts(0), "has caught up")
 	})
 }
 
