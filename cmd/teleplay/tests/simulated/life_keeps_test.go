@@ -326,7 +326,7 @@ func playGivesGoodBytes(h *household) {
 
 func (h *household) checkOffer(a *adult, offered *lifeFile) {
 	for _, good := range where(h.files, func(f *lifeFile) bool { return f != offered && f.item == offered.item && h.sees(a, f) && h.mustPlay(f) }) {
-		if good.clip { // it comes after a film that does not play
+		if good.clip || 4*len(good.bytes) < len(offered.bytes) { // a clip or a stump comes after a film that does not play
 			continue
 		}
 		if h.isDoubtfulBeside(offered, good) {
