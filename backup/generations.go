@@ -183,7 +183,7 @@ func (s *Scheduler) holdDeletions(ctx context.Context, text string, now time.Tim
 // isBehind reports whether another database has made the newest copy, while Status.Doubt asks a person to choose between
 // the two. A restore would prefer a newer copy of this one.
 func (s *Scheduler) isBehind() bool {
-	return s.Status().Doubt != "" && s.lacksNewestCopy() && s.copies[0].Generation == s.lineage.Generation
+	return strings.HasPrefix(s.Status().Doubt, outdatedText) && s.lacksNewestCopy() && s.copies[0].Generation == s.lineage.Generation
 }
 
 var errListNotOwn = teleplay.Fail(teleplay.ErrUnavailable, "other_leader", "Another machine runs this library, too.").After(checkInterval)

@@ -208,6 +208,25 @@ func TestAnEarlierDatabaseMakesNoBackupForADay(t *testing.T) {
 	}
 }
 
+func TestAnEmptiedChannelGetsABackupAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, c := libraryWithCopies(t)
+		_, stop := l.leadOn(c)
+		pass(25 * time.Hour)
+		stop()
+		began, state := time.Now(), l.state()
+		copies, err := readCopies(t.Context(), c, state.Copies, KeyOf(state))
+		check(t, err)
+		delete(c.posts, state.List)
+		delete(c.posts, copies[0].Message)
+		k, _ := l.leadOn(c)
+		pass(time.Hour)
+		if !strings.HasPrefix(k.Status().Doubt, unsealedText) || l.state().Made.Before(began) {
+			t.Errorf("an hour after the list and the newest backup were deleted, the last backup is of %v: %+v", l.state().Made, k.Status())
+		}
+	})
+}
+
 // silentChannel is a channel whose posts cannot always be read.
 type silentChannel struct {
 	*fileChannel
