@@ -13,8 +13,9 @@
 // see backups.Backups.HoldDeletions. These add posts:
 //
 //   - store.Tx.deleteFiles: the owner has deleted the file for good, or its time in the trash is over by the node's clock and
-//     by Telegram's. The owner has put it there, by hand or by an upload that replaces it. A trash that is restored or held
-//     does not expire, nor does any while the leader cannot read the pinned list.
+//     by Telegram's. The owner has put it there: by hand, by an upload that replaces it, or by sending pieces, whose file of
+//     metadata chat.trashMetadata discards. A trash that is restored or held does not expire, also if the restore has filled it.
+//     Nor does any while the leader cannot read the pinned list.
 //   - uploads.repair: a missing file has got new posts with its content, so its remaining old ones go.
 //   - uploads.sourcedUpload.storeInFoundFile: the library has this upload already, so the new posts go.
 //   - uploads.deleteAbandonedPost: the post has the document of an upload that was dropped.
