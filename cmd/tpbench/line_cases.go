@@ -215,7 +215,9 @@ func (h *lineHome) stallsAfterSeeks(ctx context.Context) error {
 	return err
 }
 
-func (h *lineHome) stallsOfFilm(ctx context.Context) error { return h.playAfterSeeks(ctx, h.flags.Seeks) }
+func (h *lineHome) stallsOfFilm(ctx context.Context) error {
+	return h.playAfterSeeks(ctx, h.flags.Seeks)
+}
 
 // useOfFreeLine measures how much of one direction the running traffic uses, and how much it delays all other traffic.
 func (h *lineHome) useOfFreeLine(ctx context.Context, d *direction) error {
