@@ -106,7 +106,7 @@ type Overview struct {
 // Overview lists the machines and the open invitations for an administrator.
 func (s *Service) Overview(ctx context.Context, user int32) (Overview, error) {
 	c := s.o.Cluster
-	o := Overview{Removal: s.lastRemoval(), Machines: c.Machines(), Alone: c.IsAlone()}
+	o := Overview{Removal: s.currentRemoval(), Machines: c.Machines(), Alone: c.IsAlone()}
 	if o.Removal != nil && o.Removal.user != user { // the names may be private
 		o.Removal = new(*o.Removal)
 		o.Removal.Names = []string{}

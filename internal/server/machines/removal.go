@@ -176,6 +176,20 @@ func (s *Service) editRemoval(edit func(*Removal)) {
 	edit(s.removal)
 }
 
+// currentRemoval is lastRemoval without a refusal whose reason is over, because the silent node answers again.
+func (s *Service) currentRemoval() *Removal {
+	r := s.lastRemoval()
+	if r == nil || r.State != WouldLose || !r.Silent || !s.o.Disks.Answers(r.Node) {
+		return r
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.removal == r {
+		s.removal = nil
+	}
+	return s.removal
+}
+
 func (s *Service) lastRemoval() *Removal {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -94,6 +94,8 @@ func TestRemoval(t *testing.T) {
 			s.Run(ctx)
 			state := check.Must(s.Overview(ctx, 1))(t).Removal.State
 			check.Equal(t, []any{name, state, n.removed, n.asked, n.held}, []any{name, c.want, c.want == machines.Done, c.asked, c.held})
+			n.off = false
+			check.Equal(t, []any{name, check.Must(s.Overview(ctx, 1))(t).Removal == nil}, []any{name, c.want == machines.WouldLose})
 		})
 	}
 }
