@@ -22,6 +22,8 @@ type Access struct {
 	Key  string // 128 random bits, for the fragment of a link
 	Code string // six digits to type
 
+	// Stopped tells each visitor why a machine that was in use has only this page; "" = it is not set up yet.
+	Stopped string
 	// IsRecoveryKey is set on a former leader, whose operator may be unable to read its log. The key then counts as the code,
 	// also in a further browser, which replaces the first.
 	IsRecoveryKey func(text string) bool
@@ -84,7 +86,9 @@ func (a *Access) check(session string) (origin string, err error) {
 	switch {
 	case a.IsRecoveryKey != nil && (a.session == "" || !equal(session, a.session)):
 		return "", teleplay.Fail(teleplay.ErrDenied, "code_needed",
-			"The library was restored elsewhere, so this machine has stopped. To continue, type the recovery key, or the code from the log of TelePlay.")
+			a.Stopped+" To continue, type the recovery key, or the code from the log of TelePlay.")
+	case a.session == "" && a.Stopped != "":
+		return "", teleplay.Fail(teleplay.ErrDenied, "code_needed", a.Stopped+" To continue, type the code from the log of TelePlay.")
 	case a.session == "":
 		return "", teleplay.Fail(teleplay.ErrDenied, "code_needed", "Type the code from the log of TelePlay.")
 	case !equal(session, a.session):

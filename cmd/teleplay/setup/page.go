@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -59,10 +60,7 @@ func (p *Page) Handler() http.Handler {
 			http.Redirect(w, r, "/setup", http.StatusFound)
 			return
 		}
-		state := "TelePlay is not set up yet."
-		if p.Access.IsRecoveryKey != nil {
-			state = "The library was restored elsewhere, so this machine has stopped."
-		}
+		state := cmp.Or(p.Access.Stopped, "TelePlay is not set up yet.")
 		writeError(w, teleplay.Fail(teleplay.ErrUnavailable, "setup_needed", state+" Open the page /setup."))
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

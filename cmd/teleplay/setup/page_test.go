@@ -97,6 +97,8 @@ func TestFiveTries(t *testing.T) {
 func TestTheRecoveryKeyOpensThePageOfAFormerLeader(t *testing.T) {
 	b := newBrowser(t, newTestPage())
 	b.want("/api/setup/open", `{"code":"recovery"}`, 403, "wrong_code")
+	b.page.Access.Stopped = "It was restored elsewhere."
+	b.want("/api/setup/step", "", 403, "It was restored elsewhere. To continue, type the code")
 	b.page.Access.IsRecoveryKey = func(text string) bool { return text == "recovery" }
 	b.want("/api/setup/step", "", 403, "type the recovery key")
 	b.want("/api/files", "", 503, "was restored elsewhere")

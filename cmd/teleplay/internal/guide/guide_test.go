@@ -95,3 +95,14 @@ func TestSetupServerTimeLimits(t *testing.T) {
 		})
 	}
 }
+
+func TestAStoppedMachinePrintsNoLinkToTheLeader(t *testing.T) {
+	s, _, _ := config.Read([]string{"WEB_BASE_URL=https://films.test"}, t.TempDir())
+	for _, superseded := range []bool{false, true} {
+		var log strings.Builder
+		g := newGuide(s, nil)
+		g.superseded = superseded
+		g.printInvitation(&log, setup.NewAccess())
+		check.Equal(t, []bool{strings.Contains(log.String(), "/setup#k="), strings.Contains(log.String(), "films.test")}, []bool{true, !superseded})
+	}
+}

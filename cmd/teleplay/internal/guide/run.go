@@ -95,8 +95,10 @@ func InBrowser(ctx context.Context, p *cli.Program, s config.Settings, supersede
 	page := setup.Page{Wizard: g.wizard, Access: setup.NewAccess(), Web: web.Files(), LoginKey: func() string { return g.loginKey }}
 	page.Proxies, page.PublicHTTP = s.Proxies, bool(s.PublicHTTPLogins)
 	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), server.SettingsFact(&s)), &g.trace
-	if superseded {
-		page.Access.IsRecoveryKey = g.recoveryKeyTest(ctx)
+	if g.removed != nil {
+		page.Access.Stopped = "This machine is not in the library, because an administrator has removed it, or has not invited it."
+	} else if superseded {
+		page.Access.Stopped, page.Access.IsRecoveryKey = "The library was restored elsewhere, so this machine has stopped.", g.recoveryKeyTest(ctx)
 	}
 	return g.run(ctx, p, page.Handler(), func() error {
 		g.printInvitation(p.Stdout, page.Access)
@@ -118,7 +120,7 @@ func InBrowser(ctx context.Context, p *cli.Program, s config.Settings, supersede
 func (g *guide) printInvitation(w io.Writer, a *setup.Access) {
 	s := &g.initial
 	addresses := ownAddresses(s)
-	if s.Vars["WEB_BASE_URL"] != "" {
+	if s.Vars["WEB_BASE_URL"] != "" && !g.superseded && g.removed == nil { // otherwise it may lead to the present leader
 		addresses = slices.Compact(append([]string{string(s.WebBase)}, addresses...))
 	}
 	state := "TelePlay is not set up yet."
