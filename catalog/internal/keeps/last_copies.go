@@ -130,7 +130,13 @@ func (k Keeps) AllLastCopies(ctx context.Context) (all []athome.LastCopy, err er
 					c.Houses = append(c.Houses, house)
 				}
 			}
+			for _, n := range notes {
+				if n.KeepsPartOf(f.File) {
+					c.Machines = append(c.Machines, n.Name)
+				}
+			}
 			slices.Sort(c.Houses)
+			slices.Sort(c.Machines)
 			all = append(all, c)
 		}
 		return err

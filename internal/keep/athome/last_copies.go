@@ -18,7 +18,8 @@ type LastCopies struct {
 // LastCopy is a file that Telegram no longer has, and that is kept at home.
 type LastCopy struct {
 	teleplay.File
-	Houses []string // that are noted to keep all of it, sorted; there may be none
+	Houses   []string // that are noted to keep all of it, sorted; there may be none
+	Machines []string // that are noted to keep a part of it, sorted
 }
 
 // LastCopiesNotice tells an owner that some files, at least one, are kept for them. It names the largest.

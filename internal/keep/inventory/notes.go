@@ -52,6 +52,11 @@ func (n Note) keeps(id teleplay.ChunkID) bool {
 	return kept
 }
 
+// KeepsPartOf reports whether the machine has a kept chunk of a file.
+func (n Note) KeepsPartOf(f teleplay.File) bool {
+	return slices.ContainsFunc(f.Posts(), func(s teleplay.Segment) bool { return len(n.Kept[s.Key()]) > 0 })
+}
+
 func (n Note) equal(other Note) bool {
 	return n.Member == other.Member && n.Cache == other.Cache && n.Reported == other.Reported && maps.EqualFunc(n.Kept, other.Kept, slices.Equal)
 }

@@ -262,9 +262,9 @@ func printLastCopies(w io.Writer, lastCopies []athome.LastCopy) {
 		fmt.Fprintf(w, "Files that only the disks at home have: %d. Do not erase an earlier machine that has them. If it has not joined, invite it.\n",
 			len(lastCopies))
 	}
+	list := func(names []string) string { return cli.Printable(cmp.Or(strings.Join(names, ", "), "unknown")) }
 	for _, c := range lastCopies {
-		fmt.Fprintf(w, "  %q is kept at home, and plays only while a node with its last copy runs. Houses that have it: %s\n",
-			c.Name, cli.Printable(cmp.Or(strings.Join(c.Houses, ", "), "unknown")))
+		fmt.Fprintf(w, "  %q is kept at home, and plays only while its machines run: %s. Houses that have it: %s\n", c.Name, list(c.Machines), list(c.Houses))
 	}
 }
 

@@ -117,12 +117,13 @@ func (n *simulatedNode) livePasswords() (count int) {
 
 func TestARestoreNamesTheHouseOfALastCopy(t *testing.T) {
 	inTwoHouses(t, func(h *twoHouses) {
-		key := h.backUpNow(h.token)
+		key, settings := h.backUpNow(h.token), h.cabin.connectedSettings()
+		name := settings.Name()
 		h.cabin.stop()
 		h.stop()
 		h.data = h.t.TempDir()
 		report := check.Must(h.restoreHere(key, ""))(h.t)
-		proctest.WantText(h.t, report, "at home have: 1.", `"2097153.zip" is kept at home`, "Houses that have it: "+secondHouse+"\n")
+		proctest.WantText(h.t, report, "at home have: 1.", `"2097153.zip" is kept at home`, "its machines run: "+name+". Houses that have it: "+secondHouse+"\n")
 	})
 }
 
