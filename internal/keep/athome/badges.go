@@ -41,6 +41,9 @@ func (k *Keeper) whereabouts(ctx context.Context) whereabouts.Map {
 // Where returns where a file is.
 func (b Badges) Where(f teleplay.File) whereabouts.Answer { return b.where.Of(f) }
 
+// IsLastCopy reports whether only the disks at home have a file, also those of machines that are off.
+func (b Badges) IsLastCopy(f teleplay.File) bool { return b.where.Lasting().Of(f).IsLastCopy() }
+
 // KeepsFile reports whether one of the person's keeps covers a file.
 func (b Badges) KeepsFile(f teleplay.File) bool { return b.covered.Has(f) }
 

@@ -124,7 +124,7 @@ export interface Schemas {
     where?: 'out_of_reach' | 'gone'
     /** true = neither Telegram nor the disks at home can give the whole file now. */
     unplayable?: boolean
-    /** true = it is gone, but wholly at home, and may be sent again. Warn before stopping its keep or deleting it. */
+    /** true = it is gone, but wholly at home, and may be sent again. While a machine with it is off, it is also unplayable. Warn before stopping its keep or deleting it. */
     last_copy?: boolean
     /** When a photo was taken: the time that the camera showed, written as if it were UTC. */
     taken_at: string | null

@@ -54,6 +54,7 @@ func closeHouse(h *household, a *adult) bool {
 	if h.follower == nil {
 		return false
 	}
+	lastCopies := where(h.liveFiles(), func(f *lifeFile) bool { return f.isLastCopy() && h.disksKeep(f) && h.isShownAsLastCopy(f) })
 	if !h.followerOff {
 		switchFollower(h, a)
 	}
@@ -68,6 +69,11 @@ func closeHouse(h *household, a *adult) bool {
 			h.must(os.WriteFile(name, absentSeconds.ReplaceAll(saved, []byte(aged)), 0o600))
 		}
 	})
+	for _, f := range lastCopies {
+		if !h.comesTrue(silentTime, func() bool { return h.isShownAsLastCopy(f) }) {
+			h.t.Errorf("the card of %v no longer says that it is a last copy", f)
+		}
+	}
 	return true
 }
 

@@ -267,6 +267,14 @@ func keptBytesStay(h *household) {
 	}
 }
 
+func (h *household) isShownAsLastCopy(f *lifeFile) bool {
+	var shown struct {
+		LastCopy bool `json:"last_copy"`
+	}
+	h.call(h.ownerOf(f).token, "GET", f.path(), nil, &shown)
+	return shown.LastCopy
+}
+
 // sendAgain posts a last copy in the storage channel. It is a stored file with the same id then.
 func sendAgain(h *household, a *adult) bool {
 	f, ok := h.ownFile(a, (*lifeFile).isLastCopy)
@@ -276,10 +284,7 @@ func sendAgain(h *household, a *adult) bool {
 	if f.post != nil && f.post.channel.isLost() {
 		h.wait(silentTime) // the apps offer it when the node knows
 	}
-	var shown struct {
-		LastCopy bool `json:"last_copy"`
-	}
-	if h.call(a.token, "GET", f.path(), nil, &shown); shown.LastCopy && h.oneIn(2) {
+	if h.isShownAsLastCopy(f) && h.oneIn(2) {
 		h.say(a, "sends all last copies again")
 		h.call(a.token, "POST", "/api/last-copies/send", nil, nil)
 	} else {

@@ -51,6 +51,14 @@ func TestARestoredLeaderKnowsTheLastCopiesOfAnotherHouse(t *testing.T) {
 	})
 }
 
+func TestALastCopyStaysMarkedWhileItsHouseIsOff(t *testing.T) {
+	inTwoHouses(t, func(h *twoHouses) {
+		h.token = h.restoreOnNewMachine(h.token, h.cabin.stop) // it finds that the post is gone
+		_, file := h.request(h.token, "GET", fmt.Sprint("/api/files/", h.lost), nil)
+		proctest.WantText(h.t, string(file), `"where":"gone","unplayable":true,"last_copy":true`)
+	})
+}
+
 func TestAKeepWarnsOfACopyThatIsNewerThanTheBackup(t *testing.T) {
 	inTwoHouses(t, func(h *twoHouses) {
 		h.cabin.stop()

@@ -104,7 +104,7 @@ func (m Maker) File(f teleplay.File) File {
 		AtHome:       m.Badges.AtHome(f),
 		Where:        reachNames[where.Reach],
 		Unplayable:   !where.Plays(),
-		LastCopy:     where.IsLastCopy(),
+		LastCopy:     where.Reach == whereabouts.Gone && m.Badges.IsLastCopy(f),
 		Kept:         m.Badges.KeepsFile(f),
 	}
 	if f.Address.Attached {

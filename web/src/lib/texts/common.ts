@@ -100,7 +100,7 @@ export const errorTexts = {
   fileMissing: {
     title: t('The stored copy of this file is gone'),
     next: t(
-      'It was deleted in Telegram. Upload the original, send it to the bot again, or post it in its attached channel.',
+      'It was deleted in Telegram. Upload the original, send it to the bot again, or post it in its attached channel. If its last copy is on a machine that is off, switch that on.',
     ),
   },
   channelUnavailable: {

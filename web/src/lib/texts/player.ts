@@ -106,7 +106,7 @@ export const playerTexts = {
     missing: {
       title: t('The stored copy of this file is gone'),
       text: t(
-        'It was deleted in Telegram. Upload the original or send it to the bot again, and it returns to its place.',
+        'It was deleted in Telegram. Upload the original or send it to the bot again, and it returns to its place. If its last copy is on a machine that is off, switch that on.',
       ),
     },
     'no-channel': {
