@@ -123,7 +123,8 @@ func TestARestoreNamesTheHouseOfALastCopy(t *testing.T) {
 		h.stop()
 		h.data = h.t.TempDir()
 		report := check.Must(h.restoreHere(key, ""))(h.t)
-		proctest.WantText(h.t, report, "at home have: 1.", `"2097153.zip" is kept at home`, "its machines run: "+name+". Houses that have it: "+secondHouse+"\n")
+		proctest.WantText(h.t, report, "at home have: 1.", `"2097153.zip" is kept at home`,
+			"its machines run: "+name+". Houses that have it: "+secondHouse+"\n")
 	})
 }
 
