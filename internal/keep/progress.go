@@ -2,6 +2,7 @@ package keep
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/bits-and-blooms/bitset"
@@ -24,6 +25,7 @@ type shortfall struct {
 	noRoom                 int   // number of files
 	noRoomBytes            int64
 	unplaced, failed, gone bool
+	missing                bool  // the library knows that Telegram has lost one of the files
 	lost                   bool  // whether the channel of a missing post is lost
 	download               int64 // bytes that the site must download until it has the files
 }
@@ -42,10 +44,14 @@ func (p *Planner) Progress(site string, files []teleplay.File) (progress Progres
 	var copying bool
 	for _, f := range files {
 		var stored int64
+		gone := lack.gone
 		for _, post := range f.Posts() {
 			here, missing := s.inspect(post, &lack)
 			stored, own = stored+here, own+missing
 			copying = copying || s.awaitsSpares(post.Key())
+		}
+		if !f.Missing.IsZero() && stored < f.Size { // the caller knows whether another machine has it
+			lack.gone, lack.missing = gone, true
 		}
 		if s.keeping.noRoom[firstPost(f)] && stored < f.Size {
 			lack.noRoom, lack.noRoomBytes = lack.noRoom+1, lack.noRoomBytes+f.Size
@@ -59,7 +65,7 @@ func (p *Planner) Progress(site string, files []teleplay.File) (progress Progres
 		return progress
 	}
 	lack.download = max(lack.download, own)
-	if progress.Problem = p.problem(s, lack); progress.Problem.IsZero() {
+	if progress.Problem = p.problem(s, lack); progress.Problem.IsZero() && !lack.missing {
 		progress.Left = s.throttle.timeFor(lack.download)
 		if over := p.day.today(s.name) + lack.download - p.o.PerDay; p.o.PerDay > 0 && over > 0 {
 			now := time.Now()
@@ -131,9 +137,11 @@ func (p *Planner) problem(s *site, lack shortfall) texts.Message {
 	case lack.gone:
 		return texts.New("A file was deleted from the storage channel, so it cannot be kept.")
 	case lack.absent != nil:
-		return wording.Sentences(
-			texts.New("A part is on {node}, which does not answer.", texts.Values{"node": lack.absent.Name}),
-			downloadsAgainIn(p.o.Wait-lack.absent.Absent))
+		text := texts.New("A part is on {node}, which does not answer.", texts.Values{"node": lack.absent.Name})
+		if lack.missing || !slices.ContainsFunc(s.nodes, func(n *node) bool { return n.Present }) {
+			return text
+		}
+		return wording.Sentences(text, downloadsAgainIn(p.o.Wait-lack.absent.Absent))
 	case lack.noRoom == 1:
 		return texts.New("There is no room for 1 file of {size}. Stop keeping other files, or raise the limit.",
 			texts.Values{"size": texts.Size(lack.noRoomBytes)})

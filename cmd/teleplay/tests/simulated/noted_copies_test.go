@@ -1,6 +1,7 @@
 package simulated_test
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -56,6 +57,22 @@ func TestALastCopyStaysMarkedWhileItsHouseIsOff(t *testing.T) {
 		h.token = h.restoreOnNewMachine(h.token, h.cabin.stop) // it finds that the post is gone
 		_, file := h.request(h.token, "GET", fmt.Sprint("/api/files/", h.lost), nil)
 		proctest.WantText(h.t, string(file), `"where":"gone","unplayable":true,"last_copy":true`)
+	})
+}
+
+func TestAKeepPromisesNothingWhileItsHouseIsOff(t *testing.T) {
+	inTwoHouses(t, func(h *twoHouses) {
+		h.cabin.stop()
+		h.wait(time.Minute)
+		h.request(h.token, "GET", fmt.Sprint("/api/stream/", h.lost), nil) // it finds that the post is gone
+		h.wait(time.Minute)
+		h.call(h.token, "POST", "/api/keeps", map[string]any{"file_id": h.lost}, nil)
+		h.wait(5 * time.Minute)
+		_, list := h.request(h.token, "GET", "/api/keeps", nil)
+		proctest.WantText(h.t, string(list), "which does not answer", "have their last copy at home: 1.")
+		if bytes.Contains(list, []byte("download that part")) || bytes.Contains(list, []byte("cannot be kept")) {
+			h.t.Errorf("got the keeps %s", list)
+		}
 	})
 }
 
