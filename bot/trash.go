@@ -56,7 +56,7 @@ func (b *Bot) hasRestoredTrash(ctx context.Context, user viewer, total int) (boo
 }
 
 func restoredTrashNotice(l *texts.Language) teleplay.Outgoing {
-	m := say(l.T("The library was restored from a backup, so your trash is as it was then. It may have files that you have taken out of it since. " +
+	m := say(l.T("Your trash may be from an earlier state of the library. It may have files that you have taken out of it since. " +
 		"Nothing of it is deleted until you decide: restore what you need, then empty the trash."))
 	m.Buttons = [][]teleplay.Button{{{Text: l.T("Show the trash"), Data: "page:trash:1"}}}
 	return m

@@ -85,7 +85,7 @@ func TestRestoreOfAnOutdatedBackup(t *testing.T) {
 		if f, err := l.DB.File(ctx, l.user(member), l.files()[3].ID); err != nil || f.Name != longName {
 			t.Errorf("the member sees the upload as %q (%v), want %q", f.Name, err, longName)
 		}
-		if now := l.botTexts(member); now != chat || strings.Count(l.botTexts(admin), "restored from a backup") != 1 {
+		if now := l.botTexts(member); now != chat || strings.Count(l.botTexts(admin), "from an earlier state") != 1 {
 			t.Errorf("the bot has written %q to the member, want nothing, and %q to the administrator, want one notice",
 				strings.TrimPrefix(now, chat), l.botTexts(admin))
 		}
