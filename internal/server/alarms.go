@@ -136,7 +136,8 @@ var alarmRules = []alarmRule{
 		for _, m := range now.members {
 			if m.SameKeyAt.IsValid() {
 				return fmt.Sprintf(
-					"%s and the node at %v use the same key, because a data directory was copied. Stop one of the two nodes, delete node.key in its data directory and start it again.",
+					"%s and the node at %v use the same key, because a data directory was copied. Stop the one that you don't need, and restart the other. "+
+						"If you need both, delete node.key on one that has no TELEGRAM_BOT_TOKEN, and invite it.",
 					m.Name, m.SameKeyAt)
 			}
 		}
@@ -161,8 +162,9 @@ var alarmRules = []alarmRule{
 		for i, m := range now.members {
 			switch {
 			case !claimsLead(m):
-			case first == nil:
+			case first == nil || m.Leadership.Generation > first.Leadership.Generation:
 				first = &now.members[i]
+			case m.Leadership.Generation < first.Leadership.Generation: // it stops by itself, or is dead
 			case first.Leadership.Catalog != m.Leadership.Catalog:
 				return fmt.Sprintf(
 					"The nodes %s and %s both lead, each with its own library. Remove TELEGRAM_BOT_TOKEN from the settings of one of them, or set the same PostgreSQL database in DATABASE_URL of both.",

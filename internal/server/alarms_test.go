@@ -67,6 +67,10 @@ func TestAlarms(t *testing.T) {
 		says  string
 	}{
 		"": {event: func(*gossipNodes, *observation, int) {}},
+		"none for a leader of an earlier generation": {event: func(g *gossipNodes, _ *observation, _ int) {
+			g.rings[0].SetLeadership(ring.Leadership{Epoch: 1, Catalog: "a"})
+			g.rings[1].SetLeadership(ring.Leadership{Epoch: 1000, Catalog: "b", Generation: 1000})
+		}},
 		"ids": {func(g *gossipNodes, _ *observation, second int) {
 			if second == 0 {
 				g.join(g.ids[1])

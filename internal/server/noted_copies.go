@@ -85,6 +85,7 @@ func (l *LeaderTasks) releasable(ctx context.Context, keys []posts.Key) ([]posts
 func lostCacheProblem(missing, damaged []string) string {
 	return strings.TrimSpace(textIf(len(missing) > 0, fmt.Sprintf(
 		"A cache with kept files is missing: %s. Mount its disk or correct CACHE_DISK_DIR, and restart that node. "+
+			"If the disk is mounted, this cache may lie under it, from a start without the disk: start so once more, and send the last copies again. "+
 			"If the disk is lost, remove it from the machines under Settings, Server. ", strings.Join(missing, ", "))) +
 		textIf(len(damaged) > 0, fmt.Sprintf(
 			"Kept files have vanished from the cache of %s. TelePlay fetches again what Telegram still has. "+

@@ -44,8 +44,9 @@ func (g *guide) askSuperseded(string) setup.Question {
 	return setup.Question{
 		Title: "The library was restored",
 		Text: []string{
-			"If the restored library is the one that you use, let this machine join it. Its kept files then play again.",
-			"If the restore was only a trial, make this machine's library current. The other machine then stops. " +
+			"Another machine leads now. If that has your real library, let this machine join it. Its kept files then play again. " +
+				"If this machine was only a trial, you can also just switch it off.",
+			"Make this library current only if this machine has your real library, and the other one was a trial. The other machine then stops. " +
 				"Files that were stored there stay, but its new folders, names, progress and shares are lost. " +
 				"Everybody must log in again.",
 			"First press Back up now on the other machine. Access that was ended there stays ended, and its last copies stay, " +
