@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -20,7 +19,7 @@ import (
 //   - Anything else: its database may be outdated, or somebody has changed the list. It holds its deletions, raises the
 //     alarm, and writes its own. Everybody who may edit the channel can cause that, so it stops nobody.
 //
-// But if another database has sealed the list and made the newest copy, a leader that has just started first catches up; see ErrBehind.
+// But if another database has stored a newer copy or newer files, a leader that has just started first catches up; see ErrBehind.
 
 // SupersededError says that the library has a later generation than the database of this node.
 type SupersededError struct{ Generation uint64 }
@@ -32,29 +31,6 @@ func (SupersededError) Unwrap() error { return ErrSuperseded }
 // ErrSuperseded is what each SupersededError wraps.
 var ErrSuperseded = teleplay.Fail(teleplay.ErrConflict, "superseded",
 	"The library was restored elsewhere, so this machine no longer leads. Its database and its kept files are still on its disk.")
-
-// ErrBehind asks the caller to take the ended access and the newer files from the newest copy, and to start the node again.
-var ErrBehind = teleplay.Fail(teleplay.ErrConflict, "behind", "Another database of this library has made the newest backup.")
-
-// StopIfBehind lets Run fail with ErrBehind. It must be called before Run.
-func (s *Scheduler) StopIfBehind() { s.stopsIfBehind = true }
-
-const comparedPrefix = "compared "
-
-// ComparedRun returns the entry for Lineage.Runs which says that the database was compared with the copy of this time.
-func ComparedRun(made time.Time) string { return fmt.Sprint(comparedPrefix, made.UnixMilli()) }
-
-func isLeadersRun(run string) bool { return !strings.HasPrefix(run, comparedPrefix) }
-
-// lacksNewestCopy reports whether this database has not made the newest copy.
-func (s *Scheduler) lacksNewestCopy() bool {
-	return len(s.copies) > 0 && s.copies[0].Made.Truncate(time.Millisecond).After(s.state.Made)
-}
-
-// mustCatchUp is for a list that another database has sealed.
-func (s *Scheduler) mustCatchUp() bool {
-	return s.stopsIfBehind && s.signedAt.IsZero() && s.lacksNewestCopy() && !slices.Contains(s.lineage.Runs, ComparedRun(s.copies[0].Made))
-}
 
 const generationField = "Generation"
 
@@ -75,11 +51,13 @@ func (l list) lineage(key []byte) (listed teleplay.Lineage, sealed bool) {
 	return listed, true
 }
 
-// ListedGeneration returns the generation that the list in a post names; 0 = none, or the post cannot be read.
-func ListedGeneration(ctx context.Context, channel Channel, listID int32, own teleplay.Lineage) uint64 {
-	l, _ := readList(ctx, channel, listID)
-	listed, _ := l.lineage(own.ListKey)
-	return listed.Generation
+// ListedGeneration returns the latest generation that a list among some posts names; 0 = none.
+func ListedGeneration(posts []teleplay.Post, own teleplay.Lineage) (generation uint64) {
+	for _, p := range posts {
+		listed, _ := listOf(p).lineage(own.ListKey)
+		generation = max(generation, listed.Generation)
+	}
+	return generation
 }
 
 // checkGeneration fails if the list names a later generation, so that nothing overwrites the list or a copy.
@@ -107,7 +85,7 @@ const doubtTime = 24 * time.Hour
 
 const (
 	outdatedText = "The library has run with another database than this one. Probably this is a copy of DATA_DIR or an earlier teleplay.db, " +
-		"or such a copy has run elsewhere. This database may lack its changes, so check the shares, links and app passwords. " +
+		"or such a copy has run elsewhere. This database may lack its changes, so check the people, profiles, shares, links and app passwords. " +
 		"If the other database is the better one, stop this node, and use that one or restore its backup. " +
 		"If that has made the newest backup, this node makes none for a day, unless you ask for one."
 	unsealedText = "The pinned list of backups was deleted or changed, so TelePlay cannot tell whether the library was restored on another machine. " +
@@ -130,9 +108,11 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 			doubt = unsealedText
 		}
 	case !slices.Contains(own.Runs, found), listed.Changes > own.Changes && s.signedAt.IsZero() && s.doubtedAt.IsZero():
-		doubt = outdatedText + s.newestCopyText()
+		doubt = outdatedText + s.newestCopyText(l)
 	}
-	if sealed && (doubt != "" || listed.Generation < own.Generation) && s.mustCatchUp() {
+	if isBehind, err := s.mustCatchUp(ctx, sealed && (doubt != "" || listed.Generation < own.Generation)); err != nil {
+		return err
+	} else if isBehind {
 		s.outdated = ErrBehind
 		return s.outdated
 	}
@@ -155,8 +135,11 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 }
 
 // newestCopyText helps a person to choose between two databases.
-func (s *Scheduler) newestCopyText() string {
-	if len(s.copies) == 0 {
+func (s *Scheduler) newestCopyText(l list) string {
+	if len(s.copies) == 0 && len(l.copies) > 0 {
+		return " The recovery key of this database opens none of the backups, so access that was ended there works again. " +
+			"Stop this node, and run teleplay restore with the newest key."
+	} else if len(s.copies) == 0 {
 		return ""
 	}
 	maker := "the database of the node " + s.o.Node
@@ -178,12 +161,6 @@ func (s *Scheduler) holdDeletions(ctx context.Context, text string, now time.Tim
 	s.doubtedAt = now
 	s.update(func(status *Status) { status.Doubt = text })
 	return nil
-}
-
-// isBehind reports whether another database has made the newest copy, while Status.Doubt asks a person to choose between
-// the two. A restore would prefer a newer copy of this one.
-func (s *Scheduler) isBehind() bool {
-	return strings.HasPrefix(s.Status().Doubt, outdatedText) && s.lacksNewestCopy() && s.copies[0].Generation == s.lineage.Generation
 }
 
 var errListNotOwn = teleplay.Fail(teleplay.ErrUnavailable, "other_leader", "Another machine runs this library, too.").After(checkInterval)

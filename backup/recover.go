@@ -52,6 +52,7 @@ type Result struct {
 	// Somebody has deleted them for good, or the bot has refused them.
 	NotInChannel []teleplay.Update
 	Incomplete   []IncompleteFile // their posts stay in the channel, and become no files
+	NewestPost   int32            // the highest id of a post that exists
 }
 
 // Run marks the files whose posts are gone as missing, and makes files of the posts that have none. These are
@@ -91,6 +92,9 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 	posts, err := readRange(ctx, r.Channel, first, last)
 	if err != nil {
 		return err
+	}
+	if len(posts) > 0 {
+		result.NewestPost = posts[len(posts)-1].Message
 	}
 	peoples := &peoplesPosts{channel: r.Channel, first: first, last: last, posts: slices.Clone(posts)}
 	posts = slices.DeleteFunc(posts, func(p teleplay.Post) bool { return p.Media == nil })

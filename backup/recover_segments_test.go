@@ -68,7 +68,8 @@ func TestSegmentsBecomeOneFile(t *testing.T) {
 	result, err := r.Run(t.Context())
 	check(t, err)
 	l.wantFilms(t, map[string][]teleplay.Segment{"Film 1.mkv": first, "Film 3.mkv": third})
-	if diff := cmp.Diff(Result{WithSender: 1, Incomplete: []IncompleteFile{{"Film 4.mkv", 2, 3, backupMade.Add(-time.Hour)}}}, result); diff != "" {
+	want := Result{WithSender: 1, Incomplete: []IncompleteFile{{"Film 4.mkv", 2, 3, backupMade.Add(-time.Hour)}}, NewestPost: 217}
+	if diff := cmp.Diff(want, result); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -75,6 +75,23 @@ func (p *Pool) Admitted(ctx context.Context, channel int64) map[int64]bool {
 	return admitted
 }
 
+// ReadPost reads a post with the first bot that can. It returns no post if that does not exist, or if no bot gets an answer.
+func (p *Pool) ReadPost(ctx context.Context, channel int64, id int32) []teleplay.Post {
+	ctx, cancel := context.WithTimeout(ctx, urgentTimeout)
+	defer cancel()
+	for _, h := range p.helpers {
+		if !h.loggedIn() || h.connector.members.IsRefused(h.bot, channel) {
+			continue
+		}
+		list, _, err := h.channelClient(channel).Messages(ctx, []int32{id})
+		if err == nil {
+			return postsOf(list)
+		}
+		h.applyError(methodGetMessages, h.lane(0), err)
+	}
+	return nil
+}
+
 // askChannel returns nil if the bot is in a channel. A bot that is back in the storage channel downloads again at once.
 func (b *botClient) askChannel(ctx context.Context, channel int64) error {
 	wasRefused := b.connector.members.IsRefused(b.bot, channel)

@@ -39,12 +39,16 @@ func (b *MainBot) Posts(ctx context.Context, ids []int32) (posts []teleplay.Post
 		list, err = readChannelMessages(ctx, api, channel, ids...)
 		return err
 	})
+	return postsOf(list), err
+}
+
+func postsOf(list []tg.MessageClass) (posts []teleplay.Post) {
 	for _, m := range tgconv.SortedMessages(list) {
 		if post, ok := tgconv.PostOf(m); ok {
 			posts = append(posts, post)
 		}
 	}
-	return posts, err
+	return posts
 }
 
 // PinnedPost returns the id of the newest pinned post; 0 = there is none. It asks for the channel's settings only

@@ -73,6 +73,25 @@ func (l *LeaderTasks) trustedTime() time.Time {
 // listTimeout is how long the bot waits for the pinned list. It must also answer while the channel does not.
 const listTimeout = 10 * time.Second
 
+// watchListWithHelpers fails if the list names a later generation while the main bot cannot read it. The restored library
+// may have another main bot, or another token for it.
+func (l *LeaderTasks) watchListWithHelpers(ctx context.Context) error {
+	for pause := listTimeout; sleep.For(ctx, pause) == nil; pause = time.Minute {
+		if l.Backups.KnowsList() {
+			continue
+		}
+		state, stateErr := l.DB.BackupState(ctx)
+		own, err := l.DB.Lineage(ctx)
+		if errors.Join(stateErr, err) != nil || state.List == 0 {
+			continue
+		}
+		if listed := backup.ListedGeneration(l.o.Pool.ReadPost(ctx, l.storage.Current(), state.List), own); listed > own.Generation {
+			return backup.SupersededError{Generation: listed}
+		}
+	}
+	return nil
+}
+
 // runChatBot starts the bot when the list has named no later generation, and no earlier one leads. Otherwise two bots
 // would answer each message and store each file.
 func (l *LeaderTasks) runChatBot(ctx context.Context) error {

@@ -221,6 +221,7 @@ func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
 	g.Go(func() error { return withName("main bot", l.bot.Run(ctx)) })
 	g.Go(func() error { return withName("bot", l.runChatBot(ctx)) })
 	g.Go(func() error { return withName("backups", l.Backups.Run(ctx)) })
+	g.Go(func() error { return l.watchListWithHelpers(ctx) })
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
 	g.Go(func() error { l.announceEarlierMoves(ctx); return nil })
 	g.Go(func() error { l.mover.Run(ctx); return nil })

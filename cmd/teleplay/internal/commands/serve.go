@@ -76,7 +76,7 @@ func (c *serveCommand) serve(ctx context.Context, p *cli.Program, last error) er
 	}
 	if errors.Is(last, backup.ErrBehind) {
 		c.hasCaughtUp = true
-		log.Warn("another database of this library has made the newest backup, so this node takes the ended access and the newer files from it")
+		log.Warn("another database of this library has stored a newer backup or newer files, so this node catches up")
 		err := recovery.CatchUp(ctx, p, s, log)
 		if ctx.Err() != nil {
 			return nil

@@ -173,6 +173,7 @@ func addResult(all *backup.Result, r backup.Result) {
 	all.WithSender += r.WithSender
 	all.WithoutSender += r.WithoutSender
 	all.Repaired += r.Repaired
+	all.NewestPost = r.NewestPost
 	all.NotInChannel, all.Incomplete = append(all.NotInChannel, r.NotInChannel...), append(all.Incomplete, r.Incomplete...)
 }
 

@@ -181,13 +181,13 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 	}
 	result, err := r.compareChannels(ctx, db, info.Made, newBot)
 	if err == nil {
-		err = r.carryOver(ctx, db, info.Made)
+		err = r.carryOver(ctx, db, info.Made, newest.Made)
 	}
 	if err == nil {
 		err = db.SettleEarlierPeople(ctx, r.Settings.wasOpen(info.Settings))
 	}
 	if err == nil {
-		err = r.markGeneration(ctx, db)
+		err = r.markGeneration(ctx, db, result.NewestPost)
 	}
 	if err != nil {
 		return fmt.Errorf("nothing was restored, so try again: %w", err)

@@ -41,8 +41,7 @@ func (r *Restore) endAsInOtherDatabase(ctx context.Context, db *catalog.DB, own 
 	if r.newest, other, err = r.openNewest(ctx, own.Made, own.Generation); err != nil {
 		return err
 	} else if r.newest == nil {
-		fmt.Fprintln(r.Program.Stdout, "Important: the other database has no backup that this recovery key opens. "+
-			"So all access that was ended there works again, and its last copies are not in this library. Check the shares, links, app passwords and profiles.")
+		fmt.Fprintln(r.Program.Stdout, noBackupText)
 		return nil
 	}
 	fmt.Fprintf(r.Program.Stdout, "The other database has made its last backup on %s. Access that was ended there later works again.\n",

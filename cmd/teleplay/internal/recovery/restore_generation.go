@@ -19,8 +19,8 @@ import (
 )
 
 // markGeneration gives the restored library db a provisional generation. It is above all that this machine can see
-// now, because the node may first lead without the internet.
-func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB) error {
+// now, because the node may first lead without the internet. The library has the files up to newestPost.
+func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB, newestPost int32) error {
 	above, now := max(r.Settings.Settings.KnownGeneration(), r.Replaced.Generation), time.Time{}
 	if r.Bot != nil {
 		state, stateErr := db.BackupState(ctx)
@@ -28,17 +28,22 @@ func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB) error {
 		if err := errors.Join(stateErr, err); err != nil {
 			return err
 		}
-		above, now = max(above, backup.ListedGeneration(ctx, r.Bot, state.List, own)), r.Bot.ServerTime()
+		var list []teleplay.Post
+		if state.List != 0 {
+			list, _ = r.Bot.Posts(ctx, []int32{state.List}) // Telegram's time is enough without it
+		}
+		above, now = max(above, backup.ListedGeneration(list, own)), r.Bot.ServerTime()
 	}
 	if r.ownDatabase {
 		if err := db.HoldDeletions(ctx); err != nil {
 			return err
 		}
 	}
+	compared := backup.ComparedRun(r.compared, newestPost)
 	if r.catchesUp {
-		return errors.Join(r.tellOfCatchingUp(ctx, db), db.AddRuns(ctx, backup.ComparedRun(r.compared)))
+		return errors.Join(r.tellOfCatchingUp(ctx, db), db.AddRuns(ctx, compared))
 	}
-	return errors.Join(db.NoteRestoredAccess(ctx), db.BeginGeneration(ctx, above, now, true), db.AddRuns(ctx, backup.ComparedRun(r.compared)))
+	return errors.Join(db.NoteRestoredAccess(ctx), db.BeginGeneration(ctx, above, now, true), db.AddRuns(ctx, compared))
 }
 
 // tellOfCatchingUp stores a notice for the administrators, because nobody may be watching the node's start.
@@ -48,10 +53,17 @@ func (r *Restore) tellOfCatchingUp(ctx context.Context, db *catalog.DB) error {
 	if err != nil {
 		return err
 	}
+	access := noBackupText
+	if r.newest != nil {
+		access = fmt.Sprintf("It also has the ended access of the backup of %s.", cli.LocalTime(r.compared))
+	}
 	return db.Notify(ctx, admins, fmt.Sprintf(
-		"The database of the node %s was older than the backup of %s, and has caught up with its ended access and its files. %s",
-		s.Name(), cli.LocalTime(r.compared), ownDatabaseText))
+		"The database of the node %s lacked the changes of another one, and has caught up with the files in the channel. %s %s",
+		s.Name(), access, ownDatabaseText))
 }
+
+const noBackupText = "Important: the other database has no backup that this recovery key opens. So all access that was ended there works again, " +
+	"and its last copies are not in this library. Check the people, profiles, shares, links and app passwords."
 
 const ownDatabaseText = "The other database's moves, new names, playback positions, and new shares, links and people are not in this library. " +
 	"Everybody must log in again."

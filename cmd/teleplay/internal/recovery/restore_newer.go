@@ -18,9 +18,9 @@ import (
 // A file that is newer than the backup comes back from its post. If that is gone, the nodes may have its last copy, and
 // only the present library or a newer backup can say which file these chunks are.
 
-// carryOver gives the restored library db the files that only other catalogs of this machine know, and the places
-// that hide files from others. made is the time of its backup.
-func (r *Restore) carryOver(ctx context.Context, db *catalog.DB, made time.Time) error {
+// carryOver gives the restored library db the files that only other catalogs know, and the places that hide
+// files from others. made is the time of its backup, and newest that of r.newest.
+func (r *Restore) carryOver(ctx context.Context, db *catalog.DB, made, newest time.Time) error {
 	added, back := 0, map[posts.Key]bool{}
 	carry := func(other *catalog.DB) error {
 		n, err := db.CarryOver(ctx, other, made, back)
@@ -46,7 +46,12 @@ func (r *Restore) carryOver(ctx context.Context, db *catalog.DB, made time.Time)
 	if since.Before(made) {
 		since = made
 	}
-	err = r.eachNewerBackup(ctx, since, carry)
+	if r.newest != nil && !r.ownDatabase && newest.Truncate(time.Millisecond).After(since) {
+		err = carry(r.newest)
+	}
+	if err == nil {
+		err = r.eachNewerBackup(ctx, since, carry)
+	}
 	if added > 0 {
 		fmt.Fprintf(r.Program.Stdout, "Newer files that stay in the library, because the disks at home may have their last copies: %d\n", added)
 	}

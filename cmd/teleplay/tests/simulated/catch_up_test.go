@@ -102,6 +102,66 @@ func TestARestoreThatStartsLateCatchesUp(t *testing.T) {
 	})
 }
 
+func TestARestoreThatStartsLateGetsFilesThatNoBackupHas(t *testing.T) {
+	inForkedLibrary(t, func(f *forkedLibrary) {
+		next := f.restoreElsewhere()
+		f.start()
+		f.send(0, 2000, 0)
+		f.wait(5 * time.Second)
+		f.stop()
+		f.data = next
+		f.catchUp()
+		f.must(f.tryStart(time.Minute))
+		token, _ := f.logIn(0)
+		check.Equal(f.t, len(f.files(token)), 2)
+	})
+}
+
+func TestACopyWithAnEarlierKeySaysWhatItLacks(t *testing.T) {
+	inForkedLibrary(t, func(f *forkedLibrary) {
+		copied := f.t.TempDir()
+		f.must(os.CopyFS(copied, os.DirFS(f.data)))
+		f.start()
+		token, _ := f.logIn(0)
+		f.send(0, 2000, 0)
+		f.call(token, "PUT", proctest.BackupPath+"/key", map[string]any{"recovery_key": backup.NewKey(f.key.Channel).String()}, nil)
+		f.wait(5 * time.Minute)
+		f.stop()
+		f.data = copied
+		f.catchUp()
+		f.must(f.tryStart(time.Minute))
+		token, _ = f.logIn(0)
+		check.Equal(f.t, len(f.files(token)), 2)
+		proctest.WantText(f.t, f.botTexts(0), "no backup that this recovery key opens", "run teleplay restore with the newest key")
+	})
+}
+
+func TestARestoreOfAnOlderBackupKeepsANewerLastCopy(t *testing.T) {
+	inForkedLibrary(t, func(f *forkedLibrary) {
+		older := f.newestHomeBackup()
+		f.liveOn()
+		f.data = f.t.TempDir()
+		proctest.WantText(f.t, check.Must(f.restoreHere(f.key, older))(f.t), `"3000.zip" is kept at home`)
+		f.wantCurrent()
+	})
+}
+
+func TestAnOldLeaderWithARevokedTokenLearnsOfTheRestore(t *testing.T) {
+	inForkedLibrary(t, func(f *forkedLibrary) {
+		old, main, helper := f.data, f.info.Bots[0], &f.info.Bots[0]
+		f.data = f.restoreElsewhere()
+		f.must(f.tryStart(time.Minute))
+		f.stop()
+		f.control("POST", "/bots", map[string]any{"username": "helper_bot", "dc": 2, "channel_role": "none"}, helper)
+		f.setRights(f.info.Channels[0].ID, helper.ID, "admin")
+		f.control("PATCH", fmt.Sprint("/bots/", main.ID), map[string]any{"revoked": true}, nil)
+		f.data = old
+		if err := f.tryStart(2*time.Minute, "TELEGRAM_BOT_TOKEN="+main.Token, helpersSetting+"="+helper.Token); !errors.Is(err, backup.ErrSuperseded) {
+			f.t.Errorf("the old leader ends with %v", err)
+		}
+	})
+}
+
 func TestARestoreOfAnOlderBackupHasNothingToCatchUpWith(t *testing.T) {
 	inForkedLibrary(t, func(f *forkedLibrary) {
 		older := f.newestHomeBackup()
