@@ -16,7 +16,7 @@ const agingOdds = 8
 // agingActions interrupt no other event. The weight 0 switches one off, except in agingChains.
 func agingActions() []lifeAction {
 	return []lifeAction{
-		{3, startOldMachine, 0}, {3, losePower, 0}, {1, moveToNewMachine, 0},
+		{3, startOldMachine, 0}, {3, losePower, 0}, {1, moveToNewMachine, 0}, {0, moveWithOlderBackup, 0}, {0, startNewMachineLate, 0},
 		{2, copyDirectory, 0}, {2, startCopy, 0}, {2, startEarlierDatabase, 0},
 		{2, keepInSecondHouse, 0}, {2, closeHouse, 0}, {3, inviteHouseAgain, 0}, {2, lookAtKeeps, 0},
 		{1, withoutDisk(detachChannel), 0}, {1, withoutDisk(replacePostsFile), 0},
@@ -50,6 +50,9 @@ func agingChains() []lifeChain {
 			haveChannel, postedFilm, keepFile, deletePeoplesPost, withoutDisk(detachChannel)),
 		chain("the library moves, and its last copy is on the old machine", 5,
 			haveChannel, postedFilm, keepFile, deletePeoplesPost, moveToNewMachine, sendAgain),
+		chain("the old machine gets a film before the new one starts", 1, startNewMachineLate),
+		chain("the library moves with a backup that is older than a last copy", 21,
+			backUp, uploadFilm(privateTop), keepFile, deletePost, moveWithOlderBackup),
 		chain("a member stops keeping a last copy", 9,
 			haveChannel, postedFilm, shareWithMember, letMemberKeep, deletePeoplesPost, letMemberStop, awaitReleases),
 		chain("a file goes to the trash while the clock is slow", 15, withClock(-fortyDays)),

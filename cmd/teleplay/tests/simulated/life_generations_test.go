@@ -2,17 +2,14 @@ package simulated_test
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"net/netip"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/config"
 )
 
@@ -120,45 +117,6 @@ func losePower(h *household, a *adult) bool {
 	h.awaitCluster()
 	clear(h.opened)
 	return true
-}
-
-// moveToNewMachine follows the manual with a single node. The restore names the last copies, and the old machine joins with them.
-func moveToNewMachine(h *household, a *adult) bool {
-	if h.follower != nil || !backUp(h, a) {
-		return false
-	}
-	h.say(a, "moves the library to a new machine")
-	isKnownLastCopy := func(f *lifeFile) bool { return f.isLive() && f.atHome && f.postLost && f.missing }
-	lastCopies := where(h.files, isKnownLastCopy)
-	h.stop()
-	var report string
-	h.goBack(h.backups[len(h.backups)-1], false, func(atLoss) {
-		old := h.machineWith(h.data, h.host.Next())
-		h.data = h.t.TempDir()
-		h.emptyDatabase()
-		report = h.restoreFile("")
-		old.env = append(old.env, clusterSettings(old.host, h.host)...)
-		h.env = append(h.env, clusterSettings(h.host, old.host)...)
-		h.follower, h.followerOff = old, true
-	})
-	for _, f := range where(lastCopies, isKnownLastCopy) {
-		if !strings.Contains(report, fmt.Sprintf("%q is kept at home", f.name)) {
-			h.t.Errorf("the restore does not name the last copy %v", f)
-		}
-	}
-	h.say(a, "lets the old machine join, which still has its token")
-	s := h.follower.connectedSettings()
-	h.must(s.SetLibraryAside())
-	h.joinFollower(a)
-	return true
-}
-
-// joinFollower starts the follower as after teleplay cluster join. That command needs real ports, so this only does what it saves.
-func (h *household) joinFollower(a *adult) {
-	s := h.follower.connectedSettings()
-	h.must(s.ForgetCluster(proctest.ClusterSecret))
-	switchFollower(h, a)
-	h.wait(joinTime)
 }
 
 // copyDirectory waits for the first backup. Without the pinned list, nothing can tell a copy that it is outdated.

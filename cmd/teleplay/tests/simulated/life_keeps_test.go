@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing/synctest"
 	"time"
 )
@@ -187,12 +188,15 @@ func lookAtKeeps(h *household, a *adult) bool {
 	type entry struct {
 		ID         int32
 		LastCopies int `json:"last_copies"`
+		Problem    string
 	}
 	var list struct{ Keeps []entry }
 	h.call(a.token, "GET", "/api/keeps", nil, &list)
 	for _, k := range keeps {
-		if !slices.ContainsFunc(list.Keeps, func(e entry) bool { return e.ID == k.id && e.LastCopies > 0 }) {
-			h.t.Errorf("the keep %d has the last copy of %v, but the list does not warn of it: %+v", k.id, k.file, list.Keeps)
+		if !slices.ContainsFunc(list.Keeps, func(e entry) bool {
+			return e.ID == k.id && e.LastCopies > 0 && !strings.Contains(e.Problem, "download that part") && !strings.Contains(e.Problem, "so it cannot be kept")
+		}) {
+			h.t.Errorf("the keep %d has the last copy of %v, but the list does not warn of it, or misleads: %+v", k.id, k.file, list.Keeps)
 		}
 	}
 	return true

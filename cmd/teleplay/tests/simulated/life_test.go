@@ -18,7 +18,7 @@ import (
 // "make soak" runs 1,000 seeds, and TELEPLAY_SEED runs one.
 func TestLifeOfAHousehold(t *testing.T) {
 	t.Parallel()
-	first, last := uint64(1), uint64(20)
+	first, last := uint64(1), uint64(21)
 	if needs.LongVariant() {
 		last = 1000
 	}

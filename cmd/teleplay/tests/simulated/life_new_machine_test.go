@@ -1,0 +1,114 @@
+package simulated_test
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
+)
+
+// These actions move the library of a single node to a new machine. The old one then joins with its last copies.
+
+// moveToNewMachine follows the manual.
+func moveToNewMachine(h *household, a *adult) bool {
+	if h.follower != nil || !backUp(h, a) {
+		return false
+	}
+	h.say(a, "moves the library to a new machine")
+	h.moveAndNameLastCopies(a, h.backups[len(h.backups)-1], "", func(f *lifeFile) bool { return f.missing })
+	return true
+}
+
+// moveWithOlderBackup: only the newest backup, in the channel, knows the newer last copies.
+func moveWithOlderBackup(h *household, a *adult) bool {
+	if h.follower != nil || len(h.liveFiles()) == 0 {
+		return false
+	}
+	b, ok := h.olderBackup(0)
+	if ok {
+		backUp(h, a)
+		h.backups = h.backups[:len(h.backups)-1]
+		h.say(a, "restores the backup of step %d on a new machine", b.step)
+		h.moveAndNameLastCopies(a, b, b.file, func(f *lifeFile) bool { return f.post == nil })
+		backUp(h, a)
+	}
+	return ok
+}
+
+// moveAndNameLastCopies checks that the library keeps the wanted last copies, and that the restore names them.
+func (h *household) moveAndNameLastCopies(a *adult, b lifeBackup, file string, wanted func(*lifeFile) bool) {
+	lastCopies := where(h.liveFiles(), func(f *lifeFile) bool { return f.atHome && f.postLost && wanted(f) })
+	var report string
+	h.replaceMachine(a, b, func() {
+		h.data = h.t.TempDir()
+		h.emptyDatabase()
+		report = h.restoreFile(file)
+	}, func() {
+		for _, f := range lastCopies {
+			if !f.exists || f.isLive() && f.postLost && !strings.Contains(report, fmt.Sprintf("%q is kept at home", f.name)) {
+				h.t.Errorf("the restore does not name the last copy %v", f)
+			}
+		}
+	})
+}
+
+// startNewMachineLate lets the old machine get a film after the restore. No backup has it.
+func startNewMachineLate(h *household, a *adult) bool {
+	if h.follower != nil || !backUp(h, a) {
+		return false
+	}
+	h.say(a, "restores on a new machine, but goes on with the old one")
+	b, old, next, focus := h.backups[len(h.backups)-1], h.data, h.t.TempDir(), h.focus
+	h.whileOff(func() {
+		h.data = next
+		h.emptyDatabase()
+		h.restoreFile("")
+		h.data = old
+	})
+	uploadFilm(privateTop)(h, a)
+	h.focus = focus
+	h.settle()
+	h.say(a, "starts the new machine")
+	h.replaceMachine(a, b, func() {
+		h.data, h.catchesUp = next, true
+		if err := h.tryStart(joinTime); errors.Is(err, backup.ErrBehind) {
+			h.must(recovery.CatchUp(h.t.Context(), &cli.Program{Stdout: h.t.Output(), Stderr: io.Discard}, h.connectedSettings(), h.log))
+		} else {
+			h.must(err)
+			h.stop()
+		}
+		h.catchesUp = false
+	}, func() {})
+	return true
+}
+
+// replaceMachine lets restore give the stopped leader another data directory, with a library that is at least as new as b.
+// It calls check before the old machine joins.
+func (h *household) replaceMachine(a *adult, b lifeBackup, restore, check func()) {
+	h.stop()
+	h.goBack(b, false, func(atLoss) {
+		old := h.machineWith(h.data, h.host.Next())
+		restore()
+		old.env = append(old.env, clusterSettings(old.host, h.host)...)
+		h.env = append(h.env, clusterSettings(h.host, old.host)...)
+		h.follower, h.followerOff = old, true
+	})
+	check()
+	h.say(a, "lets the old machine join, which still has its token")
+	s := h.follower.connectedSettings()
+	h.must(s.SetLibraryAside())
+	h.joinFollower(a)
+}
+
+// joinFollower starts the follower as after teleplay cluster join. That command needs real ports, so this only does what it saves.
+func (h *household) joinFollower(a *adult) {
+	s := h.follower.connectedSettings()
+	h.must(s.ForgetCluster(proctest.ClusterSecret))
+	switchFollower(h, a)
+	h.wait(joinTime)
+}
