@@ -29,7 +29,7 @@ func TestLastCopiesPlayAfterARebuild(t *testing.T) {
 	if err := (recovery.RebuildCommand{}).Run(t.Context(), &cli.Program{Env: env, Stdout: &report, Stderr: t.Output()}); err != nil {
 		t.Fatal(err)
 	}
-	if text := report.String(); strings.Count(text, "a node with its last copy") != len(episodes) || strings.Contains(text, "does not play") {
+	if text := report.String(); strings.Count(text, "plays only while its machines run") != len(episodes) || strings.Contains(text, "does not play") {
 		t.Errorf("rebuild has printed: %s", text)
 	}
 	s.Settings = append(s.Settings, "KEEP_SIZE=10MiB") // room for another film
