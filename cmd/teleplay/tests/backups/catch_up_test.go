@@ -26,7 +26,7 @@ func TestServeCatchesUpAndStartsAgain(t *testing.T) {
 	f.Data = copied
 	f.Node = proctest.StartProcess(t, f.Machine(), "serve")
 	wait.Until(t, "the node runs again, and raises the alarm", func() bool {
-		_, after, _ := strings.Cut(f.Node.Log(), "takes the ended access")
+		_, after, _ := strings.Cut(f.Node.Log(), "so this node catches up")
 		return strings.Contains(after, "is from the other database")
 	})
 	check.Equal(t, f.Rows(`SELECT count(*) FROM files`), []string{"2"})
