@@ -49,7 +49,7 @@ type partTurn struct {
 	file         partedFile
 	admitted     chan struct{}
 	lane         *uploadLane
-	mark, oldest flow.Mark // of this part, and of the oldest one that was in flight with it
+	mark, oldest partMark // of this part, and of the oldest one that was in flight with it
 	timeout      time.Duration
 }
 

@@ -43,6 +43,13 @@ type uplink struct {
 	flights   []*partTurn // oldest first
 	inFlight  int         // bytes of all flights
 	delivered int64       // bytes of all parts that Telegram has confirmed
+	written   int64       // bytes that have passed nextPiece
+}
+
+// partMark is the state of the uplink when a part was sent.
+type partMark struct {
+	flow.Mark
+	written int64
 }
 
 // limit returns the household's limit in bytes/s; 0 = none.
@@ -79,7 +86,7 @@ func (u *uploadLanes) admits(size int) bool {
 
 // launch records that a part is sent, and sets its time limit. The caller must pass it to land later.
 func (u *uploadLanes) launch(t *partTurn, now time.Time) {
-	t.mark = flow.Mark{At: now, Delivered: u.delivered}
+	t.mark = partMark{flow.Mark{At: now, Delivered: u.delivered}, u.written}
 	u.flights, u.inFlight = append(u.flights, t), u.inFlight+t.size
 	t.oldest = u.flights[0].mark
 	needed := time.Duration(float64(u.inFlight) / max(u.rate(), minUploadRate) * float64(time.Second))
@@ -101,7 +108,10 @@ func (u *uploadLanes) land(t *partTurn, saved bool, now time.Time) {
 	}
 	first := !u.line.Known() && t.size == teleplay.UploadPartSize
 	t.oldest.Full = first || took > u.period() && float64(bytes) < u.allowedRate()*took.Seconds()/2
-	u.line.Add(t.oldest, u.delivered, now)
+	if written := u.written - t.oldest.written; written > 0 && !t.oldest.Full { // earlier parts may have been almost sent by then
+		bytes = min(bytes, written)
+	}
+	u.line.Add(t.oldest.Mark, t.oldest.Delivered+bytes, now)
 }
 
 // pacer returns a lane.pace that measures the line's delay on the chat's lane. For that lane itself, chat is nil: it keeps only to the limit.
@@ -118,6 +128,7 @@ func (u *uploadLanes) nextPiece(remaining int, chat *lane, now time.Time) (n int
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if (u.delivered < unpacedBytes || chat == nil) && u.limit() == 0 {
+		u.written += int64(remaining)
 		return remaining, 0
 	}
 	rate := u.allowedRate()
@@ -126,6 +137,7 @@ func (u *uploadLanes) nextPiece(remaining int, chat *lane, now time.Time) (n int
 	}
 	n, wait = min(remaining, max(int(rate*pieceTime.Seconds()), minPiece)), u.pace.Wait(now)
 	u.pace.Spend(n, rate, now)
+	u.written += int64(n)
 	if chat != nil && u.pace.PingIsDue(now) && chat.ping(u.addPing) {
 		u.pace.BeginPing(now)
 	}
