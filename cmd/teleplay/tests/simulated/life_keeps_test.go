@@ -194,7 +194,8 @@ func lookAtKeeps(h *household, a *adult) bool {
 	h.call(a.token, "GET", "/api/keeps", nil, &list)
 	for _, k := range keeps {
 		if !slices.ContainsFunc(list.Keeps, func(e entry) bool {
-			return e.ID == k.id && e.LastCopies > 0 && !strings.Contains(e.Problem, "download that part") && !strings.Contains(e.Problem, "so it cannot be kept")
+			misleads := strings.Contains(e.Problem, "download that part") || strings.Contains(e.Problem, "so it cannot be kept")
+			return e.ID == k.id && e.LastCopies > 0 && !misleads
 		}) {
 			h.t.Errorf("the keep %d has the last copy of %v, but the list does not warn of it, or misleads: %+v", k.id, k.file, list.Keeps)
 		}
