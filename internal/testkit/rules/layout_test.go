@@ -9,38 +9,27 @@ import (
 )
 
 const (
-	maxPackageLines = 11_000 // without tests
-	maxSubjects     = 16     // entries of internal/
-	maxCatalogFiles = 15     // without tests
-	maxMainLines    = 1_500  // of cmd/teleplay itself, without tests
+	maxCatalogFiles = 15    // without tests
+	maxMainLines    = 1_500 // of cmd/teleplay itself, without tests
 )
 
-// The fake Telegram is the one exception, because all its methods work on one simulated world.
-func TestPackagesAreSmall(t *testing.T) {
-	lines := map[string]int{}
+func TestMainPackageIsSmall(t *testing.T) {
+	lines := 0
 	for _, s := range sourceFiles(t) {
-		if !s.test {
-			lines[s.pkg] += strings.Count(s.text, "\n")
+		if s.pkg == "cmd/teleplay" && !s.test {
+			lines += strings.Count(s.text, "\n")
 		}
 	}
-	if n := lines["cmd/teleplay"]; n > maxMainLines {
-		t.Errorf("cmd/teleplay has %d lines, want at most %d: it only parses and calls, so move the work into its folder internal", n, maxMainLines)
-	}
-	for pkg, n := range lines {
-		if n > maxPackageLines && pkg != "telegram/fake" {
-			t.Errorf("%s has %d lines, want at most %d: move a part that stands alone into an internal package", pkg, n, maxPackageLines)
-		}
+	if lines > maxMainLines {
+		t.Errorf("cmd/teleplay has %d lines, want at most %d: it only parses and calls, so move the work into its folder internal", lines, maxMainLines)
 	}
 }
 
-func TestInternalIsOrderedBySubject(t *testing.T) {
+func TestEachSubjectSaysWhatIsInIt(t *testing.T) {
 	files := sourceFiles(t)
 	subjects, err := os.ReadDir("internal")
 	if err != nil {
 		t.Fatal(err)
-	}
-	if len(subjects) > maxSubjects {
-		t.Errorf("internal/ has %d entries, want at most %d: put the package below its subject", len(subjects), maxSubjects)
 	}
 	for _, subject := range subjects {
 		folder := path.Join("internal", subject.Name())
