@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ErrBehind asks the caller to take the newer files from the channel and the ended access from the newest copy, and to start the node again.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // sqliteFull is SQLite's error code for a full disk. A copy of the catalog is always a SQLite file.

@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var errTelegramWait = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "Telegram limits the number of requests.")

@@ -12,7 +12,7 @@ import (
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A backup file is the catalog's copy, compressed with zstd and encrypted with age. The passphrase is the

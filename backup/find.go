@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // NewestPost returns a number that no id of a post of the channel exceeds. Bots cannot ask for the highest id. Only if

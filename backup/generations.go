@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Each leader writes its teleplay.Lineage into the list, with a MAC. A leader that reads the list finds one of these:

@@ -14,9 +14,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // withDeletions returns a stopped library with backups, a file in its trash, and a post that waits for its deletion.

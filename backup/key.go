@@ -24,8 +24,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Key is the recovery key of a library. It says where the copies are, and decrypts them.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A change of the recovery key has these steps. After a crash, the next leader continues with the catalog's state.

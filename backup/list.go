@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // readPosts reads the list and the copies, and returns the list. The catalog and the list both say where the

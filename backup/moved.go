@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A former storage channel keeps its backups, and the recovery key still names it. So the last change of its list says

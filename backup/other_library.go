@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A node that starts with an empty database makes a new library, also if the channel has the backups of an earlier one.

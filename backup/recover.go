@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Library has the methods of the catalog that Recover uses.

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func (l *library) filesOf(person int64) []teleplay.File {

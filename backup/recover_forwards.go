@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The first versions forwarded people's messages without a note. Such a post looks like one that a person has made, and

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestPostOfLiveCheckBecomesNoFile: the check was killed before or after it edited its post.

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestRecoveryAdoptsMovedPosts: the library has the posts 1001 and 1002, and the channel has neither.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestWhoGetsARecoveredFile: several messages to the bot have the document of a post.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A channel that Telegram has blocked may take posts, and then hide them. They look deleted, so the Scheduler would

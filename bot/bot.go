@@ -22,9 +22,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/server/required"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Bot handles the private chats with the bot. Make one with New.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // buttons lists the callback data that buttons under the bot's messages can have. The data begins

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var cineBay = attach.Candidate{TelegramID: -1_003_000_000_000, Title: "CineBay /logout_all"}

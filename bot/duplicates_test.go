@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // If a user sends a file that the user's library already has, the bot stores a second copy only on

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func (b *Bot) answerAllEarly(ctx context.Context, waiting []teleplay.Update) {

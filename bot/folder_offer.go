@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // This file lets an administrator share own folders with a person who has just been allowed. A folder's button

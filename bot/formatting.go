@@ -3,7 +3,7 @@ package bot
 import (
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A translation can put a value anywhere in its sentence. So a formatted value is enclosed in control characters, which

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"unicode/utf16"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // houseTalk lets the links to the web app lead to a node in the receiver's house. It changes a message when that is sent,

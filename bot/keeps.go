@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 

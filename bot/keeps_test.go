@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // halfPlanner has room for two files, and has fetched the first 10 MB of each file.

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // askToLeave lets a new login in a child's profile ask for another one, and returns the login's id.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // While the storage channel is lost, administrators can move the library in the chat.

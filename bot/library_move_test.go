@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // moveButtons are for administrators.

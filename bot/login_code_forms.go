@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // codeForm matches a text with six digits and no others. Between the digits may be spaces, and one to

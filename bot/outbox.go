@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // outboxBatch is how many tasks, such as replies to send or messages to delete, the bot reads from

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // failingFiles makes StoreFile fail for some documents, and records all calls.

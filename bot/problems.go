@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/alerts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // problemTextsLength limits the total length of the problems' texts in one message. The rest is for names and the link.

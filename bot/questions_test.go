@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The catalog stores the question that the bot has asked a user. So the user's next text still

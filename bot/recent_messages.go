@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // recentMessages has the last messages of each chat, because a text or a poster can name the files that follow it. It is

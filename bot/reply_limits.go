@@ -3,8 +3,8 @@ package bot
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"time"
 	"unicode/utf16"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // sendMessage sends a message from the bot to a person. With the same random id Telegram sends it

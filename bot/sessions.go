@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // /logout_all offers to delete the app passwords of a person who has some, before and after the logout.

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // cardGroups decides which new files the bot reports in one shared reply. A card is the reply about

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // sendFiles sends n files of one person to the bot without a pause. The parameter album is the id

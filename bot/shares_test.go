@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Ann shares a folder with Bob in the chat. Bob browses it, and moves a file there when he may add.

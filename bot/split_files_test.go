@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // sendPiece sends Ann's file to the bot without waiting. document = 0 means a new one.

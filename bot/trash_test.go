@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/server/catalogparts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestOwnerDecidesAboutTheRestoredTrash(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"log/slog"
 	"sync/atomic"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // DefaultMemory is the default size of the memory cache in bytes.

@@ -3,8 +3,8 @@ package cache_test
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func openWithChunks(b *testing.B) *cache.Cache {

@@ -7,8 +7,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // When the disk cache is full, it deletes up to evictBatch bytes more than necessary, so that

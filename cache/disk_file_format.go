@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A chunk file of the disk cache holds the bytes of the chunk and a trailer: 64 checksums of parts

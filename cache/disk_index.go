@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // diskEntry describes one chunk file of the disk cache. It takes 32 bytes, because a node may have

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // storeTimeout is how long Store waits for a disk that does not respond.

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestPostsWithOneNumberStayApartAfterARestart(t *testing.T) {

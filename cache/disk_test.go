@@ -11,9 +11,9 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // testChunk returns a chunk whose content depends only on its id. The content repeats after a prime

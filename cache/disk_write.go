@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

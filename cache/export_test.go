@@ -3,7 +3,7 @@ package cache
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // LoseSets makes ristretto drop every Set, as it may do under load. It must be called before the

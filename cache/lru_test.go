@@ -5,7 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestLeastRecentlyUsedIsEvicted checks which entries an lru evicts for a new entry of 5 bytes,

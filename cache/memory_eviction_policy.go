@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // When the policy evicts old chunks to make room for a new one, it lets at most maxAwaited of them

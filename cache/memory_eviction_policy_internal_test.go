@@ -3,7 +3,7 @@ package cache
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestPopularChunksAreEvictedToo: even if ristretto considers all cached chunks popular, the policy

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestRemovingAnOldEntryKeepsTheNewOne: the eviction policy may evict an entry when the same chunk

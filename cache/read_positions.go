@@ -3,7 +3,7 @@ package cache
 import (
 	"sync"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

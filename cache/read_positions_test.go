@@ -3,7 +3,7 @@ package cache
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func chunkID(film, index int) teleplay.ChunkID {

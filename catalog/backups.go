@@ -3,8 +3,8 @@ package catalog
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/backups"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // OpenCopy makes a library from the copy in the file at path, and opens it. o.URL must name a SQLite file that does not exist.

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var millionFiles = flag.Int("million-files", 1_000_000, "number of files of the largest user in BenchmarkMillion; at least 100,000")

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // benchBackup compares the time of a backup of the large library with that of the small one. An upload

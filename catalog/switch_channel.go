@@ -3,9 +3,9 @@ package catalog
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/uploads"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // CanSwitchChannel returns the error with which SwitchChannel would refuse a channel.

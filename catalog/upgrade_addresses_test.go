@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"github.com/pressly/goose/v3"
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

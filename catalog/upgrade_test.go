@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"github.com/pressly/goose/v3"
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // BenchmarkChangeAmongManyFolders measures what a change in a folder with 5,000 subfolders adds to the next request.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // leavingTime is how long each abandoned download is cancelled after there were too many. The engine

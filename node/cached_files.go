@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Cached returns a seekable file that has only the chunks in the caches of this node's site. A read of another

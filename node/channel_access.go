@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Perhaps only some bots are in the channel of a post. The nodes of the others refuse its chunks at once, with

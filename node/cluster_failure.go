@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A reader decides by the error of a fetch whether it holds its client. So it must learn of a flood wait or an outage

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // fetchTimeout is how long the fetch of one chunk may run. Its time in the queue does not count. On a slow line a chunk may

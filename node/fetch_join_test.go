@@ -3,9 +3,9 @@ package node
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cache/rival"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestJoinAfterTheFetchSucceeded: a reader does not find a chunk in the cache. Before this reader

@@ -5,7 +5,7 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // setResult stores the result of a fetch and wakes all readers that wait. After an error, the next

@@ -7,8 +7,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // On Linux, the kernel sends a chunk's file to a client of plain HTTP with sendfile:

@@ -7,8 +7,8 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // busyRetry is how long a fill waits before it asks a node again that had too many requests.

@@ -4,7 +4,7 @@ import (
 	"container/list"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

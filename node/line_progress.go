@@ -3,7 +3,7 @@ package node
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The nodes of a site usually share one line, and chunks from other sites come over it too. While bytes arrive on that

@@ -3,7 +3,7 @@ package node
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // roomTimeout is how long the fetch of a chunk that a player waits for may stay in the queue

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // missingTime is how long an engine remembers that a file is missing in Telegram.

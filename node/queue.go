@@ -4,7 +4,7 @@ import (
 	"container/list"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // queue has the fetches of chunks that have not started. The most urgent one comes first; among

@@ -11,9 +11,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/media/playing"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Reader reads a range of a file. Only one goroutine at a time may call Read, WriteTo and Ready.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A rescue asks each node that may have a chunk, when a player waits and the usual sources are late or have all

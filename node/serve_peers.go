@@ -1,6 +1,6 @@
 package node
 
-import "github.com/teleplay/teleplay"
+import "github.com/teleplay/teleplay/internal/teleplay"
 
 // errNotHere is the answer to another node that asked for a chunk only if this node already had it
 // or was fetching it.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // listedOnDisk returns whether a disk cache has a chunk, also if the disk counts as too slow. disk may be nil.

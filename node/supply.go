@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playing"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TakeSupply returns where the bytes have come from that were read since the last call, and what the Reader waits for

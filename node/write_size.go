@@ -4,7 +4,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -18,8 +18,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // NodeID is a node's permanent id: 16 characters of base32. It is made from the node's key, so a

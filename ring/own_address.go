@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // addressInterval is how often the node checks whether this machine still has the node's

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestPickInterface(t *testing.T) {

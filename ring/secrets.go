@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // minSecret is the minimum length of CLUSTER_SECRET in bytes. Anybody who knows the secret can join

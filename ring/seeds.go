@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // resolveTimeout limits how long a round of join attempts waits for DNS.

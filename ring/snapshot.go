@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Owners contains the nodes whose task is to store an extent. A node that needs a chunk usually

@@ -14,8 +14,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/thumbnail"
 )
 

@@ -6,7 +6,7 @@ import (
 	"context"
 	"io"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Read returns the tags of a song or photo. What cannot be read stays empty.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A player would wait for the whole second chunk of its read-ahead before it gets the first.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/anychannel"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"

@@ -15,9 +15,9 @@ import (
 	"github.com/gotd/td/telegram/dcs"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Options configure a MainBot or a Pool. Both may use the same Options.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // otherProgram notices that another program uses the same main bot: a second library, or a copy of the data

@@ -3,7 +3,7 @@ package telegram
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 

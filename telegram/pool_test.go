@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // receivedFilesTimeout is how long ReceivedFiles repeats one request while Telegram is not available.

@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/hedge"
 	"github.com/teleplay/teleplay/telegram/internal/plan"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Telegram does not tell a bot when the storage channel becomes public or gets an auto-delete period. So the bot asks before it posts.

@@ -7,7 +7,7 @@ import (
 	"github.com/gotd/td/telegram/updates"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // updatesState is the storage that gotd's updates manager uses for its position in the updates. It

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Two parts share the line, and land almost together. So one is nearly sent when the next one starts.

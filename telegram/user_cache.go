@@ -7,8 +7,8 @@ import (
 	"sync"
 
 	"github.com/gotd/td/tg"
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 

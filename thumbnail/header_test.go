@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/thumbnail"
 	"golang.org/x/image/bmp"
 	"golang.org/x/image/tiff"

@@ -17,7 +17,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	_ "golang.org/x/image/bmp" // lets image.Decode read this format
 	"golang.org/x/image/draw"
 	_ "golang.org/x/image/tiff" // lets image.Decode read this format

@@ -7,8 +7,8 @@ import (
 	"container/list"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // LRU is an eviction policy that evicts the least recently used chunk.

@@ -1,8 +1,8 @@
 package rival
 
 import (
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Ahead is how many chunks a simulated viewer reads ahead at most.

@@ -4,8 +4,8 @@ import (
 	"container/list"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // S3FIFO is an eviction policy with three queues. New chunks enter the small queue, which has a

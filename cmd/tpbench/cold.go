@@ -8,8 +8,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // coldCommand is the benchmark of seeks in films that nobody has read. It measures seeks over warm

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // cpuCommand is the benchmark of the CPU time and memory that downloads from Telegram need. It

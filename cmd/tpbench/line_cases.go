@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // lineStep measures something in a home, or makes traffic there until ctx ends.

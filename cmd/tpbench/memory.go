@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"golang.org/x/sync/errgroup"
 )
 

@@ -13,7 +13,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // plainCommand runs the plain server, which only writes bytes from memory. It shows how fast this

@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // playerKind says how a player behaves.

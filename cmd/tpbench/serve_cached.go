@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // loads are the ways in which viewers read a cached film, at most three.

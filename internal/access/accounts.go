@@ -8,8 +8,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Accounts reads and changes what the catalog stores about access. Only the leader has it.

@@ -9,7 +9,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // An app password is for programs that cannot keep a login session, such as media players and scripts.

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Other projects' apps cannot refresh a token. So such an app gets one random token for its whole login session,

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // An ended login session stays in the list for endedRetention. After that time, all its access

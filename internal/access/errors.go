@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var (

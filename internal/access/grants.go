@@ -4,8 +4,8 @@ import (
 	"context"
 	"crypto/sha256"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Other projects' apps request pictures and films without their token, and send only the id of the item. So this id

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"golang.org/x/crypto/argon2"
 )
 

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A node checks tokens and tickets without the library, by two access lists: the ended login

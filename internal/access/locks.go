@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A login session is open or locked. The access tokens of a locked one work only for choosing a profile, which opens it

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Logins begins and renews login sessions.

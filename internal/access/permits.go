@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // permit is what allows a request to continue. When any part of it ends, the request is stopped.

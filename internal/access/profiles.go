@@ -7,7 +7,7 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The tokens and tickets of a login session name its profile, so no request has to look it up. They also contain

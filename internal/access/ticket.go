@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A ticket is the permission to read one file for some hours. It is for players that cannot log in,

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Somebody who has opened a file can lose it in many ways: the file is moved, given away, rated or deleted, a share ends or is left,

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ErrNoAccess means that the bot is not in a channel. Telegram says the same about a channel that was deleted.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ErrUnavailable means that no bot may download from the channel of a post. It says nothing about other channels.

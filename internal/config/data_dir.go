@@ -10,8 +10,8 @@ import (
 	"regexp"
 	"runtime"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // These are names of files in the data directory.

@@ -8,7 +8,7 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // NewLog returns a logger that writes to w. format is text or json. If w fails or blocks, log lines

@@ -3,7 +3,7 @@ package config
 import (
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // People returns what the settings say about who may use the library. The catalog knows the rest.

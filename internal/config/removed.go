@@ -5,8 +5,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A removed node renames its key. So it has another id if it joins again, and the mark needs no room on the disk.

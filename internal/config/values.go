@@ -16,8 +16,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Most types in this file read the value of a setting with UnmarshalText. The texts of its errors

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/ingest/photodate"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func unreadHomeVideo(context.Context, int32) (photodate.State, error) {

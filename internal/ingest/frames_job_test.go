@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestFilmsWithoutAThumbnailGetAFrame(t *testing.T) {

@@ -3,7 +3,7 @@ package ingest
 import (
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The first lines of the posts of package backup. Later versions must recognize them, so they must not change.

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestFailedThumbnailsAreTriedOnceWithEachProgram begins with the results of a version that knew no programs.

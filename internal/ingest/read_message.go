@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // MaxChatPause is the longest pause between two messages to the bot that belong together.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The chunks of a file that Telegram has lost cannot be downloaded again. So they take their room before

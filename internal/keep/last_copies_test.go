@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // lossyChannel is a simulation whose channel loses posts.

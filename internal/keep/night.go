@@ -6,7 +6,7 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

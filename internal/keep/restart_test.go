@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestARestartOfAllNodesInAnyOrderCausesNoDownloads(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // wantDownloads checks the number of chunks that have come from Telegram.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func (n *simNode) copy(ctx context.Context, from string, id teleplay.ChunkID, _ int) error {

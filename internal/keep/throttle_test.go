@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var errOutage = teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "Telegram does not answer.")

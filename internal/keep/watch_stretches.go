@@ -3,7 +3,7 @@ package keep
 import (
 	"cmp"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -7,9 +7,9 @@ import (
 
 	"github.com/bits-and-blooms/bitset"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxBehind is how many chunks before a viewer's wish stay protected. A wish begins after what the viewer has

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestAWorkerRefusesAnOldLeaderAndReleasesOnlyKeptChunks(t *testing.T) {

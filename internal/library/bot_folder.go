@@ -3,7 +3,7 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // BotFolders stores which folder receives the files that a person sends to the bot; catalog/internal/chat describes the methods.

@@ -3,8 +3,8 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Catalog has the basic methods of the catalog that the Library calls. Queries has the others.

@@ -3,9 +3,9 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Channels attaches Telegram channels to people's libraries; package follow describes the methods. They may call

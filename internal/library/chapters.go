@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/chapters"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxSheets is how many cue sheets are read for one audio file.

@@ -3,7 +3,7 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Started returns one file of each film, series and book that the viewer is in the middle of, the last played first.

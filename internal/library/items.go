@@ -3,7 +3,7 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // FilesKeptFirst lists the files of a query that has Posts: first the kept ones, then the others, each in the

@@ -4,10 +4,10 @@ import (
 	"context"
 	"regexp"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // LanguageStore stores the languages that each user prefers; catalog.DB.Languages implements it.

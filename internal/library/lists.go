@@ -4,8 +4,8 @@ import (
 	"context"
 	"io"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/lists"
 	"github.com/teleplay/teleplay/internal/works/m3u"
 )

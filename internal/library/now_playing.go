@@ -5,9 +5,9 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/playing"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // playKey takes the person from the viewer's login, ticket or link, so nobody can play or report for another one.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // FolderPages reads parts of the folders that a user sees; catalog/internal/browse describes the methods.

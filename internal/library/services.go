@@ -5,7 +5,6 @@ import (
 	"io"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest/readback"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
@@ -17,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/media"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"io"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/embedded"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -3,7 +3,7 @@ package library
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestSubFilesWithPicturesAreNotOffered(t *testing.T) {

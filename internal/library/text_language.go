@@ -3,8 +3,8 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts/languages"
 )
 

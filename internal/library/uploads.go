@@ -3,8 +3,8 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Receiver takes the bytes of uploads; see receiver.Receiver.

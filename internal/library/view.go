@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // View is what a viewer who is logged in may list. Its methods return teleplay.ErrNotFound both for an

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // chatRescue implements botparts.Rescue.

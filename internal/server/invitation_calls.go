@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // MachinesPath is the path at the metrics port below which teleplay cluster calls the leader.

@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
@@ -15,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/telegram"

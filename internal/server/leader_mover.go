@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/move/mover"
 	"github.com/teleplay/teleplay/internal/move/repost"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/telegram"
 )

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A move ends the attachment of the storage channel, and takes along only the files that the library has. So people's

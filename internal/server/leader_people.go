@@ -3,9 +3,9 @@ package server
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Administrators returns the Telegram ids of a library's administrators. It reads the catalog only if the settings name none.

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/envfile"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
 )

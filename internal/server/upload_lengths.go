@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // lengthTimeout is how long the end of an upload waits for lengths. Many proxies and clients give up after 30 s.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
 )

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/uploader/console"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
 )

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // musicFiles reads lines such as "Road/01.mp3|album|artist|album artist|track|disc|year".

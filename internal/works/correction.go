@@ -1,6 +1,6 @@
 package works
 
-import "github.com/teleplay/teleplay"
+import "github.com/teleplay/teleplay/internal/teleplay"
 
 // Correction changes the grouping of some videos for their owner. Exactly one of Work, Kind, NoWork and Automatic is set.
 type Correction struct {

@@ -1,6 +1,6 @@
 package works
 
-import "github.com/teleplay/teleplay"
+import "github.com/teleplay/teleplay/internal/teleplay"
 
 // Seasons from this number on are years, and their episodes are days.
 const firstYearSeason = 1900

@@ -3,7 +3,7 @@ package works
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestMissingBetween(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 

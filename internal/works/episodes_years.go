@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // yearBeforeSeason matches the name of a folder such as "2019 - Season 1" or "(2019) Season 1".

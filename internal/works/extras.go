@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 

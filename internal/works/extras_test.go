@@ -3,7 +3,7 @@ package works_test
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
 

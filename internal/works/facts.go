@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // fact is something that the rules ask about a whole folder, such as which works it has. They tell only a few

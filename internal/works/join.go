@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // identity makes two names one work, unless they have different ids of a provider.

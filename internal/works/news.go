@@ -1,6 +1,6 @@
 package works
 
-import "github.com/teleplay/teleplay"
+import "github.com/teleplay/teleplay/internal/teleplay"
 
 // News has the new episodes of one series.
 type News struct {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A large unit is not grouped as a whole after each change. Its files influence each other in only two ways:

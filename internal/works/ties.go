@@ -4,7 +4,7 @@ import (
 	"hash/crc32"
 	"strconv"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Tie is the hash of something by which files of a unit find each other, such as a title. A file that offers it has the

@@ -13,7 +13,7 @@
 package works
 
 import (
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Version must be raised after each change of the rules, so that stored libraries are grouped again.

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // authRule says which kinds of login a route of the API takes. Where it takes an access token, an app

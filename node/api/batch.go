@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxBatch is the maximum number of IDs in a list of files or folders that a client sends. With a

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Connection describes the way from the nodes of one site to Telegram.

@@ -1,8 +1,8 @@
 package api
 
 import (
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const maxDeviceName = access.MaxName

@@ -4,8 +4,8 @@ import (
 	"context"
 	"strconv"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"context"
 	"errors"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 

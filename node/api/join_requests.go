@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access/visitor"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // loginNetwork says from where a client wants to log in. Only the node that the client has connected to can tell.

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/fasthttp/router"
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/valyala/fasthttp"
 )
 

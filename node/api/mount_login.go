@@ -3,8 +3,8 @@ package api
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var errNoToken = teleplay.Fail(teleplay.ErrDenied, "unauthenticated", "The request has no token. Log in first.")

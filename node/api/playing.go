@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playing"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // reportPlaying handles POST /api/files/{id}/playing.

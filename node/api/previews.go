@@ -4,9 +4,9 @@ import (
 	"context"
 	"strconv"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // servePreview handles GET /api/files/{id}/previews/{seconds}. A missing preview is no error, because most parts of

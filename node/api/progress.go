@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // progressRoutes read and save how far the user has watched a file.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 

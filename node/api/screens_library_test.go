@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/lists"
 )
 

@@ -14,11 +14,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/apps/dav"
 	"github.com/teleplay/teleplay/internal/apps/jellyfin"
 	"github.com/teleplay/teleplay/internal/apps/stremio"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )

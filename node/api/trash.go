@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

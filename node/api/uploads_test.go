@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
 

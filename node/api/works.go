@@ -5,8 +5,8 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"

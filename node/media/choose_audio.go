@@ -4,8 +4,8 @@ import (
 	"io"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Patch replaces bytes of a file. The file keeps its size.

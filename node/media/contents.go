@@ -4,8 +4,8 @@ import (
 	"errors"
 	"io"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Contents has the tracks and the chapters of a film.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/length"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // detect returns the type and the duration that the bytes of a file state.

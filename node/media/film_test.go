@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // film is a simulated file: it has the given pieces, and zeros everywhere else. It counts the

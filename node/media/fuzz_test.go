@@ -3,7 +3,7 @@ package media_test
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/media"
 )
 

@@ -1,8 +1,8 @@
 package media
 
 import (
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // matroska adds the SeekHead and the Cues of a Matroska file to the found ranges. The Cues are the

@@ -3,8 +3,8 @@ package media
 import (
 	"io"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // scanner reads a film and collects the ranges of its index.

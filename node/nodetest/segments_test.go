@@ -6,7 +6,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestFilmOfSegments: at each node, a viewer plays a film whose segments have random sizes, and then random ranges

@@ -6,7 +6,7 @@ import (
 	"net"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/peer"
 )
 

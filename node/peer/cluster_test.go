@@ -17,8 +17,8 @@ import (
 
 	"github.com/valyala/fasthttp/fasthttputil"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/peer"
 )
 

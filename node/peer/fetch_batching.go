@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // batchTime is how long a request for chunks is delayed, so that more chunks of the same extent can

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // TestFloodWaitReachesTheOtherNode: a flood wait has the same code as the error of a busy node, and

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/valyala/fasthttp"
 )
 

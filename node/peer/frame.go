@@ -3,8 +3,8 @@ package peer
 import (
 	"encoding/binary"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The response to a request for chunks is a sequence of frames. Each frame begins with a header of

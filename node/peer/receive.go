@@ -6,8 +6,8 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Consecutive parts of a chunk are read and checked in growing pieces, from one part to

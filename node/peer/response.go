@@ -7,8 +7,8 @@ import (
 	"math/bits"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

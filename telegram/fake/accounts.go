@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // user is a user of the fake Telegram. Tests act as the user through the control API.

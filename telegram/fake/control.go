@@ -9,7 +9,7 @@ import (
 
 	"github.com/gotd/td/tgerr"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxBody is the largest JSON body in bytes that the control API accepts. A list of 1,000 posts

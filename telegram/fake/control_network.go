@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // networkRoutes adds the control API calls that change the simulated network, start and end outages

@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // requireLocal accepts only requests whose Host header is localhost or a loopback address, and

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // defaultMIME has, for each kind of file, the MIME type of files whose sender names none.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/gotd/td/tgerr"
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func refuse(code int, text string) error { return tgerr.New(code, text) }

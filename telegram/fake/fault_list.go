@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // faultList has the faults that tests have ordered by POST /faults. A fault that no longer acts

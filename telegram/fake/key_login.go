@@ -8,7 +8,7 @@ import (
 
 	"github.com/gotd/td/crypto"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // account returns the id of the bot that is logged in with this auth key, or 0.

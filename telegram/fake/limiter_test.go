@@ -8,7 +8,7 @@ import (
 
 	"github.com/gotd/td/tgerr"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // testLimiter is a limiter with a clock that the test controls.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func readPosts(b *testWorld, ids ...tg.InputMessageClass) (*tg.MessagesChannelMessages, error) {

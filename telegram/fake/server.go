@@ -18,7 +18,7 @@ import (
 	"github.com/gotd/td/crypto"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Server is a fake Telegram server for tests: data centres that share one world of users, bots,

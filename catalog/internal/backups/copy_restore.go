@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/logins"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // OpenCopy makes a library from the copy in the file at path, and opens it. o.URL must name a SQLite file

@@ -9,9 +9,9 @@ import (
 
 	"github.com/pressly/goose/v3"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // createTables gives the new database db, which nothing has used yet, the tables of a schema.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // recoverPath returns the folder for a recovered file whose post names these folders. It adds those that were made after

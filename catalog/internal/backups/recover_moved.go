@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // adoptMoved is for a post that no file has. If the post was made after the backup to take the place of a file's

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
 	"github.com/teleplay/teleplay/catalog/internal/uploads"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ComparePosts compares the library with the posts of the current storage channel from the id first to the id

@@ -3,9 +3,9 @@ package backups
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // keyChangesMigration is the number of the migration that adds the former recovery keys.

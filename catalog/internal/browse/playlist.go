@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // playlistNames is how many files of a folder Playlist looks at, in the order of their names, to

@@ -6,11 +6,11 @@ import (
 	"weak"
 
 	"github.com/bits-and-blooms/bitset"
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // searcher is the locked search index of an owner, with what the user sees of it.

@@ -3,11 +3,11 @@ package browse
 import (
 	"hash/maphash"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Load reads all names of an owner, perQuery at a time. It follows the order of the ids, in which SQLite stores the rows.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/bits-and-blooms/bitset"
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // resultKey is what a search result is sorted by: a number, then a name, then its id. The order is

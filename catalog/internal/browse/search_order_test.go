@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/bits-and-blooms/bitset"
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestFirstResultsBeginTheSortedResults(t *testing.T) {

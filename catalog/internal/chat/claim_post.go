@@ -1,8 +1,8 @@
 package chat
 
 import (
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // AttachedInStorage is the end of a query for the addresses a of people's own posts in the current storage channel.

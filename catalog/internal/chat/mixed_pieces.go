@@ -3,9 +3,9 @@ package chat
 import (
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A first piece that is posted after the others looks like a repair. If further pieces follow it, it was the beginning of

@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxPostponed is how many files may be postponed at the same time.

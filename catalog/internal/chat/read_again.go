@@ -3,9 +3,9 @@ package chat
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ReadAgain makes the bot read its chats again from the message with the id first, although it may have handled later

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // SegmentSets joins the pieces of a split file, such as "Film.mkv.001", into one file with segments, and separates

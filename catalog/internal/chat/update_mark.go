@@ -3,8 +3,8 @@ package chat
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Mark returns the stored position in Telegram's stream of updates, from which the bot continues

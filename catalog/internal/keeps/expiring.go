@@ -3,9 +3,9 @@ package keeps
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // KeepExpiring gives the owners keeps for the files of posts that Telegram will delete, unless somebody keeps them already.

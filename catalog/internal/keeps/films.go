@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/workstore"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The keep of a file also covers the other parts of its film or episode. With Target.OneVersion it stands for the film that

@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const isMissingOrNoted = `f.id IN (SELECT id FROM files WHERE missing_at IS NOT NULL UNION ALL SELECT file_id FROM last_copies)`

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // releaseOwn is for a keep that a person stops. It releases the files that this person owns. CareForLastCopies gives

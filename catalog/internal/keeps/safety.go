@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxSuggestions is how many folders Safety suggests.

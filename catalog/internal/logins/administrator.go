@@ -3,8 +3,8 @@ package logins
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ChooseCreator is like ChooseAdministrator for the creator of the storage channel. But if the library has people, the

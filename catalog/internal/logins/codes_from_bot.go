@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A login code that the bot creates for a user is stored as a BareCode with that user and without

@@ -7,9 +7,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const selectJoinRequest = `SELECT id, telegram_id, username, first_name, last_name, state, decided_by, chosen FROM join_requests `

@@ -3,9 +3,9 @@ package logins
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // LeaveRequest returns the newest request of a login session to leave a child's profile. Its State is "" if there is

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const keyExpired = "This link has expired. Send /web to the bot to get a new one."

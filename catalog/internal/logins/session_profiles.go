@@ -6,9 +6,9 @@ import (
 	"math"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A login session that gets another profile also gets a new token ID. Revoked lists the old one, so nodes

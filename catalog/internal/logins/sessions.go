@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Logins stores sessions, login codes, app passwords, public links and requests to join.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/server/alerts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Alerts returns what SetAlerts has stored last, or the zero value.

@@ -8,10 +8,10 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // An invitation stays stored for rememberFor after its end, so that a late machine hears the reason.

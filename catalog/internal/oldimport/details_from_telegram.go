@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Complete adds what Telegram knows about an imported file: the date of its message, its size and

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // record makes p the newest play, in place of the earlier one of this file.

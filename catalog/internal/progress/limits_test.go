@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/progress"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The tests of package plays follow these rules through changes of the library.

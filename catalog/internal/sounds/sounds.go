@@ -7,11 +7,11 @@ import (
 	"context"
 	"encoding/gob"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxSounds is how many fingerprints stay. Each has up to 270 kB for a track. The skips of the others stay too.

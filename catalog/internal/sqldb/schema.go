@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // SchemaOf returns the highest version of the migrations that were applied to the database (0 =

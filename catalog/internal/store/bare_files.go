@@ -3,8 +3,8 @@ package store
 import (
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // BareFile is a file with only what its own row and its segments say, which is enough to fetch it.

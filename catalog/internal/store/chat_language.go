@@ -4,7 +4,7 @@ import (
 	"context"
 	"regexp"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // languageTag matches what is stored of the texts that Telegram's apps report as their language.

@@ -3,7 +3,7 @@ package store
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxDuplicates is how many files Duplicates returns for one document at most. If the user has

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // EndedReads is for files that a person or a profile was allowed to open earlier. It returns those that may no longer be read,

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/internal/ingest/photodate"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A task is the work of one ingest job for one file. This file adds tasks, and package tasks hands them out.

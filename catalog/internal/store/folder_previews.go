@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"database/sql"
 	"errors"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // RecoveredFolder returns the id of a user's teleplay.RecoveredFolder, which it adds if necessary.

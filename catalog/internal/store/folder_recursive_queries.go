@@ -1,8 +1,8 @@
 package store
 
 import (
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Subtree returns the beginning of a query that selects folders and all folders below them. $1 is

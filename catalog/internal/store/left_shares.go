@@ -3,8 +3,8 @@ package store
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A member who deletes the top folder of a share leaves the share: the folder only disappears from

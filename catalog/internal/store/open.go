@@ -12,10 +12,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/lease"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"golang.org/x/sync/semaphore"
 )
 

@@ -3,8 +3,8 @@ package store
 import (
 	"cmp"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var ErrNoProfile = teleplay.Fail(teleplay.ErrNotFound, "", "There is no such profile.")

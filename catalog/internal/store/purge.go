@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // purgeBatchSize is how many files or folders in the trash one commit deletes for good at most, so

@@ -5,7 +5,7 @@ import (
 	"database/sql"
 	"errors"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A post often says more than the name of its file. The column reads_as has that as a file name (teleplay.Upload.ReadsAs).

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Each query for files returns their segments, so no caller can forget them. A post belongs to at most one file, so

@@ -1,9 +1,9 @@
 package store
 
 import (
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // MovePost records that the bytes of a post are now in a message that the bot has made in the current channel. The post

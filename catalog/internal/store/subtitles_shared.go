@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // IsOtherVersion is an SQL condition: the file o is another version of the video v, and not in the trash.

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Tx is a read or write transaction of the catalog. Its field Now is when the transaction began, in

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"maps"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ReadChatsByID stores the zero Mark (see teleplay.Mark).

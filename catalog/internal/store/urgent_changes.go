@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A restore undoes the changes since its backup. For most of them that costs only some work. A change is urgent

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // SaveUser stores a new LastActive of a user at most once in activeInterval, unless a name of the

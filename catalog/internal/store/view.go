@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // View says what a user may see: all own files and folders, and the folders that others share with

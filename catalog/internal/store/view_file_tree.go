@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/tree"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // treeFilesPerQuery is how many files one query reads into a tree. It stays far below the time limit of a statement.

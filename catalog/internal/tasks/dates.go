@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/photodate"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxSameStem is how many files whose names differ only in the extension can get a date from one source.

@@ -3,9 +3,9 @@ package tasks
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // SetTags stores what the node has read from a file. The cover counts only if the file has no thumbnail,

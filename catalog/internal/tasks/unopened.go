@@ -3,9 +3,9 @@ package tasks
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Unopened is the part of the catalog for attached files that nobody has opened yet. They come in thousands, and

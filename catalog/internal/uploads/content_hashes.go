@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // storeParts adds the parts of an unfinished upload. A part that was sent again replaces the earlier one.

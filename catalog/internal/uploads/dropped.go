@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // postSettles is how long Telegram may still carry out a request for a post whose response did not arrive.

@@ -1,9 +1,9 @@
 package uploads
 
 import (
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ForgetPosts is called when the library leaves its storage channel. Unfinished uploads keep their parts and documents,

@@ -3,8 +3,8 @@ package uploads
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // VideosToCompare is for an upload whose posts are complete. If lengths decide whether it replaces an older video, it returns

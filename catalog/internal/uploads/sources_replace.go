@@ -3,10 +3,10 @@ package uploads
 import (
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // selectDoubt returns the SQL for the open doubt about the file in a column. It is empty if there is none.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // sourceOf returns the source of a new upload. For an upload that has a fingerprint and no source, that is its name.

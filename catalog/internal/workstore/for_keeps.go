@@ -3,8 +3,8 @@ package workstore
 import (
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Episode has the versions of an episode, or of one of its parts.

@@ -3,8 +3,8 @@ package workstore
 import (
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/browse"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // fileLengths sums up the known lengths of some files, in seconds.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxPatched is after how many changes a list in memory is made again instead of updated.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // clipRank is added to the Where of a clip. It puts the clip behind each version, also behind one that cannot play.

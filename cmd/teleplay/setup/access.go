@@ -10,7 +10,7 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // codeTries is how many wrong codes end the code. The key cannot be guessed, so it stays valid: a

@@ -12,8 +12,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // choicesInterval is how often a terminal looks for new choices and for progress.

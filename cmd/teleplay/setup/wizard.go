@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Step is one question with the test of its answer. A Wizard never calls two functions of its steps at

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Options are the rate limits of the API. A request beyond a limit gets status 429, if the field

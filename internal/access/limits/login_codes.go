@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // guessWindow is how long the wrong login codes of an address count. The time begins with the first

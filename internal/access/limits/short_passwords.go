@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxWrongPasswords is how many different wrong short app passwords one address may try in guessWindow.

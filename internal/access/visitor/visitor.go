@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ErrUnencrypted refuses a new login by plain HTTP from the internet.

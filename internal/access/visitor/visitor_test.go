@@ -7,8 +7,8 @@ import (
 	"net/netip"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access/visitor"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func request(client, scheme, hops string) visitor.Request {

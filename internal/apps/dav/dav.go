@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/paths"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/paths"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var validBodies = map[string]string{

@@ -8,10 +8,10 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The kinds of stored settings. Each has its own limit, so the settings of many folders do not displace the others.

@@ -11,8 +11,8 @@ import (
 	"encoding/hex"
 	"fmt"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -5,8 +5,8 @@ import (
 	"context"
 	"net/url"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
 

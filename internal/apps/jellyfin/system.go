@@ -9,7 +9,7 @@ import (
 	"io"
 	"net/netip"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 
 	"github.com/teleplay/teleplay/node/api"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxSubtitles is how many further entries one video gets. It keeps a list short if very many videos and subtitle

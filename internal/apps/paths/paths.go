@@ -17,7 +17,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Entry is a file or a folder with its name in a path. The root folder has no name.

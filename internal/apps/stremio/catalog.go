@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // pageSize is that of Stremio. Some of its apps take a shorter page for the last one.

@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxDistance is by how many ids two posts differ at most if one says something about the other.

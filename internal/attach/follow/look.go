@@ -6,8 +6,8 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // glance finds with one small request what Telegram has not pushed, and then looks. Telegram's documents forbid

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // telegram is an attach.Telegram in memory. Like a bot after a restart, it remembers no flood wait for its caller.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestParse(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // emptyStorage is a storage channel without posts, and a catalog. It records their calls.

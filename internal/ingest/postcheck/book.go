@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Book remembers on one node where posts are and which documents the library has in them, so that a download needs

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestOriginals(t *testing.T) {

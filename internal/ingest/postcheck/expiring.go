@@ -3,7 +3,7 @@ package postcheck
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // keepExpiring passes those of the posts on that Telegram will delete, because their channel had an auto-delete period.

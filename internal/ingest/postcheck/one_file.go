@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // CheckFile reads the posts of one file now, and reports whether the file is whole. Otherwise it has the file marked as

@@ -3,9 +3,9 @@ package postcheck
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestWhenMostPostsHaveLostTheirFiles(t *testing.T) {

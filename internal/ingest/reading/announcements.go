@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxPause is the longest time between an announcement and a video that says nothing about itself. Uploads take hours.

@@ -12,7 +12,7 @@
 package reading
 
 import (
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Kind says what a post has.

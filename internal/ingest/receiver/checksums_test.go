@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestDamagedPartNeverReachesTelegram(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // beginPhoto begins an upload of three parts. Its thumbnail can be made only from all its bytes.

@@ -3,8 +3,8 @@ package receiver
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Status is an upload as its client sees it.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Relation says why a file of the library may be the one that a client has.

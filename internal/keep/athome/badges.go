@@ -3,8 +3,8 @@ package athome
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Badges says what a person keeps, and which files are at home: all their bytes are on the disks of the

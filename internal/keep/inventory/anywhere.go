@@ -3,8 +3,8 @@ package inventory
 import (
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // HasAllAnywhere reports whether each chunk of a file is on the disk of a present node, at any site.

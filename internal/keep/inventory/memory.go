@@ -3,7 +3,7 @@ package inventory
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Memory is an Index for the tests of other packages. It has no disk and calls no node: the test

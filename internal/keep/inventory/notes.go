@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Note is what the catalog remembers of a machine. It counts like an absent node, for any time, and also for a leader that

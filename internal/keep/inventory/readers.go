@@ -1,6 +1,6 @@
 package inventory
 
-import "github.com/teleplay/teleplay"
+import "github.com/teleplay/teleplay/internal/teleplay"
 
 // Readers tells this node's readers which nodes to ask for a chunk. It implements node.Inventory.
 type Readers struct{ index *Index }

@@ -3,7 +3,7 @@ package whereabouts
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Copy says what the disks at home have of a file. The kept chunks of a node that is switched off count too.

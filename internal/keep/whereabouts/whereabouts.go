@@ -5,8 +5,8 @@ package whereabouts
 import (
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Reach says whether Telegram gives the bytes of a file. A higher value is worse.

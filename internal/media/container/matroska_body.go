@@ -6,7 +6,7 @@ import (
 	"iter"
 	"math"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The ids of Matroska elements include the bits that mark the length of the id.

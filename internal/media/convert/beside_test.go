@@ -3,8 +3,8 @@ package convert
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestReplacedSoundFileGetsAJobOfItsOwn(t *testing.T) {

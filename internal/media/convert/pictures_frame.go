@@ -9,8 +9,8 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -3,8 +3,8 @@ package convert
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Probe returns the facts of a film as ffprobe on any node tells them. Their Container is empty if no node

@@ -3,8 +3,8 @@ package convert
 import (
 	"io"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Kind says what a Request asks for.

@@ -8,12 +8,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/hls"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/hls"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const cutOffAt = 500

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // piece is a part of a file: some bytes, and then so many zeros.

@@ -14,11 +14,11 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/charset"
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/embedded"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func open(t testing.TB, f *film, number int) *embedded.Track {

@@ -1,8 +1,8 @@
 package facts
 
 import (
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // moofTrack describes one track in a box moof. Its times are in the units of the track.

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // macLanguages has the first languages of QuickTime by their numbers.

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // allowedFormats are the demuxers that may read a film. None of them opens another file or address, as those of playlists

@@ -6,9 +6,9 @@ import (
 	"io"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/position"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A film or a song in an MP4 is searched like a phone's clip. But it often still plays when it is damaged, and a film in

@@ -12,9 +12,9 @@ import (
 	"path"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/internal/media/position"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var (

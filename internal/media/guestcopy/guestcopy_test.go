@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/guestcopy"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

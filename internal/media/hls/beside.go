@@ -6,10 +6,10 @@ import (
 	"io"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/rawsound"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // SoundInput returns the version's sound file as the input that a Starter adds. file has the same bytes as in.

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/hls"
 	"github.com/teleplay/teleplay/internal/media/vobsub"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )

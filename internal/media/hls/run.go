@@ -8,7 +8,7 @@ import (
 	"io"
 	"regexp"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -3,8 +3,8 @@ package hls
 import (
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var errNotInTS = teleplay.Fail(ErrNoVersion, "", "MPEG-TS cannot hold the film's own picture or sound, so they must be converted. Choose a lower quality.")

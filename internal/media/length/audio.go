@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"encoding/binary"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func (s *scanner) wavDuration() float64 {

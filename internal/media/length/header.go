@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxReads is how many parts of 16 KiB are read for the header of one file. media.MaxReads promises this number.

@@ -6,8 +6,8 @@ import (
 	"cmp"
 	"io"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Found is the result of Find.

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ReadSong is facts.ReadOrProbe for an audio file. The headers that have the length of MP3, FLAC, WAV, Opus and Vorbis also

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestLanguageCodes(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestEachVersionHasOneName(t *testing.T) {

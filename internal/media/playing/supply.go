@@ -5,8 +5,8 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Cause says why a player waits; "" = it does not wait.

@@ -5,7 +5,7 @@ import (
 	"io"
 	"sync"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // blockSize is how many bytes one download gets. The first block has the tags of most files.

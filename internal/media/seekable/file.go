@@ -14,7 +14,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // ErrNotCached is the error of node.Engine.Cached for a chunk that no cache has.

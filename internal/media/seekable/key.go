@@ -3,7 +3,7 @@ package seekable
 import (
 	"strconv"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Key identifies the bytes of a file, for caches of what was read from them. The file's id does not, and neither does

@@ -3,8 +3,8 @@ package seekable
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestAReplacedPieceChangesTheKey(t *testing.T) {

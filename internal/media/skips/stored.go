@@ -1,6 +1,6 @@
 package skips
 
-import "github.com/teleplay/teleplay"
+import "github.com/teleplay/teleplay/internal/teleplay"
 
 // File is a version of an episode, with what the catalog has stored for its present bytes.
 type File struct {

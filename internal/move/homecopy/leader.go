@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config/system"
 	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // request is what a follower sends. With Read the answer is a piece of that copy, and otherwise an offer.

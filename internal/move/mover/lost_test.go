@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestSurvivingPostsOfALostFileMove(t *testing.T) {

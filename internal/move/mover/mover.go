@@ -17,10 +17,10 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 

@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/move/repost"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // sources has the old posts that still have their documents, by their numbers.

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Preview says what a move to a channel would do now. It asks Telegram only which channels answer, and not for each post.

@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/move/repost"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // rescue moves the surviving posts of a file that cannot move as a whole, so that they outlive their channel. Attached posts

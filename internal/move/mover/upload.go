@@ -8,9 +8,9 @@ import (
 	"io"
 	"math/rand/v2"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/move/repost"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // An upload has at most so many bytes in memory and on their way.

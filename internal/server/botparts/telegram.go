@@ -3,7 +3,7 @@ package botparts
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Feed delivers the messages that people send to the bot, and tells which buttons they press.

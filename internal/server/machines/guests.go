@@ -8,8 +8,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/machines/invitation"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // AnswerGuest answers an invitation.Request. It returns an error only if the machine should try again.

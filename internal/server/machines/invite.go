@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/machines/invitation"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const invitationLife = 24 * time.Hour

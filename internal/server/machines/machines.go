@@ -15,9 +15,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Machine is a node that runs, has just left, or is known to keep chunks; or a machine that the catalog has noted.

@@ -6,10 +6,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -5,7 +5,7 @@ package setting
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Kind says how the page shows a setting, and which form its value has.

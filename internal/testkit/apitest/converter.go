@@ -10,9 +10,9 @@ import (
 	"sync"
 	"testing/iotest"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // MemoryConverter makes films of three fragments of four seconds each. Each fragment has a line of text.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // generatedSource is a source of chunks that computes the bytes of every file with FileBytes.

@@ -1,7 +1,6 @@
 package rules_test
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,7 +13,7 @@ type ban struct{ from, except, to, reason string }
 
 var bans = []ban{
 	{
-		from: ". internal/posts internal/sleep internal/keep/recent internal/texts internal/texts/wording " +
+		from: "internal/teleplay internal/posts internal/sleep internal/keep/recent internal/texts internal/texts/wording " +
 			"internal/works/title internal/media/filetype internal/ingest/fingerprint",
 		to:     "github.com/... modernc.org/... net/http/... database/sql/...",
 		reason: "nearly all packages import these, so they must stay small",
@@ -64,7 +63,7 @@ const (
 	gotd   = "github.com/gotd/td/..."
 )
 
-// matches reports whether a package is in a list with spaces. As for the go command, "a/..." is a and all below it, and "." the root.
+// matches reports whether a package is in a list with spaces. As for the go command, "a/..." is a and all below it.
 func matches(list, pkg string) bool {
 	return slices.ContainsFunc(strings.Fields(list), func(pattern string) bool {
 		folder, below := strings.CutSuffix(pattern, "...")
@@ -76,7 +75,7 @@ func matches(list, pkg string) bool {
 type importGraph map[string][]string
 
 func folderOf(imported string) string {
-	return cmp.Or(strings.TrimPrefix(strings.TrimPrefix(imported, module), "/"), ".")
+	return strings.TrimPrefix(imported, module+"/")
 }
 
 func readImports(t *testing.T) importGraph {

@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/textstest"
 	"github.com/teleplay/teleplay/internal/texts/wording"

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Queue counts the files that are to be sent, and how far they are. Its zero value is empty. Several

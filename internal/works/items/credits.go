@@ -3,7 +3,7 @@ package items
 import (
 	"crypto/sha256"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
 

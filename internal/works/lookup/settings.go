@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Settings are what an administrator has decided for the whole library.

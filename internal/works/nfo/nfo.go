@@ -8,8 +8,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/charset"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tgerr"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 func TestDecide(t *testing.T) {

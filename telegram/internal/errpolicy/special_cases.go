@@ -7,7 +7,7 @@ import (
 
 	"github.com/gotd/td/tgerr"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // EndsConnection reports whether a connection must be replaced after err, although it is still

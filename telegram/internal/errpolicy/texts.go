@@ -7,8 +7,8 @@ import (
 
 	"github.com/gotd/td/tgerr"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // OperatorHint returns what the operator has to do about err. It returns an empty text if the

@@ -10,7 +10,7 @@ import (
 	"math/bits"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (

@@ -5,7 +5,7 @@ package plan
 import (
 	"math/bits"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Range is a range of parts of a chunk that one upload.getFile request can fetch. The number of

@@ -3,7 +3,7 @@ package tgconv
 import (
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // channelPrefix is what makes the id of a channel begin with −100 in the Bot API.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 

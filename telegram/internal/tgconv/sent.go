@@ -3,7 +3,7 @@ package tgconv
 import (
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // SentMessageID returns the id of the message that was sent with the given random id. It returns 0

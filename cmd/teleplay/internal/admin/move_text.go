@@ -7,9 +7,9 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const nodesThatAreOff = "If a node that is switched off has such a file, the file moves when that node starts.\n"

@@ -13,7 +13,6 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/admin"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
@@ -21,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/service"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Grammar is the grammar of the command line.

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/service"
@@ -16,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/system"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // This file has the checks of teleplay doctor for the data directory, the disk cache, the clock,

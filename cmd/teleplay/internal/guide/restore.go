@@ -13,7 +13,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
@@ -21,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // This file has the steps with which the guided set-up restores a library. The step with the recovery key only reads a

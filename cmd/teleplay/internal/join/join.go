@@ -10,13 +10,13 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/machines/invitation"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/ring"
 )
 

@@ -10,8 +10,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // nextChannel is the id that the fake gives its second channel.

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
@@ -20,6 +19,7 @@ import (
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/machines/machinestest"
 	"github.com/teleplay/teleplay/internal/server/setting/settingtest"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Actions say here what people expect of files, folders, shares and attachments. The node's tables are compared with that

@@ -9,8 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // turnedPhoto returns a JPEG of 800 × 400 pixels with the orientation 6, taken on 14 July 2019. Zeros make it as large as a phone's photo.

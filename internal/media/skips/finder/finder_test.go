@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	sound "github.com/teleplay/teleplay/internal/testkit/episodes"
 )
 

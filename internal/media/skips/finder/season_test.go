@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	sound "github.com/teleplay/teleplay/internal/testkit/episodes"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )

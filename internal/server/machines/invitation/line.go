@@ -16,7 +16,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Line is an invitation as people pass it on.

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Cluster implements machines.Cluster without nodes. Its fields must not change while a Service uses it.

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A node has three ports: that of gossip by UDP and by TCP, and the next one by TCP. UDP has no connections, so a node

@@ -7,7 +7,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 var errRangeNotSatisfiable = teleplay.Fail(teleplay.ErrInvalid, "range_not_satisfiable", "The file has no bytes in the requested range.")

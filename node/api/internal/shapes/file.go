@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/title"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 )

@@ -1,6 +1,6 @@
 package shapes
 
-import "github.com/teleplay/teleplay"
+import "github.com/teleplay/teleplay/internal/teleplay"
 
 // Folder is a folder without its contents.
 type Folder struct {

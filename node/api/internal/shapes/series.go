@@ -3,7 +3,7 @@ package shapes
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Series is a series without its episodes.

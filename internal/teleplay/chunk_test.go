@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"pgregory.net/rapid"
 )
 
