@@ -18,13 +18,13 @@ FLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/gotd/td/tg=-l -dwarf=fal
 export GOFLAGS := $(strip $(subst $(FLAGS),,$(shell $(GO) env GOFLAGS 2>/dev/null)) $(FLAGS))
 
 # PACKAGES are the folders of all Go packages, those with the longest tests first.
-LONGEST := ./cmd/teleplay/tests/simulated ./node/api ./telegram ./cmd/... ./internal/apps/... ./node/... ./telegram/... ./catalog/...
+LONGEST := ./cmd/teleplay/tests/simulated ./node/api ./internal/telegram ./cmd/... ./internal/apps/... ./node/... ./internal/telegram/... ./catalog/...
 PACKAGES = $(patsubst github.com/teleplay/teleplay%,.%,$(shell $(GO) list -e -find $(LONGEST) ./...))
 # The race detector does not check the packages in COMPUTES, because it would spend most of its time on their computations.
 # None of them may use sync.Map: the linker would take their unchecked copy of it, and the detector would report false races.
 COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory github.com/gotd/td/bin github.com/gotd/td/crypto \
 	github.com/gotd/td/proto/... github.com/gotd/ige github.com/go-faster/xor math/big crypto/internal/fips140/... \
-	github.com/teleplay/teleplay/telegram/ige
+	github.com/teleplay/teleplay/internal/telegram/ige
 # Telegram's generated types in the package tg compile faster without optimisation.
 RACE_FLAGS := -race $(COMPUTES:%=-gcflags='%=-race=false -dwarf=false') -gcflags='github.com/gotd/td/tg=-race=false -N -l -dwarf=false'
 TIMEOUT := 40m
@@ -194,13 +194,13 @@ test-go: toolchain
 # Few changes concern the packages of test-media and test-honesty, so these are parts of their own. .ci/inputs.sh names them too.
 MEDIA := $(addprefix ./internal/media/,hls convert ffmpeg facts)
 test-media: REST = $(MEDIA)
-test-honesty: REST = ./telegram/fake
-test-rest: REST = $(filter-out $(MEDIA) ./telegram/fake,$(PACKAGES))
+test-honesty: REST = ./internal/telegram/fake
+test-rest: REST = $(filter-out $(MEDIA) ./internal/telegram/fake,$(PACKAGES))
 test-rest test-media test-honesty: test-go deps web
 	@$(RUN_TESTS) rest $(PLAN) $(GO_TEST) -shuffle=on -parallel 3 $(REST)
 
 test-race: test-go programs
-	@$(GO) build $(RACE_FLAGS) ./telegram/fake ./telegram ./catalog ./node/api ./bot
+	@$(GO) build $(RACE_FLAGS) ./internal/telegram/fake ./internal/telegram ./catalog ./node/api ./bot
 	@$(RUN_TESTS) race $(PLAN) $(GO_TEST_RACE)
 
 test-web: web/node_modules/.package-lock.json
@@ -263,7 +263,7 @@ android-preview: ## shows the Android app's screens in a window, for a running "
 	@java -cp "android/desktop/target/classes:$$(cat android/desktop/target/classpath)" app.teleplay.desktop.MainKt $(DEVICE)
 
 honesty: toolchain deps ## other projects' Telegram clients against the fake Telegram; a missing client is a failure
-	@$(GO_TEST) -count=1 -run Honesty -v -parallel 5 ./telegram/fake | $(PASSED)
+	@$(GO_TEST) -count=1 -run Honesty -v -parallel 5 ./internal/telegram/fake | $(PASSED)
 
 contract: toolchain deps ## 3,000 generated requests against the API, checked by openapi.json
 	@TELEPLAY_CASES=$(CASES) $(GO_TEST) -count=1 -run Schemathesis -v ./node/api | $(PASSED)

@@ -38,7 +38,7 @@ files_of() {
     e2e) without "android/|$not_built" ;;
     test-android) without "web/|$not_built" ;;
     check-android) only "android/|\.editorconfig|$texts|LICENSE|deploy/package/version\.sh" ;; # without a node
-    test-honesty) files_of_packages ./telegram/fake ;;
+    test-honesty) files_of_packages ./internal/telegram/fake ;;
     test-media) files_of_packages ./internal/media/{hls,convert,ffmpeg,facts} ;;
     test-rest | test-race) without android/ ;;
     lint-go) only "go\.(mod|sum)|.*\.(go|s)$end|.*staticcheck\.conf" ;;

@@ -22,7 +22,7 @@ module() {
 
 made_of() { cat "$1" && echo "# $(python3 --version)"; }
 
-for list in telegram/fake/honesty/venvs/*.txt cmd/teleplay/tests/apps/venvs/*.txt node/api/venvs/*.txt web/e2e/venvs/*.txt; do
+for list in internal/telegram/fake/honesty/venvs/*.txt cmd/teleplay/tests/apps/venvs/*.txt node/api/venvs/*.txt web/e2e/venvs/*.txt; do
   name=$(basename "$list" .txt)
   [ "$name" = chromium77 ] && [ "$(uname -sm)" != "Linux x86_64" ] && continue # there is no other build
   venv=.venv/$name

@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/teleplay/teleplay/telegram"
+	"github.com/teleplay/teleplay/internal/telegram"
 )
 
 // fakeTelegram is a fake Telegram that runs as a separate process. The fields with JSON names come

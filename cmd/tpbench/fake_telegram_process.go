@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/teleplay/teleplay/telegram/fake"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 )
 
 // telegramCommand runs a fake Telegram until its standard input is closed. So the fake Telegram

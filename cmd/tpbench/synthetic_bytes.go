@@ -9,12 +9,12 @@ import (
 )
 
 // fileSeed is the seed of a synthetic file. The seed determines each byte of the file, by the
-// formula in telegram/fake/README.md. The methods of fileSeed implement the formula a second time,
+// formula in internal/telegram/fake/README.md. The methods of fileSeed implement the formula a second time,
 // independently of the fake Telegram, to check the bytes that arrive.
 type fileSeed uint32
 
 // mix is the function of that name in the formula for the bytes of synthetic files
-// (telegram/fake/README.md).
+// (internal/telegram/fake/README.md).
 func mix(x uint32) uint32 {
 	x = (x ^ x>>16) * 0x7FEB352D
 	x = (x ^ x>>15) * 0x846CA68B

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay/telegram"
+	"github.com/teleplay/teleplay/internal/telegram"
 )
 
 // This file has the types of settings that are addresses, URLs or networks.

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/ring/ringtest"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // gossipNodes are nodes that run only the gossip protocol. They are in a simulated network at the

@@ -15,10 +15,10 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server/bugreport"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // BugReportPath is the path of the metrics port at which teleplay doctor gets a bugreport.Report.

@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // downloaders is ring.Ring.Downloaders, which knows a post with an address only by its tag.

@@ -7,9 +7,9 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/telegram"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // Every accessInterval, this node tells the other nodes how well it can reach Telegram. When it

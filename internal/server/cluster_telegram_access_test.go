@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/ring"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // TestTelegramAccess checks what a node tells the other nodes about its access to Telegram: how

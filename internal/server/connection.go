@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // connection returns the function that tells clients how a site reaches Telegram. pool has this node's bots.

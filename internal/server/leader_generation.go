@@ -7,7 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/internal/sleep"
-	"github.com/teleplay/teleplay/telegram"
+	"github.com/teleplay/teleplay/internal/telegram"
 )
 
 // openGeneration opens the catalog, with an epoch that is not below its generation.

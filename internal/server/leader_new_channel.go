@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // channelCheckTimeout is how long a person waits for CheckChannel.

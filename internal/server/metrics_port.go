@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/telegram"
 	api "github.com/teleplay/teleplay/node/api"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // LiveCheckPath is the path at which teleplay doctor --live asks the node for its check.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/config/system"
 	"github.com/teleplay/teleplay/internal/media/playing"
-	"github.com/teleplay/teleplay/telegram"
+	"github.com/teleplay/teleplay/internal/telegram"
 )
 
 // newTracker returns the tracker of this node's players. pool has the node's bots.

@@ -10,9 +10,9 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/headstart"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // filePreparer returns a function that prepares a file for a viewer. If the ingest queue has not found the

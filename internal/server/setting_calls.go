@@ -16,9 +16,9 @@ import (
 	"github.com/teleplay/teleplay/internal/server/certificates"
 	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/ring"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // settingListTimeout is how long the page waits for the settings of another node.

@@ -15,9 +15,9 @@ import (
 
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/envfile"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	api "github.com/teleplay/teleplay/node/api"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // This file has the checks that the guided set-up and the Server page share. Their errors are whole sentences for the operator.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // storageChannels lets a node follow its library to a new storage channel. The leader reads the channels from the

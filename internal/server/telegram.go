@@ -9,8 +9,8 @@ import (
 
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // OpenTelegram returns the options for the connections to Telegram. They include the bots' auth keys

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // A storage channel that is public or has an auto-delete period gets no new files: see mayPost. This file has the rest.

@@ -111,7 +111,7 @@ func TestWhichPartsDependOnAFile(t *testing.T) {
 		"node/node.go":                             "e2e test-android test-rest lint-go",
 		"node/node_test.go":                        "test-rest lint-go",
 		"internal/teleplay/chunk.go":               "e2e test-android test-honesty test-rest lint-go", // the fake imports it
-		"telegram/fake/honesty/judge.py":           "e2e test-android test-honesty test-rest",
+		"internal/telegram/fake/honesty/judge.py":  "e2e test-android test-honesty test-rest",
 		"node/api/openapi.json":                    "lint-web e2e test-android test-rest",
 		"internal/texts/languages/es.po":           "lint-web e2e test-android check-android test-honesty test-rest",
 		"web/src/main.tsx":                         "lint-web e2e test-rest",
@@ -123,7 +123,7 @@ func TestWhichPartsDependOnAFile(t *testing.T) {
 	for file := range dependent {
 		w.must("mkdir -p " + filepath.Dir(file) + "; echo package a >" + file)
 	}
-	w.must(`echo module example.com/a >go.mod; echo 'package fake; import _ "example.com/a/internal/teleplay"' >telegram/fake/fake.go
+	w.must(`echo module example.com/a >go.mod; echo 'package fake; import _ "example.com/a/internal/teleplay"' >internal/telegram/fake/fake.go
 		.ci/inputs.sh note; for part in ` + parts + `; do .ci/inputs.sh passed $part; .ci/inputs.sh unchanged $part; done`)
 	for file, want := range dependent {
 		got := slices.DeleteFunc(strings.Fields(parts), func(part string) bool {

@@ -13,7 +13,7 @@ const module = "github.com/teleplay/teleplay/internal/teleplay"
 // The list does not apply to tests and their fixtures.
 var dependencyUsers = map[string][]string{
 	// The benchmarks in cmd/tpbench compare downloads by TelePlay with downloads by gotd's own client.
-	"github.com/gotd/td":                {"telegram", "telegram/fake", "cmd/tpbench"},
+	"github.com/gotd/td":                {"internal/telegram", "internal/telegram/fake", "cmd/tpbench"},
 	"filippo.io/age":                    {"backup"},
 	"github.com/klauspost/compress":     {"backup"},
 	"github.com/dgraph-io":              {"cache"},

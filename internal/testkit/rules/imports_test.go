@@ -25,7 +25,7 @@ var bans = []ban{
 	},
 	{
 		from:   "...",
-		except: "telegram/... " + wiring,
+		except: "internal/telegram/... " + wiring,
 		to:     gotd,
 		reason: "gotd takes minutes to compile: declare an interface, and let the server connect it",
 	},
@@ -42,18 +42,18 @@ var bans = []ban{
 		reason: "a protocol only translates: move what others need from it into a package of its subject",
 	},
 	{
-		from:   "node node/peer node/media cache/... ring/... telegram/...",
+		from:   "node node/peer node/media cache/... ring/... internal/telegram/...",
 		to:     "internal/library/... internal/access/...",
 		reason: "each node reads chunks without the leader: put what it needs into the ticket",
 	},
 	{
-		from:   "telegram/fake/...",
-		to:     "telegram telegram/ige telegram/internal/...",
+		from:   "internal/telegram/fake/...",
+		to:     "internal/telegram internal/telegram/ige internal/telegram/internal/...",
 		reason: "the fake cannot find a fault of the client if it has the same code",
 	},
 	{
 		from:   "internal/uploader/...",
-		to:     "node/... cache/... ring/... catalog/... telegram/...",
+		to:     "node/... cache/... ring/... catalog/... internal/telegram/...",
 		reason: "the upload command runs on other machines: it reaches the library only through the HTTP API",
 	},
 }
@@ -147,7 +147,7 @@ func TestBannedImportsAreFound(t *testing.T) {
 func TestOnlyTelegramTestsImportTelegram(t *testing.T) {
 	g := readImports(t)
 	for _, s := range sourceFiles(t) {
-		if !s.test || matches("telegram/... "+wiring, s.pkg) || isFixture(s.pkg) {
+		if !s.test || matches("internal/telegram/... "+wiring, s.pkg) || isFixture(s.pkg) {
 			continue
 		}
 		for _, i := range s.imports() {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/telegram/fake"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 )
 
 type FakeCommand struct {

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/telegram"
+	"github.com/teleplay/teleplay/internal/telegram"
 )
 
 // StoreAuthKeys gets auth keys for all bots from the fake Telegram, and writes them into the node's

@@ -28,7 +28,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config/system"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
-	"github.com/teleplay/teleplay/telegram"
+	"github.com/teleplay/teleplay/internal/telegram"
 )
 
 // People publish the output of teleplay doctor --live. So it has none of the other findings, and no texts of errors:

@@ -15,10 +15,10 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
-	"github.com/teleplay/teleplay/telegram"
-	"github.com/teleplay/teleplay/telegram/fake"
 )
 
 // playLive runs the live check with one bot. change sets the fake Telegram up when the film begins. It returns the

@@ -14,7 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
-	"github.com/teleplay/teleplay/telegram"
+	"github.com/teleplay/teleplay/internal/telegram"
 )
 
 type KeyCommand struct {

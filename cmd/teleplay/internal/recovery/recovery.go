@@ -26,9 +26,9 @@ import (
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // Bot is the main bot while restore or rebuild runs. It answers nobody.

@@ -18,10 +18,10 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // TestDisasters lets one library go through each kind of disaster, one after the other. Before each, people change the

@@ -12,9 +12,9 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
-	"github.com/teleplay/teleplay/telegram/fake"
 )
 
 // TestOlderProgramRefusesNewerLibrary opens a library that a newer version has written. The program

@@ -15,10 +15,10 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
-	"github.com/teleplay/teleplay/telegram"
-	"github.com/teleplay/teleplay/telegram/fake"
 )
 
 // clockFixture is a fake Telegram, a pool of bots and an engine that reads files, in one process

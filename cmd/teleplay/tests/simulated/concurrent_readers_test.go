@@ -7,8 +7,8 @@ import (
 	"testing/synctest"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/telegram/fake"
 )
 
 // TestEightReadersOnTestClock checks that eight readers of one uncached file cause each byte to be

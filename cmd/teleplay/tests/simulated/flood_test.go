@@ -18,10 +18,10 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
-	"github.com/teleplay/teleplay/telegram"
-	"github.com/teleplay/teleplay/telegram/fake"
 )
 
 // floodFixture is a fake Telegram in memory and an engine that reads files with two bots. Tests use

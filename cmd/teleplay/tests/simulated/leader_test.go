@@ -19,10 +19,10 @@ import (
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/machines/machinestest"
 	"github.com/teleplay/teleplay/internal/server/setting/settingtest"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // simulatedLeader is a leader whose parts a test can call. It has the program's bot, catalog, backups and restore, but

@@ -23,8 +23,8 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/ring/ringtest"
-	"github.com/teleplay/teleplay/telegram"
 )
 
 // simulatedAddress exists only in the simulated network.

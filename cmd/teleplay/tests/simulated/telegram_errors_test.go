@@ -5,7 +5,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay/telegram/fake"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 )
 
 // TestStreamWithTelegramErrors plays a film while two errors happen: the references that bots need

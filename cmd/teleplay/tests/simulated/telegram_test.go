@@ -17,8 +17,8 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
-	"github.com/teleplay/teleplay/telegram"
-	"github.com/teleplay/teleplay/telegram/fake"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/telegram/fake"
 )
 
 // simulatedTelegram is a fake Telegram with three people on the clock of synctest, and the data directory of a machine
