@@ -3,8 +3,8 @@ package server
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/backup"
 )
 
 func TestAStandbyReturnsWhenItsDatabaseIsCurrentAgain(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/internal/backup"
 )
 
 // TestNoDeletesBeforeALeaderIsAlone uses a Scheduler that has not read the pinned post yet.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram"
 )

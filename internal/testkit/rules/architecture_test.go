@@ -14,8 +14,8 @@ const module = "github.com/teleplay/teleplay/internal/teleplay"
 var dependencyUsers = map[string][]string{
 	// The benchmarks in cmd/tpbench compare downloads by TelePlay with downloads by gotd's own client.
 	"github.com/gotd/td":                {"internal/telegram", "internal/telegram/fake", "cmd/tpbench"},
-	"filippo.io/age":                    {"backup"},
-	"github.com/klauspost/compress":     {"backup"},
+	"filippo.io/age":                    {"internal/backup"},
+	"github.com/klauspost/compress":     {"internal/backup"},
 	"github.com/dgraph-io":              {"cache"},
 	"github.com/bits-and-blooms/bitset": {"catalog", "internal/keep"},
 	"github.com/cespare/xxhash":         {"cache", "cache/sum", "ring"},

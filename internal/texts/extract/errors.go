@@ -10,7 +10,7 @@ var errorFunctions = map[string]signature{"Fail": {text: 3}, "MapNoRows": {text:
 
 // englishErrors has the beginnings of the paths whose errors only operators and other programs get.
 var englishErrors = []string{
-	"backup/", "cmd/", "node/fill", "ring/",
+	"internal/backup/", "cmd/", "node/fill", "ring/",
 	"internal/telegram/fake/", "internal/telegram/app_check.go", "internal/telegram/key_store.go",
 	"catalog/internal/backups/", "catalog/internal/oldimport/", "catalog/internal/moves/", "catalog/internal/nodes/",
 	"catalog/switch_channel.go", "catalog/internal/chat/binding.go", "catalog/internal/sqldb/database_url.go", "catalog/internal/sqldb/schema.go",

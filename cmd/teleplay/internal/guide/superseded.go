@@ -5,10 +5,10 @@ import (
 	"crypto/subtle"
 	"strings"
 
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/internal/backup"
 )
 
 // This file has the steps for a former leader whose library has a later generation.

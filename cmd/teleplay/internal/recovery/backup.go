@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/atomicfile"
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )

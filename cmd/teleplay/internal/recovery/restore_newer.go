@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/teleplay"

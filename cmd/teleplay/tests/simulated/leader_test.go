@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/keep/inventory"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/internal/backup"
 )
 
 // lifeModel knows what people have added, deleted, kept, shared and rated, and concludes who may open what, and what must

@@ -6,10 +6,10 @@ import (
 	"io"
 	"strings"
 
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
+	"github.com/teleplay/teleplay/internal/backup"
 )
 
 // These actions move the library of a single node to a new machine. The old one then joins with its last copies.

@@ -18,8 +18,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
+	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"

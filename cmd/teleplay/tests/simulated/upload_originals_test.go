@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/internal/backup"
 )
 
 func TestDamagedOriginalDoesNotReplaceItsCopy(t *testing.T) {
