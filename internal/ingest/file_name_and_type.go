@@ -21,8 +21,8 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
 	"github.com/teleplay/teleplay/internal/ingest/words"
 	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // fileKind returns the kind of a file that a person has sent. If Telegram shows the file as a video,

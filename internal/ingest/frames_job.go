@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // Frames makes the thumbnail of each film that has none from one of its frames. It is not a part of Thumbnails,

@@ -9,8 +9,8 @@ import (
 
 	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // Photos makes the thumbnail of each photo that has none after the job Thumbnails: a HEIC, a very large photo, or one

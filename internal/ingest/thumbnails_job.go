@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // photoTimeout is how long the download of a photo may take, and also how long decoding it may take.

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay/internal/media/ass"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 // StyledSubtitles returns a subtitle file as ASS if it has styles and dialogues, and otherwise as WebVTT.

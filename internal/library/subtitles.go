@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 const (

@@ -20,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/skips/finder"
+	"github.com/teleplay/teleplay/internal/media/tags"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/server/catalogparts"
@@ -29,7 +30,6 @@ import (
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
-	"github.com/teleplay/teleplay/tags"
 )
 
 // This file has the steps of OpenLeader. They connect the parts; LeaderTasks.Run starts them.

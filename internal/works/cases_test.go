@@ -10,9 +10,9 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 // A case is a library. Each line has a path, "=>" and the result of describePlace. Films and episodes are

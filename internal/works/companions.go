@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works/title"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 // content has the videos in and below a folder, in the forms in which companions look for them.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/title"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 // RoleSound is the role of a file with further sound for a video, such as a dub. It has no work if the video is a clip.

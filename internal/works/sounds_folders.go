@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 // A folder such as "RUS Sound" or "French" may have the sound of the videos above it, so it belongs to their unit. But

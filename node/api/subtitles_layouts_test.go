@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 func TestSubtitlesAreOfferedWithTheirLanguage(t *testing.T) {

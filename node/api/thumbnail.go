@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // thumbnailRoutes send thumbnails, and take them from apps.

@@ -9,12 +9,12 @@ import (
 
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 type subtitleJSON struct {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/media/ass"
-	"github.com/teleplay/teleplay/subtitle"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 )
 
 // checkCues checks that reading and writing changes nothing in what package subtitle makes of a file.

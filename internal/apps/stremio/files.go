@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 // sendVideo sends a film or an episode. The name in the path is only for players, so the URL outlasts a rename.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/teleplay/teleplay/subtitle"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 )
 
 // companionName gives a subtitle file or an NFO file the name as which its video reads. Its video is the nearest one that fits.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 const (

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/title"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 // A file that stays beside an older one gets a number, as in "IMG_0001 (2).JPG". Its sidecars get the same number, as in

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // The answer to these kinds is a JPEG of a photo. They need vips, and no ffmpeg.

@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/ass"
 	"github.com/teleplay/teleplay/internal/media/charset"
 	"github.com/teleplay/teleplay/internal/media/container"
-	"github.com/teleplay/teleplay/subtitle"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 )
 
 // writeVTT returns the texts that have not ended at the second from.

@@ -10,10 +10,10 @@ import (
 	"golang.org/x/text/language"
 	"golang.org/x/text/language/display"
 
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
-	"github.com/teleplay/teleplay/subtitle"
 )
 
 // Languages are the languages that a person prefers, as BCP 47 codes, the best one first. With the zero

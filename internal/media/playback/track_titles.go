@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
-	"github.com/teleplay/teleplay/subtitle"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 )
 
 // Many films say only in the title of a track what it is for.

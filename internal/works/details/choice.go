@@ -6,10 +6,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // maxChosenBytes limits a poster that a person has set, because each backup contains it.

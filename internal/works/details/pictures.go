@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
 	"github.com/teleplay/teleplay/internal/works"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 const (

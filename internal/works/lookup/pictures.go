@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/teleplay/teleplay/thumbnail"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 )
 
 // The pictures in this file are data URLs, so that an app gets them with the node's answer and calls no provider.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/teleplay/teleplay/subtitle"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 )
 
 // maxUnreadSubtitles is how many bytes of converted subtitles may wait for their clients.

@@ -20,11 +20,11 @@ import (
 
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/length"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/media"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 func bigEndian(n int) string    { return string(binary.BigEndian.AppendUint32(nil, uint32(n))) }

@@ -8,7 +8,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/teleplay/teleplay/thumbnail"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 )
 
 func TestScaledKeepsBothLimits(t *testing.T) {

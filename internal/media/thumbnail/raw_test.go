@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/teleplay/teleplay/thumbnail"
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 )
 
 // rawPhoto returns a TIFF file. Its directory number i is at the offset 100 * i, and its picture number i at 10,000 * i, both

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/thumbnail"
 	"golang.org/x/image/bmp"
 	"golang.org/x/image/tiff"
 )

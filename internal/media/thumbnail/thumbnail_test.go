@@ -15,8 +15,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // whiteCorner returns a black JPEG whose top left quarter is white.
