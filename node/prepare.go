@@ -6,10 +6,10 @@ import (
 	"math"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 const (
@@ -81,7 +81,7 @@ func (prep *preparation) run(at int64) error {
 			return err
 		}
 	}
-	ranges, err := media.Index(seekable.New(prep.file, prep.load), prep.file.Size)
+	ranges, err := filmindex.Index(seekable.New(prep.file, prep.load), prep.file.Size)
 	if err != nil {
 		return err
 	}

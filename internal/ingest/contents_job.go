@@ -11,10 +11,10 @@ import (
 	"github.com/teleplay/teleplay/internal/media/chapters"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 const (
@@ -136,14 +136,14 @@ func (c Contents) CompleteFacts(ctx context.Context, user int32, f teleplay.File
 }
 
 // Stored returns the tracks and chapters of a film that the user sees, if the job has read them.
-func (c Contents) Stored(ctx context.Context, user, file int32) (_ media.Contents, found bool, err error) {
+func (c Contents) Stored(ctx context.Context, user, file int32) (_ filmindex.Contents, found bool, err error) {
 	var result struct {
 		contentsResult
-		media.Contents // the result of version 1
+		filmindex.Contents // the result of version 1
 	}
 	found, err = c.read(ctx, user, file, &result)
 	if result.Facts.Container != "" {
-		return media.ContentsOf(result.Facts), found, err
+		return filmindex.ContentsOf(result.Facts), found, err
 	}
 	return result.Contents, found, err
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // Options configure the Library.
@@ -144,22 +144,22 @@ func (l *Library) Thumb(ctx context.Context, v access.Viewer, id int32) (telepla
 
 // Contents returns the tracks and the chapters of a film or of audio. It reads them from the file if no tracks are
 // stored: the job may have seen an imported film while its size was wrong.
-func (l *Library) Contents(ctx context.Context, v access.Viewer, id int32) (media.Contents, error) {
+func (l *Library) Contents(ctx context.Context, v access.Viewer, id int32) (filmindex.Contents, error) {
 	f, err := l.FileToSend(ctx, v, id)
 	if err != nil {
-		return media.Contents{}, err
+		return filmindex.Contents{}, err
 	}
 	stored, found, err := l.o.StoredContents(ctx, v.Watcher(), id)
 	if found && err == nil && len(stored.Tracks) > 0 && (f.Kind != teleplay.Audio || len(stored.Chapters) > 1) {
 		return stored, nil
 	}
-	c, err := media.ReadContents(l.o.Streams.Seekable(ctx, f), f.Size)
+	c, err := filmindex.ReadContents(l.o.Streams.Seekable(ctx, f), f.Size)
 	if err != nil || f.Kind != teleplay.Audio || len(c.Chapters) > 1 {
 		return c, err
 	}
 	list, err := l.audioChapters(ctx, v, f)
 	if len(list) > 0 {
-		c.Chapters = media.ContentsOf(facts.Facts{Chapters: list}).Chapters
+		c.Chapters = filmindex.ContentsOf(facts.Facts{Chapters: list}).Chapters
 	}
 	return c, err
 }

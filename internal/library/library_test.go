@@ -12,9 +12,9 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // ownersCatalog has the files 1 to 3, which their owner sees. Only file 2 is in a folder.
@@ -68,7 +68,7 @@ func TestAppPasswordOnlyReads(t *testing.T) {
 
 // An imported file may have a wrong size until its details are loaded.
 func TestTracksAndSubtitlesOfImportedFiles(t *testing.T) {
-	var stored media.Contents
+	var stored filmindex.Contents
 	var storedErr error
 	var opened []int64
 	viewer, errOpened := access.Viewer{Session: 1}, errors.New("the file was opened")
@@ -80,14 +80,14 @@ func TestTracksAndSubtitlesOfImportedFiles(t *testing.T) {
 		}, nil, nil),
 		Services: library.Services{
 			AddImportDetails: func(_ context.Context, f teleplay.File) teleplay.File { f.Size = 5000; return f },
-			StoredContents:   func(context.Context, int32, int32) (media.Contents, bool, error) { return stored, true, storedErr },
+			StoredContents:   func(context.Context, int32, int32) (filmindex.Contents, bool, error) { return stored, true, storedErr },
 		},
 	})
 	if f, err := lib.SubtitleFile(t.Context(), viewer, 1); err != nil || f.Size != 5000 {
 		t.Errorf("the subtitle file has %d bytes (error %v), want 5000", f.Size, err)
 	}
 	_, _ = lib.Contents(t.Context(), viewer, 1) // no tracks are stored
-	stored, storedErr = media.Contents{Tracks: []media.Track{{Codec: "h264"}}}, errors.New("damaged")
+	stored, storedErr = filmindex.Contents{Tracks: []filmindex.Track{{Codec: "h264"}}}, errors.New("damaged")
 	_, _ = lib.Contents(t.Context(), viewer, 1)
 	storedErr = nil
 	if c, err := lib.Contents(t.Context(), viewer, 1); err != nil || len(c.Tracks) != 1 || !slices.Equal(opened, []int64{5000, 5000}) {
@@ -113,11 +113,13 @@ func newLibrary(o library.Options) *library.Library {
 		Watched:          func(string, keep.Viewer, teleplay.ProgressUpdate) {},
 		Available:        func(context.Context, teleplay.File) error { return nil },
 		AddImportDetails: func(_ context.Context, f teleplay.File) teleplay.File { return f },
-		StoredContents:   func(context.Context, int32, int32) (media.Contents, bool, error) { return media.Contents{}, false, nil },
-		StoredFacts:      func(context.Context, int32, teleplay.File) (facts.Facts, error) { return facts.Facts{}, nil },
-		CompleteFacts:    func(context.Context, int32, teleplay.File, io.ReaderAt) error { return nil },
-		Languages:        noLanguages{},
-		Queries:          noTrackFiles{},
+		StoredContents: func(context.Context, int32, int32) (filmindex.Contents, bool, error) {
+			return filmindex.Contents{}, false, nil
+		},
+		StoredFacts:   func(context.Context, int32, teleplay.File) (facts.Facts, error) { return facts.Facts{}, nil },
+		CompleteFacts: func(context.Context, int32, teleplay.File, io.ReaderAt) error { return nil },
+		Languages:     noLanguages{},
+		Queries:       noTrackFiles{},
 	})
 	for field, service := range reflect.ValueOf(&o.Services).Elem().Fields() {
 		if service.IsZero() {

@@ -4,14 +4,14 @@ import (
 	"bytes"
 	"io"
 
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/position"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // Changes replace bytes of a file while it is sent. The file keeps its size.
 type Changes struct {
-	Audio     []media.Patch    // choose the sound track
-	Positions position.Patches // from Streams.HidePositions
+	Audio     []filmindex.Patch // choose the sound track
+	Positions position.Patches  // from Streams.HidePositions
 }
 
 func (c Changes) touch(at, n int64) bool {

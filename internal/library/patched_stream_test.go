@@ -5,9 +5,9 @@ import (
 	"io"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // cachedStream writes its chunk as node.Reader does.
@@ -30,7 +30,7 @@ func (c *pausingClient) Resume(b []byte) (int, error) { return c.got.Write(b) }
 
 func TestAClientCanPauseInsideAChange(t *testing.T) {
 	chunk, client := []byte("abcdef"), &pausingClient{}
-	s := &patchedStream{cachedStream{chunk: chunk}, Changes{Audio: []media.Patch{{At: 12, Bytes: []byte("--")}}}, 10}
+	s := &patchedStream{cachedStream{chunk: chunk}, Changes{Audio: []filmindex.Patch{{At: 12, Bytes: []byte("--")}}}, 10}
 	check.Must(s.WriteTo(client))(t)
 	check.Equal(t, []string{client.got.String(), string(chunk)}, []string{"ab--ef", "abcdef"})
 }

@@ -12,12 +12,12 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/setting"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // Services are the parts of the leader that the Library calls, besides the catalog. A node does not start to lead
@@ -43,7 +43,7 @@ type Services struct {
 	// SeparateFile replaces a user's joined file by its pieces, and returns them.
 	SeparateFile func(ctx context.Context, user, id int32) ([]teleplay.File, error)
 	// StoredContents returns the tracks and chapters of a film that a user sees.
-	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
+	StoredContents func(ctx context.Context, user, file int32) (c filmindex.Contents, found bool, err error)
 	// StoredFacts returns the facts of a film that a user sees. Their Container is empty if none are stored.
 	StoredFacts func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
 	// CompleteFacts replaces the stored facts of a film that a user sees by those in its bytes r.

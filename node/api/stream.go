@@ -12,13 +12,13 @@ import (
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/position"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // streamRoutes send the bytes of files. Followers use them too.
@@ -147,12 +147,12 @@ func (rt *streamRoutes) hidePositions(q *request, f teleplay.File) (position.Pat
 }
 
 // audioPatches returns the changes to a film that the parameter audio asks for; nil = there are none.
-func (rt *streamRoutes) audioPatches(ctx context.Context, q *request, f teleplay.File) ([]media.Patch, error) {
+func (rt *streamRoutes) audioPatches(ctx context.Context, q *request, f teleplay.File) ([]filmindex.Patch, error) {
 	n := q.queryInt("audio", -1, 0, 63)
 	if q.invalid != nil || n < 0 {
 		return nil, q.invalid
 	}
-	return media.ChooseAudio(rt.streams.Seekable(ctx, f), f.Size, n)
+	return filmindex.ChooseAudio(rt.streams.Seekable(ctx, f), f.Size, n)
 }
 
 // writeStream sets the headers and the body of a response with the bytes of a file. fasthttp closes the body.

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 const (
@@ -88,7 +88,7 @@ func (r *Reader) read(ctx context.Context, film teleplay.File, second float64) {
 		_, _ = r.open(ctx, film).ReadAt(make([]byte, to-from), from)
 	}
 	file := &indexReader{ReaderAt: r.open(ctx, film), film: film, load: load}
-	if index, _ := media.Index(file, film.Size); len(index) == 0 {
+	if index, _ := filmindex.Index(file, film.Size); len(index) == 0 {
 		return
 	}
 	var first facts.Keyframe
@@ -107,7 +107,7 @@ func (r *Reader) read(ctx context.Context, film teleplay.File, second float64) {
 	load(first.Offset, min(first.Offset+int64(length), film.Size))
 }
 
-// indexReader is a film for media.Index. Its first read near the end of the film is the header of the index. It loads
+// indexReader is a film for filmindex.Index. Its first read near the end of the film is the header of the index. It loads
 // the following chunks at the same time, so that they need not wait for the length in that header.
 type indexReader struct {
 	io.ReaderAt
@@ -117,7 +117,7 @@ type indexReader struct {
 }
 
 func (r *indexReader) ReadAt(p []byte, offset int64) (int, error) {
-	if rest := r.film.Size - offset; !r.loaded && offset >= teleplay.ChunkSize && rest <= media.MaxIndex {
+	if rest := r.film.Size - offset; !r.loaded && offset >= teleplay.ChunkSize && rest <= filmindex.MaxIndex {
 		r.loaded = true
 		var loads sync.WaitGroup
 		for c := range r.film.Chunks(teleplay.Range{Start: offset, Length: min(rest, maxIndex)}) {

@@ -19,12 +19,12 @@ import (
 	"golang.org/x/text/encoding/htmlindex"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/media/thumbnail"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 func bigEndian(n int) string    { return string(binary.BigEndian.AppendUint32(nil, uint32(n))) }
@@ -287,8 +287,8 @@ func TestChaptersOfAnAudiobook(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, data := makeSong(t, "a.m4b", "-i", list, "-map_chapters", "1", "-movflags", "disable_chpl")
-	if c, err := media.ReadContents(bytes.NewReader(data), int64(len(data))); err != nil ||
-		len(c.Chapters) != 2 || c.Chapters[1] != (media.Chapter{Start: 1, Title: "Two"}) {
+	if c, err := filmindex.ReadContents(bytes.NewReader(data), int64(len(data))); err != nil ||
+		len(c.Chapters) != 2 || c.Chapters[1] != (filmindex.Chapter{Start: 1, Title: "Two"}) {
 		t.Errorf("the chapters are %+v (%v)", c.Chapters, err)
 	}
 }

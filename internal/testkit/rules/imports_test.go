@@ -42,7 +42,7 @@ var bans = []ban{
 		reason: "a protocol only translates: move what others need from it into a package of its subject",
 	},
 	{
-		from:   "node node/peer node/media cache/... ring/... internal/telegram/...",
+		from:   "node node/peer internal/media/filmindex cache/... ring/... internal/telegram/...",
 		to:     "internal/library/... internal/access/...",
 		reason: "each node reads chunks without the leader: put what it needs into the ticket",
 	},

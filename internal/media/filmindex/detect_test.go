@@ -1,4 +1,4 @@
-package media_test
+package filmindex_test
 
 import (
 	"encoding/binary"

@@ -1,8 +1,8 @@
-// Package media finds the index of a film: the bytes that players read before they can seek. It also
+// Package filmindex finds the index of a film: the bytes that players read before they can seek. It also
 // finds out the type and the length of a file. It does not use a parser library, because a hostile
 // file could make such a library read the whole file. This package reads only a few parts of each
 // file, because they come from Telegram.
-package media
+package filmindex
 
 import (
 	"cmp"

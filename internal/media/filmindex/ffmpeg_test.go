@@ -1,4 +1,4 @@
-package media_test
+package filmindex_test
 
 import (
 	"bytes"
@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // TestFFmpegFiles checks that Index finds the same ranges as a search through all bytes, and that
@@ -62,7 +62,7 @@ func TestFFmpegFiles(t *testing.T) {
 				t.Fatalf("ffmpeg wrote the index elements %q in the ranges %v, but this test case needs others", names, want)
 			}
 			f := filmOf(string(b))
-			got, err := media.Index(f, f.size)
+			got, err := filmindex.Index(f, f.size)
 			if err != nil || !slices.Equal(got, want) {
 				t.Errorf("Index returned the ranges %v and the error %v, want %v", got, err, want)
 			}

@@ -1,10 +1,10 @@
-package media_test
+package filmindex_test
 
 import (
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // FuzzIndex tests Index and Detect with files that start with the bytes head and end with the bytes tail. gap
@@ -24,14 +24,14 @@ func FuzzIndex(f *testing.F) {
 	f.Fuzz(func(t *testing.T, head, tail []byte, gap int64) {
 		gap = max(gap, 0) % (1 << 62)
 		file := &film{size: int64(len(head)) + gap + int64(len(tail)), pieces: map[int64]string{0: string(head), int64(len(head)) + gap: string(tail)}}
-		ranges, err := media.Index(file, file.size)
+		ranges, err := filmindex.Index(file, file.size)
 		if err != nil {
 			t.Fatalf("Index returned an error although no read failed: %v", err)
 		}
-		if file.reads > media.MaxReads || file.bytes > media.MaxReads*teleplay.PartSize || len(file.chunks) > media.MaxReads {
+		if file.reads > filmindex.MaxReads || file.bytes > filmindex.MaxReads*teleplay.PartSize || len(file.chunks) > filmindex.MaxReads {
 			t.Fatalf("Index made %d reads with %d bytes in total from %d chunks, which is more than allowed", file.reads, file.bytes, len(file.chunks))
 		}
-		patches, _ := media.ChooseAudio(file, file.size, 0)
+		patches, _ := filmindex.ChooseAudio(file, file.size, 0)
 		for _, p := range patches {
 			if p.At < 0 || p.At+int64(len(p.Bytes)) > file.size {
 				t.Fatalf("ChooseAudio changes %d bytes at %d in a file of %d bytes", len(p.Bytes), p.At, file.size)
@@ -44,11 +44,11 @@ func FuzzIndex(f *testing.F) {
 			}
 			end, sum = r.End(), sum+r.Length
 		}
-		if sum > media.MaxIndex {
+		if sum > filmindex.MaxIndex {
 			t.Fatalf("the ranges %v have %d bytes in total, more than MaxIndex", ranges, sum)
 		}
 		file.reads = 0
-		if d, err := detect(file, file.size); err != nil || file.reads > media.MaxReads || !(d.Duration >= 0 && d.Duration < 1e9) {
+		if d, err := detect(file, file.size); err != nil || file.reads > filmindex.MaxReads || !(d.Duration >= 0 && d.Duration < 1e9) {
 			t.Fatalf("Detect returned %+v and the error %v after %d reads", d, err, file.reads)
 		}
 	})

@@ -1,4 +1,4 @@
-package media_test
+package filmindex_test
 
 import (
 	"errors"
@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 const (
@@ -83,7 +83,7 @@ func TestIndexReads(t *testing.T) {
 	for _, c := range longFilms {
 		t.Run(c.name, func(t *testing.T) {
 			f := c.film
-			got, err := media.Index(&f, f.size)
+			got, err := filmindex.Index(&f, f.size)
 			if err != nil || !slices.Equal(got, c.want) {
 				t.Errorf("Index returned the ranges %v and the error %v, want %v", got, err, c.want)
 			}
@@ -146,7 +146,7 @@ func TestIndexOfBrokenFiles(t *testing.T) {
 	for _, c := range brokenFiles {
 		t.Run(c.name, func(t *testing.T) {
 			f := filmOf(c.file)
-			if got, err := media.Index(f, f.size); err != nil || !slices.Equal(got, c.want) {
+			if got, err := filmindex.Index(f, f.size); err != nil || !slices.Equal(got, c.want) {
 				t.Errorf("Index returned the ranges %v and the error %v, want %v", got, err, c.want)
 			}
 		})
@@ -165,10 +165,10 @@ func TestIndexStopsAfterMaxReads(t *testing.T) {
 		elements.pieces[at] = elementHeader(info, 64<<20-12)
 	}
 	for name, f := range map[string]*film{"boxes": boxes, "elements": elements} {
-		got, err := media.Index(f, f.size)
-		if err != nil || len(got) != 0 || f.reads != media.MaxReads || len(f.chunks) != media.MaxReads {
+		got, err := filmindex.Index(f, f.size)
+		if err != nil || len(got) != 0 || f.reads != filmindex.MaxReads || len(f.chunks) != filmindex.MaxReads {
 			t.Errorf("a film with a long list of %s: Index returned the ranges %v and the error %v after %d reads in %d chunks, want no ranges after %d reads",
-				name, got, err, f.reads, len(f.chunks), media.MaxReads)
+				name, got, err, f.reads, len(f.chunks), filmindex.MaxReads)
 		}
 	}
 }
@@ -178,12 +178,12 @@ func TestIndexRangesAreLimited(t *testing.T) {
 		moov int64
 		want []teleplay.Range
 	}{
-		{media.MaxIndex - 8, []teleplay.Range{{Start: 16, Length: media.MaxIndex}}},
-		{media.MaxIndex - 7, []teleplay.Range{{Start: 16, Length: media.MaxIndex - 7}}},
-		{media.MaxIndex + 1, []teleplay.Range{{Start: 16 + media.MaxIndex + 1, Length: 8}}},
+		{filmindex.MaxIndex - 8, []teleplay.Range{{Start: 16, Length: filmindex.MaxIndex}}},
+		{filmindex.MaxIndex - 7, []teleplay.Range{{Start: 16, Length: filmindex.MaxIndex - 7}}},
+		{filmindex.MaxIndex + 1, []teleplay.Range{{Start: 16 + filmindex.MaxIndex + 1, Length: 8}}},
 	} {
 		f := &film{size: 16 + c.moov + 8, pieces: map[int64]string{0: head + box("moov", c.moov), 16 + c.moov: box("sidx", 8)}}
-		if got, err := media.Index(f, f.size); err != nil || !slices.Equal(got, c.want) {
+		if got, err := filmindex.Index(f, f.size); err != nil || !slices.Equal(got, c.want) {
 			t.Errorf("moov of %d bytes and sidx of 8: Index returned the ranges %v and the error %v, want %v", c.moov, got, err, c.want)
 		}
 	}
@@ -212,7 +212,7 @@ func TestIndexReturnsReadErrors(t *testing.T) {
 	for _, c := range longFilms {
 		for at := range c.reads {
 			f := c.film
-			got, err := media.Index(failingReader{&f, at}, f.size)
+			got, err := filmindex.Index(failingReader{&f, at}, f.size)
 			if !errors.Is(err, errBroken) || got != nil || f.reads != at+1 {
 				t.Errorf(
 					"%s: read %d failed, so Index must return no ranges and the error of that read, and stop reading; it returned the ranges %v and the error %v after %d reads",
