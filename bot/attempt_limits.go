@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 )
 
 const (

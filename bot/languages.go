@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"

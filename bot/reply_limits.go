@@ -3,7 +3,7 @@ package bot
 import (
 	"time"
 
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

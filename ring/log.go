@@ -6,7 +6,7 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 )
 
 // Messages of memberlist of the same kind are logged above level debug at most once in

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 const (

@@ -10,10 +10,10 @@ import (
 	"sync"
 
 	"github.com/pressly/goose/v3"
-	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/migrations"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // Create writes a SQLite database with the catalog's tables into the directory dir, and returns its URL.

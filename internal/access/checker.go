@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/access/limits"
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

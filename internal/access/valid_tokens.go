@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 )
 
 const maxValidTokens = 1024

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 

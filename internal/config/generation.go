@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // generationFile has the latest generation of the library that this node has heard of; see teleplay.Lineage.

@@ -4,7 +4,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // lastLeaderFile has a LastLeader: its id, a space and its name.

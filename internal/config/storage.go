@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 

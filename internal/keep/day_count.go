@@ -7,7 +7,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // daySaveInterval is the shortest time between two writes of Options.DayFile. A crash forgets the downloads since

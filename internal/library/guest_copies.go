@@ -10,10 +10,10 @@ import (
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
-	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/media/guestcopy"
 	"github.com/teleplay/teleplay/internal/media/position"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

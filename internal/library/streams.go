@@ -9,12 +9,12 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/keep"
-	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/media/embedded"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

@@ -19,8 +19,8 @@ import (
 
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"

@@ -5,8 +5,8 @@ import (
 
 	"github.com/gotd/td/exchange"
 
-	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/telegram/internal/dial"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/flow"

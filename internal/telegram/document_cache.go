@@ -9,7 +9,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/lazy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/config/sealed"
 	"github.com/teleplay/teleplay/internal/telegram/internal/dial"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/hedge"
 )

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/gotd/td/tg"
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )

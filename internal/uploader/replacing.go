@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/ingest/sources"
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 )
 

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // Cipher returns the cipher for a key of 32 bytes. It takes no nonce, but puts a random one of 12 bytes

@@ -8,7 +8,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // savedNode is another node that keeps chunks. Options.File has a list of them.

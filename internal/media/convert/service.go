@@ -20,10 +20,10 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/keep"
-	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // KeyName returns the public name of the recovery key with this secret.

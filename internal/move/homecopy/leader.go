@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/config/system"
-	"github.com/teleplay/teleplay/internal/keep/recent"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 const (

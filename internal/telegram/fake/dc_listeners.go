@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 )
 
 // dataCentre has the listeners of one data centre (DC), and the DC's outage if a test has ordered

@@ -11,7 +11,7 @@ import (
 	"io/fs"
 	"os"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // journal stores the fake Telegram's users, messages and files, apart from the files' bytes, in one

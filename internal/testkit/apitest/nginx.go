@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"

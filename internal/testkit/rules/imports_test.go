@@ -13,7 +13,7 @@ type ban struct{ from, except, to, reason string }
 
 var bans = []ban{
 	{
-		from: "internal/teleplay internal/posts internal/sleep internal/keep/recent internal/texts internal/texts/wording " +
+		from: "internal/teleplay internal/posts internal/sleep internal/recent internal/texts internal/texts/wording " +
 			"internal/works/title internal/media/filetype internal/ingest/fingerprint",
 		to:     "github.com/... modernc.org/... net/http/... database/sql/...",
 		reason: "nearly all packages import these, so they must stay small",

@@ -11,7 +11,7 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 // lockTimeout is how long a command waits for another one, which has the lock for one request.

@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/system"
 )

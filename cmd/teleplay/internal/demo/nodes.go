@@ -14,8 +14,8 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
-	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/freeport"
 )
 
 // demoProcess is a node of the demo with its process.

@@ -8,9 +8,9 @@ import (
 	"os"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/teleplay"

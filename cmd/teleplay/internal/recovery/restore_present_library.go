@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/posts"

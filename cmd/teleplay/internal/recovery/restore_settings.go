@@ -16,9 +16,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/envfile"

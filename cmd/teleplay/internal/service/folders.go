@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/config/system"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )

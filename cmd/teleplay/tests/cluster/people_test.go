@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 )
 
 // TestPersonJoinsAndIsRemoved lets a stranger ask the bot for access. The administrator allows the

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	api "github.com/teleplay/teleplay/node/api"
 )

@@ -11,7 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 )
 
 // TestOneRequiredSettingMissing checks that teleplay serve names exactly the missing setting, and

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

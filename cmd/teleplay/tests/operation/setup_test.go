@@ -12,8 +12,8 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/guide"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )

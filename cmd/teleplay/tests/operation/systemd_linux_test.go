@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )

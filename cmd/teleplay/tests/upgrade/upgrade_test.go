@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 

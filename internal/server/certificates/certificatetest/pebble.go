@@ -21,7 +21,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"

@@ -10,8 +10,8 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/internal/keep/recent"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
 )

@@ -3,7 +3,7 @@ package freeport_test
 import (
 	"testing"
 
-	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/freeport"
 )
 
 // TestNoPortIsGivenTwice reserves so many ports that random ones would almost certainly overlap. No

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/atomicfile"
+	"github.com/teleplay/teleplay/internal/atomicfile"
 )
 
 func TestWrite(t *testing.T) {
