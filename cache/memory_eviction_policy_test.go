@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/cache/rival"
+	"github.com/teleplay/teleplay/internal/testkit/rival"
 )
 
 // TestBurstKeepsTheBudget adds chunks to the memory cache faster than ristretto can decide which

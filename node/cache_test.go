@@ -5,9 +5,9 @@ import (
 	"testing/synctest"
 
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/cache/rival"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/rival"
 	"github.com/teleplay/teleplay/node"
 )
 

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/cache/rival"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/rival"
 )
 
 // TestJoinAfterTheFetchSucceeded: a reader does not find a chunk in the cache. Before this reader

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/teleplay/teleplay/cache/rival"
+	"github.com/teleplay/teleplay/internal/testkit/rival"
 )
 
 // policyCommand is the benchmark of the cache's eviction policy. It simulates viewers who read

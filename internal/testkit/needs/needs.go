@@ -7,7 +7,7 @@ package needs
 import (
 	"os"
 
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/testkit/privilege"
 )
 
 // T is the part of testing.TB that this package uses.
