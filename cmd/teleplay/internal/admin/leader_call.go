@@ -10,7 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/server"
 )
 

@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/server"
 	api "github.com/teleplay/teleplay/node/api"
 )

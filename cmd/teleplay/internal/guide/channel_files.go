@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/attach/follow"
 	"github.com/teleplay/teleplay/internal/server"

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/envfile"
 	"github.com/teleplay/teleplay/internal/config/system"

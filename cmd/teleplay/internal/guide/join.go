@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/join"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 )
 
 // joinChoice leads from the first step to the only other one that an invited machine needs.

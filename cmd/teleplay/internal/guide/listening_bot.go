@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/telegram"

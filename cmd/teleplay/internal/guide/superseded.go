@@ -7,7 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/backup"
 )
 

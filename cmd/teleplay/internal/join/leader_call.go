@@ -16,7 +16,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/server/machines/invitation"
 	"github.com/teleplay/teleplay/internal/server/machines/network"
 	"github.com/teleplay/teleplay/internal/sleep"

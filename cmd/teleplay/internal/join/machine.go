@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/server/machines/invitation"

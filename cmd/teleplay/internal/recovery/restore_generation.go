@@ -11,7 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"

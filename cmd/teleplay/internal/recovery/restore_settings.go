@@ -17,7 +17,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
-	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/atomicfile"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"

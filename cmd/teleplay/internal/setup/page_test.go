@@ -152,7 +152,7 @@ func TestSteps(t *testing.T) {
 
 // A program from "go install" and the container image have the web app only as an archive.
 func TestWebAppFromArchive(t *testing.T) {
-	archive, err := zip.OpenReader("../../../web/dist.zip")
+	archive, err := zip.OpenReader("../../../../web/dist.zip")
 	if err != nil {
 		t.Fatal(err)
 	}
