@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/internal/cluster/network"
 )
 
 // answeringTransport is memberlist's transport for UDP and TCP. It also answers the packets with which a machine tests the

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/internal/cluster/network"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

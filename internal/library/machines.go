@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
 	"github.com/teleplay/teleplay/internal/server/setting"
 )
 

@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/cluster/certificates"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/certificates"
 	"github.com/teleplay/teleplay/ring"
 )
 

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/cluster/certificates"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/certificates"
-	"github.com/teleplay/teleplay/internal/server/machines"
 	"github.com/teleplay/teleplay/internal/server/setting"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/cluster/machines"
 	"github.com/teleplay/teleplay/internal/server/botparts"
-	"github.com/teleplay/teleplay/internal/server/machines"
 )
 
 // siteOf implements api.Peers.SiteOf.

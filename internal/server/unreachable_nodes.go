@@ -10,8 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/cluster/network"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
-	"github.com/teleplay/teleplay/internal/server/machines/network"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/ring"
 )

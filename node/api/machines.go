@@ -5,7 +5,7 @@ import (
 	"context"
 	"net/netip"
 
-	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 

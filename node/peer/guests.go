@@ -5,7 +5,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/teleplay/teleplay/internal/server/machines/invitation"
+	"github.com/teleplay/teleplay/internal/cluster/invitation"
 )
 
 // A guest is a machine that wants to join, and so has no trusted key yet. It says so in the TLS handshake. Its connection

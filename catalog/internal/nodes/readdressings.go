@@ -5,7 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
-	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
 )
 
 // NoteReaddressing stores what an invitation changes. The use of any invitation deletes these notes, because it shows that the addresses work.

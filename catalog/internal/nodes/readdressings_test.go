@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
-	"github.com/teleplay/teleplay/internal/server/machines"
-	"github.com/teleplay/teleplay/internal/server/machines/invitation"
-	"github.com/teleplay/teleplay/internal/server/machines/machinestest"
+	"github.com/teleplay/teleplay/internal/cluster/invitation"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
+	"github.com/teleplay/teleplay/internal/cluster/machines/machinestest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

@@ -36,9 +36,9 @@ var dependencyUsers = map[string][]string{
 	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/tpbench", "internal/uploader"},
 	"github.com/vbauerster":             {"internal/uploader/console"},
 	"github.com/gofrs/flock":            {"internal/config/system", "internal/uploader/client"},
-	"github.com/caddyserver/certmagic":  {"internal/server/certificates"},
-	"github.com/mholt/acmez":            {"internal/server/certificates"},
-	"go.uber.org/zap":                   {"internal/server/certificates"},
+	"github.com/caddyserver/certmagic":  {"internal/cluster/certificates"},
+	"github.com/mholt/acmez":            {"internal/cluster/certificates"},
+	"go.uber.org/zap":                   {"internal/cluster/certificates"},
 	// Only internal/server uses Prometheus: the other packages count events in their own Stats types.
 	"github.com/prometheus":         {"internal/server"},
 	"github.com/getkin/kin-openapi": {},

@@ -12,10 +12,10 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
+	"github.com/teleplay/teleplay/internal/cluster/invitation"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
+	"github.com/teleplay/teleplay/internal/cluster/network"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/machines"
-	"github.com/teleplay/teleplay/internal/server/machines/invitation"
-	"github.com/teleplay/teleplay/internal/server/machines/network"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/ring"
 )

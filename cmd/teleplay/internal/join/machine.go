@@ -6,9 +6,9 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
+	"github.com/teleplay/teleplay/internal/cluster/invitation"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/server/machines/invitation"
 )
 
 // CheckMachine fails if joining would put a library of this machine out of use. A follower may join again, as after a change of the secret.

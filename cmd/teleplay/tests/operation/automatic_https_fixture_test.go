@@ -21,8 +21,8 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/internal/cluster/certificates/certificatetest"
 	"github.com/teleplay/teleplay/internal/freeport"
-	"github.com/teleplay/teleplay/internal/server/certificates/certificatetest"
 	"github.com/teleplay/teleplay/internal/server/setting"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"

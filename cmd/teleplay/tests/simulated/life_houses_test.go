@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

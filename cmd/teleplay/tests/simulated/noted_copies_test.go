@@ -11,7 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/backup"
-	"github.com/teleplay/teleplay/internal/server/machines"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/machines/invitation"
+	"github.com/teleplay/teleplay/internal/cluster/invitation"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

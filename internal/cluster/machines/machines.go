@@ -15,8 +15,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/cluster/network"
 	"github.com/teleplay/teleplay/internal/posts"
-	"github.com/teleplay/teleplay/internal/server/machines/network"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

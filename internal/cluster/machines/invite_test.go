@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/machines"
-	"github.com/teleplay/teleplay/internal/server/machines/invitation"
-	"github.com/teleplay/teleplay/internal/server/machines/machinestest"
-	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/internal/cluster/invitation"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
+	"github.com/teleplay/teleplay/internal/cluster/machines/machinestest"
+	"github.com/teleplay/teleplay/internal/cluster/network"
 )
 
 // anyCatalog takes each invitation.

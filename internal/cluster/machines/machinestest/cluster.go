@@ -11,8 +11,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/teleplay/teleplay/internal/server/machines"
-	"github.com/teleplay/teleplay/internal/server/machines/network"
+	"github.com/teleplay/teleplay/internal/cluster/machines"
+	"github.com/teleplay/teleplay/internal/cluster/network"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/teleplay/teleplay/internal/server/machines/invitation"
+	"github.com/teleplay/teleplay/internal/cluster/invitation"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/mholt/acmez/v3/acme"
 	"go.uber.org/goleak"
 
-	"github.com/teleplay/teleplay/internal/server/certificates/certificatetest"
+	"github.com/teleplay/teleplay/internal/cluster/certificates/certificatetest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
