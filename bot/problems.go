@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/teleplay/teleplay/internal/server/alerts"
+	"github.com/teleplay/teleplay/internal/health/alerts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"github.com/teleplay/teleplay/internal/server/alerts"
+	"github.com/teleplay/teleplay/internal/health/alerts"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/bugreport"
-	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/health/bugreport"
+	"github.com/teleplay/teleplay/internal/health/calltrace"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/teleplay/teleplay/internal/health/alerts"
 	"github.com/teleplay/teleplay/internal/move/refusal"
-	"github.com/teleplay/teleplay/internal/server/alerts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api"
 )

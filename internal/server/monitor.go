@@ -9,10 +9,10 @@ import (
 
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/backup"
+	"github.com/teleplay/teleplay/internal/health/calltrace"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/move/refusal"
-	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/internal/telegram"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"

@@ -10,7 +10,7 @@ import (
 	"github.com/gotd/td/mtproto"
 	"github.com/gotd/td/rpc"
 
-	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/health/calltrace"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
 )

@@ -3,7 +3,7 @@ package api
 import (
 	"context"
 
-	"github.com/teleplay/teleplay/internal/server/checklist"
+	"github.com/teleplay/teleplay/internal/health/checklist"
 )
 
 func (q *request) checklist() checklist.Service {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/server/checklist"
+	"github.com/teleplay/teleplay/internal/health/checklist"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"

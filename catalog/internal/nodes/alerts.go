@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 
 	"github.com/teleplay/teleplay/catalog/internal/store"
-	"github.com/teleplay/teleplay/internal/server/alerts"
+	"github.com/teleplay/teleplay/internal/health/alerts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health/bugreport"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/server/bugreport"
 )
 
 // reportText returns the report for the developers: that of the running node, if there is one, and the doctor's own findings and calls.

@@ -19,8 +19,8 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/systemd"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health/bugreport"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/server/bugreport"
 	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/web"
 )

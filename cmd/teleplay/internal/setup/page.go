@@ -14,8 +14,8 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/access/visitor"
+	"github.com/teleplay/teleplay/internal/health/calltrace"
 	"github.com/teleplay/teleplay/internal/media/filetype"
-	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/bugreport"
+	"github.com/teleplay/teleplay/internal/health/bugreport"
 )
 
 // report sends the first browser the report for the developers. It does not wait for a step, which may be waiting for Telegram.

@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/checklist"
+	"github.com/teleplay/teleplay/internal/health/checklist"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

@@ -21,8 +21,8 @@ import (
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health/calltrace"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/ring/ringtest"
 )

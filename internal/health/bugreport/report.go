@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/bugreport/calltrace"
+	"github.com/teleplay/teleplay/internal/health/calltrace"
 )
 
 // Report describes an installation at one moment.
