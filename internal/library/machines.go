@@ -5,7 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/cluster/machines"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 )
 
 // Machines returns the service that adds and removes machines, for an administrator.

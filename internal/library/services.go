@@ -16,7 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/move"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 

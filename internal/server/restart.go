@@ -11,7 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 )
 
 // restart has the settings with which a node starts again within Run.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )

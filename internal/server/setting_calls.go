@@ -15,7 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/cluster/certificates"
 	"github.com/teleplay/teleplay/internal/cluster/machines"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/ring"

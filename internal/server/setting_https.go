@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 )
 
 // The Server page changes these three settings together.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	api "github.com/teleplay/teleplay/node/api"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 	api "github.com/teleplay/teleplay/node/api"
 )
 

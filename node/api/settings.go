@@ -3,7 +3,7 @@ package api
 import (
 	"context"
 
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 )
 
 // settingRoutes show and change the settings of the nodes.

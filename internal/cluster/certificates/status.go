@@ -8,7 +8,7 @@ import (
 	"net/netip"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 )
 
 // state is how far each step is.

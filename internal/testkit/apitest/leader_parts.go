@@ -17,7 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/catalogparts"
-	"github.com/teleplay/teleplay/internal/server/setting/settingtest"
+	"github.com/teleplay/teleplay/internal/settings/setting/settingtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works/lookup"

@@ -18,7 +18,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/server/setting/settingtest"
+	"github.com/teleplay/teleplay/internal/settings/setting/settingtest"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 

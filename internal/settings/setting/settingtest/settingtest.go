@@ -4,7 +4,7 @@ package settingtest
 import (
 	"context"
 
-	"github.com/teleplay/teleplay/internal/server/setting"
+	"github.com/teleplay/teleplay/internal/settings/setting"
 )
 
 // Service lists one switch, and accepts each change without an effect.
