@@ -86,16 +86,10 @@ func TestBinaryDoesNotLinkTesting(t *testing.T) {
 
 // TestNoNewTopFolders keeps the top of the repository short enough to read. Folders without Go files are not checked.
 func TestNoNewTopFolders(t *testing.T) {
-	top := strings.Fields("atomicfile backup bot cache catalog cmd deploy freeport internal node privilege ring subtitle tags telegram thumbnail web")
-	inRoot := 0
+	top := strings.Fields("bot cache catalog cmd deploy internal node ring web")
 	for _, s := range sourceFiles(t) {
-		if folder, _, _ := strings.Cut(s.pkg, "/"); folder == "" {
-			inRoot++
-		} else if !slices.Contains(top, folder) {
-			t.Errorf("%s is in a new top folder: put the package under internal/", s.name)
+		if folder, _, _ := strings.Cut(s.pkg, "/"); !slices.Contains(top, folder) {
+			t.Errorf("%s is at the top, or in a new folder there: put the package under internal/", s.name)
 		}
-	}
-	if inRoot > 16 {
-		t.Errorf("the root has %d Go files, want at most 16: add to the file about that subject, or to a package under internal/", inRoot)
 	}
 }

@@ -15,7 +15,8 @@ var englishErrors = []string{
 	"catalog/internal/backups/", "catalog/internal/oldimport/", "catalog/internal/moves/", "catalog/internal/nodes/",
 	"catalog/switch_channel.go", "catalog/internal/chat/binding.go", "catalog/internal/sqldb/database_url.go", "catalog/internal/sqldb/schema.go",
 	"internal/apps/", "internal/config/", "internal/keep/inventory/", "internal/keep/worker.go",
-	"internal/move/homecopy/", "internal/server/", "internal/testkit/",
+	"internal/move/homecopy/", "internal/cluster/", "internal/health/", "internal/leader/", "internal/server/", "internal/settings/",
+	"internal/testkit/",
 }
 
 // HasViewerErrors reports whether the details of the errors in a Go file are translated.
