@@ -82,7 +82,7 @@ web/node_modules/.package-lock.json: web/package.json web/package-lock.json | to
 	@touch $@
 
 web/dist/index.html: web/node_modules/.package-lock.json $(shell find web/src web/public web/*.html web/tsconfig.json web/vite.config.ts 2>/dev/null) \
-		$(wildcard web/scripts/*.ts internal/texts/languages internal/texts/languages/*.po)
+		$(wildcard web/scripts/*.ts internal/texts/languages internal/texts/languages/*.po internal/texts/languages/template.pot)
 	@cd web && $(NPM) run --silent build
 
 web: web/dist/index.html

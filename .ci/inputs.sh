@@ -21,7 +21,7 @@ all_files() {
 only() { grep -E "^(Makefile|\.ci/|$1)"; }
 without() { grep -vE "^($1)"; }
 end=$'\t'
-texts='internal/texts/languages/.*\.po'
+texts='internal/texts/languages/.*\.pot?'
 not_built="docs/|\.github/|[A-Z]+\.md$end|.*_test\.go$end|web/src/.*\.test\."
 
 # Keeps the Go files that the tests of these packages are compiled from, and the server's other files, which any test may read.

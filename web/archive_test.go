@@ -43,6 +43,7 @@ func TestHashCoversOnlySources(t *testing.T) {
 		"src/lib/http.test.ts": false, "src/testing/server.ts": false, "src/.DS_Store": false, "e2e/login.spec.ts": false,
 		"playwright.config.ts": false, "dist/index.html": false, "node_modules/react/package.json": false, "dist.zip": false,
 		"scripts/languages.ts": true, "scripts/check-size.mjs": false, "languages/ru.po": true, "languages/languages.go": false,
+		"languages/template.pot": true,
 	} {
 		hashWith := func(content string) string {
 			if file, ok := strings.CutPrefix(name, "languages/"); ok {
@@ -89,7 +90,7 @@ func hashSources(t *testing.T, web, languages fs.FS) string {
 		}
 		return name != "src/testing" && !strings.Contains(path.Base(name), ".test.")
 	}, add)
-	eachFile(t, languages, func(name string) bool { return path.Ext(name) == ".po" }, add)
+	eachFile(t, languages, func(name string) bool { return path.Ext(name) == ".po" || name == "template.pot" }, add)
 	return fmt.Sprintf("sources sha256:%x", hash.Sum(nil))
 }
 

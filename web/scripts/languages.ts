@@ -12,7 +12,7 @@ export interface Entry {
   english: string[]
   /** Empty if the translation is missing, incomplete or fuzzy. */
   translated: string[]
-  /** The files that have the text. */
+  /** The files that have the text. Only the template names them. */
   sources: string[]
 }
 
@@ -37,27 +37,30 @@ const read = (file: string) => parseCatalogue(readFileSync(join(FOLDER, file), '
 export const readEntries = (file: string) => read(file).entries
 
 /** Returns the translations that a browser needs: those of the web app and of the server. */
-export function forBrowsers(entries: Entry[]): Translations {
-  const needed = entries.filter(
-    ({ translated, sources }) =>
-      translated.length > 0 && sources.some((file) => !/^(android|bot)\//.test(file)),
+export function forBrowsers(entries: Entry[], template: Entry[]): Translations {
+  const isForBrowsers = (file: string) => !/^(android|bot)\//.test(file)
+  const keys = new Set(
+    template.filter(({ sources }) => sources.some(isForBrowsers)).map(({ key }) => key),
   )
+  const needed = entries.filter(({ key, translated }) => translated.length > 0 && keys.has(key))
   return Object.fromEntries(
     needed.map(({ key, english, translated }) => [key, english[1] ? translated : translated[0]]),
   )
 }
 
-export const translationsOf = (tag: string) => forBrowsers(readEntries(`${tag}.po`))
+export const translationsOf = (tag: string) =>
+  forBrowsers(readEntries(`${tag}.po`), readEntries('template.pot'))
 
 /** Returns each language but English, with its texts for browsers. */
 export function readLanguages(): { language: Language; texts: Translations }[] {
   const files = readdirSync(FOLDER).filter((file) => /^[^.]+\.po$/.test(file))
+  const template = readEntries('template.pot')
   return files.sort().map((file) => {
     const { headers, entries } = read(file)
     const name = headers['X-Language-Name']
     if (!name) throw new Error(`${file} lacks the header X-Language-Name`)
     const tag = basename(file, '.po').replaceAll('_', '-')
     const direction = headers['X-Direction'] === 'rtl' ? 'rtl' : 'ltr'
-    return { language: { tag, name, direction }, texts: forBrowsers(entries) }
+    return { language: { tag, name, direction }, texts: forBrowsers(entries, template) }
   })
 }

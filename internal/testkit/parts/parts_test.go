@@ -114,6 +114,7 @@ func TestWhichPartsDependOnAFile(t *testing.T) {
 		"internal/telegram/fake/honesty/judge.py":  "e2e test-android test-honesty test-rest",
 		"node/api/openapi.json":                    "lint-web e2e test-android test-rest",
 		"internal/texts/languages/es.po":           "lint-web e2e test-android check-android test-honesty test-rest",
+		"internal/texts/languages/template.pot":    "lint-web e2e test-android check-android test-honesty test-rest",
 		"web/src/main.tsx":                         "lint-web e2e test-rest",
 		"android/core/src/A.kt":                    "test-android check-android",
 		"android/core/target/test-classes/A.class": "check-android",

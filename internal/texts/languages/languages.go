@@ -18,31 +18,55 @@ import (
 //go:embed *.po
 var files embed.FS
 
-// Template lists all texts. Only tests use it, so the linker leaves it out of the program.
+// Template lists all texts, each with the source files that use it.
 //
 //go:embed template.pot
 var Template string
 
-var byTag = loaders(files)
+var byTag = loaders(files, Template)
 
 // loaders returns a function for each file, which parses it on the first call.
-func loaders(files fs.FS) map[string]func() *texts.Language {
+func loaders(files fs.FS, template string) map[string]func() *texts.Language {
 	all := map[string]func() *texts.Language{}
 	names, _ := fs.Glob(files, "*.po") // the pattern is valid
 	for _, name := range names {
 		tag := strings.TrimSuffix(name, ".po")
-		all[tag] = sync.OnceValue(func() *texts.Language { return load(files, tag, ".go") })
+		all[tag] = sync.OnceValue(func() *texts.Language { return load(files, tag, unusedBy(".go", template)) })
 	}
 	return all
 }
 
-// load parses the texts of the source files whose paths contain source. It skips the others, which saves time and memory.
-func load(files fs.FS, tag, source string) *texts.Language {
+// unusedBy returns the template's texts, as englishOf writes them, that occur in no source file whose path contains source.
+func unusedBy(source, template string) map[string]bool {
+	unused := map[string]bool{}
+	for entry := range strings.SplitSeq(template, "\n\n") {
+		if strings.Contains(entry, "#:") && !strings.Contains(entry, source) {
+			unused[englishOf(entry)] = true
+		}
+	}
+	return unused
+}
+
+// englishOf returns the context and the English text of an entry, however an editor has wrapped their lines. It is much faster than parsing.
+func englishOf(entry string) string {
+	english, inside := "", false
+	for line := range strings.Lines(entry) {
+		keyword, text, _ := strings.Cut(strings.TrimSpace(line), `"`)
+		if keyword != "" {
+			inside = keyword == "msgctxt " || keyword == "msgid "
+		}
+		if inside {
+			english += keyword + strings.TrimSuffix(text, `"`)
+		}
+	}
+	return english
+}
+
+// load parses the file of a language. It skips the unused texts, which saves time and memory.
+func load(files fs.FS, tag string, unused map[string]bool) *texts.Language {
 	// A broken file fails the tests. In a program that was built nevertheless, its texts are English.
 	content, _ := fs.ReadFile(files, tag+".po")
-	entries := slices.DeleteFunc(strings.Split(string(content), "\n\n"), func(entry string) bool {
-		return strings.Contains(entry, "#:") && !strings.Contains(entry, source)
-	})
+	entries := slices.DeleteFunc(strings.Split(string(content), "\n\n"), func(entry string) bool { return unused[englishOf(entry)] })
 	file, _ := po.Parse(strings.Join(entries, "\n"))
 	translations := map[string][]string{}
 	for _, e := range file.Entries {
@@ -105,8 +129,9 @@ func All() (all []*texts.Language) {
 
 // OfSource is All with only the texts of one source file. It is fast, and keeps nothing in memory.
 func OfSource(path string) (all []*texts.Language) {
+	unused := unusedBy(path, Template)
 	for _, tag := range Tags() {
-		all = append(all, load(files, tag, path))
+		all = append(all, load(files, tag, unused))
 	}
 	return all
 }

@@ -32,7 +32,7 @@ msgstr ""
 msgid "{count} day"
 msgid_plural "{count} days"
 msgstr[0] "{count} Tag"
-msgstr[1] ""`)}})
+msgstr[1] ""`)}}, "")
 	for tag, want := range map[string]string{"de": "Ja No Stop 2 days", "fr": "Yes No Stop 2 days"} {
 		l := all[tag]()
 		if got := strings.Join([]string{l.T("Yes"), l.T("No"), l.T("Stop"), l.Plural(2, "{count} day", "{count} days")}, " "); got != want {
@@ -42,15 +42,52 @@ msgstr[1] ""`)}})
 }
 
 func TestTextsOfTheAppsAreLeftOut(t *testing.T) {
-	l := loaders(fstest.MapFS{"de.po": {Data: []byte(`
-#: android/Login.kt bot/login.go
+	const template = `
+#: android/Login.kt
+#: bot/login.go
 msgid "Yes"
-msgstr "Ja"
+msgstr ""
+
+#: web/login.ts
+msgctxt "answer"
+msgid "Yes"
+msgstr ""
+
+#: web/login.ts
+msgid "Not now"
+msgstr ""
 
 #: web/login.ts
 msgid "No"
-msgstr "Nein"`)}})["de"]()
-	if l.T("Yes") != "Ja" || l.T("No") != "No" {
-		t.Errorf("got %q and %q, want Ja and No", l.T("Yes"), l.T("No"))
+msgstr ""
+
+#: bot/login.go
+msgid "Stop"
+msgstr ""`
+	l := loaders(fstest.MapFS{"de.po": {Data: []byte(`
+msgid "Yes"
+msgstr "Ja"
+
+# An editor has wrapped this text.
+msgid ""
+"Not "
+"now"
+msgstr "Nicht jetzt"
+
+# No empty line follows this text.
+msgid "No"
+msgstr "Nein"
+msgid "Stop"
+msgstr "Halt"`)}}, template)["de"]()
+	if got, want := l.T("Yes")+", "+l.T("Not now")+", "+l.T("Stop"), "Ja, Not now, Halt"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestOfSource(t *testing.T) {
+	for _, l := range OfSource("bot/trash.go") {
+		if l.T("Cancel") == "Cancel" || l.T("Downloads") != "Downloads" {
+			t.Errorf("%s has %q and %q, want only the first translated", l.Tag(), l.T("Cancel"), l.T("Downloads"))
+		}
 	}
 }

@@ -35,22 +35,12 @@ func checkFile(name string, file, template po.File, out io.Writer) error {
 			fmt.Fprintf(out, "%s:%d: missing: %q\n", name, max(e.Line, 1), english.ID)
 		} else if err := checkEntry(english, e.Forms, rules); err != nil {
 			problems = append(problems, fmt.Errorf("%s:%d: %q: %w", name, e.Line, e.ID, err))
-		} else if lacksSources(e, english) {
-			problems = append(problems, fmt.Errorf(`%s:%d: %q: the apps find their texts by the lines with "#:": run "make texts"`, name, e.Line, e.ID))
 		} else {
 			translated++
 		}
 	}
 	fmt.Fprintf(out, "%s: %d of %d texts are translated\n", name, translated, len(template.Entries))
 	return errors.Join(problems...)
-}
-
-// lacksSources reports whether a part of TelePlay uses a text, and the translation names no file of this part.
-func lacksSources(translation, english po.Entry) bool {
-	return slices.ContainsFunc(english.Sources, func(source string) bool {
-		part, _, _ := strings.Cut(source, "/")
-		return !slices.ContainsFunc(translation.Sources, func(named string) bool { return strings.HasPrefix(named, part) })
-	})
 }
 
 func checkHeader(tag string, file po.File, rules pluralRules) error {

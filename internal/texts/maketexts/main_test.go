@@ -166,7 +166,7 @@ func TestUpdate(t *testing.T) {
 			t.Errorf("one run was not enough:\n%s", diff)
 		}
 	}
-	update("4 of 4", "# informal\n#: web/src/a.ts\n#, python-brace-format\nmsgid \"Hello {name}!\"\nmsgstr \"Привет, {name}!\"\n")
+	update("4 of 4", "# informal\n#, python-brace-format\nmsgid \"Hello {name}!\"\nmsgstr \"Привет, {name}!\"\n")
 
 	code, before := filepath.Join(root, "web/src/a.ts"), contentOf(t, path)
 	must(t, os.WriteFile(code, []byte("t(greeting)"), 0o644))
@@ -181,15 +181,14 @@ func TestUpdate(t *testing.T) {
 	update("2 of 4", `missing: "Press /start."`, `missing: "{count} film"`, "#, fuzzy, python-brace-format", "фильмов", `no source has it: "Send /start."`)
 }
 
-func TestTranslationsNameTheAppsThatUseThem(t *testing.T) {
+func TestMovedCodeChangesOnlyTheTemplate(t *testing.T) {
 	root, path := sample(t, "ru.po", russian)
 	must(t, run(root, nil, io.Discard))
-	merged := contentOf(t, path)
-	for sources, valid := range map[string]bool{"bot/a.go web/src/renamed.ts": true, "bot/a.go": false, "": false} {
-		must(t, os.WriteFile(path, []byte(strings.ReplaceAll(merged, "web/src/a.ts", sources)), 0o644))
-		if err := run(root, []string{path}, io.Discard); (err == nil) != valid {
-			t.Errorf("%q: got the error %v", sources, err)
-		}
+	before := contentOf(t, path)
+	must(t, os.Rename(filepath.Join(root, "web/src/a.ts"), filepath.Join(root, "web/src/b.ts")))
+	must(t, run(root, nil, io.Discard))
+	if diff := cmp.Diff(before, contentOf(t, path)) + staleTexts(t, root); diff != "" {
+		t.Errorf("the translations have changed, or the template has not:\n%s", diff)
 	}
 }
 

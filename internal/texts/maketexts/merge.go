@@ -16,11 +16,12 @@ func byKey(entries []po.Entry) map[string]po.Entry {
 }
 
 // merge returns the entries of the template, with the header, the translations and the translators' comments of file.
+// It leaves out the source files, so that moving code changes only the template.
 func merge(file, template po.File, rules pluralRules) po.File {
 	merged, translations := po.File{Header: file.Header}, byKey(file.Entries)
 	for _, e := range template.Entries {
 		old := translations[e.Key()]
-		e.Comments, e.Forms = old.Comments, make([]string, rules.formsOf(e))
+		e.Comments, e.Sources, e.Forms = old.Comments, nil, make([]string, rules.formsOf(e))
 		switch {
 		case strings.Join(old.Forms, "") == "":
 		case old.Fuzzy() || old.Plural != e.Plural:

@@ -82,6 +82,7 @@ test.each([
   ['plain', PO],
   ['with a BOM and CRLF', `\ufeff${PO.replaceAll('\n', '\r\n')}`],
 ])('a browser gets the finished texts of the web app and the server: %s', (_, text) => {
-  const texts = forBrowsers(parseCatalogue(text).entries)
+  const translations = parseCatalogue(text.replace(/^#:.*\r?\n/gm, '')).entries
+  const texts = forBrowsers(translations, parseCatalogue(PO).entries)
   expect(texts).toEqual({ 'verb\u0004Play': 'Reproducir "ya"', a: ['c', 'd'] })
 })
