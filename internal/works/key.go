@@ -9,6 +9,7 @@ import (
 
 // Key returns the form in which two titles are compared: only letters and digits, in lower case and
 // without accents. "&" counts as "and". A title that has only signs keeps them.
+// Keys are stored and identify works with their progress, so Key does not follow the changes of package letters.
 func Key(title string) string {
 	var key strings.Builder
 	key.Grow(len(title))

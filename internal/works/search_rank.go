@@ -1,10 +1,11 @@
 package works
 
 import (
+	"cmp"
 	"strings"
 	"unicode"
 
-	"golang.org/x/text/unicode/norm"
+	"github.com/teleplay/teleplay/internal/letters"
 )
 
 // Rank says how well a title fits a search. All apps list the lower ranks first.
@@ -17,30 +18,25 @@ const (
 	NoBeginning
 )
 
-// Words is a title or a search in the form in which Rank compares them: the Key of each word, each after a space.
+// Words is a title or a search in the form in which Rank compares them: its words with plain letters, each after a space.
+// A text with umlauts has a second line with their other spelling: " muller\n mueller".
 type Words string
 
 // WordsOf splits a text at spaces and dashes.
 func WordsOf(text string) Words {
+	if spelled, has := letters.SpellUmlauts(text); has {
+		return Words(plainWords(text) + "\n" + plainWords(spelled))
+	}
+	return Words(plainWords(text))
+}
+
+func plainWords(text string) string {
 	var words strings.Builder
 	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Pd, r) }) {
 		words.WriteByte(' ')
-		words.WriteString(strings.Map(asTyped, Key(word)))
+		words.WriteString(cmp.Or(letters.Compact(word), word)) // a word that has only signs keeps them
 	}
-	return Words(words.String())
-}
-
-// asTyped drops the marks that Key keeps and searches ignore, such as the hamza in Arabic, and joins letters that people mix up.
-func asTyped(r rune) rune {
-	switch {
-	case r == 'ة':
-		return 'ه'
-	case r == 'ى':
-		return 'ي'
-	case r > unicode.MaxASCII && norm.NFKD.PropertiesString(string(r)).CCC() != 0:
-		return -1
-	}
-	return r
+	return words.String()
 }
 
 // Initials has a bit for the first byte of each word; some bytes share a bit. A title that lacks one of a search's initials
@@ -56,9 +52,18 @@ func (w Words) Initials() (set Initials) {
 	return set
 }
 
-// Rank compares a title with this search. The search may leave out a leading article.
+// Rank compares a title with this search, in the spellings that fit best. The search may leave out a leading article.
 func (search Words) Rank(title Words) Rank {
-	wanted, whole := string(search), string(title)
+	best := NoBeginning
+	for wanted := range strings.SplitSeq(string(search), "\n") {
+		for whole := range strings.SplitSeq(string(title), "\n") {
+			best = min(best, rankOfSpelling(wanted, whole))
+		}
+	}
+	return best
+}
+
+func rankOfSpelling(wanted, whole string) Rank {
 	if !strings.Contains(whole, wanted) {
 		return NoBeginning
 	}

@@ -13,6 +13,19 @@ func TestRank(t *testing.T) {
 		{"oceans 8", "Ocean's 8", SameTitle},
 		{"ferry", "The Ferry", SameTitle},
 		{"اسد", "أسد", SameTitle},
+		{"Mueller", "Müller", SameTitle},
+		{"Mueller", "Mu\u0308ller", SameTitle},
+		{"Muller", "Müller", SameTitle},
+		{"Müller", "Mueller", SameTitle},
+		{"aarhus", "The Århus", SameTitle},
+		{"threstir", "Þrestir", SameTitle},
+		{"يك كلاغ", "یک کلاغ", SameTitle},
+		{"۱۲", "12", SameTitle},
+		{"mash", "M*A*S*H", SameTitle},
+		{"tom and jerry", "Tom & Jerry", SameTitle},
+		{"?", "?", SameTitle},
+		{"Mueller", "Müller und Müller im Park", TitleBegins},
+		{"Mueller", "Anna Müller", WordBegins},
 		{"the f", "The Ferry", TitleBegins},
 		{"ёлк", "Елки 2", TitleBegins},
 		{"n", "Night Tram", TitleBegins},
@@ -26,5 +39,11 @@ func TestRank(t *testing.T) {
 		if lacks := WordsOf(c.search).Initials()&^WordsOf(c.title).Initials() != 0; lacks != (c.want == NoBeginning) {
 			t.Errorf("the initials of %q and %q do not fit the rank %d", c.search, c.title, c.want)
 		}
+	}
+}
+
+func TestOnlyUmlautsHaveTwoSpellings(t *testing.T) {
+	if got := WordsOf("pot").Rank(WordsOf("Poet")); got != NoBeginning {
+		t.Errorf(`the search "pot" gives "Poet" the rank %d`, got)
 	}
 }

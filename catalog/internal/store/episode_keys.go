@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/catalog/internal/fulltext"
+	"github.com/teleplay/teleplay/internal/letters"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 
@@ -26,16 +26,16 @@ func EpisodeOf(t title.Title) (series string, episode int64, ok bool) {
 		if t.Between {
 			episode += EpisodeStep / 2
 		}
-		return LettersOnly(t.Series), episode, true
+		return letters.Compact(t.Series), episode, true
 	}
 	if day, err := time.Parse(time.DateOnly, t.Rest[:min(len(t.Rest), len(time.DateOnly))]); err == nil && t.Title != "" {
-		return LettersOnly(t.Title), int64(day.Year())*SeasonStep + int64(day.Month())*100*EpisodeStep + int64(day.Day())*EpisodeStep, !isRecording(t)
+		return letters.Compact(t.Title), int64(day.Year())*SeasonStep + int64(day.Month())*100*EpisodeStep + int64(day.Day())*EpisodeStep, !isRecording(t)
 	}
 	if before, n := FirstNumber(WithDigits(t.Rest)); n > 0 {
-		return LettersOnly(fmt.Sprint(t.Title, t.Year, before)), int64(n) * EpisodeStep, !shortDate.MatchString(t.Rest)
+		return letters.Compact(fmt.Sprint(t.Title, t.Year, before)), int64(n) * EpisodeStep, !shortDate.MatchString(t.Rest)
 	}
 	before, n := lastNumber(WithDigits(t.Title))
-	if series = LettersOnly(before); series == "" && t.Year > 0 {
+	if series = letters.Compact(before); series == "" && t.Year > 0 {
 		return "", 0, false // as in "12 Angry Men (1957)"
 	}
 	return series, int64(n) * EpisodeStep, n > 0
@@ -51,11 +51,7 @@ var ofTotal = regexp.MustCompile(`(\d) ?(of|von|de|di|sur|van|av|из) ?\d+ `)
 
 // WithDigits returns the folded text with its numbers in digits, and without the number of parts.
 func WithDigits(s string) string {
-	return ofTotal.ReplaceAllString(numerals.Replace(" "+fulltext.FoldLetters(s)+" "), "$1 ")
-}
-
-func LettersOnly(s string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(fulltext.FoldLetters(s), " ", ""), "-", "")
+	return ofTotal.ReplaceAllString(numerals.Replace(" "+letters.Fold(s)+" "), "$1 ")
 }
 
 // shortDate matches a date that does not say in which century or order it is, as "12.07.24" does.

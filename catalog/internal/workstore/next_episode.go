@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/letters"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
@@ -160,7 +161,7 @@ func nextFile(t *store.Tx, user int32, f teleplay.File) (*teleplay.File, error) 
 	case f.Kind == teleplay.Video && ok: // after "1_Intro" comes "2_Setup", but after "12 Monkeys" not "21 Grams"
 		id, err = firstEpisode(t, f, f.Folder, series, `episode = $4`, episode+store.EpisodeStep)
 	case f.Kind == teleplay.Video && parsed.Title != "" && parsed.Rest == "":
-		id, err = firstEpisode(t, f, f.Folder, store.LettersOnly(parsed.Title), `episode = $4`, 2*store.EpisodeStep)
+		id, err = firstEpisode(t, f, f.Folder, letters.Compact(parsed.Title), `episode = $4`, 2*store.EpisodeStep)
 	case f.Kind == teleplay.Audio && f.Folder != 0:
 		id, err = nextTrack(t, f)
 	}
@@ -238,7 +239,7 @@ func nextSeason(t *store.Tx, f teleplay.File) (int32, error) {
 		return 0, err
 	}
 	before, n := store.FirstNumber(store.WithDigits(here.Name))
-	if after, m := store.FirstNumber(store.WithDigits(folders[0].Name)); n == 0 || m <= n || store.LettersOnly(after) != store.LettersOnly(before) {
+	if after, m := store.FirstNumber(store.WithDigits(folders[0].Name)); n == 0 || m <= n || letters.Compact(after) != letters.Compact(before) {
 		return 0, nil
 	}
 	return folders[0].ID, nil

@@ -145,19 +145,29 @@ func wantNoItemsOf(t *testing.T, tc *catalogtest.Catalog, user int32, hidden, se
 }
 
 func TestSearchBeginsWithTheBestTitles(t *testing.T) {
+	wantRanking(t, "The Night, Night Tram, Nightfall, Last Night, Fortnight", "night")
+}
+
+func TestEachSpellingOfAnUmlautIsRanked(t *testing.T) {
+	wantRanking(t, "Müller, Müller und Müller im Park, Anna Müller", "Müller", "Muller", "Mueller")
+}
+
+// wantRanking adds the films in want, and checks that each search lists them in this order, in both kinds of lists.
+func wantRanking(t *testing.T, want string, searches ...string) {
 	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
-		const want = "The Night, Night Tram, Nightfall, Last Night, Fortnight"
 		for title := range strings.SplitSeq(want, ", ") {
 			tc.AddAt(t, tc.A, "Films/"+title+" (2001).mkv")
 		}
-		wantTitlesOf(t, tc, tc.A, works.Query{Search: "night"}, want)
+		for _, search := range searches {
+			wantTitlesOf(t, tc, tc.A, works.Query{Search: search}, want)
 
-		page, err := tc.WorkLists.Items(t.Context(), tc.A, items.Source{Search: "night"}, items.Query{Types: items.Film, Limit: 9})
-		check.OK(t, err)
-		var names []string
-		for _, e := range page.Entries {
-			names = append(names, e.Name.Text)
+			page, err := tc.WorkLists.Items(t.Context(), tc.A, items.Source{Search: search}, items.Query{Types: items.Film, Limit: 9})
+			check.OK(t, err)
+			var names []string
+			for _, e := range page.Entries {
+				names = append(names, e.Name.Text)
+			}
+			check.Equal(t, strings.Join(names, ", "), want)
 		}
-		check.Equal(t, strings.Join(names, ", "), want)
 	})
 }

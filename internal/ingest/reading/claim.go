@@ -6,9 +6,8 @@ import (
 	"strings"
 	"unicode"
 
-	"golang.org/x/text/unicode/norm"
-
 	"github.com/teleplay/teleplay/internal/ingest/words"
+	"github.com/teleplay/teleplay/internal/letters"
 )
 
 // claim is what a text says about a video. Zero values mean that it says nothing.
@@ -81,14 +80,14 @@ func (c claim) sameTitle(o claim) bool {
 	return a != "" && b != "" && (a == b || a == key(o.otherTitle) || b == key(c.otherTitle))
 }
 
-// key returns the form in which titles are compared.
+// key returns the form in which titles are compared. Signs such as emoji and "™" do not count.
 func key(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
-			return unicode.ToLower(r)
+	return letters.Compact(strings.Map(func(r rune) rune {
+		if isLetterOrDigit(r) || r == '&' {
+			return r
 		}
 		return -1
-	}, norm.NFD.String(strings.ReplaceAll(strings.ReplaceAll(text, "&", "and"), "ı", "i")))
+	}, text))
 }
 
 func agree(a, b int) bool { return a == b || a == 0 || b == 0 }
