@@ -18,8 +18,8 @@ import (
 
 // keysVersion is the version of the functions in this file and in episode_keys.go, of fulltext.Text and of
 // subtitleKeys, whose results are stored with each file and folder. After a change of one of them, or of
-// title.Parse or teleplay.KindByName, it must be raised. The next start then computes all stored keys again.
-const keysVersion = 6
+// title.Parse, subtitle.AreTags, teleplay.KindByName or package letters, it must be raised. The next start then computes all stored keys again.
+const keysVersion = 7
 
 // fileKeys are the columns of a file that are computed from its name.
 type fileKeys struct {

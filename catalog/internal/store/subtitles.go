@@ -10,8 +10,11 @@ import (
 	"strings"
 	"unicode"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -288,15 +291,25 @@ func withCompanions(ids []int32, companions map[int32]companion) []int32 {
 
 // subtitleKeys returns the value of the column film_key for a video, or of subtitle_key and subtitle_base
 // for a subtitle file. The other results are nil. The base is the subtitle's key without its tags.
-func subtitleKeys(name string, kind teleplay.FileKind) (film, subtitle, base *string) {
+func subtitleKeys(name string, kind teleplay.FileKind) (film, whole, base *string) {
 	switch {
 	case kind == teleplay.Video:
 		return new(NameKey(stem(name) + ".")), nil, nil
 	case filetype.IsSubtitle(name):
-		key := NameKey(stem(name) + ".")
-		return nil, &key, new(withoutSubtitleTags(key))
+		return nil, new(NameKey(stem(name) + ".")), new(NameKey(withoutSubtitleTags(stem(name)) + "."))
 	}
 	return nil, nil, nil
+}
+
+// withoutSubtitleTags returns the shortest name of a video that a subtitle file can belong to: "Film" for "Film.pt-BR.forced".
+func withoutSubtitleTags(name string) string {
+	name = norm.NFC.String(name)
+	for i, r := range name {
+		if r == '.' && i > 0 && subtitle.AreTags(name[i:]) {
+			return name[:i]
+		}
+	}
+	return name
 }
 
 // stem returns a file name without its extension.

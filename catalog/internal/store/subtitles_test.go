@@ -2,6 +2,7 @@ package store_test
 
 import (
 	"path"
+	"slices"
 	"testing"
 
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
@@ -59,6 +60,23 @@ func testSubtitleTags(t *testing.T, tc *catalogtest.Catalog) {
 		addByName(t, tc, name)
 	}
 	check.Equal(t, tc.Listed(t, tc.A, teleplay.FileQuery{Kind: teleplay.Document, HideSubtitles: true}), others)
+}
+
+// After a restore, only their names tell which subtitles have gone to the trash with a film. Version 6 of the stored keys knew fewer tags than grouping.
+func TestTrashedSubtitlesAreFoundByAllTags(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		film := addByName(t, tc, "Kite.mkv")
+		var want []int32
+		for _, tags := range []string{"pt-BR.forced", "en.synced", "opensubtitles", "Marathi", "Punjabi", "2_English (CC)", "Franc\u0327ais"} {
+			want = append(want, addByName(t, tc, "Kite."+tags+".srt"))
+		}
+		others := []int32{addByName(t, tc, "Kite.Day.en.srt"), addByName(t, tc, "Kite.1992.srt")}
+		check.Must(tc.TrashFiles(t.Context(), tc.A, slices.Concat([]int32{film}, want, others), false))(t)
+		catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET companion_of = NULL, work_id = NULL, subtitle_base = subtitle_key; UPDATE stored_keys SET version = 6`)
+		check.OK(t, tc.RefreshKeys(t.Context()))
+		slices.Sort(want)
+		check.Equal(t, check.Must(tc.TrashedSubtitles(t.Context(), tc.A, film))(t), want)
+	})
 }
 
 // A search hides a subtitle only while it has a video. It asks the database for the subtitles again only

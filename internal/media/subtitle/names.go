@@ -71,6 +71,7 @@ func splitTags(tags string) []string {
 
 // AreTags reports whether the text behind the name of a film only describes a subtitle file, as
 // ".en.forced" and " (English)" do. Behind a dot and a language, any words count, as in ".en.synced".
+// The catalog stores its results, so a change of them must raise keysVersion in package store.
 func AreTags(text string) bool {
 	words := splitTags(text)
 	if len(words) == 0 || len(words) > maxTagWords || !strings.ContainsAny(text[:1], tagSeparators) {
