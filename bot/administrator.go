@@ -75,7 +75,7 @@ func (b *Bot) tryCreator(ctx context.Context, rest time.Duration) error {
 		return err
 	}
 	if creator.ID != 0 {
-		if _, err := b.o.Library.ChooseCreator(ctx, b.people(), creator); err != nil {
+		if _, err := b.o.Catalog.ChooseCreator(ctx, b.people(), creator); err != nil {
 			return err
 		}
 	}
@@ -128,16 +128,16 @@ func (b *Bot) answerAdminCode(ctx context.Context, u teleplay.Update) (handled b
 		return false, nil
 	}
 	if _, full := b.wrongCodes.full(u.From.ID); full {
-		return true, b.o.Library.Advance(ctx, u.Mark)
+		return true, b.o.Catalog.Advance(ctx, u.Mark)
 	}
 	if subtle.ConstantTimeCompare([]byte(sent), []byte(*b.adminSearch.code.Load())) != 1 {
 		b.wrongCodes.add(u.From.ID)
 		if !b.allStrangerAnswers.add(0) {
-			return true, b.o.Library.Advance(ctx, u.Mark)
+			return true, b.o.Catalog.Advance(ctx, u.Mark)
 		}
 		return true, b.saveReply(ctx, u, say(b.languages.of(ctx, u.From).T("This code is wrong. Send me the newest one from the server's log.")))
 	}
-	if _, err := b.o.Library.ChooseAdministrator(ctx, b.people(), u.From); err != nil {
+	if _, err := b.o.Catalog.ChooseAdministrator(ctx, b.people(), u.From); err != nil {
 		return true, err
 	}
 	if _, err := b.readJoinRequests(ctx); err != nil {

@@ -100,7 +100,7 @@ func (b *Bot) albumForwards(ctx context.Context, album []teleplay.Update) (list 
 		if !b.addsFile(u) || documents[u.Media.Document] || uploadProblem(nil, u) != "" {
 			continue
 		}
-		seen, err := b.o.Library.Received(ctx, u.From.ID, u.Message)
+		seen, err := b.o.Catalog.Received(ctx, u.From.ID, u.Message)
 		if err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
@@ -83,11 +84,8 @@ func TestAlbumIsForwardedOnceAndInOrder(t *testing.T) {
 	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.idleTime = time.Minute
-		library := &unavailableLibrary{Library: h.options.Library}
-		h.stop()
-		h.options.Library = library
-		h.run()
-		library.noNewFiles.Store(true)
+		noNewFiles := dbtest.FailWhile(t, h.db, "add file")
+		noNewFiles.Store(true)
 		h.sendFiles(ann, 3, 77)
 		h.waitIdle()
 		if len(h.telegram.channel) != 3 || len(h.files(ann)) != 0 || h.telegram.count("store") != 0 {
@@ -102,7 +100,7 @@ func TestAlbumIsForwardedOnceAndInOrder(t *testing.T) {
 		if n := h.telegram.count("store"); n != 1 {
 			t.Errorf("after a restart the bot called Store %d times for the first file, want 1", n)
 		}
-		library.noNewFiles.Store(false)
+		noNewFiles.Store(false)
 		h.waitIdle()
 		if len(h.telegram.channel) != 3 || len(h.files(ann)) != 3 {
 			t.Errorf("after a restart the channel has %d files and the library %d, want 3 and 3", len(h.telegram.channel), len(h.files(ann)))

@@ -33,7 +33,7 @@ func (b *Bot) isAdmin(user viewer) bool { return b.people().IsAdmin(user.Telegra
 func (b *Bot) readJoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error) {
 	b.joined.reading.Lock()
 	defer b.joined.reading.Unlock()
-	requests, err := b.o.Library.JoinRequests(ctx)
+	requests, err := b.o.Catalog.JoinRequests(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -83,7 +83,7 @@ func New(o botparts.Parts) *Bot {
 		earlyAnswers: map[messageKey]teleplay.Outgoing{},
 		stored:       map[int64]teleplay.Stored{},
 	}
-	b.languages = newChatLanguages(o.ChatLanguage)
+	b.languages = newChatLanguages(o.Catalog.ChatLanguage)
 	b.sender = &sender{talk: o.Talk, languages: b.languages, now: o.Now, log: o.Log}
 	b.summaries = &summaries{Bot: b, shown: map[int64]shownProgress{}}
 	b.strangerAnswers = limiter{limit: 1, length: strangerAnswerInterval, now: o.Now}

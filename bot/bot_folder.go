@@ -12,11 +12,11 @@ import (
 
 // askBotFolder answers /saveto with one page of the folders.
 func (b *Bot) askBotFolder(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
-	chosen, err := b.o.BotFolders.Get(ctx, user.ID)
+	chosen, err := b.o.Catalog.BotFolders.Get(ctx, user.ID)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	all, err := b.o.Library.Folders(ctx, user.ID, nil)
+	all, err := b.o.Catalog.Folders(ctx, user.ID, nil)
 	question := whereFilesGo(user.Language, chosen) + " " + user.T("Which folder should receive them from now on?")
 	return folderChoice(user.Language, all, question, page, "saveto", "savelist", "back_folders"), err
 }
@@ -26,10 +26,10 @@ func (b *Bot) chooseBotFolder(ctx context.Context, user viewer, folder int32) (t
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrConflict, "",
 			"I'm still saving files that you sent before. Choose the folder when they are saved.")
 	}
-	if err := b.o.BotFolders.Set(ctx, user.ID, folder); err != nil {
+	if err := b.o.Catalog.BotFolders.Set(ctx, user.ID, folder); err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	chosen, err := b.o.BotFolders.Get(ctx, user.ID)
+	chosen, err := b.o.Catalog.BotFolders.Get(ctx, user.ID)
 	m := say(whereFilesGo(user.Language, chosen))
 	if chosen.OwnerName != "" {
 		m.Text += " " + user.T("They will belong to that person, and everybody who sees the folder will see them.")
@@ -74,13 +74,13 @@ func (b *Bot) savedReply(ctx context.Context, l *texts.Language, o teleplay.Owed
 // chosen no folder.
 func (b *Bot) botFolderNote(ctx context.Context, l *texts.Language, chat int64, files []teleplay.File) (user viewer, text string, err error) {
 	user.Language = l
-	if user.User, err = b.o.Library.UserByTelegram(ctx, chat); isRefusal(err) { // a program that uses the catalog may add files for any chat
+	if user.User, err = b.o.Catalog.UserByTelegram(ctx, chat); isRefusal(err) { // a program that uses the catalog may add files for any chat
 		return user, "", nil
 	}
 	if err != nil {
 		return user, "", err
 	}
-	chosen, err := b.o.BotFolders.Get(ctx, user.ID)
+	chosen, err := b.o.Catalog.BotFolders.Get(ctx, user.ID)
 	switch {
 	case !slices.ContainsFunc(files, func(f teleplay.File) bool { return f.Folder == chosen.ID }):
 	case chosen.Unavailable:

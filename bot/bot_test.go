@@ -11,11 +11,11 @@ import (
 func TestBotDoesNotRunWithoutAllParts(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		parts := h.options
-		parts.Rescue, parts.AnswerCodeToWatch = nil, nil
+		parts.Rescue, parts.FileAdded = nil, nil
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		err := bot.New(parts).Run(ctx)
-		if want := "botparts.Parts lacks Rescue, AnswerCodeToWatch"; err == nil || err.Error() != want {
+		if want := "botparts.Parts lacks Rescue, FileAdded"; err == nil || err.Error() != want {
 			t.Errorf("got the error %v, want %s", err, want)
 		}
 	})

@@ -14,7 +14,7 @@ const newestFilesPerPage = 10
 // newestFiles returns a message with one page of the list of the user's files, the newest first.
 // Each file has a button.
 func (b *Bot) newestFiles(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
-	l, err := b.o.Library.Files(ctx, user.ID, teleplay.FileQuery{Page: page, PerPage: newestFilesPerPage})
+	l, err := b.o.Catalog.Files(ctx, user.ID, teleplay.FileQuery{Page: page, PerPage: newestFilesPerPage})
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -34,7 +34,7 @@ func (b *Bot) newestFiles(ctx context.Context, user viewer, page int) (teleplay.
 // subfolder and file has a button. Folder 0 is the root folder.
 func (b *Bot) showFolder(ctx context.Context, user viewer, folder int32, page int) (teleplay.Outgoing, error) {
 	upTo := min(max(page, 1), maxFolderPage)*itemsPerPage + 1 // number of items up to the end of this page, plus one that shows whether another page follows
-	v, err := b.o.Library.FolderView(ctx, user.ID, folder, teleplay.FolderQuery{PerPage: upTo})
+	v, err := b.o.Catalog.FolderView(ctx, user.ID, folder, teleplay.FolderQuery{PerPage: upTo})
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}

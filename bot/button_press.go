@@ -93,7 +93,7 @@ func (b *Bot) runPress(ctx context.Context, l *texts.Language, p teleplay.Press)
 	if !ok {
 		return pressResult{}, unknownButton
 	}
-	user, err := b.o.Library.SaveUser(ctx, p.From)
+	user, err := b.o.Catalog.SaveUser(ctx, p.From)
 	if err != nil {
 		return pressResult{}, err
 	}

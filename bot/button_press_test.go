@@ -11,9 +11,10 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/keep/athome"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
@@ -249,9 +250,7 @@ func TestPressIsAnsweredBeforeTheEdit(t *testing.T) {
 func TestPressIsAnsweredWithinASecond(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.receive(teleplay.Update{From: person(ann), Message: 1, Media: film()})
-		h.stop()
-		h.options.Library = slowLibrary{h.options.Library}
-		h.run()
+		dbtest.Before(t, h.db, "read file", func(context.Context) error { time.Sleep(3 * time.Second); return nil })
 		card := h.telegram.last(t, ann).id
 		h.telegram.fail["send"] = []error{teleplay.ErrUnavailable, floodError(time.Second)}
 		for query, data := range []string{"file:" + id(h.files(ann)[0].ID), "file:9999999"} {
@@ -273,12 +272,4 @@ func TestPressIsAnsweredWithinASecond(t *testing.T) {
 				changed, h.telegram.last(t, ann).m.Text)
 		}
 	})
-}
-
-// slowLibrary is a library that needs three seconds to return a file.
-type slowLibrary struct{ botparts.Library }
-
-func (s slowLibrary) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	time.Sleep(3 * time.Second)
-	return s.Library.File(ctx, user, id)
 }

@@ -27,13 +27,13 @@ func (b *Bot) offerChannel(ctx context.Context, person teleplay.Person, c attach
 		return err
 	}
 	if b.mayMove(ctx, person.ID) {
-		return b.o.AddNotice(ctx, person.ID, b.previewMove(ctx, person.ID, c.TelegramID))
+		return b.o.Catalog.AddNotice(ctx, person.ID, b.previewMove(ctx, person.ID, c.TelegramID))
 	}
 	l := b.languages.of(ctx, person)
 	m := formatted(l.T("You have added me to the channel {title}. Attach it to your library? It becomes a folder with all its files, and follows new posts. "+
 		"Nothing is copied, and I never write or delete there.", texts.Values{"title": asCode(c.Title)}))
 	m.Buttons = [][]teleplay.Button{{attachButton(l, l.T("Attach"), c.TelegramID)}}
-	return b.o.AddNotice(ctx, person.ID, m)
+	return b.o.Catalog.AddNotice(ctx, person.ID, m)
 }
 
 // The arguments of a button have 32 bits, so the id of a channel takes two: its last nine digits, and those before.

@@ -15,7 +15,7 @@ import (
 // next text may answer; it is empty if there is none. For most mistakes of the person, answerText
 // returns a message that explains the mistake, and no error.
 func (b *Bot) answerText(ctx context.Context, user viewer, text string) (m teleplay.Outgoing, question teleplay.Question, err error) {
-	q, err := b.o.Library.Asked(ctx, user.TelegramID)
+	q, err := b.o.Catalog.Asked(ctx, user.TelegramID)
 	if err != nil {
 		return m, question, err
 	}

@@ -14,7 +14,7 @@ import (
 // zero File if there is none. The result stored reports whether the storage channel has a copy of
 // the file that Telegram will not delete.
 func (b *Bot) findDuplicate(ctx context.Context, user int32, document int64) (f teleplay.File, stored bool, err error) {
-	f, err = b.o.Library.Duplicate(ctx, user, document)
+	f, err = b.o.Catalog.Duplicate(ctx, user, document)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return teleplay.File{}, false, nil
 	}
@@ -66,7 +66,7 @@ func (b *Bot) answerDuplicate(ctx context.Context, user viewer, u teleplay.Updat
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Keep a second copy"), Data: "keepdup:" + id(u.Message)}})
 	}
 	m.ReplyTo = u.Message
-	return b.o.Library.Reply(ctx, teleplay.Answer{
+	return b.o.Catalog.Reply(ctx, teleplay.Answer{
 		Chat:    u.From.ID,
 		Message: u.Message,
 		Reply:   m,
@@ -80,7 +80,7 @@ func (b *Bot) answerDuplicate(ctx context.Context, user viewer, u teleplay.Updat
 // it. Only handleUpdates stores files, one after the other: after a lost response StoreFile
 // looks for the copy only among the storage channel's messages after the newest stored file.
 func (b *Bot) keepDuplicate(ctx context.Context, user viewer, message int32) (teleplay.Outgoing, error) {
-	if _, err := b.o.Library.DuplicateUpload(ctx, user.ID, user.TelegramID, message); errors.Is(err, teleplay.ErrNotFound) {
+	if _, err := b.o.Catalog.DuplicateUpload(ctx, user.ID, user.TelegramID, message); errors.Is(err, teleplay.ErrNotFound) {
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrNotFound, "", "This copy is already saved, or the file is gone. If you need it, send it again.")
 	} else if err != nil {
 		return teleplay.Outgoing{}, err
@@ -138,7 +138,7 @@ func (b *Bot) storeDuplicate(ctx context.Context, w duplicateToKeep) (waiting []
 // tryStoreDuplicate tries once to store a second copy of a file. All attempts for the same copy use
 // the same random id, so Telegram forwards the file only once.
 func (b *Bot) tryStoreDuplicate(ctx context.Context, w duplicateToKeep, random int64) error {
-	u, err := b.o.Library.DuplicateUpload(ctx, w.user.ID, w.user.TelegramID, w.message)
+	u, err := b.o.Catalog.DuplicateUpload(ctx, w.user.ID, w.user.TelegramID, w.message)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return nil // nothing is left to do: the second copy is stored already, or the user has deleted the first one for good
 	}
@@ -150,6 +150,6 @@ func (b *Bot) tryStoreDuplicate(ctx context.Context, w duplicateToKeep, random i
 		return err
 	}
 	u.File.Message, u.File.Date, u.Random = stored.Message, stored.Date, random
-	_, err = b.o.Library.AddFile(ctx, u)
+	_, err = b.addFile(ctx, u)
 	return err
 }

@@ -30,7 +30,7 @@ func (b *Bot) answerEarly(ctx context.Context, u teleplay.Update, before []telep
 	}
 	ctx, cancel := context.WithTimeout(ctx, directSendTimeout)
 	defer cancel()
-	if seen, err := b.o.Library.Received(ctx, l.chat, l.message); seen || err != nil {
+	if seen, err := b.o.Catalog.Received(ctx, l.chat, l.message); seen || err != nil {
 		return
 	}
 	user, err := b.saveViewer(ctx, u.From)
@@ -43,7 +43,7 @@ func (b *Bot) answerEarly(ctx context.Context, u teleplay.Update, before []telep
 	}
 	m, question, err := b.answerText(ctx, user, u.Text)
 	if err == nil {
-		err = b.o.Library.Ask(ctx, l.chat, question)
+		err = b.o.Catalog.Ask(ctx, l.chat, question)
 	}
 	if err != nil {
 		return

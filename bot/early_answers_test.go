@@ -93,11 +93,11 @@ func TestEachSenderGetsOneDelayNotice(t *testing.T) {
 	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.idleTime = time.Minute
-		away := &unavailableLibrary{Library: h.options.Library}
+		away := h.outage()
 		h.stop()
-		h.options.Library, h.options.Allowed = away, []int64{ann, bob}
+		h.options.Allowed = []int64{ann, bob}
 		h.run()
-		away.offline.Store(true)
+		away.Store(true)
 		for i, from := range []int64{ann, ann, bob, ann + 99, bob} {
 			one := film()
 			one.Document = int64(i + 1)
@@ -110,7 +110,7 @@ func TestEachSenderGetsOneDelayNotice(t *testing.T) {
 					from, texts)
 			}
 		}
-		away.offline.Store(false)
+		away.Store(false)
 		time.Sleep(9 * time.Second)
 		synctest.Wait()
 		for _, from := range []int64{ann, bob} {

@@ -31,7 +31,7 @@ func (b *Bot) episodeButtons(ctx context.Context, user viewer, w works.Outline, 
 			ids = append(ids, s.Files[0])
 		}
 	}
-	files, err := b.o.Works.Files(ctx, user.ID, ids)
+	files, err := b.o.Catalog.WorkLists.Files(ctx, user.ID, ids)
 	for i, s := range pages[page-1] {
 		if f := files[ids[i]]; f.Work != nil {
 			rows = append(rows, []teleplay.Button{b.episodeButton(user.Language, f.File, s.Watched)})

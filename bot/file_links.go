@@ -20,7 +20,7 @@ func (b *Bot) linksOf(ctx context.Context, user viewer, f teleplay.File) (links 
 	if f.User != user.ID {
 		return links, nil
 	}
-	all, err := b.o.Library.Links(ctx, user.ID)
+	all, err := b.o.Catalog.Links(ctx, user.ID)
 	for _, l := range all {
 		if l.File == f.ID {
 			links.own = append(links.own, l)
@@ -28,7 +28,7 @@ func (b *Bot) linksOf(ctx context.Context, user viewer, f teleplay.File) (links 
 		if l.Folder == 0 || f.Folder == 0 {
 			continue
 		}
-		if _, err := b.o.Library.FileIn(ctx, user.ID, l.Folder, f.ID); err == nil {
+		if _, err := b.o.Catalog.FileIn(ctx, user.ID, l.Folder, f.ID); err == nil {
 			links.ofFolders = append(links.ofFolders, l)
 		} else if !errors.Is(err, teleplay.ErrNotFound) {
 			return links, err
@@ -79,7 +79,7 @@ func (b *Bot) unshareFile(ctx context.Context, user viewer, file int32) (telepla
 		return teleplay.Outgoing{}, err
 	}
 	for _, l := range links.own {
-		if err := b.o.Library.DropLink(ctx, user.ID, l.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) { // another press may have ended it
+		if err := b.o.Catalog.DropLink(ctx, user.ID, l.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) { // another press may have ended it
 			return teleplay.Outgoing{}, err
 		}
 	}

@@ -10,7 +10,7 @@ import (
 // showFile returns a message that describes a file, with buttons for what the user can do with the
 // file.
 func (b *Bot) showFile(ctx context.Context, user viewer, n int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.File(ctx, user.ID, n)
+	f, err := b.o.Catalog.File(ctx, user.ID, n)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -20,7 +20,7 @@ func (b *Bot) showFile(ctx context.Context, user viewer, n int32) (teleplay.Outg
 	}
 	m := b.card(user, f, links)
 	if f.Folder != 0 {
-		d, err := b.o.Library.Folder(ctx, user.ID, f.Folder)
+		d, err := b.o.Catalog.Folder(ctx, user.ID, f.Folder)
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}
@@ -124,9 +124,9 @@ func (b *Bot) card(user viewer, f teleplay.File, links fileLinks) teleplay.Outgo
 }
 
 func (b *Bot) deleteFile(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.File(ctx, user.ID, file)
+	f, err := b.o.Catalog.File(ctx, user.ID, file)
 	if err == nil {
-		_, err = b.o.Library.TrashFiles(ctx, user.ID, []int32{file}, true)
+		_, err = b.o.Catalog.TrashFiles(ctx, user.ID, []int32{file}, true)
 	}
 	if err != nil {
 		return teleplay.Outgoing{}, err

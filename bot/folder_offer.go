@@ -46,11 +46,11 @@ func (b *Bot) runOfferButton(ctx context.Context, admin viewer, word string, req
 
 // offeredFolders returns the allowed person as a user, and the administrator's own folders at the top of the library.
 func (b *Bot) offeredFolders(ctx context.Context, admin viewer, r teleplay.JoinRequest) (person teleplay.User, folders []teleplay.Folder, err error) {
-	if person, err = b.o.Library.UserByTelegram(ctx, r.Person.ID); errors.Is(err, teleplay.ErrNotFound) { // an earlier version has allowed the person
-		person, err = b.o.Library.SaveUser(ctx, r.Person)
+	if person, err = b.o.Catalog.UserByTelegram(ctx, r.Person.ID); errors.Is(err, teleplay.ErrNotFound) { // an earlier version has allowed the person
+		person, err = b.o.Catalog.SaveUser(ctx, r.Person)
 	}
 	if err == nil {
-		folders, err = b.o.Library.Folders(ctx, admin.ID, new(int32(0)))
+		folders, err = b.o.Catalog.Folders(ctx, admin.ID, new(int32(0)))
 	}
 	return person, slices.DeleteFunc(folders, func(f teleplay.Folder) bool { return f.Access != teleplay.AccessOwner }), err
 }
@@ -70,7 +70,7 @@ func (b *Bot) showFolderOffer(ctx context.Context, admin viewer, r teleplay.Join
 	}
 	from, to, more := pageBounds(len(folders), page)
 	for _, f := range folders[from:to] {
-		shares, err := b.o.Library.Shares(ctx, admin.ID, f.ID)
+		shares, err := b.o.Catalog.Shares(ctx, admin.ID, f.ID)
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}

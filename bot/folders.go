@@ -26,7 +26,7 @@ func (b *Bot) newFolderCommand(ctx context.Context, user viewer, name string) (t
 }
 
 func (b *Bot) createFolder(ctx context.Context, user viewer, name string, parent int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.AddFolder(ctx, user.ID, name, parent)
+	f, err := b.o.Catalog.AddFolder(ctx, user.ID, name, parent)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -42,7 +42,7 @@ func (b *Bot) deleteFolderCommand(ctx context.Context, user viewer, name string)
 	if name == "" {
 		return say(user.T("To delete a folder, send its name: /deletefolder Films")), nil
 	}
-	all, err := b.o.Library.Folders(ctx, user.ID, nil)
+	all, err := b.o.Catalog.Folders(ctx, user.ID, nil)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -53,7 +53,7 @@ func (b *Bot) deleteFolderCommand(ctx context.Context, user viewer, name string)
 		}
 	}
 	if len(found) == 0 {
-		if found, err = b.o.Library.FindFolders(ctx, user.ID, name, itemsPerPage+1); err != nil {
+		if found, err = b.o.Catalog.FindFolders(ctx, user.ID, name, itemsPerPage+1); err != nil {
 			return teleplay.Outgoing{}, err
 		}
 	}
@@ -84,7 +84,7 @@ func (b *Bot) deleteFolderCommand(ctx context.Context, user viewer, name string)
 }
 
 func (b *Bot) askDeleteFolder(ctx context.Context, user viewer, folder int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.Folder(ctx, user.ID, folder)
+	f, err := b.o.Catalog.Folder(ctx, user.ID, folder)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -105,9 +105,9 @@ func (b *Bot) askDeleteFolder(ctx context.Context, user viewer, folder int32) (t
 }
 
 func (b *Bot) deleteFolder(ctx context.Context, user viewer, folder int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.Folder(ctx, user.ID, folder)
+	f, err := b.o.Catalog.Folder(ctx, user.ID, folder)
 	if err == nil {
-		err = b.o.Library.TrashFolder(ctx, user.ID, folder, nil)
+		err = b.o.Catalog.TrashFolder(ctx, user.ID, folder, nil)
 	}
 	if err != nil {
 		return teleplay.Outgoing{}, err

@@ -73,7 +73,7 @@ func (b *Bot) runKeepButton(ctx context.Context, user viewer, word string, n int
 	}
 	targets := []athome.Target{{Folder: n}}
 	if word != keepWords[athome.Folder] {
-		f, err := b.o.Library.File(ctx, user.ID, n)
+		f, err := b.o.Catalog.File(ctx, user.ID, n)
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/bot"
-	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -139,7 +138,7 @@ func TestTheBotWarnsBeforeItReleasesALastCopy(t *testing.T) {
 		h.follow(bob, h.follow(ann, anns, "Stop keeping", "they will be lost."), "Stop keeping", "This is no longer kept at home.")
 		h.follow(bob, warning, "Cancel", "is kept at home for you")
 		h.follow(bob, warning, "Stop keeping", "no longer kept at home")
-	}, annAndBob, func(o *options) { o.Library.(*catalog.DB).Disks = fullDisks{} })
+	}, annAndBob, func(o *options) { o.Catalog.Disks = fullDisks{} })
 }
 
 func TestTheBotKeepsOneVersion(t *testing.T) {

@@ -20,7 +20,7 @@ type viewer struct {
 
 // saveViewer stores the sender of a message.
 func (b *Bot) saveViewer(ctx context.Context, p teleplay.Person) (v viewer, err error) {
-	if v.User, err = b.o.Library.SaveUser(ctx, p); err == nil {
+	if v.User, err = b.o.Catalog.SaveUser(ctx, p); err == nil {
 		v.Language, err = b.languages.read(ctx, p)
 	}
 	return v, err

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
 	"github.com/teleplay/teleplay/internal/texts/textstest"
@@ -81,20 +82,13 @@ func TestStrangerIsAnsweredInTheirLanguageAfterARestart(t *testing.T) {
 }
 
 func TestChosenLanguageIsKnownDuringAnOutage(t *testing.T) {
-	library := &unavailableLibrary{}
 	withBot(t, func(t *testing.T, h *testBot) {
+		user := check.Must(h.db.SaveUser(t.Context(), person(ann)))(t)
+		h.noError(h.db.SetTextLanguage(t.Context(), user.ID, textstest.Tag))
 		h.sayIn(ann, "uk", "/trash")
-		library.offline.Store(true)
+		h.outage().Store(true)
 		h.sendDocument(ann, 1)
 		h.wantText(h.telegram.last(t, ann).m, "⏳ · Ñóţ šáṽéď ýéţ")
-	}, func(o *options) {
-		library.Library, o.Library = o.Library, library
-		o.ChatLanguage = func(context.Context, int64) (string, string, error) {
-			if err := library.err(); err != nil {
-				return "", "", err
-			}
-			return textstest.Tag, "", nil
-		}
 	})
 }
 

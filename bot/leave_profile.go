@@ -26,5 +26,5 @@ func (b *Bot) answerLeave(ctx context.Context, user viewer, session, number int3
 	if allowed {
 		answer, text = teleplay.LeaveAllowed, user.T("Allowed. If the device does not switch by itself, choose the profile there again.")
 	}
-	return say(text), b.o.Leaves.AnswerLeave(ctx, user.ID, session, number, answer)
+	return say(text), b.o.Catalog.Profiles.AnswerLeave(ctx, user.ID, session, number, answer)
 }

@@ -23,7 +23,7 @@ func (b *Bot) tellStorageAlarm(ctx context.Context, text string) error {
 		return err
 	}
 	for _, admin := range b.people().Administrators() {
-		if err := b.o.AddNotice(ctx, admin, m); err != nil {
+		if err := b.o.Catalog.AddNotice(ctx, admin, m); err != nil {
 			return err
 		}
 	}
@@ -50,7 +50,7 @@ func (b *Bot) runMoveButton(ctx context.Context, user viewer, word string, n []i
 		return b.moveObstacle(channelOfButton(n), err), nil
 	}
 	// This bot is being stopped, so the one for the new channel sends the answer.
-	return teleplay.Outgoing{}, b.o.AddNotice(context.WithoutCancel(ctx), user.TelegramID, say(fmt.Sprintf(
+	return teleplay.Outgoing{}, b.o.Catalog.AddNotice(context.WithoutCancel(ctx), user.TelegramID, say(fmt.Sprintf(
 		"The library is moving, and I'll tell you when that is done. Write the id of the new channel beside your recovery key: %d", channelOfButton(n))))
 }
 

@@ -27,7 +27,7 @@ func (b *Bot) askAboutCode(ctx context.Context, user viewer, text string, byLink
 			"Too many wrong codes. Try again in {count} minute, or log in with /web.",
 			"Too many wrong codes. Try again in {count} minutes, or log in with /web.")), nil
 	}
-	c, err := b.o.Library.ClaimCode(ctx, code, user.ID)
+	c, err := b.o.Catalog.ClaimCode(ctx, code, user.ID)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		b.wrongCodes.add(user.TelegramID)
 		return say(user.T("No device is showing this code. Codes expire after ten minutes. Get a new code on your device and send it to me.")), nil
@@ -71,7 +71,7 @@ func (b *Bot) newLoginCode(ctx context.Context, user viewer) (teleplay.Outgoing,
 	if b.o.NoCodes {
 		return say(user.T("Your device shows a code with six digits. Send it to me like this: /login 482913")), nil
 	}
-	c, err := b.o.Library.AddBotCode(ctx, user.ID)
+	c, err := b.o.Catalog.AddBotCode(ctx, user.ID)
 	if text, limited := rateLimit(user.Language, err); limited {
 		return say(text), nil
 	}
@@ -86,8 +86,8 @@ func (b *Bot) newLoginCode(ctx context.Context, user viewer) (teleplay.Outgoing,
 // from the bot. A question that was sent before a crash is sent again with the same random id, so
 // the user gets it once.
 func (b *Bot) askAboutTypedCodes(ctx context.Context) (bool, error) {
-	changed := b.o.Library.Changed()
-	typed, err := b.o.Library.TypedCodes(ctx, outboxBatch)
+	changed := b.o.Catalog.Changed()
+	typed, err := b.o.Catalog.TypedCodes(ctx, outboxBatch)
 	if err != nil {
 		return false, err
 	}
@@ -105,7 +105,7 @@ func (b *Bot) askAboutTypedCodes(ctx context.Context) (bool, error) {
 			continue
 		}
 		// ErrNotFound: the user has already answered the question about this login, or the code has expired.
-		if _, err := b.o.Library.ClaimCode(ctx, c.Code, c.User); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
+		if _, err := b.o.Catalog.ClaimCode(ctx, c.Code, c.User); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 			return false, err
 		}
 	}
@@ -186,9 +186,9 @@ func (b *Bot) runLoginButton(ctx context.Context, user viewer, word string, n []
 // match is the number that the user chose, 0 for yes, or -1 for "Not me". "Not me" also ends a
 // login that the user has confirmed by mistake. If onlyWatch is true, the login gets the scope watch.
 func (b *Bot) answerLogin(ctx context.Context, user viewer, code int32, match int, onlyWatch bool) (pressResult, error) {
-	answer := b.o.Library.AnswerCode
+	answer := b.o.Catalog.AnswerCode
 	if onlyWatch {
-		answer = b.o.AnswerCodeToWatch
+		answer = b.o.Catalog.AnswerCodeToWatch
 	}
 	c, err := answer(ctx, code, user.ID, match)
 	if err == nil && match < 0 && c.State == teleplay.CodeSpent {

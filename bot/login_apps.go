@@ -11,7 +11,7 @@ import (
 
 // appLoginQuestion asks whether an app may log in, and with which profile.
 func (b *Bot) appLoginQuestion(ctx context.Context, l *texts.Language, c teleplay.LoginCode) (teleplay.Outgoing, error) {
-	profiles, err := b.o.AppLogins.Profiles(ctx, c.User)
+	profiles, err := b.o.Catalog.Apps.Profiles(ctx, c.User)
 	m := wantsToLogIn(l, c, c.Client)
 	m.Text += loginWarning(l)
 	yes := func(text string, profile int32) {
@@ -35,7 +35,7 @@ func (b *Bot) approveAppLogin(ctx context.Context, user viewer, code, profile in
 	if err != nil {
 		return pressResult{}, err
 	}
-	c, err := b.o.AppLogins.Approve(ctx, code, user.ID, profile)
+	c, err := b.o.Catalog.Apps.Approve(ctx, code, user.ID, profile)
 	m, err := loginResult(user.Language, c, err, true)
 	if name, has := names[c.Profile]; has && c.State != teleplay.CodeRefused { // after two taps, the profile may differ from the last one
 		m.Outgoing = appendFormatted(m.Outgoing, "\n"+user.T("Profile: {name}", texts.Values{"name": asCode(name)}))
@@ -45,7 +45,7 @@ func (b *Bot) approveAppLogin(ctx context.Context, user viewer, code, profile in
 
 // profileNames returns the names of a user's profiles by their ids.
 func (b *Bot) profileNames(ctx context.Context, user viewer) (map[int32]string, error) {
-	profiles, err := b.o.AppLogins.Profiles(ctx, user.ID)
+	profiles, err := b.o.Catalog.Apps.Profiles(ctx, user.ID)
 	names := map[int32]string{}
 	for _, p := range profiles {
 		names[p.ID] = safeText(p.Name)

@@ -16,7 +16,7 @@ func (b *Bot) askTargetFolder(ctx context.Context, user viewer, file, page int32
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	all, err := b.o.Library.Folders(ctx, user.ID, nil)
+	all, err := b.o.Catalog.Folders(ctx, user.ID, nil)
 	question := user.T("Move {name} to which folder?", texts.Values{"name": safeText(f.Name)})
 	return folderChoice(user.Language, all, question, int(page), "moveto:"+id(file), "move:"+id(file), "file:"+id(file)), err
 }
@@ -43,7 +43,7 @@ func folderChoice(l *texts.Language, all []teleplay.Folder, question string, pag
 }
 
 func (b *Bot) moveFile(ctx context.Context, user viewer, file, folder int32) (teleplay.Outgoing, error) {
-	if _, err := b.o.Library.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Folder: &folder, WithSubtitles: true}); err != nil {
+	if _, err := b.o.Catalog.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Folder: &folder, WithSubtitles: true}); err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	return b.showFile(ctx, user, file)

@@ -13,11 +13,11 @@ const maxAnnouncedSeries, maxAnnouncedTitle = 8, 100
 
 // announcement returns the message about new episodes. It has no text if nothing is left to tell.
 func (b *Bot) announcement(ctx context.Context, l *texts.Language, o teleplay.Owed) (m teleplay.Outgoing, err error) {
-	user, err := b.o.Library.UserByTelegram(ctx, o.Chat)
+	user, err := b.o.Catalog.UserByTelegram(ctx, o.Chat)
 	if err != nil {
 		return m, err
 	}
-	all, err := b.o.News.Describe(ctx, user.ID, o.NewEpisodes)
+	all, err := b.o.Catalog.News.Describe(ctx, user.ID, o.NewEpisodes)
 	if err != nil || len(all) == 0 {
 		return m, err
 	}
@@ -43,7 +43,7 @@ func (b *Bot) announcement(ctx context.Context, l *texts.Language, o teleplay.Ow
 }
 
 func (b *Bot) showNewsSetting(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
-	wanted, err := b.o.News.Wanted(ctx, user.ID)
+	wanted, err := b.o.Catalog.News.Wanted(ctx, user.ID)
 	return newsSetting(user.Language, wanted), err
 }
 
@@ -64,8 +64,8 @@ func newsSetting(l *texts.Language, wanted bool) teleplay.Outgoing {
 func (b *Bot) runNewsButton(ctx context.Context, user viewer, word string) (teleplay.Outgoing, error) {
 	wanted := word == "news_on"
 	m := newsSetting(user.Language, wanted)
-	if err := b.o.News.SetWanted(ctx, user.ID, wanted); err != nil || word != "news_stop" {
+	if err := b.o.Catalog.News.SetWanted(ctx, user.ID, wanted); err != nil || word != "news_stop" {
 		return m, err
 	}
-	return teleplay.Outgoing{}, b.o.AddNotice(ctx, user.TelegramID, m)
+	return teleplay.Outgoing{}, b.o.Catalog.AddNotice(ctx, user.TelegramID, m)
 }

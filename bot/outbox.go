@@ -20,7 +20,7 @@ const outboxBatch = 100
 func (b *Bot) processOutbox(ctx context.Context, name string, work func(context.Context) (more bool, err error)) error {
 	var wait backoff
 	for {
-		changed := b.o.Library.Changed() // Changed is called before work reads the catalog, so that no later commit is missed
+		changed := b.o.Catalog.Changed() // Changed is called before work reads the catalog, so that no later commit is missed
 		more, err := work(ctx)
 		switch {
 		case ctx.Err() != nil:
@@ -64,8 +64,8 @@ func waitForCommit(ctx context.Context, d time.Duration, changed <-chan struct{}
 // crashes between these two steps, it sends the reply again with the same random id, and Telegram
 // ignores the repetition. If one chat has to wait, the others still get their replies.
 func (b *Bot) sendReplies(ctx context.Context) (bool, error) {
-	changed := b.o.Library.Changed()
-	owed, err := b.o.Library.UnsentReplies(ctx, outboxBatch)
+	changed := b.o.Catalog.Changed()
+	owed, err := b.o.Catalog.UnsentReplies(ctx, outboxBatch)
 	if err != nil {
 		return false, err
 	}
@@ -115,7 +115,7 @@ func (b *Bot) sendReplies(ctx context.Context) (bool, error) {
 			continue
 		}
 		delete(b.partsSent, key)
-		if err := b.o.Library.ReplySent(ctx, o.Chat, o.Message); err != nil {
+		if err := b.o.Catalog.ReplySent(ctx, o.Chat, o.Message); err != nil {
 			return false, err
 		}
 	}
@@ -144,7 +144,7 @@ func (b *Bot) sendGroup(ctx context.Context, group []teleplay.Owed) error {
 		for _, g := range group {
 			o.Files = append(o.Files, *g.File)
 		}
-		if err := b.o.Library.MergeReplies(ctx, o.Chat, messages); err != nil {
+		if err := b.o.Catalog.MergeReplies(ctx, o.Chat, messages); err != nil {
 			return err
 		}
 		o.File = nil
@@ -192,7 +192,7 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed, part int) error {
 		return err
 	}
 	if m.WebLink {
-		user, err := b.o.Library.UserByTelegram(ctx, o.Chat)
+		user, err := b.o.Catalog.UserByTelegram(ctx, o.Chat)
 		if err != nil {
 			return err
 		}

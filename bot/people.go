@@ -109,7 +109,7 @@ func (b *Bot) decide(ctx context.Context, admin viewer, request int32, from, to 
 	if _, err := b.findRequest(ctx, request); err != nil { // an old button may be about a person who is an administrator by now
 		return teleplay.Outgoing{}, err
 	}
-	r, changed, err := b.o.Library.DecideJoinRequest(ctx, teleplay.JoinDecision{
+	r, changed, err := b.o.Catalog.DecideJoinRequest(ctx, teleplay.JoinDecision{
 		Request: request, From: from, To: to,
 		By:     personName(teleplay.Person{FirstName: admin.FirstName, LastName: admin.LastName}),
 		Notify: slices.DeleteFunc(slices.Clone(b.people().Administrators()), func(id int64) bool { return id == admin.TelegramID }),

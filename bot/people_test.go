@@ -11,7 +11,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay/bot"
-	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
@@ -112,25 +112,17 @@ func TestAllowAndRemove(t *testing.T) {
 	}, annAndBob)
 }
 
-// lostCommit is a library whose first AddJoinRequest stores the request but reports an error, as if
-// the database's response were lost.
-type lostCommit struct {
-	botparts.Library
-	lost bool
-}
-
-func (l *lostCommit) AddJoinRequest(ctx context.Context, u teleplay.Update, admins []int64) error {
-	err := l.Library.AddJoinRequest(ctx, u, admins)
-	if !l.lost {
-		l.lost, err = true, teleplay.ErrUnavailable
-	}
-	return err
-}
-
 // The administrator gets one question although responses of the database and of Telegram are lost,
 // the bot restarts before it could send the question, and the stranger asks again, also after a No.
 func TestAdministratorIsAskedOnce(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
+		var lost atomic.Bool
+		dbtest.After(t, h.db, "add join request", func(context.Context) error {
+			if lost.Swap(true) {
+				return nil
+			}
+			return teleplay.ErrUnavailable
+		})
 		h.telegram.chatErrors = map[int64]error{ann: teleplay.ErrUnavailable}
 		u := h.receive(teleplay.Update{From: person(carol), Message: 1, Text: "/start 482913"})
 		h.stop()
@@ -147,7 +139,7 @@ func TestAdministratorIsAskedOnce(t *testing.T) {
 		if texts := h.telegram.texts(ann); len(texts) != 1 {
 			t.Errorf("the administrator got the messages %q, want one question", texts)
 		}
-	}, annAndBob, func(o *options) { o.Library = &lostCommit{Library: o.Library} })
+	}, annAndBob)
 }
 
 func TestFirstAnswerCounts(t *testing.T) {
@@ -302,33 +294,16 @@ func TestEverybodyIsAllowedInAnOpenLibrary(t *testing.T) {
 	}, annAndBob)
 }
 
-// lateJoinRequests cannot list a decided request while late is set.
-type lateJoinRequests struct {
-	botparts.Library
-	late atomic.Bool
-}
-
-func (l *lateJoinRequests) JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error) {
-	all, err := l.Library.JoinRequests(ctx)
-	if l.late.Load() && len(teleplay.People{}.With(all).Joined) > 0 {
-		return nil, teleplay.ErrUnavailable
-	}
-	return all, err
-}
-
 // The bot ignores the presses of strangers, so it must know a new member before it sends the buttons of the welcome.
 func TestButtonsOfTheWelcomeWorkAtOnce(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
-		h.stop()
-		requests := &lateJoinRequests{Library: h.options.Library}
-		h.options.Library = requests
-		h.run()
+		late := dbtest.FailWhile(t, h.db, "list join requests")
 		h.say(carol, "/start")
-		requests.late.Store(true)
+		dbtest.Before(t, h.db, "decide join request", func(context.Context) error { late.Store(true); return nil })
 		h.tap(ann, h.telegram.last(t, ann).m, "Allow")
 		h.wantText(h.telegram.last(t, carol).m, "I have passed on your request")
 
-		requests.late.Store(false)
+		late.Store(false)
 		h.waitIdle()
 		h.wantText(h.tap(carol, h.telegram.last(t, carol).m, "My files"), "Your library is empty")
 	}, annAndBob)

@@ -20,7 +20,7 @@ const (
 // postpone stores a message for a later attempt, and tells its sender. It returns false if it could not store it.
 func (b *Bot) postpone(ctx context.Context, u teleplay.Update, cause error) bool {
 	now := b.o.Now()
-	if err := b.o.Postponed.Postpone(ctx, u, now, now.Add(postponeMin)); err != nil {
+	if err := b.o.Catalog.Postpone(ctx, u, now, now.Add(postponeMin)); err != nil {
 		b.o.Log.Warn("postponing a file failed, so later messages wait", "user", u.From.ID, "message", u.Message, "err", err)
 		return false
 	}
@@ -43,7 +43,7 @@ func (b *Bot) postpone(ctx context.Context, u teleplay.Update, cause error) bool
 // retryPostponed tries the next postponed file once if it is due, and sets when it must be called again.
 func (b *Bot) retryPostponed(ctx context.Context) {
 	b.postponedDue = nil
-	p, err := b.o.Postponed.NextPostponed(ctx)
+	p, err := b.o.Catalog.NextPostponed(ctx)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return
 	}
@@ -85,5 +85,5 @@ func (b *Bot) tryPostponed(ctx context.Context, p teleplay.PostponedFile) (time.
 		}
 		return 0, b.saveReply(ctx, u, m)
 	}
-	return floodWait(err), b.o.Postponed.Postpone(ctx, u, now, now.Add(min(max(waited, postponeMin), postponeMax)))
+	return floodWait(err), b.o.Catalog.Postpone(ctx, u, now, now.Add(min(max(waited, postponeMin), postponeMax)))
 }

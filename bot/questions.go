@@ -29,7 +29,7 @@ const questionLifetime = 5 * time.Minute
 // button.
 func (b *Bot) askForName(ctx context.Context, user viewer, kind string, target int32, text, back string) (teleplay.Outgoing, error) {
 	q := teleplay.Question{Kind: kind, Target: target, Expires: b.o.Now().Add(questionLifetime)}
-	return teleplay.Outgoing{Text: text, Buttons: [][]teleplay.Button{{{Text: user.T("Cancel"), Data: back}}}}, b.o.Library.Ask(ctx, user.TelegramID, q)
+	return teleplay.Outgoing{Text: text, Buttons: [][]teleplay.Button{{{Text: user.T("Cancel"), Data: back}}}}, b.o.Catalog.Ask(ctx, user.TelegramID, q)
 }
 
 func (b *Bot) askFileName(ctx context.Context, user viewer, file int32) (teleplay.Outgoing, error) {
@@ -42,7 +42,7 @@ func (b *Bot) askFileName(ctx context.Context, user viewer, file int32) (telepla
 }
 
 func (b *Bot) askFolderName(ctx context.Context, user viewer, folder int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.Folder(ctx, user.ID, folder)
+	f, err := b.o.Catalog.Folder(ctx, user.ID, folder)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -56,7 +56,7 @@ func (b *Bot) askFolderName(ctx context.Context, user viewer, folder int32) (tel
 func (b *Bot) askNewFolder(ctx context.Context, user viewer, parent int32) (teleplay.Outgoing, error) {
 	text, back := user.T("Send me a name for the new folder."), "back_folders"
 	if parent != 0 {
-		f, err := b.o.Library.Folder(ctx, user.ID, parent)
+		f, err := b.o.Catalog.Folder(ctx, user.ID, parent)
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}
@@ -70,11 +70,11 @@ func (b *Bot) askNewFolder(ctx context.Context, user viewer, parent int32) (tele
 
 // endQuestion ends the open question of a chat, so that the person's next text is no answer to it.
 func (b *Bot) endQuestion(ctx context.Context, chat int64) error {
-	q, err := b.o.Library.Asked(ctx, chat)
+	q, err := b.o.Catalog.Asked(ctx, chat)
 	if err != nil || q.Kind == "" {
 		return err
 	}
-	return b.o.Library.Ask(ctx, chat, teleplay.Question{})
+	return b.o.Catalog.Ask(ctx, chat, teleplay.Question{})
 }
 
 // isCodeNotName reports whether a text that could answer a question is meant as a login code. Six digits that no device has
@@ -87,7 +87,7 @@ func (b *Bot) isCodeNotName(ctx context.Context, user viewer, text string) (bool
 	if _, full := b.digitNames.full(user.TelegramID); full {
 		return false, nil
 	}
-	_, err := b.o.Library.ClaimCode(ctx, code, user.ID)
+	_, err := b.o.Catalog.ClaimCode(ctx, code, user.ID)
 	switch {
 	case err == nil, hasCode(err, "rate_limited"), hasCode(err, "code_expired"):
 		return true, nil
@@ -127,7 +127,7 @@ func (b *Bot) answerQuestion(
 // Players need an extension to recognize the format, so the name of a video, audio or image file
 // must end with the extension of such a file.
 func (b *Bot) renameFile(ctx context.Context, user viewer, file int32, name string) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.File(ctx, user.ID, file)
+	f, err := b.o.Catalog.File(ctx, user.ID, file)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -136,7 +136,7 @@ func (b *Bot) renameFile(ctx context.Context, user viewer, file int32, name stri
 	if name != "" && !ingest.IsVideoAudioOrImage(name) && !strings.EqualFold(path.Ext(name), ext) && keepsType {
 		name = ingest.TruncateName(name+ext, ext)
 	}
-	if _, err = b.o.Library.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Name: &name, WithSubtitles: true}); err != nil {
+	if _, err = b.o.Catalog.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Name: &name, WithSubtitles: true}); err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	m, err := b.showFile(ctx, user, file)
@@ -144,9 +144,9 @@ func (b *Bot) renameFile(ctx context.Context, user viewer, file int32, name stri
 }
 
 func (b *Bot) renameFolder(ctx context.Context, user viewer, folder int32, name string) (teleplay.Outgoing, error) {
-	old, err := b.o.Library.Folder(ctx, user.ID, folder)
+	old, err := b.o.Catalog.Folder(ctx, user.ID, folder)
 	if err == nil {
-		_, err = b.o.Library.ChangeFolder(ctx, user.ID, folder, teleplay.FolderChange{Name: &name})
+		_, err = b.o.Catalog.ChangeFolder(ctx, user.ID, folder, teleplay.FolderChange{Name: &name})
 	}
 	if err != nil {
 		return teleplay.Outgoing{}, err

@@ -75,7 +75,7 @@ func (b *Bot) readEarlierFiles(ctx context.Context, u teleplay.Update, f telepla
 		if readsAs == "" {
 			continue
 		}
-		if err := b.o.SetReadsAs(ctx, file, readsAs); err != nil {
+		if err := b.o.Catalog.SetReadsAs(ctx, file, readsAs); err != nil {
 			b.o.Log.Warn("could not give a film the file that was sent before it", "file", file, "err", err)
 			return
 		}

@@ -80,7 +80,7 @@ func (b *Bot) find(ctx context.Context, user viewer, text string) (m teleplay.Ou
 func (b *Bot) searchLibrary(ctx context.Context, user viewer, text string) (*searchResults, error) {
 	r := &searchResults{text: text, workFolders: map[int32]bool{}}
 	q := teleplay.FileQuery{Search: text, PerPage: filesPerSearchPage, HideCompanions: true}
-	l, err := b.o.Library.Files(ctx, user.ID, q) // it comes first, because it refuses a text that is too long
+	l, err := b.o.Catalog.Files(ctx, user.ID, q) // it comes first, because it refuses a text that is too long
 	if err != nil {
 		return nil, err
 	}
@@ -89,21 +89,21 @@ func (b *Bot) searchLibrary(ctx context.Context, user viewer, text string) (*sea
 	}
 	if l.Total+r.byTitle == 0 {
 		q.HideCompanions = false
-		l, err = b.o.Library.Files(ctx, user.ID, q)
+		l, err = b.o.Catalog.Files(ctx, user.ID, q)
 	}
 	for page := 1; err == nil; page++ {
 		r.addFiles(l.Files)
 		if q.Cursor = l.NextCursor; q.Cursor == "" || len(r.files) > itemsPerPage || page == maxSearchPages {
 			break
 		}
-		l, err = b.o.Library.Files(ctx, user.ID, q)
+		l, err = b.o.Catalog.Files(ctx, user.ID, q)
 	}
 	if err != nil {
 		return nil, err
 	}
 	slices.SortStableFunc(r.files, compareEpisodes)
 	r.moreFiles = q.Cursor != "" || len(r.files) > itemsPerPage
-	r.folders, err = b.o.Library.FindFolders(ctx, user.ID, text, filesPerSearchPage)
+	r.folders, err = b.o.Catalog.FindFolders(ctx, user.ID, text, filesPerSearchPage)
 	r.folders = slices.DeleteFunc(r.folders, r.isFolderOfWork)
 	return r, err
 }
@@ -113,7 +113,7 @@ func (b *Bot) findWorks(ctx context.Context, user viewer, r *searchResults, file
 	if plainWords(r.text) == "" {
 		return nil
 	}
-	all, err := b.o.Works.All(ctx, user.ID, "", r.text) // one page might lack a short title such as "It"
+	all, err := b.o.Catalog.WorkLists.All(ctx, user.ID, "", r.text) // one page might lack a short title such as "It"
 	if err != nil {
 		return err
 	}
@@ -126,7 +126,7 @@ func (b *Bot) findWorks(ctx context.Context, user viewer, r *searchResults, file
 	r.works = bestFirst(r.works, works.WordsOf(r.text))
 	r.byTitle = min(len(r.works), maxFoundWorks)
 	r.works = r.works[:r.byTitle]
-	page, err := b.o.Works.List(ctx, user.ID, works.Query{Search: r.text})
+	page, err := b.o.Catalog.WorkLists.List(ctx, user.ID, works.Query{Search: r.text})
 	for _, w := range page.Works {
 		if w.Title != "" && !slices.ContainsFunc(r.works, func(known works.Work) bool { return known.ID == w.ID }) {
 			r.works = append(r.works, w)

@@ -13,7 +13,7 @@ import (
 // showSessions returns a message that lists the devices on which the user is logged in. Each device
 // has a button that logs it out.
 func (b *Bot) showSessions(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
-	all, err := b.o.Library.Sessions(ctx, user.ID)
+	all, err := b.o.Catalog.Sessions(ctx, user.ID)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -39,12 +39,12 @@ func (b *Bot) showSessions(ctx context.Context, user viewer, page int) (teleplay
 // device has not logged in with it yet, endSession makes the code invalid. A session has the same
 // id as its login code.
 func (b *Bot) endSession(ctx context.Context, user viewer, session int32) (teleplay.Outgoing, error) {
-	err := b.o.Library.EndSession(ctx, user.ID, session)
+	err := b.o.Catalog.EndSession(ctx, user.ID, session)
 	if errors.Is(err, teleplay.ErrNotFound) {
-		c, answered := b.o.Library.AnswerCode(ctx, session, user.ID, -1)
+		c, answered := b.o.Catalog.AnswerCode(ctx, session, user.ID, -1)
 		switch {
 		case answered == nil && c.State == teleplay.CodeSpent: // the device has just logged in with this code, or its session has already ended
-			err = b.o.Library.EndSession(ctx, user.ID, session)
+			err = b.o.Catalog.EndSession(ctx, user.ID, session)
 		case answered == nil:
 			err = nil
 		case !errors.Is(answered, teleplay.ErrNotFound):
@@ -64,7 +64,7 @@ func (b *Bot) endSession(ctx context.Context, user viewer, session int32) (telep
 // withPasswordOffer adds to a message that the user has app passwords, if so, and a button that logs
 // out everywhere and deletes them.
 func (b *Bot) withPasswordOffer(ctx context.Context, user viewer, m teleplay.Outgoing) (teleplay.Outgoing, error) {
-	passwords, err := b.o.Library.AppPasswords(ctx, user.ID)
+	passwords, err := b.o.Catalog.AppPasswords(ctx, user.ID)
 	if len(passwords) > 0 {
 		m.Text += "\n\n" + user.Plural(len(passwords),
 			"You have {count} app password for players and other programs. An app password works until you delete it.",
@@ -83,7 +83,7 @@ func (b *Bot) askLogOutAll(ctx context.Context, user viewer) (teleplay.Outgoing,
 }
 
 func (b *Bot) logOutAll(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
-	if err := b.o.Library.EndSessions(ctx, user.ID); err != nil {
+	if err := b.o.Catalog.EndSessions(ctx, user.ID); err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	return b.withPasswordOffer(ctx, user, say(user.T("You are logged out everywhere. Use /login or /web to log in again.")))
@@ -92,12 +92,12 @@ func (b *Bot) logOutAll(ctx context.Context, user viewer) (teleplay.Outgoing, er
 // logOutAllWithPasswords also deletes the user's app passwords. The sessions end first, so that none
 // of them can make a new password.
 func (b *Bot) logOutAllWithPasswords(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
-	if err := b.o.Library.EndSessions(ctx, user.ID); err != nil {
+	if err := b.o.Catalog.EndSessions(ctx, user.ID); err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	passwords, err := b.o.Library.AppPasswords(ctx, user.ID)
+	passwords, err := b.o.Catalog.AppPasswords(ctx, user.ID)
 	for _, p := range passwords {
-		if err := b.o.Library.DropAppPassword(ctx, user.ID, p.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
+		if err := b.o.Catalog.DropAppPassword(ctx, user.ID, p.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 			return teleplay.Outgoing{}, err
 		}
 	}

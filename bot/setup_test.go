@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -13,10 +14,10 @@ import (
 
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/server/botparts"
-	"github.com/teleplay/teleplay/internal/server/catalogparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -61,11 +62,12 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 		c := newFakeTelegram()
 		seed := byte(0)
 		h := &testBot{t: t, telegram: c, db: db}
-		h.options = catalogparts.ForBot(db, botparts.Parts{
+		h.options = botparts.Parts{
 			HouseOf:     func(context.Context, int64) botparts.House { return botparts.House{} },
 			Creator:     func(context.Context) (teleplay.Person, error) { return person(ann), nil },
+			FileAdded:   func(teleplay.File) {},
 			HTTPSOrigin: func() string { return "" },
-			Feed:        c, Talk: c, Storage: c, Library: db, WebBase: "https://tv.example",
+			Feed:        c, Talk: c, Storage: c, Catalog: db, WebBase: "https://tv.example",
 			Channels: &testChannels{}, ChannelMessages: &botparts.ChannelMessages{}, Rescue: &testRescue{},
 			Keeper: athome.New(athome.Options{
 				Sites:   func() []string { return []string{"cabin", "town"} },
@@ -86,7 +88,7 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 					b[i] = seed
 				}
 			},
-		})
+		}
 		for _, f := range change {
 			f(&h.options)
 		}
@@ -214,44 +216,15 @@ func buttonData(m teleplay.Outgoing) (list []string) {
 	return list
 }
 
-// unavailableLibrary is a library whose methods can be made to fail: offline makes Received and
-// Advance fail, and noNewFiles makes AddFile fail.
-type unavailableLibrary struct {
-	botparts.Library
-	offline, noNewFiles atomic.Bool
-}
-
-func (a *unavailableLibrary) AddFile(ctx context.Context, u teleplay.Upload) (teleplay.File, error) {
-	if a.noNewFiles.Load() {
-		return teleplay.File{}, teleplay.ErrUnavailable
-	}
-	return a.Library.AddFile(ctx, u)
-}
-
-func (a *unavailableLibrary) err() error {
-	if a.offline.Load() {
-		return teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "").After(2 * time.Second)
-	}
-	return nil
-}
-
-func (a *unavailableLibrary) Received(ctx context.Context, chat int64, message int32) (bool, error) {
-	if err := a.err(); err != nil {
-		return false, err
-	}
-	return a.Library.Received(ctx, chat, message)
-}
-
-func (a *unavailableLibrary) UnsentReplies(ctx context.Context, limit int) ([]teleplay.Owed, error) {
-	if err := a.err(); err != nil {
-		return nil, err
-	}
-	return a.Library.UnsentReplies(ctx, limit)
-}
-
-func (a *unavailableLibrary) Advance(ctx context.Context, m teleplay.Mark) error {
-	if err := a.err(); err != nil {
-		return err
-	}
-	return a.Library.Advance(ctx, m)
+// outage returns a switch. While it is on, the bot can neither finish a message nor read its replies and the languages of chats.
+func (h *testBot) outage() *atomic.Bool {
+	var on atomic.Bool
+	failing := []string{"check whether a message was handled", "list replies to send", "store position in Telegram's updates", "read the language of a chat"}
+	dbtest.Watch(h.db, func(_ context.Context, what string, _ bool) error {
+		if on.Load() && slices.Contains(failing, what) {
+			return teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "").After(2 * time.Second)
+		}
+		return nil
+	})
+	return &on
 }

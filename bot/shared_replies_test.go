@@ -1,14 +1,13 @@
 package bot_test
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -59,6 +58,7 @@ func fileNames(n int) (list []string) {
 // before the last reply about files. That is for files that get no summary.
 func TestManyFilesShareReplies(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
+		dbtest.Fail(t, h.db, "begin a summary of many files", dbtest.ErrSkip)
 		for range 30 {
 			h.sendFiles(ann, 1, 0)
 			time.Sleep(250 * time.Millisecond)
@@ -83,13 +83,8 @@ func TestManyFilesShareReplies(t *testing.T) {
 		if d := sent[5].at.Sub(asked); !strings.Contains(sent[5].m.Text, "/myfiles") || d > time.Second {
 			t.Errorf("%v after /help the bot said %q, want the help within a second", d, sent[5].m.Text)
 		}
-	}, func(o *options) { o.ReplyInterval, o.Summaries = time.Second, noBursts{o.Summaries} })
+	}, func(o *options) { o.ReplyInterval = time.Second })
 }
-
-// noBursts begins no summary.
-type noBursts struct{ botparts.Summaries }
-
-func (noBursts) Begin(context.Context, int64, int32) (bool, error) { return false, nil }
 
 // Even if Telegram's responses are lost and the bot restarts, the bot's replies mention each saved
 // file exactly once.

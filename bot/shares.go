@@ -18,11 +18,11 @@ type member struct {
 // members returns a folder of the user, and its present and possible members: first everybody,
 // then the other people by name. A person who is no longer allowed is listed while a share remains.
 func (b *Bot) members(ctx context.Context, user viewer, folder int32) (f teleplay.Folder, list []member, err error) {
-	shares, err := b.o.Library.Shares(ctx, user.ID, folder)
+	shares, err := b.o.Catalog.Shares(ctx, user.ID, folder)
 	if err != nil {
 		return f, nil, err
 	}
-	others, err := b.o.Library.OtherUsers(ctx, user.ID)
+	others, err := b.o.Catalog.OtherUsers(ctx, user.ID)
 	if err != nil {
 		return f, nil, err
 	}
@@ -36,7 +36,7 @@ func (b *Bot) members(ctx context.Context, user viewer, folder int32) (f telepla
 			list = append(list, member{u.ID, shortName(userName(user.Language, u.Name())), byMember[u.ID]})
 		}
 	}
-	f, err = b.o.Library.Folder(ctx, user.ID, folder)
+	f, err = b.o.Catalog.Folder(ctx, user.ID, folder)
 	return f, list, err
 }
 
@@ -130,7 +130,7 @@ func (b *Bot) changeShare(ctx context.Context, user viewer, folder, who int32, s
 func (b *Bot) setShare(ctx context.Context, user viewer, folder, who int32, share *teleplay.Share) error {
 	b.sharing.Lock()
 	defer b.sharing.Unlock()
-	shares, err := b.o.Library.Shares(ctx, user.ID, folder)
+	shares, err := b.o.Catalog.Shares(ctx, user.ID, folder)
 	if err != nil {
 		return err
 	}
@@ -138,7 +138,7 @@ func (b *Bot) setShare(ctx context.Context, user viewer, folder, who int32, shar
 	if share != nil {
 		shares = append(shares, *share)
 	}
-	return b.o.Library.SetShares(ctx, user.ID, folder, shares)
+	return b.o.Catalog.SetShares(ctx, user.ID, folder, shares)
 }
 
 // folderName returns the name of a folder for a list. The top folder of a share also has the name of its
@@ -153,7 +153,7 @@ func folderName(l *texts.Language, f teleplay.Folder) string {
 // ownFile returns a file that the user may change. Old messages still have buttons for a file that the
 // user has since moved into a shared folder.
 func (b *Bot) ownFile(ctx context.Context, user viewer, file int32) (teleplay.File, error) {
-	f, err := b.o.Library.File(ctx, user.ID, file)
+	f, err := b.o.Catalog.File(ctx, user.ID, file)
 	if err == nil && f.User != user.ID {
 		err = teleplay.ErrOwnerOnly
 	}

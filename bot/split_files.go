@@ -38,7 +38,7 @@ func (b *Bot) explainPiecesWith(ctx context.Context, l *texts.Language, m telepl
 			m.Text += "\n\n" + l.T("More files are still in pieces. Open a piece in /myfiles to see why.")
 			break
 		}
-		set, err := b.o.SegmentSets.Of(ctx, f.User, f.ID)
+		set, err := b.o.Catalog.SegmentSets.Of(ctx, f.User, f.ID)
 		if isRefusal(err) || err == nil && len(set.Files) == 0 { // it was joined, deleted, renamed or given away meanwhile
 			continue
 		}
@@ -102,7 +102,7 @@ func (b *Bot) isMetadata(ctx context.Context, user viewer, u teleplay.Update, ea
 			return true, nil
 		}
 	}
-	return b.o.SegmentSets.IsMetadata(ctx, user.ID, u.Media.FileName, u.Media.Size)
+	return b.o.Catalog.SegmentSets.IsMetadata(ctx, user.ID, u.Media.FileName, u.Media.Size)
 }
 
 // skipMetadata finishes the message u without storing its file, if that is the metadata file of pieces.
@@ -111,14 +111,14 @@ func (b *Bot) skipMetadata(ctx context.Context, user viewer, u teleplay.Update) 
 		return false, err
 	}
 	reason := user.T("Skipped: rclone's metadata file isn't needed to join the pieces.")
-	return true, b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Mark: u.Mark,
+	return true, b.o.Catalog.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Mark: u.Mark,
 		Reply: teleplay.Outgoing{Text: reason, ReplyTo: u.Message}, Skipped: &teleplay.SkippedFile{Name: ingest.FileName(u), Reason: reason}})
 }
 
 // runPiecesButton is runButton for the buttons "join" and "separate".
 func (b *Bot) runPiecesButton(ctx context.Context, user viewer, word string, n []int32) (teleplay.Outgoing, error) {
 	if word == "separate" {
-		files, err := b.o.SegmentSets.Separate(ctx, user.ID, n[0])
+		files, err := b.o.Catalog.SegmentSets.Separate(ctx, user.ID, n[0])
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}
@@ -137,7 +137,7 @@ func (b *Bot) runPiecesButton(ctx context.Context, user viewer, word string, n [
 // joinPieces joins the set of a piece. It returns the zero File if the set has changed since the person has seen it. The
 // caller then shows the pieces as they are now.
 func (b *Bot) joinPieces(ctx context.Context, user viewer, piece, seen int32) (teleplay.File, error) {
-	f, err := b.o.SegmentSets.Join(ctx, user.ID, piece, int(seen))
+	f, err := b.o.Catalog.SegmentSets.Join(ctx, user.ID, piece, int(seen))
 	switch {
 	case errors.Is(err, teleplay.ErrConflict):
 		return teleplay.File{}, nil

@@ -13,19 +13,19 @@ import (
 // state of this request. The bot ignores everything else. requests has all stored join requests.
 func (b *Bot) answerStranger(ctx context.Context, u teleplay.Update, requests []teleplay.JoinRequest) error {
 	if word, _, _ := parseCommand(u.Text); word != "/start" {
-		return b.o.Library.Advance(ctx, u.Mark)
+		return b.o.Catalog.Advance(ctx, u.Mark)
 	}
 	l := b.languages.of(ctx, u.From)
 	own := slices.IndexFunc(requests, func(r teleplay.JoinRequest) bool { return r.Person.ID == u.From.ID })
 	if own < 0 && countWaiting(requests) < maxWaitingRequests {
-		err := b.o.Library.AddJoinRequest(ctx, u, b.people().Administrators())
+		err := b.o.Catalog.AddJoinRequest(ctx, u, b.people().Administrators())
 		if err == nil {
 			b.strangerAnswers.add(u.From.ID)
 		}
 		return err
 	}
 	if _, full := b.allStrangerAnswers.full(0); full || !b.strangerAnswers.add(u.From.ID) {
-		return b.o.Library.Advance(ctx, u.Mark)
+		return b.o.Catalog.Advance(ctx, u.Mark)
 	}
 	b.allStrangerAnswers.add(0)
 	if own < 0 {

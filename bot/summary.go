@@ -49,13 +49,13 @@ func (s *summaries) count(ctx context.Context, u teleplay.Update) error {
 		return nil
 	}
 	return s.bursts.add(u, s.groups.hasUnsent(u.From.ID), s.o.Now(), func(first int32) (bool, error) {
-		return s.o.Summaries.Begin(ctx, u.From.ID, first)
+		return s.o.Catalog.Summaries.Begin(ctx, u.From.ID, first)
 	})
 }
 
 // send does the next step of each unfinished summary; see processOutbox. If one chat has to wait, the others continue.
 func (s *summaries) send(ctx context.Context) (more bool, err error) {
-	all, err := s.o.Summaries.Unfinished(ctx)
+	all, err := s.o.Catalog.Summaries.Unfinished(ctx)
 	if err != nil || len(all) == 0 {
 		return false, err
 	}
@@ -76,7 +76,7 @@ func (s *summaries) step(ctx context.Context, m teleplay.Summary) error {
 	if !m.Ended && s.bursts.isOver(m.Chat, now) { // the next step reads the summary again, because a file may just have joined it
 		m.Ended = true
 		defer s.bursts.forget(m.Chat)
-		return s.o.Summaries.Update(ctx, m)
+		return s.o.Catalog.Summaries.Update(ctx, m)
 	}
 	if err := s.sender.floodWaits.check(m.Chat, now); err != nil {
 		return err
@@ -91,7 +91,7 @@ func (s *summaries) step(ctx context.Context, m teleplay.Summary) error {
 	if old := s.shown[m.Chat]; m.Last < m.First || m.Last == old.last || m.ShownIn == unknownMessage || now.Sub(old.at) < progressInterval {
 		return nil
 	}
-	saved, skipped, err := s.o.Summaries.Totals(ctx, m)
+	saved, skipped, err := s.o.Catalog.Summaries.Totals(ctx, m)
 	if err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func (s *summaries) step(ctx context.Context, m teleplay.Summary) error {
 		_, err = s.edit(ctx, m, progress)
 	} else if m.ShownIn, err = s.sender.send(ctx, m.Chat, progress, randomID("progress", m.Chat, m.First)); err == nil {
 		m.ShownIn = cmp.Or(m.ShownIn, unknownMessage)
-		err = s.o.Summaries.Update(ctx, m)
+		err = s.o.Catalog.Summaries.Update(ctx, m)
 	}
 	if err == nil {
 		s.shown[m.Chat] = shownProgress{m.Last, s.o.Now()}
@@ -125,7 +125,7 @@ func (s *summaries) finish(ctx context.Context, l *texts.Language, m teleplay.Su
 		return err
 	}
 	delete(s.shown, m.Chat)
-	return s.o.Summaries.Finish(ctx, m.Chat)
+	return s.o.Catalog.Summaries.Finish(ctx, m.Chat)
 }
 
 func (s *summaries) edit(ctx context.Context, m teleplay.Summary, text teleplay.Outgoing) (done bool, err error) {

@@ -22,11 +22,11 @@ func progressMessage(l *texts.Language, m teleplay.Summary, handled int) telepla
 
 // totals returns the final text of a summary, or no text if the summary has no files.
 func (s *summaries) totals(ctx context.Context, l *texts.Language, m teleplay.Summary) (out teleplay.Outgoing, err error) {
-	saved, skipped, err := s.o.Summaries.Totals(ctx, m)
+	saved, skipped, err := s.o.Catalog.Summaries.Totals(ctx, m)
 	if err != nil || saved+len(skipped) == 0 {
 		return out, err
 	}
-	files, err := s.o.Summaries.Files(ctx, m)
+	files, err := s.o.Catalog.Summaries.Files(ctx, m)
 	if err != nil {
 		return out, err
 	}
@@ -103,7 +103,7 @@ var errFilesGone = teleplay.Fail(teleplay.ErrNotFound, "", "These files are no l
 // runButton is Bot.runButton for the buttons of a summary. They find only files from the user's own chat.
 func (s *summaries) runButton(ctx context.Context, user viewer, word string, n []int32) (teleplay.Outgoing, error) {
 	m := teleplay.Summary{Chat: user.TelegramID, First: n[0], Last: n[1]}
-	files, err := s.o.Summaries.Files(ctx, m)
+	files, err := s.o.Catalog.Summaries.Files(ctx, m)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -112,7 +112,7 @@ func (s *summaries) runButton(ctx context.Context, user viewer, word string, n [
 	}
 	switch word {
 	case "moveall":
-		all, err := s.o.Library.Folders(ctx, user.ID, nil)
+		all, err := s.o.Catalog.Folders(ctx, user.ID, nil)
 		question := user.Plural(countOwn(user, files), "Move {count} file to which folder?", "Move {count} files to which folder?")
 		return folderChoice(user.Language, all, question, int(n[2]), rangeData("moveallto", m), rangeData("moveall", m), rangeData("totals", m)), err
 	case "moveallto":
@@ -140,13 +140,13 @@ func (s *summaries) join(ctx context.Context, user viewer, m teleplay.Summary, p
 func (s *summaries) moveAll(ctx context.Context, user viewer, m teleplay.Summary, folder int32) (teleplay.Outgoing, error) {
 	var name string
 	if folder != 0 {
-		d, err := s.o.Library.Folder(ctx, user.ID, folder)
+		d, err := s.o.Catalog.Folder(ctx, user.ID, folder)
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}
 		name = safeText(d.Name)
 	}
-	moved, err := s.o.Summaries.Move(ctx, m, folder)
+	moved, err := s.o.Catalog.Summaries.Move(ctx, m, folder)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}

@@ -12,7 +12,7 @@ import (
 // showTrash returns a message that lists the user's deleted files and folders. Each one has a
 // button that restores it.
 func (b *Bot) showTrash(ctx context.Context, user viewer, page int) (teleplay.Outgoing, error) {
-	items, total, err := b.o.Library.Trash(ctx, user.ID, page, itemsPerPage)
+	items, total, err := b.o.Catalog.Trash(ctx, user.ID, page, itemsPerPage)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -44,7 +44,7 @@ func (b *Bot) showTrash(ctx context.Context, user viewer, page int) (teleplay.Ou
 // oldest of the user's own items, so they come last.
 func (b *Bot) hasRestoredTrash(ctx context.Context, user viewer, total int) (bool, error) {
 	for n := total; n > 0; n-- {
-		items, _, err := b.o.Library.Trash(ctx, user.ID, n, 1)
+		items, _, err := b.o.Catalog.Trash(ctx, user.ID, n, 1)
 		if err != nil || len(items) == 0 {
 			return false, err
 		}
@@ -64,7 +64,7 @@ func restoredTrashNotice(l *texts.Language) teleplay.Outgoing {
 
 // askEmptyTrash asks the user to confirm that everything in the trash is deleted for good.
 func (b *Bot) askEmptyTrash(ctx context.Context, user viewer) (teleplay.Outgoing, error) {
-	_, total, err := b.o.Library.Trash(ctx, user.ID, 1, 1)
+	_, total, err := b.o.Catalog.Trash(ctx, user.ID, 1, 1)
 	if err != nil || total == 0 {
 		return say(user.T("The trash is empty.")), err
 	}
@@ -92,17 +92,17 @@ func (b *Bot) withTrashWarning(ctx context.Context, user viewer, m teleplay.Outg
 
 // emptyTrash empties the user's trash. It asks again if the trash no longer has the number of items that the user has seen.
 func (b *Bot) emptyTrash(ctx context.Context, user viewer, seen int) (teleplay.Outgoing, error) {
-	_, total, err := b.o.Library.Trash(ctx, user.ID, 1, 1)
+	_, total, err := b.o.Catalog.Trash(ctx, user.ID, 1, 1)
 	if err != nil || total != seen {
 		return b.askEmptyTrash(ctx, user)
 	}
-	return say(user.T("The trash is empty now.")), b.o.EmptyTrash(ctx, user.ID)
+	return say(user.T("The trash is empty now.")), b.o.Catalog.EmptyTrash(ctx, user.ID)
 }
 
 // deletedMessage returns a message that tells the user how long a deleted file or folder can be
 // restored, with a button that restores it.
 func (b *Bot) deletedMessage(ctx context.Context, user viewer, what teleplay.Trashed) (teleplay.Outgoing, error) {
-	items, _, err := b.o.Library.Trash(ctx, user.ID, 1, itemsPerPage)
+	items, _, err := b.o.Catalog.Trash(ctx, user.ID, 1, itemsPerPage)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -145,15 +145,15 @@ func (b *Bot) restoreFile(ctx context.Context, user viewer, file int32) (telepla
 
 // restoreWithSubtitles takes a file out of the trash, and the subtitles that were deleted with it.
 func (b *Bot) restoreWithSubtitles(ctx context.Context, user viewer, file int32) error {
-	subtitles, err := b.o.Library.TrashedSubtitles(ctx, user.ID, file)
+	subtitles, err := b.o.Catalog.TrashedSubtitles(ctx, user.ID, file)
 	if err == nil {
-		_, _, err = b.o.Library.Restore(ctx, user.ID, append(subtitles, file), nil)
+		_, _, err = b.o.Catalog.Restore(ctx, user.ID, append(subtitles, file), nil)
 	}
 	return err
 }
 
 func (b *Bot) restoreFolder(ctx context.Context, user viewer, folder int32) (teleplay.Outgoing, error) {
-	if _, _, err := b.o.Library.Restore(ctx, user.ID, nil, []int32{folder}); err != nil {
+	if _, _, err := b.o.Catalog.Restore(ctx, user.ID, nil, []int32{folder}); err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	return b.showFolder(ctx, user, folder, 1)
@@ -168,14 +168,14 @@ func (b *Bot) deleteFromChannel(ctx context.Context) (bool, error) {
 	if b.o.Storage.OtherProgram() {
 		return false, nil
 	}
-	due, err := b.o.Library.ChannelDeletes(ctx, outboxBatch)
+	due, err := b.o.Catalog.ChannelDeletes(ctx, outboxBatch)
 	if err != nil || len(due) == 0 {
 		return false, err
 	}
 	gone, err := b.o.Storage.Delete(ctx, due)
 	switch {
 	case len(gone) > 0:
-		return true, errors.Join(err, b.o.Library.ChannelDeleted(ctx, gone))
+		return true, errors.Join(err, b.o.Catalog.ChannelDeleted(ctx, gone))
 	case err == nil:
 		err = errors.New("none of the messages was deleted from the storage channel")
 	}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/server/catalogparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -37,8 +36,7 @@ func TestOwnerDecidesAboutTheRestoredTrash(t *testing.T) {
 		h.noError(err)
 		defer restored.Close()
 		h.stop()
-		h.db, h.options.Library = restored, restored
-		h.options = catalogparts.ForBot(restored, h.options)
+		h.db, h.options.Catalog = restored, restored
 		h.restartWith(nil)
 		defer h.stop()
 		h.noError(restored.SweepTrash(ctx))

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -26,8 +27,10 @@ func testUnanswered(t *testing.T, l *texts.Language) {
 	reply := func(m teleplay.Outgoing) teleplay.ChatMessage {
 		return teleplay.ChatMessage{Update: teleplay.Update{From: teleplay.Person{ID: 1}, Text: withDirection(l, m).Text, ReplyTo: m.ReplyTo}, FromBot: true}
 	}
+	var unopened catalog.DB
+	b := New(botparts.Parts{Catalog: &unopened, Keeper: athome.New(athome.Options{Catalog: unopened.Keeps})})
 	card := func(to int32) teleplay.ChatMessage {
-		return reply(New(botparts.Parts{Keeper: noTargets{}}).savedCard(viewer{Language: l}, teleplay.File{Name: "a.zip"}, to))
+		return reply(b.savedCard(viewer{Language: l}, teleplay.File{Name: "a.zip"}, to))
 	}
 	cards := func(to int32) teleplay.ChatMessage { return reply(savedCards(l, make([]teleplay.File, 2), to)) }
 	type chats = []teleplay.ChatMessage
@@ -64,8 +67,3 @@ func testUnanswered(t *testing.T, l *texts.Language) {
 		}
 	}
 }
-
-// noTargets offers nothing to keep.
-type noTargets struct{ botparts.Keeper }
-
-func (noTargets) Targets(teleplay.File) []athome.Target { return nil }

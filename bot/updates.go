@@ -155,7 +155,7 @@ func failureReply(l *texts.Language, u teleplay.Update) teleplay.Outgoing {
 // message is not marked as handled, so the bot can handle it again.
 func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 	if u.Message == 0 || u.Edited {
-		return b.o.Library.Advance(ctx, u.Mark)
+		return b.o.Catalog.Advance(ctx, u.Mark)
 	}
 	_ = b.tryCreator(ctx, time.Minute) // this may be the creator's first message; findAdministrator reports errors
 	if handled, err := b.answerAdminCode(ctx, u); handled {
@@ -170,12 +170,12 @@ func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 			return b.answerStranger(ctx, u, requests)
 		}
 	}
-	seen, err := b.o.Library.Received(ctx, u.From.ID, u.Message)
+	seen, err := b.o.Catalog.Received(ctx, u.From.ID, u.Message)
 	if err != nil {
 		return err
 	}
 	if seen {
-		return b.o.Library.Advance(ctx, u.Mark)
+		return b.o.Catalog.Advance(ctx, u.Mark)
 	}
 	user, err := b.saveViewer(ctx, u.From)
 	if err != nil {
@@ -193,12 +193,12 @@ func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 	m, early := b.earlyAnswers[messageKey{u.From.ID, u.Message}]
 	var question teleplay.Question
 	if early { // after its early answer to this command, the bot may have asked the person another question, which stays open
-		question, err = b.o.Library.Asked(ctx, u.From.ID)
+		question, err = b.o.Catalog.Asked(ctx, u.From.ID)
 	} else {
 		m, question, err = b.answerText(ctx, user, u.Text)
 	}
 	if err == nil {
-		err = b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark, Ask: question})
+		err = b.o.Catalog.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark, Ask: question})
 	}
 	if err == nil {
 		delete(b.earlyAnswers, messageKey{u.From.ID, u.Message})
@@ -213,7 +213,7 @@ func (b *Bot) saveReply(ctx context.Context, u teleplay.Update, m teleplay.Outgo
 	if u.Media != nil && m.Text != "" && b.isAllowed(u.From) {
 		a.Skipped = &teleplay.SkippedFile{Name: ingest.FileName(u), Reason: m.Text, Failed: true}
 	}
-	return b.o.Library.Reply(ctx, a)
+	return b.o.Catalog.Reply(ctx, a)
 }
 
 // maxWaitingUpdates is how many messages may wait in memory for an earlier message. While so many

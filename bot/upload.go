@@ -51,7 +51,7 @@ func (b *Bot) handleUpload(ctx context.Context, user viewer, u teleplay.Update) 
 	upload.File.User, upload.Chat, upload.Source = user.ID, u.From.ID, u.Message
 	upload.Random, upload.Mark, upload.Replaces = forward.Random, u.Mark, old.ID
 	upload.ReadsAs = b.recent.read(u)
-	f, err := b.o.Library.AddFile(ctx, upload)
+	f, err := b.addFile(ctx, upload)
 	if err != nil {
 		b.groups.remove(messageKey{u.From.ID, u.Message})
 	}
@@ -165,4 +165,12 @@ func (b *Bot) sendDelayNotice(ctx context.Context, u teleplay.Update, nextNotice
 		pause = backoffMax
 	}
 	nextNotice[u.From.ID] = b.o.Now().Add(pause)
+}
+
+func (b *Bot) addFile(ctx context.Context, u teleplay.Upload) (teleplay.File, error) {
+	f, err := b.o.Catalog.AddFile(ctx, u)
+	if err == nil {
+		b.o.FileAdded(f)
+	}
+	return f, err
 }

@@ -85,7 +85,7 @@ func (b *Bot) webLink(ctx context.Context, user viewer) (teleplay.Outgoing, erro
 	b.o.Rand(raw)
 	key := base64.RawURLEncoding.EncodeToString(raw)
 	hash := sha256.Sum256([]byte(key))
-	if err := b.o.Library.AddKey(ctx, hash[:], user.ID, b.o.Now().Add(webLinkLifetime)); err != nil {
+	if err := b.o.Catalog.AddKey(ctx, hash[:], user.ID, b.o.Now().Add(webLinkLifetime)); err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	m := say(user.T("This link logs you in. It works once, within a minute. Don't share it."))

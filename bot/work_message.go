@@ -43,13 +43,13 @@ func (b *Bot) runWorkButton(ctx context.Context, user viewer, word string, n []i
 		m, err = b.showFile(ctx, user, n[0])
 	}
 	if err == nil {
-		err = b.o.AddNotice(ctx, user.TelegramID, m)
+		err = b.o.Catalog.AddNotice(ctx, user.TelegramID, m)
 	}
 	return teleplay.Outgoing{}, err
 }
 
 func (b *Bot) outline(ctx context.Context, user, work int32) (works.Outline, error) {
-	found, err := b.o.Works.Outlines(ctx, user, []int32{work})
+	found, err := b.o.Catalog.WorkLists.Outlines(ctx, user, []int32{work})
 	if len(found) == 0 {
 		err = cmp.Or[error](err, errWorkGone)
 	}
@@ -138,7 +138,7 @@ func playLabel(l *texts.Language, f teleplay.File) string {
 
 // workFiles returns one page of all files of a work, with its extras and subtitles, and a button for their folder.
 func (b *Bot) workFiles(ctx context.Context, user viewer, work int32, page int) (teleplay.Outgoing, error) {
-	w, err := b.o.Works.View(ctx, user.ID, work)
+	w, err := b.o.Catalog.WorkLists.View(ctx, user.ID, work)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -161,16 +161,16 @@ func (b *Bot) poster(ctx context.Context, chat int64, work int32) ([]byte, error
 	if work == 0 {
 		return nil, nil
 	}
-	user, err := b.o.Library.UserByTelegram(ctx, chat)
+	user, err := b.o.Catalog.UserByTelegram(ctx, chat)
 	var w works.Outline
 	if err == nil {
 		w, err = b.outline(ctx, user.ID, work)
 	}
 	var picture teleplay.Thumb
 	if w.Poster != "" {
-		picture, err = b.o.WorkPicture(ctx, user.ID, work, details.Poster)
+		picture, err = b.o.Catalog.WorkDetails.Picture(ctx, user.ID, work, details.Poster)
 	} else if w.Cover != 0 {
-		picture, err = b.o.Thumbnail(ctx, user.ID, w.Cover)
+		picture, err = b.o.Catalog.Thumb(ctx, user.ID, w.Cover)
 	}
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return nil, nil

@@ -21,8 +21,8 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/workstore"
 )
 
-// DB is an open catalog. Its methods are safe for concurrent use. It embeds the core and the parts that the API and the bot
-// use together, so it fits their interfaces, and a new method of an embedded part needs no wiring.
+// DB is an open catalog. Its methods are safe for concurrent use. It embeds the core and the parts whose method names
+// are unique. The other parts are fields.
 type DB struct {
 	*store.DB
 	backups.Backups

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -21,7 +22,7 @@ type Accounts struct {
 	Apps     *Apps
 
 	checker *Checker
-	catalog Catalog
+	catalog *catalog.DB
 
 	mu    sync.Mutex
 	users map[int32]teleplay.User // cache of users by their ID, cleared each time that the list of ended sessions is read; guarded by mu

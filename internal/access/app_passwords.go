@@ -9,6 +9,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -45,7 +46,7 @@ func (a *Accounts) AddAppPassword(ctx context.Context, v Viewer, p teleplay.AppP
 		return p, "", fmt.Errorf("create an app password: %w", err)
 	}
 	p.User = v.User.ID
-	p, err = a.Apps.store.AddPassword(ctx, p, passwordHash(password))
+	p, err = a.Apps.catalog.Apps.AddPassword(ctx, p, passwordHash(password))
 	return p, password, err
 }
 
@@ -65,10 +66,10 @@ func (a *Accounts) DropAppPassword(ctx context.Context, v Viewer, id int32) erro
 }
 
 // dropAppPasswords deletes all app passwords of a user.
-func dropAppPasswords(ctx context.Context, l AppPasswords, user int32) error {
-	all, err := l.AppPasswords(ctx, user)
+func dropAppPasswords(ctx context.Context, db *catalog.DB, user int32) error {
+	all, err := db.AppPasswords(ctx, user)
 	for _, p := range all {
-		if err := l.DropAppPassword(ctx, user, p.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
+		if err := db.DropAppPassword(ctx, user, p.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 			return err
 		}
 	}

@@ -27,7 +27,7 @@ func BenchmarkByAppPassword(b *testing.B) {
 	user, err := db.SaveUser(b.Context(), teleplay.Person{ID: 1})
 	check(err)
 	checker := access.New(access.Options{Settings: access.Settings{Users: []int64{1}}, Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)})
-	accounts, end, err := checker.Lead(b.Context(), db, db.Profiles, db.Apps)
+	accounts, end, err := checker.Lead(b.Context(), db)
 	check(err)
 	defer end()
 	_, password, err := accounts.AddAppPassword(b.Context(), access.Viewer{User: user}, teleplay.AppPassword{Name: "NAS", Scope: teleplay.ScopeUpload}, false)

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -20,26 +21,10 @@ import (
 // extendInterval is how long after its last extension the use of a login extends it again.
 const extendInterval = time.Hour
 
-// AppStore stores the logins of other projects' apps. Catalog stores and spends their login codes.
-type AppStore interface {
-	// Code finds an AppCode by the hash of its secret.
-	Code(ctx context.Context, hash []byte) (teleplay.LoginCode, error)
-	AddPassword(ctx context.Context, p teleplay.AppPassword, hash []byte) (teleplay.AppPassword, error)
-	// LogIn starts a session for the user and the profile of the app password with this hash.
-	LogIn(ctx context.Context, password []byte, s teleplay.Session) (teleplay.Session, error)
-
-	ByToken(ctx context.Context, hash []byte) (teleplay.Session, error)
-	ByDevice(ctx context.Context, device int32) (teleplay.Session, error)
-	Extend(ctx context.Context, expires map[int32]time.Time) error
-
-	Open(ctx context.Context, session int32, files []int32, until time.Time) error
-	OpenUntil(ctx context.Context, session, file int32) (time.Time, error)
-}
-
 // Apps begins and checks the logins of other projects' apps.
 type Apps struct {
 	accounts *Accounts
-	store    AppStore
+	catalog  *catalog.DB
 
 	mu   sync.Mutex
 	used map[int32]time.Time // the new end of each login session that extendUsed must extend; guarded by mu
@@ -68,7 +53,7 @@ func (a *Apps) AddCode(ctx context.Context, d AppDevice) (c teleplay.LoginCode, 
 	if secret, err = a.randomDigits(32); err != nil {
 		return c, "", err
 	}
-	c, err = a.accounts.catalog.AddCode(ctx, teleplay.LoginCode{
+	c, err = a.catalog.AddCode(ctx, teleplay.LoginCode{
 		Kind: teleplay.AppCode, DeviceHash: hash(secret), Address: d.Address, DeviceName: CleanText(d.Name, MaxName), Client: CleanText(d.Client, MaxName),
 		Expires: o.Now().Add(deviceCodeLife), Scope: teleplay.ScopeWatch,
 	})
@@ -78,7 +63,7 @@ func (a *Apps) AddCode(ctx context.Context, d AppDevice) (c teleplay.LoginCode, 
 // Code returns the login code of a secret if it is waiting, asked or approved, and otherwise ErrNotFound. Apps ask
 // up to once a second, so only unknown secrets count for the limit of the address.
 func (a *Apps) Code(ctx context.Context, secret, address string) (teleplay.LoginCode, error) {
-	c, err := a.store.Code(ctx, hash(secret))
+	c, err := a.catalog.Apps.Code(ctx, hash(secret))
 	switch {
 	case errors.Is(err, teleplay.ErrNotFound):
 		if err = a.accounts.checker.o.Limits.Verify.Take(address); err == nil {
@@ -102,7 +87,7 @@ func (a *Apps) ByCode(ctx context.Context, secret string, d AppDevice) (AppLogin
 	if err != nil {
 		return AppLogin{}, err
 	}
-	user, err := a.accounts.catalog.User(ctx, c.User)
+	user, err := a.catalog.User(ctx, c.User)
 	if err != nil {
 		return AppLogin{}, fmt.Errorf("find the user who confirmed the login code: %w", err)
 	}
@@ -110,7 +95,7 @@ func (a *Apps) ByCode(ctx context.Context, secret string, d AppDevice) (AppLogin
 		return AppLogin{}, errLoginRefused
 	}
 	d.Name, d.Client = c.DeviceName, c.Client
-	return a.logIn(user, d, func(s teleplay.Session) (teleplay.Session, error) { return a.accounts.catalog.SpendCode(ctx, c.ID, s) })
+	return a.logIn(user, d, func(s teleplay.Session) (teleplay.Session, error) { return a.catalog.SpendCode(ctx, c.ID, s) })
 }
 
 // ByPassword logs an app in with an app password that has the right Watch. The login has the profile of the
@@ -124,7 +109,7 @@ func (a *Apps) ByPassword(ctx context.Context, password string, d AppDevice) (Ap
 		return AppLogin{}, err
 	}
 	return a.logIn(v.User, d, func(s teleplay.Session) (teleplay.Session, error) {
-		return a.store.LogIn(ctx, passwordHash(password), s)
+		return a.catalog.Apps.LogIn(ctx, passwordHash(password), s)
 	})
 }
 
@@ -167,7 +152,7 @@ func (a *Apps) randomDigits(n int) (string, error) {
 
 // ByToken returns the viewer whose token this is. It writes nothing: Checker.Run extends the login within 20 s.
 func (a *Apps) ByToken(ctx context.Context, token string) (Viewer, error) {
-	s, err := a.store.ByToken(ctx, hash(token))
+	s, err := a.catalog.Apps.ByToken(ctx, hash(token))
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return Viewer{}, ErrUnauthenticated
 	}
@@ -226,7 +211,7 @@ func (a *Apps) extendUsed(ctx context.Context) {
 	}
 	wait, cancel := context.WithTimeout(ctx, accessTimeout) // the access lists are read next
 	defer cancel()
-	if err := a.store.Extend(wait, used); err != nil && ctx.Err() == nil {
+	if err := a.catalog.Apps.Extend(wait, used); err != nil && ctx.Err() == nil {
 		a.accounts.checker.o.Log.Warn("extending the logins of apps failed, retrying after their next requests", slog.Any("err", err))
 	}
 }

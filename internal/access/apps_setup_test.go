@@ -1,7 +1,6 @@
 package access_test
 
 import (
-	"context"
 	"errors"
 	"log/slog"
 	"math/rand/v2"
@@ -26,43 +25,9 @@ type leader struct {
 	*access.Accounts
 	checker *access.Checker
 	db      *catalog.DB
-	store   *flakyStore
 	owner   access.Viewer
 	usual   string // the app password of logIn
 	elapsed atomic.Int64
-}
-
-// flakyStore counts writes, and can make calls fail.
-type flakyStore struct {
-	access.AppStore
-	writes            atomic.Int32
-	offline, readOnly bool
-}
-
-func (s *flakyStore) ByToken(ctx context.Context, hash []byte) (teleplay.Session, error) {
-	if s.offline {
-		return teleplay.Session{}, teleplay.ErrUnavailable
-	}
-	return s.AppStore.ByToken(ctx, hash)
-}
-
-func (s *flakyStore) ByDevice(ctx context.Context, device int32) (teleplay.Session, error) {
-	if s.offline {
-		return teleplay.Session{}, teleplay.ErrUnavailable
-	}
-	return s.AppStore.ByDevice(ctx, device)
-}
-
-func (s *flakyStore) Extend(ctx context.Context, expires map[int32]time.Time) error {
-	if s.writes.Add(1); s.readOnly {
-		return teleplay.ErrUnavailable
-	}
-	return s.AppStore.Extend(context.WithoutCancel(ctx), expires) // without the time limit, which a busy machine may exceed
-}
-
-func (s *flakyStore) Open(ctx context.Context, session int32, files []int32, until time.Time) error {
-	s.writes.Add(1)
-	return s.AppStore.Open(ctx, session, files, until)
 }
 
 func newLeader(t testing.TB) *leader {
@@ -74,7 +39,6 @@ func newLeader(t testing.TB) *leader {
 	t.Cleanup(func() { l.db.Close() })
 	l.owner.User, err = l.db.SaveUser(t.Context(), teleplay.Person{ID: 1})
 	l.ok(err)
-	l.store = &flakyStore{AppStore: l.db.Apps}
 	l.start(2)
 	return l
 }
@@ -87,7 +51,7 @@ func (l *leader) start(seed byte) {
 		Now:    l.now, Rand: rand.NewChaCha8([32]byte{seed}), Log: slog.New(slog.DiscardHandler),
 	})
 	var err error
-	l.Accounts, _, err = l.checker.Lead(l.Context(), l.db, l.db.Profiles, l.store)
+	l.Accounts, _, err = l.checker.Lead(l.Context(), l.db)
 	l.ok(err)
 }
 

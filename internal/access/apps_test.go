@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -122,20 +123,21 @@ func TestEndsOfAnAppLogin(t *testing.T) {
 func TestUseExtendsAnAppLogin(t *testing.T) {
 	l, ctx := newLeader(t), t.Context()
 	login, idle := l.logIn(tv), l.logIn(access.AppDevice{})
+	writes, readOnly := dbtest.Count(t, l.db, "extend logins of apps"), dbtest.FailWhile(t, l.db, "extend logins of apps")
 	use := func(after time.Duration, wantWrites int32) {
 		t.Helper()
 		l.advance(after)
 		for range 3 {
 			l.ok(errorOf(l.Apps.ByToken(ctx, login.Token)))
 		}
-		if l.Apps.ExtendUsed(ctx); l.store.writes.Swap(0) != wantWrites {
+		if l.Apps.ExtendUsed(ctx); writes.Swap(0) != wantWrites {
 			t.Fatalf("the use after %v has not caused %d writes", after, wantWrites)
 		}
 	}
 	use(59*time.Minute, 0)
-	l.store.readOnly = true
+	readOnly.Store(true)
 	use(time.Minute, 1)
-	l.store.readOnly = false
+	readOnly.Store(false)
 	use(0, 1)
 	use(59*time.Minute, 0)
 
@@ -181,7 +183,7 @@ func TestRunExtendsAppLogins(t *testing.T) {
 func TestUnavailableCatalogEndsNoAppLogin(t *testing.T) {
 	l, ctx := newLeader(t), t.Context()
 	login := l.logIn(tv)
-	l.store.offline = true
+	dbtest.FailWhile(t, l.db, "read login of an app", "read login of a device").Store(true)
 	l.want(teleplay.ErrUnavailable, errorOf(l.Apps.ByToken(ctx, login.Token)))
 	l.want(teleplay.ErrUnavailable, errorOf(l.Apps.ByPictureID(ctx, l.fileID(login, 7))))
 	l.want(teleplay.ErrUnavailable, errorOf(l.Apps.ByFileID(ctx, l.fileID(login, 7))))

@@ -17,6 +17,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -109,11 +110,11 @@ func (c *Checker) hasLostAccess(u teleplay.User) bool { return u.TelegramID != 0
 
 // Lead makes the Checker read the access lists from a catalog, until end is called. It fails if it cannot
 // read them now, because it could not refuse the tokens of ended login sessions and of removed people.
-func (c *Checker) Lead(ctx context.Context, catalog Catalog, profiles ProfileStore, apps AppStore) (accounts *Accounts, end func(), err error) {
-	accounts = &Accounts{checker: c, catalog: catalog, users: map[int32]teleplay.User{}}
-	accounts.Profiles, accounts.Apps = &Profiles{accounts, profiles}, &Apps{accounts: accounts, store: apps}
-	accounts.Logins = Logins{c, catalog, accounts.Profiles}
-	accounts.Locks = newLocks(accounts, profiles)
+func (c *Checker) Lead(ctx context.Context, db *catalog.DB) (accounts *Accounts, end func(), err error) {
+	accounts = &Accounts{checker: c, catalog: db, users: map[int32]teleplay.User{}}
+	accounts.Profiles, accounts.Apps = &Profiles{accounts, db}, &Apps{accounts: accounts, catalog: db}
+	accounts.Logins = Logins{c, db, accounts.Profiles}
+	accounts.Locks = newLocks(accounts)
 	if err := accounts.Locks.begin(ctx); err != nil {
 		return nil, nil, err
 	}

@@ -115,7 +115,7 @@ func (a *Apps) ByFileID(ctx context.Context, id string, others ...string) (Viewe
 	if err != nil {
 		return Viewer{}, err
 	}
-	until, err := a.store.OpenUntil(ctx, v.Session, it.Object)
+	until, err := a.catalog.Apps.OpenUntil(ctx, v.Session, it.Object)
 	if err != nil {
 		return Viewer{}, err
 	}
@@ -131,7 +131,7 @@ func (a *Apps) byDevice(ctx context.Context, device int32) (Viewer, error) {
 	if device == 0 {
 		return Viewer{}, ErrUnauthenticated
 	}
-	s, err := a.store.ByDevice(ctx, device)
+	s, err := a.catalog.Apps.ByDevice(ctx, device)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return Viewer{}, ErrSessionEnded
 	}
@@ -151,12 +151,12 @@ func (a *Apps) NoteOpened(ctx context.Context, v Viewer, files ...int32) error {
 	}
 	until := a.accounts.checker.o.Now().Add(openedLife)
 	for _, file := range files {
-		stored, err := a.store.OpenUntil(ctx, v.Session, file)
+		stored, err := a.catalog.Apps.OpenUntil(ctx, v.Session, file)
 		if err != nil {
 			return err
 		}
 		if stored.After(until) || !stored.After(until.Add(-openedInterval)) { // it is later if the clock was set back
-			return a.store.Open(ctx, v.Session, files, until)
+			return a.catalog.Apps.Open(ctx, v.Session, files, until)
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -62,6 +63,7 @@ func BenchmarkItemID(b *testing.B) {
 
 func TestIDOpensOnlyWhatItsDeviceHasOpened(t *testing.T) {
 	l, ctx := newLeader(t), t.Context()
+	writes := dbtest.Count(t, l.db, "store opened files")
 	login, phone := l.logIn(tv), l.logIn(access.AppDevice{ID: "phone"})
 	film := l.fileID(login, 7)
 	byFile := func(id string, others ...string) error { return errorOf(l.Apps.ByFileID(ctx, id, others...)) }
@@ -90,8 +92,8 @@ func TestIDOpensOnlyWhatItsDeviceHasOpened(t *testing.T) {
 		writes int32
 	}{{59 * time.Minute, 1}, {time.Minute, 2}} {
 		l.advance(step.after)
-		if l.ok(l.Apps.NoteOpened(ctx, login.Viewer, 7)); l.store.writes.Load() != step.writes {
-			t.Errorf("the opened file was written %d times, want %d", l.store.writes.Load(), step.writes)
+		if l.ok(l.Apps.NoteOpened(ctx, login.Viewer, 7)); writes.Load() != step.writes {
+			t.Errorf("the opened file was written %d times, want %d", writes.Load(), step.writes)
 		}
 	}
 	l.advance(24*time.Hour - time.Millisecond)

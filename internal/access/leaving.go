@@ -24,16 +24,9 @@ var (
 	errLeaveTooSoon = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "The bot has just asked about this device. Try again in a minute.")
 )
 
-// LeaveStore stores the newest request of each login session to leave a child's profile.
-type LeaveStore interface {
-	LeaveRequest(ctx context.Context, session int32) (teleplay.LeaveRequest, error)
-	// AskToLeave stores a request, and makes the bot ask the user.
-	AskToLeave(ctx context.Context, r teleplay.LeaveRequest) error
-}
-
 // checkLeave returns nil if the user has allowed a login session to get this profile. Otherwise it asks the user.
 func (p *Profiles) checkLeave(ctx context.Context, session, to int32) error {
-	r, err := p.store.LeaveRequest(ctx, session)
+	r, err := p.catalog.Profiles.LeaveRequest(ctx, session)
 	if err != nil {
 		return err
 	}
@@ -50,7 +43,8 @@ func (p *Profiles) checkLeave(ctx context.Context, session, to int32) error {
 	case r.State != "" && pause > 0:
 		return errLeaveTooSoon.After(pause)
 	}
-	if err := p.store.AskToLeave(ctx, teleplay.LeaveRequest{Session: session, Number: r.Number + 1, To: to, Expires: now.Add(leaveLife)}); err != nil {
+	next := teleplay.LeaveRequest{Session: session, Number: r.Number + 1, To: to, Expires: now.Add(leaveLife)}
+	if err := p.catalog.Profiles.AskToLeave(ctx, next); err != nil {
 		return err
 	}
 	return errLeaveAsked

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -28,40 +29,32 @@ const lockAfter = 5 * time.Minute
 
 var ErrLocked = teleplay.Fail(teleplay.ErrDenied, "login_locked", "This login is locked. Open TelePlay, and choose who is watching.")
 
-// LockStore stores the locks of login sessions.
-type LockStore interface {
-	// Locks returns the login sessions that are locked (true), and those that lock by themselves (false).
-	Locks(ctx context.Context) (map[int32]bool, error)
-	SetLocked(ctx context.Context, session int32, locked bool) error
-	SetAutoLock(ctx context.Context, session int32, to teleplay.AutoLock) error
-}
-
 // Locks locks and opens login sessions. Only the leader has it.
 type Locks struct {
 	accounts *Accounts
-	store    LockStore
+	catalog  *catalog.DB
 	since    time.Time    // when this node began to lead
 	turn     limits.Slots // held while stored is read from the catalog or changed there, so that an older state never replaces a newer one
 
 	mu       sync.Mutex
-	stored   map[int32]bool      // as LockStore.Locks returns it; guarded by mu
+	stored   map[int32]bool      // true = locked, false = locks by itself; guarded by mu
 	lastPage map[int32]time.Time // when each login session last had an open page; guarded by mu
 }
 
-func newLocks(a *Accounts, store LockStore) *Locks {
-	return &Locks{accounts: a, store: store, since: a.checker.o.Now(), turn: make(limits.Slots, 1), lastPage: map[int32]time.Time{}}
+func newLocks(a *Accounts) *Locks {
+	return &Locks{accounts: a, catalog: a.catalog, since: a.checker.o.Now(), turn: make(limits.Slots, 1), lastPage: map[int32]time.Time{}}
 }
 
 // begin reads the locks for a new leader. The machine may have been off since the last page was closed.
 func (l *Locks) begin(ctx context.Context) error {
-	stored, err := l.store.Locks(ctx)
+	stored, err := l.catalog.Profiles.Locks(ctx)
 	if err != nil {
 		return fmt.Errorf("read the locks of login sessions: %w", err)
 	}
 	for id, locked := range stored {
-		s, err := l.accounts.catalog.Session(ctx, id)
+		s, err := l.catalog.Session(ctx, id)
 		if err == nil && !locked && l.since.Sub(s.LastSeen) > l.accounts.checker.o.AccessLife+lockAfter {
-			err = l.store.SetLocked(ctx, id, true)
+			err = l.catalog.Profiles.SetLocked(ctx, id, true)
 		}
 		if err != nil {
 			return fmt.Errorf("lock an unused login session: %w", err)
@@ -104,7 +97,7 @@ func (l *Locks) Report(ctx context.Context, v Viewer, r PageReport) (key string,
 	}
 	if s.AutoLock != wanted {
 		l.notePage(s.ID, s.Created)
-		if err := l.store.SetAutoLock(ctx, s.ID, wanted); err != nil {
+		if err := l.catalog.Profiles.SetAutoLock(ctx, s.ID, wanted); err != nil {
 			return "", false, err
 		}
 		err = l.update(ctx)
@@ -149,7 +142,7 @@ func (l *Locks) open(ctx context.Context, session int32) error {
 	}
 	defer release()
 	if l.has(session) {
-		if err := l.store.SetLocked(ctx, session, false); err != nil {
+		if err := l.catalog.Profiles.SetLocked(ctx, session, false); err != nil {
 			return err
 		}
 	}
@@ -169,7 +162,7 @@ func (l *Locks) update(ctx context.Context) error {
 		return ctx.Err()
 	}
 	defer release()
-	stored, err := l.store.Locks(ctx)
+	stored, err := l.catalog.Profiles.Locks(ctx)
 	if err != nil {
 		return fmt.Errorf("read the locks of login sessions: %w", err)
 	}
@@ -185,7 +178,7 @@ func (l *Locks) update(ctx context.Context) error {
 		if isStored {
 			continue
 		}
-		if err := l.store.SetLocked(ctx, session, true); err != nil {
+		if err := l.catalog.Profiles.SetLocked(ctx, session, true); err != nil {
 			return err
 		}
 	}

@@ -16,13 +16,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Logins begins and renews login sessions.
 type Logins struct {
 	checker  *Checker
-	catalog  Catalog
+	catalog  *catalog.DB
 	profiles *Profiles
 }
 

@@ -50,7 +50,7 @@ func (p *Profiles) SetPIN(ctx context.Context, v Viewer, pin, old string) error 
 		return err
 	}
 	defer p.accounts.clearUsers()
-	return p.store.SetPIN(ctx, v.User.ID, hash)
+	return p.catalog.Profiles.SetPIN(ctx, v.User.ID, hash)
 }
 
 // checkOldPIN returns nil if the viewer may replace the PIN.
@@ -59,7 +59,7 @@ func (p *Profiles) checkOldPIN(ctx context.Context, v Viewer, old string) error 
 	if err != nil {
 		return err
 	}
-	user, err := p.accounts.catalog.User(ctx, s.User) // the cached user may not know of a new PIN yet
+	user, err := p.catalog.User(ctx, s.User) // the cached user may not know of a new PIN yet
 	switch {
 	case err != nil || !user.HasPIN || p.accounts.checker.o.Now().Sub(s.Created) <= newLoginLife:
 		return err
@@ -72,7 +72,7 @@ func (p *Profiles) checkOldPIN(ctx context.Context, v Viewer, old string) error 
 // checkPIN returns nil if the PIN is right. It counts the guess before it checks it, so neither parallel
 // requests nor a crash give further guesses.
 func (p *Profiles) checkPIN(ctx context.Context, user int32, pin string) error {
-	hash, left, err := p.store.CountGuess(ctx, user, pinWait)
+	hash, left, err := p.catalog.Profiles.CountGuess(ctx, user, pinWait)
 	switch {
 	case err != nil:
 		return err
@@ -89,7 +89,7 @@ func (p *Profiles) checkPIN(ctx context.Context, user int32, pin string) error {
 	case !ok:
 		return errWrongPIN
 	}
-	return p.store.ForgetGuesses(ctx, user)
+	return p.catalog.Profiles.ForgetGuesses(ctx, user)
 }
 
 // pinWait returns how long the next guess must wait after so many wrong ones.

@@ -5,8 +5,8 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"time"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -16,35 +16,15 @@ import (
 // tickets and stop their streams. The refresh token stays valid, so a client that has missed the change
 // gets the new tokens with its next refresh.
 
-// ProfileStore stores profiles, the profile of each login session, and PINs.
-type ProfileStore interface {
-	LockStore
-	LeaveStore
-
-	List(ctx context.Context, user int32) ([]teleplay.Profile, error)
-	Get(ctx context.Context, user, id int32) (teleplay.Profile, error)
-	Add(ctx context.Context, p teleplay.Profile) (teleplay.Profile, error)
-	Change(ctx context.Context, user, id int32, c teleplay.ProfileChange) (teleplay.Profile, error)
-	Delete(ctx context.Context, user, id int32) error
-	// Switch gives a login session another profile and a new token ID. It fails if s is out of date.
-	Switch(ctx context.Context, s teleplay.Session, profile int32) (teleplay.Session, error)
-
-	SetPIN(ctx context.Context, user int32, hash string) error
-	// CountGuess counts a guess and returns the hash of the PIN; "" = the user has none. wait says how long the next
-	// guess must wait after so many. If this guess is too early, CountGuess only returns the time that is left.
-	CountGuess(ctx context.Context, user int32, wait func(guesses int) time.Duration) (hash string, left time.Duration, err error)
-	ForgetGuesses(ctx context.Context, user int32) error
-}
-
 // Profiles reads and changes the profiles and the PIN of a viewer, and the profile of the viewer's login session.
 type Profiles struct {
 	accounts *Accounts
-	store    ProfileStore
+	catalog  *catalog.DB
 }
 
 // List returns the profiles of the viewer's user.
 func (p *Profiles) List(ctx context.Context, v Viewer) ([]teleplay.Profile, error) {
-	return p.store.List(ctx, v.User.ID)
+	return p.catalog.Profiles.List(ctx, v.User.ID)
 }
 
 // Current returns the profile that a viewer uses, or nil.
@@ -56,19 +36,19 @@ func (p *Profiles) find(ctx context.Context, user, id int32) (*teleplay.Profile,
 	if id == 0 {
 		return nil, nil
 	}
-	profile, err := p.store.Get(ctx, user, id)
+	profile, err := p.catalog.Profiles.Get(ctx, user, id)
 	return &profile, err
 }
 
 // Add gives the viewer's user a further profile.
 func (p *Profiles) Add(ctx context.Context, v Viewer, profile teleplay.Profile) (teleplay.Profile, error) {
 	profile.User = v.User.ID
-	return p.store.Add(ctx, profile)
+	return p.catalog.Profiles.Add(ctx, profile)
 }
 
 // Change changes a profile, also for the login sessions that use it.
 func (p *Profiles) Change(ctx context.Context, v Viewer, id int32, c teleplay.ProfileChange) (teleplay.Profile, error) {
-	profile, err := p.store.Change(ctx, v.User.ID, id, c)
+	profile, err := p.catalog.Profiles.Change(ctx, v.User.ID, id, c)
 	if err == nil {
 		p.refreshAllNodes(ctx)
 	}
@@ -77,7 +57,7 @@ func (p *Profiles) Change(ctx context.Context, v Viewer, id int32, c teleplay.Pr
 
 // Delete deletes a profile. If it is a child's, the login sessions that use it end.
 func (p *Profiles) Delete(ctx context.Context, v Viewer, id int32) error {
-	err := p.store.Delete(ctx, v.User.ID, id)
+	err := p.catalog.Profiles.Delete(ctx, v.User.ID, id)
 	if err == nil {
 		p.refreshAllNodes(ctx)
 	}
@@ -119,7 +99,7 @@ func (p *Profiles) Switch(ctx context.Context, v Viewer, c Choice) (Login, error
 		return Login{}, err
 	}
 	if changes {
-		if s, err = p.store.Switch(ctx, s, c.Profile); err != nil {
+		if s, err = p.catalog.Profiles.Switch(ctx, s, c.Profile); err != nil {
 			return Login{}, err
 		}
 		a.checker.ended.add(v.tokenID())

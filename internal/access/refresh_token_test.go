@@ -6,32 +6,18 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
-
-// offlineCatalog has empty access lists, and cannot read login sessions.
-type offlineCatalog struct{ access.Catalog }
-
-func (offlineCatalog) Revoked(context.Context, time.Time) ([]teleplay.Session, error) {
-	return nil, nil
-}
-func (offlineCatalog) JoinRequests(context.Context) ([]teleplay.JoinRequest, error) { return nil, nil }
-
-func (offlineCatalog) Session(context.Context, int32) (teleplay.Session, error) {
-	return teleplay.Session{}, teleplay.ErrUnavailable
-}
-
-// noLocks is a library without locked logins.
-type noLocks struct{ access.ProfileStore }
-
-func (noLocks) Locks(context.Context) (map[int32]bool, error) { return nil, nil }
 
 // The context of a request ends when its node stops leading. The next leader must get the request soon.
 func TestRefreshEndsWithItsRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		checker := access.New(access.Options{Settings: access.Settings{Secret: []byte("a secret")}, Now: time.Now})
-		accounts, _, err := checker.Lead(t.Context(), offlineCatalog{}, noLocks{}, nil)
+		db := dbtest.Open(t)
+		dbtest.Fail(t, db, "read login session", teleplay.ErrUnavailable)
+		accounts, _, err := checker.Lead(t.Context(), db)
 		if err != nil {
 			t.Fatal(err)
 		}

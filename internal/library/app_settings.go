@@ -9,7 +9,7 @@ import (
 
 // ReadAppSetting decodes a setting of the viewer's current profile into value. If none is stored, value does not change.
 func (l *Library) ReadAppSetting(ctx context.Context, v access.Viewer, kind, name string, value any) error {
-	content, err := l.o.Queries.AppSetting(ctx, v.Watcher(), kind, name)
+	content, err := l.o.Catalog.AppSetting(ctx, v.Watcher(), kind, name)
 	if err != nil || content == "" {
 		return err
 	}
@@ -22,5 +22,5 @@ func (l *Library) SaveAppSetting(ctx context.Context, v access.Viewer, kind, nam
 	if err != nil {
 		return err
 	}
-	return l.o.Queries.SetAppSetting(ctx, v.Watcher(), kind, name, string(content))
+	return l.o.Catalog.SetAppSetting(ctx, v.Watcher(), kind, name, string(content))
 }

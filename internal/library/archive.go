@@ -29,7 +29,7 @@ func (v *View) WithSubtitles(ctx context.Context, ids []int32) (files []teleplay
 			return nil, err
 		}
 		for _, f := range append([]teleplay.File{f}, subtitles...) {
-			if err := v.library.o.Available(ctx, f); err != nil {
+			if err := v.catalog.Channels.Available(ctx, f); err != nil {
 				return nil, err
 			}
 			if !slices.ContainsFunc(files, func(other teleplay.File) bool { return other.ID == f.ID }) {

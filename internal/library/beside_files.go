@@ -26,7 +26,7 @@ type BesideQuestion struct {
 
 // trackFiles returns the subtitle and sound files of a film that can be read.
 func (l *Library) trackFiles(ctx context.Context, watcher, film int32) ([]teleplay.File, error) {
-	files, err := l.o.Queries.TrackFiles(ctx, watcher, film)
+	files, err := l.o.Catalog.TrackFiles(ctx, watcher, film)
 	return slices.DeleteFunc(files, func(f teleplay.File) bool { return f.Size == 0 || l.availableToTicket(ctx, f) != nil }), err
 }
 

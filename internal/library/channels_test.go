@@ -2,47 +2,37 @@ package library_test
 
 import (
 	"context"
-	"errors"
 	"testing"
-	"time"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
-// subtitledCatalog gives each file the subtitle file 3.
-type subtitledCatalog struct{ ownersCatalog }
-
-func (subtitledCatalog) Subtitles(context.Context, int32, int32) ([]teleplay.File, error) {
-	return []teleplay.File{{ID: 3}}, nil
-}
-
 func TestFilesOfALostChannelAreListedButNotSent(t *testing.T) {
-	ctx, lost := t.Context(), teleplay.Fail(teleplay.ErrUnavailable, "channel_unavailable", "")
-	ticket := access.Viewer{Ticket: &teleplay.File{ID: 1, Date: time.Unix(1, 0), Address: posts.Address{Attached: true}}}
-	lib := newLibrary(library.Options{Catalog: subtitledCatalog{}, Services: library.Services{
-		Available: func(context.Context, teleplay.File) error { return lost },
-		Opened:    func(context.Context, teleplay.File) { t.Error("a file that cannot be read counts as opened") },
+	ctx, o := t.Context(), newOwner(t)
+	film := dbtest.Attach(t, o.db, o.add(teleplay.File{}), -1001)
+	subtitles := dbtest.Attach(t, o.db, o.add(teleplay.File{Name: "Film.srt", Kind: teleplay.Document}), -1001)
+	dbtest.LoseChannel(t, o.db, -1001, false)
+	lib := newLibrary(library.Options{Catalog: o.db, Services: library.Services{
+		Opened: func(context.Context, teleplay.File) { t.Error("a file that cannot be read counts as opened") },
 	}})
-	person := access.Viewer{Session: 1}
-	if _, err := lib.File(ctx, person, 1); err != nil {
+	if _, err := lib.File(ctx, o.Viewer, film.ID); err != nil {
 		t.Errorf("the file's details gave the error %v", err)
 	}
-	errs := map[string]error{}
-	_, errs["login"] = lib.FileToSend(ctx, person, 1)
-	_, errs["ticket"] = lib.FileToSend(ctx, ticket, 1)
-	_, errs["subtitles of a link"] = lib.SubtitleFile(ctx, access.Viewer{Link: &teleplay.Link{File: 1}}, 3)
-	_, errs["archive"] = lib.View(person).WithSubtitles(ctx, []int32{1})
+	ticket, errs := access.Viewer{Ticket: &film}, map[string]error{}
+	_, errs["login"] = lib.FileToSend(ctx, o.Viewer, film.ID)
+	_, errs["ticket"] = lib.FileToSend(ctx, ticket, film.ID)
+	_, errs["subtitles of a link"] = lib.SubtitleFile(ctx, access.Viewer{User: o.User, Link: &teleplay.Link{File: film.ID}}, subtitles.ID)
+	_, errs["archive"] = lib.View(o.Viewer).WithSubtitles(ctx, []int32{film.ID})
 	for way, err := range errs {
-		if !errors.Is(err, lost) {
-			t.Errorf("%s: got the error %v, want %v", way, err, lost)
-		}
+		t.Run(way, func(t *testing.T) { check.Error(t, err, teleplay.ErrUnavailable, "channel_unavailable") })
 	}
 
-	lost.Code = "catalog_down"
-	if _, err := lib.FileToSend(ctx, ticket, 1); err != nil {
+	dbtest.Fail(t, o.db, "read which channels give their files", dbtest.ErrDown)
+	if _, err := lib.FileToSend(ctx, ticket, film.ID); err != nil {
 		t.Errorf("without the catalog, a ticket gave the error %v", err)
 	}
 }

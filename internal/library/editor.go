@@ -4,6 +4,7 @@ import (
 	"context"
 	"strconv"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -14,7 +15,7 @@ import (
 // operation needs, with Viewer.Check.
 type Editor struct {
 	library *Library
-	catalog Catalog
+	catalog *catalog.DB
 	user    int32 // see ownerOf
 	viewer  access.Viewer
 }
@@ -44,7 +45,7 @@ func (e *Editor) DeleteFile(ctx context.Context, id int32, permanent bool) error
 	return e.catalog.TrashFile(ctx, e.user, id)
 }
 
-// DeleteFolder does that for a folder; see FolderTrash.
+// DeleteFolder does that for a folder. If moveFilesTo is not nil, the folder's files first move to the folder with that ID.
 func (e *Editor) DeleteFolder(ctx context.Context, id int32, moveFilesTo *int32, permanent bool) error {
 	if permanent {
 		return e.catalog.PurgeFolder(ctx, e.user, id, moveFilesTo)
@@ -54,7 +55,7 @@ func (e *Editor) DeleteFolder(ctx context.Context, id int32, moveFilesTo *int32,
 
 // SeparateFile replaces a file that was joined from pieces by these pieces.
 func (e *Editor) SeparateFile(ctx context.Context, id int32) ([]teleplay.File, error) {
-	return e.library.o.SeparateFile(ctx, e.user, id)
+	return e.catalog.SegmentSets.Separate(ctx, e.user, id)
 }
 
 // ChangeFile renames or moves a file, or marks it as a favourite. Only the last needs no right to change the library.
@@ -93,7 +94,7 @@ func (e *Editor) SaveProgress(ctx context.Context, site string, file int32, u te
 	}
 	// Jellyfin's apps start the same version for everybody, so theirs is no choice.
 	if u.Position > 0 && e.viewer.Device == 0 {
-		_ = e.library.o.Queries.RememberVersion(ctx, e.viewer.Watcher(), file) // the position is saved all the same
+		_ = e.catalog.RememberVersion(ctx, e.viewer.Watcher(), file) // the position is saved all the same
 	}
 	p, err := e.catalog.SaveProgress(ctx, e.viewer.Watcher(), file, u)
 	p.User = e.viewer.User.ID

@@ -7,7 +7,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
@@ -16,11 +15,12 @@ import (
 
 func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		stored, viewer := facts.Facts{Container: "ts", Video: []facts.Track{{Codec: "h264"}}}, access.Viewer{Session: 1}
+		o := newOwner(t)
+		stored, film := facts.Facts{Container: "ts", Video: []facts.Track{{Codec: "h264"}}}, o.add(teleplay.File{})
 		reads, state := 0, ""
 		streams := library.NewStreams(nil, nil, nil)
 		streams.CutOff = func(teleplay.File) bool { return state == "outage" }
-		lib := newLibrary(library.Options{Catalog: ownersCatalog{}, Streams: streams, Services: library.Services{
+		lib := newLibrary(library.Options{Catalog: o.db, Streams: streams, Services: library.Services{
 			StoredFacts: func(context.Context, int32, teleplay.File) (facts.Facts, error) { return stored, nil },
 			CompleteFacts: func(ctx context.Context, _ int32, _ teleplay.File, _ io.ReaderAt) error {
 				reads++
@@ -43,7 +43,7 @@ func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
 			reads, state = 0, c.state
 			start := time.Now()
 			for range 3 {
-				plan, err := lib.Plan(t.Context(), viewer, 1, nil, library.Choice{Subtitle: playback.None}, playback.Converters{})
+				plan, err := lib.Plan(t.Context(), o.Viewer, film.ID, nil, library.Choice{Subtitle: playback.None}, playback.Converters{})
 				if f := plan.Facts; err != nil || len(f.Video) != 1 || f.Outdated() != c.outdated {
 					t.Errorf("%s: the facts are %+v (%v)", state, f, err)
 				}

@@ -81,7 +81,7 @@ func (f Films) Genres(ctx context.Context, kind teleplay.WorkKind) ([]string, er
 
 // ByIMDb returns the films or the series that have an IMDb id, the viewer's own first.
 func (f Films) ByIMDb(ctx context.Context, kind teleplay.WorkKind, id string) ([]int32, error) {
-	return f.view.library.o.Queries.WorksByIMDb(ctx, f.view.user, kind, id)
+	return f.view.library.o.Catalog.WorksByIMDb(ctx, f.view.user, kind, id)
 }
 
 // Outline returns a film or a series with its people.
@@ -95,14 +95,14 @@ func (f Films) Outline(ctx context.Context, kind teleplay.WorkKind, id int32) (w
 
 // Files returns those of some files that belong to the view, with their plots.
 func (f Films) Files(ctx context.Context, ids []int32) (map[int32]works.ViewFile, error) {
-	all, err := f.view.library.o.WorkLists.Files(ctx, f.view.user, ids)
+	all, err := f.view.library.o.Catalog.WorkLists.Files(ctx, f.view.user, ids)
 	maps.DeleteFunc(all, func(_ int32, file works.ViewFile) bool { return !isOfFilm(file.File) })
 	return all, err
 }
 
 // Picture returns a picture of a film or a series, such as "poster".
 func (f Films) Picture(ctx context.Context, work int32, name string) (teleplay.Thumb, error) {
-	kind, err := f.view.library.o.Queries.KindOfWork(ctx, f.view.user, work)
+	kind, err := f.view.library.o.Catalog.KindOfWork(ctx, f.view.user, work)
 	if err != nil || !isFilmOrSeries(kind) {
 		return teleplay.Thumb{}, sameNotFound(err)
 	}
@@ -124,11 +124,11 @@ type Offer struct {
 // Offers returns the versions of a film, or of the episodes in some files, in the order in which Play takes them.
 func (f Films) Offers(ctx context.Context, site string, work int32, episodes []int32) ([]Offer, error) {
 	l := f.view.library
-	versions, err := l.o.Queries.Offers(ctx, f.view.user, work, episodes)
+	versions, err := l.o.Catalog.Offers(ctx, f.view.user, work, episodes)
 	if err != nil {
 		return nil, err
 	}
-	where, err := l.o.Whereabouts(ctx)
+	where, err := l.o.Catalog.Whereabouts(ctx)
 	var all []Offer
 	for i := 0; i < len(versions) && err == nil; i++ {
 		file := versions[i].File

@@ -8,12 +8,12 @@ import (
 
 // Started returns one file of each film, series and book that the viewer is in the middle of, the last played first.
 func (v *View) Started(ctx context.Context, limit int) ([]teleplay.File, error) {
-	files, err := v.library.o.Queries.Started(ctx, v.user, limit)
+	files, err := v.catalog.Started(ctx, v.user, limit)
 	v.library.notifyShown(files...)
 	return files, err
 }
 
 // Dismiss removes the work of a file from Continue watching and Next up, and keeps its marks.
 func (e *Editor) Dismiss(ctx context.Context, file int32) error {
-	return e.library.o.Queries.Dismiss(ctx, e.viewer.Watcher(), file)
+	return e.catalog.Dismiss(ctx, e.viewer.Watcher(), file)
 }

@@ -7,15 +7,6 @@ import (
 	"github.com/teleplay/teleplay/internal/works/items"
 )
 
-// ItemLists reads lists that mix the works, files and folders which a user sees.
-type ItemLists interface {
-	Items(ctx context.Context, user int32, from items.Source, q items.Query) (items.Page, error)
-	Details(ctx context.Context, user int32, files, works []int32, fields items.Fields) (items.Details, error)
-	FoldersByID(ctx context.Context, user int32, ids []int32) ([]teleplay.Folder, error)
-	People(ctx context.Context, user int32, ids []items.PersonID) (map[items.PersonID]items.Credited, error)
-	Collections(ctx context.Context, user int32) (map[int32]*items.Collected, error)
-}
-
 // Items returns one page of the items in a source. The first request for a source reads all of it, so it counts as a listing.
 func (v *View) Items(ctx context.Context, from items.Source, q items.Query) (items.Page, error) {
 	release, err := v.library.listings.Wait(ctx)
@@ -23,17 +14,17 @@ func (v *View) Items(ctx context.Context, from items.Source, q items.Query) (ite
 		return items.Page{}, err
 	}
 	defer release()
-	return v.library.o.ItemLists.Items(ctx, v.user, from, q)
+	return v.catalog.WorkLists.Items(ctx, v.user, from, q)
 }
 
 // ItemDetails returns what the viewer sees of some files and works.
 func (v *View) ItemDetails(ctx context.Context, files, works []int32, fields items.Fields) (items.Details, error) {
-	return v.library.o.ItemLists.Details(ctx, v.user, files, works, fields)
+	return v.catalog.WorkLists.Details(ctx, v.user, files, works, fields)
 }
 
 // FoldersByID returns those of the folders that the viewer sees.
 func (v *View) FoldersByID(ctx context.Context, ids []int32) ([]teleplay.Folder, error) {
-	return v.library.o.ItemLists.FoldersByID(ctx, v.user, ids)
+	return v.catalog.WorkLists.FoldersByID(ctx, v.user, ids)
 }
 
 // Credited returns those of the actors and directors whom the viewer sees. The first request reads all of them, so it counts as a listing.
@@ -43,10 +34,10 @@ func (v *View) Credited(ctx context.Context, ids []items.PersonID) (map[items.Pe
 		return nil, err
 	}
 	defer release()
-	return v.library.o.ItemLists.People(ctx, v.user, ids)
+	return v.catalog.WorkLists.People(ctx, v.user, ids)
 }
 
 // Collections returns the collections that the viewer sees, by their ids. Callers must not change them.
 func (v *View) Collections(ctx context.Context) (map[int32]*items.Collected, error) {
-	return v.library.o.ItemLists.Collections(ctx, v.user)
+	return v.catalog.WorkLists.Collections(ctx, v.user)
 }

@@ -9,12 +9,6 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// JoinRequests stores the requests of strangers to use the library; catalog/internal/logins describes the methods.
-type JoinRequests interface {
-	JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error)
-	DecideJoinRequest(ctx context.Context, d teleplay.JoinDecision) (r teleplay.JoinRequest, changed bool, err error)
-}
-
 func (l *Library) mayAnswerRequests(v access.Viewer) bool {
 	return v.Has(access.Manage) && l.o.Access.IsAdmin(v.User)
 }
@@ -24,7 +18,7 @@ func (l *Library) WaitingPeople(ctx context.Context, v access.Viewer) ([]telepla
 	if !l.mayAnswerRequests(v) {
 		return nil, teleplay.ErrNotFound
 	}
-	all, err := l.o.JoinRequests.JoinRequests(ctx)
+	all, err := l.o.Catalog.JoinRequests(ctx)
 	return slices.DeleteFunc(all, func(r teleplay.JoinRequest) bool { return r.State != teleplay.JoinWaiting }), err
 }
 
@@ -37,7 +31,7 @@ func (l *Library) AnswerJoinRequest(ctx context.Context, v access.Viewer, id int
 	if answer != teleplay.JoinAllowed {
 		shares = nil
 	}
-	r, _, err := l.o.JoinRequests.DecideJoinRequest(ctx, teleplay.JoinDecision{
+	r, _, err := l.o.Catalog.DecideJoinRequest(ctx, teleplay.JoinDecision{
 		Request: id, From: teleplay.JoinWaiting, To: answer, By: v.User.Name(), Owner: v.User.ID, Shares: shares, Notify: l.o.Access.OtherAdmins(v.User),
 	})
 	if err == nil && r.State != answer {

@@ -10,27 +10,19 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// LanguageStore stores the languages that each user prefers; catalog.DB.Languages implements it.
-type LanguageStore interface {
-	Of(ctx context.Context, user int32) (playback.Languages, error)
-	Set(ctx context.Context, user int32, to playback.Languages) error
-	OfSeries(ctx context.Context, user, series int32) (playback.SeriesChoice, error)
-	ChangeSeries(ctx context.Context, user, series int32, change func(*playback.SeriesChoice)) error
-}
-
 // Languages returns the languages of a viewer. A guest has none: those of the link's owner are private.
 func (l *Library) Languages(ctx context.Context, v access.Viewer) (playback.Languages, error) {
 	if v.Link != nil {
 		return playback.Languages{}, nil
 	}
-	return l.o.Languages.Of(ctx, v.Watcher())
+	return l.o.Catalog.Languages.Of(ctx, v.Watcher())
 }
 
 // LanguagesFor returns the languages of a viewer, with the choice for the series of a film.
 func (l *Library) LanguagesFor(ctx context.Context, v access.Viewer, film teleplay.File) (playback.Languages, error) {
 	languages, err := l.Languages(ctx, v)
 	if series := seriesOf(film); err == nil && series != 0 && v.Link == nil {
-		languages.Series, err = l.o.Languages.OfSeries(ctx, v.Watcher(), series)
+		languages.Series, err = l.o.Catalog.Languages.OfSeries(ctx, v.Watcher(), series)
 	}
 	return languages, err
 }
@@ -61,5 +53,5 @@ func (l *Library) chooseSubtitle(
 
 // SetLanguages replaces the viewer's languages. The codes must come from playback.CleanLanguages.
 func (v *View) SetLanguages(ctx context.Context, to playback.Languages) error {
-	return v.library.o.Languages.Set(ctx, v.user, to)
+	return v.catalog.Languages.Set(ctx, v.user, to)
 }

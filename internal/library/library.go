@@ -10,6 +10,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/media/facts"
@@ -19,7 +20,7 @@ import (
 
 // Options configure the Library.
 type Options struct {
-	Catalog  Catalog
+	Catalog  *catalog.DB
 	Access   *access.Checker
 	Streams  *Streams
 	LinkLife time.Duration // how long a public link is valid if its creator chooses no time
@@ -64,7 +65,7 @@ func (l *Library) File(ctx context.Context, v access.Viewer, id int32) (teleplay
 }
 
 // FileToSend does what File does, and completes the date and the size of an imported file. The file of a ticket needs no
-// catalog, so l may then be nil. Otherwise it also fails as Services.Available does.
+// catalog, so l may then be nil. Otherwise it also fails while the file's attached channel is lost or protected.
 func (l *Library) FileToSend(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {
 	return l.fileToSend(ctx, v, id, true)
 }
@@ -89,7 +90,7 @@ func (l *Library) fileToSend(ctx context.Context, v access.Viewer, id int32, ope
 	if err != nil {
 		return f, err
 	}
-	if err = l.o.Available(ctx, f); err == nil && opens {
+	if err = l.o.Catalog.Channels.Available(ctx, f); err == nil && opens {
 		l.o.Opened(ctx, f)
 	}
 	return l.withDate(ctx, f), err
@@ -98,7 +99,7 @@ func (l *Library) fileToSend(ctx context.Context, v access.Viewer, id int32, ope
 // replacedFilm returns a film that was replaced while the viewer played it, so that players without a ticket can still seek.
 // For other files it fails with notFound.
 func (l *Library) replacedFilm(ctx context.Context, v access.Viewer, id int32, notFound error) (teleplay.File, error) {
-	f, err := l.o.Queries.ReplacedFile(ctx, v.Watcher(), id)
+	f, err := l.o.Catalog.ReplacedFile(ctx, v.Watcher(), id)
 	if err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 		return teleplay.File{}, err
 	}
@@ -111,14 +112,14 @@ func (l *Library) replacedFilm(ctx context.Context, v access.Viewer, id int32, n
 // ticketCheckWait is how long a request with a ticket waits for the catalog.
 const ticketCheckWait = time.Second
 
-// availableToTicket is like Services.Available, but ignores a catalog that does not answer, so that films continue.
+// availableToTicket fails if the attached channel of a file is lost or protected. It ignores a catalog that does not answer, so that films continue.
 func (l *Library) availableToTicket(ctx context.Context, f teleplay.File) error {
 	if !f.Address.Attached {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, ticketCheckWait)
 	defer cancel()
-	if e, ok := errors.AsType[*teleplay.Error](l.o.Available(ctx, f)); ok && e.Code == "channel_unavailable" {
+	if e, ok := errors.AsType[*teleplay.Error](l.o.Catalog.Channels.Available(ctx, f)); ok && e.Code == "channel_unavailable" {
 		return e
 	}
 	return nil

@@ -10,41 +10,18 @@ import (
 	"github.com/teleplay/teleplay/internal/works/m3u"
 )
 
-// ListStore stores the lists of each person and profile.
-type ListStore interface {
-	All(ctx context.Context, user int32, ref lists.Ref) ([]lists.List, error)
-	Page(ctx context.Context, user, id int32, q lists.Query) (lists.List, error)
-	Refs(ctx context.Context, user, id int32) ([]lists.Ref, error)
-	PlaylistIDs(ctx context.Context, user int32) ([]int32, error)
-	Flat(ctx context.Context, user int32, ids []int32) ([]lists.Flat, error)
-	IsKept(ctx context.Context, user, id int32) (bool, error)
-	Queue(ctx context.Context, user, id int32, o lists.Order) ([]teleplay.File, error)
-	Find(ctx context.Context, user, playlist int32, entries []m3u.Entry) ([]*teleplay.File, error)
-
-	Create(ctx context.Context, user int32, name string, refs ...lists.Ref) (lists.List, error)
-	Rename(ctx context.Context, user, id int32, name string) (lists.List, error)
-	Delete(ctx context.Context, user, id int32) error
-	Add(ctx context.Context, user, id int32, refs ...lists.Ref) error
-	Remove(ctx context.Context, user, id int32, ref lists.Ref) error
-	Move(ctx context.Context, user, id int32, ref lists.Ref, to int) error
-	Arrange(ctx context.Context, user, id int32, change func(files []int32) []int32) error
-}
-
 // Lists are the lists of a viewer's current profile. Everybody who may watch may change them, but see CheckKeep.
-type Lists struct {
-	store ListStore
-	view  *View
-}
+type Lists struct{ view *View }
 
 // Lists returns the viewer's lists.
-func (v *View) Lists() *Lists { return &Lists{v.library.o.Lists, v} }
+func (v *View) Lists() *Lists { return &Lists{v} }
 
 // CheckKeep fails if a list is kept at home and the viewer may not change keeps. Its entries decide what the disks store.
 func (l *Lists) CheckKeep(ctx context.Context, id int32) error {
 	if l.view.viewer.Has(access.Change) {
 		return nil
 	}
-	kept, err := l.store.IsKept(ctx, l.view.user, id)
+	kept, err := l.view.catalog.Lists.IsKept(ctx, l.view.user, id)
 	if kept {
 		return teleplay.Fail(teleplay.ErrDenied, "forbidden", "This list is kept at home. Change it on a device that may change the library.")
 	}
@@ -53,22 +30,22 @@ func (l *Lists) CheckKeep(ctx context.Context, id int32) error {
 
 // All returns the lists with their first entries. Each says whether it contains ref, which may be zero.
 func (l *Lists) All(ctx context.Context, ref lists.Ref) ([]lists.List, error) {
-	return l.store.All(ctx, l.view.user, ref)
+	return l.view.catalog.Lists.All(ctx, l.view.user, ref)
 }
 
 // Page returns a list with one page of its entries.
 func (l *Lists) Page(ctx context.Context, id int32, q lists.Query) (lists.List, error) {
-	return l.store.Page(ctx, l.view.user, id, q)
+	return l.view.catalog.Lists.Page(ctx, l.view.user, id, q)
 }
 
 // Refs returns all entries of a list.
 func (l *Lists) Refs(ctx context.Context, id int32) ([]lists.Ref, error) {
-	return l.store.Refs(ctx, l.view.user, id)
+	return l.view.catalog.Lists.Refs(ctx, l.view.user, id)
 }
 
 // PlaylistIDs returns the ids of the playlists. Watch later is the first, unless it is empty.
 func (l *Lists) PlaylistIDs(ctx context.Context) ([]int32, error) {
-	return l.store.PlaylistIDs(ctx, l.view.user)
+	return l.view.catalog.Lists.PlaylistIDs(ctx, l.view.user)
 }
 
 // Flat returns those of the lists that the viewer has, each as a list of files.
@@ -76,24 +53,24 @@ func (l *Lists) Flat(ctx context.Context, ids ...int32) ([]lists.Flat, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	return l.store.Flat(ctx, l.view.user, ids)
+	return l.view.catalog.Lists.Flat(ctx, l.view.user, ids)
 }
 
 // Queue returns the files that play for a list.
 func (l *Lists) Queue(ctx context.Context, id int32, o lists.Order) ([]teleplay.File, error) {
-	files, err := l.store.Queue(ctx, l.view.user, id, o)
+	files, err := l.view.catalog.Lists.Queue(ctx, l.view.user, id, o)
 	l.view.library.notifyShown(files...)
 	return files, err
 }
 
 // Create makes a playlist with these entries.
 func (l *Lists) Create(ctx context.Context, name string, refs ...lists.Ref) (lists.List, error) {
-	return l.store.Create(ctx, l.view.user, name, refs...)
+	return l.view.catalog.Lists.Create(ctx, l.view.user, name, refs...)
 }
 
 // Rename gives a playlist another name.
 func (l *Lists) Rename(ctx context.Context, id int32, name string) (lists.List, error) {
-	return l.store.Rename(ctx, l.view.user, id, name)
+	return l.view.catalog.Lists.Rename(ctx, l.view.user, id, name)
 }
 
 // Delete deletes a playlist, and ends its keep.
@@ -101,7 +78,7 @@ func (l *Lists) Delete(ctx context.Context, id int32) error {
 	if err := l.CheckKeep(ctx, id); err != nil {
 		return err
 	}
-	return l.store.Delete(ctx, l.view.user, id)
+	return l.view.catalog.Lists.Delete(ctx, l.view.user, id)
 }
 
 // Add adds works and files at the end of a list, except those that it has.
@@ -109,7 +86,7 @@ func (l *Lists) Add(ctx context.Context, id int32, refs ...lists.Ref) error {
 	if err := l.CheckKeep(ctx, id); err != nil {
 		return err
 	}
-	return l.store.Add(ctx, l.view.user, id, refs...)
+	return l.view.catalog.Lists.Add(ctx, l.view.user, id, refs...)
 }
 
 // Remove takes a work or a file out of a list.
@@ -117,12 +94,12 @@ func (l *Lists) Remove(ctx context.Context, id int32, ref lists.Ref) error {
 	if err := l.CheckKeep(ctx, id); err != nil {
 		return err
 	}
-	return l.store.Remove(ctx, l.view.user, id, ref)
+	return l.view.catalog.Lists.Remove(ctx, l.view.user, id, ref)
 }
 
 // Move gives an entry another position.
 func (l *Lists) Move(ctx context.Context, id int32, ref lists.Ref, to int) error {
-	return l.store.Move(ctx, l.view.user, id, ref, to)
+	return l.view.catalog.Lists.Move(ctx, l.view.user, id, ref, to)
 }
 
 // Arrange gives a playlist the files that change makes of those which Flat returns. It may call change several times.
@@ -130,7 +107,7 @@ func (l *Lists) Arrange(ctx context.Context, id int32, change func(files []int32
 	if err := l.CheckKeep(ctx, id); err != nil {
 		return err
 	}
-	return l.store.Arrange(ctx, l.view.user, id, change)
+	return l.view.catalog.Lists.Arrange(ctx, l.view.user, id, change)
 }
 
 // PlaylistEntry is an entry of an .m3u file.
@@ -161,7 +138,7 @@ func (l *Lists) ReadFile(ctx context.Context, s *Streams, id int32) (all []Playl
 	if err != nil {
 		return nil, false, notUsed(f, err)
 	}
-	files, err := l.store.Find(ctx, l.view.user, id, entries)
+	files, err := l.view.catalog.Lists.Find(ctx, l.view.user, id, entries)
 	for i, file := range files {
 		e := PlaylistEntry{entries[i].Title, file}
 		if file != nil {

@@ -26,5 +26,5 @@ func (l *Library) ServerSettings(v access.Viewer) (setting.Service, error) {
 
 // NoteLoginSite remembers where a person has logged in, for the bot's links; "" = at the leader.
 func (l *Library) NoteLoginSite(ctx context.Context, login access.Login, site string) error {
-	return l.o.Queries.SetLoginSite(ctx, login.User.ID, site)
+	return l.o.Catalog.SetLoginSite(ctx, login.User.ID, site)
 }

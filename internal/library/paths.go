@@ -6,12 +6,6 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/paths"
 )
 
-// Paths shows what a user sees as a file system; catalog.DB.Paths implements it.
-type Paths interface {
-	Find(ctx context.Context, user int32, path []string) (paths.Entry, error)
-	List(ctx context.Context, user int32, path []string) ([]paths.Entry, error)
-}
-
 // maxListings is how many whole folders are read at the same time, so that the database stays free for streams.
 const maxListings = 2
 
@@ -19,7 +13,7 @@ const maxListings = 2
 // Telegram. Callers must not change the files and folders.
 func (v *View) Path(ctx context.Context, path []string, inside bool) ([]paths.Entry, error) {
 	if !inside {
-		e, err := v.library.o.Paths.Find(ctx, v.user, path)
+		e, err := v.catalog.Paths.Find(ctx, v.user, path)
 		return []paths.Entry{e}, err
 	}
 	release, err := v.library.listings.Wait(ctx)
@@ -27,5 +21,5 @@ func (v *View) Path(ctx context.Context, path []string, inside bool) ([]paths.En
 		return nil, err
 	}
 	defer release()
-	return v.library.o.Paths.List(ctx, v.user, path)
+	return v.catalog.Paths.List(ctx, v.user, path)
 }

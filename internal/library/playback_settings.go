@@ -10,7 +10,7 @@ import (
 
 // PlaybackSettings returns the settings of the viewer's current profile.
 func (l *Library) PlaybackSettings(ctx context.Context, v access.Viewer) (playback.Settings, error) {
-	return l.o.Queries.PlaybackSettings(ctx, v.Watcher())
+	return l.o.Catalog.PlaybackSettings(ctx, v.Watcher())
 }
 
 // CanChangeAutoplay reports whether a viewer may switch their own autoplay. An adult does so for a child.
@@ -22,17 +22,17 @@ func (l *Library) ChangePlaybackSettings(ctx context.Context, v access.Viewer, c
 		return playback.Settings{}, teleplay.Fail(teleplay.ErrDenied, "forbidden",
 			"A child cannot switch autoplay. An adult can do so in the web app, under Settings, Profiles.")
 	}
-	return l.o.Queries.ChangePlaybackSettings(ctx, v.Watcher(), c)
+	return l.o.Catalog.ChangePlaybackSettings(ctx, v.Watcher(), c)
 }
 
 // Autoplay reports whether autoplay is on for a profile, which must come from access.Profiles.
 func (l *Library) Autoplay(ctx context.Context, p teleplay.Profile) (bool, error) {
-	s, err := l.o.Queries.PlaybackSettings(ctx, p.ID)
+	s, err := l.o.Catalog.PlaybackSettings(ctx, p.ID)
 	return s.Autoplay, err
 }
 
 // SetAutoplay switches autoplay for a profile that access.Profiles has just added or changed.
 func (l *Library) SetAutoplay(ctx context.Context, p teleplay.Profile, on bool) error {
-	_, err := l.o.Queries.ChangePlaybackSettings(ctx, p.ID, playback.SettingsChange{Autoplay: &on})
+	_, err := l.o.Catalog.ChangePlaybackSettings(ctx, p.ID, playback.SettingsChange{Autoplay: &on})
 	return err
 }

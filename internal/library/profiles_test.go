@@ -37,7 +37,7 @@ func TestProfilesEdit(t *testing.T) {
 		ok(nil, err)
 		return access.Viewer{User: user, Session: 1, Scope: teleplay.ScopeAll, Profile: p.ID, Child: p.IsChild()}
 	}
-	lib := newLibrary(library.Options{Catalog: db, Services: library.Services{Queries: db, Lists: db.Lists}, Access: access.New(access.Options{})})
+	lib := newLibrary(library.Options{Catalog: db, Access: access.New(access.Options{})})
 	adult, child := viewer(), viewer(folder.ID)
 
 	f, err := lib.Editor(adult).ChangeFile(ctx, file.ID, teleplay.FileChange{Name: new("b.mkv"), Favorite: new(true)})

@@ -31,5 +31,5 @@ func (v *View) Next(ctx context.Context, id int32) (*Next, error) {
 
 // Versions returns the versions of a film or an episode, if it has several.
 func (v *View) Versions(ctx context.Context, id int32) ([]works.FileVersion, error) {
-	return v.library.o.Queries.Versions(ctx, v.user, id)
+	return v.catalog.Versions(ctx, v.user, id)
 }

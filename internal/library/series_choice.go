@@ -37,7 +37,7 @@ func (l *Library) ChooseForSeries(ctx context.Context, v access.Viewer, id int32
 	if err != nil {
 		return err
 	}
-	return l.o.Languages.ChangeSeries(ctx, v.Watcher(), seriesOf(episode), func(c *playback.SeriesChoice) {
+	return l.o.Catalog.Languages.ChangeSeries(ctx, v.Watcher(), seriesOf(episode), func(c *playback.SeriesChoice) {
 		if change.Forget {
 			*c = playback.SeriesChoice{}
 		}

@@ -10,8 +10,6 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/readback"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep"
-	"github.com/teleplay/teleplay/internal/keep/athome"
-	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/filmindex"
 	"github.com/teleplay/teleplay/internal/media/skips"
@@ -36,12 +34,8 @@ type Services struct {
 	// It returns immediately.
 	Watched func(site string, v keep.Viewer, u teleplay.ProgressUpdate)
 
-	// Available fails while the bytes of a file may not be sent, because its attached channel is lost or protected.
-	Available func(ctx context.Context, f teleplay.File) error
 	// AddImportDetails completes a file that was imported without a Date, or returns it unchanged.
 	AddImportDetails func(ctx context.Context, f teleplay.File) teleplay.File
-	// SeparateFile replaces a user's joined file by its pieces, and returns them.
-	SeparateFile func(ctx context.Context, user, id int32) ([]teleplay.File, error)
 	// StoredContents returns the tracks and chapters of a film that a user sees.
 	StoredContents func(ctx context.Context, user, file int32) (c filmindex.Contents, found bool, err error)
 	// StoredFacts returns the facts of a film that a user sees. Their Container is empty if none are stored.
@@ -60,13 +54,6 @@ type Services struct {
 	// ReadBack reads a file from Telegram again, and stores its hash.
 	ReadBack func(context.Context, teleplay.File) (readback.Progress, error)
 
-	// Lists stores Watch later, the favourites and playlists.
-	Lists ListStore
-
-	// Whereabouts says where files are.
-	Whereabouts func(context.Context) (whereabouts.Map, error)
-	// LastCopies returns the files of a user, in and below a folder, that only the disks at home have.
-	LastCopies func(ctx context.Context, user, folder int32) (athome.LastCopies, error)
 	// ChannelRefused says since when the storage channel refuses all bots, and whether it counts as lost. It returns immediately.
 	ChannelRefused func() (since time.Time, lost bool)
 	StorageLoss    func() attach.Loss // what is known about such a refusal
@@ -75,22 +62,9 @@ type Services struct {
 	// Safety counts the files that have a copy at home, and suggests folders that a user should keep.
 	Safety func(ctx context.Context, user int32) (move.Safety, error)
 
-	Queries      Queries
-	Languages    LanguageStore
-	WorkLists    WorkLists
-	ItemLists    ItemLists
-	WorkDetails  WorkDetails
-	Corrections  Corrections
-	WorkChoices  WorkChoices
-	Paths        Paths
-	FolderPages  FolderPages
-	SeriesPages  SeriesPages
-	NFOMarks     NFOMarks
-	BotFolders   BotFolders
-	JoinRequests JoinRequests
-	Channels     Channels
-	Mover        Mover
-	Machines     *machines.Service
+	Channels Channels
+	Mover    Mover
+	Machines *machines.Service
 
 	ServerSettings setting.Service
 }

@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -20,7 +21,7 @@ func TestPageOfASongReadsNoAttachedFile(t *testing.T) {
 		}, nil, nil)
 		song := teleplay.File{ID: 1, Kind: teleplay.Audio, Size: 1000, Duration: 7200}
 		song.Address.Attached = attached
-		newLibrary(library.Options{Catalog: ownersCatalog{}, Streams: streams}).SongDetails(t.Context(), access.Viewer{Session: 1}, song)
+		newLibrary(library.Options{Catalog: dbtest.Open(t), Streams: streams}).SongDetails(t.Context(), access.Viewer{Session: 1}, song)
 		if read == attached {
 			t.Errorf("attached: %v, read: %v", attached, read)
 		}
@@ -35,7 +36,7 @@ func TestUnreadableSongIsTriedOnceAMinute(t *testing.T) {
 			return failingStream{err: io.ErrClosedPipe}
 		}, nil, nil)
 		streams.CutOff = func(teleplay.File) bool { return cutOff }
-		lib := newLibrary(library.Options{Catalog: ownersCatalog{}, Streams: streams})
+		lib := newLibrary(library.Options{Catalog: dbtest.Open(t), Streams: streams})
 		for i, want := range []bool{false, true, false, true} {
 			lib.SongFacts(t.Context(), access.Viewer{Session: 1}, teleplay.File{ID: 1, Kind: teleplay.Audio, Size: 1000})
 			if read != want {

@@ -40,7 +40,7 @@ func (l *Library) SendAgain(ctx context.Context, v access.Viewer, id int32) erro
 	if f.User != v.User.ID {
 		return errNotOwnerOfMissing
 	}
-	where, err := l.o.Whereabouts(ctx)
+	where, err := l.o.Catalog.Whereabouts(ctx)
 	if err != nil {
 		return err
 	}
@@ -55,7 +55,7 @@ func (l *Library) LastCopies(ctx context.Context, v access.Viewer, folder int32)
 	if err := v.Check(access.Change); err != nil {
 		return athome.LastCopies{}, err
 	}
-	return l.o.LastCopies(ctx, v.User.ID, folder)
+	return l.o.Catalog.Keeps.LastCopies(ctx, v.User.ID, folder)
 }
 
 // SendLastCopies does what SendAgain does for all the viewer's last copies outside the trash, and returns them.

@@ -86,7 +86,7 @@ func (l *Library) subtitleFile(ctx context.Context, v access.Viewer, id int32) (
 	}
 	files, err := l.o.Catalog.Subtitles(ctx, v.User.ID, v.Link.File)
 	if i := slices.IndexFunc(files, func(f teleplay.File) bool { return f.ID == id }); i >= 0 {
-		return l.withDate(ctx, files[i]), l.o.Available(ctx, files[i])
+		return l.withDate(ctx, files[i]), l.o.Catalog.Channels.Available(ctx, files[i])
 	}
 	return teleplay.File{}, cmp.Or(err, teleplay.ErrNotFound)
 }

@@ -11,15 +11,15 @@ import (
 // TextLanguage returns the tag of the language that the viewer's current profile has chosen; "" = automatic.
 // A guest with a public link has no View, and so never gets the owner's choice.
 func (v *View) TextLanguage(ctx context.Context) (string, error) {
-	return v.library.o.Queries.TextLanguage(ctx, v.user)
+	return v.catalog.TextLanguage(ctx, v.user)
 }
 
 // TextLanguageOfLogin is View.TextLanguage for a login that has just got its tokens.
 func (l *Library) TextLanguageOfLogin(ctx context.Context, login access.Login) (string, error) {
 	if login.Profile != nil {
-		return l.o.Queries.TextLanguage(ctx, login.Profile.ID)
+		return l.o.Catalog.TextLanguage(ctx, login.Profile.ID)
 	}
-	return l.o.Queries.TextLanguage(ctx, login.User.ID)
+	return l.o.Catalog.TextLanguage(ctx, login.User.ID)
 }
 
 // SetTextLanguage chooses the language of the viewer's current profile. It returns the stored tag, which is "es" for "es-MX".
@@ -28,5 +28,5 @@ func (v *View) SetTextLanguage(ctx context.Context, tag string) (string, error) 
 	if known == "" && tag != "" {
 		return "", teleplay.Fail(teleplay.ErrInvalid, "", "This server does not have this language. Choose another one.")
 	}
-	return known, v.library.o.Queries.SetTextLanguage(ctx, v.user, known)
+	return known, v.catalog.SetTextLanguage(ctx, v.user, known)
 }

@@ -3,6 +3,7 @@ package library
 import (
 	"context"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -22,7 +23,7 @@ func (l *Library) MaxUploadSize() int64 { return l.o.Receiver.Sizes().Max() }
 
 // Uploader has the uploads of one viewer.
 type Uploader struct {
-	catalog  Uploads
+	catalog  *catalog.DB
 	receiver Receiver
 	user     int32
 	login    int32

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -14,7 +15,7 @@ import (
 // Options.PrepareNext what the viewer may play next.
 type View struct {
 	library *Library
-	catalog Catalog
+	catalog *catalog.DB
 	user    int32 // see Viewer.Watcher
 	owner   int32 // see ownerOf
 	viewer  access.Viewer

@@ -8,27 +8,14 @@ import (
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
-// WorkDetails has the pictures and the minimum ages of films, series and albums.
-type WorkDetails interface {
-	Picture(ctx context.Context, user, work int32, name string) (teleplay.Thumb, error)
-	SetAge(ctx context.Context, user, work int32, age *int) error
-}
-
 // Picture returns a picture of a work, such as "poster".
 func (v WorkView) Picture(ctx context.Context, work int32, name string) (teleplay.Thumb, error) {
-	return v.library.o.WorkDetails.Picture(ctx, v.user, work, name)
+	return v.catalog.WorkDetails.Picture(ctx, v.user, work, name)
 }
 
 // SetWorkAge sets the minimum age of a work; nil = the age of its rating counts again.
 func (e *Editor) SetWorkAge(ctx context.Context, work int32, age *int) error {
-	return e.library.o.WorkDetails.SetAge(ctx, e.user, work, age)
-}
-
-// WorkChoices has what owners set for their works; catalog/internal/workstore describes the methods.
-type WorkChoices interface {
-	Choose(ctx context.Context, user, work int32, c details.Choice) error
-	SetAges(ctx context.Context, user int32, ids, files []int32, age int) ([]int32, error)
-	Unrated(ctx context.Context, user int32, folders []int32) (works.Unrated, error)
+	return e.catalog.WorkDetails.SetAge(ctx, e.user, work, age)
 }
 
 // DescribeWork sets or resets the plot and the poster of a work.
@@ -37,15 +24,15 @@ func (e *Editor) DescribeWork(ctx context.Context, work int32, c details.Choice)
 	if err != nil {
 		return err
 	}
-	return e.library.o.WorkChoices.Choose(ctx, e.user, work, c)
+	return e.catalog.WorkDetails.Choose(ctx, e.user, work, c)
 }
 
 // SetWorkAges is SetWorkAge for some works and for those of some files. It returns the ids of all these works.
 func (e *Editor) SetWorkAges(ctx context.Context, ids, files []int32, age int) ([]int32, error) {
-	return e.library.o.WorkChoices.SetAges(ctx, e.user, ids, files, age)
+	return e.catalog.WorkDetails.SetAges(ctx, e.user, ids, files, age)
 }
 
 // UnratedWorks counts the films and series without an age that some folders would open to a child.
 func (e *Editor) UnratedWorks(ctx context.Context, folders []int32) (works.Unrated, error) {
-	return e.library.o.WorkChoices.Unrated(ctx, e.user, folders)
+	return e.catalog.WorkDetails.Unrated(ctx, e.user, folders)
 }

@@ -3,34 +3,24 @@ package library
 import (
 	"context"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// WorkLists reads the films, series and albums that a user sees.
-type WorkLists interface {
-	List(ctx context.Context, user int32, q works.Query) (works.Page, error)
-	Filters(ctx context.Context, user int32, kind teleplay.WorkKind) (works.Filters, error)
-	View(ctx context.Context, user, id int32) (works.View, error)
-	FilmsIn(ctx context.Context, user int32, folders []teleplay.Folder) (map[int32]works.Work, error)
-	All(ctx context.Context, user int32, kind teleplay.WorkKind, search string) ([]works.Listed, error)
-	Outlines(ctx context.Context, user int32, ids []int32) (map[int32]works.Outline, error)
-	Files(ctx context.Context, user int32, ids []int32) (map[int32]works.ViewFile, error)
-}
-
 // WorkView reads the films, series and albums that a logged-in viewer may see.
 type WorkView struct {
 	library *Library
-	lists   WorkLists
+	catalog *catalog.DB
 	user    int32
 }
 
 // Works returns the viewer's view of the works.
-func (v *View) Works() WorkView { return WorkView{v.library, v.library.o.WorkLists, v.user} }
+func (v *View) Works() WorkView { return WorkView{v.library, v.catalog, v.user} }
 
 // List returns one page of the works that match a query.
 func (v WorkView) List(ctx context.Context, q works.Query) (works.Page, error) {
-	page, err := v.lists.List(ctx, v.user, q)
+	page, err := v.catalog.WorkLists.List(ctx, v.user, q)
 	var shown []teleplay.File
 	for _, w := range page.Works[:min(len(page.Works), MaxPrepared)] {
 		shown = append(shown, w.Play)
@@ -41,12 +31,12 @@ func (v WorkView) List(ctx context.Context, q works.Query) (works.Page, error) {
 
 // Filters returns the genres and years of the works of one kind; "" = of all kinds.
 func (v WorkView) Filters(ctx context.Context, kind teleplay.WorkKind) (works.Filters, error) {
-	return v.lists.Filters(ctx, v.user, kind)
+	return v.catalog.WorkLists.Filters(ctx, v.user, kind)
 }
 
 // View returns a work with its texts and files.
 func (v WorkView) View(ctx context.Context, id int32) (works.View, error) {
-	w, err := v.lists.View(ctx, v.user, id)
+	w, err := v.catalog.WorkLists.View(ctx, v.user, id)
 	if err == nil {
 		v.library.notifyShown(w.Play)
 	}
@@ -55,10 +45,10 @@ func (v WorkView) View(ctx context.Context, id int32) (works.View, error) {
 
 // FilmsIn returns the film of each listed folder that contains only one film, by the id of the folder.
 func (v WorkView) FilmsIn(ctx context.Context, folders []teleplay.Folder) (map[int32]works.Work, error) {
-	return v.lists.FilmsIn(ctx, v.user, folders)
+	return v.catalog.WorkLists.FilmsIn(ctx, v.user, folders)
 }
 
 // Outlines returns those of the works that the viewer sees, by their ids.
 func (v WorkView) Outlines(ctx context.Context, ids ...int32) (map[int32]works.Outline, error) {
-	return v.lists.Outlines(ctx, v.user, ids)
+	return v.catalog.WorkLists.Outlines(ctx, v.user, ids)
 }

@@ -23,7 +23,6 @@ import (
 	"github.com/teleplay/teleplay/internal/media/tags"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
-	"github.com/teleplay/teleplay/internal/server/catalogparts"
 	"github.com/teleplay/teleplay/internal/server/required"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -167,13 +166,14 @@ func (l *LeaderTasks) addChatBot() {
 		// The server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages.
 		replyInterval = 0
 	}
-	l.chatBot = bot.New(catalogparts.ForBot(l.DB, botparts.Parts{
+	l.chatBot = bot.New(botparts.Parts{
+		Catalog:         l.DB,
 		Feed:            l.bot,
 		Talk:            l.bot,
 		Storage:         soleStorage{l.bot, l},
 		StorageChannels: l.storage,
 		StoreFile:       soleStoreFile(l.bot, l.Backups),
-		Library:         preparingCatalog{l.DB, l.fileAdded},
+		FileAdded:       l.fileAdded,
 		Keeper:          l.keeper,
 		Channels:        l.channels,
 		Rescue:          chatRescue{l},
@@ -193,7 +193,7 @@ func (l *LeaderTasks) addChatBot() {
 		NoCodes:       s.LegacyApps&config.AllowBareCode == 0,
 		ReplyInterval: replyInterval,
 		Log:           l.o.Log,
-	}))
+	})
 }
 
 // addIngest adds the jobs that read each new file.
@@ -304,7 +304,8 @@ func (l *LeaderTasks) addUploads() {
 
 // serveAPI makes the API handle all requests with the parts of this leader.
 func (l *LeaderTasks) serveAPI(ctx context.Context) error {
-	end, err := l.o.API.Lead(ctx, catalogparts.ForAPI(l.DB, apiparts.Parts{
+	end, err := l.o.API.Lead(ctx, apiparts.Parts{
+		Catalog:      l.DB,
 		Services:     l.libraryServices(),
 		Bot:          l.botAccount,
 		TrashLife:    time.Duration(l.o.Settings.TrashDays),
@@ -314,7 +315,7 @@ func (l *LeaderTasks) serveAPI(ctx context.Context) error {
 		RecoveryKeys: keyChanger{l.o.Settings, l.Backups},
 		Lookups:      l.lookups,
 		Keeper:       l.keeper,
-	}))
+	})
 	if err != nil {
 		return err
 	}

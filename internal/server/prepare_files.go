@@ -86,22 +86,6 @@ func prepareNew(engine *node.Engine, f teleplay.File) {
 	}
 }
 
-// preparingCatalog is the catalog that the bot uses. When the bot adds a file, preparingCatalog
-// also lets the node load the start and the index of the film, so that its first viewer does not
-// wait.
-type preparingCatalog struct {
-	*catalog.DB
-	added func(teleplay.File)
-}
-
-func (c preparingCatalog) AddFile(ctx context.Context, u teleplay.Upload) (teleplay.File, error) {
-	f, err := c.DB.AddFile(ctx, u)
-	if err == nil {
-		c.added(f)
-	}
-	return f, err
-}
-
 // detailsTimeout is how long a player waits at most while the node loads the details of an imported
 // file from Telegram. The file also plays without these details.
 const detailsTimeout = 3 * time.Second

@@ -60,7 +60,6 @@ var (
 	_ botparts.Feed       = (*telegram.MainBot)(nil)
 	_ botparts.Talk       = (*telegram.MainBot)(nil)
 	_ botparts.Storage    = (*telegram.MainBot)(nil)
-	_ botparts.Library    = preparingCatalog{}
 	_ telegram.StateStore = (*catalog.DB)(nil)
 )
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -17,13 +18,12 @@ func TestTicketWithAddressesEndsWithItsRight(t *testing.T) {
 	f := newFamily(t)
 	close(f.rest)
 	folder := f.ShareWithBob()
-	issuer := f.AnotherNode(func(o *apitest.Options) { o.Catalog = &apitest.AttachedFiles{DB: f.DB} })
 	var streams []apitest.Call
 	for token, file := range map[string]teleplay.File{
 		f.Login(f.Bob).AccessToken:                                      f.Add(f.Ada, teleplay.File{Folder: folder, Size: 10}),
 		f.SwitchTo(f.Login(f.Ada).AccessToken, f.child, "").AccessToken: f.cartoon,
 	} {
-		ticket := issuer.Ticket(token, file.ID, "").Ticket
+		ticket := f.Ticket(token, dbtest.Attach(t, f.DB, file, -1001).ID, "").Ticket
 		stream := apitest.GetWith("", "/api/stream/%d?ticket=%s", file.ID, ticket)
 		f.follower.WantStatus(200, stream)
 		streams = append(streams, stream)
@@ -40,8 +40,9 @@ func TestTicketWithAddressesEndsWithItsRight(t *testing.T) {
 
 func TestStoredGrantOfAnAttachedFile(t *testing.T) {
 	srv := newTestServer(t)
-	film := apitest.GetWith(srv.Login(srv.Ada).AccessToken, "/api/stream/%d", srv.Add(srv.Ada, teleplay.File{Size: 10}).ID)
-	library := &apitest.AttachedFiles{DB: srv.DB}
+	attached := dbtest.Attach(t, srv.DB, srv.Add(srv.Ada, teleplay.File{Size: 10}), -1001)
+	film := apitest.GetWith(srv.Login(srv.Ada).AccessToken, "/api/stream/%d", attached.ID)
+	down := dbtest.FailWhile(t, srv.DB, "read file")
 	var dead atomic.Bool
 	var attempts atomic.Int32
 	follower := followerWith(srv, func(n int, leader fasthttp.RequestHandler, req *fasthttp.Request, resp *fasthttp.Response) error {
@@ -50,7 +51,7 @@ func TestStoredGrantOfAnAttachedFile(t *testing.T) {
 			return teleplay.Fail(teleplay.ErrUnavailable, "unreachable", "")
 		}
 		return forwardDirectly(n, leader, req, resp)
-	}, func(o *apitest.Options) { o.Catalog = library })
+	})
 	api.ShortenWaits(follower.API)
 	follower.WantStatus(200, film)
 
@@ -60,12 +61,12 @@ func TestStoredGrantOfAnAttachedFile(t *testing.T) {
 		t.Errorf("the follower has tried the dead leader %d times, want once", attempts.Load())
 	}
 	dead.Store(false)
-	down := teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "Down.")
-	library.Failure.Store(down)
+	down.Store(true)
 	follower.WantStatus(200, film)
 
-	library.Failure.Store(teleplay.Fail(teleplay.ErrUnavailable, "channel_unavailable", "Lost."))
+	down.Store(false)
+	dbtest.LoseChannel(t, srv.DB, -1001, false)
 	follower.WantError(503, "channel_unavailable", film)
-	library.Failure.Store(down)
+	down.Store(true)
 	follower.WantError(503, "catalog_down", film)
 }

@@ -131,8 +131,8 @@ func TestDisconnectDuringCodeRequest(t *testing.T) {
 		"follower": (*apitest.Server).FollowerOverNetwork,
 	} {
 		t.Run(name, func(t *testing.T) {
-			polls := make(chan context.Context, 1)
-			srv := start(newTestServer(t), func(o *apitest.Options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
+			srv := start(newTestServer(t), func(*apitest.Options) {})
+			polls := watchPolls(srv)
 			c := apitest.Decode[apitest.LoginCode](t,
 				srv.WantStatus(200, apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "x"}}))
 			conn, err := net.Dial("tcp", srv.Addr)

@@ -1,34 +1,26 @@
 package api_test
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
 
-// libraryWithoutSessions is a library that cannot list the ended login sessions.
-type libraryWithoutSessions struct{ apiparts.Catalog }
-
-func (libraryWithoutSessions) Revoked(context.Context, time.Time) ([]teleplay.Session, error) {
-	return nil, teleplay.ErrUnavailable
-}
+const listEndedSessions = "list ended login sessions and deleted app passwords"
 
 // A node that starts without its catalog accepts tickets, except those of ended login sessions. If
 // the node has no saved list of ended sessions, or a damaged one, it refuses all tickets.
 func TestTicketsWithoutCatalog(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "ended")
 	keep := func(o *apitest.Options) { o.EndedSessionsFile = file }
-	cut := func(o *apitest.Options) { o.Catalog = libraryWithoutSessions{o.Catalog} }
 	srv := newTestServer(t, keep)
 	f := srv.Add(srv.Ada, teleplay.File{Size: 10})
 	play := func(l apitest.Login) apitest.Call {
@@ -47,11 +39,12 @@ func TestTicketsWithoutCatalog(t *testing.T) {
 		api.ShortenWaits(v.API)
 		return v
 	}
-	alone := second(keep, cut)
+	dbtest.Fail(t, srv.DB, listEndedSessions, teleplay.ErrUnavailable)
+	alone := second(keep)
 	alone.WantStatus(200, good)
 	alone.WantError(401, "session_revoked", dead)
 
-	second(cut).WantError(503, "no_leader", good)
+	second().WantError(503, "no_leader", good)
 	b, err := os.ReadFile(file)
 	check.OK(t, err)
 	if strings.Contains(string(b), fmt.Sprint(ended.SessionID)) {
@@ -59,13 +52,7 @@ func TestTicketsWithoutCatalog(t *testing.T) {
 	}
 	b[len(b)-1] ^= 1
 	check.OK(t, os.WriteFile(file, b, 0o600))
-	second(keep, cut).WantError(503, "no_leader", good)
-}
-
-type libraryWithUnreadableSessions struct{ apiparts.Catalog }
-
-func (libraryWithUnreadableSessions) Revoked(context.Context, time.Time) ([]teleplay.Session, error) {
-	return nil, teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "The library is not available.")
+	second(keep).WantError(503, "no_leader", good)
 }
 
 // A node that cannot read the list of ended login sessions does not become the leader, and reports
@@ -73,7 +60,8 @@ func (libraryWithUnreadableSessions) Revoked(context.Context, time.Time) ([]tele
 func TestEndedSessionsUnknown(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.Login(srv.Ada).AccessToken
-	v := srv.AnotherNode(func(o *apitest.Options) { o.Catalog = libraryWithUnreadableSessions{o.Catalog} })
+	dbtest.Fail(t, srv.DB, listEndedSessions, dbtest.ErrDown)
+	v := srv.AnotherNode()
 	api.ShortenWaits(v.API)
 	if a := v.WantStatus(503, apitest.Call{Method: "GET", Path: "/ready"}); !strings.Contains(string(a.Bytes), `"sessions":{"ok":false`) {
 		t.Errorf("/ready does not report that the ended login sessions are unknown: %s", a.Bytes)

@@ -2,7 +2,6 @@ package api_test
 
 import (
 	"bufio"
-	"context"
 	"fmt"
 	"net/http"
 	"path/filepath"
@@ -13,7 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -251,17 +250,11 @@ func TestEventsOfOneObjectAreMerged(t *testing.T) {
 	f.want("file", fmt.Sprintf(`"id":%d`, file.ID))
 }
 
-// libraryWithoutOldEvents is a library that has deleted the events for which a client asks.
-type libraryWithoutOldEvents struct{ apiparts.Catalog }
-
-func (libraryWithoutOldEvents) Events(context.Context, int32, int64, int) ([]teleplay.Event, bool, error) {
-	return nil, false, nil
-}
-
 // If the library has deleted events that a client has missed, the client gets a "resync" event.
 func TestEventsAfterDeletedOnes(t *testing.T) {
 	needs.RaceDetector(t)
-	srv := newTestServer(t, func(o *apitest.Options) { o.Catalog = libraryWithoutOldEvents{o.Catalog} })
+	srv := newTestServer(t)
+	dbtest.Fail(t, srv.DB, "read events", dbtest.ErrSkip) // the result is an incomplete list
 	openEvents(srv, srv.Login(srv.Ada).AccessToken, "0").want("resync", "{}")
 }
 
@@ -307,18 +300,11 @@ func TestEventStreamLimit(t *testing.T) {
 	})
 }
 
-// libraryWithoutEvents is a library that never has new events.
-type libraryWithoutEvents struct{ apiparts.Catalog }
-
-func (libraryWithoutEvents) Changed() <-chan struct{} { return nil }
-
-func (libraryWithoutEvents) Events(context.Context, int32, int64, int) ([]teleplay.Event, bool, error) {
-	return nil, true, nil
-}
-
 func TestHeartbeatEvents(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		stream, b := api.EventStream(libraryWithoutEvents{}, 7), make([]byte, 100)
+		db := dbtest.Open(t)
+		user := check.Must(db.SaveUser(t.Context(), teleplay.Person{ID: 1}))(t)
+		stream, b := api.EventStream(db, user, check.Must(db.Rev(t.Context(), user.ID))(t)), make([]byte, 100)
 		for range 3 {
 			start := time.Now()
 			n, err := stream.Read(b)

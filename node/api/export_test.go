@@ -7,9 +7,9 @@ import (
 	"net"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
@@ -51,43 +51,19 @@ func StallTimeouts(a *API) (list []time.Duration) {
 
 // EventStream returns a reader of the bytes that a client of GET /api/events gets for the events
 // after revision rev, without an HTTP request.
-func EventStream(lib apiparts.Catalog, rev int64) io.Reader {
-	a, viewer := New(Options{}), access.Viewer{User: teleplay.User{ID: 1}, Session: 1}
-	view := library.New(library.Options{Catalog: lib, Access: a.access, Services: library.Services{}}).View(viewer)
+func EventStream(db *catalog.DB, user teleplay.User, rev int64) io.Reader {
+	a, viewer := New(Options{}), access.Viewer{User: user, Session: 1}
+	view := library.New(library.Options{Catalog: db, Access: a.access}).View(viewer)
 	routes := eventRoutes{converter: converter{access: a.access}, lifetime: a.lifetime, heartbeat: &a.heartbeatInterval}
 	return &eventStream{eventRoutes: routes, view: view, viewer: viewer,
 		leader: &leaderState{whileLeading: context.Background()}, ctx: context.Background(), lastRevision: rev}
 }
 
-// withLists is a library whose access lists are empty, but for the result of people.
-type withLists struct {
-	apiparts.Catalog
-	people func(context.Context) ([]int64, error)
-}
-
-func (withLists) Revoked(context.Context, time.Time) ([]teleplay.Session, error) { return nil, nil }
-
-func (l withLists) JoinRequests(ctx context.Context) (requests []teleplay.JoinRequest, _ error) {
-	if l.people == nil {
-		return nil, nil
-	}
-	ids, err := l.people(ctx)
-	for _, id := range ids {
-		requests = append(requests, teleplay.JoinRequest{Person: teleplay.Person{ID: id}, State: teleplay.JoinAllowed})
-	}
-	return requests, err
-}
-
-// noLocks is a library without locked logins.
-type noLocks struct{ access.ProfileStore }
-
-func (noLocks) Locks(context.Context) (map[int32]bool, error) { return nil, nil }
-
-// RefreshWithoutCatalog tries to refresh a login with the library lib, which must be unavailable,
+// RefreshWithoutCatalog tries to refresh a login with a catalog that cannot read login sessions,
 // and returns the error.
-func RefreshWithoutCatalog(lib apiparts.Catalog) error {
+func RefreshWithoutCatalog(db *catalog.DB) error {
 	a := New(Options{SharedOptions: SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}})
-	accounts, _, err := a.access.Lead(context.Background(), withLists{Catalog: lib}, noLocks{}, nil)
+	accounts, _, err := a.access.Lead(context.Background(), db)
 	if err == nil {
 		_, err = accounts.Logins.Refresh(context.Background(), context.Background(), "tpr1."+a.access.Keys().ID()+".1.1.mac")
 	}
@@ -100,9 +76,9 @@ func ShortenWaits(a *API) { a.leaderWait, a.refreshWait = 300*time.Millisecond, 
 // RefreshAccessLists makes a node update its access lists now, as it does every 20 s.
 func RefreshAccessLists(ctx context.Context, a *API) error { return a.access.Refresh(ctx) }
 
-// UpdateJoinedPeople replaces a node's list of allowed people by the result of read.
-func UpdateJoinedPeople(a *API, ctx context.Context, read func(context.Context) ([]int64, error)) error {
-	_, end, err := a.access.Lead(ctx, withLists{people: read}, noLocks{}, nil)
+// UpdateJoinedPeople replaces a node's list of allowed people by that in db.
+func UpdateJoinedPeople(a *API, ctx context.Context, db *catalog.DB) error {
+	_, end, err := a.access.Lead(ctx, db)
 	if err == nil {
 		end()
 	}

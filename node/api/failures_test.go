@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -72,25 +72,15 @@ func TestLogContainsNoSecrets(t *testing.T) {
 	}
 }
 
-// hangingLibrary is a library whose File method waits until its context ends.
-type hangingLibrary struct {
-	apiparts.Catalog
-	asked chan context.Context
-}
-
-func (h hangingLibrary) File(ctx context.Context, _, _ int32) (teleplay.File, error) {
-	h.asked <- ctx
-	<-ctx.Done()
-	return teleplay.File{}, ctx.Err()
-}
-
 // A shutdown waits for a hanging handler at most for Options.Grace.
 func TestShutdownWithHangingHandler(t *testing.T) {
 	needs.RaceDetector(t)
 	started := make(chan context.Context, 1)
-	srv := newTestServer(t, func(o *apitest.Options) {
-		o.Grace = 100 * time.Millisecond
-		o.Catalog = hangingLibrary{o.Catalog, started}
+	srv := newTestServer(t, func(o *apitest.Options) { o.Grace = 100 * time.Millisecond })
+	dbtest.Before(t, srv.DB, "read file", func(ctx context.Context) error {
+		started <- ctx
+		<-ctx.Done()
+		return ctx.Err()
 	})
 	token := srv.Login(srv.Ada).AccessToken
 	answered := make(chan struct{})
@@ -140,13 +130,6 @@ type panickingStream struct{ api.Stream }
 func (panickingStream) Ready(context.Context) error { panic("ready") }
 func (panickingStream) Close() error                { return nil }
 
-// libraryWithoutSessionLookup is a library that cannot read login sessions.
-type libraryWithoutSessionLookup struct{ apiparts.Catalog }
-
-func (libraryWithoutSessionLookup) Session(context.Context, int32) (teleplay.Session, error) {
-	return teleplay.Session{}, teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "The library is not available.")
-}
-
 // While the catalog is unavailable, a token refresh waits. If the client disconnects or the node
 // shuts down meanwhile, the refresh ends without a response, because old apps would log out at an
 // error.
@@ -163,7 +146,8 @@ func TestRefreshWithoutCatalogIsNotAnswered(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var j logBuffer
-			srv := newTestServer(t, func(o *apitest.Options) { o.Catalog = libraryWithoutSessionLookup{o.Catalog} }, logTo(&j))
+			srv := newTestServer(t, logTo(&j))
+			dbtest.Fail(t, srv.DB, "read login session", dbtest.ErrDown)
 			body := fmt.Sprintf(`{"refresh_token":%q}`, srv.Login(srv.Ada).RefreshToken)
 			c, err := net.Dial("tcp", srv.Addr)
 			check.OK(t, err)

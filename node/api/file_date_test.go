@@ -9,20 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 )
-
-// undatedLibrary is a library in which files have no date, like files that an import has just
-// added.
-type undatedLibrary struct{ apiparts.Catalog }
-
-func (u undatedLibrary) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	f, err := u.Catalog.File(ctx, user, id)
-	f.Date = time.Time{}
-	return f, err
-}
 
 // While the date of an imported file is unknown, responses have no Last-Modified header, and
 // If-Modified-Since is ignored. Both work as soon as AddImportDetails returns the date.
@@ -30,7 +20,6 @@ func TestFileWithoutDate(t *testing.T) {
 	date := time.Date(2025, 2, 3, 4, 5, 6, 0, time.UTC)
 	known := false
 	srv := newTestServer(t, func(o *apitest.Options) {
-		o.Catalog = undatedLibrary{o.Catalog}
 		o.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File {
 			if known {
 				f.Date = date
@@ -39,6 +28,7 @@ func TestFileWithoutDate(t *testing.T) {
 		}
 	})
 	f, token := srv.Add(srv.Ada, teleplay.File{Size: 1000}), srv.Login(srv.Ada).AccessToken
+	dbtest.ForgetDate(t, srv.DB, f)
 	since := http.Header{"If-Modified-Since": {date.Format(http.TimeFormat)}}
 	get := apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/stream/%d", f.ID), Token: token, Header: since}
 	if a := srv.WantStatus(200, get); a.Header.Get("Last-Modified") != "" || a.Header.Get("ETag") == "" {
@@ -57,7 +47,6 @@ func TestTicketOfFileWithoutDate(t *testing.T) {
 	date := time.Date(2025, 2, 3, 4, 5, 6, 0, time.UTC)
 	var requests atomic.Int32
 	srv := newTestServer(t, func(o *apitest.Options) {
-		o.Catalog = undatedLibrary{o.Catalog}
 		o.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File {
 			requests.Add(1)
 			f.Date = date
@@ -65,6 +54,7 @@ func TestTicketOfFileWithoutDate(t *testing.T) {
 		}
 	})
 	f, token := srv.Add(srv.Ada, teleplay.File{Size: 1000}), srv.Login(srv.Ada).AccessToken
+	dbtest.ForgetDate(t, srv.DB, f)
 	path := fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, srv.Ticket(token, f.ID, "").Ticket)
 	for range 3 {
 		if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path}); a.Header.Get("Last-Modified") != date.Format(http.TimeFormat) {
@@ -76,31 +66,16 @@ func TestTicketOfFileWithoutDate(t *testing.T) {
 	}
 }
 
-// completingLibrary is a library in which files have no date until known is true.
-type completingLibrary struct {
-	apiparts.Catalog
-	known *atomic.Bool
-}
-
-func (c completingLibrary) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	if c.known.Load() {
-		return c.Catalog.File(ctx, user, id)
-	}
-	return undatedLibrary{c.Catalog}.File(ctx, user, id)
-}
-
 // Creating a playlist does not ask Telegram for the dates of imported files. The date of such a
 // file is requested once, when the file is played for the first time.
 func TestPlaylistOfFileWithoutDate(t *testing.T) {
 	var requests atomic.Int32
-	var known atomic.Bool
+	date := time.Date(2025, 2, 3, 4, 5, 6, 0, time.UTC)
 	srv := newTestServer(t, func(o *apitest.Options) {
-		library := o.Catalog
-		o.Catalog = completingLibrary{library, &known}
+		db := o.Catalog
 		o.AddImportDetails = func(ctx context.Context, f teleplay.File) teleplay.File {
 			requests.Add(1)
-			known.Store(true)
-			f, err := library.File(ctx, f.User, f.ID)
+			f, err := db.Complete(ctx, f.User, f.ID, teleplay.Media{Size: f.Size, Document: f.Document}, date)
 			if err != nil {
 				t.Error(err)
 			}
@@ -108,13 +83,14 @@ func TestPlaylistOfFileWithoutDate(t *testing.T) {
 		}
 	})
 	f, token := srv.Add(srv.Ada, teleplay.File{Size: 1000}), srv.Login(srv.Ada).AccessToken
+	dbtest.ForgetDate(t, srv.DB, f)
 	list := srv.WantStatus(200, apitest.Call{Method: "GET", Path: fmt.Sprintf("/api/files/%d/playlist.m3u8", f.ID), Token: token})
 	if requests.Load() != 0 {
 		t.Error("the API asked Telegram for the date of a file when it created a playlist, want no request to Telegram")
 	}
 	path := regexp.MustCompile(`/api/stream/\S+`).FindString(string(list.Bytes))
 	for range 3 {
-		if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path}); a.Header.Get("Last-Modified") != f.Date.Format(http.TimeFormat) {
+		if a := srv.WantStatus(200, apitest.Call{Method: "GET", Path: path}); a.Header.Get("Last-Modified") != date.Format(http.TimeFormat) {
 			t.Errorf("the response for a file from a playlist has the wrong headers %v", a.Header)
 		}
 	}

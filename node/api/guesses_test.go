@@ -6,11 +6,10 @@ import (
 	"maps"
 	"net/http"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -54,29 +53,19 @@ func TestOnlyWrongPasswordsAreGuesses(t *testing.T) {
 	wantTogether(srv, 2, map[int]int{200: 2}, try("right", "203.0.113.1"))
 }
 
-// slowCodes is a library that checks login codes only when all expected requests have arrived. As the
-// API's source of randomness, it is read once for the ID of each request.
-type slowCodes struct {
-	apiparts.Catalog
-	expected sync.WaitGroup
-}
+// arrivals counts the requests that are still expected. As the API's source of randomness, it is read once for the ID of each request.
+type arrivals struct{ expected sync.WaitGroup }
 
-func (l *slowCodes) Read(p []byte) (int, error) {
+func (l *arrivals) Read(p []byte) (int, error) {
 	l.expected.Done()
 	return len(p), nil
 }
 
-func (l *slowCodes) EnterCode(ctx context.Context, c teleplay.CodeClaim, device string) (bool, error) {
-	l.expected.Wait()
-	return l.Catalog.EnterCode(ctx, c, device)
-}
-
 func TestParallelCodeGuessesAreLimited(t *testing.T) {
 	needs.RaceDetector(t)
-	slow := &slowCodes{}
-	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.WrongCodes, l.AllWrong = 3, 5 }), func(o *apitest.Options) {
-		slow.Catalog, o.Catalog, o.Rand = o.Catalog, slow, slow
-	})
+	slow := &arrivals{}
+	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.WrongCodes, l.AllWrong = 3, 5 }), func(o *apitest.Options) { o.Rand = slow })
+	dbtest.Before(t, srv.DB, "read login code of the bot", func(context.Context) error { slow.expected.Wait(); return nil })
 	guess := func(i, address int) apitest.Call {
 		return apitest.Call{Method: "POST", Path: "/api/auth/code", Body: map[string]any{"code": fmt.Sprintf("%06d", i)},
 			Header: forwardedFor(fmt.Sprint("203.0.113.", address))}
@@ -96,21 +85,10 @@ func TestRightLinkWorksAfterWrongOnes(t *testing.T) {
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: link})
 }
 
-// countedLinks is a library that counts the queries for public links.
-type countedLinks struct {
-	apiparts.Catalog
-	queries *atomic.Int32
-}
-
-func (l countedLinks) Link(ctx context.Context, hash []byte) (teleplay.Link, error) {
-	l.queries.Add(1)
-	return l.Catalog.Link(ctx, hash)
-}
-
 func TestQueriesForLinksAreLimited(t *testing.T) {
 	needs.RaceDetector(t)
-	var queries atomic.Int32
-	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.LinkCalls = 10 }), func(o *apitest.Options) { o.Catalog = countedLinks{o.Catalog, &queries} })
+	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.LinkCalls = 10 }))
+	queries := dbtest.Count(t, srv.DB, "read public link")
 	_, link := srv.AddLink(srv.Login(srv.Ada).AccessToken, map[string]any{"file_id": srv.Add(srv.Ada, teleplay.File{Size: 10}).ID})
 	from := func(address, path string) apitest.Call {
 		return apitest.Call{Method: "GET", Path: path, Header: forwardedFor(address)}

@@ -11,7 +11,7 @@ import (
 // An administrator allows a person with folders. The person then sends files to the bot into one of them.
 func TestNewMemberStartsWithFolders(t *testing.T) {
 	srv := newTestServer(t, func(o *apitest.Options) {
-		o.AuthUsers, o.BotFolders = []int64{700000001, 700000002}, o.BotFolders.(apitest.ForgottenChoice).BotFolders
+		o.AuthUsers = []int64{700000001, 700000002}
 	})
 	ada, bob := srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken
 	films, photos, foreign := srv.NewObject(srv.Ada, "folder"), srv.NewObject(srv.Ada, "folder"), srv.NewObject(srv.Bob, "folder")
@@ -46,7 +46,7 @@ func TestNewMemberStartsWithFolders(t *testing.T) {
 	srv.WantStatus(403, choose(body{"folder_id": photos}))
 	srv.WantStatus(404, choose(body{"folder_id": foreign}))
 	srv.WantBody(choose(body{"folder_id": films}), `"owner_name":"Ada","unavailable":false`)
-	if f := srv.Add(carol, teleplay.File{}); f.Folder != films {
+	if f := srv.SendToBot(carol, teleplay.File{}); f.Folder != films {
 		t.Errorf("Carol's file is in the folder %d, want %d", f.Folder, films)
 	}
 	check.OK(t, srv.DB.SetShares(t.Context(), srv.Ada.ID, films, nil))

@@ -7,13 +7,15 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -76,14 +78,18 @@ func TestAllowedPersonHasAccess(t *testing.T) {
 	}
 }
 
-// unannouncedLibrary announces no commit, so a node does not read its access lists again by itself.
-type unannouncedLibrary struct{ apiparts.Catalog }
-
-func (unannouncedLibrary) Changed() <-chan struct{} { return nil }
-
 func TestLoginRightAfterThePermission(t *testing.T) {
-	srv := newTestServer(t, apitest.OnlyAda, func(o *apitest.Options) { o.Catalog = unannouncedLibrary{o.Catalog} })
+	srv := newTestServer(t, apitest.OnlyAda)
 	srv.Login(srv.Ada) // the node has started
+	var held atomic.Bool
+	dbtest.Before(t, srv.DB, "list join requests", func(ctx context.Context) error {
+		if !held.Swap(true) { // the node no longer reads its access lists by itself
+			<-ctx.Done()
+		}
+		return ctx.Err()
+	})
+	srv.DB.SignalChange()
+	wait.Until(t, "the node reads its access lists", held.Load)
 	decideAboutBob(srv, teleplay.JoinAllowed)
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files", Token: srv.Login(srv.Bob).AccessToken})
 }
@@ -168,10 +174,11 @@ func TestOlderListOfPeopleIsIgnored(t *testing.T) {
 		o.Catalog, o.Peers = nil, apitest.ConnectToLeader(t, srv.AnotherNode(apitest.OnlyAda).API)
 	})
 	node.WantError(403, "forbidden", film)
-	check.OK(t, api.UpdateJoinedPeople(node.API, t.Context(), func(context.Context) ([]int64, error) {
-		refreshLists(node)
-		return []int64{srv.Bob.TelegramID}, nil
-	}))
+	older := newTestServer(t)
+	check.OK(t, older.Stop())
+	decideAboutBob(older, teleplay.JoinAllowed)
+	dbtest.After(t, older.DB, "list join requests", func(context.Context) error { refreshLists(node); return nil })
+	check.OK(t, api.UpdateJoinedPeople(node.API, t.Context(), older.DB))
 	node.WantError(403, "forbidden", film)
 }
 

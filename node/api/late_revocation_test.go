@@ -5,30 +5,22 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/node/api"
 )
 
-// afterLookup is a library that calls a function, once, after it has found a file.
-type afterLookup struct {
-	apiparts.Catalog
-	then *atomic.Pointer[func()]
-}
-
-func (l afterLookup) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	f, err := l.Catalog.File(ctx, user, id)
-	if then := l.then.Swap(nil); then != nil {
-		(*then)()
-	}
-	return f, err
-}
-
 // A login ends after it was checked, and before the response begins.
 func TestZIPsAndStreamsPassTheSameCheck(t *testing.T) {
 	var then atomic.Pointer[func()]
-	srv := newTestServer(t, func(o *apitest.Options) { o.Catalog = afterLookup{o.Catalog, &then} })
+	srv := newTestServer(t)
+	dbtest.After(t, srv.DB, "read file", func(context.Context) error {
+		if f := then.Swap(nil); f != nil {
+			(*f)()
+		}
+		return nil
+	})
 	film := apitest.Itoa(srv.Add(srv.Ada, teleplay.File{Size: 100}).ID)
 	for _, path := range []string{"/api/stream/" + film, "/api/download/" + film, "/api/archive?file_ids=" + film} {
 		login := srv.Login(srv.Ada)

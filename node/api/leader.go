@@ -28,7 +28,7 @@ func (a *API) Lead(ctx context.Context, parts apiparts.Parts) (end func(), err e
 	if err := required.Check(parts); err != nil {
 		return nil, err
 	}
-	accounts, endAccess, err := a.access.Lead(ctx, parts.Catalog, parts.Profiles, parts.Apps)
+	accounts, endAccess, err := a.access.Lead(ctx, parts.Catalog)
 	if err != nil {
 		return nil, err
 	}

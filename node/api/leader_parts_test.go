@@ -10,9 +10,9 @@ import (
 func TestLeaderDoesNotStartWithoutAllParts(t *testing.T) {
 	srv := newTestServer(t)
 	parts := apitest.LeaderParts(t, srv.DB)
-	parts.Available, parts.Lists, parts.Receiver, parts.Keeper = nil, nil, (*receiver.Receiver)(nil), nil
+	parts.Opened, parts.Mover, parts.Receiver, parts.Keeper = nil, nil, (*receiver.Receiver)(nil), nil
 	_, err := srv.API.Lead(t.Context(), parts)
-	if want := "apiparts.Parts lacks Available, Receiver, Lists, Keeper"; err == nil || err.Error() != want {
+	if want := "apiparts.Parts lacks Opened, Receiver, Mover, Keeper"; err == nil || err.Error() != want {
 		t.Errorf("got the error %v, want %s", err, want)
 	}
 }

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -48,7 +47,6 @@ func newManyClients(t *testing.T) *manyClients {
 	t.Cleanup(func() { c.engine.Close(); c.chunks.Close() })
 	c.Server = newTestServer(t, func(o *apitest.Options) {
 		o.Limits.Off = true
-		o.Catalog = &fileCache{Catalog: o.Catalog}
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 			return pauseCountingStream{c.engine.View(client, f, r), &c.paused}
 		}
@@ -80,24 +78,6 @@ func (c *manyClients) requestStream(f teleplay.File, from int64) *net.TCPConn {
 	_, err = fmt.Fprintf(conn, "GET /api/stream/%d HTTP/1.1\r\nHost: x\r\nRange: bytes=%d-\r\nAuthorization: Bearer %s\r\n\r\n", f.ID, from, c.token)
 	check.OK(c.T, err)
 	return conn.(*net.TCPConn)
-}
-
-// fileCache is a library that reads each film only once from the catalog. A thousand queries would
-// take a minute with the race detector.
-type fileCache struct {
-	apiparts.Catalog
-	films sync.Map
-}
-
-func (r *fileCache) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	if f, ok := r.films.Load(id); ok {
-		return f.(teleplay.File), nil
-	}
-	f, err := r.Catalog.File(ctx, user, id)
-	if err == nil {
-		r.films.Store(id, f)
-	}
-	return f, err
 }
 
 // pauseCountingStream is the stream of a film that counts in paused how many clients are paused.

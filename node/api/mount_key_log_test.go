@@ -1,11 +1,11 @@
 package api_test
 
 import (
-	"context"
 	"errors"
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/apps/stremio"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
@@ -22,8 +22,8 @@ func TestNoLogHasTheKeyOfStremio(t *testing.T) {
 	change := func(o *apitest.Options) {
 		logTo(&log)(o)
 		o.Protocols = []api.Protocol{stremio.Protocol()}
-		o.Available = func(context.Context, teleplay.File) error { return errors.New("the disk has failed") }
 	}
+	dbtest.Fail(t, srv.DB, "read file", errors.New("the disk has failed"))
 	for _, node := range []*apitest.Server{srv.AnotherNode(change), srv.FollowerOverNetwork(change)} {
 		for path, status := range map[string]int{
 			"/manifest.json": 200, "/configure": 404, "/stream/movie/x": 400, "x/manifest.json": 401, "/video/" + apitest.Itoa(film.ID) + "/a": 500,

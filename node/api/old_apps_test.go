@@ -14,11 +14,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
@@ -70,27 +71,13 @@ func TestManyThumbnailsAtOnce(t *testing.T) {
 	srv.WantStatus(200, apitest.Call{Method: "GET", Path: "/api/files?per_page=50", Token: token})
 }
 
-// slowSaveLibrary is a library that saves watch progress only after the channel disconnected was
-// closed.
-type slowSaveLibrary struct {
-	apiparts.Catalog
-	started, disconnected chan struct{}
-	saved                 chan error
-}
-
-func (l slowSaveLibrary) SaveProgress(ctx context.Context, user, file int32, p teleplay.ProgressUpdate) (teleplay.Progress, error) {
-	close(l.started)
-	<-l.disconnected
-	out, err := l.Catalog.SaveProgress(ctx, user, file, p)
-	l.saved <- err
-	return out, err
-}
-
 // The watch progress is saved even if the client disconnects during the request, as players do when
 // the user closes them.
 func TestSaveAfterClientDisconnects(t *testing.T) {
-	l := slowSaveLibrary{started: make(chan struct{}), disconnected: make(chan struct{}), saved: make(chan error, 1)}
-	srv := newTestServer(t, func(o *apitest.Options) { l.Catalog, o.Catalog = o.Catalog, &l })
+	started, disconnected, saved := make(chan struct{}), make(chan struct{}), make(chan struct{})
+	srv := newTestServer(t)
+	dbtest.Before(t, srv.DB, "store playback position", func(context.Context) error { close(started); <-disconnected; return nil })
+	dbtest.After(t, srv.DB, "store playback position", func(context.Context) error { close(saved); return nil })
 	f := srv.NewObject(srv.Ada, "file")
 	c, err := net.Dial("tcp", srv.Addr)
 	check.OK(t, err)
@@ -98,12 +85,12 @@ func TestSaveAfterClientDisconnects(t *testing.T) {
 	_, err = fmt.Fprintf(c, "PUT /api/files/%d/progress HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n%s",
 		f, srv.Login(srv.Ada).AccessToken, len(body), body)
 	check.OK(t, err)
-	<-l.started
+	<-started
 	check.OK(t, c.(*net.TCPConn).SetLinger(0)) // make Close send a TCP RST, like an app that cancels a request
 	check.OK(t, c.Close())
 	<-time.After(2 * clientconn.DisconnectCheckInterval)
-	close(l.disconnected)
-	check.OK(t, <-l.saved)
+	close(disconnected)
+	wait.For(t, "the saved position", saved)
 	p, err := srv.DB.Progress(t.Context(), srv.Ada.ID, f)
 	if err != nil || p.Position != 77 {
 		t.Errorf("stored progress is %+v, %v; want position 77", p, err)
@@ -141,8 +128,10 @@ func TestInvalidTokenOnPublicRoutes(t *testing.T) {
 // If the catalog is unavailable, a token refresh tries again for 20 s and then fails.
 func TestRefreshWaitsForCatalog(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
+		db := dbtest.Open(t)
+		dbtest.Fail(t, db, "read login session", dbtest.ErrDown)
 		start := time.Now()
-		if err := api.RefreshWithoutCatalog(libraryWithoutSessionLookup{}); err == nil || time.Since(start) != 20*time.Second {
+		if err := api.RefreshWithoutCatalog(db); err == nil || time.Since(start) != 20*time.Second {
 			t.Errorf("the token refresh ended with the error %v after %v, want an error after 20 s", err, time.Since(start))
 		}
 	})

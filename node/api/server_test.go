@@ -7,7 +7,7 @@ import (
 	"net"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -21,8 +21,8 @@ import (
 func TestShutdown(t *testing.T) {
 	needs.RaceDetector(t)
 	change, opened := openStalledStreams(func() *stalledStream { return &stalledStream{first: make([]byte, 10)} })
-	polls := make(chan context.Context, 10)
-	srv := newTestServer(t, change, func(o *apitest.Options) { o.Catalog = pollNotifyingLibrary{o.Catalog, polls} })
+	srv := newTestServer(t, change)
+	polls := watchPolls(srv)
 	token := srv.Login(srv.Ada).AccessToken
 	f := srv.Add(srv.Ada, teleplay.File{Size: 10_000})
 	events := openEvents(srv, token, "")
@@ -57,20 +57,6 @@ func TestShutdown(t *testing.T) {
 	}
 }
 
-// pollNotifyingLibrary sends a value to polls for each query about a login code.
-type pollNotifyingLibrary struct {
-	apiparts.Catalog
-	polls chan<- context.Context
-}
-
-func (p pollNotifyingLibrary) Code(ctx context.Context, c teleplay.CodeClaim) (teleplay.LoginCode, error) {
-	select {
-	case p.polls <- ctx:
-	default:
-	}
-	return p.Catalog.Code(ctx, c)
-}
-
 // When the API shuts down, the stream of a file can still finish within Options.Grace.
 func TestShutdownLetsStreamsFinish(t *testing.T) {
 	needs.RaceDetector(t)
@@ -103,3 +89,16 @@ func TestFailingListener(t *testing.T) {
 type failingListener struct{ net.Listener }
 
 func (failingListener) Accept() (net.Conn, error) { return nil, fmt.Errorf("broken") }
+
+// watchPolls returns a channel that gets the context of a query about a login code.
+func watchPolls(srv *apitest.Server) <-chan context.Context {
+	polls := make(chan context.Context, 1)
+	dbtest.Before(srv.T, srv.DB, "read login code", func(ctx context.Context) error {
+		select {
+		case polls <- ctx:
+		default:
+		}
+		return nil
+	})
+	return polls
+}

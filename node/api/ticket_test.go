@@ -2,54 +2,28 @@ package api_test
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"net/http"
 	"net/netip"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
 
-// offlineLibrary is a library that cannot read files and users while offline is true. It can still
-// list the ended login sessions.
-type offlineLibrary struct {
-	apiparts.Catalog
-	offline atomic.Bool
-}
-
-func (l *offlineLibrary) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	if l.offline.Load() {
-		return teleplay.File{}, apitest.ErrOffline
-	}
-	return l.Catalog.File(ctx, user, id)
-}
-
-func (l *offlineLibrary) User(ctx context.Context, id int32) (teleplay.User, error) {
-	if l.offline.Load() {
-		return teleplay.User{}, apitest.ErrOffline
-	}
-	return l.Catalog.User(ctx, id)
-}
-
 // Everybody who has a URL with a ticket can play the ticket's file, on any node and without the
 // catalog. The response has the same bytes, and the same headers about the file, as for a user who
 // is logged in.
 func TestTicketPlaysWithoutCatalog(t *testing.T) {
-	library := &offlineLibrary{}
-	srv := newTestServer(t, sameMachine, func(o *apitest.Options) {
-		library.Catalog = o.Catalog
-		o.Catalog = library
-	})
+	srv := newTestServer(t, sameMachine)
+	offline := dbtest.FailWhile(t, srv.DB, "read file", "read user")
 	token := srv.Login(srv.Ada).AccessToken
 	f := srv.Add(srv.Ada, teleplay.File{Name: "Größe 100%/ja & nein?.mp4", Size: 3 << 20, MIME: "video/mp4", Duration: 60})
 	part := http.Header{"Range": {"bytes=1048570-1048589"}}
@@ -62,8 +36,8 @@ func TestTicketPlaysWithoutCatalog(t *testing.T) {
 		t.Errorf("the URL for the purpose cast does not end with the name of the file: %s", urls["cast"])
 	}
 
-	library.offline.Store(true)
-	other := srv.AnotherNode(func(o *apitest.Options) { o.Catalog = library })
+	offline.Store(true)
+	other := srv.AnotherNode()
 	for purpose, url := range urls {
 		path, ours := strings.CutPrefix(url, "http://"+srv.Addr)
 		if !ours {

@@ -10,13 +10,15 @@ import (
 	"io"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
+
+	"golang.org/x/sync/semaphore"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/lease"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/teleplay"
-	"golang.org/x/sync/semaphore"
 )
 
 // Options configures Open. catalog.Options describes the fields that have no comment here.
@@ -49,6 +51,8 @@ type DB struct {
 	// Disks and Telegram are what a running leader observes. It sets them before its parts start.
 	Disks    whereabouts.Home
 	Telegram whereabouts.Telegram
+
+	Hook atomic.Pointer[Hook] // nil outside tests
 
 	mu         sync.Mutex
 	changed    chan struct{}        // this channel is closed and replaced after each commit of a write transaction; guarded by mu

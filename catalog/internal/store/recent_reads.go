@@ -48,6 +48,14 @@ type RecentReads[K comparable, V any] struct {
 // Read returns the recent result for the key, or else runs f in a read transaction. It remembers no errors.
 // Callers must not change what a result refers to.
 func (r *RecentReads[K, V]) Read(ctx context.Context, d *DB, what string, key K, f func(*Tx) (V, error)) (v V, err error) {
+	err = d.withHook(ctx, what, func() (err error) {
+		v, err = r.read(ctx, d, what, key, f)
+		return err
+	})
+	return v, err
+}
+
+func (r *RecentReads[K, V]) read(ctx context.Context, d *DB, what string, key K, f func(*Tx) (V, error)) (v V, err error) {
 	var results map[K]V
 	if d.outerTx(ctx) == nil { // a write transaction must see its own changes, and others must not
 		var found bool
@@ -55,7 +63,7 @@ func (r *RecentReads[K, V]) Read(ctx context.Context, d *DB, what string, key K,
 			return v, nil
 		}
 	}
-	err = d.Read(ctx, what, func(t *Tx) (err error) {
+	err = d.read(ctx, what, func(t *Tx) (err error) {
 		v, err = f(t)
 		return err
 	})

@@ -39,6 +39,10 @@ type Tx struct {
 // The parameter what describes the operation in error texts. If f returns a *teleplay.Error, Write
 // returns it without this description, because its text is meant for the client.
 func (d *DB) Write(ctx context.Context, what string, f func(*Tx) error) error {
+	return d.withHook(ctx, what, func() error { return d.write(ctx, what, f) })
+}
+
+func (d *DB) write(ctx context.Context, what string, f func(*Tx) error) error {
 	if t := d.outerTx(ctx); t != nil {
 		return d.wrapError(ctx, what, t.savepoint(f))
 	}
@@ -81,6 +85,10 @@ func (t *Tx) fence() error {
 // table is locked, Read may run f several times. Inside a call of Once, f runs in the transaction
 // of Once instead.
 func (d *DB) Read(ctx context.Context, what string, f func(*Tx) error) error {
+	return d.withHook(ctx, what, func() error { return d.read(ctx, what, f) })
+}
+
+func (d *DB) read(ctx context.Context, what string, f func(*Tx) error) error {
 	if t := d.outerTx(ctx); t != nil {
 		return d.wrapError(ctx, what, f(t))
 	}

@@ -3,6 +3,7 @@ package workstore
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -64,7 +65,7 @@ func (l Lists) Details(ctx context.Context, user int32, files, workIDs []int32, 
 	if len(files)+len(workIDs) == 0 {
 		return d, nil
 	}
-	err = l.read(ctx, "read details of items", user, func(r workReader) error {
+	err = l.read(ctx, fmt.Sprintf("read details of %d items", len(files)+len(workIDs)), user, func(r workReader) error {
 		ids, err := r.idsOfFiles("work_id", "id", files)
 		if err != nil {
 			return err

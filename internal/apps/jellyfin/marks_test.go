@@ -9,13 +9,12 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
-	"github.com/teleplay/teleplay/internal/works/items"
 )
 
 func TestJellyfinMarksOfGroupsAndVersions(t *testing.T) {
@@ -59,23 +58,20 @@ func TestAClipTakesNeitherThePositionNorThePlaceOfItsFilm(t *testing.T) {
 	}
 }
 
-// countedOutlines counts the works whose outlines are read, and fails on demand.
-type countedOutlines struct {
-	library.ItemLists
-	read  atomic.Int32
-	fails atomic.Bool
-}
-
-func (c *countedOutlines) Details(ctx context.Context, user int32, files, works []int32, fields items.Fields) (items.Details, error) {
-	if c.read.Add(int32(len(files) + len(works))); c.fails.Load() {
-		return items.Details{}, teleplay.ErrUnavailable
-	}
-	return c.ItemLists.Details(ctx, user, files, works, fields)
-}
-
 func TestJellyfinPagesReadLittle(t *testing.T) {
-	lists := &countedOutlines{}
-	srv := apitest.New(t, withJellyfin, func(o *apitest.Options) { lists.ItemLists, o.ItemLists = o.ItemLists, lists })
+	srv := apitest.New(t, withJellyfin)
+	var read atomic.Int32 // works whose outlines were read
+	var fails atomic.Bool
+	dbtest.Watch(srv.DB, func(_ context.Context, what string, succeeded bool) error {
+		var n int32
+		if _, err := fmt.Sscanf(what, "read details of %d items", &n); err != nil || succeeded {
+			return nil
+		}
+		if read.Add(n); fails.Load() {
+			return teleplay.ErrUnavailable
+		}
+		return nil
+	})
 	const films = 100
 	for i := range films {
 		srv.Add(srv.Ada, teleplay.File{Name: fmt.Sprintf("Tide (%d).mkv", 1920+i), Duration: 6000})
@@ -85,7 +81,7 @@ func TestJellyfinPagesReadLittle(t *testing.T) {
 	wantRead := func(query string, want int32) []jellyfinItem {
 		t.Helper()
 		items := app.items("/Items?IncludeItemTypes=Movie&SortBy=ProductionYear&Limit=5" + query)
-		if got := lists.read.Swap(0); got != want {
+		if got := read.Swap(0); got != want {
 			t.Errorf("%q has read %d works, want %d", query, got, want)
 		}
 		return items
@@ -95,11 +91,11 @@ func TestJellyfinPagesReadLittle(t *testing.T) {
 	wantRead("&IsPlayed=false", 5)
 	wantRead("&IsPlayed=false&StartIndex=5", 5)
 	app.WantRaw(200, app.request("POST", "/UserPlayedItems/"+first.ID, nil))
-	if lists.read.Store(0); wantRead("&IsPlayed=false", 5)[0].ID == first.ID {
+	if read.Store(0); wantRead("&IsPlayed=false", 5)[0].ID == first.ID {
 		t.Error("the list of unplayed films still has the played one")
 	}
-	lists.fails.Store(true)
-	app.WantRaw(503, app.request("GET", "/Items?IncludeItemTypes=Movie&IsPlayed=false&SearchTerm=1920", nil))
+	fails.Store(true)
+	app.WantRaw(503, app.request("GET", "/Items?IncludeItemTypes=Movie&IsPlayed=false&SearchTerm=Tide", nil))
 }
 
 func TestJellyfinScansGetStoredTracksAndThePreferredSound(t *testing.T) {

@@ -7,9 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -55,10 +57,8 @@ func TestJellyfinSongTicketEndsWithTheID(t *testing.T) {
 
 func TestJellyfinSongThatIsAttachedIsReadOnceAndNotForHEAD(t *testing.T) {
 	var reads, opens atomic.Int32
-	first := apitest.New(t)
-	srv := first.AnotherNode(withJellyfin, func(o *apitest.Options) {
+	srv := apitest.New(t, withJellyfin, func(o *apitest.Options) {
 		open := o.Open
-		o.Catalog = &apitest.AttachedFiles{DB: first.DB}
 		o.Opened = func(context.Context, teleplay.File) { opens.Add(1) }
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
 			reads.Add(1)
@@ -67,6 +67,9 @@ func TestJellyfinSongThatIsAttachedIsReadOnceAndNotForHEAD(t *testing.T) {
 		}
 	})
 	addMusic(srv, 0, "Ash/Night/Owls/Folk")
+	for _, f := range check.Must(srv.DB.Files(t.Context(), srv.Ada.ID, teleplay.FileQuery{PerPage: 10}))(t).Files {
+		dbtest.Attach(t, srv.DB, f, -1001)
+	}
 	app := quickConnect(srv, srv.Ada, 0, "tv")
 	path := "/Audio/" + app.ids()["Ash"] + "/universal?Container=aac"
 	srv.WantRaw(200, app.request("HEAD", path, nil))

@@ -6,17 +6,16 @@ import (
 	"errors"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
-// Parts is what API.Lead takes. Package catalogparts fills what the catalog provides, and
-// internal/server/leader_parts.go the rest. API.Lead fails if a part is nil.
+// Parts is what API.Lead takes. API.Lead fails if a part is nil.
 type Parts struct {
-	Catalog Catalog
+	Catalog *catalog.DB
 	// Services are what handlers reach through package library, which applies the viewer's rights. Most new
 	// features belong there.
 	library.Services
@@ -32,16 +31,8 @@ type Parts struct {
 	BackUpNow func()
 
 	RecoveryKeys RecoveryKeys
-	Profiles     access.ProfileStore
-	Apps         access.AppStore
 	Lookups      *lookup.Service
 	Keeper       *athome.Keeper
-}
-
-// Catalog has the methods of the catalog that every leader needs.
-type Catalog interface {
-	access.Catalog
-	library.Catalog
 }
 
 // BackupStatus is the state of the library's backups in the storage channel.

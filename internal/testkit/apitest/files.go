@@ -1,19 +1,25 @@
 package apitest
 
 import (
-	"context"
-	"sync/atomic"
 	"time"
 
-	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
-// Add adds a file to a user's library, as the bot does.
+// Add adds a file to a user's library. It first ends the user's choice of a folder for the bot's files, so tests that
+// call all routes in any order get their new files where they expect them.
 func (srv *Server) Add(user teleplay.User, f teleplay.File) teleplay.File {
+	srv.T.Helper()
+	if chosen := check.Must(srv.DB.BotFolders.Get(srv.T.Context(), user.ID))(srv.T); chosen != (teleplay.BotFolder{}) {
+		check.OK(srv.T, srv.DB.BotFolders.Set(srv.T.Context(), user.ID, 0))
+	}
+	return srv.SendToBot(user, f)
+}
+
+// SendToBot adds a file to a user's library, as the bot does.
+func (srv *Server) SendToBot(user teleplay.User, f teleplay.File) teleplay.File {
 	srv.T.Helper()
 	srv.Uploads++
 	f.User, f.Message = user.ID, 1000+srv.Uploads
@@ -31,21 +37,6 @@ func (srv *Server) Add(user teleplay.User, f teleplay.File) teleplay.File {
 	})
 	check.OK(srv.T, err)
 	return out
-}
-
-// AttachedFiles is a library in which each file seems to be attached. While failure is set, no file can be read.
-type AttachedFiles struct {
-	*catalog.DB
-	Failure atomic.Pointer[teleplay.Error]
-}
-
-func (l *AttachedFiles) File(ctx context.Context, user, id int32) (teleplay.File, error) {
-	if err := l.Failure.Load(); err != nil {
-		return teleplay.File{}, err
-	}
-	f, err := l.DB.File(ctx, user, id)
-	f.Address = posts.Address{Channel: -1001, Message: 1, Attached: true}
-	return f, err
 }
 
 func (srv *Server) AddContent(name string, kind teleplay.FileKind, content []byte) teleplay.File {

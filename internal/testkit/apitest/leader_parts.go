@@ -16,7 +16,6 @@ import (
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
-	"github.com/teleplay/teleplay/internal/server/catalogparts"
 	"github.com/teleplay/teleplay/internal/settings/setting/settingtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -38,17 +37,6 @@ func (fixedKeys) ChangeKey(_ context.Context, key string) error {
 	return nil
 }
 
-// ForgottenChoice checks a folder for the bot's files, and forgets it. So tests that call all routes in any order
-// get their new files where they expect them.
-type ForgottenChoice struct{ library.BotFolders }
-
-func (f ForgottenChoice) Set(ctx context.Context, user, folder int32) error {
-	if err := f.BotFolders.Set(ctx, user, folder); err != nil {
-		return err
-	}
-	return f.BotFolders.Set(ctx, user, 0)
-}
-
 // LeaderParts returns the parts of a leader for a catalog that the caller has opened.
 func LeaderParts(t testing.TB, db *catalog.DB) apiparts.Parts { return withDoubles(db).parts(t) }
 
@@ -64,7 +52,8 @@ func withDoubles(db *catalog.DB) *Server {
 // parts connects the catalog as the program does. It lists only the parts that need Telegram, disks or ffmpeg there.
 func (srv *Server) parts(t testing.TB) apiparts.Parts {
 	contents := ingest.Contents{Catalog: srv.DB}
-	return catalogparts.ForAPI(srv.DB, apiparts.Parts{
+	return apiparts.Parts{
+		Catalog: srv.DB,
 		Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		},
@@ -98,7 +87,7 @@ func (srv *Server) parts(t testing.TB) apiparts.Parts {
 			ServerSettings:   settingtest.Service{},
 			Machines:         machinestest.New().Service(srv.DB.Nodes),
 		},
-	})
+	}
 }
 
 // noProber answers as a cluster without ffprobe does.

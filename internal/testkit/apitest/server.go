@@ -144,7 +144,6 @@ func (srv *Server) start(change []func(*Options)) {
 		},
 		Parts: srv.parts(srv.T),
 	}
-	o.BotFolders = ForgottenChoice{o.BotFolders}
 	for _, c := range change {
 		c(&o)
 	}

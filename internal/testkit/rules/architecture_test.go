@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-const module = "github.com/teleplay/teleplay/internal/teleplay"
+const module = "github.com/teleplay/teleplay"
 
 // For each large dependency, dependencyUsers lists the packages of this module that may import it.
 // The list does not apply to tests and their fixtures.

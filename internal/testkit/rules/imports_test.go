@@ -9,7 +9,8 @@ import (
 )
 
 // A ban forbids packages to depend on others, directly or not. Each field but the last is a list for the function matches.
-type ban struct{ from, except, to, reason string }
+// The imports of the packages in behind do not count for others.
+type ban struct{ from, except, to, behind, reason string }
 
 var bans = []ban{
 	{
@@ -21,6 +22,7 @@ var bans = []ban{
 	{
 		from:   "internal/access/... internal/library/...",
 		to:     "net/http/... github.com/valyala/fasthttp/... github.com/fasthttp/...",
+		behind: "catalog",
 		reason: "each protocol uses the same rules of access: let the handler read the request and write the answer",
 	},
 	{
@@ -31,9 +33,10 @@ var bans = []ban{
 	},
 	{
 		from:   "...",
-		except: "catalog/... " + wiring,
+		except: "catalog/... " + catalogUsers + " " + wiring,
 		to:     "catalog/...",
-		reason: "a feature must be readable and testable without a database: declare an interface for what it stores",
+		behind: catalogUsers,
+		reason: "a protocol asks package library, which applies the viewer's rights, and a background job declares an interface for what it stores",
 	},
 	{
 		from:   "...",
@@ -59,8 +62,9 @@ var bans = []ban{
 }
 
 const (
-	wiring = "cmd/... internal/server internal/server/catalogparts internal/config" // the packages that connect all others
-	gotd   = "github.com/gotd/td/..."
+	wiring       = "cmd/... internal/server internal/config"                                                         // the packages that connect all others
+	catalogUsers = "internal/access internal/library bot node/api internal/server/apiparts internal/server/botparts" // node/api only passes it on
+	gotd         = "github.com/gotd/td/..."
 )
 
 // matches reports whether a package is in a list with spaces. As for the go command, "a/..." is a and all below it.
@@ -90,8 +94,8 @@ func readImports(t *testing.T) importGraph {
 	return g
 }
 
-// chain returns the shortest chain of imports from pkg to a package in the list, or "".
-func (g importGraph) chain(pkg, list string) string {
+// chain returns the shortest chain of imports from pkg to a package in the list, or "". It does not look behind the packages in behind.
+func (g importGraph) chain(pkg, list, behind string) string {
 	chains := map[string]string{pkg: pkg}
 	for queue := []string{pkg}; len(queue) > 0; queue = queue[1:] {
 		for _, next := range g[queue[0]] {
@@ -102,7 +106,9 @@ func (g importGraph) chain(pkg, list string) string {
 			if matches(list, next) {
 				return chains[next]
 			}
-			queue = append(queue, next)
+			if !matches(behind, next) {
+				queue = append(queue, next)
+			}
 		}
 	}
 	return ""
@@ -113,7 +119,7 @@ func (g importGraph) violations(b ban) (chains []string) {
 		if !matches(b.from, pkg) || matches(b.except, pkg) || isFixture(pkg) {
 			continue
 		}
-		if chain := g.chain(pkg, b.to); chain != "" {
+		if chain := g.chain(pkg, b.to, b.behind); chain != "" {
 			chains = append(chains, chain)
 		}
 	}
@@ -127,7 +133,7 @@ func TestNoBannedImports(t *testing.T) {
 		for _, chain := range g.violations(b) {
 			t.Errorf("%s, but %s", chain, b.reason)
 		}
-		for pattern := range strings.FieldsSeq(b.from + " " + b.except) {
+		for pattern := range strings.FieldsSeq(b.from + " " + b.except + " " + b.behind) {
 			if !slices.ContainsFunc(packages, func(pkg string) bool { return matches(pattern, pkg) }) {
 				t.Errorf("a ban names %s, which does not exist: correct the name", pattern)
 			}
@@ -136,8 +142,8 @@ func TestNoBannedImports(t *testing.T) {
 }
 
 func TestBannedImportsAreFound(t *testing.T) {
-	g := importGraph{"a/b": {"c"}, "c": {"d/e"}, "a/allowed": {"d"}, "a/atest": {"d"}, "a": {"de"}, "ab": {"d"}}
-	got := fmt.Sprint(g.violations(ban{from: "a/...", except: "a/allowed", to: "d/..."}))
+	g := importGraph{"a/b": {"c"}, "c": {"d/e"}, "a/allowed": {"d"}, "a/atest": {"d"}, "a": {"de"}, "ab": {"d"}, "a/f": {"g"}, "g": {"d"}}
+	got := fmt.Sprint(g.violations(ban{from: "a/...", except: "a/allowed", to: "d/...", behind: "g"}))
 	if want := "[a/b imports c imports d/e]"; got != want {
 		t.Errorf("found %s, want %s", got, want)
 	}
@@ -153,7 +159,7 @@ func TestOnlyTelegramTestsImportTelegram(t *testing.T) {
 		for _, i := range s.imports() {
 			g[s.name] = append(g[s.name], folderOf(i))
 		}
-		if chain := g.chain(s.name, gotd); chain != "" {
+		if chain := g.chain(s.name, gotd, ""); chain != "" {
 			t.Errorf("%s, which is slow to compile and link: use an in-memory source instead", chain)
 		}
 	}
