@@ -47,6 +47,7 @@ type clusterRequest struct {
 	rescue     rescue
 	access     channelAccess
 	line       lineProgress
+	second     *secondDownload // nil = none runs
 	flood      floodWait
 }
 
@@ -125,6 +126,7 @@ func (r *clusterRequest) run(ctx context.Context) error {
 				missing, progress = m, now
 			}
 			r.watchLine(progress == now)
+			r.withdrawSecond()
 			if now.Sub(progress) < peerTimeout/2 && r.almostComplete(now.Sub(started)) || !r.urgent() || !r.playerWaits() {
 				continue
 			}
@@ -150,7 +152,7 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			if now.Shared && !r.want.Shared {
 				r.want.Shared = true
 				r.candidates = peeksThenTelegram(r.candidates)
-				if slices.ContainsFunc(r.active, func(w candidate) bool { return !w.peek }) {
+				if r.peerDownloads() {
 					r.startTelegram(ctx)
 				}
 			}
@@ -283,7 +285,12 @@ func (r *clusterRequest) start(ctx context.Context, w candidate) {
 	} else {
 		r.tracker.origin.peers.Store(true)
 	}
+	done := func() {}
+	if w.node == "" && r.peerDownloads() {
+		ctx, done = r.beginSecond(ctx, w)
+	}
 	r.running.Go(func() {
+		defer done()
 		err := r.fetch(ctx, w, want)
 		select {
 		case r.results <- result{w, err}:
@@ -345,6 +352,9 @@ func (r *clusterRequest) fetch(ctx context.Context, w candidate, want teleplay.W
 }
 
 func (r *clusterRequest) remove(w candidate) {
+	if w.node == "" {
+		r.second = nil
+	}
 	for i, o := range r.active {
 		if o == w {
 			r.active = append(r.active[:i], r.active[i+1:]...)
