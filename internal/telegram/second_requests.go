@@ -46,6 +46,10 @@ func (p *Pool) hedge(req *partRequest, now time.Time) {
 	if j.finished || j.urgency != teleplay.Urgent {
 		return
 	}
+	if due = p.lateSince(req).Add(p.lossTime(now)); now.Before(due) {
+		p.wakeBy(due)
+		return
+	}
 	if !req.hedged {
 		p.repeatFirstPart(req, now)
 	}
@@ -57,6 +61,21 @@ func (p *Pool) hedge(req *partRequest, now time.Time) {
 			}
 		}
 	}
+}
+
+// lossTime returns the line's time for half a chunk; 0 = unknown. On a slow and full line, TCP can take as long to repeat a lost
+// packet. A second request would wait in the same queue, while the player needs the other parts too.
+func (p *Pool) lossTime(now time.Time) time.Duration {
+	rate, bytes := p.line.MeasuredRate(now), 0
+	for _, req := range p.requests {
+		if !req.job.finished {
+			bytes += req.bytes
+		}
+	}
+	if rate == 0 || bytes <= teleplay.PartSize { // a single part fills no line
+		return 0
+	}
+	return time.Second * (teleplay.ChunkSize / 2) / time.Duration(rate)
 }
 
 func (p *Pool) repeatFirstPart(req *partRequest, now time.Time) {

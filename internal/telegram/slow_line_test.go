@@ -39,6 +39,25 @@ func TestASlowLineIsNotWasted(t *testing.T) {
 	}
 }
 
+// TestALostPacketOnASlowLineRepeatsNothing: one connection hands nothing over for a while, and later requests on others pass it.
+// Only a connection that stays silent is stuck.
+func TestALostPacketOnASlowLineRepeatsNothing(t *testing.T) {
+	needs.NoRaceDetector(t)
+	for silence, stuck := range map[string]bool{"2s": false, "20s": true} {
+		inBubble(t, fake.Options{Bots: 2, Network: homeLine(1, 250*ms)}, func(t *testing.T, w *testTelegram) {
+			p := w.connectedPool(1, withLanes(4))
+			w.startLoad(p, 2, teleplay.Urgent)
+			time.Sleep(5 * time.Second)
+			before := p.Stats()
+			w.addFault(jsonObject{"method": "upload.getFile", "nth": 1, "do": jsonObject{"stall": silence}})
+			time.Sleep(4900 * ms)
+			if s := p.Stats(); (s.Hedges > before.Hedges) != stuck || s.TimedOut > 0 {
+				t.Errorf("after a silence of %s, the counters went from %+v to %+v; want second requests: %v", silence, before, s, stuck)
+			}
+		})
+	}
+}
+
 // TestASlowServerIsNotTakenForASlowLine: if each response takes long, only many requests at once give a good rate.
 func TestASlowServerIsNotTakenForASlowLine(t *testing.T) {
 	needs.NoRaceDetector(t)
