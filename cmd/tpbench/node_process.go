@@ -16,6 +16,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/freeport"
 )
 
 // nodeProcess is a node: a process of "teleplay serve" with its own data directory.
@@ -109,17 +111,8 @@ func (f programFlag) startNode(ctx context.Context, tg *fakeTelegram, stderr io.
 func freeAddress() (string, error) {
 	for range 100 {
 		port := 20_000 + rand.IntN(12_000)
-		address := fmt.Sprintf("127.0.0.1:%d", port)
-		ln, err1 := net.Listen("tcp", address)
-		ln2, err2 := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port+1))
-		if err1 == nil {
-			ln.Close()
-		}
-		if err2 == nil {
-			ln2.Close()
-		}
-		if err1 == nil && err2 == nil {
-			return address, nil
+		if freeport.IsFree(port) && freeport.IsFree(port+1) {
+			return fmt.Sprintf("127.0.0.1:%d", port), nil
 		}
 	}
 	return "", errors.New("found no two consecutive free ports between 20000 and 32000")
