@@ -71,8 +71,8 @@ func TestMemoryLimitWith200Viewers(t *testing.T) {
 }
 
 // TestCacheReplacementMemory reads a film that is several times as large as the memory cache. The
-// node may use 1.35 times the memory of the cached chunks and of the read-ahead, and 64 MB for
-// everything else.
+// node may use 1.35 times the memory of the cached chunks and of the read-ahead, and 16 MB for
+// everything else. The pages of the program's file do not count: the kernel maps as many as it likes, and can drop them.
 func TestCacheReplacementMemory(t *testing.T) {
 	needs.NoRaceDetector(t)      // it needs several times the memory
 	const data = 128<<20 + 8<<20 // bytes of CACHE_MEMORY plus the read-ahead of one viewer
@@ -80,13 +80,14 @@ func TestCacheReplacementMemory(t *testing.T) {
 	if needs.LongVariant() {
 		size = 4<<30 - 1
 	}
-	f := proctest.NewFixtureUnder(t, ":", []string{"CACHE_MEMORY=128MiB"})
+	f := proctest.NewFixtureUnder(t, ":", []string{"CACHE_MEMORY=128MiB", "GOGC="}) // with GOGC, the node would not tune its garbage collection
 	if _, _, err := f.Get(f.SendSynthetic(7, size, 0), "", io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	most := f.Node.MemoryBytes(t, "VmHWM")
+	program := f.Node.MemoryBytes(t, "RssFile") + f.Node.MemoryBytes(t, "RssShmem") // the second is for a file on tmpfs
+	most := f.Node.MemoryBytes(t, "VmHWM") - program
 	t.Logf("the node used at most %d MB of memory, and %v of CPU time, to send a film of %d MB", most>>20, cpuTime(t, f.Node), size>>20)
-	if most > data/100*135+64<<20 {
+	if most > data/100*135+16<<20 {
 		t.Errorf("the node used too much memory: %d MB for %d MB of chunks", most>>20, data>>20)
 	}
 }
