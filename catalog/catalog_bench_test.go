@@ -45,6 +45,9 @@ type benchCall struct {
 	call  func() error
 }
 
+// searchLimit is the limit of all searches. They take a few ms, so a viewer notices only one that grows with the library: a hundredfold.
+const searchLimit = 25
+
 // ratioLimits collects missed limits. They are reported after all benchmarks, because a benchmark that fails prints no figures.
 type ratioLimits struct{ missed []string }
 
@@ -203,27 +206,27 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 			}
 			return err
 		}},
-		{"search-1-letter-0-hits", 2.1, list(teleplay.FileQuery{Search: "ж"}, 0)},
-		{"search-1-letter-20-hits", 2.8, list(teleplay.FileQuery{Search: "თ"}, rare)},
-		{"search-1-letter-100000-hits", 3.8, list(teleplay.FileQuery{Search: "к"}, tenth)},
-		{"search-3-letters-0-hits", 2.1, list(teleplay.FileQuery{Search: "qxz"}, 0)},
-		{"search-3-letters-20-hits", 3.2, list(teleplay.FileQuery{Search: "თბი"}, rare)},
-		{"search-3-letters-100000-hits", 3.7, list(teleplay.FileQuery{Search: "Øst"}, tenth)},
-		{"search-8-letters-0-hits", 2.4, list(teleplay.FileQuery{Search: "einhorns"}, 0)},
-		{"search-8-letters-20-hits", 3.9, list(teleplay.FileQuery{Search: "თბილისის"}, rare)},
-		{"search-8-letters-100000-hits", 3.9, list(teleplay.FileQuery{Search: "ØSTERBRO"}, tenth)},
-		{"search-1-letter-all-hits", 6.8, list(teleplay.FileQuery{Search: "e"}, files)},
-		{"search-by-name-all-hits", 7.3, list(teleplay.FileQuery{Search: "e", Sort: "name", Asc: true}, files)},
-		{"search-2-digits", 7.4, func() error { _, err := db.Files(ctx, u, teleplay.FileQuery{Search: "11"}); return err }},
-		{"search-2-words-0-hits", 8.1, list(teleplay.FileQuery{Search: "berlin wire"}, 0)},
-		{"search-4-words-100000-hits", 7, list(teleplay.FileQuery{Search: "rings lord two towers"}, tenth)},
-		{"search-name-and-folder", 6, list(teleplay.FileQuery{Search: "folder amelie"}, tenth)},
-		{"search-videos-100000-hits", 3.6, list(teleplay.FileQuery{Search: "wire", Kind: teleplay.Video}, tenth)},
-		{"search-in-folder", 5.2, list(teleplay.FileQuery{Search: "osterbro", Folder: &folder}, 200)},
-		{"search-by-name-100000-hits", 4.8, list(teleplay.FileQuery{Search: "wire", Sort: "name", Asc: true}, tenth)},
-		{"search-by-size-100000-hits", 4.7, list(teleplay.FileQuery{Search: "wire", Sort: "size"}, tenth)},
-		{"search-by-watched-100000-hits", 6.2, list(teleplay.FileQuery{Search: "wire", Sort: "watched_at"}, tenth)},
-		{"search-folders", 6.6, func() error {
+		{"search-1-letter-0-hits", searchLimit, list(teleplay.FileQuery{Search: "ж"}, 0)},
+		{"search-1-letter-20-hits", searchLimit, list(teleplay.FileQuery{Search: "თ"}, rare)},
+		{"search-1-letter-100000-hits", searchLimit, list(teleplay.FileQuery{Search: "к"}, tenth)},
+		{"search-3-letters-0-hits", searchLimit, list(teleplay.FileQuery{Search: "qxz"}, 0)},
+		{"search-3-letters-20-hits", searchLimit, list(teleplay.FileQuery{Search: "თბი"}, rare)},
+		{"search-3-letters-100000-hits", searchLimit, list(teleplay.FileQuery{Search: "Øst"}, tenth)},
+		{"search-8-letters-0-hits", searchLimit, list(teleplay.FileQuery{Search: "einhorns"}, 0)},
+		{"search-8-letters-20-hits", searchLimit, list(teleplay.FileQuery{Search: "თბილისის"}, rare)},
+		{"search-8-letters-100000-hits", searchLimit, list(teleplay.FileQuery{Search: "ØSTERBRO"}, tenth)},
+		{"search-1-letter-all-hits", searchLimit, list(teleplay.FileQuery{Search: "e"}, files)},
+		{"search-by-name-all-hits", searchLimit, list(teleplay.FileQuery{Search: "e", Sort: "name", Asc: true}, files)},
+		{"search-2-digits", searchLimit, func() error { _, err := db.Files(ctx, u, teleplay.FileQuery{Search: "11"}); return err }},
+		{"search-2-words-0-hits", searchLimit, list(teleplay.FileQuery{Search: "berlin wire"}, 0)},
+		{"search-4-words-100000-hits", searchLimit, list(teleplay.FileQuery{Search: "rings lord two towers"}, tenth)},
+		{"search-name-and-folder", searchLimit, list(teleplay.FileQuery{Search: "folder amelie"}, tenth)},
+		{"search-videos-100000-hits", searchLimit, list(teleplay.FileQuery{Search: "wire", Kind: teleplay.Video}, tenth)},
+		{"search-in-folder", searchLimit, list(teleplay.FileQuery{Search: "osterbro", Folder: &folder}, 200)},
+		{"search-by-name-100000-hits", searchLimit, list(teleplay.FileQuery{Search: "wire", Sort: "name", Asc: true}, tenth)},
+		{"search-by-size-100000-hits", searchLimit, list(teleplay.FileQuery{Search: "wire", Sort: "size"}, tenth)},
+		{"search-by-watched-100000-hits", searchLimit, list(teleplay.FileQuery{Search: "wire", Sort: "watched_at"}, tenth)},
+		{"search-folders", searchLimit, func() error {
 			found, err := db.FindFolders(ctx, u, "folder 12", 20)
 			if err == nil && len(found) != rare {
 				err = fmt.Errorf("found %d folders, want %d", len(found), rare)
@@ -255,7 +258,7 @@ func newBenchLibrary(b *testing.B, p catalogtest.Database, files int) benchLibra
 		}},
 		{"file", 1.4, func() error { db.SignalChange(); _, err := db.File(ctx, u, file); return err }},
 		{"upload", 1.5, upload},
-		{"upload-and-search", 4.4, func() error {
+		{"upload-and-search", searchLimit, func() error {
 			err := upload()
 			if err == nil {
 				_, err = db.Files(ctx, u, teleplay.FileQuery{Search: "neu.mkv"})

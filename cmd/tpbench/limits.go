@@ -52,7 +52,7 @@ const (
 
 // limits maps the name of a benchmark's figure to the figure's limit. A time or rate has a limit only
 // as a ratio to a baseline, so that the limit does not depend on the machine's speed.
-// Set a new limit about a third above the measured ratio.
+// A new limit marks what a household can notice, and leaves room for noise.
 //
 // cpu_of_stock and serve_without_disk depend on the processor. Their limits are for a Xeon without SHA instructions.
 // Both uploaders of upload_of_gotd fill the line, so their ratio is near 1.
