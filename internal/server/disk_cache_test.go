@@ -7,9 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
@@ -60,17 +59,12 @@ func TestMayKeepFiles(t *testing.T) {
 	check.Equal(t, answers(), []bool{true, true})
 }
 
-func TestFullDiskRaisesAnAlarm(t *testing.T) {
-	m := newTestMonitor(t)
-	full, err := cache.OpenDisk(cache.DiskOptions{Dir: t.TempDir(), Free: 1 << 60}) // no disk has this reserve
-	if err != nil {
-		t.Fatal(err)
+// joiningSettings returns the settings of a node with the data directory dir that joins a cluster.
+func joiningSettings(t *testing.T, dir string, environ ...string) *config.Settings {
+	t.Helper()
+	s, _, problems := config.Read(append(environ, "CLUSTER_SECRET=a secret of at least thirty-two bytes", "DATA_DIR="+dir), dir)
+	if len(problems) > 0 {
+		t.Fatal(problems)
 	}
-	defer full.Close()
-	m.disk = full
-	m.leaderTasks.Store(nil)
-	m.alarms.update(m.observe(), time.Now(), slog.New(slog.DiscardHandler))
-	if list := m.alarms.list(); len(list) != 1 || list[0].Kind != "disk_full" {
-		t.Errorf("got the alarms %+v, want disk_full", list)
-	}
+	return &s
 }

@@ -7,6 +7,7 @@ import (
 	"net/netip"
 
 	"github.com/teleplay/teleplay/internal/apps/jellyfin"
+	"github.com/teleplay/teleplay/internal/cluster"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -21,7 +22,7 @@ func jellyfinProtocol(s *config.Settings) api.Protocol {
 // answerDiscovery lets Jellyfin's apps find this node until ctx ends, if it announces itself and other machines can
 // reach it. The apps also work without that.
 func answerDiscovery(ctx context.Context, s *config.Settings, log *slog.Logger) {
-	announced := announcement(s)
+	announced := cluster.Announcement(s)
 	host, err := netip.ParseAddr(string(s.Host))
 	if !bool(s.JellyfinApps) || announced == nil || host.IsLoopback() || s.Host == "localhost" {
 		return

@@ -80,7 +80,7 @@ func (w *Wire) serveCall(rc *fasthttp.RequestCtx, from [32]byte, name string) {
 	if name == pingCall {
 		return
 	}
-	handler := w.o.Calls[name]
+	handler := w.o.Calls(name)
 	if handler == nil {
 		rc.SetStatusCode(fasthttp.StatusNotImplemented) // ErrNotFound must come only from a handler
 		return

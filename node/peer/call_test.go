@@ -23,7 +23,7 @@ func TestCalls(t *testing.T) {
 	withFakeClock(t, func(t *testing.T) {
 		var asked [32]byte
 		_, a, _ := twoNodes(t, func(o *peer.Options) {
-			o.Calls = map[string]peer.CallHandler{
+			o.Calls = byName(map[string]peer.CallHandler{
 				"offer": func(_ context.Context, from [32]byte, body []byte) ([]byte, error) {
 					asked = from
 					return append([]byte("wanted: "), body...), nil
@@ -32,7 +32,7 @@ func TestCalls(t *testing.T) {
 					return nil, teleplay.Fail(teleplay.ErrConflict, "not_leader", "")
 				},
 				"large": func(context.Context, [32]byte, []byte) ([]byte, error) { return make([]byte, 5<<20), nil },
-			}
+			})
 		})
 		if b, err := a.Call(t.Context(), "bravo", "offer", []byte("1000/3")); string(b) != "wanted: 1000/3" || err != nil || asked != a.key {
 			t.Errorf("the call offer returned %q and the error %v, want \"wanted: 1000/3\" and no error, or its handler got the wrong key of the caller",
@@ -62,10 +62,10 @@ func TestCallsAfterARestart(t *testing.T) {
 	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		slow := func(o *peer.Options) {
-			o.Calls = map[string]peer.CallHandler{"slow": func(context.Context, [32]byte, []byte) ([]byte, error) {
+			o.Calls = byName(map[string]peer.CallHandler{"slow": func(context.Context, [32]byte, []byte) ([]byte, error) {
 				time.Sleep(time.Second)
 				return nil, nil
-			}}
+			}})
 		}
 		nodes, a, b := twoNodes(t, slow)
 		call := func() error { _, err := a.Call(t.Context(), "bravo", "slow", []byte("1")); return err }
@@ -116,4 +116,9 @@ func TestLoops(t *testing.T) {
 			t.Errorf("the node has the statistics %+v, want Loops 2", s)
 		}
 	})
+}
+
+// byName returns the handlers as peer.Options takes them.
+func byName[Handler any](handlers map[string]Handler) func(string) Handler {
+	return func(name string) Handler { return handlers[name] }
 }

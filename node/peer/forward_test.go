@@ -101,9 +101,9 @@ func TestForwardStaysInTheAPI(t *testing.T) {
 				rc.SetStatusCode(401)
 				_, _ = rc.Write(rc.RequestURI())
 			}
-			o.Calls = map[string]peer.CallHandler{"setup": func(context.Context, [32]byte, []byte) ([]byte, error) {
+			o.Calls = byName(map[string]peer.CallHandler{"setup": func(context.Context, [32]byte, []byte) ([]byte, error) {
 				return []byte("JWT_SECRET"), nil
-			}}
+			}})
 		})
 		for _, path := range []string{
 			"/api/files/..%2f..%2fsetup", "/api/files/%2e%2e/%2e%2e/setup", "/api/../setup", "/api/x/../../setup?a=b",

@@ -33,8 +33,9 @@ func (g testGate) setOptions(o *peer.Options) {
 		o.Gate = g
 	}
 	echo := func(_ context.Context, _ [32]byte, body []byte) ([]byte, error) { return body, nil }
-	o.Calls = map[string]peer.CallHandler{"status": echo, "drain": echo, "removed": echo, "setup": echo, "keep": echo}
-	o.Streams = map[string]peer.StreamHandler{"convert": func(context.Context, []byte) io.ReadCloser { return io.NopCloser(strings.NewReader("fragment")) }}
+	o.Calls = byName(map[string]peer.CallHandler{"status": echo, "drain": echo, "removed": echo, "setup": echo, "keep": echo})
+	convert := func(context.Context, []byte) io.ReadCloser { return io.NopCloser(strings.NewReader("fragment")) }
+	o.Streams = byName(map[string]peer.StreamHandler{"convert": convert})
 	o.API = func(*fasthttp.RequestCtx) {}
 	o.OtherProtocolAPI = func(rc *fasthttp.RequestCtx) { rc.SetStatusCode(fasthttp.StatusServiceUnavailable) }
 }

@@ -93,7 +93,7 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 		w.serveForwarded(rc, c, w.o.API)
 		return
 	}
-	if handler := w.o.Streams[string(path)]; handler != nil {
+	if handler := w.o.Streams(string(path)); handler != nil {
 		w.serveStream(rc, c, handler)
 		return
 	}

@@ -50,11 +50,11 @@ type Options struct {
 	// response, with the fingerprint of its key. nil = they are ignored.
 	ComparePeer func(fingerprint [32]byte, ring, epoch uint64)
 
-	// Calls contains the handlers for calls from other nodes, by the name of the call. The call
+	// Calls returns the handler for a call from another node, or nil. The call
 	// with the name pulse only tests the connection and needs no handler.
-	Calls map[string]CallHandler
-	// Streams contains the handlers for Wire.Stream, by the name of the call.
-	Streams map[string]StreamHandler
+	Calls func(name string) CallHandler
+	// Streams returns the handler for a call of Wire.Stream, or nil.
+	Streams func(name string) StreamHandler
 	// Guests answers machines that are no members yet, and must itself check who they are. nil = they cannot connect.
 	Guests CallHandler
 	// API handles clients' requests that other nodes forward. The header Tp-Client contains what
@@ -103,6 +103,12 @@ func New(o Options) *Wire {
 	}
 	if o.OwnsChunk == nil {
 		o.OwnsChunk = func(teleplay.ChunkID) bool { return true }
+	}
+	if o.Calls == nil {
+		o.Calls = func(string) CallHandler { return nil }
+	}
+	if o.Streams == nil {
+		o.Streams = func(string) StreamHandler { return nil }
 	}
 	if o.Grace == 0 {
 		o.Grace = 30 * time.Second

@@ -17,14 +17,14 @@ import (
 // repeatAfter answers the streamed call "repeat" after a time, with its body repeated.
 func repeatAfter(d time.Duration, times int, gaveUp *atomic.Int32) func(*peer.Options) {
 	return func(o *peer.Options) {
-		o.Streams = map[string]peer.StreamHandler{"repeat": func(ctx context.Context, body []byte) io.ReadCloser {
+		o.Streams = byName(map[string]peer.StreamHandler{"repeat": func(ctx context.Context, body []byte) io.ReadCloser {
 			select {
 			case <-time.After(d):
 			case <-ctx.Done():
 				gaveUp.Add(1)
 			}
 			return io.NopCloser(struct{ io.Reader }{bytes.NewReader(bytes.Repeat(body, times))})
-		}}
+		}})
 	}
 }
 

@@ -39,8 +39,8 @@ var dependencyUsers = map[string][]string{
 	"github.com/caddyserver/certmagic":  {"internal/cluster/certificates"},
 	"github.com/mholt/acmez":            {"internal/cluster/certificates"},
 	"go.uber.org/zap":                   {"internal/cluster/certificates"},
-	// Only internal/server uses Prometheus: the other packages count events in their own Stats types.
-	"github.com/prometheus":         {"internal/server"},
+	// Only internal/health uses Prometheus: the other packages count events in their own Stats types.
+	"github.com/prometheus":         {"internal/health"},
 	"github.com/getkin/kin-openapi": {},
 }
 

@@ -15,7 +15,8 @@ var detailArguments = map[string]int{"Fail": 2, "teleplay.Fail": 2, "MapNoRows":
 
 // These functions only pass on a detail that is checked where it is written.
 var passDetailsOn = []string{
-	"internal/teleplay/errors.go Fail", "catalog/internal/sqldb/errors.go MapNoRows", "internal/texts/wording/errors.go Reword", "internal/media/convert/remote.go err",
+	"internal/teleplay/errors.go Fail", "catalog/internal/sqldb/errors.go MapNoRows",
+	"internal/texts/wording/errors.go Reword", "internal/media/convert/remote.go err",
 }
 
 func TestDetailsForViewersCanBeTranslated(t *testing.T) {

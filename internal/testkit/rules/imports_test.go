@@ -55,6 +55,12 @@ var bans = []ban{
 		reason: "the fake cannot find a fault of the client if it has the same code",
 	},
 	{
+		from:   "...",
+		except: "cmd/... internal/server",
+		to:     "internal/server",
+		reason: "the server connects all other parts: move what is needed from it into the package of its subject",
+	},
+	{
 		from:   "internal/uploader/...",
 		to:     "node/... cache/... ring/... catalog/... internal/telegram/...",
 		reason: "the upload command runs on other machines: it reaches the library only through the HTTP API",
@@ -62,8 +68,10 @@ var bans = []ban{
 }
 
 const (
-	wiring       = "cmd/... internal/server internal/config"                                                         // the packages that connect all others
-	catalogUsers = "internal/access internal/library bot node/api internal/server/apiparts internal/server/botparts" // node/api only passes it on
+	// wiring has the packages that connect the others.
+	wiring = "cmd/... internal/server internal/leader internal/health internal/settings internal/cluster internal/config"
+	// catalogUsers use the catalog without an interface. node/api only passes it on.
+	catalogUsers = "internal/access internal/library bot node/api internal/server/apiparts internal/server/botparts"
 	gotd         = "github.com/gotd/td/..."
 )
 

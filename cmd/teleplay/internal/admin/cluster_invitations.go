@@ -14,7 +14,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/join"
 	"github.com/teleplay/teleplay/internal/cluster/machines"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
@@ -31,14 +31,14 @@ const restartLimit = time.Minute
 func (c *inviteCommand) Run(ctx context.Context, p *cli.Program) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	leader, before, err := machinesOfLeader(ctx, p)
+	ask, before, err := machinesOfLeader(ctx, p)
 	if err != nil {
 		return err
 	}
 	fmt.Fprintln(p.Stderr, "Whoever operates a node can read everything and act as anybody, administrators included. Invite only a machine that you trust.")
 	path := "invite?" + url.Values{"site": {c.Site}, "address": {c.Address}}.Encode()
-	var made server.Invited
-	if err := leader(ctx, http.MethodPost, path, &made); err != nil {
+	var made leader.Invited
+	if err := ask(ctx, http.MethodPost, path, &made); err != nil {
 		return err
 	}
 	if made.Question != "" {
@@ -46,7 +46,7 @@ func (c *inviteCommand) Run(ctx context.Context, p *cli.Program) error {
 		if !c.Yes && !agrees(ctx, p, "Type yes to change the addresses") {
 			return cli.Exit(2, "\nteleplay: nothing was changed. In a script, add --yes to agree.")
 		}
-		if err := leader(ctx, http.MethodPost, path+"&yes", &made); err != nil {
+		if err := ask(ctx, http.MethodPost, path+"&yes", &made); err != nil {
 			return err
 		}
 	}
@@ -57,42 +57,42 @@ func (c *inviteCommand) Run(ctx context.Context, p *cli.Program) error {
 	} else if made.Site != before.Machines[0].Site && !before.HasVPN {
 		fmt.Fprintln(p.Stderr, "This machine has no VPN. Unless the other house reaches it anyway, start one on all nodes, and invite again.")
 	}
-	awaitRestart(ctx, leader)
+	awaitRestart(ctx, ask)
 	return nil // the line also works if another node leads by now
 }
 
 // awaitRestart waits for a leader that may be restarting with another address.
-func awaitRestart(ctx context.Context, leader leaderCall) {
-	for began := time.Now(); leader(ctx, http.MethodGet, "overview", nil) != nil; {
+func awaitRestart(ctx context.Context, ask leaderCall) {
+	for began := time.Now(); ask(ctx, http.MethodGet, "overview", nil) != nil; {
 		if time.Since(began) > restartLimit || sleep.For(ctx, 200*time.Millisecond) != nil {
 			return
 		}
 	}
 }
 
-func machinesOfLeader(ctx context.Context, p *cli.Program) (leader leaderCall, o machines.Overview, err error) {
+func machinesOfLeader(ctx context.Context, p *cli.Program) (ask leaderCall, o machines.Overview, err error) {
 	s, _, problems := config.Read(p.Env, ".")
 	if len(problems) > 0 {
 		return nil, o, config.Problems(problems)
 	}
-	leader = leaderCallsAt(string(s.MetricsBind), string(s.JWTSecret), server.MachinesPath, "")
-	err = leader(ctx, http.MethodGet, "overview", &o)
-	return leader, o, err
+	ask = leaderCallsAt(string(s.MetricsBind), string(s.JWTSecret), leader.MachinesPath, "")
+	err = ask(ctx, http.MethodGet, "overview", &o)
+	return ask, o, err
 }
 
 type withdrawCommand struct{}
 
 func (withdrawCommand) Run(ctx context.Context, p *cli.Program) error {
-	leader, o, err := machinesOfLeader(ctx, p)
+	ask, o, err := machinesOfLeader(ctx, p)
 	if err != nil {
 		return err
 	}
 	for _, open := range o.Invitations {
-		if err := leader(ctx, http.MethodPost, fmt.Sprint("withdraw?id=", open.ID), nil); err != nil {
+		if err := ask(ctx, http.MethodPost, fmt.Sprint("withdraw?id=", open.ID), nil); err != nil {
 			return err
 		}
 	}
-	awaitRestart(ctx, leader)
+	awaitRestart(ctx, ask)
 	fmt.Fprintln(p.Stdout, "Invitations withdrawn:", len(o.Invitations))
 	return nil
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -90,7 +90,7 @@ func checkChannel(ctx context.Context, s *config.Settings, old *catalog.OldLibra
 	if err != nil || len(sample) == 0 {
 		return err
 	}
-	tg, err := server.OpenTelegram(s, log)
+	tg, err := settings.OpenTelegram(s, log)
 	if err != nil {
 		return err
 	}
@@ -111,11 +111,11 @@ func checkChannel(ctx context.Context, s *config.Settings, old *catalog.OldLibra
 }
 
 func acceptBot(ctx context.Context, s *config.Settings, log *slog.Logger) error {
-	o, err := server.OpenTelegram(s, log)
+	o, err := settings.OpenTelegram(s, log)
 	if err != nil {
 		return err
 	}
-	return server.CheckMainBot(ctx, o, s.BotToken)
+	return settings.CheckMainBot(ctx, o, s.BotToken)
 }
 
 // oldURL returns the URL or the path of the old TelePlay's database: from the command line, from

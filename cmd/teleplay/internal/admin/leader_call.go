@@ -11,7 +11,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/leader"
 )
 
 // leaderCall sends a request to the leader's metrics port. Its errors say what to do.
@@ -21,7 +21,7 @@ type leaderCall func(ctx context.Context, method, path string, out any) error
 func leaderCallsAt(address, secret, root, advice string) leaderCall {
 	return func(ctx context.Context, method, path string, out any) error {
 		uri := root + path
-		err := httpcall.JSON(ctx, method, "http://"+address+uri, server.MoveToken(secret, method, uri, time.Now()), nil, out)
+		err := httpcall.JSON(ctx, method, "http://"+address+uri, leader.MoveToken(secret, method, uri, time.Now()), nil, out)
 		switch refusal, answered := errors.AsType[*httpcall.StatusError](err); {
 		case err == nil:
 			return nil

@@ -17,7 +17,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/system"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 )
 
 type StatusCommand struct {
@@ -72,7 +72,7 @@ func (c *StatusCommand) address(p *cli.Program) string {
 
 // fetchStatus asks one node for the status of all nodes. The parameter at is the URL of that node's
 // metrics port.
-func fetchStatus(ctx context.Context, at string) (s server.Status, raw json.RawMessage, err error) {
+func fetchStatus(ctx context.Context, at string) (s health.Status, raw json.RawMessage, err error) {
 	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
 	err = httpcall.JSON(ctx, http.MethodGet, at+"/status", "", nil, &raw)

@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	api "github.com/teleplay/teleplay/node/api"
 )
@@ -25,7 +25,7 @@ const maxNameLength = 14
 
 // statusText returns the status of all nodes as text. The most important lines come first, because
 // a small terminal does not show the last ones.
-func statusText(s server.Status, now time.Time) string {
+func statusText(s health.Status, now time.Time) string {
 	b := new(strings.Builder)
 	fmt.Fprintf(b, "Status from %s: %s %s\n\n", displayName(s.Nodes[0]), clusterSummary(s.Cluster, s.Nodes), leaderSummary(s.Nodes))
 
@@ -159,9 +159,9 @@ var spacesAtEnd = regexp.MustCompile(`(?m) +$`)
 
 func clusterSummary(c api.ClusterStatus, nodes []api.NodeStatus) string {
 	switch {
-	case !c.Agree && hasAlarm(nodes, server.AlarmOtherVersion):
+	case !c.Agree && hasAlarm(nodes, health.AlarmOtherVersion):
 		return "The nodes have different versions of TelePlay."
-	case !c.Agree && hasAlarm(nodes, server.AlarmWrongLibrary):
+	case !c.Agree && hasAlarm(nodes, health.AlarmWrongLibrary):
 		return "The nodes belong to different libraries."
 	case c.Known == 1:
 		return "This is the only node."
@@ -261,13 +261,13 @@ func durationText(d time.Duration) string {
 }
 
 // problemLines returns a line of text for each problem that the operator may have to solve.
-func problemLines(s server.Status, now time.Time) (list []string) {
+func problemLines(s health.Status, now time.Time) (list []string) {
 	for _, p := range s.Problems {
 		line := cli.Printable(p.Text)
 		switch {
-		case p.Kind == server.ProblemNotReady:
+		case p.Kind == health.ProblemNotReady:
 			line = "Not ready: " + line
-		case p.Kind == server.ProblemNodeMissing && p.Since != nil:
+		case p.Kind == health.ProblemNodeMissing && p.Since != nil:
 			line += fmt.Sprintf(" This began %s ago.", durationText(now.Sub(p.Since.Time)))
 		case p.Until != nil:
 			line += fmt.Sprintf(" This ends in %s.", durationText(p.Until.Sub(now)))

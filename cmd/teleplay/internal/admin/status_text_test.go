@@ -6,14 +6,14 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/media/convert"
-	"github.com/teleplay/teleplay/internal/server"
 	api "github.com/teleplay/teleplay/node/api"
 )
 
 // threeNodeStatus returns the status of a cluster with three nodes. One node is gone, and one does
 // not respond.
-func threeNodeStatus(now time.Time) (s server.Status) {
+func threeNodeStatus(now time.Time) (s health.Status) {
 	at := func(ago time.Duration) api.Time { return api.Time{Time: now.Add(-ago)} }
 	s.Ready = true
 	s.Nodes = []api.NodeStatus{
@@ -33,7 +33,7 @@ func threeNodeStatus(now time.Time) (s server.Status) {
 	s.Cluster.Incidents = []api.Incident{
 		{At: at(5 * time.Minute), Kind: "node", Text: "laptop is gone."}, {At: at(3 * time.Hour), Kind: "leader", Text: "nas leads in epoch 3."},
 	}
-	s.Problems = server.Problems(s.Status)
+	s.Problems = health.Problems(s.Status)
 	return s
 }
 

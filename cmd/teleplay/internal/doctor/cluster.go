@@ -6,7 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/cluster/network"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
 )
@@ -24,7 +24,7 @@ func (d *doctor) checkCluster() {
 func (d *doctor) reportProblem(p api.Problem) {
 	text := cli.Printable(p.Text)
 	if p.NodeID != "" && len(d.node.Nodes) > 0 && p.NodeID != d.node.Nodes[0].ID { // the first node has sent the status
-		if p.Kind == server.AlarmUnreachable {
+		if p.Kind == health.AlarmUnreachable {
 			d.fault("cluster", cli.Printable(p.Node)+" reports: "+text, "")
 		} else {
 			d.warn("cluster", cli.Printable(p.Node)+": "+text, "")
@@ -32,15 +32,15 @@ func (d *doctor) reportProblem(p api.Problem) {
 		return
 	}
 	switch p.Kind {
-	case server.AlarmChannel, server.AlarmAutoDelete, server.AlarmPublicChannel, server.AlarmNoVolume, server.ProblemBotOut: // the doctor checks these itself
-	case server.AlarmChannelLost:
+	case health.AlarmChannel, health.AlarmAutoDelete, health.AlarmPublicChannel, health.AlarmNoVolume, health.ProblemBotOut: // the doctor checks these itself
+	case health.AlarmChannelLost:
 		d.channelLost = true
 		d.fault("channel", text, "")
-	case server.AlarmAttachedLost:
+	case health.AlarmAttachedLost:
 		d.warn("channel", text, "")
-	case server.ProblemNodeMissing:
+	case health.ProblemNodeMissing:
 		d.warn("cluster", text, "")
-	case server.ProblemNotReady, server.ProblemDiskPaused, server.ProblemBotResting, server.AlarmStalls:
+	case health.ProblemNotReady, health.ProblemDiskPaused, health.ProblemBotResting, health.AlarmStalls:
 		d.warn("node", text, "")
 	default:
 		d.fault("cluster", text, "")

@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -59,7 +60,7 @@ func (d *doctor) checkDatabase(ctx context.Context) {
 // checkOtherLibrary looks for the backups of an earlier library in the channel. A running node does this itself, and
 // raises an alarm. Like logInBots, it must be called only while no node runs.
 func (d *doctor) checkOtherLibrary(ctx context.Context, o telegram.Options) {
-	ctx, cancel := context.WithTimeout(ctx, server.LoginTimeout)
+	ctx, cancel := context.WithTimeout(ctx, settings.LoginTimeout)
 	defer cancel()
 	state, err := d.backupState(ctx)
 	if err != nil || !backup.MayHaveOtherLibrary(state) { // checkDatabase has reported the error

@@ -15,8 +15,8 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/service"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/health/calltrace"
-	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -60,7 +60,7 @@ type doctor struct {
 
 	channel  int64 // the current storage channel according to the library; 0 = unknown
 	dirInUse bool
-	node     *server.Status // status of the running node that uses the data directory; nil = there is none, or it does not respond
+	node     *health.Status // status of the running node that uses the data directory; nil = there is none, or it does not respond
 }
 
 func (c *Command) Run(ctx context.Context, p *cli.Program) error {

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 	api "github.com/teleplay/teleplay/node/api"
 )
 
@@ -49,9 +49,9 @@ func TestRouteFinding(t *testing.T) {
 // node.
 func TestDoctorReportsAlarms(t *testing.T) {
 	s, _, _ := config.Read(nil, t.TempDir())
-	alarms := []api.Alarm{{Kind: "renewals", Text: "The database took 3.0 s."}, {Kind: server.AlarmChannel, Text: "doctor checks this itself"}}
-	status := server.Status{DataDir: config.RealPath(s.DataDir), Status: api.Status{Nodes: []api.NodeStatus{{Node: &api.Node{Alarms: alarms}}}}}
-	status.Problems = server.Problems(status.Status)
+	alarms := []api.Alarm{{Kind: "renewals", Text: "The database took 3.0 s."}, {Kind: health.AlarmChannel, Text: "doctor checks this itself"}}
+	status := health.Status{DataDir: config.RealPath(s.DataDir), Status: api.Status{Nodes: []api.NodeStatus{{Node: &api.Node{Alarms: alarms}}}}}
+	status.Problems = health.Problems(status.Status)
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(w).Encode(status) })
 	node := httptest.NewServer(mux)

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/cluster"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
 )
 
 const lookUpTimeout = 10 * time.Second
@@ -28,7 +28,7 @@ func (d *doctor) checkHTTPS(ctx context.Context, resolve lookUp) {
 			d.fault("https", "HTTPS_PORT: "+withoutPrefix(err), "")
 		}
 	}
-	d.report(nameFinding(ctx, resolve, string(d.settings.HTTPSName), server.HomeAddress(&d.settings), d.node != nil))
+	d.report(nameFinding(ctx, resolve, string(d.settings.HTTPSName), cluster.HomeAddress(&d.settings), d.node != nil))
 }
 
 // nameFinding asks this machine's DNS server, which is usually the router, for the name. A router that blocks the name

@@ -26,8 +26,9 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/health/calltrace"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 )
 
@@ -73,12 +74,12 @@ func (d *doctor) checkLive(ctx context.Context, validSettings bool) {
 	}
 	defer unlock()
 	d.report(versionFinding(d.version, "no node is running"))
-	o, err := server.OpenTelegram(&d.settings, d.log)
+	o, err := settings.OpenTelegram(&d.settings, d.log)
 	if err != nil {
 		d.fault("data", "the file with the bots' auth keys cannot be read", askDoctor)
 		return
 	}
-	o = server.WithTrace(o, &d.settings, &d.trace)
+	o = health.WithTrace(o, &d.settings, &d.trace)
 	if _, err := telegram.Skew(ctx, o); err != nil {
 		if ctx.Err() == nil {
 			d.fault("telegram", "Telegram does not respond", askDoctor)
@@ -166,7 +167,7 @@ func (d *doctor) askNodeForLiveCheck(ctx context.Context) {
 	defer cancel()
 	silence := time.AfterFunc(httpcall.Timeout, cancel)
 	defer silence.Stop()
-	resp, err := postWithToken(limited, d.metricsURL(server.LiveCheckPath), token)
+	resp, err := postWithToken(limited, d.metricsURL(health.LiveCheckPath), token)
 	if err == nil {
 		defer resp.Body.Close()
 	}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 )
 
 // TestOnlyDoctorStartsLiveCheck: the metrics port has no login.
@@ -20,7 +20,7 @@ func TestOnlyDoctorStartsLiveCheck(t *testing.T) {
 	defer s.Close()
 	post := func(token string, want int) {
 		t.Helper()
-		resp, err := postWithToken(t.Context(), s.URL+server.LiveCheckPath, token)
+		resp, err := postWithToken(t.Context(), s.URL+health.LiveCheckPath, token)
 		if err != nil {
 			t.Fatal(err)
 		}

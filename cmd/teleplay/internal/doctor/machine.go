@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/systemd"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -150,8 +151,8 @@ func (d *doctor) askNode(ctx context.Context) {
 }
 
 // nodeStatus returns nil unless a node with the same data directory responds.
-func (d *doctor) nodeStatus(ctx context.Context) *server.Status {
-	var s server.Status
+func (d *doctor) nodeStatus(ctx context.Context) *health.Status {
+	var s health.Status
 	if err := httpcall.JSON(ctx, http.MethodGet, d.metricsURL("/status"), "", nil, &s); err != nil || s.DataDir != config.RealPath(d.settings.DataDir) {
 		return nil
 	}

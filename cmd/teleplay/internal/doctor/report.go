@@ -10,8 +10,8 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/health/bugreport"
-	"github.com/teleplay/teleplay/internal/server"
 )
 
 // reportText returns the report for the developers: that of the running node, if there is one, and the doctor's own findings and calls.
@@ -19,14 +19,14 @@ import (
 func (d *doctor) reportText(ctx context.Context, findings []Finding, live bool) string {
 	const label = "the doctor"
 	r, situation := d.nodeReport(ctx)
-	facts := append(bugreport.SystemFacts(d.version), server.SettingsFact(&d.settings), situation)
+	facts := append(bugreport.SystemFacts(d.version), health.SettingsFact(&d.settings), situation)
 	r.Processes = append(r.Processes, bugreport.Process{Label: label, Facts: facts, Trace: new(d.trace.Snapshot())})
 	for _, f := range findings {
 		c := bugreport.Check{By: label, Name: f.Check, State: string(f.State)}
 		if live {
 			c.Note = f.Text
 		} else if f.State != StateOK {
-			c.Note = server.NoteOf(f.Text + " " + f.Cure)
+			c.Note = health.NoteOf(f.Text + " " + f.Cure)
 		}
 		r.Checks = append(r.Checks, c)
 	}
@@ -41,7 +41,7 @@ func (d *doctor) nodeReport(ctx context.Context) (r bugreport.Report, situation 
 	if d.nodeStatus(ctx) == nil {
 		return r, "a process uses DATA_DIR, but no node with that directory responds at the address in PRIVATE_BIND"
 	}
-	if httpcall.JSON(ctx, http.MethodGet, d.metricsURL(server.BugReportPath), "", nil, &r) != nil {
+	if httpcall.JSON(ctx, http.MethodGet, d.metricsURL(health.BugReportPath), "", nil, &r) != nil {
 		return bugreport.Report{}, "the running node has sent no report"
 	}
 	return r, "it has the data directory of node 1"

@@ -10,20 +10,21 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/posts"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 )
 
 // checkTelegram checks the connection to Telegram, the clock and each bot.
 func (d *doctor) checkTelegram(ctx context.Context) {
-	o, err := server.OpenTelegram(&d.settings, d.log)
+	o, err := settings.OpenTelegram(&d.settings, d.log)
 	if err != nil {
 		d.faultOf("telegram", err, "")
 		return
 	}
-	o = server.WithTrace(o, &d.settings, &d.trace)
+	o = health.WithTrace(o, &d.settings, &d.trace)
 	o.Channel = cmp.Or(d.channel, o.Channel)
 	skew, err := telegram.Skew(ctx, o)
 	switch {
@@ -50,7 +51,7 @@ func (d *doctor) checkTelegram(ctx context.Context) {
 		d.reportRefusal(d.logInBots(ctx, o), time.Now().Add(skew))
 		return
 	}
-	var list []server.BotCheck
+	var list []health.BotCheck
 	if d.node != nil {
 		err = httpcall.JSON(ctx, http.MethodGet, d.metricsURL("/bots"), "", nil, &list)
 	}
@@ -72,8 +73,8 @@ func (d *doctor) logInBots(ctx context.Context, o telegram.Options) (allRefused 
 	mainReady, allRefused := false, true
 	for _, token := range d.settings.BotTokens() {
 		main := token == string(d.settings.BotToken)
-		c := server.CheckBot(ctx, o, config.BotToken(token), main)
-		d.reportBot(server.BotCheck{Main: main, Checkup: c})
+		c := settings.CheckBot(ctx, o, config.BotToken(token), main)
+		d.reportBot(health.BotCheck{Main: main, Checkup: c})
 		mainReady = mainReady || main && c.Problem == ""
 		allRefused = allRefused && c.Problem == posts.NotInStorage
 	}
@@ -96,17 +97,17 @@ func (d *doctor) reportRefusal(allRefused bool, now time.Time) {
 	}
 }
 
-func (d *doctor) reportBot(b server.BotCheck) {
+func (d *doctor) reportBot(b health.BotCheck) {
 	if d.channelLost && b.Problem == posts.NotInStorage {
 		return
 	}
 	if b.AutoDelete > 0 {
-		d.fault("channel", server.AutoDeleteProblem(b.AutoDelete), server.AutoDeleteCure)
+		d.fault("channel", health.AutoDeleteProblem(b.AutoDelete), health.AutoDeleteCure)
 	} else if b.AutoDeleteUnchecked {
 		d.unchecked("channel", "whether the storage channel has Auto-Delete: Telegram makes the bot wait for the channel's settings", "")
 	}
 	if b.PublicChannel {
-		d.fault("channel", server.PublicChannelProblem, server.PublicChannelCure)
+		d.fault("channel", health.PublicChannelProblem, health.PublicChannelCure)
 	}
 	name := "@" + b.Username
 	if b.Username == "" {

@@ -8,7 +8,8 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/cluster"
+	"github.com/teleplay/teleplay/internal/settings"
 	api "github.com/teleplay/teleplay/node/api"
 )
 
@@ -46,7 +47,7 @@ func (g *guide) askAddress(pageOrigin string) setup.Question {
 // takeAddress accepts an address that leads to this process. It accepts another one at the second try,
 // because a proxy may not exist yet, and many routers let only machines outside use their public address.
 func (g *guide) takeAddress(ctx context.Context, a setup.Answer) (string, error) {
-	address, err := server.ReadAddress(&g.settings, a.Values["address"], a.Origin)
+	address, err := settings.ReadAddress(&g.settings, a.Values["address"], a.Origin)
 	if err != nil {
 		return "", err
 	}
@@ -56,7 +57,7 @@ func (g *guide) takeAddress(ctx context.Context, a setup.Answer) (string, error)
 	}
 	if api.BrowserOrigin(string(s.WebBase)) != a.Origin && s.WebBase != g.triedAddress {
 		isOurs := func(h http.Header) bool { return h.Get(setupIDHeader) == g.id }
-		if err := new(server.Network).Reach(ctx, s.WebBase, nil, isOurs); err != nil {
+		if err := new(cluster.Network).Reach(ctx, s.WebBase, nil, isOurs); err != nil {
 			g.triedAddress = s.WebBase
 			return "", setup.Refusef(
 				"TelePlay does not answer at %s: %v. Correct the address. If it is right but works only later or from outside, continue without changing it.",

@@ -11,7 +11,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/attach/follow"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 )
 
 // The guided set-up counts the files that people have posted in the chosen channel, and offers to add them. The offer is
@@ -110,7 +110,7 @@ func (g *guide) takeOffer(ctx context.Context, a setup.Answer) error {
 	if a.Choice != addFilesAnswer {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, server.LoginTimeout)
+	ctx, cancel := context.WithTimeout(ctx, settings.LoginTimeout)
 	defer cancel()
 	title, err := follow.Inspect(ctx, g.bot.Channels(), int64(g.settings.Channel), g.admin.ID)
 	if err != nil {

@@ -20,8 +20,9 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/envfile"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/health/calltrace"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -51,7 +52,7 @@ type guide struct {
 
 	newSecret bool               // true if JWT_SECRET is from this set-up
 	keys      *telegram.KeyStore // nil before the first connection to Telegram
-	loggedIn  server.BotLogins   // of the bots in keys
+	loggedIn  settings.BotLogins // of the bots in keys
 	bot       *listeningBot      // nil before the token of the main bot is known
 	admin     teleplay.Person
 	offer     restoreOffer
@@ -69,7 +70,7 @@ type guide struct {
 }
 
 func newGuide(s config.Settings, fixed map[string]string) *guide {
-	g := &guide{id: rand.Text(), fixed: fixed, chosen: map[string]string{}, settings: s, loggedIn: server.BotLogins{}}
+	g := &guide{id: rand.Text(), fixed: fixed, chosen: map[string]string{}, settings: s, loggedIn: settings.BotLogins{}}
 	g.initial, g.removed = s, s.CheckNotRemoved()
 	if g.newSecret = s.JWTSecret == ""; g.newSecret {
 		g.settings, _ = g.with("JWT_SECRET", config.NewSecret()) // a new secret is always valid
@@ -171,7 +172,7 @@ func (g *guide) telegram(s config.Settings) (_ telegram.Options, err error) {
 			return telegram.Options{}, err
 		}
 	}
-	return server.WithTrace(server.TelegramOptions(&s, g.keys, slog.New(slog.DiscardHandler)), &s, &g.trace), nil
+	return health.WithTrace(settings.TelegramOptions(&s, g.keys, slog.New(slog.DiscardHandler)), &s, &g.trace), nil
 }
 
 // library returns the bot and the channel that the library belongs to, if there is one.
@@ -205,7 +206,7 @@ func (g *guide) save(ctx context.Context, a setup.Answer) (string, error) {
 		return "", err
 	}
 	if err := config.Save(g.file(), g.chosen); err != nil {
-		return "", setup.Refusal(server.SaveError(err).Error())
+		return "", setup.Refusal(settings.SaveError(err).Error())
 	}
 	g.handOverKeys(g.settings)
 	return g.start(ctx, a)

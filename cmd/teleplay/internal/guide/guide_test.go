@@ -14,7 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
@@ -76,7 +76,7 @@ func TestSetupServerTimeLimits(t *testing.T) {
 					return
 				}
 				select {
-				case <-time.After(server.LoginTimeout):
+				case <-time.After(settings.LoginTimeout):
 					fmt.Fprint(w, "tested")
 				case <-r.Context().Done():
 				}

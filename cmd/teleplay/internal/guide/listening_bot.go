@@ -9,7 +9,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -39,7 +39,7 @@ type listeningBot struct {
 func listenAsBot(ctx context.Context, o telegram.Options, token config.BotToken, username string) (*listeningBot, error) {
 	b := &listeningBot{token: token, username: username, password: teleplay.SetupStart + rand.Text()}
 	life := b.connect(o, recovery.NoState{})
-	ctx, giveUp := context.WithTimeout(ctx, server.LoginTimeout)
+	ctx, giveUp := context.WithTimeout(ctx, settings.LoginTimeout)
 	defer giveUp()
 	select {
 	case first := <-b.Updates():

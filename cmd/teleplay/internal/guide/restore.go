@@ -18,8 +18,9 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/move/homecopy"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -50,7 +51,7 @@ type guidedRestore struct {
 // findBackups looks at the pinned post of the chosen channel, and into DATA_DIR. A failure is only a warning, because a new library
 // leaves older backups alone.
 func (g *guide) findBackups(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, server.LoginTimeout)
+	ctx, cancel := context.WithTimeout(ctx, settings.LoginTimeout)
 	defer cancel()
 	var err error
 	if g.offer.made, g.offer.newest, err = backup.HasBackups(ctx, g.bot.MainBot); err != nil {
@@ -178,7 +179,7 @@ func (g *guide) startRestoreBot(ctx context.Context, channel int64, log *slog.Lo
 	case c.LacksRights:
 		return nil, recovery.BotRefused{Checkup: c}
 	case c.Problem != "":
-		return nil, server.BotRefusal("The bot", c)
+		return nil, settings.BotRefusal("The bot", c)
 	}
 	g.bot.useChannel(o)
 	o.Log = log
@@ -250,7 +251,7 @@ func (g *guide) inspectCopy(ctx context.Context, r *guidedRestore) (err error) {
 	} else if err != nil {
 		return err
 	}
-	admins, err := server.Administrators(ctx, s, db)
+	admins, err := leader.Administrators(ctx, s, db)
 	if err != nil {
 		return err
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/systemd"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/health/bugreport"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/ring"
@@ -94,7 +95,7 @@ func InBrowser(ctx context.Context, p *cli.Program, s config.Settings, supersede
 	g.superseded = superseded
 	page := setup.Page{Wizard: g.wizard, Access: setup.NewAccess(), Web: web.Files(), LoginKey: func() string { return g.loginKey }}
 	page.Proxies, page.PublicHTTP = s.Proxies, bool(s.PublicHTTPLogins)
-	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), server.SettingsFact(&s)), &g.trace
+	page.Facts, page.Trace = append(bugreport.SystemFacts(p.Version), health.SettingsFact(&s)), &g.trace
 	if g.removed != nil {
 		page.Access.Stopped = "This machine is not in the library, because an administrator has removed it, or has not invited it."
 	} else if superseded {

@@ -12,8 +12,9 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/posts"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -103,7 +104,7 @@ func (g *guide) askBot(string) setup.Question {
 }
 
 func (g *guide) takeBot(ctx context.Context, a setup.Answer) (string, error) {
-	tokens, err := server.FindTokens(a.Values["token"])
+	tokens, err := settings.FindTokens(a.Values["token"])
 	if err != nil {
 		return "", err
 	}
@@ -130,7 +131,7 @@ func (g *guide) takeBot(ctx context.Context, a setup.Answer) (string, error) {
 	if err != nil {
 		return "", err
 	} else if c.Problem != "" {
-		return "", server.BotRefusal("The bot", c)
+		return "", settings.BotRefusal("The bot", c)
 	}
 	if g.bot, err = listenAsBot(ctx, o, token, c.Username); err != nil {
 		return "", err
@@ -233,7 +234,7 @@ func (g *guide) useChannel(ctx context.Context, id string) (library catalog.Chec
 	case err != nil:
 		return library, err
 	case c.Problem != "" && !c.LacksRights:
-		return library, server.BotRefusal("The bot", c)
+		return library, settings.BotRefusal("The bot", c)
 	case c.Problem != "":
 		return library, setup.Refusef(
 			"The bot %s. In the channel's list of administrators, give @%s the rights to post, edit and delete messages. Then choose the channel again.",
@@ -253,7 +254,7 @@ func (g *guide) useChannel(ctx context.Context, id string) (library catalog.Chec
 // checkAutoDelete fails if Telegram deletes the posts of a channel, and notes a warning if that is not known.
 func (g *guide) checkAutoDelete(c telegram.Checkup) error {
 	if c.AutoDelete > 0 {
-		return setup.Refusal(server.AutoDeleteProblem(c.AutoDelete) + ". Turn off Auto-Delete in the channel's menu. Then try again.")
+		return setup.Refusal(health.AutoDeleteProblem(c.AutoDelete) + ". Turn off Auto-Delete in the channel's menu. Then try again.")
 	}
 	g.channelWarning = ""
 	if c.AutoDeleteUnchecked {
@@ -363,7 +364,7 @@ func (g *guide) askHelpers(string) setup.Question {
 
 func (g *guide) takeHelpers(ctx context.Context, a setup.Answer) (string, error) {
 	text := a.Values["tokens"]
-	tokens, err := server.FindTokens(text)
+	tokens, err := settings.FindTokens(text)
 	if err != nil && strings.TrimSpace(text) != "" {
 		return "", err
 	}

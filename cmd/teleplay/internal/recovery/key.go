@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram"
@@ -41,7 +42,7 @@ func changeKey(ctx context.Context, p *cli.Program, s *config.Settings) error {
 	const useWebApp = "\nteleplay: while a node runs, an administrator changes the key in the web app under Settings"
 	log := cli.Log(p, s)
 	return withLibrary(ctx, s, log, useWebApp, func(db *catalog.DB, o telegram.Options) error {
-		if err := errors.Join(server.CheckCurrent(ctx, s), server.CheckKnowsMoves(ctx, s, db)); err != nil {
+		if err := errors.Join(server.CheckCurrent(ctx, s), leader.CheckKnowsMoves(ctx, s, db)); err != nil {
 			return err
 		}
 		bot, err := StartBot(ctx, o, s.BotToken)
@@ -52,7 +53,7 @@ func changeKey(ctx context.Context, p *cli.Program, s *config.Settings) error {
 		if err := bot.bind(ctx, s, db); err != nil {
 			return err
 		}
-		return changeKeyOf(ctx, p, s, db, server.NewScheduler(s, db, bot.MainBot, log))
+		return changeKeyOf(ctx, p, s, db, leader.NewScheduler(s, db, bot.MainBot, log))
 	})
 }
 
@@ -111,7 +112,7 @@ func finishKeyChange(ctx context.Context, db *catalog.DB, backups *backup.Schedu
 		case err != nil, !state.ChangingKey:
 			return err
 		case status.OtherLeader:
-			return server.ErrYielding
+			return leader.ErrYielding
 		case status.Cause+status.OldKeyCause != "":
 			return errors.New(status.Cause + status.OldKeyCause)
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/telegram"
 )
 
@@ -141,7 +141,7 @@ func (r *rebuild) step(ctx context.Context) (more bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	from, ahead := storage.Current(), server.ForgottenMoves(r.settings.Storage(), storage)
+	from, ahead := storage.Current(), leader.ForgottenMoves(r.settings.Storage(), storage)
 	if err = r.connect(ctx, from); err == nil {
 		err = r.readPosts(ctx)
 	} else if lacksRights(err) && len(ahead) > 0 {

@@ -23,8 +23,9 @@ import (
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/posts"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -47,7 +48,7 @@ type BotRefused struct {
 
 func (e BotRefused) Error() string { return e.Unwrap().Error() }
 
-func (e BotRefused) Unwrap() error { return server.MainBotError(e.Checkup) }
+func (e BotRefused) Unwrap() error { return settings.MainBotError(e.Checkup) }
 
 // isOutside reports whether the bot is not in the channel at all, which may have been deleted.
 func (e BotRefused) isOutside() bool { return e.Checkup.Problem == posts.NotInStorage }
@@ -60,14 +61,14 @@ func lacksRights(err error) bool {
 
 // StartBot fails if the bot is no administrator of the channel. Otherwise the caller must call Stop.
 func StartBot(ctx context.Context, o telegram.Options, token config.BotToken) (*Bot, error) {
-	c := server.CheckBot(ctx, o, token, true)
-	if server.MainBotError(c) != nil {
+	c := settings.CheckBot(ctx, o, token, true)
+	if settings.MainBotError(c) != nil {
 		return nil, BotRefused{c}
 	}
 	b := &Bot{MainBot: telegram.NewMainBot(o, string(token), NoState{}), Options: o, Token: token, Checkup: c}
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
-	running.Go(func() { _ = b.Run(ctx) }) // Run fails only for wrong options, and server.CheckBot has accepted them
+	running.Go(func() { _ = b.Run(ctx) }) // Run fails only for wrong options, and settings.CheckBot has accepted them
 	running.Go(func() {
 		for ctx.Err() == nil {
 			select {
@@ -98,13 +99,13 @@ func withLibrary(ctx context.Context, s *config.Settings, log *slog.Logger, whil
 		return err
 	}
 	// This node may have been off during a move.
-	if len(storage.Later) > 0 && storage.Has(int64(s.Channel)) && len(server.ForgottenMoves(s.Storage(), storage)) == 0 {
+	if len(storage.Later) > 0 && storage.Has(int64(s.Channel)) && len(leader.ForgottenMoves(s.Storage(), storage)) == 0 {
 		if err := s.SaveStorage(storage); err != nil {
 			return err
 		}
 		s.UseFirstChannel()
 	}
-	o, err := server.OpenTelegram(s, log)
+	o, err := settings.OpenTelegram(s, log)
 	if err != nil {
 		return err
 	}
@@ -148,7 +149,7 @@ func (b *Bot) Download(ctx context.Context, file teleplay.File, f func(io.Reader
 
 // recoverPosts runs r with the channel of this bot and the library db. It leaves the files that nobody has answered to the node.
 func (b *Bot) recoverPosts(ctx context.Context, s *config.Settings, db *catalog.DB, r backup.Recovery) (backup.Result, error) {
-	if admins, err := server.Administrators(ctx, s, db); err != nil {
+	if admins, err := leader.Administrators(ctx, s, db); err != nil {
 		return backup.Result{}, err
 	} else if len(admins) > 0 {
 		r.Admin = admins[0]

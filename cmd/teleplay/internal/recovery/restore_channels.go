@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/backup"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -220,7 +220,7 @@ func (r *Restore) checkNewChannel(ctx context.Context, healthy bool) error {
 	} else if has {
 		return ErrWrongChannel
 	}
-	return server.NewChannelError(r.Bot.Checkup)
+	return leader.NewChannelError(r.Bot.Checkup)
 }
 
 // staleAfter is the age at which the newest backup is suspicious, because a running library makes one each night.

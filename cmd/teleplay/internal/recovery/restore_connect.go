@@ -11,7 +11,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/config/envfile"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -53,7 +53,7 @@ func (r *Restore) logIn(ctx context.Context, channel int64) (*Bot, error) {
 		if err != nil {
 			return nil, err
 		}
-		r.Telegram = server.TelegramOptions(s, keys, r.Log)
+		r.Telegram = settings.TelegramOptions(s, keys, r.Log)
 	}
 	r.Telegram.Channel = channel
 	for try := 1; ; try++ {

@@ -14,7 +14,8 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/setup"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/leader"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -49,7 +50,7 @@ func (r *Restore) markGeneration(ctx context.Context, db *catalog.DB, newestPost
 // tellOfCatchingUp stores a notice for the administrators, because nobody may be watching the node's start.
 func (r *Restore) tellOfCatchingUp(ctx context.Context, db *catalog.DB) error {
 	s := &r.Settings.Settings
-	admins, err := server.Administrators(ctx, s, db)
+	admins, err := leader.Administrators(ctx, s, db)
 	if err != nil {
 		return err
 	}
@@ -86,7 +87,7 @@ func (r *Restore) fromOwnDatabase(ctx context.Context, s config.Settings) (err e
 	if r.Replaced, err = CheckRestoreTarget(ctx, &s); err != nil {
 		return err
 	}
-	if r.Telegram, err = server.OpenTelegram(&s, r.Log); err != nil {
+	if r.Telegram, err = settings.OpenTelegram(&s, r.Log); err != nil {
 		return err
 	}
 	if r.Dir, err = backup.TempDir(string(s.DataDir)); err != nil {

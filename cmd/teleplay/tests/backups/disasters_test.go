@@ -17,7 +17,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
@@ -186,7 +186,7 @@ func writeHalfCopy(f *proctest.BackupFixture) {
 	s, _, _ := config.Read(f.Machine(), ".")
 	keys, err := telegram.OpenKeys(filepath.Join(f.T.TempDir(), config.KeyStoreFile), s.SealingKeys(), config.KeyStoreName)
 	f.Must(err)
-	bot, err := recovery.StartBot(f.T.Context(), server.TelegramOptions(&s, keys, slog.New(slog.DiscardHandler)), config.BotToken(f.Telegram.Bots[1].Token))
+	bot, err := recovery.StartBot(f.T.Context(), settings.TelegramOptions(&s, keys, slog.New(slog.DiscardHandler)), config.BotToken(f.Telegram.Bots[1].Token))
 	f.Must(err)
 	defer bot.Stop()
 	post := newestCopy(f)

@@ -12,7 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
@@ -32,7 +32,7 @@ func wantAlarm(f *proctest.BackupFixture, text string) {
 	f.T.Helper()
 	wait.Until(f.T, "the log has the alarm: "+text, func() bool { return strings.Contains(f.Node.Log(), text) })
 	wait.Until(f.T, "the status has the alarm", func() bool {
-		var s server.Status
+		var s health.Status
 		f.Must(httpcall.JSON(f.T.Context(), "GET", fmt.Sprintf("http://127.0.0.1:%d/status", f.Port+1), "", nil, &s))
 		return strings.Contains(fmt.Sprint(s.Nodes[0].Alarms), text)
 	})

@@ -16,7 +16,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/freeport"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -54,7 +54,7 @@ func TestDemoKeepsItsData(t *testing.T) {
 		err := film.API(t.Context(), http.MethodGet, "/api/files?search=countdown", nil, &found)
 		return err == nil && len(found.Files) == 1 && found.Files[0].Duration > 1
 	})
-	var state server.Status
+	var state health.Status
 	if err := httpcall.JSON(t.Context(), http.MethodGet, r.Nodes[0].PrivateURL+"/status", "", nil, &state); err != nil ||
 		state.DataDir != filepath.Join(data, "node-1") || "http://"+state.Address != r.URL {
 		t.Errorf("the node's status cannot be read (%v) or has a wrong directory or address: %+v", err, state)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
@@ -88,7 +88,7 @@ func TestLiveCheckWithRunningAndStoppedNode(t *testing.T) {
 			break
 		}
 		f.SendAndWait(1) // the node still gets its updates
-		var s server.Status
+		var s health.Status
 		f.Must(httpcall.JSON(t.Context(), http.MethodGet, fmt.Sprintf("http://127.0.0.1:%d/status", f.Port+1), "", nil, &s))
 		if alarms := fmt.Sprint(s.Nodes[0].Alarms); strings.Contains(alarms, "Another program") {
 			t.Errorf("the node has the alarms %s", alarms)

@@ -12,9 +12,9 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/commands"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
+	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/move"
-	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -52,7 +52,7 @@ func (m *instantMover) Lost(_ context.Context, _ int32, page, perPage int) ([]mo
 
 func TestMoveCommand(t *testing.T) {
 	mover := &instantMover{}
-	node := httptest.NewServer(server.MoveHandler(proctest.Secret, func() library.Mover { return mover }))
+	node := httptest.NewServer(leader.MoveHandler(proctest.Secret, func() library.Mover { return mover }))
 	defer node.Close()
 	secret := proctest.Secret
 	run := func(args, typed string, code int, want string) {
@@ -90,14 +90,14 @@ func TestMoveCallsNeedTheSecret(t *testing.T) {
 	for method, uri := range map[string]string{"POST": "/move/start?channel=-1002000000001", "GET": "/move/lost?page=2"} {
 		for name, c := range map[string]struct{ secret, token string }{
 			"no token":                {proctest.Secret, ""},
-			"another secret":          {proctest.Secret, server.MoveToken("other", method, uri, now)},
-			"another request's token": {proctest.Secret, server.MoveToken(proctest.Secret, method, uri+"0", now)},
-			"an old token":            {proctest.Secret, server.MoveToken(proctest.Secret, method, uri, now.Add(-2*time.Minute))},
-			"a node without a secret": {"", server.MoveToken("", method, uri, now)},
+			"another secret":          {proctest.Secret, leader.MoveToken("other", method, uri, now)},
+			"another request's token": {proctest.Secret, leader.MoveToken(proctest.Secret, method, uri+"0", now)},
+			"an old token":            {proctest.Secret, leader.MoveToken(proctest.Secret, method, uri, now.Add(-2*time.Minute))},
+			"a node without a secret": {"", leader.MoveToken("", method, uri, now)},
 		} {
 			w, r := httptest.NewRecorder(), httptest.NewRequest(method, uri, nil)
 			r.Header.Set("Authorization", "Bearer "+c.token)
-			server.MoveHandler(c.secret, func() library.Mover { return mover })(w, r)
+			leader.MoveHandler(c.secret, func() library.Mover { return mover })(w, r)
 			if w.Code != http.StatusForbidden || mover.channel.Load() != 0 {
 				t.Errorf("%s %s with %s: status %d, channel %d", method, uri, name, w.Code, mover.channel.Load())
 			}

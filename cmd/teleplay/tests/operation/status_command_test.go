@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/health"
 	api "github.com/teleplay/teleplay/node/api"
 )
 
@@ -21,7 +21,7 @@ func TestStatusCommand(t *testing.T) {
 		t.Errorf("teleplay status for a node that is not ready has the exit code %d and the output\n%s\n%s", code, out, errs)
 	}
 	code, out, _ = proctest.RunCommand(t, []string{"PRIVATE_BIND=" + at}, "status", "--json")
-	var s server.Status
+	var s health.Status
 	if err := json.Unmarshal([]byte(out), &s); code != 1 || err != nil || len(s.Nodes) != 1 || strings.Count(out, "\n") != 1 {
 		t.Errorf("teleplay status --json has the exit code %d, the error %v or a wrong output:\n%s", code, err, out)
 	}
@@ -33,7 +33,7 @@ func TestStatusCommand(t *testing.T) {
 
 // serveStatus returns the metrics port of a single node that is not ready and has these alarms.
 func serveStatus(t *testing.T, dataDir string, alarms ...api.Alarm) *httptest.Server {
-	s := server.Status{
+	s := health.Status{
 		DataDir: dataDir, Status: api.Status{Cluster: api.ClusterStatus{Known: 1, Here: 1}, Nodes: []api.NodeStatus{{Node: &api.Node{Alarms: alarms}}}},
 	}
 	mux := http.NewServeMux()

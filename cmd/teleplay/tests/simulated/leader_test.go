@@ -12,14 +12,15 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/backup"
+	"github.com/teleplay/teleplay/internal/cluster"
 	"github.com/teleplay/teleplay/internal/cluster/machines/machinestest"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/media/convert"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/settings/setting/settingtest"
-	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
@@ -29,7 +30,7 @@ import (
 // no HTTP server.
 type simulatedLeader struct {
 	*simulatedTelegram
-	*server.LeaderTasks
+	*leader.Leader
 	stop func()
 }
 
@@ -46,35 +47,29 @@ func (l *simulatedLeader) start() {
 	s := l.settings()
 	ctx, cancel := context.WithCancel(l.t.Context())
 	tg, chunks := l.connection(&s, l.t.TempDir()), cache.Open(cache.Options{Memory: 32 << 20})
-	l.pool = telegram.NewPool(tg, s.BotTokens())
-	l.engine = node.New(node.Options{Source: l.pool, Cache: chunks})
-	var err error
-	index := inventory.New(inventory.Options{})
-	converter := &convert.Service{} // it has no ffmpeg
-	l.LeaderTasks, err = server.OpenLeader(ctx, server.LeaderOptions{
-		HTTPS:      func() string { return "" },
-		Changes:    settingtest.Service{},
-		Cluster:    machinestest.New(),
-		Settings:   &s,
-		KnownEpoch: func() uint64 { return 0 },
-		Telegram:   tg,
-		Pool:       l.pool,
-		Engine:     l.engine,
-		Converter:  converter,
-		API:        api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}),
-		Inventory:  index,
-		NotePosts:  func(...teleplay.Segment) {},
-		Planning:   keep.Options{Inventory: index, NoFill: true},
-		Log:        l.log,
-
-		Generation:   s.KnownGeneration,
-		EarlierLeads: func() bool { return false },
+	c, err := cluster.Open(cluster.Options{Settings: s, Stop: func(error) {}, Log: l.log})
+	l.must(err)
+	bots, index := c.NewBots(&s, tg), inventory.New(inventory.Options{})
+	l.pool, l.engine = bots.Pool, node.New(node.Options{Source: bots.Pool, Cache: chunks})
+	l.Leader, err = leader.Open(ctx, leader.Options{
+		Settings:  &s,
+		Cluster:   c,
+		Machines:  machinestest.New(),
+		Bots:      bots,
+		Engine:    l.engine,
+		Converter: &convert.Service{}, // it has no ffmpeg
+		API:       api.New(api.Options{SharedOptions: settings.APIOptions(&s), Log: l.log}),
+		Inventory: index,
+		Changes:   settingtest.Service{},
+		Planning:  keep.Options{Inventory: index, NoFill: true},
+		Log:       l.log,
 	})
 	l.must(err)
+	c.SetLeading(l.Calls)
 	var running sync.WaitGroup
 	var poolErr, leaderErr error
 	running.Go(func() { poolErr = l.pool.Run(ctx) })
-	running.Go(func() { leaderErr = l.LeaderTasks.Run(ctx) })
+	running.Go(func() { leaderErr = l.Leader.Run(ctx) })
 	l.stop = sync.OnceFunc(func() {
 		cancel()
 		running.Wait()

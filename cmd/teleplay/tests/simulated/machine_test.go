@@ -18,7 +18,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/internal/backup"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/cluster"
 	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/ring/ringtest"
 )
@@ -33,8 +33,8 @@ type simulatedMachine struct {
 	laterProtocol int
 }
 
-func (m simulatedMachine) serverNetwork() server.Network {
-	return server.Network{
+func (m simulatedMachine) serverNetwork() cluster.Network {
+	return cluster.Network{
 		Listen: func(address string) (net.Listener, error) {
 			ln, err := m.network.ListenStream(netip.MustParseAddrPort(address))
 			if err == nil && m.wrapListener != nil {

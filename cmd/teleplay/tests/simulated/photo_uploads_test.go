@@ -50,7 +50,7 @@ func TestUploadedPhotosAreNotDownloaded(t *testing.T) {
 		upload := func(name string) {
 			u, err := l.DB.AddUpload(ctx, teleplay.ResumableUpload{User: l.user(0), Name: name, Size: int64(len(photo))})
 			l.must(err)
-			_, err = l.Uploads.Append(ctx, u.User, u.ID, receiver.Piece{Length: u.Size, Body: bytes.NewReader(photo)})
+			_, err = l.Current().Uploads.Append(ctx, u.User, u.ID, receiver.Piece{Length: u.Size, Body: bytes.NewReader(photo)})
 			l.must(err)
 			l.wait(5 * time.Second)
 		}

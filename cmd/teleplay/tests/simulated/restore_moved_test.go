@@ -24,7 +24,6 @@ func TestRestoreFollowsAMove(t *testing.T) {
 		l.must(l.upload(1, 0, "after the backup.zip", 2))
 		next := proctest.MakeNextChannel(l.control, l.info.Bots[0].ID)
 		l.must(l.SwitchChannel(t.Context(), next.Peer))
-		l.LeaderTasks = l.Current()
 		l.wait(30 * time.Second)
 		l.must(l.upload(2, 0, "after the move.zip", 3))
 		describe := func() []string {

@@ -15,7 +15,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/telegram/fake"
@@ -125,7 +125,7 @@ func (l *simulatedTelegram) connection(s *config.Settings, dir string) telegram.
 	value, salt, err := l.fake.Key(l.info.Bots[0].ID, 2)
 	l.must(err)
 	l.must(keys.Put(l.info.Bots[0].ID, 2, telegram.Key{Value: value, Salt: salt, Home: true}))
-	o := server.TelegramOptions(s, keys, l.log)
+	o := settings.TelegramOptions(s, keys, l.log)
 	o.Dial, o.DC, o.PublicKeys = l.fake.Dial, "2="+l.fake.Addr(2), []*rsa.PublicKey{l.fake.PublicKey()}
 	return o
 }

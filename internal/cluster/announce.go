@@ -1,0 +1,52 @@
+package cluster
+
+import (
+	"cmp"
+	"log/slog"
+	"net/netip"
+	"strings"
+
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// Announcement returns what the node tells its local network by mDNS, or nil.
+func Announcement(s *config.Settings) *ring.Announce {
+	if !s.Announced() {
+		return nil
+	}
+	a := &ring.Announce{Port: s.ServerPort(), Scheme: s.Scheme()}
+	// The default of WEB_BASE_URL is http://localhost, which would lead an app to its own device.
+	if url := string(cmp.Or(s.NodeURL, s.WebBase)); s.TLSCert != "" && strings.HasPrefix(url, "https://") {
+		a.URL = url
+	}
+	return a
+}
+
+// newAnnouncer returns a ring without members, which lets apps find a node without CLUSTER_SECRET.
+// It returns nil if other machines cannot reach the node. A node also works without being announced.
+func newAnnouncer(s *config.Settings, version string, log *slog.Logger) *ring.Ring {
+	o := ring.Options{
+		Bind:      netip.AddrPort(s.ClusterBind),
+		Advertise: netip.Addr(s.ClusterAdvertise),
+		Name:      s.Name(),
+		Build:     version,
+		Announce:  Announcement(s),
+		Log:       log,
+	}
+	host, err := netip.ParseAddr(string(s.Host))
+	if o.Announce == nil || host.IsLoopback() || s.Host == "localhost" {
+		return nil
+	}
+	if err == nil && !host.IsUnspecified() {
+		o.Advertise = host
+	}
+	var announcer *ring.Ring
+	if o.Identity, err = ring.TemporaryIdentity(); err == nil {
+		announcer, err = ring.New(o)
+	}
+	if err != nil {
+		log.Warn("cannot announce this node by mDNS", "err", err)
+	}
+	return announcer
+}

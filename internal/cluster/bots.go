@@ -1,0 +1,36 @@
+package cluster
+
+import (
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/node"
+)
+
+// Bots is a node's access to Telegram: its own bots, and what it learns from the other nodes about posts and channels.
+type Bots struct {
+	Options telegram.Options // those of Pool
+	Pool    *telegram.Pool
+	Storage *StorageChannels
+
+	cluster *Cluster
+	posts   *postCalls
+}
+
+// NewBots returns the bots in s, which includes the leader's settings. The caller runs Pool and ReportMissing.
+func (c *Cluster) NewBots(s *config.Settings, o telegram.Options) *Bots {
+	p := &postCalls{cluster: c, book: &c.book, missing: make(chan int32, maxMissing)}
+	o.Locate, o.Relocate, o.IsOriginal, o.OnMissing = p.locate, p.relocate, p.isOriginal, p.noteMissing
+	b := &Bots{Options: o, Pool: telegram.NewPool(o, s.BotTokens()), cluster: c, posts: p}
+	c.library.open(s)
+	b.Storage = newStorageChannels(c, s, b.Pool)
+	p.storage = b.Storage
+	b.answerChannelCalls()
+	return b
+}
+
+// NotePosts tells this node where posts are, so that it can read them without asking the leader.
+func (b *Bots) NotePosts(segments ...teleplay.Segment) { b.cluster.book.Add(segments...) }
+
+// The engine checks at run time whether its source has this method.
+var _ node.RequestChecker = (*telegram.Pool)(nil)

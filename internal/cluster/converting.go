@@ -1,0 +1,130 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"hash/crc32"
+	"io"
+	"math"
+	"path/filepath"
+	"sync"
+
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/playing"
+	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/node/peer"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// maxSkimmed is more than the converter reads of a file at once for an ingest job. These jobs read past the cache, because
+// thousands of old films would push the watched ones out of it.
+const maxSkimmed = 128 << 20
+
+// convertStream is the name of the streamed call between two converters.
+const convertStream = "convert"
+
+// convertCalls implements convert.Cluster.
+type convertCalls struct{ cluster *Cluster }
+
+// OpenConverter returns the node's converter, which takes no new jobs after ctx has ended. closeService ends all its processes.
+func (c *Cluster) OpenConverter(
+	ctx context.Context, s *config.Settings, chunks *Chunks, readings *keep.Readings, tracker *playing.Tracker,
+) (_ *convert.Service, closeService func()) {
+	k, engine := &convertCalls{c}, chunks.Engine
+	o := convert.Options{
+		Name: s.Name(), Site: s.Site, Pictures: s.PictureLimit(), Dir: filepath.Join(string(s.DataDir), "converted"), DiskSize: int64(s.ConvertDiskSize),
+		Open: func(client string, f teleplay.File, r teleplay.Range) seekable.Stream {
+			return chunks.OpenStream(client, f, r)
+		},
+		Background: func(ctx context.Context, f teleplay.File) *seekable.File {
+			c.book.Add(f.Posts()...)
+			if c.Ring != nil && !c.Ring.CanFetch(ring.NodeID(c.Self)) { // only the node's own bots can skim
+				return engine.Background(ctx, f)
+			}
+			return engine.Skim(ctx, f, maxSkimmed)
+		},
+		Cached: engine.Cached, AtHome: engine.CachedAnywhere, Playing: readings.Add, Tracker: tracker, Log: c.Log,
+	}
+	if c.Ring != nil {
+		o.Cluster = k
+	}
+	options := ffmpeg.Options{Path: string(s.FFmpegPath), Dir: o.Dir, Private: s.PrivatePaths(), Log: c.Log}
+	programs, err := ffmpeg.Find(ctx, options)
+	switch {
+	case err == nil:
+		o.Abilities, o.Programs.FFmpeg = programs.Abilities, k.programID(programs.Fingerprint())
+		o.Start = func(ctx context.Context, c ffmpeg.Command) (io.ReadCloser, error) { return programs.Start(ctx, c) }
+		if why := programs.Unconfined(); why != nil {
+			c.Log.Info("ffmpeg runs without a sandbox", "reason", why)
+		}
+	case errors.Is(err, ffmpeg.ErrMissing):
+		c.Log.Info("this node converts no films, because ffmpeg is not installed")
+	case !errors.Is(err, ffmpeg.ErrOff) && ctx.Err() == nil:
+		c.Log.Warn("this node converts no films, because its ffmpeg cannot be used", "err", err)
+	}
+	if vips, err := ffmpeg.FindVips(options); err == nil {
+		trial := vips.Trial(ctx)
+		if failure := cmp.Or(trial.HEIC, trial.AVIF); failure != nil && ctx.Err() == nil {
+			c.Log.Warn("this node's vips cannot convert all photos; run teleplay doctor", "heic", trial.HEIC == nil, "avif", trial.AVIF == nil, "err", failure)
+		}
+		o.ScalePhoto, o.Programs.Vips = vips.Scale, k.programID(vips.Fingerprint(trial))
+	}
+	service := convert.Open(o)
+	c.handlers.byName.Store(convertStream, peer.StreamHandler(service.Handle))
+	if c.Ring != nil && service.Can().Photos {
+		c.Ring.SetScalesPhotos()
+	}
+	if c.Ring != nil && o.Programs != (convert.ProgramIDs{}) && ctx.Err() == nil {
+		c.Ring.SetPrograms(ring.Programs(o.Programs))
+	}
+	ctx, stop := context.WithCancel(ctx)
+	context.AfterFunc(ctx, service.Drain)
+	var trial sync.WaitGroup
+	if err == nil {
+		k.announce(service.Can())
+		trial.Go(func() {
+			a := programs.Trial(ctx)
+			if ctx.Err() == nil {
+				k.announce(service.Can())
+				c.Log.Info("this node converts films", "ffmpeg", a.Version, "encoder", a.Encoder, "pictures", service.Status().Pictures)
+			}
+		})
+	}
+	return service, func() { stop(); trial.Wait(); service.Close() }
+}
+
+// programID returns the id of a program, which is never 0. Equal programs on two nodes get different ids, because a
+// task that was repeated for the first may have gone to the old program of the second.
+func (k *convertCalls) programID(fingerprint string) uint32 {
+	return max(1, crc32.ChecksumIEEE([]byte(k.cluster.Self+fingerprint)))
+}
+
+func (k *convertCalls) announce(c convert.Can) {
+	if r := k.cluster.Ring; r != nil {
+		speed := uint16(min(math.Ceil(100*c.Speed), math.MaxUint16))
+		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: speed, MP3: c.MP3})
+	}
+}
+
+// Others implements convert.Cluster.
+func (k *convertCalls) Others() (list []convert.Node) {
+	for _, m := range k.cluster.Ring.Members() {
+		c := m.Converts
+		if servesLibrary(m) && string(m.ID) != k.cluster.Self {
+			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100, Photos: m.ScalesPhotos}
+			can.Programs, can.MP3 = convert.ProgramIDs(m.Programs), c.MP3
+			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, Can: can})
+		}
+	}
+	return list
+}
+
+// Send implements convert.Cluster.
+func (k *convertCalls) Send(ctx context.Context, node string, message []byte) (io.ReadCloser, error) {
+	return k.cluster.Wire.Stream(ctx, node, convertStream, message)
+}

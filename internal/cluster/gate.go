@@ -1,0 +1,127 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// gate excludes this node while its leader has another protocol or another library. An excluded node serves only the
+// reason, to clients and to other nodes. It keeps all that it has, and the leader counts it as absent.
+//
+// That lasts until a leader fits, so also while no node leads.
+type gate struct {
+	cluster     *Cluster
+	otherLeader atomic.Pointer[ring.Member] // the last leader; nil = it has the protocol of this node
+
+	mu        sync.Mutex
+	announced bool // whether gossip says that this node is excluded
+}
+
+// Protocol, ProtocolOf, Library and IsExcluded implement peer.Options.Gate.
+func (g *gate) Protocol() int              { return g.cluster.Ring.Protocol() }
+func (g *gate) ProtocolOf(node string) int { return g.cluster.Ring.ProtocolOf(ring.NodeID(node)) }
+func (g *gate) Library() int64             { return g.cluster.library.ID() }
+func (g *gate) IsExcluded() bool           { return g.otherLeader.Load() != nil || g.cluster.library.isWrong() }
+
+// run follows the leader's protocol until ctx ends.
+func (g *gate) run(ctx context.Context) {
+	for {
+		changed := g.cluster.Ring.Changed()
+		if id, ok := g.cluster.Leader(); ok {
+			if leader := g.cluster.Member(id); leader.ID != "" && leader.State != ring.Gone {
+				g.noteLeader(leader)
+			}
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+func (g *gate) noteLeader(leader ring.Member) {
+	defer g.announce()
+	if leader.Protocol == g.Protocol() {
+		g.otherLeader.Store(nil)
+	} else {
+		g.otherLeader.Store(&leader)
+	}
+}
+
+// announce keeps gossip in step with IsExcluded.
+func (g *gate) announce() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if r, excluded := g.cluster.Ring, g.IsExcluded(); r != nil && excluded != g.announced {
+		g.announced = excluded
+		r.SetExcluded(excluded)
+	}
+}
+
+// check implements api.Peers.CheckServing.
+func (g *gate) check() error {
+	if leader := g.otherLeader.Load(); leader != nil {
+		return upgradeError(g.cluster.Member(g.cluster.Self), *leader)
+	}
+	if g.cluster.library.isWrong() {
+		return errWrongLibrary
+	}
+	return nil
+}
+
+// refusalFor returns the answer for the clients of a node with another protocol.
+func (g *gate) refusalFor(node string) error {
+	return upgradeError(g.cluster.Member(node), g.cluster.Member(g.cluster.Self))
+}
+
+func upgradeError(follower, leader ring.Member) error {
+	earlier, later := byProtocol(follower, leader)
+	return wording.Fail(teleplay.ErrUnavailable, "no_leader", texts.New(
+		"An administrator must upgrade TelePlay on the machine {machine}, because {other} has a later version.",
+		texts.Values{"machine": earlier.Name, "other": later.Name}))
+}
+
+func byProtocol(a, b ring.Member) (earlier, later ring.Member) {
+	if a.Protocol > b.Protocol {
+		return b, a
+	}
+	return a, b
+}
+
+// problem returns Problems.OtherVersion, or "". The leader takes it from gossip, because a follower may not know.
+func (g *gate) problem() string {
+	c := g.cluster
+	if leader := g.otherLeader.Load(); leader != nil {
+		return upgradeText(c.Member(c.Self), *leader)
+	}
+	if !c.Leads() {
+		return ""
+	}
+	var problems []string
+	for _, m := range g.otherVersions() {
+		problems = append(problems, upgradeText(m, c.Member(c.Self)))
+	}
+	slices.Sort(problems)
+	return strings.Join(problems, " ")
+}
+
+// otherVersions returns the running nodes with another protocol than this one, without the removed ones.
+func (g *gate) otherVersions() []ring.Member {
+	return slices.DeleteFunc(g.cluster.Members(), func(m ring.Member) bool { return m.State == ring.Gone || m.Protocol == g.Protocol() })
+}
+
+func upgradeText(follower, leader ring.Member) string {
+	earlier, later := byProtocol(follower, leader)
+	return fmt.Sprintf("Upgrade TelePlay on %s to the version of %s. Until then, %s serves nothing, and its cached and kept files stay on its disk.",
+		earlier.Name, later.Name, follower.Name)
+}

@@ -1,0 +1,29 @@
+package cluster
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay/internal/cluster/machines"
+)
+
+// guestCall passes the request of an invited machine to the leader, which may have changed since the invitation was made.
+const guestCall Call[[]byte, []byte] = "guest"
+
+// handleGuest implements peer.Options.Guests.
+func (c *Cluster) handleGuest(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+	answer, err := guestCall.AskLeader(ctx, c, body)
+	if err == ErrNotLeading {
+		return nil, ErrStarting
+	}
+	return answer, err
+}
+
+// AnswerGuests registers the leader's handler.
+func (c *Cluster) AnswerGuests(calls LeaderCalls, service *machines.Service) {
+	guestCall.Handle(calls, func(ctx context.Context, _ string, body []byte) ([]byte, error) {
+		if c.IsRestarting() {
+			return nil, ErrStarting
+		}
+		return service.AnswerGuest(ctx, body)
+	})
+}

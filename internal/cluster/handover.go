@@ -1,0 +1,81 @@
+package cluster
+
+import (
+	"context"
+	"time"
+
+	"github.com/teleplay/teleplay/node"
+)
+
+const (
+	// offerTimeout is how long other nodes may take to fetch the chunks that this node has offered,
+	// both while this node runs and when it stops.
+	offerTimeout = 10 * time.Second
+	// copyDelay is how long this node waits after a change of the ring before it offers its pinned
+	// chunks to the nodes that must now store them. If the ring has only changed because a node was
+	// restarted, that node is usually back by then.
+	copyDelay = 30 * time.Second
+)
+
+// maxNewPins is how many lists of pinned chunks can wait to be offered.
+const maxNewPins = 32
+
+// offerCall offers chunks to a node, which fetches those that it lacks. It answers how many of them it has afterwards.
+const offerCall Call[[]node.Offer, int] = "offer"
+
+// handOver is called when this node stops. It offers the most useful chunks of this node's memory
+// cache to other nodes: each chunk to the node that must store it from now on. Otherwise these
+// nodes would have to download films again that people are watching.
+func (k *Chunks) handOver() {
+	ctx, cancel := context.WithTimeout(context.Background(), offerTimeout)
+	defer cancel()
+	offers, taken := k.Source.HandOver(ctx, k.Engine.Hot())
+	k.cluster.Log.Info("offered the most useful chunks in memory to other nodes", "chunks", offers, "taken", taken)
+}
+
+// copyPins offers this node's pinned chunks, which have the starts and the indexes of films, to
+// other nodes until ctx ends. So these chunks are not lost when one node dies.
+func (k *Chunks) copyPins(ctx context.Context) {
+	offer := func(list []node.Offer) {
+		ctx, cancel := context.WithTimeout(ctx, offerTimeout)
+		defer cancel()
+		offers, taken := k.Source.Copy(ctx, list)
+		k.cluster.Log.Debug("offered the starts and indexes of films to other nodes", "chunks", offers, "taken", taken)
+	}
+	ringHash, ringTimer := k.cluster.Ring.Snapshot().Hash(), time.NewTimer(copyDelay)
+	defer ringTimer.Stop()
+	for {
+		changed := k.cluster.Ring.Changed()
+		if now := k.cluster.Ring.Snapshot().Hash(); now != ringHash {
+			ringHash = now
+			ringTimer.Reset(copyDelay)
+		}
+		select {
+		case list := <-k.newPins:
+			offer(list)
+		case <-ringTimer.C:
+			offer(k.Engine.Pins())
+		case <-changed:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// queuePins lets copyPins offer chunks that this node has just pinned to other nodes. It never
+// waits. If the queue is full, copyPins offers these chunks only after the next change of the ring,
+// together with all other pinned chunks.
+func (k *Chunks) queuePins(list []node.Offer) {
+	select {
+	case k.newPins <- list:
+	default:
+	}
+}
+
+func (k *Chunks) sendOffer(ctx context.Context, node string, list []node.Offer) int {
+	held, err := offerCall.Send(ctx, k.cluster, node, list)
+	if err != nil {
+		k.cluster.Log.Info("the offer of chunks to another node failed", "peer", node, "err", err)
+	}
+	return held
+}

@@ -1,0 +1,30 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+
+	"github.com/teleplay/teleplay/internal/move/homecopy"
+	"github.com/teleplay/teleplay/internal/teleplay"
+)
+
+// backupCall asks the leader for its newest backup, or for a piece of it.
+const backupCall Call[[]byte, []byte] = "backup"
+
+// OfferBackups registers the leader's handler. The result knows which nodes have the newest backup.
+func (c *Cluster) OfferBackups(calls LeaderCalls, state func(context.Context) (teleplay.BackupState, error)) *homecopy.Leader {
+	offers := &homecopy.Leader{Dir: homecopy.In(string(c.Settings.DataDir)), Node: c.Settings.Name(), State: state}
+	calls.register(string(backupCall), offers.Handle)
+	return offers
+}
+
+// fetchBackups keeps the newest backups on this node's disk while another node leads, until ctx ends.
+func (c *Cluster) fetchBackups(ctx context.Context) {
+	call := func(ctx context.Context, body []byte) ([]byte, error) {
+		if c.Leads() {
+			return nil, errors.New("no other node leads")
+		}
+		return backupCall.AskLeader(ctx, c, body)
+	}
+	homecopy.Follower{Dir: homecopy.In(string(c.Settings.DataDir)), Node: c.Settings.Name(), Call: call, Log: c.Log}.Run(ctx)
+}

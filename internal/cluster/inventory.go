@@ -1,0 +1,53 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// inventoryCall asks a node how the chunks on its disk have changed.
+const inventoryCall Call[[]byte, []byte] = "inventory"
+
+// NewInventory returns the index of the chunks on all nodes' disks, and lets this node answer the
+// other nodes' calls for its own chunks. disk may be nil.
+func (c *Cluster) NewInventory(s *config.Settings, disk *cache.Disk) *inventory.Index {
+	o := inventory.Options{Self: inventory.Member{ID: c.Self, Name: s.Name(), Site: s.Site}, Disk: disk, KeepSize: s.KeepLimit(), Log: c.Log}
+	if c.Ring != nil {
+		o.Members, o.Unasked = c.runningMembers, c.unaskedMembers
+		o.Call = func(ctx context.Context, node string, body []byte) ([]byte, error) {
+			return inventoryCall.Send(ctx, c, node, body)
+		}
+		// Another channel has other files with the same ids.
+		o.File = filepath.Join(string(s.DataDir), fmt.Sprintf("kept-%d.json", -int64(s.Channel)))
+	}
+	index := inventory.New(o)
+	inventoryCall.Handle(c, func(ctx context.Context, _ string, body []byte) ([]byte, error) { return index.Handle(ctx, body) })
+	return index
+}
+
+// runningMembers implements inventory.Options.Members.
+func (c *Cluster) runningMembers() (list []inventory.Member, changed <-chan struct{}) {
+	changed = c.Ring.Changed()
+	for _, m := range c.Ring.Members() {
+		if servesLibrary(m) && !c.removed.has(m.ID) || string(m.ID) == c.Self {
+			list = append(list, inventory.Member{ID: string(m.ID), Name: m.Name, Site: m.Site, Address: m.Gossip, Draining: m.State == ring.Draining})
+		}
+	}
+	return list, changed
+}
+
+// unaskedMembers implements inventory.Options.Unasked.
+func (c *Cluster) unaskedMembers() (ids []string) {
+	for _, m := range c.gate.otherVersions() {
+		ids = append(ids, string(m.ID))
+	}
+	slices.Sort(ids)
+	return ids
+}

@@ -1,0 +1,82 @@
+package cluster
+
+import (
+	"context"
+	"path/filepath"
+	"time"
+
+	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/node"
+)
+
+// orderCall passes an order of the leader's planner to a node.
+const orderCall Call[keep.Order, keep.Result] = "keep"
+
+// Keeping carries out the planner's orders on this node, and sends them to the other nodes.
+type Keeping struct {
+	cluster *Cluster
+	worker  *keep.Worker // nil = this node has no disk cache
+}
+
+// OpenKeeping lets this node take orders until Close. disk may be nil.
+func (c *Cluster) OpenKeeping(disk *cache.Disk, engine *node.Engine) *Keeping {
+	k := &Keeping{cluster: c}
+	if disk != nil {
+		keepCopy := func(ctx context.Context, from string, id teleplay.ChunkID, size int) error {
+			return engine.KeepCopy(ctx, from, c.Wire, id, size)
+		}
+		k.worker = keep.OpenWorker(keep.WorkerOptions{Disk: disk, Fill: engine.Fill, Copy: keepCopy, Epoch: k.leaderEpoch, Log: c.Log})
+	}
+	orderCall.Handle(c, func(ctx context.Context, _ string, o keep.Order) (keep.Result, error) { return k.do(ctx, o) })
+	return k
+}
+
+// Close ends the running orders.
+func (k *Keeping) Close() {
+	if k.worker != nil {
+		k.worker.Close()
+	}
+}
+
+// leaderEpoch returns the epoch of the node that leads according to gossip. If none does, it returns where the epochs of
+// the latest generation begin.
+func (k *Keeping) leaderEpoch() uint64 {
+	if k.cluster.Ring == nil {
+		return 0
+	}
+	_, lead, _ := k.cluster.Ring.Leader()
+	return max(lead.Epoch, k.cluster.Ring.Generation())
+}
+
+// PlannerOptions returns the options of the planner that do not depend on the catalog.
+func (k *Keeping) PlannerOptions(s *config.Settings, index *inventory.Index) keep.Options {
+	o := keep.Options{
+		Inventory: index, Send: k.send, Log: k.cluster.Log,
+		NoFill: !bool(s.Fill), Wait: time.Duration(s.KeepWait),
+		DayFile: filepath.Join(string(s.DataDir), "filled-today"),
+	}
+	if r := k.cluster.Ring; r != nil {
+		o.Owner = func(site string, id teleplay.ChunkID) string { return string(r.Snapshot().OwnerAt(site, id)) }
+		o.Silent, o.Spares = func(site string) string { return k.cluster.silentAt(index, site) }, true
+		o.Fills = func(node string) bool { return k.cluster.Member(node).Weight > 0 }
+	}
+	return o
+}
+
+func (k *Keeping) send(ctx context.Context, node string, o keep.Order) (keep.Result, error) {
+	if node == k.cluster.Self {
+		return k.do(ctx, o)
+	}
+	return orderCall.Send(ctx, k.cluster, node, o)
+}
+
+func (k *Keeping) do(ctx context.Context, o keep.Order) (keep.Result, error) {
+	if k.worker == nil {
+		return keep.Result{}, teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node has no disk cache.")
+	}
+	return k.worker.Do(ctx, o)
+}

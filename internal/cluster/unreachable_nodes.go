@@ -1,0 +1,105 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/cluster/network"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/ring"
+)
+
+const (
+	reachInterval = 2 * time.Second
+	// A dead node leaves the gossip within about 10 s. One that is still or again there after unreachableAfter must be running.
+	unreachableAfter = 20 * time.Second
+	// Such a node keeps leaving and joining. It is forgotten when it has stayed away for forgetUnreachable.
+	forgetUnreachable = 45 * time.Second
+)
+
+// unreachableNodes finds the nodes that this node hears of and cannot connect to, as behind NAT or with a wrong address.
+type unreachableNodes struct {
+	cluster *Cluster
+	silent  map[ring.NodeID]*silentNode
+	isHeard func(ring.NodeID) bool
+}
+
+type silentNode struct {
+	first, last time.Time // when it was a member without answering
+	problem     string    // "" = that has not lasted long enough
+}
+
+// pulseCall only tests the connection. Each node answers it without a handler.
+const pulseCall Call[None, None] = "pulse"
+
+// WatchUnreachable updates Problems.Unreachable until ctx ends. It does not call a node for which isHeard returns true.
+func (c *Cluster) WatchUnreachable(ctx context.Context, isHeard func(ring.NodeID) bool) {
+	u := &unreachableNodes{c, map[ring.NodeID]*silentNode{}, isHeard}
+	for sleep.For(ctx, reachInterval) == nil {
+		var problems []string
+		for _, m := range c.Members()[1:] {
+			if m.State != ring.Gone {
+				u.check(ctx, m)
+			}
+			if n := u.silent[m.ID]; n != nil && n.problem != "" {
+				problems = append(problems, n.problem)
+			}
+		}
+		maps.DeleteFunc(u.silent, func(_ ring.NodeID, n *silentNode) bool { return time.Since(n.last) > forgetUnreachable })
+		slices.Sort(problems)
+		c.unreachable.Store(new(strings.Join(problems, " ")))
+	}
+}
+
+// check calls a member only if this node has not heard from it for unreachableAfter.
+func (u *unreachableNodes) check(ctx context.Context, m ring.Member) {
+	n := cmp.Or(u.silent[m.ID], &silentNode{first: time.Now()})
+	n.last, u.silent[m.ID] = time.Now(), n
+	switch {
+	case u.isHeard(m.ID):
+		delete(u.silent, m.ID)
+	case time.Since(n.first) < unreachableAfter:
+	case u.answers(ctx, m.ID):
+		delete(u.silent, m.ID)
+	case n.problem == "":
+		n.problem = fmt.Sprintf("The node %s is running, but cannot be reached at %v, the address that it announces. "+
+			"Set CLUSTER_ADVERTISE there to an address that all nodes reach, between houses that of the VPN, and open its ports %s.",
+			m.Name, m.Gossip.Addr(), strings.Join(network.PortNames(m.Gossip.Port()), ", "))
+		u.cluster.Log.Warn(n.problem) // an alarm is logged only with its first node, and not while this one waits for its settings
+	}
+}
+
+// answers tries twice, because a node that has just restarted may not know this node's key yet.
+func (u *unreachableNodes) answers(ctx context.Context, id ring.NodeID) bool {
+	pulse := func() bool {
+		_, err := callMachine(ctx, u.cluster, pulseCall, string(id), None{})
+		return err == nil
+	}
+	return pulse() || sleep.For(ctx, reachInterval) != nil || pulse()
+}
+
+// InventoryOf returns what an inventory knows of a node, or the zero value.
+func InventoryOf(index *inventory.Index, id ring.NodeID) inventory.Node {
+	for _, n := range index.Nodes() {
+		if n.ID == string(id) {
+			return n
+		}
+	}
+	return inventory.Node{}
+}
+
+// silentAt implements keep.Options.Silent.
+func (c *Cluster) silentAt(index *inventory.Index, site string) string {
+	for _, m := range c.Members()[1:] {
+		if n := InventoryOf(index, m.ID); m.Site == site && !m.Excluded && !n.Present && !n.HasInventory {
+			return m.Name
+		}
+	}
+	return ""
+}

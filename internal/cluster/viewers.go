@@ -1,0 +1,35 @@
+package cluster
+
+import (
+	"context"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/keep"
+)
+
+// viewersCall tells the leader which players read steadily at a node.
+const viewersCall Call[[]keep.Reading, None] = "viewers"
+
+// viewersTimeout limits one such report. The next report replaces a lost one.
+const viewersTimeout = 3 * time.Second
+
+// ReportViewers sends this node's readings to the leader.
+func (c *Cluster) ReportViewers(ctx context.Context, readings []keep.Reading) {
+	ctx, cancel := context.WithTimeout(ctx, viewersTimeout)
+	defer cancel()
+	if _, err := viewersCall.AskLeader(ctx, c, readings); err != nil {
+		c.Log.Debug("reporting viewers to the leader failed", "err", err)
+	}
+}
+
+// AnswerViewers registers the leader's handler.
+func (c *Cluster) AnswerViewers(calls LeaderCalls, watchers *keep.Watchers) {
+	viewersCall.Handle(calls, func(_ context.Context, from string, readings []keep.Reading) (None, error) {
+		if from == "" {
+			watchers.Read("", readings)
+		} else if m := c.Member(from); m.ID != "" {
+			watchers.Read(m.Site, readings)
+		}
+		return None{}, nil
+	})
+}

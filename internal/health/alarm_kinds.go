@@ -1,0 +1,72 @@
+package health
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/backup"
+)
+
+// These kinds of alarms are used outside their rule. alarmRules has all kinds.
+const (
+	AlarmChannel         = "channel"          // the main bot cannot use the storage channel
+	AlarmChannelLost     = "channel_lost"     // the storage channel is lost
+	AlarmAutoDelete      = "auto_delete"      // Telegram deletes new files in the storage channel after some time
+	AlarmPublicChannel   = "public_channel"   // everybody can read the storage channel
+	AlarmAttachedLost    = "attached_lost"    // the bot can no longer read an attached channel
+	alarmAttachedFailing = "attached_failing" // an attached channel has had an attach.Problem for failingTime
+	AlarmStalls          = "stalls"           // a film stalls; the cause may be one viewer's Wi-Fi, so this must page nobody
+	AlarmNoVolume        = "no_volume"        // the hosting platform will delete the library
+	AlarmWrongLibrary    = "wrong_library"    // the leader has another library than this node
+	AlarmOtherVersion    = "other_version"    // a node has another teleplay.Protocol than the leader; both raise it
+	AlarmUnreachable     = "unreachable"      // a running node does not answer at the address that it announces
+	alarmHTTPS           = "https"            // automatic HTTPS does not work, or its certificate will expire
+	alarmCacheLost       = "cache_lost"       // a cache has lost kept files
+)
+
+// These are the texts of AlarmPublicChannel.
+const (
+	PublicChannelProblem = "The storage channel is public, so everybody can see its files, and TelePlay stores no new files and backups there"
+	PublicChannelCure    = "In Telegram, open the channel's settings and change its type to private."
+)
+
+// AutoDeleteProblem returns a text for the operator. It says that Telegram deletes each new file in
+// the storage channel, and after how much time.
+func AutoDeleteProblem(after time.Duration) string {
+	const day = 24 * time.Hour
+	text := after.String()
+	switch {
+	case after == day:
+		text = "1 day"
+	case after%day == 0:
+		text = fmt.Sprintf("%d days", after/day)
+	}
+	return "Telegram deletes each new file in the storage channel after " + text
+}
+
+// AutoDeleteCure tells the operator what to do if Telegram deletes the files in the storage
+// channel.
+const AutoDeleteCure = "In Telegram, open the channel's menu and turn off Auto-Delete. " +
+	"Until then, TelePlay stores no new files. It keeps those at home that Telegram will still delete: send them again when they are last copies."
+
+// BackupProblem says why the last backup has failed; "" = it has not.
+func BackupProblem(s backup.Status) string {
+	return textIf(s.Failed, "The last backup of the library has failed. "+s.Cause+" The node tries again by itself.")
+}
+
+// OldKeyProblem says why a change of the recovery key is not complete; "" = nothing has failed.
+func OldKeyProblem(s backup.Status) string {
+	return textIf(s.OldKeyCause != "", "The old recovery key may still open backups in the storage channel. "+s.OldKeyCause+" The node tries again by itself.")
+}
+
+// lostCacheProblem returns the text of alarmCacheLost for the result of inventory.Index.Losses, or "".
+func lostCacheProblem(missing, damaged []string) string {
+	return strings.TrimSpace(textIf(len(missing) > 0, fmt.Sprintf(
+		"A cache with kept files is missing: %s. Mount its disk or correct CACHE_DISK_DIR, and restart that node. "+
+			"If the disk is mounted, this cache may lie under it, from a start without the disk: start so once more, and send the last copies again. "+
+			"If the disk is lost, remove it from the machines under Settings, Server. ", strings.Join(missing, ", "))) +
+		textIf(len(damaged) > 0, fmt.Sprintf(
+			"Kept files have vanished from the cache of %s. TelePlay fetches again what Telegram still has. "+
+				"Check that disk, and let no other program delete files in the cache.", strings.Join(damaged, ", "))))
+}

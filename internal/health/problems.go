@@ -1,0 +1,129 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"net/netip"
+	"slices"
+
+	"github.com/teleplay/teleplay/internal/health/alerts"
+	"github.com/teleplay/teleplay/internal/move/refusal"
+	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// These are the kinds of problems that are no alarms. An alarm's problem has the kind of the alarm.
+const (
+	ProblemNotReady    = "not_ready"    // a check of GET /ready fails
+	ProblemNodeSilent  = "node_silent"  // a node does not answer, or has died
+	ProblemNodeStopped = "node_stopped" // a node was shut down
+	ProblemNodeMissing = "node_missing" // no node answers at an address at which one is expected
+	ProblemDiskPaused  = "disk_paused"
+	ProblemBotOut      = "bot_out"
+	ProblemBotResting  = "bot_resting"
+)
+
+// Problems returns all that is wrong in a status.
+func Problems(s api.Status) []api.Problem {
+	list := []api.Problem{}
+	hasStorageAlarm := slices.ContainsFunc(s.Nodes, func(n api.NodeStatus) bool { return hasAlarm(n, AlarmChannel, AlarmChannelLost) })
+	for _, name := range slices.Sorted(maps.Keys(s.Checks)) {
+		if c := s.Checks[name]; !c.OK && (name != "channel" || !hasStorageAlarm) {
+			list = append(list, api.Problem{Kind: ProblemNotReady, Subject: name, Text: c.Detail})
+		}
+	}
+	for _, n := range s.Nodes {
+		for _, p := range append(absenceOf(n), reportedBy(n)...) {
+			p.Node, p.NodeID = n.Name, n.ID
+			list = append(list, p)
+		}
+	}
+	for _, m := range s.Cluster.Missing {
+		if !slices.ContainsFunc(s.Nodes, func(n api.NodeStatus) bool { return isGoneFrom(n, m.Address) }) {
+			text := fmt.Sprintf("The node at %s is missing: %s.", m.Address, m.Why)
+			list = append(list, api.Problem{Kind: ProblemNodeMissing, Subject: m.Address, Text: text, Since: &m.Since})
+		}
+	}
+	return list
+}
+
+func hasAlarm(n api.NodeStatus, kinds ...string) bool {
+	return n.Node != nil && slices.ContainsFunc(n.Alarms, func(a api.Alarm) bool { return slices.Contains(kinds, a.Kind) })
+}
+
+// isGoneFrom reports whether a node is gone and had this address for gossip, whose port is one below that for requests.
+func isGoneFrom(n api.NodeStatus, gossip string) bool {
+	at, err := netip.ParseAddrPort(n.Address)
+	return err == nil && ring.State(n.State) == ring.Gone && netip.AddrPortFrom(at.Addr(), at.Port()-1).String() == gossip
+}
+
+func absenceOf(n api.NodeStatus) []api.Problem {
+	switch state := ring.State(n.State); {
+	case n.Drained && n.Node == nil:
+		return []api.Problem{{Kind: ProblemNodeStopped, Text: "The node was shut down."}}
+	case state == ring.Gone:
+		return []api.Problem{{Kind: ProblemNodeSilent, Text: alerts.SilentText, Since: &n.Since}}
+	case state == ring.Suspect || n.Node == nil:
+		return []api.Problem{{Kind: ProblemNodeSilent, Text: alerts.SilentText}}
+	}
+	return nil
+}
+
+// reportedBy returns the problems in a node's own report.
+func reportedBy(n api.NodeStatus) (list []api.Problem) {
+	if n.Node == nil {
+		return nil
+	}
+	for _, a := range n.Alarms {
+		list = append(list, api.Problem{Kind: a.Kind, Text: a.Text, Since: &a.Since})
+	}
+	if n.Disk != nil && n.Disk.Paused && !hasAlarm(n, "disk_full") {
+		list = append(list, api.Problem{Kind: ProblemDiskPaused, Text: "The disk cache is paused, because the disk is full or failing."})
+	}
+	for _, b := range n.Bots {
+		id := fmt.Sprint(b.ID)
+		switch {
+		case b.State == "out":
+			list = append(list, api.Problem{Kind: ProblemBotOut, Subject: id, Text: "Bot " + id + " cannot be used. Run teleplay doctor to see why."})
+		case b.State == "resting" && b.Until != nil:
+			list = append(list, api.Problem{Kind: ProblemBotResting, Subject: id, Text: "Bot " + id + " is paused.", Until: b.Until})
+		}
+	}
+	return list
+}
+
+// LookAt chooses the problems that are worth a message from the bot.
+func LookAt(s api.Status, storage refusal.Record) alerts.Look {
+	isRefused := !storage.Since.IsZero()
+	look := alerts.Look{Answering: map[string]string{}, Partial: isRefused}
+	for _, n := range s.Nodes {
+		if n.Drained {
+			look.Left = append(look.Left, n.ID)
+		} else if n.Node != nil {
+			look.Answering[n.ID] = n.Name
+		}
+	}
+	for _, p := range Problems(s) {
+		key, skip, told := p.Kind+" "+p.Subject, false, false
+		switch p.Kind {
+		case ProblemNodeSilent, ProblemNodeStopped, ProblemNodeMissing: // package alerts remembers a node for longer than the status does
+			skip = true
+		case AlarmStalls, AlarmAttachedLost: // the viewers, or the channel's owner, know it already
+			skip = true
+		case AlarmChannel, ProblemNotReady, ProblemBotOut, ProblemBotResting: // the message about the lost channel names their cause
+			skip = isRefused
+		case "disk_full", ProblemDiskPaused, AlarmWrongLibrary: // each machine needs its own cure
+			key += p.NodeID
+		case AlarmChannelLost:
+			skip, told = !storage.Told, true
+		case "other_leader", "other_database", "other_library", "same_bot": // these cannot wait for minutes
+			told = true
+		}
+		if !skip {
+			node := cmp.Or(p.NodeID, s.Nodes[0].ID) // the checks are those of this node
+			look.Problems = append(look.Problems, alerts.Problem{Key: key, Node: node, Text: p.Text, Told: told})
+		}
+	}
+	return look
+}

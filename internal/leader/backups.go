@@ -1,0 +1,112 @@
+package leader
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/backup"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/health"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/teleplay"
+)
+
+// NewScheduler returns the scheduler for the backups of a library.
+func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot, log *slog.Logger) *backup.Scheduler {
+	return backup.NewScheduler(backup.Options{
+		Channel: backupChannel{mainBot}, Catalog: db,
+		Settings: s.ForBackup(), Secrets: s.SecretsInBackup(), DataDir: string(s.DataDir), Node: s.Name(),
+		Admins: func(ctx context.Context) ([]int64, error) { return Administrators(ctx, s, db) }, Now: mainBot.WaitServerTime, Log: log,
+	})
+}
+
+func (p *ChannelParts) backupStatus(ctx context.Context) (apiparts.BackupStatus, error) {
+	now := p.Backups.Status() // it is read first, so that a finished backup has its time
+	state, err := p.leader.DB.BackupState(ctx)
+	s := apiparts.BackupStatus{
+		RecoveryKey: backup.KeyOf(state).String(), Made: state.Made, Busy: now.Busy, ChangingKey: state.ChangingKey,
+		Problem: cmp.Or(health.BackupProblem(now), health.OldKeyProblem(now)),
+		Nodes:   p.leader.homeBackups.Nodes(state),
+	}
+	if now.Yielding {
+		s.Problem = "Another machine runs this library, too. This one makes no backups until you stop one of them."
+	}
+	return s, err
+}
+
+// backUp asks for a backup, and returns nil when the storage channel has one that was begun after the call.
+func (p *ChannelParts) backUp(ctx context.Context) error {
+	backups := p.Backups
+	since, err := p.Bot.WaitServerTime(ctx)
+	if err != nil {
+		return err
+	}
+	backups.CopyNow()
+	for backups.Status().Busy {
+		if err := sleep.For(ctx, 100*time.Millisecond); err != nil {
+			return err
+		}
+	}
+	if state, err := p.leader.DB.BackupState(ctx); err != nil || !state.Made.Before(since.Truncate(time.Millisecond)) {
+		return err
+	}
+	return teleplay.Fail(teleplay.ErrUnavailable, "", cmp.Or(health.BackupProblem(backups.Status()), "The storage channel has no new backup yet."))
+}
+
+// announceTimeout is how long a move waits for the old channel, which may be gone.
+const announceTimeout = 3 * time.Second
+
+// announceMove leaves the id of the next storage channel in the present one, for a restore.
+func (p *ChannelParts) announceMove(ctx context.Context, channel int64) {
+	ctx, cancel := context.WithTimeout(ctx, announceTimeout)
+	defer cancel()
+	err := p.Backups.AnnounceMove(ctx, channel)
+	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Retry > 0 && e.Retry < announceTimeout && sleep.For(ctx, e.Retry) == nil {
+		err = p.Backups.AnnounceMove(ctx, channel)
+	}
+	if err != nil {
+		p.leader.o.Log.Warn("the old storage channel does not name the new one yet: keep its id with the recovery key", "channel", channel, "err", err)
+	}
+}
+
+// announceEarlierMoves does what announceMove has not done, in each former channel in which the main bot may still edit.
+func (p *ChannelParts) announceEarlierMoves(ctx context.Context) {
+	from := p.storage.First
+	for _, to := range p.storage.Later {
+		for pause := announceTimeout; sleep.For(ctx, pause) == nil; pause = min(4*pause, time.Hour) {
+			state, err := p.leader.DB.BackupState(ctx)
+			if err == nil {
+				err = p.Bot.EditPinnedIn(ctx, from, func(list teleplay.Post) string { return backup.MovedText(list, state, to) })
+			}
+			if err == nil || p.Bot.CheckIn(ctx, from).LacksRights {
+				break
+			}
+			p.leader.o.Log.Debug("naming the new storage channel in the old one failed, retrying", "err", err)
+		}
+		from = to
+	}
+}
+
+// keyChanger lets the API change the recovery key.
+type keyChanger struct {
+	settings *config.Settings
+	backups  *backup.Scheduler
+}
+
+func (c keyChanger) NewKey() (key string, secrets []string) {
+	return backup.NewKey(int64(c.settings.Channel)).String(), c.settings.SecretsInBackup()
+}
+
+func (c keyChanger) ChangeKey(ctx context.Context, text string) error {
+	key, err := backup.ParseKey(text)
+	if err != nil {
+		return err
+	}
+	return c.backups.ChangeKey(ctx, key)
+}

@@ -1,0 +1,91 @@
+package leader
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/settings"
+	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/teleplay"
+)
+
+// bind binds the library to the bot and the channel in the settings, and switches to TELEGRAM_NEW_CHANNEL_ID.
+//
+// That setting is for a library that has lost both: a new bot cannot join a deleted channel. It has its own name, because
+// a new bot with another TELEGRAM_STORAGE_CHANNEL_ID may as well be the settings of another library.
+func bind(ctx context.Context, db *catalog.DB, o Options) error {
+	s, tg := o.Settings, o.Bots.Options
+	if err := CheckKnowsMoves(ctx, s, db); err != nil {
+		return err
+	}
+	storage, err := readStorage(ctx, db, o)
+	if err != nil {
+		return err
+	}
+	channel, next := int64(s.Channel), int64(s.NewChannel)
+	if storage.Has(channel) {
+		tg.Channel = storage.Current()
+	}
+	if next == 0 || storage.Has(next) || !storage.Has(channel) {
+		return db.Bind(ctx, s.BotToken.Bot(), channel, func() error { return waitAccepted(ctx, o.Bots.Pool, tg, s.BotToken) })
+	}
+	tg.Channel = next
+	if err = db.CanSwitchChannel(ctx, next); err == nil {
+		err = NewChannelError(checkWithPool(ctx, o.Bots.Pool, tg, s.BotToken))
+	}
+	if err == nil {
+		err = checkScanAtStart(ctx, db, o, storage.Current())
+	}
+	if err != nil {
+		return fmt.Errorf("move to the channel in TELEGRAM_NEW_CHANNEL_ID: %w", err)
+	}
+	if err := db.Bind(ctx, s.BotToken.Bot(), channel, func() error { return nil }); err != nil {
+		return err
+	}
+	return db.SwitchChannel(ctx, next)
+}
+
+// waitAccepted is settings.CheckMainBot for a running node. Unless Telegram says that the bot lacks a right, the error is
+// ErrUnavailable, so the node tries again.
+func waitAccepted(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) error {
+	c := checkWithPool(ctx, pool, o, token)
+	if c.LacksRights {
+		c.Hint += "; if the channel was deleted, create a new one and set TELEGRAM_NEW_CHANNEL_ID"
+		return settings.BotError(c, teleplay.ErrConflict)
+	}
+	return settings.BotError(c, teleplay.ErrUnavailable)
+}
+
+// checkWithPool checks the main bot in the channel of o. It lets the pool log the bot in, which is the first one there.
+func checkWithPool(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) telegram.Checkup {
+	for end := time.Now().Add(settings.LoginTimeout); ctx.Err() == nil && time.Now().Before(end); sleep.For(ctx, 100*time.Millisecond) {
+		if bot := pool.Status()[0]; bot.State == "ready" || bot.OnlyStorageLost {
+			break
+		}
+	}
+	if c := pool.Check(ctx)[0]; c.Problem != "" && !c.LacksRights { // the pool may have another channel
+		return c
+	}
+	return settings.CheckBot(ctx, o, token, true)
+}
+
+// readStorage reads the storage channels from the catalog, and gives them to all nodes.
+func readStorage(ctx context.Context, db *catalog.DB, o Options) (posts.Storage, error) {
+	storage, err := db.Storage(ctx)
+	switch saved := o.Settings.Storage(); {
+	case err != nil:
+		return storage, err
+	case storage.First != 0:
+		return storage, o.Bots.Storage.Announce(storage)
+	case len(saved.Later) == 0: // a new library
+		return storage, o.Bots.Storage.Announce(saved)
+	}
+	e := teleplay.Fail(teleplay.ErrConflict, "", "the database is empty, but DATA_DIR belongs to a library that has moved to another storage channel")
+	e.Hint = "run teleplay restore, or delete the file " + config.StorageFile + " in DATA_DIR to start a new library"
+	return storage, e
+}

@@ -1,0 +1,99 @@
+package leader
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/attach/follow"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/teleplay"
+)
+
+// newChatBot returns the part that answers people in their chats.
+func (p *ChannelParts) newChatBot(guard splitBrainGuard, channels *follow.Service) *bot.Bot {
+	l, s := p.leader, p.leader.o.Settings
+	replyInterval := time.Second // Telegram allows about one message a second in each chat
+	if s.DC != "" {
+		// The server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages.
+		replyInterval = 0
+	}
+	return bot.New(botparts.Parts{
+		Catalog:         l.DB,
+		Feed:            guard.bot,
+		Talk:            guard.bot,
+		Storage:         guardedStorage{guard.bot, guard, l},
+		StorageChannels: p.storage,
+		StoreFile:       guard.storeFile,
+		FileAdded:       p.fileAdded,
+		Keeper:          l.keeper,
+		Channels:        channels,
+		Rescue:          chatRescue{p},
+		ChannelMessages: &p.channelMessages,
+		SetCommandsIn:   guard.bot.SetCommandsIn,
+		Share:           l.o.API.Share,
+		Creator:         p.creator,
+		LinkURL:         l.o.API.LinkURL,
+		HouseOf:         l.houseOf,
+		HTTPSOrigin:     l.o.Cluster.HTTPS.Origin,
+
+		Restored:      p.restored,
+		Node:          s.Name(),
+		WebBase:       string(s.WebBase),
+		Allowed:       s.AuthUsers,
+		Admins:        s.AdminUsers,
+		NoCodes:       s.LegacyApps&config.AllowBareCode == 0,
+		ReplyInterval: replyInterval,
+		Log:           l.o.Log,
+	})
+}
+
+// chatRescue implements botparts.Rescue.
+type chatRescue struct{ p *ChannelParts }
+
+func (r chatRescue) IsStorageLost(ctx context.Context) bool { return r.p.refusals.IsRefusedNow(ctx) }
+
+func (r chatRescue) checkPerson(ctx context.Context, person, channel int64) error {
+	if admin, err := r.p.channels.Telegram().IsAdmin(ctx, channel, person); err != nil || !admin {
+		return cmp.Or(err, unsuitableChannel("You are not an administrator of this channel. Create a new channel."))
+	}
+	return nil
+}
+
+func (r chatRescue) PreviewMove(ctx context.Context, person, channel int64) (move.Preview, error) {
+	if err := r.checkPerson(ctx, person, channel); err != nil {
+		return move.Preview{}, err
+	}
+	return r.p.mover.Preview(ctx, channel)
+}
+
+func (r chatRescue) StartMove(ctx context.Context, person, channel int64) error {
+	if err := r.checkPerson(ctx, person, channel); err != nil {
+		return err
+	}
+	err := r.p.mover.Start(ctx, channel)
+	if ctx.Err() != nil && r.p.leader.hasJustSwitched() { // the switch has stopped the bot that asks for it, and continues
+		return nil
+	}
+	return err
+}
+
+func (r chatRescue) SendLastCopies(ctx context.Context, user teleplay.User) (int, error) {
+	copies, err := r.p.leader.DB.Keeps.LastCopies(ctx, user.ID, 0)
+	if err != nil {
+		return 0, err
+	}
+	return len(copies.Files), r.p.mover.SendAll(ctx, copies.Files)
+}
+
+func (r chatRescue) CountTrashedLastCopies(ctx context.Context, user int32) (int, error) {
+	copies, err := r.p.leader.DB.Keeps.LastCopies(ctx, user, 0)
+	return len(copies.InTrash), err
+}
+
+func (p *ChannelParts) creator(ctx context.Context) (teleplay.Person, error) {
+	return p.Bot.Creator(ctx, p.storage.Current())
+}

@@ -1,0 +1,118 @@
+package leader
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/move/refusal"
+	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/internal/texts"
+	"github.com/teleplay/teleplay/internal/texts/wording"
+)
+
+// lengthTimeout is how long the end of an upload waits for lengths. Many proxies and clients give up after 30 s.
+const lengthTimeout = 25 * time.Second
+
+// measuringCatalog is the catalog that the receiver of uploads uses. If lengths decide whether a video replaces
+// another one, it reads them first. A length that cannot be read stays unknown, so both videos stay.
+type measuringCatalog struct {
+	*catalog.DB
+	contents  *ingest.Contents
+	notePosts func(...teleplay.Segment)
+}
+
+func (c measuringCatalog) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, posted teleplay.Upload) (teleplay.File, error) {
+	old, next, err := c.Sources.VideosToCompare(ctx, u, posted)
+	if err != nil {
+		return teleplay.File{}, err
+	}
+	if old.ID != 0 {
+		c.notePosts(next.Posts()...) // no file has them yet
+		reading, cancel := context.WithTimeout(ctx, lengthTimeout)
+		defer cancel()
+		if u.Length = c.contents.Detect(reading, next).Duration; old.Duration == 0 && u.Length > 0 {
+			_ = c.AddDetected(ctx, old, c.contents.Detect(reading, old)) // the ingest queue may not have reached it yet
+		}
+	}
+	return c.DB.FinishUpload(ctx, u, posted)
+}
+
+// uploadStates is the catalog as the receiver uses it. A request can outlive its receiver, and must not store the message
+// ids of the old channel after a switch.
+type uploadStates struct {
+	receiver.Catalog
+	mu     sync.RWMutex
+	closed bool
+}
+
+var errSwitched = wording.Fail(teleplay.ErrUnavailable, "busy", texts.New("The library has just changed its storage channel. Try again.")).After(time.Second)
+
+func (s *uploadStates) SaveUpload(ctx context.Context, u teleplay.ResumableUpload) (teleplay.ResumableUpload, error) {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	if s.closed {
+		return u, errSwitched
+	}
+	return s.Catalog.SaveUpload(ctx, u)
+}
+
+func (s *uploadStates) close() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.closed = true
+}
+
+var errStorageRefused = teleplay.Fail(teleplay.ErrConflict, "channel_refused",
+	"Telegram refuses the storage channel, so its files may be lost. Keep your originals, and tell the administrator.")
+
+// checkUploads implements library.Services.CheckUploads. It fails while no file can be stored, which older clients understand too.
+// A refusal counts even if the watch has not looked at it yet.
+func (p *ChannelParts) checkUploads(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error) {
+	p.refusals.CatchUp(ctx, p.mainBotAnswer() == refusal.Refused || p.leader.o.Bots.HaveLostStorage())
+	if stored, _ := (observedTelegram{p.leader.term}).Trouble(); stored[p.storage.Current()].Refuses {
+		return nil, errStorageRefused
+	}
+	results, err := p.leader.DB.Sources.Check(ctx, user, folder, files, dryRun)
+	if err != nil {
+		return nil, err
+	}
+	return results, p.confirmReplaceable(ctx, results)
+}
+
+// confirmReplaceable asks Telegram for the posts of the kept files that uploads would replace, because no download notices
+// their loss. If one is gone, it fails until the file is marked. The client then asks again, and learns of the last copy.
+func (p *ChannelParts) confirmReplaceable(ctx context.Context, results []sources.Result) error {
+	var ids, numbers []int32
+	for _, r := range results {
+		if r.State == sources.Changed && !r.Stays {
+			ids = append(ids, r.File)
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	files, err := p.leader.DB.Moves.Files(ctx, ids)
+	if err != nil {
+		return err
+	}
+	for _, f := range files {
+		if c := p.leader.o.Inventory.CopyOf(f.File); c != whereabouts.Kept && c != whereabouts.Unknown {
+			continue
+		}
+		for _, post := range f.Posts() {
+			numbers = append(numbers, post.Message)
+		}
+	}
+	if err := p.rounds.Confirm(ctx, numbers); !errors.Is(err, attach.ErrNoAccess) { // a move sends those files, also from the trash
+		return err
+	}
+	return nil
+}

@@ -1,0 +1,93 @@
+package settings
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/config/envfile"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/teleplay"
+	api "github.com/teleplay/teleplay/node/api"
+)
+
+// This file has the checks that the guided set-up and the Server page share. Their errors are whole sentences for the operator.
+
+func refuse(format string, args ...any) error {
+	return teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf(format, args...))
+}
+
+var tokenInText = regexp.MustCompile(`[0-9]+:[A-Za-z0-9_-]{10,}`)
+
+// FindTokens returns the tokens of bots in a text, which may be a whole message of @BotFather. It fails if there is none.
+func FindTokens(text string) ([]string, error) {
+	tokens := tokenInText.FindAllString(text, -1)
+	if len(tokens) == 0 || slices.ContainsFunc(tokens, func(t string) bool { return new(config.BotToken).UnmarshalText([]byte(t)) != nil }) {
+		return nil, refuse("This is not the token of a bot. A token has digits, a colon and about 35 more characters, such as 123456789:AAE…")
+	}
+	return tokens, nil
+}
+
+// BotRefusal tells the operator why a bot does not work.
+func BotRefusal(name string, c telegram.Checkup) error {
+	return refuse("%s %s. What to do: %s.", name, c.Problem, cmp.Or(c.Hint, "try again later"))
+}
+
+// BotLogins has, for the bots in a key store, the token that Telegram has accepted.
+type BotLogins map[int64]config.BotToken
+
+// Check logs a bot in and checks its rights in the channel of o, if o has one. No pool may be using the bot.
+func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.BotToken, main bool) (telegram.Checkup, error) {
+	if l[token.Bot()] != token && o.Keys.Home(token.Bot()) != 0 { // with a key that is logged in, Telegram would not see the token
+		delete(l, token.Bot())
+		if err := o.Keys.Forget(token.Bot()); err != nil {
+			return telegram.Checkup{}, refuse("The bot's auth keys cannot be saved: %v. Check that the disk has free space.", err)
+		}
+	}
+	c := CheckBot(ctx, o, token, main)
+	if c.Username != "" {
+		l[token.Bot()] = token
+	}
+	return c, nil
+}
+
+// CheckHelpers fails unless the bots of the added tokens can download beside the present ones. It returns their names, with @.
+func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present, added []string) (names []string, err error) {
+	if new(config.BotTokens).UnmarshalText([]byte(strings.Join(slices.Concat(present, added), ","))) != nil {
+		return nil, refuse("The new list of helper bots has the token of your main bot, or one bot twice. Remove that token.")
+	}
+	for i, token := range added {
+		switch c, err := l.Check(ctx, o, config.BotToken(token), false); {
+		case err != nil:
+			return nil, err
+		case c.Problem == "":
+			names = append(names, "@"+c.Username)
+		case c.LacksRights:
+			return nil, refuse("@%s %s. Make it an administrator of your channel, and try again.", c.Username, c.Problem)
+		case len(added) == 1:
+			return nil, BotRefusal("The helper bot", c)
+		default:
+			return nil, BotRefusal(fmt.Sprintf("Helper bot number %d", i+1), c)
+		}
+	}
+	return names, nil
+}
+
+// ReadAddress returns the WEB_BASE_URL that somebody has typed. page is the origin of their page; "" = they use a terminal.
+func ReadAddress(s *config.Settings, text, page string) (address config.Origin, err error) {
+	if text = envfile.Value(text); !strings.Contains(text, "://") {
+		scheme, _, _ := strings.Cut(cmp.Or(page, s.Scheme()), ":")
+		text = scheme + "://" + text
+	}
+	if address.UnmarshalText([]byte(text)) != nil || !config.CanSave(text) {
+		return "", refuse("This is not an address without a path, such as http://192.168.1.20:8000 or https://films.example.org.")
+	}
+	if host, plain := strings.CutPrefix(api.BrowserOrigin(string(address)), "http://"); plain && page == "https://"+host {
+		return "", refuse("You have opened this page with HTTPS, so logins would not work with this address. Use %s.", page)
+	}
+	return address, nil
+}

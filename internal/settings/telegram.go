@@ -1,0 +1,62 @@
+package settings
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/telegram"
+	"github.com/teleplay/teleplay/internal/teleplay"
+)
+
+// OpenTelegram returns the options for the connections to Telegram. They include the bots' auth keys
+// from the data directory.
+func OpenTelegram(s *config.Settings, log *slog.Logger) (telegram.Options, error) {
+	keys, err := telegram.OpenKeys(filepath.Join(string(s.DataDir), config.KeyStoreFile), s.SealingKeys(), config.KeyStoreName)
+	return TelegramOptions(s, keys, log), err
+}
+
+// TelegramOptions is OpenTelegram for a key store that is already open.
+func TelegramOptions(s *config.Settings, keys *telegram.KeyStore, log *slog.Logger) telegram.Options {
+	return telegram.Options{
+		APIID: int(s.APIID), APIHash: string(s.APIHash), Channel: s.Storage().Current(),
+		DC: string(s.DC), PublicKeys: s.PublicKey, Proxy: s.ProxyLink.Proxy, Dial: s.Dial, Keys: keys, Log: log,
+		Lanes: min(2, int(s.Concurrency)), MaxLanes: int(s.Concurrency),
+		UploadLimit: func() int64 { return int64(s.UploadRate) }, // a leader also knows the limit of the Server page
+	}
+}
+
+// A library accepts a new main bot if it is an administrator of the storage channel, with the rights that a
+// main bot needs. The old bot can never come back, so the token of a helper bot must not pass by mistake.
+
+// LoginTimeout is how long a node or a command waits until a bot has logged in and was checked. This
+// takes longest if the bot needs new auth keys.
+const LoginTimeout = 30 * time.Second
+
+// CheckMainBot logs in the main bot, and fails if it cannot be the library's bot. No node may run.
+func CheckMainBot(ctx context.Context, o telegram.Options, token config.BotToken) error {
+	return MainBotError(CheckBot(ctx, o, token, true))
+}
+
+// MainBotError returns an error if the bot of a check cannot be the library's bot.
+func MainBotError(c telegram.Checkup) error { return BotError(c, teleplay.ErrInvalid) }
+
+// CheckBot is telegram.Check with the time limit LoginTimeout.
+func CheckBot(ctx context.Context, o telegram.Options, token config.BotToken, main bool) telegram.Checkup {
+	ctx, cancel := context.WithTimeout(ctx, LoginTimeout)
+	defer cancel()
+	return telegram.Check(ctx, o, string(token), main)
+}
+
+// BotError returns an error of this kind if the check of the main bot has found a problem.
+func BotError(c telegram.Checkup, kind error) error {
+	if c.Problem == "" {
+		return nil
+	}
+	e := teleplay.Fail(kind, "", fmt.Sprintf("the bot %d in TELEGRAM_BOT_TOKEN cannot be the main bot: it %s", c.Bot, c.Problem))
+	e.Hint = c.Hint
+	return e
+}
