@@ -84,9 +84,12 @@ func (r *clusterRequest) rescueNext(ctx context.Context) {
 		if far := r.cluster.isFar(node); far && !r.mayRescueFromFar() || !waits && (!far || !listed) {
 			return false
 		}
-		if node == "" || node == r.cluster.Self || slices.Contains(r.rescue.failed, node) ||
-			!listed && (slices.Contains(r.rescue.lacking, node) || r.tracker.origin.askedBy(node)) ||
-			slices.ContainsFunc(r.active, func(w candidate) bool { return w.node == node }) {
+		if node == "" || node == r.cluster.Self {
+			return false
+		}
+		isAsked := slices.Contains(r.rescue.failed, node) || slices.ContainsFunc(r.active, func(w candidate) bool { return w.node == node })
+		lacksChunk := !listed && (slices.Contains(r.rescue.lacking, node) || r.tracker.origin.askedBy(node))
+		if isAsked || lacksChunk {
 			return false
 		}
 		r.candidates = slices.DeleteFunc(r.candidates, func(w candidate) bool { return w.node == node && w.peek })

@@ -46,8 +46,9 @@ func TestQuickConnect(t *testing.T) {
 	l.ok(err)
 	v, err := l.Apps.ByToken(ctx, login.Token)
 	l.ok(err)
-	if v != login.Viewer || v.Profile != child.ID || !v.Child || v.Device == 0 || !v.Has(access.Watch) ||
-		v.Has(access.Change) || !regexp.MustCompile(`^[0-9a-f]{96}$`).MatchString(secret+login.Token) {
+	onlyWatches := v.Has(access.Watch) && !v.Has(access.Change)
+	if v != login.Viewer || v.Profile != child.ID || !v.Child || v.Device == 0 || !onlyWatches ||
+		!regexp.MustCompile(`^[0-9a-f]{96}$`).MatchString(secret+login.Token) {
 		t.Errorf("the secret %s gives the login %+v, and its token the viewer %+v", secret, login, v)
 	}
 	if s, _ := l.Sessions(ctx, l.owner); len(s) != 1 || s[0].DeviceName != "Living room" || s[0].Client != strings.Repeat("é", 64) {

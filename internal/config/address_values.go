@@ -52,7 +52,8 @@ type Origin string
 
 func (v *Origin) UnmarshalText(b []byte) error {
 	u, err := url.Parse(strings.TrimSuffix(string(b), "/"))
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.Path != "" || u.RawQuery != "" || u.Fragment != "" || u.User != nil {
+	isOfWebPage := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != ""
+	if !isOfWebPage || u.Path != "" || u.RawQuery != "" || u.Fragment != "" || u.User != nil {
 		return reason("is not the origin of a web page, like https://films.example.org")
 	}
 	*v = Origin(u.Scheme + "://" + u.Host)

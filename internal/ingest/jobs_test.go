@@ -71,8 +71,8 @@ func TestContents(t *testing.T) {
 			f, err := l.File(t.Context(), l.user, f.ID)
 			check(t, err)
 			c, found, err := contents.Stored(t.Context(), l.user, f.ID)
-			if err != nil || !found || len(c.Tracks) != 1 || c.Tracks[0].Codec != "h264" ||
-				f.Kind != teleplay.Video || f.Duration != 90 || f.Summary.Resolution != "4K" {
+			hasTrack := err == nil && found && len(c.Tracks) == 1 && c.Tracks[0].Codec == "h264"
+			if !hasTrack || f.Kind != teleplay.Video || f.Duration != 90 || f.Summary.Resolution != "4K" {
 				t.Errorf("%s is a %s of %v s with the contents %+v (%v)", f.Name, f.Kind, f.Duration, c, err)
 			}
 		}

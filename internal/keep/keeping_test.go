@@ -79,8 +79,9 @@ func TestFitRefusesWithTheFigures(t *testing.T) {
 		} {
 			s.setLimit(c.limit)
 			err := s.planner.Fit(s.t.Context(), "", c.files)
-			if e, ok := errors.AsType[*teleplay.Error](err); c.want == "" && err != nil ||
-				c.want != "" && (!ok || e.Kind != teleplay.ErrConflict || e.Code != "no_room" || !strings.Contains(e.Detail, c.want)) {
+			e, ok := errors.AsType[*teleplay.Error](err)
+			saysNoRoom := ok && e.Kind == teleplay.ErrConflict && e.Code == "no_room" && strings.Contains(e.Detail, c.want)
+			if (c.want == "" && err != nil) || (c.want != "" && !saysNoRoom) {
 				t.Errorf("with the limit %d, Fit returned %v, want %q", c.limit, err, c.want)
 			}
 		}

@@ -62,7 +62,8 @@ func canBrowserShow(mime string) bool {
 func isHTTPToken(s string) bool {
 	for i := range len(s) {
 		c := s[i]
-		if !(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || strings.IndexByte("!#$%&'*+-.^_`|~", c) >= 0) {
+		isLetter := (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
+		if !isLetter && strings.IndexByte("0123456789!#$%&'*+-.^_`|~", c) < 0 {
 			return false
 		}
 	}

@@ -269,7 +269,8 @@ func TestDescribe(t *testing.T) {
 		"kind": "video", "source": jsonObject{"seed": 9, "size": 5000}, "thumb": jsonObject{"seed": 3}, "width": 640, "height": 360, "duration": 3, "dc": 2,
 	})[0]
 	m, sent, err := p.Describe(t.Context(), film)
-	if err != nil || m.Size != 5000 || m.DC != 2 || m.Document == 0 || m.Width != 640 || m.Duration != 3 || !m.Thumb || time.Since(sent).Abs() > time.Minute {
+	describesVideo := m.Width == 640 && m.Duration == 3 && m.Thumb
+	if err != nil || m.Size != 5000 || m.DC != 2 || m.Document == 0 || !describesVideo || time.Since(sent).Abs() > time.Minute {
 		t.Errorf("Describe returned the file %+v, sent at %v, and error %v", m, sent, err)
 	}
 	if got, want := hashFile(t, p, film, 9, 5000); got != want {

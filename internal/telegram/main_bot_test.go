@@ -121,8 +121,10 @@ func TestUpdates(t *testing.T) {
 	if u.Message != id || u.Text != "a film" || !u.Locked || u.ReplyTo == 0 || u.Media == nil {
 		t.Fatalf("the user's message with a film arrived as the update %+v", u)
 	}
-	if m := *u.Media; m.Kind != teleplay.MediaVideo || m.Size != 12345 || m.FileName != "film.mp4" || m.MIME != "video/mp4" ||
-		m.Duration != 61.5 || m.Width != 1280 || m.Height != 720 || m.Document == 0 || m.DC == 0 || !m.Thumb {
+	m := *u.Media
+	describesFile := m.Size == 12345 && m.FileName == "film.mp4" && m.MIME == "video/mp4" && m.Document != 0 && m.DC != 0
+	describesVideo := m.Kind == teleplay.MediaVideo && m.Duration == 61.5 && m.Width == 1280 && m.Height == 720 && m.Thumb
+	if !describesFile || !describesVideo {
 		t.Errorf("the film in the user's message arrived with the wrong properties %+v", m)
 	}
 	w.control("PATCH", w.chatPath()+"/messages/"+strconv.Itoa(int(id)), jsonObject{"text": "a good film"}, nil)

@@ -139,8 +139,7 @@ func (e *entry) placeArtwork() (placed bool) {
 			a.label = ArtworkOther
 		}
 		return set(work, a.label)
-	case a.label != "" && (a.of == "" || readLabel(a.of).key == work.Key) &&
-		(f.photos == 0 && (!f.general || a.of != "") || f.isOwnFolderOf(work) || slices.Contains(sureArtwork, a.word)):
+	case a.label != "" && (a.of == "" || readLabel(a.of).key == work.Key) && !a.mayBePhotoIn(f, work):
 		if e.folder.within == ofExtras {
 			a.rank += lastRank
 		} else if s := e.folder.nearest(ofSeason); s != nil && work.Kind == teleplay.WorkSeries {
@@ -154,6 +153,12 @@ func (e *entry) placeArtwork() (placed bool) {
 		return set(work, ArtworkOther)
 	}
 	return false
+}
+
+// mayBePhotoIn reports whether a picture that is named like artwork of a work can also be a photo that lies in its folder.
+func (a artwork) mayBePhotoIn(f *folder, work Name) bool {
+	isAmongOthers := f.photos != 0 || (f.general && a.of == "")
+	return isAmongOthers && !f.isOwnFolderOf(work) && !slices.Contains(sureArtwork, a.word)
 }
 
 // FollowsVideo reports whether a picture that Group has made artwork of a video is moved, renamed and deleted with

@@ -108,7 +108,8 @@ func (f *folder) withVideos() *folder {
 
 // isOwnFolderOf reports whether the folder is there for this work, so that all its files are about the work.
 func (f *folder) isOwnFolderOf(work Name) bool {
-	return work.Kind != "" && !f.general && (f.kind != named || f.key == work.Key || f.asShow.Key == work.Key || f.namesWork() && f.Film.Year == work.Year)
+	hasNameOfWork := f.key == work.Key || f.asShow.Key == work.Key
+	return work.Kind != "" && !f.general && (f.kind != named || hasNameOfWork || (f.namesWork() && f.Film.Year == work.Year))
 }
 
 // videosNamed returns the videos that a companion in f can mean by a name. They are the videos with that

@@ -90,8 +90,10 @@ func readEpisode(v *video) *episode {
 	} else if v.isRecording() && l.Form != title.SeasonAndEpisode || season == nil && v.hasSize() {
 		return nil
 	}
-	if m := seasonFirst.FindStringSubmatch(l.text); m != nil && l.Form < title.EpisodeWord && l.Date == "" &&
-		(season != nil && strconv.Itoa(season.season) == m[2] || season == nil && m[1] == "" && v.folder.collection == shows) {
+	m := seasonFirst.FindStringSubmatch(l.text)
+	namesItsSeason := m != nil && season != nil && strconv.Itoa(season.season) == m[2]
+	beginsWithSeason := m != nil && season == nil && m[1] == "" && v.folder.collection == shows
+	if l.Form < title.EpisodeWord && l.Date == "" && (namesItsSeason || beginsWithSeason) {
 		l.Readings = read(m[1] + "S" + m[2] + "E" + m[3])
 	}
 	isDoubtful := v.readDoubtfulWords(&l)
@@ -143,8 +145,9 @@ var (
 
 // hasSize reports whether the numbers in a name such as "Truck 4x4 trip.mp4" are a size, and no episode.
 func (v *video) hasSize() bool {
-	return sizeInName.MatchString(v.text) && !releaseNumber.MatchString(v.text) && !v.Release && v.folder.collection != shows && !v.folder.home.hasShowNFO &&
-		v.extension != ".mkv" && v.extension != ".avi"
+	isInSeries := v.folder.collection == shows || v.folder.home.hasShowNFO
+	isRip := v.Release || v.extension == ".mkv" || v.extension == ".avi"
+	return !isInSeries && !isRip && sizeInName.MatchString(v.text) && !releaseNumber.MatchString(v.text)
 }
 
 func (v *video) lastsLikeEpisode() bool {
@@ -164,8 +167,10 @@ func (e *episode) readBareNumber(season *folder) bool {
 	}
 	e.form, e.needsList = title.PlainNumber, season == nil && !home.hasShowNFO && (home.collection != shows || home.general)
 	isRip := e.Release || e.extension == ".mkv" && e.needsList
-	if m := lastNumber.FindStringSubmatch(e.Film.Title); m != nil && e.Film.Year == 0 &&
-		(len(m[2]) > 2 && (isRip || Key(m[1]) == show.Key) || isRip && e.needsList && e.lastsLikeEpisode()) {
+	m := lastNumber.FindStringSubmatch(e.Film.Title)
+	hasLongNumber := m != nil && len(m[2]) > 2 && (isRip || Key(m[1]) == show.Key)
+	isRipOfEpisode := m != nil && isRip && e.needsList && e.lastsLikeEpisode()
+	if e.Film.Year == 0 && (hasLongNumber || isRipOfEpisode) {
 		e.number, _ = strconv.Atoi(m[2])
 		if last, _ := strconv.Atoi(m[3]); last > e.number && last-e.number < title.MaxEpisodesInFile {
 			e.last = last
@@ -183,7 +188,7 @@ func (e *episode) readBareNumber(season *folder) bool {
 			break
 		}
 	}
-	m := bareNumber.FindStringSubmatch(text)
+	m = bareNumber.FindStringSubmatch(text)
 	if m == nil {
 		return false
 	}
@@ -265,7 +270,9 @@ func findShows(found []*episode) {
 		if f.mayBeShow() && !mixed[f] {
 			e.share(episodeTie, strconv.Itoa(e.season)+" "+strconv.Itoa(e.number))
 		}
-		if !f.general && (f.hasID() || f.hasShowNFO || f.hasSeasons && !mixed[f] || f.YearInBrackets && !varied[f] && e.form == title.SeasonAndEpisode) {
+		hasSeasonsOfOneSeries := f.hasSeasons && !mixed[f]
+		namesSeriesWithYear := f.YearInBrackets && !varied[f] && e.form == title.SeasonAndEpisode
+		if !f.general && (f.hasID() || f.hasShowNFO || hasSeasonsOfOneSeries || namesSeriesWithYear) {
 			f.isShow = true
 			f.noteAny("show", e.entry)
 		}
@@ -281,8 +288,8 @@ func (e *episode) seriesOfFolders() Name {
 	name, home := e.series, e.folder.home
 	n := numberOfFolder(home.name)
 	isYear := e.form == title.SeasonAndEpisode && e.season >= 100 && home.name == strconv.Itoa(e.season) // as in "Shop/2023/s2023e01"
-	isSeason := (n > 0 || isYear) && !home.parent.general &&
-		(name.Key == "" || name.Key == home.parent.asShow.Key) && !home.hasSeasons && !home.isShow
+	mayBeSeason := (n > 0 || isYear) && !home.hasSeasons && !home.isShow
+	isSeason := mayBeSeason && !home.parent.general && (name.Key == "" || name.Key == home.parent.asShow.Key)
 	if isSeason {
 		home = home.parent
 		if e.season == 0 && !e.special { // as in "Avatar/Book 2/01 - Cave"
@@ -314,7 +321,8 @@ func (e *episode) isEpisode(inList bool) bool {
 	case e.folder.nearest(ofSeason) != nil:
 		return e.season > 0 || e.series.Key != "" || home.hasSeasons || home.collection == shows
 	case e.dated:
-		return e.Release || e.Group || home.collection == shows || home.hasSeasons || inList && e.extension == ".mkv" && e.series.Key != ""
+		isInListOfRips := inList && e.extension == ".mkv" && e.series.Key != ""
+		return e.Release || e.Group || home.collection == shows || home.hasSeasons || isInListOfRips
 	case home.collection == shows || home.hasSeasons:
 		return true
 	case e.YearIsLast && !(inList && e.form == title.PlainNumber), e.key == home.key && !inList, home.hasFilmNFO && home.collection == films:
@@ -361,6 +369,7 @@ func (e *episode) set(series Name) {
 func (v *video) placeWithoutNumber(seriesIn map[*folder]Name) bool {
 	home, season := v.folder.home, v.folder.nearest(ofSeason)
 	series, hasEpisodes := seriesIn[home]
+	isInOrdinarySeason := season != nil && season.season > 0 && season.season < 100
 	switch {
 	case v.isRecording() || !home.mayHaveWorks():
 		return false
@@ -371,7 +380,7 @@ func (v *video) placeWithoutNumber(seriesIn map[*folder]Name) bool {
 	case home.general, season != nil && season.mayBeSet() && !hasEpisodes && !home.hasShowNFO && home.collection != shows:
 		return false
 	case hasEpisodes && series.Key == home.asShow.Key && !v.seemsHomeMade():
-	case home.hasShowNFO || home.collection == shows && !hasEpisodes || season != nil && season.season > 0 && season.season < 100 && !v.seemsHomeMade():
+	case home.hasShowNFO || (home.collection == shows && !hasEpisodes) || (isInOrdinarySeason && !v.seemsHomeMade()):
 		series = home.asShow
 	default:
 		return false

@@ -140,7 +140,8 @@ func countEpisodes(numbers []runningNumber) bool {
 
 // runningNumbers returns the numbers in the video's name that can be running numbers.
 func (v *video) runningNumbers() (found []runningNumber) {
-	if v.Form > title.PlainNumber || v.Form == title.PlainNumber && v.Group || v.part > 0 || v.Date != "" || v.Film.Year == 0 && !v.Release {
+	hasOtherNumber := v.Form > title.PlainNumber || (v.Form == title.PlainNumber && v.Group) || v.part > 0 || v.Date != ""
+	if hasOtherNumber || (v.Film.Year == 0 && !v.Release) {
 		return nil
 	}
 	text := strings.Map(teleplay.PlainDigit, v.text)

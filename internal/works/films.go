@@ -119,15 +119,20 @@ func (v *video) isNamedBy(f *folder, alone bool) (rest string, ok bool) {
 		return version, true
 	}
 	isSequel := strings.HasPrefix(v.key, f.key) && !f.Release
-	return "", alone && (f.hasID() || f.namesWork() && v.Film.Year == 0 && !isSequel && !v.seemsHomeMade() && !v.isRecording() && v.fitsFilmFolder(f))
+	takesNameOfFolder := f.namesWork() && v.Film.Year == 0 && !isSequel
+	return "", alone && (f.hasID() || (takesNameOfFolder && !v.seemsHomeMade() && !v.isRecording() && v.fitsFilmFolder(f)))
 }
 
 // fitsFilmFolder reports whether a video with a name of its own can be the film that its folder names.
 // "Ronin (1998)/grp-rnn.mp4" can, but "Greece (2021)/Beach.mp4" is a home video.
 func (v *video) fitsFilmFolder(f *folder) bool {
 	isShortForm := strings.Contains(v.text, "-") && !strings.Contains(v.text, " ") && v.text == strings.ToLower(v.text)
-	return isShortForm || v.Release || f.Release || f.collection == films || f.hasFilmNFO ||
-		v.Duration >= filmLength || slices.Contains(filmExtensions, v.extension)
+	isFolderOfFilm := f.Release || f.collection == films || f.hasFilmNFO
+	return isShortForm || v.Release || isFolderOfFilm || v.hasLengthOrFormatOfFilm()
+}
+
+func (v *video) hasLengthOrFormatOfFilm() bool {
+	return v.Duration >= filmLength || slices.Contains(filmExtensions, v.extension)
 }
 
 // filmExtensions has formats that phones and cameras do not write.
@@ -154,8 +159,9 @@ func (v *video) isFilm(inFilmFolder, described bool) bool {
 	case v.Translated && !v.isShort():
 		return true
 	}
-	return inFilmFolder || v.namesWork() || v.Duration >= filmLength || slices.Contains(filmExtensions, v.extension) || v.isOnDisc() ||
-		v.Film.Year > 0 && (v.extension == ".avi" || strings.Contains(v.text, ".") && !strings.Contains(v.text, " "))
+	hasDotsForSpaces := strings.Contains(v.text, ".") && !strings.Contains(v.text, " ")
+	isRipWithYear := v.Film.Year > 0 && (v.extension == ".avi" || hasDotsForSpaces)
+	return inFilmFolder || v.namesWork() || v.hasLengthOrFormatOfFilm() || v.isOnDisc() || isRipWithYear
 }
 
 func versionLabel(edition string, languages []string, resolution int) string {

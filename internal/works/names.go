@@ -155,8 +155,10 @@ func cutPart(name string) (rest string, part int, sure bool) {
 	}
 	before, after := name[:m[0]], group(5)+name[m[1]:]
 	isLetter := err != nil
-	if part == 0 || word == "dvd" && (part == 5 || part == 9) || isLetter && (after != "" || gap == "" && word != "cd") {
-		return name, 0, false // DVD5 and DVD9 are sizes
+	isDiscSize := word == "dvd" && (part == 5 || part == 9)                   // DVD5 and DVD9
+	isOtherLetter := isLetter && (after != "" || (gap == "" && word != "cd")) // a part's letter is last, and only "cd" may touch it
+	if part == 0 || isDiscSize || isOtherLetter {
+		return name, 0, false
 	}
 	if word == "part" || word == "teil" || word == "pt" {
 		inTitle := title.Read(before).Film.Year == 0 && before != "" && (gap != "" || title.Read("x"+after).Film.Year > 0)

@@ -76,7 +76,9 @@ func (e *entry) placeTrack(folders []string) (placed bool) {
 	case e.Tags.Album != "":
 		placed = isWork && !isShort && isMarked
 	default:
-		placed = e.hasFilmFormat() || isWork && (tags != "" || !isShort) || isMarked && !isShort && e.folder.collection != music
+		isSoundOfWork := isWork && (tags != "" || !isShort)
+		isDubbing := isMarked && !isShort && e.folder.collection != music
+		placed = e.hasFilmFormat() || isSoundOfWork || isDubbing
 	}
 	if placed {
 		e.accompany(videos, RoleSound, soundLabel(tags, folders))

@@ -38,8 +38,8 @@ func TestEachNodeSendsConvertedFilms(t *testing.T) {
 				t.Errorf("the playlist leads to %q, %v", fragment.Bytes, fragment.Header)
 			}
 			asked := converter.Take()
-			if len(asked) != 2 || asked[0].Viewer != asked[1].Viewer || asked[1].Time != 5.5 ||
-				asked[1].Output != "o1" || asked[1].User != srv.Bob.ID || asked[1].Guest ||
+			isOneViewing := len(asked) == 2 && asked[0].Viewer == asked[1].Viewer && asked[1].User == srv.Bob.ID && !asked[1].Guest
+			if !isOneViewing || asked[1].Time != 5.5 || asked[1].Output != "o1" ||
 				asked[1].Version.String() != "copy-stereo0" || len(asked[1].File.Segments) != 2 {
 				t.Errorf("the converter got %+v", asked)
 			}

@@ -48,8 +48,12 @@ func acceptsHTML(q *request) bool {
 // that are made for players.
 func wantsPage(q *request) bool {
 	accept, _ := q.singleHeader("Accept")
-	return acceptsHTML(q) && strings.Contains(accept, "application/xhtml+xml") && !q.IsHead() && len(q.Request.Header.Peek("Range")) == 0 &&
-		q.queryParam("download") == nil && q.UserValue("name") == nil && bytes.HasPrefix(q.Path(), []byte("/api/public/"))
+	isBrowser := acceptsHTML(q) && strings.Contains(accept, "application/xhtml+xml")
+	return isBrowser && !asksForBareFile(q) && bytes.HasPrefix(q.Path(), []byte("/api/public/"))
+}
+
+func asksForBareFile(q *request) bool {
+	return q.IsHead() || len(q.Request.Header.Peek("Range")) > 0 || q.queryParam("download") != nil || q.UserValue("name") != nil
 }
 
 func writeLinkPage(q *request, status int, name string, v any) error {

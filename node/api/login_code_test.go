@@ -47,7 +47,8 @@ func TestLoginByDeviceCode(t *testing.T) {
 	srv := newTestServer(t)
 	c := apitest.Decode[apitest.LoginCode](t, srv.WantStatus(200,
 		apitest.Call{Method: "POST", Path: apitest.GenerateCode, Body: map[string]any{"device_name": "Living-room\u202e TV\n", "client": "tv"}}))
-	if len(c.Code) != 6 || c.DeviceCode == nil || len(*c.DeviceCode) < 43 || c.Match == nil || len(*c.Match) != 2 || c.ExpiresIn < 590 || c.Interval != 5 {
+	hasCodes := len(c.Code) == 6 && c.DeviceCode != nil && len(*c.DeviceCode) >= 43 && c.Match != nil && len(*c.Match) == 2
+	if !hasCodes || c.ExpiresIn < 590 || c.Interval != 5 {
 		t.Fatalf("wrong response to a device that requests a login code: %+v", c)
 	}
 	if c.Link == nil || *c.Link != "https://t.me/judge_bot?start="+c.Code {

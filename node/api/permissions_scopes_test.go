@@ -96,14 +96,14 @@ func TestNarrowScopesStayNarrow(t *testing.T) {
 		own := logout || path == "/api/auth/me"
 		plays := slices.Contains([]string{"progress", "from-nfo", "dismiss", "batch-mark", "ticket", "prepare", "prefetch", "stop", "tracks"}, last) ||
 			path == "/api/files/{id}/playing" || method+path == "PATCH/api/files/{id}"
+		isViewersSetting := slices.Contains([]string{"/api/auth/profile", "/api/playback-settings", "/api/auth/lock", "/api/language"}, path)
+		browses := reads && last != "shares" && !under("/api/auth", "/api/admin", "/api/uploads", "/api/links",
+			"/api/trash", "/api/people", "/api/bot-folder", "/api/channels", "/api/lost-files", "/api/last-copies", "/api/works/unrated")
 		want := map[teleplay.Scope]bool{
 			teleplay.ScopeAll:       true,
 			teleplay.ScopeUpload:    own || under("/api/uploads"),
 			teleplay.ScopePlaylists: logout || strings.HasPrefix(last, "playlist."),
-			teleplay.ScopeWatch: own || plays || under("/api/lists") || path == "/api/auth/profile" || path == "/api/playback-settings" ||
-				path == "/api/auth/lock" ||
-				path == "/api/language" || reads && last != "shares" && !under("/api/auth", "/api/admin", "/api/uploads", "/api/links",
-				"/api/trash", "/api/people", "/api/bot-folder", "/api/channels", "/api/lost-files", "/api/last-copies", "/api/works/unrated"),
+			teleplay.ScopeWatch:     own || plays || under("/api/lists") || isViewersSetting || browses,
 		}
 		for scope, want := range want {
 			if got := slices.Contains(scopesOf(op), scope); got != want {

@@ -120,7 +120,8 @@ func (r screenResult) isClear(rounds int) bool {
 		return rounds >= *screenRounds
 	}
 	share := r.ratio() / r.max
-	return rounds >= 2 && share < 0.7 || rounds >= 3 && share > 2 || rounds >= 7 && (share < 0.9 || share > 1.3) || rounds >= 21
+	isFarFromLimit := (rounds >= 2 && share < 0.7) || (rounds >= 3 && share > 2)
+	return isFarFromLimit || (rounds >= 7 && (share < 0.9 || share > 1.3)) || rounds >= 21
 }
 
 // screenResults collects the results. A benchmark that fails prints no figures, so missed limits fail only at the end.

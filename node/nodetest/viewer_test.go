@@ -84,8 +84,9 @@ func (c *cluster) play(m *member, name string, f teleplay.File, from, length int
 		if err == nil {
 			break
 		}
-		if e, ok := errors.AsType[*teleplay.Error](err); ok && (e.Code == "upstream_busy" && e.Retry > 0 || e.Code == "upstream_timeout") &&
-			v.at == start && (unavailable || c.telegramUnavailable(m, owners)) {
+		e, ok := errors.AsType[*teleplay.Error](err)
+		isTemporary := ok && ((e.Code == "upstream_busy" && e.Retry > 0) || e.Code == "upstream_timeout")
+		if isTemporary && v.at == start && (unavailable || c.telegramUnavailable(m, owners)) {
 			time.Sleep(max(e.Retry, time.Second)) // like real players, the viewer waits and tries again, also at the next node after its own has died
 			v.openedAt = time.Now()
 			continue

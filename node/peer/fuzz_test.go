@@ -31,8 +31,8 @@ func FuzzParseQuery(f *testing.F) {
 		if !ok {
 			return
 		}
-		if !a.post.Valid() || a.wanted == 0 || a.wanted >= 1<<extentChunks || a.size < 1 ||
-			a.size > teleplay.ChunkSize || a.from < 0 || a.extent >= maxExtents {
+		wantsChunks := a.wanted != 0 && a.wanted < 1<<extentChunks
+		if !a.post.Valid() || !wantsChunks || a.size < 1 || a.size > teleplay.ChunkSize || a.from < 0 || a.extent >= maxExtents {
 			t.Fatalf("path %s and query %s were parsed as the invalid query %+v", path, query, a)
 		}
 		if slot, from := a.start(); a.wanted>>slot&1 == 0 || from >= a.sizes()[slot] {

@@ -101,7 +101,8 @@ func testNames(t *testing.T, tc *catalogtest.Catalog) {
 	u.File.MIME, u.File.Duration, u.File.Width, u.File.Height = "video/mp4\r\nX: y", math.NaN(), -1, 5
 	u.File.Placeholder, u.File.Folder, u.File.Date = make([]byte, 1<<20), 77, time.Time{}
 	got := check.Must(tc.AddFile(ctx, u))(t)
-	if got.MIME != "" || got.Duration != 0 || got.Width != 0 || got.Height != 0 || got.Placeholder != nil || got.Folder != 0 || got.Date != tc.Clock.Now() {
+	hasMeasures := got.Duration != 0 || got.Width != 0 || got.Height != 0
+	if got.MIME != "" || hasMeasures || got.Placeholder != nil || got.Folder != 0 || got.Date != tc.Clock.Now() {
 		t.Errorf("AddFile has stored invalid details of a file: %+v", got)
 	}
 }

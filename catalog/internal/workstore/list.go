@@ -196,11 +196,10 @@ func (r *workReader) matcher(q works.Query, forgiving bool) (func(*indexedWork) 
 	hasWords, err := r.wordMatcher(q.Search, forgiving)
 	return func(w *indexedWork) bool {
 		_, hasPosts := slices.BinarySearch(withPosts, w.id)
-		return (q.Genre == "" || w.hasGenre(q.Genre)) &&
-			(q.YearFrom == 0 && q.YearTo == 0 || w.year >= max(q.YearFrom, 1) && w.year <= cmp.Or(q.YearTo, w.year)) &&
-			(q.Artist == nil || bytes.Equal(w.artistSort, artist)) &&
-			(q.Posts == nil || hasPosts) &&
-			hasWords(w)
+		isInYears := (q.YearFrom == 0 && q.YearTo == 0) || (w.year >= max(q.YearFrom, 1) && w.year <= cmp.Or(q.YearTo, w.year))
+		isInPosts := q.Posts == nil || hasPosts
+		isOfArtist := q.Artist == nil || bytes.Equal(w.artistSort, artist)
+		return isInYears && isInPosts && isOfArtist && (q.Genre == "" || w.hasGenre(q.Genre)) && hasWords(w)
 	}, err
 }
 

@@ -92,12 +92,14 @@ func (p *post) continues(o *post) bool {
 func (c *Channel) announced(i int) claim {
 	p := c.at(i)
 	own := p.own
-	if own.chatty || p.name.advert || p.name.fromCamera && p.isShort() || p.caption.isSure() && !p.caption.shared && own.year > 0 && !own.series {
+	namesItsFilm := p.caption.isSure() && !p.caption.shared && own.year > 0 && !own.series
+	if own.chatty || p.name.advert || (p.name.fromCamera && p.isShort()) || namesItsFilm {
 		return own
 	}
 	a := c.findAnnouncement(i)
 	a.shared, a.trailer = true, false
-	if p.name.title == "" && a.isSure() && !a.sameTitle(own) && own.rank <= plainly && own.year == 0 && (own.number > 0 && a.series || !own.isSure()) {
+	hasWeakTitle := own.rank <= plainly && own.year == 0 && ((own.number > 0 && a.series) || !own.isSure())
+	if p.name.title == "" && a.isSure() && !a.sameTitle(own) && hasWeakTitle {
 		own.title = "" // the caption is a remark, or the title of an episode
 	}
 	if a.isSure() && len(a.earlier) == 0 && own.title != "" && own.rank == plainly && isLatin(own.title) && !isLatin(a.title) {

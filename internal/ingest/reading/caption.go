@@ -43,8 +43,9 @@ func readCaption(text string, t tags) claim {
 	c.fill(r.facts)
 	c.otherTitle = cmp.Or(c.otherTitle, r.facts.otherTitle)
 	c.chatty = (c.chatty || r.facts.chatty && c.rank < formal) && !c.published && c.episode == 0
-	c.published = c.published || strings.ContainsAny(text, filmSigns) && !c.chatty && !r.facts.advert ||
-		c.year > 0 && (c.resolution > 0 || strings.ContainsAny(text, "@🎥"))
+	hasFilmSign := strings.ContainsAny(text, filmSigns) && !c.chatty && !r.facts.advert
+	isRelease := c.year > 0 && (c.resolution > 0 || strings.ContainsAny(text, "@🎥"))
+	c.published = c.published || hasFilmSign || isRelease
 	c.series = c.series || strings.Contains(text, "📺") && c.year == 0
 	if c.advert = r.facts.advert && !c.isSure(); c.advert && c.year == 0 {
 		c.title = ""
@@ -161,8 +162,9 @@ func (r *captionReader) bestTitle() (best claim) {
 		if c.rank == formal && c.year > 0 && !slices.Contains(films, key(c.title)) {
 			films = append(films, key(c.title))
 		}
-		isRemark := best.rank >= plainly && c.rank < labelled && lowerWords(c.title) > 1 && lowerWords(c.title) > lowerWords(best.title) ||
-			best.rank == hashtag && c.rank == plainly && lowerWords(c.title) > 1
+		isProseAfterTitle := best.rank >= plainly && c.rank < labelled && lowerWords(c.title) > lowerWords(best.title)
+		isTextAfterHashtag := best.rank == hashtag && c.rank == plainly
+		isRemark := (isProseAfterTitle || isTextAfterHashtag) && lowerWords(c.title) > 1
 		isBetterTag := c.rank == hashtag && best.rank == hashtag && c.published && !best.published
 		if c.rank > best.rank && !isRemark || isBetterTag {
 			best = c

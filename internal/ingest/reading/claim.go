@@ -49,7 +49,9 @@ const (
 
 // isSure reports whether the claim alone shows that its title is that of a film or a series.
 func (c claim) isSure() bool {
-	return c.title != "" && !c.chatty && (c.rank >= formal || c.episode > 0 || c.season > 0 || c.published && (c.year > 0 || c.rank > hashtag))
+	isNumbered := c.episode > 0 || c.season > 0
+	isPublishedTitle := c.published && (c.year > 0 || c.rank > hashtag)
+	return c.title != "" && !c.chatty && (c.rank >= formal || isNumbered || isPublishedTitle)
 }
 
 // fill adds what c lacks from another claim about the same video, except for the title.

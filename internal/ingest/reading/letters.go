@@ -46,7 +46,8 @@ func plain(text string) string {
 
 // isStyled reports whether a character is a bold, italic, circled, squared or wide form of another one.
 func isStyled(r rune) bool {
-	return r >= '𝐀' && r <= '𝟿' || r >= 'ℂ' && r <= 'ℴ' && unicode.IsLetter(r) || r >= '①' && r <= '⓪' || r >= '🄰' && r <= '🅉' || r >= 'ﭐ' && r <= '～'
+	in := func(first, last rune) bool { return r >= first && r <= last }
+	return in('𝐀', '𝟿') || (in('ℂ', 'ℴ') && unicode.IsLetter(r)) || in('①', '⓪') || in('🄰', '🅉') || in('ﭐ', '～')
 }
 
 // plainDigit uses that the ten digits of a script follow one another in Unicode.

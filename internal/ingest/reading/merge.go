@@ -58,7 +58,8 @@ func hasBetterTitle(name, text claim) bool {
 	case strings.HasSuffix(short, long) && !text.shared: // the name has a tag, unless the text has lost a word such as "Film"
 		return !leadingWords[strings.TrimSuffix(short, long)]
 	case isLatin(name.title) != isLatin(text.title):
-		return text.year > 0 && (name.year > 0 || !text.shared) || text.series && name.series || !name.isSure() && !text.shared
+		isDatedForFile := text.year > 0 && (name.year > 0 || !text.shared)
+		return isDatedForFile || (text.series && name.series) || (!name.isSure() && !text.shared)
 	case text.shared, name.year > 0 && strings.Contains(text.title, ":") && !strings.Contains(long, short): // an unknown label
 		return false
 	case name.year > 0 && strings.HasSuffix(long, short): // words stand before the title
@@ -66,7 +67,9 @@ func hasBetterTitle(name, text claim) bool {
 	case name.episode > 0:
 		return text.episode == name.episode && text.rank >= formal && !strings.HasPrefix(long, short)
 	}
-	return text.year > 0 && (text.isSure() || name.year > 0) || text.rank >= formal || !name.isSure() && name.year == 0 && text.episode > 0
+	namesFilm := text.year > 0 && (text.isSure() || name.year > 0)
+	namesEpisode := text.episode > 0 && !name.isSure() && name.year == 0
+	return namesFilm || namesEpisode || text.rank >= formal
 }
 
 // maxAbbreviation is the length of the longest abbreviation of a title.

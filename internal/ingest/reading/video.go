@@ -13,7 +13,8 @@ import (
 // video returns all that is known about the video i, and whether that shows it to be a film or an episode.
 func (c *Channel) video(i int) (v claim, isWork bool) {
 	p, v := c.at(i), c.announced(i)
-	if v.episode == 0 && v.number > 0 && (v.season > 0 || v.title != "" && (v.series || p.name.tagged && p.name.title != "" || v.published && v.year == 0)) {
+	seemsSeries := v.series || (p.name.tagged && p.name.title != "") || (v.published && v.year == 0)
+	if v.episode == 0 && v.number > 0 && (v.season > 0 || (v.title != "" && seemsSeries)) {
 		v.episode = v.number
 	}
 	if v.title == "" && (v.episode > 0 || v.number > 0 && !p.isShort() && c.isInList(i)) {
@@ -79,8 +80,9 @@ func (p *post) workName(v claim, inLibrary string, inChannel bool) string {
 	own := title.Read(p.name.text)
 	isOwn := v.title == p.name.title && v.year == p.name.year && v.season == p.name.season && v.episode == p.name.episode
 	isUntouched := isOwn && p.name.text == inLibrary
-	hasOtherForm := own.Date != "" || own.Episode.Between || v.episode == 0 && (v.season > 0 || own.Form == title.SeasonAndEpisode) ||
-		own.Form == title.SeasonAndEpisode && own.Episode.Season == 0
+	lacksEpisode := v.episode == 0 && (v.season > 0 || own.Form == title.SeasonAndEpisode)
+	isSpecial := own.Form == title.SeasonAndEpisode && own.Episode.Season == 0
+	hasOtherForm := own.Date != "" || own.Episode.Between || lacksEpisode || isSpecial
 	switch {
 	case isOwn && hasOtherForm && isUntouched:
 		return ""

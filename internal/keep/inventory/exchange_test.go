@@ -31,7 +31,9 @@ func TestChangesArriveWithinASecond(t *testing.T) {
 		wait(time.Second)
 		want(t, "holders", a.Holders("", id(8, 3)), inventory.Holder{Node: "b", Class: filled, Present: true})
 		want(t, "kept chunks after the release", a.Kept("b"))
-		if n := a.about("b"); !closed(changed) || !n.Present || n.Pending || !n.HasInventory || n.Room.Filled == 0 || n.KeepSize == 0 || n.Name != "node b" {
+		n := a.about("b")
+		hasRoom := n.HasInventory && n.Room.Filled != 0 && n.KeepSize != 0
+		if !closed(changed) || !n.Present || n.Pending || !hasRoom || n.Name != "node b" {
 			t.Errorf("want a change, and node b present with its room: %+v", n)
 		}
 		if n := b.about("a"); !n.Present || !n.HasInventory || n.Room.Size != 0 {
@@ -128,8 +130,9 @@ func TestAbsentNodesAreRemembered(t *testing.T) {
 		wait(10 * time.Hour)
 		a = c.start("a", nil)
 		wait(time.Hour)
-		if n := a.about("laptop"); n.Present || n.Pending || n.Absent != 2*time.Hour ||
-			n.Member != member("laptop") || n.Room.Kept == 0 || n.KeepSize == 0 || len(a.Nodes()) != 2 {
+		n := a.about("laptop")
+		isAbsent := !n.Present && !n.Pending && n.Absent == 2*time.Hour
+		if !isAbsent || n.Member != member("laptop") || n.Room.Kept == 0 || n.KeepSize == 0 || len(a.Nodes()) != 2 {
 			t.Errorf("want only the laptop as an absent node, with its room and for the 2 hours that node a has run: %+v", a.Nodes())
 		}
 		want(t, "kept chunks after a restart", a.Kept("laptop"), id(7, 0))

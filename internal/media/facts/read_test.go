@@ -60,8 +60,9 @@ func checkAnyFile(t *testing.T, file *countingFile) {
 		t.Fatalf("the facts %+v cannot be stored: %v", f, err)
 	}
 	for _, track := range slices.Concat(f.Video, f.Audio, f.Subtitles) {
-		if text := track.Codec + track.Language + track.Title; !utf8.ValidString(text) || len(text) > 600 || track.Width < 0 ||
-			track.Channels < 0 || track.Rotation%90 != 0 || track.Position >= f.Streams || track.Bitrate < 0 {
+		text := track.Codec + track.Language + track.Title
+		isNegative := track.Width < 0 || track.Channels < 0 || track.Bitrate < 0
+		if !utf8.ValidString(text) || len(text) > 600 || isNegative || track.Rotation%90 != 0 || track.Position >= f.Streams {
 			t.Fatalf("the track %+v is impossible", track)
 		}
 	}

@@ -20,7 +20,8 @@ func ReadSong(ctx context.Context, r io.ReaderAt, file teleplay.File, p facts.Pr
 	if s.Err != nil {
 		return facts.Facts{}, s.Err
 	}
-	if t.Codec != "" && seconds >= 0.001 && t.Channels > 0 && t.Channels <= 64 && t.SampleRate > 0 && t.SampleRate <= 1<<23 && t.SampleBits <= 64 {
+	isPlausible := t.Channels > 0 && t.Channels <= 64 && t.SampleRate > 0 && t.SampleRate <= 1<<23 && t.SampleBits <= 64
+	if t.Codec != "" && seconds >= 0.001 && isPlausible {
 		return facts.Facts{Container: container, Duration: seconds, Bitrate: bitrate(file.Size, seconds), Streams: 1, Audio: []facts.Track{t}}, nil
 	}
 	return facts.ReadOrProbe(ctx, r, file, p, background)

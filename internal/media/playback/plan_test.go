@@ -258,7 +258,8 @@ func TestEachPlanAsksOnlyForWhatCanBeMade(t *testing.T) {
 				parsed, err := playback.ParseVersion(v.String())
 				ok = ok && err == nil && parsed == *v && converters.Sound && v.Audio == wish.Audio && (v.Height > 0) == (s.Kind == playback.ConvertedPicture)
 				ok = ok && v.TS == slices.Contains(client, "ts-segments")
-				ok = ok && (v.Height == 0 && f.Indexed || v.Height > 0 && converters.Picture && (f.Video[0].HDR == "" || converters.ToneMap))
+				copiesPicture := v.Height == 0 && f.Indexed
+				ok = ok && (copiesPicture || (v.Height > 0 && converters.Picture && (f.Video[0].HDR == "" || converters.ToneMap)))
 			}
 		}
 		if !ok {

@@ -101,7 +101,8 @@ func CutTags(stem string) (film, tags string) {
 		}
 		// A number or a region belongs to the title unless a tag comes before it, as in "Cars 2.en" and "The Office US.en".
 		code, _ := languageOfTag(word)
-		if code != "" || isFlag(word) || isNumber(word) && strings.HasPrefix(stem[len(rest):], "_") && start < len(stem) && (end == 0 || stem[end-1] == '.') {
+		isTrackNumber := isNumber(word) && strings.HasPrefix(stem[len(rest):], "_") && start < len(stem) && (end == 0 || stem[end-1] == '.')
+		if code != "" || isFlag(word) || isTrackNumber {
 			start = end
 		}
 	}

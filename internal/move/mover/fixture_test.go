@@ -284,8 +284,10 @@ func (w *world) wantPosted(files ...teleplay.File) {
 				w.t.Fatalf("%s has the post %+v", f.Name, s)
 			}
 			note, _ := w.channels[w.current][s.Address.Message-1].Note()
-			if note.Document != s.Document || note.Owner != person || note.Hash != hashOf(w.contents[f.ID]) || s.Message > 0 && note.Key != s.Key() ||
-				f.Segments == nil && note.Name != f.Name || f.Segments != nil && (note.Segment.Number != i+1 || note.Segment.Count != len(f.Segments)) {
+			namesPost := note.Document == s.Document && (s.Message <= 0 || note.Key == s.Key())
+			namesWholeFile := f.Segments == nil && note.Name == f.Name
+			namesSegment := f.Segments != nil && note.Segment.Number == i+1 && note.Segment.Count == len(f.Segments)
+			if !namesPost || note.Owner != person || note.Hash != hashOf(w.contents[f.ID]) || (!namesWholeFile && !namesSegment) {
 				w.t.Errorf("the post %+v of %s has the note %+v", s, f.Name, note)
 			}
 			content, sets[note.Segment.Set], unused = append(content, w.documents[s.Document]...), true, unused-1

@@ -56,8 +56,8 @@ type callFilter struct {
 }
 
 func (f callFilter) match(e *callEntry) bool {
-	return (f.Method == "" || f.Method == e.Method) && (f.Account == 0 || f.Account == e.Account) &&
-		(f.Document == 0 || e.Args != nil && e.Args.Document == f.Document)
+	hasDocument := f.Document == 0 || (e.Args != nil && e.Args.Document == f.Document)
+	return (f.Method == "" || f.Method == e.Method) && (f.Account == 0 || f.Account == e.Account) && hasDocument
 }
 
 // list returns up to limit RPC calls of the log that match the filter f, oldest first. It searches

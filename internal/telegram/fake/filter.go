@@ -81,6 +81,7 @@ func (s *Server) matchingKeys(f filter) map[*authKey]bool {
 // counts; for a login that is the bot of the token.
 func (f filter) matchesCall(k *call, account int64) bool {
 	c := k.conn
-	return matches(f.Account, account) && matches(f.DC, c.dc) && matches(f.Place, c.place) && matches(f.Connection, c.id) &&
+	isOnConnection := matches(f.DC, c.dc) && matches(f.Place, c.place) && matches(f.Connection, c.id)
+	return matches(f.Account, account) && isOnConnection &&
 		(f.Key == nil || *f.Key == hexID(k.key.key.IntID())) && (f.Session == nil || *f.Session == hexID(k.session))
 }

@@ -47,7 +47,9 @@ const (
 )
 
 func checkSides(w, h int) error {
-	if w <= 0 || h <= 0 || w > maxSides || h > maxSides || w+h > maxSides || w > h*maxRatio || h > w*maxRatio {
+	isTooLarge := w > maxSides || h > maxSides || w+h > maxSides
+	isTooNarrow := w > h*maxRatio || h > w*maxRatio
+	if w <= 0 || h <= 0 || isTooLarge || isTooNarrow {
 		return tgerr.New(400, "PHOTO_INVALID_DIMENSIONS")
 	}
 	return nil

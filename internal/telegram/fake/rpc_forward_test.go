@@ -27,7 +27,8 @@ func TestForward(t *testing.T) {
 	u := must(do[*tg.Updates](b, mainBot, 2, forwardCall(b, 1, 99)))(t)
 	id, news := u.Updates[0].(*tg.UpdateMessageID), u.Updates[1].(*tg.UpdateNewChannelMessage)
 	m := news.Message.(*tg.Message)
-	if id.RandomID != 99 || id.ID != m.ID || news.Pts != 2 || !m.Out || !m.Post || m.Message != "caption" || !m.Silent {
+	isSilentPost := m.Out && m.Post && m.Silent
+	if id.RandomID != 99 || id.ID != m.ID || news.Pts != 2 || !isSilentPost || m.Message != "caption" {
 		t.Errorf("messages.forwardMessages returned %v, want the random_id and the silent copy in the channel", u)
 	}
 	if doc := m.Media.(*tg.MessageMediaDocument).Document.(*tg.Document); doc.ID != sent.Messages[0].Media.Document {

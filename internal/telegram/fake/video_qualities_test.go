@@ -71,8 +71,8 @@ func TestLowerQualities(t *testing.T) {
 			t.Errorf("documentByID returned a wrong document (-want +got):\n%s", diff)
 		}
 		video, _ := d.Attributes[0].(*tg.DocumentAttributeVideo)
-		if video == nil || video.W != want.Width || video.H != want.Height || video.Duration != 61.5 ||
-			d.Size != want.Size || d.DCID != 2 || d.MimeType != "video/mp4" {
+		hasMeasures := video != nil && video.W == want.Width && video.H == want.Height && video.Duration == 61.5
+		if !hasMeasures || d.Size != want.Size || d.DCID != 2 || d.MimeType != "video/mp4" {
 			t.Errorf("quality %d of the video is the document %v, which differs from the document of the control API", i, d)
 		}
 		if d.ID != other[i].ID || d.AccessHash == other[i].AccessHash || string(d.FileReference) == string(other[i].FileReference) {

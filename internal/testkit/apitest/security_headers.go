@@ -22,10 +22,11 @@ func CheckHeaders(t *testing.T, a Response) {
 	link := strings.HasPrefix(path, "/api/public/") || strings.HasPrefix(path, "/api/stream/s/")
 	// page is true for the server's own web pages without scripts, such as that of a public link
 	page := (link || path == "/app") && strings.HasPrefix(h.Get("Content-Type"), "text/html")
-	bytes := !page && slices.Contains([]int{200, 206, 304}, a.StatusCode) && !strings.HasPrefix(h.Get("Content-Type"), "application/json") &&
-		(link && a.Request.Method != "POST" || strings.HasPrefix(path, "/api/stream/") || strings.HasPrefix(path, "/api/download/") ||
-			strings.Contains(path, "/converted/") || strings.Contains(path, "/previews/") || strings.Contains(path, "/picture") ||
-			strings.HasPrefix(path, "/api/thumbnail/") || strings.Contains(path, "/subtitles/"))
+	isOfFile := strings.HasPrefix(path, "/api/stream/") || strings.HasPrefix(path, "/api/download/") || strings.HasPrefix(path, "/api/thumbnail/")
+	isMadeOfFile := strings.Contains(path, "/converted/") || strings.Contains(path, "/previews/") || strings.Contains(path, "/picture") ||
+		strings.Contains(path, "/subtitles/")
+	hasContent := slices.Contains([]int{200, 206, 304}, a.StatusCode) && !strings.HasPrefix(h.Get("Content-Type"), "application/json")
+	bytes := !page && hasContent && ((link && a.Request.Method != "POST") || isOfFile || isMadeOfFile)
 	frames := "'none'"
 	if path == "/auth" && strings.HasPrefix(h.Get("Content-Type"), "text/html") {
 		frames = "https://web.telegram.org"

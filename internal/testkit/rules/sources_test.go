@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -52,8 +53,8 @@ var parseModule = sync.OnceValues(func() ([]sourceFile, error) {
 			return err
 		}
 		if d.IsDir() {
-			if n := d.Name(); p != "." &&
-				(strings.HasPrefix(n, ".") || n == "node_modules" || n == "testdata" || n == "dist" || n == "bin" || n == "target" || n == "data") {
+			hasNoSources := strings.HasPrefix(d.Name(), ".") || slices.Contains([]string{"node_modules", "testdata", "dist", "bin", "target", "data"}, d.Name())
+			if p != "." && hasNoSources {
 				return filepath.SkipDir
 			}
 			return nil

@@ -153,7 +153,8 @@ func (r *rater) add(n File, rated rating, describes bool) {
 	ambiguous := n.Guessed && slices.ContainsFunc(videos, func(v File) bool { return v.Guessed })
 	for _, v := range videos {
 		ages[v.ID] = stricter(ages[v.ID], rated.age)
-		if describes && rated.age != nil && (n.Member == 0 || n.Member == v.Member) && (v.ID == n.Place.Of || !v.Guessed && !ambiguous) {
+		isSurelyMeant := v.ID == n.Place.Of || (!v.Guessed && !ambiguous)
+		if describes && rated.age != nil && (n.Member == 0 || n.Member == v.Member) && isSurelyMeant {
 			r.described[v.ID] = true
 		}
 	}

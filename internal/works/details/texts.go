@@ -162,13 +162,20 @@ func complete(d, other Details) Details {
 
 // differ reports whether a and b have different ids of one provider, and no equal ones.
 func differ(a, b teleplay.ProviderIDs) bool {
-	return !same(a, b) && (a.TMDB != 0 && b.TMDB != 0 || a.TVDB != 0 && b.TVDB != 0 || a.TVmaze != 0 && b.TVmaze != 0 || a.IMDb != "" && b.IMDb != "")
+	return !same(a, b) && (bothSet(a.TMDB, b.TMDB) || bothSet(a.TVDB, b.TVDB) || bothSet(a.TVmaze, b.TVmaze) || bothSet(a.IMDb, b.IMDb))
 }
 
 // same reports whether a and b have an id in common.
 func same(a, b teleplay.ProviderIDs) bool {
-	return a.TMDB != 0 && a.TMDB == b.TMDB || a.TVDB != 0 && a.TVDB == b.TVDB || a.TVmaze != 0 && a.TVmaze == b.TVmaze || a.IMDb != "" && a.IMDb == b.IMDb
+	return sameID(a.TMDB, b.TMDB) || sameID(a.TVDB, b.TVDB) || sameID(a.TVmaze, b.TVmaze) || sameID(a.IMDb, b.IMDb)
 }
+
+func bothSet[ID comparable](a, b ID) bool {
+	var none ID
+	return a != none && b != none
+}
+
+func sameID[ID comparable](a, b ID) bool { return bothSet(a, b) && a == b }
 
 // plain returns at most n characters of a text, without control characters other than line breaks.
 func plain(text string, n int) string {

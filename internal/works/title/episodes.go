@@ -110,7 +110,8 @@ func (n *fileName) withSeason(m episodeNumber) episodeNumber {
 		m.episode %= 100 // as in "Temporada 1 [Cap.104]"
 	}
 	c, ok := n.seasonAt(m.end, -1)
-	if ok && !c.spelled && m.season == 0 && m.form == EpisodeWord && c.value < 100 && (n.endsAfter(c.end-1) || n.isYear(c.end)) {
+	lacksSeason := m.season == 0 && m.form == EpisodeWord
+	if ok && lacksSeason && !c.spelled && c.value < 100 && (n.endsAfter(c.end-1) || n.isYear(c.end)) {
 		m.season, m.end = c.value, c.end // as in "Folge 3 Staffel 2"
 	}
 	return m
@@ -161,7 +162,9 @@ func (n *fileName) seasonAndEpisode(i int) (m episodeNumber, ok bool) {
 			e, more, ok = cutNumber(rest, "e")
 		}
 		onlyEpisodesFollow := more == "" || len(rest) >= 6 && strings.Trim(more, "x0123456789") == ""
-		if ok && onlyEpisodesFollow && (len(rest) >= 3 || len(a) <= 4 && i > 0) && (e < 1000 || s >= firstYear && e > maxShortNumber) {
+		mayBeTitle := len(rest) < 3 && (len(a) > 4 || i == 0)                  // as "4x4" at the beginning of a name
+		mayBeResolution := e >= 1000 && (s < firstYear || e <= maxShortNumber) // as "1920x1080"
+		if ok && onlyEpisodesFollow && !mayBeTitle && !mayBeResolution {
 			m.season, m.episode = s, e
 			n.skipMore(&m)
 			return m, true
@@ -218,9 +221,9 @@ func (n *fileName) looseNumber(i int) (e int, ok bool) {
 // with it, as in "01 Pilot", "12 - Pilot" and "12. Pilot", but not in "12 Angry Men".
 func (n *fileName) isListNumber(i int) bool {
 	after := n.gap(i + 1)
-	return i == 0 && len(n.words) > 1 && !n.group && n.findYear(len(n.words)) < 0 &&
-		(beginsWithZero(n.word(0)) || strings.Contains(after, " -") || strings.Contains(after, "- ") ||
-			after == ". " || after == ") " && n.words[0].bracket == 0)
+	hasDash := strings.Contains(after, " -") || strings.Contains(after, "- ")
+	isSetApart := hasDash || after == ". " || (after == ") " && n.words[i].bracket == 0)
+	return i == 0 && len(n.words) > 1 && !n.group && n.findYear(len(n.words)) < 0 && (beginsWithZero(n.word(0)) || isSetApart)
 }
 
 // isSeparateNumber reports whether the number in word i is that of an episode because it stands
@@ -231,7 +234,8 @@ func (n *fileName) isSeparateNumber(i int) bool {
 		return strings.ContainsAny(after, "]】") && (i == 0 || !n.technicalBefore(i))
 	}
 	dash := strings.IndexAny(before, "-#")
-	return i > 0 && dash >= 0 && n.words[i].bracket == 0 && n.endsAfter(i) && (n.group || dash+1 < len(before) || before[dash] == '#')
+	followsDash := dash >= 0 && (n.group || dash+1 < len(before) || before[dash] == '#') // not the hyphen in "Catch-22"
+	return i > 0 && followsDash && n.words[i].bracket == 0 && n.endsAfter(i)
 }
 
 func (n *fileName) technicalBefore(i int) bool {

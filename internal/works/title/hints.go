@@ -21,8 +21,8 @@ func MayHaveSeasonOrEpisode(name string) bool {
 			continue
 		case start >= 0:
 			word := name[start:i]
-			if m := MeaningOf(word); m.counts() || m.of && afterNumber || countingSuffix(word) >= 0 ||
-				unicode.IsDigit(r) && (word == "t" || word == "e" || word == "x" && unicode.IsDigit(before) || strings.HasSuffix(word, "s")) {
+			isSignBeforeNumber := unicode.IsDigit(r) && (word == "t" || word == "e" || (word == "x" && unicode.IsDigit(before)) || strings.HasSuffix(word, "s"))
+			if m := MeaningOf(word); m.counts() || (m.of && afterNumber) || countingSuffix(word) >= 0 || isSignBeforeNumber {
 				return true
 			}
 			start, afterNumber = -1, false

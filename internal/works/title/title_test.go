@@ -305,7 +305,8 @@ func checkTitle(t *testing.T, name string) {
 			t.Errorf("Parse(%q) returned %+v, whose Title or Series is longer than the name, begins or ends with a space, or is not valid UTF-8", name, got)
 		}
 	}
-	if got.Season < 0 || got.Season > 9999 || got.Episode < 0 || got.Episode > title.MaxEpisode || got.Year != 0 && (got.Year < 1900 || got.Year > 2099) {
+	hasImpossibleYear := got.Year != 0 && (got.Year < 1900 || got.Year > 2099)
+	if got.Season < 0 || got.Season > 9999 || got.Episode < 0 || got.Episode > title.MaxEpisode || hasImpossibleYear {
 		t.Errorf("Parse(%q) returned %+v, which has an impossible season, episode or year", name, got)
 	}
 }

@@ -282,8 +282,9 @@ func (a *jellyfinApp) playbackInfo(request, body string, it jellyfinItem, direct
 		a.T.Fatalf("%s: %s", request, response)
 	}
 	s := info.MediaSources[0]
-	if s.ID != it.ID || s.Protocol != "File" || s.SupportsDirectPlay != direct || s.SupportsDirectStream != direct ||
-		(s.TranscodingURL == "") != direct || !direct && !s.SupportsTranscoding {
+	offersWantedWay := s.SupportsDirectPlay == direct && s.SupportsDirectStream == direct && (s.TranscodingURL == "") == direct &&
+		(direct || s.SupportsTranscoding)
+	if s.ID != it.ID || s.Protocol != "File" || !offersWantedWay {
 		a.T.Fatalf("%s should play directly: %t, but the response is %s", it.label(), direct, response)
 	}
 	return s, info.PlaySessionID

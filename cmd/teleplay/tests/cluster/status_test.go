@@ -83,8 +83,8 @@ func TestStatusOfThreeNodes(t *testing.T) {
 	var s api.Status
 	wait.Until(t, "the status says that all three nodes are connected and agree", func() bool {
 		s = status()
-		return len(s.Nodes) == 3 && s.Cluster.Agree && s.Cluster.Here == 3 && s.Cluster.Known == 3 && s.Ready &&
-			s.Nodes[0].OwnedFraction > 0 && s.Nodes[1].OwnedFraction > 0 && s.Nodes[2].OwnedFraction > 0
+		allOwnChunks := len(s.Nodes) == 3 && s.Nodes[0].OwnedFraction > 0 && s.Nodes[1].OwnedFraction > 0 && s.Nodes[2].OwnedFraction > 0
+		return allOwnChunks && s.Cluster.Agree && s.Cluster.Here == 3 && s.Cluster.Known == 3 && s.Ready
 	})
 	if s.Nodes[0].URL != last || s.Cluster.Epoch == 0 || s.Database == "" || s.Jobs == nil {
 		t.Errorf("the status of three nodes has wrong values: %+v", s)

@@ -36,7 +36,8 @@ func TestDemoKeepsItsData(t *testing.T) {
 		return p, r
 	}
 	first, r := start()
-	if r.PID != first.Cmd.Process.Pid || r.Data != data || len(r.Nodes) != 1 || r.Bot == 0 || r.User == 0 || len(r.Users) != 2 || r.Users[0] != r.User {
+	hasUsers := r.User != 0 && len(r.Users) == 2 && r.Users[0] == r.User
+	if r.PID != first.Cmd.Process.Pid || r.Data != data || len(r.Nodes) != 1 || r.Bot == 0 || !hasUsers {
 		t.Errorf("the demo reported wrong values when it was ready: %+v", r)
 	}
 	before := demoFiles(t, r)

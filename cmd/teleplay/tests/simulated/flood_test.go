@@ -220,7 +220,8 @@ func TestAllBotsFlooded(t *testing.T) {
 				}
 				err := <-ready
 				e, _ := errors.AsType[*teleplay.Error](err)
-				if c.plays && err != nil || !c.plays && (e == nil || e.Code != "upstream_busy" || e.Retry < 55*time.Second || e.Retry > 66*time.Second) {
+				saysWhenToRetry := e != nil && e.Code == "upstream_busy" && e.Retry >= 55*time.Second && e.Retry <= 66*time.Second
+				if (c.plays && err != nil) || (!c.plays && !saysWhenToRetry) {
 					t.Errorf("while all bots are rate-limited for %s s, a new film returned %#v", c.wait, e)
 				}
 				got := <-ended

@@ -41,12 +41,13 @@ func (h *household) isInChildsFolders(f *lifeFile) bool {
 
 // forChild says whether the child may open a file.
 func (h *household) forChild(f *lifeFile) verdict {
+	isPlain := !f.doubtful && f.poster == 0 && !isDiscImage(f)
 	switch inFolders := h.isInChildsFolders(f); {
 	case f.clip && h.sees(h.adults[childsParent], f): // it may have the age of its film
 		return mayOpen
 	case !h.sees(h.adults[childsParent], f), f.tooOldSince > 0, f.unreadable, f.unchecked, !inFolders && !f.nearMild && !f.byHand:
 		return mustNotOpen
-	case !f.doubtful && f.poster == 0 && !isDiscImage(f) && (inFolders && !mayAwaitItsFilm(f) || f.described && !f.attached):
+	case isPlain && ((inFolders && !mayAwaitItsFilm(f)) || (f.described && !f.attached)):
 		return mustOpen
 	}
 	return mayOpen

@@ -12,7 +12,8 @@ const swapTime = 90 * time.Second
 
 // isPlainFilm reports whether a file is the only version of its film, and nobody has damaged, renamed or corrected it.
 func (h *household) isPlainFilm(f *lifeFile) bool {
-	return f.isLive() && f.isFilm() && f.inTelegram() && !f.damaged && !f.clip && !f.corrected && len(f.given) == 0 &&
+	isUntouched := !f.damaged && !f.corrected && len(f.given) == 0
+	return f.isLive() && f.isFilm() && f.inTelegram() && !f.clip && isUntouched &&
 		!slices.ContainsFunc(h.liveFiles(), func(other *lifeFile) bool { return other != f && other.work == f.work && other.isMain() })
 }
 

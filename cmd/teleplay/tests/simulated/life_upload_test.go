@@ -103,7 +103,8 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 	fails = o.undecided && certain && !last.postLost
 	return func(output string) {
 		h.checkSent(a, o, run, sendsAgain)
-		if isNew && o.file != nil && (last == nil || o.file.folder != last.folder || staysBeside || !last.isLive() && !replaces) {
+		isAdded := isNew && o.file != nil
+		if isAdded && (last == nil || o.file.folder != last.folder || staysBeside || (!last.isLive() && !replaces)) {
 			o.folder = o.file.folder
 		}
 		if staysBeside && certain && o.file != nil {

@@ -27,7 +27,8 @@ func ContentDisposition(name string, inline bool) string {
 	for i := range len(name) {
 		c := name[i]
 		// These characters of a file name need no percent-encoding (RFC 8187 §3.2.1).
-		if c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || strings.IndexByte("!#$&+-.^_`|~", c) >= 0 {
+		isLetter := (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
+		if isLetter || strings.IndexByte("0123456789!#$&+-.^_`|~", c) >= 0 {
 			utf.WriteByte(c)
 		} else {
 			utf.WriteByte('%')
