@@ -91,8 +91,8 @@ func joinedNames(l *texts.Language, files []teleplay.File) string {
 	return listNames(l, l.T("Joined from pieces"), names, maxNamedOthers)
 }
 
-// isMetadata reports whether the file in u is the metadata file of pieces that the user has, or of pieces among
-// earlier, which the bot will store before it.
+// isMetadata reports whether the file in u is the metadata file of pieces that the user has, or of pieces that are
+// still queued in earlier.
 func (b *Bot) isMetadata(ctx context.Context, user viewer, u teleplay.Update, earlier []teleplay.Forward) (bool, error) {
 	if u.Media.Size > pieces.MaxMetadata {
 		return false, nil

@@ -161,7 +161,7 @@ func (a artwork) mayBePhotoIn(f *folder, work Name) bool {
 	return isAmongOthers && !f.isOwnFolderOf(work) && !slices.Contains(sureArtwork, a.word)
 }
 
-// FollowsVideo reports whether a picture that Group has made artwork of a video is moved, renamed and deleted with
+// FollowsVideo reports whether a picture that grouping has assigned to a video is moved, renamed and deleted with
 // it. Group also guesses, and a wrong guess must not delete a photo. So the picture needs the name of the video or
 // a clear name of artwork. A name such as "poster.jpg" counts only in the work's own folder.
 func FollowsVideo(picture, video File, work Name) bool {

@@ -242,7 +242,7 @@ func (bs Backups) CarryKeeps(ctx context.Context, other OtherCatalog, kept map[i
 	})
 }
 
-// maxCarriedKeeps leaves people room for keeps of their own. A last copy stays on the disks also without a keep.
+// maxCarriedKeeps caps the keeps that a restore carries over, so that people can still add their own. A last copy stays on the disks also without a keep.
 const maxCarriedKeeps = 500
 
 // keepFile adds a keep for a file, or for a folder above it that the other catalog keeps.

@@ -22,7 +22,7 @@ func (w typedWord) mayBeWrong() bool {
 	return len(w) >= minWrongWord && !slices.ContainsFunc(w, isDigit)
 }
 
-// intactParts returns three texts, of which each word that w may mean contains one: both halves of w, and the
+// intactParts returns three substrings. Every word within one typo of w contains one of them: a half of w, or the
 // first half after a swap in the middle.
 func (w typedWord) intactParts() []string {
 	half := len(w) / 2

@@ -215,7 +215,7 @@ func testProtectionOutlivesItsChannel(t *testing.T, tc *catalogtest.Catalog) {
 	c.Post(catalogtest.ChannelPost(1, "kept", 5))
 	f := c.Want("kept")[0]
 	surround(t, tc, f)
-	check.OK(t, tc.Moves.Ask(ctx, f.ID))
+	check.OK(t, tc.Moves.Enqueue(ctx, f.ID))
 	for _, event := range []func(){func() { setRefusal(c, attach.Protected) }, func() { setRefusal(c, attach.NoAccess) }, c.Detach} {
 		event()
 		check.Error(t, c.Part.Available(ctx, f), teleplay.ErrUnavailable, "channel_unavailable")

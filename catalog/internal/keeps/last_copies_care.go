@@ -14,7 +14,8 @@ import (
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
-// maxGivenKeeps leaves people room for keeps of their own. Further last copies stay on the disks too, and get their keeps later.
+// maxGivenKeeps caps the keeps that TelePlay adds for last copies, so that people can still add their own.
+// Further last copies stay on the disks too, and get their keeps later.
 const maxGivenKeeps = maxKeeps / 2
 
 // care is what is to be done for the last copies.

@@ -39,7 +39,7 @@ func testSafety(t *testing.T, tc *catalogtest.Catalog) {
 		check.Equal(t, err, nil)
 		check.Equal(t, check.Must(db.Keeps.HasUnsent(t.Context()))(t), want)
 	}
-	wantUnsent(db.Moves.Ask(t.Context(), f.ID), false)
+	wantUnsent(db.Moves.Enqueue(t.Context(), f.ID), false)
 	wantUnsent(db.Moves.Lose(t.Context(), []int32{f.Message}), false)
-	wantUnsent(db.Moves.Ask(t.Context(), f.ID), true)
+	wantUnsent(db.Moves.Enqueue(t.Context(), f.ID), true)
 }

@@ -67,8 +67,8 @@ func (m Moves) Refresh(ctx context.Context) error {
 	})
 }
 
-// Ask lets files wait for new posts, also if they count as lost.
-func (m Moves) Ask(ctx context.Context, files ...int32) error {
+// Enqueue queues files for posting again, also if they count as lost.
+func (m Moves) Enqueue(ctx context.Context, files ...int32) error {
 	return m.DB.Write(ctx, "ask to send files again", func(t *store.Tx) error {
 		_, err := t.Exec(`INSERT INTO moving_files (file_id, former) SELECT id, false FROM files WHERE `+t.DB.Dialect.InList("id", "$1")+`
 			ON CONFLICT (file_id) DO UPDATE SET lost = false`, sqldb.JSONList(files...))
@@ -98,7 +98,7 @@ func (m Moves) ids(ctx context.Context, query string, args ...any) (ids []int32,
 	return ids, err
 }
 
-// Files returns those of some hundred files that exist, the oldest first. They have what a store.BareFile has, and Deleted.
+// Files loads a batch of up to a few hundred files, the oldest first, and skips unknown ids. They have the fields of a store.BareFile, and Deleted.
 func (m Moves) Files(ctx context.Context, ids []int32) (files []repost.File, err error) {
 	err = m.DB.Read(ctx, "read the files of a move", func(t *store.Tx) error {
 		where, err := t.Whereabouts()

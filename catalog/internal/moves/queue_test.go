@@ -41,6 +41,6 @@ func testFilesWaitAfterASwitch(t *testing.T, tc *catalogtest.Catalog) {
 		}
 	}
 
-	check.OK(t, moves.Ask(ctx, lost.ID))
+	check.OK(t, moves.Enqueue(ctx, lost.ID))
 	wantWaiting(false, false, lost.ID, other.ID)
 }

@@ -65,7 +65,7 @@ func (t *Tx) InsertFile(f teleplay.File, u teleplay.Upload) (bool, error) {
 // NewsLife is how long a file counts as new after it was posted or sent.
 const NewsLife = 7 * 24 * time.Hour
 
-// noteArrival tells package news of a new video, unless it comes from another catalog or from the first scan of a channel.
+// noteArrival queues a new video for announcement, unless it comes from another catalog or from the first scan of a channel.
 func (t *Tx) noteArrival(f teleplay.File) error {
 	isCopied := f.Updated.Before(t.Now)
 	if f.Kind != teleplay.Video || isCopied || t.Now.Sub(f.Created) > NewsLife {

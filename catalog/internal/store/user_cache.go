@@ -35,7 +35,7 @@ func (d *DB) cacheOf(user int32) *userCache {
 	return c
 }
 
-// Shrinker is a value of Cached that is too large to stay whole, also for a user whose data is kept.
+// Shrinker is a value of Cached that can free part of its memory, even for a user whose data is kept.
 type Shrinker interface {
 	// DropIdle drops data that was last used before a time, and all of it unless hasRoom is true. It must not wait.
 	DropIdle(before time.Time, hasRoom bool)

@@ -17,7 +17,7 @@ func testUnsentFilesAreUnsafe(t *testing.T, tc *catalogtest.Catalog) {
 	o := originalOf("a.mkv", 1)
 	f := sendWithoutDoubt(t, tc, o)
 	check.OK(t, tc.MarkMissing(t.Context(), []int32{f.Message}, nil))
-	check.OK(t, tc.Moves.Ask(t.Context(), f.ID))
+	check.OK(t, tc.Moves.Enqueue(t.Context(), f.ID))
 	wantState(t, tc, tc.A, 0, o.File, sources.Result{State: sources.Present, File: f.ID, HasHash: true, Unsafe: true})
 }
 

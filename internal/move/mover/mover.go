@@ -32,7 +32,7 @@ type Catalog interface {
 	End(ctx context.Context, chats []int64, notice string) error
 
 	Refresh(ctx context.Context) error
-	Ask(ctx context.Context, files ...int32) error
+	Enqueue(ctx context.Context, files ...int32) error
 	Waiting(ctx context.Context, inTrash, alsoLost bool) ([]int32, error)
 	Stored(ctx context.Context) ([]int32, error)
 	Files(ctx context.Context, ids []int32) ([]repost.File, error)
@@ -146,7 +146,7 @@ func (m *Mover) SendAll(ctx context.Context, files []teleplay.File) error {
 	for _, f := range files {
 		ids = append(ids, f.ID)
 	}
-	if err := m.o.Catalog.Ask(ctx, ids...); err != nil {
+	if err := m.o.Catalog.Enqueue(ctx, ids...); err != nil {
 		return err
 	}
 	select {

@@ -73,7 +73,7 @@ func (w *worker) try(ctx context.Context, f repost.File, found sources, mayUploa
 		return gone
 	}
 	if f.Lost {
-		if err := w.o.Catalog.Ask(ctx, f.ID); err != nil {
+		if err := w.o.Catalog.Enqueue(ctx, f.ID); err != nil {
 			return err
 		}
 	}

@@ -21,7 +21,7 @@ func (w *worker) rescue(ctx context.Context, f repost.File, found sources) error
 	if err == nil || isRefusal(err) { // a refusal must not keep the move from ending
 		return nil
 	}
-	return cmp.Or(w.o.Catalog.Ask(ctx, f.ID), err) // the next round would skip a lost file
+	return cmp.Or(w.o.Catalog.Enqueue(ctx, f.ID), err) // the next round would skip a lost file
 }
 
 func (w *worker) moveSurvivors(ctx context.Context, f repost.File) error {
