@@ -24,7 +24,8 @@ import { ActionsButton } from '../tools/actions-button'
 import { useTools } from '../tools/tools'
 import { PosterBanner } from '../works/banner'
 import { FavouriteButton, WorkMenu } from '../works/work-menu'
-import styles from '../works/works.module.css'
+import styles from '../works/banner.module.css'
+import pageStyles from '../works/work-page.module.css'
 
 interface AlbumPageProps {
   album: WorkDetails
@@ -89,13 +90,13 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
     <Page name={titleOfWork(album)}>
       <PosterBanner work={album}>
         <p className={styles.facts}>
-          <Link to={paths.music} search={{ artist: album.artist ?? '' }} className={styles.artist}>
+          <Link to={paths.music} search={{ artist: album.artist ?? '' }} className={pageStyles.artist}>
             <bdi>{artistOf(album)}</bdi>
           </Link>
           {` · ${joinFacts(facts)}`}
         </p>
         {begun && duration !== null && (
-          <div className={styles.heard}>
+          <div className={pageStyles.heard}>
             <Meter dir="ltr" label={texts.heard} part={heard / duration} />
           </div>
         )}

@@ -19,7 +19,7 @@ import { WorkPoster } from '../cards/work-poster'
 import { useTools } from '../tools/tools'
 import tvStyles from './tv-banner.module.css'
 import { WorkTitle } from './work-title'
-import styles from './works.module.css'
+import styles from './banner.module.css'
 
 /** A dark panel with the backdrop of a work. Without one, it has the colours of another picture. */
 export function Banner({

@@ -3,13 +3,15 @@ import { Link } from '@tanstack/react-router'
 import { Info } from 'lucide-react'
 import { buttonClass } from '@/components/ui/button'
 import { Buttons } from '@/components/ui/page'
+import { classes } from '@/lib/classes'
 import { workTexts as texts } from '@/lib/texts/works'
 import { workQuery } from '../../api/works'
 import { type Work, workAddress } from '../../core/work'
 import { WorkPoster } from '../cards/work-poster'
 import { Banner, PlayLink, WorkFacts } from './banner'
 import { WorkTitle } from './work-title'
-import styles from './works.module.css'
+import styles from './banner.module.css'
+import textStyles from './work-text.module.css'
 
 /** The banner of Home. Its height does not depend on the plot, which arrives later. */
 export function Featured({ work }: { work: Work }) {
@@ -21,7 +23,7 @@ export function Featured({ work }: { work: Work }) {
         <WorkTitle work={work} heading="h2" />
         <WorkFacts work={work} />
         {plot && (
-          <p className={styles.plot} dir="auto" data-clamped>
+          <p className={classes(textStyles.plot, textStyles.shortPlot)} dir="auto" data-clamped>
             {plot}
           </p>
         )}

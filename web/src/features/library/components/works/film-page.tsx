@@ -24,7 +24,8 @@ import { useTools } from '../tools/tools'
 import { People } from './people'
 import { RelatedWorks } from './related-works'
 import { WorkHeader } from './work-header'
-import styles from './works.module.css'
+import styles from './banner.module.css'
+import pageStyles from './work-page.module.css'
 
 /** A film with its versions, its tracks and its extras. */
 export function FilmPage({ work, source }: { work: WorkDetails; source: Source }) {
@@ -38,7 +39,7 @@ export function FilmPage({ work, source }: { work: WorkDetails; source: Source }
     <Page name={work.title}>
       <WorkHeader work={work} buttons={play && <FilmButtons work={work} file={play} />}>
         {play && left && (
-          <div className={styles.progress}>
+          <div className={pageStyles.progress}>
             <Meter dir="ltr" label={cardTexts.watched} part={watchedPart(play) ?? 0} />
             {left}
           </div>
@@ -124,7 +125,7 @@ function Tracks({ work, file }: { work: WorkDetails; file: MediaFile }) {
   ]
   if (!facts.some(([, values]) => values.some(Boolean))) return null
   return (
-    <dl className={styles.tracks}>
+    <dl className={pageStyles.tracks}>
       {facts.map(
         ([name, values]) =>
           values.some(Boolean) && (

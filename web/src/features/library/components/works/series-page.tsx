@@ -18,7 +18,7 @@ import { People } from './people'
 import { RelatedWorks } from './related-works'
 import { WorkHeader } from './work-header'
 import { FavouriteButton } from './work-menu'
-import styles from './works.module.css'
+import styles from './work-page.module.css'
 
 /** In the address and among the seasons, the extras have this number. */
 const EXTRAS = 9999

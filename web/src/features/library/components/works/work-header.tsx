@@ -11,7 +11,7 @@ import { useTools } from '../tools/tools'
 import { PlayLink, PosterBanner, WorkFacts } from './banner'
 import { WorkMenu } from './work-menu'
 import { WorkSource } from './work-source'
-import styles from './works.module.css'
+import styles from './work-text.module.css'
 
 /** A plot with more characters is shortened, so that Play stays on the first screen. */
 const LONGEST_PLOT = 320

@@ -5,7 +5,7 @@ import { workEntry } from '../../core/item'
 import type { WorkDetails } from '../../core/work'
 import { ActionsButton } from '../tools/actions-button'
 import { useTools } from '../tools/tools'
-import styles from './works.module.css'
+import styles from './banner.module.css'
 
 export function WorkMenu({ work }: { work: WorkDetails }) {
   return <ActionsButton entry={workEntry(work)} shown={work.id} className={styles.round} />

@@ -8,7 +8,7 @@ import { workTexts } from '@/lib/texts/works'
 import { useWatchOnly } from '@/lib/viewer'
 import type { WorkDetails } from '../../core/work'
 import { MatchDialog } from './match-dialog'
-import styles from './works.module.css'
+import styles from './work-text.module.css'
 
 /** Names the provider of a description as its terms ask, and lets the owner change the match. */
 export function WorkSource({ work }: { work: WorkDetails }) {

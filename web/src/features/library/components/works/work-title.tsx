@@ -1,6 +1,6 @@
 import { usePicture } from '@/lib/use-picture'
 import { titleOfWork, type Work } from '../../core/work'
-import styles from './works.module.css'
+import styles from './work-title.module.css'
 
 /** The heading of a banner. A logo replaces the text, which then stays for screen readers. */
 export function WorkTitle({ work, heading: Heading }: { work: Work; heading: 'h1' | 'h2' }) {
