@@ -1,6 +1,5 @@
 /** Why a call has no answer. Screens decide what to show; words for people are in error-words. */
 export class ApiError extends Error {
-  declare private readonly brand: never
   override name = 'ApiError'
 
   constructor(

@@ -11,14 +11,10 @@ import { hasStatus, Retries } from './retries'
 const MOST_LOSSES = 3
 
 /** The server has asked for the same bytes too often. */
-export class LostError extends Error {
-  declare private readonly brand: never
-}
+export class LostError extends Error {}
 
 /** A piece was too large, and the next ones are smaller. */
-class TooLargeError extends Error {
-  declare private readonly brand: never
-}
+class TooLargeError extends Error {}
 
 interface Options {
   line: Line

@@ -5,9 +5,7 @@ const SAMPLES = 5
 const SAMPLE = 65_536
 
 /** The file is gone, has changed since it was chosen, or may not be read. */
-export class UnreadableError extends Error {
-  declare private readonly brand: never
-}
+export class UnreadableError extends Error {}
 
 /** Returns bytes of a file. Throws UnreadableError. */
 export async function readBytes(file: Blob, start: number, end: number): Promise<ArrayBuffer> {
