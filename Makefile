@@ -206,8 +206,6 @@ test-race: test-go programs
 test-web: web/node_modules/.package-lock.json
 	@cd web && $(NPM) run --silent test
 
-check: check-go check-web ## runs the linters and tests of Go, and the linters and unit tests of the web app
-
 check-go: $(PARTS_go)
 
 check-web: lint-web test-web
@@ -407,4 +405,4 @@ clean: ## removes all build output
 .PHONY: audit-go audit-web newest-ffmpeg pictures test-platforms platforms-webkit lint-windows
 .PHONY: lint-workflows test-media test-honesty check-android check-android-nodes format-android apk apk-test android-preview web-archive package package-test image-test
 .PHONY: goflags web test-android soak-contract soak-race soak-long soak-processes soak-apps soak-backups soak-simulated soak-evening soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
-.PHONY: help toolchain deps programs venvs build demo texts gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean
+.PHONY: help toolchain deps programs venvs build demo texts gen test test-all check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean
