@@ -72,7 +72,8 @@ func TestTrashedSubtitlesAreFoundByAllTags(t *testing.T) {
 		}
 		others := []int32{addByName(t, tc, "Kite.Day.en.srt"), addByName(t, tc, "Kite.1992.srt")}
 		check.Must(tc.TrashFiles(t.Context(), tc.A, slices.Concat([]int32{film}, want, others), false))(t)
-		catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET companion_of = NULL, work_id = NULL, subtitle_base = subtitle_key; UPDATE stored_keys SET version = 6`)
+		catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET companion_of = NULL, work_id = NULL, subtitle_base = subtitle_key;
+			UPDATE stored_keys SET version = 6`)
 		check.OK(t, tc.RefreshKeys(t.Context()))
 		slices.Sort(want)
 		check.Equal(t, check.Must(tc.TrashedSubtitles(t.Context(), tc.A, film))(t), want)

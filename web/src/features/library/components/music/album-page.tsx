@@ -90,7 +90,11 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
     <Page name={titleOfWork(album)}>
       <PosterBanner work={album}>
         <p className={styles.facts}>
-          <Link to={paths.music} search={{ artist: album.artist ?? '' }} className={pageStyles.artist}>
+          <Link
+            to={paths.music}
+            search={{ artist: album.artist ?? '' }}
+            className={pageStyles.artist}
+          >
             <bdi>{artistOf(album)}</bdi>
           </Link>
           {` · ${joinFacts(facts)}`}
