@@ -27,7 +27,7 @@ const (
 var ErrLimited = errors.New("the task needs a program that no node has")
 
 // Job is something that the leader does once for each file. Its work for one file is a task.
-// A new job is added in internal/server/leader_parts.go.
+// A new job is added in internal/leader/parts.go.
 type Job struct {
 	Name string // stored in the catalog, so it never changes
 	// Version begins with 1. Raise it when Run has become better: the job then runs again over the old files, slowly.

@@ -8,7 +8,7 @@ import (
 )
 
 // Stats contains the number of open streams of a node, and how many responses its API has sent
-// since New created the API. internal/server exports these numbers as metrics.
+// since New created the API. internal/health exports these numbers as metrics.
 type Stats struct {
 	Streams      int                    // number of open streams in which the node sends files to clients
 	EventStreams int                    // number of event streams that the node sends as the leader, including those that other nodes forward

@@ -8,7 +8,7 @@
 //
 // A post of a file is deleted only through the table channel_deletes. store.Tx.DeleteUnusedMessages fills it, and takes only
 // posts of the current storage channel that no stored file has; no caller passes an attached one. The bot works it off while no
-// other program uses its token. Before each batch, server.soleStorage demands that no other leader is known, and reads the pinned
+// other program uses its token. Before each batch, leader.guardedStorage demands that no other leader is known, and reads the pinned
 // list: this leader must have written it last, unless the library has none. A database that may be outdated empties the table;
 // see backups.Backups.HoldDeletions. These add posts:
 //

@@ -1,5 +1,5 @@
 // Package setting describes the settings that administrators change on the Server page, and remembers how a change has ended.
-// The list of these settings and their checks are in package server.
+// The list of these settings and their checks are in package settings.
 package setting
 
 import (
