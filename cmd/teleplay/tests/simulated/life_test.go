@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
-	"strconv"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -15,15 +14,15 @@ import (
 
 // TestLifeOfAHousehold lets two adults and a child use one or two whole nodes, in one or two houses, at random. It checks
 // each of lifePromises after each of the lifeActions and agingActions. At the end the machine is lost, and an old one returns.
-// "make soak" runs 1,000 seeds, and TELEPLAY_SEED runs one.
+// "make soak" runs 1,000 seeds, and TELEPLAY_SEED runs one, or a range such as 22-60.
 func TestLifeOfAHousehold(t *testing.T) {
 	t.Parallel()
 	first, last := uint64(1), uint64(21)
 	if needs.LongVariant() {
 		last = 1000
 	}
-	if seed, err := strconv.ParseUint(os.Getenv("TELEPLAY_SEED"), 10, 64); err == nil {
-		first, last = seed, seed
+	if n, _ := fmt.Sscanf(os.Getenv("TELEPLAY_SEED"), "%d-%d", &first, &last); n == 1 {
+		last = first
 	}
 	for seed := first; seed <= last; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
