@@ -259,6 +259,7 @@ func testVersionsThatPlay(t *testing.T, tc *catalogtest.Catalog) {
 	setRefusal(c, "")
 	want(large, small, large)
 	s.copies[large.Message] = whereabouts.Kept
+	check.OK(t, tc.AddDetected(ctx, large, teleplay.Detected{Duration: small.Duration}))
 	setRefusal(c, attach.NoAccess)
 	want(large, large)
 }

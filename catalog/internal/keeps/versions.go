@@ -93,10 +93,12 @@ func (k *activeKeep) watcherView(t *store.Tx, v *store.View) (*store.View, error
 
 // awaits reports whether one of the keep's sites has the old version but not all of the chosen one. If the keep has had the old
 // version so far, a node that has not answered yet counts as having it.
+// A file whose length is unread may be a clip, so it replaces no film yet.
 func (k *activeKeep) awaits(disks whereabouts.Home, old, chosen teleplay.File, wasKept bool) bool {
+	mayBeClip := chosen.Duration == 0 && (old.Duration > 0 || chosen.Address.Attached) // playing an attached file reads its length
 	for site, c := range disks.CopiesBySite(old) {
 		isThere := c == whereabouts.Kept || wasKept && c != whereabouts.Incomplete
-		if isThere && k.Target.IsFor(site) && disks.CopiesBySite(chosen)[site] != whereabouts.Kept {
+		if isThere && k.Target.IsFor(site) && (mayBeClip || disks.CopiesBySite(chosen)[site] != whereabouts.Kept) {
 			return true
 		}
 	}

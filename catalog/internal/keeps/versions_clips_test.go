@@ -31,14 +31,20 @@ func TestAClipReplacesNoKeptVersion(t *testing.T) {
 				tc.Keep(t, tc.A, target)
 				for _, clip := range []teleplay.File{
 					add("1080p.mp4", 40, 30<<20), add("1080p.mkv", 5400, 256<<10), add("2160p.mp4", 0, 40<<10),
-					add("2160p.mkv", 90_000, 40<<10), add("2160p.HDR.mkv", 300, 1500<<20),
+					add("2160p.mkv", 90_000, 40<<10), add("2160p.HDR.mkv", 300, 1500<<20), add("2160p.Remux.mkv", 60, 50<<30),
 				} {
 					s.copies[clip.Message] = whereabouts.Kept
 					tc.WatchUntil(t, tc.A, clip.ID, 35)
 					wantKeptAfterSweep(t, tc, film.Name)
+					delete(s.copies, clip.Message)
 				}
-				better := add("1080p.x265.mkv", 5390, 800<<20)
+				add("2160p.DV.mkv", 0, 1500<<20)
+				wantKeptAfterSweep(t, tc, film.Name)
+				better := add("1080p.x265.mkv", 0, 1600<<20)
 				s.copies[better.Message] = whereabouts.Kept
+				catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET unopened = true WHERE id = $1`, better.ID)
+				wantKeptAfterSweep(t, tc, film.Name, better.Name)
+				check.OK(t, tc.AddDetected(t.Context(), better, teleplay.Detected{Duration: 5390}))
 				wantKeptAfterSweep(t, tc, better.Name)
 			})
 		})

@@ -19,6 +19,8 @@ const (
 	smallPart, lowestBitRate = 0.25, 100_000
 	// assumedLength is for the bit rate of a film whose length is unknown, in seconds. It is that of a short episode.
 	assumedLength = 1200
+	// longestFilm limits the weight that a file can gain by stating a false length, in seconds.
+	longestFilm = 4 * 3600
 )
 
 // Measure is what tells a clip from a version.
@@ -29,13 +31,23 @@ type Measure struct {
 	Episodes int     // 0 counts as 1
 }
 
-// IsClipOf reports whether m is much shorter or much smaller than one episode of full. The length that a tiny file states is no evidence.
+// IsClipOf reports whether m is much shorter or much smaller than one episode of full.
 func (m Measure) IsClipOf(full Measure) bool {
-	one := full
-	if n := full.Episodes; n > 1 {
-		one.Length, one.Size = full.Length/float64(n), full.Size/int64(n)
+	if m.isTooSmall(full.oneEpisode()) {
+		return !full.isTooShort(m.oneEpisode()) || m.Weight() <= full.Weight()
 	}
-	return m.isTooSmall(one) || m.isTooShort(one) && !full.isTooSmall(m)
+	return m.isTooShort(full.oneEpisode()) && (!full.isTooSmall(m) || m.Weight() < full.Weight())
+}
+
+// Weight decides between a much shorter file and a much smaller one. The one that lacks more is the clip: a large trailer
+// beside a small film, or a stump that claims to be longer than its film.
+func (m Measure) Weight() float64 { return min(m.Length, longestFilm) * float64(m.Size) }
+
+func (m Measure) oneEpisode() Measure {
+	if n := m.Episodes; n > 1 {
+		m.Length, m.Size = m.Length/float64(n), m.Size/int64(n)
+	}
+	return m
 }
 
 func (m Measure) isTooShort(full Measure) bool {

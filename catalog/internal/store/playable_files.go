@@ -57,16 +57,18 @@ type Playable struct {
 	HasThumb, Book        bool
 
 	// These fields tell versions apart.
-	Name    string
-	ReadsAs string
-	Rank    int64 // the Order of works.Place, also for a film
-	Height  int
+	Name     string
+	ReadsAs  string
+	Rank     int64 // the Order of works.Place, also for a film
+	Height   int
+	Unopened bool // see tasks.Unopened
 
 	Added   time.Time
 	summary sqldb.NullText
 
 	// These are set only for a file with other versions.
-	Where                  int // see whereabouts.Answer.Rank; far lower for a clip
+	Where                  int  // see whereabouts.Answer.Rank; far lower for a clip
+	MayBeClip              bool // a length is still unknown
 	Lines                  int
 	Languages              []string // of its sound; none = unknown
 	SoundRank, QualityRank int      // how well it suits the user; lower is better
@@ -100,7 +102,7 @@ func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 		var kind teleplay.FileKind
 		err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, &f.Work, &f.Role, &f.Order, &f.Season,
 			&f.Episode, &f.Part, &f.Size, &f.Duration, &f.HasThumb, &f.Book, &kind, &f.LastEpisode, &f.AirsBefore,
-			&f.Name, &f.ReadsAs, &f.Rank, &f.Height, (*sqldb.Time)(&f.Added), &f.summary,
+			&f.Name, &f.ReadsAs, &f.Rank, &f.Height, &f.Unopened, (*sqldb.Time)(&f.Added), &f.summary,
 			&f.Position, &f.State.Duration, &f.Completed, &f.Again, (*sqldb.Time)(&f.Updated))
 		f.Start = f.State.Start(kind, f.Book, f.Duration)
 		return f, err
@@ -109,7 +111,7 @@ func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 		f.season, f.episode_number, f.part, f.file_size, f.duration,
 		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), `+IsBook+`, f.file_type, f.last_episode,
 		coalesce(CASE WHEN f.role = 'special' THEN (SELECT e.airs_before FROM work_episodes e WHERE e.file_id = f.id) END, 0),
-		f.file_name, f.reads_as, f.work_order, f.height, f.created_at, f.summary, `+selectState+`
+		f.file_name, f.reads_as, f.work_order, f.height, f.unopened, f.created_at, f.summary, `+selectState+`
 		FROM files f `+s.Index+JoinProgress+s.Where+` AND `+playable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
 	byWork := map[int32][]Playable{}
 	for _, f := range files {

@@ -57,6 +57,7 @@ func (r workReader) sortVersions(byWork map[int32][]store.Playable) error {
 			versions[i].Where, versions[i].Lines = answers[f.ID].Rank(), linesOf(f)
 		}
 		versions.rankClips()
+		versions.markPossibleClips()
 		slices.SortStableFunc(versions, func(a, b store.Playable) int { return slices.Compare(quality(b), quality(a)) })
 		versions.readLanguages()
 		tastes[versions[0].Work].rank(versions)
@@ -101,5 +102,9 @@ func linesOf(f store.Playable) int {
 
 // quality returns what makes a version better than another, the most important first.
 func quality(f store.Playable) []int64 {
-	return []int64{int64(f.Where), -f.Rank, int64(f.Lines), f.Size}
+	var doubt int64
+	if f.MayBeClip {
+		doubt = 1
+	}
+	return []int64{int64(f.Where), -doubt, -f.Rank, int64(f.Lines), f.Size}
 }

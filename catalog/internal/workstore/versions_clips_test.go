@@ -35,3 +35,37 @@ func TestAClipDoesNotStandForItsFilm(t *testing.T) {
 		check.Equal(t, v.ViewOfWork(t, film).Play.ID, film.ID)
 	})
 }
+
+func TestPlayPrefersWhatCannotBeAClip(t *testing.T) {
+	type file struct {
+		seconds   float64
+		megabytes int64
+		unopened  bool
+	}
+	for name, c := range map[string]struct {
+		old, sharper file
+		wins         bool
+	}{
+		"trailer of a small film":   {file{5400, 40, false}, file{120, 300, false}, false},
+		"trailer of an unread film": {file{0, 900, true}, file{120, 300, false}, false},
+		"unread":                    {file{5400, 900, false}, file{0, 1500, false}, false},
+		"unopened and smaller":      {file{5400, 900, false}, file{0, 400, true}, false},
+		"unopened and larger":       {file{5400, 900, false}, file{0, 1500, true}, true},
+		"both unread":               {file{0, 900, false}, file{0, 800, false}, true},
+		"beside an unread film":     {file{0, 900, false}, file{5400, 800, false}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
+				add := func(name string, f file) teleplay.File {
+					u := tc.NextUpload(tc.A, name)
+					u.File.Duration, u.File.Size = f.seconds, f.megabytes<<20
+					added := check.Must(tc.AddFile(t.Context(), u))(t)
+					catalogtest.Exec(t, tc.OpenRaw(t), `UPDATE files SET unopened = $2 WHERE id = $1`, added.ID, f.unopened)
+					return added
+				}
+				old, sharper := add("Harbour (2011) 720p.mp4", c.old), add("Harbour (2011) 1080p.mp4", c.sharper)
+				check.Equal(t, tc.ViewOfWork(t, old).Play.ID == sharper.ID, c.wins)
+			})
+		})
+	}
+}
