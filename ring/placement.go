@@ -65,6 +65,7 @@ type ownerTable struct {
 	// For each partition, successors has the node that becomes the owner when the owner is gone, as
 	// an index into weighted; noNode = there is none.
 	successors []uint16
+	shares     map[NodeID]float64 // which part of all partitions each node owns
 }
 
 // build computes for each partition the owner, and the successor: the node that becomes the owner
@@ -78,19 +79,26 @@ func (p placement) build(weighted []weightedNode) *ownerTable {
 			c.owners[i] = noNode
 		}
 	}
+	c.shares = map[NodeID]float64{}
+	if len(weighted) == 1 {
+		c.shares[weighted[0].id] = 1
+	}
 	if len(weighted) < 2 {
 		return c
 	}
 	owners := p.prepare(weighted)
 	c.owners = owners(-1)
 	for i := range weighted {
+		owned := 0
 		// The successor is the node that becomes the owner if the owners are computed again without
 		// the current owner.
 		for part, other := range owners(i) {
 			if c.owners[part] == uint16(i) {
 				c.successors[part] = other
+				owned++
 			}
 		}
+		c.shares[weighted[i].id] = float64(owned) / partitions
 	}
 	return c
 }

@@ -1,7 +1,6 @@
 package ring
 
 import (
-	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -53,12 +52,5 @@ func (s *Snapshot) ownedFraction(site string, id NodeID) float64 {
 	if c == nil {
 		return 0
 	}
-	i := slices.IndexFunc(c.weighted, func(n weightedNode) bool { return n.id == id })
-	n := 0
-	for _, owner := range c.owners {
-		if int(owner) == i {
-			n++
-		}
-	}
-	return float64(n) / partitions
+	return c.shares[id]
 }
