@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/cluster/machines"
 )
 
 // These actions take a house, a disk or the right time away for a while. People expect that this loses nothing.
@@ -91,7 +93,51 @@ func inviteHouseAgain(h *household, a *adult) bool {
 	if made.Site != secondHouse {
 		h.t.Errorf("the invitation is for the new house %q, want %q", made.Site, secondHouse)
 	}
+	if h.oneIn(2) {
+		h.say(a, "gives the follower a new key, as joining does on a copied directory")
+		h.must(os.Remove(filepath.Join(h.follower.data, "node.key")))
+	}
 	h.joinFollower(a)
+	var listed []machines.Machine
+	if !h.comesTrue(time.Minute, func() bool { listed, _ = h.listedFollowers(); return len(listed) == 1 }) {
+		h.t.Errorf("the follower is listed as %+v", listed)
+	}
+	return true
+}
+
+// listedFollowers returns what the Server page shows of the follower's machine, and of the last removal.
+func (h *household) listedFollowers() ([]machines.Machine, *machines.Removal) {
+	var page struct {
+		Machines []machines.Machine
+		Removal  *machines.Removal
+	}
+	h.call(h.adults[0].token, "GET", "/api/admin/machines", nil, &page)
+	name := h.follower.nodeName()
+	return where(page.Machines, func(m machines.Machine) bool { return m.Name == name }), page.Removal
+}
+
+// removeClosedHouse gives no consent, so the machine stays. When it runs again, the refusal is forgotten.
+func removeClosedHouse(h *household, a *adult) bool {
+	if h.follower == nil || !h.followerOff {
+		return false
+	}
+	listed, removal := h.listedFollowers()
+	if len(listed) == 0 {
+		return false
+	}
+	h.say(h.adults[0], "wants to remove the follower, which is off")
+	h.call(h.adults[0].token, "POST", "/api/admin/nodes/"+listed[0].ID+"/remove", machines.Consent{}, nil)
+	h.comesTrue(keepTime, func() bool {
+		_, removal = h.listedFollowers()
+		return removal == nil || removal.State != machines.Copying
+	})
+	if removal == nil || removal.State != machines.WouldLose {
+		h.t.Fatalf("the removal of a silent machine is not refused: %+v", removal)
+	}
+	openHouse(h, a)
+	if !h.comesTrue(time.Minute, func() bool { _, removal = h.listedFollowers(); return removal == nil }) {
+		h.t.Errorf("the follower runs again, but the Server page still shows %+v", removal)
+	}
 	return true
 }
 

@@ -26,17 +26,27 @@ func (h *household) isUnkept(f *lifeFile) bool {
 	return !f.atHome && !slices.ContainsFunc(h.keeps, func(k lifeKeep) bool { return k.file == f })
 }
 
-func sendShortClip(h *household, a *adult) bool { return h.tryClip(a, 20_000, 40) }
-func sendTinyClip(h *household, a *adult) bool  { return h.tryClip(a, 2000, lifeLength) }
+func sendShortClip(h *household, a *adult) bool { return h.tryClip(a, 20_000, 40, true) }
+func sendTinyClip(h *household, a *adult) bool  { return h.tryClip(a, 2000, lifeLength, true) }
+
+// sendLargeClip sends a clip beside which most of the model's films are far too small.
+func sendLargeClip(h *household, a *adult) bool { return h.tryClip(a, 100_000, 40, true) }
+
+// sendUnreadClip sends a clip that is larger than most films, and whose length only a player finds.
+func sendUnreadClip(h *household, a *adult) bool { return h.tryClip(a, 30_000, 40, false) }
 
 // tryClip: a clip neither replaces a kept film, nor wins Play, nor passes on its marks. At the end the adult deletes it.
-func (h *household) tryClip(a *adult, size, seconds int) bool {
+func (h *household) tryClip(a *adult, size, seconds int, statesLength bool) bool {
 	film, ok := h.ownFile(a, func(f *lifeFile) bool { return f.length >= lifeLength && h.isUploadedFilm(f) && h.isUnkept(f) })
 	if !ok {
 		return false
 	}
 	keep := h.keepFilm(a, film)
-	clip := h.sendClip(a, film.title.name+" 1080p.mkv", size, seconds)
+	stated := 0
+	if statesLength {
+		stated = seconds
+	}
+	clip := h.sendClip(a, film.title.name+" 1080p.mkv", size, stated)
 	h.wait(swapTime)
 	if !h.disksKeep(film) {
 		h.t.Errorf("the keep has given up %v for the clip %v", film, clip)

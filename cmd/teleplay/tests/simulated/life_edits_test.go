@@ -82,7 +82,12 @@ func (h *household) checkEdit(c *lifeChannel, old, f *lifeFile) {
 	if f.id == old.id {
 		h.movePlaces(old.item, f.item, !slices.ContainsFunc(h.liveFiles(), func(other *lifeFile) bool { return other.item == old.item }))
 	}
-	if f.id != old.id && !h.hasKept && len(h.folderLinks) == 0 && old.user == c.owner.user {
+	if f.id == old.id && slices.Contains(h.unreported, old) {
+		h.t.Errorf("%v has replaced %v, which a closed house keeps", f, old)
+	}
+	// After a restore, any file may be on a machine of the cluster that has not reported since.
+	mayBeKept := h.hasKept || (h.followerOff && h.wentBack) || slices.ContainsFunc(h.oldMachines, func(m oldMachine) bool { return m.inCluster })
+	if f.id != old.id && !mayBeKept && len(h.folderLinks) == 0 && old.user == c.owner.user {
 		h.t.Errorf("%v has not got the id of %v", f, old)
 	}
 	for folder, link := range h.folderLinks {

@@ -1,16 +1,24 @@
 package simulated_test
 
 import (
+	"database/sql"
 	"errors"
+	"fmt"
+	"io"
 	"io/fs"
 	"net/netip"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
+	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/ingest"
 )
 
 // These actions bring back an earlier state of the library: an old machine, a copied directory, or an earlier database.
@@ -30,7 +38,6 @@ type dataCopy struct {
 	data     string
 	storage  *lifeChannel
 	restores int
-	token    string // the administrator's
 	messages []sentMessage
 	hasTrash bool
 }
@@ -125,7 +132,7 @@ func copyDirectory(h *household, a *adult) bool {
 		return false
 	}
 	h.say(a, "copies the leader's data directory")
-	c := dataCopy{storage: h.channels[0], restores: h.restores, token: h.adults[0].token, messages: slices.Clone(h.messages)}
+	c := dataCopy{storage: h.channels[0], restores: h.restores, messages: slices.Clone(h.messages)}
 	c.hasTrash = slices.ContainsFunc(h.files, func(f *lifeFile) bool { return f.exists && f.trashed })
 	h.whileOff(func() { c.data = h.copyOfData() })
 	h.dataCopies = append(h.dataCopies, c)
@@ -158,7 +165,7 @@ func startEarlierDatabase(h *household, a *adult) bool {
 }
 
 // runCopy uses up a copy. It runs in the leader's place, while all nodes are off. After a restore it must stop. Otherwise it
-// raises an alarm, and noFileIsLost checks that its trash has deleted nothing.
+// catches up and raises an alarm, and noFileIsLost checks that its trash has deleted nothing.
 func (h *household) runCopy(a *adult, what string, dataOf func(dataCopy) string) bool {
 	c, ok := pick(h.random, where(h.dataCopies, func(c dataCopy) bool {
 		hasNoNewMessages := slices.Equal(c.messages, h.messages) // its bot would store their files again
@@ -169,6 +176,8 @@ func (h *household) runCopy(a *adult, what string, dataOf func(dataCopy) string)
 	}
 	h.dataCopies = where(h.dataCopies, func(other dataCopy) bool { return other.data != c.data })
 	h.say(a, "runs %s for a while", what)
+	h.waitForUrgentBackup()
+	h.wentBack = true
 	h.whileOff(func() {
 		n := h.machineWith(dataOf(c), h.host)
 		if c.restores < h.restores {
@@ -176,8 +185,12 @@ func (h *household) runCopy(a *adult, what string, dataOf func(dataCopy) string)
 			h.wantStopped(n)
 			return
 		}
-		n.start()
-		h.wantAlarm(n, c.token, "other_database")
+		n.catchesUp = true
+		_, err := n.startAndCatchUp()
+		h.must(err)
+		token, _ := n.logIn(0)
+		h.wantAlarm(n, token, "other_database")
+		h.wantCaughtUp(n)
 		if c.hasTrash {
 			h.wait(simulatedTrashLife + 2*time.Minute)
 		}
@@ -185,6 +198,91 @@ func (h *household) runCopy(a *adult, what string, dataOf func(dataCopy) string)
 		for _, reader := range h.adults {
 			h.readAnnouncements(reader) // the copy does not know what people were told since
 		}
+		caughtUp, err := h.startAndCatchUp()
+		h.must(err)
+		for _, a := range where(h.adults[:], func(*adult) bool { return caughtUp }) {
+			a.token, a.user = h.logIn(a.person)
+		}
+		h.stop()
 	})
 	return backUp(h, a) // the copy may have made the newest backup
+}
+
+// startAndCatchUp does what teleplay serve does with a database that may be outdated.
+func (n *simulatedNode) startAndCatchUp() (caughtUp bool, err error) {
+	if err := n.tryStart(joinTime); !errors.Is(err, backup.ErrBehind) {
+		return false, err
+	}
+	n.must(recovery.CatchUp(n.t.Context(), &cli.Program{Stdout: n.t.Output(), Stderr: io.Discard}, n.connectedSettings(), n.log))
+	return true, n.tryStart(joinTime)
+}
+
+// wantCaughtUp: a node with an earlier database has each file that was stored since, and no share that was ended.
+func (h *household) wantCaughtUp(n *simulatedNode) {
+	db, err := sql.Open("sqlite", "file:"+filepath.Join(n.data, config.DefaultDatabase)+"?mode=ro&_pragma=busy_timeout(5000)")
+	h.must(err)
+	defer db.Close()
+	has := func(query string, id int64) (found bool) {
+		h.must(db.QueryRow(`SELECT EXISTS (`+query+`)`, id).Scan(&found))
+		return found
+	}
+	for id, f := range h.folders {
+		if !f.shared && has(`SELECT 1 FROM shares WHERE folder_id = $1`, int64(id)) {
+			h.t.Errorf("the earlier database shares %v again", f)
+		}
+	}
+	for _, f := range where(h.liveFiles(), func(f *lifeFile) bool { return f.post == nil && f.inTelegram() }) {
+		if !has(`SELECT 1 FROM files WHERE file_size = $1`, f.size) {
+			h.t.Errorf("the earlier database lacks %v", f)
+		}
+	}
+}
+
+// deleteNewestBackup deletes the pinned list too, as somebody does who tidies the channel. The node must still make backups.
+func deleteNewestBackup(h *household, a *adult) bool {
+	if !backUp(h, a) {
+		return false
+	}
+	newest := func(heading string) (id int32) {
+		for post, text := range h.textsOf(h.channels[0]) {
+			if strings.HasPrefix(text, heading) {
+				id = max(id, post.ID)
+			}
+		}
+		return id
+	}
+	h.say(a, "deletes the newest backup and the pinned list")
+	deleted := newest(ingest.BackupHeading)
+	h.whileOff(func() {
+		for _, id := range []int32{deleted, newest(ingest.BackupListHeading)} {
+			h.control("DELETE", fmt.Sprint(h.channels[0].messages(), "/", id), nil, nil)
+		}
+	})
+	if !h.comesTrue(7*time.Minute, func() bool { return newest(ingest.BackupHeading) > deleted && newest(ingest.BackupListHeading) != 0 }) {
+		h.t.Error("the node does not replace the deleted backup and the list")
+	}
+	h.wait(settleTime)
+	return true
+}
+
+// hideList starts a leader that cannot read the pinned list. The library may be restored elsewhere, so no trash may expire.
+func hideList(h *household, a *adult) bool {
+	trashed := where(h.files, func(f *lifeFile) bool { return f.exists && f.spot.value.trashed })
+	if h.key == nil || len(trashed) == 0 {
+		return false
+	}
+	h.say(a, "starts the leader while Telegram returns no posts")
+	h.whileOff(func() {
+		h.observe()
+		trashed = where(trashed, func(f *lifeFile) bool { return f.spot.value.trashed })
+		refusal := map[string]any{"error": map[string]any{"code": 500, "message": "INTERNAL"}}
+		h.control("POST", "/faults", map[string]any{"method": "channels.getMessages", "count": 0, "do": refusal}, nil)
+	})
+	h.wait(simulatedTrashLife + time.Minute)
+	h.observe()
+	for _, f := range where(trashed, func(f *lifeFile) bool { return !f.spot.value.trashed }) {
+		h.t.Errorf("%v has left the trash while the leader could not read the pinned list", f)
+	}
+	h.whileOff(func() { h.control("DELETE", "/faults", nil, nil) })
+	return true
 }

@@ -36,7 +36,8 @@ type lifeModel struct {
 	opened          map[string]string    // see isDue
 	byAddress       map[string]*lifeFile // by each of their present and former addresses
 
-	restores    int // each has begun a generation
+	restores    int  // each has begun a generation
+	wentBack    bool // the library has been restored, or has had an earlier database
 	oldMachines []oldMachine
 	dataCopies  []dataCopy
 

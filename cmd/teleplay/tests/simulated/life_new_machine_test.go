@@ -1,7 +1,6 @@
 package simulated_test
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -9,7 +8,6 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
-	"github.com/teleplay/teleplay/internal/backup"
 )
 
 // These actions move the library of a single node to a new machine. The old one then joins with its last copies.
@@ -44,6 +42,7 @@ func moveWithOlderBackup(h *household, a *adult) bool {
 func (h *household) moveAndNameLastCopies(a *adult, b lifeBackup, file string, wanted func(*lifeFile) bool) {
 	lastCopies := where(h.liveFiles(), func(f *lifeFile) bool { return f.atHome && f.postLost && wanted(f) })
 	var report string
+	machine := h.nodeName()
 	h.replaceMachine(a, b, func() {
 		h.data = h.t.TempDir()
 		h.emptyDatabase()
@@ -52,6 +51,8 @@ func (h *household) moveAndNameLastCopies(a *adult, b lifeBackup, file string, w
 		for _, f := range lastCopies {
 			if !f.exists || f.isLive() && f.postLost && !strings.Contains(report, fmt.Sprintf("%q is kept at home", f.name)) {
 				h.t.Errorf("the restore does not name the last copy %v", f)
+			} else if f.isLive() && f.postLost && !strings.Contains(report, machine) {
+				h.t.Errorf("the restore does not name the machine %s, which has the last copy %v", machine, f)
 			}
 		}
 	})
@@ -75,23 +76,43 @@ func startNewMachineLate(h *household, a *adult) bool {
 	h.settle()
 	h.say(a, "starts the new machine")
 	h.replaceMachine(a, b, func() {
-		h.data, h.catchesUp = next, true
-		if err := h.tryStart(joinTime); errors.Is(err, backup.ErrBehind) {
-			h.must(recovery.CatchUp(h.t.Context(), &cli.Program{Stdout: h.t.Output(), Stderr: io.Discard}, h.connectedSettings(), h.log))
-		} else {
-			h.must(err)
-			h.stop()
-		}
-		h.catchesUp = false
-	}, func() {})
+		h.data = next
+		_, err := h.startAndCatchUp()
+		h.must(err)
+		h.stop()
+	}, func() { proctest.WantText(h.t, h.botTexts(0), "has caught up") })
 	return true
+}
+
+// undoTrialRestore restores the library on a laptop, which deposes the leader. Then it makes the leader's library current again.
+func undoTrialRestore(h *household, a *adult) bool {
+	if len(h.formerChannels) > 0 || !backUp(h, a) {
+		return false
+	}
+	h.say(a, "tries a restore on a laptop, and undoes it")
+	h.stop()
+	h.goBack(h.backups[len(h.backups)-1], true, func(atLoss) {
+		own := h.data
+		h.data = h.t.TempDir()
+		h.emptyDatabase()
+		h.restoreFile("")
+		h.putMachineAside()
+		h.data = own
+		laptop := h.oldMachines[len(h.oldMachines)-1]
+		laptop.start()
+		h.wait(joinTime)
+		laptop.stop()
+		h.wantSuperseded(supersedeTime)
+		h.must(recovery.MakeCurrent(h.t.Context(), &cli.Program{Stdout: h.t.Output(), Stderr: io.Discard}, h.connectedSettings(), h.log))
+	})
+	return backUp(h, a)
 }
 
 // replaceMachine lets restore give the stopped leader another data directory, with a library that is at least as new as b.
 // It calls check before the old machine joins.
 func (h *household) replaceMachine(a *adult, b lifeBackup, restore, check func()) {
 	h.stop()
-	h.goBack(b, false, func(atLoss) {
+	h.goBack(b, true, func(atLoss) {
 		old := h.machineWith(h.data, h.host.Next())
 		restore()
 		old.env = append(old.env, clusterSettings(old.host, h.host)...)

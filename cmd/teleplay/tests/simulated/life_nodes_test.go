@@ -5,6 +5,8 @@ import (
 	"os"
 	"slices"
 	"time"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 )
 
 // These actions stop and start the nodes.
@@ -62,7 +64,7 @@ func switchFollower(h *household, a *adult) bool {
 	case h.followerOff:
 		h.say(a, "starts the follower")
 		h.follower.start()
-		h.followerIsStale = false
+		h.followerIsStale, h.unreported = false, nil
 		clear(h.opened)
 	case h.oneIn(2):
 		h.say(a, "stops the follower")
@@ -74,6 +76,25 @@ func switchFollower(h *household, a *adult) bool {
 	h.followerOff = !h.followerOff
 	h.awaitCluster()
 	return true
+}
+
+// switchLeaderOff: the follower says which machine people must look at.
+func switchLeaderOff(h *household, a *adult) bool {
+	if len(h.runningNodes()) < 2 || h.followerIsStale {
+		return false
+	}
+	h.say(a, "switches the leader off for a minute")
+	h.stop()
+	h.wait(time.Minute)
+	_, body := h.follower.request(a.token, "GET", "/api/files", nil)
+	proctest.WantText(h.t, string(body), "The machine "+h.nodeName()+" has the library, but is off")
+	h.startLeader()
+	return true
+}
+
+func (n *simulatedNode) nodeName() string {
+	s := n.connectedSettings()
+	return s.Name()
 }
 
 // runOtherVersion: meanwhile the follower serves nothing, and it loses nothing.

@@ -99,6 +99,9 @@ func loseMachine(h *household, a *adult) bool {
 	for _, f := range where(h.files, func(f *lifeFile) bool { return (f.atHome || f.stranded) && !h.keepAllOf(f, h.nodes()[1:]) }) {
 		f.atHome, f.stranded = false, false
 	}
+	if h.twoHouses && h.followerOff {
+		h.unreported = where(h.liveFiles(), func(f *lifeFile) bool { return f.atHome })
+	}
 	b := h.backups[len(h.backups)-1]
 	h.loseDatabase(b)
 	h.goBack(b, quiet, func(atLoss) {
@@ -146,7 +149,7 @@ func restoreOlderBackup(h *household, a *adult) bool {
 	if ok {
 		h.say(a, "restores the backup of step %d on the same machine", b.step)
 		h.stop()
-		h.goBack(b, false, func(atLoss) { h.restoreFile(b.file) })
+		h.goBack(b, true, func(atLoss) { h.restoreFile(b.file) })
 		backUp(h, a)
 	}
 	return ok
@@ -169,7 +172,7 @@ func putBackDatabase(h *household, a *adult) bool {
 		database, err := os.ReadFile(b.database)
 		h.must(err)
 		h.must(os.WriteFile(filepath.Join(h.data, config.DefaultDatabase), database, 0o600))
-		if err := h.tryStart(joinTime); err != nil {
+		if _, err := h.startAndCatchUp(); err != nil {
 			h.wantChannelNamed(err)
 			h.restoreFile(b.file)
 			return
@@ -183,11 +186,13 @@ func putBackDatabase(h *household, a *adult) bool {
 	return true
 }
 
-// goBack lets bringBack give the stopped leader a library that is at least as new as b, and checks it.
+// goBack lets bringBack give the stopped leader a library that is at least as new as b, and checks it. If quiet is true, a backup or the
+// replaced database knows all ended access.
 func (h *household) goBack(b lifeBackup, quiet bool, bringBack func(atLoss)) {
 	h.observe()
 	before := h.noteLoss()
 	h.closeDatabase()
+	h.wentBack = true
 	bringBack(before)
 	h.startLeader()
 	for _, a := range h.adults {

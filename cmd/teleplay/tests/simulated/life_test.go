@@ -17,7 +17,7 @@ import (
 // "make soak" runs 1,000 seeds, and TELEPLAY_SEED runs one, or a range such as 22-60.
 func TestLifeOfAHousehold(t *testing.T) {
 	t.Parallel()
-	first, last := uint64(1), uint64(21)
+	first, last := uint64(1), uint64(27)
 	if needs.LongVariant() {
 		last = 1000
 	}
@@ -66,7 +66,8 @@ type household struct {
 	follower        *simulatedNode // nil = the leader is alone
 	twoHouses       bool           // the follower is in the second one
 	followerOff     bool
-	followerIsStale bool // nobody has restarted it since the library began
+	unreported      []*lifeFile // what the follower kept when the library was restored without it
+	followerIsStale bool        // nobody has restarted it since the library began
 
 	lostPosts      []string                                // how the addresses begin that people have deleted or lost for good
 	formerChannels []*lifeChannel                          // the earlier storage channels, the first one first
@@ -89,6 +90,7 @@ func hasTwoHouses(seed uint64) bool { return seed%4 == 2 }
 func newHousehold(t *testing.T, seed uint64) *household {
 	h := &household{simulatedNode: newSimulatedNode(t, "KEEP_WAIT=1m"), lifeModel: newLifeModel(), source: rand.NewPCG(seed, 0), topics: topicsOf(seed)}
 	h.random = rand.New(h.source)
+	h.catchesUp = true // as in teleplay serve. A start that asks for it without a reason fails the test
 	t.Cleanup(h.closeDatabase)
 	if seed%2 == 0 {
 		h.twoHouses = hasTwoHouses(seed)
