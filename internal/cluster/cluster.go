@@ -56,12 +56,13 @@ type Cluster struct {
 	removed     removedNodes
 	restart     restart
 	lastLeader  atomic.Pointer[config.LastLeader]
-	unreachable atomic.Pointer[string] // the last result of WatchUnreachable
+	unreachable atomic.Pointer[string]      // the last result of WatchUnreachable
+	silent      map[ring.NodeID]*silentNode // only WatchUnreachable uses it, and only one call of it runs at a time
 }
 
 // Open opens the port for other nodes, if CLUSTER_SECRET is set. The node joins the cluster only in Run.
 func Open(o Options) (*Cluster, error) {
-	c := &Cluster{Options: o}
+	c := &Cluster{Options: o, silent: map[ring.NodeID]*silentNode{}}
 	c.gate.cluster, c.library.cluster, c.removed.cluster = c, c, c
 	c.HTTPS = newHTTPS(c)
 	c.lastLeader.Store(new(o.Settings.ReadLastLeader()))

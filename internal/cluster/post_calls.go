@@ -38,7 +38,7 @@ const (
 )
 
 // maxMissing is how many reports of missing posts can wait to be sent.
-const maxMissing = 256
+const maxMissing = 1000
 
 var errNoSuchPost = wording.Fail(teleplay.ErrNotFound, "no_such_post", texts.New("No file of the library has this post."))
 

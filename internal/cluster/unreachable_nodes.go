@@ -40,7 +40,7 @@ const pulseCall Call[None, None] = "pulse"
 
 // WatchUnreachable updates Problems.Unreachable until ctx ends. It does not call a node for which isHeard returns true.
 func (c *Cluster) WatchUnreachable(ctx context.Context, isHeard func(ring.NodeID) bool) {
-	u := &unreachableNodes{c, map[ring.NodeID]*silentNode{}, isHeard}
+	u := &unreachableNodes{c, c.silent, isHeard}
 	for sleep.For(ctx, reachInterval) == nil {
 		var problems []string
 		for _, m := range c.Members()[1:] {

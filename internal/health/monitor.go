@@ -64,16 +64,17 @@ type Leader struct {
 // port, PRIVATE_BIND. This port needs no login, so the data contains no names of users or files.
 type Monitor struct {
 	Options
-	API       *api.API
-	started   time.Time
-	alarms    alarms
-	incidents incidents
+	API        *api.API
+	started    time.Time
+	memorySize int64 // of the memory cache
+	alarms     alarms
+	incidents  incidents
 }
 
 // NewMonitor registers the handlers for the other nodes' calls. The monitor observes the API, and the API shows its
 // status, so newAPI makes the API for it.
 func NewMonitor(o Options, newAPI func(*Monitor) *api.API) *Monitor {
-	m := &Monitor{Options: o, started: time.Now()}
+	m := &Monitor{Options: o, started: time.Now(), memorySize: o.Settings.MemoryCacheSize()}
 	m.API = newAPI(m)
 	statusCall.Handle(o.Cluster, func(ctx context.Context, _ string, _ cluster.None) (nodeReport, error) { return m.report(ctx), nil })
 	traceCall.Handle(o.Cluster, func(context.Context, string, cluster.None) (bugreport.Process, error) { return m.ownProcess(), nil })
@@ -180,7 +181,7 @@ func (m *Monitor) ownStatus() api.Node {
 	n := api.Node{
 		Started: api.Time{Time: m.started}, Skew: pool.Skew.Seconds(), Running: engine.Running, Queued: engine.Queued,
 		Streams: edge.Streams, EventStreams: edge.EventStreams,
-		Memory: api.Tier{Bytes: memory.Bytes, Pinned: memory.Pinned, Size: m.Settings.MemoryCacheSize()}, Served: m.chunkSources(), Bots: []api.Bot{}, Alarms: m.alarms.list(),
+		Memory: api.Tier{Bytes: memory.Bytes, Pinned: memory.Pinned, Size: m.memorySize}, Served: m.chunkSources(), Bots: []api.Bot{}, Alarms: m.alarms.list(),
 		Sent: &api.Sent{Bytes: engine.Sent, FromCache: engine.SentFromCache}, Converter: m.Converter.Status(),
 	}
 	if m.Disk != nil {

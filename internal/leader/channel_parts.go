@@ -7,6 +7,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/attach/follow"
 	"github.com/teleplay/teleplay/internal/backup"
@@ -19,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
@@ -54,12 +56,8 @@ func (l *Leader) openChannelParts(ctx context.Context, formerAccount teleplay.Pe
 	if err != nil {
 		return err
 	}
-	tg := o.Bots.Options
-	tg.Channel, tg.IsOriginal, tg.UploadLimit = storage.Current(), db.PostChecks.IsOriginal, l.limits.UploadRate
-	if tg.Library, err = db.LibraryID(ctx); err != nil {
-		return err
-	}
-	if tg.Restored, err = db.RestoredAt(ctx); err != nil {
+	tg, err := mainBotOptions(ctx, db, o.Bots.Options, storage, l.limits)
+	if err != nil {
 		return err
 	}
 	p := &ChannelParts{leader: l, storage: storage, restored: tg.Restored, formerAccount: formerAccount}
@@ -84,6 +82,15 @@ func (l *Leader) openChannelParts(ctx context.Context, formerAccount teleplay.Pe
 	p.mover = p.newMover(guard, refusals)
 	l.current.Store(p)
 	return p.serveAPI(ctx)
+}
+
+// mainBotOptions adds what the catalog knows to the options of the node's bots.
+func mainBotOptions(ctx context.Context, db *catalog.DB, o telegram.Options, storage posts.Storage, limits *settings.Limits) (_ telegram.Options, err error) {
+	o.Channel, o.IsOriginal, o.UploadLimit = storage.Current(), db.PostChecks.IsOriginal, limits.UploadRate
+	if o.Library, err = db.LibraryID(ctx); err == nil {
+		o.Restored, err = db.RestoredAt(ctx)
+	}
+	return o, err
 }
 
 // run runs the parts until ctx ends or one of them fails.

@@ -103,7 +103,7 @@ func Open(ctx context.Context, o Options) (_ *Leader, err error) {
 	}
 	db.Disks, db.Telegram = o.Inventory, observedTelegram{t}
 	watchers := keep.NewWatchers(watchedFilms{db, openedNoter(db, o.Log)}, o.Log)
-	planner := newPlanner(db, o, watchers, limits)
+	planner := keep.New(plannerOptions(db, o, watchers, limits))
 	lookups := newLookups(db, o.Settings)
 	calls := cluster.LeaderCalls{}
 	l := &Leader{

@@ -36,8 +36,8 @@ func applySettings(ctx context.Context, db *catalog.DB, o Options) error {
 	return db.NoteSettings(ctx, o.Settings.ForBackup())
 }
 
-// newPlanner returns the part that decides which chunks the nodes fetch in advance.
-func newPlanner(db *catalog.DB, o Options, watchers *keep.Watchers, limits *settings.Limits) *keep.Planner {
+// plannerOptions completes o.Planning. The planner decides which chunks the nodes fetch in advance.
+func plannerOptions(db *catalog.DB, o Options, watchers *keep.Watchers, limits *settings.Limits) keep.Options {
 	p := o.Planning
 	p.Keeps, p.KeepsChanged, p.Gone, p.Epoch = db.Keeps, db.Changed, db.Keeps.Gone, db.Epoch()
 	p.Wishes, p.Night = watchers.Wishes, keep.NewNight(db, db.Profiles, limits.IsNight, o.Log).Wishes
@@ -48,7 +48,7 @@ func newPlanner(db *catalog.DB, o Options, watchers *keep.Watchers, limits *sett
 		o.Inventory.ExpectRelease(free)
 		return free, err
 	}
-	return keep.New(p)
+	return p
 }
 
 // newKeeper returns the part behind "Keep at home".
