@@ -210,7 +210,7 @@ func TestLeaderForgetsAMoveThatNeverBegan(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newSimulatedLeader(t)
 		l.backUp()
-		l.must(l.Backups.AnnounceMove(t.Context(), proctest.MakeNextChannel(l.control, l.info.Bots[0].ID).Peer))
+		l.must(l.Current().Backups.AnnounceMove(t.Context(), proctest.MakeNextChannel(l.control, l.info.Bots[0].ID).Peer))
 		l.stop()
 		proctest.WantText(t, l.textsIn(l.info.Channels[0].ID), "Moved to")
 		l.start()

@@ -150,10 +150,10 @@ func TestKeyChangeWithOneEditASecond(t *testing.T) {
 		l.control("PUT", "/clock", map[string]any{"skew": "49h"}, nil)
 		l.start()
 		l.control("PATCH", "/limits", map[string]any{"send": map[string]any{"chat": 1}}, nil)
-		l.must(l.Backups.ChangeKey(t.Context(), backup.NewKey(l.info.Channels[0].Peer)))
+		l.must(l.Current().Backups.ChangeKey(t.Context(), backup.NewKey(l.info.Channels[0].Peer)))
 		l.wait(20 * time.Second)
 		if state, err := l.DB.BackupState(t.Context()); err != nil || state.ChangingKey {
-			t.Errorf("after 20 s the change is not complete: %+v, %v", l.Backups.Status(), err)
+			t.Errorf("after 20 s the change is not complete: %+v, %v", l.Current().Backups.Status(), err)
 		}
 	})
 }

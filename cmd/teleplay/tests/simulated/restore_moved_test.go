@@ -49,10 +49,10 @@ func TestRestoreFollowsAMove(t *testing.T) {
 		l.backUp()
 		restore(false)
 
-		l.must(l.Backups.ChangeKey(t.Context(), backup.NewKey(key.Channel)))
+		l.must(l.Current().Backups.ChangeKey(t.Context(), backup.NewKey(key.Channel)))
 		l.wait(3 * time.Minute)
 		state, err = l.DB.BackupState(t.Context())
-		if s := l.Backups.Status(); err != nil || state.ChangingKey || !s.Alone || !s.OtherLibrary.IsZero() {
+		if s := l.Current().Backups.Status(); err != nil || state.ChangingKey || !s.Alone || !s.OtherLibrary.IsZero() {
 			t.Errorf("after a change of the key the status is %+v (%v)", s, err)
 		}
 		l.stop()

@@ -52,9 +52,9 @@ func TestUploadsAndBackupsInAnUnsafeChannel(t *testing.T) {
 		if e, ok := errors.AsType[*teleplay.Error](l.upload(0, 0, "refused.zip", 6)); !ok || e.Code != "unsafe_channel" {
 			t.Errorf("an upload to a public channel gave %v", e)
 		}
-		l.Backups.CopyNow()
-		if l.wait(time.Minute); !strings.Contains(l.Backups.Status().Cause, "is public") {
-			t.Errorf("the backup to a public channel has the status %+v", l.Backups.Status())
+		l.Current().Backups.CopyNow()
+		if l.wait(time.Minute); !strings.Contains(l.Current().Backups.Status().Cause, "is public") {
+			t.Errorf("the backup to a public channel has the status %+v", l.Current().Backups.Status())
 		}
 		l.setStorage("username", nil)
 		l.must(l.upload(0, 0, "mended.zip", 7))
