@@ -15,14 +15,14 @@ import (
 // The leader makes these calls while it prepares an invitation.
 const (
 	addressesCall Call[None, network.Addresses]  = "addresses" // asks a node for its addresses
-	readdressCall Call[netip.Addr, None]         = "readdress" // makes a node announce one of them
-	portsCall     Call[netip.AddrPort, []string] = "ports"     // asks a node which ports of the new node it cannot reach
+	readdressCall Call[netip.Addr, None]         = "readdress" // makes a node advertise this one of its addresses
+	portsCall     Call[netip.AddrPort, []string] = "ports"     // asks a node which ports of the invited node it cannot reach
 )
 
-// MachineCallTimeout limits a call about addresses or ports.
+// MachineCallTimeout is the timeout of calls about addresses, ports and removed nodes.
 const MachineCallTimeout = network.TestTimeout + 4*time.Second
 
-// callMachine is Call.Send with MachineCallTimeout.
+// callMachine sends a call to another node, with the timeout MachineCallTimeout.
 func callMachine[Request, Response any](ctx context.Context, c *Cluster, call Call[Request, Response], node string, q Request) (Response, error) {
 	ctx, cancel := context.WithTimeout(ctx, MachineCallTimeout)
 	defer cancel()
@@ -67,7 +67,7 @@ func (m *Machines) TestPorts(ctx context.Context, node string, newNode netip.Add
 	return callMachine(ctx, m.cluster, portsCall, node, newNode)
 }
 
-// useAddress saves the address that this node announces, and restarts the node.
+// useAddress saves the address that this node advertises to the other nodes, and restarts the node.
 func (c *Cluster) useAddress(at netip.Addr) error {
 	if err := c.checkAllowed(at); err != nil {
 		return err

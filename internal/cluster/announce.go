@@ -10,21 +10,21 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Announcement returns what the node tells its local network by mDNS, or nil.
+// Announcement returns what the node announces to its local network by mDNS, or nil if CLUSTER_BIND is a loopback address.
 func Announcement(s *config.Settings) *ring.Announce {
 	if !s.Announced() {
 		return nil
 	}
 	a := &ring.Announce{Port: s.ServerPort(), Scheme: s.Scheme()}
-	// The default of WEB_BASE_URL is http://localhost, which would lead an app to its own device.
+	// Only an HTTPS URL is announced. The default WEB_BASE_URL, http://localhost, would send an app to its own device.
 	if url := string(cmp.Or(s.NodeURL, s.WebBase)); s.TLSCert != "" && strings.HasPrefix(url, "https://") {
 		a.URL = url
 	}
 	return a
 }
 
-// newAnnouncer returns a ring without members, which lets apps find a node without CLUSTER_SECRET.
-// It returns nil if other machines cannot reach the node. A node also works without being announced.
+// newAnnouncer returns a ring that only announces this node by mDNS, so that apps also find a node without CLUSTER_SECRET. It returns
+// nil if other machines cannot reach the node, or after an error, because a node also works unannounced.
 func newAnnouncer(s *config.Settings, version string, log *slog.Logger) *ring.Ring {
 	o := ring.Options{
 		Bind:      netip.AddrPort(s.ClusterBind),

@@ -11,7 +11,7 @@ import (
 // ends in this time, and other players switch to another node.
 const streamGrace = 30 * time.Second
 
-// WithPeers adds the options that the API needs to work with other nodes. For a node that is alone, it adds nothing.
+// WithPeers adds the options that the API needs to work with other nodes. For a standalone node, it adds nothing.
 func (c *Cluster) WithPeers(o api.Options) api.Options {
 	if c.Ring != nil {
 		o.Peers = &api.Peers{
@@ -23,7 +23,7 @@ func (c *Cluster) WithPeers(o api.Options) api.Options {
 	return o
 }
 
-// ServeAPI lets this node handle the requests that other nodes forward, and the calls that their APIs make.
+// ServeAPI registers a as the handler of client requests that other nodes forward, and of the calls that their APIs make.
 func (c *Cluster) ServeAPI(a *api.API) {
 	for name, handle := range map[Call[[]byte, []byte]]func(context.Context, []byte) ([]byte, error){
 		"ended":   func(ctx context.Context, _ []byte) ([]byte, error) { return a.EndedSessions(ctx) },

@@ -9,7 +9,7 @@ import (
 
 // Bots is a node's access to Telegram: its own bots, and what it learns from the other nodes about posts and channels.
 type Bots struct {
-	Options telegram.Options // those of Pool
+	Options telegram.Options // the options with which Pool was created
 	Pool    *telegram.Pool
 	Storage *StorageChannels
 
@@ -17,7 +17,7 @@ type Bots struct {
 	posts   *postCalls
 }
 
-// NewBots returns the bots in s, which includes the leader's settings. The caller runs Pool and ReportMissing.
+// NewBots creates the bots whose tokens are in s, which must include the leader's settings. The caller runs Pool and ReportMissing.
 func (c *Cluster) NewBots(s *config.Settings, o telegram.Options) *Bots {
 	p := &postCalls{cluster: c, book: &c.book, missing: make(chan int32, maxMissing)}
 	o.Locate, o.Relocate, o.IsOriginal, o.OnMissing = p.locate, p.relocate, p.isOriginal, p.noteMissing
@@ -29,8 +29,8 @@ func (c *Cluster) NewBots(s *config.Settings, o telegram.Options) *Bots {
 	return b
 }
 
-// NotePosts tells this node where posts are, so that it can read them without asking the leader.
+// NotePosts caches the addresses of posts, so that this node can read them without asking the leader.
 func (b *Bots) NotePosts(segments ...teleplay.Segment) { b.cluster.book.Add(segments...) }
 
-// The engine checks at run time whether its source has this method.
+// The engine finds this interface by a type assertion, so a missing method would otherwise go unnoticed.
 var _ node.RequestChecker = (*telegram.Pool)(nil)

@@ -13,14 +13,14 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// A Call is the name of a request between nodes, with the types of its request and its response. Both are sent as JSON, except
-// for None and []byte. To add a call, declare it beside its feature, and register its handler where the feature is made.
+// A Call is a typed RPC between nodes; its value is its name. Request and response are sent as JSON, except for None and []byte.
+// To add a call, declare it beside its feature, and register its handler in the feature's constructor.
 type Call[Request, Response any] string
 
-// None is an empty request or response. A call with an empty request may be sent twice, so repeating it must do no harm.
+// None is an empty request or response. A call with an empty request may be sent twice, so it must be idempotent.
 type None struct{}
 
-// A Registry takes the handlers of calls. It is a Cluster for calls to any node, and LeaderCalls for calls to the leader.
+// A Registry is where the handler of a call is registered: the Cluster if every node answers the call, LeaderCalls if only the leader does.
 type Registry interface {
 	register(name string, h peer.CallHandler)
 }
@@ -54,12 +54,12 @@ func (name Call[Request, Response]) Handle(r Registry, handle func(ctx context.C
 	})
 }
 
-// Send makes the call at another node.
+// Send sends the call to another node, and returns its response.
 func (name Call[Request, Response]) Send(ctx context.Context, c *Cluster, node string, q Request) (Response, error) {
 	return name.exchange(q, func(body []byte) ([]byte, error) { return c.Wire.Call(ctx, node, string(name), body) })
 }
 
-// AskLeader makes the call at the leader, which may be this node. It fails with ErrNotLeading if no node leads.
+// AskLeader sends the call to the leader, or handles it locally if this node leads. It fails with ErrNotLeading if no node leads.
 func (name Call[Request, Response]) AskLeader(ctx context.Context, c *Cluster, q Request) (response Response, err error) {
 	if calls := c.handlers.leader.Load(); calls != nil {
 		return name.exchange(q, func(body []byte) ([]byte, error) { return (*calls)[string(name)](ctx, [32]byte{}, body) })

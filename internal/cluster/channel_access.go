@@ -11,10 +11,10 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// The leader asks each node about the access of its bots to a channel.
+// With these calls the leader asks each node whether its bots can access a channel.
 const (
-	outsideCall  Call[int64, []int64]         = "channel"  // the bots that are not in the channel
-	admittedCall Call[int64, refusal.Answers] = "admitted" // Telegram's answer to each bot
+	outsideCall  Call[int64, []int64]         = "channel"  // returns the ids of the bots that are not in the channel
+	admittedCall Call[int64, refusal.Answers] = "admitted" // returns for each bot whether Telegram admits it
 )
 
 // ChannelCallTimeout is how long another node may take to check the access of its bots.
@@ -37,7 +37,7 @@ func (b *Bots) answerChannelCalls() {
 	})
 }
 
-// WithoutAccess returns the sorted ids of the bots that are not in a channel, of all nodes that answer.
+// WithoutAccess returns the sorted ids of the bots that are not in a channel. It asks all nodes, and skips those that do not answer.
 func (b *Bots) WithoutAccess(ctx context.Context, channel int64) []int64 {
 	bots := b.Pool.BotsWithoutAccess(ctx, channel)
 	var mu sync.Mutex
@@ -54,7 +54,7 @@ func (b *Bots) WithoutAccess(ctx context.Context, channel int64) []int64 {
 	return slices.Compact(bots)
 }
 
-// AskAll returns Telegram's answer about a channel to each bot. It asks the other nodes only if no bot of this node is admitted.
+// AskAll returns for each bot whether Telegram admits it to a channel. It asks the other nodes only if no bot of this node is admitted.
 func (b *Bots) AskAll(ctx context.Context, channel int64) refusal.Answers {
 	answers := askBots(ctx, b.Pool, channel)
 	if answers.Together() == refusal.Admitted {
@@ -62,7 +62,7 @@ func (b *Bots) AskAll(ctx context.Context, channel int64) refusal.Answers {
 	}
 	var mu sync.Mutex
 	callEach(ctx, b.cluster.otherNodes(), ChannelCallTimeout, func(ctx context.Context, node string) {
-		theirs, _ := admittedCall.Send(ctx, b.cluster, node, channel) // a silent node adds no answer
+		theirs, _ := admittedCall.Send(ctx, b.cluster, node, channel) // if the call fails, that node's bots are left out
 		mu.Lock()
 		defer mu.Unlock()
 		for bot, answer := range theirs {

@@ -16,16 +16,16 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Chunks is a node's engine, connected to its bots and to the other nodes.
+// Chunks connects the engine, which reads files chunk by chunk, to its sources: this node's bots and the other nodes.
 type Chunks struct {
 	Engine *node.Engine
-	Source *node.ClusterSource // nil for a node that is alone
+	Source *node.ClusterSource // nil on a standalone node
 
 	cluster *Cluster
-	newPins chan []node.Offer // chunks that were just pinned, and wait to be offered to other nodes
+	newPins chan []node.Offer // queue of newly pinned chunks, to be offered to other nodes
 }
 
-// OpenChunks opens the engine, for which it fills in o.Source and o.Pinned. The caller closes Engine.
+// OpenChunks creates the engine. It sets o.Source and o.Pinned itself. The caller must close Chunks.Engine.
 func (c *Cluster) OpenChunks(o node.Options, bots *Bots, index *inventory.Index) *Chunks {
 	k := &Chunks{cluster: c}
 	o.Source, o.Pinned = bots.Pool, k.queuePins
@@ -49,8 +49,8 @@ func (c *Cluster) OpenChunks(o node.Options, bots *Bots, index *inventory.Index)
 	return k
 }
 
-// Share serves chunks to the other nodes and takes their offers. The weight says how much this node stores for them; see
-// StorageWeight. When ctx ends, Share hands the hottest chunks over, and returns. It needs a node with CLUSTER_SECRET.
+// Share serves chunks to the other nodes and accepts their offers. weight is this node's weight in the ring; see StorageWeight. When ctx
+// ends, Share hands the hottest chunks over to other nodes, and returns. It must not be called on a standalone node.
 func (k *Chunks) Share(ctx context.Context, weight int) {
 	c := k.cluster
 	c.handlers.byName.Store(chunkRequests, chunkHandler(k.shareChunk))
@@ -70,14 +70,15 @@ func (k *Chunks) shareChunk(w teleplay.Want) (*teleplay.Chunk, peer.PendingChunk
 	return nil, loading, nil
 }
 
-// OpenStream opens a stream for the API. It remembers the file's posts, so that a stream with a ticket needs no leader
-// even if its post has an address or was edited.
+// OpenStream opens a stream for the API. It first caches the addresses and documents of the file's posts, so that a stream
+// with a ticket never has to ask the leader for them.
 func (k *Chunks) OpenStream(client string, f teleplay.File, r teleplay.Range) api.Stream {
 	k.cluster.book.Add(f.Posts()...)
 	return k.Engine.View(client, f, r)
 }
 
-// StorageWeight returns how much this node stores for the other nodes, from 0 (nothing) to 8.
+// StorageWeight returns this node's weight in the ring, from 0 (it stores nothing for other nodes) to 8: RING_WEIGHT if
+// that is set, and otherwise a weight for the size of its caches.
 func StorageWeight(s *config.Settings, disk *cache.Disk) int {
 	size := s.MemoryCacheSize()
 	switch {

@@ -1,8 +1,8 @@
 // Package cluster connects a node with the other nodes.
 //
-// A Cluster exists from the start of a node, also while it still waits for the leader's settings. It has gossip, the port
-// for calls between nodes, and what the node knows about the leader. The other types here need the settings, so they are made
-// later: Bots, Chunks, Keeping, Machines and Hold. Each registers the handlers of its own calls; see Call.
+// A Cluster exists from the start of a node, even while the node still waits for the leader's settings. It runs gossip and
+// the port for calls between nodes, and tracks the leader. Bots, Chunks, Keeping, Machines and Hold need the leader's
+// settings, so they are created later. Each registers the handlers of its own calls; see Call.
 package cluster
 
 import (
@@ -27,17 +27,17 @@ import (
 
 // Options are the options of Open.
 type Options struct {
-	Settings config.Settings // the node's own, without those from the leader
-	Version  string          // of TelePlay
+	Settings config.Settings // this node's own settings, without those from the leader
+	Version  string          // TelePlay's version
 	Network  Network
 	// Stop stops this node as SIGTERM does. The cause is nil, or apiparts.ErrRestart if the node starts again at once.
 	Stop context.CancelCauseFunc
-	// OnTrial reports whether the node is trying a changed setting. It starts no other restart meanwhile.
+	// OnTrial reports whether the node is testing a changed setting (see settings.Trial). Other restarts are refused meanwhile.
 	OnTrial func() bool
 	Log     *slog.Logger
 }
 
-// Cluster is this node's membership in its cluster. A node without CLUSTER_SECRET is alone: Self is "", and Ring and Wire are nil.
+// Cluster is this node's membership in its cluster. A node without CLUSTER_SECRET is standalone: Self is "", and Ring and Wire are nil.
 type Cluster struct {
 	Options
 	Self        string // the id of this node
@@ -46,10 +46,10 @@ type Cluster struct {
 	HTTPS       *HTTPS
 	Generations Generations
 
-	announcer *ring.Ring   // announces a node that is alone by mDNS; nil = nothing to announce
+	announcer *ring.Ring   // announces a standalone node by mDNS; nil = nothing to announce
 	listener  net.Listener // the port for other nodes
 	handlers  handlers
-	book      postcheck.Book // the addresses of posts
+	book      postcheck.Book // cache of the addresses of posts
 
 	gate        gate
 	library     libraryIdentity
@@ -79,7 +79,7 @@ func Open(o Options) (*Cluster, error) {
 	return c, nil
 }
 
-// connect makes Ring and Wire.
+// connect opens the port for other nodes, and creates Ring (gossip) and Wire (calls and chunks).
 func (c *Cluster) connect() error {
 	s := &c.Settings
 	identity, err := ring.OpenIdentity(string(s.DataDir))
@@ -127,7 +127,7 @@ func (c *Cluster) connect() error {
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.Ring.Snapshot().Owners(id)
-			return string(p.Owner) == c.Self || string(p.Successor) == c.Self || !c.Ring.Downloads(p.Owner) // any node may have to download for such an owner
+			return string(p.Owner) == c.Self || string(p.Successor) == c.Self || !c.Ring.Downloads(p.Owner) // any node may stand in for such an owner
 		},
 		Calls:   c.callHandler,
 		Streams: c.streamHandler,
@@ -144,7 +144,7 @@ var _ node.Peers = (*peer.Wire)(nil)
 // requestGrace is how long a stopping node still answers running requests of other nodes, after its own streams have ended.
 const requestGrace = 3 * time.Second
 
-// Run keeps this node in the cluster until ctx ends. A node that is alone only announces itself.
+// Run keeps this node in the cluster until ctx ends. A standalone node only announces itself by mDNS.
 func (c *Cluster) Run(ctx context.Context) error {
 	if c.announcer != nil {
 		return c.announcer.Run(ctx)
@@ -172,13 +172,13 @@ func (c *Cluster) Run(ctx context.Context) error {
 	}
 }
 
-// Problems has what is wrong with a node's membership. Each text is for an alarm, and "" while the problem does not exist.
+// Problems describes what is wrong with a node's membership. Each string is the text of an alarm, or "" if the problem does not exist.
 type Problems struct {
 	WrongLibrary  string // the leader has another library
 	OtherVersion  string // the leader, or one of its followers, has another teleplay.Protocol
 	Unreachable   string // a running node does not answer at its address
 	HTTPS         string // automatic HTTPS does not work
-	UnusedLibrary bool   // this node follows another one, although its own database has files
+	UnusedLibrary bool   // this node is a follower, although its own database has files
 }
 
 // Problems returns the current problems of this node.

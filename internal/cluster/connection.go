@@ -9,15 +9,14 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Connection tells clients how a site reaches Telegram; "" is the site of this node.
+// Connection reports, for clients, whether a site can reach Telegram and at what rate. An empty site means this node's site.
 func (b *Bots) Connection(site string) api.Connection {
 	connected := slices.ContainsFunc(b.Pool.Status(), func(bot telegram.BotState) bool { return bot.Lanes > 0 })
 	return siteConnection(site, api.Connection{Telegram: connected, Rate: b.Pool.LineRate()}, b.cluster.Members())
 }
 
-// siteConnection returns how a site reaches Telegram; "" is the site of this node, which is the first
-// of the members and has the connection own. Of other nodes, only the rate of a slow line is known.
-// A site without a bot reaches Telegram through the others.
+// siteConnection computes the result of Bots.Connection. members[0] is this node, and own is its connection. Other nodes report
+// their rate only if their line is slow. A site without a bot reaches Telegram through the other sites.
 func siteConnection(site string, own api.Connection, members []ring.Member) (c api.Connection) {
 	site = cmp.Or(site, members[0].Site)
 	if site == members[0].Site {
@@ -36,7 +35,7 @@ func siteConnection(site string, own api.Connection, members []ring.Member) (c a
 	return c
 }
 
-// reachesTelegram is also true for a node whose bots Telegram has told to wait.
+// reachesTelegram reports whether a running node has a connection to Telegram. A bot in a flood wait counts as connected.
 func reachesTelegram(m ring.Member) bool {
 	return m.State != ring.Gone && m.TelegramAccess.Lanes+len(m.TelegramAccess.Blocked) > 0
 }

@@ -21,17 +21,17 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// maxSkimmed is more than the converter reads of a file at once for an ingest job. These jobs read past the cache, because
-// thousands of old films would push the watched ones out of it.
+// maxSkimmed limits the bytes that the converter downloads of one file for an ingest job, and is more than a job needs. These
+// jobs bypass the cache, because thousands of old films would evict the films that people watch.
 const maxSkimmed = 128 << 20
 
 // convertStream is the name of the streamed call between two converters.
 const convertStream = "convert"
 
-// convertCalls implements convert.Cluster.
+// convertCalls connects this node's converter to those of the other nodes. It implements convert.Cluster.
 type convertCalls struct{ cluster *Cluster }
 
-// OpenConverter returns the node's converter, which takes no new jobs after ctx has ended. closeService ends all its processes.
+// OpenConverter returns the node's converter, which accepts no new jobs after ctx has ended. closeService ends all its processes.
 func (c *Cluster) OpenConverter(
 	ctx context.Context, s *config.Settings, chunks *Chunks, readings *keep.Readings, tracker *playing.Tracker,
 ) (_ *convert.Service, closeService func()) {
@@ -43,7 +43,7 @@ func (c *Cluster) OpenConverter(
 		},
 		Background: func(ctx context.Context, f teleplay.File) *seekable.File {
 			c.book.Add(f.Posts()...)
-			if c.Ring != nil && !c.Ring.CanFetch(ring.NodeID(c.Self)) { // only the node's own bots can skim
+			if c.Ring != nil && !c.Ring.CanFetch(ring.NodeID(c.Self)) { // Skim needs a bot on this node
 				return engine.Background(ctx, f)
 			}
 			return engine.Skim(ctx, f, maxSkimmed)
@@ -98,8 +98,8 @@ func (c *Cluster) OpenConverter(
 	return service, func() { stop(); trial.Wait(); service.Close() }
 }
 
-// programID returns the id of a program, which is never 0. Equal programs on two nodes get different ids, because a
-// task that was repeated for the first may have gone to the old program of the second.
+// programID returns a non-zero id for this node's ffmpeg or vips. Failed tasks are retried once for each new id. The id includes the node, so
+// that each node's upgrade causes a retry: the retry after the first upgrade may have run on a node with the old program.
 func (k *convertCalls) programID(fingerprint string) uint32 {
 	return max(1, crc32.ChecksumIEEE([]byte(k.cluster.Self+fingerprint)))
 }
@@ -111,7 +111,7 @@ func (k *convertCalls) announce(c convert.Can) {
 	}
 }
 
-// Others implements convert.Cluster.
+// Others returns the other nodes that serve the library, and what each can convert.
 func (k *convertCalls) Others() (list []convert.Node) {
 	for _, m := range k.cluster.Ring.Members() {
 		c := m.Converts
@@ -124,7 +124,7 @@ func (k *convertCalls) Others() (list []convert.Node) {
 	return list
 }
 
-// Send implements convert.Cluster.
+// Send sends a message to another node's converter, and returns the streamed response.
 func (k *convertCalls) Send(ctx context.Context, node string, message []byte) (io.ReadCloser, error) {
 	return k.cluster.Wire.Stream(ctx, node, convertStream, message)
 }

@@ -12,14 +12,14 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Network lets a node use a simulated network. Each function that is nil stands for the real one.
+// Network lets tests replace the network with a simulated one. Where a function is nil, the real network is used.
 type Network struct {
 	Listen  func(address string) (net.Listener, error)                  // for clients and other nodes
 	Dial    func(ctx context.Context, address string) (net.Conn, error) // to another node
 	NewRing func(ring.Options) (*ring.Ring, error)
 }
 
-// Open opens a port in the simulated network, or else with the function system.
+// Open listens at an address: with n.Listen if that is set, and otherwise with system.
 func (n Network) Open(address string, system func(string) (net.Listener, error)) (net.Listener, error) {
 	if n.Listen != nil {
 		return n.Listen(address)
@@ -36,10 +36,10 @@ func (n Network) newRing(o ring.Options) (*ring.Ring, error) {
 
 func listenTCP(address string) (net.Listener, error) { return net.Listen("tcp", address) }
 
-// reachTimeout is how long the test of an address waits for an answer.
+// reachTimeout is how long Reach waits for a response.
 const reachTimeout = 5 * time.Second
 
-// Reach asks for /health at an address. It fails unless isOurs accepts the headers of the response.
+// Reach checks that TelePlay answers at an address. It requests /health, and fails unless isOurs accepts the headers of the response.
 func (n Network) Reach(ctx context.Context, address config.Origin, header http.Header, isOurs func(http.Header) bool) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, reachTimeout, errors.New("no answer came in time"))
 	defer cancel()

@@ -14,25 +14,25 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// gate excludes this node while its leader has another protocol or another library. An excluded node serves only the
-// reason, to clients and to other nodes. It keeps all that it has, and the leader counts it as absent.
+// gate takes this node out of service ("excludes" it) while the leader has another protocol version or another library. An excluded node
+// answers clients and other nodes with an error that says why. It keeps its data, and the leader counts it as absent.
 //
-// That lasts until a leader fits, so also while no node leads.
+// The exclusion ends only when a compatible leader appears, so it continues while no node leads.
 type gate struct {
 	cluster     *Cluster
-	otherLeader atomic.Pointer[ring.Member] // the last leader; nil = it has the protocol of this node
+	otherLeader atomic.Pointer[ring.Member] // the last leader, if its protocol differs from this node's; otherwise nil
 
 	mu        sync.Mutex
 	announced bool // whether gossip says that this node is excluded
 }
 
-// Protocol, ProtocolOf, Library and IsExcluded implement peer.Options.Gate.
+// Protocol, ProtocolOf, Library and IsExcluded implement peer.Options.Gate, with which Wire refuses requests between incompatible nodes.
 func (g *gate) Protocol() int              { return g.cluster.Ring.Protocol() }
 func (g *gate) ProtocolOf(node string) int { return g.cluster.Ring.ProtocolOf(ring.NodeID(node)) }
 func (g *gate) Library() int64             { return g.cluster.library.ID() }
 func (g *gate) IsExcluded() bool           { return g.otherLeader.Load() != nil || g.cluster.library.isWrong() }
 
-// run follows the leader's protocol until ctx ends.
+// run compares the leader's protocol with this node's after each change in gossip, until ctx ends.
 func (g *gate) run(ctx context.Context) {
 	for {
 		changed := g.cluster.Ring.Changed()
@@ -58,7 +58,7 @@ func (g *gate) noteLeader(leader ring.Member) {
 	}
 }
 
-// announce keeps gossip in step with IsExcluded.
+// announce publishes the result of IsExcluded by gossip, if it has changed.
 func (g *gate) announce() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -68,7 +68,7 @@ func (g *gate) announce() {
 	}
 }
 
-// check implements api.Peers.CheckServing.
+// check returns the error that clients get while this node is excluded, or nil.
 func (g *gate) check() error {
 	if leader := g.otherLeader.Load(); leader != nil {
 		return upgradeError(g.cluster.Member(g.cluster.Self), *leader)
@@ -79,7 +79,7 @@ func (g *gate) check() error {
 	return nil
 }
 
-// refusalFor returns the answer for the clients of a node with another protocol.
+// refusalFor returns the error for client requests that are forwarded by a node with another protocol.
 func (g *gate) refusalFor(node string) error {
 	return upgradeError(g.cluster.Member(node), g.cluster.Member(g.cluster.Self))
 }
@@ -98,7 +98,8 @@ func byProtocol(a, b ring.Member) (earlier, later ring.Member) {
 	return a, b
 }
 
-// problem returns Problems.OtherVersion, or "". The leader takes it from gossip, because a follower may not know.
+// problem returns the text of Problems.OtherVersion, or "". The leader reports its followers' mismatches too, because a
+// follower may not have noticed its own.
 func (g *gate) problem() string {
 	c := g.cluster
 	if leader := g.otherLeader.Load(); leader != nil {
@@ -115,7 +116,7 @@ func (g *gate) problem() string {
 	return strings.Join(problems, " ")
 }
 
-// otherVersions returns the running nodes with another protocol than this one, without the removed ones.
+// otherVersions returns the running nodes whose protocol differs from this node's. Removed nodes are left out.
 func (g *gate) otherVersions() []ring.Member {
 	return slices.DeleteFunc(g.cluster.Members(), func(m ring.Member) bool { return m.State == ring.Gone || m.Protocol == g.Protocol() })
 }

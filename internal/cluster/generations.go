@@ -8,8 +8,9 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Generations has the latest generation of the library that this node knows; see teleplay.Lineage. The node learns it from
-// its database, from the pinned list and by gossip, and keeps it in its data directory. It neither leads nor follows an earlier one.
+// Generations tracks the library's latest generation, a number that grows with each restore; see teleplay.Lineage. The
+// node learns it from its database, from the pinned list of backups and by gossip, and saves it in its data directory. The
+// node neither leads nor follows a library of an earlier generation.
 type Generations struct {
 	cluster *Cluster
 
@@ -17,7 +18,8 @@ type Generations struct {
 	saved uint64
 }
 
-// open must be called before the node joins its cluster, so that a returning leader hears the generation at once.
+// open loads the saved generation. It must be called before the node joins its cluster, so that an outdated leader that
+// comes back learns of the newer generation at once.
 func (g *Generations) open(c *Cluster) {
 	g.cluster, g.saved = c, c.Settings.KnownGeneration()
 	if c.Ring != nil && g.saved > 0 {
@@ -48,7 +50,7 @@ func (g *Generations) Learn(generation uint64) uint64 {
 // Latest returns the latest generation that is known.
 func (g *Generations) Latest() uint64 { return g.Learn(0) }
 
-// run saves what the other nodes know, until ctx ends.
+// run saves each newer generation that arrives by gossip, until ctx ends.
 func (g *Generations) run(ctx context.Context) {
 	g.cluster.WaitGossip(ctx, func() bool { g.Latest(); return false })
 }

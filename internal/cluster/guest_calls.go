@@ -6,10 +6,11 @@ import (
 	"github.com/teleplay/teleplay/internal/cluster/machines"
 )
 
-// guestCall passes the request of an invited machine to the leader, which may have changed since the invitation was made.
+// guestCall forwards the request of a guest (an invited machine that has not joined yet) to the leader, which may have
+// changed since the invitation was made.
 const guestCall Call[[]byte, []byte] = "guest"
 
-// handleGuest implements peer.Options.Guests.
+// handleGuest forwards a guest's request to the leader. While no node leads, it returns ErrStarting, so that the guest retries.
 func (c *Cluster) handleGuest(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
 	answer, err := guestCall.AskLeader(ctx, c, body)
 	if err == ErrNotLeading {
@@ -18,7 +19,7 @@ func (c *Cluster) handleGuest(ctx context.Context, _ [32]byte, body []byte) ([]b
 	return answer, err
 }
 
-// AnswerGuests registers the leader's handler.
+// AnswerGuests registers the leader's handler for the requests of invited machines.
 func (c *Cluster) AnswerGuests(calls LeaderCalls, service *machines.Service) {
 	guestCall.Handle(calls, func(ctx context.Context, _ string, body []byte) ([]byte, error) {
 		if c.IsRestarting() {

@@ -11,13 +11,13 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// handlers has the handlers for the requests of other nodes. The parts of a node register them while it starts.
+// handlers is the registry of handlers for the requests of other nodes. The parts of a node register theirs while the node starts.
 type handlers struct {
 	byName sync.Map                    // each value is a peer.CallHandler, a peer.StreamHandler, a chunkHandler or an *api.API
 	leader atomic.Pointer[LeaderCalls] // nil = this node does not lead
 }
 
-// These two kinds of requests are not calls, and have one handler each.
+// These are the keys in handlers.byName for requests for chunks and for forwarded client requests, which are not Calls.
 const chunkRequests, clientRequests = "chunks", "api"
 
 type chunkHandler func(teleplay.Want) (*teleplay.Chunk, peer.PendingChunk, error)
@@ -32,18 +32,19 @@ func registered[Handler any](c *Cluster, name string) Handler {
 func (c *Cluster) register(name string, h peer.CallHandler)    { c.handlers.byName.Store(name, h) }
 func (l LeaderCalls) register(name string, h peer.CallHandler) { l[name] = h }
 
-// SetLeading makes this node answer the calls to the leader, until end is called.
+// SetLeading marks this node as the leader and activates the handlers in calls, until end is called.
 func (c *Cluster) SetLeading(calls LeaderCalls) (end func()) {
 	c.handlers.leader.Store(&calls)
 	return func() { c.handlers.leader.Store(nil) }
 }
 
-// Leads reports whether this node is the leader. Gossip may say so a moment later.
+// Leads reports whether this node is the leader. Gossip, and so Leader, may lag behind by a moment.
 func (c *Cluster) Leads() bool { return c.handlers.leader.Load() != nil }
 
 var errEarlierGeneration = teleplay.Fail(teleplay.ErrConflict, "not_leader", "The library has a later generation than the one that the caller leads.")
 
-// callHandler implements peer.Options.Calls. It refuses the leader of an earlier generation, which could release chunks or remove this node.
+// callHandler returns the handler for an incoming call. The handler rejects calls from a stale leader (one of an earlier
+// generation), which could otherwise release kept chunks or remove this node.
 func (c *Cluster) callHandler(name string) peer.CallHandler {
 	handle := registered[peer.CallHandler](c, name)
 	if calls := c.handlers.leader.Load(); calls != nil && handle == nil {
@@ -55,7 +56,7 @@ func (c *Cluster) callHandler(name string) peer.CallHandler {
 			return nil, errEarlierGeneration
 		case handle != nil:
 			return handle(ctx, from, body)
-		case c.apiHandler() == nil: // the API is registered last
+		case c.apiHandler() == nil: // the API is registered last, so the node is still starting
 			return nil, ErrStarting
 		}
 		return nil, ErrNotLeading
@@ -67,7 +68,7 @@ func (c *Cluster) streamHandler(name string) peer.StreamHandler {
 }
 func (c *Cluster) apiHandler() *api.API { return registered[*api.API](c, clientRequests) }
 
-// shareChunk implements peer.Options.GetChunk.
+// shareChunk answers another node's request for a chunk. It returns ErrStarting until Chunks.Share has registered its handler.
 func (c *Cluster) shareChunk(w teleplay.Want) (*teleplay.Chunk, peer.PendingChunk, error) {
 	if handle := registered[chunkHandler](c, chunkRequests); handle != nil {
 		return handle(w)

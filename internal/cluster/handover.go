@@ -17,10 +17,10 @@ const (
 	copyDelay = 30 * time.Second
 )
 
-// maxNewPins is how many lists of pinned chunks can wait to be offered.
+// maxNewPins is the capacity of the queue Chunks.newPins.
 const maxNewPins = 32
 
-// offerCall offers chunks to a node, which fetches those that it lacks. It answers how many of them it has afterwards.
+// offerCall offers chunks to a node, which fetches those that it lacks. The response says how many of the chunks it then has.
 const offerCall Call[[]node.Offer, int] = "offer"
 
 // handOver is called when this node stops. It offers the most useful chunks of this node's memory
@@ -33,8 +33,8 @@ func (k *Chunks) handOver() {
 	k.cluster.Log.Info("offered the most useful chunks in memory to other nodes", "chunks", offers, "taken", taken)
 }
 
-// copyPins offers this node's pinned chunks, which have the starts and the indexes of films, to
-// other nodes until ctx ends. So these chunks are not lost when one node dies.
+// copyPins replicates this node's pinned chunks (the starts and indexes of films) to other nodes until ctx ends, so that
+// they survive the loss of one node.
 func (k *Chunks) copyPins(ctx context.Context) {
 	offer := func(list []node.Offer) {
 		ctx, cancel := context.WithTimeout(ctx, offerTimeout)
@@ -62,9 +62,8 @@ func (k *Chunks) copyPins(ctx context.Context) {
 	}
 }
 
-// queuePins lets copyPins offer chunks that this node has just pinned to other nodes. It never
-// waits. If the queue is full, copyPins offers these chunks only after the next change of the ring,
-// together with all other pinned chunks.
+// queuePins queues newly pinned chunks for copyPins, and never blocks. If the queue is full, copyPins offers these chunks
+// only after the next change of the ring, together with all other pinned chunks.
 func (k *Chunks) queuePins(list []node.Offer) {
 	select {
 	case k.newPins <- list:

@@ -12,35 +12,37 @@ import (
 )
 
 const (
-	// shortestHold lets the news of a refusal reach the leader, before its answer can end the hold.
+	// shortestHold is the minimum length of a hold. It gives the leader time to learn of a refusal, so that a stale "safe" cannot end the hold.
 	shortestHold = 2 * ChannelCallTimeout
-	// safeInterval is how often a node without a hold asks the leader, in case it has missed such news.
+	// safeInterval is how often a node without a hold polls the leader, in case it has missed a refusedCall.
 	safeInterval = 15 * time.Second
-	// spaceToLead is the free space without which the catalog may not open, so that no hold could end.
+	// spaceToLead is the free disk space that opening the catalog may need. With less, a hold at the start might never end:
+	// only a leader ends it, and the node could not evict to make room for leading.
 	spaceToLead = 16 << 20
 )
 
-// Hold stops the eviction from this node's disk while a storage channel may be lost. A node cannot tell which
-// of its chunks complete a file, so it holds all of them; new chunks that find no room only pass through the memory.
+// Hold suspends eviction from this node's disk cache while a storage channel may be lost, because the cache may then have the last copy of a
+// file. A node cannot tell which chunks matter, so it keeps all. New chunks that do not fit are cached only in memory.
 //
-// A hold begins when the node starts, and when the bots of any node are refused. Only the leader ends it. An excluded node holds too.
+// A hold begins when the node starts, and when Telegram refuses the bots of any node. Only the leader ends it. An excluded
+// node (see gate) also evicts nothing.
 type Hold struct {
 	cluster *Cluster
 	bots    *Bots
 
 	mu        sync.Mutex
-	safe      bool      // the leader's last answer
-	doubtedAt time.Time // when the bots of a node were last refused
-	reported  bool      // whether the bots of this node are refused, and the nodes have been told
+	safe      bool      // the leader's last answer: true = eviction is allowed
+	doubtedAt time.Time // when this node last learned that some node's bots are refused
+	reported  bool      // whether this node has told the others that its bots are refused
 }
 
 const (
 	refusedCall Call[None, None] = "refused" // tells a node that a storage channel may be lost
-	doubtCall   Call[None, None] = "doubt"   // the leader's node passes that on to the leader
+	doubtCall   Call[None, None] = "doubt"   // makes the leader check the storage channel again
 	safeCall    Call[None, bool] = "safe"    // asks the leader whether this node may evict
 )
 
-// NewHold returns the hold of a starting node. s includes the leader's settings.
+// NewHold creates the Hold of a starting node. s must include the leader's settings.
 func (c *Cluster) NewHold(s *config.Settings, bots *Bots) *Hold {
 	h := &Hold{cluster: c, bots: bots}
 	if free, err := cache.FreeSpace(string(s.DataDir)); err == nil && free < spaceToLead && !s.JoinsCluster() {
@@ -51,13 +53,13 @@ func (c *Cluster) NewHold(s *config.Settings, bots *Bots) *Hold {
 	return h
 }
 
-// AnswerHoldCalls registers the leader's handlers. watch returns the watch of the current storage channel.
+// AnswerHoldCalls registers the leader's handlers for doubtCall and safeCall. watch returns the refusal.Watch of the current storage channel.
 func AnswerHoldCalls(calls LeaderCalls, watch func() *refusal.Watch) {
 	doubtCall.Handle(calls, func(context.Context, string, None) (None, error) { watch().Doubt(); return None{}, nil })
 	safeCall.Handle(calls, func(context.Context, string, None) (bool, error) { return watch().IsSafe(), nil })
 }
 
-// IsOn implements cache.DiskOptions.Hold.
+// IsOn reports whether eviction is suspended now. The disk cache calls it as cache.DiskOptions.Hold.
 func (h *Hold) IsOn() bool {
 	refused := h.bots.HaveLostStorage()
 	h.mu.Lock()
@@ -65,7 +67,7 @@ func (h *Hold) IsOn() bool {
 	return !h.safe || (refused && !h.reported) || h.cluster.gate.IsExcluded()
 }
 
-// Run follows this node's bots and the leader until ctx ends.
+// Run begins and ends holds until ctx ends. It checks this node's bots each second, polls the leader, and broadcasts a new refusal.
 func (h *Hold) Run(ctx context.Context) {
 	for asked := time.Now(); sleep.For(ctx, time.Second) == nil; {
 		refused := h.bots.HaveLostStorage()
@@ -83,13 +85,14 @@ func (h *Hold) Run(ctx context.Context) {
 		h.mu.Unlock()
 		if news || leads && !held && !safe {
 			callEach(ctx, h.cluster.otherNodes(), ChannelCallTimeout, func(ctx context.Context, node string) {
-				_, _ = refusedCall.Send(ctx, h.cluster, node, None{}) // a node that misses it asks by itself
+				_, _ = refusedCall.Send(ctx, h.cluster, node, None{}) // a node that misses the call polls the leader anyway
 			})
 		}
 	}
 }
 
-// askLeader returns whether this node may evict. Without a leader no hold ends, and one begins if the node cannot download.
+// askLeader asks the leader whether this node may evict. If no leader answers, a current hold continues, and a new hold
+// begins if this node cannot download.
 func (h *Hold) askLeader(ctx context.Context, held bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, ChannelCallTimeout)
 	defer cancel()
@@ -99,6 +102,7 @@ func (h *Hold) askLeader(ctx context.Context, held bool) bool {
 	return !held && h.bots.Check() == nil
 }
 
+// doubt begins a hold. If this node leads, it also makes the leader check the storage channel again.
 func (h *Hold) doubt(ctx context.Context) {
 	if h.cluster.Leads() {
 		_, _ = doubtCall.AskLeader(ctx, h.cluster, None{}) // it fails only if this node has just stopped leading

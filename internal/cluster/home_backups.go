@@ -11,14 +11,14 @@ import (
 // backupCall asks the leader for its newest backup, or for a piece of it.
 const backupCall Call[[]byte, []byte] = "backup"
 
-// OfferBackups registers the leader's handler. The result knows which nodes have the newest backup.
+// OfferBackups registers the handler from which followers fetch the newest backup. The returned value tracks which nodes have that backup.
 func (c *Cluster) OfferBackups(calls LeaderCalls, state func(context.Context) (teleplay.BackupState, error)) *homecopy.Leader {
 	offers := &homecopy.Leader{Dir: homecopy.In(string(c.Settings.DataDir)), Node: c.Settings.Name(), State: state}
 	calls.register(string(backupCall), offers.Handle)
 	return offers
 }
 
-// fetchBackups keeps the newest backups on this node's disk while another node leads, until ctx ends.
+// fetchBackups copies the leader's newest backups to this node's disk while this node is a follower, until ctx ends.
 func (c *Cluster) fetchBackups(ctx context.Context) {
 	call := func(ctx context.Context, body []byte) ([]byte, error) {
 		if c.Leads() {

@@ -19,23 +19,23 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// A node with automatic HTTPS tells the others its origin, so that a page with HTTPS can play from each such node. NODE_URL and
-// gossip keep the plain address, which works without the internet.
+// originCall tells another node the HTTPS origin of this one, so that a page that was loaded by HTTPS can play from each node with
+// automatic HTTPS. NODE_URL and gossip still have the plain HTTP address, which works without the internet.
 const originCall Call[string, None] = "https"
 
-// originTimeout limits one such call.
+// originTimeout is the timeout of an originCall.
 const originTimeout = 5 * time.Second
 
-// originInterval is the longest pause between two such calls. A node forgets an origin after originLife without one.
+// A node repeats its originCall every originInterval. The receiver forgets an origin that was not refreshed for originLife.
 const originInterval, originLife = 15 * time.Second, time.Minute
 
-// HTTPS implements apiparts.HTTPS.
+// HTTPS runs this node's automatic HTTPS, and tracks the HTTPS origins of the other nodes. It implements apiparts.HTTPS.
 type HTTPS struct {
 	cluster *Cluster
 	Own     *certificates.Service // nil = this node has no HTTPS_NAME
 
 	mu     sync.Mutex
-	others map[string]toldOrigin // by the id of the node
+	others map[string]toldOrigin // the other nodes' origins, by node id
 }
 
 type toldOrigin struct {
@@ -43,7 +43,7 @@ type toldOrigin struct {
 	at     time.Time
 }
 
-// HomeAddress returns the address to which HTTPS_NAME must point. It is invalid if the machine has none in a home network.
+// HomeAddress returns the IP address to which HTTPS_NAME must point, or the zero value if the machine has none in a home network.
 func HomeAddress(s *config.Settings) netip.Addr {
 	if set := netip.Addr(s.HTTPSAddress); set.IsValid() {
 		return set
@@ -57,10 +57,10 @@ func HomeAddress(s *config.Settings) netip.Addr {
 	return netip.Addr{}
 }
 
-// DuckDNS returns the client for HTTPS_NAME.
+// DuckDNS returns the DuckDNS client that updates the DNS records of HTTPS_NAME.
 func DuckDNS(s *config.Settings) certificates.DuckDNS {
 	d := certificates.DuckDNS{Name: string(s.HTTPSName), Token: s.DuckToken.Reveal(), URL: string(s.DuckURL), Wait: certificates.RecordWait}
-	if s.DuckURL.IsLocal() { // a stand-in has no other servers to tell
+	if s.DuckURL.IsLocal() { // a local test server needs no time for DNS propagation
 		d.Wait = 0
 	}
 	return d
@@ -86,7 +86,7 @@ func newHTTPS(c *Cluster) *HTTPS {
 	return h
 }
 
-// Run keeps the certificate valid, and tells the other nodes the origin, until ctx ends.
+// Run renews the certificate and announces this node's HTTPS origin to the other nodes, until ctx ends.
 func (h *HTTPS) Run(ctx context.Context) {
 	if h.Own == nil {
 		return
@@ -118,11 +118,11 @@ func (h *HTTPS) announce(ctx context.Context) {
 
 func (h *HTTPS) tellOthers(ctx context.Context, origin string) {
 	callEach(ctx, h.cluster.runningOthers(), originTimeout, func(ctx context.Context, node string) {
-		_, _ = originCall.Send(ctx, h.cluster, node, origin) // the next round repeats it
+		_, _ = originCall.Send(ctx, h.cluster, node, origin) // a failed call is repeated after originInterval
 	})
 }
 
-// noteOrigin stores the origin of another node; "" = it has none. An origin goes into headers, so it is validated.
+// noteOrigin stores the HTTPS origin of another node; "" = it has none. It validates the origin, which is later sent in HTTP headers.
 func (h *HTTPS) noteOrigin(_ context.Context, from, origin string) (None, error) {
 	hasOnlySafeCharacters := strings.Trim(origin, "abcdefghijklmnopqrstuvwxyz0123456789-.:/") == ""
 	if isValid := strings.HasPrefix(origin, "https://") && hasOnlySafeCharacters; origin != "" && !isValid {
@@ -155,7 +155,7 @@ func (h *HTTPS) problem() string {
 	return h.Own.Problem()
 }
 
-// byNode returns the origins that are in use, by the id of the node.
+// byNode returns the current HTTPS origins of all nodes, including this one, by node id.
 func (h *HTTPS) byNode() map[string]string {
 	origins := map[string]string{}
 	if own := h.Origin(); own != "" {

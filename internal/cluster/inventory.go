@@ -24,7 +24,7 @@ func (c *Cluster) NewInventory(s *config.Settings, disk *cache.Disk) *inventory.
 		o.Call = func(ctx context.Context, node string, body []byte) ([]byte, error) {
 			return inventoryCall.Send(ctx, c, node, body)
 		}
-		// Another channel has other files with the same ids.
+		// The file is named after the library, because another library uses the same ids for other files.
 		o.File = filepath.Join(string(s.DataDir), fmt.Sprintf("kept-%d.json", -int64(s.Channel)))
 	}
 	index := inventory.New(o)
@@ -32,7 +32,7 @@ func (c *Cluster) NewInventory(s *config.Settings, disk *cache.Disk) *inventory.
 	return index
 }
 
-// runningMembers implements inventory.Options.Members.
+// runningMembers returns this node and the others that serve the library, and a channel that is closed at the next change in gossip.
 func (c *Cluster) runningMembers() (list []inventory.Member, changed <-chan struct{}) {
 	changed = c.Ring.Changed()
 	for _, m := range c.Ring.Members() {
@@ -43,7 +43,7 @@ func (c *Cluster) runningMembers() (list []inventory.Member, changed <-chan stru
 	return list, changed
 }
 
-// unaskedMembers implements inventory.Options.Unasked.
+// unaskedMembers returns the ids of the running nodes that the inventory cannot query, because they have another protocol.
 func (c *Cluster) unaskedMembers() (ids []string) {
 	for _, m := range c.gate.otherVersions() {
 		ids = append(ids, string(m.ID))

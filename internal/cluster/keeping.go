@@ -13,16 +13,17 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// orderCall passes an order of the leader's planner to a node.
+// orderCall sends a node an order of the leader's planner, such as to fetch chunks to its disk.
 const orderCall Call[keep.Order, keep.Result] = "keep"
 
-// Keeping carries out the planner's orders on this node, and sends them to the other nodes.
+// Keeping executes the orders of the leader's planner, which decides what the disks fetch and keep. On the leader it also
+// sends these orders to the other nodes.
 type Keeping struct {
 	cluster *Cluster
 	worker  *keep.Worker // nil = this node has no disk cache
 }
 
-// OpenKeeping lets this node take orders until Close. disk may be nil.
+// OpenKeeping makes this node accept the planner's orders until Close is called. disk may be nil.
 func (c *Cluster) OpenKeeping(disk *cache.Disk, engine *node.Engine) *Keeping {
 	k := &Keeping{cluster: c}
 	if disk != nil {
@@ -42,8 +43,8 @@ func (k *Keeping) Close() {
 	}
 }
 
-// leaderEpoch returns the epoch of the node that leads according to gossip. If none does, it returns where the epochs of
-// the latest generation begin.
+// leaderEpoch returns the current leader's epoch according to gossip, with which the worker rejects a stale leader's
+// orders. If no node leads, it returns the lowest epoch of the latest generation.
 func (k *Keeping) leaderEpoch() uint64 {
 	if k.cluster.Ring == nil {
 		return 0

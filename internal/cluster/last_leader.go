@@ -7,8 +7,8 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// rememberLeader notes each new leader until ctx ends. The note is in the data directory, because gossip forgets a machine
-// after ten minutes, and at a restart.
+// rememberLeader saves the id and name of each new leader in the data directory, until ctx ends. Gossip is not enough: it
+// forgets a dead machine after ten minutes, and when this node restarts.
 func (c *Cluster) rememberLeader(ctx context.Context) {
 	c.WaitGossip(ctx, func() bool {
 		id, _ := c.Leader()
@@ -31,7 +31,8 @@ func (c *Cluster) noteLastLeader(leader config.LastLeader) {
 	}
 }
 
-// absentLeader implements api.Peers.AbsentLeader.
+// absentLeader returns the name of the last leader, for the error that clients get when no leader answers. It returns ""
+// if that machine is unknown, or runs without leading.
 func (c *Cluster) absentLeader() string {
 	last := c.lastLeader.Load()
 	leader, _ := c.Leader()

@@ -13,22 +13,21 @@ import (
 var errWrongLibrary = wording.Fail(teleplay.ErrUnavailable, "no_leader",
 	texts.New("This node belongs to another library than the leader. An administrator must restart it."))
 
-// libraryIdentity compares the library of this node with that of the leader. A library is identified by its first
-// storage channel. A node keeps its library until it stops, because its caches have that library's chunks.
-// With the wrong library, the gate excludes it.
+// libraryIdentity detects that this node and the leader belong to different libraries; the gate then excludes this node. A library's id is that
+// of its first storage channel. A running node never switches libraries, because its caches have the chunks of its own.
 type libraryIdentity struct {
 	cluster *Cluster
-	own     atomic.Int64 // 0 until open is called
-	other   atomic.Int64 // the last leader's library; 0 = it is this node's
+	own     atomic.Int64 // this node's library; 0 until open is called
+	other   atomic.Int64 // the last leader's library if it differs from own; otherwise 0
 	unused  atomic.Bool  // this node does not lead, although its SQLite database has files
 }
 
-// open must be called before the node has any chunk.
+// open sets this node's library. It must be called before the node caches any chunk.
 func (l *libraryIdentity) open(s *config.Settings) {
 	l.own.Store(int64(s.Channel))
 }
 
-// noteLeader gets the first channel of the leader's library.
+// noteLeader records the leader's library, given by its first storage channel, and announces whether this node is now excluded.
 func (l *libraryIdentity) noteLeader(first int64) {
 	if first == l.ID() {
 		first = 0
@@ -40,7 +39,7 @@ func (l *libraryIdentity) noteLeader(first int64) {
 func (l *libraryIdentity) ID() int64     { return l.own.Load() }
 func (l *libraryIdentity) isWrong() bool { return l.other.Load() != 0 }
 
-// problem returns Problems.WrongLibrary, or "".
+// problem returns the text of Problems.WrongLibrary, or "".
 func (l *libraryIdentity) problem() string {
 	other := l.other.Load()
 	if other == 0 {
@@ -55,5 +54,5 @@ func (l *libraryIdentity) problem() string {
 		l.ID(), other, cure)
 }
 
-// SetUnusedLibrary sets Problems.UnusedLibrary.
+// SetUnusedLibrary records whether this node is a follower although its own database has files. That raises an alarm.
 func (c *Cluster) SetUnusedLibrary(unused bool) { c.library.unused.Store(unused) }

@@ -15,13 +15,13 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Machines has the machines of the cluster: those in gossip, and those that only the inventory remembers. It implements machines.Cluster.
+// Machines lists the cluster's machines: those in gossip, and absent ones that only the inventory remembers. It implements machines.Cluster.
 type Machines struct {
 	cluster *Cluster
 	index   *inventory.Index
 }
 
-// NewMachines also makes the index forget each machine that is removed.
+// NewMachines creates Machines. From then on, each machine that an administrator removes is also dropped from the index.
 func (c *Cluster) NewMachines(index *inventory.Index) *Machines {
 	c.removed.answer(index.Forget)
 	return &Machines{c, index}
@@ -37,7 +37,7 @@ func (m *Machines) Machines() []machines.Machine {
 	return list
 }
 
-// Met returns the machines that this node has met itself.
+// Met returns the machines that this node has been in contact with, itself first. It leaves out those known only from the catalog.
 func (m *Machines) Met() (list []machines.Machine) {
 	c := m.cluster
 	for _, n := range c.Members() {
@@ -61,7 +61,7 @@ func (m *Machines) Key() ([32]byte, error) {
 	}
 	m.cluster.restart.mu.Lock()
 	defer m.cluster.restart.mu.Unlock()
-	closePorts, err := network.OpenPorts(netip.AddrPort(m.cluster.Settings.ClusterBind)) // otherwise the node would not come back
+	closePorts, err := network.OpenPorts(netip.AddrPort(m.cluster.Settings.ClusterBind)) // test the ports now, or the restart as a cluster would fail
 	if err != nil {
 		return [32]byte{}, err
 	}
@@ -88,8 +88,8 @@ func (m *Machines) Exclude(ctx context.Context, removed []machines.Removed, admi
 	m.cluster.removed.tellAll(ctx, removed, admitted, m.index.Forget)
 }
 
-// SeveralMayLead reports whether more than one node has the main bot. With PostgreSQL, a node that gossip has forgotten may have it.
-// With SQLite, one that is off is a former leader.
+// SeveralMayLead reports whether more than one node has the main bot's token, and so could become the leader. With PostgreSQL, a node that
+// gossip has forgotten counts too. With SQLite, a node that is down does not count, because it is a former leader.
 func (m *Machines) SeveralMayLead() bool {
 	members, usesSQLite := m.cluster.Members(), m.cluster.Settings.UsesSQLite()
 	if !usesSQLite && len(m.Met()) > len(members) {
@@ -98,7 +98,7 @@ func (m *Machines) SeveralMayLead() bool {
 	return len(slices.DeleteFunc(members, func(n ring.Member) bool { return !n.MayLead || usesSQLite && n.State == ring.Gone })) > 1
 }
 
-// Missing returns the addresses at which this node expects another node, but cannot connect to one. It leaves out those of removed nodes.
+// Missing returns the addresses at which this node expects another node but cannot connect. Addresses of removed nodes are left out.
 func (m *Machines) Missing() []api.MissingNode {
 	list := []api.MissingNode{}
 	if m.IsAlone() {

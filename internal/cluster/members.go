@@ -67,13 +67,13 @@ func (c *Cluster) Member(node string) ring.Member {
 	return ring.Member{}
 }
 
-// servesLibrary reports whether a member runs and works with this node for the leader's library.
+// servesLibrary reports whether a member is running, and is not excluded for a mismatch of protocol or library (see gate).
 func servesLibrary(m ring.Member) bool { return m.State != ring.Gone && !m.Excluded }
 
 // ClaimsLead reports whether a running node says that it leads.
 func ClaimsLead(m ring.Member) bool { return m.State != ring.Gone && m.Leadership.Epoch > 0 }
 
-// WaitGossip returns true when done does, which it calls after each change in the cluster. It returns false when ctx ends.
+// WaitGossip calls done at once and after each change in gossip. It returns true as soon as done does, or false when ctx ends.
 func (c *Cluster) WaitGossip(ctx context.Context, done func() bool) bool {
 	for {
 		var changed <-chan struct{}
@@ -99,8 +99,8 @@ func (c *Cluster) KnownEpoch() (epoch uint64) {
 	return epoch
 }
 
-// SiteURL returns where browsers reach a running node of another site, or "". It is the same node as long as that one
-// runs, because a browser is logged in for each address by itself.
+// SiteURL returns the URL of a running node at another site, or "". It keeps choosing the same node while that node runs,
+// because a browser must log in separately at each address.
 func (c *Cluster) SiteURL(site string) string {
 	members := c.Members()
 	for _, m := range members {

@@ -15,40 +15,38 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// postCalls connects the downloads of a node with the leader, which knows where each post is and which document it
-// must have.
+// postCalls makes the calls to the leader that downloads need: where a post is, which document it must have, and reports of missing files.
 type postCalls struct {
 	cluster *Cluster
 	book    *postcheck.Book
 	storage *StorageChannels
-	missing chan int32 // posts that have lost their files, and that this node must report to the leader
+	missing chan int32 // queue of posts that have lost their files, to be reported to the leader
 
-	refusedAt atomic.Pointer[time.Time] // see noteRefused
+	refusedAt atomic.Pointer[time.Time] // when noteRefused last reported a post
 }
 
-// A node repeats a call about a post every postCallRetry for at most postCallTimeout, because the leader
-// may just have changed.
+// A call about a post is retried every postCallRetry for at most postCallTimeout, because a failover may be in progress.
 const postCallTimeout, postCallRetry = 2 * time.Second, 200 * time.Millisecond
 
-// The request of these calls to the leader is the key of a post as text, which may lack its tag.
+// These calls go to the leader. Their request is a posts.Key as text, whose tag is optional.
 const (
-	locateCall   Call[[]byte, teleplay.Segment] = "locate"   // the post's address and document
-	documentCall Call[[]byte, int64]            = "document" // the document that the library has stored in the post
+	locateCall   Call[[]byte, teleplay.Segment] = "locate"   // asks for the post's address and document
+	documentCall Call[[]byte, int64]            = "document" // asks which document the post must have
 	missingCall  Call[[]byte, None]             = "missing"  // reports that the post has lost its file
 )
 
-// maxMissing is how many reports of missing posts can wait to be sent.
+// maxMissing is the capacity of the queue postCalls.missing.
 const maxMissing = 1000
 
 var errNoSuchPost = wording.Fail(teleplay.ErrNotFound, "no_such_post", texts.New("No file of the library has this post."))
 
-// PostCatalog is what the leader knows about posts.
+// PostCatalog is the part of the catalog with which the leader answers calls about posts.
 type PostCatalog interface {
 	Locate(context.Context, posts.Key) (teleplay.Segment, error)
 	DocumentIn(ctx context.Context, post int32) (int64, error)
 }
 
-// AnswerPostCalls registers the leader's handlers. report queues a post for a check, and must not block.
+// AnswerPostCalls registers the leader's handlers for calls about posts. report queues a post for a check, and must not block.
 func AnswerPostCalls(calls LeaderCalls, catalog PostCatalog, report func(post int32)) {
 	handlePost(calls, locateCall, catalog.Locate)
 	handlePost(calls, documentCall, func(ctx context.Context, key posts.Key) (int64, error) { return catalog.DocumentIn(ctx, key.Number) })
@@ -68,7 +66,7 @@ func handlePost[Response any](calls LeaderCalls, call Call[[]byte, Response], ha
 	})
 }
 
-// locate implements telegram.Options.Locate.
+// locate returns a post's address and expected document, from the cache or else from the leader. It implements telegram.Options.Locate.
 func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
 	if key.Number < 0 {
 		return p.book.Locate(ctx, key, p.locateInLibrary)
@@ -83,7 +81,7 @@ func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment
 	return p.storage.inFirstChannel(ctx, s)
 }
 
-// relocate implements telegram.Options.Relocate.
+// relocate looks up a post's address again after a download has failed, because the post may have moved. It implements telegram.Options.Relocate.
 func (p *postCalls) relocate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
 	storage, _ := p.storage.get()
 	if s := p.book.Find(key); s.Address.Attached && !storage.Has(s.Address.Channel) {
@@ -96,7 +94,7 @@ func (p *postCalls) relocate(ctx context.Context, key posts.Key) (teleplay.Segme
 	return p.locate(ctx, key)
 }
 
-// locateIfLed is locateInLibrary for callers that can do without an answer. It does not wait until a node leads.
+// locateIfLed is like locateInLibrary, but fails at once if no node leads. It is for callers that can continue without an answer.
 func (p *postCalls) locateIfLed(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
 	if _, ok := p.cluster.Leader(); !ok && !p.cluster.Leads() {
 		return teleplay.Segment{}, ErrNotLeading
@@ -104,8 +102,8 @@ func (p *postCalls) locateIfLed(ctx context.Context, key posts.Key) (teleplay.Se
 	return p.locateInLibrary(ctx, key)
 }
 
-// locateInLibrary asks the library, on this node or on the leader, where a post is. Only the library's own answer keeps its
-// kind, because the errors between nodes are not worded for viewers.
+// locateInLibrary asks the leader's catalog where a post is. Only errNoSuchPost is returned as a teleplay.Error. Other
+// errors become plain ones, because the messages of errors between nodes are not meant for viewers.
 func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s teleplay.Segment, err error) {
 	s, err = askAboutPost(ctx, p.cluster, locateCall, key)
 	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Code != errNoSuchPost.Code {
@@ -114,24 +112,24 @@ func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s telep
 	return s, err
 }
 
-// isOriginal implements telegram.Options.IsOriginal.
+// isOriginal reports whether an edited post still has the document that the library stored in it. It implements telegram.Options.IsOriginal.
 func (p *postCalls) isOriginal(ctx context.Context, post int32, document int64) (bool, error) {
 	return p.book.IsOriginal(ctx, post, document, p.documentIn)
 }
 
-// documentIn asks the library, on this node or on the leader, which document it has stored in a post.
+// documentIn asks the leader's catalog which document the library has stored in a post.
 func (p *postCalls) documentIn(ctx context.Context, post int32) (document int64, err error) {
 	return askAboutPost(ctx, p.cluster, documentCall, posts.Key{Number: post})
 }
 
-// documentIfLed is documentIn for callers that can do without an answer. It asks only once.
+// documentIfLed is like documentIn, but does not retry. It is for callers that can continue without an answer.
 func (p *postCalls) documentIfLed(ctx context.Context, post int32) (document int64, err error) {
 	ctx, cancel := context.WithTimeout(ctx, postCallTimeout)
 	defer cancel()
 	return documentCall.AskLeader(ctx, p.cluster, posts.Key{Number: post}.Append(nil))
 }
 
-// askAboutPost makes a call at the leader, and retries it while no leader is available.
+// askAboutPost sends a call to the leader, and retries for at most postCallTimeout while no leader is available.
 func askAboutPost[Response any](ctx context.Context, c *Cluster, call Call[[]byte, Response], post posts.Key) (Response, error) {
 	ctx, cancel := context.WithTimeout(ctx, postCallTimeout)
 	defer cancel()
@@ -143,7 +141,7 @@ func askAboutPost[Response any](ctx context.Context, c *Cluster, call Call[[]byt
 	}
 }
 
-// noteMissing implements telegram.Options.OnMissing. A report that is lost is made again by a later download.
+// noteMissing queues a report that a post has lost its file. If the queue is full, the report is dropped; a later download repeats it.
 func (p *postCalls) noteMissing(post int32) {
 	select {
 	case p.missing <- post:
@@ -151,10 +149,11 @@ func (p *postCalls) noteMissing(post int32) {
 	}
 }
 
-// refusalPause lies between two reports of noteRefused, because only the bots of this node may be outside the channel.
+// refusalPause is the minimum time between two reports of noteRefused. If only this node's bots lack access, each download would report.
 const refusalPause = 10 * time.Second
 
-// noteRefused lets the leader find out at once whether the channel of an attached post is lost, so that Play takes another version.
+// noteRefused reports an attached post whose channel has refused the bots. The leader then checks at once whether the
+// channel is lost, so that Play can choose another version of the film.
 func (p *postCalls) noteRefused(post int32) {
 	if last := p.refusedAt.Load(); last == nil || time.Since(*last) >= refusalPause {
 		p.refusedAt.Store(new(time.Now()))
@@ -162,7 +161,7 @@ func (p *postCalls) noteRefused(post int32) {
 	}
 }
 
-// ReportMissing tells the leader of each post in which a download has found no file, until ctx ends.
+// ReportMissing sends the queued reports of posts without a file to the leader, until ctx ends.
 func (b *Bots) ReportMissing(ctx context.Context) {
 	p := b.posts
 	for {
@@ -177,7 +176,8 @@ func (b *Bots) ReportMissing(ctx context.Context) {
 	}
 }
 
-// downloaders is ring.Ring.Downloaders, which knows a post with an address only by its tag.
+// downloaders returns the nodes that may download a chunk, in the order in which to try them. For a post with an address these
+// include other sites. The ring recognises such a post only by a non-zero tag, so downloaders sets a dummy one.
 func (p *postCalls) downloaders(id teleplay.ChunkID) []string {
 	if id.Tag == 0 && p.mayHaveAddress(id) {
 		id.Tag = 1
@@ -185,7 +185,7 @@ func (p *postCalls) downloaders(id teleplay.ChunkID) []string {
 	return p.cluster.Ring.Downloaders(id)
 }
 
-// mayHaveAddress is true for a post whose address this node knows, and for all posts of a library that has moved.
+// mayHaveAddress reports whether a chunk's post may be outside the first storage channel: its address is cached, or the library has moved.
 func (p *postCalls) mayHaveAddress(id teleplay.ChunkID) bool {
 	storage, _ := p.storage.get()
 	return len(storage.Later) > 0 || !p.book.Find(id.Key()).Address.IsZero()

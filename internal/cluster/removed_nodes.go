@@ -13,12 +13,12 @@ import (
 // removedCall sends a node the list of the removed nodes.
 const removedCall Call[[]machines.Removed, None] = "removed"
 
-// removedNodes has the nodes that administrators have removed, as the leader last told them. No node waits for these,
-// counts on their chunks, or reports them as missing.
+// removedNodes is the list of nodes that administrators have removed, as last received from the leader. No node waits for
+// a removed node, relies on its chunks, or reports it as missing.
 type removedNodes struct {
 	cluster *Cluster
 	list    atomic.Pointer[[]machines.Removed]
-	// admitted has the only nodes that this one trusts while it leads; nil, also as a list = all.
+	// admitted is the allowlist of the nodes that this node trusts while it leads. A nil pointer or a nil list allows all nodes.
 	admitted atomic.Pointer[[]string]
 }
 
@@ -31,7 +31,8 @@ func (r *removedNodes) has(id ring.NodeID) bool {
 	return string(id) != r.cluster.Self && (r.isUninvited(id) || r.contains(func(n machines.Removed) bool { return n.Node == string(id) }))
 }
 
-// byPerson leaves out the uninvited nodes. Only a person ends the note of a machine's copies.
+// byPerson reports whether an administrator has removed a node, as opposed to the node being merely uninvited. Only such a
+// removal discards the record of which copies the machine has.
 func (r *removedNodes) byPerson(id string) bool {
 	return r.contains(func(n machines.Removed) bool { return n.Node == id && !n.Uninvited })
 }
@@ -41,12 +42,14 @@ func (r *removedNodes) isUninvited(id ring.NodeID) bool {
 	return admitted != nil && *admitted != nil && r.cluster.Leads() && !slices.Contains(*admitted, string(id))
 }
 
-// trusts is ring.Ring.Trusted. The leader also refuses a removed node, which it may be unable to reach and stop.
+// trusts reports whether a node with this key may connect. Besides the ring's check, the leader rejects removed nodes,
+// because it may have been unable to reach them and stop them.
 func (r *removedNodes) trusts(key [32]byte) bool {
 	return r.cluster.Ring.Trusted(key) && (r.list.Load() == nil || !r.cluster.Leads() || !r.has(ring.Fingerprint(key).ID()))
 }
 
-// take stores the list. If this node is in it, it stops for good.
+// take stores the list of removed nodes, and calls forget for those that an administrator has removed. If this node is in
+// the list, it marks itself as removed and stops.
 func (r *removedNodes) take(list []machines.Removed, forget func(node string)) {
 	c := r.cluster
 	r.list.Store(&list)
@@ -63,10 +66,10 @@ func (r *removedNodes) take(list []machines.Removed, forget func(node string)) {
 	}
 }
 
-// tellAll gives the list to this node, which leads, and to all running nodes.
+// tellAll adds the uninvited nodes to the list of removed ones, applies it here, and sends it to all running nodes. Only the leader calls it.
 func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, admitted []string, forget func(node string)) {
 	c := r.cluster
-	if c.Settings.UsesSQLite() { // if this node is in the list, a person has restored the library here
+	if c.Settings.UsesSQLite() { // a leader that finds itself in the list runs a library that was restored here, so it stays
 		list = slices.DeleteFunc(list, func(n machines.Removed) bool { return n.Node == c.Self })
 	}
 	if c.Ring == nil {
@@ -84,15 +87,16 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, adm
 	defer calls.Wait()
 	for _, m := range c.Ring.Members() {
 		if node := string(m.ID); node != c.Self && m.State != ring.Gone {
-			calls.Go(func() { _, _ = callMachine(ctx, c, removedCall, node, list) }) // the leader repeats this call
+			calls.Go(func() { _, _ = callMachine(ctx, c, removedCall, node, list) }) // errors are ignored: the leader resends the list
 		}
 	}
 }
 
-// answer registers the handler for the leader's list. forget gets each node that a person has removed.
+// answer registers the handler that receives the leader's list. forget is called for each node that an administrator has removed.
 func (r *removedNodes) answer(forget func(node string)) {
 	removedCall.Handle(r.cluster, func(_ context.Context, from string, list []machines.Removed) (None, error) {
-		// A former leader does not know the machine on which the library was restored, nor those that it has invited.
+		// Ignore "uninvited" entries that may come from a former leader. It knows neither the machine on which the library was
+		// restored, nor the nodes that were invited since.
 		s := &r.cluster.Settings
 		hasOwnLibrary := !s.JoinsCluster() && s.UsesSQLite() && s.HasLibrary()
 		if leader, _ := r.cluster.Leader(); leader != from || hasOwnLibrary {

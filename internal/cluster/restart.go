@@ -12,14 +12,14 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// restart says how a stopping node starts again in the same process.
+// restart is a pending request to restart the node within the same process.
 type restart struct {
 	mu           sync.Mutex
-	next         *config.Settings // nil = no restart was requested
-	firstChannel atomic.Int64     // replaces the storage channel in the settings, unless it is 0; see errOtherIdentity
+	next         *config.Settings // the settings for the next start; nil = no restart was requested
+	firstChannel atomic.Int64     // unless 0, the storage channel for the next start; see errOtherIdentity
 }
 
-// RestartWith restarts the node with the settings from prepare. During another restart it returns ErrStarting.
+// RestartWith restarts the node with the settings that prepare returns. It returns ErrStarting during another restart or a setting's trial.
 func (c *Cluster) RestartWith(prepare func() (config.Settings, error)) error {
 	c.restart.mu.Lock()
 	defer c.restart.mu.Unlock()
@@ -35,14 +35,14 @@ func (c *Cluster) RestartWith(prepare func() (config.Settings, error)) error {
 	return nil
 }
 
-// IsRestarting reports whether RestartWith has succeeded.
+// IsRestarting reports whether RestartWith has requested a restart.
 func (c *Cluster) IsRestarting() bool {
 	c.restart.mu.Lock()
 	defer c.restart.mu.Unlock()
 	return c.restart.next != nil
 }
 
-// NextSettings returns the settings with which a stopped node starts again, or nil if it does not.
+// NextSettings returns the settings with which the stopped node must restart, or nil if it must not.
 func (c *Cluster) NextSettings() *config.Settings {
 	c.restart.mu.Lock()
 	defer c.restart.mu.Unlock()
@@ -55,7 +55,7 @@ func (c *Cluster) NextSettings() *config.Settings {
 	return next
 }
 
-// drainCall stops a node. Its request is not None, because it must not be sent twice.
+// drainCall shuts a node down gracefully. Its request is struct{} and not None, because calls with None may be sent twice.
 const drainCall Call[struct{}, None] = "drain"
 
 // drain stops this node or another one, as SIGTERM would.

@@ -13,29 +13,29 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// StorageChannels lets a node follow its library to a new storage channel. The leader reads the channels from the
-// catalog, the other nodes ask the leader, and each node remembers them in its data directory.
+// StorageChannels tracks the library's storage channels, so that a node notices a move to a new one. The leader reads them
+// from the catalog, the followers poll the leader, and each node saves them in its data directory.
 type StorageChannels struct {
 	cluster  *Cluster
-	changed  chan struct{} // wakes Run; one signal stands for any number
+	changed  chan struct{} // wakes Run; signals are coalesced
 	settings *config.Settings
 	pool     *telegram.Pool
 
-	mu        sync.Mutex // lets one call of follow run at a time
+	mu        sync.Mutex // serializes the calls of follow
 	known     atomic.Pointer[posts.Storage]
-	confirmed atomic.Bool // false while only the setting says which channel is the first one
+	confirmed atomic.Bool // false while the first channel is only assumed from the settings
 }
 
-// errOtherIdentity means that a node was given a channel of the library, and has only now learned the first one. Its cache's
-// folder, its tickets and its ETags depend on that, so it starts again.
+// errOtherIdentity means that the node was configured with a later channel of the library, and has just learned the first one. The
+// node must restart, because its cache's folder, its tickets and its ETags depend on the first channel.
 var errOtherIdentity = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node starts again, because the library began in another storage channel.")
 
 const (
 	storageCall Call[None, posts.Storage] = "storage" // asks the leader for the library's channels
-	movedCall   Call[None, None]          = "moved"   // tells a follower that they have changed
+	movedCall   Call[None, None]          = "moved"   // tells a follower that the channels have changed
 )
 
-// A follower asks for the channels every storageInterval. The leader waits movedTimeout for a follower to take its news.
+// A follower polls the leader for the channels every storageInterval. movedTimeout is the timeout of a movedCall.
 const storageInterval, movedTimeout = 15 * time.Second, 5 * time.Second
 
 func newStorageChannels(c *Cluster, s *config.Settings, pool *telegram.Pool) *StorageChannels {
@@ -58,7 +58,7 @@ func (sc *StorageChannels) get() (storage posts.Storage, confirmed bool) {
 	return *sc.known.Load(), confirmed
 }
 
-// follow makes this node use the library's channels. With those of another library, the node stops serving.
+// follow saves and applies the leader's list of storage channels. If the list is that of another library, this node is excluded instead.
 func (sc *StorageChannels) follow(storage posts.Storage) error {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
@@ -73,7 +73,7 @@ func (sc *StorageChannels) follow(storage posts.Storage) error {
 	if err := sc.settings.SaveStorage(storage); err != nil {
 		log.Warn("this node must learn the storage channel again at its next start", "err", err)
 	}
-	if storage.First != own { // the pool must not follow, because its downloads go into the cache of own
+	if storage.First != own { // restart without switching the pool, whose downloads would go into the cache of the wrong library id
 		log.Info("this node starts again, because the library began in another storage channel", "channel", storage.First)
 		sc.cluster.restart.firstChannel.Store(storage.First)
 		sc.cluster.Stop(nil)
@@ -87,7 +87,7 @@ func (sc *StorageChannels) follow(storage posts.Storage) error {
 	return nil
 }
 
-// Announce gives this node the channels from the catalog, and tells the followers. Only the leader calls it.
+// Announce applies the catalog's list of storage channels on this node, and notifies the followers. Only the leader calls it.
 func (sc *StorageChannels) Announce(storage posts.Storage) error {
 	if len(storage.Later) > 0 {
 		defer sc.wake()
@@ -102,7 +102,7 @@ func (sc *StorageChannels) wake() {
 	}
 }
 
-// Run asks the leader for the channels until ctx ends. While this node leads, it tells the others when to ask.
+// Run polls the leader for the storage channels until ctx ends. On the leader, it notifies the followers of each change instead.
 func (sc *StorageChannels) Run(ctx context.Context) {
 	for ctx.Err() == nil {
 		members, pause := sc.cluster.Ring.Changed(), storageInterval
@@ -123,14 +123,14 @@ func (sc *StorageChannels) Run(ctx context.Context) {
 
 func (sc *StorageChannels) wakeOthers(ctx context.Context) {
 	callEach(ctx, sc.cluster.otherNodes(), movedTimeout, func(ctx context.Context, node string) {
-		_, _ = movedCall.Send(ctx, sc.cluster, node, None{}) // a node that misses it asks by itself
+		_, _ = movedCall.Send(ctx, sc.cluster, node, None{}) // a node that misses the call polls the leader anyway
 	})
 }
 
 func (sc *StorageChannels) askLeader(ctx context.Context) error {
 	leader, ok := sc.cluster.Leader()
 	if sc.cluster.Leads() {
-		sc.cluster.library.noteLeader(sc.cluster.library.ID()) // another leader may have answered while this node took the lead
+		sc.cluster.library.noteLeader(sc.cluster.library.ID()) // clear a mismatch that a late answer of the former leader may have set
 		return nil
 	} else if !ok {
 		return ErrNotLeading
@@ -144,14 +144,14 @@ func (sc *StorageChannels) askLeader(ctx context.Context) error {
 	return sc.follow(storage)
 }
 
-// Answer registers the leader's handler.
+// Answer registers the leader's handler for storageCall, which returns the library's storage channels.
 func (sc *StorageChannels) Answer(calls LeaderCalls) {
 	storageCall.Handle(calls, func(context.Context, string, None) (posts.Storage, error) { return *sc.known.Load(), nil })
 }
 
-// inFirstChannel returns how the pool may read a post without an address. The setting of a new node may name a later
-// channel, which has another file under the same message id. So until a leader has answered, the post gets an address,
-// for which the pool compares the document.
+// inFirstChannel prepares the download of a post without an address, which is in the first storage channel. A new node may be
+// configured with a later channel, where the same message id is another file. So until a leader has confirmed the first
+// channel, the post gets an explicit address, which makes the pool verify the document.
 func (sc *StorageChannels) inFirstChannel(ctx context.Context, s teleplay.Segment) (teleplay.Segment, error) {
 	storage, confirmed := sc.get()
 	if confirmed {

@@ -15,9 +15,8 @@ import (
 // loses its last connection to Telegram, or has one again, it tells them within about a second.
 const accessInterval = 4 * time.Second
 
-// Announce tells the other nodes, until ctx ends, how well this node can reach
-// Telegram. If another node reports that Telegram has told a bot to wait,
-// this node also pauses its downloads by that bot.
+// Announce publishes by gossip how well this node can reach Telegram, until ctx ends. It also pauses each bot for which
+// another node reports a flood wait.
 func (b *Bots) Announce(ctx context.Context) {
 	c, pool := b.cluster, b.Pool
 	last, announced := ring.TelegramAccess{}, time.Time{}
@@ -31,7 +30,7 @@ func (b *Bots) Announce(ctx context.Context) {
 		}
 		access := telegramAccess(pool.Status(), time.Now())
 		access.SlowLine = pool.SlowLineRate()
-		if c.gate.IsExcluded() { // no node may count on its bots, or hand it the lead
+		if c.gate.IsExcluded() { // other nodes must neither rely on an excluded node's bots nor make it the leader
 			access = ring.TelegramAccess{}
 		}
 		if (access.Lanes > 0) != (last.Lanes > 0) || (access.SlowLine > 0) != (last.SlowLine > 0) || time.Since(announced) >= accessInterval {

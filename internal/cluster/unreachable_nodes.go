@@ -17,13 +17,13 @@ import (
 
 const (
 	reachInterval = 2 * time.Second
-	// A dead node leaves the gossip within about 10 s. One that is still or again there after unreachableAfter must be running.
+	// A dead node drops out of gossip within about 10 s. So a node that is in gossip after unreachableAfter without answering must be running.
 	unreachableAfter = 20 * time.Second
-	// Such a node keeps leaving and joining. It is forgotten when it has stayed away for forgetUnreachable.
+	// An unreachable node keeps leaving and rejoining gossip, so it is forgotten only after an absence of forgetUnreachable.
 	forgetUnreachable = 45 * time.Second
 )
 
-// unreachableNodes finds the nodes that this node hears of and cannot connect to, as behind NAT or with a wrong address.
+// unreachableNodes detects nodes that appear in gossip but accept no connection, for example because of NAT or a wrong advertised address.
 type unreachableNodes struct {
 	cluster *Cluster
 	silent  map[ring.NodeID]*silentNode
@@ -31,14 +31,14 @@ type unreachableNodes struct {
 }
 
 type silentNode struct {
-	first, last time.Time // when it was a member without answering
-	problem     string    // "" = that has not lasted long enough
+	first, last time.Time // when the node was first and last seen in gossip without answering
+	problem     string    // the alarm's text; "" until unreachableAfter has passed
 }
 
-// pulseCall only tests the connection. Each node answers it without a handler.
+// pulseCall is a ping. Wire answers it on each node, so it needs no handler.
 const pulseCall Call[None, None] = "pulse"
 
-// WatchUnreachable updates Problems.Unreachable until ctx ends. It does not call a node for which isHeard returns true.
+// WatchUnreachable updates Problems.Unreachable until ctx ends. A node for which isHeard returns true counts as reachable without a ping.
 func (c *Cluster) WatchUnreachable(ctx context.Context, isHeard func(ring.NodeID) bool) {
 	u := &unreachableNodes{c, c.silent, isHeard}
 	for sleep.For(ctx, reachInterval) == nil {
@@ -57,7 +57,7 @@ func (c *Cluster) WatchUnreachable(ctx context.Context, isHeard func(ring.NodeID
 	}
 }
 
-// check calls a member only if this node has not heard from it for unreachableAfter.
+// check pings a member that has been silent for unreachableAfter, and records a problem if the ping fails.
 func (u *unreachableNodes) check(ctx context.Context, m ring.Member) {
 	n := cmp.Or(u.silent[m.ID], &silentNode{first: time.Now()})
 	n.last, u.silent[m.ID] = time.Now(), n
@@ -71,11 +71,11 @@ func (u *unreachableNodes) check(ctx context.Context, m ring.Member) {
 		n.problem = fmt.Sprintf("The node %s is running, but cannot be reached at %v, the address that it announces. "+
 			"Set CLUSTER_ADVERTISE there to an address that all nodes reach, between houses that of the VPN, and open its ports %s.",
 			m.Name, m.Gossip.Addr(), strings.Join(network.PortNames(m.Gossip.Port()), ", "))
-		u.cluster.Log.Warn(n.problem) // an alarm is logged only with its first node, and not while this one waits for its settings
+		u.cluster.Log.Warn(n.problem) // log it here: the alarm logs only its first node, and nothing while this node waits for its settings
 	}
 }
 
-// answers tries twice, because a node that has just restarted may not know this node's key yet.
+// answers reports whether a node answers a ping. It tries twice, because a node that has just restarted may not know this node's key yet.
 func (u *unreachableNodes) answers(ctx context.Context, id ring.NodeID) bool {
 	pulse := func() bool {
 		_, err := callMachine(ctx, u.cluster, pulseCall, string(id), None{})
@@ -94,7 +94,7 @@ func InventoryOf(index *inventory.Index, id ring.NodeID) inventory.Node {
 	return inventory.Node{}
 }
 
-// silentAt implements keep.Options.Silent.
+// silentAt returns the name of a node at a site that does not answer and has never reported its inventory, or "".
 func (c *Cluster) silentAt(index *inventory.Index, site string) string {
 	for _, m := range c.Members()[1:] {
 		if n := InventoryOf(index, m.ID); m.Site == site && !m.Excluded && !n.Present && !n.HasInventory {

@@ -7,13 +7,13 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 )
 
-// viewersCall tells the leader which players read steadily at a node.
+// viewersCall reports to the leader the positions of the players that are streaming steadily from a node.
 const viewersCall Call[[]keep.Reading, None] = "viewers"
 
-// viewersTimeout limits one such report. The next report replaces a lost one.
+// viewersTimeout is the timeout of a viewersCall. There is no retry, because the next report replaces a lost one.
 const viewersTimeout = 3 * time.Second
 
-// ReportViewers sends this node's readings to the leader.
+// ReportViewers sends the positions of this node's players to the leader.
 func (c *Cluster) ReportViewers(ctx context.Context, readings []keep.Reading) {
 	ctx, cancel := context.WithTimeout(ctx, viewersTimeout)
 	defer cancel()
@@ -22,7 +22,7 @@ func (c *Cluster) ReportViewers(ctx context.Context, readings []keep.Reading) {
 	}
 }
 
-// AnswerViewers registers the leader's handler.
+// AnswerViewers registers the leader's handler for viewersCall, which passes the players' positions to watchers.
 func (c *Cluster) AnswerViewers(calls LeaderCalls, watchers *keep.Watchers) {
 	viewersCall.Handle(calls, func(_ context.Context, from string, readings []keep.Reading) (None, error) {
 		if from == "" {

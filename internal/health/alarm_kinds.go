@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/backup"
 )
 
-// These kinds of alarms are used outside their rule. alarmRules has all kinds.
+// These kinds of alarms have constants because other code refers to them. alarmRules lists all kinds.
 const (
 	AlarmChannel         = "channel"          // the main bot cannot use the storage channel
 	AlarmChannelLost     = "channel_lost"     // the storage channel is lost
@@ -16,8 +16,8 @@ const (
 	AlarmPublicChannel   = "public_channel"   // everybody can read the storage channel
 	AlarmAttachedLost    = "attached_lost"    // the bot can no longer read an attached channel
 	alarmAttachedFailing = "attached_failing" // an attached channel has had an attach.Problem for failingTime
-	AlarmStalls          = "stalls"           // a film stalls; the cause may be one viewer's Wi-Fi, so this must page nobody
-	AlarmNoVolume        = "no_volume"        // the hosting platform will delete the library
+	AlarmStalls          = "stalls"           // a film stalls; the cause may be one viewer's Wi-Fi, so nobody is paged
+	AlarmNoVolume        = "no_volume"        // the library is on no persistent volume, so the next deployment deletes it
 	AlarmWrongLibrary    = "wrong_library"    // the leader has another library than this node
 	AlarmOtherVersion    = "other_version"    // a node has another teleplay.Protocol than the leader; both raise it
 	AlarmUnreachable     = "unreachable"      // a running node does not answer at the address that it announces
@@ -50,12 +50,12 @@ func AutoDeleteProblem(after time.Duration) string {
 const AutoDeleteCure = "In Telegram, open the channel's menu and turn off Auto-Delete. " +
 	"Until then, TelePlay stores no new files. It keeps those at home that Telegram will still delete: send them again when they are last copies."
 
-// BackupProblem says why the last backup has failed; "" = it has not.
+// BackupProblem returns a text that says why the last backup has failed, or "" if it has not failed.
 func BackupProblem(s backup.Status) string {
 	return textIf(s.Failed, "The last backup of the library has failed. "+s.Cause+" The node tries again by itself.")
 }
 
-// OldKeyProblem says why a change of the recovery key is not complete; "" = nothing has failed.
+// OldKeyProblem returns a text that says why a change of the recovery key could not be completed, or "" if nothing has failed.
 func OldKeyProblem(s backup.Status) string {
 	return textIf(s.OldKeyCause != "", "The old recovery key may still open backups in the storage channel. "+s.OldKeyCause+" The node tries again by itself.")
 }

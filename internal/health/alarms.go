@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// alarmInterval is the time between two checks whether this node must raise or end an alarm.
+	// alarmInterval is how often the alarm rules are evaluated.
 	alarmInterval = time.Second
 	// alarmHold is how long an alarm stays raised after its problem has ended. So a monitoring
 	// system that asks once a minute sees each alarm.
@@ -45,10 +45,10 @@ type alarmRule struct {
 	check func(now, previous observation) string
 }
 
-// isChannelLost needs no ten minutes if the cause is known.
+// isChannelLost reports whether the storage channel is lost: it has refused all bots for ten minutes, or the cause of the loss is known.
 func (o observation) isChannelLost() bool { return o.refusal.Lost || o.refusal.Loss.Cause != "" }
 
-// isCovered reports whether an alarm would only name a consequence of another one.
+// isCovered reports whether an alarm is suppressed, because its problem is only a consequence of another alarm's problem.
 func (o observation) isCovered(kind string) bool {
 	switch kind {
 	case AlarmChannel:
@@ -61,7 +61,8 @@ func (o observation) isCovered(kind string) bool {
 	return false
 }
 
-// isHeld reports whether an alarm stays for alarmHold. The advice about a channel would mislead after a move or a restore.
+// isHeld reports whether an alarm stays raised for alarmHold after its problem has ended. The listed kinds end at once:
+// for example, advice about a channel would mislead after a move or a restore.
 func isHeld(kind string) bool {
 	endAtOnce := []string{
 		AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmOtherVersion, AlarmUnreachable, alarmHTTPS,
@@ -73,7 +74,7 @@ func isHeld(kind string) bool {
 var alarmRules = []alarmRule{
 	{AlarmChannelLost, 0, func(now, _ observation) string { return textIf(now.isChannelLost(), now.refusal.Alarm()) }},
 	{AlarmChannel, 0, func(now, _ observation) string {
-		hint, _, _ := strings.Cut(now.channel.Hint, "; Telegram said ") // the error's code is for the log
+		hint, _, _ := strings.Cut(now.channel.Hint, "; Telegram said ") // Telegram's error code belongs only in the log
 		return textIf(now.channel.Problem != "", fmt.Sprintf("The bot %s. To solve this, %s.", now.channel.Problem, strings.TrimSuffix(hint, ".")))
 	}},
 	{AlarmAttachedLost, 0, func(now, _ observation) string {
@@ -148,7 +149,7 @@ var alarmRules = []alarmRule{
 			case !cluster.ClaimsLead(m):
 			case first == nil || m.Leadership.Generation > first.Leadership.Generation:
 				first = &now.members[i]
-			case m.Leadership.Generation < first.Leadership.Generation: // it stops by itself, or is dead
+			case m.Leadership.Generation < first.Leadership.Generation: // a stale leader, which steps down by itself or is dead
 			case first.Leadership.Catalog != m.Leadership.Catalog:
 				return fmt.Sprintf(
 					"The nodes %s and %s both lead, each with its own library. Remove TELEGRAM_BOT_TOKEN from the settings of one of them, or set the same PostgreSQL database in DATABASE_URL of both.",
@@ -207,7 +208,7 @@ func textIf(exists bool, text string) string {
 type alarms struct {
 	mu       sync.Mutex
 	previous observation
-	active   map[string]*alarmState // state of each alarm that is raised, or whose problem has not lasted long enough yet, by the kind of the alarm
+	active   map[string]*alarmState // by kind: the alarms that are raised, or pending until their rule's delay has passed
 }
 
 type alarmState struct {

@@ -24,17 +24,17 @@ import (
 // BugReportPath is the path of the metrics port at which teleplay doctor gets a bugreport.Report.
 const BugReportPath = "/report"
 
-// traceCall asks a node for its facts and its calls to Telegram.
+// traceCall asks a node for its part of a bug report: facts about its system, and its trace of calls to Telegram.
 const traceCall cluster.Call[cluster.None, bugreport.Process] = "trace"
 
 const (
-	// traceTimeout is how long another node may take to send its calls, which have up to 1 MB.
+	// traceTimeout is how long another node may take to send its trace, which has up to 1 MB.
 	traceTimeout = 15 * time.Second
-	// maxReportedCalls keeps the report of many nodes at a few MB. Their summaries still count all calls.
+	// maxReportedCalls caps the calls that a report lists for all nodes together, to keep it at a few MB. The summaries still count all calls.
 	maxReportedCalls = 30_000
 )
 
-// WithTrace returns options that record their calls in a trace, and tells the trace the bots of the settings.
+// WithTrace returns o with calls to Telegram recorded in trace. It also tells trace which bots in s are the main bot and the helpers.
 func WithTrace(o telegram.Options, s *config.Settings, trace *calltrace.Trace) telegram.Options {
 	var helpers []int64
 	for _, token := range s.HelperTokens {
@@ -45,15 +45,15 @@ func WithTrace(o telegram.Options, s *config.Settings, trace *calltrace.Trace) t
 	return o
 }
 
-// ownProcess returns what only this node knows for a report.
+// ownProcess returns this node's part of a bug report.
 func (m *Monitor) ownProcess() bugreport.Process {
 	return bugreport.Process{Facts: append(bugreport.SystemFacts(m.Cluster.Version), SettingsFact(m.Settings)), Trace: new(m.Trace.Snapshot())}
 }
 
-// BugReportText returns the report for the developers.
+// BugReportText returns a bug report about all nodes as text, for TelePlay's developers.
 func (m *Monitor) BugReportText(ctx context.Context) string { return m.bugReport(ctx).Text(time.Now()) }
 
-// bugReport asks all nodes. It needs no leader.
+// bugReport collects a bug report from all running nodes. It also works while no node leads.
 func (m *Monitor) bugReport(ctx context.Context) bugreport.Report {
 	s := m.API.Status(ctx)
 	ctx, cancel := context.WithTimeout(ctx, traceTimeout)
@@ -75,7 +75,7 @@ func (m *Monitor) bugReport(ctx context.Context) bugreport.Report {
 	return bugReportOf(s, sent)
 }
 
-// bugReportOf takes only kinds, states and counts from the status. sent has what each of its nodes has sent.
+// bugReportOf builds a bug report. For privacy, it copies only kinds, states and counts from the status. sent[i] is the part that s.Nodes[i] has sent.
 func bugReportOf(s api.Status, sent []bugreport.Process) bugreport.Report {
 	r := bugreport.Report{Problems: []bugreport.Problem{}}
 	var sites []string
@@ -126,7 +126,7 @@ func publicSubject(p api.Problem, n *api.Node) string {
 	return NoteOf(p.Text)
 }
 
-// botLabel needs the bots in the order of the settings, with the main bot first.
+// botLabel returns the anonymous label of bots[i] for a report. bots must be in the order of the settings, with the main bot first.
 func botLabel(bots []api.Bot, i int) string {
 	if !bots[0].Main {
 		i++
@@ -153,7 +153,7 @@ func nodeFacts(n *api.Node) []string {
 	return facts
 }
 
-// SettingsFact names the settings that have a value.
+// SettingsFact returns a line for a bug report with the names of the settings that are set, without their values.
 func SettingsFact(s *config.Settings) string {
 	var names []string
 	for name, value := range s.Vars {
@@ -167,7 +167,7 @@ func SettingsFact(s *config.Settings) string {
 
 var upperCaseWord = regexp.MustCompile(`\b[A-Z_]+\b`)
 
-// NoteOf returns what a report may say about a private text: the names of the settings in it.
+// NoteOf redacts a text for a bug report: it keeps only the names of the settings that the text mentions.
 func NoteOf(text string) string {
 	names := slices.DeleteFunc(upperCaseWord.FindAllString(text, -1), func(word string) bool { return !config.IsSetting(word) })
 	if len(names) == 0 {

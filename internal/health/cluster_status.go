@@ -19,15 +19,14 @@ import (
 
 const (
 	statusCall cluster.Call[cluster.None, nodeReport]   = "status" // asks a node for its report
-	holdsCall  cluster.Call[[]teleplay.ChunkID, []bool] = "holds"  // asks a node of which extents it has or loads a part
+	holdsCall  cluster.Call[[]teleplay.ChunkID, []bool] = "holds"  // asks a node which extents it has cached or is loading
 )
 
 // reportTimeout is how long another node may take to report its state. If a node takes longer, the
 // status of the cluster shows only what gossip says about that node.
 const reportTimeout = time.Second
 
-// nodeReport is what a node reports about itself to other nodes. Nodes of all protocols read it, so a field never changes
-// its name or type.
+// nodeReport is what a node reports about itself to other nodes. Nodes of all protocol versions read it, so never rename a field or change its type.
 type nodeReport struct {
 	api.Node
 	Views    clusterView `json:"views"`
@@ -67,7 +66,8 @@ func (m *Monitor) report(ctx context.Context) nodeReport {
 	return r
 }
 
-// AnswerWhileStarting lets a node without a Monitor report that its leader has another version, and so gives it no settings.
+// AnswerWhileStarting registers a temporary handler for statusCall, until NewMonitor replaces it. So a node that is stuck
+// without settings, because its leader has another version, can still report that alarm.
 func AnswerWhileStarting(c *cluster.Cluster) {
 	statusCall.Handle(c, func(context.Context, string, cluster.None) (nodeReport, error) {
 		text := c.Problems().OtherVersion
@@ -117,7 +117,7 @@ func (m *Monitor) ClusterStatus(ctx context.Context) api.Status {
 		view := clusterView{Ring: cmp.Or(member.RingHash, own.Views.Ring), Epoch: own.Views.Epoch, Library: own.Views.Library}
 		if r := reports[i]; r != nil {
 			n.Node, view = &r.Node, r.Views
-			if member.Protocol != members[0].Protocol { // its alarms would repeat the leader's or this node's, or name consequences
+			if member.Protocol != members[0].Protocol { // its alarms would only repeat the version mismatch or its effects
 				n.Alarms = []api.Alarm{}
 			}
 			if n.Leads {
@@ -193,9 +193,8 @@ func connections(c *cluster.Cluster) map[string]*api.Line {
 	return list
 }
 
-// missingCount counts an address at which an expected node does not respond only for the time
-// missingFor. After that, the node probably has a new address or will not come back. While this
-// node is connected to no other node, missingCount counts the address without a time limit.
+// missingFor is how long missingCount counts an address at which an expected node does not respond. After that, the node probably has a
+// new address or will not come back. The limit does not apply while this node is connected to no other node.
 const missingFor = 24 * time.Hour
 
 // missingCount returns how many nodes are missing: those that have stopped or died in the last 10

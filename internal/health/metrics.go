@@ -96,8 +96,7 @@ func (s metricSink) cacheSize(tier string, bytes, pinned int64) {
 		pinned, "tier", tier)
 }
 
-// metricSink sends single metrics to Prometheus. The argument labels of its methods has the names
-// and the values of the labels in turn.
+// metricSink sends single metrics to Prometheus. The labels argument of its methods has alternating names and values.
 type metricSink struct{ to chan<- prometheus.Metric }
 
 func (s metricSink) gauge(name, help string, n int64, labels ...string) {
@@ -136,7 +135,7 @@ func (m *Monitor) Collect(to chan<- prometheus.Metric) {
 		raised[a.Kind] = true
 	}
 	for _, k := range alarmRules {
-		if k.kind == AlarmStalls { // the rules for Prometheus take each alarm as critical
+		if k.kind == AlarmStalls { // not exported, because the Prometheus rules treat each alarm as critical
 			continue
 		}
 		out.boolGauge("alarm",
@@ -210,7 +209,7 @@ func (s metricSink) planner(stats keep.Stats) {
 	s.gauge("keep_missing_bytes", missing, stats.NoRoom, "state", "no_room")
 }
 
-// converter sends nothing but the first metric if the node has no ffmpeg.
+// converter sends the converter's metrics. A node without ffmpeg (status is nil) sends only the gauge "ffmpeg".
 func (s metricSink) converter(status *convert.Status) {
 	s.boolGauge("ffmpeg", "1 if this node has ffmpeg, and so converts films.", status != nil)
 	if status == nil {

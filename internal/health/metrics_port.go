@@ -17,7 +17,7 @@ import (
 	api "github.com/teleplay/teleplay/node/api"
 )
 
-// LiveCheckPath is the path at which teleplay doctor --live asks the node for its check.
+// LiveCheckPath is the path of the metrics port at which teleplay doctor --live makes the node run the live check.
 const LiveCheckPath = "/live-check"
 
 // Status is the response of the metrics port for /status: the status of this node, and of the
@@ -41,7 +41,7 @@ type BotCheck struct {
 // Listen opens the metrics port. It returns nil if that fails, because the node also works
 // without this port.
 func Listen(addr string, log *slog.Logger) net.Listener {
-	if addr == "" { // a node on a simulated clock must open no socket
+	if addr == "" { // for simulations: a node on a fake clock must not open a real socket
 		return nil
 	}
 	ln, err := config.Listen(addr)
@@ -52,8 +52,8 @@ func Listen(addr string, log *slog.Logger) net.Listener {
 	return ln
 }
 
-// Serve answers requests to the metrics port until ctx ends, and then closes ln. commands has further handlers, by their
-// pattern. If the port fails earlier, Serve logs the error and returns, and the node continues without the port.
+// Serve answers requests to the metrics port until ctx ends, and then closes ln. commands has extra handlers, by ServeMux pattern.
+// If the port fails earlier, Serve logs the error and returns, and the node continues without the port.
 func (m *Monitor) Serve(ctx context.Context, ln net.Listener, commands map[string]http.Handler) {
 	s := &http.Server{
 		Handler: m.handler(commands), ReadHeaderTimeout: 10 * time.Second, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, 0),
@@ -113,10 +113,8 @@ func (m *Monitor) handler(commands map[string]http.Handler) http.Handler {
 	})
 }
 
-// isSafeHost reports whether the Host header of a request to the metrics port has an IP address or
-// a name without a dot. Other names are refused, because the owner of a web page could let the
-// domain name of the page point to this machine. In the operator's browser, the page could then
-// read the data of the metrics port.
+// isSafeHost guards against DNS rebinding, with which a web page in the operator's browser could read the metrics port. It
+// accepts only a Host header that is an IP address or a name without a dot.
 func isSafeHost(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name

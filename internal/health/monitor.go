@@ -1,7 +1,7 @@
-// Package health says how a node and its cluster are doing: the status, alarms, incidents, metrics, and the report for the developers.
+// Package health reports how a node and its cluster are doing: status, alarms, incidents, metrics and bug reports.
 //
-// A Monitor observes its node once a second, and alarmRules turn these observations into alarms. Problems makes the one list
-// of problems that the Server page, the bot and the commands show.
+// A Monitor observes its node once a second, and alarmRules turn these observations into alarms. Problems builds the list
+// of problems that the Server page, the bot and the commands all show.
 package health
 
 import (
@@ -32,7 +32,7 @@ import (
 // Options has the parts of a node that a Monitor observes.
 type Options struct {
 	Settings  *config.Settings // including those from the leader
-	Address   string           // at which the node listens for clients
+	Address   string           // the address at which the node listens for clients
 	Cluster   *cluster.Cluster
 	Machines  *cluster.Machines
 	Shared    *settings.Shared
@@ -43,15 +43,15 @@ type Options struct {
 	Converter *convert.Service
 	Tracker   *playing.Tracker
 	Trace     *calltrace.Trace
-	// Leader returns nil while this node does not lead.
+	// Leader returns the leader's parts, or nil while this node does not lead.
 	Leader func() *Leader
 }
 
 // Leader has the parts of a leader that a Monitor observes.
 type Leader struct {
 	DB        *catalog.DB
-	Database  string // its name for the status, without a password
-	NoVolume  string // see config.Settings.VolumeProblem
+	Database  string // the database's name for the status, without a password
+	NoVolume  string // why the next deployment will delete the library, or ""
 	Inventory *inventory.Index
 	Planner   *keep.Planner
 	Bot       *telegram.MainBot
@@ -71,8 +71,8 @@ type Monitor struct {
 	incidents  incidents
 }
 
-// NewMonitor registers the handlers for the other nodes' calls. The monitor observes the API, and the API shows its
-// status, so newAPI makes the API for it.
+// NewMonitor creates a Monitor, and registers its handlers for the other nodes' calls. The monitor and the API need each
+// other, so NewMonitor calls newAPI to create the API.
 func NewMonitor(o Options, newAPI func(*Monitor) *api.API) *Monitor {
 	m := &Monitor{Options: o, started: time.Now(), memorySize: o.Settings.MemoryCacheSize()}
 	m.API = newAPI(m)
@@ -90,9 +90,9 @@ type observation struct {
 	// differentSettings says which of the settings AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node
 	// and the leader; empty = no difference is known.
 	differentSettings []string
-	stalls            string // see playing.Tracker.Problem
-	lostCache         string // see lostCacheProblem
-	oldSettings       string // see settings.Shared.RolledBack
+	stalls            string // the alarm's text while a player stalls, or ""
+	lostCache         string // the alarm's text if a cache has lost kept files, or ""
+	oldSettings       string // the alarm's text if this node has rolled back settings from the leader, or ""
 
 	members      []ring.Member
 	ringStats    ring.Stats
@@ -102,15 +102,15 @@ type observation struct {
 	disk         cache.Room       // the zero value if this node has no disk cache
 	unusable     map[int64]bool   // whether a bot cannot be used, by the bot's id
 	channel      telegram.Checkup // result of the main bot's last check of the storage channel; empty if this node does not lead or has not checked yet
-	refusal      refusal.Record   // of the storage channel
-	lostChannels int              // attached ones, of all people
-	unfollowed   int              // attached channels with a problem
+	refusal      refusal.Record   // whether and since when the storage channel refuses all bots
+	lostChannels int              // number of attached channels, of all users, that the bot can no longer read
+	unfollowed   int              // number of attached channels whose reading keeps failing
 	otherProgram bool             // true if this node leads and has noticed that another program uses the main bot
 	backups      backup.Status    // the zero value if this node does not lead
 	name         string           // name of this node
 	autoDelete   time.Duration    // after how long Telegram deletes new files of the storage channel; 0 = never, or this node does not know it
 	isPublic     bool             // true = this node knows that the storage channel is public
-	noVolume     string           // see config.Settings.VolumeProblem
+	noVolume     string           // why the next deployment will delete the library, or ""
 }
 
 // currentLeader has the id of the leading node and the leader's epoch, a number that is higher for
@@ -169,7 +169,7 @@ func (m *Monitor) observe() (s observation) {
 		bots = append(bots, l.Bot.Status())
 	}
 	s.unusable = map[int64]bool{}
-	for _, b := range bots { // the list bots has the leader's main bot twice: once with its connections for downloads, once with the one for messages
+	for _, b := range bots { // the leader's main bot appears twice: with its connections for downloads, and with the one for messages
 		s.unusable[b.Bot] = s.unusable[b.Bot] || b.State == "out"
 	}
 	return s
@@ -191,7 +191,7 @@ func (m *Monitor) ownStatus() api.Node {
 		n.DiskUse = &api.DiskUse{Read: room.Read, Filled: room.Filled, Kept: room.Kept, Free: room.Free}
 	}
 	for _, s := range m.Bots.Pool.Status() {
-		if l := m.Leader(); l != nil && s.Bot == m.Settings.BotToken.Bot() { // besides its connections for downloads, the leader's main bot has one for messages
+		if l := m.Leader(); l != nil && s.Bot == m.Settings.BotToken.Bot() { // the leader's main bot has an extra connection for messages
 			messages := l.Bot.Status()
 			s.Lanes += messages.Lanes
 			if messages.State != "ready" {

@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// These are the kinds of problems that are no alarms. An alarm's problem has the kind of the alarm.
+// These are the kinds of problems that are not alarms. A problem that comes from an alarm has the alarm's kind.
 const (
 	ProblemNotReady    = "not_ready"    // a check of GET /ready fails
 	ProblemNodeSilent  = "node_silent"  // a node does not answer, or has died
@@ -24,7 +24,7 @@ const (
 	ProblemBotResting  = "bot_resting"
 )
 
-// Problems returns all that is wrong in a status.
+// Problems lists all problems in a status: failed readiness checks, absent nodes, alarms, paused disks, and unusable or paused bots.
 func Problems(s api.Status) []api.Problem {
 	list := []api.Problem{}
 	hasStorageAlarm := slices.ContainsFunc(s.Nodes, func(n api.NodeStatus) bool { return hasAlarm(n, AlarmChannel, AlarmChannelLost) })
@@ -52,7 +52,7 @@ func hasAlarm(n api.NodeStatus, kinds ...string) bool {
 	return n.Node != nil && slices.ContainsFunc(n.Alarms, func(a api.Alarm) bool { return slices.Contains(kinds, a.Kind) })
 }
 
-// isGoneFrom reports whether a node is gone and had this address for gossip, whose port is one below that for requests.
+// isGoneFrom reports whether a node is gone and had this gossip address. A node's gossip port is the port of n.Address minus 1.
 func isGoneFrom(n api.NodeStatus, gossip string) bool {
 	at, err := netip.ParseAddrPort(n.Address)
 	return err == nil && ring.State(n.State) == ring.Gone && netip.AddrPortFrom(at.Addr(), at.Port()-1).String() == gossip
@@ -93,7 +93,7 @@ func reportedBy(n api.NodeStatus) (list []api.Problem) {
 	return list
 }
 
-// LookAt chooses the problems that are worth a message from the bot.
+// LookAt selects the problems in a status about which the bot should notify the administrators.
 func LookAt(s api.Status, storage refusal.Record) alerts.Look {
 	isRefused := !storage.Since.IsZero()
 	look := alerts.Look{Answering: map[string]string{}, Partial: isRefused}
@@ -107,21 +107,21 @@ func LookAt(s api.Status, storage refusal.Record) alerts.Look {
 	for _, p := range Problems(s) {
 		key, skip, told := p.Kind+" "+p.Subject, false, false
 		switch p.Kind {
-		case ProblemNodeSilent, ProblemNodeStopped, ProblemNodeMissing: // package alerts remembers a node for longer than the status does
+		case ProblemNodeSilent, ProblemNodeStopped, ProblemNodeMissing: // package alerts tracks absent nodes itself, for longer than the status does
 			skip = true
 		case AlarmStalls, AlarmAttachedLost: // the viewers, or the channel's owner, know it already
 			skip = true
-		case AlarmChannel, ProblemNotReady, ProblemBotOut, ProblemBotResting: // the message about the lost channel names their cause
+		case AlarmChannel, ProblemNotReady, ProblemBotOut, ProblemBotResting: // the message about the lost channel already covers these
 			skip = isRefused
-		case "disk_full", ProblemDiskPaused, AlarmWrongLibrary: // each machine needs its own cure
+		case "disk_full", ProblemDiskPaused, AlarmWrongLibrary: // reported for each machine, because each needs its own fix
 			key += p.NodeID
 		case AlarmChannelLost:
 			skip, told = !storage.Told, true
-		case "other_leader", "other_database", "other_library", "same_bot": // these cannot wait for minutes
+		case "other_leader", "other_database", "other_library", "same_bot": // urgent, so other parts report these at once
 			told = true
 		}
 		if !skip {
-			node := cmp.Or(p.NodeID, s.Nodes[0].ID) // the checks are those of this node
+			node := cmp.Or(p.NodeID, s.Nodes[0].ID) // a problem without a node, such as a failed check, belongs to this node
 			look.Problems = append(look.Problems, alerts.Problem{Key: key, Node: node, Text: p.Text, Told: told})
 		}
 	}

@@ -23,7 +23,7 @@ func refuse(format string, args ...any) error {
 
 var tokenInText = regexp.MustCompile(`[0-9]+:[A-Za-z0-9_-]{10,}`)
 
-// FindTokens returns the tokens of bots in a text, which may be a whole message of @BotFather. It fails if there is none.
+// FindTokens extracts the bot tokens from a text, which may be a whole message from @BotFather. It fails if it finds none, or an invalid one.
 func FindTokens(text string) ([]string, error) {
 	tokens := tokenInText.FindAllString(text, -1)
 	if len(tokens) == 0 || slices.ContainsFunc(tokens, func(t string) bool { return new(config.BotToken).UnmarshalText([]byte(t)) != nil }) {
@@ -32,17 +32,17 @@ func FindTokens(text string) ([]string, error) {
 	return tokens, nil
 }
 
-// BotRefusal tells the operator why a bot does not work.
+// BotRefusal returns an error that tells the operator why a bot does not work, and what to do.
 func BotRefusal(name string, c telegram.Checkup) error {
 	return refuse("%s %s. What to do: %s.", name, c.Problem, cmp.Or(c.Hint, "try again later"))
 }
 
-// BotLogins has, for the bots in a key store, the token that Telegram has accepted.
+// BotLogins remembers, by bot id, the token with which each bot in the key store has logged in successfully.
 type BotLogins map[int64]config.BotToken
 
-// Check logs a bot in and checks its rights in the channel of o, if o has one. No pool may be using the bot.
+// Check logs a bot in and checks its rights in o.Channel, if that is set. The bot must not be in use by a telegram.Pool.
 func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.BotToken, main bool) (telegram.Checkup, error) {
-	if l[token.Bot()] != token && o.Keys.Home(token.Bot()) != 0 { // with a key that is logged in, Telegram would not see the token
+	if l[token.Bot()] != token && o.Keys.Home(token.Bot()) != 0 { // force a new login: an existing auth key would work even with a wrong token
 		delete(l, token.Bot())
 		if err := o.Keys.Forget(token.Bot()); err != nil {
 			return telegram.Checkup{}, refuse("The bot's auth keys cannot be saved: %v. Check that the disk has free space.", err)
@@ -55,7 +55,7 @@ func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.B
 	return c, nil
 }
 
-// CheckHelpers fails unless the bots of the added tokens can download beside the present ones. It returns their names, with @.
+// CheckHelpers checks that the added tokens belong to working helper bots, and repeat no present bot. It returns their @usernames.
 func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present, added []string) (names []string, err error) {
 	if new(config.BotTokens).UnmarshalText([]byte(strings.Join(slices.Concat(present, added), ","))) != nil {
 		return nil, refuse("The new list of helper bots has the token of your main bot, or one bot twice. Remove that token.")
@@ -77,7 +77,7 @@ func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present
 	return names, nil
 }
 
-// ReadAddress returns the WEB_BASE_URL that somebody has typed. page is the origin of their page; "" = they use a terminal.
+// ReadAddress parses and validates a typed WEB_BASE_URL. page is the origin of the web page on which it was typed, or "" for a terminal.
 func ReadAddress(s *config.Settings, text, page string) (address config.Origin, err error) {
 	if text = envfile.Value(text); !strings.Contains(text, "://") {
 		scheme, _, _ := strings.Cut(cmp.Or(page, s.Scheme()), ":")

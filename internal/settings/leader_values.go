@@ -12,18 +12,18 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 )
 
-// leaderValues remembers for which new values of the leader a follower has restarted. If the follower cannot run with them,
-// it uses the old ones until the leader changes them again, or until the process ends.
+// leaderValues lets a follower roll back settings that it has received from the leader. If the follower fails after restarting
+// with new values, it uses the old ones until the leader changes them again, or until the process ends.
 type leaderValues struct {
 	mu     sync.Mutex
-	tried  map[string]valueChange // by the name of the setting
-	since  time.Time              // when the restart for tried began
+	tried  map[string]valueChange // the changes that caused the last restart, by setting name
+	since  time.Time              // when that restart began
 	failed map[string]valueChange
 }
 
 type valueChange struct{ old, new string }
 
-// try notes that the node restarts for the named settings.
+// try records the old and new values of the named settings, just before the node restarts for them.
 func (v *leaderValues) try(names []string, old, next *config.Settings) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -33,7 +33,7 @@ func (v *leaderValues) try(names []string, old, next *config.Settings) {
 	}
 }
 
-// giveUp is called when the node has failed. It returns the names of the new values that may be the cause, and stops using those.
+// giveUp is called when the node has failed. If it restarted for new values within trialTime, giveUp rolls them back and returns their names.
 func (v *leaderValues) giveUp() []string {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -49,7 +49,7 @@ func (v *leaderValues) giveUp() []string {
 	return slices.Sorted(maps.Keys(tried))
 }
 
-// problem says which of the leader's values the node does not use, or returns "".
+// problem returns the text of an alarm that names the rolled-back settings, or "" if there are none.
 func (v *leaderValues) problem() string {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -60,7 +60,7 @@ func (v *leaderValues) problem() string {
 		strings.Join(slices.Sorted(maps.Keys(v.failed)), ", "))
 }
 
-// usable returns the leader's settings with the old value in place of each one that has failed.
+// usable returns the leader's settings (JSON), with each rolled-back value replaced by the old one.
 func (v *leaderValues) usable(shared []byte) []byte {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -78,6 +78,6 @@ func (v *leaderValues) usable(shared []byte) []byte {
 			values[name] = change.old
 		}
 	}
-	shared, _ = json.Marshal(values) // strings always have a JSON form
+	shared, _ = json.Marshal(values) // marshalling a map of strings cannot fail
 	return shared
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/settings/setting"
 )
 
-// pageLimit is a setting for background traffic on the Server page.
+// pageLimit describes a limit on background traffic that administrators can change on the Server page.
 type pageLimit struct {
 	name                  string
 	kind                  setting.Kind
@@ -44,22 +44,22 @@ var pageLimits = []pageLimit{
 	},
 }
 
-// Limits has the values of pageLimits. Only the leader uses them, so they need no restart. They are in the catalog, where
-// the next leader and a restore find them. A value in the leader's own settings has priority.
+// Limits has the current values of pageLimits. Only the leader uses them, so a change needs no restart. They are stored in the catalog, so they
+// survive a failover and a restore. A value in the leader's environment or settings file overrides the stored one.
 type Limits struct {
 	db       *catalog.DB
 	changing sync.Mutex
-	now      atomic.Pointer[config.Settings] // the leader's settings with the stored limits
+	now      atomic.Pointer[config.Settings] // the leader's settings, with the stored limits applied
 }
 
-// limitsPage is a setting.Service with pageLimits added.
+// limitsPage wraps a setting.Service, and adds pageLimits to its settings.
 type limitsPage struct {
 	*Limits
 	others  setting.Service
 	planner *keep.Planner
 }
 
-// Page returns the whole Server page: the other settings, and then the limits. It passes changed limits on to the planner.
+// Page returns the service for the whole Server page: the settings of others, followed by the limits. Changed limits are passed to planner.
 func (ll *Limits) Page(others setting.Service, planner *keep.Planner) setting.Service {
 	return limitsPage{ll, others, planner}
 }
@@ -137,7 +137,7 @@ func (ll limitsPage) Change(ctx context.Context, c setting.Change) (setting.Outc
 	if !c.Off {
 		value = fmt.Sprint(p.value(&next))
 	}
-	// If the request ended during the commit, the catalog might have a value that is not in force.
+	// Ignore cancellation: an interrupted commit might store the value without this node applying it.
 	if err := ll.db.Nodes.SetLimit(context.WithoutCancel(ctx), p.name, value); err != nil {
 		return setting.Outcome{}, err
 	}

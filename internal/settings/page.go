@@ -1,8 +1,8 @@
 // Package settings changes the settings of running nodes.
 //
-// Page lists and changes the settings of the Server page on all nodes, and Limits adds those that need no restart. A Trial restarts
-// a node with a new value, and rolls it back if the node fails. Shared gives the followers the leader's settings.
-// The checks of bots and addresses also serve the guided set-up.
+// Page lists and changes the settings of the Server page on all nodes, and Limits adds those that need no restart. A Trial
+// restarts a node with a new value, and rolls it back if the node fails. Shared gives the followers the leader's settings.
+// The guided set-up also uses this package's checks of bots and addresses.
 package settings
 
 import (
@@ -28,24 +28,24 @@ import (
 // settingListTimeout is how long the page waits for the settings of another node.
 const settingListTimeout = 3 * time.Second
 
-// settingChangeTimeout is how long another node may check a change. It may wait for DuckDNS meanwhile.
+// settingChangeTimeout is the timeout of a changeCall. It includes the time that the other node may wait for DuckDNS.
 const settingChangeTimeout = certificates.DuckDNSTimeout + cluster.MachineCallTimeout
 
-// The leader makes these calls for the settings that each node has for itself.
+// With these calls the leader lists and changes the per-node settings of another node.
 const (
 	listCall   cluster.Call[cluster.None, []setting.Setting] = "settings"
 	changeCall cluster.Call[setting.Change, changeAnswer]    = "change"
 )
 
-// Page has the settings of the Server page that need a restart. It implements setting.Service on the leader, and answers
-// the leader's calls on the other nodes.
+// Page lists and changes those settings of the Server page that need a restart. It implements setting.Service on the
+// leader, and answers the leader's calls on the other nodes.
 type Page struct {
 	cluster  *cluster.Cluster
 	machines *cluster.Machines
 	trial    *Trial
-	own      *config.Settings // without those from the leader
+	own      *config.Settings // this node's own settings, without those from the leader
 	bots     *cluster.Bots
-	disk     *cache.Disk // nil = the node has none
+	disk     *cache.Disk // nil = the disk cache is off
 	hold     *cluster.Hold
 
 	inContainer bool
@@ -54,7 +54,7 @@ type Page struct {
 	logins   BotLogins
 }
 
-// NewPage registers the handlers for the leader's calls.
+// NewPage creates a Page, and registers its handlers for the leader's calls.
 func NewPage(c *cluster.Cluster, m *cluster.Machines, t *Trial, bots *cluster.Bots, disk *cache.Disk, hold *cluster.Hold) *Page {
 	pg := &Page{cluster: c, machines: m, trial: t, own: &c.Settings, bots: bots, disk: disk, hold: hold, inContainer: network.InContainer(), logins: BotLogins{}}
 	listCall.Handle(c, func(context.Context, string, cluster.None) ([]setting.Setting, error) { return pg.listOwn(false), nil })
@@ -110,7 +110,7 @@ func (pg *Page) listOwn(withShared bool) (list []setting.Setting) {
 	return list
 }
 
-// listOf returns the settings of another node, without values if it does not tell them.
+// listOf returns the settings of another node. If the node does not answer, they are read-only and have no values.
 func (pg *Page) listOf(ctx context.Context, m machines.Machine) (list []setting.Setting) {
 	if m.Running {
 		if theirs, err := listCall.Send(ctx, pg.cluster, m.ID, cluster.None{}); err == nil {
@@ -134,11 +134,11 @@ func (pg *Page) whyFixed(name string) string {
 	return pg.own.WhyFixed(name)
 }
 
-// changeAnswer has the refusal as text, because errors between nodes lose theirs.
+// changeAnswer is the response to a changeCall. It carries a refusal as a string, because an error loses its message between nodes.
 type changeAnswer struct {
 	Outcome setting.Outcome `json:"outcome"`
 	Refusal string          `json:"refusal"`
-	Invalid bool            `json:"invalid"` // the reason is the value, and not the state of the node
+	Invalid bool            `json:"invalid"` // true = the value is invalid; false = the node's state prevents the change
 }
 
 func conflict(why string) error { return teleplay.Fail(teleplay.ErrConflict, "", why) }
@@ -205,7 +205,7 @@ func (pg *Page) changeOwn(ctx context.Context, c setting.Change, leads bool) (ou
 	return record.Outcome, err
 }
 
-// changedValues checks a change, and returns the texts of the settings that it makes different.
+// changedValues validates a change, and returns the new value of each setting that it really changes, by name.
 func (pg *Page) changedValues(ctx context.Context, p pageSetting, c setting.Change) (values map[string]string, err error) {
 	removes := p.kind == setting.Bots && c.RemoveBot != 0 || p.kind == setting.HTTPS && c.Off
 	switch c.Value = strings.TrimSpace(c.Value); {

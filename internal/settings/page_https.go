@@ -25,7 +25,8 @@ func (pg *Page) showHTTPS(into *setting.Setting) {
 	}
 }
 
-// httpsValues returns the settings for a change of HTTPS. It lets DuckDNS check the token, so that no film pauses for a wrong one.
+// httpsValues returns the new settings for a change of automatic HTTPS. It first tests the token with DuckDNS, so that a
+// wrong token causes no restart, which would interrupt films.
 func (pg *Page) httpsValues(ctx context.Context, c setting.Change) (map[string]string, error) {
 	if c.Off {
 		if pg.own.WhyFixed(httpsToken) != "" {
@@ -52,13 +53,13 @@ func (pg *Page) httpsValues(ctx context.Context, c setting.Change) (map[string]s
 	if err := cluster.DuckDNS(&next).Point(ctx, cluster.HomeAddress(&next)); err != nil {
 		return nil, refuse("%v", err)
 	}
-	if own := pg.cluster.HTTPS.Own; own != nil { // unchanged values restart nothing
+	if own := pg.cluster.HTTPS.Own; own != nil { // retry now, because unchanged values cause no restart
 		own.TryAgain()
 	}
 	return values, nil
 }
 
-// checkReachable refuses settings with which each step would succeed, although no other device could connect.
+// checkReachable rejects settings with which the HTTPS set-up would succeed, although no other device could connect.
 func checkReachable(s *config.Settings, inContainer bool) error {
 	typed := netip.Addr(s.HTTPSAddress)
 	host, _ := netip.ParseAddr(string(s.Host))
@@ -74,11 +75,12 @@ func checkReachable(s *config.Settings, inContainer bool) error {
 	return nil
 }
 
-// checkHTTPSInCluster refuses the name of another node, and a change that would end an address which is in use.
+// checkHTTPSInCluster rejects an HTTPS name that another node uses. It also rejects giving up a name that the bot's links
+// or the administrator's open page depend on.
 func (pg *Page) checkHTTPSInCluster(ctx context.Context, c setting.Change) error {
 	var typed config.Settings
 	if !c.Off && typed.HTTPSName.UnmarshalText([]byte(c.Value)) != nil {
-		return nil // the node says why
+		return nil // the target node reports the invalid name itself
 	}
 	for _, row := range pg.List(ctx) {
 		isChanged, keepsName := row.Node == cmp.Or(c.Node, pg.cluster.Self), row.Value == string(typed.HTTPSName)

@@ -16,21 +16,21 @@ import (
 	api "github.com/teleplay/teleplay/node/api"
 )
 
-// pageSetting is a setting that administrators change on the Server page. Its tags in config.Settings say
-// whether it is for all nodes, and give its default.
+// pageSetting describes a setting that administrators can change on the Server page. The struct tags in config.Settings
+// give its default, and say whether all nodes share it.
 type pageSetting struct {
 	name         string
 	kind         setting.Kind
 	title, about string
-	// show fills in the value; nil = the text of the setting, so a secret needs this function.
+	// show fills in the displayed value. If show is nil, the raw value is displayed, so a secret must have this function.
 	show func(*Page, *setting.Setting)
-	// check returns the text to save; nil = that of the change. Package config checks its form afterwards.
+	// check validates a change and returns the value to save; nil = save it as entered. Package config checks the syntax afterwards.
 	check func(*Page, context.Context, setting.Change) (string, error)
-	// values replaces check if a change also sets other settings. It returns the texts of all of them.
+	// values is used instead of check if one change sets several settings. It returns all their values, by name.
 	values func(*Page, context.Context, setting.Change) (map[string]string, error)
 }
 
-// pageSettings is in the order of the page. A new setting of an existing kind needs only an entry here.
+// pageSettings lists the settings in the order of the page. A new setting of an existing kind needs only an entry here.
 var pageSettings = []pageSetting{
 	{
 		name: "WEB_BASE_URL", kind: setting.Address, title: "Address", check: (*Page).checkAddress,
@@ -91,8 +91,8 @@ func (pg *Page) checkHelpers(ctx context.Context, c setting.Change) (string, err
 	return strings.Join(slices.Concat(helpers, added), ","), err
 }
 
-// checkAddress accepts an address at which a node of this library answers. Another one needs a confirmation, as in
-// the set-up, and the administrator's page must continue to work with it, so that they can correct a mistake.
+// checkAddress validates a new WEB_BASE_URL. If no node of this library answers there, the administrator must confirm it, as in the set-up. An
+// address that could lock the administrator out of the current page is rejected, so that a mistake can be corrected.
 func (pg *Page) checkAddress(ctx context.Context, c setting.Change) (string, error) {
 	address, err := ReadAddress(pg.own, c.Value, c.Origin)
 	origin := api.BrowserOrigin(string(address))
@@ -104,7 +104,8 @@ func (pg *Page) checkAddress(ctx context.Context, c setting.Change) (string, err
 	}
 	probe := http.Header{api.ProxyCheckHeader: {api.ProxyCheck([]byte(pg.own.JWTSecret), time.Now())}}
 	err = pg.cluster.Network.Reach(ctx, address, probe, func(h http.Header) bool { return h.Get(api.ProxyReportHeader) != "" })
-	// A node takes requests for the host of an HTTPS address as encrypted, and names its cookies accordingly.
+	// If WEB_BASE_URL has HTTPS, a node treats all requests for that host as encrypted and uses other cookie names. So a
+	// change of the scheme can break logins on the current page.
 	becomesHTTPS := origin == strings.Replace(c.Origin, "http:", "https:", 1)
 	losesHTTPS := pg.own.HTTPS() && pg.own.TLSCert == "" && c.Origin == api.BrowserOrigin(string(pg.own.WebBase))
 	switch {
@@ -142,7 +143,8 @@ func (pg *Page) checkCacheSize(_ context.Context, c setting.Change) (string, err
 	return c.Value, err
 }
 
-// checkRoom fails if a disk cache must not get this size. A hold that begins later also protects the chunks: see cluster.Hold.
+// checkRoom fails if a new size for the disk cache is below the kept files, exceeds the disk, or would evict chunks during
+// a hold. A hold that begins after this check still protects the chunks; see cluster.Hold.
 func checkRoom(size int64, room cache.Room, held bool) error {
 	switch cached := room.Read + room.Filled; {
 	case size < room.Kept:

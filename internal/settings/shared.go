@@ -14,28 +14,26 @@ import (
 	api "github.com/teleplay/teleplay/node/api"
 )
 
-// A node without TELEGRAM_BOT_TOKEN that joins a cluster receives settings from the leader: those
-// with the tag shared. They replace the node's own values, except for TELEGRAM_PROXY. While the
-// node runs, it regularly asks the leader for these settings, because they may change when another
-// node leads or when the leader restarts. The node keeps an encrypted copy of the settings in its
-// data directory. With this copy it can start while no node leads. It restarts by itself for a setting of the Server page.
+// A node without TELEGRAM_BOT_TOKEN that joins a cluster receives the settings with the tag "shared" from the leader. They
+// override the node's own values, except for TELEGRAM_PROXY. The node polls for them, because they may change with a failover
+// or a restart of the leader. It keeps an encrypted copy in its data directory, with which it can start while no node leads.
+// When a setting of the Server page changes, the node restarts by itself.
 
-// settingsInterval is the pause between two requests for the leader's settings. After
-// settingsTimeout a request fails. So a change reaches other nodes within a minute, even if two
-// requests fail.
+// A follower polls for the leader's settings every settingsInterval, with the timeout settingsTimeout. So a change reaches
+// it within a minute, even if two requests fail.
 const settingsInterval, settingsTimeout = 15 * time.Second, 5 * time.Second
 
 // setupCall asks the leader for its shared settings, as JSON.
 const setupCall cluster.Call[cluster.None, []byte] = "setup"
 
-// Shared gets the leader's settings for a follower.
+// Shared fetches the leader's settings for a follower, and keeps them up to date.
 type Shared struct {
 	cluster   *cluster.Cluster
 	trial     *Trial
 	different atomic.Pointer[[]string] // the last result of Compare
 }
 
-// NewShared returns the shared settings of a starting node.
+// NewShared creates the Shared of a starting node.
 func NewShared(c *cluster.Cluster, t *Trial) *Shared {
 	ss := &Shared{cluster: c, trial: t}
 	ss.different.Store(new([]string))
@@ -45,10 +43,10 @@ func NewShared(c *cluster.Cluster, t *Trial) *Shared {
 // Different returns which of AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node and the leader.
 func (ss *Shared) Different() []string { return *ss.different.Load() }
 
-// RolledBack says which of the leader's values this node does not use because it has failed with them, or returns "".
+// RolledBack returns the text of an alarm if this node has failed with new values from the leader and uses the old ones, and otherwise "".
 func (ss *Shared) RolledBack() string { return ss.trial.leaderValues.problem() }
 
-// Offer registers the leader's handler, which gives the followers the shared ones of these settings.
+// Offer registers the leader's handler for setupCall, which sends followers the shared settings in s.
 func Offer(calls cluster.LeaderCalls, s *config.Settings) {
 	setupCall.Handle(calls, func(context.Context, string, cluster.None) ([]byte, error) { return json.Marshal(s.ForFollowers) })
 }
@@ -80,7 +78,7 @@ func (ss *Shared) Receive(ctx context.Context) (config.Settings, error) {
 		}
 		if problem := ss.cluster.Problems().OtherVersion; problem != "" && problem != otherVersion {
 			otherVersion = problem
-			ss.cluster.Log.Error(problem) // a node without settings has neither alarms nor pages
+			ss.cluster.Log.Error(problem) // log it here, because a node without settings serves neither alarms nor pages
 		}
 		if sleep.For(ctx, 200*time.Millisecond) != nil {
 			return config.Settings{}, nil
@@ -88,9 +86,8 @@ func (ss *Shared) Receive(ctx context.Context) (config.Settings, error) {
 	}
 }
 
-// Update asks for the leader's settings until ctx ends: every settingsInterval, and each
-// time that the nodes or the leader have changed. It passes new values to the API if they can
-// change while the node runs. s has the settings with which the node has started.
+// Update polls for the leader's settings until ctx ends: every settingsInterval, and after each change in gossip. It passes
+// the values that need no restart to the API. s has the settings with which the node has started.
 func (ss *Shared) Update(ctx context.Context, s *config.Settings, apiServer *api.API, m *cluster.Machines) {
 	own, options := &ss.cluster.Settings, APIOptions(s)
 	var last []byte
@@ -98,7 +95,7 @@ func (ss *Shared) Update(ctx context.Context, s *config.Settings, apiServer *api
 		changed := ss.cluster.Ring.Changed()
 		if shared, leader, err := ss.requestSettings(ctx); err == nil {
 			if !bytes.Equal(shared, last) {
-				// If several nodes may lead, the values may differ between them, and films must not pause when another one takes over.
+				// Nodes that may lead can have different values. A failover between them must not restart this node, which would interrupt films.
 				mayRestart := leader == lastLeader && differOnPage(own, last, shared) || !m.SeveralMayLead()
 				options = ss.changedOptions(own, s, shared, options, mayRestart)
 				apiServer.ChangeOptions(options)
@@ -125,9 +122,8 @@ func differOnPage(own *config.Settings, earlier, later []byte) bool {
 	return slices.ContainsFunc(before.NeedRestart(&after), isOnPage)
 }
 
-// changedOptions returns the options of the API that follow from the leader's new settings. If this
-// node cannot use some of these settings, only the list of allowed users changes, so that removed
-// users lose their access.
+// changedOptions returns the API's options for the leader's new settings, and restarts the node if that is needed and allowed. If some of the
+// settings are invalid here, only the list of allowed users changes, so that removed users still lose their access.
 func (ss *Shared) changedOptions(own, s *config.Settings, shared []byte, current api.SharedOptions, mayRestart bool) api.SharedOptions {
 	next, err := own.Merge(shared)
 	if err != nil {
@@ -141,7 +137,7 @@ func (ss *Shared) changedOptions(own, s *config.Settings, shared []byte, current
 	}
 	ss.saveCopy(own, shared)
 	names := s.NeedRestart(&next)
-	isSaved := bytes.Equal(own.ReadLeaderCopy(), shared) // a node that starts with an older copy would restart again and again
+	isSaved := bytes.Equal(own.ReadLeaderCopy(), shared) // with an outdated copy on disk, the node could restart in a loop
 	if mayRestart && isSaved && slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel {
 		ss.cluster.Log.Info("this node starts again, because the leader has new settings", "settings", names)
 		_ = ss.cluster.RestartWith(func() (config.Settings, error) { // it fails only during a restart
@@ -154,8 +150,7 @@ func (ss *Shared) changedOptions(own, s *config.Settings, shared []byte, current
 	return APIOptions(&next)
 }
 
-// Compare regularly compares this node's settings with those of the leader until ctx ends.
-// If DifferentAccess finds differences, Different returns them.
+// Compare polls the leader until ctx ends, and records which access settings differ from those in s. Different returns the result.
 func (ss *Shared) Compare(ctx context.Context, s *config.Settings) {
 	for ; ctx.Err() == nil; sleep.For(ctx, settingsInterval) {
 		if shared, _, err := ss.requestSettings(ctx); err == nil {

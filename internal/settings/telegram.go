@@ -19,32 +19,32 @@ func OpenTelegram(s *config.Settings, log *slog.Logger) (telegram.Options, error
 	return TelegramOptions(s, keys, log), err
 }
 
-// TelegramOptions is OpenTelegram for a key store that is already open.
+// TelegramOptions is like OpenTelegram, but uses a key store that is already open.
 func TelegramOptions(s *config.Settings, keys *telegram.KeyStore, log *slog.Logger) telegram.Options {
 	return telegram.Options{
 		APIID: int(s.APIID), APIHash: string(s.APIHash), Channel: s.Storage().Current(),
 		DC: string(s.DC), PublicKeys: s.PublicKey, Proxy: s.ProxyLink.Proxy, Dial: s.Dial, Keys: keys, Log: log,
 		Lanes: min(2, int(s.Concurrency)), MaxLanes: int(s.Concurrency),
-		UploadLimit: func() int64 { return int64(s.UploadRate) }, // a leader also knows the limit of the Server page
+		UploadLimit: func() int64 { return int64(s.UploadRate) }, // the leader replaces this with Limits.UploadRate
 	}
 }
 
-// A library accepts a new main bot if it is an administrator of the storage channel, with the rights that a
-// main bot needs. The old bot can never come back, so the token of a helper bot must not pass by mistake.
+// A library accepts a new main bot only if that bot is an administrator of the storage channel with all rights of a main
+// bot. The change cannot be undone, so a helper bot's token must not be accepted by mistake.
 
 // LoginTimeout is how long a node or a command waits until a bot has logged in and was checked. This
 // takes longest if the bot needs new auth keys.
 const LoginTimeout = 30 * time.Second
 
-// CheckMainBot logs in the main bot, and fails if it cannot be the library's bot. No node may run.
+// CheckMainBot logs in the main bot, and fails if it cannot be the library's bot. It must not be called while a node is running.
 func CheckMainBot(ctx context.Context, o telegram.Options, token config.BotToken) error {
 	return MainBotError(CheckBot(ctx, o, token, true))
 }
 
-// MainBotError returns an error if the bot of a check cannot be the library's bot.
+// MainBotError returns an ErrInvalid error if the check has found that the bot cannot be the main bot, and otherwise nil.
 func MainBotError(c telegram.Checkup) error { return BotError(c, teleplay.ErrInvalid) }
 
-// CheckBot is telegram.Check with the time limit LoginTimeout.
+// CheckBot logs a bot in and checks it with telegram.Check, with the timeout LoginTimeout.
 func CheckBot(ctx context.Context, o telegram.Options, token config.BotToken, main bool) telegram.Checkup {
 	ctx, cancel := context.WithTimeout(ctx, LoginTimeout)
 	defer cancel()

@@ -14,24 +14,25 @@ import (
 	"github.com/teleplay/teleplay/internal/settings/setting"
 )
 
-// trialTime is how long a node may need to work again with a new value.
+// trialTime is how long a node may take to start with a new value before the value is rolled back.
 const trialTime = 2 * time.Minute
 
-// Trial is a restart with a new value that is only in memory. The value is saved, and sent to other nodes, when the node
-// works with it. So any failure before that, also a crash, leaves the old value in force. One trial serves all starts within one process.
+// Trial restarts a node with a changed setting, and rolls the change back if the node fails. The new value stays in memory
+// until the node works with it; only then is it saved and sent to other nodes. So after any earlier failure, even a crash,
+// the old value applies. A process uses one Trial for all its restarts.
 type Trial struct {
 	log          *slog.Logger
-	leaderValues leaderValues // the same for a follower, whose new values the leader has already saved
+	leaderValues leaderValues // a follower's rollback of values that the leader has already saved
 
 	mu       sync.Mutex
 	record   setting.Record
-	former   *config.Settings  // nil = no value is on trial
-	values   map[string]string // the texts to save: that of the record's setting, and of those that go with it
-	mustLead bool              // the node works only when it leads again
+	former   *config.Settings  // the settings to roll back to; nil = no value is on trial
+	values   map[string]string // what Pass saves: the changed setting and those that change with it
+	mustLead bool              // the trial passes only when this node leads again
 	deadline *time.Timer       // nil unless the node has started with the new value
 }
 
-// NewTrial returns the trial of a process that starts with these settings.
+// NewTrial creates the Trial of a process, and loads the outcome of the last change from the data directory.
 func NewTrial(s *config.Settings, log *slog.Logger) *Trial {
 	return &Trial{log: log, record: setting.LoadRecord(string(s.DataDir), s.Vars)}
 }
@@ -45,12 +46,12 @@ func (t *Trial) lastChange() setting.Record {
 	return t.record
 }
 
-// SaveError tells the operator that config.Save has failed.
+// SaveError turns an error of config.Save into one for the operator.
 func SaveError(err error) error {
 	return conflict(fmt.Sprintf("The settings cannot be saved: %v. Check that the disk has free space.", err))
 }
 
-// begin fails if the file of the settings cannot be written, so that no film pauses in vain.
+// begin starts a trial of values. It first tests that the settings file is writable, so that no useless restart interrupts films.
 func (t *Trial) begin(former *config.Settings, values map[string]string, r setting.Record, mustLead bool) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -65,8 +66,8 @@ func (t *Trial) begin(former *config.Settings, values map[string]string, r setti
 	return nil
 }
 
-// Run calls start, which runs the node and returns the settings for its next start, or nil. If the node does not work with
-// new values, its own or the leader's, Run returns the settings with which it worked before.
+// Run calls start, which runs the node and returns the settings for its next start, or nil. If the node fails with new
+// values, whether its own or the leader's, Run rolls back: it returns the previous settings.
 func (t *Trial) Run(ctx context.Context, s *config.Settings, start func(context.Context) (*config.Settings, error)) (*config.Settings, error) {
 	next, err := t.runWithDeadline(ctx, start)
 	if next == nil && err != nil && ctx.Err() == nil {
@@ -78,7 +79,8 @@ func (t *Trial) Run(ctx context.Context, s *config.Settings, start func(context.
 	return next, err
 }
 
-// runWithDeadline stops the node if a value on trial has not passed within trialTime.
+// runWithDeadline calls start. If a value is on trial and the node fails, or Pass is not called within trialTime, it stops
+// the node and returns the previous settings.
 func (t *Trial) runWithDeadline(outer context.Context, start func(context.Context) (*config.Settings, error)) (*config.Settings, error) {
 	ctx, stop := context.WithCancelCause(outer)
 	defer stop(nil)
@@ -105,7 +107,8 @@ func (t *Trial) runWithDeadline(outer context.Context, start func(context.Contex
 	return former, nil
 }
 
-// Pass saves the value on trial, if there is one. The node calls it when its parts are open, and when it leads. It must stop after an error.
+// Pass commits the value on trial, if there is one. The node calls Pass when it has started, and again when it becomes the
+// leader. If Pass fails, the node must stop.
 func (t *Trial) Pass(s *config.Settings, leads bool) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -122,9 +125,9 @@ func (t *Trial) Pass(s *config.Settings, leads bool) error {
 	return nil
 }
 
-// end records the outcome. The caller holds the lock.
+// end finishes the trial and records its outcome. The caller holds t.mu.
 func (t *Trial) end(state setting.State, problem string) {
 	t.record.State, t.record.Problem = state, problem
-	_ = t.record.Save(string(t.former.DataDir)) // without it, the next process finds the state from the settings
+	_ = t.record.Save(string(t.former.DataDir)) // if this fails, the next process infers the outcome from the settings
 	t.former, t.values, t.deadline = nil, nil, nil
 }
