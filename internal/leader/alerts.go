@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// tellProblems lets the bot tell the administrators about the problems in the status, until ctx ends.
+// tellProblems makes the bot notify the administrators when a problem in the status begins or ends. It runs until ctx ends.
 func (p *ChannelParts) tellProblems(ctx context.Context) {
 	nodes := p.leader.DB.Nodes
 	alerts.Run(ctx, alerts.Options{
@@ -30,7 +30,7 @@ func (p *ChannelParts) tellProblems(ctx context.Context) {
 
 func (p *ChannelParts) lookForProblems(ctx context.Context) (alerts.Look, bool) {
 	look := health.LookAt(p.leader.o.API.Status(ctx), p.refusals.Record())
-	if admins, _ := p.leader.administrators(ctx); len(admins) == 0 || !p.Bot.Ready() { // nobody could be told
+	if admins, _ := p.leader.administrators(ctx); len(admins) == 0 || !p.Bot.Ready() { // no notification could be delivered
 		return look, false
 	}
 	removed, err := p.leader.DB.Nodes.Removed(ctx)

@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// serveAPI makes the API handle all requests with the parts of this leader.
+// serveAPI gives the API this leader's parts, so that it handles all requests locally and forwards none.
 func (p *ChannelParts) serveAPI(ctx context.Context) error {
 	l := p.leader
 	end, err := l.o.API.Lead(ctx, apiparts.Parts{

@@ -27,7 +27,7 @@ func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot,
 }
 
 func (p *ChannelParts) backupStatus(ctx context.Context) (apiparts.BackupStatus, error) {
-	now := p.Backups.Status() // it is read first, so that a finished backup has its time
+	now := p.Backups.Status() // read this first: if it says that a backup has finished, state includes that backup
 	state, err := p.leader.DB.BackupState(ctx)
 	s := apiparts.BackupStatus{
 		RecoveryKey: backup.KeyOf(state).String(), Made: state.Made, Busy: now.Busy, ChangingKey: state.ChangingKey,
@@ -40,7 +40,7 @@ func (p *ChannelParts) backupStatus(ctx context.Context) (apiparts.BackupStatus,
 	return s, err
 }
 
-// backUp asks for a backup, and returns nil when the storage channel has one that was begun after the call.
+// backUp starts a backup and waits for it. It returns nil only if the storage channel then has a backup that began after the call.
 func (p *ChannelParts) backUp(ctx context.Context) error {
 	backups := p.Backups
 	since, err := p.Bot.WaitServerTime(ctx)
@@ -59,10 +59,10 @@ func (p *ChannelParts) backUp(ctx context.Context) error {
 	return teleplay.Fail(teleplay.ErrUnavailable, "", cmp.Or(health.BackupProblem(backups.Status()), "The storage channel has no new backup yet."))
 }
 
-// announceTimeout is how long a move waits for the old channel, which may be gone.
+// announceTimeout is how long announceMove waits for the old channel, which may have been deleted.
 const announceTimeout = 3 * time.Second
 
-// announceMove leaves the id of the next storage channel in the present one, for a restore.
+// announceMove writes the id of the next storage channel into the current channel's pinned list, so that a restore can follow the move.
 func (p *ChannelParts) announceMove(ctx context.Context, channel int64) {
 	ctx, cancel := context.WithTimeout(ctx, announceTimeout)
 	defer cancel()
@@ -75,7 +75,8 @@ func (p *ChannelParts) announceMove(ctx context.Context, channel int64) {
 	}
 }
 
-// announceEarlierMoves does what announceMove has not done, in each former channel in which the main bot may still edit.
+// announceEarlierMoves makes sure that each former storage channel names its successor, in case announceMove has failed.
+// It retries with backoff, and skips a channel in which the main bot has lost its rights.
 func (p *ChannelParts) announceEarlierMoves(ctx context.Context) {
 	from := p.storage.First
 	for _, to := range p.storage.Later {

@@ -14,10 +14,11 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// bind binds the library to the bot and the channel in the settings, and switches to TELEGRAM_NEW_CHANNEL_ID.
+// bind records the main bot and the storage channel of the settings in the catalog, or checks them against those recorded
+// there. If TELEGRAM_NEW_CHANNEL_ID is set, it also switches to that channel.
 //
-// That setting is for a library that has lost both: a new bot cannot join a deleted channel. It has its own name, because
-// a new bot with another TELEGRAM_STORAGE_CHANNEL_ID may as well be the settings of another library.
+// That setting is for a library that has lost both its bot and its channel, since a new bot cannot join a deleted channel. It is a separate
+// setting, because a new bot with a new TELEGRAM_STORAGE_CHANNEL_ID would look like the settings of another library.
 func bind(ctx context.Context, db *catalog.DB, o Options) error {
 	s, tg := o.Settings, o.Bots.Options
 	if err := CheckKnowsMoves(ctx, s, db); err != nil {
@@ -50,8 +51,8 @@ func bind(ctx context.Context, db *catalog.DB, o Options) error {
 	return db.SwitchChannel(ctx, next)
 }
 
-// waitAccepted is settings.CheckMainBot for a running node. Unless Telegram says that the bot lacks a right, the error is
-// ErrUnavailable, so the node tries again.
+// waitAccepted checks that a new bot can be the main bot, like settings.CheckMainBot but on a running node. It fails with
+// ErrConflict if the bot lacks a right, and otherwise with ErrUnavailable, after which the node retries.
 func waitAccepted(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) error {
 	c := checkWithPool(ctx, pool, o, token)
 	if c.LacksRights {
@@ -61,14 +62,14 @@ func waitAccepted(ctx context.Context, pool *telegram.Pool, o telegram.Options, 
 	return settings.BotError(c, teleplay.ErrUnavailable)
 }
 
-// checkWithPool checks the main bot in the channel of o. It lets the pool log the bot in, which is the first one there.
+// checkWithPool checks the main bot's rights in o.Channel. It first waits until the pool, whose first bot is the main bot, has logged it in.
 func checkWithPool(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) telegram.Checkup {
 	for end := time.Now().Add(settings.LoginTimeout); ctx.Err() == nil && time.Now().Before(end); sleep.For(ctx, 100*time.Millisecond) {
 		if bot := pool.Status()[0]; bot.State == "ready" || bot.OnlyStorageLost {
 			break
 		}
 	}
-	if c := pool.Check(ctx)[0]; c.Problem != "" && !c.LacksRights { // the pool may have another channel
+	if c := pool.Check(ctx)[0]; c.Problem != "" && !c.LacksRights { // ignore missing rights here: the pool may check another channel
 		return c
 	}
 	return settings.CheckBot(ctx, o, token, true)

@@ -26,7 +26,7 @@ import (
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
-// ChannelParts has the parts of a leader that use the storage channel. They remember its message ids, so each new channel gets new ones.
+// ChannelParts has the parts of a leader that use the storage channel. They cache its message ids, so a switch of the channel replaces them all.
 type ChannelParts struct {
 	Bot     *telegram.MainBot // the connection for messages and posts
 	Backups *backup.Scheduler
@@ -35,21 +35,21 @@ type ChannelParts struct {
 	leader          *Leader
 	storage         posts.Storage
 	restored        time.Time       // when the library was last restored
-	formerAccount   teleplay.Person // the main bot's account, from before the last move
+	formerAccount   teleplay.Person // the main bot's account before the last switch; see botAccount
 	channels        *follow.Service
 	posts           *postcheck.Checker
 	rounds          *postcheck.Rounds
 	refusals        *refusal.Watch
 	chatBot         *bot.Bot
-	channelMessages botparts.ChannelMessages // chatBot fills it
+	channelMessages botparts.ChannelMessages // the bot's messages about channels; set by newChatBot
 	uploadStates    uploadStates
 	readBack        *readback.Reader
 	mover           *mover.Mover
 }
 
-// openChannelParts makes the parts for the storage channel in the catalog, and gives them to the API.
+// openChannelParts creates the parts for the catalog's current storage channel, and gives them to the API.
 //
-// A constructor gets the parts that it uses as arguments. Through p it only passes callbacks, which are not called before the parts run.
+// Each constructor gets the parts that it depends on as arguments. It uses p's other parts only in callbacks, which run after all parts exist.
 func (l *Leader) openChannelParts(ctx context.Context, formerAccount teleplay.Person) error {
 	db, o := l.DB, l.o
 	storage, err := readStorage(ctx, db, o)
@@ -113,7 +113,7 @@ func (p *ChannelParts) run(ctx context.Context) error {
 	return g.Wait()
 }
 
-// newFollower returns the part that scans and follows attached channels.
+// newFollower creates the service that scans attached channels and follows their new posts.
 func (p *ChannelParts) newFollower(mainBot *telegram.MainBot, surveys *postcheck.Surveys) *follow.Service {
 	l := p.leader
 	return follow.New(follow.Options{
@@ -138,7 +138,7 @@ func (p *ChannelParts) newFollower(mainBot *telegram.MainBot, surveys *postcheck
 	})
 }
 
-// newChecker returns the part that finds posts that have lost their files.
+// newChecker creates the checker that detects posts that have lost their files.
 func (p *ChannelParts) newChecker(mainBot *telegram.MainBot, channels *follow.Service, surveys *postcheck.Surveys) *postcheck.Checker {
 	db := p.leader.DB
 	checker := postcheck.NewChecker(mainBot, db, p.leader.o.Log)
@@ -149,7 +149,7 @@ func (p *ChannelParts) newChecker(mainBot *telegram.MainBot, channels *follow.Se
 	return checker
 }
 
-// newReceiver returns the part that takes uploads.
+// newReceiver creates the receiver, which accepts uploads and posts them in the storage channel.
 func (p *ChannelParts) newReceiver(guard splitBrainGuard) *receiver.Receiver {
 	db, o := p.leader.DB, p.leader.o
 	p.uploadStates.Catalog = measuringCatalog{db, &p.leader.contents, o.Bots.NotePosts}

@@ -12,11 +12,11 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// To switch to another storage channel, the leader stops its ChannelParts, commits the switch, and makes new ones.
-// The catalog, the lease, the other parts and all requests continue.
-// The switch is one commit, so after a crash the library has either the old channel or the new one.
+// To switch to another storage channel, the leader stops its ChannelParts, commits the switch, and creates new
+// ChannelParts. The catalog, the lease, the other parts and all requests keep running. The switch is one transaction, so
+// after a crash the library has either the old channel or the new one.
 
-// term has the state of a Leader that changes with its storage channel.
+// term has the mutable state of a Leader: its current ChannelParts, and what is needed to replace them and to stop serving.
 type term struct {
 	current  atomic.Pointer[ChannelParts]
 	switches chan channelSwitch
@@ -25,20 +25,20 @@ type term struct {
 	switchedAt atomic.Pointer[time.Time] // when the last switch began to stop the parts; nil = never
 
 	mu      sync.Mutex
-	apiEnds []func() // one for each ChannelParts, because requests stay with the one with which they began
+	apiEnds []func() // cleanups from API.Lead, one for each ChannelParts, because running requests keep using the old parts
 }
 
-// channelSwitch is a call of SwitchChannel.
+// channelSwitch is a request from SwitchChannel to runStorageChannels.
 type channelSwitch struct {
 	channel int64
-	result  chan error // has room for the one result
+	result  chan error // buffered, so that sending the result never blocks
 }
 
-// Current returns the parts for the present storage channel. A part that outlives a switch must reach the others through it.
+// Current returns the parts for the current storage channel. Code that outlives a switch must call it each time, and not keep the result.
 func (t *term) Current() *ChannelParts { return t.current.Load() }
 
-// SwitchChannel makes a channel that CheckChannel has accepted the storage channel. It returns when that is stored, and
-// Current has the new parts. A switch that has begun continues when ctx ends.
+// SwitchChannel switches the library to a new storage channel, which CheckChannel must have accepted. It returns when the switch
+// is committed and Current returns the new parts. Cancelling ctx does not abort a switch that has begun.
 func (l *Leader) SwitchChannel(ctx context.Context, channel int64) error {
 	if err := l.DB.CanSwitchChannel(ctx, channel); err != nil {
 		return err
@@ -57,18 +57,18 @@ func (l *Leader) SwitchChannel(ctx context.Context, channel int64) error {
 	}
 }
 
-// runStorageChannels runs the parts for one storage channel after the other, until ctx ends or a part fails.
+// runStorageChannels runs the ChannelParts, and replaces them at each switch of the channel, until ctx ends or a part fails.
 func (l *Leader) runStorageChannels(ctx context.Context) error {
 	for {
 		request, err := l.Current().runUntilSwitch(ctx)
-		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // a part was still starting
+		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // a part was cancelled while it was starting
 			return nil
 		} else if err != nil || ctx.Err() != nil {
 			return err
 		}
 		l.Current().uploadStates.close()
 		refusal := l.DB.SwitchChannel(ctx, request.channel)
-		// A commit can succeed although it reports an error, so the new parts ask the catalog for their channel.
+		// A commit can succeed although it reports an error, so the parts are always reopened, for whichever channel the catalog now has.
 		account, _ := l.Current().botAccount()
 		err = l.openChannelParts(ctx, account)
 		if ctx.Err() != nil {
@@ -80,7 +80,7 @@ func (l *Leader) runStorageChannels(ctx context.Context) error {
 	}
 }
 
-// runUntilSwitch returns when the parts that use the storage channel have stopped.
+// runUntilSwitch runs the parts until a switch is requested, a part fails or ctx ends. It returns the request, if any, after all parts have stopped.
 func (p *ChannelParts) runUntilSwitch(ctx context.Context) (channelSwitch, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -98,7 +98,7 @@ func (p *ChannelParts) runUntilSwitch(ctx context.Context) (channelSwitch, error
 			p.announceMove(ctx, request.channel)
 			p.leader.switchedAt.Store(new(time.Now()))
 			stop()
-			if err := <-ended; err != nil { // the part was still starting
+			if err := <-ended; err != nil { // a part was cancelled while it was starting
 				p.leader.o.Log.Debug("a part of the leader was interrupted for the new storage channel", "err", err)
 			}
 			return request, nil
@@ -106,7 +106,7 @@ func (p *ChannelParts) runUntilSwitch(ctx context.Context) (channelSwitch, error
 	}
 }
 
-// botAccount returns the main bot's account, also while the bot connects again after a switch.
+// botAccount returns the main bot's account. While the bot reconnects after a switch, it returns the account from before.
 func (p *ChannelParts) botAccount() (teleplay.Person, bool) {
 	if account, ok := p.Bot.LastAccount(); ok {
 		return account, true
@@ -117,13 +117,14 @@ func (p *ChannelParts) botAccount() (teleplay.Person, bool) {
 // reconnectTime is how long the main bot may need to connect again after a switch.
 const reconnectTime = 15 * time.Second
 
-// hasJustSwitched reports whether the main bot may still be connecting again. A load balancer must not drop the node for that.
+// hasJustSwitched reports whether the main bot may still be reconnecting after a switch. GET /ready passes meanwhile, so
+// that a load balancer does not drop the node.
 func (l *Leader) hasJustSwitched() bool {
 	at := l.switchedAt.Load()
 	return at != nil && time.Since(*at) < reconnectTime
 }
 
-// addAPIEnd takes the result of API.Lead. It calls end at once if the term has ended meanwhile.
+// addAPIEnd registers the cleanup function from API.Lead for StopServing. If the term has already ended, it calls end at once and fails.
 func (t *term) addAPIEnd(end func()) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// newChatBot returns the part that answers people in their chats.
+// newChatBot creates the bot that answers people in their Telegram chats.
 func (p *ChannelParts) newChatBot(guard splitBrainGuard, channels *follow.Service) *bot.Bot {
 	l, s := p.leader, p.leader.o.Settings
 	replyInterval := time.Second // Telegram allows about one message a second in each chat
@@ -51,7 +51,8 @@ func (p *ChannelParts) newChatBot(guard splitBrainGuard, channels *follow.Servic
 	})
 }
 
-// chatRescue implements botparts.Rescue.
+// chatRescue lets people recover from a lost storage channel in the chat: move to a new channel, and send their last
+// copies again. It implements botparts.Rescue.
 type chatRescue struct{ p *ChannelParts }
 
 func (r chatRescue) IsStorageLost(ctx context.Context) bool { return r.p.refusals.IsRefusedNow(ctx) }
@@ -75,7 +76,7 @@ func (r chatRescue) StartMove(ctx context.Context, person, channel int64) error 
 		return err
 	}
 	err := r.p.mover.Start(ctx, channel)
-	if ctx.Err() != nil && r.p.leader.hasJustSwitched() { // the switch has stopped the bot that asks for it, and continues
+	if ctx.Err() != nil && r.p.leader.hasJustSwitched() { // the switch itself has cancelled ctx by stopping the bot, so this is no failure
 		return nil
 	}
 	return err

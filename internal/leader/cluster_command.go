@@ -10,13 +10,13 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// MachinesPath is the path at the metrics port below which teleplay cluster calls the leader.
+// MachinesPath is the path prefix of the metrics port for requests of the command teleplay cluster.
 const MachinesPath = "/machines/"
 
-// Invited is the answer to teleplay cluster invite.
+// Invited is the response to the command teleplay cluster invite.
 type Invited struct {
 	machines.Invitation
-	Question string // what the operator must agree to first; there is no invitation then
+	Question string // if not empty, no invitation was made, and the operator must confirm this first
 }
 
 func answerMachinesCall(r *http.Request, s *machines.Service) (any, error) {
@@ -31,7 +31,7 @@ func answerMachinesCall(r *http.Request, s *machines.Service) (any, error) {
 		}
 		return Invited{Invitation: made}, err
 	case "POST withdraw":
-		id, _ := strconv.ParseInt(query.Get("id"), 10, 32) // no invitation has the id 0
+		id, _ := strconv.ParseInt(query.Get("id"), 10, 32) // invalid input gives 0, which matches no invitation
 		return nil, s.Withdraw(ctx, int32(id))
 	}
 	return nil, errUnknownCommand

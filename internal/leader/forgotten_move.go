@@ -15,8 +15,9 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// A database from before a move would take the library back to its old channel, without the files of the new one. The
-// data directory tells of the move at once, and the old channel as soon as Telegram answers. The leader then stops.
+// forgottenMove returns the error with which the leader stops if its database is from before a move to channel. Such a
+// database would take the library back to the old channel, without the files of the new one. The leader detects this from
+// the data directory at its start, or from the old channel as soon as Telegram answers.
 
 func forgottenMove(channel int64) *teleplay.Error {
 	e := teleplay.Fail(teleplay.ErrConflict, "library_moved",
@@ -25,7 +26,7 @@ func forgottenMove(channel int64) *teleplay.Error {
 	return e
 }
 
-// ForgottenMoves returns the channels to which a library has moved after the current one of its catalog.
+// ForgottenMoves returns the storage channels in saved that come after the catalog's current one: the moves that the catalog does not know.
 func ForgottenMoves(saved, inCatalog posts.Storage) []int64 {
 	if saved.First != inCatalog.First || !saved.Has(inCatalog.Current()) {
 		return nil
@@ -42,13 +43,13 @@ func CheckKnowsMoves(ctx context.Context, s *config.Settings, db *catalog.DB) er
 	return err
 }
 
-// backupChannel is the storage channel as the backups use it.
+// backupChannel is the main bot's access to the storage channel, with the extra checks that backups need.
 type backupChannel struct{ *telegram.MainBot }
 
 // postsPerRequest is how many posts Telegram returns at once.
 const postsPerRequest = 200
 
-// CheckUnmoved fails unless a channel provably has no post of TelePlay.
+// CheckUnmoved returns nil only if it has read the whole channel and found no post by TelePlay, which proves that the library has not moved there.
 func (c backupChannel) CheckUnmoved(ctx context.Context, channel int64) error {
 	_, last, err := c.Channels().Posts(ctx, channel, []int32{1})
 	for ; last > 0 && err == nil; last -= postsPerRequest {

@@ -14,7 +14,8 @@ import (
 	"github.com/teleplay/teleplay/internal/telegram"
 )
 
-// openGeneration takes the lead of the catalog, with an epoch that is not below the library's generation.
+// openGeneration acquires the leader's lease and opens the catalog. If the lease's epoch is below the library's
+// generation, it closes the catalog and tries again with a higher epoch.
 func openGeneration(ctx context.Context, o Options, trustedTime func() time.Time) (db *catalog.DB, generation uint64, err error) {
 	s := o.Settings
 	for {
@@ -41,7 +42,8 @@ func openGeneration(ctx context.Context, o Options, trustedTime func() time.Time
 	}
 }
 
-// readGeneration returns the library's generation. It begins one if the library was restored, and fails if this node knows a later one.
+// readGeneration returns the library's generation, and begins a new one if the library was just restored. It fails with
+// backup.SupersededError if this node knows a later generation.
 func readGeneration(ctx context.Context, db *catalog.DB, o Options) (uint64, error) {
 	own, err := db.Lineage(ctx)
 	switch latest := o.Cluster.Generations.Latest(); {
@@ -66,7 +68,8 @@ func readGeneration(ctx context.Context, db *catalog.DB, o Options) (uint64, err
 // clockTimeout is how long a new leader waits for Telegram's time.
 const clockTimeout = 5 * time.Second
 
-// telegramTime returns the zero time without the internet. The machine's clock is no substitute, because it may be years ahead.
+// telegramTime returns the time by Telegram's clock, or the zero time if Telegram does not answer. It does not fall back
+// to the machine's clock, which may be years ahead.
 func telegramTime(ctx context.Context, o telegram.Options) time.Time {
 	ctx, cancel := context.WithTimeout(ctx, clockTimeout)
 	defer cancel()
@@ -77,8 +80,8 @@ func telegramTime(ctx context.Context, o telegram.Options) time.Time {
 	return time.Now().Add(skew)
 }
 
-// trustedTime implements catalog.Options.TrustedTime. It is unknown while this leader cannot read the list, so that no
-// trash expires which the list would hold.
+// trustedTime returns Telegram's time, by which the catalog expires its trash. While this leader cannot read the pinned list of
+// backups, it returns the zero time, which suspends expiry: the list might show that this database is outdated.
 func (p *ChannelParts) trustedTime() time.Time {
 	if !p.Backups.KnowsList() {
 		return time.Time{}
@@ -86,11 +89,11 @@ func (p *ChannelParts) trustedTime() time.Time {
 	return p.Bot.ServerTime()
 }
 
-// listTimeout is how long the bot waits for the pinned list. It must also answer while the channel does not.
+// listTimeout is how long the chat bot's start waits for the pinned list. The bot must also work while the storage channel is unreachable.
 const listTimeout = 10 * time.Second
 
-// watchListWithHelpers fails if the list names a later generation while the main bot cannot read it. The restored library
-// may have another main bot, or another token for it.
+// watchListWithHelpers polls the pinned list with the helper bots while the main bot cannot read it, and fails if the list names a later
+// generation. The library may have been restored elsewhere with another main bot, or with a new token for this one.
 func (p *ChannelParts) watchListWithHelpers(ctx context.Context) error {
 	for pause := listTimeout; sleep.For(ctx, pause) == nil; pause = time.Minute {
 		if p.Backups.KnowsList() {
@@ -108,8 +111,8 @@ func (p *ChannelParts) watchListWithHelpers(ctx context.Context) error {
 	return nil
 }
 
-// runChatBot starts the bot when the list has named no later generation, and no earlier one leads. Otherwise two bots
-// would answer each message and store each file.
+// runChatBot runs the chat bot. It first waits until the pinned list was checked for a later generation, and until no leader of
+// an earlier generation is running. Otherwise two bots would answer each message and store each file.
 func (p *ChannelParts) runChatBot(ctx context.Context) error {
 	_, _ = p.Bot.WaitServerTime(ctx) // the bot handles a failed login itself
 	select {

@@ -1,8 +1,8 @@
-// Package leader makes and runs the parts that only the leader has: the catalog, the bot's chats, backups, uploads, the ingest
-// queue, the planner, and the checks of posts.
+// Package leader creates and runs the parts that only the leader has: the catalog, the bot's chats, backups, uploads, the
+// ingest queue, the planner, and the checks of posts.
 //
-// Open makes the parts for one term, in parts.go. Those that use the storage channel are in channel_parts.go, because a move
-// to another channel replaces them. Package server decides when a node leads.
+// Open creates the parts for one term as the leader; their constructors are in parts.go. The parts that use the storage channel are in
+// channel_parts.go, because a move to another channel replaces them. Package server decides when a node leads.
 package leader
 
 import (
@@ -48,7 +48,7 @@ type Options struct {
 	Inventory *inventory.Index
 	Changes   setting.Service // the settings of the Server page that need a restart
 	Planning  keep.Options    // those options of the planner that need no catalog
-	// CatchesUp lets Run fail with backup.ErrBehind, if the database is older than the newest backup.
+	// CatchesUp makes Run fail with backup.ErrBehind if the database is older than the newest backup.
 	CatchesUp bool
 	Log       *slog.Logger
 }
@@ -56,8 +56,8 @@ type Options struct {
 // Leader is one term of a node as the leader, from Open to Close.
 type Leader struct {
 	DB         *catalog.DB
-	Generation uint64              // of the library in DB
-	Calls      cluster.LeaderCalls // for cluster.Cluster.SetLeading
+	Generation uint64              // the generation of the library in DB
+	Calls      cluster.LeaderCalls // the leader's handlers, to be passed to cluster.Cluster.SetLeading
 
 	o           Options
 	limits      *settings.Limits
@@ -71,8 +71,8 @@ type Leader struct {
 	skips       *finder.Finder
 	headStarts  *headstart.Reader
 	homeBackups *homecopy.Leader
-	database    string // its name for the status, without a password
-	noVolume    string // see config.Settings.VolumeProblem
+	database    string // the database's name for the status, without a password
+	noVolume    string // why the next deployment will delete the library, or ""
 
 	*term
 }

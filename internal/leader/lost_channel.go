@@ -16,7 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// newRefusals returns the part that notices the loss of a storage channel.
+// newRefusals creates the watch that detects the loss of a storage channel from Telegram refusing the bots.
 func (p *ChannelParts) newRefusals(mainBot *telegram.MainBot, backups *backup.Scheduler, surveys *postcheck.Surveys) *refusal.Watch {
 	db, o := p.leader.DB, p.leader.o
 	return refusal.New(refusal.Options{
@@ -35,12 +35,12 @@ func (p *ChannelParts) newRefusals(mainBot *telegram.MainBot, backups *backup.Sc
 	})
 }
 
-// readPosts implements postcheck.Surveys.Posts.
+// readPosts reads posts of a channel with the main bot, for the samples of postcheck.Surveys.
 func (p *ChannelParts) readPosts(ctx context.Context, channel int64, ids []int32) ([]teleplay.Post, int32, error) {
 	return p.channels.Telegram().Posts(ctx, channel, ids)
 }
 
-// noteLoss implements postcheck.Surveys.Changed. A survey has found that most posts of a channel have lost their files, or have them again.
+// noteLoss is called when a sample shows that most posts of a channel have lost their files, or have them again. It triggers new checks of that channel.
 func (p *ChannelParts) noteLoss(channel int64, loss attach.Loss) {
 	p.channels.LookAt(channel)
 	if channel == p.storage.Current() {
@@ -52,7 +52,7 @@ func (p *ChannelParts) noteLoss(channel int64, loss attach.Loss) {
 	}
 }
 
-// explainRefusal implements refusal.Options.Explain.
+// explainRefusal asks Telegram why a channel refuses the bots. It returns the zero Loss if the main bot has access.
 func (p *ChannelParts) explainRefusal(ctx context.Context, channel int64) (attach.Loss, error) {
 	ctx, cancel := context.WithTimeout(ctx, cluster.ChannelCallTimeout)
 	defer cancel()
@@ -63,7 +63,7 @@ func (p *ChannelParts) explainRefusal(ctx context.Context, channel int64) (attac
 	return attach.Loss{}, err
 }
 
-// mainBotAnswer implements refusal.Options.MainBot.
+// mainBotAnswer reports whether the storage channel admits the main bot. It uses the bot's last known state, and does not call Telegram.
 func (p *ChannelParts) mainBotAnswer() refusal.Answer {
 	check, canPost := p.Bot.Channel()
 	switch state := p.Bot.Status(); {
@@ -75,7 +75,7 @@ func (p *ChannelParts) mainBotAnswer() refusal.Answer {
 	return refusal.Admitted
 }
 
-// channelRefused returns since when the storage channel refuses all bots; zero = it does not. lost is true after ten minutes of that.
+// channelRefused returns since when the storage channel has refused all bots, or the zero time. lost is true once that has lasted ten minutes.
 func (l *Leader) channelRefused() (since time.Time, lost bool) {
 	r := l.Current().refusals.Record()
 	return r.Since, r.Lost

@@ -18,16 +18,16 @@ import (
 )
 
 const (
-	// MovePath is the path at the metrics port below which teleplay move calls the leader.
+	// MovePath is the path prefix of the metrics port for requests of the command teleplay move.
 	MovePath = "/move/"
-	// LostPerPage is how many lost files one response has.
+	// LostPerPage is the page size of the list of lost files.
 	LostPerPage = 1000
-	// moveTokenLife is short, because the command and the node have the same clock.
+	// moveTokenLife is how long a MoveToken is valid. It can be short, because the command and the node use the same clock.
 	moveTokenLife = time.Minute
 )
 
-// MoveToken proves that the sender of one request has JWT_SECRET. The metrics port has no login, and anybody who has this
-// secret can make an administrator's token anyway. uri is the path with the query.
+// MoveToken signs one request to the metrics port, which has no login, with an HMAC of JWT_SECRET. That grants nothing
+// new, because the secret also signs administrators' tokens. uri is the path with the query.
 func MoveToken(secret, method, uri string, now time.Time) string {
 	mac := hmac.New(sha256.New, []byte(secret))
 	fmt.Fprintf(mac, "teleplay move\n%d\n%s\n%s", now.Unix(), method, uri)
@@ -43,13 +43,13 @@ func hasMoveToken(r *http.Request, secret string) bool {
 		hmac.Equal([]byte(token), []byte(MoveToken(secret, r.Method, r.URL.RequestURI(), made)))
 }
 
-// MoveHandler answers teleplay move with the types of package move, or with a text for the operator. mover returns nil
-// while the node does not lead.
+// MoveHandler serves the command teleplay move. It responds with the types of package move as JSON, or with an error text
+// for the operator. mover returns nil while the node does not lead.
 func MoveHandler(secret string, mover func() library.Mover) http.HandlerFunc {
 	return commandHandler(secret, mover, answerMoveCall)
 }
 
-// commandHandler answers a command that needs a MoveToken, with a part that is nil while the node does not lead.
+// commandHandler returns a handler that verifies the request's MoveToken and then runs call. part returns nil while the node does not lead.
 func commandHandler[Part comparable](secret string, part func() Part, call func(*http.Request, Part) (any, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var none Part
@@ -70,7 +70,7 @@ func commandHandler[Part comparable](secret string, part func() Part, call func(
 
 func answerMoveCall(r *http.Request, m library.Mover) (any, error) {
 	ctx, query := r.Context(), r.URL.Query()
-	channel, _ := strconv.ParseInt(query.Get("channel"), 10, 64) // the mover refuses 0
+	channel, _ := strconv.ParseInt(query.Get("channel"), 10, 64) // invalid input gives 0, which the mover rejects
 	switch r.Method + " " + strings.TrimPrefix(r.URL.Path, MovePath) {
 	case "GET status":
 		return m.Status(ctx)

@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// newMover returns the part that gives files new posts.
+// newMover creates the mover, which posts files again: in a new storage channel, or from the copies on the nodes' disks.
 func (p *ChannelParts) newMover(guard splitBrainGuard, refusals *refusal.Watch) *mover.Mover {
 	l := p.leader
 	return mover.New(mover.Options{
@@ -31,10 +31,11 @@ func (p *ChannelParts) newMover(guard splitBrainGuard, refusals *refusal.Watch) 
 	})
 }
 
-// A new leader calls no file lost for startTime. In a cluster it expects unknown nodes for joinTime, and known ones for returnTime.
+// These are grace periods before a file counts as lost. A new leader waits startTime, or in a cluster joinTime for nodes
+// that it does not know yet. A known node that is absent has returnTime to come back.
 const startTime, joinTime, returnTime = 5 * time.Second, 30 * time.Second, time.Minute
 
-// homeDisks implements mover.Home.
+// homeDisks gives the mover access to the copies of files on all nodes' disks. It implements mover.Home.
 type homeDisks struct {
 	index     *inventory.Index
 	engine    *node.Engine

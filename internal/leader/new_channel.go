@@ -11,14 +11,14 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// channelCheckTimeout is how long a person waits for CheckChannel.
+// channelCheckTimeout is the timeout of CheckChannel.
 const channelCheckTimeout = 20 * time.Second
 
 var errUncheckedChannel = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy",
 	"Telegram does not tell the settings of this channel now. Try again in a minute.").After(time.Minute)
 
-// CheckChannel returns the title of a channel to which the library can move. Otherwise it fails with ErrConflict, or with
-// ErrUnavailable if Telegram does not say. Bots that cannot log in and nodes that do not answer are no obstacle.
+// CheckChannel checks that the library can move to a channel, and returns the channel's title. It fails with ErrConflict if the channel is
+// unsuitable, or with ErrUnavailable if Telegram does not answer. It ignores bots that cannot log in and nodes that do not answer.
 func (l *Leader) CheckChannel(ctx context.Context, channel int64) (title string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, channelCheckTimeout)
 	defer cancel()
@@ -46,7 +46,7 @@ func (l *Leader) CheckChannel(ctx context.Context, channel int64) (title string,
 	return found.Title, l.Current().waitForPeoplesPosts(ctx, channel)
 }
 
-// NewChannelError says why the channel in which the main bot was checked cannot become the storage channel.
+// NewChannelError returns why a channel cannot become the storage channel, or nil if it can. c is the check of the main bot in that channel.
 func NewChannelError(c telegram.Checkup) error {
 	switch {
 	case c.LacksRights:

@@ -10,15 +10,16 @@ import (
 )
 
 const (
-	// The leader compares the notes with the disks after each change, and then pauses. So that stays a small part of its work.
+	// After each update of the notes the leader pauses for notePause, plus notePausePerPost for each kept post, to limit the load.
 	notePause, notePausePerPost = time.Second / 2, 20 * time.Microsecond
-	// noteInterval is the longest time between two comparisons.
+	// noteInterval is the longest time between two updates of the notes.
 	noteInterval = time.Minute
-	// lastNoteTimeout is how long a leader that stops waits for the database.
+	// lastNoteTimeout is the timeout of the final update when the leader stops.
 	lastNoteTimeout = time.Second
 )
 
-// loadNotes lets the inventory count what the catalog has noted. No part that judges a file may run before.
+// loadNotes loads the notes (the catalog's record of which machine keeps which chunks) into the inventory, so that copies
+// on absent machines count too. It must run before any part decides whether a file is lost.
 func loadNotes(ctx context.Context, db *catalog.DB, index *inventory.Index) error {
 	notes, err := db.Keeps.Notes(ctx)
 	if err != nil {
@@ -32,7 +33,7 @@ func loadNotes(ctx context.Context, db *catalog.DB, index *inventory.Index) erro
 	for _, r := range removed {
 		index.Forget(r.Node)
 	}
-	_ = updateNotes(ctx, db, index) // noteCopies tries again, and a full disk must not keep the node from leading
+	_ = updateNotes(ctx, db, index) // noteCopies retries; a full disk must not prevent this node from leading
 	return nil
 }
 
@@ -40,7 +41,7 @@ func updateNotes(ctx context.Context, db *catalog.DB, index *inventory.Index) er
 	return index.UpdateNotes(func(before, after []inventory.Note) error { return db.Keeps.ReplaceNotes(ctx, before, after) })
 }
 
-// noteCopies runs until ctx ends.
+// noteCopies keeps the catalog's notes in sync with what the nodes report about their disks, until ctx ends.
 func (l *Leader) noteCopies(ctx context.Context) {
 	var doubt string
 	for pause := time.Duration(0); sleep.For(ctx, pause) == nil; {
@@ -66,5 +67,5 @@ func (l *Leader) noteCopies(ctx context.Context) {
 	}
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastNoteTimeout)
 	defer cancel()
-	_ = updateNotes(last, l.DB, l.o.Inventory) // it fails if another node leads already
+	_ = updateNotes(last, l.DB, l.o.Inventory) // best effort: it fails if another node leads already
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// A move ends the attachment of the storage channel, and takes along only the files that the library has. So people's
-// posts must have been read first. A channel that cannot be read stops no move.
+// errUnreadPosts refuses a move while the old storage channel has posts by people that are not in the library yet. A move detaches that
+// channel and copies only the library's files, so those posts would be left behind. An unreadable channel blocks no move.
 
 var errUnreadPosts = teleplay.Fail(teleplay.ErrConflict, "channel_scanning",
 	"TelePlay has not read all posts of the present storage channel yet, so a move would leave files behind. Try again when its scan has ended.")
@@ -23,7 +23,7 @@ var errUnreadPosts = teleplay.Fail(teleplay.ErrConflict, "channel_scanning",
 // newPostsWait is how long a move waits until the newest posts have become files.
 const newPostsWait = 5 * time.Second
 
-// followedChannel returns the attachment of a channel if it can be read, and otherwise the zero value.
+// followedChannel returns a channel's record if the channel is attached and readable, and otherwise the zero value.
 func followedChannel(ctx context.Context, db *catalog.DB, channel int64) (attach.Followed, error) {
 	all, err := db.Channels.Followed(ctx)
 	for _, c := range all {
@@ -34,14 +34,15 @@ func followedChannel(ctx context.Context, db *catalog.DB, channel int64) (attach
 	return attach.Followed{}, err
 }
 
-// waitForPeoplesPosts fails if a move to a channel would leave files behind that the library is about to get.
+// waitForPeoplesPosts waits up to newPostsWait until the files that people have posted in the current storage channel are
+// in the library. Otherwise it fails with errUnreadPosts. to is the target of the move.
 func (p *ChannelParts) waitForPeoplesPosts(ctx context.Context, to int64) error {
 	for end := time.Now().Add(newPostsWait); ; {
 		c, err := followedChannel(ctx, p.leader.DB, p.storage.Current())
 		if err != nil || c.ID == 0 || c.TelegramID == to {
 			return err
 		}
-		if c.IsCrawling() { // that may take hours, and a new scan is fast
+		if c.IsCrawling() { // the slow weekly scan may take hours, so replace it with a fast one
 			if err := p.channels.Scan(ctx, teleplay.User{ID: c.User}, c.ID); err != nil {
 				return err
 			}
@@ -58,8 +59,8 @@ func (p *ChannelParts) waitForPeoplesPosts(ctx context.Context, to int64) error 
 	}
 }
 
-// hasNewFiles reports whether people may have posted files since a channel was last read. Other errors than a wait can
-// last for days, so they count as no.
+// hasNewFiles reports whether people may have posted files since a channel was last read. A flood wait counts as yes.
+// Other errors count as no, because they can last for days.
 func (p *ChannelParts) hasNewFiles(ctx context.Context, c attach.Followed) bool {
 	ctx, cancel := context.WithTimeout(ctx, newPostsWait)
 	defer cancel()
@@ -71,7 +72,8 @@ func (p *ChannelParts) hasNewFiles(ctx context.Context, c attach.Followed) bool 
 	return changes.More || changes.TooLong || slices.ContainsFunc(changes.Posts, isPeoples)
 }
 
-// checkScanAtStart is waitForPeoplesPosts for a leader whose parts do not run yet.
+// checkScanAtStart fails if the old storage channel is readable and still being scanned. It replaces waitForPeoplesPosts
+// for a move at the leader's start, when no part runs yet.
 func checkScanAtStart(ctx context.Context, db *catalog.DB, o Options, from int64) error {
 	c, err := followedChannel(ctx, db, from)
 	if err != nil || c.State != attach.Scanning {

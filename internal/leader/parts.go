@@ -20,7 +20,7 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// This file makes the parts of a Leader that outlive a move to another storage channel.
+// This file has the constructors of those parts of a Leader that survive a move to another storage channel.
 
 // applySettings binds the library to the bot and the channel, and gives the catalog the other settings.
 func applySettings(ctx context.Context, db *catalog.DB, o Options) error {
@@ -51,7 +51,7 @@ func plannerOptions(db *catalog.DB, o Options, watchers *keep.Watchers, limits *
 	return p
 }
 
-// newKeeper returns the part behind "Keep at home".
+// newKeeper creates the service for the feature "Keep at home".
 func newKeeper(db *catalog.DB, o Options, planner *keep.Planner) *athome.Keeper {
 	return athome.New(athome.Options{
 		Catalog:     db.Keeps,
@@ -65,7 +65,7 @@ func newKeeper(db *catalog.DB, o Options, planner *keep.Planner) *athome.Keeper 
 	})
 }
 
-// homePlanner is the planner with the types of package athome, which the catalog imports too.
+// homePlanner adapts keep.Planner to the types of package athome, which has its own types because the catalog imports it.
 type homePlanner struct{ *keep.Planner }
 
 func (p homePlanner) Limit(ctx context.Context, site string) (athome.Limit, error) {
@@ -77,7 +77,7 @@ func (p homePlanner) Progress(site string, files []teleplay.File) athome.Progres
 	return athome.Progress(p.Planner.Progress(site, files))
 }
 
-// newMachines returns the part that invites and removes machines.
+// newMachines creates the service that invites and removes machines.
 func newMachines(db *catalog.DB, o Options, planner *keep.Planner) *machines.Service {
 	s := o.Settings
 	return machines.New(machines.Options{
@@ -87,7 +87,7 @@ func newMachines(db *catalog.DB, o Options, planner *keep.Planner) *machines.Ser
 	})
 }
 
-// newLookups returns the part that looks up posters and plots online.
+// newLookups creates the service that looks up posters and plots online.
 func newLookups(db *catalog.DB, s *config.Settings) *lookup.Service {
 	return lookup.New(lookup.Options{Catalog: db.Lookups, TMDB: string(s.TMDB), TMDBImages: string(s.TMDBImages), TVmaze: string(s.TVmaze)})
 }

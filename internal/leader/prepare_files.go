@@ -12,8 +12,8 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// filePreparer returns a function that prepares a file for a viewer. If the ingest queue has not found the
-// file's length yet, it finds it at once. Screens prepare the files that they only show, so it skips unopened ones.
+// filePreparer returns a function that prefetches a file for a viewer, and detects its duration if the ingest queue has not done so yet.
+// It skips attached files that nobody has opened, because apps also call it for files that they only display.
 func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at int64) {
 	return func(f teleplay.File, at int64) {
 		if unopened, err := db.Unopened.Has(context.Background(), f); unopened || err != nil {
@@ -22,7 +22,7 @@ func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at 
 		var store func(teleplay.Detected)
 		if f.Duration == 0 {
 			store = func(found teleplay.Detected) {
-				// The catalog limits the wait. After a failure, the ingest queue still finds the length.
+				// The catalog has its own timeout. If this fails, the ingest queue detects the duration later.
 				_ = db.AddDetected(context.Background(), f, found)
 			}
 		}
@@ -36,7 +36,7 @@ const openTimeout = time.Second
 // openedNoter returns a function that records that somebody plays or downloads an attached file, so that the ingest jobs read it.
 func openedNoter(db *catalog.DB, log *slog.Logger) func(context.Context, teleplay.File) {
 	return func(ctx context.Context, f teleplay.File) {
-		if f.Message > 0 { // it has never been attached
+		if f.Message > 0 { // only attached files have negative numbers
 			return
 		}
 		ctx, cancel := context.WithTimeout(ctx, openTimeout)
@@ -47,8 +47,8 @@ func openedNoter(db *catalog.DB, log *slog.Logger) func(context.Context, telepla
 	}
 }
 
-// watchedFilms is the catalog for keep.Watchers, which ask for each file that is being watched. If its ticket is
-// from a playlist, the leader has no other sign that it was opened.
+// watchedFilms wraps the catalog for keep.Watchers, and marks each file that they look up as opened. For a file that plays
+// with a ticket from a playlist, this is the only way in which the leader learns that it was opened.
 type watchedFilms struct {
 	keep.Films
 	opened func(context.Context, teleplay.File)
@@ -71,8 +71,8 @@ func fileReader(engine *node.Engine) func(context.Context, teleplay.File) ([]byt
 	}
 }
 
-// prepareNew fetches the beginning and the index of a new file for its first viewer. Photos come in thousands, and
-// their thumbnails are shown while they load.
+// prepareNew prefetches the beginning and the index of a new file for its first viewer. It skips photos: they come in
+// thousands, and a thumbnail is shown while one loads.
 func prepareNew(engine *node.Engine, f teleplay.File) {
 	if f.Kind != teleplay.Image {
 		engine.Prepare(f, 0)

@@ -8,7 +8,8 @@ import (
 	"github.com/teleplay/teleplay/internal/server/botparts"
 )
 
-// houseOf implements botparts.Parts.HouseOf. If the catalog fails, it returns the leader's house.
+// houseOf returns the site at which a person last logged in, with its URL for the bot's links. If that site is unknown, it
+// returns the leader's site. With only one site, it returns the zero value.
 func (l *Leader) houseOf(ctx context.Context, chat int64) botparts.House {
 	sites := machines.Sites(l.o.Machines.Machines())
 	if len(sites) < 2 {

@@ -16,17 +16,17 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// splitBrainGuard protects the storage channel while the library has two leaders. Neither deletes files, and the one that
-// has started later stores none. Its bot handles them when the other leader has stopped.
+// splitBrainGuard protects the storage channel during a split brain, when the library has two leaders. Neither leader deletes files, and
+// the one that started later posts none. Its bot handles the waiting files after the other leader has stopped.
 type splitBrainGuard struct {
 	bot     *telegram.MainBot
 	backups *backup.Scheduler
 }
 
-// ErrYielding is the error of the later of two leaders.
+// ErrYielding is returned during a split brain by the leader that started later, which must not post files.
 var ErrYielding = wording.Fail(teleplay.ErrUnavailable, "other_leader", texts.New("Another machine runs this library, too.")).After(30 * time.Second)
 
-// mayPost fails if this leader must post no file: because it is the later of two, or because the channel is full or not safe.
+// mayPost fails if this leader must not post files: it is the later leader of a split brain, or the channel is full, public or auto-deleting.
 func (g splitBrainGuard) mayPost(ctx context.Context) error {
 	if g.backups.Status().Yielding {
 		return ErrYielding
@@ -41,7 +41,7 @@ func (g splitBrainGuard) storeFile(ctx context.Context, chat int64, f teleplay.F
 	return g.bot.StoreFile(ctx, chat, f)
 }
 
-// guardedStorage is the storage channel as the bot uses it.
+// guardedStorage wraps the chat bot's access to the storage channel with the checks of splitBrainGuard.
 type guardedStorage struct {
 	botparts.Storage
 	splitBrainGuard
@@ -55,8 +55,8 @@ func (s guardedStorage) StoreAlbum(ctx context.Context, chat int64, list []telep
 	return s.Storage.StoreAlbum(ctx, chat, list)
 }
 
-// Delete waits until this leader knows that it is the only one. An old machine that starts again may have files in
-// its trash that the other one still needs. If the catalog has dropped the deletions meanwhile, they count as done.
+// Delete deletes posts, but first waits until this leader knows that it is the only one: a stale leader's trash may have files that the
+// other leader still needs. If the catalog has cancelled the deletions meanwhile, Delete reports them as done.
 func (s guardedStorage) Delete(ctx context.Context, messages []int32) ([]int32, error) {
 	for !s.backups.Status().Alone || s.leader.earlierLeads() {
 		if sleep.For(ctx, time.Second) != nil {
@@ -75,13 +75,13 @@ func (s guardedStorage) Delete(ctx context.Context, messages []int32) ([]int32, 
 	return s.Storage.Delete(ctx, due)
 }
 
-// guardedUploads is the storage channel as uploads use it.
+// guardedUploads wraps the uploads' access to the storage channel with the checks of splitBrainGuard.
 type guardedUploads struct {
 	receiver.Channel
 	splitBrainGuard
 }
 
-// SaveParts refuses the first piece if the channel is full or not safe, so that nobody sends a whole file in vain.
+// SaveParts rejects an upload at its first piece if the channel is full, public or auto-deleting, so that nobody sends a whole file in vain.
 func (s guardedUploads) SaveParts(ctx context.Context, u teleplay.ResumableUpload, data []byte) error {
 	if u.Received == 0 {
 		if err := cmp.Or(s.backups.CheckRoom(ctx), s.bot.CheckSafety(ctx, time.Minute)); err != nil {
@@ -98,7 +98,7 @@ func (s guardedUploads) PostDocument(ctx context.Context, u teleplay.ResumableUp
 	return s.Channel.PostDocument(ctx, u)
 }
 
-// guardedReposts is the storage channel as the mover uses it.
+// guardedReposts wraps the mover's access to the storage channel with the checks of splitBrainGuard.
 type guardedReposts struct {
 	repost.Telegram
 	splitBrainGuard

@@ -11,10 +11,10 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// A storage channel that is public or has an auto-delete period gets no new files: see splitBrainGuard.mayPost. This file has the rest.
+// This file has the precautions for a storage channel that is public or has auto-delete on. Also, splitBrainGuard.mayPost refuses new files there.
 
-// WriteFile publishes no backup, because it has all secrets, and a recovery key may leak years later. The nodes still get their copies.
-// An auto-delete period stops no backup: most replace the file of an older post, and one that expires is better than none.
+// WriteFile posts a backup, unless the channel is public: a backup contains all secrets, and its recovery key may leak years later. The nodes still get
+// their copies. Auto-delete does not stop backups: most replace the file of an older post, and an expiring backup is better than none.
 func (c backupChannel) WriteFile(ctx context.Context, id int32, caption, name string, content *io.SectionReader) (int32, error) {
 	if err := c.CheckSafety(ctx, 0); errors.Is(err, telegram.ErrPublicChannel) {
 		return 0, err
@@ -22,7 +22,8 @@ func (c backupChannel) WriteFile(ctx context.Context, id int32, caption, name st
 	return c.MainBot.WriteFile(ctx, id, caption, name, content)
 }
 
-// watchAutoDelete has all posts read when the storage channel gets an auto-delete period, so that those that will expire are kept at home.
+// watchAutoDelete starts a check of all posts when auto-delete is turned on in the storage channel. The files of posts
+// that will expire are then kept at home.
 func (p *ChannelParts) watchAutoDelete(ctx context.Context) {
 	for was := false; sleep.For(ctx, time.Second) == nil; {
 		is := p.Bot.Safety().AutoDelete > 0
@@ -33,7 +34,8 @@ func (p *ChannelParts) watchAutoDelete(ctx context.Context) {
 	}
 }
 
-// fileAdded prepares a new file for its first viewer. It has its posts read if they may expire, because the sweep may have passed them.
+// fileAdded prefetches a new file for its first viewer. If the channel has had auto-delete on, it also queues the file's
+// posts for a check, because the check of all posts may have missed them.
 func (p *ChannelParts) fileAdded(f teleplay.File) {
 	prepareNew(p.leader.o.Engine, f)
 	if p.Bot.Safety().HadPeriod {

@@ -18,11 +18,11 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// lengthTimeout is how long the end of an upload waits for lengths. Many proxies and clients give up after 30 s.
+// lengthTimeout is how long FinishUpload may take to detect the durations of videos. Many proxies and clients time out after 30 s.
 const lengthTimeout = 25 * time.Second
 
-// measuringCatalog is the catalog that the receiver of uploads uses. If lengths decide whether a video replaces
-// another one, it reads them first. A length that cannot be read stays unknown, so both videos stay.
+// measuringCatalog wraps the catalog for uploads. If their durations decide whether an uploaded video replaces an existing
+// one, FinishUpload detects the durations first. If one cannot be detected, both videos are kept.
 type measuringCatalog struct {
 	*catalog.DB
 	contents  *ingest.Contents
@@ -35,18 +35,18 @@ func (c measuringCatalog) FinishUpload(ctx context.Context, u teleplay.Resumable
 		return teleplay.File{}, err
 	}
 	if old.ID != 0 {
-		c.notePosts(next.Posts()...) // no file has them yet
+		c.notePosts(next.Posts()...) // the leader cannot look these posts up, because the file is not in the catalog yet
 		reading, cancel := context.WithTimeout(ctx, lengthTimeout)
 		defer cancel()
 		if u.Length = c.contents.Detect(reading, next).Duration; old.Duration == 0 && u.Length > 0 {
-			_ = c.AddDetected(ctx, old, c.contents.Detect(reading, old)) // the ingest queue may not have reached it yet
+			_ = c.AddDetected(ctx, old, c.contents.Detect(reading, old)) // the ingest queue may not have reached the old file yet
 		}
 	}
 	return c.DB.FinishUpload(ctx, u, posted)
 }
 
-// uploadStates is the catalog as the receiver uses it. A request can outlive its receiver, and must not store the message
-// ids of the old channel after a switch.
+// uploadStates wraps the catalog for the receiver, and rejects SaveUpload after close. A request can outlive a switch of
+// the storage channel, and must not then store message ids of the old channel.
 type uploadStates struct {
 	receiver.Catalog
 	mu     sync.RWMutex
@@ -73,8 +73,8 @@ func (s *uploadStates) close() {
 var errStorageRefused = teleplay.Fail(teleplay.ErrConflict, "channel_refused",
 	"Telegram refuses the storage channel, so its files may be lost. Keep your originals, and tell the administrator.")
 
-// checkUploads implements library.Services.CheckUploads. It fails while no file can be stored, which older clients understand too.
-// A refusal counts even if the watch has not looked at it yet.
+// checkUploads tells which of a client's files the library already has. It fails while the storage channel refuses the bots, even if the
+// refusal.Watch has not noticed that yet. It uses an error for this, because older clients understand errors too.
 func (p *ChannelParts) checkUploads(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error) {
 	p.refusals.CatchUp(ctx, p.mainBotAnswer() == refusal.Refused || p.leader.o.Bots.HaveLostStorage())
 	if stored, _ := (observedTelegram{p.leader.term}).Trouble(); stored[p.storage.Current()].Refuses {
@@ -87,8 +87,9 @@ func (p *ChannelParts) checkUploads(ctx context.Context, user, folder int32, fil
 	return results, p.confirmReplaceable(ctx, results)
 }
 
-// confirmReplaceable asks Telegram for the posts of the kept files that uploads would replace, because no download notices
-// their loss. If one is gone, it fails until the file is marked. The client then asks again, and learns of the last copy.
+// confirmReplaceable verifies that Telegram still has the files that uploads would replace. It checks those kept at home,
+// because they are never downloaded, so their loss goes unnoticed. If a post is gone, it fails until the file is marked as
+// missing. The client then retries, and learns that the file is a last copy.
 func (p *ChannelParts) confirmReplaceable(ctx context.Context, results []sources.Result) error {
 	var ids, numbers []int32
 	for _, r := range results {
@@ -111,7 +112,7 @@ func (p *ChannelParts) confirmReplaceable(ctx context.Context, results []sources
 			numbers = append(numbers, post.Message)
 		}
 	}
-	if err := p.rounds.Confirm(ctx, numbers); !errors.Is(err, attach.ErrNoAccess) { // a move sends those files, also from the trash
+	if err := p.rounds.Confirm(ctx, numbers); !errors.Is(err, attach.ErrNoAccess) { // no access is fine: a move resends those files, even trashed ones
 		return err
 	}
 	return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// observedTelegram implements whereabouts.Telegram with the parts for the current storage channel.
+// observedTelegram tells package whereabouts what the current ChannelParts know about Telegram. It implements whereabouts.Telegram.
 type observedTelegram struct{ term *term }
 
 func (o observedTelegram) Trouble() (stored map[int64]whereabouts.Refusal, outage bool) {
@@ -21,7 +21,7 @@ func (o observedTelegram) Trouble() (stored map[int64]whereabouts.Refusal, outag
 	for _, channel := range p.refusals.Refusing() {
 		stored[channel] = whereabouts.Refusal{Refuses: true}
 	}
-	if r := p.refusals.Record(); r.Loss.Cause == attach.Emptied { // each file is marked by itself, and can be sent there again
+	if r := p.refusals.Record(); r.Loss.Cause == attach.Emptied { // the channel still accepts posts, and each lost file is marked individually
 		delete(stored, r.Channel)
 	} else if r.Lost {
 		stored[r.Channel] = whereabouts.Refusal{Refuses: true, LostAt: r.Since}
@@ -37,7 +37,7 @@ func (o observedTelegram) Confirm(ctx context.Context, numbers []int32) error {
 	return o.term.Current().rounds.Confirm(ctx, numbers)
 }
 
-// isForbidden implements keep.Options.Forbidden.
+// isForbidden reports whether the planner must not download a post, because the post is in an attached channel that refuses access.
 func isForbidden(ctx context.Context, db *catalog.DB, key posts.Key) bool {
 	post, err := db.Locate(ctx, key)
 	if err != nil || !post.Address.Attached {
@@ -47,10 +47,10 @@ func isForbidden(ctx context.Context, db *catalog.DB, key posts.Key) bool {
 	return err == nil && where.Of(teleplay.File{Message: post.Message, Address: post.Address}).Channel.Refuses
 }
 
-// The leader looks at the last copies after each change, and then pauses. So that stays a small part of its work.
+// After each round the leader pauses for carePause, plus carePausePerFile for each file checked, to limit the load.
 const carePause, carePausePerFile = 2 * time.Second, time.Millisecond
 
-// careForLastCopies runs until ctx ends.
+// careForLastCopies makes sure that each last copy of a file stays kept, after each change of the catalog or the disks, until ctx ends.
 func (l *Leader) careForLastCopies(ctx context.Context) {
 	db := l.DB
 	for pause := carePause; sleep.For(ctx, pause) == nil; {
