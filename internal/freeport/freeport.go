@@ -8,8 +8,6 @@ import (
 	"io"
 	"math/rand/v2"
 	"net"
-	"runtime"
-	"syscall"
 )
 
 // The ports are below those that the system gives to outgoing connections (on Linux from 32768 by
@@ -50,12 +48,7 @@ func allFree(first int) bool {
 
 // IsFree returns whether a port of 127.0.0.1 is free for TCP and UDP. It does not reserve the port.
 func IsFree(port int) bool {
-	// A child that this process starts now would hold copies of the sockets until it runs its program, and so keep the port in use.
-	// On macOS, package net takes this lock itself, and taking it twice can deadlock.
-	if runtime.GOOS == "linux" {
-		syscall.ForkLock.RLock()
-		defer syscall.ForkLock.RUnlock()
-	}
+	defer holdForks()()
 	tcp, err := net.Listen("tcp", address(port))
 	if err != nil {
 		return false

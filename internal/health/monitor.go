@@ -191,7 +191,8 @@ func (m *Monitor) ownStatus() api.Node {
 		n.DiskUse = &api.DiskUse{Read: room.Read, Filled: room.Filled, Kept: room.Kept, Free: room.Free}
 	}
 	for _, s := range m.Bots.Pool.Status() {
-		if l := m.Leader(); l != nil && s.Bot == m.Settings.BotToken.Bot() { // the leader's main bot has an extra connection for messages
+		// the leader's main bot has an extra connection for messages
+		if l := m.Leader(); l != nil && s.Bot == m.Settings.BotToken.Bot() {
 			messages := l.Bot.Status()
 			s.Lanes += messages.Lanes
 			if messages.State != "ready" {

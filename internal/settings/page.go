@@ -56,7 +56,10 @@ type Page struct {
 
 // NewPage creates a Page, and registers its handlers for the leader's calls.
 func NewPage(c *cluster.Cluster, m *cluster.Machines, t *Trial, bots *cluster.Bots, disk *cache.Disk, hold *cluster.Hold) *Page {
-	pg := &Page{cluster: c, machines: m, trial: t, own: &c.Settings, bots: bots, disk: disk, hold: hold, inContainer: network.InContainer(), logins: BotLogins{}}
+	pg := &Page{
+		cluster: c, machines: m, trial: t, own: &c.Settings, bots: bots, disk: disk, hold: hold,
+		inContainer: network.InContainer(), logins: BotLogins{},
+	}
 	listCall.Handle(c, func(context.Context, string, cluster.None) ([]setting.Setting, error) { return pg.listOwn(false), nil })
 	changeCall.Handle(c, func(ctx context.Context, _ string, change setting.Change) (changeAnswer, error) {
 		outcome, err := pg.changeOwn(ctx, change, false)
