@@ -22,15 +22,12 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/teleplay/teleplay/internal/server/botparts"
-	"github.com/teleplay/teleplay/internal/server/required"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Bot handles the private chats with the bot. Make one with New.
 type Bot struct {
-	o          botparts.Parts
-	incomplete error // Run returns it
+	o Options
 
 	joined      joinedPeople
 	adminSearch adminSearch
@@ -69,13 +66,11 @@ type Bot struct {
 }
 
 // New makes a bot. The bot sends and reads nothing before Run is called.
-func New(o botparts.Parts) *Bot {
+func New(o Options) *Bot {
 	o = withDefaults(o)
-	err := required.Check(o)
 	o.Talk = newHouseTalk(o)
 	b := &Bot{
 		o:            o,
-		incomplete:   err,
 		buttonLinks:  buttonCanOpen(o.WebBase),
 		duplicates:   make(chan duplicateToKeep, maxParallelPresses),
 		recent:       recentMessages{},
@@ -92,15 +87,10 @@ func New(o botparts.Parts) *Bot {
 	b.digitNames = limiter{limit: maxWrongCodes, length: wrongCodeWindow, now: o.Now}
 	b.wrongCodes = limiter{limit: maxWrongCodes, length: wrongCodeWindow, now: o.Now}
 	b.channelOffers = limiter{limit: maxChannelOffers, length: time.Hour, now: o.Now}
-	if o.ChannelMessages != nil {
-		*o.ChannelMessages = botparts.ChannelMessages{
-			Offer: b.offerChannel, Summary: b.channelSummary, Alarm: channelAlarm, StorageAlarm: b.tellStorageAlarm, Problems: b.problemsMessage,
-		}
-	}
 	return b
 }
 
-func withDefaults(p botparts.Parts) botparts.Parts {
+func withDefaults(p Options) Options {
 	if p.Now == nil {
 		p.Now = time.Now
 	}
@@ -115,11 +105,8 @@ func withDefaults(p botparts.Parts) botparts.Parts {
 }
 
 // Run serves all chats with the bot until ctx ends. It returns nil when all its goroutines have
-// ended. It fails at once if the bot lacks a part.
+// ended.
 func (b *Bot) Run(ctx context.Context) error {
-	if b.incomplete != nil {
-		return b.incomplete
-	}
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return b.handleUpdates(ctx) })
 	g.Go(func() error { return b.handlePresses(ctx) })

@@ -21,8 +21,8 @@ func channelHint(l *texts.Language) string {
 	return " " + l.T("If your films are in a Telegram channel already, add me to it as an administrator.")
 }
 
-// offerChannel asks a person who has added the bot to a channel whether to attach it.
-func (b *Bot) offerChannel(ctx context.Context, person teleplay.Person, c attach.Candidate) error {
+// OfferChannel asks a person who has added the bot to a channel whether to attach it.
+func (b *Bot) OfferChannel(ctx context.Context, person teleplay.Person, c attach.Candidate) error {
 	if _, err := b.readJoinRequests(ctx); err != nil || !b.isAllowed(person) || !b.channelOffers.add(person.ID) {
 		return err
 	}
@@ -66,8 +66,8 @@ func (b *Bot) attachChannel(ctx context.Context, user viewer, channel int64) (te
 	return m, nil
 }
 
-// channelSummary is the one message after the first scan of a channel.
-func (b *Bot) channelSummary(l *texts.Language, c attach.Channel) teleplay.Outgoing {
+// ChannelSummary is the one message after the first scan of a channel.
+func (b *Bot) ChannelSummary(l *texts.Language, c attach.Channel) teleplay.Outgoing {
 	m := formatted(l.Plural(c.Files,
 		"I have read the channel {title} and added {count} file. New posts appear in its folder by themselves.",
 		"I have read the channel {title} and added {count} files. New posts appear in its folder by themselves.",

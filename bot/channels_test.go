@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -30,7 +30,7 @@ func (c *testChannels) Attach(_ context.Context, _ teleplay.User, r attach.Reque
 	return c.attached[0], nil
 }
 
-func withChannels(channels botparts.Channels) func(*options) {
+func withChannels(channels bot.Channels) func(*options) {
 	return func(o *options) { o.Allowed, o.Channels = []int64{ann, bob}, channels }
 }
 
@@ -39,8 +39,8 @@ func TestOfferedChannelIsAttachedWithAButton(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.waitIdle()
 		for range 15 {
-			h.noError(h.options.ChannelMessages.Offer(t.Context(), person(ann), cineBay))
-			h.noError(h.options.ChannelMessages.Offer(t.Context(), person(carol), cineBay))
+			h.noError(h.running.OfferChannel(t.Context(), person(ann), cineBay))
+			h.noError(h.running.OfferChannel(t.Context(), person(carol), cineBay))
 		}
 		h.waitIdle()
 		if own, strangers := len(h.telegram.texts(ann)), len(h.telegram.texts(carol)); own != 10 || strangers != 0 {

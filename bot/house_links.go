@@ -6,19 +6,18 @@ import (
 	"slices"
 	"unicode/utf16"
 
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // houseTalk lets the links to the web app lead to a node in the receiver's house. It changes a message when that is sent,
 // because the catalog stores many messages first. Public links stay, because they are for other people.
 type houseTalk struct {
-	botparts.Talk
+	Talk
 	links   *regexp.Regexp
-	houseOf func(context.Context, int64) botparts.House
+	houseOf func(context.Context, int64) House
 }
 
-func newHouseTalk(o botparts.Parts) houseTalk {
+func newHouseTalk(o Options) houseTalk {
 	return houseTalk{o.Talk, regexp.MustCompile(regexp.QuoteMeta(o.WebBase) + `(/api/|/|\s|$)`), o.HouseOf}
 }
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
@@ -34,8 +34,8 @@ func TestLinksAndKeepsBelongToThePersonsHouse(t *testing.T) {
 		}, func(o *options) {
 			o.WebBase = base
 			o.LinkURL = func(teleplay.Link) string { return base + "/api/public/a" }
-			o.HouseOf = func(_ context.Context, chat int64) botparts.House {
-				return map[int64]botparts.House{ann: {Site: "town"}, bob: {Site: "cabin", WebBase: cabin}}[chat]
+			o.HouseOf = func(_ context.Context, chat int64) bot.House {
+				return map[int64]bot.House{ann: {Site: "town"}, bob: {Site: "cabin", WebBase: cabin}}[chat]
 			}
 		})
 	}

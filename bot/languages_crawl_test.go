@@ -13,7 +13,6 @@ import (
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/keep/athome"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts/textstest"
 )
@@ -145,7 +144,7 @@ func (c *crawler) crawlLogins(user teleplay.User) {
 }
 
 func (c *crawler) crawlChannels(channels *testChannels) {
-	c.noError(c.options.ChannelMessages.Offer(c.t.Context(), person(ann), cineBay))
+	c.noError(c.running.OfferChannel(c.t.Context(), person(ann), cineBay))
 	c.visitNew()
 	channels.attached = []attach.Channel{{State: attach.Scanning}, {State: attach.NoAccess}, {State: attach.Protected}, {BotsWithoutAccess: []int64{1}}}
 	channels.refusal = attach.ErrNoAccess
@@ -176,7 +175,7 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		o := &h.options
 		o.Keeper = athome.New(athome.Options{Catalog: h.db.Keeps, Whereabouts: h.db.Whereabouts, Planner: roomyPlanner{}})
 		o.Allowed, o.WebBase = []int64{bob, ann}, "http://localhost"
-		o.Channels, o.ChannelMessages = channels, &botparts.ChannelMessages{}
+		o.Channels = channels
 		o.Rescue, h.db.Disks = &testRescue{trashed: 1}, fullDisks{}
 		user := h.setTelegramLanguage(ann, textstest.Tag)
 		h.addFolder(bob, "Общая", teleplay.Share{Member: user.ID})
@@ -188,9 +187,9 @@ func TestViewerReadsNoEnglish(t *testing.T) {
 		c.crawlLogins(user)
 		c.crawlChannels(channels)
 		c.crawlFailures()
-		c.visit(o.ChannelMessages.Summary(textstest.Language(), attach.Channel{OutOfReach: 1}))
+		c.visit(c.running.ChannelSummary(textstest.Language(), attach.Channel{OutOfReach: 1}))
 		for _, loss := range []attach.Loss{{}, attach.BlockedFor("Спам")} {
-			c.visit(o.ChannelMessages.Alarm(textstest.Language(), attach.Channel{Loss: loss}))
+			c.visit(bot.ChannelAlarm(textstest.Language(), attach.Channel{Loss: loss}))
 		}
 		c.visit(bot.RestoredTrashNotice(textstest.Language()))
 		for word := range bot.Buttons() {

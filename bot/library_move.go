@@ -16,7 +16,8 @@ const previewTimeout = 12 * time.Second
 
 const moveLabel = "Move the library here"
 
-func (b *Bot) tellStorageAlarm(ctx context.Context, text string) error {
+// TellStorageAlarm tells all administrators that the storage channel is lost, and offers a move.
+func (b *Bot) TellStorageAlarm(ctx context.Context, text string) error {
 	m := say(text)
 	m.Buttons = [][]teleplay.Button{{{Text: "Move to a new channel", Data: "newchannels"}}}
 	if _, err := b.readJoinRequests(ctx); err != nil {

@@ -41,9 +41,8 @@ func TestOnlyAnAdministratorMovesALostLibraryAfterItsPreview(t *testing.T) {
 	rescue := &testRescue{lost: true, obstacle: attach.ErrNoAccess}
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.waitIdle()
-		messages := h.options.ChannelMessages
-		h.noError(messages.StorageAlarm(t.Context(), "Lost."))
-		h.noError(messages.Offer(t.Context(), person(bob), cineBay))
+		h.noError(h.running.TellStorageAlarm(t.Context(), "Lost."))
+		h.noError(h.running.OfferChannel(t.Context(), person(bob), cineBay))
 		h.waitIdle()
 		if m := h.telegram.last(t, bob).m; dataOf(m, "attach") == "" || len(h.telegram.texts(bob)) != 1 {
 			t.Errorf("a member got %q, want only the offer to attach", h.telegram.texts(bob))

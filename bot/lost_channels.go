@@ -8,8 +8,8 @@ import (
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
-// channelAlarm is the one message about the loss of an attached channel.
-func channelAlarm(l *texts.Language, c attach.Channel) teleplay.Outgoing {
+// ChannelAlarm is the one message about the loss of an attached channel.
+func ChannelAlarm(l *texts.Language, c attach.Channel) teleplay.Outgoing {
 	m := formatted(l.T("I can no longer read the channel {title}.", texts.Values{"title": asCode(c.Title)}))
 	if c.Loss.Cause == attach.Blocked {
 		m.Text += " " + l.T("Telegram has blocked this channel.")

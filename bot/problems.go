@@ -14,8 +14,8 @@ const problemTextsLength = 3000
 // tappable matches the words of which Telegram may make a link, a mention or a command.
 var tappable = regexp.MustCompile(`\S*[./@#]\S*[\pL\pN]`)
 
-// problemsMessage tells an administrator which problems have begun and ended.
-func (b *Bot) problemsMessage(news alerts.News) teleplay.Outgoing {
+// ProblemsMessage tells an administrator which problems have begun and ended.
+func (b *Bot) ProblemsMessage(news alerts.News) teleplay.Outgoing {
 	var paragraphs []string
 	add := func(heading string, nodes []string, text string) {
 		heading, separator := asBold(heading), " on "

@@ -12,7 +12,7 @@ import (
 
 func TestMessageAboutProblems(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
-		write := h.options.ChannelMessages.Problems
+		write := h.running.ProblemsMessage
 		m := write(alerts.News{
 			Begun: []alerts.Item{{Nodes: []string{"/start", "@nas"}, Text: "Wrong bytes came from nas.example. Check it."}},
 			Ended: []alerts.Item{{Text: "The disk is full. Free some space."}},

@@ -8,7 +8,6 @@ import (
 	"time"
 	"unicode/utf16"
 
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -23,7 +22,7 @@ func (b *Bot) sendMessage(ctx context.Context, chat int64, m teleplay.Outgoing, 
 
 // sender sends and edits messages. It makes no call for a chat while Telegram asks it to wait.
 type sender struct {
-	talk       botparts.Talk
+	talk       Talk
 	languages  *chatLanguages
 	now        func() time.Time
 	log        *slog.Logger

@@ -17,7 +17,6 @@ import (
 	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/keep/athome"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -42,8 +41,7 @@ type testBot struct {
 	idleTime time.Duration // how much time of the fake clock waitIdle lets pass; 0 = 10 minutes
 }
 
-// options has the parts that the server gives the bot.
-type options = botparts.Parts
+type options = bot.Options
 
 // withBot runs a test function with a running bot and an empty catalog. The change functions can
 // change the bot's options before the bot starts.
@@ -62,13 +60,13 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*opti
 		c := newFakeTelegram()
 		seed := byte(0)
 		h := &testBot{t: t, telegram: c, db: db}
-		h.options = botparts.Parts{
-			HouseOf:     func(context.Context, int64) botparts.House { return botparts.House{} },
+		h.options = bot.Options{
+			HouseOf:     func(context.Context, int64) bot.House { return bot.House{} },
 			Creator:     func(context.Context) (teleplay.Person, error) { return person(ann), nil },
 			FileAdded:   func(teleplay.File) {},
 			HTTPSOrigin: func() string { return "" },
 			Feed:        c, Talk: c, Storage: c, Catalog: db, WebBase: "https://tv.example",
-			Channels: &testChannels{}, ChannelMessages: &botparts.ChannelMessages{}, Rescue: &testRescue{},
+			Channels: &testChannels{}, Rescue: &testRescue{},
 			Keeper: athome.New(athome.Options{
 				Sites:   func() []string { return []string{"cabin", "town"} },
 				Catalog: db.Keeps, Whereabouts: db.Whereabouts, Planner: halfPlanner{}}),

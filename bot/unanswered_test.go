@@ -6,7 +6,6 @@ import (
 
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep/athome"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/languages"
@@ -28,7 +27,7 @@ func testUnanswered(t *testing.T, l *texts.Language) {
 		return teleplay.ChatMessage{Update: teleplay.Update{From: teleplay.Person{ID: 1}, Text: withDirection(l, m).Text, ReplyTo: m.ReplyTo}, FromBot: true}
 	}
 	var unopened catalog.DB
-	b := New(botparts.Parts{Catalog: &unopened, Keeper: athome.New(athome.Options{Catalog: unopened.Keeps})})
+	b := New(Options{Catalog: &unopened, Keeper: athome.New(athome.Options{Catalog: unopened.Keeps})})
 	card := func(to int32) teleplay.ChatMessage {
 		return reply(b.savedCard(viewer{Language: l}, teleplay.File{Name: "a.zip"}, to))
 	}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/ingest"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -72,7 +71,7 @@ const maxCommandDelay = 5 * time.Second
 
 // addArrived adds the updates to list that the bot can read without waiting. They tell it that a burst of files
 // begins, before it has answered the first ones.
-func addArrived(list []teleplay.Update, feed botparts.Feed) []teleplay.Update {
+func addArrived(list []teleplay.Update, feed Feed) []teleplay.Update {
 	for len(list) < maxWaitingUpdates {
 		select {
 		case u := <-feed.Updates():

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/bot"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 )
@@ -115,7 +114,7 @@ func TestMiniAppUsesAutomaticHTTPSInTheLeadersHouse(t *testing.T) {
 			}
 		}, func(o *options) {
 			o.WebBase, o.HTTPSOrigin = c.base, func() string { return c.origin }
-			o.HouseOf = func(context.Context, int64) botparts.House { return botparts.House{WebBase: c.house} }
+			o.HouseOf = func(context.Context, int64) bot.House { return bot.House{WebBase: c.house} }
 		})
 	}
 }

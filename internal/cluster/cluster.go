@@ -30,7 +30,7 @@ type Options struct {
 	Settings config.Settings // this node's own settings, without those from the leader
 	Version  string          // TelePlay's version
 	Network  Network
-	// Stop stops this node as SIGTERM does. The cause is nil, or apiparts.ErrRestart if the node starts again at once.
+	// Stop stops this node as SIGTERM does. The cause is nil, or api.ErrRestart if the node starts again at once.
 	Stop context.CancelCauseFunc
 	// OnTrial reports whether the node is testing a changed setting (see settings.Trial). Other restarts are refused meanwhile.
 	OnTrial func() bool

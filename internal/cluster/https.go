@@ -29,7 +29,7 @@ const originTimeout = 5 * time.Second
 // A node repeats its originCall every originInterval. The receiver forgets an origin that was not refreshed for originLife.
 const originInterval, originLife = 15 * time.Second, time.Minute
 
-// HTTPS runs this node's automatic HTTPS, and tracks the HTTPS origins of the other nodes. It implements apiparts.HTTPS.
+// HTTPS runs this node's automatic HTTPS, and tracks the HTTPS origins of the other nodes. It implements api.HTTPS.
 type HTTPS struct {
 	cluster *Cluster
 	Own     *certificates.Service // nil = this node has no HTTPS_NAME

@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/node/api"
 )
 
 // restart is a pending request to restart the node within the same process.
@@ -31,7 +31,7 @@ func (c *Cluster) RestartWith(prepare func() (config.Settings, error)) error {
 		return err
 	}
 	c.restart.next = &next
-	c.Stop(apiparts.ErrRestart)
+	c.Stop(api.ErrRestart)
 	return nil
 }
 

@@ -22,7 +22,7 @@ func (p *ChannelParts) tellProblems(ctx context.Context) {
 			if err != nil {
 				return err
 			}
-			return nodes.SetAlerts(ctx, state, admins, p.channelMessages.Problems(news))
+			return nodes.SetAlerts(ctx, state, admins, p.chatBot.ProblemsMessage(news))
 		},
 		Log: p.leader.o.Log,
 	})

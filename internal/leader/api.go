@@ -6,14 +6,14 @@ import (
 
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/node/api"
 )
 
 // serveAPI gives the API this leader's parts, so that it handles all requests locally and forwards none.
 func (p *ChannelParts) serveAPI(ctx context.Context) error {
 	l := p.leader
-	end, err := l.o.API.Lead(ctx, apiparts.Parts{
+	end, err := l.o.API.Lead(ctx, api.Leader{
 		Catalog:      l.DB,
 		Services:     p.libraryServices(),
 		Bot:          p.botAccount,

@@ -11,10 +11,10 @@ import (
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/health"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/node/api"
 )
 
 // NewScheduler returns the scheduler for the backups of a library.
@@ -26,10 +26,10 @@ func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot,
 	})
 }
 
-func (p *ChannelParts) backupStatus(ctx context.Context) (apiparts.BackupStatus, error) {
+func (p *ChannelParts) backupStatus(ctx context.Context) (api.BackupStatus, error) {
 	now := p.Backups.Status() // read this first: if it says that a backup has finished, state includes that backup
 	state, err := p.leader.DB.BackupState(ctx)
-	s := apiparts.BackupStatus{
+	s := api.BackupStatus{
 		RecoveryKey: backup.KeyOf(state).String(), Made: state.Made, Busy: now.Busy, ChangingKey: state.ChangingKey,
 		Problem: cmp.Or(health.BackupProblem(now), health.OldKeyProblem(now)),
 		Nodes:   p.leader.homeBackups.Nodes(state),

@@ -19,7 +19,6 @@ import (
 	"github.com/teleplay/teleplay/internal/move/mover"
 	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/posts"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -32,19 +31,18 @@ type ChannelParts struct {
 	Backups *backup.Scheduler
 	Uploads *receiver.Receiver
 
-	leader          *Leader
-	storage         posts.Storage
-	restored        time.Time       // when the library was last restored
-	formerAccount   teleplay.Person // the main bot's account before the last switch; see botAccount
-	channels        *follow.Service
-	posts           *postcheck.Checker
-	rounds          *postcheck.Rounds
-	refusals        *refusal.Watch
-	chatBot         *bot.Bot
-	channelMessages botparts.ChannelMessages // the bot's messages about channels; set by newChatBot
-	uploadStates    uploadStates
-	readBack        *readback.Reader
-	mover           *mover.Mover
+	leader        *Leader
+	storage       posts.Storage
+	restored      time.Time       // when the library was last restored
+	formerAccount teleplay.Person // the main bot's account before the last switch; see botAccount
+	channels      *follow.Service
+	posts         *postcheck.Checker
+	rounds        *postcheck.Rounds
+	refusals      *refusal.Watch
+	chatBot       *bot.Bot
+	uploadStates  uploadStates
+	readBack      *readback.Reader
+	mover         *mover.Mover
 }
 
 // openChannelParts creates the parts for the catalog's current storage channel, and gives them to the API.
@@ -118,14 +116,12 @@ func (p *ChannelParts) newFollower(mainBot *telegram.MainBot, surveys *postcheck
 	l := p.leader
 	return follow.New(follow.Options{
 		Offer: func(ctx context.Context, to teleplay.Person, c attach.Candidate) error {
-			return p.channelMessages.Offer(ctx, to, c)
+			return p.chatBot.OfferChannel(ctx, to, c)
 		},
 		Summary: func(language *texts.Language, c attach.Channel) teleplay.Outgoing {
-			return p.channelMessages.Summary(language, c)
+			return p.chatBot.ChannelSummary(language, c)
 		},
-		Alarm: func(language *texts.Language, c attach.Channel) teleplay.Outgoing {
-			return p.channelMessages.Alarm(language, c)
-		},
+		Alarm: bot.ChannelAlarm,
 
 		Catalog:           l.DB.Channels,
 		Changed:           l.DB.Changed,

@@ -9,7 +9,6 @@ import (
 	"github.com/teleplay/teleplay/internal/attach/follow"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/move"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -21,7 +20,7 @@ func (p *ChannelParts) newChatBot(guard splitBrainGuard, channels *follow.Servic
 		// The server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages.
 		replyInterval = 0
 	}
-	return bot.New(botparts.Parts{
+	return bot.New(bot.Options{
 		Catalog:         l.DB,
 		Feed:            guard.bot,
 		Talk:            guard.bot,
@@ -32,7 +31,6 @@ func (p *ChannelParts) newChatBot(guard splitBrainGuard, channels *follow.Servic
 		Keeper:          l.keeper,
 		Channels:        channels,
 		Rescue:          chatRescue{p},
-		ChannelMessages: &p.channelMessages,
 		SetCommandsIn:   guard.bot.SetCommandsIn,
 		Share:           l.o.API.Share,
 		Creator:         p.creator,
@@ -52,7 +50,7 @@ func (p *ChannelParts) newChatBot(guard splitBrainGuard, channels *follow.Servic
 }
 
 // chatRescue lets people recover from a lost storage channel in the chat: move to a new channel, and send their last
-// copies again. It implements botparts.Rescue.
+// copies again. It implements bot.Rescue.
 type chatRescue struct{ p *ChannelParts }
 
 func (r chatRescue) IsStorageLost(ctx context.Context) bool { return r.p.refusals.IsRefusedNow(ctx) }

@@ -27,7 +27,7 @@ func (p *ChannelParts) newRefusals(mainBot *telegram.MainBot, backups *backup.Sc
 		Unsent:  db.Keeps.HasUnsent,
 		BackUp:  backups.NoteRefusal,
 		Now:     func() time.Time { return cmp.Or(mainBot.ServerTime(), time.Now()) },
-		Tell:    func(ctx context.Context, text string) error { return p.channelMessages.StorageAlarm(ctx, text) },
+		Tell:    func(ctx context.Context, text string) error { return p.chatBot.TellStorageAlarm(ctx, text) },
 		Survey:  surveys.Loss,
 		Explain: p.explainRefusal,
 		DataDir: string(o.Settings.DataDir),

@@ -4,20 +4,20 @@ import (
 	"context"
 	"slices"
 
+	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/cluster/machines"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 )
 
 // houseOf returns the site at which a person last logged in, with its URL for the bot's links. If that site is unknown, it
 // returns the leader's site. With only one site, it returns the zero value.
-func (l *Leader) houseOf(ctx context.Context, chat int64) botparts.House {
+func (l *Leader) houseOf(ctx context.Context, chat int64) bot.House {
 	sites := machines.Sites(l.o.Machines.Machines())
 	if len(sites) < 2 {
-		return botparts.House{}
+		return bot.House{}
 	}
 	site, _ := l.DB.LoginSite(ctx, chat)
 	if !slices.Contains(sites, site) {
 		site = l.o.Settings.Site
 	}
-	return botparts.House{Site: site, WebBase: l.o.Cluster.SiteURL(site)}
+	return bot.House{Site: site, WebBase: l.o.Cluster.SiteURL(site)}
 }

@@ -5,10 +5,10 @@ import (
 	"context"
 	"time"
 
+	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/move/repost"
-	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -43,7 +43,7 @@ func (g splitBrainGuard) storeFile(ctx context.Context, chat int64, f teleplay.F
 
 // guardedStorage wraps the chat bot's access to the storage channel with the checks of splitBrainGuard.
 type guardedStorage struct {
-	botparts.Storage
+	bot.Storage
 	splitBrainGuard
 	leader *Leader
 }

@@ -18,8 +18,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// Services are the parts of the leader that the Library calls, besides the catalog. A node does not start to lead
-// without all of them.
+// Services are the parts of the leader that the Library calls, besides the catalog. None may be nil.
 type Services struct {
 	// Prepare loads the beginning and the index of a film into the cache, in the background. at is the byte
 	// at which the player will start; if it is above 0, Prepare also loads the chunks around it.

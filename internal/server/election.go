@@ -19,10 +19,10 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/health"
 	"github.com/teleplay/teleplay/internal/leader"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/settings"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -92,9 +92,9 @@ func (e *election) follow(ctx context.Context, own catalog.Checkup) (err error) 
 func (e *election) stopIfSuperseded(err error) error {
 	if later, ok := errors.AsType[backup.SupersededError](err); ok {
 		e.cluster.Log.Error("this node stops, because its library was restored elsewhere", "generation", e.cluster.Generations.Learn(later.Generation))
-		e.cluster.Stop(apiparts.ErrRestart)
+		e.cluster.Stop(api.ErrRestart)
 	} else if errors.Is(err, backup.ErrBehind) {
-		e.cluster.Stop(apiparts.ErrRestart)
+		e.cluster.Stop(api.ErrRestart)
 	}
 	return err
 }

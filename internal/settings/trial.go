@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/settings/setting"
+	"github.com/teleplay/teleplay/node/api"
 )
 
 // trialTime is how long a node may take to start with a new value before the value is rolled back.
@@ -86,7 +86,7 @@ func (t *Trial) runWithDeadline(outer context.Context, start func(context.Contex
 	defer stop(nil)
 	t.mu.Lock()
 	if t.former != nil {
-		t.deadline = time.AfterFunc(trialTime, func() { stop(apiparts.ErrRestart) })
+		t.deadline = time.AfterFunc(trialTime, func() { stop(api.ErrRestart) })
 		defer t.deadline.Stop()
 	}
 	t.mu.Unlock()

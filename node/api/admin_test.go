@@ -57,7 +57,7 @@ func TestStatus(t *testing.T) {
 	at := api.Time{Time: time.Date(2026, 3, 1, 20, 41, 0, 0, time.UTC)}
 	var unavailable atomic.Bool
 	srv := newAdminServer(t, func(o *apitest.Options) {
-		o.Parts.Checks = map[string]func(context.Context) error{"catalog": func(context.Context) error {
+		o.Leader.Checks = map[string]func(context.Context) error{"catalog": func(context.Context) error {
 			if unavailable.Load() {
 				return apitest.ErrOffline
 			}

@@ -2,9 +2,28 @@ package api
 
 import (
 	"context"
+	"time"
 
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
+
+// BackupStatus is the state of the library's backups in the storage channel.
+type BackupStatus struct {
+	RecoveryKey string
+	Made        time.Time // when the newest backup was made; zero = one is due
+	Busy        bool
+	Problem     string
+	ChangingKey bool     // the channel may still have backups that an older key opens
+	Nodes       []string // the names of the nodes that have the newest backup on their disks
+}
+
+// RecoveryKeys changes the recovery key in two steps, so that the library never has a key that nobody has seen.
+type RecoveryKeys interface {
+	// NewKey returns a random key, and the names of the secret settings in the backups. It changes nothing.
+	NewKey() (key string, secrets []string)
+	// ChangeKey makes a key from NewKey the recovery key. The backups follow in the background.
+	ChangeKey(ctx context.Context, key string) error
+}
 
 // backupRoutes show and start backups, and change the recovery key.
 type backupRoutes struct{}

@@ -7,7 +7,14 @@ import (
 )
 
 func (q *request) checklist() checklist.Service {
-	return checklist.Service{Viewer: q.viewer, Library: q.library(), Accounts: q.accounts(), Parts: q.leader.parts}
+	parts := q.leader.parts
+	recoveryKey := func(ctx context.Context) (string, error) {
+		backup, err := parts.Backup(ctx)
+		return backup.RecoveryKey, err
+	}
+	return checklist.Service{
+		Viewer: q.viewer, Library: q.library(), Accounts: q.accounts(), Lookups: parts.Lookups, Keeper: parts.Keeper, RecoveryKey: recoveryKey,
+	}
 }
 
 // getChecklist handles GET /api/admin/checklist.

@@ -36,7 +36,7 @@ func TestReady(t *testing.T) {
 func TestNodeThatBeginsToLeadDuringReadyChecksItsBot(t *testing.T) {
 	started := make(chan *api.API, 1)
 	srv := newTestServer(t).AnotherNode(func(o *apitest.Options) {
-		parts := o.Parts
+		parts := o.Leader
 		parts.Checks = map[string]func(context.Context) error{"bot": func(context.Context) error { return teleplay.ErrUnavailable }}
 		o.Catalog = nil
 		o.Options.Checks = map[string]func(context.Context) error{"slow": func(context.Context) error {

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/node/api"
@@ -16,7 +15,7 @@ const askedNode, otherNode = "http://10.0.0.1:8000", "http://10.0.0.2:8000"
 
 // nodeNames has the origins of automatic HTTPS, by the URLs of their nodes.
 type nodeNames struct {
-	apiparts.NoHTTPS
+	api.NoHTTPS
 	byURL map[string]string
 }
 

@@ -3,31 +3,52 @@ package api
 import (
 	"context"
 	"encoding/json"
+	"time"
 
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
-	"github.com/teleplay/teleplay/internal/server/required"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/internal/works/lookup"
 )
+
+// Leader is what the API needs while its node leads. No part may be nil.
+type Leader struct {
+	Catalog *catalog.DB
+	// Services are what handlers reach through package library, which applies the viewer's rights. Most new
+	// features belong there.
+	library.Services
+
+	// Bot returns the account of the main bot, or false while it is not known. It returns immediately.
+	Bot func() (teleplay.Person, bool)
+	// TrashLife is how long deleted files stay in the trash.
+	TrashLife time.Duration
+	// Checks are the leader's checks for GET /ready, by name.
+	Checks map[string]func(context.Context) error
+	// Backup returns the state of the backups. BackUpNow asks for a new one and returns immediately.
+	Backup    func(context.Context) (BackupStatus, error)
+	BackUpNow func()
+
+	RecoveryKeys RecoveryKeys
+	Lookups      *lookup.Service
+	Keeper       *athome.Keeper
+}
 
 // leaderState is what the API has only while this node leads. The leaderState of a request does not
 // change while its handler runs.
 type leaderState struct {
-	parts        apiparts.Parts // has no Catalog or Services, because handlers must ask library or accounts
+	parts        Leader // has no Catalog or Services, because handlers must ask library or accounts
 	library      *library.Library
 	accounts     *access.Accounts
 	whileLeading context.Context
 }
 
-// Lead makes this node handle all requests itself, with these parts, until end is called. Lead fails if a part is nil, or if
+// Lead makes this node handle all requests itself, with these parts, until end is called. Lead fails if
 // it cannot read the access lists from the catalog: without them, the API could not refuse the tokens of ended login
 // sessions and of removed people.
-func (a *API) Lead(ctx context.Context, parts apiparts.Parts) (end func(), err error) {
-	if err := required.Check(parts); err != nil {
-		return nil, err
-	}
+func (a *API) Lead(ctx context.Context, parts Leader) (end func(), err error) {
 	accounts, endAccess, err := a.access.Lead(ctx, parts.Catalog)
 	if err != nil {
 		return nil, err

@@ -17,7 +17,6 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playing"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/addresses"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
@@ -66,7 +65,7 @@ type Options struct {
 	EndedSessionsFile string
 
 	TLS            *tls.Config    // certificate for HTTPS on the port of the API; nil = the port uses plain HTTP
-	HTTPS          apiparts.HTTPS // automatic HTTPS on a second port; nil = no node has it
+	HTTPS          HTTPS          // automatic HTTPS on a second port; nil = no node has it
 	TrustedProxies []netip.Prefix // networks of the proxies whose X-Forwarded-For, X-Forwarded-Host and X-Forwarded-Proto headers are trusted
 	ClientIPHeader string         // header in which the trusted proxies send the client's IP address; "" = they add it to X-Forwarded-For
 	Channel        int64          // ID of the library's first storage channel; tickets and the ETag of each file depend on it
@@ -102,7 +101,7 @@ type Options struct {
 	Drain func(ctx context.Context, node string) error
 
 	// Checks are further checks of this node for GET /ready, by name. A check fails if its function
-	// returns an error. While this node leads, those in apiparts.Parts.Checks are added.
+	// returns an error. While this node leads, those in Leader.Checks are added.
 	Checks map[string]func(context.Context) error
 	Limits Limits
 	// Grace is how long requests and streams of files may continue after the context of API.Run has
@@ -135,7 +134,7 @@ func New(o Options) *API {
 		o.Converter = noConverter{}
 	}
 	if o.HTTPS == nil {
-		o.HTTPS = apiparts.NoHTTPS{}
+		o.HTTPS = NoHTTPS{}
 	}
 	o.setSingleNodeDefaults()
 	if o.Log == nil {

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api/internal/addresses"
 )
 
@@ -14,7 +13,7 @@ import (
 type origins struct {
 	proxies     addresses.Proxies
 	members     func() []Member
-	automatic   apiparts.HTTPS
+	automatic   HTTPS
 	shared      func() *sharedState
 	leader      func() *leaderState
 	nodeOrigins sync.Map // set of origins of nodes of the cluster; isNodeOrigin remembers here each origin that it has accepted

@@ -13,10 +13,13 @@ import (
 	"github.com/valyala/fasthttp"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
+
+// ErrRestart is the cause with which the context of API.Run ends if the node starts again at once. Streams then end early,
+// because no new one can begin meanwhile.
+var ErrRestart = errors.New("the node restarts")
 
 const (
 	// idleTimeout is how long a connection may stay open after a response until the next request begins.
@@ -24,7 +27,7 @@ const (
 	// workerIdleTimeout is how long a goroutine that has served a connection waits for the next
 	// connection before it ends.
 	workerIdleTimeout = time.Second
-	// restartGrace replaces Options.Grace after apiparts.ErrRestart.
+	// restartGrace replaces Options.Grace after ErrRestart.
 	restartGrace = 2 * time.Second
 )
 
@@ -67,7 +70,7 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 		<-inner.Done()
 		a.startDrain()
 		wait := a.o.Grace
-		if errors.Is(context.Cause(ctx), apiparts.ErrRestart) {
+		if errors.Is(context.Cause(ctx), ErrRestart) {
 			wait = restartGrace
 		}
 		grace, cancel := context.WithTimeout(context.Background(), wait)

@@ -14,7 +14,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
@@ -76,7 +75,7 @@ func TestDisconnectOverTLS(t *testing.T) {
 
 // secondPort is automatic HTTPS with an origin that has no port number.
 type secondPort struct {
-	apiparts.NoHTTPS
+	api.NoHTTPS
 	ln     net.Listener
 	config *tls.Config
 }

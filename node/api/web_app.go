@@ -14,7 +14,6 @@ import (
 
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/filetype"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
@@ -23,7 +22,7 @@ type webApp struct {
 	files        fs.FS
 	styleHashes  []string
 	members      func() []Member
-	automatic    apiparts.HTTPS
+	automatic    HTTPS
 	checkServing func() error // see Peers.CheckServing
 	compressed   sync.Map     // for the name of an asset, a func() []byte that compresses it once
 }

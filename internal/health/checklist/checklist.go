@@ -9,16 +9,19 @@ import (
 	"errors"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
 // Service has the list of one viewer. Its methods fail unless that is an administrator.
 type Service struct {
-	Viewer   access.Viewer
-	Library  *library.Library
-	Accounts *access.Accounts
-	Parts    apiparts.Parts
+	Viewer      access.Viewer
+	Library     *library.Library
+	Accounts    *access.Accounts
+	Lookups     *lookup.Service
+	Keeper      *athome.Keeper
+	RecoveryKey func(context.Context) (string, error)
 }
 
 // List has no steps while it is dismissed.
@@ -116,7 +119,7 @@ func (s Service) Change(ctx context.Context, c Change) (List, error) {
 }
 
 func (s Service) keyDigest(ctx context.Context) (string, error) {
-	backup, err := s.Parts.Backup(ctx)
-	sum := sha256.Sum256([]byte(backup.RecoveryKey))
+	key, err := s.RecoveryKey(ctx)
+	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:4]), err
 }

@@ -32,11 +32,11 @@ func (s Service) hasPosters(ctx context.Context, films []works.Work) (bool, erro
 	if len(films) > 0 && !slices.ContainsFunc(films, func(w works.Work) bool { return w.Poster == "" }) {
 		return true, nil
 	}
-	settings, _, err := s.Parts.Lookups.Settings(ctx)
+	settings, _, err := s.Lookups.Settings(ctx)
 	if err != nil || !settings.Enabled {
 		return false, err
 	}
-	consent, err := s.Parts.Lookups.Consent(ctx, s.Viewer.User.ID)
+	consent, err := s.Lookups.Consent(ctx, s.Viewer.User.ID)
 	return consent.Releases || len(consent.Folders) > 0, err
 }
 
@@ -52,7 +52,7 @@ func (s Service) photos(ctx context.Context) (Step, error) {
 		step.Folder = &Folder{safety.Irreplaceable[0].ID, safety.Irreplaceable[0].Name}
 		return step, err
 	}
-	badges := s.Parts.Keeper.Badges(ctx, s.view().Person(""))
+	badges := s.Keeper.Badges(ctx, s.view().Person(""))
 	all := func(are func(teleplay.File) bool) bool {
 		return !slices.ContainsFunc(newest.Files, func(f teleplay.File) bool { return f.User == s.Viewer.User.ID && !are(f) })
 	}

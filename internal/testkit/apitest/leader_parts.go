@@ -15,12 +15,12 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/skips"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/settings/setting/settingtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
+	"github.com/teleplay/teleplay/node/api"
 )
 
 // fixedKeys offers one recovery key, and changes nothing. The tests in cmd/teleplay change real keys.
@@ -38,7 +38,7 @@ func (fixedKeys) ChangeKey(_ context.Context, key string) error {
 }
 
 // LeaderParts returns the parts of a leader for a catalog that the caller has opened.
-func LeaderParts(t testing.TB, db *catalog.DB) apiparts.Parts { return withDoubles(db).parts(t) }
+func LeaderParts(t testing.TB, db *catalog.DB) api.Leader { return withDoubles(db).parts(t) }
 
 // withDoubles returns a server that has only its catalog, and what replaces Telegram and the disks.
 func withDoubles(db *catalog.DB) *Server {
@@ -50,14 +50,15 @@ func withDoubles(db *catalog.DB) *Server {
 }
 
 // parts connects the catalog as the program does. It lists only the parts that need Telegram, disks or ffmpeg there.
-func (srv *Server) parts(t testing.TB) apiparts.Parts {
+func (srv *Server) parts(t testing.TB) api.Leader {
 	contents := ingest.Contents{Catalog: srv.DB}
-	return apiparts.Parts{
+	return api.Leader{
 		Catalog: srv.DB,
 		Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		},
 		TrashLife:    30 * 24 * time.Hour,
+		Checks:       nil,
 		Backup:       backupStatus,
 		BackUpNow:    func() {},
 		RecoveryKeys: fixedKeys{},
@@ -99,8 +100,8 @@ func (noProber) Probe(context.Context, teleplay.File, bool) (facts.Facts, error)
 	return facts.Facts{}, nil
 }
 
-func backupStatus(context.Context) (apiparts.BackupStatus, error) {
-	return apiparts.BackupStatus{RecoveryKey: "0008Q-M1R6M-0G40R-40M30-E2091-85GR3-8E1W8-82262", Made: time.Unix(1_800_000_000, 0)}, nil
+func backupStatus(context.Context) (api.BackupStatus, error) {
+	return api.BackupStatus{RecoveryKey: "0008Q-M1R6M-0G40R-40M30-E2091-85GR3-8E1W8-82262", Made: time.Unix(1_800_000_000, 0)}, nil
 }
 
 func newProviders() *lookuptest.Fake {

@@ -21,8 +21,6 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/apps/apk"
-	"github.com/teleplay/teleplay/internal/server/apiparts"
-	"github.com/teleplay/teleplay/internal/server/required"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
@@ -119,7 +117,7 @@ func (srv *Server) AnotherNode(change ...func(*Options)) *Server {
 // those of a leader.
 type Options struct {
 	api.Options
-	apiparts.Parts // without a Catalog, the node does not lead
+	api.Leader // without a Catalog, the node does not lead
 }
 
 func (srv *Server) start(change []func(*Options)) {
@@ -142,7 +140,7 @@ func (srv *Server) start(change []func(*Options)) {
 			Grace:     2 * time.Second,
 			Drain:     func(context.Context, string) error { return nil },
 		},
-		Parts: srv.parts(srv.T),
+		Leader: srv.parts(srv.T),
 	}
 	for _, c := range change {
 		c(&o)
@@ -184,8 +182,7 @@ func (srv *Server) Run(o Options) (server *api.API, addr string, stopServer func
 	go func() { done <- server.Run(ctx, ln) }()
 	end := func() {}
 	if o.Catalog != nil {
-		check.OK(srv.T, required.Check(o.Parts)) // some tests want Lead to fail for another reason
-		if end, err = server.Lead(ctx, o.Parts); err != nil {
+		if end, err = server.Lead(ctx, o.Leader); err != nil {
 			end = func() {}
 		}
 	}

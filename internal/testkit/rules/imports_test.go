@@ -71,7 +71,7 @@ const (
 	// wiring has the packages that connect the others.
 	wiring = "cmd/... internal/server internal/leader internal/health internal/settings internal/cluster internal/config"
 	// catalogUsers use the catalog without an interface. node/api only passes it on.
-	catalogUsers = "internal/access internal/library bot node/api internal/server/apiparts internal/server/botparts"
+	catalogUsers = "internal/access internal/library bot node/api"
 	gotd         = "github.com/gotd/td/..."
 )
 

@@ -1,4 +1,4 @@
-package apiparts
+package api
 
 import (
 	"context"
