@@ -15,7 +15,7 @@ import (
 // The leader makes these calls while it prepares an invitation.
 const (
 	addressesCall Call[None, network.Addresses]  = "addresses" // asks a node for its addresses
-	readdressCall Call[netip.Addr, None]         = "readdress" // makes a node advertise this one of its addresses
+	readdressCall Call[netip.Addr, None]         = "readdress" // makes a node advertise the given address, which must be one of its own
 	portsCall     Call[netip.AddrPort, []string] = "ports"     // asks a node which ports of the invited node it cannot reach
 )
 

@@ -23,8 +23,8 @@ func Announcement(s *config.Settings) *ring.Announce {
 	return a
 }
 
-// newAnnouncer returns a ring that only announces this node by mDNS, so that apps also find a node without CLUSTER_SECRET. It returns
-// nil if other machines cannot reach the node, or after an error, because a node also works unannounced.
+// newAnnouncer is for a node that has no CLUSTER_SECRET. It returns a ring that only announces the node by mDNS, so that apps find it.
+// It returns nil if other machines cannot reach the node. On an error it logs and returns nil, since the node also works unannounced.
 func newAnnouncer(s *config.Settings, version string, log *slog.Logger) *ring.Ring {
 	o := ring.Options{
 		Bind:      netip.AddrPort(s.ClusterBind),

@@ -23,7 +23,7 @@ func (c *Cluster) WithPeers(o api.Options) api.Options {
 	return o
 }
 
-// ServeAPI registers a as the handler of client requests that other nodes forward, and of the calls that their APIs make.
+// ServeAPI makes the API a handle two kinds of requests from other nodes: forwarded client requests, and the calls listed below.
 func (c *Cluster) ServeAPI(a *api.API) {
 	for name, handle := range map[Call[[]byte, []byte]]func(context.Context, []byte) ([]byte, error){
 		"ended":   func(ctx context.Context, _ []byte) ([]byte, error) { return a.EndedSessions(ctx) },

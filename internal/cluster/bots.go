@@ -32,5 +32,5 @@ func (c *Cluster) NewBots(s *config.Settings, o telegram.Options) *Bots {
 // NotePosts caches the addresses of posts, so that this node can read them without asking the leader.
 func (b *Bots) NotePosts(segments ...teleplay.Segment) { b.cluster.book.Add(segments...) }
 
-// The engine finds this interface by a type assertion, so a missing method would otherwise go unnoticed.
+// The engine uses a type assertion to get a node.RequestChecker. This line makes the build fail if Pool no longer implements that interface.
 var _ node.RequestChecker = (*telegram.Pool)(nil)

@@ -17,7 +17,7 @@ import (
 // To add a call, declare it beside its feature, and register its handler in the feature's constructor.
 type Call[Request, Response any] string
 
-// None is an empty request or response. A call with an empty request may be sent twice, so it must be idempotent.
+// None is an empty request or response. A call whose request is None may be sent twice, so its handler must be idempotent.
 type None struct{}
 
 // A Registry is where the handler of a call is registered: the Cluster if every node answers the call, LeaderCalls if only the leader does.

@@ -87,7 +87,7 @@ func askBots(ctx context.Context, pool *telegram.Pool, channel int64) refusal.An
 	return answers
 }
 
-// HaveLostStorage reports whether the storage channel refuses all bots of this node that can log in.
+// HaveLostStorage reports whether the storage channel refuses all bots of this node. Bots that cannot log in are ignored.
 func (b *Bots) HaveLostStorage() (lost bool) {
 	for _, bot := range b.Pool.Status() {
 		if !bot.OnlyStorageLost && bot.State != "out" {

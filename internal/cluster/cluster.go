@@ -127,7 +127,8 @@ func (c *Cluster) connect() error {
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.Ring.Snapshot().Owners(id)
-			return string(p.Owner) == c.Self || string(p.Successor) == c.Self || !c.Ring.Downloads(p.Owner) // any node may stand in for such an owner
+			// If the owner does not download from Telegram itself, any other node may be asked in its place.
+			return string(p.Owner) == c.Self || string(p.Successor) == c.Self || !c.Ring.Downloads(p.Owner)
 		},
 		Calls:   c.callHandler,
 		Streams: c.streamHandler,

@@ -15,8 +15,8 @@ func (b *Bots) Connection(site string) api.Connection {
 	return siteConnection(site, api.Connection{Telegram: connected, Rate: b.Pool.LineRate()}, b.cluster.Members())
 }
 
-// siteConnection computes the result of Bots.Connection. members[0] is this node, and own is its connection. Other nodes report
-// their rate only if their line is slow. A site without a bot reaches Telegram through the other sites.
+// siteConnection computes the result of Bots.Connection. members[0] is this node, and own is this node's connection. Other nodes
+// report their rate only if their line is slow. A site without a bot reaches Telegram through the other sites.
 func siteConnection(site string, own api.Connection, members []ring.Member) (c api.Connection) {
 	site = cmp.Or(site, members[0].Site)
 	if site == members[0].Site {

@@ -21,8 +21,8 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// maxSkimmed limits the bytes that the converter downloads of one file for an ingest job, and is more than a job needs. These
-// jobs bypass the cache, because thousands of old films would evict the films that people watch.
+// maxSkimmed is the most bytes of one file that the converter may download for an ingest job. A normal job needs less. These
+// downloads bypass the cache, because otherwise reading thousands of old films would evict the films that people watch.
 const maxSkimmed = 128 << 20
 
 // convertStream is the name of the streamed call between two converters.
@@ -43,7 +43,8 @@ func (c *Cluster) OpenConverter(
 		},
 		Background: func(ctx context.Context, f teleplay.File) *seekable.File {
 			c.book.Add(f.Posts()...)
-			if c.Ring != nil && !c.Ring.CanFetch(ring.NodeID(c.Self)) { // Skim needs a bot on this node
+			if c.Ring != nil && !c.Ring.CanFetch(ring.NodeID(c.Self)) {
+				// Skim downloads with this node's own bots. This node cannot download, so read through the other nodes instead.
 				return engine.Background(ctx, f)
 			}
 			return engine.Skim(ctx, f, maxSkimmed)
@@ -98,8 +99,8 @@ func (c *Cluster) OpenConverter(
 	return service, func() { stop(); trial.Wait(); service.Close() }
 }
 
-// programID returns a non-zero id for this node's ffmpeg or vips. Failed tasks are retried once for each new id. The id includes the node, so
-// that each node's upgrade causes a retry: the retry after the first upgrade may have run on a node with the old program.
+// programID returns a non-zero id for this node's ffmpeg or vips. Whenever a new id appears, failed tasks are retried once. That retry
+// may run on a node that still has the old program. So the id also depends on the node, and each node's upgrade causes another retry.
 func (k *convertCalls) programID(fingerprint string) uint32 {
 	return max(1, crc32.ChecksumIEEE([]byte(k.cluster.Self+fingerprint)))
 }

@@ -17,7 +17,7 @@ import (
 // gate takes this node out of service ("excludes" it) while the leader has another protocol version or another library. An excluded node
 // answers clients and other nodes with an error that says why. It keeps its data, and the leader counts it as absent.
 //
-// The exclusion ends only when a compatible leader appears, so it continues while no node leads.
+// The node returns to service only when a compatible leader appears. It is not enough that the incompatible leader goes away.
 type gate struct {
 	cluster     *Cluster
 	otherLeader atomic.Pointer[ring.Member] // the last leader, if its protocol differs from this node's; otherwise nil
@@ -98,8 +98,8 @@ func byProtocol(a, b ring.Member) (earlier, later ring.Member) {
 	return a, b
 }
 
-// problem returns the text of Problems.OtherVersion, or "". The leader reports its followers' mismatches too, because a
-// follower may not have noticed its own.
+// problem returns the text of Problems.OtherVersion, or "". On the leader, the text names each follower that has another protocol
+// version, because that follower may not have noticed the mismatch itself.
 func (g *gate) problem() string {
 	c := g.cluster
 	if leader := g.otherLeader.Load(); leader != nil {

@@ -18,8 +18,8 @@ type Generations struct {
 	saved uint64
 }
 
-// open loads the saved generation. It must be called before the node joins its cluster, so that an outdated leader that
-// comes back learns of the newer generation at once.
+// open loads the saved generation. It must be called before the node joins its cluster, so that the node's first gossip already has
+// the generation. A leader of an older generation then learns at once that it is outdated.
 func (g *Generations) open(c *Cluster) {
 	g.cluster, g.saved = c, c.Settings.KnownGeneration()
 	if c.Ring != nil && g.saved > 0 {

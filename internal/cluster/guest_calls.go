@@ -6,8 +6,8 @@ import (
 	"github.com/teleplay/teleplay/internal/cluster/machines"
 )
 
-// guestCall forwards the request of a guest (an invited machine that has not joined yet) to the leader, which may have
-// changed since the invitation was made.
+// guestCall forwards the request of a guest (an invited machine that has not joined yet) to the leader. The guest contacts the node
+// that made its invitation, but another node may lead by now.
 const guestCall Call[[]byte, []byte] = "guest"
 
 // handleGuest forwards a guest's request to the leader. While no node leads, it returns ErrStarting, so that the guest retries.

@@ -38,7 +38,7 @@ func (c *Cluster) SetLeading(calls LeaderCalls) (end func()) {
 	return func() { c.handlers.leader.Store(nil) }
 }
 
-// Leads reports whether this node is the leader. Gossip, and so Leader, may lag behind by a moment.
+// Leads reports whether this node is the leader. The method Leader relies on gossip, so it may disagree for a moment.
 func (c *Cluster) Leads() bool { return c.handlers.leader.Load() != nil }
 
 var errEarlierGeneration = teleplay.Fail(teleplay.ErrConflict, "not_leader", "The library has a later generation than the one that the caller leads.")
@@ -56,7 +56,8 @@ func (c *Cluster) callHandler(name string) peer.CallHandler {
 			return nil, errEarlierGeneration
 		case handle != nil:
 			return handle(ctx, from, body)
-		case c.apiHandler() == nil: // the API is registered last, so the node is still starting
+		case c.apiHandler() == nil:
+			// The node is still starting, because the API's handler is registered last.
 			return nil, ErrStarting
 		}
 		return nil, ErrNotLeading

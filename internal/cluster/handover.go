@@ -11,9 +11,8 @@ const (
 	// offerTimeout is how long other nodes may take to fetch the chunks that this node has offered,
 	// both while this node runs and when it stops.
 	offerTimeout = 10 * time.Second
-	// copyDelay is how long this node waits after a change of the ring before it offers its pinned
-	// chunks to the nodes that must now store them. If the ring has only changed because a node was
-	// restarted, that node is usually back by then.
+	// copyDelay is how long this node waits after a change of the ring before it offers its pinned chunks to their new owners. The delay
+	// avoids needless copies when a node merely restarts: that node is usually back by then.
 	copyDelay = 30 * time.Second
 )
 
@@ -23,9 +22,8 @@ const maxNewPins = 32
 // offerCall offers chunks to a node, which fetches those that it lacks. The response says how many of the chunks it then has.
 const offerCall Call[[]node.Offer, int] = "offer"
 
-// handOver is called when this node stops. It offers the most useful chunks of this node's memory
-// cache to other nodes: each chunk to the node that must store it from now on. Otherwise these
-// nodes would have to download films again that people are watching.
+// handOver is called when this node stops. It offers the most useful chunks in its memory cache to their next owners. Otherwise
+// those nodes would have to download the films that people are watching from Telegram again.
 func (k *Chunks) handOver() {
 	ctx, cancel := context.WithTimeout(context.Background(), offerTimeout)
 	defer cancel()

@@ -12,12 +12,13 @@ import (
 )
 
 const (
-	// shortestHold is the minimum length of a hold. It gives the leader time to learn of a refusal, so that a stale "safe" cannot end the hold.
+	// shortestHold is the minimum length of a hold (see Hold). Until the leader has heard that Telegram refuses some bots, it still
+	// answers that eviction is safe. Such an outdated answer must not end the hold.
 	shortestHold = 2 * ChannelCallTimeout
-	// safeInterval is how often a node without a hold polls the leader, in case it has missed a refusedCall.
+	// safeInterval is how often a node that is evicting asks the leader whether that is still safe, in case the node has missed a refusedCall.
 	safeInterval = 15 * time.Second
-	// spaceToLead is the free disk space that opening the catalog may need. With less, a hold at the start might never end:
-	// only a leader ends it, and the node could not evict to make room for leading.
+	// spaceToLead is the free disk space that opening the catalog may need. A node with less space may skip the hold at its start.
+	// Otherwise it could be stuck: it must evict before it can lead, but only a leader can end the hold and allow eviction.
 	spaceToLead = 16 << 20
 )
 
@@ -91,8 +92,8 @@ func (h *Hold) Run(ctx context.Context) {
 	}
 }
 
-// askLeader asks the leader whether this node may evict. If no leader answers, a current hold continues, and a new hold
-// begins if this node cannot download.
+// askLeader asks the leader whether this node may evict. If no leader answers, it returns true only if eviction was allowed until
+// now (held is false) and this node can still download.
 func (h *Hold) askLeader(ctx context.Context, held bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, ChannelCallTimeout)
 	defer cancel()
@@ -105,7 +106,8 @@ func (h *Hold) askLeader(ctx context.Context, held bool) bool {
 // doubt begins a hold. If this node leads, it also makes the leader check the storage channel again.
 func (h *Hold) doubt(ctx context.Context) {
 	if h.cluster.Leads() {
-		_, _ = doubtCall.AskLeader(ctx, h.cluster, None{}) // it fails only if this node has just stopped leading
+		// This is a local call. It fails only if this node has just stopped leading, so the error is ignored.
+		_, _ = doubtCall.AskLeader(ctx, h.cluster, None{})
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -19,8 +19,8 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// originCall tells another node the HTTPS origin of this one, so that a page that was loaded by HTTPS can play from each node with
-// automatic HTTPS. NODE_URL and gossip still have the plain HTTP address, which works without the internet.
+// originCall tells another node the HTTPS origin of this node. A page that was loaded by HTTPS needs that origin to play from this
+// node. NODE_URL and gossip keep the plain HTTP address, because that one also works without the internet.
 const originCall Call[string, None] = "https"
 
 // originTimeout is the timeout of an originCall.
@@ -122,7 +122,7 @@ func (h *HTTPS) tellOthers(ctx context.Context, origin string) {
 	})
 }
 
-// noteOrigin stores the HTTPS origin of another node; "" = it has none. It validates the origin, which is later sent in HTTP headers.
+// noteOrigin stores the HTTPS origin of another node, or "" if that node has none. The origin is later sent in HTTP headers, so unsafe characters are rejected.
 func (h *HTTPS) noteOrigin(_ context.Context, from, origin string) (None, error) {
 	hasOnlySafeCharacters := strings.Trim(origin, "abcdefghijklmnopqrstuvwxyz0123456789-.:/") == ""
 	if isValid := strings.HasPrefix(origin, "https://") && hasOnlySafeCharacters; origin != "" && !isValid {

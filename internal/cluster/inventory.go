@@ -24,7 +24,7 @@ func (c *Cluster) NewInventory(s *config.Settings, disk *cache.Disk) *inventory.
 		o.Call = func(ctx context.Context, node string, body []byte) ([]byte, error) {
 			return inventoryCall.Send(ctx, c, node, body)
 		}
-		// The file is named after the library, because another library uses the same ids for other files.
+		// The file's name contains the library's id, because the same chunk ids mean other bytes in another library.
 		o.File = filepath.Join(string(s.DataDir), fmt.Sprintf("kept-%d.json", -int64(s.Channel)))
 	}
 	index := inventory.New(o)

@@ -43,8 +43,8 @@ func (k *Keeping) Close() {
 	}
 }
 
-// leaderEpoch returns the current leader's epoch according to gossip, with which the worker rejects a stale leader's
-// orders. If no node leads, it returns the lowest epoch of the latest generation.
+// leaderEpoch returns the current leader's epoch according to gossip. The worker rejects orders with a lower epoch, since they come
+// from a former leader. The result is at least the latest generation, because no leader of that generation has a lower epoch.
 func (k *Keeping) leaderEpoch() uint64 {
 	if k.cluster.Ring == nil {
 		return 0

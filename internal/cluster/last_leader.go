@@ -7,8 +7,8 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// rememberLeader saves the id and name of each new leader in the data directory, until ctx ends. Gossip is not enough: it
-// forgets a dead machine after ten minutes, and when this node restarts.
+// rememberLeader saves the id and name of each new leader in the data directory, until ctx ends. So errors can name an absent leader
+// even when gossip has forgotten that machine, which happens after ten minutes or when this node restarts.
 func (c *Cluster) rememberLeader(ctx context.Context) {
 	c.WaitGossip(ctx, func() bool {
 		id, _ := c.Leader()

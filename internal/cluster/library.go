@@ -13,8 +13,8 @@ import (
 var errWrongLibrary = wording.Fail(teleplay.ErrUnavailable, "no_leader",
 	texts.New("This node belongs to another library than the leader. An administrator must restart it."))
 
-// libraryIdentity detects that this node and the leader belong to different libraries; the gate then excludes this node. A library's id is that
-// of its first storage channel. A running node never switches libraries, because its caches have the chunks of its own.
+// libraryIdentity detects that this node and the leader belong to different libraries. The gate then takes this node out of service. A library is
+// identified by its first storage channel. A running node cannot switch to the leader's library, because its cached chunks would be wrong there.
 type libraryIdentity struct {
 	cluster *Cluster
 	own     atomic.Int64 // this node's library; 0 until open is called

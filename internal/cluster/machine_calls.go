@@ -61,7 +61,8 @@ func (m *Machines) Key() ([32]byte, error) {
 	}
 	m.cluster.restart.mu.Lock()
 	defer m.cluster.restart.mu.Unlock()
-	closePorts, err := network.OpenPorts(netip.AddrPort(m.cluster.Settings.ClusterBind)) // test the ports now, or the restart as a cluster would fail
+	// This standalone node is about to restart as a cluster. Test the ports now, because the restart would fail if they cannot be opened.
+	closePorts, err := network.OpenPorts(netip.AddrPort(m.cluster.Settings.ClusterBind))
 	if err != nil {
 		return [32]byte{}, err
 	}
@@ -88,8 +89,8 @@ func (m *Machines) Exclude(ctx context.Context, removed []machines.Removed, admi
 	m.cluster.removed.tellAll(ctx, removed, admitted, m.index.Forget)
 }
 
-// SeveralMayLead reports whether more than one node has the main bot's token, and so could become the leader. With PostgreSQL, a node that
-// gossip has forgotten counts too. With SQLite, a node that is down does not count, because it is a former leader.
+// SeveralMayLead reports whether more than one node has the main bot's token, and so could become the leader. With PostgreSQL, an absent node counts
+// too, since it may return and lead. With SQLite, only one node has the library, so an absent node with the token is a former leader and does not count.
 func (m *Machines) SeveralMayLead() bool {
 	members, usesSQLite := m.cluster.Members(), m.cluster.Settings.UsesSQLite()
 	if !usesSQLite && len(m.Met()) > len(members) {

@@ -99,8 +99,8 @@ func (c *Cluster) KnownEpoch() (epoch uint64) {
 	return epoch
 }
 
-// SiteURL returns the URL of a running node at another site, or "". It keeps choosing the same node while that node runs,
-// because a browser must log in separately at each address.
+// SiteURL returns the URL of a running node at the given site. It returns "" if there is none, or if that is this node's own site.
+// It keeps choosing the same node while that node runs, because a browser must log in separately at each address.
 func (c *Cluster) SiteURL(site string) string {
 	members := c.Members()
 	for _, m := range members {

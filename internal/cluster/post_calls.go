@@ -28,7 +28,7 @@ type postCalls struct {
 // A call about a post is retried every postCallRetry for at most postCallTimeout, because a failover may be in progress.
 const postCallTimeout, postCallRetry = 2 * time.Second, 200 * time.Millisecond
 
-// These calls go to the leader. Their request is a posts.Key as text, whose tag is optional.
+// These calls go to the leader. The request is a posts.Key in its text form. The key's tag may be left out.
 const (
 	locateCall   Call[[]byte, teleplay.Segment] = "locate"   // asks for the post's address and document
 	documentCall Call[[]byte, int64]            = "document" // asks which document the post must have
@@ -86,7 +86,7 @@ func (p *postCalls) relocate(ctx context.Context, key posts.Key) (teleplay.Segme
 	storage, _ := p.storage.get()
 	if s := p.book.Find(key); s.Address.Attached && !storage.Has(s.Address.Channel) {
 		p.noteRefused(key.Number)
-		return s, nil // only the posts of storage channels move
+		return s, nil // no look-up is needed, because a post outside the storage channels never moves
 	}
 	if s := p.book.Relocate(ctx, key, p.locateIfLed); !s.Address.IsZero() || key.Number < 0 {
 		return s, nil
@@ -102,8 +102,8 @@ func (p *postCalls) locateIfLed(ctx context.Context, key posts.Key) (teleplay.Se
 	return p.locateInLibrary(ctx, key)
 }
 
-// locateInLibrary asks the leader's catalog where a post is. Only errNoSuchPost is returned as a teleplay.Error. Other
-// errors become plain ones, because the messages of errors between nodes are not meant for viewers.
+// locateInLibrary asks the leader's catalog where a post is. Viewers are shown the message of a teleplay.Error, but errors between
+// nodes are not meant for them. So it turns each error except errNoSuchPost into a plain error.
 func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s teleplay.Segment, err error) {
 	s, err = askAboutPost(ctx, p.cluster, locateCall, key)
 	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Code != errNoSuchPost.Code {
@@ -149,11 +149,12 @@ func (p *postCalls) noteMissing(post int32) {
 	}
 }
 
-// refusalPause is the minimum time between two reports of noteRefused. If only this node's bots lack access, each download would report.
+// refusalPause is the minimum time between two reports by noteRefused. Without it, a node whose bots lack access to a channel would
+// send the leader a report for each failed download.
 const refusalPause = 10 * time.Second
 
-// noteRefused reports an attached post whose channel has refused the bots. The leader then checks at once whether the
-// channel is lost, so that Play can choose another version of the film.
+// noteRefused tells the leader that the bots were refused access to an attached post. The leader then checks at once whether the
+// post's channel is lost. If so, viewers get another version of the film.
 func (p *postCalls) noteRefused(post int32) {
 	if last := p.refusedAt.Load(); last == nil || time.Since(*last) >= refusalPause {
 		p.refusedAt.Store(new(time.Now()))
@@ -176,8 +177,8 @@ func (b *Bots) ReportMissing(ctx context.Context) {
 	}
 }
 
-// downloaders returns the nodes that may download a chunk, in the order in which to try them. For a post with an address these
-// include other sites. The ring recognises such a post only by a non-zero tag, so downloaders sets a dummy one.
+// downloaders returns the nodes that may download a chunk, in the order in which to try them. If the post is outside the first storage
+// channel, the list must include nodes of other sites. The ring adds those only for an id with a tag, so downloaders sets a dummy tag.
 func (p *postCalls) downloaders(id teleplay.ChunkID) []string {
 	if id.Tag == 0 && p.mayHaveAddress(id) {
 		id.Tag = 1

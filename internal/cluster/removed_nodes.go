@@ -31,8 +31,8 @@ func (r *removedNodes) has(id ring.NodeID) bool {
 	return string(id) != r.cluster.Self && (r.isUninvited(id) || r.contains(func(n machines.Removed) bool { return n.Node == string(id) }))
 }
 
-// byPerson reports whether an administrator has removed a node, as opposed to the node being merely uninvited. Only such a
-// removal discards the record of which copies the machine has.
+// byPerson reports whether an administrator has removed a node. It returns false for a node that is only locked out because it was
+// never invited. The record of the copies on a machine's disk is discarded only in the first case.
 func (r *removedNodes) byPerson(id string) bool {
 	return r.contains(func(n machines.Removed) bool { return n.Node == id && !n.Uninvited })
 }
@@ -42,8 +42,8 @@ func (r *removedNodes) isUninvited(id ring.NodeID) bool {
 	return admitted != nil && *admitted != nil && r.cluster.Leads() && !slices.Contains(*admitted, string(id))
 }
 
-// trusts reports whether a node with this key may connect. Besides the ring's check, the leader rejects removed nodes,
-// because it may have been unable to reach them and stop them.
+// trusts reports whether a node with this key may connect. The ring must trust the key. The leader also rejects removed nodes: such
+// a node keeps running if the news of its removal has not reached it.
 func (r *removedNodes) trusts(key [32]byte) bool {
 	return r.cluster.Ring.Trusted(key) && (r.list.Load() == nil || !r.cluster.Leads() || !r.has(ring.Fingerprint(key).ID()))
 }
@@ -69,7 +69,8 @@ func (r *removedNodes) take(list []machines.Removed, forget func(node string)) {
 // tellAll adds the uninvited nodes to the list of removed ones, applies it here, and sends it to all running nodes. Only the leader calls it.
 func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, admitted []string, forget func(node string)) {
 	c := r.cluster
-	if c.Settings.UsesSQLite() { // a leader that finds itself in the list runs a library that was restored here, so it stays
+	// With SQLite, the leader is in this list only if the library was restored on a removed machine. The leader must not stop itself, so drop its entry.
+	if c.Settings.UsesSQLite() {
 		list = slices.DeleteFunc(list, func(n machines.Removed) bool { return n.Node == c.Self })
 	}
 	if c.Ring == nil {
@@ -95,8 +96,8 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, adm
 // answer registers the handler that receives the leader's list. forget is called for each node that an administrator has removed.
 func (r *removedNodes) answer(forget func(node string)) {
 	removedCall.Handle(r.cluster, func(_ context.Context, from string, list []machines.Removed) (None, error) {
-		// Ignore "uninvited" entries that may come from a former leader. It knows neither the machine on which the library was
-		// restored, nor the nodes that were invited since.
+		// Ignore the "uninvited" entries if the sender may be a former leader. Such a leader would wrongly list the machines that it does
+		// not know: the one on which the library was restored, and those invited since.
 		s := &r.cluster.Settings
 		hasOwnLibrary := !s.JoinsCluster() && s.UsesSQLite() && s.HasLibrary()
 		if leader, _ := r.cluster.Leader(); leader != from || hasOwnLibrary {

@@ -55,7 +55,8 @@ func (c *Cluster) NextSettings() *config.Settings {
 	return next
 }
 
-// drainCall shuts a node down gracefully. Its request is struct{} and not None, because calls with None may be sent twice.
+// drainCall shuts a node down gracefully. Its request is struct{} instead of None, because a call with None may be sent twice, and
+// the second call could stop the node again after it has restarted.
 const drainCall Call[struct{}, None] = "drain"
 
 // drain stops this node or another one, as SIGTERM would.

@@ -26,8 +26,8 @@ type StorageChannels struct {
 	confirmed atomic.Bool // false while the first channel is only assumed from the settings
 }
 
-// errOtherIdentity means that the node was configured with a later channel of the library, and has just learned the first one. The
-// node must restart, because its cache's folder, its tickets and its ETags depend on the first channel.
+// errOtherIdentity means that the library has moved, and that this node has mistaken a later storage channel for the first one. The
+// node must restart with the real first channel, because its cache's folder, its tickets and its ETags depend on that channel's id.
 var errOtherIdentity = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node starts again, because the library began in another storage channel.")
 
 const (
@@ -58,7 +58,7 @@ func (sc *StorageChannels) get() (storage posts.Storage, confirmed bool) {
 	return *sc.known.Load(), confirmed
 }
 
-// follow saves and applies the leader's list of storage channels. If the list is that of another library, this node is excluded instead.
+// follow saves and applies the leader's list of storage channels. If the list belongs to another library, this node goes out of service instead.
 func (sc *StorageChannels) follow(storage posts.Storage) error {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
@@ -73,7 +73,8 @@ func (sc *StorageChannels) follow(storage posts.Storage) error {
 	if err := sc.settings.SaveStorage(storage); err != nil {
 		log.Warn("this node must learn the storage channel again at its next start", "err", err)
 	}
-	if storage.First != own { // restart without switching the pool, whose downloads would go into the cache of the wrong library id
+	if storage.First != own {
+		// Restart, and do not give the pool the new channels before that. Its downloads would be cached under the wrong library id.
 		log.Info("this node starts again, because the library began in another storage channel", "channel", storage.First)
 		sc.cluster.restart.firstChannel.Store(storage.First)
 		sc.cluster.Stop(nil)
@@ -130,7 +131,8 @@ func (sc *StorageChannels) wakeOthers(ctx context.Context) {
 func (sc *StorageChannels) askLeader(ctx context.Context) error {
 	leader, ok := sc.cluster.Leader()
 	if sc.cluster.Leads() {
-		sc.cluster.library.noteLeader(sc.cluster.library.ID()) // clear a mismatch that a late answer of the former leader may have set
+		// A leader cannot have another library than its own. Clear any mismatch, which a late answer from the former leader may have recorded.
+		sc.cluster.library.noteLeader(sc.cluster.library.ID())
 		return nil
 	} else if !ok {
 		return ErrNotLeading
@@ -149,9 +151,9 @@ func (sc *StorageChannels) Answer(calls LeaderCalls) {
 	storageCall.Handle(calls, func(context.Context, string, None) (posts.Storage, error) { return *sc.known.Load(), nil })
 }
 
-// inFirstChannel prepares the download of a post without an address, which is in the first storage channel. A new node may be
-// configured with a later channel, where the same message id is another file. So until a leader has confirmed the first
-// channel, the post gets an explicit address, which makes the pool verify the document.
+// inFirstChannel prepares the download of a post without an address. Such a post is in the first storage channel, but a new node may
+// mistake a later channel for the first, and would get another file. So the node asks the leader, unless one has already confirmed
+// the channel. If that fails, the download goes on only if the post's document is known, because the pool then detects a wrong file.
 func (sc *StorageChannels) inFirstChannel(ctx context.Context, s teleplay.Segment) (teleplay.Segment, error) {
 	storage, confirmed := sc.get()
 	if confirmed {

@@ -30,7 +30,8 @@ func (b *Bots) Announce(ctx context.Context) {
 		}
 		access := telegramAccess(pool.Status(), time.Now())
 		access.SlowLine = pool.SlowLineRate()
-		if c.gate.IsExcluded() { // other nodes must neither rely on an excluded node's bots nor make it the leader
+		if c.gate.IsExcluded() {
+			// Announce no access to Telegram, so that other nodes neither download through this node nor choose it as the leader.
 			access = ring.TelegramAccess{}
 		}
 		if (access.Lanes > 0) != (last.Lanes > 0) || (access.SlowLine > 0) != (last.SlowLine > 0) || time.Since(announced) >= accessInterval {
@@ -61,7 +62,7 @@ func telegramAccess(bots []telegram.BotState, now time.Time) (o ring.TelegramAcc
 		case b.State == "ready", b.State == "resting" && b.Until.Sub(now) < time.Second:
 			o.Lanes += b.Lanes
 		case b.State == "resting" && !b.Local && !b.ReportedByPeer:
-			// Do not repeat a pause that another node has reported: it might circulate between the nodes for ever.
+			// Announce only the pauses that Telegram has told this node of. If nodes repeated each other's reports, a pause might never end.
 			o.Blocked = append(o.Blocked, ring.Blocked{Bot: b.Bot, Until: b.Until})
 		}
 	}

@@ -17,9 +17,10 @@ import (
 
 const (
 	reachInterval = 2 * time.Second
-	// A dead node drops out of gossip within about 10 s. So a node that is in gossip after unreachableAfter without answering must be running.
+	// unreachableAfter is how long a node may be in gossip without answering before it counts as unreachable. A dead node drops out of
+	// gossip within about 10 s, so a node that is still there must be running.
 	unreachableAfter = 20 * time.Second
-	// An unreachable node keeps leaving and rejoining gossip, so it is forgotten only after an absence of forgetUnreachable.
+	// forgetUnreachable is how long an unreachable node must be absent from gossip before its alarm ends. Such a node keeps leaving and rejoining.
 	forgetUnreachable = 45 * time.Second
 )
 
@@ -71,7 +72,8 @@ func (u *unreachableNodes) check(ctx context.Context, m ring.Member) {
 		n.problem = fmt.Sprintf("The node %s is running, but cannot be reached at %v, the address that it announces. "+
 			"Set CLUSTER_ADVERTISE there to an address that all nodes reach, between houses that of the VPN, and open its ports %s.",
 			m.Name, m.Gossip.Addr(), strings.Join(network.PortNames(m.Gossip.Port()), ", "))
-		u.cluster.Log.Warn(n.problem) // log it here: the alarm logs only its first node, and nothing while this node waits for its settings
+		// The alarm is not enough: it is logged only for the first unreachable node, and not at all while this node waits for its settings.
+		u.cluster.Log.Warn(n.problem)
 	}
 }
 
@@ -94,7 +96,8 @@ func InventoryOf(index *inventory.Index, id ring.NodeID) inventory.Node {
 	return inventory.Node{}
 }
 
-// silentAt returns the name of a node at a site that does not answer and has never reported its inventory, or "".
+// silentAt returns the name of a node at the given site whose disk is unknown: the node does not answer, and has never reported its
+// inventory. It returns "" if there is no such node.
 func (c *Cluster) silentAt(index *inventory.Index, site string) string {
 	for _, m := range c.Members()[1:] {
 		if n := InventoryOf(index, m.ID); m.Site == site && !m.Excluded && !n.Present && !n.HasInventory {

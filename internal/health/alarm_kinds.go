@@ -19,7 +19,7 @@ const (
 	AlarmStalls          = "stalls"           // a film stalls; the cause may be one viewer's Wi-Fi, so nobody is paged
 	AlarmNoVolume        = "no_volume"        // the library is on no persistent volume, so the next deployment deletes it
 	AlarmWrongLibrary    = "wrong_library"    // the leader has another library than this node
-	AlarmOtherVersion    = "other_version"    // a node has another teleplay.Protocol than the leader; both raise it
+	AlarmOtherVersion    = "other_version"    // a follower has another teleplay.Protocol than the leader; both nodes raise this alarm
 	AlarmUnreachable     = "unreachable"      // a running node does not answer at the address that it announces
 	alarmHTTPS           = "https"            // automatic HTTPS does not work, or its certificate will expire
 	alarmCacheLost       = "cache_lost"       // a cache has lost kept files

@@ -61,8 +61,8 @@ func (o observation) isCovered(kind string) bool {
 	return false
 }
 
-// isHeld reports whether an alarm stays raised for alarmHold after its problem has ended. The listed kinds end at once:
-// for example, advice about a channel would mislead after a move or a restore.
+// isHeld reports whether an alarm stays raised for alarmHold after its problem has ended. The kinds in endAtOnce do not, because
+// their advice would then mislead. For example, after a move it would be about the old channel.
 func isHeld(kind string) bool {
 	endAtOnce := []string{
 		AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmOtherVersion, AlarmUnreachable, alarmHTTPS,
@@ -149,7 +149,8 @@ var alarmRules = []alarmRule{
 			case !cluster.ClaimsLead(m):
 			case first == nil || m.Leadership.Generation > first.Leadership.Generation:
 				first = &now.members[i]
-			case m.Leadership.Generation < first.Leadership.Generation: // a stale leader, which steps down by itself or is dead
+			case m.Leadership.Generation < first.Leadership.Generation:
+				// Ignore a leader of an earlier generation: it will step down by itself, or is already dead.
 			case first.Leadership.Catalog != m.Leadership.Catalog:
 				return fmt.Sprintf(
 					"The nodes %s and %s both lead, each with its own library. Remove TELEGRAM_BOT_TOKEN from the settings of one of them, or set the same PostgreSQL database in DATABASE_URL of both.",

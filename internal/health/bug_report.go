@@ -34,7 +34,7 @@ const (
 	maxReportedCalls = 30_000
 )
 
-// WithTrace returns o with calls to Telegram recorded in trace. It also tells trace which bots in s are the main bot and the helpers.
+// WithTrace returns a copy of o that records all calls to Telegram in trace. It also tells trace which bot is the main bot, and which are helpers.
 func WithTrace(o telegram.Options, s *config.Settings, trace *calltrace.Trace) telegram.Options {
 	var helpers []int64
 	for _, token := range s.HelperTokens {

@@ -66,8 +66,8 @@ func (m *Monitor) report(ctx context.Context) nodeReport {
 	return r
 }
 
-// AnswerWhileStarting registers a temporary handler for statusCall, until NewMonitor replaces it. So a node that is stuck
-// without settings, because its leader has another version, can still report that alarm.
+// AnswerWhileStarting registers a temporary handler for statusCall, until NewMonitor replaces it. A node whose leader has another
+// version gets no settings, and so never creates a Monitor. With this handler it can still report the version mismatch.
 func AnswerWhileStarting(c *cluster.Cluster) {
 	statusCall.Handle(c, func(context.Context, string, cluster.None) (nodeReport, error) {
 		text := c.Problems().OtherVersion
@@ -117,7 +117,8 @@ func (m *Monitor) ClusterStatus(ctx context.Context) api.Status {
 		view := clusterView{Ring: cmp.Or(member.RingHash, own.Views.Ring), Epoch: own.Views.Epoch, Library: own.Views.Library}
 		if r := reports[i]; r != nil {
 			n.Node, view = &r.Node, r.Views
-			if member.Protocol != members[0].Protocol { // its alarms would only repeat the version mismatch or its effects
+			if member.Protocol != members[0].Protocol {
+				// Hide the alarms of a node with another protocol version. They would only repeat the version mismatch or its effects.
 				n.Alarms = []api.Alarm{}
 			}
 			if n.Leads {
@@ -193,8 +194,8 @@ func connections(c *cluster.Cluster) map[string]*api.Line {
 	return list
 }
 
-// missingFor is how long missingCount counts an address at which an expected node does not respond. After that, the node probably has a
-// new address or will not come back. The limit does not apply while this node is connected to no other node.
+// missingFor is how long a node that does not respond at its expected address counts as missing. After that, it probably has a new
+// address or will not come back. But while this node is connected to no other node, missing nodes count without a time limit.
 const missingFor = 24 * time.Hour
 
 // missingCount returns how many nodes are missing: those that have stopped or died in the last 10

@@ -21,8 +21,7 @@ func (m *Monitor) metricsHandler() http.Handler {
 	return promhttp.HandlerFor(r, promhttp.HandlerOpts{})
 }
 
-// Describe sends nothing, because some metrics exist only after certain events. Prometheus allows
-// that.
+// Describe implements prometheus.Collector. It declares no metrics in advance, which Prometheus allows, because some exist only after certain events.
 func (*Monitor) Describe(chan<- *prometheus.Desc) {}
 
 // collectLocal sends the metrics that do not depend on the cluster. It reads the counters of each
@@ -135,7 +134,8 @@ func (m *Monitor) Collect(to chan<- prometheus.Metric) {
 		raised[a.Kind] = true
 	}
 	for _, k := range alarmRules {
-		if k.kind == AlarmStalls { // not exported, because the Prometheus rules treat each alarm as critical
+		if k.kind == AlarmStalls {
+			// This alarm gets no metric. The Prometheus rules treat each alarm as critical, but a stall may be due to one viewer's Wi-Fi.
 			continue
 		}
 		out.boolGauge("alarm",

@@ -41,7 +41,7 @@ type BotCheck struct {
 // Listen opens the metrics port. It returns nil if that fails, because the node also works
 // without this port.
 func Listen(addr string, log *slog.Logger) net.Listener {
-	if addr == "" { // for simulations: a node on a fake clock must not open a real socket
+	if addr == "" { // simulations pass no address, because a node on a fake clock must not open a real socket
 		return nil
 	}
 	ln, err := config.Listen(addr)

@@ -66,7 +66,7 @@ type Monitor struct {
 	Options
 	API        *api.API
 	started    time.Time
-	memorySize int64 // of the memory cache
+	memorySize int64 // the size limit of the memory cache, in bytes
 	alarms     alarms
 	incidents  incidents
 }
@@ -169,7 +169,8 @@ func (m *Monitor) observe() (s observation) {
 		bots = append(bots, l.Bot.Status())
 	}
 	s.unusable = map[int64]bool{}
-	for _, b := range bots { // the leader's main bot appears twice: with its connections for downloads, and with the one for messages
+	// The leader's main bot is in bots twice: once for downloads, and once for messages. It is unusable if either entry says so.
+	for _, b := range bots {
 		s.unusable[b.Bot] = s.unusable[b.Bot] || b.State == "out"
 	}
 	return s

@@ -107,17 +107,22 @@ func LookAt(s api.Status, storage refusal.Record) alerts.Look {
 	for _, p := range Problems(s) {
 		key, skip, told := p.Kind+" "+p.Subject, false, false
 		switch p.Kind {
-		case ProblemNodeSilent, ProblemNodeStopped, ProblemNodeMissing: // package alerts tracks absent nodes itself, for longer than the status does
+		case ProblemNodeSilent, ProblemNodeStopped, ProblemNodeMissing:
+			// Package alerts finds absent nodes itself, because it remembers them for longer than the status does.
 			skip = true
-		case AlarmStalls, AlarmAttachedLost: // the viewers, or the channel's owner, know it already
+		case AlarmStalls, AlarmAttachedLost:
+			// The people who are affected already know: the viewers, or the owner of the attached channel.
 			skip = true
-		case AlarmChannel, ProblemNotReady, ProblemBotOut, ProblemBotResting: // the message about the lost channel already covers these
+		case AlarmChannel, ProblemNotReady, ProblemBotOut, ProblemBotResting:
+			// While the storage channel refuses the bots, these are only consequences, and the loss of the channel gets its own message.
 			skip = isRefused
-		case "disk_full", ProblemDiskPaused, AlarmWrongLibrary: // reported for each machine, because each needs its own fix
+		case "disk_full", ProblemDiskPaused, AlarmWrongLibrary:
+			// Send a separate message for each machine, because each needs its own fix.
 			key += p.NodeID
 		case AlarmChannelLost:
 			skip, told = !storage.Told, true
-		case "other_leader", "other_database", "other_library", "same_bot": // urgent, so other parts report these at once
+		case "other_leader", "other_database", "other_library", "same_bot":
+			// These are urgent, so the code that detects them has already told the administrators.
 			told = true
 		}
 		if !skip {

@@ -42,7 +42,8 @@ type BotLogins map[int64]config.BotToken
 
 // Check logs a bot in and checks its rights in o.Channel, if that is set. The bot must not be in use by a telegram.Pool.
 func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.BotToken, main bool) (telegram.Checkup, error) {
-	if l[token.Bot()] != token && o.Keys.Home(token.Bot()) != 0 { // force a new login: an existing auth key would work even with a wrong token
+	// A stored auth key would work even with a wrong token. So unless this token has already logged in, delete the bot's keys to force a new login.
+	if l[token.Bot()] != token && o.Keys.Home(token.Bot()) != 0 {
 		delete(l, token.Bot())
 		if err := o.Keys.Forget(token.Bot()); err != nil {
 			return telegram.Checkup{}, refuse("The bot's auth keys cannot be saved: %v. Check that the disk has free space.", err)
@@ -55,7 +56,8 @@ func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.B
 	return c, nil
 }
 
-// CheckHelpers checks that the added tokens belong to working helper bots, and repeat no present bot. It returns their @usernames.
+// CheckHelpers checks that each token in added belongs to a working helper bot, and that no bot appears twice in present and added
+// together. It returns the @usernames of the added bots.
 func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present, added []string) (names []string, err error) {
 	if new(config.BotTokens).UnmarshalText([]byte(strings.Join(slices.Concat(present, added), ","))) != nil {
 		return nil, refuse("The new list of helper bots has the token of your main bot, or one bot twice. Remove that token.")

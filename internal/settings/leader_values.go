@@ -33,7 +33,8 @@ func (v *leaderValues) try(names []string, old, next *config.Settings) {
 	}
 }
 
-// giveUp is called when the node has failed. If it restarted for new values within trialTime, giveUp rolls them back and returns their names.
+// giveUp is called when the node has failed. If the node restarted for the leader's new values less than trialTime ago, giveUp rolls
+// those values back and returns the names of their settings.
 func (v *leaderValues) giveUp() []string {
 	v.mu.Lock()
 	defer v.mu.Unlock()

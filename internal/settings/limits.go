@@ -59,7 +59,7 @@ type limitsPage struct {
 	planner *keep.Planner
 }
 
-// Page returns the service for the whole Server page: the settings of others, followed by the limits. Changed limits are passed to planner.
+// Page returns the service for the whole Server page. It lists the settings of the service others, and then the limits. When a limit changes, it tells planner.
 func (ll *Limits) Page(others setting.Service, planner *keep.Planner) setting.Service {
 	return limitsPage{ll, others, planner}
 }
@@ -137,7 +137,7 @@ func (ll limitsPage) Change(ctx context.Context, c setting.Change) (setting.Outc
 	if !c.Off {
 		value = fmt.Sprint(p.value(&next))
 	}
-	// Ignore cancellation: an interrupted commit might store the value without this node applying it.
+	// Do not let ctx cancel the write. A cancelled commit may still succeed, and then the catalog would have a value that this node does not use.
 	if err := ll.db.Nodes.SetLimit(context.WithoutCancel(ctx), p.name, value); err != nil {
 		return setting.Outcome{}, err
 	}

@@ -137,7 +137,8 @@ func (pg *Page) whyFixed(name string) string {
 	return pg.own.WhyFixed(name)
 }
 
-// changeAnswer is the response to a changeCall. It carries a refusal as a string, because an error loses its message between nodes.
+// changeAnswer is the response to a changeCall. If the node refuses the change, the reason is in Refusal. It is not returned as an
+// error, because the error's message would not reach the calling node.
 type changeAnswer struct {
 	Outcome setting.Outcome `json:"outcome"`
 	Refusal string          `json:"refusal"`

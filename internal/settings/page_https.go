@@ -53,7 +53,8 @@ func (pg *Page) httpsValues(ctx context.Context, c setting.Change) (map[string]s
 	if err := cluster.DuckDNS(&next).Point(ctx, cluster.HomeAddress(&next)); err != nil {
 		return nil, refuse("%v", err)
 	}
-	if own := pg.cluster.HTTPS.Own; own != nil { // retry now, because unchanged values cause no restart
+	// If the values are unchanged, the node does not restart. So tell the running certificate service to retry its failed steps sooner.
+	if own := pg.cluster.HTTPS.Own; own != nil {
 		own.TryAgain()
 	}
 	return values, nil
@@ -80,7 +81,7 @@ func checkReachable(s *config.Settings, inContainer bool) error {
 func (pg *Page) checkHTTPSInCluster(ctx context.Context, c setting.Change) error {
 	var typed config.Settings
 	if !c.Off && typed.HTTPSName.UnmarshalText([]byte(c.Value)) != nil {
-		return nil // the target node reports the invalid name itself
+		return nil // the node whose setting is being changed will reject the invalid name
 	}
 	for _, row := range pg.List(ctx) {
 		isChanged, keepsName := row.Node == cmp.Or(c.Node, pg.cluster.Self), row.Value == string(typed.HTTPSName)

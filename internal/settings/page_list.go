@@ -22,9 +22,9 @@ type pageSetting struct {
 	name         string
 	kind         setting.Kind
 	title, about string
-	// show fills in the displayed value. If show is nil, the raw value is displayed, so a secret must have this function.
+	// show fills in the displayed value. If show is nil, the page displays the raw value. So a setting that contains a secret must set show.
 	show func(*Page, *setting.Setting)
-	// check validates a change and returns the value to save; nil = save it as entered. Package config checks the syntax afterwards.
+	// check validates a change and returns the value to save. If check is nil, the value is saved as entered. Package config checks the syntax later.
 	check func(*Page, context.Context, setting.Change) (string, error)
 	// values is used instead of check if one change sets several settings. It returns all their values, by name.
 	values func(*Page, context.Context, setting.Change) (map[string]string, error)
@@ -91,8 +91,8 @@ func (pg *Page) checkHelpers(ctx context.Context, c setting.Change) (string, err
 	return strings.Join(slices.Concat(helpers, added), ","), err
 }
 
-// checkAddress validates a new WEB_BASE_URL. If no node of this library answers there, the administrator must confirm it, as in the set-up. An
-// address that could lock the administrator out of the current page is rejected, so that a mistake can be corrected.
+// checkAddress validates a new WEB_BASE_URL. If no node of this library answers there, the administrator must confirm the address.
+// It rejects an address that could break logins on the current page, because the administrator needs that page to correct a mistake.
 func (pg *Page) checkAddress(ctx context.Context, c setting.Change) (string, error) {
 	address, err := ReadAddress(pg.own, c.Value, c.Origin)
 	origin := api.BrowserOrigin(string(address))
@@ -143,8 +143,8 @@ func (pg *Page) checkCacheSize(_ context.Context, c setting.Change) (string, err
 	return c.Value, err
 }
 
-// checkRoom fails if a new size for the disk cache is below the kept files, exceeds the disk, or would evict chunks during
-// a hold. A hold that begins after this check still protects the chunks; see cluster.Hold.
+// checkRoom fails if a new size for the disk cache is too small for the kept files, or too large for the disk. While eviction is
+// suspended (held is true; see cluster.Hold), it also fails if the cached chunks would not fit.
 func checkRoom(size int64, room cache.Room, held bool) error {
 	switch cached := room.Read + room.Filled; {
 	case size < room.Kept:

@@ -78,7 +78,8 @@ func (ss *Shared) Receive(ctx context.Context) (config.Settings, error) {
 		}
 		if problem := ss.cluster.Problems().OtherVersion; problem != "" && problem != otherVersion {
 			otherVersion = problem
-			ss.cluster.Log.Error(problem) // log it here, because a node without settings serves neither alarms nor pages
+			// Log the problem, because a node that has no settings yet cannot show it as an alarm or on a page.
+			ss.cluster.Log.Error(problem)
 		}
 		if sleep.For(ctx, 200*time.Millisecond) != nil {
 			return config.Settings{}, nil
@@ -95,7 +96,8 @@ func (ss *Shared) Update(ctx context.Context, s *config.Settings, apiServer *api
 		changed := ss.cluster.Ring.Changed()
 		if shared, leader, err := ss.requestSettings(ctx); err == nil {
 			if !bytes.Equal(shared, last) {
-				// Nodes that may lead can have different values. A failover between them must not restart this node, which would interrupt films.
+				// If several nodes may lead, their settings can differ, and a failover looks like a change of settings. A restart would interrupt
+				// films, so in that case restart only if the same leader has changed a value.
 				mayRestart := leader == lastLeader && differOnPage(own, last, shared) || !m.SeveralMayLead()
 				options = ss.changedOptions(own, s, shared, options, mayRestart)
 				apiServer.ChangeOptions(options)
@@ -117,13 +119,13 @@ func isOnPage(name string) bool {
 
 // differOnPage reports whether two answers of a leader differ in a setting of the Server page that needs a restart.
 func differOnPage(own *config.Settings, earlier, later []byte) bool {
-	before, _ := own.Merge(earlier) // changedOptions reports values that cannot be used
+	before, _ := own.Merge(earlier) // errors are ignored here, because changedOptions logs them
 	after, _ := own.Merge(later)
 	return slices.ContainsFunc(before.NeedRestart(&after), isOnPage)
 }
 
-// changedOptions returns the API's options for the leader's new settings, and restarts the node if that is needed and allowed. If some of the
-// settings are invalid here, only the list of allowed users changes, so that removed users still lose their access.
+// changedOptions returns the API's options for the leader's new settings, and restarts the node if that is needed and allowed. If this node cannot use
+// some of the new settings, it keeps its current options. Even then it takes the new list of allowed users, so that removed users lose their access.
 func (ss *Shared) changedOptions(own, s *config.Settings, shared []byte, current api.SharedOptions, mayRestart bool) api.SharedOptions {
 	next, err := own.Merge(shared)
 	if err != nil {
@@ -137,10 +139,12 @@ func (ss *Shared) changedOptions(own, s *config.Settings, shared []byte, current
 	}
 	ss.saveCopy(own, shared)
 	names := s.NeedRestart(&next)
-	isSaved := bytes.Equal(own.ReadLeaderCopy(), shared) // with an outdated copy on disk, the node could restart in a loop
+	// Restart only if the new settings are on disk. Otherwise the node might start with the old copy, see the change again, and restart in a loop.
+	isSaved := bytes.Equal(own.ReadLeaderCopy(), shared)
 	if mayRestart && isSaved && slices.ContainsFunc(names, isOnPage) && next.Channel == s.Channel {
 		ss.cluster.Log.Info("this node starts again, because the leader has new settings", "settings", names)
-		_ = ss.cluster.RestartWith(func() (config.Settings, error) { // it fails only during a restart
+		// The error is ignored, because RestartWith fails only if the node is already restarting.
+		_ = ss.cluster.RestartWith(func() (config.Settings, error) {
 			ss.trial.leaderValues.try(names, s, &next)
 			return *own, nil
 		})

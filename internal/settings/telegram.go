@@ -29,8 +29,8 @@ func TelegramOptions(s *config.Settings, keys *telegram.KeyStore, log *slog.Logg
 	}
 }
 
-// A library accepts a new main bot only if that bot is an administrator of the storage channel with all rights of a main
-// bot. The change cannot be undone, so a helper bot's token must not be accepted by mistake.
+// A library accepts a new main bot only if that bot is an administrator of the storage channel with all rights of a main bot. This
+// guards against entering a helper bot's token by mistake, since a change of the main bot cannot be undone.
 
 // LoginTimeout is how long a node or a command waits until a bot has logged in and was checked. This
 // takes longest if the bot needs new auth keys.

@@ -22,7 +22,7 @@ const trialTime = 2 * time.Minute
 // the old value applies. A process uses one Trial for all its restarts.
 type Trial struct {
 	log          *slog.Logger
-	leaderValues leaderValues // a follower's rollback of values that the leader has already saved
+	leaderValues leaderValues // on a follower, rolls back values that came from the leader
 
 	mu       sync.Mutex
 	record   setting.Record
@@ -51,7 +51,8 @@ func SaveError(err error) error {
 	return conflict(fmt.Sprintf("The settings cannot be saved: %v. Check that the disk has free space.", err))
 }
 
-// begin starts a trial of values. It first tests that the settings file is writable, so that no useless restart interrupts films.
+// begin starts a trial of values. It first tests that the settings file is writable. Otherwise the node would restart and interrupt
+// films for values that it cannot save.
 func (t *Trial) begin(former *config.Settings, values map[string]string, r setting.Record, mustLead bool) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -128,6 +129,7 @@ func (t *Trial) Pass(s *config.Settings, leads bool) error {
 // end finishes the trial and records its outcome. The caller holds t.mu.
 func (t *Trial) end(state setting.State, problem string) {
 	t.record.State, t.record.Problem = state, problem
-	_ = t.record.Save(string(t.former.DataDir)) // if this fails, the next process infers the outcome from the settings
+	// The error is ignored: at the next start, setting.LoadRecord infers the outcome from whether the new value was saved.
+	_ = t.record.Save(string(t.former.DataDir))
 	t.former, t.values, t.deadline = nil, nil, nil
 }
