@@ -30,7 +30,8 @@ func (p *ChannelParts) tellProblems(ctx context.Context) {
 
 func (p *ChannelParts) lookForProblems(ctx context.Context) (alerts.Look, bool) {
 	look := health.LookAt(p.leader.o.API.Status(ctx), p.refusals.Record())
-	if admins, _ := p.leader.administrators(ctx); len(admins) == 0 || !p.Bot.Ready() { // no notification could be delivered
+	if admins, _ := p.leader.administrators(ctx); len(admins) == 0 || !p.Bot.Ready() {
+		// Do not look for problems now, because there is nobody to tell, or the bot cannot send messages.
 		return look, false
 	}
 	removed, err := p.leader.DB.Nodes.Removed(ctx)

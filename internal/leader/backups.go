@@ -27,7 +27,8 @@ func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot,
 }
 
 func (p *ChannelParts) backupStatus(ctx context.Context) (api.BackupStatus, error) {
-	now := p.Backups.Status() // read this first: if it says that a backup has finished, state includes that backup
+	// Read the status before the state. Otherwise a backup could finish in between, and appear neither as running nor as made.
+	now := p.Backups.Status()
 	state, err := p.leader.DB.BackupState(ctx)
 	s := api.BackupStatus{
 		RecoveryKey: backup.KeyOf(state).String(), Made: state.Made, Busy: now.Busy, ChangingKey: state.ChangingKey,

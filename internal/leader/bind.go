@@ -17,8 +17,8 @@ import (
 // bind records the main bot and the storage channel of the settings in the catalog, or checks them against those recorded
 // there. If TELEGRAM_NEW_CHANNEL_ID is set, it also switches to that channel.
 //
-// That setting is for a library that has lost both its bot and its channel, since a new bot cannot join a deleted channel. It is a separate
-// setting, because a new bot with a new TELEGRAM_STORAGE_CHANNEL_ID would look like the settings of another library.
+// TELEGRAM_NEW_CHANNEL_ID is for a library that has lost both its bot and its channel. The new bot cannot join the deleted channel, so both must
+// change at once. Changing TELEGRAM_STORAGE_CHANNEL_ID for this would not do: with a new bot too, it would look like the settings of another library.
 func bind(ctx context.Context, db *catalog.DB, o Options) error {
 	s, tg := o.Settings, o.Bots.Options
 	if err := CheckKnowsMoves(ctx, s, db); err != nil {
@@ -51,8 +51,8 @@ func bind(ctx context.Context, db *catalog.DB, o Options) error {
 	return db.SwitchChannel(ctx, next)
 }
 
-// waitAccepted checks that a new bot can be the main bot, like settings.CheckMainBot but on a running node. It fails with
-// ErrConflict if the bot lacks a right, and otherwise with ErrUnavailable, after which the node retries.
+// waitAccepted checks that a new bot can be the main bot, like settings.CheckMainBot but on a running node. If the bot lacks a
+// right, it fails with ErrConflict. For any other problem it fails with ErrUnavailable, after which the node retries.
 func waitAccepted(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) error {
 	c := checkWithPool(ctx, pool, o, token)
 	if c.LacksRights {
@@ -62,14 +62,15 @@ func waitAccepted(ctx context.Context, pool *telegram.Pool, o telegram.Options, 
 	return settings.BotError(c, teleplay.ErrUnavailable)
 }
 
-// checkWithPool checks the main bot's rights in o.Channel. It first waits until the pool, whose first bot is the main bot, has logged it in.
+// checkWithPool checks the main bot's rights in o.Channel. Before that, it waits until the pool has logged in its first bot, which is the main bot.
 func checkWithPool(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) telegram.Checkup {
 	for end := time.Now().Add(settings.LoginTimeout); ctx.Err() == nil && time.Now().Before(end); sleep.For(ctx, 100*time.Millisecond) {
 		if bot := pool.Status()[0]; bot.State == "ready" || bot.OnlyStorageLost {
 			break
 		}
 	}
-	if c := pool.Check(ctx)[0]; c.Problem != "" && !c.LacksRights { // ignore missing rights here: the pool may check another channel
+	// The pool checks its own channel, which may not be o.Channel. So missing rights mean nothing here, and only other problems are returned.
+	if c := pool.Check(ctx)[0]; c.Problem != "" && !c.LacksRights {
 		return c
 	}
 	return settings.CheckBot(ctx, o, token, true)

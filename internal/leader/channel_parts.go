@@ -25,7 +25,8 @@ import (
 	"github.com/teleplay/teleplay/internal/texts"
 )
 
-// ChannelParts has the parts of a leader that use the storage channel. They cache its message ids, so a switch of the channel replaces them all.
+// ChannelParts has the parts of a leader that use the storage channel. These parts cache message ids of that channel, so they are
+// all replaced when the library switches to another channel.
 type ChannelParts struct {
 	Bot     *telegram.MainBot // the connection for messages and posts
 	Backups *backup.Scheduler
@@ -47,7 +48,8 @@ type ChannelParts struct {
 
 // openChannelParts creates the parts for the catalog's current storage channel, and gives them to the API.
 //
-// Each constructor gets the parts that it depends on as arguments. It uses p's other parts only in callbacks, which run after all parts exist.
+// Each constructor below gets the parts that it needs at once as arguments. It may use other fields of p only in callbacks, because
+// some fields are still nil at that point.
 func (l *Leader) openChannelParts(ctx context.Context, formerAccount teleplay.Person) error {
 	db, o := l.DB, l.o
 	storage, err := readStorage(ctx, db, o)

@@ -24,8 +24,10 @@ type term struct {
 
 	switchedAt atomic.Pointer[time.Time] // when the last switch began to stop the parts; nil = never
 
-	mu      sync.Mutex
-	apiEnds []func() // cleanups from API.Lead, one for each ChannelParts, because running requests keep using the old parts
+	mu sync.Mutex
+	// apiEnds has the cleanup function that API.Lead has returned for each ChannelParts. They all run only in StopServing, because
+	// requests that began before a switch still use the old parts.
+	apiEnds []func()
 }
 
 // channelSwitch is a request from SwitchChannel to runStorageChannels.
@@ -61,7 +63,7 @@ func (l *Leader) SwitchChannel(ctx context.Context, channel int64) error {
 func (l *Leader) runStorageChannels(ctx context.Context) error {
 	for {
 		request, err := l.Current().runUntilSwitch(ctx)
-		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // a part was cancelled while it was starting
+		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // the leader is stopping, so a part that reports the cancellation has not failed
 			return nil
 		} else if err != nil || ctx.Err() != nil {
 			return err
@@ -98,7 +100,8 @@ func (p *ChannelParts) runUntilSwitch(ctx context.Context) (channelSwitch, error
 			p.announceMove(ctx, request.channel)
 			p.leader.switchedAt.Store(new(time.Now()))
 			stop()
-			if err := <-ended; err != nil { // a part was cancelled while it was starting
+			// A part that was still starting returns an error when it is stopped. That is no reason to give up the switch.
+			if err := <-ended; err != nil {
 				p.leader.o.Log.Debug("a part of the leader was interrupted for the new storage channel", "err", err)
 			}
 			return request, nil

@@ -74,7 +74,8 @@ func (r chatRescue) StartMove(ctx context.Context, person, channel int64) error 
 		return err
 	}
 	err := r.p.mover.Start(ctx, channel)
-	if ctx.Err() != nil && r.p.leader.hasJustSwitched() { // the switch itself has cancelled ctx by stopping the bot, so this is no failure
+	// A successful switch stops the chat bot, which cancels ctx. So in that case the error does not mean that the move has failed.
+	if ctx.Err() != nil && r.p.leader.hasJustSwitched() {
 		return nil
 	}
 	return err

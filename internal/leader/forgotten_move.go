@@ -15,9 +15,9 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// forgottenMove returns the error with which the leader stops if its database is from before a move to channel. Such a
-// database would take the library back to the old channel, without the files of the new one. The leader detects this from
-// the data directory at its start, or from the old channel as soon as Telegram answers.
+// forgottenMove returns the error with which the leader stops if the library has moved to channel, but the database is older than
+// that move. Such a database would take the library back to the old channel, and lose the files in the new one. The leader learns of
+// the move from its data directory, or from the pinned list in the old channel.
 
 func forgottenMove(channel int64) *teleplay.Error {
 	e := teleplay.Fail(teleplay.ErrConflict, "library_moved",
@@ -26,7 +26,7 @@ func forgottenMove(channel int64) *teleplay.Error {
 	return e
 }
 
-// ForgottenMoves returns the storage channels in saved that come after the catalog's current one: the moves that the catalog does not know.
+// ForgottenMoves returns the moves that the catalog does not know: the storage channels in saved that come after the catalog's current channel.
 func ForgottenMoves(saved, inCatalog posts.Storage) []int64 {
 	if saved.First != inCatalog.First || !saved.Has(inCatalog.Current()) {
 		return nil
@@ -49,7 +49,8 @@ type backupChannel struct{ *telegram.MainBot }
 // postsPerRequest is how many posts Telegram returns at once.
 const postsPerRequest = 200
 
-// CheckUnmoved returns nil only if it has read the whole channel and found no post by TelePlay, which proves that the library has not moved there.
+// CheckUnmoved returns nil only if the library has certainly not moved to channel. The proof is that the whole channel can be read,
+// and has no post by TelePlay.
 func (c backupChannel) CheckUnmoved(ctx context.Context, channel int64) error {
 	_, last, err := c.Channels().Posts(ctx, channel, []int32{1})
 	for ; last > 0 && err == nil; last -= postsPerRequest {

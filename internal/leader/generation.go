@@ -14,8 +14,8 @@ import (
 	"github.com/teleplay/teleplay/internal/telegram"
 )
 
-// openGeneration acquires the leader's lease and opens the catalog. If the lease's epoch is below the library's
-// generation, it closes the catalog and tries again with a higher epoch.
+// openGeneration acquires the leader's lease and opens the catalog. A leader's epoch must be at least the library's generation,
+// which is known only once the catalog is open. If the epoch is too low, it closes the catalog and tries again with a higher one.
 func openGeneration(ctx context.Context, o Options, trustedTime func() time.Time) (db *catalog.DB, generation uint64, err error) {
 	s := o.Settings
 	for {
@@ -80,8 +80,8 @@ func telegramTime(ctx context.Context, o telegram.Options) time.Time {
 	return time.Now().Add(skew)
 }
 
-// trustedTime returns Telegram's time, by which the catalog expires its trash. While this leader cannot read the pinned list of
-// backups, it returns the zero time, which suspends expiry: the list might show that this database is outdated.
+// trustedTime returns Telegram's time, by which the catalog expires its trash. While this leader cannot read the pinned list of backups, it
+// returns the zero time, so that nothing expires. Without the list, the leader cannot tell whether its database, and so its trash, is outdated.
 func (p *ChannelParts) trustedTime() time.Time {
 	if !p.Backups.KnowsList() {
 		return time.Time{}
@@ -89,11 +89,12 @@ func (p *ChannelParts) trustedTime() time.Time {
 	return p.Bot.ServerTime()
 }
 
-// listTimeout is how long the chat bot's start waits for the pinned list. The bot must also work while the storage channel is unreachable.
+// listTimeout is how long the chat bot waits for the pinned list of backups before it starts anyway. The wait is limited, because
+// the bot must also work while the storage channel is unreachable.
 const listTimeout = 10 * time.Second
 
-// watchListWithHelpers polls the pinned list with the helper bots while the main bot cannot read it, and fails if the list names a later
-// generation. The library may have been restored elsewhere with another main bot, or with a new token for this one.
+// watchListWithHelpers polls the pinned list of backups with the helper bots while the main bot cannot read it. The main bot may have lost its access because
+// the library was restored elsewhere, with another bot or a new token. The list then names a later generation, and this function fails, which stops the leader.
 func (p *ChannelParts) watchListWithHelpers(ctx context.Context) error {
 	for pause := listTimeout; sleep.For(ctx, pause) == nil; pause = time.Minute {
 		if p.Backups.KnowsList() {
@@ -114,7 +115,8 @@ func (p *ChannelParts) watchListWithHelpers(ctx context.Context) error {
 // runChatBot runs the chat bot. It first waits until the pinned list was checked for a later generation, and until no leader of
 // an earlier generation is running. Otherwise two bots would answer each message and store each file.
 func (p *ChannelParts) runChatBot(ctx context.Context) error {
-	_, _ = p.Bot.WaitServerTime(ctx) // the bot handles a failed login itself
+	// Wait until the bot has logged in. The error is ignored, because the bot handles a failed login itself.
+	_, _ = p.Bot.WaitServerTime(ctx)
 	select {
 	case <-p.Backups.Checked():
 	case <-time.After(listTimeout):

@@ -40,7 +40,8 @@ func (p *ChannelParts) readPosts(ctx context.Context, channel int64, ids []int32
 	return p.channels.Telegram().Posts(ctx, channel, ids)
 }
 
-// noteLoss is called when a sample shows that most posts of a channel have lost their files, or have them again. It triggers new checks of that channel.
+// noteLoss is called when a sample shows that most posts of a channel have lost their files, or that the files are back. It triggers
+// new checks of that channel.
 func (p *ChannelParts) noteLoss(channel int64, loss attach.Loss) {
 	p.channels.LookAt(channel)
 	if channel == p.storage.Current() {

@@ -26,8 +26,8 @@ const (
 	moveTokenLife = time.Minute
 )
 
-// MoveToken signs one request to the metrics port, which has no login, with an HMAC of JWT_SECRET. That grants nothing
-// new, because the secret also signs administrators' tokens. uri is the path with the query.
+// MoveToken signs one request to the metrics port, which has no login. The signature is an HMAC with JWT_SECRET. A person who knows
+// that secret can already sign an administrator's token, so this gives nobody new rights. uri is the path with the query.
 func MoveToken(secret, method, uri string, now time.Time) string {
 	mac := hmac.New(sha256.New, []byte(secret))
 	fmt.Fprintf(mac, "teleplay move\n%d\n%s\n%s", now.Unix(), method, uri)

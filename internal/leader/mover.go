@@ -31,8 +31,8 @@ func (p *ChannelParts) newMover(guard splitBrainGuard, refusals *refusal.Watch) 
 	})
 }
 
-// These are grace periods before a file counts as lost. A new leader waits startTime, or in a cluster joinTime for nodes
-// that it does not know yet. A known node that is absent has returnTime to come back.
+// Before a file counts as lost, the nodes get time to report their copies of it. A new leader waits for startTime, or for joinTime
+// if it is in a cluster, where unknown nodes may still join. For a known node that is absent, it waits for returnTime.
 const startTime, joinTime, returnTime = 5 * time.Second, 30 * time.Second, time.Minute
 
 // homeDisks gives the mover access to the copies of files on all nodes' disks. It implements mover.Home.

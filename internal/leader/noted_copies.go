@@ -33,7 +33,8 @@ func loadNotes(ctx context.Context, db *catalog.DB, index *inventory.Index) erro
 	for _, r := range removed {
 		index.Forget(r.Node)
 	}
-	_ = updateNotes(ctx, db, index) // noteCopies retries; a full disk must not prevent this node from leading
+	// Ignore the error, so that a full disk does not prevent this node from leading. noteCopies retries the update.
+	_ = updateNotes(ctx, db, index)
 	return nil
 }
 

@@ -14,8 +14,8 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// errUnreadPosts refuses a move while the old storage channel has posts by people that are not in the library yet. A move detaches that
-// channel and copies only the library's files, so those posts would be left behind. An unreadable channel blocks no move.
+// errUnreadPosts refuses a move while the old storage channel has posts by people that are not in the library yet. A move copies
+// only the library's files, so those posts would be left behind. If the old channel cannot be read at all, the move is allowed.
 
 var errUnreadPosts = teleplay.Fail(teleplay.ErrConflict, "channel_scanning",
 	"TelePlay has not read all posts of the present storage channel yet, so a move would leave files behind. Try again when its scan has ended.")
@@ -42,7 +42,8 @@ func (p *ChannelParts) waitForPeoplesPosts(ctx context.Context, to int64) error 
 		if err != nil || c.ID == 0 || c.TelegramID == to {
 			return err
 		}
-		if c.IsCrawling() { // the slow weekly scan may take hours, so replace it with a fast one
+		// The weekly background scan is running, and may take hours. Replace it with a fast scan.
+		if c.IsCrawling() {
 			if err := p.channels.Scan(ctx, teleplay.User{ID: c.User}, c.ID); err != nil {
 				return err
 			}
@@ -59,8 +60,8 @@ func (p *ChannelParts) waitForPeoplesPosts(ctx context.Context, to int64) error 
 	}
 }
 
-// hasNewFiles reports whether people may have posted files since a channel was last read. A flood wait counts as yes.
-// Other errors count as no, because they can last for days.
+// hasNewFiles reports whether people may have posted files since a channel was last read. During a flood wait it returns true. After
+// other errors it returns false, because they can last for days and would block the move for that long.
 func (p *ChannelParts) hasNewFiles(ctx context.Context, c attach.Followed) bool {
 	ctx, cancel := context.WithTimeout(ctx, newPostsWait)
 	defer cancel()

@@ -12,8 +12,8 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// filePreparer returns a function that prefetches a file for a viewer, and detects its duration if the ingest queue has not done so yet.
-// It skips attached files that nobody has opened, because apps also call it for files that they only display.
+// filePreparer returns a function that prefetches a file for a viewer, and detects its duration if the ingest queue has not done so
+// yet. The function skips attached files that nobody has opened yet, because apps trigger it even for files that they only display.
 func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at int64) {
 	return func(f teleplay.File, at int64) {
 		if unopened, err := db.Unopened.Has(context.Background(), f); unopened || err != nil {
@@ -36,7 +36,7 @@ const openTimeout = time.Second
 // openedNoter returns a function that records that somebody plays or downloads an attached file, so that the ingest jobs read it.
 func openedNoter(db *catalog.DB, log *slog.Logger) func(context.Context, teleplay.File) {
 	return func(ctx context.Context, f teleplay.File) {
-		if f.Message > 0 { // only attached files have negative numbers
+		if f.Message > 0 { // the file is not attached: the posts of attached files have negative numbers
 			return
 		}
 		ctx, cancel := context.WithTimeout(ctx, openTimeout)
@@ -47,8 +47,8 @@ func openedNoter(db *catalog.DB, log *slog.Logger) func(context.Context, telepla
 	}
 }
 
-// watchedFilms wraps the catalog for keep.Watchers, and marks each file that they look up as opened. For a file that plays
-// with a ticket from a playlist, this is the only way in which the leader learns that it was opened.
+// watchedFilms wraps the catalog for keep.Watchers, which looks up each file that is being played. The wrapper marks that file as
+// opened. Otherwise the leader would miss files that are played from a playlist, because their tickets need no request to the leader.
 type watchedFilms struct {
 	keep.Films
 	opened func(context.Context, teleplay.File)
@@ -71,8 +71,8 @@ func fileReader(engine *node.Engine) func(context.Context, teleplay.File) ([]byt
 	}
 }
 
-// prepareNew prefetches the beginning and the index of a new file for its first viewer. It skips photos: they come in
-// thousands, and a thumbnail is shown while one loads.
+// prepareNew prefetches the beginning and the index of a new file for its first viewer. It skips photos, because they arrive in
+// thousands, and a viewer sees the thumbnail while a photo loads.
 func prepareNew(engine *node.Engine, f teleplay.File) {
 	if f.Kind != teleplay.Image {
 		engine.Prepare(f, 0)

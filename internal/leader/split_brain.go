@@ -16,8 +16,8 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// splitBrainGuard protects the storage channel during a split brain, when the library has two leaders. Neither leader deletes files, and
-// the one that started later posts none. Its bot handles the waiting files after the other leader has stopped.
+// splitBrainGuard protects the storage channel during a split brain, when the library has two leaders. Neither leader deletes files.
+// The leader that started later also posts no files: those sent to its bot wait until the other leader has stopped.
 type splitBrainGuard struct {
 	bot     *telegram.MainBot
 	backups *backup.Scheduler

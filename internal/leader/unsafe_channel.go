@@ -13,8 +13,8 @@ import (
 
 // This file has the precautions for a storage channel that is public or has auto-delete on. Also, splitBrainGuard.mayPost refuses new files there.
 
-// WriteFile posts a backup, unless the channel is public: a backup contains all secrets, and its recovery key may leak years later. The nodes still get
-// their copies. Auto-delete does not stop backups: most replace the file of an older post, and an expiring backup is better than none.
+// WriteFile posts a backup. It refuses if the channel is public, because a backup contains all secrets, and its recovery key may leak years
+// later. The nodes' disks still get the backup then. It does post if auto-delete is on, because a backup that expires is better than none.
 func (c backupChannel) WriteFile(ctx context.Context, id int32, caption, name string, content *io.SectionReader) (int32, error) {
 	if err := c.CheckSafety(ctx, 0); errors.Is(err, telegram.ErrPublicChannel) {
 		return 0, err
@@ -34,8 +34,8 @@ func (p *ChannelParts) watchAutoDelete(ctx context.Context) {
 	}
 }
 
-// fileAdded prefetches a new file for its first viewer. If the channel has had auto-delete on, it also queues the file's
-// posts for a check, because the check of all posts may have missed them.
+// fileAdded prefetches a new file for its first viewer. If auto-delete has been on in the channel, it also queues a check of whether
+// the file's posts will expire. The check that watchAutoDelete starts may have run before these posts were in the catalog.
 func (p *ChannelParts) fileAdded(f teleplay.File) {
 	prepareNew(p.leader.o.Engine, f)
 	if p.Bot.Safety().HadPeriod {

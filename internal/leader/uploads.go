@@ -21,8 +21,8 @@ import (
 // lengthTimeout is how long FinishUpload may take to detect the durations of videos. Many proxies and clients time out after 30 s.
 const lengthTimeout = 25 * time.Second
 
-// measuringCatalog wraps the catalog for uploads. If their durations decide whether an uploaded video replaces an existing
-// one, FinishUpload detects the durations first. If one cannot be detected, both videos are kept.
+// measuringCatalog wraps the catalog for uploads. Whether an uploaded video replaces an existing one can depend on the durations of
+// both. In that case FinishUpload first detects the durations. If a duration cannot be detected, both videos are kept.
 type measuringCatalog struct {
 	*catalog.DB
 	contents  *ingest.Contents
@@ -35,11 +35,13 @@ func (c measuringCatalog) FinishUpload(ctx context.Context, u teleplay.Resumable
 		return teleplay.File{}, err
 	}
 	if old.ID != 0 {
-		c.notePosts(next.Posts()...) // the leader cannot look these posts up, because the file is not in the catalog yet
+		// Detect reads the new file, which is not in the catalog yet. Its posts cannot be looked up there, so cache their addresses now.
+		c.notePosts(next.Posts()...)
 		reading, cancel := context.WithTimeout(ctx, lengthTimeout)
 		defer cancel()
 		if u.Length = c.contents.Detect(reading, next).Duration; old.Duration == 0 && u.Length > 0 {
-			_ = c.AddDetected(ctx, old, c.contents.Detect(reading, old)) // the ingest queue may not have reached the old file yet
+			// The old file has no duration yet, so detect and store that too.
+			_ = c.AddDetected(ctx, old, c.contents.Detect(reading, old))
 		}
 	}
 	return c.DB.FinishUpload(ctx, u, posted)
@@ -73,8 +75,8 @@ func (s *uploadStates) close() {
 var errStorageRefused = teleplay.Fail(teleplay.ErrConflict, "channel_refused",
 	"Telegram refuses the storage channel, so its files may be lost. Keep your originals, and tell the administrator.")
 
-// checkUploads tells which of a client's files the library already has. It fails while the storage channel refuses the bots, even if the
-// refusal.Watch has not noticed that yet. It uses an error for this, because older clients understand errors too.
+// checkUploads tells which of a client's files the library already has. It fails while the storage channel refuses the bots, because the library's files
+// may then be lost, and the client must not delete its originals. That is an error instead of a new field in the result, which older clients would ignore.
 func (p *ChannelParts) checkUploads(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error) {
 	p.refusals.CatchUp(ctx, p.mainBotAnswer() == refusal.Refused || p.leader.o.Bots.HaveLostStorage())
 	if stored, _ := (observedTelegram{p.leader.term}).Trouble(); stored[p.storage.Current()].Refuses {
@@ -87,9 +89,9 @@ func (p *ChannelParts) checkUploads(ctx context.Context, user, folder int32, fil
 	return results, p.confirmReplaceable(ctx, results)
 }
 
-// confirmReplaceable verifies that Telegram still has the files that uploads would replace. It checks those kept at home,
-// because they are never downloaded, so their loss goes unnoticed. If a post is gone, it fails until the file is marked as
-// missing. The client then retries, and learns that the file is a last copy.
+// confirmReplaceable verifies that Telegram still has the files that uploads would replace. It checks only files that may be kept at
+// home: those play from disk, so nobody would notice that their posts are gone. If a post is gone, confirmReplaceable fails until
+// the file is marked as missing. The client then retries, and learns that the copy at home is the last one.
 func (p *ChannelParts) confirmReplaceable(ctx context.Context, results []sources.Result) error {
 	var ids, numbers []int32
 	for _, r := range results {
@@ -112,7 +114,8 @@ func (p *ChannelParts) confirmReplaceable(ctx context.Context, results []sources
 			numbers = append(numbers, post.Message)
 		}
 	}
-	if err := p.rounds.Confirm(ctx, numbers); !errors.Is(err, attach.ErrNoAccess) { // no access is fine: a move resends those files, even trashed ones
+	// A channel that the bot cannot access is no reason to fail. A move will send its files again from home, even those that are in the trash by then.
+	if err := p.rounds.Confirm(ctx, numbers); !errors.Is(err, attach.ErrNoAccess) {
 		return err
 	}
 	return nil

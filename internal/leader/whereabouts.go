@@ -21,7 +21,8 @@ func (o observedTelegram) Trouble() (stored map[int64]whereabouts.Refusal, outag
 	for _, channel := range p.refusals.Refusing() {
 		stored[channel] = whereabouts.Refusal{Refuses: true}
 	}
-	if r := p.refusals.Record(); r.Loss.Cause == attach.Emptied { // the channel still accepts posts, and each lost file is marked individually
+	// An emptied channel does not count as refusing: it still accepts posts, and its lost files are marked one by one.
+	if r := p.refusals.Record(); r.Loss.Cause == attach.Emptied {
 		delete(stored, r.Channel)
 	} else if r.Lost {
 		stored[r.Channel] = whereabouts.Refusal{Refuses: true, LostAt: r.Since}
@@ -50,7 +51,7 @@ func isForbidden(ctx context.Context, db *catalog.DB, key posts.Key) bool {
 // After each round the leader pauses for carePause, plus carePausePerFile for each file checked, to limit the load.
 const carePause, carePausePerFile = 2 * time.Second, time.Millisecond
 
-// careForLastCopies makes sure that each last copy of a file stays kept, after each change of the catalog or the disks, until ctx ends.
+// careForLastCopies makes sure that the last copy of each file stays kept. It checks after each change of the catalog or the disks, until ctx ends.
 func (l *Leader) careForLastCopies(ctx context.Context) {
 	db := l.DB
 	for pause := carePause; sleep.For(ctx, pause) == nil; {
