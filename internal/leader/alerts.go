@@ -31,7 +31,7 @@ func (p *ChannelParts) tellProblems(ctx context.Context) {
 func (p *ChannelParts) lookForProblems(ctx context.Context) (alerts.Look, bool) {
 	look := health.LookAt(p.leader.o.API.Status(ctx), p.refusals.Record())
 	if admins, _ := p.leader.administrators(ctx); len(admins) == 0 || !p.Bot.Ready() {
-		// Do not look for problems now, because there is nobody to tell, or the bot cannot send messages.
+		// There is nobody to tell, or the bot cannot send messages. With false, package alerts ignores these problems for now.
 		return look, false
 	}
 	removed, err := p.leader.DB.Nodes.Removed(ctx)
