@@ -189,6 +189,7 @@ func withClock(ahead time.Duration) func(*household, *adult) bool {
 		h.rescue(f)
 		h.settle()
 		h.say(a, "corrects the clock")
+		h.crashLeader() // a clean stop would make a backup, which Telegram dates
 		setSkew(0)
 		return true
 	}
