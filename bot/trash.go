@@ -34,13 +34,13 @@ func (b *Bot) showTrash(ctx context.Context, user viewer, page int) (teleplay.Ou
 	m.Buttons = append(m.Buttons, pageButtons(user.Language, "page:trash", page, page*itemsPerPage < total)...)
 	restored, err := b.hasRestoredTrash(ctx, user, total)
 	if restored {
-		m.Text += " " + user.T("Some are from a restored backup, and stay until you empty the trash.")
+		m.Text += " " + user.T("Some stay until you empty the trash.")
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: user.T("Empty the trash"), Data: "emptytrash"}})
 	}
 	return m, err
 }
 
-// hasRestoredTrash reports whether some of the total items in a user's trash are from a restored backup. These are the
+// hasRestoredTrash reports whether some of the total items in a user's trash do not expire, as after a restore. These are the
 // oldest of the user's own items, so they come last.
 func (b *Bot) hasRestoredTrash(ctx context.Context, user viewer, total int) (bool, error) {
 	for n := total; n > 0; n-- {

@@ -50,7 +50,7 @@ func TestOwnerDecidesAboutTheRestoredTrash(t *testing.T) {
 				t.Fatalf("the button %d of %q leads to %q, want %q", button, data, m.Text, want)
 			}
 		}
-		press(0, "Some are from a restored backup")
+		press(0, "Some stay until you empty")
 		press(-1, "Delete 3 items")
 		h.press(ann, "undo:"+id(files[0].ID))
 		press(0, "Delete 2 items") // the trash has changed since the question

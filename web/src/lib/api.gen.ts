@@ -897,7 +897,7 @@ export interface Schemas {
     purge_at: string
     /** Only for a shared folder that the user has taken off their own list: the name of its owner. Such a folder is never deleted; at purge_at it only disappears from the trash. */
     owner_name: string | null
-    /** true if it was in the trash of a restored backup. The user may have taken it out since, so it does not expire: it stays until the user restores or deletes it, and purge_at moves on. */
+    /** true if it was in the trash of a restored backup or of an outdated database. The user may have taken it out since, so it does not expire: it stays until the user restores or deletes it, and purge_at moves on. */
     from_backup?: boolean
     /** true if an upload has replaced the file while any file with the same name could do so. It does not expire: it stays until the user restores or deletes it, and purge_at moves on. */
     held?: boolean

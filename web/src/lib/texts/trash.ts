@@ -9,7 +9,7 @@ export const trashTexts = {
     ),
   off: t('This library has no trash: deleted files are gone at once.'),
   fromBackup: t(
-    'The library was restored from a backup, so the trash may have files that you had taken out of it. What came from the backup stays until you decide: restore what you need, then empty the trash.',
+    'Your trash may be from an earlier state of the library. It may have files that you have taken out of it since. Nothing of it is deleted until you decide: restore what you need, then empty the trash.',
   ),
   staysUntilDecided: t('stays until you decide'),
   empty: t('The trash is empty'),
