@@ -27,6 +27,7 @@ var laterTables = map[string]string{
 	"later_profiles": `SELECT id AS profile, max_age AS age FROM profiles`,
 	"later_children": `SELECT folder_id, profile_id FROM profile_folders`,
 	"later_ages":     `SELECT id AS file, min_age AS age FROM files WHERE min_age IS NOT NULL`,
+	"later_closed":   `SELECT id AS file, age_basis AS basis, unapproved AS doubtful FROM files WHERE deleted_at IS NULL AND (age_basis = '' OR unapproved)`,
 	"later_users":    `SELECT telegram_id AS person, pin_hash AS pin, standing FROM users`,
 	"later_requests": `SELECT * FROM join_requests`,
 	"later_removed":  `SELECT * FROM removed_nodes`,
@@ -64,6 +65,9 @@ var endings = []string{
 	`UPDATE files SET min_age = age FROM later_ages
 		WHERE file = id AND EXISTS (SELECT 1 FROM profiles WHERE max_age >= coalesce(min_age, 0) AND max_age < age)
 		RETURNING 'the lower age of ' || quote(file_name)`,
+	`UPDATE files SET age_basis = '' FROM later_closed WHERE file = id AND basis = '' AND ` + store.OpensToChild + `
+		RETURNING 'the approval of ' || quote(file_name) || ' for children'`,
+	`UPDATE files SET unapproved = true FROM later_closed WHERE file = id AND doubtful`,
 	`UPDATE users SET pin_hash = pin FROM later_users WHERE person = telegram_id AND pin NOT IN ('', pin_hash)`,
 	`DELETE FROM join_requests WHERE state = 'allowed' AND (telegram_id IN (SELECT telegram_id FROM later_requests WHERE state = 'refused')
 		OR telegram_id IN (SELECT person FROM later_users WHERE standing = 'unlisted' EXCEPT SELECT telegram_id FROM later_requests))

@@ -14,7 +14,7 @@ import (
 )
 
 // A restore undoes moves and deletions, except those that have taken something from the sight of members, a public link or a
-// child. Such a file or folder gets its later place, and such a file returns to the trash.
+// child. Such a file or folder gets its later place, and such a file returns to the trash. So does one that was deleted for good.
 
 // KeepOutOfSight repeats these changes of another state of the library, and describes them. Both must come from OpenCopy.
 // It must follow KeepAccessEnded, and the recovery of newer posts.
@@ -22,6 +22,9 @@ func (bs Backups) KeepOutOfSight(ctx context.Context, other *store.DB) (ended []
 	err = bs.withOther(ctx, "keep moved files out of sight", OtherCatalog{DB: other}, func(from, to *store.Tx) error {
 		h := &hider{from: from, to: to}
 		if err := to.Row(`SELECT restored_at FROM backups`).Scan((*sqldb.Time)(&h.restoredAt)); err != nil {
+			return err
+		}
+		if err := from.Row(`SELECT (SELECT made_at FROM backups)`).Scan((*sqldb.Time)(&h.backedUpAt)); err != nil {
 			return err
 		}
 		if err := h.hideFolders(); err != nil {
@@ -40,12 +43,18 @@ func (bs Backups) KeepOutOfSight(ctx context.Context, other *store.DB) (ended []
 type hider struct {
 	from, to   *store.Tx
 	restoredAt time.Time
+	backedUpAt time.Time // of the other catalog
 	ended      []string
 }
 
 // isNews reports whether a row of the other catalog is not older than the restored one. What the restore has added has its first place.
 func (h *hider) isNews(later, own time.Time) bool {
 	return !later.Before(own) || !own.Before(h.restoredAt)
+}
+
+// isPurged is for a file that the other catalog lacks. It reports whether that has had the file, and has deleted its post.
+func (h *hider) isPurged(f teleplay.File) bool {
+	return !f.Missing.IsZero() && !f.Address.Attached && f.Created.Before(h.backedUpAt)
 }
 
 func (h *hider) hideFolders() error {
@@ -89,6 +98,10 @@ func (h *hider) hideFiles() error {
 	}
 	for _, f := range own.files {
 		l := later.byID[cmp.Or(later.byID[f.ID].ID, later.byPost[f.Message])] // a recovered file may have another id
+		if l.ID == 0 && later.library == own.library && h.isPurged(f) {
+			l = f
+			l.Deleted = h.restoredAt
+		}
 		isChanged := (l.Folder != f.Folder || !l.Deleted.IsZero()) && (h.isNews(l.Updated, f.Updated) || h.isNews(l.Deleted, f.Updated))
 		if l.ID == 0 || l.Size != f.Size || !isChanged || !f.Deleted.IsZero() {
 			continue
@@ -106,7 +119,7 @@ func (h *hider) hideFile(own, later teleplay.File) error {
 	}
 	folder, left, err := h.laterPlace(own.User, own.Folder, later.User, later.Folder)
 	if err == nil && !left && !later.Deleted.IsZero() {
-		left, err = h.to.Exists(`SELECT 1 FROM links WHERE file_id = $1`, own.ID)
+		left, err = h.isSeenInAnyFolder(own, later)
 	}
 	if err != nil || !left {
 		return err
@@ -117,6 +130,16 @@ func (h *hider) hideFile(own, later teleplay.File) error {
 	}
 	h.to.Now, h.ended = later.Updated, append(h.ended, fmt.Sprintf("the earlier place of '%s'", own.Name))
 	return h.to.MoveFiles(own.User, own.User, []int32{own.ID}, folder)
+}
+
+// isSeenInAnyFolder reports whether a link or an age shows a file. The restored library may yet find the age that the other one has.
+func (h *hider) isSeenInAnyFolder(own, later teleplay.File) (bool, error) {
+	const byAge = `SELECT 1 FROM files WHERE id = $1 AND ` + store.OpensToChild
+	isSeen, err := h.to.Exists(byAge+` UNION ALL SELECT 1 FROM links WHERE file_id = $1`, own.ID)
+	if err != nil || isSeen || own.User != later.User {
+		return isSeen, err
+	}
+	return h.from.Exists(byAge, later.ID)
 }
 
 // laterPlace reports whether a move between these folders leaves one that others see. Then it returns the folder that stands for the later one.

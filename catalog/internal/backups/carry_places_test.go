@@ -72,3 +72,40 @@ func TestARestorePutsNothingBackIntoSight(t *testing.T) {
 		})
 	}
 }
+
+func TestARestoreShowsAChildNothingThatWasTakenFromIt(t *testing.T) {
+	const film = "Toon (2011).mkv"
+	trash := func(l *catalogtest.Library) { check.OK(l.T, l.TrashFile(l.T.Context(), l.A, l.Added[film].ID)) }
+	for name, take := range map[string]func(*catalogtest.Library){
+		"trashed":       trash,
+		"purged":        func(l *catalogtest.Library) { trash(l); l.Purge(film) },
+		"age withdrawn": func(l *catalogtest.Library) { l.SetAge(film, nil) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			catalogtest.RunOnSQLite(t, catalogtest.WithChild(func(l *catalogtest.Library) {
+				t, ctx := l.T, l.T.Context()
+				check.OK(t, l.Bind(ctx, 7000001, -1001700000001, nil))
+				l.Add(film, "Stays (2012).mkv")
+				l.SetAge(film, new(0))
+				l.SetAge("Stays (2012).mkv", new(0))
+				l.Sees("Stays (2012).mkv", film)
+				l.Clock.Advance(time.Hour)
+				restored := l.RestoredCopy(t)
+				check.OK(t, l.SetBackupPosts(ctx, teleplay.BackupPosts{Made: l.Clock.Now()}))
+
+				l.Clock.Advance(time.Hour)
+				take(l)
+				l.Sees("Stays (2012).mkv")
+				later := l.RestoredCopy(t)
+				if post := l.Added[film].Message; name == "purged" {
+					check.Must(restored.ComparePosts(ctx, post, post, nil))(t)
+				}
+				keepEnded(t, restored, later)
+				check.Must(restored.KeepOutOfSight(ctx, later.DB))(t)
+				check.OK(t, l.Overwrite(ctx, restored))
+				l.DropCaches()
+				l.Sees("Stays (2012).mkv")
+			}))
+		})
+	}
+}

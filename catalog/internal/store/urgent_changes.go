@@ -81,11 +81,11 @@ func (t *Tx) NoteTrashed(user int32, files, folders []int32) error {
 	if err != nil || len(open) > 0 {
 		return t.NoteUrgentIf(1, err)
 	}
-	return t.noteUrgentFor(files, opensToChild+` OR id IN (SELECT file_id FROM links)`)
+	return t.noteUrgentFor(files, OpensToChild+` OR id IN (SELECT file_id FROM links)`)
 }
 
-// opensToChild is an SQL condition: the age of a file shows it to a child in any folder.
-const opensToChild = `age_basis <> '' AND min_age <= (SELECT max(max_age) FROM profiles)`
+// OpensToChild is an SQL condition: the age of a file shows it to a child in any folder.
+const OpensToChild = `age_basis <> '' AND min_age <= (SELECT max(max_age) FROM profiles)`
 
 // noteUrgentFor records an urgent change if one of the files meets an SQL condition.
 func (t *Tx) noteUrgentFor(files []int32, condition string) error {
@@ -105,7 +105,7 @@ func (t *Tx) noteRaised(owner int32, files []int32) error {
 	if chosen, err := t.openAbove(childFolders, owner, "file", files); err != nil || len(chosen) > 0 {
 		return t.NoteUrgentIf(1, err)
 	}
-	return t.noteUrgentFor(files, opensToChild)
+	return t.noteUrgentFor(files, OpensToChild)
 }
 
 // UnsavedChanges returns 0 if the newest backup has all urgent changes. Otherwise it returns a number for ChangesSaved.

@@ -112,7 +112,7 @@ func (a FileAges) regrouped(files []int32) (raised []int32, err error) {
 
 // Close hides files from children outside their folders.
 func (a FileAges) Close(files []int32) error {
-	if err := a.t.noteUrgentFor(files, opensToChild); err != nil {
+	if err := a.t.noteUrgentFor(files, OpensToChild); err != nil {
 		return err
 	}
 	return a.t.UpdateRows(a.owner, files, `UPDATE files SET age_basis = ''`)
