@@ -14,6 +14,16 @@ import (
 // ErrBehind asks the caller to take the newer files from the channel and the ended access from the newest copy, and to start the node again.
 var ErrBehind = teleplay.Fail(teleplay.ErrConflict, "behind", "Another database of this library has stored a newer backup or newer files.")
 
+// BehindError wraps ErrBehind, and says what is known.
+type BehindError struct {
+	LacksAccess bool   // the other database may have ended access; false = it has only stored files
+	AtHome      string // the path of its backup in DATA_DIR; "" = the channel has shown it
+}
+
+func (BehindError) Error() string { return ErrBehind.Error() }
+
+func (BehindError) Unwrap() error { return ErrBehind }
+
 // StopIfBehind lets Run fail with ErrBehind. It must be called before Run.
 func (s *Scheduler) StopIfBehind() { s.stopsIfBehind = true }
 
@@ -38,25 +48,56 @@ func (s *Scheduler) lacksNewestCopy() bool {
 	return len(s.copies) > 0 && s.copies[0].Made.Truncate(time.Millisecond).After(s.state.Made)
 }
 
-// mustCatchUp reports whether the channel has a copy or a file that this database has not seen. isOthers says that another
-// database has sealed the list.
-func (s *Scheduler) mustCatchUp(ctx context.Context, isOthers bool) (bool, error) {
-	runs, seen := s.lineage.Runs, int32(0)
-	if len(runs) > 0 { // no leader has read the list since that comparison
-		_, seen = comparedIn(runs[len(runs)-1])
+// openComparison returns the ComparedRun at the end of the runs; "" = a leader has compared the database with the channel since.
+func (s *Scheduler) openComparison() string {
+	if runs := s.lineage.Runs; len(runs) > 0 {
+		if _, post := comparedIn(runs[len(runs)-1]); post > 0 {
+			return runs[len(runs)-1]
+		}
 	}
-	if !s.stopsIfBehind || !s.signedAt.IsZero() || !isOthers && seen == 0 {
-		return false, nil
-	}
+	return ""
+}
+
+// checkBehind fails with a BehindError if the channel has a copy or a file that this database has not seen. seen is from openComparison.
+func (s *Scheduler) checkBehind(ctx context.Context, seen string) error {
 	isOfNewestCopy := func(run string) bool { made, _ := comparedIn(run); return made == s.copies[0].Made.UnixMilli() }
-	if isOthers && s.lacksNewestCopy() && !slices.ContainsFunc(runs, isOfNewestCopy) {
-		return true, nil
+	if s.lacksNewestCopy() && !slices.ContainsFunc(s.lineage.Runs, isOfNewestCopy) {
+		s.outdated = BehindError{LacksAccess: true}
+		return s.outdated
 	}
 	own, err := s.o.Catalog.NewestFilePost(ctx)
 	if err != nil {
-		return false, err
+		return err
 	}
-	return s.hasFileAfter(ctx, max(seen, own))
+	_, post := comparedIn(seen)
+	if has, err := s.hasFileAfter(ctx, max(post, own)); err != nil || !has {
+		return err
+	}
+	s.outdated = BehindError{}
+	return s.outdated
+}
+
+// checkAfterSigning is checkBehind for a leader that has just deposed an earlier generation. That confirms a file only if the
+// list does not depose it after the post; see CheckAfterPosting. So this check finds each file that it has confirmed.
+func (s *Scheduler) checkAfterSigning(ctx context.Context) error {
+	if err := s.checkBehind(ctx, s.openComparison()); err != nil {
+		return err
+	}
+	err := s.o.Catalog.AddRuns(ctx, s.own.id)
+	s.mustCompare = err != nil
+	return err
+}
+
+// UnknownKey returns an entry for Lineage.Runs if a list among some posts names a recovery key that this database has never
+// had, and has no such entry for. That key's backups may have ended any access. Otherwise it returns "".
+func UnknownKey(posts []teleplay.Post, state teleplay.BackupState, own teleplay.Lineage) string {
+	l := listIn(posts, libraryName(state))
+	_, sealed := l.lineage(own.ListKey)
+	known := append([]string{"", KeyOf(state).library()}, state.FormerKeys...)
+	if entry := comparedPrefix + "key " + l.key; sealed && !slices.Contains(known, l.key) && !slices.Contains(own.Runs, entry) {
+		return entry
+	}
+	return ""
 }
 
 // maxDeletedPosts is how many deleted posts hasFileAfter looks past. The bound of the ids may lie far above the newest post.

@@ -20,6 +20,7 @@ import (
 //     alarm, and writes its own. Everybody who may edit the channel can cause that, so it stops nobody.
 //
 // But if another database has stored a newer copy or newer files, a leader that has just started first catches up; see ErrBehind.
+// A leader that finds an earlier generation does that after it has written the list.
 
 // SupersededError says that the library has a later generation than the database of this node.
 type SupersededError struct{ Generation uint64 }
@@ -110,11 +111,18 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 	case !slices.Contains(own.Runs, found), listed.Changes > own.Changes && s.signedAt.IsZero() && s.doubtedAt.IsZero():
 		doubt = outdatedText + s.newestCopyText(l)
 	}
-	if isBehind, err := s.mustCatchUp(ctx, sealed && (doubt != "" || listed.Generation < own.Generation)); err != nil {
-		return err
-	} else if isBehind {
-		s.outdated = ErrBehind
-		return s.outdated
+	if s.stopsIfBehind && s.signedAt.IsZero() {
+		deposes, seen := sealed && listed.Generation < own.Generation, s.openComparison()
+		isOthers := deposes || (sealed && doubt != "")
+		if (isOthers || seen != "") && UnknownKey([]teleplay.Post{l.Post}, s.state, own) != "" {
+			s.outdated = BehindError{LacksAccess: true}
+			return s.outdated
+		}
+		if s.mustCompare = deposes; !deposes && (isOthers || seen != "") {
+			if err := s.checkBehind(ctx, seen); err != nil {
+				return err
+			}
+		}
 	}
 	if doubt != "" {
 		isEmptied := l.Message == 0 && len(s.copies) == 0 // the alarms about the backups and the channel report that
@@ -127,17 +135,21 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 	if slices.Contains(own.Runs, found) && slices.Contains(own.Runs, s.own.id) {
 		return nil
 	}
-	if err := s.o.Catalog.AddRuns(ctx, slices.Compact([]string{found, s.own.id})...); err != nil {
+	runs := slices.Compact([]string{found, s.own.id})
+	if seen := s.openComparison(); s.mustCompare && seen != "" { // after a crash, the next leader compares
+		runs = append(runs, seen)
+	}
+	if err := s.o.Catalog.AddRuns(ctx, runs...); err != nil {
 		return err
 	}
-	s.lineage.Runs = append(own.Runs, found, s.own.id)
+	s.lineage.Runs = append(own.Runs, runs...)
 	return nil
 }
 
 // newestCopyText helps a person to choose between two databases.
 func (s *Scheduler) newestCopyText(l list) string {
 	if len(s.copies) == 0 && len(l.copies) > 0 {
-		return " The recovery key of this database opens none of the backups, so access that was ended there works again. " +
+		return " The recovery key of this database opens none of the backups. " +
 			"Stop this node, and run teleplay restore with the newest key."
 	} else if len(s.copies) == 0 {
 		return ""
@@ -181,6 +193,36 @@ func (s *Scheduler) CheckBeforeDeleting(ctx context.Context) error {
 		return errListNotOwn
 	}
 	return err
+}
+
+// CheckAfterPosting fails unless the list shows that no later generation has begun. Only then may the file of a new post count
+// as stored, because a later generation looks for such posts only once.
+func (s *Scheduler) CheckAfterPosting(ctx context.Context) error {
+	state, err := s.o.Catalog.BackupState(ctx)
+	if err != nil || state.List == 0 { // nobody can have restored a library without backups
+		return err
+	}
+	own, err := s.o.Catalog.Lineage(ctx)
+	if err != nil {
+		return err
+	}
+	l, err := readList(ctx, s.o.Channel, state.List)
+	if err == nil && l.Message == 0 {
+		l, err = readPinnedList(ctx, s.o.Channel)
+	}
+	if listed, _ := l.lineage(own.ListKey); listed.Generation > own.Generation {
+		s.checkSoon()
+		return errListNotOwn
+	}
+	return err
+}
+
+// checkSoon wakes Run up, and returns at once.
+func (s *Scheduler) checkSoon() {
+	select {
+	case s.woken <- struct{}{}:
+	default:
+	}
 }
 
 // Checked is closed when Run has first tried to read the list, and has found no reason to stop.

@@ -30,6 +30,7 @@ func (s *Scheduler) withFile(ctx context.Context, state teleplay.BackupState, ma
 	if err != nil {
 		return err
 	}
+	s.examined.Store(made.UnixMilli(), nil)
 	content := io.NewSectionReader(file, 0, size)
 	s.warn(ctx, homeFailed, homecopy.In(s.o.DataDir).Save(content, made, KeyOf(state).library(), state.FormerKeys))
 	return post(content)

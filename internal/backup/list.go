@@ -55,7 +55,9 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 		return err
 	}
 	s.update(func(*Status) { s.listRead = time.Now() })
-	s.noteChecked()
+	if !s.mustCompare {
+		s.noteChecked()
+	}
 	if err := errors.Join(s.watchLeaders(ctx, l, now), s.noticeOlderKey(ctx, l)); err != nil {
 		return err
 	}
@@ -77,6 +79,11 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 		}
 		if s.signedAt.IsZero() {
 			s.signedAt = now
+		}
+	}
+	if s.mustCompare {
+		if err := s.checkAfterSigning(ctx); err != nil {
+			return err
 		}
 	}
 	if posts.List != s.state.List || !slices.Equal(posts.Copies, s.state.Copies) || !posts.Made.Equal(s.state.Made) {

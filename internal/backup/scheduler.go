@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -35,6 +37,7 @@ type Catalog interface {
 	Lineage(ctx context.Context) (teleplay.Lineage, error)
 	AddRuns(ctx context.Context, runs ...string) error
 	HoldDeletions(ctx context.Context) error
+	IsBehindCopy(ctx context.Context, path string) (bool, error)
 }
 
 // Options configures a Scheduler. All fields but Secrets are required.
@@ -77,6 +80,8 @@ type Scheduler struct {
 	o        Options
 	asked    chan struct{}
 	refused  chan struct{} // see NoteRefusal
+	woken    chan struct{} // see checkSoon
+	examined sync.Map      // the times, in milliseconds, of the copies at home that watchHome need not open
 	movingTo atomic.Int64  // see AnnounceMove
 
 	stopsIfBehind bool
@@ -104,6 +109,7 @@ type Scheduler struct {
 	signedAt     time.Time // when this leader has first written its run into the list; zero = not yet
 	otherSeen    time.Time // when the list last had another leader's run
 	notified     bool      // the administrators know about the other leader
+	mustCompare  bool      // checkAfterSigning has not succeeded yet
 	pinRefused   bool
 	toldOlderKey bool
 	outdated     error // see checkGeneration, checkMoved and ErrBehind
@@ -114,6 +120,7 @@ type Scheduler struct {
 
 func NewScheduler(o Options) *Scheduler {
 	s := &Scheduler{o: o, asked: make(chan struct{}, 1), refused: make(chan struct{}, 1), checked: make(chan struct{}), own: run{id: rand.Text()[:12]}}
+	s.woken = make(chan struct{}, 1)
 	s.noteChecked = sync.OnceFunc(func() { close(s.checked) })
 	return s
 }
@@ -145,8 +152,17 @@ func (s *Scheduler) CopyNow() {
 const checkInterval = time.Minute
 
 // Run makes copies until ctx ends. It fails if the library has a later generation, or has moved to a channel of which the
-// catalog does not know.
+// catalog does not know; see also StopIfBehind.
 func (s *Scheduler) Run(ctx context.Context) error {
+	g, ctx := errgroup.WithContext(ctx)
+	g.Go(func() error { return s.runSteps(ctx) })
+	if s.stopsIfBehind {
+		g.Go(func() error { return s.watchHome(ctx) })
+	}
+	return g.Wait()
+}
+
+func (s *Scheduler) runSteps(ctx context.Context) error {
 	tick := time.NewTicker(checkInterval)
 	defer tick.Stop()
 	s.homeAt = time.Now().Add(startPause + checkInterval) // a copy that is due comes first
@@ -162,6 +178,7 @@ func (s *Scheduler) Run(ctx context.Context) error {
 		asked, refused = false, false
 		select {
 		case <-tick.C:
+		case <-s.woken:
 		case <-s.refused:
 			refused, s.homeAt = true, time.Time{}
 		case <-s.asked:
@@ -231,7 +248,7 @@ func (s *Scheduler) warn(ctx context.Context, message string, err error) {
 
 func (s *Scheduler) isDue(ctx context.Context, now time.Time) (bool, error) {
 	switch {
-	case now.Sub(s.own.since) < startPause, now.Before(s.retryAt), now.Before(s.newCopies.retryAt), s.isBehind():
+	case now.Sub(s.own.since) < startPause, now.Before(s.retryAt), now.Before(s.newCopies.retryAt), s.mustCompare, s.isBehind():
 		return false, nil
 	case s.Status().Failed:
 		return true, nil

@@ -76,6 +76,7 @@ func Open(o Options) (*Cluster, error) {
 	drainCall.Handle(c, func(ctx context.Context, _ string, _ struct{}) (None, error) { return None{}, c.drain(ctx, c.Self) })
 	c.removed.answer(func(string) {})
 	c.answerAddressCalls()
+	c.answerPieceCalls()
 	return c, nil
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/move/homecopy"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/ring"
 )
 
 // backupCall asks the leader for its newest backup, or for a piece of it.
@@ -27,4 +28,23 @@ func (c *Cluster) fetchBackups(ctx context.Context) {
 		return backupCall.AskLeader(ctx, c, body)
 	}
 	homecopy.Follower{Dir: homecopy.In(string(c.Settings.DataDir)), Node: c.Settings.Name(), Call: call, Log: c.Log}.Run(ctx)
+}
+
+// pieceCall asks any node for a piece of one of its backups.
+const pieceCall Call[[]byte, []byte] = "backup-piece"
+
+func (c *Cluster) answerPieceCalls() {
+	pieceCall.Handle(c, func(_ context.Context, _ string, body []byte) ([]byte, error) {
+		return homecopy.In(string(c.Settings.DataDir)).HandleRead(body)
+	})
+}
+
+// CollectBackups gives the leader the newer backups of its followers, until ctx ends.
+func (c *Cluster) CollectBackups(ctx context.Context, offers *homecopy.Leader) {
+	if c.Ring == nil {
+		return
+	}
+	offers.Collect(ctx, func(ctx context.Context, node [32]byte, body []byte) ([]byte, error) {
+		return pieceCall.Send(ctx, c, string(ring.Fingerprint(node).ID()), body)
+	}, c.Log)
 }

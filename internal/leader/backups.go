@@ -112,3 +112,22 @@ func (c keyChanger) ChangeKey(ctx context.Context, text string) error {
 	}
 	return c.backups.ChangeKey(ctx, key)
 }
+
+// runBackups runs the scheduler until ctx ends. If the node stops in order, it then saves the last urgent changes.
+func (p *ChannelParts) runBackups(ctx context.Context) error {
+	if err := p.Backups.Run(ctx); err != nil {
+		return err
+	}
+	l, cause := p.leader, context.Cause(ctx)
+	select {
+	case <-l.DB.Lost():
+		return nil
+	default:
+	}
+	continues := errors.Is(cause, errSwitched) || errors.Is(cause, api.ErrRestart)
+	isOutdated := errors.Is(cause, backup.ErrSuperseded) || l.o.Cluster.Generations.Latest() > l.Generation
+	if !continues && !isOutdated {
+		p.Backups.CopyBeforeStopping(ctx, p.Bot.Ready())
+	}
+	return nil
+}

@@ -96,9 +96,10 @@ func mainBotOptions(ctx context.Context, db *catalog.DB, o telegram.Options, sto
 // run runs the parts until ctx ends or one of them fails.
 func (p *ChannelParts) run(ctx context.Context) error {
 	g, ctx := errgroup.WithContext(ctx)
-	g.Go(func() error { return cluster.Wrap("main bot", p.Bot.Run(ctx)) })
+	botCtx, stopBot := context.WithCancel(context.WithoutCancel(ctx)) // the last backup needs the bot
+	g.Go(func() error { return cluster.Wrap("main bot", p.Bot.Run(botCtx)) })
 	g.Go(func() error { return cluster.Wrap("bot", p.runChatBot(ctx)) })
-	g.Go(func() error { return cluster.Wrap("backups", p.Backups.Run(ctx)) })
+	g.Go(func() error { defer stopBot(); return cluster.Wrap("backups", p.runBackups(ctx)) })
 	g.Go(func() error { return p.watchListWithHelpers(ctx) })
 	g.Go(func() error { p.Uploads.Run(ctx); return nil })
 	g.Go(func() error { p.announceEarlierMoves(ctx); return nil })

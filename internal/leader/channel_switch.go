@@ -84,8 +84,8 @@ func (l *Leader) runStorageChannels(ctx context.Context) error {
 
 // runUntilSwitch runs the parts until a switch is requested, a part fails or ctx ends. It returns the request, if any, after all parts have stopped.
 func (p *ChannelParts) runUntilSwitch(ctx context.Context) (channelSwitch, error) {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
 	ended := make(chan error)
 	go func() { ended <- p.run(ctx) }()
 	for {
@@ -99,7 +99,7 @@ func (p *ChannelParts) runUntilSwitch(ctx context.Context) (channelSwitch, error
 			}
 			p.announceMove(ctx, request.channel)
 			p.leader.switchedAt.Store(new(time.Now()))
-			stop()
+			stop(errSwitched)
 			// A part that was still starting returns an error when it is stopped. That is no reason to give up the switch.
 			if err := <-ended; err != nil {
 				p.leader.o.Log.Debug("a part of the leader was interrupted for the new storage channel", "err", err)

@@ -157,6 +157,7 @@ func (l *Leader) Run(ctx context.Context) error {
 	g.Go(func() error { l.headStarts.Run(ctx); return nil })
 	g.Go(func() error { l.planner.Run(ctx); return nil })
 	g.Go(func() error { l.machines.Run(ctx); return nil })
+	g.Go(func() error { l.o.Cluster.CollectBackups(ctx, l.homeBackups); return nil })
 	g.Go(func() error { l.noteCopies(ctx); return nil })
 	g.Go(func() error { l.careForLastCopies(ctx); return nil })
 	g.Go(func() error { return l.runStorageChannels(ctx) })

@@ -28,17 +28,34 @@ var ErrYielding = wording.Fail(teleplay.ErrUnavailable, "other_leader", texts.Ne
 
 // mayPost fails if this leader must not post files: it is the later leader of a split brain, or the channel is full, public or auto-deleting.
 func (g splitBrainGuard) mayPost(ctx context.Context) error {
+	select {
+	case <-g.backups.Checked(): // a new file would hide the earlier posts of another database from that check
+	case <-time.After(listTimeout):
+	case <-ctx.Done():
+	}
 	if g.backups.Status().Yielding {
 		return ErrYielding
 	}
 	return cmp.Or(g.backups.CheckRoom(ctx), g.bot.CheckSafety(ctx, 0))
 }
 
+// confirmed returns the result of posting, unless the library may have been restored elsewhere without the new posts.
+func confirmed[T any](ctx context.Context, backups *backup.Scheduler, stored T, err error) (none T, _ error) {
+	if err != nil {
+		return stored, err
+	}
+	if err := backups.CheckAfterPosting(ctx); err != nil {
+		return none, err
+	}
+	return stored, nil
+}
+
 func (g splitBrainGuard) storeFile(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
 	if err := g.mayPost(ctx); err != nil {
 		return teleplay.Stored{}, err
 	}
-	return g.bot.StoreFile(ctx, chat, f)
+	stored, err := g.bot.StoreFile(ctx, chat, f)
+	return confirmed(ctx, g.backups, stored, err)
 }
 
 // guardedStorage wraps the chat bot's access to the storage channel with the checks of splitBrainGuard.
@@ -52,7 +69,8 @@ func (s guardedStorage) StoreAlbum(ctx context.Context, chat int64, list []telep
 	if err := s.mayPost(ctx); err != nil {
 		return nil, err
 	}
-	return s.Storage.StoreAlbum(ctx, chat, list)
+	stored, err := s.Storage.StoreAlbum(ctx, chat, list)
+	return confirmed(ctx, s.backups, stored, err)
 }
 
 // Delete deletes posts, but first waits until this leader knows that it is the only one: a stale leader's trash may have files that the
@@ -95,7 +113,8 @@ func (s guardedUploads) PostDocument(ctx context.Context, u teleplay.ResumableUp
 	if err := s.mayPost(ctx); err != nil {
 		return teleplay.Stored{}, err
 	}
-	return s.Channel.PostDocument(ctx, u)
+	stored, err := s.Channel.PostDocument(ctx, u)
+	return confirmed(ctx, s.backups, stored, err)
 }
 
 // guardedReposts wraps the mover's access to the storage channel with the checks of splitBrainGuard.

@@ -69,7 +69,7 @@ func runNode(ctx context.Context, s *config.Settings, c *cluster.Cluster, t *set
 	e.open = func(ctx context.Context) (*leader.Leader, error) {
 		return leader.Open(ctx, leader.Options{
 			Settings: s, Cluster: c, Machines: machines, Bots: bots, Engine: chunks.Engine, Converter: converter, API: monitor.API,
-			Inventory: index, Changes: page, Planning: keeping.PlannerOptions(s, index), CatchesUp: o.CatchesUp && s.UsesSQLite(), Log: log,
+			Inventory: index, Changes: page, Planning: keeping.PlannerOptions(s, index), CatchesUp: o.CatchesUp, Log: log,
 		})
 	}
 

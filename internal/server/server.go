@@ -25,7 +25,7 @@ type Options struct {
 	Version  string // the version of TelePlay
 	NoLimits bool   // turns off the rate limits of the API
 	Tour     string // the URL at which the demo carries out the steps of its tour; "" = there is no tour
-	// CatchesUp lets Run fail with backup.ErrBehind, if the library is an SQLite file. In PostgreSQL another node would take over.
+	// CatchesUp lets Run fail with backup.ErrBehind.
 	CatchesUp bool
 	// LiveCheck returns the handler of the metrics port for health.LiveCheckPath. pool has the node's bots, and trace their calls.
 	LiveCheck func(pool *telegram.Pool, trace *calltrace.Trace) http.Handler

@@ -30,7 +30,7 @@ func (f Follower) Run(ctx context.Context) {
 	var retryAt time.Time
 	for pause := askInterval; ctx.Err() == nil; sleep.For(ctx, askInterval) {
 		var o offer
-		if b, err := f.call(ctx, request{Node: f.Node, Has: has}); err != nil || json.Unmarshal(b, &o) != nil {
+		if b, err := f.call(ctx, f.report(has)); err != nil || json.Unmarshal(b, &o) != nil {
 			continue
 		}
 		c, ok := parseName(o.Name)
@@ -48,9 +48,19 @@ func (f Follower) Run(ctx context.Context) {
 			f.Log.Warn("this node cannot save the newest backup in DATA_DIR, and keeps its older ones", "err", err, "retry_in", pause)
 		case has != c.Name:
 			has = c.Name
-			_, _ = f.call(ctx, request{Node: f.Node, Has: has}) // the next round says it again
+			_, _ = f.call(ctx, f.report(has)) // the next round says it again
 		}
 	}
+}
+
+func (f Follower) report(has string) request {
+	r := request{Node: f.Node, Has: has}
+	for _, c := range f.Dir.All() {
+		if c.Key != "" {
+			r.All = append(r.All, c.Name)
+		}
+	}
+	return r
 }
 
 func (f Follower) call(ctx context.Context, r request) ([]byte, error) {

@@ -15,10 +15,11 @@ import (
 
 // request is what a follower sends. With Read the answer is a piece of that copy, and otherwise an offer.
 type request struct {
-	Node   string `json:"node,omitempty"` // the follower's name
-	Has    string `json:"has,omitempty"`  // the copy of the last offer, if the follower has it
-	Read   string `json:"read,omitempty"`
-	Offset int64  `json:"offset,omitempty"`
+	Node   string   `json:"node,omitempty"` // the follower's name
+	Has    string   `json:"has,omitempty"`  // the copy of the last offer, if the follower has it
+	All    []string `json:"all,omitempty"`  // all copies that the follower has
+	Read   string   `json:"read,omitempty"`
+	Offset int64    `json:"offset,omitempty"`
 }
 
 // offer describes the leader's newest copy.
@@ -52,7 +53,7 @@ func (l *Leader) Handle(ctx context.Context, from [32]byte, body []byte) ([]byte
 		return nil, errRequest
 	}
 	if r.Read != "" {
-		return l.piece(r.Read, r.Offset)
+		return l.Dir.piece(r.Read, r.Offset)
 	}
 	state, err := l.State(ctx)
 	if err != nil {
@@ -70,11 +71,20 @@ func (l *Leader) Handle(ctx context.Context, from [32]byte, body []byte) ([]byte
 	return json.Marshal(o)
 }
 
-func (l *Leader) piece(name string, offset int64) ([]byte, error) {
+// HandleRead answers a call of Leader.Collect.
+func (d Dir) HandleRead(body []byte) ([]byte, error) {
+	var r request
+	if json.Unmarshal(body, &r) != nil {
+		return nil, errRequest
+	}
+	return d.piece(r.Read, r.Offset)
+}
+
+func (d Dir) piece(name string, offset int64) ([]byte, error) {
 	if _, ok := parseName(name); !ok || offset < 0 {
 		return nil, errRequest
 	}
-	f, err := system.Open(l.Dir.Path(name))
+	f, err := system.Open(d.Path(name))
 	if err != nil {
 		return nil, err
 	}

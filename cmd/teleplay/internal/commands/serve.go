@@ -25,8 +25,11 @@ type serveCommand struct {
 	NoLimits bool   `name:"no-limits" hidden:"" help:"Turn off the rate limits of the API."`
 	Tour     string `hidden:"" help:"Offer the tour of the demo that answers at this URL."`
 
-	hasCaughtUp bool // it is tried once, so that the node never restarts without end
+	catchUps int
 }
+
+// maxCatchUps keeps a node from restarting without end while another database still stores files.
+const maxCatchUps = 3
 
 func (c *serveCommand) Run(ctx context.Context, p *cli.Program) error {
 	if c.UntilEOF {
@@ -74,15 +77,16 @@ func (c *serveCommand) serve(ctx context.Context, p *cli.Program, last error) er
 	if w := config.DataDirWarning(string(s.DataDir)); w != "" {
 		log.Warn(w)
 	}
-	if errors.Is(last, backup.ErrBehind) {
-		c.hasCaughtUp = true
+	if cause, ok := errors.AsType[backup.BehindError](last); ok {
 		log.Warn("another database of this library has stored a newer backup or newer files, so this node catches up")
-		err := recovery.CatchUp(ctx, p, s, log)
+		gaveUp, err := recovery.CatchUpAfter(ctx, p, s, log, cause)
 		if ctx.Err() != nil {
 			return nil
+		} else if err != nil {
+			return fmt.Errorf("the database is outdated, and cannot catch up: %w", err)
 		}
-		if err != nil {
-			log.Error("this node leads without catching up, so ended access may work again: stop it, and run teleplay restore", "err", err)
+		if c.catchUps++; gaveUp {
+			c.catchUps = maxCatchUps
 		}
 	}
 	ln, err := config.Listen(s.Address())
@@ -97,7 +101,7 @@ func (c *serveCommand) serve(ctx context.Context, p *cli.Program, last error) er
 	defer cli.Background(context.WithoutCancel(ctx), func(ctx context.Context) error { server.TuneGC(ctx); return nil })()
 	started := systemd.NotifyStarted
 	return server.Run(ctx, s, ln, server.Options{
-		Version: p.Version, NoLimits: c.NoLimits, Tour: c.Tour, LiveCheck: liveCheck, Started: started, Log: log, CatchesUp: !c.hasCaughtUp,
+		Version: p.Version, NoLimits: c.NoLimits, Tour: c.Tour, LiveCheck: liveCheck, Started: started, Log: log, CatchesUp: c.catchUps < maxCatchUps,
 	})
 }
 

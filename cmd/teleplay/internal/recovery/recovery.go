@@ -89,7 +89,7 @@ func withLibrary(ctx context.Context, s *config.Settings, log *slog.Logger, whil
 		return fmt.Errorf("%w%s", err, whileRunning)
 	}
 	defer unlock()
-	db, err := catalog.Open(ctx, catalog.Options{URL: s.CatalogURL(), LeaseFile: filepath.Join(string(s.DataDir), config.LeaseFile), Log: log})
+	db, err := catalog.Open(ctx, ownOptions(s, log))
 	if err != nil {
 		return fmt.Errorf("%w%s", err, whileRunning)
 	}
@@ -110,6 +110,10 @@ func withLibrary(ctx context.Context, s *config.Settings, log *slog.Logger, whil
 		return err
 	}
 	return f(db, o)
+}
+
+func ownOptions(s *config.Settings, log *slog.Logger) catalog.Options {
+	return catalog.Options{URL: s.CatalogURL(), LeaseFile: filepath.Join(string(s.DataDir), config.LeaseFile), Log: log}
 }
 
 // bind binds a library to this bot, which StartBot has checked, and to its first channel.

@@ -45,6 +45,9 @@ type Restore struct {
 
 	ownDatabase bool        // see MakeCurrent
 	catchesUp   bool        // see CatchUp
+	target      *catalog.DB // the node's database, if the caller holds its lease
+	ownBackup   time.Time   // when the node's own database has made its last backup
+	lacksAccess bool        // the other database has a newer backup that cannot be read
 	compared    time.Time   // when the newest backup in the channel was made; zero = Finish has seen none
 	newest      *catalog.DB // a backup that is newer than the restored one, during Finish; nil = there is none
 }
@@ -243,15 +246,18 @@ func (r *Restore) store(ctx context.Context, db *catalog.DB) error {
 	if err := errors.Join(r.Settings.save(), s.SaveStorage(storage)); err != nil {
 		return err
 	}
-	target, err := catalog.Open(ctx, catalog.Options{URL: s.CatalogURL(), LeaseFile: filepath.Join(string(s.DataDir), config.LeaseFile), Log: r.Log})
-	if err != nil {
-		return err
+	target, closeTarget := r.target, func() error { return nil }
+	if target == nil {
+		if target, err = catalog.Open(ctx, ownOptions(s, r.Log)); err != nil {
+			return err
+		}
+		closeTarget = target.Close
 	}
 	replace := target.Replace
 	if r.Replaced.HasFiles {
 		replace = target.Overwrite
 	}
-	if err := errors.Join(replace(ctx, db), target.Close()); err != nil {
+	if err := errors.Join(replace(ctx, db), closeTarget()); err != nil {
 		return err
 	}
 	if err := r.dropRemovedID(ctx, db); err != nil {

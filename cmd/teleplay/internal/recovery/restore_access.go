@@ -40,7 +40,9 @@ func (r *Restore) endAsInOtherDatabase(ctx context.Context, db *catalog.DB, own 
 	var other teleplay.CopyInfo
 	if r.newest, other, err = r.openNewest(ctx, own.Made, own.Generation); err != nil {
 		return err
-	} else if r.newest == nil {
+	}
+	newest := r.compared.Truncate(time.Millisecond)
+	if r.lacksAccess = newest.After(r.ownBackup) && newest.After(other.Made); r.newest == nil {
 		fmt.Fprintln(r.Program.Stdout, noBackupText)
 		return nil
 	}

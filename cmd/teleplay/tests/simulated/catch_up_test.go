@@ -73,10 +73,7 @@ func (f *forkedLibrary) livePasswordID() int {
 // catchUp does what teleplay serve does.
 func (f *forkedLibrary) catchUp() {
 	f.t.Helper()
-	if err := f.tryStart(5 * time.Second); !errors.Is(err, backup.ErrBehind) {
-		f.t.Fatalf("the outdated node ends with %v", err)
-	}
-	f.must(recovery.CatchUp(f.t.Context(), &cli.Program{Stdout: io.Discard, Stderr: io.Discard}, f.connectedSettings(), f.log))
+	f.catchUpAfter(f.tryStart(5 * time.Second))
 }
 
 // wantCurrent starts the node, and checks that it has the changes of liveOn.
@@ -117,22 +114,26 @@ func TestARestoreThatStartsLateGetsFilesThatNoBackupHas(t *testing.T) {
 	})
 }
 
-func TestACopyWithAnEarlierKeySaysWhatItLacks(t *testing.T) {
+func TestACopyWithAnEarlierKeySuspendsAccess(t *testing.T) {
 	inForkedLibrary(t, func(f *forkedLibrary) {
 		copied := f.t.TempDir()
 		f.must(os.CopyFS(copied, os.DirFS(f.data)))
 		f.start()
 		token, _ := f.logIn(0)
 		f.send(0, 2000, 0)
-		f.call(token, "PUT", proctest.BackupPath+"/key", map[string]any{"recovery_key": backup.NewKey(f.key.Channel).String()}, nil)
+		next := backup.NewKey(f.key.Channel)
+		f.call(token, "PUT", proctest.BackupPath+"/key", map[string]any{"recovery_key": next.String()}, nil)
 		f.wait(5 * time.Minute)
 		f.stop()
 		f.data = copied
 		f.catchUp()
 		f.must(f.tryStart(time.Minute))
 		token, _ = f.logIn(0)
-		check.Equal(f.t, len(f.files(token)), 2)
-		proctest.WantText(f.t, f.botTexts(0), "no backup that this recovery key opens", "run teleplay restore with the newest key")
+		check.Equal(f.t, []int{len(f.files(token)), f.livePasswords()}, []int{2, 0})
+		proctest.WantText(f.t, f.botTexts(0), "app passwords are off", "run teleplay restore with the newest key")
+		f.stop()
+		check.Must(f.restoreHere(next, ""))(f.t)
+		check.Equal(f.t, f.livePasswords(), 1)
 	})
 }
 
@@ -220,7 +221,7 @@ func TestUndoingATrialSaysThatItHasReadNoBackup(t *testing.T) {
 		nas := f.data
 		f.data = f.restoreElsewhere()
 		f.must(f.tryStart(5 * time.Second))
-		f.stop()
+		f.crash()
 		f.data = nas
 		proctest.WantText(f.t, f.makeCurrent(), "no backup that this recovery key opens")
 	})

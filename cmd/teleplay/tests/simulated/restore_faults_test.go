@@ -59,6 +59,7 @@ func TestRestoreOfAnOutdatedBackup(t *testing.T) {
 			l.must(l.DB.PurgeFile(ctx, f.User, f.ID))
 		}
 		l.wait(time.Second)
+		l.must(l.DB.ChangesSaved(ctx, 1_000_000)) // so the leader ends without a last backup, as in a crash
 		l.stop()
 		l.send(2, 5, 0)
 		chat := l.botTexts(member)
