@@ -204,7 +204,6 @@ func moveFolder(h *household, a *adult) bool {
 	for id, below := range h.folders {
 		if next.user != a.user && !below.trashed && h.isIn(id, f.id) && h.isShared(id) { // a share ends with its owner
 			h.expectedOf(id).shared.set(false)
-			h.accessEndedAt = h.step
 		}
 	}
 	for _, file := range h.files {
@@ -214,7 +213,6 @@ func moveFolder(h *household, a *adult) bool {
 }
 
 func (h *household) setShared(a *adult, folder int32, shared bool) {
-	h.accessEndedAt = h.step
 	shares := []any{}
 	if h.expectedOf(folder).shared.set(shared); shared {
 		shares = append(shares, map[string]any{"user_id": nil, "can_add": true})

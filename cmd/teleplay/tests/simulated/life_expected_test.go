@@ -124,9 +124,6 @@ func (h *household) compareFolders(before map[int32]lifeFolder) {
 	}
 	for id, w := range h.expectedFolders {
 		f := h.folders[id]
-		if f.trashed && before[id].shared && !before[id].trashed {
-			h.accessEndedAt = h.step // the trash ends the tickets of its share
-		}
 		if w.ofChannel != nil && w.ofChannel.attachment == 0 {
 			w.spot.allow(nowhere) // if it is empty; its files have their own spots
 		}
@@ -212,6 +209,9 @@ func (m *lifeModel) spotAfterTrash(user, folder int32) lifeSpot {
 func (h *household) goBackTo(step int) {
 	h.restoring = step
 	for _, f := range h.files {
+		if was := f.spot.before(step); f.spot.value == nowhere && was != nowhere {
+			f.spot.allow(trashOf(was.user)) // so that those who saw it do not see it again
+		}
 		if f.spot.goBack(step); f.atHome {
 			f.spot.others = where(f.spot.others, func(s lifeSpot) bool { return s != nowhere })
 		}

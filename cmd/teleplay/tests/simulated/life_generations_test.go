@@ -4,7 +4,6 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net/netip"
 	"os"
@@ -14,8 +13,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
-	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest"
@@ -176,7 +173,6 @@ func (h *household) runCopy(a *adult, what string, dataOf func(dataCopy) string)
 	}
 	h.dataCopies = where(h.dataCopies, func(other dataCopy) bool { return other.data != c.data })
 	h.say(a, "runs %s for a while", what)
-	h.waitForUrgentBackup()
 	h.wentBack = true
 	h.whileOff(func() {
 		n := h.machineWith(dataOf(c), h.host)
@@ -210,11 +206,14 @@ func (h *household) runCopy(a *adult, what string, dataOf func(dataCopy) string)
 
 // startAndCatchUp does what teleplay serve does with a database that may be outdated.
 func (n *simulatedNode) startAndCatchUp() (caughtUp bool, err error) {
-	if err := n.tryStart(joinTime); !errors.Is(err, backup.ErrBehind) {
-		return false, err
+	const sources = 2 // the backups at home, and the channel
+	for try := 0; ; try++ {
+		if err := n.tryStart(joinTime); try == sources || !errors.Is(err, backup.ErrBehind) {
+			return try > 0, err
+		} else if n.catchUpAfter(err) {
+			n.t.Fatal("the node has given up catching up")
+		}
 	}
-	n.must(recovery.CatchUp(n.t.Context(), &cli.Program{Stdout: n.t.Output(), Stderr: io.Discard}, n.connectedSettings(), n.log))
-	return true, n.tryStart(joinTime)
 }
 
 // wantCaughtUp: a node with an earlier database has each file that was stored since, and no share that was ended.

@@ -30,7 +30,7 @@ type lifeModel struct {
 	keeps           []lifeKeep
 	beganAt         int  // the step in which the library has begun
 	hasKept         bool // somebody has kept something in this library
-	accessEndedAt   int  // the last step that may have ended a share or an app password
+	restoredAt      int  // the step of the last restore
 	key             *backup.Key
 	backups         []lifeBackup         // those that people have made, the oldest first
 	opened          map[string]string    // see isDue

@@ -72,17 +72,22 @@ func (h *household) changeAfterBackup() {
 	h.settle()
 }
 
-// loseMachine restores the library on a new machine. The old one is lost either after some quiet minutes, or in the middle of its work.
+// loseMachine restores the library on a new machine. The old one is lost after a clean stop or some quiet minutes, or in the middle of its work.
 func loseMachine(h *household, a *adult) bool {
 	if h.key == nil {
 		return false
 	}
 	quiet := h.oneIn(2)
-	if quiet {
+	switch {
+	case quiet && h.step%2 == 0:
+		h.changeAfterBackup()
+		h.say(a, "stops the leader")
+		h.stop()
+	case quiet:
 		h.changeAfterBackup()
 		h.say(a, "waits for urgent backups")
 		h.waitForUrgentBackup()
-	} else {
+	default:
 		for range h.random.IntN(3) {
 			h.startSending(h.adults[h.random.IntN(2)])
 		}
@@ -123,7 +128,7 @@ func (h *household) loseDatabase(b lifeBackup) {
 
 // restoreFile runs teleplay restore, and returns its report. The operator names the current channel only if nothing else can.
 func (h *household) restoreFile(file string) string {
-	h.accessEndedAt = h.step
+	h.restoredAt = h.step
 	h.restores++
 	var env []string
 	if h.hasLostItsWay() {
@@ -157,14 +162,14 @@ func restoreOlderBackup(h *household, a *adult) bool {
 
 // putBackDatabase starts the leader with an earlier database, and then lets teleplay rebuild add the newer files.
 func putBackDatabase(h *household, a *adult) bool {
-	b, ok := h.olderBackup(h.accessEndedAt) // the nodes refuse what has ended for a day, whatever the database says
+	b, ok := h.olderBackup(h.restoredAt) // a database of an earlier generation would not lead
 	if !ok {
 		return false
 	}
 	h.say(a, "puts back the database of step %d", b.step)
 	h.stop()
 	h.loseDatabase(b)
-	h.goBack(b, false, func(before atLoss) {
+	h.goBack(b, true, func(before atLoss) {
 		for _, f := range where(h.files, func(f *lifeFile) bool { return f.original != nil }) {
 			before.allowed[f.content] += len(f.senders) // until the rebuild, the bot cannot know that a forward is a duplicate
 		}
