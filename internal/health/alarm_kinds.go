@@ -11,18 +11,18 @@ import (
 // These kinds of alarms have constants because other code refers to them. alarmRules lists all kinds.
 const (
 	AlarmChannel         = "channel"          // the main bot cannot use the storage channel
-	AlarmChannelLost     = "channel_lost"     // the storage channel is lost
+	AlarmChannelLost     = "channel_lost"     // the storage channel has refused all bots for ten minutes, or for a known cause
 	AlarmAutoDelete      = "auto_delete"      // Telegram deletes new files in the storage channel after some time
 	AlarmPublicChannel   = "public_channel"   // everybody can read the storage channel
 	AlarmAttachedLost    = "attached_lost"    // the bot can no longer read an attached channel
-	alarmAttachedFailing = "attached_failing" // an attached channel has had an attach.Problem for failingTime
-	AlarmStalls          = "stalls"           // a film stalls; the cause may be one viewer's Wi-Fi, so nobody is paged
-	AlarmNoVolume        = "no_volume"        // the library is on no persistent volume, so the next deployment deletes it
-	AlarmWrongLibrary    = "wrong_library"    // the leader has another library than this node
-	AlarmOtherVersion    = "other_version"    // a follower has another teleplay.Protocol than the leader; both nodes raise this alarm
-	AlarmUnreachable     = "unreachable"      // a running node does not answer at the address that it announces
+	alarmAttachedFailing = "attached_failing" // reading an attached channel has kept failing for at least failingTime
+	AlarmStalls          = "stalls"           // a viewer's playback stalls; this alerts no administrator, because the cause may be that viewer's Wi-Fi
+	AlarmNoVolume        = "no_volume"        // the SQLite file is on no persistent volume, so the hosting platform will delete it
+	AlarmWrongLibrary    = "wrong_library"    // this node belongs to a different library than the leader does
+	AlarmOtherVersion    = "other_version"    // a follower and the leader have different protocol versions; both nodes raise this alarm
+	AlarmUnreachable     = "unreachable"      // a running node cannot be reached at the address that it has given to the other nodes
 	alarmHTTPS           = "https"            // automatic HTTPS does not work, or its certificate will expire
-	alarmCacheLost       = "cache_lost"       // a cache has lost kept files
+	alarmCacheLost       = "cache_lost"       // files that are kept at home have disappeared from a node's disk cache
 )
 
 // These are the texts of AlarmPublicChannel.
@@ -45,8 +45,7 @@ func AutoDeleteProblem(after time.Duration) string {
 	return "Telegram deletes each new file in the storage channel after " + text
 }
 
-// AutoDeleteCure tells the operator what to do if Telegram deletes the files in the storage
-// channel.
+// AutoDeleteCure tells the operator what to do if Telegram's Auto-Delete is turned on for the storage channel.
 const AutoDeleteCure = "In Telegram, open the channel's menu and turn off Auto-Delete. " +
 	"Until then, TelePlay stores no new files. It keeps those at home that Telegram will still delete: send them again when they are last copies."
 
@@ -60,7 +59,8 @@ func OldKeyProblem(s backup.Status) string {
 	return textIf(s.OldKeyCause != "", "The old recovery key may still open backups in the storage channel. "+s.OldKeyCause+" The node tries again by itself.")
 }
 
-// lostCacheProblem returns the text of alarmCacheLost for the result of inventory.Index.Losses, or "".
+// lostCacheProblem returns the text of the alarm alarmCacheLost, or "" if both lists are empty. The lists name disk caches that have lost files
+// kept at home: missing names the caches that are gone entirely, and damaged those from which some files have vanished.
 func lostCacheProblem(missing, damaged []string) string {
 	return strings.TrimSpace(textIf(len(missing) > 0, fmt.Sprintf(
 		"A cache with kept files is missing: %s. Mount its disk or correct CACHE_DISK_DIR, and restart that node. "+

@@ -21,8 +21,7 @@ import (
 const (
 	// alarmInterval is how often the alarm rules are evaluated.
 	alarmInterval = time.Second
-	// alarmHold is how long an alarm stays raised after its problem has ended. So a monitoring
-	// system that asks once a minute sees each alarm.
+	// alarmHold is how long an alarm stays raised after its problem has ended, so that a monitoring system that polls once a minute misses no alarm.
 	alarmHold = 2 * time.Minute
 	// settleTime is how long one of these problems must last before an alarm is raised: nodes
 	// disagree about which node must store which chunks, nodes have different settings, or a node
@@ -45,7 +44,8 @@ type alarmRule struct {
 	check func(now, previous observation) string
 }
 
-// isChannelLost reports whether the storage channel is lost: it has refused all bots for ten minutes, or the cause of the loss is known.
+// isChannelLost reports whether the storage channel counts as lost. It does once it has refused all bots for ten minutes, or as soon as the cause
+// of the refusal is known.
 func (o observation) isChannelLost() bool { return o.refusal.Lost || o.refusal.Loss.Cause != "" }
 
 // isCovered reports whether an alarm is suppressed, because its problem is only a consequence of another alarm's problem.
@@ -61,8 +61,9 @@ func (o observation) isCovered(kind string) bool {
 	return false
 }
 
-// isHeld reports whether an alarm stays raised for alarmHold after its problem has ended. The kinds in endAtOnce do not, because
-// their advice would then mislead. For example, after a move it would be about the old channel.
+// isHeld reports whether an alarm of this kind stays raised for the duration alarmHold after its problem has ended. The kinds in endAtOnce end
+// immediately, because their outdated advice would mislead. For example, after a move to another storage channel, the advice would still be about
+// the old channel.
 func isHeld(kind string) bool {
 	endAtOnce := []string{
 		AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmOtherVersion, AlarmUnreachable, alarmHTTPS,
@@ -150,7 +151,7 @@ var alarmRules = []alarmRule{
 			case first == nil || m.Leadership.Generation > first.Leadership.Generation:
 				first = &now.members[i]
 			case m.Leadership.Generation < first.Leadership.Generation:
-				// Ignore a leader of an earlier generation: it will step down by itself, or is already dead.
+				// Ignore a leader whose library dates from before the latest restore (an earlier generation). It will step down, or is already dead.
 			case first.Leadership.Catalog != m.Leadership.Catalog:
 				return fmt.Sprintf(
 					"The nodes %s and %s both lead, each with its own library. Remove TELEGRAM_BOT_TOKEN from the settings of one of them, or set the same PostgreSQL database in DATABASE_URL of both.",
@@ -209,7 +210,7 @@ func textIf(exists bool, text string) string {
 type alarms struct {
 	mu       sync.Mutex
 	previous observation
-	active   map[string]*alarmState // by kind: the alarms that are raised, or pending until their rule's delay has passed
+	active   map[string]*alarmState // the alarms, by kind, that are raised or that wait for their rule's delay to pass
 }
 
 type alarmState struct {

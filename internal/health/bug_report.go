@@ -30,7 +30,8 @@ const traceCall cluster.Call[cluster.None, bugreport.Process] = "trace"
 const (
 	// traceTimeout is how long another node may take to send its trace, which has up to 1 MB.
 	traceTimeout = 15 * time.Second
-	// maxReportedCalls caps the calls that a report lists for all nodes together, to keep it at a few MB. The summaries still count all calls.
+	// maxReportedCalls is the most calls to Telegram that a bug report lists, for all nodes together. It keeps the report at a few MB. The report's
+	// summaries still count all calls.
 	maxReportedCalls = 30_000
 )
 
@@ -75,7 +76,8 @@ func (m *Monitor) bugReport(ctx context.Context) bugreport.Report {
 	return bugReportOf(s, sent)
 }
 
-// bugReportOf builds a bug report. For privacy, it copies only kinds, states and counts from the status. sent[i] is the part that s.Nodes[i] has sent.
+// bugReportOf builds a bug report from the cluster's status s and from each node's own data: sent[i] is the data of s.Nodes[i]. For privacy, it
+// copies no names or free text from s, only values such as kinds of problems, states and counts.
 func bugReportOf(s api.Status, sent []bugreport.Process) bugreport.Report {
 	r := bugreport.Report{Problems: []bugreport.Problem{}}
 	var sites []string
@@ -126,7 +128,8 @@ func publicSubject(p api.Problem, n *api.Node) string {
 	return NoteOf(p.Text)
 }
 
-// botLabel returns the anonymous label of bots[i] for a report. bots must be in the order of the settings, with the main bot first.
+// botLabel returns the anonymous name under which bots[i] appears in a bug report. bots must have the main bot first, if there is one, and then the
+// helper bots in the order in which they are configured.
 func botLabel(bots []api.Bot, i int) string {
 	if !bots[0].Main {
 		i++

@@ -31,23 +31,21 @@ type nodeReport struct {
 	api.Node
 	Views    clusterView `json:"views"`
 	Database string      `json:"database"` // name of the database; "" = this node does not lead
-	// Jobs has the numbers of replies, deletions and thumbnails that the bot still has to do; nil = this node does
-	// not lead, or the database does not respond.
+	// Jobs counts the bot's pending work: replies to send, posts to delete and thumbnails to fetch. It is nil if this node does not lead, or if the
+	// database does not respond.
 	Jobs *api.Jobs `json:"jobs"`
-	// Lease is how much longer the node may lead if it cannot renew its lease. It is a duration and
-	// not a time, because the clocks of nodes differ. 0 = the node does not lead, or may lead for
-	// ever.
+	// Lease is the time left until the node must stop leading, unless it renews its lease. It is a duration and not a point in time, because the
+	// clocks of nodes differ. 0 = the node does not lead, or its leadership never expires.
 	Lease time.Duration      `json:"lease"`
 	Heat  []node.ExtentReads `json:"heat"` // extents of files that viewers of this node have recently read most
 }
 
-// clusterView has the values that nodes compare to find out whether they know the same about the
-// cluster. Two nodes agree if they have the same Library and Epoch and, if they are at the same site, also the
-// same Ring.
+// clusterView is a summary of what one node knows about the cluster. Nodes compare their views to detect disagreement. Two views agree if Library
+// and Epoch are equal. For two nodes at the same site (local network), Ring must be equal too.
 type clusterView struct {
 	Ring    uint64 `json:"ring,string"` // hash of the ring, which determines which chunks each node of a site must store
-	Epoch   uint64 `json:"epoch"`       // highest epoch of a leader that the node knows
-	Library int64  `json:"library"`     // the first storage channel
+	Epoch   uint64 `json:"epoch"`       // highest leader epoch that the node has seen; each new leader gets a higher epoch
+	Library int64  `json:"library"`     // id of the library's first storage channel, which identifies the library
 }
 
 func (v clusterView) matches(other clusterView, sameSite bool) bool {
@@ -66,8 +64,9 @@ func (m *Monitor) report(ctx context.Context) nodeReport {
 	return r
 }
 
-// AnswerWhileStarting registers a temporary handler for statusCall, until NewMonitor replaces it. A node whose leader has another
-// version gets no settings, and so never creates a Monitor. With this handler it can still report the version mismatch.
+// AnswerWhileStarting lets a starting node answer other nodes' status requests (statusCall), until NewMonitor replaces the handler. A follower
+// whose protocol version differs from the leader's receives no settings, so it never finishes starting. This handler lets such a follower report
+// the version mismatch.
 func AnswerWhileStarting(c *cluster.Cluster) {
 	statusCall.Handle(c, func(context.Context, string, cluster.None) (nodeReport, error) {
 		text := c.Problems().OtherVersion
@@ -80,7 +79,7 @@ func AnswerWhileStarting(c *cluster.Cluster) {
 	})
 }
 
-// jobs returns how many replies, deletions and thumbnails the bot still has to do, or nil if the database does not respond in time.
+// jobs counts the bot's pending replies, deletions and thumbnails. It returns nil if the database fails or does not respond in time.
 func (l *Leader) jobs(ctx context.Context) *api.Jobs {
 	ctx, cancel := context.WithTimeout(ctx, reportTimeout/2)
 	defer cancel()
@@ -194,13 +193,13 @@ func connections(c *cluster.Cluster) map[string]*api.Line {
 	return list
 }
 
-// missingFor is how long a node that does not respond at its expected address counts as missing. After that, it probably has a new
-// address or will not come back. But while this node is connected to no other node, missing nodes count without a time limit.
+// missingFor is the longest that an expected node that does not respond is counted as missing. After that time, the node probably has a new address
+// or will not come back. The limit does not apply while this node is connected to no other node.
 const missingFor = 24 * time.Hour
 
-// missingCount returns how many nodes are missing: those that have stopped or died in the last 10
-// minutes, and IP addresses at which this node expects a node but cannot connect to one. Host names
-// are not counted, because a node with such a name may already be among the members.
+// missingCount returns the number of missing nodes. It counts the nodes that have stopped or died in the last 10 minutes, and the IP addresses at
+// which this node expects a node but cannot connect. It skips expected nodes that are given by host name, because such a node may already be in
+// members under its IP address.
 func missingCount(members []ring.Member, c api.ClusterStatus) int {
 	list := map[netip.AddrPort]bool{}
 	for _, m := range members {
@@ -220,9 +219,8 @@ func missingCount(members []ring.Member, c api.ClusterStatus) int {
 // extent is a part of a film, up to 4 MiB.
 const maxMostRead = 10
 
-// mostRead returns the extents that viewers have recently read most, on all nodes in reports
-// together. For each extent it also returns how many of these nodes have a part of it in their
-// caches, or are loading one.
+// mostRead returns the extents (pieces of a file, up to 4 MiB) that viewers have recently read most, summed over all nodes in reports. Each result
+// also counts the nodes that have cached, or are loading, some of that extent.
 func (m *Monitor) mostRead(ctx context.Context, members []ring.Member, reports []*nodeReport) []api.Extent {
 	reads := map[teleplay.ChunkID]int{}
 	for _, r := range reports {

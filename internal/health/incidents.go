@@ -25,8 +25,7 @@ type incidents struct {
 	entries  []api.Incident // the incidents, oldest first
 }
 
-// update adds an incident for each important difference between the new observation of the nodes
-// and the previous one.
+// update compares the observation now with the previous one, and records each important change as an incident.
 func (i *incidents) update(now observation, when time.Time) {
 	i.mu.Lock()
 	defer i.mu.Unlock()

@@ -21,7 +21,8 @@ func (m *Monitor) metricsHandler() http.Handler {
 	return promhttp.HandlerFor(r, promhttp.HandlerOpts{})
 }
 
-// Describe implements prometheus.Collector. It declares no metrics in advance, which Prometheus allows, because some exist only after certain events.
+// Describe implements prometheus.Collector. It declares no metrics in advance, because some metrics exist only after certain events. Prometheus
+// allows such a collector.
 func (*Monitor) Describe(chan<- *prometheus.Desc) {}
 
 // collectLocal sends the metrics that do not depend on the cluster. It reads the counters of each
@@ -135,7 +136,8 @@ func (m *Monitor) Collect(to chan<- prometheus.Metric) {
 	}
 	for _, k := range alarmRules {
 		if k.kind == AlarmStalls {
-			// This alarm gets no metric. The Prometheus rules treat each alarm as critical, but a stall may be due to one viewer's Wi-Fi.
+			// Export no metric for the alarm about stalled playback. TelePlay's Prometheus alerting rules treat every exported alarm as critical,
+			// but a stall may only be due to one viewer's Wi-Fi.
 			continue
 		}
 		out.boolGauge("alarm",

@@ -17,7 +17,7 @@ import (
 	api "github.com/teleplay/teleplay/node/api"
 )
 
-// LiveCheckPath is the path of the metrics port at which teleplay doctor --live makes the node run the live check.
+// LiveCheckPath is the URL path on the metrics port that starts the node's live check. The command "teleplay doctor --live" requests it.
 const LiveCheckPath = "/live-check"
 
 // Status is the response of the metrics port for /status: the status of this node, and of the
@@ -52,8 +52,8 @@ func Listen(addr string, log *slog.Logger) net.Listener {
 	return ln
 }
 
-// Serve answers requests to the metrics port until ctx ends, and then closes ln. commands has extra handlers, by ServeMux pattern.
-// If the port fails earlier, Serve logs the error and returns, and the node continues without the port.
+// Serve answers requests to the metrics port until ctx ends, and then closes ln. The map commands has additional HTTP handlers, keyed by
+// http.ServeMux pattern. If the listener fails before ctx ends, Serve logs the error and returns, and the node continues without the port.
 func (m *Monitor) Serve(ctx context.Context, ln net.Listener, commands map[string]http.Handler) {
 	s := &http.Server{
 		Handler: m.handler(commands), ReadHeaderTimeout: 10 * time.Second, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, 0),
@@ -123,7 +123,7 @@ func isSafeHost(host string) bool {
 	return err == nil || !strings.Contains(host, ".")
 }
 
-// WriteJSON sends a response of the metrics port.
+// WriteJSON writes v as the JSON response to a request on the metrics port.
 func WriteJSON(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	_ = json.NewEncoder(w).Encode(v) // ignore the error: most likely the client has disconnected

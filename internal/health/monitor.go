@@ -31,7 +31,7 @@ import (
 
 // Options has the parts of a node that a Monitor observes.
 type Options struct {
-	Settings  *config.Settings // including those from the leader
+	Settings  *config.Settings // this node's settings, including those received from the leader
 	Address   string           // the address at which the node listens for clients
 	Cluster   *cluster.Cluster
 	Machines  *cluster.Machines
@@ -43,15 +43,15 @@ type Options struct {
 	Converter *convert.Service
 	Tracker   *playing.Tracker
 	Trace     *calltrace.Trace
-	// Leader returns the leader's parts, or nil while this node does not lead.
+	// Leader returns the components that run only on the leader, or nil while this node does not lead.
 	Leader func() *Leader
 }
 
-// Leader has the parts of a leader that a Monitor observes.
+// Leader has the components that run only on the leading node and that a Monitor observes.
 type Leader struct {
 	DB        *catalog.DB
-	Database  string // the database's name for the status, without a password
-	NoVolume  string // why the next deployment will delete the library, or ""
+	Database  string // the database's name as the status shows it, without a password
+	NoVolume  string // a warning that the SQLite file is on no persistent volume, so the hosting platform will delete it; "" = none
 	Inventory *inventory.Index
 	Planner   *keep.Planner
 	Bot       *telegram.MainBot
@@ -90,9 +90,9 @@ type observation struct {
 	// differentSettings says which of the settings AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node
 	// and the leader; empty = no difference is known.
 	differentSettings []string
-	stalls            string // the alarm's text while a player stalls, or ""
-	lostCache         string // the alarm's text if a cache has lost kept files, or ""
-	oldSettings       string // the alarm's text if this node has rolled back settings from the leader, or ""
+	stalls            string // text of the alarm that a viewer's playback stalls; "" = no alarm
+	lostCache         string // text of the alarm that files kept at home have disappeared from a disk cache; "" = no alarm
+	oldSettings       string // text of the alarm that this node failed with the leader's new settings and uses the old ones; "" = no alarm
 
 	members      []ring.Member
 	ringStats    ring.Stats
@@ -108,9 +108,9 @@ type observation struct {
 	otherProgram bool             // true if this node leads and has noticed that another program uses the main bot
 	backups      backup.Status    // the zero value if this node does not lead
 	name         string           // name of this node
-	autoDelete   time.Duration    // after how long Telegram deletes new files of the storage channel; 0 = never, or this node does not know it
+	autoDelete   time.Duration    // how long after posting Telegram deletes a file in the storage channel; 0 = never, or unknown to this node
 	isPublic     bool             // true = this node knows that the storage channel is public
-	noVolume     string           // why the next deployment will delete the library, or ""
+	noVolume     string           // a warning that the SQLite file is on no persistent volume, so the hosting platform will delete it; "" = none
 }
 
 // currentLeader has the id of the leading node and the leader's epoch, a number that is higher for
@@ -169,7 +169,8 @@ func (m *Monitor) observe() (s observation) {
 		bots = append(bots, l.Bot.Status())
 	}
 	s.unusable = map[int64]bool{}
-	// The leader's main bot is in bots twice: once for downloads, and once for messages. It is unusable if either entry says so.
+	// On the leader, the slice bots has two entries for the main bot: one for downloads and one for messages. The main bot counts as unusable if
+	// either entry has the state "out".
 	for _, b := range bots {
 		s.unusable[b.Bot] = s.unusable[b.Bot] || b.State == "out"
 	}
@@ -192,7 +193,7 @@ func (m *Monitor) ownStatus() api.Node {
 		n.DiskUse = &api.DiskUse{Read: room.Read, Filled: room.Filled, Kept: room.Kept, Free: room.Free}
 	}
 	for _, s := range m.Bots.Pool.Status() {
-		// the leader's main bot has an extra connection for messages
+		// On the leader, the main bot has an extra connection for chat messages. Include that connection in the bot's status.
 		if l := m.Leader(); l != nil && s.Bot == m.Settings.BotToken.Bot() {
 			messages := l.Bot.Status()
 			s.Lanes += messages.Lanes

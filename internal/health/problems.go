@@ -52,7 +52,8 @@ func hasAlarm(n api.NodeStatus, kinds ...string) bool {
 	return n.Node != nil && slices.ContainsFunc(n.Alarms, func(a api.Alarm) bool { return slices.Contains(kinds, a.Kind) })
 }
 
-// isGoneFrom reports whether a node is gone and had this gossip address. A node's gossip port is the port of n.Address minus 1.
+// isGoneFrom reports whether node n has stopped or died, and used the address gossip for its gossip. A node's gossip address is n.Address with the
+// port number reduced by 1.
 func isGoneFrom(n api.NodeStatus, gossip string) bool {
 	at, err := netip.ParseAddrPort(n.Address)
 	return err == nil && ring.State(n.State) == ring.Gone && netip.AddrPortFrom(at.Addr(), at.Port()-1).String() == gossip
@@ -108,13 +109,14 @@ func LookAt(s api.Status, storage refusal.Record) alerts.Look {
 		key, skip, told := p.Kind+" "+p.Subject, false, false
 		switch p.Kind {
 		case ProblemNodeSilent, ProblemNodeStopped, ProblemNodeMissing:
-			// Package alerts finds absent nodes itself, because it remembers them for longer than the status does.
+			// Skip absent nodes. Package alerts tracks them itself, and remembers them for longer than the cluster's status does.
 			skip = true
 		case AlarmStalls, AlarmAttachedLost:
-			// The people who are affected already know: the viewers, or the owner of the attached channel.
+			// Send no notification, because the people affected already know: viewers see the stall, and the owner of the attached channel was told.
 			skip = true
 		case AlarmChannel, ProblemNotReady, ProblemBotOut, ProblemBotResting:
-			// While the storage channel refuses the bots, these are only consequences, and the loss of the channel gets its own message.
+			// Skip these problems while the storage channel refuses all bots, because they then only result from that refusal. The administrators
+			// get a separate message about the lost channel.
 			skip = isRefused
 		case "disk_full", ProblemDiskPaused, AlarmWrongLibrary:
 			// Send a separate message for each machine, because each needs its own fix.
@@ -122,7 +124,7 @@ func LookAt(s api.Status, storage refusal.Record) alerts.Look {
 		case AlarmChannelLost:
 			skip, told = !storage.Told, true
 		case "other_leader", "other_database", "other_library", "same_bot":
-			// These are urgent, so the code that detects them has already told the administrators.
+			// These alarms are urgent, so the code that detects them has already notified the administrators. Do not notify them twice.
 			told = true
 		}
 		if !skip {

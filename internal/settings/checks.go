@@ -15,7 +15,8 @@ import (
 	api "github.com/teleplay/teleplay/node/api"
 )
 
-// This file has the checks that the guided set-up and the Server page share. Their errors are whole sentences for the operator.
+// This file has the checks of bot tokens and addresses that both the guided set-up and the Server page use. Their error messages are whole
+// sentences, written for the operator.
 
 func refuse(format string, args ...any) error {
 	return teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf(format, args...))
@@ -42,7 +43,8 @@ type BotLogins map[int64]config.BotToken
 
 // Check logs a bot in and checks its rights in o.Channel, if that is set. The bot must not be in use by a telegram.Pool.
 func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.BotToken, main bool) (telegram.Checkup, error) {
-	// A stored auth key would work even with a wrong token. So unless this token has already logged in, delete the bot's keys to force a new login.
+	// Force a new login by deleting the bot's stored auth keys, unless this token is known to have logged in before. With a stored key, even a
+	// wrong token would pass the check.
 	if l[token.Bot()] != token && o.Keys.Home(token.Bot()) != 0 {
 		delete(l, token.Bot())
 		if err := o.Keys.Forget(token.Bot()); err != nil {
@@ -56,8 +58,8 @@ func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.B
 	return c, nil
 }
 
-// CheckHelpers checks that each token in added belongs to a working helper bot, and that no bot appears twice in present and added
-// together. It returns the @usernames of the added bots.
+// CheckHelpers checks the tokens of new helper bots (added), and returns these bots' @usernames. It fails if a new bot does not work, appears
+// twice, or is already among the configured tokens (present).
 func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present, added []string) (names []string, err error) {
 	if new(config.BotTokens).UnmarshalText([]byte(strings.Join(slices.Concat(present, added), ","))) != nil {
 		return nil, refuse("The new list of helper bots has the token of your main bot, or one bot twice. Remove that token.")
@@ -79,7 +81,8 @@ func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present
 	return names, nil
 }
 
-// ReadAddress parses and validates a typed WEB_BASE_URL. page is the origin of the web page on which it was typed, or "" for a terminal.
+// ReadAddress parses and validates text, which the operator has entered as WEB_BASE_URL. page is the origin of the web page on which the operator
+// entered it, or "" if it was entered in a terminal.
 func ReadAddress(s *config.Settings, text, page string) (address config.Origin, err error) {
 	if text = envfile.Value(text); !strings.Contains(text, "://") {
 		scheme, _, _ := strings.Cut(cmp.Or(page, s.Scheme()), ":")

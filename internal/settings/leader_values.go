@@ -23,7 +23,8 @@ type leaderValues struct {
 
 type valueChange struct{ old, new string }
 
-// try records the old and new values of the named settings, just before the node restarts for them.
+// try records the old and new values of the named settings, so that giveUp can roll them back. It is called just before the node restarts to apply
+// the new values.
 func (v *leaderValues) try(names []string, old, next *config.Settings) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -33,8 +34,8 @@ func (v *leaderValues) try(names []string, old, next *config.Settings) {
 	}
 }
 
-// giveUp is called when the node has failed. If the node restarted for the leader's new values less than trialTime ago, giveUp rolls
-// those values back and returns the names of their settings.
+// giveUp rolls back the leader's new values after this node has failed, and returns the names of the rolled-back settings. It does so only if the
+// node restarted to apply those values within the last trialTime. Otherwise it returns nil.
 func (v *leaderValues) giveUp() []string {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -61,7 +62,8 @@ func (v *leaderValues) problem() string {
 		strings.Join(slices.Sorted(maps.Keys(v.failed)), ", "))
 }
 
-// usable returns the leader's settings (JSON), with each rolled-back value replaced by the old one.
+// usable takes the leader's settings as JSON, and returns the JSON that this node should use. Each value with which this node has failed is
+// replaced by the setting's previous value.
 func (v *leaderValues) usable(shared []byte) []byte {
 	v.mu.Lock()
 	defer v.mu.Unlock()

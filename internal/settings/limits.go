@@ -44,8 +44,9 @@ var pageLimits = []pageLimit{
 	},
 }
 
-// Limits has the current values of pageLimits. Only the leader uses them, so a change needs no restart. They are stored in the catalog, so they
-// survive a failover and a restore. A value in the leader's environment or settings file overrides the stored one.
+// Limits has the current values of the limits on background traffic (pageLimits). Only the leader uses the values, so a change needs no restart.
+// They are stored in the catalog, so they survive a failover and a restore. A value in the leader's environment or settings file overrides the
+// stored one.
 type Limits struct {
 	db       *catalog.DB
 	changing sync.Mutex
@@ -59,7 +60,8 @@ type limitsPage struct {
 	planner *keep.Planner
 }
 
-// Page returns the service for the whole Server page. It lists the settings of the service others, and then the limits. When a limit changes, it tells planner.
+// Page returns a setting.Service for the whole Server page: the settings that others provides, followed by the limits on background traffic. When
+// an administrator changes a limit, the returned service passes the current download limits to planner.
 func (ll *Limits) Page(others setting.Service, planner *keep.Planner) setting.Service {
 	return limitsPage{ll, others, planner}
 }
@@ -87,7 +89,7 @@ func findPageLimit(name string) (pageLimit, bool) {
 	return pageLimit{}, false
 }
 
-// Fill returns FILL_RATE and FILL_PER_DAY.
+// Fill returns the limits on background downloads: their speed (FILL_RATE) and their daily amount (FILL_PER_DAY).
 func (ll *Limits) Fill() (rate, perDay int64) {
 	s := ll.now.Load()
 	return int64(s.FillRate), int64(s.FillPerDay)

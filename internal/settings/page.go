@@ -28,7 +28,8 @@ import (
 // settingListTimeout is how long the page waits for the settings of another node.
 const settingListTimeout = 3 * time.Second
 
-// settingChangeTimeout is the timeout of a changeCall. It includes the time that the other node may wait for DuckDNS.
+// settingChangeTimeout is the longest that the leader waits for another node to answer a request to change a setting (changeCall). It includes the
+// time that the other node may need to test new HTTPS settings with the DuckDNS service.
 const settingChangeTimeout = certificates.DuckDNSTimeout + cluster.MachineCallTimeout
 
 // With these calls the leader lists and changes the per-node settings of another node.
@@ -50,7 +51,7 @@ type Page struct {
 
 	inContainer bool
 
-	checking sync.Mutex // held during a change, and guards logins
+	checking sync.Mutex // locked while a change of a setting is checked and started; also guards the field logins
 	logins   BotLogins
 }
 
@@ -113,7 +114,7 @@ func (pg *Page) listOwn(withShared bool) (list []setting.Setting) {
 	return list
 }
 
-// listOf returns the settings of another node. If the node does not answer, they are read-only and have no values.
+// listOf returns the per-node settings of another node, m. If m does not answer, listOf returns the settings as read-only and without values.
 func (pg *Page) listOf(ctx context.Context, m machines.Machine) (list []setting.Setting) {
 	if m.Running {
 		if theirs, err := listCall.Send(ctx, pg.cluster, m.ID, cluster.None{}); err == nil {
@@ -137,8 +138,8 @@ func (pg *Page) whyFixed(name string) string {
 	return pg.own.WhyFixed(name)
 }
 
-// changeAnswer is the response to a changeCall. If the node refuses the change, the reason is in Refusal. It is not returned as an
-// error, because the error's message would not reach the calling node.
+// changeAnswer is a node's response to the leader's request to change a setting (changeCall). If the node refuses, Refusal has the reason. The
+// reason is sent as a field because calls between nodes do not pass on the message of a Go error.
 type changeAnswer struct {
 	Outcome setting.Outcome `json:"outcome"`
 	Refusal string          `json:"refusal"`
@@ -209,7 +210,7 @@ func (pg *Page) changeOwn(ctx context.Context, c setting.Change, leads bool) (ou
 	return record.Outcome, err
 }
 
-// changedValues validates a change, and returns the new value of each setting that it really changes, by name.
+// changedValues validates the change c, and returns the new values by setting name. It omits each setting whose value stays the same.
 func (pg *Page) changedValues(ctx context.Context, p pageSetting, c setting.Change) (values map[string]string, err error) {
 	removes := p.kind == setting.Bots && c.RemoveBot != 0 || p.kind == setting.HTTPS && c.Off
 	switch c.Value = strings.TrimSpace(c.Value); {

@@ -53,14 +53,16 @@ func (pg *Page) httpsValues(ctx context.Context, c setting.Change) (map[string]s
 	if err := cluster.DuckDNS(&next).Point(ctx, cluster.HomeAddress(&next)); err != nil {
 		return nil, refuse("%v", err)
 	}
-	// If the values are unchanged, the node does not restart. So tell the running certificate service to retry its failed steps sooner.
+	// Tell the running certificate service to retry its failed steps sooner. This matters if the administrator has submitted unchanged values,
+	// because the node then does not restart.
 	if own := pg.cluster.HTTPS.Own; own != nil {
 		own.TryAgain()
 	}
 	return values, nil
 }
 
-// checkReachable rejects settings with which the HTTPS set-up would succeed, although no other device could connect.
+// checkReachable returns an error if, with the settings s, other devices could not connect to this node over HTTPS. The HTTPS set-up itself would
+// succeed with such settings, and so would not reveal the problem.
 func checkReachable(s *config.Settings, inContainer bool) error {
 	typed := netip.Addr(s.HTTPSAddress)
 	host, _ := netip.ParseAddr(string(s.Host))
@@ -76,8 +78,8 @@ func checkReachable(s *config.Settings, inContainer bool) error {
 	return nil
 }
 
-// checkHTTPSInCluster rejects an HTTPS name that another node uses. It also rejects giving up a name that the bot's links
-// or the administrator's open page depend on.
+// checkHTTPSInCluster checks a change of a node's HTTPS host name. It fails if another node already uses the new name. It also fails if the old
+// name is still needed, because the bot's links or the page that the administrator has open use it.
 func (pg *Page) checkHTTPSInCluster(ctx context.Context, c setting.Change) error {
 	var typed config.Settings
 	if !c.Off && typed.HTTPSName.UnmarshalText([]byte(c.Value)) != nil {

@@ -22,7 +22,8 @@ type pageSetting struct {
 	name         string
 	kind         setting.Kind
 	title, about string
-	// show fills in the displayed value. If show is nil, the page displays the raw value. So a setting that contains a secret must set show.
+	// show fills in the value that the Server page displays. If show is nil, the page displays the raw value, so every setting that contains a
+	// secret needs a show function.
 	show func(*Page, *setting.Setting)
 	// check validates a change and returns the value to save. If check is nil, the value is saved as entered. Package config checks the syntax later.
 	check func(*Page, context.Context, setting.Change) (string, error)
@@ -91,8 +92,9 @@ func (pg *Page) checkHelpers(ctx context.Context, c setting.Change) (string, err
 	return strings.Join(slices.Concat(helpers, added), ","), err
 }
 
-// checkAddress validates a new WEB_BASE_URL. If no node of this library answers there, the administrator must confirm the address.
-// It rejects an address that could break logins on the current page, because the administrator needs that page to correct a mistake.
+// checkAddress validates a new WEB_BASE_URL, and returns the value to save. If no node of this library answers at the new address, the
+// administrator must confirm it. checkAddress rejects an address that could break logins on the page that the administrator has open, because the
+// administrator needs that page to correct a mistake.
 func (pg *Page) checkAddress(ctx context.Context, c setting.Change) (string, error) {
 	address, err := ReadAddress(pg.own, c.Value, c.Origin)
 	origin := api.BrowserOrigin(string(address))
@@ -104,8 +106,8 @@ func (pg *Page) checkAddress(ctx context.Context, c setting.Change) (string, err
 	}
 	probe := http.Header{api.ProxyCheckHeader: {api.ProxyCheck([]byte(pg.own.JWTSecret), time.Now())}}
 	err = pg.cluster.Network.Reach(ctx, address, probe, func(h http.Header) bool { return h.Get(api.ProxyReportHeader) != "" })
-	// If WEB_BASE_URL has HTTPS, a node treats all requests for that host as encrypted and uses other cookie names. So a
-	// change of the scheme can break logins on the current page.
+	// Changing WEB_BASE_URL between http and https can break logins on the page that the administrator has open. With https, a node treats all
+	// requests for that host as encrypted, and uses different cookie names than with http.
 	becomesHTTPS := origin == strings.Replace(c.Origin, "http:", "https:", 1)
 	losesHTTPS := pg.own.HTTPS() && pg.own.TLSCert == "" && c.Origin == api.BrowserOrigin(string(pg.own.WebBase))
 	switch {
@@ -143,8 +145,8 @@ func (pg *Page) checkCacheSize(_ context.Context, c setting.Change) (string, err
 	return c.Value, err
 }
 
-// checkRoom fails if a new size for the disk cache is too small for the kept files, or too large for the disk. While eviction is
-// suspended (held is true; see cluster.Hold), it also fails if the cached chunks would not fit.
+// checkRoom fails if a new size for the disk cache is too small for the files kept at home, or too large for the disk. held is true while the cache
+// must not evict anything (see cluster.Hold). In that case, size must also cover all chunks that are cached now.
 func checkRoom(size int64, room cache.Room, held bool) error {
 	switch cached := room.Read + room.Filled; {
 	case size < room.Kept:

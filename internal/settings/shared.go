@@ -14,10 +14,10 @@ import (
 	api "github.com/teleplay/teleplay/node/api"
 )
 
-// A node without TELEGRAM_BOT_TOKEN that joins a cluster receives the settings with the tag "shared" from the leader. They
-// override the node's own values, except for TELEGRAM_PROXY. The node polls for them, because they may change with a failover
-// or a restart of the leader. It keeps an encrypted copy in its data directory, with which it can start while no node leads.
-// When a setting of the Server page changes, the node restarts by itself.
+// This file passes the leader's settings to followers that have no TELEGRAM_BOT_TOKEN. Such a follower receives the fields of config.Settings that
+// have the struct tag "shared". These override the follower's own values, except for TELEGRAM_PROXY. The follower polls for them, because they can
+// change when the leader restarts or another node takes over. It keeps an encrypted copy in its data directory, so that it can start while no node
+// leads. When a shared setting is changed on the Server page, the follower restarts itself.
 
 // A follower polls for the leader's settings every settingsInterval, with the timeout settingsTimeout. So a change reaches
 // it within a minute, even if two requests fail.
@@ -30,7 +30,7 @@ const setupCall cluster.Call[cluster.None, []byte] = "setup"
 type Shared struct {
 	cluster   *cluster.Cluster
 	trial     *Trial
-	different atomic.Pointer[[]string] // the last result of Compare
+	different atomic.Pointer[[]string] // which of AUTH_USERS, ADMIN_USERS and JWT_SECRET differed from the leader's at the last poll
 }
 
 // NewShared creates the Shared of a starting node.
@@ -43,7 +43,7 @@ func NewShared(c *cluster.Cluster, t *Trial) *Shared {
 // Different returns which of AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node and the leader.
 func (ss *Shared) Different() []string { return *ss.different.Load() }
 
-// RolledBack returns the text of an alarm if this node has failed with new values from the leader and uses the old ones, and otherwise "".
+// RolledBack returns an alarm text if this node has failed with new settings from the leader and has gone back to the old ones. Otherwise it returns "".
 func (ss *Shared) RolledBack() string { return ss.trial.leaderValues.problem() }
 
 // Offer registers the leader's handler for setupCall, which sends followers the shared settings in s.
@@ -87,8 +87,8 @@ func (ss *Shared) Receive(ctx context.Context) (config.Settings, error) {
 	}
 }
 
-// Update polls for the leader's settings until ctx ends: every settingsInterval, and after each change in gossip. It passes
-// the values that need no restart to the API. s has the settings with which the node has started.
+// Update keeps a follower's settings in step with the leader's until ctx ends. It polls the leader every settingsInterval, and whenever gossip
+// reports a change in the cluster. Values that need no restart are passed to apiServer. s has the settings with which the node has started.
 func (ss *Shared) Update(ctx context.Context, s *config.Settings, apiServer *api.API, m *cluster.Machines) {
 	own, options := &ss.cluster.Settings, APIOptions(s)
 	var last []byte
@@ -96,8 +96,9 @@ func (ss *Shared) Update(ctx context.Context, s *config.Settings, apiServer *api
 		changed := ss.cluster.Ring.Changed()
 		if shared, leader, err := ss.requestSettings(ctx); err == nil {
 			if !bytes.Equal(shared, last) {
-				// If several nodes may lead, their settings can differ, and a failover looks like a change of settings. A restart would interrupt
-				// films, so in that case restart only if the same leader has changed a value.
+				// Decide whether this node may restart to apply the new settings, which interrupts playback. If several nodes can become leader,
+				// each has its own settings, so a mere change of leader can look like a change of settings. In such a cluster, allow a restart only
+				// if the leader is still the same node and has changed a setting of the Server page.
 				mayRestart := leader == lastLeader && differOnPage(own, last, shared) || !m.SeveralMayLead()
 				options = ss.changedOptions(own, s, shared, options, mayRestart)
 				apiServer.ChangeOptions(options)
@@ -117,15 +118,17 @@ func isOnPage(name string) bool {
 	return ok
 }
 
-// differOnPage reports whether two answers of a leader differ in a setting of the Server page that needs a restart.
+// differOnPage compares two versions of the leader's settings (JSON). It reports whether they differ in a setting that is on the Server page and
+// that takes effect only after a restart.
 func differOnPage(own *config.Settings, earlier, later []byte) bool {
 	before, _ := own.Merge(earlier) // errors are ignored here, because changedOptions logs them
 	after, _ := own.Merge(later)
 	return slices.ContainsFunc(before.NeedRestart(&after), isOnPage)
 }
 
-// changedOptions returns the API's options for the leader's new settings, and restarts the node if that is needed and allowed. If this node cannot use
-// some of the new settings, it keeps its current options. Even then it takes the new list of allowed users, so that removed users lose their access.
+// changedOptions applies the leader's new settings (shared, as JSON), and returns the new options for the API. It restarts the node if a changed
+// setting of the Server page needs that and mayRestart is true. If this node cannot use some of the new settings, changedOptions returns current
+// with only the list of allowed users updated, so that removed users still lose their access.
 func (ss *Shared) changedOptions(own, s *config.Settings, shared []byte, current api.SharedOptions, mayRestart bool) api.SharedOptions {
 	next, err := own.Merge(shared)
 	if err != nil {
@@ -154,7 +157,8 @@ func (ss *Shared) changedOptions(own, s *config.Settings, shared []byte, current
 	return APIOptions(&next)
 }
 
-// Compare polls the leader until ctx ends, and records which access settings differ from those in s. Different returns the result.
+// Compare polls the leader until ctx ends, and records which of AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between the leader and s. The method
+// Different returns the latest result.
 func (ss *Shared) Compare(ctx context.Context, s *config.Settings) {
 	for ; ctx.Err() == nil; sleep.For(ctx, settingsInterval) {
 		if shared, _, err := ss.requestSettings(ctx); err == nil {

@@ -25,18 +25,17 @@ func TelegramOptions(s *config.Settings, keys *telegram.KeyStore, log *slog.Logg
 		APIID: int(s.APIID), APIHash: string(s.APIHash), Channel: s.Storage().Current(),
 		DC: string(s.DC), PublicKeys: s.PublicKey, Proxy: s.ProxyLink.Proxy, Dial: s.Dial, Keys: keys, Log: log,
 		Lanes: min(2, int(s.Concurrency)), MaxLanes: int(s.Concurrency),
-		UploadLimit: func() int64 { return int64(s.UploadRate) }, // the leader replaces this with Limits.UploadRate
+		UploadLimit: func() int64 { return int64(s.UploadRate) }, // on the leader, this function is replaced with Limits.UploadRate
 	}
 }
 
 // A library accepts a new main bot only if that bot is an administrator of the storage channel with all rights of a main bot. This
 // guards against entering a helper bot's token by mistake, since a change of the main bot cannot be undone.
 
-// LoginTimeout is how long a node or a command waits until a bot has logged in and was checked. This
-// takes longest if the bot needs new auth keys.
+// LoginTimeout is the longest that a node or a command waits for a bot's login and the check that follows. A login is slowest if the bot needs new auth keys.
 const LoginTimeout = 30 * time.Second
 
-// CheckMainBot logs in the main bot, and fails if it cannot be the library's bot. It must not be called while a node is running.
+// CheckMainBot logs in the bot with this token, and fails if that bot cannot serve as the library's main bot. It must not be called while a node is running.
 func CheckMainBot(ctx context.Context, o telegram.Options, token config.BotToken) error {
 	return MainBotError(CheckBot(ctx, o, token, true))
 }
@@ -51,7 +50,7 @@ func CheckBot(ctx context.Context, o telegram.Options, token config.BotToken, ma
 	return telegram.Check(ctx, o, string(token), main)
 }
 
-// BotError returns an error of this kind if the check of the main bot has found a problem.
+// BotError turns the problem that a check of the main bot has found into an error that wraps kind. It returns nil if c has no problem.
 func BotError(c telegram.Checkup, kind error) error {
 	if c.Problem == "" {
 		return nil

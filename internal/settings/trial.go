@@ -17,9 +17,9 @@ import (
 // trialTime is how long a node may take to start with a new value before the value is rolled back.
 const trialTime = 2 * time.Minute
 
-// Trial restarts a node with a changed setting, and rolls the change back if the node fails. The new value stays in memory
-// until the node works with it; only then is it saved and sent to other nodes. So after any earlier failure, even a crash,
-// the old value applies. A process uses one Trial for all its restarts.
+// Trial restarts a node with a changed setting, and rolls the change back if the node fails. The new value is saved and sent to other nodes only
+// once the node runs successfully with it. Until then it exists only in memory, so a failure or a crash brings back the old value. A process uses
+// one Trial for all its restarts.
 type Trial struct {
 	log          *slog.Logger
 	leaderValues leaderValues // on a follower, rolls back values that came from the leader
@@ -27,9 +27,9 @@ type Trial struct {
 	mu       sync.Mutex
 	record   setting.Record
 	former   *config.Settings  // the settings to roll back to; nil = no value is on trial
-	values   map[string]string // what Pass saves: the changed setting and those that change with it
-	mustLead bool              // the trial passes only when this node leads again
-	deadline *time.Timer       // nil unless the node has started with the new value
+	values   map[string]string // new values by setting name: the changed setting and those that change with it; Pass saves them
+	mustLead bool              // true = the new value is saved only once this node has become the leader again after the restart
+	deadline *time.Timer       // stops the node if it does not work with the new value within trialTime; nil unless it has restarted with that value
 }
 
 // NewTrial creates the Trial of a process, and loads the outcome of the last change from the data directory.
@@ -37,7 +37,7 @@ func NewTrial(s *config.Settings, log *slog.Logger) *Trial {
 	return &Trial{log: log, record: setting.LoadRecord(string(s.DataDir), s.Vars)}
 }
 
-// IsOn reports whether a new value is being tried.
+// IsOn reports whether the node is trying out a changed setting, which is not yet saved or rolled back.
 func (t *Trial) IsOn() bool { return t.lastChange().State == setting.Restarting }
 
 func (t *Trial) lastChange() setting.Record {
@@ -46,13 +46,13 @@ func (t *Trial) lastChange() setting.Record {
 	return t.record
 }
 
-// SaveError turns an error of config.Save into one for the operator.
+// SaveError wraps an error from config.Save in a message that tells the operator what to do.
 func SaveError(err error) error {
 	return conflict(fmt.Sprintf("The settings cannot be saved: %v. Check that the disk has free space.", err))
 }
 
-// begin starts a trial of values. It first tests that the settings file is writable. Otherwise the node would restart and interrupt
-// films for values that it cannot save.
+// begin records that the node is about to restart with values, the new settings to try out. former has the settings to roll back to. begin fails if
+// the settings file is not writable, so that the node does not restart and interrupt playback for values that it cannot save.
 func (t *Trial) begin(former *config.Settings, values map[string]string, r setting.Record, mustLead bool) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -67,8 +67,9 @@ func (t *Trial) begin(former *config.Settings, values map[string]string, r setti
 	return nil
 }
 
-// Run calls start, which runs the node and returns the settings for its next start, or nil. If the node fails with new
-// values, whether its own or the leader's, Run rolls back: it returns the previous settings.
+// Run runs the node once by calling start, and returns the settings with which to restart it, or nil for no restart. Normally these are the
+// settings that start has returned. If the node fails with newly changed settings, its own or the leader's, Run returns the previous settings
+// instead.
 func (t *Trial) Run(ctx context.Context, s *config.Settings, start func(context.Context) (*config.Settings, error)) (*config.Settings, error) {
 	next, err := t.runWithDeadline(ctx, start)
 	if next == nil && err != nil && ctx.Err() == nil {
@@ -80,8 +81,9 @@ func (t *Trial) Run(ctx context.Context, s *config.Settings, start func(context.
 	return next, err
 }
 
-// runWithDeadline calls start. If a value is on trial and the node fails, or Pass is not called within trialTime, it stops
-// the node and returns the previous settings.
+// runWithDeadline runs the node by calling start, and normally returns start's results. While a changed setting is being tried out, the node must
+// confirm it by calling Pass within trialTime. If the node fails first or misses that deadline, runWithDeadline stops it and returns the settings
+// from before the change.
 func (t *Trial) runWithDeadline(outer context.Context, start func(context.Context) (*config.Settings, error)) (*config.Settings, error) {
 	ctx, stop := context.WithCancelCause(outer)
 	defer stop(nil)
@@ -108,8 +110,8 @@ func (t *Trial) runWithDeadline(outer context.Context, start func(context.Contex
 	return former, nil
 }
 
-// Pass commits the value on trial, if there is one. The node calls Pass when it has started, and again when it becomes the
-// leader. If Pass fails, the node must stop.
+// Pass confirms that the node works with the changed setting that is being tried out, and saves the new value. It does nothing if no setting is
+// being tried out. The node calls Pass when it has started, and again when it becomes the leader. If Pass fails, the node must stop.
 func (t *Trial) Pass(s *config.Settings, leads bool) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
