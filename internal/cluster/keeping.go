@@ -13,17 +13,17 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// orderCall sends a node an order of the leader's planner, such as to fetch chunks to its disk.
+// orderCall sends a node a command from the leader's keep.Planner, for example to download certain chunks to the node's disk.
 const orderCall Call[keep.Order, keep.Result] = "keep"
 
-// Keeping executes the orders of the leader's planner, which decides what the disks fetch and keep. On the leader it also
-// sends these orders to the other nodes.
+// Keeping executes orders to fetch chunks to this node's disk and keep them there. The orders come from keep.Planner, which runs on the leader. On the
+// leader, Keeping also sends the other nodes their orders.
 type Keeping struct {
 	cluster *Cluster
 	worker  *keep.Worker // nil = this node has no disk cache
 }
 
-// OpenKeeping makes this node accept the planner's orders until Close is called. disk may be nil.
+// OpenKeeping makes this node accept orders from the leader to fetch and keep chunks, until Close is called. disk is nil if this node has no disk cache.
 func (c *Cluster) OpenKeeping(disk *cache.Disk, engine *node.Engine) *Keeping {
 	k := &Keeping{cluster: c}
 	if disk != nil {
@@ -36,15 +36,15 @@ func (c *Cluster) OpenKeeping(disk *cache.Disk, engine *node.Engine) *Keeping {
 	return k
 }
 
-// Close ends the running orders.
+// Close cancels the downloads to disk that the leader has ordered, and waits for them to end.
 func (k *Keeping) Close() {
 	if k.worker != nil {
 		k.worker.Close()
 	}
 }
 
-// leaderEpoch returns the current leader's epoch according to gossip. The worker rejects orders with a lower epoch, since they come
-// from a former leader. The result is at least the latest generation, because no leader of that generation has a lower epoch.
+// leaderEpoch returns the current leader's epoch, a number that grows with each new leader. The worker uses it to reject orders from former leaders. The
+// result is never below Ring.Generation, the lowest epoch that a leader can have since the library was last restored.
 func (k *Keeping) leaderEpoch() uint64 {
 	if k.cluster.Ring == nil {
 		return 0
@@ -53,7 +53,7 @@ func (k *Keeping) leaderEpoch() uint64 {
 	return max(lead.Epoch, k.cluster.Ring.Generation())
 }
 
-// PlannerOptions returns the options of the planner that do not depend on the catalog.
+// PlannerOptions returns the options for keep.Planner, which decides what each disk stores. The caller must add the options that need the catalog.
 func (k *Keeping) PlannerOptions(s *config.Settings, index *inventory.Index) keep.Options {
 	o := keep.Options{
 		Inventory: index, Send: k.send, Log: k.cluster.Log,

@@ -7,8 +7,8 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// rememberLeader saves the id and name of each new leader in the data directory, until ctx ends. So errors can name an absent leader
-// even when gossip has forgotten that machine, which happens after ten minutes or when this node restarts.
+// rememberLeader saves the id and name of each new leader in the data directory, until ctx ends. This lets error messages name a leader that is offline.
+// Gossip is not enough for that: it forgets an offline machine after ten minutes, or when this node restarts.
 func (c *Cluster) rememberLeader(ctx context.Context) {
 	c.WaitGossip(ctx, func() bool {
 		id, _ := c.Leader()
@@ -31,8 +31,8 @@ func (c *Cluster) noteLastLeader(leader config.LastLeader) {
 	}
 }
 
-// absentLeader returns the name of the last leader, for the error that clients get when no leader answers. It returns ""
-// if that machine is unknown, or runs without leading.
+// absentLeader returns the name of the last known leader, for the error that clients get when no leader answers. It returns "" if no such leader is
+// known, or if that machine is running but no longer leads.
 func (c *Cluster) absentLeader() string {
 	last := c.lastLeader.Load()
 	leader, _ := c.Leader()

@@ -13,21 +13,23 @@ import (
 var errWrongLibrary = wording.Fail(teleplay.ErrUnavailable, "no_leader",
 	texts.New("This node belongs to another library than the leader. An administrator must restart it."))
 
-// libraryIdentity detects that this node and the leader belong to different libraries. The gate then takes this node out of service. A library is
-// identified by its first storage channel. A running node cannot switch to the leader's library, because its cached chunks would be wrong there.
+// libraryIdentity detects that this node and the leader belong to different libraries, in which case this node is taken out of service. A library's id
+// is the id of its first storage channel. The node cannot switch libraries without a restart, because the same chunk ids mean different bytes in another
+// library.
 type libraryIdentity struct {
 	cluster *Cluster
-	own     atomic.Int64 // this node's library; 0 until open is called
-	other   atomic.Int64 // the last leader's library if it differs from own; otherwise 0
-	unused  atomic.Bool  // this node does not lead, although its SQLite database has files
+	own     atomic.Int64 // the id of this node's library; 0 until open is called
+	other   atomic.Int64 // the id of the most recent leader's library; 0 if that is also this node's library
+	unused  atomic.Bool  // true if this node's own SQLite catalog lists files, but is ignored because the node is a follower
 }
 
-// open sets this node's library. It must be called before the node caches any chunk.
+// open records the id of this node's library, which is the id of the first storage channel. Call it before the node caches any chunk.
 func (l *libraryIdentity) open(s *config.Settings) {
 	l.own.Store(int64(s.Channel))
 }
 
-// noteLeader records the leader's library, given by its first storage channel, and announces whether this node is now excluded.
+// noteLeader compares the leader's library with this node's. first is the first storage channel of the leader's library, which identifies it. If the
+// libraries differ, this node is taken out of service, and gossip tells the other nodes.
 func (l *libraryIdentity) noteLeader(first int64) {
 	if first == l.ID() {
 		first = 0
@@ -39,7 +41,7 @@ func (l *libraryIdentity) noteLeader(first int64) {
 func (l *libraryIdentity) ID() int64     { return l.own.Load() }
 func (l *libraryIdentity) isWrong() bool { return l.other.Load() != 0 }
 
-// problem returns the text of Problems.WrongLibrary, or "".
+// problem returns the warning that this node and the leader belong to different libraries. It returns "" if they belong to the same one.
 func (l *libraryIdentity) problem() string {
 	other := l.other.Load()
 	if other == 0 {
@@ -54,5 +56,5 @@ func (l *libraryIdentity) problem() string {
 		l.ID(), other, cure)
 }
 
-// SetUnusedLibrary records whether this node is a follower although its own database has files. That raises an alarm.
+// SetUnusedLibrary turns an alarm on or off. The alarm says that this node's own catalog lists files, but is ignored because the node is a follower.
 func (c *Cluster) SetUnusedLibrary(unused bool) { c.library.unused.Store(unused) }

@@ -15,13 +15,15 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Machines lists the cluster's machines: those in gossip, and absent ones that only the inventory remembers. It implements machines.Cluster.
+// Machines lists the cluster's machines, including offline ones that gossip has forgotten but the index of stored chunks still knows. It implements
+// machines.Cluster.
 type Machines struct {
 	cluster *Cluster
 	index   *inventory.Index
 }
 
-// NewMachines creates Machines. From then on, each machine that an administrator removes is also dropped from the index.
+// NewMachines creates Machines and registers the handler for removedCall. When an administrator removes a machine, that handler makes index forget the
+// machine's chunks.
 func (c *Cluster) NewMachines(index *inventory.Index) *Machines {
 	c.removed.answer(index.Forget)
 	return &Machines{c, index}
@@ -37,7 +39,7 @@ func (m *Machines) Machines() []machines.Machine {
 	return list
 }
 
-// Met returns the machines that this node has been in contact with, itself first. It leaves out those known only from the catalog.
+// Met returns this node, followed by the machines that it has been in contact with. It leaves out machines that it knows only from the catalog.
 func (m *Machines) Met() (list []machines.Machine) {
 	c := m.cluster
 	for _, n := range c.Members() {
@@ -89,8 +91,9 @@ func (m *Machines) Exclude(ctx context.Context, removed []machines.Removed, admi
 	m.cluster.removed.tellAll(ctx, removed, admitted, m.index.Forget)
 }
 
-// SeveralMayLead reports whether more than one node has the main bot's token, and so could become the leader. With PostgreSQL, an absent node counts
-// too, since it may return and lead. With SQLite, only one node has the library, so an absent node with the token is a former leader and does not count.
+// SeveralMayLead reports whether more than one node could become the leader, which requires the main bot's token. With PostgreSQL, offline nodes count
+// too, because they could return and lead. With SQLite they do not: only one node has the catalog, so an offline node with the token can only be a
+// former leader.
 func (m *Machines) SeveralMayLead() bool {
 	members, usesSQLite := m.cluster.Members(), m.cluster.Settings.UsesSQLite()
 	if !usesSQLite && len(m.Met()) > len(members) {

@@ -20,7 +20,7 @@ func (c *Cluster) Leader() (string, bool) {
 	return string(id), ok
 }
 
-// otherNodes returns the ids of the other nodes that serve the library.
+// otherNodes returns the ids of the other nodes that are running and have the same protocol version and library as the leader.
 func (c *Cluster) otherNodes() (ids []string) {
 	if c.Ring == nil {
 		return nil
@@ -67,7 +67,7 @@ func (c *Cluster) Member(node string) ring.Member {
 	return ring.Member{}
 }
 
-// servesLibrary reports whether a member is running, and is not excluded for a mismatch of protocol or library (see gate).
+// servesLibrary reports whether m is running and in service. A node is out of service if its protocol version or library differs from the leader's.
 func servesLibrary(m ring.Member) bool { return m.State != ring.Gone && !m.Excluded }
 
 // ClaimsLead reports whether a running node says that it leads.
@@ -91,7 +91,7 @@ func (c *Cluster) WaitGossip(ctx context.Context, done func() bool) bool {
 	}
 }
 
-// KnownEpoch returns the highest epoch of a leader that this node has heard of. A new leader must use a higher one.
+// KnownEpoch returns the highest epoch that this node has heard of. Epochs number the successive leaders, so a new leader must use a higher one.
 func (c *Cluster) KnownEpoch() (epoch uint64) {
 	if c.Ring != nil {
 		_, epoch = c.Ring.RingAndEpoch()
@@ -99,8 +99,8 @@ func (c *Cluster) KnownEpoch() (epoch uint64) {
 	return epoch
 }
 
-// SiteURL returns the URL of a running node at the given site. It returns "" if there is none, or if that is this node's own site.
-// It keeps choosing the same node while that node runs, because a browser must log in separately at each address.
+// SiteURL returns the URL of a running node at the given site (a local network). It returns "" if the site has no such node, or if this node is at that
+// site itself. Repeated calls choose the same node while it runs, because a browser would have to log in again at another URL.
 func (c *Cluster) SiteURL(site string) string {
 	members := c.Members()
 	for _, m := range members {
@@ -126,7 +126,8 @@ func ClientURL(m ring.Member) string {
 	return u.String()
 }
 
-// runningOthers returns the ids of all other running nodes, including the excluded ones, but not the removed ones.
+// runningOthers returns the ids of all other running nodes, even those whose protocol version or library differs from the leader's. It leaves out nodes
+// that were removed from the cluster.
 func (c *Cluster) runningOthers() (ids []string) {
 	for _, m := range c.Members()[1:] {
 		if m.State != ring.Gone {
@@ -136,6 +137,5 @@ func (c *Cluster) runningOthers() (ids []string) {
 	return ids
 }
 
-// DiscoveryTime is how long a node that has just started waits to hear from other nodes which node
-// leads.
+// DiscoveryTime is the longest that a newly started node waits to learn from other nodes who the leader is.
 const DiscoveryTime = 3 * time.Second

@@ -7,10 +7,10 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playing"
 )
 
-// playingCall asks a node what is being played from it right now.
+// playingCall asks a node what it is streaming to viewers right now.
 const playingCall Call[playing.Question, playing.List] = "playing"
 
-// NewTracker creates the tracker of what is being played from this node, and registers the handler for playingCall.
+// NewTracker creates the tracker that records what this node is streaming to viewers, and registers the handler for playingCall.
 func (c *Cluster) NewTracker(name string, bots *Bots) *playing.Tracker {
 	o := playing.Options{
 		ID: c.Self, Name: name, Others: c.otherNodes,

@@ -15,24 +15,25 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// postCalls makes the calls to the leader that downloads need: where a post is, which document it must have, and reports of missing files.
+// postCalls talks to the leader about the Telegram posts that this node downloads. It asks where a post is and which document (Telegram's word for a
+// file) the post should contain. It also reports posts whose file is gone.
 type postCalls struct {
 	cluster *Cluster
 	book    *postcheck.Book
 	storage *StorageChannels
-	missing chan int32 // queue of posts that have lost their files, to be reported to the leader
+	missing chan int32 // queue of Telegram posts to report to the leader because their file is gone or inaccessible
 
-	refusedAt atomic.Pointer[time.Time] // when noteRefused last reported a post
+	refusedAt atomic.Pointer[time.Time] // when this node last told the leader that Telegram denied its bots access to a post
 }
 
-// A call about a post is retried every postCallRetry for at most postCallTimeout, because a failover may be in progress.
+// While no leader is available, as during a failover, askAboutPost retries every postCallRetry. It gives up after postCallTimeout.
 const postCallTimeout, postCallRetry = 2 * time.Second, 200 * time.Millisecond
 
-// These calls go to the leader. The request is a posts.Key in its text form. The key's tag may be left out.
+// These calls go to the leader, and each concerns one Telegram post. The request is the post's posts.Key as text, in which Key.Tag is optional.
 const (
-	locateCall   Call[[]byte, teleplay.Segment] = "locate"   // asks for the post's address and document
-	documentCall Call[[]byte, int64]            = "document" // asks which document the post must have
-	missingCall  Call[[]byte, None]             = "missing"  // reports that the post has lost its file
+	locateCall   Call[[]byte, teleplay.Segment] = "locate"   // asks for the post's channel, message id and Telegram document id
+	documentCall Call[[]byte, int64]            = "document" // asks for the id of the Telegram document that the post should contain
+	missingCall  Call[[]byte, None]             = "missing"  // reports that the post's file is gone from Telegram or inaccessible
 )
 
 // maxMissing is the capacity of the queue postCalls.missing.
@@ -46,7 +47,8 @@ type PostCatalog interface {
 	DocumentIn(ctx context.Context, post int32) (int64, error)
 }
 
-// AnswerPostCalls registers the leader's handlers for calls about posts. report queues a post for a check, and must not block.
+// AnswerPostCalls registers the leader's handlers for calls about Telegram posts. When a node says that a post's file is gone, the handler calls report,
+// which must queue a check of that post without blocking.
 func AnswerPostCalls(calls LeaderCalls, catalog PostCatalog, report func(post int32)) {
 	handlePost(calls, locateCall, catalog.Locate)
 	handlePost(calls, documentCall, func(ctx context.Context, key posts.Key) (int64, error) { return catalog.DocumentIn(ctx, key.Number) })
@@ -66,7 +68,8 @@ func handlePost[Response any](calls LeaderCalls, call Call[[]byte, Response], ha
 	})
 }
 
-// locate returns a post's address and expected document, from the cache or else from the leader. It implements telegram.Options.Locate.
+// locate returns where a post is in Telegram and the id of the document that it should contain. It asks the leader unless the answer is cached. It
+// implements telegram.Options.Locate.
 func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
 	if key.Number < 0 {
 		return p.book.Locate(ctx, key, p.locateInLibrary)
@@ -81,12 +84,13 @@ func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment
 	return p.storage.inFirstChannel(ctx, s)
 }
 
-// relocate looks up a post's address again after a download has failed, because the post may have moved. It implements telegram.Options.Relocate.
+// relocate looks up a post's location again after a failed download, because the file might now be in another storage channel. It implements
+// telegram.Options.Relocate.
 func (p *postCalls) relocate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
 	storage, _ := p.storage.get()
 	if s := p.book.Find(key); s.Address.Attached && !storage.Has(s.Address.Channel) {
 		p.noteRefused(key.Number)
-		return s, nil // no look-up is needed, because a post outside the storage channels never moves
+		return s, nil // the cached location is still right: TelePlay only moves files that are in its storage channels
 	}
 	if s := p.book.Relocate(ctx, key, p.locateIfLed); !s.Address.IsZero() || key.Number < 0 {
 		return s, nil
@@ -102,8 +106,8 @@ func (p *postCalls) locateIfLed(ctx context.Context, key posts.Key) (teleplay.Se
 	return p.locateInLibrary(ctx, key)
 }
 
-// locateInLibrary asks the leader's catalog where a post is. Viewers are shown the message of a teleplay.Error, but errors between
-// nodes are not meant for them. So it turns each error except errNoSuchPost into a plain error.
+// locateInLibrary asks the leader's catalog where a post is in Telegram. It converts each teleplay.Error except errNoSuchPost into a plain error.
+// Otherwise viewers would see internal messages between nodes, because the API shows the text of a teleplay.Error.
 func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s teleplay.Segment, err error) {
 	s, err = askAboutPost(ctx, p.cluster, locateCall, key)
 	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Code != errNoSuchPost.Code {
@@ -112,12 +116,13 @@ func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s telep
 	return s, err
 }
 
-// isOriginal reports whether an edited post still has the document that the library stored in it. It implements telegram.Options.IsOriginal.
+// isOriginal reports whether document, the id of the file that is now in an edited Telegram post, is the id that the catalog has for that post. It
+// implements telegram.Options.IsOriginal.
 func (p *postCalls) isOriginal(ctx context.Context, post int32, document int64) (bool, error) {
 	return p.book.IsOriginal(ctx, post, document, p.documentIn)
 }
 
-// documentIn asks the leader's catalog which document the library has stored in a post.
+// documentIn asks the leader's catalog for the id of the Telegram document (the file) that a post should contain.
 func (p *postCalls) documentIn(ctx context.Context, post int32) (document int64, err error) {
 	return askAboutPost(ctx, p.cluster, documentCall, posts.Key{Number: post})
 }
@@ -141,7 +146,8 @@ func askAboutPost[Response any](ctx context.Context, c *Cluster, call Call[[]byt
 	}
 }
 
-// noteMissing queues a report that a post has lost its file. If the queue is full, the report is dropped; a later download repeats it.
+// noteMissing queues a report to the leader that a post's file is gone from Telegram. If the queue is full, the report is dropped. The next failed
+// download of that post reports it again.
 func (p *postCalls) noteMissing(post int32) {
 	select {
 	case p.missing <- post:
@@ -153,8 +159,8 @@ func (p *postCalls) noteMissing(post int32) {
 // send the leader a report for each failed download.
 const refusalPause = 10 * time.Second
 
-// noteRefused tells the leader that the bots were refused access to an attached post. The leader then checks at once whether the
-// post's channel is lost. If so, viewers get another version of the film.
+// noteRefused tells the leader that Telegram denied the bots access to a post in an attached channel (a person's channel that TelePlay only reads). The
+// leader then checks at once whether the whole channel is inaccessible. If so, viewers get another version of the film.
 func (p *postCalls) noteRefused(post int32) {
 	if last := p.refusedAt.Load(); last == nil || time.Since(*last) >= refusalPause {
 		p.refusedAt.Store(new(time.Now()))
@@ -162,7 +168,7 @@ func (p *postCalls) noteRefused(post int32) {
 	}
 }
 
-// ReportMissing sends the queued reports of posts without a file to the leader, until ctx ends.
+// ReportMissing tells the leader about each Telegram post that noteMissing has queued because its file is gone or inaccessible. It runs until ctx ends.
 func (b *Bots) ReportMissing(ctx context.Context) {
 	p := b.posts
 	for {
@@ -177,8 +183,9 @@ func (b *Bots) ReportMissing(ctx context.Context) {
 	}
 }
 
-// downloaders returns the nodes that may download a chunk, in the order in which to try them. If the post is outside the first storage
-// channel, the list must include nodes of other sites. The ring adds those only for an id with a tag, so downloaders sets a dummy tag.
+// downloaders returns the nodes that can be asked to download a chunk from Telegram, best first. If the chunk's post is outside the first storage
+// channel, it is possible that only bots at other sites have access, so those sites' nodes must be included. Ring.Downloaders includes them whenever
+// id.Tag is not 0, so this function sets a dummy Tag.
 func (p *postCalls) downloaders(id teleplay.ChunkID) []string {
 	if id.Tag == 0 && p.mayHaveAddress(id) {
 		id.Tag = 1
@@ -186,7 +193,8 @@ func (p *postCalls) downloaders(id teleplay.ChunkID) []string {
 	return p.cluster.Ring.Downloaders(id)
 }
 
-// mayHaveAddress reports whether a chunk's post may be outside the first storage channel: its address is cached, or the library has moved.
+// mayHaveAddress reports whether a chunk's post might be outside the first storage channel. That is so if the library has ever moved to another storage
+// channel, or if this node has cached an explicit address (channel and message id) for the post.
 func (p *postCalls) mayHaveAddress(id teleplay.ChunkID) bool {
 	storage, _ := p.storage.get()
 	return len(storage.Later) > 0 || !p.book.Find(id.Key()).Address.IsZero()

@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// removedCall sends a node the list of the removed nodes.
+// removedCall sends a node the list of nodes that were removed from the cluster.
 const removedCall Call[[]machines.Removed, None] = "removed"
 
 // removedNodes is the list of nodes that administrators have removed, as last received from the leader. No node waits for
@@ -31,8 +31,8 @@ func (r *removedNodes) has(id ring.NodeID) bool {
 	return string(id) != r.cluster.Self && (r.isUninvited(id) || r.contains(func(n machines.Removed) bool { return n.Node == string(id) }))
 }
 
-// byPerson reports whether an administrator has removed a node. It returns false for a node that is only locked out because it was
-// never invited. The record of the copies on a machine's disk is discarded only in the first case.
+// byPerson reports whether an administrator has removed the node. It returns false for a node that is locked out only because it was never invited. The
+// difference matters: the cluster forgets which chunks a removed node has, but remembers those of an uninvited node.
 func (r *removedNodes) byPerson(id string) bool {
 	return r.contains(func(n machines.Removed) bool { return n.Node == id && !n.Uninvited })
 }
@@ -42,14 +42,14 @@ func (r *removedNodes) isUninvited(id ring.NodeID) bool {
 	return admitted != nil && *admitted != nil && r.cluster.Leads() && !slices.Contains(*admitted, string(id))
 }
 
-// trusts reports whether a node with this key may connect. The ring must trust the key. The leader also rejects removed nodes: such
-// a node keeps running if the news of its removal has not reached it.
+// trusts reports whether a node with this key is allowed to connect, which requires that Ring.Trusted accepts the key. On the leader, it also returns
+// false for removed nodes, because a node that has not heard of its removal keeps running.
 func (r *removedNodes) trusts(key [32]byte) bool {
 	return r.cluster.Ring.Trusted(key) && (r.list.Load() == nil || !r.cluster.Leads() || !r.has(ring.Fingerprint(key).ID()))
 }
 
-// take stores the list of removed nodes, and calls forget for those that an administrator has removed. If this node is in
-// the list, it marks itself as removed and stops.
+// take stores the list of removed nodes, and calls forget for each node that an administrator has removed. If this node is in the list, take records the
+// removal in the data directory and stops the node.
 func (r *removedNodes) take(list []machines.Removed, forget func(node string)) {
 	c := r.cluster
 	r.list.Store(&list)
@@ -66,10 +66,12 @@ func (r *removedNodes) take(list []machines.Removed, forget func(node string)) {
 	}
 }
 
-// tellAll adds the uninvited nodes to the list of removed ones, applies it here, and sends it to all running nodes. Only the leader calls it.
+// tellAll tells all running nodes, including this one, which nodes are removed from the cluster. These are the nodes in list, plus the uninvited ones:
+// those missing from the allowlist admitted, unless that is nil. Only the leader calls tellAll.
 func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, admitted []string, forget func(node string)) {
 	c := r.cluster
-	// With SQLite, the leader is in this list only if the library was restored on a removed machine. The leader must not stop itself, so drop its entry.
+	// Drop the leader from the list of removed nodes, or it would stop itself. With SQLite, the leader is only in that list if a backup was restored on
+	// a machine that had been removed earlier.
 	if c.Settings.UsesSQLite() {
 		list = slices.DeleteFunc(list, func(n machines.Removed) bool { return n.Node == c.Self })
 	}
@@ -93,11 +95,12 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, adm
 	}
 }
 
-// answer registers the handler that receives the leader's list. forget is called for each node that an administrator has removed.
+// answer registers the handler that receives the list of removed nodes from the leader. The handler calls forget for each node that an administrator has
+// removed.
 func (r *removedNodes) answer(forget func(node string)) {
 	removedCall.Handle(r.cluster, func(_ context.Context, from string, list []machines.Removed) (None, error) {
-		// Ignore the "uninvited" entries if the sender may be a former leader. Such a leader would wrongly list the machines that it does
-		// not know: the one on which the library was restored, and those invited since.
+		// If the sender might be a former leader, ignore its claims that nodes are uninvited. After a backup is restored on a new machine, the former
+		// leader knows neither that machine nor those invited later, and would wrongly lock them out.
 		s := &r.cluster.Settings
 		hasOwnLibrary := !s.JoinsCluster() && s.UsesSQLite() && s.HasLibrary()
 		if leader, _ := r.cluster.Leader(); leader != from || hasOwnLibrary {

@@ -16,10 +16,11 @@ import (
 type restart struct {
 	mu           sync.Mutex
 	next         *config.Settings // the settings for the next start; nil = no restart was requested
-	firstChannel atomic.Int64     // unless 0, the storage channel for the next start; see errOtherIdentity
+	firstChannel atomic.Int64     // the corrected id of the library's first storage channel, to use after the restart; 0 = no correction
 }
 
-// RestartWith restarts the node with the settings that prepare returns. It returns ErrStarting during another restart or a setting's trial.
+// RestartWith restarts the node with the settings that prepare returns. It returns ErrStarting if a restart is already pending, or if a changed setting
+// is still being tested and could be rolled back.
 func (c *Cluster) RestartWith(prepare func() (config.Settings, error)) error {
 	c.restart.mu.Lock()
 	defer c.restart.mu.Unlock()
@@ -42,7 +43,7 @@ func (c *Cluster) IsRestarting() bool {
 	return c.restart.next != nil
 }
 
-// NextSettings returns the settings with which the stopped node must restart, or nil if it must not.
+// NextSettings is called after the node has stopped. It returns the settings to restart with, or nil if the node should stay stopped.
 func (c *Cluster) NextSettings() *config.Settings {
 	c.restart.mu.Lock()
 	defer c.restart.mu.Unlock()
@@ -55,8 +56,8 @@ func (c *Cluster) NextSettings() *config.Settings {
 	return next
 }
 
-// drainCall shuts a node down gracefully. Its request is struct{} instead of None, because a call with None may be sent twice, and
-// the second call could stop the node again after it has restarted.
+// drainCall shuts a node down gracefully. Its request type is struct{} because calls with the request type None can be retried automatically. A retry
+// could stop the node a second time, after it has restarted.
 const drainCall Call[struct{}, None] = "drain"
 
 // drain stops this node or another one, as SIGTERM would.

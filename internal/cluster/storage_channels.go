@@ -13,29 +13,30 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// StorageChannels tracks the library's storage channels, so that a node notices a move to a new one. The leader reads them
-// from the catalog, the followers poll the leader, and each node saves them in its data directory.
+// StorageChannels tracks the list of the library's storage channels, so that a node notices when the library moves to a new channel. The leader reads
+// the list from the catalog, followers poll the leader for it, and each node saves it in its data directory.
 type StorageChannels struct {
 	cluster  *Cluster
 	changed  chan struct{} // wakes Run; signals are coalesced
 	settings *config.Settings
 	pool     *telegram.Pool
 
-	mu        sync.Mutex // serializes the calls of follow
+	mu        sync.Mutex // lets only one goroutine at a time run the method follow
 	known     atomic.Pointer[posts.Storage]
-	confirmed atomic.Bool // false while the first channel is only assumed from the settings
+	confirmed atomic.Bool // true once the library's first storage channel is known; until then, the configured channel is assumed to be it
 }
 
-// errOtherIdentity means that the library has moved, and that this node has mistaken a later storage channel for the first one. The
-// node must restart with the real first channel, because its cache's folder, its tickets and its ETags depend on that channel's id.
+// errOtherIdentity means that this node must restart, because it has mistaken a later storage channel of the library for the first one. The first
+// channel's id identifies the library, so the name of the cache folder, the playback tickets and the ETags all depend on it.
 var errOtherIdentity = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node starts again, because the library began in another storage channel.")
 
 const (
-	storageCall Call[None, posts.Storage] = "storage" // asks the leader for the library's channels
-	movedCall   Call[None, None]          = "moved"   // tells a follower that the channels have changed
+	storageCall Call[None, posts.Storage] = "storage" // asks the leader for the library's storage channels
+	movedCall   Call[None, None]          = "moved"   // tells a follower that the list of storage channels has changed
 )
 
-// A follower polls the leader for the channels every storageInterval. movedTimeout is the timeout of a movedCall.
+// storageInterval is how often a follower asks the leader for the list of storage channels. movedTimeout is the timeout for telling a follower that the
+// list has changed.
 const storageInterval, movedTimeout = 15 * time.Second, 5 * time.Second
 
 func newStorageChannels(c *Cluster, s *config.Settings, pool *telegram.Pool) *StorageChannels {
@@ -74,7 +75,8 @@ func (sc *StorageChannels) follow(storage posts.Storage) error {
 		log.Warn("this node must learn the storage channel again at its next start", "err", err)
 	}
 	if storage.First != own {
-		// Restart, and do not give the pool the new channels before that. Its downloads would be cached under the wrong library id.
+		// This node has the wrong library id (the id of the first storage channel), so it must restart. Until then, the bots must not get the new list
+		// of channels: what they download would be cached under the wrong id.
 		log.Info("this node starts again, because the library began in another storage channel", "channel", storage.First)
 		sc.cluster.restart.firstChannel.Store(storage.First)
 		sc.cluster.Stop(nil)
@@ -131,7 +133,7 @@ func (sc *StorageChannels) wakeOthers(ctx context.Context) {
 func (sc *StorageChannels) askLeader(ctx context.Context) error {
 	leader, ok := sc.cluster.Leader()
 	if sc.cluster.Leads() {
-		// A leader cannot have another library than its own. Clear any mismatch, which a late answer from the former leader may have recorded.
+		// This node leads, so clear the state "this node's library differs from the leader's". A late answer from the former leader could have set it.
 		sc.cluster.library.noteLeader(sc.cluster.library.ID())
 		return nil
 	} else if !ok {
@@ -151,9 +153,9 @@ func (sc *StorageChannels) Answer(calls LeaderCalls) {
 	storageCall.Handle(calls, func(context.Context, string, None) (posts.Storage, error) { return *sc.known.Load(), nil })
 }
 
-// inFirstChannel prepares the download of a post without an address. Such a post is in the first storage channel, but a new node may
-// mistake a later channel for the first, and would get another file. So the node asks the leader, unless one has already confirmed
-// the channel. If that fails, the download goes on only if the post's document is known, because the pool then detects a wrong file.
+// inFirstChannel keeps a download from reading the wrong channel. s names no channel, which means the library's first storage channel. But a new node
+// can mistake a later channel for the first one, so it asks the leader unless the first channel is already confirmed. If asking fails, inFirstChannel
+// returns the error, unless s has a document id with which the download can detect a wrong file.
 func (sc *StorageChannels) inFirstChannel(ctx context.Context, s teleplay.Segment) (teleplay.Segment, error) {
 	storage, confirmed := sc.get()
 	if confirmed {

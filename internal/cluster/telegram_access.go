@@ -15,8 +15,8 @@ import (
 // loses its last connection to Telegram, or has one again, it tells them within about a second.
 const accessInterval = 4 * time.Second
 
-// Announce publishes by gossip how well this node can reach Telegram, until ctx ends. It also pauses each bot for which
-// another node reports a flood wait.
+// Announce tells the other nodes by gossip how well this node can reach Telegram, until ctx ends. If another node reports that Telegram has rate-limited
+// a bot (a flood wait), Announce pauses that bot on this node too.
 func (b *Bots) Announce(ctx context.Context) {
 	c, pool := b.cluster, b.Pool
 	last, announced := ring.TelegramAccess{}, time.Time{}
@@ -31,7 +31,8 @@ func (b *Bots) Announce(ctx context.Context) {
 		access := telegramAccess(pool.Status(), time.Now())
 		access.SlowLine = pool.SlowLineRate()
 		if c.gate.IsExcluded() {
-			// Announce no access to Telegram, so that other nodes neither download through this node nor choose it as the leader.
+			// This node is out of service. It claims that it cannot reach Telegram, so that other nodes neither download through it nor choose it as the
+			// leader.
 			access = ring.TelegramAccess{}
 		}
 		if (access.Lanes > 0) != (last.Lanes > 0) || (access.SlowLine > 0) != (last.SlowLine > 0) || time.Since(announced) >= accessInterval {
@@ -41,7 +42,7 @@ func (b *Bots) Announce(ctx context.Context) {
 	}
 }
 
-// Check fails if this node cannot download. A node without a bot downloads through another node.
+// Check returns an error if this node cannot download from Telegram: through its own bots or, if it has none, through another node.
 func (b *Bots) Check() error {
 	hasBots := len(b.Pool.Status()) > 0
 	switch {
@@ -62,7 +63,8 @@ func telegramAccess(bots []telegram.BotState, now time.Time) (o ring.TelegramAcc
 		case b.State == "ready", b.State == "resting" && b.Until.Sub(now) < time.Second:
 			o.Lanes += b.Lanes
 		case b.State == "resting" && !b.Local && !b.ReportedByPeer:
-			// Announce only the pauses that Telegram has told this node of. If nodes repeated each other's reports, a pause might never end.
+			// Tell other nodes only about waits that Telegram itself demanded from this node. If nodes passed on each other's reports, a bot could stay
+			// paused forever.
 			o.Blocked = append(o.Blocked, ring.Blocked{Bot: b.Bot, Until: b.Until})
 		}
 	}

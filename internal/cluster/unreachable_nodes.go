@@ -17,10 +17,11 @@ import (
 
 const (
 	reachInterval = 2 * time.Second
-	// unreachableAfter is how long a node may be in gossip without answering before it counts as unreachable. A dead node drops out of
-	// gossip within about 10 s, so a node that is still there must be running.
+	// unreachableAfter is how long a node can fail to answer calls, while gossip still lists it, before it counts as unreachable. Gossip drops a dead
+	// node within about 10 s, so after this longer time the node must be running but unreachable.
 	unreachableAfter = 20 * time.Second
-	// forgetUnreachable is how long an unreachable node must be absent from gossip before its alarm ends. Such a node keeps leaving and rejoining.
+	// forgetUnreachable is how long an unreachable node must be absent from gossip before the alarm about it ends. Without this delay the alarm would
+	// flap, because an unreachable node keeps dropping out of gossip and rejoining.
 	forgetUnreachable = 45 * time.Second
 )
 
@@ -32,14 +33,15 @@ type unreachableNodes struct {
 }
 
 type silentNode struct {
-	first, last time.Time // when the node was first and last seen in gossip without answering
-	problem     string    // the alarm's text; "" until unreachableAfter has passed
+	first, last time.Time // the first and the latest time at which gossip listed the node although it did not answer calls
+	problem     string    // the warning that the node is unreachable; "" until it has failed to answer for unreachableAfter
 }
 
-// pulseCall is a ping. Wire answers it on each node, so it needs no handler.
+// pulseCall is a ping. It needs no handler here, because the transport between nodes (Cluster.Wire) answers it itself.
 const pulseCall Call[None, None] = "pulse"
 
-// WatchUnreachable updates Problems.Unreachable until ctx ends. A node for which isHeard returns true counts as reachable without a ping.
+// WatchUnreachable looks for nodes that are running but cannot be reached, and lists them in Problems.Unreachable, until ctx ends. If isHeard returns
+// true for a node, that node counts as reachable and is not pinged.
 func (c *Cluster) WatchUnreachable(ctx context.Context, isHeard func(ring.NodeID) bool) {
 	u := &unreachableNodes{c, c.silent, isHeard}
 	for sleep.For(ctx, reachInterval) == nil {
@@ -72,7 +74,8 @@ func (u *unreachableNodes) check(ctx context.Context, m ring.Member) {
 		n.problem = fmt.Sprintf("The node %s is running, but cannot be reached at %v, the address that it announces. "+
 			"Set CLUSTER_ADVERTISE there to an address that all nodes reach, between houses that of the VPN, and open its ports %s.",
 			m.Name, m.Gossip.Addr(), strings.Join(network.PortNames(m.Gossip.Port()), ", "))
-		// The alarm is not enough: it is logged only for the first unreachable node, and not at all while this node waits for its settings.
+		// Log each unreachable node here. The general alarm about unreachable nodes logs only the first one, and logs nothing while this node is still
+		// waiting for the leader's settings.
 		u.cluster.Log.Warn(n.problem)
 	}
 }
@@ -86,7 +89,7 @@ func (u *unreachableNodes) answers(ctx context.Context, id ring.NodeID) bool {
 	return pulse() || sleep.For(ctx, reachInterval) != nil || pulse()
 }
 
-// InventoryOf returns what an inventory knows of a node, or the zero value.
+// InventoryOf returns index's entry for a node, which describes the node and its disk. It returns the zero value if there is no entry.
 func InventoryOf(index *inventory.Index, id ring.NodeID) inventory.Node {
 	for _, n := range index.Nodes() {
 		if n.ID == string(id) {
@@ -96,8 +99,8 @@ func InventoryOf(index *inventory.Index, id ring.NodeID) inventory.Node {
 	return inventory.Node{}
 }
 
-// silentAt returns the name of a node at the given site whose disk is unknown: the node does not answer, and has never reported its
-// inventory. It returns "" if there is no such node.
+// silentAt returns the name of a node at the given site that does not answer and has never reported what is on its disk. It returns "" if there is no
+// such node.
 func (c *Cluster) silentAt(index *inventory.Index, site string) string {
 	for _, m := range c.Members()[1:] {
 		if n := InventoryOf(index, m.ID); m.Site == site && !m.Excluded && !n.Present && !n.HasInventory {

@@ -7,13 +7,13 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 )
 
-// viewersCall reports to the leader the positions of the players that are streaming steadily from a node.
+// viewersCall tells the leader the current byte offset of each player that is streaming a film steadily from the calling node.
 const viewersCall Call[[]keep.Reading, None] = "viewers"
 
 // viewersTimeout is the timeout of a viewersCall. There is no retry, because the next report replaces a lost one.
 const viewersTimeout = 3 * time.Second
 
-// ReportViewers sends the positions of this node's players to the leader.
+// ReportViewers tells the leader the current byte offset of each player that is streaming from this node.
 func (c *Cluster) ReportViewers(ctx context.Context, readings []keep.Reading) {
 	ctx, cancel := context.WithTimeout(ctx, viewersTimeout)
 	defer cancel()
