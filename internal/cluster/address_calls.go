@@ -12,14 +12,14 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// The leader makes these calls while it prepares an invitation.
+// The leader makes these calls while it prepares an invitation for a new machine to join the cluster.
 const (
-	addressesCall Call[None, network.Addresses]  = "addresses" // asks a node for its addresses
-	readdressCall Call[netip.Addr, None]         = "readdress" // makes a node advertise the given address, which must be one of its own
-	portsCall     Call[netip.AddrPort, []string] = "ports"     // asks a node which ports of the invited node it cannot reach
+	addressesCall Call[None, network.Addresses]  = "addresses" // asks a node for the IP addresses of its machine
+	readdressCall Call[netip.Addr, None]         = "readdress" // tells a node which of its own IP addresses to advertise to the other nodes
+	portsCall     Call[netip.AddrPort, []string] = "ports"     // makes a node test a newly invited node's ports; returns the unreachable ones
 )
 
-// MachineCallTimeout is the timeout of calls about addresses, ports and removed nodes.
+// MachineCallTimeout is the timeout of the calls that query or change a node's address, test its ports, ping it, or send it the list of removed nodes.
 const MachineCallTimeout = network.TestTimeout + 4*time.Second
 
 // callMachine sends a call to another node, with the timeout MachineCallTimeout.

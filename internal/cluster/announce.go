@@ -23,8 +23,8 @@ func Announcement(s *config.Settings) *ring.Announce {
 	return a
 }
 
-// newAnnouncer is for a node that has no CLUSTER_SECRET. It returns a ring that only announces the node by mDNS, so that apps find it.
-// It returns nil if other machines cannot reach the node. On an error it logs and returns nil, since the node also works unannounced.
+// newAnnouncer returns a ring.Ring whose only job is to advertise a standalone node (one without CLUSTER_SECRET) by mDNS, so that apps find the node.
+// It returns nil if other machines cannot reach the node. On an error it logs and returns nil, because the node also works without mDNS.
 func newAnnouncer(s *config.Settings, version string, log *slog.Logger) *ring.Ring {
 	o := ring.Options{
 		Bind:      netip.AddrPort(s.ClusterBind),

@@ -7,8 +7,8 @@ import (
 	api "github.com/teleplay/teleplay/node/api"
 )
 
-// streamGrace is how long streams may continue after a node of a cluster was told to stop. A film that is nearly over
-// ends in this time, and other players switch to another node.
+// streamGrace is the longest that running streams can continue after a node of a cluster was told to stop.
+// A film that is nearly over can finish in this time. The players of other films switch to another node.
 const streamGrace = 30 * time.Second
 
 // WithPeers adds the options that the API needs to work with other nodes. For a standalone node, it adds nothing.
@@ -23,7 +23,7 @@ func (c *Cluster) WithPeers(o api.Options) api.Options {
 	return o
 }
 
-// ServeAPI makes the API a handle two kinds of requests from other nodes: forwarded client requests, and the calls listed below.
+// ServeAPI passes two kinds of requests from other nodes to the given API: forwarded client requests, and the calls listed below.
 func (c *Cluster) ServeAPI(a *api.API) {
 	for name, handle := range map[Call[[]byte, []byte]]func(context.Context, []byte) ([]byte, error){
 		"ended":   func(ctx context.Context, _ []byte) ([]byte, error) { return a.EndedSessions(ctx) },

@@ -7,7 +7,8 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// Bots is a node's access to Telegram: its own bots, and what it learns from the other nodes about posts and channels.
+// Bots is a node's access to Telegram. It has the node's own bots, and asks other nodes where files are stored in Telegram and which bots can access a
+// channel.
 type Bots struct {
 	Options telegram.Options // the options with which Pool was created
 	Pool    *telegram.Pool
@@ -17,7 +18,8 @@ type Bots struct {
 	posts   *postCalls
 }
 
-// NewBots creates the bots whose tokens are in s, which must include the leader's settings. The caller runs Pool and ReportMissing.
+// NewBots creates the bots whose tokens are in s. s must already include the settings received from the leader.
+// The caller must run both Bots.Pool and Bots.ReportMissing.
 func (c *Cluster) NewBots(s *config.Settings, o telegram.Options) *Bots {
 	p := &postCalls{cluster: c, book: &c.book, missing: make(chan int32, maxMissing)}
 	o.Locate, o.Relocate, o.IsOriginal, o.OnMissing = p.locate, p.relocate, p.isOriginal, p.noteMissing
@@ -29,8 +31,8 @@ func (c *Cluster) NewBots(s *config.Settings, o telegram.Options) *Bots {
 	return b
 }
 
-// NotePosts caches the addresses of posts, so that this node can read them without asking the leader.
+// NotePosts caches where the segments' posts are in Telegram, so that this node can download them without asking the leader.
 func (b *Bots) NotePosts(segments ...teleplay.Segment) { b.cluster.book.Add(segments...) }
 
-// The engine uses a type assertion to get a node.RequestChecker. This line makes the build fail if Pool no longer implements that interface.
+// This line makes the build fail if telegram.Pool stops implementing node.RequestChecker. Nothing else would, because node.Engine uses a type assertion.
 var _ node.RequestChecker = (*telegram.Pool)(nil)

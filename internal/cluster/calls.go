@@ -13,11 +13,11 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// A Call is a typed RPC between nodes; its value is its name. Request and response are sent as JSON, except for None and []byte.
-// To add a call, declare it beside its feature, and register its handler in the feature's constructor.
+// A Call is a typed RPC between nodes. The string is the RPC's name. Request and response are sent as JSON, except for None and []byte.
+// To add a call, declare it in the file of the feature that uses it, and register its handler in that feature's constructor.
 type Call[Request, Response any] string
 
-// None is an empty request or response. A call whose request is None may be sent twice, so its handler must be idempotent.
+// None is an empty request or response. A call whose request is None can arrive twice, so its handler must be idempotent.
 type None struct{}
 
 // A Registry is where the handler of a call is registered: the Cluster if every node answers the call, LeaderCalls if only the leader does.
@@ -35,7 +35,7 @@ var (
 	ErrNotLeading = wording.Fail(teleplay.ErrUnavailable, "no_leader", texts.New("This node does not lead."))
 )
 
-// Handle registers the handler of a call, and replaces an earlier one. from is the id of the caller, or "" for this node.
+// Handle registers the handler of a call, replacing any earlier handler. The handler's argument from is the calling node's id, or "" for a local call.
 func (name Call[Request, Response]) Handle(r Registry, handle func(ctx context.Context, from string, q Request) (Response, error)) {
 	r.register(string(name), func(ctx context.Context, key [32]byte, body []byte) ([]byte, error) {
 		request, err := decode[Request](body)

@@ -14,10 +14,10 @@ import (
 // With these calls the leader asks each node whether its bots can access a channel.
 const (
 	outsideCall  Call[int64, []int64]         = "channel"  // returns the ids of the bots that are not in the channel
-	admittedCall Call[int64, refusal.Answers] = "admitted" // returns for each bot whether Telegram admits it
+	admittedCall Call[int64, refusal.Answers] = "admitted" // returns for each bot whether Telegram lets it access the channel
 )
 
-// ChannelCallTimeout is how long another node may take to check the access of its bots.
+// ChannelCallTimeout is the timeout of calls between nodes about their bots' access to a Telegram channel.
 const ChannelCallTimeout = 3 * time.Second
 
 var errNoChannel = teleplay.Fail(teleplay.ErrInvalid, "", "The body must be the id of a channel.")
@@ -54,7 +54,8 @@ func (b *Bots) WithoutAccess(ctx context.Context, channel int64) []int64 {
 	return slices.Compact(bots)
 }
 
-// AskAll returns for each bot whether Telegram admits it to a channel. It asks the other nodes only if no bot of this node is admitted.
+// AskAll returns for each bot whether Telegram lets it access a channel. If a bot of this node has access, the result has only this node's bots.
+// Otherwise AskAll also asks the other nodes about their bots.
 func (b *Bots) AskAll(ctx context.Context, channel int64) refusal.Answers {
 	answers := askBots(ctx, b.Pool, channel)
 	if answers.Together() == refusal.Admitted {
@@ -87,7 +88,7 @@ func askBots(ctx context.Context, pool *telegram.Pool, channel int64) refusal.An
 	return answers
 }
 
-// HaveLostStorage reports whether the storage channel refuses all bots of this node. Bots that cannot log in are ignored.
+// HaveLostStorage reports whether all bots of this node have lost access to the storage channel. Bots that cannot log in are ignored.
 func (b *Bots) HaveLostStorage() (lost bool) {
 	for _, bot := range b.Pool.Status() {
 		if !bot.OnlyStorageLost && bot.State != "out" {

@@ -22,10 +22,10 @@ type Chunks struct {
 	Source *node.ClusterSource // nil on a standalone node
 
 	cluster *Cluster
-	newPins chan []node.Offer // queue of newly pinned chunks, to be offered to other nodes
+	newPins chan []node.Offer // queue of newly pinned chunks (the starts and indexes of films), to be offered to other nodes
 }
 
-// OpenChunks creates the engine. It sets o.Source and o.Pinned itself. The caller must close Chunks.Engine.
+// OpenChunks creates the node.Engine, which reads files chunk by chunk. It overwrites o.Source and o.Pinned. The caller must close Chunks.Engine.
 func (c *Cluster) OpenChunks(o node.Options, bots *Bots, index *inventory.Index) *Chunks {
 	k := &Chunks{cluster: c}
 	o.Source, o.Pinned = bots.Pool, k.queuePins
@@ -49,8 +49,8 @@ func (c *Cluster) OpenChunks(o node.Options, bots *Bots, index *inventory.Index)
 	return k
 }
 
-// Share serves chunks to the other nodes and accepts their offers. weight is this node's weight in the ring; see StorageWeight. When ctx
-// ends, Share hands the hottest chunks over to other nodes, and returns. It must not be called on a standalone node.
+// Share serves chunks to the other nodes, and fetches the chunks that they offer, until ctx ends. Before it returns, it offers the most useful chunks in
+// memory to other nodes. weight sets this node's share of the cluster's chunks; see StorageWeight. Do not call Share on a standalone node.
 func (k *Chunks) Share(ctx context.Context, weight int) {
 	c := k.cluster
 	c.handlers.byName.Store(chunkRequests, chunkHandler(k.shareChunk))
@@ -70,15 +70,15 @@ func (k *Chunks) shareChunk(w teleplay.Want) (*teleplay.Chunk, peer.PendingChunk
 	return nil, loading, nil
 }
 
-// OpenStream opens a stream for the API. It first caches the addresses and documents of the file's posts, so that a stream
-// with a ticket never has to ask the leader for them.
+// OpenStream opens a stream of the range r of a file, for the API. f already says where the file's posts are in Telegram, and which documents they contain.
+// OpenStream caches that first, so that the downloads need not ask the leader for it.
 func (k *Chunks) OpenStream(client string, f teleplay.File, r teleplay.Range) api.Stream {
 	k.cluster.book.Add(f.Posts()...)
 	return k.Engine.View(client, f, r)
 }
 
-// StorageWeight returns this node's weight in the ring, from 0 (it stores nothing for other nodes) to 8: RING_WEIGHT if
-// that is set, and otherwise a weight for the size of its caches.
+// StorageWeight returns this node's weight in the ring, which sets its share of the cluster's chunks: from 0 (it stores nothing for other nodes) to 8.
+// The weight is RING_WEIGHT if that is set. Otherwise it is computed from the size of the node's caches.
 func StorageWeight(s *config.Settings, disk *cache.Disk) int {
 	size := s.MemoryCacheSize()
 	switch {
@@ -90,8 +90,7 @@ func StorageWeight(s *config.Settings, disk *cache.Disk) int {
 	return ring.Weight(size)
 }
 
-// noBots replaces the source that downloads from Telegram in a node that has no bots. It always
-// fails.
+// noBots is the chunk source that a node without bots uses instead of Telegram. Its Fetch always fails.
 type noBots struct{}
 
 func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {

@@ -1,8 +1,8 @@
 // Package cluster connects a node with the other nodes.
 //
-// A Cluster exists from the start of a node, even while the node still waits for the leader's settings. It runs gossip and
-// the port for calls between nodes, and tracks the leader. Bots, Chunks, Keeping, Machines and Hold need the leader's
-// settings, so they are created later. Each registers the handlers of its own calls; see Call.
+// A Cluster is created when a node starts, before the node has received the leader's settings. It runs gossip, serves calls from other nodes, and tracks the
+// leader. The types Bots, Chunks, Keeping, Machines and Hold need the leader's settings, so they are created later. Each of these types registers the
+// handlers of its own calls; see Call.
 package cluster
 
 import (
@@ -30,9 +30,10 @@ type Options struct {
 	Settings config.Settings // this node's own settings, without those from the leader
 	Version  string          // TelePlay's version
 	Network  Network
-	// Stop stops this node as SIGTERM does. The cause is nil, or api.ErrRestart if the node starts again at once.
+	// Stop stops this node as SIGTERM does. Pass api.ErrRestart as the cause to restart the node, or nil to only stop it.
 	Stop context.CancelCauseFunc
-	// OnTrial reports whether the node is testing a changed setting (see settings.Trial). Other restarts are refused meanwhile.
+	// OnTrial reports whether the node is testing a changed setting, which it rolls back on failure (see settings.Trial).
+	// During that test, the node refuses requests to restart.
 	OnTrial func() bool
 	Log     *slog.Logger
 }
@@ -49,15 +50,15 @@ type Cluster struct {
 	announcer *ring.Ring   // announces a standalone node by mDNS; nil = nothing to announce
 	listener  net.Listener // the port for other nodes
 	handlers  handlers
-	book      postcheck.Book // cache of the addresses of posts
+	book      postcheck.Book // caches where in Telegram each post (a message with a file) is
 
 	gate        gate
 	library     libraryIdentity
 	removed     removedNodes
 	restart     restart
 	lastLeader  atomic.Pointer[config.LastLeader]
-	unreachable atomic.Pointer[string]      // the last result of WatchUnreachable
-	silent      map[ring.NodeID]*silentNode // only WatchUnreachable uses it, and only one call of it runs at a time
+	unreachable atomic.Pointer[string]      // the text for Problems.Unreachable, set by WatchUnreachable
+	silent      map[ring.NodeID]*silentNode // needs no lock: only WatchUnreachable uses this map, and never runs concurrently
 }
 
 // Open opens the port for other nodes, if CLUSTER_SECRET is set. The node joins the cluster only in Run.
@@ -128,7 +129,7 @@ func (c *Cluster) connect() error {
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.Ring.Snapshot().Owners(id)
-			// If the owner does not download from Telegram itself, any other node may be asked in its place.
+			// This node also counts as an owner if the real owner does not download from Telegram, because any node can then be asked for the chunk.
 			return string(p.Owner) == c.Self || string(p.Successor) == c.Self || !c.Ring.Downloads(p.Owner)
 		},
 		Calls:   c.callHandler,
@@ -143,7 +144,7 @@ func (c *Cluster) connect() error {
 
 var _ node.Peers = (*peer.Wire)(nil)
 
-// requestGrace is how long a stopping node still answers running requests of other nodes, after its own streams have ended.
+// requestGrace is the longest that a stopping node waits for requests from other nodes to finish. The wait begins after its own streams have ended.
 const requestGrace = 3 * time.Second
 
 // Run keeps this node in the cluster until ctx ends. A standalone node only announces itself by mDNS.
@@ -176,11 +177,11 @@ func (c *Cluster) Run(ctx context.Context) error {
 
 // Problems describes what is wrong with a node's membership. Each string is the text of an alarm, or "" if the problem does not exist.
 type Problems struct {
-	WrongLibrary  string // the leader has another library
-	OtherVersion  string // the leader, or one of its followers, has another teleplay.Protocol
+	WrongLibrary  string // the leader's library is not the one that this node belongs to
+	OtherVersion  string // the leader and a follower have different protocol versions (teleplay.Protocol)
 	Unreachable   string // a running node does not answer at its address
 	HTTPS         string // automatic HTTPS does not work
-	UnusedLibrary bool   // this node is a follower, although its own database has files
+	UnusedLibrary bool   // this node's own database has files, but they are ignored because another node leads
 }
 
 // Problems returns the current problems of this node.

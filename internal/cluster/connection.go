@@ -9,14 +9,15 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Connection reports, for clients, whether a site can reach Telegram and at what rate. An empty site means this node's site.
+// Connection returns whether a site (the nodes on one local network) can reach Telegram, and its download rate. site "" means this node's site.
 func (b *Bots) Connection(site string) api.Connection {
 	connected := slices.ContainsFunc(b.Pool.Status(), func(bot telegram.BotState) bool { return bot.Lanes > 0 })
 	return siteConnection(site, api.Connection{Telegram: connected, Rate: b.Pool.LineRate()}, b.cluster.Members())
 }
 
-// siteConnection computes the result of Bots.Connection. members[0] is this node, and own is this node's connection. Other nodes
-// report their rate only if their line is slow. A site without a bot reaches Telegram through the other sites.
+// siteConnection returns whether a site (the nodes on one local network) can reach Telegram, and its download rate. members[0] is this node, and own is this
+// node's connection. The rate of another node is known only if its internet connection is slow. A site without a bot counts as connected if any other site
+// is, because it downloads through the other sites.
 func siteConnection(site string, own api.Connection, members []ring.Member) (c api.Connection) {
 	site = cmp.Or(site, members[0].Site)
 	if site == members[0].Site {
@@ -35,7 +36,7 @@ func siteConnection(site string, own api.Connection, members []ring.Member) (c a
 	return c
 }
 
-// reachesTelegram reports whether a running node has a connection to Telegram. A bot in a flood wait counts as connected.
+// reachesTelegram reports whether m is running and has a bot that is connected to Telegram. A bot that Telegram is rate-limiting counts as connected.
 func reachesTelegram(m ring.Member) bool {
 	return m.State != ring.Gone && m.TelegramAccess.Lanes+len(m.TelegramAccess.Blocked) > 0
 }

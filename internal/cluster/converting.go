@@ -21,17 +21,18 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// maxSkimmed is the most bytes of one file that the converter may download for an ingest job. A normal job needs less. These
-// downloads bypass the cache, because otherwise reading thousands of old films would evict the films that people watch.
+// maxSkimmed limits how many bytes of one file the converter downloads for a background job, such as making a thumbnail. A normal job needs less.
+// These downloads bypass the cache. Otherwise jobs for thousands of old films would evict the films that people watch.
 const maxSkimmed = 128 << 20
 
-// convertStream is the name of the streamed call between two converters.
+// convertStream is the name of the call that one node's media converter sends to another node's. Its response is streamed.
 const convertStream = "convert"
 
 // convertCalls connects this node's converter to those of the other nodes. It implements convert.Cluster.
 type convertCalls struct{ cluster *Cluster }
 
-// OpenConverter returns the node's converter, which accepts no new jobs after ctx has ended. closeService ends all its processes.
+// OpenConverter returns the node's media converter, which accepts no new jobs after ctx has ended.
+// The returned function closeService stops the converter and all its child processes.
 func (c *Cluster) OpenConverter(
 	ctx context.Context, s *config.Settings, chunks *Chunks, readings *keep.Readings, tracker *playing.Tracker,
 ) (_ *convert.Service, closeService func()) {
@@ -44,7 +45,7 @@ func (c *Cluster) OpenConverter(
 		Background: func(ctx context.Context, f teleplay.File) *seekable.File {
 			c.book.Add(f.Posts()...)
 			if c.Ring != nil && !c.Ring.CanFetch(ring.NodeID(c.Self)) {
-				// Skim downloads with this node's own bots. This node cannot download, so read through the other nodes instead.
+				// This node cannot download from Telegram, which engine.Skim requires. engine.Background reads through the other nodes instead.
 				return engine.Background(ctx, f)
 			}
 			return engine.Skim(ctx, f, maxSkimmed)
@@ -99,8 +100,8 @@ func (c *Cluster) OpenConverter(
 	return service, func() { stop(); trial.Wait(); service.Close() }
 }
 
-// programID returns a non-zero id for this node's ffmpeg or vips. Whenever a new id appears, failed tasks are retried once. That retry
-// may run on a node that still has the old program. So the id also depends on the node, and each node's upgrade causes another retry.
+// programID returns a non-zero id for the version of ffmpeg or vips on this node. Failed tasks are retried once whenever a new id appears in the cluster.
+// The id includes the node's id, so that upgrading each node triggers a retry of its own. A single retry could run on a node that is not upgraded yet.
 func (k *convertCalls) programID(fingerprint string) uint32 {
 	return max(1, crc32.ChecksumIEEE([]byte(k.cluster.Self+fingerprint)))
 }

@@ -14,12 +14,12 @@ import (
 
 // Network lets tests replace the network with a simulated one. Where a function is nil, the real network is used.
 type Network struct {
-	Listen  func(address string) (net.Listener, error)                  // for clients and other nodes
-	Dial    func(ctx context.Context, address string) (net.Conn, error) // to another node
+	Listen  func(address string) (net.Listener, error)                  // opens the ports for clients and for other nodes
+	Dial    func(ctx context.Context, address string) (net.Conn, error) // connects to another node
 	NewRing func(ring.Options) (*ring.Ring, error)
 }
 
-// Open listens at an address: with n.Listen if that is set, and otherwise with system.
+// Open returns a listener for address. It calls n.Listen if that is set, and otherwise the given function system.
 func (n Network) Open(address string, system func(string) (net.Listener, error)) (net.Listener, error) {
 	if n.Listen != nil {
 		return n.Listen(address)

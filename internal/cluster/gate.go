@@ -20,19 +20,20 @@ import (
 // The node returns to service only when a compatible leader appears. It is not enough that the incompatible leader goes away.
 type gate struct {
 	cluster     *Cluster
-	otherLeader atomic.Pointer[ring.Member] // the last leader, if its protocol differs from this node's; otherwise nil
+	otherLeader atomic.Pointer[ring.Member] // the most recent leader, if its protocol version differs from this node's; otherwise nil
 
 	mu        sync.Mutex
-	announced bool // whether gossip says that this node is excluded
+	announced bool // the value of IsExcluded (this node is out of service) that was last published by gossip
 }
 
-// Protocol, ProtocolOf, Library and IsExcluded implement peer.Options.Gate, with which Wire refuses requests between incompatible nodes.
+// The next four methods implement the interface of peer.Options.Gate. peer.Wire uses them to refuse requests between nodes whose protocol versions or
+// libraries differ.
 func (g *gate) Protocol() int              { return g.cluster.Ring.Protocol() }
 func (g *gate) ProtocolOf(node string) int { return g.cluster.Ring.ProtocolOf(ring.NodeID(node)) }
 func (g *gate) Library() int64             { return g.cluster.library.ID() }
 func (g *gate) IsExcluded() bool           { return g.otherLeader.Load() != nil || g.cluster.library.isWrong() }
 
-// run compares the leader's protocol with this node's after each change in gossip, until ctx ends.
+// run checks whether the leader has the same protocol version as this node. It repeats the check after each change in gossip, until ctx ends.
 func (g *gate) run(ctx context.Context) {
 	for {
 		changed := g.cluster.Ring.Changed()
@@ -58,7 +59,7 @@ func (g *gate) noteLeader(leader ring.Member) {
 	}
 }
 
-// announce publishes the result of IsExcluded by gossip, if it has changed.
+// announce tells the other nodes by gossip whether this node is out of service (IsExcluded). It does nothing if that has not changed.
 func (g *gate) announce() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -68,7 +69,7 @@ func (g *gate) announce() {
 	}
 }
 
-// check returns the error that clients get while this node is excluded, or nil.
+// check returns an error for clients if this node is out of service because the leader has another protocol version or library. Otherwise it returns nil.
 func (g *gate) check() error {
 	if leader := g.otherLeader.Load(); leader != nil {
 		return upgradeError(g.cluster.Member(g.cluster.Self), *leader)
@@ -79,7 +80,8 @@ func (g *gate) check() error {
 	return nil
 }
 
-// refusalFor returns the error for client requests that are forwarded by a node with another protocol.
+// refusalFor returns the "upgrade TelePlay" error with which this node rejects a forwarded client request.
+// node is the id of the forwarding node, whose protocol version differs from this node's.
 func (g *gate) refusalFor(node string) error {
 	return upgradeError(g.cluster.Member(node), g.cluster.Member(g.cluster.Self))
 }
@@ -98,8 +100,8 @@ func byProtocol(a, b ring.Member) (earlier, later ring.Member) {
 	return a, b
 }
 
-// problem returns the text of Problems.OtherVersion, or "". On the leader, the text names each follower that has another protocol
-// version, because that follower may not have noticed the mismatch itself.
+// problem returns the alarm text for Problems.OtherVersion, or "" if the protocol versions match. On the leader, the text names each follower with another
+// version, because such a follower might not have noticed the mismatch itself.
 func (g *gate) problem() string {
 	c := g.cluster
 	if leader := g.otherLeader.Load(); leader != nil {

@@ -8,9 +8,9 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Generations tracks the library's latest generation, a number that grows with each restore; see teleplay.Lineage. The
-// node learns it from its database, from the pinned list of backups and by gossip, and saves it in its data directory. The
-// node neither leads nor follows a library of an earlier generation.
+// Generations tracks the library's latest generation, a number that grows each time the library is restored from a backup; see teleplay.Lineage.
+// The node learns the number from its database, from gossip, and from the list of backups that is pinned in the storage channel. It saves the number in its
+// data directory. It refuses to lead with a database of an earlier generation, and to follow a leader that has one.
 type Generations struct {
 	cluster *Cluster
 
@@ -18,8 +18,8 @@ type Generations struct {
 	saved uint64
 }
 
-// open loads the saved generation. It must be called before the node joins its cluster, so that the node's first gossip already has
-// the generation. A leader of an older generation then learns at once that it is outdated.
+// open loads the library's generation (a number that grows with each restore) from the data directory. Call it before the node joins its cluster, so that the
+// node's first gossip message has the number. A leader with a lower number then learns at once that its database is outdated.
 func (g *Generations) open(c *Cluster) {
 	g.cluster, g.saved = c, c.Settings.KnownGeneration()
 	if c.Ring != nil && g.saved > 0 {
@@ -27,7 +27,7 @@ func (g *Generations) open(c *Cluster) {
 	}
 }
 
-// Learn records a generation, and returns the latest one that is known.
+// Learn saves the given generation of the library if it is the highest so far. It returns the highest generation that this node knows, including from gossip.
 func (g *Generations) Learn(generation uint64) uint64 {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -47,15 +47,16 @@ func (g *Generations) Learn(generation uint64) uint64 {
 	return g.saved
 }
 
-// Latest returns the latest generation that is known.
+// Latest returns the highest generation of the library that this node knows. The generation grows with each restore from a backup.
 func (g *Generations) Latest() uint64 { return g.Learn(0) }
 
-// run saves each newer generation that arrives by gossip, until ctx ends.
+// run watches gossip until ctx ends. Whenever another node reports a higher generation of the library, run saves that number in the data directory.
 func (g *Generations) run(ctx context.Context) {
 	g.cluster.WaitGossip(ctx, func() bool { g.Latest(); return false })
 }
 
-// EarlierLeader returns a running node that still leads an earlier generation, or the zero value.
+// EarlierLeader returns a running node that still acts as the leader, although its database is from before the library's latest restore.
+// It returns the zero value if there is no such node.
 func (g *Generations) EarlierLeader() ring.Member {
 	if g.cluster.Ring == nil {
 		return ring.Member{}

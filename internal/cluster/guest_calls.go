@@ -10,7 +10,8 @@ import (
 // that made its invitation, but another node may lead by now.
 const guestCall Call[[]byte, []byte] = "guest"
 
-// handleGuest forwards a guest's request to the leader. While no node leads, it returns ErrStarting, so that the guest retries.
+// handleGuest forwards to the leader a request from a guest: an invited machine that has not joined the cluster yet.
+// While there is no leader, it returns ErrStarting, so that the guest retries.
 func (c *Cluster) handleGuest(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
 	answer, err := guestCall.AskLeader(ctx, c, body)
 	if err == ErrNotLeading {

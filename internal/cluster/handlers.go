@@ -11,13 +11,13 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// handlers is the registry of handlers for the requests of other nodes. The parts of a node register theirs while the node starts.
+// handlers is the registry of handlers for requests from other nodes. Each component of a node registers its handlers while the node starts.
 type handlers struct {
 	byName sync.Map                    // each value is a peer.CallHandler, a peer.StreamHandler, a chunkHandler or an *api.API
 	leader atomic.Pointer[LeaderCalls] // nil = this node does not lead
 }
 
-// These are the keys in handlers.byName for requests for chunks and for forwarded client requests, which are not Calls.
+// These keys of handlers.byName are for the two kinds of requests that are not Calls: requests for chunks, and forwarded client requests.
 const chunkRequests, clientRequests = "chunks", "api"
 
 type chunkHandler func(teleplay.Want) (*teleplay.Chunk, peer.PendingChunk, error)
@@ -32,19 +32,19 @@ func registered[Handler any](c *Cluster, name string) Handler {
 func (c *Cluster) register(name string, h peer.CallHandler)    { c.handlers.byName.Store(name, h) }
 func (l LeaderCalls) register(name string, h peer.CallHandler) { l[name] = h }
 
-// SetLeading marks this node as the leader and activates the handlers in calls, until end is called.
+// SetLeading marks this node as the leader and activates the handlers in calls. The returned function end undoes both.
 func (c *Cluster) SetLeading(calls LeaderCalls) (end func()) {
 	c.handlers.leader.Store(&calls)
 	return func() { c.handlers.leader.Store(nil) }
 }
 
-// Leads reports whether this node is the leader. The method Leader relies on gossip, so it may disagree for a moment.
+// Leads reports whether this node is the leader. Cluster.Leader can briefly give a different answer, because it relies on gossip.
 func (c *Cluster) Leads() bool { return c.handlers.leader.Load() != nil }
 
 var errEarlierGeneration = teleplay.Fail(teleplay.ErrConflict, "not_leader", "The library has a later generation than the one that the caller leads.")
 
-// callHandler returns the handler for an incoming call. The handler rejects calls from a stale leader (one of an earlier
-// generation), which could otherwise release kept chunks or remove this node.
+// callHandler returns the handler for an incoming call. The handler rejects calls from a stale leader, whose database is from before the library's latest
+// restore. Such a leader could otherwise make this node give up chunks that are kept at home, or remove this node from the cluster.
 func (c *Cluster) callHandler(name string) peer.CallHandler {
 	handle := registered[peer.CallHandler](c, name)
 	if calls := c.handlers.leader.Load(); calls != nil && handle == nil {
@@ -57,7 +57,7 @@ func (c *Cluster) callHandler(name string) peer.CallHandler {
 		case handle != nil:
 			return handle(ctx, from, body)
 		case c.apiHandler() == nil:
-			// The node is still starting, because the API's handler is registered last.
+			// The API's handler is registered last. It is still missing, so this node is still starting.
 			return nil, ErrStarting
 		}
 		return nil, ErrNotLeading

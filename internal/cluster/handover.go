@@ -8,22 +8,21 @@ import (
 )
 
 const (
-	// offerTimeout is how long other nodes may take to fetch the chunks that this node has offered,
-	// both while this node runs and when it stops.
+	// offerTimeout is the longest that this node waits for other nodes to fetch the chunks that it has offered to them.
 	offerTimeout = 10 * time.Second
-	// copyDelay is how long this node waits after a change of the ring before it offers its pinned chunks to their new owners. The delay
-	// avoids needless copies when a node merely restarts: that node is usually back by then.
+	// copyDelay is how long this node waits after a change of the ring before it offers its pinned chunks (the starts and indexes of films) to the nodes that
+	// now own them. A node that only restarts is usually back within this time, so its restart causes no copying.
 	copyDelay = 30 * time.Second
 )
 
 // maxNewPins is the capacity of the queue Chunks.newPins.
 const maxNewPins = 32
 
-// offerCall offers chunks to a node, which fetches those that it lacks. The response says how many of the chunks it then has.
+// offerCall offers chunks to another node, which fetches those that it lacks. The response is the number of offered chunks that the receiver has afterwards.
 const offerCall Call[[]node.Offer, int] = "offer"
 
-// handOver is called when this node stops. It offers the most useful chunks in its memory cache to their next owners. Otherwise
-// those nodes would have to download the films that people are watching from Telegram again.
+// handOver offers the most useful chunks in the memory cache to the nodes that will own them after this node has stopped. It runs during shutdown.
+// Without it, those nodes would have to download the chunks from Telegram again while people are watching.
 func (k *Chunks) handOver() {
 	ctx, cancel := context.WithTimeout(context.Background(), offerTimeout)
 	defer cancel()
@@ -60,8 +59,8 @@ func (k *Chunks) copyPins(ctx context.Context) {
 	}
 }
 
-// queuePins queues newly pinned chunks for copyPins, and never blocks. If the queue is full, copyPins offers these chunks
-// only after the next change of the ring, together with all other pinned chunks.
+// queuePins queues newly pinned chunks (the starts and indexes of films), so that copyPins offers them to other nodes. It never blocks: if the queue is full,
+// it drops the list. copyPins still offers those chunks later, because it offers all pinned chunks after each change of the ring.
 func (k *Chunks) queuePins(list []node.Offer) {
 	select {
 	case k.newPins <- list:

@@ -12,38 +12,40 @@ import (
 )
 
 const (
-	// shortestHold is the minimum length of a hold (see Hold). Until the leader has heard that Telegram refuses some bots, it still
-	// answers that eviction is safe. Such an outdated answer must not end the hold.
+	// shortestHold is the minimum time for which cache eviction stays suspended after Telegram has refused a node's bots access to the storage channel.
+	// The leader needs time to learn of the refusal. Until then it still answers that eviction is safe, and this node must ignore that answer.
 	shortestHold = 2 * ChannelCallTimeout
-	// safeInterval is how often a node that is evicting asks the leader whether that is still safe, in case the node has missed a refusedCall.
+	// safeInterval is how often a follower asks the leader whether cache eviction is still safe, while eviction is allowed.
+	// This polling is a fallback for a missed refusedCall, the message that suspends eviction.
 	safeInterval = 15 * time.Second
-	// spaceToLead is the free disk space that opening the catalog may need. A node with less space may skip the hold at its start.
-	// Otherwise it could be stuck: it must evict before it can lead, but only a leader can end the hold and allow eviction.
+	// spaceToLead is the free disk space that a node needs to open the catalog and so become the leader.
+	// Normally a starting node evicts nothing from its cache until a leader allows it. With a full disk it could then never become that leader.
+	// So with less free space, a node that can lead evicts at once, unless it knows of a lost or replaced storage channel.
 	spaceToLead = 16 << 20
 )
 
-// Hold suspends eviction from this node's disk cache while a storage channel may be lost, because the cache may then have the last copy of a
-// file. A node cannot tell which chunks matter, so it keeps all. New chunks that do not fit are cached only in memory.
+// Hold suspends eviction from this node's disk cache while access to a storage channel is in doubt, because the cache might have the last copy of a file. A
+// node cannot tell which chunks are last copies, so it keeps all. New chunks that do not fit are cached only in memory.
 //
-// A hold begins when the node starts, and when Telegram refuses the bots of any node. Only the leader ends it. An excluded
-// node (see gate) also evicts nothing.
+// Eviction is suspended when the node starts, and when Telegram refuses any node's bots access to the storage channel. It resumes only when the leader says
+// that it is safe. It is also suspended while this node is out of service because it is incompatible with the leader (see gate).
 type Hold struct {
 	cluster *Cluster
 	bots    *Bots
 
 	mu        sync.Mutex
 	safe      bool      // the leader's last answer: true = eviction is allowed
-	doubtedAt time.Time // when this node last learned that some node's bots are refused
-	reported  bool      // whether this node has told the others that its bots are refused
+	doubtedAt time.Time // when this node last learned that Telegram refuses some node's bots access to the storage channel
+	reported  bool      // whether this node has told the other nodes that its bots have lost access to the storage channel
 }
 
 const (
-	refusedCall Call[None, None] = "refused" // tells a node that a storage channel may be lost
-	doubtCall   Call[None, None] = "doubt"   // makes the leader check the storage channel again
-	safeCall    Call[None, bool] = "safe"    // asks the leader whether this node may evict
+	refusedCall Call[None, None] = "refused" // tells a node to suspend cache eviction, because access to a storage channel is in doubt
+	doubtCall   Call[None, None] = "doubt"   // makes the leader check again whether any bot can access the storage channel
+	safeCall    Call[None, bool] = "safe"    // asks the leader whether it is safe to evict chunks from the disk cache
 )
 
-// NewHold creates the Hold of a starting node. s must include the leader's settings.
+// NewHold creates the Hold, which suspends cache eviction, for a starting node. s must already include the settings received from the leader.
 func (c *Cluster) NewHold(s *config.Settings, bots *Bots) *Hold {
 	h := &Hold{cluster: c, bots: bots}
 	if free, err := cache.FreeSpace(string(s.DataDir)); err == nil && free < spaceToLead && !s.JoinsCluster() {
@@ -54,7 +56,8 @@ func (c *Cluster) NewHold(s *config.Settings, bots *Bots) *Hold {
 	return h
 }
 
-// AnswerHoldCalls registers the leader's handlers for doubtCall and safeCall. watch returns the refusal.Watch of the current storage channel.
+// AnswerHoldCalls registers the leader's handlers for doubtCall and safeCall, through which nodes learn whether cache eviction is safe.
+// watch returns the refusal.Watch that monitors the bots' access to the current storage channel.
 func AnswerHoldCalls(calls LeaderCalls, watch func() *refusal.Watch) {
 	doubtCall.Handle(calls, func(context.Context, string, None) (None, error) { watch().Doubt(); return None{}, nil })
 	safeCall.Handle(calls, func(context.Context, string, None) (bool, error) { return watch().IsSafe(), nil })
@@ -68,7 +71,8 @@ func (h *Hold) IsOn() bool {
 	return !h.safe || (refused && !h.reported) || h.cluster.gate.IsExcluded()
 }
 
-// Run begins and ends holds until ctx ends. It checks this node's bots each second, polls the leader, and broadcasts a new refusal.
+// Run suspends and resumes cache eviction until ctx ends. It regularly asks the leader whether eviction is safe. Each second it checks whether this node's
+// bots have lost access to the storage channel. When that happens, it tells all other nodes to suspend eviction too.
 func (h *Hold) Run(ctx context.Context) {
 	for asked := time.Now(); sleep.For(ctx, time.Second) == nil; {
 		refused := h.bots.HaveLostStorage()
@@ -86,14 +90,14 @@ func (h *Hold) Run(ctx context.Context) {
 		h.mu.Unlock()
 		if news || leads && !held && !safe {
 			callEach(ctx, h.cluster.otherNodes(), ChannelCallTimeout, func(ctx context.Context, node string) {
-				_, _ = refusedCall.Send(ctx, h.cluster, node, None{}) // a node that misses the call polls the leader anyway
+				_, _ = refusedCall.Send(ctx, h.cluster, node, None{}) // errors are ignored: each node also polls the leader
 			})
 		}
 	}
 }
 
-// askLeader asks the leader whether this node may evict. If no leader answers, it returns true only if eviction was allowed until
-// now (held is false) and this node can still download.
+// askLeader asks the leader whether cache eviction is safe, and returns the answer. held says whether eviction is suspended now.
+// If no leader answers, askLeader returns true only if held is false and this node can still download from Telegram.
 func (h *Hold) askLeader(ctx context.Context, held bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, ChannelCallTimeout)
 	defer cancel()
@@ -103,7 +107,7 @@ func (h *Hold) askLeader(ctx context.Context, held bool) bool {
 	return !held && h.bots.Check() == nil
 }
 
-// doubt begins a hold. If this node leads, it also makes the leader check the storage channel again.
+// doubt suspends cache eviction on this node. If this node is the leader, doubt also starts a new check of the bots' access to the storage channel.
 func (h *Hold) doubt(ctx context.Context) {
 	if h.cluster.Leads() {
 		// This is a local call. It fails only if this node has just stopped leading, so the error is ignored.

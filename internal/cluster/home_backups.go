@@ -30,7 +30,7 @@ func (c *Cluster) fetchBackups(ctx context.Context) {
 	homecopy.Follower{Dir: homecopy.In(string(c.Settings.DataDir)), Node: c.Settings.Name(), Call: call, Log: c.Log}.Run(ctx)
 }
 
-// pieceCall asks any node for a piece of one of its backups.
+// pieceCall asks a node, whether leader or follower, for a piece of a backup file on that node's disk.
 const pieceCall Call[[]byte, []byte] = "backup-piece"
 
 func (c *Cluster) answerPieceCalls() {
@@ -39,7 +39,8 @@ func (c *Cluster) answerPieceCalls() {
 	})
 }
 
-// CollectBackups gives the leader the newer backups of its followers, until ctx ends.
+// CollectBackups runs on the leader until ctx ends. It fetches from the followers any backups that are newer than the last backup known to the leader's
+// database. This lets a leader with an outdated database find newer backups without the internet.
 func (c *Cluster) CollectBackups(ctx context.Context, offers *homecopy.Leader) {
 	if c.Ring == nil {
 		return

@@ -19,8 +19,8 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// originCall tells another node the HTTPS origin of this node. A page that was loaded by HTTPS needs that origin to play from this
-// node. NODE_URL and gossip keep the plain HTTP address, because that one also works without the internet.
+// originCall tells another node the HTTPS origin of this node. A web page that was loaded by HTTPS needs that origin to stream from this node.
+// A separate call is needed because NODE_URL and gossip have only the plain HTTP address, which also works without the internet.
 const originCall Call[string, None] = "https"
 
 // originTimeout is the timeout of an originCall.
@@ -43,7 +43,8 @@ type toldOrigin struct {
 	at     time.Time
 }
 
-// HomeAddress returns the IP address to which HTTPS_NAME must point, or the zero value if the machine has none in a home network.
+// HomeAddress returns the IP address to which the DNS name HTTPS_NAME must point: HTTPS_ADDRESS if set, else the specific IP address on which the node
+// listens, else this machine's address in its home network. It returns the zero value if there is none of these.
 func HomeAddress(s *config.Settings) netip.Addr {
 	if set := netip.Addr(s.HTTPSAddress); set.IsValid() {
 		return set
