@@ -31,7 +31,7 @@ func (p *ChannelParts) tellProblems(ctx context.Context) {
 func (p *ChannelParts) lookForProblems(ctx context.Context) (alerts.Look, bool) {
 	look := health.LookAt(p.leader.o.API.Status(ctx), p.refusals.Record())
 	if admins, _ := p.leader.administrators(ctx); len(admins) == 0 || !p.Bot.Ready() {
-		// There is nobody to tell, or the bot cannot send messages. With false, package alerts ignores these problems for now.
+		// There is no administrator to notify, or the bot cannot send messages. Return false, so that alerts.Run skips this round.
 		return look, false
 	}
 	removed, err := p.leader.DB.Nodes.Removed(ctx)

@@ -60,10 +60,11 @@ func (p *ChannelParts) backUp(ctx context.Context) error {
 	return teleplay.Fail(teleplay.ErrUnavailable, "", cmp.Or(health.BackupProblem(backups.Status()), "The storage channel has no new backup yet."))
 }
 
-// announceTimeout is how long announceMove waits for the old channel, which may have been deleted.
+// announceTimeout is the timeout of announceMove. It is short, because the storage channel that the library leaves may have been deleted.
 const announceTimeout = 3 * time.Second
 
-// announceMove writes the id of the next storage channel into the current channel's pinned list, so that a restore can follow the move.
+// announceMove writes the id of the next storage channel into the list of backups that is pinned in the current one. A
+// restore that starts from the old channel can then find the new one.
 func (p *ChannelParts) announceMove(ctx context.Context, channel int64) {
 	ctx, cancel := context.WithTimeout(ctx, announceTimeout)
 	defer cancel()
@@ -76,8 +77,8 @@ func (p *ChannelParts) announceMove(ctx context.Context, channel int64) {
 	}
 }
 
-// announceEarlierMoves makes sure that each former storage channel names its successor, in case announceMove has failed.
-// It retries with backoff, and skips a channel in which the main bot has lost its rights.
+// announceEarlierMoves makes sure that the pinned list of backups in each former storage channel has the id of the next storage channel.
+// announceMove may have failed to write that id. Failed edits are retried with backoff, unless the main bot has lost its rights in the channel.
 func (p *ChannelParts) announceEarlierMoves(ctx context.Context) {
 	from := p.storage.First
 	for _, to := range p.storage.Later {
@@ -113,7 +114,7 @@ func (c keyChanger) ChangeKey(ctx context.Context, text string) error {
 	return c.backups.ChangeKey(ctx, key)
 }
 
-// runBackups runs the scheduler until ctx ends. If the node stops in order, it then saves the last urgent changes.
+// runBackups runs the backup scheduler until ctx ends. On a normal shutdown, it then makes a last backup if the newest one lacks urgent changes.
 func (p *ChannelParts) runBackups(ctx context.Context) error {
 	if err := p.Backups.Run(ctx); err != nil {
 		return err

@@ -14,11 +14,11 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// bind records the main bot and the storage channel of the settings in the catalog, or checks them against those recorded
-// there. If TELEGRAM_NEW_CHANNEL_ID is set, it also switches to that channel.
+// bind stores the configured main bot and storage channel in the catalog. If the catalog already has a bot and a channel, bind
+// checks the configured ones against them. If TELEGRAM_NEW_CHANNEL_ID is set, bind also switches the library to that channel.
 //
-// TELEGRAM_NEW_CHANNEL_ID is for a library that has lost both its bot and its channel. The new bot cannot join the deleted channel, so both must
-// change at once. Changing TELEGRAM_STORAGE_CHANNEL_ID for this would not do: with a new bot too, it would look like the settings of another library.
+// TELEGRAM_NEW_CHANNEL_ID is for a library that has lost both its bot and its channel. A new bot cannot join a deleted channel, so both must change at
+// once. The operator cannot just change TELEGRAM_STORAGE_CHANNEL_ID, because a new channel with a new bot looks like the settings of another library.
 func bind(ctx context.Context, db *catalog.DB, o Options) error {
 	s, tg := o.Settings, o.Bots.Options
 	if err := CheckKnowsMoves(ctx, s, db); err != nil {
@@ -51,8 +51,8 @@ func bind(ctx context.Context, db *catalog.DB, o Options) error {
 	return db.SwitchChannel(ctx, next)
 }
 
-// waitAccepted checks that a new bot can be the main bot, like settings.CheckMainBot but on a running node. If the bot lacks a
-// right, it fails with ErrConflict. For any other problem it fails with ErrUnavailable, after which the node retries.
+// waitAccepted checks that a new bot can be the main bot. It fails with ErrConflict if the bot lacks a right in the storage channel. For
+// any other problem it fails with ErrUnavailable, and the node retries. Unlike settings.CheckMainBot, it is safe to call on a running node.
 func waitAccepted(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) error {
 	c := checkWithPool(ctx, pool, o, token)
 	if c.LacksRights {
@@ -69,14 +69,14 @@ func checkWithPool(ctx context.Context, pool *telegram.Pool, o telegram.Options,
 			break
 		}
 	}
-	// The pool checks its own channel, which may not be o.Channel. So missing rights mean nothing here, and only other problems are returned.
+	// Ignore missing rights here, because the pool checks them in the channel that it uses, which can differ from o.Channel.
 	if c := pool.Check(ctx)[0]; c.Problem != "" && !c.LacksRights {
 		return c
 	}
 	return settings.CheckBot(ctx, o, token, true)
 }
 
-// readStorage reads the storage channels from the catalog, and gives them to all nodes.
+// readStorage returns the library's current and former storage channels from the catalog. It also passes them on to this node's bots and to the followers.
 func readStorage(ctx context.Context, db *catalog.DB, o Options) (posts.Storage, error) {
 	storage, err := db.Storage(ctx)
 	switch saved := o.Settings.Storage(); {

@@ -35,7 +35,7 @@ type ChannelParts struct {
 	leader        *Leader
 	storage       posts.Storage
 	restored      time.Time       // when the library was last restored
-	formerAccount teleplay.Person // the main bot's account before the last switch; see botAccount
+	formerAccount teleplay.Person // the main bot's Telegram account, saved before the last switch of the storage channel; see botAccount
 	channels      *follow.Service
 	posts         *postcheck.Checker
 	rounds        *postcheck.Rounds
@@ -46,10 +46,10 @@ type ChannelParts struct {
 	mover         *mover.Mover
 }
 
-// openChannelParts creates the parts for the catalog's current storage channel, and gives them to the API.
+// openChannelParts creates the ChannelParts for the catalog's current storage channel, and makes the API use them.
 //
-// Each constructor below gets the parts that it needs at once as arguments. It may use other fields of p only in callbacks, because
-// some fields are still nil at that point.
+// The fields of p are set one after another, so some are still nil while a constructor such as p.newChecker runs. A constructor therefore
+// gets the components that it uses immediately as arguments. It must read other components from p only in callbacks that run later.
 func (l *Leader) openChannelParts(ctx context.Context, formerAccount teleplay.Person) error {
 	db, o := l.DB, l.o
 	storage, err := readStorage(ctx, db, o)
@@ -84,7 +84,7 @@ func (l *Leader) openChannelParts(ctx context.Context, formerAccount teleplay.Pe
 	return p.serveAPI(ctx)
 }
 
-// mainBotOptions adds what the catalog knows to the options of the node's bots.
+// mainBotOptions returns the Telegram options for the main bot: o, plus the storage channel, the upload limit and the library's data from the catalog.
 func mainBotOptions(ctx context.Context, db *catalog.DB, o telegram.Options, storage posts.Storage, limits *settings.Limits) (_ telegram.Options, err error) {
 	o.Channel, o.IsOriginal, o.UploadLimit = storage.Current(), db.PostChecks.IsOriginal, limits.UploadRate
 	if o.Library, err = db.LibraryID(ctx); err == nil {
@@ -96,7 +96,7 @@ func mainBotOptions(ctx context.Context, db *catalog.DB, o telegram.Options, sto
 // run runs the parts until ctx ends or one of them fails.
 func (p *ChannelParts) run(ctx context.Context) error {
 	g, ctx := errgroup.WithContext(ctx)
-	botCtx, stopBot := context.WithCancel(context.WithoutCancel(ctx)) // the last backup needs the bot
+	botCtx, stopBot := context.WithCancel(context.WithoutCancel(ctx)) // the bot outlives ctx, so that it can post a last backup at shutdown
 	g.Go(func() error { return cluster.Wrap("main bot", p.Bot.Run(botCtx)) })
 	g.Go(func() error { return cluster.Wrap("bot", p.runChatBot(ctx)) })
 	g.Go(func() error { defer stopBot(); return cluster.Wrap("backups", p.runBackups(ctx)) })
@@ -137,7 +137,7 @@ func (p *ChannelParts) newFollower(mainBot *telegram.MainBot, surveys *postcheck
 	})
 }
 
-// newChecker creates the checker that detects posts that have lost their files.
+// newChecker creates the checker that detects when a file's post in Telegram was deleted or no longer contains the file.
 func (p *ChannelParts) newChecker(mainBot *telegram.MainBot, channels *follow.Service, surveys *postcheck.Surveys) *postcheck.Checker {
 	db := p.leader.DB
 	checker := postcheck.NewChecker(mainBot, db, p.leader.o.Log)

@@ -12,21 +12,20 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// To switch to another storage channel, the leader stops its ChannelParts, commits the switch, and creates new
-// ChannelParts. The catalog, the lease, the other parts and all requests keep running. The switch is one transaction, so
-// after a crash the library has either the old channel or the new one.
+// To switch to another storage channel, the leader stops its ChannelParts, commits the switch in the catalog, and creates new ChannelParts. Everything
+// else keeps running, including HTTP requests. The commit is one transaction, so after a crash the library has either the old channel or the new one.
 
-// term has the mutable state of a Leader: its current ChannelParts, and what is needed to replace them and to stop serving.
+// term holds the state that changes while a node is the leader: the current ChannelParts, requests to replace them, and the API's cleanup functions.
 type term struct {
 	current  atomic.Pointer[ChannelParts]
 	switches chan channelSwitch
 	ended    chan struct{} // closed by StopServing
 
-	switchedAt atomic.Pointer[time.Time] // when the last switch began to stop the parts; nil = never
+	switchedAt atomic.Pointer[time.Time] // when the last switch of the storage channel began to stop the old ChannelParts; nil = no switch yet
 
 	mu sync.Mutex
-	// apiEnds has the cleanup function that API.Lead has returned for each ChannelParts. They all run only in StopServing, because
-	// requests that began before a switch still use the old parts.
+	// apiEnds has the cleanup functions that API.Lead has returned, one for each ChannelParts. They run in StopServing, and
+	// not at a switch of the storage channel, because requests that began before the switch still use the old ChannelParts.
 	apiEnds []func()
 }
 
@@ -36,11 +35,11 @@ type channelSwitch struct {
 	result  chan error // buffered, so that sending the result never blocks
 }
 
-// Current returns the parts for the current storage channel. Code that outlives a switch must call it each time, and not keep the result.
+// Current returns the ChannelParts for the current storage channel. Do not keep the result for long: a switch to another channel replaces it.
 func (t *term) Current() *ChannelParts { return t.current.Load() }
 
-// SwitchChannel switches the library to a new storage channel, which CheckChannel must have accepted. It returns when the switch
-// is committed and Current returns the new parts. Cancelling ctx does not abort a switch that has begun.
+// SwitchChannel switches the library to a new storage channel, which CheckChannel must have accepted. It waits until the switch
+// is committed and the ChannelParts for the new channel are open. Cancelling ctx ends the wait, but not a switch that has begun.
 func (l *Leader) SwitchChannel(ctx context.Context, channel int64) error {
 	if err := l.DB.CanSwitchChannel(ctx, channel); err != nil {
 		return err
@@ -63,14 +62,15 @@ func (l *Leader) SwitchChannel(ctx context.Context, channel int64) error {
 func (l *Leader) runStorageChannels(ctx context.Context) error {
 	for {
 		request, err := l.Current().runUntilSwitch(ctx)
-		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // the leader is stopping, so a part that reports the cancellation has not failed
+		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // the leader is stopping, so context.Canceled is no failure
 			return nil
 		} else if err != nil || ctx.Err() != nil {
 			return err
 		}
 		l.Current().uploadStates.close()
 		refusal := l.DB.SwitchChannel(ctx, request.channel)
-		// A commit can succeed although it reports an error, so the parts are always reopened, for whichever channel the catalog now has.
+		// Reopen the ChannelParts even if SwitchChannel has failed. Its commit may have succeeded despite the error, so the
+		// catalog decides which channel they use.
 		account, _ := l.Current().botAccount()
 		err = l.openChannelParts(ctx, account)
 		if ctx.Err() != nil {
@@ -82,7 +82,8 @@ func (l *Leader) runStorageChannels(ctx context.Context) error {
 	}
 }
 
-// runUntilSwitch runs the parts until a switch is requested, a part fails or ctx ends. It returns the request, if any, after all parts have stopped.
+// runUntilSwitch runs the ChannelParts until SwitchChannel requests another storage channel, one of the parts fails, or
+// ctx ends. It waits until all parts have stopped, and returns the request, if there was one.
 func (p *ChannelParts) runUntilSwitch(ctx context.Context) (channelSwitch, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -109,7 +110,8 @@ func (p *ChannelParts) runUntilSwitch(ctx context.Context) (channelSwitch, error
 	}
 }
 
-// botAccount returns the main bot's account. While the bot reconnects after a switch, it returns the account from before.
+// botAccount returns the main bot's Telegram account, and whether it is known. While the bot reconnects after a switch of
+// the storage channel, botAccount returns the account that was saved before the switch.
 func (p *ChannelParts) botAccount() (teleplay.Person, bool) {
 	if account, ok := p.Bot.LastAccount(); ok {
 		return account, true
@@ -117,17 +119,17 @@ func (p *ChannelParts) botAccount() (teleplay.Person, bool) {
 	return p.formerAccount, p.formerAccount.ID != 0
 }
 
-// reconnectTime is how long the main bot may need to connect again after a switch.
+// reconnectTime is the time that the main bot is given to reconnect after a switch of the storage channel.
 const reconnectTime = 15 * time.Second
 
-// hasJustSwitched reports whether the main bot may still be reconnecting after a switch. GET /ready passes meanwhile, so
-// that a load balancer does not drop the node.
+// hasJustSwitched reports whether a switch of the storage channel began less than reconnectTime ago. During that time GET
+// /ready tolerates a disconnected main bot, so that a load balancer does not drop the node.
 func (l *Leader) hasJustSwitched() bool {
 	at := l.switchedAt.Load()
 	return at != nil && time.Since(*at) < reconnectTime
 }
 
-// addAPIEnd registers the cleanup function from API.Lead for StopServing. If the term has already ended, it calls end at once and fails.
+// addAPIEnd saves end, a cleanup function from API.Lead, so that StopServing calls it. If StopServing has already run, addAPIEnd calls end at once and fails.
 func (t *term) addAPIEnd(end func()) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -141,7 +143,7 @@ func (t *term) addAPIEnd(end func()) error {
 	}
 }
 
-// StopServing makes the API stop using the catalog of this node. It then forwards requests to the new leader.
+// StopServing makes the API stop using the catalog of this node. From then on, the API forwards requests to the new leader.
 func (t *term) StopServing() {
 	t.mu.Lock()
 	defer t.mu.Unlock()

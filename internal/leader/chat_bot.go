@@ -17,7 +17,7 @@ func (p *ChannelParts) newChatBot(guard splitBrainGuard, channels *follow.Servic
 	l, s := p.leader, p.leader.o.Settings
 	replyInterval := time.Second // Telegram allows about one message a second in each chat
 	if s.DC != "" {
-		// The server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages.
+		// TELEGRAM_DC_ADDR is set, so the bot talks to another server instead of Telegram. Such a server usually has no rate limit for messages.
 		replyInterval = 0
 	}
 	return bot.New(bot.Options{
@@ -49,8 +49,8 @@ func (p *ChannelParts) newChatBot(guard splitBrainGuard, channels *follow.Servic
 	})
 }
 
-// chatRescue lets people recover from a lost storage channel in the chat: move to a new channel, and send their last
-// copies again. It implements bot.Rescue.
+// chatRescue implements bot.Rescue, with which people recover from a lost storage channel by chatting with the bot. They
+// can move the library to a new channel, and upload again the files whose only remaining copy is on the nodes' disks.
 type chatRescue struct{ p *ChannelParts }
 
 func (r chatRescue) IsStorageLost(ctx context.Context) bool { return r.p.refusals.IsRefusedNow(ctx) }
@@ -74,7 +74,7 @@ func (r chatRescue) StartMove(ctx context.Context, person, channel int64) error 
 		return err
 	}
 	err := r.p.mover.Start(ctx, channel)
-	// A successful switch stops the chat bot, which cancels ctx. So in that case the error does not mean that the move has failed.
+	// Ignore the error if the storage channel was just switched: the switch itself stops the chat bot, which cancels ctx and makes Start return an error.
 	if ctx.Err() != nil && r.p.leader.hasJustSwitched() {
 		return nil
 	}

@@ -15,9 +15,9 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// forgottenMove returns the error with which the leader stops if the library has moved to channel, but the database is older than
-// that move. Such a database would take the library back to the old channel, and lose the files in the new one. The leader learns of
-// the move from its data directory, or from the pinned list in the old channel.
+// forgottenMove returns the error that stops a leader whose database is older than the library's move to the given storage
+// channel. Such a database would take the library back to the old channel, and lose the files in the new one. The leader
+// learns of the move from its data directory, or from the list of backups that is pinned in the old channel.
 
 func forgottenMove(channel int64) *teleplay.Error {
 	e := teleplay.Fail(teleplay.ErrConflict, "library_moved",
@@ -26,7 +26,8 @@ func forgottenMove(channel int64) *teleplay.Error {
 	return e
 }
 
-// ForgottenMoves returns the moves that the catalog does not know: the storage channels in saved that come after the catalog's current channel.
+// ForgottenMoves returns the storage channels to which the library has moved since the catalog's current one. saved is the
+// list of storage channels in the data directory, and inCatalog is the catalog's list.
 func ForgottenMoves(saved, inCatalog posts.Storage) []int64 {
 	if saved.First != inCatalog.First || !saved.Has(inCatalog.Current()) {
 		return nil
@@ -34,7 +35,8 @@ func ForgottenMoves(saved, inCatalog posts.Storage) []int64 {
 	return saved.Later[slices.Index(saved.Later, inCatalog.Current())+1:]
 }
 
-// CheckKnowsMoves fails if the data directory knows of a move that the catalog lacks.
+// CheckKnowsMoves fails if the catalog is older than the library's last move to another storage channel. It compares the
+// catalog's storage channels with those saved in the data directory.
 func CheckKnowsMoves(ctx context.Context, s *config.Settings, db *catalog.DB) error {
 	storage, err := db.Storage(ctx)
 	if saved := s.Storage(); err == nil && len(ForgottenMoves(saved, storage)) > 0 {
@@ -46,11 +48,11 @@ func CheckKnowsMoves(ctx context.Context, s *config.Settings, db *catalog.DB) er
 // backupChannel is the main bot's access to the storage channel, with the extra checks that backups need.
 type backupChannel struct{ *telegram.MainBot }
 
-// postsPerRequest is how many posts Telegram returns at once.
+// postsPerRequest is the maximum number of posts that Telegram returns for one request.
 const postsPerRequest = 200
 
-// CheckUnmoved returns nil only if the library has certainly not moved to channel. The proof is that the whole channel can be read,
-// and has no post by TelePlay.
+// CheckUnmoved verifies that the library has never used the given channel as its storage channel. It returns nil only if
+// it can read the whole channel and finds no post by TelePlay there.
 func (c backupChannel) CheckUnmoved(ctx context.Context, channel int64) error {
 	_, last, err := c.Channels().Posts(ctx, channel, []int32{1})
 	for ; last > 0 && err == nil; last -= postsPerRequest {

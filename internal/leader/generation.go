@@ -14,8 +14,9 @@ import (
 	"github.com/teleplay/teleplay/internal/telegram"
 )
 
-// openGeneration acquires the leader's lease and opens the catalog. A leader's epoch must be at least the library's generation,
-// which is known only once the catalog is open. If the epoch is too low, it closes the catalog and tries again with a higher one.
+// openGeneration acquires the leader's lease, opens the catalog, and returns it with the library's generation, a number that grows
+// at each restore. The lease's epoch, a number that grows with each new leader, must be at least the generation. The generation is
+// stored in the catalog, so if the epoch turns out too low, openGeneration closes the catalog and retries with a higher epoch.
 func openGeneration(ctx context.Context, o Options, trustedTime func() time.Time) (db *catalog.DB, generation uint64, err error) {
 	s := o.Settings
 	for {
@@ -42,8 +43,8 @@ func openGeneration(ctx context.Context, o Options, trustedTime func() time.Time
 	}
 }
 
-// readGeneration returns the library's generation, and begins a new one if the library was just restored. It fails with
-// backup.SupersededError if this node knows a later generation.
+// readGeneration returns the library's generation, a number that grows at each restore from a backup. If the library was just restored, it
+// first assigns a new number. It fails with backup.SupersededError if the database is outdated, because this node has seen a higher generation.
 func readGeneration(ctx context.Context, db *catalog.DB, o Options) (uint64, error) {
 	own, err := db.Lineage(ctx)
 	switch latest := o.Cluster.Generations.Latest(); {
@@ -65,7 +66,7 @@ func readGeneration(ctx context.Context, db *catalog.DB, o Options) (uint64, err
 	return own.Generation, err
 }
 
-// clockTimeout is how long a new leader waits for Telegram's time.
+// clockTimeout is the timeout for asking Telegram for the current time.
 const clockTimeout = 5 * time.Second
 
 // telegramTime returns the time by Telegram's clock, or the zero time if Telegram does not answer. It does not fall back
@@ -80,8 +81,9 @@ func telegramTime(ctx context.Context, o telegram.Options) time.Time {
 	return time.Now().Add(skew)
 }
 
-// trustedTime returns Telegram's time, by which the catalog expires its trash. While this leader cannot read the pinned list of backups, it
-// returns the zero time, so that nothing expires. Without the list, the leader cannot tell whether its database, and so its trash, is outdated.
+// trustedTime returns the time by Telegram's clock, which the catalog uses to expire files in the trash. It returns the zero
+// time, so that nothing expires, while this leader cannot read the list of backups pinned in the storage channel. Only that list
+// shows whether the library was restored elsewhere. After such a restore, files in this leader's trash could still be in use.
 func (p *ChannelParts) trustedTime() time.Time {
 	if !p.Backups.KnowsList() {
 		return time.Time{}
@@ -89,12 +91,13 @@ func (p *ChannelParts) trustedTime() time.Time {
 	return p.Bot.ServerTime()
 }
 
-// listTimeout is how long the chat bot waits for the pinned list of backups before it starts anyway. The wait is limited, because
-// the bot must also work while the storage channel is unreachable.
+// listTimeout is the longest that the chat bot and uploads wait for the first read of the list of backups pinned in the
+// storage channel. The wait is limited, because the bot must also work while that channel is unreachable.
 const listTimeout = 10 * time.Second
 
-// watchListWithHelpers polls the pinned list of backups with the helper bots while the main bot cannot read it. The main bot may have lost its access because
-// the library was restored elsewhere, with another bot or a new token. The list then names a later generation, and this function fails, which stops the leader.
+// watchListWithHelpers returns an error, which stops this leader, if it finds that the library was restored elsewhere. Such a restore
+// shows in the list of backups pinned in the storage channel. But if the restore uses another bot or a new token, this leader's main
+// bot can lose its access to that list. So while the main bot cannot read the list, this function polls it with the helper bots.
 func (p *ChannelParts) watchListWithHelpers(ctx context.Context) error {
 	for pause := listTimeout; sleep.For(ctx, pause) == nil; pause = time.Minute {
 		if p.Backups.KnowsList() {
@@ -112,8 +115,9 @@ func (p *ChannelParts) watchListWithHelpers(ctx context.Context) error {
 	return nil
 }
 
-// runChatBot runs the chat bot. It first waits until the pinned list was checked for a later generation, and until no leader of
-// an earlier generation is running. Otherwise two bots would answer each message and store each file.
+// runChatBot runs the chat bot. After a restore, the old and the new leader must not both answer messages and store files,
+// so it first waits for two things. The backup scheduler must have checked that the library was not restored elsewhere;
+// this wait ends after listTimeout at the latest. And any leader from before the last restore must have stopped.
 func (p *ChannelParts) runChatBot(ctx context.Context) error {
 	// Wait until the bot has logged in. The error is ignored, because the bot handles a failed login itself.
 	_, _ = p.Bot.WaitServerTime(ctx)
@@ -131,5 +135,5 @@ func (p *ChannelParts) runChatBot(ctx context.Context) error {
 	return p.chatBot.Run(ctx)
 }
 
-// earlierLeads reports whether a running node of the cluster still leads an earlier generation.
+// earlierLeads reports whether a node of the cluster is still running as the leader with a database from before the library's last restore.
 func (l *Leader) earlierLeads() bool { return l.o.Cluster.Generations.EarlierLeader().ID != "" }

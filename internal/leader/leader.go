@@ -1,8 +1,8 @@
 // Package leader creates and runs the parts that only the leader has: the catalog, the bot's chats, backups, uploads, the
 // ingest queue, the planner, and the checks of posts.
 //
-// Open creates the parts for one term as the leader; their constructors are in parts.go. The parts that use the storage channel are in
-// channel_parts.go, because a move to another channel replaces them. Package server decides when a node leads.
+// Open creates these parts each time a node becomes the leader; their constructors are in parts.go. The parts that use the storage
+// channel are in channel_parts.go, because a move to another storage channel replaces them. Package server decides when a node leads.
 package leader
 
 import (
@@ -46,18 +46,18 @@ type Options struct {
 	Converter *convert.Service
 	API       *api.API
 	Inventory *inventory.Index
-	Changes   setting.Service // the settings of the Server page that need a restart
-	Planning  keep.Options    // those options of the planner that need no catalog
+	Changes   setting.Service // changes those settings on the web app's Server page that need a restart
+	Planning  keep.Options    // options for the prefetch planner; plannerOptions adds those that need the catalog
 	// CatchesUp makes Run fail with backup.ErrBehind if the database is older than the newest backup.
 	CatchesUp bool
 	Log       *slog.Logger
 }
 
-// Leader is one term of a node as the leader, from Open to Close.
+// Leader holds everything that a node runs only while it is the leader. It lives from Open to Close.
 type Leader struct {
 	DB         *catalog.DB
-	Generation uint64              // the generation of the library in DB
-	Calls      cluster.LeaderCalls // the leader's handlers, to be passed to cluster.Cluster.SetLeading
+	Generation uint64              // the library's generation in DB, a number that grows at each restore from a backup
+	Calls      cluster.LeaderCalls // handlers for calls from other nodes to the leader; pass them to cluster.Cluster.SetLeading
 
 	o           Options
 	limits      *settings.Limits
@@ -72,13 +72,13 @@ type Leader struct {
 	headStarts  *headstart.Reader
 	homeBackups *homecopy.Leader
 	database    string // the database's name for the status, without a password
-	noVolume    string // why the next deployment will delete the library, or ""
+	noVolume    string // a warning that the SQLite file is on no persistent volume, so the hosting platform will delete it; "" = none
 
 	*term
 }
 
-// Open waits until no other node leads. Then it opens the catalog, which makes this node the leader, and lets the API use it.
-// The caller must then call Run, and Close at the end.
+// Open waits until no other node leads. Then it opens the catalog, which makes this node the leader, and lets the API use
+// the catalog. The caller must then call Run, and Close at the end.
 func Open(ctx context.Context, o Options) (_ *Leader, err error) {
 	t := &term{switches: make(chan channelSwitch), ended: make(chan struct{})}
 	db, generation, err := openGeneration(ctx, o, func() time.Time { return t.Current().trustedTime() })
@@ -170,7 +170,7 @@ func (l *Leader) Close() error {
 	return l.DB.Close()
 }
 
-// Observed returns the parts that the node's monitor observes.
+// Observed returns the leader's components from which the health monitor reads their status.
 func (l *Leader) Observed() *health.Leader {
 	p := l.Current()
 	return &health.Leader{

@@ -16,7 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// newRefusals creates the watch that detects the loss of a storage channel from Telegram refusing the bots.
+// newRefusals creates the service that decides that a storage channel is lost when Telegram keeps denying the bots access to it.
 func (p *ChannelParts) newRefusals(mainBot *telegram.MainBot, backups *backup.Scheduler, surveys *postcheck.Surveys) *refusal.Watch {
 	db, o := p.leader.DB, p.leader.o
 	return refusal.New(refusal.Options{
@@ -35,13 +35,13 @@ func (p *ChannelParts) newRefusals(mainBot *telegram.MainBot, backups *backup.Sc
 	})
 }
 
-// readPosts reads posts of a channel with the main bot, for the samples of postcheck.Surveys.
+// readPosts reads posts of a channel with the main bot. postcheck.Surveys uses it to check whether a sample of the posts still have their files.
 func (p *ChannelParts) readPosts(ctx context.Context, channel int64, ids []int32) ([]teleplay.Post, int32, error) {
 	return p.channels.Telegram().Posts(ctx, channel, ids)
 }
 
-// noteLoss is called when a sample shows that most posts of a channel have lost their files, or that the files are back. It triggers
-// new checks of that channel.
+// noteLoss triggers new checks of a channel. It is called when a sample of the channel's posts shows that most have lost
+// their files, and again when a later sample shows that the files are back.
 func (p *ChannelParts) noteLoss(channel int64, loss attach.Loss) {
 	p.channels.LookAt(channel)
 	if channel == p.storage.Current() {
@@ -53,7 +53,7 @@ func (p *ChannelParts) noteLoss(channel int64, loss attach.Loss) {
 	}
 }
 
-// explainRefusal asks Telegram why a channel refuses the bots. It returns the zero Loss if the main bot has access.
+// explainRefusal asks Telegram why the bots have no access to a channel, and returns the cause. It returns the zero Loss if the main bot does have access.
 func (p *ChannelParts) explainRefusal(ctx context.Context, channel int64) (attach.Loss, error) {
 	ctx, cancel := context.WithTimeout(ctx, cluster.ChannelCallTimeout)
 	defer cancel()
@@ -64,7 +64,8 @@ func (p *ChannelParts) explainRefusal(ctx context.Context, channel int64) (attac
 	return attach.Loss{}, err
 }
 
-// mainBotAnswer reports whether the storage channel admits the main bot. It uses the bot's last known state, and does not call Telegram.
+// mainBotAnswer returns whether the main bot has access to the storage channel: Admitted, Refused, or Silent if that is
+// unknown. It uses the bot's last known state, and does not call Telegram.
 func (p *ChannelParts) mainBotAnswer() refusal.Answer {
 	check, canPost := p.Bot.Channel()
 	switch state := p.Bot.Status(); {
@@ -76,7 +77,8 @@ func (p *ChannelParts) mainBotAnswer() refusal.Answer {
 	return refusal.Admitted
 }
 
-// channelRefused returns since when the storage channel has refused all bots, or the zero time. lost is true once that has lasted ten minutes.
+// channelRefused returns the time since which Telegram has denied all bots access to the storage channel, or the zero time
+// if it does not deny them. lost is true once the denial has lasted ten minutes.
 func (l *Leader) channelRefused() (since time.Time, lost bool) {
 	r := l.Current().refusals.Record()
 	return r.Since, r.Lost

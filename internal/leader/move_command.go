@@ -20,9 +20,9 @@ import (
 const (
 	// MovePath is the path prefix of the metrics port for requests of the command teleplay move.
 	MovePath = "/move/"
-	// LostPerPage is the page size of the list of lost files.
+	// LostPerPage is the number of files per page when the command teleplay move lists lost files.
 	LostPerPage = 1000
-	// moveTokenLife is how long a MoveToken is valid. It can be short, because the command and the node use the same clock.
+	// moveTokenLife is how long a MoveToken is valid. It needs no margin for clock skew, because the command teleplay move runs on the node's machine.
 	moveTokenLife = time.Minute
 )
 
@@ -43,13 +43,14 @@ func hasMoveToken(r *http.Request, secret string) bool {
 		hmac.Equal([]byte(token), []byte(MoveToken(secret, r.Method, r.URL.RequestURI(), made)))
 }
 
-// MoveHandler serves the command teleplay move. It responds with the types of package move as JSON, or with an error text
-// for the operator. mover returns nil while the node does not lead.
+// MoveHandler serves the requests of the command teleplay move. It responds with the types of package move as JSON, or
+// with an error text for the operator. The mover argument must return nil while this node is not the leader.
 func MoveHandler(secret string, mover func() library.Mover) http.HandlerFunc {
 	return commandHandler(secret, mover, answerMoveCall)
 }
 
-// commandHandler returns a handler that verifies the request's MoveToken and then runs call. part returns nil while the node does not lead.
+// commandHandler returns a handler that verifies the request's MoveToken and then runs call on the service that part
+// returns. The part argument must return nil while this node is not the leader.
 func commandHandler[Part comparable](secret string, part func() Part, call func(*http.Request, Part) (any, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var none Part
@@ -95,8 +96,8 @@ func operatorText(err error) string {
 	return err.Error()
 }
 
-// Commands returns the handlers of the metrics port for teleplay move and teleplay cluster, by their pattern. current returns nil
-// while the node does not lead.
+// Commands returns the HTTP handlers for the commands teleplay move and teleplay cluster, keyed by path prefix. They are
+// served on the metrics port. The current argument must return nil while this node is not the leader.
 func Commands(secret string, current func() *Leader) map[string]http.Handler {
 	mover := func() library.Mover {
 		if l := current(); l != nil {

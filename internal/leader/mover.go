@@ -31,8 +31,8 @@ func (p *ChannelParts) newMover(guard splitBrainGuard, refusals *refusal.Watch) 
 	})
 }
 
-// Before a file counts as lost, the nodes get time to report their copies of it. A new leader waits for startTime, or for joinTime
-// if it is in a cluster, where unknown nodes may still join. For a known node that is absent, it waits for returnTime.
+// These are the times that nodes get to report their copies of a file before the file counts as lost. A new leader waits for startTime. In a
+// cluster it waits for joinTime instead, because unknown nodes may still join. A known node that has gone offline gets returnTime to come back.
 const startTime, joinTime, returnTime = 5 * time.Second, 30 * time.Second, time.Minute
 
 // homeDisks gives the mover access to the copies of files on all nodes' disks. It implements mover.Home.

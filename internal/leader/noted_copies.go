@@ -10,16 +10,17 @@ import (
 )
 
 const (
-	// After each update of the notes the leader pauses for notePause, plus notePausePerPost for each kept post, to limit the load.
+	// To limit the load, the leader pauses after each update of the catalog's record of which machine keeps which chunks. The
+	// pause is notePause, plus notePausePerPost for each post that a machine keeps.
 	notePause, notePausePerPost = time.Second / 2, 20 * time.Microsecond
-	// noteInterval is the longest time between two updates of the notes.
+	// noteInterval is how long noteCopies waits for a change on the nodes' disks before it updates the catalog anyway.
 	noteInterval = time.Minute
-	// lastNoteTimeout is the timeout of the final update when the leader stops.
+	// lastNoteTimeout is the timeout of the last write to the catalog that noteCopies makes when the leader stops.
 	lastNoteTimeout = time.Second
 )
 
-// loadNotes loads the notes (the catalog's record of which machine keeps which chunks) into the inventory, so that copies
-// on absent machines count too. It must run before any part decides whether a file is lost.
+// loadNotes loads the catalog's record of which machine keeps which chunks into the inventory. It must run before anything
+// decides whether a file is lost, because the inventory would otherwise miss the copies on machines that are offline.
 func loadNotes(ctx context.Context, db *catalog.DB, index *inventory.Index) error {
 	notes, err := db.Keeps.Notes(ctx)
 	if err != nil {
@@ -42,7 +43,7 @@ func updateNotes(ctx context.Context, db *catalog.DB, index *inventory.Index) er
 	return index.UpdateNotes(func(before, after []inventory.Note) error { return db.Keeps.ReplaceNotes(ctx, before, after) })
 }
 
-// noteCopies keeps the catalog's notes in sync with what the nodes report about their disks, until ctx ends.
+// noteCopies keeps the catalog's record of which machine keeps which chunks up to date with what the nodes report. It runs until ctx ends.
 func (l *Leader) noteCopies(ctx context.Context) {
 	var doubt string
 	for pause := time.Duration(0); sleep.For(ctx, pause) == nil; {
@@ -68,5 +69,5 @@ func (l *Leader) noteCopies(ctx context.Context) {
 	}
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastNoteTimeout)
 	defer cancel()
-	_ = updateNotes(last, l.DB, l.o.Inventory) // best effort: it fails if another node leads already
+	_ = updateNotes(last, l.DB, l.o.Inventory) // the error is ignored: this write fails if another node has already become the leader
 }

@@ -14,13 +14,14 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// errUnreadPosts refuses a move while the old storage channel has posts by people that are not in the library yet. A move copies
-// only the library's files, so those posts would be left behind. If the old channel cannot be read at all, the move is allowed.
+// errUnreadPosts refuses a move to another storage channel while people have posted files in the old channel that are not in the library yet.
+// The move copies only the library's files, so the others would be left behind. If the old channel cannot be read at all, the move is allowed.
 
 var errUnreadPosts = teleplay.Fail(teleplay.ErrConflict, "channel_scanning",
 	"TelePlay has not read all posts of the present storage channel yet, so a move would leave files behind. Try again when its scan has ended.")
 
-// newPostsWait is how long a move waits until the newest posts have become files.
+// newPostsWait is the longest that a move to another storage channel waits for files that people have just posted in the
+// old channel to be added to the library.
 const newPostsWait = 5 * time.Second
 
 // followedChannel returns a channel's record if the channel is attached and readable, and otherwise the zero value.
@@ -34,8 +35,8 @@ func followedChannel(ctx context.Context, db *catalog.DB, channel int64) (attach
 	return attach.Followed{}, err
 }
 
-// waitForPeoplesPosts waits up to newPostsWait until the files that people have posted in the current storage channel are
-// in the library. Otherwise it fails with errUnreadPosts. to is the target of the move.
+// waitForPeoplesPosts waits until the files that people have posted in the current storage channel are in the library. It fails with
+// errUnreadPosts if that takes longer than newPostsWait. The argument to is the storage channel to which the library is about to move.
 func (p *ChannelParts) waitForPeoplesPosts(ctx context.Context, to int64) error {
 	for end := time.Now().Add(newPostsWait); ; {
 		c, err := followedChannel(ctx, p.leader.DB, p.storage.Current())
@@ -60,8 +61,8 @@ func (p *ChannelParts) waitForPeoplesPosts(ctx context.Context, to int64) error 
 	}
 }
 
-// hasNewFiles reports whether people may have posted files since a channel was last read. During a flood wait it returns true. After
-// other errors it returns false, because they can last for days and would block the move for that long.
+// hasNewFiles reports whether people might have posted files in c since TelePlay last read that channel. If Telegram's rate limit (a flood wait) prevents
+// the check, it returns true. For other errors it returns false, because they can last for days, and true would block the move to another storage channel.
 func (p *ChannelParts) hasNewFiles(ctx context.Context, c attach.Followed) bool {
 	ctx, cancel := context.WithTimeout(ctx, newPostsWait)
 	defer cancel()
@@ -73,8 +74,8 @@ func (p *ChannelParts) hasNewFiles(ctx context.Context, c attach.Followed) bool 
 	return changes.More || changes.TooLong || slices.ContainsFunc(changes.Posts, isPeoples)
 }
 
-// checkScanAtStart fails if the old storage channel is readable and still being scanned. It replaces waitForPeoplesPosts
-// for a move at the leader's start, when no part runs yet.
+// checkScanAtStart fails if the storage channel that the library is about to leave is readable and its scan for people's files is unfinished.
+// A switch through TELEGRAM_NEW_CHANNEL_ID uses it instead of waitForPeoplesPosts, because that switch happens before the ChannelParts exist.
 func checkScanAtStart(ctx context.Context, db *catalog.DB, o Options, from int64) error {
 	c, err := followedChannel(ctx, db, from)
 	if err != nil || c.State != attach.Scanning {

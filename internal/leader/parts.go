@@ -22,7 +22,7 @@ import (
 
 // This file has the constructors of those parts of a Leader that survive a move to another storage channel.
 
-// applySettings binds the library to the bot and the channel, and gives the catalog the other settings.
+// applySettings stores the node's settings in the catalog. It first calls bind, which checks that the configured bot and storage channel fit this library.
 func applySettings(ctx context.Context, db *catalog.DB, o Options) error {
 	if err := bind(ctx, db, o); err != nil {
 		return err
@@ -36,7 +36,7 @@ func applySettings(ctx context.Context, db *catalog.DB, o Options) error {
 	return db.NoteSettings(ctx, o.Settings.ForBackup())
 }
 
-// plannerOptions completes o.Planning. The planner decides which chunks the nodes fetch in advance.
+// plannerOptions returns o.Planning plus the options that only a leader can set. The planner decides which chunks the nodes fetch in advance.
 func plannerOptions(db *catalog.DB, o Options, watchers *keep.Watchers, limits *settings.Limits) keep.Options {
 	p := o.Planning
 	p.Keeps, p.KeepsChanged, p.Gone, p.Epoch = db.Keeps, db.Changed, db.Keeps.Gone, db.Epoch()
@@ -65,7 +65,8 @@ func newKeeper(db *catalog.DB, o Options, planner *keep.Planner) *athome.Keeper 
 	})
 }
 
-// homePlanner adapts keep.Planner to the types of package athome, which has its own types because the catalog imports it.
+// homePlanner converts the results of keep.Planner to the types of package athome. athome has its own types so that the
+// catalog, which imports athome, does not depend on package keep.
 type homePlanner struct{ *keep.Planner }
 
 func (p homePlanner) Limit(ctx context.Context, site string) (athome.Limit, error) {

@@ -12,8 +12,8 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// filePreparer returns a function that prefetches a file for a viewer, and detects its duration if the ingest queue has not done so
-// yet. The function skips attached files that nobody has opened yet, because apps trigger it even for files that they only display.
+// filePreparer returns a function that prefetches a file for a viewer, and detects the file's duration if it is still unknown. The function
+// skips files of attached channels that nobody has played or downloaded yet, because apps trigger it even for files that they only list.
 func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at int64) {
 	return func(f teleplay.File, at int64) {
 		if unopened, err := db.Unopened.Has(context.Background(), f); unopened || err != nil {
@@ -30,10 +30,11 @@ func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at 
 	}
 }
 
-// openTimeout is how long a player waits at most while the catalog records that an attached file was opened.
+// openTimeout is the longest that a player's request waits for the catalog to record that a file of an attached channel was opened.
 const openTimeout = time.Second
 
-// openedNoter returns a function that records that somebody plays or downloads an attached file, so that the ingest jobs read it.
+// openedNoter returns a function that marks a file of an attached channel as opened, that is, played or downloaded. The
+// ingest jobs read such a file only after it has been opened.
 func openedNoter(db *catalog.DB, log *slog.Logger) func(context.Context, teleplay.File) {
 	return func(ctx context.Context, f teleplay.File) {
 		if f.Message > 0 { // the file is not attached: the posts of attached files have negative numbers
@@ -47,8 +48,8 @@ func openedNoter(db *catalog.DB, log *slog.Logger) func(context.Context, telepla
 	}
 }
 
-// watchedFilms wraps the catalog for keep.Watchers, which looks up each file that is being played. The wrapper marks that file as
-// opened. Otherwise the leader would miss files that are played from a playlist, because their tickets need no request to the leader.
+// watchedFilms wraps the catalog, and marks each file that keep.Watchers looks up as opened. keep.Watchers looks up every file that is being
+// played. Without this, files played from a playlist would never be marked, because a node streams them without sending a request to the leader.
 type watchedFilms struct {
 	keep.Films
 	opened func(context.Context, teleplay.File)
@@ -83,9 +84,8 @@ func prepareNew(engine *node.Engine, f teleplay.File) {
 // file from Telegram. The file also plays without these details.
 const detailsTimeout = 3 * time.Second
 
-// detailsLoader returns a function that loads the details of an imported file from Telegram, such
-// as its date, and stores them. The old library did not have these details. The API calls the
-// function before it sends the file, until the details are stored.
+// detailsLoader returns a function that loads a file's missing details, such as its date, from Telegram and stores them. Files from the
+// command teleplay import lack these details. The API calls the function each time before it serves such a file, until the details are stored.
 func detailsLoader(db *catalog.DB, pool *telegram.Pool, log *slog.Logger) func(context.Context, teleplay.File) teleplay.File {
 	return func(ctx context.Context, f teleplay.File) teleplay.File {
 		ctx, cancel := context.WithTimeout(ctx, detailsTimeout)

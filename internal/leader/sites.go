@@ -8,8 +8,8 @@ import (
 	"github.com/teleplay/teleplay/internal/cluster/machines"
 )
 
-// houseOf returns the site at which a person last logged in, with its URL for the bot's links. If that site is unknown, it
-// returns the leader's site. With only one site, it returns the zero value.
+// houseOf returns the site (the nodes on one local network) at which a person last logged in, with the URL that the bot uses in links
+// for that person. If that site is unknown, it returns the leader's site. If the cluster has only one site, it returns the zero value.
 func (l *Leader) houseOf(ctx context.Context, chat int64) bot.House {
 	sites := machines.Sites(l.o.Machines.Machines())
 	if len(sites) < 2 {

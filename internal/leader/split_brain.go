@@ -16,8 +16,8 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// splitBrainGuard protects the storage channel during a split brain, when the library has two leaders. Neither leader deletes files.
-// The leader that started later also posts no files: those sent to its bot wait until the other leader has stopped.
+// splitBrainGuard protects the storage channel during a split brain, that is, while the library has two leaders. Neither leader deletes
+// files then. The leader that started later also posts no files. Files that people send to its bot wait until the other leader has stopped.
 type splitBrainGuard struct {
 	bot     *telegram.MainBot
 	backups *backup.Scheduler
@@ -26,10 +26,11 @@ type splitBrainGuard struct {
 // ErrYielding is returned during a split brain by the leader that started later, which must not post files.
 var ErrYielding = wording.Fail(teleplay.ErrUnavailable, "other_leader", texts.New("Another machine runs this library, too.")).After(30 * time.Second)
 
-// mayPost fails if this leader must not post files: it is the later leader of a split brain, or the channel is full, public or auto-deleting.
+// mayPost returns an error if this leader must not post files. That is so if another leader of the library started earlier
+// and is still running, or if the storage channel is full, is public or has auto-delete on.
 func (g splitBrainGuard) mayPost(ctx context.Context) error {
 	select {
-	case <-g.backups.Checked(): // a new file would hide the earlier posts of another database from that check
+	case <-g.backups.Checked(): // wait for the check for posts made with another database: it would miss them once this leader has posted a newer file
 	case <-time.After(listTimeout):
 	case <-ctx.Done():
 	}
@@ -39,7 +40,8 @@ func (g splitBrainGuard) mayPost(ctx context.Context) error {
 	return cmp.Or(g.backups.CheckRoom(ctx), g.bot.CheckSafety(ctx, 0))
 }
 
-// confirmed returns the result of posting, unless the library may have been restored elsewhere without the new posts.
+// confirmed takes the result of posting files (stored and err), and returns it unchanged unless the library may have been
+// restored on another machine. In that case it returns an error, because the restored library could lack the new files.
 func confirmed[T any](ctx context.Context, backups *backup.Scheduler, stored T, err error) (none T, _ error) {
 	if err != nil {
 		return stored, err
@@ -73,8 +75,9 @@ func (s guardedStorage) StoreAlbum(ctx context.Context, chat int64, list []telep
 	return confirmed(ctx, s.backups, stored, err)
 }
 
-// Delete deletes posts, but first waits until this leader knows that it is the only one: a stale leader's trash may have files that the
-// other leader still needs. If the catalog has cancelled the deletions meanwhile, Delete reports them as done.
+// Delete deletes posts from the storage channel. It first waits until this node is certainly the only leader, because an
+// outdated leader could delete files that the other leader still needs. If the catalog has cancelled all pending deletions
+// during the wait, Delete deletes nothing but returns messages as deleted.
 func (s guardedStorage) Delete(ctx context.Context, messages []int32) ([]int32, error) {
 	for !s.backups.Status().Alone || s.leader.earlierLeads() {
 		if sleep.For(ctx, time.Second) != nil {

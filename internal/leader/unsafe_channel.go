@@ -13,8 +13,9 @@ import (
 
 // This file has the precautions for a storage channel that is public or has auto-delete on. Also, splitBrainGuard.mayPost refuses new files there.
 
-// WriteFile posts a backup. It refuses if the channel is public, because a backup contains all secrets, and its recovery key may leak years
-// later. The nodes' disks still get the backup then. It does post if auto-delete is on, because a backup that expires is better than none.
+// WriteFile posts a backup in the storage channel, unless the channel is public. A backup contains all secrets, and
+// anybody could save a public one and decrypt it if the recovery key leaks years later. The nodes still save a refused
+// backup on their disks. Auto-delete is no reason to refuse, because a backup that expires is better than none.
 func (c backupChannel) WriteFile(ctx context.Context, id int32, caption, name string, content *io.SectionReader) (int32, error) {
 	if err := c.CheckSafety(ctx, 0); errors.Is(err, telegram.ErrPublicChannel) {
 		return 0, err
@@ -22,8 +23,8 @@ func (c backupChannel) WriteFile(ctx context.Context, id int32, caption, name st
 	return c.MainBot.WriteFile(ctx, id, caption, name, content)
 }
 
-// watchAutoDelete starts a check of all posts when auto-delete is turned on in the storage channel. The files of posts
-// that will expire are then kept at home.
+// watchAutoDelete starts a check of all posts when somebody turns on Telegram's auto-delete in the storage channel. For
+// each post that Telegram is going to delete, the check makes the nodes keep the file on their disks.
 func (p *ChannelParts) watchAutoDelete(ctx context.Context) {
 	for was := false; sleep.For(ctx, time.Second) == nil; {
 		is := p.Bot.Safety().AutoDelete > 0
@@ -34,8 +35,8 @@ func (p *ChannelParts) watchAutoDelete(ctx context.Context) {
 	}
 }
 
-// fileAdded prefetches a new file for its first viewer. If auto-delete has been on in the channel, it also queues a check of whether
-// the file's posts will expire. The check that watchAutoDelete starts may have run before these posts were in the catalog.
+// fileAdded prefetches a new file for its first viewer. If the storage channel has had auto-delete on, it also queues a check of whether
+// Telegram is going to delete the file's posts. watchAutoDelete alone would miss posts that were added to the catalog after its own check.
 func (p *ChannelParts) fileAdded(f teleplay.File) {
 	prepareNew(p.leader.o.Engine, f)
 	if p.Bot.Safety().HadPeriod {

@@ -18,11 +18,11 @@ import (
 	"github.com/teleplay/teleplay/internal/texts/wording"
 )
 
-// lengthTimeout is how long FinishUpload may take to detect the durations of videos. Many proxies and clients time out after 30 s.
+// lengthTimeout is the timeout for detecting the durations of videos in FinishUpload. It stays below the 30 s after which many proxies and clients give up.
 const lengthTimeout = 25 * time.Second
 
-// measuringCatalog wraps the catalog for uploads. Whether an uploaded video replaces an existing one can depend on the durations of
-// both. In that case FinishUpload first detects the durations. If a duration cannot be detected, both videos are kept.
+// measuringCatalog wraps the catalog, so that FinishUpload detects the durations of an uploaded video and of the existing video that it would replace.
+// It does so only if the durations decide whether the old video is replaced. If a duration cannot be detected, the library keeps both videos.
 type measuringCatalog struct {
 	*catalog.DB
 	contents  *ingest.Contents
@@ -35,20 +35,20 @@ func (c measuringCatalog) FinishUpload(ctx context.Context, u teleplay.Resumable
 		return teleplay.File{}, err
 	}
 	if old.ID != 0 {
-		// Detect reads the new file, which is not in the catalog yet. Its posts cannot be looked up there, so cache their addresses now.
+		// Cache where the new file's posts are in Telegram, so that Detect can read the file. The catalog cannot tell, because the file is not in it yet.
 		c.notePosts(next.Posts()...)
 		reading, cancel := context.WithTimeout(ctx, lengthTimeout)
 		defer cancel()
 		if u.Length = c.contents.Detect(reading, next).Duration; old.Duration == 0 && u.Length > 0 {
-			// The old file has no duration yet, so detect and store that too.
+			// The old file's duration is unknown, so detect and store it for the comparison.
 			_ = c.AddDetected(ctx, old, c.contents.Detect(reading, old))
 		}
 	}
 	return c.DB.FinishUpload(ctx, u, posted)
 }
 
-// uploadStates wraps the catalog for the receiver, and rejects SaveUpload after close. A request can outlive a switch of
-// the storage channel, and must not then store message ids of the old channel.
+// uploadStates wraps the catalog, so that SaveUpload fails once close has been called at a switch of the storage channel.
+// Otherwise an upload request that outlives the switch would store message ids of the old channel.
 type uploadStates struct {
 	receiver.Catalog
 	mu     sync.RWMutex
@@ -75,8 +75,9 @@ func (s *uploadStates) close() {
 var errStorageRefused = teleplay.Fail(teleplay.ErrConflict, "channel_refused",
 	"Telegram refuses the storage channel, so its files may be lost. Keep your originals, and tell the administrator.")
 
-// checkUploads tells which of a client's files the library already has. It fails while the storage channel refuses the bots, because the library's files
-// may then be lost, and the client must not delete its originals. That is an error instead of a new field in the result, which older clients would ignore.
+// checkUploads returns, for each of a client's files, whether the library already has it. It fails while Telegram denies
+// the bots access to the storage channel: the library's files could then be lost, so the client must not delete its
+// originals. It returns an error for this, because older clients would ignore a new field in the result.
 func (p *ChannelParts) checkUploads(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error) {
 	p.refusals.CatchUp(ctx, p.mainBotAnswer() == refusal.Refused || p.leader.o.Bots.HaveLostStorage())
 	if stored, _ := (observedTelegram{p.leader.term}).Trouble(); stored[p.storage.Current()].Refuses {
@@ -89,9 +90,10 @@ func (p *ChannelParts) checkUploads(ctx context.Context, user, folder int32, fil
 	return results, p.confirmReplaceable(ctx, results)
 }
 
-// confirmReplaceable verifies that Telegram still has the files that uploads would replace. It checks only files that may be kept at
-// home: those play from disk, so nobody would notice that their posts are gone. If a post is gone, confirmReplaceable fails until
-// the file is marked as missing. The client then retries, and learns that the copy at home is the last one.
+// confirmReplaceable keeps an upload from replacing the last copy of a file unnoticed. A file that is kept at home plays from
+// disk, so nobody notices when its posts are gone. So this checks the posts of each file that an upload would replace, if the
+// file is kept at home or that is unknown. If a post is gone, it reports the post to the Checker and returns an error. Once
+// the Checker has marked the post as missing, the client's retry succeeds and shows that the copy at home is the last one.
 func (p *ChannelParts) confirmReplaceable(ctx context.Context, results []sources.Result) error {
 	var ids, numbers []int32
 	for _, r := range results {
@@ -114,7 +116,8 @@ func (p *ChannelParts) confirmReplaceable(ctx context.Context, results []sources
 			numbers = append(numbers, post.Message)
 		}
 	}
-	// A channel that the bot cannot access is no reason to fail. A move will send its files again from home, even those that are in the trash by then.
+	// Ignore ErrNoAccess, which means that the bot cannot read the channel with these posts. The replaced files are not lost then:
+	// a move to another storage channel uploads them again from the nodes' disks, even if they are in the trash by that time.
 	if err := p.rounds.Confirm(ctx, numbers); !errors.Is(err, attach.ErrNoAccess) {
 		return err
 	}

@@ -21,7 +21,8 @@ func (o observedTelegram) Trouble() (stored map[int64]whereabouts.Refusal, outag
 	for _, channel := range p.refusals.Refusing() {
 		stored[channel] = whereabouts.Refusal{Refuses: true}
 	}
-	// An emptied channel does not count as refusing: it still accepts posts, and its lost files are marked one by one.
+	// Do not report a channel whose posts were deleted as refusing the bots. It still accepts new posts, and each of its lost
+	// files is marked as missing separately.
 	if r := p.refusals.Record(); r.Loss.Cause == attach.Emptied {
 		delete(stored, r.Channel)
 	} else if r.Lost {
@@ -38,7 +39,7 @@ func (o observedTelegram) Confirm(ctx context.Context, numbers []int32) error {
 	return o.term.Current().rounds.Confirm(ctx, numbers)
 }
 
-// isForbidden reports whether the planner must not download a post, because the post is in an attached channel that refuses access.
+// isForbidden reports whether a post is in an attached channel to which Telegram denies the bots access. The planner must not prefetch such a post.
 func isForbidden(ctx context.Context, db *catalog.DB, key posts.Key) bool {
 	post, err := db.Locate(ctx, key)
 	if err != nil || !post.Address.Attached {
@@ -48,10 +49,11 @@ func isForbidden(ctx context.Context, db *catalog.DB, key posts.Key) bool {
 	return err == nil && where.Of(teleplay.File{Message: post.Message, Address: post.Address}).Channel.Refuses
 }
 
-// After each round the leader pauses for carePause, plus carePausePerFile for each file checked, to limit the load.
+// To limit the load, careForLastCopies pauses after each round for carePause, plus carePausePerFile for each file that it has checked.
 const carePause, carePausePerFile = 2 * time.Second, time.Millisecond
 
-// careForLastCopies makes sure that the last copy of each file stays kept. It checks after each change of the catalog or the disks, until ctx ends.
+// careForLastCopies makes sure that the nodes keep a file on their disks if that is its only remaining copy, because
+// Telegram no longer has it. It checks again after each change of the catalog or the disks, until ctx ends.
 func (l *Leader) careForLastCopies(ctx context.Context) {
 	db := l.DB
 	for pause := carePause; sleep.For(ctx, pause) == nil; {
