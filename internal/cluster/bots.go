@@ -7,8 +7,7 @@ import (
 	"github.com/teleplay/teleplay/node"
 )
 
-// Bots is a node's access to Telegram. It has the node's own bots, and asks other nodes where files are stored in Telegram and which bots can access a
-// channel.
+// Bots is a node's access to Telegram. It has the node's own bots, and asks other nodes where files are stored in Telegram and which bots can access a channel.
 type Bots struct {
 	Options telegram.Options // the options with which Pool was created
 	Pool    *telegram.Pool

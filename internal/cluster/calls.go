@@ -35,7 +35,7 @@ var (
 	ErrNotLeading = wording.Fail(teleplay.ErrUnavailable, "no_leader", texts.New("This node does not lead."))
 )
 
-// Handle registers the handler of a call, replacing any earlier handler. The handler's argument from is the calling node's id, or "" for a local call.
+// Handle registers the handler of a call, replacing any earlier handler. The handler's "from" argument is the calling node's id, or "" for a local call.
 func (name Call[Request, Response]) Handle(r Registry, handle func(ctx context.Context, from string, q Request) (Response, error)) {
 	r.register(string(name), func(ctx context.Context, key [32]byte, body []byte) ([]byte, error) {
 		request, err := decode[Request](body)
@@ -102,7 +102,7 @@ func decode[T any](body []byte) (v T, err error) {
 	return v, err
 }
 
-// callEach runs call for all these nodes in parallel, and returns when all calls have ended or timed out.
+// callEach runs call() for all these nodes in parallel, and returns when all calls have ended or timed out.
 func callEach(ctx context.Context, nodes []string, timeout time.Duration, call func(ctx context.Context, node string)) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

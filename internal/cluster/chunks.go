@@ -49,8 +49,8 @@ func (c *Cluster) OpenChunks(o node.Options, bots *Bots, index *inventory.Index)
 	return k
 }
 
-// Share serves chunks to the other nodes, and fetches the chunks that they offer, until ctx ends. Before it returns, it offers the most useful chunks in
-// memory to other nodes. weight sets this node's share of the cluster's chunks; see StorageWeight. Do not call Share on a standalone node.
+// Share serves chunks to the other nodes, and fetches the chunks that they offer, until ctx ends. Before it returns, it offers the most useful chunks in memory
+// to other nodes. The weight argument sets this node's share of the cluster's chunks; see StorageWeight. Do not call Share on a standalone node.
 func (k *Chunks) Share(ctx context.Context, weight int) {
 	c := k.cluster
 	c.handlers.byName.Store(chunkRequests, chunkHandler(k.shareChunk))

@@ -15,9 +15,9 @@ func (b *Bots) Connection(site string) api.Connection {
 	return siteConnection(site, api.Connection{Telegram: connected, Rate: b.Pool.LineRate()}, b.cluster.Members())
 }
 
-// siteConnection returns whether a site (the nodes on one local network) can reach Telegram, and its download rate. members[0] is this node, and own is this
-// node's connection. The rate of another node is known only if its internet connection is slow. A site without a bot counts as connected if any other site
-// is, because it downloads through the other sites.
+// siteConnection returns whether a site (the nodes on one local network) can reach Telegram, and its download rate. members[0] is this node, and the "own"
+// argument is this node's connection. The rate of another node is known only if its internet connection is slow. A site without a bot counts as connected if
+// any other site is, because it downloads through the other sites.
 func siteConnection(site string, own api.Connection, members []ring.Member) (c api.Connection) {
 	site = cmp.Or(site, members[0].Site)
 	if site == members[0].Site {

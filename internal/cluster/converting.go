@@ -32,7 +32,7 @@ const convertStream = "convert"
 type convertCalls struct{ cluster *Cluster }
 
 // OpenConverter returns the node's media converter, which accepts no new jobs after ctx has ended.
-// The returned function closeService stops the converter and all its child processes.
+// The returned function stops the converter and all its child processes.
 func (c *Cluster) OpenConverter(
 	ctx context.Context, s *config.Settings, chunks *Chunks, readings *keep.Readings, tracker *playing.Tracker,
 ) (_ *convert.Service, closeService func()) {

@@ -19,7 +19,7 @@ type Network struct {
 	NewRing func(ring.Options) (*ring.Ring, error)
 }
 
-// Open returns a listener for address. It calls n.Listen if that is set, and otherwise the given function system.
+// Open returns a listener for address. It calls n.Listen if that is set, and otherwise system().
 func (n Network) Open(address string, system func(string) (net.Listener, error)) (net.Listener, error) {
 	if n.Listen != nil {
 		return n.Listen(address)
@@ -39,7 +39,7 @@ func listenTCP(address string) (net.Listener, error) { return net.Listen("tcp", 
 // reachTimeout is how long Reach waits for a response.
 const reachTimeout = 5 * time.Second
 
-// Reach checks that TelePlay answers at an address. It requests /health, and fails unless isOurs accepts the headers of the response.
+// Reach checks that TelePlay answers at an address. It requests /health, and fails unless isOurs() accepts the headers of the response.
 func (n Network) Reach(ctx context.Context, address config.Origin, header http.Header, isOurs func(http.Header) bool) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, reachTimeout, errors.New("no answer came in time"))
 	defer cancel()

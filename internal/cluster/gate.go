@@ -81,7 +81,7 @@ func (g *gate) check() error {
 }
 
 // refusalFor returns the "upgrade TelePlay" error with which this node rejects a forwarded client request.
-// node is the id of the forwarding node, whose protocol version differs from this node's.
+// Its argument is the id of the forwarding node, whose protocol version differs from this node's.
 func (g *gate) refusalFor(node string) error {
 	return upgradeError(g.cluster.Member(node), g.cluster.Member(g.cluster.Self))
 }

@@ -55,8 +55,7 @@ func (g *Generations) run(ctx context.Context) {
 	g.cluster.WaitGossip(ctx, func() bool { g.Latest(); return false })
 }
 
-// EarlierLeader returns a running node that still acts as the leader, although its database is from before the library's latest restore.
-// It returns the zero value if there is no such node.
+// EarlierLeader returns a running node that still leads with a database from before the library's latest restore, or the zero value if there is none.
 func (g *Generations) EarlierLeader() ring.Member {
 	if g.cluster.Ring == nil {
 		return ring.Member{}

@@ -32,7 +32,7 @@ func registered[Handler any](c *Cluster, name string) Handler {
 func (c *Cluster) register(name string, h peer.CallHandler)    { c.handlers.byName.Store(name, h) }
 func (l LeaderCalls) register(name string, h peer.CallHandler) { l[name] = h }
 
-// SetLeading marks this node as the leader and activates the handlers in calls. The returned function end undoes both.
+// SetLeading marks this node as the leader and activates the given handlers. The returned function undoes both.
 func (c *Cluster) SetLeading(calls LeaderCalls) (end func()) {
 	c.handlers.leader.Store(&calls)
 	return func() { c.handlers.leader.Store(nil) }

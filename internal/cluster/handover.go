@@ -10,8 +10,8 @@ import (
 const (
 	// offerTimeout is the longest that this node waits for other nodes to fetch the chunks that it has offered to them.
 	offerTimeout = 10 * time.Second
-	// copyDelay is how long this node waits after a change of the ring before it offers its pinned chunks (the starts and indexes of films) to the nodes that
-	// now own them. A node that only restarts is usually back within this time, so its restart causes no copying.
+	// copyDelay is how long this node waits after a change of the ring. Then it offers its pinned chunks (the starts and indexes of films) to their new owners.
+	// A node that only restarts is usually back within this time, so its restart causes no copying.
 	copyDelay = 30 * time.Second
 )
 
@@ -30,8 +30,7 @@ func (k *Chunks) handOver() {
 	k.cluster.Log.Info("offered the most useful chunks in memory to other nodes", "chunks", offers, "taken", taken)
 }
 
-// copyPins replicates this node's pinned chunks (the starts and indexes of films) to other nodes until ctx ends, so that
-// they survive the loss of one node.
+// copyPins copies pinned chunks (the starts and indexes of films) to other nodes until ctx ends, so that they survive the loss of one node.
 func (k *Chunks) copyPins(ctx context.Context) {
 	offer := func(list []node.Offer) {
 		ctx, cancel := context.WithTimeout(ctx, offerTimeout)

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// shortestHold is the minimum time for which cache eviction stays suspended after Telegram has refused a node's bots access to the storage channel.
+	// shortestHold is how long cache eviction stays suspended at least, once Telegram has denied a node's bots access to the storage channel.
 	// The leader needs time to learn of the refusal. Until then it still answers that eviction is safe, and this node must ignore that answer.
 	shortestHold = 2 * ChannelCallTimeout
 	// safeInterval is how often a follower asks the leader whether cache eviction is still safe, while eviction is allowed.
@@ -56,8 +56,8 @@ func (c *Cluster) NewHold(s *config.Settings, bots *Bots) *Hold {
 	return h
 }
 
-// AnswerHoldCalls registers the leader's handlers for doubtCall and safeCall, through which nodes learn whether cache eviction is safe.
-// watch returns the refusal.Watch that monitors the bots' access to the current storage channel.
+// AnswerHoldCalls registers the leader's handlers for doubtCall and safeCall, through which nodes learn whether cache eviction is safe. watch() must return the
+// refusal.Watch that monitors the bots' access to the current storage channel.
 func AnswerHoldCalls(calls LeaderCalls, watch func() *refusal.Watch) {
 	doubtCall.Handle(calls, func(context.Context, string, None) (None, error) { watch().Doubt(); return None{}, nil })
 	safeCall.Handle(calls, func(context.Context, string, None) (bool, error) { return watch().IsSafe(), nil })
@@ -96,7 +96,7 @@ func (h *Hold) Run(ctx context.Context) {
 	}
 }
 
-// askLeader asks the leader whether cache eviction is safe, and returns the answer. held says whether eviction is suspended now.
+// askLeader asks the leader whether cache eviction is safe, and returns the answer. The held argument says whether eviction is suspended now.
 // If no leader answers, askLeader returns true only if held is false and this node can still download from Telegram.
 func (h *Hold) askLeader(ctx context.Context, held bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, ChannelCallTimeout)

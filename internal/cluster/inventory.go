@@ -15,8 +15,8 @@ import (
 // inventoryCall asks a node for the changes to the list of chunks on its disk.
 const inventoryCall Call[[]byte, []byte] = "inventory"
 
-// NewInventory returns the index of which chunks are on which node's disk. It also registers the handler that tells other nodes which chunks this node
-// has. disk is nil if this node has no disk cache.
+// NewInventory returns the index of which chunks are on which node's disk. It also registers the handler that tells other nodes which chunks this node has.
+// The disk argument is nil if this node has no disk cache.
 func (c *Cluster) NewInventory(s *config.Settings, disk *cache.Disk) *inventory.Index {
 	o := inventory.Options{Self: inventory.Member{ID: c.Self, Name: s.Name(), Site: s.Site}, Disk: disk, KeepSize: s.KeepLimit(), Log: c.Log}
 	if c.Ring != nil {
@@ -43,8 +43,7 @@ func (c *Cluster) runningMembers() (list []inventory.Member, changed <-chan stru
 	return list, changed
 }
 
-// unaskedMembers returns the ids of the running nodes that cannot be asked which chunks they have, because their protocol version differs from this
-// node's.
+// unaskedMembers returns the ids of the running nodes that cannot be asked for their list of chunks, because they have another protocol version.
 func (c *Cluster) unaskedMembers() (ids []string) {
 	for _, m := range c.gate.otherVersions() {
 		ids = append(ids, string(m.ID))

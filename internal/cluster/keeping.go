@@ -23,7 +23,8 @@ type Keeping struct {
 	worker  *keep.Worker // nil = this node has no disk cache
 }
 
-// OpenKeeping makes this node accept orders from the leader to fetch and keep chunks, until Close is called. disk is nil if this node has no disk cache.
+// OpenKeeping makes this node accept orders from the leader to fetch and keep chunks, until Close is called.
+// The disk argument is nil if this node has no disk cache.
 func (c *Cluster) OpenKeeping(disk *cache.Disk, engine *node.Engine) *Keeping {
 	k := &Keeping{cluster: c}
 	if disk != nil {

@@ -13,9 +13,8 @@ import (
 var errWrongLibrary = wording.Fail(teleplay.ErrUnavailable, "no_leader",
 	texts.New("This node belongs to another library than the leader. An administrator must restart it."))
 
-// libraryIdentity detects that this node and the leader belong to different libraries, in which case this node is taken out of service. A library's id
-// is the id of its first storage channel. The node cannot switch libraries without a restart, because the same chunk ids mean different bytes in another
-// library.
+// libraryIdentity detects that this node and the leader belong to different libraries, in which case this node is taken out of service. A library's id is the
+// id of its first storage channel. The node cannot switch libraries without a restart, because the same chunk ids mean different bytes in another library.
 type libraryIdentity struct {
 	cluster *Cluster
 	own     atomic.Int64 // the id of this node's library; 0 until open is called
@@ -28,8 +27,8 @@ func (l *libraryIdentity) open(s *config.Settings) {
 	l.own.Store(int64(s.Channel))
 }
 
-// noteLeader compares the leader's library with this node's. first is the first storage channel of the leader's library, which identifies it. If the
-// libraries differ, this node is taken out of service, and gossip tells the other nodes.
+// noteLeader compares the leader's library with this node's. Its argument identifies the leader's library by its first storage channel.
+// If the libraries differ, this node is taken out of service, and gossip tells the other nodes.
 func (l *libraryIdentity) noteLeader(first int64) {
 	if first == l.ID() {
 		first = 0

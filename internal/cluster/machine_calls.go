@@ -15,15 +15,13 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// Machines lists the cluster's machines, including offline ones that gossip has forgotten but the index of stored chunks still knows. It implements
-// machines.Cluster.
+// Machines implements machines.Cluster. It lists all machines, even offline ones that gossip has forgotten but the index of stored chunks still knows.
 type Machines struct {
 	cluster *Cluster
 	index   *inventory.Index
 }
 
-// NewMachines creates Machines and registers the handler for removedCall. When an administrator removes a machine, that handler makes index forget the
-// machine's chunks.
+// NewMachines creates Machines and registers the handler for removedCall. That handler drops a removed machine's chunks from the given index.
 func (c *Cluster) NewMachines(index *inventory.Index) *Machines {
 	c.removed.answer(index.Forget)
 	return &Machines{c, index}
@@ -91,9 +89,8 @@ func (m *Machines) Exclude(ctx context.Context, removed []machines.Removed, admi
 	m.cluster.removed.tellAll(ctx, removed, admitted, m.index.Forget)
 }
 
-// SeveralMayLead reports whether more than one node could become the leader, which requires the main bot's token. With PostgreSQL, offline nodes count
-// too, because they could return and lead. With SQLite they do not: only one node has the catalog, so an offline node with the token can only be a
-// former leader.
+// SeveralMayLead reports whether more than one node could become the leader, which requires the main bot's token. With PostgreSQL, offline nodes count too,
+// because they could return and lead. With SQLite they do not: only one node has the catalog, so an offline node with the token can only be a former leader.
 func (m *Machines) SeveralMayLead() bool {
 	members, usesSQLite := m.cluster.Members(), m.cluster.Settings.UsesSQLite()
 	if !usesSQLite && len(m.Met()) > len(members) {

@@ -33,9 +33,8 @@ func (c *Cluster) otherNodes() (ids []string) {
 	return ids
 }
 
-// Members returns all nodes of the cluster: first this node, then the others in the order in which
-// a client should try them. The last ones are nodes that have stopped or died in the last 10
-// minutes.
+// Members returns all nodes of the cluster: first this node, then the others in the order in which a client should try them.
+// The last ones are nodes that have stopped or died in the last 10 minutes.
 func (c *Cluster) Members() []ring.Member {
 	if c.Ring == nil {
 		return []ring.Member{{Name: c.Settings.Name(), URL: c.Settings.URL(), Site: "default", Build: c.Version, State: ring.Alive, Share: 1}}
@@ -73,7 +72,7 @@ func servesLibrary(m ring.Member) bool { return m.State != ring.Gone && !m.Exclu
 // ClaimsLead reports whether a running node says that it leads.
 func ClaimsLead(m ring.Member) bool { return m.State != ring.Gone && m.Leadership.Epoch > 0 }
 
-// WaitGossip calls done at once and after each change in gossip. It returns true as soon as done does, or false when ctx ends.
+// WaitGossip calls done() at once and after each change in gossip. It returns true as soon as done() does, or false when ctx ends.
 func (c *Cluster) WaitGossip(ctx context.Context, done func() bool) bool {
 	for {
 		var changed <-chan struct{}
@@ -111,8 +110,7 @@ func (c *Cluster) SiteURL(site string) string {
 	return ""
 }
 
-// ClientURL returns the URL at which clients reach the node m. If m.URL has no host, ClientURL adds
-// the IP address at which other nodes reach m.
+// ClientURL returns the URL at which clients reach the node m. If m.URL has no host, ClientURL adds the IP address at which other nodes reach m.
 func ClientURL(m ring.Member) string {
 	u, err := url.Parse(m.URL)
 	if err != nil || !strings.HasPrefix(u.Host, ":") || !m.Gossip.IsValid() {

@@ -47,8 +47,8 @@ type PostCatalog interface {
 	DocumentIn(ctx context.Context, post int32) (int64, error)
 }
 
-// AnswerPostCalls registers the leader's handlers for calls about Telegram posts. When a node says that a post's file is gone, the handler calls report,
-// which must queue a check of that post without blocking.
+// AnswerPostCalls registers the leader's handlers for calls about Telegram posts.
+// When a node says that a post's file is gone, the handler calls report(), which must queue a check of that post without blocking.
 func AnswerPostCalls(calls LeaderCalls, catalog PostCatalog, report func(post int32)) {
 	handlePost(calls, locateCall, catalog.Locate)
 	handlePost(calls, documentCall, func(ctx context.Context, key posts.Key) (int64, error) { return catalog.DocumentIn(ctx, key.Number) })
@@ -84,8 +84,7 @@ func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment
 	return p.storage.inFirstChannel(ctx, s)
 }
 
-// relocate looks up a post's location again after a failed download, because the file might now be in another storage channel. It implements
-// telegram.Options.Relocate.
+// relocate implements telegram.Options.Relocate. It looks a post up again after a failed download, as the file might now be in another storage channel.
 func (p *postCalls) relocate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
 	storage, _ := p.storage.get()
 	if s := p.book.Find(key); s.Address.Attached && !storage.Has(s.Address.Channel) {
@@ -116,8 +115,8 @@ func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s telep
 	return s, err
 }
 
-// isOriginal reports whether document, the id of the file that is now in an edited Telegram post, is the id that the catalog has for that post. It
-// implements telegram.Options.IsOriginal.
+// isOriginal reports whether an edited Telegram post still has its original file, by comparing the given document id with the catalog's.
+// It implements telegram.Options.IsOriginal.
 func (p *postCalls) isOriginal(ctx context.Context, post int32, document int64) (bool, error) {
 	return p.book.IsOriginal(ctx, post, document, p.documentIn)
 }

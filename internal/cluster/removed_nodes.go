@@ -48,8 +48,8 @@ func (r *removedNodes) trusts(key [32]byte) bool {
 	return r.cluster.Ring.Trusted(key) && (r.list.Load() == nil || !r.cluster.Leads() || !r.has(ring.Fingerprint(key).ID()))
 }
 
-// take stores the list of removed nodes, and calls forget for each node that an administrator has removed. If this node is in the list, take records the
-// removal in the data directory and stops the node.
+// take stores the list of removed nodes, and calls forget() for each node that an administrator has removed.
+// If this node is in the list, take records the removal in the data directory and stops the node.
 func (r *removedNodes) take(list []machines.Removed, forget func(node string)) {
 	c := r.cluster
 	r.list.Store(&list)
@@ -66,8 +66,8 @@ func (r *removedNodes) take(list []machines.Removed, forget func(node string)) {
 	}
 }
 
-// tellAll tells all running nodes, including this one, which nodes are removed from the cluster. These are the nodes in list, plus the uninvited ones:
-// those missing from the allowlist admitted, unless that is nil. Only the leader calls tellAll.
+// tellAll tells all running nodes, including this one, which nodes are removed from the cluster. These are the nodes in the given list, plus the uninvited
+// ones. A node is uninvited if the "admitted" argument is not nil and lacks it. Only the leader calls tellAll.
 func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, admitted []string, forget func(node string)) {
 	c := r.cluster
 	// Drop the leader from the list of removed nodes, or it would stop itself. With SQLite, the leader is only in that list if a backup was restored on
@@ -95,8 +95,7 @@ func (r *removedNodes) tellAll(ctx context.Context, list []machines.Removed, adm
 	}
 }
 
-// answer registers the handler that receives the list of removed nodes from the leader. The handler calls forget for each node that an administrator has
-// removed.
+// answer registers the handler for the leader's list of removed nodes. The handler calls forget() for each node that an administrator has removed.
 func (r *removedNodes) answer(forget func(node string)) {
 	removedCall.Handle(r.cluster, func(_ context.Context, from string, list []machines.Removed) (None, error) {
 		// If the sender might be a former leader, ignore its claims that nodes are uninvited. After a backup is restored on a new machine, the former

@@ -19,8 +19,8 @@ type restart struct {
 	firstChannel atomic.Int64     // the corrected id of the library's first storage channel, to use after the restart; 0 = no correction
 }
 
-// RestartWith restarts the node with the settings that prepare returns. It returns ErrStarting if a restart is already pending, or if a changed setting
-// is still being tested and could be rolled back.
+// RestartWith restarts the node with the settings that prepare() returns.
+// It returns ErrStarting if a restart is already pending, or if a changed setting is still being tested and could be rolled back.
 func (c *Cluster) RestartWith(prepare func() (config.Settings, error)) error {
 	c.restart.mu.Lock()
 	defer c.restart.mu.Unlock()

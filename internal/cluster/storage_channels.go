@@ -153,9 +153,9 @@ func (sc *StorageChannels) Answer(calls LeaderCalls) {
 	storageCall.Handle(calls, func(context.Context, string, None) (posts.Storage, error) { return *sc.known.Load(), nil })
 }
 
-// inFirstChannel keeps a download from reading the wrong channel. s names no channel, which means the library's first storage channel. But a new node
-// can mistake a later channel for the first one, so it asks the leader unless the first channel is already confirmed. If asking fails, inFirstChannel
-// returns the error, unless s has a document id with which the download can detect a wrong file.
+// inFirstChannel keeps a download from reading the wrong channel. The s argument names no channel, which means the library's first storage channel.
+// But a new node can mistake a later channel for the first one, so it asks the leader unless the first channel is already confirmed.
+// If asking fails, inFirstChannel returns the error, unless s has a document id with which the download can detect a wrong file.
 func (sc *StorageChannels) inFirstChannel(ctx context.Context, s teleplay.Segment) (teleplay.Segment, error) {
 	storage, confirmed := sc.get()
 	if confirmed {

@@ -31,8 +31,7 @@ func (b *Bots) Announce(ctx context.Context) {
 		access := telegramAccess(pool.Status(), time.Now())
 		access.SlowLine = pool.SlowLineRate()
 		if c.gate.IsExcluded() {
-			// This node is out of service. It claims that it cannot reach Telegram, so that other nodes neither download through it nor choose it as the
-			// leader.
+			// This node is out of service. It claims to have no access to Telegram, so that others neither download through it nor choose it as the leader.
 			access = ring.TelegramAccess{}
 		}
 		if (access.Lanes > 0) != (last.Lanes > 0) || (access.SlowLine > 0) != (last.SlowLine > 0) || time.Since(announced) >= accessInterval {
@@ -54,9 +53,8 @@ func (b *Bots) Check() error {
 	return nil
 }
 
-// telegramAccess returns what the other nodes must know about this node's bots: how many
-// connections to Telegram the ready bots have, and which bots Telegram has told to wait. A bot
-// whose wait ends within a second counts as ready.
+// telegramAccess returns what the other nodes must know about this node's bots: how many connections to Telegram the ready bots have, and which bots Telegram
+// has told to wait. A bot whose wait ends within a second counts as ready.
 func telegramAccess(bots []telegram.BotState, now time.Time) (o ring.TelegramAccess) {
 	for _, b := range bots {
 		switch {

@@ -40,8 +40,8 @@ type silentNode struct {
 // pulseCall is a ping. It needs no handler here, because the transport between nodes (Cluster.Wire) answers it itself.
 const pulseCall Call[None, None] = "pulse"
 
-// WatchUnreachable looks for nodes that are running but cannot be reached, and lists them in Problems.Unreachable, until ctx ends. If isHeard returns
-// true for a node, that node counts as reachable and is not pinged.
+// WatchUnreachable looks for nodes that are running but cannot be reached, and lists them in Problems.Unreachable, until ctx ends.
+// If isHeard() returns true for a node, that node counts as reachable and is not pinged.
 func (c *Cluster) WatchUnreachable(ctx context.Context, isHeard func(ring.NodeID) bool) {
 	u := &unreachableNodes{c, c.silent, isHeard}
 	for sleep.For(ctx, reachInterval) == nil {
@@ -89,7 +89,7 @@ func (u *unreachableNodes) answers(ctx context.Context, id ring.NodeID) bool {
 	return pulse() || sleep.For(ctx, reachInterval) != nil || pulse()
 }
 
-// InventoryOf returns index's entry for a node, which describes the node and its disk. It returns the zero value if there is no entry.
+// InventoryOf returns the given index's entry for a node, which describes the node and its disk. It returns the zero value if there is no entry.
 func InventoryOf(index *inventory.Index, id ring.NodeID) inventory.Node {
 	for _, n := range index.Nodes() {
 		if n.ID == string(id) {
@@ -99,8 +99,7 @@ func InventoryOf(index *inventory.Index, id ring.NodeID) inventory.Node {
 	return inventory.Node{}
 }
 
-// silentAt returns the name of a node at the given site that does not answer and has never reported what is on its disk. It returns "" if there is no
-// such node.
+// silentAt returns the name of a node at the given site that does not answer and has never reported what is on its disk, or "" if there is none.
 func (c *Cluster) silentAt(index *inventory.Index, site string) string {
 	for _, m := range c.Members()[1:] {
 		if n := InventoryOf(index, m.ID); m.Site == site && !m.Excluded && !n.Present && !n.HasInventory {

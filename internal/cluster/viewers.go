@@ -7,7 +7,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 )
 
-// viewersCall tells the leader the current byte offset of each player that is streaming a film steadily from the calling node.
+// viewersCall tells the leader how far each player has got, as a byte offset. It covers the players that stream a film steadily from the calling node.
 const viewersCall Call[[]keep.Reading, None] = "viewers"
 
 // viewersTimeout is the timeout of a viewersCall. There is no retry, because the next report replaces a lost one.
@@ -22,7 +22,7 @@ func (c *Cluster) ReportViewers(ctx context.Context, readings []keep.Reading) {
 	}
 }
 
-// AnswerViewers registers the leader's handler for viewersCall, which passes the players' positions to watchers.
+// AnswerViewers registers the leader's handler for viewersCall, which passes the players' positions to the given keep.Watchers.
 func (c *Cluster) AnswerViewers(calls LeaderCalls, watchers *keep.Watchers) {
 	viewersCall.Handle(calls, func(_ context.Context, from string, readings []keep.Reading) (None, error) {
 		if from == "" {

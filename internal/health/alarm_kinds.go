@@ -31,8 +31,7 @@ const (
 	PublicChannelCure    = "In Telegram, open the channel's settings and change its type to private."
 )
 
-// AutoDeleteProblem returns a text for the operator. It says that Telegram deletes each new file in
-// the storage channel, and after how much time.
+// AutoDeleteProblem returns a text for the operator. It says that Telegram deletes each new file in the storage channel, and after how much time.
 func AutoDeleteProblem(after time.Duration) string {
 	const day = 24 * time.Hour
 	text := after.String()
@@ -59,8 +58,8 @@ func OldKeyProblem(s backup.Status) string {
 	return textIf(s.OldKeyCause != "", "The old recovery key may still open backups in the storage channel. "+s.OldKeyCause+" The node tries again by itself.")
 }
 
-// lostCacheProblem returns the text of the alarm alarmCacheLost, or "" if both lists are empty. The lists name disk caches that have lost files
-// kept at home: missing names the caches that are gone entirely, and damaged those from which some files have vanished.
+// lostCacheProblem returns the text of the alarm alarmCacheLost, or "" if both lists are empty. The lists name disk caches that have lost files kept at home.
+// The "missing" caches are gone entirely, and the "damaged" ones have lost some files.
 func lostCacheProblem(missing, damaged []string) string {
 	return strings.TrimSpace(textIf(len(missing) > 0, fmt.Sprintf(
 		"A cache with kept files is missing: %s. Mount its disk or correct CACHE_DISK_DIR, and restart that node. "+

@@ -23,13 +23,11 @@ const (
 	alarmInterval = time.Second
 	// alarmHold is how long an alarm stays raised after its problem has ended, so that a monitoring system that polls once a minute misses no alarm.
 	alarmHold = 2 * time.Minute
-	// settleTime is how long one of these problems must last before an alarm is raised: nodes
-	// disagree about which node must store which chunks, nodes have different settings, or a node
-	// does not answer pings.
+	// settleTime is how long one of these problems must last before an alarm is raised: nodes disagree about which node must store which chunks, nodes have
+	// different settings, or a node does not answer pings.
 	settleTime = 30 * time.Second
-	// An alarm is raised if a renewal of the leader's lease takes longer than slowRenewal. A
-	// renewal that takes 1.5 s (lease.RenewTimeout) fails, and after several failures the node
-	// stops leading.
+	// An alarm is raised if a renewal of the leader's lease takes longer than slowRenewal.
+	// A renewal that takes 1.5 s (lease.RenewTimeout) fails, and after several failures the node stops leading.
 	slowRenewal = time.Second
 	// failingTime is how long reading an attached channel must fail before an alarm is raised.
 	failingTime = time.Minute
@@ -39,13 +37,12 @@ const (
 type alarmRule struct {
 	kind  string
 	delay time.Duration // how long the problem must last before the alarm is raised
-	// check returns a text that says what is wrong and what to do, or "" if the problem does not
-	// exist. now is the newest observation, and previous the one before it.
+	// check returns a text that says what is wrong and what to do, or "" if the problem does not exist.
+	// Its arguments "now" and "previous" are the last two observations.
 	check func(now, previous observation) string
 }
 
-// isChannelLost reports whether the storage channel counts as lost. It does once it has refused all bots for ten minutes, or as soon as the cause
-// of the refusal is known.
+// isChannelLost reports whether the storage channel counts as lost: it has refused all bots for ten minutes, or for a known cause.
 func (o observation) isChannelLost() bool { return o.refusal.Lost || o.refusal.Loss.Cause != "" }
 
 // isCovered reports whether an alarm is suppressed, because its problem is only a consequence of another alarm's problem.
@@ -61,9 +58,8 @@ func (o observation) isCovered(kind string) bool {
 	return false
 }
 
-// isHeld reports whether an alarm of this kind stays raised for the duration alarmHold after its problem has ended. The kinds in endAtOnce end
-// immediately, because their outdated advice would mislead. For example, after a move to another storage channel, the advice would still be about
-// the old channel.
+// isHeld reports whether an alarm of this kind stays raised for the duration alarmHold after its problem has ended. The kinds in endAtOnce end immediately,
+// because their outdated advice would mislead. For example, after a move to another storage channel, the advice would still be about the old channel.
 func isHeld(kind string) bool {
 	endAtOnce := []string{
 		AlarmChannel, AlarmChannelLost, AlarmAttachedLost, alarmAttachedFailing, AlarmWrongLibrary, AlarmOtherVersion, AlarmUnreachable, alarmHTTPS,

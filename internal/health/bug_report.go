@@ -35,7 +35,8 @@ const (
 	maxReportedCalls = 30_000
 )
 
-// WithTrace returns a copy of o that records all calls to Telegram in trace. It also tells trace which bot is the main bot, and which are helpers.
+// WithTrace returns a copy of o that records all calls to Telegram in the given trace.
+// It also tells the trace which bot is the main bot, and which are helpers.
 func WithTrace(o telegram.Options, s *config.Settings, trace *calltrace.Trace) telegram.Options {
 	var helpers []int64
 	for _, token := range s.HelperTokens {
@@ -128,8 +129,8 @@ func publicSubject(p api.Problem, n *api.Node) string {
 	return NoteOf(p.Text)
 }
 
-// botLabel returns the anonymous name under which bots[i] appears in a bug report. bots must have the main bot first, if there is one, and then the
-// helper bots in the order in which they are configured.
+// botLabel returns the anonymous name under which bots[i] appears in a bug report.
+// The slice must have the main bot first, if there is one, and then the helper bots in the order in which they are configured.
 func botLabel(bots []api.Bot, i int) string {
 	if !bots[0].Main {
 		i++

@@ -22,8 +22,7 @@ const (
 	holdsCall  cluster.Call[[]teleplay.ChunkID, []bool] = "holds"  // asks a node which extents it has cached or is loading
 )
 
-// reportTimeout is how long another node may take to report its state. If a node takes longer, the
-// status of the cluster shows only what gossip says about that node.
+// reportTimeout is how long another node may take to report its state. After that, the cluster's status shows only what gossip says about it.
 const reportTimeout = time.Second
 
 // nodeReport is what a node reports about itself to other nodes. Nodes of all protocol versions read it, so never rename a field or change its type.
@@ -64,9 +63,8 @@ func (m *Monitor) report(ctx context.Context) nodeReport {
 	return r
 }
 
-// AnswerWhileStarting lets a starting node answer other nodes' status requests (statusCall), until NewMonitor replaces the handler. A follower
-// whose protocol version differs from the leader's receives no settings, so it never finishes starting. This handler lets such a follower report
-// the version mismatch.
+// AnswerWhileStarting lets a starting node answer other nodes' status requests (statusCall), until NewMonitor replaces the handler. A follower whose protocol
+// version differs from the leader's receives no settings, so it never finishes starting. This handler lets such a follower report the version mismatch.
 func AnswerWhileStarting(c *cluster.Cluster) {
 	statusCall.Handle(c, func(context.Context, string, cluster.None) (nodeReport, error) {
 		text := c.Problems().OtherVersion
@@ -90,8 +88,7 @@ func (l *Leader) jobs(ctx context.Context) *api.Jobs {
 	return &api.Jobs{Replies: jobs.Replies, Deletions: jobs.Deletes, Thumbnails: jobs.Thumbs}
 }
 
-// ClusterStatus returns the status of the cluster as this node sees it. It asks the other nodes for
-// their reports.
+// ClusterStatus returns the status of the cluster as this node sees it. It asks the other nodes for their reports.
 func (m *Monitor) ClusterStatus(ctx context.Context) api.Status {
 	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
 	defer cancel()
@@ -178,8 +175,7 @@ func apiNodeStatus(m ring.Member, line *api.Line) api.NodeStatus {
 	return n
 }
 
-// connections returns, by node id, how fast each other node has responded to this node's requests
-// for chunks.
+// connections returns, by node id, how fast each other node has responded to this node's requests for chunks.
 func connections(c *cluster.Cluster) map[string]*api.Line {
 	list := map[string]*api.Line{}
 	if c.Wire == nil {
@@ -215,12 +211,11 @@ func missingCount(members []ring.Member, c api.ClusterStatus) int {
 	return len(list)
 }
 
-// The status of the cluster lists the maxMostRead extents that viewers have recently read most. An
-// extent is a part of a film, up to 4 MiB.
+// The status of the cluster lists the maxMostRead extents that viewers have recently read most. An extent is a part of a film, up to 4 MiB.
 const maxMostRead = 10
 
-// mostRead returns the extents (pieces of a file, up to 4 MiB) that viewers have recently read most, summed over all nodes in reports. Each result
-// also counts the nodes that have cached, or are loading, some of that extent.
+// mostRead returns the extents (pieces of a file, up to 4 MiB) that viewers have recently read most, summed over all nodes' reports.
+// Each result also counts the nodes that have cached, or are loading, some of that extent.
 func (m *Monitor) mostRead(ctx context.Context, members []ring.Member, reports []*nodeReport) []api.Extent {
 	reads := map[teleplay.ChunkID]int{}
 	for _, r := range reports {

@@ -13,8 +13,7 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
-// maxIncidents is how many incidents this node remembers. An incident is an event that the operator
-// may want to know, for example that a node is gone.
+// maxIncidents is how many incidents this node remembers. An incident is an event of interest to the operator, such as the loss of a node.
 const maxIncidents = 100
 
 // incidents is the list of what has happened to the cluster's nodes and to the bots of this node.
@@ -25,7 +24,7 @@ type incidents struct {
 	entries  []api.Incident // the incidents, oldest first
 }
 
-// update compares the observation now with the previous one, and records each important change as an incident.
+// update compares the newest observation with the previous one, and records each important change as an incident.
 func (i *incidents) update(now observation, when time.Time) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -64,8 +63,7 @@ func (i *incidents) update(now observation, when time.Time) {
 	i.entries = slices.Delete(i.entries, 0, max(0, len(i.entries)-maxIncidents))
 }
 
-// stateChange describes the change of a node's state, as the end of a sentence that begins with the
-// node's name. It returns "" if nobody needs to know about the change.
+// stateChange describes a change of a node's state, as the rest of a sentence that begins with the node's name. It returns "" if nobody needs to know.
 func stateChange(before, now ring.State) string {
 	running := func(s ring.State) bool { return s == ring.Alive || s == ring.Warming }
 	switch {
@@ -83,8 +81,7 @@ func stateChange(before, now ring.State) string {
 	return "is running"
 }
 
-// storingNodes returns the names of the nodes that now store files for the cluster, separated by
-// commas.
+// storingNodes returns the names of the nodes that now store files for the cluster, separated by commas.
 func (o observation) storingNodes() string {
 	var names []string
 	for _, m := range o.members {

@@ -211,7 +211,7 @@ func (s metricSink) planner(stats keep.Stats) {
 	s.gauge("keep_missing_bytes", missing, stats.NoRoom, "state", "no_room")
 }
 
-// converter sends the converter's metrics. A node without ffmpeg (status is nil) sends only the gauge "ffmpeg".
+// converter sends the converter's metrics. A node without ffmpeg (a nil status) sends only the gauge "ffmpeg".
 func (s metricSink) converter(status *convert.Status) {
 	s.boolGauge("ffmpeg", "1 if this node has ffmpeg, and so converts films.", status != nil)
 	if status == nil {

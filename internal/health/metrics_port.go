@@ -20,8 +20,7 @@ import (
 // LiveCheckPath is the URL path on the metrics port that starts the node's live check. The command "teleplay doctor --live" requests it.
 const LiveCheckPath = "/live-check"
 
-// Status is the response of the metrics port for /status: the status of this node, and of the
-// cluster as this node sees it.
+// Status is the response of the metrics port for /status: the status of this node, and of the cluster as this node sees it.
 type Status struct {
 	Version string    `json:"version"`
 	Started time.Time `json:"started"`
@@ -31,15 +30,13 @@ type Status struct {
 	api.Status
 }
 
-// BotCheck is the result of checking one bot with Telegram. For /bots, the metrics port returns the
-// results of all bots.
+// BotCheck is the result of checking one bot with Telegram. For /bots, the metrics port returns the results of all bots.
 type BotCheck struct {
 	Main bool `json:"main"`
 	telegram.Checkup
 }
 
-// Listen opens the metrics port. It returns nil if that fails, because the node also works
-// without this port.
+// Listen opens the metrics port. It returns nil if that fails, because the node also works without this port.
 func Listen(addr string, log *slog.Logger) net.Listener {
 	if addr == "" { // simulations pass no address, because a node on a fake clock must not open a real socket
 		return nil
@@ -52,8 +49,8 @@ func Listen(addr string, log *slog.Logger) net.Listener {
 	return ln
 }
 
-// Serve answers requests to the metrics port until ctx ends, and then closes ln. The map commands has additional HTTP handlers, keyed by
-// http.ServeMux pattern. If the listener fails before ctx ends, Serve logs the error and returns, and the node continues without the port.
+// Serve answers requests to the metrics port until ctx ends, and then closes ln. The commands argument has additional HTTP handlers, keyed by http.ServeMux
+// pattern. If the listener fails before ctx ends, Serve logs the error and returns, and the node continues without the port.
 func (m *Monitor) Serve(ctx context.Context, ln net.Listener, commands map[string]http.Handler) {
 	s := &http.Server{
 		Handler: m.handler(commands), ReadHeaderTimeout: 10 * time.Second, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, 0),

@@ -87,8 +87,7 @@ func NewMonitor(o Options, newAPI func(*Monitor) *api.API) *Monitor {
 // observation is what this node knows at one moment about itself, its bots and the other nodes.
 type observation struct {
 	cluster.Problems
-	// differentSettings says which of the settings AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node
-	// and the leader; empty = no difference is known.
+	// differentSettings says which of AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node and the leader; empty = none is known to.
 	differentSettings []string
 	stalls            string // text of the alarm that a viewer's playback stalls; "" = no alarm
 	lostCache         string // text of the alarm that files kept at home have disappeared from a disk cache; "" = no alarm
@@ -113,8 +112,7 @@ type observation struct {
 	noVolume     string           // a warning that the SQLite file is on no persistent volume, so the hosting platform will delete it; "" = none
 }
 
-// currentLeader has the id of the leading node and the leader's epoch, a number that is higher for
-// each new leader. The zero value means that no leader is known.
+// currentLeader has the leader's id and epoch, a number that grows with each new leader. The zero value means that no leader is known.
 type currentLeader struct {
 	node  string
 	epoch uint64
@@ -169,8 +167,8 @@ func (m *Monitor) observe() (s observation) {
 		bots = append(bots, l.Bot.Status())
 	}
 	s.unusable = map[int64]bool{}
-	// On the leader, the slice bots has two entries for the main bot: one for downloads and one for messages. The main bot counts as unusable if
-	// either entry has the state "out".
+	// On the leader, the list of bots has two entries for the main bot: one for downloads and one for messages.
+	// The main bot counts as unusable if either entry has the state "out".
 	for _, b := range bots {
 		s.unusable[b.Bot] = s.unusable[b.Bot] || b.State == "out"
 	}
@@ -217,8 +215,7 @@ func apiBot(s telegram.BotState, main bool) api.Bot {
 	return b
 }
 
-// chunkSources returns how many chunks this node has got from its memory cache, from its disk
-// cache, from other nodes and from Telegram since it started.
+// chunkSources returns how many chunks this node has got from its memory cache, from its disk cache, from other nodes and from Telegram since it started.
 func (m *Monitor) chunkSources() api.Sources {
 	s := api.Sources{Memory: m.Memory.Stats().Hits}
 	if m.Disk != nil {

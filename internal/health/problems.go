@@ -52,8 +52,8 @@ func hasAlarm(n api.NodeStatus, kinds ...string) bool {
 	return n.Node != nil && slices.ContainsFunc(n.Alarms, func(a api.Alarm) bool { return slices.Contains(kinds, a.Kind) })
 }
 
-// isGoneFrom reports whether node n has stopped or died, and used the address gossip for its gossip. A node's gossip address is n.Address with the
-// port number reduced by 1.
+// isGoneFrom reports whether node n had the given gossip address, and has stopped or died.
+// A node's gossip address is n.Address with the port number reduced by 1.
 func isGoneFrom(n api.NodeStatus, gossip string) bool {
 	at, err := netip.ParseAddrPort(n.Address)
 	return err == nil && ring.State(n.State) == ring.Gone && netip.AddrPortFrom(at.Addr(), at.Port()-1).String() == gossip

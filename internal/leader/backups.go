@@ -77,8 +77,8 @@ func (p *ChannelParts) announceMove(ctx context.Context, channel int64) {
 	}
 }
 
-// announceEarlierMoves makes sure that the pinned list of backups in each former storage channel has the id of the next storage channel.
-// announceMove may have failed to write that id. Failed edits are retried with backoff, unless the main bot has lost its rights in the channel.
+// announceEarlierMoves repeats announceMove, which may have failed: each former storage channel must name the next one in its pinned list of backups.
+// Failed edits are retried with backoff, unless the main bot has lost its rights in the channel.
 func (p *ChannelParts) announceEarlierMoves(ctx context.Context) {
 	from := p.storage.First
 	for _, to := range p.storage.Later {

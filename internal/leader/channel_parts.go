@@ -47,9 +47,6 @@ type ChannelParts struct {
 }
 
 // openChannelParts creates the ChannelParts for the catalog's current storage channel, and makes the API use them.
-//
-// The fields of p are set one after another, so some are still nil while a constructor such as p.newChecker runs. A constructor therefore
-// gets the components that it uses immediately as arguments. It must read other components from p only in callbacks that run later.
 func (l *Leader) openChannelParts(ctx context.Context, formerAccount teleplay.Person) error {
 	db, o := l.DB, l.o
 	storage, err := readStorage(ctx, db, o)
@@ -60,6 +57,8 @@ func (l *Leader) openChannelParts(ctx context.Context, formerAccount teleplay.Pe
 	if err != nil {
 		return err
 	}
+	// The fields of p are set one by one. So a constructor gets a component as an argument if it needs it right away,
+	// and only callbacks that run later read components from p.
 	p := &ChannelParts{leader: l, storage: storage, restored: tg.Restored, formerAccount: formerAccount}
 	mainBot := telegram.NewMainBot(tg, string(o.Settings.BotToken), db)
 	backups := NewScheduler(o.Settings, db, mainBot, o.Log)

@@ -129,7 +129,7 @@ func (l *Leader) hasJustSwitched() bool {
 	return at != nil && time.Since(*at) < reconnectTime
 }
 
-// addAPIEnd saves end, a cleanup function from API.Lead, so that StopServing calls it. If StopServing has already run, addAPIEnd calls end at once and fails.
+// addAPIEnd saves a cleanup function from API.Lead, so that StopServing calls it. If StopServing has already run, addAPIEnd calls it at once and fails.
 func (t *term) addAPIEnd(end func()) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -26,8 +26,8 @@ func forgottenMove(channel int64) *teleplay.Error {
 	return e
 }
 
-// ForgottenMoves returns the storage channels to which the library has moved since the catalog's current one. saved is the
-// list of storage channels in the data directory, and inCatalog is the catalog's list.
+// ForgottenMoves returns the storage channels to which the library has moved since the catalog's current one.
+// It compares two lists of storage channels: the one saved in the data directory, and the catalog's.
 func ForgottenMoves(saved, inCatalog posts.Storage) []int64 {
 	if saved.First != inCatalog.First || !saved.Has(inCatalog.Current()) {
 		return nil

@@ -91,8 +91,8 @@ func (p *ChannelParts) trustedTime() time.Time {
 	return p.Bot.ServerTime()
 }
 
-// listTimeout is the longest that the chat bot and uploads wait for the first read of the list of backups pinned in the
-// storage channel. The wait is limited, because the bot must also work while that channel is unreachable.
+// listTimeout limits how long the chat bot and uploads wait until the storage channel's pinned list of backups has first been read.
+// The wait is limited, because the bot must also work while that channel is unreachable.
 const listTimeout = 10 * time.Second
 
 // watchListWithHelpers returns an error, which stops this leader, if it finds that the library was restored elsewhere. Such a restore

@@ -16,7 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// newRefusals creates the service that decides that a storage channel is lost when Telegram keeps denying the bots access to it.
+// newRefusals creates the service that declares a storage channel lost if Telegram keeps denying the bots access to it.
 func (p *ChannelParts) newRefusals(mainBot *telegram.MainBot, backups *backup.Scheduler, surveys *postcheck.Surveys) *refusal.Watch {
 	db, o := p.leader.DB, p.leader.o
 	return refusal.New(refusal.Options{
@@ -77,8 +77,8 @@ func (p *ChannelParts) mainBotAnswer() refusal.Answer {
 	return refusal.Admitted
 }
 
-// channelRefused returns the time since which Telegram has denied all bots access to the storage channel, or the zero time
-// if it does not deny them. lost is true once the denial has lasted ten minutes.
+// channelRefused returns the time since which Telegram has denied all bots access to the storage channel, or the zero time if it does not deny them.
+// The second result is true once the denial has lasted ten minutes.
 func (l *Leader) channelRefused() (since time.Time, lost bool) {
 	r := l.Current().refusals.Record()
 	return r.Since, r.Lost

@@ -26,8 +26,8 @@ const (
 	moveTokenLife = time.Minute
 )
 
-// MoveToken signs one request to the metrics port, which has no login. The signature is an HMAC with JWT_SECRET. A person who knows
-// that secret can already sign an administrator's token, so this gives nobody new rights. uri is the path with the query.
+// MoveToken signs one request to the metrics port, which has no login. The signature is an HMAC with JWT_SECRET.
+// A person who knows that secret can already sign an administrator's token, so this gives nobody new rights. The uri argument is the path with the query.
 func MoveToken(secret, method, uri string, now time.Time) string {
 	mac := hmac.New(sha256.New, []byte(secret))
 	fmt.Fprintf(mac, "teleplay move\n%d\n%s\n%s", now.Unix(), method, uri)
@@ -49,8 +49,8 @@ func MoveHandler(secret string, mover func() library.Mover) http.HandlerFunc {
 	return commandHandler(secret, mover, answerMoveCall)
 }
 
-// commandHandler returns a handler that verifies the request's MoveToken and then runs call on the service that part
-// returns. The part argument must return nil while this node is not the leader.
+// commandHandler returns a handler that verifies the request's MoveToken and then passes the result of part() to call().
+// The part argument must return nil while this node is not the leader.
 func commandHandler[Part comparable](secret string, part func() Part, call func(*http.Request, Part) (any, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var none Part
@@ -96,8 +96,8 @@ func operatorText(err error) string {
 	return err.Error()
 }
 
-// Commands returns the HTTP handlers for the commands teleplay move and teleplay cluster, keyed by path prefix. They are
-// served on the metrics port. The current argument must return nil while this node is not the leader.
+// Commands returns the HTTP handlers for the commands teleplay move and teleplay cluster, keyed by path prefix. They are served on the metrics port.
+// The function passed as "current" must return nil while this node is not the leader.
 func Commands(secret string, current func() *Leader) map[string]http.Handler {
 	mover := func() library.Mover {
 		if l := current(); l != nil {

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// To limit the load, the leader pauses after each update of the catalog's record of which machine keeps which chunks. The
-	// pause is notePause, plus notePausePerPost for each post that a machine keeps.
+	// To limit the load, the leader pauses each time it has recorded in the catalog which machine keeps which chunks.
+	// The pause is notePause, plus notePausePerPost for each post that a machine keeps.
 	notePause, notePausePerPost = time.Second / 2, 20 * time.Microsecond
 	// noteInterval is how long noteCopies waits for a change on the nodes' disks before it updates the catalog anyway.
 	noteInterval = time.Minute
@@ -19,8 +19,8 @@ const (
 	lastNoteTimeout = time.Second
 )
 
-// loadNotes loads the catalog's record of which machine keeps which chunks into the inventory. It must run before anything
-// decides whether a file is lost, because the inventory would otherwise miss the copies on machines that are offline.
+// loadNotes fills the inventory from the catalog, which records which machine keeps which chunks.
+// It must run before anything decides whether a file is lost, because the inventory would otherwise miss the copies on machines that are offline.
 func loadNotes(ctx context.Context, db *catalog.DB, index *inventory.Index) error {
 	notes, err := db.Keeps.Notes(ctx)
 	if err != nil {
@@ -43,7 +43,7 @@ func updateNotes(ctx context.Context, db *catalog.DB, index *inventory.Index) er
 	return index.UpdateNotes(func(before, after []inventory.Note) error { return db.Keeps.ReplaceNotes(ctx, before, after) })
 }
 
-// noteCopies keeps the catalog's record of which machine keeps which chunks up to date with what the nodes report. It runs until ctx ends.
+// noteCopies records in the catalog which machine keeps which chunks. It updates that record from the nodes' reports until ctx ends.
 func (l *Leader) noteCopies(ctx context.Context) {
 	var doubt string
 	for pause := time.Duration(0); sleep.For(ctx, pause) == nil; {

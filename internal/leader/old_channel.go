@@ -20,8 +20,7 @@ import (
 var errUnreadPosts = teleplay.Fail(teleplay.ErrConflict, "channel_scanning",
 	"TelePlay has not read all posts of the present storage channel yet, so a move would leave files behind. Try again when its scan has ended.")
 
-// newPostsWait is the longest that a move to another storage channel waits for files that people have just posted in the
-// old channel to be added to the library.
+// newPostsWait limits how long a move to another storage channel waits until the library has the files that people have just posted in the old one.
 const newPostsWait = 5 * time.Second
 
 // followedChannel returns a channel's record if the channel is attached and readable, and otherwise the zero value.
@@ -35,8 +34,8 @@ func followedChannel(ctx context.Context, db *catalog.DB, channel int64) (attach
 	return attach.Followed{}, err
 }
 
-// waitForPeoplesPosts waits until the files that people have posted in the current storage channel are in the library. It fails with
-// errUnreadPosts if that takes longer than newPostsWait. The argument to is the storage channel to which the library is about to move.
+// waitForPeoplesPosts waits until the files that people have posted in the current storage channel are in the library.
+// It fails with errUnreadPosts if that takes longer than newPostsWait. The "to" argument is the storage channel to which the library is about to move.
 func (p *ChannelParts) waitForPeoplesPosts(ctx context.Context, to int64) error {
 	for end := time.Now().Add(newPostsWait); ; {
 		c, err := followedChannel(ctx, p.leader.DB, p.storage.Current())
@@ -74,7 +73,7 @@ func (p *ChannelParts) hasNewFiles(ctx context.Context, c attach.Followed) bool 
 	return changes.More || changes.TooLong || slices.ContainsFunc(changes.Posts, isPeoples)
 }
 
-// checkScanAtStart fails if the storage channel that the library is about to leave is readable and its scan for people's files is unfinished.
+// checkScanAtStart checks the storage channel that the library is about to leave. It fails if that is readable, but not yet fully scanned for people's files.
 // A switch through TELEGRAM_NEW_CHANNEL_ID uses it instead of waitForPeoplesPosts, because that switch happens before the ChannelParts exist.
 func checkScanAtStart(ctx context.Context, db *catalog.DB, o Options, from int64) error {
 	c, err := followedChannel(ctx, db, from)

@@ -30,7 +30,7 @@ func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at 
 	}
 }
 
-// openTimeout is the longest that a player's request waits for the catalog to record that a file of an attached channel was opened.
+// openTimeout limits how long a player's request waits while the catalog marks a file of an attached channel as opened.
 const openTimeout = time.Second
 
 // openedNoter returns a function that marks a file of an attached channel as opened, that is, played or downloaded. The
@@ -48,8 +48,8 @@ func openedNoter(db *catalog.DB, log *slog.Logger) func(context.Context, telepla
 	}
 }
 
-// watchedFilms wraps the catalog, and marks each file that keep.Watchers looks up as opened. keep.Watchers looks up every file that is being
-// played. Without this, files played from a playlist would never be marked, because a node streams them without sending a request to the leader.
+// watchedFilms wraps the catalog, and marks a file as opened when keep.Watchers looks it up, which happens for every file that is being played.
+// Without this, files played from a playlist would never be marked, because a node streams them without sending a request to the leader.
 type watchedFilms struct {
 	keep.Films
 	opened func(context.Context, teleplay.File)
@@ -80,8 +80,7 @@ func prepareNew(engine *node.Engine, f teleplay.File) {
 	}
 }
 
-// detailsTimeout is how long a player waits at most while the node loads the details of an imported
-// file from Telegram. The file also plays without these details.
+// detailsTimeout limits how long a player waits while the node loads an imported file's details from Telegram. The file also plays without them.
 const detailsTimeout = 3 * time.Second
 
 // detailsLoader returns a function that loads a file's missing details, such as its date, from Telegram and stores them. Files from the

@@ -40,8 +40,8 @@ func (g splitBrainGuard) mayPost(ctx context.Context) error {
 	return cmp.Or(g.backups.CheckRoom(ctx), g.bot.CheckSafety(ctx, 0))
 }
 
-// confirmed takes the result of posting files (stored and err), and returns it unchanged unless the library may have been
-// restored on another machine. In that case it returns an error, because the restored library could lack the new files.
+// confirmed takes the result of posting files, and returns it unchanged unless the library may have been restored on another machine.
+// In that case it returns an error, because the restored library could lack the new files.
 func confirmed[T any](ctx context.Context, backups *backup.Scheduler, stored T, err error) (none T, _ error) {
 	if err != nil {
 		return stored, err
@@ -75,9 +75,9 @@ func (s guardedStorage) StoreAlbum(ctx context.Context, chat int64, list []telep
 	return confirmed(ctx, s.backups, stored, err)
 }
 
-// Delete deletes posts from the storage channel. It first waits until this node is certainly the only leader, because an
-// outdated leader could delete files that the other leader still needs. If the catalog has cancelled all pending deletions
-// during the wait, Delete deletes nothing but returns messages as deleted.
+// Delete deletes posts from the storage channel.
+// It first waits until this node is certainly the only leader, because an outdated leader could delete files that the other leader still needs.
+// If the catalog has cancelled all pending deletions during the wait, Delete deletes nothing but reports the given messages as deleted.
 func (s guardedStorage) Delete(ctx context.Context, messages []int32) ([]int32, error) {
 	for !s.backups.Status().Alone || s.leader.earlierLeads() {
 		if sleep.For(ctx, time.Second) != nil {

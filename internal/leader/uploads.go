@@ -47,7 +47,7 @@ func (c measuringCatalog) FinishUpload(ctx context.Context, u teleplay.Resumable
 	return c.DB.FinishUpload(ctx, u, posted)
 }
 
-// uploadStates wraps the catalog, so that SaveUpload fails once close has been called at a switch of the storage channel.
+// uploadStates wraps the catalog, so that SaveUpload fails once its close method has been called at a switch of the storage channel.
 // Otherwise an upload request that outlives the switch would store message ids of the old channel.
 type uploadStates struct {
 	receiver.Catalog

@@ -21,8 +21,7 @@ func (o observedTelegram) Trouble() (stored map[int64]whereabouts.Refusal, outag
 	for _, channel := range p.refusals.Refusing() {
 		stored[channel] = whereabouts.Refusal{Refuses: true}
 	}
-	// Do not report a channel whose posts were deleted as refusing the bots. It still accepts new posts, and each of its lost
-	// files is marked as missing separately.
+	// A channel whose posts were deleted does not count as refusing the bots. It still accepts posts, and each lost file is marked as missing separately.
 	if r := p.refusals.Record(); r.Loss.Cause == attach.Emptied {
 		delete(stored, r.Channel)
 	} else if r.Lost {

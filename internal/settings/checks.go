@@ -58,8 +58,8 @@ func (l BotLogins) Check(ctx context.Context, o telegram.Options, token config.B
 	return c, nil
 }
 
-// CheckHelpers checks the tokens of new helper bots (added), and returns these bots' @usernames. It fails if a new bot does not work, appears
-// twice, or is already among the configured tokens (present).
+// CheckHelpers checks the tokens of newly added helper bots, and returns these bots' @usernames.
+// It fails if a new bot does not work, appears twice, or is already configured (the "present" argument).
 func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present, added []string) (names []string, err error) {
 	if new(config.BotTokens).UnmarshalText([]byte(strings.Join(slices.Concat(present, added), ","))) != nil {
 		return nil, refuse("The new list of helper bots has the token of your main bot, or one bot twice. Remove that token.")
@@ -81,8 +81,8 @@ func (l BotLogins) CheckHelpers(ctx context.Context, o telegram.Options, present
 	return names, nil
 }
 
-// ReadAddress parses and validates text, which the operator has entered as WEB_BASE_URL. page is the origin of the web page on which the operator
-// entered it, or "" if it was entered in a terminal.
+// ReadAddress parses and validates what the operator has entered as WEB_BASE_URL.
+// The page argument is the origin of the web page on which the operator entered it, or "" if it was entered in a terminal.
 func ReadAddress(s *config.Settings, text, page string) (address config.Origin, err error) {
 	if text = envfile.Value(text); !strings.Contains(text, "://") {
 		scheme, _, _ := strings.Cut(cmp.Or(page, s.Scheme()), ":")

@@ -23,8 +23,7 @@ type leaderValues struct {
 
 type valueChange struct{ old, new string }
 
-// try records the old and new values of the named settings, so that giveUp can roll them back. It is called just before the node restarts to apply
-// the new values.
+// try records the old and new values of the named settings just before the node restarts to apply them, so that giveUp can roll them back.
 func (v *leaderValues) try(names []string, old, next *config.Settings) {
 	v.mu.Lock()
 	defer v.mu.Unlock()

@@ -45,8 +45,7 @@ var pageLimits = []pageLimit{
 }
 
 // Limits has the current values of the limits on background traffic (pageLimits). Only the leader uses the values, so a change needs no restart.
-// They are stored in the catalog, so they survive a failover and a restore. A value in the leader's environment or settings file overrides the
-// stored one.
+// They are stored in the catalog, so they survive a failover and a restore. A value in the leader's environment or settings file overrides the stored one.
 type Limits struct {
 	db       *catalog.DB
 	changing sync.Mutex
@@ -60,8 +59,8 @@ type limitsPage struct {
 	planner *keep.Planner
 }
 
-// Page returns a setting.Service for the whole Server page: the settings that others provides, followed by the limits on background traffic. When
-// an administrator changes a limit, the returned service passes the current download limits to planner.
+// Page returns a setting.Service for the whole Server page: the settings of the given service, followed by the limits on background traffic.
+// When an administrator changes a limit, the returned service passes the current download limits to the planner.
 func (ll *Limits) Page(others setting.Service, planner *keep.Planner) setting.Service {
 	return limitsPage{ll, others, planner}
 }

@@ -145,8 +145,8 @@ func (pg *Page) checkCacheSize(_ context.Context, c setting.Change) (string, err
 	return c.Value, err
 }
 
-// checkRoom fails if a new size for the disk cache is too small for the files kept at home, or too large for the disk. held is true while the cache
-// must not evict anything (see cluster.Hold). In that case, size must also cover all chunks that are cached now.
+// checkRoom fails if a new size for the disk cache is too small for the files kept at home, or too large for the disk. The held argument is true while the
+// cache must not evict anything (see cluster.Hold). In that case, the new size must also cover all chunks that are cached now.
 func checkRoom(size int64, room cache.Room, held bool) error {
 	switch cached := room.Read + room.Filled; {
 	case size < room.Kept:

@@ -51,10 +51,8 @@ func Offer(calls cluster.LeaderCalls, s *config.Settings) {
 	setupCall.Handle(calls, func(context.Context, string, cluster.None) ([]byte, error) { return json.Marshal(s.ForFollowers) })
 }
 
-// Receive returns the node's own settings together with those from the leader, which have
-// priority. It waits for a leader until ctx ends. But if the data directory has a copy of the
-// leader's settings from an earlier run, Receive uses this copy when no leader has
-// responded within cluster.DiscoveryTime.
+// Receive returns the node's own settings together with those from the leader, which have priority. It waits for a leader until ctx ends. But if the data
+// directory has a copy of the leader's settings from an earlier run, Receive uses this copy when no leader has responded within cluster.DiscoveryTime.
 func (ss *Shared) Receive(ctx context.Context) (config.Settings, error) {
 	own, logged, otherVersion := &ss.cluster.Settings, false, ""
 	for started := time.Now(); ; {
@@ -87,8 +85,8 @@ func (ss *Shared) Receive(ctx context.Context) (config.Settings, error) {
 	}
 }
 
-// Update keeps a follower's settings in step with the leader's until ctx ends. It polls the leader every settingsInterval, and whenever gossip
-// reports a change in the cluster. Values that need no restart are passed to apiServer. s has the settings with which the node has started.
+// Update keeps a follower's settings in step with the leader's until ctx ends. It polls the leader every settingsInterval, and whenever gossip reports a change
+// in the cluster. Values that need no restart are passed to the API. The s argument has the settings with which the node has started.
 func (ss *Shared) Update(ctx context.Context, s *config.Settings, apiServer *api.API, m *cluster.Machines) {
 	own, options := &ss.cluster.Settings, APIOptions(s)
 	var last []byte
@@ -126,9 +124,9 @@ func differOnPage(own *config.Settings, earlier, later []byte) bool {
 	return slices.ContainsFunc(before.NeedRestart(&after), isOnPage)
 }
 
-// changedOptions applies the leader's new settings (shared, as JSON), and returns the new options for the API. It restarts the node if a changed
-// setting of the Server page needs that and mayRestart is true. If this node cannot use some of the new settings, changedOptions returns current
-// with only the list of allowed users updated, so that removed users still lose their access.
+// changedOptions applies the leader's new settings, given as JSON, and returns the new options for the API. It restarts the node if a changed setting of the
+// Server page needs that and mayRestart is true. If this node cannot use some of the new settings, changedOptions returns the current options. It then updates
+// only their list of allowed users, so that removed users still lose their access.
 func (ss *Shared) changedOptions(own, s *config.Settings, shared []byte, current api.SharedOptions, mayRestart bool) api.SharedOptions {
 	next, err := own.Merge(shared)
 	if err != nil {

@@ -12,8 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// OpenTelegram returns the options for the connections to Telegram. They include the bots' auth keys
-// from the data directory.
+// OpenTelegram returns the options for the connections to Telegram. They include the bots' auth keys from the data directory.
 func OpenTelegram(s *config.Settings, log *slog.Logger) (telegram.Options, error) {
 	keys, err := telegram.OpenKeys(filepath.Join(string(s.DataDir), config.KeyStoreFile), s.SealingKeys(), config.KeyStoreName)
 	return TelegramOptions(s, keys, log), err
@@ -50,7 +49,7 @@ func CheckBot(ctx context.Context, o telegram.Options, token config.BotToken, ma
 	return telegram.Check(ctx, o, string(token), main)
 }
 
-// BotError turns the problem that a check of the main bot has found into an error that wraps kind. It returns nil if c has no problem.
+// BotError turns the problem that a check of the main bot has found into an error that wraps the kind argument. It returns nil if c has no problem.
 func BotError(c telegram.Checkup, kind error) error {
 	if c.Problem == "" {
 		return nil

@@ -51,8 +51,8 @@ func SaveError(err error) error {
 	return conflict(fmt.Sprintf("The settings cannot be saved: %v. Check that the disk has free space.", err))
 }
 
-// begin records that the node is about to restart with values, the new settings to try out. former has the settings to roll back to. begin fails if
-// the settings file is not writable, so that the node does not restart and interrupt playback for values that it cannot save.
+// begin records that the node is about to restart to try out the given values. The "former" argument has the settings to roll back to. begin fails if the
+// settings file is not writable, so that the node does not restart and interrupt playback for values that it cannot save.
 func (t *Trial) begin(former *config.Settings, values map[string]string, r setting.Record, mustLead bool) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -67,9 +67,8 @@ func (t *Trial) begin(former *config.Settings, values map[string]string, r setti
 	return nil
 }
 
-// Run runs the node once by calling start, and returns the settings with which to restart it, or nil for no restart. Normally these are the
-// settings that start has returned. If the node fails with newly changed settings, its own or the leader's, Run returns the previous settings
-// instead.
+// Run runs the node once by calling start(), and returns the settings with which to restart it, or nil for no restart. Normally these are the settings that
+// start() has returned. If the node fails with newly changed settings, its own or the leader's, Run returns the previous settings instead.
 func (t *Trial) Run(ctx context.Context, s *config.Settings, start func(context.Context) (*config.Settings, error)) (*config.Settings, error) {
 	next, err := t.runWithDeadline(ctx, start)
 	if next == nil && err != nil && ctx.Err() == nil {
@@ -81,9 +80,9 @@ func (t *Trial) Run(ctx context.Context, s *config.Settings, start func(context.
 	return next, err
 }
 
-// runWithDeadline runs the node by calling start, and normally returns start's results. While a changed setting is being tried out, the node must
-// confirm it by calling Pass within trialTime. If the node fails first or misses that deadline, runWithDeadline stops it and returns the settings
-// from before the change.
+// runWithDeadline runs the node by calling start(), and normally returns that call's results.
+// While a changed setting is being tried out, the node must confirm it by calling Pass within trialTime.
+// If the node fails first or misses that deadline, runWithDeadline stops it and returns the settings from before the change.
 func (t *Trial) runWithDeadline(outer context.Context, start func(context.Context) (*config.Settings, error)) (*config.Settings, error) {
 	ctx, stop := context.WithCancelCause(outer)
 	defer stop(nil)
