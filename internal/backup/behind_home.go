@@ -23,7 +23,8 @@ func (s *Scheduler) watchHome(ctx context.Context) error {
 			return err
 		}
 		s.warn(ctx, "comparing the database with the backups in DATA_DIR failed", err)
-		if pause = homeInterval; err != nil || time.Since(started) > startPause {
+		pause = homeInterval
+		if err != nil || time.Since(started) > startPause {
 			pause = checkInterval
 		}
 	}

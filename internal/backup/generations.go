@@ -118,7 +118,8 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 			s.outdated = BehindError{LacksAccess: true}
 			return s.outdated
 		}
-		if s.mustCompare = deposes; !deposes && (isOthers || seen != "") {
+		s.mustCompare = deposes
+		if !deposes && (isOthers || seen != "") {
 			if err := s.checkBehind(ctx, seen); err != nil {
 				return err
 			}

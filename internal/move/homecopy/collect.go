@@ -26,7 +26,8 @@ func (l *Leader) Collect(ctx context.Context, call func(ctx context.Context, nod
 					break
 				}
 				pause := 24 * time.Hour // the leader may have pruned it by then
-				if c, _ := parseName(name); lacks {
+				c, _ := parseName(name)
+				if lacks {
 					err = l.Dir.write(c, &pieces{read: func(offset int64) ([]byte, error) {
 						body, _ := json.Marshal(request{Read: name, Offset: offset}) // texts and numbers cannot fail
 						return call(ctx, node, body)

@@ -85,7 +85,8 @@ func (c *serveCommand) serve(ctx context.Context, p *cli.Program, last error) er
 		} else if err != nil {
 			return fmt.Errorf("the database is outdated, and cannot catch up: %w", err)
 		}
-		if c.catchUps++; gaveUp {
+		c.catchUps++
+		if gaveUp {
 			c.catchUps = maxCatchUps
 		}
 	}

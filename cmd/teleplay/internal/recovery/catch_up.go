@@ -36,7 +36,8 @@ func CatchUpAfter(ctx context.Context, p *cli.Program, s config.Settings, log *s
 	defer cancel()
 	timer := time.AfterFunc(leaseWait, cancel)
 	db, err := catalog.Lead(waiting, ownOptions(&s, log))
-	if timer.Stop(); err != nil && waiting.Err() != nil {
+	timer.Stop()
+	if err != nil && waiting.Err() != nil {
 		return false, nil // the node that leads checks the database itself
 	} else if err != nil {
 		return false, err

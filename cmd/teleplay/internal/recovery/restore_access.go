@@ -42,7 +42,8 @@ func (r *Restore) endAsInOtherDatabase(ctx context.Context, db *catalog.DB, own 
 		return err
 	}
 	newest := r.compared.Truncate(time.Millisecond)
-	if r.lacksAccess = newest.After(r.ownBackup) && newest.After(other.Made); r.newest == nil {
+	r.lacksAccess = newest.After(r.ownBackup) && newest.After(other.Made)
+	if r.newest == nil {
 		fmt.Fprintln(r.Program.Stdout, noBackupText)
 		return nil
 	}

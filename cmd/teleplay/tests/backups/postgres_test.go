@@ -60,7 +60,8 @@ func TestACopyOfAPostgreSQLDatabaseCatchesUp(t *testing.T) {
 	copyTo := func(name string) string {
 		data := t.TempDir()
 		proctest.Shell(t, fmt.Sprintf(`tar -C '%s' --exclude=./converted -cf - . | tar -C '%s' -xf - && psql '%s' -c 'CREATE DATABASE %s' &&
-			pg_dump '%s' | psql -v ON_ERROR_STOP=1 --single-transaction '%s'`, f.Data, data, server.URL("postgres"), name, server.URL("teleplay"), server.URL(name)))
+			pg_dump '%s' | psql -v ON_ERROR_STOP=1 --single-transaction '%s'`,
+			f.Data, data, server.URL("postgres"), name, server.URL("teleplay"), server.URL(name)))
 		return data
 	}
 	moved, outdated, saved := copyTo("moved"), copyTo("outdated"), f.Contents()
