@@ -41,15 +41,16 @@ func ConnectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 	find := func(string) (string, [32]byte, bool) { return ln.Addr().String(), leader.Fingerprint(), true }
 	trusted := func([32]byte) bool { return true }
 	from := peer.New(peer.Options{Certificate: follower.Certificate(), Trusted: trusted, Find: find})
+	calls := map[string]peer.CallHandler{
+		"ended":  func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) },
+		"locked": func(context.Context, [32]byte, []byte) ([]byte, error) { return leaderAPI.LockedSessions() },
+		"people": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.JoinedPeople(ctx) },
+		"beside": func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.FilesBeside(ctx, b) },
+		"uses":   func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.EndedUses(ctx, b) },
+	}
 	to := peer.New(peer.Options{
 		Certificate: leader.Certificate(), Trusted: trusted, Find: find, API: api.ForwardedHandler(func() *api.API { return leaderAPI }), Grace: time.Second,
-		Calls: map[string]peer.CallHandler{
-			"ended":  func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) },
-			"locked": func(context.Context, [32]byte, []byte) ([]byte, error) { return leaderAPI.LockedSessions() },
-			"people": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.JoinedPeople(ctx) },
-			"beside": func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.FilesBeside(ctx, b) },
-			"uses":   func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.EndedUses(ctx, b) },
-		},
+		Calls: func(name string) peer.CallHandler { return calls[name] },
 	})
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)
