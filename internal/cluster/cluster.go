@@ -161,8 +161,8 @@ func (c *Cluster) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	failed := make(chan error, 2)
-	tasks.Go(func() { failed <- Wrap("cluster", c.Ring.Run(ctx)) })
-	tasks.Go(func() { failed <- Wrap("port for other nodes", c.Wire.Run(ctx, c.listener)) })
+	tasks.Go(func() { failed <- teleplay.Wrap("cluster", c.Ring.Run(ctx)) })
+	tasks.Go(func() { failed <- teleplay.Wrap("port for other nodes", c.Wire.Run(ctx, c.listener)) })
 	tasks.Go(func() { c.gate.run(ctx) })
 	tasks.Go(func() { c.Generations.run(ctx) })
 	tasks.Go(func() { c.rememberLeader(ctx) })
@@ -192,12 +192,4 @@ func (c *Cluster) Problems() Problems {
 		p.Unreachable, p.UnusedLibrary = *c.unreachable.Load(), c.library.unused.Load()
 	}
 	return p
-}
-
-// Wrap prefixes an error with the name of the part that has failed. It returns nil for nil.
-func Wrap(part string, err error) error {
-	if err != nil {
-		return fmt.Errorf("%s: %w", part, err)
-	}
-	return nil
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/attach/follow"
 	"github.com/teleplay/teleplay/internal/backup"
-	"github.com/teleplay/teleplay/internal/cluster"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/ingest/postcheck"
 	"github.com/teleplay/teleplay/internal/ingest/readback"
@@ -96,9 +95,9 @@ func mainBotOptions(ctx context.Context, db *catalog.DB, o telegram.Options, sto
 func (p *ChannelParts) run(ctx context.Context) error {
 	g, ctx := errgroup.WithContext(ctx)
 	botCtx, stopBot := context.WithCancel(context.WithoutCancel(ctx)) // the bot outlives ctx, so that it can post a last backup at shutdown
-	g.Go(func() error { return cluster.Wrap("main bot", p.Bot.Run(botCtx)) })
-	g.Go(func() error { return cluster.Wrap("bot", p.runChatBot(ctx)) })
-	g.Go(func() error { defer stopBot(); return cluster.Wrap("backups", p.runBackups(ctx)) })
+	g.Go(func() error { return teleplay.Wrap("main bot", p.Bot.Run(botCtx)) })
+	g.Go(func() error { return teleplay.Wrap("bot", p.runChatBot(ctx)) })
+	g.Go(func() error { defer stopBot(); return teleplay.Wrap("backups", p.runBackups(ctx)) })
 	g.Go(func() error { return p.watchListWithHelpers(ctx) })
 	g.Go(func() error { p.Uploads.Run(ctx); return nil })
 	g.Go(func() error { p.announceEarlierMoves(ctx); return nil })

@@ -149,7 +149,7 @@ func (l *Leader) Run(ctx context.Context) error {
 		}
 		return nil
 	})
-	g.Go(func() error { return cluster.Wrap("catalog", l.DB.Run(ctx)) })
+	g.Go(func() error { return teleplay.Wrap("catalog", l.DB.Run(ctx)) })
 	g.Go(func() error { ingest.Run(ctx, l.DB, l.o.Log, ingestJobs(l.DB, l.o, &l.contents)...); return nil })
 	g.Go(func() error { l.fetchAttachedThumbnails(ctx); return nil })
 	g.Go(func() error { l.details.Run(ctx); return nil })

@@ -21,6 +21,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/leader"
 	"github.com/teleplay/teleplay/internal/settings"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
@@ -112,13 +113,13 @@ func runNode(ctx context.Context, s *config.Settings, c *cluster.Cluster, t *set
 	g.Go(func() error { hold.Run(ctx); return nil })
 	g.Go(func() error { c.HTTPS.Run(ctx); return nil })
 	g.Go(func() error { monitor.Run(ctx); return nil })
-	g.Go(func() error { return cluster.Wrap("api", monitor.API.Run(ctx, ln)) })
+	g.Go(func() error { return teleplay.Wrap("api", monitor.API.Run(ctx, ln)) })
 	if metrics := health.Listen(string(c.Settings.MetricsBind), log); metrics != nil {
 		commands := leader.Commands(string(s.JWTSecret), e.leading.Load)
 		commands["POST "+health.LiveCheckPath] = o.LiveCheck(bots.Pool, o.trace)
 		streamTasks.Go(func() error { monitor.Serve(streamCtx, metrics, commands); return nil })
 	}
-	streamTasks.Go(func() error { return cluster.Wrap("telegram pool", bots.Pool.Run(streamCtx)) })
+	streamTasks.Go(func() error { return teleplay.Wrap("telegram pool", bots.Pool.Run(streamCtx)) })
 	o.Started()
 	err = g.Wait()
 	endStreams()

@@ -61,3 +61,11 @@ func IsFloodWait(err error) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.FloodWait
 }
+
+// Wrap prefixes an error with the name of the part that has failed. It returns nil for nil.
+func Wrap(part string, err error) error {
+	if err != nil {
+		return fmt.Errorf("%s: %w", part, err)
+	}
+	return nil
+}
