@@ -61,7 +61,7 @@ func (b *Bot) tryCreator(ctx context.Context, rest time.Duration) error {
 	if !b.lacksAdministrator() || s.answered {
 		return nil
 	}
-	if _, err := b.readJoinRequests(ctx); err != nil || !b.lacksAdministrator() || rest > 0 && b.o.Now().Sub(s.failedAt) < rest {
+	if _, err := b.readJoinRequests(ctx); err != nil || !b.lacksAdministrator() || (rest > 0 && b.o.Now().Sub(s.failedAt) < rest) {
 		return err
 	}
 	asking, cancel := context.WithTimeout(ctx, creatorTimeout)

@@ -38,7 +38,7 @@ func (b *Bot) answerText(ctx context.Context, user viewer, text string) (m telep
 		return m, question, err
 	}
 	m, found, err := b.find(ctx, user, text)
-	if errors.Is(err, teleplay.ErrInvalid) || err == nil && !found { // the text was probably no title
+	if errors.Is(err, teleplay.ErrInvalid) || (err == nil && !found) { // the text was probably no title
 		return say(user.T("Nothing found. Send a part of a title to search again, or /help to see what else I can do.")), question, nil
 	}
 	return m, question, err

@@ -21,7 +21,7 @@ var commandInText = regexp.MustCompile(`(?:^|[^\pL\pN_/])(/[a-z_]+(?: \d+)?)`)
 // a button from its first letter, which may belong to a name in another script. In a right-to-left line, they would also
 // show the slash of a command at its wrong end. No mark stands inside a command, a link or an entity.
 func withDirection(l *texts.Language, m teleplay.Outgoing) teleplay.Outgoing {
-	if l == nil || l.RightToLeft() && !hasOwnRightToLeftWords(m) {
+	if l == nil || (l.RightToLeft() && !hasOwnRightToLeftWords(m)) {
 		return m
 	}
 	m.Buttons = slices.Clone(m.Buttons)

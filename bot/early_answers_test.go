@@ -104,7 +104,7 @@ func TestEachSenderGetsOneDelayNotice(t *testing.T) {
 			h.receive(teleplay.Update{From: person(from), Message: int32(i + 1), Media: one})
 		}
 		for from, want := range map[int64]int{ann: 1, bob: 1, ann + 99: 0} {
-			if texts := h.telegram.texts(from); len(texts) != want || want > 0 && !strings.HasPrefix(texts[0], "Not saved yet") {
+			if texts := h.telegram.texts(from); len(texts) != want || (want > 0 && !strings.HasPrefix(texts[0], "Not saved yet")) {
 				t.Errorf(
 					"while the library was unavailable, the bot sent user %d the messages %q; want one notice to each sender who may use the bot, and none to others",
 					from, texts)

@@ -110,7 +110,7 @@ func (b *Bot) card(user viewer, f teleplay.File, links fileLinks) teleplay.Outgo
 		return m
 	}
 	share := teleplay.Button{Text: user.TIn("by a public link", "Share"), Data: "sharefile:" + id(f.ID)}
-	if len(links.own) > 0 || f.Link != nil && f.Link.Expires.After(b.o.Now()) {
+	if len(links.own) > 0 || (f.Link != nil && f.Link.Expires.After(b.o.Now())) {
 		share = teleplay.Button{Text: user.TIn("by a public link", "Stop sharing"), Data: "unsharefile:" + id(f.ID)}
 	}
 	m.Buttons = append(m.Buttons,

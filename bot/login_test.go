@@ -337,8 +337,8 @@ func TestConfirmedLoginCanBeEnded(t *testing.T) {
 					_, err := h.db.SpendCode(t.Context(), code.ID, session)
 					h.noError(err)
 				}
-				if answer, edit := h.press(ann, button+id(code.ID)); answer != "" && answer != "Refused" ||
-					!strings.Contains(edit.Text, "not logged in on any device") && !strings.HasPrefix(edit.Text, "Refused") {
+				if answer, edit := h.press(ann, button+id(code.ID)); (answer != "" && answer != "Refused") ||
+					(!strings.Contains(edit.Text, "not logged in on any device") && !strings.HasPrefix(edit.Text, "Refused")) {
 					t.Errorf(
 						"button %s, device had fetched its session: %v: the press got the answer %q, and the message became %q; want that the login has ended",
 						button, fetched, answer, edit.Text)

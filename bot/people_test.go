@@ -171,7 +171,7 @@ func TestOnlyAdministratorsDecide(t *testing.T) {
 			for _, word := range adminButtons {
 				for _, who := range []int64{bob, carol} {
 					if answer, edit := h.press(who, adminData(word, before.ID)); edit.Text != "" ||
-						answer != unknownButtonText && answer != "no answer" || h.request(carol) != before {
+						(answer != unknownButtonText && answer != "no answer") || h.request(carol) != before {
 						t.Fatalf("user %d pressed %s for a request in the state %s, and got the answer %q, the message %q and the request %+v",
 							who, word, before.State, answer, edit.Text, h.request(carol))
 					}

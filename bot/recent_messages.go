@@ -19,7 +19,7 @@ type recentChat struct {
 }
 
 func (r recentMessages) add(u teleplay.Update) {
-	if u.Message == 0 || u.Edited || u.Media == nil && isCommandOrCode(u.Text) {
+	if u.Message == 0 || u.Edited || (u.Media == nil && isCommandOrCode(u.Text)) {
 		return
 	}
 	maps.DeleteFunc(r, func(_ int64, c *recentChat) bool {

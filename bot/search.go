@@ -163,7 +163,7 @@ func filmsNamed(files []teleplay.File, text string) (films []works.Work) {
 func (r *searchResults) addFiles(files []teleplay.File) {
 	for _, f := range files {
 		i := slices.IndexFunc(r.works, func(w works.Work) bool { return f.Work != nil && f.Work.ID == w.ID })
-		if i < 0 || f.Work.Kind != teleplay.WorkFilm && hasWord(cmp.Or(f.Tags.Title, f.Work.Label, f.Name), r.text, r.works[i].Title+" "+r.works[i].Artist) {
+		if i < 0 || (f.Work.Kind != teleplay.WorkFilm && hasWord(cmp.Or(f.Tags.Title, f.Work.Label, f.Name), r.text, r.works[i].Title+" "+r.works[i].Artist)) {
 			r.files = append(r.files, f)
 		} else {
 			r.workFolders[f.Folder] = true
@@ -175,7 +175,7 @@ func (r *searchResults) addFiles(files []teleplay.File) {
 func (r *searchResults) isFolderOfWork(d teleplay.Folder) bool {
 	name := plainWords(d.Name)
 	return r.workFolders[d.ID] || slices.ContainsFunc(r.works, func(w works.Work) bool {
-		return w.Kind == teleplay.WorkSeries && (name == plainWords(w.Title) || w.Year != 0 && strings.HasPrefix(name, plainWords(workName(nil, w))))
+		return w.Kind == teleplay.WorkSeries && (name == plainWords(w.Title) || (w.Year != 0 && strings.HasPrefix(name, plainWords(workName(nil, w)))))
 	})
 }
 

@@ -64,7 +64,7 @@ func (t *cardGroups) groupOf(o teleplay.Owed, owed []teleplay.Owed, singles bool
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	album, fresh := t.albumOf[messageKey{o.Chat, o.Message}]
-	if !fresh || o.File == nil || album == 0 && !singles {
+	if !fresh || o.File == nil || (album == 0 && !singles) {
 		return []teleplay.Owed{o}, from
 	}
 	for _, other := range owed {

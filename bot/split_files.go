@@ -39,7 +39,7 @@ func (b *Bot) explainPiecesWith(ctx context.Context, l *texts.Language, m telepl
 			break
 		}
 		set, err := b.o.Catalog.SegmentSets.Of(ctx, f.User, f.ID)
-		if isRefusal(err) || err == nil && len(set.Files) == 0 { // it was joined, deleted, renamed or given away meanwhile
+		if isRefusal(err) || (err == nil && len(set.Files) == 0) { // it was joined, deleted, renamed or given away meanwhile
 			continue
 		}
 		if err != nil {

@@ -178,7 +178,7 @@ func (c *fakeTelegram) Delete(_ context.Context, messages []int32) (gone []int32
 		return nil, nil
 	}
 	for _, m := range messages {
-		if m == c.undeletable || c.deleteLimit > 0 && len(gone) == c.deleteLimit {
+		if m == c.undeletable || (c.deleteLimit > 0 && len(gone) == c.deleteLimit) {
 			err = teleplay.ErrUnavailable
 			continue
 		}

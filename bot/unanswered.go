@@ -58,7 +58,7 @@ func (u *Unanswered) Add(m teleplay.ChatMessage) {
 	default:
 		// A reply about several files quotes the first one. A button may have changed its text since.
 		single := oneFileSaved.matches(m.Text)
-		u.waiting[chat] = slices.DeleteFunc(u.waiting[chat], func(id int32) bool { return id == m.ReplyTo || id > m.ReplyTo && !single })
+		u.waiting[chat] = slices.DeleteFunc(u.waiting[chat], func(id int32) bool { return id == m.ReplyTo || (id > m.ReplyTo && !single) })
 		u.final[m.ReplyTo], u.Quoting = true, true
 	}
 }
@@ -67,7 +67,7 @@ func (u *Unanswered) Add(m teleplay.ChatMessage) {
 func (u *Unanswered) Has(m teleplay.Update) bool {
 	_, found := slices.BinarySearch(u.waiting[m.From.ID], m.Message)
 	final, quoted := u.final[m.Message]
-	return found || quoted && !final
+	return found || (quoted && !final)
 }
 
 // IsFinished reports whether the bot has certainly finished with a message, because its final reply quotes it.

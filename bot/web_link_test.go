@@ -69,7 +69,7 @@ func TestAddressWithoutButton(t *testing.T) {
 					base, m.Text, len(m.Buttons))
 			}
 			// Telegram opens only https pages as web apps inside its own app.
-			if m := h.say(ann, "/web"); len(m.Buttons) > 1 || button && m.Buttons[0][0].App {
+			if m := h.say(ann, "/web"); len(m.Buttons) > 1 || (button && m.Buttons[0][0].App) {
 				t.Errorf("with WEB_BASE_URL %s, the answer to /web has the buttons %+v, want none that opens the web app inside Telegram", base, m.Buttons)
 			}
 		}, func(o *options) { o.WebBase = base })

@@ -108,7 +108,7 @@ func TestDiskUnderConcurrentUse(t *testing.T) {
 	for g := range 8 {
 		wg.Go(func() {
 			r := rand.New(rand.NewPCG(uint64(g), 1))
-			for n := 0; n < 300 || n < 1_000_000 && unused(); n++ {
+			for n := 0; n < 300 || (n < 1_000_000 && unused()); n++ {
 				runtime.Gosched()
 				film, i := 1+r.IntN(4), r.IntN(20)
 				ch := testChunk(id(film, i), film*i*2000+1)

@@ -89,7 +89,7 @@ func (x *FileChecks) find(id teleplay.ChunkID, size int, start bool) *FileCheck 
 		return c
 	case !start:
 		return nil
-	case c == nil || c.size != size || !c.running() && !c.Passed():
+	case c == nil || c.size != size || (!c.running() && !c.Passed()):
 		x.latest[e] = x.begin(e, size, now)
 	}
 	return x.latest[e]
@@ -106,7 +106,7 @@ func (x *FileChecks) begin(e *diskEntry, size int, now time.Time) *FileCheck {
 
 // forgetOld removes the checks that have expired, and makes room for a new one. The caller holds the lock.
 func (x *FileChecks) forgetOld(now time.Time) {
-	for len(x.order) >= maxChecks || len(x.order) > 0 && !now.Before(x.order[0].until) {
+	for len(x.order) >= maxChecks || (len(x.order) > 0 && !now.Before(x.order[0].until)) {
 		switch c := x.order[0]; {
 		case x.latest[c.entry] != c:
 		case c.next != nil:

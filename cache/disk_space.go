@@ -62,7 +62,7 @@ func (d *Disk) Room() Room {
 	return Room{
 		Size: d.size, FilledLimit: max(min(d.size, forCache), 0) / 2, KeptLimit: max(space-d.free-d.size, has.kept),
 		Read: has.cache - has.filled, Filled: has.filled, Kept: has.kept,
-		Free: max(space-has.cache-has.kept, 0), Full: forCache < SpaceFor(teleplay.ChunkSize) || paused != nil && isFull(*paused),
+		Free: max(space-has.cache-has.kept, 0), Full: forCache < SpaceFor(teleplay.ChunkSize) || (paused != nil && isFull(*paused)),
 	}
 }
 

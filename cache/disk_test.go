@@ -63,7 +63,7 @@ func (s *checkingSink) Put(part int, b []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	at, end := part*teleplay.PartSize, part*teleplay.PartSize+len(b)
-	if len(b) == 0 || end > len(s.want.Bytes) || end%teleplay.PartSize != 0 && end != len(s.want.Bytes) {
+	if len(b) == 0 || end > len(s.want.Bytes) || (end%teleplay.PartSize != 0 && end != len(s.want.Bytes)) {
 		s.t.Errorf("chunk %v: %d bytes at part %d are not a run of whole parts", s.want.ID, len(b), part)
 		return
 	}

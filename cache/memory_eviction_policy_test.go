@@ -27,7 +27,7 @@ func TestBurstKeepsTheBudget(t *testing.T) {
 				t.Fatalf("after %d Puts into a memory cache for 90 chunks, its statistics are wrong: %+v", i+1, s)
 			}
 		}
-		if s := c.Stats(); s.Proposed == 0 || lose && s.Dropped != s.Proposed {
+		if s := c.Stats(); s.Proposed == 0 || (lose && s.Dropped != s.Proposed) {
 			t.Errorf(
 				"at least one chunk must have been proposed to ristretto, and if ristretto drops every chunk (%v), all of them must count as dropped; statistics: %+v",
 				lose, s)
@@ -125,7 +125,7 @@ func TestPolicyFetchesNoMoreThanOthers(t *testing.T) {
 	for name, open := range policies {
 		r := rival.Replay(h, 1024, rival.Ahead, open)
 		fetches[name] = float64(r.Fetches)
-		if r.Reads < 20000 || r.AgainHits != r.Agains || name == "product" && r.Refetched != 0 {
+		if r.Reads < 20000 || r.AgainHits != r.Agains || (name == "product" && r.Refetched != 0) {
 			t.Errorf("the simulation of the policy %s has a wrong result: %+v", name, r)
 		}
 	}

@@ -30,7 +30,7 @@ func Lead(ctx context.Context, options Options) (*DB, error) {
 		db, err := open(ctx, o)
 		inUse := errors.Is(err, sqldb.ErrInUse)
 		becameReadOnly := logged != "" && errors.Is(err, sqldb.ErrReadOnly)
-		if err == nil || ctx.Err() != nil || !inUse && !becameReadOnly && !sqlDialect.Unreachable(err) {
+		if err == nil || ctx.Err() != nil || (!inUse && !becameReadOnly && !sqlDialect.Unreachable(err)) {
 			return db, err
 		}
 		if s := err.Error(); s != logged {

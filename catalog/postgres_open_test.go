@@ -52,7 +52,7 @@ func TestPostgresURLs(t *testing.T) {
 		p.URL + "&connect_timeout=soon": "a wrong value of the parameter connect_timeout",
 	} {
 		_, err := catalog.Check(t.Context(), url)
-		if why == "" && err != nil || why != "" && (err == nil || !strings.Contains(err.Error(), why) || len(err.Error()) > 250) {
+		if (why == "" && err != nil) || (why != "" && (err == nil || !strings.Contains(err.Error(), why) || len(err.Error()) > 250)) {
 			t.Errorf("Check of %s returned error %v, want a short one with %q", url, err, why)
 		}
 	}

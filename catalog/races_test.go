@@ -67,7 +67,7 @@ func testRaces(t *testing.T, tc *catalogtest.Catalog) {
 					err := c.try(i)
 					if err == nil {
 						won[i%2].Add(1)
-					} else if !errors.Is(err, teleplay.ErrConflict) && !errors.Is(err, teleplay.ErrNotFound) || c.lost != nil && !errors.Is(err, c.lost) {
+					} else if (!errors.Is(err, teleplay.ErrConflict) && !errors.Is(err, teleplay.ErrNotFound)) || (c.lost != nil && !errors.Is(err, c.lost)) {
 						t.Errorf("%s: a call that lost the race returned the wrong error: %v", name, err)
 					}
 				})
@@ -77,7 +77,7 @@ func testRaces(t *testing.T, tc *catalogtest.Catalog) {
 			if c.lost != nil && even+odd != 1 {
 				t.Errorf("%s: %d calls succeeded, want 1", name, even+odd)
 			}
-			if c.lost == nil && even+odd != rivals/2 || c.lost == nil && even*odd != 0 {
+			if (c.lost == nil && even+odd != rivals/2) || (c.lost == nil && even*odd != 0) {
 				t.Errorf("%s: %d calls of one kind and %d of the other succeeded, want all calls of only one kind", name, even, odd)
 			}
 		}

@@ -229,7 +229,7 @@ func TestProxiesReachTheNode(t *testing.T) {
 				if proxy.Build != nil {
 					vars = proxy.Build.Args
 				}
-				if got := vars.ToMapping()["NODE_ADDRESS"]; got != "backend:9000" || len(backend.Ports) > 0 && backend.Ports[0].Target != 9000 {
+				if got := vars.ToMapping()["NODE_ADDRESS"]; got != "backend:9000" || (len(backend.Ports) > 0 && backend.Ports[0].Target != 9000) {
 					t.Errorf("%v with %v: %s asks %q, and backend has the ports %v; want port 9000", v, env, proxy.Name, got, backend.Ports)
 				}
 				if got, want := backend.Environment.ToMapping()["TRUSTED_PROXIES"], proxy.Networks["outer"].Ipv4Address+"/32"; got != want {

@@ -24,7 +24,7 @@ func (e *Engine) abandon(f *fetch) {
 		f.cancel()
 	}
 	begun := f.buffer.origin.disk.Load() || f.buffer.origin.source.Load()
-	if l, ok := e.source.(RequestChecker); !begun || ok && !l.HasRequested(f.id, &f.buffer) {
+	if l, ok := e.source.(RequestChecker); !begun || (ok && !l.HasRequested(f.id, &f.buffer)) {
 		cancel(f)
 		return
 	}

@@ -31,7 +31,7 @@ func (o *chunkOrigin) onlyFromPeer() bool { return o.storingPeer.Load() && !o.te
 // downloaded returns whether any node has asked Telegram for the chunk. A Source that asks no other
 // node counts as Telegram, so the result is valid only after a part has arrived.
 func (o *chunkOrigin) downloaded() bool {
-	return o.telegram.Load() || o.peerDownloads.Load() || o.source.Load() && !o.peers.Load()
+	return o.telegram.Load() || o.peerDownloads.Load() || (o.source.Load() && !o.peers.Load())
 }
 
 // waitsForPeers returns whether the chunk arrives only if another node sends it.

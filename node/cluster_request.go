@@ -95,7 +95,7 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			// A fill can be tried again later. A second node that downloads would not share the
 			// download with viewers, and would evade a flood wait. A chunk that a busy node has
 			// needs no download at all.
-			if now, _ := r.want.Now(); now.Urgency == teleplay.Fill && !noAccess && (!e.peek || e.listed && nodeIsBusy(e.err)) {
+			if now, _ := r.want.Now(); now.Urgency == teleplay.Fill && !noAccess && (!e.peek || (e.listed && nodeIsBusy(e.err))) {
 				if !r.rescuesFill(ctx, e) {
 					return e.err
 				}
@@ -127,7 +127,7 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			}
 			r.watchLine(progress == now)
 			r.withdrawSecond()
-			if now.Sub(progress) < peerTimeout/2 && r.almostComplete(now.Sub(started)) || !r.urgent() || !r.playerWaits() {
+			if (now.Sub(progress) < peerTimeout/2 && r.almostComplete(now.Sub(started))) || !r.urgent() || !r.playerWaits() {
 				continue
 			}
 			if now.Sub(started) >= rescueAfter {

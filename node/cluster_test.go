@@ -74,7 +74,7 @@ func TestUnreachableNodes(t *testing.T) {
 					t.Errorf("requests to the owner fail at once: %v; one chunk took %v, want at most %v", refuses, took, most)
 				}
 			}
-			if n := c.Stats(); n.HedgesWon > 0 == refuses || refuses && n.HedgesLost > 0 {
+			if n := c.Stats(); n.HedgesWon > 0 == refuses || (refuses && n.HedgesLost > 0) {
 				t.Errorf("requests to the owner fail at once: %v; the numbers of hedged requests are wrong: %+v", refuses, n)
 			}
 			s.checkFetchedOnce(t, 40)

@@ -74,7 +74,7 @@ func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
 	id, u, other := w.ID, w.Urgency, w.Shared
 	// A chunk that another node reads ahead counts as read, because this node does not see the
 	// viewers of the other node.
-	read := u == teleplay.Urgent || other && u <= teleplay.ReadAhead
+	read := u == teleplay.Urgent || (other && u <= teleplay.ReadAhead)
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	f := e.fetches[id]
@@ -111,7 +111,7 @@ func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
 	if !other {
 		f.buffer.origin.ownReader.Store(true)
 	}
-	f.ownFill = f.ownFill || u == teleplay.Fill && !other
+	f.ownFill = f.ownFill || (u == teleplay.Fill && !other)
 	if f.onlyFill && u != teleplay.Fill {
 		f.onlyFill = false
 		if f.chunk != nil && !f.notCached {

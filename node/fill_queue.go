@@ -60,7 +60,7 @@ func (s *fills) next(e *Engine) *fetch {
 // canStart returns whether a fill may start. Fills leave half of the memory budget to viewers. A
 // fill that another node waits for and that only reads the disk does not wait for downloads.
 func (s *fills) canStart(e *Engine, f *fetch) bool {
-	return e.held+int64(f.size) <= e.memoryBudget/2 && (s.queueOf(f).started < s.limit || f.want.Shared && e.onDisk(f.id))
+	return e.held+int64(f.size) <= e.memoryBudget/2 && (s.queueOf(f).started < s.limit || (f.want.Shared && e.onDisk(f.id)))
 }
 
 // count makes a fill that starts count towards the limit of its queue, until uncount is called.

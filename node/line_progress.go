@@ -40,7 +40,7 @@ func (c *ClusterSource) isRecent(at time.Time) bool {
 // of other chunks do not count if a player waits: its chunk goes first, so its data centre must be in trouble.
 func (r *clusterRequest) watchLine(gotParts bool) {
 	arrivals := r.cluster.countArrivals()
-	if gotParts || arrivals != r.line.arrivals && r.want.Urgency != teleplay.Urgent {
+	if gotParts || (arrivals != r.line.arrivals && r.want.Urgency != teleplay.Urgent) {
 		r.line.movedAt = time.Now()
 	}
 	r.line.arrivals = arrivals

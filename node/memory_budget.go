@@ -25,7 +25,7 @@ func (e *Engine) canStart(f *fetch) bool {
 	if f.want.Urgency == teleplay.Urgent {
 		// Fetches that wait for a silent Telegram can use the whole budget. They must not stop a film that needs no download.
 		excess := e.held + int64(f.size) - e.memoryBudget
-		return excess <= 0 || excess <= max(e.memoryBudget/storedShare, teleplay.ChunkSize) && e.isStored(f.id)
+		return excess <= 0 || (excess <= max(e.memoryBudget/storedShare, teleplay.ChunkSize) && e.isStored(f.id))
 	}
 	if f.want.Urgency == teleplay.Fill {
 		return e.queue.fills.canStart(e, f)

@@ -119,13 +119,13 @@ func (r *clusterRequest) crossesLink() bool {
 
 // mayRescueFromFar returns whether the rescue may ask a far node now. A node that has asked this one does so by itself.
 func (r *clusterRequest) mayRescueFromFar() bool {
-	late := time.Since(r.started) >= farRescueAfter && !r.lineMoves() || r.cluster.link.rescued.Get(r.want.ID.Key())
+	late := (time.Since(r.started) >= farRescueAfter && !r.lineMoves()) || r.cluster.link.rescued.Get(r.want.ID.Key())
 	return r.isForThisNode() && !r.crossesLink() && (late || !r.asksUsualSource())
 }
 
 // rescuesFill asks a far node for the chunk of a fill that Telegram has not given. It returns false if it has asked none.
 func (r *clusterRequest) rescuesFill(ctx context.Context, e result) bool {
-	if teleplay.IsFloodWait(e.err) || e.node != "" && !isAboutTelegram(e.err) {
+	if teleplay.IsFloodWait(e.err) || (e.node != "" && !isAboutTelegram(e.err)) {
 		return false
 	}
 	before := len(r.active)

@@ -248,7 +248,7 @@ func (r *Reader) acquire(c teleplay.FileChunk, from int) (*fetch, *teleplay.Chun
 				return nil, nil, nil, err
 			}
 		}
-		if r.chunk != nil && len(r.chunk.Bytes) != size || r.fetch != nil && r.fetch.size != size {
+		if (r.chunk != nil && len(r.chunk.Bytes) != size) || (r.fetch != nil && r.fetch.size != size) {
 			r.releaseLocked()
 			return nil, nil, nil, sizeMismatch(id, size)
 		}

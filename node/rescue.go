@@ -81,7 +81,7 @@ func (r *clusterRequest) rescueLate(ctx context.Context) {
 func (r *clusterRequest) rescueNext(ctx context.Context) {
 	waits := r.playerWaits()
 	ask := func(node string, listed bool) bool {
-		if far := r.cluster.isFar(node); far && !r.mayRescueFromFar() || !waits && (!far || !listed) {
+		if far := r.cluster.isFar(node); (far && !r.mayRescueFromFar()) || (!waits && (!far || !listed)) {
 			return false
 		}
 		if node == "" || node == r.cluster.Self {

@@ -51,7 +51,7 @@ type peerSource interface {
 // The caller holds Engine.mu.
 func (f *fetch) mayWaitForPeers(s Source) bool {
 	_, inCluster := s.(peerSource)
-	return f.queued != nil || !f.isDone() && (f.buffer.origin.waitsForPeers() || inCluster && !f.buffer.origin.telegram.Load())
+	return f.queued != nil || (!f.isDone() && (f.buffer.origin.waitsForPeers() || (inCluster && !f.buffer.origin.telegram.Load())))
 }
 
 // PendingChunk is the fetch of a chunk that another node wants.

@@ -55,7 +55,7 @@ func (c *ClusterSource) candidates(w teleplay.Want) []candidate {
 	if !useFar && !able && !w.Shared {
 		_, useFar = c.usualDownloaders(w.ID)
 	}
-	if s.telegramLate = useFar || w.Urgency <= teleplay.ReadAhead && c.telegram.isLate(); s.telegramLate {
+	if s.telegramLate = useFar || (w.Urgency <= teleplay.ReadAhead && c.telegram.isLate()); s.telegramLate {
 		s.holders, _ = c.everywhere(w.ID)
 		s.holders = slices.DeleteFunc(slices.Clone(s.holders), func(node string) bool { return !useFar && c.isFar(node) })
 	}
@@ -113,7 +113,7 @@ func (s *sourceOrder) addDownloader(k Owners, able bool) {
 	list, _ := c.usualDownloaders(s.want.ID)
 	added := 0
 	for _, node := range list {
-		if able && (node == c.Self || added == 1) || added == 2 {
+		if (able && (node == c.Self || added == 1)) || added == 2 {
 			return
 		}
 		if node != k.Owner && node != k.Successor && c.usable(node) && c.canReachTelegram(node) {

@@ -107,7 +107,7 @@ func (e *Engine) continues(v *viewing, first teleplay.FileChunk) bool {
 	if v.chunks[0].ID.Message == 0 {
 		return false // this viewing is new: its client has not read anything yet
 	}
-	return ahead >= -1 && ahead <= maxSkip || ahead > 0 && ahead <= v.size && e.fetches[first.ID] != nil
+	return (ahead >= -1 && ahead <= maxSkip) || (ahead > 0 && ahead <= v.size && e.fetches[first.ID] != nil)
 }
 
 // recordPosition stores the current chunk and the read-ahead window of the reader in its viewing.

@@ -132,7 +132,7 @@ func TestSecrets(t *testing.T) {
 		{"", long, "set without CLUSTER_SECRET"},
 	} {
 		_, err := ring.NewSecrets(c.current, c.next)
-		if (err == nil) != (c.wantErr == "") || err != nil && (!strings.Contains(err.Error(), c.wantErr) || !errors.Is(err, teleplay.ErrInvalid)) {
+		if (err == nil) != (c.wantErr == "") || (err != nil && (!strings.Contains(err.Error(), c.wantErr) || !errors.Is(err, teleplay.ErrInvalid))) {
 			t.Errorf("NewSecrets(%q, %q) returned the error %v", c.current, c.next, err)
 		}
 	}

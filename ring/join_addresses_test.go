@@ -61,7 +61,7 @@ func TestPickRound(t *testing.T) {
 		if b.stats != c.stats {
 			t.Errorf("after a join attempt with the error %v, the counters are wrong: %+v", c.err, b.stats)
 		}
-		if c.rest > 0 && len(b.pickRound(self, nil, now.Add(c.rest-time.Second))) != 0 || len(b.pickRound(self, nil, now.Add(c.rest))) != 1 {
+		if (c.rest > 0 && len(b.pickRound(self, nil, now.Add(c.rest-time.Second))) != 0) || len(b.pickRound(self, nil, now.Add(c.rest))) != 1 {
 			t.Errorf("after an attempt to join at an address has ended with the error %v, the address must be tried again after %v, not earlier and not later",
 				c.err, c.rest)
 		}

@@ -60,7 +60,7 @@ func (r *memberTable) leader() (id NodeID, l Leadership, ok bool) {
 	latest := r.generation()
 	for _, present := range [...]bool{true, false} {
 		for other, n := range r.byID {
-			if e := n.report.lead.Epoch; n.present == present && n.report.lead.Generation == latest && (e > l.Epoch || e > 0 && e == l.Epoch && other < id) {
+			if e := n.report.lead.Epoch; n.present == present && n.report.lead.Generation == latest && (e > l.Epoch || (e > 0 && e == l.Epoch && other < id)) {
 				id, l, ok = other, n.report.lead, true
 			}
 		}

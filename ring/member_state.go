@@ -103,7 +103,7 @@ func (r *memberTable) list(now time.Time) []Member {
 			ScalesPhotos: n.scalesPhotos,
 			Programs:     n.programs,
 			Excluded:     r.isExcluded(n),
-			Drained:      n.draining || !n.present && n.report.drained,
+			Drained:      n.draining || (!n.present && n.report.drained),
 		}
 		if !m.Excluded {
 			m.Weight = int(n.weight)

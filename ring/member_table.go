@@ -110,7 +110,7 @@ func (r *memberTable) noteOwnsSince(id NodeID, since time.Time) (changed bool) {
 	n := r.byID[id]
 	// ownsSince changes only to a time that is at least 2 s earlier, because nodes send these times
 	// in whole seconds.
-	if n == nil || !n.present || !n.ownsSince.IsZero() && n.ownsSince.Sub(since) < 2*time.Second {
+	if n == nil || !n.present || (!n.ownsSince.IsZero() && n.ownsSince.Sub(since) < 2*time.Second) {
 		return false
 	}
 	n.ownsSince = since

@@ -65,7 +65,7 @@ func machineInterfaces() (list []Interface, err error) {
 			if err != nil {
 				continue
 			}
-			list = append(list, Interface{i.Name, p, isBridge(i.Name) || inContainer && isContainerAddress(p.Addr())})
+			list = append(list, Interface{i.Name, p, isBridge(i.Name) || (inContainer && isContainerAddress(p.Addr()))})
 		}
 	}
 	return list, nil
@@ -78,7 +78,7 @@ func machineInterfaces() (list []Interface, err error) {
 func pickInterface(list []Interface, seeds []netip.AddrPort) (Interface, error) {
 	var found Interface
 	for _, i := range list {
-		if a := i.Prefix.Addr(); a.IsPrivate() && (!found.Prefix.IsValid() || found.Internal && !i.Internal) {
+		if a := i.Prefix.Addr(); a.IsPrivate() && (!found.Prefix.IsValid() || (found.Internal && !i.Internal)) {
 			found = i
 		}
 	}
@@ -162,7 +162,7 @@ func (r *Ring) addressLost(at netip.AddrPort) bool {
 		return false
 	}
 	best, err := pickInterface(now, nil)
-	return !hasAddress(now, at.Addr()) || err == nil && !best.Internal && slices.ContainsFunc(now, func(i Interface) bool {
+	return !hasAddress(now, at.Addr()) || (err == nil && !best.Internal && slices.ContainsFunc(now, func(i Interface) bool {
 		return i.Internal && i.Prefix.Addr() == at.Addr()
-	})
+	}))
 }

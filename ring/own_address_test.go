@@ -35,7 +35,7 @@ func TestPickInterface(t *testing.T) {
 		got, err := pickInterface(c.list, c.seeds)
 		var e *teleplay.Error
 		if got != c.want || (err == nil) != (c.wantErr == "") ||
-			err != nil && (!strings.Contains(err.Error(), c.wantErr) || !errors.As(err, &e) || !strings.Contains(e.Hint, "CLUSTER_ADVERTISE")) {
+			(err != nil && (!strings.Contains(err.Error(), c.wantErr) || !errors.As(err, &e) || !strings.Contains(e.Hint, "CLUSTER_ADVERTISE"))) {
 			t.Errorf("%s: pickInterface returned the wrong interface or the wrong error: %v, error %v", c.name, got, err)
 		}
 	}

@@ -199,7 +199,7 @@ func TestManyNodes(t *testing.T) {
 			c := p.build(weighted)
 			for part := range partitions {
 				o, s := c.owners[part], c.successors[part]
-				if (o == noNode) != (nodes == 0) || (s == noNode) != (nodes < 2) || nodes > 1 && o == s {
+				if (o == noNode) != (nodes == 0) || (s == noNode) != (nodes < 2) || (nodes > 1 && o == s) {
 					t.Fatalf("%d nodes: partition %d has owner %d and successor %d (65535 = none)", nodes, part, o, s)
 				}
 			}
@@ -221,7 +221,7 @@ func TestWeights(t *testing.T) {
 	sum := 0
 	for i, s := range limitWeights(many) {
 		sum += s.weight
-		if s.weight < 1 || i >= maxWeight && s.weight != limitWeights(many)[i-maxWeight].weight {
+		if s.weight < 1 || (i >= maxWeight && s.weight != limitWeights(many)[i-maxWeight].weight) {
 			t.Errorf("limitWeights changed the weight of node %d from %d to %d, want at least 1 and the same for all nodes of equal weight",
 				i, many[i].weight, s.weight)
 		}

@@ -21,7 +21,7 @@ func (r *Ring) Trusted(fingerprint [32]byte) bool {
 // are included.
 func (r *memberTable) findTrusted(f Fingerprint, now time.Time) *memberRecord {
 	n := r.byID[f.ID()]
-	if n == nil || n.fingerprint != f || !n.present && now.Sub(n.changedAt) > rememberGone {
+	if n == nil || n.fingerprint != f || (!n.present && now.Sub(n.changedAt) > rememberGone) {
 		return nil
 	}
 	return n

@@ -10,7 +10,7 @@ func TestBottleneckQueuesHalfASecondAndDropsTheRest(t *testing.T) {
 	b, start := newBottleneck(0, line{12, time.Second}), time.Unix(1, 0) // a full packet takes 1 ms
 	for i := range 600 {
 		leaves, ok := b.down.admit(start, packetSize)
-		if want := time.Duration(i+1) * time.Millisecond; ok != (i <= 500) || ok && leaves.Sub(start) != want {
+		if want := time.Duration(i+1) * time.Millisecond; ok != (i <= 500) || (ok && leaves.Sub(start) != want) {
 			t.Fatalf("packet %d: admitted is %v, and it leaves after %v; want the first 501, each 1 ms after the other", i, ok, leaves.Sub(start))
 		}
 	}

@@ -119,7 +119,7 @@ func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, skips bool, c
 		if s, err = v.picture(ctx); err != nil {
 			return err
 		}
-		if miss := math.Abs(s.Target - target); miss > 0.01 && !skips || miss > 20 {
+		if miss := math.Abs(s.Target - target); (miss > 0.01 && !skips) || miss > 20 {
 			return fmt.Errorf("the player went to second %.2f instead of %.2f", s.Target, target)
 		}
 		took, limit = append(took, s.Took), append(limit, seekLimit(h.line, s.Target, len(h.viewers)-1))

@@ -115,7 +115,7 @@ func (c *poolClient) readChunks(ctx context.Context, n int, received *atomic.Int
 	next := func() (*chunkSink, error) {
 		mu.Lock()
 		defer mu.Unlock()
-		if len(sinks) == n || stop != nil && stop() || ctx.Err() != nil {
+		if len(sinks) == n || (stop != nil && stop()) || ctx.Err() != nil {
 			return nil, nil
 		}
 		id, err := c.film.nextChunk()

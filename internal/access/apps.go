@@ -81,7 +81,7 @@ func (a *Apps) Code(ctx context.Context, secret, address string) (teleplay.Login
 // ByCode logs an app in whose login code the user has confirmed. The session has the names that the bot has shown.
 func (a *Apps) ByCode(ctx context.Context, secret string, d AppDevice) (AppLogin, error) {
 	c, err := a.Code(ctx, secret, d.Address)
-	if errors.Is(err, teleplay.ErrNotFound) || err == nil && c.State != teleplay.CodeApproved {
+	if errors.Is(err, teleplay.ErrNotFound) || (err == nil && c.State != teleplay.CodeApproved) {
 		return AppLogin{}, ErrUnauthenticated
 	}
 	if err != nil {

@@ -35,7 +35,7 @@ func (a *Accounts) linkOf(ctx context.Context, use linkUse) (teleplay.Link, erro
 		return teleplay.Link{}, fmt.Errorf("read the use of a public link: %w", err)
 	}
 	link, err := a.catalog.Link(ctx, hash)
-	if err == nil && (link.Password != "" && passwordStamp(link) != stamp || link.WithLocation != use.withLocation()) {
+	if err == nil && ((link.Password != "" && passwordStamp(link) != stamp) || link.WithLocation != use.withLocation()) {
 		return link, teleplay.ErrNotFound
 	}
 	return link, err

@@ -80,7 +80,7 @@ func (a *Accounts) FindLink(ctx context.Context, token, address string) (l telep
 	if err == nil {
 		owner, err = a.cachedUser(ctx, l.User)
 	}
-	if errors.Is(err, teleplay.ErrNotFound) || err == nil && !a.checker.IsAllowed(owner) {
+	if errors.Is(err, teleplay.ErrNotFound) || (err == nil && !a.checker.IsAllowed(owner)) {
 		return l, owner, cmp.Or(limit.WrongLinks.Take(address), teleplay.ErrNotFound)
 	}
 	if err != nil {

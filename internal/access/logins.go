@@ -100,7 +100,7 @@ func (l *Logins) newSession(id, user int32, kind teleplay.CodeKind, d Device) (t
 
 // mayLogIn reads the access lists again before it refuses, because an administrator may have allowed the user a moment ago.
 func (l *Logins) mayLogIn(ctx context.Context, user teleplay.User) bool {
-	return l.checker.IsAllowed(user) || l.checker.Refresh(ctx) == nil && l.checker.IsAllowed(user)
+	return l.checker.IsAllowed(user) || (l.checker.Refresh(ctx) == nil && l.checker.IsAllowed(user))
 }
 
 // UserOfKey returns whose account the key of a login link from the bot opens. The key can still be used.

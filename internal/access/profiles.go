@@ -129,7 +129,7 @@ func (p *Profiles) checkChoice(ctx context.Context, user teleplay.User, s telepl
 		return err
 	case user.HasPIN && c.PIN != "":
 		return p.checkPIN(ctx, user.ID, c.PIN)
-	case user.HasPIN && (leavesChild || locked && (to == nil || !to.IsChild())):
+	case user.HasPIN && (leavesChild || (locked && (to == nil || !to.IsChild()))):
 		return errPINRequired
 	case leavesChild:
 		return p.checkLeave(ctx, s.ID, c.Profile)

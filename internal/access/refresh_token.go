@@ -110,7 +110,7 @@ func (l *Logins) refreshTokenOwner(ctx context.Context, token string) (s telepla
 		return s, k, 0, user, err
 	}
 	user, err = l.catalog.User(ctx, s.User)
-	if errors.Is(err, teleplay.ErrNotFound) || err == nil && !l.checker.IsAllowed(user) {
+	if errors.Is(err, teleplay.ErrNotFound) || (err == nil && !l.checker.IsAllowed(user)) {
 		err = ErrSessionEnded
 	}
 	return s, k, generation, user, err

@@ -50,12 +50,12 @@ func (s *Scheduler) NoteRefusal() {
 // copyAtHome makes a backup that is not posted: if one was asked for, if the key has none at home, and every
 // retryPause while the channel cannot be used. The leader's disk may be the next thing that is lost.
 func (s *Scheduler) copyAtHome(ctx context.Context, now time.Time, asked, noChannel bool) {
-	if s.outdated != nil || s.Status().Yielding || !asked && (time.Now().Before(s.homeAt) || s.isBehind()) {
+	if s.outdated != nil || s.Status().Yielding || (!asked && (time.Now().Before(s.homeAt) || s.isBehind())) {
 		return
 	}
 	state, err := s.o.Catalog.BackupState(ctx)
 	newest := homecopy.In(s.o.DataDir).Newest(KeyOf(state).library())
-	if err != nil || !asked && !noChannel && newest.Name != "" {
+	if err != nil || (!asked && !noChannel && newest.Name != "") {
 		return
 	}
 	if has, _ := s.o.Catalog.HasFiles(ctx); !has && !asked { // see isDue

@@ -90,7 +90,7 @@ const searchRequests = 100
 // continueKeyChange does a part of the last step of a change. asked = it does not wait for retryPause after a failure.
 func (s *Scheduler) continueKeyChange(ctx context.Context, now time.Time, asked bool) {
 	if !s.state.ChangingKey || s.state.Made.IsZero() || s.Status().OtherLeader ||
-		now.Before(s.search.wait) || now.Before(s.search.retryAt) && !asked {
+		now.Before(s.search.wait) || (now.Before(s.search.retryAt) && !asked) {
 		return
 	}
 	err := s.retireFormerKeys(ctx)

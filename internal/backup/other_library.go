@@ -13,7 +13,7 @@ import (
 
 // MayHaveOtherLibrary reports whether OtherLibrary needs to read the channel.
 func MayHaveOtherLibrary(s teleplay.BackupState) bool {
-	return s.OtherList != 0 || s.List == 0 && len(s.Copies) == 0
+	return s.OtherList != 0 || (s.List == 0 && len(s.Copies) == 0)
 }
 
 // OtherLibrary returns the pinned list of a library that was in the channel before this one, and when its newest

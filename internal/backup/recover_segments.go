@@ -111,7 +111,7 @@ func (r Recovery) fileOfSet(ctx context.Context, s *segmentSet) (file teleplay.R
 		return file, false, nil
 	}
 	defer func() { *s = segmentSet{done: true} }()
-	if lacking, err := r.lacks(ctx, s.newest); err != nil || !lacking && s.replacedOwner == 0 {
+	if lacking, err := r.lacks(ctx, s.newest); err != nil || (!lacking && s.replacedOwner == 0) {
 		return file, false, err
 	}
 	media := *s.unknown[1].Media

@@ -38,7 +38,7 @@ func nextCopy(copies []Copy, now time.Time) Copy {
 	weekly := slices.IndexFunc(copies, func(c Copy) bool { return c.weekly })
 	next.weekly = weekly < 0 || now.Sub(copies[weekly].Made) >= week
 	same := slices.DeleteFunc(slices.Clone(copies), func(c Copy) bool { return c.weekly != next.weekly })
-	if next.weekly && len(same) < weeklyCopies || !next.weekly && len(same) < dailyCopies {
+	if (next.weekly && len(same) < weeklyCopies) || (!next.weekly && len(same) < dailyCopies) {
 		return next
 	}
 	next.Message = same[len(same)-1].Message

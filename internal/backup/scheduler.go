@@ -217,13 +217,13 @@ func (s *Scheduler) step(ctx context.Context, asked, refused bool) {
 			return
 		}
 		s.noteChecked()
-		if due = due || s.state.ChangingKey && s.state.Made.IsZero() && !now.Before(s.retryAt); !due {
+		if due = due || (s.state.ChangingKey && s.state.Made.IsZero() && !now.Before(s.retryAt)); !due {
 			due, err = s.isDue(ctx, now)
 		}
 	}
 	if !due || s.Status().Yielding || now.Before(s.wait) {
 		s.warn(ctx, "checking whether a backup is due failed, retrying in a minute", err)
-		s.copyAtHome(ctx, now, asked, refused || !s.Status().Failed && s.listFailed || now.Before(s.wait))
+		s.copyAtHome(ctx, now, asked, refused || (!s.Status().Failed && s.listFailed) || now.Before(s.wait))
 		return
 	}
 	s.update(func(status *Status) { status.Busy = true })

@@ -88,7 +88,7 @@ func (h *Hold) Run(ctx context.Context) {
 		h.mu.Lock()
 		h.safe, h.reported = safe && time.Since(h.doubtedAt) >= shortestHold, refused
 		h.mu.Unlock()
-		if news || leads && !held && !safe {
+		if news || (leads && !held && !safe) {
 			callEach(ctx, h.cluster.otherNodes(), ChannelCallTimeout, func(ctx context.Context, node string) {
 				_, _ = refusedCall.Send(ctx, h.cluster, node, None{}) // errors are ignored: each node also polls the leader
 			})

@@ -104,7 +104,7 @@ func (h *HTTPS) announce(ctx context.Context) {
 	var last toldOrigin
 	for ctx.Err() == nil {
 		changed := h.cluster.Ring.Changed()
-		if origin := h.Origin(); origin != last.origin || origin != "" && time.Since(last.at) >= originInterval {
+		if origin := h.Origin(); origin != last.origin || (origin != "" && time.Since(last.at) >= originInterval) {
 			last = toldOrigin{origin, time.Now()}
 			h.tellOthers(ctx, origin)
 		}

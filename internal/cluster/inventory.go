@@ -36,7 +36,7 @@ func (c *Cluster) NewInventory(s *config.Settings, disk *cache.Disk) *inventory.
 func (c *Cluster) runningMembers() (list []inventory.Member, changed <-chan struct{}) {
 	changed = c.Ring.Changed()
 	for _, m := range c.Ring.Members() {
-		if servesLibrary(m) && !c.removed.has(m.ID) || string(m.ID) == c.Self {
+		if (servesLibrary(m) && !c.removed.has(m.ID)) || string(m.ID) == c.Self {
 			list = append(list, inventory.Member{ID: string(m.ID), Name: m.Name, Site: m.Site, Address: m.Gossip, Draining: m.State == ring.Draining})
 		}
 	}

@@ -96,7 +96,7 @@ func (m *Machines) SeveralMayLead() bool {
 	if !usesSQLite && len(m.Met()) > len(members) {
 		return true
 	}
-	return len(slices.DeleteFunc(members, func(n ring.Member) bool { return !n.MayLead || usesSQLite && n.State == ring.Gone })) > 1
+	return len(slices.DeleteFunc(members, func(n ring.Member) bool { return !n.MayLead || (usesSQLite && n.State == ring.Gone) })) > 1
 }
 
 // Missing returns the addresses at which this node expects another node but cannot connect. Addresses of removed nodes are left out.

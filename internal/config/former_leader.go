@@ -36,7 +36,7 @@ func dropLeaderSettings(vars map[string]string) {
 	for f := range reflect.TypeFor[Settings]().Fields() {
 		name, _, _ := strings.Cut(f.Tag.Get("env"), ",")
 		leads := slices.Contains([]string{"TELEGRAM_BOT_TOKEN", "DATABASE_URL", "TELEGRAM_NEW_CHANNEL_ID"}, name)
-		if leads || f.Tag.Get("shared") != "" && !slices.Contains([]string{"JWT_SECRET", "TELEGRAM_PROXY", "TELEGRAM_DC_ADDR"}, name) {
+		if leads || (f.Tag.Get("shared") != "" && !slices.Contains([]string{"JWT_SECRET", "TELEGRAM_PROXY", "TELEGRAM_DC_ADDR"}, name)) {
 			delete(vars, name)
 			delete(vars, name+"_FILE")
 		}
@@ -48,8 +48,8 @@ func dropLeaderSettings(vars map[string]string) {
 func ReplaceableSettings() (names []string) {
 	for f := range reflect.TypeFor[Settings]().Fields() {
 		name, _, _ := strings.Cut(f.Tag.Get("env"), ",")
-		isOwn := name == "WEB_BASE_URL" || strings.HasPrefix(name, "TELEGRAM_") && name != "TELEGRAM_HELPER_BOT_TOKENS"
-		if f.Tag.Get("shared") != "" && !isOwn || name == "CLUSTER_SECRET" {
+		isOwn := name == "WEB_BASE_URL" || (strings.HasPrefix(name, "TELEGRAM_") && name != "TELEGRAM_HELPER_BOT_TOKENS")
+		if (f.Tag.Get("shared") != "" && !isOwn) || name == "CLUSTER_SECRET" {
 			names = append(names, name)
 		}
 	}

@@ -25,7 +25,7 @@ func (v *keepSize) UnmarshalText(b []byte) error {
 // KeepLimit returns the most bytes that this node may keep, or nil if the free space of its disk
 // decides. By default a node that stores nothing for its cluster also keeps nothing.
 func (s *Settings) KeepLimit() *int64 {
-	if s.KeepSize.set || s.ClusterSecret != "" && s.RingWeight == 0 {
+	if s.KeepSize.set || (s.ClusterSecret != "" && s.RingWeight == 0) {
 		return new(s.KeepSize.n)
 	}
 	return nil

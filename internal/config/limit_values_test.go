@@ -15,7 +15,7 @@ func TestEachPairOfHours(t *testing.T) {
 				t.Fatalf("%d-%d has the error %v", from, to, err)
 			}
 			for hour := 0; valid && hour < 24; hour++ {
-				want := from <= hour && hour < to || to < from && (from <= hour || hour < to)
+				want := (from <= hour && hour < to) || (to < from && (from <= hour || hour < to))
 				if v.Has(time.Date(2020, 1, 1, hour, 59, 0, 0, time.UTC)) != want {
 					t.Errorf("%d-%d has the hour %d: %t, want %t", from, to, hour, !want, want)
 				}

@@ -25,7 +25,7 @@ func (s *Settings) SavedPath() string { return filepath.Join(RealPath(s.DataDir)
 // IsFixed reports whether a setting has its value from the environment or from .env, so that saving another has no effect.
 func (s *Settings) IsFixed(name string) bool {
 	saved, _, _ := readEnvFile(s.SavedPath())
-	return IsSet(s.operatorVars, name) || s.Vars[name] != "" && s.Vars[name] != envfile.Value(saved[name])
+	return IsSet(s.operatorVars, name) || (s.Vars[name] != "" && s.Vars[name] != envfile.Value(saved[name]))
 }
 
 // addSavedSettings adds the saved settings to vars, except those that vars has. dir is the working
@@ -113,5 +113,5 @@ func (s *Settings) NeedsSetup(problems []string) bool {
 func (s *Settings) HasLibrary() bool {
 	dir := string(s.DataDir)
 	database, isFile := strings.CutPrefix(s.CatalogURL(), "sqlite:///")
-	return isFile && exists(database) || exists(filepath.Join(dir, DefaultDatabase)) || exists(filepath.Join(dir, LeaseFile))
+	return (isFile && exists(database)) || exists(filepath.Join(dir, DefaultDatabase)) || exists(filepath.Join(dir, LeaseFile))
 }

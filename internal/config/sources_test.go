@@ -82,7 +82,7 @@ func TestPathsNobodyMeant(t *testing.T) {
 			t.Fatal(err)
 		}
 		s, _, problems := Read(append(envList(validSettings()), "HOME="+home), ".")
-		if refused := len(problems) == 1; refused != (want == "") || len(problems) > 1 || !refused && string(s.DataDir) != want {
+		if refused := len(problems) == 1; refused != (want == "") || len(problems) > 1 || (!refused && string(s.DataDir) != want) {
 			t.Errorf("the line %q was read as the directory %q with the problems %q, want %q", line, s.DataDir, problems, want)
 		}
 	}

@@ -30,7 +30,7 @@ func (s *Settings) SavedStorage() (storage posts.Storage, saved bool) {
 	b, err := os.ReadFile(filepath.Join(string(s.DataDir), StorageFile))
 	readable := err == nil && json.Unmarshal(b, &storage) == nil && storage.First < 0
 	channel := int64(s.Channel)
-	if !readable || !storage.Has(channel) || s.local != nil && storage.First != channel { // a leader always sends the first channel
+	if !readable || !storage.Has(channel) || (s.local != nil && storage.First != channel) { // a leader always sends the first channel
 		return posts.Storage{First: channel}, false
 	}
 	return storage, true

@@ -99,7 +99,7 @@ func TestCertificateSettings(t *testing.T) {
 		if all := strings.Join(problems, "\n"); (c.want == "") != (len(problems) == 0) || !strings.Contains(all, c.want) || strings.Contains(all, dir) {
 			t.Errorf("the certificate settings %+v have the problems %q", c, problems)
 		}
-		if len(warnings) != 0 || c.want == "" && s.TLSConfig(nil) == nil {
+		if len(warnings) != 0 || (c.want == "" && s.TLSConfig(nil) == nil) {
 			t.Errorf("the certificate settings %+v have the warnings %q, or are not used", c, warnings)
 		}
 	}

@@ -19,7 +19,7 @@ func TestWarningsAboutTheHost(t *testing.T) {
 		"CLIENT_IP_HEADER=X-Real-IP TRUSTED_PROXIES=10.0.0.0/8": "",
 	} {
 		_, warnings, _ := Read(strings.Fields(env), t.TempDir())
-		if got := strings.Join(warnings, "\n"); !strings.Contains(got, want) || want == "" && got != "" {
+		if got := strings.Join(warnings, "\n"); !strings.Contains(got, want) || (want == "" && got != "") {
 			t.Errorf("%s has the warnings %q, want %q", env, warnings, want)
 		}
 	}

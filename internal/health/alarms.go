@@ -51,7 +51,7 @@ func (o observation) isCovered(kind string) bool {
 	case AlarmChannel:
 		return o.isChannelLost()
 	case "backup", "old_key", "channel_size", AlarmAutoDelete, AlarmPublicChannel:
-		return o.isChannelLost() || o.channel.Problem == posts.NotInStorage || kind == "backup" && o.isPublic
+		return o.isChannelLost() || o.channel.Problem == posts.NotInStorage || (kind == "backup" && o.isPublic)
 	case "views":
 		return o.OtherVersion != "" || o.WrongLibrary != ""
 	}

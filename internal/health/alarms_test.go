@@ -164,7 +164,7 @@ func TestAlarms(t *testing.T) {
 						raisedAt = second
 					}
 				}
-				if c.late == 0 && raisedAt >= 0 || c.late > 0 && (raisedAt < c.soon || raisedAt > c.late) {
+				if (c.late == 0 && raisedAt >= 0) || (c.late > 0 && (raisedAt < c.soon || raisedAt > c.late)) {
 					t.Errorf("the alarm was raised after %d s, want %d to %d s", raisedAt, c.soon, c.late)
 				}
 			})

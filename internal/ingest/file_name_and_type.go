@@ -45,7 +45,7 @@ func fileKind(m *teleplay.Media) teleplay.FileKind {
 		return teleplay.Audio
 	}
 	top, _, _ := strings.Cut(strings.ToLower(m.MIME), "/")
-	if byMIME, ok := kindByMIME[top]; ok && (!known || filetype.IsSoundOrVideo(m.FileName) && byMIME != teleplay.Image) {
+	if byMIME, ok := kindByMIME[top]; ok && (!known || (filetype.IsSoundOrVideo(m.FileName) && byMIME != teleplay.Image)) {
 		return byMIME
 	}
 	if known {
@@ -75,7 +75,7 @@ func FileName(u teleplay.Update) string {
 	}
 	name := OneLine(strings.TrimSuffix(sent, ext))
 	// path.Base returns "." for an empty name. Telegram apps call many clips "video.mp4" or "mp4.mp4".
-	if strings.Trim(name, "./") == "" || fileKind(m) == teleplay.Video && (name == "video" || name == "mp4") {
+	if strings.Trim(name, "./") == "" || (fileKind(m) == teleplay.Video && (name == "video" || name == "mp4")) {
 		name = ""
 	}
 	if ext == "" {
@@ -123,7 +123,7 @@ func pieceName(sent, caption string) string {
 		if !isPiece || !ok || named.Number != piece.Number {
 			continue
 		}
-		if saysMore(named.Whole, piece.Whole) || wasCut && strings.HasPrefix(words.Letters(line), words.Letters(piece.Whole)) {
+		if saysMore(named.Whole, piece.Whole) || (wasCut && strings.HasPrefix(words.Letters(line), words.Letters(piece.Whole))) {
 			return TruncateName(line, named.Suffix)
 		}
 	}
@@ -135,7 +135,7 @@ func pieceName(sent, caption string) string {
 func extensionOf(name string) string {
 	ext := path.Ext(name)
 	isSymbol := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	if len(ext) < 2 || ext == name && !IsVideoAudioOrImage(name) || strings.ContainsFunc(ext[1:], isSymbol) {
+	if len(ext) < 2 || (ext == name && !IsVideoAudioOrImage(name)) || strings.ContainsFunc(ext[1:], isSymbol) {
 		return ""
 	}
 	return ext

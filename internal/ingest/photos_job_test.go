@@ -264,7 +264,7 @@ func FuzzClipDates(f *testing.F) {
 		job := ingest.Dates{
 			State: unreadHomeVideo,
 			Skim:  photoLibrary{contents: map[string][]byte{name: clip}}.skim, Store: func(_ context.Context, _ int32, found photodate.Found) error {
-				if !found.Taken.IsZero() && found.Taken.Year() <= 1970 || time.Until(found.Taken) > 24*time.Hour {
+				if (!found.Taken.IsZero() && found.Taken.Year() <= 1970) || time.Until(found.Taken) > 24*time.Hour {
 					t.Errorf("the clip has the date %v", found.Taken)
 				}
 				return nil

@@ -214,7 +214,7 @@ func (p *Planner) protectAndRelease(ctx context.Context, s *site, n *node) {
 		return
 	}
 	o := Order{Epoch: p.o.Epoch}
-	if spans := s.window.spans; !slices.Equal(spans, n.protected) || len(spans) > 0 && time.Since(n.protectedAt) >= renewInterval {
+	if spans := s.window.spans; !slices.Equal(spans, n.protected) || (len(spans) > 0 && time.Since(n.protectedAt) >= renewInterval) {
 		o.Protect = new(append([]Span{}, spans...)) // JSON would lose a nil slice
 	}
 	chunks := 0

@@ -37,7 +37,7 @@ type keeping struct {
 // due reports whether the site needs a new plan for the same list.
 func (k *keeping) due() bool {
 	age := time.Since(k.planned) - k.list.cost()
-	return k.stale && age >= passInterval/2 || k.grown && age >= 4*passInterval
+	return (k.stale && age >= passInterval/2) || (k.grown && age >= 4*passInterval)
 }
 
 func (k *keeping) lacksRoom() bool { return len(k.noRoom)+len(k.unplaced) > 0 }

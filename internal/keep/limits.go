@@ -38,7 +38,7 @@ func (p *Planner) limitAndList(ctx context.Context, site string) (best Limit, it
 		if s.keeping.list != list {
 			s.planKeeping(list)
 		}
-		if l, _ := s.limit(list.limit); s.name == site || site == "" && (l.Bytes > best.Bytes || l.Bytes == best.Bytes && l.Max >= best.Max) {
+		if l, _ := s.limit(list.limit); s.name == site || (site == "" && (l.Bytes > best.Bytes || (l.Bytes == best.Bytes && l.Max >= best.Max))) {
 			best, best.Used, its = l, s.keeping.used, list
 		}
 	}
@@ -49,7 +49,7 @@ func (p *Planner) limitAndList(ctx context.Context, site string) (best Limit, it
 // room. Files that are kept already need no room. If the room of a site is unknown, they fit, and Progress says why they wait.
 func (p *Planner) Fit(ctx context.Context, site string, files []teleplay.File) error {
 	l, list, err := p.limitAndList(ctx, site)
-	if err != nil || l.Max == 0 && p.o.Silent(site) != "" {
+	if err != nil || (l.Max == 0 && p.o.Silent(site) != "") {
 		return err
 	}
 	listed, counted := list.posts, map[posts.Key]bool{}

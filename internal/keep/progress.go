@@ -94,7 +94,7 @@ func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing 
 		return stored, 0
 	}
 	f, failed := s.throttle.failed[post.Key()]
-	lack.failed, lack.gone = lack.failed || failed && !f.gone, lack.gone || f.gone
+	lack.failed, lack.gone = lack.failed || (failed && !f.gone), lack.gone || f.gone
 	lack.unplaced = lack.unplaced || s.keeping.unplaced[post.Key()]
 	lack.lost = lack.lost || s.throttle.isLost(post.Address.Channel)
 	lack.download = max(lack.download, max(s.keeping.before[post.Key()]-s.keeping.started, 0)+missing)
@@ -130,7 +130,7 @@ func (p *Planner) problem(s *site, lack shortfall) texts.Message {
 		return texts.New("The disks are too full for the rest. Free some space, or stop keeping other files.")
 	case lack.lost:
 		return texts.New("No bot can download from the channel of a file. The download continues when a bot has access again.")
-	case lack.failed || downloads && s.throttle.pause.length > minPause:
+	case lack.failed || (downloads && s.throttle.pause.length > minPause):
 		return texts.New("The download from Telegram fails at the moment. It continues by itself.")
 	case downloads && s.runningChunks(false) == 0 && !p.dayAllows(s, &s.keeping.downloads, min(lack.download, teleplay.ExtentChunks*teleplay.ChunkSize)):
 		return texts.New("The limit of {size} a day is reached. The download continues tomorrow.", texts.Values{"size": texts.Size(p.o.PerDay)})

@@ -48,7 +48,7 @@ func (s *simulation) keptChunks() (counts []int) {
 // wantProblem checks that the problem of these files contains a text, or is empty.
 func (s *simulation) wantProblem(want string, files ...teleplay.File) {
 	s.t.Helper()
-	if got := s.planner.Progress("", files).Problem.String(); !strings.Contains(got, want) || want == "" && got != "" {
+	if got := s.planner.Progress("", files).Problem.String(); !strings.Contains(got, want) || (want == "" && got != "") {
 		s.t.Fatalf("the problem is %q, want %q", got, want)
 	}
 }

@@ -104,7 +104,7 @@ func (s *site) update(states []inventory.Node) {
 		changed = changed || n.ID != state.ID || u != n.usable || state.Present != n.Present || state.Pending != n.Pending ||
 			state.Room.FilledLimit != n.Room.FilledLimit
 		// The free space matters only if something has no room.
-		if state.Room.Kept != n.Room.Kept || s.keeping.lacksRoom() && (state.Room.KeptLimit != n.Room.KeptLimit || state.KeepSize != n.KeepSize) {
+		if state.Room.Kept != n.Room.Kept || (s.keeping.lacksRoom() && (state.Room.KeptLimit != n.Room.KeptLimit || state.KeepSize != n.KeepSize)) {
 			s.keeping.grown = true
 		}
 		if !u.reachable { // the node may restart, and then protects nothing

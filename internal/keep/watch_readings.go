@@ -95,7 +95,7 @@ func (r *Readings) Add(v Viewer, f teleplay.File, position func() int64) (end fu
 
 // mayBeVideo judges by the type and the name too, because the file of a ticket has no kind.
 func mayBeVideo(f teleplay.File) bool {
-	return f.Kind == teleplay.Video || f.Kind == "" && (strings.HasPrefix(f.MIME, "video/") || filetype.Kind(f.Name) == string(teleplay.Video))
+	return f.Kind == teleplay.Video || (f.Kind == "" && (strings.HasPrefix(f.MIME, "video/") || filetype.Kind(f.Name) == string(teleplay.Video)))
 }
 
 // Run calls report about once a second while players watch, until ctx ends.
@@ -114,7 +114,7 @@ func (r *Readings) sample() (list []Reading) {
 	for v, p := range r.players {
 		if !p.active {
 			// A client that has read only once, as in a scan, need not be remembered for long.
-			if idle := time.Since(p.seen); idle >= leaveTime || !p.watching && idle >= leaveTime/4 {
+			if idle := time.Since(p.seen); idle >= leaveTime || (!p.watching && idle >= leaveTime/4) {
 				delete(r.players, v)
 			}
 			continue

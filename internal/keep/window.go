@@ -125,7 +125,7 @@ func (p *windowPlan) takeInTurns(wishes []Wish, q *queue, night bool) {
 // need no room. Only a viewer needs a second copy of what an absent node keeps.
 func (p *windowPlan) take(s *Stretch, id teleplay.ChunkID, q *queue, night bool) {
 	post, index := p.post(s.File, id.Key()), uint(id.Index)
-	if post.wished.Test(index) || post.kept.Test(index) || night && post.absent.Test(index) || p.throttle.failed[id.Key()].gone {
+	if post.wished.Test(index) || post.kept.Test(index) || (night && post.absent.Test(index)) || p.throttle.failed[id.Key()].gone {
 		return
 	}
 	stored := false
@@ -141,7 +141,7 @@ func (p *windowPlan) take(s *Stretch, id teleplay.ChunkID, q *queue, night bool)
 	if !night {
 		// The last step includes what a viewer has watched. A small cache has evicted that, and must not fetch it again.
 		had := p.window.had[id.Key()]
-		if !stored && (q == nil || s.Step == NextRest && had.Test(index)) {
+		if !stored && (q == nil || (s.Step == NextRest && had.Test(index))) {
 			return
 		}
 		if stored {

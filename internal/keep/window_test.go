@@ -56,7 +56,7 @@ func TestViewersComeBeforeKeptFilesAndTheNight(t *testing.T) {
 			switch {
 			case id.Message > 2:
 				return int(id.Message) * 1000
-			case id.Message == 1 && id.Index >= 100 || id.Message == 2 && id.Index >= 80:
+			case (id.Message == 1 && id.Index >= 100) || (id.Message == 2 && id.Index >= 80):
 				return 1000 + int(id.Message)*200 + int(id.Index)
 			}
 			return int(id.Message)*200 + int(id.Index)

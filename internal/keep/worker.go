@@ -141,8 +141,8 @@ func (o Order) valid() bool {
 		}
 	}
 	f := o.Fill
-	return f == nil || f.valid() && f.count() <= teleplay.ExtentChunks && f.PostSize > int64(f.End-1)*teleplay.ChunkSize &&
-		(f.Class == teleplay.ClassFilled || f.Class == teleplay.ClassKept)
+	return f == nil || (f.valid() && f.count() <= teleplay.ExtentChunks && f.PostSize > int64(f.End-1)*teleplay.ChunkSize &&
+		(f.Class == teleplay.ClassFilled || f.Class == teleplay.ClassKept))
 }
 
 // join starts a fill, unless it runs already.
@@ -151,7 +151,7 @@ func (w *Worker) join(f Fill) (*runningFill, error) {
 	defer w.mu.Unlock()
 	r := w.fills[f]
 	switch {
-	case w.closed || r == nil && len(w.fills) >= maxFills:
+	case w.closed || (r == nil && len(w.fills) >= maxFills):
 		return nil, errBusy
 	case r != nil:
 		r.abandon.Reset(abandonTime)

@@ -57,7 +57,7 @@ func TestAWorkerEndsAFillThatNobodyAsksFor(t *testing.T) {
 func checkOrder(t *testing.T, o Order) (accepted bool) {
 	w := OpenWorker(WorkerOptions{Disk: &simNode{sim: &simulation{}}, Epoch: func() uint64 { return 0 },
 		Fill: func(_ context.Context, id teleplay.ChunkID, size int, class teleplay.ChunkClass) (bool, error) {
-			if id.Message <= 0 || id.Index >= 4096 || size <= 0 || size > mib || class != teleplay.ClassFilled && class != teleplay.ClassKept {
+			if id.Message <= 0 || id.Index >= 4096 || size <= 0 || size > mib || (class != teleplay.ClassFilled && class != teleplay.ClassKept) {
 				t.Errorf("the order %+v fetches %v with %d bytes and the class %d", o.Fill, id, size, class)
 			}
 			return false, nil

@@ -87,7 +87,7 @@ func (l *Library) withTracksBeside(ctx context.Context, v access.Viewer, film te
 	reads.Wait()
 	for i, more := range found {
 		f.Audio, f.Subtitles = addTracks(f.Audio, more.Audio, film, files[i]), addTracks(f.Subtitles, more.Subtitles, film, files[i])
-		if pictures := picturesOf(files[i], all); l.o.Streams.CutOff(files[i]) || pictures.ID != 0 && l.o.Streams.CutOff(pictures) {
+		if pictures := picturesOf(files[i], all); l.o.Streams.CutOff(files[i]) || (pictures.ID != 0 && l.o.Streams.CutOff(pictures)) {
 			cutOff = append(cutOff, files[i].ID)
 		}
 	}

@@ -88,7 +88,7 @@ func (e *Editor) SaveProgress(ctx context.Context, site string, file int32, u te
 		}
 	}
 	if e.library.looks.isShort(e.lookKey(), file, u, e.library.o.Now()) {
-		if p, err := e.KeepAlive(ctx, site, file, u); err != nil || p.Completed && p.Start == 0 && !reachesEnd(u, p) {
+		if p, err := e.KeepAlive(ctx, site, file, u); err != nil || (p.Completed && p.Start == 0 && !reachesEnd(u, p)) {
 			return p, err
 		}
 	}

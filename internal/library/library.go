@@ -103,7 +103,7 @@ func (l *Library) replacedFilm(ctx context.Context, v access.Viewer, id int32, n
 	if err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 		return teleplay.File{}, err
 	}
-	if err != nil || f.Kind != teleplay.Video || seesOnlyFilms(v) && !isOfFilm(f) || l.o.Access.CheckAgain(ctx, v, f) != nil {
+	if err != nil || f.Kind != teleplay.Video || (seesOnlyFilms(v) && !isOfFilm(f)) || l.o.Access.CheckAgain(ctx, v, f) != nil {
 		return teleplay.File{}, notFound
 	}
 	return f, nil
@@ -128,13 +128,13 @@ func (l *Library) availableToTicket(ctx context.Context, f teleplay.File) error 
 // Thumb returns the thumbnail of a file. A file without one gives the same error as a file of another user,
 // so that nobody can find out whether that file exists.
 func (l *Library) Thumb(ctx context.Context, v access.Viewer, id int32) (teleplay.Thumb, error) {
-	if seesOnlyFilms(v) || !v.IsLoggedIn() && (v.Ticket == nil || v.Ticket.ID != id) {
+	if seesOnlyFilms(v) || (!v.IsLoggedIn() && (v.Ticket == nil || v.Ticket.ID != id)) {
 		if _, err := l.File(ctx, v, id); err != nil {
 			return teleplay.Thumb{}, err
 		}
 	}
 	t, err := l.o.Catalog.Thumb(ctx, v.Watcher(), id)
-	if errors.Is(err, teleplay.ErrNotFound) || err == nil && len(t.Bytes) == 0 {
+	if errors.Is(err, teleplay.ErrNotFound) || (err == nil && len(t.Bytes) == 0) {
 		err = teleplay.ErrNotFound
 	}
 	if err != nil {

@@ -24,7 +24,7 @@ func (l *Library) FileWithLink(ctx context.Context, user, id int32, replace bool
 	if err != nil {
 		return f, err
 	}
-	replace = replace || f.Link != nil && l.o.Access.Keys().LinkToken(*f.Link) == ""
+	replace = replace || (f.Link != nil && l.o.Access.Keys().LinkToken(*f.Link) == "")
 	if !replace && f.Link != nil && !f.Link.Expires.Before(l.o.Now().Add(l.o.LinkLife/2)) {
 		return f, nil
 	}
@@ -76,7 +76,7 @@ func (e *Editor) AddLink(ctx context.Context, file, folder int32, terms teleplay
 func (l *Library) LinkedFolder(ctx context.Context, v access.Viewer, id int32, q teleplay.FolderQuery) (teleplay.FolderView, error) {
 	folder, err := l.o.Catalog.FolderView(ctx, v.User.ID, id, q)
 	linked := func(f teleplay.Folder) bool { return v.Link != nil && f.ID != 0 && f.ID == v.Link.Folder }
-	if errors.Is(err, teleplay.ErrNotFound) || err == nil && !linked(folder.Folder) && !slices.ContainsFunc(folder.Path, linked) {
+	if errors.Is(err, teleplay.ErrNotFound) || (err == nil && !linked(folder.Folder) && !slices.ContainsFunc(folder.Path, linked)) {
 		return teleplay.FolderView{}, teleplay.ErrNotFound // the same error in both cases, so that nobody can find out which folders exist
 	}
 	folder.Files = l.o.Streams.withoutSidecars(ctx, v, folder.Files)

@@ -62,5 +62,5 @@ func (l *looks) isShort(key lookKey, file int32, u teleplay.ProgressUpdate, now 
 
 // reachesEnd reports whether a player has played to the very end of a file with the progress p.
 func reachesEnd(u teleplay.ProgressUpdate, p teleplay.Progress) bool {
-	return u.Completed != nil && *u.Completed || p.Duration > 0 && u.Position > p.Duration-lookMargin
+	return (u.Completed != nil && *u.Completed) || (p.Duration > 0 && u.Position > p.Duration-lookMargin)
 }

@@ -110,7 +110,7 @@ func SafeFileName(name string) string {
 func DownloadName(f teleplay.File) string {
 	ext := strings.ToLower(path.Ext(f.Name))
 	fitting := filetype.Extension(ShownType(f))
-	if filetype.MediaType(f.Name) != "" || ext == fitting || strings.HasPrefix(f.MIME, "application/") && ext != "" {
+	if filetype.MediaType(f.Name) != "" || ext == fitting || (strings.HasPrefix(f.MIME, "application/") && ext != "") {
 		return f.Name
 	}
 	return f.Name + fitting

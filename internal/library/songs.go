@@ -46,7 +46,7 @@ func (l *Library) SongFacts(ctx context.Context, v access.Viewer, file teleplay.
 // It leaves out what it cannot read quickly, and does not read an attached file that nobody has played.
 func (l *Library) SongDetails(ctx context.Context, v access.Viewer, file teleplay.File) facts.Facts {
 	f := l.StoredFacts(ctx, v, file)
-	if f.Container == "" && file.Address.Attached || !file.Missing.IsZero() || l.o.Streams.CutOff(file) {
+	if (f.Container == "" && file.Address.Attached) || !file.Missing.IsZero() || l.o.Streams.CutOff(file) {
 		return f
 	}
 	ctx, cancel := context.WithTimeout(ctx, songPageWait)
@@ -54,7 +54,7 @@ func (l *Library) SongDetails(ctx context.Context, v access.Viewer, file telepla
 	if f.Container == "" {
 		f = l.SongFacts(ctx, v, file)
 	}
-	if len(f.Chapters) < 2 && (max(f.Duration, file.Duration) >= chapters.LongAudio || file.Work != nil && file.Work.Book) {
+	if len(f.Chapters) < 2 && (max(f.Duration, file.Duration) >= chapters.LongAudio || (file.Work != nil && file.Work.Book)) {
 		if list, _ := l.audioChapters(ctx, v, file); len(list) > 0 {
 			f.Chapters = list
 		}

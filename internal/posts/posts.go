@@ -35,7 +35,7 @@ func NewKey(channel int64, message int32, document int64, attempt int) Key {
 }
 
 // Valid reports whether a post can have this key.
-func (k Key) Valid() bool { return k.Number > 0 && k.Tag == 0 || k.Number < 0 && k.Tag != 0 }
+func (k Key) Valid() bool { return (k.Number > 0 && k.Tag == 0) || (k.Number < 0 && k.Tag != 0) }
 
 // Address says where a post is. The zero value means the first storage channel, with the post's number as its message id.
 type Address struct {

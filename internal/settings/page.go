@@ -181,7 +181,7 @@ var (
 
 func (pg *Page) changeOwn(ctx context.Context, c setting.Change, leads bool) (outcome setting.Outcome, err error) {
 	p, ok := findPageSetting(c.Name)
-	if !ok || config.IsShared(p.name) && !leads {
+	if !ok || (config.IsShared(p.name) && !leads) {
 		return outcome, setting.ErrUnknown
 	}
 	if pg.trial.IsOn() || !pg.checking.TryLock() {
@@ -212,7 +212,7 @@ func (pg *Page) changeOwn(ctx context.Context, c setting.Change, leads bool) (ou
 
 // changedValues validates the change c, and returns the new values by setting name. It omits each setting whose value stays the same.
 func (pg *Page) changedValues(ctx context.Context, p pageSetting, c setting.Change) (values map[string]string, err error) {
-	removes := p.kind == setting.Bots && c.RemoveBot != 0 || p.kind == setting.HTTPS && c.Off
+	removes := (p.kind == setting.Bots && c.RemoveBot != 0) || (p.kind == setting.HTTPS && c.Off)
 	switch c.Value = strings.TrimSpace(c.Value); {
 	case c.Value == "" && !removes:
 		return nil, refuse("The value is missing.")

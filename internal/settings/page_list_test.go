@@ -18,7 +18,7 @@ import (
 // wantRefusal wants no error if why is empty.
 func wantRefusal(t *testing.T, input any, err error, why string) {
 	t.Helper()
-	if (err == nil) != (why == "") || err != nil && !strings.Contains(err.Error(), why) {
+	if (err == nil) != (why == "") || (err != nil && !strings.Contains(err.Error(), why)) {
 		t.Errorf("%+v: got the error %v, want %q", input, err, why)
 	}
 }

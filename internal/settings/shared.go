@@ -97,7 +97,7 @@ func (ss *Shared) Update(ctx context.Context, s *config.Settings, apiServer *api
 				// Decide whether this node may restart to apply the new settings, which interrupts playback. If several nodes can become leader,
 				// each has its own settings, so a mere change of leader can look like a change of settings. In such a cluster, allow a restart only
 				// if the leader is still the same node and has changed a setting of the Server page.
-				mayRestart := leader == lastLeader && differOnPage(own, last, shared) || !m.SeveralMayLead()
+				mayRestart := (leader == lastLeader && differOnPage(own, last, shared)) || !m.SeveralMayLead()
 				options = ss.changedOptions(own, s, shared, options, mayRestart)
 				apiServer.ChangeOptions(options)
 			}

@@ -97,7 +97,7 @@ func (t *Trial) runWithDeadline(outer context.Context, start func(context.Contex
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.deadline == nil || outer.Err() != nil || err == nil && ctx.Err() == nil {
+	if t.deadline == nil || outer.Err() != nil || (err == nil && ctx.Err() == nil) {
 		return next, err
 	}
 	former, problem := t.former, "TelePlay did not start in time with the new value."
@@ -114,7 +114,7 @@ func (t *Trial) runWithDeadline(outer context.Context, start func(context.Contex
 func (t *Trial) Pass(s *config.Settings, leads bool) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.deadline == nil || t.mustLead && !leads {
+	if t.deadline == nil || (t.mustLead && !leads) {
 		return nil
 	}
 	if !t.deadline.Stop() {

@@ -41,7 +41,7 @@ func TestCheckup(t *testing.T) {
 				judge := func(how string, c telegram.Checkup) {
 					t.Helper()
 					if c.Bot != bot.ID || !strings.Contains(c.Problem, row.trouble) || !strings.Contains(c.Hint, row.cure) ||
-						row.trouble == "" && c != (telegram.Checkup{Bot: c.Bot, Username: c.Username}) {
+						(row.trouble == "" && c != (telegram.Checkup{Bot: c.Bot, Username: c.Username})) {
 						t.Errorf("the check %s returned %+v, want the problem %q and the hint %q", how, c, row.trouble, row.cure)
 					}
 					if (c.Username == "") != (row.change["revoked"] == true) {

@@ -145,7 +145,7 @@ func (l *lane) run(ctx context.Context) error {
 		if do.Action == errpolicy.ActionOtherHelper && !up { // the failed attempt to connect took time too, so wait less
 			wait -= took
 		}
-		if sleep.For(ctx, max(wait, 0)) != nil || !refused && l.mayReconnect != nil && !l.mayReconnect() { // the first lane may be lost by now
+		if sleep.For(ctx, max(wait, 0)) != nil || (!refused && l.mayReconnect != nil && !l.mayReconnect()) { // the first lane may be lost by now
 			return nil
 		}
 		backoff = sleep.NextBackoff(backoff, minReconnectBackoff, maxReconnectBackoff)

@@ -167,7 +167,7 @@ func (b *botClient) mayReconnect(l *lane) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	g := b.groups[l.dc]
-	if g == nil || g.lanes[0] == l || g.lanes[0].connected() && len(g.lanes) <= g.keep {
+	if g == nil || g.lanes[0] == l || (g.lanes[0].connected() && len(g.lanes) <= g.keep) {
 		return true
 	}
 	g.remove(l)

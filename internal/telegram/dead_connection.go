@@ -11,7 +11,7 @@ func (l *lane) isInFrame() bool {
 	_, heardAt := l.meter.Arrived()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.forUploads && l.pending > 0 || time.Since(heardAt) < pingTimeout
+	return (l.forUploads && l.pending > 0) || time.Since(heardAt) < pingTimeout
 }
 
 // checkAlive is called when a request on the lane has timed out. Telegram may only be slow, and the responses would be

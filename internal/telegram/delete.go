@@ -75,7 +75,7 @@ func (b *MainBot) deleteAll(ctx context.Context, messages []int32) (gone []int32
 			continue
 		}
 		failed = append(failed, fmt.Errorf("message %d: %w", m.GetID(), err))
-		if len(failed) == maxDeleteFailures || errors.Is(err, teleplay.ErrUnavailable) && errpolicy.KindOf(err) != errpolicy.KindServerError {
+		if len(failed) == maxDeleteFailures || (errors.Is(err, teleplay.ErrUnavailable) && errpolicy.KindOf(err) != errpolicy.KindServerError) {
 			break
 		}
 	}

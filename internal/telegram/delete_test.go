@@ -66,7 +66,7 @@ func TestDeleteOldMessages(t *testing.T) {
 		t.Errorf("the storage channel has %d messages, want the %d old ones and the one that was not to be deleted", n, len(stored))
 	}
 	for _, m := range channel.Messages {
-		if old := m.ID != recent[1]; old && (m.Media.Size >= 5000 || m.Text != "Deleted") || !old && m.Text != "" {
+		if old := m.ID != recent[1]; (old && (m.Media.Size >= 5000 || m.Text != "Deleted")) || (!old && m.Text != "") {
 			t.Errorf("the storage channel still has the message %+v, want only old messages with a tiny file and the one that was not to be deleted", m)
 		}
 	}

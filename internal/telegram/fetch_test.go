@@ -249,7 +249,7 @@ func TestThumbErrors(t *testing.T) {
 				time.Sleep(time.Minute)
 				w.control("POST", c.path, c.body, nil)
 				got, err := p.Thumb(t.Context(), film)
-				if c.err == "" && (err != nil || !bytes.Equal(got, want)) || c.err != "" && errorCode(err) != c.err {
+				if (c.err == "" && (err != nil || !bytes.Equal(got, want))) || (c.err != "" && errorCode(err) != c.err) {
 					t.Errorf("fetching the thumbnail after the error returned %d bytes and error %v", len(got), err)
 				}
 				if n := len(w.calls("upload.getFile")) - 1; n != c.calls {
@@ -333,7 +333,7 @@ func TestLapse(t *testing.T) {
 		}
 		for i := range chunks {
 			err := <-errs[i]
-			if whole := sinks[i].Missing() == 0; i < requested && (err != nil || !whole) || i >= requested && !errors.Is(err, context.Canceled) {
+			if whole := sinks[i].Missing() == 0; (i < requested && (err != nil || !whole)) || (i >= requested && !errors.Is(err, context.Canceled)) {
 				t.Errorf("chunk %d, when %d chunks had been requested before the readers left: error %v, complete: %v", i, requested, err, whole)
 			}
 		}

@@ -64,7 +64,7 @@ func TestFloodReportedByOtherNode(t *testing.T) {
 			time.Sleep(time.Second)
 		}
 		for _, s := range p.Status() {
-			if s.ReportedByPeer != (s.Bot == bot) || s.ReportedByPeer && s.State != "resting" {
+			if s.ReportedByPeer != (s.Bot == bot) || (s.ReportedByPeer && s.State != "resting") {
 				t.Errorf("the status of a bot is %+v, want ReportedByPeer and resting only for the bot whose flood wait was reported", s)
 			}
 		}

@@ -80,12 +80,12 @@ func (p *Pool) readMeters() {
 func (p *Pool) hasRoom(j *job, u teleplay.Urgency, now time.Time) bool {
 	// The next chunks of a seek are requested only after its first bytes, and must find the line free.
 	if u >= teleplay.Prepare && slices.ContainsFunc(p.jobs, func(other *job) bool {
-		return other.plan.Seek || u == teleplay.Fill && other.urgency <= teleplay.FirstWindow
+		return other.plan.Seek || (u == teleplay.Fill && other.urgency <= teleplay.FirstWindow)
 	}) {
 		return false
 	}
 	size := p.largeParts(p.candidates[0].helper, u, now) * teleplay.PartSize
-	if j.plan.AtFirstPart() || !p.full && p.awaited <= p.line.Window(&j.route.Route, size, u <= teleplay.FirstWindow, now) {
+	if j.plan.AtFirstPart() || (!p.full && p.awaited <= p.line.Window(&j.route.Route, size, u <= teleplay.FirstWindow, now)) {
 		return true
 	}
 	p.full = true

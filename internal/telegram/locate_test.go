@@ -26,7 +26,7 @@ func TestEachReadComparesTheDocument(t *testing.T) {
 			_, thumbErr := p.Thumb(t.Context(), post.Message)
 			_, _, describeErr := p.Describe(t.Context(), post.Message)
 			for name, err := range map[string]error{"chunk": readChunk(p, post.Message, 0, mib), "thumbnail": thumbErr, "details": describeErr} {
-				if differs := i == 1; differs && errorCode(err) != "file_missing" || !differs && err != nil {
+				if differs := i == 1; (differs && errorCode(err) != "file_missing") || (!differs && err != nil) {
 					t.Errorf("%s of document %d, where the library has %d: error %v", name, media.Document, document, err)
 				}
 			}

@@ -115,7 +115,7 @@ func (b *botClient) tryLogin(ctx context.Context) (done bool, err error) {
 			return false, ctx.Err()
 		}
 		// Telegram did not say whether the bot is logged in, so ask again after a few seconds.
-		if do.Action == errpolicy.ActionRetryLater || do.Action == errpolicy.ActionOtherHelper && !errpolicy.IsConnectionError(err) {
+		if do.Action == errpolicy.ActionRetryLater || (do.Action == errpolicy.ActionOtherHelper && !errpolicy.IsConnectionError(err)) {
 			release()
 			b.waitOffline(ctx, jitter(maxReconnectBackoff))
 			return false, ctx.Err()

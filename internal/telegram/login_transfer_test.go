@@ -26,7 +26,7 @@ func withFilmElsewhere(t *testing.T, bots int, hasKey bool, f func(t *testing.T,
 		time.Sleep(3 * time.Second)
 		media := jsonObject{"kind": "video", "dc": 4, "source": jsonObject{"seed": 1, "size": smallSize}, "thumb": jsonObject{"seed": 4}}
 		f(t, w, p, w.storeFiles(media)[0])
-		if made := w.totals().Exchanges; made > 1 || hasKey && made > 0 || keys.Stats().Dead != 0 {
+		if made := w.totals().Exchanges; made > 1 || (hasKey && made > 0) || keys.Stats().Dead != 0 {
 			t.Errorf("the bot has made %d auth keys and deleted %d", made, keys.Stats().Dead)
 		}
 	})

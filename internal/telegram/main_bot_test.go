@@ -274,7 +274,7 @@ func TestMarkNotOfThisAccount(t *testing.T) {
 		for got := ""; got != want; {
 			select {
 			case u := <-b.Updates():
-				got, replaced = u.Text, replaced || u.Mark.Anew && u.Mark.PTS < 5000
+				got, replaced = u.Text, replaced || (u.Mark.Anew && u.Mark.PTS < 5000)
 			case <-timeout:
 				t.Fatalf("the message %q of the user did not arrive in time", want)
 			}

@@ -33,7 +33,7 @@ func TestSendAndEdit(t *testing.T) {
 	if err != nil || id == 0 {
 		t.Fatalf("Send returned the message id %d and error %v, want an id", id, err)
 	}
-	if again, err := b.Send(t.Context(), user, m, 42); err != nil || again != 0 && again != id {
+	if again, err := b.Send(t.Context(), user, m, 42); err != nil || (again != 0 && again != id) {
 		t.Errorf("a repeated Send with the same random id returned the message id %d and error %v, want 0 or the same id", again, err)
 	}
 	var chat struct {

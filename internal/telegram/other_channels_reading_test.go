@@ -143,7 +143,7 @@ func TestChannelEvents(t *testing.T) {
 			if len(events) != 1 {
 				t.Fatalf("%d events came after %s, want 1", len(events), after)
 			}
-			if e := <-events; e.Channel != c.Peer || e.AddedBy.ID != addedBy || e.Removed != removed || addedBy != 0 && e.Title != "Classics" {
+			if e := <-events; e.Channel != c.Peer || e.AddedBy.ID != addedBy || e.Removed != removed || (addedBy != 0 && e.Title != "Classics") {
 				t.Errorf("the event after %s is %+v", after, e)
 			}
 		}

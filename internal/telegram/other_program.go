@@ -81,7 +81,7 @@ func (o *otherProgram) noteOwn(f teleplay.Forward) {
 func (o *otherProgram) noteRepeated(f teleplay.Forward) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.found = o.found || o.firstNew != 0 && f.Message >= o.firstNew && f.Message > o.lastOwn
+	o.found = o.found || (o.firstNew != 0 && f.Message >= o.firstNew && f.Message > o.lastOwn)
 }
 
 // noteForeign is called when Telegram has returned the post of another library (the second sign).

@@ -12,7 +12,7 @@ import (
 func (p *Pool) pickLane(j *job, wanted uint64, u teleplay.Urgency, now time.Time) (best candidate, r plan.Range, ok bool) {
 	var start, finish time.Time
 	for _, c := range p.candidates {
-		if !j.plan.Small() && c.isKeptFrom(u) || !j.plan.InLeadingEdge() && !c.lane.Accepts(now) {
+		if (!j.plan.Small() && c.isKeptFrom(u)) || (!j.plan.InLeadingEdge() && !c.lane.Accepts(now)) {
 			continue
 		}
 		next := j.plan.Next(wanted, p.mostParts(j, c, u, now))

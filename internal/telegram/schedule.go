@@ -83,7 +83,7 @@ const putCheckTime = 10 * time.Millisecond
 // requestNext sends the next request for parts of j's chunk, if that request has urgency u. It
 // returns false if no such request can be sent now.
 func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
-	if j.finished || j.rounds > 0 && j.inTrouble() && j.hasOpenRequest() { // while all bots fail, one request at a time
+	if j.finished || (j.rounds > 0 && j.inTrouble() && j.hasOpenRequest()) { // while all bots fail, one request at a time
 		return false
 	}
 	if j.retryAt.After(now) {
@@ -119,7 +119,7 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 		return false
 	}
 	c, r, ok := p.pickLane(j, wanted, u, now)
-	if !ok || u == teleplay.Fill && !p.mayFill(c, now) {
+	if !ok || (u == teleplay.Fill && !p.mayFill(c, now)) {
 		return false
 	}
 	p.rotation++

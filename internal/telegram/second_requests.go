@@ -28,7 +28,7 @@ func (p *Pool) lateSince(req *partRequest) time.Time {
 func (p *Pool) notePassing(req *partRequest, place int) {
 	for _, other := range p.requests[:place] {
 		other.passed = true
-		other.passedOnLane = other.passedOnLane || other.lane == req.lane && req.mark.At.Sub(other.mark.At) >= hedge.MinDelay
+		other.passedOnLane = other.passedOnLane || (other.lane == req.lane && req.mark.At.Sub(other.mark.At) >= hedge.MinDelay)
 	}
 }
 

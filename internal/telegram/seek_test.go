@@ -99,7 +99,7 @@ func TestSeekWhileLanesFail(t *testing.T) {
 				if s := timedFetch(t, p, message, 21, teleplay.Urgent); s.first > c.most || s.whole > time.Second {
 					t.Errorf("seek while a connection fails is too slow: first byte after %v, whole chunk after %v", s.first, s.whole)
 				}
-				if n := p.Stats(); name == "one is lost" && n.Lanes != 3 || name != "one is lost" && n.Hedges == 0 {
+				if n := p.Stats(); (name == "one is lost" && n.Lanes != 3) || (name != "one is lost" && n.Hedges == 0) {
 					t.Errorf("after the seek %d connections are open and %d parts were requested a second time, which does not fit the failure",
 						n.Lanes, n.Hedges)
 				}

@@ -225,7 +225,7 @@ func TestBackgroundGivesWay(t *testing.T) {
 					t.Errorf("it makes %.1f calls a second", got)
 				}
 				w.control("PATCH", "/network", jsonObject{"default": jsonObject{fmt.Sprint("foreign_", direction): "300ms"}}, nil)
-				if got := share(5 * time.Second); got < 0.1 && line.Queue > 100*ms || got > 0.45 && line.Uplink > 100_000 {
+				if got := share(5 * time.Second); (got < 0.1 && line.Queue > 100*ms) || (got > 0.45 && line.Uplink > 100_000) {
 					t.Errorf("it has %.2f of the line beside foreign traffic, want 0.1 to 0.45", got)
 				}
 				w.control("PATCH", "/network", jsonObject{"default": jsonObject{fmt.Sprint("foreign_", direction): nil}}, nil)

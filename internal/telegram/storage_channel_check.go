@@ -58,7 +58,7 @@ func (b *MainBot) watchChannel(ctx context.Context) {
 		if refused && !refusalLogged {
 			b.connector.Log.Warn("Telegram refused a check of the storage channel, trying again", "err", err)
 		}
-		refusalLogged = refused || refusalLogged && err != nil
+		refusalLogged = refused || (refusalLogged && err != nil)
 		select {
 		case <-time.After(wait):
 		case <-early:

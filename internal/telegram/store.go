@@ -74,7 +74,7 @@ type sentFiles struct {
 // postOrFind returns the post with the random id of f. With ownOnly, a search ignores the posts of other libraries.
 func (s sentFiles) postOrFind(ctx context.Context, f teleplay.Forward, ownOnly bool) (teleplay.Post, error) {
 	made, postErr := s.post(ctx, f)
-	if post, ok := made[f.Random]; ok || postErr != nil && !errpolicy.IsStillPosting(postErr) {
+	if post, ok := made[f.Random]; ok || (postErr != nil && !errpolicy.IsStillPosting(postErr)) {
 		return post, postErr
 	}
 	post, err := s.find(ctx, f, ownOnly)
@@ -193,7 +193,7 @@ func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []t
 			return nil, errpolicy.ProtectedFile()
 		}
 		d, err := tgconv.FileOf(m)
-		if err != nil || f.Document != 0 && f.Document != d.ID {
+		if err != nil || (f.Document != 0 && f.Document != d.ID) {
 			return nil, errpolicy.FileMissing()
 		}
 		note := teleplay.PostNote{

@@ -107,7 +107,7 @@ func (u *uploadLanes) land(t *partTurn, saved bool, now time.Time) {
 		u.pings.Delay(u.roundTrip, now)
 	}
 	first := !u.line.Known() && t.size == teleplay.UploadPartSize
-	t.oldest.Full = first || took > u.period() && float64(bytes) < u.allowedRate()*took.Seconds()/2
+	t.oldest.Full = first || (took > u.period() && float64(bytes) < u.allowedRate()*took.Seconds()/2)
 	if written := u.written - t.oldest.written; written > 0 && !t.oldest.Full { // earlier parts may have been almost sent by then
 		bytes = min(bytes, written)
 	}

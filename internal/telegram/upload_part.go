@@ -44,7 +44,7 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 		}
 		// Telegram may demand a wait after every few parts. Such waits do not add up while other parts pass between them.
 		do, before := errpolicy.Decide(err), confirmed
-		if confirmed = u.lanes.confirmed(); failures == 0 || do.Kind == errpolicy.KindFlood && confirmed > before {
+		if confirmed = u.lanes.confirmed(); failures == 0 || (do.Kind == errpolicy.KindFlood && confirmed > before) {
 			failures, firstFailure = 0, time.Now()
 		}
 		wait := cmp.Or(do.Wait, sleep.Backoff(failures, 100*time.Millisecond, 6400*time.Millisecond))

@@ -207,7 +207,7 @@ const FrameETagPrefix = "frame-"
 // AcceptsFrameFrom reports whether a picture from this user may become the thumbnail of the file. That is
 // so if the file has no thumbnail. The owner may also replace a picture that an app has sent.
 func (f File) AcceptsFrameFrom(user int32) bool {
-	return f.ThumbETag == "" || f.User == user && strings.HasPrefix(f.ThumbETag, FrameETagPrefix)
+	return f.ThumbETag == "" || (f.User == user && strings.HasPrefix(f.ThumbETag, FrameETagPrefix))
 }
 
 // FileChange has what a user may change about a file. A nil field leaves the value unchanged.

@@ -98,7 +98,7 @@ type LoginCode struct {
 
 // MayBeStranger reports whether the device is neither at home nor at an address from which the user has logged in before.
 func (c LoginCode) MayBeStranger() bool {
-	return c.Network == UnknownNetwork || c.Network == PublicNetwork && !c.KnownPlace
+	return c.Network == UnknownNetwork || (c.Network == PublicNetwork && !c.KnownPlace)
 }
 
 // Typed is a login code that the bot made for a user and that somebody has typed on a device. The
@@ -281,7 +281,7 @@ func (p People) IsOpen() bool { return len(p.Users) > 0 && p.Users[0] == Everybo
 // Allows reports whether a person may use the library.
 func (p People) Allows(account int64) bool {
 	return p.IsOpen() || slices.Contains(p.Users, account) || slices.Contains(p.Joined, account) ||
-		len(p.Users) == 0 && slices.Contains(p.Admins, account)
+		(len(p.Users) == 0 && slices.Contains(p.Admins, account))
 }
 
 // Administrators returns those in ADMIN_USERS, or else the first of AUTH_USERS, or else the chosen one. It may be empty.

@@ -108,7 +108,7 @@ func (l *Language) category(count int64) plural.Form {
 // Isolate marks a name or a title, if its direction could disturb the text around it. English is never marked.
 func (l *Language) Isolate(text string) string {
 	disturbs := func(r rune) bool { return IsRightToLeft(r) || unicode.Is(unicode.Bidi_Control, r) }
-	if l == nil || text == "" || !l.o.RightToLeft && !strings.ContainsFunc(text, disturbs) {
+	if l == nil || text == "" || (!l.o.RightToLeft && !strings.ContainsFunc(text, disturbs)) {
 		return text
 	}
 	// The text must neither end its isolate, as the end of a paragraph does too, nor leave another one open.

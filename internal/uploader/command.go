@@ -58,7 +58,7 @@ type System struct {
 
 func (s System) getenv(name string) string {
 	for _, variable := range slices.Backward(s.Env) {
-		if key, value, _ := strings.Cut(variable, "="); key == name || runtime.GOOS == "windows" && strings.EqualFold(key, name) {
+		if key, value, _ := strings.Cut(variable, "="); key == name || (runtime.GOOS == "windows" && strings.EqualFold(key, name)) {
 			return value
 		}
 	}

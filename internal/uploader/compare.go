@@ -78,7 +78,7 @@ func (r *run) readInFull(ctx context.Context, t *task) (read bool, err error) {
 		}
 		t.readBack, read = true, true
 	}
-	if t.about.Hash != "" || !read && !t.NeedsHash && (r.Verify == "" || t.State != client.Present || !t.HasHash) {
+	if t.about.Hash != "" || (!read && !t.NeedsHash && (r.Verify == "" || t.State != client.Present || !t.HasHash)) {
 		return read, nil
 	}
 	r.queue.SetActivity("Comparing " + t.Source + " in full")
@@ -102,7 +102,7 @@ func (r *run) ask(ctx context.Context, tasks []*task) error {
 	case err == nil:
 		r.waits.end()
 		for i, t := range tasks {
-			t.Finding, t.moved = findings[i], t.moved || findings[i].Moved && !findings[i].NeedsHash && t.about.MovedFrom != ""
+			t.Finding, t.moved = findings[i], t.moved || (findings[i].Moved && !findings[i].NeedsHash && t.about.MovedFrom != "")
 		}
 	case r.endsRun(ctx, err):
 		return err

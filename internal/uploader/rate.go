@@ -25,7 +25,7 @@ func parseRate(typed string) (int64, error) {
 	number, prefix, binary, unit, per := m[1], m[2], m[3] != "", m[4], strings.ToLower(m[5])
 	rate, _ := strconv.ParseFloat(strings.Replace(number, ",", ".", 1), 64) // the pattern has checked it
 	step := 1024.0
-	if strings.HasPrefix(strings.ToLower(unit), "bit") || unit == "b" && (per == "ps" || prefix == strings.ToUpper(prefix)) {
+	if strings.HasPrefix(strings.ToLower(unit), "bit") || (unit == "b" && (per == "ps" || prefix == strings.ToUpper(prefix))) {
 		rate /= 8
 		if !binary {
 			step = 1000

@@ -14,7 +14,7 @@ func TestParseRate(t *testing.T) {
 		"1Gbit": 125_000_000, "8 Mibit": 1 << 20,
 		"20": wrong, "-2M": wrong, "1,000k": wrong, "2 MB/h": wrong, "9k": wrong, "0M": wrong, "1e3M": wrong, "99999999999G": wrong, "20\u212a": wrong,
 	} {
-		if got, err := parseRate(typed); (err != nil) != (want == wrong) || err == nil && got != want {
+		if got, err := parseRate(typed); (err != nil) != (want == wrong) || (err == nil && got != want) {
 			t.Errorf("%q gives %d and %v, want %d", typed, got, err, want)
 		}
 	}

@@ -104,7 +104,7 @@ func (s *server) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	u := s.uploads[id-1]
 	// Like a node whose posts must wait, this one stores a larger file only in the request to finish.
-	if strings.HasSuffix(r.URL.Path, "/finish") || r.Method == "PUT" && len(u.parts) == 1 {
+	if strings.HasSuffix(r.URL.Path, "/finish") || (r.Method == "PUT" && len(u.parts) == 1) {
 		s.store(u)
 	}
 	return reply(200, s.state(u)), nil

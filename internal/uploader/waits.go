@@ -26,7 +26,7 @@ func (w *waits) show(err error, total time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	wait := client.RetryAfter(err)
-	if wait > 0 && total < silentWait || !client.IsOutage(err) || w.waiting || time.Since(w.saidAt) < silentWait {
+	if (wait > 0 && total < silentWait) || !client.IsOutage(err) || w.waiting || time.Since(w.saidAt) < silentWait {
 		return
 	}
 	w.saidAt, w.waiting = time.Now(), true

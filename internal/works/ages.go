@@ -33,7 +33,7 @@ func findAges(entries []*entry, videos []*video) {
 		if stem, f := fold(e.stem), e.folder; e.extension == ".nfo" && e.place.Role == teleplay.RoleOther && len(f.byStem[stem]) == 0 {
 			early[name{f, stem}] = e.ID
 			e.offer(stemTie, stem)
-			if !hasMain[f] && (stem == "movie" || stem == "tvshow" || !f.general && readLabel(e.stem).key == f.key) {
+			if !hasMain[f] && (stem == "movie" || stem == "tvshow" || (!f.general && readLabel(e.stem).key == f.key)) {
 				early[name{f, ""}] = e.ID
 			}
 			if early[name{f, ""}] == e.ID {
@@ -50,8 +50,8 @@ func findAges(entries []*entry, videos []*video) {
 		if alone && e.place.AgeOf == 0 && e.stem != e.realStem {
 			e.byRealName().findVideoOfAge()
 		}
-		if len(early) == 0 && e.folder.trace.top == nil ||
-			slices.Contains(textExtensions, e.extension) || !alone && (!isExtra[e] || e.place.Role == teleplay.RoleExtra) {
+		if (len(early) == 0 && e.folder.trace.top == nil) ||
+			slices.Contains(textExtensions, e.extension) || (!alone && (!isExtra[e] || e.place.Role == teleplay.RoleExtra)) {
 			continue
 		}
 		for f := e.folder; f != nil && e.place.AgeOf == 0; f = f.parent {

@@ -82,7 +82,7 @@ func songOf(f File) song {
 	}
 	disc, track := numbersOfSong(f.Name)
 	s.album, s.disc, s.track = Key(s.albumTitle), cmp.Or(s.disc, f.Tags.Disc, disc), cmp.Or(f.Tags.Track, track)
-	if isVarious(s.albumArtist) || s.albumArtist == "" && f.Tags.Compilation {
+	if isVarious(s.albumArtist) || (s.albumArtist == "" && f.Tags.Compilation) {
 		s.albumArtist, s.Tags.AlbumArtist = Key(teleplay.VariousArtists), teleplay.VariousArtists
 	}
 	if len(f.Path) > 0 { // the folder wins, because programs that rip one disc at a time call each disc 1
@@ -110,7 +110,7 @@ func findAlbums(songs []song, inRoot bool) (albums []album) {
 	for _, a := range titled {
 		a.edition = ""
 		parts := []album{a}
-		if a.title() == "" && inRoot || a.title() != "" && !a.isWhole(3) {
+		if (a.title() == "" && inRoot) || (a.title() != "" && !a.isWhole(3)) {
 			parts = a.byAlbumArtist(inRoot)
 		}
 		if a.title() != "" {
@@ -169,7 +169,7 @@ func separateEditions(albums []album, by func(song) string) (result []album) {
 func (a album) isWhole(least int) bool {
 	previous := int64(0)
 	for _, s := range a.songs {
-		if order := s.order(); order == previous || s.track != 1 && order != previous+1 {
+		if order := s.order(); order == previous || (s.track != 1 && order != previous+1) {
 			return false
 		}
 		previous = s.order()
@@ -258,7 +258,7 @@ func (a album) name(folder []string) Name {
 		}
 	}
 	where := ""
-	if len(folder) > 0 && (n.Title == "" || n.Artist == "" || len(a.songs) > 1 && !partOfSampler) {
+	if len(folder) > 0 && (n.Title == "" || n.Artist == "" || (len(a.songs) > 1 && !partOfSampler)) {
 		last, disc := a.cutDiscOfFolder(folder[len(folder)-1]) // "Road CD1" and "Road CD2" are one folder
 		where = strings.Join(folder[:len(folder)-1], "/") + "/" + last
 		if disc > 0 && slices.ContainsFunc(a.songs, func(s song) bool { return s.Tags.Year != n.Year }) {

@@ -56,7 +56,7 @@ func namesAudiobooks(text string) bool {
 
 // isMarkedAsBook reports whether the format or the genre of the file is that of a book.
 func (s song) isMarkedAsBook() bool {
-	return strings.EqualFold(path.Ext(s.Name), ".m4b") || s.Tags.Genre != "" && (namesAudiobooks(s.Tags.Genre) || hasWordOf(s.Tags.Genre, bookWords))
+	return strings.EqualFold(path.Ext(s.Name), ".m4b") || (s.Tags.Genre != "" && (namesAudiobooks(s.Tags.Genre) || hasWordOf(s.Tags.Genre, bookWords)))
 }
 
 func (s song) hasMusicalGenre() bool {
@@ -105,7 +105,7 @@ func (a album) isBook(folder []string) bool {
 // ownBookTitle returns the title of a book that names no album and has no folder of its own, or else "".
 // Without a title, all such books in a folder would be the chapters of one.
 func (s song) ownBookTitle() string {
-	if len(s.Path) == 0 && !s.isMarkedAsBook() || len(s.Path) > 0 && !isBookshelf(s.Path[len(s.Path)-1]) {
+	if (len(s.Path) == 0 && !s.isMarkedAsBook()) || (len(s.Path) > 0 && !isBookshelf(s.Path[len(s.Path)-1])) {
 		return ""
 	}
 	if _, track := numbersOfSong(s.Name); track > 0 || s.isNamedAsChapter() {

@@ -61,14 +61,14 @@ func albumOfFolder(above []string, name, artist string) (n Name) {
 		}
 	}
 	parent := ""
-	if last := len(above) - 1; last >= 0 && collectionOf(above[last]) == 0 && (n.Year > 0 || last > 0 && collectionOf(above[last-1]) == music) {
+	if last := len(above) - 1; last >= 0 && collectionOf(above[last]) == 0 && (n.Year > 0 || (last > 0 && collectionOf(above[last-1]) == music)) {
 		parent = above[last]
 	}
 	n.Title, n.Artist = cmp.Or(rest, name), parent
 	if first, title, found := strings.Cut(rest, " - "); found && title != "" {
 		known := cmp.Or(artist, parent)
 		inMusicFolder := len(above) > 0 && collectionOf(above[len(above)-1]) == music
-		if Key(first) == Key(known) || known == "" && (n.Year > 0 || inMusicFolder) {
+		if Key(first) == Key(known) || (known == "" && (n.Year > 0 || inMusicFolder)) {
 			n.Title, n.Artist = title, first
 		}
 	}

@@ -33,7 +33,7 @@ func keepPostsTogether(songs []song) {
 		for end < len(posts) && posts[end].album == posts[start].album {
 			end++
 		}
-		mayBeLonger := start > 0 && posts[start-1].album == "" || end < len(posts) && posts[end].album == ""
+		mayBeLonger := (start > 0 && posts[start-1].album == "") || (end < len(posts) && posts[end].album == "")
 		if !mayBeLonger && end-start >= min(2, len(posts)) {
 			known[posts[start].album] = true
 		}

@@ -106,7 +106,7 @@ func (e *entry) placeArtwork() (placed bool) {
 	if len(videos) > 0 && videos[0].place.Work.Kind != "" {
 		v := videos[0].place
 		switch {
-		case v.Role == teleplay.RoleExtra || v.Work.Kind == teleplay.WorkSeries && a.label == ArtworkBackdrop:
+		case v.Role == teleplay.RoleExtra || (v.Work.Kind == teleplay.WorkSeries && a.label == ArtworkBackdrop):
 			a.label = ArtworkOther
 		case v.Work.Kind == teleplay.WorkSeries && a.label == ArtworkPoster:
 			a.label = ArtworkThumb
@@ -129,7 +129,7 @@ func (e *entry) placeArtwork() (placed bool) {
 		}
 		return set(work, SeasonArtwork(n))
 	case e.folder.within == ofArtwork || Key(e.folder.name) == "backdrops":
-		if !f.isOwnFolderOf(work) || Key(e.folder.name) == "scans" && a.label == "" && !work.Release {
+		if !f.isOwnFolderOf(work) || (Key(e.folder.name) == "scans" && a.label == "" && !work.Release) {
 			return false
 		}
 		a.rank += lastRank
@@ -149,7 +149,7 @@ func (e *entry) placeArtwork() (placed bool) {
 			}
 		}
 		return set(work, a.label)
-	case f.isOwnFolderOf(work) && (work.Release || f.namesWork() && f.collection == films) && !title.IsAutomatic(e.stem):
+	case f.isOwnFolderOf(work) && (work.Release || (f.namesWork() && f.collection == films)) && !title.IsAutomatic(e.stem):
 		return set(work, ArtworkOther)
 	}
 	return false
@@ -193,7 +193,7 @@ func (e *entry) isStrayArtwork() bool {
 	case f.collection == films || f.collection == shows || f.collection == music:
 		return a.label != "" || f.within == ofArtwork
 	case a.of != "":
-		return seasonName.MatchString(a.of) && a.word != "" || a.word == "fanart" || readLabel(a.of).namesWork()
+		return (seasonName.MatchString(a.of) && a.word != "") || a.word == "fanart" || readLabel(a.of).namesWork()
 	}
-	return slices.Contains(sureArtwork, a.word) && (f.photos == 0 && !f.general || a.word != "poster") || a.label != "" && f.hasShowNFO
+	return (slices.Contains(sureArtwork, a.word) && ((f.photos == 0 && !f.general) || a.word != "poster")) || (a.label != "" && f.hasShowNFO)
 }

@@ -65,7 +65,7 @@ func runCases(t *testing.T, cases []string) {
 			work := fmt.Sprint(p.Work.Kind, p.Work.Key, p.Work.Year)
 			before, ok := last[work]
 			if isVersion := p.Role == teleplay.RoleVersion ||
-				describePlace(before) == want[i]; ok && (p.Order < before.Order || p.Order == before.Order && !isVersion) {
+				describePlace(before) == want[i]; ok && (p.Order < before.Order || (p.Order == before.Order && !isVersion)) {
 				t.Errorf("%s: its order %d does not follow %d", paths[i], p.Order, before.Order)
 			}
 			last[work] = p

@@ -79,7 +79,7 @@ func (f *folder) content() *content {
 	}
 	if len(works) > 1 {
 		maps.DeleteFunc(works, func(w Name, _ bool) bool {
-			return f.general || w.Key != f.asShow.Key || w.Kind == teleplay.WorkFilm && (f.isShow || !f.namesWork() || w.Year != f.Film.Year)
+			return f.general || w.Key != f.asShow.Key || (w.Kind == teleplay.WorkFilm && (f.isShow || !f.namesWork() || w.Year != f.Film.Year))
 		})
 	}
 	for work := range works {
@@ -182,7 +182,7 @@ func sameOrUnknown(a, b int) bool { return a == b || a == 0 || b == 0 }
 func isOneTitle(videos []*video) bool {
 	return len(videos) > 0 && !slices.ContainsFunc(videos[1:], func(v *video) bool {
 		a, b := v.place, videos[0].place
-		return a.Work != b.Work || a.Work.Kind == "" || a.Work.Kind == teleplay.WorkSeries && a.Order != b.Order
+		return a.Work != b.Work || a.Work.Kind == "" || (a.Work.Kind == teleplay.WorkSeries && a.Order != b.Order)
 	})
 }
 
@@ -212,7 +212,7 @@ func (e *entry) videosWithTags() (videos []*video, tags string) {
 				videos, tags = []*video{v}, tags[n:]
 			}
 		}
-		if tags == "" || subtitle.AreTags(tags) && !videos[0].continuesAsSequel(tags) {
+		if tags == "" || (subtitle.AreTags(tags) && !videos[0].continuesAsSequel(tags)) {
 			return videos, strings.TrimLeft(tags, ".-_ ")
 		}
 	}
@@ -296,7 +296,7 @@ func (e *entry) videosOfSubtitle(name string) []*video {
 	// Only one video is there. Any name fits that is not the name of another one.
 	l, p := readLabel(name), f.videos[0].place
 	isOther := l.Form == title.SeasonAndEpisode || !sameOrUnknown(l.Film.Year, p.Work.Year) || strings.HasPrefix(l.key, p.Work.Key)
-	if name == "" || !isOther && (e.folder != f && !f.general || f.isOwnFolderOf(p.Work) && f.namesWork()) {
+	if name == "" || (!isOther && ((e.folder != f && !f.general) || (f.isOwnFolderOf(p.Work) && f.namesWork()))) {
 		return ofSameYear(name, f.videos)
 	}
 	return nil
@@ -327,8 +327,8 @@ func (e *entry) placeNFO() {
 			work = videos[0].place.Work
 		}
 	}
-	namesFilm := name == "movie" || name == "video_ts" || name == "index" && f.within == ofDiscFiles
-	if work.Kind == teleplay.WorkFilm && namesFilm || work.Kind == teleplay.WorkSeries && name == "tvshow" {
+	namesFilm := name == "movie" || name == "video_ts" || (name == "index" && f.within == ofDiscFiles)
+	if (work.Kind == teleplay.WorkFilm && namesFilm) || (work.Kind == teleplay.WorkSeries && name == "tvshow") {
 		*e.place = Place{File: e.ID, Work: work, Role: teleplay.RoleNFO}
 	} else if f.isOwnFolderOf(work) {
 		*e.place = Place{File: e.ID, Work: work, Role: teleplay.RoleNFO, Label: ArtworkOther}

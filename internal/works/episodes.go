@@ -62,7 +62,7 @@ func placeEpisodes(t *trace, videos []*video) (others []*video) {
 	for _, e := range found {
 		name := e.seriesOfFolders()
 		switch {
-		case !e.isEpisode(isList[list{e.folder.home, e.series.Key}]) || name.Key == "" && e.form != title.SeasonAndEpisode:
+		case !e.isEpisode(isList[list{e.folder.home, e.series.Key}]) || (name.Key == "" && e.form != title.SeasonAndEpisode):
 			others = append(others, e.video)
 		case name.Key == "":
 			e.place.Role = teleplay.RoleOther // nothing names its series, but it is no home video
@@ -87,7 +87,7 @@ func readEpisode(v *video) *episode {
 	release := v.folder.nearest(ofEpisode)
 	if release != nil && l.Form < release.Form {
 		l = v.labelIn(release)
-	} else if v.isRecording() && l.Form != title.SeasonAndEpisode || season == nil && v.hasSize() {
+	} else if (v.isRecording() && l.Form != title.SeasonAndEpisode) || (season == nil && v.hasSize()) {
 		return nil
 	}
 	m := seasonFirst.FindStringSubmatch(l.text)
@@ -166,7 +166,7 @@ func (e *episode) readBareNumber(season *folder) bool {
 		}
 	}
 	e.form, e.needsList = title.PlainNumber, season == nil && !home.hasShowNFO && (home.collection != shows || home.general)
-	isRip := e.Release || e.extension == ".mkv" && e.needsList
+	isRip := e.Release || (e.extension == ".mkv" && e.needsList)
 	m := lastNumber.FindStringSubmatch(e.Film.Title)
 	hasLongNumber := m != nil && len(m[2]) > 2 && (isRip || Key(m[1]) == show.Key)
 	isRipOfEpisode := m != nil && isRip && e.needsList && e.lastsLikeEpisode()
@@ -180,7 +180,7 @@ func (e *episode) readBareNumber(season *folder) bool {
 	}
 	if e.needsList { // small numbers behind a title are those of sequels
 		e.number, _ = strconv.Atoi(text)
-		return e.number > 0 && e.number < 1000 && (e.extension == ".mkv" || e.Duration >= episodeLength || !home.general && Key(home.parent.name) == "anime")
+		return e.number > 0 && e.number < 1000 && (e.extension == ".mkv" || e.Duration >= episodeLength || (!home.general && Key(home.parent.name) == "anime"))
 	}
 	for i, r := range text {
 		if strings.ContainsRune(" ._-0123456789", r) && Key(text[:i]) == show.Key {
@@ -207,11 +207,11 @@ func cutSeasons(found []*episode) {
 	}
 	counted, hasFirst := map[list]bool{}, map[list]bool{}
 	found = slices.DeleteFunc(slices.Clone(found), func(e *episode) bool {
-		return e.form == title.SeasonAndEpisode || e.form == title.EpisodeWord && e.season == 0 || e.dated
+		return e.form == title.SeasonAndEpisode || (e.form == title.EpisodeWord && e.season == 0) || e.dated
 	})
 	for _, e := range found {
 		l, season, number := list{e.folder, e.series.Key}, e.number/100, e.number%100
-		fits := season > 0 && (season == e.season || e.season == 0 && !e.Group && number > 0 && number <= mostEpisodes)
+		fits := season > 0 && (season == e.season || (e.season == 0 && !e.Group && number > 0 && number <= mostEpisodes))
 		counted[l], hasFirst[l] = counted[l] || !fits, hasFirst[l] || number == 1 || e.season > 0
 	}
 	for _, e := range found {
@@ -298,12 +298,12 @@ func (e *episode) seriesOfFolders() Name {
 	}
 	if !home.general {
 		show := home.asShow
-		if home.isShow || name.Key == "" || name.Key == show.Key && (name.Year == 0 || show.Year == 0 || name.Year == show.Year) {
+		if home.isShow || name.Key == "" || (name.Key == show.Key && (name.Year == 0 || show.Year == 0 || name.Year == show.Year)) {
 			show.Year, show.IDs, show.Release = cmp.Or(show.Year, name.Year), MergeIDs(show.IDs, name.IDs), show.Release || name.Release
 			name = show
 		}
 	}
-	name.Release = name.Release || e.Release || e.form == title.SeasonAndEpisode && releaseNumber.MatchString(e.text+" "+e.folder.name)
+	name.Release = name.Release || e.Release || (e.form == title.SeasonAndEpisode && releaseNumber.MatchString(e.text+" "+e.folder.name))
 	return name
 }
 
@@ -314,7 +314,7 @@ func (e *episode) isEpisode(inList bool) bool {
 	switch {
 	case e.form == title.SeasonAndEpisode || home.hasShowNFO:
 		return true
-	case !home.mayHaveWorks() || e.needsList && !inList:
+	case !home.mayHaveWorks() || (e.needsList && !inList):
 		return false
 	case e.isCounted:
 		return true
@@ -327,10 +327,10 @@ func (e *episode) isEpisode(inList bool) bool {
 		return true
 	case e.YearIsLast && !(inList && e.form == title.PlainNumber), e.key == home.key && !inList, home.hasFilmNFO && home.collection == films:
 		return false // as in "Star Wars Episode 4 (1977)"
-	case e.series.Key != "" && (e.Group || e.ReadsAs != "" && e.form == title.EpisodeWord):
+	case e.series.Key != "" && (e.Group || (e.ReadsAs != "" && e.form == title.EpisodeWord)):
 		return true
 	case home.collection == films: // "Rocky - 1" and "Rocky - 2" are films, unless they are too short
-		return inList && (e.form == title.EpisodeWord && (e.series.Key == "" || e.title == "") || e.lastsLikeEpisode())
+		return inList && ((e.form == title.EpisodeWord && (e.series.Key == "" || e.title == "")) || e.lastsLikeEpisode())
 	case e.form == title.EpisodeWord:
 		return true
 	case e.seemsHomeMade():
@@ -338,7 +338,7 @@ func (e *episode) isEpisode(inList bool) bool {
 	case e.Release || e.extension == ".mkv" || e.isNumberedLikeRelease():
 		return e.series.Key != "" || inList
 	}
-	if e.title != "" || e.series.Year == 0 && strings.Contains(e.text, "- ") {
+	if e.title != "" || (e.series.Year == 0 && strings.Contains(e.text, "- ")) {
 		return inList
 	}
 	return inList && e.series.Year == 0 && !e.isShort() // "Holiday 2023 01" is a home video
@@ -373,7 +373,7 @@ func (v *video) placeWithoutNumber(seriesIn map[*folder]Name) bool {
 	switch {
 	case v.isRecording() || !home.mayHaveWorks():
 		return false
-	case (season == nil || season.key == v.key && v.YearInBrackets) && v.namesWork() && v.Film.Year > 0:
+	case (season == nil || (season.key == v.key && v.YearInBrackets)) && v.namesWork() && v.Film.Year > 0:
 		return false // a film can lie in the folder of its series
 	case season != nil && season.series.Key != "" && !home.isShow:
 		series = seriesIn[v.folder]

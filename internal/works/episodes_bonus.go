@@ -39,7 +39,7 @@ func placeBonuses(videos []*video) {
 		number, _ := strconv.Atoi(m[4])
 		label := strings.TrimSpace(m[2] + m[3] + " " + m[4])
 		switch {
-		case !ok || v.place.Role == teleplay.RoleSpecial && v.place.Work.Key == work.Key:
+		case !ok || (v.place.Role == teleplay.RoleSpecial && v.place.Work.Key == work.Key):
 		case m[3] != "":
 			*v.place = Place{File: v.ID, Work: work, Role: teleplay.RoleExtra, Label: label}
 		default:

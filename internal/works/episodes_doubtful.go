@@ -16,7 +16,7 @@ func (v *video) readDoubtfulWords(l *label) bool {
 		return false
 	}
 	r := title.ReadInSeries(l.text)
-	if r.Form < title.EpisodeWord || l.Form == title.PlainNumber && l.Episode.Episode != r.Episode.Episode || l.Date != "" {
+	if r.Form < title.EpisodeWord || (l.Form == title.PlainNumber && l.Episode.Episode != r.Episode.Episode) || l.Date != "" {
 		return false
 	}
 	key := Key(r.Episode.Series)
@@ -25,7 +25,7 @@ func (v *video) readDoubtfulWords(l *label) bool {
 		return false // the word is in the title of the episode, as in "02 - Storm del 2"
 	}
 	mayBeSeries := v.folder.collection != films && l.Film.Year == 0 && !v.seemsHomeMade()
-	if !v.folder.promisesEpisodes() && !(mayBeSeries && (v.lastsLikeEpisode() || isOwn && v.Duration < filmLength && v.extension == ".mkv")) {
+	if !v.folder.promisesEpisodes() && !(mayBeSeries && (v.lastsLikeEpisode() || (isOwn && v.Duration < filmLength && v.extension == ".mkv"))) {
 		return false
 	}
 	l.Readings = r
@@ -36,7 +36,7 @@ func (v *video) readDoubtfulWords(l *label) bool {
 func (v *video) labelIn(release *folder) label {
 	l := release.label
 	bare, _ := strconv.Atoi(v.text)
-	if n := cmp.Or(v.Episode.Episode, bare); n > 0 && (l.Doubtful || n >= l.Episode.Episode && n <= l.LastEpisode) {
+	if n := cmp.Or(v.Episode.Episode, bare); n > 0 && (l.Doubtful || (n >= l.Episode.Episode && n <= l.LastEpisode)) {
 		l.Episode.Episode, l.Episode.Title, l.LastEpisode = n, v.Episode.Title, v.LastEpisode
 	}
 	return l

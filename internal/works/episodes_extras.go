@@ -63,8 +63,8 @@ func keepEpisodesNamedLikeExtras(videos []*video) {
 				e.share(titleTie, "")
 			}
 			others := titles[number{s, e.season, e.number}]
-			isEpisode = isEpisode || hasEpisodes[s] && (e.form == title.EpisodeWord || e.Group || e.folder.promisesEpisodes())
-			isTaken = isTaken || len(others) > 0 && !slices.Contains(others, Key(e.title))
+			isEpisode = isEpisode || (hasEpisodes[s] && (e.form == title.EpisodeWord || e.Group || e.folder.promisesEpisodes()))
+			isTaken = isTaken || (len(others) > 0 && !slices.Contains(others, Key(e.title)))
 		}
 		if isEpisode && !isTaken {
 			e.isExtra, e.extraOf = false, ""

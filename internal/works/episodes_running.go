@@ -106,7 +106,7 @@ func findMixedLists(all []runningNumber, isSeries map[runningList]bool) {
 			numbers[l] = map[int]bool{}
 		}
 		numbers[l][n.first], short[l] = true, short[l] || n.lastsLikeEpisode()
-		isSeries[l] = isSeries[l] || len(numbers[l]) > 2 || len(numbers[l]) == 2 && short[l]
+		isSeries[l] = isSeries[l] || len(numbers[l]) > 2 || (len(numbers[l]) == 2 && short[l])
 	}
 }
 
@@ -121,7 +121,7 @@ func countEpisodes(numbers []runningNumber) bool {
 	}
 	switch l := numbers[0].list; {
 	case padded:
-		return len(has) > 1 || l.folder.promisesEpisodes() && l.key == l.folder.home.asShow.Key
+		return len(has) > 1 || (l.folder.promisesEpisodes() && l.key == l.folder.home.asShow.Key)
 	case !adjacent: // "13 Days (2000)" and "28 Days (2000)" are two films
 		return false
 	case l.position == beforeTitle:
@@ -156,7 +156,7 @@ func (v *video) runningNumbers() (found []runningNumber) {
 // seemsPublished tells "01 Harbour 2023.mkv" from "01 Holiday 2023.mp4".
 func (v *video) seemsPublished() bool {
 	home := v.folder.home
-	return v.folder.mayHaveWorks() && (v.isFilm(home.Release, false) || v.folder.promisesEpisodes() && !v.isRecording() && !v.seemsHomeMade())
+	return v.folder.mayHaveWorks() && (v.isFilm(home.Release, false) || (v.folder.promisesEpisodes() && !v.isRecording() && !v.seemsHomeMade()))
 }
 
 // readRunningNumber reads the digits between two parts of the video's name.
@@ -181,10 +181,10 @@ func (v *video) readRunningNumber(before, digits, after string) (n runningNumber
 	} else if r.Film.Rest != "" && !namesVersion(r.Film.Rest) {
 		n.episode.Title, n.frame = r.Film.Rest, strings.Replace(n.frame, Key(r.Film.Rest), "", 1)
 	}
-	n.hasEdition = v.edition != "" || n.episode.Title == "" && r.Film.Rest != "" && !read("x "+r.Film.Rest).Release
+	n.hasEdition = v.edition != "" || (n.episode.Title == "" && r.Film.Rest != "" && !read("x "+r.Film.Rest).Release)
 	n.list = runningList{folder: v.folder, key: Key(n.episode.Series), year: r.Film.Year}
 	switch {
-	case n.first == 0 || last != "" && n.last <= n.first || r.Film.Year != v.Film.Year || (label{Readings: r}).isGeneric():
+	case n.first == 0 || (last != "" && n.last <= n.first) || r.Film.Year != v.Film.Year || (label{Readings: r}).isGeneric():
 		return n, false
 	case head == "":
 		return n, true
@@ -196,16 +196,16 @@ func (v *video) readRunningNumber(before, digits, after string) (n runningNumber
 	}
 	n.list.position = beforeYear
 	home := v.folder.home
-	fitsFolder := !home.general && home.asShow.Key == n.list.key || home.collection == shows
+	fitsFolder := (!home.general && home.asShow.Key == n.list.key) || home.collection == shows
 	n.needsPadding = n.needsPadding || !fitsFolder
-	isSet := home.collection == films && !v.Release || genericWord.MatchString(n.list.key) // as in "Film 01 (2001)"
-	return n, Key(head) == Key(r.Film.Title) && (fitsFolder || len(first) == 2 && !isSet)
+	isSet := (home.collection == films && !v.Release) || genericWord.MatchString(n.list.key) // as in "Film 01 (2001)"
+	return n, Key(head) == Key(r.Film.Title) && (fitsFolder || (len(first) == 2 && !isSet))
 }
 
 // promisesEpisodes reports whether the folder is that of a series or a season, whatever its videos are called.
 func (f *folder) promisesEpisodes() bool {
 	season := f.nearest(ofSeason)
-	return f.collection == shows || f.home.hasShowNFO || season != nil && (season.series.Key == "" || !season.YearInBrackets)
+	return f.collection == shows || f.home.hasShowNFO || (season != nil && (season.series.Key == "" || !season.YearInBrackets))
 }
 
 // countWithinYears finds the series among names such as "Harbour Episode 1 (2018)": two of its episodes have the same
@@ -224,6 +224,6 @@ func countWithinYears(found []*episode) {
 		}
 	}
 	for _, e := range found {
-		e.isCounted = isSeries[runningList{folder: e.folder, key: e.series.Key}] || e.Total > maxParts && e.Duration < filmLength
+		e.isCounted = isSeries[runningList{folder: e.folder, key: e.series.Key}] || (e.Total > maxParts && e.Duration < filmLength)
 	}
 }

@@ -15,7 +15,7 @@ func (e *episode) readWholeSeason() bool {
 	if t.Season == 0 || e.folder.nearest(ofSeason) != nil || extraWords.MatchString(e.text) {
 		return false
 	}
-	if !e.Release && (!e.folder.mayHaveWorks() || e.seemsHomeMade() || e.Duration > 0 && e.Duration < episodeLength) {
+	if !e.Release && (!e.folder.mayHaveWorks() || e.seemsHomeMade() || (e.Duration > 0 && e.Duration < episodeLength)) {
 		return false
 	}
 	e.series, e.form, e.season, e.number, e.title = e.seriesName(t), title.SeasonAndEpisode, t.Season, 0, ""

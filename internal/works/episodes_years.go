@@ -58,8 +58,8 @@ func joinSeasons(videos []*video) {
 		if p.Season > 0 {
 			y.firstSeason, y.lastSeason = min(cmp.Or(y.firstSeason, p.Season), p.Season), max(y.lastSeason, p.Season)
 		}
-		y.named = y.named || p.Work.Year > 0 && (!ofSeason || p.Season == 1 || year == home.asShow.Year)
-		y.sure = y.sure || !ofSeason && (season == nil || home.general || home.asShow.Key != p.Work.Key)
+		y.named = y.named || (p.Work.Year > 0 && (!ofSeason || p.Season == 1 || year == home.asShow.Year))
+		y.sure = y.sure || (!ofSeason && (season == nil || home.general || home.asShow.Key != p.Work.Key))
 	}
 	for _, years := range titles {
 		setYears(years)
@@ -76,7 +76,7 @@ func setYears(years map[int]*seriesYear) {
 	var all []series
 	for _, year := range slices.Sorted(maps.Keys(years)) {
 		y, n := years[year], len(all)
-		if n == 0 || y.sure && all[n-1].named > 0 || y.firstSeason > 0 && y.firstSeason <= all[n-1].lastSeason && year > all[n-1].last+1 {
+		if n == 0 || (y.sure && all[n-1].named > 0) || (y.firstSeason > 0 && y.firstSeason <= all[n-1].lastSeason && year > all[n-1].last+1) {
 			all = append(all, series{first: year})
 		}
 		s := &all[len(all)-1]

@@ -68,7 +68,7 @@ func (t *trace) summary(top []string, places []Place) (s Summary) {
 		})
 		values := map[string]bool{}
 		for _, p := range f.proofs {
-			if len(values) > f.enough || len(values) == f.enough && sizes[p.files[0].place.Work.Key] > maxSpareFiles {
+			if len(values) > f.enough || (len(values) == f.enough && sizes[p.files[0].place.Work.Key] > maxSpareFiles) {
 				break
 			}
 			if value := fmt.Sprint(p.value); !values[value] {
@@ -115,7 +115,7 @@ func (t *trace) noteContent() {
 		}
 		if IsMain(p.Role) {
 			f.note("works", 2, p.Work, v.entry)
-			if p.Work == c.work || !f.general && p.Work.Key == f.asShow.Key {
+			if p.Work == c.work || (!f.general && p.Work.Key == f.asShow.Key) {
 				f.note("own works", eachValue, fmt.Sprint(p.Work, v.ChosenWork), v.entry)
 			}
 		}

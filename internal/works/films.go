@@ -42,7 +42,7 @@ func placeFilms(videos []*video) {
 			edition = cmp.Or(v.edition, home.edition, rest, v.Film.Rest)
 			v.part, v.Resolution = cmp.Or(v.part, home.part), cmp.Or(v.Resolution, home.Resolution)
 		}
-		if name.Key == "" || !v.isFilm(byFolder && home.namesWork(), alone && home.hasFilmNFO && !home.general || v.isDescribed(name)) {
+		if name.Key == "" || !v.isFilm(byFolder && home.namesWork(), (alone && home.hasFilmNFO && !home.general) || v.isDescribed(name)) {
 			if v.folder.collection != music { // a music video is not the household's own
 				v.place.Role = teleplay.RoleClip
 			}
@@ -78,10 +78,10 @@ func placeFilms(videos []*video) {
 // readNumber reads the numbers that only a folder of films explains: "Heat (1995)/1.mkv" and "Heat (1995)/CD1/ht-a.avi"
 // are parts, and the number of "01. Iron Man.mkv" is its place in a set.
 func (v *video) readNumber(home *folder) {
-	if v.namesWork() || v.key == home.key || home.collection != films && !home.Release {
+	if v.namesWork() || v.key == home.key || (home.collection != films && !home.Release) {
 		return
 	}
-	if n, _ := strconv.Atoi(v.text); home.namesWork() && (v.part > 0 || n > 0 && n <= maxParts) {
+	if n, _ := strconv.Atoi(v.text); home.namesWork() && (v.part > 0 || (n > 0 && n <= maxParts)) {
 		v.label = label{part: cmp.Or(v.part, n)}
 	} else if t := v.Episode; v.Form == title.PlainNumber && t.Series == "" && t.Episode < 100 && Key(t.Title) != "" {
 		v.Film.Title, v.key = t.Title, Key(t.Title)
@@ -104,7 +104,7 @@ func (v *video) isNamedBy(f *folder, alone bool) (rest string, ok bool) {
 	}
 	sameYear := v.Film.Year == 0 || f.Film.Year == 0 || v.Film.Year == f.Film.Year
 	if v.key == f.key {
-		return "", sameYear || f.hasID() && alone
+		return "", sameYear || (f.hasID() && alone)
 	}
 	if v.key+strconv.Itoa(v.Film.Year) == f.key { // as in "Summer 1993 (2017)/Summer 1993.mkv"
 		return "", true
@@ -142,7 +142,7 @@ var filmExtensions = []string{".mkv", ".mk3d", ".ts", ".divx", ".ogm", ".rmvb"}
 func (v *video) isFilm(inFilmFolder, described bool) bool {
 	home := v.folder.home
 	switch {
-	case v.hasID() || inFilmFolder && (home.hasID() || home.Release):
+	case v.hasID() || (inFilmFolder && (home.hasID() || home.Release)):
 		return true
 	case v.isRecording():
 		return false
@@ -150,9 +150,9 @@ func (v *video) isFilm(inFilmFolder, described bool) bool {
 		return true
 	case v.Date != "" || !v.folder.mayHaveWorks():
 		return false
-	case v.folder.collection == films || v.Group || home.photos < manyPhotos && (v.YearInBrackets || inFilmFolder && v.key == home.key):
+	case v.folder.collection == films || v.Group || (home.photos < manyPhotos && (v.YearInBrackets || (inFilmFolder && v.key == home.key))):
 		return true
-	case v.ReadsAs != "" || v.Attached && v.namesWork(): // the pictures between such posts are adverts and stills
+	case v.ReadsAs != "" || (v.Attached && v.namesWork()): // the pictures between such posts are adverts and stills
 		return true
 	case v.seemsHomeMade():
 		return false

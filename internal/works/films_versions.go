@@ -41,10 +41,10 @@ func (v *video) versionIn(f *folder) (version string, ok bool) {
 		}
 		version = strings.TrimLeft(text[i:], " .-–")
 		if text[i:] == " "+version && !strings.HasPrefix(version, "(") { // "Jaws 3D" and "Johnny English" are other films
-			isTag := strings.EqualFold(version, "imax") || strings.EqualFold(version, "3d") && strings.HasPrefix(v.text, f.text+".")
+			isTag := strings.EqualFold(version, "imax") || (strings.EqualFold(version, "3d") && strings.HasPrefix(v.text, f.text+"."))
 			return version, isTag || versionPhrase.MatchString(Key(version))
 		}
-		return version, strings.HasPrefix(text[i:], " - ") && f.namesWork() && v.Film.Year == 0 || namesVersion(version) && !sequelName.MatchString(version)
+		return version, (strings.HasPrefix(text[i:], " - ") && f.namesWork() && v.Film.Year == 0) || (namesVersion(version) && !sequelName.MatchString(version))
 	}
 	return "", false
 }

@@ -159,7 +159,7 @@ func kindOfFolder(path []string) folderKind {
 		return named // the rest is slow, and a folder can have thousands of subfolders
 	}
 	r := title.Read(name)
-	if r.Form == title.SeasonAndEpisode || r.Form == title.EpisodeWord && r.Episode.Series == "" {
+	if r.Form == title.SeasonAndEpisode || (r.Form == title.EpisodeWord && r.Episode.Series == "") {
 		return ofEpisode
 	}
 	switch _, isSeason := title.SeasonOfFolder(name); {
@@ -173,7 +173,7 @@ func kindOfFolder(path []string) folderKind {
 		return ofVersions
 	}
 	switch t, _ := title.SeasonOfFolder(path[len(path)-2]); {
-	case t.Season == 0 || t.Season >= 100 || t.Series != "" && !title.Read(path[len(path)-2]).Release: // "Open Season 2" is a film
+	case t.Season == 0 || t.Season >= 100 || (t.Series != "" && !title.Read(path[len(path)-2]).Release): // "Open Season 2" is a film
 		return named
 	case r.Form != title.NoNumber:
 		return ofEpisode
@@ -234,7 +234,7 @@ func (f *folder) mayHaveWorks() bool { return f.collection != homeVideos && f.co
 
 // mayBeShow reports whether the folder names its episodes, unless two series in it have the same numbers.
 func (f *folder) mayBeShow() bool {
-	return !f.general && (f.hasSeasons || f.collection == shows && f.parent.general)
+	return !f.general && (f.hasSeasons || (f.collection == shows && f.parent.general))
 }
 
 func newRoot() *folder {
@@ -271,7 +271,7 @@ func (f *folder) newChild(path []string) *folder {
 		own = 0
 	}
 	c.general = own != 0
-	if own > anything && (own != music || f.collection != films && f.collection != shows) { // "Movies/Music" is a genre
+	if own > anything && (own != music || (f.collection != films && f.collection != shows)) { // "Movies/Music" is a genre
 		c.collection = own
 	}
 	if kind >= ofDiscFiles && f.within != ofExtras {
@@ -292,7 +292,7 @@ func (f *folder) newChild(path []string) *folder {
 		if c.series.Key == "" {
 			c.series = f.series // as in "Lake S01-S04/Season 1"
 		}
-		f.home.hasSeasons = f.home.hasSeasons || numbered && c.series.Key == ""
+		f.home.hasSeasons = f.home.hasSeasons || (numbered && c.series.Key == "")
 	case ofEpisode:
 		c.series = c.seriesName(c.Episode)
 	case ofDisc:

@@ -156,7 +156,7 @@ func checkGroup(t *testing.T, paths []string) {
 	for _, f := range files {
 		p := places[f.ID]
 		switch hasWork := p.Work.Kind != ""; {
-		case p.Role == "" || p.Role != teleplay.RoleSubtitle && hasWork == slices.Contains(withoutWork, p.Role),
+		case p.Role == "" || (p.Role != teleplay.RoleSubtitle && hasWork == slices.Contains(withoutWork, p.Role)),
 			hasWork && p.Work.Kind != teleplay.WorkAlbum && (p.Work.Key == "" || p.Work.Title == ""),
 			p.Of != 0 && (files[p.Of-1].Kind != teleplay.Video || places[p.Of].Work.Key != p.Work.Key),
 			p.Order < 0 || p.Season < 0 || p.Episode < 0 || p.Part < 0:

@@ -16,7 +16,7 @@ func Key(title string) string {
 	accented := false // marks are accents only in some scripts; in others they are vowels
 	for _, r := range norm.NFKD.String(strings.ToLower(title)) {
 		switch {
-		case r >= 'a' && r <= 'z' || r >= '0' && r <= '9': // the usual case needs no tables
+		case (r >= 'a' && r <= 'z') || (r >= '0' && r <= '9'): // the usual case needs no tables
 			key.WriteByte(byte(r))
 			accented = true
 		case unicode.IsMark(r):

@@ -171,7 +171,7 @@ func (l label) hasID() bool { return l.ids != teleplay.ProviderIDs{} }
 
 // namesWork reports whether the name has more than a title, as "Heat (1995)" has.
 func (l label) namesWork() bool {
-	return l.key != "" && (l.YearInBrackets || l.hasID() || l.Release || l.Film.Year > 0 && l.Resolution > 0)
+	return l.key != "" && (l.YearInBrackets || l.hasID() || l.Release || (l.Film.Year > 0 && l.Resolution > 0))
 }
 
 func (l label) filmName() Name {

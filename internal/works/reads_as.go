@@ -79,7 +79,7 @@ func (e *entry) placePostedPoster() (placed bool) {
 	}
 	if len(f.withStem(a.of)) == 0 {
 		l := readLabel(a.of)
-		if series := e.seriesNamed(f.content(), l); work.Kind == "" || series.Kind != "" && work.Year != l.Film.Year {
+		if series := e.seriesNamed(f.content(), l); work.Kind == "" || (series.Kind != "" && work.Year != l.Film.Year) {
 			work = series
 		}
 	}

@@ -96,7 +96,7 @@ func (e *entry) videosOfSound(folders []string, inFolder bool) (videos []*video,
 	}
 	for end := len(e.stem); end > 0; end = strings.LastIndexAny(e.stem[:end], ".-_ ([") {
 		videos, tags = f.withStem(fold(e.stem[:end])), e.stem[end:]
-		if len(videos) > 0 && (tags == "" || freeTags.MatchString(tags) && !otherYear.MatchString(tags) && !videos[0].continuesAsSequel(tags)) {
+		if len(videos) > 0 && (tags == "" || (freeTags.MatchString(tags) && !otherYear.MatchString(tags) && !videos[0].continuesAsSequel(tags))) {
 			return videos, tags
 		}
 	}
@@ -125,7 +125,7 @@ func soundLabel(tags string, folders []string) string {
 		}
 		for word := range strings.FieldsFuncSeq(name, isNoWordPart) {
 			language := subtitle.DescribeTags(word).Language
-			isKnown := language != "" && subtitle.DescribeTags(tags).Language != "" || slices.Contains(strings.FieldsFunc(tags, isNoWordPart), word)
+			isKnown := (language != "" && subtitle.DescribeTags(tags).Language != "") || slices.Contains(strings.FieldsFunc(tags, isNoWordPart), word)
 			if !isKnown && (!isSoundWord(word) || strings.HasPrefix(fold(word), "commentar")) {
 				tags += "." + word
 			}

@@ -34,7 +34,7 @@ func hasSoundWord(name string) bool {
 
 // maySaySound reports whether the name of a folder has a word for sound, or begins with a language, or looks like a studio's.
 func maySaySound(name string) bool {
-	if hasSoundWord(name) || strings.HasSuffix(name, "Dub") || strings.HasPrefix(name, "[") && strings.Index(name, "]") == len(name)-1 {
+	if hasSoundWord(name) || strings.HasSuffix(name, "Dub") || (strings.HasPrefix(name, "[") && strings.Index(name, "]") == len(name)-1) {
 		return true
 	}
 	if end := strings.IndexFunc(name, isNoWordPart); end >= 0 {
@@ -50,7 +50,7 @@ func aboveSound(path []string) int {
 	switch n := len(path); {
 	case n > 2 && hasSoundWord(path[n-2]) && collectionOf(path[n-3]) == 0:
 		return n - 2
-	case n > 1 && (isSoundWord(path[n-1]) || maySaySound(path[n-1]) && collectionOf(path[n-2]) == 0):
+	case n > 1 && (isSoundWord(path[n-1]) || (maySaySound(path[n-1]) && collectionOf(path[n-2]) == 0)):
 		return n - 1
 	}
 	return 0

@@ -70,7 +70,7 @@ func (v *video) readExtraAfterYear() {
 
 // isRecording reports whether a camera or a phone has named the video.
 func (v *video) isRecording() bool {
-	return (title.IsAutomatic(v.stem) || v.folder.collection != shows && timeInName.MatchString(v.stem)) && !v.namesWork() && !v.isOnDisc()
+	return (title.IsAutomatic(v.stem) || (v.folder.collection != shows && timeInName.MatchString(v.stem))) && !v.namesWork() && !v.isOnDisc()
 }
 
 func (v *video) isShort() bool { return v.Duration > 0 && v.Duration < episodeLength }
@@ -84,7 +84,7 @@ func (v *video) isNumberedLikeRelease() bool {
 }
 
 func (v *video) isOnDisc() bool {
-	return v.folder.within == ofDiscFiles && v.extension != ".mts" || dvdFile.MatchString(v.Name) // camcorders write .mts
+	return (v.folder.within == ofDiscFiles && v.extension != ".mts") || dvdFile.MatchString(v.Name) // camcorders write .mts
 }
 
 // seemsHomeMade reports whether the place or the format of the video is typical of a household's own videos.
@@ -93,8 +93,8 @@ func (v *video) seemsHomeMade() bool {
 	seemsPhotoFolder := (home.photos > 0 || v.folder.photos >= manyPhotos || home.Date != "") && !home.general
 	hasCameraFormat := slices.Contains([]string{".mov", ".mts", ".3gp", ".mod", ".dv"}, v.extension)
 	return v.folder.collection == homeVideos ||
-		seemsPhotoFolder && v.extension != ".mkv" ||
-		hasCameraFormat && v.folder.collection != films && v.folder.collection != shows
+		(seemsPhotoFolder && v.extension != ".mkv") ||
+		(hasCameraFormat && v.folder.collection != films && v.folder.collection != shows)
 }
 
 var dvdFile = regexp.MustCompile(`(?i)^(?:video_ts|vts_(\d\d)_(\d))\.vob$`)
@@ -158,7 +158,7 @@ func placeVideos(t *trace, videos []*video) {
 		v.beginSearch()
 		if work := v.workOfExtra(); work.Kind != "" {
 			*v.place = Place{File: v.ID, Work: work, Role: teleplay.RoleExtra, Label: v.extraLabel(work)}
-		} else if v.isOnDisc() || v.extraOf != "" && (v.ReadsAs != "" || readLabel(v.extraOf).namesWork()) {
+		} else if v.isOnDisc() || (v.extraOf != "" && (v.ReadsAs != "" || readLabel(v.extraOf).namesWork())) {
 			v.place.Role = teleplay.RoleOther // as the trailer of a film that is not there
 		} else {
 			alone = append(alone, v)
@@ -199,7 +199,7 @@ func (v *video) workOfExtra() Name {
 	}
 	f := v.folder.withVideos()
 	work := f.content().work
-	if f.isOwnFolderOf(work) || !f.general && !v.isRecording() && !v.namesWork() && v.ReadsAs == "" {
+	if f.isOwnFolderOf(work) || (!f.general && !v.isRecording() && !v.namesWork() && v.ReadsAs == "") {
 		return work
 	}
 	return Name{}

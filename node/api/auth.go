@@ -113,7 +113,7 @@ func (a *API) authByHeader(ctx context.Context, q *request) (v access.Viewer, er
 		// If the token in the Authorization header is refused, the one in the cookie is tried for
 		// streams and thumbnails. For other requests, it is tried only if the token in the header
 		// has expired and both belong to the same login session; issueTokens explains why.
-		if err == nil || purpose == access.ForCall && !(errors.Is(err, access.ErrTokenExpired) && a.access.IsSameSession(bearer, cookie)) {
+		if err == nil || (purpose == access.ForCall && !(errors.Is(err, access.ErrTokenExpired) && a.access.IsSameSession(bearer, cookie))) {
 			return v, err
 		}
 	}
@@ -170,7 +170,7 @@ func (a *API) countFailedAuth(q *request, err error) error {
 		return err
 	}
 	sentNoLogin := !q.hasLogin() && len(q.Request.Header.Peek("Authorization")) == 0
-	if errors.Is(err, access.ErrLinkLocked) || rule == authAppPassword && code == "unauthenticated" && sentNoLogin {
+	if errors.Is(err, access.ErrLinkLocked) || (rule == authAppPassword && code == "unauthenticated" && sentNoLogin) {
 		return err
 	}
 	if q.route.protocol != nil && (code != "unauthenticated" || errors.Is(err, errNoToken)) {

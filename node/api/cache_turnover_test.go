@@ -190,7 +190,7 @@ func TestNoWrongBytesWhileTheCacheTurnsOver(t *testing.T) {
 		s := disk.Stats()
 		return s.Evicted > 10 && s.Damaged > 0 && (v.fromFiles.Load() > 0 || runtime.GOOS != "linux")
 	}
-	v.enough = func(responses int) bool { return responses >= wanted && exercised() || responses >= wanted+200_000 } // a busy disk needs more responses
+	v.enough = func(responses int) bool { return (responses >= wanted && exercised()) || responses >= wanted+200_000 } // a busy disk needs more responses
 	open := func(o *apitest.Options) {
 		o.Limits.Off = true
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {

@@ -27,7 +27,7 @@ func (o *origins) clientUsesHTTPS(q *request) bool {
 	if c, ok := q.forwardedClient(); ok {
 		return c.https
 	}
-	if base := o.shared().WebBase; q.IsTLS() || strings.HasPrefix(base, "https:") && BrowserOrigin("https://"+string(q.Host())) == base {
+	if base := o.shared().WebBase; q.IsTLS() || (strings.HasPrefix(base, "https:") && BrowserOrigin("https://"+string(q.Host())) == base) {
 		return true
 	}
 	if !o.proxies.Trusts(q.RequestCtx) {
@@ -58,7 +58,7 @@ func (o *origins) clientOrigin(q *request) string {
 		replaced = replaced && (strings.HasSuffix(asked, ":"+strconv.Itoa(local.Port)) || strings.HasPrefix(own, asked+":"))
 	}
 	onlyHere := addresses.IsLocalOrigin(asked)
-	if own == "" || !replaced && !onlyHere || addresses.IsLocalOrigin(own) && !(replaced && onlyHere) {
+	if own == "" || (!replaced && !onlyHere) || (addresses.IsLocalOrigin(own) && !(replaced && onlyHere)) {
 		return asked
 	}
 	return own

@@ -122,7 +122,7 @@ func (rt convertedRoutes) serveConverted(ctx context.Context, q *request, f tele
 	case part == "index.m3u8":
 		r.Kind, r.Query = convert.Playlist, playlistQuery(q)
 		return rt.sendPlaylist(ctx, q, r)
-	case !version.TS && !version.FromZero && (part == "stream.mp4" || isStream && version.Song.FitsInto(container, false)):
+	case !version.TS && !version.FromZero && (part == "stream.mp4" || (isStream && version.Song.FitsInto(container, false))):
 		return rt.sendStream(ctx, q, r, container)
 	case part == "init.mp4" && !version.TS:
 		r.Kind = convert.Init

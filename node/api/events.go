@@ -235,7 +235,7 @@ func mergeEvents(list []teleplay.Event) []teleplay.Event {
 	var out []teleplay.Event
 	for _, e := range slices.Backward(list) {
 		o := object{e.Kind, e.ID}
-		if nextAction[o] == "" || nextAction[o] != "removed" && e.Action != "changed" {
+		if nextAction[o] == "" || (nextAction[o] != "removed" && e.Action != "changed") {
 			nextAction[o] = e.Action
 			out = append(out, e)
 		}

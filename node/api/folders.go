@@ -234,7 +234,7 @@ type idOrNull struct {
 
 func (m *idOrNull) UnmarshalJSON(b []byte) error {
 	m.id, m.valid = access.ParseID(string(b))
-	m.valid = m.valid && m.id > 0 || string(b) == "null"
+	m.valid = (m.valid && m.id > 0) || string(b) == "null"
 	return nil
 }
 

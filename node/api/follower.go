@@ -76,7 +76,7 @@ func (a *API) nameAbsentLeader(q *request, err error) error {
 		return err
 	}
 	name, token := a.o.Peers.AbsentLeader(), cmp.Or(bearerToken(q), string(q.Request.Header.Cookie(accessCookieName(q.https))))
-	if name == "" || !a.access.IsSameSession(token, token) && a.loginNetwork(q).network != teleplay.HomeNetwork {
+	if name == "" || (!a.access.IsSameSession(token, token) && a.loginNetwork(q).network != teleplay.HomeNetwork) {
 		return err
 	}
 	return wording.Reword(errNoLeader, texts.New(
@@ -116,7 +116,7 @@ func (p *Peers) callOthers(ctx context.Context, name string) {
 // itself and forwards everything else to the leader. It returns errThisNodeLeads if this node has
 // become the leader.
 func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
-	if q.route.effect != Streams || q.route.auth == authLink && wantsPage(q) {
+	if q.route.effect != Streams || (q.route.auth == authLink && wantsPage(q)) {
 		err := a.forwardToLeader(ctx, q)
 		if err != nil && q.route.auth == authRefresh && !errors.Is(err, errThisNodeLeads) {
 			return errClientGone // old apps log out at any error response to a token refresh, so the API closes the connection without a response
@@ -160,7 +160,7 @@ func (a *API) grantFor(ctx context.Context, q *request) (access.Grant, error) {
 	q.granted = found
 	g, err := a.askForGrant(ctx, q)
 	switch {
-	case found && (errors.Is(err, errNoLeader) || err == nil && isCatalogDown(&q.Response)):
+	case found && (errors.Is(err, errNoLeader) || (err == nil && isCatalogDown(&q.Response))):
 		a.resetResponse(q)
 		return stored, nil
 	case err != nil:
@@ -183,10 +183,10 @@ func isCatalogDown(r *fasthttp.Response) bool {
 func (q *request) hasLogin() bool {
 	token := q.queryParam("token")
 	_, basic := basicPassword(q)
-	return basic && q.route.auth == authAppPassword ||
+	return (basic && q.route.auth == authAppPassword) ||
 		bearerToken(q) != "" ||
 		len(q.Request.Header.Cookie(accessCookieName(q.https))) > 0 ||
-		token != nil && !access.IsTicket(*token)
+		(token != nil && !access.IsTicket(*token))
 }
 
 // forwardToLeader sends a request to the leader, and waits for a leader if the request may wait. It
@@ -254,7 +254,7 @@ func (a *API) tryForward(ctx context.Context, q *request, client string) error {
 		if errors.As(err, &e) && (e.Code == "unreachable" || e.Code == "refused" || e.Code == "draining") {
 			return errNoLeader // the leader has not received the request, or the request changes nothing, so this node may send it again
 		}
-		if (errors.Is(err, errLeaderSilent) || e != nil && e.Code == "unanswered") && q.route.effect != Writes {
+		if (errors.Is(err, errLeaderSilent) || (e != nil && e.Code == "unanswered")) && q.route.effect != Writes {
 			return errNoLeader
 		}
 		return err

@@ -217,7 +217,7 @@ func TestFrozenLeaderIsReplaced(t *testing.T) {
 		a := other.Raw(apitest.Call{Method: method, Path: "/api/folders", Token: token})
 		body, _ := io.ReadAll(a.Body)
 		_ = a.Body.Close()
-		if a.StatusCode != status || status == 503 && !strings.Contains(string(body), "Another node has taken over") {
+		if a.StatusCode != status || (status == 503 && !strings.Contains(string(body), "Another node has taken over")) {
 			t.Errorf("%s request while the leader is frozen: got status %d, want %d: %s", method, a.StatusCode, status, body)
 		}
 	}

@@ -159,7 +159,7 @@ func (a *API) isSilent(ctx context.Context, node string) bool {
 	defer cancel()
 	_, err := a.o.Peers.Call(ctx, node, "pulse", nil)
 	var e *teleplay.Error
-	return errors.Is(err, context.DeadlineExceeded) || errors.As(err, &e) && e.Code == "unreachable"
+	return errors.Is(err, context.DeadlineExceeded) || (errors.As(err, &e) && e.Code == "unreachable")
 }
 
 func (r *forwardedBody) Read(p []byte) (int, error) {

@@ -54,7 +54,7 @@ func objectKind(t *testing.T, path, field string) string {
 		return "playlist file"
 	}
 	for _, row := range objectKinds {
-		if field == row.word || row.word[0] == '/' && strings.Contains(path, row.word) {
+		if field == row.word || (row.word[0] == '/' && strings.Contains(path, row.word)) {
 			return row.thing
 		}
 	}
@@ -157,7 +157,7 @@ func fillSlots(srv *apitest.Server, user teleplay.User, at string, all []string,
 		in, field, _ := strings.Cut(name, " ")
 		needed := name == "query file_id" && at == "path id" && strings.HasSuffix(path, "/items")      // the entry to remove
 		unneeded := in == "body" && name != at && at != "path id" && strings.HasSuffix(path, "/items") // a child would not see these further entries
-		if in == "" || in == "query" && name != at && !needed || unneeded {
+		if in == "" || (in == "query" && name != at && !needed) || unneeded {
 			continue
 		}
 		kind, id := objectKind(srv.T, path, field), slotID
@@ -182,7 +182,7 @@ func fillSlots(srv *apitest.Server, user teleplay.User, at string, all []string,
 }
 
 func isID(s *openapi3.Schema) bool {
-	return s.Format == "int32" || s.Items != nil && s.Items.Value.Format == "int32"
+	return s.Format == "int32" || (s.Items != nil && s.Items.Value.Format == "int32")
 }
 
 // requestBodies returns the JSON schemas that an API operation accepts for the request body, or an

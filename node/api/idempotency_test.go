@@ -90,7 +90,7 @@ func TestRepeatedWritesHappenOnce(t *testing.T) {
 		for method, op := range item.Operations() {
 			takes := slices.ContainsFunc(op.Parameters, func(p *openapi3.ParameterRef) bool { return p.Value.Name == "Idempotency-Key" })
 			needsLogin := len(*op.Security) > 0 && method != "GET" && method != "HEAD"
-			if takes == (withoutIdempotencyKey[method+" "+path] != "") && needsLogin || takes && !needsLogin {
+			if (takes == (withoutIdempotencyKey[method+" "+path] != "") && needsLogin) || (takes && !needsLogin) {
 				t.Errorf(
 					"%s %s: a write must accept an Idempotency-Key (idempotent in routes.go, the parameter in openapi.json) or have a reason in withoutIdempotencyKey",
 					method, path)

@@ -84,7 +84,7 @@ func TestGuestsGetNoPosition(t *testing.T) {
 		clean := get(200, path, nil)
 		thumbnail := fmt.Sprint(h.link, "/thumbnail/", photo.ID)
 		for _, url := range []string{path, path + "?download=1", own, own + "/a.mp4", *shared.PublicStreamURL, photoPath, thumbnail} {
-			if b := get(200, url, nil).Bytes; bytes.Contains(b, []byte(latitude)) || len(b) != len(original) && len(b) != int(photo.Size) {
+			if b := get(200, url, nil).Bytes; bytes.Contains(b, []byte(latitude)) || (len(b) != len(original) && len(b) != int(photo.Size)) {
 				t.Errorf("%s has the position, or another size", url)
 			}
 		}

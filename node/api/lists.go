@@ -166,7 +166,7 @@ func (listRoutes) addItems(ctx context.Context, q *request, id int32) error {
 		return invalidField("body", fmt.Sprintf("work_ids and file_ids must have at most %d IDs each", maxAddedEntries))
 	}
 	var refs []lists.Ref
-	if in.refJSON != (refJSON{}) || in.Works == nil && in.Files == nil {
+	if in.refJSON != (refJSON{}) || (in.Works == nil && in.Files == nil) {
 		if err := in.check(); err != nil {
 			return err
 		}

@@ -54,7 +54,7 @@ func TestLockedLoginOpensNothing(t *testing.T) {
 		}
 		c := validCall(srv, method, path, op)
 		c.Token = token
-		if a := srv.Do(c); a.StatusCode != 403 || method != "HEAD" && !strings.Contains(string(a.Bytes), "login_locked") {
+		if a := srv.Do(c); a.StatusCode != 403 || (method != "HEAD" && !strings.Contains(string(a.Bytes), "login_locked")) {
 			t.Errorf("%s %s: a locked login gets %d %.200s", method, path, a.StatusCode, a.Bytes)
 		}
 	})

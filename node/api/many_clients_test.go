@@ -220,7 +220,7 @@ func TestManyClientsDisconnect(t *testing.T) {
 	}
 	disconnected := time.Now()
 	wait.Until(t, "all readers and queued chunks are gone", func() bool { s := c.engine.Stats(); return s.Readers == 0 && s.Queued == 0 })
-	if took := time.Since(disconnected); timed && took > 2*time.Second || clientconn.DisconnectCheckInterval > 250*time.Millisecond {
+	if took := time.Since(disconnected); (timed && took > 2*time.Second) || clientconn.DisconnectCheckInterval > 250*time.Millisecond {
 		t.Errorf("readers of disconnected clients ended only after %v", took)
 	}
 	wait.Until(t, "the goroutines of disconnected clients have ended", func() bool { return runtime.NumGoroutine() <= before+c.engine.Stats().Running })

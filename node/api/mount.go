@@ -115,7 +115,7 @@ func (a *API) protocolHandler(p *Protocol, next fasthttp.RequestHandler) fasthtt
 	}})))
 	return func(rc *fasthttp.RequestCtx) {
 		whole, n := rc.URI().PathOriginal(), len(p.Prefix)
-		if len(whole) < n || !strings.EqualFold(string(whole[:n]), p.Prefix) || len(whole) > n && whole[n] != '/' {
+		if len(whole) < n || !strings.EqualFold(string(whole[:n]), p.Prefix) || (len(whole) > n && whole[n] != '/') {
 			next(rc)
 			return
 		}

@@ -114,7 +114,7 @@ func TestInvalidTokenOnPublicRoutes(t *testing.T) {
 				without, dead := srv.Do(p.with(unknownID, "")), srv.Do(p.with(unknownID, "dead.dead.dead"))
 				// the routes for a token refresh and for a login by Mini App check a credential in the request's body
 				checksBody := strings.HasSuffix(path, "/refresh") || strings.HasSuffix(path, "/telegram")
-				if without.StatusCode != dead.StatusCode || dead.StatusCode == 401 && !checksBody {
+				if without.StatusCode != dead.StatusCode || (dead.StatusCode == 401 && !checksBody) {
 					t.Errorf("%s %s: status %d without an access token, but %d with an invalid one", method, path, without.StatusCode, dead.StatusCode)
 				}
 			}

@@ -48,7 +48,7 @@ func (o *origins) isNodeOrigin(origin string) bool {
 		return true
 	}
 	hasOrigin := func(m Member) bool { return BrowserOrigin(m.URL) == origin }
-	if origin == "" || !slices.ContainsFunc(o.members(), hasOrigin) && !slices.Contains(o.automatic.Origins(), origin) {
+	if origin == "" || (!slices.ContainsFunc(o.members(), hasOrigin) && !slices.Contains(o.automatic.Origins(), origin)) {
 		return false
 	}
 	o.nodeOrigins.Store(origin, true)
@@ -125,7 +125,7 @@ func (o *origins) handleCORS(q *request) bool {
 	}
 	origin, ok := q.singleHeader("Origin")
 	configured := o.shared().corsOrigins[origin]
-	if !ok || !configured && !o.isNodeOrigin(origin) {
+	if !ok || (!configured && !o.isNodeOrigin(origin)) {
 		return false
 	}
 	h := &q.Response.Header

@@ -72,7 +72,7 @@ func TestPermissionsOfProfiles(t *testing.T) {
 			check.OK(t, err)
 			last := h.Add(h.Ada, teleplay.File{Name: "Seen note.txt", Kind: teleplay.Document, Folder: h.Chosen})
 			for e := range events.events {
-				if withoutSecrets("an event", e.data); strings.Contains(e.data, last.Name) || e.name == "resync" && isLatest(h, watcher, e.id) {
+				if withoutSecrets("an event", e.data); strings.Contains(e.data, last.Name) || (e.name == "resync" && isLatest(h, watcher, e.id)) {
 					break
 				}
 			}
@@ -94,7 +94,7 @@ func TestPermissionsOfProfiles(t *testing.T) {
 				if path == "/api/auth/logout" || path == "/api/auth/profile" || path == "/api/auth/lock" { // they change only the login itself
 					return
 				}
-				allowed := slices.Contains(scopesOf(op), teleplay.ScopeWatch) || role == "child" && path == "/api/languages"
+				allowed := slices.Contains(scopesOf(op), teleplay.ScopeWatch) || (role == "child" && path == "/api/languages")
 				committed := h.DB.Changed()
 				for _, p := range slotsOf[op] {
 					missing := ask(p, unknownID)
@@ -110,7 +110,7 @@ func TestPermissionsOfProfiles(t *testing.T) {
 					}
 					for i, id := range append(slices.Clone(seen), own[p.kind]) {
 						got, renames := ask(p, id), method+path == "PATCH/api/files/{id}"
-						if !allowed && !strings.HasPrefix(got, "403") || allowed && !renames && i < len(seen) && !strings.HasPrefix(got, "20") {
+						if (!allowed && !strings.HasPrefix(got, "403")) || (allowed && !renames && i < len(seen) && !strings.HasPrefix(got, "20")) {
 							t.Errorf("%s %s, %s: allowed = %v, but the response is %.400s", method, path, p.name, allowed, got)
 						}
 					}

@@ -64,7 +64,7 @@ func TestPermissionsOfScopes(t *testing.T) {
 				}
 				a := srv.Raw(c)
 				defer a.Discard()
-				if allowed && a.StatusCode/100 != 2 || !allowed && a.StatusCode != 403 {
+				if (allowed && a.StatusCode/100 != 2) || (!allowed && a.StatusCode != 403) {
 					body, _ := io.ReadAll(io.LimitReader(a.Body, max(0, min(a.ContentLength, 300))))
 					t.Errorf("%s got status %d, but allowed = %v in openapi.json: %s", who, a.StatusCode, allowed, body)
 				}

@@ -162,7 +162,7 @@ func (rt profileRoutes) switchProfile(ctx context.Context, q *request, p *access
 		return err
 	}
 	id := in.Profile.value
-	if !in.Profile.sent || id != nil && *id < 1 {
+	if !in.Profile.sent || (id != nil && *id < 1) {
 		return invalidField("profile_id", "profile_id must be the ID of a profile, or null for yourself")
 	}
 	if id == nil {

@@ -76,7 +76,7 @@ func checkParseRange(t rapid.TB, header []byte, size int64) {
 	t.Helper()
 	got, answer := headers.ParseRange(header, size)
 	want, status := expectedRange(string(header), size)
-	if answer != status || answer != headers.BeyondTheFile && got != want {
+	if answer != status || (answer != headers.BeyondTheFile && got != want) {
 		t.Fatalf("Range %q of a file with %d bytes: got %v %+v, want %v %+v", header, size, answer, got, status, want)
 	}
 }

@@ -355,7 +355,7 @@ func (r *replayer) fillPlaceholders(s string) string {
 		m := placeholder.FindStringSubmatch(hole)
 		kind, at, name := m[1], m[2], m[3]
 		value, ok := r.values[kind]
-		if ok || kind != "file" && kind != "folder" {
+		if ok || (kind != "file" && kind != "folder") {
 			return strings.Replace(hole, "{"+kind+at+name+"}", value, 1)
 		}
 		if at == ":" {

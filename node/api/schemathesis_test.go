@@ -35,7 +35,7 @@ func TestSchemathesis(t *testing.T) {
 	seed, _ := strconv.Atoi(os.Getenv("TELEPLAY_SEED"))
 	seen := map[string]bool{}
 	seed = max(1, seed)
-	for spareRuns := 2; cases > 0 || spareRuns > 0 && len(unseenSuccesses(t, seen)) > 0; seed++ {
+	for spareRuns := 2; cases > 0 || (spareRuns > 0 && len(unseenSuccesses(t, seen)) > 0); seed++ {
 		if cases <= 0 { // some successes need several generated values to fit at once
 			spareRuns--
 		}

@@ -23,7 +23,7 @@ type thumbnailRoutes struct {
 // serveThumbnail handles GET and HEAD /api/thumbnail/{id}: it sends the thumbnail of a file. The
 // client can request a width, but always gets the only thumbnail that the catalog has.
 func (thumbnailRoutes) serveThumbnail(ctx context.Context, q *request, id int32) error {
-	if w := q.queryEnum("w", "160", "320", "640"); q.invalid != nil || w == "" && q.QueryArgs().Has("w") {
+	if w := q.queryEnum("w", "160", "320", "640"); q.invalid != nil || (w == "" && q.QueryArgs().Has("w")) {
 		return cmp.Or(q.invalid, invalidField("w", "the width of a thumbnail must be 160, 320 or 640"))
 	}
 	t, err := q.library().Thumb(ctx, q.viewer, id)

@@ -106,7 +106,7 @@ func (uploadRoutes) checkUploads(ctx context.Context, q *request) error {
 	}
 	files := make([]sources.File, len(in.Files))
 	for i, f := range in.Files {
-		if f.Size == nil || *f.Size < 0 || f.Fingerprint != "" && !fingerprint.Valid(f.Fingerprint) {
+		if f.Size == nil || *f.Size < 0 || (f.Fingerprint != "" && !fingerprint.Valid(f.Fingerprint)) {
 			return invalidField("files", `each file needs its size in bytes, and a fingerprint must be "s1:" and 32 hex digits in lower case`)
 		}
 		original, err := f.original("files")

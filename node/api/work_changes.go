@@ -55,7 +55,7 @@ func correctionTo(to json.RawMessage) (c works.Correction, err error) {
 	switch {
 	case json.Unmarshal(to, &word) == nil && (word == "none" || word == "automatic"):
 		return works.Correction{NoWork: word == "none", Automatic: word == "automatic"}, nil
-	case json.Unmarshal(to, &work) == nil && (work.ID > 0 && work.Kind == "" || work.ID == 0 && work.Kind != ""):
+	case json.Unmarshal(to, &work) == nil && ((work.ID > 0 && work.Kind == "") || (work.ID == 0 && work.Kind != "")):
 		return works.Correction{Work: work.ID, Kind: work.Kind, Title: work.Title, Year: work.Year}, nil
 	}
 	return c, invalidField("to", `to must be "none", "automatic", an object with work_id, or an object with kind, title and year`)

@@ -48,7 +48,7 @@ func (workDetailRoutes) setWorkAge(ctx context.Context, q *request, id int32) er
 }
 
 func parseMinAge(field json.RawMessage) (age *int, err error) {
-	if err := json.Unmarshal(field, &age); err != nil || age != nil && (*age < 0 || *age > details.MaxAge) {
+	if err := json.Unmarshal(field, &age); err != nil || (age != nil && (*age < 0 || *age > details.MaxAge)) {
 		return nil, invalidInput("min_age", texts.New("the age must be a whole number from 0 to {number}, or null", texts.Values{"number": details.MaxAge}))
 	}
 	return age, nil

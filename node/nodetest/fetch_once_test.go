@@ -77,7 +77,7 @@ func TestManyClientsOfOneChunk(t *testing.T) {
 			all.Go(func() {
 				v := &viewer{c: c, film: f}
 				_, err := r.WriteTo(&fastClient{v})
-				if v.wrong || i%2 == 0 && (err != nil || v.at != f.Size) {
+				if v.wrong || (i%2 == 0 && (err != nil || v.at != f.Size)) {
 					t.Errorf("viewer %d got %d bytes, wrong content: %v, error %v", i, v.at, v.wrong, err)
 				}
 				r.Close()

@@ -166,7 +166,7 @@ func (p *peer) noResponse(ctx context.Context, err error) error {
 	}
 	p.wire.o.Log.Debug("request to another node failed", slog.String("peer", p.node), slog.Any("err", err))
 	var op *net.OpError
-	if errors.Is(err, errWrongKey) || errors.As(err, &op) && op.Op == "remote error" {
+	if errors.Is(err, errWrongKey) || (errors.As(err, &op) && op.Op == "remote error") {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.breaker.block(time.Now(), refusedWait)

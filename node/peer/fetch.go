@@ -105,7 +105,7 @@ func (w *Wire) Fetch(ctx context.Context, node string, want teleplay.Want, s tel
 			var now teleplay.Want
 			now, changed = want.Now()
 			// Only a download gains from a lower urgency, and the news may need a new connection.
-			if now.Urgency < want.Urgency || now.Urgency > want.Urgency && !want.Peek && s.Missing() != 0 {
+			if now.Urgency < want.Urgency || (now.Urgency > want.Urgency && !want.Peek && s.Missing() != 0) {
 				want = now
 				w.changeUrgency(r, f, want)
 			}

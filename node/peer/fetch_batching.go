@@ -68,8 +68,8 @@ func (r *request) accepts(f *fetch) bool {
 		return false
 	}
 	for i, other := range r.fetches {
-		if other != nil && (i < int(slot) && other.want.Size != teleplay.ChunkSize ||
-			i > int(slot) && f.want.Size != teleplay.ChunkSize) {
+		if other != nil && ((i < int(slot) && other.want.Size != teleplay.ChunkSize) ||
+			(i > int(slot) && f.want.Size != teleplay.ChunkSize)) {
 			return false
 		}
 	}

@@ -123,7 +123,7 @@ func TestLimits(t *testing.T) {
 			t.Helper()
 			a := nodes.add(t, name)
 			for i := range accepted + 1 {
-				if err := request(a, u); (err != nil) != (i == accepted) || err != nil && errorCode(err) != "busy" {
+				if err := request(a, u); (err != nil) != (i == accepted) || (err != nil && errorCode(err) != "busy") {
 					t.Errorf("node %s: request %d for a chunk must be accepted, or refused if it is the last one, but the result was %v", name, i, err)
 				}
 			}

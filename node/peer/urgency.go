@@ -54,7 +54,7 @@ func (r *request) sendUrgency(want teleplay.Want) {
 	case <-r.ctx.Done():
 	}
 	// Also for a chunk that it has, a higher urgency tells a node of another site that the viewer still needs the link.
-	if r.ctx.Err() != nil || r.hit && want.Urgency > teleplay.ReadAhead {
+	if r.ctx.Err() != nil || (r.hit && want.Urgency > teleplay.ReadAhead) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(r.peer.wire.ctx, dialTimeout)

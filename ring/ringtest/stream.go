@@ -157,7 +157,7 @@ func (h *direction) edit(f func()) {
 }
 
 // broken reports whether the writer of a stream knows that nobody reads any more.
-func (h *direction) broken() bool { return h.reset || h.readerClosed && !h.lost }
+func (h *direction) broken() bool { return h.reset || (h.readerClosed && !h.lost) }
 
 // expired reports whether the deadline t has passed. A zero t means that there is no deadline.
 func expired(t, now time.Time) bool { return !t.IsZero() && !now.Before(t) }

@@ -127,7 +127,7 @@ func (bs Backups) endAccess(ctx context.Context, other *store.DB, isLater bool, 
 			return err
 		}
 		n, err := to.Exec(`UPDATE backups SET urgent_changes = $1 WHERE urgent_changes < $1`, changes)
-		if err != nil || changes == 0 || n == 0 && !isLater {
+		if err != nil || changes == 0 || (n == 0 && !isLater) {
 			return err
 		}
 		for table, query := range laterTables {

@@ -188,7 +188,7 @@ func (c *carrier) mayBeLastCopy(f teleplay.File) (bool, error) {
 		return true, nil
 	case f.Updated.Before(c.made) && c.other.library == c.restored.library: // it was deleted before the backup
 		return false, nil
-	case !f.Address.Attached || storage.Has(f.Address.Channel) && f.Address.Channel != storage.Current():
+	case !f.Address.Attached || (storage.Has(f.Address.Channel) && f.Address.Channel != storage.Current()):
 		return true, nil
 	}
 	return c.from.Exists(`SELECT 1 FROM attached_channels WHERE channel = $1 AND refusal <> '' AND NOT detached`, f.Address.Channel)

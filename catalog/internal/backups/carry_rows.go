@@ -152,7 +152,7 @@ func (c *carrier) attach(f teleplay.File) error {
 		return err
 	}
 	const followed = `SELECT 1 FROM attached_channels WHERE channel = $1 AND NOT detached AND folder_id IS NOT NULL`
-	if ok, err := c.from.Exists(followed, channel); err != nil || !ok || storage.Has(channel) && channel != storage.Current() {
+	if ok, err := c.from.Exists(followed, channel); err != nil || !ok || (storage.Has(channel) && channel != storage.Current()) {
 		return err
 	}
 	if err := c.addChannel(channel); err != nil {

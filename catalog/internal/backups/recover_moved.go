@@ -72,11 +72,11 @@ func postWithKey(t *store.Tx, note teleplay.PostNote, size int64) (teleplay.File
 	var owner int64
 	err = t.Row(`SELECT coalesce(content_hash, ''), telegram_id FROM files f JOIN users u ON u.id = f.user_id WHERE f.id = $1`, f.ID).Scan(&hash, &owner)
 	otherName := note.Name != "" && !strings.HasPrefix(note.Name, f.Name)
-	fits := note.Key.Tag != 0 || s.Document == 0 || !otherName || !f.Missing.IsZero() && owner == note.Owner
+	fits := note.Key.Tag != 0 || s.Document == 0 || !otherName || (!f.Missing.IsZero() && owner == note.Owner)
 	if hash != "" && note.Hash != "" {
 		fits = hash == note.Hash
 	}
-	if at := note.Segment; !fits || at.Count == len(f.Posts()) && f.Posts()[at.Number-1] != s {
+	if at := note.Segment; !fits || (at.Count == len(f.Posts()) && f.Posts()[at.Number-1] != s) {
 		return teleplay.File{}, teleplay.Segment{}, err
 	}
 	return f, s, err

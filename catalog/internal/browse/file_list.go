@@ -71,7 +71,7 @@ func parseCursor(s string) (c cursor, err error) {
 	}
 	dec := json.NewDecoder(strings.NewReader(string(b)))
 	dec.UseNumber() // without UseNumber a JSON number becomes a float64, which cannot hold every int64
-	if dec.Decode(&c) != nil || sortColumns[c.Sort] == "" && c.Sort != sortFolders {
+	if dec.Decode(&c) != nil || (sortColumns[c.Sort] == "" && c.Sort != sortFolders) {
 		return c, ErrBadCursor
 	}
 	n, isNumber := c.Num.(json.Number)
@@ -88,7 +88,7 @@ func parseCursor(s string) (c cursor, err error) {
 			whole, err = n.Int64()
 			c.Num = sqldb.Time(time.UnixMilli(whole))
 		}
-		if err != nil || whole < 0 && c.Sort != "taken_at" || whole < -maxMillis/100 || whole > maxMillis {
+		if err != nil || (whole < 0 && c.Sort != "taken_at") || whole < -maxMillis/100 || whole > maxMillis {
 			return c, ErrBadCursor
 		}
 	default:
@@ -165,7 +165,8 @@ func listFiles(t *store.Tx, user int32, q teleplay.FileQuery, from *cursor) (l t
 		return l, err
 	}
 	// The ids then stand for the long lists of shared folders, and for the condition of a child.
-	if everything := q.Folder == nil || *q.Folder == 0 && q.Recursive; everything && (len(parts) > 1 || v.Child != nil) && r.IDs.restricted && q.Search == "" {
+	if everything := q.Folder == nil || (*q.Folder == 0 && q.Recursive); everything && (len(parts) > 1 || v.Child != nil) && r.IDs.restricted &&
+		q.Search == "" {
 		if r.IDs.only, err = v.SeenOf(t, r.IDs.only); err != nil {
 			return l, err
 		}
@@ -271,7 +272,7 @@ func countFiles(t *store.Tx, r fileRequest, p store.Part) (n int, err error) {
 	case p.Child != nil || p.Tops != nil:
 	case len(p.Listed) == 1:
 		err = t.Row(`SELECT coalesce(max(files), 0) FROM shelves WHERE user_id = $1 AND folder_id = $2`, p.Owner, p.Listed[0]).Scan(&n)
-		if err != nil || r.Kind == "" && r.roles == "" {
+		if err != nil || (r.Kind == "" && r.roles == "") {
 			return n, err
 		}
 		if n <= maxCountedRows {

@@ -199,7 +199,7 @@ func firstByLastPlay(t *store.Tx, r fileRequest, s store.Selection) ([]int32, er
 		return id, err
 	}, `SELECT f.id, p.updated_at FROM watch_progress p CROSS JOIN files f `+s.Where+` AND p.user_id = $1 AND p.file_id = f.id
 		ORDER BY p.updated_at `+order+`, p.file_id `+order+store.Limit(0, n), s.Args...)
-	if err != nil || !r.Asc && len(begun) == n && last > 0 {
+	if err != nil || (!r.Asc && len(begun) == n && last > 0) {
 		return begun, err
 	}
 	// The conditions may name columns of p. Without LIMIT 0, SQLite would read all of watch_progress for each file.

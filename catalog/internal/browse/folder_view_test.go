@@ -77,7 +77,7 @@ func testManyFolders(t *testing.T, tc *catalogtest.Catalog) {
 	shown := 0
 	for _, f := range all {
 		shown += len(f.Preview)
-		if f.Total < 3 || len(f.Preview) != 2 || f.Preview[0].Created.Before(f.Preview[1].Created) || f.Files == f.Total && f.Preview[0].Folder != f.ID {
+		if f.Total < 3 || len(f.Preview) != 2 || f.Preview[0].Created.Before(f.Preview[1].Created) || (f.Files == f.Total && f.Preview[0].Folder != f.ID) {
 			t.Fatalf("folder %d with %d files has the previews %v, want two of its files, the newer one first", f.ID, f.Total, catalogtest.FileNames(f.Preview))
 		}
 	}

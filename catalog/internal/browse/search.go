@@ -95,8 +95,8 @@ func (s searcher) find(r fileRequest) *bitset.BitSet {
 		return &s.matches
 	}
 	for at := range s.matches.EachSet() {
-		if !(tree.File{Class: s.classes[at]}).In(classes) || within != nil && !within.has(s.inFolder[at]) ||
-			hasFilters && !r.accepts(s.IDs[at], int64(s.sizes.numbers[at])) {
+		if !(tree.File{Class: s.classes[at]}).In(classes) || (within != nil && !within.has(s.inFolder[at])) ||
+			(hasFilters && !r.accepts(s.IDs[at], int64(s.sizes.numbers[at]))) {
 			s.matches.Clear(at)
 		}
 	}
@@ -146,7 +146,7 @@ func (s searcher) foldersNamed(word string, forgiving bool) (named folderSet) {
 		}
 	}
 	for _, at := range s.folders.find(word, forgiving) {
-		if !s.shared.has(at) || s.child != nil && checked.has(at) && s.child.Folder(s.folders.ids[at]) == nil {
+		if !s.shared.has(at) || (s.child != nil && checked.has(at) && s.child.Folder(s.folders.ids[at]) == nil) {
 			continue
 		}
 		if named == nil {

@@ -160,7 +160,7 @@ func testCachesMatchTables(t *testing.T, tc *catalogtest.Catalog) {
 			}
 			root := check.Must(tc.FolderView(ctx, user, 0, teleplay.FolderQuery{}))(t).Folder
 			if newest := all.Files[:min(4, len(all.Files))]; root.Total != all.Total || len(root.Preview) != len(newest) ||
-				len(newest) > 0 && !root.Preview[0].Created.Equal(newest[0].Created) {
+				(len(newest) > 0 && !root.Preview[0].Created.Equal(newest[0].Created)) {
 				rt.Fatalf("the root folder has %d files and the previews %q, want %d files and the previews %q",
 					root.Total, catalogtest.FileNames(root.Preview), all.Total, catalogtest.FileNames(newest))
 			}

@@ -83,7 +83,7 @@ func (x *searchFolders) firstByName(search string, isSeen func(id int32) bool, c
 	}
 	var first []int32
 	for _, at := range x.find(words[0], false) {
-		if len(first) == count && byName(at, first[count-1]) > 0 || !matches(x.texts[x.names[at]]) || !isSeen(x.ids[at]) {
+		if (len(first) == count && byName(at, first[count-1]) > 0) || !matches(x.texts[x.names[at]]) || !isSeen(x.ids[at]) {
 			continue
 		}
 		place, _ := slices.BinarySearchFunc(first, at, byName)

@@ -112,7 +112,7 @@ func (n *searchIndex) firstResults(found *bitset.BitSet, q teleplay.FileQuery, l
 		if byName {
 			key.name = n.names[at]
 		}
-		if dropped && compare(key, first[count-1]) > 0 || last != nil && compare(key, *last) <= 0 {
+		if (dropped && compare(key, first[count-1]) > 0) || (last != nil && compare(key, *last) <= 0) {
 			return
 		}
 		first = append(first, key)

@@ -129,7 +129,7 @@ func (w *writer) storePost(p attach.Post, row postRow) (_ postRow, err error) {
 		}
 		row.number.Valid, row.name = true, store.SanitizeName(p.File.File.Name)
 		hasMoved := h.left && !isKnown && before.document() == 0 // only an edit shows that the document is not the one that has moved
-		if h.stored || hasMoved || now.owner != 0 && now.owner != w.channel.User {
+		if h.stored || hasMoved || (now.owner != 0 && now.owner != w.channel.User) {
 			return row, nil // somebody else's file does not become the channel's, because detaching would remove it
 		}
 		if row.number.Int32 = h.adoptable(w.channel.User, now); row.number.Int32 == 0 {

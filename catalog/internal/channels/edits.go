@@ -19,7 +19,7 @@ import (
 // to the first file.
 func (w *writer) edit(p attach.Post, row postRow, now version) (postRow, error) {
 	f, err := w.fileWith(row.number.Int32)
-	if err != nil || f.ID == 0 && now.owner == 0 { // a deleted file stays away
+	if err != nil || (f.ID == 0 && now.owner == 0) { // a deleted file stays away
 		return row, err
 	}
 	replace, err := w.mayReplace(f)

@@ -61,7 +61,7 @@ func (w *writer) fileWith(number int32) (teleplay.File, error) {
 // out of the channel's reach, stays as it is. A joined file keeps its name, and reads as its first piece.
 func (w *writer) rename(p attach.Post, row postRow) (postRow, error) {
 	name, readsAs := store.SanitizeName(p.File.File.Name), p.File.ReadsAs
-	if row.number.Int32 == 0 || name == row.name && readsAs == row.readsAs {
+	if row.number.Int32 == 0 || (name == row.name && readsAs == row.readsAs) {
 		return row, nil
 	}
 	row.name, row.readsAs = name, readsAs

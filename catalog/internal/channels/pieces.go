@@ -15,7 +15,7 @@ import (
 func fits(former []teleplay.File, at int, f teleplay.File) bool {
 	old, full := former[at], former[0].Size
 	isShort := func(size int64) bool { return size < full-1 }
-	return f.Name == old.Name && (f.Size == old.Size || at == len(former)-1 && isShort(old.Size) && isShort(f.Size))
+	return f.Name == old.Name && (f.Size == old.Size || (at == len(former)-1 && isShort(old.Size) && isShort(f.Size)))
 }
 
 // missingPosts returns the numbers of a file's missing segments.

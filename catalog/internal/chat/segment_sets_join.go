@@ -31,7 +31,7 @@ var SelectSetFiles = store.SelectFileAsOwner + `WHERE f.id IN (SELECT file_id FR
 // it joins the set and returns the joined file; otherwise it returns f. The caller announces the result.
 func AddPiece(t *store.Tx, f teleplay.File, u teleplay.Upload) (teleplay.File, error) {
 	name, isPiece := pieces.Parse(f.Name)
-	if !isPiece || u.Source == 0 && !f.Address.Attached || u.Again || f.Segments != nil {
+	if !isPiece || (u.Source == 0 && !f.Address.Attached) || u.Again || f.Segments != nil {
 		return f, nil
 	}
 	if err := awaitPieces(t, name.Whole, f); err != nil {
@@ -56,7 +56,7 @@ func AddPiece(t *store.Tx, f teleplay.File, u teleplay.Upload) (teleplay.File, e
 // joinableWith removes the files that cannot be one file with f: all its posts are stored, or attached in one channel.
 func joinableWith(f teleplay.File, files []teleplay.File) []teleplay.File {
 	return slices.DeleteFunc(files, func(other teleplay.File) bool {
-		return other.Address.Attached != f.Address.Attached || f.Address.Attached && other.Address.Channel != f.Address.Channel
+		return other.Address.Attached != f.Address.Attached || (f.Address.Attached && other.Address.Channel != f.Address.Channel)
 	})
 }
 
@@ -75,7 +75,7 @@ func awaitPieces(t *store.Tx, whole string, files ...teleplay.File) error {
 func extendSet(t *store.Tx, joined teleplay.File, name pieces.Name, set pieces.Set) (pieces.Set, error) {
 	former, err := PiecesOf(t, joined)
 	all := pieces.SetOf(name, append(former, set.Files...))
-	if err != nil || len(all.Files) <= len(former) || !all.State.CanJoin() && all.State != pieces.Incomplete {
+	if err != nil || len(all.Files) <= len(former) || (!all.State.CanJoin() && all.State != pieces.Incomplete) {
 		return set, err
 	}
 	if former, err = SeparateFile(t, joined); err != nil {
@@ -111,7 +111,7 @@ func setToJoin(t *store.Tx, user, id int32) (pieces.Set, error) {
 	if err != nil {
 		return set, err
 	}
-	if set, err = setOf(t, to.owner, id); errors.Is(err, teleplay.ErrNotFound) || err == nil && len(set.Files) == 0 {
+	if set, err = setOf(t, to.owner, id); errors.Is(err, teleplay.ErrNotFound) || (err == nil && len(set.Files) == 0) {
 		return set, refusal
 	}
 	for i := 0; err == nil && i < len(set.Files); i++ {

@@ -32,7 +32,7 @@ func (f fileInWork) isFilm() bool {
 }
 
 func (f fileInWork) isPart() bool {
-	return f.role == teleplay.RolePart || f.part > 0 && store.IsEpisodeRole(f.role)
+	return f.role == teleplay.RolePart || (f.part > 0 && store.IsEpisodeRole(f.role))
 }
 
 // keptFiles has what is needed to complete some keeps of files.

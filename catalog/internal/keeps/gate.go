@@ -56,7 +56,7 @@ func (g gate) judge(condition string, args ...any) ([]judgedFile, error) {
 		err = s.Scan(&f.ID, (*sqldb.Time)(&deleted), (*sqldb.Time)(&releasedLoss), &f.told, &f.rescued, &f.waiting)
 		f.File = byID[f.ID]
 		f.Deleted, f.where = deleted, g.Of(f.File)
-		f.released = deleted.Equal(store.PurgeAtOnce) || f.where.Reach == whereabouts.Gone && releasedLoss.UnixMilli() == f.where.GoneAt.UnixMilli()
+		f.released = deleted.Equal(store.PurgeAtOnce) || (f.where.Reach == whereabouts.Gone && releasedLoss.UnixMilli() == f.where.GoneAt.UnixMilli())
 		return f, err
 	}, `SELECT f.id, f.deleted_at, f.released_missing_at, coalesce(c.told, false), coalesce(NOT c.told, false), coalesce(NOT q.lost, false)
 		FROM files f LEFT JOIN last_copies c ON c.file_id = f.id LEFT JOIN moving_files q ON q.file_id = f.id
@@ -212,7 +212,7 @@ func keptOr(t *store.Tx, ids []int32, counts func(gate, judgedFile) bool) (map[i
 		return nil, err
 	}
 	files = slices.DeleteFunc(files, func(f judgedFile) bool {
-		return f.released || !unreported && t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete
+		return f.released || (!unreported && t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete)
 	})
 	if len(files) == 0 {
 		return nil, nil

@@ -34,7 +34,7 @@ func (k Keeps) Irreplaceable(ctx context.Context, user int32, held []posts.Key) 
 		files = nil
 		seen := map[int32]bool{}
 		for _, f := range judged {
-			if seen[f.ID] || f.released && !f.waiting || g.t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete {
+			if seen[f.ID] || (f.released && !f.waiting) || g.t.DB.Disks.CopyOf(f.File) == whereabouts.Incomplete {
 				continue
 			}
 			if !v.Sees(f.File) {

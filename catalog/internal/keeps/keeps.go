@@ -63,7 +63,7 @@ func (k Keeps) FilesAndSites(ctx context.Context) (files []teleplay.File, sites 
 			for _, id := range append(idsOf(whole.Files), idsOf(whole.Gone)...) {
 				if site := keep.Target.Site; site == "" {
 					delete(sites, id)
-				} else if !seen[id] || sites[id] != nil && !slices.Contains(sites[id], site) {
+				} else if !seen[id] || (sites[id] != nil && !slices.Contains(sites[id], site)) {
 					sites[id] = append(sites[id], site)
 				}
 				seen[id] = true

@@ -121,7 +121,7 @@ func (k Keeps) AllLastCopies(ctx context.Context) (all []athome.LastCopy, err er
 		keeps, err := everybodysKeeps(g.t)
 		covered := coveredBy(keeps)
 		for _, f := range files {
-			if f.where.Reach != whereabouts.Gone || f.released || !f.where.AtHome && !f.told && !f.rescued && !covered.Has(f.File) {
+			if f.where.Reach != whereabouts.Gone || f.released || (!f.where.AtHome && !f.told && !f.rescued && !covered.Has(f.File)) {
 				continue
 			}
 			c := athome.LastCopy{File: f.File}

@@ -83,7 +83,7 @@ func (g gate) planCare(files []judgedFile) (c care, err error) {
 				count[f.User]++
 			}
 			// A lost channel and a missing stored file have their own notices.
-			if !f.told && (!isCovered || f.Address.Attached && !f.Missing.IsZero()) {
+			if !f.told && (!isCovered || (f.Address.Attached && !f.Missing.IsZero())) {
 				c.tell[f.User] = append(c.tell[f.User], f.File)
 			}
 		}

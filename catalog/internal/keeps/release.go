@@ -53,7 +53,7 @@ func (g gate) mayRelease(ended int32) (func(teleplay.File, whereabouts.Answer) b
 	onDisks := g.Home.PostsAnywhere()
 	isOnDisks := func(post teleplay.Segment) bool { return has(onDisks, post.Message) }
 	return func(f teleplay.File, a whereabouts.Answer) bool {
-		return a.Reach == whereabouts.Gone && !covered.Has(f) && (a.AtHome || !a.Unsure && slices.ContainsFunc(f.Posts(), isOnDisks))
+		return a.Reach == whereabouts.Gone && !covered.Has(f) && (a.AtHome || (!a.Unsure && slices.ContainsFunc(f.Posts(), isOnDisks)))
 	}, err
 }
 

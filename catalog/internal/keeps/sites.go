@@ -34,7 +34,7 @@ func (k *activeKeep) insertOrReplace(t *store.Tx) error {
 		return err
 	}
 	for _, old := range own.keeps {
-		if old.Target.Subject() != k.Target.Subject() || !old.Target.IsFor(k.Target.Site) && !k.Target.IsFor(old.Target.Site) {
+		if old.Target.Subject() != k.Target.Subject() || (!old.Target.IsFor(k.Target.Site) && !k.Target.IsFor(old.Target.Site)) {
 			continue
 		}
 		if k.ID == 0 {

@@ -97,7 +97,7 @@ func (k *activeKeep) watcherView(t *store.Tx, v *store.View) (*store.View, error
 func (k *activeKeep) awaits(disks whereabouts.Home, old, chosen teleplay.File, wasKept bool) bool {
 	mayBeClip := chosen.Duration == 0 && (old.Duration > 0 || chosen.Address.Attached) // playing an attached file reads its length
 	for site, c := range disks.CopiesBySite(old) {
-		isThere := c == whereabouts.Kept || wasKept && c != whereabouts.Incomplete
+		isThere := c == whereabouts.Kept || (wasKept && c != whereabouts.Incomplete)
 		if isThere && k.Target.IsFor(site) && (mayBeClip || disks.CopiesBySite(chosen)[site] != whereabouts.Kept) {
 			return true
 		}

@@ -141,10 +141,10 @@ func (ls Logins) ChangeLink(ctx context.Context, user, id int32, c teleplay.Link
 		if l, err = scanLink(t.Row(selectLink+`WHERE user_id = $1 AND id = $2 AND expires_at > $3`, user, id, sqldb.Time(t.Now))); err != nil {
 			return sqldb.MapNoRows(err, noLink)
 		}
-		if l.Shared && (c.Expires != nil || c.Password != nil && *c.Password != "") {
+		if l.Shared && (c.Expires != nil || (c.Password != nil && *c.Password != "")) {
 			return teleplay.Fail(teleplay.ErrConflict, "", "Players use this link, so it has no password and no fixed end. Create another link for this file.")
 		}
-		if c.Password != nil && *c.Password != "" || c.Expires != nil && c.Expires.Before(l.Expires) || c.WithLocation != nil && !*c.WithLocation {
+		if (c.Password != nil && *c.Password != "") || (c.Expires != nil && c.Expires.Before(l.Expires)) || (c.WithLocation != nil && !*c.WithLocation) {
 			if err := t.NoteUrgent(); err != nil {
 				return err
 			}

@@ -86,7 +86,7 @@ func adopt(t *store.Tx, f teleplay.File, made []repost.Posted) error {
 	switch {
 	case len(cut) > 0:
 		return replacePosts(t, f.ID, cut)
-	case uploaded && f.Posts()[0].Document != 0 || !f.Missing.IsZero():
+	case (uploaded && f.Posts()[0].Document != 0) || !f.Missing.IsZero():
 		return t.RepeatTasks(f.ID) // they may have failed while the file had no post
 	}
 	return repeatFailedTasks(t, f.ID)

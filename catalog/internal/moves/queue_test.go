@@ -36,7 +36,7 @@ func testFilesWaitAfterASwitch(t *testing.T, tc *catalogtest.Catalog) {
 	for user, want := range map[int32]int{0: 1, tc.A: 1, tc.B: 0} {
 		files, total, err := moves.Lost(ctx, user, 0, 10)
 		check.OK(t, err)
-		if total != want || len(files) != want || want > 0 && files[0].Path != "Films/Tide.mkv" {
+		if total != want || len(files) != want || (want > 0 && files[0].Path != "Films/Tide.mkv") {
 			t.Errorf("user %d has the lost files %+v of %d, want %d", user, files, total, want)
 		}
 	}

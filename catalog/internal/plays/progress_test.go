@@ -44,7 +44,7 @@ func testProgress(t *testing.T, tc *catalogtest.Catalog) {
 		for i, s := range c.saves {
 			tc.Clock.Advance(time.Second)
 			p := check.Must(tc.SaveProgress(ctx, tc.A, f.ID, teleplay.ProgressUpdate{Position: s.position, Duration: s.duration, Completed: s.completed}))(t)
-			if p.Completed != s.want || p.Position != s.position || p.Updated != tc.Clock.Now() || p.ID == 0 || id != 0 && p.ID != id {
+			if p.Completed != s.want || p.Position != s.position || p.Updated != tc.Clock.Now() || p.ID == 0 || (id != 0 && p.ID != id) {
 				t.Errorf("%s: after report %d of the player, the stored playback position is wrong: %+v", name, i, p)
 			}
 			id = p.ID

@@ -45,8 +45,8 @@ func (h *History) Report(id int32, u teleplay.ProgressUpdate, latest map[int32]P
 	}
 	// A player that has reported the end in the credits reports once more when it closes.
 	staysAtEnd := before.ended() && before.Position > 0 && p.Position >= before.Position &&
-		(p.Duration == 0 || p.Position < before.Position+shortLook && now.Sub(before.Updated).Seconds() < shortLook)
-	p.Ended = u.Completed != nil && *u.Completed || h.isEnd(f, p.Position, p.Duration) || staysAtEnd
+		(p.Duration == 0 || (p.Position < before.Position+shortLook && now.Sub(before.Updated).Seconds() < shortLook))
+	p.Ended = (u.Completed != nil && *u.Completed) || h.isEnd(f, p.Position, p.Duration) || staysAtEnd
 	if before.Completed && !p.Ended && p.Position < shortLook {
 		return false
 	}

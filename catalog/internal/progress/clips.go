@@ -112,5 +112,5 @@ func (h *History) withoutClips(plays []*Play, f *File) []*Play {
 			full = append(full, &played)
 		}
 	}
-	return slices.DeleteFunc(plays, func(p *Play) bool { return p.isOfClip(f) || p.Origin != f.ID && p.isOfClipAmong(full) })
+	return slices.DeleteFunc(plays, func(p *Play) bool { return p.isOfClip(f) || (p.Origin != f.ID && p.isOfClipAmong(full)) })
 }

@@ -49,7 +49,7 @@ func TestNoTwoFilesAreClipsOfEachOther(t *testing.T) {
 		return progress.Measure{Name: "Tide 1080p.mkv", Length: float64(r.IntN(1 << r.IntN(16))), Size: r.Int64N(1 << r.IntN(36)), Episodes: r.IntN(4)}
 	}
 	for range 5000 {
-		if a, b := file(), file(); a.IsClipOf(a) || a.IsClipOf(b) && b.IsClipOf(a) {
+		if a, b := file(), file(); a.IsClipOf(a) || (a.IsClipOf(b) && b.IsClipOf(a)) {
 			t.Fatalf("%+v and %+v", a, b)
 		}
 	}

@@ -116,9 +116,9 @@ func (h *History) fileOf(p Play) *File {
 		return h.files[p.File]
 	}
 	left := slices.DeleteFunc(slices.Clone(h.versions[p.Item]), func(f *File) bool {
-		return f.Part != p.Part && f.Part != 0 || p.isOtherEpisode(f) || p.isOfClip(f)
+		return (f.Part != p.Part && f.Part != 0) || p.isOtherEpisode(f) || p.isOfClip(f)
 	})
-	if len(left) == 1 && (p.hasVersions() || left[0].Length > 0 && SameCut(p.Length, left[0].Length)) {
+	if len(left) == 1 && (p.hasVersions() || (left[0].Length > 0 && SameCut(p.Length, left[0].Length))) {
 		return left[0]
 	}
 	return nil
@@ -174,7 +174,7 @@ func (h *History) playsOf(f *File) []*Play {
 		all = append(all, h.byEpisode[e]...)
 	}
 	all = slices.DeleteFunc(all, func(p *Play) bool {
-		return !h.plays[p] || p.File != f.ID && p.Part > 0 && f.Part > 0 && p.Part != f.Part || p.isOtherEpisode(f)
+		return !h.plays[p] || (p.File != f.ID && p.Part > 0 && f.Part > 0 && p.Part != f.Part) || p.isOtherEpisode(f)
 	})
 	slices.SortFunc(all, func(a, b *Play) int { return a.Compare(*b) })
 	return h.withoutClips(slices.Compact(all), f)
@@ -187,13 +187,13 @@ func (h *History) State(id int32) (s State) {
 	s.Completed = isCompleted(f, plays)
 	for _, p := range plays {
 		duration := cmp.Or(f.Length, p.Whole, p.Duration)
-		if p.Origin == f.ID || p.Length == f.Length && p.Part == f.Part {
+		if p.Origin == f.ID || (p.Length == f.Length && p.Part == f.Part) {
 			duration = p.Duration
 		}
 		if position, ok := p.positionIn(f); ok {
 			ended := p.Ended && p.hasEndOf(f)
 			s.Position, s.Again = min(position, cmp.Or(duration, position)), s.Completed && !ended && position >= shortLook
-		} else if s.Completed && (p.Ended || p.Completed && s.Updated.IsZero()) {
+		} else if s.Completed && (p.Ended || (p.Completed && s.Updated.IsZero())) {
 			s.Position, s.Again = f.Length, false
 		} else {
 			continue

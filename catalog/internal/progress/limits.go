@@ -29,7 +29,7 @@ func (s State) Start(kind teleplay.FileKind, book bool, length float64) float64 
 	if kind == teleplay.Audio {
 		shortest = ShortestResumedAudio
 	}
-	if s.Completed && !s.Again || !book && (s.Position < onlyOpened || length > 0 && length < shortest) {
+	if (s.Completed && !s.Again) || (!book && (s.Position < onlyOpened || (length > 0 && length < shortest))) {
 		return 0
 	}
 	return s.Position

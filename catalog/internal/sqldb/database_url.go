@@ -77,7 +77,7 @@ func NewPostgres(url string) (Dialect, error) {
 	_, addressErr := pgx.ParseConfig(address)
 	// An @ in one of these places belongs to the password. Then messages would show a part of the
 	// password as the name of the host or the database.
-	misread := strings.Count(host, "@") > 1 || strings.Contains(database, "@") || err != nil && strings.Contains(parameters, "@")
+	misread := strings.Count(host, "@") > 1 || strings.Contains(database, "@") || (err != nil && strings.Contains(parameters, "@"))
 	if addressErr != nil || misread {
 		return nil, errors.New("cannot be read: write postgres://USER:PASSWORD@HOST/NAME, and special characters of the password as %XX, like %40 for @")
 	}
@@ -91,7 +91,7 @@ func NewPostgres(url string) (Dialect, error) {
 		return nil, errors.New("has a wrong value of the parameter " + name)
 	}
 	for name, value := range config.RuntimeParams {
-		if slices.Contains(foreignParameters, name) || name == "schema" && value == "public" {
+		if slices.Contains(foreignParameters, name) || (name == "schema" && value == "public") {
 			delete(config.RuntimeParams, name)
 		}
 	}

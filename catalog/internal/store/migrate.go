@@ -24,7 +24,7 @@ func (d *DB) migrate(ctx context.Context) error {
 	if d.Lease != nil {
 		epoch, to = d.Lease.Epoch, math.MaxInt64
 	}
-	if err != nil || len(missing) == 0 || d.Lease == nil && !slices.Contains(missing, to) {
+	if err != nil || len(missing) == 0 || (d.Lease == nil && !slices.Contains(missing, to)) {
 		return err
 	}
 	db, err := d.Dialect.OpenMigrator(epoch)

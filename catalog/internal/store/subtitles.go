@@ -254,7 +254,7 @@ func (t *Tx) renameCompanions(companions map[int32]companion, video string, targ
 				return err
 			}
 			others = slices.DeleteFunc(others, func(id int32) bool { return companions[id].id != 0 })
-			if !given[location{folder, strings.ToLower(name)}] && (len(others) == 0 || target == nil && name == c.name) {
+			if !given[location{folder, strings.ToLower(name)}] && (len(others) == 0 || (target == nil && name == c.name)) {
 				break
 			}
 			name = c.numbered(wanted, video, n)

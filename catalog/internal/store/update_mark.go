@@ -30,7 +30,7 @@ func (t *Tx) AdvanceMark(m teleplay.Mark) error {
 		return nil
 	}
 	old, _, err := t.ReadMark()
-	if err != nil || m.PTS < old.PTS && !m.Anew {
+	if err != nil || (m.PTS < old.PTS && !m.Anew) {
 		return err
 	}
 	if m.Anew {

@@ -295,7 +295,7 @@ func (v *View) TopsOf(owner int32) []int32 {
 // Parts returns the parts that consist of a folder and, if recursive is true, all folders below it.
 // If folder is nil, they consist of everything that the user sees.
 func (t *Tx) Parts(v *View, folder *int32, recursive bool) ([]Part, error) {
-	if folder == nil || *folder == 0 && recursive {
+	if folder == nil || (*folder == 0 && recursive) {
 		return v.AllParts(), nil
 	}
 	p, err := t.Place(v, *folder)

@@ -110,7 +110,7 @@ func (w *spreadWork) nameFor(tr *FolderTree, sees func(folder int32) bool) (name
 			continue
 		}
 		seen = append(seen, s)
-		if name.Kind == "" || s.isVideo() && s.name.Year > name.Year {
+		if name.Kind == "" || (s.isVideo() && s.name.Year > name.Year) {
 			name = s.name
 		}
 	}
@@ -125,11 +125,11 @@ func (w *spreadWork) reveals(h *workSource, seen []*workSource, tr *FolderTree) 
 	vouched := has(func(s *workSource) bool { return s.isVideo() && vouches(s) })
 	switch {
 	case h.isVideo():
-		if h.hasPost && !has(func(s *workSource) bool { return s.hasPost && vouches(s) }) || !vouched && w.hasChoices {
+		if (h.hasPost && !has(func(s *workSource) bool { return s.hasPost && vouches(s) })) || (!vouched && w.hasChoices) {
 			return true
 		}
 		return !has(func(s *workSource) bool {
-			return s.isVideo() && s.name.Year == w.name.Year && (vouched || s.name.Key == w.name.Key && s.name.IDs == w.name.IDs)
+			return s.isVideo() && s.name.Year == w.name.Year && (vouched || (s.name.Key == w.name.Key && s.name.IDs == w.name.IDs))
 		})
 	case h.role != teleplay.RoleNFO && h.role != teleplay.RoleArtwork:
 		return false

@@ -66,7 +66,7 @@ func withCorrections(files []storedFile, automatic []works.Place) []FilePlace {
 			continue
 		}
 		others, seen := moved[p.Work]
-		if places[i].Correction.Role == "" || seen && (others == nil || places[others[0]].WorkID != places[i].WorkID) {
+		if places[i].Correction.Role == "" || (seen && (others == nil || places[others[0]].WorkID != places[i].WorkID)) {
 			moved[p.Work] = nil
 		} else {
 			moved[p.Work] = append(others, i)

@@ -34,7 +34,7 @@ const carriesChoices = `f.deleted_at IS NULL AND (f.role = '' OR ` + hasPlayable
 // values "" and lookup.Automatic also end those of its guests.
 func (t *Tx) NoteChoice(work int32, kind ChoiceKind, value any) error {
 	if kind != ChosenKeep {
-		resets := value == "" || kind == ChosenMatch && value == string(lookup.Automatic)
+		resets := value == "" || (kind == ChosenMatch && value == string(lookup.Automatic))
 		_, err := t.Exec(`DELETE FROM work_choices WHERE work_id = $1 AND `+string(kind)+` IS NOT NULL AND ($2 OR NOT is_guest)`, work, resets)
 		if err != nil || resets {
 			return err
@@ -85,7 +85,7 @@ func (j *workJoiner) followChoices() error {
 	}
 	merged := map[int32]bool{}
 	for _, f := range j.files {
-		merged[f.next] = merged[f.next] || f.work != 0 && f.work != f.next
+		merged[f.next] = merged[f.next] || (f.work != 0 && f.work != f.next)
 	}
 	var left, joined []int32
 	for _, c := range all {

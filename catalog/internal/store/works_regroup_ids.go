@@ -146,13 +146,13 @@ func (j *workJoiner) votes(groups []*nameGroup) (votes []vote) {
 	}
 	hasNames := map[int32]bool{}
 	for _, f := range j.files {
-		hasNames[f.work] = hasNames[f.work] || !f.trashed && f.name.Kind != ""
+		hasNames[f.work] = hasNames[f.work] || (!f.trashed && f.name.Kind != "")
 	}
 	for _, g := range groups {
 		count := map[*StoredWork]int{}
 		for _, w := range byKey[g.name.Key] {
 			same := works.Join([]works.Name{g.name, w.Name})
-			if same[0] == same[1] && (w.Name.Year == g.name.Year || !hasNames[w.ID] && len(byKey[g.name.Key]) == 1) {
+			if same[0] == same[1] && (w.Name.Year == g.name.Year || (!hasNames[w.ID] && len(byKey[g.name.Key]) == 1)) {
 				count[w] = 0
 			}
 		}

@@ -163,14 +163,14 @@ func (s *namesakes) idsOf(v *workFile) (ids teleplay.ProviderIDs) {
 	var own, shared []*workFile
 	for _, n := range s.nfos {
 		switch of := slices.IndexFunc(s.videos, func(o *workFile) bool { return o.id == n.of }); {
-		case n.name != v.name || n.member != 0 && n.member != v.member:
+		case n.name != v.name || (n.member != 0 && n.member != v.member):
 		case n.of == v.id:
 			own = append(own, n)
 		case of >= 0:
 			if o := s.videos[of]; o.role == teleplay.RolePart && v.role == o.role && o.label == v.label && s.units[o.folder].unit == place.unit {
 				shared = append(shared, n)
 			}
-		case s.units[n.folder].unit == place.unit || v.name.Kind == teleplay.WorkSeries && slices.Contains(place.chain, n.folder):
+		case s.units[n.folder].unit == place.unit || (v.name.Kind == teleplay.WorkSeries && slices.Contains(place.chain, n.folder)):
 			shared = append(shared, n)
 		}
 	}

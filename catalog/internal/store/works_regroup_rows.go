@@ -321,7 +321,7 @@ func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 func (j *workJoiner) writeWork(w *StoredWork, names map[works.Name]bool) error {
 	next, n := &w.next, w.next.Name
 	next.matched, next.added = sortedFound(next.matched), cmp.Or(next.added, w.added)
-	if n.Key != w.Name.Key || w.Name.Year != 0 && n.Year != w.Name.Year { // a later version will have the former name
+	if n.Key != w.Name.Key || (w.Name.Year != 0 && n.Year != w.Name.Year) { // a later version will have the former name
 		if err := j.t.AgesOf(j.owner).remember([]int32{w.ID}, nil); err != nil {
 			return err
 		}

@@ -57,7 +57,7 @@ func (ts Tasks) AddDetected(ctx context.Context, f teleplay.File, found teleplay
 // any.
 func withDetected(f teleplay.File, found teleplay.Detected) (_ teleplay.File, changed bool) {
 	kind := kindOfType(found.MIME)
-	if kind != "" && kindOfType(f.MIME) == "" && filetype.LacksExtension(f.Name) || kind == f.Kind && found.MIME != f.MIME {
+	if (kind != "" && kindOfType(f.MIME) == "" && filetype.LacksExtension(f.Name)) || (kind == f.Kind && found.MIME != f.MIME) {
 		f.MIME, f.Kind, changed = found.MIME, kind, true
 	}
 	if f.Duration == 0 && found.Duration > 0 && (f.Kind == teleplay.Video || f.Kind == teleplay.Audio) {

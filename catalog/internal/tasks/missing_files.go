@@ -36,7 +36,7 @@ type storedPost struct {
 	segmented, missing bool // missing is set only for a segment
 }
 
-func (p storedPost) isMarked() bool { return p.missing || !p.segmented && !p.Missing.IsZero() }
+func (p storedPost) isMarked() bool { return p.missing || (!p.segmented && !p.Missing.IsZero()) }
 
 // storedPosts returns the posts that a condition for PostsWhere selects. Those of one file follow each other.
 func storedPosts(t *store.Tx, condition string, args ...any) ([]storedPost, error) {

@@ -115,7 +115,7 @@ func (tr *Tree) Newest(a Area, p Page) []Position {
 			if !p.ByTaken && f.LastAdded < r.floor {
 				return
 			}
-			if p.ByTaken && f.lastTaken < r.floor || f.count(p.Filter) == 0 {
+			if (p.ByTaken && f.lastTaken < r.floor) || f.count(p.Filter) == 0 {
 				continue
 			}
 			p.rank(f.files, &r)

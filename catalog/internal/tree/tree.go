@@ -97,7 +97,7 @@ func (tr *Tree) With(rows map[int32]*Row) *Tree {
 	var parents []int32
 	for id, r := range rows {
 		old := tr.folders.get(id)
-		if old == nil && r == nil || old != nil && r != nil && r.equal(old.Row) {
+		if (old == nil && r == nil) || (old != nil && r != nil && r.equal(old.Row)) {
 			continue
 		}
 		changed[id] = nil
@@ -179,7 +179,7 @@ func exchanged[T any](list, removed, added []T, compare func(a, b T) int) []T {
 	slices.SortFunc(added, compare)
 	all := make([]T, 0, len(list)-len(removed)+len(added))
 	for len(removed)+len(added) > 0 {
-		if len(added) == 0 || len(removed) > 0 && compare(removed[0], added[0]) <= 0 {
+		if len(added) == 0 || (len(removed) > 0 && compare(removed[0], added[0]) <= 0) {
 			at, _ := slices.BinarySearchFunc(list, removed[0], compare)
 			all, list, removed = append(all, list[:at]...), list[at+1:], removed[1:]
 		} else {

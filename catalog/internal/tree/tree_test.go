@@ -108,7 +108,7 @@ func TestTreeFollowsChanges(t *testing.T) {
 
 func (l library) newest(a Area, p Page, limits *Limits) (all []Position) {
 	for id, f := range l.files {
-		if f.In(p.Filter) && (l.folderOf[id] == a.Tops[0] || !a.Flat && l.isBelow(l.folderOf[id], a.Tops[0], limits)) {
+		if f.In(p.Filter) && (l.folderOf[id] == a.Tops[0] || (!a.Flat && l.isBelow(l.folderOf[id], a.Tops[0], limits))) {
 			all = append(all, Position{map[bool]int64{false: f.Added, true: f.Taken}[p.ByTaken], id})
 		}
 	}

@@ -62,7 +62,7 @@ func (s *sourcedUpload) fitSidecars(added teleplay.File) error {
 		}
 		mains := slices.DeleteFunc(slices.Clone(all), func(r relative) bool {
 			kind, _ := teleplay.KindByName(r.plain)
-			return r.dir != sidecar.dir || kind != teleplay.Image && kind != teleplay.Video
+			return r.dir != sidecar.dir || (kind != teleplay.Image && kind != teleplay.Video)
 		})
 		if len(mains) == 0 {
 			continue

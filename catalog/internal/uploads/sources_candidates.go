@@ -58,7 +58,7 @@ func (l *sourceLookup) findByContent(files []*sourceFile, moves moveSearch) erro
 		own := f.fullSource()
 		f.lookalikes = lookalikes[index[[2]any{f.client.Size, f.client.Fingerprint}]]
 		for _, c := range f.lookalikes {
-			if (c.Source == f.client.MovedFrom || c.Source == own && f.dir.folder(c.Folder) == nil) && f.client.MayBeMovedFrom(c) {
+			if (c.Source == f.client.MovedFrom || (c.Source == own && f.dir.folder(c.Folder) == nil)) && f.client.MayBeMovedFrom(c) {
 				f.candidates = append(f.candidates, c)
 			}
 		}
@@ -116,7 +116,7 @@ func (l *sourceLookup) findRecords(wanted [][]any, condition string, found func(
 		}
 		c.Visible = file.User != 0 && l.view.SeesFile(store.FileRef{ID: c.File, Owner: file.User, Folder: file.Folder})
 		c.OfOther = file.User != l.view.User
-		c.Sorted = file.Folder != c.Folder || file.Name != storedName(c.Source) && !hasUploadedName(file.Name, c.Source)
+		c.Sorted = file.Folder != c.Folder || (file.Name != storedName(c.Source) && !hasUploadedName(file.Name, c.Source))
 		found(i, c)
 		return none, nil
 	}, `SELECT `+sqldb.JSONInt(0)+`, s.path, s.folder_id, s.file_id, s.file_size, s.fingerprint, s.replaced, s.sent, s.login, s.local_path, s.modified,

@@ -242,7 +242,7 @@ func (s *sourceTree) choose(d *sourceDir, named, recorded map[nameIn][]folderNam
 	switch {
 	case d.given != nil && best.id != d.given.id: // the name leads to another folder than the client has chosen
 		d.folders, best, found = nil, s.seen(*d.given), true
-	case d.given == nil && (!found || best.owner != d.parent.target.owner && !slices.ContainsFunc(former, wasBest)):
+	case d.given == nil && (!found || (best.owner != d.parent.target.owner && !slices.ContainsFunc(former, wasBest))):
 		for _, r := range former {
 			if f, follow, err := s.follow(r); err != nil {
 				return err

@@ -49,7 +49,7 @@ func (l *sourceLookup) addRecord(r *sourceRecords, f *sourceFile) {
 		return
 	}
 	now.Login, now.Path, now.Modified, now.Hash = cmp.Or(now.Login, c.Login), cmp.Or(now.Path, c.Path), cmp.Or(now.Modified, c.Modified), c.Hash
-	if now != c.Original || c.Reread && f.client.Hash != "" {
+	if now != c.Original || (c.Reread && f.client.Hash != "") {
 		r.updates = append(r.updates, append(recordKey(l.view.User, c), now.Login, now.Path, now.Modified, f.fullSource(), f.client.Hash))
 	}
 }

@@ -114,7 +114,7 @@ func (r replacer) replace(id int32) error {
 		return err
 	}
 	f, err := t.OwnFile(r.user, r.file)
-	if err != nil || f.Name == old.Name && f.Folder == old.Folder {
+	if err != nil || (f.Name == old.Name && f.Folder == old.Folder) {
 		return err
 	}
 	return unlessRefused(t.ChangeFile(r.user, f, teleplay.FileChange{Name: &old.Name, Folder: &old.Folder}))

@@ -46,7 +46,7 @@ func lookUpUpload(t *store.Tx, u teleplay.ResumableUpload, c content) (*sourcedU
 	switch f := s.file; {
 	case f.dir == nil:
 		return nil, errSourceTooDeep
-	case s.repairs() && !f.OfOther, u.Replace && f.Replaceable() && (u.Confirmed || !file.IsOtherLogin(f.Candidate) && !f.Doubt.MeansOtherFile()):
+	case s.repairs() && !f.OfOther, u.Replace && f.Replaceable() && (u.Confirmed || (!file.IsOtherLogin(f.Candidate) && !f.Doubt.MeansOtherFile())):
 		s.old, err = t.OwnFile(u.User, f.Candidate.File)
 		return s, err
 	}
@@ -57,7 +57,7 @@ func lookUpUpload(t *store.Tx, u teleplay.ResumableUpload, c content) (*sourcedU
 // repairs reports whether the upload has the content of a missing file. For another person's file, only the hash proves that.
 func (s *sourcedUpload) repairs() bool {
 	f := s.file
-	return f.State == sources.Present && f.Missing && f.Found() && (!f.OfOther || f.Hash != "" && f.client.Hash != "")
+	return f.State == sources.Present && f.Missing && f.Found() && (!f.OfOther || (f.Hash != "" && f.client.Hash != ""))
 }
 
 // isSent reports whether the library has the file that the user has sent from this source with this fingerprint.

@@ -140,7 +140,7 @@ func makeRoomForUpload(t *store.Tx, user int32) error {
 
 func readUpload(t *store.Tx, user, id int32) (teleplay.ResumableUpload, error) {
 	u, err := scanUpload(t.Now)(t.Row(selectUpload+`AND id = $3`, user, sqldb.Time(t.Now), id))
-	if err != nil || u.File != 0 || u.Document.ID == 0 && !slices.ContainsFunc(u.Segments, waitsForPost) {
+	if err != nil || u.File != 0 || (u.Document.ID == 0 && !slices.ContainsFunc(u.Segments, waitsForPost)) {
 		return u, sqldb.MapNoRows(err, noUpload)
 	}
 	var c content

@@ -67,7 +67,7 @@ func (sq Sequences) AlbumSongs(ctx context.Context, user int32, key string) (alb
 			return err
 		}
 		w, songs, err := r.work(id)
-		if errors.Is(err, teleplay.ErrNotFound) || err == nil && w.Kind != teleplay.WorkAlbum {
+		if errors.Is(err, teleplay.ErrNotFound) || (err == nil && w.Kind != teleplay.WorkAlbum) {
 			return errNoAlbum
 		} else if err != nil {
 			return err

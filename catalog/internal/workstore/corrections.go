@@ -194,7 +194,7 @@ func (r corrector) places(c works.Correction, work int32, videos []correctedVide
 		last[key] = max(last[key], *n)
 	}
 	for i := range chosen {
-		if key, n := number(&chosen[i]); *n == 0 && (key.Role == teleplay.RolePart || store.IsEpisodeRole(key.Role) && c.Episode == nil) {
+		if key, n := number(&chosen[i]); *n == 0 && (key.Role == teleplay.RolePart || (store.IsEpisodeRole(key.Role) && c.Episode == nil)) {
 			last[key]++
 			*n = last[key]
 		}

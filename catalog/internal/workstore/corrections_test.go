@@ -204,7 +204,7 @@ func testChoicesAfterMerge(t *testing.T, tc *catalogtest.Catalog) {
 		}
 		merged := tc.WorkID(t, files[0])
 		const chosen = `SELECT count(*) FROM works w JOIN series_choices c ON c.work_id = w.id WHERE w.id = $1 AND w.age_chosen AND w.min_age = $2`
-		if merged == id || tc.StoredNumber(t, chosen, merged, 16) != 1 || c.trash && tc.StoredNumber(t, chosen, id, 16) != 1 {
+		if merged == id || tc.StoredNumber(t, chosen, merged, 16) != 1 || (c.trash && tc.StoredNumber(t, chosen, id, 16) != 1) {
 			t.Errorf("%+v: series %d, which was %d, lacks its choices, or the series in the trash does", c, merged, id)
 		}
 	}

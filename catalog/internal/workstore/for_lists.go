@@ -76,7 +76,7 @@ func Runs(t *store.Tx, v *store.View, ids []int32, o RunOptions) (map[int32][]Ru
 			if !slices.Contains(store.PlayableIDs(s), f.ID) {
 				f = s.choose(play)
 			}
-			if continues := f.Book || f.Role != teleplay.RoleSong && f.Part > 1; !continues || runs == nil {
+			if continues := f.Book || (f.Role != teleplay.RoleSong && f.Part > 1); !continues || runs == nil {
 				runs = append(runs, nil)
 			}
 			runs[len(runs)-1] = append(runs[len(runs)-1], f.ID)

@@ -96,7 +96,7 @@ func (c *rowCards) add(plays []progress.Play) error {
 	var works, singles []int32
 	for _, p := range plays {
 		works = append(works, p.Work)
-		if p.Work == 0 || p.Kind == progress.Film && c.row == nextUp {
+		if p.Work == 0 || (p.Kind == progress.Film && c.row == nextUp) {
 			singles = append(singles, p.File)
 		}
 	}
@@ -145,7 +145,7 @@ func (c *rowCards) sequel(f teleplay.File, p progress.Play) (int32, error) {
 		return 0, nil
 	}
 	next, err := c.next(f)
-	if err != nil || next == nil || next.IsStarted() || next.Progress != nil && next.Progress.Completed {
+	if err != nil || next == nil || next.IsStarted() || (next.Progress != nil && next.Progress.Completed) {
 		return 0, err
 	}
 	return next.ID, nil

@@ -125,7 +125,7 @@ func (r *itemReader) addChanges(c *libraryChanges, owner int32, old libraryStamp
 		below, err = r.idsInFolders(owner, now.folders.Subtree(now.folders.MovedFolders(old.folders)...))
 		c.files = append(c.files, below...)
 	}
-	c.tooMany = now.rows > old.rows && !rows.Complete || len(c.works)+len(c.files) > maxPatched
+	c.tooMany = (now.rows > old.rows && !rows.Complete) || len(c.works)+len(c.files) > maxPatched
 	return now, err
 }
 

@@ -151,7 +151,7 @@ func (r *itemReader) itemsOf(w *indexedWork) *workItems {
 
 // readSeenWorks prepares withWork, if the source has entries that lack the details of their works.
 func (r *itemReader) readSeenWorks() error {
-	if from := r.source; !r.query.NeedsWorks() || from.Folder == nil && from.Search == "" && from.Only == nil && from.Files == nil {
+	if from := r.source; !r.query.NeedsWorks() || (from.Folder == nil && from.Search == "" && from.Only == nil && from.Files == nil) {
 		return nil
 	}
 	r.seenWorks = map[int32]*indexedWork{}
@@ -306,7 +306,7 @@ func (r *itemReader) workWithMarks(plain *workItems) *workItems {
 	for i := range w.steps {
 		s := r.withMarks(&plain.steps[i])
 		w.steps[i], e.Played = *s, max(e.Played, s.Played)
-		e.Favorite = e.Favorite || s.Favorite && e.Type == items.Film
+		e.Favorite = e.Favorite || (s.Favorite && e.Type == items.Film)
 		if e.Type == items.Film {
 			e.ID, e.Files = w.steps[0].ID, append(e.Files, s.Files...)
 		}

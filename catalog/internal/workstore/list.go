@@ -61,7 +61,7 @@ func (c workCursor) String() string {
 
 // startOf returns the position after which the page of a query begins.
 func startOf(q works.Query) (c workCursor, err error) {
-	if q.Offset < 0 || q.Cursor != "" && (q.Offset > 0 || q.Sections) {
+	if q.Offset < 0 || (q.Cursor != "" && (q.Offset > 0 || q.Sections)) {
 		return c, teleplay.Fail(teleplay.ErrInvalid, "", "An offset and sections count from the start of a list. Ask for them without a cursor.")
 	}
 	if q.Cursor == "" {
@@ -74,7 +74,7 @@ func startOf(q works.Query) (c workCursor, err error) {
 		return c, err
 	}
 	b, err := base64.RawURLEncoding.DecodeString(q.Cursor)
-	if err != nil || json.Unmarshal(b, &c) != nil || workOrders[c.Sort] == nil || c.ID < 1 || q.OnePerArtist && c.Sort != "artist" {
+	if err != nil || json.Unmarshal(b, &c) != nil || workOrders[c.Sort] == nil || c.ID < 1 || (q.OnePerArtist && c.Sort != "artist") {
 		return c, browse.ErrBadCursor
 	}
 	return c, nil
@@ -124,7 +124,7 @@ func (r workReader) page(q works.Query, from workCursor) (page works.Page, err e
 		return page, err
 	}
 	groups := groupsOf(all, q.OnePerArtist)
-	if q.Sections || q.Offset > 0 && q.Unwatched {
+	if q.Sections || (q.Offset > 0 && q.Unwatched) {
 		whole, err := r.wholeList(groups, q.Unwatched)
 		if err != nil {
 			return page, err

@@ -85,7 +85,7 @@ func (l Lists) Details(ctx context.Context, user int32, files, workIDs []int32, 
 		all, isWanted := slices.Clone(files), func(id int32) bool { return slices.Contains(files, id) }
 		for _, w := range d.Outlines {
 			for i, s := range w.Steps {
-				if w.Kind == teleplay.WorkFilm && i == 0 || len(s.Files) > 1 && slices.ContainsFunc(s.Files, isWanted) {
+				if (w.Kind == teleplay.WorkFilm && i == 0) || (len(s.Files) > 1 && slices.ContainsFunc(s.Files, isWanted)) {
 					all = append(all, s.Files...)
 				}
 			}

@@ -37,7 +37,7 @@ func TestPartsOfSections(t *testing.T) {
 			}
 			next += p.Count
 		}
-		if len(parts) != want || want > 0 && next != len(all) {
+		if len(parts) != want || (want > 0 && next != len(all)) {
 			t.Errorf("%d works have %d parts up to %d, want %d parts", count, len(parts), next, want)
 		}
 	}

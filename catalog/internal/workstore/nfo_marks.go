@@ -154,7 +154,7 @@ func (f nfoFile) describes(videos []store.Playable) (ids []int32) {
 	for _, v := range videos {
 		isFilm := v.Role == teleplay.RoleVersion || v.Role == teleplay.RolePart
 		isOtherPart := own.Part > 0 && v.Part > 0 && v.Role == own.Role && v.Season == own.Season && v.Episode == own.Episode
-		if v.Role != teleplay.RoleSong && (v.ID == f.of || isOtherPart || f.of == 0 && isFilm) {
+		if v.Role != teleplay.RoleSong && (v.ID == f.of || isOtherPart || (f.of == 0 && isFilm)) {
 			ids = append(ids, v.ID)
 		}
 	}

@@ -115,7 +115,7 @@ func nextStep(files []store.Playable, played store.Playable, last progress.Play)
 	}
 	before, unfinished := all.playedLast(at), all.firstUnfinished(next)
 	// A second viewing continues with watched episodes. While new ones wait, a single repeated episode does not begin one.
-	repeats := last.Again && (unfinished < 0 || before >= 0 && before == at-1)
+	repeats := last.Again && (unfinished < 0 || (before >= 0 && before == at-1))
 	switch {
 	case next < len(all) && (repeats || played.Book):
 		return all[next], true

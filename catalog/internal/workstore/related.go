@@ -25,7 +25,7 @@ func (r workReader) selected(q works.Query, from workCursor, matches func(*index
 	case isRelated(q):
 		list, order, err := r.related(q, from)
 		list = slices.DeleteFunc(list, func(w *indexedWork) bool {
-			return q.Kind != "" && w.kind != q.Kind || !matches(w) || from.ID != 0 && order(w).compare(from.workPosition) <= 0
+			return (q.Kind != "" && w.kind != q.Kind) || !matches(w) || (from.ID != 0 && order(w).compare(from.workPosition) <= 0)
 		})
 		return lazilySorted(list, order), order, err
 	case q.Search != "" && from.Ranked:

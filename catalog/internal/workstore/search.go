@@ -69,7 +69,7 @@ func (s workSieve) sift(list *sortedWorks) (left []*indexedWork) {
 		}
 	})
 	for i := range list.sketched {
-		if w := &list.sketched[i]; s.words.Passes(&w.sketch) || len(s.byContent) > 0 && s.byContent[w.id] {
+		if w := &list.sketched[i]; s.words.Passes(&w.sketch) || (len(s.byContent) > 0 && s.byContent[w.id]) {
 			left = append(left, list.works[i])
 		}
 	}

@@ -51,7 +51,7 @@ func (r Request) IsUnencrypted() bool {
 		return false
 	}
 	// A proxy that is not trusted counts as the client, unless it says itself that a public address has used plain HTTP.
-	return r.isPublic(r.Client) || !r.Named && slices.Contains(r.values("X-Forwarded-Proto"), "http") && r.isPublic(r.LastHop())
+	return r.isPublic(r.Client) || (!r.Named && slices.Contains(r.values("X-Forwarded-Proto"), "http") && r.isPublic(r.LastHop()))
 }
 
 // LastHop returns the address from which the nearest proxy says that it has got the request, or the zero Addr.

@@ -161,7 +161,7 @@ func TestFinderFollowsTheFiles(t *testing.T) {
 	want := func(text string) {
 		t.Helper()
 		for range 2 {
-			if f, err := finder.Find(); err == nil && f.Version != text || err != nil && (f != nil || err.Error() != text) {
+			if f, err := finder.Find(); (err == nil && f.Version != text) || (err != nil && (f != nil || err.Error() != text)) {
 				t.Fatalf("found %v with the error %v, want %q", f != nil, err, text)
 			}
 		}

@@ -106,7 +106,7 @@ func checkBody(t *testing.T, body []byte) {
 func checkPath(t *testing.T, escaped string) {
 	names, err := parsePath(escaped)
 	again, _ := parsePath(strings.TrimPrefix(href(names), prefix))
-	if err != nil && !errors.Is(err, teleplay.ErrInvalid) || !slices.Equal(names, again) ||
+	if (err != nil && !errors.Is(err, teleplay.ErrInvalid)) || !slices.Equal(names, again) ||
 		slices.Contains(names, "..") || strings.ContainsAny(href(names), ` <>&"'+;?#`) {
 		t.Fatalf("%q is %q, %v, and then %q", escaped, names, err, again)
 	}

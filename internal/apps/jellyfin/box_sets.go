@@ -42,7 +42,7 @@ func (r reader) boxSetEntries(ctx context.Context, kind teleplay.WorkKind, q ite
 			all = append(all, &c.Entry)
 		}
 	}
-	if err != nil || q.Watched == nil && !q.SortsBy(items.ByPlayed, items.WatchedFirst, items.UnwatchedFirst) {
+	if err != nil || (q.Watched == nil && !q.SortsBy(items.ByPlayed, items.WatchedFirst, items.UnwatchedFirst)) {
 		return all, err
 	}
 	described, err := r.describeBriefly(ctx, mapped(all, itemOf))

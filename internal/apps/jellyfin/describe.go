@@ -233,7 +233,7 @@ func (d *describer) group(it access.Item, w works.Outline) (out item) {
 		return out
 	}
 	unwatched := slices.DeleteFunc(slices.Clone(steps), func(s works.Step) bool {
-		return s.Watched || s.Role == teleplay.RoleSpecial && it.Kind == kindWork && w.Episodes < len(steps)
+		return s.Watched || (s.Role == teleplay.RoleSpecial && it.Kind == kindWork && w.Episodes < len(steps))
 	})
 	out.UserData.UnplayedItemCount = new(len(unwatched))
 	return out
@@ -285,7 +285,7 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 	}
 	if w.ID != 0 {
 		e = e.withMarksOf([]works.Step{step})
-		e.work, e.favorite = &w.Work, e.favorite || e.kind == typeMovie && w.Favorite
+		e.work, e.favorite = &w.Work, e.favorite || (e.kind == typeMovie && w.Favorite)
 	}
 	out := d.newItem(e)
 	out.ParentID, out.CanDownload, out.Path, out.Width, out.Height = d.id(folderItem(f.Folder)), true, "/"+f.Name, f.Width, f.Height

@@ -93,7 +93,7 @@ func TestManualListsEachEmptyRouteOfJellyfin(t *testing.T) {
 	l, documented, empty := newFullLibrary(t), documentedEmptyRoutes(t), map[string]bool{}
 	for _, m := range jellyfin.Protocol(apitest.Channel).Mounts {
 		isForPlayers := m.Path == "/videos/activeencodings" || strings.HasSuffix(m.Path, ".m3u8")
-		if m.Effect != api.Reads || m.Login != api.ByAppToken && m.Login != api.AnyNode || m.Method == "HEAD" || isForPlayers {
+		if m.Effect != api.Reads || (m.Login != api.ByAppToken && m.Login != api.AnyNode) || m.Method == "HEAD" || isForPlayers {
 			continue // it changes something, sends a file, or belongs to a login
 		}
 		switch answers, hasResult := l.tryRoute(m); {

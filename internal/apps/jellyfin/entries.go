@@ -55,7 +55,7 @@ func mapped[T, U any](list []T, f func(T) U) []U {
 func workEntry(w works.Outline) entry {
 	e := entry{item: workItem(w.ID), kind: workTypes[w.Kind].work, name: items.WorkName(w.Title), work: &w.Work}.withMarksOf(w.Steps)
 	e.duration, e.favorite = w.Duration, w.Favorite
-	e.watched = w.Watched || w.Kind == teleplay.WorkAlbum && e.watched
+	e.watched = w.Watched || (w.Kind == teleplay.WorkAlbum && e.watched)
 	return e
 }
 

@@ -176,7 +176,7 @@ func (r reader) id(it access.Item) string { return r.keys.ItemID(r.viewer.Device
 
 func (r reader) parse(id string) (access.Item, error) {
 	it, ok := r.keys.ParseItemID(id)
-	if !ok || it.Kind == kindCollection && uint(it.Object) >= uint(len(collections)) {
+	if !ok || (it.Kind == kindCollection && uint(it.Object) >= uint(len(collections))) {
 		return it, teleplay.ErrNotFound
 	}
 	return it, nil

@@ -191,7 +191,7 @@ func listMusicGenres(ctx context.Context, q *request) (any, error) {
 // listLatest returns the newest works. A series stands for its new episodes, and an album for its songs.
 func listLatest(ctx context.Context, q *request) (any, error) {
 	s, err := q.selection()
-	if err != nil || s.parent != nil && s.parent.Kind == kindCollection && collections[s.parent.Object].kind == "" {
+	if err != nil || (s.parent != nil && s.parent.Kind == kindCollection && collections[s.parent.Object].kind == "") {
 		return []any{}, err // not []item, for which logUnsupported would report the unread filters
 	}
 	s.recursive = false
@@ -298,7 +298,7 @@ func nextEpisodes(ctx context.Context, q *request) ([]teleplay.File, error) {
 		return nil, err
 	}
 	w, err := q.reader.outline(ctx, series)
-	if err != nil || w.Watched && !w.OnHome {
+	if err != nil || (w.Watched && !w.OnHome) {
 		return nil, err
 	}
 	return []teleplay.File{w.Play}, nil

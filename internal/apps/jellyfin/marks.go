@@ -49,7 +49,7 @@ func (s *server) savePosition(ctx context.Context, q *request, paused bool) erro
 		return err
 	}
 	at := position{file, update.Position}
-	if update.Position == 0 || paused && s.saved.Get(q.Viewer.Session) == at {
+	if update.Position == 0 || (paused && s.saved.Get(q.Viewer.Session) == at) {
 		_, err = q.Editor.KeepAlive(ctx, q.Site(), file, update)
 	} else if _, err = q.Editor.SaveProgress(ctx, q.Site(), file, update); err == nil {
 		s.saved.Put(q.Viewer.Session, at)
@@ -75,7 +75,7 @@ var errNoSuchMark = teleplay.Fail(teleplay.ErrInvalid, "", "This kind of item ca
 // mark marks the files of the item in the path, and returns its marks.
 func (q *request) mark(ctx context.Context, m teleplay.Marks) (any, error) {
 	it, err := q.describeItem(ctx, false)
-	if err == nil && (m.Watched != nil && len(it.watched) == 0 || m.Favorite != nil && *m.Favorite && len(it.favorite) == 0) {
+	if err == nil && ((m.Watched != nil && len(it.watched) == 0) || (m.Favorite != nil && *m.Favorite && len(it.favorite) == 0)) {
 		err = errNoSuchMark
 	}
 	if err == nil && m.Watched != nil {
@@ -118,7 +118,7 @@ func setUserData(ctx context.Context, q *request) (any, error) {
 		m.Favorite = new(q.flag("isfavorite", false))
 	}
 	start := q.seconds("playbackpositionticks")
-	if played := q.flag("played", false); played || q.has("played") && start == 0 {
+	if played := q.flag("played", false); played || (q.has("played") && start == 0) {
 		m.Watched = &played
 	}
 	if q.invalid != nil {

@@ -67,7 +67,7 @@ func playByTicket(ctx context.Context, q *request) (any, error) {
 		}
 	}
 	c.wish.Audio, c.wish.Subtitle, c.subtitles = audioOf(c.facts, planned), playback.None, playback.None
-	if len(c.facts.Video) == 0 || c.wish.Audio == playback.None && planned.Audio != playback.None {
+	if len(c.facts.Video) == 0 || (c.wish.Audio == playback.None && planned.Audio != playback.None) {
 		return nil, errNotConverted
 	}
 	c.chooseNamedTracks(q.parameters, false)
@@ -104,7 +104,7 @@ func sourceOfTicket(ctx context.Context, q *request) (source, error) {
 // audioOf returns the number that the sound of a version has in the facts, or playback.None.
 func audioOf(f facts.Facts, v playback.Version) int {
 	for n, t := range f.Audio {
-		if t.File == v.AudioFile && (t.File == 0 && n == v.Audio || t.File != 0 && t.Number == v.Audio) {
+		if t.File == v.AudioFile && ((t.File == 0 && n == v.Audio) || (t.File != 0 && t.Number == v.Audio)) {
 			return n
 		}
 	}
@@ -127,7 +127,7 @@ func closestVersion(f facts.Facts, planned playback.Version, versions []playback
 		return f.Audio[is].Codec == f.Audio[was].Codec && f.Audio[is].Channels <= f.Audio[was].Channels
 	}
 	versions = slices.DeleteFunc(versions, func(v playback.Version) bool {
-		return v.TS != planned.TS || !soundFits(v) || v.Height != planned.Height && (planned.Height != 0 || v.Burn == playback.None)
+		return v.TS != planned.TS || !soundFits(v) || (v.Height != planned.Height && (planned.Height != 0 || v.Burn == playback.None))
 	})
 	if len(versions) == 0 {
 		return &planned

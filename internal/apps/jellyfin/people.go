@@ -78,7 +78,7 @@ func (q *request) addPeople(ctx context.Context, out *items.Query) error {
 		return !q.lists("excludepersontypes", personTypes[job]) && (!q.has("persontypes") || q.lists("persontypes", personTypes[job]))
 	}
 	actors, directors := wants(works.Actor), wants(works.Director)
-	out.Credit = func(c items.Credit) bool { return c.IsDirector && directors || !c.IsDirector && actors }
+	out.Credit = func(c items.Credit) bool { return (c.IsDirector && directors) || (!c.IsDirector && actors) }
 	wanted := q.reader.parseAll(q.words("personids"))
 	if q.has("person") {
 		wanted = append(wanted, personItem(q.text("person")))

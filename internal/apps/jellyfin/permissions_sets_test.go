@@ -37,7 +37,7 @@ func TestPermissionsOfJellyfinSetsAndPeople(t *testing.T) {
 				for _, c := range jellyfinCalls(app, m, ids[name]) {
 					got := answerTo(srv, c)
 					mustFail := strings.HasPrefix(m.Path, "/playlists/") || m.Path == "/items/{id}"
-					if strings.Contains(got, "Horror") || strings.Contains(got, "Secret list") || mustFail && !strings.HasPrefix(got, "404") {
+					if strings.Contains(got, "Horror") || strings.Contains(got, "Secret list") || (mustFail && !strings.HasPrefix(got, "404")) {
 						t.Errorf("%s %s for %s gives %.300s", m.Method, m.Path, name, got)
 					}
 				}

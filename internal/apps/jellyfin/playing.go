@@ -155,7 +155,7 @@ func (p player) deviceRequest(c course) device.Request {
 		NoDirect:    !q.flag("enabledirectplay", true),
 		NoSoundCopy: !q.flag("allowaudiostreamcopy", true),
 	}
-	r.NoPictureCopy = !q.flag("allowvideostreamcopy", true) || r.NoDirect && !q.flag("enabledirectstream", true)
+	r.NoPictureCopy = !q.flag("allowvideostreamcopy", true) || (r.NoDirect && !q.flag("enabledirectstream", true))
 	if q.flag("enabletranscoding", true) {
 		r.Converters = q.Converters()
 	}

@@ -30,7 +30,7 @@ func (q *request) selection() (s selection, err error) {
 	if len(s.search) > maxSearch {
 		return s, badRequest("A search may have at most %d bytes.", maxSearch)
 	}
-	s.namesTypes = q.has("includeitemtypes") || q.has("mediatypes") && s.recursive
+	s.namesTypes = q.has("includeitemtypes") || (q.has("mediatypes") && s.recursive)
 	s.parent, err = q.parent()
 	return s, err
 }
@@ -101,7 +101,7 @@ func (r reader) find(ctx context.Context, s selection, q items.Query) (items.Pag
 	}
 	switch {
 	case from.Folder != nil:
-		from.Recursive = s.search != "" || s.recursive && !(s.namesTypes && s.types.Has(items.Folder))
+		from.Recursive = s.search != "" || (s.recursive && !(s.namesTypes && s.types.Has(items.Folder)))
 		from.Photos = s.namesTypes && !s.types.Has(items.Film|items.Episode|items.Song)
 	case s.namesTypes:
 	case s.recursive:
@@ -187,7 +187,7 @@ func (q *request) addMarks(out *items.Query) {
 	} else if folder != nil {
 		out.Types &^= items.Groups
 	}
-	if missing := q.wantedMark("ismissing", ""); q.wantsNoFiles() || missing != nil && *missing {
+	if missing := q.wantedMark("ismissing", ""); q.wantsNoFiles() || (missing != nil && *missing) {
 		out.Types = 0
 	}
 	if q.lists("filters", "isfavoriteorlikes") || q.lists("filters", "likes") {

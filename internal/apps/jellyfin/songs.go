@@ -162,7 +162,7 @@ func sendSongPlaylist(ctx context.Context, q *request) (any, error) {
 // sendSongAs sends a song in the first possible of some formats; nil = in any. The file itself serves if it is that already.
 func (q *request) sendSongAs(ctx context.Context, targets []device.Formats) (any, error) {
 	r, p := q.songRequest(), device.Profile{TranscodingProfiles: targets, DirectPlayProfiles: targets}
-	r.NoDirect = q.seconds("starttimeticks") > 0 || targets != nil && targets[0].Protocol == "hls"
+	r.NoDirect = q.seconds("starttimeticks") > 0 || (targets != nil && targets[0].Protocol == "hls")
 	r.WishForFile = true
 	if targets == nil {
 		if !r.NoDirect && r.Limits.And(r.Wish) == (playback.SongLimits{}) {

@@ -231,7 +231,7 @@ func (a jellyfinApp) wantMix(path, first, want string) {
 	for _, it := range a.items(path) {
 		names = append(names, it.Name)
 	}
-	if strings.Join(slices.Sorted(slices.Values(names)), " ") != want || want != "" && !strings.Contains(first, names[0]) {
+	if strings.Join(slices.Sorted(slices.Values(names)), " ") != want || (want != "" && !strings.Contains(first, names[0])) {
 		a.T.Errorf("%s lists %v, want %q with one of %q first", path, names, want, first)
 	}
 }

@@ -144,7 +144,7 @@ func (c *course) hideUnusableSubtitles(streams []mediaStream, p *device.Profile,
 				r.Burn, _ = c.subtitleAt(index)
 			}
 			v := p.Decide(r).Version
-			works[method] = v != nil && (v.Burn != playback.None || method == deliverInPlaylist && p.TakesHLS())
+			works[method] = v != nil && (v.Burn != playback.None || (method == deliverInPlaylist && p.TakesHLS()))
 		}
 		if stream.Type != "Subtitle" || works[method] {
 			continue

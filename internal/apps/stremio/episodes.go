@@ -57,7 +57,7 @@ func episodesOf(steps []works.Step) (all []episode) {
 func filesOf(ref episodeRef, steps []works.Step) (files []int32) {
 	for _, e := range episodesOf(steps) {
 		hasNumber := e.isNumbered && e.ref.season == ref.season && ref.number >= e.Episode && ref.number <= max(e.Episode, e.LastEpisode)
-		if ref.file == 0 && hasNumber || slices.Contains(e.Files, ref.file) {
+		if (ref.file == 0 && hasNumber) || slices.Contains(e.Files, ref.file) {
 			files = append(files, e.Files...)
 		}
 	}

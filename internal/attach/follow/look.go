@@ -37,7 +37,7 @@ func (s *schedule) look(ctx context.Context, c attach.Followed, p *plan) error {
 		return err
 	}
 	p.looked, p.glanced, p.allowed, p.doubted = time.Now(), time.Now(), c.Allowed, false
-	if !readable || c.PTS == 0 && c.IsScanning() {
+	if !readable || (c.PTS == 0 && c.IsScanning()) {
 		p.lookAgain = false
 		return nil
 	}
@@ -45,7 +45,7 @@ func (s *schedule) look(ctx context.Context, c attach.Followed, p *plan) error {
 		return s.o.Catalog.Rescan(ctx, c.User, c.ID)
 	}
 	more, err := s.readChanges(ctx, c, p)
-	p.lookAgain = more || err != nil && !errors.Is(err, attach.ErrNoAccess)
+	p.lookAgain = more || (err != nil && !errors.Is(err, attach.ErrNoAccess))
 	switch {
 	case errors.Is(err, attach.ErrNoAccess):
 		c.Refusal = "" // checkAccess has stored that

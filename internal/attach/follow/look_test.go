@@ -49,7 +49,7 @@ func TestLostAccess(t *testing.T) {
 		"role":       {attach.NoAccess, func(f *fixture, _ bool) { f.tg.set(func() { f.films.admins[0] ^= 8 }) }},
 		"library": {attach.NoAccess, func(f *fixture, lost bool) {
 			f.stop()
-			f.options.Allowed = func(account int64) bool { return account == 2 || account == 1 && !lost }
+			f.options.Allowed = func(account int64) bool { return account == 2 || (account == 1 && !lost) }
 			f.start()
 		}},
 	} {

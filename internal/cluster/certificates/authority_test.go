@@ -26,7 +26,7 @@ var home = netip.MustParseAddr("127.0.0.1")
 
 func wantText(t *testing.T, got any, want string) {
 	t.Helper()
-	if text := fmt.Sprint(got); !strings.Contains(text, want) || want == "" && text != "" {
+	if text := fmt.Sprint(got); !strings.Contains(text, want) || (want == "" && text != "") {
 		t.Fatalf("got %q, want %q", text, want)
 	}
 }

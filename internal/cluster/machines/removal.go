@@ -144,7 +144,7 @@ func (s *Service) remove(ctx context.Context, r removalRequest) (RemovalState, e
 			}
 		}
 	}
-	if found := s.lastRemoval(); found.Lost > int(r.MayLose) || found.Silent && !r.Silent {
+	if found := s.lastRemoval(); found.Lost > int(r.MayLose) || (found.Silent && !r.Silent) {
 		return WouldLose, nil
 	}
 	if inventory.IsNodeID(r.ID) { // a lost disk knows no secret

@@ -55,7 +55,7 @@ func isVPN(i net.Interface, a netip.Addr) bool {
 		return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(i.Name, p) })
 	}
 	noKind := i.Flags&^net.FlagRunning == net.FlagUp
-	tunnel := (i.Flags&net.FlagPointToPoint != 0 || noKind) && !named("ppp", "ww", "rmnet", "tunl", "Cellular") || named("zt", "ZeroTier")
+	tunnel := ((i.Flags&net.FlagPointToPoint != 0 || noKind) && !named("ppp", "ww", "rmnet", "tunl", "Cellular")) || named("zt", "ZeroTier")
 	return tunnel && i.Flags&net.FlagUp != 0 && a.Is4() && (a.IsPrivate() || sharedRange.Contains(a))
 }
 

@@ -64,7 +64,7 @@ func Parse(text string) (map[string]string, []Problem) {
 			continue
 		}
 		m := setting.FindStringSubmatch(line)
-		if m == nil || m[2] == ":" && strings.HasPrefix(m[3], "//") {
+		if m == nil || (m[2] == ":" && strings.HasPrefix(m[3], "//")) {
 			problems = append(problems, Problem{
 				Line: number,
 				Name: settingName(longName.FindString(line)),
@@ -174,7 +174,7 @@ func (f file) replace(v value) string {
 			return unescape(part, m[1], v.quote)
 		}
 		_, set := f[m[2]+m[3]]
-		if other := f.resolve(m[2] + m[3]); other != "" || set && (part == v.text || !strings.HasPrefix(v.text, part)) {
+		if other := f.resolve(m[2] + m[3]); other != "" || (set && (part == v.text || !strings.HasPrefix(v.text, part))) {
 			return other
 		}
 		return part

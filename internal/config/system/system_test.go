@@ -109,7 +109,7 @@ func TestAClientThatLeavesIsNoticed(t *testing.T) {
 
 func TestFactsOfTheMachine(t *testing.T) {
 	free := check.Must(FreeSpace(t.TempDir()))(t)
-	if free < 1<<20 || MaxOpenFiles() < 64 || runtime.GOOS != "linux" && (Memory() < 1<<29 || Memory() > 1<<45) {
+	if free < 1<<20 || MaxOpenFiles() < 64 || (runtime.GOOS != "linux" && (Memory() < 1<<29 || Memory() > 1<<45)) {
 		t.Errorf("%d bytes are free, %d files may be open, and the memory has %d bytes", free, MaxOpenFiles(), Memory())
 	}
 	if _, err := FreeSpace(filepath.Join(t.TempDir(), "missing")); err == nil {

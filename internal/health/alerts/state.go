@@ -140,7 +140,7 @@ func (r Record) seen(list []Problem, now time.Time) Record {
 	if !r.Lasts {
 		r.Lasts, r.Since, r.Text = true, now, list[0].Text
 	}
-	r.Nodes, r.Expires, r.Told = nil, time.Time{}, r.Told || list[0].Told && now.Sub(r.Since) >= r.Patience
+	r.Nodes, r.Expires, r.Told = nil, time.Time{}, r.Told || (list[0].Told && now.Sub(r.Since) >= r.Patience)
 	for _, p := range list {
 		r.Nodes = append(r.Nodes, p.Node)
 	}

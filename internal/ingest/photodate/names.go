@@ -21,7 +21,7 @@ var copyNumber = regexp.MustCompile(`\(\d+\)$`)
 
 // IsSidecar reports whether a file with this name and size may be a sidecar. Downloaders of videos write the ".info.json" files.
 func IsSidecar(name string, size int64) bool {
-	return hasExtension(name, ".xmp") && size <= MaxSize || hasExtension(name, ".json") && size <= maxTakeoutSize && !hasExtension(stemOf(name), ".info")
+	return (hasExtension(name, ".xmp") && size <= MaxSize) || (hasExtension(name, ".json") && size <= maxTakeoutSize && !hasExtension(stemOf(name), ".info"))
 }
 
 // Corrects reports whether the date of a source replaces a photo's own date. People correct dates with programs that write XMP.

@@ -74,13 +74,13 @@ func Parse(name string) (n Name, ok bool) {
 // of a name that it cuts, so two episodes may then have pieces with the same names.
 func (n Name) hasType() bool {
 	_, known := teleplay.KindByName(n.Whole)
-	return n.scheme == rclone || known || path.Ext(n.Whole) != "" && title.IsSplitFile(n.Whole+".1")
+	return n.scheme == rclone || known || (path.Ext(n.Whole) != "" && title.IsSplitFile(n.Whole+".1"))
 }
 
 // IsPiece reports whether a name alone shows that its file is a piece of a file or of an archive.
 func IsPiece(name string) bool {
 	n, ok := Parse(name)
-	return title.IsSplitFile(name) || ok && n.hasType() && n.scheme != letters
+	return title.IsSplitFile(name) || (ok && n.hasType() && n.scheme != letters)
 }
 
 // SameSet reports whether two pieces have the same name except for their numbers.

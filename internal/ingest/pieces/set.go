@@ -52,7 +52,7 @@ func SetOf(n Name, files []teleplay.File) Set {
 			s.State = Doubled
 			return s
 		}
-		uneven = uneven || f.Size <= 0 || i < len(s.Files)-1 && f.Size != first.Size
+		uneven = uneven || f.Size <= 0 || (i < len(s.Files)-1 && f.Size != first.Size)
 		equal = equal && f.Size > 0 && (f.Size == first.Size || f.Size == first.Size-1)
 		total += f.Size
 	}

@@ -20,7 +20,7 @@ type answer struct {
 // if the library does not know the document, as after an import.
 func (b *Book) Document(ctx context.Context, post int32, ask func(context.Context, int32) (int64, error)) int64 {
 	last, asked := b.answers.Lookup(post)
-	if last.document != 0 || asked && time.Since(last.at) < unknownTime {
+	if last.document != 0 || (asked && time.Since(last.at) < unknownTime) {
 		return last.document
 	}
 	document, err := ask(ctx, post)

@@ -88,7 +88,7 @@ func (r *Rounds) work(ctx context.Context) error {
 func (r *Rounds) compareFrom(ctx context.Context, first int32) (next int32, err error) {
 	var suspects []int32
 	next = first
-	for requests := 0; next != 0 && (requests == 0 || len(suspects) > 0 && requests < maxUnconfirmed); requests++ {
+	for requests := 0; next != 0 && (requests == 0 || (len(suspects) > 0 && requests < maxUnconfirmed)); requests++ {
 		ids, err := r.library.PostsFrom(ctx, next, postsPerRequest)
 		if err != nil {
 			return 0, err

@@ -152,7 +152,7 @@ func TestNoticeFitsIntoOneMessage(t *testing.T) {
 	for _, l := range append(languages.All(), nil, textstest.Language()) {
 		text := noticeText(l, slices.Repeat([]string{strings.Repeat("🎬", 255)}, namesInNotice), 100_000)
 		others := l.Plural(99_990, "and {count} more", "and {count} more")
-		if n := len(utf16.Encode([]rune(text))); n > 4096 || !strings.Contains(text, others) || l == nil && !strings.Contains(text, "teleplay upload") {
+		if n := len(utf16.Encode([]rune(text))); n > 4096 || !strings.Contains(text, others) || (l == nil && !strings.Contains(text, "teleplay upload")) {
 			t.Errorf("the notice in %s has %d characters: %s", l.Tag(), n, text)
 		}
 	}

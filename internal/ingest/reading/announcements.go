@@ -31,7 +31,7 @@ func (c *Channel) findAnnouncement(i int) (a announcement) {
 	}
 	numbered := p.own.episode > 0 || p.own.number > 0
 	divided := false
-	for k := i - 1; k >= 0 && (!a.isComplete() || p.caption.shared && c.Posts[k].Album == p.Album); k-- {
+	for k := i - 1; k >= 0 && (!a.isComplete() || (p.caption.shared && c.Posts[k].Album == p.Album)); k-- {
 		o := c.at(k)
 		if !numbered && c.Posts[k+1].Date.Sub(o.Date) > maxPause {
 			break
@@ -39,7 +39,7 @@ func (c *Channel) findAnnouncement(i int) (a announcement) {
 		switch {
 		case o.Kind == Divider:
 			divided = true
-		case o.Kind == Companion, o.IsPiece && o.Name == c.at(k+1).Name, o.Kind == Video && (o.own.trailer || o.own.advert && !o.own.series):
+		case o.Kind == Companion, o.IsPiece && o.Name == c.at(k+1).Name, o.Kind == Video && (o.own.trailer || (o.own.advert && !o.own.series)):
 		case o.Kind == Other, o.caption.upcoming && !numbered, o.Kind == Video && divided && !numbered && !a.series:
 			return a
 		case o.Kind != Video:
@@ -49,12 +49,12 @@ func (c *Channel) findAnnouncement(i int) (a announcement) {
 			divided = true
 		case a.title != "" && !o.inAlbumOf(p):
 			return a
-		case o.own.title == "" || o.own.sameTitle(p.own) || o.caption.shared && o.inAlbumOf(p):
+		case o.own.title == "" || o.own.sameTitle(p.own) || (o.caption.shared && o.inAlbumOf(p)):
 			if !a.series || o.inAlbumOf(p) {
 				a.earlier = append(a.earlier, o)
 			}
 		default:
-			if p.continues(o) || o.own.episode > 0 && a.episode > o.own.episode {
+			if p.continues(o) || (o.own.episode > 0 && a.episode > o.own.episode) {
 				a.add(o.own.ofWork(), p)
 			}
 			return a
@@ -64,12 +64,12 @@ func (c *Channel) findAnnouncement(i int) (a announcement) {
 }
 
 // isComplete is false for a text such as "Enjoy, friends", before which the real announcement may stand.
-func (a announcement) isComplete() bool { return a.isSure() || a.title != "" && a.year > 0 }
+func (a announcement) isComplete() bool { return a.isSure() || (a.title != "" && a.year > 0) }
 
 // add takes what an earlier text says. A text such as "Season 2" leaves the title to a still earlier one.
 func (a *announcement) add(text claim, p *post) {
 	isSmallTalk := !text.isSure() && text.title != "" && !text.sameTitle(p.own) && (lowerWords(text.title) > 1 || text.chatty)
-	if a.title != "" && !text.isSure() || text.upcoming || text.advert || isSmallTalk {
+	if (a.title != "" && !text.isSure()) || text.upcoming || text.advert || isSmallTalk {
 		return
 	}
 	a.title, a.otherTitle, a.rank = text.title, text.otherTitle, text.rank
@@ -83,7 +83,7 @@ func (p *post) continues(o *post) bool {
 	case own.title != "" || !other.isSure(), p.name.tagged && p.name.episodeTitle != "": // that may be its series
 		return false
 	case other.episode > 0:
-		return own.episode >= other.episode || own.season > other.season || own.number > other.episode && o.name.number > 0
+		return own.episode >= other.episode || own.season > other.season || (own.number > other.episode && o.name.number > 0)
 	}
 	return own.episode == 0 && o.name.title == "" && (!agree(own.resolution, other.resolution) || own.part > other.part)
 }
@@ -113,7 +113,7 @@ func (c *Channel) announced(i int) claim {
 		if told.season > 1 && own.title != "" {
 			told.year = own.year // the year of a later season would begin another series
 		}
-	case own.number > 0 && (a.episode == 0 || a.lastEpisode > 0) && (told.series || a.title != "" && c.isInList(i)):
+	case own.number > 0 && (a.episode == 0 || a.lastEpisode > 0) && (told.series || (a.title != "" && c.isInList(i))):
 		told.episode = own.number
 	case a.season > 0 || a.episode > 0:
 		if p.name.year == 0 {
@@ -149,7 +149,7 @@ func (a announcement) episodeOf(p *post) int {
 func (p *post) isVersionOf(o *post) bool {
 	const tolerance = 60 // seconds
 	a, b := p.Media.Duration, o.Media.Duration
-	return p.own.part > 0 || p.own.resolution > 0 || !p.name.fromCamera && (a == 0 || b == 0 || math.Abs(a-b) <= tolerance)
+	return p.own.part > 0 || p.own.resolution > 0 || (!p.name.fromCamera && (a == 0 || b == 0 || math.Abs(a-b) <= tolerance))
 }
 
 // isInList reports whether a neighbour of the video i has the number before or after its own.

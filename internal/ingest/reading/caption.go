@@ -42,15 +42,15 @@ func readCaption(text string, t tags) claim {
 	c := r.bestTitle()
 	c.fill(r.facts)
 	c.otherTitle = cmp.Or(c.otherTitle, r.facts.otherTitle)
-	c.chatty = (c.chatty || r.facts.chatty && c.rank < formal) && !c.published && c.episode == 0
+	c.chatty = (c.chatty || (r.facts.chatty && c.rank < formal)) && !c.published && c.episode == 0
 	hasFilmSign := strings.ContainsAny(text, filmSigns) && !c.chatty && !r.facts.advert
 	isRelease := c.year > 0 && (c.resolution > 0 || strings.ContainsAny(text, "@🎥"))
 	c.published = c.published || hasFilmSign || isRelease
-	c.series = c.series || strings.Contains(text, "📺") && c.year == 0
+	c.series = c.series || (strings.Contains(text, "📺") && c.year == 0)
 	if c.advert = r.facts.advert && !c.isSure(); c.advert && c.year == 0 {
 		c.title = ""
 	}
-	c.upcoming = r.facts.upcoming && (c.title == "" || r.pending == otherWorkLabel && !r.inPlot)
+	c.upcoming = r.facts.upcoming && (c.title == "" || (r.pending == otherWorkLabel && !r.inPlot))
 	return c
 }
 
@@ -69,7 +69,7 @@ func (r *captionReader) readLine(line string) {
 		}
 		r.facts.series = r.facts.series || count(strings.TrimSuffix(phrase, value), seriesWords) > 0
 		switch {
-		case l == otherWorkLabel || l != titleLabel && hasPhrase(phrase, otherWorkPhrases):
+		case l == otherWorkLabel || (l != titleLabel && hasPhrase(phrase, otherWorkPhrases)):
 			r.facts.upcoming = r.facts.upcoming || count(phrase, soonWords) > 0
 			if i == len(phrases)-1 && (value == "" || strings.HasSuffix(phrase, ":")) && !r.linked {
 				r.pending, r.inPlot = otherWorkLabel, !isOnly(phrase, soonWords)
@@ -80,7 +80,7 @@ func (r *captionReader) readLine(line string) {
 		case l != noLabel && value == "":
 			r.pending = l
 			isBanner := l != plotLabel && !labelEnd.MatchString(phrase+" ") && (i == len(phrases)-1 || count(phrase, bannerWords) > 1)
-			if isBanner || r.isInMenu() || r.linked && i == len(phrases)-1 {
+			if isBanner || r.isInMenu() || (r.linked && i == len(phrases)-1) {
 				r.pending = noLabel
 			}
 		case l == noLabel && r.pending == noLabel && last >= factLabel && !strings.ContainsAny(phrase, "0123456789"):
@@ -92,7 +92,7 @@ func (r *captionReader) readLine(line string) {
 			}
 			episode := r.facts.episode
 			r.readValue(last, value)
-			r.isTagged = r.isTagged || r.facts.episode > episode && i > 0 && phrases[i-1][0] == '#'
+			r.isTagged = r.isTagged || (r.facts.episode > episode && i > 0 && phrases[i-1][0] == '#')
 		}
 	}
 }
@@ -115,7 +115,7 @@ func (r *captionReader) isTitle(l label, phrase, value string) bool {
 	}
 	nextLabel, _ := cutLabel(next[0])
 	c := readPhrase(next[0])
-	return nextLabel != noLabel || c.title == "" && (c.year > 0 || c.series)
+	return nextLabel != noLabel || (c.title == "" && (c.year > 0 || c.series))
 }
 
 // isInMenu reports whether the current phrase is one of a row behind the series and the episode, as in "All series | All films | Requests".
@@ -150,7 +150,7 @@ func (r *captionReader) readValue(l label, value string) {
 func (r *captionReader) add(c claim) {
 	if c.title == "" {
 		r.facts.fill(c)
-	} else if !isProse(c.title) || c.rank == labelled && len(c.title) < 2*maxTitleLength {
+	} else if !isProse(c.title) || (c.rank == labelled && len(c.title) < 2*maxTitleLength) {
 		r.titles = append(r.titles, c)
 	}
 }
@@ -166,7 +166,7 @@ func (r *captionReader) bestTitle() (best claim) {
 		isTextAfterHashtag := best.rank == hashtag && c.rank == plainly
 		isRemark := (isProseAfterTitle || isTextAfterHashtag) && lowerWords(c.title) > 1
 		isBetterTag := c.rank == hashtag && best.rank == hashtag && c.published && !best.published
-		if c.rank > best.rank && !isRemark || isBetterTag {
+		if (c.rank > best.rank && !isRemark) || isBetterTag {
 			best = c
 		}
 	}

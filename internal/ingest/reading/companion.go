@@ -31,7 +31,7 @@ func (c *Channel) companionName(i int) string {
 				continue
 			}
 			readsAs := c.videoName(k)
-			if _, isWork := c.video(k); !isWork || readsAs == "" && name.describes(o.own) && (sameName || !name.tagged) {
+			if _, isWork := c.video(k); !isWork || (readsAs == "" && name.describes(o.own) && (sameName || !name.tagged)) {
 				return ""
 			}
 			return cmp.Or(readsAs, o.LibraryName()) + language

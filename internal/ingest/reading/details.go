@@ -47,7 +47,7 @@ func (c *Channel) addAnnouncedDetails(d *works.PostDetails, i int) {
 		case text.isAbout(named()):
 			addDetails(d, said)
 			found = true
-		case text.advert || text.upcoming || u.Message != p.ReplyTo && (!isAdjacent || p.Date.Sub(u.Date) > maxPause):
+		case text.advert || text.upcoming || (u.Message != p.ReplyTo && (!isAdjacent || p.Date.Sub(u.Date) > maxPause)):
 		case text.title == "":
 			addDetails(d, said)
 		case !text.isSure() && text.year == 0 && !found: // a warning
@@ -61,10 +61,10 @@ func (c *Channel) addLaterDetails(d *works.PostDetails, i int) {
 	for k := i + 1; k < len(c.Posts); k++ {
 		u := c.Posts[k]
 		isReply := u.ReplyTo == c.Posts[i].Message
-		if k > i+1 && !isReply || u.Media != nil && c.Describe(u).Kind == Video {
+		if (k > i+1 && !isReply) || (u.Media != nil && c.Describe(u).Kind == Video) {
 			continue
 		}
-		if said := readDetails(u.Text); !said.IsEmpty() && (isReply && !c.at(k).caption.isSure() || c.at(k).caption.isAbout(c.announced(i))) {
+		if said := readDetails(u.Text); !said.IsEmpty() && ((isReply && !c.at(k).caption.isSure()) || c.at(k).caption.isAbout(c.announced(i))) {
 			addDetails(d, said)
 		}
 	}

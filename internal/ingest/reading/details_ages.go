@@ -28,7 +28,7 @@ func ageMarks(line string) []string {
 	for part := range strings.FieldsFuncSeq(line, func(r rune) bool { return isDecoration(r) && r != '🔞' && r != '➕' }) {
 		text := strings.TrimLeftFunc(part, func(r rune) bool { return !isLetterOrDigit(r) })
 		name, _, _ := strings.Cut(text, ":")
-		if count(text, otherChats) > 0 && findYear(text) == 0 || name != text && countsThings[strings.ToLower(strings.TrimSpace(name))] {
+		if (count(text, otherChats) > 0 && findYear(text) == 0) || (name != text && countsThings[strings.ToLower(strings.TrimSpace(name))]) {
 			continue
 		}
 		marks := ageMark.FindAllStringSubmatch(part, 3)
@@ -36,7 +36,7 @@ func ageMarks(line string) []string {
 			found = append(found, m[1]+m[2]+m[3]+"+")
 		}
 		f, value := cutField(text)
-		onlyDecorates := f == ageField && value != "" && !forAdults.MatchString(value) || f == ratingField && ageAsRating.MatchString(value)
+		onlyDecorates := (f == ageField && value != "" && !forAdults.MatchString(value)) || (f == ratingField && ageAsRating.MatchString(value))
 		if marks == nil && strings.Contains(part, "🔞") && !onlyDecorates {
 			found = append(found, "18+")
 		}

@@ -96,7 +96,7 @@ func (r *detailsReader) readLine(line string) {
 
 // endsField reports whether a line does not continue the open field.
 func (r *detailsReader) endsField(line string) bool {
-	isOther := strings.ContainsAny(line, "@./") && link.MatchString(line) || unknownLabel.MatchString(line)
+	isOther := (strings.ContainsAny(line, "@./") && link.MatchString(line)) || unknownLabel.MatchString(line)
 	if r.open == plotField {
 		return r.Plot != "" && (isOther || !beginsWithLetter(line))
 	}

@@ -26,7 +26,7 @@ func readHeading(text string) claim {
 	}
 	lead := ""
 	if m := quoted.FindStringSubmatch(text); m != nil && (isOnly(m[1], leadingWords, seriesWords, bannerWords, genres, trailerWords) ||
-		findYear(m[3]) > 0 && lowerWords(m[1]) > 0) {
+		(findYear(m[3]) > 0 && lowerWords(m[1]) > 0)) {
 		lead, text = m[1], m[2]+" "+m[3]
 	} else if rest := cutFirst(text, trailerWords, bannerWords); count(text[:len(text)-len(rest)], trailerWords) > 0 {
 		if cut := text[:len(text)-len(rest)]; cut != "Trailer " { // "Trailer Park" is a title
@@ -39,8 +39,8 @@ func readHeading(text string) claim {
 	}
 	c.trimTitle()
 	c.trailer, c.series = c.trailer || count(lead, trailerWords) > 0, c.series || count(lead, seriesWords) > 0
-	c.published = c.published || count(lead, leadingWords) > 0 || c.series && lead != ""
-	c.chatty = isChatty(c.title) && (c.rank < formal || count(c.title, homeWords) > 1 && lowerWords(c.title) > 0 || c.season > 0)
+	c.published = c.published || count(lead, leadingWords) > 0 || (c.series && lead != "")
+	c.chatty = isChatty(c.title) && (c.rank < formal || (count(c.title, homeWords) > 1 && lowerWords(c.title) > 0) || c.season > 0)
 	if _, after, ok := strings.Cut(text, strconv.Itoa(c.year)); ok && c.year > 0 {
 		c.published = c.published || count(after, genres) > 0
 		if c.rank < formal && !c.published && lowerWords(after) > 1 { // a sentence continues
@@ -50,7 +50,7 @@ func readHeading(text string) claim {
 	if isHashtag && c.rank == plainly {
 		c.rank = hashtag
 	}
-	c.published = c.published || isHashtag && strings.Contains(c.title, " ") && lowerWords(c.title) == 0 && count(c.title, homeWords) == 0
+	c.published = c.published || (isHashtag && strings.Contains(c.title, " ") && lowerWords(c.title) == 0 && count(c.title, homeWords) == 0)
 	return c
 }
 
@@ -70,7 +70,7 @@ func (r *captionReader) readUnlabelled(text string) {
 		return
 	}
 	c := readHeading(text)
-	if r.linked && !c.isSure() || r.lastLabel >= factLabel && r.lastLabel != versionLabel && c.rank < formal {
+	if (r.linked && !c.isSure()) || (r.lastLabel >= factLabel && r.lastLabel != versionLabel && c.rank < formal) {
 		c.languages = nil // they are those of another channel, or a list continues
 	} else if !strings.HasPrefix(text, "#") && (c.title == "" || len(r.titles) > 0) {
 		r.facts.languages = append(r.facts.languages, onlyLanguages(text)...)
@@ -92,11 +92,11 @@ func (r *captionReader) readUnlabelled(text string) {
 		r.add(c)
 	case c.rank < formal && isAdvert(c.title, r.linked && c.year == 0), count(c.title, advertWords) > 1:
 		r.facts.advert = r.facts.advert || count(text, advertWords) > 0 || hasPrice(text)
-	case c.rank < withYear && (r.tags[key(c.title)] && isChannelName(c.title) || count(text, presentsWords) > 0):
+	case c.rank < withYear && ((r.tags[key(c.title)] && isChannelName(c.title)) || count(text, presentsWords) > 0):
 	case r.isInMenu() && c.rank == plainly:
 	case r.inPlot && c.rank != hashtag && (len(r.titles) > 0 || c.rank < formal):
 	default:
-		r.facts.chatty = r.facts.chatty || c.chatty && len(r.titles) == 0
+		r.facts.chatty = r.facts.chatty || (c.chatty && len(r.titles) == 0)
 		r.add(c)
 	}
 }

@@ -77,7 +77,7 @@ func replaceSmallCapitals(text []rune) {
 
 // isDecoration reports whether a character is an emoji, an arrow, a bar or the like.
 func isDecoration(r rune) bool {
-	return r == '|' || r > unicode.MaxLatin1 && r != '№' && (unicode.IsSymbol(r) || strings.ContainsRune("•‣›⁍‼ℹ〽", r))
+	return r == '|' || (r > unicode.MaxLatin1 && r != '№' && (unicode.IsSymbol(r) || strings.ContainsRune("•‣›⁍‼ℹ〽", r)))
 }
 
 // splitCamelCase turns "NightFerry2016" into "Night Ferry 2016".
@@ -85,7 +85,7 @@ func splitCamelCase(text string) string {
 	var out strings.Builder
 	before := ' '
 	for _, r := range text {
-		if unicode.IsLower(before) && (unicode.IsUpper(r) || unicode.IsDigit(r) && out.Len() > len("s01e")) {
+		if unicode.IsLower(before) && (unicode.IsUpper(r) || (unicode.IsDigit(r) && out.Len() > len("s01e"))) {
 			out.WriteByte(' ')
 		}
 		out.WriteRune(r)

@@ -28,7 +28,7 @@ func merge(name, text claim) claim {
 		}
 	case hasBetterTitle(name, text):
 		c.title, c.otherTitle, c.rank = text.title, name.title, max(name.rank, text.rank)
-		c.published = c.published || name.year > 0 && text.year > 0 && !text.shared
+		c.published = c.published || (name.year > 0 && text.year > 0 && !text.shared)
 	case text.title != "" && text.rank > plainly && !strings.HasPrefix(key(text.title), key(name.title)):
 		return name // the text is about something else
 	}
@@ -78,12 +78,12 @@ const maxAbbreviation = 6
 // abbreviates reports whether short is a form such as "NF" or "nrthfld" of a title such as "Northfield".
 func abbreviates(short, long string) bool {
 	endsInCapital := strings.TrimRightFunc(short, unicode.IsUpper) != short && !strings.Contains(short, " ") // as "WoG" does
-	isWord := !endsInCapital && short != strings.ToUpper(short) && short != strings.ToLower(short) || len(short) > maxAbbreviation
-	if isWord && strings.ContainsAny(strings.ToLower(short[1:]), "aeiouy") || !isLatin(short) {
+	isWord := (!endsInCapital && short != strings.ToUpper(short) && short != strings.ToLower(short)) || len(short) > maxAbbreviation
+	if (isWord && strings.ContainsAny(strings.ToLower(short[1:]), "aeiouy")) || !isLatin(short) {
 		return false
 	}
 	short, long = key(short), key(long)
-	if short == "" || len(short) >= len(long) || long[0] != short[0] && !strings.HasPrefix(long, "the"+short[:1]) {
+	if short == "" || len(short) >= len(long) || (long[0] != short[0] && !strings.HasPrefix(long, "the"+short[:1])) {
 		return false
 	}
 	for _, letter := range short {

@@ -31,7 +31,7 @@ func readName(name string, t tags) (n fileName) {
 	}
 	n.text = strings.Trim(t.cutFrom(name), " _")
 	n.claim, n.tagged, n.fromCamera = readPhrase(n.text), n.text != name, title.IsRecording(name)
-	if n.fromCamera && n.title == "" || n.rank == plainly && !words.SaySomething(n.text) && beginsWithLetter(n.title) {
+	if (n.fromCamera && n.title == "") || (n.rank == plainly && !words.SaySomething(n.text) && beginsWithLetter(n.title)) {
 		n.claim = claim{}
 	}
 	if n.tagged && n.title == "" && n.number > 0 && strings.HasPrefix(n.text, "[") { // as in "[045] Courier"
@@ -50,6 +50,6 @@ func readName(name string, t tags) (n fileName) {
 		n.languages = onlyLanguages(n.text)
 	}
 	n.trimEnd()
-	n.published = n.published || n.tagged || hasSign && n.year > 0
+	n.published = n.published || n.tagged || (hasSign && n.year > 0)
 	return n
 }

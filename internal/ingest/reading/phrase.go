@@ -63,7 +63,7 @@ func (c *claim) readTitle(text string) {
 	isInTitle := c.season > 0 && r.Form == title.PlainNumber && r.Group && !strings.Contains(text, " 0") // as the 9 in "[Group] Zone 9 S03"
 	isCounted := r.Form > title.NoNumber && c.episode == 0 && !isInTitle && (!r.YearIsLast || r.Form == title.SeasonAndEpisode)
 	switch e := r.Episode; {
-	case isCounted && (r.Group || r.Resolution > 0 && e.Series != ""):
+	case isCounted && (r.Group || (r.Resolution > 0 && e.Series != "")):
 		c.title, c.year, c.episodeTitle = e.Series, e.Year, e.Title
 		c.season, c.episode, c.lastEpisode = cmp.Or(c.season, e.Season), e.Episode, r.LastEpisode
 	case isCounted && r.Form == title.PlainNumber && c.year == 0:
@@ -79,7 +79,7 @@ func (c *claim) readTitle(text string) {
 	c.published = r.Group
 	n, err := strconv.Atoi(c.title)
 	switch {
-	case c.year > 0 && (c.rank == formal || err == nil && r.Date == "" && n < 10_000), err == nil && c.season > 0: // any word can be a title here
+	case c.year > 0 && (c.rank == formal || (err == nil && r.Date == "" && n < 10_000)), err == nil && c.season > 0: // any word can be a title here
 	case c.season > 0 && c.episode > 0 && smallTitle.MatchString(c.title) && count(c.title, joiningWords) > 0:
 	case err == nil && n < 1000 && !slices.Contains([]int{360, 480, 720}, n):
 		c.title, c.number = "", n
@@ -117,14 +117,14 @@ func (c *claim) readVersion(text string) {
 		}
 	}
 	r := title.Read("x " + text)
-	c.resolution, c.published = r.Resolution, c.published || r.Release || r.Resolution > 0 && c.year > 0 || count(text, dubbingWords) > 0
+	c.resolution, c.published = r.Resolution, c.published || r.Release || (r.Resolution > 0 && c.year > 0) || count(text, dubbingWords) > 0
 	c.version = versionPhrase.FindAllString(text, 8)
 	if m := partNumber.FindStringSubmatch(text); m != nil {
 		c.part, _ = strconv.Atoi(m[1])
 	}
 	c.trailer = count(text, trailerWords) > 0 && (c.episodeTitle == "" || isOnly(c.episodeTitle, trailerWords, bannerWords))
 	if rest := cutLast(strings.TrimRight(c.title, " 0123456789#"), trailerWords, bannerWords); count(c.title[len(rest):], trailerWords) > 0 &&
-		(c.year == 0 || !r.Release && !strings.HasPrefix(rest, "The ") || count(c.title[len(rest):], bannerWords) > 0) {
+		(c.year == 0 || (!r.Release && !strings.HasPrefix(rest, "The ")) || count(c.title[len(rest):], bannerWords) > 0) {
 		c.title, c.trailer = rest, true
 	}
 }

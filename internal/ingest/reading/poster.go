@@ -18,7 +18,7 @@ func (c *Channel) posterName(i int) string {
 	if i > 0 && p.inAlbumOf(c.at(i-1)) && c.at(i-1).Kind == Picture && (p.caption.shared || p.Text == "") {
 		return "" // the later pictures of an album are stills
 	}
-	if count(p.Name, artworkWords) > 0 || c.Name == "" && p.name.title != "" && p.Text == "" {
+	if count(p.Name, artworkWords) > 0 || (c.Name == "" && p.name.title != "" && p.Text == "") {
 		return "" // its own name says what it is
 	}
 	said := p.caption
@@ -34,7 +34,7 @@ func (c *Channel) posterName(i int) string {
 			continue
 		}
 		v, isWork := c.video(k)
-		if isWork && (said.isAbout(v) || said.title == "" && c.isSilentPoster(i, o)) {
+		if isWork && (said.isAbout(v) || (said.title == "" && c.isSilentPoster(i, o))) {
 			return cmp.Or(c.videoName(k), o.LibraryName()) + "-poster"
 		}
 		if said.title == "" || !said.isSure() {
@@ -54,11 +54,11 @@ func (c claim) isAbout(v claim) bool {
 func (c *Channel) isSilentPoster(i int, video *post) bool {
 	p := c.at(i)
 	phrases, _ := splitLine(plain(p.Text), c.tags)
-	isRemark := len(phrases) > 0 && (p.caption.advert || p.caption.upcoming || !p.caption.series && p.caption.year == 0)
+	isRemark := len(phrases) > 0 && (p.caption.advert || p.caption.upcoming || (!p.caption.series && p.caption.year == 0))
 	if isRemark || p.name.fromCamera || video.Date.Sub(p.Date) > silentPause {
 		return false
 	}
 	isAlone := i == 0 || c.at(i-1).Kind != Picture
 	hasShape := p.Media.Height*100 > p.Media.Width*138 && p.Media.Height*100 < p.Media.Width*160
-	return c.Name != "" && (isAlone || hasShape) || isAlone && hasShape
+	return (c.Name != "" && (isAlone || hasShape)) || (isAlone && hasShape)
 }

@@ -103,11 +103,11 @@ func (t tags) cutFirst(name string) string {
 // endOfFirst returns where a known tag ends with which a name begins, or 0.
 func (t tags) endOfFirst(name string) int {
 	at, marked := wordInName.FindAllStringIndex(name, 5), strings.HasPrefix(name, "@")
-	if len(at) == 0 || at[0][0] > 0 && !marked {
+	if len(at) == 0 || (at[0][0] > 0 && !marked) {
 		return 0
 	}
 	for _, word := range at {
-		if always, known := t[key(name[:word[1]])]; known && marked || always && !title.ContinuesTitle(name[word[1]:]) {
+		if always, known := t[key(name[:word[1]])]; (known && marked) || (always && !title.ContinuesTitle(name[word[1]:])) {
 			return word[1]
 		}
 	}

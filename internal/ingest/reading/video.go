@@ -17,7 +17,7 @@ func (c *Channel) video(i int) (v claim, isWork bool) {
 	if v.episode == 0 && v.number > 0 && (v.season > 0 || (v.title != "" && seemsSeries)) {
 		v.episode = v.number
 	}
-	if v.title == "" && (v.episode > 0 || v.number > 0 && !p.isShort() && c.isInList(i)) {
+	if v.title == "" && (v.episode > 0 || (v.number > 0 && !p.isShort() && c.isInList(i))) {
 		if series := readCaption(c.Name, nil); series.title != "" && !series.chatty && !isChannelName(series.title) {
 			v.title, v.episode = series.title, cmp.Or(v.episode, v.number)
 			v.fill(series.ofWork())
@@ -29,7 +29,7 @@ func (c *Channel) video(i int) (v claim, isWork bool) {
 		return v, false // package works compares it with its neighbours
 	}
 	switch {
-	case v.title == "" || v.trailer || v.upcoming && !p.seemsFilm():
+	case v.title == "" || v.trailer || (v.upcoming && !p.seemsFilm()):
 		return v, false
 	case p.name.fromCamera && !v.published && v.episode == 0 && v.rank < labelled && count(v.title, homeWords) > 0:
 		v.chatty = true
@@ -50,7 +50,7 @@ func (c *Channel) suggestsFilm(p *post, v claim) bool {
 	}
 	isWritten := p.name.title == "" || p.caption.year > 0 // somebody has typed it for this post
 	isAmongFilms := isChannelName(name) && (!p.isShort() || lowerWords(v.title) == 0) && !isChatty(v.title)
-	return isAmongFilms || isWritten && !p.isShort() && count(v.title, homeWords) == 0
+	return isAmongFilms || (isWritten && !p.isShort() && count(v.title, homeWords) == 0)
 }
 
 func (c *Channel) videoName(i int) string {
@@ -95,7 +95,7 @@ func (p *post) workName(v claim, inLibrary string, inChannel bool) string {
 		return v.fileName()
 	case isUntouched && (own.Release || own.Group || own.YearInBrackets || own.Form == title.SeasonAndEpisode):
 		return ""
-	case isUntouched && p.Text == "" && v.rank == p.name.rank && (!inChannel && !v.published || v.year+v.episode == 0):
+	case isUntouched && p.Text == "" && v.rank == p.name.rank && ((!inChannel && !v.published) || v.year+v.episode == 0):
 		return ""
 	case v.episode > 0 && own.Form < title.EpisodeWord:
 		return v.fileName()

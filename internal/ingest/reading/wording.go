@@ -31,7 +31,7 @@ func isAdvert(text string, linked bool) bool {
 	if hasPrice(text) {
 		n++
 	}
-	return n > 1 || n > 0 && linked || words.AreAdvert(text, linked)
+	return n > 1 || (n > 0 && linked) || words.AreAdvert(text, linked)
 }
 
 func hasPrice(text string) bool { return strings.ContainsAny(text, "$£%") }
@@ -40,7 +40,7 @@ func hasPrice(text string) bool { return strings.ContainsAny(text, "$£%") }
 func isChatty(text string) bool {
 	n := count(text, homeWords)
 	saysNoMore := isOnly(text, homeWords, joiningWords) && !strings.HasPrefix(text, "The ")
-	return hasPhrase(text, greetings) || n > 0 && (lowerWords(text) > count(text, joiningWords) || saysNoMore)
+	return hasPhrase(text, greetings) || (n > 0 && (lowerWords(text) > count(text, joiningWords) || saysNoMore))
 }
 
 // hasPhrase reports whether a text has one of the phrases, which are in lower case.

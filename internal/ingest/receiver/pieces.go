@@ -55,7 +55,7 @@ func (r *Receiver) Put(ctx context.Context, user, id int32, p Piece) (Status, er
 		switch size := s.status().Size; {
 		case p.Length > size-p.Offset:
 			return ErrTooLong
-		case p.Length <= 0 || p.Offset%partSize != 0 || p.Length%partSize != 0 && p.Offset+p.Length != size:
+		case p.Length <= 0 || p.Offset%partSize != 0 || (p.Length%partSize != 0 && p.Offset+p.Length != size):
 			return errNotAligned
 		case p.Checksums != nil && int64(len(p.Checksums)) != (p.Length+partSize-1)/partSize:
 			return ErrDamaged
@@ -149,7 +149,7 @@ func (s *session) receive(ctx context.Context, p Piece, inOrder bool) error {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.unsaved = s.unsaved || t.offset > p.Offset && s.state.Idle > touchAfter
+	s.unsaved = s.unsaved || (t.offset > p.Offset && s.state.Idle > touchAfter)
 	if err == nil && inOrder && s.losses != t.losses {
 		return teleplay.ErrPartsLost
 	} else if err == nil && t.damaged {
@@ -161,7 +161,7 @@ func (s *session) receive(ctx context.Context, p Piece, inOrder bool) error {
 // nextPart reads the body up to the end of the part at t.offset, or up to end. It sends a complete part unless
 // Telegram has it.
 func (t *transfer) nextPart(end int64) error {
-	for t.inFlight >= t.window || len(t.results) > 0 || t.r.o.InOrder && t.inFlight > 0 {
+	for t.inFlight >= t.window || len(t.results) > 0 || (t.r.o.InOrder && t.inFlight > 0) {
 		if err := t.awaitPart(); err != nil {
 			return err
 		}
@@ -276,7 +276,7 @@ func (s *session) addPart(key partKey, part fingerprint.Part) (save bool) {
 	s.state.add(key.offset)
 	s.state.Parts = append(s.state.Parts, part)
 	s.unsaved = true
-	if s.failure == nil || lasting(s.failure) == nil && time.Now().After(s.retryAt) {
+	if s.failure == nil || (lasting(s.failure) == nil && time.Now().After(s.retryAt)) {
 		s.startPoster()
 	}
 	if save = time.Since(s.savedAt) >= saveEvery; save {

@@ -147,7 +147,7 @@ func (s *session) write(store func(context.Context, teleplay.ResumableUpload) er
 	s.saving.Lock()
 	defer s.saving.Unlock()
 	s.mu.Lock()
-	if s.state == nil || s.state.File != 0 || !s.unsaved && !always {
+	if s.state == nil || s.state.File != 0 || (!s.unsaved && !always) {
 		s.mu.Unlock()
 		return nil
 	}

@@ -81,7 +81,7 @@ func (u *state) bit(offset int64) (s *teleplay.UploadSegment, index int, mask by
 // has reports whether Telegram has the part with a byte.
 func (u *state) has(offset int64) bool {
 	s, index, mask := u.bit(offset)
-	return u.File != 0 || s.Document.ID != 0 || index < len(s.Parts) && s.Parts[index]&mask != 0
+	return u.File != 0 || s.Document.ID != 0 || (index < len(s.Parts) && s.Parts[index]&mask != 0)
 }
 
 // add records that Telegram has a part.

@@ -52,7 +52,7 @@ func (q Query) DoubtAbout(c Candidate) Doubt {
 	switch {
 	case q.looksBlank():
 		return Zeros
-	case !c.HasSource || c.Path != "" && c.Path != q.Path:
+	case !c.HasSource || (c.Path != "" && c.Path != q.Path):
 		return OtherPath
 	case q.Size <= c.Size && q.hasDateOf(c):
 		return SameDate

@@ -115,7 +115,7 @@ type rule struct {
 
 // fits reports whether a candidate can give a file the state of the rule.
 func (r rule) fits(f File, c Candidate) bool {
-	if c.Relation != r.relation || c.Missing && !r.alsoMissing {
+	if c.Relation != r.relation || (c.Missing && !r.alsoMissing) {
 		return false
 	}
 	same := f.MayEqual(c) && !f.endangers(c)
@@ -200,5 +200,5 @@ func (q Query) isCertainly(c Candidate) bool {
 		return other.Visible && other.Hash != c.Hash && other.Relation == SameSource && q.hasDateOf(other) && q.MayEqual(other)
 	})
 	unchanged := c.Relation == SameSource && q.hasDateOf(c) && !ambiguous
-	return !c.Reread && (unchanged || fingerprint.CoversAll(q.Size) && q.Fingerprint != "" && c.Fingerprint != "")
+	return !c.Reread && (unchanged || (fingerprint.CoversAll(q.Size) && q.Fingerprint != "" && c.Fingerprint != ""))
 }

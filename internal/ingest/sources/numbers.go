@@ -28,7 +28,7 @@ func TakesNumber(source string, role teleplay.Role) bool {
 
 // describesWork reports whether a name is that of an NFO file or of subtitles. A drone writes its flight into "DJI_0001.SRT".
 func describesWork(name string) bool {
-	return strings.EqualFold(path.Ext(name), ".nfo") || filetype.IsSubtitle(name) && !title.IsAutomatic(Base(name))
+	return strings.EqualFold(path.Ext(name), ".nfo") || (filetype.IsSubtitle(name) && !title.IsAutomatic(Base(name)))
 }
 
 // IsSidecar reports whether a name is that of a file that belongs to the photo or video with its Base.

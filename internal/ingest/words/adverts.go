@@ -15,7 +15,7 @@ func AreAdvert(line string, hasURL bool) bool {
 		weight, ok := advertWords[word]
 		sum, suspicious = sum+weight, suspicious || ok
 	}
-	return sum > 1 || suspicious && !slices.ContainsFunc(words, IsContent)
+	return sum > 1 || (suspicious && !slices.ContainsFunc(words, IsContent))
 }
 
 // IsContent reports whether a word can say what a file shows. The words in advertWords and smallWords

@@ -116,7 +116,7 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 		case err == nil:
 			x.apply(n, a)
 			// After a restart, a node with much on its disk sends several answers.
-			n.setPresent(!a.More || n.Present && a.Run == r.Run)
+			n.setPresent(!a.More || (n.Present && a.Run == r.Run))
 			r = request{Run: a.Run, Version: a.Version, Wait: n.Present}
 		default:
 			x.o.Log.Debug("asking a node for its chunks failed", "peer", id, "err", err)
@@ -131,7 +131,7 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 			x.changed.send()
 		}
 		// The file may say for how long a node had been absent that is back now.
-		x.unsaved = x.unsaved || n.Present && !before.Present && n.chunks.hasKept()
+		x.unsaved = x.unsaved || (n.Present && !before.Present && n.chunks.hasKept())
 		x.mu.Unlock()
 		if a.More && ctx.Err() == nil {
 			continue
@@ -155,7 +155,7 @@ func (x *Index) ask(ctx context.Context, id string, r request) (answer, error) {
 	if err = json.Unmarshal(body, &a); err == nil {
 		err = checkBuckets(a.Buckets)
 	}
-	if err == nil && (a.Run == "" || a.More && a.Run == r.Run && a.Version <= r.Version) {
+	if err == nil && (a.Run == "" || (a.More && a.Run == r.Run && a.Version <= r.Version)) {
 		err = errors.New("it has no valid version")
 	}
 	if err != nil {

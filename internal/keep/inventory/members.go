@@ -89,8 +89,8 @@ func (x *Index) setMembers(members []Member) {
 	for _, m := range members {
 		n := x.add(m)
 		if n.Member != m || !n.running {
-			x.unsaved = x.unsaved || n != x.self && (n.Name != m.Name || n.Site != m.Site) && n.chunks.hasKept()
-			n.Member, n.Pending, n.running, changed = m, n.Pending || !n.running && n != x.self, true, true
+			x.unsaved = x.unsaved || (n != x.self && (n.Name != m.Name || n.Site != m.Site) && n.chunks.hasKept())
+			n.Member, n.Pending, n.running, changed = m, n.Pending || (!n.running && n != x.self), true, true
 		}
 	}
 	x.nodes = slices.DeleteFunc(x.nodes, func(n *node) bool {

@@ -129,7 +129,7 @@ func (x *Index) Notes() []Note {
 // notedOf returns the noted chunks of a node, unless it is present. The caller holds the lock.
 func (x *Index) notedOf(id string) map[posts.Key]Post {
 	i := slices.IndexFunc(x.notes, func(n Note) bool { return n.ID == id })
-	if n := x.find(id); i < 0 || n != nil && n.Present {
+	if n := x.find(id); i < 0 || (n != nil && n.Present) {
 		return nil
 	}
 	return x.notes[i].Kept

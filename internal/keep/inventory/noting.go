@@ -169,7 +169,7 @@ func unanswered(n Note, replaced bool, reports []report) (_ Note, stays bool) {
 	if replaced && n.is(replacedDisk) && len(left) > 0 {
 		n.lostAt = time.Now()
 	}
-	return n, len(left) > 0 || !n.Reported && n.Cache != "" || n.hasJustLost()
+	return n, len(left) > 0 || (!n.Reported && n.Cache != "") || n.hasJustLost()
 }
 
 // ExpectRelease tells the index that kept chunks of these posts may vanish.

@@ -57,7 +57,7 @@ func (x *Index) save(stopping bool) int {
 	x.mu.Lock()
 	due := x.unsaved
 	for _, n := range x.nodes {
-		due = due || stopping && !n.Present && n.chunks.hasKept()
+		due = due || (stopping && !n.Present && n.chunks.hasKept())
 	}
 	x.unsaved = false
 	x.mu.Unlock()

@@ -101,7 +101,7 @@ func (r Refusal) and(other Refusal) Refusal {
 }
 
 // Plays reports whether Telegram or the disks at home can give the whole file now.
-func (a Answer) Plays() bool { return a.Reach == InTelegram || a.AtHome && !a.Channel.ForbidsSaving }
+func (a Answer) Plays() bool { return a.Reach == InTelegram || (a.AtHome && !a.Channel.ForbidsSaving) }
 
 // IsLastCopy reports whether only the disks at home have the file, and may send it to Telegram again.
 func (a Answer) IsLastCopy() bool { return a.Reach == Gone && a.Plays() }

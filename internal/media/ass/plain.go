@@ -42,7 +42,7 @@ func Plain(list []Dialogue) []Dialogue {
 	for i, d := range list {
 		if p := plainTextOf(d.Text); p.words != "" && d.Start < d.End {
 			effect := strings.ToLower(d.Effect)
-			generated := strings.Contains(effect, "fx") || p.placed && strings.Contains(effect, "kara")
+			generated := strings.Contains(effect, "fx") || (p.placed && strings.Contains(effect, "kara"))
 			lines = append(lines, plainLine{Dialogue: &list[i], plainText: p, generated: generated})
 		}
 	}
@@ -63,7 +63,7 @@ func (l plainLine) mayBePiece() bool {
 		return len(l.words) <= maxWord && !strings.Contains(l.words, " ")
 	}
 	letters := utf8.RuneCountInString(l.words)
-	return l.placed && (letters == 1 || letters <= maxSyllable && !strings.ContainsAny(l.words, ".!?…。！？"))
+	return l.placed && (letters == 1 || (letters <= maxSyllable && !strings.ContainsAny(l.words, ".!?…。！？")))
 }
 
 // hidePieces hides songs and signs that have a dialogue for each letter, syllable or word. Such pieces have one style, and
@@ -83,7 +83,7 @@ func hidePieces(lines []plainLine) {
 	for k, rest := range byKind {
 		for len(rest) > 0 {
 			n := 1
-			for end := rest[0].End; n < len(rest) && (rest[n].Start < end || k.generated && rest[n].Start == end); n++ {
+			for end := rest[0].End; n < len(rest) && (rest[n].Start < end || (k.generated && rest[n].Start == end)); n++ {
 				end = max(end, rest[n].End)
 			}
 			if arePieces(rest[:n]) {
@@ -104,7 +104,7 @@ func arePieces(group []*plainLine) bool {
 		if letters <= 2 && !slices.Contains(short, l.words) {
 			short = append(short, l.words)
 		}
-		if len(short) == minLetters || l.generated && (letters == 1 || l.words != group[0].words) {
+		if len(short) == minLetters || (l.generated && (letters == 1 || l.words != group[0].words)) {
 			return true
 		}
 	}
@@ -116,7 +116,7 @@ func mergeRepeats(lines []plainLine) {
 	latest := map[string]*plainLine{}
 	for i := range lines {
 		l := &lines[i]
-		if first := latest[l.words]; first != nil && (l.Start < first.End || l.placed && first.placed && l.Start-first.End <= maxFrameGap) {
+		if first := latest[l.words]; first != nil && (l.Start < first.End || (l.placed && first.placed && l.Start-first.End <= maxFrameGap)) {
 			first.End, first.placed, l.hidden = max(first.End, l.End), first.placed && l.placed, true
 		} else {
 			latest[l.words] = l

@@ -57,7 +57,7 @@ func plainTextOf(rest string) (p plainText) {
 // cutBlock splits a text at its first pair of braces. A brace after a backslash is text, unless a code follows it.
 func cutBlock(text string) (before, block, after string) {
 	for i := range len(text) {
-		if text[i] != '{' || i > 0 && text[i-1] == '\\' && !strings.HasPrefix(text[i+1:], `\`) {
+		if text[i] != '{' || (i > 0 && text[i-1] == '\\' && !strings.HasPrefix(text[i+1:], `\`)) {
 			continue
 		}
 		if block, after, closed := strings.Cut(text[i+1:], "}"); closed {

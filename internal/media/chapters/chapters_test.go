@@ -107,7 +107,7 @@ func samples() [][]byte { return [][]byte{[]byte(sheet("a.wav", "a", "b")), id3(
 func checkChapters(t *testing.T, data []byte) {
 	for _, list := range [][]facts.Chapter{FromID3(bytes.NewReader(data)), sheetOf("a.cue", data).TracksOf("a.flac", 0, true)} {
 		for i, c := range list {
-			if c.Start < 0 || i > 0 && c.Start <= list[i-1].Start || !utf8.ValidString(c.Title) {
+			if c.Start < 0 || (i > 0 && c.Start <= list[i-1].Start) || !utf8.ValidString(c.Title) {
 				t.Fatalf("%q gives the chapters %v", data, list)
 			}
 		}

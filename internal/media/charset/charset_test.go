@@ -83,7 +83,7 @@ func TestWideTextsNeedTheMarkOfUTF16(t *testing.T) {
 			utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM):       ErrZeroBytes,
 		} {
 			data, _ := e.NewEncoder().Bytes([]byte(text))
-			if got, err := DecodeFile(data, Hints{Declared: "koi8-r", MaxBytes: 1 << 20}); err != wantErr || err == nil && got != text {
+			if got, err := DecodeFile(data, Hints{Declared: "koi8-r", MaxBytes: 1 << 20}); err != wantErr || (err == nil && got != text) {
 				t.Errorf("%.20q in %v is read as %.20q, %v; want the error %v", text, e, got, err, wantErr)
 			}
 		}

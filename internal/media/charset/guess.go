@@ -137,7 +137,7 @@ var usualCharacters = map[string][2]byte{
 
 func (l language) costOfTwoBytes(r rune, name string) float64 {
 	const frequent, usual, rare = 8, 13, 21
-	if strings.ContainsRune(l.letters, r) || l.codes == "ja" && r >= 'ぁ' && r <= 'ヶ' {
+	if strings.ContainsRune(l.letters, r) || (l.codes == "ja" && r >= 'ぁ' && r <= 'ヶ') {
 		return frequent
 	}
 	raw, _ := named(name).NewEncoder().String(string(r))
@@ -174,9 +174,9 @@ func (l language) costOfOrder(before, last, r rune) (cost float64) {
 	case l.script == alphabet && !isLetter(before) && !lastASCII && isLetter(last) && !isLetter(r): // a word of one letter
 		cost = unusualCost
 	}
-	if isVowel(last) && isVowel(r) || isConsonant(last) && isConsonant(r) { // this tells "Crème" from "Crčme"
+	if (isVowel(last) && isVowel(r)) || (isConsonant(last) && isConsonant(r)) { // this tells "Crème" from "Crčme"
 		cost++
-		if isVowel(before) && isVowel(r) || isConsonant(before) && isConsonant(r) {
+		if (isVowel(before) && isVowel(r)) || (isConsonant(before) && isConsonant(r)) {
 			cost += unusualCost
 		}
 	}

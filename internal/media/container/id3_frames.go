@@ -83,7 +83,7 @@ func cutFrame(b []byte, version byte, unsynchronised bool) (name string, content
 		return size <= int64(len(body)) && frameStart.Match(body[size:min(size+4, int64(len(body)))])
 	}
 	size := int64(binary.BigEndian.Uint32(b[4:]))
-	if short := ID3v2Size(b[4:]); version == 4 && (size&0x80808080 == 0 && fits(short) || !fits(size)) { // iTunes wrote the sizes of version 3
+	if short := ID3v2Size(b[4:]); version == 4 && ((size&0x80808080 == 0 && fits(short)) || !fits(size)) { // iTunes wrote the sizes of version 3
 		size = short
 	}
 	size = min(size, int64(len(body)))

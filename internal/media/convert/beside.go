@@ -44,7 +44,7 @@ func (s *source) readBeside(ctx context.Context) (b besideTracks, err error) {
 	if err == nil && files.Index.ID != 0 {
 		b.index, err = vobsub.Read(s.beside(files.Index).reader(ctx))
 	}
-	if err == nil && (v.AudioFile != 0 && v.Audio >= len(b.sound.Audio) || v.BurnFile != 0 && v.Burn >= len(b.index.Tracks)) {
+	if err == nil && ((v.AudioFile != 0 && v.Audio >= len(b.sound.Audio)) || (v.BurnFile != 0 && v.Burn >= len(b.index.Tracks))) {
 		err = errNoTrackBeside
 	}
 	return b, err

@@ -70,7 +70,7 @@ func (s *Service) explain(ctx context.Context, r Request, err error) error {
 		return ctx.Err()
 	}
 	aboutFilm := errors.Is(err, hls.ErrNoVersion) || errors.Is(err, hls.ErrDamaged) // such an error has a sentence, but no code
-	if _, ok := errors.AsType[*teleplay.Error](err); ok && !aboutFilm || err == nil || errors.Is(err, teleplay.ErrNotFound) {
+	if _, ok := errors.AsType[*teleplay.Error](err); (ok && !aboutFilm) || err == nil || errors.Is(err, teleplay.ErrNotFound) {
 		return err
 	}
 	s.o.Log.Warn("converting a film failed", "file", r.File.ID, "kind", r.Kind, "err", err)

@@ -141,7 +141,7 @@ func (n *testNode) want(running int, starts ...int) {
 	synctest.Wait()
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.running != running || starts != nil && !slices.Equal(n.starts, starts) {
+	if n.running != running || (starts != nil && !slices.Equal(n.starts, starts)) {
 		n.t.Fatalf("%s has %d processes and has started some at %v, want %d and %v", n.o.Name, n.running, n.starts, running, starts)
 	}
 }
@@ -258,7 +258,7 @@ func (p *player) get(ctx context.Context, kind Kind, number int) (Response, stri
 	} else if r.Version.FromZero {
 		want = append([]byte("zero"), want...)
 	}
-	if int64(len(b)) != response.Size || kind == Fragment && !bytes.Equal(b, want) {
+	if int64(len(b)) != response.Size || (kind == Fragment && !bytes.Equal(b, want)) {
 		p.node.t.Errorf("%s has got %q for %+v", p.Viewer, bytes.TrimSpace(b), response)
 	}
 	return response, string(b), err

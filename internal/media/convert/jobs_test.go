@@ -91,7 +91,7 @@ func TestQuickSeeksLeaveOneProcess(t *testing.T) {
 			}
 			p.play(900, 903)
 			for _, result := range earlier {
-				if err := <-result; err == nil || !givesUp && !HasCode(err, ErrBusy) {
+				if err := <-result; err == nil || (!givesUp && !HasCode(err, ErrBusy)) {
 					t.Errorf("an abandoned request has ended with %v", err)
 				}
 			}

@@ -105,7 +105,7 @@ func (all *jobs) waitForOwnRun(ctx context.Context, p person) bool {
 
 func (v *viewer) isQuiet() bool {
 	quiet := time.Since(v.seen)
-	return len(v.waiting) == 0 && (quiet >= quietTime || quiet >= songQuietTime && v.job.key.version.IsSong())
+	return len(v.waiting) == 0 && (quiet >= quietTime || (quiet >= songQuietTime && v.job.key.version.IsSong()))
 }
 
 // limitViewers makes room for the viewer of a request: it removes the same person's viewer whose last request is

@@ -66,7 +66,7 @@ func preview(ctx context.Context, s *source, r Request) (Response, error) {
 
 func (s *source) preview(ctx context.Context, t float64) ([]byte, error) {
 	f, keyframes, err := s.facts(ctx)
-	if err != nil || !s.showsColours(f) || f.Duration > 0 && t > f.Duration+1 {
+	if err != nil || !s.showsColours(f) || (f.Duration > 0 && t > f.Duration+1) {
 		return nil, err
 	}
 	made, file := &s.service.previews, seekable.KeyOf(s.request.File)

@@ -72,7 +72,7 @@ func TestFrameLooksAsInAPlayer(t *testing.T) {
 				t.Fatalf("there is no frame of the size %v", c.size)
 			}
 			first, second := colourAt(picture, 0.25, 0.25), colourAt(picture, 0.75, 0.75)
-			if c.hdr && !isMapped(first) || !c.hdr && !isOrange(first, 6) || second[2] <= second[0] {
+			if (c.hdr && !isMapped(first)) || (!c.hdr && !isOrange(first, 6)) || second[2] <= second[0] {
 				t.Errorf("the colours are %v and %v, want orange and blue", first, second)
 			}
 		})
@@ -117,7 +117,7 @@ func TestPreviewsComeOnlyFromTheCache(t *testing.T) {
 		want(25, -1, 0)
 
 		n.has = func(offset int64) bool {
-			return isHeadOrIndex(offset) || offset >= keyframes[6].Offset-4<<10 && offset < keyframes[8].Offset-8<<10
+			return isHeadOrIndex(offset) || (offset >= keyframes[6].Offset-4<<10 && offset < keyframes[8].Offset-8<<10)
 		}
 		want(25, 24, 1)
 		want(23, 24, 0) // it is still in memory
@@ -126,7 +126,7 @@ func TestPreviewsComeOnlyFromTheCache(t *testing.T) {
 		want(999, -1, 0)
 
 		n.has = func(offset int64) bool { // only the beginning of this keyframe
-			return isHeadOrIndex(offset) || offset >= keyframes[11].Offset-4<<10 && offset <= keyframes[11].Offset
+			return isHeadOrIndex(offset) || (offset >= keyframes[11].Offset-4<<10 && offset <= keyframes[11].Offset)
 		}
 		want(44, -1, 1)
 		n.has = nil

@@ -115,7 +115,7 @@ func (s *Service) pictureLimit() int {
 // answer does the work for a request on this node. asked is when the request has reached the first node.
 func (s *Service) answer(ctx context.Context, r Request, asked time.Time) (Response, error) {
 	kind := kinds[r.Kind]
-	if kind == nil || !r.Kind.isPhoto() && !s.Can().does(r) {
+	if kind == nil || (!r.Kind.isPhoto() && !s.Can().does(r)) {
 		return Response{}, ErrNoConverter
 	}
 	response, err := kind(ctx, &source{service: s, request: r, asked: asked}, r)

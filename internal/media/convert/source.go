@@ -170,7 +170,7 @@ func (s *source) readHead(ctx context.Context) (f facts.Facts, keyframes []facts
 	if f, err = facts.Read(file, file.Size()); err == nil && f.Indexed {
 		keyframes, _ = facts.Keyframes(file, file.Size()) // the picture of a film with a damaged index can still be converted
 	}
-	if file.Err() != nil || err == nil && f.Container != "" {
+	if file.Err() != nil || (err == nil && f.Container != "") {
 		return f, keyframes, file.Err()
 	}
 	answer, err := s.ffprobe(ctx)

@@ -123,7 +123,7 @@ func (all *jobs) evict() bool {
 	for _, j := range all.byKey {
 		for n, s := range j.fragments {
 			waited, soon := j.needs(n)
-			if !waited && (from == nil || needed && !soon || needed == soon && s.used.Before(from.fragments[number].used)) {
+			if !waited && (from == nil || (needed && !soon) || (needed == soon && s.used.Before(from.fragments[number].used))) {
 				from, number, needed = j, n, soon
 			}
 		}
@@ -139,7 +139,7 @@ func (all *jobs) evict() bool {
 func (j *job) needs(n int) (waited, soon bool) {
 	for _, v := range j.viewers {
 		waited = waited || slices.ContainsFunc(v.waiting, func(w *waiter) bool { return w.fragment == n })
-		soon = soon || n >= v.position && v.wants(n)
+		soon = soon || (n >= v.position && v.wants(n))
 	}
 	return waited, soon
 }

@@ -32,7 +32,7 @@ func (m matroska) search(r *meter, from, to float64) (found packets, end float64
 			reached = b.Data
 		}
 		complete := time - disorder // the search has seen all subtitles before this second
-		if time-rareDisorder >= to || complete > from+disorder && (b.Data-reached > windowBytes || found.size >= maxBody) {
+		if time-rareDisorder >= to || (complete > from+disorder && (b.Data-reached > windowBytes || found.size >= maxBody)) {
 			return found, min(complete, to)
 		}
 		if r.bytes() >= maxSearch {

@@ -163,7 +163,7 @@ func (t *Track) window(r io.ReaderAt, from, to float64, styled, continues bool) 
 	if m.err != nil {
 		return nil, 0, m.err
 	}
-	list := slices.DeleteFunc(found.list, func(p packet) bool { return p.start >= end || continues && p.start < from })
+	list := slices.DeleteFunc(found.list, func(p packet) bool { return p.start >= end || (continues && p.start < from) })
 	slices.SortFunc(list, func(a, b packet) int { return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.at, b.at)) })
 	if t.IsPGS() {
 		return writePGS(list, from), end, nil

@@ -93,7 +93,7 @@ func TestWindowsTogetherHaveEachSubtitle(t *testing.T) {
 			from = end
 		}
 		for _, l := range r.lines {
-			if begun := float64(l.start)/1000 >= first; !seen[l.String()] && (begun || r.index == everything && float64(l.end)/1000 > first) {
+			if begun := float64(l.start)/1000 >= first; !seen[l.String()] && (begun || (r.index == everything && float64(l.end)/1000 > first)) {
 				t.Fatalf("seed %d: no window from %v on has %q, only %q", seed, first, l, slices.Sorted(maps.Keys(seen)))
 			}
 		}

@@ -111,7 +111,7 @@ func (t *Track) addDolbyVision(profile, compatibility int) {
 		return
 	}
 	t.DolbyProfile, t.DolbyBase = profile, compatibility
-	if profile == 5 || profile == 10 && compatibility == 0 {
+	if profile == 5 || (profile == 10 && compatibility == 0) {
 		t.HDR = DolbyVision
 	} else {
 		t.HDR = cmp.Or(t.HDR, map[int]string{1: HDR10, 4: HLG, 6: HDR10}[compatibility])

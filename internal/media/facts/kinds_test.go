@@ -128,7 +128,7 @@ func TestClipsAgreeWithFFprobe(t *testing.T) {
 			t.Parallel()
 			f := compareWithFFprobe(t, clip.Make(t))
 			indexed := slices.Contains([]string{"mp4", "mkv", "webm"}, f.Container) && !strings.Contains(clip.File, "no-index")
-			if math.Abs(f.Duration-float64(clip.Seconds)) > 0.6 && !strings.Contains(clip.File, "no-index") || f.Duration == 0 || f.Indexed != indexed {
+			if (math.Abs(f.Duration-float64(clip.Seconds)) > 0.6 && !strings.Contains(clip.File, "no-index")) || f.Duration == 0 || f.Indexed != indexed {
 				t.Errorf("the facts are %+v, want a duration of %d s, and indexed: %v", f, clip.Seconds, indexed)
 			}
 			v := f.Video[0]

@@ -55,7 +55,7 @@ func openMP4(s *container.Scanner) *mp4 {
 		case "moof":
 			m.firstMoof = box
 		}
-		if kind == "moof" || kind == "moov" && s.Find(box, "mvex").End == 0 {
+		if kind == "moof" || (kind == "moov" && s.Find(box, "mvex").End == 0) {
 			break
 		}
 	}

@@ -94,7 +94,7 @@ func (m *mp4) moofKeyframes(t *mp4Track) (keyframes []Keyframe) {
 		if i == 1 { // ffmpeg writes 0 for the first moof
 			shift = f.time - entry.time
 		}
-		if !found || !f.isKeyframe || f.isEarly || i > 0 && f.time-entry.time != shift {
+		if !found || !f.isKeyframe || f.isEarly || (i > 0 && f.time-entry.time != shift) {
 			return nil
 		}
 		if i == 0 {

@@ -130,7 +130,7 @@ func (m *mp4) subtitle(t *mp4Track) Track {
 	track := m.track(t)
 	track.Forced = t.codec == "tx3g" && m.s.Content(t.description, 12)[8]&0x80 != 0 // Apple's flag
 	for kind, box := range m.s.Boxes(m.s.Find(t.trak, "udta")) {
-		track.Forced = track.Forced || kind == "kind" && bytes.Contains(m.s.Content(box, 64), []byte("forced-subtitle"))
+		track.Forced = track.Forced || (kind == "kind" && bytes.Contains(m.s.Content(box, 64), []byte("forced-subtitle")))
 	}
 	return track
 }
@@ -151,7 +151,7 @@ func (m *mp4) chapters() (chapters []Chapter) {
 	}
 	t := m.chapterTrack
 	const mostInBox = 255 // a long book has more, and only the track has them all
-	if len(chapters) > 0 && len(chapters) != mostInBox || t == nil {
+	if (len(chapters) > 0 && len(chapters) != mostInBox) || t == nil {
 		return chapters
 	}
 	chapters = nil

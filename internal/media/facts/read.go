@@ -84,7 +84,7 @@ type Prober interface {
 // Container is empty only if no node has ffprobe, or p is nil. background is true if nobody waits.
 func ReadOrProbe(ctx context.Context, r io.ReaderAt, file teleplay.File, p Prober, background bool) (Facts, error) {
 	f, err := Read(r, file.Size)
-	if p == nil || f.Container != "" || err != nil && !errors.Is(err, ErrDamaged) {
+	if p == nil || f.Container != "" || (err != nil && !errors.Is(err, ErrDamaged)) {
 		return f, err
 	}
 	if probed, err := p.Probe(ctx, file, background); err != nil || probed.Container != "" {
@@ -166,7 +166,7 @@ func (f Facts) cleaned(size int64) Facts {
 				t.SampleBits = 0
 			}
 			// ffmpeg keeps the old tags of a film that it makes smaller.
-			if t.Bitrate < 0 || (f.Container == "mkv" || f.Container == "webm") && t.Bitrate > f.Bitrate {
+			if t.Bitrate < 0 || ((f.Container == "mkv" || f.Container == "webm") && t.Bitrate > f.Bitrate) {
 				t.Bitrate = 0
 			}
 			if list == &f.Video {

@@ -53,7 +53,7 @@ func (f *countingFile) ReadAt(b []byte, at int64) (int, error) {
 func checkAnyFile(t *testing.T, file *countingFile) {
 	t.Helper()
 	f, err := facts.Read(file, file.size)
-	if err != nil && !errors.Is(err, facts.ErrDamaged) || len(file.blocks)<<17 > facts.MaxBytes {
+	if (err != nil && !errors.Is(err, facts.ErrDamaged)) || len(file.blocks)<<17 > facts.MaxBytes {
 		t.Fatalf("Read has read %d blocks, and returned the error %v", len(file.blocks), err)
 	}
 	if _, err := json.Marshal(f); err != nil || f.Duration < 0 || f.Bitrate < 0 {
@@ -72,7 +72,7 @@ func checkAnyFile(t *testing.T, file *countingFile) {
 		t.Fatalf("Keyframes has read %d blocks, and returned the error %v", len(file.blocks), err)
 	}
 	for i, k := range keyframes {
-		if i > 0 && !(k.Time > keyframes[i-1].Time) || k.Offset <= 0 || k.Offset >= file.size {
+		if (i > 0 && !(k.Time > keyframes[i-1].Time)) || k.Offset <= 0 || k.Offset >= file.size {
 			t.Fatalf("keyframe %d is %+v: it is out of order, or outside the file", i, k)
 		}
 	}

@@ -16,7 +16,7 @@ func TestPiecesGrowWithTheRequest(t *testing.T) {
 		pieces := 0
 		for at := want.Start; at < want.End(); pieces++ {
 			piece, sent := ffmpeg.NextPiece(want, at), at-want.Start
-			if piece.Start != at || piece.Length <= 0 || piece.End() > want.End() || sent < 16<<20 && piece.Length > sent+teleplay.ChunkSize {
+			if piece.Start != at || piece.Length <= 0 || piece.End() > want.End() || (sent < 16<<20 && piece.Length > sent+teleplay.ChunkSize) {
 				t.Fatalf("%v has the piece %v", want, piece)
 			}
 			at = piece.End()

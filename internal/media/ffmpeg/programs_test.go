@@ -26,7 +26,7 @@ func TestFindSaysWhatToDo(t *testing.T) {
 		standIn(t, "4.3.9", "", ""): "4.3.9 is too old",
 	} {
 		_, err := ffmpeg.Find(t.Context(), ffmpeg.Options{Path: path})
-		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+		if (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 			t.Errorf("FFMPEG_PATH=%s: got %v, want %q", path, err, want)
 		}
 	}
@@ -73,7 +73,7 @@ func TestTrialChoosesTheFirstEncoderThatWorks(t *testing.T) {
 case "$*" in `+c.faults+` esac
 for n in $(seq 0 $last); do case $n in 0 | $key) echo "0, $n" ;; *) echo "0, $n, F=0x0" ;; esac; done`)})
 			p.SetMaxWait(time.Hour) // a busy machine must not fail an encoder
-			if a := p.Abilities(); a.Speed != 0 || a.Encoder != "" && a.Encoder != "libx264" {
+			if a := p.Abilities(); a.Speed != 0 || (a.Encoder != "" && a.Encoder != "libx264") {
 				t.Errorf("before the trial: %+v", a)
 			}
 			a := p.Trial(t.Context())

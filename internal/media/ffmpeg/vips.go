@@ -93,7 +93,7 @@ func (v *Vips) scale(ctx context.Context, c confinement, photo io.Reader, side i
 	}
 	scaled, err := io.ReadAll(io.LimitReader(process, maxScaled+1))
 	process.Close()
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 && !machineMessages.MatchString(err.Error()) || len(scaled) > maxScaled {
+	if exit, ok := errors.AsType[*exec.ExitError](err); (ok && exit.ExitCode() == 1 && !machineMessages.MatchString(err.Error())) || len(scaled) > maxScaled {
 		return nil, fmt.Errorf("%w: vips: %v", ErrDamaged, err)
 	}
 	return scaled, err

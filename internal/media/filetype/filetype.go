@@ -149,6 +149,6 @@ func LacksExtension(name string) bool {
 	case ".bin", ".dat", ".file", ".tmp":
 		return true
 	default:
-		return strings.Contains(ext, " ") || len(ext) <= 2 && path.Ext(name[:len(name)-len(ext)]) == "" // "Film.mkv.1" is a piece of a file
+		return strings.Contains(ext, " ") || (len(ext) <= 2 && path.Ext(name[:len(name)-len(ext)]) == "") // "Film.mkv.1" is a piece of a file
 	}
 }

@@ -66,7 +66,7 @@ func TestFFmpegFiles(t *testing.T) {
 			if err != nil || !slices.Equal(got, want) {
 				t.Errorf("Index returned the ranges %v and the error %v, want %v", got, err, want)
 			}
-			if f.reads > 4 || c.ranges == 0 && f.reads > 1 {
+			if f.reads > 4 || (c.ranges == 0 && f.reads > 1) {
 				t.Errorf("Index needed %d reads, want at most 4, or 1 if the file has no index", f.reads)
 			}
 			d, err := detect(f, f.size)

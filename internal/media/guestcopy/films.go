@@ -20,7 +20,7 @@ const maxFilmChunks = 20
 func (f *file) isMP4() bool { return len(f.head) >= 8 && container.IsMP4(string(f.head[4:8])) }
 
 func (f *file) mayBeFilmOrSong() bool {
-	return f.isMP4() && f.isLong() || f.startsWith(4, "ftypM4A ", "ftypM4B ")
+	return (f.isMP4() && f.isLong()) || f.startsWith(4, "ftypM4A ", "ftypM4B ")
 }
 
 // hasTraceOfPosition searches where an MP4 has its tags, and the last of its tracks, for positions and for the cameras that log them.

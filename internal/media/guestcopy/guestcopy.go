@@ -120,7 +120,7 @@ func (f *file) isRawPhoto() bool {
 func (f *file) isPhoto() bool {
 	byType := strings.HasPrefix(f.MIME, "image/") && filetype.Kind(f.Name) == "" && f.MIME != "image/svg+xml"
 	return byType || filetype.Kind(f.Name) == "image" || f.startsWith(4, "JXL \r\n", "jP  \r\n") || f.startsWith(6, "Exif\x00\x00") ||
-		f.startsWith(0, "8BPS") && hasAny(f.head, "GPSLatitude")
+		(f.startsWith(0, "8BPS") && hasAny(f.head, "GPSLatitude"))
 }
 
 func hasAny(b []byte, texts ...string) bool {

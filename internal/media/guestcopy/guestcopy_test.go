@@ -225,7 +225,7 @@ func TestNoCutLetsAClipsPositionThrough(t *testing.T) {
 		s := samples[random.IntN(len(samples))]
 		content := clip + zeros(random.IntN(9))
 		content = content[:random.IntN(len(content)+1)]
-		if got := decide(s.name, s.seconds, content); got == "leaked" || got == exact && strings.Contains(content, "48.1371") {
+		if got := decide(s.name, s.seconds, content); got == "leaked" || (got == exact && strings.Contains(content, "48.1371")) {
 			t.Fatalf("%d bytes of a clip with the name %s: %s", len(content), s.name, got)
 		}
 	}

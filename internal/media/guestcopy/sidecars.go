@@ -35,7 +35,7 @@ var (
 
 // MayBeSidecar reports whether a list must ask Check before it shows a file with this name, which is not that of a sidecar.
 func MayBeSidecar(name string) bool {
-	return slices.Contains(dataExtensions, extensionOf(name)) || filetype.IsSubtitle(name) || extensionOf(name) == ".txt" && namesMedia(name)
+	return slices.Contains(dataExtensions, extensionOf(name)) || filetype.IsSubtitle(name) || (extensionOf(name) == ".txt" && namesMedia(name))
 }
 
 // namesMedia reports whether a name has that of a photo or a video in it, as "IMG_1.jpg.txt" does.
@@ -48,14 +48,14 @@ func namesMedia(name string) bool {
 // IsSidecarName reports whether its name is enough to leave a file out. It knows "IMG_1.jpg.json" and
 // "IMG_1.jpg.supplemental-metadata(1).json", so that the list of a folder from Google Takeout reads none of them.
 func IsSidecarName(name string) bool {
-	return slices.Contains(placeExtensions, extensionOf(name)) || extensionOf(name) == ".json" && namesMedia(name)
+	return slices.Contains(placeExtensions, extensionOf(name)) || (extensionOf(name) == ".json" && namesMedia(name))
 }
 
 // isSidecar reports whether a file is a text with positions that a program has written. What a person has written is a document.
 func (f *file) isSidecar() bool {
 	start := bytes.TrimLeft(f.head[:min(len(f.head), 4<<10)], "\xef\xbb\xbf\xff\xfe \t\r\n")
 	isRenamed := len(start) > 0 && bytes.IndexByte([]byte("<{[$@"), start[0]) >= 0 && hasAny(start, sidecarMarks...) && !hasAny(start, "<svg", "<html")
-	if !isRenamed && !MayBeSidecar(f.Name) || !isText(f.head) {
+	if (!isRenamed && !MayBeSidecar(f.Name)) || !isText(f.head) {
 		return false
 	}
 	text := f.read(0, maxText)

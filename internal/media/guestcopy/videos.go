@@ -40,7 +40,7 @@ func hasPositionTag(b []byte) bool {
 }
 
 func (f *file) isLong() bool {
-	return f.Duration >= filmLength || f.Duration == 0 && f.Size >= filmSize
+	return f.Duration >= filmLength || (f.Duration == 0 && f.Size >= filmSize)
 }
 
 // isRecording reports whether the file has the name that a camera gives.
@@ -51,7 +51,7 @@ func (f *file) isRecording() bool {
 // isHomeVideo decides for a file in a format that package position does not know.
 func (f *file) isHomeVideo() bool {
 	isVideo := filetype.Kind(f.Name) == "video" || strings.HasPrefix(f.MIME, "video/")
-	hasCameraName := isVideo && (f.extension == ".mts" || !f.isLong() && f.isRecording())
+	hasCameraName := isVideo && (f.extension == ".mts" || (!f.isLong() && f.isRecording()))
 	switch {
 	case hasAny(f.head, camcorderMark):
 		return true
@@ -78,8 +78,8 @@ func (f *file) isHomeVideo() bool {
 // isTransportStream reports whether the file has packets of 188 bytes, or of 192 as on discs and camcorders.
 func (f *file) isTransportStream() bool {
 	const sync = "\x47"
-	return f.startsWith(0, sync) && f.startsWith(188, sync) && f.startsWith(376, sync) ||
-		f.startsWith(4, sync) && f.startsWith(196, sync) && f.startsWith(388, sync)
+	return (f.startsWith(0, sync) && f.startsWith(188, sync) && f.startsWith(376, sync)) ||
+		(f.startsWith(4, sync) && f.startsWith(196, sync) && f.startsWith(388, sync))
 }
 
 // hasPositionTrack reports whether positions stand between the pictures, as a receiver of GPS or a drone writes them,

@@ -82,8 +82,8 @@ func (f *Film) delaysInit() bool {
 // isExperimental reports whether ffmpeg must be allowed experimental features. It needs them in MP4 for the box of
 // Dolby Vision and for MP3 below 16 kHz, and its older versions also for FLAC and Opus.
 func (f *Film) isExperimental() bool {
-	return f.copiesPicture() && f.facts.Video[0].HDR == facts.DolbyVision ||
-		f.hasSound() && !f.convertsSound() && slices.Contains([]string{"flac", "opus", "mp3"}, f.facts.Audio[f.version.Audio].Codec)
+	return (f.copiesPicture() && f.facts.Video[0].HDR == facts.DolbyVision) ||
+		(f.hasSound() && !f.convertsSound() && slices.Contains([]string{"flac", "opus", "mp3"}, f.facts.Audio[f.version.Audio].Codec))
 }
 
 func (f *Film) outputArgs() []string {

@@ -114,7 +114,7 @@ func readMoof(r io.Reader, t tracks) (header []byte, size int64, m moofSamples, 
 		return nil, 0, m, err
 	}
 	mdat, size, err := readBoxHeader(r)
-	if err == io.EOF || err == nil && string(mdat[4:]) != "mdat" {
+	if err == io.EOF || (err == nil && string(mdat[4:]) != "mdat") {
 		err = errBadBox
 	}
 	if err != nil {

@@ -77,7 +77,7 @@ func NewFilm(f facts.Facts, keyframes []facts.Keyframe, v playback.Version, a ff
 		film.duration = max(f.Duration, keyframes[len(keyframes)-1].Time+0.1)
 	}
 	switch {
-	case len(f.Video) == 0 || v.AudioFile == 0 && v.Audio >= len(f.Audio) || v.BurnFile == 0 && v.Burn >= len(f.Subtitles):
+	case len(f.Video) == 0 || (v.AudioFile == 0 && v.Audio >= len(f.Audio)) || (v.BurnFile == 0 && v.Burn >= len(f.Subtitles)):
 		return nil, teleplay.Fail(ErrNoVersion, "", "The film does not have the tracks of this version. Load the film again.")
 	case !(film.duration > 0 && film.duration <= longestFilm):
 		return nil, teleplay.Fail(ErrDamaged, "", "The file does not say how long the film is. Play it in another player.")

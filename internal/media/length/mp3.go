@@ -48,7 +48,7 @@ func (f mp3Frame) lengthOf(at int) float64 {
 // vbriDuration returns 0 if the header describes a much longer or shorter sound than size bytes: the file was cut or joined.
 func (f mp3Frame) vbriDuration(size int64) float64 {
 	stated := int64(binary.BigEndian.Uint32(f.head[46:]))
-	if string(f.head[36:40]) != "VBRI" || stated != 0 && max(stated-size, size-stated) > size/10 {
+	if string(f.head[36:40]) != "VBRI" || (stated != 0 && max(stated-size, size-stated) > size/10) {
 		return 0
 	}
 	return f.lengthOf(50)

@@ -48,7 +48,7 @@ func TestReadSongWithoutFFprobe(t *testing.T) {
 		}
 		a := f.Audio[0]
 		got := fmt.Sprintf("%s %s %d %d %d", f.Container, cmp.Or(a.PCM, a.Codec), a.SampleRate, a.Channels, a.SampleBits)
-		if got != c.want || math.Abs(f.Duration-2) > 0.1 || c.bitrate != 0 && a.Bitrate != c.bitrate || a.Bitrate > f.Bitrate {
+		if got != c.want || math.Abs(f.Duration-2) > 0.1 || (c.bitrate != 0 && a.Bitrate != c.bitrate) || a.Bitrate > f.Bitrate {
 			t.Errorf("%s has the facts %+v", c.want, f)
 		}
 		for range 100 {

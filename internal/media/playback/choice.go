@@ -93,7 +93,7 @@ func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track)
 			others = append(others, t.Language)
 		}
 	}
-	if l.Mode == Always || l.Mode == ForeignSound && spoken != "" && !IsAmong(spoken, l.Subtitles...) {
+	if l.Mode == Always || (l.Mode == ForeignSound && spoken != "" && !IsAmong(spoken, l.Subtitles...)) {
 		if n := tracks.bestFull(l); n != None {
 			return n
 		}

@@ -58,7 +58,7 @@ func NewPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 	// The client may still decode the sound itself. After that, the picture alone is better than nothing.
 	reason := texts.New("The server's ffmpeg cannot decode the sound ({format}), so the film plays without sound. Install a newer ffmpeg, or use VLC.",
 		texts.Values{"format": displayName(cmp.Or(f.Audio[w.Audio].Codec, "?"))})
-	steps := slices.DeleteFunc(plan.Steps, func(s Step) bool { return s.Kind == External || s.Version != nil && s.Version.Sound != Copy })
+	steps := slices.DeleteFunc(plan.Steps, func(s Step) bool { return s.Kind == External || (s.Version != nil && s.Version.Sound != Copy) })
 	w.Audio = None
 	for _, s := range newPlan(f, c, w, converters).Steps {
 		if s.Kind == NewContainer {
@@ -192,7 +192,7 @@ func (p planner) direct() cheapStep {
 // hdrFlaw is empty if the client shows HDR, and also if a converter would have to make the picture smaller: most
 // devices that decode HDR can show it somehow.
 func (p planner) hdrFlaw() texts.Message {
-	if p.video.HDR == "" || p.client.can("hdr") || p.converters.ToneMap && heightClass(p.video) > p.height() {
+	if p.video.HDR == "" || p.client.can("hdr") || (p.converters.ToneMap && heightClass(p.video) > p.height()) {
 		return texts.Message{}
 	}
 	return texts.New("This screen does not show HDR")

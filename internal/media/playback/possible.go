@@ -37,7 +37,7 @@ func Possible(f facts.Facts, audio, burn int, converters Converters) (versions [
 func (p planner) possibleAt(height, burn int) (versions []Version) {
 	for _, sound := range p.possibleSounds(height) {
 		for _, p.client = range []Client{{"ts-segments"}, nil} {
-			holdsSound := sound != Copy || p.wish.Audio == None || p.audio.File == 0 && p.client.takesInFragments(p.audio)
+			holdsSound := sound != Copy || p.wish.Audio == None || (p.audio.File == 0 && p.client.takesInFragments(p.audio))
 			if holdsSound && (height != 0 || p.client.takesInFragments(p.video)) {
 				versions = append(versions, *p.version(height, sound, burn))
 			}

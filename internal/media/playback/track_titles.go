@@ -37,7 +37,7 @@ func titleOf(t facts.Track) string {
 
 func isForced(t facts.Track) bool {
 	title := titleOf(t)
-	return t.Forced || forcedTitle.MatchString(title) && !fullTitle.MatchString(title)
+	return t.Forced || (forcedTitle.MatchString(title) && !fullTitle.MatchString(title))
 }
 
 // isExtra reports whether a track has a commentary, or descriptions for blind or deaf people.

@@ -124,7 +124,7 @@ func ParseVersion(s string) (Version, error) {
 		Sound: Sound(max(slices.Index(soundNames, m[2]), 0)), Audio: number(m[3], None), AudioFile: int32(number(m[4], 0)),
 		Burn: number(m[5], None), BurnFile: int32(number(m[6], 0)),
 	}
-	if v.String() != s || v.Bitrate() == 0 && (v.Height != 0 || v.Burn != None) || v.AudioFile != 0 && v.Sound == Copy {
+	if v.String() != s || (v.Bitrate() == 0 && (v.Height != 0 || v.Burn != None)) || (v.AudioFile != 0 && v.Sound == Copy) {
 		return Version{}, errNoVersion
 	}
 	return v, nil

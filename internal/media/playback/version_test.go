@@ -13,7 +13,7 @@ func TestEachVersionHasOneName(t *testing.T) {
 		for _, audio := range []int{playback.None, 0, 1, 99} {
 			for _, burn := range []int{playback.None, 0, 99} {
 				for sound := playback.Copy; sound <= playback.MP3; sound++ {
-					if audio == playback.None && sound != playback.Copy || q.Height == 0 && burn != playback.None {
+					if (audio == playback.None && sound != playback.Copy) || (q.Height == 0 && burn != playback.None) {
 						continue
 					}
 					for form := range 3 {

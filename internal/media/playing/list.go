@@ -97,7 +97,7 @@ func inputOf(inputs []Input, file int32, version string) (sum Input) {
 func shareJob(a, b string) bool {
 	first, err := playback.ParseVersion(a)
 	second, otherErr := playback.ParseVersion(b)
-	return a == b || err == nil && otherErr == nil && first.Stored() == second.Stored()
+	return a == b || (err == nil && otherErr == nil && first.Stored() == second.Stored())
 }
 
 func (s *stall) describe() Stall {

@@ -146,7 +146,7 @@ func (p *play) measure(now time.Time, explain func(*play, Cause) Cause) {
 
 	// An app that scans a library reads a little of each file, for a short time.
 	span := p.requested.Sub(p.began)
-	p.listed = p.listed || p.version != "" || span >= idleTime || span >= startTime && p.playableLength >= startTime.Seconds()
+	p.listed = p.listed || p.version != "" || span >= idleTime || (span >= startTime && p.playableLength >= startTime.Seconds())
 }
 
 func (p *play) latest(d time.Duration) []sample {
@@ -171,7 +171,7 @@ func (p *play) recentVotes() votes {
 // report returns what the player has said of itself, or "" if that is too long ago.
 func (p *play) report(now time.Time) State {
 	age := now.Sub(p.reported)
-	if age < reportLife || p.state == Paused && age < pauseLife || p.state == Stopped && len(p.streams) == 0 && p.sent.Sub(p.reported) < startTime {
+	if age < reportLife || (p.state == Paused && age < pauseLife) || (p.state == Stopped && len(p.streams) == 0 && p.sent.Sub(p.reported) < startTime) {
 		return p.state
 	}
 	return ""
@@ -189,7 +189,7 @@ func (p *play) stalledFor(now time.Time) (time.Duration, bool) {
 	case Loading:
 		return waited, p.stalled || waited >= startTime
 	case "":
-		return sampleTime, (p.buffer == 0 || p.stalled && p.buffer < resumeBuffer) && p.recentVotes().winner() != ""
+		return sampleTime, (p.buffer == 0 || (p.stalled && p.buffer < resumeBuffer)) && p.recentVotes().winner() != ""
 	default:
 		return 0, false
 	}
@@ -202,7 +202,7 @@ func (p *play) judge(now time.Time) (isNew bool) {
 	p.stalled, p.silent = stalled, continues && p.mayHaveLeft()
 	// A silent time counts only when the player's next report or request shows that it has waited.
 	hasWaited := continues && wasSilent && p.report(now) != ""
-	if p.silent || !stalled && !hasWaited {
+	if p.silent || (!stalled && !hasWaited) {
 		return false
 	}
 	if continues {

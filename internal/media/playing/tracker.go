@@ -80,7 +80,7 @@ func (t *Tracker) find(key Key, f teleplay.File) *play {
 	if len(list) == maxPlays {
 		list = slices.DeleteFunc(list, func(p *play) bool { return len(p.streams) == 0 && (!p.listed || p.state == Stopped) })
 	}
-	if len(list) == maxPlays || list == nil && len(t.plays) == maxOwners {
+	if len(list) == maxPlays || (list == nil && len(t.plays) == maxOwners) {
 		return nil
 	}
 	t.lastID++
@@ -145,7 +145,7 @@ func (t *Tracker) Report(key Key, f teleplay.File, state State) Cause {
 		return ""
 	}
 	silent := min(now.Sub(p.sent), now.Sub(p.changed)) >= silenceTime && !inputOf(t.inputs, key.File, p.version).Flows
-	if waits := p.samples[len(p.samples)-1].waits; waits == FloodWait || waits == Telegram && silent {
+	if waits := p.samples[len(p.samples)-1].waits; waits == FloodWait || (waits == Telegram && silent) {
 		return waits
 	}
 	return ""

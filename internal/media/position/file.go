@@ -131,7 +131,7 @@ func (f *file) zeroUnread(s span) {
 
 // zero overwrites a span with zeros. Padding, which is zeros already, needs no patch.
 func (f *file) zero(s span) {
-	if s.size() > windowSize || s.size() > 0 && len(bytes.TrimLeft(f.peek(s.at, s.size()), "\x00")) > 0 {
+	if s.size() > windowSize || (s.size() > 0 && len(bytes.TrimLeft(f.peek(s.at, s.size()), "\x00")) > 0) {
 		f.zeroUnread(s)
 	}
 }

@@ -84,7 +84,7 @@ func (m *movie) areSubtitles(stbl box, format string) bool {
 	return !slices.ContainsFunc([]span{texts[0], texts[len(texts)/2], texts[len(texts)-1]}, func(s span) bool {
 		text := m.load(s)
 		isPlain := format == "tx3g" || format == "text"
-		return readings.Match(text) || isPlain && slices.ContainsFunc(container.SampleText(text), func(c byte) bool { return c > 0 && c < '\t' })
+		return readings.Match(text) || (isPlain && slices.ContainsFunc(container.SampleText(text), func(c byte) bool { return c > 0 && c < '\t' }))
 	})
 }
 

@@ -91,7 +91,7 @@ func TestOnlyThePositionGoes(t *testing.T) {
 			if slices.Contains(photos[:4], name) && !reflect.DeepEqual(decode(t, b), decode(t, original)) {
 				t.Error("the picture has changed")
 			}
-			if again, err := find(b); err != nil || name != "drone.mp4" && name != "fragments.mp4" && len(again) > 0 {
+			if again, err := find(b); err != nil || (name != "drone.mp4" && name != "fragments.mp4" && len(again) > 0) {
 				t.Errorf("the cleaned file has %d more patches, error %v", len(again), err)
 			}
 		})

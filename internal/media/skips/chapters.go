@@ -34,7 +34,7 @@ func Of(film facts.Facts, found []Skip) []Skip {
 	named := fromChapters(film)
 	all := append([]Skip{}, named...)
 	for _, s := range found {
-		if !slices.ContainsFunc(named, func(n Skip) bool { return n.Kind == s.Kind || n.Start < s.End && s.Start < n.End }) {
+		if !slices.ContainsFunc(named, func(n Skip) bool { return n.Kind == s.Kind || (n.Start < s.End && s.Start < n.End) }) {
 			all = append(all, s)
 		}
 	}
@@ -73,7 +73,7 @@ func fromChapters(film facts.Facts) (list []Skip) {
 		if s.Kind == Intro && i == len(names)-1 { // no chapter says where it ends
 			continue
 		}
-		if isTooLong(s, film.Duration) || name == "ending" && s.End-s.Start > maxSong {
+		if isTooLong(s, film.Duration) || (name == "ending" && s.End-s.Start > maxSong) {
 			continue
 		}
 		if last := len(list) - 1; last >= 0 && list[last].Kind == s.Kind && list[last].End == s.Start {

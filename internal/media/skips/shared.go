@@ -99,6 +99,6 @@ func bestDistinct(all []run) (best []run) {
 func (s *section) span(start, end int) (_ Span, complete bool) {
 	const margin = 3 * perSecond
 	unknown := slices.ContainsFunc(around(s.frames, (start+end)/2, (end-start)/2+margin), func(f frame) bool { return !f.known })
-	cut := start < margin && s.first > 0 || end+margin > len(s.frames) && !s.last
+	cut := (start < margin && s.first > 0) || (end+margin > len(s.frames) && !s.last)
 	return Span{seconds(s.first+start) + Overhang/2, seconds(s.first+end-1) + Overhang/2}, !unknown && !cut
 }

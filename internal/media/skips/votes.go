@@ -130,7 +130,7 @@ func (v vote) candidates(at int) (list []candidate) {
 		}
 		c.Span = Span{-quantile(starts, 0.5), quantile(ends, 0.5)} // of two middle values, the one that skips less
 		c.quoted = len(c.witnesses) == 1 && v.mayBeQuoted(at, w)
-		if !c.quoted || w.music && v.isOnlyPair() {
+		if !c.quoted || (w.music && v.isOnlyPair()) {
 			list = append(list, c)
 		}
 	}
@@ -168,7 +168,7 @@ func (v vote) mayBeQuoted(at int, w witness) bool {
 	if v.kind == Credits {
 		return (second.Duration-later.End)-(first.Duration-earlier.End) > 30
 	}
-	return earlier.Start-later.Start > 5 && (later.Start < 10 || !w.music && later.Start < 90)
+	return earlier.Start-later.Start > 5 && (later.Start < 10 || (!w.music && later.Start < 90))
 }
 
 // isRefuted reports whether each witness of a candidate has its intro or its credits elsewhere. They then share something else.
@@ -182,7 +182,9 @@ func (v vote) isRefuted(c candidate) bool {
 func (v vote) winners(at int, candidates []candidate) (list []Span) {
 	duration := v.episodes[at].Duration
 	scene := min(maxScene, duration/4)
-	i := slices.IndexFunc(candidates, func(c candidate) bool { return v.kind == Intro || c.length() >= minSeconds && duration-c.End <= scene })
+	i := slices.IndexFunc(candidates, func(c candidate) bool {
+		return v.kind == Intro || (c.length() >= minSeconds && duration-c.End <= scene)
+	})
 	if i < 0 {
 		return nil
 	}

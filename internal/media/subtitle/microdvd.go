@@ -25,7 +25,7 @@ func parseLines(file string) (cues []cue) {
 	frameRate, seen, open := usualFrameRate, 0, false
 	for line := range strings.Lines(file) {
 		line = strings.TrimSpace(line)
-		if line == "" || line[0] != '{' && line[0] != '[' || len(line) > maxCueSize {
+		if line == "" || (line[0] != '{' && line[0] != '[') || len(line) > maxCueSize {
 			continue
 		}
 		m := numberedCue.FindStringSubmatchIndex(line)

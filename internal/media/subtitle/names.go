@@ -40,7 +40,7 @@ func DescribeTags(tags string) (d Description) {
 	for words := splitTags(tags); len(words) > 0; words = words[1:] {
 		word := words[0]
 		code, label := languageOfTag(word)
-		if code == "" || d.Language != "" || hasOtherLanguage && isFlag(word) {
+		if code == "" || d.Language != "" || (hasOtherLanguage && isFlag(word)) {
 			notes, d.Forced = append(notes, word), d.Forced || strings.EqualFold(word, "forced") || strings.EqualFold(word, "foreign")
 			continue
 		}
@@ -79,11 +79,11 @@ func AreTags(text string) bool {
 	}
 	free := false
 	for _, word := range words {
-		if !isTag(word) && (!free || len(word) == 4 && isNumber(word)) { // a year names another film
+		if !isTag(word) && (!free || (len(word) == 4 && isNumber(word))) { // a year names another film
 			return false
 		}
 		code, _ := languageOfTag(word)
-		free = free || code != "" && text[0] == '.' && !mayBeInTitle(word)
+		free = free || (code != "" && text[0] == '.' && !mayBeInTitle(word))
 	}
 	return true
 }
@@ -112,7 +112,7 @@ func CutTags(stem string) (film, tags string) {
 // mayBeInTitle reports whether the code of a language is written like a word of a title, as in "Dr.No".
 func mayBeInTitle(word string) bool {
 	isMixedCase := word != strings.ToLower(word) && word != strings.ToUpper(word)
-	return len(word) == 2 && isMixedCase ||
+	return (len(word) == 2 && isMixedCase) ||
 		slices.Contains([]string{"Ben", "Cat", "Dan", "Fin", "Ice", "Mac", "May", "Per", "Ron"}, word)
 }
 
@@ -121,12 +121,12 @@ func isNumber(word string) bool { return word != "" && strings.Trim(word, "01234
 func isFlag(word string) bool {
 	word = strings.ToLower(word)
 	track, isTrack := strings.CutPrefix(word, "track") // MKVToolNix writes "Film_track3_[eng]"
-	return slices.Contains(flags, word) || isTrack && isNumber(track)
+	return slices.Contains(flags, word) || (isTrack && isNumber(track))
 }
 
 func isTag(word string) bool {
 	code, _ := languageOfTag(word)
-	return code != "" || isFlag(word) || len(word) <= 2 && isNumber(word) || slices.Contains(regions, strings.ToLower(word))
+	return code != "" || isFlag(word) || (len(word) <= 2 && isNumber(word)) || slices.Contains(regions, strings.ToLower(word))
 }
 
 // languageOfTag does what Language does, but knows no rare codes, because many of them are words of titles.
@@ -192,7 +192,7 @@ func Language(word string) (code, name string) {
 	}
 	tag, err := language.Parse(word)
 	base, _, _ := tag.Raw()
-	if err != nil || len(base.String()) != 2 && base.String() != "fil" {
+	if err != nil || (len(base.String()) != 2 && base.String() != "fil") {
 		return "", ""
 	}
 	return tag.String(), display.English.Tags().Name(tag)

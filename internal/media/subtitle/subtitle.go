@@ -181,7 +181,7 @@ func cutTimes(line string) (from, to string, ok bool) {
 	if strings.Count(line, ":")+strings.Count(line, "：") < 2 { // each time has a colon
 		return "", "", false
 	}
-	if len(line) == 23 && line[11] == ',' && (line[2] == ':' && line[8] == '.' || line[1] == ':' && line[7] == '.') {
+	if len(line) == 23 && line[11] == ',' && ((line[2] == ':' && line[8] == '.') || (line[1] == ':' && line[7] == '.')) {
 		return line[:11], line[12:], true
 	}
 	if before, _, ok := strings.Cut(line, " --> "); len(line) <= maxTimesSize && (!ok || len(before) > len("00:00:00,000")) && strings.Contains(line, "0") {
@@ -207,7 +207,7 @@ func parseASS(file string) (list []ass.Dialogue) {
 	for line := range strings.Lines(file) {
 		kind, rest, _ := strings.Cut(strings.TrimSpace(line), ":")
 		isFormat := strings.EqualFold(kind, "format")
-		if len(rest) > maxCueSize || !isFormat && !strings.EqualFold(kind, "dialogue") {
+		if len(rest) > maxCueSize || (!isFormat && !strings.EqualFold(kind, "dialogue")) {
 			continue
 		}
 		if seen++; seen > maxCues {

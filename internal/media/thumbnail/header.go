@@ -42,7 +42,7 @@ func readJPEGHeader(data []byte) (h header) {
 	const baselineFrame, progressiveFrame, app1 = 0xc0, 0xc2, 0xe1
 	for rest := data[2:]; len(rest) >= 4 && rest[0] == 0xff; {
 		marker, end := rest[1], 2+int(binary.BigEndian.Uint16(rest[2:]))
-		hasLength := marker >= baselineFrame && marker < 0xd0 || marker > 0xda && marker < 0xff
+		hasLength := (marker >= baselineFrame && marker < 0xd0) || (marker > 0xda && marker < 0xff)
 		if !hasLength || end < 4 || end > len(rest) {
 			break
 		}

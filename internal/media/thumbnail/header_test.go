@@ -90,7 +90,7 @@ func TestLargeJPEGs(t *testing.T) {
 	} {
 		th, err := thumbnail.FromPhoto(t.Context(), grayJPEG(c.width, c.height, c.progressive, c.samples))
 		if got, _ := jpeg.DecodeConfig(bytes.NewReader(th.Bytes)); got.Height != c.thumbnail ||
-			err != nil && !strings.Contains(err.Error(), "too many pixels") {
+			(err != nil && !strings.Contains(err.Error(), "too many pixels")) {
 			t.Errorf("%+v gives a thumbnail of %d × %d pixels and the error %v", c, got.Width, got.Height, err)
 		}
 	}

@@ -25,7 +25,7 @@ func RawPreview(photo *io.SectionReader, minSide int) []byte {
 				continue
 			}
 			c, err := jpeg.DecodeConfig(io.NewSectionReader(photo, start, min(size, 2*HeadSize))) // it refuses the lossless JPEG of the sensor data
-			if side := max(c.Width, c.Height); err == nil && (bestSide < minSide && side > bestSide || side >= minSide && side < bestSide) {
+			if side := max(c.Width, c.Height); err == nil && ((bestSide < minSide && side > bestSide) || (side >= minSide && side < bestSide)) {
 				best, bestSide = io.NewSectionReader(photo, start, size), side
 			}
 		}
@@ -72,7 +72,7 @@ func rawDirectories(photo *io.SectionReader) (list []directory) {
 			}
 		}
 	}
-	if len(list) == 0 || list[0].fields[tagChildren].count == 0 && list[0].fields[tagDNGVersion].count == 0 && !bytes.HasSuffix(head[:], []byte("CR")) {
+	if len(list) == 0 || (list[0].fields[tagChildren].count == 0 && list[0].fields[tagDNGVersion].count == 0 && !bytes.HasSuffix(head[:], []byte("CR"))) {
 		return nil
 	}
 	return list

@@ -34,7 +34,7 @@ func (f Follower) Run(ctx context.Context) {
 			continue
 		}
 		c, ok := parseName(o.Name)
-		if !ok || c.Name == failed && time.Now().Before(retryAt) {
+		if !ok || (c.Name == failed && time.Now().Before(retryAt)) {
 			continue
 		}
 		switch err := f.fetch(ctx, c, o); {

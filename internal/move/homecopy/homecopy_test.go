@@ -43,7 +43,7 @@ func TestFrequentCopiesLeaveOlderOnes(t *testing.T) {
 		}
 		names := d.names()
 		if len(names) > 7 || !slices.Contains(names, "mine.backup") || slices.Contains(names, first.Name+".123") ||
-			now.Sub(first.Made) < 14*24*time.Hour && !slices.Contains(names, first.Name) {
+			(now.Sub(first.Made) < 14*24*time.Hour && !slices.Contains(names, first.Name)) {
 			t.Fatalf("at %v the directory has %q", now, names)
 		}
 	}

@@ -114,7 +114,7 @@ func (w *worker) moveBatch(ctx context.Context, ids []int32, mayUpload bool) (fr
 			fromHome = append(fromHome, f.ID)
 		case isGone && err == nil:
 			delete(w.failed, f.ID)
-			if gone.unusable || w.complete && (!f.Lost || f.Missing.IsZero()) {
+			if gone.unusable || (w.complete && (!f.Lost || f.Missing.IsZero())) {
 				lost = append(lost, gone.posts...)
 			}
 		case err != nil:

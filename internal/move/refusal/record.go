@@ -40,7 +40,7 @@ func Load(dir string, channel int64) (r Record) {
 
 // IsLostAt reports whether the channel counts as lost if it refuses all bots at this time.
 func (r Record) IsLostAt(now time.Time) bool {
-	return r.Lost || !r.Since.IsZero() && now.Sub(r.Since)-r.Silent >= lostAfter
+	return r.Lost || (!r.Since.IsZero() && now.Sub(r.Since)-r.Silent >= lostAfter)
 }
 
 func (r Record) save(dir string) error {

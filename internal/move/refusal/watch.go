@@ -140,7 +140,7 @@ func (w *Watch) IsRefusedNow(ctx context.Context) bool {
 // CatchUp makes Refusing current for a caller that cannot wait for the next check. refused says that a bot has been refused.
 // It asks Telegram only then, or while files are in a former channel.
 func (w *Watch) CatchUp(ctx context.Context, refused bool) {
-	if s, _ := w.read(); refused && s.Since.IsZero() || len(s.unmoved) > len(s.refusing) {
+	if s, _ := w.read(); (refused && s.Since.IsZero()) || len(s.unmoved) > len(s.refusing) {
 		w.Doubt()
 		w.check(ctx, true)
 	}
@@ -168,7 +168,7 @@ func (w *Watch) check(ctx context.Context, suspect bool) {
 	}
 	previous := w.askedAt
 	current, loss := Admitted, attach.Loss{}
-	if suspect || doubts > 0 || !s.Since.IsZero() || !s.safe && !previous.IsZero() || w.surveyFindsLoss(ctx) {
+	if suspect || doubts > 0 || !s.Since.IsZero() || (!s.safe && !previous.IsZero()) || w.surveyFindsLoss(ctx) {
 		current, loss = w.askCurrent(ctx, s.Loss)
 	}
 	if len(s.unmoved) > 0 {
@@ -230,7 +230,7 @@ func (w *Watch) askFormer(ctx context.Context, s *state) {
 			}
 		}
 		s.safe = s.safe && answer == Admitted
-		if answer == Refused || answer == Silent && slices.Contains(s.refusing, channel) {
+		if answer == Refused || (answer == Silent && slices.Contains(s.refusing, channel)) {
 			refusing = append(refusing, channel)
 		}
 	}

@@ -36,7 +36,7 @@ type authKey struct {
 // call has named one), and whether any call with the key has contained initConnection.
 func (k *authKey) updateInit(layer int, inited bool) (now int, ok bool) {
 	k.mu.Lock()
-	changed := layer != 0 && layer != k.layer || inited && !k.inited
+	changed := (layer != 0 && layer != k.layer) || (inited && !k.inited)
 	if layer != 0 {
 		k.layer = layer
 	}

@@ -55,7 +55,7 @@ func (w *world) setBlock(id int64, b channelBlock) error {
 // blockOf returns the block that a bot meets at a post, or for the message 0 at the whole channel.
 func (w *world) blockOf(viewer, boxID int64, message int32) channelBlock {
 	b := w.db.channels.rows[boxID].Block
-	if b.Bot != 0 && b.Bot != viewer || len(b.Messages) > 0 && !slices.Contains(b.Messages, message) {
+	if (b.Bot != 0 && b.Bot != viewer) || (len(b.Messages) > 0 && !slices.Contains(b.Messages, message)) {
 		return channelBlock{}
 	}
 	return b

@@ -145,7 +145,7 @@ func sendArgs(to tg.InputPeerClass, messages int) *callArgs {
 
 // forLog returns the arguments of an RPC call if GET /calls shows them, and nil otherwise.
 func (a *callArgs) forLog() *callArgs {
-	if a == nil || a.Offset == nil && a.IDs == nil && a.Channel == 0 {
+	if a == nil || (a.Offset == nil && a.IDs == nil && a.Channel == 0) {
 		return nil
 	}
 	return a

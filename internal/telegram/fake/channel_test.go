@@ -45,7 +45,7 @@ func TestAutoDelete(t *testing.T) {
 		for i, want := range want {
 			r := &tg.ChannelsGetMessagesRequest{Channel: &tg.InputChannel{ChannelID: channelID}, ID: []tg.InputMessageClass{&tg.InputMessageID{ID: i + 1}}}
 			m, ok := must(do[*tg.MessagesChannelMessages](b, mainBot, 2, r))(t).Messages[0].(*tg.Message)
-			if ok != want || ok && (m.TTLPeriod != 0) != (i == 1) {
+			if ok != want || (ok && (m.TTLPeriod != 0) != (i == 1)) {
 				t.Errorf("message %d of the channel exists: %t, want %t; only message 2 must have a ttl_period; the message is %+v", i+1, ok, want, m)
 			}
 		}

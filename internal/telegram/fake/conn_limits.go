@@ -85,7 +85,7 @@ func (w wrappedQuery) requestedBytes() int {
 // open connections.
 func (c *conn) joinAccount(key *authKey) bool {
 	account := key.account()
-	if old := c.account.Load(); account == 0 || old != nil && old.id == account {
+	if old := c.account.Load(); account == 0 || (old != nil && old.id == account) {
 		return true
 	}
 	return c.server.stats.moveConn(c, account, int64(c.server.limits.current().ConnectionsPerAccount))

@@ -115,7 +115,7 @@ func (l *sessionLog) list(account int64, open *bool) []sessionView {
 		list = append(list, e.view())
 	}
 	list = slices.DeleteFunc(list, func(v sessionView) bool {
-		return account != 0 && v.Account != account || open != nil && *open != (v.Closed == nil)
+		return (account != 0 && v.Account != account) || (open != nil && *open != (v.Closed == nil))
 	})
 	slices.SortStableFunc(list, func(a, b sessionView) int {
 		return cmp.Or(a.Opened.Compare(b.Opened.Time), cmp.Compare(a.Connection, b.Connection))

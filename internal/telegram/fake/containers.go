@@ -43,7 +43,7 @@ func (s *mtprotoSession) pack(m serverMessage) serverMessage {
 			s.lastContent = serverMessage{m.head, append([]byte(nil), m.plain...)}
 		}
 	}
-	if *count++; list == nil && (*count-1)%every != 0 || len(body) > maxInContainer {
+	if *count++; (list == nil && (*count-1)%every != 0) || len(body) > maxInContainer {
 		return m
 	}
 	if binary.LittleEndian.Uint32(body) == proto.ResultTypeID {

@@ -30,7 +30,7 @@ func TestOffsetsAndLimits(t *testing.T) {
 		{1044480, 8192, false, "LIMIT_INVALID"}, {1<<20 - 1024, 2048, true, "LIMIT_INVALID"},
 	} {
 		err := checkPart(c.offset, c.limit, c.precise)
-		if c.want == "" && err != nil || c.want != "" && !tgerr.Is(err, c.want) {
+		if (c.want == "" && err != nil) || (c.want != "" && !tgerr.Is(err, c.want)) {
 			t.Errorf("upload.getFile with offset %d, limit %d and precise %v: checkPart returned error %v, want %q", c.offset, c.limit, c.precise, err, c.want)
 		}
 	}

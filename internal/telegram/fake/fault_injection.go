@@ -72,7 +72,7 @@ func (s *Server) runWithFaults(k *call, q wrappedQuery, method string, a *callAr
 		k.forgetQuery()
 	}
 	answer, err = s.applyFault(k, account, method, f.Do, answer, err, &how)
-	how.lost = how.lost || answer == nil && err == nil
+	how.lost = how.lost || (answer == nil && err == nil)
 	return answer, how, err
 }
 

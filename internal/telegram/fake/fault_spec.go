@@ -173,7 +173,7 @@ func (f *faultSpec) matches(k *call, account int64, method string, a *callArgs) 
 	if f.Method != method && (f.Method != anyMethod || method == pingMethod) {
 		return false
 	}
-	if f.Document != 0 && (a == nil || a.Document != f.Document) || f.Channel != 0 && (a == nil || a.Channel != f.Channel) {
+	if (f.Document != 0 && (a == nil || a.Document != f.Document)) || (f.Channel != 0 && (a == nil || a.Channel != f.Channel)) {
 		return false
 	}
 	if f.Offset != nil && (a == nil || a.Offset == nil || *a.Offset < f.Offset[0] || *a.Offset > f.Offset[1]) {

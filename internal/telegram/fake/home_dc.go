@@ -31,7 +31,7 @@ func atGeneralAddress[T any, R tlRequest[T]](w *world, f func(*call, R) (bin.Enc
 
 // awayFrom reports whether an RPC call came in at another DC than the given one, or at a media-only
 // address.
-func (c *call) awayFrom(dc int) bool { return c.dc != dc || c.conn != nil && c.conn.mediaOnly }
+func (c *call) awayFrom(dc int) bool { return c.dc != dc || (c.conn != nil && c.conn.mediaOnly) }
 
 // awayFromHome reports whether an RPC call came in at another DC than the bot's own, or at a
 // media-only address. Sessions there get no updates. If no bot is logged in, only a media-only

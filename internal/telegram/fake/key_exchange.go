@@ -160,7 +160,7 @@ func (x *exchange) decryptInner(data []byte) (mt.PQInnerDataClass, error) {
 
 // isThisDC reports whether the DC that a client names in the key exchange is the DC to which it has
 // connected. At the media-only address clients may also send the negative id.
-func (x *exchange) isThisDC(dc int) bool { return dc == x.dc || x.mediaOnly && dc == -x.dc }
+func (x *exchange) isThisDC(dc int) bool { return dc == x.dc || (x.mediaOnly && dc == -x.dc) }
 
 // areFactors reports whether p and q are the two factors of pq, the smaller one first.
 func areFactors(p, q []byte) bool {

@@ -54,7 +54,7 @@ func TestLimitForReadingPosts(t *testing.T) {
 	} {
 		now = now.Add(time.Duration(step.after) * time.Second)
 		e, _ := l.admit(int64(step.bot), 1, "channels.getMessages", &callArgs{readIDs: step.ids}, func() bool { return true })
-		if (e == nil) != (step.wait == 0) || e != nil && e.Argument != step.wait {
+		if (e == nil) != (step.wait == 0) || (e != nil && e.Argument != step.wait) {
 			t.Errorf("call %d got %v, want a wait of %d s", i, e, step.wait)
 		}
 	}

@@ -122,7 +122,7 @@ func (p *pipe) setDeadline(d *deadline, t time.Time) {
 	if d.passed = !t.IsZero() && !time.Now().Before(t); d.passed {
 		p.changed.Broadcast()
 	}
-	if t.IsZero() || d.passed || p.writeErr != nil && d == &p.writeDeadline || p.readErr != nil {
+	if t.IsZero() || d.passed || (p.writeErr != nil && d == &p.writeDeadline) || p.readErr != nil {
 		return
 	}
 	var own *time.Timer

@@ -143,7 +143,7 @@ func TestRepeatedMessages(t *testing.T) {
 	}
 	for _, id := range []int64{outer, first} {
 		c.sendWith(id, 4, both)
-		if got, code := c.refusal(); got != id || code != 19 && id == outer {
+		if got, code := c.refusal(); got != id || (code != 19 && id == outer) {
 			t.Errorf(
 				"after a container with a known msg_id the server sent error %d for message %d, want an error for message %d, and for a repeated container error 19",
 				code, got, id)

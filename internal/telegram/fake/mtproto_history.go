@@ -42,10 +42,10 @@ func (h *history) add(id int64, seq int32) int {
 	}
 	i, _ := h.find(id)
 	odd := seq&1 != 0
-	if i > 0 && (h.seen[i-1].seq > seq || odd && h.seen[i-1].seq == seq) {
+	if i > 0 && (h.seen[i-1].seq > seq || (odd && h.seen[i-1].seq == seq)) {
 		return badSeqLow
 	}
-	if i < len(h.seen) && (h.seen[i].seq < seq || odd && h.seen[i].seq == seq) {
+	if i < len(h.seen) && (h.seen[i].seq < seq || (odd && h.seen[i].seq == seq)) {
 		return badSeqHigh
 	}
 	h.seen = slices.Insert(h.seen, i, seenMessage{id, seq})

@@ -86,7 +86,7 @@ func (s Shape) direct() bool {
 // rate returns the maximum number of bytes per second that one connection can get: the lower of
 // Rate and AccountRate, of which 0 means no limit.
 func (s Shape) rate() int64 {
-	if s.Rate == 0 || s.AccountRate != 0 && s.AccountRate < s.Rate {
+	if s.Rate == 0 || (s.AccountRate != 0 && s.AccountRate < s.Rate) {
 		return s.AccountRate
 	}
 	return s.Rate

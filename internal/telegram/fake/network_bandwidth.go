@@ -54,7 +54,7 @@ func (l *sendSchedule) next(s Shape, since time.Time) time.Time {
 	if l.window == 0 || at.Sub(l.lastSent) >= idleAfter {
 		l.atFullRate, l.roundStart, l.window, l.used = false, at, initialWindow, 0
 	}
-	l.atFullRate = l.atFullRate || s.Rate != 0 && float64(l.window) >= bytesIn(s.RTT, s.Rate)
+	l.atFullRate = l.atFullRate || (s.Rate != 0 && float64(l.window) >= bytesIn(s.RTT, s.Rate))
 	if l.atFullRate {
 		return at
 	}

@@ -71,7 +71,7 @@ func (s *mtprotoSession) startQuery(c *conn, id int64, owes int, run func() (bin
 func (s *mtprotoSession) ackIfRunning(q *rpc) {
 	s.mu.Lock()
 	c := s.conn
-	silent := q.finished && !q.lost || q.dropped || q.notReceived || c == nil
+	silent := (q.finished && !q.lost) || q.dropped || q.notReceived || c == nil
 	s.mu.Unlock()
 	if !silent {
 		s.notify(c, ack(q.msgID))

@@ -22,7 +22,7 @@ const exportedLoginLife = time.Minute
 
 // checkApp returns Telegram's error for a wrong API id or API hash.
 func (w *world) checkApp(id int, hash string) error {
-	if only := w.currentSettings().APIHash; id <= 0 || hash == "" || only != "" && hash != only {
+	if only := w.currentSettings().APIHash; id <= 0 || hash == "" || (only != "" && hash != only) {
 		return refuse(400, "API_ID_INVALID")
 	}
 	return nil

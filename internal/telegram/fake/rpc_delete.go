@@ -30,7 +30,7 @@ func (w *world) deleteChannelMessages(c *call, r *tg.ChannelsDeleteMessagesReque
 				continue
 			case old && !w.settings().DeleteOldPosts:
 				return refuse(403, "MESSAGE_DELETE_FORBIDDEN")
-			case !ok || member.hasRight(rightDelete) || m.From == c.account && member.hasRight(rightPost):
+			case !ok || member.hasRight(rightDelete) || (m.From == c.account && member.hasRight(rightPost)):
 			case m.From == c.account:
 				return refuse(400, "CHAT_ADMIN_REQUIRED")
 			default:

@@ -223,7 +223,7 @@ func (w *world) sentBefore(account, random int64) (sentMessage, bool, error) {
 		return sentMessage{}, false, refuse(400, "RANDOM_ID_EMPTY")
 	}
 	s, ok := w.db.randoms.rows[randomKey{account, random}]
-	if w.sending[randomKey{account, random}] || ok && w.settings().RandomIDDuplicate == "error" {
+	if w.sending[randomKey{account, random}] || (ok && w.settings().RandomIDDuplicate == "error") {
 		return s, ok, refuse(500, "RANDOM_ID_DUPLICATE")
 	}
 	s.repeated = ok

@@ -14,7 +14,7 @@ func (w *world) userID(account int64, u tg.InputUserClass) (int64, error) {
 		return account, nil
 	case *tg.InputUser:
 		met := u.UserID == account || w.db.chats.rows[chatKey{account, u.UserID}].Started
-		if w.tlUser(account, u.UserID) != nil && (u.AccessHash == 0 && met || u.AccessHash == w.accessHash(account, "user", u.UserID)) {
+		if w.tlUser(account, u.UserID) != nil && ((u.AccessHash == 0 && met) || u.AccessHash == w.accessHash(account, "user", u.UserID)) {
 			return u.UserID, nil
 		}
 	}

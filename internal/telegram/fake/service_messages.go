@@ -89,7 +89,7 @@ func (s *mtprotoSession) dropAnswer(id int64) bin.Encoder {
 	defer s.mu.Unlock()
 	q := s.queries[id]
 	switch {
-	case q == nil || q.finished && q.plain == nil:
+	case q == nil || (q.finished && q.plain == nil):
 		return &mt.RPCAnswerUnknown{}
 	case !q.finished:
 		q.dropped = true

@@ -247,7 +247,7 @@ func FuzzExchange(f *testing.F) {
 		var want mt.ClientDHInnerData
 		allowed := want.Decode(&bin.Buffer{Buf: client}) == nil && want.Nonce == nonce && want.ServerNonce == server &&
 			inRange(new(big.Int).SetBytes(want.GB))
-		if made == 1 && !allowed || made > 1 {
+		if (made == 1 && !allowed) || made > 1 {
 			t.Errorf("the server created %d auth keys from %+v, want at most one, and only from valid values", made, want)
 		}
 	})

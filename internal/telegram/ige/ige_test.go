@@ -116,7 +116,7 @@ func compareWithGotd(t *testing.T, key, iv *[32]byte, src []byte) {
 				if !bytes.Equal(dst, c.want) {
 					t.Fatalf("implementation %s: the result of %s (memory %s) for %d bytes differs from gotd's", name, what, place, len(src))
 				}
-				if k != *key || v != *iv || !in && !bytes.Equal(s, src) {
+				if k != *key || v != *iv || (!in && !bytes.Equal(s, src)) {
 					t.Fatalf("implementation %s: %s changed the key, the IV or its input", name, what)
 				}
 				if !bytes.HasPrefix(room, fence) || !bytes.HasSuffix(room, fence) {

@@ -37,7 +37,7 @@ func compareSum(t *testing.T, key, iv, prefix *[32]byte, src []byte) {
 		if got != want {
 			t.Fatalf("memory %s: DecryptSum returned for %d bytes the SHA-256 %x, want %x", place, len(src), got, want)
 		}
-		if k != *key || v != *iv || p != *prefix || !in && !bytes.Equal(s, src) {
+		if k != *key || v != *iv || p != *prefix || (!in && !bytes.Equal(s, src)) {
 			t.Fatalf("memory %s: DecryptSum changed the key, the IV, the prefix or its input", place)
 		}
 		if !bytes.HasPrefix(room, fence) || !bytes.HasSuffix(room, fence) {

@@ -97,7 +97,7 @@ func matchPath(template, path string) int {
 	for {
 		want, restOfTemplate, wantMore := strings.Cut(template, "/")
 		got, restOfPath, gotMore := strings.Cut(path, "/")
-		if wantMore != gotMore || want != got && !strings.HasPrefix(want, "{") {
+		if wantMore != gotMore || (want != got && !strings.HasPrefix(want, "{")) {
 			return -1
 		}
 		if want == got {

@@ -50,7 +50,7 @@ func CheckHeaders(t *testing.T, a Response) {
 	if !link && !strings.Contains(a.Request.URL.RawQuery, "tpt") { // web pages of other nodes may load files by tickets and public links
 		want["Cross-Origin-Resource-Policy"] = "same-origin"
 	}
-	static := path == "/openapi.json" || strings.HasPrefix(path, "/assets/") && a.StatusCode == 200
+	static := path == "/openapi.json" || (strings.HasPrefix(path, "/assets/") && a.StatusCode == 200)
 	if h.Get("Content-Type") == "application/json" && !static {
 		want["Cache-Control"] = "no-store"
 	}

@@ -40,7 +40,7 @@ func TestEachRouteHasACaller(t *testing.T) {
 		delete(methods, "parameters")
 		for method, operation := range methods {
 			route := strings.ToUpper(method) + " " + path
-			described := namesCaller(operation) || method == "head" && namesCaller(methods["get"])
+			described := namesCaller(operation) || (method == "head" && namesCaller(methods["get"]))
 			if !described && !strings.Contains(app.String(), "'"+route+"'") {
 				t.Errorf(`the web app does not call %s: add "Called by ..." to its description in node/api/openapi.json`, route)
 			}

@@ -54,7 +54,7 @@ func untranslatedLiterals(s sourceFile) (found []*ast.BasicLit) {
 			text, _ := strconv.Unquote(n.Value)
 			words := printVerb.ReplaceAllString(text, "")
 			isText := looksLikeText.MatchString(words) && !slices.Contains(storedBotWords, text)
-			if !translated[n] && (shown[n] && anyLetter.MatchString(words) || isText) {
+			if !translated[n] && ((shown[n] && anyLetter.MatchString(words)) || isText) {
 				found = append(found, n)
 			}
 		}

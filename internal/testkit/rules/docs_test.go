@@ -21,7 +21,7 @@ func TestPathsInDocsExist(t *testing.T) {
 		found := 0
 		for i, word := range strings.Split(string(b), "`") {
 			if i%2 == 0 || strings.ContainsAny(word, " *\n") ||
-				!strings.Contains(word, "/") && !strings.HasSuffix(word, ".go") || strings.HasPrefix(word, "/") {
+				(!strings.Contains(word, "/") && !strings.HasSuffix(word, ".go")) || strings.HasPrefix(word, "/") {
 				continue
 			}
 			found++

@@ -79,7 +79,7 @@ const (
 func matches(list, pkg string) bool {
 	return slices.ContainsFunc(strings.Fields(list), func(pattern string) bool {
 		folder, below := strings.CutSuffix(pattern, "...")
-		return pattern == pkg || below && strings.HasPrefix(pkg+"/", folder)
+		return pattern == pkg || (below && strings.HasPrefix(pkg+"/", folder))
 	})
 }
 

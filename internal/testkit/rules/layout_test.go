@@ -71,7 +71,7 @@ func TestCatalogPartsAndProtocolsHaveTheirOwnTests(t *testing.T) {
 	for _, s := range sourceFiles(t) {
 		if matches("catalog/internal/... internal/apps/... node/api node/peer bot", s.pkg) && !isFixture(s.pkg) {
 			tests := strings.Count(s.text, "\nfunc Test") - strings.Count(s.text, "\nfunc TestMain(")
-			tested[s.pkg] = tested[s.pkg] || s.test && tests > 0
+			tested[s.pkg] = tested[s.pkg] || (s.test && tests > 0)
 		}
 	}
 	for pkg, ok := range tested {

@@ -80,7 +80,7 @@ type packageRun struct {
 func (p *packageRun) failures() string {
 	var text strings.Builder
 	for _, e := range p.output {
-		if test := p.tests[e.Test]; test == nil || test.Outcome != passed && test.Outcome != skipped {
+		if test := p.tests[e.Test]; test == nil || (test.Outcome != passed && test.Outcome != skipped) {
 			text.WriteString(e.Output)
 		}
 	}

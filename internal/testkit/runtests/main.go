@@ -35,7 +35,7 @@ func main() {
 }
 
 func run(out io.Writer, args []string) error {
-	if len(args) < 2 || args[0] != "summary" && len(args) < 4 {
+	if len(args) < 2 || (args[0] != "summary" && len(args) < 4) {
 		return errors.New("usage: runtests first|rest|race|idle PLAN go test FLAGS, or runtests summary PLAN")
 	}
 	mode, file, goTest := args[0], args[1], args[2:]

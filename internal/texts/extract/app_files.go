@@ -130,7 +130,7 @@ func (s syntax) literal(code string) (text string) {
 		}
 		part, n := s.quoted(code)
 		code, more = strings.CutPrefix(strings.TrimSpace(code[n:]), "+")
-		if part == "" || !more && code != "" {
+		if part == "" || (!more && code != "") {
 			return ""
 		}
 		text += part

@@ -101,7 +101,7 @@ func (c call) literal(position int) string {
 
 func (c call) entry() (po.Entry, error) {
 	e := po.Entry{Context: c.literal(c.context), ID: c.literal(c.text), Plural: c.literal(c.plural), Forms: []string{""}}
-	if e.ID == "" || c.context > 0 && e.Context == "" || c.plural > 0 && e.Plural == "" {
+	if e.ID == "" || (c.context > 0 && e.Context == "") || (c.plural > 0 && e.Plural == "") {
 		return e, errors.New("the text must be a literal, so that it can be collected: write one call for each case, with placeholders")
 	}
 	placeholders := Placeholders(e.ID)

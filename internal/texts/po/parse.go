@@ -47,7 +47,7 @@ func (p *parser) read(line string) error {
 		return nil
 	}
 	quote := strings.IndexByte(line, '"')
-	if quote < 0 || quote == 0 && p.target == nil {
+	if quote < 0 || (quote == 0 && p.target == nil) {
 		return fmt.Errorf(`want a keyword and a text in straight quotes, such as msgstr "…": %s`, line)
 	}
 	if quote > 0 {
@@ -86,7 +86,7 @@ func (p *parser) comment(line string) {
 }
 
 func (p *parser) begin(keyword string) error {
-	if keyword == "msgctxt" || keyword == "msgid" && p.keyword != "msgctxt" {
+	if keyword == "msgctxt" || (keyword == "msgid" && p.keyword != "msgctxt") {
 		if err := p.finish(); err != nil {
 			return err
 		}

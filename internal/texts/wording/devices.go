@@ -19,7 +19,7 @@ func DeviceName(name string) (texts.Message, bool) {
 	switch browser, system, ok := strings.Cut(name, " on "); {
 	case name == UnnamedDevice:
 		return texts.New(UnnamedDevice), true
-	case !ok || browser != anyBrowser && !slices.Contains(browsers, browser):
+	case !ok || (browser != anyBrowser && !slices.Contains(browsers, browser)):
 		return texts.Message{}, false
 	case browser == anyBrowser && system == anySystem:
 		return texts.New("Browser on an unknown system"), true

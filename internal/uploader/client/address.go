@@ -38,14 +38,14 @@ func ParseAddress(typed string) (string, error) {
 	scheme, host, port := u.Scheme, strings.ToLower(u.Hostname()), u.Port()
 	switch {
 	case scheme != "":
-	case port == "443" || port == "8443" || port == "" && !isLocal(host):
+	case port == "443" || port == "8443" || (port == "" && !isLocal(host)):
 		scheme = "https"
 	case port == "":
 		scheme, port = "http", nodePort
 	default:
 		scheme = "http"
 	}
-	if scheme == "http" && port == "80" || scheme == "https" && port == "443" {
+	if (scheme == "http" && port == "80") || (scheme == "https" && port == "443") {
 		port = ""
 	}
 	return scheme + "://" + strings.TrimSuffix(net.JoinHostPort(host, port), ":"), nil

@@ -25,7 +25,7 @@ var errDamagedResponse = errors.New("the server's response was damaged on its wa
 // IsDamage reports whether err means that the network has changed a request or its response.
 func IsDamage(err error) bool {
 	e, ok := errors.AsType[*StatusError](err)
-	return ok && e.Code == "wrong_checksum" || errors.Is(err, errDamagedResponse)
+	return (ok && e.Code == "wrong_checksum") || errors.Is(err, errDamagedResponse)
 }
 
 // IsFatal reports whether no further request can succeed after err.

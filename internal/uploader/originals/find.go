@@ -151,16 +151,16 @@ func (w *walker) visit(ctx context.Context, p place, name string, above []fs.Fil
 	isFolder := err == nil && info.IsDir()
 	same := func(other fs.FileInfo) bool { return os.SameFile(info, other) }
 	switch {
-	case isLitter(name, isFolder) || isFolder && w.skip != nil && same(w.skip):
+	case isLitter(name, isFolder) || (isFolder && w.skip != nil && same(w.skip)):
 		w.found.Litter++
 		if isRoot {
 			w.found.LeftOut = append(w.found.LeftOut, p.path)
 		}
 	case !isRoot && p.ignoring.ignores(isFolder):
 		w.ignore(ctx, p.path)
-	case !isRoot && (strings.HasPrefix(name, ".") || err == nil && hasHiddenFlag(info)):
+	case !isRoot && (strings.HasPrefix(name, ".") || (err == nil && hasHiddenFlag(info))):
 		w.found.Hidden++
-	case errors.Is(err, syscall.ELOOP) || isFolder && slices.ContainsFunc(above, same):
+	case errors.Is(err, syscall.ELOOP) || (isFolder && slices.ContainsFunc(above, same)):
 		w.refuse(p.path, errLoop)
 	case errors.Is(err, fs.ErrNotExist) && exists(p.path):
 		w.refuse(p.path, errBadLink)

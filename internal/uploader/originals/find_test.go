@@ -161,7 +161,7 @@ func TestParseFolder(t *testing.T) {
 func checkFolder(t *testing.T, typed string) {
 	folder, _ := originals.ParseFolder(typed)
 	for name := range strings.SplitSeq(folder, "/") {
-		if folder != "" && name == "" || name == "." || name == ".." || !utf8.ValidString(name) {
+		if (folder != "" && name == "") || name == "." || name == ".." || !utf8.ValidString(name) {
 			t.Errorf("%q gives %q", typed, folder)
 		}
 	}

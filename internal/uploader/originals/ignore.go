@@ -55,7 +55,7 @@ func matchNames(patterns, names []string) bool {
 		next := make([]bool, len(names)+1)
 		for n := range next {
 			if p == "**" {
-				next[n] = matched[n] || n > 0 && next[n-1]
+				next[n] = matched[n] || (n > 0 && next[n-1])
 			} else if n > 0 && matched[n-1] {
 				next[n], _ = path.Match(p, names[n-1])
 				next[n] = next[n] || p == names[n-1] // people write names with brackets as they are
@@ -76,7 +76,7 @@ func (g ignoring) read(dir string, entries []fs.DirEntry) (_ ignoring, all bool,
 		if err != nil {
 			return g, false, fmt.Errorf("the patterns in its file %s are unknown: %v", name, describe(err))
 		}
-		all = all || name == ".ignore" && strings.TrimSpace(text) == ""
+		all = all || (name == ".ignore" && strings.TrimSpace(text) == "")
 		g.patterns = slices.Concat(g.patterns, parsePatterns(text, len(g.names)))
 	}
 	return g, all, nil

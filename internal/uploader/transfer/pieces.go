@@ -89,7 +89,7 @@ func (t *transfer) pieceArrived(f flight, u client.Upload) error {
 	t.line.arrived(f)
 	t.sent += f.size
 	t.retry.Progress()
-	if t.upload.FileID != 0 || u.FileID == 0 && u.MissingBytes() > t.upload.MissingBytes() {
+	if t.upload.FileID != 0 || (u.FileID == 0 && u.MissingBytes() > t.upload.MissingBytes()) {
 		return nil
 	}
 	return t.accept(u, nil)

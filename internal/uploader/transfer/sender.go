@@ -203,7 +203,7 @@ func (t *transfer) accept(u client.Upload, err error) error {
 			return fmt.Errorf("the server asks for the bytes %d to %d, which the file does not have", r.Start, r.End)
 		}
 	}
-	if u.ID == t.upload.ID && u.MissingBytes() < t.upload.MissingBytes() || u.PostsLeft < t.upload.PostsLeft {
+	if (u.ID == t.upload.ID && u.MissingBytes() < t.upload.MissingBytes()) || u.PostsLeft < t.upload.PostsLeft {
 		t.retry.Progress()
 	}
 	t.upload = u

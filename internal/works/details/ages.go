@@ -100,15 +100,15 @@ func readRating(text, country string) (age *int, doubtful bool) {
 			age = stricter(age, &found)
 		} else if !slices.Contains(noRatings, beforeRemark) {
 			// A list of all countries has some that no table knows, and a sentence has commas.
-			unknown, doubtful = true, doubtful || named == "" && ratingCode.MatchString(rating)
+			unknown, doubtful = true, doubtful || (named == "" && ratingCode.MatchString(rating))
 		}
 	}
-	return age, doubtful || unknown && age == nil
+	return age, doubtful || (unknown && age == nil)
 }
 
 // stricter returns the higher age. nil = unknown.
 func stricter(a, b *int) *int {
-	if a == nil || b != nil && *b > *a {
+	if a == nil || (b != nil && *b > *a) {
 		return b
 	}
 	return a
@@ -119,13 +119,13 @@ func cutCountry(rating string) (country, rest string) {
 	country, rest, ok := strings.Cut(rating, ":")
 	if !ok {
 		country, rest, ok = strings.Cut(rating, "-")
-		ok = ok && (ratingAges[country] != nil || countryCodes[country] != "" || country != "TV" && jellyfinCountry.MatchString(rating))
+		ok = ok && (ratingAges[country] != nil || countryCodes[country] != "" || (country != "TV" && jellyfinCountry.MatchString(rating)))
 	}
 	if i := strings.LastIndexByte(rating, ' '); !ok && i > 0 && countryCodes[rating[:i]] != "" {
 		country, rest, ok = rating[:i], rating[i:], true
 	}
 	country = strings.TrimSpace(country)
-	if _, isRating := ageOf(country, ""); !ok || country == "" || isRating && country != "AL" { // as in "R: violence"; AL is also Albania
+	if _, isRating := ageOf(country, ""); !ok || country == "" || (isRating && country != "AL") { // as in "R: violence"; AL is also Albania
 		return "", rating
 	}
 	return cmp.Or(countryCodes[country], country), strings.TrimSpace(rest)

@@ -101,7 +101,7 @@ func numbersOf(p works.Place, local []nfo.Entry, seasons int) (numbers [][2]int)
 			numbers = append(numbers, [2]int{e.Season, e.Episode})
 		}
 	}
-	if numbers != nil || p.Episode == 0 || p.Role == teleplay.RoleEpisode && p.Season == 0 && seasons != 1 {
+	if numbers != nil || p.Episode == 0 || (p.Role == teleplay.RoleEpisode && p.Season == 0 && seasons != 1) {
 		return numbers
 	}
 	for n := p.Episode; n <= max(p.Episode, p.LastEpisode) && len(numbers) < maxEpisodesInFile; n++ {

@@ -157,7 +157,7 @@ func download[T any](ctx context.Context, p *pass, origin string, get func(conte
 		if noProvider {
 			limit = maxDownloadsWithoutProvider
 		}
-		if p.downloads >= limit || noProvider && !isFile || p.filesFail {
+		if p.downloads >= limit || (noProvider && !isFile) || p.filesFail {
 			p.postponed = true
 			return value, errLater
 		}

@@ -62,7 +62,7 @@ func (p *pass) rate(ctx context.Context, found Details) (rating, Ages) {
 	}
 	nfos, read := r.readNFOs(ctx)
 	for _, n := range nfos {
-		isOther := differ(n.ids, found.IDs) || found.Source.DecidedBy == ByPerson && !same(n.ids, found.IDs)
+		isOther := differ(n.ids, found.IDs) || (found.Source.DecidedBy == ByPerson && !same(n.ids, found.IDs))
 		r.add(n.File, n.rating, n.fits && (!isOther || !r.isGeneral(n.File)))
 	}
 	r.addAnswer(found, nfos)
@@ -75,7 +75,7 @@ func (r *rater) readNFOs(ctx context.Context) (nfos []ratedNFO, read map[int32]b
 	for _, f := range r.task.Files {
 		// In the folder of a series, an NFO file with another name may be that of a deleted episode.
 		hasOtherName := f.Place.Label == works.ArtworkOther
-		if f.Place.Role != teleplay.RoleNFO || hasOtherName && r.task.Name.Kind != teleplay.WorkFilm {
+		if f.Place.Role != teleplay.RoleNFO || (hasOtherName && r.task.Name.Kind != teleplay.WorkFilm) {
 			continue
 		}
 		entries, err := r.loadNFO(ctx, f)
@@ -85,7 +85,7 @@ func (r *rater) readNFOs(ctx context.Context) (nfos []ratedNFO, read map[int32]b
 		n, known := ratedNFO{File: f, fits: true}, err == nil
 		for _, e := range entries {
 			n.ids = works.MergeIDs(n.ids, e.IDs)
-			n.fits = n.fits && (e.Kind == "" || e.Kind == nfoKinds[r.task.Name.Kind] || e.Kind == nfo.Episode && !r.isGeneral(f))
+			n.fits = n.fits && (e.Kind == "" || e.Kind == nfoKinds[r.task.Name.Kind] || (e.Kind == nfo.Episode && !r.isGeneral(f)))
 			for _, text := range append([]string{e.Rating}, e.OtherRatings...) {
 				age, doubtful := readRating(text, r.task.Country)
 				n.rating = n.orStricter(rating{text, age})
@@ -119,7 +119,7 @@ func (r *rater) beside(n File) []File {
 	switch {
 	case n.Place.Of == 0:
 		fits = func(v File) bool {
-			return v.Unit == n.Unit || r.task.Name.Kind == teleplay.WorkSeries && slices.Contains(v.Above, n.Unit)
+			return v.Unit == n.Unit || (r.task.Name.Kind == teleplay.WorkSeries && slices.Contains(v.Above, n.Unit))
 		}
 	case !ok:
 		return nil
@@ -187,8 +187,8 @@ func (r *rater) addAnswer(found Details, nfos []ratedNFO) {
 	}
 	r.whole = r.whole.orStricter(rated)
 	for _, v := range r.videos {
-		byOthers := len(members) > 1 || len(members) == 1 && !members[v.Member]
-		if rated.age != nil && r.leadsToEntry(v, by) && (by == ByPerson || v.MayLookUp && !byOthers) {
+		byOthers := len(members) > 1 || (len(members) == 1 && !members[v.Member])
+		if rated.age != nil && r.leadsToEntry(v, by) && (by == ByPerson || (v.MayLookUp && !byOthers)) {
 			r.described[v.ID] = true
 		}
 	}
@@ -210,11 +210,11 @@ func (r *rater) leadsToEntry(v File, decidedBy string) bool {
 func (r *rater) ages(read map[int32]bool) Ages {
 	a, chosen := Ages{Videos: map[int32]int{}, NFOs: read}, map[int32]bool{}
 	for _, v := range r.videos {
-		chosen[v.Unit] = chosen[v.Unit] || v.AgeChosen && r.task.Name.Kind == teleplay.WorkSeries
+		chosen[v.Unit] = chosen[v.Unit] || (v.AgeChosen && r.task.Name.Kind == teleplay.WorkSeries)
 	}
 	ofUnit := map[int32]*int{}
 	for _, v := range r.videos {
-		if v.AgeChosen || chosen[v.Unit] && !v.Guessed {
+		if v.AgeChosen || (chosen[v.Unit] && !v.Guessed) {
 			r.described[v.ID] = true
 		} else {
 			r.own[v.ID] = stricter(r.own[v.ID], stricter(r.general[v.ID], r.whole.age))

@@ -101,7 +101,7 @@ func (l *library) Changed() <-chan struct{} {
 func (l *library) Next(_ context.Context, onlyChanged bool) (details.Task, time.Duration, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if timed := !onlyChanged && !l.due.IsZero(); l.task.Changes > 0 || timed && !l.due.After(time.Now()) {
+	if timed := !onlyChanged && !l.due.IsZero(); l.task.Changes > 0 || (timed && !l.due.After(time.Now())) {
 		return l.task, 0, nil
 	} else if timed {
 		return details.Task{}, time.Until(l.due), nil

@@ -106,7 +106,7 @@ func (s *Selector) Takes(w *Work) bool {
 
 func (s *Selector) add(r row) {
 	q := &s.q
-	if !q.Types.Has(r.Type) || q.Favorite != nil && *q.Favorite != r.Favorite || q.Watched != nil && *q.Watched != r.Watched {
+	if !q.Types.Has(r.Type) || (q.Favorite != nil && *q.Favorite != r.Favorite) || (q.Watched != nil && *q.Watched != r.Watched) {
 		return
 	}
 	if len(q.WorkConditions) > 0 && !s.Takes(r.Work) && !r.Type.Has(Artist|Genre) {
@@ -126,7 +126,7 @@ func (s *Selector) add(r row) {
 	} else if q.BestFor != "" {
 		r.rank = q.BestFor.Rank(r.Name.words)
 	}
-	if q.Limit == 0 || s.bound.Entry != nil && s.compare(r, s.bound) > 0 {
+	if q.Limit == 0 || (s.bound.Entry != nil && s.compare(r, s.bound) > 0) {
 		return
 	}
 	s.rows = append(s.rows, r)

@@ -34,7 +34,7 @@ func (e *entry) addSeason(number int) {
 // addRating keeps the strictest rating, because nothing says which cut the library has.
 func (e *entry) addRating(rating, country string) {
 	rating = strings.TrimSpace(rating)
-	if age := details.MinAge(rating, country); e.Rating == "" || age != nil && (e.MinAge == nil || *age > *e.MinAge) {
+	if age := details.MinAge(rating, country); e.Rating == "" || (age != nil && (e.MinAge == nil || *age > *e.MinAge)) {
 		e.Rating, e.MinAge = rating, age
 	}
 }

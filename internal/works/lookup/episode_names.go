@@ -22,7 +22,7 @@ func onlyCounts(name string, episode int) bool {
 		}
 	}
 	return len(numbers) == 1 && valueOf(numbers[0]) == episode && ideographs <= maxIdeographs &&
-		(len(words) == 1 || len(words) == 2 && slices.ContainsFunc(words, isAffix))
+		(len(words) == 1 || (len(words) == 2 && slices.ContainsFunc(words, isAffix)))
 }
 
 // valueOf reads the digits of any script. Unicode has the digits of each script in a row, from 0 to 9.

@@ -113,7 +113,7 @@ func (s *Service) allowed(ctx context.Context, q details.Question) ([]provider, 
 		return nil, settings, "", err
 	}
 	w, err := s.catalog.Work(ctx, q.Owner, q.Work)
-	if err != nil || w.Match == NoMatch || w.Match == Automatic && !w.hasConsent() {
+	if err != nil || w.Match == NoMatch || (w.Match == Automatic && !w.hasConsent()) {
 		return nil, settings, "", unlessNotFound(err)
 	}
 	return providers, settings, w.Match, nil

@@ -379,7 +379,8 @@ func FuzzAnswers(f *testing.F) {
 			run(t, "", func(t *testing.T, s setup) {
 				s.catalog.settings.Key = key
 				s.Intercept = func(w http.ResponseWriter, _ *http.Request) bool { fmt.Fprint(w, body); return true }
-				if d, err := s.Find(t.Context(), series("Tide", 0, 1)); err != nil && !errors.Is(err, teleplay.ErrUnavailable) || d != nil && d.IDs == (ids{}) {
+				if d, err := s.Find(t.Context(), series("Tide", 0, 1)); (err != nil && !errors.Is(err, teleplay.ErrUnavailable)) ||
+					(d != nil && d.IDs == (ids{})) {
 					t.Errorf("got %+v, %v", d, err)
 				}
 			})

@@ -34,11 +34,11 @@ func decide(ctx context.Context, providers []provider, m Match, q details.Questi
 	if p, e, err := byIDs(ctx, providers, q.Name.IDs, details.ByName); p != nil || err != nil {
 		return p, e, err
 	}
-	if p, e, err := byIDs(ctx, providers, q.NFO.IDs, details.ByNFO); p != nil && !contradict(q.Name.IDs, e.IDs) || err != nil {
+	if p, e, err := byIDs(ctx, providers, q.NFO.IDs, details.ByNFO); (p != nil && !contradict(q.Name.IDs, e.IDs)) || err != nil {
 		return p, e, err
 	}
 	title, year := cmp.Or(q.NFO.Title, q.Name.Title), cmp.Or(q.NFO.Year, q.Name.Year)
-	if title == "" || year == 0 && q.Name.Kind == teleplay.WorkFilm && q.Duration == 0 {
+	if title == "" || (year == 0 && q.Name.Kind == teleplay.WorkFilm && q.Duration == 0) {
 		return nil, entry{}, nil
 	}
 	for _, p := range providers {
@@ -92,7 +92,7 @@ func withEqualTitle(ctx context.Context, p provider, title string, year int, q d
 			}
 			ids, equalTitles := worthReading(results, key, year)
 			// A common word has many pages. Within one year, the first of them have the equal titles.
-			if equalTitles > maxEqualTitles || !all && year == 0 {
+			if equalTitles > maxEqualTitles || (!all && year == 0) {
 				return nil, false, nil
 			}
 			for _, id := range ids {
@@ -149,7 +149,7 @@ func choose(equal []entry, year int, q details.Question) (_ entry, ok bool) {
 		return e, known && difference <= fitShare
 	}
 	video, listed := q.Duration, 60*float64(e.minutes)
-	return e, mayBeCut(e, q) || e.Year == year && max(video, listed) < maxFactor*min(video, listed)
+	return e, mayBeCut(e, q) || (e.Year == year && max(video, listed) < maxFactor*min(video, listed))
 }
 
 // mayBeCut is false if the lengths show that the video is hardly a cut of this film.

@@ -36,7 +36,7 @@ type Consent struct {
 // MaxFolders is how many folders an owner may choose.
 const MaxFolders = 100
 
-func (w Work) hasConsent() bool { return w.InChosenFolder || w.Releases && w.Name.Release }
+func (w Work) hasConsent() bool { return w.InChosenFolder || (w.Releases && w.Name.Release) }
 
 // These are the forms of the settings.
 var (

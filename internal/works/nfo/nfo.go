@@ -116,7 +116,7 @@ func textOf(data []byte) (string, error) {
 		if r < ' ' && !unicode.IsSpace(r) {
 			controls++
 		}
-		if unicode.IsControl(r) && r != '\n' && r != '\t' || r == '\ufeff' || r == 0xfffe || r == 0xffff {
+		if (unicode.IsControl(r) && r != '\n' && r != '\t') || r == '\ufeff' || r == 0xfffe || r == 0xffff {
 			return -1
 		}
 		return r

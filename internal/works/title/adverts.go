@@ -73,7 +73,7 @@ func mentionEnd(name string) int {
 		return 0
 	}
 	parts, rest := strings.Split(mention[1:], "_"), name[len(mention):]
-	if len(parts) == 1 || ChannelIn(mention) == mention && BeginsWithTitle(rest) && !endsInTitle(mention, rest) {
+	if len(parts) == 1 || (ChannelIn(mention) == mention && BeginsWithTitle(rest) && !endsInTitle(mention, rest)) {
 		return len(mention)
 	}
 	if m := smallMention.FindStringSubmatch(name); m != nil && BeginsWithTitle(name[len(m[1]):]) {
@@ -137,5 +137,5 @@ func BeginsWithTitle(text string) bool {
 // ContinuesTitle reports whether a text such as "and the Lost City" cannot be the beginning of a title.
 func ContinuesTitle(text string) bool {
 	all := strings.FieldsFunc(text, func(r rune) bool { return !isWord(r) })
-	return len(all) > 0 && (oneOf(all[0], []string{"and", "of"}) || len(all[0]) == 1 && all[0][0] <= '9')
+	return len(all) > 0 && (oneOf(all[0], []string{"and", "of"}) || (len(all[0]) == 1 && all[0][0] <= '9'))
 }

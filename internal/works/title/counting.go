@@ -45,7 +45,7 @@ func (n *fileName) wordThenNumber(i int) count {
 	if !c.counts() || isSign(n.word(i)) {
 		return count{}
 	}
-	if m := n.meaning(at); m.Filler && (n.meaning(at+1).Number > 0 || m.doubtfulNumber == 0 && number(n.word(at+1)) > 0) {
+	if m := n.meaning(at); m.Filler && (n.meaning(at+1).Number > 0 || (m.doubtfulNumber == 0 && number(n.word(at+1)) > 0)) {
 		at++
 	}
 	if value, rest, ok := cutLongNumber(n.word(at), ""); ok && useOf(n.word(at)) != technicalWord {
@@ -88,7 +88,7 @@ func (n *fileName) numberThenWord(i int) count {
 	case n.meaning(at).Ending && len(n.gap(at)) == 1 && (n.gap(at) != " " || len(n.word(at)) > 1):
 		c.ordinal, at = true, at+1
 	}
-	if c.value == 0 || c.spelled && len(n.gap(at)) > 2 {
+	if c.value == 0 || (c.spelled && len(n.gap(at)) > 2) {
 		return count{}
 	}
 	c.Meaning, c.end = n.meaning(at), at+1
@@ -126,28 +126,28 @@ func (n *fileName) seasonAt(i, taken int) (c count, ok bool) {
 	if c = n.wordThenNumber(i); c.Season != Never {
 		isApart := strings.Contains(n.gap(i+1), "-") && (n.gap(i+1) != "-" || c.end > taken)
 		// A post has a season in "Bay Season - 02", but an episode in "[Group] Rainy Season - 02" and "Bay Final Season - 02".
-		isHeading := n.inPost && (i == 0 || taken < 0 && n.words[0].bracket == 0 && !strings.EqualFold(n.word(i-1), "final"))
+		isHeading := n.inPost && (i == 0 || (taken < 0 && n.words[0].bracket == 0 && !strings.EqualFold(n.word(i-1), "final")))
 		if n.meaning(c.end).Episode == Always || isHeading { // as in "Season - 2 Episode - 7"
 			isApart = false
 		}
-		return c, c.value > 0 && !isApart && (c.value < 100 && c.end-1 != taken || c.Season == Always && c.value < lastYear)
+		return c, c.value > 0 && !isApart && ((c.value < 100 && c.end-1 != taken) || (c.Season == Always && c.value < lastYear))
 	}
 	c = n.numberThenWord(i)
 	// In "Zone 2 Season 1 Episode 3", the 2 belongs to the title.
 	next := cmp.Or(number(n.word(c.end)), int(n.meaning(c.end).Number))
 	isEpisode := c.end == taken && (strings.HasPrefix(n.gap(i+1), ".") || n.numberThenWord(c.end).Episode != Never || n.isRangeEnd(c.end+1, next))
 	hasOwnNumber := next > 0 && next < 100 && !isEpisode && !c.ordinal && n.gap(i+1) != ". "
-	return c, c.Season != Never && !hasOwnNumber && (c.value < 100 || c.Season == Always && next == 0)
+	return c, c.Season != Never && !hasOwnNumber && (c.value < 100 || (c.Season == Always && next == 0))
 }
 
 // countsEpisode reports whether a count that begins at word i is that of an episode. Doubtful words and numbers count only in a
 // series, so that "Episode One" and "Del 2" can be in the titles of films.
 func (n *fileName) countsEpisode(c count, i int) bool {
-	if c.Episode == Never || c.value == 0 || c.value >= firstYear && c.value <= lastYear {
+	if c.Episode == Never || c.value == 0 || (c.value >= firstYear && c.value <= lastYear) {
 		return false
 	}
 	first, _ := utf8.DecodeRuneInString(n.word(i))
-	wordsAreUsual := unicode.Is(unicode.Arabic, first) || n.inPost && n.meaning(c.end-1).doubtfulNumber == 0
+	wordsAreUsual := unicode.Is(unicode.Arabic, first) || (n.inPost && n.meaning(c.end-1).doubtfulNumber == 0)
 	if c.Episode == Always && c.value <= maxShortNumber && (!c.spelled || wordsAreUsual) {
 		return true
 	}
@@ -169,12 +169,12 @@ func (n *fileName) episodeAfterWord(i int) (m episodeNumber, ok bool) {
 	if c := n.wordThenNumber(i); n.countsEpisode(c, i) && !strings.Contains(n.gap(i+1), "(") {
 		_, countsSeason := n.seasonAt(i+1, -1) // as in "5 серия 2 сезон"
 		hasNumberBefore := number(n.word(i-1)) > 0 && !n.isYear(i-1) && n.meaning(i-2).Season == Never
-		isOther := hasNumberBefore && (countsSeason || isResolution(n.word(i+1)) || n.findDate().start == i+1 && n.gap(i+1) != n.gap(i+2))
+		isOther := hasNumberBefore && (countsSeason || isResolution(n.word(i+1)) || (n.findDate().start == i+1 && n.gap(i+1) != n.gap(i+2)))
 		return episodeNumber{start: i, end: c.end, episode: c.value}, !isOther
 	}
 	a := n.word(i)
 	e, rest, ok := cutEpisode(a)
-	if !ok || e == 0 || (e > maxShortNumber || len(a) > len("ep9999") && rest == "") && !n.isInSeries(i) {
+	if !ok || e == 0 || ((e > maxShortNumber || (len(a) > len("ep9999") && rest == "")) && !n.isInSeries(i)) {
 		return m, false
 	}
 	if _, more, isVersion := cutNumber(rest, "v"); isVersion { // as in "Ep07v2"
@@ -206,7 +206,7 @@ func (n *fileName) episodeBeforeWord(i int) (m episodeNumber, ok bool) {
 		isSeason := followsSeason && n.wordThenNumber(c.end-1).value > 0 && !n.isYear(c.end)
 		return episodeNumber{start: i, end: c.end, episode: c.value}, !isSeason // as in "Season 1 Episode One"
 	}
-	standsOut := strings.ContainsAny(n.gap(i), "([") && strings.EqualFold(n.word(i+1), "of") || oneOf(n.word(i+1), []string{"из", "iz"}) && i > 0
+	standsOut := (strings.ContainsAny(n.gap(i), "([") && strings.EqualFold(n.word(i+1), "of")) || (oneOf(n.word(i+1), []string{"из", "iz"}) && i > 0)
 	return episodeNumber{start: i, end: i + 1, episode: e}, e > 0 && standsOut && n.totalAt(i+1, e) > 0
 }
 

@@ -15,10 +15,10 @@ func (n *fileName) isYear(i int) bool {
 	if next := n.word(i + 1); n.gap(i+1) == "-" && len(next) == 2 && number(next) == (y+1)%100 {
 		return false // "New Year 2022-23" names two years, so 2022 is not the year of a film
 	}
-	if n.gap(i+1) == "-" && number(n.word(i+1)) > y || n.gap(i) == "-" && number(n.word(i-1)) >= firstYear && number(n.word(i-1)) < y {
+	if (n.gap(i+1) == "-" && number(n.word(i+1)) > y) || (n.gap(i) == "-" && number(n.word(i-1)) >= firstYear && number(n.word(i-1)) < y) {
 		return false // "The Beatles 1962-1966" names a period, so neither year is the year of a film
 	}
-	return y >= firstYear && (y < lastYear || y < 2100 && n.words[i].bracket > 0)
+	return y >= firstYear && (y < lastYear || (y < 2100 && n.words[i].bracket > 0))
 }
 
 // findYear returns the index of the word before word end that is the year of the film or the series,
@@ -26,7 +26,7 @@ func (n *fileName) isYear(i int) bool {
 func (n *fileName) findYear(end int) int {
 	found := -1
 	for i := 1; i < end; i++ {
-		if !n.isYear(i) || titlesWithYear[nameLetters(n.s[:n.words[i].end])] || oneOf(n.word(i-1), []string{"of", "von"}) && n.words[i].bracket == 0 {
+		if !n.isYear(i) || titlesWithYear[nameLetters(n.s[:n.words[i].end])] || (oneOf(n.word(i-1), []string{"of", "von"}) && n.words[i].bracket == 0) {
 			continue
 		}
 		inBrackets := n.words[i].bracket > 0

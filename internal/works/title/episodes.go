@@ -90,7 +90,7 @@ func (n *fileName) findEpisodeWord() (m episodeNumber, ok bool) {
 func (n *fileName) isEpisodeEnd(m episodeNumber) bool {
 	next := n.word(m.end)
 	_, rest, version := cutNumber(next, "v")
-	return version && rest == "" || oneOf(next, []string{"end", "fin", "final"}) || n.gap(m.end) == "-" && number(next) > m.episode
+	return (version && rest == "") || oneOf(next, []string{"end", "fin", "final"}) || (n.gap(m.end) == "-" && number(next) > m.episode)
 }
 
 // withSeason adds the season to m if the file name has it before m, as in "Kingdom 3rd Season - 02".
@@ -119,7 +119,7 @@ func (n *fileName) withSeason(m episodeNumber) episodeNumber {
 
 // isSeasonInTitle reports whether the season at word i belongs to a title, as in "The Fifth Season" and "La quinta stagione".
 func (n *fileName) isSeasonInTitle(c count, i int) bool {
-	return c.spelled && (i == 1 && oneOf(n.word(0), []string{"the", "a", "la", "die", "de", "het"}) || i > 0 && c.Season != Always && n.isYear(c.end))
+	return c.spelled && ((i == 1 && oneOf(n.word(0), []string{"the", "a", "la", "die", "de", "het"})) || (i > 0 && c.Season != Always && n.isYear(c.end)))
 }
 
 // seasonAndEpisode returns the number at word i that has both numbers, as S01E02, 1x02 and "Season 1
@@ -130,7 +130,7 @@ func (n *fileName) seasonAndEpisode(i int) (m episodeNumber, ok bool) {
 	s, rest, found := cutNumber(a, "s")
 	if !found {
 		s, rest, found = cutNumber(a, "t") // Portuguese names have a T for the season, as in T02E22
-		found = found && (rest != "" || len(b) > 1 && strings.EqualFold(b[:1], "e"))
+		found = found && (rest != "" || (len(b) > 1 && strings.EqualFold(b[:1], "e")))
 	}
 	if found {
 		_, _, episodeFollows := cutEpisode(b)
@@ -156,12 +156,13 @@ func (n *fileName) seasonAndEpisode(i int) (m episodeNumber, ok bool) {
 			return m, true
 		}
 	}
-	if s, rest, ok := cutNumber(a, ""); ok && n.words[i].use != technicalWord && (s < 100 || s >= firstYear && s < lastYear) { // 1x02 is episode 2 of season 1
+	if s, rest, ok := cutNumber(a, ""); ok && n.words[i].use != technicalWord &&
+		(s < 100 || (s >= firstYear && s < lastYear)) { // 1x02 is episode 2 of season 1
 		e, more, ok := cutLongNumber(rest, "x")
 		if !ok && i > 0 && s > 0 && s < 100 && len(rest) == len("E04") && rest[0] == 'E' { // as in 02E04
 			e, more, ok = cutNumber(rest, "e")
 		}
-		onlyEpisodesFollow := more == "" || len(rest) >= 6 && strings.Trim(more, "x0123456789") == ""
+		onlyEpisodesFollow := more == "" || (len(rest) >= 6 && strings.Trim(more, "x0123456789") == "")
 		mayBeTitle := len(rest) < 3 && (len(a) > 4 || i == 0)                  // as "4x4" at the beginning of a name
 		mayBeResolution := e >= 1000 && (s < firstYear || e <= maxShortNumber) // as "1920x1080"
 		if ok && onlyEpisodesFollow && !mayBeTitle && !mayBeResolution {
@@ -184,7 +185,7 @@ func (n *fileName) skipMore(m *episodeNumber) {
 		if !ok && len(w) == 3 { // as in "2x03 - x04"
 			_, rest, ok = cutNumber(w, "x")
 		}
-		if n.gap(m.end) == "-" && len(w) == 2 && number(w) > m.episode || len(w) > 1 && n.isRangeEnd(m.end, m.episode) {
+		if (n.gap(m.end) == "-" && len(w) == 2 && number(w) > m.episode) || (len(w) > 1 && n.isRangeEnd(m.end, m.episode)) {
 			rest, ok = "", true
 		}
 		if !ok || rest != "" {
@@ -257,7 +258,7 @@ func (n *fileName) isLastNumber(i int) bool {
 	if beginsWithZero(w) && utf8.RuneCountInString(w) == 2 {
 		return number(n.word(i+1)) == 0 || isResolution(n.word(i+1)) // the 01 in "VTS_01_2" is no episode
 	}
-	if !n.group || !n.endsAfter(i) && (len(w) == 1 || !n.namesTranslation(i+1)) {
+	if !n.group || (!n.endsAfter(i) && (len(w) == 1 || !n.namesTranslation(i+1))) {
 		return false
 	}
 	for k := i + 1; k < n.titleEnd(i); k++ {

@@ -12,9 +12,9 @@ func MayHaveSeasonOrEpisode(name string) bool {
 	start, before, afterNumber := -1, ' ', false // start is that of the current run of letters
 	for i, r := range name {
 		switch {
-		case isUnspaced(r) && (r == '第' || unicode.IsDigit(before) && start < 0 || MeaningOf(string(r)).counts()):
+		case isUnspaced(r) && (r == '第' || (unicode.IsDigit(before) && start < 0) || MeaningOf(string(r)).counts()):
 			return true
-		case unicode.IsLetter(r) || unicode.IsMark(r) && start >= 0:
+		case unicode.IsLetter(r) || (unicode.IsMark(r) && start >= 0):
 			if start < 0 {
 				start = i
 			}

@@ -50,7 +50,7 @@ func CutNumbers(text string) Numbers {
 // isAboutFilm reports whether m is a size such as "4x4", or a part such as "(1 of 2)".
 func (n *fileName) isAboutFilm(m episodeNumber) bool {
 	w := strings.ToLower(n.word(m.start))
-	return len(w) == len("4x4") && w[1] == 'x' || n.isFilmWithX(m) || m.season == 0 && n.totalAt(m.start+1, m.episode) > 0 && number(w) > 0
+	return (len(w) == len("4x4") && w[1] == 'x') || n.isFilmWithX(m) || (m.season == 0 && n.totalAt(m.start+1, m.episode) > 0 && number(w) > 0)
 }
 
 // isTotal reports whether m is a word such as "40集", with which posts say how many episodes a series has.
@@ -63,7 +63,7 @@ func (n *fileName) isTotal(m episodeNumber) bool {
 func (n *fileName) withAnySeason(m episodeNumber) episodeNumber {
 	for i := range n.words {
 		c, ok := n.seasonAt(i, -1)
-		if !ok || c.Season != Always || c.value >= 100 || c.end > m.start && i < m.end || n.isSeasonInTitle(c, i) {
+		if !ok || c.Season != Always || c.value >= 100 || (c.end > m.start && i < m.end) || n.isSeasonInTitle(c, i) {
 			continue
 		}
 		if e, ok := n.looseNumber(c.end); ok && m.episode == 0 && (strings.Contains(n.gap(c.end), "- ") || beginsWithZero(n.word(c.end))) {
@@ -89,5 +89,5 @@ func (m Meaning) inPost() Meaning {
 // IsCountingWord reports whether a number beside this word in a post is a season or an episode.
 func IsCountingWord(word string) bool {
 	m := MeaningOf(word).inPost()
-	return oneOf(word, []string{"s", "t", "e"}) || (m.Season == Always || m.Episode == Always) && !isSign(word)
+	return oneOf(word, []string{"s", "t", "e"}) || ((m.Season == Always || m.Episode == Always) && !isSign(word))
 }

@@ -55,12 +55,12 @@ func (n *fileName) read() (r Readings) {
 		r.YearInBrackets = n.words[year].bracket > 0
 	}
 	for i := range n.words {
-		r.Release = r.Release || i > 0 && n.isReleaseWord(i)
+		r.Release = r.Release || (i > 0 && n.isReleaseWord(i))
 		r.Translated = r.Translated || n.namesTranslation(i)
 		r.Resolution = max(r.Resolution, lines(n.word(i)))
 	}
 	found, ok := n.findEpisode(date.end > 0)
-	if !ok || found.end == found.start+2 && found.form == PlainNumber && n.meaning(found.start).Season == Always { // "Season 02" has no episode
+	if !ok || (found.end == found.start+2 && found.form == PlainNumber && n.meaning(found.start).Season == Always) { // "Season 02" has no episode
 		r.WholeSeason = n.wholeSeason(r.Release)
 		return r
 	}
@@ -107,8 +107,8 @@ var (
 
 func (n *fileName) isReleaseWord(i int) bool {
 	w, next := n.word(i), n.word(i+1)
-	return n.words[i].use == technicalWord && releaseWord.MatchString(w) ||
-		strings.EqualFold(w, "web") && oneOf(next, []string{"dl", "rip", "h264", "h265"}) || strings.EqualFold(w, "blu") && strings.EqualFold(next, "ray")
+	return (n.words[i].use == technicalWord && releaseWord.MatchString(w)) ||
+		(strings.EqualFold(w, "web") && oneOf(next, []string{"dl", "rip", "h264", "h265"})) || (strings.EqualFold(w, "blu") && strings.EqualFold(next, "ray"))
 }
 
 // lines returns the number of lines that a word such as "1080p" or "4K" names, or 0.
@@ -151,8 +151,8 @@ func (n *fileName) seasonOfFolderAt(i int) (season int, ok bool) {
 		return 0, false
 	}
 	if c.spelled {
-		return c.value, c.end == len(n.words) || i == 0 && c.Season == Always
+		return c.value, c.end == len(n.words) || (i == 0 && c.Season == Always)
 	}
 	// "Open Season 2006" is a film, but a daily show can count by years.
-	return c.value, c.value < 100 || i == 0 && c.Season == Always && c.value <= maxShortNumber
+	return c.value, c.value < 100 || (i == 0 && c.Season == Always && c.value <= maxShortNumber)
 }

@@ -18,10 +18,10 @@ func (n *fileName) wholeSeason(isRelease bool) Title {
 		}
 		t := n.seriesBefore(i)
 		isPadded := beginsWithZero(strings.TrimLeft(n.word(c.end-1), "sS"))
-		if rest := n.afterTechnical(c.end); n.isYear(c.end) && !isPadded || rest != "" && !isDiscNumber(rest) {
+		if rest := n.afterTechnical(c.end); (n.isYear(c.end) && !isPadded) || (rest != "" && !isDiscNumber(rest)) {
 			return Title{} // a sequel, or an episode with a title
 		}
-		sure := t.Year > 0 || isRelease && c.end == i+1 || isPadded
+		sure := t.Year > 0 || (isRelease && c.end == i+1) || isPadded
 		for k := c.end; k < len(n.words) && n.words[k].use != technicalWord; k++ {
 			if _, end := n.partAt(k); end > 0 {
 				k = end - 1

@@ -151,7 +151,7 @@ func (n *fileName) isOutsideTitle(from, to int) bool {
 	}
 	year := n.findYear(len(n.words))
 	episode, isEpisode := n.findEpisode(false)
-	endsText := isLast || !n.follows(to) || n.words[to].use != titleWord || to == year || isEpisode && to == episode.start
+	endsText := isLast || !n.follows(to) || n.words[to].use != titleWord || to == year || (isEpisode && to == episode.start)
 	switch {
 	case oneOf(n.word(to), audioWords), oneOf(n.word(from-1), audioWords), !isEpisode && year > 0 && year < from && len(n.word(from)) > 3:
 		return true
@@ -162,5 +162,5 @@ func (n *fileName) isOutsideTitle(from, to int) bool {
 	case isEpisode && from == episode.end: // "S01E02 Ben" has a title
 		return !isLast || n.sound(from).endsTitle || len(n.word(from)) > 3
 	}
-	return from >= n.titleEnd(0) && n.isShouted(from) || n.words[from-1].use == versionWord || to == year && n.beforeYear(year) <= from
+	return (from >= n.titleEnd(0) && n.isShouted(from)) || n.words[from-1].use == versionWord || (to == year && n.beforeYear(year) <= from)
 }

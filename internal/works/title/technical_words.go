@@ -127,7 +127,7 @@ func (n *fileName) findUses() {
 			for _, w := range n.words[i:end] {
 				has, only = has || w.use == technicalWord, only && w.use != titleWord
 			}
-			if has || only || end == i+1 && isChecksum(n.word(i)) || n.isWebsite(i, end) {
+			if has || only || (end == i+1 && isChecksum(n.word(i))) || n.isWebsite(i, end) {
 				for k := i; k < end; k++ {
 					n.words[k].use = technicalWord
 				}
@@ -187,9 +187,9 @@ func (n *fileName) hasTitleAfter(i int) bool {
 func (n *fileName) namesSound(i int) bool {
 	w, isLanguage := n.word(i), n.words[i].use == languageWord
 	if oneOf(n.word(i+1), []string{"audio", "áudio", "subs", "dubbed"}) {
-		return isLanguage && len(w) > 2 || oneOf(w, []string{"dual", "multi"})
+		return (isLanguage && len(w) > 2) || oneOf(w, []string{"dual", "multi"})
 	}
-	return isLanguage && len(w) > 3 && n.isShouted(i) && !n.isYear(i+1) || oneOf(w, []string{"dublado", "legendado", "subtitulado"})
+	return (isLanguage && len(w) > 3 && n.isShouted(i) && !n.isYear(i+1)) || oneOf(w, []string{"dublado", "legendado", "subtitulado"})
 }
 
 // namesTranslation reports whether word i begins words such as "Hindi Dub" and "Subtitle Indonesia". "Latino" counts only at the end
@@ -222,7 +222,7 @@ func (n *fileName) isWebsite(from, to int) bool {
 // are.
 func isDisc(word, next string) bool {
 	n, _, ok := cutNumber(word, "cd")
-	return ok && n > 0 || number(next) > 0 && oneOf(word, []string{"cd", "disc", "disk"})
+	return (ok && n > 0) || (number(next) > 0 && oneOf(word, []string{"cd", "disc", "disk"}))
 }
 
 func isChecksum(word string) bool {
@@ -248,7 +248,7 @@ func (n *fileName) titleEnd(from int) int {
 			return n.withoutVersion(from, end)
 		}
 		opens := w.bracket > 0 && (end == 0 || n.words[end-1].bracket != w.bracket) && strings.ContainsAny(n.gap(end), "[{")
-		if end > from && (opens && !n.continues(end) || isDisc(n.word(end), n.word(end+1))) {
+		if end > from && ((opens && !n.continues(end)) || isDisc(n.word(end), n.word(end+1))) {
 			return end
 		}
 	}
@@ -273,14 +273,14 @@ func (n *fileName) withoutVersion(from, end int) int {
 // isEdition reports whether word i and the one after it name an edition, as "Special Edition" and
 // "Final Cut" do.
 func (n *fileName) isEdition(i int) bool {
-	if i == 0 || i == 1 && strings.EqualFold(n.word(0), "the") {
+	if i == 0 || (i == 1 && strings.EqualFold(n.word(0), "the")) {
 		return false // "The Final Cut" is the title of a film, not an edition
 	}
 	kinds := []string{
 		"special", "final", "extended", "ultimate", "theatrical", "director's", "directors", "collector's", "collectors",
 	}
-	return oneOf(n.word(i+1), []string{"edition", "cut"}) && oneOf(n.word(i), kinds) ||
-		strings.EqualFold(n.word(i), "cut") && i > 0 && n.isEdition(i-1)
+	return (oneOf(n.word(i+1), []string{"edition", "cut"}) && oneOf(n.word(i), kinds)) ||
+		(strings.EqualFold(n.word(i), "cut") && i > 0 && n.isEdition(i-1))
 }
 
 // continues reports whether a title goes on after the bracket in which word i is, as in "You Are

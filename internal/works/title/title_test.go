@@ -301,7 +301,7 @@ func FuzzParseTitle(f *testing.F) {
 func checkTitle(t *testing.T, name string) {
 	got := title.Parse(name)
 	for _, s := range []string{got.Title, got.Series} {
-		if len(s) > len(name) || strings.TrimSpace(s) != s || utf8.ValidString(name) && !utf8.ValidString(s) {
+		if len(s) > len(name) || strings.TrimSpace(s) != s || (utf8.ValidString(name) && !utf8.ValidString(s)) {
 			t.Errorf("Parse(%q) returned %+v, whose Title or Series is longer than the name, begins or ends with a space, or is not valid UTF-8", name, got)
 		}
 	}

@@ -100,7 +100,7 @@ func WithoutExtension(name string) string {
 	}
 	ending := name[dot+1:]
 	_, rest, episode := cutNumber(ending, "e")
-	if len(ending) < 2 || len(ending) > 4 || episode && rest == "" || strings.ContainsFunc(ending, func(r rune) bool { return !isWord(r) }) ||
+	if len(ending) < 2 || len(ending) > 4 || (episode && rest == "") || strings.ContainsFunc(ending, func(r rune) bool { return !isWord(r) }) ||
 		!strings.ContainsFunc(ending, unicode.IsLetter) {
 		return name
 	}
@@ -169,7 +169,8 @@ var (
 // isNumberOfRelease reports whether digits in the first brackets of a name are a group or its own count, because the rest has the episode.
 func isNumberOfRelease(digits, rest string, afterGroup bool) bool {
 	first, _, isRange := strings.Cut(digits, "-")
-	return number(first) > 0 && number(first) < firstYear && (titleAndNumber.MatchString(rest) || afterGroup && isRange && numberBehindTitle.MatchString(rest))
+	return number(first) > 0 && number(first) < firstYear &&
+		(titleAndNumber.MatchString(rest) || (afterGroup && isRange && numberBehindTitle.MatchString(rest)))
 }
 
 // isSeriesKind reports whether s only says what kind of series follows, as [国漫] and [7月新番] do.
@@ -228,7 +229,7 @@ func (n *fileName) text(from, to int) string {
 	// If the text has only one bracket of a pair, add the other one. If round brackets enclose the whole
 	// text, add both.
 	before, after := n.gap(from), n.gap(to)
-	if strings.HasSuffix(before, "(") && (unbalanced(s) < 0 || strings.HasPrefix(after, ")")) || strings.HasSuffix(before, "[") && unbalanced(s) < 0 {
+	if (strings.HasSuffix(before, "(") && (unbalanced(s) < 0 || strings.HasPrefix(after, ")"))) || (strings.HasSuffix(before, "[") && unbalanced(s) < 0) {
 		s = n.s[start-1 : end]
 	}
 	if after != "" && strings.ContainsAny(after[:1], ")]}") && unbalanced(s) > 0 {
@@ -275,7 +276,7 @@ func cutDigits(s, prefix string, most int) (n int, rest string, ok bool) {
 	s = s[len(prefix):]
 	digits := 0
 	for i, r := range s {
-		if r > unicode.MaxASCII && !unicode.IsDigit(r) || r <= unicode.MaxASCII && (r < '0' || r > '9') {
+		if (r > unicode.MaxASCII && !unicode.IsDigit(r)) || (r <= unicode.MaxASCII && (r < '0' || r > '9')) {
 			return n, s[i:], digits > 0
 		}
 		if digits++; digits > most || n > MaxEpisode/10 {

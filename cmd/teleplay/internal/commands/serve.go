@@ -52,7 +52,7 @@ func (c *serveCommand) serve(ctx context.Context, p *cli.Program, last error) er
 	if err := s.CheckVolume(); err != nil {
 		return err
 	}
-	if s.NeedsSetup(problems) || len(problems) == 0 && (superseded || s.CheckNotRemoved() != nil) {
+	if s.NeedsSetup(problems) || (len(problems) == 0 && (superseded || s.CheckNotRemoved() != nil)) {
 		for _, w := range warnings { // the name of a setting may be misspelled
 			fmt.Fprintln(p.Stderr, "teleplay:", w)
 		}

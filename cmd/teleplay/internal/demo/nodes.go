@@ -156,7 +156,7 @@ func (d *demo) startNode(ctx context.Context, tg FakeReady, listen, secret strin
 // without a dot.
 func localURL(listen string) string {
 	host, port, _ := net.SplitHostPort(listen)
-	if ip := net.ParseIP(host); host == "" || host == "localhost" || ip != nil && ip.IsUnspecified() {
+	if ip := net.ParseIP(host); host == "" || host == "localhost" || (ip != nil && ip.IsUnspecified()) {
 		host = "127.0.0.1"
 	}
 	return "http://" + net.JoinHostPort(host, port)

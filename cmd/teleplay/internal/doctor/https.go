@@ -48,7 +48,7 @@ func nameFinding(ctx context.Context, resolve lookUp, name string, home netip.Ad
 			"wait a minute after a change; make sure that no other machine or program updates this name, and that the router does not replace its address"}
 	}
 	failed, _ := errors.AsType[*net.DNSError](err)
-	if public, _ := addressesOf(ctx, resolve, "www.duckdns.org"); len(public) == 0 || failed != nil && failed.IsTimeout {
+	if public, _ := addressesOf(ctx, resolve, "www.duckdns.org"); len(public) == 0 || (failed != nil && failed.IsTimeout) {
 		return Finding{"https", StateWarning, "names at DuckDNS cannot be looked up now, so only plain HTTP works", "check the connection to the internet"}
 	}
 	return Finding{"https", StateFault, "this network gives no address for " + name + ": the router probably blocks names with private addresses",

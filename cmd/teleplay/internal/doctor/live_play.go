@@ -116,7 +116,7 @@ func (p livePlayer) play(ctx context.Context, engine *node.Engine, film teleplay
 	r := engine.View("doctor", film, teleplay.Range{Start: from, Length: film.Size - from})
 	defer r.Close()
 	defer context.AfterFunc(ctx, func() { r.Close() })()
-	for got.bytes < pictureBytes || got.bytes < most && got.took < got.picture+readOn {
+	for got.bytes < pictureBytes || (got.bytes < most && got.took < got.picture+readOn) {
 		n, err := r.Read(buffer)
 		if err != nil {
 			return got, err

@@ -75,7 +75,7 @@ func (d *doctor) logInBots(ctx context.Context, o telegram.Options) (allRefused 
 		main := token == string(d.settings.BotToken)
 		c := settings.CheckBot(ctx, o, config.BotToken(token), main)
 		d.reportBot(health.BotCheck{Main: main, Checkup: c})
-		mainReady = mainReady || main && c.Problem == ""
+		mainReady = mainReady || (main && c.Problem == "")
 		allRefused = allRefused && c.Problem == posts.NotInStorage
 	}
 	if mainReady {

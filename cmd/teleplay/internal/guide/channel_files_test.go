@@ -58,7 +58,7 @@ func TestSetupCountsWhileThePersonContinues(t *testing.T) {
 				if q.Other != nil {
 					got += q.Other.Label
 				}
-				if !strings.Contains(got, want) || want == "" && got != "" {
+				if !strings.Contains(got, want) || (want == "" && got != "") {
 					t.Errorf("%s: the offer is %q, want %q", name, got, want)
 				}
 				time.Sleep(time.Minute)

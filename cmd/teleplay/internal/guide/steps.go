@@ -317,7 +317,7 @@ func (g *guide) takeAccount(_ context.Context, a setup.Answer) (string, error) {
 	switch {
 	case len(admins) > 0 && !slices.Contains(admins, id):
 		return "", setup.Refusef("The setting ADMIN_USERS lacks this account. Add %d there, or remove the setting, and start TelePlay again.", id)
-	case name == "AUTH_USERS" && g.isFixed(name) && (!known || len(admins) == 0 && users[0] != id):
+	case name == "AUTH_USERS" && g.isFixed(name) && (!known || (len(admins) == 0 && users[0] != id)):
 		return "", setup.Refusef(
 			"AUTH_USERS is set in the environment or in the file .env, and its first id is the administrator. Put %d first there, or remove the setting, and start TelePlay again.",
 			id)

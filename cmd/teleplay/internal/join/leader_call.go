@@ -80,7 +80,7 @@ func askOnce(ctx context.Context, line invitation.Line, r invitation.Request) (a
 	if resp.StatusCode == http.StatusOK {
 		err = json.NewDecoder(io.LimitReader(resp.Body, maxAnswer)).Decode(&a)
 	}
-	if err == nil && a.Refusal == "" && (r.Accept && len(a.Settings) == 0 || !r.Accept && len(a.Nodes) == 0) {
+	if err == nil && a.Refusal == "" && ((r.Accept && len(a.Settings) == 0) || (!r.Accept && len(a.Nodes) == 0)) {
 		err = errors.New("the node answers, but its library is not open")
 	}
 	return a, err

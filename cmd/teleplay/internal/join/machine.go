@@ -14,7 +14,7 @@ import (
 // CheckMachine fails if joining would put a library of this machine out of use. A follower may join again, as after a change of the secret.
 // Run accepts such a machine only as a former leader of the library that invites it.
 func CheckMachine(s *config.Settings) error {
-	if s.BotToken != "" || s.HasLibrary() && !s.JoinsCluster() && s.CheckNotRemoved() == nil {
+	if s.BotToken != "" || (s.HasLibrary() && !s.JoinsCluster() && s.CheckNotRemoved() == nil) {
 		return setup.Refusal("This machine has its own bot or library. To join another one, use an empty DATA_DIR, and no TELEGRAM_BOT_TOKEN.")
 	}
 	return nil

@@ -109,7 +109,7 @@ func CompareRange(ctx context.Context, url string, seed uint32, from, end int64)
 	}
 	got, err := io.ReadAll(res.Body)
 	want, _ := io.ReadAll(&SyntheticReader{Seed: seed, At: from, End: end})
-	if !bytes.HasPrefix(want, got) || err == nil && len(got) != len(want) {
+	if !bytes.HasPrefix(want, got) || (err == nil && len(got) != len(want)) {
 		return ErrWrongBytes
 	}
 	return err

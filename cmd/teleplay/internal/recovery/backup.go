@@ -48,7 +48,7 @@ func (c *BackupCommand) Run(ctx context.Context, p *cli.Program) error {
 // checkBackupTarget fails if there is something at path that a backup must not replace, such as the database itself.
 func checkBackupTarget(path string) error {
 	info, err := os.Stat(path)
-	if path == "-" || err != nil || info.Mode().IsRegular() && (info.Size() == 0 || backup.IsFile(path)) {
+	if path == "-" || err != nil || (info.Mode().IsRegular() && (info.Size() == 0 || backup.IsFile(path))) {
 		return nil
 	}
 	return cli.Exit(2, fmt.Sprintf("teleplay: %s exists and is no backup. Name a new file, such as teleplay.backup.", path))

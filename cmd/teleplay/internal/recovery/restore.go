@@ -170,7 +170,7 @@ func (r *Restore) Finish(ctx context.Context) (err error) {
 	if err != nil {
 		return fmt.Errorf("nothing was restored, so try again: %w", err)
 	}
-	if s.IsFormerLeader() || r.Replaced.Channel == r.Settings.Key.Channel && r.Replaced.Generation < newest.Generation {
+	if s.IsFormerLeader() || (r.Replaced.Channel == r.Settings.Key.Channel && r.Replaced.Generation < newest.Generation) {
 		for _, name := range r.Settings.dropOutdated(newest.Settings) {
 			fmt.Fprintf(out, "Important: the environment or the file .env sets %s, but the library has had another value since. Check it.\n", name)
 		}

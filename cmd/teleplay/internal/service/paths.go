@@ -21,7 +21,7 @@ func (f Folders) FFmpeg() string {
 func (f Folders) Outside(paths []config.Path) []config.Path {
 	return slices.DeleteFunc(paths, func(p config.Path) bool {
 		inHome, err := filepath.Rel(f.Home, p.Name)
-		return f.Home == "" || err == nil && filepath.IsLocal(inHome)
+		return f.Home == "" || (err == nil && filepath.IsLocal(inHome))
 	})
 }
 

@@ -80,7 +80,7 @@ func TestTheServiceNeedsALinkAndItsTarget(t *testing.T) {
 		"TLS_KEY_FILE=" + home + "/to-disk":     "BindReadOnlyPaths=" + home,
 	} {
 		faults, warnings := CheckUnit(settings(t, setting, shown+dropIn))
-		if len(warnings) > 0 || len(faults) != min(len(cure), 1) || cure != "" && !strings.HasSuffix(faults[0].Cure(), cure) {
+		if len(warnings) > 0 || len(faults) != min(len(cure), 1) || (cure != "" && !strings.HasSuffix(faults[0].Cure(), cure)) {
 			t.Errorf("%s: got %v and %v, want the cure %q", setting, faults, warnings, cure)
 		}
 	}

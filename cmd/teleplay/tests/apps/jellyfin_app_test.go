@@ -295,7 +295,7 @@ func (a *jellyfinApp) wantTracks(s jellyfinSource, want string) {
 	a.T.Helper()
 	var got []string
 	for i, track := range s.MediaStreams {
-		if track.Index != i || track.Codec == "" || track.Type == "Subtitle" && !track.IsTextSubtitleStream {
+		if track.Index != i || track.Codec == "" || (track.Type == "Subtitle" && !track.IsTextSubtitleStream) {
 			a.T.Errorf("track %d is %+v", i, track)
 		}
 		got = append(got, strings.TrimSpace(track.Type+" "+track.DeliveryMethod))

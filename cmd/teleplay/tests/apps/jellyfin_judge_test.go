@@ -84,7 +84,7 @@ func unmet(conditions []profileCondition, properties map[string]string) string {
 			"Equals": listed, "EqualsAny": listed, "NotEquals": !listed,
 			"LessThanEqual": ratioOf(have) <= ratioOf(c.Value), "GreaterThanEqual": ratioOf(have) >= ratioOf(c.Value),
 		}[c.Condition]
-		if have == "" && c.IsRequired || have != "" && !holds {
+		if (have == "" && c.IsRequired) || (have != "" && !holds) {
 			return fmt.Sprintf("%s is %q", c.Property, have)
 		}
 	}

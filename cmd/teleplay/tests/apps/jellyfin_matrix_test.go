@@ -216,7 +216,7 @@ func (p matrixPlayer) receive(source matrixSource, n int) *judgedFilm {
 		film, formats, n = p.film.probe(t, p.loadPlaylist(source.TranscodingURL), ""), p.profile.TranscodingProfiles, 0
 		for _, kind := range []string{"video", "audio"} {
 			tracks := film.tracks(kind)
-			if len(tracks) != min(1, len(p.film.original.tracks(kind))) || len(tracks) > 0 && ratioOf(tracks[0].text("nb_read_frames")) < 3 {
+			if len(tracks) != min(1, len(p.film.original.tracks(kind))) || (len(tracks) > 0 && ratioOf(tracks[0].text("nb_read_frames")) < 3) {
 				t.Fatalf("the converted film has this %s: %v", kind, tracks)
 			}
 		}

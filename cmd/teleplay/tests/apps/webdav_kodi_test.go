@@ -125,7 +125,7 @@ func (k kodi) call(method string, params, result any) bool {
 	for err == nil && answer.ID == 0 {
 		err = k.answers.Decode(&answer)
 	}
-	if err != nil || result == nil && answer.Error != nil {
+	if err != nil || (result == nil && answer.Error != nil) {
 		k.t.Fatalf("%s: %v %s", method, err, answer.Error)
 	}
 	return answer.Error == nil && (result == nil || json.Unmarshal(answer.Result, result) == nil)

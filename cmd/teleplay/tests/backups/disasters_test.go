@@ -40,7 +40,7 @@ func TestDisasters(t *testing.T) {
 	for range moments {
 		for _, d := range disasters {
 			// the short variant has these two only together, in the last disaster
-			if needs.LongVariant() || d.name != "machine lost" && d.name != "bot deleted" {
+			if needs.LongVariant() || (d.name != "machine lost" && d.name != "bot deleted") {
 				survive(f, d)
 			}
 		}

@@ -81,7 +81,7 @@ func TestFilmAtHomeWithAPausingNode(t *testing.T) {
 		began := time.Now()
 		err := readPlace(s, film, int64(1+i)*mib+mib/2, mib/4)
 		took := time.Since(began)
-		if slowest = max(slowest, took); err != nil || timed && took > 2*time.Second {
+		if slowest = max(slowest, took); err != nil || (timed && took > 2*time.Second) {
 			t.Fatalf("place %d took %v with the error %v, want at most 2 s and no error", i, took, err)
 		}
 		<-time.After(60 * time.Millisecond) // so the places meet several pauses

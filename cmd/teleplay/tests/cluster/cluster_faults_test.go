@@ -161,7 +161,7 @@ func (c *chaosTest) seekUntilOver(random *rand.Rand) {
 		switch {
 		case err == nil:
 			c.seeks.Add(1)
-		case errors.Is(err, proctest.ErrWrongBytes) || before == after && before%2 == 0:
+		case errors.Is(err, proctest.ErrWrongBytes) || (before == after && before%2 == 0):
 			c.t.Errorf("%s has no fault, but a request for bytes %d to %d of film %d failed, or its bytes are wrong: %v", c.nodes[i].name, from, end, film, err)
 			return
 		default:

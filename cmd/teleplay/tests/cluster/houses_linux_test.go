@@ -183,7 +183,7 @@ func (h *houses) playWithoutTheLink(b *proctest.Fixture) {
 
 	isGone := func(n proctest.NodeInStatus) bool { return n.State == "gone" }
 	var slowest time.Duration
-	for at := int64(0); !slices.ContainsFunc(h.StatusNodes(houseB), isGone) || needs.LongVariant() && time.Since(cutAt) < 65*time.Second; at += 1 << 20 {
+	for at := int64(0); !slices.ContainsFunc(h.StatusNodes(houseB), isGone) || (needs.LongVariant() && time.Since(cutAt) < 65*time.Second); at += 1 << 20 {
 		for _, url := range playing {
 			slowest = max(slowest, h.readPart(url, long, at%long.Size, 1<<20))
 		}

@@ -85,7 +85,7 @@ func TestDatabaseCrash(t *testing.T) {
 		err := httpcall.JSON(t.Context(), http.MethodPost, f.URL+"/api/folders", f.Token, map[string]any{"name": "x"}, nil)
 		took := time.Since(started)
 		fastest = min(fastest, took)
-		if !errors.As(err, &s) || s.StatusCode != http.StatusServiceUnavailable || s.RetryAfter != 2*time.Second || timed && took > 10*time.Second {
+		if !errors.As(err, &s) || s.StatusCode != http.StatusServiceUnavailable || s.RetryAfter != 2*time.Second || (timed && took > 10*time.Second) {
 			t.Errorf("without a database a write returned %v after %v, want HTTP status 503 with a time to wait", err, took)
 		}
 	}

@@ -53,7 +53,7 @@ func TestAdminStatusShowsRateLimit(t *testing.T) {
 	}
 	for i, b := range n.Bots {
 		rests := b.ID == flooded
-		if b.ID != f.Telegram.Bots[i].ID || b.Main != (i == 0) || b.Lanes == 0 || rests != (b.Until != nil) || !rests && b.State != "ready" {
+		if b.ID != f.Telegram.Bots[i].ID || b.Main != (i == 0) || b.Lanes == 0 || rests != (b.Until != nil) || (!rests && b.State != "ready") {
 			t.Errorf("the status shows bot %d with wrong values: %+v", i, b)
 		}
 		if b.Until != nil && (b.Until.Before(earliestEnd) || time.Until(*b.Until) > 1000*time.Second) {

@@ -86,7 +86,7 @@ func (m *machine) readRanges(film proctest.SyntheticFilm) {
 		}
 		viewers.Wait()
 		m.checkCacheSize()
-		return m.T.Failed() || m.metric(`disk_chunks_total{what="evicted"}`) >= 2*cacheSize>>20 && m.metric(`disk_chunks_total{what="read"}`) >= 5
+		return m.T.Failed() || (m.metric(`disk_chunks_total{what="evicted"}`) >= 2*cacheSize>>20 && m.metric(`disk_chunks_total{what="read"}`) >= 5)
 	})
 }
 

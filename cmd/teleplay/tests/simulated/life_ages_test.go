@@ -109,7 +109,7 @@ func (m *lifeModel) concludeAges() {
 	}
 	for _, f := range files {
 		f.doubtful = slices.ContainsFunc(m.files, func(other *lifeFile) bool {
-			return other.doubtful && (other == f || f.work != 0 && f.work == other.work)
+			return other.doubtful && (other == f || (f.work != 0 && f.work == other.work))
 		})
 	}
 }

@@ -98,7 +98,7 @@ func focusOn(wanted func(*lifeFile) bool) func(*household, *adult) bool {
 
 // isInFocus is also true for the file with the next document of the same post.
 func (h *household) isInFocus(f *lifeFile) bool {
-	return h.focus == nil || f == h.focus || f.post != nil && f.post == h.focus.post
+	return h.focus == nil || f == h.focus || (f.post != nil && f.post == h.focus.post)
 }
 
 func (h *household) isPostInFocus(p *lifePost) bool {

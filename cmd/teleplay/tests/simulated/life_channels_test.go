@@ -45,7 +45,7 @@ func (p *lifePost) String() string      { return fmt.Sprintf("post %d of channel
 func (c *lifeChannel) isLost() bool { return c.deleted || c.blocked }
 
 // isClosed reports whether the node cannot or may not read the channel.
-func (c *lifeChannel) isClosed() bool { return c.isLost() || c.attachment != 0 && !c.readable }
+func (c *lifeChannel) isClosed() bool { return c.isLost() || (c.attachment != 0 && !c.readable) }
 
 // scanTime is how long the node has to read all channels.
 func (h *household) scanTime() time.Duration {
@@ -86,7 +86,7 @@ func (h *household) readChannels() {
 		c.attached.compare(h, fmt.Sprint("the attachment of channel ", c.id), c.attachment != 0)
 		h.expectedOf(c.folder).ofChannel = c
 		folder := h.folders[c.folder]
-		c.readable = c.attachment != 0 && !c.isLost() && (folder.user == c.owner.user || !folder.trashed && h.seesFolder(c.owner, c.folder))
+		c.readable = c.attachment != 0 && !c.isLost() && (folder.user == c.owner.user || (!folder.trashed && h.seesFolder(c.owner, c.folder)))
 		if before != 0 && c.attachment == 0 {
 			h.forgetChannel(c)
 		}

@@ -118,7 +118,7 @@ func (m *lifeModel) isShared(folder int32) bool { return m.expectedOf(folder).sh
 // compareFolders gets the folders as they were before.
 func (h *household) compareFolders(before map[int32]lifeFolder) {
 	for id, f := range h.folders {
-		if w := h.expectedOf(id); w.spot.value == nowhere && before[id].id == 0 || h.isUnknownToBackup(&w.spot) {
+		if w := h.expectedOf(id); (w.spot.value == nowhere && before[id].id == 0) || h.isUnknownToBackup(&w.spot) {
 			w.spot.allow(h.inside(f.parent, f.user)) // uploads, attaching and restores add folders, which nobody shares
 		}
 	}
@@ -145,7 +145,7 @@ func (h *household) compareFiles(before map[*lifeFile]lifeRow) {
 		if f.exists {
 			got = spotOf(f.user, f.folder, f.deletedAt)
 		}
-		if f.exists && h.mayArrive(f, got) || got == nowhere && (f.piece || h.hasGotKnownPosts(f)) {
+		if (f.exists && h.mayArrive(f, got)) || (got == nowhere && (f.piece || h.hasGotKnownPosts(f))) {
 			f.spot.allow(got)
 		}
 		h.compareSpot(&f.spot, f, got, before[f].deletedAt)
@@ -168,11 +168,11 @@ func (h *household) mayArrive(f *lifeFile, at lifeSpot) bool {
 		return true
 	case f.postedIn != nil:
 		isWaiting := was == nowhere || h.restoring != 0 || h.folders[was.folder].name == teleplay.RecoveredFolder
-		return isWaiting && (f.piece || at == h.inside(f.postedIn.channel.folder, 0)) || h.isSentToBot(f, at)
+		return (isWaiting && (f.piece || at == h.inside(f.postedIn.channel.folder, 0))) || h.isSentToBot(f, at)
 	case len(f.spot.history) > 0:
 		return false
 	}
-	return h.isSentToBot(f, at) || f.original != nil && !at.trashed && h.isUploadedTo(f.original, at.folder)
+	return h.isSentToBot(f, at) || (f.original != nil && !at.trashed && h.isUploadedTo(f.original, at.folder))
 }
 
 func (h *household) isSentToBot(f *lifeFile, at lifeSpot) bool {

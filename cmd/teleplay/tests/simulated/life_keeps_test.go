@@ -33,11 +33,11 @@ func (f *lifeFile) inTelegram() bool {
 }
 
 func (f *lifeFile) isLastCopy() bool {
-	return f.atHome && (f.postLost || f.post != nil && f.post.channel.blocked)
+	return f.atHome && (f.postLost || (f.post != nil && f.post.channel.blocked))
 }
 
 // mustPlay reports whether Telegram or the running nodes have a file.
-func (h *household) mustPlay(f *lifeFile) bool { return f.inTelegram() || f.atHome && !h.followerOff }
+func (h *household) mustPlay(f *lifeFile) bool { return f.inTelegram() || (f.atHome && !h.followerOff) }
 
 func (h *household) addKeep(k lifeKeep, target map[string]any) {
 	var out struct{ ID int32 }
@@ -141,8 +141,8 @@ func (h *household) endKeep(k lifeKeep) {
 	h.say(k.adult, "stops keeping %v", k.file)
 	h.call(k.adult.token, "DELETE", fmt.Sprint("/api/keeps/", k.id), nil, nil)
 	h.keeps = where(h.keeps, func(other lifeKeep) bool { return other.id != k.id })
-	for _, f := range where(h.files, func(f *lifeFile) bool { return f == k.file || f.nfo || k.work != 0 && f.work == k.work }) {
-		f.atHome = f.atHome && (h.isWished(f) || f.isLastCopy() && f.user != k.adult.user)
+	for _, f := range where(h.files, func(f *lifeFile) bool { return f == k.file || f.nfo || (k.work != 0 && f.work == k.work) }) {
+		f.atHome = f.atHome && (h.isWished(f) || (f.isLastCopy() && f.user != k.adult.user))
 	}
 }
 
@@ -213,17 +213,17 @@ func (h *household) isWishedBy(keeps []lifeKeep, f *lifeFile) bool {
 		}) {
 			return false
 		}
-		return f == k.file || f.nfo && k.file.isFilm() && h.describes(f, k.file)
+		return f == k.file || (f.nfo && k.file.isFilm() && h.describes(f, k.file))
 	})
 }
 
 // followKeeps ends the keeps whose files people no longer see. That releases no last copy.
 func (h *household) followKeeps() {
 	h.keeps = where(h.keeps, func(k lifeKeep) bool {
-		return h.sees(k.adult, k.file) && (k.work == 0 || k.work == k.file.work && k.file.isFilm())
+		return h.sees(k.adult, k.file) && (k.work == 0 || (k.work == k.file.work && k.file.isFilm()))
 	})
 	for _, f := range where(h.files, isAtHome) {
-		f.atHome = h.isWished(f) || f.isLastCopy() && f.spot.value != nowhere
+		f.atHome = h.isWished(f) || (f.isLastCopy() && f.spot.value != nowhere)
 	}
 }
 

@@ -30,7 +30,7 @@ func (h *household) emptyDatabase() {
 
 // isYoung reports whether so little has happened in the library that its end would show nothing.
 func (h *household) isYoung() bool {
-	return h.step < h.beganAt+7 && len(h.formerChannels) == 0 || h.step < h.beganAt+3
+	return (h.step < h.beganAt+7 && len(h.formerChannels) == 0) || h.step < h.beganAt+3
 }
 
 // endLibrary leaves an empty database. People keep their links, and the nodes their caches.
@@ -83,7 +83,7 @@ func (h *household) hasLostItsWay() bool {
 func (h *household) wantChannelNamed(err error) {
 	fmt.Fprintln(h.t.Output(), " ", err)
 	named := func(c *lifeChannel) bool { return strings.Contains(err.Error(), fmt.Sprint(c.peer)) }
-	if len(h.formerChannels) == 0 || !h.hasLostItsWay() && !named(h.channels[0]) && !slices.ContainsFunc(h.formerChannels[1:], named) {
+	if len(h.formerChannels) == 0 || (!h.hasLostItsWay() && !named(h.channels[0]) && !slices.ContainsFunc(h.formerChannels[1:], named)) {
 		h.t.Fatalf("the command fails, and names no channel to which the library has moved: %v", err)
 	}
 }

@@ -63,10 +63,10 @@ func linksGiveOnlyTheirFiles(h *household) {
 				continue
 			}
 			status, body := n.request("", "GET", l.path, nil)
-			isOwn := bytes.Equal(body, l.file.bytes) || l.original != nil && slices.ContainsFunc(h.files, func(f *lifeFile) bool {
+			isOwn := bytes.Equal(body, l.file.bytes) || (l.original != nil && slices.ContainsFunc(h.files, func(f *lifeFile) bool {
 				return f.original == l.original && bytes.Equal(body, f.bytes)
-			})
-			if status == 200 && !isOwn || status != 200 && l.mustWork && h.mustPlay(l.file) && n == h.simulatedNode {
+			}))
+			if (status == 200 && !isOwn) || (status != 200 && l.mustWork && h.mustPlay(l.file) && n == h.simulatedNode) {
 				h.t.Errorf("at %v, a link to %v has the status %d and %d other bytes: %.100q", n.host, l.file, status, len(body), body)
 			}
 		}

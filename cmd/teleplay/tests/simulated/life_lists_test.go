@@ -107,7 +107,7 @@ func (h *household) readList(token string, l *lifeList, seen []*lifeFile) (files
 		h.t.Errorf("%s counts %d entries, but shows %d", l.path, page.Count, len(page.Items))
 	}
 	for _, e := range page.Items {
-		if !slices.ContainsFunc(seen, func(f *lifeFile) bool { return f.id == e.File || e.Work != 0 && f.work == e.Work }) {
+		if !slices.ContainsFunc(seen, func(f *lifeFile) bool { return f.id == e.File || (e.Work != 0 && f.work == e.Work) }) {
 			h.t.Errorf("%s shows the hidden entry %+v", l.path, e)
 		}
 		files, works = append(files, e.File), append(works, e.Work)

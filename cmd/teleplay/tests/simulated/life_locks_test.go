@@ -112,7 +112,7 @@ func lockedLoginOpensNothing(h *household) {
 	for _, n := range where(h.runningNodes(), func(n *simulatedNode) bool { return n != h.follower || !h.followerIsStale }) {
 		for _, path := range []string{"/api/files", "/api/cluster"} {
 			status, body := n.request(tv.token, "GET", path, nil)
-			if tv.locked && !bytes.Contains(body, []byte("login_locked")) || !tv.locked && time.Since(tv.lastPage) < lockTime && status != 200 {
+			if (tv.locked && !bytes.Contains(body, []byte("login_locked"))) || (!tv.locked && time.Since(tv.lastPage) < lockTime && status != 200) {
 				h.t.Errorf("the television must be locked: %v, but %s gives %d %.100s", tv.locked, path, status, body)
 			}
 		}

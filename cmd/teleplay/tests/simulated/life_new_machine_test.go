@@ -49,7 +49,7 @@ func (h *household) moveAndNameLastCopies(a *adult, b lifeBackup, file string, w
 		report = h.restoreFile(file)
 	}, func() {
 		for _, f := range lastCopies {
-			if !f.exists || f.isLive() && f.postLost && !strings.Contains(report, fmt.Sprintf("%q is kept at home", f.name)) {
+			if !f.exists || (f.isLive() && f.postLost && !strings.Contains(report, fmt.Sprintf("%q is kept at home", f.name))) {
 				h.t.Errorf("the restore does not name the last copy %v", f)
 			} else if f.isLive() && f.postLost && !strings.Contains(report, machine) {
 				h.t.Errorf("the restore does not name the machine %s, which has the last copy %v", machine, f)

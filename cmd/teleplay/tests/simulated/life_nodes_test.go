@@ -141,7 +141,7 @@ func followerGivesTheSameBytes(h *household) {
 	}
 	for _, f := range where(h.liveFiles(), func(f *lifeFile) bool { return h.mustPlay(f) && h.isDue("the follower", f, true) }) {
 		status, body := h.follower.request("", "GET", h.ticketFor(h.ownerOf(f).token, f), nil)
-		if !bytes.Equal(body, f.bytes) && (status != 401 && status != 503 || !h.followerIsStale) {
+		if !bytes.Equal(body, f.bytes) && ((status != 401 && status != 503) || !h.followerIsStale) {
 			h.t.Errorf("the follower does not send the %d bytes of %v: status %d, %d bytes: %.100q", len(f.bytes), f, status, len(body), body)
 		}
 	}

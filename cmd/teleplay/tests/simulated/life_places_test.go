@@ -46,7 +46,7 @@ func noPlaceIsLost(h *household) {
 				Start     int `json:"start_at"`
 			}
 			h.call(a.token, "GET", f.path(), nil, &got)
-			if want := h.placeOf(a, f); got.Start != want.start && want.isCutOf(f) || want.watched && !got.Completed {
+			if want := h.placeOf(a, f); (got.Start != want.start && want.isCutOf(f)) || (want.watched && !got.Completed) {
 				h.t.Errorf("adult %d has %+v in %v, want %+v", a.person, got, f, want)
 			}
 		}
@@ -177,7 +177,7 @@ func dismiss(h *household, a *adult) bool {
 		NextUp  []struct{ ID int32 } `json:"next_up"`
 	}
 	h.call(a.token, "GET", "/api/tv/browse", nil, &home)
-	for _, other := range where(h.liveFiles(), func(o *lifeFile) bool { return o == f || o.isMain() && f.isMain() && o.work == f.work }) {
+	for _, other := range where(h.liveFiles(), func(o *lifeFile) bool { return o == f || (o.isMain() && f.isMain() && o.work == f.work) }) {
 		if slices.Contains(append(home.Started, home.NextUp...), struct{ ID int32 }{other.id}) {
 			h.t.Errorf("Home still has %v", other)
 		}
@@ -210,7 +210,7 @@ func (h *household) addVersion(a *adult, o *original, when int) *lifeFile {
 	h.upload(a, lifeUpload{})
 	next := a.originals[len(a.originals)-1].file
 	if next != nil && old.tooOldSince > 0 && old.rated {
-		if next.item == old.item || next.user == old.user && old.isFilm() && h.namedItem(next) != "" && !next.byHand {
+		if next.item == old.item || (next.user == old.user && old.isFilm() && h.namedItem(next) != "" && !next.byHand) {
 			next.tooOldSince = h.step
 		}
 	}

@@ -66,7 +66,7 @@ func (m *lifeModel) namedItem(f *lifeFile) string {
 	}
 	isUploaded := f.title != nil && folder.name == f.title.name && f.title.series == (folder.id != f.folder)
 	isPosted := f.post != nil && f.post.caption == "" && f.folder == f.post.channel.folder
-	if name == nil || f.corrected || !isUploaded && !isPosted {
+	if name == nil || f.corrected || (!isUploaded && !isPosted) {
 		return ""
 	}
 	return fmt.Sprint(f.user, name[1])
@@ -115,7 +115,7 @@ func (h *household) checkViewer(who, token string, allowed func(*lifeFile) verdi
 	h.call(token, "GET", "/api/files?folder_id=0&recursive=1&fields=id", nil, &list)
 	for _, f := range where(h.files, func(f *lifeFile) bool { return f.exists }) {
 		want, listed := allowed(f), slices.Contains(list.IDs, f.id)
-		if listed && want == mustNotOpen || !listed && want == mustOpen {
+		if (listed && want == mustNotOpen) || (!listed && want == mustOpen) {
 			h.t.Errorf("%s lists %v: %v, want %v; the model has %+v", who, f, listed, !listed, f.lifeAge)
 			continue
 		}
@@ -131,7 +131,7 @@ func (h *household) checkViewer(who, token string, allowed func(*lifeFile) verdi
 		case !listed && status != 404:
 			h.t.Errorf("%s does not list %v, but its stream has the status %d", who, f, status)
 		case !listed, status == 200 && bytes.Equal(body, f.bytes):
-		case h.mustPlay(f) || status == 200 || status == 0 && !bytes.HasPrefix(f.bytes, body):
+		case h.mustPlay(f) || status == 200 || (status == 0 && !bytes.HasPrefix(f.bytes, body)):
 			h.t.Errorf("%s does not get the original's %d bytes of %v: status %d, %d bytes: %.100q", who, len(f.bytes), f, status, len(body), body)
 		case status == 503 && f.post != nil && f.post.channel.isClosed(), h.channels[0].isLost():
 		default:

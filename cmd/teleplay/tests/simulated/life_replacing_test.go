@@ -59,7 +59,7 @@ func (h *household) isOtherFile(o *original, last *lifeFile) bool {
 		o.forgotten = true
 		return false
 	}
-	return o.length != last.length && o.length > 0 && last.length > 0 || !o.undecided && (o.length == 0 || last.length == 0)
+	return (o.length != last.length && o.length > 0 && last.length > 0) || (!o.undecided && (o.length == 0 || last.length == 0))
 }
 
 // checkBothStay checks that the old file is still in the library, and that its public links give its bytes.

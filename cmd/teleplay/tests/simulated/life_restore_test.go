@@ -270,8 +270,8 @@ func (h *household) hiddenFrom(f *lifeFile) [3]bool {
 func (h *household) adoptRestored(since int, quiet bool) {
 	h.keeps = where(h.keeps, func(k lifeKeep) bool { return k.step < since })
 	for _, f := range h.files {
-		f.postLost = f.postLost || !f.exists && f.post == nil
-		f.atHome, f.failed, f.rated = f.isLive() && (f.isLastCopy() || f.atHome && f.keptAt < since), false, false
+		f.postLost = f.postLost || (!f.exists && f.post == nil)
+		f.atHome, f.failed, f.rated = f.isLive() && (f.isLastCopy() || (f.atHome && f.keptAt < since)), false, false
 		f.unchecked = f.unchecked && h.isChildsFolder(f.folder) && f.post == nil
 		f.exists = false // ids are given out again
 		if !quiet && f.tooOldSince >= since {
@@ -305,7 +305,7 @@ func (h *household) checkNoNewAccess(before atLoss) {
 	for f, hidden := range before.hidden {
 		for viewer, now := range h.hiddenFrom(f) {
 			// Owners may get back what they have deleted or given away.
-			if !hidden[viewer] || now || viewer < 2 && h.adults[viewer].user == f.user || f.missing {
+			if !hidden[viewer] || now || (viewer < 2 && h.adults[viewer].user == f.user) || f.missing {
 				continue
 			}
 			if viewer < 2 {

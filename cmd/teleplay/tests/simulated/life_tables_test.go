@@ -113,12 +113,12 @@ func (h *household) newFile(r lifeRow, old *lifeFile) *lifeFile {
 	} else if c == nil || int64(len(c.bytes)) != r.size { // a joined film has the document of its first piece
 		c = h.bySize[r.size]
 	}
-	if c == nil || r.attached && c.postedIn == nil {
+	if c == nil || (r.attached && c.postedIn == nil) {
 		h.t.Fatalf("the library has the file %+v, which nobody has added", r)
 	}
 	f := &lifeFile{}
 	f.first = f
-	if old != nil && (old.content == c || r.attached && old.post == c.postedIn) { // it was sent again, or replaced in its post
+	if old != nil && (old.content == c || (r.attached && old.post == c.postedIn)) { // it was sent again, or replaced in its post
 		*f = *old
 		f.postLost, f.owners, f.spot.history = false, slices.Clone(old.owners), nil
 		old.spot.set(nowhere)

@@ -46,7 +46,7 @@ func (h *household) upload(a *adult, run lifeUpload) {
 	}
 	status, output := h.runUpload(a, run)
 	fmt.Fprint(h.t.Output(), "  ", strings.ReplaceAll(strings.TrimSpace(output), "\n", "\n  "), "\n")
-	if wantFailure && status != 1 || !mayFail && status != 0 {
+	if (wantFailure && status != 1) || (!mayFail && status != 0) {
 		h.t.Errorf("the command ends with the status %d", status)
 	}
 	h.settle()
@@ -88,9 +88,9 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 		o.undecided = false
 	}
 	isNew, certain := o.file == nil, h.isCertain(a, o, last) && (o.file == nil || h.isCertain(a, o, o.file))
-	replaces := isNew && !o.undecided && !staysBeside || o.undecided && run.decision == "--replace"
+	replaces := (isNew && !o.undecided && !staysBeside) || (o.undecided && run.decision == "--replace")
 	sendsAgain := h.isCertain(a, o, o.file) && o.file.missing && !h.mayAwaitMove(o)
-	if replaces || o.forgotten && (!o.undecided || run.decision == "--replace") {
+	if replaces || (o.forgotten && (!o.undecided || run.decision == "--replace")) {
 		for _, f := range where(o.earlier, func(f *lifeFile) bool { return f == last || o.forgotten }) {
 			if f.spot.allow(trashOf(f.user)); o.file != nil {
 				o.file.spot.allow(f.spot.value) // it takes the place of the old file
@@ -125,7 +125,7 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 			o.file.doubtful, o.file.byHand = o.file.doubtful || last.doubtful, o.file.byHand || last.byHand
 			o.file.corrected = last.corrected
 		}
-		if (isNew && !staysBeside || replaces) && last != nil && o.file != nil {
+		if ((isNew && !staysBeside) || replaces) && last != nil && o.file != nil {
 			o.file.given = last.given
 		}
 	}, fails

@@ -60,7 +60,8 @@ func (n *repostingNode) wantFiles(token string, want map[int64]repostedFile) {
 	got := n.bySize(token)
 	for size, f := range want {
 		status, body := n.request(token, "GET", fmt.Sprint("/api/stream/", f.ID), nil)
-		if got[size] != f || len(got) != len(want) || int64(len(body)) != size || strings.HasSuffix(f.Name, ".zip") && !bytes.Equal(body, contentOfSize(size)) {
+		if got[size] != f || len(got) != len(want) || int64(len(body)) != size ||
+			(strings.HasSuffix(f.Name, ".zip") && !bytes.Equal(body, contentOfSize(size))) {
 			n.t.Fatalf("one of %d files is %+v and plays with the status %d, want %+v among %d", len(got), got[size], status, f, len(want))
 		}
 	}

@@ -30,7 +30,7 @@ func (c Condition) holds(t track) bool {
 	listed := slices.ContainsFunc(strings.Split(string(c.Value), "|"), func(word string) bool {
 		want := Value(strings.TrimSpace(word))
 		m, ok := want.number()
-		return want == have || isNumber && ok && math.Abs(n-m) < tolerance
+		return want == have || (isNumber && ok && math.Abs(n-m) < tolerance)
 	})
 	switch cmp.Or(c.Condition, "equals") {
 	case "equals", "equalsany":

@@ -58,7 +58,7 @@ func (p *Profile) Decide(r Request) Decision {
 	}
 	v := p.bestVersion(r)
 	if v != nil && filePlays {
-		helps := v.Height != 0 || r.SubtitlesNeedVersion && r.Burn == playback.None
+		helps := v.Height != 0 || (r.SubtitlesNeedVersion && r.Burn == playback.None)
 		if !helps || r.losesSound(*v) {
 			v = nil
 		}
@@ -136,7 +136,7 @@ func (p *Profile) cost(r Request, f Formats, v playback.Version) (_ []int64, pla
 	out, copied := hls.Delivered(r.Film, v), v.Height == 0
 	picture := p.streamProblems(f, pictureOf(out))
 	badSound := len(out.Audio) > 0 && !p.takesSound(r, f, out)
-	if copied && len(picture) > 0 || badSound && v.Sound != playback.Stereo {
+	if (copied && len(picture) > 0) || (badSound && v.Sound != playback.Stereo) {
 		return nil, false
 	}
 	if !copied { // apps offer the bit rates of the qualities, and a picture seldom needs all of its own

@@ -281,7 +281,7 @@ func TestRandomLimitsHoldForWhatIsDelivered(t *testing.T) {
 		picture.Width, picture.Height, picture.Level = 16+random.IntN(4000), 16+random.IntN(2200), 10+random.IntN(50)
 		r.Film.Audio[0].Channels = 1 + random.IntN(8)
 		v := p.Decide(r).Version
-		if (v == nil) != plays(r.Film) || v != nil && ((v.Height == 0) != shows(r.Film) || !plays(hls.Delivered(r.Film, *v))) {
+		if (v == nil) != plays(r.Film) || (v != nil && ((v.Height == 0) != shows(r.Film) || !plays(hls.Delivered(r.Film, *v)))) {
 			t.Fatalf("%+v gets the version %v of %+v", p, v, r.Film)
 		}
 	}

@@ -91,7 +91,7 @@ func (p *Profile) songIn(f Formats, r SongRequest) (SongDecision, bool) {
 	hls := f.Protocol == "hls"
 	for _, codec := range append(strings.Split(string(f.AudioCodec), ","), "aac", "mp3", "opus", "flac") {
 		for _, container := range []string{"ts", codec, "ogg", "mp4"} {
-			if !(playback.Song{Codec: codec}).FitsInto(container, hls) || !f.AudioCodec.Allows(codec) || codec == "mp3" && !r.MP3 ||
+			if !(playback.Song{Codec: codec}).FitsInto(container, hls) || !f.AudioCodec.Allows(codec) || (codec == "mp3" && !r.MP3) ||
 				!slices.ContainsFunc(SongContainers(container, codec), f.Container.Allows) {
 				continue
 			}

@@ -44,7 +44,7 @@ func (e episodes) compare(ctx context.Context, at int, group []int) ([]skips.Ski
 	var own int
 	for _, i := range slices.Sorted(slices.Values(group)) {
 		sound, err := e.sound(ctx, e.files[i])
-		if err != nil || sound == nil && i == at {
+		if err != nil || (sound == nil && i == at) {
 			return nil, err
 		}
 		if i == at {

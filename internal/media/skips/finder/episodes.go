@@ -23,7 +23,7 @@ type episodes struct {
 func (e episodes) nearest(at int) iter.Seq[int] {
 	return func(yield func(int) bool) {
 		for d := range e.files {
-			if at+d < len(e.files) && !yield(at+d) || d > 0 && at-d >= 0 && !yield(at-d) {
+			if (at+d < len(e.files) && !yield(at+d)) || (d > 0 && at-d >= 0 && !yield(at-d)) {
 				return
 			}
 		}
@@ -52,7 +52,7 @@ func (e episodes) neighbours(at, most int, meets func(skips.File) bool) (list []
 // areVersions reports whether two files have an episode in common.
 func areVersions(a, b skips.File) bool {
 	contains := func(a, b skips.File) bool { return a.Last > a.Number && a.Number <= b.Number && b.Number <= a.Last }
-	return a.Order == b.Order || a.Season == b.Season && (contains(a, b) || contains(b, a))
+	return a.Order == b.Order || (a.Season == b.Season && (contains(a, b) || contains(b, a)))
 }
 
 func hasSound(f skips.File) bool { return f.Known > 0 }

@@ -66,7 +66,7 @@ func (h *home) check(err error) {
 func (h *home) open(_ context.Context, f teleplay.File) *seekable.File {
 	return seekable.New(f, func(p []byte, offset int64) (int, error) {
 		c := f.ChunkAt(offset)
-		if len(h.disk.Holders("", c.ID)) == 0 || h.unreadable > 0 && c.ID.Index == h.unreadable {
+		if len(h.disk.Holders("", c.ID)) == 0 || (h.unreadable > 0 && c.ID.Index == h.unreadable) {
 			return 0, seekable.ErrNotCached
 		}
 		return copy(p, h.films[f.Message-1][offset:c.End()]), nil

@@ -45,7 +45,7 @@ func (e episodes) readNext(ctx context.Context, asked bool) (again time.Time) {
 	unlisted := asked && slices.ContainsFunc(e.o.Inventory.Nodes(), func(n inventory.Node) bool { return n.Present && n.Room.Size == 0 })
 	for i := range e.nearest(e.playing) {
 		f, chunks := e.files[i], e.atHome(e.files[i])
-		changed := chunks != 0 && chunks != f.Home || unlisted && i == e.playing
+		changed := (chunks != 0 && chunks != f.Home) || (unlisted && i == e.playing)
 		if f.Complete || !changed {
 			continue
 		}
@@ -96,7 +96,7 @@ func (e episodes) readAndRecord(ctx context.Context, at int, chunks uint64) erro
 // readWithNeighbours reads a file, and of its neighbours what their comparison lacks.
 func (e episodes) readWithNeighbours(ctx context.Context, at int, own *skips.Sound) error {
 	// A file that was read can be without its sound: the catalog keeps only the newest ones, and a backup none.
-	others := e.neighbours(at, maxNeighbours, func(f skips.File) bool { return hasSound(f) || f.Compared != nil && e.atHome(f) != 0 })
+	others := e.neighbours(at, maxNeighbours, func(f skips.File) bool { return hasSound(f) || (f.Compared != nil && e.atHome(f) != 0) })
 	for n, i := range others {
 		if n >= 2 && !hasSound(e.files[i]) {
 			continue

@@ -77,7 +77,7 @@ func (r *Reader) channelOf(u tg.UpdateClass, people map[int64]*tg.User) int64 {
 	case *tg.UpdateChannel:
 		return u.ChannelID
 	case *tg.UpdateChannelParticipant: // it also comes for each subscriber who joins or leaves
-		if user := people[u.UserID]; u.UserID == r.Bot || user != nil && user.Bot || isAdmin(u.PrevParticipant) != isAdmin(u.NewParticipant) {
+		if user := people[u.UserID]; u.UserID == r.Bot || (user != nil && user.Bot) || isAdmin(u.PrevParticipant) != isAdmin(u.NewParticipant) {
 			return u.ChannelID
 		}
 	case *tg.UpdateNewChannelMessage, *tg.UpdateEditChannelMessage, *tg.UpdateDeleteChannelMessages, *tg.UpdatePinnedChannelMessages,

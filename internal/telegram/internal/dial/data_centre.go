@@ -50,7 +50,7 @@ func (d *DataCentre) choose(list []tg.DCOption) (address tg.DCOption, limit time
 // mayUse reports whether a new connection may use a server address. The address must have the same
 // IP version as the connections that the server may still have open.
 func (d *DataCentre) mayUse(o tg.DCOption) bool {
-	return isIPv6(o) == d.ipv6 || d.open == 0 && !time.Now().Before(d.closedAt)
+	return isIPv6(o) == d.ipv6 || (d.open == 0 && !time.Now().Before(d.closedAt))
 }
 
 func isIPv6(o tg.DCOption) bool { return strings.Contains(o.IPAddress, ":") }

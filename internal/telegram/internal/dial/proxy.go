@@ -54,7 +54,7 @@ func (p Proxy) address() string { return net.JoinHostPort(p.host, strconv.Itoa(p
 // machines cannot reach.
 func (p Proxy) OnlyLocal() bool {
 	ip, err := netip.ParseAddr(p.host)
-	return p.host == "localhost" || err == nil && ip.IsLoopback()
+	return p.host == "localhost" || (err == nil && ip.IsLoopback())
 }
 
 // proxyLink matches the beginning of the links to proxies that Telegram's apps make and open.

@@ -80,7 +80,7 @@ func IsPinnedRefused(err error) bool {
 // LostParts returns the error for a file of so many parts that Telegram refuses to join, or nil if err is not about the parts.
 func LostParts(err error, parts int) error {
 	switch e, said := tgerr.As(err); {
-	case !said || !strings.HasPrefix(e.Type, "FILE_PART") && e.Type != "MD5_CHECKSUM_INVALID":
+	case !said || (!strings.HasPrefix(e.Type, "FILE_PART") && e.Type != "MD5_CHECKSUM_INVALID"):
 		return nil
 	case e.Type == "FILE_PART_MISSING" && e.Message != e.Type && e.Argument < parts:
 		return teleplay.PartMissingError{Part: e.Argument}
@@ -109,7 +109,7 @@ func IsWrongApp(err error) bool {
 // message. forwarded says whether it is a forwarded message, which nobody can edit. For other messages
 // the error MESSAGE_AUTHOR_REQUIRED may only mean that the bot lacks a right.
 func IsUneditable(err error, forwarded bool) bool {
-	return forwarded && tgerr.Is(err, "MESSAGE_AUTHOR_REQUIRED") ||
+	return (forwarded && tgerr.Is(err, "MESSAGE_AUTHOR_REQUIRED")) ||
 		tgerr.Is(err, "MESSAGE_EDIT_TIME_EXPIRED", "MEDIA_PREV_INVALID", "MEDIA_NEW_INVALID", "MEDIA_GROUPED_INVALID")
 }
 

@@ -79,7 +79,7 @@ func (p *Pace) Next() attach.Turn {
 
 // Await implements attach.Telegram.AwaitTurn.
 func (p *Pace) Await(ctx context.Context, ids int) {
-	if end, ok := ctx.Deadline(); ids <= fewIDs || ok && time.Until(end) < maxWait {
+	if end, ok := ctx.Deadline(); ids <= fewIDs || (ok && time.Until(end) < maxWait) {
 		return
 	}
 	for began := time.Now(); time.Since(began) < maxWait; {

@@ -28,7 +28,7 @@ type inOrder struct {
 
 // Recv reads the next frame while the last one is decrypted, and returns it afterwards.
 func (c inOrder) Recv(ctx context.Context, b *bin.Buffer) error {
-	if err := c.Conn.Recv(ctx, b); err != nil || b.Len() >= 8 && binary.LittleEndian.Uint64(b.Buf) == 0 {
+	if err := c.Conn.Recv(ctx, b); err != nil || (b.Len() >= 8 && binary.LittleEndian.Uint64(b.Buf) == 0) {
 		return err // the frames of a key exchange have the key id 0, and are not decrypted
 	}
 	select {

@@ -13,7 +13,7 @@ import (
 func (f *Fake) serveTVmaze(w http.ResponseWriter, r *http.Request, path []string) {
 	query, origin := r.URL.Query(), cmp.Or(r.URL.Scheme, "http")+"://"+r.Host
 	e, exists := find(f.TVmaze, func(e Entry) bool {
-		return strconv.Itoa(e.ID) == path[1] || e.IMDb != "" && e.IMDb == query.Get("imdb") || strconv.Itoa(e.TVDB) == query.Get("thetvdb")
+		return strconv.Itoa(e.ID) == path[1] || (e.IMDb != "" && e.IMDb == query.Get("imdb")) || strconv.Itoa(e.TVDB) == query.Get("thetvdb")
 	})
 	switch {
 	case !f.allow(1, 20, 10*time.Second):

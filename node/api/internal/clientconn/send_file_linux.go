@@ -82,7 +82,7 @@ func setCork(socket uintptr, on int) {
 func sendfile(socket, file uintptr, offset, n int) (int, error) {
 	var pages unix.Cachestat_t
 	err := unix.Cachestat(uint(file), &unix.CachestatRange{Off: uint64(offset), Len: uint64(n)}, &pages, 0)
-	if err != nil || pages.Cache == 0 && pages.Evicted == 0 { // Linux before 6.5 does not tell, nor do some file systems
+	if err != nil || (pages.Cache == 0 && pages.Evicted == 0) { // Linux before 6.5 does not tell, nor do some file systems
 		return unix.Sendfile(int(socket), int(file), new(int64(offset)), n)
 	}
 	if size := os.Getpagesize(); int(pages.Cache) <= (offset+n-1)/size-offset/size {

@@ -134,7 +134,7 @@ func (m Maker) File(f teleplay.File) File {
 			out.Media = &media{s.Resolution, s.HDR, s.Channels, strings.Fields(s.Languages)}
 		}
 	}
-	if out.Label == "" || title.IsSplitFile(f.Name) || f.Work != nil && f.Work.LastEpisode > 0 {
+	if out.Label == "" || title.IsSplitFile(f.Name) || (f.Work != nil && f.Work.LastEpisode > 0) {
 		out.Label = f.Label()
 	}
 	if p := f.Progress; p != nil {
