@@ -18,7 +18,7 @@ var errWrongLibrary = wording.Fail(teleplay.ErrUnavailable, "no_leader",
 type libraryIdentity struct {
 	cluster *Cluster
 	own     atomic.Int64 // the id of this node's library; 0 until open is called
-	other   atomic.Int64 // the id of the most recent leader's library; 0 if that is also this node's library
+	other   atomic.Int64 // the id of the leader's library if it differs from this node's, and otherwise 0
 	unused  atomic.Bool  // true if this node's own SQLite catalog lists files, but is ignored because the node is a follower
 }
 

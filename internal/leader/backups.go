@@ -77,8 +77,8 @@ func (p *ChannelParts) announceMove(ctx context.Context, channel int64) {
 	}
 }
 
-// announceEarlierMoves repeats announceMove, which may have failed: each former storage channel must name the next one in its pinned list of backups.
-// Failed edits are retried with backoff, unless the main bot has lost its rights in the channel.
+// announceEarlierMoves edits the pinned list of backups in each former storage channel, so that it names the next channel.
+// announceMove tries that during a move, but may fail. A failed edit is retried with backoff, unless the main bot has lost its rights there.
 func (p *ChannelParts) announceEarlierMoves(ctx context.Context) {
 	from := p.storage.First
 	for _, to := range p.storage.Later {

@@ -29,8 +29,10 @@ var ErrYielding = wording.Fail(teleplay.ErrUnavailable, "other_leader", texts.Ne
 // mayPost returns an error if this leader must not post files. That is so if another leader of the library started earlier
 // and is still running, or if the storage channel is full, is public or has auto-delete on.
 func (g splitBrainGuard) mayPost(ctx context.Context) error {
+	// At the start, the backup scheduler checks whether another copy of the catalog has posted files that this catalog lacks.
+	// It looks only at posts after this catalog's newest file, so a post before that check would hide those files.
 	select {
-	case <-g.backups.Checked(): // wait for the check for posts made with another database: it would miss them once this leader has posted a newer file
+	case <-g.backups.Checked():
 	case <-time.After(listTimeout):
 	case <-ctx.Done():
 	}
