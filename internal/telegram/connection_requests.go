@@ -19,6 +19,8 @@ import (
 func (l *lane) Invoke(ctx context.Context, request bin.Encoder, response bin.Decoder) error {
 	sessions, timer := &l.connector.Keys.sessions, time.NewTimer(timeoutOf(request))
 	defer timer.Stop()
+	// A login is not sent again: it may have succeeded, and Telegram limits logins. The caller first asks whether the key is logged in.
+	_, isLogin := request.(*tg.AuthImportBotAuthorizationRequest)
 	for {
 		main := sessions.laneFor(l)
 		err := main.waitUp(ctx, timer.C)
@@ -28,7 +30,7 @@ func (l *lane) Invoke(ctx context.Context, request bin.Encoder, response bin.Dec
 				err = main.exchange(ctx, timer.C, request, response)
 			}
 		}
-		if errpolicy.GotResponse(err) || !errpolicy.IsConnectionError(err) || ctx.Err() != nil || sessions.laneFor(l) == main {
+		if isLogin || errpolicy.GotResponse(err) || !errpolicy.IsConnectionError(err) || ctx.Err() != nil || sessions.laneFor(l) == main {
 			return err
 		}
 	}
