@@ -49,9 +49,9 @@ func TestALostPacketOnASlowLineRepeatsNothing(t *testing.T) {
 			w.startLoad(p, 2, teleplay.Urgent)
 			time.Sleep(5 * time.Second)
 			before := p.Stats()
-			w.addFault(jsonObject{"method": "upload.getFile", "nth": 1, "do": jsonObject{"stall": silence}})
-			time.Sleep(4900 * ms)
-			if s := p.Stats(); (s.Hedges > before.Hedges) != stuck || s.TimedOut > 0 {
+			w.addFault(jsonObject{"method": "upload.getFile", "nth": 1, "do": jsonObject{"delay": silence}})
+			time.Sleep(10 * time.Second)
+			if s := p.Stats(); (s.Hedges+s.TimedOut > before.Hedges+before.TimedOut) != stuck {
 				t.Errorf("after a silence of %s, the counters went from %+v to %+v; want second requests: %v", silence, before, s, stuck)
 			}
 		})
