@@ -68,9 +68,12 @@ func (m *member) openDisk() {
 	})
 }
 
-// calls returns the node's handlers for calls from other nodes.
-func (m *member) calls() map[string]peer.CallHandler {
-	return map[string]peer.CallHandler{"inventory": func(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+// callHandler returns the node's handler for a call from another node.
+func (m *member) callHandler(name string) peer.CallHandler {
+	if name != "inventory" {
+		return nil
+	}
+	return func(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
 		return m.inventory.Handle(ctx, body)
-	}}
+	}
 }

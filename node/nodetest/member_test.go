@@ -95,7 +95,7 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 		},
 		Certificate: id.Certificate(),
 		Trusted:     m.Trusted, Find: m.Find, RingAndEpoch: m.RingAndEpoch, ComparePeer: m.ComparePeer,
-		GetChunk: m.share, NodeID: func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) }, Calls: m.calls(),
+		GetChunk: m.share, NodeID: func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) }, Calls: m.callHandler,
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := m.Snapshot().Owners(id)
 			return string(p.Owner) == m.id || string(p.Successor) == m.id

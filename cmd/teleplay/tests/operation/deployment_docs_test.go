@@ -64,7 +64,8 @@ func TestPathsAndSettingsInOperatorPagesExist(t *testing.T) {
 	for _, name := range proctest.FindAll(t, `\b([A-Z]+(?:_[A-Z]+)+)\b`, code, 30) {
 		isVariable := strings.Contains(compose, "${"+name) || strings.Contains(dockerfile, "ARG "+name+"=")
 		isKey := strings.TrimSuffix(name, "_FILE") == recovery.KeySetting
-		if !config.IsSetting(name) && !isVariable && name != "COMPOSE_FILE" && !isKey && !strings.HasPrefix(name, "RAILWAY_") {
+		isOfAnotherProgram := name == "COMPOSE_FILE" || name == "ON_ERROR_STOP" || strings.HasPrefix(name, "RAILWAY_")
+		if !config.IsSetting(name) && !isVariable && !isKey && !isOfAnotherProgram {
 			t.Errorf("the docs name %s, which is neither a setting nor a variable of the compose files or the Dockerfile", name)
 		}
 	}
@@ -76,7 +77,7 @@ func TestSymptomsAreRealMessages(t *testing.T) {
 	for _, name := range []string{"common", "player", "stats"} {
 		code.WriteString(proctest.ReadRepoFile(t, "web/src/lib/texts/"+name+".ts"))
 	}
-	for _, dir := range []string{"backup", "bot", "catalog", "cmd/teleplay", "internal", "node/api", "ring", "telegram"} {
+	for _, dir := range []string{"bot", "catalog", "cmd/teleplay", "internal", "node/api", "ring"} {
 		err := filepath.WalkDir(filepath.Join(proctest.Root, dir), func(file string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") || strings.HasSuffix(filepath.Dir(file), "test") {
 				return err
