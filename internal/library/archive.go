@@ -17,7 +17,7 @@ import (
 )
 
 // WithSubtitles returns the files with these IDs, each followed by its subtitles, and none twice. It is for
-// sending them, so it fails as Services.Available does.
+// sending them, so it fails while a file's attached channel is lost or protected.
 func (v *View) WithSubtitles(ctx context.Context, ids []int32) (files []teleplay.File, err error) {
 	for _, id := range ids {
 		f, err := v.File(ctx, id)

@@ -9,7 +9,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
-// maxReads is how many parts of 16 KiB are read for the header of one file. media.MaxReads promises this number.
+// maxReads is how many parts of 16 KiB are read for the header of one file. filmindex.MaxReads promises this number.
 const maxReads = 12
 
 // scanner reads the header of a file.
