@@ -18,6 +18,8 @@ var ErrBehind = teleplay.Fail(teleplay.ErrConflict, "behind", "Another database 
 type BehindError struct {
 	LacksAccess bool   // the other database may have ended access; false = it has only stored files
 	AtHome      string // the path of its backup in DATA_DIR; "" = the channel has shown it
+	// Restored is when the outdated database was last restored. If that changes, another node has caught it up. The leader fills it in.
+	Restored time.Time
 }
 
 func (BehindError) Error() string { return ErrBehind.Error() }
@@ -84,9 +86,12 @@ func (s *Scheduler) checkAfterSigning(ctx context.Context) error {
 		return err
 	}
 	err := s.o.Catalog.AddRuns(ctx, s.own.id)
-	s.mustCompare = err != nil
+	s.mustCompare.Store(err != nil)
 	return err
 }
+
+// IsComparing reports whether checkAfterSigning has yet to succeed. It would take a file that is posted meanwhile for one of another database.
+func (s *Scheduler) IsComparing() bool { return s.mustCompare.Load() }
 
 // UnknownKey returns an entry for Lineage.Runs if a list among some posts names a recovery key that this database has never
 // had, and has no such entry for. That key's backups may have ended any access. Otherwise it returns "".

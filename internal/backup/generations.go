@@ -118,7 +118,7 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 			s.outdated = BehindError{LacksAccess: true}
 			return s.outdated
 		}
-		s.mustCompare = deposes
+		s.mustCompare.Store(deposes)
 		if !deposes && (isOthers || seen != "") {
 			if err := s.checkBehind(ctx, seen); err != nil {
 				return err
@@ -137,7 +137,7 @@ func (s *Scheduler) checkRun(ctx context.Context, l list, now time.Time) error {
 		return nil
 	}
 	runs := slices.Compact([]string{found, s.own.id})
-	if seen := s.openComparison(); s.mustCompare && seen != "" { // after a crash, the next leader compares
+	if seen := s.openComparison(); s.IsComparing() && seen != "" { // after a crash, the next leader compares
 		runs = append(runs, seen)
 	}
 	if err := s.o.Catalog.AddRuns(ctx, runs...); err != nil {

@@ -55,7 +55,7 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 		return err
 	}
 	s.update(func(*Status) { s.listRead = time.Now() })
-	if !s.mustCompare {
+	if !s.IsComparing() {
 		s.noteChecked()
 	}
 	if err := errors.Join(s.watchLeaders(ctx, l, now), s.noticeOlderKey(ctx, l)); err != nil {
@@ -81,7 +81,7 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 			s.signedAt = now
 		}
 	}
-	if s.mustCompare {
+	if s.IsComparing() {
 		if err := s.checkAfterSigning(ctx); err != nil {
 			return err
 		}

@@ -85,6 +85,7 @@ type Scheduler struct {
 	movingTo atomic.Int64  // see AnnounceMove
 
 	stopsIfBehind bool
+	mustCompare   atomic.Bool // see IsComparing
 
 	checked     chan struct{} // see Checked
 	noteChecked func()
@@ -109,7 +110,6 @@ type Scheduler struct {
 	signedAt     time.Time // when this leader has first written its run into the list; zero = not yet
 	otherSeen    time.Time // when the list last had another leader's run
 	notified     bool      // the administrators know about the other leader
-	mustCompare  bool      // checkAfterSigning has not succeeded yet
 	pinRefused   bool
 	toldOlderKey bool
 	outdated     error // see checkGeneration, checkMoved and ErrBehind
@@ -248,7 +248,7 @@ func (s *Scheduler) warn(ctx context.Context, message string, err error) {
 
 func (s *Scheduler) isDue(ctx context.Context, now time.Time) (bool, error) {
 	switch {
-	case now.Sub(s.own.since) < startPause, now.Before(s.retryAt), now.Before(s.newCopies.retryAt), s.mustCompare, s.isBehind():
+	case now.Sub(s.own.since) < startPause, now.Before(s.retryAt), now.Before(s.newCopies.retryAt), s.IsComparing(), s.isBehind():
 		return false, nil
 	case s.Status().Failed:
 		return true, nil

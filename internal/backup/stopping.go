@@ -27,7 +27,7 @@ func (s *Scheduler) saveLastChanges(ctx context.Context, reachesTelegram bool) (
 		return err
 	}
 	now := time.Now()
-	if reachesTelegram && !s.own.since.IsZero() {
+	if !s.own.since.IsZero() { // Telegram's time is known since the login, also while the bot is offline
 		if now, err = s.o.Now(ctx); err != nil {
 			return err
 		}
@@ -38,7 +38,7 @@ func (s *Scheduler) saveLastChanges(ctx context.Context, reachesTelegram bool) (
 		return errNotPosted
 	}
 	s.checkList(ctx)
-	if s.outdated != nil || s.mustCompare || s.Status().Yielding || s.isBehind() {
+	if s.outdated != nil || s.IsComparing() || s.Status().Yielding || s.isBehind() {
 		return nil
 	}
 	return s.saveChanges(ctx, func() error { return s.makeCopy(ctx, now) })

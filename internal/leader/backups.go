@@ -116,7 +116,11 @@ func (c keyChanger) ChangeKey(ctx context.Context, text string) error {
 
 // runBackups runs the backup scheduler until ctx ends. On a normal shutdown, it then makes a last backup if the newest one lacks urgent changes.
 func (p *ChannelParts) runBackups(ctx context.Context) error {
-	if err := p.Backups.Run(ctx); err != nil {
+	err := p.Backups.Run(ctx)
+	if behind, ok := errors.AsType[backup.BehindError](err); ok {
+		behind.Restored = p.restored
+		return behind
+	} else if err != nil {
 		return err
 	}
 	l, cause := p.leader, context.Cause(ctx)

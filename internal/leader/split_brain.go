@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/backup"
+	"github.com/teleplay/teleplay/internal/cluster"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/internal/sleep"
@@ -35,6 +36,9 @@ func (g splitBrainGuard) mayPost(ctx context.Context) error {
 	case <-g.backups.Checked():
 	case <-time.After(listTimeout):
 	case <-ctx.Done():
+	}
+	if g.backups.IsComparing() {
+		return cluster.ErrStarting
 	}
 	if g.backups.Status().Yielding {
 		return ErrYielding

@@ -43,7 +43,7 @@
 //
 //   - It is deleted for good, as above.
 //   - Its attached post is edited or its pieces are replaced, and Kept says that no known or noted machine keeps it. After a restore
-//     and in an outdated database, each file counts as kept until each noted machine has reported or was removed.
+//     or a catch-up, each file counts as kept until each noted machine has reported or was removed.
 //   - Its channel is detached, and KeptOrLast says the same, or Telegram has just shown its posts.
 //   - It gets other posts with its content: by a move, by being sent again, or by a restore. An upload repairs a kept file only
 //     with the same hash.

@@ -20,8 +20,8 @@ import (
 const (
 	// leaseWait is how long a node waits for PostgreSQL's lease. Another node that takes over stops too, and may catch up first.
 	leaseWait = time.Minute
-	// A catch-up is tried catchUpTries times. The node serves nothing meanwhile.
-	catchUpTries, catchUpPause = 3, 10 * time.Second
+	// A catch-up is tried catchUpTries times, and for outageWait while Telegram is unavailable. The node serves nothing meanwhile.
+	catchUpTries, catchUpPause, outageWait = 3, 10 * time.Second, 10 * time.Minute
 )
 
 // CatchUp is CatchUpAfter for a node that has found the channel ahead of its database. It tries once, and returns that error.
@@ -43,7 +43,10 @@ func CatchUpAfter(ctx context.Context, p *cli.Program, s config.Settings, log *s
 		return false, err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	for try := 1; ; try++ {
+	if restored, err := db.RestoredAt(ctx); err != nil || !restored.Equal(cause.Restored) {
+		return false, err // another node has caught up meanwhile
+	}
+	for try, began := 1, time.Now(); ; try++ {
 		r := &Restore{Program: p, Log: log, catchesUp: true, target: db}
 		if cause.AtHome == "" {
 			err = r.fromOwnDatabase(ctx, s)
@@ -53,11 +56,13 @@ func CatchUpAfter(ctx context.Context, p *cli.Program, s config.Settings, log *s
 		if err == nil || ctx.Err() != nil {
 			return false, nil
 		}
-		if try == catchUpTries {
+		mayPass := errors.Is(err, teleplay.ErrUnavailable) && time.Since(began) < outageWait
+		if try >= catchUpTries && !mayPass {
 			break
 		}
-		log.Warn("catching up failed, retrying", "err", err, "retry_in", catchUpPause)
-		sleep.For(ctx, catchUpPause)
+		pause := sleep.Backoff(try-1, catchUpPause, time.Minute)
+		log.Warn("catching up failed, retrying", "err", err, "retry_in", pause)
+		sleep.For(ctx, pause)
 	}
 	log.Error("this node cannot catch up: stop it, and run teleplay restore", "err", err)
 	gaveUp = !errors.Is(err, teleplay.ErrUnavailable) // otherwise the node stops again when Telegram is back

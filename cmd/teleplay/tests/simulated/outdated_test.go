@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
@@ -143,5 +144,35 @@ func TestAFailedCatchUpSuspendsAccess(t *testing.T) {
 		f.control("POST", "/faults", map[string]any{"method": "upload.getFile", "count": 0, "do": map[string]any{"drop": true}}, nil)
 		f.catchUpAfter(err)
 		check.Equal(t, f.livePasswords(), 0)
+	})
+}
+
+func TestACatchUpWaitsOutAnOutage(t *testing.T) {
+	inForkedLibrary(t, func(f *forkedLibrary) {
+		copied := f.copyOfData()
+		f.liveOn()
+		f.data = copied
+		err := f.tryStart(5 * time.Second)
+		f.control("POST", "/faults", map[string]any{"method": "upload.getFile", "count": 0, "do": map[string]any{"drop": true}}, nil)
+		time.AfterFunc(8*time.Minute, func() { f.control("DELETE", "/faults", nil, nil) })
+		f.catchUpAfter(err)
+		f.wantCurrent()
+		proctest.WantText(t, f.botTexts(0), "It also has the ended access of the backup")
+	})
+}
+
+// With PostgreSQL, each node that takes over finds the same database outdated.
+func TestADatabaseCatchesUpOnlyOnce(t *testing.T) {
+	inForkedLibrary(t, func(f *forkedLibrary) {
+		copied := f.copyOfData()
+		f.liveOn()
+		f.data = copied
+		err := f.tryStart(5 * time.Second)
+		f.catchUpAfter(err)
+		token := f.wantCurrent()
+		f.stop()
+		f.catchUpAfter(err)
+		f.start()
+		check.Equal(t, len(f.files(token)), 3) // a second catch-up would have ended this login
 	})
 }
