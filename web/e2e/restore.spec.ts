@@ -124,7 +124,7 @@ test('from an empty folder through the set-up page to the restored library and a
   await test.step('the trash waits for its owner', async () => {
     await page.goto(new URL('/trash', link).href)
     await expect(page.getByText('from an earlier state of the library')).toBeVisible()
-    await expect(page.getByText('stays until you decide')).toHaveCount(3)
+    await expect(page.getByText('stays until you decide')).toHaveCount(2) // once for each file
     await check(page, 'restored trash')
     await button(page, 'Restore Rescued.mp4').click()
     await expect(button(page, 'Restore Rescued.mp4')).toHaveCount(0)
