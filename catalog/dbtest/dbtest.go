@@ -25,7 +25,7 @@ func Open(t testing.TB) *catalog.DB {
 }
 
 // ErrDown is the error of a catalog whose database does not respond.
-var ErrDown = teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "The library is not available.")
+var ErrDown = teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "The library is not available right now. Try again in a few seconds.")
 
 // ErrSkip from the function of Before makes a transaction succeed without running.
 var ErrSkip = store.ErrSkip
