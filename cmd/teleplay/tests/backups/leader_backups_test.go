@@ -113,11 +113,16 @@ func TestRestoreDoesNotPost(t *testing.T) {
 	f.DeletePost(slices.DeleteFunc(f.Posts(), func(p proctest.ChannelPost) bool { return !p.Pinned })[0].ID)
 	f.InTelegram("POST", proctest.ChannelSkip, map[string]any{"last_id": 1900}, nil)
 	failCalls(f, "messages.sendMessage", 420, "FLOOD_WAIT_600")
+	reads := func() int {
+		var log struct{ Calls []struct{} }
+		f.InTelegram("GET", "/calls?method=channels.getMessages", nil, &log)
+		return len(log.Calls)
+	}
+	byTheOldNode := reads() // as many as it got to before it was killed
 	f.RestoreOnNewMachine()
 	f.CheckHas(saved)
-	var log struct{ Calls []struct{} }
-	if f.InTelegram("GET", "/calls?method=channels.getMessages", nil, &log); len(log.Calls) > 32 {
-		t.Errorf("reading 1,900 ids twice has taken %d requests, want 20 and a few for the list", len(log.Calls))
+	if n := reads() - byTheOldNode; n > 26 {
+		t.Errorf("reading 1,900 ids twice has taken %d requests, want 20 and a few for the list", n)
 	}
 }
 
