@@ -93,7 +93,8 @@ func (h *hider) hideFolder(own, later teleplay.Folder) error {
 func (h *hider) hideFiles() error {
 	later, laterErr := readFileSet(h.from)
 	own, err := readFileSet(h.to)
-	if err := errors.Join(laterErr, err); err != nil {
+	unrated, unratedErr := store.List(h.from, store.ScanID, `SELECT id FROM files WHERE `+hasLostItsRating+` ORDER BY id`)
+	if err := errors.Join(laterErr, unratedErr, err); err != nil {
 		return err
 	}
 	for _, f := range own.files {
@@ -101,6 +102,11 @@ func (h *hider) hideFiles() error {
 		if l.ID == 0 && later.library == own.library && h.isPurged(f) {
 			l = f
 			l.Deleted = h.restoredAt
+		}
+		if _, isUnrated := slices.BinarySearch(unrated, l.ID); isUnrated && l.Size == f.Size {
+			if err := h.withholdRating(f, l); err != nil {
+				return err
+			}
 		}
 		isChanged := (l.Folder != f.Folder || !l.Deleted.IsZero()) && (h.isNews(l.Updated, f.Updated) || h.isNews(l.Deleted, f.Updated))
 		if l.ID == 0 || l.Size != f.Size || !isChanged || !f.Deleted.IsZero() {
@@ -111,6 +117,26 @@ func (h *hider) hideFiles() error {
 		}
 	}
 	return nil
+}
+
+// hasLostItsRating is an SQL condition: a video has an age that would show it to a child, but nothing says that the age is meant for it.
+const hasLostItsRating = `file_type = 'video' AND deleted_at IS NULL AND NOT was_attached AND age_basis = ''
+	AND min_age <= (SELECT max(max_age) FROM profiles)`
+
+// withholdRating is for a video with hasLostItsRating. If the restore has undone its new name or its correction, the rating
+// of its earlier film would describe it again.
+func (h *hider) withholdRating(own, later teleplay.File) error {
+	const identity = `file_name || coalesce(correction || coalesce(work_id, 0), '')`
+	var chosen string
+	if err := h.from.Row(`SELECT CASE WHEN rating_withheld THEN '' ELSE `+identity+` END FROM files WHERE id = $1`, later.ID).Scan(&chosen); err != nil {
+		return err
+	}
+	n, err := h.to.Exec(`UPDATE files SET rating_withheld = true, age_basis = ''
+		WHERE id = $1 AND NOT rating_withheld AND age_basis <> 'person' AND `+identity+` <> $2`, own.ID, chosen)
+	if n > 0 {
+		h.ended = append(h.ended, fmt.Sprintf("the age rating of '%s'", own.Name))
+	}
+	return err
 }
 
 func (h *hider) hideFile(own, later teleplay.File) error {

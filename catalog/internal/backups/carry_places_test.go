@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // placesIn returns the paths of a user's files; "" = the file is in the trash.
@@ -108,4 +109,29 @@ func TestARestoreShowsAChildNothingThatWasTakenFromIt(t *testing.T) {
 			}))
 		})
 	}
+}
+
+func TestARestoreGivesNoFilmTheRatingOfAnother(t *testing.T) {
+	const film, stays = "Toon (2011)/Toon (2011).mkv", "Stays (2012)/Stays (2012).mkv"
+	catalogtest.RunOnSQLite(t, catalogtest.WithChild(func(l *catalogtest.Library) {
+		t, ctx := l.T, l.T.Context()
+		check.OK(t, l.Bind(ctx, 7000001, -1001700000001, nil))
+		l.Add(film, "Toon (2011)/Toon (2011).nfo=G", stays, "Stays (2012)/Stays (2012).nfo=G")
+		l.Sees(stays, film)
+		l.Clock.Advance(time.Hour)
+		restored := l.RestoredCopy(t)
+
+		l.Clock.Advance(time.Hour)
+		check.Must(l.Corrections.Correct(ctx, l.A, works.Correction{Files: []int32{l.Added[film].ID}, NoWork: true}))(t)
+		l.Sees(stays)
+		later := l.RestoredCopy(t)
+		keepEnded(t, restored, later)
+		check.Equal(t, check.Must(restored.KeepOutOfSight(ctx, later.DB))(t), []string{"the age rating of 'Toon (2011).mkv'"})
+		check.OK(t, l.Overwrite(ctx, restored))
+		l.DropCaches()
+		l.Add("Toon (2011)/movie.nfo=G") // the leader reads the film's rating again
+		l.Sees(stays)
+		l.SetAge(film, new(0))
+		l.Sees(stays, film)
+	}))
 }

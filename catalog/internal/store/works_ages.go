@@ -130,10 +130,10 @@ func (a FileAges) Store(task details.Task, r details.Result, current bool) (chan
 	described := slices.Sorted(slices.Values(r.Ages.Described))
 	if _, err := List(a.t, func(s Scanner) (id int32, err error) {
 		var basis string
-		var wasRead, trashed bool
-		err = s.Scan(&id, &basis, &wasRead, &trashed)
+		var wasRead, trashed, withheld bool
+		err = s.Scan(&id, &basis, &wasRead, &trashed, &withheld)
 		all = append(all, id)
-		if _, is := slices.BinarySearch(described, id); is && basis == "" && current {
+		if _, is := slices.BinarySearch(described, id); is && basis == "" && current && !withheld {
 			opened = append(opened, id)
 		} else if !is && basis == "rating" && !r.Partial && !trashed {
 			closed = append(closed, id)
@@ -142,7 +142,7 @@ func (a FileAges) Store(task details.Task, r details.Result, current bool) (chan
 			reads = append(reads, []any{id, read})
 		}
 		return id, err
-	}, `SELECT id, age_basis, nfo_read, deleted_at IS NOT NULL FROM files WHERE work_id = $1`, task.Work); err != nil {
+	}, `SELECT id, age_basis, nfo_read, deleted_at IS NOT NULL, rating_withheld FROM files WHERE work_id = $1`, task.Work); err != nil {
 		return false, err
 	}
 	if r.MinAge != nil || len(raised) > 0 {
@@ -192,7 +192,7 @@ func (a FileAges) Choose(work int32, byPerson bool) error {
 	if err != nil {
 		return err
 	}
-	const age = `min_age = (SELECT min_age FROM works WHERE id = $1), age_inherited = false, unapproved = false`
+	const age = `min_age = (SELECT min_age FROM works WHERE id = $1), age_inherited = false, unapproved = false, rating_withheld = false`
 	if _, err := a.t.Exec(`UPDATE files SET `+age+`, age_basis = CASE WHEN $2 THEN 'person' ELSE '' END, nfo_read = nfo_read AND $2
 		WHERE work_id = $1 AND deleted_at IS NULL AND NOT (`+a.t.DB.Dialect.InList("id", "$3")+`)`, work, byPerson, sqldb.JSONList(stray...)); err != nil {
 		return err
