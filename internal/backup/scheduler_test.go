@@ -157,15 +157,19 @@ func (l *library) lead() (k *Scheduler, stop func()) {
 	return l.leadWith(l.t.Context(), func(*Options) {})
 }
 
-// leadWith is like lead with changed options. The Scheduler also stops when ctx ends.
-func (l *library) leadWith(ctx context.Context, change func(*Options)) (k *Scheduler, stop func()) {
+func (l *library) options(change func(*Options)) Options {
 	o := Options{
 		Channel: l.channel, Catalog: l, DataDir: l.t.TempDir(), Node: "nas", Log: slog.New(slog.DiscardHandler),
 		Admins: func(context.Context) ([]int64, error) { return []int64{admin}, nil },
 		Now:    func(context.Context) (time.Time, error) { passes.Load(); return time.Now(), nil },
 	}
 	change(&o)
-	k = NewScheduler(o)
+	return o
+}
+
+// leadWith is like lead with changed options. The Scheduler also stops when ctx ends.
+func (l *library) leadWith(ctx context.Context, change func(*Options)) (k *Scheduler, stop func()) {
+	k = NewScheduler(l.options(change))
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
 	running.Go(func() { _ = k.Run(ctx) })
